@@ -14,12 +14,15 @@ export interface KeyPattern {
 /** A set of ACL rules. A command may run only if a single selector allows everything it does. */
 export interface Selector {
   /**
-   * The allowed commands, as one digit for each entry of the command table; `1` means allowed. The
-   * last digit also applies to all later commands, so `1` alone allows every command, including
-   * future ones.
+   * The allowed commands, as a string with one digit for each entry of the command table; `1` means
+   * allowed. If the string is shorter than the table, its last digit applies to the remaining
+   * commands. So `1` alone allows every command, including future ones.
    */
   readonly commands: string;
-  /** Maps a disallowed command to the first arguments with which it is allowed. */
+  /**
+   * Exceptions such as `+select|0`. Maps a command that is otherwise forbidden to the first
+   * arguments with which it is allowed.
+   */
   readonly firstWords: Readonly<Record<string, readonly string[]>>;
   /** Allowed key patterns, or null for all keys. */
   readonly keys: readonly KeyPattern[] | null;
@@ -32,7 +35,10 @@ export interface AclUser {
   readonly isOn: boolean;
   /** The `nopass` flag: any password is accepted. */
   readonly needsNoPassword: boolean;
-  /** The sanitization rule for RESTORE payloads. It is stored only for display. */
+  /**
+   * The user's `sanitize-payload` or `skip-sanitize-payload` flag, which concerns RESTORE. The
+   * simulation stores it only so that ACL commands can print it.
+   */
   readonly sanitize: 'unsaid' | 'skip' | 'always';
   /** The SHA-256 hash of each password, in hex. */
   readonly passwords: readonly string[];

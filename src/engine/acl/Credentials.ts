@@ -45,9 +45,9 @@ const NEEDED: Readonly<Record<NodeKind, readonly string[]>> = {
 const ANY_PASSWORD = 'nopass';
 
 /**
- * Chooses the credentials for a server with this configuration: those of the enabled user that may
- * run most of the commands that clients need. The default user wins ties. A password that is
- * configured only as a hash cannot be used.
+ * Chooses the credentials with which clients log in to a server that has this configuration. It
+ * picks the enabled user that may run most of the commands that clients need, and the default user
+ * wins ties. A password that is configured only as a hash cannot be used.
  *
  * @returns null if clients do not log in, because the default user needs no password or no user is
  *   usable
@@ -87,8 +87,9 @@ function passwordOf(user: AclUser, passwords: readonly string[]): string | null 
 }
 
 /**
- * Ranks an ACL user by which of the commands in `NEEDED` it may run; higher is better. The default
- * user always ranks highest if it needs no password and may run the first of those commands.
+ * Ranks an ACL user by which of the commands that simulated clients need (`NEEDED`) it may run;
+ * higher is better. The default user always ranks highest if it needs no password and may run the
+ * most important of those commands.
  */
 function rankOf(kind: NodeKind, user: AclUser): number {
   const allowed = NEEDED[kind].map((line) => mayRun(kind, user, line.split(' ')));

@@ -1,6 +1,6 @@
 /**
- * The file that `aclfile` names. It has one line for each user, is read at startup and by ACL LOAD,
- * and is written by ACL SAVE.
+ * The ACL file, whose path is set by the `aclfile` directive. It has one line for each user, is
+ * read at startup and by ACL LOAD, and is written by ACL SAVE.
  *
  * A file with an error is rejected entirely. Saving does not fsync, so a power failure may restore
  * the previous file. Source: redis 7.0.15, acl.c, ACLLoadFromFile, ACLSaveToFile.
@@ -115,8 +115,8 @@ function refuseLine(
 }
 
 /**
- * Parses one `user` line of the ACL file. Reports every unknown command, but only the first of any
- * other errors.
+ * Parses one `user` line of the ACL file. Every unknown command in the line is reported. For other
+ * kinds of error, only the first one is reported.
  */
 function readUser(
   book: RuleBook,

@@ -15,8 +15,8 @@ import { checkAllUserCommandPerm, type Denial } from './permissions.ts';
 
 /**
  * Whether a client is exempt from permission checks. Only the replication link to this server's
- * master is exempt. The AOF client is not: its commands bypass the pre-command checks, but the
- * commands inside its transactions are checked.
+ * master is exempt. The fake client that loads the AOF is not exempt. Its commands skip the checks
+ * that run before each command, but EXEC still checks the commands inside its transactions.
  */
 function isFree({ kind, id }: Client): boolean {
   return kind === 'master' && id !== AOF_CLIENT_ID;
@@ -74,8 +74,9 @@ export function refusalInExec(call: Call, spec: CommandSpec): ErrorReply | null 
 }
 
 /**
- * True if no connected client needs permission checks. Adding a user, or connecting as a restricted
- * user, calls `markActive`, which causes this condition to be evaluated again.
+ * True if no connected client needs permission checks, so that the ACL check before each command
+ * can be skipped. The condition is evaluated again (through `markActive`) when a user is added or a
+ * client connects as a restricted user.
  */
 function isIdle(server: ServerState): boolean {
   if (server.acl.isFree) return true;

@@ -26,8 +26,8 @@ export interface AclTable {
 }
 
 /**
- * ACL categories in the order of ACL CAT. `describe.ts` searches them in the same order when it
- * builds a user's rules.
+ * ACL categories in the order in which ACL CAT lists them. The order also matters to `describe.ts`,
+ * which tries the categories in this order when it prints a user's permissions as rules.
  */
 export const CATEGORIES: readonly string[] = [
   'keyspace',

@@ -72,8 +72,9 @@ export function loadUsers(world: World, server: ServerState): void {
 }
 
 /**
- * Returns the blank user to which the rules of a `user` line in the configuration are applied. The
- * default user already exists, so `reset` is applied to it instead.
+ * Returns the blank user to which the rules of a `user` line in the configuration are applied. This
+ * is normally a new user. The default user already exists, so it is cleared with the `reset` rule
+ * instead.
  */
 function firstUser(server: ServerState, book: RuleBook, name: string): AclUser {
   if (name !== DEFAULT_NAME) return newUser(book, name);

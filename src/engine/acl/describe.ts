@@ -31,7 +31,10 @@ export function flagsOf({ isOn, needsNoPassword, sanitize }: AclUser): readonly 
   return flags;
 }
 
-/** The part of `user NAME …` after the name. */
+/**
+ * Formats a user's flags, passwords and permissions as ACL rules, which is the text that follows
+ * the name in a line of ACL LIST.
+ */
 export function describeUser(kind: NodeKind, user: AclUser): string {
   const [own, ...others] = user.selectors;
   return [
@@ -93,7 +96,10 @@ export function describeCommands(kind: NodeKind, { commands, firstWords }: Selec
   return rules.join(' ');
 }
 
-/** The ACL categories in which most commands need to be added or removed, best match first. */
+/**
+ * Chooses the ACL categories that describe a set of permissions most briefly, best match first. A
+ * category qualifies if most of its commands need to be added (or removed, if `isAdding` is false).
+ */
 function nearestCategories(table: AclTable, wanted: Digits, isAdding: boolean): readonly string[] {
   const left = wanted.slice();
   const found: string[] = [];

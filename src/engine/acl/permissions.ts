@@ -22,8 +22,8 @@ export interface Denial {
 }
 
 /**
- * Severity of each kind of denial. If every selector denies a command, the last of the most severe
- * denials is reported.
+ * Severity of each kind of ACL denial. If every selector denies a command, the most severe denial
+ * is reported. Among equally severe denials, the last one is reported.
  */
 const SEVERITY = { command: 0, key: 1, channel: 2 } as const;
 
@@ -102,7 +102,10 @@ function channelsIn(name: string, words: Words): readonly number[] {
   return SUBSCRIBES.test(name) ? words.map((_word, at) => at).slice(1) : [];
 }
 
-/** Whether a channel is allowed. A subscription pattern must match a list entry literally. */
+/**
+ * Whether an ACL selector's channel patterns allow a channel. A PSUBSCRIBE pattern is allowed only
+ * if it is identical to one of those patterns.
+ */
 export function mayAccessChannel(
   channels: readonly string[],
   name: string,

@@ -143,7 +143,10 @@ function withCommand(
   return { ...selector, commands: writeDigits(digits), firstWords };
 }
 
-/** Allows a subcommand, or a command only with this first argument. */
+/**
+ * Applies a rule of the form `+parent|word`. It allows either a subcommand, or a command only when
+ * `word` is its first argument.
+ */
 function addWithFirstArgument(
   book: RuleBook,
   selector: Selector,

@@ -1,5 +1,6 @@
 /**
- * Commands that compute key names themselves need permission to read every key.
+ * ACL check for commands that access keys that are not among their arguments, such as SORT with BY
+ * or GET patterns. They need permission to read every key.
  *
  * Source: redis 7.0.15, acl.c, ACLUserCheckCmdWithUnrestrictedKeyAccess.
  */

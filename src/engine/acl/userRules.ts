@@ -1,5 +1,6 @@
 /**
- * Applies user-level ACL rules. All other rules go to the user's root selector.
+ * Applies the ACL rules that concern the user as a whole, such as `on` or a password. Rules for
+ * commands, keys and channels are passed on to the user's root selector.
  *
  * Source: redis 7.0.15, acl.c, ACLSetUser, ACLMergeSelectorArguments, aclCreateSelectorFromOpSet.
  */

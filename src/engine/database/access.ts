@@ -20,8 +20,8 @@ export function freshAccess(server: ServerState): number {
 }
 
 /**
- * The LRU or LFU field of an overwritten key. An LFU counter is kept, and an LRU time is set to
- * now.
+ * The new LRU or LFU field of a key that is overwritten. Under an LFU policy the key keeps its
+ * counter. Otherwise its last access time is set to now.
  */
 export function keptAccess(server: ServerState, lru: number): number {
   return server.keyspace.isLfu ? lru : lruClock(server.unixtime);

@@ -68,7 +68,8 @@ const NOT_A_FLOAT = error('ERR timeout is not a float or out of range');
 const NEGATIVE = error('ERR timeout is negative');
 
 /**
- * Parses a timeout in seconds, which may be fractional. More than 2^63 ms counts as negative.
+ * Parses a timeout in seconds, which may be fractional. A timeout above 2^63 ms overflows, so it is
+ * rejected as negative.
  *
  * @returns the deadline in virtual µs, or Infinity for a timeout of 0
  */
@@ -81,7 +82,10 @@ export function readTimeout(call: Call, word: string): number | ErrorReply {
   return deadlineAfter(call, Number(ms));
 }
 
-/** The deadline of a timeout in virtual µs, or Infinity for a timeout of 0. */
+/**
+ * Converts a timeout in ms to a deadline in virtual µs. A timeout of 0 never expires, so it gives
+ * Infinity.
+ */
 export function deadlineAfter({ world, server }: Call, ms: number): number {
   if (ms === 0) return Infinity;
   const { host } = world.processes[server.process] as Process;
@@ -124,8 +128,9 @@ export function keysWaitedFor(client: Client): readonly string[] {
 }
 
 /**
- * Serves all clients blocked on ready keys, including keys that become ready in the process
- * (BLMOVE). Source: blocked.c, handleClientsBlockedOnKeys.
+ * Serves all clients that are blocked on keys that have become ready. Serving a client can make
+ * another key ready, as with BLMOVE, and that key's clients are served too. Source: blocked.c,
+ * handleClientsBlockedOnKeys.
  */
 export function handleClientsBlockedOnKeys(world: World, server: ServerState): void {
   const { ready } = server.waitingKeys;
@@ -162,7 +167,10 @@ function serveKey(world: World, server: ServerState, name: string): void {
   }
 }
 
-/** The calls of the clients blocked on a key, oldest first. */
+/**
+ * Yields a `Call` context for each client that is blocked on a key, starting with the client that
+ * has waited longest.
+ */
 function* waitingCalls(world: World, server: ServerState, name: string): Iterable<Call> {
   for (const id of server.waitingKeys.clients.get(name) ?? []) {
     const client = server.clients.get(id);
@@ -170,7 +178,10 @@ function* waitingCalls(world: World, server: ServerState, name: string): Iterabl
   }
 }
 
-/** Unblocks a client with the result of `reply`, unless that is `NO_REPLY`. */
+/**
+ * Calls `reply` and unblocks the client with the result. If the result is `NO_REPLY`, the client
+ * stays blocked.
+ */
 function answer({ world, server, client }: Call, reply: Dismiss): void {
   const { blocked } = client;
   if (blocked === null) return;

@@ -6,7 +6,7 @@ import { selected } from './keyspaceSlice.ts';
 
 /**
  * Modifies the collection at a key and updates the keyspace's memory accounting. The caller must
- * signal the modification.
+ * call `signalModifiedKey` itself.
  *
  * @param entry the key's entry, as returned by `lookupKeyWrite`
  */

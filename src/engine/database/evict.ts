@@ -31,9 +31,11 @@ export interface EvictionSlice {
   limitBytes: number;
   /** The best eviction candidates so far, with the best last. */
   pool: Candidate[];
-  /** The database that a random policy used last. */
+  /** The database from which a random eviction policy last picked a key. */
   lastDatabase: number;
-  /** True if the time limit expired, so eviction continues in the next iteration. */
+  /**
+   * True if eviction reached its time limit, so that it continues in the next event loop iteration.
+   */
   isUnderWay: boolean;
   /**
    * Whether eviction failed to free enough memory before the latest command. Commands that a script
@@ -137,8 +139,9 @@ function isSafeToPerformEvictions(server: ServerState): boolean {
 }
 
 /**
- * The eviction time limit: 0 to 500 µs for a tenacity up to 10, then 15 percent more for each step.
- * 100 means no limit. Source: evict.c, evictionTimeLimitUs.
+ * The eviction time limit in µs for a value of maxmemory-eviction-tenacity. Values from 0 to 10
+ * give 0 to 500 µs, each further increment adds 15 percent, and 100 means no limit. Source:
+ * evict.c, evictionTimeLimitUs.
  */
 function evictionTimeLimitUs(tenacity: number): number {
   if (tenacity <= 10) return 50 * tenacity;

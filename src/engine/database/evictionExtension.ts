@@ -31,8 +31,8 @@ import {
 export const OUT_OF_MEMORY = error("OOM command not allowed when used memory > 'maxmemory'.");
 
 /**
- * Commands that are still allowed inside a transaction when the server is out of memory, because
- * they are not queued. All other commands are rejected.
+ * Commands that a client in MULTI may still send when the server is out of memory, because they run
+ * immediately instead of being queued. All other commands of that client are rejected.
  */
 const NOT_QUEUED: ReadonlySet<string> = new Set(['exec', 'discard', 'quit', 'reset']);
 
@@ -44,7 +44,8 @@ function maxmemoryGate(call: Call, spec: CommandSpec): ErrorReply | Held | null 
   server.eviction.wasShort = outcome === 'failed';
   const db = selected(call);
   if (db.isFull) db.roomBytes = -excessBytes(server);
-  // The evictions may have overflowed this client's output buffer, if it is a replica.
+  // If this client is a replica, the DELs propagated for the evicted keys may have overflowed its
+  // output buffer and closed it.
   if (client.closeAsap) return HELD;
   if (outcome !== 'failed') return null;
   const isQueued = client.multi !== null && !NOT_QUEUED.has(spec.name);
@@ -122,8 +123,8 @@ export const evictionExtension: ServerExtension = {
       isIdle: ({ eviction }) => eviction.limitBytes === 0,
     },
   ],
-  // In Redis this is a timer that fires in every event loop iteration, so it runs before the
-  // before-sleep tasks.
+  // Redis continues an unfinished eviction from a timer that fires in every event loop iteration.
+  // To keep that order, it runs here before the other before-sleep tasks.
   beforeSleep: [
     {
       at: SleepOrder.blockedDeadlines - 1,

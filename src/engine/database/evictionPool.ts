@@ -35,8 +35,8 @@ export function addCandidate(pool: Candidate[], candidate: Candidate): void {
  * Samples up to `count` keys from random positions in one chunk of the hash table, continuing into
  * later chunks if needed.
  *
- * Redis samples neighbouring buckets. Here each position is sampled separately, because
- * neighbouring keys in a chunk were inserted at nearly the same time.
+ * Redis samples neighbouring buckets. That would give a biased sample here, because neighbouring
+ * keys in a chunk were inserted at nearly the same time. So each position is chosen separately.
  */
 export function sampleKeys(map: ChunkedMap<unknown>, count: number, below: Below): string[] {
   const wanted = Math.min(count, map.size);
@@ -50,7 +50,10 @@ export function sampleKeys(map: ChunkedMap<unknown>, count: number, below: Below
   return found;
 }
 
-/** Samples `count` distinct positions below `size`. Null means all positions. */
+/**
+ * Picks `count` distinct random positions below `size`. Returns null, meaning all positions, if
+ * `size` is at most `count`.
+ */
 function samplePositions(size: number, count: number, below: Below): ReadonlySet<number> | null {
   if (size <= count) return null;
   const places = new Set<number>();

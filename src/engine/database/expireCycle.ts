@@ -1,9 +1,10 @@
 /**
  * A master's active expire cycle, which samples keys with a TTL and deletes the expired ones.
  *
- * The slow cycle runs in every cron, for up to a quarter of the cron period. The fast cycle runs
- * before sleep if the last cycle hit its time limit or many keys seem stale. These parameters
- * determine how many expired keys linger. Source: redis 7.0.15, expire.c, activeExpireCycle.
+ * The slow cycle runs on every cron tick, for up to a quarter of the cron period. The fast cycle
+ * runs before the event loop sleeps, if the last cycle hit its time limit or many keys are
+ * estimated to be expired. The constants below determine how many expired keys stay in memory.
+ * Source: redis 7.0.15, expire.c, activeExpireCycle.
  */
 import type { Database } from '../keyspace/Database.ts';
 import { visitBucket } from '../keyspace/buckets.ts';
@@ -19,8 +20,9 @@ import { serverNowUs, type ServerState } from '../server/ServerState.ts';
 import { deleteExpired, expiryCommand } from './lookup.ts';
 
 /**
- * Keys sampled in each round (ACTIVE_EXPIRE_CYCLE_KEYS_PER_LOOP). Each step of active-expire-effort
- * adds a quarter.
+ * Number of keys sampled in each round of the active expire cycle
+ * (ACTIVE_EXPIRE_CYCLE_KEYS_PER_LOOP). Each level of active-expire-effort above 1 raises it by a
+ * quarter of this value.
  */
 const KEYS_PER_LOOP = 20;
 /** Time limit of the fast cycle, in µs (ACTIVE_EXPIRE_CYCLE_FAST_DURATION). */
@@ -33,22 +35,23 @@ const SLOW_PERCENT = 25;
 /** The acceptable percentage of expired keys in a sample (ACTIVE_EXPIRE_CYCLE_ACCEPTABLE_STALE). */
 const ACCEPTABLE_STALE = 10;
 /**
- * An estimated fraction of expired keys below this value counts as 0, because INFO prints the
- * percentage with two decimals.
+ * An estimated fraction of expired keys below this value is treated as 0. INFO prints the
+ * percentage with two decimals, so it would show such a value as 0.00 anyway.
  */
 const NEGLIGIBLE_STALE_FRACTION = 0.000_01;
 /** Number of databases that one cycle visits (CRON_DBS_PER_CALL). */
 const DATABASES_PER_CYCLE = 16;
 /** Maximum number of buckets to visit for each key to be sampled. */
 const BUCKETS_PER_KEY = 20;
-/** Number of rounds between checks of the time limit. */
+/** The active expire cycle checks its time limit once in this many sampling rounds. */
 const ROUNDS_PER_CHECK = 16;
 
 /**
- * CPU costs relative to a command: 1.3 for an expired key with its DEL, and 0.05 for a visited
- * bucket. They are calibrated on a real server that deleted 100,000 simultaneously expired keys in
- * 597 ms. In that time, 18 cycles hit their time limit (five slow cycles of 25 ms and thirteen fast
- * cycles of 1 ms), which amounts to 138 ms of work.
+ * CPU costs of active expiry, as multiples of the cost of one command: 1.3 for each expired key,
+ * including its DEL, and 0.05 for each visited bucket. They are calibrated on a real server that
+ * deleted 100,000 simultaneously expired keys in 597 ms. In that time, 18 cycles hit their time
+ * limit (five slow cycles of 25 ms and thirteen fast cycles of 1 ms), which amounts to 138 ms of
+ * work.
  */
 const EXPIRED_KEY_COST = 1.3;
 const BUCKET_COST = 0.05;
@@ -92,7 +95,8 @@ export function isFastCycleDue(server: ServerState): boolean {
 }
 
 /**
- * Whether no key has or recently had a TTL, so that further cycles would have no visible effect.
+ * Whether active expiry can be skipped without a visible effect. That is the case if no key has a
+ * TTL and the statistics of earlier cycles have decayed to nearly zero.
  */
 export function hasNothingToExpire({ keyspace }: ServerState): boolean {
   if (keyspace.expiry.ranOut || keyspace.expiry.staleShare > NEGLIGIBLE_STALE_FRACTION)

@@ -32,13 +32,13 @@ export interface KeyspaceSlice {
   notifyFlags: number;
   expiry: ExpiryState;
   /**
-   * Keys whose TTL was set by clients of a writable replica, with their databases, least recently
-   * checked first.
+   * Keys whose TTL was set by clients of a writable replica. Maps each key name to the databases in
+   * which it has such a TTL. The least recently checked key comes first.
    */
   localExpires: Map<string, readonly number[]>;
   /**
-   * Whether a child is writing a snapshot. Accesses are then not recorded, to avoid copy-on-write.
-   * Set by `noteChild`.
+   * Whether a forked child is writing a snapshot. While it is, key accesses do not update the LRU
+   * or LFU field, to avoid copy-on-write. Set by `noteChild`.
    */
   hasChild: boolean;
   /** DEBUG SET-SKIP-CHECKSUM-VALIDATION: RESTORE does not verify checksums. */

@@ -2,6 +2,9 @@
  * Counts the values that are freed in the background, for INFO. Only large values qualify.
  *
  * Differs from Redis: values that a command overwrites (lazyfree-lazy-server-del) are not counted,
+ * and freeing is instant, so `lazyfree_pending_objects` is always 0.
+ *
+ * Differs from Redis: values that a command overwrites (lazyfree-lazy-server-del) are not counted,
  * and nothing is ever pending. Source: redis 7.0.15, lazyfree.c, freeObjAsync,
  * lazyfreeGetFreeEffort.
  */
@@ -17,7 +20,10 @@ import type { ServerState } from '../server/ServerState.ts';
  */
 const PARTS_MAX = 64;
 
-/** Counts a value that was deleted by a command or directive that frees in the background. */
+/**
+ * Counts a lazily deleted value (by UNLINK or under a `lazyfree-*` directive) for INFO, if it is
+ * large enough to be freed in the background.
+ */
 export function noteLazyFree(server: ServerState, value: Value): void {
   if (parts(value) > PARTS_MAX) server.stats.lazyFreed++;
 }

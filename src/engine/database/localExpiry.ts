@@ -13,7 +13,10 @@ import { serverMs } from '../server/clock.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { deleteExpired } from './lookup.ts';
 
-/** Keys in databases beyond this limit are not tracked. */
+/**
+ * A TTL that a client sets on a writable replica is tracked only if the key's database index is
+ * below this limit.
+ */
 const DATABASES_MAX = 64;
 /** The cron stops checking a replica's locally set TTLs after finding this many unexpired keys. */
 const ALIVE_MAX = 3;

@@ -2,9 +2,9 @@
  * Key lookups with Redis's expiry rules, and key changes with their side effects.
  *
  * A master deletes an expired key on access and sends DEL to its replicas. A replica hides the key
- * and waits for that DEL, but commands from its master still see it. Observers must not use this
- * module; they read `Database` directly, without side effects. Source: redis 7.0.15, db.c,
- * lookupKey, expireIfNeeded, dbAdd, signalModifiedKey.
+ * and waits for that DEL, but commands from its master still see it. Code that only inspects the
+ * simulation must not use this module. It reads `Database` directly, which has no side effects.
+ * Source: redis 7.0.15, db.c, lookupKey, expireIfNeeded, dbAdd, signalModifiedKey.
  */
 import type { Database } from '../keyspace/Database.ts';
 import { NO_EXPIRE, type Entry, type Value } from '../keyspace/Entry.ts';
@@ -88,8 +88,9 @@ export function lookupKeyWrite(call: Call, key: string, db = selected(call)): En
 }
 
 /**
- * Looks up a key that the command will probably overwrite. The write itself records the access, so
- * a command that leaves the key unchanged must call `noteAccess`.
+ * Looks up a key that the command will probably overwrite. Under LRU, the lookup does not record
+ * the access, because the write will. A command that ends up not writing the key must therefore
+ * call `noteAccess`.
  */
 export function lookupToOverwrite(call: Call, key: string): Entry | undefined {
   const { isLfu } = call.server.keyspace;
@@ -140,8 +141,9 @@ export function deleteExpired(world: World, server: ServerState, db: Database, k
 }
 
 /**
- * Records an access to a key, except while a child is saving, to avoid copy-on-write. With LRU, an
- * entry changes at most once a second.
+ * Updates a key's LRU or LFU field for an access. The update is skipped while a forked child is
+ * saving, to avoid copy-on-write. The LRU clock counts seconds, so under LRU an entry changes at
+ * most once a second.
  *
  * @returns the key's updated entry
  */
@@ -210,7 +212,10 @@ export function signalModifiedKey(server: ServerState, db: Database, key: string
   if (server.tracking !== null) trackingInvalidateKey(server, key);
 }
 
-/** Returns a function that gives the state of a database's keys, for WATCH. */
+/**
+ * Returns a function that tells WATCH whether a key of this database exists, has expired or is
+ * missing.
+ */
 export function keyStatesIn(server: ServerState, db: Database): (key: string) => WatchedKeyState {
   return (key) => {
     const entry = db.get(key);

@@ -63,7 +63,10 @@ export function notifyFlags(text: string): number | null {
   return flags;
 }
 
-/** Validates the value and returns its shortest form, from which the flags are parsed. */
+/**
+ * Validates a value of notify-keyspace-events and returns it in its shortest form. The event flags
+ * are later parsed from that form.
+ */
 export function checkNotify(text: string): Result<string> {
   const flags = notifyFlags(printableArgument(text));
   if (flags === null) return fail("Invalid event class character. Use 'Ag$lshzxeKEtmdn'.");

@@ -2,8 +2,9 @@
 import type { World } from '../kernel/World.ts';
 
 /**
- * Compacts the data that checkpoints no longer share with the present state. The checkpoints keep
- * their content, so they can still be inspected, copied and run.
+ * Reduces the memory used by checkpoints (stored copies of the simulation) by compacting the
+ * keyspace data that they no longer share with the present state. The checkpoints keep their
+ * content, so they can still be inspected, copied and run.
  *
  * @param past the checkpoints that lead to `present`, latest first
  */

@@ -1,5 +1,6 @@
 /**
- * The keys of a hash slot in cluster mode. Counts are maintained, and keys are listed newest first.
+ * Counts, lists and deletes the keys of a hash slot in cluster mode. The database keeps a running
+ * count for each slot. Keys are listed newest first.
  *
  * Source: redis 7.0.15, cluster.c, clusterCommand, countKeysInSlot, delKeysInSlot.
  */
@@ -13,7 +14,7 @@ export function countKeysInSlot(server: ServerState, slot: number): number {
   return database(server, 0).slotKeys?.[slot] ?? 0;
 }
 
-/** At most `count` keys, the most recently created first. */
+/** Lists at most `count` keys of a hash slot, the most recently created first. */
 export function keysInSlot(server: ServerState, slot: number, count: number): string[] {
   return count <= 0 ? [] : database(server, 0).keysInSlot(slot, count);
 }

@@ -1,7 +1,8 @@
 /**
  * Immutable snapshots of a keyspace, used for forked children, full syncs and files.
  *
- * A new snapshot shares every chunk with the live keyspace.
+ * A snapshot is copy-on-write: at first it shares every chunk of its hash tables with the server's
+ * keyspace.
  */
 import type { Database } from '../keyspace/Database.ts';
 import type { RdbOptions } from '../keyspace/rdbEntry.ts';
@@ -100,8 +101,8 @@ function datasetBytes(server: ServerState): number {
 }
 
 /**
- * used_memory of an empty server, and the extra amount in cluster mode, in bytes (measured on
- * 7.0.15).
+ * The `used_memory` of an empty standalone server, and the additional memory that an empty server
+ * uses in cluster mode. Both are in bytes and were measured on Redis 7.0.15.
  */
 const STARTUP_BYTES = 876_208;
 const CLUSTER_BYTES = 723_760;

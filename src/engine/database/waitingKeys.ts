@@ -3,9 +3,9 @@
  * were last served.
  *
  * As in Redis, a key becomes ready only when it is created, so overwriting a key in place unblocks
- * no client. A stream also becomes ready on each new entry, and on deletion, because that removes
- * its consumer groups. Source: redis 7.0.15, blocked.c, signalKeyAsReady; db.c, dbAdd,
- * scanDatabaseForReadyKeys.
+ * no client. A stream also becomes ready on each new entry. It becomes ready when it is deleted
+ * too, so that clients blocked on its consumer groups get an error. Source: redis 7.0.15,
+ * blocked.c, signalKeyAsReady; db.c, dbAdd, scanDatabaseForReadyKeys.
  */
 import type { Database } from '../keyspace/Database.ts';
 import { typeName, type Value } from '../keyspace/Entry.ts';
@@ -18,7 +18,10 @@ export interface WaitingKeys {
   clients: Map<string, Set<number>>;
   /** Number of blocked clients for each value type. */
   types: Map<string, number>;
-  /** The `db:key` names of added keys that have blocked clients, in order. */
+  /**
+   * The keys that have become ready and whose blocked clients still have to be served, as `db:key`
+   * names, oldest first.
+   */
   ready: Set<string>;
 }
 

@@ -2,13 +2,13 @@
  * The files of each host, both as the kernel sees them (page cache) and as they would survive a
  * power failure.
  *
- * A file is a name for an inode. An inode holds an immutable value and its size in two versions:
- * last written and last made durable. Killing a process changes nothing here. A power failure
- * discards whatever was neither synced nor written back. `syncFile` syncs content, and
- * `syncDirectory` syncs names.
+ * A file is a name for an inode. An inode holds two versions of the file's content: the one last
+ * written and the one last made durable. Killing a process does not affect its files. A power
+ * failure discards whatever was neither synced nor written back. `syncFile` makes a file's content
+ * durable, and `syncDirectory` makes its name durable.
  *
- * Operations take effect immediately, and the caller accounts for their duration. Source: redis
- * 7.0.15, rdb.c, rdbSave (write, fsync, rename, then fsync of the directory).
+ * Operations take effect immediately, and the caller adds the simulated time that they take.
+ * Source: redis 7.0.15, rdb.c, rdbSave (write, fsync, rename, then fsync of the directory).
  */
 import type { World } from '../kernel/World.ts';
 import type { Extent, Tail } from './Tail.ts';
@@ -26,7 +26,10 @@ export interface Inode {
   durable: FileValue | null;
   /** Time of the last write, in µs. */
   writtenUs: number;
-  /** Data appended after `cached`, or null if the file was never opened for appending. */
+  /**
+   * The data that was appended to the file after the content in `cached`, or null if the file was
+   * never opened for appending.
+   */
   tail: Tail | null;
 }
 
@@ -44,7 +47,10 @@ export interface Disk {
   isFull: boolean;
   /** Injected fault: extra latency of each fsync, in µs. */
   addedSyncUs: number;
-  /** Counts power failures. Operations that started before the last one are discarded. */
+  /**
+   * Number of power failures so far. A background fsync that started before the latest power
+   * failure has no effect.
+   */
   powerCuts: number;
   nextInode: number;
 }

@@ -1,6 +1,9 @@
 /** The data appended to a file, and how much of it is durable. */
 
-/** A prefix of the appended data, as a number of whole items and their bytes. */
+/**
+ * A prefix of the data appended to a file, measured in whole items (such as AOF commands) and in
+ * bytes.
+ */
 export interface Extent {
   count: number;
   bytes: number;
@@ -8,7 +11,10 @@ export interface Extent {
   atUs: number;
 }
 
-/** The appended items, oldest first, in a list that is cheap to copy and can be truncated. */
+/**
+ * The items (such as AOF commands) that were appended to a file, oldest first. The list is cheap to
+ * copy and can be truncated.
+ */
 export interface Items {
   readonly length: number;
   push(item: object): void;

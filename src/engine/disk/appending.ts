@@ -67,8 +67,8 @@ function markNow(tail: Tail, writtenUs: number): void {
 }
 
 /**
- * How much of the appended data is on disk, assuming that the kernel has written back everything
- * that was appended up to time `oldUs`.
+ * Returns how much of a file's appended data is durable, assuming that the kernel has written back
+ * everything that was appended up to time `oldUs`.
  */
 export function writtenBack(tail: Tail, oldUs: number): Extent {
   if (oldUs === Infinity) return { count: tail.count, bytes: tail.bytes, atUs: oldUs };

@@ -52,8 +52,8 @@ export function syncFileLater(
 }
 
 /**
- * First half of the `EventKind.diskDone` handler: makes the value durable, unless the host lost
- * power meanwhile.
+ * The disk's part of handling the `diskDone` event, which ends a background fsync. It makes the
+ * synced content durable, unless the host lost power in the meantime.
  *
  * @returns whether the requesting process is still running and should be notified
  */

@@ -1,6 +1,6 @@
 /**
- * Corrupts the files of a stopped node. It either truncates the tail, as a power failure does on a
- * disk that does not honour fsync, or overwrites a few bytes.
+ * Corrupts the data files of a node that is not running. It either cuts off the end of a file, as a
+ * power failure does on a disk that does not honour fsync, or overwrites a few bytes.
  */
 import { diskOf, type Inode } from '../disk/Disk.ts';
 import type { Process } from '../kernel/Process.ts';

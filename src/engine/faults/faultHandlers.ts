@@ -28,8 +28,8 @@ import { killServer, pauseServer, resumeServer } from '../server/process.ts';
 type Outcome = Result<null, RequestError>;
 
 /**
- * Faults of a process or its machine. The process's state has been validated before the handler
- * runs.
+ * The faults that affect a process or its machine, as opposed to network links. Before such a
+ * fault's handler runs, the process has been checked to be in a state that allows the fault.
  */
 type NodeChange = Extract<FaultInput, { readonly node: NodeIndex }>;
 type LinkChange = Exclude<FaultInput, NodeChange>;
@@ -149,8 +149,9 @@ function applyToNode(world: World, input: NodeChange): Outcome {
 }
 
 /**
- * Checks for errors that the fault table cannot detect, such as an unknown directive or a missing
- * file.
+ * Returns why a fault cannot be applied, for reasons that the fault's definition in
+ * `faults.table.ts` does not cover, such as an unknown directive or a missing file. Returns null if
+ * there is no such reason.
  */
 function whyNot(world: World, process: Process, input: NodeChange): string | null {
   if (input.type === 'disk.tear') return lacksFile(world, process, 'aof');

@@ -1,9 +1,10 @@
 /**
- * Replaces a node's files with those of a real server. The node exits without saving and restarts
- * with the new files.
+ * Replaces a node's data files with files uploaded from a real Redis server. The node exits without
+ * saving and restarts with the new files.
  *
- * The files are fully parsed before anything changes, so corrupt files have no effect. For a node
- * with AOF enabled, an RDB file becomes the AOF's base. An AOF directory enables AOF on the node.
+ * The files are fully parsed before anything changes, so a corrupt upload leaves the node
+ * untouched. If the node has AOF enabled, an uploaded RDB file becomes the AOF's base file.
+ * Uploading an AOF directory enables AOF on the node.
  */
 import { fail, ok, type Result } from '../../base/Result.ts';
 import type { FilesInput, UploadedFile } from '../../protocol/WorldInput.ts';

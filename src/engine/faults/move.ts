@@ -1,7 +1,7 @@
 /**
- * Moves a server to a new address while keeping its files, like a restarted container. Normally it
- * gets another IP. In a live simulation it gets another port, because external clients reach all
- * machines at a single IP.
+ * Moves a server to a new address while keeping its files, like a restarted container. Normally the
+ * server gets another IP. If real external clients can connect to the simulation, it gets another
+ * port instead, because those clients reach all simulated machines at a single IP.
  */
 import { hostIp } from '../../formats/setup/expandSetup.ts';
 import { endpointAt } from '../connections/endpoints.ts';
@@ -10,9 +10,10 @@ import type { Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
 
 /**
- * Gives a process a new IP address or, in a live simulation, a new port.
+ * Gives a process a new IP address or, if `port` is given, a new port.
  *
- * @param port the new port in a live simulation; see `whyNotMove`
+ * @param port the new port, used when real external clients can connect to the simulation; see
+ *   `whyNotMove`
  */
 export function move(world: World, process: Process, port: number | undefined): void {
   if (port === undefined) return moveHost(world, process);
@@ -21,9 +22,9 @@ export function move(world: World, process: Process, port: number | undefined): 
 }
 
 /**
- * Gives the process's machine the first unused IP, which may be one that was released earlier.
- * Clients are assumed to resolve their servers by name, so the new address is added to their
- * endpoints.
+ * Gives the process's machine the first unused IP, which may be one that was released earlier. The
+ * simulated clients are assumed to find their servers through DNS, so they are given the new
+ * address too.
  */
 function moveHost(world: World, { host, port }: Process): void {
   const taken = new Set(world.hosts.map(({ ip }) => ip));

@@ -1,7 +1,8 @@
 /**
- * Makes a host's wall clock jump. Some times that Redis stores as wall-clock values (`mstime`,
- * `time`) are stored here as virtual µs, so they are shifted to appear older or in the future.
- * Event loop timers, which use the monotonic clock, are not affected.
+ * Makes a host's wall clock jump. Redis stores some timestamps as wall-clock values (`mstime`,
+ * `time`), whereas the simulation stores them in virtual µs. Those timestamps are shifted here, so
+ * that after the jump they appear older or in the future, as they would in Redis. Event loop timers
+ * use the monotonic clock and are not affected.
  *
  * Differs from Redis: the ages of bus links and of INFO rate samples ignore the jump and reflect
  * the actual elapsed time.

@@ -5,7 +5,7 @@ import { startServer } from '../server/process.ts';
 import { directivesOf } from '../setup/directives.ts';
 
 /**
- * Starts the server with the run's directives.
+ * Starts the server with the configuration directives from the simulation's setup.
  *
  * @param given command-line directives, which apply to this start only
  */

@@ -4,7 +4,7 @@ import type { ConnectionTable } from '../connections/ConnectionTable.ts';
 /** A cached connection to a target. */
 export interface CachedTarget {
   readonly address: string;
-  /** Index in the connection table. */
+  /** Index of this connection in `MigrateState.connections`. */
   readonly conn: number;
   /** The database selected on the target, or -1 if unknown. */
   db: number;

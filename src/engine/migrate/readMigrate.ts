@@ -52,8 +52,9 @@ export function readMigrate({ world, argv }: Call): MigrateRequest | ErrorReply 
 }
 
 /**
- * Parses a port, or returns -1 if it is invalid. For a number beyond 65,535, the lower 16 bits of
- * its first five digits are used. Source: redis 7.0.15, anet.c, anetTcpGenericConnect.
+ * Parses a port, or returns -1 if it is invalid. As in Redis, a number above 65,535 is cut to its
+ * first five digits and then reduced to 16 bits. Source: redis 7.0.15, anet.c,
+ * anetTcpGenericConnect.
  */
 function portNamed(word: string): number {
   const whole = atoi(word);

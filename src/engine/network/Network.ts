@@ -17,7 +17,7 @@ export const ConnState = { free: 0, connecting: 1, established: 2 } as const;
 /** Flag bits of a socket. */
 export const SocketBit = {
   open: 1,
-  /** The socket is in its process's ready list. */
+  /** The socket is in its process's list of sockets with pending events (the ready list). */
   listed: 2,
   connected: 4,
   connectFailed: 8,
@@ -30,9 +30,12 @@ export const SocketBit = {
   pingpong: 256,
   acceptPending: 512,
   writable: 1024,
-  /** Set on both ends if either belongs to the simulated clients. */
+  /** Set on both sockets of a connection if either one belongs to a simulated client. */
   withClients: 2048,
-  /** Set on both ends if either belongs to an external client. */
+  /**
+   * Set on both sockets of a connection if either one belongs to a real client outside the
+   * simulation.
+   */
   withOutside: 4096,
   /** The socket's owner will write to it at the end of the current event loop iteration. */
   owed: 8192,
@@ -40,8 +43,8 @@ export const SocketBit = {
 
 /**
  * Offsets of the 32-bit fields in a socket's record. The record fills exactly one CPU cache line,
- * because each message touches most fields, and the two million sockets of a thousand nodes do not
- * fit in any CPU cache.
+ * so that handling a message, which touches most fields, costs only one cache miss. This matters
+ * because the two million sockets of a thousand nodes do not fit in any CPU cache.
  */
 export const SocketField = {
   process: 0,
@@ -58,8 +61,8 @@ export const SocketField = {
   heldHead: 7,
   heldTail: 8,
   /**
-   * For display: the number of segments written in the second `sentSecond` and in the one before
-   * it.
+   * Traffic counters for display: the latest virtual second in which the socket sent data, the
+   * number of segments sent in that second, and the number sent in the second before it.
    */
   sentSecond: 9,
   sentThisSecond: 10,
@@ -69,7 +72,10 @@ export const SocketField = {
   generation: 13,
   /** Bytes written but not yet read by the peer application. */
   queuedBytes: 14,
-  /** While the `owed` bit is set: the index of the socket's pending write in its owner's outbox. */
+  /**
+   * Index of this socket's pending write in its owner's list of writes for the end of the event
+   * loop iteration. Valid only while `SocketBit.owed` is set.
+   */
   owedAt: 15,
 } as const;
 export const SOCKET_FIELDS = 16;
@@ -81,8 +87,8 @@ export const SOCKET_FIELDS = 16;
 export const Time = {
   lastArrivalUs: 0,
   /**
-   * For Nagle's algorithm: when everything sent so far will be acknowledged; Infinity while
-   * unknown.
+   * The time at which the ACK for everything sent so far will arrive, or Infinity while that is
+   * unknown. Nagle's algorithm holds data back until then.
    */
   ackDueUs: 1,
   lastSentUs: 2,
@@ -123,14 +129,15 @@ export interface Stall {
 }
 
 /**
- * A network fault. It names nodes, and affects the hosts on which they were running when it was
- * injected.
+ * An active network fault. It is specified in terms of nodes, but applies to the hosts on which
+ * those nodes were running when it was injected.
  */
 export interface NetworkFault extends LinkFault {
   readonly fromHosts: readonly number[];
   readonly toHosts: readonly number[];
   /**
-   * For each host, the sides of this fault (`from`, `to` or both) that it is on, as `Side` bits.
+   * A fault separates two groups of hosts, `from` and `to`. For each host, this array holds the
+   * groups that it belongs to, as `Side` bits.
    */
   readonly sides: Uint8Array;
 }
@@ -139,7 +146,8 @@ export interface Network {
   options: NetworkOptions;
   stream: number;
   /**
-   * Maps `host * 65536 + port` to the listening process, or to `~process` after that has exited.
+   * Maps `host * 65536 + port` to the index of the listening process. After the process has exited,
+   * the entry holds the bitwise complement of its index.
    */
   listeners: Map<number, number>;
   /**
@@ -152,8 +160,8 @@ export interface Network {
   /** The host of the workload's clients. Inter-node latency does not apply to it. */
   clientHost: number;
   /**
-   * The host of external connections, or -2 if there is none. It has no simulated latency, because
-   * the real network already adds latency.
+   * The host that represents real clients outside the simulation, or -2 if there is none. It has no
+   * simulated latency, because the real network already adds latency.
    */
   outsideHost: number;
   /** The real source `ip:port` of each connection whose address differs from its host's. */

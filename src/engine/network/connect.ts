@@ -2,9 +2,9 @@
  * Opens connections: SYN, its retries when packets are dropped, refusal and acceptance.
  *
  * Everything is asynchronous, even on one machine, so a refusal arrives one round trip later. A
- * paused process still accepts connections (its kernel does), and a dead one refuses them. Each SYN
- * resolves its address again. It may reach an unexpected host, or no host, in which case there is
- * no response.
+ * paused process still accepts connections (its kernel does), and a dead one refuses them. The
+ * destination host is looked up by IP for every SYN, because IPs can be reassigned. If no host has
+ * the IP, the SYN gets no response.
  */
 import type { CutPlane } from '../../protocol/WorldInput.ts';
 import { EventKind } from '../kernel/EventKind.ts';
@@ -29,8 +29,8 @@ const SYN_TIMEOUT_US = 1_000_000;
  */
 const SYN_LINEAR = 4;
 /**
- * Total retries, including the doubling ones (net.ipv4.tcp_syn_retries). The last SYN is sent after
- * 67 s, and the connect fails after 131 s.
+ * Total number of SYN retries: those at the initial timeout plus six with a doubling timeout
+ * (net.ipv4.tcp_syn_retries). The last SYN is sent after 67 s, and the connect fails after 131 s.
  */
 const SYN_RETRIES = SYN_LINEAR + 6;
 
@@ -96,8 +96,9 @@ function synAgainUs(atUs: number, attempt: number): number {
 }
 
 /**
- * The response that a SYN would get: none, a prompt refusal, or `other` (an acceptance or a slow
- * refusal).
+ * The response that a SYN would get. `silence` means no response, `refusal` means a reset that
+ * arrives promptly, and `other` means that the connection is accepted or that the reset arrives
+ * late.
  */
 export const SynResponse = { silence: 0, refusal: 1, other: 2 } as const;
 const PROMPT_US = 20_000;

@@ -25,7 +25,10 @@ export function addFault(world: World, fault: Omit<LinkFault, 'id' | 'sinceUs'>)
   return id;
 }
 
-/** The active faults, as they were requested. */
+/**
+ * Lists the active network faults in terms of nodes, without the internal fields that map them to
+ * hosts.
+ */
 export function linkFaults(world: World): readonly LinkFault[] {
   return world.net.faults.map(
     ({ fromHosts: _from, toHosts: _to, sides: _sides, ...fault }) => fault,
@@ -88,7 +91,10 @@ function distanceUs(
   return isClient ? 0 : sites.latencyUs;
 }
 
-/** The delay that sites and `slow` faults add between two hosts, in µs. */
+/**
+ * The extra delay between two hosts, in µs: the latency between their sites (data centres) plus the
+ * delay of any `slow` network faults.
+ */
 export function addedLatencyUs(net: Network, from: number, to: number): number {
   let added = distanceUs(net, from, to);
   for (const fault of net.faults) {
@@ -98,7 +104,8 @@ export function addedLatencyUs(net: Network, from: number, to: number): number {
 }
 
 /**
- * Packet loss between two hosts in permille: the higher of the network's own and the worst fault's.
+ * Packet loss between two hosts, in permille. It is the network's configured loss rate or the
+ * highest rate of any `lossy` fault between the hosts, whichever is greater.
  */
 export function lossPermille(net: Network, from: number, to: number): number {
   let loss = net.options.lossPermille;
@@ -117,8 +124,8 @@ function isBetween(net: Network, fault: NetworkFault, from: number, to: number):
 }
 
 /**
- * The sides of a network fault that a host is on, as `Side` bits. If the fault includes the
- * clients, their host is on the `to` side.
+ * Returns which of a network fault's two groups (`from`, `to`) a host belongs to, as `Side` bits.
+ * If the fault includes the clients, their host belongs to the `to` group.
  */
 function sidesOf(net: Network, { sides, clients }: NetworkFault, host: number): number {
   if (host === net.clientHost || host === net.outsideHost) return clients ? Side.to : 0;

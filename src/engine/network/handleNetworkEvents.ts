@@ -1,4 +1,7 @@
-/** Registers the handlers of network events. One call for each thread is enough. */
+/**
+ * Registers the handlers of network events. It needs to be called only once in each thread that
+ * runs simulations.
+ */
 import { handleEvents } from '../kernel/dispatch.ts';
 import { EventKind } from '../kernel/EventKind.ts';
 import { onNetAccept, onNetConnected, onNetSyn, onNetSynRetry } from './connect.ts';

@@ -3,9 +3,9 @@
  *
  * Linux keeps timers in hierarchical wheels. A wait below 63 jiffies is rounded up to the next
  * jiffy, a longer wait to a multiple of 8 jiffies, a wait of 504 or more to a multiple of 64, and
- * so on. A timer always fires after the requested time. So a SYN retry after 1 s is sent 1.004 to
- * 1.036 s after the first SYN, and then every 1.024 s. A retry therefore just misses a link that
- * Redis's cron drops after 1, 2 or 5 s.
+ * so on. A timer always fires later than requested. So a SYN retry after 1 s is sent 1.004 to 1.036
+ * s after the first SYN, and then every 1.024 s. If Redis's cron gives up on a connect after 1, 2
+ * or 5 s, the retry that was nominally due at that time comes slightly too late.
  *
  * Source: Linux, kernel/time/timer.c, calc_wheel_index; measured on 6.18. Rule NT20 in
  * network/SPEC.md.
@@ -16,7 +16,7 @@ export const JIFFY_US = 4_000;
 /** Waits of at least this many jiffies go to the second level of the kernel's timer wheel. */
 const SECOND_WHEEL = 63;
 /**
- * Each level of the kernel's timer wheel is coarser than the previous level by this power of two.
+ * Each level of the kernel's timer wheel is 2^COARSER (8) times coarser than the previous level.
  */
 const COARSER = 3;
 

@@ -90,9 +90,10 @@ function queueingUs(world: World, from: number, bytes: number): number {
 }
 
 /**
- * The maximum extra delay of a lost segment, in µs. Each further loss of the segment doubles its
- * delay. The cap exists because, on a link that loses only some segments, the ACKs of later
- * segments make Linux retransmit within a round trip. A longer delay could also outlast the fault.
+ * The cap on the retransmission delay of a segment on a lossy link, in µs. The delay doubles each
+ * time the segment is lost again. It is capped because, on a link that loses only some segments,
+ * the ACKs of later segments make Linux retransmit within a round trip. Without the cap, the delay
+ * could also last longer than the fault itself.
  */
 const LATE_MAX_US = 1_600_000;
 

@@ -30,8 +30,8 @@ export function resolveName(world: World, name: string): Resolved {
 }
 
 /**
- * The address of the named machine, even if the name no longer resolves. For the trace and for
- * display. Any other name is returned unchanged.
+ * Returns the IP of the machine with this host name, even if a DNS fault keeps the name from
+ * resolving. It is used for the trace and for display. An unknown name is returned unchanged.
  */
 export function addressNamed(world: World, name: string): string {
   if (isIp(name)) return name;

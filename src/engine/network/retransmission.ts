@@ -25,8 +25,8 @@ export function retryLater(world: World, socket: number, { tries, timeoutUs }: S
 }
 
 /**
- * The time and number of the next retransmission of a segment whose attempts have all failed so
- * far. The returned `atUs` is Infinity if the kernel has given up.
+ * The time and attempt number of the next retransmission of a segment whose attempts have all
+ * failed so far.
  *
  * @returns `atUs` is Infinity if the kernel has given up
  */

@@ -20,9 +20,9 @@ const directories = new WeakMap<readonly Host[], Directory>();
 
 /**
  * The host that a packet from `from` to this address reaches, or `NONE` if no host has the IP and
- * the packet is dropped. A loopback address refers to the sender's own host. Nodes that external
- * clients can reach share one IP; in that case the result is the host that listens, or last
- * listened, on the port.
+ * the packet is dropped. A loopback address refers to the sender's own host. When real external
+ * clients can connect to the simulation, the nodes share one IP. The result is then the host that
+ * listens, or last listened, on the port.
  */
 export function hostAt(world: World, from: number, ip: string, port: number): number {
   const hosts = hostsWith(world, ip);
@@ -51,7 +51,10 @@ export function isLoopback(ip: string): boolean {
   return ip.startsWith('127.') || ip === '::1';
 }
 
-/** Interns an IP, because socket records hold only numbers. */
+/**
+ * Returns the number that stands for an IP string, assigning a new one if needed. Socket records
+ * can hold only numbers.
+ */
 export function ipNumber({ ips, ipNumbers }: Network, ip: string): number {
   const known = ipNumbers.get(ip);
   if (known !== undefined) return known;

@@ -27,7 +27,7 @@ const ONCE =
 
 /**
  * Combined size of the sender's and receiver's kernel socket buffers: about 4 MB, as measured on
- * the host on which the real runs were recorded.
+ * the machine that was used to record the behaviour of real Redis servers.
  */
 export const SOCKET_BUFFER_BYTES = 4_194_304;
 
@@ -67,7 +67,10 @@ export function raise(world: World, socket: number, bits: number): void {
   );
 }
 
-/** Takes the socket off the ready list and reports its bits; one-time events are cleared. */
+/**
+ * Takes the socket off its process's ready list and returns its `SocketBit` flags. Flags for
+ * one-time events are cleared.
+ */
 export function takeEvents(net: Network, socket: number): number {
   const { words } = net;
   const at = socket * SOCKET_FIELDS + SocketField.bits;
@@ -130,7 +133,10 @@ const EVENTFUL =
   SocketBit.acceptPending |
   SocketBit.writable;
 
-/** An open socket's only unread segment, if it has no other events; otherwise `NONE`. */
+/**
+ * Returns the socket's unread segment if the socket is open, has exactly one such segment and has
+ * no other pending events. Otherwise returns `NONE`.
+ */
 export function loneSegment({ words }: Network, socket: number): number {
   const row = socket * SOCKET_FIELDS;
   const bits = words[row + SocketField.bits] as number;
@@ -142,7 +148,10 @@ export function loneSegment({ words }: Network, socket: number): number {
   return isLone ? seg : NONE;
 }
 
-/** Reads the segment from `loneSegment`, as `takeEvents` and `readSegments` would. */
+/**
+ * Reads a socket's only unread segment, as found by `loneSegment`. It is a fast path with the same
+ * effect as `takeEvents` followed by `readSegments`.
+ */
 export function takeLoneSegment(world: World, socket: number, seg: number): unknown {
   const { net } = world;
   const { words } = net;

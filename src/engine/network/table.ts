@@ -102,7 +102,10 @@ export function freeSegment(net: Network, seg: number): void {
   net.segFree = seg;
 }
 
-/** Appends to a socket's list of unread (`recvHead`) or held (`heldHead`) segments. */
+/**
+ * Appends a segment to one of a socket's two queues: received but unread segments (`recvHead`), or
+ * written but not yet transmitted segments (`heldHead`).
+ */
 export function appendSegment(
   net: Network,
   socket: number,

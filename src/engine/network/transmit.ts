@@ -2,11 +2,12 @@
  * Transmits written segments: Nagle's algorithm, latency, dropped packets and the kernel's
  * retransmissions.
  *
- * ACKs are computed rather than sent: a direction's `ackDueUs` is when its sender will know that
- * everything arrived. In "pingpong" mode (the receiver usually replies immediately), Linux delays
- * an ACK by up to 40 ms unless it sends data first. A delayed ACK that has to be sent without data
- * ends that mode. Redis's outbound bus links do not set TCP_NODELAY, so a second packet waits for
- * the ACK of the first. This causes the 40 ms delay in rules NT3 and NT4 of SPEC.md.
+ * ACKs are not simulated as packets. Instead, each sending socket stores the time at which its ACK
+ * would arrive (`ackDueUs`). In Linux's "pingpong" mode (the receiver usually replies immediately),
+ * an ACK is delayed by up to 40 ms so that it can travel with the reply. A delayed ACK that has to
+ * be sent without data ends that mode. Redis's outbound bus links do not set TCP_NODELAY, so a
+ * second packet waits for the ACK of the first. This causes the 40 ms delay in rules NT3 and NT4 of
+ * SPEC.md.
  */
 import { isOutside } from '../../protocol/deployment.ts';
 import { EventKind } from '../kernel/EventKind.ts';
@@ -89,8 +90,8 @@ function noteSent(world: World, socket: number, atUs: number): void {
 }
 
 /**
- * Records that the sender in this direction gets its ACK at `atUs`. Data that Nagle's algorithm is
- * holding back is sent at that time.
+ * Records that the sending socket `direction` receives its ACK at `atUs`. Data that Nagle's
+ * algorithm is holding back is sent at that time.
  */
 function acknowledge(world: World, direction: number, atUs: number): void {
   const { net } = world;
@@ -146,9 +147,9 @@ function launch(world: World, socket: number, seg: number, atUs: number): void {
 }
 
 /**
- * Sends a TCP reset when data arrives for a closed socket. For external clients the reset follows
- * the data sent earlier, so that they do not lose an error message. Differs from Redis: within the
- * simulation the reset is instant and overtakes that data.
+ * Sends a TCP reset when data arrives for a closed socket. A real external client gets the reset
+ * after any data that is still in flight to it, so that it does not miss an error message. Differs
+ * from Redis: a simulated peer gets the reset instantly, ahead of that data.
  */
 function answerWithReset(world: World, socket: number): void {
   const { net } = world;
@@ -236,9 +237,9 @@ function getsThrough(world: World, socket: number, seg: number): boolean {
 }
 
 /**
- * Whether a sender that receives no ACKs can still transmit. It can until its congestion window is
- * full or its first timeout expires (rule NT14 in network/SPEC.md). With Nagle's algorithm, it
- * waits for the first ACK instead.
+ * Whether a sender that receives no ACKs can still transmit. It can do so until its congestion
+ * window is full or its first timeout expires (rule NT14 in network/SPEC.md). A sender that uses
+ * Nagle's algorithm cannot, because it waits for the ACK of its first segment.
  */
 function isWithinWindow(net: Network, socket: number): boolean {
   const stalled = net.stalls.get(socket);

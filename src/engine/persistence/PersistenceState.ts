@@ -81,7 +81,8 @@ export interface PersistenceState {
   lastBgsaveOk: boolean;
   lastBgsaveTryUnix: number;
   /**
-   * When the server last warned that it applies writes that it cannot persist, in wall-clock ms.
+   * The wall-clock time in ms at which the server last logged a warning that it is applying writes
+   * that it cannot persist.
    */
   warnedMs: number;
   /** Duration of the last BGSAVE in seconds, or -1 if there has been none. */
@@ -128,8 +129,8 @@ export function createPersistence(_world: World, server: ServerState): void {
 }
 
 /**
- * Callbacks that notify replication of persistence events. They are stored in the module, never in
- * the state.
+ * Callbacks that notify replication of persistence events. They are held in a module-level
+ * variable, because the simulation state must not contain functions.
  */
 export interface PersistenceWatcher {
   /** The replication fields for an RDB written now, or null if there are none. */
@@ -140,7 +141,7 @@ export interface PersistenceWatcher {
   readonly pipeReadable: (world: World, server: ServerState) => void;
   /** Called during a load, before each chunk of the file except the first. */
   readonly loadGoesOn: (world: World, server: ServerState) => void;
-  /** Whether a starting server is a replica according to its own configuration. */
+  /** Whether a server that is starting up is configured as a replica. */
   readonly bootsAsReplica: (server: ServerState) => boolean;
   /** Called when the startup load has finished. `image` is null if there was no file. */
   readonly booted: (world: World, server: ServerState, image: RdbImage | null) => void;

@@ -22,11 +22,11 @@ import { persistenceWatcher, type ForkedChild, type RdbImage } from './Persisten
 import { captureRdb, saveWorkUs } from './rdbImage.ts';
 
 /**
- * The time in µs that a child spends releasing its memory, from its last instruction until it
- * becomes a zombie. It is tuned so that a replica's first ACK arrives after the child has exited
- * (the race in rule RP22 in replication/SPEC.md) as often as on real servers. There, the ACK
- * arrived too early in 9 of 12 runs with an empty dataset, in 6 of 12 with 1000 keys, and never
- * with 100,000 keys.
+ * The time in µs that a forked child spends releasing its memory, from its last instruction until
+ * it becomes a zombie. It decides the race between the child's exit and a replica's first ACK (rule
+ * RP22 in replication/SPEC.md), and is tuned to match real servers. On those, the ACK arrived
+ * before the child's exit in 9 of 12 runs with an empty dataset, in 6 of 12 with 1000 keys, and
+ * never with 100,000 keys.
  */
 const EXIT_MIN_US = 50;
 const EXIT_SPREAD_US = 2_400;
@@ -161,7 +161,10 @@ export function storeImage(world: World, server: ServerState, image: RdbImage): 
  */
 const STREAM_BYTES = 4_096;
 
-/** Like `rdbSave`, but without charging any time. Returns false if the disk is full. */
+/**
+ * Writes an RDB file to disk and logs the result, without adding simulated CPU time to the server
+ * as `rdbSave` does. Returns false if the disk is full.
+ */
 export function saveImage(world: World, server: ServerState, image: RdbImage): boolean {
   const isSaved = storeImage(world, server, image);
   if (isSaved) log(world, server, 'notice', 'DB saved on disk');
@@ -206,8 +209,8 @@ function logChildEnd(world: World, server: ServerState, { target, outcome }: For
 }
 
 /**
- * Updates the save statistics. A save for replication counts like any other, but a socket transfer
- * records only its duration.
+ * Updates the save statistics after a child has exited. A save to disk for replication counts like
+ * any other save. For a diskless transfer, only the duration is recorded.
  */
 function countSave(server: ServerState, child: ForkedChild): void {
   const { persistence } = server;

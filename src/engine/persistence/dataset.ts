@@ -29,8 +29,8 @@ export interface DatasetSnapshot {
   /** Size of the libraries, keys and values in an RDB, excluding its header and trailer. */
   readonly rdbBytes: number;
   /**
-   * Identifies the writes that the snapshot contains, for the ledger of acknowledged writes. Absent
-   * in uploaded files.
+   * Identifies the client writes that the snapshot contains, so that the simulation can detect lost
+   * writes. Absent in uploaded files.
    */
   readonly provenance?: Provenance;
   /** The read-only keyspace snapshot. */

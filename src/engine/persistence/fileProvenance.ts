@@ -1,6 +1,6 @@
 /**
- * Tracks which writes an RDB or AOF file contains, even after it was converted to raw bytes to be
- * corrupted.
+ * Determines which client writes an RDB or AOF file contains, so that lost writes can be detected.
+ * This also works for a file that a corruption fault has converted to raw bytes.
  */
 import { diskOf, writeFile, type Inode } from '../disk/Disk.ts';
 import type { World } from '../kernel/World.ts';
@@ -24,8 +24,8 @@ export function rawProvenance({ stamps }: RawFile): Provenance {
 }
 
 /**
- * Replaces a file with modified bytes. It keeps the write log positions of the commands that still
- * end within those bytes.
+ * Replaces a file's content with corrupted or truncated bytes. For the commands that still end
+ * within the new length, it keeps the record of which client writes they represent.
  */
 export function overwriteWithBytes(world: World, host: number, path: string, text: string): void {
   const inode = diskOf(world, host).names.get(path);

@@ -1,8 +1,8 @@
 /**
- * Loads a dataset. The main thread serves its sockets only after every 2 MiB, so replies
- * (`-LOADING`) come in bursts, and no cron runs meanwhile.
+ * Loads an RDB dataset in chunks of 2 MiB. The main thread serves its sockets only between chunks,
+ * so replies (`-LOADING`) come in bursts. No cron runs during the load.
  *
- * Each part is loaded in one event loop iteration, which then schedules the next. Source: redis
+ * Each chunk is loaded in one event loop iteration, which then schedules the next. Source: redis
  * 7.0.15, rdb.c, rdbLoadProgressCallback; networking.c, processEventsWhileBlocked.
  */
 import { pathOf, readFile } from '../disk/Disk.ts';
@@ -64,8 +64,9 @@ export function beginLoading(world: World, server: ServerState, image: RdbImage)
 }
 
 /**
- * Enters the loading state. With purpose `socket`, the socket's reader drives the load. With
- * `isAsync`, the old data is served meanwhile. Source: rdb.c, startLoading.
+ * Puts the server into the loading state. If `purpose` is `socket`, the load advances as data
+ * arrives from the master. If `isAsync` is set, the server keeps serving its old data during the
+ * load. Source: rdb.c, startLoading.
  */
 export function startLoading(
   world: World,

@@ -1,6 +1,6 @@
 /**
- * Code shared by RDB and AOF loading: event loop iterations without a cron, and making the server
- * ready at the end.
+ * Code shared by RDB and AOF loading. It runs the event loop without the cron while the load lasts,
+ * and makes the server ready for clients afterwards.
  *
  * Source: redis 7.0.15, networking.c, processEventsWhileBlocked; server.c, main.
  */

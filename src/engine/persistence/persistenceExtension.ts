@@ -74,12 +74,15 @@ const AOF_DIRECTIVE = /^(append|aof-|auto-aof|no-append)/;
  * last.
  */
 const LOAD_STEP = 95;
-/** Scheduled saves run after replication's cron, which may need to fork first. */
+/**
+ * The position of the task that starts a scheduled BGSAVE within serverCron. It runs after the
+ * replication cron, so that a fork for a waiting replica takes precedence.
+ */
 const SCHEDULED_SAVE_CRON = CronOrder.replication + 5;
 
 /**
- * Validates `save`: pairs of seconds (at least 1) and changes. An empty value disables automatic
- * saving.
+ * Validates the `save` directive, which consists of `<seconds> <changes>` pairs. The seconds must
+ * be at least 1. An empty value disables automatic saving.
  */
 function checkSave(value: string): Result<string> {
   const split = splitAtSpaces(value);

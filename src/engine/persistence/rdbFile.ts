@@ -26,7 +26,10 @@ export function rdbFileBytes(content: RdbContent): number {
   return rdbHeader(content).length + content.dataset.rdbBytes + END.length + CHECKSUM_BYTES;
 }
 
-/** Yields the file in order, in chunks of about 64 KB. The last ones are shorter. */
+/**
+ * Yields the bytes of the RDB file in order, in chunks of about 64 KB. The final chunks may be
+ * shorter.
+ */
 export function* rdbFilePieces(content: RdbContent): IterableIterator<string> {
   const checksum = new Crc64();
   for (const piece of checkedPieces(content)) {

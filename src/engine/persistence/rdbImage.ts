@@ -1,7 +1,7 @@
 /**
- * The simulation's form of an RDB: a frozen dataset with its exact header fields and size. It is
- * serialized only when it leaves the simulation (`rdbFile.ts`). Source: redis 7.0.15, rdb.c,
- * rdbSaveRio, rdbSaveInfoAuxFields.
+ * The simulation's in-memory form of an RDB file: an immutable dataset with the file's exact header
+ * fields and size. It is converted to bytes only when the actual bytes are needed, such as for an
+ * export (`rdbFile.ts`). Source: redis 7.0.15, rdb.c, rdbSaveRio, rdbSaveInfoAuxFields.
  */
 import { configNumber, configText } from '../server/config.ts';
 import { machineProfile } from '../server/MachineProfile.ts';
@@ -30,7 +30,10 @@ export function captureRdb(server: ServerState, isEmpty = false, isAofBase = fal
   return { bytes: rdbFileBytes(shared), shared };
 }
 
-/** Time to serialise an RDB in µs, from its keys and kilobytes. */
+/**
+ * The time in µs that a server needs to write an RDB, estimated from the number of keys and the
+ * size in kilobytes.
+ */
 export function saveWorkUs(server: ServerState, image: RdbImage): number {
   const profile = machineProfile(server.machine);
   const kilobytes = image.bytes / 1024;
@@ -57,7 +60,10 @@ export function loadWorkUs(server: ServerState, image: RdbImage): number {
   return work + kilobytes * profile.loadPerKilobyteUs + keys * delayUs(server, 'key-load-delay');
 }
 
-/** The per-key delay that a test directive adds, in µs. A negative value -n means 1/n µs. */
+/**
+ * The delay in µs that a testing directive such as `rdb-key-save-delay` adds for each key. A
+ * negative setting -n means 1/n µs.
+ */
 function delayUs(server: ServerState, name: string): number {
   const set = configNumber(server, name);
   return set < 0 ? -1 / set : set;

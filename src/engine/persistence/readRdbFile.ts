@@ -71,8 +71,9 @@ interface Reading {
 }
 
 /**
- * Returns the dataset, or the log lines with which redis-server refuses to start. Its `bytes` cover
- * only the dataset, because AOF commands may follow.
+ * Parses an RDB file. Returns its content, or the log lines with which redis-server would refuse to
+ * start. The result's `bytes` is the length of the RDB data only, because AOF commands may follow
+ * it.
  */
 export function readRdbFile(server: ServerState, text: string): Result<RdbImage, string[]> {
   const reader = new RdbReader(text);

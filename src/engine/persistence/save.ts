@@ -85,8 +85,9 @@ function mayRetry({ persistence, unixtime }: ServerState): boolean {
 }
 
 /**
- * Cron task that starts a save for the first rule that is due. A rule is due after strictly more
- * than its number of seconds and at least its number of changes.
+ * Cron task that starts a BGSAVE if a `save <seconds> <changes>` rule is due. A rule is due when
+ * more than `seconds` have passed since the last save and there have been at least `changes`
+ * changes.
  */
 export function saveByRule(world: World, server: ServerState): void {
   const { persistence } = server;

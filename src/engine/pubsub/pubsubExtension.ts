@@ -10,8 +10,8 @@ import { subscribeRows } from './subscribeCommands.ts';
 export const pubsubExtension: ServerExtension = {
   name: 'pubsub',
   commands: [...subscribeRows, ...publishRows, ...pubsubRows],
-  // `isIdle` is always true, so the fast path for ordinary clients skips this check. Such clients
-  // have no subscriptions.
+  // `isIdle` is always true, so the fast path for ordinary clients skips this check. That is safe
+  // because a client with subscriptions never takes the fast path.
   gates: [{ at: GateOrder.pubsubContext, gate: contextGate, isIdle: () => true }],
   onClientClosed: (_world, server, client) => unsubscribeFromAll(server, client),
   onClientReset: unsubscribeFromAll,

@@ -40,8 +40,8 @@ function join(call: Call, kind: SubscriptionKind): ErrorReply | NoReply {
 }
 
 /**
- * Unsubscribes from the named channels, or from all of them, oldest first. If there are none, it
- * still sends one message.
+ * Unsubscribes the client from the named channels or patterns. If none are named, it ends all
+ * subscriptions of this kind, oldest first. A client that has none still gets one reply.
  */
 function leave(call: Call, kind: SubscriptionKind): NoReply {
   const { server, client, argv } = call;
@@ -51,7 +51,10 @@ function leave(call: Call, kind: SubscriptionKind): NoReply {
   return NO_REPLY;
 }
 
-/** Ends one subscription, if it exists, and sends the client its remaining count. */
+/**
+ * Ends one subscription, if it exists, and sends the client the unsubscribe message with its number
+ * of remaining subscriptions.
+ */
 export function leaveOne(
   server: ServerState,
   client: Client,
@@ -73,8 +76,9 @@ function replyUnsubscribed(
 }
 
 /**
- * Builds the command table entry of a shard channel command. Shard channels are hashed like keys,
- * so they use the command's key positions.
+ * Builds the command table entry of a shard channel command, such as SSUBSCRIBE. Shard channels map
+ * to hash slots just as keys do, so the entry finds its channel arguments at the command's key
+ * positions.
  */
 function shardRow(name: string, run: CommandSpec['run']): CommandSpec {
   const row = commandRow(name, run);

@@ -65,8 +65,8 @@ export interface ReplicaOfUs {
   /** Stream offset of the next byte to send. */
   nextOffset: number;
   /**
-   * Bytes of the next command that the replica already has, after a PSYNC to the middle of a
-   * command.
+   * Number of leading bytes of the next command to skip, because the replica already has them. It
+   * is nonzero only after a PSYNC to an offset in the middle of a command.
    */
   skipBytes: number;
   /**
@@ -101,8 +101,8 @@ declare module '../server/Client.ts' {
 }
 
 /**
- * The state that is kept for a partial resync. It describes the master that we lost, or ourselves
- * if we have just become a replica.
+ * The replication ID and offset that a disconnected replica keeps for a partial resync. They are
+ * those of the lost master. A master that has just become a replica stores its own instead.
  */
 export interface CachedMaster {
   replId: string;
@@ -114,8 +114,9 @@ export interface CachedMaster {
 /** An incoming RDB transfer. */
 export interface Transfer {
   /**
-   * Where the bytes go: to a file first, or directly into memory, either replacing the old data or
-   * alongside it.
+   * Where the replica puts the received RDB. `disk` writes it to a file first. `memory` loads it
+   * directly, replacing the old data. `swap` loads it directly while keeping the old data until the
+   * load succeeds.
    */
   target: 'disk' | 'memory' | 'swap';
   /** The RDB that is being received, known once its first chunk has arrived. */
@@ -125,7 +126,10 @@ export interface Transfer {
    * load from a file, the time at which loading began. Both are in virtual µs.
    */
   parsedUs: number;
-  /** The announced size: -1 before the first line, or 0 for a transfer with an EOF marker. */
+  /**
+   * The RDB size that the master announced, in bytes. It is -1 until the announcement arrives, and
+   * 0 for a diskless transfer that ends with an EOF marker instead.
+   */
   size: number;
   received: number;
   image: RdbImage | null;
@@ -177,7 +181,10 @@ export interface ReplicationState {
   noReplicasUnix: number;
   goodReplicas: number;
   cronLoops: number;
-  /** Whether a WAIT blocked in this iteration, so that ACKs must be requested before sleeping. */
+  /**
+   * Whether a client blocked in WAIT during this event loop iteration, so that the replicas must be
+   * sent GETACK before the loop sleeps.
+   */
   isAckWanted: boolean;
   /** The snapshot that a child is writing directly to the replicas' sockets. */
   pipe: Pipe | null;
@@ -223,13 +230,13 @@ export interface ReplicationState {
   downUnix: number;
   newlineUnix: number;
   /**
-   * For the ledger: the process that this replica has synced with since its master was set, or -1.
-   * It is kept after a promotion.
+   * The process with which this replica has synced since its master was set, or -1 if there is
+   * none. The value is kept after a promotion. It is used only to analyze lost writes.
    */
   syncedWith: number;
   /**
    * True if the server deleted keys without propagating the deletion, and has not loaded another
-   * node's data since. Used only by the checkers.
+   * node's data since. Used only by the simulation's consistency checks.
    */
   lacksKeys: boolean;
   /**

@@ -1,8 +1,9 @@
 /**
- * Executes the master's replication stream. Its commands run like any client's, except that some
- * checks do not apply to them. The offset advances by each command's size, or at EXEC for a whole
- * transaction. The commands are then forwarded to our own replicas and backlog. Source: redis
- * 7.0.15, networking.c, commandProcessed; replication.c, replicationFeedStreamFromMasterStream.
+ * Executes the master's replication stream on a replica. The master's commands run like any
+ * client's, except that some checks do not apply to them. The replication offset advances by the
+ * size of each command; for a transaction, it advances only at EXEC. The commands are then
+ * forwarded to our own replicas and backlog. Source: redis 7.0.15, networking.c, commandProcessed;
+ * replication.c, replicationFeedStreamFromMasterStream.
  */
 import type { World } from '../kernel/World.ts';
 import { readSegments } from '../network/sockets.ts';
@@ -56,8 +57,8 @@ export function executeQueue(world: World, server: ServerState, master: Client):
     if (world.servers[server.process] !== server) return;
     // A client pause has postponed the command. It is queued again when the pause ends.
     if (master.blocked !== null) break;
-    // Check that this is still our master, because the command may have ended replication. A
-    // REPLICAOF in the replication stream makes no sense, but it can occur.
+    // Check that this client is still our master, because the command may have ended replication.
+    // That happens in the unusual case of a REPLICAOF command in the replication stream.
     if (replication.master === master) commandProcessed(world, server, master, command);
   }
   dropFirst(queue, done);

@@ -3,9 +3,10 @@
  * can do a partial resync.
  *
  * Redis stores it in blocks that the replicas' output buffers share. Trimming drops whole blocks,
- * so the backlog exceeds its size by up to one block, and a slow replica pins the data that it has
- * not been sent. Here the commands are in a queue, and blocks serve only for accounting. Source:
- * redis 7.0.15, replication.c, feedReplicationBuffer, incrementalTrimReplicationBacklog.
+ * so the backlog exceeds its configured size by up to one block. Blocks that a slow replica has not
+ * been sent yet cannot be trimmed. The simulation stores the commands in a queue and tracks blocks
+ * only to reproduce this trimming and the memory usage. Source: redis 7.0.15, replication.c,
+ * feedReplicationBuffer, incrementalTrimReplicationBacklog.
  */
 import { withCopyLayout } from '../../base/stateCopy.ts';
 import type { Command } from '../server/Command.ts';
@@ -110,8 +111,8 @@ export function growBlocks(backlog: Backlog, bytes: number, offset: number, limi
 }
 
 /**
- * Payload size of a new block: bounded by the backlog's size and rounded up to jemalloc's size
- * class.
+ * The payload size of a new backlog block, in bytes. It is at least 16 KB, is otherwise capped at a
+ * sixteenth of repl-backlog-size, and is rounded up to a jemalloc size class.
  */
 export function blockBytes(left: number, limit: number): number {
   const most = Math.max(Math.floor(limit / 16), BLOCK_BYTES_MIN);
@@ -121,8 +122,8 @@ export function blockBytes(left: number, limit: number): number {
 }
 
 /**
- * Whether nothing can be trimmed, because removing the oldest block would leave the backlog no
- * longer than `limit`.
+ * Whether the backlog needs no trimming. The oldest block is removed only if the remaining blocks
+ * would still hold more than `limit` bytes.
  */
 export function isWithin(backlog: Backlog, limit: number): boolean {
   return backlog.histlen - (backlog.blocks[0]?.used ?? 0) <= limit;
@@ -200,8 +201,9 @@ export function backlogBytes(backlog: Backlog | null): number {
 }
 
 /**
- * The part of `bytes` that is due to lagging replicas. It does not count towards eviction. Source:
- * redis 7.0.15, evict.c, freeMemoryGetNotCountedMemory.
+ * The part of the replication buffers' memory (`bytes`) that exceeds the backlog size because
+ * replicas are lagging. It does not count towards maxmemory. Source: redis 7.0.15, evict.c,
+ * freeMemoryGetNotCountedMemory.
  */
 export function uncountedBytes(bytes: number, limit: number): number {
   if (bytes <= limit) return 0;

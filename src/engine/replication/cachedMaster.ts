@@ -50,7 +50,10 @@ export function createMasterClient(
   return client;
 }
 
-/** Handles a lost master connection by closing its client, which caches the master. */
+/**
+ * Handles a lost connection to the master by closing the master's client. Closing it saves the
+ * replication ID and offset for a later partial resync.
+ */
 export function loseMaster(world: World, server: ServerState, reason: string): void {
   const { replication } = server;
   const { master } = replication;
@@ -91,8 +94,9 @@ export function onMasterClosed(world: World, server: ServerState, client: Client
 }
 
 /**
- * Caches our own replication state, so that we can offer it for a partial resync as a replica (rule
- * RP9). This includes state restored from an RDB file (rule RP38). Source: replication.c,
+ * Stores our own replication ID and offset as the cached master, so that we can request a partial
+ * resync after becoming a replica (rule RP9 in replication/SPEC.md). It is also used for an ID and
+ * offset restored from an RDB file (rule RP38). Source: replication.c,
  * replicationCacheMasterUsingMyself.
  *
  * @param db the database that the stream had selected

@@ -21,7 +21,10 @@ function changeReplId({ world, server }: Call): Reply {
 
 const FAILED = error('ERR failed to restart the server. Check server logs.');
 
-/** Saves if there are save rules, exits, and restarts after the given ms. */
+/**
+ * DEBUG RESTART: saves if there are save rules, exits, and starts again after the optional delay in
+ * ms.
+ */
 function restart({ world, server, argv }: Call): Reply | NoReply {
   const delayMs = argv.length > 2 ? readInteger(argv[2] as string) : 0;
   if (typeof delayMs !== 'number') return delayMs;

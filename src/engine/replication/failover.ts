@@ -184,8 +184,8 @@ const ABORT_TEXTS = {
 } as const;
 
 /**
- * Aborts the failover. A master that already replicates from the failover target becomes a master
- * again, with a new replication ID. Source: replication.c, abortFailover.
+ * Aborts a FAILOVER. If this server has already become a replica of the failover target, it becomes
+ * a master again, with a new replication ID. Source: replication.c, abortFailover.
  */
 export function abortFailover(
   world: World,

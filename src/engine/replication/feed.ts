@@ -42,8 +42,9 @@ const SEGMENT_BYTES = 16_384;
 const RECENT_MAX = 4;
 
 /**
- * The `onPropagate` hook. Only a top-level master with a backlog generates a stream. Source:
- * replication.c, replicationFeedSlaves.
+ * Appends a propagated write to the replication stream (the `onPropagate` hook). It does nothing on
+ * a replica, which forwards its master's stream instead, or on a master that has no backlog.
+ * Source: replication.c, replicationFeedSlaves.
  */
 export function feedReplicas(
   world: World,

@@ -41,13 +41,13 @@ import {
 /** PROTO_IOBUF_LEN: the size of one read from the file or pipe. */
 const PART_BYTES_MIN = 16_384;
 /**
- * Maximum number of chunks in an RDB transfer. A larger RDB uses larger chunks, with the same total
- * cost.
+ * Maximum number of chunks into which the simulation splits an RDB transfer. A larger RDB uses
+ * larger chunks, which does not change the total simulated time.
  */
 const PARTS_MAX = 64;
 /**
- * The cost of copying a kilobyte from a file or pipe to a socket, relative to the machine profile's
- * cost per kilobyte.
+ * The CPU cost of copying a kilobyte of an RDB from a file or pipe to a socket, as a multiple of
+ * the machine profile's basic cost per kilobyte.
  */
 const COPY_WEIGHT = 3;
 const CHILD_PID = 4242;
@@ -79,9 +79,10 @@ function waitingFor(server: ServerState, wants: RdbFilter): Client[] {
 }
 
 /**
- * Forks a child for the waiting replicas that want this RDB filter. It writes to sockets if all of
- * them support the EOF marker. A filtered dataset always goes to sockets, because it must not
- * replace the RDB file. Source: replication.c, startBgsaveForReplication.
+ * Forks a child that writes an RDB for the waiting replicas that asked for the content `wants`
+ * (everything, only functions, or nothing). The transfer can be diskless only if all of them
+ * support the EOF marker. A partial RDB is always sent diskless, because it must not replace the
+ * RDB file on disk. Source: replication.c, startBgsaveForReplication.
  */
 export function startBgsaveForReplication(
   world: World,

@@ -19,14 +19,14 @@ export function clearReplicationId2(server: ServerState): void {
 }
 
 /**
- * Generates a new replication ID and keeps the old one as the second ID, so that its replicas can
- * still do a partial resync.
+ * Generates a new replication ID and keeps the old one as the secondary ID, so that replicas that
+ * know the old ID can still do a partial resync.
  */
 export function shiftReplicationId(world: World, server: ServerState): void {
   const { replication } = server;
   replication.replId2 = replication.replId;
-  // The limit is one past the last byte, because that is the offset that a fully synced replica
-  // requests.
+  // The old ID stays valid up to one past the last byte of the stream, because that is the offset
+  // that a fully synced replica requests in PSYNC.
   replication.secondReplOffset = replication.masterReplOffset + 1;
   changeReplicationId(world, server);
   log(

@@ -1,4 +1,7 @@
-/** Diagnoses a replica's link with knowledge of both ends. For the trace and for display only. */
+/**
+ * Diagnoses the state of a replication link by inspecting both the replica and the master, which a
+ * real server cannot do. It is used only for the trace and for display.
+ */
 import { CAUSE_IDS, CAUSE_ROWS, type SyncCause } from '../../protocol/causes/causes.table.ts';
 import type { ReplicaLinkState } from '../../protocol/causes/CauseRow.ts';
 import { defaultUser } from '../acl/AclState.ts';
@@ -17,7 +20,7 @@ import { ownLinks } from '../server/ownLinks.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { masterProcess } from './masterProcess.ts';
 
-/** A process that does not return to its loop for this many µs counts as busy. */
+/** A process that does not return to its event loop for this many µs counts as busy. */
 const BUSY_US = 100_000;
 /**
  * How long an output buffer overflow is reported as the cause of a failing sync, in seconds. The

@@ -1,6 +1,6 @@
 /**
- * Finds the process at the other end of a replication link, and the cause of its current attempt.
- * For the trace and for display.
+ * Finds the process at the other end of a replication link, and the trace event that caused the
+ * current sync attempt. It is used only for the trace and for display.
  */
 import { serverAt } from '../kernel/Host.ts';
 import type { Process } from '../kernel/Process.ts';
@@ -14,8 +14,8 @@ import type { ServerState } from '../server/ServerState.ts';
 import type { ReplicationState } from './ReplicationState.ts';
 
 /**
- * The trace event that caused the current event or, if there is none, the last recorded cause of
- * the replication link.
+ * The trace event to cite as the cause of a new replication event. It is the cause of the event
+ * that is being handled now or, if that has none, the cause of the current sync attempt.
  */
 export function causeNow(world: World, replication: ReplicationState): number {
   return world.cause >= 0 ? world.cause : replication.cause;

@@ -165,7 +165,10 @@ function checkPartialResync(
   return offset < first ? 'beforeBacklog' : 'beyondBacklog';
 }
 
-/** Starts a full sync, using the running save, a new one, or a later one. */
+/**
+ * Starts a full sync. The replica shares a BGSAVE that is already running, triggers a new one, or
+ * waits for the next one.
+ */
 function startFullSync(world: World, server: ServerState, client: Client): void {
   const { replication } = server;
   server.stats.syncFull++;

@@ -45,8 +45,8 @@ export function sendLine(
 }
 
 /**
- * Marks a replica as online once it has the data. The caller decides whether the stream starts now.
- * Source: replication.c, replicaPutOnline.
+ * Marks a replica as online once it has received the RDB. The caller decides whether to start
+ * sending it the replication stream now. Source: replication.c, replicaPutOnline.
  */
 export function replicaPutOnline(world: World, server: ServerState, client: Client): void {
   const replica = replicaOf(client);
@@ -59,7 +59,8 @@ export function replicaPutOnline(world: World, server: ServerState, client: Clie
     'notice',
     `Synchronization with replica ${replicaName(world, client)} succeeded`,
   );
-  // An external replica is not a node, so it is identified by its address.
+  // A real replica outside the simulation has no node index, so the trace identifies it by its
+  // address.
   const who = client.outside === null ? processOf(world, client) : replicaName(world, client);
   const facts = { replica: who };
   replica.cause = emit(world, server.process, 'repl.online', facts, replica.cause);

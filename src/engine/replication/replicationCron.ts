@@ -111,9 +111,10 @@ function replicasCron(world: World, server: ServerState): void {
 }
 
 /**
- * Whether the master must stop its pings to keep the offset fixed. This applies during a Cluster
- * manual failover, and during a FAILOVER with a timeout. A FAILOVER without a timeout keeps
- * pinging, ten times as often (rule FV5 in replication/SPEC.md).
+ * Whether the master must stop sending PINGs to its replicas, so that its replication offset stays
+ * fixed. This applies during a Cluster manual failover, and during a FAILOVER with a timeout.
+ * During a FAILOVER without a timeout the PINGs continue, and are sent ten times as often as usual
+ * (rule FV5 in replication/SPEC.md).
  */
 function mustFreezeOffset(server: ServerState): boolean {
   const { failover } = server.replication;

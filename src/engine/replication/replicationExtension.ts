@@ -175,7 +175,10 @@ watchPersistence({
  * the process exits.
  */
 const SHUTDOWN_CRON = 1_000;
-/** Bulk transfers run after replies are written and before the backlog is trimmed. */
+/**
+ * The position of RDB transfers among the tasks that run before the event loop sleeps: after
+ * replies are written and before the backlog is trimmed.
+ */
 const BULK_STEP = SleepOrder.writeReplies + 5;
 
 countBuffers('replication', replicationBuffers);
@@ -203,8 +206,8 @@ export const replicationExtension: ServerExtension = {
     { at: GateOrder.minReplicas, gate: minReplicasGate, isIdle: asksForNoReplicas },
     { at: GateOrder.readOnlyReplica, gate: readOnlyGate },
     { at: GateOrder.masterDown, gate: masterDownGate, isIdle: isMasterThere },
-    // `isIdle` is always true, so the fast path for ordinary clients skips this check. It applies
-    // only to replicas.
+    // `isIdle` is always true, so the fast path for ordinary clients skips this check. That is safe
+    // because the check applies only to connections from replicas.
     { at: GateOrder.replicaKeyspace, gate: replicaKeyspaceGate, isIdle: () => true },
   ],
   cron: [

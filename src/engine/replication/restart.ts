@@ -73,8 +73,9 @@ function continueAsReplica(
 }
 
 /**
- * Takes a new replication ID and keeps the RDB file's ID as the second ID. Replicas that are not
- * ahead of the file can then do a partial resync.
+ * Restores a master's replication state from its RDB file. The master uses a new replication ID and
+ * keeps the file's ID as its secondary ID. Replicas whose offset is not beyond the file's offset
+ * can then do a partial resync.
  */
 function continueAsMaster(server: ServerState, { replId, replOffset }: ReplicationAux): void {
   const { replication } = server;

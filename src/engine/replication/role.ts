@@ -53,8 +53,9 @@ export function replicationSetMaster(
 }
 
 /**
- * Promotes the server to master. Its new replication ID continues the old history, and its replicas
- * reconnect to get it. Source: replication.c, replicationUnsetMaster.
+ * Promotes the server to master. It gets a new replication ID and keeps the old one as its
+ * secondary ID. Its replicas are disconnected, so that they learn the new ID when they reconnect.
+ * Source: replication.c, replicationUnsetMaster.
  */
 export function replicationUnsetMaster(world: World, server: ServerState): void {
   const { replication } = server;
@@ -135,8 +136,8 @@ export function secondsSinceMasterInteraction(server: ServerState): number {
 }
 
 /**
- * Marks a cluster node as starting as a replica, so that it restores its master's replication ID
- * and offset from its RDB file.
+ * Marks a cluster node that is starting up as a replica, so that it restores its master's
+ * replication ID and offset from its RDB file.
  */
 export function bootAsReplica(server: ServerState): void {
   server.replication.bootsAsReplica = true;

@@ -1,4 +1,7 @@
-/** Sets up a long-running replica directly, without the handshake and the full sync. */
+/**
+ * Sets up a replica as if it had been in sync with its master for a long time, without simulating
+ * the handshake and the full sync.
+ */
 import type { Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
 import { establish } from '../network/connect.ts';
@@ -13,9 +16,9 @@ import { ensureBacklog } from './identity.ts';
 import { attachReplica, refreshGoodReplicasCount } from './replicas.ts';
 
 /**
- * Connects a replica to its master. Both have just started without data. If a password or a renamed
- * command could block the link, the replica gets only the master's replication ID and offset, and
- * its first cron tick tries to connect.
+ * Connects a replica to its master before the simulation starts, while both are still empty. If a
+ * password or a renamed command could prevent replication, the link is not set up. The replica then
+ * only takes the master's replication ID and offset, and tries to connect on its first cron tick.
  *
  * @param sinceUs when the link was established, before the start of the run
  */

@@ -3,9 +3,10 @@
  * nothing is saved, regardless of the options, because partial data would replace the complete
  * file.
  *
- * The server waits for ACKs of an offset that includes the GETACK command itself, so even a healthy
- * replica reaches that offset only with its next periodic ACK. Source: redis 7.0.15, server.c,
- * prepareForShutdown, finishShutdown.
+ * The server sends GETACK and waits for an offset that includes the GETACK command itself. A
+ * replica's immediate reply does not cover that command yet, so even a healthy replica counts as
+ * caught up only after its next periodic ACK. Source: redis 7.0.15, server.c, prepareForShutdown,
+ * finishShutdown.
  */
 import { holdsData } from '../../protocol/deployment.ts';
 import type { Process } from '../kernel/Process.ts';

@@ -55,9 +55,9 @@ export function loadFromSocket(
 }
 
 /**
- * Removes the master's socket from the process's ready list and returns its events. A partial read
- * lists the socket for its remaining data, which has since been read, and only new events may end
- * the blocking read.
+ * Removes the master's socket from the process's list of ready sockets and returns its events. An
+ * earlier partial read may have put the socket on that list for data that has been read since. That
+ * stale entry must not end the blocking read, which has to wait for new events.
  */
 function unlist(world: World, server: ServerState, socket: number): number {
   const bits = takeEvents(world.net, socket);
@@ -67,7 +67,10 @@ function unlist(world: World, server: ServerState, socket: number): number {
   return bits;
 }
 
-/** Starts the load. The old data is flushed first, unless it will be swapped. */
+/**
+ * Starts a diskless load. The old data is flushed first, except with `repl-diskless-load swapdb`,
+ * which keeps it until the load succeeds.
+ */
 function begin(world: World, server: ServerState, transfer: Transfer): Loading {
   killRdbChild(world, server);
   if (transfer.target === 'memory') {
@@ -95,7 +98,7 @@ function read(world: World, server: ServerState, transfer: Transfer): void {
   transfer.lastIoUnix = server.unixtime;
 }
 
-/** Charges the time for parsing the newly received bytes. */
+/** Adds the simulated CPU time for parsing the newly received RDB bytes to the server. */
 function parse(server: ServerState, loading: Loading, { received }: Transfer): void {
   server.cpuUs += (loading.durationUs * (received - loading.loadedBytes)) / loading.image.bytes;
   loading.loadedBytes = received;
@@ -118,8 +121,8 @@ function resumeLoad(world: World, server: ServerState, isOver: boolean): void {
   const { transfer, socket } = server.replication;
   if (transfer === null) return;
   if (isOver) return fail(world, server, 'Connection timed out');
-  // Charge the remaining parse time, because the server may still have been parsing earlier data
-  // when this data arrived.
+  // The server may still have been parsing earlier data when this data arrived, so add the
+  // remaining parse time to its simulated CPU time.
   server.cpuUs += Math.max(0, transfer.parsedUs - world.nowUs);
   loadFromSocket(world, server, transfer, takeEvents(world.net, socket));
 }

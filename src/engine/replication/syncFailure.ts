@@ -10,12 +10,17 @@ import { syncCause } from './linkNow.ts';
 import { causeNow, masterProcess } from './masterProcess.ts';
 import { wasEverInSync } from './ReplicationState.ts';
 
-/** Records a failed attempt. If the master dies, the reason from before its death is kept. */
+/**
+ * Records in the trace why a sync attempt failed. If attempts were already failing for another
+ * reason and the master then dies, the earlier reason is kept.
+ */
 export function noteSyncFailure(world: World, server: ServerState): void {
   const { replication } = server;
   const reason = syncCause(world, server);
   if (reason === null || reason === replication.syncProblem) return;
-  // Do not trace the failure of a newly started replica, which may simply be up before its master.
+  // If the cause is a fault or a process exit, which is already in the trace, do not replace an
+  // earlier reason. Also ignore such a cause on a newly started replica, which may simply be up
+  // before its master.
   if (isKnown(reason) && (replication.syncProblem !== null || !wasEverInSync(server))) return;
   replication.syncProblem = reason;
   const facts = { master: masterProcess(world, server), reason };
@@ -23,8 +28,9 @@ export function noteSyncFailure(world: World, server: ServerState): void {
 }
 
 /**
- * Whether the last sync attempts failed for a persistent reason. As in Redis, such attempts may be
- * retried hundreds of times a second, so only the first is traced.
+ * Whether the last sync attempts failed for a persistent reason, such as a wrong password. As in
+ * Redis, such attempts may be retried hundreds of times a second, so only the first is added to the
+ * trace.
  */
 export function isStuck({ replication: { syncProblem } }: ServerState): boolean {
   return syncProblem !== null && !isKnown(syncProblem);

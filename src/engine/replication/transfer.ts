@@ -29,8 +29,8 @@ import { isLastPart, NEWLINE_REQUEST, type BulkPart, type LinkPayload } from './
 import { trackingInvalidateKeysOnFlush } from '../server/tracking/invalidate.ts';
 
 /**
- * Maximum number of bytes read in one event loop iteration. The CPU cost is that of separate 16 KB
- * reads.
+ * Maximum number of RDB bytes that a replica reads in one event loop iteration. The simulated CPU
+ * time is computed as if they were read 16 KB at a time.
  */
 const BYTES_PER_LOOP = 262_144;
 const READ_BYTES = 16_384;

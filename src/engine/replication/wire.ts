@@ -69,7 +69,10 @@ export const GETACK = commandOf('REPLCONF', 'GETACK', '*');
 
 const SELECTS: Command[] = [];
 
-/** A SELECT command. It has 23 bytes up to database 9, and 24 up to 99. */
+/**
+ * Returns the SELECT command for a database. In the replication stream it takes 23 bytes for
+ * databases 0 to 9, and 24 bytes for 10 to 99.
+ */
 export function selectCommand(db: number): Command {
   return (SELECTS[db] ??= commandOf('SELECT', String(db)));
 }

@@ -14,12 +14,12 @@ import { PERIODS, type Periods } from './periods.ts';
 import type { ScriptJob } from './scripts.ts';
 
 /**
- * The connections to an instance and their activity timestamps. Two Sentinels share one link even
- * if they monitor several masters together.
+ * A Sentinel's connections to one monitored instance, with their activity timestamps. If another
+ * Sentinel monitors several of the same masters, all records of that Sentinel share one link.
  */
 export interface Link {
   readonly id: number;
-  /** Number of instances that use the link. */
+  /** Number of instance records that share this link (`refcount` in Redis). */
   refs: number;
   /** Whether at least one of the link's connections is missing. */
   isDisconnected: boolean;
@@ -82,8 +82,8 @@ interface Instance {
   sDownSinceMs: number;
   downAfterMs: number;
   /**
-   * The instance's sort key among the instances of its kind. It imitates the order of Redis's dict,
-   * which differs after each restart.
+   * The sort key that orders this instance within its list (masters, replicas or Sentinels). It
+   * imitates the iteration order of Redis's hash table, which differs after each restart.
    */
   readonly place: number;
 }
@@ -114,7 +114,10 @@ export interface Master extends Instance, InfoFields {
   authUser: string | null;
   rebootDownAfterMs: number;
   rebootSinceMs: number;
-  /** Maps an upper-case command name to its name on this master. */
+  /**
+   * The `sentinel rename-command` settings. Maps an upper-case command name to the name that the
+   * command has on this master.
+   */
   readonly renamed: Map<string, string>;
   notificationScript: string | null;
   clientReconfigScript: string | null;
@@ -181,7 +184,8 @@ export interface SentinelState {
   readonly instances: Map<number, Monitored>;
   readonly links: Map<number, Link>;
   /**
-   * Maps each Sentinel's latest hello message to its sender. Most messages are unchanged repeats.
+   * Maps the text of each Sentinel's latest hello message to its sender. Most hello messages repeat
+   * the previous one, so this lookup avoids parsing them again.
    */
   readonly hellos: Map<string, Peer>;
   nextNumber: number;
@@ -202,7 +206,8 @@ export interface SentinelState {
   scripts: ScriptJob[];
   readonly connections: ConnectionTable;
   /**
-   * The random stream for the timer's frequency and for the delays that desynchronize Sentinels.
+   * The random number stream that is used to vary the Sentinel timer's frequency and to choose the
+   * delays that keep Sentinels from acting at the same time.
    */
   readonly random: number;
 }
@@ -214,7 +219,10 @@ declare module '../server/ServerState.ts' {
   }
 }
 
-/** A temporary context for a Sentinel's current work. It is never stored. */
+/**
+ * The context that is passed to Sentinel functions: the simulation, the server and its Sentinel
+ * state. It is created when needed and never stored.
+ */
 export interface Sentinel {
   readonly world: World;
   readonly server: ServerState;

@@ -50,8 +50,8 @@ export function createAddress(
 }
 
 /**
- * The host that is announced to others: the name with announce-hostnames, otherwise the IP. Source:
- * sentinel.c, announceSentinelAddr.
+ * The form of an address that the Sentinel reports to others: the host name if `announce-hostnames`
+ * is on, otherwise the IP. Source: sentinel.c, announceSentinelAddr.
  */
 export function announceAddress({ announceHostnames }: SentinelState, address: Address): string {
   return announceHostnames ? address.hostname : address.ip;

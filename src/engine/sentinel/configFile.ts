@@ -1,10 +1,11 @@
 /**
- * A Sentinel's own lines in its configuration file. The file is rewritten on every persistent
- * change, so that a restarted Sentinel knows all instances and does not vote twice.
+ * The `sentinel …` lines that a Sentinel writes to its configuration file. The file is rewritten on
+ * every persistent change, so that a restarted Sentinel knows all instances and does not vote
+ * twice.
  *
- * A line that can occur several times is stored with the whole line as the directive's name; see
- * `directives.ts`. Source: redis 7.0.15, sentinel.c, rewriteConfigSentinelOption,
- * sentinelFlushConfig. Rule SP1 in sentinel/SPEC.md.
+ * Lines are stored as name-value pairs. For a kind of line that can occur several times, the whole
+ * line is the name; see `directives.ts`. Source: redis 7.0.15, sentinel.c,
+ * rewriteConfigSentinelOption, sentinelFlushConfig. Rule SP1 in sentinel/SPEC.md.
  */
 import { diskOf } from '../disk/Disk.ts';
 import type { Process } from '../kernel/Process.ts';
@@ -27,9 +28,10 @@ const PASSES = 2;
 const SYNCS = 3;
 
 /**
- * Saves the configuration and charges the time for it. The file may have a thousand lines and
- * cannot be read before the event loop iteration ends, so all changes of one iteration are written
- * together (`writeConfig`). Source: sentinel.c, sentinelFlushConfig.
+ * Saves a Sentinel's configuration and adds the simulated time of the save to the server. The file
+ * may have a thousand lines, and nothing can read it before the event loop iteration ends. The
+ * actual write is therefore deferred, and `writeConfig` writes all changes of one iteration
+ * together. Source: sentinel.c, sentinelFlushConfig.
  *
  * @returns false if the disk is full
  */

@@ -1,6 +1,7 @@
 /**
- * Validates a line of a Sentinel's configuration file on a dummy Sentinel that knows only its
- * master and whether host names are resolved.
+ * Validates one line of a Sentinel's configuration file by applying it to a dummy Sentinel. The
+ * dummy is configured only with the master that the line refers to and the `resolve-hostnames`
+ * setting.
  */
 import { createTraceSink } from '../kernel/TraceSink.ts';
 import { createProcess } from '../kernel/Process.ts';

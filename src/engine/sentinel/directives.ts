@@ -1,7 +1,8 @@
 /**
- * The `sentinel …` lines of a Sentinel's configuration file. In a process's directives, the name is
- * the line up to the value: `sentinel monitor mymaster` → `10.0.0.1 7000 2`. For a repeatable line
- * (`known-replica`, `known-sentinel`), the whole line is the name and there is no value.
+ * Parses the `sentinel …` lines of a Sentinel's configuration file. The simulation stores each line
+ * as a name and a value, such as the name `sentinel monitor mymaster` with the value `10.0.0.1 7000
+ * 2`. For a repeatable line (`known-replica`, `known-sentinel`), the whole line is the name and the
+ * value is empty.
  *
  * Source: redis 7.0.15, sentinel.c, sentinelHandleConfiguration, queueSentinelConfig. Rules SC5,
  * SP2 in sentinel/SPEC.md.
@@ -65,7 +66,7 @@ function yesOrNo(change: (me: Sentinel, value: boolean) => void, refusal: string
 
 const NO_TIME = 'negative or zero time parameter.';
 
-/** Directives for one master, whose name follows the directive. */
+/** The `sentinel <option> <master-name> …` directives, which configure one monitored master. */
 const OF_MASTERS: Readonly<Record<string, Row<Master>>> = {
   'down-after-milliseconds': number(1, NO_TIME, (master, value) => {
     master.downAfterMs = value;
@@ -152,8 +153,9 @@ const UNKNOWN = 'Unrecognized sentinel configuration statement.';
 type Lines = Iterable<readonly [name: string, value: string]>;
 
 /**
- * Reads all lines: first the Sentinel's own, then `monitor` lines, then the masters' options.
- * Source: sentinel.c, loadSentinelConfigFromQueue.
+ * Loads all `sentinel …` configuration lines in Redis's order: first the options of the Sentinel
+ * itself, then the `monitor` lines, then the options of each master. Source: sentinel.c,
+ * loadSentinelConfigFromQueue.
  *
  * @returns the first invalid line with Redis's error, or null if all are valid
  */

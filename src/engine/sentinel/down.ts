@@ -111,7 +111,10 @@ export function checkObjectivelyDown(me: Sentinel, master: Master): void {
   master.oDownSinceMs = nowMs(me);
 }
 
-/** Another Sentinel's reply expires after this many ask periods. */
+/**
+ * Another Sentinel's reply to IS-MASTER-DOWN-BY-ADDR expires after this many query intervals
+ * (`askPeriod`).
+ */
 const REPLY_VALIDITY_PERIODS = 5;
 
 /**
@@ -149,8 +152,9 @@ function askOne(me: Sentinel, master: Master, peer: Peer): void {
 }
 
 /**
- * Records another Sentinel's view and vote. A malformed reply is ignored, and the old view expires
- * by itself. Source: sentinel.c, sentinelReceiveIsMasterDownReply.
+ * Records another Sentinel's reply to IS-MASTER-DOWN-BY-ADDR: whether it considers the master down,
+ * and its vote. A malformed reply is ignored, so the previous reply stays in effect until it
+ * expires. Source: sentinel.c, sentinelReceiveIsMasterDownReply.
  */
 export function receiveIsMasterDownReply(me: Sentinel, peer: Peer, reply: Reply): void {
   if (!Array.isArray(reply)) return;

@@ -13,8 +13,8 @@ import { scheduleScriptExecution } from './scripts.ts';
 import { masterOf, type Monitored, type Sentinel } from './SentinelState.ts';
 
 /**
- * Events that directly follow a command to a node. The trace cites them as the cause of the node's
- * next action.
+ * Sentinel events that are emitted right after the Sentinel has sent SLAVEOF to a node. The trace
+ * cites them as the cause of that node's next action.
  */
 const COMMAND_EVENTS: ReadonlySet<SentinelEvent> = new Set([
   '+failover-state-wait-promotion',

@@ -41,8 +41,8 @@ export function startFailoverIfNeeded(me: Sentinel, master: Master): boolean {
 }
 
 /**
- * Starts a failover. The random delay that is added to its start time does not postpone the
- * failover itself, only its timeout and the next attempt.
+ * Starts a failover. As in Redis, a random delay is added to the recorded start time. The failover
+ * still begins immediately; the delay postpones only its timeout and the next attempt.
  *
  * @param isForced whether SENTINEL FAILOVER started it, for the trace
  */

@@ -27,8 +27,8 @@ import { nowMs, type Master, type Peer, type Sentinel } from './SentinelState.ts
 const FIELDS = 8;
 
 /**
- * Fast path for a repeat of the sender's latest message, which changes nothing: epochs only grow,
- * and the sender's address is the same.
+ * Fast path for a hello message that is identical to its sender's previous one. Such a message has
+ * no new epoch or address, so only its arrival time is recorded.
  *
  * @returns whether the message was such a repeat
  */

@@ -33,8 +33,8 @@ export function readTag(tag: number): { readonly what: number; readonly id: numb
 }
 
 /**
- * Creates a link that is not connected yet. `actPingMs` starts now although nothing was sent, so
- * that an instance that never accepts a connection is also detected as down. Source: sentinel.c,
+ * Creates a link that is not connected yet. `actPingMs` is set to now, as if a PING were pending,
+ * so that an instance that never accepts a connection is also detected as down. Source: sentinel.c,
  * createInstanceLink.
  */
 export function createInstanceLink(me: Sentinel): Link {
@@ -60,8 +60,8 @@ export function createInstanceLink(me: Sentinel): Link {
 }
 
 /**
- * Shares the link if the same Sentinel is already known through another master. Source: sentinel.c,
- * sentinelTryConnectionSharing.
+ * If the peer Sentinel is already known because it also monitors another of our masters, reuses the
+ * existing link to it. Source: sentinel.c, sentinelTryConnectionSharing.
  */
 export function tryConnectionSharing(me: Sentinel, peer: Peer): void {
   const twin = me.state.masters
@@ -185,7 +185,7 @@ function passwordFor({ server, state }: Sentinel, instance: Monitored): string[]
     return state.sentinelUser === ''
       ? [state.sentinelPass]
       : [state.sentinelUser, state.sentinelPass];
-  // Fall back to `requirepass`, which then serves both incoming and outgoing connections.
+  // Without `sentinel-pass`, log in to other Sentinels with our own `requirepass`.
   const own = configText(server, 'requirepass');
   return own === '' ? [] : [own];
 }

@@ -9,7 +9,10 @@ export const PERIODS = {
   publishPeriod: 2_000,
   defaultDownAfter: 30_000,
   defaultFailoverTimeout: 180_000,
-  /** A timer that runs this late, or early by any amount, makes the Sentinel enter TILT mode. */
+  /**
+   * The Sentinel enters TILT mode if more than this time passes between two runs of its timer, or
+   * if the clock goes backwards.
+   */
   tiltTrigger: 2_000,
   /** How long a Sentinel stays in TILT mode, in which it takes no action. */
   tiltPeriod: 30_000,
@@ -24,7 +27,7 @@ export const PERIODS = {
 export type Periods = typeof PERIODS;
 
 /**
- * The bound of the random delays that keep Sentinels from starting failovers simultaneously.
- * Source: SENTINEL_MAX_DESYNC.
+ * The upper bound, in ms, of the random delays that keep Sentinels from starting failovers
+ * simultaneously. Source: SENTINEL_MAX_DESYNC.
  */
 export const DESYNC_MS = 1_000;

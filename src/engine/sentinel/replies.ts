@@ -108,9 +108,9 @@ function onMessage(world: World, conn: Connection, message: Reply): void {
 }
 
 /**
- * Builds the handler for a closed connection. Its pending commands will get no reply, so those
- * whose replies would have been ignored anyway are subtracted from the link's count of pending
- * commands.
+ * Builds the handler that runs when a Sentinel's connection closes. Commands that were pending on
+ * it will never get a reply. Those that were sent with `Tag.ignored` (their replies are discarded)
+ * are subtracted from the link's `pendingCommands` here.
  */
 function whenDown(end: (link: Link) => void): ConnectionUser['onDown'] {
   return (world, conn, _reason, tags) => {

@@ -26,8 +26,8 @@ export function unfitness(me: Sentinel, master: Master, replica: Replica): Ineli
   if (replica.link.isDisconnected) return 'disconnected';
   if (now - replica.link.lastAvailMs > silenceMaxMs) return 'silent';
   if (replica.slavePriority === 0) return 'priorityZero';
-  // While the master is down, replicas are sent INFO every second, so a more recent reply is
-  // required.
+  // While the master is down, the Sentinel sends INFO to the replicas every second, so their latest
+  // INFO reply must be more recent than usual.
   const infoMaxMs = isMasterDown ? silenceMaxMs : infoPeriod * 3;
   if (now - replica.infoRefreshMs > infoMaxMs) return 'oldInfo';
   const masterDownMs = isMasterDown ? now - master.sDownSinceMs : 0;

@@ -1,5 +1,5 @@
 /**
- * Sends SLAVEOF to a node, in a transaction that also rewrites its configuration and disconnects
+ * Sends SLAVEOF to a node. The same transaction rewrites the node's configuration and disconnects
  * its clients, so that they look up the master again.
  *
  * The replies are ignored, and the Sentinel sees the result in the next INFO. Source: redis 7.0.15,

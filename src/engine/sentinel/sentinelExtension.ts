@@ -64,7 +64,10 @@ const COMMANDS: ReadonlySet<string> = new Set([
 
 const SECTIONS: ReadonlySet<string> = new Set(['Server', 'Clients', 'Stats', 'CPU']);
 
-/** Derives a Sentinel's extensions from a redis-server's, because both read the same directives. */
+/**
+ * Builds the list of server extensions for sentinel mode from the list for a normal redis-server,
+ * so that a Sentinel accepts the same configuration directives.
+ */
 export function inSentinelMode(server: readonly ServerExtension[]): readonly ServerExtension[] {
   const parts = server
     .filter(({ name }) => PARTS.has(name))

@@ -25,8 +25,8 @@ import { runPendingScripts } from './scripts.ts';
 import { nowMs, sentinelAt, type Master, type Monitored, type Sentinel } from './SentinelState.ts';
 
 /**
- * The timer's minimum frequency. A random amount up to the same value is added, so that Sentinels
- * do not run in lockstep.
+ * The Sentinel timer's minimum frequency, in Hz. Each tick picks a random frequency between this
+ * value and twice this value, so that Sentinels do not run in lockstep.
  */
 const HZ = 10;
 
@@ -51,9 +51,9 @@ export function sentinelTimer(world: World, server: ServerState): void {
 }
 
 /**
- * Enters TILT mode if the timer ran late or early, which would make all instances appear to have
- * timed out. In TILT mode the Sentinel keeps monitoring but takes no action. Source: sentinel.c,
- * sentinelCheckTiltCondition.
+ * Enters TILT mode if the timer ran much too late or the clock went backwards, because timeouts
+ * cannot be trusted then. In TILT mode the Sentinel keeps monitoring but takes no action. Source:
+ * sentinel.c, sentinelCheckTiltCondition.
  */
 function checkTiltCondition(me: Sentinel): void {
   const { state } = me;

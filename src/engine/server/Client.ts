@@ -43,8 +43,9 @@ export interface Transaction {
   /** The combined flags of all queued commands. The pre-command checks apply them to EXEC. */
   flags: CommandFlag[];
   /**
-   * The flags `loading` and `stale`, if some queued command lacks them. EXEC is allowed while
-   * loading or with stale data only if every queued command is.
+   * Which of the command flags `loading` and `stale` are missing from at least one queued command.
+   * EXEC is allowed while loading, or with stale data, only if every queued command has the
+   * corresponding flag.
    */
   lacking: CommandFlag[];
   /** Whether an error occurred while queueing, so that EXEC will abort. */
@@ -71,7 +72,10 @@ export interface Client {
   /** Whether the client has sent READONLY, which allows reads on a cluster replica. */
   readOnly: boolean;
   authenticated: boolean;
-  /** The client's ACL user. Our master is unrestricted. */
+  /**
+   * The name of the client's ACL user. It is ignored on the connection to our master, which is
+   * unrestricted.
+   */
   user: string;
   multi: Transaction | null;
   /** The watched keys, as `db:key`. */
@@ -81,7 +85,10 @@ export interface Client {
   blocked: Blocked | null;
   /** Commands that have been received but not yet executed. */
   queue: Command[];
-  /** The byte buffers of an external client; null for simulated clients. */
+  /**
+   * The input and output buffers of a real client outside the simulation, which sends raw bytes.
+   * Null for simulated clients.
+   */
   outside: ExternalBuffers | null;
   output: Reply[];
   outputBytes: number;

@@ -11,23 +11,24 @@ export interface Command {
   /** Hash slot of the command's only key, if the sender knew it. */
   readonly slot?: number;
   /**
-   * A stable numeric ID of the command's only key, such as the n of the workload's `key:<n>`, which
-   * speeds up lookups.
+   * A stable numeric ID of the command's only key, which speeds up lookups. For example, the
+   * simulated workload's key `key:<n>` has the ID n.
    */
   readonly keyNumber?: number | undefined;
   /**
-   * The position that the propagating server's dataset had in the ledger's write log. It lets the
-   * ledger track which writes a replica or file holds; see `provenance.ts`.
+   * Identifies the writes that the sending server's dataset contained when it propagated this
+   * command, as a position in the simulation's log of client writes. It is used to determine which
+   * writes a replica or file holds, and so which were lost; see `provenance.ts`.
    */
   readonly stamp?: number;
   /**
-   * Returns this command with its write log position (`stamp`) set. If absent, `withStamp` builds a
-   * generic copy.
+   * Returns a copy of this command with `stamp` set. It is an optional optimization: without it,
+   * `withStamp` builds a generic copy.
    */
   readonly stamped?: (stamp: number) => Command;
   /**
-   * Serializes the command as `STORED` integers, from which `recallCommand` can rebuild it. Absent
-   * if the command has no such compact form.
+   * Writes the command's compact form, a fixed number (`STORED`) of integers from which
+   * `recallCommand` can rebuild it. Absent if the command has no compact form.
    */
   readonly store?: (into: Int32Array, at: number) => void;
 }

@@ -12,14 +12,14 @@ export interface DataListener {
   /**
    * Called when MIGRATE sends a key.
    *
-   * @returns the write log position to attach to the RESTORE command
+   * @returns the `Command.stamp` for the RESTORE command, which is used to detect lost writes
    */
   readonly onKeySent: (world: World, server: ServerState, db: number, key: string) => number;
   /** Called when MIGRATE has deleted a key that the target accepted. */
   readonly onKeyRemoved: (world: World, server: ServerState, db: number, key: string) => void;
   /**
-   * Called when another master takes over one of this server's slots, either by migration or while
-   * this server has no keys in it.
+   * Called when another master takes over one of this server's slots without a loss of data,
+   * because the slot was being migrated or this server has no keys in it.
    */
   readonly onSlotReleased: (world: World, server: ServerState, slot: number) => void;
   /** Called when the server deletes the keys of a slot that another master has taken. */

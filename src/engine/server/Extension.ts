@@ -1,9 +1,10 @@
 /**
- * The interface through which a subsystem extends a server: commands, directives and hooks for a
- * fixed list of phases.
+ * The interface through which a subsystem, such as replication, adds commands, directives and hooks
+ * to a server.
  *
- * `server` calls the phases and imports no subsystem. `assemble.ts` lists the extensions, and the
- * hooks of one phase run in the order of that list (a test checks the order).
+ * The code in `server/` calls the hooks at fixed points, such as startup or each cron tick, and
+ * does not import any subsystem. `assemble.ts` lists the extensions. Hooks of the same kind run in
+ * the order of that list (a test checks the order).
  */
 import type { World } from '../kernel/World.ts';
 import type { Client } from './Client.ts';
@@ -37,8 +38,8 @@ export const HELD = { held: true } as const;
 export type Held = typeof HELD;
 
 /**
- * A check that runs before a command, in Redis's order (processCommand). The first result that is
- * not null is used, and the command does not run.
+ * A check that runs before a command and may reject it, as in Redis's processCommand. The checks
+ * run in Redis's order. The first one that returns something other than null stops the command.
  */
 export type Gate = (call: Call, spec: CommandSpec) => ErrorReply | Held | null;
 
@@ -46,9 +47,9 @@ export interface OrderedGate {
   readonly at: number;
   readonly gate: Gate;
   /**
-   * Returns true if this pre-command check would accept every simple key-value command from an
-   * ordinary client until the next `markActive` (see `activity.ts`). If omitted, the check runs for
-   * every command.
+   * Returns true if this pre-command check can be skipped for simple key-value commands from
+   * ordinary clients, because it would accept them all. The answer is cached until the next call of
+   * `markActive` (see `activity.ts`). If omitted, the check runs for every command.
    */
   readonly isIdle?: (server: ServerState) => boolean;
 }
@@ -114,9 +115,9 @@ export interface OrderedStep {
   readonly at: number;
   readonly step: ServerStep;
   /**
-   * Returns true if the task has no work now and will have none until the server handles something
-   * other than heartbeats and cron ticks (`markActive`). The task is skipped until then. If
-   * omitted, the task always runs.
+   * Returns true if the task has no work now, and if heartbeats and cron ticks alone cannot give it
+   * any. The task is then skipped until the server handles some other event, which calls
+   * `markActive`. If omitted, the task always runs.
    */
   readonly isIdle?: (server: ServerState) => boolean;
   /**
@@ -173,8 +174,8 @@ export interface ServerExtension {
   readonly roles?: readonly number[];
   readonly onSocket?: (world: World, server: ServerState, socket: number, bits: number) => void;
   /**
-   * Handles a heartbeat from an idle bus link whose sockets are not simulated (see
-   * `SOCKETLESS_MESSAGE`).
+   * Handles a PING or PONG on an idle cluster bus link. For speed, such heartbeats are delivered
+   * directly, without simulating the link's sockets (see `SOCKETLESS_MESSAGE`).
    */
   readonly onSocketlessHeartbeat?: (world: World, server: ServerState, parcel: number) => void;
   /** Called when a connection is accepted on `port`. Returns true if this extension takes it. */
@@ -187,9 +188,9 @@ export interface ServerExtension {
   /** Called after a command was executed, also inside EXEC, with its duration in virtual µs. */
   readonly onCall?: (call: Call, spec: CommandSpec, durationUs: number) => void;
   /**
-   * Called instead of `onCall`, `onCommandDone` and `afterReply` after a simple key-value command
-   * that skipped the pre-command checks (see `activity.ts`). Omit it if those hooks would do
-   * nothing in that case.
+   * Called after a simple key-value command has taken the fast path (see `activity.ts`), which does
+   * not call `onCall`, `onCommandDone` or `afterReply`. Omit it if those three hooks have nothing
+   * to do for such a command.
    */
   readonly onPlainCommand?: (call: Call, spec: CommandSpec, durationUs: number) => void;
   /** Called when a blocked command has been answered. `durationUs` excludes the wait. */

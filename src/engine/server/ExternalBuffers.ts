@@ -1,4 +1,7 @@
-/** A connection from an external client, which carries real bytes in both directions. */
+/**
+ * A connection from a real client outside the simulation. Unlike a simulated connection, it carries
+ * actual RESP bytes in both directions.
+ */
 import { isOutside } from '../../protocol/deployment.ts';
 import { processAt } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';

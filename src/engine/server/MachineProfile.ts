@@ -1,10 +1,10 @@
 /**
- * The cost of work on one machine, in virtual µs. Fractions accumulate, and an event loop iteration
- * ends on a whole µs.
+ * The simulated time that each kind of work takes on a machine, in virtual µs. Fractions
+ * accumulate, and an event loop iteration ends on a whole µs.
  *
- * These values are properties of the machine, never protocol constants. The profile `recorded` is
- * the 2-core VM on which the real runs were recorded, and the source of each value is given next to
- * it. `typical` is a lightly loaded server. With `free`, work takes no time.
+ * These values are properties of the machine, never protocol constants. The profile `recorded`
+ * models the 2-core VM on which real Redis servers were measured, and the source of each value is
+ * given next to it. `typical` is a lightly loaded server. With `free`, work takes no time.
  */
 import type { MachineName } from '../../protocol/RunSetup.ts';
 
@@ -21,8 +21,8 @@ export interface MachineProfile {
   /** Mean scheduling delay added to a wake-up on a busy machine (exponentially distributed). */
   readonly wakeJitterUs: number;
   /**
-   * Mean time that a stopped process waits for a CPU when it resumes (exponentially distributed).
-   * It gets no scheduling priority.
+   * Mean time that a paused process (SIGSTOP) waits for a CPU after SIGCONT, exponentially
+   * distributed. The scheduler gives such a process no priority boost.
    */
   readonly resumeJitterUs: number;
   /** The extra delay with which an epoll timeout fires (timer slack). */
@@ -67,26 +67,29 @@ export interface MachineProfile {
 }
 
 /**
- * Sources of the values:
+ * The profile of the VM on which real Redis servers were measured. Its values come from these
+ * measurements:
  *
- * A bus packet costs 27-30 µs for both ends together, and a peer costs 0.36 µs per cron, according
- * to schedstat on idle clusters (6, 30 and 60 nodes). The base load of 0.92 ms/s equals ten crons
- * of 92 µs. Commands and system calls come from redis-benchmark without pipelining (65 k/s) and
- * with -P 16 (0.9 M/s). Timer slack comes from the 100.67 ms between the crons of idle servers,
- * which is the sum of 100 ms, the cron's own cost, rounding to whole ms and the slack. A fork takes
- * 350 µs + 29 µs/MB. Saving runs at 1.1-1.6 M keys/s and about 80 MB/s, and loading at 1.0-1.2 M
- * keys/s.
+ * According to schedstat on idle clusters of 6, 30 and 60 nodes, a bus packet costs 27-30 µs for
+ * sender and receiver together, and each known node adds 0.36 µs to a cron tick. An idle server
+ * uses 0.92 ms of CPU per second, which is ten cron ticks of 92 µs. The costs of commands and
+ * system calls come from redis-benchmark without pipelining (65,000 requests/s) and with -P 16
+ * (900,000 requests/s). Timer slack comes from the 100.67 ms between the cron ticks of idle
+ * servers, which is the sum of 100 ms, the cron's own cost, rounding to whole ms and the slack. A
+ * fork takes 350 µs + 29 µs/MB. Saving runs at 1.1-1.6 M keys/s and about 80 MB/s, and loading at
+ * 1.0-1.2 M keys/s.
  *
  * The recorded servers were started one right after the other, so their crons were nearly in phase.
- * On a similar machine, servers started this way became ready 4 ms apart, give or take 10 (25
+ * On a similar machine, servers started this way became ready 4 ms apart, give or take 10 ms (25
  * starts of 6 servers). This affects how many PINGs an idle cluster sends and how much that varies,
  * and how quickly new nodes discover each other.
  *
  * A single client reaches 4500 SETs per second with appendfsync always, which leaves 200 µs per
  * fdatasync. For a file with 4 to 128 MB of new data, fdatasync took 0.7 µs per kilobyte.
  *
- * The wake-up jitter (`contended`) is derived from the time between requesting votes and winning an
- * election (median 1 ms, up to 6, two hops) on a two-core machine with a load of 3 to 10.
+ * The wake-up jitter of the `contended` profile is derived from the time between requesting votes
+ * and winning an election, which spans two network hops. That took 1 ms at the median and up to 6
+ * ms on a two-core machine with a load average of 3 to 10.
  */
 const RECORDED: MachineProfile = {
   startGapUs: 4_000,
@@ -118,10 +121,10 @@ const RECORDED: MachineProfile = {
 };
 
 /**
- * The `recorded` profile under the CPU load that the host had while the real runs were recorded. On
- * a similar machine under similar load, a real server took 1 to 59 ms (median 6 to 8) from SIGCONT
- * to its first reply (48 runs). In the recorded runs, masters were demoted 2 to 36 ms after SIGCONT
- * (median 7).
+ * The `recorded` profile with the additional CPU load that the machine had while real Redis servers
+ * were being measured. On a similar machine under similar load, a real server took 1 to 59 ms
+ * (median 6 to 8 ms) from SIGCONT to its first reply, in 48 runs. In the recorded runs, masters
+ * were demoted 2 to 36 ms after SIGCONT (median 7 ms).
  */
 const CONTENDED: MachineProfile = {
   ...RECORDED,
@@ -178,8 +181,8 @@ const PROFILES = { recorded: RECORDED, contended: CONTENDED, typical: TYPICAL, f
 const BY_NUMBER = Object.values(PROFILES);
 
 /**
- * The index by which a server refers to its machine profile. Costs are looked up in every event
- * loop iteration, and numbers are cheap to compare.
+ * Converts a machine profile's name to the index that a server stores. Costs are looked up in every
+ * event loop iteration, and a lookup by index is faster than one by name.
  */
 export function machineNumber(name: MachineName): number {
   return BY_NUMBER.indexOf(PROFILES[name]);

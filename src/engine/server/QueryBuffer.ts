@@ -21,8 +21,9 @@ export interface QueryBuffer {
   /** Number of bytes of the current command that have been parsed so far. */
   commandBytes: number;
   /**
-   * A long argument that is still arriving. It consists of `pieces` followed by `fragments`, which are
-   * small fragments that have not been joined into a piece yet.
+   * The bytes received so far of a long argument that is still arriving: first `pieces`, then
+   * `fragments`. Small reads collect in `fragments` until they are joined into one more element of
+   * `pieces`.
    */
   pieces: string[];
   fragments: string[];
@@ -98,8 +99,8 @@ function sweepCrumbs(query: QueryBuffer): void {
 }
 
 /**
- * Consumes the argument of `wordBytes` bytes at `at` and its CRLF. Returns null if it is
- * incomplete.
+ * Consumes the next argument, whose length (`wordBytes`) has already been parsed, and the CRLF
+ * after it. Returns null if the argument has not fully arrived.
  */
 export function takeArgument(query: QueryBuffer): string | null {
   const { wordBytes } = query;

@@ -65,7 +65,7 @@ export interface ServerStats {
   cpuUs: number;
   /**
    * `cpuLastSecondUs` is the CPU time used in the last full second, for the UI. `cpuThenUs` is the
-   * total CPU time at the end of that second.
+   * value that the running total `cpuUs` had at the end of that second.
    */
   cpuLastSecondUs: number;
   cpuThenUs: number;
@@ -124,8 +124,8 @@ export interface ServerState extends ServerSlices {
   /** Time between two ticks of serverCron, in ms: 1000 / hz as of the latest tick. */
   tickMs: number;
   /**
-   * A bit mask of the event loop phases that have no work and are skipped until the next
-   * `markActive`; see `loop.ts`.
+   * A bit mask of the parts of the event loop (such as the before-sleep tasks) that have no work.
+   * They are skipped until the next call of `markActive`; see `loop.ts`.
    */
   idle: number;
   /**

@@ -1,13 +1,13 @@
 /**
- * The commands of a section of the replication stream, oldest first: a queue that is cheap to copy.
+ * A queue of replication stream commands, oldest first, that is cheap to copy.
  *
  * A command that can be derived from a few numbers (`Command.store`) is stored as those numbers and
- * rebuilt on demand. A backlog holds ten thousand commands. As objects they would survive their
- * first garbage collection, and the collector would spend as much time moving them as the server
- * spends executing them.
+ * rebuilt on demand. This avoids garbage collection work: a backlog holds about ten thousand
+ * commands, and as objects they would live long enough for the collector to move them. That would
+ * take as much time as executing them.
  *
- * Entries are stored in blocks of 256. A copy shares the full blocks and clones the block that is
- * being filled.
+ * Entries are stored in blocks of 256. A copy of the queue shares the full blocks and clones the
+ * block that is being filled.
  */
 import { recallCommand, STORED, type Command } from './Command.ts';
 

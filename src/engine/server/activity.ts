@@ -27,8 +27,8 @@ export function touch(server: ServerState): void {
 }
 
 /**
- * The fields that `markActive` changes, saved so that a caller can restore them if the event turns
- * out to have no effect.
+ * Returns the current values of the fields that `markActive` changes. A caller can restore them if
+ * the event that it handled turns out to have had no effect.
  */
 export function activityOf({
   canSkipGates,
@@ -56,11 +56,11 @@ export function allHold(
 }
 
 /**
- * Whether the client has no special state, so that the checks and hooks for special clients do not
- * apply.
+ * Whether the client has no special state, such as an open transaction or subscriptions, so that
+ * its commands can take the fast path.
  *
- * The fields are compared with true and false explicitly. The JavaScript engine must assume that a
- * field can hold any type, and a general truthiness test takes ten instructions.
+ * Boolean fields are compared with true and false explicitly, for speed. The JavaScript engine must
+ * assume that a field can hold any type, so a general truthiness test takes ten instructions.
  */
 export function isOrdinary(client: Client): boolean {
   return (

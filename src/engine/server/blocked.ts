@@ -1,9 +1,10 @@
 /**
- * Blocked clients. Their commands are queued until they get a reply or their deadline passes.
+ * Blocked clients. Further commands from a blocked client are queued until it gets its reply or its
+ * deadline passes.
  *
- * Deadlines are checked when the loop runs, so an idle server replies up to one cron period late
- * (rule TB10 in server/SPEC.md). The queued commands of an unblocked client run before the event
- * loop sleeps. Source: redis 7.0.15, blocked.c, blockClient, unblockClient,
+ * Deadlines are checked only when the event loop runs, so an idle server replies up to one cron
+ * period late (rule TB10 in server/SPEC.md). The queued commands of an unblocked client run before
+ * the event loop sleeps. Source: redis 7.0.15, blocked.c, blockClient, unblockClient,
  * processUnblockedClients, handleBlockedClientsTimeout.
  */
 import { NOT_WAITING } from '../kernel/Process.ts';
@@ -136,8 +137,9 @@ export function noteServedChange(world: World, server: ServerState, client: Clie
 const NOT_WAITING_KINDS: ReadonlySet<string> = new Set(['postponed', 'script']);
 
 /**
- * The clients blocked for this reason, oldest first. Without a reason, all blocked clients except
- * those that are postponed or waiting for their own script.
+ * Lists the clients with this `Blocked.kind`, longest waiting first. If `kind` is omitted, it lists
+ * all blocked clients except those that are postponed by a pause or waiting for their own script to
+ * finish.
  */
 export function blockedClients(server: ServerState, kind?: string): Client[] {
   const found: Client[] = [];

@@ -2,6 +2,9 @@
  * Memory that a server uses in addition to its dataset: clients with their input and unread output,
  * and the backlog.
  *
+ * Differs from Redis: this is an estimate. Every client counts with the size of an idle client,
+ * plus the byte size of the replies that it has not read yet.
+ *
  * Differs from Redis: this is an estimate. Each client structure counts as that of an idle client,
  * and its unread output as the bytes of its replies. Source: redis 7.0.15, server.c,
  * getMemoryOverheadData; measured: 2352 bytes per idle client.
@@ -72,8 +75,8 @@ export function setOutput(server: ServerState, client: Client, bytes: number): v
 const ARGUMENT_OVERHEAD_BYTES = 32;
 
 /**
- * Updates the totals after the query buffer or the arguments of an incomplete command may have
- * changed.
+ * Updates the server's total of query buffer memory. Call it whenever a client's query buffer, or
+ * the arguments of its incomplete command, may have changed in size.
  */
 export function queryResized(server: ServerState, client: Client, query: QueryBuffer): void {
   const { buffers } = server;
@@ -85,7 +88,7 @@ export function queryResized(server: ServerState, client: Client, query: QueryBu
   if (buffers.touched !== null) buffers.touched.add(client.id);
 }
 
-/** Removes a closed client from the totals. */
+/** Subtracts a closed client's buffers from the server's totals of buffer memory. */
 export function forgetBuffers(server: ServerState, client: Client): void {
   const { buffers } = server;
   setOutput(server, client, 0);

@@ -1,10 +1,11 @@
 /**
- * The cost of a command beyond its fixed cost: work that grows with the data it touches.
+ * Adds the variable part of a command's simulated CPU time, which grows with the data that the
+ * command touches.
  *
- * The unit is the cost of a small command, about 1 µs. Measured on 7.0.15 with a million keys and
- * 200,000 elements: KEYS takes 0.15 µs per key and 0.3 per match, SCAN 0.7 and FLUSHALL 0.4. DEL
- * takes 0.17 per element for a set, 0.1 for a sorted set, 0.27 for a hash and almost nothing for a
- * list.
+ * Costs are multiples of the cost of a small command, which is about 1 µs. They were measured on
+ * Redis 7.0.15 with a million keys and with collections of 200,000 elements. KEYS takes 0.15 µs per
+ * key and 0.3 µs per match, SCAN 0.7 µs per key, and FLUSHALL 0.4 µs per key. DEL takes 0.17 µs per
+ * element for a set, 0.1 µs for a sorted set, 0.27 µs for a hash and almost nothing for a list.
  */
 import type { Value } from '../keyspace/Entry.ts';
 import { Hash } from '../keyspace/Hash.ts';
@@ -15,8 +16,8 @@ import { machineProfile } from './MachineProfile.ts';
 import type { ServerState } from './ServerState.ts';
 
 /**
- * Charges CPU time for bytes that are read or written once, at the same rate as the bytes of a
- * command.
+ * Adds the simulated CPU time for reading or writing this many bytes to the server. The rate is the
+ * same as for the bytes of a command.
  */
 export function chargeBytes(server: ServerState, bytes: number): void {
   server.cpuUs += (bytes * machineProfile(server.machine).perKilobyteUs) / 1024;
@@ -29,13 +30,14 @@ export function chargeBytes(server: ServerState, bytes: number): void {
 const ELEMENT_COST = 0.015;
 
 /**
- * Charges CPU time for the elements, fields or members that a command visits beyond the first few.
+ * Adds the simulated CPU time for visiting `count` elements, fields or members to the server, on
+ * top of the command's fixed cost.
  */
 export function chargeElements(server: ServerState, count: number): void {
   server.cpuUs += count * ELEMENT_COST * machineProfile(server.machine).commandUs;
 }
 
-/** Charges the CPU time of the given number of small commands. */
+/** Adds simulated CPU time to the server, given as a multiple of the cost of one small command. */
 export function charge(server: ServerState, commands: number): void {
   server.cpuUs += commands * machineProfile(server.machine).commandUs;
 }
@@ -43,8 +45,8 @@ export function charge(server: ServerState, commands: number): void {
 const FREED_ELEMENT_COST = 0.17;
 
 /**
- * Charges CPU time for freeing a value in the main thread. A hash table is freed element by
- * element.
+ * Adds the simulated CPU time for freeing a value in the main thread to the server. Only hash
+ * tables and streams take measurable time, because they are freed piece by piece.
  */
 export function chargeFreeing(server: ServerState, value: Value): void {
   const isTable =

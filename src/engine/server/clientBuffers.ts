@@ -25,8 +25,8 @@ export interface QueryBufferUsage {
   /** Peak usage since the cron last checked. */
   peak: number;
   /**
-   * Whether the big argument that is being read will be the query buffer's only content, in which
-   * case Redis reuses the buffer for the argument.
+   * Whether the big argument that is being read will be the query buffer's only content. Redis then
+   * turns the buffer itself into the argument's string instead of copying it.
    */
   isArgumentAlone: boolean;
 }

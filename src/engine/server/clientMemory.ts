@@ -23,13 +23,16 @@ const QUERY_CAPACITY_BYTES = 20_474;
 const QUERY_BYTES = 20_480;
 /** The query buffer is freed after this much idle time. */
 const QUERY_IDLE_S = 2;
-/** The size of the reply buffer initially, and after the cron has checked the client. */
+/**
+ * The initial size of a client's reply buffer, and its size after the cron has shrunk it for the
+ * first time, in bytes.
+ */
 const REPLY_BYTES = 16_384;
 const SMALL_REPLY_BYTES = 1_024;
 const FIRST_CRON_CHECK_US = 100_000;
 /**
- * The sizes of an argument pointer, a queued command, a watched key and a channel or pattern
- * subscription.
+ * The memory in bytes that Redis uses for one argument pointer, one command queued in MULTI, one
+ * watched key, and one channel or pattern subscription.
  */
 const ARGUMENT_POINTER_BYTES = 8;
 const QUEUED_BYTES = 24;

@@ -2,8 +2,8 @@
  * The clients of a server: accepting, reading commands, writing replies and closing.
  *
  * One read takes at most 16 KB. Replies are written before the event loop sleeps, starting with the
- * most recently queued client (rule TB6 in server/SPEC.md). As a result, a write is sent to a
- * replica before its reply goes to the client that issued it.
+ * most recently queued client (rule TB6 in server/SPEC.md). Replicas are queued after the client
+ * that issued a write command, so they are sent the command before that client is sent its reply.
  */
 import { afterFailure } from '../kernel/failure.ts';
 import type { World } from '../kernel/World.ts';

@@ -8,8 +8,9 @@ import type { World } from '../kernel/World.ts';
 import { serverNowUs, type ServerState } from './ServerState.ts';
 
 /**
- * Refreshes the cached wall clock, as each command does. `serverMs` is inlined here because
- * returning such a large number from a call allocates memory.
+ * Refreshes the server's cached wall clock, as Redis does for each command. The code of `serverMs`
+ * is repeated here for speed, because the JavaScript engine allocates memory to return such a large
+ * number from a call.
  */
 export function updateClock(world: World, server: ServerState): void {
   const { host } = world.processes[server.process] as Process;

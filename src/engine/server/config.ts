@@ -7,8 +7,8 @@ import type { Result } from '../../base/Result.ts';
 import type { ServerState } from './ServerState.ts';
 
 /**
- * The type of a directive's value. A `flags` value is one or more of `values`, where the first of
- * `values` means no flags.
+ * The type of a directive's value. A `flags` directive takes one or more of the words in
+ * `ConfigSpec.values`, and the first word in that list stands for no flags.
  */
 export type ConfigKind = 'number' | 'memory' | 'bool' | 'enum' | 'flags' | 'text';
 
@@ -25,7 +25,7 @@ export interface ConfigSpec {
   readonly percentMax?: number;
   readonly values?: readonly string[];
   readonly alias?: string;
-  /** Accepted numbers outside this range are clamped to it (hz). */
+  /** A valid number outside this range is clamped to it instead of being rejected, as with `hz`. */
   readonly clamp?: readonly [number, number];
   /**
    * Formats the stored value for CONFIG GET, for directives whose value Redis does not print in

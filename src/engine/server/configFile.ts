@@ -1,6 +1,6 @@
 /**
- * redis.conf as written by CONFIG REWRITE. Values set at run time apply again after a restart and
- * take precedence over the run's setup.
+ * redis.conf as written by CONFIG REWRITE. After a restart, the values in this file take precedence
+ * over the configuration in the simulation's setup.
  *
  * Source: redis 7.0.15, config.c, rewriteConfig, rewriteConfigOverwriteFile (write, fsync, rename,
  * fsync of the directory).

@@ -3,8 +3,12 @@
  * distribution of each command.
  *
  * Durations are counted in buckets like those of an HdrHistogram with two significant digits: 128
- * buckets of equal width per doubling, so a percentile is at most 1 % too high. Consecutive equal
- * durations are first counted separately, because this code runs for every command.
+ * buckets of equal width per doubling, so a percentile is at most 1 % too high. For speed,
+ * consecutive calls with the same duration only increment a counter, which is added to the
+ * histogram later.
+ *
+ * Differs from Redis: durations are recorded even while latency-tracking is off, although they are
+ * not shown then.
  *
  * Differs from Redis: durations are recorded even while latency-tracking is off, although they are
  * not shown then. Source: redis 7.0.15, server.c, call, incrCommandStatsOnError,

@@ -30,8 +30,8 @@ export function crashServer(
   if (server) for (const line of report(facts.error, words)) log(world, server, 'warning', line);
   world.cause = emit(world, process.index, 'node.crashed', facts);
   killServer(world, process, false);
-  // Incrementing the process's incarnation number also cancels any pending event that was about to
-  // start it.
+  // Increment the process's incarnation number, which invalidates its pending events. This also
+  // cancels any scheduled start of the process.
   process.incarnation++;
 }
 

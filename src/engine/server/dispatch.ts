@@ -213,8 +213,8 @@ function rejectCommand(call: Call, refusal: ErrorReply, spec?: CommandSpec): voi
 }
 
 /**
- * Number of hooks of each kind that are called individually instead of in a loop, so that the
- * compiler can inline them (see `gateRow.ts`).
+ * The first this many hooks of each kind are called from separate statements instead of in a loop,
+ * so that the JavaScript compiler can inline them (see `gateRow.ts`).
  */
 const NAMED = 2;
 
@@ -241,7 +241,7 @@ function execute(call: Call, spec: CommandSpec, startCpuUs: number): void {
  * Runs a command's handler and records what it changed. EXEC and scripts use it for each inner
  * command, whose effects are propagated with those of the outer command.
  *
- * @param startCpuUs the server's `cpuUs` before any cost of the command was charged
+ * @param startCpuUs the server's `cpuUs` before any simulated CPU time was added for this command
  */
 export function callCommand(
   call: Call,

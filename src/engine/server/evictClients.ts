@@ -39,13 +39,14 @@ export interface ClientUsage {
 const BITS_MIN = 15;
 const BITS_MAX = 33;
 /**
- * The minimum of maxmemory-clients. A lower limit would evict every client, leaving no way to raise
- * it again.
+ * The smallest effective value of maxmemory-clients. A lower limit would evict every client, so
+ * that no client could raise the limit again.
  */
 const LIMIT_BYTES_MIN = 131_072;
 
 /**
- * The limit in bytes, or 0 if there is none. A percentage means no limit if maxmemory is not set.
+ * The value of maxmemory-clients in bytes, or 0 if there is no limit. If it is set as a percentage
+ * of maxmemory and maxmemory is not set, there is no limit.
  */
 function limitBytes(server: ServerState): number {
   const set = configNumber(server, 'maxmemory-clients');

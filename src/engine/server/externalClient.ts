@@ -1,11 +1,11 @@
 /**
- * External clients. They send bytes, which are parsed here one command at a time, and they receive
- * bytes.
+ * Handles real clients outside the simulation. Their input bytes are parsed here one command at a
+ * time, and their replies are written as bytes.
  *
- * As in Redis, a command is parsed only when it can be executed, because a command can change how
- * the following bytes are read (AUTH), and the bytes of a blocked client count toward its query
- * buffer. Source: redis 7.0.15, networking.c, readQueryFromClient, processInputBuffer,
- * setProtocolError.
+ * As in Redis, a command is parsed only when it can be executed. One reason is that a command, such
+ * as AUTH, can change how the following bytes are read. Another is that the unparsed bytes of a
+ * blocked client must count toward its query buffer. Source: redis 7.0.15, networking.c,
+ * readQueryFromClient, processInputBuffer, setProtocolError.
  */
 import type { World } from '../kernel/World.ts';
 import { canSend, send } from '../network/transmit.ts';

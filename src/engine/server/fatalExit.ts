@@ -5,7 +5,7 @@ import type { World } from '../kernel/World.ts';
 import { killServer } from './process.ts';
 import { log, type ServerState } from './ServerState.ts';
 
-/** Logs a line and calls `exit(1)`. */
+/** Logs a message and terminates the simulated server process, as `exit(1)` does in Redis. */
 export function exitFatally(world: World, server: ServerState, message: string): void {
   log(world, server, 'warning', message);
   world.cause = emit(world, server.process, 'node.exited');

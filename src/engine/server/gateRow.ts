@@ -2,8 +2,8 @@
  * The sequence of pre-command checks (gates) that every command passes through.
  *
  * The calls are unrolled so that each call site always calls the same function, which lets the
- * compiler inline it. A loop would be one call site with twenty different targets, and would take
- * about as long as a SET.
+ * JavaScript compiler inline it. A loop would have one call site with twenty different targets, and
+ * its overhead would be about as large as the cost of simulating a SET.
  */
 import { assert } from '../../base/assert.ts';
 import type { Call, CommandSpec } from './CommandSpec.ts';

@@ -1,6 +1,6 @@
 /**
- * How many times per second the cron runs: `hz`, which `dynamic-hz` doubles repeatedly while there
- * are too many clients to check per tick.
+ * Computes how many times per second the cron runs. This is the `hz` setting, except that
+ * `dynamic-hz` keeps doubling it while each tick would have too many clients to check.
  *
  * Source: redis 7.0.15, server.c, serverCron.
  */
@@ -13,8 +13,9 @@ const CLIENTS_PER_TICK_MAX = 200;
 const HZ_MAX = 500;
 
 export function hzOf(server: ServerState): number {
-  // Access the property with a literal key. Idle servers call this every second, and a lookup with
-  // a variable key would take as long as the rest of their cron tick.
+  // Read `hz` with a literal key instead of through `configNumber`, for speed. Idle servers call
+  // this every second, and a lookup with a variable key would take as long as the rest of their
+  // cron tick.
   let hz = server.numbers['hz'] ?? 0;
   const clients = server.clients.size;
   // Compare with `CLIENTS_PER_TICK_MAX + 1` to match Redis, which uses integer division to compute

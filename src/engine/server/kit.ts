@@ -45,8 +45,8 @@ export interface Lookup {
 export interface Phase<Step extends OrderedStep> {
   placed: Step[];
   /**
-   * The functions that the event loop calls to run all tasks of the phase. One function may run
-   * several tasks.
+   * The functions that the event loop calls to run the complete list of before-sleep or cron tasks.
+   * One function may run several tasks.
    */
   all: ServerStep[];
   /** The tasks that can never be skipped. Only these run on an idle server. */
@@ -61,7 +61,10 @@ export interface Phase<Step extends OrderedStep> {
    * ticks in which a periodic task is due.
    */
   awake: ServerStep[];
-  /** The predicates that must all return true for the server to be idle in this phase. */
+  /**
+   * The `isIdle` predicates of these tasks. The tasks can be skipped only if all predicates return
+   * true.
+   */
   idleTests: ((server: ServerState) => boolean)[];
 }
 
@@ -90,7 +93,10 @@ export interface ServerKit {
   beforeSleep: Phase<OrderedStep>;
   /** All before-sleep tasks, as the fixed-length tuple that `runStepRow` calls. */
   sleepRow: StepRow;
-  /** The before-sleep tasks that still run after simple key-value commands took the fast path. */
+  /**
+   * The before-sleep tasks that must run even if the event loop iteration handled only simple
+   * key-value commands on the fast path.
+   */
   constantSteps: FewSteps;
   cron: Phase<CronStep>;
   /** The periods of the cron tasks that do not run in every tick, in ms. */

@@ -1,6 +1,6 @@
 /**
- * The latency monitor: for each event type, the seconds in which an event took at least
- * latency-monitor-threshold ms of virtual time.
+ * The latency monitor. For each event type, it records the events that took at least
+ * latency-monitor-threshold ms of virtual time, with one sample per second at most.
  *
  * Source: redis 7.0.15, latency.c, latencyAddSample; latency.h, latencyAddSampleIfNeeded.
  */
@@ -22,7 +22,10 @@ export type LatencyEvent =
   | 'aof-write-pending-fsync'
   | 'aof-fsync-always';
 
-/** The longest event within one second. */
+/**
+ * A latency sample: a Unix time in seconds, and the duration in ms of the longest event in that
+ * second.
+ */
 export type LatencySample = readonly [unix: number, ms: number];
 
 export interface LatencySeries {

@@ -2,9 +2,10 @@
  * One iteration of a redis-server's event loop: the ready sockets in the order they became ready,
  * then the timer if it is due, then the before-sleep tasks.
  *
- * A server is *idle* in a phase while the tasks of that phase have nothing to do
- * (`Extension.isIdle`). Without client traffic, most iterations only do bus work. `markActive` ends
- * the idle state, and so does every cron tick that runs all tasks (a full tick).
+ * For speed, the before-sleep tasks and the cron tasks are each skipped while they have nothing to
+ * do (`Extension.isIdle`). The server is then called *idle*. Without client traffic, most
+ * iterations only handle cluster bus packets. `markActive` ends the idle state, and so does every
+ * cron tick that runs all tasks (a full tick).
  *
  * Work advances `cpuUs`, and data is sent at the iteration's start time plus `cpuUs`. Nothing else
  * in the process runs while it is busy. Source: redis 7.0.15, ae.c, aeProcessEvents; server.c,
@@ -28,8 +29,9 @@ import { serverNowUs, type ServerState, type ServerStats } from './ServerState.t
 import { takeFewSteps } from './stepRow.ts';
 
 /**
- * The maximum number of sockets handled in one iteration. Redis's limit is its event loop's set
- * size, which is larger, but the simulation reaches neither limit.
+ * The maximum number of sockets handled in one event loop iteration. Redis has a higher limit (the
+ * event loop's set size), but the difference does not matter, because no simulation reaches either
+ * limit.
  */
 const EVENTS_PER_LOOP = 10_000;
 
@@ -52,8 +54,8 @@ export function runServerLoop(world: World, process: Process, socket: number): v
   else if (server.canSkipGates) takeFewSteps(kit.constantSteps, world, server);
   else runSteps(world, server, beforeSleep.all);
   if ((server.idle & IDLE) === 0 && server.activeUs !== server.loopStartUs) updateIdleState(server);
-  // If a postponed command is now blocked in a system call, the iteration ends when that call
-  // returns.
+  // A before-sleep task may have run a postponed command that blocked in a system call, such as
+  // MIGRATE. The iteration then ends only when that call returns.
   if (process.awaits === NOT_WAITING) sleep(world, server, process);
 }
 
@@ -82,8 +84,8 @@ export function processEventsWhileBlocked(
 }
 
 /**
- * Whether only the timer is due, and the cron tick has to run only the tasks that can never be
- * skipped.
+ * Whether this event loop iteration can take the idle fast path: the server is idle, its cron timer
+ * is due, and no periodic task is due in this tick.
  */
 function isIdleTick(world: World, server: ServerState): boolean {
   return (
@@ -111,12 +113,15 @@ function tickIdle(world: World, server: ServerState, process: Process): void {
   sleep(world, server, process);
 }
 
-/** The bits of `ServerState.idle` for the two phases in which a server can be idle. */
+/**
+ * The bits of `ServerState.idle` that mean that the before-sleep tasks or the cron tasks can be
+ * skipped.
+ */
 const IdlePhase = { beforeSleep: 1, cron: 2 } as const;
 const IDLE = IdlePhase.beforeSleep | IdlePhase.cron;
 /**
- * A bit of `ServerState.idle`: no client is being served and nothing is postponed, so an iteration
- * only does bus work.
+ * The bit of `ServerState.idle` that means that no client is being served and no work is pending,
+ * so an event loop iteration only has to handle cluster bus packets.
  */
 export const IDLE_BEFORE_SLEEP = IdlePhase.beforeSleep;
 /**
@@ -131,8 +136,8 @@ export const QUIET = 4;
 export const COUNTED = 8;
 
 /**
- * Determines whether the server is idle now. A Sentinel never is, because each of its ticks has
- * work.
+ * Updates `server.idle`, which records whether the before-sleep and cron tasks can be skipped. A
+ * Sentinel is never idle, because it has work in every tick.
  */
 function updateIdleState(server: ServerState): void {
   if (kitOf(server) !== kit) return;
@@ -155,8 +160,8 @@ function isAlive(world: World, server: ServerState): boolean {
 }
 
 /**
- * Handles the one socket that became ready while the process slept, or those that became ready
- * while it was busy.
+ * Handles the sockets that have events. If the process was asleep, that is the single socket that
+ * woke it. Otherwise it is all sockets that became ready while the process was busy.
  */
 function handleReady(world: World, server: ServerState, process: Process, socket: number): void {
   const { ready } = process;
@@ -178,8 +183,8 @@ function handleReady(world: World, server: ServerState, process: Process, socket
 }
 
 /**
- * Charges the wake-up latency, which is the time from the arrival of a segment until the process
- * runs.
+ * Adds the wake-up latency to the server's simulated time. It is the time from the arrival of a TCP
+ * segment until the process runs.
  */
 function chargeWake(world: World, server: ServerState, profile: MachineProfile): void {
   server.cpuUs += profile.wakeUs;
@@ -196,7 +201,7 @@ export function handleIfOurs(world: World, server: ServerState, socket: number):
   if (owner === server.process && isOpen(net, socket)) handleSocket(world, server, socket);
 }
 
-/** Quantiles 1/64, 3/64, … of an exponential distribution, in 1/256 of its mean. */
+/** The quantiles 1/64, 3/64, … of an exponential distribution, in units of 1/256 of its mean. */
 const EXPONENTIAL = [
   4, 12, 21, 30, 39, 48, 58, 68, 79, 90, 102, 114, 127, 140, 154, 169, 185, 202, 220, 240, 261, 284,
   309, 336, 367, 401, 441, 487, 543, 613, 709, 1065,
@@ -250,12 +255,12 @@ function runCron(world: World, server: ServerState, process: Process): void {
   const { cron } = kitOf(server);
   const steps = stepsOfTick(server);
   runSteps(world, server, steps);
-  // On an idle server with clients or a master link, the periodic tasks may have created work for
-  // other tasks, so check again whether the server is idle.
+  // The periodic tasks that just ran on this idle server may have created new work if it has
+  // clients or a master link. In that case, check again whether the server is idle.
   const mayHaveWork = steps === cron.awake && (server.clients.size > 0 || server.isReplica);
   if (mayHaveWork && (server.idle & IDLE) !== 0) updateIdleState(server);
-  // Check whether the pre-command checks can be skipped only in a tick that ran all tasks. In other
-  // ticks the server is idle, so the result cannot have changed.
+  // Re-evaluate `canSkipGates` only after a tick that ran all cron tasks. In other ticks the server
+  // is idle, so the result cannot have changed.
   if (steps === cron.all) noteSkippableGates(server);
   if (isPeriod(server, SECOND_MS)) countCpu(server.stats);
   endTick(world, server, process);
@@ -277,8 +282,9 @@ function beginTick(world: World, server: ServerState): void {
 }
 
 /**
- * Re-arms the timer after the callback (rule TB1 in server/SPEC.md), so the period is 100 ms plus
- * the callback's cost.
+ * Ends a cron tick and schedules the next one. As in Redis, the timer is re-armed after the cron
+ * has run (rule TB1 in server/SPEC.md), so the actual period is 1000 / hz ms plus the cron's own
+ * run time.
  */
 function endTick(world: World, server: ServerState, process: Process): void {
   server.cronLoops++;
@@ -352,8 +358,8 @@ export function onServerTimer(world: World, index: number, incarnation: number):
  * cron ticks instead of comparing times (rule TB2 in server/SPEC.md).
  */
 export function isPeriod({ cronLoops, tickMs }: ServerState, periodMs: number): boolean {
-  // Test the period first, because most callers run on every tick and the modulo would cost more
-  // than everything else here.
+  // Compare the period with the tick length first. Most callers have a period of at most one tick,
+  // and skipping the modulo saves most of this function's cost.
   return periodMs <= tickMs || cronLoops % ticksPerPeriod(periodMs, tickMs) === 0;
 }
 

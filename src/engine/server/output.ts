@@ -20,7 +20,7 @@ export function addReply(server: ServerState, client: Client, reply: Reply): voi
  * checked it for each part of the reply.
  */
 export function addUnsilenced(server: ServerState, client: Client, reply: Reply): void {
-  // Replies to the master are discarded.
+  // Discard the reply if the client has no socket, is our master, or is about to be closed.
   if (client.socket < 0 || client.kind === 'master' || client.closeAsap) return;
   putOutput(server, client, reply);
 }
@@ -56,8 +56,9 @@ function putOutput(server: ServerState, client: Client, reply: Reply): void {
 }
 
 /**
- * Closes a replica that triggered a reply, because the reply would corrupt the replication stream.
- * Source: redis 7.0.15, networking.c, _addReplyToBufferOrList.
+ * Closes a replica's connection if one of its commands produced a reply, because sending that reply
+ * would corrupt the replication stream. Source: redis 7.0.15, networking.c,
+ * _addReplyToBufferOrList.
  */
 function closeReplyingReplica(server: ServerState, client: Client): void {
   const name = client.lastCommand === NO_COMMAND ? '<unknown>' : client.lastCommand;

@@ -21,7 +21,10 @@ export interface ParseLimits {
   readonly authenticated: boolean;
 }
 
-/** PROTO_INLINE_MAX_SIZE: the maximum length of an inline command or a count line. */
+/**
+ * The maximum length in bytes of an inline command, or of a RESP header line such as `*3` or `$5`
+ * (PROTO_INLINE_MAX_SIZE in Redis).
+ */
 const INLINE_BYTES_MAX = 65_536;
 /** The maximum number of arguments of a command: INT_MAX, or 10 before authentication. */
 const ARGUMENTS_MAX = 2_147_483_647;

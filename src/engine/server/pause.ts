@@ -2,9 +2,9 @@
  * Paused clients (CLIENT PAUSE, SHUTDOWN, FAILOVER). Their commands wait, and no key expires during
  * the pause.
  *
- * Each purpose has its own end time and kind, and the strictest one applies. The cron detects the
- * end of a pause. Source: redis 7.0.15, networking.c, pauseClients,
- * updateClientPauseTypeAndEndTime.
+ * Each of the three causes has its own end time and mode (writes only, or all commands), and the
+ * strictest active pause applies. The cron detects the end of a pause. Source: redis 7.0.15,
+ * networking.c, pauseClients, updateClientPauseTypeAndEndTime.
  */
 import { postponedCommand } from './Client.ts';
 import type { World } from '../kernel/World.ts';
@@ -33,7 +33,10 @@ declare module './ServerState.ts' {
 
 const PURPOSES: readonly PausePurpose[] = ['client', 'shutdown', 'failover'];
 
-/** Starts a pause, or extends and tightens an existing pause with the same purpose. */
+/**
+ * Pauses clients. If a pause with the same purpose is already active, the later end time and the
+ * stricter mode are kept.
+ */
 export function pauseClients(
   world: World,
   server: ServerState,

@@ -56,8 +56,8 @@ export function startServer(world: World, process: Process, options: StartOption
     extension.boot?.(world, server);
     if (world.servers[process.index] !== server) return server;
   }
-  // The first cron runs at the end of the first iteration, 1 ms after startup, so the start time
-  // determines when later ticks occur.
+  // The first cron tick runs 1 ms after startup, at the end of the first event loop iteration. Each
+  // later tick is scheduled relative to the previous one, so the start time determines them all.
   server.cronAtUs = world.nowUs + 1000;
   world.wheel.push(server.cronAtUs, EventKind.serverTimer, process.index, process.incarnation);
   return server;
@@ -120,9 +120,10 @@ function createServer(world: World, process: Process, options: StartOptions): Se
 }
 
 /**
- * Merges a process's initial directives with those of its rewritten configuration file. A
- * Sentinel's rewritten file holds its entire state, and any rewritten file holds all ACL users, so
- * initial entries that were removed from the file must not come back.
+ * Merges a process's initial directives with those of its rewritten configuration file. A rewritten
+ * file lists all ACL users, so initial `user` lines are dropped; otherwise a deleted user would
+ * come back. For the same reason, a Sentinel uses only its rewritten file, which holds its entire
+ * state.
  */
 function fileOf(kind: NodeKind, first: Directives, saved: Directives): Directives {
   if (Object.keys(saved).length === 0) return first;

@@ -38,8 +38,8 @@ const unit = {
   dbs: [] as number[],
   effects: [] as Command[],
   /**
-   * True if the most recent command must be propagated as it was received and is not in `effects`
-   * yet.
+   * True if the command that has just run must be propagated unchanged and has not been added to
+   * `effects` yet.
    */
   isAsSent: false,
   /** The commands to propagate instead of the running command. */
@@ -59,8 +59,8 @@ export function currentCommand(): readonly string[] {
 }
 
 /**
- * Commands that touch arbitrary keys (CMD_TOUCHES_ARBITRARY_KEYS). The deletions that they trigger
- * are propagated individually.
+ * Commands that touch arbitrary keys (CMD_TOUCHES_ARBITRARY_KEYS). The DELs for expired keys that
+ * they find are propagated individually, without MULTI/EXEC.
  */
 const TOUCHES_ARBITRARY_KEYS: ReadonlySet<string> = new Set(['scan', 'randomkey']);
 
@@ -79,7 +79,10 @@ export function endCommand(call: Call, spec: CommandSpec): void {
   feed(call.world, call.server, call.client.db, call.command);
 }
 
-/** Adds the most recent command to the list of commands to propagate, if it must be propagated. */
+/**
+ * Adds the command that has just run to the list of commands to propagate, if it is to be
+ * propagated unchanged.
+ */
 export function keepEffect({ client, command }: Call): void {
   if (unit.isAsSent) addEffect(client.db, command);
   unit.isAsSent = false;
@@ -130,8 +133,9 @@ export function endUnit(world: World, server: ServerState, isWhole = true): void
   if (isWrapped) feedAsIs(world, server, dbs[0] as number, asCommand(['MULTI']));
   for (let i = 0; i < effects.length; i++) {
     const effect = effects[i] as Effect;
-    // A transaction takes effect only at EXEC, so of its commands only EXEC is tagged with the
-    // position in the ledger's write log.
+    // Tag the command with the dataset's position in the write log that is used to detect lost
+    // writes. Commands inside MULTI are not tagged, because they take effect only at EXEC, which
+    // carries the tag.
     const sent = isWrapped ? effect : withStamp(effect, server.provenance.position);
     if (effect.only !== 'replicas') append(world, server, dbs[i] as number, sent);
     if (effect.only !== 'file') replicate(world, server, dbs[i] as number, sent);
@@ -217,8 +221,9 @@ export function propagateNow(
 }
 
 /**
- * Adds the effects of a finished command to the list of commands to propagate. Commands from the
- * master are forwarded to replicas elsewhere, so they are added only for the append-only file.
+ * Adds the effects of a finished command to the list of commands to propagate. On a replica,
+ * commands from the master are added only for the AOF, because the replication code forwards them
+ * to sub-replicas itself.
  */
 export function recordEffects(call: Call, changed: boolean): void {
   const { rewritten, isForced, isPrevented } = unit;

@@ -1,6 +1,6 @@
 /**
- * Tracks which writes a dataset contains, as positions in the ledger's write log
- * (`ledger/WriteLog.ts`).
+ * Tracks which client writes a dataset contains, so that the simulation can detect lost writes. The
+ * contents are expressed as a position in a simulation-wide log of writes (`ledger/WriteLog.ts`).
  *
  * A server tags each command or transaction that it propagates with its position. A replica that
  * executes it, or a server that loads it from a file, adopts that position. A snapshot carries the
@@ -10,13 +10,13 @@
 
 export interface Provenance {
   /**
-   * The newest write log entry that the dataset contains, or 0 if there is none. The dataset also
-   * contains all ancestors of that entry.
+   * The newest write that the dataset contains, as an entry of the simulation's write log, or 0 if
+   * there is none. The dataset also contains all earlier writes of the same replication history.
    */
   readonly position: number;
   /**
-   * Write log entries that were not propagated: the writes of a writable replica, and the deletion
-   * of keys in lost slots.
+   * The write log entries of changes that this server made only locally, without propagating them:
+   * writes on a writable replica, and the deletion of keys in slots that it lost.
    */
   readonly localPositions: readonly number[];
 }
@@ -27,8 +27,8 @@ export interface ServerProvenance {
   position: number;
   localPositions: readonly number[];
   /**
-   * The branch of the write log that this server's next write extends, or 0 if that write starts a
-   * new branch.
+   * The ID of the write history (a linear sequence of writes in the write log) to which this
+   * server's next write is appended, or 0 if that write starts a new history.
    */
   history: number;
   /** How many times the whole dataset was replaced. */

@@ -1,7 +1,7 @@
 /**
- * The fast path for an ordinary request: one socket write of simple key-value commands, from a
- * simulated client to a server that can skip its pre-command checks (see `activity.ts`). The
- * commands run as they are read, bypassing the client's queue.
+ * The fast path for the most common kind of request, a single socket write from a simulated client
+ * that holds only simple key-value commands. It applies while the server can skip its pre-command
+ * checks (see `activity.ts`). The commands run as they are read, bypassing the client's queue.
  */
 import type { World } from '../kernel/World.ts';
 import { NONE, SOCKET_FIELDS, SocketField } from '../network/Network.ts';

@@ -6,8 +6,8 @@ import type { Client } from './Client.ts';
 import type { ServerState } from './ServerState.ts';
 
 /**
- * The client that sends a script's commands. It has its caller's id and no connection, and never
- * blocks.
+ * The fake client through which a script runs its commands. It has the same ID as the client that
+ * called the script, has no connection, and never blocks.
  */
 export interface ScriptClient extends Client {
   /** The client that runs the script. */

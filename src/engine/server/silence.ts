@@ -1,7 +1,7 @@
 /**
- * CLIENT REPLY: which replies a client does not get. `off` is permanent, `skip` applies to the
- * current command and `armed` to the next one. All three can be set at once when EXEC runs several
- * CLIENT REPLY commands.
+ * The state of CLIENT REPLY, which suppresses replies to a client. `off` suppresses all replies
+ * until CLIENT REPLY ON, `skip` suppresses the reply to the current command, and `armed` the reply
+ * to the next one. All three can be set at once when EXEC runs several CLIENT REPLY commands.
  *
  * Source: redis 7.0.15, networking.c, clientCommand (REPLY), resetClient, prepareClientToWrite.
  */

@@ -1,6 +1,7 @@
 /**
- * The sequence of before-sleep tasks that a busy server runs in every iteration. Most have nothing
- * to do. The calls are unrolled for the reason given in `gateRow.ts`.
+ * The sequence of before-sleep tasks that a busy server runs in every event loop iteration. Most
+ * have nothing to do. The calls are unrolled so that the JavaScript compiler can inline them (see
+ * `gateRow.ts`).
  */
 import { assert } from '../../base/assert.ts';
 import type { World } from '../kernel/World.ts';
@@ -55,8 +56,8 @@ export function runStepRow(row: StepRow, world: World, server: ServerState): voi
 }
 
 /**
- * The few before-sleep tasks that still run after simple key-value commands took the fast path (see
- * `activity.ts`).
+ * The few before-sleep tasks that must run even if the event loop iteration handled only simple
+ * key-value commands on the fast path (see `activity.ts`).
  */
 export type FewSteps = readonly [
   ...[ServerStep, ServerStep, ServerStep, ServerStep],
@@ -82,7 +83,8 @@ export function takeFewSteps(row: FewSteps, world: World, server: ServerState): 
 }
 
 /**
- * The tasks of an event loop phase that still run while a server is idle. `tickIdle` calls them.
+ * The before-sleep or cron tasks that must run even while a server is idle, as a fixed-length
+ * tuple. `tickIdle` calls them.
  */
 export type LastSteps = readonly [ServerStep, ServerStep];
 const LAST = 2;

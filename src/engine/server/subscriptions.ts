@@ -63,8 +63,8 @@ export function unsubscribeFromAll(server: ServerState, client: Client): void {
 }
 
 /**
- * The count in a subscribe or unsubscribe reply. Channels and patterns count together, and shard
- * channels separately.
+ * The number of subscriptions that a subscribe or unsubscribe reply reports. Channels and patterns
+ * are counted together, and shard channels separately.
  */
 export function subscriptionCount(client: Client, kind: SubscriptionKind): number {
   const { subscriptions } = client;

@@ -49,8 +49,9 @@ export function awaitSocket(
 }
 
 /**
- * Blocks the server during long-running work such as a script, until `untilUs` and regardless of
- * socket events. It then runs the continuation that is registered for `OWN_WORK`.
+ * Blocks the server until `untilUs` for its own long-running work, such as a script. Socket events
+ * do not end the wait. Afterwards the server runs the continuation that is registered for
+ * `OWN_WORK`.
  */
 export function awaitOwnWork(world: World, server: ServerState, untilUs: number): void {
   server.stats.cpuUs += server.cpuUs;
@@ -72,8 +73,8 @@ export function onAwaited(world: World, process: Process): void {
 }
 
 /**
- * Handles the `callOver` event: a blocking system call has timed out. The timeout is not checked
- * while the process is paused.
+ * Handles the `callOver` event, which means that a blocking system call has timed out. If the
+ * process is paused, the timeout takes effect only after it resumes.
  */
 export function onCallOver(world: World, index: number, incarnation: number, wait: number): void {
   const process = world.processes[index] as Process;

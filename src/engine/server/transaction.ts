@@ -46,8 +46,8 @@ export function callHasFlag(call: Call, spec: CommandSpec, flag: CommandFlag): b
 }
 
 /**
- * Whether the command, or for EXEC any queued command, lacks a flag that would allow it. Used by
- * the pre-command checks.
+ * Whether the command lacks the `loading` or `stale` flag, which would allow it to run in that
+ * server state. For EXEC, it also checks each queued command. Used by the pre-command checks.
  */
 export function callLacksFlag(call: Call, spec: CommandSpec, flag: 'loading' | 'stale'): boolean {
   if (!hasFlag(spec, flag)) return true;

@@ -38,7 +38,9 @@ export function addProcess(world: World, input: ProcessAddInput): Result<null, R
   return ok(null);
 }
 
-/** Faults that are active on a machine also apply to the new process. */
+/**
+ * Applies the faults that are active on a machine to a process that was just added to that machine.
+ */
 function shareFaults(world: World, node: number, newcomer: number): void {
   const shared = world.nodeFaults.filter((fault) => fault.node === node);
   world.nodeFaults = [

@@ -1,7 +1,8 @@
 /**
- * The contents of a node's redis.conf: the run's directives, overridden by the node's own. Nodes on
- * separate machines have protected mode off, because it would block all other nodes and clients. A
- * Sentinel's file contains only its own directives.
+ * The contents of a node's redis.conf: the directives that the simulation's setup gives all nodes,
+ * overridden by the node's own. If the nodes run on separate machines, protected mode is turned
+ * off, because it would reject all other nodes and clients. A Sentinel's file contains only its own
+ * directives.
  */
 import { isSentinel } from '../../protocol/deployment.ts';
 import type { Process } from '../kernel/Process.ts';

@@ -1,7 +1,7 @@
 /**
- * Generates the nodes.conf files for the nodes' first start. A node is either a member of a cluster
- * that was formed before the run, in which all nodes know each other, or has an ID but knows no
- * other node.
+ * Generates the nodes.conf files for the nodes' first start. There are two cases. A member of a
+ * cluster that was formed before the simulation knows all other members. Any other node has a node
+ * ID but knows no other node.
  */
 import { nextHex, randomStream } from '../../base/random.ts';
 import { SLOT_COUNT } from '../../base/slotCount.ts';
@@ -12,7 +12,10 @@ import type { SavedNode } from '../cluster/savedConfig.ts';
 import { EMPTY_SET, internSet } from '../cluster/slotSets.ts';
 import type { World } from '../kernel/World.ts';
 
-/** Writes the files of all processes that have one, and assigns their node IDs. */
+/**
+ * Assigns node IDs and writes the initial nodes.conf of every process whose setup includes that
+ * file.
+ */
 export function writeFirstNodesConf(world: World, processes: readonly ProcessSetup[]): void {
   const columns = generateIds(world, processes);
   const members = processes.flatMap(({ files }, index) => {
@@ -39,8 +42,8 @@ export function writeFirstNodesConf(world: World, processes: readonly ProcessSet
 }
 
 /**
- * Generates the node IDs. Returns each process's node-table index, or `NONE` for a process without
- * an ID.
+ * Generates the cluster node IDs. For each process, it returns the index of its ID in the
+ * simulation's table of node IDs, or `NONE` if the process has no ID.
  */
 function generateIds(world: World, processes: readonly ProcessSetup[]): readonly number[] {
   if (processes.every(({ files }) => files?.nodesConf === undefined)) return [];
@@ -56,8 +59,8 @@ function generateIds(world: World, processes: readonly ProcessSetup[]): readonly
 }
 
 /**
- * The nodes.conf entry of a node that knows no others. In a live simulation the node is given its
- * own address, as with cluster-announce-ip.
+ * The nodes.conf entry of a node that knows no others. If real external clients can connect to the
+ * simulation, the entry includes the node's own address, as with cluster-announce-ip.
  */
 function savedAlone(world: World, column: number): SavedNode {
   const isLive = world.shared.setup.live !== undefined;

@@ -23,7 +23,10 @@ const HOUR_OF_PINGS = 5_040;
 /** After this many cron ticks, the schedule of all periodic jobs repeats. */
 const LOOPS_ROUND = 100;
 
-/** The members of a cluster that starts already converged (`settled`), by process index. */
+/**
+ * The members of the cluster, by process index, if the setup starts it as already formed and in
+ * sync (`RunSetup.settled`). Otherwise the map is empty.
+ */
 function membersOf({ settled, processes }: RunSetup): ReadonlyMap<number, MemberSetup> {
   const members = new Map<number, MemberSetup>();
   processes.forEach(({ files }, index) => {
@@ -33,16 +36,17 @@ function membersOf({ settled, processes }: RunSetup): ReadonlyMap<number, Member
 }
 
 /**
- * Whether this setup stores idle bus links without simulating their sockets. Small clusters sample
- * each gossip entry individually, which requires sockets.
+ * Whether this setup uses the optimization for large clusters in which idle bus links have no
+ * simulated sockets. Small clusters do not use it, because they simulate each gossip entry
+ * individually, which requires sockets.
  */
 export function usesSocketlessLinks(setup: RunSetup): boolean {
   return membersOf(setup).size > SMALL_NODES_MAX;
 }
 
 /**
- * Starts the cluster members in a converged state. Their scheduled start events then have no
- * effect.
+ * Starts the cluster's members as already connected and in sync. The start events that were
+ * scheduled for these processes then have no effect.
  */
 export function startSettled(world: World): void {
   const members = membersOf(world.shared.setup);

@@ -1,6 +1,6 @@
 /**
- * The node identity of a process and its role in its own view. For a dead process, these are the
- * last known values.
+ * Looks up a process's cluster node ID, and its role according to its own state. For a dead
+ * process, the last known values are returned.
  */
 import { isSentinel } from '../../protocol/deployment.ts';
 import type { World } from '../kernel/World.ts';
@@ -25,16 +25,16 @@ export function clusterAt(world: World, node: number): ClusterState | null {
 }
 
 /**
- * The node-table index of a process's current node ID, or of its last ID if it has exited; `NONE`
- * if it has no ID yet.
+ * The index of a process's cluster node ID in the simulation's table of node IDs. For a process
+ * that has exited, its last ID is used. Returns `NONE` if the process has no ID yet.
  */
 export function columnAt(world: World, node: number): number {
   return clusterAt(world, node)?.myself ?? world.nodesConf[node]?.shared?.myself ?? NONE;
 }
 
 /**
- * The index into the `BusTable` arrays of a process's record of itself, or -1 if it never had a
- * node ID.
+ * The `BusTable` arrays hold each node's record of every node that it knows. Returns the index of a
+ * process's record of itself (`myself` in Redis), or -1 if it never had a node ID.
  */
 export function ownCell(world: World, node: number): number {
   const column = columnAt(world, node);

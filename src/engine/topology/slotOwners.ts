@@ -1,9 +1,10 @@
 /**
- * The process that owns each slot, either in one node's view or in the global view.
+ * Determines the process that owns each slot, either according to one node or according to a
+ * combined, global view.
  *
  * The global view collects the slots that each node claims for itself, and the highest configEpoch
- * wins. A slot that no live node claims is still shown with its last owner, even though that node
- * is dead.
+ * wins. A slot that no running node claims is still shown with its last owner, even though that
+ * node is dead.
  */
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import type { World } from '../kernel/World.ts';
@@ -41,7 +42,10 @@ export function globalSlotCounts(world: World): Int32Array {
   return counts;
 }
 
-/** A node's claim to the slots that it owns in its own view, or owned when it went down. */
+/**
+ * A node's claim to the slots that it considers its own. For a dead node, these are the slots that
+ * it claimed when it went down.
+ */
 export interface SlotClaim {
   readonly node: number;
   readonly cell: number;
@@ -59,8 +63,8 @@ export function slotClaims(world: World): readonly SlotClaim[] {
 }
 
 /**
- * Assigns each claimed slot to the claim with the greatest epoch. Preferred claims take precedence
- * over all others.
+ * Assigns each claimed slot to one node. A claim for which `isPreferred` is true wins over any
+ * other claim. Otherwise the claim with the greatest configEpoch wins.
  */
 export function fillStrongestClaims(
   world: World,
@@ -88,8 +92,9 @@ function claim(world: World, node: number, cell: number, owners: Int16Array): vo
 }
 
 /**
- * Cache of the slot ranges of each bitmap. Interned sets never change, and scanning the bitmaps of
- * hundreds of masters would read a megabyte.
+ * Caches the slot ranges of each slot bitmap, because scanning the bitmaps of hundreds of masters
+ * would read a megabyte. The cache cannot become stale, because these shared (interned) bitmaps
+ * never change.
  */
 const knownRanges = new WeakMap<Uint8Array, readonly number[]>();
 
@@ -110,8 +115,9 @@ function rangesOf(bitmap: Uint8Array): readonly number[] {
 }
 
 /**
- * Assigns a node's slots by scanning its slot table. This is used if its slot set is not currently
- * interned, because a read-only query must not intern it.
+ * Marks a node as the owner of its slots by scanning its slot table. This is the fallback if the
+ * node has no up-to-date shared (interned) bitmap of its slots. Creating that bitmap would modify
+ * the simulation, which a read-only query must not do.
  */
 function claimByTable(world: World, node: number, owners: Int16Array): void {
   const cluster = clusterAt(world, node);

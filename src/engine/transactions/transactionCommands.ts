@@ -84,7 +84,8 @@ function exec(call: Call): Reply | NoReply {
   const { commands } = transaction;
   const hasHead = !isSilent(client.replies);
   const reply = runRest(call, { commands, done: 0, replies: [], hasHead, isWhole: hasHead });
-  // The transaction's commands were recorded individually, so EXEC itself is not propagated.
+  // Each command of the transaction has already been recorded for propagation, so the EXEC command
+  // itself is not propagated.
   preventPropagation();
   return reply;
 }
@@ -140,7 +141,7 @@ function answerOf(call: Call, command: Command): Reply | NoReply {
   const hasReply = reply !== NO_REPLY && !isSilent(client.replies) && !isOver;
   if (sent.length === 0) return hasReply ? reply : NO_REPLY;
   const answer = hasReply ? [reply as Reply] : [];
-  // Messages come before the reply, and MONITOR's line for the command comes after it.
+  // Send pub/sub messages before the command's reply, and MONITOR's line for the command after it.
   const isMessage = (each: Reply): boolean =>
     typeof each === 'object' && each !== null && 'push' in each;
   const messages = sent.filter(isMessage);

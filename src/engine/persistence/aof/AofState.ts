@@ -33,7 +33,7 @@ export interface AofState {
   lastFsyncUnix: number;
   /** The virtual time in µs until which the background fsync thread is busy. */
   syncEndsUs: number;
-  /** The time until which an fsync of the open file is in progress. */
+  /** The virtual time in µs at which the running fsync of the open AOF file completes. */
   fileSyncEndsUs: number;
   /**
    * When a pending write was first postponed because of an fsync, in Unix seconds; 0 if no write is

@@ -23,8 +23,8 @@ export interface OpenFile {
   /** Offset of the next command. */
   at: number;
   /**
-   * The offset at which the file is cut off if its end turns out to be truncated. It is the end of
-   * the last executed command; an RDB preamble does not advance it.
+   * The offset just after the last executed command. If the file's last command turns out to be
+   * incomplete, the file is truncated to this offset. Loading an RDB preamble does not advance it.
    */
   validUpTo: number;
   /** The value of `validUpTo` at the last MULTI. */

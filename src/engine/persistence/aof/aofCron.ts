@@ -9,7 +9,8 @@ import { growthOf, aofRewriteLimited, isRewriteDue } from './growth.ts';
 import { backgroundRewriteDoneHandler, rewriteAppendOnlyFileBackground } from './rewrite.ts';
 
 /**
- * Starts a scheduled rewrite or reaps a finished one. It runs before any other cron task may fork.
+ * Starts a scheduled AOF rewrite, or reaps the child of a finished one. It runs before the other
+ * cron tasks that may fork a child.
  */
 export function startOrReapRewrite(world: World, server: ServerState): void {
   const aof = aofOf(server);
@@ -19,7 +20,10 @@ export function startOrReapRewrite(world: World, server: ServerState): void {
   backgroundRewriteDoneHandler(world, server);
 }
 
-/** Runs after the save rules. It handles automatic rewrites, postponed writes and failed writes. */
+/**
+ * The AOF cron task that runs after the `save` points have been checked. It starts automatic
+ * rewrites and retries postponed or failed writes.
+ */
 export function aofCron(world: World, server: ServerState): void {
   const aof = aofOf(server);
   if (mayFork(server) && isRewriteDue(server, aof) && !aofRewriteLimited(world, server, aof)) {

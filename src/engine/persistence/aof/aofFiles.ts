@@ -30,15 +30,15 @@ export interface RawFile {
   /** The content as a binary string. */
   readonly text: string;
   /**
-   * The positions in the ledger's write log that the file's data corresponds to, ordered by byte
-   * offset. Absent in uploaded files.
+   * Records which client writes each prefix of the file contains, ordered by byte offset, so that
+   * lost writes can be detected after a load. Absent in uploaded files.
    */
   readonly stamps?: readonly StampAt[];
 }
 
 /**
- * Marks that the first `end` bytes of a file hold the dataset at write log position `stamp`; see
- * `server/provenance.ts`.
+ * Records that the first `end` bytes of a file contain the writes up to position `stamp` in the
+ * write history that the simulation keeps to detect lost writes. See `server/provenance.ts`.
  */
 export interface StampAt {
   readonly end: number;

@@ -1,5 +1,5 @@
 /**
- * Serializes the files of the AOF directory as a real redis-server would find them.
+ * Converts the files of the AOF directory to the bytes that a real redis-server would read.
  *
  * Source: redis 7.0.15, aof.c, catAppendOnlyGenericCommand.
  */

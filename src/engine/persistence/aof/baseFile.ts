@@ -47,8 +47,9 @@ export function rewriteAppendOnlyFile(
 
 function writeCommands(world: World, server: ServerState, path: string, image: RdbImage): boolean {
   const host = hostOfServer(world, server);
-  // Store the dataset's position in the ledger's write log with the file itself, because an empty
-  // dataset has no command that could carry it.
+  // Record which writes the dataset contains (its position in the history used to detect lost
+  // writes). Normally the commands carry that position, but an empty dataset has no commands, so it
+  // is stored with the file itself.
   const stamps = [{ end: 0, stamp: image.shared.dataset.provenance?.position ?? 0 }];
   if (!writeFile(world, host, path, { bytes: 0, shared: { text: '', stamps } })) return false;
   openToAppend(world, host, path, new StreamEntries());

@@ -1,6 +1,6 @@
 /**
- * The AOF steps of SHUTDOWN: write and sync the buffer, and abort a running rewrite unless it is
- * the initial one.
+ * The AOF part of SHUTDOWN: writes and fsyncs the AOF buffer, and aborts a running rewrite. The
+ * initial rewrite, which creates the first AOF, is aborted only if the shutdown is forced.
  *
  * Source: redis 7.0.15, server.c, finishShutdown.
  */

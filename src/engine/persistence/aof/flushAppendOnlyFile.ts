@@ -24,8 +24,9 @@ const POSTPONED_MAX = 2;
 /** Minimum number of seconds between log lines about the same error (AOF_WRITE_LOG_ERROR_RATE). */
 const ERROR_LOG_SECONDS = 30;
 /**
- * Maximum amount of unsynced data of a forked child, which syncs its file every 4 MiB
- * (REDIS_AUTOSYNC_BYTES). A concurrent AOF fsync waits for up to that much data.
+ * Maximum number of bytes that a forked child has written but not synced, because it syncs its file
+ * every 4 MiB (REDIS_AUTOSYNC_BYTES). A concurrent AOF fsync has to wait until up to that much data
+ * is on disk.
  */
 const CHILD_DIRTY_BYTES_MAX = 4_194_304;
 
@@ -43,7 +44,10 @@ export function flushAppendOnlyFile(world: World, server: ServerState, isForced 
   if (world.servers[server.process] === server) noteWork(server, aof);
 }
 
-/** Records whether there may be AOF work to do even without another command. */
+/**
+ * Updates `aof.hasWork`, which tells the event loop and the cron that the AOF needs attention, such
+ * as a write or an fsync, even if no further command arrives.
+ */
 function noteWork(server: ServerState, aof: AofState): void {
   const isSynced =
     aof.lastIncrFsyncOffset === aof.lastIncrSize || configText(server, 'appendfsync') === 'no';
@@ -79,7 +83,10 @@ function isSyncInProgress(server: ServerState, aof: AofState): boolean {
   return aof.syncEndsUs > serverNowUs(server);
 }
 
-/** Decides whether to postpone the write. If so, the buffer is kept, but replies are still sent. */
+/**
+ * Decides whether to postpone the AOF write because a background fsync is still running. If it is
+ * postponed, the commands stay in the buffer, but their replies are still sent.
+ */
 function mayWait(world: World, server: ServerState, aof: AofState): boolean {
   if (aof.postponedUnix === 0) aof.postponedUnix = server.unixtime;
   if (server.unixtime - aof.postponedUnix < POSTPONED_MAX) return true;
@@ -114,8 +121,9 @@ function waitForSync(server: ServerState, aof: AofState): void {
 }
 
 /**
- * Handles a failed AOF write. With `appendfsync always` the server exits, because it cannot take
- * back its replies. Otherwise it rejects further writes.
+ * Handles a failed AOF write. With `appendfsync always` the server exits, because the replies that
+ * it has already queued promise that the writes are on disk. With other policies it rejects further
+ * writes.
  */
 function onWriteError(world: World, server: ServerState, aof: AofState, policy: string): void {
   if (server.unixtime - aof.lastErrorLogUnix > ERROR_LOG_SECONDS) {

@@ -2,8 +2,9 @@
  * Loads the AOF at startup: the base and then the incremental files, command by command. The RDB
  * file is ignored.
  *
- * Clients are served every 1024 commands and every 2 MiB of the base. Source: redis 7.0.15, aof.c,
- * loadAppendOnlyFiles, loadSingleAppendOnlyFile; server.c, loadDataFromDisk.
+ * The load pauses to serve clients after every 1024 commands, and after every 2 MiB of an RDB base
+ * file. Source: redis 7.0.15, aof.c, loadAppendOnlyFiles, loadSingleAppendOnlyFile; server.c,
+ * loadDataFromDisk.
  */
 import type { World } from '../../kernel/World.ts';
 import { AOF_CLIENT_ID, createClient, type Client } from '../../server/Client.ts';
@@ -86,7 +87,8 @@ function beginReplay(
 }
 
 /**
- * Creates the client that runs a file's commands. It is trusted like a master and gets no replies.
+ * Creates the fake client that runs the commands of an AOF file. Like a replica's connection to its
+ * master, it is exempt from most checks and gets no replies.
  */
 function createReader(nowUs: number): Client {
   const client = createClient(AOF_CLIENT_ID, -1, nowUs);
@@ -187,7 +189,8 @@ function logEnd(world: World, server: ServerState, startedUs: number): void {
 }
 
 /**
- * Finishes the load. An AOF restores no replication offset, so a full sync is needed afterwards.
+ * Finishes loading the AOF at startup. An AOF stores no replication ID or offset, so replication
+ * can resume only with a full sync.
  */
 function onReplayed(world: World, server: ServerState): void {
   if (!openIfNeededOnServerStart(world, server)) return;

@@ -1,7 +1,7 @@
 /**
- * Reads the manifest at every start, even without `appendonly`. If the AOF is enabled later, it
- * continues the sequence numbers, and the existing files are marked as history files, which are
- * deleted later.
+ * Reads the AOF manifest at every start, even if `appendonly` is off. If the AOF is enabled later,
+ * its new files continue the manifest's sequence numbers. The old files are then marked as history
+ * files and eventually deleted.
  *
  * Source: redis 7.0.15, aof.c, aofLoadManifestFromDisk.
  */

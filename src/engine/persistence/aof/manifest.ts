@@ -50,8 +50,9 @@ export function withNewIncr(manifest: Manifest, fileName: string): Manifest {
 }
 
 /**
- * Marks the rewritten incremental files as history files: all of them, except the last if it is
- * being written. Source: aof.c, markRewrittenIncrAofAsHistory.
+ * After a rewrite, marks the incremental files as history files, which will be deleted. If
+ * `isWriting` is set, the last incremental file is still in use and is kept. Source: aof.c,
+ * markRewrittenIncrAofAsHistory.
  */
 export function withoutRewritten(manifest: Manifest, isWriting: boolean): Manifest {
   const { incrs, history } = manifest;

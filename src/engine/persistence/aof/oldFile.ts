@@ -37,8 +37,9 @@ export function upgradePrepare(world: World, server: ServerState, aof: AofState)
 }
 
 /**
- * Whether an old-style single AOF still has to be moved into the AOF directory: either there is no
- * newer file, or the server exited after writing the manifest but before moving the file.
+ * Whether the single-file AOF of a Redis version before 7.0 still has to be moved into the AOF
+ * directory. That is the case if the manifest lists no files, or if the server exited after writing
+ * the manifest but before moving the file.
  */
 function isAwaited(
   world: World,

@@ -75,8 +75,9 @@ function tempIncrName(server: ServerState): string {
 }
 
 /**
- * Opens the incremental file for commands that are not in the child's dataset. During the initial
- * rewrite it is a temporary file without a sequence number. Source: aof.c, openNewIncrAofForAppend.
+ * Opens a new incremental file for the commands that run after the rewrite child was forked. During
+ * the initial rewrite, it is a temporary file without a sequence number. Source: aof.c,
+ * openNewIncrAofForAppend.
  */
 function openNewIncrAofForAppend(world: World, server: ServerState, aof: AofState): boolean {
   const isTemp = aof.state === 'waitRewrite';
@@ -126,7 +127,10 @@ export function backgroundRewriteDoneHandler(world: World, server: ServerState):
   persistenceWatcher().childReaped(world, server, child);
 }
 
-/** Installs the new base, and the incremental file that was started with it, as the AOF. */
+/**
+ * Completes a rewrite by making the new base file, and the incremental file that was opened when
+ * the rewrite began, the server's current AOF.
+ */
 function putInPlace(world: World, server: ServerState, aof: AofState): boolean {
   const fileName = configText(server, 'appendfilename');
   const withBase = withNewBase(aof.manifest, fileName, baseFormat(server));

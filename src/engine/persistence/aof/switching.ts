@@ -1,6 +1,7 @@
 /**
  * Enables and disables the AOF at run time. Enabling starts a rewrite, so that the file contains
- * the existing data. A replica does both around each full sync.
+ * the existing data. A replica disables its AOF before it loads a full sync and enables it again
+ * afterwards.
  *
  * Source: redis 7.0.15, aof.c, startAppendOnly, stopAppendOnly, killAppendOnlyChild; replication.c,
  * restartAOFAfterSYNC.
@@ -55,8 +56,8 @@ function schedule(world: World, server: ServerState, aof: AofState, when: string
 }
 
 /**
- * Whether an EXEC is running. This is inferred from the existence of a client whose push messages
- * are being held back, which happens during EXEC.
+ * Whether an EXEC is running. A client's push messages are held back while its EXEC runs, so this
+ * looks for a client in that state.
  */
 function isInTransaction({ clients }: ServerState): boolean {
   return [...clients.values()].some(({ held }) => held !== null);

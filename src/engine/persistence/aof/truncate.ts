@@ -1,6 +1,7 @@
 /**
- * Handles the end of a file during loading, which is either complete or truncated. A truncated tail
- * is cut off if that is allowed and no other file follows. Any other damage makes the server exit.
+ * Handles reaching the end of an AOF file during loading. If the last command is incomplete, it is
+ * cut off, provided that `aof-load-truncated` allows it and no other file follows. Any other damage
+ * makes the server exit.
  *
  * Source: redis 7.0.15, aof.c, loadSingleAppendOnlyFile, loadAppendOnlyFiles.
  */
@@ -50,8 +51,9 @@ export function endFile(
 }
 
 /**
- * Sets the server's position in the ledger's write log from the AOF file as a whole. This is needed
- * because commands that were parsed from raw bytes do not carry their own positions.
+ * Records which client writes the loaded AOF file contained, so that lost writes can be detected.
+ * The information is taken from the file as a whole, because commands that were parsed from raw
+ * bytes do not carry it.
  */
 function takeFilePosition(world: World, server: ServerState, name: string): void {
   const inode = diskOf(world, hostOfServer(world, server)).names.get(aofPath(server, name));

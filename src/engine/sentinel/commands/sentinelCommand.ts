@@ -108,7 +108,10 @@ function resetMastersByPattern(me: Sentinel, [pattern = '']: readonly string[]):
   return matching.length;
 }
 
-/** The latest INFO of the named masters and their replicas, with its age. */
+/**
+ * SENTINEL INFO-CACHE: the latest INFO reply of each named master and of each of its replicas, with
+ * the age of that reply.
+ */
 function infoCache(me: Sentinel, names: readonly string[]): Reply {
   const now = nowMs(me);
   const cached = (node: Node, isKnown: boolean): Reply => [

@@ -38,7 +38,8 @@ function script(set: (master: Master, path: string | null) => void): SetValue {
 }
 
 /**
- * A credential option. Changing it drops the connections. Source: sentinel.c,
+ * Builds a SENTINEL SET option for a user name or password. Changing it closes the connections to
+ * the master and its replicas, so that the Sentinel logs in again. Source: sentinel.c,
  * dropInstanceConnections.
  */
 function credential(set: (master: Master, word: string | null) => void): SetValue {

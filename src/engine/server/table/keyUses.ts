@@ -15,8 +15,8 @@ const CHANGE = ['RW', 'access', 'update'];
 const OVERWRITE = ['OW', 'update'];
 
 /**
- * For commands whose key specs do not determine the access flags, computes the flags of each key
- * from its index among the keys.
+ * Functions that compute each key's access flags (such as read or overwrite) for the commands whose
+ * key specs do not determine them. `place` is the key's index among the command's keys.
  */
 const FLAGS: Readonly<Record<string, (words: readonly string[], place: number) => string[]>> = {
   set: (words) => (words.slice(3).some((word) => isOption(word, 'get')) ? CHANGE : OVERWRITE),

@@ -1,11 +1,11 @@
 /**
- * Finds the keys of commands whose key positions depend on their arguments. Redis has two ways to
- * find them and uses both: routing uses the command's legacy getkeys function, and COMMAND GETKEYS
- * tries the key specs first.
+ * Finds the keys of commands whose key positions depend on their arguments. Redis has two
+ * mechanisms for this: cluster routing uses the command's legacy getkeys function, and COMMAND
+ * GETKEYS tries the key specs first.
  *
- * If the key count is not a number or runs past the last argument, the key spec does not match and
- * most legacy functions find no keys. A cluster node then runs the command and returns its error
- * instead of a redirection. Source: redis 7.0.15, db.c, getKeysFromCommandWithSpecs,
+ * If a `numkeys` argument is not a number or exceeds the remaining arguments, the key spec does not
+ * match and most legacy functions find no keys. A cluster node then runs the command and returns
+ * its error instead of a redirection. Source: redis 7.0.15, db.c, getKeysFromCommandWithSpecs,
  * getKeysUsingKeySpecs, genericGetKeys, sortGetKeys, georadiusGetKeys, migrateGetKeys,
  * xreadGetKeys.
  */

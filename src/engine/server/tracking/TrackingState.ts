@@ -2,8 +2,9 @@
  * Client tracking: records which clients may have cached which keys, so that they can be notified
  * of changes.
  *
- * This state is null until the first CLIENT TRACKING ON, so until then a key change costs one
- * comparison. Source: redis 7.0.15, tracking.c. SPEC.md lists the rules.
+ * The tracking state is null until the first CLIENT TRACKING ON, so servers that do not use
+ * tracking pay only a null check for each key change. Source: redis 7.0.15, tracking.c. SPEC.md
+ * lists the rules.
  */
 import type { ChunkedMap } from '../../../base/ChunkedMap.ts';
 
@@ -33,7 +34,10 @@ export interface Tracker {
   prefixes: readonly string[];
 }
 
-/** The subscribers of a prefix and their pending notifications. */
+/**
+ * The clients that track one key prefix in BCAST mode, and the changed keys that they have not been
+ * notified of yet.
+ */
 export interface Broadcast {
   readonly clients: Set<number>;
   /** Maps each changed key to the client that changed it last, or to NO_CLIENT. */
@@ -63,7 +67,10 @@ export interface TrackingSlice {
    * command runs, but NO_CLIENT in a script.
    */
   changer: number;
-  /** Messages for the current client, kept until its reply is complete. */
+  /**
+   * Invalidation messages for the client whose command is running. They are held back until its
+   * reply is complete.
+   */
   pending: { readonly tracker: Tracker; readonly keys: Invalidated }[];
 }
 

@@ -46,8 +46,9 @@ export function serveAsCurrent(server: ServerState, client: Client, serve: () =>
 }
 
 /**
- * Runs after each command. CLIENT CACHING stays in effect across other CLIENT subcommands, a
- * transaction and a pause.
+ * The tracking step after each command: sends deferred invalidations and resets CLIENT CACHING.
+ * CLIENT CACHING is not reset by another CLIENT subcommand, inside a transaction, or if the command
+ * was postponed by a pause.
  */
 export function afterTrackedCommand(
   server: ServerState,

@@ -91,8 +91,8 @@ export function trackingBroadcastInvalidationMessages(_world: World, server: Ser
 }
 
 /**
- * The maximum number of keys that one call evicts from the tracking table. The limit grows by this
- * amount for each preceding call that left the table too large.
+ * The maximum number of keys that one call of `trackingLimitUsedSlots` evicts from the tracking
+ * table. The limit grows by this amount for each preceding call that left the table too large.
  */
 const EFFORT = 100;
 

@@ -60,8 +60,8 @@ function createTracking(): TrackingSlice {
 }
 
 /**
- * Turns tracking off. The client's ID stays in the table until its keys change, because searching
- * for it would take too long.
+ * Turns tracking off for a client. Its ID stays in the tracking table until the keys that it read
+ * change, because searching the table for it would take too long.
  */
 export function disableTracking(server: ServerState, client: Client): void {
   const { tracking } = server;
