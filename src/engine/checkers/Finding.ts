@@ -36,8 +36,8 @@ export type ExceptionName =
    */
   | 'addressTaken'
   /**
-   * A slot owner's node ID ceased to exist before a partitioned node learned that it owned the
-   * slots. The partitioned node never finds out, because nodes announce only their own slots.
+   * A master's node ID ceased to exist before a partitioned node learned which slots that master
+   * owned. The partitioned node never finds out, because nodes announce only their own slots.
    */
   | 'unheardOwner'
   /**

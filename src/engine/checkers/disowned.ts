@@ -2,10 +2,10 @@ import type { World } from '../kernel/World.ts';
 import { members } from './members.ts';
 
 /**
- * Finds a node whose slot table lists an owner for a slot that no running master claims. Returns -1
- * if there is no such node. Such an entry persists because masters announce only the slots they
- * own, never those they gave up. redis-cli detects the mismatch, because it asks each master for
- * its own slots.
+ * Finds a node whose slot table still assigns a slot that no running master claims. Returns -1 if
+ * there is no such node. Such an entry persists because masters announce only the slots they own,
+ * never those they gave up. redis-cli detects the mismatch, because it asks each master for its own
+ * slots.
  */
 export function findMemberWithDisownedSlot(world: World): number {
   const all = members(world).filter(({ isAlone }) => !isAlone);

@@ -159,8 +159,8 @@ function checkRoles(world: World, known: readonly Member[]): Finding[] {
 }
 
 /**
- * Checks that no running node is flagged as failing, and that the role that other nodes record for
- * a node is the role that the node itself has.
+ * Checks that no running node is flagged as failing, and that each node's role is recorded
+ * correctly by all other nodes.
  */
 function checkNodeFlags(world: World, known: readonly Member[]): Finding[] {
   const findings: Finding[] = [];

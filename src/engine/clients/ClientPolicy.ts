@@ -39,10 +39,7 @@ export interface ClientPolicy {
   readonly replyMs: number;
   /** The retry policy for connection failures. */
   readonly lost: Retry & {
-    /**
-     * Number of refused connection attempts that together count as one failed attempt of the
-     * command.
-     */
+    /** The number of refused connection attempts that use up one of the command's `tries`. */
     readonly dials?: number;
     readonly dialPause?: Pause;
     /** Overall time limit in ms, regardless of the number of tries. */

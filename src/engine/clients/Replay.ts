@@ -277,8 +277,8 @@ onTimer(TimerKind.replay, (world, index, stamp) => {
 serveConnections(ConnUse.replay, { onReply, onDown, timeoutUs: TIMEOUT_US });
 
 /**
- * Replayed commands are not classified as reads or writes, so any successful command ends a service
- * interruption.
+ * Replayed commands are not classified as reads or writes. A failed command is therefore not
+ * recorded as a write, so any successful command ends the service interruption.
  */
 function failedCommand({
   slot,

@@ -191,8 +191,8 @@ function quantileUs(latency: Uint32Array, share: number): number {
 }
 
 /**
- * For each monitored master that has clients, the node that those clients currently use as the
- * master.
+ * Lists the Sentinel-monitored masters that have clients. Each entry gives the node that those
+ * clients currently treat as the master.
  */
 function masterPaths(world: World): readonly MasterPath[] {
   const { searches, cache, load } = world.clients;

@@ -48,9 +48,9 @@ export function selectFirst({ databases }: Client, endpoint: number): Command | 
 }
 
 /**
- * Called when SELECT was answered or failed.
+ * Called when the SELECT that precedes a replayed command has been answered or has failed.
  *
- * @returns whether the current command was still waiting to be sent
+ * @returns whether the replayed command was waiting for that SELECT, and so has not been sent yet
  */
 export function endSelecting({ databases }: Client): boolean {
   if (databases?.isSelecting !== true) return false;

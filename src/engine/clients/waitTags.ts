@@ -16,8 +16,8 @@ export function waitTag(op: number): number {
 }
 
 /**
- * The operation whose write was accepted on this connection and whose WAIT has this tag, or -1 if
- * there is none.
+ * Finds the write operation that a WAIT reply belongs to, from the reply's tag. Returns -1 if that
+ * operation is not waiting for a WAIT reply on this connection.
  *
  * @param waited `Workload.waited`
  */

@@ -21,8 +21,8 @@ export interface WriteObserver {
   /** Reports that a write will never be acknowledged, although it may have been executed. */
   readonly abandoned: (world: World, write: number) => void;
   /**
-   * Sequence number of the oldest write whose value a read of this key may return if the read
-   * starts now; 0 allows any value.
+   * The sequence number of the oldest write that a read of this key, starting now, may return
+   * without being stale; 0 allows any value.
    */
   readonly expected: (world: World, key: number) => number;
   /**

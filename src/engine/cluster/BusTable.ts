@@ -54,8 +54,8 @@ export const NodeFlag = {
 export const WIRE_FLAGS = 0x3ff;
 
 /**
- * Flags that make gossip sampling skip a node without decrementing its count of remaining
- * candidates (Redis's `freshnodes`).
+ * Gossip sampling skips a node with one of these flags, but does not decrement the count of
+ * remaining candidates (Redis's `freshnodes`).
  */
 export const GOSSIP_SKIPPED = NodeFlag.myself | NodeFlag.pfail;
 /** Flags that exclude a node from gossip sections. */
@@ -69,7 +69,7 @@ export function gossipExcludedFlags({ cronRanUs, loopStartUs }: ServerState): nu
   return cronRanUs < loopStartUs ? GOSSIP_EXCLUDED | NodeFlag.refused : GOSSIP_EXCLUDED;
 }
 
-/** Offset added to `gossipSec` during a pending ping, so that no gossiped pong time is newer. */
+/** Added to `gossipSec` while a ping is pending, so that gossip cannot overwrite the pong time. */
 export const PENDING = 0x40000000;
 /** A `gossipSec` value at or above this threshold means that a ping to the peer is pending. */
 export const PENDING_MIN = 0x20000000;

@@ -160,8 +160,8 @@ function watchChunk(
   const { gossipSec, baseSec } = bus;
   const timeout = cluster.nodeTimeoutMs;
   const half = Math.floor(timeout / 2);
-  // A node whose last pong arrived at or after this time (in seconds) needs no ping yet. This check
-  // skips most nodes.
+  // A node needs no ping yet if its last pong arrived at or after this time (in seconds). Most
+  // nodes are skipped by this check.
   const recent = Math.ceil((now - half) / 1000) - baseSec;
   const first = chunk * CHUNK;
   const base = firstCellOf(bus, server.process);
@@ -239,10 +239,11 @@ function nextDeadline(world: World, server: ServerState, cell: number, now: numb
   const suspicion = isSuspect ? Infinity : lastSeenMs + timeout;
   if (!isLinked) return suspicion;
   if (lastSeenMs + half >= now) return Math.min(lastSeenMs + half, suspicion);
-  // The ping has been pending for more than half the node timeout. The next deadline is when the
-  // link is old enough to be dropped or, if a pong arrives first, the next ping, which is at least
-  // `half` from now. `aheadMs` is a safety margin: the link's age is measured at the start of the
-  // event loop iteration, `now` includes the iteration's CPU time, and both are rounded.
+  // The ping has been pending for more than half the node timeout. The next deadline is the earlier
+  // of two times: when the link is old enough to be dropped, and `half` from now, which is the
+  // earliest time for the next ping if a pong arrives. `aheadMs` is a safety margin: the link's age
+  // is measured at the start of the event loop iteration, `now` includes the iteration's CPU time,
+  // and both are rounded.
   const aheadMs = Math.ceil((serverNowUs(server) - world.nowUs) / 1000) + 2;
   const leftMs = timeout - linkAgeMs(world, cell) - aheadMs;
   return Math.min(now + Math.min(leftMs, half), suspicion);

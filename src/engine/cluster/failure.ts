@@ -16,7 +16,7 @@ import { endQuiet } from './quietNode.ts';
 import { sendFail } from './send.ts';
 
 /**
- * The multiple of the node timeout that sets three durations: how long a failure report stays
+ * This multiple of the node timeout is used for three durations: how long a failure report stays
  * valid, how long a slot owner keeps its FAIL flag, and how long a master refuses to vote again for
  * a replica of the same master.
  */

@@ -52,8 +52,8 @@ export function isReporter({ bus }: World, server: ServerState, sender: number):
 }
 
 /**
- * Drops expired failure reports, and this reporter's reports about the nodes that its current
- * heartbeat lists as healthy.
+ * Drops expired failure reports. Also drops the sender's earlier reports about nodes that its
+ * current heartbeat lists as healthy.
  *
  * @param reporter node-table index of the heartbeat's sender, or -1 to withdraw nothing
  * @returns the number of remaining reports about each node

@@ -169,8 +169,8 @@ function applyEachEntry(
 }
 
 /**
- * Checks the address in the gossip entry at index `k`, if the sender can reach that node and we
- * cannot.
+ * If we flag the node in gossip entry `k` as failing and the sender does not, adopts the address
+ * that the sender reports for that node.
  */
 function checkAddressIfUnreachable(
   world: World,

@@ -115,8 +115,7 @@ function queueWrite(
   alone: BusMessage[] | null,
 ): void {
   const { outbox } = clusterOf(server);
-  // Add the simulated CPU time of building the message to the server, and count the message as
-  // sent.
+  // Charge the server simulated CPU time for building the message, and count the message as sent.
   server.cpuUs += machineProfile(server.machine).busBuildUs;
   countMessage(bus, server.process, message.type, Traffic.sent);
   const bits = socket * SOCKET_FIELDS + SocketField.bits;

@@ -36,8 +36,8 @@ export function claimedSetOf(world: World, server: ServerState, column: number):
 }
 
 /**
- * Assigns an unassigned slot. A master's first slot makes it a replica migration target if any
- * replicas exist. Source: cluster.c, clusterAddSlot.
+ * Assigns an unassigned slot. When a master gets its first slot, it becomes a possible target of
+ * replica migration, provided that any master has replicas. Source: cluster.c, clusterAddSlot.
  */
 export function addSlot(world: World, server: ServerState, column: number, slot: number): void {
   const cluster = clusterOf(server);

@@ -14,7 +14,8 @@ export interface Stay {
   readonly key: number;
   readonly ends: number[];
   /**
-   * The write log entries in which MIGRATE sent this key but no target has executed the RESTORE.
+   * The write log entries that record a MIGRATE of this key for which no target has executed the
+   * RESTORE.
    */
   readonly unrestored: number[];
 }

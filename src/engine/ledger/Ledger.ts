@@ -24,15 +24,15 @@ export interface Ledger {
   readonly refusals: RepeatedErrors;
   keys: LedgerKeys;
   /**
-   * Maps the sequence number of each recent workload write that was executed out of order to the
-   * sequence number of the newer write that it overwrote.
+   * Recent workload writes that were executed out of order and so overwrote a newer write. Maps the
+   * late write's sequence number to that of the newer write.
    */
   readonly lateWrites: Map<number, number>;
   acked: number;
   staleReads: number;
   /**
-   * Counts of the old writes that have been dropped from the write log, by the status (lost or at
-   * risk) that they had when they were dropped.
+   * Counts of the lost and at-risk writes that have been dropped from the write log because of
+   * their age. Each keeps the status that it had when it was dropped.
    */
   readonly retired: LossCounts;
   readonly watch: LossWatch;

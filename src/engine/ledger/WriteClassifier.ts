@@ -31,9 +31,9 @@ export class WriteClassifier {
   private readonly memories = new Map<number, DataCopy>();
   private readonly servingCopies = new Map<number, readonly DataCopy[]>();
   /**
-   * Cache of the newest write log entry that is held by the nodes serving a slot owner's slots. It
-   * is keyed by slot owner, then by history (one server's consecutive log entries). Writes up to
-   * that entry are safe.
+   * Caches the newest write log entry that is safe, meaning that a node serving the write's slot
+   * holds it. Keyed by slot owner, then by history (one server's consecutive log entries). Earlier
+   * entries of that history are safe too.
    */
   private readonly safeLimits = new Map<number, Map<number, number>>();
   private readonly heldLimits = new Map<number, number>();

@@ -96,8 +96,8 @@ function streamInFlight(world: World, { replication }: ServerState): Provenance 
 }
 
 /**
- * The write log indexes carried by the RESTORE commands that a paused MIGRATE target has received
- * but not read yet.
+ * Finds the RESTORE commands that a paused MIGRATE target has received but not read yet, and
+ * returns the write log index that each is tagged with.
  */
 export function unreadRestores(world: World): ReadonlySet<number> {
   const stamps = new Set<number>();

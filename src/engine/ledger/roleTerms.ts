@@ -151,8 +151,8 @@ export function isPartitioned(world: World, process: number): boolean {
 }
 
 /**
- * Cache of the hosts that each network fault partitions. It is cached because it is looked up for
- * every write, and it is valid until a process is added.
+ * Cache of the hosts that are cut off by each network fault, which are looked up for every write.
+ * An entry is valid until a process is added.
  */
 const knownCuts = new WeakMap<
   NetworkFault,

@@ -40,8 +40,8 @@ export function sentinelLossReason(
 }
 
 /**
- * The first master that had replaced the write's original master by `atMs`. It may itself have been
- * replaced since.
+ * The first node that replaced the master that executed the write, if that happened by `atMs`. The
+ * successor may itself have been replaced since.
  */
 function firstSuccessor(
   world: World,

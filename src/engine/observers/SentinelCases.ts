@@ -139,8 +139,8 @@ export class SentinelCases {
   }
 
   /**
-   * Closes a failover record if the master returned before any Sentinel marked it as down, or if
-   * all Sentinels have since cleared that flag.
+   * Handles the return of a master. Closes its failover record if no Sentinel had marked it as
+   * down, or if all Sentinels have since cleared that flag.
    */
   private endUnnoticed(one: SentinelCase, event: TraceEvent): void {
     if (one.sdown === null && one.tries.length === 0) this.endReturned(one, event);
@@ -349,8 +349,8 @@ export class SentinelCases {
 }
 
 /**
- * If clients fail within this time after the old master's demotion, they are assumed not to have
- * been served by the new master yet.
+ * The demotion of the old master is taken as the time at which clients recovered. If clients fail
+ * within this many µs after the demotion, that recovery is discarded.
  */
 const MISSING_US = 5_000_000;
 

@@ -53,8 +53,8 @@ function exposureOf(
   const { view } = best;
   const about = facts(master, view.node, view.name);
   const obstacle = quorumMissing(world, there, best);
-  // Do not report that the Sentinels do not know each other yet, because they discover each other
-  // within seconds as long as the master is reachable.
+  // Ignore the case in which the Sentinels have not discovered each other yet. They do so within
+  // seconds as long as the master is reachable.
   if (obstacle !== null && obstacle.block !== 'sentinelsStrange')
     return { ...about, ...consentOf(obstacle) };
   const { unfit, hasNoCandidate } = ineligibleReplicas(world, master, view);

@@ -195,8 +195,8 @@ export class FailoverCases {
   }
 
   /**
-   * Records a blocking command. In a transaction, the inner command is traced first and takes
-   * precedence.
+   * Records a command that blocks a node. If the command is inside a transaction, its trace event
+   * comes before that of EXEC and is the one that is kept.
    */
   private onBusy(event: TraceEvent): void {
     const { busy } = this.scene;

@@ -77,7 +77,8 @@ function countsOf(
 
 /**
  * The number of voting masters at the time of the FAIL. The cluster may have been resized since, so
- * a known cluster size is used only if its majority equals the quorum that the FAIL needed.
+ * a node's current count of masters is used only if it gives the same quorum as the FAIL event
+ * recorded. Otherwise the number is estimated from that quorum.
  */
 function votingMastersOf({ world }: ClusterSnapshot, { fail }: FailoverCase): number {
   const needed = fail === null ? 0 : num(fail, 'needed');

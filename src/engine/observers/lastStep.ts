@@ -20,8 +20,8 @@ export function wasStep(world: World, by: 'message' | 'tick'): boolean {
 }
 
 /**
- * Whether the node's last event loop iteration ran the cron. This is inferred from the next cron
- * deadline, which in that case is one cron period after some time within that iteration.
+ * Whether the node's last event loop iteration ran the cron. If it did, the next cron deadline
+ * minus one cron period falls within that iteration.
  */
 function ranCron(world: World, node: number): boolean {
   const server = world.servers[node] ?? null;

@@ -29,7 +29,7 @@ export function operatorViews(world: World): OperatorView[] {
   return [...previous, ...running];
 }
 
-/** Number of slots that have been moved, in the view of their target nodes. */
+/** Number of slots in these transfers that their target node already considers its own. */
 function doneOf(world: World, transfers: readonly SlotTransfer[]): number {
   let done = 0;
   for (const { first, last, target } of transfers) {

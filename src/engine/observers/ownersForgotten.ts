@@ -4,7 +4,10 @@ import type { World } from '../kernel/World.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { isAlive, ownCell } from '../topology/identity.ts';
 
-/** Whether this node has forgotten (CLUSTER FORGET) a running slot owner that still knows it. */
+/**
+ * Whether this node has removed a running slot owner with CLUSTER FORGET, while that owner still
+ * has this node in its node table.
+ */
 export function hasForgottenOwners(world: World, server: ServerState): boolean {
   const { known, myself } = clusterOf(server);
   const { bus } = world;

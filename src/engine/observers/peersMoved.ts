@@ -4,7 +4,10 @@ import { listenerAt } from '../kernel/Host.ts';
 import type { World } from '../kernel/World.ts';
 import type { ServerState } from '../server/ServerState.ts';
 
-/** Whether this node would reach a majority of the masters if it used their current addresses. */
+/**
+ * Whether some masters have moved to addresses that this node has not learned, and the node would
+ * reach a majority of the masters if it knew those addresses.
+ */
 export function havePeersMoved(world: World, server: ServerState): boolean {
   const { bus, processes } = world;
   const { known, myself } = clusterOf(server);

@@ -2,7 +2,8 @@
  * Incremental trace readers. A reader consumes events one by one and keeps its result, so each
  * status update for the UI processes only the new events. After a rewind, or after the oldest
  * events were dropped, the reader starts over, so that the same point in time always gives the same
- * result. As an exception, a long trace is not reread because of dropped events.
+ * result. The exception is a long trace: it is not reread when events that the reader has already
+ * consumed are dropped.
  */
 import type { TraceEvent, TraceKind } from '../../protocol/Trace.ts';
 import type { TracePast } from '../../protocol/TracePast.ts';

@@ -84,7 +84,10 @@ export function longestAnswerMs(world: World): number {
   return Number(longest.toPrecision(2));
 }
 
-/** Finds the cluster members whose replies would arrive too late at most masters. */
+/**
+ * Finds the cluster members whose round-trip time to most masters is too long for the node timeout
+ * of those masters.
+ */
 function amongNodes(world: World): readonly ActiveCause[] {
   const members = everyNode(world).filter(
     (node) => isAlive(world, node) && clusterAt(world, node) !== null,

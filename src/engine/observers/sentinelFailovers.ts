@@ -121,9 +121,9 @@ function outSinceUs({ fault, sdown }: SentinelCase, downAfterMs: number): number
 }
 
 /**
- * The time at which writes resumed after a Sentinel failover, or -1 if they have not or the clients
- * cannot find the new master. The old master's demotion counts as that time only if the workload
- * has clients.
+ * The time at which writes resumed after a Sentinel failover, or -1 if they have not resumed or the
+ * clients cannot find the new master. If the recorded recovery is only the old master's demotion,
+ * it counts only when the workload has clients.
  */
 function writeOkAtUs(world: World, { recovered, won }: SentinelCase): number {
   const { asksSentinels, cache, load } = world.clients;

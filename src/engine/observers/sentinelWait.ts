@@ -156,7 +156,10 @@ export function quorumMissing(
   return blocked(awake < quorum ? 'tooFewAgree' : 'tooFewVote', facts);
 }
 
-/** Number of Sentinels that `from` could reach if it knew them, including itself. */
+/**
+ * Number of Sentinels that `from` can reach over the network, including itself and any that it has
+ * not discovered.
+ */
 function nearTo(world: World, from: NodeIndex, there: readonly SentinelView[]): number {
   return there.filter(({ node }) => canTalk(world, from, node)).length;
 }

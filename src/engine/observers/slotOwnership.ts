@@ -1,6 +1,6 @@
 /**
- * Lists each slot's owner, the slots that two masters claim, and the view of each side of a
- * partition.
+ * Lists each slot's owner, the slots that are claimed by two masters, and the slot owners as seen
+ * from each side of a partition.
  */
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import type { ClaimedRange, SideView, SlotOwnership } from '../../protocol/SlotOwnership.ts';
@@ -22,8 +22,8 @@ export function slotOwnership(world: World, faults: readonly LinkFault[]): SlotO
 /** For each slot, the running master with the lowest epoch that claims it. */
 function weakestClaims(world: World): Int16Array {
   const running = slotClaims(world).filter(({ node }) => isAlive(world, node));
-  // Negate the epochs, so that `fillStrongestClaims` finds the lowest epoch. It breaks ties by node
-  // number, so that order is reversed too.
+  // Negate the epochs, so that `fillStrongestClaims` finds the lowest epoch. That function breaks
+  // ties by node number, so add a fraction of the node number to reverse the tie-break as well.
   const reversed = running.map((one) => ({ ...one, epoch: one.node / SLOT_COUNT - one.epoch }));
   const weakest = new Int16Array(SLOT_COUNT).fill(NONE);
   fillStrongestClaims(world, reversed, () => true, weakest);

@@ -67,7 +67,10 @@ export function* dropSlot(session: Session, at: Member, slot: number): Program<b
   return false;
 }
 
-/** Assigns a slot to a node with a new epoch, in one transaction. Only ADDSLOTS must succeed. */
+/**
+ * Assigns a slot to a node and bumps that node's config epoch, in one transaction. Of the commands
+ * in the transaction, only ADDSLOTS must succeed.
+ */
 export function* assignSlot(
   session: Session,
   to: Member,

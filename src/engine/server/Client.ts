@@ -43,9 +43,8 @@ export interface Transaction {
   /** The combined flags of all queued commands. The pre-command checks apply them to EXEC. */
   flags: CommandFlag[];
   /**
-   * Which of the command flags `loading` and `stale` are missing from at least one queued command.
-   * EXEC is allowed while loading, or with stale data, only if every queued command has the
-   * corresponding flag.
+   * Contains `loading` or `stale` if at least one queued command lacks that flag. EXEC is allowed
+   * while loading, or with stale data, only if every queued command has the corresponding flag.
    */
   lacking: CommandFlag[];
   /** Whether an error occurred while queueing, so that EXEC will abort. */

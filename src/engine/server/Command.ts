@@ -16,9 +16,9 @@ export interface Command {
    */
   readonly keyNumber?: number | undefined;
   /**
-   * Identifies the writes that the sending server's dataset contained when it propagated this
-   * command, as a position in the simulation's log of client writes. It is used to determine which
-   * writes a replica or file holds, and so which were lost; see `provenance.ts`.
+   * The sending server's position in the simulation's log of client writes when it propagated this
+   * command. It is used to determine which writes a replica or file holds, and so which were lost;
+   * see `provenance.ts`.
    */
   readonly stamp?: number;
   /**

@@ -115,8 +115,8 @@ export interface OrderedStep {
   readonly at: number;
   readonly step: ServerStep;
   /**
-   * Returns true if the task has no work now, and if heartbeats and cron ticks alone cannot give it
-   * any. The task is then skipped until the server handles some other event, which calls
+   * Returns true if the task has no work now, and heartbeats and cron ticks alone cannot create
+   * work for it. The task is then skipped until the server handles some other event, which calls
    * `markActive`. If omitted, the task always runs.
    */
   readonly isIdle?: (server: ServerState) => boolean;

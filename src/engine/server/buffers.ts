@@ -3,10 +3,7 @@
  * and the backlog.
  *
  * Differs from Redis: this is an estimate. Every client counts with the size of an idle client,
- * plus the byte size of the replies that it has not read yet.
- *
- * Differs from Redis: this is an estimate. Each client structure counts as that of an idle client,
- * and its unread output as the bytes of its replies. Source: redis 7.0.15, server.c,
+ * plus the byte size of the replies that it has not read yet. Source: redis 7.0.15, server.c,
  * getMemoryOverheadData; measured: 2352 bytes per idle client.
  */
 import type { Client } from './Client.ts';

@@ -16,7 +16,7 @@ import { machineProfile } from './MachineProfile.ts';
 import type { ServerState } from './ServerState.ts';
 
 /**
- * Adds the simulated CPU time for reading or writing this many bytes to the server. The rate is the
+ * Charges the server simulated CPU time for reading or writing this many bytes. The rate is the
  * same as for the bytes of a command.
  */
 export function chargeBytes(server: ServerState, bytes: number): void {
@@ -30,8 +30,8 @@ export function chargeBytes(server: ServerState, bytes: number): void {
 const ELEMENT_COST = 0.015;
 
 /**
- * Adds the simulated CPU time for visiting `count` elements, fields or members to the server, on
- * top of the command's fixed cost.
+ * Charges the server simulated CPU time for visiting `count` elements, fields or members, on top of
+ * the command's fixed cost.
  */
 export function chargeElements(server: ServerState, count: number): void {
   server.cpuUs += count * ELEMENT_COST * machineProfile(server.machine).commandUs;
@@ -45,8 +45,8 @@ export function charge(server: ServerState, commands: number): void {
 const FREED_ELEMENT_COST = 0.17;
 
 /**
- * Adds the simulated CPU time for freeing a value in the main thread to the server. Only hash
- * tables and streams take measurable time, because they are freed piece by piece.
+ * Charges the server simulated CPU time for freeing a value in the main thread. Only hash tables
+ * and streams take measurable time, because they are freed piece by piece.
  */
 export function chargeFreeing(server: ServerState, value: Value): void {
   const isTable =

@@ -234,7 +234,10 @@ function writeReplies(world: World, server: ServerState, client: Client): void {
   if (client.closeAfterReply && client.outputBytes === 0) closeClient(world, server, client);
 }
 
-/** The empty array shared by all clients without output. It is never appended to (`putOutput`). */
+/**
+ * The empty array shared by all clients without output. Sharing is safe because `putOutput`
+ * replaces an empty array instead of appending to it.
+ */
 const NO_OUTPUT: Reply[] = [];
 
 /** Closes a connection and removes the client. */

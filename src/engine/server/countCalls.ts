@@ -8,9 +8,6 @@
  * histogram later.
  *
  * Differs from Redis: durations are recorded even while latency-tracking is off, although they are
- * not shown then.
- *
- * Differs from Redis: durations are recorded even while latency-tracking is off, although they are
  * not shown then. Source: redis 7.0.15, server.c, call, incrCommandStatsOnError,
  * updateCommandLatencyHistogram; hdr_histogram.c.
  */

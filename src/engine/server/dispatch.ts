@@ -213,7 +213,7 @@ function rejectCommand(call: Call, refusal: ErrorReply, spec?: CommandSpec): voi
 }
 
 /**
- * The first this many hooks of each kind are called from separate statements instead of in a loop,
+ * The number of hooks of each kind that are called from separate statements instead of in a loop,
  * so that the JavaScript compiler can inline them (see `gateRow.ts`).
  */
 const NAMED = 2;

@@ -224,11 +224,11 @@ const EVENTFUL =
 function handleSocket(world: World, server: ServerState, socket: number): void {
   const { net } = world;
   const bits = takeEvents(net, socket);
-  // Data that the new connection has already sent is read in the next iteration, when epoll reports
-  // it.
   if ((bits & (SocketBit.acceptPending | EVENTFUL)) !== 0) server.idle &= ~QUIET;
   if ((bits & SocketBit.acceptPending) !== 0) {
     accept(world, server, socket);
+    // Any data that the new connection has already sent is read in the next iteration, when epoll
+    // reports it.
     if (isOpen(net, socket) && (hasUnread(net, socket) || (bits & SocketBit.eof) !== 0))
       raise(world, socket, bits & SocketBit.eof);
     return;

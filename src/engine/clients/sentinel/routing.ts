@@ -31,8 +31,8 @@ function searchFor(world: World, op: number): MasterSearch {
 }
 
 /**
- * An endpoint that can be used without querying Sentinel, or -1 if there is none. Known replicas
- * are used directly.
+ * The endpoint to which an operation can be sent without querying Sentinel: a known replica for a
+ * read, or else the master that the client is still connected to. Returns -1 if there is none.
  */
 function connectedTo(world: World, op: number): number {
   const replica = replicaFor(world, op);

@@ -52,7 +52,7 @@ export function connectWithoutSocket(world: World, server: ServerState, column: 
 }
 
 /**
- * Adds to the server the simulated CPU time of one cron tick's connection attempts to nodes that
+ * Charges the server simulated CPU time for one cron tick's attempts to connect to nodes that
  * refuse connections. Each refusal that arrives after the tick also costs a wake-up.
  */
 export function chargeRefusals({ net }: World, server: ServerState): void {

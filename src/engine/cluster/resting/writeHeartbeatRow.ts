@@ -74,7 +74,7 @@ export function writeHeartbeatRow(
 /**
  * The cached content that all our heartbeats share, or null if it cannot be represented in the
  * compact format of `HeartbeatRows`. The cache is never used when stale, because any change to our
- * header either sets a `todo` flag or clears it.
+ * header either clears the cache or sets a `todo` flag.
  */
 function templateOf(
   world: World,

@@ -50,8 +50,8 @@ export function keysBySpecs(facts: CommandFacts, argv: Argv): SpecKey[] | null {
 }
 
 /**
- * The argument index at which a key spec's keys begin, or 0 if there is none. As in Redis, the
- * search for a keyword stops one argument before the end of its range.
+ * The argument index at which a key spec's keys begin, or 0 if there is none. As in Redis, a
+ * keyword search does not examine the last argument of the range that it searches.
  */
 function beginOf(words: Argv, argv: Argv): number {
   if (words[0] === 'index') return Number(words[1]);
@@ -84,8 +84,8 @@ function keysFrom(words: Argv, first: number, argv: Argv): number[] | null {
 function ranged(words: Argv, first: number, argv: Argv): Span {
   const [last = 0, step = 1, limit = 0] = words.slice(1).map(Number);
   if (last >= 0) return { first, last: first + last, step };
-  // A key spec's limit of n selects the first 1/n of the remaining arguments. For example, XREAD's
-  // keys are the first half, and its IDs the second.
+  // If a key spec has a limit of n, only the first 1/n of the remaining arguments are keys. For
+  // example, XREAD's keys are the first half, and its IDs the second.
   const end = limit > 1 ? first + Math.floor((argv.length - first) / limit) : argv.length;
   return { first, last: end + last, step };
 }

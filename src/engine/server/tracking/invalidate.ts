@@ -15,7 +15,7 @@ import { sendTrackingMessage, trackingHandlePendingKeyInvalidations } from './tr
 import { NO_CLIENT, type Invalidated, type Tracker, type TrackingSlice } from './TrackingState.ts';
 
 /**
- * Notifies the clients that may have cached a key that it has changed.
+ * Sends an invalidation message for a changed key to every client that may have cached it.
  *
  * @param isByServer true if the key has expired, so that the change is not attributed to the
  *   running command's client
