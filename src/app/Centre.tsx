@@ -25,7 +25,7 @@ export function Centre() {
   const around = (pane: ReactNode): ReactNode => (
     <Columns>
       {pane}
-      {/* Omit the fault toolbar on the Overview, which has its own below the topology. */}
+      {/* Omit the fault toolbar on the Overview, which has its own toolbar below the topology. */}
       {tab !== 'overview' && (
         <div className={styles.faults}>
           <Boundary>

@@ -122,8 +122,8 @@ function entryNow(): string {
 }
 
 /**
- * Treats the link in the address bar as the link to the open run, even if it uses an older format,
- * so that it is not rewritten until the run changes.
+ * Records the link in the address bar as up to date for the open run. The link is then not
+ * rewritten until the run changes, even if it uses an older format.
  */
 async function keepOpened(): Promise<void> {
   writtenGeneration = runStore.getState().generation;

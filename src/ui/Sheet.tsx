@@ -10,9 +10,9 @@ interface SheetProps {
 }
 
 /**
- * A non-modal dialog that closes when the user clicks outside it. A button with
- * `data-toggles-sheet` closes the sheet itself, and a field with `data-keeps-escape` handles Escape
- * itself.
+ * A non-modal dialog that closes when the user clicks outside it or presses Escape. It ignores
+ * clicks on a button with `data-toggles-sheet`, because that button's own handler closes the
+ * dialog. It also ignores Escape in a field with `data-keeps-escape`.
  */
 export function Sheet({ label, className, onClose, onKeyDown, children }: SheetProps) {
   const content = useRef<HTMLDivElement>(null);

@@ -63,7 +63,10 @@ export class LargeClusterHistory {
   readonly stuckCount = new SpanTrack();
   readonly stuckOnes: Stuck[] = [];
   readonly losses = new Losses();
-  /** The peak number of shards in one site, and the peak number without a master. */
+  /**
+   * The peak number of shards in any one site (`inSite`), and the peak number of shards without a
+   * master (`masterless`).
+   */
   readonly most = { inSite: 1, masterless: 1 };
   /** Incremented each time the cluster status is recomputed, so that readers can detect changes. */
   version = 0;

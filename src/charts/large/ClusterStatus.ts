@@ -12,8 +12,8 @@ export const NodeMark = {
   refuses: 1,
   copy: 2,
   /**
-   * A replica that is in an election and has not lost it, or a replica that the Sentinels have
-   * selected for promotion.
+   * A replica that is a candidate in an election that it has not lost, or a replica that the
+   * Sentinels have selected for promotion.
    */
   candidate: 3,
   /** A master that is down or partitioned and will be replaced. */

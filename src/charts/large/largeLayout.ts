@@ -71,8 +71,9 @@ function sentinelsOf({ cards }: LargeCluster): readonly number[] {
 }
 
 /**
- * Lays out each shard as a tree. The detail view of the selected shard takes up some of the height,
- * so the rows of trees are moved closer together if that avoids shrinking the nodes.
+ * Lays out each shard as a tree. Height is limited, because the detail view of the selected shard
+ * uses some of it. The trees are therefore laid out for a taller area and then compressed
+ * vertically, which allows larger nodes as long as they do not overlap.
  */
 function layoutTrees(cluster: LargeCluster, width: number, height: number) {
   const shards = cluster.shards.map(({ index, nodes }) => ({ shard: index, nodes }));

@@ -34,8 +34,8 @@ export interface MassFailure {
    */
   readonly others: number;
   /**
-   * The number of shards in the whole cluster that are waiting for a failover, and the masters that
-   * need manual action.
+   * `waiting` is the number of shards in the whole cluster that are waiting for a failover. `stuck`
+   * lists the masters that need manual action.
    */
   readonly waiting: number;
   readonly stuck: readonly number[];

@@ -18,7 +18,10 @@ const TO = 2;
 export function sidesOf(nodeCount: number, faults: readonly LinkFault[]): Sides {
   const cuts = faults.filter(({ kind, plane }) => kind === 'cut' && plane !== 'data');
   const sideOf = new Uint16Array(nodeCount);
-  /** For each group of nodes, the side (`FROM` or `TO`) that it takes in each partition. */
+  /**
+   * For each side (group of nodes), its position in each partition: a bit mask of `FROM` and `TO`,
+   * or 0 if that partition does not involve it.
+   */
   let sides: (readonly number[])[] = [[]];
   for (const { from, to } of cuts) {
     const ends = new Uint8Array(nodeCount);

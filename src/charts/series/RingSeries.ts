@@ -2,9 +2,9 @@
  * A ring buffer of recent samples, indexed by virtual time. A sample belongs to the time bucket
  * `floor(atUs / stepUs)`.
  *
- * Each buffer entry records which time bucket it holds, so pausing, seeking and fast-forwarding
- * need no bookkeeping. If the entry for a bucket holds a different bucket, the requested bucket is
- * treated as having no sample.
+ * Each buffer entry stores the number of its time bucket, so pausing, seeking and fast-forwarding
+ * need no bookkeeping. A read that finds a different bucket number in the entry reports that there
+ * is no sample.
  */
 export class RingSeries {
   readonly stepUs: number;

@@ -19,9 +19,9 @@ export interface SlotOwner {
 }
 
 /**
- * Returns the longest possible slot ranges that each have one owner, in slot order. The result is
- * empty if `owners` is empty, which happens when no panel has requested slot ownership data from
- * the simulation.
+ * Merges consecutive slots with the same owner into ranges, and returns the ranges in slot order.
+ * The result is empty if `owners` is empty, which happens when no panel has requested slot
+ * ownership data from the simulation.
  */
 export function slotRuns(owners: ArrayLike<number>): SlotRun[] {
   const runs: SlotRun[] = [];

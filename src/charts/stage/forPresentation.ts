@@ -4,7 +4,10 @@
  */
 import { ringWidth, type StageLayout } from './stageLayout.ts';
 
-/** Text scales for presentation mode and for lessons, where there is little else to read. */
+/**
+ * Text scale factors for presentation mode (`room`) and for lessons. A lesson shows little other
+ * text, so its labels can be larger.
+ */
 export const TEXT_SCALES = { room: 1.75, lesson: 1.3 } as const;
 const LABEL_PX_MAX = 20;
 /**

@@ -27,8 +27,9 @@ export interface MessageLabel {
 
 const STEPS = 64;
 /**
- * A message's label moves to a less preferred side of the message only if its average distance from
- * the message along the path is then less than this fraction of the best distance so far.
+ * The threshold for placing a message's label on a less preferred side of the message. Each side is
+ * scored by the label's average distance from the message along the path. A later side is chosen
+ * only if its distance is less than this fraction of the best distance so far.
  */
 const NEARER = 0.8;
 

@@ -54,7 +54,7 @@ export interface StageLayout {
 const RADIUS_MAX = 38;
 const RADIUS_HALL = 70;
 const RADIUS_MIN = 3;
-/** The default label font size, and the space that labels need. */
+/** The default label font size, and the size in px of a label with one or two lines. */
 const LABEL_PX = 11;
 const LABEL_BOXES = { 1: { width: 62, height: 21 }, 2: { width: 116, height: 35 } } as const;
 /** Minimum node radius at which the node's role and state are shown on separate lines. */

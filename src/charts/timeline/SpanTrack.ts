@@ -35,8 +35,8 @@ export class SpanTrack {
   }
 
   /**
-   * Moves the start of the first span to `atUs`, if that span has so far been assumed to begin at
-   * the start of the run.
+   * Moves the start of the initial span to `atUs`. This applies only if that span is the only one
+   * and was opened at the start of the run rather than by a trace event.
    */
   beginAt(atUs: number): void {
     if (this.count === 1 && this.refs[0] === -1) this.starts[0] = atUs;

@@ -208,8 +208,7 @@ export function createTimelineModel(
 }
 
 /**
- * Returns the time from which a shard's clients were served, ignoring later outages, or Infinity if
- * they have not been served yet.
+ * Returns the time at which a shard first served clients, or Infinity if it has not served any yet.
  *
  * @param ok the result of the shard's last operation: 1 for success, 0 for failure, -1 if there was
  *   none

@@ -49,8 +49,8 @@ function framed(width: number, height: number, parts: readonly string[]): Pictur
 }
 
 /**
- * Measures the part of the image that has content, from the top left corner, because a panel is
- * often larger than its chart.
+ * Returns the width and height from the image's top left corner to its furthest non-transparent
+ * pixels. A panel is often larger than its chart, so the rest of the image is empty.
  */
 async function usedSize(picture: Picture): Promise<{ width: number; height: number }> {
   const context = await painted(picture, 1);

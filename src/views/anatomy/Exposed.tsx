@@ -7,8 +7,8 @@ import { exposedSentence } from './exposedSentence.ts';
 /** Warns about masters that no replica could replace if they failed now. */
 export function Exposed() {
   const t = useT();
-  // Ignore ages and key counts, which change constantly, and re-render only when the nodes or the
-  // cause change.
+  // Re-render only when the nodes or the cause change. Ignore the replica's data age and key count,
+  // which change constantly.
   useRun(({ summary }) =>
     JSON.stringify(summary?.exposed.map((one) => ({ ...one, ageUs: 0, keys: 0 })) ?? []),
   );

@@ -40,8 +40,8 @@ export function faultKey(kind: string): string {
     busy: 'faultBusy',
     crashed: 'faultCrashed',
     exited: 'faultExited',
-    // Used when the trace has no fault event for the master, only the Sentinels' own events about
-    // it.
+    // Used when the trace has no fault event for the master, and the failover is known only from
+    // Sentinel events.
     'sentinel.event': 'faultUnfit',
   };
   return known[faultName] ?? 'faultOther';

@@ -40,7 +40,10 @@ export function readDepth(row: readonly (string | number)[]): Durability {
 /** The possible lengths of the time axis, in seconds. Each is divisible into three equal parts. */
 const SPANS_S = [3, 9, 30, 60] as const;
 
-/** Returns the shortest length of the time axis that includes every node's latest durable write. */
+/**
+ * Returns the shortest time axis, in seconds, that reaches back to the last durable write of every
+ * node.
+ */
 export function spanOf(depths: readonly Durability[], nowUs: number): number {
   const oldestUs = Math.min(nowUs, ...depths.map(({ durableUs }) => durableUs));
   const neededS = (nowUs - oldestUs) / 1_000_000;

@@ -66,8 +66,11 @@ function tense({ state }: EpisodePhase): 'running' | 'done' {
 }
 
 /**
- * @param isCounted whether the failover is currently waiting in this phase, in which case `have`
- *   and `need` count the phase's failure reports or votes
+ * Selects the variant of the sentence that explains a phase. `uncounted` is the variant for a
+ * running phase whose failure reports or votes are not being counted.
+ *
+ * @param isCounted whether the failover is currently waiting for this phase's failure reports or
+ *   votes, so that their count is available
  */
 function countedTense(phase: EpisodePhase, isCounted: boolean): 'running' | 'uncounted' | 'done' {
   return phase.state === 'running' && !isCounted ? 'uncounted' : tense(phase);

@@ -10,9 +10,9 @@ import { readTimeline, type TimelineData } from './readTimeline.ts';
 import { AUTOMATIC, useTimelineChoice } from './timelineChoice.ts';
 
 /**
- * The most advanced status summary that has been displayed for the run's current history. The
- * failover timeline is drawn from it, so that a rewind moves only the cursor and does not erase
- * later events.
+ * The status summary with the latest simulated time that has been displayed on the run's current
+ * branch. The failover timeline is drawn from this summary, so that a rewind moves only the cursor
+ * and does not erase later events.
  */
 let latest: { readonly place: string; readonly summary: RunSummary } | null = null;
 

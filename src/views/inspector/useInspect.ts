@@ -9,8 +9,8 @@ export interface Inspected {
 
 const PERIOD_MS = 500;
 /**
- * Polling slows down as a node's dataset grows: each time the key count grows by this number, one
- * more base interval is added. Finding streams and big keys requires a scan of every key.
+ * The number of keys that lengthens the polling interval by `PERIOD_MS`. A node with many keys is
+ * polled less often, because finding streams and big keys requires a scan of every key.
  */
 const KEYS_PER_PERIOD = 100_000;
 const NOTHING: Inspected = { answer: null, error: null };

@@ -22,8 +22,9 @@ export function describeGroup(t: T, cluster: LargeCluster, nodes: Iterable<numbe
 }
 
 /**
- * Describes nodes without replacing them with a site name, so that the description of several nodes
- * is always grammatically plural.
+ * Describes nodes by name or by count, such as `166 nodes of Site 3`. Unlike `describeGroup`, it
+ * never returns only a site's name, so a description of several nodes can be followed by a plural
+ * verb.
  */
 export function describeNodes(t: T, cluster: LargeCluster, nodes: readonly number[]): string {
   const count = nodes.length;

@@ -68,8 +68,8 @@ function Choice({ acts }: { readonly acts: readonly LessonAction[] }) {
 }
 
 /**
- * Shows the learner's answer until the result of the prediction is revealed, and the learner's
- * attempts so far.
+ * Shows the learner's answer to a prediction question while the result has not been revealed yet.
+ * Otherwise it lists the learner's attempts so far, and whether each one solved the problem.
  */
 function Remembered({ state }: { readonly state: LessonState }) {
   const t = useT();

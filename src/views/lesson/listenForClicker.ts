@@ -31,8 +31,8 @@ const KEYS: Readonly<Record<string, () => unknown>> = {
 };
 
 /**
- * Returns the handler for a key that only some steps use. At other steps, the key keeps its global
- * meaning.
+ * Returns the handler for `a` (repeat the step) or `r` (replay the failover) if the current lesson
+ * step offers that action. Otherwise it returns undefined, and the key works as a global shortcut.
  */
 function offeredBy(key: string): (() => unknown) | undefined {
   const { state } = lessonStore.getState();

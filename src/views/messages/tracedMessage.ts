@@ -1,7 +1,7 @@
 /**
- * Reconstructs messages from the trace, which records their effects but not the messages
- * themselves. An event that names both endpoints yields a message, so the result is like a packet
- * capture without the heartbeats that changed nothing.
+ * Reconstructs messages from the trace, which records the effects of messages but not the messages
+ * themselves. Each trace event that identifies a sender and a receiver is converted to a message.
+ * The result is like a packet capture that omits the heartbeats that changed no state.
  */
 import { CLIENT_END, PacketKind } from '../../protocol/Frame.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';

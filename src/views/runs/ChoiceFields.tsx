@@ -5,8 +5,8 @@ import { Part, Remove, type FieldsProps } from './fields.tsx';
 import styles from './Runs.module.css';
 
 /**
- * Examples of the settings that an experiment can compare. They include every setting that exists
- * only in the simulator and is not a Redis directive.
+ * Examples of the settings that an experiment can compare. All simulator-only settings appear here,
+ * because they are not Redis directives.
  */
 const EXAMPLES = [
   'cluster-node-timeout 5000',

@@ -61,9 +61,9 @@ export function describeInvalid(t: T, { many, search }: Experiment): readonly st
 }
 
 /**
- * Describes the results of an experiment's runs. The main metric of the first fault scenario is
- * reported first if the experiment has no pass/fail requirements, or if it measures slot migration
- * time.
+ * Describes the results of an experiment's runs. The description starts with the main metric of the
+ * first fault scenario if the experiment has no pass/fail requirements, or if that metric is the
+ * slot migration time.
  */
 function describeRuns(t: T, many: ManyRuns, runs: number): readonly string[] {
   const { choices, cases, must } = many.question;

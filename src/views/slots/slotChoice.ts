@@ -58,8 +58,8 @@ export function extendSpan(to: number, from: number): void {
 }
 
 /**
- * Makes the selected slot range that has this slot at one end the range being edited, so that the
- * user can drag that end.
+ * Finds the selected slot range that starts or ends at the slot `end`, and makes it the range being
+ * edited, so that the user can drag that end.
  */
 export function takeEnd(end: number): void {
   const { spans } = slotChoiceStore.getState();

@@ -146,8 +146,8 @@ function HandOverItem({ node }: { readonly node: number }) {
 }
 
 /**
- * The menu item that removes a node from the cluster. Removal takes two redis-cli steps, and the
- * item runs the next one.
+ * The menu item that removes a node from the cluster. Removal takes two redis-cli steps: migrating
+ * the node's slots to other masters, then deleting the node. The item runs whichever step is due.
  */
 function RemovalItem({ node }: { readonly node: number }) {
   const t = useT();

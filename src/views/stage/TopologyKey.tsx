@@ -15,9 +15,9 @@ export function TopologyKey() {
   const hasFaults = useRun(({ summary }) => (summary?.faults.length ?? 0) > 0);
   const down = nodes.flatMap(({ state }, node) => (isOut(state) ? node : []));
   const isFlagged = nodes.some(({ pfailSeen }) => pfailSeen > 0);
-  // A Sentinel's PFAIL count includes only the masters that it has marked SDOWN, although it also
-  // marks replicas and other Sentinels. The legend therefore assumes that any node that is down has
-  // been marked.
+  // With Sentinels, the legend assumes that any node that is down has been marked SDOWN.
+  // `pfailSeen` cannot show this, because for a Sentinel it counts only masters, although a
+  // Sentinel also marks replicas and other Sentinels.
   const hasFail = isCluster ? nodes.some(({ failSeen }) => failSeen > 0) : isFlagged;
   const hasPfail = isFlagged || (hasSentinels && down.length > 0);
   const isOne = down.length === 1 && nodes.every((one) => one.failSeen + one.pfailSeen <= 1);

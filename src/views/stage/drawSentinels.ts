@@ -13,7 +13,8 @@ import type { Scene } from './Scene.ts';
 import { goneIn, watchOf } from './watch.ts';
 
 /**
- * Minimum time without a reply that is shown. A shorter time may just be the round trip of a PING.
+ * A master is shown as unresponsive only after this long without a reply. A shorter time may just
+ * be the round trip of a PING.
  */
 const SILENCE_MIN_US = 200_000;
 /**

@@ -29,8 +29,7 @@ const WEIGHTY: ReadonlySet<number> = new Set([
 interface SpeakingPacket {
   readonly at: number;
   /**
-   * The message's label. It is empty if the message is sent to many nodes and this copy's receiver
-   * is not relevant to the current failover phase.
+   * The message's label. It is empty for a broadcast message whose receiver is not a voting master.
    */
   readonly says: string;
 }

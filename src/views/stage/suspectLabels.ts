@@ -20,8 +20,8 @@ const NONE: Labels = new Map();
 const NAMES_MAX = 2;
 
 /**
- * Returns the labels that name the nodes that each node has marked as failing. Only nodes that own
- * slots are named, so a master disappears from the labels once it is replaced.
+ * Returns a label for each node that lists the peers that it has marked as failing. Only peers that
+ * own slots are listed, so a master disappears from the labels once it is replaced.
  */
 export function suspectLabels(scene: Scene): Labels {
   const { frame, layout, seenBy } = scene;

@@ -1,6 +1,6 @@
 /**
- * Labels that replace the default ones for Sentinels, for masters that they mark as down, and for
- * candidate replicas.
+ * The node labels that show Sentinel activity. They replace the default labels of Sentinels, of
+ * masters that are marked as down, and of replicas that are candidates for promotion.
  */
 import { canReach } from '../../charts/stage/voteGauge.ts';
 import { majorityGauge } from '../../charts/stage/sentinelWatch.ts';

@@ -11,7 +11,7 @@ import { openDialog } from '../../store/layout.ts';
 
 interface RunsProps {
   readonly runs: readonly BuiltInRun[];
-  /** Whether the runs are search results, which may be of any kind. */
+  /** Whether the runs are search results, in which case the category filter is hidden. */
   readonly isSearching: boolean;
 }
 

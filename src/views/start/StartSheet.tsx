@@ -115,8 +115,8 @@ export function StartSheet({ offered, isNarrow }: StartSheetProps) {
 }
 
 /**
- * Returns the visible section. The saved runs and import sections are separate pages only on a
- * phone.
+ * Returns the dialog's visible section and a function that changes it. Only a phone shows the saved
+ * runs and the import options as separate pages; a wide screen shows them beside the scenarios.
  */
 function usePart(isNarrow: boolean): readonly [Part, (part: Part) => void] {
   const main = useLayout((layout) => layout.startPart);

@@ -26,8 +26,8 @@ interface DiagnosedHeadlineProps {
 }
 
 /**
- * The suggested actions that undo a fault, such as restarting a node, or that lead the user to its
- * repair.
+ * The suggested actions that repair a fault, such as restarting a node. `openSlot` leads the user
+ * to the repair of a slot that is stuck in migration.
  */
 const REPAIRS: ReadonlySet<Suggestion['action']> = new Set([
   'restart',

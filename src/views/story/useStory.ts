@@ -81,8 +81,8 @@ function stageOf(run: RunState): string {
   });
   const causes = summary.causes.map((cause) => Object.values(cause).join());
   const move = migrationTopic(summary.operators, summary.openSlots);
-  // Leave the slot that is currently migrating out of the key, because it changes every few
-  // milliseconds.
+  // Omit the number of the slot that is currently migrating from the change-detection key, because
+  // it changes every few milliseconds.
   const moves =
     move &&
     [

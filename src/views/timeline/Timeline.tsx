@@ -36,7 +36,10 @@ export function Timeline() {
   );
 }
 
-/** The panel's key handler. It ignores typing in the filter and presses of its buttons. */
+/**
+ * The panel's key handler. It ignores keys that are typed into the filter field, and Enter on a
+ * focused button.
+ */
 function onKeyDown(event: KeyboardEvent): void {
   const { target, key } = event;
   const isTyping = target instanceof HTMLInputElement && target.type !== 'range';

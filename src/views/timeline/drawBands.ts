@@ -21,7 +21,8 @@ import {
 /** The data needed to paint the shapes. */
 export interface BandFacts {
   /**
-   * The number of other nodes that can flag a node as failing, which is the node count minus one.
+   * The number of other nodes that can flag a node as failing, which is the number of Redis servers
+   * (excluding Sentinels) minus one.
    */
   readonly others: number;
   readonly sentinels: number;

@@ -17,7 +17,8 @@ export interface LaneWords {
   readonly paused: string;
   readonly powerCut: string;
   /**
-   * The number of other nodes that can flag a node as failing, which is the node count minus one.
+   * The number of other nodes that can flag a node as failing, which is the number of Redis servers
+   * (excluding Sentinels) minus one.
    */
   readonly others: number;
   readonly sentinels: number;

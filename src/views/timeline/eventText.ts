@@ -96,7 +96,8 @@ export function eventText(
   if (event.facts['command'] === '' && event.kind.endsWith('.crashed')) {
     return translateKey(t, `${eventKey(event.kind as PlainKind)}Alone` as EventKey, params);
   }
-  // Omit the master's name if it has exited, because its address then no longer maps to a node.
+  // Omit the master's name if the master has exited, because its address then no longer maps to a
+  // node.
   if (event.kind === 'repl.lost' && event.facts['master'] === -1) {
     return translateKey(t, 'timeline.replLostAny', params);
   }

@@ -121,8 +121,8 @@ function drawMarks(whole: LargeScene): void {
   encircle(full, layout.places.filter(isReplaced), palette.colour['ink-2'], [3, 3]);
   drawPackets(full);
   drawMessages(full);
-  // When the nodes are too small to contain their names, callouts show the names of the selected
-  // nodes.
+  // Pass no selected or hovered nodes, because those would be labelled with their names even when
+  // they are too small to contain them. Callouts show the names of the selected nodes instead.
   drawShortLabels({ ...scene, motion: paleAsHollow(scene), selected: NO_NODES, hovered: null });
   if (whole.slowSegment === null && hasClients) drawNextPacket({ ...full, frame: whole.frame });
   drawMessageLabels(full);

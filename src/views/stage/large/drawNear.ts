@@ -132,9 +132,9 @@ export function frameFor(scene: Scene, layout: StageLayout, traffic: Traffic): F
 }
 
 /**
- * Returns a copy of the state snapshot without its messages. Unless one node's point of view is
- * shown, the failure detection data is removed too. Labels built from it would list only the
- * suspected nodes that are visible, and so be incomplete.
+ * Returns a copy of the state snapshot without its messages. The failure detection data is also
+ * removed, unless one node's point of view is shown. Labels built from that data would be
+ * incomplete, because they would name only the suspected nodes that are on screen.
  */
 export function withoutMessages({ frame, seenBy }: Scene): FrameView {
   const beliefs = seenBy < 0 ? NO_BELIEFS : frame.beliefs;
