@@ -233,8 +233,8 @@ export class ChunkedMap<V> {
   }
 
   /**
-   * Whether the map has so few chunks that an overfull chunk should trigger a split even before the
-   * mean chunk size is reached.
+   * Whether the chunks hold more than 8 entries on average. Only then does a single overfull chunk
+   * trigger a split before the mean chunk size reaches `MEAN`.
    */
   private sparse(): boolean {
     return this.chunks.length * 8 < this.size;

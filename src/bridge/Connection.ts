@@ -20,8 +20,8 @@ export class Connection {
   private queue: string[] = [];
   private queuedBytes = 0;
   /**
-   * Number of reply bytes from the simulation whose write to the socket has not yet been reported
-   * back to the simulation.
+   * Number of reply bytes that have not yet been reported to the simulation as consumed
+   * (`outside.taken`). This includes bytes that are still waiting to be written to the socket.
    */
   private unreportedBytes = 0;
   /**

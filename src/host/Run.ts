@@ -283,8 +283,8 @@ export class Run {
    * inconsistent. Replays to just before the failure and inserts an input that crashes the process.
    * If the failure recurs, it is rethrown, and `Host` reports it to the UI.
    *
-   * @param stored the number of the branch's inputs to replace, if the failure was caused by an
-   *   input
+   * @param stored used only if an input threw the exception: 1 if that input is already in the
+   *   branch's history, where the crash input replaces it, or 0 if it is not
    */
   private crash(thrown: unknown, stored: number): void {
     const { cursor, engine, sink } = this;

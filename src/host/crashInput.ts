@@ -14,9 +14,9 @@ export function crashInput(failure: Failure, thrown: unknown, events: number): T
 }
 
 /**
- * Whether the same engine failure has recurred even though a crash input for that process was
- * already inserted at this position. This never applies to a failure caused by an input, because
- * such an input is removed after it first fails.
+ * Whether an exception has recurred even though a `process.crash` input was already inserted for
+ * the same process at the same position. Always false if an input threw the exception, because that
+ * input is removed after it first fails.
  */
 export function isCrashedAgain(
   previous: TimedInput | undefined,

@@ -88,9 +88,7 @@ interface Failover {
 
 export interface ClusterFailover extends Failover {
   readonly by: 'cluster';
-  /**
-   * The cluster-node-timeout of the nodes that had to agree, or the median if their values differ.
-   */
+  /** The median cluster-node-timeout of the nodes other than the failed master. */
   readonly nodeTimeoutMs: number;
   readonly firstPfailAtUs: number;
   readonly failAtUs: number;
@@ -102,7 +100,7 @@ export interface ClusterFailover extends Failover {
   readonly spreadAtUs: number;
   readonly reports: number;
   readonly reportsNeeded: number;
-  /** Number of masters with slots, including the failed one. `reportsNeeded` is over half. */
+  /** Number of masters with slots, including the failed one; `reportsNeeded` is a majority. */
   readonly votingMasters: number;
   /** Why the failover is waiting or cannot happen. Null once it has succeeded. */
   readonly waitingFor: FailoverWait | null;

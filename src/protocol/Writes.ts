@@ -9,13 +9,13 @@ export const WRITE_LOSS_REASONS = [
   'promotedByHand', // The old master accepted the write after a replica ran REPLICAOF NO ONE.
   'replacedMaster', // A replaced master accepted the write before Sentinel reconfigured it.
   'resumedMaster', // A master was paused and failed over, then resumed and accepted the write.
-  'isolatedRestart', // A master that had been replaced restarted and accepted the write.
+  'isolatedRestart', // The old master restarted after it had been replaced, and accepted the write.
   'emptyRestart', // The master restarted without its data.
   'notOnDisk', // The master's append-only file lacked the newest writes.
   'notPersisted', // The write was never persisted, and the last node that had it is down.
   'staleVote', // A replica won an election with votes from an earlier election.
   'neverSynced', // A replica that had never synced with its master was promoted.
-  'behindCopy', // A replica that had missed the write while it was down was promoted.
+  'behindCopy', // The promoted replica had missed the write because it was down at the time.
   'slotSteal', // Another master took over the slot without its keys.
   'clustersMet', // The accepting master lost its slots when two clusters merged.
   'overwrittenByOlder', // MIGRATE overwrote the key with an older value that lacks the write.

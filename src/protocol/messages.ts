@@ -109,8 +109,9 @@ export type InspectTopic = (typeof INSPECT_TOPICS)[number];
 /**
  * The columns of the durability table, with one row per running node of a shard. `executedUs`,
  * `writtenUs` and `durableUs` are the times up to which all writes are executed, written to a file
- * and on disk. `after…` counts the acknowledged writes that the node would lose on a clean
- * shutdown, a kill or a power cut. `syncsUs` lists the times up to which recent fsyncs saved data.
+ * and on disk. The three `after…` columns count the acknowledged writes that the node would lose on
+ * a clean shutdown, a kill or a power cut. `syncsUs` has one value per recent fsync: the time up to
+ * which it made writes durable.
  */
 export const DEPTH_FIELDS = [
   'node',
@@ -178,7 +179,7 @@ export interface DryRunResult {
   readonly bytes: number;
   /** The replies that clients would get during the job, or null if the job migrates nothing. */
   readonly answers: AnswerCounts | null;
-  /** The slots that are now in migration, with the owners that they would have after the job. */
+  /** The slots that are in migration now, each in the state that it would have after the job. */
   readonly slots: readonly OpenSlot[];
 }
 
@@ -347,8 +348,8 @@ export interface HostEvents {
   trace: {
     readonly events: readonly TraceEvent[];
     /**
-     * In a large run, the events that caused the events in `events`. They are sent separately
-     * because grouping may have merged them into other events.
+     * In a large run, the events that caused those in `events`. Such a run merges similar events
+     * from many nodes into one, so a causing event may not appear in `events` itself.
      */
     readonly causes?: readonly TraceEvent[];
     readonly reset: boolean;

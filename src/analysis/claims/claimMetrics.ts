@@ -30,8 +30,8 @@ export const CLAIM_METRICS = {
   /** Time from the fault until a node first suspected that the master had failed. */
   silence: { unit: 'us', read: silenceUs },
   /**
-   * Time from when a node first suspected that the master had failed until the first acknowledged
-   * write after the failover.
+   * Recovery time after failure detection. It starts when the first node suspects the master, and
+   * ends with the first acknowledged write after the failover.
    */
   rest: {
     unit: 'us',

@@ -19,8 +19,8 @@ const PROTECTIONS: readonly (readonly [name: string, value: string])[] = [
   ['cluster-replica-validity-factor', '0'],
 ];
 /**
- * Above this node count, the diagnosis does not test adding a replica to each master, because that
- * would make the simulation much larger.
+ * Node count limit for the what-if simulation that adds a replica to each master. In a larger
+ * deployment it is skipped, because the extra replicas would make it much larger.
  */
 const NODES_MAX = 40;
 

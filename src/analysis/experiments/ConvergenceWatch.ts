@@ -19,9 +19,9 @@ const SECOND_US = 1_000_000;
 /** A run has converged after this many consecutive stable checks. */
 const STABLE_CHECKS = 3;
 /**
- * How much longer an experiment run waits for clients to be served, after twice the failure
- * detection timeout and the fault's delayed effects have passed. It is enough for a failover, a
- * second election and a full sync.
+ * Extra time allowed for service to recover before an experiment run gives up. It starts once twice
+ * the failure detection timeout and the fault's delayed effects have passed. It is enough for a
+ * failover, a second election and a full sync.
  */
 const TIMEOUT_MARGIN_US = 30 * SECOND_US;
 /** Maximum time to wait for a slot migration job. */
@@ -57,9 +57,9 @@ export class ConvergenceWatch {
   private readonly samplingUs: number;
   private readonly lastInputUs: number;
   /**
-   * Time from the earliest recent input to the last input. An input is recent if it came less than
-   * two failure detection timeouts before the last one, so that the nodes may not have detected its
-   * effect yet.
+   * Duration of the script's final burst of inputs, used to estimate how long a fault lasted before
+   * it was repaired. The burst consists of the inputs within two failure detection timeouts of the
+   * last input, whose effects the nodes may not have detected yet.
    */
   private readonly spanUs: number;
   private readonly joining: number;

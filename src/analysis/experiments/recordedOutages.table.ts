@@ -1,8 +1,11 @@
 /**
- * Outages measured on real Redis: the milliseconds from a fault to the next acknowledged write,
- * with one value for each undisturbed run stored in `test/fidelity/recorded`. A test compares this
- * table with those files. Each key consists of the fault, the mode, the topology (masters +
- * replicas per master, and quorum / Sentinels) and the timeout.
+ * Outages measured on real Redis: the milliseconds from a fault to the next acknowledged write.
+ * There is one value for each run in `test/fidelity/recorded`, except for runs during which the
+ * recording machine stalled. A test compares this table with those files.
+ *
+ * Each key lists the fault, the mode, the topology and the failure detection timeout in ms. In the
+ * topology, `3+1` means 3 masters with 1 replica each, and `2/3` means a quorum of 2 out of 3
+ * Sentinels.
  */
 export const RECORDED_OUTAGES: Readonly<
   Record<string, { readonly file: string; readonly ms: readonly number[] }>

@@ -34,9 +34,9 @@ export function runMetrics(plan: RunPlan, run: ObservedRun): Omit<RunMetrics, 'r
 }
 
 /**
- * Estimates how many writes would have been made at the workload's normal rate but were not
- * acknowledged. The workload chooses between reads and writes at random, so the estimate is clamped
- * to a range derived from the numbers of failed writes and missing commands.
+ * Estimates the shortfall in acknowledged writes, compared with the workload's normal rate. The
+ * workload chooses between reads and writes at random, so the estimate is clamped to a range
+ * derived from the numbers of failed writes and missing commands.
  */
 function unwrittenOf({ setup }: RunPlan, { first, last }: ObservedRun): number {
   const { ratePerSecond, readPercent, clients, pipeline } = setup.workload;

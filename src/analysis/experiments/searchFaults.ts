@@ -61,8 +61,9 @@ export function singleFaults(setup: RunSetup): readonly SearchFault[] {
 }
 
 /**
- * Extends a sequence by one more fault, which occurs either immediately or after a failover. Its
- * target is a node of the given shard, another shard's master or a Sentinel.
+ * Returns the sequences that extend `row` by one more fault. The new fault occurs either one second
+ * after the previous fault, or late enough for a failover to have happened. Its target is a node of
+ * the given shard, another shard's master or a Sentinel.
  */
 export function longerSequences(
   setup: RunSetup,

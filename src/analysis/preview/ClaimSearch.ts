@@ -18,7 +18,10 @@ export class ClaimSearch {
   private readonly sandbox: Sandbox;
   private readonly setup: RunSetup;
   private readonly startUs: number;
-  /** The first trace event and the first console reply that can satisfy the current condition. */
+  /**
+   * Where the search for the current condition starts, in the trace and in the console replies.
+   * Earlier events and replies cannot satisfy the condition.
+   */
   private fromSeq: number;
   private fromReply = 0;
   /** Events before this sequence number have been checked. */

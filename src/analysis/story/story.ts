@@ -188,8 +188,9 @@ function isServed(nodes: readonly StoryNode[]): boolean {
 }
 
 /**
- * Returns the headline topic for an event since the last failover that does not trigger a failover,
- * such as a replica going down. Returns null if there is nothing to report.
+ * Returns the headline topic for a minor event, such as a replica going down, or null if there is
+ * nothing to report. A minor event is one that triggers no failover. A link fault counts only if it
+ * began after the fault that caused the last failover.
  */
 function minorEventTopic(facts: StoryFacts, last: FailoverPhases | null): Topic | null {
   const { nodes, summary, isCluster } = facts;

@@ -35,8 +35,8 @@ export interface Scale {
 export const MILLISECONDS: Scale = { units: TIME_UNITS, unit: 1_000 };
 
 /**
- * A comma starts a new setting only if a known name follows it. This matches the known names other
- * than the Redis directives in `INITIAL_VALUES`.
+ * Matches the known setting names that are not listed in `INITIAL_VALUES`. The parser needs all
+ * known names, because a comma starts a new setting only if one of them follows it.
  */
 const OTHER_NAMES =
   /^(?:mode|masters|replicas|sentinels?|start|quorum|down-after-milliseconds|failover-timeout|parallel-syncs|sites|site-latency|bandwidth|wait|library|clients|client-timeout|rate|reads|pipeline|value-bytes|keys|requirepass|masterauth|masteruser|user|rename-command)$/;

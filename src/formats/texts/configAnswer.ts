@@ -23,8 +23,8 @@ export function holdsConf(lines: readonly string[]): boolean {
 }
 
 /**
- * @returns the reply as redis.conf lines, with each directive on the line of its name, or null if
- *   it is not a CONFIG GET reply
+ * @returns the reply as redis.conf lines, or null if it is not a CONFIG GET reply. Each directive
+ *   keeps the line number that its name has in the reply.
  */
 export function confOfAnswer(lines: readonly string[]): readonly string[] | null {
   const from = lines.findIndex((line) => !CALL.test(line));

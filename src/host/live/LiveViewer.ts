@@ -188,8 +188,8 @@ export class LiveViewer implements PublishedRun, Viewer {
 
   /**
    * Returns a function that applies several inputs at the same simulated time. The simulation
-   * catches up with real time before the first input, but not before the others. The exception is
-   * an input that starts a process, which may have to wait for its port to open.
+   * catches up with real time only before the first input. An input that starts a process may still
+   * be applied later, because it may have to wait for its port to open.
    */
   giveAtOnce(): (input: WorldInput) => Awaitable<InputResult> {
     let isUpToDate = false;

@@ -10,8 +10,9 @@ import { WHOLE_EVENTS_MAX } from './EventList.ts';
 import { groupSimilarEvents, groupedCauses } from './groupSimilarEvents.ts';
 
 /**
- * Maximum number of events per message, before grouping. A long history is sent in several
- * messages.
+ * Maximum number of logged events that one message covers. `FOLDED_MAX` applies to a run with many
+ * nodes, where similar events are then merged, and `PLAIN_MAX` to any other run. A long history is
+ * sent in several messages.
  */
 const PLAIN_MAX = 20_000;
 const FOLDED_MAX = 100_000;
@@ -31,8 +32,9 @@ export class TraceFeed {
   private isNew = true;
   private nextMs = -Infinity;
   /**
-   * The trace messages that the page still retains, each with its end sequence number and its event
-   * count after grouping.
+   * One entry for each sent message whose events the page still keeps in memory, oldest first.
+   * `toSeq` is the sequence number at which the message ends (exclusive). `count` is the number of
+   * events in the message, where similar events that were merged into one count once.
    */
   private readonly held: { readonly toSeq: number; readonly count: number }[] = [];
   private heldCount = 0;
@@ -67,9 +69,8 @@ export class TraceFeed {
   }
 
   /**
-   * Records a sent trace message, and determines which older events the page should drop. A run
-   * with many nodes keeps at most as many events in the page, counted after grouping, as a small
-   * run does.
+   * Records a sent trace message, and determines which older events the page should drop to stay
+   * within `WHOLE_EVENTS_MAX` events. Similar events that were merged into one count once.
    */
   private hold(toSeq: number, count: number): void {
     const { held } = this;

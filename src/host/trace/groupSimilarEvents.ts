@@ -25,9 +25,15 @@ interface EventGroup {
  * different nodes mark that node as PFAIL.
  */
 interface Thread {
-  /** The latest group for each distinct kind of event about this node. */
+  /**
+   * The groups that later events can still be merged into: the latest group for each distinct kind
+   * of event about this node.
+   */
   readonly open: EventGroup[];
-  /** Maps each emitting node to the sequence number of the group that contains its latest event. */
+  /**
+   * For each node that emitted an event about this subject, the group that its latest event was put
+   * in. A group is identified by the sequence number of its first event.
+   */
   readonly heldBy: Map<NodeIndex, number>;
 }
 
@@ -70,8 +76,8 @@ function threadOf(threads: Map<number, Thread>, event: TraceEvent): Thread {
 function join({ open, heldBy }: Thread, event: TraceEvent): EventGroup {
   const place = open.findIndex(({ first }) => isEquivalent(first, event));
   let fold = open[place];
-  // A failure report does not change any node's flags, so grouping may move it before earlier
-  // events of the same node.
+  // Merging an event into an older group moves it earlier in the trace. It must not move before an
+  // earlier event from the same node, unless it is a failure report, which changes no node's flags.
   const isOrdered = event.kind !== 'node.reported';
   const afterSeq = isOrdered ? (heldBy.get(event.node) ?? -1) : -1;
   if (fold && event.atUs - fold.first.atUs <= GROUP_WINDOW_US && fold.first.seq >= afterSeq)

@@ -29,11 +29,11 @@ export interface ReplicaLinkState {
   readonly isMisconfigured: boolean;
   /** The master is itself a replica whose link to its own master is down. */
   readonly isOrphan: boolean;
-  /** The master's disk is full, and the full sync needs it for the RDB file. */
+  /** The master's disk is full, so it cannot write the RDB file for a disk-based full sync. */
   readonly isSourceFull: boolean;
   /** The replica's own disk is full. */
   readonly isTargetFull: boolean;
-  /** The master recently closed the connection because it exceeded client-output-buffer-limit. */
+  /** The master recently disconnected the replica for exceeding client-output-buffer-limit. */
   readonly hasOverflowed: boolean;
 }
 
@@ -48,7 +48,10 @@ export interface MasterState {
   readonly wantsPassword: boolean;
   /** `ok`, or the reason why cluster_state is fail. */
   readonly cluster: 'ok' | 'minority' | 'uncovered';
-  /** An operator ran CLUSTER FORGET on this server for running masters that own slots. */
+  /**
+   * This server has forgotten a running master that owns slots, because an operator ran CLUSTER
+   * FORGET on this server.
+   */
   readonly hasForgottenOwners: boolean;
   /** The server still has outdated addresses for the other masters. */
   readonly havePeersMoved: boolean;

@@ -93,8 +93,8 @@ function isNamed(address: string): boolean {
 }
 
 /**
- * Returns empty addresses for the replicas that the Sentinel had not discovered, which the file
- * does not list.
+ * Returns `count` empty strings as placeholder replica addresses. They are used when the file lists
+ * no replicas for a master, because the Sentinel had not discovered any.
  */
 function undiscoveredReplicas(count: number): readonly string[] {
   return Array.from({ length: count }, () => '');
