@@ -50,7 +50,7 @@ export const WHO_DECIDES: Lesson = {
       reveals: true,
       says: { en: 'Another Sentinel agrees.', zh: '另一个哨兵也同意了。' },
       orElse: {
-        en: 'No failover starts: two Sentinels, the quorum, must agree. Now crash A for real.',
+        en: 'No failover starts: a quorum of two Sentinels must agree. Now crash A for real.',
         zh: '没有故障转移：要两个哨兵同意，才达到法定人数。现在让 A 真的宕机。',
       },
       acts: [{ says: { en: 'Kill A', zh: '终止 A' }, does: ['kill A'], solves: true }],

@@ -80,7 +80,7 @@ export const PAYMENT: Lesson = {
       waits: { reply: 'A/1', like: '(integer) 1' },
       look: 'console',
       says: {
-        en: 'WAIT returns {reply}: a replica has the payment. WAIT only reports; it protects no data.',
+        en: 'WAIT returns {reply}: a replica has the payment. WAIT cannot prevent data loss.',
         zh: 'WAIT 返回 {reply}：副本已收到。WAIT 只报告结果，不能挽回数据。',
       },
     },

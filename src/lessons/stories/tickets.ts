@@ -61,7 +61,7 @@ export const TICKETS: Lesson = {
       waits: { reply: 'A', like: '4' },
       look: 'console',
       says: {
-        en: 'A sold ticket 5, leaving {reply}. The other nodes cannot reach A and fail over.',
+        en: 'Node A sold ticket 5, so {reply} remain. The others cannot reach A and fail over.',
         zh: 'A 卖出第 5 张票，剩 {reply} 张。其他节点连不上 A，开始故障转移。',
       },
     },

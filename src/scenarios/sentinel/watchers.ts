@@ -47,7 +47,7 @@ export const SENTINELS_GONE = scenario(
     en: 'At 10 s, the master becomes unreachable. One Sentinel can mark it as down, but a failover needs two of the three Sentinels. Some Sentinels return later.',
     zh: '第 10 秒起主节点无法访问。一个哨兵就能判定它下线，但故障转移需要三个哨兵中的两个同意。部分哨兵稍后会恢复。',
   },
-  { en: 'Also unreachable', zh: '同样无法访问的哨兵' },
+  { en: 'Also unreachable', zh: '另有几个哨兵失联' },
   [
     [
       { en: 'two Sentinels', zh: '两个哨兵' },

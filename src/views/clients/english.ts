@@ -96,7 +96,7 @@ export const english = {
   seeOnTimeline: 'Show on the timeline',
   again: 'The same run with other settings',
   judgedAt:
-    'Every action happens at the same time in each run. The results are measured at {{at}}; select a row to open that run.',
+    'All runs repeat the same actions with the same timing. The results are measured at {{at}}; select a row to open that run.',
   settings: 'settings',
   asItWas: 'original settings',
   fewer: '{{number}} fewer',

@@ -31,7 +31,7 @@ export const english = {
   about_incident: 'Uses the current run’s configuration and faults, as a list that you can edit.',
   about_worst: 'Tests single faults and sequences of two or three, then reruns the worst cases.',
   intro:
-    'Each run uses one random seed. Choose a question to test the current deployment with many seeds.',
+    'Each run uses one random seed. Choose a question about the current deployment, and it is simulated with many seeds.',
 
   deployed_cluster: 'Cluster: masters {{masters}}, total replicas {{replicas}}',
   deployed_sentinel: 'Sentinels {{sentinels}}, masters {{masters}}, replicas {{replicas}}',
