@@ -89,9 +89,9 @@ export async function importTexts(texts: readonly ImportedText[]): Promise<void>
 }
 
 /**
- * Returns the previously imported texts that the new texts should be merged with. New texts that
- * contain only client traffic for the open run are not merged with the texts from which that run
- * was created.
+ * Returns the previously imported texts that the new texts should be merged with. These are the
+ * texts in the setup form, or the texts from which the open run was created. The latter are left
+ * out if the new texts contain only client traffic.
  */
 function gatheredBefore(texts: readonly ImportedText[]): Gathered {
   const { gathered, isShown, generation } = importedTextsStore.getState();

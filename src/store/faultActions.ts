@@ -98,8 +98,8 @@ export function actionOfKey(keys: string, context: FaultContext): FaultAction {
 }
 
 /**
- * Whether to show a fault action in the UI. If several actions share a shortcut, only one is shown,
- * and some actions are shown only when they apply.
+ * Whether to show a fault action in the UI. If several actions share a shortcut, only one is shown.
+ * An undo action that is not in the toolbar is shown only if there is a fault to undo.
  */
 export function isWorthShowing(action: FaultAction, context: FaultContext): boolean {
   const { keys, toolbar } = FAULT_ACTION_SPECS[action];

@@ -18,9 +18,9 @@ export class TraceList {
   /** The number of events that the page has dropped since the last reset. */
   dropped = 0;
   /**
-   * Trace events by sequence number. For a large run, the simulation worker aggregates events and
-   * leaves the individual ones out of the list. Those that caused a listed event are sent
-   * separately and are also stored here.
+   * Trace events by sequence number. In a run with many nodes, the simulation worker merges
+   * equivalent events from different nodes into one. If a merged event caused an event in the list,
+   * it is sent separately and is also stored here.
    */
   readonly #known = new Map<number, TraceEvent>();
 

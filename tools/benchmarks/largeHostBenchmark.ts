@@ -56,7 +56,10 @@ export interface PhaseMetrics {
   readonly summaryMs: number;
   readonly copies: number;
   readonly copyMs: number;
-  /** The number of trace events, and the number of entries sent to the page after grouping. */
+  /**
+   * `events` is the number of trace events that the engine emitted. `rows` is the number that the
+   * page received, after equivalent events from different nodes were merged into one.
+   */
   readonly events: number;
   readonly rows: number;
 }

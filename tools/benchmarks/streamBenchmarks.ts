@@ -1,7 +1,7 @@
 /**
- * Benchmarks a stream of a million jobs on one node, without the network. It compares the stream's
- * commands with those on a short stream, and measures the cost of copying a simulation that holds
- * it.
+ * Benchmarks a Redis stream of a million entries on one node, without the network. It compares the
+ * speed of commands on this stream and on a short stream, and measures the cost of copying a
+ * simulation that holds the long stream.
  */
 import { copyWorld, directClient, type DirectClient } from '../../src/engine/index.ts';
 import { loneWorld } from './executionBenchmarks.ts';

@@ -83,8 +83,8 @@ export class Scene {
   }
 
   /**
-   * Returns the number of slots that reject writes. Without Redis Cluster, it counts the slots that
-   * correspond to the shards that reject writes.
+   * Returns the number of slots that reject writes. Without Redis Cluster, the simulated clients
+   * still use hash slots to distribute keys across the masters, so those slots are counted.
    */
   unserved(): number {
     this.probed ??= finish(probeService(engineApi, this.halt.world));

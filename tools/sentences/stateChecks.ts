@@ -43,9 +43,10 @@ function isOutOfSync(scene: Scene): string | null {
 }
 
 /**
- * Checks that a running node is marked as failing, either now or again soon. The check has to wait,
- * because a Sentinel reconnects a slow link only once the link is 15 s old (redis 7.0.15,
- * sentinel.c, SENTINEL_MIN_LINK_RECONNECT_PERIOD), and then waits for its timeout.
+ * Checks that a running node is marked as failing, either now or within 25 s. The check has to
+ * wait, because a Sentinel does not reconnect a slow link until the link is 15 s old (redis 7.0.15,
+ * sentinel.c, SENTINEL_MIN_LINK_RECONNECT_PERIOD). It then waits for its timeout before it marks
+ * the node as down.
  */
 function isWronglyFlagged(scene: Scene): string | null {
   const isAnyFlagged = (at: Scene): boolean =>

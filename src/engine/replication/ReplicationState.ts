@@ -101,8 +101,9 @@ declare module '../server/Client.ts' {
 }
 
 /**
- * The replication ID and offset that a disconnected replica keeps for a partial resync. They are
- * those of the lost master. A master that has just become a replica stores its own instead.
+ * The replication ID and offset that a disconnected replica keeps for a partial resync. They
+ * normally come from the master to which it was connected. A master that has just become a replica
+ * stores its own ID and offset instead.
  */
 export interface CachedMaster {
   replId: string;

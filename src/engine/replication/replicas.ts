@@ -89,8 +89,8 @@ export function replicaIp(world: World, client: Client): string {
 }
 
 /**
- * Counts the replicas whose last ACK is within min-replicas-max-lag; 0 while the feature is off.
- * Source: replication.c, refreshGoodSlavesCount.
+ * Counts the online replicas whose last ACK is within min-replicas-max-lag. The count is 0 if that
+ * setting or min-replicas-to-write is 0. Source: replication.c, refreshGoodSlavesCount.
  */
 export function refreshGoodReplicasCount(server: ServerState): void {
   const { replication, unixtime } = server;

@@ -26,8 +26,9 @@ export function noteFileForReplicas(server: ServerState): void {
 }
 
 /**
- * A master's cron task that deletes the RDB file that was written for a full sync. Disabling the
- * directive clears the pending deletion. Source: replication.c, removeRDBUsedToSyncReplicas.
+ * A master's cron task that deletes the RDB file that was written for a full sync. Disabling
+ * `rdb-del-sync-files` cancels a pending deletion. Source: replication.c,
+ * removeRDBUsedToSyncReplicas.
  */
 export function removeRdbUsedToSyncReplicas(world: World, server: ServerState): void {
   const { persistence, replication } = server;

@@ -202,8 +202,8 @@ runStore.subscribe(({ generation }, previous) => {
 });
 
 /**
- * Handles "next", e.g. from a presentation remote: skips the current playback, advances, or
- * performs the step's action.
+ * Handles the "next" key, e.g. from a presentation remote. Depending on the lesson's state, it
+ * skips the current playback, goes to the next step, or performs the current step's action.
  */
 export async function goOn(): Promise<void> {
   const { state, own, isComing } = lessonStore.getState();

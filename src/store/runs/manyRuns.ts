@@ -49,8 +49,8 @@ export interface ManyRunsState {
    */
   readonly openedGeneration: number;
   /**
-   * The number of inputs that a run from the experiment's results had when it was opened. It refers
-   * to the run that was opened last.
+   * The initial number of inputs of the run that was last opened from the experiment's results. If
+   * the run now has more inputs, the user has modified it.
    */
   readonly openedInputs: number;
 }

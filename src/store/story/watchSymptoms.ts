@@ -107,9 +107,9 @@ function consider(run: RunState): void {
 
 /**
  * Whether the diagnosis is outdated because a replica has been promoted since it was made. A
- * promotion changes the cost of undoing a fault: for example, restarting an empty master loses
- * writes only before the promotion. The diagnosis of a persistent problem is kept, because repeated
- * failovers may be that problem.
+ * promotion changes the cost of undoing a fault. For example, restarting a master without its data
+ * loses writes if no replica has been promoted yet, but not afterwards. The diagnosis of a
+ * persistent problem is kept, because repeated failovers may be that problem.
  */
 function isOutdated({ diagnosis, summary, transport }: RunState): boolean {
   if (diagnosis?.isComplete !== true || isLasting(diagnosis)) return false;

@@ -59,8 +59,9 @@ export function runCrashTrial(
 const WINDOW_MS = 50;
 
 /**
- * Returns the name of the metric for lost writes. A different name is used for the runs in which
- * the TCP window limited the real replication stream.
+ * Returns the name of the metric for lost writes. Runs in which the TCP window limited the real
+ * replication stream use a separate name, so that their loss is shown without a pass or fail
+ * verdict.
  */
 export function lossPhase({
   latencyMs,

@@ -32,8 +32,8 @@ export function runDiskTrial(
   const { seed, kept, crash, writeRate } = options;
   const trial = createStandaloneTrial({ seed, masters: 1, replicas: 0, config: CONFIGS[kept] });
   const { world, below } = trial;
-  // Restart the server now, at a random point within a second, because its `save` intervals count
-  // from the time at which it started.
+  // Restart the server, because its `save` intervals count from its start time. The simulation is
+  // at a random point within a second here, so that start time varies between runs.
   giveInput(world, { type: 'node.kill', node: NODE });
   giveInput(world, { type: 'node.restart', node: NODE, files: 'lost' });
   advance(world, STARTED_US);

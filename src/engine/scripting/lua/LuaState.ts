@@ -2,8 +2,8 @@
  * A Lua interpreter as part of the simulation state: its persistent values and the call in
  * progress.
  *
- * It is copied and enumerated without recursion, because a script may have linked a million tables
- * into a chain.
+ * Copying and traversing this state use no recursion, because a script may have linked a million
+ * tables into a chain.
  */
 import { Bytes, FIRST_OWN_ID, MEMORY_BYTES_MAX, meter, outOfMemory } from './meter.ts';
 import { Cell, Frame, LuaFunction, LuaTable, Machine, Thread } from './values.ts';

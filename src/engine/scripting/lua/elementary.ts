@@ -161,8 +161,8 @@ export function tanh(x: number): number {
 /** The angle of the point (x, y). Requires y >= 0, magnitudes not much above 1, and not both 0. */
 function angleOf(y: Pair, x: Pair): Pair {
   if (x.high < 0) return add(PI, negated(angleOf(y, negated(x))));
-  // Halve the angle three times so that the series converges quickly. Adding a point's distance
-  // from the origin to its x coordinate halves its angle.
+  // Halve the angle three times so that the series converges quickly. Replacing x with x + sqrt(x²
+  // + y²) halves the angle of the point (x, y).
   let right = x;
   for (let halvings = 0; halvings < 3; halvings++)
     right = add(right, root(add(multiply(right, right), multiply(y, y))));

@@ -122,8 +122,9 @@ export function toUnsignedLong(value: number): bigint {
 }
 
 /**
- * Returns an arithmetic result unchanged. If the operation created a NaN, it records that NaN now
- * has a negative sign, because x86-64 generates negative NaNs and Lua prints them as `-nan`.
+ * Returns an arithmetic result unchanged. If the operation created a NaN, the global NaN sign
+ * (`meter.isNanPositive`) is set to negative, because x86-64 generates negative NaNs and Lua prints
+ * them as `-nan`.
  */
 export function computed(result: number, a: number, b = 0): number {
   if (Number.isNaN(result) && !Number.isNaN(a) && !Number.isNaN(b)) meter.isNanPositive = false;

@@ -7,7 +7,10 @@ import { readOpening } from './readOpening.ts';
  */
 const ADDRESS = 'OPENING_FILE';
 
-/** Fetches the recording of the first run. Returns null if the file is missing or incomplete. */
+/**
+ * Fetches the recording of the default run's first seconds. Returns null if the file is missing or
+ * incomplete.
+ */
 export async function fetchOpening(): Promise<Opening | null> {
   if (!ADDRESS.includes('/')) return null;
   try {

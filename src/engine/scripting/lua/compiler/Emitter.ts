@@ -60,7 +60,7 @@ export class Emitter {
     return register;
   }
 
-  /** Allocates a register, which is released when the enclosing `within` ends. */
+  /** Allocates a register, which is released when the enclosing call to `within()` returns. */
   take(): number {
     return (this.stack[this.used++] ??= this.registers.push(undefined) - 1);
   }

@@ -112,8 +112,8 @@ export function makeTable(to: number, items: number, fields: number): Instructio
 }
 
 /**
- * Builds the instruction that stores a batch of a table constructor's list items, at the indices
- * that follow the `before` items already stored.
+ * Builds the instruction that appends a batch of a table constructor's list items to the table.
+ * `before` is the number of items that earlier batches have stored.
  */
 export function fillTable(register: number, before: number, list: List): Instruction {
   return (r, frame) => {
