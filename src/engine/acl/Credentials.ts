@@ -45,9 +45,10 @@ const NEEDED: Readonly<Record<NodeKind, readonly string[]>> = {
 const ANY_PASSWORD = 'nopass';
 
 /**
- * Chooses the credentials with which clients log in to a server that has this configuration. It
- * picks the enabled user that may run most of the commands that clients need, and the default user
- * wins ties. A password that is configured only as a hash cannot be used.
+ * Chooses the credentials with which clients log in to a server that has this configuration. Among
+ * the enabled users, it picks the one whose permissions best cover the commands that clients need
+ * (see `rankOf`). The default user wins ties. A password that is configured only as a hash cannot
+ * be used.
  *
  * @returns null if clients do not log in, because the default user needs no password or no user is
  *   usable

@@ -2,11 +2,8 @@
  * Counts the values that are freed in the background, for INFO. Only large values qualify.
  *
  * Differs from Redis: values that a command overwrites (lazyfree-lazy-server-del) are not counted,
- * and freeing is instant, so `lazyfree_pending_objects` is always 0.
- *
- * Differs from Redis: values that a command overwrites (lazyfree-lazy-server-del) are not counted,
- * and nothing is ever pending. Source: redis 7.0.15, lazyfree.c, freeObjAsync,
- * lazyfreeGetFreeEffort.
+ * and freeing is instant, so `lazyfree_pending_objects` is always 0. Source: redis 7.0.15,
+ * lazyfree.c, freeObjAsync, lazyfreeGetFreeEffort.
  */
 import type { Value } from '../keyspace/Entry.ts';
 import { List } from '../keyspace/List.ts';

@@ -18,7 +18,10 @@ import { deleteExpired } from './lookup.ts';
  * below this limit.
  */
 const DATABASES_MAX = 64;
-/** The cron stops checking a replica's locally set TTLs after finding this many unexpired keys. */
+/**
+ * When the cron checks the TTLs that were set directly on a replica, it stops once it has found
+ * more than this many unexpired keys.
+ */
 const ALIVE_MAX = 3;
 /** Number of keys between checks of the time limit, and that limit in ms. */
 const KEYS_PER_CHECK = 64;

@@ -27,8 +27,8 @@ export interface Tail {
   items: Items;
   durable: Extent;
   /**
-   * The size of the appended data at intervals of a few seconds during the last half minute. Used
-   * to determine how much the kernel has written back.
+   * Samples of the appended data's size, taken a few seconds apart and covering at least the last
+   * half minute. They determine how much of the data the kernel has written back to disk.
    */
   marks: Extent[];
   /**

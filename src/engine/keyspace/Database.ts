@@ -360,8 +360,8 @@ export class Database {
   }
 
   /**
-   * Converts to a compact form the key records that this database no longer shares with `present`,
-   * which is a later copy of it.
+   * Compacts the key records that this database no longer shares with `present`, which is a later
+   * copy of the same database.
    *
    * @returns whether anything was compacted
    */

@@ -1,5 +1,5 @@
 /**
- * RDB encoding of a string that is modified in place.
+ * RDB encoding of a `ByteString`, the chunked form of a long string that is modified in place.
  *
  * Differs from Redis: above 16 MB each chunk is compressed separately. The result is a valid,
  * slightly longer compressed string, and a sparse bitmap needs little memory while it is written.

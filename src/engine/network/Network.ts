@@ -122,8 +122,8 @@ export interface Stall {
   /** Segments in flight when the path broke, in order. */
   lost: number[];
   /**
-   * After the path recovers, the time in µs until which retransmission is delayed to wait for data
-   * that is still in flight. Otherwise -1.
+   * Once the network path has recovered, retransmission waits for the segments that are still in
+   * flight. This is the time in µs at which that wait ends, or -1 if no wait has begun.
    */
   resumedUs: number;
 }
@@ -164,7 +164,10 @@ export interface Network {
    * simulated latency, because the real network already adds latency.
    */
   outsideHost: number;
-  /** The real source `ip:port` of each connection whose address differs from its host's. */
+  /**
+   * Maps a connection from a real external client to that client's actual `ip:port`, which differs
+   * from the address of the simulated host that represents it.
+   */
   callers: Map<number, string>;
   /**
    * The time at which each host's network link will be free again. Used for the bandwidth limit.

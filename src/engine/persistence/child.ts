@@ -162,8 +162,8 @@ export function storeImage(world: World, server: ServerState, image: RdbImage): 
 const STREAM_BYTES = 4_096;
 
 /**
- * Writes an RDB file to disk and logs the result, without adding simulated CPU time to the server
- * as `rdbSave` does. Returns false if the disk is full.
+ * Writes an RDB file to disk and logs the result. Unlike `rdbSave`, it adds no simulated CPU time
+ * to the server. Returns false if the disk is full.
  */
 export function saveImage(world: World, server: ServerState, image: RdbImage): boolean {
   const isSaved = storeImage(world, server, image);

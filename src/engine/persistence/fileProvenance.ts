@@ -24,8 +24,8 @@ export function rawProvenance({ stamps }: RawFile): Provenance {
 }
 
 /**
- * Replaces a file's content with corrupted or truncated bytes. For the commands that still end
- * within the new length, it keeps the record of which client writes they represent.
+ * Replaces a file's content with corrupted or truncated bytes. The record of which client writes
+ * the file contains is kept for the commands that end within the new length.
  */
 export function overwriteWithBytes(world: World, host: number, path: string, text: string): void {
   const inode = diskOf(world, host).names.get(path);

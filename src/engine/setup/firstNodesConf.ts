@@ -1,7 +1,7 @@
 /**
- * Generates the nodes.conf files for the nodes' first start. There are two cases. A member of a
- * cluster that was formed before the simulation knows all other members. Any other node has a node
- * ID but knows no other node.
+ * Generates the nodes.conf files for the nodes' first start. If the simulation starts with the
+ * cluster already formed, each member's file lists all members. Any other node's file has its own
+ * node ID and lists no other node.
  */
 import { nextHex, randomStream } from '../../base/random.ts';
 import { SLOT_COUNT } from '../../base/slotCount.ts';

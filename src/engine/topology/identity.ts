@@ -33,8 +33,9 @@ export function columnAt(world: World, node: number): number {
 }
 
 /**
- * The `BusTable` arrays hold each node's record of every node that it knows. Returns the index of a
- * process's record of itself (`myself` in Redis), or -1 if it never had a node ID.
+ * Returns the index in the `BusTable` arrays of a node's entry for itself (`myself` in Redis), or
+ * -1 if the node never had a node ID. Those arrays hold every node's view of the nodes that it
+ * knows.
  */
 export function ownCell(world: World, node: number): number {
   const column = columnAt(world, node);

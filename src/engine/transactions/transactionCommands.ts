@@ -92,7 +92,8 @@ function exec(call: Call): Reply | NoReply {
 
 /**
  * Runs the remaining commands of a transaction and returns the array of replies. If CLIENT REPLY
- * suppressed some replies, the others are sent directly.
+ * suppressed some replies, this function writes the unsuppressed ones to the client itself and
+ * returns `NO_REPLY`.
  */
 function runRest(call: Call, progress: ExecProgress): Reply | NoReply {
   const { world, server, client } = call;

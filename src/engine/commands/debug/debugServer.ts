@@ -62,8 +62,8 @@ function populate(call: Call): Reply {
   const size = argv.length === 5 ? readPositive(argv[4] as string) : 0;
   if (typeof size !== 'number') return size;
   const prefix = argv[3] ?? 'key';
-  // Cache of the strings that pad values to the requested size, indexed by length, so that values
-  // share them.
+  // Cache of the zero padding that brings values to the requested size, so that values share it. It
+  // is indexed by the length of the unpadded value.
   const fillings: string[] = [];
   for (let i = 0; i < count; i++) {
     const key = `${prefix}:${i}`;

@@ -60,7 +60,10 @@ function membersWithin(call: Call, zset: SortedSet, shape: Shape, most: number):
   return found;
 }
 
-/** The members that a search returns. If their number is limited, the nearest come first. */
+/**
+ * The members that a search returns. They are sorted by distance if ASC or DESC is given. COUNT
+ * without ANY implies ASC.
+ */
 function searchFor(call: Call, zset: SortedSet, search: Search): readonly Found[] {
   const { centre, area, count, isAny } = search;
   if (centre === null || area === null) return [];

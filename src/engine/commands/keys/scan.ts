@@ -43,8 +43,8 @@ function isWanted(call: Call, key: string, { pattern, type }: ScanOptions): bool
   if (type !== null && typeOf(call, key) !== type) return false;
   const db = selected(call);
   const entry = db.get(key);
-  // If the type lookup has just expired the key, its type is `none`, and it is returned only if
-  // that type was requested.
+  // The entry is missing if the TYPE filter's lookup has just deleted the key as expired. Such a
+  // key gets this far only if the client asked for type `none`, and it is returned.
   return entry === undefined || !expireIfNeeded(call, db, key, entry);
 }
 

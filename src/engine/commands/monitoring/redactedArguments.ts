@@ -86,9 +86,9 @@ function redactMigrate(argv: Words): Words {
 }
 
 /**
- * Redacts the secret values among the name-value pairs that start at `first`. If the number of
- * arguments is odd, further arguments are redacted, because an unquoted password may have been
- * split at a space.
+ * Redacts the secret values among the name-value pairs that start at `first`. If the arguments do
+ * not form complete pairs, everything after the first secret setting's name is redacted, because an
+ * unquoted password may have been split at a space.
  */
 function redactSettings(argv: Words, first: number): Words {
   const isSecretName = (at: number): boolean => SECRET_SETTINGS.test(argv[at] ?? '');

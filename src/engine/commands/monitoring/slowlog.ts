@@ -47,8 +47,8 @@ function trimSlowlog(server: ServerState): void {
 }
 
 /**
- * Truncates the arguments for a slow log entry. The last argument is replaced by the number of
- * omitted arguments, and a long argument ends with the number of omitted bytes.
+ * Truncates the arguments for a slow log entry. If there are too many, the entry ends with the
+ * number of omitted arguments. An argument that is too long ends with the number of omitted bytes.
  */
 function shortened(argv: readonly string[]): string[] {
   const words = argv.slice(0, ARGUMENTS_MAX).map((word) => {

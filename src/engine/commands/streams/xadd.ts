@@ -52,8 +52,8 @@ const NOT_GREATER = error(
 const TOO_LARGE = error('ERR Elements are too large to be stored');
 
 /**
- * The simulated CPU time that XADD needs beyond that of a simple command such as SET, as a fraction
- * of the latter. Measured on 7.0.15.
+ * The extra simulated CPU cost of XADD, as a fraction of the cost of a simple command such as SET.
+ * Measured on 7.0.15.
  */
 const APPEND_COST = 0.45;
 

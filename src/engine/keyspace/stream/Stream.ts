@@ -143,7 +143,8 @@ export class Stream implements Collection {
   }
 
   /**
-   * Adds a node. It replaces any node with the same first ID, which can hold only deleted entries.
+   * Adds a node, replacing any existing node with the same first ID. Such an existing node can
+   * contain only deleted entries.
    */
   addNode(node: StreamNode): void {
     this.removeNode(node.masterId);

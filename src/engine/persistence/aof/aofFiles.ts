@@ -30,15 +30,16 @@ export interface RawFile {
   /** The content as a binary string. */
   readonly text: string;
   /**
-   * Records which client writes each prefix of the file contains, ordered by byte offset, so that
-   * lost writes can be detected after a load. Absent in uploaded files.
+   * Maps byte offsets, in ascending order, to the client writes that the file contains up to each
+   * offset, so that lost writes can be detected after a load. Absent in uploaded files.
    */
   readonly stamps?: readonly StampAt[];
 }
 
 /**
- * Records that the first `end` bytes of a file contain the writes up to position `stamp` in the
- * write history that the simulation keeps to detect lost writes. See `server/provenance.ts`.
+ * Records that the first `end` bytes of a file contain the client writes up to position `stamp` in
+ * the write history. The simulation keeps that history to detect lost writes (see
+ * `server/provenance.ts`).
  */
 export interface StampAt {
   readonly end: number;
