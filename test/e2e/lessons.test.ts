@@ -81,11 +81,11 @@ test.describe('on a phone', () => {
       await expect(bar).toContainText('你的预测：立即拒绝。结果：先接受一阵。', { timeout: 600 });
     }).toPass();
 
-    await bar.getByRole('button', { name: '换个种子' }).tap();
+    await bar.getByRole('button', { name: '其他种子' }).tap();
     await expect(bar).toContainText(/结果相同：先接受一阵。 用时 [\d.]+ s，第一次 [\d.]+ s。/);
     await expectAccessible(page);
-    await bar.getByRole('button', { name: '回到第一次运行' }).tap();
-    await expect(bar).toContainText(/你的预测：立即拒绝。.*其他运行 [\d.]+ s。/);
+    await bar.getByRole('button', { name: '回到第一次模拟' }).tap();
+    await expect(bar).toContainText(/你的预测：立即拒绝。.*其他几次 [\d.]+ s。/);
   });
 });
 

@@ -35,7 +35,7 @@ const ONLY_HERE =
   '只允许本机通过 localhost 或回环地址访问。如需远程访问，请在启动时加上 --token。';
 const TOKEN_WANTED =
   'A token is required. Open the URL that the bridge printed at startup, which ends in ?token=...\n' +
-  '出示令牌才能访问：请打开桥启动时打印的地址，它以 ?token=... 结尾。';
+  '出示令牌才能访问：请打开桥接服务启动时打印的地址，它以 ?token=... 结尾。';
 
 /**
  * Maximum size of a WebSocket message from the web UI. The largest messages contain recorded client

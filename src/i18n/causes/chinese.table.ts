@@ -188,7 +188,7 @@ export const CHINESE_CAUSES: Words = {
     why: '它上次收到 {{master}} 的消息已是 {{age}} 前，超出了 cluster-replica-validity-factor 允许的时长',
     advice: {
       do: '重启 {{master}}。也可以将 cluster-replica-validity-factor 设为 0，让 {{node}} 以现有数据发起选举。',
-      loses: '但 {{node}} 断开之后写入 {{master}} 的数据会丢失。',
+      loses: '但 {{master}} 在 {{node}} 断开之后接受的写入会丢失。',
     },
     beforehand: '让 {{node}} 重新连上 {{master}}。',
   },
@@ -215,7 +215,7 @@ export const CHINESE_CAUSES: Words = {
     advice: { do: '重启 {{node}}。', loses: null },
   },
   noAuthPass: {
-    why: '{{sentinel}} 没有被监控节点的密码（NOAUTH），因此把它们全部判定为下线',
+    why: '{{sentinel}} 没有配置所监控节点的密码（NOAUTH），因此把它们全部判定为下线',
     advice: {
       do: '在每个哨兵上执行 SENTINEL SET {{name}} auth-pass，设为 {{master}} 的密码（requirepass）。',
       loses: null,
@@ -357,7 +357,7 @@ export const CHINESE_CAUSES: Words = {
     why: '它此前与 {{master}} 断开的时间已超过 10 × down-after-milliseconds',
     advice: {
       do: '重启 {{master}}。也可以在 {{node}} 上执行 REPLICAOF NO ONE，以现有数据提升它。',
-      loses: '但 {{node}} 断开之后写入 {{master}} 的数据会丢失。',
+      loses: '但 {{master}} 在 {{node}} 断开之后接受的写入会丢失。',
     },
     beforehand: '让 {{node}} 重新连上 {{master}}。',
   },

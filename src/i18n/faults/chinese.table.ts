@@ -157,7 +157,7 @@ export const CHINESE_FAULTS: FaultWords = {
   },
   'name.lose': {
     event: '{{node}} 的主机名无法解析（查询在 {{amount}} 后失败）',
-    mark: '{{node}} 解析失败',
+    mark: '{{node}} DNS 故障',
     offers: {
       loseName: {
         name: '主机名解析失败',
@@ -171,7 +171,7 @@ export const CHINESE_FAULTS: FaultWords = {
   },
   'name.back': {
     event: '{{node}} 的主机名恢复解析',
-    mark: '{{node}} 解析恢复',
+    mark: '{{node}} DNS 恢复',
     offers: {
       nameBack: {
         name: '恢复主机名解析',

@@ -138,7 +138,7 @@ export const EVENT_WORDS: Readonly<Record<SentinelEvent, EventWords>> = {
   },
   '+config-update-from': {
     en: 'A newer configuration was received from this Sentinel and adopted.',
-    zh: '已收到并采用该哨兵发来的较新配置。',
+    zh: '已收到并采用另一个哨兵发来的较新配置。',
   },
   '+convert-to-slave': {
     en: 'An old master came back and is being demoted to a replica.',

@@ -27,7 +27,7 @@ export const RANKS: Lesson = {
       waits: { event: 'failover.scheduled', node: 'A/2' },
       says: {
         en: 'A/2 knows that another replica has newer data, so it waits 1 s longer to ask for votes.',
-        zh: 'A/2 知道另一个副本的数据更新，所以多等 1 秒再请求投票。',
+        zh: 'A/2 知道另一个副本的数据较新，所以多等 1 秒再请求投票。',
       },
     },
     {

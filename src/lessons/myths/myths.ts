@@ -98,7 +98,7 @@ const MYTHS: readonly Myth[] = [
     isTrue: { event: 'failover.won', node: 'A/2' },
     after: {
       en: 'A/1 is elected because its data is newer. The better priority of A/2 does not count.',
-      zh: 'A/1 当选，因为它的数据更新。A/2 的优先级更高，但不起作用。',
+      zh: 'A/1 当选，因为它的数据较新。A/2 的优先级更高，但不起作用。',
     },
   },
   {

@@ -81,7 +81,7 @@ export const PAYMENT: Lesson = {
       look: 'console',
       says: {
         en: 'WAIT returns {reply}: a replica has the payment. WAIT cannot prevent data loss.',
-        zh: 'WAIT 返回 {reply}：副本已收到。WAIT 只报告结果，不能挽回数据。',
+        zh: 'WAIT 返回 {reply}：副本已收到。WAIT 只报告结果，不能防止丢失。',
       },
     },
   ],

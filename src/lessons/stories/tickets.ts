@@ -25,7 +25,7 @@ export const TICKETS: Lesson = {
         zh: '抢购还剩五张票时，发生了网络分区，A 被隔离。',
       },
       bet: {
-        asks: { en: 'Can both sides sell ticket 5?', zh: '两侧会都卖出第 5 张票吗？' },
+        asks: { en: 'Can both sides sell ticket 5?', zh: '两侧都能卖出第 5 张票吗？' },
         options: [
           {
             says: { en: 'impossible', zh: '不可能' },

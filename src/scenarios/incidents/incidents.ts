@@ -55,7 +55,7 @@ export const RESTARTS_EMPTY = scenario(
     en: 'A has no persistence. It crashes at 10 s, and a supervisor restarts it before any Sentinel notices.',
     zh: 'A 没有开启持久化。它在第 10 秒宕机，哨兵还没发现，进程管理器就重启了它。',
   },
-  { en: 'Restarted after', zh: '重启间隔' },
+  { en: 'Restarted after', zh: '多久后重启' },
   [0.5, 5].map((seconds) => [
     `${seconds} s`,
     { config: { save: '' } },

@@ -49,7 +49,7 @@ export const NEWER_DATA = scenario(
     en: 'For three seconds, only A has the new writes. It saves them to disk and crashes. Do they survive its restart?',
     zh: '有三秒钟的新写入只保存在 A 上。A 把它们存盘后宕机。重启后，这些写入还在吗？',
   },
-  { en: 'A restarts after', zh: 'A 的重启间隔' },
+  { en: 'A restarts after', zh: 'A 多久后重启' },
   [
     ['10 s', {}, [...MISSED, ...at(21.5, ...restart(A))]],
     ['1 s', {}, [...MISSED, ...at(12.5, ...restart(A))]],

@@ -177,7 +177,7 @@ export const chinese: Translated<typeof english> = {
   stays_noMajority: '无法故障转移：能投票的主节点太少。请恢复更多主节点。',
   stays_unfit: '无法故障转移：没有符合条件的副本。选择该分片可查看原因。',
   stays_unwatched: '无法故障转移：没有哨兵在监控。请手动提升一个副本。',
-  stays_forgotten: '重启时没有持久化数据，因此没有节点负责这些槽。',
+  stays_forgotten: '重启时没有已持久化的数据，因此没有节点负责这些槽。',
   waveRetry_other: '{{count}} 个副本得票不足，最早的一个将在 {{seconds}} 秒后重试。',
   nodeTimeout: 'cluster-node-timeout 为 {{ms}} ms',
   downAfter: 'down-after-milliseconds 为 {{ms}}',

@@ -20,7 +20,7 @@ export const chinese: Translated<typeof english> = {
   agreeFailed: '所有节点都已将 {{names}} 标记为 FAIL。',
   disagree_other: '对 {{count}} 个节点的状态尚未达成一致：',
   verdict: '{{subject}}：{{list}}',
-  countOf: '{{count}} 个视为 {{belief}}',
+  countOf: '{{count}} 个视其为 {{belief}}',
   cellThinks: '{{observer}} 眼中 {{subject}} 的状态：{{belief}}',
   cellUnknown: '{{observer}} 尚未发现 {{subject}}',
   cellItself: '{{observer}} 自身',

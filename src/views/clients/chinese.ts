@@ -127,7 +127,7 @@ export const chinese: Translated<typeof english> = {
   lossStaleVote: '数据较旧的副本赢得了选举',
   lossNeverSynced: '从未与主节点完成同步的副本接替了主节点',
   lossBehindCopy: '某个副本在写入期间宕机，后来却成为了主节点',
-  lossSlotSteal: '槽被配置纪元更大的节点接管',
+  lossSlotSteal: '配置纪元更大的节点接管了该槽',
   lossClustersMet: '主节点被并入另一个集群，它的槽被该集群接管',
   lossOverwrittenByOlder: 'MIGRATE 用不含这些写入的值覆盖了该键',
   howAsyncReplication: '主从复制是异步的：主节点立即返回 OK，副本稍后才收到写入。',

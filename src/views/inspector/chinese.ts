@@ -27,7 +27,7 @@ export const chinese: Translated<typeof english> = {
   topKeys: '最热和最大的键',
   hottest: '最热',
   hintHottest:
-    '首个键为该键的命令所占的比例。热点键只属于一个主节点上的一个槽，因此增加分片无法分担它的负载。',
+    '以该键作为第一个键的命令所占的比例。热点键只属于一个主节点上的一个槽，因此增加分片无法分担它的负载。',
   ofCommands_zero: '还没有收到带键的命令',
   ofCommands_other: '统计最近 {{count}} 条带键的命令',
   inSlot: '槽 {{slot}}',

@@ -47,7 +47,7 @@ export const chinese: Translated<typeof english> = {
   why_noMajority: '只有 {{have}} 个节点能投票，需要 {{need}} 票',
   why_unfit: '没有符合提升条件的副本',
   why_unwatched: '必须手动提升副本',
-  why_forgotten: '它重启时没有持久化数据',
+  why_forgotten: '它重启时没有已持久化的数据',
   short_noReplica: '没有副本',
   short_apart: '副本被隔离',
   short_noMajority: '未过半数',

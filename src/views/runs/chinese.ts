@@ -260,6 +260,6 @@ export const chinese: Translated<typeof english> = {
   moreSeedsCost: '共模拟 {{runs}} 次，在这台电脑上约需 {{time}}',
   columnMedian: '中位数',
   columnRange: '第 5–95 百分位',
-  columnAffected: '受影响次数',
+  columnAffected: '受影响模拟数',
   columnAll: '模拟总次数',
 };

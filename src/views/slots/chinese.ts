@@ -112,7 +112,7 @@ export const chinese: Translated<typeof english> = {
   answersSince: '迁移开始以来所有客户端收到的响应',
   answerValue: '值',
   answerErrors: '错误',
-  askedAt: '在此之前，向 {{at}} 请求',
+  askedAt: '修复之前，向 {{at}} 请求',
   answer: '响应',
   keyThere: '仍在 {{at}} 的键',
   keyGone: '已迁走的键或新键',

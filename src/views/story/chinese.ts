@@ -27,7 +27,7 @@ export const chinese: Translated<typeof english> = {
   mistrusted: '有节点仍在运行，却被标记为故障：{{reason}}。',
   impatient: '仍在运行的主节点可能被标记为故障：{{reason}}。',
   notServed: '{{node}} 的某个客户端收到错误：{{reason}}。',
-  dissolved: '所有槽都不可用。节点重启时没有持久化数据，不再构成集群。',
+  dissolved: '所有槽都不可用。节点重启时没有已持久化的数据，不再构成集群。',
   merged: '两个集群被 CLUSTER MEET 合并。{{to}} 接管了 {{from}} 的全部槽，后者丢弃了自己的键。',
   blocked: '{{candidate}} 无法发起选举：{{reason}}。',
   noMajority: '没有副本能接替 {{master}}。剩余的主节点未过半数。',
@@ -41,7 +41,7 @@ export const chinese: Translated<typeof english> = {
   split: '脑裂：{{winner}} 已被提升为主节点，但 {{master}} 仍以主节点身份负责同一批槽。',
   minority:
     '{{winner}} 已接替 {{master}} 成为主节点。{{master}} 还不知道，但它处于少数派，因此拒绝写入。',
-  emptied: '{{master}} 重启时没有持久化数据。它成了一个新节点，没有槽，也没有键。',
+  emptied: '{{master}} 重启时没有已持久化的数据。它成了一个新节点，没有槽，也没有键。',
   meanwhile: '整个集群不可用（CLUSTERDOWN）。',
   rejoined: '{{master}} 得知自己已被接替。它现在是 {{winner}} 的副本。',
   forgetful: '{{master}} 丢失了槽的分配信息。没有节点负责这些槽，也不会发生故障转移。',

@@ -47,7 +47,7 @@ export const chinese: Translated<typeof english> = {
   leads: '领导者',
   seenFail: '{{others}} 个节点中有 {{count}} 个将它标记为 FAIL',
   served: '{{shard}} 的客户端正常',
-  notServed: '{{shard}} 还没有请求成功',
+  notServed: '{{shard}} 的客户端还没有请求成功',
   waitingNow: '{{shard}} 的客户端在等待手动故障转移完成',
   failingNow: '{{shard}} 的客户端收到错误',
   failingShards: '{{total}} 个分片中，有 {{count}} 个分片的客户端收到错误',

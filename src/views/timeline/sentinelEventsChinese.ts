@@ -17,7 +17,7 @@ export const sentinelEventsChinese: Translated<typeof sentinelEventsEnglish> = {
   '+sdown': '{{node}} 认为 {{subject}} 已下线',
   '-sdown': '{{node}} 认为 {{subject}} 已恢复',
   '+odown': '{{node}} 确认有 {{agreed}} 个哨兵认为 {{subject}} 已下线（法定人数 {{quorum}}）',
-  '-odown': '{{node}} 发现认为 {{subject}} 已下线的哨兵不足法定人数',
+  '-odown': '{{node}} 发现：认为 {{subject}} 已下线的哨兵不足法定人数',
   '+new-epoch': '{{node}} 进入纪元 {{epoch}}',
   '+try-failover': '{{node}} 尝试对 {{subject}} 执行故障转移',
   '+vote-for-leader': '{{node}} 在纪元 {{epoch}} 投票给 {{candidate}}',
