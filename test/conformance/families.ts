@@ -1,4 +1,10 @@
-/** Loads the command families: one for each file in the folder, by name. */
+/**
+ * Loads the command families from the files in the folder, in order of file name.
+ *
+ * A file with several families exports them as one array. Vitest and the bundler list a module's
+ * exports in different orders, so separate exports would make a seed generate different commands in
+ * a test and on the command line.
+ */
 import type { Family } from './Family.ts';
 
 const files = import.meta.glob<Record<string, unknown>>('./families/*.ts', { eager: true });
@@ -8,7 +14,7 @@ function isFamily(value: unknown): value is Family {
 }
 
 export const FAMILIES: readonly Family[] = Object.values(files)
-  .flatMap((file) => Object.values(file))
+  .flatMap((file) => Object.values(file).flat())
   .filter(isFamily);
 
 /** Families by name; an unknown name is an error that lists the known ones. */

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { firstDifference, looksOf, type Look } from '../support/paths/comparePaths.ts';
 import { FAST_PATHS } from '../support/paths/fastPaths.ts';
 import { drawMixedRun } from '../support/paths/mixedRun.ts';
+import { drawSkewedRun } from '../support/paths/skewedRun.ts';
 
 const straight = new Map<number, Look[]>();
 
@@ -26,6 +27,17 @@ const REPAIRED: readonly (readonly [number, string])[] = [
 
 test.each(REPAIRED)('regression seed %i passes: %s', (seed) => {
   expect(firstDifference(seed, FAST_PATHS, looks(seed))).toBeNull();
+});
+
+test.each([
+  [2, 'a ping that was sent before a backward clock jump delayed the next ping'],
+  [3, 'a packet that arrived before a backward clock jump delayed a timeout'],
+  [10, 'a gossiped pong time in the future delayed the timeout of a ping'],
+  [64, 'a node that had just received a failure report ignored its withdrawal'],
+  [75, 'a node that had just received a failure report accepted a gossiped pong time'],
+])('with skewed clocks, regression seed %i passes: %s', (seed) => {
+  const run = drawSkewedRun(seed);
+  expect(looksOf(run, new Set())).toEqual(looksOf(run, new Set(FAST_PATHS)));
 });
 
 test.each([2, 5, 6, 10])('without any fast path a run is the same, seed %i', (seed) => {

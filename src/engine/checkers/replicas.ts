@@ -39,7 +39,7 @@ export function checkReplicas(world: World): Finding[] {
   return findings;
 }
 
-/** Whether the process at the master's address still has the node ID that the replica follows. */
+/** Whether the replica knows the node ID of the process that now has its master's address. */
 function isStillItsMaster(server: ServerState, master: ServerState): boolean {
   const { cluster } = server;
   if (!cluster || !master.cluster) return true;

@@ -10,7 +10,7 @@
  * Times are wall-clock ms of the observing node's host, stored as doubles so that they never wrap.
  * Pong times are split in two. `gossipSec` holds whole seconds, which is the precision of gossip,
  * and is used by the loops that touch most cells. `pongMs` holds only directly received pongs (see
- * `pongMsOf`).
+ * `peerTimes.ts`).
  */
 import type { World } from '../kernel/World.ts';
 import { QUIET } from '../server/loop.ts';
@@ -310,54 +310,6 @@ export function refreshGossipEligibility(bus: BusTable, cell: number): void {
     link === NONE ? NodeFlag.excludedFromGossip : link === Link.refused ? NodeFlag.refused : 0;
   const others = (bus.flags[cell] as number) & ~(NodeFlag.excludedFromGossip | NodeFlag.refused);
   bus.flags[cell] = bus.numSlots[cell] === 0 ? others | want : others;
-}
-
-/**
- * The node's last pong time, received directly or through gossip, in wall-clock ms; 0 if there is
- * none.
- */
-export function pongMsOf(bus: BusTable, cell: number): number {
-  const sec = bus.gossipSec[cell] as number;
-  const own = bus.near[cell * NEAR + Near.pongMs] as number;
-  if (sec <= NO_PONG || sec >= PENDING_MIN) return own;
-  return Math.max(own, (sec + bus.baseSec) * 1000);
-}
-
-/** Marks a ping as pending. Until the pong arrives, gossip does not update the pong time. */
-export function markPending(bus: BusTable, cell: number): void {
-  bus.near[cell * NEAR + Near.pongMs] = pongMsOf(bus, cell);
-  bus.gossipSec[cell] = PENDING + pongSecondOf(bus, cell);
-}
-
-/** Records the arrival time and replication offset of a packet from the node. */
-export function notePacketReceived(bus: BusTable, cell: number, ms: number, offset: number): void {
-  bus.near[cell * NEAR + Near.dataMs] = ms;
-  bus.replOffset[cell] = offset;
-}
-
-/** Records the reply to our ping at the given wall-clock ms. */
-export function notePong(bus: BusTable, cell: number, ms: number): void {
-  const near = cell * NEAR;
-  // The stored pong time can be later than now if it was gossiped by a node whose clock is ahead.
-  // The next ping would then be scheduled too late, so make the cron check this peer again.
-  if (ms < (bus.near[near + Near.pongMs] as number)) touchDue(bus, cell);
-  bus.near[near + Near.pongMs] = ms;
-  bus.near[near + Near.pingSentMs] = 0;
-  bus.gossipSec[cell] = Math.floor(ms / 1000) - bus.baseSec;
-}
-
-/** The pong time in `pongMs`, converted to whole seconds since `BusTable.baseSec`. */
-export function pongSecondOf(bus: BusTable, cell: number): number {
-  const pong = bus.near[cell * NEAR + Near.pongMs] as number;
-  return pong === 0 ? NO_PONG : Math.floor(pong / 1000) - bus.baseSec;
-}
-
-/**
- * Makes the next cron tick check this peer and the other peers in the same chunk of the node table,
- * because a timeout may now be due earlier.
- */
-export function touchDue(bus: BusTable, cell: number): void {
-  bus.dueMs[Math.floor(cell / CHUNK)] = 0;
 }
 
 /** Adds an empty node table for a new process. */

@@ -21,11 +21,10 @@ import {
   NONE,
   NodeFlag,
   PENDING_MIN,
-  pongMsOf,
-  touchDue,
   NEAR,
   Near,
 } from './BusTable.ts';
+import { pongMsOf, touchDue } from './peerTimes.ts';
 import { censusOf } from './census.ts';
 import { clusterOf, isLarge, type ClusterState } from './ClusterState.ts';
 import { updateClusterState } from './clusterStatus.ts';

@@ -10,16 +10,8 @@ import type { World } from '../kernel/World.ts';
 import { configText } from '../server/config.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import type { Address } from './addresses.ts';
-import {
-  addressOf,
-  firstCellOf,
-  NONE,
-  NodeFlag,
-  nodeId,
-  pongMsOf,
-  NEAR,
-  Near,
-} from './BusTable.ts';
+import { addressOf, firstCellOf, NONE, NodeFlag, nodeId, NEAR, Near } from './BusTable.ts';
+import { pongMsOf } from './peerTimes.ts';
 import { clusterOf, type ClusterState } from './ClusterState.ts';
 import { nodesInOrder } from './dict.ts';
 import { isLink } from './resting/Link.ts';

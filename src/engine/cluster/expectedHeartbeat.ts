@@ -19,16 +19,8 @@ import { SocketRole } from '../server/Extension.ts';
 import { sampleWakeJitter, IDLE_BEFORE_SLEEP } from '../server/loop.ts';
 import { machineProfile } from '../server/MachineProfile.ts';
 import type { ServerState } from '../server/ServerState.ts';
-import {
-  cellOf,
-  countMessage,
-  notePacketReceived,
-  notePong,
-  NEAR,
-  Near,
-  NodeFlag,
-  Traffic,
-} from './BusTable.ts';
+import { cellOf, countMessage, NEAR, Near, NodeFlag, Traffic } from './BusTable.ts';
+import { notePacketReceived, notePong } from './peerTimes.ts';
 import type { ClusterState } from './ClusterState.ts';
 import { applyPongTimes } from './processGossipSection.ts';
 import { releaseHeartbeat, type Heartbeat } from './heartbeats.ts';

@@ -22,8 +22,8 @@ import {
   nodeId,
   processOf,
   refreshGossipEligibility,
-  touchDue,
 } from './BusTable.ts';
+import { touchDue } from './peerTimes.ts';
 import { clusterOf, type ClusterState, type Handshake } from './ClusterState.ts';
 import { growDict } from './dict.ts';
 import { freeClusterLink } from './links.ts';

@@ -21,13 +21,12 @@ import {
   cellOf,
   NONE,
   NodeFlag,
-  markPending,
   nodeId,
   refreshGossipEligibility,
-  touchDue,
   NEAR,
   Near,
 } from './BusTable.ts';
+import { markPending, touchDue } from './peerTimes.ts';
 import { clusterOf, type Handshake } from './ClusterState.ts';
 import { MessageType } from './message.ts';
 import { endQuiet } from './quietNode.ts';

@@ -23,12 +23,11 @@ import {
   NONE,
   NodeFlag,
   nodeId,
-  notePacketReceived,
-  notePong,
   processOf,
   Traffic,
   type BusTable,
 } from './BusTable.ts';
+import { notePacketReceived, notePong } from './peerTimes.ts';
 import { invalidateCensus } from './census.ts';
 import { clusterOf } from './ClusterState.ts';
 import { updateSlotsConfigWith, correctStaleClaim } from './claims.ts';
@@ -204,6 +203,9 @@ function onHeartbeat(
     if (isUnknownSender && message.type === MessageType.meet)
       meetBack(world, server, socket, message);
     sendHeartbeat(world, server, socket, MessageType.pong, isKnown ? message.sender : NONE);
+    // Building the PONG may have cached that this node is quiet, but the packet's header and gossip
+    // are applied only below.
+    if (!isOld || message.flagged) endQuiet(server);
   }
   if (isOut && !onOwnLink(world, server, socket, message, isKnown)) return;
   // If this packet has just completed the sender's handshake, the rest of the packet is ignored.

@@ -18,11 +18,11 @@ import {
   UNKNOWN_NODE_SEC,
   NO_PONG,
   NodeFlag,
-  pongMsOf,
   processOf,
   WIRE_FLAGS,
   type BusTable,
 } from './BusTable.ts';
+import { pongMsOf } from './peerTimes.ts';
 import { clusterOf, holdsReports } from './ClusterState.ts';
 import { failureReportsCount, delFailureReport, addFailureReport } from './failure.ts';
 import { discoverNode } from './handshake.ts';

@@ -28,12 +28,11 @@ import {
   PENDING,
   columnFor,
   nodeId,
-  pongMsOf,
-  pongSecondOf,
   refreshGossipEligibility,
   NEAR,
   Near,
 } from './BusTable.ts';
+import { pongMsOf, pongSecondOf } from './peerTimes.ts';
 import { clusterOf } from './ClusterState.ts';
 import { genNodesDescription } from './describe.ts';
 import { addNode } from './handshake.ts';

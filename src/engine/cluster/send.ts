@@ -18,13 +18,13 @@ import {
   cellOf,
   firstCellOf,
   countMessage,
-  markPending,
   NEAR,
   Near,
   NONE,
   NodeFlag,
   Traffic,
 } from './BusTable.ts';
+import { markPending } from './peerTimes.ts';
 import { clusterOf, type ClusterState, type QueuedMessages } from './ClusterState.ts';
 import { writeGossip } from './gossip.ts';
 import { takeHeartbeat, type Heartbeat, type Writable } from './heartbeats.ts';

@@ -30,7 +30,7 @@ function memoryRule([, sub = '', key = '']: Argv, look: Looking): Rule | undefin
   return /^(stats|malloc-stats|doctor)/i.test(sub) ? 'shape' : undefined;
 }
 
-export const memory: Family = {
+const memory: Family = {
   name: 'memory',
   next: (draw) => {
     if (draw.chance(25)) return ofFreshString(draw);
@@ -41,7 +41,7 @@ export const memory: Family = {
   rule: (argv, look) => (argv[0] === 'MEMORY' ? memoryRule(argv, look) : undefined),
 };
 
-export const latency: Family = {
+const latency: Family = {
   name: 'latency',
   next: (draw) => {
     const sub = draw.pick([
@@ -64,7 +64,7 @@ export const latency: Family = {
   rule: (argv) => (argv.join(' ') === 'LATENCY RESET' ? 'shape' : undefined),
 };
 
-export const modules: Family = {
+const modules: Family = {
   name: 'modules',
   next: (draw) => {
     const sub = draw.pick(['HELP', 'LIST', 'LOAD', 'LOADEX', 'UNLOAD', 'x']);
@@ -72,3 +72,5 @@ export const modules: Family = {
     return [['MODULE', draw.cased(sub), ...words]];
   },
 };
+
+export const diagnostics: readonly Family[] = [memory, latency, modules];

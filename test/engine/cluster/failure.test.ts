@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { NodeFlag, NEAR, Near, markPending } from '../../../src/engine/cluster/BusTable.ts';
+import { NodeFlag, NEAR, Near } from '../../../src/engine/cluster/BusTable.ts';
+import { markPending } from '../../../src/engine/cluster/peerTimes.ts';
 import {
   clearNodeFailureIfNeeded,
   failureReportsCount,

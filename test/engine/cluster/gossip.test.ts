@@ -1,11 +1,6 @@
 import { expect, test } from 'vitest';
-import {
-  NodeFlag,
-  pongMsOf,
-  NEAR,
-  Near,
-  markPending,
-} from '../../../src/engine/cluster/BusTable.ts';
+import { NodeFlag, NEAR, Near } from '../../../src/engine/cluster/BusTable.ts';
+import { pongMsOf, markPending } from '../../../src/engine/cluster/peerTimes.ts';
 import { gossipEntriesWanted } from '../../../src/engine/cluster/gossip.ts';
 import { GOSSIP_ENTRY_BYTES, HEADER_BYTES } from '../../../src/engine/cluster/message.ts';
 import { healthyCluster, SEEDS, strangers, type TestCluster } from '../../support/cluster.ts';

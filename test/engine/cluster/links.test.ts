@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { NONE, NEAR, Near, markPending } from '../../../src/engine/cluster/BusTable.ts';
+import { NONE, NEAR, Near } from '../../../src/engine/cluster/BusTable.ts';
+import { markPending } from '../../../src/engine/cluster/peerTimes.ts';
 import { freeOutLink, setNodeToInboundLink } from '../../../src/engine/cluster/links.ts';
 import { sendPing } from '../../../src/engine/cluster/send.ts';
 import { connect } from '../../../src/engine/network/connect.ts';

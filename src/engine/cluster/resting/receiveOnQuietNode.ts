@@ -8,16 +8,8 @@ import type { Process } from '../../kernel/Process.ts';
 import type { World } from '../../kernel/World.ts';
 import { machineProfile } from '../../server/MachineProfile.ts';
 import type { ServerState } from '../../server/ServerState.ts';
-import {
-  cellOf,
-  countMessage,
-  NEAR,
-  Near,
-  NONE,
-  notePacketReceived,
-  notePong,
-  Traffic,
-} from '../BusTable.ts';
+import { cellOf, countMessage, NEAR, Near, NONE, Traffic } from '../BusTable.ts';
+import { notePacketReceived, notePong } from '../peerTimes.ts';
 import { clusterOf } from '../ClusterState.ts';
 import { headerNote } from '../knownHeaders.ts';
 import { MessageType } from '../message.ts';
