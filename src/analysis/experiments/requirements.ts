@@ -20,7 +20,8 @@ export interface RequirementResult extends Requirement {
 }
 
 /**
- * A rejected fault line or a workload problem in the runs of one configuration and fault scenario.
+ * A problem that affects the runs of one configuration in one fault scenario: either a fault could
+ * not be applied, or the workload had no successful commands or writes before the first fault.
  */
 export interface Problem extends Omission {
   readonly choice: number;

@@ -52,8 +52,8 @@ export function syncFileLater(
 }
 
 /**
- * The disk's part of handling the `diskDone` event, which ends a background fsync. It makes the
- * synced content durable, unless the host lost power in the meantime.
+ * Updates the disk when a background fsync finishes (the `diskDone` event). The synced content
+ * becomes durable, unless the host lost power in the meantime.
  *
  * @returns whether the requesting process is still running and should be notified
  */

@@ -178,7 +178,7 @@ export interface Network {
   freeHead: number;
   /** `SOCKET_FIELDS` integers for each socket; see `SocketField`. */
   words: Int32Array;
-  /** `SOCKET_TIMES` numbers for each socket; see `Time`. */
+  /** The timestamps of all sockets. Each socket has `SOCKET_TIMES` of them, listed in `Time`. */
   times: Float64Array;
   /** Creation time of each connection. */
   createdUs: Float64Array;

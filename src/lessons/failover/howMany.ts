@@ -33,7 +33,7 @@ export const HOW_MANY: Lesson = {
       waits: { event: 'node.pfail', times: 8 },
       says: {
         en: 'Four nodes suspect A and B, but only masters vote, and one of three is not a majority.',
-        zh: '四个节点怀疑 A 和 B，但只有主节点能投票，三个只剩一个，没有过半。',
+        zh: '四个节点怀疑 A 和 B，但能投票的三个主节点只剩一个，没有过半。',
       },
     },
     {

@@ -63,7 +63,7 @@ test('a master that cannot fail over is named, and the button targets it', () =>
     'Site 3 is partitioned; 8 of its 20 masters have failed over. No replica can replace B. [Restart 1 node]',
   );
   expect(sentenceOf(made, 'zh')).toContain(
-    '机房 3 已被隔离；其 20 个主节点已有 8 个完成故障转移。没有副本能接替 B。',
+    '机房 3 已被隔离；该机房的 20 个主节点已有 8 个完成故障转移。没有副本能接替 B。',
   );
 });
 
