@@ -58,7 +58,7 @@ test('with a site partitioned and a master killed, the page names the shard that
   await cutSelectedSite(page);
   await speedUp(page);
   await expect(storyOf(page)).toContainText(
-    'Site 3 is partitioned; all its 11 masters have failed over',
+    'Site 3 is partitioned; all 11 affected masters have failed over',
     {
       timeout: 90_000,
     },

@@ -46,14 +46,13 @@ function describeAffected(
  * Describes the masters that a mass failure affected. Returns null if the rest of the headline
  * already covers them.
  */
-function describeMasters(t: T, { masters, replaced, waiting, sites }: MassFailure): string | null {
+function describeMasters(t: T, { masters, replaced, waiting }: MassFailure): string | null {
   if (masters === 0) return t('large.noMasters');
   if (replaced === 0 && waiting === 0) return null;
-  const whose = t(sites.length === 1 ? 'large.its' : 'large.their');
   const how = replaced === 0 ? 'noneReplaced' : replaced === masters ? 'allReplaced' : null;
   return how === null
-    ? t('large.someReplaced', { whose, masters, count: replaced })
-    : t(`large.${how}`, { whose, count: masters });
+    ? t('large.someReplaced', { masters, count: replaced })
+    : t(`large.${how}`, { count: masters });
 }
 
 function describeOutcome(t: T, { cards }: LargeCluster, { stuck, minority }: MassFailure): string {

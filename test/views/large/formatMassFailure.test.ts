@@ -47,10 +47,10 @@ test('a partitioned site is described by counts, and healing is suggested once a
   const made = cluster();
   made.cut(made.site(3));
   expect(sentenceOf(made)).toBe(
-    'Site 3 is partitioned; none of its 20 masters has failed over yet. No manual action is needed so far.',
+    'Site 3 is partitioned; none of the 20 affected masters has failed over yet. No manual action is needed so far.',
   );
   expect(sentenceOf(replace(cluster().cut(made.site(3)), 3, 20))).toBe(
-    'Site 3 is partitioned; all its 20 masters have failed over. No manual action is needed so far. [Heal the network]',
+    'Site 3 is partitioned; all 20 affected masters have failed over. No manual action is needed so far. [Heal the network]',
   );
 });
 
@@ -60,10 +60,10 @@ test('a master that cannot fail over is named, and the button targets it', () =>
   const story = describeMassFailure(made.cluster, made.status, made.fields);
   expect(story).toMatchObject({ action: { action: 'restart', nodes: [1] } });
   expect(sentenceOf(made)).toContain(
-    'Site 3 is partitioned; 8 of its 20 masters have failed over. No replica can replace B. [Restart 1 node]',
+    'Site 3 is partitioned; 8 of the 20 affected masters have failed over. No replica can replace B. [Restart 1 node]',
   );
   expect(sentenceOf(made, 'zh')).toContain(
-    '机房 3 已被隔离；该机房的 20 个主节点已有 8 个完成故障转移。没有副本能接替 B。',
+    '机房 3 已被隔离；受影响的 20 个主节点中已有 8 个完成故障转移。没有副本能接替 B。',
   );
 });
 
@@ -81,7 +81,7 @@ test('a site without power is brought back as a whole, without others that were 
   const made = cluster();
   for (const node of made.site(1)) made.set(node, { state: ProcessState.powerCut });
   expect(sentenceOf(replace(made, 1, 20).kill(made.node('B/1')))).toBe(
-    'Site 1 is down; all its 20 masters have failed over. One more node is unavailable. ' +
+    'Site 1 is down; all 20 affected masters have failed over. One more node is unavailable. ' +
       'No manual action is needed so far. [Restore Site 1]',
   );
 });
