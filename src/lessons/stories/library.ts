@@ -58,7 +58,7 @@ export const LIBRARY: Lesson = {
     {
       waits: { event: 'client.failing' },
       waitsS: 20,
-      says: { en: 'OOM again: that is not enough.', zh: '又是 OOM：还不够。' },
+      says: { en: 'OOM again: that is not enough.', zh: '仍然报 OOM，内存还是不够。' },
       orElse: {
         en: 'That is enough: each server owns {share} slots and stores only the films in them.',
         zh: '够了：每台服务器负责 {share} 个槽，只保存这些槽里的影片。',
