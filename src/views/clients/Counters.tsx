@@ -29,7 +29,7 @@ export function Counters() {
     <section className={styles.counters}>
       <div>
         <h2 className={styles.title}>{t('clients.counters')}</h2>
-        <dl className={styles.rows}>
+        <dl>
           {rows.map(([word, value]) => (
             <div key={word} className={styles.row}>
               <dt>{word}</dt>

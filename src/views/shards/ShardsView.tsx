@@ -42,7 +42,7 @@ export function ShardsView() {
     <div className={styles.shards} data-list>
       <ClusterLine />
       <AddServer />
-      <ul className={styles.list}>
+      <ul>
         {shards.map((shard) => (
           <ShardRow key={shard.index} shard={shard} />
         ))}

@@ -36,7 +36,7 @@ export function MetricRow({ figure }: { readonly figure: ComparedMetric }) {
   };
   return (
     <li className={styles.figure} data-agreement={agreement}>
-      <span className={styles.name}>{describeMetric(name)}</span>
+      <span>{describeMetric(name)}</span>
       <Plot figure={figure} />
       <span className={styles.medians}>
         <span>

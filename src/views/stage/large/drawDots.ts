@@ -3,7 +3,7 @@
  * a dozen draw calls.
  */
 import { tintOf } from '../../../charts/large/groupLargeCluster.ts';
-import { NodeMark, type ClusterStatus } from '../../../charts/large/ClusterStatus.ts';
+import { NodeMark } from '../../../charts/large/ClusterStatus.ts';
 import { shardMark } from '../../../charts/shardMark.ts';
 import type { NodePosition } from '../../../charts/stage/stageLayout.ts';
 import { Belief, NodeField, ProcessState } from '../../../protocol/Frame.ts';
@@ -66,8 +66,8 @@ const BY_BELIEF: Readonly<Record<number, LookName>> = {
 };
 
 export const PALE = 0.34;
-/** The opacity of healthy nodes while others have problems. */
-const RECEDED = 0.26;
+/** The opacity of nodes that reject commands or are cut off by a partition (`Scene.lost`). */
+const DIMMED = 0.26;
 
 interface Batch {
   readonly look: DotStyle;
@@ -84,21 +84,21 @@ const NAMES = Object.keys(DOT_STYLES);
 
 /** Returns a number that changes whenever a node's dot would look different. */
 export function styleKey(scene: LargeScene, node: number): number {
-  const dimmed = Number(isDimmed(scene, node));
+  const dimmed = Number(scene.lost.has(node));
   return (
     stylesOf(scene, node).reduce((sum, name) => sum * 32 + NAMES.indexOf(name) * 2 + 2, 0) + dimmed
   );
 }
 
 export function isEmphasized(scene: LargeScene, node: number): boolean {
-  return stylesOf(scene, node).some((name) => 'isLoud' in DOT_STYLES[name]);
+  return stylesOf(scene, node).some((name) => (DOT_STYLES[name] as DotStyle).isEmphasized);
 }
 
 export function drawDots(scene: LargeScene, places = scene.layout.inView): void {
   const batches = new Map<number, Batch>();
   for (const place of places) {
     const hue = shardMark(tintOf(scene.cluster, place.index)).hue;
-    const isFaint = isDimmed(scene, place.index);
+    const isFaint = scene.lost.has(place.index);
     for (const name of stylesOf(scene, place.index)) {
       const key = (NAMES.indexOf(name) * 8 + hue) * 2 + Number(isFaint);
       if (batches.get(key)?.places.push(place) === undefined)
@@ -107,29 +107,6 @@ export function drawDots(scene: LargeScene, places = scene.layout.inView): void 
   }
   for (const [, batch] of [...batches].toSorted(([a], [b]) => a - b)) drawBatch(scene, batch);
   scene.context.globalAlpha = 1;
-}
-
-const HEALTHY: readonly (number | undefined)[] = [
-  NodeMark.serves,
-  NodeMark.refuses,
-  NodeMark.copy,
-  NodeMark.idle,
-  NodeMark.sentinel,
-];
-const troubledShards = new WeakMap<ClusterStatus, ReadonlySet<number | undefined>>();
-
-/**
- * Whether to dim a node. While the user draws a partition line, the nodes that it would cut off are
- * dimmed. Otherwise a node is dimmed if its shard is healthy and another shard is not.
- */
-function isDimmed({ lost, status, cluster, seenBy }: LargeScene, node: number): boolean {
-  if (lost.size > 0 || seenBy >= 0) return lost.has(node);
-  let troubled = troubledShards.get(status);
-  if (troubled === undefined) {
-    const nodes = cluster.cards.filter(({ index }) => !HEALTHY.includes(status.marks[index]));
-    troubledShards.set(status, (troubled = new Set(nodes.map(({ shard }) => shard))));
-  }
-  return troubled.size > 0 && !troubled.has(cluster.cards[node]?.shard);
 }
 
 function stylesOf(scene: LargeScene, node: number): readonly LookName[] {
@@ -166,7 +143,7 @@ function drawBatch(scene: LargeScene, { look, hue, isFaint, places }: Batch): vo
   }
   const colour = look.colour === undefined ? palette.shard[hue] : palette.colour[look.colour];
   c.fillStyle = c.strokeStyle = colour ?? palette.colour.ink;
-  c.globalAlpha = isFaint && !isLarge ? RECEDED : look.isPale ? PALE : 1;
+  c.globalAlpha = isFaint && !isLarge ? DIMMED : look.isPale ? PALE : 1;
   c.lineWidth = width;
   c.setLineDash(shape === 'dashes' ? [(Math.PI * r) / 5, (Math.PI * r) / 7.5] : []);
   if (shape === 'disc') c.fill();

@@ -10,6 +10,7 @@ import {
 } from '../../../src/protocol/Frame.ts';
 import type { LargeScene } from '../../../src/views/stage/large/LargeScene.ts';
 import { DotLayer } from '../../../src/views/stage/large/DotLayer.ts';
+import { drawDots, PALE } from '../../../src/views/stage/large/drawDots.ts';
 import { drawLargeCluster } from '../../../src/views/stage/large/drawLargeCluster.ts';
 import { frameFor } from '../../../src/views/stage/large/drawNear.ts';
 import { StageMotion } from '../../../src/views/stage/StageMotion.ts';
@@ -84,14 +85,28 @@ test('only cached dots that changed are repainted', () => {
     [0, 1_000],
     [0, 0],
   ]);
-  // The first fault dims the 998 nodes of healthy shards. Only the killed master's replica is
-  // unchanged.
   made.kill(0);
-  expect(draw()).toEqual([999, 999]);
+  expect(draw()).toEqual([1, 1]);
+  // A candidate's emphasized ring is drawn on top of the cache, so its old dot is only erased.
+  made.set(500, { election: ElectionPhase.votes });
+  expect(draw()).toEqual([1, 0]);
   made.elect(500);
   expect(draw()).toEqual([2, 1]);
-  made.kill(1);
-  expect(draw()).toEqual([2, 2]);
+});
+
+test('while one master is down, the masters that still serve are not faded', () => {
+  const log = new DrawingLog(886, 350);
+  const { context } = log.surface;
+  const opacities: number[] = [];
+  const spy = new Proxy(context, {
+    get: (target, name) =>
+      name === 'fill' ? () => opacities.push(target.globalAlpha) : Reflect.get(target, name),
+  });
+  const scene = sceneOf(cluster().kill(0), log);
+  drawDots({ ...scene, context: spy });
+
+  // One path for the masters of each site, and one for the failed master.
+  expect(opacities).toEqual([1, 1, 1, PALE]);
 });
 
 test('nodes of a lost site are unlabelled, but nodes needing manual action (in red), candidates and the selection are labelled', () => {
