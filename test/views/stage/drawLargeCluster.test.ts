@@ -109,6 +109,17 @@ test('while one master is down, the masters that still serve are not faded', () 
   expect(opacities).toEqual([1, 1, 1, PALE]);
 });
 
+test('only a master that cannot fail over gets a red cross', () => {
+  const isRed = (made: FakeLargeCluster): boolean => {
+    const log = new DrawingLog(886, 350);
+    drawDots(sceneOf(made, log));
+    return log.of('stroke').some((line) => line.includes('in failed'));
+  };
+
+  expect(isRed(cluster().kill(0))).toBe(false);
+  expect(isRed(cluster().kill(0, 500))).toBe(true);
+});
+
 test('nodes of a lost site are unlabelled, but nodes needing manual action (in red), candidates and the selection are labelled', () => {
   const made = cluster();
   made.kill(...made.site(3), made.node('IQ')).set(made.node('PG/1'), { election: 2 });

@@ -38,7 +38,6 @@ const DOT_STYLES = {
   pfail: { shape: 'dashes', colour: 'suspect-mark' },
   fail: { shape: 'cross', colour: 'ink' },
   candidate: { shape: 'ring', colour: 'vote', isEmphasized: true },
-  down: { shape: 'cross', colour: 'failed' },
   stuck: { shape: 'cross', colour: 'failed', isEmphasized: true },
 } as const satisfies Readonly<Record<string, DotStyle>>;
 
@@ -119,7 +118,7 @@ function stylesOf(scene: LargeScene, node: number): readonly LookName[] {
   // special style.
   if (scene.seenBy >= 0) return [field(scene, node, NodeField.slots) > 0 ? 'serves' : 'copy'];
   const isGone = mark === NodeMark.waits && field(scene, node, NodeField.state) !== ProcessState.up;
-  return isGone ? ['pale', 'down'] : [BY_MARK[mark] ?? 'copy'];
+  return isGone ? ['pale', 'out'] : [BY_MARK[mark] ?? 'copy'];
 }
 
 function drawBatch(scene: LargeScene, { look, hue, isFaint, places }: Batch): void {
