@@ -23,7 +23,8 @@ export class DrawingLog {
   }
 
   #note(style: Readonly<Record<string, unknown>>, name: string, args: readonly unknown[]): unknown {
-    const colour = name.startsWith('fill') ? ` in ${String(style['fillStyle'])}` : '';
+    const paint = /^(fill|stroke)/.exec(name)?.[0];
+    const colour = paint === undefined ? '' : ` in ${String(style[`${paint}Style`])}`;
     this.lines.push(`${name} ${args.join(' ')}${colour}`);
     return name === 'measureText' ? { width: String(args[0]).length * 7 } : undefined;
   }
