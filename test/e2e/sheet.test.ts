@@ -162,12 +162,19 @@ test.describe('on a phone', () => {
     const touch = await page.context().newCDPSession(page);
     const draw = async (byPx: number): Promise<void> => {
       const y = (await topOf(sheet)) + 12;
-      for (const [type, touchPoints] of [
-        ['touchStart', [{ x: 195, y }]],
-        ['touchMove', [{ x: 195, y: y + byPx }]],
-        ['touchEnd', []],
+      // The timestamps describe a finger that rests before it lifts. Chromium treats an instant drag
+      // as a fling, and discards the next tap if that tap stops the fling.
+      const nowS = Date.now() / 1000;
+      for (const [type, touchPoints, timestamp] of [
+        ['touchStart', [{ x: 195, y }], nowS - 1],
+        ['touchMove', [{ x: 195, y: y + byPx }], nowS - 0.5],
+        ['touchEnd', [], nowS],
       ] as const)
-        await touch.send('Input.dispatchTouchEvent', { type, touchPoints: [...touchPoints] });
+        await touch.send('Input.dispatchTouchEvent', {
+          type,
+          touchPoints: [...touchPoints],
+          timestamp,
+        });
     };
     await draw(-100);
     await expect.poll(() => topOf(sheet)).toBeLessThan(60);
