@@ -87,7 +87,7 @@ function faultCommands(t: T): readonly Command[] {
     }),
     ...sitesOfRun().flatMap(({ number: site, nodes }) =>
       SITE_ACTIONS.map((action) => ({
-        name: t(`runs.siteDeed_${action}`, { site }),
+        name: t(`runs.siteAction_${action}`, { site }),
         run: () => void runFault(action, nodes),
       })),
     ),

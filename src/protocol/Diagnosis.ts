@@ -60,7 +60,7 @@ export type CauseFactor =
    * A single user action (a fault or a command), or the same action on several nodes at about the
    * same time.
    */
-  | { readonly kind: 'deed'; readonly atUs: number; readonly inputs: readonly WorldInput[] }
+  | { readonly kind: 'action'; readonly atUs: number; readonly inputs: readonly WorldInput[] }
   /** Nodes were restarted with an empty data directory or at a different address. */
   | {
       readonly kind: 'withoutFiles' | 'atNewAddress';

@@ -48,7 +48,7 @@ export async function requestOrNotify<K extends RequestName>(
 ): Promise<Answer<Requests[K][1]>> {
   if (PLAYBACK_REQUESTS.has(name)) playbackControlCount++;
   const answer = await askHost(name, payload);
-  if (answer.ok) endNotice('deed');
+  if (answer.ok) endNotice('action');
   // Show no notice for an engine crash, because it has its own screen, which may appear shortly
   // after this reply.
   const isReported = runStore.getState().phase === 'crashed';

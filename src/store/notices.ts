@@ -12,13 +12,13 @@ import { selectionStore } from './selection.ts';
 /**
  * A notice's topic, which determines when the notice is dismissed:
  *
- * - `deed`: on the user's next action or selection.
+ * - `action`: on the user's next action or selection.
  * - `branch`: on a switch to another branch.
  * - `copy`: on the next copy to the clipboard.
  * - `file`: when another file is loaded.
  * - `run`: when the run is closed.
  */
-export type Topic = 'deed' | 'branch' | 'copy' | 'file' | 'run';
+export type Topic = 'action' | 'branch' | 'copy' | 'file' | 'run';
 
 /**
  * Maps a notice's message key (`code`) to its topic. A notice that is not listed is about the
@@ -71,7 +71,7 @@ export function notify(
   params: Notice['params'] = {},
   text = '',
 ): void {
-  const topic = TOPICS[code] ?? (ABOUT_FILES.test(code) ? 'file' : 'deed');
+  const topic = TOPICS[code] ?? (ABOUT_FILES.test(code) ? 'file' : 'action');
   const known = noticeStore.getState().active[topic];
   const id = known?.code === code ? known.id : ++lastId;
   const latest = { id, topic, code, params, tone, text };
@@ -103,5 +103,5 @@ export function endNotices(): void {
 }
 
 selectionStore.subscribe(({ group, link }, previous) => {
-  if (group !== previous.group || link !== previous.link) endNotice('deed');
+  if (group !== previous.group || link !== previous.link) endNotice('action');
 });

@@ -44,7 +44,7 @@ export function describeDiagnosis({ symptom, cause }: Diagnosis, nameOf: NameOf,
 
 export function describeFactor(element: CauseFactor, nameOf: NameOf, t: T): string {
   switch (element.kind) {
-    case 'deed':
+    case 'action':
       return describeAction(element, nameOf, t);
     case 'withoutFiles':
     case 'atNewAddress':
@@ -79,7 +79,7 @@ const LACKING = {
   sentinel: 'proof.lackingSentinel',
 } as const;
 
-type ActionFactor = Extract<CauseFactor, { readonly kind: 'deed' }>;
+type ActionFactor = Extract<CauseFactor, { readonly kind: 'action' }>;
 
 function describeAction({ atUs, inputs }: ActionFactor, nameOf: NameOf, t: T): string {
   const [first] = inputs;
@@ -91,7 +91,7 @@ function describeAction({ atUs, inputs }: ActionFactor, nameOf: NameOf, t: T): s
   if (first.type === 'network.latency')
     return t('proof.latency', { amount: formatDuration(first.latencyUs) });
   const row = FAULT_ROWS[first.type as FaultType];
-  if (row === undefined) return t('proof.otherDeed', { time: formatClock(atUs) });
+  if (row === undefined) return t('proof.otherAction', { time: formatClock(atUs) });
   const faultName = row.trace.slice('fault.'.length) as 'kill';
   return t(`fault.event_${faultName}`, { ...factsOf(first, nameOf, t), node: names });
 }
@@ -129,7 +129,7 @@ export function describeRemedy(remedy: Remedy, nameOf: NameOf, t: T): string {
 function describeUndo(input: WorldInput, nameOf: NameOf, t: T): string {
   const [action = 'heal'] = Object.keys(FAULT_ROWS[input.type as FaultType].offers);
   const nodes = 'node' in input ? nameOf(input.node) : '';
-  return t('proof.undo', { deed: t(`fault.name_${action as 'heal'}`), nodes });
+  return t('proof.undo', { action: t(`fault.name_${action as 'heal'}`), nodes });
 }
 
 /** Describes the progress of the what-if simulations. */

@@ -19,14 +19,14 @@ import { t } from './strings.ts';
 
 test('a failover in Firefox', async () => {
   const firefox = findFirefox();
-  test.skip(firefox === null, 'Firefox is not here; Debian has it as firefox-esr');
+  test.skip(firefox === null, 'Firefox is not installed (Debian: firefox-esr)');
   await visit(await startFirefox(firefox ?? ''));
 });
 
 test('a failover in WebKit', async () => {
   const webKit = findWebKit();
   const packages = 'webkit2gtk-driver and xvfb';
-  test.skip(webKit === null, `WebKit is not here; Debian has it as ${packages}`);
+  test.skip(webKit === null, `WebKit is not installed (Debian: ${packages})`);
   await visit(await startWebKit(webKit ?? ''));
 });
 

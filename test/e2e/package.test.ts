@@ -128,7 +128,7 @@ test('its examples for vitest pass', async () => {
 
 test('its example for pytest passes', async () => {
   const python = findPython();
-  test.skip(python === null, 'Debian has what this needs as python3-pytest and python3-redis');
+  test.skip(python === null, 'Requires the Debian packages python3-pytest and python3-redis');
   // npx looks for the command beside the nearest package.json or node_modules.
   const printed = await passed(folder, python ?? '', ['-m', 'pytest', 'project/pytest']);
 
@@ -139,7 +139,7 @@ test('its example for Go passes', async () => {
   const env = findGo();
   test.skip(
     env === null,
-    'Debian has what this needs as golang-go and golang-github-mna-redisc-dev',
+    'Requires the Debian packages golang-go and golang-github-mna-redisc-dev',
   );
   cpSync(join(project, 'go'), join(folder, 'go'), { recursive: true });
 

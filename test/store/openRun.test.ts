@@ -7,7 +7,7 @@ import { QuickHost } from '../support/quickHost.ts';
 
 const topology = { ...DEFAULT_SETUP.topology, masters: 31 };
 const LARGE_CLUSTER = { ...DEFAULT_SETUP, topology, settled: true } as const;
-const notice = (): string | undefined => noticeStore.getState().active.deed?.code;
+const notice = (): string | undefined => noticeStore.getState().active.action?.code;
 
 let host: QuickHost;
 afterEach(() => host.terminate());

@@ -27,7 +27,7 @@ const KNOWN: Diagnosis = {
 };
 
 const kill = (node: number): CauseFactor => ({
-  kind: 'deed',
+  kind: 'action',
   atUs: 10_000_000,
   inputs: [{ type: 'node.kill', node }],
 });
@@ -48,7 +48,7 @@ describe('an element of a cause', () => {
   } as const;
   const typed = { type: 'console.command', console: 0, follow: false } as const;
   const given = (input: object): CauseFactor =>
-    ({ kind: 'deed', atUs: 5_000_000, inputs: [input] }) as CauseFactor;
+    ({ kind: 'action', atUs: 5_000_000, inputs: [input] }) as CauseFactor;
   test.each<readonly [CauseFactor, string]>([
     [
       { ...shortTimeout, answerMs: 300 },

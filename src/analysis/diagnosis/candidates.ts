@@ -67,8 +67,8 @@ function candidateOf(group: readonly Episode[], isDefault: boolean): Candidate {
   const members = new Set(group.flatMap((episode) => episode.members));
   const atUs = group[0]?.atUs ?? 0;
   return {
-    element: { kind: 'deed', atUs, inputs: group.map(({ first }) => first) },
-    priority: isDefault ? 'loss' : 'deed',
+    element: { kind: 'action', atUs, inputs: group.map(({ first }) => first) },
+    priority: isDefault ? 'loss' : 'action',
     fromUs: atUs,
     change: (run) => ({ ...run, inputs: run.inputs.filter((one) => !members.has(one)) }),
   };

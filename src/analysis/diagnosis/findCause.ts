@@ -66,7 +66,9 @@ function* findMissingPart(
 ): Steps<Cause | null> {
   const chain = core.toReversed().map(({ element }) => element);
   const lost = chain.flatMap((one) =>
-    one.kind === 'deed' ? one.inputs.flatMap((input) => ('node' in input ? [input.node] : [])) : [],
+    one.kind === 'action'
+      ? one.inputs.flatMap((input) => ('node' in input ? [input.node] : []))
+      : [],
   );
   if (lost.length > 1 && exceedsFaultTolerance(file.run.setup.processes, lost))
     return { named: chain, chain };

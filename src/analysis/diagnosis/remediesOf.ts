@@ -148,7 +148,7 @@ function remediesFor(element: CauseFactor, scene: Scene): readonly Proposal[] {
       const workload = withoutFixedAddress(scene.setup.workload);
       return [{ remedy: { kind: 'askForAddress' }, inputs: [{ type: 'workload.set', workload }] }];
     }
-    case 'deed':
+    case 'action':
       return revertCommands(element.inputs, scene);
     default:
       return [];

@@ -98,7 +98,7 @@ function userRights(setup: RunSetup): readonly Candidate[] {
   return [...directivesOf(setup)]
     .filter(([name]) => name.startsWith(USER))
     .map(([name, value]) =>
-      changing({ kind: 'setting', name, value }, 'deed', (one) =>
+      changing({ kind: 'setting', name, value }, 'action', (one) =>
         withSetting(one, name, `${value} ${ALL_PERMISSIONS}`),
       ),
     );

@@ -24,7 +24,7 @@ export function SiteItems() {
           note={shorten(nodes.map((node) => nameAt(cards, node)).join(', '), NOTE_CHARS)}
           onSelect={() => void runFault(action, nodes)}
         >
-          {t(`runs.siteDeed_${action}`, { site })}
+          {t(`runs.siteAction_${action}`, { site })}
         </DropItem>
       ))}
       <DropRule />

@@ -106,8 +106,8 @@ export const chinese: Translated<typeof english> = {
   nobodyServes: '整个集群不可用。',
   back: '所有节点都在运行，网络也已连通。{{count}} 个分片更换了主节点。',
   backUnaware_other: '所有节点都已恢复。还有 {{count}} 个主节点不知道自己已被接替。',
-  deed_restart_other: '重启 {{count}} 个节点',
-  deed_powerOn_other: '为 {{count}} 个节点恢复供电',
-  deed_resume_other: '恢复 {{count}} 个节点',
-  deed_site: '恢复{{site}}',
+  action_restart_other: '重启 {{count}} 个节点',
+  action_powerOn_other: '为 {{count}} 个节点恢复供电',
+  action_resume_other: '恢复 {{count}} 个节点',
+  action_site: '恢复{{site}}',
 };

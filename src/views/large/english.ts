@@ -115,13 +115,13 @@ export const english = {
   backUnaware_one: 'All nodes are up again. One master does not know yet that it was replaced.',
   backUnaware_other:
     'All nodes are up again. {{count}} masters do not know yet that they were replaced.',
-  deed_restart_one: 'Restart {{count}} node',
-  deed_restart_other: 'Restart {{count}} nodes',
-  deed_powerOn_one: 'Power on {{count}} node',
-  deed_powerOn_other: 'Power on {{count}} nodes',
-  deed_resume_one: 'Resume {{count}} node',
-  deed_resume_other: 'Resume {{count}} nodes',
-  deed_site: 'Restore {{site}}',
+  action_restart_one: 'Restart {{count}} node',
+  action_restart_other: 'Restart {{count}} nodes',
+  action_powerOn_one: 'Power on {{count}} node',
+  action_powerOn_other: 'Power on {{count}} nodes',
+  action_resume_one: 'Resume {{count}} node',
+  action_resume_other: 'Resume {{count}} nodes',
+  action_site: 'Restore {{site}}',
 } as const;
 
 declare module '../../i18n/translate.ts' {

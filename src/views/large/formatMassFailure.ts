@@ -75,6 +75,6 @@ export function formatRecoveryAction(
   if (action === 'heal') return t('story.offerHeal');
   const site = siteOfGroup(cluster, nodes);
   return site === null
-    ? t(`large.deed_${action}`, { count: nodes.length })
-    : t('large.deed_site', { site: siteName(t, cluster, site) });
+    ? t(`large.action_${action}`, { count: nodes.length })
+    : t('large.action_site', { site: siteName(t, cluster, site) });
 }

@@ -105,7 +105,7 @@ const PICTURES = {
       <Dead at={[56, 62]} name="A" radius={24} />
       <Replica at={[148, 38]} name="A/1" radius={17} />
       <Replica at={[148, 88]} name="A/2" radius={17} />
-      <Arrow from={[98, 117]} to={[136, 57]} className={styles.deed} />
+      <Arrow from={[98, 117]} to={[136, 57]} className={styles.action} />
       <You />
     </>
   ),

@@ -59,7 +59,7 @@ test('a password set on one node is traced to its command, and the remedy revert
   const known = last(incident(cluster(), 20, at(10, typed(1, 'CONFIG SET requirepass secret'))));
   expect(known.symptom).toMatchObject({ kind: 'unserved', amount: 5462, answer: 'NOAUTH' });
   expect(known.cause?.named).toMatchObject([
-    { kind: 'deed', inputs: [{ node: 1, argv: ['CONFIG', 'SET', 'requirepass', 'secret'] }] },
+    { kind: 'action', inputs: [{ node: 1, argv: ['CONFIG', 'SET', 'requirepass', 'secret'] }] },
   ]);
   expect(helpful(known)).toEqual([{ kind: 'set', name: 'requirepass', value: '' }]);
   const refused = known.trials.find(({ remedy }) => 'value' in remedy && remedy.value === 'no');
@@ -75,7 +75,7 @@ test('a password that contains spaces is preserved in the remedy', () => {
 
 test('when a master and its only replica are down, both are named and the remedy restarts the master', () => {
   const known = last(incident(cluster(), 24, at(10, kill(1), kill(4))));
-  const named = known.cause?.named.flatMap((one) => (one.kind === 'deed' ? one.inputs : []));
+  const named = known.cause?.named.flatMap((one) => (one.kind === 'action' ? one.inputs : []));
   expect(named).toEqual([kill(4), kill(1)]);
   expect(helpful(known)[0]).toEqual({ kind: 'restart', nodes: [1, 4] });
 });

@@ -12,10 +12,10 @@ const SCENARIOS = SCENARIO_GROUPS.filter(
 ).flatMap(({ scenarios }) => scenarios);
 
 const typed = (...words: readonly unknown[]) => ({
-  kind: 'deed',
+  kind: 'action',
   inputs: [{ argv: expect.arrayContaining([...words]) }],
 });
-const fault = (type: string, node: number) => ({ kind: 'deed', inputs: [{ type, node }] });
+const fault = (type: string, node: number) => ({ kind: 'action', inputs: [{ type, node }] });
 const line = (text: RegExp) => ({ kind: 'command', line: expect.stringMatching(text) });
 
 /**

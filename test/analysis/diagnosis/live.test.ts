@@ -52,7 +52,10 @@ test("an external client's command is identified as the cause and reverted", () 
   const known = diagnosed(bench);
   expect(known.symptom).toMatchObject({ kind: 'unserved', answer: 'NOREPLICAS' });
   expect(known.cause?.named).toMatchObject([
-    { kind: 'deed', inputs: [{ node: 1, argv: ['CONFIG', 'SET', 'min-replicas-to-write', '2'] }] },
+    {
+      kind: 'action',
+      inputs: [{ node: 1, argv: ['CONFIG', 'SET', 'min-replicas-to-write', '2'] }],
+    },
   ]);
   expect(helpful(known)[0]).toEqual({ kind: 'set', name: 'min-replicas-to-write', value: '0' });
 });

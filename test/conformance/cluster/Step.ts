@@ -9,7 +9,7 @@ import type { NodeAction } from './Side.ts';
 
 /** `blink` is a pause that is shorter than the node timeout. */
 export type Step =
-  | { readonly kind: 'deed'; readonly action: NodeAction | 'blink'; readonly node: number }
+  | { readonly kind: 'action'; readonly action: NodeAction | 'blink'; readonly node: number }
   | { readonly kind: 'command'; readonly node: number; readonly argv: Argv };
 
 export interface Names {
@@ -23,7 +23,7 @@ const UNKNOWN_ID = '0'.repeat(40);
 export function readStep(text: string, { firstPort, ids }: Names): Step {
   const [first = '', ...words] = text.split(' ');
   if (!first.endsWith(':'))
-    return { kind: 'deed', action: first as NodeAction | 'blink', node: Number(words[0]) };
+    return { kind: 'action', action: first as NodeAction | 'blink', node: Number(words[0]) };
   const argv = words.map((word) => {
     const [, what, node] = /^(id|former|port)(\d+)$/.exec(word) ?? [];
     if (what === undefined) return word;
