@@ -8,7 +8,7 @@ const SLOW_UNIT_TESTS = [
   'test/analysis/diagnosis/',
   'test/analysis/experiments/',
   'test/engine/clients/sentinelPolicies.test.ts',
-  'test/engine/cluster/resting/sameAsSockets.test.ts',
+  'test/engine/cluster/socketless/sameAsSockets.test.ts',
   'test/engine/observers/causes.test.ts',
   'test/engine/observers/electionCauses.test.ts',
   'test/engine/observers/failoverPhases.test.ts',

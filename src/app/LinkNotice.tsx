@@ -59,13 +59,17 @@ function describeDropped({ dropped }: SharedNote, t: T): string {
 }
 
 function describeChanges(
-  { told, found }: SharedNote,
+  { expected, found }: SharedNote,
   nameOf: (node: number) => string,
   t: T,
 ): string {
-  const changes = told === null ? [] : outcomeChanges(told, found, nameOf);
+  const changes = expected === null ? [] : outcomeChanges(expected, found, nameOf);
   const list = changes.map((change) =>
-    translateCode(`app.shared_${change.what}`, { told: change.told, found: change.found }, ''),
+    translateCode(
+      `app.shared_${change.what}`,
+      { expected: change.expected, found: change.found },
+      '',
+    ),
   );
   return t('app.sharedDiffers', { changes: list.join(', ') });
 }

@@ -87,7 +87,7 @@ function actionFingerprint(): string {
 export async function openEntry(): Promise<boolean> {
   const link = linkInAddressBar();
   if (link !== '') return openAddress(link);
-  const text = broughtLesson();
+  const text = userLesson();
   if (text === null) return false;
   return openLast(async () => {
     const { openLessonText } = await import('../files/openLessonText.ts');
@@ -95,7 +95,7 @@ export async function openEntry(): Promise<boolean> {
   });
 }
 
-function broughtLesson(): string | null {
+function userLesson(): string | null {
   const { lesson } = (history.state ?? {}) as { readonly lesson?: unknown };
   return typeof lesson === 'string' ? lesson : null;
 }
@@ -118,7 +118,7 @@ async function follow(): Promise<void> {
  * string on a first visit.
  */
 function entryNow(): string {
-  return linkInAddressBar() || (broughtLesson() ?? '');
+  return linkInAddressBar() || (userLesson() ?? '');
 }
 
 /**

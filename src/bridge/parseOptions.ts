@@ -152,7 +152,7 @@ function readOptions(values: Values): Options {
   const one = (flag: Flag): string | undefined => values.get(flag)?.[0];
   const mode = readMode(one('--mode') ?? 'cluster');
   const empty = whole('--empty', one('--empty') ?? '0', 0, 1_000);
-  const typical = usualNodes(mode, empty > 0, values.has('--replicas'));
+  const typical = defaultNodes(mode, empty > 0, values.has('--replicas'));
   const masters = whole(
     '--masters',
     one('--masters') ?? typical.masters,
@@ -198,7 +198,7 @@ function readMode(name: string): Mode {
  * The default node counts. `--empty` starts only empty nodes, unless masters or replicas are also
  * requested.
  */
-function usualNodes(
+function defaultNodes(
   mode: Mode,
   hasEmpty: boolean,
   hasReplicas: boolean,

@@ -19,7 +19,7 @@ import { runExternalClients } from './clients/externalClients.ts';
 import { onTimer } from './cluster/readAhead.ts';
 import { clusterExtension } from './cluster/clusterExtension.ts';
 import { onHeartbeatArrive } from './cluster/expectedHeartbeat.ts';
-import { handleSocketlessEvents } from './cluster/resting/handleSocketlessEvents.ts';
+import { handleSocketlessEvents } from './cluster/socketless/handleSocketlessEvents.ts';
 import { bitsExtension } from './commands/bits/bitfield.ts';
 import { dumpExtension } from './commands/dump/dump.ts';
 import { evictionExtension } from './database/evictionExtension.ts';

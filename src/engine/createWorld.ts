@@ -10,7 +10,7 @@ import { loginsOf } from './clients/logins.ts';
 import { createExternalClients } from './clients/externalClients.ts';
 import { setWorkload } from './clients/Workload.ts';
 import { createBusTable } from './cluster/BusTable.ts';
-import { createSocketlessLinks } from './cluster/resting/SocketlessLinks.ts';
+import { createSocketlessLinks } from './cluster/socketless/SocketlessLinks.ts';
 import { createDisks } from './disk/Disk.ts';
 import { emptyScratch } from './kernel/failure.ts';
 import { EventKind } from './kernel/EventKind.ts';
@@ -54,7 +54,7 @@ export function createWorld(setup: RunSetup, trace: TraceSink): World {
   world.net = createNetwork(world, { ...setup.network }, clientHost);
   world.disks = createDisks(world.hosts.length);
   world.bus = createBusTable(world, nodes, nodes);
-  world.resting = createSocketlessLinks(usesSocketlessLinks(setup));
+  world.socketless = createSocketlessLinks(usesSocketlessLinks(setup));
   world.logFiles = [];
   world.nodesConf = processes.map(() => ({ shared: null }));
   writeFirstNodesConf(world, processes);

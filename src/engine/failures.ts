@@ -78,7 +78,7 @@ const OF_PROCESSES: ReadonlySet<number> = new Set([
   EventKind.childDone,
   EventKind.processStart,
   EventKind.callOver,
-  EventKind.beatArrive,
+  EventKind.heartbeatArrive,
 ]);
 
 /**

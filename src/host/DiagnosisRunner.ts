@@ -13,7 +13,7 @@ import type { WhatIfRun } from '../analysis/diagnosis/WhatIfRun.ts';
 import type { Steps } from '../analysis/Sandbox.ts';
 import { runInSlices } from './runInSlices.ts';
 
-export type DiagnosisRequest = 'run.diagnose' | 'run.survey';
+export type DiagnosisRequest = 'run.diagnose' | 'run.resilience';
 export type RunnerPort = Pick<HostPort, 'post' | 'nowMs' | 'schedule'>;
 
 export class DiagnosisRunner {
@@ -48,7 +48,7 @@ export class DiagnosisRunner {
             post({ kind: 'event', name: 'diagnosis', payload }),
           )
         : analyzeSingleFailures(this.engine, run, atUs, (payload) =>
-            post({ kind: 'event', name: 'survey', payload }),
+            post({ kind: 'event', name: 'resilience', payload }),
           );
     this.latest.set(name, steps);
     const isWanted = (): boolean => this.latest.get(name) === steps;

@@ -37,7 +37,7 @@ export const HANDLERS: { readonly [K in RequestName]: Handler<K> } = {
   'run.try': onTryRun,
   'run.measure': (context, payload, reply) => reply(measureRuns(context.engine, payload)),
   'run.diagnose': diagnosisHandler('run.diagnose'),
-  'run.survey': diagnosisHandler('run.survey'),
+  'run.resilience': diagnosisHandler('run.resilience'),
   'run.ahead': withRun(onLookAhead),
   'run.again': withRun(onAgain),
   'run.free': withRun((session, _context, _payload, reply) => {
@@ -100,7 +100,7 @@ export const HANDLERS: { readonly [K in RequestName]: Handler<K> } = {
     if (check.error !== null) return reply(fail(check.error));
     reply(ok(context.engine.look.inspectSlot(session.run.cursor.world, key, seenBy)));
   }),
-  'operator.foresee': withRun(onDryRun),
+  'operator.dryRun': withRun(onDryRun),
   'console.commands': (context, _payload, reply) => reply(ok(context.engine.look.commandHelp())),
   'config.read': (context, payload, reply) => reply(readConfig(context.engine.look, payload)),
   'workload.set': withRun((session, _context, payload, reply) => {

@@ -62,7 +62,7 @@ export function onDryRun(
   { run }: Session,
   context: HostContext,
   payload: unknown,
-  reply: Reply<'operator.foresee'>,
+  reply: Reply<'operator.dryRun'>,
 ): void {
   const { node, argv } = new Checker().record(payload, 'payload');
   const line = { type: 'console.command', console: DRY_RUN_CONSOLE, node, argv, follow: false };

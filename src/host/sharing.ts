@@ -86,7 +86,7 @@ function openShared(
       engineVersion: shared.engineVersion,
       dropped,
       isSameState: run.nowUs === shared.atUs && run.hash() === shared.hash,
-      told: shared.outcome,
+      expected: shared.outcome,
       found: context.engine.look.outcome(run.cursor.world),
     };
     reply(ok({ ...describe(session), shared: note }));

@@ -32,7 +32,7 @@ export type SymptomKind =
   /** A master was failed over although it never went down. */
   | 'replaced'
   /** Some replicas are running but not replicating from any master. */
-  | 'uncopied';
+  | 'unreplicated';
 
 export interface Symptom {
   readonly kind: SymptomKind;
@@ -73,7 +73,7 @@ export type CauseFactor =
   /** The nodes are configured inconsistently: some have these directives and others lack them. */
   | { readonly kind: 'unlike'; readonly names: readonly string[] }
   | {
-      readonly kind: 'impatience';
+      readonly kind: 'shortTimeout';
       readonly setting: TimeoutSetting;
       readonly valueMs: number;
       readonly answerMs: number;

@@ -24,6 +24,6 @@ export interface SharedNote {
   /** Whether the state hash matches the one recorded when the run was shared. */
   readonly isSameState: boolean;
   /** The outcome recorded when the run was shared, or null if its format has none. */
-  readonly told: RunOutcome | null;
+  readonly expected: RunOutcome | null;
   readonly found: RunOutcome;
 }

@@ -174,7 +174,7 @@ export interface SentinelWait {
   /** Number of keys on the replica selected for promotion, if relevant to the wait. */
   readonly keys: number;
   /** Replicas that cannot be promoted now, with the reason for each. */
-  readonly unfit: readonly IneligibleReplica[];
+  readonly ineligible: readonly IneligibleReplica[];
 }
 
 export interface IneligibleReplica {

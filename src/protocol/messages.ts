@@ -205,10 +205,10 @@ export interface Requests {
    */
   'run.diagnose': [RunPosition | null, null];
   /**
-   * Like `run.diagnose`, but tests the loss of each node, machine and site, and streams `survey`
+   * Like `run.diagnose`, but tests the loss of each node, machine and site, and streams `resilience`
    * events.
    */
-  'run.survey': [RunPosition | null, null];
+  'run.resilience': [RunPosition | null, null];
   /** Executes a `RunPlan` and returns the metrics of its runs. Blocks the worker meanwhile. */
   'run.measure': [RunPlan, readonly RunMetrics[]];
   /**
@@ -249,10 +249,7 @@ export interface Requests {
   'inspect.node': [{ readonly node: NodeIndex; readonly topic: InspectTopic }, InspectAnswer];
   'inspect.slot': [{ readonly key: string; readonly seenBy: NodeIndex }, SlotAnswer];
   /** Dry-runs a line such as `redis-cli --cluster reshard …` without affecting the run. */
-  'operator.foresee': [
-    { readonly node: NodeIndex; readonly argv: readonly string[] },
-    DryRunResult,
-  ];
+  'operator.dryRun': [{ readonly node: NodeIndex; readonly argv: readonly string[] }, DryRunResult];
   /** Names of commands and their syntax, for completion in the console. */
   'console.commands': [
     null,
@@ -367,7 +364,7 @@ export interface HostEvents {
   'lag.passed': { readonly moments: readonly LagSnapshot[]; readonly validUntilUs: number | null };
   branches: readonly BranchSummary[];
   diagnosis: Diagnosis;
-  survey: ResilienceReport;
+  resilience: ResilienceReport;
   'console.reply': ConsoleReply;
   /** An English message explaining why something could not be displayed. The run continues. */
   problem: { readonly text: string };

@@ -66,7 +66,7 @@ function notifyRefusal({ code, params = {}, text }: RequestError): void {
   // `bound` parameter.
   notify(
     isOfLive ? code : `error.${params['bound'] ?? code}`,
-    isOfLive ? 'calm' : 'bad',
+    isOfLive ? 'info' : 'bad',
     params,
     text,
   );
@@ -94,7 +94,7 @@ function noteGiven(
   answer: Answer<Requests['input.give'][1]>,
   inputs: readonly WorldInput[],
 ): boolean {
-  if (answer.ok && answer.value.branched) notify('branched', 'calm');
+  if (answer.ok && answer.value.branched) notify('branched', 'info');
   if (answer.ok) inputs.forEach(recordUserAction);
   return answer.ok;
 }
@@ -102,7 +102,7 @@ function noteGiven(
 /** @returns false if the workload was rejected */
 export async function setWorkload(workload: WorkloadSetup): Promise<boolean> {
   const answer = await requestOrNotify('workload.set', workload);
-  if (answer.ok && answer.value.branched) notify('branched', 'calm');
+  if (answer.ok && answer.value.branched) notify('branched', 'info');
   if (answer.ok) recordUserAction({ type: 'workload.set', workload });
   return answer.ok;
 }

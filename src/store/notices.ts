@@ -48,7 +48,7 @@ export interface Notice {
   /** Key of a message in the `notices` strings. */
   readonly code: string;
   readonly params: Readonly<Record<string, string | number>>;
-  readonly tone: 'calm' | 'bad';
+  readonly tone: 'info' | 'bad';
   /**
    * English text from the simulation worker, shown if there is no translated message for `code`.
    */
@@ -67,7 +67,7 @@ let lastId = 0;
 
 export function notify(
   code: string,
-  tone: Notice['tone'] = 'calm',
+  tone: Notice['tone'] = 'info',
   params: Notice['params'] = {},
   text = '',
 ): void {

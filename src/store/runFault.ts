@@ -45,7 +45,7 @@ export function planFault(
 export async function runFault(action: FaultAction, group?: readonly NodeIndex[]): Promise<void> {
   const plan = planFault(action, group);
   if (!plan.canAct) {
-    notify(`whyNot_${plan.whyNot}`, 'calm');
+    notify(`whyNot_${plan.whyNot}`, 'info');
     return;
   }
   await giveTogether(plan.inputs);

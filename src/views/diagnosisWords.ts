@@ -34,12 +34,12 @@ function describeSymptom({ kind, amount, node }: Symptom, nameOf: NameOf, t: T):
 export function describeDiagnosis({ symptom, cause }: Diagnosis, nameOf: NameOf, t: T): string {
   if (symptom === null) return '';
   const symptomText = describeSymptom(symptom, nameOf, t);
-  if (cause === null) return t('proof.unexplained', { harm: symptomText });
+  if (cause === null) return t('proof.unexplained', { symptom: symptomText });
   const causes = cause.named.map((element) => describeFactor(element, nameOf, t));
   const last = causes.at(-1) ?? '';
   const others = causes.slice(0, -1).join(', ');
   const all = others === '' ? last : t('proof.and', { first: others, second: last });
-  return t('proof.because', { harm: symptomText, cause: all });
+  return t('proof.because', { symptom: symptomText, cause: all });
 }
 
 export function describeFactor(element: CauseFactor, nameOf: NameOf, t: T): string {
@@ -55,7 +55,7 @@ export function describeFactor(element: CauseFactor, nameOf: NameOf, t: T): stri
       return t('proof.setting', { name: element.name, value: element.value || t('proof.empty') });
     case 'unlike':
       return t('proof.unlike', { names: element.names.join(', ') });
-    case 'impatience': {
+    case 'shortTimeout': {
       const { setting, valueMs, answerMs } = element;
       const key = answerMs > valueMs ? 'proof.tooShort' : 'proof.tight';
       return t(key, { setting, value: valueMs, answer: answerMs });

@@ -71,13 +71,13 @@ function describeSentinelBlock(
   failover: SentinelFailover,
   nameOf: NameOf,
 ): string {
-  const { block, unfit } = wait;
+  const { block, ineligible } = wait;
   const about = factsOfWait(wait, failover, nameOf);
-  const [first] = unfit;
+  const [first] = ineligible;
   if (first !== undefined) {
     const node = nameOf(first.node);
     return translateCode(
-      'story.unfit',
+      'story.ineligible',
       { node, reason: describeCause(translate, first.reason, { ...about, node }) },
       '',
     );

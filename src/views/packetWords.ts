@@ -28,5 +28,5 @@ export function packetName(t: T, kind: number, about: string | null): string {
   const key = OTHERS[kind as keyof typeof OTHERS];
   const name = NAMES[kind] ?? (key === undefined ? t('stage.packet_other') : t(key));
   if (about === null) return name;
-  return kind === PacketKind.fail ? `${name} ${about}` : t('stage.packetDoubts', { name, about });
+  return kind === PacketKind.fail ? `${name} ${about}` : t('stage.packetReports', { name, about });
 }

@@ -50,7 +50,7 @@ export function describeWarning(
   t: T,
 ): string {
   const outcome =
-    unserved < SLOT_COUNT ? t('safety.thenSome', { count: unserved }) : t('safety.thenNobody');
+    unserved < SLOT_COUNT ? t('safety.thenSome', { count: unserved }) : t('safety.thenAllFail');
   const about = { place: describeDomain(place, nameOf, t), outcome };
   if (place.kind === 'node') return t('safety.warnNode', about);
   if (place.masters.length > 1)

@@ -73,13 +73,13 @@ const DATA = familiesNamed(
   'strings keys lists hashes sets zsets bits hyperloglog geo sorting dump streams'.split(' '),
 );
 /** Commands that block, or whose effect depends on chance or the clock. */
-const UNFIT =
+const EXCLUDED =
   /^(b[lrz]|xread|xclaim|xautoclaim|spop|select|flush|swapdb|debug|config|multi|exec)|expire|etex$/i;
 const ENDS = /^p?[ex]x(at)?(\0|$)/i;
 
 function dataCommands(draw: Draw): Argv[] {
   const isFit = (argv: Argv): boolean =>
-    !UNFIT.test(argv[0] ?? '') && !argv.some((word) => ENDS.test(word) || word.length > 1000);
+    !EXCLUDED.test(argv[0] ?? '') && !argv.some((word) => ENDS.test(word) || word.length > 1000);
   const drawn = draw.many(1, 4, () => draw.pick(DATA).next(draw)).flat();
   const ends = draw.chance(5)
     ? [['PEXPIREAT', draw.anyKey(), draw.pick(['1', '99999999999999'])]]

@@ -84,9 +84,9 @@ test('what-if runs are rejected at once', () => {
   const argv = ['redis-cli', '--cluster', 'check', '10.0.0.1:7000'];
   const answers = [
     bench.ask('run.diagnose', history),
-    bench.ask('run.survey', history),
+    bench.ask('run.resilience', history),
     bench.ask('run.try', history),
-    bench.ask('operator.foresee', { node: 0, argv }),
+    bench.ask('operator.dryRun', { node: 0, argv }),
   ];
 
   for (const answer of answers)

@@ -42,7 +42,7 @@ test('an engine that gives another history opens it at the same moment, with bot
   });
 
   expect(opened.shared).toMatchObject({ engineVersion: ENGINE_VERSION, isSameState: false, found });
-  expect(opened.shared?.told).toMatchObject({ masters: [[0, 1]], lost: 0 });
+  expect(opened.shared?.expected).toMatchObject({ masters: [[0, 1]], lost: 0 });
   expect(opened.nowUs).toBe(nowUs);
 });
 

@@ -2,7 +2,7 @@
  * Builds worlds that start in a converged state, and equivalent worlds in which the sockets of idle
  * cluster bus links are always simulated.
  */
-import { outSocket } from '../../src/engine/cluster/resting/createSockets.ts';
+import { outSocket } from '../../src/engine/cluster/socketless/createSockets.ts';
 import { NEAR, Near, NodeFlag } from '../../src/engine/cluster/BusTable.ts';
 import { failureReportsCount } from '../../src/engine/cluster/failure.ts';
 import {
@@ -56,7 +56,7 @@ export function settledWorld(options: SettledOptions = {}): World {
 
 /** Makes this world simulate the sockets of every cluster bus link from now on, even idle ones. */
 export function keepSockets(world: World): World {
-  world.resting.isOn = false;
+  world.socketless.isOn = false;
   for (const server of world.servers)
     for (const column of server?.cluster?.known ?? []) if (server) outSocket(world, server, column);
   return world;

@@ -174,7 +174,7 @@ export const NO_SENTINEL_WAIT = {
   need: 2,
   untilUs: -1,
   keys: 0,
-  unfit: [],
+  ineligible: [],
 } as const;
 
 /**

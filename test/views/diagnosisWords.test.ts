@@ -42,7 +42,7 @@ test('symptom and cause form one sentence', () => {
 
 describe('an element of a cause', () => {
   const shortTimeout = {
-    kind: 'impatience',
+    kind: 'shortTimeout',
     setting: 'cluster-node-timeout',
     valueMs: 250,
   } as const;

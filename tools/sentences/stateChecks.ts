@@ -65,8 +65,8 @@ export const STATE_CHECKS = {
   linkSlow: isInForce('slow'),
   linkLossy: isInForce('lossy'),
   outOfSync: isOutOfSync,
-  mistrusted: isWronglyFlagged,
-  impatient: (scene: Scene) =>
+  wronglyFailed: isWronglyFlagged,
+  timeoutTooShort: (scene: Scene) =>
     scene.summary.sentinels.some(({ downAfterMs }) => scene.longestAnswerMs() * 2 > downAfterMs)
       ? null
       : 'every reply arrives within half the timeout',
@@ -86,8 +86,8 @@ export const STATE_CHECKS = {
     const stillOwner = scene.story.merger?.losers.find((node) => scene.slotsOf(node) > 0);
     return stillOwner === undefined ? null : `${scene.nameOf(stillOwner)} has slots`;
   },
-  unacquainted: (scene: Scene) => (scene.unserved() < ALL_SLOTS ? 'slots are served' : null),
-  homeless: (scene: Scene) => (slotsOwned(scene) > 0 ? 'a node has slots' : null),
-  uncopied: ({ nodes }: Scene) =>
+  notJoined: (scene: Scene) => (scene.unserved() < ALL_SLOTS ? 'slots are served' : null),
+  noSlotsYet: (scene: Scene) => (slotsOwned(scene) > 0 ? 'a node has slots' : null),
+  unreplicated: ({ nodes }: Scene) =>
     nodes.every(({ isMaster }) => isMaster) ? null : 'there is a replica',
 } as const;

@@ -27,7 +27,7 @@ const SIZES = {
 type Size = 'small' | keyof typeof SIZES;
 
 /** The mix of cluster sizes in every ten runs. */
-const USUAL_SIZES: readonly Size[] = [
+const COMMON_SIZES: readonly Size[] = [
   ...Array.from({ length: 6 }, (): Size => 'small'),
   ...Array.from({ length: 3 }, (): Size => 'dozens'),
   'hundreds',
@@ -40,7 +40,7 @@ export function drawSettled(seed: number, wanted?: Size): Swarm {
     streams,
     stream: randomStream(streams, `settled.${name}`),
   });
-  const size = wanted ?? pick(random('size'), USUAL_SIZES);
+  const size = wanted ?? pick(random('size'), COMMON_SIZES);
   const swarm =
     size === 'small' ? drawSmall(random('kind'), seed) : drawLarge(random('shape'), seed, size);
   const start = random('start');

@@ -8,14 +8,21 @@ import type { WhatIfRun } from './WhatIfRun.ts';
 /**
  * The kinds of root cause, from most to least informative:
  *
- * `relation` is a timeout that is too short for the nodes' response time. `manner` is the way an
+ * `shortTimeout` is a timeout that is too short for the nodes' response time. `actionOption` is the way an
  * action was performed, such as restarting a node without its files. `setting` is a configuration
- * value. `action` is an unusual user action. `loss` is a machine failure. `lack` is a missing node or
+ * value. `action` is an unusual user action. `loss` is a machine failure. `missingPart` is a missing node or
  * safeguard.
  *
  * Machine failures rank low, because they can happen in any deployment and so explain little.
  */
-export const CAUSE_PRIORITY = ['relation', 'manner', 'setting', 'action', 'loss', 'lack'] as const;
+export const CAUSE_PRIORITY = [
+  'shortTimeout',
+  'actionOption',
+  'setting',
+  'action',
+  'loss',
+  'missingPart',
+] as const;
 export type CausePriority = (typeof CAUSE_PRIORITY)[number];
 
 export interface Candidate {

@@ -43,7 +43,7 @@ export function candidatesOf(
 ): readonly Candidate[] {
   return [
     ...actionCandidates(run),
-    ...mannerCandidates(run),
+    ...optionCandidates(run),
     ...settingCandidates(run, measure, answerMs, look),
     ...missingParts(run),
   ];
@@ -154,7 +154,7 @@ export function exceedsFaultTolerance(
   );
 }
 
-function mannerCandidates({ setup, inputs }: WhatIfRun): readonly Candidate[] {
+function optionCandidates({ setup, inputs }: WhatIfRun): readonly Candidate[] {
   const restarts = inputs.flatMap(({ atUs, input }) =>
     input.type === 'node.restart' ? [{ atUs, input }] : [],
   );
@@ -185,12 +185,12 @@ function mannerCandidates({ setup, inputs }: WhatIfRun): readonly Candidate[] {
   // Restarting a replica without its data is harmless, because it gets the data back from its
   // master.
   const isHarmful = emptied.some(({ input }) => !startsAsReplica(setup, input.node));
-  add('withoutFiles', emptied, { files: 'kept' }, isHarmful ? 'manner' : 'loss');
-  add('atNewAddress', moved, { address: 'same' }, 'manner');
+  add('withoutFiles', emptied, { files: 'kept' }, isHarmful ? 'actionOption' : 'loss');
+  add('atNewAddress', moved, { address: 'same' }, 'actionOption');
   if (setup.workload.fixedAddress === true)
     manners.push({
       element: { kind: 'fixedAddress' },
-      priority: 'manner',
+      priority: 'actionOption',
       fromUs: 0,
       change: (run) => ({
         ...run,

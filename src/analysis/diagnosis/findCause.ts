@@ -33,7 +33,7 @@ export function* findCause(engine: Engine, file: CauseSearch): Steps<Cause | nul
   const answerMs = engine.look.longestAnswerMs(played.end.world);
   const all = candidatesOf(run, measure, answerMs, engine.look);
   const present = all
-    .filter(({ priority }) => priority !== 'lack')
+    .filter(({ priority }) => priority !== 'missingPart')
     .toSorted((a, b) => b.fromUs - a.fromUs)
     .slice(0, file.trials);
   const needless: Candidate[] = [];
@@ -45,7 +45,8 @@ export function* findCause(engine: Engine, file: CauseSearch): Steps<Cause | nul
   const chain = core.toReversed().map(({ element }) => element);
   for (const priority of CAUSE_PRIORITY.slice(0, CAUSE_PRIORITY.indexOf('loss'))) {
     const found = core.filter((one) => one.priority === priority);
-    const named = priority === 'relation' || priority === 'manner' ? found.slice(0, 1) : found;
+    const named =
+      priority === 'shortTimeout' || priority === 'actionOption' ? found.slice(0, 1) : found;
     if (named.length > 0) return { named: named.map(({ element }) => element), chain };
   }
   return (
@@ -72,7 +73,9 @@ function* findMissingPart(
   );
   if (lost.length > 1 && exceedsFaultTolerance(file.run.setup.processes, lost))
     return { named: chain, chain };
-  for (const one of all.filter(({ priority }) => priority === 'lack').slice(0, file.trials)) {
+  for (const one of all
+    .filter(({ priority }) => priority === 'missingPart')
+    .slice(0, file.trials)) {
     const with_ = yield* measureWithout(engine, file, [one]);
     if (with_ !== null && isPrevented(file.measure, with_, file.symptom))
       return { named: [one.element], chain };

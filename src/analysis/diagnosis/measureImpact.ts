@@ -85,7 +85,7 @@ export function amountOf(measure: Impact, { kind, node, amount }: Symptom): numb
       return measure.writes.lost + measure.writes.atRisk;
     case 'replaced':
       return measure.replaced.includes(node) ? 1 : 0;
-    case 'uncopied':
+    case 'unreplicated':
       return measure.unlinkedReplicas.length;
     case 'orphaned':
       return measure.orphaned.includes(node) ? 1 : 0;
@@ -122,7 +122,7 @@ export function symptomsIn(measure: Impact): readonly Symptom[] {
     }),
     ...measure.openSlots.map((slot) => symptomOf('open', slot)),
     ...(unlinkedReplicas.length > 0
-      ? [symptomOf('uncopied', unlinkedReplicas.length, unlinkedReplicas[0])]
+      ? [symptomOf('unreplicated', unlinkedReplicas.length, unlinkedReplicas[0])]
       : []),
     ...(['lost', 'atRisk'] as const).flatMap((kind) =>
       isUnusual(writes[kind]) ? [symptomOf(kind, writes[kind])] : [],

@@ -34,10 +34,10 @@ export function missingParts({ setup, inputs, since }: WhatIfRun): readonly Cand
   return [...(canGrow ? parts(setup) : []), ...protections(setup, isCluster)];
 }
 
-function lack(element: CauseFactor, change: (setup: RunSetup) => RunSetup): Candidate {
+function missingPart(element: CauseFactor, change: (setup: RunSetup) => RunSetup): Candidate {
   return {
     element,
-    priority: 'lack',
+    priority: 'missingPart',
     fromUs: 0,
     change: (run) => ({ ...run, setup: change(run.setup) }),
   };
@@ -47,7 +47,7 @@ function protections(setup: RunSetup, isCluster: boolean): readonly Candidate[] 
   return PROTECTIONS.filter(
     ([name, value]) => setup.config[name] !== value && (isCluster || !name.startsWith('cluster-')),
   ).map(([name, value]) =>
-    lack({ kind: 'unset', name, value }, (one) => {
+    missingPart({ kind: 'unset', name, value }, (one) => {
       const next = withSetting(one, name, value);
       // `min-replicas-to-write` counts only the replicas whose lag is within `min-replicas-max-lag`
       // seconds, so set that too.
@@ -73,13 +73,17 @@ function parts(setup: RunSetup): readonly Candidate[] {
   return [
     ...(last === undefined || heads.length >= 3
       ? []
-      : [lack({ kind: 'lacking', what: 'master' }, (one) => withMaster(one, last))]),
+      : [missingPart({ kind: 'lacking', what: 'master' }, (one) => withMaster(one, last))]),
     ...(heads.length === 0
       ? []
-      : [lack({ kind: 'lacking', what: 'replica' }, (one) => withReplicas(one, heads))]),
+      : [missingPart({ kind: 'lacking', what: 'replica' }, (one) => withReplicas(one, heads))]),
     ...(sentinel === undefined
       ? []
-      : [lack({ kind: 'lacking', what: 'sentinel' }, (one) => withProcess(one, sentinel, 0))]),
+      : [
+          missingPart({ kind: 'lacking', what: 'sentinel' }, (one) =>
+            withProcess(one, sentinel, 0),
+          ),
+        ]),
   ];
 }
 

@@ -134,7 +134,7 @@ function set(name: string, value: string, { servers }: Scene): readonly Proposal
 /** Proposes remedies that undo one contributing factor of the root cause. */
 function remediesFor(element: CauseFactor, scene: Scene): readonly Proposal[] {
   switch (element.kind) {
-    case 'impatience':
+    case 'shortTimeout':
       return longerTimeouts(element, scene);
     case 'unlike':
       return [alignDirectives(element.names, scene)];
@@ -171,7 +171,7 @@ function alignDirectives(names: readonly string[], { setup, servers }: Scene): P
 const TIMEOUTS_MS = [1_000, 2_000, 5_000, 15_000, 60_000];
 
 function longerTimeouts(
-  { setting, answerMs }: Extract<CauseFactor, { readonly kind: 'impatience' }>,
+  { setting, answerMs }: Extract<CauseFactor, { readonly kind: 'shortTimeout' }>,
   scene: Scene,
 ): readonly Proposal[] {
   const values = TIMEOUTS_MS.filter((ms) => ms > answerMs * 2).slice(0, 3);

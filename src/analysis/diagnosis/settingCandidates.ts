@@ -47,7 +47,7 @@ export function settingCandidates(
 ): readonly Candidate[] {
   const tooShort = shortTimeoutCandidates(setup, answerMs);
   const isTooShort = (name: string): boolean =>
-    tooShort.some(({ element }) => element.kind === 'impatience' && element.setting === name);
+    tooShort.some(({ element }) => element.kind === 'shortTimeout' && element.setting === name);
   return [
     ...ownValues(setup, measure, look).filter(
       ({ element }) => element.kind !== 'setting' || !isTooShort(element.name),
@@ -161,7 +161,7 @@ function shortTimeoutCandidates(setup: RunSetup, answerMs: number): readonly Can
     // Sentinel.
     answerMs * 2 <= valueMs
       ? []
-      : [changing({ kind: 'impatience', setting, valueMs, answerMs }, 'relation', change)];
+      : [changing({ kind: 'shortTimeout', setting, valueMs, answerMs }, 'shortTimeout', change)];
   const isCluster = hasSlots(setup);
   const { sentinels } = countSentinels(setup.processes);
   return [

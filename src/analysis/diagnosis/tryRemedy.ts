@@ -76,7 +76,7 @@ function isEnded(
     case 'lost':
     case 'atRisk':
       return brings > symptom.amount * RECOVERED_FRACTION_MIN;
-    case 'uncopied':
+    case 'unreplicated':
       return unlinkedReplicas.length < symptom.amount;
     // No remedy undoes a completed failover or changes an external client's behaviour.
     case 'replaced':

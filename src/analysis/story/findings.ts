@@ -19,13 +19,13 @@ const SELF_EXPLANATORY: ReadonlySet<StoryCode | null> = new Set<StoryCode>([
   'apart',
   'noReplica',
   'alone',
-  'neverCopied',
+  'neverSynced',
   'barred',
-  'barredReplica',
+  'noEligibleReplica',
   'costly',
   'serverDown',
-  'copiedDown',
-  'emptyHeir',
+  'downWithReplica',
+  'downWithoutReplica',
   'slotlessDown',
 ]);
 

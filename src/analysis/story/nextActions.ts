@@ -24,7 +24,7 @@ export function suggestionsOf(
   // stuck in migration, suggest opening the panel that repairs it.
   if (move?.code === 'moving') return why;
   if (move !== null) return [...why, { action: 'openSlot', node: -1 }];
-  if (isMisled(facts)) return why;
+  if (isViewWrong(facts)) return why;
   const missing = missingOf(facts, failover);
   const next = repair(facts, failover) ?? (areClientsFailing(facts) ? null : nextFault(facts));
   return [...why, ...[missing, next].filter((offer) => offer !== null)];
@@ -34,7 +34,7 @@ export function suggestionsOf(
  * Whether nodes wrongly consider their peers down, because a timeout is too short or the peers'
  * addresses are outdated. In these cases only the diagnosis can find a remedy.
  */
-function isMisled({ summary }: StoryFacts): boolean {
+function isViewWrong({ summary }: StoryFacts): boolean {
   return summary.causes.some(({ id, stops }) => stops === 'trust' || id === 'peersMoved');
 }
 

@@ -5,7 +5,7 @@ import type { RunOutcome, SharedNote } from '../../protocol/RunOutcome.ts';
 
 export interface OutcomeChange {
   readonly what: 'masters' | 'acked' | 'lost';
-  readonly told: string;
+  readonly expected: string;
   readonly found: string;
 }
 
@@ -17,26 +17,26 @@ export type ReplayDifference = 'none' | 'differs' | 'mayDiffer';
  */
 export function replayDifferenceOf(note: SharedNote, engineVersion: number): ReplayDifference {
   if (note.isSameState) return 'none';
-  if (note.told === null) return note.engineVersion === engineVersion ? 'none' : 'mayDiffer';
-  return JSON.stringify(note.told) === JSON.stringify(note.found) ? 'none' : 'differs';
+  if (note.expected === null) return note.engineVersion === engineVersion ? 'none' : 'mayDiffer';
+  return JSON.stringify(note.expected) === JSON.stringify(note.found) ? 'none' : 'differs';
 }
 
 /** @param nameOf returns a node's name from its index */
 export function outcomeChanges(
-  told: RunOutcome,
+  expected: RunOutcome,
   found: RunOutcome,
   nameOf: (node: number) => string,
 ): readonly OutcomeChange[] {
   const changes: readonly OutcomeChange[] = [
     {
       what: 'masters',
-      told: formatMasters(told, found, nameOf),
-      found: formatMasters(found, told, nameOf),
+      expected: formatMasters(expected, found, nameOf),
+      found: formatMasters(found, expected, nameOf),
     },
-    { what: 'acked', told: String(told.acked), found: String(found.acked) },
-    { what: 'lost', told: String(told.lost), found: String(found.lost) },
+    { what: 'acked', expected: String(expected.acked), found: String(found.acked) },
+    { what: 'lost', expected: String(expected.lost), found: String(found.lost) },
   ];
-  return changes.filter((change) => change.told !== change.found);
+  return changes.filter((change) => change.expected !== change.found);
 }
 
 /**

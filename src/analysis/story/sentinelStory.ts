@@ -13,11 +13,11 @@ export type SentinelCode =
   | 'retrying'
   | 'costly'
   | 'barred'
-  | 'barredReplica'
-  | 'misjudged'
+  | 'noEligibleReplica'
+  | 'wronglyDown'
   | 'stale'
   | 'replacedRefusing'
-  | 'hasty'
+  | 'needlessFailover'
   | 'promoted';
 
 /**
@@ -48,8 +48,8 @@ export function sentinelCode(
     case 'retry':
       return 'retrying';
     case 'blocked':
-      if (waitingFor?.block === 'noAuthPass' && isUp(master?.state ?? -1)) return 'misjudged';
-      return waitingFor?.block === 'noGoodReplica' ? 'barredReplica' : 'barred';
+      if (waitingFor?.block === 'noAuthPass' && isUp(master?.state ?? -1)) return 'wronglyDown';
+      return waitingFor?.block === 'noGoodReplica' ? 'noEligibleReplica' : 'barred';
   }
 }
 
@@ -63,7 +63,7 @@ function codeOfEnd(
   isRefusing: boolean,
 ): SentinelCode | null {
   if (outcome !== 'won') return null;
-  if (needlessCause !== null) return 'hasty';
+  if (needlessCause !== null) return 'needlessFailover';
   if (master !== undefined && master.isMaster && !isOut(master.state))
     return isRefusing ? 'replacedRefusing' : 'stale';
   const isAway = master === undefined || master.isMaster;

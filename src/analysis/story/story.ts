@@ -107,8 +107,8 @@ export function chooseStory(facts: StoryFacts): Story {
         activeCauseTopic(facts, last) ??
         moving(facts))) ??
     aboutFailover(facts, last);
-  // The `neverCopied` headline is too long to be followed by the extra "cluster is down" sentence.
-  const isLong = topic.code === 'neverCopied';
+  // The `neverSynced` headline is too long to be followed by the extra "cluster is down" sentence.
+  const isLong = topic.code === 'neverSynced';
   const isCurrentTopic = isWaiting && topic.failover === last;
   const areAllMastersRejecting = isCurrentTopic && !isLong && isClusterDown(facts.nodes);
   const isPartlyUnserved = REASSURING.has(topic.code) && hasUnservedKeys(facts);
@@ -139,7 +139,7 @@ function clusterWideTopic({ summary, nodes }: StoryFacts): Topic | null {
   // If the response time exceeds down-after-milliseconds, a Sentinel always times out. If it is
   // below that value, the Sentinel times out only occasionally, when it happens to be reconnecting.
   const isSure = cause?.id !== 'downAfterTooShort' || cause.have > cause.need;
-  if (cause !== undefined) return { cause, code: isSure ? 'mistrusted' : 'impatient' };
+  if (cause !== undefined) return { cause, code: isSure ? 'wronglyFailed' : 'timeoutTooShort' };
   const isGone = summary.causes.some(({ id }) => id === 'filesGone');
   return isGone && nodes.every(({ slots }) => slots === 0) ? { code: 'dissolved' } : null;
 }
@@ -159,7 +159,7 @@ function aboutFailover(facts: StoryFacts, failover: FailoverPhases | null): Topi
     return { failover, outageUs, code, node, cause: code === 'replacedRefusing' ? cause : null };
   }
   const node = slotlessMaster(facts);
-  if (node >= 0) return { node, code: isServed(facts.nodes) ? 'slotless' : 'forgetful' };
+  if (node >= 0) return { node, code: isServed(facts.nodes) ? 'slotless' : 'slotsLost' };
   const isWhole = facts.nodes.every(({ state }) => isUp(state));
   if (!facts.wasBroken || !isWhole) return {};
   if (isAnyClientRejected(facts)) return { code: 'unsettled' };
@@ -208,11 +208,14 @@ function minorEventTopic(facts: StoryFacts, last: FailoverPhases | null): Topic 
     const master = nodes[node]?.master ?? -1;
     if (writeRejectionOf(facts, master) !== null) return null;
     if (isServing(facts, master)) return { node, code: 'replicaDown' };
-    return activeCauseTopic(facts, last) ?? { node, code: 'copyGone' };
+    return activeCauseTopic(facts, last) ?? { node, code: 'replicaGone' };
   }
   if (isCluster) return { node, code: 'slotlessDown' };
   if (replicaOf(nodes, node) < 0) return { node, code: 'serverDown' };
-  return { node, code: syncedReplicaOf(nodes, node) < 0 ? 'emptyHeir' : 'copiedDown' };
+  return {
+    node,
+    code: syncedReplicaOf(nodes, node) < 0 ? 'downWithoutReplica' : 'downWithReplica',
+  };
 }
 
 function withoutSentinel(facts: StoryFacts, last: FailoverPhases | null, node: NodeIndex): Topic {
@@ -253,19 +256,19 @@ function activeCauseTopic({ summary }: StoryFacts, last: FailoverPhases | null):
       !(isPropagating && (id === 'slotsUncovered' || id === 'inMinority')),
   );
   if (cause === undefined) return null;
-  if (cause.id === 'filesGone') return { node: cause.nodes[0] ?? -1, code: 'forgetful' };
+  if (cause.id === 'filesGone') return { node: cause.nodes[0] ?? -1, code: 'slotsLost' };
   return { cause, code: CAUSE_CODES[cause.stops] };
 }
 
 const CAUSE_CODES = {
-  trust: 'mistrusted',
+  trust: 'wronglyFailed',
   write: 'refusesWrites',
   redirect: 'misdirected',
   program: 'notServed',
   sync: 'outOfSync',
 } as const;
 
-const FORMING = { meet: 'unacquainted', slots: 'homeless', replicas: 'uncopied' } as const;
+const FORMING = { meet: 'notJoined', slots: 'noSlotsYet', replicas: 'unreplicated' } as const;
 
 /**
  * CLUSTER REPLICATE fails until a node has learned of its master through gossip, so check whether
@@ -333,6 +336,6 @@ function codeOfWait(
   if (kind === 'agreement') return faultKind === 'node.busy' ? 'suspectedBusy' : 'suspected';
   if (kind === 'schedule') return 'failed';
   if (kind === 'votes' && isRefused) return 'votesRefused';
-  if (kind === 'blocked' && waitingFor?.syncProblem) return 'neverCopied';
+  if (kind === 'blocked' && waitingFor?.syncProblem) return 'neverSynced';
   return kind;
 }

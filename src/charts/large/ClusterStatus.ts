@@ -36,7 +36,7 @@ export type StuckReason =
   | 'noReplica' // No replica is running.
   | 'apart' // The master's replicas are partitioned from the majority.
   | 'noMajority' // No node can reach a majority of the voting masters or Sentinels.
-  | 'unfit' // The master's replicas have no data, have stale data or are not allowed to fail over.
+  | 'ineligible' // The master's replicas have no data, have stale data or are not allowed to fail over.
   | 'unwatched' // The deployment uses neither Cluster nor Sentinel.
   | 'forgotten'; // The master restarted without its files, and no node claims its slots.
 

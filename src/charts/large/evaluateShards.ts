@@ -78,10 +78,10 @@ function whyStuck(
   if (reachable.length === 0) return 'apart';
   const failover = failovers.get(master);
   const wait = failover?.waitingFor;
-  if (failover?.by === 'sentinels') return wait?.kind === 'blocked' ? 'unfit' : null;
-  const isMisled = wait?.kind === 'blocked' && wait.block === 'masterTakenForReplica';
+  if (failover?.by === 'sentinels') return wait?.kind === 'blocked' ? 'ineligible' : null;
+  const isViewWrong = wait?.kind === 'blocked' && wait.block === 'masterTakenForReplica';
   const isBarred = reachable.every((node) => nodes.read(node, NodeField.isBarred) === 1);
-  return isMisled || isBarred ? 'unfit' : null;
+  return isViewWrong || isBarred ? 'ineligible' : null;
 }
 
 /**

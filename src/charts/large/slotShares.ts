@@ -32,12 +32,12 @@ const UNEVEN_SHARE = 0.25;
  *   difference first
  */
 export function unevenShards(shards: readonly ShardStatus[]): {
-  readonly usual: number;
+  readonly typical: number;
   readonly uneven: readonly ShardStatus[];
 } {
   const typical =
     shards.map(({ slots }) => slots).toSorted((a, b) => a - b)[shards.length >> 1] ?? 0;
   const offBy = ({ slots }: ShardStatus): number => Math.abs(slots - typical);
   const uneven = shards.filter((shard) => offBy(shard) > Math.max(1, typical * UNEVEN_SHARE));
-  return { usual: typical, uneven: uneven.toSorted((a, b) => offBy(b) - offBy(a)) };
+  return { typical: typical, uneven: uneven.toSorted((a, b) => offBy(b) - offBy(a)) };
 }

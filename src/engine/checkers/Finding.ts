@@ -39,12 +39,12 @@ export type ExceptionName =
    * A master's node ID ceased to exist before a partitioned node learned which slots that master
    * owned. The partitioned node never finds out, because nodes announce only their own slots.
    */
-  | 'unheardOwner'
+  | 'unannouncedOwner'
   /**
    * Two masters took the same epoch without a vote, through a takeover or a slot import, and have
    * not communicated since. The first master to detect the collision will take a greater epoch.
    */
-  | 'unheardEpoch'
+  | 'unannouncedEpoch'
   /**
    * A replica still replicates from its master's old address, although it has learned the new one.
    */
@@ -88,11 +88,11 @@ export type ExceptionName =
    * A Sentinel lost its configuration file, forgot its vote, and has therefore voted twice in one
    * epoch.
    */
-  | 'forgetfulSentinel'
+  | 'sentinelLostVote'
   /**
    * A Sentinel that has not yet discovered most other Sentinels treats a minority as a majority.
    */
-  | 'unacquaintedSentinel'
+  | 'undiscoveredSentinel'
   /**
    * A replica that no Sentinel has discovered keeps its old master. Sentinels discover replicas
    * only through a master's INFO.

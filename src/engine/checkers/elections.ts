@@ -22,11 +22,11 @@ export function checkElections(
    * Sentinels.
    */
   const isFew = ({ needed }: TraceEvent['facts']): boolean => Number(needed) * 2 <= sentinels;
-  const findingOf = (isUnacquainted: boolean, detail: string): Finding =>
-    isUnacquainted
-      ? excepted('sentinels', 'unacquaintedSentinel', detail)
+  const findingOf = (hasNotJoined: boolean, detail: string): Finding =>
+    hasNotJoined
+      ? excepted('sentinels', 'undiscoveredSentinel', detail)
       : losesFiles
-        ? excepted('sentinels', 'forgetfulSentinel', detail)
+        ? excepted('sentinels', 'sentinelLostVote', detail)
         : broken('sentinels', detail);
   const sentinelEvents = events.filter(({ kind }) => kind === 'sentinel.event');
   const elected = sentinelEvents.filter(

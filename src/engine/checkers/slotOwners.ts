@@ -35,7 +35,7 @@ export function checkSlotOwners(world: World): Finding[] {
         findings.push(
           knowEachOther
             ? broken('slotOwners', detail)
-            : excepted('slotOwners', 'unheardEpoch', detail),
+            : excepted('slotOwners', 'unannouncedEpoch', detail),
         );
       }
     }

@@ -47,7 +47,9 @@ function checkOwners(world: World, known: readonly Member[]): Finding[] {
       return `${nameOf(world, member.column)} sees ${owner < 0 ? 'no node' : nameOf(world, owner)}`;
     });
     const detail = `slot ${slot}: ${views.join(', ')}`;
-    findings.push(wrong < 0 ? excepted('views', 'unheardOwner', detail) : broken('views', detail));
+    findings.push(
+      wrong < 0 ? excepted('views', 'unannouncedOwner', detail) : broken('views', detail),
+    );
   }
   for (const owner of ownersIn(first)) {
     if (isAlive(world, owner)) continue;

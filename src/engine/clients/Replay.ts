@@ -259,7 +259,7 @@ function onDown(world: World, conn: Connection, reason: DownReason, tags: readon
   requestRefresh(world, endpoint, 0);
   noteError(world, failedCommand(client), reason === 'timeout' || reason === 'connectTimeout');
   client.tries++;
-  writeObserver.current.replayed(world, owner, 'unheard');
+  writeObserver.current.replayed(world, owner, 'unanswered');
   const hasLeft = !endSelecting(client) && (reason === 'closed' || reason === 'timeout');
   if (hasLeft || client.tries >= TRIES_MAX) finish(world, owner);
   else backOff(world, owner);

@@ -152,7 +152,7 @@ function moveTo(world: World, session: ConsoleSession, endpoint: number): void {
   const conn = world.clients.conns[session.conn];
   if (conn !== undefined) {
     releaseConnection(world, world.clients, conn);
-    writeObserver.current.onConsoleResult(world, session.console, 'unheard');
+    writeObserver.current.onConsoleResult(world, session.console, 'unanswered');
   }
   session.conn = -1;
   session.isClosedUnseen = false;
@@ -215,7 +215,7 @@ function onDown(world: World, conn: Connection, reason: DownReason, tags: readon
     session.isListening = false;
     return;
   }
-  writeObserver.current.onConsoleResult(world, session.console, 'unheard');
+  writeObserver.current.onConsoleResult(world, session.console, 'unanswered');
   const { ip, port } = world.clients.endpoints[conn.endpoint] as { ip: string; port: number };
   if (reason === 'closed' || reason === 'timeout')
     print(world, session, 'connection', SERVER_CLOSED);

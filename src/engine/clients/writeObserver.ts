@@ -8,10 +8,10 @@
 import type { World } from '../kernel/World.ts';
 
 /**
- * The outcome of a command as its client sees it. `unheard` means that no reply will arrive,
+ * The outcome of a command as its client sees it. `unanswered` means that no reply will arrive,
  * although the command may have been applied.
  */
-export type ReplayEnd = 'acked' | 'refused' | 'unheard';
+export type ReplayEnd = 'acked' | 'refused' | 'unanswered';
 
 export interface WriteObserver {
   /**

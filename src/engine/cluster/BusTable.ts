@@ -23,7 +23,7 @@ import {
   type Address,
 } from './addresses.ts';
 import type { AddressBook } from './addresses.ts';
-import { Link } from './resting/Link.ts';
+import { Link } from './socketless/Link.ts';
 import type { SlotSets } from './slotSets.ts';
 import { createSlotSets } from './slotSets.ts';
 
@@ -167,7 +167,7 @@ export interface BusTable {
   slaveOf: Int32Array;
   /**
    * Socket of our outbound link to the node, or `NONE`. Values below `NONE` encode an idle link
-   * whose sockets are not simulated; see `resting/Link.ts`.
+   * whose sockets are not simulated; see `socketless/Link.ts`.
    */
   outLink: Int32Array;
   /** Socket of the node's inbound link to us. */

@@ -9,7 +9,7 @@ import type { ServerState } from '../server/ServerState.ts';
 import { NO_ADDRESS } from './addresses.ts';
 import { EMPTY_HEADING, type BusMessage, type Heading, type Suspects } from './message.ts';
 import type { ReportLog } from './ReportLog.ts';
-import type { HeartbeatTemplate } from './resting/HeartbeatRows.ts';
+import type { HeartbeatTemplate } from './socketless/HeartbeatRows.ts';
 
 /** A node that is known only by its address, because its ID has not been received yet. */
 export interface Handshake {

@@ -38,10 +38,10 @@ import { handleManualFailover } from './manualFailover.ts';
 import { redirectGate } from './redirect.ts';
 import { redirectBlockedClients } from './redirectBlocked.ts';
 import { noteOrphans } from './replicaMigration.ts';
-import { releaseAllLinks } from './resting/close.ts';
-import { onHeartbeatRowReady } from './resting/receiveHeartbeatRow.ts';
-import { isLink } from './resting/Link.ts';
-import { noteNetChange } from './resting/unanswered.ts';
+import { releaseAllLinks } from './socketless/close.ts';
+import { onHeartbeatRowReady } from './socketless/receiveHeartbeatRow.ts';
+import { isLink } from './socketless/Link.ts';
+import { noteNetChange } from './socketless/unanswered.ts';
 import { isMaster } from './roles.ts';
 import { captureConfig, loadOrCreate, saveConfigOrDie } from './savedConfig.ts';
 import { flushOutbox } from './send.ts';
@@ -184,7 +184,7 @@ function onAccept(world: World, server: ServerState, socket: number, port: numbe
 function onExit(world: World, server: ServerState, isSilent: boolean): void {
   if (server.cluster === null) return;
   world.nodesConf[server.process] = { shared: captureConfig(world, server) };
-  if (world.resting.isOn) releaseAllLinks(world, server, isSilent);
+  if (world.socketless.isOn) releaseAllLinks(world, server, isSilent);
 }
 
 /**

@@ -29,7 +29,7 @@ import { preferredEndpoint, slotRanges } from './describe.ts';
 import { nodesInOrder } from './dict.ts';
 import { gossipEntriesWanted } from './gossip.ts';
 import { GOSSIP_ENTRY_BYTES, HEADER_BYTES, MESSAGE_NAMES } from './message.ts';
-import { isLink } from './resting/Link.ts';
+import { isLink } from './socketless/Link.ts';
 import { isMaster, masterOf, replicasOf } from './roles.ts';
 import { sendBufferOf } from './sendBuffers.ts';
 import { announcedOffset, isFailed } from './slotsReply.ts';

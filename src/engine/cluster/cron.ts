@@ -41,8 +41,8 @@ import {
 import { handleManualFailover, manualFailoverCheckTimeout } from './manualFailover.ts';
 import { isQuiet } from './quietNode.ts';
 import { handleReplicaMigration } from './replicaMigration.ts';
-import { isLink, linkedUsOf } from './resting/Link.ts';
-import { chargeRefusals } from './resting/unanswered.ts';
+import { isLink, linkedUsOf } from './socketless/Link.ts';
+import { chargeRefusals } from './socketless/unanswered.ts';
 import { attachMaster, isMaster } from './roles.ts';
 import { sendPing } from './send.ts';
 

@@ -14,7 +14,7 @@ import { addressOf, firstCellOf, NONE, NodeFlag, nodeId, NEAR, Near } from './Bu
 import { pongMsOf } from './peerTimes.ts';
 import { clusterOf, type ClusterState } from './ClusterState.ts';
 import { nodesInOrder } from './dict.ts';
-import { isLink } from './resting/Link.ts';
+import { isLink } from './socketless/Link.ts';
 
 const FLAG_TEXT: readonly (readonly [number, string])[] = [
   [NodeFlag.myself, 'myself'],

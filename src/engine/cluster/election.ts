@@ -26,7 +26,7 @@ import { quorum } from './failure.ts';
 import { resetManualFailover } from './manualState.ts';
 import { HEADER_BYTES, MessageFlag, MessageType, type BusMessage } from './message.ts';
 import { traceOwnedSlots } from './ownSlots.ts';
-import { outSocket } from './resting/createSockets.ts';
+import { outSocket } from './socketless/createSockets.ts';
 import { becomeMaster, isMaster, masterOf, replicasOf } from './roles.ts';
 import { broadcastMessage, broadcastPong, buildMessage, sendMessage } from './send.ts';
 import { addSlot, delSlot } from './slots.ts';

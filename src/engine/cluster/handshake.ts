@@ -29,7 +29,7 @@ import { growDict } from './dict.ts';
 import { freeClusterLink } from './links.ts';
 import type { BusMessage } from './message.ts';
 import { recordAddress, updateAddressIfNeeded } from './nodeAddress.ts';
-import { releaseInLink, releaseOutLink } from './resting/close.ts';
+import { releaseInLink, releaseOutLink } from './socketless/close.ts';
 import { nodeRemoveReplica } from './roles.ts';
 import { delSlot } from './slots.ts';
 

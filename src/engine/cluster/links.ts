@@ -30,9 +30,9 @@ import { markPending, touchDue } from './peerTimes.ts';
 import { clusterOf, type Handshake } from './ClusterState.ts';
 import { MessageType } from './message.ts';
 import { endQuiet } from './quietNode.ts';
-import { releaseInLink, releaseOutLink } from './resting/close.ts';
-import { scheduleIdleCheck } from './resting/releaseSockets.ts';
-import { connectWithoutSocket } from './resting/unanswered.ts';
+import { releaseInLink, releaseOutLink } from './socketless/close.ts';
+import { scheduleIdleCheck } from './socketless/releaseSockets.ts';
+import { connectWithoutSocket } from './socketless/unanswered.ts';
 import { isFor, sendHeartbeat } from './send.ts';
 
 /** Starts a non-blocking connect to a known node's recorded address. */
@@ -40,7 +40,7 @@ export function connectToNode(world: World, server: ServerState, column: number)
   const { bus } = world;
   const cell = cellOf(bus, server.process, column);
   server.cpuUs += machineProfile(server.machine).connectUs;
-  const vain = world.resting.isOn ? connectWithoutSocket(world, server, column) : NONE;
+  const vain = world.socketless.isOn ? connectWithoutSocket(world, server, column) : NONE;
   const address = addressOf(bus, server.process, column);
   bus.outLink[cell] = vain === NONE ? openLink(world, server, address, column) : vain;
   clusterOf(server).unlinked--;

@@ -34,7 +34,7 @@ import { sendMFStart } from './send.ts';
 import { delNodeSlots } from './slots.ts';
 import { isInteger64 } from '../keyspace/integers.ts';
 import { optionOf, readInteger } from '../server/table/arguments.ts';
-import { isLink } from './resting/Link.ts';
+import { isLink } from './socketless/Link.ts';
 import { NO_PROVENANCE, replaceProvenance } from '../server/provenance.ts';
 
 const PORT_MAX = 65_535;

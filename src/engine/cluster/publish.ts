@@ -12,7 +12,7 @@ import type { ServerState } from '../server/ServerState.ts';
 import { NONE } from './BusTable.ts';
 import { clusterOf } from './ClusterState.ts';
 import { HEADER_BYTES, MessageType, PUBLISH_BODY_BYTES, type BusMessage } from './message.ts';
-import { outSocket } from './resting/createSockets.ts';
+import { outSocket } from './socketless/createSockets.ts';
 import { masterOf, replicasOf } from './roles.ts';
 import { broadcastMessage, buildMessage, sendMessage } from './send.ts';
 

@@ -40,9 +40,9 @@ import {
 import { headingOf } from './knownHeaders.ts';
 import { isQuiet } from './quietNode.ts';
 import { WIDE, readLink } from './readAhead.ts';
-import { isIdleSocketless } from './resting/Link.ts';
-import { transmitHeartbeatRow, pingSocketless } from './resting/sendHeartbeatRow.ts';
-import { outSocket } from './resting/createSockets.ts';
+import { isIdleSocketless } from './socketless/Link.ts';
+import { transmitHeartbeatRow, pingSocketless } from './socketless/sendHeartbeatRow.ts';
+import { outSocket } from './socketless/createSockets.ts';
 import { keepUnsent, sendUnsent } from './sendBuffers.ts';
 import { claimedSetOf } from './slots.ts';
 
@@ -220,8 +220,8 @@ export function buildHeartbeat(
 export function sendPing(world: World, server: ServerState, column: number): void {
   const { bus } = world;
   const cell = cellOf(bus, server.process, column);
-  const isResting = isIdleSocketless(bus.outLink[cell] as number);
-  if (!isResting || !pingSocketless(world, server, clusterOf(server), column)) {
+  const isSocketless = isIdleSocketless(bus.outLink[cell] as number);
+  if (!isSocketless || !pingSocketless(world, server, clusterOf(server), column)) {
     const link = outSocket(world, server, column);
     if (link === NONE) return;
     if (bus.stride >= WIDE) readLink(world, server, link, column);

@@ -13,8 +13,8 @@ import { updateClusterState } from './clusterStatus.ts';
 import { headingOf, noteKnownHeader } from './knownHeaders.ts';
 import type { Header } from './message.ts';
 import { simulatePongAges } from './simulatePongAges.ts';
-import { Link } from './resting/Link.ts';
-import { outSocket } from './resting/createSockets.ts';
+import { Link } from './socketless/Link.ts';
+import { outSocket } from './socketless/createSockets.ts';
 
 /** The packet header that a cluster node has announced to all other nodes. */
 interface AnnouncedHeader extends Header {
@@ -59,7 +59,7 @@ export function settleBus(
     updateClusterState(world, member);
     for (const other of others) if (other.address !== NONE) noteKnownHeader(world, member, other);
   }
-  if (world.resting.isOn) return;
+  if (world.socketless.isOn) return;
   for (const member of members) for (const { sender } of headers) outSocket(world, member, sender);
 }
 
@@ -96,7 +96,7 @@ function recordAllPeers(
   for (const { place, sender, heading, process, address } of others) {
     const cell = cellOf(bus, server.process, sender);
     const lastSeenMs = nowMs - (ages[place] as number);
-    bus.outLink[cell] = bus.inLink[cell] = Link.resting;
+    bus.outLink[cell] = bus.inLink[cell] = Link.idle;
     bus.flags[cell] =
       ((bus.flags[cell] as number) & ~NodeFlag.excludedFromGossip) |
       (heading.flags & NodeFlag.noFailover);

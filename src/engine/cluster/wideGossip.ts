@@ -61,7 +61,7 @@ export function writeSampledGossip(
   const { faults, stalls, options } = world.net;
   const mayBeLate = faults.length > 0 || stalls.size > 0 || options.sites !== undefined;
   // In a cluster that starts already converged, most heartbeats are sent without simulated sockets
-  // (`resting/writeHeartbeatRow.ts`), and those always keep all gossip entries.
+  // (`socketless/writeHeartbeatRow.ts`), and those always keep all gossip entries.
   const isSettled = world.shared.setup.settled === true;
   const includesAll =
     cluster.movedNodes > 0 || cluster.failTimeMs.size > 0 || mayBeLate || isSettled;

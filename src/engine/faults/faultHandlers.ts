@@ -7,7 +7,7 @@ import { FAULT_ROWS, type FaultInput } from '../../protocol/faults/faults.table.
 import { NEEDS, type Need } from '../../protocol/faults/FaultRow.ts';
 import type { RequestError } from '../../protocol/messages.ts';
 import type { LinkFault, NodeIndex } from '../../protocol/WorldInput.ts';
-import { noteNetChange } from '../cluster/resting/unanswered.ts';
+import { noteNetChange } from '../cluster/socketless/unanswered.ts';
 import { noteConfigBlocks } from '../cluster/savedConfig.ts';
 import { diskOf, wipeFiles } from '../disk/Disk.ts';
 import { losePower } from '../disk/durable.ts';

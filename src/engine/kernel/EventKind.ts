@@ -53,12 +53,12 @@ export const EventKind = {
    * A heartbeat arrives on an idle bus link whose sockets are not simulated. Operands: receiver,
    * sender, the heartbeat's index in `HeartbeatRows`.
    */
-  beatArrive: 19,
+  heartbeatArrive: 19,
   /**
    * A lost heartbeat is retransmitted and can now be delivered. Operand: the heartbeat's index in
    * `HeartbeatRows`.
    */
-  beatRetry: 20,
+  heartbeatRetry: 20,
   /**
    * A bus link's idle check is due, which may release its sockets. Operands: socket, generation, µs
    * waited.

@@ -8,7 +8,7 @@ import { serverAt } from '../kernel/Host.ts';
 import type { World } from '../kernel/World.ts';
 import type { Address } from '../cluster/addresses.ts';
 import { firstCellOf, NONE, NodeFlag, type Identity } from '../cluster/BusTable.ts';
-import { isEstablished } from '../cluster/resting/Link.ts';
+import { isEstablished } from '../cluster/socketless/Link.ts';
 import { clusterAt, columnAt, nodeCountOf } from '../topology/identity.ts';
 
 /**

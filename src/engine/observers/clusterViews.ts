@@ -4,7 +4,7 @@
  */
 import { isSentinel } from '../../protocol/deployment.ts';
 import type { World } from '../kernel/World.ts';
-import { isEstablished } from '../cluster/resting/Link.ts';
+import { isEstablished } from '../cluster/socketless/Link.ts';
 import { isLinkUp } from '../replication/role.ts';
 import {
   firstCellOf,

@@ -57,9 +57,9 @@ function exposureOf(
   // seconds as long as the master is reachable.
   if (obstacle !== null && obstacle.block !== 'sentinelsStrange')
     return { ...about, ...consentOf(obstacle) };
-  const { unfit, hasNoCandidate } = ineligibleReplicas(world, master, view);
-  if (unfit.length === 0 && view.replicas.length === 0) return { ...about, id: 'noReplica' };
-  const [first] = unfit.toSorted((a, b) => a.node - b.node);
+  const { ineligible, hasNoCandidate } = ineligibleReplicas(world, master, view);
+  if (ineligible.length === 0 && view.replicas.length === 0) return { ...about, id: 'noReplica' };
+  const [first] = ineligible.toSorted((a, b) => a.node - b.node);
   if (!hasNoCandidate || first === undefined) return null;
   return { ...about, id: first.reason, node: first.node };
 }

@@ -6,7 +6,7 @@
  * network's own counters, which never change for a completed second.
  */
 import { FlowField, PacketKind } from '../../protocol/Frame.ts';
-import { readSentKey } from '../cluster/resting/SocketlessLinks.ts';
+import { readSentKey } from '../cluster/socketless/SocketlessLinks.ts';
 import type { World } from '../kernel/World.ts';
 import { ConnState, type Network, SOCKET_FIELDS, SocketField } from '../network/Network.ts';
 import { SocketRole } from '../server/Extension.ts';
@@ -58,8 +58,8 @@ function countFlows(world: World, second: number, separateMax: number): FlowList
     const key = keyOf(endOf(world, socket), endOf(world, socket ^ 1), kindOf(world, socket));
     rates.set(key, (rates.get(key) ?? 0) + rate);
   }
-  const { resting } = world;
-  const bare = [resting.sent, resting.sentBefore].find((sent) => sent.second === second - 1);
+  const { socketless } = world;
+  const bare = [socketless.sent, socketless.sentBefore].find((sent) => sent.second === second - 1);
   total += bare?.count ?? 0;
   for (const sent of bare?.keys.subarray(0, bare.count) ?? []) {
     if (rates.size >= separateMax) break;

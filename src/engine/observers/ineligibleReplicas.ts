@@ -16,7 +16,7 @@ import { isAlive, masterNodeOf, everyNode } from '../topology/identity.ts';
 const TRANSIENT_CAUSES: ReadonlySet<PromotionCause> = new Set(['disconnected', 'oldInfo']);
 
 export interface Ineligibility {
-  readonly unfit: readonly IneligibleReplica[];
+  readonly ineligible: readonly IneligibleReplica[];
   /** Whether no replica remains that could be promoted soon. */
   readonly hasNoCandidate: boolean;
 }
@@ -26,18 +26,18 @@ export function ineligibleReplicas(
   master: NodeIndex,
   view: SentinelView,
 ): Ineligibility {
-  const known = view.replicas.flatMap(({ node, unfit: reason }) =>
+  const known = view.replicas.flatMap(({ node, ineligible: reason }) =>
     reason === null ? [] : [{ node, reason }],
   );
   const strangers = followersOf(world, master)
     .filter((node) => view.replicas.every((replica) => replica.node !== node))
     .map((node) => ({ node, reason: 'notKnown' as const }));
-  const unfit = [...known, ...strangers];
+  const ineligible = [...known, ...strangers];
   const hasNoCandidate =
     known.length === view.replicas.length &&
-    unfit.length > 0 &&
+    ineligible.length > 0 &&
     !known.some(({ reason }) => TRANSIENT_CAUSES.has(reason));
-  return { unfit, hasNoCandidate };
+  return { ineligible, hasNoCandidate };
 }
 
 /** Running processes that are configured to replicate from this master. */

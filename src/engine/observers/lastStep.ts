@@ -10,7 +10,7 @@ import { isBetweenNodes } from './packets.ts';
  */
 export function wasStep(world: World, by: 'message' | 'tick'): boolean {
   const { kind, a } = world.wheel;
-  if (kind === EventKind.beatArrive) return by === 'message' || ranCron(world, a);
+  if (kind === EventKind.heartbeatArrive) return by === 'message' || ranCron(world, a);
   if (by === 'message') return kind === EventKind.netArrive && isBetweenNodes(world, a);
   if (kind === EventKind.processWake || kind === EventKind.serverTimer) return ranCron(world, a);
   return (

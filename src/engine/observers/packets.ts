@@ -4,14 +4,14 @@ import { SOCKET_FIELDS, SocketField } from '../network/Network.ts';
 import { CLIENT_END, PacketField, PacketKind } from '../../protocol/Frame.ts';
 import { processOf } from '../cluster/BusTable.ts';
 import { MessageType } from '../cluster/message.ts';
-import { firstFailedIn } from '../cluster/resting/expandGossip.ts';
+import { firstFailedIn } from '../cluster/socketless/expandGossip.ts';
 import {
   HeartbeatField,
   HEARTBEAT_TIMES,
   HEARTBEAT_FIELDS,
   HeartbeatTime,
   HeartbeatStage,
-} from '../cluster/resting/HeartbeatRows.ts';
+} from '../cluster/socketless/HeartbeatRows.ts';
 import { EventKind } from '../kernel/EventKind.ts';
 import type { World } from '../kernel/World.ts';
 import { SocketRole } from '../server/Extension.ts';
@@ -40,7 +40,7 @@ export function packetsInFlight(world: World): PacketList {
   let next = -1;
   let nextUs = Infinity;
   world.wheel.forEach((time, kind, a, b, c) => {
-    const isHeartbeat = kind === EventKind.beatArrive;
+    const isHeartbeat = kind === EventKind.heartbeatArrive;
     if ((kind !== EventKind.netArrive && !isHeartbeat) || count >= PACKETS_MAX) return;
     if (!(isHeartbeat ? writeHeartbeatPacket : writePacket)(world, count, time, a, b, c)) return;
     if (time < nextUs && (isHeartbeat || isBetweenNodes(world, a))) {
@@ -59,7 +59,7 @@ export function packetsInFlight(world: World): PacketList {
 export function nextArrivalUs(world: World): number {
   let next = Infinity;
   world.wheel.forEach((time, kind, socket, generation) => {
-    if (kind === EventKind.beatArrive && time < next) next = time;
+    if (kind === EventKind.heartbeatArrive && time < next) next = time;
     if (kind !== EventKind.netArrive || time >= next) return;
     if (isOpen(world, socket, generation) && isBetweenNodes(world, socket)) next = time;
   });
@@ -120,7 +120,7 @@ function writeHeartbeatPacket(
   from: number,
   beat: number,
 ): boolean {
-  const { beats } = world.resting;
+  const { beats } = world.socketless;
   const word = (name: number): number => beats.words[beat * HEARTBEAT_FIELDS + name] as number;
   if (beats.stageOf(beat) === HeartbeatStage.woken) {
     const [socket, generation] = [word(HeartbeatField.socket), word(HeartbeatField.generation)];

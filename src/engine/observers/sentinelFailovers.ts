@@ -157,7 +157,7 @@ function flappingCauseOf(
     won !== null &&
     fault.kind === 'sentinel.event' &&
     fault.facts['event'] === '+sdown'
-    ? 'hastySentinels'
+    ? 'downAfterBelowReconnect'
     : null;
 }
 

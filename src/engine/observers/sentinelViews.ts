@@ -7,7 +7,7 @@ import { hostOf, whenWallShows } from '../kernel/Host.ts';
 import type { World } from '../kernel/World.ts';
 import { getCurrentMasterAddress, nodeAt } from '../sentinel/addresses.ts';
 import { silenceOf } from '../sentinel/down.ts';
-import { unfitness } from '../sentinel/selectReplica.ts';
+import { whyIneligible } from '../sentinel/selectReplica.ts';
 import { electionTimeoutMs, votesFor, votesNeeded } from '../sentinel/votes.ts';
 import {
   Flag,
@@ -59,7 +59,7 @@ function viewOf(me: Sentinel, master: Master): SentinelView {
     replicas: master.replicas.map((replica): ReplicaView => ({
       node: nodeAt(world, replica),
       isDown: has(replica, Flag.sDown),
-      unfit: unfitness(me, master, replica),
+      ineligible: whyIneligible(me, master, replica),
       priority: replica.slavePriority,
       offset: replica.slaveReplOffset,
     })),

@@ -33,7 +33,7 @@ const NOTHING: Omit<SentinelWait, 'kind'> = {
   need: 0,
   untilUs: NEVER,
   keys: 0,
-  unfit: [],
+  ineligible: [],
 };
 
 type Facts = Partial<Omit<SentinelWait, 'kind' | 'block'>>;
@@ -67,11 +67,11 @@ export function sentinelWait(
   // the replicas.
   const tried = there.find(({ node }) => node === one.tries.at(-1)?.sentinel);
   const view = leader ?? tried ?? best.view;
-  const unfit =
+  const ineligible =
     leader === undefined
       ? missingToAll(world, one, view, there)
       : replicasMissing(world, one, leader);
-  const found = obstacle ?? unfit ?? normalWait(world, there);
+  const found = obstacle ?? ineligible ?? normalWait(world, there);
   return BYPASSED_BY_MANUAL_FAILOVER.has(found.block)
     ? { ...found, ...unsyncedCandidate(world, view) }
     : found;
@@ -92,8 +92,8 @@ const BYPASSED_BY_MANUAL_FAILOVER: ReadonlySet<SentinelWait['block']> = new Set(
  * manual failover would lose the data.
  */
 function unsyncedCandidate(world: World, { replicas }: SentinelView): Partial<SentinelWait> {
-  const candidates = replicas.flatMap(({ node, unfit }) => {
-    const server = unfit === null && isAlive(world, node) ? world.servers[node] : null;
+  const candidates = replicas.flatMap(({ node, ineligible }) => {
+    const server = ineligible === null && isAlive(world, node) ? world.servers[node] : null;
     return server ? [server] : [];
   });
   const [first] = candidates;
@@ -184,13 +184,13 @@ function missingToAll(
 
 /** Reports that no replica can be promoted, or returns null if one can be promoted now or soon. */
 function replicasMissing(world: World, one: SentinelCase, view: SentinelView): SentinelWait | null {
-  const { unfit, hasNoCandidate } = ineligibleReplicas(world, one.master, view);
+  const { ineligible, hasNoCandidate } = ineligibleReplicas(world, one.master, view);
   const last = one.tries.at(-1);
   const hasFailed = last !== undefined && abortOf(last) === 'no-good-slave';
-  if (unfit.length === 0 && view.replicas.length === 0) return blocked('noReplica', {});
-  const isStuck = hasNoCandidate || (hasFailed && unfit.length >= view.replicas.length);
+  if (ineligible.length === 0 && view.replicas.length === 0) return blocked('noReplica', {});
+  const isStuck = hasNoCandidate || (hasFailed && ineligible.length >= view.replicas.length);
   const { node: sentinel, nextTryUs: untilUs } = view;
-  return isStuck ? blocked('noGoodReplica', { sentinel, untilUs, unfit }) : null;
+  return isStuck ? blocked('noGoodReplica', { sentinel, untilUs, ineligible }) : null;
 }
 
 /** Describes the step that a failover is waiting for when nothing is blocking it. */

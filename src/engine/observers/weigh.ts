@@ -40,7 +40,7 @@ export interface WorldWeight {
 export function estimateWorldSize(world: World): WorldWeight {
   const tables =
     tableBytes(world.bus) +
-    tableBytes(world.resting.beats) +
+    tableBytes(world.socketless.beats) +
     tableBytes(world.net) +
     world.net.segUsed * BYTES_PER_SEGMENT;
   let keys = 0;

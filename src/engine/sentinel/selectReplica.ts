@@ -10,14 +10,18 @@ import { Flag, has, nowMs, type Master, type Replica, type Sentinel } from './Se
 
 /** Source: sentinel.c, sentinelSelectSlave. */
 export function selectReplica(me: Sentinel, master: Master): Replica | null {
-  const fit = master.replicas.filter((replica) => unfitness(me, master, replica) === null);
+  const fit = master.replicas.filter((replica) => whyIneligible(me, master, replica) === null);
   return fit.toSorted(compareReplicasForPromotion)[0] ?? null;
 }
 
 const PERIODS_OF_SILENCE = 5;
 
 /** The first reason, in Redis's order, why a replica cannot be promoted; null if it can. */
-export function unfitness(me: Sentinel, master: Master, replica: Replica): IneligibleReason | null {
+export function whyIneligible(
+  me: Sentinel,
+  master: Master,
+  replica: Replica,
+): IneligibleReason | null {
   const { pingPeriod, infoPeriod } = me.state.periods;
   const now = nowMs(me);
   const isMasterDown = has(master, Flag.sDown);

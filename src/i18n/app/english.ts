@@ -30,9 +30,9 @@ export const english = {
     'This run was shared from an earlier version, so the results may differ from the original.',
   sharedDropped: 'These settings are not supported here and were ignored: {{names}}.',
   sharedDiffers: 'The result differs from the run that was shared: {{changes}}.',
-  shared_masters: 'master {{found}} instead of {{told}}',
-  shared_acked: '{{found}} acknowledged writes instead of {{told}}',
-  shared_lost: '{{found}} lost instead of {{told}}',
+  shared_masters: 'master {{found}} instead of {{expected}}',
+  shared_acked: '{{found}} acknowledged writes instead of {{expected}}',
+  shared_lost: '{{found}} lost instead of {{expected}}',
   linkDetails: 'Details: {{text}}',
   partsMissing:
     'Some panels or dialogs could not be loaded, but the rest of the page works. If trying again does not help, reload the page.',

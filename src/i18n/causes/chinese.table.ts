@@ -20,7 +20,7 @@ export const CHINESE_CAUSES: Words = {
     why: '它被配置成了自己的副本',
     advice: { do: '在 {{node}} 上用 REPLICAOF 指定另一个主节点。', loses: null },
   },
-  nobodyThere: {
+  nothingListens: {
     why: '它配置的主节点地址上没有服务器',
     advice: { do: '在 {{node}} 上执行 REPLICAOF，指定正确的主机和端口。', loses: null },
   },
@@ -275,7 +275,7 @@ export const CHINESE_CAUSES: Words = {
       loses: BY_HAND.loses,
     },
   },
-  hastySentinels: {
+  downAfterBelowReconnect: {
     why: '主节点 {{age}} 无响应，哨兵就判定它下线；但哨兵每秒只尝试连接一次，连上新主节点可能需要更久',
     advice: {
       do: '在每个哨兵上执行 SENTINEL SET {{name}} down-after-milliseconds，设为 1000 或更大。',

@@ -20,7 +20,7 @@ export const ENGLISH_CAUSES = {
     why: 'it is configured as a replica of itself',
     advice: { do: 'Run REPLICAOF on {{node}} with the address of another master.', loses: null },
   },
-  nobodyThere: {
+  nothingListens: {
     why: 'there is no server at its configured master address',
     advice: { do: 'Run REPLICAOF on {{node}} with the correct host and port.', loses: null },
   },
@@ -295,7 +295,7 @@ export const ENGLISH_CAUSES = {
       loses: BY_HAND.loses,
     },
   },
-  hastySentinels: {
+  downAfterBelowReconnect: {
     why: 'the Sentinels mark a master as down after {{age}}, but connecting to a new master can take longer because they try only once a second',
     advice: {
       do: 'On every Sentinel, run SENTINEL SET {{name}} down-after-milliseconds with a value of 1000 or more.',

@@ -7,7 +7,7 @@ export const chinese: Translated<typeof english> = {
   branched: '你在较早的时刻执行了操作，因此产生了新分支。原来的分支仍然保留。',
   copied: '已复制',
   copyFailed: '浏览器阻止了剪贴板访问，请手动复制。',
-  wallSeparatesNobody: '这条线没有分开任何节点。请画在节点之间，或圈住部分节点。',
+  partitionIsEmpty: '这条线没有分开任何节点。请画在节点之间，或圈住部分节点。',
   lassoEmpty: '圈内没有节点。',
   liveNoPace: '有真实客户端连接，因此不能暂停模拟，也不能调整速度。',
   liveNoOpen: '此页面已连接到桥接服务。要打开其他模拟，请另开一个页面。',

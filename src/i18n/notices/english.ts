@@ -5,7 +5,7 @@ export const english = {
     'You performed an action while viewing an earlier time, so a new branch was created. The original branch is still available.',
   copied: 'Copied',
   copyFailed: 'The browser blocked access to the clipboard. Copy the text manually.',
-  wallSeparatesNobody:
+  partitionIsEmpty:
     'That line does not separate any nodes. Draw a line between nodes, or a loop around some of them.',
   lassoEmpty: 'No node is inside that loop.',
   problem: 'Part of the page cannot be displayed ({{text}}). The simulation is still running.',

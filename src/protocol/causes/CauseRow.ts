@@ -118,7 +118,7 @@ export type CauseRow =
    */
   | { readonly stops: 'election' | 'vote' | 'majority' | 'failover' | 'promotion' }
   /** Why a healthy master gets failed over. */
-  | { readonly stops: 'reign' }
+  | { readonly stops: 'masterRole' }
   /**
    * An error that an external client gets repeatedly and does not handle. An empty `error` matches
    * any error that no other row does.

@@ -17,7 +17,7 @@ const CAUSES = {
     // Source: replication.c, syncCommand: -NOMASTERLINK from itself
     holds: ({ master }) => master === 'itself',
   },
-  nobodyThere: {
+  nothingListens: {
     stops: 'sync',
     // Source: replication.c, connectWithMaster: Unable to connect to MASTER; syncWithMaster: Error condition on socket
     holds: ({ master }) => master === 'none',
@@ -337,8 +337,8 @@ const CAUSES = {
   },
 
   // Why Sentinels fail over a healthy master.
-  hastySentinels: {
-    stops: 'reign',
+  downAfterBelowReconnect: {
+    stops: 'masterRole',
     // Source: sentinel.c, sentinelReconnectInstance: once per sentinel_ping_period;
     // sentinelResetMasterAndChangeAddress
   },
@@ -439,7 +439,7 @@ export type VoteDenial = StopperOf<'vote'>;
 export type FailoverCause = StopperOf<'failover'>;
 export type PromotionCause = StopperOf<'promotion'>;
 /** Why a healthy master was failed over. */
-export type NeedlessFailoverCause = StopperOf<'reign'>;
+export type NeedlessFailoverCause = StopperOf<'masterRole'>;
 export type FalseFailureCause = StopperOf<'trust'>;
 export type RedirectCause = StopperOf<'redirect'>;
 export type ExternalClientCause = StopperOf<'program'>;

@@ -27,7 +27,7 @@ export interface ReplicaView {
   readonly node: NodeIndex;
   readonly isDown: boolean;
   /** Why the replica cannot be promoted, or null if it is eligible. */
-  readonly unfit: IneligibleReason | null;
+  readonly ineligible: IneligibleReason | null;
   readonly priority: number;
   readonly offset: number;
 }

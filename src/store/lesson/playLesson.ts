@@ -183,7 +183,7 @@ function close(): void {
     isDark: false,
   };
   lessonStore.setState({ ...closed, left });
-  slowMotionStore.setState({ segments: [], stills: [] });
+  slowMotionStore.setState({ segments: [], keyFrames: [] });
 }
 
 /**
@@ -328,7 +328,7 @@ function show(mine: LessonSession, state: LessonState): void {
   lessonStore.setState({ state, isUserSupplied, actions: [], own: null, isComing: false });
   mine.onShown(true);
   if (state.phase === 'told' && !isMeasured)
-    slowMotionStore.setState({ segments: [IDLE_SEGMENT], stills: [] });
+    slowMotionStore.setState({ segments: [IDLE_SEGMENT], keyFrames: [] });
   if (isAtEnd(state) && !hasFailed(state)) markDone(state.lesson.name);
   else if (!isUserSupplied) markBegun(state.lesson.name, numberOfStep(state.lesson, state.at));
 }
@@ -359,7 +359,7 @@ function pauseForExperiment(): void {
   session?.player.cancelPendingStep();
   endSegmentPlayback();
   lessonStore.setState({ own: 'aside' });
-  slowMotionStore.setState({ segments: [], stills: [] });
+  slowMotionStore.setState({ segments: [], keyFrames: [] });
   void askHost('run.free', null);
   void askHost('transport.glide', { legs: [], stops: false });
 }

@@ -4,12 +4,12 @@
  */
 import type { HostEvents } from '../../protocol/messages.ts';
 
-export type Finding = 'diagnosis' | 'survey';
+export type Finding = 'diagnosis' | 'resilience';
 export type FindingListeners = { [K in Finding]: (known: HostEvents[K]) => void };
 
-export const findingListeners: FindingListeners = { diagnosis: () => {}, survey: () => {} };
+export const findingListeners: FindingListeners = { diagnosis: () => {}, resilience: () => {} };
 
 export const FINDINGS: FindingListeners = {
   diagnosis: (known) => findingListeners.diagnosis(known),
-  survey: (known) => findingListeners.survey(known),
+  resilience: (known) => findingListeners.resilience(known),
 };

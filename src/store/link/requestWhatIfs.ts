@@ -10,7 +10,7 @@ import { askInBackground } from './backgroundHost.ts';
 import { findingListeners, type Finding, type FindingListeners } from './findings.ts';
 import { askHost } from './link.ts';
 
-const REQUESTS = { diagnosis: 'run.diagnose', survey: 'run.survey' } as const;
+const REQUESTS = { diagnosis: 'run.diagnose', resilience: 'run.resilience' } as const;
 
 /**
  * Whether the open run is small enough for what-if simulations.
@@ -20,7 +20,7 @@ const REQUESTS = { diagnosis: 'run.diagnose', survey: 'run.survey' } as const;
 export function canRunWhatIfs(showsReason = false): boolean {
   const refusal = tooLargeToTry(runStore.getState().setup?.processes.length ?? 0);
   if (refusal !== null && showsReason)
-    notify('error.tooLargeToTry', 'calm', refusal.params, refusal.text);
+    notify('error.tooLargeToTry', 'info', refusal.params, refusal.text);
   return refusal === null;
 }
 

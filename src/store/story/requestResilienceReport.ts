@@ -10,7 +10,7 @@ export async function requestResilienceReport(): Promise<void> {
   const historyKey = historyKeyOf(runStore.getState());
   const isCurrent = (): boolean => historyKeyOf(runStore.getState()) === historyKey;
   runStore.setState({ resilience: 'asked' });
-  const answer = await requestWhatIfs('survey', (report) => {
+  const answer = await requestWhatIfs('resilience', (report) => {
     if (isCurrent()) runStore.setState({ resilience: report });
   });
   if (answer.ok || answer.error.code === 'replaced' || !isCurrent()) return;

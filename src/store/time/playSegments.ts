@@ -30,8 +30,8 @@ export async function playSegments(beats: readonly SlowSegment[]): Promise<void>
   const mine: Show = { isStill, isOver: false, wake: () => {} };
   show = mine;
   const fromUs = runStore.getState().transport.nowUs;
-  slowMotionStore.setState({ segments: beats, stills: [] });
-  await (isStill ? showStills(mine, fromUs, beats) : showMoving(mine, beats));
+  slowMotionStore.setState({ segments: beats, keyFrames: [] });
+  await (isStill ? showKeyFrames(mine, fromUs, beats) : showMoving(mine, beats));
   if (show === mine) show = null;
 }
 
@@ -77,7 +77,7 @@ function untilPlayed(mine: Show): Promise<void> {
 }
 
 /** Shows each still frame until the user advances to the next one. */
-async function showStills(
+async function showKeyFrames(
   mine: Show,
   fromUs: number,
   beats: readonly SlowSegment[],

@@ -38,6 +38,6 @@ export async function runUntilNext(kind: TraceKind): Promise<void> {
     if (run.generation === generation && (playing || !hasBegun)) return;
     stop();
     if (run.generation === generation && nowUs >= atMostUs)
-      notify('untilNone', 'calm', { seconds: Math.round(limitUs / 1_000_000) });
+      notify('untilNone', 'info', { seconds: Math.round(limitUs / 1_000_000) });
   });
 }

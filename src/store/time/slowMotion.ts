@@ -28,14 +28,14 @@ export interface SlowMotionState {
    */
   readonly segments: readonly SlowSegment[];
   /** The times of the remaining still frames, in reduced-motion mode. */
-  readonly stills: readonly number[];
+  readonly keyFrames: readonly number[];
 }
 
 export const slowMotionStore = createStore<SlowMotionState>()(() => ({
   slows: recallOneOf('slowMotion', SLOWING, 'first'),
   wasShown: false,
   segments: [],
-  stills: [],
+  keyFrames: [],
 }));
 
 export function useSlowMotion<T>(select: (state: SlowMotionState) => T): T {
@@ -88,7 +88,7 @@ let isPassing = false;
 
 /** Seeks to `atUs` and plays the given slow-motion segments from there. */
 export async function playFrom(atUs: number, legs: readonly SlowSegment[]): Promise<void> {
-  slowMotionStore.setState({ segments: legs, stills: [] });
+  slowMotionStore.setState({ segments: legs, keyFrames: [] });
   const wasSteered = watchPlaybackControl();
   plannedAt = branchKeyOf(runStore.getState());
   isPassing = true;
@@ -154,23 +154,23 @@ async function slowDown(): Promise<void> {
   const latencyUs = run.setup?.network.latencyUs ?? 0;
   const { events } = ahead.value;
   const beats = planSlowSegments({ fromUs: nowUs, untilUs: endUs, events, latencyUs }, REST_S);
-  if (isMotionReduced()) return showStills(nowUs, beats);
-  slowMotionStore.setState({ segments: beats, stills: [] });
+  if (isMotionReduced()) return showKeyFrames(nowUs, beats);
+  slowMotionStore.setState({ segments: beats, keyFrames: [] });
   await askHost('transport.glide', { legs: beats, stops: false });
 }
 
-async function showStills(fromUs: number, beats: readonly SlowSegment[]): Promise<void> {
-  const stills = beats.map((beat, at) => stillOf(beats[at - 1]?.untilUs ?? fromUs, beat));
-  slowMotionStore.setState({ segments: beats, stills });
+async function showKeyFrames(fromUs: number, beats: readonly SlowSegment[]): Promise<void> {
+  const keyFrames = beats.map((beat, at) => stillOf(beats[at - 1]?.untilUs ?? fromUs, beat));
+  slowMotionStore.setState({ segments: beats, keyFrames });
   await nextSegment();
 }
 
 /** Skips the rest of the current slow-motion segment, or advances to the next still frame. */
 export async function nextSegment(): Promise<void> {
-  const { segments, stills } = slowMotionStore.getState();
-  const [still, ...later] = stills;
+  const { segments, keyFrames } = slowMotionStore.getState();
+  const [still, ...later] = keyFrames;
   if (still !== undefined) {
-    slowMotionStore.setState({ stills: later });
+    slowMotionStore.setState({ keyFrames: later });
     await askHost('transport.seek', { atUs: still });
     return;
   }
@@ -184,7 +184,7 @@ export async function nextSegment(): Promise<void> {
 export async function endSlowMotion(): Promise<void> {
   const isReal = isReplaying(slowMotionStore.getState());
   if (slowMotionStore.getState().segments.length === 0) return;
-  slowMotionStore.setState({ segments: [], stills: [], wasShown: true });
+  slowMotionStore.setState({ segments: [], keyFrames: [], wasShown: true });
   if (isReal) await resumeFromNow();
   else await askHost('transport.glide', { legs: [], stops: false });
 }
@@ -209,16 +209,16 @@ export function currentSegment(
  * playback.
  */
 function follow(run: RunState, previous: RunState): void {
-  const { segments, stills } = slowMotionStore.getState();
+  const { segments, keyFrames } = slowMotionStore.getState();
   if (segments.length === 0) return;
   const isOther = branchKeyOf(run) !== plannedAt;
   const isPlayed = previous.transport.legsLeft > 0 && run.transport.legsLeft === 0;
   const isSkipping = isPassing || run.transport.seeking || previous.transport.seeking;
   const isReal = isReplaying({ segments });
-  const isLeft = isMotionReduced() && !isReal && stills.length === 0 && run.transport.playing;
+  const isLeft = isMotionReduced() && !isReal && keyFrames.length === 0 && run.transport.playing;
   if (!isOther && !isLeft && (!isPlayed || isSkipping)) return;
   if (isReal && !isOther) return void endSlowMotion();
-  slowMotionStore.setState({ segments: [], stills: [], wasShown: true });
+  slowMotionStore.setState({ segments: [], keyFrames: [], wasShown: true });
 }
 
 /** Returns a key that identifies the open run and the current branch of its history. */

@@ -83,7 +83,7 @@ export const chinese: Translated<typeof english> = {
   faultDiskFull: '{{master}} 的磁盘已满，连 PING 也返回 MISCONF。',
   faultDiskSlow: '{{master}} 因磁盘过慢而阻塞，无法响应。',
   faultOther: '{{master}} 没有及时响应。',
-  faultUnfit: '哨兵收不到 {{master}} 的有效响应。',
+  faultNoReply: '哨兵收不到 {{master}} 的有效响应。',
   whyWon:
     '{{fault}}{{fail}} 后，{{masters}} 个主节点中有 {{reports}} 个一致认定 FAIL。{{winner}}（rank #{{rank}}）等待 {{delay}} 后获得 {{votes}} 票（需要 {{votesNeeded}} 票）。写入在 {{outage}} 后恢复。',
   whyWonCut:
@@ -118,7 +118,7 @@ export const chinese: Translated<typeof english> = {
     '{{fault}}{{odown}} 后，{{agreed}} 个哨兵（需要 {{quorum}} 个）一致认为它已下线；{{leader}} 获得 {{votes}} 票（需要 {{votesNeeded}} 票），并将 {{winner}} 提升为主节点。',
   sentinelOrdered:
     '运维人员在 {{leader}} 上执行 SENTINEL FAILOVER 来切换 {{master}}。该哨兵没有询问其他哨兵，直接将 {{winner}} 提升为主节点。',
-  sentinelUnrest: '{{master}} 本身正常：{{reason}}。',
+  sentinelHealthyMaster: '{{master}} 本身正常：{{reason}}。',
   sentinelWrites: '写入在 {{outage}} 后恢复。',
   sentinelFirst: '网络分区开始 {{outage}} 后，新主节点首次接受写入。',
   sentinelNoWrites: '{{winner}} 还没有收到写入。',
@@ -137,7 +137,7 @@ export const chinese: Translated<typeof english> = {
     '{{sentinel}} 正在将 {{candidate}} 提升为主节点（SLAVEOF NO ONE），并每秒查询一次 INFO 以确认新角色。',
   waitRetry: '{{fault}}{{abort}}{{left}} 后再试：{{reason}}。',
   waitBarred: '{{fault}}没有副本被提升：{{reason}}。',
-  unfit: '{{node}}：{{reason}}。',
+  ineligible: '{{node}}：{{reason}}。',
   nextTry: '{{left}} 后再试。',
   abortNotElected: '没有选出领导者。',
   abortNoGoodSlave: '没有可以提升的副本。',
@@ -175,7 +175,7 @@ export const chinese: Translated<typeof english> = {
   stays_noReplica: '无法故障转移：没有副本在运行。请重启该分片的一个节点。',
   stays_apart: '无法故障转移：副本被网络分区隔离。请重启主节点，或修复网络。',
   stays_noMajority: '无法故障转移：能投票的主节点太少。请恢复更多主节点。',
-  stays_unfit: '无法故障转移：没有符合条件的副本。选择该分片可查看原因。',
+  stays_ineligible: '无法故障转移：没有符合条件的副本。选择该分片可查看原因。',
   stays_unwatched: '无法故障转移：没有哨兵在监控。请手动提升一个副本。',
   stays_forgotten: '重启时没有已持久化的数据，因此没有节点负责这些槽。',
   waveRetry_other: '{{count}} 个副本得票不足，最早的一个将在 {{seconds}} 秒后重试。',

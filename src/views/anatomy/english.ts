@@ -86,7 +86,7 @@ export const english = {
   faultDiskFull: '{{master}}’s disk was full, so it replied MISCONF even to PING.',
   faultDiskSlow: '{{master}} was blocked on its slow disk and did not respond.',
   faultOther: '{{master}} did not respond in time.',
-  faultUnfit: 'The Sentinels get no valid reply from {{master}}.',
+  faultNoReply: 'The Sentinels get no valid reply from {{master}}.',
   whyWon:
     '{{fault}} {{reports}} of {{masters}} masters agreed on FAIL after {{fail}}. {{winner}} (rank #{{rank}}) waited {{delay}} and won {{votes}} votes ({{votesNeeded}} needed). Writes resumed after {{outage}}.',
   whyWonCut:
@@ -125,7 +125,7 @@ export const english = {
     '{{fault}} After {{odown}}, {{agreed}} Sentinels agreed that it was down ({{quorum}} needed). {{leader}} won {{votes}} votes ({{votesNeeded}} needed) and promoted {{winner}}.',
   sentinelOrdered:
     'An operator ran SENTINEL FAILOVER on {{leader}} to replace {{master}}. It promoted {{winner}} without asking the other Sentinels.',
-  sentinelUnrest: '{{master}} itself was healthy: {{reason}}.',
+  sentinelHealthyMaster: '{{master}} itself was healthy: {{reason}}.',
   sentinelWrites: 'Writes resumed after {{outage}}.',
   sentinelFirst: 'It accepted its first write {{outage}} after the partition began.',
   sentinelNoWrites: '{{winner}} has not received a write yet.',
@@ -145,7 +145,7 @@ export const english = {
     '{{sentinel}} is promoting {{candidate}} (SLAVEOF NO ONE), and checks its INFO every second to confirm the new role.',
   waitRetry: '{{fault}} {{abort}} The next attempt is in {{left}}: {{reason}}.',
   waitBarred: '{{fault}} No replica is promoted: {{reason}}.',
-  unfit: '{{node}}: {{reason}}.',
+  ineligible: '{{node}}: {{reason}}.',
   nextTry: 'The next attempt is in {{left}}.',
   abortNotElected: 'No leader was elected.',
   abortNoGoodSlave: 'There was no replica to promote.',
@@ -189,7 +189,7 @@ export const english = {
     'cannot fail over because the replicas are partitioned. Restart the master, or heal the partition.',
   stays_noMajority:
     'cannot fail over because too few masters can vote. Bring more masters back online.',
-  stays_unfit: 'cannot fail over because no replica is eligible. Select the shard to see why.',
+  stays_ineligible: 'cannot fail over because no replica is eligible. Select the shard to see why.',
   stays_unwatched: 'cannot fail over without a monitoring Sentinel. Promote a replica manually.',
   stays_forgotten: 'restarted with no persisted data, so no node claims the slots.',
   waveRetry_one: '{{count}} replica got too few votes and will retry in {{seconds}} s.',

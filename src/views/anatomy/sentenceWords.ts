@@ -3,8 +3,8 @@ import type { T } from '../../i18n/useT.ts';
 import type { FailoverPhases } from '../../protocol/Summary.ts';
 import type { TranslateCause } from '../describeCause.ts';
 
-export interface SentenceFacts<Told extends FailoverPhases = FailoverPhases> {
-  readonly failover: Told;
+export interface SentenceFacts<Phases extends FailoverPhases = FailoverPhases> {
+  readonly failover: Phases;
   readonly nameOf: (node: number) => string;
   readonly nowUs: number;
   /** Whether there is a workload. Without one, no write can mark the end of the failover. */
@@ -42,7 +42,7 @@ export function faultKey(kind: string): string {
     exited: 'faultExited',
     // Used when the trace has no fault event for the master, and the failover is known only from
     // Sentinel events.
-    'sentinel.event': 'faultUnfit',
+    'sentinel.event': 'faultNoReply',
   };
   return known[faultName] ?? 'faultOther';
 }

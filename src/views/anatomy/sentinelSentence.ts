@@ -35,7 +35,7 @@ function wonSentence({ failover, hasClients, nameOf }: Facts, params: Params, t:
     const about = factsOfNeedlessFailover(failover, nameOf);
     const reason = describeCause(causeTranslator(t), needlessCause, about);
     parts.push(
-      translateKey(t, 'sentinelUnrest', { ...params, reason }),
+      translateKey(t, 'sentinelHealthyMaster', { ...params, reason }),
       adviceFor(causeTranslator(t), needlessCause, about),
     );
   }
@@ -73,18 +73,18 @@ function waitSentence(wait: SentinelWait, facts: Facts, shared: Params, t: T): s
  * attempt.
  */
 function blockedSentence(wait: SentinelWait, facts: Facts, params: Params, t: T): string {
-  const { block, unfit, untilUs, kind } = wait;
+  const { block, ineligible, untilUs, kind } = wait;
   const { failover, nameOf, nowUs } = facts;
   if (block === 'none') return translateKey(t, 'whyNone', params);
   const words = causeTranslator(t);
   const about = factsOfWait(wait, failover, nameOf);
   const key = kind === 'retry' ? 'waitRetry' : 'waitBarred';
   const parts = [translateKey(t, key, { ...params, reason: describeCause(words, block, about) })];
-  for (const { node, reason } of unfit) {
+  for (const { node, reason } of ineligible) {
     const own = { ...about, node: nameOf(node) };
     const reasonText = describeCause(words, reason, own);
     parts.push(
-      translateKey(t, 'unfit', { node: own.node, reason: reasonText }),
+      translateKey(t, 'ineligible', { node: own.node, reason: reasonText }),
       adviceFor(words, reason, own),
     );
   }

@@ -34,7 +34,7 @@ export function ExternalClients() {
                 {(state === 'replaced' || state === 'behind') && (
                   <small>{t(`clients.change_${state}`)}</small>
                 )}
-                <NameList title={t('clients.alikeAt')} nodes={others} />
+                <NameList title={t('clients.sameAt')} nodes={others} />
               </div>
             </li>
           );

@@ -39,7 +39,7 @@ export function pathText(
     const theirs = found.filter(({ reportedBy }) => reportedBy === sentinel);
     const node = theirs.map((master) => nameOf(master.node)).join(', ');
     if (hasFixedAddress) return t('clients.pathFixed', { node });
-    return t('clients.pathTold', { node, sentinel: nameOf(sentinel) });
+    return t('clients.pathDirected', { node, sentinel: nameOf(sentinel) });
   });
   if (sought.length === 0) return sentences.join(' ');
   const names = sought.map(({ name }) => name).join(', ');

@@ -40,7 +40,7 @@ function workloadWords(t: T, from: ClientSettings, to: ClientSettings): readonly
   if (from.timeoutMs !== to.timeoutMs)
     words.push(
       to.timeoutMs === undefined
-        ? t('clients.usualTimeout')
+        ? t('clients.defaultTimeout')
         : t('clients.timeoutOf', { ms: to.timeoutMs }),
     );
   return words;

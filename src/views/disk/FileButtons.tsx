@@ -14,7 +14,7 @@ interface FileButtonsProps {
 export function FileButtons({ node, name }: FileButtonsProps) {
   const t = useT();
   const get = async (download: typeof downloadDump, none: string): Promise<void> => {
-    if (!(await download(node, name))) notify('said', 'calm', { text: none });
+    if (!(await download(node, name))) notify('said', 'info', { text: none });
   };
   return (
     <div className={styles.files}>

@@ -27,7 +27,7 @@ export function phaseName(t: T, { name }: EpisodePhase, { source }: Episode): st
 export function timeoutOf(failover: FailoverPhases) {
   const { by } = failover;
   const timeout = formatTimeout(by === 'cluster' ? failover.nodeTimeoutMs : failover.downAfterMs);
-  return { setting: SETTINGS[by], timeout, usual: formatTimeout(DEFAULT_TIMEOUTS_MS[by]) };
+  return { setting: SETTINGS[by], timeout, defaultTimeout: formatTimeout(DEFAULT_TIMEOUTS_MS[by]) };
 }
 
 /**
@@ -135,5 +135,7 @@ function describeBlocker(t: T, failover: FailoverPhases, nameOf: NameOf): string
     kind === 'noMajority' || kind === 'apart' || kind === 'noReplica' || kind === 'alone';
   if (isPlain) return t(`failover.block_${kind}`, about);
   const reason = describeObstacle(failover, nameOf);
-  return waitingFor?.block === 'noGoodReplica' ? t('failover.block_unfit', { reason }) : reason;
+  return waitingFor?.block === 'noGoodReplica'
+    ? t('failover.block_ineligible', { reason })
+    : reason;
 }

@@ -122,7 +122,7 @@ function noteOf(t: T, { source, master }: Episode, { nodes, shards }: RunSummary
   const { letter = '' } = shards[nodes[master]?.shard ?? -1] ?? {};
   const about = timeoutOf(source.failover);
   const note = t(
-    about.timeout === about.usual ? 'failover.note_default' : 'failover.note_timeout',
+    about.timeout === about.defaultTimeout ? 'failover.note_default' : 'failover.note_timeout',
     about,
   );
   return shards.length > 1 ? t('failover.note_shard', { letter, note }) : note;

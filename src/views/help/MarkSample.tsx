@@ -62,7 +62,7 @@ const SAMPLES = {
   messages: (
     <>
       <circle cx="4" cy="18" r="2.5" className={styles.ping} />
-      <path d="M 17 12 L 23 18 L 17 24 L 11 18 Z" className={styles.news} />
+      <path d="M 17 12 L 23 18 L 17 24 L 11 18 Z" className={styles.message} />
       <circle cx="33" cy="18" r="3" className={styles.stream} />
       <circle cx="46" cy="18" r="3" className={styles.request} />
     </>

@@ -21,7 +21,7 @@ export function SentinelBeliefs({ node }: { readonly node: number }) {
   const views = useSentinelViews(node);
   const isGone = useIsGone(node);
   if (isGone) return <Silent node={node} />;
-  if (views.length === 0) return <EmptyState>{t('sentinels.watchesNobody')}</EmptyState>;
+  if (views.length === 0) return <EmptyState>{t('sentinels.noMonitoredMaster')}</EmptyState>;
   return views.map((view) => <Beliefs key={view.name} view={view} />);
 }
 
@@ -84,12 +84,13 @@ interface ReplicaProps {
  */
 function Replica({ name, replica, children }: ReplicaProps) {
   const t = useT();
-  const { unfit, priority, offset } = replica;
+  const { ineligible, priority, offset } = replica;
   return (
     <li className={styles.replica}>
       <b>{name}</b>
-      <span className={unfit === null ? styles.fit : styles.unfit}>
-        {children || t(unfit === null ? 'sentinels.fit' : `sentinels.unfit_${unfit}`)}
+      <span className={ineligible === null ? styles.fit : styles.ineligible}>
+        {children ||
+          t(ineligible === null ? 'sentinels.fit' : `sentinels.ineligible_${ineligible}`)}
       </span>
       <small>
         {t('sentinels.priority', { count: priority })},{' '}

@@ -118,7 +118,7 @@ function peerAnswers(
 ): Opinion & Vote {
   const isOut = peer.isDown || peer.node < 0 || isGone(peer.node);
   const opinion: Opinion = peer.agrees
-    ? { mark: 'sdown', opinion: t('sentinels.saysDown') }
+    ? { mark: 'sdown', opinion: t('sentinels.agreesDown') }
     : isOut
       ? { mark: 'gone', opinion: t(peer.isDown ? 'sentinels.noAnswer' : 'stage.state_killed') }
       : { mark: 'fine', opinion: t(view.isSdown ? 'sentinels.notYet' : 'sentinels.notAsked') };

@@ -10,7 +10,7 @@ export function describeMark(t: T, { marks, cutOff }: ClusterStatus, node: numbe
     marks[node] === NodeMark.stuck && t('large.look_stuck'),
     marks[node] === NodeMark.waits && t('large.waits'),
     marks[node] === NodeMark.replaced && t('large.look_replaced'),
-    marks[node] === NodeMark.candidate && t('large.stands'),
+    marks[node] === NodeMark.candidate && t('large.candidate'),
   ];
   return words.filter(Boolean).join(', ');
 }

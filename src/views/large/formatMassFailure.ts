@@ -24,10 +24,10 @@ export function formatMassFailure(
   }
   const [who, masters] = [describeAffected(t, cluster, story), describeMasters(t, story)];
   return [
-    masters === null ? t('large.told', { who }) : t('large.toldWith', { who, masters }),
+    masters === null ? t('large.told', { who }) : t('large.massWithMasters', { who, masters }),
     story.others > 0 ? t('large.others', { count: story.others }) : '',
     describeOutcome(t, cluster, story),
-    story.areAllMastersRejecting ? t('large.nobodyServes') : '',
+    story.areAllMastersRejecting ? t('large.noMasterServes') : '',
   ].join('');
 }
 

@@ -16,7 +16,7 @@ export function Invitation() {
   const isUserSupplied = useLesson((lesson) => lesson.isUserSupplied);
   const link = useLesson(({ state }) => (state === null ? null : writeLessonAddress(state)));
   if (!isPresenting || link === null) return null;
-  if (isUserSupplied) return <p className={styles.invitation}>{t('lesson.qrBrought')}</p>;
+  if (isUserSupplied) return <p className={styles.invitation}>{t('lesson.qrOwnFile')}</p>;
   if (isLoopbackHost(location.hostname))
     return <p className={styles.invitation}>{t('lesson.qrOnlyHere')}</p>;
   const address = `${location.origin}${location.pathname}#${link}`;

@@ -4,7 +4,7 @@ import type { english } from './english.ts';
 export const chinese: Translated<typeof english> = {
   qr: '此地址的二维码',
   qrOnlyHere: '这个地址只有本机能打开，手机打不开。请在启动时加上 --host，再打开命令输出的地址。',
-  qrBrought: '本课来自你自己的文件。学生也需要这个文件才能打开。',
+  qrOwnFile: '本课来自你自己的文件。学生也需要这个文件才能打开。',
   unsure: '我不确定',
   label: '课程',
   steps: '第 {{at}} 步，共 {{of}} 步',

@@ -2,7 +2,7 @@ export const english = {
   qr: 'This address as a QR code',
   qrOnlyHere:
     'Phones cannot open this address; it works only on this computer. Start the page with --host and open the address that it prints.',
-  qrBrought: 'This lesson comes from your own file. Students need the file to follow along.',
+  qrOwnFile: 'This lesson comes from your own file. Students need the file to follow along.',
   unsure: 'I am not sure',
   label: 'Lesson',
   steps: 'Step {{at}} of {{of}}',

@@ -31,12 +31,12 @@ export function useMessageWords(): MessageWords {
         // was a PING or a PONG.
         const isEither = event !== null && kind === PacketKind.ping && suspect !== null;
         return isEither
-          ? t('stage.packetDoubts', { name: 'PING / PONG', about: suspect })
+          ? t('stage.packetReports', { name: 'PING / PONG', about: suspect })
           : packetName(t, kind, suspect);
       },
       saysOf: ({ says, event }) => {
         const [sentence, count] = [wordSays(t, says), event?.alike?.length ?? 0];
-        return count === 0 ? sentence : t('timeline.sumAlike', { sentence, count });
+        return count === 0 ? sentence : t('timeline.sumSimilar', { sentence, count });
       },
     };
   }, [names, t]);
@@ -45,27 +45,27 @@ export function useMessageWords(): MessageWords {
 function wordSays(t: T, says: MessageContent): string {
   switch (says.code) {
     case 'onWay':
-      return t('messages.says_onWay', {
+      return t('messages.content_onWay', {
         bytes: formatBytes(says.bytes),
         percent: formatPercent(says.progress),
       });
     case 'continue':
-      return t('messages.says_continue', { bytes: formatBytes(says.bytes) });
+      return t('messages.content_continue', { bytes: formatBytes(says.bytes) });
     case 'psync':
     case 'fullresync':
-      return t(`messages.says_${says.code}`, { offset: formatInteger(says.offset) });
+      return t(`messages.content_${says.code}`, { offset: formatInteger(says.offset) });
     case 'fail':
     case 'refused':
-      return t(`messages.says_${says.code}`);
+      return t(`messages.content_${says.code}`);
     case 'granted':
-      return t('messages.says_granted', { epoch: says.epoch });
+      return t('messages.content_granted', { epoch: says.epoch });
     case 'report':
-      return t('messages.says_report', { reports: says.reports, needed: says.needed });
+      return t('messages.content_report', { reports: says.reports, needed: says.needed });
     case 'vote':
-      return t('messages.says_vote', { votes: says.votes, needed: says.needed });
+      return t('messages.content_vote', { votes: says.votes, needed: says.needed });
     case 'moved':
     case 'ask':
-      return t(`messages.says_${says.code}`, { slot: says.slot });
+      return t(`messages.content_${says.code}`, { slot: says.slot });
     default:
       return unreachable(says);
   }

@@ -7,7 +7,7 @@ export interface RoleCard {
   /** The node that the card describes and takes its colour from, or -1 if there is none. */
   readonly node: number;
   readonly name: string;
-  readonly look: 'master' | 'replica' | 'doubted' | 'down' | 'empty';
+  readonly look: 'master' | 'replica' | 'suspected' | 'down' | 'empty';
   readonly caption: string;
 }
 

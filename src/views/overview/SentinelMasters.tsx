@@ -16,8 +16,8 @@ const LOOKS: Readonly<Record<ReportedState, RoleCard['look']>> = {
   up: 'master',
   reconfiguring: 'master',
   silent: 'replica',
-  tilt: 'doubted',
-  sdown: 'doubted',
+  tilt: 'suspected',
+  sdown: 'suspected',
   odown: 'down',
   electing: 'down',
   promoting: 'down',
@@ -49,7 +49,7 @@ export function SentinelMasters() {
 }
 
 function titleOf(count: number, state: ReportedState) {
-  if (count > 1) return 'overview.manySay';
+  if (count > 1) return 'overview.manyReport';
   if (state === 'electing') return 'overview.candidateSays';
   return state === 'promoting' || state === 'reconfiguring'
     ? 'overview.leaderSays'
@@ -69,7 +69,7 @@ function cardOf(
     }),
     node: master,
     name: master < 0 ? '–' : nameOf(master),
-    look: isStale ? 'doubted' : LOOKS[state],
+    look: isStale ? 'suspected' : LOOKS[state],
     caption: t(
       `overview.opinion_${isStale ? 'outdated' : state === 'electing' || state === 'promoting' ? 'odown' : state}`,
     ),

@@ -33,7 +33,7 @@ export const chinese: Translated<typeof english> = {
   agreed: '哨兵认定 {{name}} 的主节点是 {{master}}',
   disputed: '哨兵对 {{name}} 的主节点存在分歧',
   says: '{{name}} 认为',
-  manySay: '{{count}} 个哨兵认为',
+  manyReport: '{{count}} 个哨兵认为',
   opinion_absent: '未运行',
   opinion_up: '在线',
   opinion_outdated: '配置已过时',

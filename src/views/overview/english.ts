@@ -34,7 +34,7 @@ export const english = {
   agreed: 'The Sentinels name {{master}} for {{name}}',
   disputed: 'The Sentinels disagree about {{name}}',
   says: '{{name}} says',
-  manySay: '{{count}} Sentinels say',
+  manyReport: '{{count}} Sentinels say',
   opinion_absent: 'not running',
   opinion_up: 'is up',
   opinion_outdated: 'outdated',

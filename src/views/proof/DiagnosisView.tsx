@@ -30,7 +30,7 @@ export function DiagnosisView() {
             : t('proof.answer', { answer: symptom.answer })}
         </TriedNote>
       )}
-      {named?.kind === 'impatience' && <TimeoutComparison {...named} />}
+      {named?.kind === 'shortTimeout' && <TimeoutComparison {...named} />}
       {cause !== null && <Chain cause={cause} />}
       {!diagnosis.isComplete && <SearchProgress diagnosis={diagnosis} />}
       {named?.kind === 'program' ? (

@@ -2,7 +2,7 @@ import { useT } from '../../i18n/useT.ts';
 import type { CauseFactor } from '../../protocol/Diagnosis.ts';
 import styles from './TimeoutComparison.module.css';
 
-type Props = Extract<CauseFactor, { readonly kind: 'impatience' }>;
+type Props = Extract<CauseFactor, { readonly kind: 'shortTimeout' }>;
 
 /** Shows a configured timeout next to the actual response time, so that the two can be compared. */
 export function TimeoutComparison({ valueMs, answerMs }: Props) {

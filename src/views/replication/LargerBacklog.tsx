@@ -60,7 +60,9 @@ export function OriginalBacklog() {
   return (
     <p className={styles.again}>
       {t('replication.isTried', { size })}{' '}
-      <Button onClick={() => void reopen(comparison, first)}>{t('replication.openFormer')}</Button>
+      <Button onClick={() => void reopen(comparison, first)}>
+        {t('replication.openOriginal')}
+      </Button>
     </p>
   );
 }

@@ -45,7 +45,7 @@ export const chinese: Translated<typeof english> = {
   triedFull: '积压缓冲区为 {{size}} 时，{{name}} 仍然需要全量同步（+FULLRESYNC）。',
   openTried: '打开那次模拟',
   isTried: '这是把积压缓冲区改为 {{size}} 后重新模拟的结果。',
-  openFormer: '回到原来的模拟',
+  openOriginal: '回到原来的模拟',
   goesOn:
     '{{at}} 部分重同步：{{replica}} 请求从偏移量 {{asked}} 继续同步（复制 ID 为 {{askedId}}）。{{master}} 的积压缓冲区当时保存着偏移量 {{first}} 到 {{newest}} 的数据，因此只补发了缺失的 {{missed}}（+CONTINUE）。',
   fullNoHistory:

@@ -43,7 +43,7 @@ export const english = {
   triedFull: 'With a backlog of {{size}}, {{name}} still needed a full sync (+FULLRESYNC).',
   openTried: 'Open that run',
   isTried: 'This is the same run with a backlog of {{size}}.',
-  openFormer: 'Back to the original run',
+  openOriginal: 'Back to the original run',
   goesOn:
     'Partial resync at {{at}}: {{replica}} asked for offset {{asked}} of replication ID {{askedId}}. {{master}}’s backlog held offsets {{first}} to {{newest}}, so it sent the missing {{missed}} (+CONTINUE).',
   fullNoHistory:

@@ -74,7 +74,7 @@ export function CaseFields({ question }: FieldsProps) {
           trigger={t('runs.addCase')}
           align="start"
         >
-          <UsualItems question={question} deployed={deployed} onAdd={add} />
+          <CommonItems question={question} deployed={deployed} onAdd={add} />
           <DropRule />
           <DropItem onSelect={() => add(ofOpenRun(), true)}>{t('runs.openRunCase')}</DropItem>
           <DropItem onSelect={() => add(defaultCase('kill', deployed), true)}>
@@ -99,7 +99,7 @@ export function CaseFields({ question }: FieldsProps) {
   );
 }
 
-function UsualItems({
+function CommonItems({
   question,
   deployed,
   onAdd,

@@ -7,7 +7,7 @@ import { NumberInput, Part, Remove, type FieldsProps } from './fields.tsx';
 import styles from './Runs.module.css';
 import { describeCase } from './describeQuestion.ts';
 
-const USUAL: Requirement = { figure: 'outage', atMost: 10, percent: 95, case: null };
+const DEFAULT_REQUIREMENT: Requirement = { figure: 'outage', atMost: 10, percent: 95, case: null };
 
 export function RequirementFields({ question }: FieldsProps) {
   const t = useT();
@@ -31,7 +31,11 @@ export function RequirementFields({ question }: FieldsProps) {
         />
       ))}
       {must.length < REQUIREMENTS_MAX && (
-        <button type="button" className={styles.add} onClick={() => setMust([...must, USUAL])}>
+        <button
+          type="button"
+          className={styles.add}
+          onClick={() => setMust([...must, DEFAULT_REQUIREMENT])}
+        >
           {t('runs.addDemand')}
         </button>
       )}

@@ -114,5 +114,5 @@ async function copyLink(question: Question, tooLong: string): Promise<void> {
     () => true,
     () => false,
   );
-  notify(isCopied ? 'copied' : 'copyFailed', isCopied ? 'calm' : 'bad');
+  notify(isCopied ? 'copied' : 'copyFailed', isCopied ? 'info' : 'bad');
 }

@@ -156,16 +156,16 @@ function describeMedians(
   const medians = choices.map((index) => {
     const spread = distributionOf(many.values(index, inCase, figure));
     const value = isByRuns ? spread.some : spread.median;
-    const median = value === Infinity ? t('runs.toldNever') : formatWithUnit(t, figure, value);
+    const median = value === Infinity ? t('runs.answerNever') : formatWithUnit(t, figure, value);
     const choice = describeChoice(t, question.choices[index] ?? '');
     if (choices.length === 1 && (figure === 'unwritten' || question.choices.length === 1))
       return median;
-    return t(choice === t('runs.asItIs') ? 'runs.toldAsItIs' : 'runs.toldChoice', {
+    return t(choice === t('runs.asItIs') ? 'runs.answerUnchanged' : 'runs.answerChoice', {
       median,
       choice,
     });
   });
-  return t(isByRuns ? 'runs.toldRuns' : 'runs.told', {
+  return t(isByRuns ? 'runs.answerRuns' : 'runs.told', {
     figure: isTime(figure) ? t(`runs.time_${figure}`) : t(`runs.figure_${figure}`),
     case: describeCase(t, question.cases[inCase], question),
     runs,

@@ -86,7 +86,7 @@ export function describeCase(
     .map((line) => line.trim())
     .filter((line) => /^[^#]/.test(line));
   const typical = kindOf(faults, deployed);
-  if (name !== '' || faults.length === 0) return name || t('runs.caseCalm');
+  if (name !== '' || faults.length === 0) return name || t('runs.caseNoFault');
   return typical
     ? t(`runs.case_${typical.kind}`, typical)
     : `“${shorten(faults.join(', '), LABEL_CHARS)}”`;

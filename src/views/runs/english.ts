@@ -107,7 +107,7 @@ export const english = {
   case_siteThenMaster: 'site 2 fails and a master fails {{seconds}} s later',
   case_blackout: 'all machines lose power for {{seconds}} s',
   case_grow: 'a master is added and slots migrate to it',
-  caseCalm: 'there is no fault',
+  caseNoFault: 'there is no fault',
 
   figure_outage: 'Longest outage (s)',
   figure_replaced: 'Unnecessary failovers',
@@ -145,11 +145,12 @@ export const english = {
   brokenOther: '“{{figure}}” is above {{bound}}',
   told_one: '{{figure}} when {{case}} ({{runs}} run): {{medians}}.',
   told_other: '{{figure}} when {{case}} (median of {{runs}} runs): {{medians}}.',
-  toldAsItIs: '{{median}} with the current settings',
-  toldNever: 'no recovery',
-  toldChoice: '{{median}} with {{choice}}',
-  toldRuns_one: '{{figure}} when {{case}}, counted as affected runs out of {{runs}}: {{medians}}.',
-  toldRuns_other:
+  answerUnchanged: '{{median}} with the current settings',
+  answerNever: 'no recovery',
+  answerChoice: '{{median}} with {{choice}}',
+  answerRuns_one:
+    '{{figure}} when {{case}}, counted as affected runs out of {{runs}}: {{medians}}.',
+  answerRuns_other:
     '{{figure}} when {{case}}, counted as affected runs out of {{runs}}: {{medians}}.',
   never: 'no recovery',
   invalid: 'The experiment was not valid, so it cannot confirm any requirement.',

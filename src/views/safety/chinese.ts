@@ -12,7 +12,7 @@ export const chinese: Translated<typeof english> = {
   warnNode: '{{place}} 是单点故障。如果它发生故障，{{outcome}}。',
   warnMasters: '{{all}} 个主节点中有 {{some}} 个运行在 {{place}} 上。如果它发生故障，{{outcome}}。',
   warnTogether: '{{nodes}} 都运行在 {{place}} 上。如果它发生故障，{{outcome}}。',
-  thenNobody: '所有写入都会失败',
+  thenAllFail: '所有写入都会失败',
   thenSome_other: '{{count}} 个槽的写入会失败',
   once: '每种故障单独验证一次。换一个种子，耗时会有所不同，传输中的写入也可能丢失。',
   site: '机房 {{name}}',

@@ -12,7 +12,7 @@ export const english = {
   warnNode: '{{place}} is a single point of failure. If it fails, {{outcome}}.',
   warnMasters: '{{some}} of {{all}} masters run on {{place}}. If it fails, {{outcome}}.',
   warnTogether: '{{nodes}} all run on {{place}}. If it fails, {{outcome}}.',
-  thenNobody: 'all writes fail',
+  thenAllFail: 'all writes fail',
   thenSome_one: 'writes to {{count}} slot fail',
   thenSome_other: 'writes to {{count}} slots fail',
   once: 'Each failure is tested once, in isolation. With another seed, the times will differ and an in-flight write may be lost.',

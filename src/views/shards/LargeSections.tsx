@@ -1,7 +1,7 @@
 /** The sections of a large cluster's node list. Empty sections are omitted. */
 import { nodesMarked } from '../../charts/large/exceptions.ts';
 import type { LargeCluster } from '../../charts/large/groupLargeCluster.ts';
-import { membersOf } from '../../charts/large/lensLayout.ts';
+import { membersOf } from '../../charts/large/detailLayout.ts';
 import { NodeMark, type ClusterStatus } from '../../charts/large/ClusterStatus.ts';
 import { useT } from '../../i18n/useT.ts';
 import { ElectionPhase, ProcessState } from '../../protocol/Frame.ts';
@@ -37,7 +37,7 @@ export function NeedsAttention({ cluster, status }: Now) {
   const noteOf = (node: number): string => t(`large.short_${reasons.get(node) ?? 'noReplica'}`);
   return (
     <Section title={t('large.needsYou')} count={reasons.size} tone="failed">
-      {reasons.size === 0 && <p className={styles.none}>{t('large.needsNobody')}</p>}
+      {reasons.size === 0 && <p className={styles.none}>{t('large.noneNeedsAttention')}</p>}
       <NodeRows cluster={cluster} nodes={[...reasons.keys()]} noteOf={noteOf} tone="failed" />
     </Section>
   );
@@ -52,7 +52,9 @@ export function Candidates({ cluster, status }: Now) {
   if (nodes.length === 0) return null;
   const noteOf = (node: number): string => {
     const { election, votes: have, votesNeeded: need } = facts[node] ?? {};
-    return election === ElectionPhase.votes ? t('large.votes', { have, need }) : t('large.stands');
+    return election === ElectionPhase.votes
+      ? t('large.votes', { have, need })
+      : t('large.candidate');
   };
   return (
     <Section title={t('large.votesNow')} count={nodes.length}>

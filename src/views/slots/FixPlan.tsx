@@ -78,8 +78,8 @@ function describeStep(t: T, step: FixStep, slot: number, nameOf: (node: number) 
       });
     case 'closes':
       return t('slots.fixCloses', { at: nameOf(step.at) });
-    case 'tells':
-      return t('slots.fixTells', { owner: nameOf(step.owner), slot });
+    case 'announce':
+      return t('slots.fixAnnounce', { owner: nameOf(step.owner), slot });
     case 'givesUp':
       return t('slots.fixGivesUp', { why: step.why });
   }

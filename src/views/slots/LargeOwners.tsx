@@ -16,7 +16,7 @@ export function LargeOwners() {
   const [cluster, status] = [useLargeCluster(), useClusterStatus()];
   if (cluster === null || status === null) return null;
   const { shards } = status;
-  const { usual, uneven } = unevenShards(shards);
+  const { typical, uneven } = unevenShards(shards);
   const slotsOf = (node: number): string =>
     formatInteger(shards.find(({ master }) => master === node)?.slots ?? 0);
   return (
@@ -37,7 +37,7 @@ export function LargeOwners() {
       <NameList title={t('many.stuck')} nodes={mastersThat('stuck', shards)} isBad />
       <NameList title={t('many.waits')} nodes={mastersThat('waits', shards)} />
       <NameList
-        title={t('slots.uneven', { usual })}
+        title={t('slots.uneven', { typical })}
         nodes={uneven.map(({ master }) => master)}
         noteOf={slotsOf}
       />

@@ -86,7 +86,7 @@ export function useWay(operator: OperatorView | null): string {
 
 function useTimeText(t: T, { startedAtUs, state, done }: OperatorView, total: number): string {
   const nowUs = useRun((run) => run.summary?.nowUs ?? 0);
-  if (state === 'stopped') return t('slots.standsStill');
+  if (state === 'stopped') return t('slots.paused');
   if (state === 'asking') return t('slots.asks');
   const spentUs = nowUs - startedAtUs;
   if (done === 0 || done === total) return formatDuration(spentUs);

@@ -17,7 +17,7 @@ export type FixStep =
    * or all of its keys.
    */
   | { readonly kind: 'closes'; readonly at: number }
-  | { readonly kind: 'tells'; readonly owner: number }
+  | { readonly kind: 'announce'; readonly owner: number }
   /** The repair fails with this redis-cli error. */
   | { readonly kind: 'givesUp'; readonly why: string };
 
@@ -47,7 +47,7 @@ export function fixSteps(open: OpenSlot, { text, slots }: DryRunResult): Fix {
       steps.push({ kind: 'carries', from: node, to: owner, keys: keyCount - left });
   }
   const isOnlyClosed = /Case [34]: Closing/.test(output);
-  if (!isOnlyClosed) steps.push({ kind: 'tells', owner });
+  if (!isOnlyClosed) steps.push({ kind: 'announce', owner });
   for (const { node, state } of isOnlyClosed ? open.sides : [])
     if (state !== 'closed') steps.push({ kind: 'closes', at: node });
   return { steps, after };

@@ -24,7 +24,7 @@ export function useDryRun(line: string, stamp = ''): DryRunResult | 'unknown' | 
     if (line === '') return undefined;
     let isWanted = true;
     const timer = setTimeout(() => {
-      void askHost('operator.foresee', { node: 0, argv: line.split(' ') }).then((answer) => {
+      void askHost('operator.dryRun', { node: 0, argv: line.split(' ') }).then((answer) => {
         if (isWanted) setKnown({ key, answer: answer.ok ? answer.value : 'unknown' });
       });
     }, DEBOUNCE_MS);

@@ -17,7 +17,7 @@ export function useOwnerWords() {
     const ownerOf = (slot: number): number => table?.owners[slot] ?? -1;
     const ownerText = (slot: number): string => {
       const owner = ownerOf(slot);
-      if (owner < 0) return t('slots.cellNobody');
+      if (owner < 0) return t('slots.cellUnassigned');
       if (table === null || table.seenBy < 0) {
         return t('slots.cellOfEveryone', { owner: nameOf(owner) });
       }

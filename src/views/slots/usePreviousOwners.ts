@@ -23,7 +23,7 @@ export function usePreviousOwners(slot: number | null): string {
   const words = previousOwners(traceStore.getState().list.events, slot, runClock().nowUs)
     .slice(0, OWNERS_MAX)
     .map(({ node, untilUs }) =>
-      t('slots.formerOwner', { owner: nameOf(node), at: formatClock(untilUs) }),
+      t('slots.previousOwner', { owner: nameOf(node), at: formatClock(untilUs) }),
     );
-  return words.length === 0 ? '' : t('slots.formerOwners', { list: words.join(', ') });
+  return words.length === 0 ? '' : t('slots.previousOwners', { list: words.join(', ') });
 }

@@ -2,11 +2,11 @@ import type { Translated } from '../../i18n/Translated.ts';
 import type { english } from './english.ts';
 
 export const chinese: Translated<typeof english> = {
-  tell_pfail: '{{name}} 没有响应',
-  tell_fail: '{{name}} 已故障',
-  tell_ask: '请投我一票',
-  tell_yes: '同意',
-  tell_won: '现在我是主节点',
+  message_pfail: '{{name}} 没有响应',
+  message_fail: '{{name}} 已故障',
+  message_ask: '请投我一票',
+  message_yes: '同意',
+  message_won: '现在我是主节点',
   vote_none: '没有投票权',
   vote_dead: '已宕机，仍计入总数',
   vote_asked: '已收到投票请求',
@@ -44,7 +44,7 @@ export const chinese: Translated<typeof english> = {
   packet_error: '错误',
   packet_vote: '投票',
   packet_other: '数据',
-  packetDoubts: '{{name}}，报告 {{about}} 故障',
+  packetReports: '{{name}}，报告 {{about}} 故障',
   nextPacket: '下一条到达：{{name}}，{{from}} 到 {{to}}',
   link: '链路 {{from}} – {{to}}',
   linkHint: '点击可切断链路、增加延迟或丢包',

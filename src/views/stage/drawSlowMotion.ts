@@ -88,22 +88,24 @@ function wordsOf(scene: Scene, at: number): string | null {
   switch (scene.slowSegment) {
     case 'agree':
       if (kind === PacketKind.fail)
-        return isVoter(scene, read(PacketField.to)) ? translate('stage.tell_fail', { name }) : '';
+        return isVoter(scene, read(PacketField.to))
+          ? translate('stage.message_fail', { name })
+          : '';
       return read(PacketField.flagged) === 1 && name !== ''
-        ? translate('stage.tell_pfail', { name })
+        ? translate('stage.message_pfail', { name })
         : null;
     case 'vote':
-      if (kind === PacketKind.vote) return translate('stage.tell_yes');
+      if (kind === PacketKind.vote) return translate('stage.message_yes');
       if (kind !== PacketKind.voteRequest) return null;
-      return isVoter(scene, read(PacketField.to)) ? translate('stage.tell_ask') : '';
+      return isVoter(scene, read(PacketField.to)) ? translate('stage.message_ask') : '';
     case 'elect':
-      if (kind === PacketKind.sentinelVote) return translate('stage.tell_yes');
-      return kind === PacketKind.sentinelRequest ? translate('stage.tell_ask') : null;
+      if (kind === PacketKind.sentinelVote) return translate('stage.message_yes');
+      return kind === PacketKind.sentinelRequest ? translate('stage.message_ask') : null;
     case 'spread': {
       const isPropagation = kind === PacketKind.pong || kind === PacketKind.update;
       const winner = scene.summary.failovers.at(-1)?.winner;
       if (!isPropagation || read(PacketField.from) !== winner) return null;
-      return isVoter(scene, read(PacketField.to)) ? translate('stage.tell_won') : '';
+      return isVoter(scene, read(PacketField.to)) ? translate('stage.message_won') : '';
     }
     default:
       return null;

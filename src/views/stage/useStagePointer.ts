@@ -205,7 +205,7 @@ function selectClicked(node: number, isAdding: boolean): void {
 
 function createPartition(layout: StageLayout, stroke: readonly Point[]): void {
   const { left, right } = sidesOfStroke(layout.places, stroke);
-  if (left.length === 0 || right.length === 0) return notify('wallSeparatesNobody');
+  if (left.length === 0 || right.length === 0) return notify('partitionIsEmpty');
   setDrawingPartition(false);
   const [from, to] = left.length <= right.length ? [left, right] : [right, left];
   void giveInput(linkFault('isolate', from, to));

@@ -109,8 +109,8 @@ function eligibilityLabel(scene: Scene, promoted: number, replica: ReplicaView):
   const { translate } = scene.words;
   if (replica.node === promoted)
     return { text: translate('sentinels.chosen'), tone: 'vote', isStrong: true };
-  if (replica.unfit !== null)
-    return { text: translate(`sentinels.unfit_${replica.unfit}`), tone: 'suspect' };
+  if (replica.ineligible !== null)
+    return { text: translate(`sentinels.ineligible_${replica.ineligible}`), tone: 'suspect' };
   const offset = translate('sentinels.byte', { offset: formatInteger(replica.offset) });
   const priority = translate('sentinels.priority', { count: replica.priority });
   return { text: `${offset} · ${priority}`, short: offset, tone: 'ink-2' };

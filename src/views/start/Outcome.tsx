@@ -31,7 +31,7 @@ export function Outcome({ outcome, errors = [] }: OutcomeProps) {
   if (isFailing) return <b className={styles.failing}>{t('start.stillFailing', { letter })}</b>;
   // Report repeated full syncs in preference to an outage, because they are more informative than a
   // brief outage.
-  if (fullCopies > COPIES_USUAL_MAX) return t('start.fullCopies', counted(fullCopies));
+  if (fullCopies > COPIES_TYPICAL_MAX) return t('start.fullCopies', counted(fullCopies));
   if (outageUs > 0) return t('start.outage', { time: formatDuration(outageUs), letter });
   if (slotsMoved > 0) return t('start.slotsMoved', counted(slotsMoved));
   if (promotions > 0) return t('start.promoted');
@@ -39,4 +39,4 @@ export function Outcome({ outcome, errors = [] }: OutcomeProps) {
   return errors.length > 0 ? errors.join(', ') : t('start.unnoticed');
 }
 
-const COPIES_USUAL_MAX = 6;
+const COPIES_TYPICAL_MAX = 6;

@@ -66,7 +66,7 @@ export function Yours({ runs, isSearching, isWhole }: YoursProps) {
         {storageError === null && <span className={styles.small}>{t('start.keptHere')}</span>}
       </header>
       {storageError !== null && (
-        <p className={styles.trouble}>{t(`start.trouble_${storageError}`)}</p>
+        <p className={styles.storageError}>{t(`start.storage_${storageError}`)}</p>
       )}
       <ul>
         {showsOpen && <OpenRow kept={open} />}

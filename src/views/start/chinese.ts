@@ -43,9 +43,9 @@ export const chinese: Translated<typeof english> = {
   keptHere: '保存在此浏览器中',
   noneKept: '在模拟中执行操作后，该次模拟会自动保存在这里。',
   noneFound: '你保存的模拟中没有匹配项。',
-  trouble_full:
+  storage_full:
     '浏览器存储空间已满，当前模拟没有保存。请删除一条模拟记录，或将当前模拟保存为文件。',
-  trouble_forbidden: '此浏览器不允许页面保存模拟记录。请把需要的模拟保存为文件。',
+  storage_forbidden: '此浏览器不允许页面保存模拟记录。请把需要的模拟保存为文件。',
   noPreview: '无法预览',
   openNow: '当前打开',
   allYours: '全部 {{count}} 个',

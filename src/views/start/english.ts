@@ -44,9 +44,9 @@ export const english = {
   keptHere: 'saved in this browser',
   noneKept: 'Runs are saved here automatically once you change something in them.',
   noneFound: 'None of your runs match.',
-  trouble_full:
+  storage_full:
     'The current run was not saved because the browser’s storage is full. Delete a run, or save this one as a file.',
-  trouble_forbidden:
+  storage_forbidden:
     'This browser does not allow the page to store runs. Save any that you need as files.',
   noPreview: 'no preview available',
   openNow: 'currently open',

@@ -47,8 +47,9 @@ function Ruler() {
   const t = useT();
   const speed = useRun(({ transport }) => transport.speed);
   const isReal = useSlowMotion(isReplaying);
-  const left = useSlowMotion(({ stills }) => stills.length);
-  if (left > 0) return <span className={styles.ruler}>{t('story.stills', { count: left })}</span>;
+  const left = useSlowMotion(({ keyFrames }) => keyFrames.length);
+  if (left > 0)
+    return <span className={styles.ruler}>{t('story.keyFrames', { count: left })}</span>;
   if (speed === 0 || (!isReal && Math.abs(speed - 1) < 0.05)) return null;
   const time = formatDuration(Number((speed * 1_000_000).toPrecision(2)));
   return (

@@ -27,15 +27,15 @@ export const english = {
   delay: '{{master}} has failed (FAIL). {{candidate}} waits a moment before it starts an election.',
   votes: '{{candidate}} is asking the masters for their votes.',
   votesRefused: '{{denier}} does not vote for {{candidate}}: {{reason}}.',
-  neverCopied: '{{candidate}} has no data, so it cannot replace {{master}}: {{reason}}.',
+  neverSynced: '{{candidate}} has no data, so it cannot replace {{master}}: {{reason}}.',
   outOfSync_one: '{{node}} is not in sync with {{master}}: {{reason}}.',
   outOfSync_other: '{{count}} replicas are not in sync. {{node}}: {{reason}}.',
   refusesWrites_one: '{{node}} rejects writes: {{reason}}.',
   refusesWrites_other: '{{count}} masters reject writes. {{node}}: {{reason}}.',
   misdirected_one: 'New clients cannot reach {{node}}: {{reason}}.',
   misdirected_other: 'New clients cannot reach {{count}} masters. {{node}}: {{reason}}.',
-  mistrusted: 'Running nodes are marked as failed: {{reason}}.',
-  impatient: 'A running master can be marked as failed: {{reason}}.',
+  wronglyFailed: 'Running nodes are marked as failed: {{reason}}.',
+  timeoutTooShort: 'A running master can be marked as failed: {{reason}}.',
   notServed: 'A client of {{node}} is getting errors: {{reason}}.',
   dissolved:
     'No slots are served. The nodes restarted with no persisted data and no longer form a cluster.',
@@ -58,7 +58,7 @@ export const english = {
     '{{master}} restarted with no persisted data. It is now a new node with no slots and no keys.',
   meanwhile: ' The cluster is down (CLUSTERDOWN).',
   rejoined: '{{master}} has learned that it was replaced. It is now a replica of {{winner}}.',
-  forgetful:
+  slotsLost:
     '{{master}} has lost its slot assignments. No node serves those slots, and no failover will happen.',
   slotless: '{{master}} owns no slots, so no client depends on it.',
   moving:
@@ -70,11 +70,11 @@ export const english = {
   meanwhileUnserved: ' Some keys cannot be written at the moment.',
   unsettled: 'All nodes are up, but clients got errors a moment ago, or are still waiting.',
   replicaDown: 'Replica {{master}} is down. Its master keeps serving.',
-  copyGone: 'Replica {{master}} is down.',
+  replicaGone: 'Replica {{master}} is down.',
   serverDown: '{{master}} is down. Without Cluster or Sentinel, no node replaces it.',
-  copiedDown:
+  downWithReplica:
     '{{master}} is down, and there is no automatic failover. You can promote a replica; writes that it has not received are lost.',
-  emptyHeir:
+  downWithoutReplica:
     '{{master}} is down, and no other node has its data. Its replica has not synced since it started.',
   slotlessDown:
     '{{master}} is down. It owned no slots, so no key is affected and no failover is needed.',
@@ -96,11 +96,11 @@ export const english = {
   retrying: 'The failover of {{master}} did not succeed. The Sentinels wait before they try again.',
   costly: 'Failing over {{master}} now would lose its keys: {{reason}}.',
   barred: 'The Sentinels cannot replace {{master}}: {{reason}}.',
-  barredReplica: 'No replica can replace {{master}}. {{reason}}.',
-  unfit: '{{node}}: {{reason}}',
-  misjudged: 'The Sentinels have marked {{master}} as down, although it is running: {{reason}}.',
+  noEligibleReplica: 'No replica can replace {{master}}. {{reason}}.',
+  ineligible: '{{node}}: {{reason}}',
+  wronglyDown: 'The Sentinels have marked {{master}} as down, although it is running: {{reason}}.',
   promoted: '{{winner}} replaced {{master}} as master.',
-  hasty: 'The Sentinels replaced {{master}}, although it is running: {{reason}}.',
+  needlessFailover: 'The Sentinels replaced {{master}}, although it is running: {{reason}}.',
   replacedRefusing:
     '{{winner}} replaced {{master}} as master. {{master}} rejects writes: {{reason}}.',
   stale:
@@ -109,14 +109,14 @@ export const english = {
   linkCut: '{{from}} and {{to}} cannot reach each other.',
   linkSlow: 'The network between {{from}} and {{to}} is slower now.',
   linkLossy: 'Packets between {{from}} and {{to}} are being lost and retransmitted.',
-  unacquainted: 'These nodes have not joined a cluster. Each knows only itself.',
-  homeless: 'The nodes are discovering each other by gossip. No slots are assigned yet.',
-  uncopied: 'All slots are assigned. No master has a replica yet.',
+  notJoined: 'These nodes have not joined a cluster. Each knows only itself.',
+  noSlotsYet: 'The nodes are discovering each other by gossip. No slots are assigned yet.',
+  unreplicated: 'All slots are assigned. No master has a replica yet.',
   slow: 'Slow motion',
   quick: 'Fast forward',
   ruler: '1 s here = {{time}}',
-  stills_one: 'One more key frame',
-  stills_other: '{{count}} more key frames',
+  keyFrames_one: 'One more key frame',
+  keyFrames_other: '{{count}} more key frames',
   next: 'Next',
   realSpeed: 'Real speed',
   offerMeet: 'Join them with CLUSTER MEET',

@@ -28,7 +28,11 @@ export interface Cast {
  * Headlines for a master that is down in standalone replication, where only an operator can replace
  * it.
  */
-const UNREPLACED: ReadonlySet<Story['code']> = new Set(['serverDown', 'copiedDown', 'emptyHeir']);
+const UNREPLACED: ReadonlySet<Story['code']> = new Set([
+  'serverDown',
+  'downWithReplica',
+  'downWithoutReplica',
+]);
 
 export function formatStory(story: Story, cast: Cast): string {
   const sentence = formatTopic(story, cast);

@@ -114,8 +114,8 @@ function waitStage(waitingFor: FailoverPhases['waitingFor']): string {
   if (waitingFor === null) return '';
   const { kind, candidate, have, need, block } = waitingFor;
   const own =
-    'unfit' in waitingFor
-      ? [waitingFor.unfit.length, waitingFor.sentinel, have, need]
+    'ineligible' in waitingFor
+      ? [waitingFor.ineligible.length, waitingFor.sentinel, have, need]
       : [waitingFor.denial];
   return [kind, candidate, block, ...own].join();
 }

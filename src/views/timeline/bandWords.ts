@@ -97,6 +97,6 @@ export function describeBand(moment: BandMoment, band: number): readonly string[
   return [
     t(isSite ? 'timeline.bandServes' : 'timeline.bandMasterless', facts),
     ...bandAnomalies(moment, band),
-    ...(stuck === '' ? [] : [t('timeline.bandNobody', { stuck })]),
+    ...(stuck === '' ? [] : [t('timeline.bandNoReplica', { stuck })]),
   ];
 }

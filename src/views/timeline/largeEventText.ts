@@ -51,7 +51,7 @@ export function sumText(
   const key = sum.nodes.size > 1 ? SUMS[first.kind] : undefined;
   const sentence =
     key === undefined
-      ? t('timeline.sumAlike', { sentence: text, count: sum.count - 1 })
+      ? t('timeline.sumSimilar', { sentence: text, count: sum.count - 1 })
       : t(key, {
           nodes: describeNodes(t, cluster, [...sum.nodes]),
           subjects: describeGroup(t, cluster, sum.subjects),

@@ -68,7 +68,9 @@ export function useRunWords(): RunWords {
 }
 
 function withSimilarEvents(sentence: string, { alike = [] }: TraceEvent, t: T): string {
-  return alike.length === 0 ? sentence : t('timeline.sumAlike', { sentence, count: alike.length });
+  return alike.length === 0
+    ? sentence
+    : t('timeline.sumSimilar', { sentence, count: alike.length });
 }
 
 /**

@@ -27,7 +27,7 @@ test('a node timeout below the latency is reported with both values and a timeou
   const known = results.at(-1) as Diagnosis;
   expect(known.symptom).toMatchObject({ kind: 'unserved', amount: 16_384, answer: 'CLUSTERDOWN' });
   expect(known.cause?.named).toEqual([
-    { kind: 'impatience', setting: 'cluster-node-timeout', valueMs: 500, answerMs: 600 },
+    { kind: 'shortTimeout', setting: 'cluster-node-timeout', valueMs: 500, answerMs: 600 },
   ]);
   expect(helpful(known)).toContainEqual({
     kind: 'set',
@@ -130,7 +130,7 @@ test('Sentinels with too short a timeout fail over repeatedly until it is raised
     incident(watched(2, { downAfterMs: 300, failoverTimeoutMs: 3_000 }), 40, slow),
   );
   expect(known.symptom?.kind).toBe('restless');
-  expect(known.cause?.named).toMatchObject([{ kind: 'impatience', valueMs: 300, answerMs: 400 }]);
+  expect(known.cause?.named).toMatchObject([{ kind: 'shortTimeout', valueMs: 300, answerMs: 400 }]);
   expect(helpful(known)[0]).toMatchObject({ kind: 'set', name: 'down-after-milliseconds' });
   expect(helpful(known)).not.toContainEqual({ kind: 'wait' });
 });

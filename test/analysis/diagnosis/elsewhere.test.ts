@@ -45,7 +45,7 @@ const FOUND = {
   shortFreeze: [27, 'replaced', [fault('node.pause', 0)], null],
   masterauthMissing: [
     34,
-    'uncopied',
+    'unreplicated',
     [{ kind: 'unlike', names: ['masteruser', 'masterauth'] }],
     { kind: 'alike' },
   ],

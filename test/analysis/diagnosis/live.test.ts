@@ -66,7 +66,7 @@ test('a setting is identified by changing it in the oldest checkpoint, long afte
   bench.run(1_000);
   bench.give({ type: 'network.latency', latencyUs: 300_000 });
   bench.run(5_000);
-  expect(diagnosed(bench).cause?.named).toMatchObject([{ kind: 'impatience', valueMs: 500 }]);
+  expect(diagnosed(bench).cause?.named).toMatchObject([{ kind: 'shortTimeout', valueMs: 500 }]);
 });
 
 test("external clients' keys are counted: promoting an empty replica leaves the failed master's keys at risk", () => {

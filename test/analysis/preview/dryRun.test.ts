@@ -23,7 +23,7 @@ test('a dry run predicts the real outcome and does not affect the run', () => {
   const bench = opened();
   const argv = reshard(bench, 500);
   const before = bench.get('run.hash', null);
-  const dryRun = bench.get('operator.foresee', { node: 0, argv });
+  const dryRun = bench.get('operator.dryRun', { node: 0, argv });
   expect(bench.get('run.hash', null)).toBe(before);
 
   expect(dryRun.isOver).toBe(true);
@@ -47,7 +47,7 @@ test('a dry run of fix predicts the owners of the open slots', () => {
   const [open] = bench.get('run.attach', null).summary.openSlots;
 
   const fix = 'redis-cli --cluster fix 10.0.0.1:7000'.split(' ');
-  const { text, slots } = bench.get('operator.foresee', { node: 0, argv: fix });
+  const { text, slots } = bench.get('operator.dryRun', { node: 0, argv: fix });
   expect(text).toContain(`>>> Fixing open slot ${open?.slot}\n`);
   expect(slots.map(({ slot }) => slot)).toEqual([open?.slot]);
   expect(slots[0]?.sides.filter(({ isOwner }) => isOwner)).toHaveLength(1);
@@ -57,7 +57,7 @@ test('a superseded request is answered immediately, and only the last gets a ful
   const bench = opened();
   bench.lookMs = 10;
   const ask = (slots: number) =>
-    bench.send('operator.foresee', { node: 0, argv: reshard(bench, slots) });
+    bench.send('operator.dryRun', { node: 0, argv: reshard(bench, slots) });
   const first = ask(2_000);
   const second = ask(5);
   bench.wait(20);
@@ -73,6 +73,6 @@ test.each([
   [{ node: 0, argv: 'redis-cli' }, 'badList'],
 ])('a command that has no dry run is rejected: %j', (payload, code) => {
   const bench = opened();
-  const answer = bench.ask('operator.foresee', payload as never);
+  const answer = bench.ask('operator.dryRun', payload as never);
   expect(answer).toMatchObject({ ok: false, error: { code } });
 });

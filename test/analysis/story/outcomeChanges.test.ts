@@ -15,7 +15,7 @@ const NOTE: SharedNote = {
   engineVersion: 1,
   dropped: [],
   isSameState: false,
-  told: SEEN,
+  expected: SEEN,
   found: SEEN,
 };
 const nameOf = (node: number): string => ['A', 'B', 'C', 'A/1'][node] ?? '?';
@@ -32,8 +32,8 @@ test('only outcomes that changed are reported', () => {
   };
 
   expect(outcomeChanges(SEEN, found, nameOf)).toEqual([
-    { what: 'masters', told: 'A, C (5461)', found: 'C (5000), A/1' },
-    { what: 'lost', told: '0', found: '3' },
+    { what: 'masters', expected: 'A, C (5461)', found: 'C (5000), A/1' },
+    { what: 'lost', expected: '0', found: '3' },
   ]);
   expect(outcomeChanges(SEEN, SEEN, nameOf)).toEqual([]);
 });
@@ -41,7 +41,7 @@ test('only outcomes that changed are reported', () => {
 test('a run that ends without a master is reported as such', () => {
   const none: RunOutcome = { ...SEEN, masters: [] };
 
-  expect(outcomeChanges(SEEN, none, nameOf)).toMatchObject([{ told: 'A, B, C', found: '–' }]);
+  expect(outcomeChanges(SEEN, none, nameOf)).toMatchObject([{ expected: 'A, B, C', found: '–' }]);
 });
 
 test('a different hash alone is not reported, but a different outcome is', () => {
@@ -50,7 +50,7 @@ test('a different hash alone is not reported, but a different outcome is', () =>
 });
 
 test('a run without a recorded outcome may differ on another engine version, unless its state hash matches', () => {
-  const old: SharedNote = { ...NOTE, told: null };
+  const old: SharedNote = { ...NOTE, expected: null };
 
   expect(replayDifferenceOf(old, 2)).toBe('mayDiffer');
   expect(replayDifferenceOf(old, 1)).toBe('none');

@@ -50,8 +50,8 @@ describe('the status line for a master monitored by Sentinels', () => {
 
   test('explains why the failover is blocked, and suggests the remedy before restarting the old master', () => {
     const few = waiting({ kind: 'blocked', block: 'tooFewAgree', missing: 4 });
-    const unfit = [{ node: 1, reason: 'priorityZero' }] as const;
-    const never = waiting({ kind: 'blocked', block: 'noGoodReplica', unfit });
+    const ineligible = [{ node: 1, reason: 'priorityZero' }] as const;
+    const never = waiting({ kind: 'blocked', block: 'noGoodReplica', ineligible });
     const later = waiting({ kind: 'retry', block: 'waitingRetry' });
 
     expect(storyOf(nodes({ 0: DEAD, 4: DEAD, 5: DEAD }), [few])).toMatchObject({
@@ -62,7 +62,7 @@ describe('the status line for a master monitored by Sentinels', () => {
       ],
     });
     expect(storyOf(nodes({ 0: DEAD }), [never])).toMatchObject({
-      code: 'barredReplica',
+      code: 'noEligibleReplica',
       offers: [{ action: 'restart', node: 0 }],
     });
     expect(storyOf(nodes({ 0: DEAD }), [later])).toMatchObject({

@@ -54,7 +54,7 @@ test('a timeout below the latency explains the resulting failovers, and no untes
   const failovers = [recordedAnatomy({ outcome: 'running', winner: -1 })];
   const { code, offers } = storyOf({ causes: [shortTimeout], failovers });
 
-  expect(code).toBe('mistrusted');
+  expect(code).toBe('wronglyFailed');
   expect(offers).toEqual([]);
 });
 
@@ -78,7 +78,7 @@ test('a replica that has not synced is not presented as a failover candidate', (
   const storyWith = (hasCopy: boolean) =>
     storyOf({}, [master as StoryNode, { ...(replica as StoryNode), ...successor, hasCopy }], false);
 
-  expect(storyWith(true).code).toBe('copiedDown');
-  expect(storyWith(false).code).toBe('emptyHeir');
+  expect(storyWith(true).code).toBe('downWithReplica');
+  expect(storyWith(false).code).toBe('downWithoutReplica');
   expect(storyWith(false).offers[0]).toEqual({ action: 'restart', node: 0 });
 });

@@ -44,8 +44,10 @@ const dead = { state: ProcessState.killed };
 
 test('a master is said to serve without its replica only if it is running, is a master and its cluster is up', () => {
   expect(codeOf({ [A1]: dead })).toBe('replicaDown');
-  expect(codeOf({ [A1]: dead, [A]: { isClusterOk: false } })).toBe('copyGone');
-  expect(codeOf({ [A1]: dead, [A]: { isMaster: false, master: B } }, {}, false)).toBe('copyGone');
+  expect(codeOf({ [A1]: dead, [A]: { isClusterOk: false } })).toBe('replicaGone');
+  expect(codeOf({ [A1]: dead, [A]: { isMaster: false, master: B } }, {}, false)).toBe(
+    'replicaGone',
+  );
 });
 
 test('the cluster is reported healthy only when no client is rejected', () => {

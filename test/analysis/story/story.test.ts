@@ -96,7 +96,7 @@ describe('the status line', () => {
 
   test('reports the abandoned slots of a master that restarted without files before it was flagged', () => {
     expect(storyOf({ nodes: nodes({ [A]: { slots: 0 } }), wasBroken: true })).toMatchObject({
-      code: 'forgetful',
+      code: 'slotsLost',
       node: A,
     });
   });
@@ -265,7 +265,7 @@ describe('the status line', () => {
       offers: [{ action: 'powerOn', node: A }],
     });
     expect(storyOf({ nodes: server, isCluster: false, ...change })).toMatchObject({
-      code: 'copiedDown',
+      code: 'downWithReplica',
       offers: [{ action: 'powerOn', node: A }],
     });
   });

@@ -111,7 +111,7 @@ describe('with two faults', () => {
     const all = nodes({ [A]: DEAD, [A1]: DEAD, [B1]: { master: A } });
     const story = storyOf(all, {}, { isCluster: false });
 
-    expect(story.code).toBe('copiedDown');
+    expect(story.code).toBe('downWithReplica');
   });
 
   test('the failed master is suggested for restart first, and the other nodes once it is back', () => {
@@ -150,7 +150,7 @@ describe('with two causes', () => {
 describe('with several masters', () => {
   test('slots of failed nodes are not served, and a master without its slots counts as forgotten', () => {
     const all = nodes({ [A]: { slots: 0 }, [D]: { ...DEAD, slots: 5_000 } }, 7);
-    expect(storyOf(all)).toMatchObject({ code: 'forgetful', node: A });
+    expect(storyOf(all)).toMatchObject({ code: 'slotsLost', node: A });
   });
 
   test('only masters with slots determine whether the cluster is down', () => {

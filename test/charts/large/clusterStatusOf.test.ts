@@ -47,7 +47,7 @@ test('a replica is a candidate until its votes are counted, and again when it sc
 
 test('a shard whose replica is ineligible is known to be stuck as soon as its master fails', () => {
   const run = new ObservedRun().to(3_000).type(3, 'CONFIG SET cluster-replica-no-failover yes');
-  expect(tally(statusOf(run.to(3_100).kill(0)))).toEqual({ served: 2, unfit: 1 });
+  expect(tally(statusOf(run.to(3_100).kill(0)))).toEqual({ served: 2, ineligible: 1 });
 });
 
 test('behind a partition, masters wait and are then replaced without knowing, and replicas cannot take over', () => {

@@ -63,8 +63,8 @@ test('when Sentinels disagree, the majority view comes first', () => {
 
 test('a Sentinel’s ring shows its view of the master, the replicas and the other Sentinels', () => {
   const replicas = [
-    { node: 1, isDown: true, unfit: 'down', priority: 100, offset: 0 },
-    { node: 2, isDown: false, unfit: null, priority: 100, offset: 0 },
+    { node: 1, isDown: true, ineligible: 'down', priority: 100, offset: 0 },
+    { node: 2, isDown: false, ineligible: null, priority: 100, offset: 0 },
   ] as const;
   const cells = sentinelBeliefs([sentinelView({ isSdown: true, isOdown: true, replicas })], 6);
   const row = Array.from(cells.slice(S1 * 6, S1 * 6 + 6), (cell) => cell & BELIEF_MASK);

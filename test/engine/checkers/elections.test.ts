@@ -31,10 +31,10 @@ test('a leader without a majority fails the check, unless the failover was force
   expect(checkElections(alone, 3, false)).toMatchObject([
     { exception: null, detail: '3 leads mymaster in epoch 1 with 1 of 3 votes' },
   ]);
-  expect(checkElections(alone, 3, true)).toMatchObject([{ exception: 'forgetfulSentinel' }]);
+  expect(checkElections(alone, 3, true)).toMatchObject([{ exception: 'sentinelLostVote' }]);
   expect(checkElections(events([3, vote(3)], [3, elected(2, 1)]), 3, false)).toEqual([]);
   expect(checkElections(events([3, vote(3)], [3, elected(1)]), 3, false)).toMatchObject([
-    { exception: 'unacquaintedSentinel' },
+    { exception: 'undiscoveredSentinel' },
   ]);
 });
 

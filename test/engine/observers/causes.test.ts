@@ -80,7 +80,7 @@ const SITUATIONS: Partial<Record<CauseId, () => ObservedRun>> = {
   },
   wrongAddress: () =>
     new ObservedRun().to(8_000).type(0, 'CONFIG SET cluster-announce-port 6400').to(11_000),
-  nobodyThere: () => plain().to(3_000).type(1, 'REPLICAOF 10.0.0.1 9').to(6_000),
+  nothingListens: () => plain().to(3_000).type(1, 'REPLICAOF 10.0.0.1 9').to(6_000),
   masterFull: () =>
     dropReplicas(plain().to(3_000).type(0, 'CONFIG SET maxclients 1').to(3_100)).to(6_000),
   turnedAway: () => plain({ 'protected-mode': 'yes' }).to(5_000),
@@ -213,7 +213,7 @@ const SITUATIONS: Partial<Record<CauseId, () => ObservedRun>> = {
     }
     return run.kill(0).to(15_000);
   },
-  hastySentinels: () => guarded({}, { downAfterMs: 200 }).to(12_000).kill(0).to(20_000),
+  downAfterBelowReconnect: () => guarded({}, { downAfterMs: 200 }).to(12_000).kill(0).to(20_000),
   noReplica: () => {
     const topology = { ...GUARDED.topology, replicasPerMaster: 0 };
     return new ObservedRun({ ...GUARDED, topology }).to(12_000).kill(0).to(15_000);

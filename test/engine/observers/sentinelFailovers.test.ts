@@ -124,7 +124,10 @@ test('an abort is counted, and the time of the next attempt is reported', () => 
   const { aborts, lastAbort, waitingFor, odownAtUs } = run.sentinelFailover;
 
   expect({ aborts, lastAbort }).toEqual({ aborts: 1, lastAbort: 'no-good-slave' });
-  expect(waitingFor?.unfit.map(({ reason }) => reason)).toEqual(['priorityZero', 'priorityZero']);
+  expect(waitingFor?.ineligible.map(({ reason }) => reason)).toEqual([
+    'priorityZero',
+    'priorityZero',
+  ]);
   // The Sentinel waits twice the failover-timeout, plus a random delay of up to a second.
   expect((waitingFor?.untilUs ?? 0) - odownAtUs).toBeGreaterThan(360_000_000 - 1_000);
   expect((waitingFor?.untilUs ?? 0) - odownAtUs).toBeLessThan(361_000_000);

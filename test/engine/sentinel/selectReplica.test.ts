@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { selectReplica, unfitness } from '../../../src/engine/sentinel/selectReplica.ts';
+import { selectReplica, whyIneligible } from '../../../src/engine/sentinel/selectReplica.ts';
 import { Flag, sentinelAt, type Replica } from '../../../src/engine/sentinel/SentinelState.ts';
 import { Deployment, MASTER } from '../../support/deployment.ts';
 
@@ -26,10 +26,10 @@ describe('eligibility for promotion', () => {
   ] as const)('[SS1] a replica is not eligible if it is %s', (reason, spoil) => {
     const d = new Deployment().settle();
     const me = sentinelAt(d.world, d.server(S1));
-    expect(unfitness(me, d.master(S1), replica(d, R1))).toBeNull();
+    expect(whyIneligible(me, d.master(S1), replica(d, R1))).toBeNull();
     spoil(replica(d, R1));
 
-    expect(unfitness(me, d.master(S1), replica(d, R1))).toBe(reason);
+    expect(whyIneligible(me, d.master(S1), replica(d, R1))).toBe(reason);
     expect(choice(d)).toBe('10.0.0.3:22003');
   });
 
@@ -43,8 +43,8 @@ describe('eligibility for promotion', () => {
     replica(d, R1).infoRefreshMs = d.state(S1).previousMs;
     replica(d, R2).infoRefreshMs = d.state(S1).previousMs - 5_200;
 
-    expect(unfitness(me, master, replica(d, R1))).toBeNull();
-    expect(unfitness(me, master, replica(d, R2))).toBe('oldInfo');
+    expect(whyIneligible(me, master, replica(d, R1))).toBeNull();
+    expect(whyIneligible(me, master, replica(d, R2))).toBe('oldInfo');
   });
 
   test('[SS1] a replica whose link was down for 14 s is not taken', () => {

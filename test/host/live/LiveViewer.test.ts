@@ -183,7 +183,7 @@ test.each([
   ['transport.pause', null, 'liveNoPace'],
   ['transport.speed', { speed: 0.1 }, 'liveNoPace'],
   ['transport.runUntil', { kind: 'time', atUs: 1 }, 'liveNoPace'],
-  ['operator.foresee', {}, 'liveNoForesight'],
+  ['operator.dryRun', {}, 'liveNoForesight'],
   ['run.open', {}, 'liveNoOpen'],
   ['run.link', null, 'liveNoOpen'],
   ['branch.switch', { branch: 1 }, 'liveNoOpen'],

@@ -43,11 +43,11 @@ describe('the sentence of a failover by Sentinels', () => {
   });
 
   test('names the reason of each replica, and what helps', () => {
-    const unfit = [
+    const ineligible = [
       { node: 1, reason: 'priorityZero' },
       { node: 2, reason: 'down' },
     ] as const;
-    const sentence = sentenceOf(waiting({ kind: 'blocked', block: 'noGoodReplica', unfit }));
+    const sentence = sentenceOf(waiting({ kind: 'blocked', block: 'noGoodReplica', ineligible }));
 
     expect(sentence).toContain('A/1: its replica-priority is 0');
     expect(sentence).toContain('Run CONFIG SET replica-priority 100 on A/1.');

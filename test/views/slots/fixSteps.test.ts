@@ -45,7 +45,7 @@ test('an abandoned migration is finished or reverted, towards the node with most
   expect(predictedFix(begun).steps).toEqual([
     { kind: 'elects', owner: 0 },
     { kind: 'carries', from: 1, to: 0, keys: 1 },
-    { kind: 'tells', owner: 0 },
+    { kind: 'announce', owner: 0 },
   ]);
 
   const nearlyDone = clusterWithKeys();
@@ -54,7 +54,7 @@ test('an abandoned migration is finished or reverted, towards the node with most
   expect(steps).toEqual([
     { kind: 'elects', owner: 1 },
     { kind: 'carries', from: 0, to: 1, keys: 1 },
-    { kind: 'tells', owner: 1 },
+    { kind: 'announce', owner: 1 },
   ]);
   expect(after).toMatchObject([{ node: 1, isOwner: true, keyCount: 3 }]);
 });
@@ -65,7 +65,7 @@ test('one that has moved nothing yet is finished', () => {
 
   expect(predictedFix(made).steps).toEqual([
     { kind: 'carries', from: 0, to: 1, keys: 3 },
-    { kind: 'tells', owner: 1 },
+    { kind: 'announce', owner: 1 },
   ]);
 });
 

@@ -44,8 +44,8 @@ test('a Sentinel that needs votes from failed Sentinels is labelled as unable to
 
 test('replicas are labelled with their eligibility while their master is down', () => {
   const replicas = [
-    { node: 1, isDown: false, unfit: null, priority: 100, offset: 118_402 },
-    { node: 2, isDown: false, unfit: 'priorityZero', priority: 0, offset: 118_402 },
+    { node: 1, isDown: false, ineligible: null, priority: 100, offset: 118_402 },
+    { node: 2, isDown: false, ineligible: 'priorityZero', priority: 0, offset: 118_402 },
   ] as const;
   const sentinels = [sentinelView({ isSdown: true, isOdown: true, replicas })];
   const scene = sentinelScene({ sentinels, killed: [MASTER] });

@@ -14,7 +14,7 @@ import { startWords } from '../../support/startWords.ts';
 
 const CODES = Object.keys(english.story).filter(
   (key) =>
-    !/^(intro|offer|label|nodes|meanwhile|unfit|outOfSync|refusesWrites|misdirected|ruler|stills)/.test(
+    !/^(intro|offer|label|nodes|meanwhile|ineligible|outOfSync|refusesWrites|misdirected|ruler|keyFrames)/.test(
       key,
     ),
 ) as readonly StoryCode[];
@@ -43,7 +43,7 @@ const waitingFor = {
   ...NO_SENTINEL_WAIT,
   kind: 'blocked',
   block: 'noGoodReplica',
-  unfit: [{ node: 1, reason: 'priorityZero' }],
+  ineligible: [{ node: 1, reason: 'priorityZero' }],
 } as const;
 
 test.each(['en', 'zh-CN'])('every status has its sentence in %s', async (language) => {

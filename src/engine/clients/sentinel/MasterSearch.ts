@@ -24,7 +24,7 @@ export interface MasterSearch {
   written: number;
   /** Endpoints of the Sentinels, in query order. */
   sentinels: number[];
-  phase: 'none' | 'asking' | 'proving' | 'resting';
+  phase: 'none' | 'asking' | 'proving' | 'waiting';
   /**
    * The reason why master discovery is backing off: true if no Sentinel reported a master, false if
    * the reported master did not reply.

@@ -64,7 +64,7 @@ export function searchMaster(world: World, search: MasterSearch): void {
 export function searchAgain(world: World, search: MasterSearch): void {
   const waitsForEvent =
     search.hasNoReportedMaster && discoveryPolicyOf(world).subscribesTo === 'changes';
-  if (search.phase === 'asking' || (search.phase === 'resting' && waitsForEvent))
+  if (search.phase === 'asking' || (search.phase === 'waiting' && waitsForEvent))
     search.hasPendingEvent = true;
   else begin(world, search);
 }
@@ -152,7 +152,7 @@ function pauseSearch(
   const { process, load } = world.clients;
   const draw = (below: number): number => nextBelow(world.random, load.stream, below);
   const at = world.nowUs + pauseUs(pause, failures, draw);
-  search.phase = 'resting';
+  search.phase = 'waiting';
   search.hasNoReportedMaster = false;
   const slot = timerSlot(TimerKind.search, next);
   world.wheel.push(at, EventKind.clientTimer, process, slot, search.step);

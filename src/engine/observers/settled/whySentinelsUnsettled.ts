@@ -40,12 +40,12 @@ function whyMistaken(side: Side, { node: sentinel, replicas, peers }: SentinelVi
       ? `${who} has not yet detected the failure of ${side.name(node)}`
       : null;
   });
-  const unfit = replicas.find(
-    (one) => side.has(one.node) && one.unfit !== null && one.unfit !== 'priorityZero',
+  const ineligible = replicas.find(
+    (one) => side.has(one.node) && one.ineligible !== null && one.ineligible !== 'priorityZero',
   );
   return (
     staleView ??
-    (unfit === undefined ? null : `${who} could not promote ${side.name(unfit.node)} yet`)
+    (ineligible === undefined ? null : `${who} could not promote ${side.name(ineligible.node)} yet`)
   );
 }
 

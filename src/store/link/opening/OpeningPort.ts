@@ -36,7 +36,7 @@ const READ_ONLY_REQUESTS: ReadonlySet<RequestName> = new Set([
   'branch.list',
   'inspect.node',
   'inspect.slot',
-  'operator.foresee',
+  'operator.dryRun',
   'console.commands',
   'config.read',
 ]);

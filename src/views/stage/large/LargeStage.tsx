@@ -20,7 +20,7 @@ import { largePainter } from './largePainter.ts';
 import styles from './LargeStage.module.css';
 import { ExceptionButtons } from './ExceptionButtons.tsx';
 import { Legend } from './Legend.tsx';
-import { Lens } from './Lens.tsx';
+import { ShardDetail } from './ShardDetail.tsx';
 import { linkEnds } from './linkEnds.ts';
 import { SiteHeads } from './SiteHeads.tsx';
 import { useCamera } from './useCamera.ts';
@@ -96,7 +96,7 @@ function LargeField({ cluster }: { readonly cluster: LargeCluster }) {
       </StageMenu>
       <div className={styles.foot}>
         <Legend cluster={cluster} isNear={view.isNear} />
-        <Lens cluster={cluster} />
+        <ShardDetail cluster={cluster} />
         <ZoomButtons ground={ground} camera={camera} />
       </div>
     </div>

@@ -56,7 +56,7 @@ export function inSocket(world: World, server: ServerState, column: number): num
   if (carriesHeartbeat(link)) return createSocketsForHeartbeat(world, heartbeatOfLink(link)) ^ 1;
   const initiator = processOf(world, column);
   const { myself } = clusterOf(server);
-  if (link === Link.gone) return makeSockets(world, initiator, column, myself, link) ^ 1;
+  if (link === Link.openerExited) return makeSockets(world, initiator, column, myself, link) ^ 1;
   return outSocket(world, world.servers[initiator] as ServerState, myself) ^ 1;
 }
 
@@ -74,7 +74,7 @@ function makeSockets(
   from: number,
   to: number,
   link: number,
-  isClosed = link === Link.gone,
+  isClosed = link === Link.openerExited,
 ): number {
   const { bus, net } = world;
   const acceptor = processOf(world, to);
@@ -86,11 +86,12 @@ function makeSockets(
   words[out + SocketField.role] = SocketRole.busOut;
   words[out + SocketField.ref] = to;
   words[back + SocketField.bits] =
-    (link === Link.alone ? 0 : SocketBit.open) | (link === Link.cool ? 0 : SocketBit.pingpong);
+    (link === Link.acceptorExited ? 0 : SocketBit.open) |
+    (link === Link.quickAck ? 0 : SocketBit.pingpong);
   words[back + SocketField.role] = SocketRole.busIn;
   words[back + SocketField.ref] = from;
   if (!isClosed) bus.outLink[cell] = socket;
-  if (link !== Link.alone) bus.inLink[cellOf(bus, acceptor, from)] = socket + 1;
+  if (link !== Link.acceptorExited) bus.inLink[cellOf(bus, acceptor, from)] = socket + 1;
   scheduleIdleCheck(world, socket);
   return socket;
 }
@@ -116,7 +117,7 @@ function wakeDial(world: World, server: ServerState, column: number): number {
  * @returns the socket of the end that opened the link
  */
 export function createSocketsForHeartbeat(world: World, beat: number): number {
-  const { beats } = world.resting;
+  const { beats } = world.socketless;
   const word = (name: number): number => beats.words[beat * HEARTBEAT_FIELDS + name] as number;
   const stage = word(HeartbeatField.stage);
   const write = messageOf(world, beat);
@@ -140,7 +141,7 @@ export function createSocketsForHeartbeat(world: World, beat: number): number {
 }
 
 function messageOf(world: World, beat: number): Heartbeat {
-  const { words, times, templates } = world.resting.beats;
+  const { words, times, templates } = world.socketless.beats;
   const { sender, heading, stateOk, bytes, messageFlags, wanted } = templates[
     beat
   ] as HeartbeatTemplate;
@@ -161,8 +162,8 @@ function messageOf(world: World, beat: number): Heartbeat {
 }
 
 /** Sets the timestamps that Nagle's algorithm and delayed ACKs depend on. */
-function setTimes({ net, resting }: World, beat: number, out: number): void {
-  const { words, times } = resting.beats;
+function setTimes({ net, socketless }: World, beat: number, out: number): void {
+  const { words, times } = socketless.beats;
   const stage = words[beat * HEARTBEAT_FIELDS + HeartbeatField.stage];
   const isPing = words[beat * HEARTBEAT_FIELDS + HeartbeatField.type] === MessageType.ping;
   if (isPing && stage === HeartbeatStage.owed) return;
@@ -185,12 +186,12 @@ function putInOutbox(world: World, beat: number, socket: number, messages: Heart
   );
   outbox[outbox.indexOf(beat)] = { socket, messages };
   words[row + SocketField.bits] = (words[row + SocketField.bits] as number) | SocketBit.owed;
-  world.resting.beats.release(beat);
+  world.socketless.beats.release(beat);
 }
 
 function putOnWire(world: World, beat: number, socket: number, write: Heartbeat): void {
   const { net } = world;
-  const { beats } = world.resting;
+  const { beats } = world.socketless;
   const row = beat * HEARTBEAT_FIELDS;
   const stage = beats.words[row + HeartbeatField.stage];
   const segment = takeSegment(net, write[0].bytes, write);
@@ -213,7 +214,7 @@ function putOnWire(world: World, beat: number, socket: number, write: Heartbeat)
 }
 
 function stallAgain(world: World, beat: number, socket: number, segment: number): void {
-  const { beats } = world.resting;
+  const { beats } = world.socketless;
   const time = (name: number): number => beats.times[beat * HEARTBEAT_TIMES + name] as number;
   const sinceUs = time(HeartbeatTime.arrivalUs);
   resumeStall(world, socket, segment, sinceUs, time(HeartbeatTime.ackUs) - sinceUs);

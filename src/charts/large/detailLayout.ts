@@ -1,12 +1,12 @@
 /**
- * Lays out the detail view (called the lens) of a large cluster. It shows the nodes of the selected
+ * Lays out the detail view of a large cluster. It shows the nodes of the selected
  * node's current shard in a row, as full symbols rather than dots.
  */
 import type { NodePosition, StageLayout } from '../stage/stageLayout.ts';
 import type { LargeCluster } from './groupLargeCluster.ts';
 import type { ShardStatus, ClusterStatus } from './ClusterStatus.ts';
 
-export interface LensLayout extends StageLayout {
+export interface DetailLayout extends StageLayout {
   /** The x coordinate of the partition line that splits the shard, or null if there is none. */
   readonly partitionX: number | null;
 }
@@ -50,7 +50,7 @@ export function membersOf(
   return [...new Set([shard.master, ...shard.replicas, ...others])];
 }
 
-export interface LensCast {
+export interface DetailNodes {
   /**
    * The shard's nodes, master first. As many as fit are shown, always including the selected node.
    */
@@ -59,7 +59,7 @@ export interface LensCast {
   readonly cutOff: readonly number[];
 }
 
-export function layoutLens(cast: LensCast, width: number, height: number): LensLayout {
+export function layoutDetail(cast: DetailNodes, width: number, height: number): DetailLayout {
   const { members, selected, cutOff } = cast;
   const room = Math.max(2, Math.floor(width / STRIDE_MIN_PX));
   const others = new Set(members.filter((node) => node !== selected).slice(0, room - 1));

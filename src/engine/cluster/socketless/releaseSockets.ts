@@ -23,7 +23,7 @@ const WAIT_US_MAX = 12_800_000;
 
 /** Schedules a check of whether a bus link is idle. `socket` is the end that opened the link. */
 export function scheduleIdleCheck(world: World, socket: number, waitUs = FIRST_WAIT_US): void {
-  if (!world.resting.isOn) return;
+  if (!world.socketless.isOn) return;
   const generation = generationOf(world.net, socket);
   world.wheel.push(world.nowUs + waitUs, EventKind.linkRest, socket, generation, waitUs);
 }
@@ -93,8 +93,8 @@ function releaseSockets(world: World, socket: number): void {
     cellOf(bus, word(end, SocketField.process), word(end, SocketField.ref));
   const isDelaying = (word(socket + 1, SocketField.bits) & SocketBit.pingpong) !== 0;
   bus.outLink[cellAt(socket)] =
-    isDelaying && !isUnanswered(net, socket + 1) ? Link.resting : Link.cool;
-  bus.inLink[cellAt(socket + 1)] = Link.resting;
+    isDelaying && !isUnanswered(net, socket + 1) ? Link.idle : Link.quickAck;
+  bus.inLink[cellAt(socket + 1)] = Link.idle;
   bus.linkedUs[cellAt(socket)] = net.createdUs[socket >> 1] as number;
   keepCounts(world, socket);
   keepCounts(world, socket + 1);
@@ -106,7 +106,7 @@ function keepCounts(world: World, socket: number): void {
   const { words } = world.net;
   const row = socket * SOCKET_FIELDS;
   const second = words[row + SocketField.sentSecond] as number;
-  const oldest = Math.max(secondOf(world.nowUs), world.resting.sent.second) - 1;
+  const oldest = Math.max(secondOf(world.nowUs), world.socketless.sent.second) - 1;
   const to = words[(socket ^ 1) * SOCKET_FIELDS + SocketField.process] as number;
   const key = sentKey(words[row + SocketField.process] as number, to, (socket & 1) === 1);
   if (second > oldest)

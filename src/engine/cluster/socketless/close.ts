@@ -34,15 +34,15 @@ import { inSocket, outSocket } from './createSockets.ts';
  */
 export function releaseOutLink(world: World, server: ServerState, column: number): number {
   const { bus } = world;
-  const { beats } = world.resting;
+  const { beats } = world.socketless;
   const cluster = clusterOf(server);
   const link = bus.outLink[cellOf(bus, server.process, column)] as number;
   if (link === Link.refused) cluster.refused--;
-  if (link === Link.refused || link === Link.dialing || link === Link.alone) return NONE;
+  if (link === Link.refused || link === Link.dialing || link === Link.acceptorExited) return NONE;
   const beat = heartbeatOfLink(link);
   if (!carriesHeartbeat(link) || beats.stageOf(beat) !== HeartbeatStage.lost)
     return outSocket(world, server, column);
-  if (beats.words[beat * HEARTBEAT_FIELDS + HeartbeatField.link] === Link.alone)
+  if (beats.words[beat * HEARTBEAT_FIELDS + HeartbeatField.link] === Link.acceptorExited)
     beats.release(beat);
   else {
     // We are closing the link while the network is dropping its PING. The kernel keeps
@@ -57,8 +57,10 @@ export function releaseOutLink(world: World, server: ServerState, column: number
 /** Like `releaseOutLink`, for the node's inbound link to us. */
 export function releaseInLink(world: World, server: ServerState, column: number): number {
   const link = world.bus.inLink[cellOf(world.bus, server.process, column)] as number;
-  if (carriesHeartbeat(link)) world.resting.beats.release(heartbeatOfLink(link));
-  return carriesHeartbeat(link) || link === Link.gone ? NONE : inSocket(world, server, column);
+  if (carriesHeartbeat(link)) world.socketless.beats.release(heartbeatOfLink(link));
+  return carriesHeartbeat(link) || link === Link.openerExited
+    ? NONE
+    : inSocket(world, server, column);
 }
 
 /**
@@ -74,12 +76,12 @@ export function releaseAllLinks(world: World, server: ServerState, isSilent: boo
     const cell = cellOf(bus, server.process, column);
     const there = cellOf(bus, processOf(world, column), myself);
     const out = bus.outLink[cell] as number;
-    if (out === Link.resting || out === Link.cool) {
-      bus.inLink[there] = Link.gone;
+    if (out === Link.idle || out === Link.quickAck) {
+      bus.inLink[there] = Link.openerExited;
       if (!isSilent) sendFin(world, server, column, 1);
     } else releaseOutLink(world, server, column);
-    if (bus.inLink[cell] === Link.resting && isIdleSocketless(bus.outLink[there] as number)) {
-      bus.outLink[there] = Link.alone;
+    if (bus.inLink[cell] === Link.idle && isIdleSocketless(bus.outLink[there] as number)) {
+      bus.outLink[there] = Link.acceptorExited;
       if (!isSilent) sendFin(world, server, column, 0);
     } else releaseInLink(world, server, column);
     bus.outLink[cell] = bus.inLink[cell] = NONE;
@@ -87,9 +89,9 @@ export function releaseAllLinks(world: World, server: ServerState, isSilent: boo
   for (const ready of (world.processes[server.process] as Process).ready)
     if (
       ready >= SOCKETLESS_MESSAGE &&
-      world.resting.beats.stageOf(ready - SOCKETLESS_MESSAGE) === HeartbeatStage.woken
+      world.socketless.beats.stageOf(ready - SOCKETLESS_MESSAGE) === HeartbeatStage.woken
     )
-      world.resting.beats.release(ready - SOCKETLESS_MESSAGE);
+      world.socketless.beats.release(ready - SOCKETLESS_MESSAGE);
 }
 
 /**
@@ -112,7 +114,10 @@ export function onLinkFin(world: World, process: number, column: number, side: n
   const server = world.servers[process];
   if (!server?.cluster) return;
   const link = (side === 0 ? bus.outLink : bus.inLink)[cellOf(bus, process, column)] as number;
-  const isLeft = side === 0 ? link === Link.alone || carriesHeartbeat(link) : link === Link.gone;
+  const isLeft =
+    side === 0
+      ? link === Link.acceptorExited || carriesHeartbeat(link)
+      : link === Link.openerExited;
   if (link < 0 && !isLeft) return;
   const socket = (side === 0 ? outSocket : inSocket)(world, server, column);
   // Check the socket again, because the link may have been replaced since the FIN was sent.

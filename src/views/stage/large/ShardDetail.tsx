@@ -1,7 +1,7 @@
 import { useMemo, useRef, type MouseEvent } from 'react';
 import { nearestNode } from '../../../charts/large/exceptions.ts';
 import type { LargeCluster } from '../../../charts/large/groupLargeCluster.ts';
-import { layoutLens, membersOf, type LensCast } from '../../../charts/large/lensLayout.ts';
+import { layoutDetail, membersOf, type DetailNodes } from '../../../charts/large/detailLayout.ts';
 import { useT } from '../../../i18n/useT.ts';
 import { useLayout } from '../../../store/layout.ts';
 import { useSelection } from '../../../store/selection.ts';
@@ -11,8 +11,8 @@ import { useStageCanvas } from '../useStageCanvas.ts';
 import { pointOf } from '../useStagePointer.ts';
 import { chooseNode } from './chooseNode.ts';
 import styles from './LargeStage.module.css';
-import { lensPainter } from './lensPainter.ts';
-import { describeNodes, describeShard } from './lensWords.ts';
+import { detailPainter } from './detailPainter.ts';
+import { describeNodes, describeShard } from './detailWords.ts';
 import { useRun } from '../../../store/run.ts';
 import { currentFailover } from '../../../analysis/story/currentFailover.ts';
 
@@ -20,7 +20,7 @@ import { currentFailover } from '../../../analysis/story/currentFailover.ts';
  * Shows the selected node's shard, or else the latest failover's shard, with full node symbols and
  * a description of its status.
  */
-export function Lens({ cluster }: { readonly cluster: LargeCluster }) {
+export function ShardDetail({ cluster }: { readonly cluster: LargeCluster }) {
   const t = useT();
   const status = useClusterStatus();
   const group = useSelection((selection) => selection.group);
@@ -36,9 +36,9 @@ export function Lens({ cluster }: { readonly cluster: LargeCluster }) {
     : describeNodes(t, cluster, group);
   const cutOff = members.filter((node) => status.cutOff[node] === 1);
   return (
-    <section className={styles.lens} aria-label={t('large.lens')}>
+    <section className={styles.detail} aria-label={t('large.detail')}>
       {isOneShard && (
-        <LensCanvas
+        <DetailCanvas
           cluster={cluster}
           isRed={isRed && isActualState}
           cast={JSON.stringify({ members, selected, cutOff })}
@@ -53,28 +53,28 @@ export function Lens({ cluster }: { readonly cluster: LargeCluster }) {
   );
 }
 
-interface LensCanvasProps {
+interface DetailCanvasProps {
   readonly cluster: LargeCluster;
   /**
-   * The nodes to show in the shard detail view, as a serialized `LensCast`. A string is used so
+   * The nodes to show in the shard detail view, as a serialized `DetailNodes`. A string is used so
    * that the layout is recomputed only when these nodes change.
    */
   readonly cast: string;
   readonly isRed: boolean;
 }
 
-function LensCanvas({ cluster, cast, isRed }: LensCanvasProps) {
+function DetailCanvas({ cluster, cast, isRed }: DetailCanvasProps) {
   const frame = useRef<HTMLDivElement>(null);
   const canvas = useRef<HTMLCanvasElement>(null);
   const { width, height } = useSize(frame);
   const layout = useMemo(
-    () => layoutLens(JSON.parse(cast) as LensCast, width, height),
+    () => layoutDetail(JSON.parse(cast) as DetailNodes, width, height),
     [cast, width, height],
   );
   useStageCanvas(
     canvas,
     layout,
-    useMemo(() => lensPainter(cluster, layout, isRed), [cluster, layout, isRed]),
+    useMemo(() => detailPainter(cluster, layout, isRed), [cluster, layout, isRed]),
   );
   const onPointerUp = (event: MouseEvent<HTMLElement>): void => {
     const node = nearestNode(layout.places, pointOf(event), height / 2);

@@ -40,7 +40,7 @@ export function writeHeartbeatRow(
   server: ServerState,
   cluster: ClusterState,
 ): number {
-  const { beats } = world.resting;
+  const { beats } = world.socketless;
   const template = templateOf(world, server, cluster);
   if (template === null) return NONE;
   const first = firstOfSample(
@@ -168,7 +168,7 @@ function writeEach(
   beat: number,
 ): number {
   const { gossipSec, flags, stride } = world.bus;
-  const { words, ages } = world.resting.beats;
+  const { words, ages } = world.socketless.beats;
   const { sample, wanted } = template;
   const base = Math.imul(server.process, stride);
   const first = words[beat * HEARTBEAT_FIELDS + HeartbeatField.first] as number;

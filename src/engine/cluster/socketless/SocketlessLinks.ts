@@ -31,7 +31,7 @@ export interface SocketlessLinks {
 
 declare module '../../kernel/World.ts' {
   interface World {
-    resting: SocketlessLinks;
+    socketless: SocketlessLinks;
   }
 }
 
@@ -69,18 +69,18 @@ export function readSentKey(key: number): { from: number; to: number; isBack: bo
  * Counts, for display, a TCP segment that was sent on a link without simulated sockets in the
  * current or the previous second.
  */
-export function noteSent({ resting }: World, second: number, key: number): void {
-  if (second > resting.sent.second) beginSecond(resting, second);
-  const sent = second === resting.sent.second ? resting.sent : resting.sentBefore;
+export function noteSent({ socketless }: World, second: number, key: number): void {
+  if (second > socketless.sent.second) beginSecond(socketless, second);
+  const sent = second === socketless.sent.second ? socketless.sent : socketless.sentBefore;
   if (sent.count < KEYS_MAX) sent.keys[sent.count] = key;
   sent.count++;
 }
 
-function beginSecond(resting: SocketlessLinks, second: number): void {
-  const { sent, sentBefore } = resting;
+function beginSecond(socketless: SocketlessLinks, second: number): void {
+  const { sent, sentBefore } = socketless;
   if (sent.second !== second - 1) Object.assign(sent, { second: second - 1, count: 0 });
   sentBefore.second = second;
   sentBefore.count = 0;
-  resting.sent = sentBefore;
-  resting.sentBefore = sent;
+  socketless.sent = sentBefore;
+  socketless.sentBefore = sent;
 }

@@ -38,7 +38,7 @@ export function receiveOnQuietNode(
   beat: number,
 ): boolean {
   const { bus, nowUs } = world;
-  const { beats } = world.resting;
+  const { beats } = world.socketless;
   const cluster = clusterOf(server);
   const profile = machineProfile(server.machine);
   const template = beats.templates[beat] as HeartbeatTemplate;

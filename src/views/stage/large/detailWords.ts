@@ -3,7 +3,7 @@
  * the fix.
  */
 import type { LargeCluster } from '../../../charts/large/groupLargeCluster.ts';
-import { shardOfNode } from '../../../charts/large/lensLayout.ts';
+import { shardOfNode } from '../../../charts/large/detailLayout.ts';
 import type { ClusterStatus } from '../../../charts/large/ClusterStatus.ts';
 import type { T } from '../../../i18n/useT.ts';
 import { nameAt } from '../../../protocol/deployment.ts';
@@ -24,7 +24,7 @@ export function describeShard(
 ): Verdict {
   const shard = shardOfNode(cluster, status, node);
   if (shard === null)
-    return { head: nameAt(cluster.cards, node), why: t('large.lens_noShard'), isRed: false };
+    return { head: nameAt(cluster.cards, node), why: t('large.detail_noShard'), isRed: false };
   const { master, reason, replicas, slots } = shard;
   const site = cluster.sites[cluster.siteOf[master] ?? 0];
   const facts = [
@@ -34,7 +34,7 @@ export function describeShard(
   ];
   const votes = { have: status.voters, need: status.votersNeeded };
   return {
-    head: t(`large.lens_${shard.availability}`, { name: nameAt(cluster.cards, master) }),
+    head: t(`large.detail_${shard.availability}`, { name: nameAt(cluster.cards, master) }),
     why:
       reason === null
         ? facts.filter(Boolean).join(' · ')
@@ -47,5 +47,5 @@ export function describeNodes(t: T, cluster: LargeCluster, group: readonly numbe
   const site = siteOfGroup(cluster, group);
   const count = t('stage.group', { count: group.length });
   const head = site === null ? count : `${siteName(t, cluster, site)} · ${count}`;
-  return { head, why: t('large.lens_group'), isRed: false };
+  return { head, why: t('large.detail_group'), isRed: false };
 }

@@ -77,20 +77,20 @@ function answerOf(world: World, server: ServerState, column: number): number {
  * Records that reachability or listening addresses may have changed. Simultaneous changes are
  * handled together.
  */
-export function noteNetChange({ resting, wheel, nowUs }: World): void {
-  if (!resting.isOn || resting.isChangePending) return;
-  resting.isChangePending = true;
+export function noteNetChange({ socketless, wheel, nowUs }: World): void {
+  if (!socketless.isOn || socketless.isChangePending) return;
+  socketless.isChangePending = true;
   wheel.push(nowUs + 1, EventKind.netChanged);
 }
 
 /** Handles the `netChanged` event: schedules the retries that would now succeed. */
 export function onNetChanged(world: World): void {
-  const { beats } = world.resting;
-  world.resting.isChangePending = false;
+  const { beats } = world.socketless;
+  world.socketless.isChangePending = false;
   for (const server of world.servers) if (server?.cluster) reviewDials(world, server);
   for (let beat = 0; beat < beats.templates.length; beat++) {
     const dueUs = passesUs(world, beat);
-    if (dueUs < Infinity) world.wheel.push(dueUs, EventKind.beatRetry, beat);
+    if (dueUs < Infinity) world.wheel.push(dueUs, EventKind.heartbeatRetry, beat);
   }
 }
 
@@ -130,7 +130,7 @@ function answeredUs(world: World, server: ServerState, column: number): number {
  * would not deliver it.
  */
 function passesUs(world: World, beat: number): number {
-  const { beats } = world.resting;
+  const { beats } = world.socketless;
   const stage = beats.stageOf(beat);
   if (stage !== HeartbeatStage.lost && stage !== HeartbeatStage.abandoned) return Infinity;
   const row = beat * HEARTBEAT_FIELDS;
@@ -154,7 +154,7 @@ export function onLinkRedial(world: World, process: number, column: number): voi
   if (answeredUs(world, server, column) === world.nowUs) outSocket(world, server, column);
 }
 
-/** Handles the `beatRetry` event: retransmits a lost PING if the network would still deliver it. */
+/** Handles the `heartbeatRetry` event: retransmits a lost PING if the network would still deliver it. */
 export function onHeartbeatRetry(world: World, beat: number): void {
   if (passesUs(world, beat) === world.nowUs) createSocketsForHeartbeat(world, beat);
 }

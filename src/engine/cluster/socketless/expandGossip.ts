@@ -29,7 +29,7 @@ export function expandGossip(
   withRoles: boolean,
 ): void {
   const { flags, stride } = world.bus;
-  const { words, ages, templates } = world.resting.beats;
+  const { words, ages, templates } = world.socketless.beats;
   const { sample, wanted, sender } = templates[beat] as HeartbeatTemplate;
   const base = processOf(world, sender) * stride;
   const first = words[beat * HEARTBEAT_FIELDS + HeartbeatField.first] as number;

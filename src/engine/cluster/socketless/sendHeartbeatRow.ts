@@ -39,7 +39,7 @@ export function pingSocketless(
   const { bus } = world;
   const beat = writeHeartbeatRow(world, server, cluster);
   if (beat === NONE) return false;
-  const { words } = world.resting.beats;
+  const { words } = world.socketless.beats;
   const row = beat * HEARTBEAT_FIELDS;
   const cell = cellOf(bus, server.process, column);
   words[row + HeartbeatField.initiator] = server.process;
@@ -61,7 +61,7 @@ export function pongSocketless(
   ping: number,
   pong: number,
 ): void {
-  const { words, times } = world.resting.beats;
+  const { words, times } = world.socketless.beats;
   for (let word: number = HeartbeatField.initiator; word <= HeartbeatField.link; word++)
     words[pong * HEARTBEAT_FIELDS + word] = words[ping * HEARTBEAT_FIELDS + word] as number;
   for (let time: number = HeartbeatTime.arrivalUs; time <= HeartbeatTime.ackUs; time++)
@@ -71,7 +71,7 @@ export function pongSocketless(
 
 function putOnLink(world: World, server: ServerState, beat: number, type: number): void {
   const { bus } = world;
-  const { words } = world.resting.beats;
+  const { words } = world.socketless.beats;
   const row = beat * HEARTBEAT_FIELDS;
   words[row + HeartbeatField.stage] = HeartbeatStage.owed;
   words[row + HeartbeatField.type] = type;
@@ -81,8 +81,8 @@ function putOnLink(world: World, server: ServerState, beat: number, type: number
 }
 
 /** The index in `outLink` of the link on which a stored heartbeat was sent. */
-export function linkCellOf({ bus, resting }: World, beat: number): number {
-  const { words } = resting.beats;
+export function linkCellOf({ bus, socketless }: World, beat: number): number {
+  const { words } = socketless.beats;
   const row = beat * HEARTBEAT_FIELDS;
   return cellOf(
     bus,
@@ -91,8 +91,8 @@ export function linkCellOf({ bus, resting }: World, beat: number): number {
   );
 }
 
-function receiverOf({ resting }: World, beat: number): number {
-  const { words } = resting.beats;
+function receiverOf({ socketless }: World, beat: number): number {
+  const { words } = socketless.beats;
   const isPing = words[beat * HEARTBEAT_FIELDS + HeartbeatField.type] === MessageType.ping;
   return words[
     beat * HEARTBEAT_FIELDS + (isPing ? HeartbeatField.acceptor : HeartbeatField.initiator)
@@ -105,7 +105,7 @@ function receiverOf({ resting }: World, beat: number): number {
  */
 export function transmitHeartbeatRow(world: World, from: number, beat: number, atUs: number): void {
   const { processes } = world;
-  const { words, times, templates } = world.resting.beats;
+  const { words, times, templates } = world.socketless.beats;
   const row = beat * HEARTBEAT_FIELDS;
   const at = beat * HEARTBEAT_TIMES;
   const to = receiverOf(world, beat);
@@ -119,7 +119,7 @@ export function transmitHeartbeatRow(world: World, from: number, beat: number, a
     if (ackUs < (times[at + HeartbeatTime.ackUs] as number))
       times[at + HeartbeatTime.ackUs] = ackUs;
     if (atUs - (times[at + HeartbeatTime.arrivalUs] as number) < DELAYED_ACK_US)
-      words[row + HeartbeatField.link] = Link.resting;
+      words[row + HeartbeatField.link] = Link.idle;
   }
   const arrivalUs =
     atUs + sampleDelayUs(world, here, there, (templates[beat] as HeartbeatTemplate).bytes);
@@ -128,5 +128,5 @@ export function transmitHeartbeatRow(world: World, from: number, beat: number, a
   times[at + HeartbeatTime.arrivalUs] = arrivalUs;
   world.net.segmentsSent++;
   noteSent(world, secondOf(atUs), sentKey(from, to, isPong));
-  world.wheel.push(arrivalUs, EventKind.beatArrive, to, from, beat);
+  world.wheel.push(arrivalUs, EventKind.heartbeatArrive, to, from, beat);
 }

@@ -40,11 +40,11 @@ import { mayStayUnanswered } from './unanswered.ts';
 import { createSocketsForHeartbeat } from './createSockets.ts';
 
 /**
- * Handles the `beatArrive` event: a heartbeat arrives on an idle bus link whose sockets are not
+ * Handles the `heartbeatArrive` event: a heartbeat arrives on an idle bus link whose sockets are not
  * simulated.
  */
 export function onHeartbeatRowArrive(world: World, to: number, from: number, beat: number): void {
-  const { words, times } = world.resting.beats;
+  const { words, times } = world.socketless.beats;
   const row = beat * HEARTBEAT_FIELDS;
   if (words[row + HeartbeatField.stage] === HeartbeatStage.woken)
     return arriveAsSegment(world, beat);
@@ -52,14 +52,14 @@ export function onHeartbeatRowArrive(world: World, to: number, from: number, bea
   const process = world.processes[to] as Process;
   const here = process.host;
   const there = (world.processes[from] as Process).host;
-  const isAlone = words[row + HeartbeatField.link] === Link.alone;
+  const isAlone = words[row + HeartbeatField.link] === Link.acceptorExited;
   if (isAlone || world.net.faults.length > 0) {
     const isLost = !isReachable(world, there, here, 'bus');
     if (isLost || isAlone || !isReachable(world, here, there, 'bus'))
       return miss(world, beat, from, isLost ? medianDelayUs(world.net, there, here) : NONE);
   }
   if (words[row + HeartbeatField.type] === MessageType.ping) {
-    const leavesUs = ackLeavesUs(world.nowUs, words[row + HeartbeatField.link] === Link.resting);
+    const leavesUs = ackLeavesUs(world.nowUs, words[row + HeartbeatField.link] === Link.idle);
     times[beat * HEARTBEAT_TIMES + HeartbeatTime.ackUs] =
       leavesUs + medianDelayUs(world.net, here, there);
   }
@@ -68,7 +68,7 @@ export function onHeartbeatRowArrive(world: World, to: number, from: number, bea
     if (receiveOnQuietNode(world, server, process, beat)) return;
   // Do not reuse `words` here, because the arrays that store in-flight heartbeats may have been
   // reallocated in the meantime.
-  world.resting.beats.words[row + HeartbeatField.stage] = HeartbeatStage.waiting;
+  world.socketless.beats.words[row + HeartbeatField.stage] = HeartbeatStage.waiting;
   notifyProcess(world, process, SOCKETLESS_MESSAGE + beat);
 }
 
@@ -80,7 +80,7 @@ export function onHeartbeatRowArrive(world: World, to: number, from: number, bea
  *   but cannot be delivered
  */
 function miss(world: World, beat: number, from: number, delayUs: number): void {
-  const { words, times } = world.resting.beats;
+  const { words, times } = world.socketless.beats;
   const isPing = words[beat * HEARTBEAT_FIELDS + HeartbeatField.type] === MessageType.ping;
   if (delayUs === NONE || !isPing || !mayStayUnanswered(world.servers[from] as ServerState)) {
     createSocketsForHeartbeat(world, beat);
@@ -91,7 +91,7 @@ function miss(world: World, beat: number, from: number, delayUs: number): void {
 }
 
 function arriveAsSegment(world: World, beat: number): void {
-  const { beats } = world.resting;
+  const { beats } = world.socketless;
   const row = beat * HEARTBEAT_FIELDS;
   const socket = beats.words[row + HeartbeatField.socket] as number;
   const generation = beats.words[row + HeartbeatField.generation] as number;
@@ -105,7 +105,7 @@ function arriveAsSegment(world: World, beat: number): void {
  * sockets.
  */
 export function onHeartbeatRowReady(world: World, server: ServerState, beat: number): void {
-  const { beats } = world.resting;
+  const { beats } = world.socketless;
   if (beats.stageOf(beat) === HeartbeatStage.waiting) {
     if (receiveHeartbeatRow(world, server, clusterOf(server), beat)) return beats.release(beat);
     createSocketsForHeartbeat(world, beat);
@@ -129,7 +129,7 @@ function receiveHeartbeatRow(
   beat: number,
 ): boolean {
   const { bus } = world;
-  const { beats } = world.resting;
+  const { beats } = world.socketless;
   const template = beats.templates[beat] as HeartbeatTemplate;
   const cell = cellOf(bus, server.process, template.sender);
   const isOld = isKnownHeader(world, cluster, template, cell);

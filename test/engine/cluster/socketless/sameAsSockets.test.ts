@@ -8,7 +8,7 @@ import {
   HeartbeatField,
   HEARTBEAT_FIELDS,
   HeartbeatStage,
-} from '../../../../src/engine/cluster/resting/HeartbeatRows.ts';
+} from '../../../../src/engine/cluster/socketless/HeartbeatRows.ts';
 import { copyWorld, hashWorld, runEvents, type World } from '../../../../src/engine/index.ts';
 import { flowsOfLastSecond } from '../../../../src/engine/observers/flows.ts';
 import { nextArrivalUs, packetsInFlight } from '../../../../src/engine/observers/packets.ts';
@@ -41,7 +41,7 @@ const HEAL = ({ net }: World): WorldInput => ({
 const on = (type: string, node: number, more = {}) => ({ type, node, ...more }) as WorldInput;
 const idOf = (world: World, node: number): string => world.bus.identities[node]?.id ?? '';
 
-function fliesAtFirst({ resting: { beats } }: World): boolean {
+function fliesAtFirst({ socketless: { beats } }: World): boolean {
   return beats.templates.some((_, beat) => {
     const ends = [HeartbeatField.initiator, HeartbeatField.acceptor].map(
       (end) => beats.words[beat * HEARTBEAT_FIELDS + end],

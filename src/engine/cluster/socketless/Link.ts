@@ -14,14 +14,14 @@ export const Link = {
    * `inLink` array, this value only means that the link's actual state is in the peer's `outLink`
    * entry.
    */
-  resting: -2,
+  idle: -2,
   /**
    * The link is established and idle, but the last message got no reply, so the next message is
    * acknowledged immediately (rule NT4 in network/SPEC.md).
    */
-  cool: -3,
+  quickAck: -3,
   /** The link is established and idle at our end, but the process that accepted it has exited. */
-  alone: -4,
+  acceptorExited: -4,
   /** The link is connecting, but the SYN packets are being dropped. */
   dialing: -5,
   /**
@@ -33,7 +33,7 @@ export const Link = {
    * Used in `inLink`: the link is established and idle at our end, but the process that opened it
    * has exited.
    */
-  gone: -7,
+  openerExited: -7,
 } as const;
 
 /**
@@ -56,7 +56,7 @@ export function heartbeatOfLink(link: number): number {
 
 /** Whether a link whose sockets are not simulated is established and has nothing in flight. */
 export function isIdleSocketless(link: number): boolean {
-  return link <= Link.resting && link >= Link.alone;
+  return link <= Link.idle && link >= Link.acceptorExited;
 }
 
 /**

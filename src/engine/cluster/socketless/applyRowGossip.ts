@@ -51,7 +51,7 @@ export function applyRowGossip(
   beat: number,
 ): void {
   const { bus } = world;
-  const { words, templates } = world.resting.beats;
+  const { words, templates } = world.socketless.beats;
   const knowsAll = cluster.known.length === bus.identities.length;
   const isPlain = words[beat * HEARTBEAT_FIELDS + HeartbeatField.isPlain] === 1;
   if (!isPlain) endQuiet(server);
@@ -77,7 +77,7 @@ function applyWithReports(
   latest: number,
 ): void {
   const { gossipSec, stride } = world.bus;
-  const { words, ages, templates } = world.resting.beats;
+  const { words, ages, templates } = world.socketless.beats;
   const { sample, wanted, sender } = templates[beat] as HeartbeatTemplate;
   const isPlain = words[beat * HEARTBEAT_FIELDS + HeartbeatField.isPlain] === 1;
   const mayReport = !isPlain || cluster.reportLog?.mayHoldOf(sender) === true;
@@ -116,7 +116,7 @@ function applyWithReports(
  * @returns whether any node is flagged FAIL
  */
 function sortNodes(world: World, beat: number): boolean {
-  const { words, ages, templates } = world.resting.beats;
+  const { words, ages, templates } = world.socketless.beats;
   const { sample, wanted } = templates[beat] as HeartbeatTemplate;
   const first = words[beat * HEARTBEAT_FIELDS + HeartbeatField.first] as number;
   const at = beat * AGES;
@@ -144,7 +144,7 @@ function sortNodes(world: World, beat: number): boolean {
  */
 export function applyAges(world: World, row: number, beat: number, latest: number): void {
   const { gossipSec, stride } = world.bus;
-  const { words, ages, templates } = world.resting.beats;
+  const { words, ages, templates } = world.socketless.beats;
   const { sample, wanted, sender } = templates[beat] as HeartbeatTemplate;
   const base = Math.imul(row, stride);
   const first = words[beat * HEARTBEAT_FIELDS + HeartbeatField.first] as number;

@@ -61,14 +61,14 @@ test('a partition queues only table rows, and afterwards only replication has so
   const rest = c.nodes.filter(({ index }) => index % 3 !== 0).map(({ index }) => index);
   c.input({ type: 'link.cut', from: third, to: rest, ways: 'both', clients: false });
   c.run(20_000);
-  expect(c.world.resting.beats.count).toBeGreaterThan(2 * 8 * 16 - 10);
+  expect(c.world.socketless.beats.count).toBeGreaterThan(2 * 8 * 16 - 10);
   expect(connections(c.world)).toBeLessThan(40);
 
   c.input({ type: 'link.heal', fault: 'all' });
   c.run(40_000);
 
   expect(connections(c.world)).toBe(12);
-  expect(c.world.resting.beats.count).toBeLessThan(20);
+  expect(c.world.socketless.beats.count).toBeLessThan(20);
   expect(c.nodes.every((node) => node.state === 'ok')).toBe(true);
 });
 

@@ -7,8 +7,8 @@ import { onIdleCheck } from './releaseSockets.ts';
 import { onHeartbeatRetry, onLinkRedial, onNetChanged } from './unanswered.ts';
 
 export function handleSocketlessEvents(): void {
-  handleEvents(EventKind.beatArrive, onHeartbeatRowArrive);
-  handleEvents(EventKind.beatRetry, onHeartbeatRetry);
+  handleEvents(EventKind.heartbeatArrive, onHeartbeatRowArrive);
+  handleEvents(EventKind.heartbeatRetry, onHeartbeatRetry);
   handleEvents(EventKind.linkRest, onIdleCheck);
   handleEvents(EventKind.linkRedial, onLinkRedial);
   handleEvents(EventKind.linkFin, onLinkFin);

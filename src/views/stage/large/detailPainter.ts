@@ -1,5 +1,5 @@
 import type { LargeCluster } from '../../../charts/large/groupLargeCluster.ts';
-import type { LensLayout } from '../../../charts/large/lensLayout.ts';
+import type { DetailLayout } from '../../../charts/large/detailLayout.ts';
 import { drawNodes } from '../drawNodes.ts';
 import { drawReplication } from '../drawReplication.ts';
 import { strokeCut } from '../drawPartitions.ts';
@@ -7,9 +7,9 @@ import type { StagePainter } from '../useStageCanvas.ts';
 import { tinted } from './LargeScene.ts';
 import { drawAroundNodes, drawShortLabels, withoutMessages, withoutRed } from './drawNear.ts';
 
-export function lensPainter(
+export function detailPainter(
   cluster: LargeCluster,
-  { width, height, partitionX }: LensLayout,
+  { width, height, partitionX }: DetailLayout,
   isRed: boolean,
 ): StagePainter {
   return {
