@@ -1,6 +1,6 @@
 /**
- * A real redis-server that is started on a free port in a temporary folder, and stopped by its
- * owner.
+ * A real redis-server that is started on a free loopback port in a temporary folder, and stopped by
+ * its owner.
  */
 import { spawn, spawnSync, type ChildProcess } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -66,7 +66,7 @@ export class RealServer {
       mkdirSync(dirname(join(folder, path)), { recursive: true });
       writeFileSync(join(folder, path), bytes, 'latin1');
     }
-    const all = { save: '', 'enable-debug-command': 'yes', ...config };
+    const all = { bind: '127.0.0.1', save: '', 'enable-debug-command': 'yes', ...config };
     const words = Object.entries(all).flatMap(([name, value]) => [`--${name}`, ...[value].flat()]);
     const args = ['--port', String(port), '--dir', folder, '--daemonize', 'no', ...words];
     const process = spawn('redis-server', args, { stdio: ['ignore', 'pipe', 'inherit'] });
