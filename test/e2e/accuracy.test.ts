@@ -2,7 +2,7 @@ import AxeBuilder from '@axe-core/playwright';
 import { expect } from '@playwright/test';
 import { chooseMore, command, openPage } from './controls.ts';
 import { test } from './fixtures.ts';
-import { t } from './strings.ts';
+import { like, t } from './strings.ts';
 
 test('the help and the palette lead to real runs beside simulated ones, the worst first', async ({
   page,
@@ -17,10 +17,13 @@ test('the help and the palette lead to real runs beside simulated ones, the wors
   await page.getByRole('button', { name: t('truth.title') }).click();
 
   const report = page.getByRole('dialog', { name: t('truth.title') });
-  await expect(report).toContainText(/real runs of \d+ experiments .* Not matching: \d+/);
+  await expect(report).toContainText(
+    like('truth.summary', { experiments: /\d+/, differs: /\d+/, tooFew: /\d+/ }),
+  );
   await expect(report.getByRole('heading', { level: 3 }).first()).toHaveText('Not matching');
-  await expect(report.locator('[data-agreement]').first()).toContainText('does not match');
-  await expect(report).toContainText(/Another \d+ have too few recordings/);
+  await expect(report.locator('[data-agreement]').first()).toContainText(
+    t('truth.verdict_differs'),
+  );
   await report.locator('summary', { hasText: 'A master is frozen' }).click();
   const promoted = report.locator('details[open] li', { hasText: 'replica is promoted' });
   await expect(promoted).toContainText(/real 4043 ms\s*simulated \d{4} ms/);

@@ -4,13 +4,13 @@ import {
   chooseFault,
   chooseMore,
   clickNode,
-  command,
   consoleLine,
   expectEvent,
   faultsOf,
   kill,
   listEvents,
   nodeOf,
+  openPaused,
   openRunning,
   rowOf,
   runUntil,
@@ -71,9 +71,7 @@ test('presentation mode shows only the cluster, with larger text, until it is tu
 test('the split brain and failing client labels have space beside the topology', async ({
   page,
 }) => {
-  await openRunning(page);
-  await command(page, 'Scenario: A partitioned master');
-  await expect(storyOf(page)).toContainText(t('story.intro_minority'));
+  await openPaused(page, 'minority', 1);
   await runUntil(page, 'promotion');
   const shards = page.getByRole('navigation', { name: 'Nodes' });
   await expect(shards.getByText(t('shards.owners', { count: 2 }))).toBeVisible();
@@ -121,9 +119,7 @@ test.describe('on a phone', () => {
   });
 
   test('"why?" brings the answer into sight, with the title of its view', async ({ page }) => {
-    await openRunning(page);
-    await command(page, 'Scenario: A partitioned master');
-    await expect(storyOf(page)).toContainText(t('story.intro_minority'));
+    await openPaused(page, 'minority', 1);
     await runUntil(page, 'lost write');
     await storyOf(page)
       .getByRole('button', { name: /lost: why/ })
@@ -155,7 +151,7 @@ test.describe('on a phone', () => {
     await speedUp(page);
     await chooseFault(page, 'Partition', /^Isolate/);
     const story = storyOf(page);
-    await expect(story).toContainText('A does not know yet');
+    await expect(story).toContainText(like('story.minority', { master: 'A' }));
 
     const isInside = await story.evaluate((line) => {
       const { top, bottom } = line.getBoundingClientRect();

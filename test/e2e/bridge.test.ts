@@ -84,7 +84,7 @@ test('a live world can be rewound for viewing, but not paused, slowed or branche
   await expectWhyNot(page, /^Share/, t('live.noShare'));
 
   await page.keyboard.press(',');
-  await expect(page.getByText('viewing the past', { exact: true })).toBeVisible();
+  await expect(page.getByText(t('topbar.lookingBack'), { exact: true })).toBeVisible();
   await expect.poll(() => clockOf(page)).toBeGreaterThan(30);
   await expect(page.getByText(like('live.past'))).toBeVisible();
   // On a busy machine the live world's last frame arrives after the text.
@@ -97,7 +97,7 @@ test('a live world can be rewound for viewing, but not paused, slowed or branche
   expect(await clockOf(page)).toBe(then);
 
   await page.getByRole('button', { name: 'Follow live' }).click();
-  await expect(page.getByText('viewing the past', { exact: true })).toBeHidden();
+  await expect(page.getByText(t('topbar.lookingBack'), { exact: true })).toBeHidden();
   await expect.poll(() => clockOf(page)).toBeGreaterThan(then);
 });
 

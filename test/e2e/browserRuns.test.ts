@@ -84,12 +84,12 @@ for (const [problem, script, expected] of [
   [
     'forbidden',
     'IDBFactory.prototype.open = () => { throw new DOMException("", "SecurityError"); }',
-    t('start.trouble_forbidden'),
+    t('start.storage_forbidden'),
   ],
   [
     'full',
     'IDBObjectStore.prototype.put = () => { throw new DOMException("", "QuotaExceededError"); }',
-    t('start.trouble_full'),
+    t('start.storage_full'),
   ],
 ] as const)
   test(`storage that is ${problem} is reported, and nothing else fails`, async ({ page }) => {
@@ -166,7 +166,7 @@ test('a database that failed to open is opened again', async ({ page }) => {
     };
   }`);
   await openPage(page);
-  await expect(await openYours(page)).toContainText(t('start.trouble_forbidden'));
+  await expect(await openYours(page)).toContainText(t('start.storage_forbidden'));
   await page.keyboard.press('Escape');
 
   await page.evaluate('window.isStorageBroken = false');

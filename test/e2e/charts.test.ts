@@ -1,5 +1,14 @@
 import { expect } from '@playwright/test';
-import { command, cursorOf, kill, listEvents, openRunning, pause, runUntil } from './controls.ts';
+import {
+  command,
+  cursorOf,
+  kill,
+  listEvents,
+  openPaused,
+  openRunning,
+  runUntil,
+  speedUp,
+} from './controls.ts';
 import { test } from './fixtures.ts';
 import { like, t } from './strings.ts';
 
@@ -8,16 +17,17 @@ import { like, t } from './strings.ts';
  * a canvas cannot be asserted on directly.
  */
 
-test.beforeEach(({ page }) => openRunning(page));
-
 test('the failover phases appear as they happen, with an explanation', async ({ page }) => {
-  await pause(page);
+  await openPaused(page, 'three', 3);
   await kill(page, 'B');
   const anatomy = page.getByRole('region', { name: 'Failover' }).last();
 
   await expect(anatomy).toContainText(
     like('anatomy.waitPfailAny', { fault: t('anatomy.faultKill', { master: 'B' }) }),
   );
+  await runUntil(page, 'FAIL');
+  // The election delay is shorter than a second, so it is watched in slow motion.
+  await command(page, 'Speed: 0.1×');
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   await expect(anatomy).toContainText(
     like('anatomy.waitDelay', {
@@ -29,11 +39,19 @@ test('the failover phases appear as they happen, with an explanation', async ({ 
       left: /\d+ ms/,
     }),
   );
-  await expect(anatomy).toContainText(/B\/1 \(rank #0\) waited \d+ ms and won 2 votes/);
+  await speedUp(page);
+  await expect(anatomy).toContainText(
+    like('anatomy.whyWon', {
+      winner: 'B/1',
+      rank: 0,
+      delay: /\d+ ms/,
+      votes: 2,
+      outage: /\d\.\d+ s/,
+    }),
+  );
   await expect(anatomy.getByRole('row', { name: /Detection/ })).toContainText(
     t('anatomy.verdictWithin'),
   );
-  await expect(anatomy).toContainText(/Writes resumed after \d\.\d+ s/);
 
   await listEvents(page);
   await expect(page.getByRole('button', { name: /recover after/ }).last()).toBeInViewport();
@@ -46,12 +64,13 @@ test('the failover phases appear as they happen, with an explanation', async ({ 
 test('causes lead from the election back to the kill, and the run can be rewound', async ({
   page,
 }) => {
+  await openRunning(page);
   await kill(page, 'B');
   await expect(page.getByText(like('anatomy.whyWonIdle', { votes: 2 }))).toBeVisible();
   await listEvents(page);
   await page.getByRole('searchbox', { name: 'Filter events' }).fill('wins the election in epoch');
   await page.getByRole('button', { name: like('timeline.failoverWon', { node: 'B/1' }) }).click();
-  await expect(page.getByText('time since “kill B”')).toBeVisible();
+  await expect(page.getByText(t('timeline.since', { fault: 'kill B' }))).toBeVisible();
 
   await page.keyboard.press('Enter');
   await expect(page.getByText(like('timeline.past'))).toBeVisible();
@@ -66,6 +85,7 @@ test('causes lead from the election back to the kill, and the run can be rewound
 test("the event list shows a new run's latest events, wherever it was scrolled", async ({
   page,
 }) => {
+  await openRunning(page);
   await listEvents(page);
   const newest = page.getByRole('list', { name: 'Events' }).getByRole('listitem').last();
   await newest.hover();
@@ -83,7 +103,7 @@ test("the event list shows a new run's latest events, wherever it was scrolled",
 test('the slot, failure detection, replication and client views agree', async ({ page }) => {
   // The nodes disagree for only a few hundred milliseconds, so the run is stopped there regardless
   // of the machine's speed.
-  await pause(page);
+  await openPaused(page, 'three', 3);
   await kill(page, 'B');
   await page.getByRole('tab', { name: 'Failure detection' }).click();
   await runUntil(page, 'PFAIL');

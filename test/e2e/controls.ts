@@ -1,5 +1,6 @@
 /** Shared helpers that operate the page as a user would. Each waits for its effect. */
 import { expect, type Locator, type Page } from '@playwright/test';
+import { linkTo } from './linkTo.ts';
 import { like, t } from './strings.ts';
 
 /**
@@ -15,6 +16,15 @@ export async function openPage(page: Page, link = ''): Promise<void> {
 export async function openRunning(page: Page): Promise<void> {
   await openPage(page);
   await waitForClock(page, 2);
+}
+
+/**
+ * Opens a built-in scenario, paused at a fixed time. A fault that is injected now, or a "run until",
+ * has the same result on every machine, whereas `pause` stops wherever the real clock happens to be.
+ */
+export async function openPaused(page: Page, scenario: string, atS: number): Promise<void> {
+  await openPage(page, linkTo({ scenario }, atS));
+  await expect.poll(() => clockOf(page)).toBe(atS);
 }
 
 /** The virtual clock in seconds. */

@@ -32,16 +32,24 @@ test("a setting that blocks writes is identified, and the tested remedy's button
   await openRunning(page);
   await type(page, 'CONFIG SET maxmemory 1mb');
   const story = page.getByRole('region', { name: 'Current status' });
-  await expect(story).toContainText('Some writes fail: CONFIG SET maxmemory 1mb was run on A.');
+  await expect(story).toContainText(
+    t('proof.because', {
+      symptom: t('proof.unservedSome'),
+      cause: t('proof.command', { line: 'CONFIG SET maxmemory 1mb', nodes: 'A' }),
+    }),
+  );
   const remedy = story.getByRole('button', { name: 'Set maxmemory to 0' });
   await expect(remedy).toBeVisible();
   await expect(page.getByRole('navigation', { name: 'Nodes' })).toContainText('rejects writes');
 
   await story.getByRole('button', { name: 'Why?' }).click();
   const proof = page.getByRole('region', { name: 'Diagnosis', exact: true });
-  await expect(proof).toContainText('Clients receive OOM.');
+  await expect(proof).toContainText(t('proof.answer', { answer: 'OOM' }));
   await expect(proof).toContainText(
-    /Set maxmemory to 0.*Service recovers (immediately|after 1 s)\. No writes are lost\./s,
+    new RegExp(
+      `Set maxmemory to 0.*(${t('proof.atOnce')}|${t('proof.servedAfter', { seconds: 1 })}) ${t('proof.keeps')}`,
+      's',
+    ),
   );
   await expect(proof.getByRole('listitem').filter({ hasText: 'Wait' })).toContainText(
     'still failing',
@@ -109,17 +117,24 @@ test('a pasted cluster with two masters on one machine is warned of it, and the 
   );
   const story = storyOf(page);
   await expect(story).toContainText(
-    '2 of 3 masters run on 10.0.0.22. If it fails, all writes fail.',
+    t('safety.warnMasters', {
+      some: 2,
+      all: 3,
+      place: '10.0.0.22',
+      outcome: t('safety.thenAllFail'),
+    }),
   );
 
   await story.getByRole('button', { name: 'Show all risks' }).click();
   const safety = page.getByRole('region', { name: 'Resilience check' });
   const rowWith = (text: string) => safety.getByRole('listitem').filter({ hasText: text });
-  await expect(rowWith('Power off 10.0.0.23')).toContainText(/Writes resume after \d+ s/);
+  await expect(rowWith('Power off 10.0.0.23')).toContainText(
+    like('safety.back', { seconds: /\d+/ }),
+  );
   await expect(rowWith('Power off 10.0.0.24')).toContainText('no impact');
   await expectAccessible(page, 'Resilience check');
 
   await story.getByRole('button', { name: 'Power off 10.0.0.22' }).click();
-  await expect(story).toContainText('Too few masters are left for a majority');
+  await expect(story).toContainText(like('story.noMajority'));
   await expect(safety).toBeHidden();
 });

@@ -11,9 +11,17 @@ const SET = '1700000001.100000 [0 127.0.0.1:40100] "set" "a" "1"';
 const GET = '1700000001.250000 [0 127.0.0.1:40100] "get" "a"';
 
 const TRAFFIC = [
-  ['MONITOR by telnet', `+OK\r\n+${SET}\r\n+${GET}\r\n`, /2 commands from 1 client over 150 ms/],
+  [
+    'MONITOR by telnet',
+    `+OK\r\n+${SET}\r\n+${GET}\r\n`,
+    like('setup.replayReady', { count: 2, clients: '1 client', time: '150 ms' }),
+  ],
   ['MONITOR by IPv6', `${SET}\n${GET}`.replaceAll('127.0.0.1', '[::1]'), /2 commands.*150 ms/],
-  ['MONITOR cut off', `${SET}\n${GET}\n17000000`, /2 commands.*The last line was incomplete/],
+  [
+    'MONITOR cut off',
+    `${SET}\n${GET}\n17000000`,
+    new RegExp(`2 commands.*${t('setup.remark_torn')}`),
+  ],
   ['a session', '127.0.0.1:7000> SET a 1\nOK\n127.0.0.1:7000> GET a\n"1"\n', /2 commands.*session/],
   ['a shell script', '$ redis-cli -p 7000 set a 1\nredis-cli -c -p 7000 get a\n', /2 commands/],
 ] as const;
@@ -50,7 +58,9 @@ test('a redis.conf becomes the settings of a new cluster', async ({ page }) => {
     'port 7000\ncluster-enabled yes\nmaxmemory 100mb\nrepl-backlog-size 2gb\nhz x',
   );
 
-  await expect(form(page).getByText(/3 directives applied:.*maxmemory 104857600/)).toBeVisible();
+  await expect(
+    form(page).getByText(new RegExp(`${t('setup.confTaken', { count: 3 })}.*maxmemory 104857600`)),
+  ).toBeVisible();
   await expect(form(page).getByText(/^Line 5: hz: /)).toBeVisible();
   const timeout = form(page).getByLabel('Node timeout (ms)');
   await expect(timeout).toHaveValue('15000');
@@ -109,7 +119,7 @@ test('CLUSTER NODES output opens as that cluster, and the page explains why a ma
   await dropFile(page, nodes.join('\n'));
 
   await expect(page.locator('[data-node]')).toHaveCount(2);
-  await expect(storyOf(page)).toContainText('B has no replica that could replace it');
+  await expect(storyOf(page)).toContainText(t('story.noReplica', { master: 'B' }));
   await type(page, 'CLUSTER MYID');
   await expect(replies(page)).toContainText(id('a'));
   await dropFile(page, nodes.join('\n').replace(' 2 ', ' x '));

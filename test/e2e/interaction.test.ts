@@ -22,7 +22,7 @@ test('Space pauses whatever was clicked last, Enter presses it, and nothing move
   const follow = page.getByRole('button', { name: 'Follow live' });
   await expect(follow).toHaveAttribute('aria-pressed', 'true');
   await back.click();
-  await expect(page.getByText('viewing the past', { exact: true })).toBeVisible();
+  await expect(page.getByText(t('topbar.lookingBack'), { exact: true })).toBeVisible();
   await expect(follow).toHaveAttribute('aria-pressed', 'false');
   expect(await back.boundingBox()).toEqual(before);
   await follow.focus();

@@ -51,14 +51,14 @@ test('with a site partitioned and a master killed, the page names the shard that
 }) => {
   await openLargeCluster(page);
   const list = page.getByRole('navigation', { name: 'Nodes' });
-  const lens = page.getByRole('region', { name: 'Shard detail' });
+  const detail = page.getByRole('region', { name: 'Shard detail' });
   await expect(page.locator('[data-node]')).toHaveCount(1);
 
   await list.getByRole('button', { name: 'Site 3 22 nodes' }).click();
   await cutSelectedSite(page);
   await speedUp(page);
   await expect(storyOf(page)).toContainText(
-    'Site 3 is partitioned; all 11 affected masters have failed over',
+    `${t('large.site_cut', { first: 'Site 3' })}; ${t('large.allReplaced', { count: 11 })}`,
     {
       timeout: 90_000,
     },
@@ -72,9 +72,9 @@ test('with a site partitioned and a master killed, the page names the shard that
   await expect(list.getByRole('button', { name: 'B slot 600' })).toBeVisible();
   await search.press('Enter');
   await page.keyboard.press('k');
-  await expect(storyOf(page)).toContainText('No replica can replace B.');
+  await expect(storyOf(page)).toContainText(t('large.stuck', { names: 'B' }));
   await expect(list.getByRole('button', { name: 'B replicas partitioned' })).toBeVisible();
-  await expect(lens).toContainText(t('large.why_apart'));
+  await expect(detail).toContainText(t('large.why_apart'));
   const axe = new AxeBuilder({ page }).include('main').include('nav');
   expect((await axe.analyze()).violations.map(({ id }) => id)).toEqual([]);
 
@@ -89,7 +89,7 @@ test('with a site partitioned and a master killed, the page names the shard that
   await page.mouse.wheel(0, -240);
   await expect.poll(async () => (await centreOf(page, 'C')).x).toBeGreaterThan(c.x + 100);
   await page.mouse.click(b.x, b.y);
-  await expect(lens).toContainText('B cannot fail over');
+  await expect(detail).toContainText(t('large.detail_stuck', { name: 'B' }));
 
   await storyOf(page)
     .getByRole('button', { name: /^Restart B/ })
@@ -97,7 +97,7 @@ test('with a site partitioned and a master killed, the page names the shard that
   await expect(list.getByRole('heading', { name: 'Needs attention', exact: true })).toBeVisible();
 });
 
-test('five sites keep their counts in a small window, and on a phone an empty lens is low', async ({
+test('five sites keep their counts in a small window, and on a phone an empty detail view takes little height', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1280, height: 720 });

@@ -2,9 +2,10 @@
 import AxeBuilder from '@axe-core/playwright';
 import { expect, type Locator, type Page } from '@playwright/test';
 import { HOW_MANY } from '../../src/lessons/failover/howMany.ts';
+import { TAKEOVER } from '../../src/lessons/failover/takeover.ts';
 import { dropFile } from './controls.ts';
 import { test } from './fixtures.ts';
-import { like, t } from './strings.ts';
+import { like, likeStep, t } from './strings.ts';
 
 async function openLesson(page: Page, address: string): Promise<Locator> {
   await page.goto(`./#${address}`);
@@ -44,16 +45,16 @@ test.describe('on a projector', () => {
     await expectAccessible(page);
 
     await pressUntil(page, 'PageDown', () =>
-      expect(bar).toContainText('A/1 asks every master for its vote', { timeout: 600 }),
+      expect(bar).toContainText(likeStep(TAKEOVER, 5), { timeout: 600 }),
     );
     await expect(page).toHaveURL(/#takeover\/5$/);
     await expect(page.getByText(like('lesson.slow', { time: /\d+ µs/ }))).toBeVisible();
     // Some presentation remotes send Escape to end a show. The lesson must stay open.
     await page.keyboard.press('Escape');
     await page.keyboard.press('PageUp');
-    await expect(bar).toContainText('a majority agrees that A has failed');
+    await expect(bar).toContainText(likeStep(TAKEOVER, 4));
     await pressUntil(page, 'PageDown', () =>
-      expect(bar).toContainText('now replicates from A/1', { timeout: 4_000 }),
+      expect(bar).toContainText(likeStep(TAKEOVER, 8), { timeout: 4_000 }),
     );
     await expect(bar.getByRole('button', { name: 'Next lesson' })).toBeVisible();
     await page.keyboard.press('PageDown');
@@ -136,12 +137,15 @@ test('by keys: the same vote with another seed, and the failover at real speed',
   page,
 }) => {
   const bar = await openLesson(page, 'takeover/6');
-  await expect(bar).toContainText('2 of 3 masters voted for it');
+  await expect(bar).toContainText(likeStep(TAKEOVER, 6, { votes: 2 }));
   await page.keyboard.press('a');
   await pressUntil(page, 'PageDown', () =>
-    expect(bar).toContainText(/Same result: the other masters. This run took [\d.]+ s/, {
-      timeout: 600,
-    }),
+    expect(bar).toContainText(
+      new RegExp(`${t('lesson.soAgain', { truth: 'the other masters' })} .*[\\d.]+ s`),
+      {
+        timeout: 600,
+      },
+    ),
   );
   await expect(page).toHaveURL(/#takeover\/6$/);
   const others = page.getByRole('complementary', { name: t('lesson.otherSeeds') });
@@ -155,30 +159,30 @@ test('by keys: the same vote with another seed, and the failover at real speed',
   );
   await page.keyboard.press('PageUp');
   await expect(bar).toContainText(
-    /Result: the other masters. This run took [\d.]+ s; other runs took/,
+    new RegExp(`the other masters\\. ${like('lesson.elsewhereTook', { here: /[\d.]+ s/ }).source}`),
   );
 
   await pressUntil(page, 'PageDown', () =>
-    expect(bar).toContainText('Writes resumed after', { timeout: 600 }),
+    expect(bar).toContainText(likeStep(TAKEOVER, 7), { timeout: 600 }),
   );
   await page.keyboard.press('r');
   await expect(page.getByText('Real speed', { exact: true })).toBeVisible();
   await expect(bar.getByRole('button', { name: 'Restart A' })).toBeVisible();
-  await expect(bar).toContainText('Writes resumed after');
+  await expect(bar).toContainText(likeStep(TAKEOVER, 7));
 });
 
 test('without a mouse: an answer, a puzzle, and the way out of the lesson', async ({ page }) => {
   const bar = await openLesson(page, 'how-many/5');
-  await expect(bar).toContainText('What would help?');
+  await expect(bar).toContainText(likeStep(HOW_MANY, 5));
   await page.keyboard.press('1');
   await pressUntil(page, 'PageDown', () =>
-    expect(bar).toContainText('two replicas each: missed the goal', { timeout: 4_000 }),
+    expect(bar).toContainText(`two replicas each: ${t('lesson.unsolved')}`, { timeout: 4_000 }),
   );
   await bar.getByRole('button', { name: 'Try again' }).press('Enter');
-  await expect(bar).toContainText('What would help?');
+  await expect(bar).toContainText(likeStep(HOW_MANY, 5));
   await page.keyboard.press('2');
   await pressUntil(page, 'PageDown', () =>
-    expect(bar).toContainText('five masters: that worked', { timeout: 4_000 }),
+    expect(bar).toContainText(`five masters: ${t('lesson.solved')}`, { timeout: 4_000 }),
   );
   await bar.getByRole('button', { name: 'Leave the lesson' }).press('Enter');
 

@@ -29,7 +29,7 @@ test('leaving a lesson cancels its scripted inputs, and the user can return to t
   // The lesson would have started A again at 15.5 s.
   await waitForClock(page, 18);
   await expect(rowOf(page, 'A')).toContainText('killed');
-  await expect(storyOf(page)).toContainText('No replica can replace B');
+  await expect(storyOf(page)).toContainText(t('story.noMajority', { master: 'B' }));
 
   await page.getByRole('button', { name: t('lesson.toLesson') }).click();
   await expectStep(barOf(page), 3);
@@ -43,7 +43,7 @@ test('the page answers what happens if two nodes fail, and one key returns to th
   await expectStep(barOf(page), 3);
   await nodeOf(page, 'B').focus();
   await page.keyboard.press('k');
-  await expect(barOf(page)).toContainText('No replica can replace B');
+  await expect(barOf(page)).toContainText(t('story.noMajority', { master: 'B' }));
   await expect(barOf(page).getByRole('button', { name: t('lesson.toLesson') })).toBeVisible();
   await page.keyboard.press('PageDown');
   await expectStep(barOf(page), 3);
@@ -94,7 +94,7 @@ test("an embedded frame follows its parent's messages, whatever was opened in it
   const post = (message: object): Promise<void> =>
     page.evaluate((data) => frames[0]?.postMessage(data, location.origin), message);
 
-  await expect(bar).toContainText('I am not sure');
+  await expect(bar).toContainText(t('lesson.unsure'));
   await post({ slotscope: 'open', address: 'takeover/3' });
   await expectStep(bar, 3);
   await post({ slotscope: 'open', address: link });

@@ -43,7 +43,7 @@ test('where phones cannot open the page or the lesson, the presentation says so'
   await expect(page.getByRole('figure')).toBeHidden();
   const lesson = { name: 'mine', title: 'Mine', opensAtS: 5, steps: [{ says: 'My own.' }] };
   await dropFile(page, JSON.stringify({ ...lesson, goal: { event: 'node.pfail' } }));
-  await expect(page.getByText(t('lesson.qrBrought'))).toBeVisible();
+  await expect(page.getByText(t('lesson.qrOwnFile'))).toBeVisible();
   // The lesson has no address, so it is stored in the browser's history entry.
   await expect(page).toHaveURL(/slotscope\/$/);
   await page.reload();

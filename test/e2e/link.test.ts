@@ -75,7 +75,9 @@ test('a link in which a node crashes shows the cause, and that the other nodes c
   const fresh = await context.newPage();
   await openPage(fresh, crashed);
   const notice = fresh.getByRole('alert');
-  await expect(notice).toContainText('A crashes on KEYS *?*?');
+  await expect(notice).toContainText(
+    like('timeline.nodeCrashed', { node: 'A', command: 'KEYS *?*?' }),
+  );
   await expect(notice).toContainText(t('app.othersGoOn'));
   await expect(rowOf(fresh, 'A')).toContainText('killed');
   await expect(rowOf(fresh, 'B')).toContainText('master');
@@ -113,7 +115,7 @@ test('a link of a later engine version says so', async ({ page, context }) => {
   const fresh = await context.newPage();
   await openPage(fresh, asFutureVersion(link));
 
-  await expect(fresh.getByRole('alert')).toContainText('created by a newer version of Slotscope');
+  await expect(fresh.getByRole('alert')).toContainText(t('app.linkLater'));
   expect(fresh.url()).toContain(asFutureVersion(link));
 });
 
@@ -132,7 +134,9 @@ test("an outcome that differs from the link's is reported with the difference", 
   await openPage(fresh, `${other}).`);
 
   const note = fresh.getByRole('status').filter({ hasText: like('app.sharedDiffers') });
-  await expect(note).toContainText('master B instead of –, 0 lost instead of 7');
+  await expect(note).toContainText(
+    `${t('app.shared_masters', { found: 'B', expected: '–' })}, ${t('app.shared_lost', { found: 0, expected: 7 })}`,
+  );
   await fresh.getByRole('button', { name: 'Dismiss' }).click();
   await expect(note).toBeHidden();
 });

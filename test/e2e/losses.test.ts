@@ -2,8 +2,8 @@ import { expect, type Locator, type Page } from '@playwright/test';
 import {
   chooseFault,
   clickNode,
-  command,
   faultsOf,
+  openPaused,
   openRunning,
   rowOf,
   runUntil,
@@ -11,7 +11,7 @@ import {
   storyOf,
 } from './controls.ts';
 import { test } from './fixtures.ts';
-import { t } from './strings.ts';
+import { like, t } from './strings.ts';
 
 function whyOf(page: Page): Locator {
   return storyOf(page).getByRole('button', { name: /writes? lost: why\?/ });
@@ -28,8 +28,10 @@ test('a master partitioned from the other nodes but not from its clients loses a
   await faultsOf(page).getByRole('button', { name: /^Heal/ }).click();
 
   await whyOf(page).click();
-  await expect(page.getByTestId('loss-answer')).toContainText(/^B acknowledged \d+ writes from/);
-  await expect(page.getByText(/time since “isolate B”/)).toBeVisible();
+  await expect(page.getByTestId('loss-answer')).toContainText(
+    like('clients.accepted', { node: 'B', writes: /\d+/ }),
+  );
+  await expect(page.getByText(t('timeline.since', { fault: 'isolate B' }))).toBeVisible();
   await expect(page.getByTestId('lost')).toHaveText(/^[1-9]/);
   await page.getByTestId('ledger').click();
   await expect(page.getByRole('heading', { name: 'Acknowledged writes' })).toBeVisible();
@@ -47,8 +49,7 @@ for (const viewport of [
     test('lost writes are reported in their own area, which covers nothing else', async ({
       page,
     }) => {
-      await openRunning(page);
-      await command(page, 'Scenario: A partitioned master');
+      await openPaused(page, 'minority', 1);
       await runUntil(page, 'lost write');
       await expect(whyOf(page)).toBeVisible();
 
@@ -60,8 +61,7 @@ for (const viewport of [
 test('other settings are compared with the run as it was, alone and together, and can be opened', async ({
   page,
 }) => {
-  await openRunning(page);
-  await command(page, 'Scenario: A partitioned master');
+  await openPaused(page, 'minority', 1);
   await runUntil(page, 'lost write');
   await whyOf(page).click();
   await page.getByRole('button', { name: 'Compare individually' }).click();

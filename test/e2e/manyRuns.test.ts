@@ -18,7 +18,7 @@ import {
   speedUp,
 } from './controls.ts';
 import { test } from './fixtures.ts';
-import { t } from './strings.ts';
+import { like, t } from './strings.ts';
 
 const CUT_OFF = {
   question: 1,
@@ -168,7 +168,9 @@ test('the open run’s actions are a list that can be changed; mistakes are name
   await sheetOf(page).getByRole('textbox', { name: 'Seeds', exact: true }).fill('1');
 
   await list.fill('0 kill B\n1 restart Z');
-  await expect(sheetOf(page).getByRole('alert')).toContainText('There is no node named Z');
+  await expect(sheetOf(page).getByRole('alert')).toContainText(
+    like('runs.error_noNode', { name: 'Z' }),
+  );
   await list.fill('0 KILL 7001\n1 restart B');
   await sheetOf(page).getByRole('textbox', { name: 'Choice 2' }).fill('appendonly maybe');
   await buttonOf(page, 'Run 2').click();

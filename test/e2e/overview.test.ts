@@ -16,9 +16,10 @@ import {
   waitForClock,
 } from './controls.ts';
 import { test } from './fixtures.ts';
-import { linkTo, OVERVIEW_RUNS } from './overviewRuns.ts';
+import { linkTo } from './linkTo.ts';
+import { OVERVIEW_RUNS } from './overviewRuns.ts';
 import { textFaultsOf } from './textFaults.ts';
-import { t } from './strings.ts';
+import { A_REPLACED, like, t } from './strings.ts';
 
 test.use({ openDocks: [] });
 
@@ -51,7 +52,7 @@ for (const size of DESKTOPS)
     expect(await controlsOf(page)).toBeLessThanOrEqual(CONTROLS_MAX);
 
     await storyOf(page).getByRole('button', { name: 'Kill A' }).click();
-    await expect(storyOf(page)).toContainText('A/1 replaced A');
+    await expect(storyOf(page)).toContainText(A_REPLACED);
     await expectChartsInView(page);
     expect(await controlsOf(page)).toBeLessThanOrEqual(CONTROLS_MAX);
   });
@@ -68,7 +69,13 @@ test('a failover stays on the timeline, with the outage that the headline report
   const [, outage = 'none'] = /failed for ([\d.]+\ss)/.exec(await storyOf(page).innerText()) ?? [];
   await expect(timeline).toContainText('marked PFAIL');
   await expect(timeline).toContainText(`requests fail for ${outage}`);
-  await expect(timeline).toContainText('cluster-node-timeout is 2 s (default 15 s)');
+  await expect(timeline).toContainText(
+    like('failover.note_timeout', {
+      setting: 'cluster-node-timeout',
+      timeout: '2 s',
+      defaultTimeout: '15 s',
+    }),
+  );
 
   await timeline.getByRole('button', { name: 'Live' }).click();
   await expect(timeline).not.toContainText('marked PFAIL');

@@ -1,9 +1,7 @@
 /** One run of each kind that the Overview is designed for, at moments before, during and after its fault. */
-import { engineApi } from '../../src/engine/engineApi.ts';
-import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
 import type { TimedInput } from '../../src/protocol/WorldInput.ts';
-import { SCENARIO_GROUPS } from '../../src/scenarios/scenarioGroups.ts';
-import { HostBench } from '../support/hostBench.ts';
+import type { ScenarioRun } from './linkTo.ts';
+import { like, t } from './strings.ts';
 
 const S = 1_000_000;
 
@@ -15,15 +13,12 @@ interface Moment {
   readonly shows: Partial<Record<ChartId, RegExp>>;
 }
 
-export interface OverviewRun {
+export interface OverviewRun extends ScenarioRun {
   readonly kind: string;
-  readonly scenario: string;
-  /** The index of the scenario's variant. */
-  readonly choice?: number;
-  /** Inputs to add to the scenario's own. */
-  readonly inputs?: readonly TimedInput[];
   readonly moments: readonly Moment[];
 }
+
+const ALL_SERVED = new RegExp(t('overview.unwritable', { count: 0, all: 16384 }));
 
 const KILL_A: readonly TimedInput[] = [{ atUs: 14 * S, input: { type: 'node.kill', node: 0 } }];
 
@@ -33,12 +28,24 @@ export const OVERVIEW_RUNS: readonly OverviewRun[] = [
     scenario: 'three',
     inputs: KILL_A,
     moments: [
-      { atS: 13, shows: { 'slot-ownership': /All 16384 slots are served.*0–5460/ } },
-      { atS: 15, shows: { 'failover-timeline': /Waiting for cluster-node-timeout \(2\ss\)/ } },
+      { atS: 13, shows: { 'slot-ownership': new RegExp(`${ALL_SERVED.source}.*0–5460`) } },
+      {
+        atS: 15,
+        shows: {
+          'failover-timeline': like('failover.detect_running', {
+            setting: 'cluster-node-timeout',
+            timeout: '2 s',
+          }),
+        },
+      },
       {
         atS: 80,
         shows: {
-          headline: /A\/1 replaced A as master\. Writes to slots 0–5460 failed for/,
+          headline: like('story.replacedSlots', {
+            winner: 'A/1',
+            master: 'A',
+            slots: 'slots 0–5460',
+          }),
           'replication-lag': /No replica|Replica down/,
           'failover-timeline': /Detection.*Agreement.*Election delay.*Vote.*Client recovery/,
         },
@@ -52,7 +59,10 @@ export const OVERVIEW_RUNS: readonly OverviewRun[] = [
       { atS: 9.5, shows: { headline: /A is partitioned/, 'replication-lag': /Peak: [\d.]+\sKiB/ } },
       {
         atS: 14,
-        shows: { headline: /at risk/, 'slot-ownership': /Two masters claim\s5461 slots/ },
+        shows: {
+          headline: /at risk/,
+          'slot-ownership': like('overview.contested', { count: 5461 }),
+        },
       },
       { atS: 25, shows: { headline: /\d+ writes lost/ } },
     ],
@@ -60,14 +70,16 @@ export const OVERVIEW_RUNS: readonly OverviewRun[] = [
   {
     kind: 'a blocked failover',
     scenario: 'noMajority',
-    moments: [{ atS: 16, shows: { 'failover-timeline': /Blocked: 2 masters must agree/ } }],
+    moments: [
+      { atS: 16, shows: { 'failover-timeline': like('failover.block_noMajority', { need: 2 }) } },
+    ],
   },
   {
     kind: 'resharding',
     scenario: 'grow',
     choice: 1,
     moments: [
-      { atS: 15, shows: { 'slot-ownership': /All 16384 slots are served/ } },
+      { atS: 15, shows: { 'slot-ownership': ALL_SERVED } },
       { atS: 19, shows: { 'slot-ownership': /of \d+ slots migrated/ } },
     ],
   },
@@ -76,7 +88,10 @@ export const OVERVIEW_RUNS: readonly OverviewRun[] = [
     scenario: 'watched',
     inputs: KILL_A,
     moments: [
-      { atS: 13, shows: { 'slot-ownership': /The Sentinels name A for mymaster/ } },
+      {
+        atS: 13,
+        shows: { 'slot-ownership': like('overview.agreed', { master: 'A', name: 'mymaster' }) },
+      },
       { atS: 16.2, shows: { 'slot-ownership': /ODOWN/ } },
       { atS: 25, shows: { 'failover-timeline': /SDOWN.*ODOWN.*leader.*promotes/s } },
     ],
@@ -101,7 +116,7 @@ export const OVERVIEW_RUNS: readonly OverviewRun[] = [
     inputs: KILL_A,
     moments: [
       { atS: 15, shows: { 'replication-lag': /Worst \d of 10 shards.*A\/1/ } },
-      { atS: 25, shows: { headline: /replaced A as master/ } },
+      { atS: 25, shows: { headline: like('story.promoted', { master: 'A' }) } },
     ],
   },
   {
@@ -113,18 +128,3 @@ export const OVERVIEW_RUNS: readonly OverviewRun[] = [
     ],
   },
 ];
-
-/** A link that opens the run, paused at that moment. */
-export function linkTo(run: Omit<OverviewRun, 'kind' | 'moments'>, atS: number): string {
-  const scenarios = SCENARIO_GROUPS.flatMap((group) => group.scenarios);
-  const choice = scenarios.find(({ name }) => name === run.scenario)?.choices[run.choice ?? 0];
-  if (choice === undefined) throw new Error(`there is no scenario ${run.scenario}`);
-  const setup = 'processes' in choice.setup ? choice.setup : expandSetup(choice.setup);
-  const bench = new HostBench(engineApi);
-  bench.get('run.open', {
-    setup,
-    inputs: [...choice.inputs, ...(run.inputs ?? [])],
-    atUs: atS * S,
-  });
-  return bench.get('run.link', null);
-}

@@ -60,7 +60,7 @@ test("the form shows a large cluster's limit, the cost of a cold start and a sui
   await expect(form.getByLabel('Node timeout (ms)')).toHaveValue('15000');
   await expect(form.getByText(t('setup.warnGossip'))).toHaveCount(0);
 
-  await form.getByText('Seed and startup').click();
+  await form.getByText(t('setup.more')).click();
   await form.getByLabel('Cold start').check();
   await expect(form.getByText(like('setup.warnCold', { links: '999 000' }))).toBeVisible();
 });
@@ -106,7 +106,9 @@ test('a dropped file is replayed; a wrong one is refused by line', async ({ page
   await openRunning(page);
   await dropFile(page, 'SET greeting "unbalanced\n');
   const form = page.getByRole('dialog', { name: 'New cluster' });
-  await expect(form.getByText('Line 1: unbalanced quotes')).toBeVisible();
+  await expect(
+    form.getByText(t('setup.line', { line: 1, text: t('setup.problem_quotes') })),
+  ).toBeVisible();
   const start = form.getByRole('button', { name: 'Start', exact: true });
   await expect(start).toHaveAttribute('aria-disabled', 'true');
   await expect(form.getByText(t('setup.replayWrong'))).toBeVisible();
@@ -138,7 +140,7 @@ test('a dropped file is replayed; a wrong one is refused by line', async ({ page
 test('a chosen file is replayed as a dropped one is', async ({ page }) => {
   await openRunning(page);
   const form = await openForm(page);
-  await form.getByText('Replay real traffic').click();
+  await form.getByText(t('setup.replay')).click();
   const chooser = page.waitForEvent('filechooser');
   await form.getByRole('button', { name: 'Choose a file' }).click();
   const file = { name: 'traffic.txt', mimeType: 'text/plain', buffer: Buffer.from('PING\nPING\n') };

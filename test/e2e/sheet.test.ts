@@ -52,7 +52,7 @@ test('by keys alone: a run is found while the cluster runs on, then a lesson, wh
   await expect(page.getByText(secondStep?.says.en as string)).toBeVisible();
   await page.goto('./');
   await page.getByRole('button', { name: 'Lessons', exact: true }).click();
-  await expect(sheet).toContainText(/1 of \d+ lessons done/);
+  await expect(sheet).toContainText(like('start.done', { done: 1, of: /\d+/ }));
   await sheet.getByRole('button', { name: t('start.goOn', { title: CUT_OFF.title.en }) }).click();
   await expect(page.getByText(secondStep?.says.en as string)).toBeVisible();
 });

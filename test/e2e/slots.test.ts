@@ -51,7 +51,7 @@ test('a job killed halfway leaves a slot open, which fix closes as previewed', a
   await kill.click();
   await expect(open).toContainText(t('slots.leftOpen'));
   await expect(page.getByText('1 open slot')).toBeVisible();
-  await expect(open.getByText(like('slots.fixTells'))).toBeVisible();
+  await expect(open.getByText(like('slots.fixAnnounce'))).toBeVisible();
   await open.getByRole('button', { name: 'Run fix' }).click();
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   await expect(open).toBeHidden();

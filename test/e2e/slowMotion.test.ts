@@ -2,7 +2,7 @@
 import { expect } from '@playwright/test';
 import { command, openRunning, rowOf, storyOf } from './controls.ts';
 import { test } from './fixtures.ts';
-import { t } from './strings.ts';
+import { A_REPLACED, like, t } from './strings.ts';
 
 test.use({ slowMotion: 'first' });
 
@@ -12,27 +12,30 @@ test('a 2 ms vote is slowed down, and a presentation remote steps through the fa
   await openRunning(page);
   await page.keyboard.press('k');
   const story = storyOf(page);
-  await expect(story).toContainText(/1 s here = /);
+  await expect(story).toContainText(like('story.ruler'));
 
   // Press only once. The rest plays automatically, and another press would skip the vote.
   await page.keyboard.press('PageDown');
   await expect(story).toContainText(
-    /is asking the masters for their votes.*Slow motion 1 s here = \d+ µs/s,
+    new RegExp(
+      `${like('story.votes').source}.*${like('story.ruler', { time: /\d+ µs/ }).source}`,
+      's',
+    ),
   );
   await expect(async () => {
     await page.keyboard.press('PageDown');
-    await expect(story).toContainText('A/1 replaced A', { timeout: 500 });
+    await expect(story).toContainText(A_REPLACED, { timeout: 500 });
   }).toPass();
   await expect(story.getByRole('button', { name: 'Next' })).toBeHidden();
   await expect(rowOf(page, 'A/1')).toContainText('master');
 
   // The replay runs at real speed to convey the duration. Then the run continues where it was.
   await story.getByRole('button', { name: 'Replay failover' }).click();
-  await expect(story).toContainText(/A is down/);
-  await expect(page.getByTestId('clock')).toContainText('viewing the past');
+  await expect(story).toContainText(like('story.deadUnnoticed', { master: 'A' }));
+  await expect(page.getByTestId('clock')).toContainText(t('topbar.lookingBack'));
   await page.keyboard.press('PageDown');
-  await expect(story).toContainText('A/1 replaced A');
-  await expect(page.getByTestId('clock')).not.toContainText('viewing the past');
+  await expect(story).toContainText(A_REPLACED);
+  await expect(page.getByTestId('clock')).not.toContainText(t('topbar.lookingBack'));
   await expect(story.getByRole('button', { name: 'Replay failover' })).toBeVisible();
 });
 
@@ -41,12 +44,12 @@ test('with reduced motion the same failover is shown as still frames', async ({ 
   await openRunning(page);
   await page.keyboard.press('k');
   const story = storyOf(page);
-  await expect(story).toContainText(/more key frames/);
+  await expect(story).toContainText(like('story.keyFrames'));
   await expect(page.getByRole('button', { name: 'Play', exact: true }).first()).toBeVisible();
   await story.getByRole('button', { name: 'Next' }).click();
   await story.getByRole('button', { name: 'Real speed' }).click();
 
-  await expect(story).toContainText('A/1 replaced A');
+  await expect(story).toContainText(A_REPLACED);
 });
 
 test('with slow motion off, failovers play at normal speed', async ({ page }) => {
@@ -54,5 +57,5 @@ test('with slow motion off, failovers play at normal speed', async ({ page }) =>
   await command(page, t('topbar.slowDown'));
   await page.keyboard.press('k');
 
-  await expect(storyOf(page)).toContainText('A/1 replaced A', { timeout: 15_000 });
+  await expect(storyOf(page)).toContainText(A_REPLACED, { timeout: 15_000 });
 });

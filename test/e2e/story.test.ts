@@ -10,7 +10,7 @@ import {
   storyOf,
 } from './controls.ts';
 import { test } from './fixtures.ts';
-import { like, t } from './strings.ts';
+import { A_REPLACED, like, t } from './strings.ts';
 
 test('following the suggestions kills a master, restores it and demonstrates lost writes', async ({
   page,
@@ -20,7 +20,7 @@ test('following the suggestions kills a master, restores it and demonstrates los
   const story = storyOf(page);
 
   await story.getByRole('button', { name: 'Kill A' }).click();
-  await expect(story).toContainText('A/1 replaced A as master.');
+  await expect(story).toContainText(A_REPLACED);
   await story.getByRole('button', { name: 'Restart A' }).click();
   await expect(story).toContainText(like('story.rejoined', { winner: 'A/1' }));
   await story.getByRole('button', { name: 'Isolate B' }).click();
@@ -41,7 +41,7 @@ test('a scripted scenario plays by itself while the status line describes it', a
   // opens.
   await page.keyboard.press('Space');
   await runUntil(page, 'promotion');
-  await expect(story).toContainText('A/1 replaced A as master. A does not know yet');
+  await expect(story).toContainText(t('story.minority', { winner: 'A/1', master: 'A' }));
   // The scenario's script heals the partition itself, so the only suggested next step is to
   // continue playing.
   await expect(story.getByRole('button')).toHaveText([

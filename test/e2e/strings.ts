@@ -5,6 +5,7 @@
 import { readdirSync } from 'node:fs';
 import { english as cause } from '../../src/app/causeWords.ts';
 import { english as fault } from '../../src/app/faultWords.ts';
+import type { Lesson } from '../../src/formats/lessons/Lesson.ts';
 import { addStrings, translatorFor, type StringKey } from '../../src/i18n/translate.ts';
 
 type Strings = Readonly<Record<string, string>>;
@@ -32,6 +33,9 @@ addStrings('en', ENGLISH);
 /** Returns the exact English text of a string. */
 export const t = translatorFor('en');
 
+/** The sentence with which every headline about a completed failover of A begins. */
+export const A_REPLACED = t('story.promoted', { winner: 'A/1', master: 'A' });
+
 /**
  * Returns a pattern that matches an English string in any of its plural forms. A placeholder that
  * has no entry in `values` matches up to 100 characters.
@@ -44,17 +48,26 @@ export function likeChinese(key: StringKey, values: Values = {}): RegExp {
   return patternOf(CHINESE, key, values);
 }
 
+/** Returns a pattern for the English text of a lesson's step, counted from 1. */
+export function likeStep(lesson: Lesson, step: number, values: Values = {}): RegExp {
+  const text = lesson.steps[step - 1]?.says.en;
+  if (text === undefined) throw new Error(`${lesson.name} has no step ${step}`);
+  return new RegExp(sourceOf(text, /\{(\w+)\}/, values));
+}
+
 function patternOf(sections: Record<string, Strings>, key: StringKey, values: Values): RegExp {
   const [section = '', name = ''] = key.split('.');
   const forms = PLURAL_SUFFIXES.flatMap((suffix) => sections[section]?.[name + suffix] ?? []);
   if (forms.length === 0) throw new Error(`there is no string ${key}`);
-  const sourceOf = (form: string): string =>
-    form
-      .trim()
-      .split(/\{\{(\w+)\}\}/)
-      .map((piece, index) => (index % 2 === 0 ? escape(piece) : valueSource(values[piece])))
-      .join('');
-  return new RegExp(forms.map(sourceOf).join('|'));
+  return new RegExp(forms.map((form) => sourceOf(form, /\{\{(\w+)\}\}/, values)).join('|'));
+}
+
+function sourceOf(text: string, placeholder: RegExp, values: Values): string {
+  return text
+    .trim()
+    .split(placeholder)
+    .map((piece, index) => (index % 2 === 0 ? escape(piece) : valueSource(values[piece])))
+    .join('');
 }
 
 function valueSource(value: Values[string] | undefined): string {

@@ -4,6 +4,7 @@ import {
   clickNode,
   clockOf,
   kill,
+  openPaused,
   openRunning,
   pause,
   rowOf,
@@ -88,8 +89,7 @@ test('pause holds the clock, steps move it by one event, and run-until stops at 
 test('a step by message shows the next one before it arrives; back and again repeat it', async ({
   page,
 }) => {
-  await openRunning(page);
-  await pause(page);
+  await openPaused(page, 'three', 3);
   await kill(page, 'B');
   await runUntil(page, 'FAIL');
   const next = page.getByRole('status').filter({ hasText: 'Next to arrive' });

@@ -22,7 +22,7 @@ test.each(Object.entries(database.runs))('saved run %s keeps its card and opens'
   expect(card).toMatchObject(stored as object);
   expect(setup.scenario).toBe(card.scenario);
   expect(shared).toMatchObject({ engineVersion: 3, dropped: [] });
-  expect(shared?.found.masters).toEqual(shared?.told?.masters);
+  expect(shared?.found.masters).toEqual(shared?.expected?.masters);
   expect(bench.get('branch.list', null)[0]?.inputs).toMatchObject([{ input: { node: 0 } }]);
 });
 

@@ -37,7 +37,7 @@ test.each(RUNS)('a link opens completely: $name', ({ name, link }) => {
 
   expect(shared).toMatchObject({ engineVersion: 2, dropped: [] });
   expect(setup).not.toHaveProperty('settled');
-  expect(shared?.found).toEqual({ ...shared?.told, ...CORRECTED[name] });
+  expect(shared?.found).toEqual({ ...shared?.expected, ...CORRECTED[name] });
 });
 
 test.each(RUNS.filter(({ file }) => file !== undefined))(

@@ -174,7 +174,9 @@ test.each([
 test('[AD10] a replica that learned its master through gossip connects to the old address', () => {
   const { causes } = new PlayedScenario(NEW_PODS, 'all at once, then MEET', 100).summary;
 
-  expect(causes).toEqual([expect.objectContaining({ id: 'nobodyThere', nodes: [5], master: C })]);
+  expect(causes).toEqual([
+    expect.objectContaining({ id: 'nothingListens', nodes: [5], master: C }),
+  ]);
 });
 
 describe('real-world incidents', () => {

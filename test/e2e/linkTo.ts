@@ -1,0 +1,28 @@
+import { engineApi } from '../../src/engine/engineApi.ts';
+import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
+import type { TimedInput } from '../../src/protocol/WorldInput.ts';
+import { SCENARIO_GROUPS } from '../../src/scenarios/scenarioGroups.ts';
+import { HostBench } from '../support/hostBench.ts';
+
+export interface ScenarioRun {
+  readonly scenario: string;
+  /** The index of the scenario's variant. */
+  readonly choice?: number;
+  /** Inputs to add to the scenario's own. */
+  readonly inputs?: readonly TimedInput[];
+}
+
+/** A link that opens the run, paused at that moment. */
+export function linkTo(run: ScenarioRun, atS: number): string {
+  const scenarios = SCENARIO_GROUPS.flatMap((group) => group.scenarios);
+  const choice = scenarios.find(({ name }) => name === run.scenario)?.choices[run.choice ?? 0];
+  if (choice === undefined) throw new Error(`there is no scenario ${run.scenario}`);
+  const setup = 'processes' in choice.setup ? choice.setup : expandSetup(choice.setup);
+  const bench = new HostBench(engineApi);
+  bench.get('run.open', {
+    setup,
+    inputs: [...choice.inputs, ...(run.inputs ?? [])],
+    atUs: atS * 1_000_000,
+  });
+  return bench.get('run.link', null);
+}
