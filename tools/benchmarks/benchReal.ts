@@ -162,7 +162,8 @@ export async function withPrograms(
 
 export function startRedis(port: number, more: readonly string[]): ChildProcess {
   const folder = newFolder();
-  return runIn(folder, ['--port', String(port), '--dir', folder, '--save', '', ...more]);
+  const address = ['--bind', '127.0.0.1', '--port', String(port)];
+  return runIn(folder, [...address, '--dir', folder, '--save', '', ...more]);
 }
 
 /** A Sentinel stores its state in its configuration file, so it needs a writable one. */
