@@ -6,6 +6,7 @@ import {
   listEvents,
   openPaused,
   openRunning,
+  playButton,
   runUntil,
   speedUp,
 } from './controls.ts';
@@ -28,7 +29,7 @@ test('the failover phases appear as they happen, with an explanation', async ({ 
   await runUntil(page, 'FAIL');
   // The election delay is shorter than a second, so it is watched in slow motion.
   await command(page, 'Speed: 0.1×');
-  await page.getByRole('button', { name: 'Play', exact: true }).click();
+  await playButton(page).click();
   await expect(anatomy).toContainText(
     like('anatomy.waitDelay', {
       reports: 2,
@@ -108,7 +109,7 @@ test('the slot, failure detection, replication and client views agree', async ({
   await page.getByRole('tab', { name: 'Failure detection' }).click();
   await runUntil(page, 'PFAIL');
   await expect(page.getByRole('button', { name: /^B: \d PFAIL/ })).toBeVisible();
-  await page.getByRole('button', { name: 'Play', exact: true }).click();
+  await playButton(page).click();
   await expect(page.getByText(t('beliefs.agreeFailed', { names: 'B' }))).toBeVisible();
 
   await page.getByRole('tab', { name: 'Slots' }).click();

@@ -104,9 +104,14 @@ export function speedUp(page: Page): Promise<void> {
   return command(page, 'Speed: 10×');
 }
 
+/** The top bar's Play button. The headline of a paused run may offer a second one. */
+export function playButton(page: Page): Locator {
+  return page.getByRole('button', { name: 'Play', exact: true }).first();
+}
+
 export async function pause(page: Page): Promise<void> {
   await page.getByRole('button', { name: 'Pause', exact: true }).first().click();
-  await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
+  await expect(playButton(page)).toBeVisible();
 }
 
 /** Runs the simulation until the next event with the given name, and pauses there. */
@@ -117,7 +122,7 @@ export async function runUntil(page: Page, name: string): Promise<void> {
     .first()
     .click();
   await page.getByRole('menuitem', { name: `${t('topbar.runUntil')} ${name}` }).click();
-  await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
+  await expect(playButton(page)).toBeVisible();
 }
 
 /** The fault menus. */

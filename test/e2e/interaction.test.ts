@@ -1,6 +1,15 @@
 /** Tests the page's controls with mouse, touch and keyboard. */
 import { expect } from '@playwright/test';
-import { centreOf, clickNode, nodeOf, openPage, openRunning, replies, rowOf } from './controls.ts';
+import {
+  centreOf,
+  clickNode,
+  nodeOf,
+  openPage,
+  openRunning,
+  playButton,
+  replies,
+  rowOf,
+} from './controls.ts';
 import { test } from './fixtures.ts';
 import { t } from './strings.ts';
 
@@ -15,7 +24,7 @@ test('Space pauses whatever was clicked last, Enter presses it, and nothing move
   await toggle.click();
   await expect(toggle).toBeFocused();
   await page.keyboard.press('Space');
-  await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
+  await expect(playButton(page)).toBeVisible();
 
   const back = page.getByRole('button', { name: /^Step back/ });
   const before = await back.boundingBox();

@@ -1,6 +1,6 @@
 import { expect } from '@playwright/test';
 import { TWO_SENTINELS } from '../../src/scenarios/incidents/incidents.ts';
-import { chooseRun, openRunning } from './controls.ts';
+import { chooseRun, openRunning, playButton } from './controls.ts';
 import { test } from './fixtures.ts';
 import { t } from './strings.ts';
 
@@ -11,7 +11,7 @@ test('Space pauses a chosen scenario, and closing the dialog returns the focus t
   await chooseRun(page, t('topbar.scenario_masterDies'));
   await expect(page.getByText(t('story.intro_masterDies')).first()).toBeVisible();
   await page.keyboard.press('Space');
-  await expect(page.getByRole('button', { name: 'Play', exact: true }).first()).toBeVisible();
+  await expect(playButton(page)).toBeVisible();
   await expect(page.getByRole('dialog')).toBeHidden();
 
   const button = page.getByRole('button', { name: /^Scenarios:/ });

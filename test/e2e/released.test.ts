@@ -1,7 +1,7 @@
 import { expect } from '@playwright/test';
 import { KEPT_BROWSER, KEPT_FILES, KEPT_RUNS, KEPT_SETTINGS } from '../released/keptRuns.ts';
 import { shownRun, shownSettings } from '../released/shown.ts';
-import { clockOf, dropFile, openPage, openSheet, rowOf, seedOf } from './controls.ts';
+import { clockOf, dropFile, openPage, openSheet, playButton, rowOf, seedOf } from './controls.ts';
 import { test } from './fixtures.ts';
 import { createDatabase } from './savedRuns.ts';
 
@@ -14,7 +14,7 @@ for (const { name, link, facts } of KEPT_RUNS) {
     expect(await seedOf(page)).toBe(facts.seed);
     expect(now).toMatchObject({ clock: facts.clock.slice(0, -3), ledger: facts.ledger });
     expect(now.nodes).toEqual(facts.nodes);
-    await page.getByRole('button', { name: 'Play', exact: true }).click();
+    await playButton(page).click();
     await expect.poll(() => clockOf(page)).toBeGreaterThan(Number(facts.clock.split(':')[1]));
   });
 }

@@ -1,7 +1,16 @@
 import { expect, type Page } from '@playwright/test';
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import { clockOf, command, dropFile, openPage, openRunning, pause, rowOf } from './controls.ts';
+import {
+  clockOf,
+  command,
+  dropFile,
+  openPage,
+  openRunning,
+  pause,
+  playButton,
+  rowOf,
+} from './controls.ts';
 import { test } from './fixtures.ts';
 import { like, t } from './strings.ts';
 
@@ -74,6 +83,6 @@ test('a file is chosen from the menu; a bad one is refused with its cause and ch
   await expect(rowOf(page, 'C')).toContainText('master');
   const before = await clockOf(page);
   await choose(`\uFEFF${text.replace('\n', '\r\n')}`);
-  await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
+  await expect(playButton(page)).toBeVisible();
   await expect.poll(() => clockOf(page)).toBeLessThan(before);
 });

@@ -3,7 +3,7 @@
  * and repairing it.
  */
 import { expect } from '@playwright/test';
-import { openRunning, pause } from './controls.ts';
+import { openRunning, pause, playButton } from './controls.ts';
 import { test } from './fixtures.ts';
 import { like, t } from './strings.ts';
 
@@ -47,13 +47,13 @@ test('a job killed halfway leaves a slot open, which fix closes as previewed', a
   const open = page.getByRole('region', { name: /^Slot \d+$/ });
   await page.getByRole('button', { name: 'Next keys' }).click();
   await expect(open).toBeVisible();
-  await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
+  await expect(playButton(page)).toBeVisible();
   await kill.click();
   await expect(open).toContainText(t('slots.leftOpen'));
   await expect(page.getByText('1 open slot')).toBeVisible();
   await expect(open.getByText(like('slots.fixAnnounce'))).toBeVisible();
   await open.getByRole('button', { name: 'Run fix' }).click();
-  await page.getByRole('button', { name: 'Play', exact: true }).click();
+  await playButton(page).click();
   await expect(open).toBeHidden();
   await expect(
     page.getByText(like('slots.stoppedAfter', { done: /\d+/, total: 1025 })),

@@ -1,6 +1,6 @@
 /** The first failover of a visit is shown in slow motion, which the user can skip. */
 import { expect } from '@playwright/test';
-import { command, openRunning, rowOf, storyOf } from './controls.ts';
+import { command, openRunning, playButton, rowOf, storyOf } from './controls.ts';
 import { test } from './fixtures.ts';
 import { A_REPLACED, like, t } from './strings.ts';
 
@@ -45,7 +45,7 @@ test('with reduced motion the same failover is shown as still frames', async ({ 
   await page.keyboard.press('k');
   const story = storyOf(page);
   await expect(story).toContainText(like('story.keyFrames'));
-  await expect(page.getByRole('button', { name: 'Play', exact: true }).first()).toBeVisible();
+  await expect(playButton(page)).toBeVisible();
   await story.getByRole('button', { name: 'Next' }).click();
   await story.getByRole('button', { name: 'Real speed' }).click();
 

@@ -7,6 +7,7 @@ import {
   openPaused,
   openRunning,
   pause,
+  playButton,
   rowOf,
   runUntil,
   scrubBackUntil,
@@ -68,7 +69,7 @@ test('pause holds the clock, steps move it by one event, and run-until stops at 
 }) => {
   await openRunning(page);
   await page.keyboard.press('Space');
-  await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
+  await expect(playButton(page)).toBeVisible();
   const clock = page.getByTestId('clock');
   await page.keyboard.press('m');
   await expect(clock).toHaveText(/\d\d:\d\d\.\d{6}$/);
@@ -82,7 +83,7 @@ test('pause holds the clock, steps move it by one event, and run-until stops at 
   await page.keyboard.press('k');
   await runUntil(page, 'promotion');
   await expect(rowOf(page, 'A/1')).toContainText('master');
-  await page.getByRole('button', { name: 'Play', exact: true }).click();
+  await playButton(page).click();
   await waitForClock(page, (await clockOf(page)) + 0.2);
 });
 
