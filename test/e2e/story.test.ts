@@ -77,8 +77,12 @@ test('by keyboard one suggestion leads to the next', async ({ page }) => {
 
   await story.getByRole('button', { name: 'Kill A' }).press('Enter');
   const restart = story.getByRole('button', { name: 'Restart A' });
-  await expect(restart).toBeVisible();
-  // The focus stays in the headline, whose last button is the next suggestion.
-  for (const _ of await story.getByRole('button').all()) await page.keyboard.press('Tab');
-  await expect(restart).toBeFocused();
+  await expect(story).toContainText(like('story.replacedSlots'));
+  await expect(story).toBeFocused();
+  // The last button is the next suggestion. Others come and go until the cluster has converged.
+  await expect(async () => {
+    await story.focus();
+    for (const _ of await story.getByRole('button').all()) await page.keyboard.press('Tab');
+    await expect(restart).toBeFocused({ timeout: 1_000 });
+  }).toPass();
 });
