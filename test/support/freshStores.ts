@@ -4,7 +4,11 @@ import { join } from 'node:path';
 import type { StoreApi } from 'zustand/vanilla';
 import { ROOT } from '../../scripts/run.mjs';
 import { dropClockStep } from '../../src/store/link/applyTransport.ts';
-import { frames } from '../../src/store/link/link.ts';
+import { disconnectHost } from '../../src/store/link/link.ts';
+
+// The previous test file may have left a fake host that never answers. Its frames must go too,
+// because the animation clock is derived from the last one.
+disconnectHost();
 
 // List the store files on every start. A Vite glob would be cached with this module and keep naming
 // files that have moved.
@@ -19,8 +23,6 @@ const modules = await Promise.all(
 
 for (const exported of modules.flatMap((module) => Object.values(module)))
   if (isStore(exported)) exported.setState(exported.getInitialState(), true);
-// Clear the stored frames, because the animation clock is derived from the last one.
-frames.clear();
 // Discard any clock update that the previous test file left pending, so that it does not reach this
 // file's stores.
 dropClockStep();

@@ -31,12 +31,18 @@ export const frames = new FrameBuffer((buffer) => link?.returnFrame(buffer));
  * Resolves when the other end is ready.
  */
 export function connectHost(port: WorkerPort): Promise<void> {
-  link?.close();
-  frames.clear();
+  disconnectHost();
   return new Promise((resolve) => {
     const sink: EventSink = { ...SINK, 'host.ready': (ready) => onReady(ready, resolve) };
     link = new WorkerLink(port, sink, () => runStore.setState({ phase: 'lost' }));
   });
+}
+
+/** Closes the connection, if there is one, and discards its frames. */
+export function disconnectHost(): void {
+  link?.close();
+  link = null;
+  frames.clear();
 }
 
 /**

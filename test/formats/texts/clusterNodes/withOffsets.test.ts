@@ -1,10 +1,13 @@
-import { expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
 import { runOfNodes } from '../../../../src/formats/texts/clusterNodes/runOfNodes.ts';
 import { gather, NOTHING } from '../../../../src/formats/texts/gather.ts';
 import { readTexts } from '../../../../src/formats/texts/readTexts.ts';
 import { checkSetup } from '../../../../src/formats/validation/checkSetup.ts';
 import { DEFAULT_SETUP } from '../../../../src/scenarios/defaultSetup.ts';
 import { engineChecks } from '../../../../src/files/engineChecks.ts';
+import { connectReadingHost } from '../../../support/readingHost.ts';
+
+beforeEach(connectReadingHost);
 
 const idOf = (node: number): string => node.toString(16).padStart(40, 'a');
 const NODES = [
