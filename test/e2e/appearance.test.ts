@@ -72,6 +72,7 @@ test('the split brain and failing client labels have space beside the topology',
   page,
 }) => {
   await openPaused(page, 'minority', 1);
+  await expect(storyOf(page)).toContainText(t('story.intro_minority'));
   await runUntil(page, 'promotion');
   const shards = page.getByRole('navigation', { name: 'Nodes' });
   await expect(shards.getByText(t('shards.owners', { count: 2 }))).toBeVisible();
@@ -120,6 +121,7 @@ test.describe('on a phone', () => {
 
   test('"why?" brings the answer into sight, with the title of its view', async ({ page }) => {
     await openPaused(page, 'minority', 1);
+    await expect(storyOf(page)).toContainText(t('story.intro_minority'));
     await runUntil(page, 'lost write');
     await storyOf(page)
       .getByRole('button', { name: /lost: why/ })

@@ -106,7 +106,7 @@ export function speedUp(page: Page): Promise<void> {
 
 /** The top bar's Play button. The headline of a paused run may offer a second one. */
 export function playButton(page: Page): Locator {
-  return page.getByRole('button', { name: 'Play', exact: true }).first();
+  return page.getByRole('banner').getByRole('button', { name: 'Play', exact: true });
 }
 
 export async function pause(page: Page): Promise<void> {

@@ -2,7 +2,7 @@ import { AxeBuilder } from '@axe-core/playwright';
 import { expect, type Page } from '@playwright/test';
 import { chooseRun, kill, openRunning, paste, replies, rowOf, storyOf, type } from './controls.ts';
 import { test } from './fixtures.ts';
-import { like, t } from './strings.ts';
+import { joined, like, t } from './strings.ts';
 
 async function expectAccessible(page: Page, name: string): Promise<void> {
   const { violations } = await new AxeBuilder({ page })
@@ -44,12 +44,11 @@ test("a setting that blocks writes is identified, and the tested remedy's button
 
   await story.getByRole('button', { name: 'Why?' }).click();
   const proof = page.getByRole('region', { name: 'Diagnosis', exact: true });
+  const recoveries = [like('proof.atOnce'), like('proof.servedAfter', { seconds: 1 })];
+  const atOnceOrSoon = new RegExp(recoveries.map(({ source }) => source).join('|'));
   await expect(proof).toContainText(t('proof.answer', { answer: 'OOM' }));
   await expect(proof).toContainText(
-    new RegExp(
-      `Set maxmemory to 0.*(${t('proof.atOnce')}|${t('proof.servedAfter', { seconds: 1 })}) ${t('proof.keeps')}`,
-      's',
-    ),
+    joined('Set maxmemory to 0', /.*/, atOnceOrSoon, ` ${t('proof.keeps')}`),
   );
   await expect(proof.getByRole('listitem').filter({ hasText: 'Wait' })).toContainText(
     'still failing',

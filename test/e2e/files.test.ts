@@ -3,7 +3,7 @@ import { expect, type Page } from '@playwright/test';
 import { gzipSync } from 'node:zlib';
 import { dropFile, openRunning, paste, replies, storyOf, type } from './controls.ts';
 import { test } from './fixtures.ts';
-import { like, t } from './strings.ts';
+import { joined, like, t } from './strings.ts';
 
 const form = (page: Page) => page.getByRole('dialog', { name: 'New cluster' });
 
@@ -14,13 +14,13 @@ const TRAFFIC = [
   [
     'MONITOR by telnet',
     `+OK\r\n+${SET}\r\n+${GET}\r\n`,
-    like('setup.replayReady', { count: 2, clients: '1 client', time: '150 ms' }),
+    t('setup.replayReady', { count: 2, clients: '1 client', time: '150 ms', format: 'MONITOR' }),
   ],
   ['MONITOR by IPv6', `${SET}\n${GET}`.replaceAll('127.0.0.1', '[::1]'), /2 commands.*150 ms/],
   [
     'MONITOR cut off',
     `${SET}\n${GET}\n17000000`,
-    new RegExp(`2 commands.*${t('setup.remark_torn')}`),
+    joined('2 commands', /.*/, t('setup.remark_torn')),
   ],
   ['a session', '127.0.0.1:7000> SET a 1\nOK\n127.0.0.1:7000> GET a\n"1"\n', /2 commands.*session/],
   ['a shell script', '$ redis-cli -p 7000 set a 1\nredis-cli -c -p 7000 get a\n', /2 commands/],
@@ -59,7 +59,7 @@ test('a redis.conf becomes the settings of a new cluster', async ({ page }) => {
   );
 
   await expect(
-    form(page).getByText(new RegExp(`${t('setup.confTaken', { count: 3 })}.*maxmemory 104857600`)),
+    form(page).getByText(joined(t('setup.confTaken', { count: 3 }), /.*/, 'maxmemory 104857600')),
   ).toBeVisible();
   await expect(form(page).getByText(/^Line 5: hz: /)).toBeVisible();
   const timeout = form(page).getByLabel('Node timeout (ms)');

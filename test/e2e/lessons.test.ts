@@ -5,7 +5,10 @@ import { HOW_MANY } from '../../src/lessons/failover/howMany.ts';
 import { TAKEOVER } from '../../src/lessons/failover/takeover.ts';
 import { dropFile } from './controls.ts';
 import { test } from './fixtures.ts';
-import { like, likeStep, t } from './strings.ts';
+import { joined, like, likeStep, t } from './strings.ts';
+
+const RESULT = { truth: 'the other masters' };
+const TOOK = { here: /[\d.]+ s/ };
 
 async function openLesson(page: Page, address: string): Promise<Locator> {
   await page.goto(`./#${address}`);
@@ -141,7 +144,7 @@ test('by keys: the same vote with another seed, and the failover at real speed',
   await page.keyboard.press('a');
   await pressUntil(page, 'PageDown', () =>
     expect(bar).toContainText(
-      new RegExp(`${t('lesson.soAgain', { truth: 'the other masters' })} .*[\\d.]+ s`),
+      joined(t('lesson.soAgain', RESULT), ' ', like('lesson.otherTook', TOOK)),
       {
         timeout: 600,
       },
@@ -159,7 +162,7 @@ test('by keys: the same vote with another seed, and the failover at real speed',
   );
   await page.keyboard.press('PageUp');
   await expect(bar).toContainText(
-    new RegExp(`the other masters\\. ${like('lesson.elsewhereTook', { here: /[\d.]+ s/ }).source}`),
+    joined(t('lesson.itWas', RESULT), ' ', like('lesson.elsewhereTook', TOOK)),
   );
 
   await pressUntil(page, 'PageDown', () =>

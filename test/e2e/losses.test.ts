@@ -11,7 +11,7 @@ import {
   storyOf,
 } from './controls.ts';
 import { test } from './fixtures.ts';
-import { like, t } from './strings.ts';
+import { joined, like, t } from './strings.ts';
 
 function whyOf(page: Page): Locator {
   return storyOf(page).getByRole('button', { name: /writes? lost: why\?/ });
@@ -29,7 +29,14 @@ test('a master partitioned from the other nodes but not from its clients loses a
 
   await whyOf(page).click();
   await expect(page.getByTestId('loss-answer')).toContainText(
-    like('clients.accepted', { node: 'B', writes: /\d+/ }),
+    joined(
+      /^/,
+      like('clients.accepted_other', {
+        node: 'B',
+        writes: /\d+/,
+        span: like('clients.spanFromTo'),
+      }),
+    ),
   );
   await expect(page.getByText(t('timeline.since', { fault: 'isolate B' }))).toBeVisible();
   await expect(page.getByTestId('lost')).toHaveText(/^[1-9]/);

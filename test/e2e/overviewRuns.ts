@@ -1,7 +1,7 @@
 /** One run of each kind that the Overview is designed for, at moments before, during and after its fault. */
 import type { TimedInput } from '../../src/protocol/WorldInput.ts';
 import type { ScenarioRun } from './linkTo.ts';
-import { like, t } from './strings.ts';
+import { joined, like } from './strings.ts';
 
 const S = 1_000_000;
 
@@ -18,7 +18,7 @@ export interface OverviewRun extends ScenarioRun {
   readonly moments: readonly Moment[];
 }
 
-const ALL_SERVED = new RegExp(t('overview.unwritable', { count: 0, all: 16384 }));
+const ALL_SERVED = like('overview.unwritable_zero', { all: 16384 });
 
 const KILL_A: readonly TimedInput[] = [{ atUs: 14 * S, input: { type: 'node.kill', node: 0 } }];
 
@@ -28,7 +28,7 @@ export const OVERVIEW_RUNS: readonly OverviewRun[] = [
     scenario: 'three',
     inputs: KILL_A,
     moments: [
-      { atS: 13, shows: { 'slot-ownership': new RegExp(`${ALL_SERVED.source}.*0–5460`) } },
+      { atS: 13, shows: { 'slot-ownership': joined(ALL_SERVED, /.*/, '0–5460') } },
       {
         atS: 15,
         shows: {
@@ -61,7 +61,7 @@ export const OVERVIEW_RUNS: readonly OverviewRun[] = [
         atS: 14,
         shows: {
           headline: /at risk/,
-          'slot-ownership': like('overview.contested', { count: 5461 }),
+          'slot-ownership': like('overview.contested_other', { count: 5461 }),
         },
       },
       { atS: 25, shows: { headline: /\d+ writes lost/ } },
@@ -71,7 +71,14 @@ export const OVERVIEW_RUNS: readonly OverviewRun[] = [
     kind: 'a blocked failover',
     scenario: 'noMajority',
     moments: [
-      { atS: 16, shows: { 'failover-timeline': like('failover.block_noMajority', { need: 2 }) } },
+      {
+        atS: 16,
+        shows: {
+          'failover-timeline': like('failover.blocked', {
+            reason: like('failover.block_noMajority', { need: 2 }),
+          }),
+        },
+      },
     ],
   },
   {

@@ -1,10 +1,6 @@
 /** Tests the Sentinel views: the topology, one Sentinel's view, and the events of all Sentinels. */
 import { expect, type Page } from '@playwright/test';
 import { EVENT_WORDS } from '../../src/i18n/sentinel/eventWords.table.ts';
-import { SENTINEL_SETUP } from '../../src/scenarios/watched.ts';
-import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
-import { engineApi } from '../../src/engine/engineApi.ts';
-import { HostBench } from '../support/hostBench.ts';
 import {
   clickNode,
   clockOf,
@@ -16,6 +12,7 @@ import {
   type as typeLine,
 } from './controls.ts';
 import { test } from './fixtures.ts';
+import { linkTo } from './linkTo.ts';
 import { likeChinese } from './strings.ts';
 
 const S = 1_000_000;
@@ -23,18 +20,13 @@ const KILLED_S = 14;
 
 /** A link to a run `seconds` after A was killed. */
 function linkAfter(seconds: number): string {
-  const bench = new HostBench(engineApi);
   const inputs = [{ atUs: KILLED_S * S, input: { type: 'node.kill', node: 0 } }] as const;
-  const atUs = (KILLED_S + seconds) * S;
-  bench.get('run.open', { setup: expandSetup(SENTINEL_SETUP), inputs, atUs });
-  return bench.get('run.link', null);
+  return linkTo({ scenario: 'watched', inputs }, KILLED_S + seconds);
 }
 
 /** A link to a run in which all is well. */
 function healthyLink(): string {
-  const bench = new HostBench(engineApi);
-  bench.get('run.open', { setup: expandSetup(SENTINEL_SETUP), inputs: [], atUs: KILLED_S * S });
-  return bench.get('run.link', null);
+  return linkTo({ scenario: 'watched' }, KILLED_S);
 }
 
 function sentinelRow(page: Page, name: string) {

@@ -2,7 +2,7 @@
 import { expect } from '@playwright/test';
 import { command, openRunning, playButton, rowOf, storyOf } from './controls.ts';
 import { test } from './fixtures.ts';
-import { A_REPLACED, like, t } from './strings.ts';
+import { A_REPLACED, joined, like, t } from './strings.ts';
 
 test.use({ slowMotion: 'first' });
 
@@ -17,9 +17,11 @@ test('a 2 ms vote is slowed down, and a presentation remote steps through the fa
   // Press only once. The rest plays automatically, and another press would skip the vote.
   await page.keyboard.press('PageDown');
   await expect(story).toContainText(
-    new RegExp(
-      `${like('story.votes').source}.*${like('story.ruler', { time: /\d+ µs/ }).source}`,
-      's',
+    joined(
+      like('story.votes'),
+      /.*/,
+      `${t('story.slow')} `,
+      like('story.ruler', { time: /\d+ µs/ }),
     ),
   );
   await expect(async () => {
@@ -44,7 +46,7 @@ test('with reduced motion the same failover is shown as still frames', async ({ 
   await openRunning(page);
   await page.keyboard.press('k');
   const story = storyOf(page);
-  await expect(story).toContainText(like('story.keyFrames'));
+  await expect(story).toContainText(like('story.keyFrames_other'));
   await expect(playButton(page)).toBeVisible();
   await story.getByRole('button', { name: 'Next' }).click();
   await story.getByRole('button', { name: 'Real speed' }).click();

@@ -12,7 +12,10 @@ type Strings = Readonly<Record<string, string>>;
 type Values = Readonly<Record<string, string | number | RegExp>>;
 
 const SOURCES = new URL('../../src/', import.meta.url);
-const PLURAL_SUFFIXES = ['', '_zero', '_one', '_other'];
+const PLURAL_SUFFIXES = ['', '_zero', '_one', '_other'] as const;
+
+/** A string's key, optionally with the suffix of one plural form. */
+type FormKey = `${StringKey}${(typeof PLURAL_SUFFIXES)[number]}`;
 
 /** Loads the files that `src/app/words.ts` collects with a Vite feature that Playwright lacks. */
 async function loadStrings(language: 'english' | 'chinese'): Promise<Record<string, Strings>> {
@@ -37,10 +40,10 @@ export const t = translatorFor('en');
 export const A_REPLACED = t('story.promoted', { winner: 'A/1', master: 'A' });
 
 /**
- * Returns a pattern that matches an English string in any of its plural forms. A placeholder that
- * has no entry in `values` matches up to 100 characters.
+ * Returns a pattern that matches an English string in any of its plural forms, unless the key names
+ * one. A placeholder that has no entry in `values` matches up to 100 characters.
  */
-export function like(key: StringKey, values: Values = {}): RegExp {
+export function like(key: FormKey, values: Values = {}): RegExp {
   return patternOf(ENGLISH, key, values);
 }
 
@@ -55,7 +58,12 @@ export function likeStep(lesson: Lesson, step: number, values: Values = {}): Reg
   return new RegExp(sourceOf(text, /\{(\w+)\}/, values));
 }
 
-function patternOf(sections: Record<string, Strings>, key: StringKey, values: Values): RegExp {
+/** Joins literal texts and patterns into one pattern, in which `.` also matches a line break. */
+export function joined(...parts: readonly (string | RegExp)[]): RegExp {
+  return new RegExp(parts.map(valueSource).join(''), 's');
+}
+
+function patternOf(sections: Record<string, Strings>, key: FormKey, values: Values): RegExp {
   const [section = '', name = ''] = key.split('.');
   const forms = PLURAL_SUFFIXES.flatMap((suffix) => sections[section]?.[name + suffix] ?? []);
   if (forms.length === 0) throw new Error(`there is no string ${key}`);
