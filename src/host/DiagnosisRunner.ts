@@ -1,5 +1,5 @@
 /**
- * Processes `run.diagnose` and `run.survey` requests in time slices, and posts partial results as
+ * Processes `run.diagnose` and `run.resilience` requests in time slices, and posts partial results as
  * they become available.
  */
 import { fail, ok } from '../base/Result.ts';

@@ -39,5 +39,5 @@ export function unevenShards(shards: readonly ShardStatus[]): {
     shards.map(({ slots }) => slots).toSorted((a, b) => a - b)[shards.length >> 1] ?? 0;
   const offBy = ({ slots }: ShardStatus): number => Math.abs(slots - typical);
   const uneven = shards.filter((shard) => offBy(shard) > Math.max(1, typical * UNEVEN_SHARE));
-  return { typical: typical, uneven: uneven.toSorted((a, b) => offBy(b) - offBy(a)) };
+  return { typical, uneven: uneven.toSorted((a, b) => offBy(b) - offBy(a)) };
 }

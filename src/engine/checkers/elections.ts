@@ -22,8 +22,8 @@ export function checkElections(
    * Sentinels.
    */
   const isFew = ({ needed }: TraceEvent['facts']): boolean => Number(needed) * 2 <= sentinels;
-  const findingOf = (hasNotJoined: boolean, detail: string): Finding =>
-    hasNotJoined
+  const findingOf = (isUndiscovered: boolean, detail: string): Finding =>
+    isUndiscovered
       ? excepted('sentinels', 'undiscoveredSentinel', detail)
       : losesFiles
         ? excepted('sentinels', 'sentinelLostVote', detail)

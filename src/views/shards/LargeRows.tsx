@@ -45,7 +45,7 @@ export function NodeRows({ cluster, nodes, noteOf, tone, rowsMax = ROWS_MAX }: N
   const t = useT();
   return (
     <>
-      <ul className={tone === 'failed' ? undefined : styles.info}>
+      <ul className={tone === 'failed' ? undefined : styles.muted}>
         {nodes.slice(0, rowsMax).map((node) => (
           <Row key={node} cluster={cluster} node={node}>
             <span className={styles.note} data-tone={tone}>
