@@ -98,7 +98,9 @@ export const NodeField = {
    * data is too old.
    */
   isBarred: 23,
-  size: 24,
+  /** In the state `killed`, 1 if the process in fact shut down or failed by itself. */
+  hasExited: 24,
+  size: 25,
 } as const;
 
 export const ProcessState = {

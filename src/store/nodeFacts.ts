@@ -39,6 +39,7 @@ export function shapeOf(facts: NodeFacts | null): NodeShape {
 
 const FIELDS = [
   NodeField.state,
+  NodeField.hasExited,
   NodeField.role,
   NodeField.master,
   NodeField.slots,

@@ -7,6 +7,7 @@ import { NodeField, NodeRole } from '../../protocol/Frame.ts';
 export interface NodeFacts {
   /** A `ProcessState` value. */
   readonly state: number;
+  readonly hasExited: boolean;
   readonly isMaster: boolean;
   readonly isSentinel: boolean;
   /** The node's master according to the node itself, or -1 if it has none or it is unknown. */
@@ -30,6 +31,7 @@ export function readFacts(nodes: Float64Array, node: number): NodeFacts {
   const read = (field: number): number => nodes[node * NodeField.size + field] ?? 0;
   return {
     state: read(NodeField.state),
+    hasExited: read(NodeField.hasExited) === 1,
     isMaster: read(NodeField.role) === NodeRole.master,
     isSentinel: read(NodeField.role) === NodeRole.sentinel,
     master: read(NodeField.master),

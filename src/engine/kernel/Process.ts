@@ -19,6 +19,8 @@ export interface Process {
   readonly host: number;
   port: number;
   state: 'running' | 'paused' | 'dead';
+  /** Whether the process last ended by itself, as opposed to being killed. */
+  hasExited: boolean;
   /** Counts starts of the process. Events from an earlier incarnation are ignored. */
   incarnation: number;
   busyUntilUs: number;
@@ -107,6 +109,7 @@ export function createProcess(
     host,
     port,
     state: 'dead',
+    hasExited: false,
     incarnation: 0,
     busyUntilUs: 0,
     wakeAtUs: -1,

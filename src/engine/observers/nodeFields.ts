@@ -101,6 +101,7 @@ function fillEach(world: World, fields: Float64Array, isInTurn: (node: number) =
     if (server !== null && isRead) fillServer(world, server, fields, at);
     if (server?.cluster) fillCluster(world, server, server.cluster, fields, at);
     if (isAlive(world, node)) continue;
+    fields[at + NodeField.hasExited] = world.processes[node]?.hasExited ? 1 : 0;
     // A dead node is shown with the slots that it last owned, except those that another node has
     // taken over.
     claimed ??= globalSlotCounts(world);

@@ -9,7 +9,6 @@
  * finishShutdown.
  */
 import { holdsData } from '../../protocol/deployment.ts';
-import type { Process } from '../kernel/Process.ts';
 import { emit } from '../kernel/trace.ts';
 import type { World } from '../kernel/World.ts';
 import { killRdbChild } from '../persistence/child.ts';
@@ -23,7 +22,7 @@ import { configNumber, configText } from '../server/config.ts';
 import { Errors } from '../server/errors.ts';
 import { serverMs } from '../server/clock.ts';
 import { isPaused, pauseClients, unpauseClients } from '../server/pause.ts';
-import { killServer } from '../server/process.ts';
+import { exitServer } from '../server/process.ts';
 import { profileOf } from '../server/profile.ts';
 import { error, NO_REPLY, OK, type NoReply, type Reply } from '../server/Reply.ts';
 import { log, serverNowUs, type ServerState } from '../server/ServerState.ts';
@@ -184,7 +183,7 @@ export function finishShutdown(world: World, server: ServerState, plan: Shutdown
   writePending(world, server);
   log(world, server, 'warning', `${profileOf(server).product} is now ready to exit, bye bye...`);
   world.cause = emit(world, server.process, 'node.exited', {}, plan.cause);
-  killServer(world, world.processes[server.process] as Process, false);
+  exitServer(world, server.process);
   return true;
 }
 

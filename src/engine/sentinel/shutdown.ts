@@ -1,5 +1,4 @@
 /** A Sentinel has no data to save and no replicas to wait for, so it shuts down without delay. */
-import type { Process } from '../kernel/Process.ts';
 import { emit } from '../kernel/trace.ts';
 import type { World } from '../kernel/World.ts';
 import { routineLevel } from '../replication/routineLevel.ts';
@@ -8,7 +7,7 @@ import { shutdownOptions } from '../replication/shutdownOptions.ts';
 import { writePending } from '../server/clients.ts';
 import type { Call } from '../server/CommandSpec.ts';
 import { Errors } from '../server/errors.ts';
-import { killServer } from '../server/process.ts';
+import { exitServer } from '../server/process.ts';
 import { NO_REPLY, type NoReply, type Reply } from '../server/Reply.ts';
 import { log, type ServerState } from '../server/ServerState.ts';
 import { sentinelTimer } from './timer.ts';
@@ -34,5 +33,5 @@ function exit(world: World, server: ServerState): void {
   log(world, server, routineLevel(server), 'User requested shutdown...');
   writePending(world, server);
   log(world, server, 'warning', 'Sentinel is now ready to exit, bye bye...');
-  killServer(world, world.processes[server.process] as Process, false);
+  exitServer(world, server.process);
 }

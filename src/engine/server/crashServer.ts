@@ -9,7 +9,7 @@
 import type { Process } from '../kernel/Process.ts';
 import { emit } from '../kernel/trace.ts';
 import type { World } from '../kernel/World.ts';
-import { killServer } from './process.ts';
+import { exitServer } from './process.ts';
 import { quoteBytes } from './quoteBytes.ts';
 import { log, type ServerState } from './ServerState.ts';
 import { profileOf } from './profile.ts';
@@ -31,7 +31,7 @@ export function crashServer(
   if (server)
     for (const line of report(server, facts.error, words)) log(world, server, 'warning', line);
   world.cause = emit(world, process.index, 'node.crashed', facts);
-  killServer(world, process, false);
+  exitServer(world, process.index);
   // Increment the process's incarnation number, which invalidates its pending events. This also
   // cancels any scheduled start of the process.
   process.incarnation++;

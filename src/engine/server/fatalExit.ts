@@ -1,15 +1,14 @@
 /** Fatal exits of a server. It logs the reason, and the connections of its peers are reset. */
-import type { Process } from '../kernel/Process.ts';
 import { emit } from '../kernel/trace.ts';
 import type { World } from '../kernel/World.ts';
-import { killServer } from './process.ts';
+import { exitServer } from './process.ts';
 import { log, type ServerState } from './ServerState.ts';
 
 /** Logs a message and terminates the simulated server process, as `exit(1)` does in Redis. */
 export function exitFatally(world: World, server: ServerState, message: string): void {
   log(world, server, 'warning', message);
   world.cause = emit(world, server.process, 'node.exited');
-  killServer(world, world.processes[server.process] as Process, false);
+  exitServer(world, server.process);
 }
 
 /**

@@ -160,10 +160,18 @@ export function killServer(world: World, process: Process, silent: boolean): voi
     for (const extension of kitOf(server).extensions) extension.onExit?.(world, server, silent);
   if (server) saveLogOnExit(world, server, silent);
   process.state = 'dead';
+  process.hasExited = false;
   process.incarnation++;
   process.wakeAtUs = -1;
   closeAllSockets(world, process, silent);
   world.servers[process.index] = null;
+}
+
+/** Ends a process that shuts down or fails by itself. */
+export function exitServer(world: World, index: number): void {
+  const process = world.processes[index] as Process;
+  killServer(world, process, false);
+  process.hasExited = true;
 }
 
 /** SIGSTOP: the kernel still accepts connections and acknowledges data for the process. */

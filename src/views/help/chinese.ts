@@ -11,7 +11,7 @@ export const chinese: Translated<typeof english> = {
     '节点周围的刻度：该节点眼中其他各节点的状态。灰色短线为正常，橙色为 PFAIL，红色长线为 FAIL',
   mark_messages: '消息：灰点为 gossip，红色菱形为 FAIL，绿点为复制流，深色点为客户端流量',
   mark_ballots: '紫色三角：空心为投票请求，实心为选票。尖端指向传输方向',
-  mark_down: '叉号表示已终止，双竖线表示已暂停，虚线轮廓表示已断电',
+  mark_down: '叉号表示已终止或已退出，双竖线表示已暂停，虚线轮廓表示已断电',
   mark_election: '紫色指针：选举等待。紫色圆环：每个投票节点占一段，刻度线表示多数所需的票数',
   mark_sentinel: '方块：哨兵。外环表示被它判定为下线的节点',
   mark_quorum:

@@ -10,7 +10,8 @@ export const english = {
     'Messages: grey is gossip, a red diamond is FAIL, green is the replication stream, and dark is client traffic',
   mark_ballots:
     'Violet triangle: a vote request (hollow) or a vote (filled). It points in the direction of travel',
-  mark_down: 'A cross means killed, two bars mean paused, and a broken outline means powered off',
+  mark_down:
+    'A cross means killed or exited, two bars mean paused, and a broken outline means powered off',
   mark_election:
     'Violet clock hand: the election delay. Violet ring: one segment per voter, with a notch that marks the majority',
   mark_sentinel: 'Square: a Sentinel. Its ring shows which nodes it has marked as down',

@@ -22,6 +22,7 @@ import { FactRow } from './FactRow.tsx';
 import styles from './OverviewTab.module.css';
 import { SentinelOverview } from './SentinelOverview.tsx';
 import { useIsGone } from './useIsGone.ts';
+import { stateText } from '../stateText.ts';
 
 /** Shows the node's own state: its role, its slots, its lag and the nodes that it suspects. */
 export function OverviewTab({ node }: { readonly node: number }) {
@@ -37,7 +38,7 @@ export function OverviewTab({ node }: { readonly node: number }) {
       <dl>
         <Identity node={node} />
         <FactRow name={t('inspector.state')}>
-          <State node={node} state={facts?.state ?? 0} />
+          <State node={node} />
         </FactRow>
         {!isGone && <Running node={node} />}
       </dl>
@@ -198,18 +199,15 @@ function Identity({ node }: { readonly node: number }) {
   );
 }
 
-function State({ node, state }: { readonly node: number; readonly state: number }) {
+function State({ node }: { readonly node: number }) {
   const t = useT();
+  const facts = useFactsOf(node);
   const hasCrashed = useRun((run) => crashOf(run, node) !== null);
-  if (state === ProcessState.up) return t('stage.state_up');
-  const words = {
-    [ProcessState.killed]: t(hasCrashed ? 'timeline.laneCrashed' : 'stage.state_killed'),
-    [ProcessState.paused]: t('stage.state_paused'),
-    [ProcessState.powerCut]: t('stage.state_powerCut'),
-    [ProcessState.loading]: t('stage.state_loading'),
-    [ProcessState.starting]: t('stage.state_starting'),
-  };
-  return <span className={styles.bad}>{words[state as keyof typeof words] ?? ''}</span>;
+  if (facts === null || facts.state === ProcessState.up) return t('stage.state_up');
+  const isCrash = hasCrashed && facts.state === ProcessState.killed;
+  return (
+    <span className={styles.bad}>{isCrash ? t('timeline.laneCrashed') : stateText(t, facts)}</span>
+  );
 }
 
 function Role({ node }: { readonly node: number }) {

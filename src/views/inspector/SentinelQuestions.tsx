@@ -120,7 +120,7 @@ function peerAnswers(
   const opinion: Opinion = peer.agrees
     ? { mark: 'sdown', opinion: t('sentinels.agreesDown') }
     : isOut
-      ? { mark: 'gone', opinion: t(peer.isDown ? 'sentinels.noAnswer' : 'stage.state_killed') }
+      ? { mark: 'gone', opinion: t(peer.isDown ? 'sentinels.noAnswer' : 'stage.state_down') }
       : { mark: 'fine', opinion: t(view.isSdown ? 'sentinels.notYet' : 'sentinels.notAsked') };
   if (peer.votedFor >= 0)
     return {

@@ -17,8 +17,9 @@ import { siteName } from '../large/siteName.ts';
 import { usePicked } from '../usePicked.ts';
 import styles from './LargeNodeList.module.css';
 import { NodeRows, Section } from './LargeRows.tsx';
-import { liveFact, stateText } from './ShardsView.tsx';
+import { liveFact } from './ShardsView.tsx';
 import list from './ShardsView.module.css';
+import { stateText } from '../stateText.ts';
 
 interface Now {
   readonly cluster: LargeCluster;
@@ -139,8 +140,8 @@ export function Out({ cluster, status }: Now) {
     .filter((node) => isSiteLost[cluster.siteOf[node] ?? 0] !== true);
   if (nodes.length === 0) return null;
   const noteOf = (node: number): string => {
-    const state = facts[node]?.state ?? ProcessState.up;
-    if (state !== ProcessState.up) return stateText(t, state);
+    const own = facts[node];
+    if (own !== undefined && own.state !== ProcessState.up) return stateText(t, own);
     return t(status.cutOff[node] === 1 ? 'large.cutOff' : 'large.look_replaced');
   };
   return (
@@ -160,7 +161,7 @@ export function SelectedShard({ cluster, status }: Now) {
     const read = (): string => {
       const role = t(`stage.${roleOf(own)}`);
       if (own === null || own.isSentinel) return role;
-      return `${role} · ${own.state === ProcessState.up ? liveFact(t, node) : stateText(t, own.state)}`;
+      return `${role} · ${own.state === ProcessState.up ? liveFact(t, node) : stateText(t, own)}`;
     };
     return <LiveText subscribe={onTick} everyMs={250} read={read} />;
   };

@@ -27,6 +27,7 @@ import { ShardSwatch } from '../../ui/ShardSwatch.tsx';
 import styles from './ShardsView.module.css';
 import { describeBytes } from '../describeBytes.ts';
 import { shownLag } from '../lagSamples.ts';
+import { stateText } from '../stateText.ts';
 
 /**
  * Lists every shard with all its nodes, including replicas and nodes that are down or have no
@@ -236,7 +237,7 @@ function NodeRow({ node }: { readonly node: number }) {
         <span className={styles.name}>{card.name}</span>
         <span className={styles.role}>{t(`stage.${roleOf(facts)}`)}</span>
         {facts && facts.state !== ProcessState.up ? (
-          <span className={styles.bad}>{stateText(t, facts.state)}</span>
+          <span className={styles.bad}>{stateText(t, facts)}</span>
         ) : isSentinel(card) ? (
           <SentinelVerdict sentinel={node} />
         ) : (
@@ -284,12 +285,4 @@ export function liveFact(t: ReturnType<typeof useT>, node: number): string {
   return shownLag(node) === 0
     ? t('stage.upToDate')
     : t('shards.lag', { bytes: describeBytes(t, shownLag(node)) });
-}
-
-export function stateText(t: ReturnType<typeof useT>, state: number): string {
-  if (state === ProcessState.killed) return t('stage.state_killed');
-  if (state === ProcessState.paused) return t('stage.state_paused');
-  if (state === ProcessState.powerCut) return t('stage.state_powerCut');
-  if (state === ProcessState.starting) return t('stage.state_starting');
-  return t('stage.state_loading');
 }

@@ -1,9 +1,10 @@
 import type { T } from '../../i18n/useT.ts';
-import { ProcessState, ReplLink } from '../../protocol/Frame.ts';
+import { ReplLink } from '../../protocol/Frame.ts';
 import type { NodeSummary } from '../../protocol/Summary.ts';
 import { isClusterRun, runStore } from '../../store/run.ts';
 import { roleOf, type NodeFacts } from '../../store/nodeFacts.ts';
 import { sentinelStateOf } from '../../store/story/sentinelState.ts';
+import { stateText } from '../stateText.ts';
 
 /** Describes a node in one line, for screen readers and the tooltip. */
 export function describeNode(
@@ -19,7 +20,7 @@ export function describeNode(
     const opinion = sentinelStateOf(runStore.getState(), index);
     const says =
       opinion === null ? [] : [t(`sentinels.${opinion.verdict}`, { name: opinion.master })];
-    return [name, t('stage.sentinel'), stateWord(t, fact.state), ...says].join(', ');
+    return [name, t('stage.sentinel'), stateText(t, fact), ...says].join(', ');
   }
   const role = fact.isMaster
     ? t(`stage.${roleOf(fact)}`)
@@ -38,23 +39,6 @@ export function describeNode(
       : '',
     !fact.isMaster && fact.replLink !== ReplLink.connected ? t('stage.noLink') : '',
   ];
-  const parts = [name, role, fact.isMaster ? slots : '', stateWord(t, fact.state), ...flags];
+  const parts = [name, role, fact.isMaster ? slots : '', stateText(t, fact), ...flags];
   return parts.filter(Boolean).join(', ');
-}
-
-function stateWord(t: T, state: number): string {
-  switch (state) {
-    case ProcessState.killed:
-      return t('stage.state_killed');
-    case ProcessState.paused:
-      return t('stage.state_paused');
-    case ProcessState.powerCut:
-      return t('stage.state_powerCut');
-    case ProcessState.loading:
-      return t('stage.state_loading');
-    case ProcessState.starting:
-      return t('stage.state_starting');
-    default:
-      return t('stage.state_up');
-  }
 }

@@ -117,7 +117,8 @@ function factsOf(scene: Scene, index: number): Label {
   if (isSeenByOther(scene, index)) return labelAsSeen(scene, index);
   const read = (which: number) => field(scene, index, which);
   const state = read(NodeField.state);
-  if (state === ProcessState.killed) return { text: words.killed, tone: 'failed' };
+  if (state === ProcessState.killed)
+    return { text: read(NodeField.hasExited) === 1 ? words.exited : words.killed, tone: 'failed' };
   if (state === ProcessState.powerCut) return { text: words.powerCut, tone: 'failed' };
   if (state === ProcessState.paused) return { text: words.paused, tone: 'paused' };
   if (state === ProcessState.loading) return { text: words.loading, tone: 'ink-2' };

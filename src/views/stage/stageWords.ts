@@ -7,6 +7,7 @@ export interface StageWords {
   readonly translate: T;
   readonly clients: string;
   readonly killed: string;
+  readonly exited: string;
   readonly paused: string;
   readonly powerCut: string;
   readonly loading: string;
@@ -36,6 +37,7 @@ export function stageWords(t: T): StageWords {
   return {
     translate: t,
     clients: t('stage.clients'),
+    exited: t('stage.state_exited'),
     killed: t('stage.state_killed'),
     paused: t('stage.state_paused'),
     powerCut: t('stage.state_powerCut'),

@@ -88,7 +88,7 @@ function describeClients({ model, rows, atUs, yPx, shardOk }: PointFacts, t: T):
 function stateWord(state: number, t: T): string {
   switch (state) {
     case ProcessState.killed:
-      return t('timeline.laneKilled');
+      return t('stage.state_down');
     case ProcessState.paused:
       return t('timeline.lanePaused');
     case ProcessState.powerCut:

@@ -49,8 +49,11 @@ export function useRunWords(): RunWords {
         cluster === null ? '' : sumText(t, cluster, event, sum, sentenceOf(event)),
       drawn: {
         t,
-        deathBy: (seq) =>
-          t(bySeq(seq)?.kind === 'node.crashed' ? 'timeline.laneCrashed' : 'timeline.laneKilled'),
+        deathBy: (seq) => {
+          const kind = bySeq(seq)?.kind;
+          if (kind === 'node.exited') return t('stage.state_exited');
+          return t(kind === 'node.crashed' ? 'timeline.laneCrashed' : 'timeline.laneKilled');
+        },
         paused: t('timeline.lanePaused'),
         powerCut: t('timeline.lanePowerCut'),
         clients: t('timeline.clients'),

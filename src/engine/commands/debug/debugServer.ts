@@ -13,7 +13,7 @@ import { PEAK_RESET_MS } from '../../server/buffers.ts';
 import type { Call } from '../../server/CommandSpec.ts';
 import { saveConfig } from '../../server/configFile.ts';
 import { parseMemory } from '../../server/memoryValue.ts';
-import { killServer } from '../../server/process.ts';
+import { exitServer } from '../../server/process.ts';
 import { propagateNow } from '../../server/propagation.ts';
 import {
   error,
@@ -105,7 +105,7 @@ function setSkipChecksum(call: Call): Reply {
 function crash(call: Call): NoReply {
   const { world, server } = call;
   world.cause = emit(world, server.process, 'fault.kill');
-  killServer(world, world.processes[server.process] as Process, false);
+  exitServer(world, server.process);
   return NO_REPLY;
 }
 
