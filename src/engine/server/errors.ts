@@ -8,6 +8,9 @@ export const Errors = {
   syntax: fixed('ERR syntax error'),
   wrongType: fixed('WRONGTYPE Operation against a key holding the wrong kind of value'),
   noSuchKey: fixed('ERR no such key'),
+  notNegatable: fixed(
+    'ERR value is out of range, value must between -9223372036854775807 and 9223372036854775807',
+  ),
   notInteger: fixed('ERR value is not an integer or out of range'),
   notFloat: fixed('ERR value is not a valid float'),
   outOfRange: fixed('ERR index out of range'),

@@ -71,6 +71,8 @@ export const DATA_RULES = {
   clampsEntriesRead: REDIS,
   /** XINFO STREAM reports idempotent producers and entries released by XNACK. */
   streamProducerInfo: REDIS,
+  /** XSETID rejects an ID below that of a deleted entry. */
+  xsetidChecksDeletedId: BOTH,
   /** XREAD accepts the ID `+` for the last entry. */
   xreadLastEntry: BOTH,
   /** `+` means the last entry that exists, rather than the last ID that was assigned. */
@@ -87,6 +89,8 @@ export const DATA_RULES = {
   scriptClock: BOTH,
   /** Lua hashes strings with MurmurHash3, which changes the order of `pairs`. */
   luaMurmurHash: VALKEY,
+  /** An array reply becomes a Lua table of its full size, which changes `#` if it contains nil. */
+  presizedReplyTables: VALKEY,
   /** The error for a command that is not allowed in a transaction names the command. */
   namesCommandInMultiError: VALKEY,
   /** No SELECT is propagated before MULTI; it follows inside the transaction. */
@@ -111,7 +115,7 @@ export const DATA_RULES = {
   selectorsDoNotRestart: BOTH,
   /** GETEX checks its expiry time even if the key is missing. */
   getexChecksTimeFirst: VALKEY,
-  /** A timeout or an LREM count that would overflow is rejected as out of range. */
+  /** A timeout, an LREM count or an LPOS rank that would overflow is rejected as out of range. */
   rejectsOverflowingArguments: BOTH,
   /** A SCAN cursor cannot be empty or negative, and may begin with spaces. */
   strictCursors: BOTH,

@@ -43,3 +43,12 @@ test.each([
     evaluate(server, `return {redis.REDIS_VERSION, redis.call('echo', 0.1), ${clock}}`),
   ).toEqual(expected);
 });
+
+test.each([
+  ['redis-8.8', [0, 1]],
+  ['valkey-9.1', [2, 5]],
+] as const)('on %s, replies that contain nil have the lengths %j', (server, expected) => {
+  const lengths = "#redis.call('mget', 'a', 'b'), #redis.call('mget', 'b', 'a', 'a', 'a', 'b')";
+  const script = `redis.setresp(3) redis.call('set', 'b', 1) return {${lengths}}`;
+  expect(evaluate(server, script)).toEqual(expected);
+});

@@ -9,7 +9,7 @@ import { INT64_MIN, parseInteger64 } from '../../keyspace/integers.ts';
 import type { Below } from '../../keyspace/randomKey.ts';
 import type { Call } from '../../server/CommandSpec.ts';
 import { Errors } from '../../server/errors.ts';
-import { error, type ErrorReply } from '../../server/Reply.ts';
+import type { ErrorReply } from '../../server/Reply.ts';
 
 /**
  * Maximum number of elements returned for a negative count. Differs from Redis: a real server has
@@ -30,15 +30,11 @@ export function serverRandom({ world, server }: Call): Below {
   return (bound) => nextBelow(world.random, server.random, bound);
 }
 
-const OUT_OF_RANGE = error(
-  'ERR value is out of range, value must between -9223372036854775807 and 9223372036854775807',
-);
-
 /** Parses a count, which may be negative, or returns an error. */
 export function readPickCount(word: string): bigint | ErrorReply {
   const count = parseInteger64(word);
   if (count === null) return Errors.notInteger;
-  return count === INT64_MIN ? OUT_OF_RANGE : count;
+  return count === INT64_MIN ? Errors.notNegatable : count;
 }
 
 /** Chooses up to `count` items uniformly at random and preserves their order. */

@@ -11,6 +11,8 @@ import { isOption, optionOf, readInteger } from '../../server/table/arguments.ts
 import { chargeElements } from '../../server/charge.ts';
 import { commandRow } from '../../server/table/commandRow.ts';
 import { isRefusal, readList } from './listKeys.ts';
+import { rulesOf } from '../../server/profile.ts';
+import { INT64_MIN } from '../../keyspace/integers.ts';
 
 function llen(call: Call): Reply {
   const list = readList(call, call.argv[1] as string);
@@ -71,7 +73,7 @@ const RANK_ZERO = error(
 );
 const LONG_MIN = -(2 ** 63);
 
-function readSearch(argv: readonly string[]): Search | ErrorReply {
+function readSearch({ argv, server }: Call): Search | ErrorReply {
   const search: Search = { rank: 1, isReversed: false, count: -1, maxlen: 0 };
   for (let i = 3; i < argv.length; i += 2) {
     const [name, word] = [argv[i], argv[i + 1]];
@@ -80,6 +82,8 @@ function readSearch(argv: readonly string[]): Search | ErrorReply {
       const rank = readInteger(word);
       if (typeof rank !== 'number') return rank;
       if (rank === 0) return RANK_ZERO;
+      if (word === String(INT64_MIN) && rulesOf(server).rejectsOverflowingArguments)
+        return Errors.notNegatable;
       search.rank = rank;
     } else if (isOption(name, 'count') || isOption(name, 'maxlen')) {
       const option = optionOf(name as string) as 'count' | 'maxlen';
@@ -117,7 +121,7 @@ function positionsOf(call: Call, list: List, wanted: string, search: Search): nu
 }
 
 function lpos(call: Call): Reply {
-  const search = readSearch(call.argv);
+  const search = readSearch(call);
   if ('error' in search) return search;
   const list = readList(call, call.argv[1] as string);
   if (isRefusal(list)) return list;

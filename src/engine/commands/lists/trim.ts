@@ -5,7 +5,7 @@
  */
 import type { List } from '../../keyspace/List.ts';
 import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
-import { OK, type Reply, error } from '../../server/Reply.ts';
+import { OK, type Reply } from '../../server/Reply.ts';
 import { readInteger } from '../../server/table/arguments.ts';
 import { chargeElements } from '../../server/charge.ts';
 import { changeInPlace } from '../../database/collections.ts';
@@ -15,7 +15,8 @@ import { signalModifiedKey } from '../../database/lookup.ts';
 import { deleteIfEmpty, findList, isRefusal, notifyList } from './listKeys.ts';
 import { resolveRange } from './listReads.ts';
 import { rulesOf } from '../../server/profile.ts';
-import { INT64_MAX, INT64_MIN } from '../../keyspace/integers.ts';
+import { INT64_MIN } from '../../keyspace/integers.ts';
+import { Errors } from '../../server/errors.ts';
 
 function ltrim(call: Call): Reply {
   const { argv, server } = call;
@@ -48,7 +49,7 @@ function lrem(call: Call): Reply {
   const count = readInteger(countWord);
   if (typeof count !== 'number') return count;
   if (countWord === String(INT64_MIN) && rulesOf(server).rejectsOverflowingArguments)
-    return error(`ERR value is out of range, value must between -${INT64_MAX} and ${INT64_MAX}`);
+    return Errors.notNegatable;
   const found = findList(call, key);
   if (found === undefined) return 0;
   if (isRefusal(found)) return found;

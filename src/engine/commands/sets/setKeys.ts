@@ -19,6 +19,7 @@ import {
 } from '../../database/lookup.ts';
 import { notifyKeyspaceEvent, NotifyClass } from '../../database/notify.ts';
 import { setLimits } from '../../database/rdbLimits.ts';
+import { rulesOf } from '../../server/profile.ts';
 
 /** The set in an entry, or undefined if the key does not exist. */
 export function setOf(entry: Entry | undefined): SetValue | undefined | ErrorReply {
@@ -51,15 +52,28 @@ export function addMembers(
     return set.size;
   }
   const held = entry.value as SetValue;
+  const unpacks =
+    rulesOf(call.server).listpackSetsAndLists && members.length > capacityOf(held, limits);
   // Avoid copying a shared set when nothing would change.
-  if (members.every((member) => held.has(member))) return 0;
+  if (!unpacks && members.every((member) => held.has(member))) return 0;
   const added = changeInPlace<SetValue, number>(call, key, entry, (own) => {
     const before = own.size;
+    if (unpacks) own.unpack();
     for (const member of members) own.add(member, limits);
     return own.size - before;
   });
-  signalModifiedKey(call.server, selected(call), key);
+  if (added > 0) signalModifiedKey(call.server, selected(call), key);
   return added;
+}
+
+/**
+ * The number of members that a set's encoding can hold. A server that has listpack sets converts a
+ * set to a hash table before it adds more arguments than this, even if they are duplicates.
+ */
+function capacityOf({ encoding }: SetValue, limits: SetLimits): number {
+  return { intset: limits.intsetEntries, listpack: limits.setEntries, hashtable: Infinity }[
+    encoding
+  ];
 }
 
 /**

@@ -10,6 +10,7 @@ import { error, OK, type ErrorReply, type Reply } from '../../server/Reply.ts';
 import { optionOf } from '../../server/table/arguments.ts';
 import { readCounter, readId } from './readId.ts';
 import { changeStream, findStream, notifyStream } from './streamKeys.ts';
+import { rulesOf } from '../../server/profile.ts';
 
 interface Counters {
   added: Counter | null;
@@ -29,6 +30,8 @@ export function xsetid(call: Call): Reply {
   const { added, maxDeletedId } = counters;
   const found = findStream(call, key) ?? Errors.noSuchKey;
   if ('error' in found) return found;
+  if (id < found.maxDeletedId && rulesOf(call.server).xsetidChecksDeletedId)
+    return error('ERR The ID specified in XSETID is smaller than current max_deleted_entry_id');
   if (id < (found.edgeId('last') ?? ID_MIN)) return smaller('ID', 'target stream top item');
   if (added !== null && Number(added) < found.size)
     return smaller('entries_added', 'target stream length');

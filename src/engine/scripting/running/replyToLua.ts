@@ -9,6 +9,8 @@ import { readNumber } from '../lua/numbers.ts';
 import { listOf, newTable, rawSet, recordOf } from '../lua/table.ts';
 import { LuaError, type LuaTable, type Value } from '../lua/values.ts';
 import { worded } from './wording.ts';
+import { rulesOf } from '../../server/profile.ts';
+import { runningServer } from './luaContext.ts';
 
 /**
  * Builds `{ err = … }`. A message that begins with `-CODE ` keeps that code, and any other gets
@@ -49,7 +51,8 @@ export function replyToLua(reply: Reply, resp: 2 | 3): Value {
 function listFrom(items: readonly Reply[], resp: 2 | 3): LuaTable {
   const values = items.map((item) => replyToLua(item, resp));
   if (!values.includes(undefined)) return listOf(values);
-  const table = newTable();
+  const server = runningServer();
+  const table = newTable(server && rulesOf(server).presizedReplyTables ? values.length : 0);
   for (const [at, value] of values.entries()) rawSet(table, at + 1, value);
   return table;
 }
