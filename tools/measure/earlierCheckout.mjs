@@ -10,6 +10,13 @@ const OUTPUT_BYTES_MAX = 1 << 30;
  * path, the path in releases up to engine version 3, and the exports to forward.
  */
 const MOVED_MODULES = [
+  [
+    'src/analysis/experiments/builtInQuestions.ts',
+    'src/questions/usualQuestions.ts',
+    '{ usualQuestion as builtInQuestion }',
+  ],
+  ['src/analysis/experiments/measureRuns.ts', 'src/host/measure/measureRuns.ts', '*'],
+  ['src/analysis/experiments/planRuns.ts', 'src/questions/planRuns.ts', '*'],
   ['src/engine/engineApi.ts', 'src/host/engineDoor.ts', '{ engineDoor as engineApi }'],
   // In earlier commits that have no `lua.ts`, the engine's main module exports the Lua code.
   ['src/engine/lua.ts', 'src/engine/index.ts', '*'],
