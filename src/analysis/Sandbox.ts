@@ -6,7 +6,7 @@
 import type { Engine, EngineWorld, HistorySink } from '../engine/Engine.ts';
 import type { ConsoleReply, RequestError } from '../protocol/messages.ts';
 import type { RunSetup } from '../protocol/RunSetup.ts';
-import type { RunSummary } from '../protocol/Summary.ts';
+import type { RecoverySummary, RunSummary } from '../protocol/Summary.ts';
 import type { TraceEvent } from '../protocol/Trace.ts';
 import { pastOf, type TracePast } from '../protocol/TracePast.ts';
 import type { TimedInput, WorldInput } from '../protocol/WorldInput.ts';
@@ -155,6 +155,10 @@ export class Sandbox {
 
   summarize(): RunSummary {
     return this.engine.look.summarize(this.world, this.trace.past());
+  }
+
+  summarizeRecovery(): RecoverySummary {
+    return this.engine.look.summarizeRecovery(this.world, this.trace.past());
   }
 
   /** Returns the retained events whose sequence number is `seq` or higher. */

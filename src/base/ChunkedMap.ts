@@ -62,8 +62,8 @@ export class ChunkedMap<V> {
   private lastKey = '';
   private lastHash = fnv1a('');
 
-  constructor() {
-    this.chunks = [newChunk(this.stamp)];
+  constructor(chunks?: Chunk<V>[]) {
+    this.chunks = chunks ?? [newChunk(this.stamp)];
   }
 
   get(key: string): V | undefined {
@@ -161,12 +161,10 @@ export class ChunkedMap<V> {
    * Returns a copy that shares every chunk. Both maps clone a chunk before their next write to it.
    */
   copy(): ChunkedMap<V> {
-    const twin = new ChunkedMap<V>();
+    const twin = new ChunkedMap(this.chunks.slice());
     twin.size = this.size;
-    twin.chunks = this.chunks.slice();
     twin.mask = this.mask;
     this.stamp = {};
-    twin.stamp = {};
     return twin;
   }
 

@@ -18,7 +18,7 @@ import type {
 } from '../protocol/messages.ts';
 import type { RunOutcome } from '../protocol/RunOutcome.ts';
 import type { RunSetup } from '../protocol/RunSetup.ts';
-import type { LedgerSummary, RunSummary } from '../protocol/Summary.ts';
+import type { LedgerSummary, RecoverySummary, RunSummary } from '../protocol/Summary.ts';
 import type { TraceEvent } from '../protocol/Trace.ts';
 import type { TracePast } from '../protocol/TracePast.ts';
 import type { NodeIndex, WorldInput } from '../protocol/WorldInput.ts';
@@ -169,6 +169,7 @@ export interface Observers {
   /** Counts the keys that no acknowledged write created, and that `after` has lost since `before`. */
   countLostKeys(before: EngineWorld, after: EngineWorld): number;
   serviceStatusOf(world: EngineWorld): ServiceStatus;
+  summarizeRecovery(world: EngineWorld, past: TracePast): RecoverySummary;
   /** The longest round-trip time between two nodes, in ms. */
   longestAnswerMs(world: EngineWorld): number;
   /** The default value of a directive, or null if there is no such directive. */

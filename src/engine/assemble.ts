@@ -65,6 +65,7 @@ import { runServerLoop } from './server/loop.ts';
 import { pauseExtension } from './server/pause.ts';
 import { onAwaited, onCallOver } from './server/systemCall.ts';
 import { transactionsExtension } from './transactions/transactionsExtension.ts';
+import { runWorkloadCommand } from './workloadCommand.ts';
 
 /** The extensions of every redis-server, in the order in which their hooks run. */
 export const SERVER_EXTENSIONS: readonly ServerExtension[] = [
@@ -124,6 +125,7 @@ export function assembleEngine(): void {
   if (isOurs) return;
   for (const kind of NODE_KINDS) assembleServer(EXTENSIONS[kind], kind);
   for (const kind of PROCESS_KINDS) driveProcesses(kind, DRIVERS[kind]);
+  kit.runWorkloadCommand = runWorkloadCommand;
   handleKernelEvents();
   handleNetworkEvents();
   // Replaces the network's default handler for arriving segments with one that first tries a fast

@@ -83,7 +83,7 @@ export {
   type ServiceStatus,
 } from './observers/service.ts';
 export { sentinelViews } from './observers/sentinelViews.ts';
-export { clientSecond, summarize } from './observers/summarize.ts';
+export { clientSecond, summarize, summarizeRecovery } from './observers/summarize.ts';
 export { wasStep } from './observers/lastStep.ts';
 export { nextArrivalUs } from './observers/packets.ts';
 export { largestSide } from './observers/settled/Side.ts';
@@ -145,7 +145,7 @@ export function initialOf(name: string, server?: ServerName): string | null {
 // Clients for benchmarks and for reproducing experiments on real Redis.
 export { addBoundClients, boundGroup, stopBoundClients } from './clients/BoundClients.ts';
 export { directClient, type DirectClient } from './clients/directClient.ts';
-export { keySlotOf } from './clients/keys.ts';
+export { keySlotOf } from './keyspace/workloadKeys.ts';
 export {
   keyOfSlot,
   startMixedClients,

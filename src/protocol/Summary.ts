@@ -381,3 +381,8 @@ export interface RunSummary {
   /** The running and the recently ended atomic slot migrations. Absent if there are none. */
   readonly atomicMigrations?: readonly AtomicMigrationView[];
 }
+
+export type RecoverySummary = Pick<
+  RunSummary,
+  'faults' | 'nodeFaults' | 'failovers' | 'clients' | 'interruptions' | 'operators'
+>;

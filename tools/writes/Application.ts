@@ -2,7 +2,7 @@
  * A test application that sends short command sequences (jobs) to a deployment and keeps its own
  * record of every acknowledged write.
  */
-import { writeOf } from '../../src/engine/clients/keys.ts';
+import { writeOf } from '../../src/engine/keyspace/workloadValues.ts';
 import type { LiveWorld } from '../../src/host/live/LiveWorld.ts';
 import { below, chance, pick, type RandomSource } from '../simulation/RandomSource.ts';
 import type { ExternalClients, Reply } from './ExternalClients.ts';

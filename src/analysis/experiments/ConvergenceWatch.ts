@@ -1,6 +1,6 @@
 /** Checks a run once a second, and decides when its faults can have no further effect. */
 import type { RunPlan } from '../../protocol/Measuring.ts';
-import type { RunSummary } from '../../protocol/Summary.ts';
+import type { RecoverySummary, RunSummary } from '../../protocol/Summary.ts';
 import type { TimedInput } from '../../protocol/WorldInput.ts';
 import type { ServiceStatus } from '../../engine/index.ts';
 import type { Sandbox } from '../Sandbox.ts';
@@ -66,10 +66,11 @@ export class ConvergenceWatch {
   private slowestUs = 0;
   private stableChecks = 0;
 
-  constructor(sandbox: Sandbox, plan: RunPlan, script: readonly TimedInput[]) {
+  /** @param first the summary of the sandbox as it is now */
+  constructor(sandbox: Sandbox, first: RunSummary, plan: RunPlan, script: readonly TimedInput[]) {
     const { setup, faultUs, noticeUs } = plan;
     this.sandbox = sandbox;
-    this.first = sandbox.summarize();
+    this.first = first;
     this.service = sandbox.engine.look.serviceStatusOf(sandbox.world);
     this.noticeUs = noticeUs;
     const writesPerSecond = this.first.clients.okPerSecond * (1 - setup.workload.readPercent / 100);
@@ -100,7 +101,7 @@ export class ConvergenceWatch {
       this.stableChecks = 0;
       return null;
     }
-    const last = this.sandbox.summarize();
+    const last = this.sandbox.summarizeRecovery();
     const service = engine.look.serviceStatusOf(world);
     const isAtWork = last.operators.some(({ state }) => state === 'running');
     const isStable = isServed && !isAtWork && this.isSettled(last, service);
@@ -108,14 +109,22 @@ export class ConvergenceWatch {
     const isAtRest = this.stableChecks >= STABLE_CHECKS && sinceUs >= this.waitUs(last, service);
     const goesOn = isAtWork ? sinceUs < MIGRATION_TIMEOUT_US : isStable || !isLate;
     if (!isAtRest && goesOn && overdueUs < MIGRATION_TIMEOUT_US) return null;
-    return { first: this.first, last, isServed, slowestUs: this.slowestUs };
+    return {
+      first: this.first,
+      last: this.sandbox.summarize(),
+      isServed,
+      slowestUs: this.slowestUs,
+    };
   }
 
   /**
    * Whether no failover is in progress, no replaced master still acts as a master, and all replicas
    * are synced.
    */
-  private isSettled(summary: RunSummary, { masters, unlinkedReplicas }: ServiceStatus): boolean {
+  private isSettled(
+    summary: RecoverySummary,
+    { masters, unlinkedReplicas }: ServiceStatus,
+  ): boolean {
     const { failovers, clients } = summary;
     return (
       summary.interruptions.every(({ toUs }) => toUs >= 0) &&
@@ -131,7 +140,7 @@ export class ConvergenceWatch {
    * connection may stay silent for as long as it was broken, because TCP doubles its retransmission
    * timeout.
    */
-  private waitUs({ faults, nodeFaults }: RunSummary, { states }: ServiceStatus): number {
+  private waitUs({ faults, nodeFaults }: RecoverySummary, { states }: ServiceStatus): number {
     const isWhole = faults.length + nodeFaults.length === 0 && states.every((one) => one === 'up');
     const repairedUs = Math.max(this.commandEffectUs, Math.min(this.spanUs, this.noticeUs));
     const lateUs = isWhole ? repairedUs : this.effectUs;

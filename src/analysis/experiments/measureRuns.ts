@@ -15,6 +15,7 @@ import { runMetrics } from './runMetrics.ts';
 import { ConvergenceWatch } from './ConvergenceWatch.ts';
 import type { Engine } from '../../engine/Engine.ts';
 import { finish, Sandbox } from '../Sandbox.ts';
+import type { RunSummary } from '../../protocol/Summary.ts';
 
 const SECOND_US = 1_000_000;
 
@@ -67,18 +68,24 @@ function play(engine: Engine, plan: RunPlan): readonly RunMetrics[] {
   const common = Sandbox.ofSetup(engine, plan.setup);
   common.schedule(plan.before);
   finish(common.runTo(plan.faultUs));
+  const first = common.summarize();
   // Each run normally gets a copy of the sandbox, but the last run can use the original. This is
   // not done if the sandbox has already applied inputs, because they would shift the input indices
   // reported for rejected faults.
   const isReusable = (index: number): boolean =>
     index === plan.scripts.length - 1 && plan.before.length === 0;
   return plan.scripts.map((script, index) =>
-    playScript(isReusable(index) ? common : common.fork(), plan, script),
+    playScript(isReusable(index) ? common : common.fork(), first, plan, script),
   );
 }
 
-function playScript(sandbox: Sandbox, plan: RunPlan, script: readonly TimedInput[]): RunMetrics {
-  const watch = new ConvergenceWatch(sandbox, plan, script);
+function playScript(
+  sandbox: Sandbox,
+  first: RunSummary,
+  plan: RunPlan,
+  script: readonly TimedInput[],
+): RunMetrics {
+  const watch = new ConvergenceWatch(sandbox, first, plan, script);
   sandbox.schedule(script);
   for (let second = Math.floor(plan.faultUs / SECOND_US) + 1; ; second++) {
     finish(sandbox.runTo(second * SECOND_US));

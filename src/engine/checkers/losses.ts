@@ -2,7 +2,7 @@
  * Checks the record of acknowledged writes (`engine/ledger`): every lost write must have a known
  * reason, and every write that is classified as safe must be in the dataset.
  */
-import { keySlotOf } from '../clients/keys.ts';
+import { keySlotOf } from '../keyspace/workloadKeys.ts';
 import type { World } from '../kernel/World.ts';
 import { countWrites, summarizeLedger } from '../ledger/countWrites.ts';
 import { KeyField } from '../ledger/LedgerKeys.ts';

@@ -7,7 +7,7 @@ import { EventKind } from '../kernel/EventKind.ts';
 import type { World } from '../kernel/World.ts';
 import { onTimer, timerSlot, TimerKind } from '../connections/timers.ts';
 import { clientOf } from './clientOf.ts';
-import { keySlotOf } from './keys.ts';
+import { keySlotOf } from '../keyspace/workloadKeys.ts';
 import { searchOf } from './sentinel/MasterSearch.ts';
 import type { Workload } from './Workload.ts';
 import { writeObserver } from './writeObserver.ts';

@@ -8,9 +8,10 @@ import type { World } from '../kernel/World.ts';
 import { SOCKET_FIELDS, SocketField } from '../network/Network.ts';
 import { acknowledgeRead, generationOf, isOpen } from '../network/sockets.ts';
 import { freeSegment } from '../network/table.ts';
-import { isClear, noteReceived, onNetArrive } from '../network/transmit.ts';
+import { noteReceived, onNetArrive } from '../network/transmit.ts';
 import type { ReplyPayload } from '../server/clients.ts';
 import { flushConnections, takeReplies } from '../connections/connections.ts';
+import { isClear } from '../network/unobstructed.ts';
 
 /**
  * Handles a TCP segment that arrives at the simulated clients. A reply on an otherwise empty socket
@@ -24,7 +25,7 @@ export function onReplyArrive(world: World, from: number, generation: number, se
     conn !== undefined &&
     conn.socket === to &&
     generationOf(net, from) === generation &&
-    isClear(net, to);
+    isClear(world, to);
   if (!isExpected) return onNetArrive(world, from, generation, seg);
   noteReceived(world, from, to);
   const bytes = net.segBytes[seg] as number;

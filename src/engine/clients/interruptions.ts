@@ -4,7 +4,7 @@
  */
 import type { Interruption } from '../../protocol/Interruption.ts';
 import type { World } from '../kernel/World.ts';
-import { keySlotOf } from './keys.ts';
+import { keySlotOf } from '../keyspace/workloadKeys.ts';
 
 /** The last successful command of each shard. */
 interface LastSuccess {

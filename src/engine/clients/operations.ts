@@ -17,7 +17,8 @@ import { pauseUs, type TransientError, type Pause } from './ClientPolicy.ts';
 import { ConnUse, type Connection } from '../connections/Connection.ts';
 import { redirectedTo } from '../connections/endpoints.ts';
 import { NO_TAG, queueOn, serveConnections, type DownReason } from '../connections/connections.ts';
-import { ASKING, getCommand, keySlotOf, READONLY, setCommand } from './keys.ts';
+import { ASKING, getCommand, READONLY, setCommand } from './keys.ts';
+import { keySlotOf } from '../keyspace/workloadKeys.ts';
 import { routeOperationsWith, scheduleBatch } from './batches.ts';
 import { noteError, noteOk, noteRedirect, type FailedCommand } from './metrics.ts';
 import {

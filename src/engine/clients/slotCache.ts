@@ -40,7 +40,7 @@ export interface SlotGroup {
 
 export interface SlotCache {
   /** Index in `groups` of each slot's owner, or -1 if unknown. */
-  slots: Int16Array;
+  readonly slots: Int16Array;
   groups: SlotGroup[];
   isLoaded: boolean;
   /** Whether a refresh is in progress or scheduled. */
@@ -164,7 +164,7 @@ function retryLater(world: World, askedAt: number): void {
  */
 function learnSlots(world: World, ranges: readonly Reply[], askedAt: number): boolean {
   const { cache } = world.clients;
-  const slots = new Int16Array(SLOT_COUNT).fill(-1);
+  const { slots } = cache;
   const groups: SlotGroup[] = [];
   const byMaster = new Map<number, number>();
   for (const range of ranges) {
@@ -173,13 +173,13 @@ function learnSlots(world: World, ranges: readonly Reply[], askedAt: number): bo
     const places = nodes.map((node) => nodeEndpoint(world, node, askedAt)).filter((at) => at >= 0);
     const [master, ...replicas] = places;
     if (typeof start !== 'number' || typeof end !== 'number' || master === undefined) continue;
+    if (groups.length === 0) slots.fill(-1);
     const known = byMaster.get(master);
     if (known === undefined) byMaster.set(master, groups.push({ master, replicas }) - 1);
     slots.fill(byMaster.get(master) as number, start, end + 1);
   }
   // Ignore the reply of a node that knows no slot owners, such as a newly started, isolated node.
   if (groups.length === 0) return false;
-  cache.slots = slots;
   cache.groups = groups;
   return true;
 }

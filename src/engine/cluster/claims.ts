@@ -27,9 +27,10 @@ import {
   takeUnclaimedImports,
   updateMarksOfTaken,
 } from './slotMarks.ts';
-import { addSlot, delSlot, isNotClaiming } from './slots.ts';
+import { moveSlots, isNotClaiming } from './slots.ts';
 import { bitmapOfOwner, EMPTY_SET, spanOf } from './slotSets.ts';
 import { kit } from '../server/kit.ts';
+import type { OwnedRange } from './ownedRanges.ts';
 
 /**
  * The effects of one slot claim: which nodes lost slots, and which slots this node lost.
@@ -125,25 +126,28 @@ function rebindClaimed(
   };
   const { replicatesSlotMarks, sourceStartsMigration } = rulesOf(server);
   const added = newlyClaimed(world, server, claimant, set);
-  for (const slot of added) {
-    const owner = cluster.owner[slot] as number;
+  let wanted = 0;
+  for (const range of added) {
+    const { first: slot, last, owner } = range;
+    const count = last - slot + 1;
+    wanted += count;
     if (cluster.importingFrom.has(slot) && !replicatesSlotMarks) continue;
     const isGranted = sourceStartsMigration && isHandedOver(server, slot);
     const isFree = owner === NONE || isNotClaiming(cluster, slot) || isGranted;
     if (!isFree && (bus.configEpoch[base + owner] as number) >= epoch) continue;
-    if (owner === cluster.myself) outcome.lostSlots.push(slot);
+    if (owner === cluster.myself)
+      for (let lost = slot; lost <= last; lost++) outcome.lostSlots.push(lost);
     if (cluster.migratingTo.has(slot) || cluster.importingFrom.has(slot))
       outcome.markedSlots.push(slot);
-    if (owner === current) outcome.fromCurrent++;
-    if (owner !== NONE) outcome.losers.set(owner, (outcome.losers.get(owner) ?? 0) + 1);
-    delSlot(world, server, slot);
-    addSlot(world, server, claimant, slot);
+    if (owner === current) outcome.fromCurrent += count;
+    if (owner !== NONE) outcome.losers.set(owner, (outcome.losers.get(owner) ?? 0) + count);
+    moveSlots(world, server, claimant, range);
     clearNotClaiming(cluster, slot);
-    outcome.taken++;
+    outcome.taken += count;
   }
   // If the claimant now owns exactly the slots that it claims, store the claimed set as its slot
   // set, so that the set need not be recomputed.
-  if (outcome.taken === added.length && bus.numSlots[base + claimant] === outcome.claimed)
+  if (outcome.taken === wanted && bus.numSlots[base + claimant] === outcome.claimed)
     bus.slotSet[base + claimant] = set;
   return outcome;
 }
@@ -169,12 +173,14 @@ function newlyClaimed(
   server: ServerState,
   claimant: number,
   set: number,
-): readonly number[] {
-  const { owner, notClaiming } = clusterOf(server);
+): readonly OwnedRange[] {
+  const { owner, notClaiming, migratingTo, importingFrom } = clusterOf(server);
+  const hasMigrations = migratingTo.size + importingFrom.size > 0 || server.slotMigration !== null;
   const claims = bus.sets.bitmaps[set] as Uint8Array;
   const known = bus.slotSet[cellOf(bus, server.process, claimant)] as number;
   const binds = known === NONE ? bitmapOfOwner(owner, claimant) : bus.sets.bitmaps[known];
-  const slots: number[] = [];
+  const ranges: OwnedRange[] = [];
+  let open: { first: number; last: number; owner: number } | null = null;
   const isEmpty = known === EMPTY_SET;
   const [first, end] = isEmpty ? spanOf(bus.sets, set) : [0, claims.length];
   for (let byte = first; byte < end; byte++) {
@@ -183,10 +189,17 @@ function newlyClaimed(
     if (bound !== 0)
       notClaiming[byte] = ((notClaiming[byte] as number) & ~bound) | (bound & ~claimed);
     const added = claimed & ~bound;
-    for (let bit = 0; added >> bit !== 0; bit++)
-      if ((added & (1 << bit)) !== 0) slots.push(byte * 8 + bit);
+    // Slots that may be treated differently from their neighbours get a range each.
+    const isSeparate = hasMigrations || notClaiming[byte] !== 0;
+    for (let bit = 0, slot = byte * 8; added >> bit !== 0; bit++, slot++) {
+      if ((added & (1 << bit)) === 0) continue;
+      if (open !== null && !isSeparate && open.last === slot - 1 && open.owner === owner[slot])
+        open.last = slot;
+      else ranges.push((open = { first: slot, last: slot, owner: owner[slot] as number }));
+      if (isSeparate) open = null;
+    }
   }
-  return slots;
+  return ranges;
 }
 
 function traceTaken(

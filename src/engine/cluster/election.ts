@@ -9,7 +9,6 @@
  * Source: redis 7.0.15, cluster.c, clusterHandleSlaveFailover, clusterRequestFailoverAuth,
  * clusterFailoverReplaceYourMaster. Rules FO1-FO11 in cluster/SPEC.md.
  */
-import { SLOT_COUNT } from '../../base/slotCount.ts';
 import { emit } from '../kernel/trace.ts';
 import type { World } from '../kernel/World.ts';
 import { configNumber } from '../server/config.ts';
@@ -31,7 +30,8 @@ import { isBestRanked } from './ranks.ts';
 import { becomeMaster, isMaster, isVoter, masterOf } from './roles.ts';
 import { broadcastMessage, broadcastPong, buildMessage } from './send.ts';
 import { shardIdOf } from './shardIds.ts';
-import { addSlot, delSlot } from './slots.ts';
+import { moveSlots } from './slots.ts';
+import { ownedRanges } from './ownedRanges.ts';
 
 /** Lower bound of the election timeout. */
 const AUTH_TIMEOUT_MS_MIN = 2_000;
@@ -209,11 +209,10 @@ export function failoverReplaceYourMaster(
   logDetail(world, server, `Setting myself to primary in shard ${shard} after failover; ${old}`);
   becomeMaster(world, server);
   const slots: number[] = [];
-  for (let slot = 0; slot < SLOT_COUNT; slot++) {
-    if (cluster.owner[slot] !== oldMaster) continue;
-    delSlot(world, server, slot);
-    addSlot(world, server, cluster.myself, slot);
-    slots.push(slot);
+  for (const range of ownedRanges(world, server)) {
+    if (range.owner !== oldMaster) continue;
+    moveSlots(world, server, cluster.myself, range);
+    for (let slot = range.first; slot <= range.last; slot++) slots.push(slot);
   }
   traceOwnedSlots(world, server, slots, oldMaster);
   updateClusterState(world, server);

@@ -14,7 +14,7 @@ import type { World } from '../kernel/World.ts';
 import { SOCKET_FIELDS, SocketField } from '../network/Network.ts';
 import { acknowledgeRead, SOCKET_BUFFER_BYTES } from '../network/sockets.ts';
 import { freeSegment } from '../network/table.ts';
-import { isClear, noteReceived, onNetArrive, send } from '../network/transmit.ts';
+import { noteReceived, onNetArrive, send } from '../network/transmit.ts';
 import { SocketRole } from '../server/Extension.ts';
 import { sampleWakeJitter, IDLE_BEFORE_SLEEP } from '../server/loop.ts';
 import { machineProfile } from '../server/MachineProfile.ts';
@@ -28,6 +28,7 @@ import { MessageType, type BusMessage } from './message.ts';
 import { headerNote } from './knownHeaders.ts';
 import { isQuiet } from './quietNode.ts';
 import { buildHeartbeat } from './send.ts';
+import { isClear } from '../network/unobstructed.ts';
 
 /**
  * If a server's timer is due within this many µs, it may fire in the same event loop iteration as a
@@ -55,7 +56,7 @@ export function onHeartbeatArrive(
     words[(from & ~1) * SOCKET_FIELDS + SocketField.generation] === generation &&
     // The socket buffer must have room for the PONG, so that it can be written immediately.
     (words[there + SocketField.queuedBytes] as number) < SOCKET_BUFFER_BYTES &&
-    isClear(net, from ^ 1)
+    isClear(world, from ^ 1)
   ) {
     const index = words[there + SocketField.process] as number;
     const process = world.processes[index];

@@ -15,7 +15,7 @@ import { hasFlag, type Call, type CommandSpec } from '../server/CommandSpec.ts';
 import { commandOf } from '../server/dispatch.ts';
 import { error, type ErrorReply } from '../server/Reply.ts';
 import { NONE } from './BusTable.ts';
-import { clusterOf } from './ClusterState.ts';
+import { clusterOf, type ClusterState } from './ClusterState.ts';
 import { endpoint } from './describe.ts';
 import { masterOf } from './roles.ts';
 import { rulesOf } from '../server/profile.ts';
@@ -60,13 +60,19 @@ export function redirectGate(call: Call, spec: CommandSpec): ErrorReply | null {
  * while the cluster is ok.
  */
 function isSimpleLocalCommand({ server, command, argv }: Call, spec: CommandSpec): boolean {
-  const { state, owner, myself, migratingTo, importingFrom } = clusterOf(server);
-  if (state !== 'ok' || migratingTo.size > 0 || importingFrom.size > 0) return false;
   if (spec.name === 'exec' || spec.shardChannels !== undefined) return false;
   const keys = keyPositions(spec, argv);
   if (keys.length !== 1) return false;
   const slot = command.slot ?? keySlot(argv[keys[0] as number] as string);
-  return owner[slot] === myself;
+  return servesWithoutChecks(clusterOf(server), slot);
+}
+
+/** Whether the cluster is up, this node owns the slot, and none of its slots are being migrated. */
+export function servesWithoutChecks(cluster: ClusterState, slot: number): boolean {
+  const { state, owner, myself, migratingTo, importingFrom } = cluster;
+  return (
+    state === 'ok' && migratingTo.size === 0 && importingFrom.size === 0 && owner[slot] === myself
+  );
 }
 
 /** A rejected EXEC discards its transaction. */

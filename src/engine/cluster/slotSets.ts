@@ -86,3 +86,27 @@ function countBits(bitmap: Uint8Array): number {
   for (const byte of bitmap) for (let bits = byte; bits !== 0; bits &= bits - 1) count++;
   return count;
 }
+
+/**
+ * Caches the slot ranges of each slot bitmap, because scanning the bitmaps of hundreds of masters
+ * would read a megabyte. The cache cannot become stale, because these shared (interned) bitmaps
+ * never change.
+ */
+const knownRanges = new WeakMap<Uint8Array, readonly number[]>();
+
+/** The slot ranges of a set, as pairs of the first slot and the slot after the last. */
+export function rangesOfSet(sets: SlotSets, set: number): readonly number[] {
+  const bitmap = sets.bitmaps[set] as Uint8Array;
+  const known = knownRanges.get(bitmap);
+  if (known !== undefined) return known;
+  const ranges: number[] = [];
+  for (let slot = 0; slot < SLOT_COUNT; slot++) {
+    const byte = bitmap[slot >> 3] as number;
+    const isInside = ranges.length & 1;
+    if (byte === isInside * 255) slot |= 7;
+    else if (((byte >> (slot & 7)) & 1) !== isInside) ranges.push(slot);
+  }
+  if (ranges.length % 2 === 1) ranges.push(SLOT_COUNT);
+  knownRanges.set(bitmap, ranges);
+  return ranges;
+}

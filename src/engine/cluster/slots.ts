@@ -11,6 +11,7 @@ import { clusterOf, type ClusterState } from './ClusterState.ts';
 import { removeChannelsInSlot } from '../pubsub/shardChannels.ts';
 import { masterOf } from './roles.ts';
 import { EMPTY_SET, internSet, setOfOwner } from './slotSets.ts';
+import type { OwnedRange } from './ownedRanges.ts';
 
 /** The interned set of a node's slots in our view. */
 export function slotSetOf(world: World, server: ServerState, column: number): number {
@@ -68,6 +69,29 @@ export function delSlot(world: World, server: ServerState, slot: number): boolea
   bus.numSlots[cell] = (bus.numSlots[cell] as number) - 1;
   if (bus.numSlots[cell] === 0) refreshGossipEligibility(bus, cell);
   return true;
+}
+
+/** Gives consecutive slots with the same owner, or without one, to another node. */
+export function moveSlots(
+  world: World,
+  server: ServerState,
+  column: number,
+  { first, last, owner }: OwnedRange,
+): void {
+  const { bus } = world;
+  for (let slot = first; slot <= last; slot++) {
+    delSlot(world, server, slot);
+    addSlot(world, server, column, slot);
+    // Without shard channels, only the first and the last slot can have side effects.
+    const between = last - slot - 1;
+    if (between <= 0 || server.pubsub.shardChannels.size > 0) continue;
+    const base = firstCellOf(bus, server.process);
+    clusterOf(server).owner.fill(column, slot + 1, last);
+    bus.numSlots[base + column] = (bus.numSlots[base + column] as number) + between;
+    if (owner !== NONE)
+      bus.numSlots[base + owner] = (bus.numSlots[base + owner] as number) - between;
+    slot += between;
+  }
 }
 
 /** Whether the given node is this node or its master. */

@@ -3,7 +3,6 @@
  *
  * Source: redis 7.0.15, cluster.c, clusterReplyMultiBulkSlots. Rule CQ3 in cluster/SPEC.md.
  */
-import { SLOT_COUNT } from '../../base/slotCount.ts';
 import type { World } from '../kernel/World.ts';
 import { replicationOffset } from '../replication/role.ts';
 import { configText } from '../server/config.ts';
@@ -13,19 +12,13 @@ import { addressOf, cellOf, NONE, NodeFlag, nodeId } from './BusTable.ts';
 import { clusterOf } from './ClusterState.ts';
 import { preferredEndpoint } from './describe.ts';
 import { replicasOf } from './roles.ts';
+import { ownedRanges } from './ownedRanges.ts';
 
 /** CLUSTER SLOTS: the contiguous slot ranges with their owners, in ascending order. */
 export function clusterSlotsReply(world: World, server: ServerState): Reply {
-  const { owner } = clusterOf(server);
-  const ranges: Reply[] = [];
-  for (let from = 0; from < SLOT_COUNT;) {
-    const column = owner[from] as number;
-    let to = from;
-    while (to + 1 < SLOT_COUNT && owner[to + 1] === column) to++;
-    if (column !== NONE) ranges.push([from, to, ...slotNodes(world, server, column)]);
-    from = to + 1;
-  }
-  return ranges;
+  return ownedRanges(world, server)
+    .filter(({ owner }) => owner !== NONE)
+    .map(({ first, last, owner }) => [first, last, ...slotNodes(world, server, owner)]);
 }
 
 /** The master, then its replicas that are not FAIL and have announced an offset. */

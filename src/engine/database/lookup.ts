@@ -77,7 +77,7 @@ export function lookupReadNoTouch(call: Call, key: string): Entry | undefined {
 
 function find({ command }: Call, db: Database, key: string): Entry | undefined {
   const { keyNumber } = command;
-  return keyNumber === undefined ? db.get(key) : db.getNumbered(key, keyNumber);
+  return keyNumber === undefined ? db.get(key) : db.getNumbered(keyNumber);
 }
 
 /** Looks up a key without updating statistics or recording the access. */
@@ -169,7 +169,7 @@ export function noteAccess(call: Call, key: string, entry: Entry, db = selected(
   if (call.client.noTouch === true && call.argv[0]?.toLowerCase() !== 'touch') return entry;
   const lru = nextAccess(call.world, server, entry.lru);
   if (lru === entry.lru) return entry;
-  return db.put(key, entry, entry.value, entry.expireMs, lru, entry.isRaw);
+  return db.touch(key, entry, lru);
 }
 
 /**
@@ -190,7 +190,9 @@ export function setKey(
   const db = selected(call);
   const lru = old === undefined ? freshAccess(server) : keptAccess(server, old.lru);
   if (typeof old?.value === 'object') signalStreamGone(server, db.index, key, old.value);
-  db.put(key, old, value, expireMs, lru, isRaw);
+  const record = db.put(key, old, value, expireMs, lru, isRaw);
+  const { write } = call.command;
+  if (write !== undefined && typeof value === 'string') record.storeWrite(write, value.length);
   if (old === undefined) keyAdded(call, db, key, value);
   signalModifiedKey(server, db, key);
 }

@@ -115,7 +115,7 @@ const CLUSTER_BYTES = 723_760;
 
 /** This server's used_memory at startup, in bytes. */
 export function startupBytes(server: ServerState): number {
-  const isCluster = server.keyspace.databases[0]?.slotKeys !== null;
+  const isCluster = server.keyspace.databases[0]?.isCluster !== false;
   return isCluster ? STARTUP_BYTES + CLUSTER_BYTES : STARTUP_BYTES;
 }
 

@@ -6,7 +6,6 @@
  * propagation and statistics are in `commands`.
  */
 import { ChunkedMap } from '../../base/ChunkedMap.ts';
-import { SLOT_COUNT } from '../../base/slotCount.ts';
 import { NO_EXPIRE, valueBytes, type Entry, type Value } from './Entry.ts';
 import type { Collection } from './Collection.ts';
 import { KeyRecord } from './KeyRecord.ts';
@@ -14,33 +13,21 @@ import { keySlot } from './keySlot.ts';
 import { bucketsToAdd, isFull, isSparse } from './mainTable.ts';
 import { BUCKET_BYTES, bucketsFor, sdsBytes } from './memory.ts';
 import { packRecords } from './packRecords.ts';
-import { SlotIndex } from './SlotIndex.ts';
+import { KeyTable } from './KeyTable.ts';
+import { keyLength, keySlotOf, keyText } from './workloadKeys.ts';
 
 /** Size of a dictEntry, which has two extra list pointers in cluster mode. */
 const ENTRY_BYTES = 32;
 const CLUSTER_ENTRY_BYTES = 48;
 
-/** Maximum number of keys in the lookup cache `#found`. At this size the cache uses 5 MB. */
-const FOUND_MAX = 131_072;
-
-/**
- * An all-zero, read-only array of key counts per slot, shared by all databases that have never had
- * a key. Sharing it saves 65 MB in a cluster of a thousand nodes.
- */
-const NO_SLOT_KEYS = new Int32Array(SLOT_COUNT);
-
 export class Database {
   readonly index: number;
-  /**
-   * The key records, by key name. Do not call `keys.sum`: it caches its result for each chunk, and
-   * would miss changes because records are modified in place.
-   */
-  keys = new ChunkedMap<KeyRecord>();
+  private table: KeyTable;
   /**
    * Expiry times, in wall-clock ms, of the keys that have a TTL. They are kept in a separate map so
    * that such keys can be sampled.
    */
-  expires = new ChunkedMap<number>();
+  expires: ChunkedMap<number>;
   /** Bucket counts of the hash tables for keys and for expiry times (see `mainTable.ts`). */
   keyBuckets = 0;
   expireBuckets = 0;
@@ -50,8 +37,6 @@ export class Database {
    */
   hasChild = false;
   roomBytes = Infinity;
-  /** Number of keys in each slot; null outside cluster mode. */
-  slotKeys: Int32Array | null;
   /** Mean TTL in ms, as estimated by the expire cycle. */
   averageTtlMs = 0;
   /** The cursor at which the active expire cycle resumes. */
@@ -68,59 +53,70 @@ export class Database {
    * Collections that this copy may modify in place. Others are shared. Not part of the simulation
    * state, and rebuilt as needed.
    */
-  #owned = new WeakSet<Collection>();
-  /**
-   * Whether `slotKeys` is shared with a copy and must be cloned before a write. Not part of the
-   * simulation state.
-   */
-  #sharesSlotKeys = false;
-  /** An index of keys by slot, built on first use. Not part of the simulation state. */
-  #slots: SlotIndex | null = null;
-  /**
-   * A lookup cache of records by key. It is faster than `keys`, because a native Map reuses the
-   * string's cached hash, whereas `keys` hashes the key character by character, which takes longer
-   * than the rest of a SET. Not part of the simulation state.
-   */
-  #found = new Map<string, KeyRecord>();
-  /** A lookup cache of records, indexed by a key's numeric ID (the n in `key:<n>`). */
-  #numbered: (KeyRecord | undefined)[] = [];
+  #owned: WeakSet<Collection> | null = null;
 
-  constructor(index: number, isCluster: boolean) {
+  constructor(
+    index: number,
+    isCluster: boolean,
+    table = new KeyTable(isCluster),
+    expires = new ChunkedMap<number>(),
+  ) {
     this.index = index;
-    this.slotKeys = isCluster ? NO_SLOT_KEYS : null;
+    this.table = table;
+    this.expires = expires;
+  }
+
+  /**
+   * The key records, by key name. Do not call `keys.sum`: it caches its result for each chunk, and
+   * would miss changes because records are modified in place.
+   */
+  get keys(): ChunkedMap<KeyRecord> {
+    return this.table.records;
+  }
+
+  /** Number of keys in each slot; null outside cluster mode. */
+  get slotKeys(): Int32Array | null {
+    return this.table.slotKeys;
+  }
+
+  get isCluster(): boolean {
+    return this.table.isCluster;
   }
 
   get size(): number {
-    return this.keys.size;
+    return this.table.size;
   }
 
   get(key: string): Entry | undefined {
-    return this.#found.get(key) ?? this.find(key);
+    return this.table.get(key);
   }
 
-  private find(key: string): Entry | undefined {
-    const record = this.keys.get(key);
-    if (record !== undefined && this.#found.size < FOUND_MAX) this.#found.set(key, record);
+  /** Like `get` for `key:<number>`, without hashing the key. */
+  getNumbered(number: number): KeyRecord | undefined {
+    return this.table.getNumbered(number);
+  }
+
+  /** Adds `key:<number>` without a TTL, with the value of one of the workload's writes. */
+  addNumbered(number: number, write: number, valueLength: number, lru: number): void {
+    const slot = this.isCluster ? keySlotOf(number) : -1;
+    const made = new KeyRecord(this.#stamp, 0, NO_EXPIRE, lru, this.nextSeq++, slot, false);
+    made.storeWrite(write, valueLength);
+    this.makeRoom(keyLength(number), made);
+    this.table.addNumbered(number, made);
+  }
+
+  /** Records an access to a key, and returns a record that this database may modify. */
+  touch(key: string, old: Entry, lru: number): KeyRecord {
+    const record = this.ownRecord(key, old as KeyRecord);
+    record.lru = lru;
     return record;
   }
 
-  /**
-   * Like `get`, but faster for a key that also has a stable numeric ID, such as the n in `key:<n>`.
-   * The ID indexes a cache, so a hit does not need to hash the key.
-   */
-  getNumbered(key: string, number: number): Entry | undefined {
-    return number < this.#numbered.length
-      ? (this.#numbered[number] ?? this.number(key, number))
-      : this.number(key, number);
-  }
-
-  private number(key: string, number: number): Entry | undefined {
-    const record = this.keys.get(key);
-    if (record === undefined) return undefined;
-    record.number = number;
-    while (this.#numbered.length <= number) this.#numbered.push(undefined);
-    this.#numbered[number] = record;
-    return record;
+  /** Like `touch` for `key:<number>`. */
+  touchNumbered(number: number, old: KeyRecord, lru: number): KeyRecord {
+    if (!old.isOf(this.#stamp)) return this.touch(keyText(number), old, lru);
+    old.lru = lru;
+    return old;
   }
 
   /** Sets a key's value and expiry. `expireMs` is in wall-clock ms, or `NO_EXPIRE` for no TTL. */
@@ -142,26 +138,27 @@ export class Database {
     expireMs: number,
     lru: number,
     isRaw: boolean,
-  ): Entry {
+  ): KeyRecord {
     return old === undefined
       ? this.add(key, value, expireMs, lru, isRaw)
       : this.change(key, old as KeyRecord, value, expireMs, lru, isRaw);
   }
 
-  private add(key: string, value: Value, expireMs: number, lru: number, isRaw: boolean): Entry {
-    const slot = this.slotKeys === null ? -1 : keySlot(key);
+  private add(key: string, value: Value, expireMs: number, lru: number, isRaw: boolean): KeyRecord {
+    const slot = this.isCluster ? keySlot(key) : -1;
     const seq = this.nextSeq++;
     const made = new KeyRecord(this.#stamp, value, expireMs, lru, seq, slot, isRaw);
-    if (this.keys.size >= this.keyBuckets)
-      this.keyBuckets = bucketsToAdd(this.keyBuckets, this.keys.size, this);
-    this.keys.set(key, made);
-    this.contentBytes += this.entryBytes(key) + made.bytes;
+    this.makeRoom(key.length, made);
+    this.table.add(key, made);
     if (expireMs !== NO_EXPIRE) this.setExpire(key, expireMs);
-    if (this.slotKeys !== null) {
-      this.addToSlot(slot, 1);
-      this.#slots?.add(slot, key);
-    }
     return made;
+  }
+
+  /** Accounts for the memory of a key that is about to be added. */
+  private makeRoom(nameLength: number, record: KeyRecord): void {
+    if (this.size >= this.keyBuckets)
+      this.keyBuckets = bucketsToAdd(this.keyBuckets, this.size, this);
+    this.contentBytes += this.entryBytes + sdsBytes(nameLength) + record.bytes;
   }
 
   private change(
@@ -171,20 +168,22 @@ export class Database {
     expireMs: number,
     lru: number,
     isRaw: boolean,
-  ): Entry {
+  ): KeyRecord {
     if (expireMs !== old.expireMs) {
       if (expireMs === NO_EXPIRE) this.expires.delete(key);
       else this.setExpire(key, expireMs);
     }
     if (!old.hasSameSize(value, isRaw)) this.contentBytes += valueBytes(value, isRaw) - old.bytes;
-    if (old.isOf(this.#stamp)) {
-      old.change(value, expireMs, lru, isRaw);
-      return old;
-    }
-    const made = new KeyRecord(this.#stamp, value, expireMs, lru, old.seq, old.slot, isRaw);
-    this.keys.set(key, made);
-    this.forget(key, old);
-    return made;
+    const record = this.ownRecord(key, old);
+    record.change(value, expireMs, lru, isRaw);
+    return record;
+  }
+
+  private ownRecord(key: string, record: KeyRecord): KeyRecord {
+    if (record.isOf(this.#stamp)) return record;
+    const own = record.copyFor(this.#stamp);
+    this.table.replace(key, own);
+    return own;
   }
 
   /**
@@ -200,36 +199,21 @@ export class Database {
   delete(key: string): boolean {
     const old = this.keys.get(key);
     if (old === undefined) return false;
-    this.keys.delete(key);
-    this.forget(key, old);
+    this.table.delete(key, old);
     old.retire();
     if (old.expireMs !== NO_EXPIRE) this.expires.delete(key);
-    this.contentBytes -= this.entryBytes(key) + old.bytes;
-    if (this.slotKeys !== null) {
-      this.addToSlot(old.slot, -1);
-      this.#slots?.delete(old.slot, key);
-    }
+    this.contentBytes -= this.entryBytes + sdsBytes(key.length) + old.bytes;
     return true;
   }
 
-  private forget(key: string, { number }: KeyRecord): void {
-    this.#found.delete(key);
-    if (number < this.#numbered.length) this.#numbered[number] = undefined;
-  }
-
   clear(): void {
-    this.keys.clear();
+    this.table = new KeyTable(this.isCluster);
     this.expires.clear();
     this.keyBuckets = 0;
     this.expireBuckets = 0;
     this.contentBytes = 0;
     this.averageTtlMs = 0;
     this.expireCursor = 0;
-    if (this.slotKeys !== null) this.slotKeys = NO_SLOT_KEYS;
-    this.#sharesSlotKeys = false;
-    this.#slots = null;
-    this.#found.clear();
-    this.#numbered = [];
   }
 
   /**
@@ -238,16 +222,16 @@ export class Database {
    */
   writable<T extends Collection>(key: string, entry: Entry): T {
     const shared = entry.value as T;
-    if (this.#owned.has(shared)) return shared;
+    if (this.#owned?.has(shared) === true) return shared;
     const own = shared.copy() as T;
-    this.#owned.add(own);
+    this.own(own);
     this.put(key, entry, own, entry.expireMs, entry.lru, entry.isRaw);
     return own;
   }
 
   /** Marks a new collection as owned only by this database. */
   own(value: Collection): void {
-    this.#owned.add(value);
+    (this.#owned ??= new WeakSet()).add(value);
   }
 
   /**
@@ -260,8 +244,7 @@ export class Database {
 
   /** Up to `count` keys of a slot, newest first. */
   keysInSlot(slot: number, count: number): string[] {
-    this.#slots ??= SlotIndex.of(this.keys);
-    return this.#slots.newest(slot, count);
+    return this.table.keysInSlot(slot, count);
   }
 
   /** Whether the database has no hash table of keys allocated, as is usual for unused databases. */
@@ -271,14 +254,12 @@ export class Database {
 
   /** Whether adding a key or a TTL would need a larger table. */
   get isFull(): boolean {
-    return isFull(this.keyBuckets, this.keys.size) || isFull(this.expireBuckets, this.expires.size);
+    return isFull(this.keyBuckets, this.size) || isFull(this.expireBuckets, this.expires.size);
   }
 
   /** Whether the hash table of keys or that of expiry times is less than a tenth full. */
   get isSparse(): boolean {
-    return (
-      isSparse(this.keyBuckets, this.keys.size) || isSparse(this.expireBuckets, this.expires.size)
-    );
+    return isSparse(this.keyBuckets, this.size) || isSparse(this.expireBuckets, this.expires.size);
   }
 
   /**
@@ -286,9 +267,9 @@ export class Database {
    * tryResizeHashTables.
    */
   shrink(): void {
-    if (this.hasChild) return;
-    const { keys, expires } = this;
-    if (isSparse(this.keyBuckets, keys.size)) this.keyBuckets = bucketsFor(Math.max(1, keys.size));
+    if (this.isUntouched || this.hasChild) return;
+    const { size, expires } = this;
+    if (isSparse(this.keyBuckets, size)) this.keyBuckets = bucketsFor(Math.max(1, size));
     if (isSparse(this.expireBuckets, expires.size))
       this.expireBuckets = bucketsFor(Math.max(1, expires.size));
   }
@@ -303,29 +284,20 @@ export class Database {
    * and values.
    */
   get overheadBytes(): number {
-    const entry = this.slotKeys === null ? ENTRY_BYTES : CLUSTER_ENTRY_BYTES;
-    return this.tableBytes + this.keys.size * entry + this.expires.size * ENTRY_BYTES;
+    return this.tableBytes + this.size * this.entryBytes + this.expires.size * ENTRY_BYTES;
   }
 
   private get tableBytes(): number {
     return BUCKET_BYTES * (this.keyBuckets + this.expireBuckets);
   }
 
-  private addToSlot(slot: number, count: number): void {
-    if (this.#sharesSlotKeys || this.slotKeys === NO_SLOT_KEYS)
-      this.slotKeys = (this.slotKeys as Int32Array).slice();
-    this.#sharesSlotKeys = false;
-    const { slotKeys } = this as { slotKeys: Int32Array };
-    slotKeys[slot] = (slotKeys[slot] as number) + count;
-  }
-
-  private entryBytes(key: string): number {
-    return (this.slotKeys === null ? ENTRY_BYTES : CLUSTER_ENTRY_BYTES) + sdsBytes(key.length);
+  private get entryBytes(): number {
+    return this.isCluster ? CLUSTER_ENTRY_BYTES : ENTRY_BYTES;
   }
 
   /** Exchanges contents with another database (SWAPDB). Both keep their database numbers. */
   swap(other: Database): void {
-    [this.keys, other.keys] = [other.keys, this.keys];
+    [this.table, other.table] = [other.table, this.table];
     [this.expires, other.expires] = [other.expires, this.expires];
     [this.keyBuckets, other.keyBuckets] = [other.keyBuckets, this.keyBuckets];
     [this.expireBuckets, other.expireBuckets] = [other.expireBuckets, this.expireBuckets];
@@ -335,26 +307,20 @@ export class Database {
     [this.contentBytes, other.contentBytes] = [other.contentBytes, this.contentBytes];
     [this.#owned, other.#owned] = [other.#owned, this.#owned];
     [this.#stamp, other.#stamp] = [other.#stamp, this.#stamp];
-    [this.#found, other.#found] = [other.#found, this.#found];
-    [this.#numbered, other.#numbered] = [other.#numbered, this.#numbered];
   }
 
   /** Creates a copy that shares all chunks. Both sides copy a chunk before modifying it. */
   copy(): Database {
-    const twin = new Database(this.index, false);
-    twin.keys = this.keys.copy();
-    twin.expires = this.expires.copy();
+    const twin = new Database(this.index, this.isCluster, this.table.copy(), this.expires.copy());
     twin.keyBuckets = this.keyBuckets;
     twin.expireBuckets = this.expireBuckets;
     twin.hasChild = this.hasChild;
     twin.roomBytes = this.roomBytes;
-    twin.slotKeys = this.slotKeys;
-    twin.#sharesSlotKeys = this.#sharesSlotKeys = true;
     twin.averageTtlMs = this.averageTtlMs;
     twin.expireCursor = this.expireCursor;
     twin.nextSeq = this.nextSeq;
     twin.contentBytes = this.contentBytes;
-    this.#owned = new WeakSet();
+    this.#owned = null;
     this.#stamp = {};
     return twin;
   }
@@ -374,9 +340,9 @@ export class Database {
    * content, as they would be after loading a file.
    */
   copyFor(old: Database): Database {
-    const isCluster = old.slotKeys !== null;
-    const twin = isCluster === (this.slotKeys !== null) ? this.copy() : this.refilled(isCluster);
-    twin.keyBuckets = bucketsFor(twin.keys.size);
+    const { isCluster } = old;
+    const twin = isCluster === this.isCluster ? this.copy() : this.refilled(isCluster);
+    twin.keyBuckets = bucketsFor(twin.size);
     twin.expireBuckets = bucketsFor(twin.expires.size);
     twin.hasChild = old.hasChild;
     twin.roomBytes = old.roomBytes;

@@ -6,17 +6,14 @@
  */
 import { valueBytes, type Entry, type Value } from './Entry.ts';
 import { stringBytes } from './memory.ts';
+import { valueOf, valueToRead } from './workloadValues.ts';
 
 /** Stored as a record's cached value length when the value is not a JavaScript string. */
 const NO_TEXT = -1;
-/**
- * Stored as a record's cache index when the record is not in the cache that `Database.getNumbered`
- * uses. It is greater than every valid index.
- */
-const NO_NUMBER = 0x3fff_ffff;
 
 export class KeyRecord implements Entry {
-  value: Value;
+  /** The value or, if this is a number although `#length` is set, the workload's write that made it. */
+  private stored: Value;
   expireMs: number;
   lru: number;
   readonly seq: number;
@@ -28,16 +25,10 @@ export class KeyRecord implements Entry {
    */
   #owner: object | null;
   /**
-   * Cached length of a string value, or `NO_TEXT`. When the value is overwritten, memory accounting
-   * uses it instead of reading the old string, which avoids a CPU cache miss. Not part of the
-   * simulation state.
+   * Length of a string value, or `NO_TEXT`. When the value is overwritten, memory accounting uses it
+   * instead of reading the old string, which avoids a CPU cache miss.
    */
   #length: number;
-  /**
-   * The record's index in the cache that `Database.getNumbered` uses to look up keys by numeric ID.
-   * Not part of the simulation state.
-   */
-  #number = NO_NUMBER;
 
   constructor(
     owner: object,
@@ -48,7 +39,7 @@ export class KeyRecord implements Entry {
     slot: number,
     isRaw: boolean,
   ) {
-    this.value = value;
+    this.stored = value;
     this.expireMs = expireMs;
     this.lru = lru;
     this.seq = seq;
@@ -58,12 +49,29 @@ export class KeyRecord implements Entry {
     this.#length = typeof value === 'string' ? value.length : NO_TEXT;
   }
 
-  get number(): number {
-    return this.#number;
+  get value(): Value {
+    return this.write < 0 ? this.stored : valueOf(this.write, this.#length);
   }
 
-  set number(number: number) {
-    this.#number = number;
+  /** The value for the workload's GET of `key:<key>`; see `valueToRead`. */
+  readBy(key: number): Value {
+    return this.write < 0 ? this.stored : valueToRead(key, this.write, this.#length);
+  }
+
+  /** The sequence number from which `valueOf` builds the value, or -1 if the value itself is stored. */
+  get write(): number {
+    return this.#length !== NO_TEXT && typeof this.stored === 'number' ? this.stored : -1;
+  }
+
+  /** Length of the value if it is a JavaScript string, and negative otherwise. */
+  get textLength(): number {
+    return this.#length;
+  }
+
+  /** Sets the value to `valueOf(write, length)` without building that string. */
+  storeWrite(write: number, length: number): void {
+    this.stored = write;
+    this.#length = length;
   }
 
   /** Memory used by the value, in bytes. */
@@ -84,15 +92,28 @@ export class KeyRecord implements Entry {
 
   /** Modifies the record in place. Only its owner may call this. */
   change(value: Value, expireMs: number, lru: number, isRaw: boolean): void {
-    this.value = value;
+    this.stored = value;
     this.expireMs = expireMs;
     this.lru = lru;
     this.isRaw = isRaw;
     this.#length = typeof value === 'string' ? value.length : NO_TEXT;
   }
 
+  /** Returns an equal record that `owner` may modify. */
+  copyFor(owner: object): KeyRecord {
+    const { stored, expireMs, lru, seq, slot, isRaw } = this;
+    const twin = new KeyRecord(owner, stored, expireMs, lru, seq, slot, isRaw);
+    twin.#length = this.#length;
+    return twin;
+  }
+
   /** Marks the record as removed from the database, so that it can no longer be modified. */
   retire(): void {
     this.#owner = null;
+  }
+
+  /** The record's content, for the state hash, which must not depend on how the value is stored. */
+  entries(): readonly unknown[] {
+    return [this.value, this.expireMs, this.lru, this.seq, this.slot, this.isRaw];
   }
 }

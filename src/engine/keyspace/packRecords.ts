@@ -8,29 +8,7 @@
 import type { Packed } from '../../base/ChunkedMap.ts';
 import { NO_EXPIRE, type Value } from './Entry.ts';
 import { KeyRecord } from './KeyRecord.ts';
-
-/**
- * A family of strings that can each be regenerated from a number, such as the values that the
- * simulated workload writes. A checkpoint then needs to store only the number.
- */
-export interface NumberedTexts {
-  /**
-   * Returns the number from which the string can be regenerated (an integer below 2^32 - 1), or -1
-   * if the string cannot be regenerated.
-   */
-  numberOf(text: string): number;
-  textOf(number: number, length: number): string;
-}
-
-const numbered: { texts: NumberedTexts | null } = { texts: null };
-
-/**
- * Registers the functions that convert between generated strings and their numbers, so that
- * checkpoints can store most string values as numbers.
- */
-export function recallTextsWith(texts: NumberedTexts): void {
-  numbered.texts = texts;
-}
+import { exactWriteOf } from './workloadValues.ts';
 
 /**
  * Offsets of the fields within a packed key record. The `slot` field also holds `isRaw` in its
@@ -50,7 +28,6 @@ class PackedRecords implements Packed<KeyRecord> {
   private readonly expireMs: Float64Array | null;
 
   constructor(records: Records) {
-    const { texts } = numbered;
     const hasTtl = (record: KeyRecord | undefined): boolean =>
       record !== undefined && record.expireMs !== NO_EXPIRE;
     this.numbers = new Int32Array(records.length * RECORD_FIELDS);
@@ -58,22 +35,22 @@ class PackedRecords implements Packed<KeyRecord> {
     let values: (Value | undefined)[] | null = null;
     records.forEach((record, entry) => {
       if (record === undefined) return;
-      const { value } = record;
-      const number = typeof value === 'string' && texts !== null ? texts.numberOf(value) : -1;
-      if (number < 0) (values ??= records.map(() => undefined))[entry] = value;
+      const isText = record.write < 0 && record.textLength >= 0;
+      const number = isText ? exactWriteOf(record.value as string) : record.write;
+      if (number < 0) (values ??= records.map(() => undefined))[entry] = record.value;
       this.write(entry * RECORD_FIELDS, record, number);
       if (this.expireMs !== null) this.expireMs[entry] = record.expireMs;
     });
     this.values = values;
   }
 
-  private write(at: number, { isRaw, lru, seq, slot, value }: KeyRecord, text: number): void {
+  private write(at: number, { isRaw, lru, seq, slot, textLength }: KeyRecord, text: number): void {
     const { numbers } = this;
     numbers[at + RecordField.lru] = lru;
     numbers[at + RecordField.seq] = seq;
     numbers[at + RecordField.slot] = slot * 2 + (isRaw ? 1 : 0);
     numbers[at + RecordField.text] = text;
-    numbers[at + RecordField.length] = typeof value === 'string' ? value.length : 0;
+    numbers[at + RecordField.length] = textLength;
   }
 
   unpack(): (KeyRecord | undefined)[] {
@@ -86,21 +63,19 @@ class PackedRecords implements Packed<KeyRecord> {
     const { expireMs, numbers, values } = this;
     const place = (name: number): number => numbers[entry * RECORD_FIELDS + name] as number;
     if (place(RecordField.seq) === 0) return undefined;
-    const value =
-      values?.[entry] ??
-      (numbered.texts as NumberedTexts).textOf(
-        place(RecordField.text) >>> 0,
-        place(RecordField.length),
-      );
-    return new KeyRecord(
+    const value = values?.[entry];
+    const record = new KeyRecord(
       NO_OWNER,
-      value,
+      value ?? 0,
       expireMs === null ? NO_EXPIRE : (expireMs[entry] as number),
       place(RecordField.lru),
       place(RecordField.seq) >>> 0,
       place(RecordField.slot) >> 1,
       (place(RecordField.slot) & 1) !== 0,
     );
+    if (value === undefined)
+      record.storeWrite(place(RecordField.text) >>> 0, place(RecordField.length));
+    return record;
   }
 }
 

@@ -4,7 +4,7 @@ import { isInteger64, parseSafeInteger } from './integers.ts';
 import { LongInteger } from './LongInteger.ts';
 
 /** Length of the longest 64-bit integer, including its sign. */
-const INTEGER_CHARS_MAX = 20;
+export const INTEGER_CHARS_MAX = 20;
 
 /** The stored form of a string. 64-bit integers get the `int` encoding. */
 export function storedValue(text: string): Value {

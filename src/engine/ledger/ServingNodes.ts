@@ -3,23 +3,18 @@
  * while that master is down or paused, its running replicas. A master that has been failed over
  * does not count, and neither do its replicas.
  */
-import { SLOT_COUNT } from '../../base/slotCount.ts';
 import { holdsData } from '../../protocol/deployment.ts';
 import { cellOf, NodeFlag, processOf } from '../cluster/BusTable.ts';
 import type { World } from '../kernel/World.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { clusterAt, columnAt, isAlive, masterNodeOf, shardOf } from '../topology/identity.ts';
-import { fillStrongestClaims, slotClaims, type SlotClaim } from '../topology/slotOwners.ts';
+import { slotClaims, strongestClaims, type SlotClaim } from '../topology/slotOwners.ts';
 import { replacedMasters } from './replacedMasters.ts';
-
-const NO_OWNER = -1;
+import { NO_OWNER, type SlotMap } from '../topology/SlotMap.ts';
 
 export class ServingNodes {
-  /**
-   * For each slot, the process whose claim to the slot takes precedence. The array is empty if
-   * cluster mode is not used.
-   */
-  readonly owners: Int16Array;
+  /** For each slot, the process whose claim takes precedence. Outside a cluster, no slot has an owner. */
+  readonly owners: SlotMap;
   /** For each slot in migration, the processes to which its keys are moving. */
   readonly importers = new Map<number, number[]>();
   /**
@@ -35,23 +30,22 @@ export class ServingNodes {
   /** Outside a cluster, the running master of each shard. */
   private readonly shardMasters = new Map<number, ServerState>();
   private readonly world: World;
-  private readonly masters: readonly number[];
+  private readonly hasClaims: boolean;
 
   constructor(world: World) {
     this.world = world;
     const running = world.servers.filter((one): one is ServerState => isServing(world, one));
     const claims = slotClaims(world);
-    this.owners = new Int16Array(claims.length === 0 ? 0 : SLOT_COUNT).fill(NO_OWNER);
-    fillStrongestClaims(world, claims, (claim) => isRecognised(world, claim), this.owners);
-    this.masters = claims.map(({ node }) => node);
-    const claimants = new Set(this.masters);
+    this.owners = strongestClaims(world, claims, (claim) => isRecognised(world, claim));
+    this.hasClaims = claims.length > 0;
+    const claimants = new Set(claims.map(({ node }) => node));
     for (const server of running) if (server.cluster) this.addClusterNode(server, claimants);
     const standalone = running.filter(({ cluster }) => !cluster);
     if (standalone.length > 0) this.addStandalone(standalone);
   }
 
   ownerOf(slot: number): number {
-    return this.owners[slot] ?? NO_OWNER;
+    return this.owners.ownerOf(slot);
   }
 
   /**
@@ -77,11 +71,16 @@ export class ServingNodes {
 
   /** Whether every slot has a serving master. */
   get hasAllMasters(): boolean {
-    const { world, owners, masters, shardMasters } = this;
-    if (owners.length === 0) return shardMasters.size > 0;
-    return masters.every(
-      (node) => isServing(world, world.servers[node] ?? null) || !owners.includes(node),
+    const { world } = this;
+    if (!this.hasClaims) return this.shardMasters.size > 0;
+    return this.allOwners.every(
+      (node) => node === NO_OWNER || isServing(world, world.servers[node] ?? null),
     );
+  }
+
+  /** The owners of all slots, with `NO_OWNER` if some slots have an owner and others have none. */
+  get allOwners(): readonly number[] {
+    return this.hasClaims ? [...new Set(this.owners.ranges.map(({ owner }) => owner))] : [];
   }
 
   private addClusterNode(server: ServerState, claimants: ReadonlySet<number>): void {
@@ -111,9 +110,11 @@ export class ServingNodes {
     // A node nearly always knows all other nodes, in which case there is no separate cluster to
     // search for.
     if (!cluster || cluster.known.length >= world.servers.length) return false;
-    const rivals = new Set(owners.filter((_, slot) => cluster.owner[slot] === cluster.myself));
-    return [...rivals].some(
-      (rival) => !knows(world, process, rival) && !knows(world, rival, process),
+    return owners.ranges.some(
+      ({ first, last, owner: rival }) =>
+        !knows(world, process, rival) &&
+        !knows(world, rival, process) &&
+        cluster.owner.subarray(first, last + 1).includes(cluster.myself),
     );
   }
 

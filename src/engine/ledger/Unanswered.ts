@@ -1,4 +1,5 @@
 import type { AckedWrite } from '../../protocol/Writes.ts';
+import { WritesInFlight } from './WritesInFlight.ts';
 
 /**
  * Writes that were executed but whose clients have no reply yet, identified by their indexes in the
@@ -6,7 +7,7 @@ import type { AckedWrite } from '../../protocol/Writes.ts';
  */
 export interface Unanswered {
   /** Workload writes, keyed by sequence number. If a write is resent, its last execution counts. */
-  readonly workload: Map<number, number>;
+  readonly workload: WritesInFlight;
   /**
    * The unanswered writes of each console, and of each client that replays recorded commands, keyed
    * by sender ID (`senderOf`). Each sender has at most one command in flight.
@@ -22,5 +23,5 @@ interface ExternalWrite extends AckedWrite {
 }
 
 export function createUnanswered(): Unanswered {
-  return { workload: new Map(), simulated: new Map(), external: new Map() };
+  return { workload: new WritesInFlight(), simulated: new Map(), external: new Map() };
 }

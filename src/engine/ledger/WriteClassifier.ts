@@ -79,7 +79,7 @@ export class WriteClassifier {
     if (route !== null) return this.statusOfRoute(serial, route);
     const history = this.log.historyOf(serial);
     if (serial <= this.safeUpTo(this.ownerOf(serial), history)) return 'safe';
-    if (this.importerCopies(serial).some((copy) => this.holds(copy, serial))) return 'safe';
+    if (this.serving.importers.size > 0 && this.isHeldByImporter(serial)) return 'safe';
     return serial <= this.heldUpTo(history) ? 'atRisk' : 'lost';
   }
 
@@ -105,14 +105,21 @@ export class WriteClassifier {
   }
 
   private copiesServing(owner: number): readonly DataCopy[] {
-    let copies = this.servingCopies.get(owner);
-    if (copies !== undefined) return copies;
+    const known = this.servingCopies.get(owner);
+    if (known !== undefined) return known;
     const { byOwner, anySlot } = this.serving;
-    const owners = owner === ANY_OWNER ? new Set(this.serving.owners) : [owner];
-    const nodes = [...anySlot, ...[...owners].flatMap((one) => byOwner.get(one) ?? [])];
-    copies = nodes.flatMap((node) => this.memories.get(node) ?? []);
+    const nodes = [...anySlot];
+    for (const one of owner === ANY_OWNER ? this.serving.allOwners : [owner])
+      nodes.push(...(byOwner.get(one) ?? []));
+    const copies = nodes
+      .map((node) => this.memories.get(node))
+      .filter((copy) => copy !== undefined);
     this.servingCopies.set(owner, copies);
     return copies;
+  }
+
+  private isHeldByImporter(serial: number): boolean {
+    return this.importerCopies(serial).some((copy) => this.holds(copy, serial));
   }
 
   private importerCopies(serial: number): readonly DataCopy[] {

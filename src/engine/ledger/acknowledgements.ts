@@ -58,9 +58,8 @@ function acknowledge(world: World, serial: number): void {
 
 function onWorkloadAck(world: World, write: number, key: number): void {
   const { unanswered, keys } = world.ledger;
-  const serial = unanswered.workload.get(write);
-  if (serial === undefined) return;
-  unanswered.workload.delete(write);
+  const serial = unanswered.workload.take(write);
+  if (serial === 0) return;
   acknowledge(world, serial);
   keys.set(key, KeyField.acked, write);
   keys.set(key, KeyField.ackedSerial, serial);
@@ -99,7 +98,7 @@ function onBytesSent(world: World, conn: number, before: number, pieces: readonl
 
 export const replyRecorder: WriteObserver = {
   acked: onWorkloadAck,
-  abandoned: (world, write) => void world.ledger.unanswered.workload.delete(write),
+  abandoned: (world, write) => void world.ledger.unanswered.workload.take(write),
   expected: (world, key) => world.ledger.keys.get(key, KeyField.acked),
   replayed: onSimulatedReply,
   onConsoleResult: (world, console, end) => onSimulatedReply(world, consoleSender(console), end),

@@ -1,7 +1,8 @@
 /**
- * Counts the writes of each status. The counts for a chunk of the write log are cached until
- * something changes that could affect them, so a long run costs no more to count than a short one.
- * The cache is not part of the simulation state.
+ * Counts the writes of each status, incrementally. The counts for a chunk of the write log are cached
+ * until something changes that could affect them. If the data copies have only received new writes,
+ * a count examines only those writes and the ones that were not safe before. The cache is not part
+ * of the simulation state.
  */
 import type { LedgerSummary } from '../../protocol/Summary.ts';
 import type { UnsafeWrite, WriteLossReason } from '../../protocol/Writes.ts';
@@ -22,6 +23,10 @@ export interface ChunkCounts extends LossCounts {
    */
   unrecorded: number;
   readonly spans: readonly WriteSpan[];
+  /** The index after the last entry that was counted. */
+  readonly end: number;
+  /** The indexes of the writes that are not safe, acknowledged or not, in ascending order. */
+  readonly open: readonly number[];
 }
 
 export interface WriteCounts {
@@ -31,7 +36,7 @@ export interface WriteCounts {
 }
 
 interface Cached extends WriteCounts {
-  readonly layout: string;
+  readonly layout: readonly unknown[];
 }
 
 const cache = new WeakMap<WriteLog, Cached>();
@@ -57,7 +62,10 @@ export function countWrites(world: World): WriteCounts {
   const classifier = new WriteClassifier(world);
   const layout = layoutOf(world, classifier);
   const before = cache.get(log);
-  const validUntil = before?.layout === layout ? unchangedUntil(log, before, classifier) : 0;
+  const isSame =
+    before?.layout.length === layout.length &&
+    layout.every((fact, at) => fact === before.layout[at]);
+  const validUntil = isSame ? unchangedUntil(log, before, classifier) : 0;
   const firstStart = log.start - (log.start % CHUNK_ENTRIES);
   const skipped = (firstStart - (before?.chunks[0]?.start ?? 0)) / CHUNK_ENTRIES;
   const chunks: ChunkCounts[] = [];
@@ -66,7 +74,9 @@ export function countWrites(world: World): WriteCounts {
   for (let start = firstStart; start < log.end; start += CHUNK_ENTRIES) {
     const known = before?.chunks[skipped + chunks.length];
     const isValid = known?.version === log.versionAt(start) && start + CHUNK_ENTRIES <= validUntil;
-    const counts = isValid ? known : countChunk(world, classifier, start);
+    const counts = isValid
+      ? known
+      : countChunk(world, classifier, start, openWrites(log, classifier, start, known, validUntil));
     chunks.push(counts);
     addCounts(total, counts);
   }
@@ -79,16 +89,20 @@ export function countWrites(world: World): WriteCounts {
  * and why. Slot owners and the log positions of the data copies are left out, because
  * `unchangedUntil` compares those separately.
  */
-function layoutOf(world: World, { copies, serving, unread }: WriteClassifier): string {
-  return JSON.stringify([
-    world.ledger.terms.next,
-    world.processes.map(({ state, index }) => [state, world.servers[index]?.isLoading]),
-    copies.map(({ process, medium, localPositions }) => [process, medium, localPositions]),
-    [...serving.byOwner],
-    [...serving.importers],
-    serving.anySlot,
-    [...unread],
-  ]);
+function layoutOf(world: World, { copies, serving, unread }: WriteClassifier): readonly unknown[] {
+  const facts: unknown[] = [world.ledger.terms.next];
+  const add = (label: string, key: number, list: readonly number[]): void => {
+    facts.push(label, key);
+    for (const item of list) facts.push(item);
+  };
+  for (const { state, index } of world.processes)
+    facts.push(state, world.servers[index]?.isLoading);
+  for (const { process, medium, localPositions } of copies) add(medium, process, localPositions);
+  serving.byOwner.forEach((nodes, owner) => add('owner', owner, nodes));
+  serving.importers.forEach((nodes, slot) => add('importers', slot, nodes));
+  add('anySlot', 0, serving.anySlot);
+  add('unread', 0, [...unread]);
+  return facts;
 }
 
 /**
@@ -96,10 +110,7 @@ function layoutOf(world: World, { copies, serving, unread }: WriteClassifier): s
  * had the same cache key (`layoutOf`).
  */
 function unchangedUntil(log: WriteLog, before: WriteCounts, now: WriteClassifier): number {
-  const [ownersBefore, owners] = [before.classifier.serving.owners, now.serving.owners];
-  if (ownersBefore.length !== owners.length) return 0;
-  for (let slot = 0; slot < owners.length; slot++)
-    if (owners[slot] !== ownersBefore[slot]) return 0;
+  if (!now.serving.owners.equals(before.classifier.serving.owners)) return 0;
   let until = Infinity;
   for (const [at, { position }] of now.copies.entries()) {
     const earlier = (before.classifier.copies[at] as DataCopy).position;
@@ -112,11 +123,47 @@ function unchangedUntil(log: WriteLog, before: WriteCounts, now: WriteClassifier
   return until;
 }
 
-function countChunk(world: World, classifier: WriteClassifier, start: number): ChunkCounts {
+/** Lists a chunk's writes that are not safe. Below `validUntil`, the earlier list still holds. */
+function openWrites(
+  log: WriteLog,
+  classifier: WriteClassifier,
+  start: number,
+  known: ChunkCounts | undefined,
+  validUntil: number,
+): readonly number[] {
+  const from = Math.max(start, log.start, Math.min(known?.end ?? 0, validUntil));
+  const open = known?.open.filter((serial) => serial < from) ?? [];
+  for (let serial = from, end = endOfChunk(log, start); serial < end; serial++)
+    if (log.kind(serial) === EntryKind.write && classifier.statusOf(serial) !== 'safe')
+      open.push(serial);
+  return open;
+}
+
+function endOfChunk(log: WriteLog, start: number): number {
+  return Math.min(log.end, start + CHUNK_ENTRIES);
+}
+
+function countChunk(
+  world: World,
+  classifier: WriteClassifier,
+  start: number,
+  open: readonly number[],
+): ChunkCounts {
   const { log } = world.ledger;
   const spans: WriteSpan[] = [];
-  const counts = { ...emptyCounts(), start, version: log.versionAt(start), unrecorded: 0, spans };
-  forEachUnsafe(world, classifier, start, (serial, loss) => {
+  const [end, version] = [endOfChunk(log, start), log.versionAt(start)];
+  const counts = {
+    atRisk: 0,
+    lost: 0,
+    lostByReason: {},
+    start,
+    end,
+    version,
+    unrecorded: 0,
+    spans,
+    open,
+  };
+  forEachUnsafe(world, classifier, counts, (serial, loss) => {
     addSpan(spans, {
       history: log.historyOf(serial),
       shard: world.clients.slotShard[log.slot(serial)] as number,
@@ -139,16 +186,14 @@ function countChunk(world: World, classifier: WriteClassifier, start: number): C
 export function forEachUnsafe(
   world: World,
   classifier: WriteClassifier,
-  start: number,
+  { open }: ChunkCounts,
   visit: (serial: number, loss: { reason: WriteLossReason; isFinal: boolean } | null) => void,
 ): void {
   const { log } = world.ledger;
-  const end = Math.min(log.end, start + CHUNK_ENTRIES);
-  for (let serial = start; serial < end; serial++) {
-    if (!log.has(serial, EntryFlag.acked) || log.kind(serial) !== EntryKind.write) continue;
-    const status = classifier.statusOf(serial);
-    if (status !== 'safe')
-      visit(serial, status === 'lost' ? explainLoss(world, classifier, serial) : null);
+  for (const serial of open) {
+    if (!log.has(serial, EntryFlag.acked)) continue;
+    const isLost = classifier.statusOf(serial) === 'lost';
+    visit(serial, isLost ? explainLoss(world, classifier, serial) : null);
   }
 }
 
@@ -157,9 +202,8 @@ export function unsafeWrites(world: World): readonly UnsafeWrite[] {
   const { log } = world.ledger;
   const { classifier, chunks } = countWrites(world);
   const found: UnsafeWrite[] = [];
-  for (const { start, atRisk, lost } of chunks) {
-    if (atRisk + lost === 0) continue;
-    forEachUnsafe(world, classifier, start, (serial, loss) => {
+  for (const chunk of chunks) {
+    forEachUnsafe(world, classifier, chunk, (serial, loss) => {
       const node = log.history(log.historyOf(serial)).process;
       found.push({ serial, node, atMs: log.detail(serial), reason: loss?.reason ?? null });
     });

@@ -30,7 +30,7 @@ export interface DataCopy extends Provenance {
 export function dataCopies(world: World): readonly DataCopy[] {
   const copies: DataCopy[] = [];
   const add = (process: number, medium: DataCopy['medium'], held?: Provenance): void => {
-    if (held === undefined || (held.position === 0 && held.localPositions.length === 0)) return;
+    if (held === undefined || isEmpty(held)) return;
     copies.push({ process, medium, position: held.position, localPositions: held.localPositions });
   };
   for (const server of world.servers) {
@@ -42,6 +42,10 @@ export function dataCopies(world: World): readonly DataCopy[] {
   for (const disk of world.disks)
     for (const { process, held } of filesOn(world, disk)) add(process, 'file', held);
   return copies;
+}
+
+function isEmpty({ position, localPositions }: Provenance): boolean {
+  return position === 0 && localPositions.length === 0;
 }
 
 interface DataFile {
@@ -56,13 +60,18 @@ interface DataFile {
  * that is continued by a later file does not count as a separate copy of the data.
  */
 function filesOn({ ledger }: World, { names }: Disk): readonly DataFile[] {
-  const files = [...names]
-    .filter(([path, inode]) => isOfRedis(path, inode))
-    .map(([path, inode]) => ({
+  const files: DataFile[] = [];
+  names.forEach((inode, path) => {
+    if (!isOfRedis(path, inode)) return;
+    const held = fileProvenance(inode);
+    if (isEmpty(held)) return;
+    files.push({
       process: Number.parseInt(path, 10),
       folder: path.slice(0, path.lastIndexOf('/')),
-      held: fileProvenance(inode),
-    }));
+      held,
+    });
+  });
+  if (files.length < 2) return files;
   const isContinued = ({ folder, held: { position } }: DataFile): boolean =>
     folder.includes('/') &&
     position !== 0 &&

@@ -3,14 +3,14 @@
  * any other key as a negative hash.
  */
 import { fnv1a } from '../../base/fnv.ts';
+import { NOT_NUMBERED, numberOfKey } from '../keyspace/workloadKeys.ts';
 
-const WORKLOAD_KEY = /^key:(?:0|[1-9]\d{0,8})$/;
-const PREFIX_LENGTH = 'key:'.length;
+const NUMBER_LIMIT = 1e9;
 const SIGN_BIT = 1 << 31;
 
 export const NO_KEY = -1;
 
 export function keyId(db: number, key: string): number {
-  if (db === 0 && WORKLOAD_KEY.test(key)) return Number(key.slice(PREFIX_LENGTH));
-  return fnv1a(key, db + 1) | SIGN_BIT;
+  const number = db === 0 ? numberOfKey(key, NUMBER_LIMIT) : NOT_NUMBERED;
+  return number === NOT_NUMBERED ? fnv1a(key, db + 1) | SIGN_BIT : number;
 }

@@ -27,7 +27,8 @@ export function explainLoss(
   serial: number,
 ): LossExplanation {
   const { log } = world.ledger;
-  const recorded = WRITE_LOSS_REASONS[log.reasonCode(serial) - 1];
+  const code = log.reasonCode(serial);
+  const recorded = code === 0 ? undefined : WRITE_LOSS_REASONS[code - 1];
   if (recorded !== undefined) return { reason: recorded, isFinal: true };
   const hasEnd = (one: Stay | undefined, kind: number): boolean =>
     one?.ends.some((end) => log.kind(end) === kind) === true;

@@ -22,7 +22,7 @@ type DatabaseKey = readonly [db: number, key: string];
 
 function onChange(call: Call, spec: CommandSpec): void {
   const { command, client, server } = call;
-  if (command instanceof KeyCommand) return recordWorkloadWrite(call, command);
+  if (command instanceof KeyCommand) return recordWorkloadWrite(call.world, server, command);
   if (command.stamp !== undefined) return recordRestore(call, command.stamp);
   // Skip EXEC (which has no write flag) and scripts, because the commands inside them are reported
   // individually.
@@ -32,7 +32,11 @@ function onChange(call: Call, spec: CommandSpec): void {
   else recordWrite(call, keys, call.argv[keyPositions(spec, call.argv)[0] ?? -1] ?? '');
 }
 
-function recordWorkloadWrite({ world, server }: Call, { key, write, slot }: KeyCommand): void {
+export function recordWorkloadWrite(
+  world: World,
+  server: ServerState,
+  { key, write, slot }: KeyCommand,
+): void {
   const bits = slot | cutFlag(world, server);
   const serial = append(world, server, EntryKind.write, bits, key, nowMs(world));
   world.ledger.unanswered.workload.set(write, serial);

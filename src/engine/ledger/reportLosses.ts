@@ -95,8 +95,8 @@ interface Loss {
 function recordNewLosses(world: World, { classifier, chunks }: WriteCounts): void {
   const { log, terms } = world.ledger;
   const losses = new Map<string, Loss>();
-  for (const { start } of chunks.filter(({ unrecorded }) => unrecorded > 0))
-    forEachUnsafe(world, classifier, start, (serial, loss) => {
+  for (const chunk of chunks.filter(({ unrecorded }) => unrecorded > 0))
+    forEachUnsafe(world, classifier, chunk, (serial, loss) => {
       if (loss?.isFinal !== true || log.reasonCode(serial) !== 0) return;
       const { reason } = loss;
       log.recordReason(serial, WRITE_LOSS_REASONS.indexOf(reason) + 1);

@@ -3,7 +3,8 @@
  * that was acknowledged before the read began. Each value of the workload carries the sequence
  * number of the write that made it.
  */
-import { identitiesOf, keyText, writeIn } from '../clients/keys.ts';
+import { identitiesOf, writeIn } from '../keyspace/workloadValues.ts';
+import { keyText } from '../keyspace/workloadKeys.ts';
 import type { World } from '../kernel/World.ts';
 import { isString, textOf } from '../keyspace/Entry.ts';
 import type { ServerState } from '../server/ServerState.ts';

@@ -9,6 +9,7 @@ import { NONE, SOCKET_FIELDS, SocketField } from './Network.ts';
 import type { World } from '../kernel/World.ts';
 import type { CutPlane, LinkFault, NodeIndex } from '../../protocol/WorldInput.ts';
 import type { Network, NetworkFault } from './Network.ts';
+import { withCopyLayout } from '../../base/stateCopy.ts';
 
 const Side = { from: 1, to: 2 } as const;
 
@@ -21,7 +22,9 @@ export function addFault(world: World, fault: Omit<LinkFault, 'id' | 'sinceUs'>)
   const sides = new Uint8Array(world.hosts.length);
   for (const host of fromHosts) sides[host] = Side.from;
   for (const host of toHosts) sides[host] = (sides[host] as number) | Side.to;
-  world.net.faults.push({ ...fault, id, sinceUs: world.nowUs, fromHosts, toHosts, sides });
+  world.net.faults.push(
+    withCopyLayout({ ...fault, id, sinceUs: world.nowUs, fromHosts, toHosts, sides }),
+  );
   return id;
 }
 
@@ -74,21 +77,31 @@ export function passesBothWays(world: World, from: number, to: number, plane: Cu
   return isReachable(world, from, to, plane) && isReachable(world, to, from, plane);
 }
 
+/** Whether any network fault lies between two hosts, in either direction. */
+export function hasFaultBetween(net: Network, one: number, other: number): boolean {
+  const { faults } = net;
+  for (let at = 0; at < faults.length; at++) {
+    const here = sidesOf(net, faults[at] as NetworkFault, one);
+    const there = sidesOf(net, faults[at] as NetworkFault, other);
+    if (here !== 0 && there !== 0 && (here | there) === (Side.from | Side.to)) return true;
+  }
+  return false;
+}
+
 /** Whether some pairs of hosts may have different network conditions than others. */
 export function isUneven({ faults, options }: Network): boolean {
   return faults.length > 0 || options.sites !== undefined;
 }
 
 /** One-way latency between the sites of two hosts, in µs. Clients are close to all sites. */
-function distanceUs(
+export function distanceUs(
   { options: { sites }, clientHost, outsideHost }: Network,
   from: number,
   to: number,
 ): number {
-  if (sites === undefined || (sites.ofHost[from] ?? 0) === (sites.ofHost[to] ?? 0)) return 0;
-  const isClient =
-    from === clientHost || to === clientHost || from === outsideHost || to === outsideHost;
-  return isClient ? 0 : sites.latencyUs;
+  if (sites === undefined || from === clientHost || to === clientHost) return 0;
+  if (from === outsideHost || to === outsideHost) return 0;
+  return (sites.ofHost[from] ?? 0) === (sites.ofHost[to] ?? 0) ? 0 : sites.latencyUs;
 }
 
 /**

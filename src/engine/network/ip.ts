@@ -3,12 +3,10 @@ export function isIp(text: string): boolean {
   return isIpV4(text) || isIpV6(text);
 }
 
+const IP_V4 = /^(?:(?:25[0-5]|2[0-4]\d|1\d\d|[1-9]?\d)(?:\.(?!$)|$)){4}$/;
+
 function isIpV4(text: string): boolean {
-  const parts = text.split('.');
-  return (
-    parts.length === 4 &&
-    parts.every((part) => /^(0|[1-9]\d{0,2})$/.test(part) && Number(part) < 256)
-  );
+  return IP_V4.test(text);
 }
 
 /**

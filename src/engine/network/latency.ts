@@ -9,7 +9,7 @@
 import { nextUint32 } from '../../base/random.ts';
 import { processAt, type Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
-import { addedLatencyUs, isUneven, lossPermille } from './faults.ts';
+import { addedLatencyUs, distanceUs, hasFaultBetween, isUneven, lossPermille } from './faults.ts';
 import { NONE, SOCKET_FIELDS, SocketBit, SocketField, type Network } from './Network.ts';
 
 /**
@@ -40,10 +40,10 @@ export function sampleDelayUs(world: World, from: number, to: number, bytes: num
   const isClient = from === net.clientHost || to === net.clientHost;
   const base = isClient ? net.options.clientLatencyUs : net.options.latencyUs;
   let delay = sampleJitteredUs(world, base);
-  if (isUneven(net)) delay += addedLatencyUs(net, from, to);
+  const isFaulty = hasFaultBetween(net, from, to);
+  delay += isFaulty ? addedLatencyUs(net, from, to) : distanceUs(net, from, to);
   if (net.options.bandwidthBps > 0) delay += queueingUs(world, from, bytes);
-  const loss =
-    net.faults.length > 0 || net.options.lossPermille > 0 ? lossPermille(net, from, to) : 0;
+  const loss = isFaulty ? lossPermille(net, from, to) : net.options.lossPermille;
   if (loss > 0) delay += retransmissionUs(world, loss);
   return delay;
 }

@@ -31,6 +31,7 @@ import { RETRIES_MAX, retryLater } from './retransmission.ts';
 import { SOCKET_BUFFER_BYTES, generationOf, isOpen, peerHost, raise, sendEnd } from './sockets.ts';
 import { appendSegment, freeSegment, takeSegment } from './table.ts';
 import { countSent } from './segmentCounts.ts';
+import { isUnobstructed } from './unobstructed.ts';
 
 /** Linux's delayed-acknowledgement time (TCP_DELACK_MIN = HZ/25). */
 export const DELAYED_ACK_US = 40_000;
@@ -158,35 +159,6 @@ function answerWithReset(world: World, socket: number): void {
   else sendEnd(world, socket ^ 1, EventKind.netReset, world.nowUs);
 }
 
-/** Whether there are no network faults and no pending retransmissions. */
-function isQuiet({ faults, stalls }: Network): boolean {
-  return faults.length === 0 && stalls.size === 0;
-}
-
-/** Socket bits that indicate pending events other than the data that is arriving now. */
-const EVENTFUL =
-  SocketBit.listed |
-  SocketBit.connected |
-  SocketBit.connectFailed |
-  SocketBit.eof |
-  SocketBit.reset |
-  SocketBit.acceptPending |
-  SocketBit.writable;
-
-/**
- * Whether the socket has no queued data or pending events, so that arriving data can be read
- * immediately.
- */
-export function isClear(net: Network, socket: number): boolean {
-  const row = socket * SOCKET_FIELDS;
-  const bits = net.words[row + SocketField.bits] as number;
-  return (
-    (bits & (SocketBit.open | EVENTFUL)) === SocketBit.open &&
-    net.words[row + SocketField.recvHead] === NONE &&
-    isQuiet(net)
-  );
-}
-
 /**
  * The general path for an arriving segment. The `netArrive` handler (`assemble.ts`) calls it if no
  * fast path applies.
@@ -200,7 +172,7 @@ export function onNetArrive(world: World, socket: number, generation: number, se
     ((words[peer * SOCKET_FIELDS + SocketField.bits] as number) & SocketBit.open) !== 0;
   // No separate check for a power failure is needed, because a host without power has no open
   // sockets.
-  if (!isOpenThere || !isQuiet(net)) {
+  if (!isOpenThere || !isUnobstructed(world, socket)) {
     if (!getsThrough(world, socket, seg)) return;
     if (!isOpenThere) {
       freeSegment(net, seg);

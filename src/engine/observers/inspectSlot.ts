@@ -1,10 +1,9 @@
 /** Finds a key's slot and its owner in a node's view. */
-import { SLOT_COUNT } from '../../base/slotCount.ts';
 import type { SlotAnswer } from '../../protocol/messages.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import { keySlot } from '../keyspace/keySlot.ts';
 import type { World } from '../kernel/World.ts';
-import { fillSlotOwners } from '../topology/slotOwners.ts';
+import { slotOwners } from '../topology/slotOwners.ts';
 
 /**
  * Finds a key's hash slot and that slot's owner.
@@ -12,10 +11,8 @@ import { fillSlotOwners } from '../topology/slotOwners.ts';
  * @param seenBy the node whose view is used, or -1 for the actual state
  */
 export function inspectSlot(world: World, key: string, seenBy: NodeIndex): SlotAnswer {
-  const owners = new Int16Array(SLOT_COUNT);
-  fillSlotOwners(world, seenBy, owners);
   const slot = keySlot(key);
-  return { slot, owner: owners[slot] as number, hashedPart: hashedPart(key) };
+  return { slot, owner: slotOwners(world, seenBy).ownerOf(slot), hashedPart: hashedPart(key) };
 }
 
 /** The part of a key that is hashed: its hash tag if it has one, otherwise the whole key. */

@@ -5,7 +5,7 @@
 import { hasSlots, isSentinel } from '../../protocol/deployment.ts';
 import type { ClientSecond } from '../../protocol/messages.ts';
 import type { ProcessSetup } from '../../protocol/RunSetup.ts';
-import type { RunSummary } from '../../protocol/Summary.ts';
+import type { RecoverySummary, RunSummary } from '../../protocol/Summary.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import { pastOf, type TracePast } from '../../protocol/TracePast.ts';
 import { countIfAny, summarizeLedger } from '../ledger/countWrites.ts';
@@ -49,12 +49,12 @@ function failoversMax({ servers }: World): number {
 
 /** The workload's results in the last full second of simulated time. */
 export function clientSecond(world: World): ClientSecond {
-  const { okPerSecond, errorsPerSecond, redirectsPerSecond, ...clients } = summarizeClients(world);
+  const clients = summarizeClients(world);
   return {
     second: Math.floor(world.nowUs / 1_000_000),
-    ok: okPerSecond,
-    errors: errorsPerSecond,
-    redirects: redirectsPerSecond,
+    ok: clients.okPerSecond,
+    errors: clients.errorsPerSecond,
+    redirects: clients.redirectsPerSecond,
     latencyP50Us: clients.latencyP50Us,
     latencyP99Us: clients.latencyP99Us,
   };
@@ -76,7 +76,6 @@ export function summarize(
   const cases = casesOf(world, past);
   const isWatched = world.processes.some(isSentinel);
   const sentinels = isWatched ? sentinelViews(world) : [];
-  const bySeq: BySeq = (seq) => past.bySeq(seq);
   const roll = new ClusterSnapshot(world);
   const faults = linkFaults(world);
   const writes = countIfAny(world);
@@ -88,12 +87,7 @@ export function summarize(
     shards: shardSummaries(world),
     faults,
     nodeFaults: world.nodeFaults,
-    failovers: [
-      ...failoversOf(roll, cases, bySeq),
-      ...(isWatched ? sentinelFailovers(world, past, sentinels) : []),
-    ]
-      .slice(-failoversMax(world))
-      .map((one) => withExternalWrite(world, one)),
+    failovers: allFailovers(world, past, roll, sentinels),
     causes: ongoingCauses(world, { commandOf, sentinels, handovers, past }),
     handovers,
     mergers: lastMerger(world, past),
@@ -115,6 +109,33 @@ export function summarize(
     openSlots: openSlots(world),
     ...atomicMigrations(world),
   };
+}
+
+/** The part of the summary that shows whether a run has recovered. It is much cheaper to compute. */
+export function summarizeRecovery(world: World, past: TracePast): RecoverySummary {
+  const sentinels = world.processes.some(isSentinel) ? sentinelViews(world) : [];
+  return {
+    faults: linkFaults(world),
+    nodeFaults: world.nodeFaults,
+    failovers: allFailovers(world, past, new ClusterSnapshot(world), sentinels),
+    clients: summarizeClients(world),
+    interruptions: listInterruptions(world),
+    operators: operatorViews(world),
+  };
+}
+
+function allFailovers(
+  world: World,
+  past: TracePast,
+  roll: ClusterSnapshot,
+  sentinels: RunSummary['sentinels'],
+): RunSummary['failovers'] {
+  return [
+    ...failoversOf(roll, casesOf(world, past), (seq) => past.bySeq(seq)),
+    ...(world.processes.some(isSentinel) ? sentinelFailovers(world, past, sentinels) : []),
+  ]
+    .slice(-failoversMax(world))
+    .map((one) => withExternalWrite(world, one));
 }
 
 function casesOf(world: World, past: TracePast): FailoverCases {

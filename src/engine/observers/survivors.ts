@@ -3,7 +3,8 @@
  * update.
  */
 import type { World } from '../kernel/World.ts';
-import { keyText, writeOf } from '../clients/keys.ts';
+import { keyText } from '../keyspace/workloadKeys.ts';
+import { writeOf } from '../keyspace/workloadValues.ts';
 import { database } from '../database/keyspaceSlice.ts';
 
 /**

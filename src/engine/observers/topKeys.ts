@@ -6,6 +6,7 @@ import { isString, typeName, type Entry } from '../keyspace/Entry.ts';
 import { keySlot } from '../keyspace/keySlot.ts';
 import { memoryUsage, DEFAULT_SAMPLES } from '../keyspace/memoryUsage.ts';
 import type { ServerState } from '../server/ServerState.ts';
+import { keyText } from '../keyspace/workloadKeys.ts';
 
 const SHOWN = 6;
 const KEY_BYTES = 90;
@@ -21,7 +22,10 @@ export function topKeys(server: ServerState): TopKeys {
 
 function hottestKeys(server: ServerState): HotKey[] {
   const counts = new Map<string, number>();
-  for (const key of server.monitoring.recentKeys) counts.set(key, (counts.get(key) ?? 0) + 1);
+  for (const recent of server.monitoring.recentKeys) {
+    const key = typeof recent === 'number' ? keyText(recent) : recent;
+    counts.set(key, (counts.get(key) ?? 0) + 1);
+  }
   const sorted = [...counts].sort(([a, x], [b, y]) => y - x || (a < b ? -1 : 1));
   return sorted.slice(0, SHOWN).map(([key, commands]) => ({
     key: shorten(key, KEY_BYTES),

@@ -145,7 +145,7 @@ export function sendGetackToReplicas(world: World, server: ServerState): void {
 }
 
 /** Hook after each command that records the offset of the client's last write. */
-export function noteWriteOffset({ server, client }: Call, _spec: CommandSpec): void {
+export function noteWriteOffset({ server, client }: Pick<Call, 'server' | 'client'>): void {
   const { replication } = server;
   if (!replication.movesWriteOffset) return;
   client.writeOffset = replication.masterReplOffset;

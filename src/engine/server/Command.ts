@@ -10,11 +10,10 @@ export interface Command {
   readonly bytes: number;
   /** Hash slot of the command's only key, if the sender knew it. */
   readonly slot?: number;
-  /**
-   * A stable numeric ID of the command's only key, which speeds up lookups. For example, the
-   * simulated workload's key `key:<n>` has the ID n.
-   */
+  /** The n of the command's only key, `key:<n>`, which speeds up lookups (`workloadKeys.ts`). */
   readonly keyNumber?: number | undefined;
+  /** For a SET of the workload, the sequence number that its value encodes (`workloadValues.ts`). */
+  readonly write?: number;
   /**
    * The sending server's position in the simulation's log of client writes when it propagated this
    * command. It is used to determine which writes a replica or file holds, and so which were lost;

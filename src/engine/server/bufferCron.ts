@@ -30,6 +30,7 @@ export function idleSeconds(server: ServerState, client: Client): number {
 /** Cron task that resizes the buffers of a fraction of the clients. */
 export function resizeBuffers(world: World, server: ServerState): void {
   const { unsettled } = server.buffers;
+  if (unsettled.size === 0) return;
   const looks = Math.max(
     CLIENTS_PER_TICK_MIN,
     Math.floor((server.clients.size * server.tickMs) / 1000),

@@ -165,6 +165,13 @@ export function runIfPlain(
   command: Command,
 ): boolean {
   if (server.canSkipGates !== true || !isOrdinary(client)) return false;
+  return (
+    kit.runWorkloadCommand(world, server, client, command) ||
+    runPlain(world, server, client, command)
+  );
+}
+
+function runPlain(world: World, server: ServerState, client: Client, command: Command): boolean {
   const { argv } = command;
   const spec = findCommand(argv, tablesOf(server));
   if ('error' in spec || spec.isPlain !== true || !arityFits(spec, argv.length)) return false;
@@ -183,7 +190,7 @@ function executePlain(call: Call, spec: CommandSpec, startCpuUs: number): void {
   updateClock(world, server);
   beginUnit(call.argv);
   const before = server.dirty;
-  countCommand(call);
+  countCommand(world, server, client);
   const reply = spec.run(call) as Reply;
   const hasFailed = typeof reply === 'object' && isError(reply);
   if (hasFailed) noteError(call, reply);
@@ -262,7 +269,7 @@ export function callCommand(
   noteChanger(server, call.client);
   const reply = spec.run(call);
   // Count the command only after it has run, so that INFO does not include itself.
-  countCommand(call);
+  countCommand(call.world, server, call.client);
   const hasFailed = typeof reply === 'object' && isError(reply);
   if (hasFailed) noteError(call, reply);
   // A save resets the `dirty` counter, so only an increase counts as a change.
@@ -292,7 +299,7 @@ function noteError(call: Call, reply: ErrorReply): void {
   noteRejected(call, reply.error);
 }
 
-function countCommand({ world, server, client }: Call): void {
+export function countCommand(world: World, server: ServerState, client: Client): void {
   const { stats } = server;
   client.commandsTotal++;
   stats.commandsProcessed++;

@@ -29,6 +29,9 @@ import {
   type LastSteps,
   type StepRow,
 } from './stepRow.ts';
+import type { World } from '../kernel/World.ts';
+import type { Client } from './Client.ts';
+import type { Command } from './Command.ts';
 
 /** A command and, if it is a container command, its subcommands. */
 export interface Lookup {
@@ -120,6 +123,13 @@ export interface ServerKit {
   onSocket: ServerExtension['onSocket'][];
   onSocketlessHeartbeat: ServerExtension['onSocketlessHeartbeat'];
   dataListener: DataListener;
+  /** The fast path in `workloadCommand.ts`. It returns false if it has not executed the command. */
+  runWorkloadCommand: (
+    world: World,
+    server: ServerState,
+    client: Client,
+    command: Command,
+  ) => boolean;
 }
 
 /**
@@ -159,6 +169,7 @@ function emptyKit(): ServerKit {
     onSocket: [],
     onSocketlessHeartbeat: undefined,
     dataListener: NO_DATA_LISTENER,
+    runWorkloadCommand: () => false,
   };
 }
 

@@ -158,7 +158,7 @@ export function appendWith(append: Appender): void {
   file.append = append;
 }
 
-function feed(world: World, server: ServerState, db: number, command: Command): void {
+export function feed(world: World, server: ServerState, db: number, command: Command): void {
   feedAsIs(world, server, db, withStamp(command, server.provenance.position));
 }
 
@@ -238,14 +238,14 @@ export function recordEffects(call: Call, changed: boolean): void {
   unit.rewritten = null;
   unit.isForced = false;
   unit.isPrevented = false;
-  if (call.client.kind === 'master') takeStamp(call);
+  if (call.client.kind === 'master') takeStamp(call.server, call.command);
   if (isPrevented || (!changed && !isForced)) return;
   if (call.client.kind === 'master' && !call.server.keepsAof) return;
   if (rewritten === null) unit.isAsSent = true;
   else for (const argv of rewritten) alsoPropagate(call.client.db, argv);
 }
 
-function takeStamp({ server, command: { stamp = 0 } }: Call): void {
+export function takeStamp(server: ServerState, { stamp = 0 }: Command): void {
   if (stamp !== 0) server.provenance.position = stamp;
 }
 

@@ -6,39 +6,43 @@
  * wins. A slot that no running node claims is still shown with its last owner, even though that
  * node is dead.
  */
-import { SLOT_COUNT } from '../../base/slotCount.ts';
 import type { World } from '../kernel/World.ts';
 import { NONE, processOf } from '../cluster/BusTable.ts';
-import { EMPTY_SET } from '../cluster/slotSets.ts';
-import { clusterAt, isAlive, nodeCountOf, ownCell } from './identity.ts';
-
-const NO_OWNER = -1;
+import { rangesOfSet } from '../cluster/slotSets.ts';
+import { isAlive, nodeCountOf, ownCell } from './identity.ts';
+import { ownedRanges, type OwnedRange } from '../cluster/ownedRanges.ts';
+import { NO_OWNER, SlotMap } from './SlotMap.ts';
 
 /**
- * Fills `owners` with the process that owns each slot.
+ * The process that owns each slot.
  *
  * @param seenBy the node whose slot table is used, or -1 for the global view
  */
-export function fillSlotOwners(world: World, seenBy: number, owners: Int16Array): void {
-  owners.fill(NO_OWNER);
-  if (seenBy < 0) return fillGlobalView(world, owners);
-  const cluster = clusterAt(world, seenBy);
-  if (cluster === null) return;
-  for (let slot = 0; slot < SLOT_COUNT; slot++) {
-    const column = cluster.owner[slot] as number;
-    if (column !== NONE) owners[slot] = processOf(world, column);
-  }
+export function slotOwners(world: World, seenBy: number): SlotMap {
+  if (seenBy < 0)
+    return strongestClaims(world, slotClaims(world), ({ node }) => isAlive(world, node));
+  const server = world.servers[seenBy];
+  const ranges = server?.cluster ? ownedRanges(world, server) : [];
+  return new SlotMap(
+    ranges.map(({ first, last, owner }) => ({
+      first,
+      last,
+      owner: owner === NONE ? NO_OWNER : processOf(world, owner),
+    })),
+  );
+}
+
+/** Writes `slotOwners` into a table with one entry for each slot. */
+export function fillSlotOwners(world: World, seenBy: number, table: Int16Array): void {
+  for (const { first, last, owner } of slotOwners(world, seenBy).ranges)
+    table.fill(owner, first, last + 1);
 }
 
 /** The number of slots that each process owns in the global view. */
 export function globalSlotCounts(world: World): Int32Array {
-  const owners = new Int16Array(SLOT_COUNT).fill(NO_OWNER);
-  fillGlobalView(world, owners);
   const counts = new Int32Array(nodeCountOf(world));
-  for (let slot = 0; slot < SLOT_COUNT; slot++) {
-    const owner = owners[slot] as number;
-    if (owner >= 0) counts[owner] = (counts[owner] as number) + 1;
-  }
+  for (const { first, last, owner } of slotOwners(world, NONE).ranges)
+    if (owner !== NO_OWNER) counts[owner] = (counts[owner] as number) + last - first + 1;
   return counts;
 }
 
@@ -66,52 +70,28 @@ export function slotClaims(world: World): readonly SlotClaim[] {
  * Assigns each claimed slot to one node. A claim for which `isPreferred` is true wins over any
  * other claim. Otherwise the claim with the greatest configEpoch wins.
  */
-export function fillStrongestClaims(
+export function strongestClaims(
   world: World,
   claims: readonly SlotClaim[],
   isPreferred: (claim: SlotClaim) => boolean,
-  owners: Int16Array,
-): void {
-  const ranked = claims.map((one) => ({ ...one, rank: Number(isPreferred(one)) }));
+): SlotMap {
+  const ranked = claims.map((claim) => ({ claim, rank: Number(isPreferred(claim)) }));
   // Sort in ascending order of precedence, so that the winning claim is written last.
-  ranked.sort((a, b) => a.rank - b.rank || a.epoch - b.epoch || b.node - a.node);
-  for (const { node, cell } of ranked) claim(world, node, cell, owners);
+  ranked.sort(
+    (a, b) => a.rank - b.rank || a.claim.epoch - b.claim.epoch || b.claim.node - a.claim.node,
+  );
+  const owners: OwnedRange[] = [];
+  for (const { claim } of ranked) applyClaim(world, claim, owners);
+  return new SlotMap(owners);
 }
 
-function fillGlobalView(world: World, owners: Int16Array): void {
-  fillStrongestClaims(world, slotClaims(world), ({ node }) => isAlive(world, node), owners);
-}
-
-function claim(world: World, node: number, cell: number, owners: Int16Array): void {
+function applyClaim(world: World, { node, cell }: SlotClaim, owners: OwnedRange[]): void {
   const { bus } = world;
   const set = bus.slotSet[cell] as number;
   if (set === NONE) return claimByTable(world, node, owners);
-  if (set === EMPTY_SET) return;
-  const ranges = rangesOf(bus.sets.bitmaps[set] as Uint8Array);
-  for (let at = 0; at < ranges.length; at += 2) owners.fill(node, ranges[at], ranges[at + 1]);
-}
-
-/**
- * Caches the slot ranges of each slot bitmap, because scanning the bitmaps of hundreds of masters
- * would read a megabyte. The cache cannot become stale, because these shared (interned) bitmaps
- * never change.
- */
-const knownRanges = new WeakMap<Uint8Array, readonly number[]>();
-
-/** The slot ranges of a bitmap, as pairs of the first slot and the slot after the last. */
-function rangesOf(bitmap: Uint8Array): readonly number[] {
-  const known = knownRanges.get(bitmap);
-  if (known !== undefined) return known;
-  const ranges: number[] = [];
-  for (let slot = 0; slot < SLOT_COUNT; slot++) {
-    const byte = bitmap[slot >> 3] as number;
-    const isInside = ranges.length & 1;
-    if (byte === isInside * 255) slot |= 7;
-    else if (((byte >> (slot & 7)) & 1) !== isInside) ranges.push(slot);
-  }
-  if (ranges.length % 2 === 1) ranges.push(SLOT_COUNT);
-  knownRanges.set(bitmap, ranges);
-  return ranges;
+  const ranges = rangesOfSet(bus.sets, set);
+  for (let at = 0; at < ranges.length; at += 2)
+    owners.push({ first: ranges[at] as number, last: (ranges[at + 1] as number) - 1, owner: node });
 }
 
 /**
@@ -119,9 +99,9 @@ function rangesOf(bitmap: Uint8Array): readonly number[] {
  * node has no up-to-date shared (interned) bitmap of its slots. Creating that bitmap would modify
  * the simulation, which a read-only query must not do.
  */
-function claimByTable(world: World, node: number, owners: Int16Array): void {
-  const cluster = clusterAt(world, node);
-  if (cluster === null) return;
-  for (let slot = 0; slot < SLOT_COUNT; slot++)
-    if (cluster.owner[slot] === cluster.myself) owners[slot] = node;
+function claimByTable(world: World, node: number, owners: OwnedRange[]): void {
+  const server = world.servers[node];
+  if (!server?.cluster) return;
+  for (const { first, last, owner } of ownedRanges(world, server))
+    if (owner === server.cluster.myself) owners.push({ first, last, owner: node });
 }

@@ -4,7 +4,7 @@
  * 2000` and three runs each.
  */
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { keySlotOf } from '../../../src/engine/clients/keys.ts';
+import { keySlotOf } from '../../../src/engine/keyspace/workloadKeys.ts';
 import { summarizeClients } from '../../../src/engine/clients/metrics.ts';
 import { setWorkload } from '../../../src/engine/clients/Workload.ts';
 import { observeWrites, writeObserver } from '../../../src/engine/clients/writeObserver.ts';

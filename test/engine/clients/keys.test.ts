@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { copyState } from '../../../src/base/stateCopy.ts';
+import { getCommand, setCommand } from '../../../src/engine/clients/keys.ts';
 import {
-  getCommand,
-  setCommand,
   valueOf,
+  valueToRead,
   writeIn,
   writeOf,
-} from '../../../src/engine/clients/keys.ts';
+} from '../../../src/engine/keyspace/workloadValues.ts';
 import { keySlot } from '../../../src/engine/keyspace/keySlot.ts';
 import { commandBytes } from '../../../src/engine/server/Command.ts';
 
@@ -25,7 +25,7 @@ test('a short value keeps the end of the number', () => {
 });
 
 test('a stored value identifies its write, whether or not it was the last one generated for its key', () => {
-  const texts = [1, 2, 36 ** 6 + 3].map((write) => setCommand(7, write, 64).argv[2] as string);
+  const texts = [1, 2, 36 ** 6 + 3].map((write) => valueToRead(7, write, 64));
   expect(texts.map((text) => writeIn(7, text))).toEqual([1, 2, 3]);
   expect(texts.map((text) => writeIn(8, text))).toEqual([1, 2, 3]);
   expect(writeIn(7, 'not ours')).toBe(-1);

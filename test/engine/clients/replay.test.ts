@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { keySlotOf } from '../../../src/engine/clients/keys.ts';
+import { keySlotOf } from '../../../src/engine/keyspace/workloadKeys.ts';
 import { WAITING } from '../../../src/engine/clients/readyCheck.ts';
 import { setWorkload } from '../../../src/engine/clients/Workload.ts';
 import type { ReplayCommand } from '../../../src/protocol/RunSetup.ts';

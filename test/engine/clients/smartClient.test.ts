@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { cleanWorkload, splitSlots } from '../../support/engine/workloads.ts';
 import { tinyWorld } from '../../support/engine/TinyWorld.ts';
-import { keySlotOf } from '../../../src/engine/clients/keys.ts';
+import { keySlotOf } from '../../../src/engine/keyspace/workloadKeys.ts';
 import { summarizeClients } from '../../../src/engine/clients/metrics.ts';
 import { setWorkload } from '../../../src/engine/clients/Workload.ts';
 import { killServer, pauseServer } from '../../../src/engine/server/process.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { valueOf } from '../../../src/engine/clients/keys.ts';
+import { valueOf } from '../../../src/engine/keyspace/workloadValues.ts';
 import {
   copyWorld,
   hashWorld,
@@ -62,6 +62,7 @@ test('a packed record comes back with everything in it', () => {
     new KeyRecord({}, 'zzzzzz', -1, 0, 5, 12, false),
   ];
 
-  expect(packRecords(records).unpack()).toEqual(records);
-  expect(packRecords(records.slice(0, 2)).unpack()).toEqual(records.slice(0, 2));
+  const contentOf = (list: typeof records) => list.map((record) => record?.entries());
+  for (const list of [records, records.slice(0, 2)])
+    expect(contentOf(packRecords(list).unpack())).toEqual(contentOf(list));
 });

@@ -66,9 +66,9 @@ test('a key created after FLUSHALL inherits neither the TTL nor the position of 
     for (const key of keys) server.command('SET', key, 'v', 'EX', '1');
     expect(keysInSlot(server.server, slot, 10)).toEqual(keys.toReversed());
     const [db] = server.server.keyspace.databases;
-    expect(keys.map((key, at) => db?.getNumbered(key, at)?.value)).toEqual(keys.map(() => 'v'));
+    expect(keys.map((key) => db?.get(key)?.value)).toEqual(keys.map(() => 'v'));
     server.command('FLUSHALL');
-    expect(db?.getNumbered('{a}1', 0)).toBeUndefined();
+    expect(db?.get('{a}1')).toBeUndefined();
   }
   server.command('SET', '{a}1', 'v');
   server.advance(3_000);

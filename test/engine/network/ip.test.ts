@@ -10,3 +10,9 @@ test.each(['127.0.0.01', '127.0.0.256', '127.1', 'localhost', '1::2::3', '::10.0
   '%j is not an address',
   (text) => expect(isIp(text)).toBe(false),
 );
+
+test('an IPv4 address has exactly four parts from 0 to 255', () => {
+  for (let part = 0; part < 300; part++) expect(isIp(`${part}.1.1.${part}`)).toBe(part < 256);
+  for (const text of ['1.1.1.1.', '1.1.1.', '1.1.1.1.1', '1111', '1.1.1.1\n'])
+    expect(isIp(text)).toBe(false);
+});

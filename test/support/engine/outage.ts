@@ -6,7 +6,7 @@ import {
   runEvents,
   summarize,
 } from '../../../src/engine/index.ts';
-import { keySlotOf } from '../../../src/engine/clients/keys.ts';
+import { keySlotOf } from '../../../src/engine/keyspace/workloadKeys.ts';
 import { observeWrites, writeObserver } from '../../../src/engine/clients/writeObserver.ts';
 import type { CountedSetup } from '../../../src/protocol/CountedSetup.ts';
 import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';

@@ -34,6 +34,8 @@ export const FAST_PATHS = [
    * simple commands.
    */
   'skippedGates',
+  /** The fast path for the workload's GET and SET, in `workloadCommand.ts`. */
+  'workloadCommand',
   /**
    * Periodic server tasks that are skipped while `isIdle`, and cron ticks that have no other work.
    */
@@ -62,6 +64,7 @@ export type ReplyListener = (world: World, payload: unknown) => void;
 export function switchOff(off: ReadonlySet<FastPath>, onReplies: ReplyListener): void {
   allPathsOn();
   if (off.has('skippedGates')) kit.skipTests = [() => false];
+  if (off.has('workloadCommand')) kit.runWorkloadCommand = () => false;
   if (off.has('idleSteps'))
     for (const phase of [kit.beforeSleep, kit.cron]) phase.idleTests = [() => false];
   const blockers = FAST_PATHS.flatMap((path) => (off.has(path) ? (BLOCKERS[path] ?? []) : []));

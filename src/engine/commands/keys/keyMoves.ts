@@ -43,7 +43,7 @@ function addKey(
   db: Database,
   key: string,
   value: Value,
-  from: Entry,
+  from: Pick<Entry, 'expireMs' | 'isRaw'>,
   lru: number,
 ): void {
   db.put(key, undefined, value, from.expireMs, lru, from.isRaw);

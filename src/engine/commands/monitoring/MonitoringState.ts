@@ -34,7 +34,7 @@ export interface MonitoringSlice {
   /**
    * A ring buffer with the first key of each recent command. `recentAt` is the next index to write.
    */
-  recentKeys: string[];
+  recentKeys: (string | number)[];
   recentAt: number;
 }
 

@@ -21,7 +21,7 @@ function onCall(call: Call, spec: CommandSpec, durationUs: number): void {
 }
 
 function onPlainCommand(call: Call, spec: CommandSpec, durationUs: number): void {
-  noteKey(call.server.monitoring, call.argv[1] as string);
+  noteKey(call.server.monitoring, call.command.keyNumber ?? (call.argv[1] as string));
   onSlow(call, spec, durationUs);
 }
 

@@ -13,15 +13,17 @@ const COMMANDS_KEPT = 500;
 /** Longer keys are truncated, because a key can be up to 512 MB. */
 const KEY_BYTES_MAX = 1024;
 
-export function noteKey(monitoring: MonitoringSlice, key: string): void {
+/** @param key the key, or the number of a workload key */
+export function noteKey(monitoring: MonitoringSlice, key: string | number): void {
   const { recentKeys, recentAt } = monitoring;
-  recentKeys[recentAt] = key.length <= KEY_BYTES_MAX ? key : ownCopy(key, 0, KEY_BYTES_MAX);
+  const isLong = typeof key === 'string' && key.length > KEY_BYTES_MAX;
+  recentKeys[recentAt] = isLong ? ownCopy(key, 0, KEY_BYTES_MAX) : key;
   monitoring.recentAt = recentAt === COMMANDS_KEPT - 1 ? 0 : recentAt + 1;
 }
 
 /** Records a command's first key. For scripts, the commands that they call are recorded instead. */
-export function noteFirstKey({ server, argv }: Call, spec: CommandSpec): void {
+export function noteFirstKey({ server, command, argv }: Call, spec: CommandSpec): void {
   if (spec.flags.includes('no_mandatory_keys')) return;
-  const key = argv[keyPositions(spec, argv)[0] ?? -1];
+  const key = command.keyNumber ?? argv[keyPositions(spec, argv)[0] ?? argv.length];
   if (key !== undefined) noteKey(server.monitoring, key);
 }

@@ -23,12 +23,14 @@ import { selected } from '../../database/keyspaceSlice.ts';
 import { signalModifiedKey, lookupKeyRead, lookupKeyWrite, setKey } from '../../database/lookup.ts';
 import { notifyKeyspaceEvent, NotifyClass } from '../../database/notify.ts';
 import { storedValue } from '../../keyspace/storedValue.ts';
+import type { KeyRecord } from '../../keyspace/KeyRecord.ts';
 
 /** Source: redis 7.0.15, t_string.c, getGenericCommand. */
 function get(call: Call): Reply {
   const entry = lookupKeyRead(call, call.argv[1] as string);
   if (entry === undefined) return null;
-  const { value } = entry;
+  const { keyNumber } = call.command;
+  const value = keyNumber === undefined ? entry.value : (entry as KeyRecord).readBy(keyNumber);
   if (typeof value === 'string') return value;
   if (!isString(value)) return Errors.wrongType;
   return lengthOf(value) > TEXT_BYTES_MAX ? TOO_LONG : textOf(value);

@@ -1,0 +1,41 @@
+/** The conditions under which an arriving segment can take a fast path. */
+import type { World } from '../kernel/World.ts';
+import { hasFaultBetween } from './faults.ts';
+import { NONE, SOCKET_FIELDS, SocketBit, SocketField } from './Network.ts';
+import { peerHost } from './sockets.ts';
+
+/** Whether this sender has no pending retransmission, and no network fault affects its connection. */
+export function isUnobstructed(world: World, socket: number): boolean {
+  const { faults, stalls } = world.net;
+  if (stalls.size > 0 && stalls.has(socket)) return false;
+  if (faults.length === 0) return true;
+  const from = peerHost(world, socket ^ 1);
+  return (
+    world.hosts[from]?.isUp === true && !hasFaultBetween(world.net, from, peerHost(world, socket))
+  );
+}
+
+/** Socket bits that indicate pending events other than the data that is arriving now. */
+const EVENTFUL =
+  SocketBit.listed |
+  SocketBit.connected |
+  SocketBit.connectFailed |
+  SocketBit.eof |
+  SocketBit.reset |
+  SocketBit.acceptPending |
+  SocketBit.writable;
+
+/**
+ * Whether the socket has no queued data or pending events and no fault affects its connection, so
+ * that arriving data can be read immediately.
+ */
+export function isClear(world: World, socket: number): boolean {
+  const { net } = world;
+  const row = socket * SOCKET_FIELDS;
+  const bits = net.words[row + SocketField.bits] as number;
+  return (
+    (bits & (SocketBit.open | EVENTFUL)) === SocketBit.open &&
+    net.words[row + SocketField.recvHead] === NONE &&
+    isUnobstructed(world, socket ^ 1)
+  );
+}
