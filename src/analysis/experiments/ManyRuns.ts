@@ -60,6 +60,8 @@ export class ManyRuns {
   readonly choices: readonly ReadChoice[];
   /** Number of finished runs. */
   done = 0;
+  /** Number of consecutive seeds, from the first, whose runs have all finished. */
+  completeSeeds = 0;
   /**
    * The rejected fault lines and workload problems, indexed by choice (configuration) and then by
    * case (fault scenario).
@@ -105,11 +107,23 @@ export class ManyRuns {
     if (results[place] !== undefined) return false;
     results[place] = runs;
     this.done += runs.length;
+    while (this.results.every((seeds) => seeds[this.completeSeeds])) this.completeSeeds++;
     for (const [inCase, run] of runs.entries()) {
       const lines = this.choices[choice]?.cases[inCase] ?? [];
       this.omissions[choice]?.[inCase]?.add(seed, run, () => linesOfInputs(lines, seed));
     }
     return true;
+  }
+
+  /** Returns a copy with another number of seeds, which keeps the finished runs of those seeds. */
+  withSeeds(seeds: number): ManyRuns {
+    const copy = new ManyRuns({ ...this.question, seeds }, this.choices);
+    for (const batch of this.batches()) if (batch.seed < this.seedAt(seeds)) copy.add(batch);
+    return copy;
+  }
+
+  runsLeft(share: Share): number {
+    return [...this.missing(share)].length * this.question.cases.length;
   }
 
   /** All finished runs. */

@@ -68,16 +68,22 @@ export function checkRequirements(many: ManyRuns): Verdict {
   return { judged: results, holding, invalid, problems };
 }
 
+/** Returns how many of `runs` may violate a requirement that is still met. */
+export function allowedViolations({ percent }: Requirement, runs: number): number {
+  return runs - Math.ceil((percent * runs) / 100);
+}
+
 function evaluate(
   requirement: Requirement & Pick<RequirementResult, 'case'>,
   runs: readonly RunMetrics[],
 ): RequirementResult {
-  const { figure, atMost, percent } = requirement;
+  const { figure, atMost } = requirement;
   const valueOf = METRICS[figure].of;
   const bounded = runs.filter((run) => valueOf(run) <= atMost);
   const atRiskRuns = figure === 'lost' ? bounded.filter(({ atRisk }) => atRisk > 0).length : 0;
   const within = bounded.length - atRiskRuns;
-  const holds = runs.length > 0 && within * 100 >= percent * runs.length;
+  const holds =
+    runs.length > 0 && runs.length - within <= allowedViolations(requirement, runs.length);
   return { ...requirement, spread: distributionOf(runs.map(valueOf)), within, atRiskRuns, holds };
 }
 
