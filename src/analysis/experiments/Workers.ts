@@ -5,29 +5,36 @@ import type { Answer, RequestError } from '../../protocol/messages.ts';
  * A pool that executes simulation runs, using Web Workers in the browser or worker threads in Node.
  */
 export interface Workers {
-  /** Number of workers. Each executes one batch of runs (`RunPlan`) at a time. */
+  /** How many batches of runs (`RunPlan`) may execute at once. This can change at any time. */
   readonly count: number;
   readonly measure: (plan: RunPlan) => Promise<Answer<readonly RunMetrics[]>>;
 }
 
+/** The error for runs that are no longer wanted. */
+export const STOPPED = { code: 'stopped', text: 'The runs were stopped.' } as const;
+
 /**
- * Runs the jobs in order, one per worker at a time. No new job starts after one has failed.
+ * Runs the jobs in order, one per worker at a time. The number of workers is read again whenever a
+ * job ends. No new job starts after one has failed.
  *
  * @param work resolves to null, or to the job's error
  */
 export async function runJobs<Job>(
-  { count }: Workers,
+  workers: Workers,
   jobs: Iterable<Job>,
   work: (job: Job) => Promise<RequestError | null>,
 ): Promise<RequestError | null> {
-  const left = jobs[Symbol.iterator]();
   const failures: RequestError[] = [];
-  const workOn = async (): Promise<void> => {
-    for (let next = left.next(); !next.done && failures.length === 0; next = left.next()) {
-      const failure = await work(next.value);
+  const running = new Set<Promise<void>>();
+  for (const job of jobs) {
+    while (running.size >= workers.count) await Promise.race(running);
+    if (failures.length > 0) break;
+    const ended = work(job).then((failure) => {
+      running.delete(ended);
       if (failure !== null) failures.push(failure);
-    }
-  };
-  await Promise.all(Array.from({ length: count }, workOn));
+    });
+    running.add(ended);
+  }
+  await Promise.all(running);
   return failures[0] ?? null;
 }

@@ -1,27 +1,39 @@
 /**
  * A pool of background simulation workers for batches of runs. It has one worker per CPU core,
- * except for one core that is left for the open run. Workers start on demand. The creator of a pool
- * must close it.
+ * except for the cores that are reserved for the open run. Workers start on demand. The creator of a
+ * pool must close it.
  */
 import type { Answer, RequestName, Requests } from '../../protocol/messages.ts';
-import type { Workers } from '../../analysis/experiments/Workers.ts';
+import { STOPPED, type Workers } from '../../analysis/experiments/Workers.ts';
 import { newBackgroundLink } from '../link/backgroundHost.ts';
 import type { WorkerLink } from '../link/WorkerLink.ts';
 
 /** Maximum number of workers. Each has its own engine, which uses tens of MB. */
 const WORKERS_MAX = 16;
-/** The error that a closed pool returns. */
-export const STOPPED = { code: 'stopped', text: 'The runs were stopped.' } as const;
 const NO_WORKER = {
   code: 'noWorker',
   text: 'This page cannot start a background worker.',
 } as const;
 
 export class WorkerPool implements Workers {
-  readonly count = Math.max(1, Math.min(WORKERS_MAX, (navigator.hardwareConcurrency || 2) - 1));
+  readonly #cores = navigator.hardwareConcurrency || 2;
+  readonly #reservedCores: () => number;
   /** The number of pending requests for each worker. */
   readonly #hosts = new Map<WorkerLink, number>();
   #isClosed = false;
+
+  constructor(reservedCores = (): number => 1) {
+    this.#reservedCores = reservedCores;
+  }
+
+  get count(): number {
+    return Math.max(1, Math.min(WORKERS_MAX, this.#cores - this.#reservedCores()));
+  }
+
+  /** Starts a worker for every core now, including the cores that are currently reserved. */
+  startAll(): void {
+    for (let n = this.#hosts.size; n < Math.min(WORKERS_MAX, this.#cores); n++) this.#start();
+  }
 
   readonly measure: Workers['measure'] = (plan) => this.ask('run.measure', plan);
 
@@ -48,11 +60,15 @@ export class WorkerPool implements Workers {
   #handlePosition(): WorkerLink | null {
     const [host = null, open] = [...this.#hosts].toSorted((a, b) => a[1] - b[1])[0] ?? [];
     if (open === 0 || this.#hosts.size >= this.count) return host;
+    return this.#start() ?? host;
+  }
+
+  #start(): WorkerLink | null {
     const started: WorkerLink | null = newBackgroundLink(
       () => started && this.#hosts.delete(started),
     );
     if (started !== null) this.#hosts.set(started, 0);
-    return started ?? host;
+    return started;
   }
 
   #count(host: WorkerLink, by: number): void {

@@ -13,7 +13,8 @@ import { builtInQuestion, type Topic } from '../../analysis/experiments/builtInQ
 import { openRun } from '../actions.ts';
 import { openDialog } from '../layout.ts';
 import { inputsOfBranch, runStore } from '../run.ts';
-import { STOPPED, WorkerPool } from './WorkerPool.ts';
+import { acquirePool, releasePool } from './experimentPool.ts';
+import type { WorkerPool } from './WorkerPool.ts';
 
 type OwnSeeds = Partial<Pick<Question, 'seeds' | 'firstSeed'>>;
 
@@ -80,6 +81,7 @@ export const manyRunsStore = createStore<ManyRunsState>()(() => ({
   openedInputs: 0,
 }));
 
+/** The pool of the experiment that is running. */
 let pool: WorkerPool | null = null;
 
 export function useManyRuns<T>(select: (state: ManyRunsState) => T): T {
@@ -111,11 +113,12 @@ export function chooseTopic(topic: Topic): void {
   manyRunsStore.setState({ question, topic, fullSeeds, isUntouched: true, error: null });
 }
 
-/** Runs the form's built-in experiment again, with as many seeds as it uses on the command line. */
+/** Extends the finished built-in experiment to as many seeds as it uses on the command line. */
 export function playFullSeeds(): void {
-  const { question, fullSeeds } = manyRunsStore.getState();
-  if (question === null) return;
-  manyRunsStore.setState({ question: { ...question, seeds: fullSeeds } });
+  const { experiment, fullSeeds } = manyRunsStore.getState();
+  if (experiment === null) return;
+  const many = experiment.many.withSeeds(fullSeeds);
+  manyRunsStore.setState({ question: many.question, experiment: { ...experiment, many } });
   void playQuestion();
 }
 
@@ -147,11 +150,14 @@ export async function playQuestion(): Promise<void> {
   const isResumed = previous?.many.question === question;
   const read = isResumed ? ({ ok: true, value: previous } as const) : planExperiment(question);
   if (!read.ok) return manyRunsStore.setState({ error: read.error });
-  const own = (pool = new WorkerPool());
+  const own = (pool = acquirePool());
   const beganMs = performance.now() - (isResumed ? elapsedMs : 0);
+  const { many } = read.value;
   let drawnMs = 0;
+  let drawnSeeds = 0;
   const publish = (more: Partial<ManyRunsState>): void => {
     drawnMs = performance.now();
+    drawnSeeds = many.completeSeeds;
     manyRunsStore.setState(({ version }) => ({
       version: version + 1,
       elapsedMs: drawnMs - beganMs,
@@ -160,17 +166,19 @@ export async function playQuestion(): Promise<void> {
   };
   publish({ experiment: read.value, isPlaying: true, error: null });
   const failure = await playExperiment(read.value, own, () => {
-    if (performance.now() - drawnMs >= REDRAW_MS) publish({});
+    const isFirstAnswer = drawnSeeds === 0 && many.completeSeeds > 0;
+    if (isFirstAnswer || performance.now() - drawnMs >= REDRAW_MS) publish({});
   });
   if (pool !== own) return;
-  stopPlaying();
-  publish({ error: failure === STOPPED ? null : failure });
+  releasePool(failure === null ? 'finished' : 'aborted');
+  pool = null;
+  publish({ isPlaying: false, error: failure });
 }
 
 /** Stops the experiment and keeps the results so far. */
 export function stopPlaying(): void {
   if (pool === null) return;
-  pool.close();
+  releasePool('aborted');
   pool = null;
   manyRunsStore.setState(({ version }) => ({ version: version + 1, isPlaying: false }));
 }

@@ -7,8 +7,8 @@ import {
   timeoutQuestion,
   type TimeoutCosts,
 } from '../../analysis/experiments/timeoutQuestion.ts';
-import type { Workers } from '../../analysis/experiments/Workers.ts';
-import { STOPPED, WorkerPool } from '../../store/runs/WorkerPool.ts';
+import { STOPPED, type Workers } from '../../analysis/experiments/Workers.ts';
+import { WorkerPool } from '../../store/runs/WorkerPool.ts';
 
 /**
  * Runs the simulations for one node timeout value in the background. Choosing another value stops

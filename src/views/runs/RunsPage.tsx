@@ -10,6 +10,7 @@ import { requestOrNotify } from '../../store/actions.ts';
 import { useRun } from '../../store/run.ts';
 import { openDialog, useLayout } from '../../store/layout.ts';
 import { notify } from '../../store/notices.ts';
+import { keepPoolWarm } from '../../store/runs/experimentPool.ts';
 import { prepareQuestion, useManyRuns } from '../../store/runs/manyRuns.ts';
 import { Button } from '../../ui/Button.tsx';
 import { WholePage } from '../../ui/WholePage.tsx';
@@ -35,6 +36,7 @@ function OpenPage({ question }: { readonly question: Question }) {
   const experiment = useManyRuns((state) => state.experiment);
   const answer = useRef<HTMLDivElement>(null);
   usePausedRun();
+  useEffect(() => keepPoolWarm(), []);
   const bar = (
     <>
       <span className={styles.deployment}>{describeDeployment(t, question)}</span>

@@ -1,0 +1,46 @@
+/**
+ * The workers of "Many runs". They exist while the view is open or an experiment is running, so
+ * that the next question finds the engine loaded and compiled.
+ */
+import { runStore } from '../run.ts';
+import { WorkerPool } from './WorkerPool.ts';
+
+let pool: WorkerPool | null = null;
+let isKeptWarm = false;
+let isInUse = false;
+
+/** Starts the workers ahead of the first question. Returns a function that stops keeping them. */
+export function keepPoolWarm(): () => void {
+  isKeptWarm = true;
+  startedPool();
+  return () => {
+    isKeptWarm = false;
+    if (!isInUse) closePool();
+  };
+}
+
+export function acquirePool(): WorkerPool {
+  isInUse = true;
+  return startedPool();
+}
+
+/**
+ * Ends an experiment's use of the pool. The workers of an aborted experiment are replaced, because
+ * a run can take minutes and only terminating its worker interrupts it.
+ */
+export function releasePool(outcome: 'finished' | 'aborted'): void {
+  isInUse = false;
+  if (outcome === 'aborted' || !isKeptWarm) closePool();
+  if (isKeptWarm) startedPool();
+}
+
+function startedPool(): WorkerPool {
+  pool ??= new WorkerPool(() => (runStore.getState().transport.playing ? 1 : 0));
+  pool.startAll();
+  return pool;
+}
+
+function closePool(): void {
+  pool?.close();
+  pool = null;
+}
