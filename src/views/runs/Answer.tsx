@@ -12,6 +12,7 @@ import { MoreSeeds } from './MoreSeeds.tsx';
 import { describeAnswer, describeWarnings } from './describeAnswer.ts';
 import { describeBasis, describeUnwritten } from './describeBasis.ts';
 import { captionOf } from './describeQuestion.ts';
+import { Uncertainty } from './Uncertainty.tsx';
 import { WorstList } from './WorstList.tsx';
 
 /**
@@ -52,6 +53,7 @@ export function Answer({ experiment }: { readonly experiment: Experiment }) {
       {verdict === undefined && !isPlaying && runs > 0 && (
         <p className={styles.sentence}>{t('runs.stoppedEarly')}</p>
       )}
+      <Uncertainty many={many} />
       <MoreSeeds experiment={experiment} />
       <p className={styles.basis} data-testid="basis">
         {describeBasis(t, many.question).join(' ')}

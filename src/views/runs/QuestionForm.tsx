@@ -22,6 +22,7 @@ import { ChoiceFields } from './ChoiceFields.tsx';
 import { RequirementFields } from './RequirementFields.tsx';
 import { NumberInput, Part, type FieldsProps } from './fields.tsx';
 import styles from './Runs.module.css';
+import { describeProgress } from './describeProgress.ts';
 import { describeError } from './describeRun.ts';
 import { SiteFields } from './SiteFields.tsx';
 
@@ -140,7 +141,7 @@ function SeedFields({ question }: FieldsProps) {
 
 function RunButton({ question }: FieldsProps) {
   const t = useT();
-  const { experiment, isPlaying, error } = useManyRuns((state) => state);
+  const { experiment, isPlaying, elapsedMs, error } = useManyRuns((state) => state);
   const refusal = useMemo(() => refusalOf(question), [question]);
   const runs = runCount(question);
   const isAsked = experiment?.many.question === question;
@@ -180,6 +181,9 @@ function RunButton({ question }: FieldsProps) {
           max={all || 1}
           {...(done < all && { value: done })}
         />
+      )}
+      {experiment !== null && done < all && (
+        <p className={styles.quiet}>{describeProgress(t, experiment.many, all, elapsedMs)}</p>
       )}
     </div>
   );

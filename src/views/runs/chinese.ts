@@ -94,8 +94,25 @@ export const chinese: Translated<typeof english> = {
   progress: '已完成的模拟次数',
   nothingHappens: '请添加故障情形，或启用最坏情况搜索。',
   changed: '问题已修改；这是上一个问题的答案。',
-  soFar: '已完成 {{done}} 次模拟，共 {{runs}} 次：',
+  soFar: '初步结果（已完成 {{done}} 次模拟，共 {{runs}} 次）：',
   starting: '首批模拟正在进行…',
+  runsDone: '已完成 {{done}} 次，共 {{runs}} 次',
+  runsDoneTimeLeft: '已完成 {{done}} 次，共 {{runs}} 次，约剩 {{time}}',
+
+  forecastDecided:
+    '结论已确定（已运行 {{seeds}} 个种子，共 {{plannedSeeds}} 个）。在 {{confidence}}% 的置信度下，其余种子不会改变各选项是否满足要求。',
+  forecastUndecided:
+    '结论仍可能改变。根据前 {{seeds}} 个种子，对全部 {{plannedSeeds}} 个种子的预测如下（置信度 {{confidence}}%）：',
+  forecastNoRequirements:
+    '以上结果基于 {{plannedSeeds}} 个种子中的 {{seeds}} 个，仍可能改变。未设置要求的问题无法提前得出结论。',
+  forecast_met: '{{choice}}：将满足全部要求。',
+  forecast_notMet: '{{choice}}：将无法满足全部要求。',
+  forecast_undecided: '{{choice}}：尚未确定。',
+  forecastRange:
+    '{{choice}}：尚未确定。{{case}}时，将有 {{least}} 至 {{most}} 次模拟的“{{figure}}”不达标，最多允许 {{allowed}} 次。',
+  forecastRangeEveryRun:
+    '{{choice}}：尚未确定。{{case}}时，将有 {{least}} 至 {{most}} 次模拟的“{{figure}}”不达标。该要求不允许任何一次不达标，因此须运行全部种子才能确认。',
+  stopDecided: '跳过其余模拟',
 
   case_kill: '主节点被终止',
   case_stall: '机房之间发生 {{seconds}} 秒的网络分区',
@@ -260,7 +277,7 @@ export const chinese: Translated<typeof english> = {
   error_tooManyRuns: '这个问题需要模拟 {{runs}} 次，超过了 {{max}} 次的上限。',
   error_noWorker: '本页面无法启动后台线程。',
   moreSeeds: '用 {{seeds}} 个种子运行',
-  moreSeedsCost: '共模拟 {{runs}} 次，在这台电脑上约需 {{time}}',
+  moreSeedsCost: '还需模拟 {{runs}} 次，在这台电脑上约需 {{time}}',
   columnMedian: '中位数',
   columnRange: '第 5–95 百分位',
   columnAffected: '受影响模拟数',

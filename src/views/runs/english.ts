@@ -95,8 +95,25 @@ export const english = {
   progress: 'Runs finished',
   nothingHappens: 'Add a fault case, or turn on the worst-case search.',
   changed: 'The question has changed; this is the answer to the previous one.',
-  soFar: 'So far, {{done}} of {{runs}} runs:',
+  soFar: 'Preliminary, after {{done}} of {{runs}} runs:',
   starting: 'The first runs are in progress…',
+  runsDone: '{{done}} of {{runs}} runs',
+  runsDoneTimeLeft: '{{done}} of {{runs}} runs, about {{time}} left',
+
+  forecastDecided:
+    'The verdict is decided after {{seeds}} of {{plannedSeeds}} seeds. With {{confidence}} % confidence, the remaining seeds would not change which choices meet the requirements.',
+  forecastUndecided:
+    'The verdict can still change. Forecast for all {{plannedSeeds}} seeds, based on {{seeds}} so far, with {{confidence}} % confidence:',
+  forecastNoRequirements:
+    'These results cover {{seeds}} of {{plannedSeeds}} seeds and can still change. A question without requirements cannot be decided early.',
+  forecast_met: '{{choice}}: will meet every requirement.',
+  forecast_notMet: '{{choice}}: will fail a requirement.',
+  forecast_undecided: '{{choice}}: undecided.',
+  forecastRange:
+    '{{choice}}: undecided. When {{case}}, {{least}} to {{most}} runs will violate the limit on “{{figure}}”. The requirement allows {{allowed}}.',
+  forecastRangeEveryRun:
+    '{{choice}}: undecided. When {{case}}, {{least}} to {{most}} runs will violate the limit on “{{figure}}”. The requirement allows none, so confirming it takes every seed.',
+  stopDecided: 'Skip the remaining runs',
 
   case_kill: 'a master is killed',
   case_stall: 'the sites are partitioned for {{seconds}} s',
@@ -279,7 +296,7 @@ export const english = {
   error_tooManyRuns: 'This question needs {{runs}} runs, but the limit is {{max}}.',
   error_noWorker: 'This page cannot start a background worker.',
   moreSeeds: 'Run with {{seeds}} seeds',
-  moreSeedsCost: '{{runs}} runs, about {{time}} on this computer',
+  moreSeedsCost: '{{runs}} more runs, about {{time}} on this computer',
   columnMedian: 'Median',
   columnRange: '5th–95th percentile',
   columnAffected: 'Runs affected',
