@@ -4,13 +4,17 @@
  */
 import { availableParallelism } from 'node:os';
 import { isMainThread } from 'node:worker_threads';
-import { planExperiment, playExperiment, runsPlayed } from '../analysis/experiments/Experiment.ts';
+import { planExperiment, playExperiment } from '../analysis/experiments/Experiment.ts';
+import { CONFIDENCE_PERCENT } from '../analysis/experiments/forecast.ts';
+import { playUntilDecided } from '../analysis/experiments/playUntilDecided.ts';
+import { fail, ok } from '../base/Result.ts';
 import { SEEDS_MAX } from '../formats/questions/Question.ts';
 import { passwordsOf } from '../formats/questions/redactQuestion.ts';
 import { redact } from '../formats/redact.ts';
 import { readCommandLine } from './arguments.ts';
 import { endWithParent, showProgress } from './terminal.ts';
 import { ExperimentCommand, OUTPUT_HELP, OUTPUT_SPECS } from './try/ExperimentCommand.ts';
+import { progressLine } from './try/progressLine.ts';
 import { readShare, SHARDS_MAX, writeShard } from './try/shardFile.ts';
 import { servePlans, Threads } from './try/Threads.ts';
 import '../engine/lua.ts';
@@ -21,6 +25,8 @@ ${OUTPUT_HELP}
   --seeds N      number of seeds (default: as in the question)
   --workers N    number of worker threads (default: one per core)
   --shard I/N    simulate only part I of N, and print partial results for slotscope merge
+  --until-decided
+                 stop once the remaining seeds would not change the verdict, with ${CONFIDENCE_PERCENT} % confidence
 
 This question compares two timeouts when master A is killed. docs/many-runs.md in this package describes the format.
 
@@ -35,6 +41,7 @@ const SPECS = {
   seeds: { kind: 'number', min: 1, max: SEEDS_MAX },
   workers: { kind: 'number', min: 1, max: 256 },
   shard: { kind: 'text' },
+  'until-decided': { kind: 'flag' },
 } as const;
 
 async function main(words: readonly string[]): Promise<void> {
@@ -51,6 +58,11 @@ async function main(words: readonly string[]): Promise<void> {
     );
   if (isShard && (options['csv'] || options['each']))
     command.refuse('--csv and --each apply to the whole answer, so pass them to slotscope merge');
+  const isUntilDecided = 'until-decided' in options;
+  if (isShard && isUntilDecided)
+    command.refuse(
+      '--until-decided cannot be used with --shard, because a shard has only some of the runs',
+    );
   const question = await command.readQuestion(
     positionals[0] ?? command.refuse(`a question file or link is required\n\n${HELP}`),
   );
@@ -61,13 +73,20 @@ async function main(words: readonly string[]): Promise<void> {
     new URL(import.meta.url),
     Number(options['workers'] ?? availableParallelism()),
   );
-  const onPlayed = (): void => showProgress(`${runsPlayed(experiment)} runs`);
-  const failure = await playExperiment(experiment, threads, onPlayed, share);
+  const line = progressLine(experiment, share);
+  const beganMs = performance.now();
+  const onPlayed = (): void => showProgress(line(performance.now() - beganMs));
+  const played = isUntilDecided
+    ? await playUntilDecided(experiment, threads, onPlayed)
+    : await playExperiment(experiment, threads, onPlayed, share).then((failure) =>
+        failure === null ? ok(experiment) : fail(failure),
+      );
   showProgress('');
   await threads.close();
-  if (failure !== null) command.refuse(redact(failure.text, passwordsOf(question)));
+  if (!played.ok) return command.refuse(redact(played.error.text, passwordsOf(question)));
   if (isShard) console.log(writeShard(experiment, share));
-  else command.printAnswer(experiment);
+  else
+    command.printAnswer(played.value, isUntilDecided ? experiment.many.question.seeds : undefined);
 }
 
 if (isMainThread) {

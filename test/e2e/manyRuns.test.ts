@@ -29,7 +29,9 @@ const CUT_OFF = {
   must: [{ figure: 'lost', atMost: 0 }],
 };
 const VERDICT = t('runs.holds', { count: 3, choices: 'WAIT 1 500', runs: 3 });
-const LINK = `ask.${Buffer.from(JSON.stringify(CUT_OFF)).toString('base64url')}`;
+const linkOf = (question: object): string =>
+  `ask.${Buffer.from(JSON.stringify(question)).toString('base64url')}`;
+const LINK = linkOf(CUT_OFF);
 
 const sheetOf = (page: Page): Locator => page.getByRole('dialog', { name: /Many runs|多次运行/ });
 const buttonOf = (page: Page, name: string | RegExp): Locator =>
@@ -62,18 +64,18 @@ async function tryQuestion(...args: string[]) {
   return spawnSync(process.execPath, [program, ...args], { encoding: 'utf8' });
 }
 
-test('a built-in question is run, stopped and resumed, and its workers end with it', async ({
-  page,
-}) => {
+test('a built-in question is run, stopped and resumed', async ({ page }) => {
   await openRunning(page);
-  const workers = page.workers().length;
   await page.getByRole('button', { name: 'Many runs' }).click();
+  await sheetOf(page).getByRole('textbox', { name: 'Seeds', exact: true }).fill('5000');
   await buttonOf(page, /^Which timeout/).click();
-  await expect(page.getByTestId('verdict')).toContainText('So far');
+  await expect(page.getByTestId('verdict')).toContainText('Preliminary');
+  await expect(page.getByTestId('uncertainty')).toContainText(like('runs.forecastUndecided'));
+  await expect(sheetOf(page)).toContainText(like('runs.runsDoneTimeLeft'));
+  await expect(buttonOf(page, t('runs.stopDecided'))).toHaveCount(0);
   await expect(sheetOf(page).getByText('real 7.0.15')).toHaveCount(3);
 
   await buttonOf(page, 'Stop').click();
-  await expect.poll(() => page.workers().length).toBe(workers);
   const done = (): Promise<number> => runsDone(page);
   const before = await done();
   await buttonOf(page, 'Continue').click();
@@ -83,6 +85,52 @@ test('a built-in question is run, stopped and resumed, and its workers end with 
   await buttonOf(page, t('runs.back')).click();
   await expect(page.getByRole('button', { name: 'Many runs' })).toContainText('%');
   await expect(page.getByRole('button', { name: 'Pause', exact: true }).first()).toBeVisible();
+});
+
+test('workers start with the view, outlast an answer, and end with the view', async ({ page }) => {
+  await openRunning(page);
+  const others = page.workers().length;
+  const cores = await page.evaluate(() => Math.min(16, navigator.hardwareConcurrency));
+  await page.getByRole('button', { name: 'Many runs' }).click();
+  await expect.poll(() => page.workers().length).toBe(others + cores);
+  const started = page.workers();
+
+  await sheetOf(page).getByRole('textbox', { name: 'Seeds', exact: true }).fill('1');
+  await buttonOf(page, /^appendfsync everysec or/).click();
+  await answered(page);
+
+  expect(page.workers().filter((worker) => started.includes(worker))).toHaveLength(started.length);
+  await buttonOf(page, t('runs.back')).click();
+  await expect.poll(() => page.workers().length).toBe(others);
+});
+
+test('a decided question can be stopped early, in the page and on the command line', async ({
+  page,
+}) => {
+  const question = {
+    ...CUT_OFF,
+    seeds: 10_000,
+    must: [{ figure: 'lost', atMost: 0, percent: 50 }],
+  };
+  const link = linkOf(question);
+  await openPage(page, link);
+
+  await buttonOf(page, t('runs.stopDecided')).click();
+
+  await expect(buttonOf(page, 'Continue')).toBeVisible();
+  await expect(page.getByTestId('uncertainty')).toContainText('With 99 % confidence');
+  await expect(page.getByTestId('verdict')).toContainText('WAIT 1 500 meets every requirement');
+  const { status, stdout } = await tryQuestion(link, '--until-decided', '--json');
+  expect(status).toBe(0);
+  expect(JSON.parse(stdout)).toMatchObject({
+    seeds: 12,
+    untilDecided: { plannedSeeds: 10_000, stoppedEarly: true, confidencePercent: 99 },
+    choices: [{ holds: false }, { holds: true }],
+  });
+  expect(await tryQuestion(link, '--until-decided', '--shard', '1/2')).toMatchObject({
+    status: 2,
+    stderr: expect.stringContaining('cannot be used with --shard'),
+  });
 });
 
 test('the worst run opens by keyboard before its fault, and loses the writes that its dot showed', async ({

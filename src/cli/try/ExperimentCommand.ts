@@ -11,7 +11,7 @@ import { readQuestionFile, readQuestionLink } from '../../formats/questions/ques
 import { RUN_FILE_CHARS_MAX } from '../../protocol/limits.ts';
 import type { RequestError } from '../../protocol/messages.ts';
 import type { Options } from '../arguments.ts';
-import { answerJson, answerText, invalidText } from './answerText.ts';
+import { answerJson, answerText, invalidText, stoppingText } from './answerText.ts';
 
 export const OUTPUT_SPECS = {
   json: { kind: 'flag' },
@@ -65,12 +65,19 @@ export class ExperimentCommand {
     );
   }
 
-  /** Prints the answer of a finished experiment, and sets the exit code. */
-  printAnswer(experiment: Experiment): void {
+  /**
+   * Prints the answer of a finished experiment, and sets the exit code.
+   *
+   * @param plannedSeeds the number of seeds that `--until-decided` started with
+   */
+  printAnswer(experiment: Experiment, plannedSeeds?: number): void {
     const { each, csv, json } = this.options;
     const conclusion = conclusionOf(experiment, each === true);
+    if (plannedSeeds !== undefined && !json)
+      (csv ? console.error : console.log)(stoppingText(experiment, plannedSeeds));
     if (csv) process.stdout.write(csvOf(experimentRows(experiment)));
-    else console.log(json ? answerJson(experiment, conclusion === 'met') : answerText(experiment));
+    else if (json) console.log(answerJson(experiment, conclusion === 'met', plannedSeeds));
+    else console.log(answerText(experiment));
     if (conclusion === 'invalid') this.printError(invalidText(experiment));
     process.exitCode = EXIT_CODES[conclusion];
   }

@@ -5,6 +5,7 @@ import { ENGINE_VERSION } from '../../protocol/RunSetup.ts';
 import { METRIC_NAMES, distributionOf } from '../../formats/questions/metrics.ts';
 import { redactQuestion } from '../../formats/questions/redactQuestion.ts';
 import { runsPlayed, type Experiment } from '../../analysis/experiments/Experiment.ts';
+import { CONFIDENCE_PERCENT, forecastOf } from '../../analysis/experiments/forecast.ts';
 import { checkRequirements } from '../../analysis/experiments/requirements.ts';
 import type { Losses, WorstSearch } from '../../analysis/experiments/WorstSearch.ts';
 import { english } from '../../views/runs/english.ts';
@@ -15,6 +16,7 @@ import {
   describeWarnings,
 } from '../../views/runs/describeAnswer.ts';
 import { describeBasis } from '../../views/runs/describeBasis.ts';
+import { describeForecast } from '../../views/runs/describeForecast.ts';
 import {
   captionOf,
   describeChoice,
@@ -24,7 +26,7 @@ import {
 } from '../../views/runs/describeQuestion.ts';
 import { textTable } from '../textTable.ts';
 
-function englishWords(): T {
+export function englishWords(): T {
   addStrings('en', { runs: english });
   return translatorFor('en');
 }
@@ -45,6 +47,15 @@ export function answerText(experiment: Experiment): string {
   const worst = search?.findings?.length ? [worstText(t, search)] : [];
   const basis = describeBasis(t, many.question).map(isolate).join('\n');
   return [sentences, basis, ...tables, ...worst, captionOf(t, many.question)].join('\n\n');
+}
+
+/** Says where `--until-decided` stopped, and with what confidence. */
+export function stoppingText({ many }: Experiment, plannedSeeds: number): string {
+  const forecast = forecastOf(many, plannedSeeds);
+  if (forecast !== null) return describeForecast(englishWords(), many.question, forecast).join(' ');
+  return many.question.must.length === 0
+    ? 'All seeds were run, because a question without requirements cannot be decided early.'
+    : 'All seeds were run, because the verdict was not decided earlier.';
 }
 
 /** Explains why the experiment is invalid, or returns an empty string if it is valid. */
@@ -72,8 +83,12 @@ function worstText(t: T, { findings, cures, tried }: WorstSearch): string {
   ]);
 }
 
-/** Formats the results as JSON. An outage that never ended is written as null. */
-export function answerJson(experiment: Experiment, holds: boolean): string {
+/**
+ * Formats the results as JSON. An outage that never ended is written as null.
+ *
+ * @param plannedSeeds the number of seeds that `--until-decided` started with
+ */
+export function answerJson(experiment: Experiment, holds: boolean, plannedSeeds?: number): string {
   const t = englishWords();
   const { many, search } = experiment;
   const { judged, holding, invalid } = checkRequirements(many);
@@ -109,5 +124,10 @@ export function answerJson(experiment: Experiment, holds: boolean): string {
     errors: describeInvalid(t, experiment),
   };
   const counts = { runs: runsPlayed(experiment), seeds, firstSeed, engineVersion: ENGINE_VERSION };
-  return JSON.stringify({ holds, ...texts, ...counts, choices, worst }, null, 2);
+  const untilDecided = plannedSeeds && {
+    plannedSeeds,
+    stoppedEarly: seeds < plannedSeeds,
+    confidencePercent: seeds < plannedSeeds ? CONFIDENCE_PERCENT : 100,
+  };
+  return JSON.stringify({ holds, ...texts, ...counts, untilDecided, choices, worst }, null, 2);
 }
