@@ -42,6 +42,11 @@ const OFFSET = 5;
 const NUMBER = 6;
 /** Flag in the kind field that marks an event with a payload. */
 const HAS_PAYLOAD = 0x10000;
+/**
+ * A wheel with room for more events than this shrinks when it is half empty, because every
+ * checkpoint copies the unused records too.
+ */
+const RETAINED_CAPACITY = 65_536;
 
 export class EventWheel {
   /** The due time, kind and first argument of the last popped event. */
@@ -50,6 +55,8 @@ export class EventWheel {
   a = 0;
   /** The payload of the last popped event. */
   payload: unknown = undefined;
+  /** Number of pending events. */
+  size = 0;
   /**
    * Offset in `cells` of the last popped event's record. The next push may overwrite that record.
    */
@@ -68,9 +75,9 @@ export class EventWheel {
   /** Start time, in µs, of the 16.8 s window that level 1 covers. */
   private start1 = 0;
 
-  constructor() {
+  constructor(capacity = capacityFor(0)) {
     this.cells.fill(NONE, LISTS0, BITS0);
-    this.grow(256);
+    this.grow(capacity);
   }
 
   /** The arguments `b` and `c` of the last popped event. They are valid until the next push. */
@@ -81,20 +88,14 @@ export class EventWheel {
     return this.cells[this.last | 3] as number;
   }
 
-  /** Number of pending events. */
-  get size(): number {
-    let free = 0;
-    for (let event = this.free; event !== NONE; event = this.cells[event | NEXT] as number) free++;
-    return this.times.length - free;
-  }
-
   /**
    * Schedules an event. `time` is an integer in µs and must not be earlier than the last popped
    * event.
    */
   push(time: number, kind: number, a = 0, b = 0, c = 0, payload?: unknown): void {
     assert(time >= this.time, 'nothing is scheduled in the past');
-    if (this.free === NONE) this.grow(this.times.length * 2);
+    if (this.free === NONE) this.grow(capacityFor(this.size));
+    this.size++;
     const event = this.free;
     const { cells } = this;
     this.free = cells[event | NEXT] as number;
@@ -128,6 +129,7 @@ export class EventWheel {
     if (following === NONE) clearSlot(cells, BITS0, slot);
     cells[event | NEXT] = this.free;
     this.free = event;
+    this.size--;
     this.last = event;
     this.time = time;
     this.kind = (cells[event] as number) & ~HAS_PAYLOAD;
@@ -151,6 +153,7 @@ export class EventWheel {
     twin.payload = this.payload;
     twin.last = this.last;
     twin.cells = this.cells.slice();
+    twin.size = this.size;
     twin.times = this.times.slice();
     twin.payloads = this.payloads.slice();
     twin.free = this.free;
@@ -161,7 +164,10 @@ export class EventWheel {
     return twin;
   }
 
-  /** Calls `visit` for every pending event, in unspecified order, without modifying the wheel. */
+  /**
+   * Calls `visit` for every pending event, without modifying the wheel. Events with the same due
+   * time are visited in scheduling order. Otherwise the order is unspecified.
+   */
   forEach(
     visit: (time: number, kind: number, a: number, b: number, c: number, payload: unknown) => void,
   ): void {
@@ -206,7 +212,18 @@ export class EventWheel {
       append(cells, LISTS0, BITS0, (cells[event | OFFSET] as number) & (SLOTS - 1), event);
       event = following;
     }
+    if (this.payloads.length > Math.max(RETAINED_CAPACITY, 2 * this.size)) this.shrink();
     return true;
+  }
+
+  /** Moves the pending events into smaller arrays. */
+  private shrink(): void {
+    const small = new EventWheel(capacityFor(this.size));
+    small.time = this.time;
+    small.start0 = this.start0;
+    small.start1 = this.start1;
+    this.forEach((time, kind, a, b, c, payload) => small.push(time, kind, a, b, c, payload));
+    Object.assign(this, small);
   }
 
   private advanceOverflow(until: number): boolean {
@@ -267,6 +284,11 @@ export class EventWheel {
     this.times = times;
     while (this.payloads.length < size) this.payloads.push(undefined);
   }
+}
+
+/** The capacity to allocate when this many events are pending. */
+function capacityFor(size: number): number {
+  return size + (size >> 2) + 256;
 }
 
 /** Appends an event to the linked list of a timing-wheel slot. */

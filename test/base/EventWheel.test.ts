@@ -66,6 +66,30 @@ describe('EventWheel', () => {
     );
   });
 
+  test('shrinks after a burst, and keeps the order and the content of the remaining events', () => {
+    const wheel = new EventWheel();
+    const events = Array.from({ length: 200_000 }, (_, id) => ({
+      time: ((id * 7_919) % 30_000) * 2_000,
+      id,
+    }));
+    for (const { time, id } of events) wheel.push(time, 1, id, id + 1, id + 2, `p${id}`);
+    const bytes = (): number =>
+      Object.values(wheel).reduce((sum: number, field) => sum + (field?.byteLength ?? 0), 0);
+    const peakBytes = bytes();
+
+    const wrong = events
+      .toSorted((one, other) => one.time - other.time)
+      .find(({ time, id }) => {
+        wheel.pop(Infinity);
+        const popped = [wheel.time, wheel.kind, wheel.a, wheel.b, wheel.c, wheel.payload];
+        return popped.join() !== [time, 1, id, id + 1, id + 2, `p${id}`].join();
+      });
+
+    expect(wrong).toBeUndefined();
+    expect(wheel.size).toBe(0);
+    expect(bytes()).toBeLessThan(peakBytes / 3);
+  });
+
   test('a copy is independent and pops the same events', () => {
     const wheel = new EventWheel();
     for (let i = 0; i < 500; i++) wheel.push((i * 7_919) % 40_000_000, 2, i, 0, 0, { i });

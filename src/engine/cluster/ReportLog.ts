@@ -10,11 +10,8 @@
 import { lowestColumn } from './message.ts';
 
 const NONE = -1;
-/**
- * When the failure report log shrinks after a burst of reports, it keeps room for this many
- * records.
- */
-const RETAINED_CAPACITY = 16;
+/** The log is resized to its current records plus a quarter, plus this many. */
+const SPARE_RECORDS = 8;
 
 /**
  * Bit set of the nodes whose failure reports `takeOut` last removed. A scratch buffer, not part of
@@ -34,12 +31,13 @@ export class ReportLog {
   /** For each reporting node, the sequence number of its latest record in this log. */
   private latest: Int32Array;
   /**
-   * A ring buffer of records, one for each heartbeat that carried failure reports. A record is a
-   * bit set of the reported nodes, followed by the sequence number of the same reporter's previous
-   * record. Record n is at index n modulo the capacity, which is a power of two.
+   * One record for each heartbeat that carried failure reports, oldest first. A record is a bit set
+   * of the reported nodes, followed by the sequence number of the same reporter's previous record.
    */
-  private records: Int32Array;
-  private timesMs = new Float64Array(4);
+  private records = new Int32Array(0);
+  private timesMs = new Float64Array(0);
+  /** Sequence number of the record at the start of `records` and `timesMs`. */
+  private base = 0;
   /** Sequence numbers of the oldest retained record and of the next record. */
   private first = 0;
   private next = 0;
@@ -49,7 +47,6 @@ export class ReportLog {
     this.counts = new Uint16Array(columns);
     this.words = columns >> 5;
     this.latest = new Int32Array(columns).fill(NONE);
-    this.records = new Int32Array(this.timesMs.length * (this.words + 1));
   }
 
   /** Returns false if the log certainly has no report from this reporter. */
@@ -61,7 +58,7 @@ export class ReportLog {
    * Records that the node `reporter` has flagged the nodes in the bit set `subjects` as failing.
    */
   add(reporter: number, subjects: Int32Array, atMs: number): void {
-    if (this.next - this.first === this.timesMs.length) this.layOut(this.counts.length, 2);
+    if (this.indexOf(this.next) === this.timesMs.length) this.resize(this.words);
     const { records, words } = this;
     const place = this.placeOf(this.next);
     this.takeOut(reporter, subjects);
@@ -71,7 +68,7 @@ export class ReportLog {
     }
     this.count(taken, 0, 1);
     records[place + words] = this.latest[reporter] as number;
-    this.timesMs[this.ringOf(this.next)] = atMs;
+    this.timesMs[this.indexOf(this.next)] = atMs;
     this.latest[reporter] = this.next++;
   }
 
@@ -85,18 +82,16 @@ export class ReportLog {
 
   /** Drops reports older than `oldestMs`. */
   expire(oldestMs: number): void {
-    while (this.first < this.next && (this.timesMs[this.ringOf(this.first)] as number) < oldestMs)
+    while (this.first < this.next && (this.timesMs[this.indexOf(this.first)] as number) < oldestMs)
       this.count(this.records, this.placeOf(this.first++), -1);
-    const room = this.timesMs.length;
-    if (room > RETAINED_CAPACITY && this.next - this.first < room / 4)
-      this.layOut(this.counts.length, 1 / 2);
+    if (this.indexOf(this.first) > this.next - this.first + SPARE_RECORDS) this.resize(this.words);
   }
 
   /** Counts the reports about a node since `oldestMs`. Has no side effects. */
   countSince(subject: number, oldestMs: number): number {
     let count = this.counts[subject] ?? 0;
     for (let record = this.first; record < this.next && count > 0; record++) {
-      if ((this.timesMs[this.ringOf(record)] as number) >= oldestMs) break;
+      if ((this.timesMs[this.indexOf(record)] as number) >= oldestMs) break;
       count -= ((this.records[this.placeOf(record) + (subject >> 5)] as number) >>> subject) & 1;
     }
     return count;
@@ -113,7 +108,11 @@ export class ReportLog {
 
   /** Grows the log to hold at least this many nodes. */
   widen(columns: number): void {
-    if (columns > this.counts.length) this.layOut(columns, 1);
+    if (columns >> 5 <= this.words) return;
+    const { counts, latest } = this;
+    (this.counts = new Uint16Array(columns)).set(counts);
+    (this.latest = new Int32Array(columns).fill(NONE)).set(latest);
+    this.resize(columns >> 5);
   }
 
   copy(): ReportLog {
@@ -125,12 +124,12 @@ export class ReportLog {
     return twin;
   }
 
-  private ringOf(record: number): number {
-    return record & (this.timesMs.length - 1);
+  private indexOf(record: number): number {
+    return record - this.base;
   }
 
   private placeOf(record: number): number {
-    return Math.imul(this.ringOf(record), this.words + 1);
+    return Math.imul(this.indexOf(record), this.words + 1);
   }
 
   /**
@@ -172,19 +171,20 @@ export class ReportLog {
     this.subjects += subjects;
   }
 
-  private layOut(columns: number, times: number): void {
-    const before = Object.assign(new ReportLog(0), this);
-    (this.counts = new Uint16Array(columns)).set(before.counts);
-    (this.latest = new Int32Array(columns).fill(NONE)).set(before.latest);
-    this.words = columns >> 5;
-    this.timesMs = new Float64Array(before.timesMs.length * times);
-    this.records = new Int32Array(this.timesMs.length * (this.words + 1));
-    for (let record = this.first; record < this.next; record++) {
-      const [from, to] = [before.placeOf(record), this.placeOf(record)];
-      for (let word = 0; word < before.words; word++)
-        this.records[to + word] = before.records[from + word] as number;
-      this.records[to + this.words] = before.records[from + before.words] as number;
-      this.timesMs[this.ringOf(record)] = before.timesMs[before.ringOf(record)] as number;
-    }
+  /** Moves the retained records to new arrays, in which a bit set has `words` words. */
+  private resize(words: number): void {
+    const count = this.next - this.first;
+    const timesMs = new Float64Array(count + (count >> 2) + SPARE_RECORDS);
+    const records = new Int32Array(timesMs.length * (words + 1));
+    timesMs.set(this.timesMs.subarray(this.indexOf(this.first), this.indexOf(this.next)));
+    const retained = this.records.subarray(this.placeOf(this.first), this.placeOf(this.next));
+    if (words === this.words) records.set(retained);
+    else
+      for (let index = 0; index < count; index++) {
+        const [from, to] = [index * (this.words + 1), index * (words + 1)];
+        records.set(retained.subarray(from, from + this.words), to);
+        records[to + words] = retained[from + this.words] as number;
+      }
+    Object.assign(this, { words, records, timesMs, base: this.first });
   }
 }
