@@ -21,6 +21,7 @@ import {
   type Heading,
   type Suspects,
 } from './message.ts';
+import type { GossipSample } from './gossipSample.ts';
 import type { ReportLog } from './ReportLog.ts';
 import type { HeartbeatTemplate } from './socketless/HeartbeatRows.ts';
 
@@ -252,7 +253,7 @@ export interface DictLayout {
    * For large clusters, the known nodes in the order in which gossip samples them
    * (`gossipSample.ts`); null until first needed.
    */
-  sample: Uint16Array | null;
+  sample: GossipSample | null;
 }
 
 declare module '../server/ServerState.ts' {
@@ -277,11 +278,6 @@ export function isLarge({ known }: ClusterState): boolean {
   return known.length > SMALL_CLUSTER_NODES_MAX;
 }
 
-/** Whether this node has no PFAIL or FAIL flags and no failure reports. */
-export function hasNoFailureState(cluster: ClusterState): boolean {
-  return cluster.pfailFlags === 0 && cluster.failTimeMs.size === 0 && !holdsReports(cluster);
-}
-
 /** Records that a link has left the state `Link.refused`. */
 export function endRefusal(cluster: ClusterState, column: number): void {
   cluster.refused--;
@@ -289,7 +285,7 @@ export function endRefusal(cluster: ClusterState, column: number): void {
 }
 
 export function holdsReports({ failReports, reportLog }: ClusterState): boolean {
-  return failReports.size > 0 || reportLog !== null;
+  return reportLog !== null || failReports.size > 0;
 }
 
 const NO_CENSUS: Census = {
@@ -333,6 +329,7 @@ export function createClusterState(dictSeed: number): ClusterState {
     sendBuffers: [],
     pfailNodes: 0,
     movedNodes: 0,
+    reportLog: null,
     handshakes: [],
     stated: NO_ADDRESS,
     extensionBytes: 0,
@@ -350,7 +347,6 @@ export function createClusterState(dictSeed: number): ClusterState {
     forgotten: { shared: NONE_FORGOTTEN },
     shardIds: new Map(),
     failReports: new Map(),
-    reportLog: null,
     failTimeMs: new Map(),
     votedTimeMs: new Map(),
     pfailFlags: 0,

@@ -22,10 +22,17 @@ const taken = new Int32Array(0x1_0000 / 32);
 export class ReportLog {
   /** Number of failure reports about each node, by node-table index. */
   counts: Uint16Array;
+  /**
+   * Bit set of the nodes with at least one report. Gossip reads this set instead of `counts`, which
+   * takes 16 times as many CPU cache lines.
+   */
+  reported: Int32Array;
   /** Total number of reports. */
   total = 0;
   /** Number of nodes with at least one report. */
   subjects = 0;
+  /** Time of the oldest record. Every heartbeat reads it, and `timesMs` is rarely in the cache. */
+  private firstMs = Infinity;
   /** Length of a bit set of nodes, in 32-bit words. */
   private words: number;
   /** For each reporting node, the sequence number of its latest record in this log. */
@@ -46,12 +53,25 @@ export class ReportLog {
   constructor(columns: number) {
     this.counts = new Uint16Array(columns);
     this.words = columns >> 5;
+    this.reported = new Int32Array(this.words);
     this.latest = new Int32Array(columns).fill(NONE);
   }
 
   /** Returns false if the log certainly has no report from this reporter. */
   mayHoldOf(reporter: number): boolean {
     return (this.latest[reporter] as number) >= this.first;
+  }
+
+  /** Reads the memory that a heartbeat from this node will need; see `readAhead.ts`. */
+  prefetch(reporter: number): number {
+    const { records, counts, words, first } = this;
+    let seen = +(this.firstMs > 0) ^ records.length ^ counts.length;
+    for (let record = this.latest[reporter] ?? NONE; record >= first;) {
+      const place = this.placeOf(record);
+      seen ^= (records[place] as number) ^ (records[place + (words >> 1)] as number);
+      record = records[place + words] as number;
+    }
+    return seen;
   }
 
   /**
@@ -69,6 +89,7 @@ export class ReportLog {
     this.count(taken, 0, 1);
     records[place + words] = this.latest[reporter] as number;
     this.timesMs[this.indexOf(this.next)] = atMs;
+    if (this.first === this.next) this.firstMs = atMs;
     this.latest[reporter] = this.next++;
   }
 
@@ -82,8 +103,11 @@ export class ReportLog {
 
   /** Drops reports older than `oldestMs`. */
   expire(oldestMs: number): void {
-    while (this.first < this.next && (this.timesMs[this.indexOf(this.first)] as number) < oldestMs)
+    while (this.firstMs < oldestMs) {
       this.count(this.records, this.placeOf(this.first++), -1);
+      this.firstMs =
+        this.first < this.next ? (this.timesMs[this.indexOf(this.first)] as number) : Infinity;
+    }
     if (this.indexOf(this.first) > this.next - this.first + SPARE_RECORDS) this.resize(this.words);
   }
 
@@ -109,7 +133,8 @@ export class ReportLog {
   /** Grows the log to hold at least this many nodes. */
   widen(columns: number): void {
     if (columns >> 5 <= this.words) return;
-    const { counts, latest } = this;
+    const { counts, reported, latest } = this;
+    (this.reported = new Int32Array(columns >> 5)).set(reported);
     (this.counts = new Uint16Array(columns)).set(counts);
     (this.latest = new Int32Array(columns).fill(NONE)).set(latest);
     this.resize(columns >> 5);
@@ -118,6 +143,7 @@ export class ReportLog {
   copy(): ReportLog {
     const twin = Object.assign(new ReportLog(0), this);
     twin.counts = this.counts.slice();
+    twin.reported = this.reported.slice();
     twin.latest = this.latest.slice();
     twin.records = this.records.slice();
     twin.timesMs = this.timesMs.slice();
@@ -155,20 +181,20 @@ export class ReportLog {
    * of `sets`.
    */
   private count(sets: Int32Array, place: number, by: number): void {
-    const { counts, words } = this;
+    const { counts, reported, words } = this;
     let changed = 0;
-    let subjects = 0;
     for (let word = 0; word < words; word++) {
       for (let left = sets[place + word] as number; left !== 0; left &= left - 1) {
         const column = lowestColumn(word, left);
         const before = counts[column] as number;
         counts[column] = before + by;
         changed += by;
-        subjects += +(before === 0) - +(before === -by);
+        if (before !== 0 && before + by !== 0) continue;
+        reported[word] = (reported[word] as number) ^ (1 << column);
+        this.subjects += by;
       }
     }
     this.total += changed;
-    this.subjects += subjects;
   }
 
   /** Moves the retained records to new arrays, in which a bit set has `words` words. */

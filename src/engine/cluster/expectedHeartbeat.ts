@@ -110,6 +110,7 @@ function isExpected(
     (its & (NodeFlag.known | NodeFlag.pfail | NodeFlag.fail)) === NodeFlag.known &&
     sender !== cluster.myself &&
     bus.near[cell * NEAR + Near.knownHeader] === headerNote(cluster, message) &&
+    cluster.reportLog === null &&
     isQuiet(world, server, cluster)
   );
 }

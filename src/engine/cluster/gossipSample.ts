@@ -16,23 +16,55 @@ import type { DictLayout } from './ClusterState.ts';
  */
 const BUCKET_PLACES = 12;
 
+export interface GossipSample {
+  /**
+   * Node-table indexes, with the first `wanted` - 1 repeated at the end so that a read can start
+   * anywhere.
+   */
+  readonly sample: Uint16Array;
+  /** Number of gossip entries in each heartbeat. */
+  readonly wanted: number;
+  /** The distance on the ring between consecutive elements of `sample`. */
+  readonly step: number;
+  /** The last position of each node on the ring, by node-table index. */
+  readonly lastPlaces: Int32Array;
+}
+
 /**
  * Builds the array from which heartbeats read their gossip nodes.
  *
  * @param wanted the number of entries in a heartbeat; less than the number of buckets
- * @returns node-table indexes, with the first `wanted` - 1 repeated at the end so that a read can
- *   start anywhere
  */
-export function layOutSample({ order, chains }: DictLayout, wanted: number): Uint16Array {
+export function layOutSample({ order, chains }: DictLayout, wanted: number): GossipSample {
   const places = chains.length * BUCKET_PLACES;
   const step = coprimeBelow(places, Math.floor(places / wanted));
   const sample = new Uint16Array(places + wanted - 1);
+  const lastPlaces = new Int32Array(Math.max(...order) + 1);
   for (let place = 0, at = 0; place < sample.length; place++, at = (at + step) % places) {
     const chain = chains[Math.floor(at / BUCKET_PLACES)] as number;
     const link = Math.floor(((at % BUCKET_PLACES) * (chain >>> 16)) / BUCKET_PLACES);
-    sample[place] = order[(chain & 0xffff) + link] as number;
+    const column = order[(chain & 0xffff) + link] as number;
+    sample[place] = column;
+    lastPlaces[column] = Math.max(lastPlaces[column] as number, at);
   }
-  return sample;
+  return { sample, wanted, step, lastPlaces };
+}
+
+/**
+ * Finds a node among the entries of the heartbeat that starts at index `first`, without a search. A
+ * step is longer than a node's arc, so only the last point up to the end of that arc can be on it.
+ *
+ * @returns the index of the node's entry, or -1 if the heartbeat has none
+ */
+export function entryOf(
+  { sample, wanted, step, lastPlaces }: GossipSample,
+  first: number,
+  column: number,
+): number {
+  const places = sample.length - wanted + 1;
+  const distance = ((lastPlaces[column] ?? 0) + (places - first) * step) % places;
+  const entry = (distance / step) | 0;
+  return entry < wanted && sample[first + entry] === column ? entry : -1;
 }
 
 /**

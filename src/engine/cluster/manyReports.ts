@@ -13,7 +13,8 @@ import type { ServerState } from '../server/ServerState.ts';
 import { firstCellOf, UNKNOWN_NODE_SEC, NodeFlag } from './BusTable.ts';
 import { isLarge, type ClusterState } from './ClusterState.ts';
 import { isReporter, markNodeAsFailingIfNeeded, oldestReportMs, quorum } from './failure.ts';
-import { lowestColumn, type GossipEntries, type GossipSection } from './message.ts';
+import { bitOf, lowestColumn, type GossipEntries, type GossipSection } from './message.ts';
+import { endQuiet } from './quietNode.ts';
 import { ReportLog } from './ReportLog.ts';
 
 /** Length of a bit set of nodes, in 32-bit words. Node-table indexes have 16 bits. */
@@ -27,7 +28,7 @@ export const SET_WORDS = 0x1_0000 / 32;
 const gossipSets = new Int32Array(3 * SET_WORDS);
 const healthy = gossipSets.subarray(0, SET_WORDS);
 const failing = gossipSets.subarray(SET_WORDS, 2 * SET_WORDS);
-const NO_REPORTS = new Uint16Array(0x1_0000);
+const NO_REPORTS = new Int32Array(SET_WORDS);
 
 /**
  * Whether a node stores its failure reports in the compact `ReportLog` instead of a map. It
@@ -52,21 +53,25 @@ export function emptySets({ bus: { stride } }: World): Int32Array {
  * current heartbeat lists as healthy.
  *
  * @param reporter node-table index of the heartbeat's sender, or -1 to withdraw nothing
- * @returns the number of remaining reports about each node
+ * @returns the bit set of the nodes about which reports remain
  */
 export function withdrawReports(
   world: World,
   server: ServerState,
   cluster: ClusterState,
   reporter: number,
-): Uint16Array {
+): Int32Array {
   const log = cluster.reportLog;
   if (log === null) return NO_REPORTS;
   log.widen(world.bus.stride);
   log.expire(oldestReportMs(world, server));
   if (reporter >= 0 && log.mayHoldOf(reporter)) log.withdraw(reporter, healthy);
-  if (log.total === 0) cluster.reportLog = null;
-  return log.counts;
+  if (log.total === 0) {
+    cluster.reportLog = null;
+    // `mayReceiveInOneStep` must not rely on a result that was cached while reports were held.
+    endQuiet(server);
+  }
+  return log.reported;
 }
 
 export function addReports(
@@ -130,7 +135,7 @@ export function applyGossipInBulk(
       gossipSets[word] = (gossipSets[word] as number) | (1 << (packed >>> 10));
     }
   }
-  const counts = withdrawReports(world, server, cluster, isValidReporter ? sender : -1);
+  const reported = withdrawReports(world, server, cluster, isValidReporter ? sender : -1);
   const base = firstCellOf(world.bus, server.process);
   for (let k = 0; k < entriesEnd; k += 2) {
     const packed = entries[k] as number;
@@ -139,7 +144,7 @@ export function applyGossipInBulk(
     if (mine === UNKNOWN_NODE_SEC) continue;
     const sec = entries[k + 1] as number;
     const newer = (sec - mine) | 0;
-    const suspicions = ((counts[packed >>> 10] as number) + hasFailureFlag(packed)) | 0;
+    const suspicions = bitOf(reported, packed >>> 10) | hasFailureFlag(packed);
     gossipSec[cell] = (mine + (newer & ~((newer | (latest - sec) | (0 - suspicions)) >> 31))) | 0;
   }
   if (isValidReporter && flagged) addReports(world, server, cluster, sender);

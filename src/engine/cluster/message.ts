@@ -106,6 +106,11 @@ export interface Suspects {
   readonly count: number;
 }
 
+/** Returns 1 if a node is in a bit set of nodes, otherwise 0. */
+export function bitOf(set: Int32Array, column: number): number {
+  return ((set[column >> 5] as number) >> column) & 1;
+}
+
 /** The lowest node-table index in a non-zero 32-bit word of a bit set of nodes. */
 export function lowestColumn(word: number, bits: number): number {
   return word * 32 + 31 - Math.clz32(bits & -bits);

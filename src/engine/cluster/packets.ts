@@ -57,7 +57,7 @@ import {
   statedAddress,
 } from './nodeAddress.ts';
 import { endQuiet } from './quietNode.ts';
-import { readGossip, WIDE } from './readAhead.ts';
+import { readGossip, readPacket, WIDE } from './readAhead.ts';
 import { setNodeAsMaster } from './roles.ts';
 import { sendFail, sendHeartbeat } from './send.ts';
 
@@ -103,6 +103,7 @@ export function processPacket(
 ): void {
   const cluster = clusterOf(server);
   const { bus } = world;
+  if (bus.stride >= WIDE) readPacket(world, server, message);
   countMessage(bus, server.process, message.type, Traffic.received, message.bytes);
   world.cause = message.cause;
   const sender = getNodeFromLinkAndMsg(world, socket, message);

@@ -1,19 +1,20 @@
 /**
  * Determines whether a node is quiet, which lets it use the fast paths for heartbeats and cron
  * ticks. A node is quiet if it knows every node, has a link to each, has flagged none as failing
- * and has no deferred work.
+ * and has no deferred work. It may hold failure reports in a `ReportLog`, as all nodes of a large
+ * cluster do for two node timeouts after a network partition heals.
  *
- * On a quiet node, a heartbeat changes only timestamps, and a cron tick only has to check for
- * unresponsive peers. The result is cached in `ServerState.idle`. Anything that could change the
- * result clears the cache: any packet except an unchanged heartbeat, any socket event except data,
- * any client activity, each cron tick that does not take the fast path, an unresponsive peer, or a
- * new node ID.
+ * On a quiet node, a heartbeat only changes timestamps and withdraws failure reports, and a cron
+ * tick only has to check for unresponsive peers. The result is cached in `ServerState.idle`.
+ * Anything that could change the result clears the cache: any packet except an unchanged heartbeat,
+ * any socket event except data, any client activity, each cron tick that does not take the fast
+ * path, an unresponsive peer, or a new node ID.
  */
 import type { World } from '../kernel/World.ts';
 import { QUIET } from '../server/loop.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { addressOf, firstCellOf, NONE, NodeFlag } from './BusTable.ts';
-import { hasNoFailureState, type ClusterState } from './ClusterState.ts';
+import type { ClusterState } from './ClusterState.ts';
 import { isHeadingCurrent } from './knownHeaders.ts';
 
 export function isQuiet(world: World, server: ServerState, cluster: ClusterState): boolean {
@@ -22,7 +23,7 @@ export function isQuiet(world: World, server: ServerState, cluster: ClusterState
   const isNowQuiet =
     cluster.known.length === world.bus.identities.length &&
     cluster.unlinked + cluster.refused === 0 &&
-    hasNoFailureState(cluster) &&
+    cluster.pfailFlags + cluster.failTimeMs.size + cluster.failReports.size === 0 &&
     cluster.pfailNodes === 0 &&
     cluster.handshakes.length === 0 &&
     cluster.forgotten.shared.length === 0 &&

@@ -6,12 +6,15 @@
  * The values are discarded, so this has no effect on a run. The data of small clusters stays in the
  * caches and is not prefetched.
  */
+import type { Host } from '../kernel/Host.ts';
+import type { Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
 import { SOCKET_TIMES, SOCKET_FIELDS } from '../network/Network.ts';
 import { onServerTimer } from '../server/loop.ts';
 import type { ServerState } from '../server/ServerState.ts';
-import { CHUNK, NEAR, processOf } from './BusTable.ts';
+import { cellOf, CHUNK, messagesOf, NEAR, Near, processOf, Traffic } from './BusTable.ts';
 import { clusterOf } from './ClusterState.ts';
+import { MessageType, type BusMessage } from './message.ts';
 
 /** Minimum node table size for prefetching. Smaller tables stay in the CPU caches. */
 export const WIDE = 128;
@@ -60,6 +63,58 @@ export function readGossip({ bus: { gossipSec, stride } }: World, index: number)
   let seen = 0;
   for (let cell = end - stride; cell < end; cell += SECONDS_LINE) seen ^= gossipSec[cell] as number;
   sink = seen;
+}
+
+/**
+ * Prefetches the data with which the process `to` answers a PING from the node `sender`. Data behind
+ * fewer pointers is read first, so that as many cache misses as possible overlap.
+ */
+export function readReceiver(world: World, to: number, sender: number): void {
+  const { bus } = world;
+  const server = world.servers[to];
+  const process = world.processes[to] as Process;
+  const cell = cellOf(bus, to, sender);
+  const seen =
+    (bus.near[cell * NEAR + Near.knownHeader] as number) ^
+    (bus.flags[cell] as number) ^
+    (bus.replOffset[cell] as number) ^
+    messagesOf(bus, to, MessageType.ping, Traffic.received) ^
+    process.ready.length;
+  if (!server?.cluster) return;
+  const { reportLog, template, known, sendBuffers } = server.cluster;
+  sink =
+    seen ^
+    server.replication.masterReplOffset ^
+    server.stats.cpuUs ^
+    server.cpuUs ^
+    known.length ^
+    sendBuffers.length ^
+    (world.hosts[process.host] as Host).wallOffsetUs ^
+    (template.shared?.wanted ?? 0) ^
+    (reportLog?.prefetch(sender) ?? 0);
+  readGossip(world, to);
+}
+
+/**
+ * Prefetches a packet from a socket, and the receiver's record of its sender. After a partition
+ * heals, packets wait long enough to leave the CPU caches, and every header must be compared.
+ */
+export function readPacket({ bus }: World, server: ServerState, message: BusMessage): void {
+  const { sender, heading, entries, entriesEnd } = message;
+  const cell = cellOf(bus, server.process, sender);
+  let seen =
+    heading.number ^
+    (entries?.length ?? 0) ^
+    (bus.near[cell * NEAR + Near.knownHeader] as number) ^
+    (bus.flags[cell] as number) ^
+    (bus.configEpoch[cell] as number) ^
+    (bus.replOffset[cell] as number) ^
+    (bus.slaveOf[cell] as number) ^
+    (bus.slotSet[cell] as number) ^
+    (bus.address[cell] as number) ^
+    (bus.inLink[cell] as number);
+  for (let k = 0; k < entriesEnd; k += SECONDS_LINE) seen ^= entries?.[k] as number;
+  sink = seen ^ (clusterOf(server).reportLog?.prefetch(sender) ?? 0);
 }
 
 /** Prefetches the scattered objects that an idle server's loop iteration uses. */

@@ -67,7 +67,7 @@ export function writeSampledGossip(
     cluster.movedNodes > 0 || cluster.failTimeMs.size > 0 || mayBeLate || isSettled;
   const theirs = Math.imul(rowOf(world, includesAll ? NONE : to), stride);
   const layout = freshDict(world, cluster);
-  const sample = layout.sample ?? (layout.sample = layOutSample(layout, wanted));
+  const { sample } = (layout.sample ??= layOutSample(layout, wanted));
   const draw = nextUint32(world.random, server.random);
   const newerCount = keepNewerEntries(
     gossipSec,

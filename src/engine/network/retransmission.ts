@@ -16,7 +16,7 @@ export const RETRIES_MAX = 16;
 const RTO_MAX_US = 120_000_000;
 
 function attemptAfter(atUs: number, tries: number, timeoutUs: number): number {
-  return kernelTimerUs(atUs, Math.min(timeoutUs * 2 ** Math.max(0, tries - 1), RTO_MAX_US));
+  return kernelTimerUs(atUs, Math.min(timeoutUs * (1 << Math.max(0, tries - 1)), RTO_MAX_US));
 }
 
 export function retryLater(world: World, socket: number, { tries, timeoutUs }: Stall): void {

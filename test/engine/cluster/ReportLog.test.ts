@@ -48,12 +48,28 @@ test('counts are those of a list of reports for each node', () => {
       expect(COLUMNS.map((subject) => log.countSince(subject, nowMs - 50))).toEqual(
         COLUMNS.map((subject) => since(subject).length),
       );
+      const reported = setOf(reports.map(({ subject }) => subject));
+      expect(log.reported).toEqual(reported.slice(0, log.counts.length / 32));
       expect(log.total).toBe(reports.length);
       expect(log.subjects).toBe(new Set(reports.map(({ subject }) => subject)).size);
     }
   });
 
   fc.assert(agree, { seed: 1, numRuns: 100 });
+});
+
+test('the log releases the memory of expired reports, and keeps the others', () => {
+  const log = new ReportLog(1_024);
+  const bytes = (): number =>
+    Object.values(log).reduce((sum: number, field) => sum + (field.byteLength ?? 0), 0);
+  for (let reporter = 0; reporter < 1_000; reporter++) log.add(reporter, setOf([7]), reporter);
+  const peakBytes = bytes();
+
+  log.expire(900);
+  log.withdraw(950, setOf([7]));
+
+  expect(bytes()).toBeLessThan(peakBytes / 5);
+  expect([log.countSince(7, 0), log.countSince(7, 990)]).toEqual([99, 10]);
 });
 
 test('140 nodes that lose a master behave as with report lists, and do not trace single reports', () => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { DictLayout } from '../../../src/engine/cluster/ClusterState.ts';
-import { firstOfSample, layOutSample } from '../../../src/engine/cluster/gossipSample.ts';
+import { entryOf, firstOfSample, layOutSample } from '../../../src/engine/cluster/gossipSample.ts';
 
 /** A dictionary whose buckets hold 1, 2, 3, 4, 1, 2, … nodes. */
 function layoutOf(buckets: number): DictLayout {
@@ -24,7 +24,7 @@ test.each([
   '[GO8] a sample from %i buckets has %i nodes, and each node appears with the right frequency',
   (buckets, wanted) => {
     const layout = layoutOf(buckets);
-    const sample = layOutSample(layout, wanted);
+    const { sample } = layOutSample(layout, wanted);
     const hands = sample.length - wanted + 1;
     const dealt = new Map<number, number>();
     for (let first = 0; first < hands; first++) {
@@ -40,8 +40,29 @@ test.each([
   },
 );
 
+test.each([
+  [13, 3],
+  [83, 13],
+  [227, 30],
+])(
+  'in a sample from %i buckets, `entryOf` agrees with a search of %i entries',
+  (buckets, wanted) => {
+    const layout = layoutOf(buckets);
+    const gossip = layOutSample(layout, wanted);
+    const unknownNodes = [0, 60_000];
+    const columns = [...layout.order, ...unknownNodes];
+    for (let first = 0; first + wanted <= gossip.sample.length; first++) {
+      const entries = gossip.sample.subarray(first, first + wanted);
+      const wrong = columns.filter(
+        (each) => entryOf(gossip, first, each) !== entries.indexOf(each),
+      );
+      expect(wrong).toEqual([]);
+    }
+  },
+);
+
 test('32 random bits can produce every sample', () => {
-  const sample = layOutSample(layoutOf(20), 4);
+  const { sample } = layOutSample(layoutOf(20), 4);
   const last = sample.length - 4;
   expect(firstOfSample(sample, 4, 0)).toBe(0);
   expect(firstOfSample(sample, 4, 0xffff_ffff)).toBe(last);

@@ -7,19 +7,19 @@
  * node. Size matters because half a million heartbeats await retransmission when a site is
  * partitioned.
  */
+import type { GossipSample } from '../gossipSample.ts';
 import type { BusMessage } from '../message.ts';
 
 /**
  * The immutable content that all heartbeats of a node share until its header or its set of known
  * nodes changes.
  */
-export interface HeartbeatTemplate extends Pick<
-  BusMessage,
-  'sender' | 'heading' | 'stateOk' | 'bytes' | 'messageFlags'
-> {
-  readonly sample: Uint16Array;
-  /** Number of gossip entries in each heartbeat. */
-  readonly wanted: number;
+export interface HeartbeatTemplate
+  extends
+    GossipSample,
+    Pick<BusMessage, 'sender' | 'heading' | 'stateOk' | 'bytes' | 'messageFlags'> {
+  /** Whether the sender has an address for every node that it knows. */
+  readonly knowsAllAddresses: boolean;
 }
 
 export const HeartbeatStage = {

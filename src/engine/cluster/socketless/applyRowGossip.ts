@@ -6,9 +6,11 @@
 import type { World } from '../../kernel/World.ts';
 import { serverWallUs } from '../../server/clock.ts';
 import type { ServerState } from '../../server/ServerState.ts';
-import { NONE } from '../BusTable.ts';
+import { cellOf, NONE } from '../BusTable.ts';
 import { holdsReports, type ClusterState } from '../ClusterState.ts';
 import { addReports, emptySets, keepsLog, SET_WORDS, withdrawReports } from '../manyReports.ts';
+import { bitOf, lowestColumn } from '../message.ts';
+import { entryOf } from '../gossipSample.ts';
 import { isReporter } from '../failure.ts';
 import { latestSecond, processGossipSection } from '../processGossipSection.ts';
 import { endQuiet } from '../quietNode.ts';
@@ -20,6 +22,13 @@ import {
   type HeartbeatTemplate,
 } from './HeartbeatRows.ts';
 import { expandGossip } from './expandGossip.ts';
+
+/**
+ * Gossiped pong times count only for nodes without failure reports. After a partition heals there
+ * are few such nodes, so each is looked up in the heartbeat. A lookup costs as much as reading this
+ * many entries.
+ */
+const LOOKUP_COST = 4;
 
 /**
  * A reusable buffer into which the gossip of a heartbeat from `HeartbeatRows` is converted, so that
@@ -61,46 +70,107 @@ export function applyRowGossip(
 
 /**
  * The equivalent of `applyGossipInBulk` for a heartbeat that was sent without simulated sockets and
- * is stored in `HeartbeatRows`.
+ * is stored in `HeartbeatRows`. The receiver must know every node.
  */
-function applyWithReports(
+export function applyWithReports(
   world: World,
   server: ServerState,
   cluster: ClusterState,
   beat: number,
   latest: number,
 ): void {
-  const { gossipSec, stride } = world.bus;
-  const { words, ages, templates } = world.socketless.beats;
-  const { sample, wanted, sender } = templates[beat] as HeartbeatTemplate;
+  const { words, templates } = world.socketless.beats;
+  const { wanted, sender } = templates[beat] as HeartbeatTemplate;
   const isPlain = words[beat * HEARTBEAT_FIELDS + HeartbeatField.isPlain] === 1;
   const mayReport = !isPlain || cluster.reportLog?.mayHoldOf(sender) === true;
   const isValidReporter = mayReport && isReporter(world, server, sender);
-  const isFlagged = isValidReporter && sortNodes(world, beat);
-  const counts = withdrawReports(world, server, cluster, isValidReporter ? sender : NONE);
-  const base = Math.imul(server.process, stride);
+  if (isValidReporter && isPlain) listAsHealthy(world, beat);
+  const isFlagged = isValidReporter && !isPlain && sortNodes(world, beat);
+  const reported = withdrawReports(world, server, cluster, isValidReporter ? sender : NONE);
+  const unreported = cluster.known.length - (cluster.reportLog?.subjects ?? 0);
+  const row = server.process;
+  // A node stores no reports about itself, so it is always one of the unreported nodes.
+  if (unreported === 1) applyAgeOf(world, row, beat, latest, cluster.myself);
+  else if (unreported * LOOKUP_COST <= wanted) lookUpUnreported(world, row, beat, latest, reported);
+  else applyUnreported(world, row, beat, latest, reported);
+  if (isFlagged) addReports(world, server, cluster, sender);
+}
+
+/** Has the same effect as `applyUnreported`, and is faster if nearly all nodes are reported. */
+function lookUpUnreported(
+  world: World,
+  row: number,
+  beat: number,
+  latest: number,
+  reported: Int32Array,
+): void {
+  const { stride, identities } = world.bus;
+  for (let word = 0; word < stride >> 5; word++) {
+    for (let left = ~(reported[word] as number); left !== 0; left &= left - 1) {
+      const column = lowestColumn(word, left);
+      if (column >= identities.length) return;
+      applyAgeOf(world, row, beat, latest, column);
+    }
+  }
+}
+
+/** Applies a stored heartbeat's pong time for one node, if it has one. */
+function applyAgeOf(world: World, row: number, beat: number, latest: number, column: number): void {
+  const { bus } = world;
+  const { words, ages, templates } = world.socketless.beats;
+  const template = templates[beat] as HeartbeatTemplate;
+  const first = words[beat * HEARTBEAT_FIELDS + HeartbeatField.first] as number;
+  const entry = entryOf(template, first, column);
+  if (entry === NONE || column === template.sender) return;
+  const age = ages[beat * AGES + entry] as number;
+  const sec = (words[beat * HEARTBEAT_FIELDS + HeartbeatField.second] as number) - age;
+  const cell = cellOf(bus, row, column);
+  if (age <= Age.most && sec <= latest && sec > (bus.gossipSec[cell] as number))
+    bus.gossipSec[cell] = sec;
+}
+
+/** Applies a stored heartbeat's pong times, except for the nodes in the bit set `reported`. */
+function applyUnreported(
+  world: World,
+  row: number,
+  beat: number,
+  latest: number,
+  reported: Int32Array,
+): void {
+  const { gossipSec, stride } = world.bus;
+  const { words, ages, templates } = world.socketless.beats;
+  const { sample, wanted, sender } = templates[beat] as HeartbeatTemplate;
+  const base = Math.imul(row, stride);
   const first = words[beat * HEARTBEAT_FIELDS + HeartbeatField.first] as number;
   const second = words[beat * HEARTBEAT_FIELDS + HeartbeatField.second] as number;
   const at = beat * AGES;
   const ofSender = gossipSec[base + sender] as number;
-  // After a partition heals, this node may hold failure reports about all other nodes. Gossiped
-  // pong times are ignored for nodes with failure reports, so in that case skip ahead to the gossip
-  // entry about this node itself.
-  const areAllSuspected = cluster.reportLog?.subjects === cluster.known.length - 1;
-  let k = 0;
-  if (areAllSuspected) while (k < wanted && sample[(first + k) | 0] !== cluster.myself) k++;
-  for (; k < wanted; k = (k + 1) | 0) {
+  for (let k = 0; k < wanted; k = (k + 1) | 0) {
     const column = sample[(first + k) | 0] as number;
     const age = ages[(at + k) | 0] as number;
     const mine = gossipSec[(base + column) | 0] as number;
     const sec = (second - age) | 0;
     const newer = (sec - mine) | 0;
     const isVoid =
-      (newer | (latest - sec) | (Age.most - age) | (0 - (counts[column] as number))) >> 31;
+      (newer | (latest - sec) | (Age.most - age) | (0 - bitOf(reported, column))) >> 31;
     gossipSec[(base + column) | 0] = (mine + (newer & ~isVoid)) | 0;
   }
   gossipSec[base + sender] = ofSender;
-  if (isFlagged) addReports(world, server, cluster, sender);
+}
+
+/** Does the work of `sortNodes` for a heartbeat whose gossip consists only of pong ages. */
+function listAsHealthy(world: World, beat: number): void {
+  const { words, templates } = world.socketless.beats;
+  const { sample, wanted } = templates[beat] as HeartbeatTemplate;
+  const first = words[beat * HEARTBEAT_FIELDS + HeartbeatField.first] as number;
+  const sets = emptySets(world);
+  // Working from both ends halves the number of iterations, in each of which V8 checks the arrays.
+  for (let low = first, high = (first + wanted - 1) | 0; low <= high; low++, high--) {
+    const one = sample[low] as number;
+    const other = sample[high] as number;
+    sets[one >> 5] = (sets[one >> 5] as number) | (1 << one);
+    sets[other >> 5] = (sets[other >> 5] as number) | (1 << other);
+  }
 }
 
 /**

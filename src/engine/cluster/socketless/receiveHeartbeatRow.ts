@@ -17,14 +17,14 @@ import { addressOf, cellOf, countMessage, NONE, Traffic } from '../BusTable.ts';
 import { notePacketReceived } from '../peerTimes.ts';
 import { clusterOf, type ClusterState } from '../ClusterState.ts';
 import { isAsleep, onHeartbeatArrive } from '../expectedHeartbeat.ts';
-import { receiveOnQuietNode } from './receiveOnQuietNode.ts';
+import { mayReceiveInOneStep, receiveOnQuietNode } from './receiveOnQuietNode.ts';
 import { isKnownHeader, noteKnownHeader } from '../knownHeaders.ts';
 import { MessageType } from '../message.ts';
 import { isAt } from '../nodeAddress.ts';
 import { learnEpochs, learnOfSender } from '../learnHeader.ts';
 import { onPong } from '../packets.ts';
 import { endQuiet } from '../quietNode.ts';
-import { readGossip, WIDE } from '../readAhead.ts';
+import { readReceiver, WIDE } from '../readAhead.ts';
 import { applyRowGossip } from './applyRowGossip.ts';
 import { writeHeartbeatRow } from './writeHeartbeatRow.ts';
 import {
@@ -45,11 +45,14 @@ import { createSocketsForHeartbeat } from './createSockets.ts';
  * simulated.
  */
 export function onHeartbeatRowArrive(world: World, to: number, from: number, beat: number): void {
-  const { words, times } = world.socketless.beats;
+  const { words, times, templates } = world.socketless.beats;
   const row = beat * HEARTBEAT_FIELDS;
   if (words[row + HeartbeatField.stage] === HeartbeatStage.woken)
     return arriveAsSegment(world, beat);
-  if (world.bus.stride >= WIDE) readGossip(world, to);
+  const isPing = words[row + HeartbeatField.type] === MessageType.ping;
+  // The receiver of a PONG has just sent the PING, so its data is still in the CPU caches.
+  if (isPing && world.bus.stride >= WIDE)
+    readReceiver(world, to, (templates[beat] as HeartbeatTemplate).sender);
   const process = world.processes[to] as Process;
   const here = process.host;
   const there = (world.processes[from] as Process).host;
@@ -59,13 +62,13 @@ export function onHeartbeatRowArrive(world: World, to: number, from: number, bea
     if (isLost || isAlone || !isReachable(world, here, there, 'bus'))
       return miss(world, beat, from, isLost ? medianDelayUs(world.net, there, here) : NONE);
   }
-  if (words[row + HeartbeatField.type] === MessageType.ping) {
+  if (isPing) {
     const leavesUs = ackLeavesUs(world.nowUs, words[row + HeartbeatField.link] === Link.idle);
     times[beat * HEARTBEAT_TIMES + HeartbeatTime.ackUs] =
       leavesUs + medianDelayUs(world.net, here, there);
   }
   const server = world.servers[to] as ServerState;
-  if ((server.idle & QUIET) !== 0 && isAsleep(world.nowUs, process, server))
+  if (isAsleep(world.nowUs, process, server) && mayReceiveInOneStep(world, server))
     if (receiveOnQuietNode(world, server, process, beat)) return;
   // Do not reuse `words` here, because the arrays that store in-flight heartbeats may have been
   // reallocated in the meantime.

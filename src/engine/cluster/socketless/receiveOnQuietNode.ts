@@ -6,6 +6,7 @@
 import type { Host } from '../../kernel/Host.ts';
 import type { Process } from '../../kernel/Process.ts';
 import type { World } from '../../kernel/World.ts';
+import { QUIET } from '../../server/loop.ts';
 import { machineProfile } from '../../server/MachineProfile.ts';
 import type { ServerState } from '../../server/ServerState.ts';
 import { cellOf, countMessage, NEAR, Near, NONE, Traffic } from '../BusTable.ts';
@@ -14,6 +15,7 @@ import { clusterOf } from '../ClusterState.ts';
 import { headerNote } from '../knownHeaders.ts';
 import { MessageType } from '../message.ts';
 import { latestSecond } from '../processGossipSection.ts';
+import { isQuiet } from '../quietNode.ts';
 import {
   HeartbeatField,
   HEARTBEAT_TIMES,
@@ -21,9 +23,20 @@ import {
   HeartbeatTime,
   type HeartbeatTemplate,
 } from './HeartbeatRows.ts';
-import { applyAges } from './applyRowGossip.ts';
+import { applyAges, applyWithReports } from './applyRowGossip.ts';
 import { pongSocketless, transmitHeartbeatRow } from './sendHeartbeatRow.ts';
 import { writeHeartbeatRow } from './writeHeartbeatRow.ts';
+
+/**
+ * Whether a sleeping server may use `receiveOnQuietNode`. That function does not flush the links'
+ * send buffers (`sendBuffers.ts`), so the choice can affect a run while a node has such buffers. It
+ * is then used only if the node is already marked as quiet and holds no failure reports.
+ */
+export function mayReceiveInOneStep(world: World, server: ServerState): boolean {
+  const cluster = clusterOf(server);
+  if ((server.idle & QUIET) !== 0 && cluster.reportLog === null) return true;
+  return cluster.sendBuffers.length === 0 && isQuiet(world, server, cluster);
+}
 
 /**
  * Handles a heartbeat that was sent without simulated sockets, and the receiver's whole event loop
@@ -68,7 +81,9 @@ export function receiveOnQuietNode(
     bus.outLink[cell] = beats.words[row + HeartbeatField.link] as number;
     notePong(bus, cell, lastSeenMs);
   }
-  applyAges(world, server.process, beat, latestSecond(bus, clockUs + Math.ceil(server.cpuUs)));
+  const latest = latestSecond(bus, clockUs + Math.ceil(server.cpuUs));
+  if (cluster.reportLog === null) applyAges(world, server.process, beat, latest);
+  else applyWithReports(world, server, cluster, beat, latest);
   if (isPing) server.cpuUs += profile.writeUs;
   const endUs = nowUs + Math.ceil(server.cpuUs);
   if (isPing) transmitHeartbeatRow(world, server.process, pong, endUs);

@@ -51,7 +51,7 @@ export function writeHeartbeatRow(
   const beat = beats.take(template);
   const { words } = beats;
   const row = beat * HEARTBEAT_FIELDS;
-  const isPlain = areAllEligible(world, server, cluster);
+  const isPlain = template.knowsAllAddresses && areAllReachable(server, cluster);
   const second = wallSecondOf(world, server);
   words[row + HeartbeatField.first] = first;
   // Measure the pong ages from the next second instead of the current one. A gossiped pong time may
@@ -90,6 +90,7 @@ function templateOf(
   const wanted = gossipEntriesWanted(cluster.known.length);
   if (wanted > AGES) return null;
   const layout = freshDict(world, cluster);
+  const { sample, step, lastPlaces } = (layout.sample ??= layOutSample(layout, wanted));
   const { myself, extensionBytes } = cluster;
   const heading = headingOf(world, server);
   return (cluster.template.shared = {
@@ -98,19 +99,19 @@ function templateOf(
     stateOk: cluster.state === 'ok',
     bytes: HEADER_BYTES + wanted * GOSSIP_ENTRY_BYTES + extensionBytes,
     messageFlags: extensionBytes > 0 ? MessageFlag.extData : 0,
-    sample: (layout.sample ??= layOutSample(layout, wanted)),
+    sample,
     wanted,
+    step,
+    lastPlaces,
+    knowsAllAddresses: censusOf(world, server).addressless === 0,
   });
 }
 
-/** Whether every node is healthy and eligible for gossip. */
-function areAllEligible(world: World, server: ServerState, cluster: ClusterState): boolean {
-  if ((server.idle & QUIET) !== 0) return censusOf(world, server).addressless === 0;
+/** Whether this node has a link to every node and has flagged none as failing. */
+function areAllReachable(server: ServerState, cluster: ClusterState): boolean {
+  if ((server.idle & QUIET) !== 0) return true;
   const { pfailFlags, failTimeMs, unlinked, refused } = cluster;
-  return (
-    pfailFlags + failTimeMs.size + unlinked + refused === 0 &&
-    censusOf(world, server).addressless === 0
-  );
+  return pfailFlags + failTimeMs.size + unlinked + refused === 0;
 }
 
 /** A server's wall-clock time, in whole seconds since `BusTable.baseSec`. */
@@ -147,7 +148,22 @@ function writeAges(
   const own = gossipSec[base + sender] as number;
   gossipSec[base + sender] = second;
   let bits = 0;
-  for (let k = 0; k < wanted; k = (k + 1) | 0) {
+  let k = 0;
+  // V8 checks each array again in every iteration, so four entries at a time are twice as fast.
+  for (; k < (wanted & ~3); k = (k + 4) | 0) {
+    const from = (first + k) | 0;
+    const to = (at + k) | 0;
+    const a = ageOf(second, gossipSec[(base + (sample[from] as number)) | 0] as number);
+    const b = ageOf(second, gossipSec[(base + (sample[(from + 1) | 0] as number)) | 0] as number);
+    const c = ageOf(second, gossipSec[(base + (sample[(from + 2) | 0] as number)) | 0] as number);
+    const d = ageOf(second, gossipSec[(base + (sample[(from + 3) | 0] as number)) | 0] as number);
+    ages[to] = a;
+    ages[(to + 1) | 0] = b;
+    ages[(to + 2) | 0] = c;
+    ages[(to + 3) | 0] = d;
+    bits |= a | b | c | d;
+  }
+  for (; k < wanted; k = (k + 1) | 0) {
     const cell = (base + (sample[(first + k) | 0] as number)) | 0;
     const age = ageOf(second, gossipSec[cell] as number);
     ages[(at + k) | 0] = age;
