@@ -10,6 +10,7 @@
  * single array, `cells`, because the checks that a JavaScript engine makes on first access to an
  * array cost more than the reads themselves.
  */
+import { sliceArray } from './stateCopy.ts';
 import { assert } from './assert.ts';
 import { SLOTS, SLOT_BITS, clearSlot, isNoSlotSet, lowestSlot, setSlot } from './slotBits.ts';
 
@@ -143,15 +144,15 @@ export class EventWheel {
     this.time = time;
   }
 
-  copy(): EventWheel {
+  copy(copyArray = sliceArray): EventWheel {
     const twin = new EventWheel();
     twin.time = this.time;
     twin.kind = this.kind;
     twin.a = this.a;
     twin.payload = this.payload;
     twin.last = this.last;
-    twin.cells = this.cells.slice();
-    twin.times = this.times.slice();
+    twin.cells = copyArray(this.cells);
+    twin.times = copyArray(this.times);
     twin.payloads = this.payloads.slice();
     twin.free = this.free;
     twin.overflowHead = this.overflowHead;

@@ -8,24 +8,37 @@
 import { assert } from './assert.ts';
 import { mix32 } from './fnv.ts';
 
-interface SelfCopying {
-  copy(): object;
+export interface TypedArray extends ArrayBufferView {
+  readonly length: number;
+  slice(): TypedArray;
+}
+
+/**
+ * Supplies the array that replaces a typed array in a copy of the state. The result may be an empty
+ * placeholder for data that is stored elsewhere, so a `copy` method must not read it.
+ */
+export type CopyArray = <T extends TypedArray>(array: T) => T;
+
+export const sliceArray: CopyArray = (array) => array.slice() as typeof array;
+
+export interface SelfCopying {
+  copy(copyArray?: CopyArray): object;
 }
 
 /**
  * Names of fields that are not simulation state: observers, and immutable payloads that are shared
  * on purpose.
  */
-const SHARED_FIELDS: ReadonlySet<string> = new Set(['trace', 'shared']);
+export const SHARED_FIELDS: ReadonlySet<string> = new Set(['trace', 'shared']);
 
 /**
  * Returns a deep copy of the simulation state.
  *
- * @param moved objects that the copy takes over instead of cloning them, because the original state
- *   is being discarded
+ * @param kept objects that the copy refers to instead of cloning them, because they are
+ *   copy-on-write or because the original state is being discarded
  */
-export function copyState<T extends object>(state: T, moved: readonly object[] = []): T {
-  return copyObject(state, new Map(moved.map((part) => [part, part]))) as T;
+export function copyState<T extends object>(state: T, kept: readonly object[] = []): T {
+  return copyObject(state, new Map(kept.map((part) => [part, part]))) as T;
 }
 
 /**
@@ -107,7 +120,7 @@ function copyContainer(value: object, seen: Map<object, object>): object | undef
     return twin;
   }
   const twin = ArrayBuffer.isView(value)
-    ? (value as unknown as { slice(): object }).slice()
+    ? sliceArray(value as TypedArray)
     : isSelfCopying(value)
       ? value.copy()
       : undefined;
@@ -115,7 +128,7 @@ function copyContainer(value: object, seen: Map<object, object>): object | undef
   return twin;
 }
 
-function isSelfCopying(value: object): value is SelfCopying {
+export function isSelfCopying(value: object): value is SelfCopying {
   return typeof (value as Partial<SelfCopying>).copy === 'function';
 }
 

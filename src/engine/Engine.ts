@@ -4,6 +4,8 @@
  *
  * `engineApi.ts` implements it from `engine/index.ts`; the time travel tests use a minimal stub.
  */
+import type { FlatState } from '../base/flatState.ts';
+import type { CopyArray } from '../base/stateCopy.ts';
 import type { Result } from '../base/Result.ts';
 import type { Failure, SlotGroup, ServiceStatus } from './index.ts';
 import type {
@@ -55,6 +57,8 @@ export interface NumberedReply {
 
 export interface Weight {
   readonly bytes: number;
+  /** The size of a flattened copy without its typed arrays, if it differs from `bytes`. */
+  readonly flatBytes?: number;
   /**
    * The simulated files that copies of the simulation may share, each with its size in bytes. A
    * shared file must be counted only once in a memory estimate.
@@ -101,6 +105,8 @@ export interface Engine {
   giveInput(world: EngineWorld, input: WorldInput): Result<null, RequestError>;
   /** @param sink receives the copy's events; defaults to the original's sink */
   copyWorld(world: EngineWorld, sink?: HistorySink): EngineWorld;
+  /** Copies the state into a compact form, which `unflattenState` turns into a simulation again. */
+  flattenWorld(world: EngineWorld, copyArray: CopyArray): FlatState;
   /**
    * Reduces the memory use of stored checkpoints (earlier copies of the simulation state).
    * `present` is the reference state, and `past` lists the checkpoints before it, latest first.

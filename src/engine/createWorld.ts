@@ -67,7 +67,7 @@ export function createWorld(setup: RunSetup, trace: TraceSink): World {
   return copyState(world, largeArraysOf(world));
 }
 
-/** The large typed arrays in the simulation state, which total 120 MB with 1000 nodes. */
+/** The node tables (86 MB with 1000 nodes), and the owner tables, which nodes share. */
 function largeArraysOf({ bus, servers }: World): readonly object[] {
   const owners = servers.map((server) => server?.cluster?.owner);
   return [...Object.values(bus), ...owners].filter((part) => ArrayBuffer.isView(part));

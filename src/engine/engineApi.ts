@@ -3,6 +3,7 @@ import {
   clientSecond,
   commandHelp,
   copyWorld,
+  flattenWorld,
   countLostKeys,
   createWorld,
   failureIn,
@@ -41,6 +42,7 @@ export const engineApi: Engine = {
   failureIn,
   giveInput,
   copyWorld,
+  flattenWorld,
   packPast,
   hashWorld,
   look: {

@@ -1,5 +1,5 @@
 /** The engine's only entry point. Everything else in this folder is private. */
-import { copyState, hashState } from '../base/stateCopy.ts';
+import { hashState } from '../base/stateCopy.ts';
 import type { ServerName } from '../protocol/servers/serverNames.ts';
 import { assembleEngine } from './assemble.ts';
 import type { TraceSink } from './kernel/TraceSink.ts';
@@ -13,6 +13,7 @@ import {
   isMonitored as isShown,
 } from './observers/tableHelp.ts';
 
+export { copyWorld, flattenWorld } from './copyWorld.ts';
 export { createWorld } from './createWorld.ts';
 export { giveInput } from './inputs.ts';
 export { failureIn, type Failure } from './failures.ts';
@@ -21,16 +22,6 @@ export { packPast } from './database/packPast.ts';
 export { createTraceSink } from './kernel/TraceSink.ts';
 export type { TraceSink };
 export type { World } from './kernel/World.ts';
-
-/**
- * Creates an independent copy of a simulation. The copy shares the trace sink unless it is given
- * its own.
- */
-export function copyWorld(world: World, sink: TraceSink = world.trace): World {
-  const copy = copyState(world);
-  copy.trace = sink;
-  return copy;
-}
 
 /** A hash of the whole state, as 16 hex digits. */
 export function hashWorld(world: World): string {

@@ -22,7 +22,7 @@ function sample() {
 }
 
 describe('state', () => {
-  test('moved parts belong to the copy, and everything else is copied', () => {
+  test('kept parts belong to the copy, and everything else is copied', () => {
     const state = sample();
     const twin = copyState(state, [state.plane]);
 

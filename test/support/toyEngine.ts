@@ -6,6 +6,7 @@
  * the same microsecond, trace sequence numbers in the state, inputs as events, console replies, and
  * an assertion that can be made to fail.
  */
+import { flattenState } from '../../src/base/flatState.ts';
 import { assert } from '../../src/base/assert.ts';
 import { EventWheel } from '../../src/base/EventWheel.ts';
 import { createRandomStreams, nextBelow, randomStream } from '../../src/base/random.ts';
@@ -111,6 +112,7 @@ export const toyEngine: Engine = {
     return ok(null);
   },
   copyWorld: (world) => copyState(toy(world)),
+  flattenWorld: (world, copyArray) => flattenState(world, [], copyArray),
   packPast: () => undefined,
   hashWorld: (world) => hashState(toy(world)),
   look: {

@@ -3,10 +3,12 @@
  *
  * Source: redis 7.0.15, cluster.h, clusterState.
  */
+import { share } from '../../base/copyOnWrite.ts';
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import { withCopyLayout } from '../../base/stateCopy.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { NO_ADDRESS } from './addresses.ts';
+import { ColumnMap } from './ColumnMap.ts';
 import {
   NO_ELECTION,
   NO_MANUAL_FAILOVER,
@@ -110,14 +112,14 @@ export interface ClusterState {
   state: 'ok' | 'fail';
   /** Number of masters with at least one slot. */
   size: number;
-  /** Node-table index of each slot's owner, or -1 if unassigned. */
-  owner: Int16Array;
+  /** Node-table index of each slot's owner, or -1 if unassigned. Copy-on-write. */
+  owner: Readonly<Int16Array>;
   /** Bitmap of the assigned slots that their owner's heartbeats no longer claim. */
   notClaiming: Uint8Array;
   migratingTo: Map<number, number>;
   importingFrom: Map<number, number>;
-  /** Node-table indexes of the known nodes, in the order in which they were added. */
-  known: number[];
+  /** Node-table indexes of the known nodes, in the order in which they were added. Copy-on-write. */
+  known: readonly number[];
   dict: NodeDict;
   handshakes: Handshake[];
   nextHandshake: number;
@@ -142,9 +144,9 @@ export interface ClusterState {
   /** Failure reports in large clusters; null if the cluster is small or there are no reports. */
   reportLog: ReportLog | null;
   /** When each node was marked FAIL, in wall-clock ms. */
-  failTimeMs: Map<number, number>;
+  failTimeMs: ColumnMap;
   /** For each master, when we last voted for one of its replicas. */
-  votedTimeMs: Map<number, number>;
+  votedTimeMs: ColumnMap;
   /** Number of PFAIL nodes at the start of the last cron tick. */
   pfailNodes: number;
   /** Current number of nodes that this node has marked PFAIL. */
@@ -169,7 +171,7 @@ export interface ClusterState {
    * On a server with reconnect backoff, when each peer was last tried, in wall-clock ms. For the
    * peers that refuse connections, `refusedMs` is the time of the latest attempt.
    */
-  dialledMs: Map<number, number>;
+  dialledMs: ColumnMap;
   refusedMs: number;
   ticks: number;
   /**
@@ -218,7 +220,7 @@ export interface ClusterState {
    * For each peer, the trace event of its last PFAIL or FAIL, which later events cite as their
    * cause.
    */
-  failureCause: Map<number, number>;
+  failureCause: ColumnMap;
 }
 
 /** A node's dictionary of known nodes, in hash bucket order (see `dict.ts`). */
@@ -292,6 +294,8 @@ export function holdsReports({ failReports, reportLog }: ClusterState): boolean 
   return failReports.size > 0 || reportLog !== null;
 }
 
+const NO_OWNERS = share(new Int16Array(SLOT_COUNT).fill(-1));
+
 const NO_CENSUS: Census = {
   isVoid: true,
   size: 0,
@@ -339,7 +343,7 @@ export function createClusterState(dictSeed: number): ClusterState {
     currentEpoch: 0,
     lastVoteEpoch: 0,
     size: 1,
-    owner: new Int16Array(SLOT_COUNT).fill(-1),
+    owner: NO_OWNERS,
     notClaiming: new Uint8Array(SLOT_COUNT / 8),
     migratingTo: new Map(),
     importingFrom: new Map(),
@@ -351,14 +355,14 @@ export function createClusterState(dictSeed: number): ClusterState {
     shardIds: new Map(),
     failReports: new Map(),
     reportLog: null,
-    failTimeMs: new Map(),
-    votedTimeMs: new Map(),
+    failTimeMs: new ColumnMap(),
+    votedTimeMs: new ColumnMap(),
     pfailFlags: 0,
     suspects: { shared: null },
     census: { ...NO_CENSUS },
     unlinked: 0,
     refused: 0,
-    dialledMs: new Map(),
+    dialledMs: new ColumnMap(),
     refusedMs: 0,
     firstUpdateMs: 0,
     isStarting: true,
@@ -370,6 +374,6 @@ export function createClusterState(dictSeed: number): ClusterState {
     manual: { ...NO_MANUAL_FAILOVER },
     todo: { ...NOTHING_TO_DO },
     linksBufferLimitExceeded: 0,
-    failureCause: new Map(),
+    failureCause: new ColumnMap(),
   };
 }

@@ -7,6 +7,7 @@
  * Differs from Redis: a report is dropped when it expires, not when reports are next counted.
  * Setting the clock back or raising the node timeout afterwards does not restore it.
  */
+import { sliceArray } from '../../base/stateCopy.ts';
 import { lowestColumn } from './message.ts';
 
 const NONE = -1;
@@ -116,12 +117,12 @@ export class ReportLog {
     if (columns > this.counts.length) this.layOut(columns, 1);
   }
 
-  copy(): ReportLog {
+  copy(copyArray = sliceArray): ReportLog {
     const twin = Object.assign(new ReportLog(0), this);
-    twin.counts = this.counts.slice();
-    twin.latest = this.latest.slice();
-    twin.records = this.records.slice();
-    twin.timesMs = this.timesMs.slice();
+    twin.counts = copyArray(this.counts);
+    twin.latest = copyArray(this.latest);
+    twin.records = copyArray(this.records);
+    twin.timesMs = copyArray(this.timesMs);
     return twin;
   }
 

@@ -4,6 +4,7 @@
  * Source: redis 7.0.15, cluster.c, clusterStartHandshake, clusterProcessGossipSection,
  * clusterAddNode, clusterDelNode, clusterBlacklist*. Rules HS1-HS9 in cluster/SPEC.md.
  */
+import { writable } from '../../base/copyOnWrite.ts';
 import { SOCKET_FIELDS, SocketField } from '../network/Network.ts';
 import { nextHex } from '../../base/random.ts';
 import { emit } from '../kernel/trace.ts';
@@ -67,7 +68,7 @@ export function addNode(
   recordAddress(world, server, column, address);
   bus.slotSet[cell] = 0;
   bus.gossipSec[cell] = NO_PONG;
-  cluster.known.push(column);
+  (cluster.known = writable(cluster.known)).push(column);
   cluster.dict.isStale = true;
   growDict(cluster);
   if ((flags & (NodeFlag.myself | NodeFlag.noaddr)) === 0) cluster.unlinked++;

@@ -49,7 +49,7 @@ function failedMasterRank(world: World, server: ServerState): number {
   const oldestMs = factor === 0 ? -Infinity : serverMs(world, server) - nodeTimeoutMs * factor;
   const own = shardIdOf(world, server, myself);
   let rank = 0;
-  for (const [column, failedMs] of failTimeMs) {
+  for (const [column, failedMs] of failTimeMs.entries()) {
     if (failedMs < oldestMs || !isVoter(world, server, column)) continue;
     if (shardIdOf(world, server, column) < own && replicasOf(world, server, column).length > 0)
       rank++;

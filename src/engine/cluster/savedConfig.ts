@@ -8,6 +8,7 @@
  * Source: redis 7.0.15, cluster.c, clusterSaveConfig, clusterLoadConfig. Rules NC1-NC5 in
  * cluster/SPEC.md.
  */
+import { share } from '../../base/copyOnWrite.ts';
 import { nextHex } from '../../base/random.ts';
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import { diskOf } from '../disk/Disk.ts';
@@ -189,7 +190,7 @@ function loadConfig(world: World, server: ServerState, saved: SavedConfig): void
   const cluster = clusterOf(server);
   cluster.myself = saved.myself;
   for (const node of saved.nodes) loadNode(world, server, node);
-  cluster.owner.set(ownersOf(world, saved.nodes));
+  cluster.owner = share(ownersOf(world, saved.nodes));
   for (const node of saved.nodes)
     if (node.master !== NONE) nodeAddReplica(world, server, node.column, node.master);
   let epoch = saved.currentEpoch;

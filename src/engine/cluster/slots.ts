@@ -3,6 +3,7 @@
  *
  * Source: redis 7.0.15, cluster.c, clusterAddSlot, clusterDelSlot. Rule SL4 in cluster/SPEC.md.
  */
+import { writable } from '../../base/copyOnWrite.ts';
 import type { World } from '../kernel/World.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { cellOf, firstCellOf, NONE, NodeFlag, refreshGossipEligibility } from './BusTable.ts';
@@ -43,7 +44,7 @@ export function addSlot(world: World, server: ServerState, column: number, slot:
   const cluster = clusterOf(server);
   const { bus } = world;
   const cell = cellOf(bus, server.process, column);
-  cluster.owner[slot] = column;
+  setOwner(cluster, slot, column);
   invalidateCensus(server);
   bus.slotSet[cell] = NONE;
   bus.numSlots[cell] = (bus.numSlots[cell] as number) + 1;
@@ -62,12 +63,17 @@ export function delSlot(world: World, server: ServerState, slot: number): boolea
   const cell = cellOf(bus, server.process, column);
   if (server.pubsub.shardChannels.size > 0 && isOurShard(world, server, column))
     removeChannelsInSlot(server, slot);
-  cluster.owner[slot] = NONE;
+  setOwner(cluster, slot, NONE);
   invalidateCensus(server);
   bus.slotSet[cell] = NONE;
   bus.numSlots[cell] = (bus.numSlots[cell] as number) - 1;
   if (bus.numSlots[cell] === 0) refreshGossipEligibility(bus, cell);
   return true;
+}
+
+/** Changes only the owner table, which is replaced if it is shared. */
+export function setOwner(cluster: ClusterState, slot: number, column: number): void {
+  (cluster.owner = writable(cluster.owner))[slot] = column;
 }
 
 /** Whether the given node is this node or its master. */

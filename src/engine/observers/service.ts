@@ -65,7 +65,7 @@ export function slotGroups(world: World): readonly SlotGroup[] {
 
 function slotGroupsInCluster(world: World, running: readonly NodeIndex[]): readonly SlotGroup[] {
   const beliefs = new Int32Array(SLOT_COUNT);
-  for (const table of new Set(running.map((node) => clusterAt(world, node)?.owner)))
+  for (const table of running.map((node) => clusterAt(world, node)?.owner))
     for (let slot = 0; slot < SLOT_COUNT; slot++)
       beliefs[slot] = (Math.imul(beliefs[slot] as number, 31) + (table?.[slot] ?? -1) + 7) | 0;
   const entries = [0, running.length >> 1, running.length - 1].map((at) => running[at] as number);

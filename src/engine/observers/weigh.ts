@@ -22,14 +22,16 @@ const BYTES_PER_KEY = 56;
 const BYTES_PER_COMMAND = 20;
 const BYTES_PER_SEGMENT = 200;
 const BYTES_PER_SERVER = 110_000;
+const BYTES_PER_FLAT_SERVER = 8_000;
 /**
- * Memory for each key in a saved RDB file, in bytes. These keys are stored as ordinary JavaScript
- * objects.
+ * Memory for each key in a saved RDB file or a flattened copy, in bytes. These keys are stored as
+ * ordinary JavaScript objects.
  */
 const BYTES_PER_SAVED_KEY = 200;
 
 export interface WorldWeight {
   readonly bytes: number;
+  readonly flatBytes: number;
   /**
    * The immutable simulated files that copies of the simulation share, each with its size in bytes.
    * A shared file must be counted only once in a memory estimate.
@@ -38,11 +40,7 @@ export interface WorldWeight {
 }
 
 export function estimateWorldSize(world: World): WorldWeight {
-  const tables =
-    tableBytes(world.bus) +
-    tableBytes(world.socketless.beats) +
-    tableBytes(world.net) +
-    world.net.segUsed * BYTES_PER_SEGMENT;
+  const tables = tableBytes(world.bus) + tableBytes(world.socketless.beats) + tableBytes(world.net);
   let keys = 0;
   let luaBytes = 0;
   let reportBytes = 0;
@@ -56,9 +54,13 @@ export function estimateWorldSize(world: World): WorldWeight {
     const { evalLua, functionsLua } = server.scripting;
     luaBytes += (evalLua?.heldBytes ?? 0) + (functionsLua?.heldBytes ?? 0);
   }
-  const bytes = keys * BYTES_PER_KEY + commands * BYTES_PER_COMMAND + luaBytes + reportBytes;
-  const own = tables + world.servers.length * BYTES_PER_SERVER + bytes;
-  return { bytes: own, files: snapshotsOf(world) };
+  const { length } = world.servers;
+  const objects = world.net.segUsed * BYTES_PER_SEGMENT + commands * BYTES_PER_COMMAND + luaBytes;
+  return {
+    bytes: objects + keys * BYTES_PER_KEY + length * BYTES_PER_SERVER + tables + reportBytes,
+    flatBytes: objects + keys * BYTES_PER_SAVED_KEY + length * BYTES_PER_FLAT_SERVER,
+    files: snapshotsOf(world),
+  };
 }
 
 /** Number of commands in all append-only files. */

@@ -2,6 +2,7 @@
  * The server extension for replication: commands, directives, pre-command checks, periodic tasks
  * and hooks.
  */
+import { writableConfig, writableNumbers } from '../server/config.ts';
 import { ok, fail, type Result } from '../../base/Result.ts';
 import { commandRow } from '../server/table/commandRow.ts';
 import { registerQueueRunner } from '../server/blocked.ts';
@@ -268,7 +269,8 @@ export const replicationExtension: ServerExtension = {
     else if (client.kind === 'master') onMasterClosed(world, server, client);
   },
   onConfigSet: (_world, server, name) => {
-    if (name === 'repl-backlog-size') raiseToMinimum(server.config, server.numbers);
+    if (name === 'repl-backlog-size')
+      raiseToMinimum(writableConfig(server), writableNumbers(server));
     if (name.startsWith('min-replicas')) refreshGoodReplicasCount(server);
   },
 };

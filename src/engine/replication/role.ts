@@ -3,6 +3,7 @@
  * becoming a master. Source: redis 7.0.15, replication.c, replicationSetMaster,
  * replicationUnsetMaster.
  */
+import { writableConfig } from '../server/config.ts';
 import { emit } from '../kernel/trace.ts';
 import type { World } from '../kernel/World.ts';
 import { blockedClients, unblockClient } from '../server/blocked.ts';
@@ -41,7 +42,7 @@ export function replicationSetMaster(
   replication.totals.attempts = replication.totals.allAttempts = 0;
   replication.syncProblem = null;
   replication.syncedWith = -1;
-  server.config.set('replicaof', `${host} ${port}`);
+  writableConfig(server).set('replicaof', `${host} ${port}`);
   server.isReplica = true;
   cancelReplicationHandshake(world, server, false);
   if (wasMaster) {
@@ -63,7 +64,7 @@ export function replicationUnsetMaster(world: World, server: ServerState): void 
   if (replication.masterHost === null) return;
   replication.masterHost = null;
   server.isReplica = false;
-  server.config.set('replicaof', '');
+  writableConfig(server).set('replicaof', '');
   if (replication.master !== null) closeClient(world, server, replication.master);
   discardCachedMaster(world, server);
   cancelReplicationHandshake(world, server, false);

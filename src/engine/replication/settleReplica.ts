@@ -7,7 +7,7 @@ import type { World } from '../kernel/World.ts';
 import { establish } from '../network/connect.ts';
 import { SOCKET_FIELDS, SocketBit, SocketField } from '../network/Network.ts';
 import { createClient } from '../server/Client.ts';
-import { configNumber, configText } from '../server/config.ts';
+import { configNumber, configText, writableConfig } from '../server/config.ts';
 import { SocketRole } from '../server/Extension.ts';
 import { profileOf, rulesOf } from '../server/profile.ts';
 import type { ServerState } from '../server/ServerState.ts';
@@ -41,7 +41,7 @@ export function settleReplica(
   const { host, port } = world.processes[master.process] as Process;
   replication.masterHost = world.hosts[host]?.ip ?? '';
   replication.masterPort = port;
-  server.config.set('replicaof', `${replication.masterHost} ${port}`);
+  writableConfig(server).set('replicaof', `${replication.masterHost} ${port}`);
   replication.socket = establish(world.net, server.process, master.process, sinceUs);
   openEnd(world, replication.socket, SocketRole.masterLink, server.process);
   createMasterClient(world, server, replId, offset, 0).createdUs = sinceUs;

@@ -7,6 +7,7 @@
  * line is the name; see `directives.ts`. Source: redis 7.0.15, sentinel.c,
  * rewriteConfigSentinelOption, sentinelFlushConfig. Rule SP1 in sentinel/SPEC.md.
  */
+import { writableConfig } from '../server/config.ts';
 import { diskOf } from '../disk/Disk.ts';
 import type { Process } from '../kernel/Process.ts';
 import { saveConfig } from '../server/configFile.ts';
@@ -61,8 +62,9 @@ export function writeConfig({ world, server, state }: Sentinel): boolean {
   if (!state.isUnsaved) return true;
   state.isUnsaved = false;
   for (const name of server.config.keys())
-    if (isSentinelDirective(name)) server.config.delete(name);
-  for (const [name, value] of linesOf(state)) server.config.set(`sentinel ${name}`, String(value));
+    if (isSentinelDirective(name)) writableConfig(server).delete(name);
+  for (const [name, value] of linesOf(state))
+    writableConfig(server).set(`sentinel ${name}`, String(value));
   return saveConfig(world, server);
 }
 

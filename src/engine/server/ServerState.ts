@@ -4,6 +4,7 @@
  * Subsystems add their own fields by declaration merging and create them in their extension's
  * `create`.
  */
+import { writable } from '../../base/copyOnWrite.ts';
 import type { NodeKind } from '../../protocol/deployment.ts';
 import { clockErrorUs } from '../kernel/Host.ts';
 import type { Process } from '../kernel/Process.ts';
@@ -89,8 +90,8 @@ export interface ServerState extends ServerSlices {
   /** The run ID: 40 hex digits that are regenerated at every start. */
   readonly runId: string;
   startedUs: number;
-  /** The value of each directive, as CONFIG GET prints it. */
-  readonly config: Map<string, string>;
+  /** The value of each directive, as CONFIG GET prints it. Copy-on-write. */
+  config: ReadonlyMap<string, string>;
   /**
    * Configuration file lines that are not single-value directives: `user NAME`, `rename-command
    * NAME`.
@@ -98,8 +99,8 @@ export interface ServerState extends ServerSlices {
   fileLines: Readonly<Record<string, string>>;
   /** Commands that were renamed on this server, or null if there are none. */
   renamed: Renamed | null;
-  /** Numeric values of frequently read directives, kept in sync with `config`. */
-  readonly numbers: Record<string, number>;
+  /** Numeric values of frequently read directives, kept in sync with `config`. Copy-on-write. */
+  numbers: Readonly<Record<string, number>>;
   clients: Map<number, Client>;
   nextClientId: number;
   /**
@@ -166,12 +167,12 @@ export interface ServerState extends ServerSlices {
   pauseEndMs: number;
   pauseKind: 'none' | 'write' | 'all';
   stats: ServerStats;
-  /** The most recent log lines. */
-  log: LogLine[];
+  /** The most recent log lines. Copy-on-write. */
+  log: readonly LogLine[];
 }
 
 /** A log line: its time in virtual µs, its level and its text. */
-export type LogLine = [number, string, string];
+export type LogLine = readonly [number, string, string];
 
 declare module '../kernel/World.ts' {
   interface World {
@@ -206,6 +207,7 @@ export function log(world: World, server: ServerState, level: LogLevel, text: st
 export function logAt(server: ServerState, atUs: number, level: LogLevel, text: string): void {
   const first = server.config.get('loglevel') ?? 'notice';
   if (first === 'nothing' || LEVELS.indexOf(level) < LEVELS.indexOf(first as LogLevel)) return;
-  server.log.push([atUs, level, text]);
-  if (server.log.length > LOG_LINES * 2) server.log.splice(0, LOG_LINES);
+  const lines = (server.log = writable(server.log));
+  lines.push([atUs, level, text]);
+  if (lines.length > LOG_LINES * 2) lines.splice(0, LOG_LINES);
 }

@@ -3,6 +3,7 @@
  * `ServerState.config` as CONFIG GET prints them, and numbers also in `ServerState.numbers` for
  * frequent reads.
  */
+import { writable } from '../../base/copyOnWrite.ts';
 import type { Result } from '../../base/Result.ts';
 import type { Rule } from '../../protocol/servers/profiles.ts';
 import type { ServerState } from './ServerState.ts';
@@ -136,8 +137,16 @@ export function defaultConfig({ specs }: ConfigTable): {
 
 /** Stores a value that `parseConfig` accepted. */
 export function storeConfig(server: ServerState, spec: ConfigSpec, value: string): void {
-  server.config.set(spec.name, value);
-  noteNumber(server.numbers, spec, value);
+  writableConfig(server).set(spec.name, value);
+  noteNumber(writableNumbers(server), spec, value);
+}
+
+export function writableConfig(server: ServerState): Map<string, string> {
+  return (server.config = writable(server.config));
+}
+
+export function writableNumbers(server: ServerState): Record<string, number> {
+  return (server.numbers = writable(server.numbers));
 }
 
 /** A numeric directive's value. Memory sizes in bytes; booleans as 1 and 0. */

@@ -12,7 +12,7 @@ import { closeAllSockets, listen } from '../network/sockets.ts';
 import type { MachineName } from '../../protocol/RunSetup.ts';
 import { profileNamed } from '../../protocol/servers/profiles.ts';
 import type { ServerName } from '../../protocol/servers/serverNames.ts';
-import { defaultConfig, findConfig, storeConfig } from './config.ts';
+import { defaultConfig, findConfig, storeConfig, writableConfig } from './config.ts';
 import { hzOf } from './hz.ts';
 import { savedConfig } from './configFile.ts';
 import { parseConfig } from './configValue.ts';
@@ -145,7 +145,8 @@ function applyConfig(server: ServerState, config: Directives): void {
     const value = spec === undefined ? undefined : parseConfig(spec, text);
     if (spec !== undefined && value?.ok === true) storeConfig(server, spec, value.value);
     // Lines of a Sentinel's file are stored unchanged. CONFIG GET does not show them.
-    else if (isSentinel(server) && name.startsWith('sentinel ')) server.config.set(name, text);
+    else if (isSentinel(server) && name.startsWith('sentinel '))
+      writableConfig(server).set(name, text);
     else if (isFileLine(name)) server.fileLines = { ...server.fileLines, [name]: text };
   }
 }

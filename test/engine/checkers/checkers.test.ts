@@ -2,6 +2,7 @@
  * Tests the invariant checkers: a healthy world passes, and each kind of corruption is detected.
  */
 import { describe, expect, test, vi } from 'vitest';
+import { setOwner } from '../../../src/engine/cluster/slots.ts';
 import {
   checkInvariants,
   checkConvergedInvariants,
@@ -51,7 +52,7 @@ describe('corruption is detected', () => {
     if (!a || !b) throw new Error('cluster nodes run');
     const { stride, configEpoch } = world.bus;
     configEpoch[stride + b.myself] = configEpoch[a.myself] as number;
-    for (let slot = first; slot <= last; slot++) b.owner[slot] = b.myself;
+    for (let slot = first; slot <= last; slot++) setOwner(b, slot, b.myself);
 
     expect(checkInvariants(world).map(({ checker }) => checker)).toContain('slotOwners');
   });
@@ -59,7 +60,7 @@ describe('corruption is detected', () => {
   test('a view that differs', () => {
     const world = healthy();
     const cluster = world.servers[4]?.cluster;
-    if (cluster) cluster.owner[100] = -1;
+    if (cluster) setOwner(cluster, 100, -1);
 
     expect(found(world)).toContain('views');
   });
@@ -150,8 +151,7 @@ const DAMAGES: Record<string, (world: World) => void> = {
       timeoutUs: 0,
     }),
   'log lines, at most': (world) => {
-    const { log } = replicaIn(world);
-    while (log.length <= 1000) log.push(log[0] as (typeof log)[number]);
+    replicaIn(world).log = Array.from({ length: 1001 }, () => [0, 'notice', 'a line']);
   },
 };
 

@@ -73,7 +73,7 @@ test('[GO8] every process has a layout of its own; those with one seed share it'
   b.dict = { ...a.dict, isStale: true };
   b.known = a.known.slice();
   expect(freshDict(c.world, b)).toBe(freshDict(c.world, a));
-  b.known.reverse();
+  b.known = b.known.toReversed();
   b.dict.isStale = true;
   expect(freshDict(c.world, b)).not.toBe(freshDict(c.world, a));
 });

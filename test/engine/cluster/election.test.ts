@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { writableConfig } from '../../../src/engine/server/config.ts';
 import {
   authTimeoutMs,
   decideElection,
@@ -277,7 +278,7 @@ describe('reasons', () => {
       logCantFailover(c.world, node.server, block);
     };
     deliver(c, 'A/1', packet(c, 'B', 'fail', { subject: c.node('A').cluster.myself }));
-    node.server.config.set('cluster-replica-no-failover', 'yes');
+    writableConfig(node.server).set('cluster-replica-no-failover', 'yes');
     c.node('A').pause();
     node.cluster.failTimeMs.set(c.node('A').cluster.myself, 1e15);
     note(10, 'expired');

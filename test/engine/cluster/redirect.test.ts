@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { setOwner } from '../../../src/engine/cluster/slots.ts';
 import { healthyCluster, type TestCluster } from '../../support/cluster.ts';
 import { columnOf } from '../../support/clusterPackets.ts';
 
@@ -176,7 +177,7 @@ describe('where a command may run', () => {
     expect(a.ask('MULTI')).toBe('OK');
     expect(a.ask('SET', 'b', '1')).toBe('QUEUED');
     expect(a.look('CLUSTER', 'DELSLOTS', '3300')).toEqual({ simple: 'OK' });
-    a.cluster.owner[3_300] = columnOf(c.node('B'));
+    setOwner(a.cluster, 3_300, columnOf(c.node('B')));
     expect(a.ask('EXEC')).toBe('MOVED 3300 10.0.0.2:7001');
     expect(a.ask('EXEC')).toBe('ERR EXEC without MULTI');
   });

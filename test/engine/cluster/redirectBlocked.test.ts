@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { setOwner } from '../../../src/engine/cluster/slots.ts';
 import { healthyCluster, type ClusterOptions, type TestCluster } from '../../support/cluster.ts';
 
 const WAITER = 50;
@@ -44,7 +45,7 @@ test('[RD11] a client stays blocked on a slot that is being imported', () => {
   const { c, printed } = waitingCluster();
   const { cluster } = c.node('A');
   cluster.importingFrom.set(SLOT, cluster.owner[SLOT] as number);
-  cluster.owner[SLOT] = c.node('B').cluster.myself;
+  setOwner(cluster, SLOT, c.node('B').cluster.myself);
   c.run(300);
   expect(printed()).toBe(undefined);
 });

@@ -7,6 +7,7 @@
  * node. Size matters because half a million heartbeats await retransmission when a site is
  * partitioned.
  */
+import { sliceArray } from '../../../base/stateCopy.ts';
 import type { BusMessage } from '../message.ts';
 
 /**
@@ -165,11 +166,11 @@ export class HeartbeatRows {
     return this.words[beat * HEARTBEAT_FIELDS + HeartbeatField.stage];
   }
 
-  copy(): HeartbeatRows {
+  copy(copyArray = sliceArray): HeartbeatRows {
     const twin = new HeartbeatRows();
-    twin.words = this.words.slice();
-    twin.times = this.times.slice();
-    twin.ages = this.ages.slice();
+    twin.words = copyArray(this.words);
+    twin.times = copyArray(this.times);
+    twin.ages = copyArray(this.ages);
     twin.templates = this.templates.slice();
     twin.count = this.count;
     twin.free = this.free;

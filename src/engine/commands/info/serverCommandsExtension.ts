@@ -1,4 +1,5 @@
 /** The server extension for CONFIG, INFO, COMMAND, DEBUG and the server's directives. */
+import { writableConfig } from '../../server/config.ts';
 import { CronOrder, type ServerExtension } from '../../server/Extension.ts';
 import { commandRows } from '../command/commandCommand.ts';
 import { configRows } from '../config/configCommand.ts';
@@ -40,7 +41,7 @@ export const serverCommandsExtension: ServerExtension = {
   info: infoSections,
   create: (world, server) => {
     server.metrics = createMetrics(server);
-    server.config.set('port', String(world.processes[server.process]?.port ?? 0));
+    writableConfig(server).set('port', String(world.processes[server.process]?.port ?? 0));
   },
   // Sample INFO's instantaneous rates before all other serverCron tasks.
   cron: [{ at: CronOrder.clients - 1, step: sampleMetrics }],

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { writableConfig, writableNumbers } from '../../../../src/engine/server/config.ts';
 import { Servers } from '../../../support/replicationPair.ts';
 
 const DENIED =
@@ -54,7 +55,7 @@ test('`local` lets only local connections use protected commands', () => {
   expect(s.ask(0, 'DEBUG SLEEP 0')).toEqual({
     error: expect.stringMatching(/^ERR DEBUG command not allowed\. If the enable-debug-command/),
   });
-  s.server(0).config.set('enable-debug-command', 'yes');
+  writableConfig(s.server(0)).set('enable-debug-command', 'yes');
   expect(s.ask(0, 'DEBUG SLEEP 0')).toEqual({ simple: 'OK' });
 });
 
@@ -64,7 +65,7 @@ test('in a cluster the maxclients error mentions cluster connections', () => {
   const second = s.dial(0);
   s.run(5);
   expect(second.replies).toEqual([{ error: 'ERR max number of clients reached' }]);
-  s.server(0).numbers['cluster-enabled'] = 1;
+  writableNumbers(s.server(0))['cluster-enabled'] = 1;
   const third = s.dial(0);
   s.run(5);
   expect(third.replies).toEqual([
