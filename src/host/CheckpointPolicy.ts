@@ -24,7 +24,14 @@ const NEW = 0.1;
  * checkpoint is made only if it would save at least this many ms of replay time. The `passing`
  * threshold applies during playback, and the `arriving` threshold near the end of a seek.
  */
-const HEAVY_REPLAY_MS = { passing: 30_000, arriving: 500 } as const;
+const HEAVY_REPLAY_MS = { passing: 3_000, arriving: 1_000 } as const;
+/**
+ * Such a run keeps a limited number of evenly spaced checkpoints. One that follows the previous one
+ * by less than this share of the run would soon be dropped, so it is not worth writing to disk.
+ */
+const HEAVY_GAP_SHARE = 1 / 30;
+/** Minimum time between attempts, which fail while the simulation is too large to store. */
+const HEAVY_PAUSE_MS = 1_000;
 
 export class CheckpointPolicy {
   /**
@@ -34,8 +41,12 @@ export class CheckpointPolicy {
   private eventsPerMs = 150;
   private copyMs = 0;
   private lastCopyMs = -Infinity;
+  /** Totals for the whole run. The speed of a very large run varies too much between time slices. */
+  private readonly total = { events: 0, ms: 0 };
 
   noteRun(events: number, ms: number): void {
+    this.total.events += events;
+    this.total.ms += ms;
     if (ms > 0 && events >= EVENTS_MIN / 10)
       this.eventsPerMs += (events / ms - this.eventsPerMs) * NEW;
   }
@@ -51,7 +62,18 @@ export class CheckpointPolicy {
     return isFar && nowMs - this.lastCopyMs >= this.copyMs * COPY_SHARE;
   }
 
-  isDueInHeavyRun(events: number, when: keyof typeof HEAVY_REPLAY_MS): boolean {
-    return events >= this.eventsPerMs * HEAVY_REPLAY_MS[when];
+  /** @param runEvents the number of events in the whole branch */
+  isDueInHeavyRun(events: number, runEvents: number, nowMs: number): boolean {
+    const isFar =
+      events >= runEvents * HEAVY_GAP_SHARE && this.replayMs(events) >= HEAVY_REPLAY_MS.passing;
+    return isFar && nowMs - this.lastCopyMs >= Math.max(HEAVY_PAUSE_MS, this.copyMs * COPY_SHARE);
+  }
+
+  isDueBeforeTarget(events: number): boolean {
+    return this.replayMs(events) >= HEAVY_REPLAY_MS.arriving;
+  }
+
+  private replayMs(events: number): number {
+    return (events * this.total.ms) / Math.max(1, this.total.events);
   }
 }

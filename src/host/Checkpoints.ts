@@ -5,27 +5,28 @@
  * There is always a checkpoint for the start. When the count or the memory limit is exceeded, the
  * checkpoint with the closest neighbours is dropped (the older one in a tie), so the gaps grow
  * evenly over the whole run. A very large run (`isHeavy`) rebuilds its initial state from the setup
- * instead of storing a copy. It keeps at least two other checkpoints: one at its furthest position,
- * and one near the position being viewed.
+ * instead of storing a copy. Its other checkpoints are kept in a `CheckpointStore`.
  */
 import { must } from '../base/assert.ts';
 import type { EngineWorld, Weight } from '../engine/Engine.ts';
 import { isBefore, type RunPosition } from './RunPosition.ts';
+import type { StoredWorld } from './storage/StoredWorld.ts';
 
 export interface Checkpoint {
   readonly moment: RunPosition;
   /**
    * The simulation state at this checkpoint. It is never advanced itself, but is copied before use.
-   * It is null for the start of a very large run (`isHeavy`), which is rebuilt from the setup
-   * instead.
+   * It is null in a very large run (`isHeavy`), whose start is rebuilt from the setup and whose
+   * other checkpoints are `stored`.
    */
   readonly world: EngineWorld | null;
-  /** Estimated memory usage. */
+  readonly stored?: StoredWorld;
+  /** Estimated memory usage, without the data in a `CheckpointFile`. */
   readonly weight: Weight;
 }
 
 const COUNT_MAX = 128;
-export const COPIES_BYTES_MAX = 320 * 1024 * 1024;
+const COPIES_BYTES_MAX = 320 * 1024 * 1024;
 /**
  * Number of checkpoints kept for a history branch that is not being viewed. It is enough to switch
  * back to that branch.
@@ -43,6 +44,10 @@ export class Checkpoints {
 
   get count(): number {
     return this.list.length;
+  }
+
+  get all(): readonly Checkpoint[] {
+    return this.list;
   }
 
   get newest(): Checkpoint {
@@ -118,7 +123,7 @@ export class Checkpoints {
    * checkpoints, or only the initial one for a very large run.
    */
   rest(): void {
-    while (this.list.length > (this.isHeavy ? 1 : INACTIVE_COUNT_MAX)) this.dropOne(null);
+    while (this.list.length > (this.isHeavy ? 1 : INACTIVE_COUNT_MAX)) this.dropOne();
   }
 
   private bytes(): number {
@@ -127,7 +132,12 @@ export class Checkpoints {
     return [...files.values()].reduce((sum, bytes) => sum + bytes, own);
   }
 
-  private dropOne(spared: Checkpoint | null): void {
+  drop(checkpoint: Checkpoint): void {
+    this.list = this.list.filter((one) => one !== checkpoint);
+  }
+
+  /** Drops the checkpoint with the closest neighbours, or the newest if no other can be dropped. */
+  dropOne(spared: Checkpoint | null = null): void {
     let drop = 1;
     let smallest = Infinity;
     for (let i = 1; i < this.list.length - 1; i++) {

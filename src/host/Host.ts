@@ -105,14 +105,20 @@ export class Host implements HostContext {
 
   openRun(setup: RunSetup, inputs: readonly TimedInput[]): Session {
     this.session?.pause();
-    this.session = null;
+    this.closeRun();
     this.opening = { setup, inputs };
     const run = new Run(this.engine, setup, inputs);
+    if (run.isHeavy) this.port.createCheckpointFile?.((file) => run.store.attach(file));
     const session = new Session(this.port, this.engine, run, this.pool);
     session.publisher.wants = this.wants;
     this.session = session;
     this.opening = null;
     return session;
+  }
+
+  private closeRun(): void {
+    this.session?.run.store.close();
+    this.session = null;
   }
 
   private serve(id: number, name: unknown, payload: unknown): void {
@@ -175,7 +181,7 @@ export class Host implements HostContext {
 
   private crash(thrown: Error): void {
     const { session } = this;
-    this.session = null;
+    this.closeRun();
     const claim = thrown instanceof AssertionFailure ? thrown.claim : thrown.message;
     for (const reply of this.open.values()) reply({ ok: false, error: crashed(claim) });
     const history = session === null ? this.opening : reproductionOf(session.run);

@@ -7,6 +7,7 @@
  */
 import type { ToPage } from '../protocol/messages.ts';
 import type { Codec } from '../formats/runs/Codec.ts';
+import type { CheckpointFile } from './storage/CheckpointFile.ts';
 
 export interface HostPort {
   /**
@@ -27,4 +28,6 @@ export interface HostPort {
    * already loaded.
    */
   readonly fetchLua?: (done: (isThere: boolean) => void) => void;
+  /** Creates a file for a large run's checkpoints. `use` is not called if that is impossible. */
+  readonly createCheckpointFile?: (use: (file: CheckpointFile) => void) => void;
 }

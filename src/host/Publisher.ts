@@ -175,7 +175,7 @@ export class Publisher {
     return this.engine.look.summarize(this.run.cursor.world, this.past.read, this.wants.streamsOf);
   }
 
-  private publishSummary(clock: () => number, { playing, behind }: TransportState): void {
+  private publishSummary(clock: () => number, { playing, behind, seeking }: TransportState): void {
     const { isLarge } = this.run.branch.trace;
     this.summaries.noteBegun(clock(), isLarge && playing ? LARGE_SUMMARY_MS : SUMMARY_MS);
     const summary = this.summarize();
@@ -185,7 +185,7 @@ export class Publisher {
       'summary',
       isKnown ? { ...summary, nodes: [], shards: [], hasSameCards: true } : summary,
     );
-    this.summaries.noteDone(clock(), behind);
+    this.summaries.noteDone(clock(), behind || seeking);
   }
 
   private sendFrame(clock: () => number, transport: TransportState): void {
@@ -194,13 +194,13 @@ export class Publisher {
     const take = (byteLength: number): ArrayBuffer => this.pool.take(byteLength);
     const buffer = look.fillFrame(this.run.cursor.world, this.wants, transport, take);
     this.port.post({ kind: 'event', name: 'frame', payload: { buffer } }, [buffer]);
-    this.frames.noteDone(clock(), transport.behind);
+    this.frames.noteDone(clock(), transport.behind || transport.seeking);
   }
 
   /**
    * Sends state changes immediately, and throttles updates in which only the clock has advanced.
    */
-  private publishTransport(nowMs: number, transport: TransportState): void {
+  publishTransport(nowMs: number, transport: TransportState): void {
     const { nowUs, headUs, pace: _pace, ...state } = transport;
     const text = JSON.stringify(state);
     const isStateSame = text === this.sentTransport;

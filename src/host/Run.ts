@@ -12,7 +12,7 @@ import type { RequestError } from '../protocol/messages.ts';
 import type { RunSetup } from '../protocol/RunSetup.ts';
 import type { TimedInput, WorldInput } from '../protocol/WorldInput.ts';
 import type { Branch } from './Branch.ts';
-import { Checkpoints, type Checkpoint } from './Checkpoints.ts';
+import { Checkpoints } from './Checkpoints.ts';
 import { ClientLog } from './ClientLog.ts';
 import { Cursor } from './Cursor.ts';
 import { crashInput, isCrashedAgain } from './crashInput.ts';
@@ -20,6 +20,7 @@ import type { Engine, EngineWorld, HistorySink, NumberedReply } from '../engine/
 import { isHeavy } from './isHeavy.ts';
 import { beyond } from '../formats/validation/keepWithin.ts';
 import { isBefore, START, type RunPosition } from './RunPosition.ts';
+import { CheckpointStore } from './storage/CheckpointStore.ts';
 import { TraceLog } from './TraceLog.ts';
 
 /**
@@ -44,6 +45,8 @@ export class Run {
   readonly sink: HistorySink;
   /** Whether the simulation is so large that checkpoints are expensive; see `isHeavy`. */
   readonly isHeavy: boolean;
+  /** Holds the checkpoints if the run is heavy. */
+  readonly store: CheckpointStore;
   /**
    * The input currently being applied. A crash report needs it, and it is not yet part of the
    * history.
@@ -67,10 +70,11 @@ export class Run {
     this.setup = setup;
     this.sink = past?.sink ?? { events: [], isOn: true, replies: [] };
     this.isHeavy = past === null && isHeavy(setup.processes.length);
+    this.store = new CheckpointStore(engine);
     const main = past?.branch ?? this.openBranch(inputs);
-    const start = main.checkpoints.lastWhere(() => false);
+    const start = this.restore(main, () => false);
     this.branches.push(main);
-    this.cursor = new Cursor(engine, this.sink, main, this.restore(start));
+    this.cursor = new Cursor(engine, this.sink, main, start.world);
     this.cursor.jump(main, this.cursor.world, start.moment);
   }
 
@@ -94,12 +98,23 @@ export class Run {
   }
 
   /**
-   * Returns a copy of a checkpoint's simulation state, which can be advanced without changing the
-   * checkpoint.
+   * Returns a copy of a branch's last usable checkpoint, which can be advanced without changing the
+   * checkpoint. A checkpoint that cannot be read is dropped in favour of an earlier one.
    */
-  private restore({ world }: Checkpoint): EngineWorld {
-    const { engine } = this;
-    return world === null ? engine.createWorld(this.setup, this.sink) : engine.copyWorld(world);
+  private restore(
+    { checkpoints }: Branch,
+    isUsable: (moment: RunPosition) => boolean,
+  ): { readonly world: EngineWorld; readonly moment: RunPosition } {
+    const { engine, store } = this;
+    for (;;) {
+      const checkpoint = checkpoints.lastWhere(isUsable);
+      const { world, stored, moment } = checkpoint;
+      if (world !== null) return { world: engine.copyWorld(world), moment };
+      const copy =
+        stored === undefined ? engine.createWorld(this.setup, this.sink) : store.restore(stored);
+      if (copy !== null) return { world: copy, moment };
+      checkpoints.drop(checkpoint);
+    }
   }
 
   get branch(): Branch {
@@ -135,16 +150,16 @@ export class Run {
     }
   }
 
-  /** Creates a checkpoint at the current position. */
+  /** Creates a checkpoint at the current position, unless the simulation is too large to store. */
   checkpoint(): void {
-    this.keep(this.engine.copyWorld(this.cursor.world));
-  }
-
-  private keep(world: EngineWorld): void {
-    const { moment, branch } = this.cursor;
-    const weight = this.engine.look.weigh(world);
-    this.engine.packPast(branch.checkpoints.worldsBefore(moment), world);
-    branch.checkpoints.add({ moment, world, weight });
+    const { engine, store } = this;
+    const { moment, world } = this.cursor;
+    const { checkpoints } = this.branch;
+    if (this.isHeavy) return store.save(world, moment, checkpoints);
+    const copy = engine.copyWorld(world);
+    const weight = engine.look.weigh(copy);
+    engine.packPast(checkpoints.worldsBefore(moment), copy);
+    checkpoints.add({ moment, world: copy, weight });
   }
 
   /**
@@ -156,18 +171,17 @@ export class Run {
     const { moment } = this.branch.checkpoints.lastWhere(isUsable);
     if (isUsable(here) && !isBefore(here, moment)) return;
     // In a very large run, keep the current state as a checkpoint if it is the furthest position
-    // reached, so that returning there is fast. No copy is needed, because the cursor is about to
-    // switch to another state.
+    // reached, so that returning there is fast.
     const isFurthest =
       !this.cursor.isLookingBack && this.branch.checkpoints.eventsSinceLast(here) > 0;
-    if (this.isHeavy && isFurthest) this.keep(this.cursor.world);
+    if (this.isHeavy && isFurthest) this.checkpoint();
     this.goBack(isUsable);
   }
 
   /** Restores the last usable checkpoint, regardless of the current position. */
   goBack(isUsable: (moment: RunPosition) => boolean): void {
-    const checkpoint = this.branch.checkpoints.lastWhere(isUsable);
-    this.cursor.jump(this.branch, this.restore(checkpoint), checkpoint.moment);
+    const { world, moment } = this.restore(this.branch, isUsable);
+    this.cursor.jump(this.branch, world, moment);
   }
 
   /**
@@ -234,10 +248,9 @@ export class Run {
   switchTo(id: number): boolean {
     const branch = this.branches.find((one) => one.id === id);
     if (branch === undefined) return false;
-    const { newest } = branch.checkpoints;
-    const copy = this.restore(newest);
-    if (branch !== this.branch) this.branch.checkpoints.rest();
-    this.cursor.jump(branch, copy, newest.moment);
+    const { world, moment } = this.restore(branch, () => true);
+    if (branch !== this.branch) this.leaveFor(branch);
+    this.cursor.jump(branch, world, moment);
     return true;
   }
 
@@ -326,7 +339,13 @@ export class Run {
 
   private enter(branch: Branch, moment: RunPosition): void {
     this.branches.push(branch);
-    this.branch.checkpoints.rest();
+    this.leaveFor(branch);
     this.cursor.jump(branch, this.cursor.world, moment);
+  }
+
+  /** Frees the checkpoints that are not needed while another branch is the current one. */
+  private leaveFor(branch: Branch): void {
+    this.branch.checkpoints.rest();
+    this.store.shrinkTo(branch.checkpoints);
   }
 }

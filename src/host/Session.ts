@@ -9,6 +9,7 @@ import type {
   Answer,
   PlaybackSegment,
   RunUntil,
+  SeekState,
   TransportState,
   ViewSubscription,
   RequestError,
@@ -16,7 +17,6 @@ import type {
 import { ok, type Result } from '../base/Result.ts';
 import type { TimedInput, WorldInput } from '../protocol/WorldInput.ts';
 import { CheckpointPolicy } from './CheckpointPolicy.ts';
-import { COPIES_BYTES_MAX } from './Checkpoints.ts';
 import type { Engine } from '../engine/Engine.ts';
 import type { FramePool } from './FramePool.ts';
 import type { HostPort } from './HostPort.ts';
@@ -45,11 +45,11 @@ export class Session {
   readonly publisher: Publisher;
   private readonly port: HostPort;
   private readonly engine: Engine;
-  private tooHeavySecond = -1;
   private readonly player: Player;
   private readonly policy = new CheckpointPolicy();
   private job: Job | null = null;
   private jobSinceMs = 0;
+  private seekState: SeekState | null = null;
   /**
    * The earliest simulated time at which the seek in progress may create a checkpoint. It applies
    * only to very large runs.
@@ -81,6 +81,7 @@ export class Session {
       behind: player.isPlaying && player.pace.isBehind,
       branch: run.branch.id,
       seeking: this.job !== null,
+      ...(this.seekState && { seek: this.seekState }),
       legsLeft: player.legsLeft,
     };
   }
@@ -140,10 +141,14 @@ export class Session {
    */
   again(atUs: number, inputs: readonly TimedInput[], done: () => void): void {
     this.player.pause(this.port.nowMs());
-    this.start(() => {
-      this.run.leaveAt(atUs, inputs);
-      return this.seekJob(atUs);
-    }, done);
+    this.start(
+      atUs,
+      () => {
+        this.run.leaveAt(atUs, inputs);
+        return this.seekJob(atUs);
+      },
+      done,
+    );
   }
 
   /** Cancels the run's scheduled inputs. See `Run.dropPlans`. */
@@ -155,14 +160,14 @@ export class Session {
   /** Seeks to a time on this branch, which may not have been simulated yet, and pauses there. */
   seek(atUs: number, done: () => void): void {
     this.player.pause(this.port.nowMs());
-    this.start(() => this.seekJob(atUs), done);
+    this.start(atUs, () => this.seekJob(atUs), done);
     if (this.run.nowUs < atUs - LEAD_US) this.copyAtUs = atUs - LEAD_US;
   }
 
   step(by: StepBy, isBack: boolean, done: () => void): void {
     const { look } = this.engine;
     this.player.pause(this.port.nowMs());
-    this.start(() => (isBack ? stepBack : stepForward)(this.run, look, by), done);
+    this.start(this.run.nowUs, () => (isBack ? stepBack : stepForward)(this.run, look, by), done);
   }
 
   /** Switches to another branch and seeks to its furthest position. */
@@ -171,6 +176,7 @@ export class Session {
     if (!this.run.switchTo(id)) return done(false);
     const { nowUs } = this.run.branch.head;
     this.start(
+      nowUs,
       () => this.seekJob(nowUs),
       () => done(true),
     );
@@ -197,10 +203,20 @@ export class Session {
     return seekTo(this.run, atUs, () => this.publisher.sampleLag(this.transport));
   }
 
-  private start(makeJob: () => Job, done: () => void): void {
+  private start(toUs: number, makeJob: () => Job, done: () => void): void {
     this.endJob();
     this.player.endLegs();
+    const { run } = this;
+    const seek = { fromUs: toUs, toUs, canCancel: run.branch.head.events > 0 };
+    // Restoring a checkpoint of a very large run blocks this thread, so tell the page first.
+    if (run.isHeavy && seek.canCancel)
+      this.publisher.publishTransport(this.port.nowMs(), {
+        ...this.transport,
+        seeking: true,
+        seek,
+      });
     this.job = makeJob();
+    this.seekState = { ...seek, fromUs: run.nowUs };
     this.jobSinceMs = this.port.nowMs();
     this.settle = done;
   }
@@ -213,6 +229,7 @@ export class Session {
   private endJob(): void {
     if (this.job === null) return;
     this.job = null;
+    this.seekState = null;
     this.copyAtUs = Infinity;
     this.player.restart(this.port.nowMs());
     this.publisher.noteChange();
@@ -234,22 +251,10 @@ export class Session {
 
   private isCopyDue(events: number, nowMs: number): boolean {
     if (!this.run.isHeavy) return this.policy.isDue(events, nowMs);
-    const isArriving = this.run.nowUs >= this.copyAtUs;
-    if (isArriving) this.copyAtUs = Infinity;
-    return this.policy.isDueInHeavyRun(events, isArriving ? 'arriving' : 'passing') && this.fits();
-  }
-
-  /**
-   * Whether a checkpoint of the simulation would fit within the memory limit. A burst of messages
-   * can temporarily make a large simulation several times bigger. While it is too big, its size is
-   * measured at most once per simulated second.
-   */
-  private fits(): boolean {
-    const second = Math.floor(this.run.nowUs / 1_000_000);
-    if (second === this.tooHeavySecond) return false;
-    if (this.engine.look.weigh(this.run.cursor.world).bytes <= COPIES_BYTES_MAX) return true;
-    this.tooHeavySecond = second;
-    return false;
+    if (this.run.nowUs < this.copyAtUs)
+      return this.policy.isDueInHeavyRun(events, this.run.branch.head.events, nowMs);
+    this.copyAtUs = Infinity;
+    return this.policy.isDueBeforeTarget(events);
   }
 
   private waitMs(nowMs: number): number {

@@ -5,7 +5,7 @@
 
 /**
  * Building updates may use at most 1/`SHARE` of the wall-clock time, or 1/`SHARE_BEHIND` while the
- * run is falling behind.
+ * run is falling behind or seeking.
  */
 const SHARE = 8;
 const SHARE_BEHIND = 16;

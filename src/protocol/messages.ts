@@ -45,6 +45,14 @@ export interface BranchSummary {
   readonly inputs: readonly TimedInput[];
 }
 
+export interface SeekState {
+  /** The time at which the replay starts. Equal to `toUs` while that time is not known. */
+  readonly fromUs: number;
+  readonly toUs: number;
+  /** False while a run is being opened, because it must reach the time at which it was saved. */
+  readonly canCancel: boolean;
+}
+
 export interface TransportState {
   readonly playing: boolean;
   /** Requested virtual seconds per wall-clock second, 0.001..1000, or 0 for as fast as possible. */
@@ -56,6 +64,8 @@ export interface TransportState {
   readonly behind: boolean;
   readonly branch: number;
   readonly seeking: boolean;
+  /** Absent unless a seek or step is in progress, and while a bridge's simulation is shown. */
+  readonly seek?: SeekState;
   /** Number of slow-motion segments left to play, including the current one. */
   readonly legsLeft: number;
 }

@@ -5,6 +5,7 @@
 import { engineApi } from '../engine/engineApi.ts';
 import { Host } from '../host/Host.ts';
 import type { ToPage } from '../protocol/messages.ts';
+import { createCheckpointFile, removeAbandonedFiles } from './checkpointFiles.ts';
 import { streamCodec } from './codec.ts';
 import { soon } from './soon.ts';
 
@@ -17,6 +18,7 @@ const host = new Host(
     },
     post,
     codec: streamCodec,
+    createCheckpointFile,
     fetchLua: (done) =>
       void import('../engine/lua.ts').then(
         () => done(true),
@@ -37,3 +39,4 @@ function post(message: ToPage, transfer: readonly ArrayBuffer[]): void {
 
 onmessage = (event: MessageEvent<unknown>) => host.receive(event.data);
 host.start();
+removeAbandonedFiles();

@@ -14,6 +14,7 @@ function open(bytes = 2e8) {
     ...toyEngine,
     createWorld: (...given) => (made.worlds++, toyEngine.createWorld(...given)),
     copyWorld: (world) => (made.copies++, toyEngine.copyWorld(world)),
+    flattenWorld: (...given) => (made.copies++, toyEngine.flattenWorld(...given)),
     runEvents(...given) {
       const handled = toyEngine.runEvents(...given);
       made.events += handled;
@@ -39,13 +40,15 @@ function open(bytes = 2e8) {
   return { bench, made, seek, kept };
 }
 
-test('a heavy run opens and plays without a checkpoint', () => {
+test('a heavy run opens without a checkpoint, and makes one every few seconds of computation', () => {
   const { bench, made } = open();
   bench.get('transport.play', null);
-  bench.wait(20_000);
+  bench.wait(2_900);
+  expect(made).toMatchObject({ worlds: 1, copies: 0 });
+  bench.wait(17_100);
 
   expect(made.events).toBeGreaterThan(400_000);
-  expect(made).toMatchObject({ worlds: 1, copies: 0 });
+  expect(made).toMatchObject({ worlds: 1, copies: 2 });
 });
 
 test('seeking to the present or near a visited time is cheap', () => {
@@ -61,7 +64,7 @@ test('seeking to the present or near a visited time is cheap', () => {
 });
 
 test('a world larger than the checkpoint budget is not copied', () => {
-  const [light, heavy] = [open(), open(5e8)];
+  const [light, heavy] = [open(), open(6e8)];
 
   expect(heavy.seek(40)[0]).toBe(light.seek(40)[0]);
   expect(light.made.copies).toBeGreaterThan(0);
@@ -77,6 +80,34 @@ test('an inactive branch keeps no checkpoint, and can still be reopened', () => 
   expect(kept()).toEqual([0, 0]);
   bench.get('branch.switch', { branch: 0 });
   expect(bench.get('run.hash', null)).toBe(present);
+});
+
+test('a seek reports its span, and a pause stops it at an exact state', () => {
+  const { bench, seek } = open();
+  seek(1);
+  const answer = bench.send('transport.seek', { atUs: 3_000e6 });
+  expect(bench.events('transport.state').at(-1)).toMatchObject({ seeking: true });
+  bench.wait(300);
+  expect(bench.events('transport.state').at(-1)?.seek).toEqual({
+    fromUs: 1e6,
+    toUs: 3_000e6,
+    canCancel: true,
+  });
+
+  bench.get('transport.pause', null);
+  bench.wait(100);
+
+  expect(answer()?.ok).toBe(true);
+  expect(bench.events('transport.state').at(-1)).not.toHaveProperty('seek');
+  expect(seek(10)[0]).toBe(open().seek(10)[0]);
+});
+
+test('the seek that opens a run is not offered for cancelling', () => {
+  const { bench } = open();
+  bench.send('run.open', { setup, inputs: [], atUs: 3_000e6 });
+  bench.wait(300);
+
+  expect(bench.events('transport.state').at(-1)?.seek?.canCancel).toBe(false);
 });
 
 test('what-if runs are rejected at once', () => {

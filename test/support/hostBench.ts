@@ -6,6 +6,7 @@ import { deflateRawSync, inflateRawSync } from 'node:zlib';
 import type { Engine } from '../../src/engine/Engine.ts';
 import { answerDiagnosis } from '../../src/host/answerDiagnosis.ts';
 import { Host } from '../../src/host/Host.ts';
+import type { HostPort } from '../../src/host/HostPort.ts';
 import type { Codec } from '../../src/formats/runs/Codec.ts';
 import type {
   Answer,
@@ -39,13 +40,14 @@ export class HostBench {
   private answers = new Map<number, Answer<unknown>>();
   private lastId = 0;
 
-  constructor(engine: Engine) {
+  constructor(engine: Engine, port: Partial<HostPort> = {}) {
     this.host = new Host(
       {
         nowMs: () => (this.nowMs += this.lookMs),
         schedule: (delayMs, turn) => this.turns.push({ dueMs: this.nowMs + delayMs, turn }),
         post: (message) => this.take(message),
         codec: nodeCodec,
+        ...port,
       },
       engine,
       (done) => done(answerDiagnosis),

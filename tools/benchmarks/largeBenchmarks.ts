@@ -24,11 +24,11 @@ const FAIL = 3;
  * The durations, in virtual seconds, of the warm-up before a fault, of the period with the fault,
  * and of the period after the fault is undone.
  */
-const WARM_SECONDS = 10;
-const FAULT_SECONDS = 60;
+export const WARM_SECONDS = 10;
+export const FAULT_SECONDS = 60;
 const AFTER_SECONDS = 40;
 
-function largeSetup(masters: number): RunSetup {
+export function largeSetup(masters: number): RunSetup {
   const plain = expandSetup({
     ...DEFAULT_SETUP,
     settled: true,
@@ -51,7 +51,7 @@ function kill(nodes: readonly number[]): readonly WorldInput[] {
 }
 
 /** The faults to benchmark. Each function receives the nodes ordered by site. */
-const FAULTS = {
+export const FAULTS = {
   idle: () => [],
   'one killed': (nodes) => kill(nodes.slice(0, 1)),
   'a twentieth killed': (nodes) => kill(nodes.slice(0, nodes.length / 20)),

@@ -176,6 +176,8 @@ class TimedPage {
         return handled;
       },
       copyWorld: (...given) => this.timed(this.tally.copies, () => engineApi.copyWorld(...given)),
+      flattenWorld: (...given) =>
+        this.timed(this.tally.copies, () => engineApi.flattenWorld(...given)),
       look: {
         ...look,
         fillFrame: (...given) => this.timed(this.tally.frames, () => look.fillFrame(...given)),

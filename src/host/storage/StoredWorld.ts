@@ -1,0 +1,81 @@
+/**
+ * A flattened simulation whose typed arrays are stored back to back in blocks of a file. The other
+ * values stay in memory, with an empty placeholder for each stored array.
+ */
+import { unflattenState, type FlatState } from '../../base/flatState.ts';
+import { sliceArray, type TypedArray } from '../../base/stateCopy.ts';
+import type { Engine, EngineWorld } from '../../engine/Engine.ts';
+import { BLOCK_BYTES, type CheckpointFile } from './CheckpointFile.ts';
+
+/** Smaller arrays stay in memory, because a placeholder would save little. */
+const STORED_BYTES_MIN = 512;
+
+/** Returns the number of a free block, or null if there is none. */
+export type AllocateBlock = () => number | null;
+
+export class StoredWorld {
+  readonly file: CheckpointFile;
+  /** The numbers of the file's blocks that hold the arrays, in order. */
+  readonly blocks: number[] = [];
+  private flat: FlatState = [];
+  /** For each placeholder, its array's byte offset and number of elements. */
+  private readonly places = new Map<TypedArray, readonly [offset: number, length: number]>();
+  private bytes = 0;
+  /** False once a read or write has failed. */
+  private isIntact = true;
+
+  constructor(file: CheckpointFile) {
+    this.file = file;
+  }
+
+  /** Stores a simulation, and returns whether that succeeded. Must be called only once. */
+  write(engine: Engine, world: EngineWorld, allocate: AllocateBlock): boolean {
+    this.flat = engine.flattenWorld(world, (array) => this.writeArray(array, allocate));
+    return this.isIntact;
+  }
+
+  /** Returns a new copy of the simulation, or null if the file cannot be read. */
+  read(): EngineWorld | null {
+    const world = unflattenState(this.flat, (placeholder) => this.readArray(placeholder));
+    return this.isIntact ? (world as EngineWorld) : null;
+  }
+
+  private writeArray<T extends TypedArray>(array: T, allocate: AllocateBlock): T {
+    if (array.byteLength < STORED_BYTES_MIN) return sliceArray(array);
+    const offset = this.bytes;
+    this.bytes += array.byteLength;
+    while (this.isIntact && this.blocks.length * BLOCK_BYTES < this.bytes) {
+      const block = allocate();
+      if (block === null) this.isIntact = false;
+      else this.blocks.push(block);
+    }
+    this.transfer('write', array, offset);
+    const placeholder = createLike(array, 0);
+    this.places.set(placeholder, [offset, array.length]);
+    return placeholder;
+  }
+
+  private readArray<T extends TypedArray>(placeholder: T): T {
+    const place = this.places.get(placeholder);
+    if (place === undefined) return sliceArray(placeholder);
+    const [offset, length] = place;
+    const array = createLike(placeholder, length);
+    this.transfer('read', array, offset);
+    return array;
+  }
+
+  private transfer(way: 'read' | 'write', array: TypedArray, offset: number): void {
+    for (let done = 0; this.isIntact && done < array.byteLength;) {
+      const block = this.blocks[Math.floor((offset + done) / BLOCK_BYTES)] as number;
+      const start = (offset + done) % BLOCK_BYTES;
+      const count = Math.min(BLOCK_BYTES - start, array.byteLength - done);
+      const bytes = new Uint8Array(array.buffer, array.byteOffset + done, count);
+      this.isIntact = this.file[way](bytes, block * BLOCK_BYTES + start);
+      done += count;
+    }
+  }
+}
+
+function createLike<T extends TypedArray>(array: T, length: number): T {
+  return new (array.constructor as new (length: number) => T)(length);
+}
