@@ -26,6 +26,9 @@ const Palette = lazyComponent(() => import('./Palette.tsx').then((part) => part.
 const ImpactMonitor = lazyComponent(() =>
   import('./ImpactMonitor.ts').then((part) => part.ImpactMonitor),
 );
+const SeekProgress = lazyComponent(() =>
+  import('./SeekProgress.tsx').then((part) => part.SeekProgress),
+);
 const Notices = lazyComponent(() => import('./Notices.tsx').then((part) => part.Notices));
 
 /**
@@ -62,6 +65,9 @@ export function LaterParts({ isNarrow }: { readonly isNarrow: boolean }) {
       </OverlayBoundary>
       <OverlayBoundary>
         <ImpactMonitor />
+      </OverlayBoundary>
+      <OverlayBoundary>
+        <SeekProgress />
       </OverlayBoundary>
       <OverlayBoundary>
         <Notices isNarrow={isNarrow} />

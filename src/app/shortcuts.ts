@@ -17,6 +17,7 @@ import {
 import { actionOfKey, FAULT_KEYS } from '../store/faultActions.ts';
 import { contextOfKey, runFault } from '../store/runFault.ts';
 import { selectNode } from '../store/selection.ts';
+import { canCancelSeek, cancelSeek } from '../store/time/seek.ts';
 import { step, stepBy } from '../store/time/step.ts';
 import { toNow } from '../store/time/toNow.ts';
 import { settingsStore } from '../store/settings.ts';
@@ -84,7 +85,8 @@ function actionOf(event: KeyboardEvent): (() => void) | null {
 }
 
 function escape(): void {
-  if (layoutStore.getState().isDrawingPartition) setDrawingPartition(false);
+  if (canCancelSeek()) cancelSeek();
+  else if (layoutStore.getState().isDrawingPartition) setDrawingPartition(false);
   else if (layoutStore.getState().seenBy !== ACTUAL_STATE) showViewOf(ACTUAL_STATE);
   else if (layoutStore.getState().isPresenting) setPresenting(false);
   else selectNode(null);

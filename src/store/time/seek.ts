@@ -2,6 +2,8 @@
  * Seeks to the time cursor. During a drag, only the latest target is sent, and only after the
  * previous seek has completed, so the simulation worker is never flooded with requests.
  */
+import { requestOrNotify } from '../actions.ts';
+import { isLessonOpen, lessonStore } from '../lesson/lesson.ts';
 import { askHost } from '../link/link.ts';
 import { cursorStore } from './cursor.ts';
 import { runStore } from '../run.ts';
@@ -18,6 +20,19 @@ export function seek(atUs: number): void {
 /** Ends a drag, so that the cursor follows the playback clock again. */
 export function endSeek(): void {
   if (!isSeeking) cursorStore.setState({ atUs: null });
+}
+
+/** Whether a seek is in progress that the user may cancel. A lesson depends on its seeks. */
+export function canCancelSeek(): boolean {
+  const { transport } = runStore.getState();
+  return transport.seek?.canCancel === true && !isLessonOpen(lessonStore.getState());
+}
+
+/** Stops the seek in progress, and pauses at the time that it has reached. */
+export function cancelSeek(): void {
+  wantedUs = null;
+  cursorStore.setState({ atUs: null });
+  void requestOrNotify('transport.pause', null);
 }
 
 async function run(): Promise<void> {

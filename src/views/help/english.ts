@@ -57,7 +57,7 @@ export const english = {
   key_console: 'Open redis-cli',
   key_wall: 'Draw a partition',
   key_menu: 'Open the node’s menu',
-  key_escape: 'Exit presentation mode, or clear the selection',
+  key_escape: 'Cancel a seek, exit presentation mode, or clear the selection',
   key_palette: 'Open the command palette',
   key_speed: 'Slower, faster',
   simplified: 'Simplifications',

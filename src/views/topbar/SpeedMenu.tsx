@@ -2,6 +2,7 @@ import { ChevronDown } from 'lucide-react';
 import { useT, type T } from '../../i18n/useT.ts';
 import { setSpeed } from '../../store/actions.ts';
 import { useRun } from '../../store/run.ts';
+import { isSlowerThanRealTime } from '../../store/time/isSlowerThanRealTime.ts';
 import { Button } from '../../ui/Button.tsx';
 import { DropHead, DropItem, DropMenu, DropRule } from '../../ui/DropMenu.tsx';
 import { useIsNarrow } from '../../ui/useMedia.ts';
@@ -20,6 +21,7 @@ export function SpeedMenu() {
   const pace = useRun(({ transport: { behind, playing, pace: reached } }) =>
     behind && playing ? Math.max(0.001, Number(reached.toPrecision(2))) : null,
   );
+  const isSlow = useRun(isSlowerThanRealTime);
   if (isLive && !isNarrow)
     return (
       <Button look="quiet" className={styles.speed} whyNot={t('live.noPace')}>
@@ -34,6 +36,7 @@ export function SpeedMenu() {
         {pace === null ? wanted : speedText(pace)}
       </span>
       <ChevronDown size={14} aria-hidden />
+      {isSlow && <span className={styles.slow}>{t('topbar.slow')}</span>}
     </>
   );
   return (

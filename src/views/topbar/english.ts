@@ -97,6 +97,9 @@ export const english = {
   max: 'max',
   behindWhy:
     'This computer is currently simulating {{pace}} virtual seconds per second. No events are skipped; the clock just runs slower.',
+  slow: 'slower than real time',
+  seeking: 'Seeking to {{time}}…',
+  cancelSeek: 'Cancel seek',
   clock: 'Virtual clock',
   lookingBack: 'viewing the past',
   toNow: 'Jump to the present',
