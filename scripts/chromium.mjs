@@ -63,11 +63,24 @@ export async function findChromium() {
   return existsSync(chromium.executablePath()) ? chromium.executablePath() : undefined;
 }
 
+async function launchOptions() {
+  const executablePath = await findChromium();
+  return { args: CHROMIUM_FLAGS, ...(executablePath && { executablePath }) };
+}
+
 /** Launches the browser for performance measurements. */
 export async function launchChromium() {
-  const executablePath = await findChromium();
   const { chromium } = await import('@playwright/test');
-  return chromium.launch({ args: CHROMIUM_FLAGS, ...(executablePath && { executablePath }) });
+  return chromium.launch(await launchOptions());
+}
+
+/**
+ * Launches the browser with a temporary profile on disk. The pages of `launchChromium` are private
+ * windows, which keep their files in memory.
+ */
+export async function launchChromiumWithProfile() {
+  const { chromium } = await import('@playwright/test');
+  return chromium.launchPersistentContext('', await launchOptions());
 }
 
 /**

@@ -12,12 +12,11 @@
  * processes that run the earlier commit. A benchmark is flagged if it is more than 3 % slower and
  * the slowdown exceeds the noise.
  */
-import { spawn } from 'node:child_process';
 import { cpSync } from 'node:fs';
 import { join } from 'node:path';
-import { createInterface } from 'node:readline';
 import { median } from './drivePage.mjs';
 import { earlierCheckout, outputOf } from './earlierCheckout.mjs';
+import { startWorker } from './startWorker.mjs';
 import { ROOT } from '../../scripts/run.mjs';
 
 const WORKER = 'tools/benchmarks/benchTurns.ts';
@@ -34,29 +33,6 @@ const LOSS = 0.03;
 const GROWTH = 0.05;
 
 /**
- * Starts a process that runs one slice of work on each request and reports its cost.
- *
- * @param {string} checkout
- * @param {string} row
- */
-function startWorker(checkout, row) {
-  const program = ['scripts/runNode.mjs', WORKER, row];
-  /** @type {['pipe', 'pipe', 'inherit']} */
-  const stdio = ['pipe', 'pipe', 'inherit'];
-  const worker = spawn(process.execPath, program, { cwd: checkout, stdio });
-  const costs = createInterface(worker.stdout)[Symbol.asyncIterator]();
-  return {
-    async work() {
-      worker.stdin.write('\n');
-      const { value, done } = await costs.next();
-      if (done) throw new Error(`${row}: ended before its time in ${checkout}`);
-      return Number(value);
-    },
-    end: () => void worker.stdin.end(),
-  };
-}
-
-/**
  * Runs one round of a benchmark, with fresh processes for both commits.
  *
  * @param {string} then the folder of the earlier checkout
@@ -65,7 +41,7 @@ function startWorker(checkout, row) {
  * @returns {Promise<readonly [speed: number, again: number, us: number]>}
  */
 async function compareOnce(then, row, turns) {
-  const workers = [then, ROOT, then].map((checkout) => startWorker(checkout, row));
+  const workers = [then, ROOT, then].map((checkout) => startWorker(checkout, WORKER, row));
   /** @type {number[][]} */
   const costs = [];
   for (let turn = 0; turn < WARM_UP + turns; turn++) {

@@ -8,6 +8,15 @@
 /** @param {Ask} ask */
 export async function usedMb(ask) {
   await ask('HeapProfiler.collectGarbage');
+  return allocatedMb(ask);
+}
+
+/**
+ * Returns the memory in use, including garbage that has not been collected yet.
+ *
+ * @param {Ask} ask
+ */
+export async function allocatedMb(ask) {
   const { usedSize, backingStorageSize } = await ask('Runtime.getHeapUsage');
   return Math.round((usedSize + backingStorageSize) / 1e5) / 10;
 }

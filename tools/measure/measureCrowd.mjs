@@ -2,40 +2,76 @@
  * Measures a 1000-node cluster in three sites on the built page in headless Chromium, and prints
  * lines of JSON. It measures the time from the click until the cluster runs, and the time to seek
  * back. It also measures the simulation speed, frame interval and memory while idle, after a master
- * is killed, and with a site partitioned and healed.
+ * is killed, and with a site partitioned and healed. The worker's peak memory is sampled four times
+ * a second, and includes garbage.
  *
- * `node tools/measure/measureCrowd.mjs [folder of the page] [masters]`
+ * `[PORT=N] node tools/measure/measureCrowd.mjs [folder of the page] [masters] [seeks]`
+ *
+ * The folder may also hold a build from before the Overview, whose controls have other names.
  */
-import { launchChromium } from '../../scripts/chromium.mjs';
-import {
-  fillSetup,
-  focusTimeCursor,
-  SECONDS,
-  spreadOf,
-  waitForClock,
-  waitUntil,
-} from './drivePage.mjs';
-import { askWorker, usedMb } from './heap.mjs';
+import { launchChromiumWithProfile } from '../../scripts/chromium.mjs';
+import { fillSetup, focusTimeCursor, SECONDS, spreadOf, waitForClock } from './drivePage.mjs';
+import { allocatedMb, askWorker, usedMb } from './heap.mjs';
 import { startStaticServer } from '../../scripts/staticServer.mjs';
 
 const masters = Number(process.argv[3] ?? 500);
-const site = await startStaticServer({ folder: process.argv[2] ?? 'dist' });
-const browser = await launchChromium();
-const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
+const seeks = Number(process.argv[4] ?? 9);
+const port = Number(process.env['PORT'] ?? 0);
+const site = await startStaticServer({ folder: process.argv[2] ?? 'dist', port });
+const browser = await launchChromiumWithProfile();
+const page = await browser.newPage();
+await page.setViewportSize({ width: 1440, height: 900 });
+// Report the duration of each seek, from the page's request to the worker's answer.
+await page.addInitScript(`{
+  const post = Worker.prototype.postMessage;
+  Worker.prototype.postMessage = function (request, ...rest) {
+    const startMs = performance.now();
+    if (request.name === 'transport.seek')
+      this.addEventListener('message', ({ data }) => {
+        if (data.id !== request.id) return;
+        const toSeconds = Math.round(request.payload.atUs / 1e5) / 10;
+        window.onSeekDone?.({ toSeconds, ms: Math.round(performance.now() - startMs) });
+      });
+    post.call(this, request, ...rest);
+  };
+}`);
 page.setDefaultTimeout(600_000);
 await page.goto(site.url);
 await waitForClock(page, 1);
 const session = await page.context().newCDPSession(page);
 const worker = await askWorker(session);
-await page.getByRole('button', { name: 'Nodes', exact: true }).click();
-const list = page.getByRole('navigation', { name: 'Nodes' });
+let workerPeakMb = 0;
+const sampler = setInterval(async () => {
+  const mb = await allocatedMb(worker);
+  workerPeakMb = Math.max(workerPeakMb, mb);
+}, 250);
+const earlierMenu = page.getByRole('button', { name: 'Lessons and runs' });
+const isEarlier = await earlierMenu.isVisible();
+if (!isEarlier) await page.getByRole('button', { name: 'Nodes', exact: true }).click();
+const list = page.getByRole('navigation', { name: isEarlier ? 'Shards' : 'Nodes' });
 
 /** @param {object} figures */
 const report = (figures) => console.log(JSON.stringify(figures));
 
+async function fillEarlierSetup() {
+  await earlierMenu.click();
+  await page.getByRole('button', { name: 'Your own setup…' }).click();
+  const form = page.getByRole('dialog', { name: 'Your own setup' });
+  await form.getByLabel('Masters', { exact: true }).fill(String(masters));
+  await form.getByLabel('Replicas of each').fill('1');
+  return form;
+}
+
+async function focusEarlierTimeCursor() {
+  await page.getByRole('button', { name: 'Show the whole run' }).click();
+  await page.getByRole('slider', { name: 'Time cursor of the whole page' }).focus();
+}
+
 async function open() {
-  const form = await fillSetup(page, masters, 1);
-  await form.getByLabel('Node timeout (ms)').fill('15000');
+  const form = await (isEarlier ? fillEarlierSetup() : fillSetup(page, masters, 1));
+  await form
+    .getByLabel(isEarlier ? 'Silence after which a node is suspected' : 'Node timeout (ms)')
+    .fill('15000');
   await form.locator('summary', { hasText: 'Network' }).click();
   await form.getByLabel('Sites (data centres)').fill('3');
   const start = form.getByRole('button', { name: 'Start', exact: true });
@@ -94,25 +130,20 @@ function paceOf([fromMs = 0, fromSeconds = 0], [toMs = 0, toSeconds = 0]) {
 
 async function memory() {
   const pageMb = await usedMb((method) => session.send(/** @type {any} */ (method)));
-  return { pageMb, workerMb: await usedMb(worker) };
+  const { usage } = await page.evaluate('navigator.storage.estimate()');
+  return { pageMb, workerMb: await usedMb(worker), workerPeakMb, diskMb: Math.round(usage / 1e6) };
 }
 
-/** Measures the time to rewind twice, by a tenth of the run each time. */
+/** Measures the time to rewind repeatedly, by a tenth of the run each time. */
 async function seekBack() {
   await page.keyboard.press('Space');
-  await focusTimeCursor(page);
-  for (const what of ['a tenth of the run back', 'another tenth back']) {
-    const [startMs, from] = [performance.now(), Number(await page.evaluate(SECONDS))];
+  await (isEarlier ? focusEarlierTimeCursor() : focusTimeCursor(page));
+  for (let count = 0; count < seeks; count++) {
+    await page.evaluate('void (window.seek = new Promise((done) => (window.onSeekDone = done)))');
     await page.keyboard.press('Shift+ArrowLeft');
-    await waitUntil(page, `${SECONDS} < ${from - 1}`);
-    await waitUntil(
-      page,
-      `new Promise((done) => {
-      const before = ${SECONDS};
-      setTimeout(() => done(before > ${from * 0.8} && ${SECONDS} === before), 1000);
-    })`,
-    );
-    report({ what, ms: Math.round(performance.now() - startMs - 1_000), ...(await memory()) });
+    /** @type {object} */
+    const seek = await page.evaluate('window.seek');
+    report({ what: 'a tenth of the run back', ...seek, ...(await memory()) });
   }
 }
 
@@ -128,5 +159,6 @@ await watch('a site cut off', 45);
 await page.keyboard.press('h');
 await watch('healed', 45);
 await seekBack();
+clearInterval(sampler);
 await browser.close();
 await site.close();

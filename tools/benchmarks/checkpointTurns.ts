@@ -1,0 +1,35 @@
+/**
+ * Measures checkpoints of a large cluster for `compareCheckpoints.mjs`, which also runs this file in
+ * an earlier checkout. Each input line names a step, and the script prints that step's CPU time in ms.
+ */
+import { createInterface } from 'node:readline';
+import { engineApi } from '../../src/engine/engineApi.ts';
+import { nodesBySite } from '../../src/formats/setup/sites.ts';
+import { Run } from '../../src/host/Run.ts';
+import { FAULT_SECONDS, FAULTS, largeSetup, WARM_SECONDS } from './largeBenchmarks.ts';
+
+const setup = largeSetup(Number(process.argv[2]));
+const run = new Run(engineApi, setup, []);
+
+function play(seconds: number): void {
+  const untilUs = run.nowUs + seconds * 1e6;
+  while (run.nowUs < untilUs) run.advance(untilUs, 10_000);
+}
+
+const STEPS: Readonly<Record<string, () => void>> = {
+  idle: () => play(WARM_SECONDS),
+  partitioned() {
+    for (const input of FAULTS['a third cut off, and back'](nodesBySite(setup).flat()))
+      run.give(input);
+    play(FAULT_SECONDS);
+  },
+  play: () => play(0.2),
+  checkpoint: () => run.checkpoint(),
+};
+
+for await (const step of createInterface(process.stdin)) {
+  const before = process.cpuUsage();
+  STEPS[step]?.();
+  const { user, system } = process.cpuUsage(before);
+  console.log((user + system) / 1000);
+}
