@@ -12,6 +12,7 @@ const REPLAY_MS = 30;
  * time.
  */
 const COPY_SHARE = 5;
+const HEAVY_COPY_SHARE = 8;
 const EVENTS_MIN = 2_000;
 /**
  * Weight of the newest measurement in the moving averages of the simulation speed and of the time
@@ -66,7 +67,9 @@ export class CheckpointPolicy {
   isDueInHeavyRun(events: number, runEvents: number, nowMs: number): boolean {
     const isFar =
       events >= runEvents * HEAVY_GAP_SHARE && this.replayMs(events) >= HEAVY_REPLAY_MS.passing;
-    return isFar && nowMs - this.lastCopyMs >= Math.max(HEAVY_PAUSE_MS, this.copyMs * COPY_SHARE);
+    return (
+      isFar && nowMs - this.lastCopyMs >= Math.max(HEAVY_PAUSE_MS, this.copyMs * HEAVY_COPY_SHARE)
+    );
   }
 
   isDueBeforeTarget(events: number): boolean {

@@ -16,6 +16,7 @@ import { StoredWorld } from '../../src/host/storage/StoredWorld.ts';
 import type { RunSetup } from '../../src/protocol/RunSetup.ts';
 import type { WorldInput } from '../../src/protocol/WorldInput.ts';
 import { largeSetup } from '../../tools/benchmarks/largeBenchmarks.ts';
+import { DEFAULT_RUN } from '../support/defaultRun.ts';
 
 type Step = readonly [input: WorldInput, thenSeconds: number];
 
@@ -70,7 +71,7 @@ test.each(['copy', 'file'] as const)(
   'a world restored from a %s is exact and independent',
   (way) => {
     const setup = largeSetup(3);
-    expectExact(way, setup, [
+    expectExact(way, { ...setup, workload: DEFAULT_RUN.workload }, [
       [command('CONFIG SET maxmemory 1gb repl-backlog-size 1'), 0.1],
       partition(setup),
       HEAL,

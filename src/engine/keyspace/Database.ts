@@ -5,6 +5,7 @@
  * after a copy, and modified in place from then on. This class is only storage: expiry rules,
  * propagation and statistics are in `commands`.
  */
+import type { CopyArray } from '../../base/stateCopy.ts';
 import { ChunkedMap } from '../../base/ChunkedMap.ts';
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import { NO_EXPIRE, valueBytes, type Entry, type Value } from './Entry.ts';
@@ -340,7 +341,7 @@ export class Database {
   }
 
   /** Creates a copy that shares all chunks. Both sides copy a chunk before modifying it. */
-  copy(): Database {
+  copy(copyArray?: CopyArray): Database {
     const twin = new Database(this.index, false);
     twin.keys = this.keys.copy();
     twin.expires = this.expires.copy();
@@ -349,7 +350,9 @@ export class Database {
     twin.hasChild = this.hasChild;
     twin.roomBytes = this.roomBytes;
     twin.slotKeys = this.slotKeys;
-    twin.#sharesSlotKeys = this.#sharesSlotKeys = true;
+    // A checkpoint file takes the counts, which would otherwise keep 64 kB per node in memory.
+    if (copyArray && this.slotKeys && this.size > 0) twin.slotKeys = copyArray(this.slotKeys);
+    else twin.#sharesSlotKeys = this.#sharesSlotKeys = true;
     twin.averageTtlMs = this.averageTtlMs;
     twin.expireCursor = this.expireCursor;
     twin.nextSeq = this.nextSeq;

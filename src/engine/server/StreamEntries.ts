@@ -9,6 +9,7 @@
  * Entries are stored in blocks of 256. A copy of the queue shares the full blocks and clones the
  * block that is being filled.
  */
+import type { CopyArray } from '../../base/stateCopy.ts';
 import { recallCommand, STORED, type Command } from './Command.ts';
 
 const BLOCK = 256;
@@ -81,10 +82,13 @@ export class StreamEntries {
     for (let i = 0; i < this.length; i++) yield this.at(i) as Command;
   }
 
-  copy(): StreamEntries {
+  copy(copyArray?: CopyArray): StreamEntries {
     const twin = new StreamEntries();
     twin.length = this.length;
     twin.blocks = this.blocks.slice();
+    // The next write replaces the last block, so a checkpoint file takes it instead of sharing it.
+    const last = copyArray && twin.blocks.pop();
+    if (last) twin.blocks.push({ numbers: copyArray(last.numbers), others: last.others });
     twin.skipped = this.skipped;
     twin.lastIsShared = true;
     this.lastIsShared = true;

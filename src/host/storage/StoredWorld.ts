@@ -13,13 +13,23 @@ const STORED_BYTES_MIN = 512;
 /** Returns the number of a free block, or null if there is none. */
 export type AllocateBlock = () => number | null;
 
+interface Place {
+  /** The array's number of elements. */
+  readonly length: number;
+  /** The range of its bytes that is stored. All other bytes are zero. */
+  readonly from: number;
+  readonly to: number;
+  /** The position of that range in this world's blocks. */
+  readonly offset: number;
+}
+
 export class StoredWorld {
   readonly file: CheckpointFile;
   /** The numbers of the file's blocks that hold the arrays, in order. */
   readonly blocks: number[] = [];
   private flat: FlatState = [];
-  /** For each placeholder, its array's byte offset and number of elements. */
-  private readonly places = new Map<TypedArray, readonly [offset: number, length: number]>();
+  /** For each placeholder, where its array is stored. */
+  private readonly places = new Map<TypedArray, Place>();
   private bytes = 0;
   /** False once a read or write has failed. */
   private isIntact = true;
@@ -42,38 +52,52 @@ export class StoredWorld {
 
   private writeArray<T extends TypedArray>(array: T, allocate: AllocateBlock): T {
     if (array.byteLength < STORED_BYTES_MIN) return sliceArray(array);
-    const offset = this.bytes;
-    this.bytes += array.byteLength;
+    const [from, to] = withoutOuterZeros(array);
+    const place = { length: array.length, from, to, offset: this.bytes };
+    this.bytes += to - from;
     while (this.isIntact && this.blocks.length * BLOCK_BYTES < this.bytes) {
       const block = allocate();
       if (block === null) this.isIntact = false;
       else this.blocks.push(block);
     }
-    this.transfer('write', array, offset);
+    this.transfer('write', array, place);
     const placeholder = createLike(array, 0);
-    this.places.set(placeholder, [offset, array.length]);
+    this.places.set(placeholder, place);
     return placeholder;
   }
 
   private readArray<T extends TypedArray>(placeholder: T): T {
     const place = this.places.get(placeholder);
     if (place === undefined) return sliceArray(placeholder);
-    const [offset, length] = place;
-    const array = createLike(placeholder, length);
-    this.transfer('read', array, offset);
+    const array = createLike(placeholder, place.length);
+    this.transfer('read', array, place);
     return array;
   }
 
-  private transfer(way: 'read' | 'write', array: TypedArray, offset: number): void {
-    for (let done = 0; this.isIntact && done < array.byteLength;) {
+  private transfer(way: 'read' | 'write', array: TypedArray, { from, to, offset }: Place): void {
+    for (let done = 0; this.isIntact && done < to - from;) {
       const block = this.blocks[Math.floor((offset + done) / BLOCK_BYTES)] as number;
       const start = (offset + done) % BLOCK_BYTES;
-      const count = Math.min(BLOCK_BYTES - start, array.byteLength - done);
-      const bytes = new Uint8Array(array.buffer, array.byteOffset + done, count);
+      const count = Math.min(BLOCK_BYTES - start, to - from - done);
+      const bytes = new Uint8Array(array.buffer, array.byteOffset + from + done, count);
       this.isIntact = this.file[way](bytes, block * BLOCK_BYTES + start);
       done += count;
     }
   }
+}
+
+/** Returns a byte range. Tables often end in unused capacity, or have values for only a few slots. */
+function withoutOuterZeros({
+  buffer,
+  byteOffset,
+  byteLength,
+}: TypedArray): readonly [number, number] {
+  if (byteOffset % 4 !== 0 || byteLength % 4 !== 0) return [0, byteLength];
+  const words = new Int32Array(buffer, byteOffset, byteLength / 4);
+  let [first, end] = [0, words.length];
+  while (first < end && words[first] === 0) first++;
+  while (first < end && words[end - 1] === 0) end--;
+  return [first * 4, end * 4];
 }
 
 function createLike<T extends TypedArray>(array: T, length: number): T {
