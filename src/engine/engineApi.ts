@@ -3,6 +3,7 @@ import {
   clientSecond,
   commandHelp,
   copyWorld,
+  flattenWorld,
   countLostKeys,
   createWorld,
   failureIn,
@@ -42,6 +43,7 @@ export const engineApi: Engine = {
   failureIn,
   giveInput,
   copyWorld,
+  flattenWorld,
   packPast,
   hashWorld,
   look: {

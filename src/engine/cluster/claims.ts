@@ -162,8 +162,8 @@ function clearNotClaiming({ notClaiming }: ClusterState, slot: number): void {
 }
 
 /**
- * Returns the slots that the claiming node claims but does not own yet in our view. Also marks the
- * slots that it owns but no longer claims.
+ * Returns the slots that the claiming node claims but does not own yet in our view, as ranges. Also
+ * marks the slots that it owns but no longer claims.
  *
  * The bitmaps are compared eight slots at a time for speed, because during resharding every node
  * compares nearly identical claims for each moved slot.

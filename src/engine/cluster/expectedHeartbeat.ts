@@ -99,7 +99,7 @@ function isExpected(
   role: number,
   write: readonly BusMessage[],
 ): boolean {
-  const { bus } = world;
+  const { bus, net } = world;
   const message = write[0] as BusMessage;
   const { sender, type } = message;
   if (write.length !== 1 || message.flagged || words[there + SocketField.ref] !== sender)
@@ -111,6 +111,10 @@ function isExpected(
     (its & (NodeFlag.known | NodeFlag.pfail | NodeFlag.fail)) === NodeFlag.known &&
     sender !== cluster.myself &&
     bus.near[cell * NEAR + Near.knownHeader] === headerNote(cluster, message) &&
+    cluster.reportLog === null &&
+    // This path does not flush send buffers (`sendBuffers.ts`). While a node has any, the choice of
+    // path can affect a run, so changing this condition needs a new engine version.
+    (cluster.sendBuffers.length === 0 || net.faults.length + net.stalls.size === 0) &&
     isQuiet(world, server, cluster)
   );
 }

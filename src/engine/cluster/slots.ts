@@ -3,6 +3,7 @@
  *
  * Source: redis 7.0.15, cluster.c, clusterAddSlot, clusterDelSlot. Rule SL4 in cluster/SPEC.md.
  */
+import { writable } from '../../base/copyOnWrite.ts';
 import type { World } from '../kernel/World.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { cellOf, firstCellOf, NONE, NodeFlag, refreshGossipEligibility } from './BusTable.ts';
@@ -44,7 +45,7 @@ export function addSlot(world: World, server: ServerState, column: number, slot:
   const cluster = clusterOf(server);
   const { bus } = world;
   const cell = cellOf(bus, server.process, column);
-  cluster.owner[slot] = column;
+  setOwner(cluster, slot, column);
   invalidateCensus(server);
   bus.slotSet[cell] = NONE;
   bus.numSlots[cell] = (bus.numSlots[cell] as number) + 1;
@@ -63,7 +64,7 @@ export function delSlot(world: World, server: ServerState, slot: number): boolea
   const cell = cellOf(bus, server.process, column);
   if (server.pubsub.shardChannels.size > 0 && isOurShard(world, server, column))
     removeChannelsInSlot(server, slot);
-  cluster.owner[slot] = NONE;
+  setOwner(cluster, slot, NONE);
   invalidateCensus(server);
   bus.slotSet[cell] = NONE;
   bus.numSlots[cell] = (bus.numSlots[cell] as number) - 1;
@@ -86,12 +87,18 @@ export function moveSlots(
     const between = last - slot - 1;
     if (between <= 0 || server.pubsub.shardChannels.size > 0) continue;
     const base = firstCellOf(bus, server.process);
-    clusterOf(server).owner.fill(column, slot + 1, last);
+    const cluster = clusterOf(server);
+    (cluster.owner = writable(cluster.owner)).fill(column, slot + 1, last);
     bus.numSlots[base + column] = (bus.numSlots[base + column] as number) + between;
     if (owner !== NONE)
       bus.numSlots[base + owner] = (bus.numSlots[base + owner] as number) - between;
     slot += between;
   }
+}
+
+/** Changes only the owner table, which is replaced if it is shared. */
+export function setOwner(cluster: ClusterState, slot: number, column: number): void {
+  (cluster.owner = writable(cluster.owner))[slot] = column;
 }
 
 /** Whether the given node is this node or its master. */

@@ -10,6 +10,7 @@ import { SLOT_COUNT } from '../../base/slotCount.ts';
 import type { KeyRecord } from './KeyRecord.ts';
 import { SlotIndex } from './SlotIndex.ts';
 import { keyText, NOT_NUMBERED, numberOfKey } from './workloadKeys.ts';
+import type { CopyArray } from '../../base/stateCopy.ts';
 
 /** Maximum number of keys in the cache `byName`. At this size the cache uses 5 MB. */
 const BY_NAME_MAX = 131_072;
@@ -173,12 +174,15 @@ export class KeyTable {
     this.numbers[word] = (this.numbers[word] as number) ^ (1 << number);
   }
 
-  copy(): KeyTable {
+  copy(copyArray?: CopyArray): KeyTable {
     const twin = new KeyTable(this.isCluster, this.records.copy());
     twin.size = this.size;
     twin.counts = this.counts;
     twin.numbers = this.numbers;
-    this.sharesCounts = this.sharesNumbers = true;
+    this.sharesNumbers = true;
+    // A checkpoint file takes the counts, which would otherwise keep 64 kB per node in memory.
+    if (copyArray === undefined || this.counts === NO_SLOT_KEYS) this.sharesCounts = true;
+    else [twin.counts, twin.sharesCounts] = [copyArray(this.counts), false];
     return twin;
   }
 

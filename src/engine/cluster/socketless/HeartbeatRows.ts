@@ -7,19 +7,20 @@
  * node. Size matters because half a million heartbeats await retransmission when a site is
  * partitioned.
  */
+import { sliceArray } from '../../../base/stateCopy.ts';
+import type { GossipSample } from '../gossipSample.ts';
 import type { BusMessage } from '../message.ts';
 
 /**
  * The immutable content that all heartbeats of a node share until its header or its set of known
  * nodes changes.
  */
-export interface HeartbeatTemplate extends Pick<
-  BusMessage,
-  'sender' | 'heading' | 'stateOk' | 'bytes' | 'messageFlags'
-> {
-  readonly sample: Uint16Array;
-  /** Number of gossip entries in each heartbeat. */
-  readonly wanted: number;
+export interface HeartbeatTemplate
+  extends
+    GossipSample,
+    Pick<BusMessage, 'sender' | 'heading' | 'stateOk' | 'bytes' | 'messageFlags'> {
+  /** Whether the sender has an address for every node that it knows. */
+  readonly knowsAllAddresses: boolean;
 }
 
 export const HeartbeatStage = {
@@ -165,11 +166,11 @@ export class HeartbeatRows {
     return this.words[beat * HEARTBEAT_FIELDS + HeartbeatField.stage];
   }
 
-  copy(): HeartbeatRows {
+  copy(copyArray = sliceArray): HeartbeatRows {
     const twin = new HeartbeatRows();
-    twin.words = this.words.slice();
-    twin.times = this.times.slice();
-    twin.ages = this.ages.slice();
+    twin.words = copyArray(this.words);
+    twin.times = copyArray(this.times);
+    twin.ages = copyArray(this.ages);
     twin.templates = this.templates.slice();
     twin.count = this.count;
     twin.free = this.free;
@@ -178,7 +179,8 @@ export class HeartbeatRows {
 
   private grow(): void {
     const before = this.templates.length;
-    const rows = Math.max(FEW, before + (before >> 1));
+    // Large arrays grow in small steps, because every checkpoint copies the unused rows too.
+    const rows = Math.max(FEW, before + (before >> (before > KEPT_MAX ? 3 : 1)));
     const { words, times, ages } = this;
     (this.words = new Int32Array(rows * HEARTBEAT_FIELDS)).set(words);
     (this.times = new Float64Array(rows * HEARTBEAT_TIMES)).set(times);
