@@ -8,23 +8,27 @@ import { launchChromium } from '../../scripts/chromium.mjs';
 import { startStaticServer } from '../../scripts/staticServer.mjs';
 import { spreadOf, waitForClock, waitUntil } from './drivePage.mjs';
 
-const ROUNDS = 5;
+const ROUNDS = 3;
 /** The first answer needs only one seed, so more seeds would only lengthen the measurement. */
 const SEEDS = '4';
+/** Evaluated in the page, because polling could miss an answer that is preliminary only briefly. */
+const TIME_NEXT_CLICK = `window.firstAnswerMs = 0;
+  addEventListener('click', ({ timeStamp }) => new MutationObserver((_, observer) => {
+    if (!document.querySelector('[data-testid="uncertainty"]')) return;
+    observer.disconnect();
+    requestAnimationFrame(() => (window.firstAnswerMs = performance.now() - timeStamp));
+  }).observe(document.body, { childList: true, subtree: true }), { once: true, capture: true })`;
 
 /**
  * @param {import('@playwright/test').Page} page
  * @param {RegExp} name of the button that starts the question
  */
 async function ask(page, name) {
-  const button = page.getByRole('button', { name });
-  await button.hover();
-  const beganMs = performance.now();
-  await button.click();
-  await waitUntil(page, `!!document.querySelector('[data-testid="uncertainty"]')`);
-  const firstAnswerMs = performance.now() - beganMs;
+  await page.evaluate(TIME_NEXT_CLICK);
+  await page.getByRole('button', { name }).click();
+  await waitUntil(page, 'firstAnswerMs > 0');
   await waitUntil(page, `!!document.querySelector('[data-testid="verdict"][aria-busy="false"]')`);
-  return firstAnswerMs;
+  return Math.round(await page.evaluate('firstAnswerMs'));
 }
 
 const [folder = 'dist', port = '0'] = process.argv.slice(2);
@@ -41,6 +45,7 @@ for (let round = 0; round < ROUNDS; round++) {
   cold.push(await ask(page, /^Which timeout/));
   await page.getByRole('combobox', { name: 'Question' }).selectOption('timeout');
   warm.push(await ask(page, /^Run \d/));
+  console.log(JSON.stringify({ round, coldMs: cold.at(-1), warmMs: warm.at(-1) }));
   await page.close();
 }
 for (const [workers, times] of Object.entries({ cold, warm }))
