@@ -126,8 +126,8 @@ export class Publisher {
     }
   }
 
-  /** Sends all updates that are due. */
-  publish(nowMs: number, transport: TransportState): void {
+  /** Sends the updates that are due, except for frames and summaries. */
+  publishProgress(nowMs: number, transport: TransportState): void {
     this.publishHistory(nowMs, transport.playing || transport.seeking);
     for (const reply of joinOutput(this.run.takeReplies())) this.post('console.reply', reply);
     // Send a new display frame when playback pauses, because frames are built with more precision
@@ -136,6 +136,11 @@ export class Publisher {
     this.wasPlaying = transport.playing;
     this.publishTransport(nowMs, transport);
     this.publishBranches();
+  }
+
+  /** Sends all updates that are due. */
+  publish(nowMs: number, transport: TransportState): void {
+    this.publishProgress(nowMs, transport);
     // Measure how long updates take to build only if the run has many nodes. Otherwise that time is
     // negligible.
     const clock = (): number => (this.run.branch.trace.isLarge ? this.port.nowMs() : nowMs);
@@ -175,7 +180,7 @@ export class Publisher {
     return this.engine.look.summarize(this.run.cursor.world, this.past.read, this.wants.streamsOf);
   }
 
-  private publishSummary(clock: () => number, { playing, behind, seeking }: TransportState): void {
+  private publishSummary(clock: () => number, { playing, behind }: TransportState): void {
     const { isLarge } = this.run.branch.trace;
     this.summaries.noteBegun(clock(), isLarge && playing ? LARGE_SUMMARY_MS : SUMMARY_MS);
     const summary = this.summarize();
@@ -185,7 +190,7 @@ export class Publisher {
       'summary',
       isKnown ? { ...summary, nodes: [], shards: [], hasSameCards: true } : summary,
     );
-    this.summaries.noteDone(clock(), behind || seeking);
+    this.summaries.noteDone(clock(), behind);
   }
 
   private sendFrame(clock: () => number, transport: TransportState): void {
@@ -194,13 +199,13 @@ export class Publisher {
     const take = (byteLength: number): ArrayBuffer => this.pool.take(byteLength);
     const buffer = look.fillFrame(this.run.cursor.world, this.wants, transport, take);
     this.port.post({ kind: 'event', name: 'frame', payload: { buffer } }, [buffer]);
-    this.frames.noteDone(clock(), transport.behind || transport.seeking);
+    this.frames.noteDone(clock(), transport.behind);
   }
 
   /**
    * Sends state changes immediately, and throttles updates in which only the clock has advanced.
    */
-  publishTransport(nowMs: number, transport: TransportState): void {
+  private publishTransport(nowMs: number, transport: TransportState): void {
     const { nowUs, headUs, pace: _pace, ...state } = transport;
     const text = JSON.stringify(state);
     const isStateSame = text === this.sentTransport;

@@ -103,7 +103,10 @@ export class Session {
     if (after.events > before.events)
       this.policy.noteRun(after.events - before.events, endMs - startMs);
     this.keepCheckpoints();
-    if (this.job === null || endMs - this.jobSinceMs >= QUIET_JOB_MS)
+    // Drawing the states that a seek passes would slow down a very large run.
+    if (this.job !== null && this.run.isHeavy)
+      this.publisher.publishProgress(endMs, this.transport);
+    else if (this.job === null || endMs - this.jobSinceMs >= QUIET_JOB_MS)
       this.publisher.publish(endMs, this.transport);
     return this.waitMs(port.nowMs());
   }
@@ -210,7 +213,7 @@ export class Session {
     const seek = { fromUs: toUs, toUs, canCancel: run.branch.head.events > 0 };
     // Restoring a checkpoint of a very large run blocks this thread, so tell the page first.
     if (run.isHeavy && seek.canCancel)
-      this.publisher.publishTransport(this.port.nowMs(), {
+      this.publisher.publishProgress(this.port.nowMs(), {
         ...this.transport,
         seeking: true,
         seek,

@@ -5,12 +5,16 @@
 
 /**
  * Building updates may use at most 1/`SHARE` of the wall-clock time, or 1/`SHARE_BEHIND` while the
- * run is falling behind or seeking.
+ * run is falling behind.
  */
 const SHARE = 8;
 const SHARE_BEHIND = 16;
-/** Upper limit on the interval between UI updates, however expensive they are to build. */
+/**
+ * Upper limit on the interval between UI updates. A run that is behind exceeds it if updates would
+ * otherwise take more than 1/`SHARE_MIN` of the time, which could stall a slow computer's run.
+ */
 const GAP_MS_MAX = 1_000;
+const SHARE_MIN = 4;
 
 export class UpdateThrottle {
   /** Whether there is a change to send. */
@@ -43,6 +47,7 @@ export class UpdateThrottle {
     const costMs = Math.min(nowMs - this.begunMs, this.lastCostMs);
     this.lastCostMs = nowMs - this.begunMs;
     const gapMs = costMs * (isBehind ? SHARE_BEHIND : SHARE);
-    this.nextMs = Math.max(this.nextMs, this.begunMs + Math.min(GAP_MS_MAX, gapMs));
+    const gapMsMax = Math.max(GAP_MS_MAX, isBehind ? costMs * SHARE_MIN : 0);
+    this.nextMs = Math.max(this.nextMs, this.begunMs + Math.min(gapMsMax, gapMs));
   }
 }

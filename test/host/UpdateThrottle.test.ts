@@ -23,3 +23,7 @@ test('work that stays expensive takes an eighth of the time, and runs at least o
   expect(gapsAfter([10, 10, 500, 500, 1])).toEqual([15, 80, 80, 1_000, 15]);
   expect(gapsAfter([10, 10], true)).toEqual([15, 160]);
 });
+
+test('very expensive work takes at most a quarter of the time while the run is behind', () => {
+  expect(gapsAfter([900, 900], true)).toEqual([15, 3_600]);
+});
