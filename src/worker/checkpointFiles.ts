@@ -15,9 +15,13 @@ export function createCheckpointFile(use: (file: CheckpointFile) => void): void 
   ifPossible(async () => {
     const folder = await navigator.storage.getDirectory();
     const name = PREFIX + crypto.randomUUID();
-    await navigator.locks.request(name, () =>
-      keepFileOpen(folder, name, use).finally(() => folder.removeEntry(name)),
-    );
+    await navigator.locks.request(name, async () => {
+      try {
+        await keepFileOpen(folder, name, use);
+      } finally {
+        await folder.removeEntry(name);
+      }
+    });
   });
   removeAbandonedFiles();
 }

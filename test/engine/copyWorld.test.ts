@@ -71,6 +71,7 @@ test.each(['copy', 'file'] as const)(
   'a world restored from a %s is exact and independent',
   (way) => {
     const setup = largeSetup(3);
+    expect.hasAssertions();
     expectExact(way, { ...setup, workload: DEFAULT_RUN.workload }, [
       [command('CONFIG SET maxmemory 1gb repl-backlog-size 1'), 0.1],
       partition(setup),
@@ -86,6 +87,7 @@ test.each(['copy', 'file'] as const)(
 
 test('the compact tables of more than 128 nodes are restored exactly from a file', () => {
   const setup = largeSetup(65);
+  expect.hasAssertions();
   expectExact('file', setup, [partition(setup), HEAL]);
 });
 

@@ -41,9 +41,8 @@ await waitForClock(page, 1);
 const session = await page.context().newCDPSession(page);
 const worker = await askWorker(session);
 let workerPeakMb = 0;
-const sampler = setInterval(async () => {
-  const mb = await allocatedMb(worker);
-  workerPeakMb = Math.max(workerPeakMb, mb);
+const sampler = setInterval(() => {
+  void allocatedMb(worker).then((mb) => (workerPeakMb = Math.max(workerPeakMb, mb)));
 }, 250);
 const earlierMenu = page.getByRole('button', { name: 'Lessons and runs' });
 const isEarlier = await earlierMenu.isVisible();
