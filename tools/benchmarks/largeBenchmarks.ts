@@ -26,7 +26,7 @@ const FAIL = 3;
  */
 export const WARM_SECONDS = 10;
 export const FAULT_SECONDS = 60;
-const AFTER_SECONDS = 40;
+export const AFTER_SECONDS = 40;
 
 export function largeSetup(masters: number): RunSetup {
   const plain = expandSetup({

@@ -1,0 +1,51 @@
+/**
+ * Simulates the heal of a large cluster's network partition for `compareHeal.mjs`, which also runs
+ * this file in an earlier checkout. Each input line names a step, and each step prints one number.
+ */
+import { createHash } from 'node:crypto';
+import { createInterface } from 'node:readline';
+import { createTraceSink, createWorld, giveInput, runEvents } from '../../src/engine/index.ts';
+import { nodesBySite } from '../../src/formats/setup/sites.ts';
+import {
+  AFTER_SECONDS,
+  FAULT_SECONDS,
+  FAULTS,
+  largeSetup,
+  WARM_SECONDS,
+} from './largeBenchmarks.ts';
+
+const TURNS_PER_SECOND = 20;
+
+const setup = largeSetup(Number(process.argv[2]));
+const world = createWorld(setup, createTraceSink());
+const history = createHash('sha256');
+
+/** Simulates this many seconds, adds the trace to the history, and returns the CPU time in ms. */
+function play(seconds: number): number {
+  const before = process.cpuUsage();
+  runEvents(world, world.nowUs + seconds * 1e6, Infinity);
+  const { user, system } = process.cpuUsage(before);
+  for (const event of world.trace.events.splice(0)) history.update(JSON.stringify(event));
+  return (user + system) / 1000;
+}
+
+const STEPS: Readonly<Record<string, () => number>> = {
+  /** Runs until the partition heals, and returns the number of turns that follow. */
+  prepare() {
+    play(WARM_SECONDS);
+    for (const input of FAULTS['a third cut off, and back'](nodesBySite(setup).flat()))
+      giveInput(world, input);
+    for (let second = 0; second < FAULT_SECONDS; second++) play(1);
+    giveInput(world, { type: 'link.heal', fault: 'all' });
+    return AFTER_SECONDS * TURNS_PER_SECOND;
+  },
+  turn: () => play(1 / TURNS_PER_SECOND),
+  /** Returns a hash of the trace, the bus counters, the nodes' views and the random streams. */
+  digest() {
+    const { traffic, flags, gossipSec } = world.bus;
+    for (const table of [traffic, flags, gossipSec, world.random.words]) history.update(table);
+    return history.digest().readUIntBE(0, 6);
+  },
+};
+
+for await (const step of createInterface(process.stdin)) console.log(String(STEPS[step]?.()));
