@@ -12,7 +12,7 @@ import type { World } from '../kernel/World.ts';
 import { SOCKET_TIMES, SOCKET_FIELDS } from '../network/Network.ts';
 import { onServerTimer } from '../server/loop.ts';
 import type { ServerState } from '../server/ServerState.ts';
-import { cellOf, CHUNK, messagesOf, NEAR, Near, processOf, Traffic } from './BusTable.ts';
+import { cellOf, CHUNK, messagesOf, NEAR, Near, NodeFlag, processOf, Traffic } from './BusTable.ts';
 import { clusterOf } from './ClusterState.ts';
 import { MessageType, type BusMessage } from './message.ts';
 
@@ -74,9 +74,9 @@ export function readReceiver(world: World, to: number, sender: number): void {
   const server = world.servers[to];
   const process = world.processes[to] as Process;
   const cell = cellOf(bus, to, sender);
+  const flags = bus.flags[cell] as number;
   const seen =
     (bus.near[cell * NEAR + Near.knownHeader] as number) ^
-    (bus.flags[cell] as number) ^
     (bus.replOffset[cell] as number) ^
     messagesOf(bus, to, MessageType.ping, Traffic.received) ^
     process.ready.length;
@@ -91,7 +91,8 @@ export function readReceiver(world: World, to: number, sender: number): void {
     sendBuffers.length ^
     (world.hosts[process.host] as Host).wallOffsetUs ^
     (template.shared?.wanted ?? 0) ^
-    (reportLog?.prefetch(sender) ?? 0);
+    (reportLog?.total ?? 0);
+  if (reportLog !== null && (flags & NodeFlag.master) !== 0) sink ^= reportLog.prefetch(sender);
   readGossip(world, to);
 }
 

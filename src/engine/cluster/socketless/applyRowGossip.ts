@@ -82,8 +82,9 @@ export function applyWithReports(
   const { words, templates } = world.socketless.beats;
   const { wanted, sender } = templates[beat] as HeartbeatTemplate;
   const isPlain = words[beat * HEARTBEAT_FIELDS + HeartbeatField.isPlain] === 1;
-  const mayReport = !isPlain || cluster.reportLog?.mayHoldOf(sender) === true;
-  const isValidReporter = mayReport && isReporter(world, server, sender);
+  const isValidReporter =
+    isReporter(world, server, sender) &&
+    (!isPlain || cluster.reportLog?.mayHoldOf(sender) === true);
   if (isValidReporter && isPlain) listAsHealthy(world, beat);
   const isFlagged = isValidReporter && !isPlain && sortNodes(world, beat);
   const reported = withdrawReports(world, server, cluster, isValidReporter ? sender : NONE);
