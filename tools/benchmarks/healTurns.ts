@@ -4,7 +4,13 @@
  */
 import { createHash } from 'node:crypto';
 import { createInterface } from 'node:readline';
-import { createTraceSink, createWorld, giveInput, runEvents } from '../../src/engine/index.ts';
+import {
+  createTraceSink,
+  createWorld,
+  giveInput,
+  messagesSent,
+  runEvents,
+} from '../../src/engine/index.ts';
 import { nodesBySite } from '../../src/formats/setup/sites.ts';
 import {
   AFTER_SECONDS,
@@ -15,6 +21,8 @@ import {
 } from './largeBenchmarks.ts';
 
 const TURNS_PER_SECOND = 20;
+/** The number of cluster bus message types, from PING to PUBLISHSHARD. */
+const MESSAGE_TYPES = 11;
 
 const setup = largeSetup(Number(process.argv[2]));
 const world = createWorld(setup, createTraceSink());
@@ -42,8 +50,11 @@ const STEPS: Readonly<Record<string, () => number>> = {
   turn: () => play(1 / TURNS_PER_SECOND),
   /** Returns a hash of the trace, the bus counters, the nodes' views and the random streams. */
   digest() {
-    const { traffic, flags, gossipSec } = world.bus;
-    for (const table of [traffic, flags, gossipSec, world.random.words]) history.update(table);
+    const { bus, random } = world;
+    for (const node of world.servers.keys())
+      for (let type = 0; type < MESSAGE_TYPES; type++)
+        history.update(`${messagesSent(world, node, type)} `);
+    for (const table of [bus.flags, bus.gossipSec, random.words]) history.update(table);
     return history.digest().readUIntBE(0, 6);
   },
 };
