@@ -7,7 +7,6 @@
  * anywhere. The sample array stores such points next to each other, so a heartbeat can read it
  * sequentially from a random index.
  */
-import type { DictLayout } from './ClusterState.ts';
 
 /**
  * Number of positions that each hash bucket occupies on the ring from which gossip nodes are
@@ -31,11 +30,14 @@ export interface GossipSample {
 }
 
 /**
- * Builds the array from which heartbeats read their gossip nodes.
+ * Builds the array from which heartbeats read their gossip nodes, from a `DictLayout`.
  *
  * @param wanted the number of entries in a heartbeat; less than the number of buckets
  */
-export function layOutSample({ order, chains }: DictLayout, wanted: number): GossipSample {
+export function layOutSample(
+  { order, chains }: { readonly order: Uint16Array; readonly chains: Uint32Array },
+  wanted: number,
+): GossipSample {
   const places = chains.length * BUCKET_PLACES;
   const step = coprimeBelow(places, Math.floor(places / wanted));
   const sample = new Uint16Array(places + wanted - 1);
