@@ -37,7 +37,8 @@ export function releaseHeartbeat(write: readonly BusMessage[]): void {
  */
 let slab = new Int32Array(0);
 let given = 0;
-const SLAB = 65_536;
+/** One pooled message keeps its whole slab in memory, so a slab must be small. */
+const SLAB = 4_096;
 /**
  * Typed arrays up to this length are not allocated from the slab, because the JavaScript engine
  * stores their elements inside the array object itself.

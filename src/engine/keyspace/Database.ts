@@ -15,7 +15,6 @@ import { BUCKET_BYTES, bucketsFor, sdsBytes } from './memory.ts';
 import { packRecords } from './packRecords.ts';
 import { KeyTable } from './KeyTable.ts';
 import { keyLength, keySlotOf, keyText } from './workloadKeys.ts';
-import type { CopyArray } from '../../base/stateCopy.ts';
 
 /** Size of a dictEntry, which has two extra list pointers in cluster mode. */
 const ENTRY_BYTES = 32;
@@ -311,13 +310,8 @@ export class Database {
   }
 
   /** Creates a copy that shares all chunks. Both sides copy a chunk before modifying it. */
-  copy(copyArray?: CopyArray): Database {
-    const twin = new Database(
-      this.index,
-      this.isCluster,
-      this.table.copy(copyArray),
-      this.expires.copy(),
-    );
+  copy(): Database {
+    const twin = new Database(this.index, this.isCluster, this.table.copy(), this.expires.copy());
     twin.keyBuckets = this.keyBuckets;
     twin.expireBuckets = this.expireBuckets;
     twin.hasChild = this.hasChild;

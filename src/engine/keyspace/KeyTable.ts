@@ -10,14 +10,13 @@ import { SLOT_COUNT } from '../../base/slotCount.ts';
 import type { KeyRecord } from './KeyRecord.ts';
 import { SlotIndex } from './SlotIndex.ts';
 import { keyText, NOT_NUMBERED, numberOfKey } from './workloadKeys.ts';
-import type { CopyArray } from '../../base/stateCopy.ts';
 
 /** Maximum number of keys in the cache `byName`. At this size the cache uses 5 MB. */
 const BY_NAME_MAX = 131_072;
 /** Limits the cache `byNumber` to about half a kilobyte for each key. */
 const ENTRIES_PER_KEY_MAX = 64;
 
-/** The slot counts of every table that has never had a key. Sharing saves 65 MB with 1000 nodes. */
+/** The slot counts of every empty table. */
 const NO_SLOT_KEYS = new Int32Array(SLOT_COUNT);
 const NO_NUMBERS = new Int32Array(0);
 
@@ -25,7 +24,8 @@ export class KeyTable {
   size = 0;
   readonly isCluster: boolean;
   private readonly map: ChunkedMap<KeyRecord>;
-  private counts = NO_SLOT_KEYS;
+  /** The number of keys in each slot. Building it on first use saves 65 MB with 1000 nodes. */
+  private counts: Int32Array | null = null;
   /** One bit for each key number, set if the key exists. */
   private numbers = NO_NUMBERS;
   /** Whether `counts` and `numbers` must be cloned before a write. */
@@ -56,8 +56,15 @@ export class KeyTable {
 
   /** Number of keys in each slot; null outside cluster mode. */
   get slotKeys(): Int32Array | null {
-    this.insertPending();
-    return this.isCluster ? this.counts : null;
+    if (!this.isCluster) return null;
+    if (this.size === 0) return NO_SLOT_KEYS;
+    const { records } = this;
+    if (this.counts === null) {
+      this.counts = new Int32Array(SLOT_COUNT);
+      this.sharesCounts = false;
+      for (const { slot } of records.values()) this.addToSlot(slot, 1);
+    }
+    return this.counts;
   }
 
   /** Up to `count` keys of a slot, newest first. */
@@ -158,6 +165,7 @@ export class KeyTable {
   }
 
   private addToSlot(slot: number, count: number): void {
+    if (this.counts === null) return;
     if (this.sharesCounts) this.counts = this.counts.slice();
     this.sharesCounts = false;
     this.counts[slot] = (this.counts[slot] as number) + count;
@@ -174,20 +182,17 @@ export class KeyTable {
     this.numbers[word] = (this.numbers[word] as number) ^ (1 << number);
   }
 
-  copy(copyArray?: CopyArray): KeyTable {
+  copy(): KeyTable {
     const twin = new KeyTable(this.isCluster, this.records.copy());
     twin.size = this.size;
     twin.counts = this.counts;
     twin.numbers = this.numbers;
-    this.sharesNumbers = true;
-    // A checkpoint file takes the counts, which would otherwise keep 64 kB per node in memory.
-    if (copyArray === undefined || this.counts === NO_SLOT_KEYS) this.sharesCounts = true;
-    else [twin.counts, twin.sharesCounts] = [copyArray(this.counts), false];
+    this.sharesCounts = this.sharesNumbers = true;
     return twin;
   }
 
   /** The table's content without its caches, for the state hash. */
   entries(): readonly unknown[] {
-    return [this.records, this.slotKeys];
+    return [this.records, this.isCluster];
   }
 }

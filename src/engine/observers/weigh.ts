@@ -20,7 +20,9 @@ const BYTES_PER_KEY = 56;
  * compact numeric form.
  */
 const BYTES_PER_COMMAND = 20;
-const BYTES_PER_SEGMENT = 200;
+const BYTES_PER_POINTER = 8;
+/** A segment in flight, with its payload. */
+const BYTES_PER_SEGMENT = 600;
 const BYTES_PER_SERVER = 110_000;
 const BYTES_PER_FLAT_SERVER = 8_000;
 /**
@@ -55,7 +57,14 @@ export function estimateWorldSize(world: World): WorldWeight {
     luaBytes += (evalLua?.heldBytes ?? 0) + (functionsLua?.heldBytes ?? 0);
   }
   const { length } = world.servers;
-  const objects = world.net.segUsed * BYTES_PER_SEGMENT + commands * BYTES_PER_COMMAND + luaBytes;
+  const { segPayload } = world.net;
+  let segments = 0;
+  for (const payload of segPayload) if (payload !== undefined) segments++;
+  const objects =
+    segPayload.length * BYTES_PER_POINTER +
+    segments * BYTES_PER_SEGMENT +
+    commands * BYTES_PER_COMMAND +
+    luaBytes;
   return {
     bytes: objects + keys * BYTES_PER_KEY + length * BYTES_PER_SERVER + tables + reportBytes,
     flatBytes: objects + keys * BYTES_PER_SAVED_KEY + length * BYTES_PER_FLAT_SERVER,

@@ -43,6 +43,7 @@ test('keys that are written by number make the same database as keys that are wr
       (db) => db.set(`{${key}}`, 'same slot', NO_EXPIRE, 0),
       (db) => db.keysInSlot(keySlotOf(number), 10),
       (db) => db.get(key)?.value,
+      (db) => db.slotKeys?.[keySlotOf(number)],
       (db) => write % 20 === 0 && db.clear(),
     ]);
     expect(change(numbered)).toEqual(change(named));

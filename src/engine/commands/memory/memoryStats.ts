@@ -62,14 +62,14 @@ export function memoryStats(call: Call): Reply {
   return { map: rows.flat() };
 }
 
-function overheadOf({ size, keyBuckets, expires, expireBuckets, slotKeys }: Database): Reply {
+function overheadOf({ size, keyBuckets, expires, expireBuckets, isCluster }: Database): Reply {
   const rows = [
     [
       'overhead.hashtable.main',
       size * (DICT_ENTRY_BYTES + OBJECT_BYTES) + keyBuckets * BUCKET_BYTES,
     ],
     ['overhead.hashtable.expires', expires.size * DICT_ENTRY_BYTES + expireBuckets * BUCKET_BYTES],
-    ['overhead.hashtable.slot-to-keys', slotKeys === null ? 0 : size * SLOT_LINK_BYTES],
+    ['overhead.hashtable.slot-to-keys', isCluster ? size * SLOT_LINK_BYTES : 0],
   ];
   return { map: rows.flat() };
 }
