@@ -7,6 +7,7 @@ import { engineApi } from '../../src/engine/engineApi.ts';
 import { nodesBySite } from '../../src/formats/setup/sites.ts';
 import { Run } from '../../src/host/Run.ts';
 import { FAULT_SECONDS, FAULTS, largeSetup, WARM_SECONDS } from './largeBenchmarks.ts';
+import { cpuMsOf } from './serveSteps.ts';
 
 const setup = largeSetup(Number(process.argv[2]));
 const run = new Run(engineApi, setup, []);
@@ -27,9 +28,5 @@ const STEPS: Readonly<Record<string, () => void>> = {
   checkpoint: () => run.checkpoint(),
 };
 
-for await (const step of createInterface(process.stdin)) {
-  const before = process.cpuUsage();
-  STEPS[step]?.();
-  const { user, system } = process.cpuUsage(before);
-  console.log((user + system) / 1000);
-}
+for await (const step of createInterface(process.stdin))
+  console.log(String(cpuMsOf(() => STEPS[step]?.())));

@@ -1,9 +1,8 @@
 /**
- * Simulates the heal of a large cluster's network partition for `compareHeal.mjs`, which also runs
+ * Simulates the heal of a large cluster's network partition for `compareScenario.mjs`, which also runs
  * this file in an earlier checkout. Each input line names a step, and each step prints one number.
  */
 import { createHash } from 'node:crypto';
-import { createInterface } from 'node:readline';
 import {
   createTraceSink,
   createWorld,
@@ -19,6 +18,7 @@ import {
   largeSetup,
   WARM_SECONDS,
 } from './largeBenchmarks.ts';
+import { cpuMsOf, serveSteps } from './serveSteps.ts';
 
 const TURNS_PER_SECOND = 20;
 /** The number of cluster bus message types, from PING to PUBLISHSHARD. */
@@ -30,14 +30,12 @@ const history = createHash('sha256');
 
 /** Simulates this many seconds, adds the trace to the history, and returns the CPU time in ms. */
 function play(seconds: number): number {
-  const before = process.cpuUsage();
-  runEvents(world, world.nowUs + seconds * 1e6, Infinity);
-  const { user, system } = process.cpuUsage(before);
+  const ms = cpuMsOf(() => runEvents(world, world.nowUs + seconds * 1e6, Infinity));
   for (const event of world.trace.events.splice(0)) history.update(JSON.stringify(event));
-  return (user + system) / 1000;
+  return ms;
 }
 
-const STEPS: Readonly<Record<string, () => number>> = {
+await serveSteps({
   /** Runs until the partition heals, and returns the number of turns that follow. */
   prepare() {
     play(WARM_SECONDS);
@@ -57,6 +55,4 @@ const STEPS: Readonly<Record<string, () => number>> = {
     for (const table of [bus.flags, bus.gossipSec, random.words]) history.update(table);
     return history.digest().readUIntBE(0, 6);
   },
-};
-
-for await (const step of createInterface(process.stdin)) console.log(String(STEPS[step]?.()));
+});

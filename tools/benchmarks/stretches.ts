@@ -5,7 +5,6 @@
 import { copyWorld, directClient, runEvents, type World } from '../../src/engine/index.ts';
 import { benchWorld } from './engineBenchmarks.ts';
 import { engineApi } from '../../src/engine/engineApi.ts';
-import { timeoutRuns } from './timeoutRuns.ts';
 
 type Stretch = () => void;
 
@@ -114,7 +113,6 @@ export const STRETCHES: Readonly<Record<string, () => Stretch>> = {
   'load: 50 clients, writes only': () =>
     advancing(loaded({ ...CLOSED_LOOP, readPercent: 0 }), 0.1, LOADED_WARM_US),
   'load: 50 clients, a restored world': () => advancing(restored(), 0.1, LOADED_WARM_US),
-  'runs: the question on timeouts': timeoutRuns,
   'execution: SET': () => executing((pick) => ['SET', `key:${pick}`, 'xyz']),
   'execution: GET': () => executing((pick) => ['GET', `key:${pick}`]),
   'execution: INCR': () => executing((pick) => ['INCR', `int:${pick}`]),
