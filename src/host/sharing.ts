@@ -9,6 +9,8 @@ import type { OpenedRun, RunReader, SharedRun } from '../formats/runs/packedRun.
 import { readRunFile, writeRunFile } from '../formats/runs/runFile.ts';
 import { describe } from './describeRun.ts';
 import type { Session } from './Session.ts';
+import type { Run } from './Run.ts';
+import { hashState } from '../base/stateCopy.ts';
 
 export function writeLink(session: Session, context: HostContext, reply: Reply<'run.link'>): void {
   encodeLink(shareRun(session, context), context.port.codec, reply);
@@ -25,9 +27,23 @@ function shareRun({ run }: Session, { engine }: HostContext): SharedRun & { outc
     setup: run.setup,
     inputs: run.branch.inputs,
     atUs: run.nowUs,
-    hash: run.hash(),
+    hash: fingerprintOf(run),
     outcome: engine.look.outcome(run.cursor.world),
   };
+}
+
+/**
+ * Identifies the state that a replay must reach. The page saves the run after every input, and hashing
+ * 1000 nodes takes seconds, so a very large run is identified by its numbers of events instead.
+ */
+function fingerprintOf(run: Run): string {
+  const { moment, world } = run.cursor;
+  return run.isHeavy ? hashState([moment.events, world.traceSeq]) : run.hash();
+}
+
+/** The bridge and earlier releases store the state hash for runs of any size. */
+function isStateOf(run: Run, hash: string): boolean {
+  return fingerprintOf(run) === hash || (run.isHeavy && run.hash() === hash);
 }
 
 export function openLink(
@@ -85,7 +101,7 @@ function openShared(
     const note = {
       engineVersion: shared.engineVersion,
       dropped,
-      isSameState: run.nowUs === shared.atUs && run.hash() === shared.hash,
+      isSameState: run.nowUs === shared.atUs && isStateOf(run, shared.hash),
       expected: shared.outcome,
       found: context.engine.look.outcome(run.cursor.world),
     };

@@ -9,12 +9,13 @@ import { toyEngine } from '../support/toyEngine.ts';
 const setup = largeSetup(200);
 
 function open(bytes = 2e8) {
-  const made = { worlds: 0, copies: 0, events: 0 };
+  const made = { worlds: 0, copies: 0, hashes: 0, events: 0 };
   const engine: Engine = {
     ...toyEngine,
     createWorld: (...given) => (made.worlds++, toyEngine.createWorld(...given)),
     copyWorld: (world) => (made.copies++, toyEngine.copyWorld(world)),
     flattenWorld: (...given) => (made.copies++, toyEngine.flattenWorld(...given)),
+    hashWorld: (world) => (made.hashes++, toyEngine.hashWorld(world)),
     runEvents(...given) {
       const handled = toyEngine.runEvents(...given);
       made.events += handled;
@@ -138,4 +139,13 @@ test('the resilience check of the open run counts nodes, and copies nothing', ()
   expect(report).toMatchObject({ isComplete: true, risks: [], untried: 0 });
   expect(report?.counted.length).toBeGreaterThanOrEqual(202);
   expect(copyWorld).not.toHaveBeenCalled();
+});
+
+test('a heavy run is saved and verified without hashing its state', () => {
+  const { bench, made } = open();
+  bench.get('transport.seek', { atUs: 1e6 });
+  const text = bench.get('run.file', null);
+
+  expect(bench.get('run.openFile', { text }).shared?.isSameState).toBe(true);
+  expect(made.hashes).toBe(0);
 });

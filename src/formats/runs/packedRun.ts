@@ -31,7 +31,7 @@ export interface SharedRun {
    * happened.
    */
   readonly atUs: number;
-  /** State hash at `atUs`. */
+  /** A hash that identifies the state at `atUs`. */
   readonly hash: string;
   /** The run's outcome at `atUs`, or null for a link in format version 1. */
   readonly outcome: RunOutcome | null;

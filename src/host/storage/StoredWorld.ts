@@ -10,6 +10,12 @@ import { BLOCK_BYTES, type CheckpointFile } from './CheckpointFile.ts';
 /** Smaller arrays stay in memory, because a placeholder would save little. */
 const STORED_BYTES_MIN = 512;
 
+/**
+ * The block that is being written or read in pieces. A large run has up to 100,000 small arrays, and
+ * a file access for each would take seconds.
+ */
+const buffered = new Uint8Array(BLOCK_BYTES);
+
 /** Returns the number of a free block, or null if there is none. */
 export type AllocateBlock = () => number | null;
 
@@ -31,6 +37,8 @@ export class StoredWorld {
   /** For each placeholder, where its array is stored. */
   private readonly places = new Map<TypedArray, Place>();
   private bytes = 0;
+  /** While reading, the index in `blocks` of the block in `buffered`, or -1. */
+  private bufferedIndex = -1;
   /** False once a read or write has failed. */
   private isIntact = true;
 
@@ -41,11 +49,13 @@ export class StoredWorld {
   /** Stores a simulation, and returns whether that succeeded. Must be called only once. */
   write(engine: Engine, world: EngineWorld, allocate: AllocateBlock): boolean {
     this.flat = engine.flattenWorld(world, (array) => this.writeArray(array, allocate));
+    if (this.bytes % BLOCK_BYTES > 0) this.transferBlock('write', this.blocks.length - 1, buffered);
     return this.isIntact;
   }
 
   /** Returns a new copy of the simulation, or null if the file cannot be read. */
   read(): EngineWorld | null {
+    this.bufferedIndex = -1;
     const world = unflattenState(this.flat, (placeholder) => this.readArray(placeholder));
     return this.isIntact ? (world as EngineWorld) : null;
   }
@@ -76,13 +86,31 @@ export class StoredWorld {
 
   private transfer(way: 'read' | 'write', array: TypedArray, { from, to, offset }: Place): void {
     for (let done = 0; this.isIntact && done < to - from;) {
-      const block = this.blocks[Math.floor((offset + done) / BLOCK_BYTES)] as number;
+      const index = Math.floor((offset + done) / BLOCK_BYTES);
       const start = (offset + done) % BLOCK_BYTES;
       const count = Math.min(BLOCK_BYTES - start, to - from - done);
       const bytes = new Uint8Array(array.buffer, array.byteOffset + from + done, count);
-      this.isIntact = this.file[way](bytes, block * BLOCK_BYTES + start);
+      if (count === BLOCK_BYTES) this.transferBlock(way, index, bytes);
+      else if (way === 'write') this.writePiece(index, start, bytes);
+      else this.readPiece(index, start, bytes);
       done += count;
     }
+  }
+
+  /** Pieces arrive in order, so a block is complete when its last piece is. */
+  private writePiece(index: number, start: number, bytes: Uint8Array): void {
+    buffered.set(bytes, start);
+    if (start + bytes.length === BLOCK_BYTES) this.transferBlock('write', index, buffered);
+  }
+
+  private readPiece(index: number, start: number, bytes: Uint8Array): void {
+    if (index !== this.bufferedIndex) this.transferBlock('read', index, buffered);
+    this.bufferedIndex = index;
+    bytes.set(buffered.subarray(start, start + bytes.length));
+  }
+
+  private transferBlock(way: 'read' | 'write', index: number, bytes: Uint8Array): void {
+    this.isIntact &&= this.file[way](bytes, (this.blocks[index] as number) * BLOCK_BYTES);
   }
 }
 
