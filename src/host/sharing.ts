@@ -22,28 +22,24 @@ export function writeFile(session: Session, context: HostContext): Result<string
 
 function shareRun({ run }: Session, { engine }: HostContext): SharedRun & { outcome: RunOutcome } {
   run.finishMicrosecond();
+  const outcome = engine.look.outcome(run.cursor.world);
   return {
     engineVersion: engine.version,
     setup: run.setup,
     inputs: run.branch.inputs,
     atUs: run.nowUs,
-    hash: fingerprintOf(run),
-    outcome: engine.look.outcome(run.cursor.world),
+    hash: fingerprintOf(run, outcome),
+    outcome,
   };
 }
 
 /**
  * Identifies the state that a replay must reach. The page saves the run after every input, and hashing
- * 1000 nodes takes seconds, so a very large run is identified by its numbers of events instead.
+ * 1000 nodes takes seconds, so a very large run is identified by its event counts and outcome instead.
  */
-function fingerprintOf(run: Run): string {
+function fingerprintOf(run: Run, outcome: RunOutcome): string {
   const { moment, world } = run.cursor;
-  return run.isHeavy ? hashState([moment.events, world.traceSeq]) : run.hash();
-}
-
-/** The bridge and earlier releases store the state hash for runs of any size. */
-function isStateOf(run: Run, hash: string): boolean {
-  return fingerprintOf(run) === hash || (run.isHeavy && run.hash() === hash);
+  return run.isHeavy ? hashState([moment.events, world.traceSeq, outcome]) : run.hash();
 }
 
 export function openLink(
@@ -98,12 +94,13 @@ function openShared(
   const session = context.openRun(shared.setup, shared.inputs);
   session.seek(shared.atUs, () => {
     const { run } = session;
+    const found = context.engine.look.outcome(run.cursor.world);
     const note = {
       engineVersion: shared.engineVersion,
       dropped,
-      isSameState: run.nowUs === shared.atUs && isStateOf(run, shared.hash),
+      isSameState: run.nowUs === shared.atUs && fingerprintOf(run, found) === shared.hash,
       expected: shared.outcome,
-      found: context.engine.look.outcome(run.cursor.world),
+      found,
     };
     reply(ok({ ...describe(session), shared: note }));
   });
