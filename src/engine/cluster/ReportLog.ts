@@ -11,7 +11,7 @@ import { sliceArray } from '../../base/stateCopy.ts';
 import { lowestColumn } from './message.ts';
 
 const NONE = -1;
-/** The log is resized to its current records plus a half, plus this many. */
+/** The log is resized to its current records plus a quarter, plus this many. */
 const SPARE_RECORDS = 8;
 
 /**
@@ -79,7 +79,7 @@ export class ReportLog {
    * Records that the node `reporter` has flagged the nodes in the bit set `subjects` as failing.
    */
   add(reporter: number, subjects: Int32Array, atMs: number): void {
-    if (this.indexOf(this.next) === this.timesMs.length) this.makeRoom();
+    if (this.indexOf(this.next) === this.timesMs.length) this.resize(this.words);
     const { records, words } = this;
     const place = this.placeOf(this.next);
     this.takeOut(reporter, subjects);
@@ -109,8 +109,7 @@ export class ReportLog {
       this.firstMs =
         this.first < this.next ? (this.timesMs[this.indexOf(this.first)] as number) : Infinity;
     }
-    if (this.indexOf(this.first) > 4 * (this.next - this.first) + SPARE_RECORDS)
-      this.resize(this.words);
+    if (this.indexOf(this.first) > this.next - this.first + SPARE_RECORDS) this.resize(this.words);
   }
 
   /** Counts the reports about a node since `oldestMs`. Has no side effects. */
@@ -199,20 +198,10 @@ export class ReportLog {
     this.total += changed;
   }
 
-  /** Reuses the space of expired records if there is enough, because new arrays leave garbage. */
-  private makeRoom(): void {
-    const expired = this.indexOf(this.first);
-    if (expired <= this.timesMs.length >> 3) return this.resize(this.words);
-    this.timesMs.copyWithin(0, expired);
-    this.records.copyWithin(0, this.placeOf(this.first));
-    this.base = this.first;
-    this.records.fill(0, this.placeOf(this.next));
-  }
-
   /** Moves the retained records to new arrays, in which a bit set has `words` words. */
   private resize(words: number): void {
     const count = this.next - this.first;
-    const timesMs = new Float64Array(count + (count >> 1) + SPARE_RECORDS);
+    const timesMs = new Float64Array(count + (count >> 2) + SPARE_RECORDS);
     const records = new Int32Array(timesMs.length * (words + 1));
     timesMs.set(this.timesMs.subarray(this.indexOf(this.first), this.indexOf(this.next)));
     const retained = this.records.subarray(this.placeOf(this.first), this.placeOf(this.next));

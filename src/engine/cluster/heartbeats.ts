@@ -13,10 +13,10 @@ export type Writable<T> = { -readonly [Key in keyof T]: T[Key] };
 export type Heartbeat = [Writable<BusMessage> & { entries: Int32Array }];
 
 /**
- * Maximum size of the heartbeat object pool. After a partition of 1000 nodes heals, each burst of
- * messages beyond this size becomes garbage that the collector frees only much later.
+ * Maximum size of the heartbeat object pool. It covers the number of messages in flight during a
+ * burst in a large cluster.
  */
-const SPARE_MAX = 65_536;
+const SPARE_MAX = 4_096;
 
 const spare: Heartbeat[] = [];
 
@@ -58,10 +58,4 @@ export function takeNumbers(count: number): Int32Array {
   }
   given += count;
   return slab.subarray(given - count, given);
-}
-
-/** Like `takeNumbers`, but reuses the array of a pooled message if it has the right length. */
-export function reuseNumbers(count: number): Int32Array {
-  const entries = takeHeartbeat()?.[0].entries;
-  return entries?.length === count ? entries.fill(0) : takeNumbers(count);
 }

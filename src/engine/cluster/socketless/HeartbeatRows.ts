@@ -179,7 +179,8 @@ export class HeartbeatRows {
 
   private grow(): void {
     const before = this.templates.length;
-    const rows = Math.max(FEW, before + (before >> 1));
+    // Large arrays grow in small steps, because every checkpoint copies the unused rows too.
+    const rows = Math.max(FEW, before + (before >> (before > KEPT_MAX ? 3 : 1)));
     const { words, times, ages } = this;
     (this.words = new Int32Array(rows * HEARTBEAT_FIELDS)).set(words);
     (this.times = new Float64Array(rows * HEARTBEAT_TIMES)).set(times);

@@ -19,7 +19,7 @@ import { SocketRole } from '../../server/Extension.ts';
 import { serverNowUs, type ServerState } from '../../server/ServerState.ts';
 import { addressOf, cellOf, NONE, processOf, refreshGossipEligibility } from '../BusTable.ts';
 import { clusterOf, endRefusal } from '../ClusterState.ts';
-import { reuseNumbers, type Heartbeat } from '../heartbeats.ts';
+import { takeNumbers, type Heartbeat } from '../heartbeats.ts';
 import { BLANK, MessageType } from '../message.ts';
 import { expandGossip } from './expandGossip.ts';
 import {
@@ -154,7 +154,7 @@ function messageOf(world: World, beat: number): Heartbeat {
     offset: times[beat * HEARTBEAT_TIMES + HeartbeatTime.offset] as number,
     stateOk,
     messageFlags,
-    entries: reuseNumbers(2 * wanted),
+    entries: takeNumbers(2 * wanted),
     cause: words[beat * HEARTBEAT_FIELDS + HeartbeatField.cause] as number,
   };
   expandGossip(world, beat, message, true);
