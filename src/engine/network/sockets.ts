@@ -125,7 +125,7 @@ export function readSegments(
 }
 
 /** Bits for events other than incoming data. */
-const EVENTFUL =
+export const EVENTFUL =
   SocketBit.connected |
   SocketBit.connectFailed |
   SocketBit.eof |

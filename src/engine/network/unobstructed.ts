@@ -2,7 +2,7 @@
 import type { World } from '../kernel/World.ts';
 import { hasFaultBetween } from './faults.ts';
 import { NONE, SOCKET_FIELDS, SocketBit, SocketField } from './Network.ts';
-import { peerHost } from './sockets.ts';
+import { EVENTFUL, peerHost } from './sockets.ts';
 
 /** Whether this sender has no pending retransmission, and no network fault affects its connection. */
 export function isUnobstructed(world: World, socket: number): boolean {
@@ -15,16 +15,6 @@ export function isUnobstructed(world: World, socket: number): boolean {
   );
 }
 
-/** Socket bits that indicate pending events other than the data that is arriving now. */
-const EVENTFUL =
-  SocketBit.listed |
-  SocketBit.connected |
-  SocketBit.connectFailed |
-  SocketBit.eof |
-  SocketBit.reset |
-  SocketBit.acceptPending |
-  SocketBit.writable;
-
 /**
  * Whether the socket has no queued data or pending events and no fault affects its connection, so
  * that arriving data can be read immediately.
@@ -34,7 +24,7 @@ export function isClear(world: World, socket: number): boolean {
   const row = socket * SOCKET_FIELDS;
   const bits = net.words[row + SocketField.bits] as number;
   return (
-    (bits & (SocketBit.open | EVENTFUL)) === SocketBit.open &&
+    (bits & (SocketBit.open | SocketBit.listed | EVENTFUL)) === SocketBit.open &&
     net.words[row + SocketField.recvHead] === NONE &&
     isUnobstructed(world, socket ^ 1)
   );
