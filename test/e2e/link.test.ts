@@ -79,7 +79,7 @@ test('a link in which a node crashes shows the cause, and that the other nodes c
     like('timeline.nodeCrashed', { node: 'A', command: 'KEYS *?*?' }),
   );
   await expect(notice).toContainText(t('app.othersGoOn'));
-  await expect(rowOf(fresh, 'A')).toContainText('killed');
+  await expect(rowOf(fresh, 'A')).toContainText('exited');
   await expect(rowOf(fresh, 'B')).toContainText('master');
   await notice.getByRole('button', { name: 'Share this run' }).click();
   await expect(fresh.getByRole('dialog')).toContainText('link');
