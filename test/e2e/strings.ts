@@ -70,12 +70,19 @@ function patternOf(sections: Record<string, Strings>, key: FormKey, values: Valu
   return new RegExp(forms.map((form) => sourceOf(form, /\{\{(\w+)\}\}/, values)).join('|'));
 }
 
+/**
+ * Wildcards with only spaces between them, which are merged into one. Separate ones would try every
+ * combination of spaces in the page's text, which blocks the page for seconds on each attempt.
+ */
+const ADJACENT_WILDCARDS = /\.\{0,100\}(?:\\s\.\{0,100\})+/g;
+
 function sourceOf(text: string, placeholder: RegExp, values: Values): string {
   return text
     .trim()
     .split(placeholder)
     .map((piece, index) => (index % 2 === 0 ? escape(piece) : valueSource(values[piece])))
-    .join('');
+    .join('')
+    .replaceAll(ADJACENT_WILDCARDS, (run) => `.{0,${100 * run.split(String.raw`\s`).length}}`);
 }
 
 function valueSource(value: Values[string] | undefined): string {
