@@ -16,6 +16,8 @@ import { SLOTS, SLOT_BITS, clearSlot, isNoSlotSet, lowestSlot, setSlot } from '.
 
 /** Time span covered by level 1 of the timing wheel, in µs. */
 const SPAN = SLOTS * SLOTS;
+/** Later events, such as a timeout of more than 1000 years, are filed in this window. */
+const WINDOW_MAX = 2 ** 31 - 1;
 const NONE = -1;
 
 /**
@@ -35,12 +37,14 @@ const RECORDS = (BITS1 + SLOT_BITS + 7) & ~7;
 /**
  * Layout of an event's record in `cells`. An event is identified by the offset of its record. The
  * fields are: the kind, the three arguments a, b and c, the next event in the same list, the due
- * time in µs since `start1` (while in level 1), and the event's index in `times` and `payloads`.
+ * time in µs since the start of its 16.8 s window (except in level 0), the number of that window
+ * (in the overflow list), and the index of its payload.
  */
 const RECORD = 8;
 const NEXT = 4;
 const OFFSET = 5;
-const NUMBER = 6;
+const WINDOW = 6;
+const PAYLOAD = 7;
 /** Flag in the kind field that marks an event with a payload. */
 const HAS_PAYLOAD = 0x10000;
 /**
@@ -64,9 +68,9 @@ export class EventWheel {
   private last = RECORDS;
 
   private cells = new Int32Array(RECORDS);
-  /** Due times of the events in the overflow list. */
-  private times = new Float64Array(0);
+  /** Few events have a payload, so this list is much shorter than the list of records. */
   private payloads: unknown[] = [];
+  private freePayloads: number[] = [];
   private free = NONE;
   private overflowHead = NONE;
   private overflowTail = NONE;
@@ -107,7 +111,9 @@ export class EventWheel {
     cells[event | NEXT] = NONE;
     if (payload !== undefined) {
       cells[event] = kind | HAS_PAYLOAD;
-      this.payloads[cells[event | NUMBER] as number] = payload;
+      const index = this.freePayloads.pop() ?? this.payloads.length;
+      cells[event | PAYLOAD] = index;
+      this.payloads[index] = payload;
     }
     const ahead = time - this.start0;
     if (ahead < SLOTS) append(cells, LISTS0, BITS0, ahead, event);
@@ -135,7 +141,7 @@ export class EventWheel {
     this.time = time;
     this.kind = (cells[event] as number) & ~HAS_PAYLOAD;
     this.a = cells[event | 1] as number;
-    if ((cells[event] as number) >= HAS_PAYLOAD) this.takePayload(cells[event | NUMBER] as number);
+    if ((cells[event] as number) >= HAS_PAYLOAD) this.takePayload(cells[event | PAYLOAD] as number);
     else if (this.payload !== undefined) this.payload = undefined;
     return true;
   }
@@ -154,9 +160,9 @@ export class EventWheel {
     twin.payload = this.payload;
     twin.last = this.last;
     twin.cells = copyArray(this.cells);
-    twin.times = copyArray(this.times);
     twin.size = this.size;
     twin.payloads = this.payloads.slice();
+    twin.freePayloads = this.freePayloads.slice();
     twin.free = this.free;
     twin.overflowHead = this.overflowHead;
     twin.overflowTail = this.overflowTail;
@@ -177,7 +183,7 @@ export class EventWheel {
     const walk = (head: number, timeOf: (event: number) => number): void => {
       for (let event = head; event !== NONE; event = at(event | NEXT)) {
         const kind = at(event) & ~HAS_PAYLOAD;
-        const payload = payloads[at(event | NUMBER)];
+        const payload = at(event) >= HAS_PAYLOAD ? payloads[at(event | PAYLOAD)] : undefined;
         visit(timeOf(event), kind, at(event + 1), at(event + 2), at(event + 3), payload);
       }
     };
@@ -185,12 +191,17 @@ export class EventWheel {
       walk(at(LISTS0 + slot * 2), () => this.start0 + slot);
       walk(at(LISTS1 + slot * 2), (event) => this.start1 + at(event | OFFSET));
     }
-    walk(this.overflowHead, (event) => this.times[at(event | NUMBER)] as number);
+    walk(this.overflowHead, (event) => overflowTime(cells, event));
   }
 
-  private takePayload(number: number): void {
-    this.payload = this.payloads[number];
-    this.payloads[number] = undefined;
+  private get capacity(): number {
+    return (this.cells.length - RECORDS) / RECORD;
+  }
+
+  private takePayload(index: number): void {
+    this.payload = this.payloads[index];
+    this.payloads[index] = undefined;
+    this.freePayloads.push(index);
   }
 
   /**
@@ -213,7 +224,7 @@ export class EventWheel {
       append(cells, LISTS0, BITS0, (cells[event | OFFSET] as number) & (SLOTS - 1), event);
       event = following;
     }
-    if (this.payloads.length > Math.max(RETAINED_CAPACITY, 2 * this.size)) this.shrink();
+    if (this.capacity > Math.max(RETAINED_CAPACITY, 2 * this.size)) this.shrink();
     return true;
   }
 
@@ -229,10 +240,9 @@ export class EventWheel {
 
   private advanceOverflow(until: number): boolean {
     let earliest = Infinity;
-    const { cells, times } = this;
-    const timeOf = (event: number): number => times[cells[event | NUMBER] as number] as number;
+    const { cells } = this;
     for (let event = this.overflowHead; event !== NONE; event = cells[event | NEXT] as number)
-      earliest = Math.min(earliest, timeOf(event));
+      earliest = Math.min(earliest, overflowTime(cells, event));
     const start = Math.floor(earliest / SPAN) * SPAN;
     if (earliest === Infinity || start > until) return false;
     this.start1 = start;
@@ -242,7 +252,7 @@ export class EventWheel {
     this.overflowTail = NONE;
     while (event !== NONE) {
       const following = cells[event | NEXT] as number;
-      const time = timeOf(event);
+      const time = overflowTime(cells, event);
       cells[event | NEXT] = NONE;
       if (time - start < SLOTS) append(cells, LISTS0, BITS0, time - start, event);
       else this.fileLater(event, time);
@@ -262,7 +272,9 @@ export class EventWheel {
       cells[event | OFFSET] = ahead;
       return append(cells, LISTS1, BITS1, ahead >>> 12, event);
     }
-    this.times[cells[event | NUMBER] as number] = time;
+    const window = Math.floor(time / SPAN);
+    cells[event | WINDOW] = Math.min(window, WINDOW_MAX);
+    cells[event | OFFSET] = time - window * SPAN;
     if (this.overflowTail === NONE) this.overflowHead = event;
     else cells[this.overflowTail | NEXT] = event;
     this.overflowTail = event;
@@ -270,26 +282,26 @@ export class EventWheel {
 
   /** Grows the capacity to `size` events. The new records join the free list, lowest first. */
   private grow(size: number): void {
-    const before = this.times.length;
+    const before = this.capacity;
     const cells = new Int32Array(RECORDS + size * RECORD);
     cells.set(this.cells);
     for (let number = size - 1; number >= before; number--) {
       const event = RECORDS + number * RECORD;
       cells[event | NEXT] = this.free;
-      cells[event | NUMBER] = number;
       this.free = event;
     }
     this.cells = cells;
-    const times = new Float64Array(size);
-    times.set(this.times);
-    this.times = times;
-    while (this.payloads.length < size) this.payloads.push(undefined);
   }
 }
 
 /** The capacity to allocate when this many events are pending. */
 function capacityFor(size: number): number {
-  return size + (size >> 2) + 256;
+  return size + (size >> 1) + 256;
+}
+
+/** The due time of an event in the overflow list. */
+function overflowTime(cells: Int32Array, event: number): number {
+  return (cells[event | WINDOW] as number) * SPAN + (cells[event | OFFSET] as number);
 }
 
 /** Appends an event to the linked list of a timing-wheel slot. */

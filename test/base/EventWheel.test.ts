@@ -105,6 +105,12 @@ describe('EventWheel', () => {
     expect(drain(twin)).toEqual(first);
   });
 
+  test.each([2 ** 56, 2 ** 63, Infinity])('an event at %d µs never becomes due', (time) => {
+    const wheel = new EventWheel();
+    wheel.push(time, 1);
+    expect(wheel.pop(Number.MAX_SAFE_INTEGER)).toBe(false);
+  });
+
   test('keeps payloads by reference and forgets them when popped', () => {
     const wheel = new EventWheel();
     const payload = { kind: 'reply' };

@@ -11,8 +11,18 @@ import { sliceArray } from '../../base/stateCopy.ts';
 import { lowestColumn } from './message.ts';
 
 const NONE = -1;
-/** The log is resized to its current records plus a quarter, plus this many. */
-const SPARE_RECORDS = 8;
+/**
+ * Records are stored in pages of this size. If each log were one growing array, the discarded arrays
+ * of 1000 nodes would add up to more than a gigabyte after a network partition.
+ */
+const PAGE_BITS = 7;
+const PAGE_RECORDS = 1 << PAGE_BITS;
+/**
+ * Offsets in a record: its time in two parts, the sequence number of the same reporter's previous
+ * record, and the bit set of the reported nodes.
+ */
+const Field = { timeHigh: 0, timeLow: 1, previous: 2, nodes: 3 } as const;
+const TIME_HIGH_MS = 2 ** 30;
 
 /**
  * Bit set of the nodes whose failure reports `takeOut` last removed. A scratch buffer, not part of
@@ -32,20 +42,17 @@ export class ReportLog {
   total = 0;
   /** Number of nodes with at least one report. */
   subjects = 0;
-  /** Time of the oldest record. Every heartbeat reads it, and `timesMs` is rarely in the cache. */
+  /** Time of the oldest record. Every heartbeat reads it, and its page is rarely in the cache. */
   private firstMs = Infinity;
   /** Length of a bit set of nodes, in 32-bit words. */
   private words: number;
   /** For each reporting node, the sequence number of its latest record in this log. */
   private latest: Int32Array;
   /**
-   * One record for each heartbeat that carried failure reports, oldest first. A record is a bit set
-   * of the reported nodes, followed by the sequence number of the same reporter's previous record.
+   * One record for each heartbeat that carried failure reports, oldest first. The first page holds
+   * the oldest retained record.
    */
-  private records = new Int32Array(0);
-  private timesMs = new Float64Array(0);
-  /** Sequence number of the record at the start of `records` and `timesMs`. */
-  private base = 0;
+  private pages: Int32Array[] = [];
   /** Sequence numbers of the oldest retained record and of the next record. */
   private first = 0;
   private next = 0;
@@ -58,6 +65,13 @@ export class ReportLog {
     this.latest = new Int32Array(columns).fill(NONE);
   }
 
+  /** Approximate memory usage. */
+  get bytes(): number {
+    return (
+      this.pages.length * this.pageLength() * 4 + this.counts.byteLength + this.latest.byteLength
+    );
+  }
+
   /** Returns false if the log certainly has no report from this reporter. */
   mayHoldOf(reporter: number): boolean {
     return (this.latest[reporter] as number) >= this.first;
@@ -65,12 +79,13 @@ export class ReportLog {
 
   /** Reads the memory that a heartbeat from this node will need; see `readAhead.ts`. */
   prefetch(reporter: number): number {
-    const { records, counts, words, first } = this;
-    let seen = +(this.firstMs > 0) ^ records.length ^ counts.length;
+    const { counts, words, first } = this;
+    let seen = +(this.firstMs > 0) ^ counts.length;
     for (let record = this.latest[reporter] ?? NONE; record >= first;) {
-      const place = this.placeOf(record);
-      seen ^= (records[place] as number) ^ (records[place + (words >> 1)] as number);
-      record = records[place + words] as number;
+      const page = this.pageOf(record);
+      const place = this.placeOf(record) + Field.previous;
+      seen ^= (page[place + (words >> 1)] as number) ^ (page[place + words] as number);
+      record = page[place] as number;
     }
     return seen;
   }
@@ -79,17 +94,21 @@ export class ReportLog {
    * Records that the node `reporter` has flagged the nodes in the bit set `subjects` as failing.
    */
   add(reporter: number, subjects: Int32Array, atMs: number): void {
-    if (this.indexOf(this.next) === this.timesMs.length) this.resize(this.words);
-    const { records, words } = this;
+    if (this.pageIndexOf(this.next) === this.pages.length)
+      this.pages.push(new Int32Array(this.pageLength()));
+    const { words } = this;
+    const page = this.pageOf(this.next);
     const place = this.placeOf(this.next);
     this.takeOut(reporter, subjects);
     for (let word = 0; word < words; word++) {
-      records[place + word] = subjects[word] as number;
+      page[place + Field.nodes + word] = subjects[word] as number;
       taken[word] = (subjects[word] as number) & ~(taken[word] as number);
     }
     this.count(taken, 0, 1);
-    records[place + words] = this.latest[reporter] as number;
-    this.timesMs[this.indexOf(this.next)] = atMs;
+    const high = Math.floor(atMs / TIME_HIGH_MS);
+    page[place + Field.timeHigh] = high;
+    page[place + Field.timeLow] = atMs - high * TIME_HIGH_MS;
+    page[place + Field.previous] = this.latest[reporter] as number;
     if (this.first === this.next) this.firstMs = atMs;
     this.latest[reporter] = this.next++;
   }
@@ -105,19 +124,19 @@ export class ReportLog {
   /** Drops reports older than `oldestMs`. */
   expire(oldestMs: number): void {
     while (this.firstMs < oldestMs) {
-      this.count(this.records, this.placeOf(this.first++), -1);
-      this.firstMs =
-        this.first < this.next ? (this.timesMs[this.indexOf(this.first)] as number) : Infinity;
+      this.count(this.pageOf(this.first), this.placeOf(this.first) + Field.nodes, -1);
+      if (++this.first % PAGE_RECORDS === 0) this.pages.shift();
+      this.firstMs = this.first < this.next ? this.timeOf(this.first) : Infinity;
     }
-    if (this.indexOf(this.first) > this.next - this.first + SPARE_RECORDS) this.resize(this.words);
   }
 
   /** Counts the reports about a node since `oldestMs`. Has no side effects. */
   countSince(subject: number, oldestMs: number): number {
     let count = this.counts[subject] ?? 0;
     for (let record = this.first; record < this.next && count > 0; record++) {
-      if ((this.timesMs[this.indexOf(record)] as number) >= oldestMs) break;
-      count -= ((this.records[this.placeOf(record) + (subject >> 5)] as number) >>> subject) & 1;
+      if (this.timeOf(record) >= oldestMs) break;
+      const place = this.placeOf(record) + Field.nodes + (subject >> 5);
+      count -= ((this.pageOf(record)[place] as number) >>> subject) & 1;
     }
     return count;
   }
@@ -138,7 +157,14 @@ export class ReportLog {
     (this.reported = new Int32Array(columns >> 5)).set(reported);
     (this.counts = new Uint16Array(columns)).set(counts);
     (this.latest = new Int32Array(columns).fill(NONE)).set(latest);
-    this.resize(columns >> 5);
+    const length = Field.nodes + this.words;
+    this.words = columns >> 5;
+    this.pages = this.pages.map((page) => {
+      const wide = new Int32Array(this.pageLength());
+      for (let index = 0; index < PAGE_RECORDS; index++)
+        wide.set(page.subarray(index * length, (index + 1) * length), this.placeOf(index));
+      return wide;
+    });
   }
 
   copy(copyArray = sliceArray): ReportLog {
@@ -146,17 +172,34 @@ export class ReportLog {
     twin.counts = copyArray(this.counts);
     twin.reported = copyArray(this.reported);
     twin.latest = copyArray(this.latest);
-    twin.records = copyArray(this.records);
-    twin.timesMs = copyArray(this.timesMs);
+    twin.pages = this.pages.map((page) => copyArray(page));
     return twin;
   }
 
-  private indexOf(record: number): number {
-    return record - this.base;
+  private pageLength(): number {
+    return PAGE_RECORDS * (Field.nodes + this.words);
   }
 
+  private pageIndexOf(record: number): number {
+    return (record >> PAGE_BITS) - (this.first >> PAGE_BITS);
+  }
+
+  private pageOf(record: number): Int32Array {
+    return this.pages[this.pageIndexOf(record)] as Int32Array;
+  }
+
+  /** The index at which a record starts in its page. */
   private placeOf(record: number): number {
-    return Math.imul(this.indexOf(record), this.words + 1);
+    return Math.imul(record & (PAGE_RECORDS - 1), Field.nodes + this.words);
+  }
+
+  private timeOf(record: number): number {
+    const page = this.pageOf(record);
+    const place = this.placeOf(record);
+    return (
+      (page[place + Field.timeHigh] as number) * TIME_HIGH_MS +
+      (page[place + Field.timeLow] as number)
+    );
   }
 
   /**
@@ -164,16 +207,19 @@ export class ReportLog {
    * removed ones as a bit set in the scratch buffer `taken`.
    */
   private takeOut(reporter: number, subjects: Int32Array): void {
-    const { records, words, first } = this;
+    const { words, first } = this;
     for (let word = 0; word < words; word++) taken[word] = 0;
     for (let record = this.latest[reporter] as number; record >= first;) {
+      const page = this.pageOf(record);
       const place = this.placeOf(record);
       for (let word = 0; word < words; word++) {
-        const held = (records[place + word] as number) & (subjects[word] as number);
+        const at = (place + Field.nodes + word) | 0;
+        const nodes = page[at] as number;
+        const held = nodes & (subjects[word] as number);
         taken[word] = (taken[word] as number) | held;
-        records[place + word] = (records[place + word] as number) ^ held;
+        page[at] = nodes ^ held;
       }
-      record = records[place + words] as number;
+      record = page[place + Field.previous] as number;
     }
   }
 
@@ -196,22 +242,5 @@ export class ReportLog {
       }
     }
     this.total += changed;
-  }
-
-  /** Moves the retained records to new arrays, in which a bit set has `words` words. */
-  private resize(words: number): void {
-    const count = this.next - this.first;
-    const timesMs = new Float64Array(count + (count >> 2) + SPARE_RECORDS);
-    const records = new Int32Array(timesMs.length * (words + 1));
-    timesMs.set(this.timesMs.subarray(this.indexOf(this.first), this.indexOf(this.next)));
-    const retained = this.records.subarray(this.placeOf(this.first), this.placeOf(this.next));
-    if (words === this.words) records.set(retained);
-    else
-      for (let index = 0; index < count; index++) {
-        const [from, to] = [index * (this.words + 1), index * (words + 1)];
-        records.set(retained.subarray(from, from + this.words), to);
-        records[to + words] = retained[from + this.words] as number;
-      }
-    Object.assign(this, { words, records, timesMs, base: this.first });
   }
 }

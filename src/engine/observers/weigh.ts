@@ -49,7 +49,7 @@ export function estimateWorldSize(world: World): WorldWeight {
   let commands = appendedCommands(world);
   for (const server of world.servers) {
     if (server === null) continue;
-    reportBytes += tableBytes(server.cluster?.reportLog ?? {});
+    reportBytes += server.cluster?.reportLog?.bytes ?? 0;
     for (const { size } of server.keyspace.databases) keys += size;
     if (!holdsData(server)) continue;
     commands += server.replication.backlog?.entries.length ?? 0;

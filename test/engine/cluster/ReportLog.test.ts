@@ -60,16 +60,31 @@ test('counts are those of a list of reports for each node', () => {
 
 test('the log releases the memory of expired reports, and keeps the others', () => {
   const log = new ReportLog(1_024);
-  const bytes = (): number =>
-    Object.values(log).reduce((sum: number, field) => sum + (field.byteLength ?? 0), 0);
   for (let reporter = 0; reporter < 1_000; reporter++) log.add(reporter, setOf([7]), reporter);
-  const peakBytes = bytes();
+  const peakBytes = log.bytes;
 
   log.expire(900);
   log.withdraw(950, setOf([7]));
 
-  expect(bytes()).toBeLessThan(peakBytes / 5);
+  expect(log.bytes).toBeLessThan(peakBytes / 5);
   expect([log.countSince(7, 0), log.countSince(7, 990)]).toEqual([99, 10]);
+});
+
+test('reports in several pages keep their times and reporters when the log is widened', () => {
+  const startMs = 1_600 * 2 ** 30 - 200;
+  const log = new ReportLog(512);
+  for (let reporter = 0; reporter < 400; reporter++)
+    log.add(reporter, setOf([7, 511]), startMs + reporter);
+  log.expire(startMs + 130);
+
+  log.widen(1_024);
+  log.add(140, setOf([7, 1_000]), startMs + 400);
+  log.withdraw(140, setOf([511]));
+
+  expect([7, 511, 1_000].map((node) => log.countSince(node, 0))).toEqual([270, 269, 1]);
+  expect(log.copy().countSince(7, startMs + 300)).toBe(101);
+  log.expire(startMs + 401);
+  expect(log.total).toBe(0);
 });
 
 test('140 nodes that lose a master behave as with report lists, and do not trace single reports', () => {
