@@ -55,6 +55,31 @@ export function nextUint32(streams: RandomStreams, stream: number): number {
   return result >>> 0;
 }
 
+/** Writes the bits of the next `count` values of `nextUint32` to `into`, faster than as many calls. */
+export function fillRandom(
+  { words }: RandomStreams,
+  stream: number,
+  into: Int32Array,
+  count: number,
+): void {
+  const i = stream * WORDS;
+  let a = (words[i] as number) | 0;
+  let b = (words[i + 1] as number) | 0;
+  let c = (words[i + 2] as number) | 0;
+  const counter = (words[i + 3] as number) | 0;
+  for (let at = 0; at < count; at++) {
+    const result = (a + b + counter + at) | 0;
+    a = b ^ (b >>> 9);
+    b = (c + (c << 3)) | 0;
+    c = (((c << 21) | (c >>> 11)) + result) | 0;
+    into[at] = result;
+  }
+  words[i] = a;
+  words[i + 1] = b;
+  words[i + 2] = c;
+  words[i + 3] = counter + count;
+}
+
 /** Returns the next value of `nextUint32` without advancing the stream. */
 export function peekUint32({ words }: RandomStreams, stream: number): number {
   const i = stream * WORDS;

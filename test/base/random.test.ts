@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import {
   createRandomStreams,
+  fillRandom,
   nextBelow,
   nextHex,
   nextUint32,
@@ -48,4 +49,15 @@ describe('random streams', () => {
     }
     for (const count of counts) expect(Math.abs(count - 10_000)).toBeLessThan(500);
   });
+});
+
+test.each([0, 1, 100])('filling %i values continues a stream as single draws do', (count) => {
+  const [filled, drawn] = [createRandomStreams(7), createRandomStreams(7)];
+  const values = new Int32Array(count);
+  const stream = randomStream(drawn, 'gossip');
+
+  fillRandom(filled, randomStream(filled, 'gossip'), values, count);
+
+  expect(values).toEqual(values.map(() => nextUint32(drawn, stream)));
+  expect(filled.words).toEqual(drawn.words);
 });

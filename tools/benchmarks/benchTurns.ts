@@ -4,6 +4,7 @@
  * line, this script runs one slice and prints its CPU time in µs.
  */
 import { createInterface } from 'node:readline';
+import { cpuMsOf } from './serveSteps.ts';
 import { STRETCHES } from './stretches.ts';
 import '../../src/engine/lua.ts';
 
@@ -13,10 +14,6 @@ if (prepare === undefined) {
   console.log(JSON.stringify(Object.keys(STRETCHES)));
 } else {
   const stretch = prepare();
-  for await (const _ of createInterface(process.stdin)) {
-    const before = process.cpuUsage();
-    stretch();
-    const { user, system } = process.cpuUsage(before);
-    process.stdout.write(`${user + system}\n`);
-  }
+  for await (const _ of createInterface(process.stdin))
+    console.log(Math.round(cpuMsOf(stretch) * 1000).toString());
 }

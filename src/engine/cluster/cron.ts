@@ -41,6 +41,7 @@ import { reconnect } from './reconnect.ts';
 import { expireForgotten } from './forget.ts';
 import { attachMaster, isMaster } from './roles.ts';
 import { sendPing } from './send.ts';
+import { trimHeartbeats } from './heartbeats.ts';
 
 /**
  * The period of clusterCron, regardless of how often serverCron runs. Source: redis 7.0.15,
@@ -62,7 +63,10 @@ export function clusterCron(world: World, server: ServerState): void {
   if (cluster.sendBuffers.length > 0) freeLinksOnBufferLimitReached(world, server);
   const wasQuiet = isQuiet(world, server, cluster);
   if (!wasQuiet) checkOtherNodes(world, server, cluster);
-  if (cluster.ticks % RANDOM_PING_TICKS === 0) pingRandomPeer(world, server, cluster);
+  if (cluster.ticks % RANDOM_PING_TICKS === 0) {
+    pingRandomPeer(world, server, cluster);
+    trimHeartbeats();
+  }
   const suspected = watchPeers(world, server, cluster);
   if (!wasQuiet) manualFailoverCheckTimeout(world, server);
   if (!wasQuiet && !isMaster(world, server, cluster.myself)) {

@@ -5,7 +5,7 @@
  * and possibly including the destination, followed by every PFAIL node. Source: redis 7.0.15,
  * cluster.c, clusterSendPing. Rules GO1-GO5 in cluster/SPEC.md.
  */
-import { nextBelow, nextUint32 } from '../../base/random.ts';
+import { fillRandom, nextBelow } from '../../base/random.ts';
 import { freshDict } from './dict.ts';
 import type { World } from '../kernel/World.ts';
 import type { ServerState } from '../server/ServerState.ts';
@@ -18,7 +18,7 @@ import {
   gossipExcludedFlags,
   WIRE_FLAGS,
 } from './BusTable.ts';
-import { clusterOf, isLarge, type ClusterState } from './ClusterState.ts';
+import { clusterOf, isLarge, type ClusterState, type DictLayout } from './ClusterState.ts';
 import { takeNumbers, type Writable } from './heartbeats.ts';
 import { ENTRY_COLUMN, GOSSIP_ENTRY_BYTES, HEADER_BYTES, type BusMessage } from './message.ts';
 import { suspectsOf } from './suspects.ts';
@@ -158,7 +158,7 @@ function drawFresh(
   most: number,
 ): number {
   const { bus, random } = world;
-  const { order, chains } = freshDict(world, cluster);
+  const layout = freshDict(world, cluster);
   const { gossipSec, flags, stride } = bus;
   const base = Math.imul(server.process, stride);
   const mark = nextStamp();
@@ -171,15 +171,20 @@ function drawFresh(
   let fresh = nodes - 2;
   let included = 0;
   let written = 0;
+  let drawnCount = 0;
+  let used = 0;
   for (let tries = most * 3; tries > 0 && written < end && fresh > 0; tries--) {
     if (nameless > 0 && nextBelow(random, server.random, nodes) < nameless) {
       fresh--;
       continue;
     }
-    const draw = nextUint32(random, server.random);
-    const chain = chains[Math.imul(draw >>> 16, chains.length) >>> 16] as number;
-    const at = (chain & 0xffff) + (Math.imul(draw & 0xffff, chain >>> 16) >>> 16);
-    const column = order[at] as number;
+    if (used === drawnCount) {
+      // Draw only as many nodes as the loop is certain to use, so that no random number is skipped.
+      drawnCount = nameless > 0 ? 1 : Math.min(tries, (end - written) >> 1, fresh, drawn.length);
+      drawNodes(world, server, layout, drawnCount);
+      used = 0;
+    }
+    const column = drawn[used++] as number;
     const cell = (base + column) | 0;
     const its = flags[cell] as number;
     // Skip this node and PFAIL nodes. A node that is excluded from gossip also reduces the number
@@ -203,6 +208,24 @@ function drawFresh(
   if (written < end) entries[written] = entries[written + 1] = 0;
   chosenFlags = included;
   return written;
+}
+
+/** The result of `drawNodes`. A scratch buffer, not part of the simulation state. */
+const drawn = new Int32Array(128);
+
+/** Samples several nodes from the dictionary in one loop, so that their cache misses overlap. */
+function drawNodes(
+  { random }: World,
+  server: ServerState,
+  { order, chains }: DictLayout,
+  count: number,
+): void {
+  fillRandom(random, server.random, drawn, count);
+  for (let k = 0; k < count; k++) {
+    const draw = drawn[k] as number;
+    const chain = chains[Math.imul(draw >>> 16, chains.length) >>> 16] as number;
+    drawn[k] = order[(chain & 0xffff) + (Math.imul(draw & 0xffff, chain >>> 16) >>> 16)] as number;
+  }
 }
 
 /** Appends an entry for every PFAIL node, starting at index `at`, and returns the new end index. */

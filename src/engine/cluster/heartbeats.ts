@@ -12,11 +12,11 @@ export type Writable<T> = { -readonly [Key in keyof T]: T[Key] };
 /** The payload of a socket write that consists of a single heartbeat. */
 export type Heartbeat = [Writable<BusMessage> & { entries: Int32Array }];
 
-/**
- * Maximum size of the heartbeat object pool. It covers the number of messages in flight during a
- * burst in a large cluster.
- */
-const SPARE_MAX = 4_096;
+/** The pool can hold all the messages that are in flight when a partition of 1000 nodes heals. */
+const SPARE_MAX = 131_072;
+/** After such a burst, the pool shrinks to this size, by `TRIM_STEP` messages at a time. */
+const SPARE_MIN = 1_024;
+const TRIM_STEP = 64;
 
 const spare: Heartbeat[] = [];
 
@@ -29,6 +29,11 @@ export function takeHeartbeat(): Heartbeat | undefined {
 export function releaseHeartbeat(write: readonly BusMessage[]): void {
   if (write.length !== 1 || write[0]?.entries === null) return;
   if (spare.length < SPARE_MAX) spare.push(write as unknown as Heartbeat);
+}
+
+/** Frees some of the messages that a burst left in the pool. Each node calls it once a second. */
+export function trimHeartbeats(): void {
+  if (spare.length > SPARE_MIN) spare.length -= TRIM_STEP;
 }
 
 /**

@@ -8,8 +8,11 @@ import { hashWorld } from '../../../src/engine/index.ts';
 import { healthyCluster } from '../../support/cluster.ts';
 import { packet } from '../../support/clusterPackets.ts';
 
-function drain(): void {
-  while (takeHeartbeat() !== undefined);
+/** Empties the pool, and returns the number of messages that it held. */
+function drain(): number {
+  let count = 0;
+  while (takeHeartbeat() !== undefined) count++;
+  return count;
 }
 
 test('a heartbeat object is reused after it has been read', () => {
@@ -32,6 +35,17 @@ test('only a heartbeat that was sent alone returns to the pool, with its entries
   releaseHeartbeat([ping]);
   expect(takeHeartbeat()?.[0]).toBe(ping);
   expect(ping.entries).toBe(entries);
+});
+
+test('the pool shrinks again after a burst', () => {
+  const c = healthyCluster({ masters: 4 });
+  drain();
+  for (let count = 0; count < 3_000; count++)
+    releaseHeartbeat([packet(c, 'A', 'ping', { entries: new Int32Array(6) })]);
+
+  c.run(10_000);
+
+  expect(drain()).toBeLessThan(1_100);
 });
 
 test('reusing heartbeats from other runs does not change a run', () => {

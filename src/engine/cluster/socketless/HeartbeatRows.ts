@@ -74,6 +74,8 @@ export const HeartbeatField = {
    * with no markers for failed or excluded nodes (see `Age`).
    */
   isPlain: 9,
+  /** The pong time that the gossip gives for the receiver itself, if it has an entry for it. */
+  receiverSec: 10,
   /**
    * Used once the link's sockets have been created (stage `woken`): the sending socket, its
    * generation, and the TCP segment that now carries the heartbeat. These fields reuse the offsets
@@ -83,7 +85,7 @@ export const HeartbeatField = {
   generation: 8,
   segment: 9,
 } as const;
-export const HEARTBEAT_FIELDS = 10;
+export const HEARTBEAT_FIELDS = 11;
 
 /**
  * Offsets of the floating-point fields in the array entry that stores one in-flight heartbeat

@@ -90,27 +90,33 @@ export function applyWithReports(
   const reported = withdrawReports(world, server, cluster, isValidReporter ? sender : NONE);
   const unreported = cluster.known.length - (cluster.reportLog?.subjects ?? 0);
   const row = server.process;
-  // A node stores no reports about itself, so it is always one of the unreported nodes.
-  if (unreported === 1) applyAgeOf(world, row, beat, latest, cluster.myself);
-  else if (unreported * LOOKUP_COST <= wanted) lookUpUnreported(world, row, beat, latest, reported);
-  else applyUnreported(world, row, beat, latest, reported);
+  if (unreported * LOOKUP_COST > wanted) applyUnreported(world, row, beat, latest, reported);
+  else {
+    // A node stores no reports about itself, so it is always one of the unreported nodes.
+    const { myself } = cluster;
+    const own = world.bus.gossipSec[cellOf(world.bus, row, myself)] as number;
+    if ((words[beat * HEARTBEAT_FIELDS + HeartbeatField.receiverSec] as number) > own)
+      applyAgeOf(world, row, beat, latest, myself);
+    if (unreported > 1) lookUpUnreported(world, row, beat, latest, reported, myself);
+  }
   if (isFlagged) addReports(world, server, cluster, sender);
 }
 
-/** Has the same effect as `applyUnreported`, and is faster if nearly all nodes are reported. */
+/** Like `applyUnreported`, except for the receiver itself. Faster if nearly all nodes are reported. */
 function lookUpUnreported(
   world: World,
   row: number,
   beat: number,
   latest: number,
   reported: Int32Array,
+  myself: number,
 ): void {
   const { stride, identities } = world.bus;
   for (let word = 0; word < stride >> 5; word++) {
     for (let left = ~(reported[word] as number); left !== 0; left &= left - 1) {
       const column = lowestColumn(word, left);
       if (column >= identities.length) return;
-      applyAgeOf(world, row, beat, latest, column);
+      if (column !== myself) applyAgeOf(world, row, beat, latest, column);
     }
   }
 }

@@ -151,7 +151,7 @@ function receiveHeartbeatRow(
     learnEpochs(world, server, cell, template);
   }
   world.cause = beats.words[beat * HEARTBEAT_FIELDS + HeartbeatField.cause] as number;
-  const pong = isPing ? writeHeartbeatRow(world, server, cluster) : beat;
+  const pong = isPing ? writeHeartbeatRow(world, server, cluster, template.sender) : beat;
   if (pong === NONE) return false;
   const profile = machineProfile(server.machine);
   server.cpuUs += profile.readUs + profile.busPacketUs;

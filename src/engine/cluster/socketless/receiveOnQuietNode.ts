@@ -63,7 +63,7 @@ export function receiveOnQuietNode(
   const type = beats.words[row + HeartbeatField.type] as number;
   const isPing = type === MessageType.ping;
   world.cause = beats.words[row + HeartbeatField.cause] as number;
-  const pong = isPing ? writeHeartbeatRow(world, server, cluster) : beat;
+  const pong = isPing ? writeHeartbeatRow(world, server, cluster, template.sender) : beat;
   if (pong === NONE) return false;
   server.loopStartUs = nowUs;
   server.cpuUs = profile.wakeUs + profile.readUs + profile.busPacketUs;

@@ -37,7 +37,7 @@ export function pingSocketless(
   column: number,
 ): boolean {
   const { bus } = world;
-  const beat = writeHeartbeatRow(world, server, cluster);
+  const beat = writeHeartbeatRow(world, server, cluster, column);
   if (beat === NONE) return false;
   const { words } = world.socketless.beats;
   const row = beat * HEARTBEAT_FIELDS;

@@ -10,7 +10,14 @@ import type { World } from '../../kernel/World.ts';
 import { replicationOffset } from '../../replication/role.ts';
 import { QUIET } from '../../server/loop.ts';
 import type { ServerState } from '../../server/ServerState.ts';
-import { NONE, NodeFlag, GOSSIP_SKIPPED, gossipExcludedFlags, type BusTable } from '../BusTable.ts';
+import {
+  cellOf,
+  NONE,
+  NodeFlag,
+  GOSSIP_SKIPPED,
+  gossipExcludedFlags,
+  type BusTable,
+} from '../BusTable.ts';
 import { censusOf } from '../census.ts';
 import type { ClusterState } from '../ClusterState.ts';
 import { freshDict } from '../dict.ts';
@@ -32,6 +39,7 @@ import {
  * Adds our next heartbeat, with its header and gossip, to the arrays that store in-flight
  * heartbeats (`HeartbeatRows`).
  *
+ * @param to node-table index of the receiver
  * @returns its index, or `NONE` (without changing anything) if it cannot be represented in that
  *   compact format
  */
@@ -39,6 +47,7 @@ export function writeHeartbeatRow(
   world: World,
   server: ServerState,
   cluster: ClusterState,
+  to: number,
 ): number {
   const { beats } = world.socketless;
   const template = templateOf(world, server, cluster);
@@ -58,6 +67,8 @@ export function writeHeartbeatRow(
   // be up to half a second in the future, and its age must not be negative.
   words[row + HeartbeatField.second] = second + 1;
   words[row + HeartbeatField.isPlain] = +isPlain;
+  const ofReceiver = world.bus.gossipSec[cellOf(world.bus, server.process, to)] as number;
+  words[row + HeartbeatField.receiverSec] = second - ageOf(second, ofReceiver);
   words[row + HeartbeatField.cause] = world.cause;
   beats.times[beat * HEARTBEAT_TIMES + HeartbeatTime.offset] = replicationOffset(server);
   const bits = isPlain
