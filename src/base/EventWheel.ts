@@ -48,7 +48,7 @@ const PAYLOAD = 7;
 /** Flag in the kind field that marks an event with a payload. */
 const HAS_PAYLOAD = 0x10000;
 /**
- * A wheel with room for more events than this shrinks when it is half empty, because every
+ * A wheel with room for more events than this shrinks when it is nearly empty, because every
  * checkpoint copies the unused records too.
  */
 const RETAINED_CAPACITY = 65_536;
@@ -224,7 +224,7 @@ export class EventWheel {
       append(cells, LISTS0, BITS0, (cells[event | OFFSET] as number) & (SLOTS - 1), event);
       event = following;
     }
-    if (this.capacity > Math.max(RETAINED_CAPACITY, 2 * this.size)) this.shrink();
+    if (this.capacity > Math.max(RETAINED_CAPACITY, 8 * this.size)) this.shrink();
     return true;
   }
 
@@ -296,7 +296,7 @@ export class EventWheel {
 
 /** The capacity to allocate when this many events are pending. */
 function capacityFor(size: number): number {
-  return size + (size >> 1) + 256;
+  return 2 * size + 256;
 }
 
 /** The due time of an event in the overflow list. */

@@ -125,7 +125,7 @@ export class ReportLog {
   expire(oldestMs: number): void {
     while (this.firstMs < oldestMs) {
       this.count(this.pageOf(this.first), this.placeOf(this.first) + Field.nodes, -1);
-      if (++this.first % PAGE_RECORDS === 0) this.pages.shift();
+      if (++this.first % PAGE_RECORDS === 0) this.dropFirstPage();
       this.firstMs = this.first < this.next ? this.timeOf(this.first) : Infinity;
     }
   }
@@ -174,6 +174,12 @@ export class ReportLog {
     twin.latest = copyArray(this.latest);
     twin.pages = this.pages.map((page) => copyArray(page));
     return twin;
+  }
+
+  /** Removes the first page, and keeps it for later records unless there already is a spare one. */
+  private dropFirstPage(): void {
+    const page = this.pages.shift() as Int32Array;
+    if (this.pages.length <= this.pageIndexOf(this.next) + 1) this.pages.push(page.fill(0));
   }
 
   private pageLength(): number {

@@ -60,7 +60,7 @@ test('counts are those of a list of reports for each node', () => {
 
 test('the log releases the memory of expired reports, and keeps the others', () => {
   const log = new ReportLog(1_024);
-  for (let reporter = 0; reporter < 1_000; reporter++) log.add(reporter, setOf([7]), reporter);
+  for (let atMs = -2_000; atMs < 1_000; atMs++) log.add((atMs + 2_000) % 1_000, setOf([7]), atMs);
   const peakBytes = log.bytes;
 
   log.expire(900);
