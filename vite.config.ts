@@ -70,6 +70,15 @@ export default defineConfig({
             // Everything needed for first paint is also a single chunk, including code shared with
             // later chunks.
             { name: 'page', tags: ['$initial'], test: (id) => !id.endsWith('/serviceWorker.ts') },
+            // The later chunks' styles, icons and small shared modules would otherwise take over a
+            // hundred requests of about a kilobyte each.
+            { name: 'styles', test: /\.module\.css$|[\\/]lucide-react[\\/]/ },
+            {
+              name: 'shared',
+              test: /[\\/]src[\\/](base|charts|protocol|ui|views)[\\/]/,
+              minShareCount: 2,
+              maxModuleSize: 3_000,
+            },
           ],
         },
       },
