@@ -10,10 +10,20 @@ import { findFile, sendFile } from '../src/bridge/ui/staticFiles.mjs';
  * @param {string} [options.basePath] begins and ends with '/'
  * @param {number} [options.port] 0 selects any free port
  * @param {string} [options.host] the local address to listen on
+ * @param {boolean} [options.compresses] whether to compress files for browsers that accept it
  * @returns {Promise<{ url: string, close: () => Promise<void> }>} rejects when the port is taken
  */
-export function startStaticServer({ folder, basePath = '/', port = 0, host = '127.0.0.1' }) {
-  const server = createServer((request, response) => answer(folder, basePath, request, response));
+export function startStaticServer({
+  folder,
+  basePath = '/',
+  port = 0,
+  host = '127.0.0.1',
+  compresses = true,
+}) {
+  const server = createServer((request, response) => {
+    if (!compresses) delete request.headers['accept-encoding'];
+    answer(folder, basePath, request, response);
+  });
   return new Promise((resolve, reject) => {
     server.once('error', reject);
     server.listen(port, host, () => {

@@ -1,5 +1,5 @@
-import AxeBuilder from '@axe-core/playwright';
 import { expect } from '@playwright/test';
+import { axeOf } from './axeOf.ts';
 import { chooseMore, command, openPage } from './controls.ts';
 import { test } from './fixtures.ts';
 import { like, t } from './strings.ts';
@@ -28,9 +28,7 @@ test('the help and the palette lead to real runs beside simulated ones, the wors
   const promoted = report.locator('details[open] li', { hasText: 'replica is promoted' });
   await expect(promoted).toContainText(/real 4043 ms\s*simulated \d{4} ms/);
   await expect(promoted.locator('svg path[d*="a"]').first()).toBeVisible();
-  expect((await new AxeBuilder({ page }).include('[role="dialog"]').analyze()).violations).toEqual(
-    [],
-  );
+  expect((await axeOf(page).include('[role="dialog"]').analyze()).violations).toEqual([]);
 
   await page.keyboard.press('Escape');
   await expect(report).toBeHidden();

@@ -1,5 +1,5 @@
-import AxeBuilder from '@axe-core/playwright';
 import { expect, type Page } from '@playwright/test';
+import { axeOf } from './axeOf.ts';
 import { command, kill, openRunning, pause } from './controls.ts';
 import { test } from './fixtures.ts';
 
@@ -12,7 +12,7 @@ const DIALOGS = [
 
 /** @param part a selector; everything outside it has already been checked */
 async function findingsIn(page: Page, part: string, hasOnlyColours: boolean): Promise<string[]> {
-  const axe = new AxeBuilder({ page }).include(part);
+  const axe = axeOf(page).include(part);
   if (hasOnlyColours) axe.withRules(['color-contrast']);
   const { violations } = await axe.analyze();
   return violations.map(({ id, nodes }) => `${id}: ${nodes.map((node) => node.html).join(' ')}`);

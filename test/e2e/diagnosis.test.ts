@@ -1,13 +1,11 @@
-import { AxeBuilder } from '@axe-core/playwright';
 import { expect, type Page } from '@playwright/test';
+import { axeOf } from './axeOf.ts';
 import { chooseRun, kill, openRunning, paste, replies, rowOf, storyOf, type } from './controls.ts';
 import { test } from './fixtures.ts';
 import { joined, like, t } from './strings.ts';
 
 async function expectAccessible(page: Page, name: string): Promise<void> {
-  const { violations } = await new AxeBuilder({ page })
-    .include(`section[aria-label="${name}"]`)
-    .analyze();
+  const { violations } = await axeOf(page).include(`section[aria-label="${name}"]`).analyze();
   expect(violations.map(({ id }) => id)).toEqual([]);
 }
 

@@ -1,8 +1,8 @@
 /**
  * Tests the topology, the node list and the status line of a cluster too large to label every node.
  */
-import AxeBuilder from '@axe-core/playwright';
 import { expect, type Page } from '@playwright/test';
+import { axeOf } from './axeOf.ts';
 import {
   centreOf,
   chooseFault,
@@ -75,7 +75,7 @@ test('with a site partitioned and a master killed, the page names the shard that
   await expect(storyOf(page)).toContainText(t('large.stuck', { names: 'B' }));
   await expect(list.getByRole('button', { name: 'B replicas partitioned' })).toBeVisible();
   await expect(detail).toContainText(t('large.why_apart'));
-  const axe = new AxeBuilder({ page }).include('main').include('nav');
+  const axe = axeOf(page).include('main').include('nav');
   expect((await axe.analyze()).violations.map(({ id }) => id)).toEqual([]);
 
   await nodeOf(page, 'B').focus();
@@ -137,6 +137,6 @@ test('failure detection is shown as groups of nodes, which expand to single rows
       name: `${t('beliefs.heldBy', { name: 'C', verdict: 'FAIL' })} 44`,
     }),
   ).toBeVisible();
-  const axe = new AxeBuilder({ page }).include('main');
+  const axe = axeOf(page).include('main');
   expect((await axe.analyze()).violations.map(({ id }) => id)).toEqual([]);
 });

@@ -2,8 +2,8 @@
  * Tests the panels around the topology in a cluster of 66 nodes. The run kills three masters of one
  * site, one whole shard and one more replica.
  */
-import AxeBuilder from '@axe-core/playwright';
 import { expect, type Locator, type Page } from '@playwright/test';
+import { axeOf } from './axeOf.ts';
 import { engineApi } from '../../src/engine/engineApi.ts';
 import type { TimedInput } from '../../src/protocol/WorldInput.ts';
 import { HostBench } from '../support/hostBench.ts';
@@ -49,7 +49,7 @@ test('panels count by site, name the exceptions and zoom in on one shard', async
   await page.getByRole('tab', { name: 'Slots' }).click();
   const slots = regionOf(page, 'Hash slots');
   await expect(slots.getByRole('row', { name: /^Site 3/ })).toContainText('33.3 %');
-  expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
+  expect((await axeOf(page).analyze()).violations).toEqual([]);
   await slots.getByRole('group', { name: 'Cannot fail over' }).getByRole('button').click();
   await expect(slots.getByRole('row', { name: /^B / })).toContainText('496-992');
   await expect(failover).toContainText('B → ?');

@@ -1,6 +1,6 @@
 /** Tests lessons as they are used: with a presentation remote, on a phone and without a mouse. */
-import AxeBuilder from '@axe-core/playwright';
 import { expect, type Locator, type Page } from '@playwright/test';
+import { axeOf } from './axeOf.ts';
 import { HOW_MANY } from '../../src/lessons/failover/howMany.ts';
 import { TAKEOVER } from '../../src/lessons/failover/takeover.ts';
 import { advanceUntil } from './advanceUntil.ts';
@@ -19,7 +19,7 @@ async function openLesson(page: Page, address: string): Promise<Locator> {
 }
 
 async function expectAccessible(page: Page): Promise<void> {
-  const { violations } = await new AxeBuilder({ page }).analyze();
+  const { violations } = await axeOf(page).analyze();
   expect(violations.map(({ id, nodes }) => [id, nodes.map(({ html }) => html)])).toEqual([]);
 }
 

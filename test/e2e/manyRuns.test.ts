@@ -1,9 +1,9 @@
 /** Tests the "Many runs" feature, from the page and from a script. */
-import AxeBuilder from '@axe-core/playwright';
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, type Locator, type Page } from '@playwright/test';
+import { axeOf } from './axeOf.ts';
 import { bundlePackage } from '../../scripts/bundleNode.mjs';
 import { askWorker, usedMb } from '../../tools/measure/heap.mjs';
 import {
@@ -139,9 +139,7 @@ test('the worst run opens by keyboard before its fault, and loses the writes tha
   await openPage(page, LINK);
   await answered(page);
   await expect(page.getByTestId('verdict')).toContainText(VERDICT);
-  expect((await new AxeBuilder({ page }).include('[role="dialog"]').analyze()).violations).toEqual(
-    [],
-  );
+  expect((await axeOf(page).include('[role="dialog"]').analyze()).violations).toEqual([]);
   const runs = page.getByRole('slider', {
     name: t('runs.runsOf', { choice: 'unchanged', title: t('runs.figure_lost') }),
   });
@@ -298,8 +296,6 @@ test.describe('on a phone, in Chinese, in the dark', () => {
     await expect(sheetOf(page).getByRole('textbox', { name: '选项 2' })).toHaveValue('WAIT 1 500');
     const chart = await sheetOf(page).getByRole('figure').boundingBox();
     expect((chart?.x ?? 0) + (chart?.width ?? Infinity)).toBeLessThanOrEqual(390);
-    expect(
-      (await new AxeBuilder({ page }).include('[role="dialog"]').analyze()).violations,
-    ).toEqual([]);
+    expect((await axeOf(page).include('[role="dialog"]').analyze()).violations).toEqual([]);
   });
 });

@@ -1,6 +1,6 @@
 /** Test the first screen as it appears on a first visit, with no docked panel open. */
-import AxeBuilder from '@axe-core/playwright';
 import { expect, type Page } from '@playwright/test';
+import { axeOf } from './axeOf.ts';
 import {
   chooseMore,
   clickNode,
@@ -133,7 +133,7 @@ for (const [place, run] of OVERVIEW_RUNS.entries())
       for (const [part, text] of Object.entries(shows))
         await expect.soft(page.getByTestId(part)).toContainText(text);
       await expectLegible(page, `${atS} s`);
-      const { violations } = await new AxeBuilder({ page }).analyze();
+      const { violations } = await axeOf(page).analyze();
       expect.soft(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)).toEqual([]);
 
       await chooseMore(page, '中文');

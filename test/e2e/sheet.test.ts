@@ -1,6 +1,6 @@
 /** Tests the dialog of lessons and scenarios: search, every screen size, keyboard and touch. */
-import AxeBuilder from '@axe-core/playwright';
 import { expect, type Locator, type Page } from '@playwright/test';
+import { axeOf } from './axeOf.ts';
 import { SLOTS } from '../../src/lessons/cluster/slots.ts';
 import { CUT_OFF } from '../../src/lessons/failover/cutOff.ts';
 import { chooseMore, clockOf, openPage, openSheet, waitForClock } from './controls.ts';
@@ -90,7 +90,7 @@ test('a redis.conf is pasted into its field or into the search, a link opens, an
 
 /** The accessibility violations in the dialog, and any element that overflows its container. */
 async function flawsIn(page: Page): Promise<readonly string[]> {
-  const { violations } = await new AxeBuilder({ page }).include('[role=dialog]').analyze();
+  const { violations } = await axeOf(page).include('[role=dialog]').analyze();
   const wide = await page
     .getByRole('dialog')
     .evaluate((sheet) =>

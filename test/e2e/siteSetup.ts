@@ -7,7 +7,12 @@ import { startStaticServer } from '../../scripts/staticServer.mjs';
  */
 export default async function setup(): Promise<() => Promise<void>> {
   if (!(await ensurePageIsBuilt())) throw new Error('the page does not build');
-  const server = await startStaticServer({ folder: DIST, basePath: '/slotscope/' });
+  // Compressing the page again for each test would take a tenth of the tests' CPU time.
+  const server = await startStaticServer({
+    folder: DIST,
+    basePath: '/slotscope/',
+    compresses: false,
+  });
   process.env['SLOTSCOPE_URL'] = server.url;
   return server.close;
 }
