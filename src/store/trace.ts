@@ -57,6 +57,11 @@ export class TraceList {
     this.droppedBefore = 0;
   }
 
+  /** The events up to and including a time. After a rewind, the list also holds later ones. */
+  until(atUs: number): readonly TraceEvent[] {
+    return this.events.slice(0, this.firstIndexAt(atUs + 1));
+  }
+
   bySeq(seq: number): TraceEvent | undefined {
     return this.#known.get(seq);
   }

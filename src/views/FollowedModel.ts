@@ -9,6 +9,7 @@ import { topologyOf } from '../formats/setup/countSetup.ts';
 import { inputsOfBranch, runStore } from '../store/run.ts';
 import { selectionStore } from '../store/selection.ts';
 import { traceStore } from '../store/trace.ts';
+import type { TimedInput } from '../protocol/WorldInput.ts';
 
 /**
  * A timeline model that is updated as trace events arrive. In a large cluster, it has per-node rows
@@ -49,18 +50,18 @@ export class FollowedModel {
   }
 }
 
-/** Creates a timeline model with a row (lane) for each of the open run's nodes and no events. */
+/** Creates a timeline model with a row (lane) for each node of a run, and no events. */
 export function emptyModel(
   summary: RunSummary,
   focus = selectionStore.getState().node,
+  { setup, inputs } = { setup: runStore.getState().setup, inputs: inputsOfBranch() },
 ): TimelineModel {
-  const { setup } = runStore.getState();
   const empty = createTimelineModel(
     summary,
     setup !== null && topologyOf(setup).start === 'strangers',
     lanedNodes(summary, focus),
   );
-  beginJoined(empty, summary.nodes);
+  beginJoined(empty, summary.nodes, inputs);
   return empty;
 }
 
@@ -81,8 +82,12 @@ function lanedNodes(
  * For each node that was added during the run, starts its timeline row at the time when it was
  * added.
  */
-function beginJoined({ lanes }: TimelineModel, nodes: readonly NodeSummary[]): void {
-  for (const { atUs, input } of inputsOfBranch()) {
+function beginJoined(
+  { lanes }: TimelineModel,
+  nodes: readonly NodeSummary[],
+  inputs: readonly TimedInput[],
+): void {
+  for (const { atUs, input } of inputs) {
     if (input.type !== 'process.add') continue;
     const joined = nodes.find(({ name }) => name === isolate(input.process.name));
     lanes.find(({ node }) => node === joined?.index)?.role.beginAt(atUs);

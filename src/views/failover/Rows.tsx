@@ -16,7 +16,7 @@ import { knownUs } from './useTimeline.ts';
 /** The padding around a label inside its bar. */
 const PADDING_EM = 1.2;
 
-function period(fromUs: number, toUs: number): CSSProperties {
+export function period(fromUs: number, toUs: number): CSSProperties {
   const isOpen = toUs < 0 || toUs === Infinity;
   return {
     '--start': fromUs / 1e6,

@@ -13,7 +13,7 @@ import type { TimeView } from '../../charts/time/TimeView.ts';
 import type { NodeLane, TimelineModel } from '../../charts/timeline/TimelineModel.ts';
 import type { T } from '../../i18n/useT.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
-import { traceStore } from '../../store/trace.ts';
+import type { TraceList } from '../../store/trace.ts';
 
 export interface LaneSpan extends Period {
   readonly look: NodeSpan['look'] | 'served' | 'failing' | 'network';
@@ -30,6 +30,7 @@ export interface LaneRow {
 export interface LaneFacts {
   readonly t: T;
   readonly summary: RunSummary;
+  readonly trace: TraceList;
   readonly model: TimelineModel;
   readonly view: TimeView;
   /** The failover that the timeline is showing, or null if there is none. */
@@ -69,12 +70,11 @@ function lanesOf({ master, successor }: Episode, { lanes }: TimelineModel): read
   return [own, other].filter((lane) => lane !== undefined);
 }
 
-export function networkRows({ t, model, view }: LaneFacts): readonly LaneRow[] {
-  const { list } = traceStore.getState();
+export function networkRows({ t, model, view, trace }: LaneFacts): readonly LaneRow[] {
   const faults = model.faultSpans
     .filter(({ fault }) => typeof fault === 'number')
     .map(({ startUs, endUs, ref }): LaneSpan => {
-      const isCut = list.bySeq(ref)?.kind === 'fault.cut';
+      const isCut = trace.bySeq(ref)?.kind === 'fault.cut';
       const labels = [t(isCut ? 'failover.partition' : 'failover.degraded')];
       return { fromUs: startUs, toUs: endUs, look: 'network', labels };
     });
@@ -109,7 +109,7 @@ export function requestRows(facts: LaneFacts): readonly LaneRow[] {
 }
 
 function requestRow(
-  { t, view }: LaneFacts,
+  { t, view, trace }: LaneFacts,
   title: string,
   outages: readonly Outage[],
   hasLengths: boolean,
@@ -120,7 +120,7 @@ function requestRow(
     const length = hasLengths && toUs < Infinity ? formatDuration(toUs - fromUs) : null;
     const labels =
       length === null
-        ? [(hasLengths ? '' : errorOf(outage)) || t('failover.failing')]
+        ? [(hasLengths ? '' : errorOf(outage, trace)) || t('failover.failing')]
         : [t('failover.failedFor', { length }), length];
     return { fromUs, toUs, look: 'failing', labels };
   });
@@ -132,8 +132,7 @@ function requestRow(
   return { title, spans: [...failing, ...served].toSorted((a, b) => a.fromUs - b.fromUs) };
 }
 
-function errorOf({ shard, fromUs }: Outage): string {
-  const { list } = traceStore.getState();
+function errorOf({ shard, fromUs }: Outage, list: TraceList): string {
   const events = list.events.slice(list.firstIndexAt(fromUs), list.firstIndexAt(fromUs + ERROR_US));
   const first = events.find(
     ({ kind, facts }) => kind === 'client.failing' && facts['shard'] === shard,

@@ -69,7 +69,7 @@ export function readTimeline(summary: RunSummary, options: TimelineOptions): Tim
   const model = followed.read(chosen?.master ?? 0);
   if (model === null) return null;
   const view = episode === null ? viewOfRows(mode, cursorUs) : frameEpisode(episode, summary.nowUs);
-  const facts = { t, summary, model, view, episode, isNarrow };
+  const facts = { t, summary, model, view, episode, isNarrow, trace: traceStore.getState().list };
   return {
     mode,
     framed: episode && framedOf(episode, episodes, view),

@@ -42,11 +42,7 @@ let readFor = '';
 export function readOwnership(summary: RunSummary, nodes: readonly NodeFacts[]): Ownership {
   const { ranges = [], sides = [] } = summary.slots ?? {};
   const isWritable = writableNodes({ summary, nodes, isCluster: true });
-  const segments = slotSegments(ranges, {
-    isRunning: (node) => !isOut(nodes[node]?.state ?? 0),
-    isWritable,
-    previousOwners: previousOwners(summary.nowUs),
-  });
+  const segments = segmentsOf(summary, nodes, previousOwners(summary.nowUs));
   const migration = migrationOf(summary);
   return {
     segments,
@@ -56,6 +52,18 @@ export function readOwnership(summary: RunSummary, nodes: readonly NodeFacts[]):
     migration,
     openSlots: migration === null ? summary.openSlots.map(({ slot }) => slot) : [],
   };
+}
+
+export function segmentsOf(
+  summary: RunSummary,
+  nodes: readonly NodeFacts[],
+  earlierOwners: ArrayLike<number>,
+): readonly SlotSegment[] {
+  return slotSegments(summary.slots?.ranges ?? [], {
+    isRunning: (node) => !isOut(nodes[node]?.state ?? 0),
+    isWritable: writableNodes({ summary, nodes, isCluster: true }),
+    previousOwners: earlierOwners,
+  });
 }
 
 function previousOwners(nowUs: number): ArrayLike<number> {

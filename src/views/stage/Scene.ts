@@ -12,6 +12,7 @@ import type { SelectionState } from '../../store/selection.ts';
 import type { Palette } from '../../ui/palette.ts';
 import type { StageMotion } from './StageMotion.ts';
 import type { StageWords } from './stageWords.ts';
+import type { TraceEvent } from '../../protocol/Trace.ts';
 
 export interface DrawnPartition {
   readonly fault: LinkFault;
@@ -33,6 +34,10 @@ export interface Scene {
   readonly frame: FrameView;
   readonly nodeCount: number;
   readonly summary: RunSummary;
+  /** Returns the run's trace up to the time of the frame. */
+  readonly events: () => readonly TraceEvent[];
+  /** Set if the topology does not respond to the pointer, so that no controls are drawn. */
+  readonly isReadOnly?: boolean;
   readonly palette: Palette;
   readonly words: StageWords;
   readonly motion: StageMotion;

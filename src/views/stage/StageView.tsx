@@ -76,7 +76,7 @@ export function StageView() {
   );
 }
 
-function shapeOf({ summary }: RunState): string {
+export function shapeOf({ summary }: Pick<RunState, 'summary'>): string {
   if (summary === null) return '';
   const sentinels = summary.nodes.filter(isSentinel);
   return [
@@ -89,7 +89,7 @@ function shapeOf({ summary }: RunState): string {
  * Parses the lists of Sentinels and shards from a string. They are passed as a string so that the
  * layout is recomputed only when they change, not on every status update.
  */
-function parseShape(shape: string): readonly [readonly StageShard[], readonly number[]] {
+export function parseShape(shape: string): readonly [readonly StageShard[], readonly number[]] {
   const [sentinels = '', ...groups] = shape.split(';');
   const shards = groups.map((one) => {
     const [shard = '0', nodes = ''] = one.split(':');

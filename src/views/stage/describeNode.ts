@@ -1,7 +1,7 @@
 import type { T } from '../../i18n/useT.ts';
 import { ReplLink } from '../../protocol/Frame.ts';
 import type { NodeSummary } from '../../protocol/Summary.ts';
-import { isClusterRun, runStore } from '../../store/run.ts';
+import { isClusterRun, runStore, type RunState } from '../../store/run.ts';
 import { roleOf, type NodeFacts } from '../../store/nodeFacts.ts';
 import { sentinelStateOf } from '../../store/story/sentinelState.ts';
 import { stateText } from '../stateText.ts';
@@ -12,12 +12,13 @@ export function describeNode(
   index: number,
   fact: NodeFacts | null,
   cards: readonly NodeSummary[],
+  run: Pick<RunState, 'setup' | 'summary'> = runStore.getState(),
 ): string {
   const name = cards[index]?.name ?? String(index);
   if (!fact) return name;
   const master = cards[fact.master]?.name;
   if (fact.isSentinel) {
-    const opinion = sentinelStateOf(runStore.getState(), index);
+    const opinion = sentinelStateOf(run, index);
     const says =
       opinion === null ? [] : [t(`sentinels.${opinion.verdict}`, { name: opinion.master })];
     return [name, t('stage.sentinel'), stateText(t, fact), ...says].join(', ');
@@ -27,7 +28,7 @@ export function describeNode(
     : master
       ? t('stage.replicaOf', { name: master })
       : t('stage.replica');
-  const isCluster = isClusterRun(runStore.getState());
+  const isCluster = isClusterRun(run);
   const slots = !isCluster
     ? ''
     : fact.slots > 0

@@ -24,7 +24,8 @@ interface Swing {
   readonly sinceMs: number;
 }
 
-const swings = new Map<string, Swing>();
+/** Each topology on the page has its own `motion`, and its own lines. */
+const swingsOf = new WeakMap<Scene['motion'], Map<string, Swing>>();
 let isMoving = false;
 
 /**
@@ -146,6 +147,8 @@ function wayTo({ layout }: Scene, to: number): Route | null {
  * between the previous and the new master.
  */
 function swingTo(scene: Scene, name: string, to: number): Route | null {
+  const swings = swingsOf.get(scene.motion) ?? new Map<string, Swing>();
+  swingsOf.set(scene.motion, swings);
   const { timeMs, isMotionReduced } = scene;
   let swing = swings.get(name);
   if (swing?.to !== to) {

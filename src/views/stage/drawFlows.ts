@@ -47,13 +47,19 @@ function flowCount(scene: Scene): number {
   return Math.min(FLOWS_MAX, Math.floor(scene.frame.flows.length / FlowField.size));
 }
 
-let layer: { canvas: OffscreenCanvas; key: string; atMs: number } | null = null;
+/** Each topology on the page has its own `motion`, and its own cached layer. */
+const layers = new WeakMap<
+  Scene['motion'],
+  { canvas: OffscreenCanvas; key: string; atMs: number }
+>();
 
 function freshLayer(scene: Scene): OffscreenCanvas {
   const { layout, palette, timeMs } = scene;
   const ratio = window.devicePixelRatio || 1;
   const key = `${layout.width}×${layout.height}×${ratio}|${layout.places.length}|${palette.version}`;
+  let layer = layers.get(scene.motion);
   if (layer?.key !== key) layer = { canvas: emptyCanvas(layout, ratio), key, atMs: -Infinity };
+  layers.set(scene.motion, layer);
   if (timeMs - layer.atMs < LAYER_PERIOD_MS) return layer.canvas;
   layer.atMs = timeMs;
   const c = layer.canvas.getContext('2d');

@@ -62,15 +62,17 @@ export function drawOnNodes(scene: Scene): void {
 
 export function drawAboveAll(scene: Scene): void {
   drawDirectionWords(scene);
-  drawHandles(scene);
-  if (scene.slowSegment === null) drawNextPacket(scene);
+  if (!scene.isReadOnly) drawHandles(scene);
+  if (scene.slowSegment === null && !scene.isReadOnly) drawNextPacket(scene);
   drawMessageLabels(scene);
   drawStroke(scene);
   drawPartitionPreview(scene);
 }
 
-let partitionLinesKey: readonly unknown[] = [];
-let partitionsMade: readonly DrawnPartition[] = [];
+const cachedLines = new WeakMap<
+  StageLayout,
+  { readonly faults: readonly LinkFault[]; readonly lines: readonly DrawnPartition[] }
+>();
 
 /**
  * Returns the partition lines. They are cached, because they change only with the faults and the
@@ -80,13 +82,14 @@ export function partitionLinesOf(
   layout: StageLayout,
   faults: readonly LinkFault[],
 ): readonly DrawnPartition[] {
-  if (partitionLinesKey[0] === layout && partitionLinesKey[1] === faults) return partitionsMade;
-  partitionLinesKey = [layout, faults];
-  partitionsMade = faults.flatMap((fault) => {
+  const cached = cachedLines.get(layout);
+  if (cached?.faults === faults) return cached.lines;
+  const lines = faults.flatMap((fault) => {
     const line = layoutPartitionLine(layout, fault.from, fault.to);
     return line ? [{ fault, line }] : [];
   });
-  return partitionsMade;
+  cachedLines.set(layout, { faults, lines });
+  return lines;
 }
 
 /** Returns the ID of the fault whose line or handle is under a point. */

@@ -21,6 +21,7 @@ import { field, type Scene } from './Scene.ts';
 import { StageMotion } from './StageMotion.ts';
 import { StageInteraction } from './StageInteraction.ts';
 import { stageWords } from './stageWords.ts';
+import { traceStore } from '../../store/trace.ts';
 
 /**
  * The nodes' animation state. It is kept at module level so that it survives while another tab
@@ -81,7 +82,7 @@ export function useStageCanvas(
           isPlaying,
           written: [],
           slowSegment: laterMarks.now()?.slowSegmentNow() ?? null,
-          ...packetsOf(runStore.getState(), isPlaying),
+          ...packetsOf(runStore.getState(), transport.speed, isPlaying),
         };
         const isMoving = ease(scene);
         drawOn(element, scene, painter?.draw);
@@ -94,8 +95,8 @@ export function useStageCanvas(
 }
 
 /** @returns whether an animation is still running */
-function ease(scene: Scene): boolean {
-  return motion.step(scene.timeMs, scene.isMotionReduced, scene.nodeCount, (node) =>
+export function ease(scene: Scene): boolean {
+  return scene.motion.step(scene.timeMs, scene.isMotionReduced, scene.nodeCount, (node) =>
     targetOf(scene, node),
   );
 }
@@ -107,7 +108,11 @@ function drawOn(canvas: HTMLCanvasElement, scene: Scene, draw = drawStage): void
 }
 
 /** Determines which packets are visible in flight at this speed and network latency. */
-function packetsOf({ setup, summary, transport: { speed } }: RunState, isPlaying: boolean) {
+export function packetsOf(
+  { setup, summary }: Pick<RunState, 'setup' | 'summary'>,
+  speed: number,
+  isPlaying: boolean,
+) {
   const latencyUs = Math.max(setup?.network.latencyUs ?? 0, setup?.network.clientLatencyUs ?? 0);
   const leastUs = speed > 0 ? SEEN_MS * 1_000 * speed : Infinity;
   return {
@@ -155,6 +160,7 @@ function readState(
   return {
     frame,
     summary,
+    events: () => traceStore.getState().list.until(frame.header[FrameHeader.nowUs] ?? 0),
     nodeCount,
     palette: palette(),
     isCluster: isClusterRun(runStore.getState()),

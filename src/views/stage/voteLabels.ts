@@ -12,7 +12,6 @@ import {
   NodeField,
   NodeRole,
 } from '../../protocol/Frame.ts';
-import { traceStore } from '../../store/trace.ts';
 import { field, type Label, type Scene } from './Scene.ts';
 import type { Labels } from './watchLabels.ts';
 
@@ -24,7 +23,7 @@ export function voteLabels(scene: Scene): Labels {
     ({ index }) => field(scene, index, NodeField.election) === ElectionPhase.votes,
   );
   if (candidate === undefined) return NONE;
-  const voters = votersFor(candidate.index);
+  const voters = votersFor(scene, candidate.index);
   const isConcerned = (node: number): boolean =>
     node === candidate.index || isReplacedAlive(scene, candidate.index, node);
   return new Map(
@@ -62,8 +61,8 @@ function labelOf(scene: Scene, node: number, voters: ReadonlySet<number>): Label
 }
 
 /** Returns the nodes that have voted for the candidate in the current election. */
-function votersFor(candidate: number): ReadonlySet<number> {
-  const { events } = traceStore.getState().list;
+function votersFor(scene: Scene, candidate: number): ReadonlySet<number> {
+  const events = scene.events();
   const began = events.findLastIndex(
     ({ kind, node }) => kind === 'failover.started' && node === candidate,
   );

@@ -1,5 +1,5 @@
 import { afterEach, expect, test } from 'vitest';
-import { applyTrace } from '../../../src/store/trace.ts';
+import { applyTrace, traceStore } from '../../../src/store/trace.ts';
 import {
   Belief,
   ElectionPhase,
@@ -33,6 +33,7 @@ function election(killed = [0], belief: number = Belief.fail): Scene {
   return {
     ...scene,
     frame: { ...scene.frame, beliefs },
+    events: () => traceStore.getState().list.events,
     isCluster: true,
     hasSinglePackets: true,
     seenBy: -1,
