@@ -1,16 +1,19 @@
-import { PanelRight, Shield, Terminal } from 'lucide-react';
+import { Columns2, PanelRight, Shield, Terminal } from 'lucide-react';
 import { useT } from '../i18n/useT.ts';
 import { showConsole } from '../store/console/openConsole.ts';
 import { coverSide, setDockOpen, useLayout } from '../store/layout.ts';
 import { showSafety } from '../store/story/showSafety.ts';
 import { Button } from '../ui/Button.tsx';
 import styles from './DesktopLayout.module.css';
+import { compareOpenRun } from '../store/compare/compare.ts';
+import { useRun } from '../store/run.ts';
 
-/** Buttons at the end of the tab bar that toggle the docked panels. */
+/** Buttons at the end of the tab bar that open Compare and toggle the docked panels. */
 export function DockButtons() {
   const t = useT();
   const open = useLayout((layout) => layout.openDocks);
   const cover = useLayout((layout) => layout.cover);
+  const isLive = useRun((run) => run.isLive);
   const hasConsole = open.includes('console') && cover === null;
   const toggleNodes = (): void => {
     coverSide(null);
@@ -18,6 +21,15 @@ export function DockButtons() {
   };
   return (
     <div className={styles.dockButtons}>
+      <Button
+        look="quiet"
+        aria-haspopup="dialog"
+        whyNot={isLive ? t('topbar.compareLive') : null}
+        onClick={() => compareOpenRun()}
+      >
+        <Columns2 size={15} aria-hidden />
+        <span>{t('topbar.compare')}</span>
+      </Button>
       <Button
         look="quiet"
         aria-pressed={cover === 'safety'}

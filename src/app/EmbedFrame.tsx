@@ -13,6 +13,7 @@ import styles from './EmbedFrame.module.css';
 import { parentOrigin, talkToParent } from './embedMessages.ts';
 import { PanelPane } from './PanelPane.tsx';
 import { PANELS } from './panels.ts';
+import { compareStore } from '../store/compare/compare.ts';
 
 /**
  * The wrapper around a page that is embedded in an iframe. Playback starts only after a click and
@@ -48,7 +49,9 @@ export function EmbedFrame({ children }: { readonly children: ReactNode }) {
 
 function pauseOutOfView(element: HTMLElement): () => void {
   const observer = new IntersectionObserver(([entry]) => {
-    if (entry?.isIntersecting === false) void requestOrNotify('transport.pause', null);
+    if (entry?.isIntersecting !== false) return;
+    compareStore.setState({ isPlaying: false });
+    void requestOrNotify('transport.pause', null);
   });
   observer.observe(element);
   return () => observer.disconnect();

@@ -19,6 +19,7 @@ const Start = lazyComponent(() => import('./Start.tsx').then((part) => part.Star
 const RunsPage = lazyComponent(() =>
   import('../views/runs/RunsPage.tsx').then((part) => part.RunsPage),
 );
+const Compare = lazyComponent(() => import('./Compare.tsx').then((part) => part.Compare));
 const FidelityDialog = lazyComponent(() =>
   import('../views/truth/FidelityDialog.tsx').then((part) => part.FidelityDialog),
 );
@@ -56,6 +57,9 @@ export function LaterParts({ isNarrow }: { readonly isNarrow: boolean }) {
       </OverlayBoundary>
       <OverlayBoundary dialog="runs">
         <RunsPage />
+      </OverlayBoundary>
+      <OverlayBoundary dialog="compare">
+        <Compare />
       </OverlayBoundary>
       <OverlayBoundary dialog="truth">
         <FidelityDialog />

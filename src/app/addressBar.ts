@@ -9,13 +9,20 @@
  */
 import { DEFAULT_SETUP } from '../scenarios/defaultSetup.ts';
 import { openScenario } from '../store/chosenServer.ts';
-import { layoutStore } from '../store/layout.ts';
+import { layoutStore, openDialog } from '../store/layout.ts';
 import { isLessonOpen, lessonStore } from '../store/lesson/lesson.ts';
 import { writeLessonAddress } from '../store/lesson/lessonAddress.ts';
 import { askHost } from '../store/link/link.ts';
 import { notify } from '../store/notices.ts';
 import { runStore, type RunState } from '../store/run.ts';
-import { isOpeningAddress, isQuestionAddress, openAddress, openLast } from './openAddress.ts';
+import {
+  isOpeningAddress,
+  isPairAddress,
+  isQuestionAddress,
+  openAddress,
+  openLast,
+} from './openAddress.ts';
+import { isComparing } from '../store/compare/compare.ts';
 
 const QUIET_MS = 400;
 /** The link that the address bar currently holds. */
@@ -48,6 +55,9 @@ export function keepAddressBar(): void {
   });
   lessonStore.subscribe(({ state }, previous) => {
     if (state?.at !== previous.state?.at || state?.lesson !== previous.state?.lesson) later();
+  });
+  layoutStore.subscribe(({ dialog }, previous) => {
+    if (previous.dialog === 'compare' && dialog !== 'compare') void write();
   });
   // Listen for both events, because only `popstate` fires when the user moves between two history
   // entries that have no link.
@@ -103,7 +113,19 @@ function userLesson(): string | null {
 /** Handles the browser's Back and Forward buttons, and a link pasted into the address bar. */
 async function follow(): Promise<void> {
   const entry = entryNow();
-  if (entry === written) return;
+  // Compare only covers the open run, so going to it and back leaves that run as it is.
+  if (isPairAddress(entry)) {
+    const isShown = await openEntry();
+    if (entry === entryNow()) refusedAfter = isShown ? null : actionFingerprint();
+    else if (isComparing() && !isPairAddress(entryNow())) openDialog(null);
+    return;
+  }
+  const opening = entry === written ? null : openOther(entry);
+  if (isComparing()) openDialog(null);
+  await opening;
+}
+
+async function openOther(entry: string): Promise<void> {
   written = entry;
   const isOpen = await (entry === '' ? openLast(() => openScenario(DEFAULT_SETUP)) : openEntry());
   // Stop if the user navigated to another history entry in the meantime.
@@ -134,6 +156,7 @@ async function keepOpened(): Promise<void> {
 async function write(): Promise<void> {
   const { phase, generation } = runStore.getState();
   if (phase !== 'running' || isOpeningAddress() || actionFingerprint() === refusedAfter) return;
+  if (isComparing()) return;
   // Keep an experiment's link in the address bar while its results are shown.
   if (layoutStore.getState().dialog === 'runs' && isQuestionAddress(linkInAddressBar())) return;
   if (lessonStore.getState().state !== null) return writeLesson();
@@ -146,9 +169,8 @@ async function write(): Promise<void> {
   const link = answer.ok ? answer.value : '';
   if (isTooLong && longGeneration !== generation) notify('linkTooLong');
   if (isTooLong) longGeneration = generation;
-  if (link === written && refusedAfter === null) return;
-  const isNewEntry =
-    refusedAfter !== null || (writtenGeneration !== 0 && generation !== writtenGeneration);
+  if (link === written && !isEntryKept()) return;
+  const isNewEntry = isEntryKept() || (writtenGeneration !== 0 && generation !== writtenGeneration);
   [written, writtenGeneration, refusedAfter] = [link, generation, null];
   putEntry(isNewEntry, link, null);
 }
@@ -165,12 +187,25 @@ function writeLesson(): void {
   const link = isUserSupplied ? '' : writeLessonAddress(state);
   const text = isUserSupplied ? JSON.stringify(lesson) : null;
   const entry = text ?? link;
-  if (entry === written && refusedAfter === null) return;
+  if (entry === written && !isEntryKept()) return;
   const isOther = text !== null || written.split(/[/?]/)[0] !== lesson.name;
-  const isNewEntry = refusedAfter !== null || (written !== '' && isOther);
+  const isNewEntry = isEntryKept() || (written !== '' && isOther);
   [written, refusedAfter] = [entry, null];
   writtenGeneration = -1;
   putEntry(isNewEntry, link, text);
+}
+
+/** Whether the current entry is a rejected link or a comparison, which Back must return to. */
+function isEntryKept(): boolean {
+  return refusedAfter !== null || isPairAddress(linkInAddressBar());
+}
+
+/** Gives Compare a history entry of its own. The link is null if the runs are too long for one. */
+export function writePairAddress(link: string | null): void {
+  if (isOpeningAddress() || !isComparing()) return;
+  const hasEntry = isPairAddress(linkInAddressBar());
+  refusedAfter = null;
+  if (link !== null || hasEntry) putEntry(!hasEntry, link ?? '', null);
 }
 
 function putEntry(isNew: boolean, link: string, lesson: string | null): void {

@@ -35,6 +35,7 @@ import { replayFailover } from '../store/time/replayFailover.ts';
 import { openScenario } from '../store/chosenServer.ts';
 import { switchServer } from '../store/switchServer.ts';
 import { SERVER_LABELS, SERVER_NAMES } from '../protocol/servers/serverNames.ts';
+import { compareOpenRun } from '../store/compare/compare.ts';
 
 export function commands(t: T): readonly Command[] {
   return [...runCommands(t), ...faultCommands(t), ...nodeCommands(t), ...pageCommands(t)];
@@ -173,6 +174,11 @@ function pageCommands(t: T): readonly Command[] {
       name: t('runs.title'),
       whyNot: runStore.getState().isLive ? t('live.noOpen') : null,
       run: () => openDialog('runs'),
+    },
+    {
+      name: t('topbar.compare'),
+      whyNot: runStore.getState().isLive ? t('topbar.compareLive') : null,
+      run: () => compareOpenRun(),
     },
     { name: t('topbar.share'), run: () => openDialog('share') },
     { name: t('topbar.openFile'), run: chooseRunFile },

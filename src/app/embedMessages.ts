@@ -7,6 +7,7 @@ import { lessonStore } from '../store/lesson/lesson.ts';
 import { requestOrNotify } from '../store/actions.ts';
 import { runStore } from '../store/run.ts';
 import { openAddress } from './openAddress.ts';
+import { compareStore, isComparing } from '../store/compare/compare.ts';
 
 /**
  * After this long without user interaction in the embedded page, slide navigation keys are
@@ -101,13 +102,14 @@ async function handleMessage(data: unknown): Promise<void> {
     unknown
   >;
   if (slotscope === 'play' || slotscope === 'pause') {
-    if (runStore.getState().phase === 'running')
+    if (isComparing()) compareStore.setState({ isPlaying: slotscope === 'play' });
+    else if (runStore.getState().phase === 'running')
       void requestOrNotify(`transport.${slotscope}`, null);
   } else if (slotscope === 'next' || slotscope === 'back') {
     const { goBack, goOn } = await import('../store/lesson/playLesson.ts');
     void (slotscope === 'next' ? goOn() : goBack());
   } else if (slotscope === 'open' && typeof address === 'string') {
     const isLesson = readLessonAddress(address) !== null;
-    if (isLesson || /^s\d\./.test(address)) void openAddress(address);
+    if (isLesson || /^v?s\d\./.test(address)) void openAddress(address);
   }
 }

@@ -7,6 +7,8 @@ import { oneAtATime } from '../store/oneAtATime.ts';
 import { runStore } from '../store/run.ts';
 import { settingsStore } from '../store/settings.ts';
 import { openLink } from '../files/sharedRuns.ts';
+import { isComparing } from '../store/compare/compare.ts';
+import { openDialog } from '../store/layout.ts';
 
 const inTurn = oneAtATime();
 /**
@@ -24,6 +26,8 @@ export function isOpeningAddress(): boolean {
 /** @returns false if the link was rejected or superseded by a later request */
 export function openAddress(address: string): Promise<boolean> {
   return openLast(() => {
+    if (isComparing()) openDialog(null);
+    if (isPairAddress(address)) return openPair(address);
     if (isQuestionAddress(address)) return openQuestion(address);
     const lesson = readLessonAddress(address);
     return lesson === null ? openLink(address) : openLesson(lesson);
@@ -45,6 +49,15 @@ export function openLast(open: () => Promise<boolean>): Promise<boolean> {
 
 export function isQuestionAddress(address: string): boolean {
   return address.startsWith('ask.');
+}
+
+export function isPairAddress(address: string): boolean {
+  return /^vs\d+\./.test(address);
+}
+
+async function openPair(address: string): Promise<boolean> {
+  const { openPairLink } = await import('../store/compare/editPair.ts');
+  return openPairLink(address);
 }
 
 async function openQuestion(address: string): Promise<boolean> {

@@ -28,6 +28,7 @@ export const DIALOGS = [
   'partition',
   'truth',
   'runs',
+  'compare',
 ] as const;
 /**
  * The docked panels, which are initially closed. `nodes` is the node list with the inspector,

@@ -46,10 +46,21 @@ export async function openSupported(
   const lacking = await lackingLines(setup);
   if (!(await open(lacking.length === 0 ? setup : without(setup, lacking)))) return false;
   complete = { setup, generation: runStore.getState().generation };
+  notifyLacking(setup, lacking);
+  return true;
+}
+
+/** Removes the directives that only other servers have, and tells the user about them. */
+export async function withoutLacking(setup: RunSetup): Promise<RunSetup> {
+  const lacking = await lackingLines(setup);
+  notifyLacking(setup, lacking);
+  return without(setup, lacking);
+}
+
+function notifyLacking(setup: RunSetup, lacking: readonly Line[]): void {
   const server = SERVER_LABELS[setup.server ?? DEFAULT_SERVER];
   const names = [...new Set(lacking.map(({ name }) => name))].join(', ');
   if (lacking.length > 0) notify('serverLacks', 'info', { server, names });
-  return true;
 }
 
 interface Line {

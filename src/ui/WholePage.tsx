@@ -5,7 +5,8 @@ import { Button } from './Button.tsx';
 import styles from './WholePage.module.css';
 
 interface WholePageProps {
-  readonly onClose: () => void;
+  /** Null if the dialog is the whole content of an embedded page, and cannot be closed. */
+  readonly onClose: (() => void) | null;
   readonly title: string;
   readonly closeLabel: string;
   /** The content of the dialog's top bar, other than the back button and the title. */
@@ -16,14 +17,21 @@ interface WholePageProps {
 /** A full-window dialog with its own top bar, which has a back button on the left. */
 export function WholePage({ onClose, title, closeLabel, bar, children }: WholePageProps) {
   return (
-    <Dialog.Root open onOpenChange={onClose}>
+    <Dialog.Root open onOpenChange={() => onClose?.()}>
       <Dialog.Portal>
-        <Dialog.Content className={styles.page} aria-describedby={undefined}>
+        <Dialog.Content
+          className={styles.page}
+          aria-describedby={undefined}
+          // An embedded page must not take the focus from the page around it.
+          onOpenAutoFocus={(event) => onClose === null && event.preventDefault()}
+        >
           <div className={styles.bar}>
-            <Button look="quiet" onClick={onClose}>
-              <ArrowLeft size={16} aria-hidden />
-              {closeLabel}
-            </Button>
+            {onClose && (
+              <Button look="quiet" onClick={onClose}>
+                <ArrowLeft size={16} aria-hidden />
+                {closeLabel}
+              </Button>
+            )}
             <Dialog.Title className={styles.title}>{title}</Dialog.Title>
             {bar}
           </div>

@@ -43,6 +43,13 @@ export class QuickHost implements WorkerPort {
     return quick;
   }
 
+  /** Starts a host that is not connected to the page's stores. */
+  static start(): QuickHost {
+    const quick = new QuickHost();
+    quick.turnOnce();
+    return quick;
+  }
+
   postMessage(message: ToHost): void {
     if (message.name !== 'frame.return' && this.refused.has(message.name)) {
       const answer: Answer<unknown> = { ok: false, error: { code: 'refused', text: 'not now' } };

@@ -18,13 +18,18 @@ export function passwordsOf(question: Question): readonly string[] {
   const passwords =
     cache.get(question) ??
     passwordsIn([
-      ...[setup, ...setup.processes].flatMap(({ config = {} }) => secretLines(config)),
+      ...secretLinesOf(setup),
       given,
       ...choices,
       ...cases.flatMap(({ faults }) => faults),
     ]);
   cache.set(question, passwords);
   return passwords;
+}
+
+/** The directives of a deployment that contain a password. */
+export function secretLinesOf(setup: Question['setup']): readonly string[] {
+  return [setup, ...setup.processes].flatMap(({ config = {} }) => secretLines(config));
 }
 
 function secretLines(config: Readonly<Record<string, string>>): readonly string[] {

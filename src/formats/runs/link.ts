@@ -22,7 +22,7 @@ import {
 
 const FORMAT = 2;
 /** Maximum length of a link. Chat applications and address bars truncate longer links. */
-const LINK_CHARS_MAX = 64_000;
+export const LINK_CHARS_MAX = 64_000;
 /** Maximum decompressed size of a link, which guards against decompression bombs. */
 const INFLATED_BYTES_MAX = 4 * 1024 * 1024;
 
@@ -67,7 +67,7 @@ export function decodeLink(
   });
 }
 
-function parseJson(json: string): unknown {
+export function parseJson(json: string): unknown {
   try {
     return JSON.parse(json);
   } catch {
@@ -98,7 +98,7 @@ function checksum(json: string): string {
   return fnv1a(json).toString(36);
 }
 
-function damaged(reason: string): RequestError {
+export function damaged(reason: string): RequestError {
   return { code: 'linkDamaged', text: `The link is damaged: ${reason}.`, params: { reason } };
 }
 

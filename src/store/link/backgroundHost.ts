@@ -6,6 +6,11 @@ import type { Answer, RequestName, Requests } from '../../protocol/messages.ts';
 import { FINDINGS } from './findings.ts';
 import { WorkerLink, type EventSink, type WorkerPort } from './WorkerLink.ts';
 
+export const NO_WORKER: Answer<never> = {
+  ok: false,
+  error: { code: 'hostGone', text: 'No background worker is available.' },
+};
+
 let makePort: (() => WorkerPort) | null = null;
 let link: WorkerLink | null = null;
 
@@ -28,19 +33,19 @@ export function askInBackground<K extends RequestName>(
     makePort = null;
   }
   if (link !== null) return link.ask(name, payload);
-  return Promise.resolve({
-    ok: false,
-    error: { code: 'hostGone', text: 'No background worker is available.' },
-  });
+  return Promise.resolve(NO_WORKER);
 }
 
 /**
  * Starts an additional simulation worker, which the caller must close. Returns null if the page
  * cannot start one.
  */
-export function newBackgroundLink(onDeath: () => void): WorkerLink | null {
+export function newBackgroundLink(
+  onDeath: () => void,
+  sink: Partial<EventSink> = {},
+): WorkerLink | null {
   try {
-    return makePort && new WorkerLink(makePort(), SINK, onDeath);
+    return makePort && new WorkerLink(makePort(), { ...SINK, ...sink }, onDeath);
   } catch {
     return null;
   }

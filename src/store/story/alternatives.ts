@@ -18,12 +18,10 @@ import { openRun } from '../actions.ts';
 import { askHost } from '../link/link.ts';
 import { oneAtATime } from '../oneAtATime.ts';
 import { inputsOfBranch, runStore, useRun } from '../run.ts';
-import {
-  sentinelOptions,
-  withSentinelOptions,
-  type SentinelOptions,
-} from '../../analysis/story/sentinelOptions.ts';
+import { withSentinelOptions, type SentinelOptions } from '../../analysis/story/sentinelOptions.ts';
 import { outageDuringUs, outcomeOf } from '../../analysis/outcome.ts';
+import { adaptInputs } from '../../analysis/compare/adaptInputs.ts';
+import { openPair } from '../compare/compare.ts';
 
 /**
  * The settings that an alternative run changes. All other settings are the same as in the baseline
@@ -133,32 +131,21 @@ export async function reopen(comparison: Comparison, setup: RunSetup): Promise<b
   return true;
 }
 
-/**
- * Adapts the baseline's inputs to an alternative setup. Inputs that change the workload or add a
- * Sentinel get the same setting changes as the initial setup.
- */
+/** Shows the baseline side by side with the run that a suggested change produces. */
+export function openChangeBeside(change: Change): void {
+  const { comparison } = comparisonStore.getState();
+  const own = isOfOpenRun(comparison) ? comparison : null;
+  const setup = own?.tried[0]?.setup ?? runStore.getState().setup;
+  if (setup === null) return;
+  const [inputs, variant] = [own?.inputs ?? inputsOfBranch(), changed(setup, change)];
+  openPair([
+    { setup, inputs },
+    { setup: variant, inputs: adaptInputs(inputs, setup, variant) },
+  ]);
+}
+
 function inputsFor({ inputs, tried }: Comparison, setup: RunSetup): readonly TimedInput[] {
-  const { workload } = setup;
-  const options = sentinelOptions(setup);
-  const previousOptions = sentinelOptions(tried[0]?.setup ?? setup);
-  const haveOptionsChanged = JSON.stringify(options) !== JSON.stringify(previousOptions);
-  const previous: Readonly<Record<string, unknown>> = {
-    ...(tried[0]?.setup.workload ?? workload),
-  };
-  const changes = Object.fromEntries(
-    Object.entries(workload).filter(([name, value]) => value !== previous[name]),
-  );
-  const gone = Object.keys(previous).filter((name) => !(name in workload));
-  return inputs.map(({ atUs, input }) => {
-    if (input.type === 'process.add' && options !== null && haveOptionsChanged) {
-      const [process = input.process] = withSentinelOptions([input.process], options);
-      return { atUs, input: { ...input, process } };
-    }
-    if (input.type !== 'workload.set') return { atUs, input };
-    const set = { ...input.workload, ...changes };
-    for (const name of gone) Reflect.deleteProperty(set, name);
-    return { atUs, input: { ...input, workload: set } };
-  });
+  return adaptInputs(inputs, tried[0]?.setup ?? setup, setup);
 }
 
 function changed(setup: RunSetup, change: Change): RunSetup {

@@ -1,12 +1,19 @@
+import { Columns2 } from 'lucide-react';
 import { useState } from 'react';
 import { useT } from '../../i18n/useT.ts';
 import { inputsOfBranch, runStore, useRun } from '../../store/run.ts';
-import { compareWith, useComparison, type Change } from '../../store/story/alternatives.ts';
+import {
+  compareWith,
+  openChangeBeside,
+  useComparison,
+  type Change,
+} from '../../store/story/alternatives.ts';
 import { Button } from '../../ui/Button.tsx';
 import styles from './Ledger.module.css';
 import { remediesFor } from './remedies.ts';
 import { replicasBeside } from './replicasBeside.ts';
 import { changeText } from './settingsText.ts';
+import { IconButton } from '../../ui/IconButton.tsx';
 
 /**
  * Offers settings that might have prevented some of the lost writes. The user can rerun the
@@ -33,8 +40,8 @@ export function Remedies({ reasons }: { readonly reasons: readonly string[] }) {
       <h2 className={styles.title}>{t('clients.remedy')}</h2>
       <p className={styles.none}>{t('clients.remedyHow')}</p>
       <ul className={styles.remedies}>
-        {remedies.map(([words]) => (
-          <li key={words}>
+        {remedies.map(([words, change]) => (
+          <li key={words} className={styles.suggestion}>
             <label className={styles.choice}>
               <input
                 type="checkbox"
@@ -47,6 +54,11 @@ export function Remedies({ reasons }: { readonly reasons: readonly string[] }) {
               />
               {words}
             </label>
+            <IconButton
+              label={t('compare.open')}
+              icon={<Columns2 size={15} />}
+              onClick={() => openChangeBeside(change)}
+            />
           </li>
         ))}
       </ul>

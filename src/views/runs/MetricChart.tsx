@@ -19,6 +19,7 @@ import { describeUnwritten } from './describeBasis.ts';
 import { describeCase, describeChoices, formatDistribution } from './describeQuestion.ts';
 import { describeRun } from './describeRun.ts';
 import { TimeAxis } from '../TimeAxis.tsx';
+import { openPair } from '../../store/compare/compare.ts';
 
 interface ChartProps {
   readonly many: ManyRuns;
@@ -109,7 +110,7 @@ export function MetricChart({ many, inCase, figure, caption }: ChartProps) {
         <p className={styles.quiet}>{t('runs.realNote')}</p>
       )}
       {figure === 'unwritten' && <p className={styles.quiet}>{describeUnwritten(t, many)}</p>}
-      {picked && <PickedRun run={picked.run} whole={whole(picked.choice, picked.run)} />}
+      {picked && <PickedRun {...picked} inCase={inCase} />}
     </figure>
   );
 }
@@ -178,13 +179,27 @@ function Axis({ frame, isWhole }: { readonly frame: DotsFrame; readonly isWhole:
   return <TimeAxis scale={() => ({ domain: [0, frame.widthPx], ticks: marks })} />;
 }
 
-function PickedRun({ run, whole }: { readonly run: PlayedRun; readonly whole: WholeRun | null }) {
+function PickedRun({ many, choice, run, inCase }: Picked & Pick<ChartProps, 'inCase'>) {
   const t = useT();
+  const whole = many.runOf(choice, inCase, run.seed);
+  const [names] = describeChoices(t, many.question.choices);
+  const compare = (other: number): void => {
+    const variant = many.runOf(other, inCase, run.seed);
+    if (whole !== null && variant !== null) openPair([whole, variant]);
+  };
   return (
     <div className={styles.picked} data-no-picture>
       <span>
         <b>{t('runs.runSeed', { seed: run.seed })}</b> {describeRun(t, run.figures)}
       </span>
+      {names.map(
+        (name, other) =>
+          other !== choice && (
+            <Button key={other} onClick={() => compare(other)}>
+              {t('compare.withChoice', { choice: name })}
+            </Button>
+          ),
+      )}
       <Button look="strong" onClick={() => open(whole)}>
         {t('runs.openRun', { at: formatClock(whole === null ? 0 : opensAtUs(whole), 100_000) })}
       </Button>

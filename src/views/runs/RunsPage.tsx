@@ -6,10 +6,7 @@ import { useT } from '../../i18n/useT.ts';
 import { runsPlayed } from '../../analysis/experiments/Experiment.ts';
 import type { Question } from '../../formats/questions/Question.ts';
 import { experimentRows } from '../../analysis/experiments/runRows.ts';
-import { requestOrNotify } from '../../store/actions.ts';
-import { useRun } from '../../store/run.ts';
 import { openDialog, useLayout } from '../../store/layout.ts';
-import { notify } from '../../store/notices.ts';
 import { keepPoolWarm } from '../../store/runs/experimentPool.ts';
 import { prepareQuestion, useManyRuns } from '../../store/runs/manyRuns.ts';
 import { Button } from '../../ui/Button.tsx';
@@ -20,6 +17,8 @@ import { QuestionForm } from './QuestionForm.tsx';
 import styles from './Runs.module.css';
 import { captionOf, describeDeployment } from './describeQuestion.ts';
 import { Topics } from './Topics.tsx';
+import { copyLink } from '../copyLink.ts';
+import { usePausedRun } from '../usePausedRun.ts';
 
 /** The "Many runs" page: the experiment's definition on the left and its results on the right. */
 export function RunsPage() {
@@ -41,7 +40,7 @@ function OpenPage({ question }: { readonly question: Question }) {
     <>
       <span className={styles.deployment}>{describeDeployment(t, question)}</span>
       <Played />
-      <Button onClick={() => void copyLink(question, t('runs.linkTooLong'))}>
+      <Button onClick={() => void copyLink(linkOfQuestion(question), t('runs.linkTooLong'))}>
         {t('runs.copyLink')}
       </Button>
       <Button onClick={() => saveQuestionFile(question)}>{t('runs.saveFile')}</Button>
@@ -76,26 +75,6 @@ function OpenPage({ question }: { readonly question: Question }) {
   );
 }
 
-/**
- * Pauses the open run while the "Many runs" page hides it, so that it does not slow down the
- * experiment's runs and stays where the user left it.
- */
-function usePausedRun(): void {
-  const isPlaying = useRun((run) => run.transport.playing);
-  const wasStopped = useRef(false);
-  useEffect(() => {
-    if (!isPlaying) return;
-    wasStopped.current = true;
-    void requestOrNotify('transport.pause', null);
-  }, [isPlaying]);
-  useEffect(() => {
-    const stopped = wasStopped;
-    return () => {
-      if (stopped.current) void requestOrNotify('transport.play', null);
-    };
-  }, []);
-}
-
 function Played() {
   const t = useT();
   const runs = useManyRuns(({ experiment }) => (experiment === null ? 0 : runsPlayed(experiment)));
@@ -107,14 +86,4 @@ function Played() {
       </span>
     )
   );
-}
-
-async function copyLink(question: Question, tooLong: string): Promise<void> {
-  const link = linkOfQuestion(question);
-  if (link === null) return notify('questionTooLong', 'bad', {}, tooLong);
-  const isCopied = await navigator.clipboard?.writeText(link).then(
-    () => true,
-    () => false,
-  );
-  notify(isCopied ? 'copied' : 'copyFailed', isCopied ? 'info' : 'bad');
 }

@@ -8,6 +8,7 @@ import type { T } from '../../i18n/translate.ts';
 import { translateCode } from '../../i18n/useT.ts';
 import type { RunMetrics } from '../../protocol/Measuring.ts';
 import type { RequestError } from '../../protocol/messages.ts';
+import { describeInputError } from '../describeInputError.ts';
 
 export function describeRun(t: T, figures: RunMetrics): string {
   const { isBack, outageUs, endUs, replaced, lost, atRisk, unwritten } = figures;
@@ -33,21 +34,6 @@ export function describeLossReason({ reason }: RunMetrics): string {
   );
 }
 
-export function describeError(
-  { code, params = {}, text }: RequestError,
-  question: Question,
-): string {
-  const cause = translateCode(
-    `runs.error_${code}`,
-    params,
-    translateCode(`notices.error.${code}`, params, text),
-  );
-  const line = params['inLine'];
-  // If the error has no translation, its English text is used unchanged, because that text already
-  // includes the offending input line.
-  const sentence =
-    line === undefined || cause === text
-      ? cause
-      : translateCode('runs.errorInLine', { line, cause }, cause);
-  return redact(sentence, passwordsOf(question));
+export function describeError(error: RequestError, question: Question): string {
+  return redact(describeInputError(error), passwordsOf(question));
 }

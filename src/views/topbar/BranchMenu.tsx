@@ -2,8 +2,9 @@ import { GitBranch } from 'lucide-react';
 import { formatClock } from '../../charts/time/formatTime.ts';
 import { useT, type T } from '../../i18n/useT.ts';
 import { switchBranch } from '../../store/actions.ts';
-import { useRun } from '../../store/run.ts';
+import { inputsOfBranch, useRun } from '../../store/run.ts';
 import { DropHead, DropItem, DropMenu } from '../../ui/DropMenu.tsx';
+import { openPair } from '../../store/compare/compare.ts';
 
 function nameOf(t: T, id: number): string {
   return id === 0 ? t('topbar.main') : t('topbar.branchName', { id });
@@ -36,6 +37,7 @@ export function BranchMenu() {
 export function BranchItems() {
   const t = useT();
   const current = useRun((run) => run.transport.branch);
+  const setup = useRun((run) => run.setup);
   const branches = useRun((run) => run.branches);
   return (
     <>
@@ -51,6 +53,22 @@ export function BranchItems() {
           {nameOf(t, id)}
         </DropItem>
       ))}
+      {setup !== null &&
+        branches
+          .filter(({ id }) => id !== current)
+          .map(({ id, inputs }) => (
+            <DropItem
+              key={id}
+              onSelect={() =>
+                openPair([
+                  { setup, inputs },
+                  { setup, inputs: inputsOfBranch() },
+                ])
+              }
+            >
+              {t('topbar.compareBranch', { name: nameOf(t, id) })}
+            </DropItem>
+          ))}
     </>
   );
 }

@@ -12,6 +12,8 @@ import { StartButtons } from './StartButtons.tsx';
 import styles from './TopBar.module.css';
 import { Transport } from './Transport.tsx';
 import { ServerMenu } from './ServerMenu.tsx';
+import { compareOpenRun } from '../../store/compare/compare.ts';
+import { useRun } from '../../store/run.ts';
 
 interface TopBarProps {
   /** The description of the open scenario, shown below the rest of the bar. */
@@ -28,6 +30,7 @@ interface TopBarProps {
 export function TopBar({ line, manyRuns, isNarrow }: TopBarProps) {
   const t = useT();
   const isPresenting = useLayout((layout) => layout.isPresenting) && !isNarrow;
+  const isLive = useRun((run) => run.isLive);
   const isFull = !isPresenting && !isNarrow;
   return (
     <header
@@ -49,6 +52,11 @@ export function TopBar({ line, manyRuns, isNarrow }: TopBarProps) {
           {isFull && <BranchMenu />}
           {isFull && manyRuns}
           {isFull && <PageButtons />}
+          {isPresenting && !isLive && (
+            <Button look="quiet" onClick={() => compareOpenRun()}>
+              {t('topbar.compare')}
+            </Button>
+          )}
           {isPresenting ? (
             <Button look="quiet" onClick={() => setPresenting(false)}>
               {t('topbar.presentEnd')} <Kbd keys="Esc" />

@@ -123,7 +123,7 @@ const ENGINE_ORDER: readonly string[] = [
  * Alternative subsystems that must not import each other, although the layer order would allow it.
  */
 const ENGINE_STRANGERS: Readonly<Record<string, readonly string[]>> = { cluster: ['sentinel'] };
-/** Folders of src/views that have no panel of their own, and that the Overview puts together. */
+/** Folders of src/views that have no panel of their own, which the Overview and Compare use. */
 const OVERVIEW_PARTS: ReadonlySet<string | undefined> = new Set(['stage', 'faults', 'failover']);
 /**
  * A module of widely used queries on plain data. Although it exports functions, it may be imported
@@ -188,7 +188,9 @@ function checkBetweenPanels(
   target: string | undefined,
 ): string | undefined {
   const isOwnOrShared = target === inner || target === undefined || target === 'large';
-  const isPart = inner === 'overview' && OVERVIEW_PARTS.has(target);
+  const isPart =
+    (inner === 'overview' || inner === 'compare') &&
+    (OVERVIEW_PARTS.has(target) || target === 'overview');
   return isOwnOrShared || isPart ? undefined : `only the app may import a panel: ${target}`;
 }
 

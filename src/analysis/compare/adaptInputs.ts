@@ -1,0 +1,33 @@
+import type { RunSetup } from '../../protocol/RunSetup.ts';
+import type { TimedInput } from '../../protocol/WorldInput.ts';
+import { sentinelOptions, withSentinelOptions } from '../story/sentinelOptions.ts';
+
+/**
+ * Adapts the baseline's inputs to an alternative setup. Inputs that change the workload or add a
+ * Sentinel get the same setting changes as the initial setup.
+ */
+export function adaptInputs(
+  inputs: readonly TimedInput[],
+  baseline: RunSetup,
+  setup: RunSetup,
+): readonly TimedInput[] {
+  const { workload } = setup;
+  const options = sentinelOptions(setup);
+  const previousOptions = sentinelOptions(baseline);
+  const haveOptionsChanged = JSON.stringify(options) !== JSON.stringify(previousOptions);
+  const previous: Readonly<Record<string, unknown>> = { ...baseline.workload };
+  const changes = Object.fromEntries(
+    Object.entries(workload).filter(([name, value]) => value !== previous[name]),
+  );
+  const gone = Object.keys(previous).filter((name) => !(name in workload));
+  return inputs.map(({ atUs, input }) => {
+    if (input.type === 'process.add' && options !== null && haveOptionsChanged) {
+      const [process = input.process] = withSentinelOptions([input.process], options);
+      return { atUs, input: { ...input, process } };
+    }
+    if (input.type !== 'workload.set') return { atUs, input };
+    const set = { ...input.workload, ...changes };
+    for (const name of gone) Reflect.deleteProperty(set, name);
+    return { atUs, input: { ...input, workload: set } };
+  });
+}

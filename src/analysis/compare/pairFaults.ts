@@ -1,0 +1,79 @@
+/** The faults of two compared runs: when they begin, whether they match, and how to add one. */
+import { NodeDirectory } from '../../formats/faults/NodeDirectory.ts';
+import { readScript } from '../../formats/faults/readFaults.ts';
+import { writeFaults } from '../../formats/faults/writeFaults.ts';
+import { differenceFrom } from '../../formats/runs/difference.ts';
+import { FAULT_ROWS } from '../../protocol/faults/faults.table.ts';
+import type { Both, PairedRun, RunPair } from '../../protocol/RunPair.ts';
+import type { RunSetup } from '../../protocol/RunSetup.ts';
+import { planRuns } from '../experiments/planRuns.ts';
+import { areEqual, mapBoth } from './both.ts';
+
+/** The time of the first fault or command, or undefined if the run has neither. */
+export function firstActionUs({ inputs }: PairedRun): number | undefined {
+  return inputs.find(({ input }) => input.type !== 'workload.set')?.atUs;
+}
+
+export function hasActions(pair: RunPair): boolean {
+  return pair.some((run) => firstActionUs(run) !== undefined);
+}
+
+/**
+ * Returns the time in each run that is 0 on the shared axis: its first fault, or the other run's if
+ * it has none. Without faults it is the first command, or else a time after the startup.
+ */
+export function originsOf(pair: RunPair): Both<number> {
+  const faults = pair.map(
+    ({ inputs }) => inputs.find(({ input }) => input.type in FAULT_ROWS)?.atUs,
+  );
+  const times = faults.some((atUs) => atUs !== undefined) ? faults : pair.map(firstActionUs);
+  const settled = pair.map(
+    ({ setup }) => planRuns({ setup, isFilled: false }, [], setup.seed).faultUs,
+  );
+  return mapBoth(pair, (_, side) => times[side] ?? times[1 - side] ?? Math.max(...settled));
+}
+
+export function haveSameNodes(setups: Both<RunSetup>): boolean {
+  return areEqual(mapBoth(setups, ({ processes }) => processes.map(({ name }) => name)));
+}
+
+/** Each input in the fault syntax, without its time, or null if the syntax cannot express it. */
+export function faultTexts({ setup, inputs }: PairedRun): readonly (string | null)[] {
+  return writeFaults(inputs, setup).map((line) =>
+    line.startsWith('#') ? null : line.replace(/^\S+ /, ''),
+  );
+}
+
+/** The number of leading inputs that are the same in both runs, at the same times on the axis. */
+export function countSharedInputs(pair: RunPair): number {
+  const origins = originsOf(pair);
+  const isByIndex = haveSameNodes(mapBoth(pair, ({ setup }) => setup));
+  const [first, second] = mapBoth(pair, (run, side) => {
+    const texts = isByIndex ? [] : faultTexts(run);
+    return run.inputs.map(({ atUs, input }, at) => [
+      atUs - origins[side],
+      input.type === 'workload.set'
+        ? differenceFrom({ ...run.setup.workload }, { ...input.workload })
+        : (texts[at] ?? input),
+    ]);
+  });
+  const differing = first.findIndex((one, at) => !areEqual([one, second[at]]));
+  return differing < 0 ? first.length : differing;
+}
+
+export function haveSameFaults(pair: RunPair): boolean {
+  const shared = countSharedInputs(pair);
+  return pair.every(({ inputs }) => inputs.length === shared);
+}
+
+/** Adds timed fault lines to both runs, starting at `offsetUs` on the axis. @throws InputError */
+export function withFaults(pair: RunPair, lines: readonly string[], offsetUs: number): RunPair {
+  const origins = originsOf(pair);
+  return mapBoth(pair, ({ setup, inputs }, side) => {
+    const startUs = origins[side] + offsetUs;
+    const earlier = inputs.filter(({ atUs }) => atUs <= startUs).map(({ input }) => input);
+    const script = readScript(lines, NodeDirectory.after(setup, earlier));
+    const added = script.map(({ atUs, input }) => ({ atUs: startUs + atUs, input }));
+    return { setup, inputs: [...inputs, ...added].toSorted((a, b) => a.atUs - b.atUs) };
+  });
+}

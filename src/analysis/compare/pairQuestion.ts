@@ -1,0 +1,43 @@
+/** Converts two compared runs to an experiment for "Many runs". */
+import { reading } from '../../formats/InputError.ts';
+import type { Question } from '../../formats/questions/Question.ts';
+import { readSettings } from '../../formats/settings/readSettings.ts';
+import type { RunPair } from '../../protocol/RunPair.ts';
+import type { RunSetup } from '../../protocol/RunSetup.ts';
+import { builtInQuestion, caseOfRun } from '../experiments/builtInQuestions.ts';
+import { mapBoth } from './both.ts';
+import { differencesOf, settingLine } from './differences.ts';
+import { faultTexts, haveSameFaults } from './pairFaults.ts';
+
+export const PAIR_SEEDS = 100;
+
+/** @returns null unless the experiment would repeat exactly these two setups and their faults */
+export function pairQuestion(pair: RunPair): Question | null {
+  if (pair.some((run) => run.inputs.length === 0 || faultTexts(run).includes(null))) return null;
+  const setups = mapBoth(pair, ({ setup }) => ({ ...setup, seed: pair[0].setup.seed }));
+  const differences = differencesOf(setups);
+  const choices = mapBoth(setups, (_, side) =>
+    differences
+      .flatMap(({ name, values: { [side]: value } }) =>
+        value === null ? [] : settingLine(name, value),
+      )
+      .join('; '),
+  );
+  // A setting such as WAIT can be added but not removed, so either run may have to be the base.
+  const base = setups.find(
+    (one) => produces(one, choices[0], setups[0]) && produces(one, choices[1], setups[1]),
+  );
+  if (base === undefined) return null;
+  const runs = haveSameFaults(pair) ? [pair[0]] : pair;
+  return {
+    ...builtInQuestion('incident', base, []),
+    choices: [...new Set(choices)],
+    cases: runs.map(({ setup, inputs }) => caseOfRun(setup, inputs)),
+    seeds: PAIR_SEEDS,
+  };
+}
+
+function produces(base: RunSetup, settings: string, wanted: RunSetup): boolean {
+  const read = reading(() => readSettings(base, settings).setup);
+  return read.ok && differencesOf([read.value, wanted]).length === 0;
+}

@@ -1,0 +1,47 @@
+/** Derives a run that has other settings and the same faults. */
+import { NodeDirectory } from '../../formats/faults/NodeDirectory.ts';
+import { readAction } from '../../formats/faults/readFaults.ts';
+import { inLine, InputError, shortened } from '../../formats/InputError.ts';
+import { readSettings } from '../../formats/settings/readSettings.ts';
+import type { PairedRun } from '../../protocol/RunPair.ts';
+import type { RunSetup } from '../../protocol/RunSetup.ts';
+import type { TimedInput, WorldInput } from '../../protocol/WorldInput.ts';
+import { adaptInputs } from './adaptInputs.ts';
+import { faultTexts, haveSameNodes } from './pairFaults.ts';
+
+const WITHOUT_NODES: ReadonlySet<WorldInput['type']> = new Set([
+  'link.heal',
+  'workload.set',
+  'network.latency',
+  'console.interrupt',
+] as const);
+/** An IP address or a node ID, either of which can belong to another node in another topology. */
+const NODE_REFERENCE = /\b\d+\.\d+\.\d+\.\d+\b|\b[\da-f]{40}\b/;
+
+/** @throws InputError if a setting is invalid, or if a fault does not apply to the new topology */
+export function withSettings(run: PairedRun, settings: string): PairedRun {
+  const { setup } = readSettings(run.setup, settings);
+  const inputs = haveSameNodes([run.setup, setup]) ? run.inputs : inputsByName(run, setup);
+  return { setup, inputs: adaptInputs(inputs, run.setup, setup) };
+}
+
+/** Inputs refer to nodes by index, so they are carried to another topology by the nodes' names. */
+function inputsByName(run: PairedRun, setup: RunSetup): readonly TimedInput[] {
+  const texts = faultTexts(run);
+  const directory = new NodeDirectory(setup);
+  return run.inputs.flatMap(({ atUs, input }, at) => {
+    if (WITHOUT_NODES.has(input.type)) return [{ atUs, input }];
+    const text = texts[at] ?? null;
+    if (text === null || NODE_REFERENCE.test(text)) {
+      const line = shortened(text ?? input.type);
+      throw new InputError('otherTopology', `"${line}" cannot be repeated in another topology.`, {
+        line,
+      });
+    }
+    const console = input.type === 'console.command' && { console: input.console };
+    return inLine(text, () => readAction(text, directory)).map((read) => ({
+      atUs,
+      input: { ...read.input, ...console },
+    }));
+  });
+}

@@ -1,0 +1,62 @@
+/** Changes to the compared runs. A rejected change leaves the pair as it was. */
+import type { SideIndex } from '../../analysis/compare/both.ts';
+import { withFaults } from '../../analysis/compare/pairFaults.ts';
+import { withSettings } from '../../analysis/compare/withSettings.ts';
+import { fail, ok } from '../../base/Result.ts';
+import { reading } from '../../formats/InputError.ts';
+import { readPairLink } from '../../formats/runs/pairLink.ts';
+import { serverIn } from '../../formats/settings/serverSetting.ts';
+import { withServer } from '../../formats/setup/withServer.ts';
+import type { Answer } from '../../protocol/messages.ts';
+import type { PairedRun, RunPair } from '../../protocol/RunPair.ts';
+import { askHost } from '../link/link.ts';
+import { runStore } from '../run.ts';
+import { withoutLacking } from '../switchServer.ts';
+import { compareStore, isComparing, openPair } from './compare.ts';
+import { tooLargeToCompare } from './simulatePair.ts';
+
+export async function openVariant(run: PairedRun, settings?: string): Promise<void> {
+  const other = run.setup.server === 'valkey-9.1' ? 'redis-8.8' : 'valkey-9.1';
+  // The page explains the size limit itself.
+  if (tooLargeToCompare(run) !== null) return openPair([run, run]);
+  const variant = await vary(run, settings ?? `server ${other}`);
+  openPair([run, variant.ok ? variant.value : run]);
+  if (!variant.ok) compareStore.setState({ error: variant.error });
+}
+
+/** Replaces one run of the pair with the run `source` under other settings. */
+export async function changeSide(side: SideIndex, settings: string, source = side): Promise<void> {
+  const { pair } = compareStore.getState();
+  if (pair === null) return;
+  const run = await vary(pair[source], settings);
+  if (compareStore.getState().pair !== pair || !isComparing()) return;
+  if (run.ok) openPair(side === 0 ? [run.value, pair[1]] : [pair[0], run.value]);
+  else compareStore.setState({ error: run.error });
+}
+
+/** Shows the pair with more faults in both runs. */
+export function addFaults(pair: RunPair, lines: readonly string[], offsetUs: number): void {
+  const changed = reading(() => withFaults(pair, lines, offsetUs));
+  if (!changed.ok) return compareStore.setState({ error: changed.error });
+  openPair(changed.value);
+  compareStore.setState({ offsetUs: Math.max(0, offsetUs) });
+}
+
+/** @returns false if the link is damaged or from a later version; the error is stored for display */
+export function openPairLink(link: string): boolean {
+  const read = readPairLink(link);
+  if (read.ok) openPair(read.value.pair, read.value.offsetUs);
+  runStore.setState({ linkError: read.ok ? null : read.error });
+  return read.ok;
+}
+
+async function vary({ setup, inputs }: PairedRun, settings: string): Promise<Answer<PairedRun>> {
+  const server = serverIn(settings)?.name;
+  const base = server === undefined ? setup : await withoutLacking(withServer(setup, server));
+  const run = reading(() => withSettings({ setup: base, inputs }, settings));
+  if (!run.ok) return run;
+  const tooLarge = tooLargeToCompare(run.value);
+  if (tooLarge !== null) return fail(tooLarge);
+  const checked = await askHost('run.try', { ...run.value, untilUs: 0 });
+  return checked.ok ? ok(run.value) : checked;
+}

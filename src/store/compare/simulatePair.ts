@@ -1,0 +1,79 @@
+/**
+ * Simulates two compared runs for the same length of time after their first fault. That length is
+ * the time that the slower run needs to become stable, by the rule that "Many runs" uses.
+ */
+import { mapBoth } from '../../analysis/compare/both.ts';
+import { firstActionUs, originsOf } from '../../analysis/compare/pairFaults.ts';
+import { detectionMsOf } from '../../analysis/experiments/planRuns.ts';
+import type { Rejection } from '../../analysis/RejectionLog.ts';
+import { InputError } from '../../formats/InputError.ts';
+import { FEW_NODES_MAX } from '../../protocol/Frame.ts';
+import type { RequestError } from '../../protocol/messages.ts';
+import type { Both, PairedRun, RunPair } from '../../protocol/RunPair.ts';
+import type { RunSummary } from '../../protocol/Summary.ts';
+import type { SideHost } from './SideHost.ts';
+
+export interface SimulatedRun extends PairedRun {
+  readonly host: SideHost;
+  /** The run's time that is 0 on the shared axis. */
+  readonly originUs: number;
+  /** Outages that ended before this time belong to the startup, and are ignored. */
+  readonly sinceUs: number;
+  /** The state at the end of the comparison. */
+  readonly summary: RunSummary;
+  readonly rejections: readonly Rejection[];
+}
+
+/** Compare draws every node, so it is limited to the runs that the Overview draws in that way. */
+export function tooLargeToCompare({ setup, inputs }: PairedRun): RequestError | null {
+  const given =
+    setup.processes.length + inputs.filter(({ input }) => input.type === 'process.add').length;
+  if (given <= FEW_NODES_MAX) return null;
+  const text = `Compare is limited to ${FEW_NODES_MAX} nodes, but this run has ${given}.`;
+  return { code: 'tooLargeToCompare', text, params: { max: FEW_NODES_MAX, given } };
+}
+
+/** @throws InputError */
+export async function simulatePair(
+  pair: RunPair,
+  hosts: Both<SideHost>,
+): Promise<Both<SimulatedRun>> {
+  const tooLarge = tooLargeToCompare(pair[0]) ?? tooLargeToCompare(pair[1]);
+  if (tooLarge !== null) throw new InputError(tooLarge.code, tooLarge.text, tooLarge.params);
+  const origins = originsOf(pair);
+  const measured = await Promise.all(
+    mapBoth(pair, (run, side) => measure(run, hosts[side], origins[side])),
+  );
+  const lengthUs = Math.max(0, ...measured.map(({ endUs, originUs }) => endUs - originUs));
+  return Promise.all(
+    mapBoth(measured, async (run) => {
+      const { host, setup, inputs, originUs } = run;
+      const atUs = originUs + lengthUs;
+      await host.ask('view.subscribe', { beliefs: true, packets: true, slots: false, seenBy: -1 });
+      const { summary } = await host.ask('run.open', { setup, inputs, atUs });
+      // The worker sends the trace before the summary of the same time.
+      await host.show(atUs);
+      return { ...run, summary };
+    }),
+  );
+}
+
+async function measure(
+  run: PairedRun,
+  host: SideHost,
+  originUs: number,
+): Promise<Omit<SimulatedRun, 'summary'> & { readonly endUs: number }> {
+  const { setup, inputs } = run;
+  const sinceUs = Math.min(originUs, firstActionUs(run) ?? originUs);
+  const before = inputs.filter(({ atUs }) => atUs < sinceUs);
+  const [metrics] = await host.ask('run.measure', {
+    setup,
+    before,
+    faultUs: sinceUs,
+    noticeUs: detectionMsOf(setup) * 1_000,
+    scripts: [inputs.slice(before.length)],
+  });
+  const { endUs = originUs, refusals = [] } = metrics ?? {};
+  const rejections = refusals.map((one) => ({ ...one, input: one.input + before.length }));
+  return { setup, inputs, host, originUs, sinceUs, endUs, rejections };
+}

@@ -1,0 +1,56 @@
+import { useEffect } from 'react';
+import { mapBoth } from '../../analysis/compare/both.ts';
+import { useT } from '../../i18n/useT.ts';
+import type { RunPair } from '../../protocol/RunPair.ts';
+import { tooLargeToCompare } from '../../store/compare/simulatePair.ts';
+import { EMBEDDING } from '../../store/embedding.ts';
+import { openDialog, useLayout } from '../../store/layout.ts';
+import { isLessonOpen, useLesson } from '../../store/lesson/lesson.ts';
+import { WholePage } from '../../ui/WholePage.tsx';
+import { usePausedRun } from '../usePausedRun.ts';
+import styles from './Compare.module.css';
+import { CompareBar } from './CompareBar.tsx';
+import { listenForCompareKeys } from './compareKeys.ts';
+import { OutcomeTable } from './OutcomeTable.tsx';
+import { PairControls } from './PairControls.tsx';
+import { PairHeadline } from './PairHeadline.tsx';
+import { SideColumn } from './SideColumn.tsx';
+import { Timelines } from './Timelines.tsx';
+import { useSides } from './useSides.ts';
+
+/** Two runs side by side, with one playhead, one time axis and a table of outcomes. */
+export function ComparePage({ pair }: { readonly pair: RunPair }) {
+  const t = useT();
+  const answer = useSides(pair);
+  const compared = answer?.ok ? answer.value : null;
+  const view = compared?.view ?? null;
+  const isPresenting = useLayout((layout) => layout.isPresenting);
+  const isInLesson = useLesson(isLessonOpen);
+  const fits = pair.every((run) => tooLargeToCompare(run) === null);
+  usePausedRun();
+  useEffect(() => listenForCompareKeys(view), [view]);
+  return (
+    <WholePage
+      title={t('topbar.compare')}
+      closeLabel={t(isInLesson ? 'compare.backToLesson' : 'compare.back')}
+      onClose={EMBEDDING === null || isInLesson ? () => openDialog(null) : null}
+      bar={fits && <CompareBar pair={pair} view={view} />}
+    >
+      <div className={styles.page} data-testid="compare" data-room={isPresenting || undefined}>
+        <PairHeadline pair={pair} answer={answer} />
+        {fits && <PairControls pair={pair} />}
+        {fits && (
+          <div className={styles.sides}>
+            {mapBoth(pair, (_, index) => (
+              <SideColumn key={index} pair={pair} index={index} sides={compared?.sides ?? null} />
+            ))}
+          </div>
+        )}
+        <div className={styles.results}>
+          {compared && <Timelines {...compared} />}
+          {compared && <OutcomeTable sides={compared.sides} />}
+        </div>
+      </div>
+    </WholePage>
+  );
+}

@@ -1,0 +1,126 @@
+import { useCallback, type CSSProperties } from 'react';
+import type { Episode } from '../../charts/failover/Episode.ts';
+import type { AxisScale } from '../../charts/time/placeTicks.ts';
+import { timeTicks } from '../../charts/time/timeTicks.ts';
+import { spanUs, type TimeView } from '../../charts/time/TimeView.ts';
+import { useT } from '../../i18n/useT.ts';
+import { nameAt } from '../../protocol/deployment.ts';
+import { Chart } from '../Chart.tsx';
+import { networkRows, nodeRows, requestRows } from '../failover/laneRows.ts';
+import { phaseName } from '../failover/phaseWords.ts';
+import rows from '../failover/Rows.module.css';
+import { Lane, period } from '../failover/Rows.tsx';
+import { TimeAxis } from '../TimeAxis.tsx';
+import page from './Compare.module.css';
+import { Playhead } from './Playhead.tsx';
+import type { Side } from './readSide.ts';
+import styles from './Results.module.css';
+import type { Compared } from './useSides.ts';
+
+/** The minimum distance between two ticks. */
+const TICK_EM = 5;
+
+/** The failover timelines of both runs, on one axis. */
+export function Timelines({ sides, view }: Compared) {
+  const t = useT();
+  const scale = useCallback((widthEm: number) => scaleOf(view, widthEm), [view]);
+  const legend = new Map(
+    sides
+      .flatMap(({ episodes }) => episodes)
+      .flatMap((episode) =>
+        drawnPhases(episode).map((one) => [phaseName(t, one, episode), one.name] as const),
+      ),
+  );
+  return (
+    <Chart testId="compare-timelines" title={t('compare.timelines')} note={t('compare.oneAxis')}>
+      <div className={styles.plot}>
+        <TimeAxis className={styles.axis} scale={scale} hasGrid />
+        {sides.map((side, index) => (
+          <SideRows key={index} side={side} number={index + 1} axis={view} />
+        ))}
+        <Playhead view={view} />
+      </div>
+      <p className={styles.legend}>
+        {[...legend].map(([title, name]) => (
+          <span key={title}>
+            <i className={`${rows.hue} ${styles.phase}`} data-phase={name} /> {title}
+          </span>
+        ))}
+      </p>
+    </Chart>
+  );
+}
+
+function scaleOf(view: TimeView, widthEm: number): AxisScale {
+  const ticks = timeTicks(view, widthEm, { originUs: 0, isRelative: true, gapPx: TICK_EM });
+  return {
+    domain: [view.fromUs, view.toUs],
+    ticks: ticks.map(({ atUs, label }) => ({
+      value: atUs,
+      label,
+      ...(atUs === 0 && { look: 'event' as const }),
+    })),
+  };
+}
+
+/** Sentinel reconfigures the other replicas in parallel, so that phase does not fit in one row. */
+function drawnPhases({ phases }: Episode): Episode['phases'] {
+  return phases.filter(({ name, startUs }) => startUs >= 0 && name !== 'reconfigure');
+}
+
+interface SideRowsProps {
+  readonly side: Side;
+  readonly number: number;
+  readonly axis: TimeView;
+}
+
+function SideRows({ side, number, axis }: SideRowsProps) {
+  const t = useT();
+  const { summary, model, episode, episodes, originUs, host } = side;
+  const view = { fromUs: originUs + axis.fromUs, toUs: originUs + axis.toUs };
+  const facts = { t, summary, model, view, episode, trace: host.trace, isNarrow: true };
+  const lanes = [...nodeRows(facts), ...networkRows(facts), ...requestRows(facts)];
+  const range = {
+    '--from': view.fromUs / 1e6,
+    '--span': spanUs(view) / 1e6,
+    '--known': view.toUs / 1e6,
+  };
+  return (
+    <div className={styles.run} style={range as CSSProperties}>
+      <span className={page.badge} aria-hidden>
+        {number}
+      </span>
+      <ul aria-label={t('compare.run', { number })}>
+        {[...new Set(episodes.map(({ master }) => master))].map((master) => (
+          <li key={master} className={rows.row}>
+            <span className={rows.title}>
+              {t('compare.phasesOf', { name: nameAt(summary.nodes, master) })}
+            </span>
+            <span className={rows.plot} data-lane>
+              {episodes
+                .filter((one) => one.master === master)
+                .map((one) => (
+                  <Phases key={one.startUs} episode={one} />
+                ))}
+            </span>
+          </li>
+        ))}
+        {lanes.map((row) => (
+          <Lane key={row.title} row={row} isFirst={false} />
+        ))}
+      </ul>
+    </div>
+  );
+}
+
+function Phases({ episode }: { readonly episode: Episode }) {
+  return drawnPhases(episode).map(({ name, state, startUs, endUs }) => (
+    <i
+      key={name}
+      className={`${rows.span} ${rows.hue} ${styles.phase}`}
+      data-phase={name}
+      data-unfinished={state !== 'done' || undefined}
+      style={period(startUs, endUs)}
+    />
+  ));
+}

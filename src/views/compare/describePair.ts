@@ -1,0 +1,117 @@
+/** Describes what two compared runs share and how they differ, without their passwords. */
+import { areEqual, mapBoth, type SideIndex } from '../../analysis/compare/both.ts';
+import {
+  differencesOf,
+  PER_NODE,
+  settingLine,
+  type Difference,
+} from '../../analysis/compare/differences.ts';
+import {
+  countSharedInputs,
+  faultTexts,
+  haveSameFaults,
+  originsOf,
+} from '../../analysis/compare/pairFaults.ts';
+import { shorten } from '../../base/shorten.ts';
+import { formatClock, formatDelta } from '../../charts/time/formatTime.ts';
+import { secretLinesOf } from '../../formats/questions/redactQuestion.ts';
+import { isSecretDirective, passwordsIn, redact, REDACTED } from '../../formats/redact.ts';
+import { translateCode, type T } from '../../i18n/useT.ts';
+import type { RequestError } from '../../protocol/messages.ts';
+import type { Both, RunPair } from '../../protocol/RunPair.ts';
+import { SERVER_LABELS, type ServerName } from '../../protocol/servers/serverNames.ts';
+import { describeInputError } from '../describeInputError.ts';
+import type { Side } from './readSide.ts';
+
+const LISTED_MAX = 4;
+const LINE_CHARS = 60;
+
+export function pairDifferences(pair: RunPair): readonly Difference[] {
+  return differencesOf(mapBoth(pair, ({ setup }) => setup));
+}
+
+export function describeSetting(t: T, name: string, value: string | null): string {
+  if (name === PER_NODE) return t('compare.perNode');
+  if (value === null) return t('compare.notSet', { name });
+  if (name === 'server') return SERVER_LABELS[value as ServerName];
+  return shorten(settingLine(name, isSecretDirective(name) ? REDACTED : value), LINE_CHARS);
+}
+
+/** The setting of run 2, or null unless it is the only difference between the runs. */
+export function soleDifference(t: T, pair: RunPair): string | null {
+  const [only, ...others] = pairDifferences(pair);
+  const isSole = others.length === 0 && haveSameFaults(pair) && areEqual(originsOf(pair));
+  if (!isSole || only === undefined || only.values[1] === null) return null;
+  return describeSetting(t, only.name, only.values[1]);
+}
+
+/** States what was held constant. */
+export function describeBasis(t: T, pair: RunPair): string {
+  const count = pairDifferences(pair).length + Number(!haveSameFaults(pair));
+  const shared = inputLines(pair, 0).slice(0, countSharedInputs(pair));
+  const origins = originsOf(pair);
+  const [first, second] = origins.map((atUs) => formatClock(atUs));
+  const { seed } = pair[0].setup;
+  const sentences = [
+    t('compare.differences', { count }),
+    shared.length > 0 && t('compare.sharedFaults', { faults: listOf(t, shared) }),
+    !areEqual(origins) && t('compare.aligned', { first, second }),
+    seed === pair[1].setup.seed && t('compare.oneSeed', { seed: String(seed) }),
+  ];
+  return sentences.filter((sentence) => sentence !== false).join(' ');
+}
+
+/** A run's inputs from the point at which the runs diverge, or null if they do not. */
+export function describeOwnFaults(t: T, pair: RunPair, side: SideIndex): string | null {
+  if (haveSameFaults(pair)) return null;
+  const own = inputLines(pair, side).slice(countSharedInputs(pair));
+  return own.length === 0 ? t('compare.noOwnFaults') : listOf(t, own);
+}
+
+/** Warns about the inputs that had no effect in one run, or returns null if there are none. */
+export function describeRejections(t: T, sides: Both<Side>, side: SideIndex): string | null {
+  const { rejections } = sides[side];
+  if (rejections.length === 0) return null;
+  const [lines, passwords] = [inputLines(sides, side), passwordsOf(sides)];
+  const reasons = rejections.map(
+    ({ input, text }) => `${lines[input]}: ${redact(text, passwords)}`,
+  );
+  return t('compare.rejected', { faults: listOf(t, reasons) });
+}
+
+export function describePairError(error: RequestError, pair: RunPair): string {
+  const text = translateCode(
+    `compare.error_${error.code}`,
+    error.params ?? {},
+    describeInputError(error),
+  );
+  return redact(text, passwordsOf(pair));
+}
+
+function inputLines(pair: RunPair, side: SideIndex): readonly string[] {
+  const [texts, originUs, passwords] = [
+    faultTexts(pair[side]),
+    originsOf(pair)[side],
+    passwordsOf(pair),
+  ];
+  return pair[side].inputs.map(({ atUs, input }, at) => {
+    const text = shorten(redact(redact(texts[at] ?? input.type), passwords), LINE_CHARS);
+    return atUs === originUs ? text : `${text} (${formatDelta(atUs - originUs)})`;
+  });
+}
+
+function passwordsOf(pair: RunPair): readonly string[] {
+  return passwordsIn(
+    pair.flatMap((run) => [
+      ...secretLinesOf(run.setup),
+      ...faultTexts(run).map((text) => text ?? ''),
+    ]),
+  );
+}
+
+function listOf(t: T, lines: readonly string[]): string {
+  const listed = lines.slice(0, LISTED_MAX).join('; ');
+  return lines.length > LISTED_MAX
+    ? t('compare.andMore', { listed, more: lines.length - LISTED_MAX })
+    : listed;
+}

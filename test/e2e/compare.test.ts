@@ -1,0 +1,136 @@
+import AxeBuilder from '@axe-core/playwright';
+import { expect, type Locator, type Page } from '@playwright/test';
+import { writePairLink } from '../../src/formats/runs/pairLink.ts';
+import type { RunPair } from '../../src/protocol/RunPair.ts';
+import { pairOf, runOf } from '../support/pairs/pairBench.ts';
+import { clockOf, openPage, openPaused } from './controls.ts';
+import { test } from './fixtures.ts';
+import { linkTo } from './linkTo.ts';
+import { like, likeChinese, t } from './strings.ts';
+
+// With reduced motion, Compare opens paused.
+test.use({ openDocks: [], contextOptions: { reducedMotion: 'reduce' } });
+
+const KILL = runOf(['5 kill A']);
+const TIMEOUTS = pairOf(KILL, 'cluster-node-timeout 5000');
+
+const linkOf = (pair: RunPair): string => `#${writePairLink({ pair, offsetUs: 4_500_000 })}`;
+const headline = (page: Page): Locator => page.getByTestId('compare-headline');
+const button = (page: Page, name: string): Locator =>
+  page.getByRole('button', { name, exact: true });
+const side = (page: Page, number: number): Locator =>
+  page.getByRole('region', { name: t('compare.run', { number }) });
+
+async function expectAccessible(page: Page): Promise<void> {
+  const { violations } = await new AxeBuilder({ page }).include('[role="dialog"]').analyze();
+  expect(violations).toEqual([]);
+}
+
+test('one click after a kill shows Redis beside Valkey, and Back and Forward work', async ({
+  page,
+}) => {
+  await openPage(page, linkTo({ scenario: 'three', inputs: KILL.inputs }, 12));
+  await expect(page.locator('[data-phase="detect"]')).toContainText(/\d+ ms/);
+  const [detection] = /\d+ ms/.exec(await page.locator('[data-phase="detect"]').innerText()) ?? [];
+  await button(page, 'Compare').click();
+  await expect(headline(page)).toHaveText(/^With Valkey 9.1, the outage is .* shorter/);
+  await expect(
+    page
+      .getByRole('row', { name: /^Detection/ })
+      .getByRole('cell')
+      .first(),
+  ).toHaveText(String(detection));
+  await page.goBack();
+  await expect(page.getByTestId('compare')).toBeHidden();
+  expect(await clockOf(page)).toBe(12);
+  await page.goForward();
+  await side(page, 2)
+    .getByRole('button', { name: t('compare.openAlone') })
+    .click();
+  await expect(page.getByRole('banner')).toContainText('Valkey 9.1');
+  await expect(page).toHaveURL(/#s2\./);
+});
+
+test('the keyboard moves both runs and changes the pair', async ({ page }) => {
+  await page.goto(`./${linkOf(TIMEOUTS)}`);
+  await expect(side(page, 1)).toContainText('A/1, master');
+  await expect(side(page, 2)).toContainText('A/1, replica');
+  await expectAccessible(page);
+  await page.keyboard.press('Space');
+  await expect(side(page, 2)).toContainText('A/1, master');
+  await page.keyboard.press('Home');
+  await expect(side(page, 1)).toContainText('A/1, replica');
+  await page
+    .getByRole('textbox', { name: t('compare.otherSetting') })
+    .fill('dual-channel-replication-enabled yes');
+  await page.keyboard.press('Enter');
+  await expect(page.getByRole('alert')).toContainText(t('compare.notApplied'));
+  await button(page, t('compare.setting')).press('Enter');
+  await page.getByRole('menuitem', { name: 'replicas 0' }).press('Enter');
+  await expect(headline(page)).toHaveText(/^With replicas 0, there is no failover/);
+  await page.keyboard.press('Escape');
+  await expect(page.getByTestId('compare')).toBeHidden();
+});
+
+test('a run without faults gets one, and the pair goes to Many runs and back', async ({ page }) => {
+  await openPaused(page, 'three', 5);
+  await button(page, 'Compare').click();
+  await expect(headline(page)).toHaveText(t('compare.noFault'));
+  await button(page, t('compare.killMaster')).click();
+  await button(page, 'Check with 100 seeds').click();
+  await expect(page.getByTestId('verdict')).toContainText(/of 200 runs.*redis-7.0.*valkey-9.1/);
+  await button(page, t('runs.stop')).click();
+  await page.getByRole('slider').first().press('ArrowRight');
+  await page.getByRole('button', { name: like('compare.withChoice') }).click();
+  await expect(headline(page)).toHaveText(/^With Valkey 9.1/);
+});
+
+test('two branches show their own faults', async ({ page }) => {
+  await openPage(page, linkTo({ scenario: 'three', inputs: KILL.inputs }, 12));
+  await page.getByRole('slider', { name: t('failover.cursor') }).press('ArrowLeft');
+  await expect.poll(() => clockOf(page)).toBeLessThan(12);
+  await button(page, 'Kill a node').click();
+  await page.getByRole('menuitem', { name: /^Kill B / }).click();
+  await page.getByRole('button', { name: `${t('topbar.branch')}:` }).click();
+  await page.getByRole('menuitem', { name: like('topbar.compareBranch') }).click();
+  await expect(headline(page)).toHaveText(/^In run 2, there are 2 failovers/);
+  await expect(side(page, 2).locator('mark')).toContainText('kill B');
+});
+
+test('a lesson opens Compare and continues at the same step', async ({ page }) => {
+  await openPage(page, 'patience/2');
+  await button(page, 'Compare').click();
+  await expect(headline(page)).toHaveText(/^With cluster-node-timeout 15000, there is no failover/);
+  await page.keyboard.press('PageDown');
+  await button(page, t('compare.backToLesson')).click();
+  await expect(page).toHaveURL(/#patience\/2$/);
+});
+
+test('an embedded pair waits paused, and a damaged link is reported', async ({ page }) => {
+  await page.goto(`./?embed${linkOf(TIMEOUTS)}`);
+  await expect(headline(page)).toHaveText(/longer/);
+  await expect(page.getByTestId('compare-clock')).toHaveText('+4.50 s');
+  await expect(button(page, t('compare.back'))).toBeHidden();
+  await page.goto(`./?embed${linkOf(TIMEOUTS).slice(0, -9)}`);
+  await expect(page.getByRole('alert')).toContainText(t('app.linkBad'));
+});
+
+test.describe('on a phone, in Chinese and the dark theme', () => {
+  test.use({
+    viewport: { width: 390, height: 844 },
+    hasTouch: true,
+    locale: 'zh-CN',
+    colorScheme: 'dark',
+  });
+
+  test('the runs fit the screen and respond to touch', async ({ page }) => {
+    await openPage(page, linkTo({ scenario: 'three', inputs: KILL.inputs }, 6));
+    await button(page, '更多').tap();
+    await page.getByRole('menuitem', { name: '对比' }).tap();
+    await expect(headline(page)).toHaveText(likeChinese('compare.shorterOutage'));
+    await expectAccessible(page);
+    expect(await page.getByTestId('compare').evaluate((one) => one.scrollWidth)).toBe(390);
+    await page.getByTestId('compare-playhead').tap();
+    await expect(page.getByTestId('compare-clock')).toHaveText(/^\+[12]\.\d\d s$/);
+  });
+});

@@ -1,0 +1,103 @@
+/** Checks that each side of a random pair, opened from its link, equals the same run opened alone. */
+import { deepStrictEqual as assertEqual } from 'node:assert';
+import type { SideIndex } from '../../../src/analysis/compare/both.ts';
+import { settingLine, settingOf } from '../../../src/analysis/compare/differences.ts';
+import { withFaults } from '../../../src/analysis/compare/pairFaults.ts';
+import { suggestedSettings } from '../../../src/analysis/compare/suggestedSettings.ts';
+import { defaultCases } from '../../../src/analysis/experiments/defaultCases.ts';
+import { lengthUs, outcomeOf } from '../../../src/analysis/outcome.ts';
+import { createRandomStreams, randomStream } from '../../../src/base/random.ts';
+import { groupDigits } from '../../../src/charts/time/formatTime.ts';
+import { engineApi } from '../../../src/engine/engineApi.ts';
+import { reading, unwrapOrThrow } from '../../../src/formats/InputError.ts';
+import { readPairLink, writePairLink } from '../../../src/formats/runs/pairLink.ts';
+import { MODES } from '../../../src/protocol/deployment.ts';
+import type { Both, PairedRun, RunPair } from '../../../src/protocol/RunPair.ts';
+import { SERVER_NAMES } from '../../../src/protocol/servers/serverNames.ts';
+import { runStore } from '../../../src/store/run.ts';
+import { applyTrace } from '../../../src/store/trace.ts';
+import { english as anatomy } from '../../../src/views/anatomy/english.ts';
+import { english as compare } from '../../../src/views/compare/english.ts';
+import { outcomeRows } from '../../../src/views/compare/outcomeRows.ts';
+import type { Side } from '../../../src/views/compare/readSide.ts';
+import { english as failover } from '../../../src/views/failover/english.ts';
+import { formatLength } from '../../../src/views/failover/phaseRows.ts';
+import { readTimeline } from '../../../src/views/failover/readTimeline.ts';
+import { AUTOMATIC } from '../../../src/views/failover/timelineChoice.ts';
+import { nodeEnglish } from '../../../src/views/nodeEnglish.ts';
+import { below, chance, pick, type RandomSource } from '../../../tools/simulation/RandomSource.ts';
+import { HostBench } from '../hostBench.ts';
+import { pairOf, runOf, sidesOf } from './pairBench.ts';
+
+const t = nodeEnglish({ anatomy, compare, failover });
+/** The Overview caches its model by this number. */
+let generation = 2_000_000;
+
+/** @throws AssertionError */
+export async function checkPair(seed: number): Promise<Both<Side>> {
+  const streams = createRandomStreams(seed);
+  const random = { streams, stream: randomStream(streams, 'pair') };
+  const [pair, offsetUs] = [drawPair(random, seed), below(random, 3_000_000)];
+  const linked = unwrapOrThrow(readPairLink(writePairLink({ pair, offsetUs }) ?? ''));
+  const sides = await sidesOf(linked.pair, linked.offsetUs);
+  for (const index of [0, 1] as const) checkSide(pair[index], sides, index, offsetUs);
+  return sides;
+}
+
+function drawPair(random: RandomSource, seed: number): RunPair {
+  const given = `mode ${pick(random, ['cluster', ...MODES])}; server ${pick(random, SERVER_NAMES)}; rate 100`;
+  const idle = runOf([], given, seed);
+  const drawRun = (): PairedRun =>
+    withFaults(
+      [idle, idle],
+      pick(random, defaultCases(idle.setup)).faults,
+      below(random, 2_000_000),
+    )[0];
+  if (chance(random, 20)) return [drawRun(), drawRun()];
+  const [name, values] = pick(random, Object.entries(suggestedSettings(idle.setup)));
+  const value = pick(
+    random,
+    values.filter((one) => one !== settingOf(idle.setup, name)),
+  );
+  const pair = reading(() => pairOf(drawRun(), settingLine(name, value)));
+  // The page rejects a topology that lacks the target of a fault.
+  return pair.ok ? pair.value : drawPair(random, seed);
+}
+
+function checkSide(run: PairedRun, sides: Both<Side>, index: SideIndex, offsetUs: number): void {
+  const side = sides[index];
+  const alone = new HostBench(engineApi);
+  const atPlayhead = alone.get('run.open', { ...run, atUs: side.originUs + offsetUs }).summary;
+  assertEqual(side.host.moment.getState()?.summary, atPlayhead);
+  alone.get('transport.runUntil', { kind: 'time', atUs: side.summary.nowUs });
+  alone.wait(1_000);
+  const { summary } = alone.get('run.attach', null);
+  assertEqual(side.summary, summary);
+
+  const table = new Map(outcomeRows(t, sides).map(({ title, values }) => [title, values[index]]));
+  const { outage, isDown, lost, atRisk } = outcomeOf(summary, run.inputs[0]?.atUs);
+  const length = `${groupDigits(lengthUs(outage) / 1_000)} ms`;
+  assertEqual(
+    table.get(compare.outage),
+    isDown || outage?.isOver === false ? compare.ongoing : length,
+  );
+  assertEqual(table.get(compare.lost), groupDigits(lost));
+  assertEqual(table.get(compare.atRisk) ?? '0', groupDigits(atRisk));
+
+  runStore.setState({ summary, setup: run.setup, generation: ++generation });
+  applyTrace(
+    alone.events('trace').flatMap(({ events }) => events),
+    true,
+    0,
+  );
+  const overview = readTimeline(summary, {
+    t,
+    choice: AUTOMATIC,
+    isNarrow: false,
+    cursorUs: summary.nowUs,
+  });
+  const { startUs, endUs } = overview?.framed ?? {};
+  assertEqual([side.episode?.startUs, side.episode?.endUs], [startUs, endUs]);
+  for (const phase of overview?.phases.filter(({ state }) => state === 'done') ?? [])
+    assertEqual(table.get(phase.title), formatLength(phase, startUs ?? 0));
+}

@@ -1,0 +1,41 @@
+/** Builds pairs of runs, and simulates them as the page does, with real hosts in this thread. */
+import { mapBoth } from '../../../src/analysis/compare/both.ts';
+import { withSettings } from '../../../src/analysis/compare/withSettings.ts';
+import { NodeDirectory } from '../../../src/formats/faults/NodeDirectory.ts';
+import { readScript } from '../../../src/formats/faults/readFaults.ts';
+import { readSettings } from '../../../src/formats/settings/readSettings.ts';
+import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
+import type { Both, PairedRun, RunPair } from '../../../src/protocol/RunPair.ts';
+import { DEFAULT_SETUP } from '../../../src/scenarios/defaultSetup.ts';
+import { SideHost } from '../../../src/store/compare/SideHost.ts';
+import { simulatePair } from '../../../src/store/compare/simulatePair.ts';
+import { provideBackgroundHost } from '../../../src/store/link/backgroundHost.ts';
+import { readSide, type Side } from '../../../src/views/compare/readSide.ts';
+import { QuickHost } from '../quickHost.ts';
+
+export function runOf(
+  faults: readonly string[],
+  settings = '',
+  seed = DEFAULT_SETUP.seed,
+): PairedRun {
+  const { setup } = readSettings(expandSetup({ ...DEFAULT_SETUP, seed }), settings);
+  return { setup, inputs: readScript(faults, new NodeDirectory(setup)) };
+}
+
+export function pairOf(run: PairedRun, settings: string): RunPair {
+  return [run, withSettings(run, settings)];
+}
+
+/** @param offsetUs where to leave the playhead */
+export async function sidesOf(pair: RunPair, offsetUs?: number): Promise<Both<Side>> {
+  provideBackgroundHost(() => QuickHost.start());
+  const hosts = mapBoth(pair, () => new SideHost());
+  try {
+    const sides = mapBoth(await simulatePair(pair, hosts), readSide);
+    if (offsetUs !== undefined)
+      await Promise.all(sides.map(({ host, originUs }) => host.show(originUs + offsetUs)));
+    return sides;
+  } finally {
+    for (const host of hosts) host.close();
+  }
+}

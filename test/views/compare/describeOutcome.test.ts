@@ -1,0 +1,93 @@
+import { beforeAll, expect, test } from 'vitest';
+import { translatorFor } from '../../../src/i18n/translate.ts';
+import type { RunPair } from '../../../src/protocol/RunPair.ts';
+import { NO_WORKLOAD } from '../../../src/protocol/RunSetup.ts';
+import { describeOutcome } from '../../../src/views/compare/describeOutcome.ts';
+import {
+  describeBasis,
+  describeRejections,
+  describeSetting,
+  pairDifferences,
+} from '../../../src/views/compare/describePair.ts';
+import { outcomeRows } from '../../../src/views/compare/outcomeRows.ts';
+import { checkPair } from '../../support/pairs/checkPair.ts';
+import { pairOf, runOf, sidesOf } from '../../support/pairs/pairBench.ts';
+import { startWords } from '../../support/startWords.ts';
+
+beforeAll(startWords);
+const t = translatorFor('en');
+const LIGHT = 'rate 60';
+const KILL = runOf(['5 kill A'], LIGHT);
+
+async function headlineOf(pair: RunPair): Promise<string> {
+  return describeOutcome(t, await sidesOf(pair));
+}
+
+test.each([1, 2, 3])('random pair %i has the figures of its runs opened alone', async (seed) => {
+  await expect(checkPair(seed)).resolves.toHaveLength(2);
+});
+
+test.each([
+  [['5 kill A'], '', 'server valkey-9.1', /^With Valkey 9.1, the outage is \S+ m?s shorter\.$/],
+  [
+    ['5 cut A from all', '15 heal'],
+    '',
+    'cluster-node-timeout 5000',
+    /\d+ more acknowledged writes are lost/,
+  ],
+  [
+    ['5 pause A', '10 resume A'],
+    '',
+    'cluster-node-timeout 15000',
+    /there is no failover \(run 1 has 1\)/,
+  ],
+  [['5 kill A'], '', 'min-replicas-to-write 2', /requests still fail .* \(they succeed in run 1\)/],
+  [['5 kill A'], 'mode replication', 'appendonly yes', /requests still fail .* \(as in run 1\)/],
+  [
+    ['15 kill A'],
+    'mode sentinel',
+    'down-after-milliseconds 9000',
+    /^With down-after-milliseconds 9000, the outage is \S+ s longer/,
+  ],
+  [['5 kill A'], '', 'server valkey-9.1; replicas 2', /^In run 2, /],
+])('the headline for %j with "%s" and "%s"', async (faults, given, setting, headline) => {
+  expect(await headlineOf(pairOf(runOf(faults, `${LIGHT}; ${given}`), setting))).toMatch(headline);
+});
+
+test('an outage or a failover that never ends has no length and no change', async () => {
+  const rows = outcomeRows(t, await sidesOf(pairOf(KILL, 'replicas 0')));
+  const cells = rows.map(({ title, values, change }) => [title, values[1], change]);
+  expect(cells).toContainEqual(['Longest outage', 'ongoing', '–']);
+  expect(cells).toContainEqual(['Failover time', 'no failover', '–']);
+});
+
+test('without clients, the headline compares the failover and makes no claim about writes', async () => {
+  const run = { ...KILL, setup: { ...KILL.setup, workload: NO_WORKLOAD } };
+  expect(await headlineOf(pairOf(run, 'cluster-node-timeout 5000'))).toMatch(
+    /, the failover is \S+ s longer\.$/,
+  );
+});
+
+test('a command that only one server accepts is reported', async () => {
+  const sides = await sidesOf(
+    pairOf(runOf(['5 A> CLUSTER MYSHARDID'], LIGHT), 'server valkey-9.1'),
+  );
+  expect(describeRejections(t, sides, 0)).toContain('CLUSTER MYSHARDID');
+  expect(describeRejections(t, sides, 1)).toBeNull();
+  expect(describeOutcome(t, sides)).toMatch(/^In run 2/);
+});
+
+test('a large cluster is refused with the limit', async () => {
+  const run = runOf([], 'masters 31');
+  await expect(sidesOf([run, run])).rejects.toThrow('limited to 60 nodes, but this run has 62');
+});
+
+test('passwords are not printed', () => {
+  const run = runOf(['5 A> AUTH hunter2', '6 A> ECHO hunter2'], 'mode sentinel');
+  const pair = pairOf(run, 'requirepass hunter2; auth-pass hunter2; user app on >hunter2');
+  const settings = pairDifferences(pair).map(({ name, values }) =>
+    describeSetting(t, name, values[1]),
+  );
+  expect(settings).toHaveLength(3);
+  expect([...settings, describeBasis(t, pair)].join()).not.toContain('hunter2');
+});
