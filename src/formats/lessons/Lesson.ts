@@ -122,6 +122,11 @@ export interface Step {
    */
   readonly world?: LessonWorld;
   /**
+   * Settings such as `server valkey-9.1`. The step gets a button that shows its run side by side
+   * with the same run under these settings.
+   */
+  readonly compare?: string;
+  /**
    * The panel to show beside the nodes. `timeout` is a slider that shows the trade-offs of each
    * node timeout.
    */

@@ -20,6 +20,7 @@ import { LESSON_ALIASES } from './lessonAliases.ts';
 import { LESSON_VERSION, migrateLesson } from './migrateLesson.ts';
 import { nearestServer } from '../settings/nearestServer.ts';
 import { DEFAULT_SERVER, SERVER_NAMES } from '../../protocol/servers/serverNames.ts';
+import { readSettings } from '../settings/readSettings.ts';
 
 type RawObject = Readonly<Record<string, unknown>>;
 type Names = readonly string[];
@@ -41,7 +42,7 @@ const FIELDS = {
   lesson: 'version name title world script opensAtS steps knows goal idle',
   world:
     'kind server masters replicas emptyNodes strangers settled sites sentinels config workload network',
-  step: 'says orElse waits waitsS quickly joins prediction reveals acts task again world look',
+  step: 'says orElse waits waitsS quickly joins prediction reveals acts task again world look compare',
   bet: 'asks options',
   option: 'says isTrue',
   act: 'says does script world solves',
@@ -190,7 +191,8 @@ function readStep(
   const step = part(value, place, 'step');
   const waits =
     step['waits'] === undefined ? {} : { waits: claim(step['waits'], `${place}, waits`, allNames) };
-  const { look, waitsS } = step;
+  const { look, waitsS, compare } = step;
+  if (compare !== undefined) checkCompare(compare, `${place}, compare`, here);
   oneOf(look, `${place}, look`, 'panel', PANELS);
   if (waitsS !== undefined && !(typeof waitsS === 'number' && waitsS >= 0))
     throw new LessonError(`${place}, waitsS must be a number of seconds`);
@@ -216,6 +218,14 @@ function readStep(
     ...(bet === undefined ? {} : { bet }),
     ...(acts.length === 0 ? {} : { acts }),
   };
+}
+
+function checkCompare(settings: unknown, place: string, { world }: Scope): void {
+  if (typeof settings !== 'string')
+    throw new LessonError(`${place} must be settings such as "server valkey-9.1"`);
+  // `namesOf` rejects node counts that are too large to build a setup from.
+  namesOf(world);
+  parsed(place, () => readSettings(setupOf({ name: '', world }), settings));
 }
 
 function isTyped(acts: readonly RawObject[]): boolean {

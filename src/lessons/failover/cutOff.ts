@@ -70,6 +70,7 @@ export const CUT_OFF: Lesson = {
     },
     {
       waits: { figure: 'lost', atLeast: 1 },
+      compare: 'WAIT 1 500',
       says: {
         en: 'A now replicates from A/1 and discards its own data: {lost} acknowledged writes are lost.',
         zh: 'A 改为从 A/1 复制，丢弃原有数据：{lost} 次已确认的写入丢失。',

@@ -62,6 +62,7 @@ export const NODE_TIMEOUT: Lesson = {
         ],
       },
       reveals: true,
+      compare: 'cluster-node-timeout 15000',
       says: {
         en: 'A is healthy, but it is now a replica. A short timeout causes unnecessary failovers.',
         zh: 'A 是健康的，却被降为副本。超时太短，就会引发误切换。',

@@ -58,6 +58,7 @@ export const SAME_FAILURE: Lesson = {
       waits: { figure: 'outage', atLeast: 0 },
       quickly: true,
       reveals: true,
+      compare: 'server redis-8.8',
       says: {
         en: 'Writes resumed after {outage}. In Valkey, the best replica skips the election delay.',
         zh: '{outage} 后写入恢复。Valkey 中排名最高的副本会跳过选举等待。',
@@ -102,6 +103,7 @@ export const SAME_FAILURE: Lesson = {
     {
       waits: { figure: 'outage', atLeast: 0 },
       reveals: true,
+      compare: 'server redis-8.8',
       says: {
         en: 'The new ID made Valkey mark the old A as FAIL. A/1 is elected, and keeps the data.',
         zh: '新 ID 让旧 A 被标为 FAIL。A/1 当选，数据得以保留。',

@@ -79,6 +79,7 @@ export const PAYMENT: Lesson = {
     {
       waits: { reply: 'A/1', like: '(integer) 1' },
       look: 'console',
+      compare: 'WAIT 1 500',
       says: {
         en: 'WAIT returns {reply}: a replica has the payment. WAIT cannot prevent data loss.',
         zh: 'WAIT 返回 {reply}：副本已收到。WAIT 只报告结果，不能防止丢失。',

@@ -13,6 +13,7 @@ import {
   replayFailover,
 } from '../../store/lesson/playLesson.ts';
 import { settingsStore } from '../../store/settings.ts';
+import { isComparing } from '../../store/compare/compare.ts';
 
 const KEYS: Readonly<Record<string, () => unknown>> = {
   PageDown: goOn,
@@ -51,6 +52,7 @@ export function listenForClicker(): () => void {
 }
 
 function onKey(event: KeyboardEvent): void {
+  if (isComparing()) return;
   const { key, target } = event;
   const act = KEYS[key] ?? offeredBy(key);
   const isOther = event.ctrlKey || event.metaKey || event.altKey;
