@@ -5,7 +5,7 @@ import { coverSide, setDockOpen, useLayout } from '../store/layout.ts';
 import { showSafety } from '../store/story/showSafety.ts';
 import { Button } from '../ui/Button.tsx';
 import styles from './DesktopLayout.module.css';
-import { compareOpenRun } from '../store/compare/compare.ts';
+import { compareOpenRun } from '../store/compare/compareOpenRun.ts';
 import { useRun } from '../store/run.ts';
 
 /** Buttons at the end of the tab bar that open Compare and toggle the docked panels. */

@@ -35,7 +35,7 @@ import { replayFailover } from '../store/time/replayFailover.ts';
 import { openScenario } from '../store/chosenServer.ts';
 import { switchServer } from '../store/switchServer.ts';
 import { SERVER_LABELS, SERVER_NAMES } from '../protocol/servers/serverNames.ts';
-import { compareOpenRun } from '../store/compare/compare.ts';
+import { compareOpenRun } from '../store/compare/compareOpenRun.ts';
 
 export function commands(t: T): readonly Command[] {
   return [...runCommands(t), ...faultCommands(t), ...nodeCommands(t), ...pageCommands(t)];

@@ -4,26 +4,21 @@
  * stored outside React and sampling never stops, so a panel opened later can show the past minute.
  */
 import { RingSeries } from '../charts/series/RingSeries.ts';
-import { FrameHeader, NodeField, type FrameView } from '../protocol/Frame.ts';
+import { FrameHeader, type FrameView } from '../protocol/Frame.ts';
 import { LAG_STEP_US, LagField, type LagSnapshot } from '../protocol/LagSnapshot.ts';
 import type { HostEvents } from '../protocol/messages.ts';
 import { onFrame } from '../store/link/frameLoop.ts';
 import { onPassedLag, readLagSnapshot } from '../store/passedLag.ts';
 import { frames } from '../store/link/link.ts';
+import { HeldLag } from './HeldLag.ts';
 
 /** The longest span a chart shows. */
 const SPAN_US = 60_000_000;
-/**
- * During playback, a displayed lag value is held for this long so that it can be read. The actual
- * lag can change every millisecond.
- */
-const HOLD_MS = 400;
 const UNKNOWN = [Number.NaN, Number.NaN, 0];
 
 const series: RingSeries[] = [];
 let lastSerial = -1;
-let shown = new Float64Array(0);
-let shownAtMs = -Infinity;
+const shown = new HeldLag();
 
 export function startLagSampling(): void {
   onFrame(sampleFrame);
@@ -36,7 +31,7 @@ export function lagSeries(node: number): RingSeries | undefined {
 
 /** Returns a replica's lag in bytes, as displayed throughout the Overview. */
 export function shownLag(node: number): number {
-  return shown[node] ?? 0;
+  return shown.of(node);
 }
 
 function samplePassed({ moments, validUntilUs }: HostEvents['lag.passed']): void {
@@ -52,16 +47,8 @@ function samplePassed({ moments, validUntilUs }: HostEvents['lag.passed']): void
 function sampleFrame(frame: FrameView | null, timeMs: number, serial: number): void {
   if (frame === null || serial === lastSerial) return;
   lastSerial = serial;
-  const moment = readLagSnapshot(frame);
-  keep(moment);
-  const { length } = moment.nodes;
-  const isHeld = frame.header[FrameHeader.playing] === 1 && timeMs - shownAtMs < HOLD_MS;
-  if (isHeld && shown.length === length) return;
-  shown = Float64Array.from(
-    { length },
-    (_, node) => frame.nodes[node * NodeField.size + NodeField.lagBytes] ?? 0,
-  );
-  shownAtMs = timeMs;
+  keep(readLagSnapshot(frame));
+  shown.update(frame, timeMs, frame.header[FrameHeader.playing] === 1);
 }
 
 function keep({ atUs, nodes }: LagSnapshot): void {

@@ -33,7 +33,7 @@ test('one click after a kill shows Redis beside Valkey, and Back and Forward wor
   await expect(page.locator('[data-phase="detect"]')).toContainText(/\d+ ms/);
   const [detection] = /\d+ ms/.exec(await page.locator('[data-phase="detect"]').innerText()) ?? [];
   await button(page, 'Compare').click();
-  await expect(headline(page)).toHaveText(/^With Valkey 9.1, the outage is .* shorter/);
+  await expect(headline(page)).toHaveText(/^With Valkey 9.1, the longest outage is .* shorter/);
   await expect(
     page
       .getByRole('row', { name: /^Detection/ })
@@ -95,6 +95,31 @@ test('two branches show their own faults', async ({ page }) => {
   await page.getByRole('menuitem', { name: like('topbar.compareBranch') }).click();
   await expect(headline(page)).toHaveText(/^In run 2, there are 2 failovers/);
   await expect(side(page, 2).locator('mark')).toContainText('kill B');
+});
+
+test('a suggested setting opens beside the run, and each topology shows its own lag', async ({
+  page,
+}) => {
+  await openPaused(page, 'minority', 30);
+  await page.getByRole('tab', { name: 'Clients' }).click();
+  await page
+    .getByRole('listitem')
+    .filter({ hasText: 'cluster-node-timeout 1000' })
+    .getByRole('button', { name: t('compare.open') })
+    .click();
+  await expect(headline(page)).toHaveText(/^With cluster-node-timeout 1000, .* fewer acknowledged/);
+  // The open run has no lag at this time, but run 1 has some just after the partition.
+  const labels = await side(page, 1)
+    .locator('canvas')
+    .evaluateHandle((canvas: HTMLCanvasElement) => {
+      const texts: string[] = [];
+      Object.assign(canvas.getContext('2d') ?? {}, {
+        fillText: (text: string) => texts.push(text),
+      });
+      return texts;
+    });
+  await page.keyboard.press('PageDown');
+  await expect.poll(async () => (await labels.jsonValue()).join()).toContain('KiB behind');
 });
 
 test('a lesson opens Compare and continues at the same step', async ({ page }) => {

@@ -35,7 +35,7 @@ const readyMs = Math.round(performance.now() - clickedMs);
 const times = [];
 for (let round = 0; round < ROUNDS; round++) {
   if (round > 0) await page.keyboard.press('Space');
-  times.push(.../** @type {number[]} */ (await page.evaluate(FRAME_TIMES)));
+  times.push(...(await page.evaluate(FRAME_TIMES)));
 }
 console.log(JSON.stringify({ readyMs, ...spreadOf(times) }));
 await browser.close();

@@ -32,16 +32,23 @@ function inputsByName(run: PairedRun, setup: RunSetup): readonly TimedInput[] {
   return run.inputs.flatMap(({ atUs, input }, at) => {
     if (WITHOUT_NODES.has(input.type)) return [{ atUs, input }];
     const text = texts[at] ?? null;
-    if (text === null || NODE_REFERENCE.test(text)) {
-      const line = shortened(text ?? input.type);
-      throw new InputError('otherTopology', `"${line}" cannot be repeated in another topology.`, {
-        line,
-      });
-    }
+    if (text === null || NODE_REFERENCE.test(text)) throw notRepeatable(text ?? input.type);
     const console = input.type === 'console.command' && { console: input.console };
-    return inLine(text, () => readAction(text, directory)).map((read) => ({
-      atUs,
-      input: { ...read.input, ...console },
-    }));
+    return inLine(text, () => readAction(text, directory)).map((read) => {
+      // A new node that is on neither side of a partition would connect the two sides.
+      if (splitsAll(input, run.setup) && !splitsAll(read.input, setup)) throw notRepeatable(text);
+      return { atUs, input: { ...read.input, ...console } };
+    });
+  });
+}
+
+function splitsAll(input: WorldInput, { processes }: RunSetup): boolean {
+  return input.type === 'link.cut' && input.from.length + input.to.length >= processes.length;
+}
+
+function notRepeatable(text: string): InputError {
+  const line = shortened(text);
+  return new InputError('otherTopology', `"${line}" cannot be repeated in another topology.`, {
+    line,
   });
 }

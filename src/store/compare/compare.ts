@@ -1,11 +1,9 @@
-/** The state of Compare, and the ways to open it. The rest of this folder is loaded on demand. */
+/** The state of Compare. Its view and its simulations are loaded on demand. */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { RequestError } from '../../protocol/messages.ts';
 import type { RunPair } from '../../protocol/RunPair.ts';
 import { layoutStore, openDialog } from '../layout.ts';
-import { notify } from '../notices.ts';
-import { inputsOfBranch, runStore } from '../run.ts';
 import { isMotionReduced } from '../settings.ts';
 
 interface CompareState {
@@ -39,15 +37,4 @@ export function openPair(pair: RunPair, offsetUs?: number): void {
   const isPlaying = offsetUs === undefined && !isMotionReduced();
   compareStore.setState({ pair, offsetUs: offsetUs ?? 0, isPlaying, error: null });
   openDialog('compare');
-}
-
-/** Compares the open run with the same run under other settings, by default on another server. */
-export function compareOpenRun(settings?: string): void {
-  const { setup } = runStore.getState();
-  if (setup === null) return;
-  const run = { setup, inputs: inputsOfBranch() };
-  import('./editPair.ts').then(
-    ({ openVariant }) => openVariant(run, settings),
-    (reason: unknown) => notify('problem', 'bad', { text: String(reason) }),
-  );
 }

@@ -2,15 +2,18 @@ import { useEffect } from 'react';
 import { mapBoth } from '../../analysis/compare/both.ts';
 import { useT } from '../../i18n/useT.ts';
 import type { RunPair } from '../../protocol/RunPair.ts';
+import { useCompare } from '../../store/compare/compare.ts';
 import { tooLargeToCompare } from '../../store/compare/simulatePair.ts';
 import { EMBEDDING } from '../../store/embedding.ts';
 import { openDialog, useLayout } from '../../store/layout.ts';
 import { isLessonOpen, useLesson } from '../../store/lesson/lesson.ts';
+import { useIsNarrow } from '../../ui/useMedia.ts';
 import { WholePage } from '../../ui/WholePage.tsx';
 import { usePausedRun } from '../usePausedRun.ts';
 import styles from './Compare.module.css';
 import { CompareBar } from './CompareBar.tsx';
 import { listenForCompareKeys } from './compareKeys.ts';
+import { describePairError } from './describePair.ts';
 import { OutcomeTable } from './OutcomeTable.tsx';
 import { PairControls } from './PairControls.tsx';
 import { PairHeadline } from './PairHeadline.tsx';
@@ -26,7 +29,10 @@ export function ComparePage({ pair }: { readonly pair: RunPair }) {
   const view = compared?.view ?? null;
   const isPresenting = useLayout((layout) => layout.isPresenting);
   const isInLesson = useLesson(isLessonOpen);
+  const isNarrow = useIsNarrow();
+  const error = useCompare((state) => state.error);
   const fits = pair.every((run) => tooLargeToCompare(run) === null);
+  const controls = fits && !isPresenting && <PairControls pair={pair} />;
   usePausedRun();
   useEffect(() => listenForCompareKeys(view), [view]);
   return (
@@ -36,9 +42,14 @@ export function ComparePage({ pair }: { readonly pair: RunPair }) {
       onClose={EMBEDDING === null || isInLesson ? () => openDialog(null) : null}
       bar={fits && <CompareBar pair={pair} view={view} />}
     >
+      {error && (
+        <p role="alert" className={styles.error}>
+          {t('compare.notApplied')} {describePairError(error, pair)}
+        </p>
+      )}
       <div className={styles.page} data-testid="compare" data-room={isPresenting || undefined}>
         <PairHeadline pair={pair} answer={answer} />
-        {fits && <PairControls pair={pair} />}
+        {!isNarrow && controls}
         {fits && (
           <div className={styles.sides}>
             {mapBoth(pair, (_, index) => (
@@ -50,6 +61,7 @@ export function ComparePage({ pair }: { readonly pair: RunPair }) {
           {compared && <Timelines {...compared} />}
           {compared && <OutcomeTable sides={compared.sides} />}
         </div>
+        {isNarrow && controls}
       </div>
     </WholePage>
   );

@@ -8,19 +8,18 @@ import { defaultCase } from '../../analysis/experiments/defaultCases.ts';
 import { LINE_CHARS_MAX } from '../../formats/questions/Question.ts';
 import { useT } from '../../i18n/useT.ts';
 import type { RunPair } from '../../protocol/RunPair.ts';
-import { compareStore, useCompare } from '../../store/compare/compare.ts';
+import { compareStore } from '../../store/compare/compare.ts';
 import { addFaults, changeSide } from '../../store/compare/editPair.ts';
 import { Button } from '../../ui/Button.tsx';
 import { DropItem, DropMenu } from '../../ui/DropMenu.tsx';
 import styles from './Compare.module.css';
-import { describePairError, describeSetting } from './describePair.ts';
+import { describeSetting } from './describePair.ts';
 
 const FAULT_KINDS = ['kill', 'freeze', 'cutOff', 'machine', 'restart'] as const;
 
 /** Chooses the setting in which the runs differ, and the faults that they share. */
 export function PairControls({ pair }: { readonly pair: RunPair }) {
   const t = useT();
-  const error = useCompare((state) => state.error);
   const { setup } = pair[0];
   const settings = Object.entries(suggestedSettings(setup)).flatMap(([name, values]) =>
     values
@@ -75,11 +74,6 @@ export function PairControls({ pair }: { readonly pair: RunPair }) {
           onSubmit={add}
         />
       </div>
-      {error && (
-        <p role="alert" className={styles.warning}>
-          {t('compare.notApplied')} {describePairError(error, pair)}
-        </p>
-      )}
     </div>
   );
 }

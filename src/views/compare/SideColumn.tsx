@@ -74,7 +74,11 @@ export function SideColumn({ pair, index, sides }: ColumnProps) {
         })}
         {ownFaults !== null && <mark className={styles.differs}>{ownFaults}</mark>}
         {EMBEDDING === null && (
-          <Button look="quiet" onClick={() => void openAlone(pair, index)}>
+          <Button
+            look="quiet"
+            className={styles.openAlone}
+            onClick={() => void openAlone(pair, index)}
+          >
             {t('compare.openAlone')}
           </Button>
         )}

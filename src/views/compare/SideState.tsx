@@ -18,6 +18,10 @@ import styles from './Compare.module.css';
 import { paintSide } from './paintSide.ts';
 import type { Side } from './readSide.ts';
 
+/** Topologies with more nodes than these need more height for their labels. */
+const SMALL_NODES = 6;
+const MEDIUM_NODES = 12;
+
 /** The Overview's status headline, topology and slot ownership for one run at the playhead. */
 export function SideState({ side }: { readonly side: Side }) {
   const t = useT();
@@ -64,6 +68,7 @@ function SideTopology({ side, shape }: { readonly side: Side; readonly shape: st
   const canvas = useRef<HTMLCanvasElement>(null);
   const { width, height } = useSize(box);
   const isPresenting = useLayout((state) => state.isPresenting);
+  const nodeCount = side.summary.nodes.length;
   const layout = useMemo(() => {
     const typical = layoutWithSentinels(...parseShape(shape), width, height);
     return isPresenting ? forPresentation(typical, TEXT_SCALES.lesson) : typical;
@@ -74,7 +79,17 @@ function SideTopology({ side, shape }: { readonly side: Side; readonly shape: st
     [layout, side, t],
   );
   return (
-    <div ref={box} className={styles.topology}>
+    <div
+      ref={box}
+      className={styles.topology}
+      data-size={
+        nodeCount > MEDIUM_NODES
+          ? 'large'
+          : nodeCount > SMALL_NODES || !hasSlots(side.setup)
+            ? 'medium'
+            : 'small'
+      }
+    >
       <canvas ref={canvas} aria-hidden style={{ width, height }} />
     </div>
   );

@@ -108,8 +108,25 @@ function SideRows({ side, number, axis }: SideRowsProps) {
         {lanes.map((row) => (
           <Lane key={row.title} row={row} isFirst={false} />
         ))}
+        {side.outcome.lost > 0 && <Losses side={side} />}
       </ul>
     </div>
+  );
+}
+
+/** Marks the times at which acknowledged writes were lost. */
+function Losses({ side }: Pick<SideRowsProps, 'side'>) {
+  const t = useT();
+  const losses = side.host.trace.events.filter(({ kind }) => kind === 'write.lost');
+  return (
+    <li className={rows.row}>
+      <span className={rows.title}>{t('compare.lossRow')}</span>
+      <span className={rows.plot}>
+        {losses.map(({ seq, atUs }) => (
+          <i key={seq} className={`${rows.span} ${styles.loss}`} style={period(atUs, atUs)} />
+        ))}
+      </span>
+    </li>
   );
 }
 

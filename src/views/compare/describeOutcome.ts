@@ -56,5 +56,6 @@ function describeFailover(t: T, sides: Both<Side>): string | false {
 }
 
 function formatChange(ms: number): string {
-  return Math.abs(ms) < 1_000 ? `${Math.abs(ms)} ms` : formatDuration(Math.abs(ms) * 1_000);
+  const text = Math.abs(ms) < 1_000 ? `${Math.abs(ms)} ms` : formatDuration(Math.abs(ms) * 1_000);
+  return text.replaceAll(' ', '\u00a0');
 }

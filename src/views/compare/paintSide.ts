@@ -9,6 +9,7 @@ import { onTick } from '../../store/link/frameLoop.ts';
 import { isMotionReduced } from '../../store/settings.ts';
 import { fitCanvas } from '../../ui/fitCanvas.ts';
 import { palette } from '../../ui/palette.ts';
+import { HeldLag } from '../HeldLag.ts';
 import { drawStage } from '../stage/drawStage.ts';
 import { laterMarks } from '../stage/laterMarks.ts';
 import type { Scene } from '../stage/Scene.ts';
@@ -37,9 +38,11 @@ export function paintSide(
   { host, setup }: Side,
   t: T,
 ): () => void {
+  const lag = new HeldLag();
   const fixed = {
     ...NO_INTERACTION,
     layout,
+    lagOf: (node: number) => lag.of(node),
     words: stageWords(t),
     motion: new StageMotion(),
     isCluster: hasSlots(setup),
@@ -56,6 +59,7 @@ export function paintSide(
     if (!frame || !summary || content.every((one, at) => one === drawn[at])) return;
     const context = fitCanvas(canvas, layout.width, layout.height);
     if (!context) return;
+    lag.update(frame, timeMs, isPlaying);
     const scene: Scene = {
       ...fixed,
       ...packetsOf({ setup, summary }, speed, isPlaying),

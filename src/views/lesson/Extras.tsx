@@ -4,7 +4,7 @@ import { repeatStep, replayFailover } from '../../store/lesson/playLesson.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Kbd } from '../../ui/Kbd.tsx';
 import styles from './LessonBar.module.css';
-import { compareOpenRun } from '../../store/compare/compare.ts';
+import { compareOpenRun } from '../../store/compare/compareOpenRun.ts';
 
 /** A step's secondary buttons: compare, repeat with another seed, or replay at real speed. */
 export function Extras({ state }: { readonly state: LessonState }) {

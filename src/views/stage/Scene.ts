@@ -36,6 +36,8 @@ export interface Scene {
   readonly summary: RunSummary;
   /** Returns the run's trace up to the time of the frame. */
   readonly events: () => readonly TraceEvent[];
+  /** Returns the replication lag to display for a node, in bytes. */
+  readonly lagOf: (node: number) => number;
   /** Set if the topology does not respond to the pointer, so that no controls are drawn. */
   readonly isReadOnly?: boolean;
   readonly palette: Palette;

@@ -19,7 +19,6 @@ import { drawWords } from './drawWords.ts';
 import { beliefOf, dimming, isSeenByOther } from './pointOfView.ts';
 import { laterMarks } from './laterMarks.ts';
 import { clientsAlpha, field, type Label, type Scene } from './Scene.ts';
-import { shownLag } from '../lagSamples.ts';
 import { describeBytes } from '../describeBytes.ts';
 import { describeSlots } from '../slotWords.ts';
 import { withRole } from './withRole.ts';
@@ -162,7 +161,7 @@ function factsOf(scene: Scene, index: number): Label {
   if (link === ReplLink.sync) return { text: words.syncing, tone: 'suspect' };
   if (link !== ReplLink.connected)
     return { text: words.noLink, short: words.translate('shards.noLink'), tone: 'suspect' };
-  const lag = shownLag(index);
+  const lag = scene.lagOf(index);
   return {
     text: lag === 0 ? words.upToDate : words.lag(describeBytes(words.translate, lag)),
     tone: 'ink-2',

@@ -6,7 +6,6 @@ import { positionOf, ringWidth } from '../../charts/stage/stageLayout.ts';
 import { ENDED, NodeField, ReplLink } from '../../protocol/Frame.ts';
 import { dimming } from './pointOfView.ts';
 import { field, type Scene } from './Scene.ts';
-import { shownLag } from '../lagSamples.ts';
 
 /** The lag at which the lag bar is full: one megabyte. The bar uses a log scale. */
 const LAG_FULL_BYTES = 1_048_576;
@@ -48,7 +47,7 @@ function drawTie(scene: Scene, replica: number, master: number): void {
     c.setLineDash([]);
   } else {
     stroke(from, to, 1);
-    const lag = shownLag(replica);
+    const lag = scene.lagOf(replica);
     const share = Math.min(1, Math.log2(1 + lag) / Math.log2(1 + LAG_FULL_BYTES));
     if (share > 0.01) stroke(from, from + (to - from) * share, 4);
   }

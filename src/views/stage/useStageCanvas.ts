@@ -22,6 +22,7 @@ import { StageMotion } from './StageMotion.ts';
 import { StageInteraction } from './StageInteraction.ts';
 import { stageWords } from './stageWords.ts';
 import { traceStore } from '../../store/trace.ts';
+import { shownLag } from '../lagSamples.ts';
 
 /**
  * The nodes' animation state. It is kept at module level so that it survives while another tab
@@ -161,6 +162,7 @@ function readState(
     frame,
     summary,
     events: () => traceStore.getState().list.until(frame.header[FrameHeader.nowUs] ?? 0),
+    lagOf: shownLag,
     nodeCount,
     palette: palette(),
     isCluster: isClusterRun(runStore.getState()),

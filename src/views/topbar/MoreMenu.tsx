@@ -6,7 +6,7 @@ import { useRun } from '../../store/run.ts';
 import { setLanguage, setTheme, THEMES, useSettings } from '../../store/settings.ts';
 import { DropHead, DropItem, DropMenu, DropRule } from '../../ui/DropMenu.tsx';
 import { BranchItems } from './BranchMenu.tsx';
-import { compareOpenRun } from '../../store/compare/compare.ts';
+import { compareOpenRun } from '../../store/compare/compareOpenRun.ts';
 
 /**
  * The overflow menu: seed, branches, commands, help, language and theme. On a phone it also holds

@@ -12,7 +12,7 @@ import { StartButtons } from './StartButtons.tsx';
 import styles from './TopBar.module.css';
 import { Transport } from './Transport.tsx';
 import { ServerMenu } from './ServerMenu.tsx';
-import { compareOpenRun } from '../../store/compare/compare.ts';
+import { compareOpenRun } from '../../store/compare/compareOpenRun.ts';
 import { useRun } from '../../store/run.ts';
 
 interface TopBarProps {

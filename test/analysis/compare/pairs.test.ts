@@ -55,6 +55,9 @@ test('faults follow the names of their nodes to another topology', () => {
 });
 
 test('a topology is rejected if a fault would miss its target', () => {
+  expect(() => withSettings(runOf(['5 cut B,C,A/1,B/1,C/1 from A']), 'replicas 2')).toThrow(
+    'another topology',
+  );
   expect(() => withSettings(runOf(['5 kill A/1']), 'replicas 0')).toThrow('no node named A/1');
   expect(() => withSettings(runOf(['5 A> CLUSTER MEET 10.0.0.5 7004']), 'replicas 2')).toThrow(
     'another topology',

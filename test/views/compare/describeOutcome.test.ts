@@ -28,7 +28,12 @@ test.each([1, 2, 3])('random pair %i has the figures of its runs opened alone', 
 });
 
 test.each([
-  [['5 kill A'], '', 'server valkey-9.1', /^With Valkey 9.1, the outage is \S+ m?s shorter\.$/],
+  [
+    ['5 kill A'],
+    '',
+    'server valkey-9.1',
+    /^With Valkey 9.1, the longest outage is \S+\sm?s shorter\.$/,
+  ],
   [
     ['5 cut A from all', '15 heal'],
     '',
@@ -47,7 +52,7 @@ test.each([
     ['15 kill A'],
     'mode sentinel',
     'down-after-milliseconds 9000',
-    /^With down-after-milliseconds 9000, the outage is \S+ s longer/,
+    /^With down-after-milliseconds 9000, the longest outage is \S+\ss longer/,
   ],
   [['5 kill A'], '', 'server valkey-9.1; replicas 2', /^In run 2, /],
 ])('the headline for %j with "%s" and "%s"', async (faults, given, setting, headline) => {
@@ -64,7 +69,7 @@ test('an outage or a failover that never ends has no length and no change', asyn
 test('without clients, the headline compares the failover and makes no claim about writes', async () => {
   const run = { ...KILL, setup: { ...KILL.setup, workload: NO_WORKLOAD } };
   expect(await headlineOf(pairOf(run, 'cluster-node-timeout 5000'))).toMatch(
-    /, the failover is \S+ s longer\.$/,
+    /, the failover is \S+\ss longer\.$/,
   );
 });
 
