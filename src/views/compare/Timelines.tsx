@@ -32,7 +32,7 @@ export function Timelines({ sides, view }: Compared) {
       ),
   );
   return (
-    <Chart testId="compare-timelines" title={t('compare.timelines')} note={t('compare.oneAxis')}>
+    <Chart testId="compare-timelines" title={t('failover.title')} note={t('compare.oneAxis')}>
       <div className={styles.plot}>
         <TimeAxis className={styles.axis} scale={scale} hasGrid />
         {sides.map((side, index) => (

@@ -71,7 +71,6 @@ export const chinese: Translated<typeof english> = {
   baseline: '基准',
   variant: '变体',
   openAlone: '单独打开',
-  timelines: '故障转移时间线',
   oneAxis: '共用时间轴和播放位置',
   phasesOf: '{{name}} 的各阶段',
   lossRow: '写入丢失',
