@@ -8,7 +8,7 @@ import { exposedSentence } from '../../src/views/anatomy/exposedSentence.ts';
 import { failoverSentence } from '../../src/views/anatomy/failoverSentence.ts';
 import { activeCauseSentence } from '../../src/views/anatomy/activeCauseSentence.ts';
 import { formatStory } from '../../src/views/storyWords.ts';
-import { eventText } from '../../src/views/timeline/eventText.ts';
+import { eventText } from '../../src/views/eventText.ts';
 import type { ObservedRun } from './observedRun.ts';
 import { translatorFor } from '../../src/i18n/translate.ts';
 

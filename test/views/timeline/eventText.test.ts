@@ -4,7 +4,7 @@ import {
   type SentinelEvent,
 } from '../../../src/protocol/sentinel/events.table.ts';
 import type { TraceEvent, TraceKind } from '../../../src/protocol/Trace.ts';
-import { eventText, faultLabel } from '../../../src/views/timeline/eventText.ts';
+import { eventText, faultLabel } from '../../../src/views/eventText.ts';
 import { fakeRun, NODES, recordedFailover } from '../../support/traceFixtures.ts';
 import { translatorFor } from '../../../src/i18n/translate.ts';
 import { startWords } from '../../support/startWords.ts';

@@ -2,14 +2,14 @@
  * Describes trace events as sentences, replacing their internal identifiers and node indices with
  * localized text and node names.
  */
-import { limitIn } from '../../base/simulationLimit.ts';
-import type { T } from '../../i18n/useT.ts';
-import { formatDelta, formatDuration } from '../../charts/time/formatTime.ts';
-import type { FaultTrace } from '../../protocol/faults/faults.table.ts';
-import type { CauseId } from '../../protocol/causes/causes.table.ts';
-import type { SentinelEvent } from '../../protocol/sentinel/events.table.ts';
-import { describeCause } from '../describeCause.ts';
-import { UNTIL_FREE_US, type TraceEvent, type TraceKind } from '../../protocol/Trace.ts';
+import { limitIn } from '../base/simulationLimit.ts';
+import type { T } from '../i18n/useT.ts';
+import { formatDelta, formatDuration } from '../charts/time/formatTime.ts';
+import type { FaultTrace } from '../protocol/faults/faults.table.ts';
+import type { CauseId } from '../protocol/causes/causes.table.ts';
+import type { SentinelEvent } from '../protocol/sentinel/events.table.ts';
+import { describeCause } from './describeCause.ts';
+import { UNTIL_FREE_US, type TraceEvent, type TraceKind } from '../protocol/Trace.ts';
 
 type Camel<K> = K extends `${infer A}.${infer B}` ? `${A}${Capitalize<B>}` : never;
 type PlainKind = Exclude<TraceKind, 'cluster.state' | 'role.master' | 'role.replica' | FaultTrace>;
