@@ -1,4 +1,5 @@
 import { Download } from 'lucide-react';
+import type { PropsWithChildren } from 'react';
 import { useT } from '../i18n/useT.ts';
 import { DropItem, DropMenu } from '../ui/DropMenu.tsx';
 import styles from './SaveChart.module.css';
@@ -6,8 +7,9 @@ import { saveChartAs, type ChartForm, type SavedChart } from './saveChartAs.ts';
 
 /**
  * The button beside a chart that saves the chart as SVG or PNG, or its data as CSV if it has any.
+ * Its children are menu items for further formats.
  */
-export function SaveChart(saved: SavedChart) {
+export function SaveChart({ children, ...saved }: PropsWithChildren<SavedChart>) {
   const t = useT();
   const forms: readonly ChartForm[] = saved.rows ? ['svg', 'png', 'csv'] : ['svg', 'png'];
   const label = t('picture.save', { title: saved.title });
@@ -27,6 +29,7 @@ export function SaveChart(saved: SavedChart) {
           {form.toUpperCase()}
         </DropItem>
       ))}
+      {children}
     </DropMenu>
   );
 }
