@@ -136,6 +136,7 @@ export interface Step {
     | 'clients'
     | 'replication'
     | 'sentinels'
+    | 'messages'
     | 'disk'
     | 'timeout';
 }

@@ -48,7 +48,16 @@ const FIELDS = {
   act: 'says does script world solves',
   text: 'en zh',
 } as const;
-const PANELS = ['console', 'slots', 'clients', 'replication', 'sentinels', 'disk', 'timeout'];
+const PANELS = [
+  'console',
+  'slots',
+  'clients',
+  'replication',
+  'sentinels',
+  'messages',
+  'disk',
+  'timeout',
+];
 const KINDS = ['cluster', 'plain', 'watched'];
 /**
  * The allowed fields of each section of a lesson's deployment (`world`), such as `workload`. They
