@@ -18,6 +18,7 @@ import type {
   ViewSubscription,
   RequestError,
 } from '../protocol/messages.ts';
+import type { Capture, CaptureQuery } from '../protocol/Capture.ts';
 import type { RunOutcome } from '../protocol/RunOutcome.ts';
 import type { RunSetup } from '../protocol/RunSetup.ts';
 import type { LedgerSummary, RecoverySummary, RunSummary } from '../protocol/Summary.ts';
@@ -83,6 +84,13 @@ export interface FrameClock {
   readonly playing: boolean;
 }
 
+/** Records the messages of one simulation, without changing what happens in it. */
+export interface Recording {
+  /** Replaces `Engine.runEvents` for the recorded period. */
+  runEvents(untilUs: number, maxEvents: number): number;
+  finish(): Omit<Capture, 'events'>;
+}
+
 export interface Engine {
   /**
    * The engine version (`ENGINE_VERSION`). Saved runs store it, to identify the version of the
@@ -95,6 +103,7 @@ export interface Engine {
    * `maxEvents` means that `untilUs` was reached.
    */
   runEvents(world: EngineWorld, untilUs: number, maxEvents: number): number;
+  recordMessages(world: EngineWorld, query: CaptureQuery): Recording;
   /**
    * Identifies the process that failed when `runEvents` or `giveInput` threw an exception and left
    * the state inconsistent. Returns null if no simulated process is responsible; the caller must

@@ -38,6 +38,7 @@ import { keyspaceExtension } from './commands/keys/keyspaceExtension.ts';
 import { serverCommandsExtension } from './commands/info/serverCommandsExtension.ts';
 import { onProcessStart } from './faults/start.ts';
 import { handleEvents } from './kernel/dispatch.ts';
+import { onMessageFaultEnd } from './faults/messageFaults.ts';
 import { EventKind } from './kernel/EventKind.ts';
 import type { World } from './kernel/World.ts';
 import {
@@ -131,6 +132,7 @@ export function assembleEngine(): void {
   // Replaces the network's default handler for arriving segments with one that first tries a fast
   // path for the kind of process that receives the segment.
   handleEvents(EventKind.netArrive, onArrive);
+  handleEvents(EventKind.messageFaultEnd, onMessageFaultEnd);
   handleSocketlessEvents();
   handlePersistenceEvents();
   listenToWrites();

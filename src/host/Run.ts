@@ -6,6 +6,7 @@
  * and replays from there. This module is independent of wall-clock time and of the UI; `Session`
  * does the time slicing and pacing.
  */
+import { Sandbox } from '../analysis/Sandbox.ts';
 import { assert, must } from '../base/assert.ts';
 import { fail, ok, type Result } from '../base/Result.ts';
 import type { RequestError } from '../protocol/messages.ts';
@@ -115,6 +116,23 @@ export class Run {
       if (copy !== null) return { world: copy, moment };
       checkpoints.drop(checkpoint);
     }
+  }
+
+  /** Returns a sandbox that replays this branch from its last checkpoint before `atUs`. */
+  sandboxBefore(atUs: number, engine = this.engine): Sandbox {
+    const { branch } = this;
+    const checkpoint = branch.checkpoints.lastWhere(({ nowUs }) => nowUs < atUs);
+    const { stored, moment } = checkpoint;
+    const world = checkpoint.world ?? (stored === undefined ? null : this.store.restore(stored));
+    const sandbox =
+      world === null
+        ? Sandbox.ofSetup(engine, this.setup)
+        : Sandbox.ofWorld(engine, world, {
+            trace: branch.trace.forkBefore(world.traceSeq),
+            handled: moment.events,
+          });
+    sandbox.schedule(branch.inputs.slice(world === null ? 0 : moment.inputs));
+    return sandbox;
   }
 
   get branch(): Branch {

@@ -29,6 +29,7 @@ import { measureRuns } from '../analysis/experiments/measureRuns.ts';
 import { readConfig } from './readConfig.ts';
 import { describe } from './describeRun.ts';
 import { openFile, openLink, writeFile, writeLink } from './sharing.ts';
+import { onCapture, onPreview } from './messageHandlers.ts';
 import { onDryRun, onLookAhead, onTryRun } from './previewHandlers.ts';
 
 type Handler<K extends RequestName> = (
@@ -105,6 +106,12 @@ export const HANDLERS: { readonly [K in RequestName]: Handler<K> } = {
     if (check.error !== null) return reply(fail(check.error));
     reply(ok(context.engine.look.inspectSlot(session.run.cursor.world, key, seenBy)));
   }),
+  'messages.capture': withRun(({ run }, context, payload, reply) =>
+    onCapture(() => run, context, payload, reply),
+  ),
+  'messages.preview': withRun(({ run }, context, payload, reply) =>
+    onPreview(run, context, payload, reply),
+  ),
   'operator.dryRun': withRun(onDryRun),
   'console.commands': ({ engine, session }, _payload, reply) =>
     reply(ok(engine.look.commandHelp(session?.run.setup.server))),

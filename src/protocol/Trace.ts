@@ -29,6 +29,11 @@ export type TraceKind =
   | 'node.free'
   /** A simulator bug threw `error` while the node was running `command`. See `process.crash`. */
   | 'node.crashed'
+  // Message faults. `node` is the receiver, and `message` is the message's type.
+  | 'message.delayed'
+  | 'message.lost'
+  /** The fault expired without finding its message. `node` is -1. */
+  | 'message.missed'
   // Failure detection. `node` is the observer, and `subject` is the node that it observes.
   /**
    * `subject` was marked PFAIL. Its ping was unanswered for `silentMs`, longer than `timeoutMs`.

@@ -4,6 +4,7 @@
  * One typed map pairs each request with its response, and events are one-way. Messages are plain
  * data. A failed request returns `{ok: false, error}`; exceptions never cross the boundary.
  */
+import type { Capture, CaptureQuery, PreviewOutcome, PreviewQuery } from './Capture.ts';
 import type { Diagnosis } from './Diagnosis.ts';
 import type { Claim } from './claims/Claim.ts';
 import type { RunMetrics, RunPlan } from './Measuring.ts';
@@ -246,6 +247,10 @@ export interface Requests {
   'inspect.slot': [{ readonly key: string; readonly seenBy: NodeIndex }, SlotAnswer];
   /** Dry-runs a line such as `redis-cli --cluster reshard …` without affecting the run. */
   'operator.dryRun': [{ readonly node: NodeIndex; readonly argv: readonly string[] }, DryRunResult];
+  /** Replays a period and returns its messages. A null payload only cancels the previous request. */
+  'messages.capture': [CaptureQuery | null, Capture | null];
+  /** Returns the unchanged run's outcome, and then one for each input. Null cancels, as above. */
+  'messages.preview': [PreviewQuery | null, readonly PreviewOutcome[] | null];
   /** Names of commands and their syntax, for completion in the console. */
   'console.commands': [
     null,

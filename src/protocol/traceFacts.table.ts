@@ -13,6 +13,9 @@ const OWN: Readonly<Record<Exclude<TraceKind, FaultTrace>, string>> = {
   'node.busy': 'command lastsUs',
   'node.free': 'command lastsUs',
   'node.crashed': 'error command',
+  'message.delayed': 'from message lastsUs',
+  'message.lost': 'from message',
+  'message.missed': 'from to message',
   'node.pfail': 'subject silentMs timeoutMs',
   'node.pfailCleared': 'subject',
   'node.reported': 'subject reporter reports needed',
@@ -104,6 +107,6 @@ export const FACT_VALUES: Readonly<Record<string, readonly string[]>> = {
 const NODES = 'subject reporter candidate voter replica master other from to'.split(' ');
 
 export function isNodeFact(kind: string, name: string): boolean {
-  if (kind.startsWith('fault.')) return false;
+  if (kind.startsWith('fault.') || kind === 'message.missed') return false;
   return NODES.includes(name) && !(kind === 'sentinel.event' && name === 'master');
 }

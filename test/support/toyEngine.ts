@@ -115,6 +115,9 @@ export const toyEngine: Engine = {
   flattenWorld: (world, copyArray) => flattenState(world, [], copyArray),
   packPast: () => undefined,
   hashWorld: (world) => hashState(toy(world)),
+  recordMessages() {
+    throw new Error('the toy engine sends no messages');
+  },
   look: {
     wasStep: (world, by) =>
       toy(world).lastKind === TICK && toy(world).lastTicker === (by === 'tick' ? 3 : 2),

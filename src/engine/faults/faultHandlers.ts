@@ -17,6 +17,7 @@ import { emit } from '../kernel/trace.ts';
 import type { World } from '../kernel/World.ts';
 import { onSigterm } from '../replication/shutdown.ts';
 import { lacksFile, corruptFile, truncateFile } from './damageFiles.ts';
+import { addMessageFault } from './messageFaults.ts';
 import { moveClock } from './moveClock.ts';
 import { move, whyNotMove } from './move.ts';
 import { start } from './start.ts';
@@ -103,6 +104,8 @@ const LINK_HANDLERS: {
     addLinkFault(world, { ...BOTH_WAYS, from, to, kind: 'slow', amount: addedUs }),
   'link.lossy': (world, { from, to, lossPermille }) =>
     addLinkFault(world, { ...BOTH_WAYS, from, to, kind: 'lossy', amount: lossPermille }),
+  'message.delay': addMessageFault,
+  'message.lose': addMessageFault,
   'link.heal': (world, { fault }) => {
     if (!healFault(world, fault)) {
       return fail({ code: 'input.noSuchFault', text: 'there is no such link fault to heal' });
@@ -118,7 +121,7 @@ const NO_NODE = -1;
 /** Applies a fault now, or returns why it cannot be applied. */
 export function applyFault(world: World, input: FaultInput): Outcome {
   const outcome = 'node' in input ? applyToNode(world, input) : changeLinks(world, input);
-  if (outcome.ok) noteNetChange(world);
+  if (outcome.ok && !('message' in input)) noteNetChange(world);
   return outcome;
 }
 

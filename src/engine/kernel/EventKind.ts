@@ -76,5 +76,7 @@ export const EventKind = {
   linkFin: 23,
   /** The network has changed, so the links to unreachable peers are checked again. */
   netChanged: 24,
-  count: 25,
+  /** A message fault stops waiting for its message. Operand: the fault's trace event. */
+  messageFaultEnd: 25,
+  count: 26,
 } as const;

@@ -52,3 +52,29 @@ export function runEvents(world: World, untilUs: number, maxEvents: number): num
   }
   return maxEvents;
 }
+
+/**
+ * Like `runEvents`, but lets `handle` call each event's handler. It is a separate loop so that
+ * `runEvents` needs no extra call or branch for each event.
+ */
+export function runEventsThrough(
+  world: World,
+  untilUs: number,
+  maxEvents: number,
+  handle: (world: World, handler: EventHandler) => void,
+): number {
+  const { wheel } = world;
+  let handled = 0;
+  try {
+    for (; handled < maxEvents && wheel.pop(untilUs); handled++) {
+      world.nowUs = wheel.time;
+      world.cause = -1;
+      handle(world, must(handlers[wheel.kind], 'every scheduled kind has a handler'));
+    }
+  } catch (thrown) {
+    noteFailedEvent(thrown, handled);
+    throw thrown;
+  }
+  // If the limit was not reached, no event is due, and this call only advances the clock.
+  return handled + runEvents(world, untilUs, maxEvents - handled);
+}

@@ -142,6 +142,15 @@ export interface NetworkFault extends LinkFault {
   readonly sides: Uint8Array;
 }
 
+/** A fault that is waiting for the next message of a type between two groups of nodes. */
+export interface MessageFault extends Pick<LinkFault, 'from' | 'to'> {
+  /** The fault's trace event. */
+  readonly seq: number;
+  readonly message: string;
+  /** Null if the message is to be lost. */
+  readonly delayUs: number | null;
+}
+
 export interface Network {
   options: NetworkOptions;
   stream: number;
@@ -193,6 +202,7 @@ export interface Network {
   segFree: number;
   /** Total number of segments sent, for display and checks. */
   segmentsSent: number;
+  messageFaults: MessageFault[];
 }
 
 declare module '../kernel/World.ts' {
@@ -239,5 +249,6 @@ export function createNetwork(world: World, options: NetworkOptions, clientHost:
     segUsed: 0,
     segFree: NONE,
     segmentsSent: 0,
+    messageFaults: [],
   };
 }

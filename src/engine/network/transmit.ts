@@ -260,7 +260,7 @@ export function ackLeavesUs(atUs: number, isDelayed: boolean): number {
   return isDelayed ? Math.ceil((atUs + DELAYED_ACK_US) / JIFFY_US) * JIFFY_US : atUs;
 }
 
-function baseLatencyUs(world: World, socket: number): number {
+export function baseLatencyUs(world: World, socket: number): number {
   const { net } = world;
   if (!isUneven(net)) return net.options.latencyUs;
   const from = processAt(

@@ -27,6 +27,8 @@ import { postCount } from '../postCount.ts';
 import { tooLargeToTry } from '../../analysis/tooLargeToTry.ts';
 import { Publisher } from '../Publisher.ts';
 import { Run } from '../Run.ts';
+import type { Reply } from '../HostContext.ts';
+import { onCapture } from '../messageHandlers.ts';
 import { seekTo } from '../seekJob.ts';
 import type { PublishedRun } from '../PublishedRun.ts';
 import { stepBack, stepForward, type StepBy } from '../stepJob.ts';
@@ -221,6 +223,15 @@ export class LiveViewer implements PublishedRun, Viewer {
     }
     const sample = (): void => this.publisher.sampleLag(this.transport);
     this.begin(seekTo(this.lookBack(atUs), atUs, sample), done);
+  }
+
+  capture(payload: unknown, reply: Reply<'messages.capture'>): void {
+    const {
+      live: { engine, setup, world },
+      port,
+    } = this;
+    const getRun = (): Run => this.past ?? new Run(engine, setup, [], this.history.snapshot(world));
+    onCapture(getRun, { engine, port }, payload, reply, WHAT_IF_SLICE_MS);
   }
 
   follow(): void {

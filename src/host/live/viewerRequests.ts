@@ -39,6 +39,8 @@ export interface Viewer {
   /** Leaves the rewound view, and shows the current state of the running simulation again. */
   follow(): void;
   step(by: StepBy, isBack: boolean, done: () => void): void;
+  /** Replays a part of the retained history, and replies with its messages. */
+  capture(payload: unknown, reply: Reply<'messages.capture'>): void;
   /** Starts what-if simulations on copies of the live simulation in its current state. */
   beginTrials(name: DiagnosisRequest, reply: (answer: Answer<null>) => void): void;
 }
@@ -71,6 +73,8 @@ const HANDLERS: { readonly [K in RequestName]?: Handler<K> } = {
   'run.diagnose': (viewer, _payload, reply) => viewer.beginTrials('run.diagnose', reply),
   'run.resilience': (viewer, _payload, reply) => viewer.beginTrials('run.resilience', reply),
   'operator.dryRun': refuse(NO_DRY_RUN),
+  'messages.capture': (viewer, payload, reply) => viewer.capture(payload, reply),
+  'messages.preview': refuse(NO_DRY_RUN),
   'run.openLink': refuse(NO_OPEN),
   'run.openFile': refuse(NO_OPEN),
   'run.link': refuse(NO_OPEN),

@@ -19,13 +19,13 @@ export type Field =
       readonly isOptional?: true;
     }
   /**
-   * A choice between two options. Randomized tests pick the second option with a probability of
+   * A choice between options. Randomized tests pick the second option with a probability of
    * `drawn` percent. If `isRare` is set, they pick it only in tests that allow a node's files to be
    * lost.
    */
   | {
       readonly is: 'choice';
-      readonly of: readonly [string, string];
+      readonly of: readonly [string, string, ...string[]];
       readonly drawn: number;
       readonly isRare?: true;
       readonly isOptional?: true;
@@ -138,6 +138,7 @@ export interface FaultForm {
   /**
    * The fault's syntax as an English phrase. `{node}` is a list of target nodes, and `{a}` and
    * `{b}` are groups. `{ms}` and `{percent}` are the fault's amount, stored in µs or permille.
+   * `{message}` is a message type.
    */
   readonly lesson?: string;
   readonly with?: Readonly<Record<string, number | string | boolean>>;

@@ -4,9 +4,11 @@
  * is in `chinese.table.ts` under the same key.
  */
 import type { FaultRow, FieldValues } from './FaultRow.ts';
+import { MESSAGE_TYPES } from './messageTypes.ts';
 
 const NODE = { is: 'node' } as const;
 const GROUP = { is: 'group' } as const;
+const MESSAGE = { is: 'choice', of: MESSAGE_TYPES, drawn: 50 } as const;
 const HOUR_US = 3_600_000_000;
 const YEAR_US = 8_760 * HOUR_US;
 
@@ -337,6 +339,28 @@ const FAULTS = {
     },
     forms: [{ lesson: 'lose {percent} % from {a} to {b}' }],
   },
+  /** The sequence diagram offers the two message faults, so they have no menu entries. */
+  'message.delay': {
+    fields: {
+      from: GROUP,
+      to: GROUP,
+      message: MESSAGE,
+      delayUs: { is: 'whole', min: 1_000, max: 60_000_000, drawn: [] },
+    },
+    trace: 'fault.delayMessage',
+    event: 'the next {{message}} message from {{from}} to {{to}} is set to be delayed ({{amount}})',
+    mark: 'delay message',
+    offers: {},
+    forms: [{ lesson: 'delay next {message} from {a} to {b} by {ms} ms' }],
+  },
+  'message.lose': {
+    fields: { from: GROUP, to: GROUP, message: MESSAGE },
+    trace: 'fault.loseMessage',
+    event: 'the next {{message}} message from {{from}} to {{to}} is set to be lost',
+    mark: 'lose message',
+    offers: {},
+    forms: [{ lesson: 'lose next {message} from {a} to {b}' }],
+  },
   /** The disk is full: existing bytes can be overwritten, but files cannot grow or be rewritten. */
   'disk.fill': {
     fields: { node: NODE },
@@ -630,8 +654,8 @@ export type FaultInput<Type extends FaultType = FaultType> = {
 export type ActionOf<Type extends FaultType> = keyof Faults[Type]['offers'];
 export type FaultAction = { [T in FaultType]: ActionOf<T> }[FaultType];
 
-type IconOf<Offers> = Offers[keyof Offers] extends { readonly icon: infer Icon } ? Icon : never;
-export type FaultIcon = { [T in FaultType]: IconOf<Faults[T]['offers']> }[FaultType];
+type IconOf<Offer> = Offer extends { readonly icon: infer Icon } ? Icon : never;
+export type FaultIcon = { [T in FaultType]: IconOf<Faults[T]['offers'][ActionOf<T>]> }[FaultType];
 
 /** The trace event kinds of faults. */
 export type FaultTrace = Faults[FaultType]['trace'];

@@ -240,3 +240,19 @@ test('a seek sends the replication lag of the moments that it passes', () => {
   expect(atUs - Math.max(...times)).toBeLessThanOrEqual(100_000);
   expect(Math.max(...times)).toBeLessThan(atUs);
 });
+
+test('the messages of a live cluster can be captured, but not previewed', () => {
+  const page = new Page();
+  const fromUs = page.bench.world.nowUs;
+  page.ask('input.give', { type: 'message.lose', from: [0], to: [1, 2, 3, 4, 5], message: 'ping' });
+  page.run(10_000);
+
+  expect(
+    page.ask('messages.capture', { fromUs, toUs: fromUs + 10_000_000, nodes: [] }),
+  ).toMatchObject({
+    value: {
+      messages: expect.arrayContaining([expect.objectContaining({ from: 0, delivery: 'lost' })]),
+    },
+  });
+  expect(page.ask('messages.preview', {})).toMatchObject({ error: { code: 'liveNoForesight' } });
+});

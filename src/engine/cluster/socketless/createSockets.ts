@@ -140,7 +140,8 @@ export function createSocketsForHeartbeat(world: World, beat: number): number {
   return out;
 }
 
-function messageOf(world: World, beat: number): Heartbeat {
+/** Builds the ordinary form of a stored heartbeat. */
+export function messageOf(world: World, beat: number): Heartbeat {
   const { words, times, templates } = world.socketless.beats;
   const { sender, heading, stateOk, bytes, messageFlags, wanted } = templates[
     beat

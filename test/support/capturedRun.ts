@@ -1,0 +1,34 @@
+import { engineApi } from '../../src/engine/engineApi.ts';
+import type { World } from '../../src/engine/index.ts';
+import { readFaults } from '../../src/formats/faults/readFaults.ts';
+import type { LessonWorld } from '../../src/formats/lessons/Lesson.ts';
+import { setupOf } from '../../src/formats/lessons/setupOf.ts';
+import type { Capture } from '../../src/protocol/Capture.ts';
+import type { TimedInput } from '../../src/protocol/WorldInput.ts';
+import { HostBench } from './hostBench.ts';
+
+export const S = 1_000_000;
+
+/** Opens a run at `toS`, and captures its messages since `fromS` as the page does. */
+export function capturedRun(
+  deployment: LessonWorld,
+  faults: readonly (string | TimedInput)[],
+  [fromS, toS]: readonly [number, number],
+) {
+  const setup = setupOf({ name: 'capture', world: deployment });
+  const inputs = faults
+    .flatMap((fault) =>
+      typeof fault !== 'string'
+        ? fault
+        : readFaults([fault], setup).flatMap((line) =>
+            line.inputs.map((input) => ({ atUs: line.fromUs, input })),
+          ),
+    )
+    .toSorted((a, b) => a.atUs - b.atUs);
+  const bench = new HostBench(engineApi);
+  const { summary } = bench.get('run.open', { setup, inputs, atUs: toS * S });
+  const query = { fromUs: fromS * S, toUs: toS * S, nodes: [] };
+  const capture = bench.get('messages.capture', query) as Capture;
+  const world = (): World => bench.host.session?.run.cursor.world as World;
+  return { bench, setup, inputs, summary, query, capture, world };
+}
