@@ -129,6 +129,7 @@ function factsOf(input: WorldInput, nameOf: NameOf, t: T): Readonly<Record<strin
   const facts: Record<string, string> = { files: '', address: '', directives: '' };
   for (const [name, value] of Object.entries(input)) {
     if (Array.isArray(value)) facts[name] = describeNodes(value as readonly NodeIndex[], nameOf, t);
+    else if (name === 'message') facts[name] = String(value);
     else if (name.endsWith('Us')) facts['amount'] = formatDuration(Number(value));
   }
   return facts;

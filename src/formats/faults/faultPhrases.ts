@@ -1,6 +1,7 @@
 /** The grammar of a single fault: the forms in `faults.table.ts` (`cut A from all`, `DISK 7000 FULL`), and their synonyms. */
 import type { FaultForm } from '../../protocol/faults/FaultRow.ts';
 import { FAULT_ROWS, FAULT_TYPES, type FaultType } from '../../protocol/faults/faults.table.ts';
+import { MESSAGE_TYPES } from '../../protocol/faults/messageTypes.ts';
 import { NUMBER, TIME_UNIT } from '../quantities.ts';
 
 export type Fields = Readonly<Record<string, unknown>>;
@@ -36,6 +37,7 @@ const PATTERNS: Readonly<Record<string, string>> = {
   '{node}': `(?<node>${GROUP})`,
   '{a}': `(?<a>${GROUP})`,
   '{b}': `(?<b>${GROUP})`,
+  '{message}': `(?<message>${MESSAGE_TYPES.join('|')})`,
   '{ms} ms': `(?<ms>[+-]?${DURATION})`,
   '{ms}': `(?<ms>[+-]?${DURATION}|\\S+)`,
   '{percent} %': `(?<percent>${NUMBER} ?(?:%|percent))`,
@@ -141,6 +143,7 @@ const EXAMPLES = [
   'slow A to B by 20 ms',
   'lose 5 % from A to B',
   'lose site 2',
+  'delay next vote from B to A/1 by 1 s',
   'DISK A FULL',
   'CLOCK A 5 s',
   'heal',

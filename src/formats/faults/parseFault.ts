@@ -168,7 +168,8 @@ function faultSteps(text: string, directory: NodeDirectory): readonly FaultStep[
   const afterUs = durationUs(duration);
   const reversals = read.inputs.flatMap(reversalOf);
   if (reversals.length > 0) return [start, { ...read, afterUs, inputs: reversals }];
-  if (read.inputs.some((input) => 'node' in input || 'fault' in input)) return null;
+  if (read.inputs.some((input) => 'node' in input || 'fault' in input || 'message' in input))
+    return null;
   const [line, fixed] = [shortened(text), `${shortened(fault)}, ${duration} later heal`];
   const message = `"${line}" is ambiguous, because "heal" ends every network fault. If that is intended, write "${fixed}".`;
   throw new InputError('lastingLinkFault', message, { line, fixed });

@@ -22,9 +22,14 @@ export function phraseInputs(typed: string, directory: NodeDirectory): PhraseInp
   const text = phraseFor(rest) === undefined ? withCommas(rest, directory) : rest;
   const phrase = phraseFor(text);
   if (phrase === undefined) return null;
-  const { node, a, b = '', ...numbers } = phrase.pattern.exec(text)?.groups ?? {};
+  const { node, a, b = '', message, ...numbers } = phrase.pattern.exec(text)?.groups ?? {};
   const nodes = node === undefined ? null : directory.group(node);
-  const fields = { ...phrase.fixed, ...options, ...readAmount(phrase.type, numbers) };
+  const fields = {
+    ...phrase.fixed,
+    ...options,
+    ...(message && { message: message.toLowerCase() }),
+    ...readAmount(phrase.type, numbers),
+  };
   const all =
     a === undefined
       ? nodeInputs(phrase, nodes, fields, directory)
@@ -71,7 +76,7 @@ function linkInputs(
 ): readonly object[] {
   const isClients = (name: string): boolean => /^clients$/i.test(name) && !directory.has(name);
   const clients = splitNames(b).some(isClients);
-  if (splitNames(a).some(isClients) || (clients && type === 'link.lossy')) {
+  if (splitNames(a).some(isClients) || (clients && type !== 'link.cut' && type !== 'link.slow')) {
     const text =
       'Clients can only be on the second side of a partition, as in "cut A from B and clients".';
     throw new InputError('misplacedClients', text);

@@ -96,6 +96,16 @@ export const CHINESE_FAULTS: FaultWords = {
       },
     },
   },
+  'message.delay': {
+    event: '{{from}} 发往 {{to}} 的下一条 {{message}} 消息将被延迟（{{amount}}）',
+    mark: '延迟消息',
+    offers: {},
+  },
+  'message.lose': {
+    event: '{{from}} 发往 {{to}} 的下一条 {{message}} 消息将被丢弃',
+    mark: '丢弃消息',
+    offers: {},
+  },
   'disk.fill': {
     event: '{{node}} 的磁盘已满',
     mark: '{{node}} 磁盘已满',

@@ -65,6 +65,11 @@ export const english = {
   nodeBusyOpen: '{{node}} is still running the script {{command}} and is not sending heartbeats',
   nodeFree: 'The script {{command}} on {{node}} finishes after {{amount}}',
   nodeBusy: '{{node}} starts {{command}} and does not respond for {{amount}}',
+  messageDelayed: 'the {{message}} message from {{from}} to {{node}} is delayed by {{amount}}',
+  messageLost:
+    'the {{message}} message from {{from}} to {{node}} is lost, and its connection is reset',
+  messageMissed:
+    'a message fault expires with no effect: no {{message}} message from {{from}} to {{to}} matched it',
   nodeExited: '{{node}} exits',
   nodeCrashed: '{{node}} crashes on {{command}} because of a bug in the simulator ({{error}})',
   nodeAtLimit:

@@ -37,6 +37,8 @@ const READ_ONLY_REQUESTS: ReadonlySet<RequestName> = new Set([
   'inspect.node',
   'inspect.slot',
   'operator.dryRun',
+  'messages.capture',
+  'messages.preview',
   'console.commands',
   'config.read',
 ]);
