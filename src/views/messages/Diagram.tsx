@@ -1,0 +1,105 @@
+import { memo, useLayoutEffect, useMemo, useRef, type MouseEvent, type RefObject } from 'react';
+import { useT } from '../../i18n/useT.ts';
+import { useSize } from '../../ui/useSize.ts';
+import { Arrow, arrowId } from './Arrow.tsx';
+import styles from './Diagram.module.css';
+import { arrowNear, layoutSequence, type PlacedArrow } from './layoutSequence.ts';
+import { LaneNames, Lifelines } from './Lifelines.tsx';
+import { placeLabels } from './placeLabels.ts';
+import type { Sequence } from './Sequence.ts';
+import type { MessageSelection } from './useMessageSelection.ts';
+
+interface DiagramProps {
+  readonly sequence: Sequence;
+  readonly selection: MessageSelection;
+  readonly zoom: number;
+  /** Receives the element that is exported as an image. */
+  readonly picture: RefObject<HTMLDivElement | null>;
+}
+
+export const Diagram = memo(function Diagram({ sequence, selection, zoom, picture }: DiagramProps) {
+  const t = useT();
+  const box = useRef<HTMLDivElement>(null);
+  const size = useSize(box);
+  const layout = useMemo(() => layoutSequence(sequence, size, zoom), [sequence, size, zoom]);
+  const labels = useMemo(() => placeLabels(sequence, layout), [sequence, layout]);
+  const { width, height, isVertical, namesPx, arrows } = layout;
+  const { message: selected, causes } = selection;
+  useScrollTo(
+    box,
+    arrows.find(({ message }) => message === selected) ??
+      arrows.findLast(({ message }) => message.group === 'votes') ??
+      arrows.at(-1),
+    size.height,
+  );
+  const hasSelection = selected !== undefined;
+  // Applying a fault or closing the details removes the focused button.
+  const hadSelection = useRef(hasSelection);
+  useLayoutEffect(() => {
+    if (hadSelection.current && document.activeElement === document.body) box.current?.focus();
+    hadSelection.current = hasSelection;
+  }, [hasSelection]);
+  const pick = ({ clientX, clientY }: MouseEvent): void => {
+    const { x = 0, y = 0 } = picture.current?.getBoundingClientRect() ?? {};
+    selection.select(arrowNear(layout, [clientX - x, clientY - y])?.message);
+  };
+  const emphasisOf = ({ message }: PlacedArrow) =>
+    message === selected ? 'selected' : causes.messages.includes(message) ? 'cause' : 'faint';
+  return (
+    <div
+      ref={box}
+      className={styles.diagram}
+      role="listbox"
+      tabIndex={0}
+      aria-label={t('messages.diagram')}
+      aria-activedescendant={selected && arrowId(selected.id)}
+      data-vertical={isVertical || undefined}
+      onClick={pick}
+      onKeyDown={selection.onKeyDown}
+    >
+      <div ref={picture}>
+        <svg role="presentation" width={width} height={height}>
+          <Lifelines sequence={sequence} layout={layout} />
+          <LaneNames sequence={sequence} layout={layout} />
+          {arrows.map((arrow) => (
+            <Arrow key={arrow.message.id} arrow={arrow} emphasis={selected && emphasisOf(arrow)} />
+          ))}
+          <g aria-hidden className={styles.labels}>
+            {labels.map(({ text, kind, x, y }, at) => (
+              <text key={at} x={x} y={y} data-kind={kind}>
+                {text}
+              </text>
+            ))}
+          </g>
+        </svg>
+      </div>
+      <svg
+        aria-hidden
+        className={styles.pinned}
+        width={isVertical ? width : namesPx}
+        height={isVertical ? namesPx : height}
+      >
+        <LaneNames sequence={sequence} layout={layout} />
+      </svg>
+    </div>
+  );
+});
+
+/** The share of the visible area, on each side, in which an arrow counts as out of view. */
+const EDGE = 0.15;
+
+/** Brings the start of an arrow into view whenever it moves or the visible height changes. */
+function useScrollTo(
+  box: RefObject<HTMLElement | null>,
+  arrow: PlacedArrow | undefined,
+  heightPx: number,
+): void {
+  const [x = 0, y = 0] = arrow?.start ?? [];
+  useLayoutEffect(() => {
+    if (box.current === null || heightPx === 0) return;
+    const { scrollLeft, scrollTop, clientWidth } = box.current;
+    const scroll = (atPx: number, fromPx: number, lengthPx: number): number =>
+      Math.abs((atPx - fromPx) / lengthPx - 0.5) < 0.5 - EDGE ? fromPx : atPx - lengthPx / 2;
+    box.current.scrollTo(scroll(x, scrollLeft, clientWidth), scroll(y, scrollTop, heightPx));
+  }, [box, x, y, heightPx]);
+}
