@@ -2,6 +2,7 @@
 import { DELAY } from './cluster/delay.ts';
 import { MOVING } from './cluster/moving.ts';
 import { RANKS } from './cluster/ranks.ts';
+import { SPLIT_VOTE } from './cluster/splitVote.ts';
 import { SLOTS } from './cluster/slots.ts';
 import { FORMING_A_CLUSTER } from './cluster/formingACluster.ts';
 import { REPLICA_TAKEOVER } from './failover/replicaTakeover.ts';
@@ -49,7 +50,7 @@ export const COURSES: readonly Course[] = [
   {
     name: 'cluster',
     title: { en: 'Cluster', zh: '集群' },
-    lessons: [SLOTS, FORMING_A_CLUSTER, DELAY, RANKS, MOVING],
+    lessons: [SLOTS, FORMING_A_CLUSTER, DELAY, RANKS, SPLIT_VOTE, MOVING],
   },
   { name: 'large', title: { en: 'Large clusters', zh: '大集群' }, lessons: [GOSSIP, RACK] },
   {

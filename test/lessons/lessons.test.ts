@@ -33,6 +33,7 @@ const TRUE: Readonly<Record<string, string>> = {
   'slots/1': 'redirect to B',
   'strangers/1': 'yes',
   'ranks/1': 'A/1',
+  'split-vote/2': 'neither',
   'moving/1': 'none',
   'hurry/1': 'all its data',
   'snapshot/1': 'nothing',

@@ -1,0 +1,94 @@
+import type { Lesson } from '../../formats/lessons/Lesson.ts';
+
+export const SPLIT_VOTE: Lesson = {
+  name: 'split-vote',
+  title: { en: 'Can one late message split the vote?', zh: '一条迟到的消息会导致选票分裂吗？' },
+  world: { replicas: 2 },
+  opensAtS: 8,
+  steps: [
+    {
+      says: {
+        en: 'A has two replicas. To replace A, one of them needs the votes of both B and C.',
+        zh: 'A 有两个副本。要接替 A，副本必须同时得到 B 和 C 的选票。',
+      },
+      acts: [{ says: { en: 'Kill A', zh: '终止 A' }, does: ['kill A'], solves: true }],
+    },
+    {
+      waits: { event: 'failover.scheduled', times: 2 },
+      quickly: true,
+      look: 'messages',
+      says: {
+        en: 'Both replicas will ask for votes. Delay the first request to C by 2 s.',
+        zh: '两个副本即将请求投票。请把发给 C 的第一条请求延迟 2 秒。',
+      },
+      bet: {
+        asks: { en: 'Which one gets both votes?', zh: '哪个副本能得到两票？' },
+        options: [
+          { says: { en: 'A/1', zh: 'A/1' }, isTrue: { event: 'failover.won', node: 'A/1' } },
+          { says: { en: 'A/2', zh: 'A/2' }, isTrue: { event: 'failover.won', node: 'A/2' } },
+          { says: { en: 'neither', zh: '都不能' }, isTrue: { not: { event: 'failover.won' } } },
+        ],
+      },
+      acts: [
+        {
+          says: { en: 'Delay the request', zh: '延迟这条请求' },
+          does: ['delay next vote-request from A/1, A/2 to C by 2 s'],
+          solves: true,
+        },
+      ],
+    },
+    {
+      waits: { all: [{ event: 'message.delayed' }, { event: 'failover.voted', node: 'B' }] },
+      look: 'messages',
+      says: {
+        en: 'B votes for the first replica that asks. The first request to C is delayed.',
+        zh: 'B 把票投给了先发来请求的副本。发给 C 的第一条请求被延迟了。',
+      },
+    },
+    {
+      waits: {
+        all: [
+          { event: 'failover.voted', node: 'C' },
+          { event: 'failover.denied', node: 'B' },
+        ],
+      },
+      look: 'messages',
+      says: {
+        en: 'C votes for the other replica. B refuses, because it has just voted to replace A.',
+        zh: 'C 把票投给了另一个副本。B 刚为接替 A 投过票，因此拒绝了它。',
+      },
+    },
+    {
+      waits: { event: 'failover.denied', node: 'C' },
+      reveals: true,
+      look: 'messages',
+      says: {
+        en: 'The delayed request arrives, and C refuses it. Each replica got one vote: a split vote.',
+        zh: '延迟的请求到达后被 C 拒绝。两个副本各得一票，选票分裂了。',
+      },
+    },
+    {
+      waits: { event: 'failover.started', times: 3 },
+      quickly: true,
+      look: 'messages',
+      says: {
+        en: 'After four node timeouts, a replica asks for votes again, in a new epoch.',
+        zh: '经过四倍的节点超时，一个副本在新的纪元再次请求投票。',
+      },
+    },
+    {
+      waits: { figure: 'outage', atLeast: 0 },
+      look: 'messages',
+      says: {
+        en: 'This time B and C vote for the same replica. Writes resumed after {outage}.',
+        zh: '这次 B 和 C 把票投给了同一个副本。{outage} 后写入恢复。',
+      },
+    },
+  ],
+  knows: {
+    en: 'A split vote elects no replica, so it lengthens the outage. The replicas retry by themselves in a new epoch.',
+    zh: '选票分裂时没有副本当选，中断时间因此变长。副本会在新的纪元自动重试。',
+  },
+  goal: { all: [{ event: 'failover.started', times: 3 }, { event: 'failover.won' }] },
+  idle: { not: { event: 'failover.started' } },
+};
