@@ -23,7 +23,7 @@ describe.each(FAULT_TYPES)('%s', (type) => {
     const [offer] = Object.values(offers);
     for (const [name, field] of Object.entries(fields)) {
       if (field.is !== 'whole') continue;
-      const input = { type, ...whom, ...offer?.with, [name]: field.max + 1 };
+      const input = { type, message: 'vote', ...whom, ...offer?.with, [name]: field.max + 1 };
       expect(checkInput(input, NODES)).toMatchObject({ ok: false, error: { code: 'badNumber' } });
     }
   });
