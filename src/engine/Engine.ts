@@ -7,7 +7,7 @@
 import type { FlatState } from '../base/flatState.ts';
 import type { CopyArray } from '../base/stateCopy.ts';
 import type { Result } from '../base/Result.ts';
-import type { Failure, SlotGroup, ServiceStatus } from './index.ts';
+import type { Failure, Recording, SlotGroup, ServiceStatus } from './index.ts';
 import type {
   ClientSecond,
   ConsoleReply,
@@ -18,7 +18,7 @@ import type {
   ViewSubscription,
   RequestError,
 } from '../protocol/messages.ts';
-import type { Capture, CaptureQuery } from '../protocol/Capture.ts';
+import type { CaptureQuery } from '../protocol/Capture.ts';
 import type { RunOutcome } from '../protocol/RunOutcome.ts';
 import type { RunSetup } from '../protocol/RunSetup.ts';
 import type { LedgerSummary, RecoverySummary, RunSummary } from '../protocol/Summary.ts';
@@ -82,13 +82,6 @@ export interface FrameClock {
   readonly pace: number;
   readonly behind: boolean;
   readonly playing: boolean;
-}
-
-/** Records the messages of one simulation, without changing what happens in it. */
-export interface Recording {
-  /** Replaces `Engine.runEvents` for the recorded period. */
-  runEvents(untilUs: number, maxEvents: number): number;
-  finish(): Omit<Capture, 'events'>;
 }
 
 export interface Engine {

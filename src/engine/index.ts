@@ -17,7 +17,7 @@ export { copyWorld, flattenWorld } from './copyWorld.ts';
 export { createWorld } from './createWorld.ts';
 export { giveInput } from './inputs.ts';
 export { failureIn, type Failure } from './failures.ts';
-export { recordMessages, runEvents } from './runEvents.ts';
+export { recordMessages, runEvents, type Recording } from './runEvents.ts';
 export { packPast } from './database/packPast.ts';
 export { createTraceSink } from './kernel/TraceSink.ts';
 export type { TraceSink };

@@ -2,8 +2,7 @@
  * Chooses the event loop. Messages are inspected only during a capture and while a message fault is
  * waiting. Only an input can add such a fault, so the choice is made once for each call.
  */
-import type { CaptureQuery } from '../protocol/Capture.ts';
-import type { Recording } from './Engine.ts';
+import type { Capture, CaptureQuery } from '../protocol/Capture.ts';
 import { applyMessageFault, asSegment, faultFor } from './faults/messageFaults.ts';
 import {
   runEvents as runPlainEvents,
@@ -13,6 +12,13 @@ import {
 import type { World } from './kernel/World.ts';
 import { arrivalOf } from './observers/capture/Arrival.ts';
 import { MessageRecorder } from './observers/capture/MessageRecorder.ts';
+
+/** Records the messages of one simulation, without changing what happens in it. */
+export interface Recording {
+  /** Replaces `Engine.runEvents` for the recorded period. */
+  runEvents(untilUs: number, maxEvents: number): number;
+  finish(): Omit<Capture, 'events'>;
+}
 
 export function runEvents(world: World, untilUs: number, maxEvents: number): number {
   if (world.net.messageFaults.length === 0) return runPlainEvents(world, untilUs, maxEvents);

@@ -6,7 +6,8 @@ import { lengthUs, outcomeOf } from '../analysis/outcome.ts';
 import type { Sandbox, Steps } from '../analysis/Sandbox.ts';
 import { tooLargeToTry } from '../analysis/tooLargeToTry.ts';
 import { fail, ok } from '../base/Result.ts';
-import type { Engine, Recording } from '../engine/Engine.ts';
+import type { Engine } from '../engine/Engine.ts';
+import type { Recording } from '../engine/index.ts';
 import { Checker } from '../formats/validation/Checker.ts';
 import { checkInput } from '../formats/validation/checkInput.ts';
 import {
@@ -66,9 +67,9 @@ function* capture(engine: Engine, run: Run, query: CaptureQuery): Steps<Answer<C
   const runEvents: Engine['runEvents'] = (world, untilUs, eventsMax) =>
     recording?.runEvents(untilUs, eventsMax) ?? engine.runEvents(world, untilUs, eventsMax);
   const sandbox = run.sandboxBefore(query.fromUs, { ...engine, runEvents });
-  // A bridge keeps only its recent history, so the sandbox may start later than requested.
-  const clamp = (atUs: number): number =>
-    Math.max(sandbox.nowUs, Math.min(atUs, run.branch.head.nowUs));
+  // A bridge keeps only its recent history, and its future depends on real clients.
+  const lastUs = run.setup.live === undefined ? RUN_US_MAX : run.branch.head.nowUs;
+  const clamp = (atUs: number): number => Math.max(sandbox.nowUs, Math.min(atUs, lastUs));
   const [fromUs, toUs] = [clamp(query.fromUs), clamp(query.toUs)];
   const { traceSeq } = sandbox.world;
   yield* sandbox.runTo(fromUs);

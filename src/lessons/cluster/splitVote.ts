@@ -59,16 +59,15 @@ export const SPLIT_VOTE: Lesson = {
       },
     },
     {
-      waits: { event: 'failover.denied', node: 'C' },
       reveals: true,
       look: 'messages',
       says: {
-        en: 'The delayed request arrives, and C refuses it. Each replica got one vote: a split vote.',
-        zh: '延迟的请求到达后被 C 拒绝。两个副本各得一票，选票分裂了。',
+        en: 'Each replica has one vote, so neither has a majority. This is a split vote.',
+        zh: '每个副本各得一票，都没有达到多数。这就是选票分裂。',
       },
     },
     {
-      waits: { event: 'failover.started', times: 3 },
+      waits: { event: 'failover.started' },
       quickly: true,
       look: 'messages',
       says: {

@@ -35,6 +35,7 @@ export const Arrow = memo(function Arrow({
   return (
     <g
       id={arrowId(message.id)}
+      // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- SVG has no option element
       role="option"
       aria-selected={emphasis === 'selected'}
       className={styles.arrow}

@@ -27,18 +27,10 @@ export const Diagram = memo(function Diagram({ sequence, selection, zoom, pictur
   const { message: selected, causes } = selection;
   useScrollTo(
     box,
-    arrows.find(({ message }) => message === selected) ??
-      arrows.findLast(({ message }) => message.group === 'votes') ??
-      arrows.at(-1),
+    arrows.find(({ message }) => message === selected) ?? mainArrow(sequence, arrows),
     size.height,
   );
-  const hasSelection = selected !== undefined;
-  // Applying a fault or closing the details removes the focused button.
-  const hadSelection = useRef(hasSelection);
-  useLayoutEffect(() => {
-    if (hadSelection.current && document.activeElement === document.body) box.current?.focus();
-    hadSelection.current = hasSelection;
-  }, [hasSelection]);
+  useRestoredFocus(box, selected !== undefined);
   const pick = ({ clientX, clientY }: MouseEvent): void => {
     const { x = 0, y = 0 } = picture.current?.getBoundingClientRect() ?? {};
     selection.select(arrowNear(layout, [clientX - x, clientY - y])?.message);
@@ -49,6 +41,7 @@ export const Diagram = memo(function Diagram({ sequence, selection, zoom, pictur
     <div
       ref={box}
       className={styles.diagram}
+      // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- the options are SVG shapes
       role="listbox"
       tabIndex={0}
       aria-label={t('messages.diagram')}
@@ -65,6 +58,11 @@ export const Diagram = memo(function Diagram({ sequence, selection, zoom, pictur
             <Arrow key={arrow.message.id} arrow={arrow} emphasis={selected && emphasisOf(arrow)} />
           ))}
           <g aria-hidden className={styles.labels}>
+            {labels
+              .filter(({ kind }) => kind === 'time')
+              .map(({ x, y }) => (
+                <path key={x + y} d={isVertical ? `M64 ${y}h6` : `M${x} 19v6`} />
+              ))}
             {labels.map(({ text, kind, x, y }, at) => (
               <text key={at} x={x} y={y} data-kind={kind}>
                 {text}
@@ -84,6 +82,24 @@ export const Diagram = memo(function Diagram({ sequence, selection, zoom, pictur
     </div>
   );
 });
+
+/** The end of the election, or else the latest message. Sentinel repeats its requests afterwards. */
+function mainArrow({ capture }: Sequence, arrows: readonly PlacedArrow[]): PlacedArrow | undefined {
+  const untilUs = capture.events.findLast(({ kind }) => kind === 'repl.promoted')?.atUs ?? Infinity;
+  return (
+    arrows.findLast(({ message }) => message.group === 'votes' && message.sentUs <= untilUs) ??
+    arrows.at(-1)
+  );
+}
+
+/** Takes the focus when applying a fault or closing the details has removed the focused button. */
+function useRestoredFocus(box: RefObject<HTMLElement | null>, hasSelection: boolean): void {
+  const hadSelection = useRef(false);
+  useLayoutEffect(() => {
+    hadSelection.current ||= hasSelection;
+    if (hadSelection.current && document.activeElement === document.body) box.current?.focus();
+  }, [box, hasSelection]);
+}
 
 /** The share of the visible area, on each side, in which an arrow counts as out of view. */
 const EDGE = 0.15;

@@ -44,8 +44,10 @@ export function MessageFaults({ message }: { readonly message: CapturedMessage }
     <>
       <h3>{t('messages.preview', { at: formatClock(query.untilUs, 1_000_000) })}</h3>
       <dl aria-live="polite">
-        <dt>{t('messages.unchanged')}</dt>
-        <dd>{outcomeText(preview, 0, t)}</dd>
+        <div>
+          <dt>{t('messages.unchanged')}</dt>
+          <dd>{outcomeText(preview, 0, t)}</dd>
+        </div>
         {query.inputs.map((input, at) => (
           <div key={input.type}>
             <dt>

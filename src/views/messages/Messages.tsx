@@ -28,8 +28,9 @@ function RunMessages({ summary }: { readonly summary: RunSummary }) {
   const [trail, setTrail] = useState<readonly string[]>([]);
   const [zoom, setZoom] = useState(1);
   const picture = useRef<HTMLDivElement>(null);
+  const isLive = useRun((run) => run.isLive);
   // A bridge cannot be paused, so the diagram stops following it while a message is selected.
-  const heldId = useRun((run) => (run.isLive ? trail.at(-1) : undefined));
+  const heldId = isLive ? trail.at(-1) : undefined;
   const { answer, isCurrent } = useCapture(choice.query, choice.period.key, heldId);
   const capture = answer?.ok === true ? answer.value : null;
   const groups = chosenGroups ?? defaultGroups(capture);
@@ -63,6 +64,9 @@ function RunMessages({ summary }: { readonly summary: RunSummary }) {
         )}
         <MessageDetails selection={selection} />
       </div>
+      {isLive && capture !== null && capture.fromUs > choice.period.fromUs && (
+        <p className={styles.note}>{t('messages.forgotten')}</p>
+      )}
       {count > 0 && <p className={styles.note}>{t('messages.omitted', { count })}</p>}
       {hasArrows && selection.message === undefined && (
         <p className={styles.note}>{t('messages.hint')}</p>

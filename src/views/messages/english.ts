@@ -21,6 +21,7 @@ export const english = {
   hint: 'Select an arrow to inspect its message. Grey bands are folded periods.',
   omitted_one: 'The diagram is full, so {{count}} later message is not shown.',
   omitted_other: 'The diagram is full, so {{count}} later messages are not shown.',
+  forgotten: 'The bridge no longer has the history of this whole period, so messages are missing.',
   more_one: '{{count}} more',
   more_other: '{{count}} more',
   way: '{{from}} to {{to}}',

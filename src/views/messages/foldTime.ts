@@ -12,7 +12,6 @@ export interface FoldedTime {
   readonly busy: readonly Stretch[];
   readonly folds: readonly Stretch[];
   readonly lengthPx: number;
-  readonly pxPerUs: number;
   readonly at: (atUs: number) => number;
 }
 
@@ -27,7 +26,7 @@ export interface FoldOptions {
 
 /** A gap of more than this many latencies is folded. */
 const QUIET_LATENCIES = 3;
-const LATENCY_PX_MIN = 30;
+const LATENCY_PX_MIN = 40;
 const LATENCY_PX_MAX = 140;
 /** The space between a fold and the nearest message. */
 const MARGIN_PX = 8;
@@ -64,5 +63,5 @@ export function foldTime(
     busy.flatMap(({ fromUs, toUs }) => [fromUs, toUs]),
     busy.flatMap(({ fromPx, toPx }) => [fromPx, toPx]),
   ).clamp(true);
-  return { busy, folds, lengthPx: busy.at(-1)?.toPx ?? 0, pxPerUs, at };
+  return { busy, folds, lengthPx: busy.at(-1)?.toPx ?? 0, at };
 }

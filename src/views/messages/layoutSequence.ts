@@ -23,9 +23,24 @@ export interface SequenceLayout extends Size {
 }
 
 const VERTICAL_BELOW_PX = 480;
-const HORIZONTAL = { namesPx: 72, axisPx: 26, footPx: 22, foldPx: 14, leadPx: 28, tailPx: 56 };
-const VERTICAL = { namesPx: 26, axisPx: 64, footPx: 4, foldPx: 14, leadPx: 22, tailPx: 20 };
-const LANE_PX_MIN = 30;
+const HORIZONTAL = {
+  namesPx: 72,
+  axisPx: 26,
+  footPx: 24,
+  lanePxMin: 22,
+  foldPx: 14,
+  leadPx: 28,
+  tailPx: 40,
+};
+const VERTICAL = {
+  namesPx: 26,
+  axisPx: 64,
+  footPx: 4,
+  lanePxMin: 30,
+  foldPx: 14,
+  leadPx: 22,
+  tailPx: 20,
+};
 const LANE_PX_MAX = 110;
 /** An arrow that has not reached its receiver stops this many lanes short of it. */
 const SHORT_LANES = 0.35;
@@ -38,13 +53,15 @@ export function layoutSequence(
   zoom: number,
 ): SequenceLayout {
   const isVertical = size.width < VERTICAL_BELOW_PX;
-  const { namesPx, axisPx, footPx, foldPx, leadPx, tailPx } = isVertical ? VERTICAL : HORIZONTAL;
+  const { namesPx, axisPx, footPx, lanePxMin, foldPx, leadPx, tailPx } = isVertical
+    ? VERTICAL
+    : HORIZONTAL;
   const orient = (along: number, across: number): Point =>
     isVertical ? [across, along] : [along, across];
   const [alongPx, acrossPx] = orient(size.width, size.height);
   const lanePx = Math.min(
     LANE_PX_MAX,
-    Math.max(LANE_PX_MIN, Math.floor((acrossPx - axisPx - footPx) / lanes.length)),
+    Math.max(lanePxMin, Math.floor((acrossPx - axisPx - footPx) / lanes.length)),
   );
   const timesUs = [
     capture.fromUs,

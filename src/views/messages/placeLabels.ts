@@ -7,7 +7,7 @@ import type { Sequence } from './Sequence.ts';
 
 export interface Label {
   readonly text: string;
-  readonly kind: MessageGroup | 'note' | 'time';
+  readonly kind: MessageGroup | 'note' | 'time' | 'fold';
   readonly x: number;
   readonly y: number;
   readonly width: number;
@@ -86,27 +86,33 @@ function timeLabels(
     const spots: Point[] = isVertical
       ? [[33, y]]
       : [
-          [x, y + 14],
-          [x, y + 1],
+          [x, y + 17],
+          [x, y + 4],
         ];
-    return { text: formatDuration(toUs - fromUs), kind: 'time', spots };
+    return { text: formatDuration(toUs - fromUs), kind: 'fold', spots };
   });
   return [...folds, ...starts];
 }
 
 function arrowLabels(
   arrows: readonly PlacedArrow[],
-  { time }: SequenceLayout,
+  { time, isVertical }: SequenceLayout,
 ): readonly Candidate[] {
   const labelledPx = new Map<string, number>();
-  return arrows.flatMap(({ message, label, fromLane, start: [x0, y0], end: [x1, y1] }) => {
+  return arrows.flatMap(({ message, label, fromLane, toLane, start: [x0, y0], end: [x1, y1] }) => {
     const [key, atPx] = [`${fromLane}/${label}`, time.at(message.sentUs)];
     if (atPx - (labelledPx.get(key) ?? -Infinity) < BROADCAST_PX) return [];
     labelledPx.set(key, atPx);
-    const spots = [0.45, 0.3, 0.65, 0.8].map((share): Point => [
-      x0 + share * (x1 - x0),
-      y0 + share * (y1 - y0),
-    ]);
+    // A label goes halfway between two lifelines, on the arrow or else beside it.
+    const gaps = Math.max(1, Math.abs(toLane - fromLane));
+    const shares = Array.from({ length: gaps }, (_, gap) => (gap + 0.5) / gaps);
+    const asidePx = isVertical ? LINE_PX : (textEm(label) * FONT_PX) / 2;
+    const spots = [0, asidePx, -asidePx].flatMap((offsetPx) =>
+      shares.map((share): Point => {
+        const [x, y] = [x0 + share * (x1 - x0), y0 + share * (y1 - y0)];
+        return isVertical ? [x, y + offsetPx] : [x + offsetPx, y];
+      }),
+    );
     return [{ text: label, kind: message.group, spots }];
   });
 }

@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'react';
+import { must } from '../../base/assert.ts';
 import type { CaptureQuery } from '../../protocol/Capture.ts';
 import { isSentinel } from '../../protocol/deployment.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
@@ -30,7 +31,9 @@ export function usePeriod(summary: RunSummary): PeriodChoice {
     [],
   );
   const periods = listPeriods(summary);
-  const period = periods.find((one) => one.key === key) ?? (periods.at(-1) as Period);
+  const period =
+    periods.find((one) => one.key === key) ??
+    must(periods.at(-1), 'the recent past is always listed');
   const isLarge = summary.nodes.filter((card) => !isSentinel(card)).length > LANES_MAX;
   const node = isLarge ? (chosen ?? period.master ?? selectionStore.getState().node ?? 0) : null;
   const nodes =

@@ -29,7 +29,7 @@ export class MessageLog {
   private readonly ids = new Set<string>();
   private readonly recent = new Map<string, readonly Entry[]>();
   private readonly reports = new Set<string>();
-  private readonly hellos = new Map<string, string>();
+  private readonly helloEpochs = new Map<string, number>();
 
   /** @param connection distinguishes the connections between the same two nodes */
   add(
@@ -38,7 +38,7 @@ export class MessageLog {
     endUs: number,
     connection: string,
   ): Entry {
-    const group = this.groupOf(`${from}/${to}`, content);
+    const group = this.groupOf(from, to, content);
     const request = this.recent
       .get(`${to}/${from}/${connection}`)
       ?.findLast(
@@ -74,24 +74,28 @@ export class MessageLog {
     return entry;
   }
 
-  /** Separates the heartbeats that carry a master's new failure report or a new configuration. */
-  private groupOf(pair: string, { type, group, suspects, lines }: MessageContent): MessageGroup {
-    if (type === 'hello') return this.isNewHello(pair, lines) ? 'config' : group;
+  /** A repeated failure report is a routine heartbeat, and a hello with a new epoch is not. */
+  private groupOf(
+    from: number,
+    to: number,
+    { type, group, suspects, lines }: MessageContent,
+  ): MessageGroup {
+    if (type === 'hello') return this.isNewHello(to, lines) ? 'config' : group;
+    if (group !== 'fail' || (type !== 'ping' && type !== 'pong')) return group;
     const known = this.reports.size;
-    if (lines[0] === 'flags: master')
-      for (const node of suspects) this.reports.add(`${pair}/${node}`);
-    return group === 'heartbeats' && this.reports.size > known ? 'fail' : group;
+    for (const node of suspects) this.reports.add(`${from}/${to}/${node}`);
+    return this.reports.size > known ? group : 'heartbeats';
   }
 
   /** A hello ends with the master's name, IP address, port and configuration epoch. */
-  private isNewHello(pair: string, lines: readonly string[]): boolean {
-    const [name, ...config] =
+  private isNewHello(to: number, lines: readonly string[]): boolean {
+    const [name, , , epoch] =
       lines
-        .find((line) => /^publish /i.test(line))
+        .find((line) => line.includes(':hello '))
         ?.split(',')
         .slice(4) ?? [];
-    const before = this.hellos.get(`${pair}/${name}`);
-    this.hellos.set(`${pair}/${name}`, config.join());
-    return before !== undefined && before !== config.join();
+    const before = this.helloEpochs.get(`${to}/${name}`) ?? Number(epoch);
+    this.helloEpochs.set(`${to}/${name}`, Math.max(before, Number(epoch)));
+    return Number(epoch) > before;
   }
 }

@@ -40,7 +40,7 @@ export function decodeArrival(world: World, arrival: Arrival): readonly MessageC
   const { from, to, socket, segment } = arrival;
   const payload = payloadOf(world, arrival);
   if (Array.isArray(payload))
-    return payload.map((one: BusMessage) => decodeBus(world, one, (socket & 1) === 0));
+    return payload.map((one: BusMessage) => decodeBus(world, one, arrival));
   const sentinels = [from, to].filter((node) => isSentinel(world.processes[node])).length;
   if (sentinels === 0 && !isReplication(world, socket)) return [];
   const lines = linesOf(payload as LinkPayload | RequestPayload);

@@ -1,7 +1,7 @@
 /** Decodes a cluster bus message. The fields have the names of Redis's `clusterMsg`. */
 import type { MessageContent, MessageGroup } from '../../../protocol/Capture.ts';
 import type { NodeMessageType } from '../../../protocol/faults/messageTypes.ts';
-import { NodeFlag, processOf } from '../../cluster/BusTable.ts';
+import { cellOf, NodeFlag, processOf } from '../../cluster/BusTable.ts';
 import { representNodeFlags } from '../../cluster/describe.ts';
 import {
   bitOf,
@@ -12,6 +12,7 @@ import {
 } from '../../cluster/message.ts';
 import { rangesOfSet } from '../../cluster/slotSets.ts';
 import type { World } from '../../kernel/World.ts';
+import type { Arrival } from './Arrival.ts';
 
 type BusType = readonly [type: NodeMessageType, name: string, group: MessageGroup];
 
@@ -33,16 +34,24 @@ const LISTED_MAX = 8;
 
 type Gossip = readonly (readonly [column: number, flags: number])[];
 
-/** @param isOutbound whether the sender opened the link. A PONG on such a link is a broadcast. */
-export function decodeBus(world: World, message: BusMessage, isOutbound: boolean): MessageContent {
+export function decodeBus(
+  world: World,
+  message: BusMessage,
+  { to, socket }: Arrival,
+): MessageContent {
   const [type, name, group] = TYPES[message.type] as BusType;
   const gossip = gossipOf(world, message);
   const failing = gossip.filter(isFailing).map(([column]) => column);
+  // A reply travels on the link that its receiver opened, and a broadcast on the sender's own link.
+  const isBroadcast = type === 'pong' && (socket & 1) === 0;
+  const isUndecided = (column: number): boolean =>
+    ((world.bus.flags[cellOf(world.bus, to, column)] as number) & NodeFlag.fail) === 0;
+  const isReport = message.heading.master < 0 && failing.some(isUndecided);
   const isLight = (message.messageFlags & MessageFlag.light) !== 0;
   return {
     type,
     name,
-    group: type === 'pong' && isOutbound ? 'config' : group,
+    group: isBroadcast ? 'config' : isReport ? 'fail' : group,
     bytes: message.bytes,
     lines: isLight ? [] : [...headerLines(world, message), ...bodyLines(world, message, gossip)],
     suspects: (type === 'fail' ? [message.subject] : failing).map((one) => processOf(world, one)),
