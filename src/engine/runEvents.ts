@@ -9,6 +9,7 @@ import {
   runEventsThrough,
   type EventHandler,
 } from './kernel/dispatch.ts';
+import { EventKind } from './kernel/EventKind.ts';
 import type { World } from './kernel/World.ts';
 import { arrivalOf } from './observers/capture/Arrival.ts';
 import { MessageRecorder } from './observers/capture/MessageRecorder.ts';
@@ -31,7 +32,10 @@ export function recordMessages(world: World, query: CaptureQuery): Recording {
   const handle = (_world: World, handler: EventHandler): void => {
     const { events } = world.trace;
     const known = events.length;
+    const { kind, a } = world.wheel;
     inspectEvent(world, handler, recorder);
+    // A node's first start is the only change of its state that may have no trace event.
+    if (kind === EventKind.processStart) recorder.noteState(a);
     for (let at = known; at < events.length; at++) recorder.noteState(events[at]?.node ?? -1);
   };
   return {

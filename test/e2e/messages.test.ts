@@ -46,7 +46,7 @@ test('by keyboard, a vote is decoded, traced to its cause and lost as previewed'
   const [outage = ''] = /[\d.]+ s/.exec(await preview.innerText()) ?? [];
   await expectAccessible(page);
 
-  await view.getByRole('button', { name: t('messages.lose') }).press('Enter');
+  await view.getByRole('button', { name: t('messages.lose'), exact: true }).press('Enter');
   await expect(selected).toHaveAccessibleName(like('messages.delivery_lost'));
   await expect(diagram).toBeFocused();
   await expect(diagram.getByRole('option', { name: /^vote,/ })).toHaveCount(4);

@@ -22,10 +22,11 @@ const BUS_TYPES = Object.entries({
   'vote-request': authRequest,
   vote: authAck,
 });
+const WITH_CLIENTS: LessonWorld = { workload: { ratePerSecond: 50 } };
 const SOCKETLESS: LessonWorld = { masters: 11, settled: true };
 
 test.each<[string, LessonWorld, string[], [number, number]]>([
-  ['a failover', {}, ['4 kill A'], [3.5, 10]],
+  ['a failover', WITH_CLIENTS, ['4 kill A'], [3.5, 10]],
   ['Valkey', { server: 'valkey-9.1', replicas: 2 }, ['4 kill A'], [3.5, 9]],
   ['a partition that heals', { server: 'redis-8.8' }, ['4 cut A from all', '9 heal'], [3.5, 13]],
   ['a one-way partition', {}, ['4 cut A from B one way', '6 heal'], [3.5, 9]],
@@ -78,7 +79,7 @@ test('the messages of a manual failover equal the senders’ bus counters', () =
 });
 
 test.each<[string, LessonWorld]>([
-  ['Cluster', {}],
+  ['Cluster', WITH_CLIENTS],
   ['links without sockets', SOCKETLESS],
   ['Sentinel', { kind: 'sentinel' }],
 ])('recording changes neither the open run nor the recorded copy: %s', (_, deployment) => {
@@ -163,11 +164,11 @@ test('a capture of one shard has its votes, and no other replicas', () => {
 });
 
 test('a preview equals the outcome of the run with that input, opened from its link', () => {
-  const { bench } = capturedRun({}, ['4 kill A'], [4, 9]);
+  const { bench } = capturedRun(WITH_CLIENTS, ['4 kill A'], [9, 9]);
   const input = { type: 'message.lose', from: [1], to: [3], message: 'vote' } as const;
   const [unchanged, changed] =
     bench.get('messages.preview', { atUs: 4 * S, untilUs: 20 * S, inputs: [input] }) ?? [];
-  const link = capturedRun({}, ['4 kill A', { atUs: 4 * S, input }], [20, 20]).bench.get(
+  const link = capturedRun(WITH_CLIENTS, ['4 kill A', { atUs: 4 * S, input }], [20, 20]).bench.get(
     'run.link',
     null,
   );
@@ -180,6 +181,16 @@ test('a preview equals the outcome of the run with that input, opened from its l
     promoted: [3],
   });
   expect(changed?.outageUs).toBeGreaterThan((unchanged?.outageUs ?? Infinity) + 8 * S);
+});
+
+test('a lifeline follows its node’s start, pause and change of role', () => {
+  const faults = ['2 pause A', '3 resume A', '4 A> REPLICAOF 10.0.0.99 6379'];
+  const { lifelines } = capturedRun({ kind: 'replication' }, faults, [0, 5]).capture;
+  expect(
+    lifelines
+      .filter(({ node }) => node === 0)
+      .map(({ state, atUs }) => `${Math.floor(atUs / S)} ${state}`),
+  ).toEqual(['0 down', '0 master', '2 down', '3 master', '4 replica']);
 });
 
 test('an invalid period is refused', () => {

@@ -9,13 +9,13 @@ import { HostBench } from './hostBench.ts';
 
 export const S = 1_000_000;
 
-/** Opens a run at `toS`, and captures its messages since `fromS` as the page does. */
+/** Opens a run at `toS`, by default without clients, and captures its messages since `fromS`. */
 export function capturedRun(
   deployment: LessonWorld,
   faults: readonly (string | TimedInput)[],
   [fromS, toS]: readonly [number, number],
 ) {
-  const setup = setupOf({ name: 'capture', world: deployment });
+  const setup = setupOf({ name: 'capture', world: { workload: { clients: 0 }, ...deployment } });
   const inputs = faults
     .flatMap((fault) =>
       typeof fault !== 'string'

@@ -96,7 +96,8 @@ export function applyMessageFault(
     return 'held';
   }
   world.cause = emit(world, to, 'message.lost', { from, message }, seq);
-  raise(world, socket ^ 1, SocketBit.reset);
+  // A server that has yet to accept the connection looks at it again only for data or end of file.
+  raise(world, socket ^ 1, SocketBit.reset | SocketBit.eof);
   if (generationOf(net, socket) === generation) raise(world, socket, SocketBit.reset);
   return 'lost';
 }

@@ -59,11 +59,21 @@ export const SPLIT_VOTE: Lesson = {
       },
     },
     {
+      waits: { event: 'failover.voteCounted' },
       reveals: true,
       look: 'messages',
       says: {
-        en: 'Each replica has one vote, so neither has a majority. This is a split vote.',
+        en: 'Each replica got one vote, so neither reached a majority. This is a split vote.',
         zh: '每个副本各得一票，都没有达到多数。这就是选票分裂。',
+      },
+    },
+    {
+      waits: { event: 'failover.blocked', facts: { reason: 'expired' } },
+      quickly: true,
+      look: 'messages',
+      says: {
+        en: 'The election has timed out. The cluster stays down until a replica wins a new one.',
+        zh: '选举已超时。在副本赢得新的选举之前，集群一直不可用。',
       },
     },
     {
@@ -71,8 +81,8 @@ export const SPLIT_VOTE: Lesson = {
       quickly: true,
       look: 'messages',
       says: {
-        en: 'After four node timeouts, a replica asks for votes again, in a new epoch.',
-        zh: '经过四倍的节点超时，一个副本在新的纪元再次请求投票。',
+        en: 'About four node timeouts after its first attempt, a replica asks again in a new epoch.',
+        zh: '距第一次尝试约四倍节点超时后，一个副本在新的纪元再次请求投票。',
       },
     },
     {

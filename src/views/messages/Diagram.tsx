@@ -104,13 +104,14 @@ function useRestoredFocus(box: RefObject<HTMLElement | null>, hasSelection: bool
 /** The share of the visible area, on each side, in which an arrow counts as out of view. */
 const EDGE = 0.15;
 
-/** Brings the start of an arrow into view whenever it moves or the visible height changes. */
+/** Brings an arrow into view whenever it moves or the visible height changes. */
 function useScrollTo(
   box: RefObject<HTMLElement | null>,
   arrow: PlacedArrow | undefined,
   heightPx: number,
 ): void {
-  const [x = 0, y = 0] = arrow?.start ?? [];
+  const { start = [0, 0], end = start } = arrow ?? {};
+  const [x, y] = [Math.min(start[0], end[0]), Math.min(start[1], end[1])];
   useLayoutEffect(() => {
     if (box.current === null || heightPx === 0) return;
     const { scrollLeft, scrollTop, clientWidth } = box.current;

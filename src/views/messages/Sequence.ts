@@ -35,7 +35,7 @@ export interface Sequence {
 }
 
 /** When one shard is shown, this many other nodes get their own lifelines. */
-const VOTER_LANES_MAX = 6;
+const VOTER_LANES_MAX = 4;
 
 export function buildSequence(
   capture: Capture,

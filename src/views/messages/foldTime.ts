@@ -18,6 +18,7 @@ export interface FoldedTime {
 export interface FoldOptions {
   /** The typical latency of a message. */
   readonly latencyUs: number;
+  readonly latencyPxMin: number;
   /** The length that the axis fills if the messages stay readable. */
   readonly fitPx: number;
   readonly foldPx: number;
@@ -26,14 +27,13 @@ export interface FoldOptions {
 
 /** A gap of more than this many latencies is folded. */
 const QUIET_LATENCIES = 3;
-const LATENCY_PX_MIN = 40;
 const LATENCY_PX_MAX = 140;
 /** The space between a fold and the nearest message. */
 const MARGIN_PX = 8;
 
 export function foldTime(
   timesUs: readonly number[],
-  { latencyUs, fitPx, foldPx, zoom }: FoldOptions,
+  { latencyUs, latencyPxMin, fitPx, foldPx, zoom }: FoldOptions,
 ): FoldedTime {
   const spans: { fromUs: number; toUs: number }[] = [];
   for (const atUs of timesUs.toSorted((a, b) => a - b)) {
@@ -44,7 +44,7 @@ export function foldTime(
   const gapPx = foldPx + 2 * MARGIN_PX;
   const busyUs = spans.reduce((sum, { fromUs, toUs }) => sum + toUs - fromUs, 1);
   const fittedPx = ((fitPx - (spans.length - 1) * gapPx) / busyUs) * latencyUs;
-  const pxPerUs = (zoom * Math.min(LATENCY_PX_MAX, Math.max(LATENCY_PX_MIN, fittedPx))) / latencyUs;
+  const pxPerUs = (zoom * Math.min(LATENCY_PX_MAX, Math.max(latencyPxMin, fittedPx))) / latencyUs;
   const busy: Stretch[] = [];
   const folds: Stretch[] = [];
   for (const { fromUs, toUs } of spans) {

@@ -29,7 +29,7 @@ const HORIZONTAL = {
   footPx: 24,
   lanePxMin: 22,
   foldPx: 14,
-  leadPx: 28,
+  leadPx: 32,
   tailPx: 40,
 };
 const VERTICAL = {
@@ -72,6 +72,8 @@ export function layoutSequence(
   const marginsPx = namesPx + leadPx + tailPx;
   const time = foldTime(timesUs, {
     latencyUs: medianLatencyUs(capture.messages),
+    // Labels are wider than they are tall, so a vertical axis can be shorter.
+    latencyPxMin: isVertical ? 20 : 40,
     fitPx: alongPx - marginsPx,
     foldPx,
     zoom,

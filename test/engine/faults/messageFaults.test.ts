@@ -7,7 +7,6 @@ import type { NodeMessageType } from '../../../src/protocol/faults/messageTypes.
 import { capturedRun, S } from '../../support/capturedRun.ts';
 
 const timing = ({ id, endUs }: CapturedMessage): string => `${id} ${endUs}`;
-const IDLE: LessonWorld = { workload: { clients: 0 } };
 const PUBLISHES = ['4.1 A> PUBLISH c x', '4.2 A> PUBLISH c xx', '4.3 A> PUBLISH c xxx'];
 const publishedTo =
   (node: number) =>
@@ -16,7 +15,7 @@ const publishedTo =
 
 test('[NT23] a delayed message holds up those behind it, and no others', () => {
   const { messages } = capturedRun(
-    IDLE,
+    {},
     ['4 delay next publish from A to B by 500 ms', ...PUBLISHES],
     [4, 6],
   ).capture;
@@ -29,7 +28,7 @@ test('[NT23] a delayed message holds up those behind it, and no others', () => {
 
 test('[NT24] losing a message resets its connection, and the nodes reconnect', () => {
   const { capture, world } = capturedRun(
-    IDLE,
+    {},
     ['4 lose next publish from A to B', '4.1 A> PUBLISH c x', '5 A> PUBLISH c y'],
     [4, 6],
   );
@@ -42,10 +41,22 @@ test('[NT24] losing a message resets its connection, and the nodes reconnect', (
   expect([isFullyLinked(world(), 0), net.stalls.size]).toEqual([true, 0]);
 });
 
+test('[NT24] a connection that the receiver has not accepted yet is reset too', () => {
+  const faults = [
+    '3 pause A',
+    '3 restart A/1',
+    '3 lose next handshake from A/1 to A',
+    '5 resume A',
+  ];
+  const { capture, world } = capturedRun({ kind: 'replication' }, faults, [3, 7]);
+  expect(capture.messages[0]).toMatchObject({ name: 'PING', delivery: 'lost' });
+  expect(world().net.stalls.size).toBe(0);
+});
+
 test('[NT25] a fault whose message is never sent changes nothing, and expires', () => {
-  const { capture, world } = capturedRun(IDLE, ['1 lose next vote from B to A/1'], [58, 62]);
+  const { capture, world } = capturedRun({}, ['1 lose next vote from B to A/1'], [58, 62]);
   expect(capture.messages.map(timing)).toEqual(
-    capturedRun(IDLE, [], [58, 62]).capture.messages.map(timing),
+    capturedRun({}, [], [58, 62]).capture.messages.map(timing),
   );
   expect(capture.events).toMatchObject([{ kind: 'message.missed', atUs: 61 * S }]);
   expect(world().net.messageFaults).toEqual([]);
@@ -58,8 +69,7 @@ test.each<[string, LessonWorld, string[], [number, number]]>([
   ['links without sockets', { masters: 11, settled: true }, [], [0, 1]],
 ])(
   'a fault hits exactly the chosen message, and moves no earlier one: %s',
-  (_, world, faults, period) => {
-    const deployment = { ...IDLE, ...world };
+  (_, deployment, faults, period) => {
     const { messages } = capturedRun(deployment, faults, period).capture;
     const lastOfType = new Map(
       messages.filter(({ faultAtUs }) => faultAtUs >= 0).map((one) => [one.type, one]),
@@ -89,7 +99,7 @@ test.each(['redis-7.0', 'redis-8.8', 'valkey-9.1'])(
   'the same fault finds the vote on %s',
   (server) => {
     const { capture } = capturedRun(
-      { ...IDLE, server },
+      { server },
       ['8 kill A', '8 lose next vote from B to A/1'],
       [8, 14],
     );
@@ -104,9 +114,7 @@ test('message faults round-trip through their text form, and exclude clients', (
     '0 delay next vote-request from A/1 to C by 1500 ms',
     '1 lose next psync from A/1 to A',
   ];
-  const { inputs, setup } = capturedRun(IDLE, lines, [0, 0]);
+  const { inputs, setup } = capturedRun({}, lines, [0, 0]);
   expect(writeFaults(inputs, setup)).toEqual(lines);
-  expect(() => capturedRun(IDLE, ['0 lose next ping from A to clients'], [0, 0])).toThrow(
-    /Clients/,
-  );
+  expect(() => capturedRun({}, ['0 lose next ping from A to clients'], [0, 0])).toThrow(/Clients/);
 });

@@ -57,6 +57,7 @@ test('the default period is the latest failover up to the playhead, or else the 
 test('busy periods share one scale, and a quiet period is folded', () => {
   const { at, folds } = foldTime([0, 100, S, S + 200], {
     latencyUs: 100,
+    latencyPxMin: 40,
     fitPx: 300,
     foldPx: 10,
     zoom: 1,
