@@ -99,3 +99,11 @@ export interface PreviewOutcome {
   /** The nodes that were promoted after `atUs`. */
   readonly promoted: readonly NodeIndex[];
 }
+
+/** The diagram's part of `Requests`. */
+export interface CaptureRequests {
+  /** Replays a period and returns its messages. A null payload only cancels the previous request. */
+  'messages.capture': [CaptureQuery | null, Capture | null];
+  /** Returns the unchanged run's outcome, and then one for each input. Null cancels, as above. */
+  'messages.preview': [PreviewQuery | null, readonly PreviewOutcome[] | null];
+}

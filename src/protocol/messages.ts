@@ -4,7 +4,7 @@
  * One typed map pairs each request with its response, and events are one-way. Messages are plain
  * data. A failed request returns `{ok: false, error}`; exceptions never cross the boundary.
  */
-import type { Capture, CaptureQuery, PreviewOutcome, PreviewQuery } from './Capture.ts';
+import type { CaptureRequests } from './Capture.ts';
 import type { Diagnosis } from './Diagnosis.ts';
 import type { Claim } from './claims/Claim.ts';
 import type { RunMetrics, RunPlan } from './Measuring.ts';
@@ -187,7 +187,7 @@ export interface RunPosition {
 }
 
 /** Maps each request name to its payload type and its response type. */
-export interface Requests {
+export interface Requests extends CaptureRequests {
   /** Starts a new run, discarding the old one. `inputs` replay a shared run up to `atUs`. */
   'run.open': [RunPosition, RunOpened];
   /** Computes the summary of a run at `untilUs` without affecting the open run. */
@@ -247,10 +247,6 @@ export interface Requests {
   'inspect.slot': [{ readonly key: string; readonly seenBy: NodeIndex }, SlotAnswer];
   /** Dry-runs a line such as `redis-cli --cluster reshard …` without affecting the run. */
   'operator.dryRun': [{ readonly node: NodeIndex; readonly argv: readonly string[] }, DryRunResult];
-  /** Replays a period and returns its messages. A null payload only cancels the previous request. */
-  'messages.capture': [CaptureQuery | null, Capture | null];
-  /** Returns the unchanged run's outcome, and then one for each input. Null cancels, as above. */
-  'messages.preview': [PreviewQuery | null, readonly PreviewOutcome[] | null];
   /** Names of commands and their syntax, for completion in the console. */
   'console.commands': [
     null,

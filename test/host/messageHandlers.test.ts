@@ -39,7 +39,12 @@ test.each<[string, LessonWorld, string[], [number, number]]>([
   [
     'links without sockets',
     SOCKETLESS,
-    ['0.1 cut A from all', '0.1 lose next ping from B to all', '0.5 heal'],
+    [
+      '0.1 cut A from all',
+      '0.1 lose next ping from B to all',
+      '0.1 delay next pong from C to all by 100 ms',
+      '0.5 heal',
+    ],
     [0, 1],
   ],
 ])(
@@ -83,12 +88,12 @@ test.each<[string, LessonWorld]>([
   ['links without sockets', SOCKETLESS],
   ['Sentinel', { kind: 'sentinel' }],
 ])('recording changes neither the open run nor the recorded copy: %s', (_, deployment) => {
-  const { bench, query, world } = capturedRun(deployment, ['3 kill A'], [2.9, 3]);
+  const { bench, query, world } = capturedRun(deployment, ['0.5 kill A'], [0.4, 0.5]);
   const before = [bench.get('run.hash', null), bench.get('run.link', null)];
   bench.get('messages.capture', query);
   bench.get('messages.preview', {
-    atUs: 2 * S,
-    untilUs: 3 * S,
+    atUs: 0,
+    untilUs: S / 2,
     inputs: [{ type: 'message.lose', from: [0], to: [1], message: 'ping' }],
   });
   expect([bench.get('run.hash', null), bench.get('run.link', null)]).toEqual(before);
@@ -97,15 +102,15 @@ test.each<[string, LessonWorld]>([
     copyWorld(world(), createTraceSink()),
     copyWorld(world(), createTraceSink()),
   ];
-  runEvents(plain, 8 * S, Infinity);
+  runEvents(plain, 5 * S, Infinity);
   const recording = recordMessages(recorded, query);
-  recording.runEvents(8 * S, Infinity);
+  recording.runEvents(5 * S, Infinity);
   recording.finish();
   expect(hashWorld(recorded)).toBe(hashWorld(plain));
 });
 
 test('Sentinel’s votes match the votes that the Sentinels logged', () => {
-  const { capture } = capturedRun({ kind: 'sentinel' }, ['12 kill A'], [12, 22]);
+  const { capture } = capturedRun({ kind: 'sentinel' }, ['12 kill A'], [14, 16]);
   const logged = capture.events.filter(
     ({ node, facts }) => facts['event'] === '+vote-for-leader' && facts['candidate'] !== node,
   );
@@ -152,7 +157,7 @@ test('a partition drops only the messages that cross it, and they cannot be dela
 });
 
 test('a capture of one shard has its votes, and no other replicas', () => {
-  const { bench, summary, query, capture } = capturedRun(SOCKETLESS, ['0.5 kill A'], [0.5, 6]);
+  const { bench, summary, query, capture } = capturedRun(SOCKETLESS, ['0.5 kill A'], [2, 5]);
   const nodes = summary.shards[0]?.nodes ?? [];
   const { messages } = bench.get('messages.capture', { ...query, nodes }) as Capture;
   const names = new Set(

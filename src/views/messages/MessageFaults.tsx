@@ -107,16 +107,20 @@ function outcomeText(preview: Preview, at: number, t: T): string {
     );
   const { outageUs, isOutageOver, lost, atRisk, promoted } = outcome;
   const time = formatDuration(outageUs);
-  return [
+  const hasClients = runStore.getState().summary?.clients.clients !== 0;
+  const service = [
     outageUs === 0
-      ? t('messages.noOutage')
+      ? t(hasClients ? 'messages.noOutage' : 'messages.noClients')
       : t(isOutageOver ? 'messages.outage' : 'messages.outageOngoing', { time }),
     ...(promoted.length > 0
       ? [t('messages.promoted', { nodes: promoted.map(nameOf).join(', ') })]
       : []),
+  ];
+  const writes = [
     t('messages.lost', { count: lost }),
     ...(atRisk > 0 ? [t('messages.atRisk', { count: atRisk })] : []),
-  ].join(' · ');
+  ];
+  return `${service.join(' · ')}\n${writes.join(' · ')}`;
 }
 
 /** Adds an input to the past on a new branch, and returns to the time on screen, paused. */

@@ -58,6 +58,7 @@ export const chinese: Translated<typeof english> = {
   tooLarge: '集群过大，无法预览。',
   noPreview: '假设模拟失败。',
   noOutage: '客户端没有中断',
+  noClients: '没有客户端，未测量中断',
   outage: '中断 {{time}}',
   outageOngoing: '中断已持续 {{time}}，仍在继续',
   promoted: '{{nodes}} 被提升',

@@ -58,6 +58,7 @@ export const english = {
   tooLarge: 'This cluster is too large for a preview.',
   noPreview: 'The what-if simulation failed.',
   noOutage: 'No client outage',
+  noClients: 'Outage not measured without clients',
   outage: 'Outage {{time}}',
   outageOngoing: 'Outage still ongoing after {{time}}',
   promoted: '{{nodes}} promoted',

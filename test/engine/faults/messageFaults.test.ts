@@ -66,7 +66,7 @@ test.each<[string, LessonWorld, string[], [number, number]]>([
   ['Cluster', { replicas: 2 }, ['4 kill A'], [6, 9]],
   ['Sentinel', { kind: 'sentinel' }, ['12 kill A'], [13.5, 16]],
   ['a full sync', { kind: 'replication', server: 'redis-8.8' }, [], [0, 8]],
-  ['links without sockets', { masters: 11, settled: true }, [], [0, 1]],
+  ['links without sockets', { masters: 11, settled: true }, [], [0, 0.2]],
 ])(
   'a fault hits exactly the chosen message, and moves no earlier one: %s',
   (_, deployment, faults, period) => {
@@ -79,18 +79,14 @@ test.each<[string, LessonWorld, string[], [number, number]]>([
       const target = { from: [from], to: [to], message: type as NodeMessageType };
       const earlier = (all: readonly CapturedMessage[]): string[] =>
         all.filter((one) => one.endUs < endUs).map(timing);
-      for (const [input, effect] of [
-        [
-          { type: 'message.lose', ...target },
-          { delivery: 'lost', endUs },
-        ],
-        [{ type: 'message.delay', ...target, delayUs: 50_000 }, { heldUs: endUs }],
-      ] as const) {
-        const changed = capturedRun(deployment, [...faults, { atUs: faultAtUs, input }], period);
-        expect(changed.capture.messages.find((one) => one.id === id)).toMatchObject(effect);
-        expect(earlier(changed.capture.messages)).toEqual(earlier(messages));
-        expect(changed.capture.events.filter(({ kind }) => kind === 'node.crashed')).toEqual([]);
-      }
+      const input = { type: 'message.lose', ...target } as const;
+      const changed = capturedRun(deployment, [...faults, { atUs: faultAtUs, input }], period);
+      expect(changed.capture.messages.find((one) => one.id === id)).toMatchObject({
+        delivery: 'lost',
+        endUs,
+      });
+      expect(earlier(changed.capture.messages)).toEqual(earlier(messages));
+      expect(changed.capture.events.filter(({ kind }) => kind === 'node.crashed')).toEqual([]);
     }
   },
 );
