@@ -1,12 +1,13 @@
 /**
- * Finds the inputs that had no effect: faults that the engine rejected, and commands that failed or
- * never got a reply.
+ * Finds the inputs that had no effect: faults that the engine rejected, message faults that matched
+ * no message, and commands that failed or never got a reply.
  */
 import type { Result } from '../base/Result.ts';
 import { shorten } from '../base/shorten.ts';
 import { isOperatorLine } from '../protocol/isOperatorLine.ts';
 import type { ConsoleReply, RequestError } from '../protocol/messages.ts';
 import type { ConsoleCommand, WorldInput } from '../protocol/WorldInput.ts';
+import type { TraceEvent } from '../protocol/Trace.ts';
 
 export interface Rejection {
   /** 0-based index of the rejected input among all inputs applied to the simulation. */
@@ -53,6 +54,9 @@ export class RejectionLog {
   private pending: PendingCommand[] = [];
   private inputs = 0;
   private hasFault = false;
+  /** The input index of each message fault that waits for its message, by its trace event. */
+  private readonly waiting = new Map<number, number>();
+  private lastEffectUs = 0;
 
   /** @param isUp returns whether a node is running */
   noteInput(
@@ -66,6 +70,23 @@ export class RejectionLog {
     else if (input.type === 'console.interrupt' && input.how === undefined)
       this.pending = this.pending.filter(({ console }) => console !== input.console);
     else if (input.type === 'console.command') this.noteCommand(place, input, isUp(input.node));
+  }
+
+  /** An input's own events must follow its `noteInput`, before the next input. */
+  noteEvent({ kind, seq, cause, atUs, facts }: TraceEvent): void {
+    if (kind === 'fault.delayMessage' || kind === 'fault.loseMessage')
+      this.waiting.set(seq, this.inputs - 1);
+    const input = this.waiting.get(cause);
+    if (input === undefined || !kind.startsWith('message.')) return;
+    this.waiting.delete(cause);
+    if (kind === 'message.missed')
+      this.refusals.push({ input, text: 'no message matched the fault' });
+    else this.lastEffectUs = Math.max(this.lastEffectUs, atUs + Number(facts['lastsUs'] ?? 0));
+  }
+
+  /** When the last message was lost or is released, or Infinity while a fault waits for one. */
+  get messageFaultsEndUs(): number {
+    return this.waiting.size > 0 ? Infinity : this.lastEffectUs;
   }
 
   noteReply(reply: ConsoleReply): void {

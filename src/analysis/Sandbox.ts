@@ -93,6 +93,10 @@ export class Sandbox {
     return this.refusalLog.hasPending;
   }
 
+  get messageFaultsEndUs(): number {
+    return this.refusalLog.messageFaultsEndUs;
+  }
+
   /**
    * Returns a copy of this sandbox at the current time. The copy has the same trace, but no
    * scheduled inputs, console replies or rejected inputs.
@@ -178,6 +182,7 @@ export class Sandbox {
 
   private collect(): void {
     const { sink } = this;
+    for (const event of sink.events) this.refusalLog.noteEvent(event);
     if (sink.events.length > 0) this.trace.append(sink.events.splice(0));
     if (sink.replies.length === 0) return;
     for (const { reply } of sink.replies.splice(0)) {

@@ -93,7 +93,7 @@ export class ConvergenceWatch {
     const { ok, errors, latencyP99Us } = engine.look.clientSecond(world);
     const isSilent = ok === 0 && this.first.clients.okPerSecond >= BUSY_PER_SECOND;
     this.slowestUs = Math.max(this.slowestUs, latencyP99Us);
-    const sinceUs = world.nowUs - this.lastInputUs;
+    const sinceUs = world.nowUs - Math.max(this.lastInputUs, this.sandbox.messageFaultsEndUs);
     const isServed = errors === 0 && !isSilent;
     const overdueUs = sinceUs - 2 * this.noticeUs - this.effectUs;
     const isLate = overdueUs >= TIMEOUT_MARGIN_US;

@@ -82,6 +82,22 @@ test('a command that only one server accepts is reported', async () => {
   expect(describeOutcome(t, sides)).toMatch(/^In run 2/);
 });
 
+test('a message fault that matches in only one run is reported', async () => {
+  const run = runOf(['5 pause A', '5 lose next vote from B to A/1', '11 resume A'], LIGHT);
+  const sides = await sidesOf(pairOf(run, 'cluster-node-timeout 15000'));
+
+  expect(describeRejections(t, sides, 0)).toBeNull();
+  expect(describeRejections(t, sides, 1)).toMatch(/lose next vote .*no message matched/);
+  expect(describeOutcome(t, sides)).toMatch(/^In run 2/);
+});
+
+test('runs are measured until after a delayed message is released', async () => {
+  const run = runOf(['5 delay next ping from A to B by 20 s'], LIGHT);
+  const [{ summary }] = await sidesOf([run, run]);
+
+  expect(summary.nowUs).toBeGreaterThan(28_000_000);
+});
+
 test('a large cluster is refused with the limit', async () => {
   const run = runOf([], 'masters 31');
   await expect(sidesOf([run, run])).rejects.toThrow('limited to 60 nodes, but this run has 62');
