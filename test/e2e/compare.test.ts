@@ -1,5 +1,5 @@
-import AxeBuilder from '@axe-core/playwright';
 import { expect, type Locator, type Page } from '@playwright/test';
+import { axeOf } from './axeOf.ts';
 import { writePairLink } from '../../src/formats/runs/pairLink.ts';
 import type { RunPair } from '../../src/protocol/RunPair.ts';
 import { pairOf, runOf } from '../support/pairs/pairBench.ts';
@@ -22,7 +22,7 @@ const side = (page: Page, number: number): Locator =>
   page.getByRole('region', { name: t('compare.run', { number }) });
 
 async function expectAccessible(page: Page): Promise<void> {
-  const { violations } = await new AxeBuilder({ page }).include('[role="dialog"]').analyze();
+  const { violations } = await axeOf(page).include('[role="dialog"]').analyze();
   expect(violations).toEqual([]);
 }
 

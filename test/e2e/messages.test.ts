@@ -1,7 +1,7 @@
 /** Tests the sequence diagram, and delaying or losing one of its messages. */
 import { readFile } from 'node:fs/promises';
-import { AxeBuilder } from '@axe-core/playwright';
 import { expect, type Locator, type Page } from '@playwright/test';
+import { axeOf } from './axeOf.ts';
 import type { TimedInput } from '../../src/protocol/WorldInput.ts';
 import { chinese } from '../../src/views/messages/chinese.ts';
 import { chooseMore, clockOf, openPage, playButton, showView } from './controls.ts';
@@ -20,9 +20,7 @@ async function open(page: Page, atS: number, inputs = [KILL_A]): Promise<Locator
 }
 
 async function expectAccessible(page: Page): Promise<void> {
-  const { violations } = await new AxeBuilder({ page })
-    .include('[data-testid="sequence-diagram"]')
-    .analyze();
+  const { violations } = await axeOf(page).include('[data-testid="sequence-diagram"]').analyze();
   expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)).toEqual([]);
 }
 
