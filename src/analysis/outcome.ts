@@ -58,6 +58,14 @@ export function outcomeOf(summary: Facts & Pick<RunSummary, 'ledger'>, sinceUs =
   };
 }
 
+/** Whether requests still fail at the time of the summary, or have never succeeded. */
+export function isStillFailing(
+  { clients: { clients, ok, isReadOnly } }: Pick<RunSummary, 'clients'>,
+  { isDown, outage, acked }: Outcome,
+): boolean {
+  return isDown || outage?.isOver === false || (clients > 0 && (isReadOnly ? ok : acked) === 0);
+}
+
 export function lengthUs(outage: Outage | null): number {
   return outage === null ? 0 : outage.toUs - outage.fromUs;
 }

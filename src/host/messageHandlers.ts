@@ -2,7 +2,7 @@
  * Answers the requests of the sequence diagram. Both replay a part of the run in a sandbox that
  * starts from a checkpoint, so they never touch the open run.
  */
-import { lengthUs, outcomeOf } from '../analysis/outcome.ts';
+import { isStillFailing, lengthUs, outcomeOf } from '../analysis/outcome.ts';
 import type { Sandbox, Steps } from '../analysis/Sandbox.ts';
 import { tooLargeToTry } from '../analysis/tooLargeToTry.ts';
 import { fail, ok } from '../base/Result.ts';
@@ -133,14 +133,16 @@ function* preview(
 }
 
 function outcomeSince(sandbox: Sandbox, atUs: number, seq: number): PreviewOutcome {
-  const { outage, lost, atRisk } = outcomeOf(sandbox.summarize(), atUs);
+  const summary = sandbox.summarize();
+  const outcome = outcomeOf(summary, atUs);
+  const { outage, lost, atRisk } = outcome;
   const promoted = sandbox
     .eventsFrom(seq)
     .filter(({ kind }) => kind === 'failover.won' || kind === 'repl.promoted')
     .map(({ node }) => node);
   return {
     outageUs: lengthUs(outage),
-    isOutageOver: outage?.isOver ?? true,
+    isOutageOver: !isStillFailing(summary, outcome),
     lost,
     atRisk,
     promoted,

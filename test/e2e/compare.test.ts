@@ -78,8 +78,10 @@ test('a run without faults gets one, and the pair goes to Many runs and back', a
   await expect(headline(page)).toHaveText(t('compare.noFault'));
   await button(page, t('compare.killMaster')).click();
   await button(page, 'Check with 100 seeds').click();
-  await expect(page.getByTestId('verdict')).toContainText(/of 200 runs.*redis-7.0.*valkey-9.1/);
-  await button(page, t('runs.stop')).click();
+  await expect(page.getByTestId('verdict')).toContainText('valkey-9.1');
+  await expect(page.getByRole('dialog')).toContainText('200 runs');
+  // On a fast machine the experiment may have finished, and then there is no button to press.
+  await button(page, t('runs.stop')).evaluateAll((all: HTMLElement[]) => all[0]?.click());
   await page.getByRole('slider').first().press('ArrowRight');
   await page.getByRole('button', { name: like('compare.withChoice') }).click();
   await expect(headline(page)).toHaveText(/^With Valkey 9.1/);

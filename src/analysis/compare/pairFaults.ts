@@ -8,6 +8,7 @@ import type { Both, PairedRun, RunPair } from '../../protocol/RunPair.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 import { planRuns } from '../experiments/planRuns.ts';
 import { areEqual, mapBoth } from './both.ts';
+import { ROUTINE_MESSAGE_TYPES } from '../../protocol/faults/messageTypes.ts';
 
 /** The time of the first fault or command, or undefined if the run has neither. */
 export function firstActionUs({ inputs }: PairedRun): number | undefined {
@@ -20,17 +21,24 @@ export function hasActions(pair: RunPair): boolean {
 
 /**
  * Returns the time in each run that is 0 on the shared axis: its first fault, or the other run's if
- * it has none. Without faults it is the first command, or else a time after the startup.
+ * it has none. Without faults it is the first command, or else a time after the startup. A
+ * message fault counts as a command here, because it can start long before it has an effect.
  */
 export function originsOf(pair: RunPair): Both<number> {
   const faults = pair.map(
-    ({ inputs }) => inputs.find(({ input }) => input.type in FAULT_ROWS)?.atUs,
+    ({ inputs }) =>
+      inputs.find(({ input }) => input.type in FAULT_ROWS && !('message' in input))?.atUs,
   );
   const times = faults.some((atUs) => atUs !== undefined) ? faults : pair.map(firstActionUs);
   const settled = pair.map(
     ({ setup }) => planRuns({ setup, isFilled: false }, [], setup.seed).faultUs,
   );
   return mapBoth(pair, (_, side) => times[side] ?? times[1 - side] ?? Math.max(...settled));
+}
+
+/** Whether a fault names a frequent type of message, so that its target depends on the timing. */
+export function hasAmbiguousFault({ inputs }: PairedRun): boolean {
+  return inputs.some(({ input }) => 'message' in input && ROUTINE_MESSAGE_TYPES.has(input.message));
 }
 
 export function haveSameNodes(setups: Both<RunSetup>): boolean {

@@ -5,9 +5,9 @@ import { readSettings } from '../../formats/settings/readSettings.ts';
 import type { RunPair } from '../../protocol/RunPair.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 import { builtInQuestion, caseOfRun } from '../experiments/builtInQuestions.ts';
-import { mapBoth } from './both.ts';
+import { areEqual, mapBoth } from './both.ts';
 import { differencesOf, settingLine } from './differences.ts';
-import { faultTexts, haveSameFaults } from './pairFaults.ts';
+import { faultTexts, haveSameFaults, originsOf } from './pairFaults.ts';
 
 export const PAIR_SEEDS = 100;
 
@@ -29,6 +29,8 @@ export function pairQuestion(pair: RunPair): Question | null {
   );
   if (base === undefined) return null;
   const runs = haveSameFaults(pair) ? [pair[0]] : pair;
+  // An experiment chooses the time of the first fault itself, so it cannot compare two such times.
+  if (runs.length === 1 && areEqual(choices) && !areEqual(originsOf(pair))) return null;
   return {
     ...builtInQuestion('incident', base, []),
     choices: [...new Set(choices)],

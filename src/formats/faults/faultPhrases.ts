@@ -1,7 +1,6 @@
 /** The grammar of a single fault: the forms in `faults.table.ts` (`cut A from all`, `DISK 7000 FULL`), and their synonyms. */
 import type { FaultForm } from '../../protocol/faults/FaultRow.ts';
 import { FAULT_ROWS, FAULT_TYPES, type FaultType } from '../../protocol/faults/faults.table.ts';
-import { MESSAGE_TYPES } from '../../protocol/faults/messageTypes.ts';
 import { NUMBER, TIME_UNIT } from '../quantities.ts';
 
 export type Fields = Readonly<Record<string, unknown>>;
@@ -37,7 +36,7 @@ const PATTERNS: Readonly<Record<string, string>> = {
   '{node}': `(?<node>${GROUP})`,
   '{a}': `(?<a>${GROUP})`,
   '{b}': `(?<b>${GROUP})`,
-  '{message}': `(?<message>${MESSAGE_TYPES.join('|')})`,
+  '{message}': '(?<message>[\\w-]{1,40})',
   '{ms} ms': `(?<ms>[+-]?${DURATION})`,
   '{ms}': `(?<ms>[+-]?${DURATION}|\\S+)`,
   '{percent} %': `(?<percent>${NUMBER} ?(?:%|percent))`,

@@ -9,6 +9,7 @@ import { readAmount } from './faultAmounts.ts';
 import { phraseFor, type Fields, type Phrase } from './faultPhrases.ts';
 import { isCollective, splitNames, type NodeDirectory } from './NodeDirectory.ts';
 import { takeRestartOptions } from './restartOptions.ts';
+import { MESSAGE_TYPES, type NodeMessageType } from '../../protocol/faults/messageTypes.ts';
 
 export interface PhraseInputs {
   readonly inputs: readonly WorldInput[];
@@ -27,7 +28,7 @@ export function phraseInputs(typed: string, directory: NodeDirectory): PhraseInp
   const fields = {
     ...phrase.fixed,
     ...options,
-    ...(message && { message: message.toLowerCase() }),
+    ...(message && { message: readMessageType(message) }),
     ...readAmount(phrase.type, numbers),
   };
   const all =
@@ -37,6 +38,14 @@ export function phraseInputs(typed: string, directory: NodeDirectory): PhraseInp
   // The cast is safe: the fault table lists the fields of each phrase, and a test validates every
   // phrase's input.
   return { inputs: all as readonly WorldInput[], isCollective: isCollective(node ?? '') };
+}
+
+function readMessageType(name: string): NodeMessageType {
+  const type = MESSAGE_TYPES.find((one) => one === name.toLowerCase());
+  if (type !== undefined) return type;
+  const types = MESSAGE_TYPES.join(', ');
+  const text = `"${name}" is not a message type. The types are: ${types}.`;
+  throw new InputError('unknownMessageType', text, { name, types });
 }
 
 /**

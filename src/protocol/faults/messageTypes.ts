@@ -22,5 +22,17 @@ export const MESSAGE_TYPES = [
 ] as const;
 export type NodeMessageType = (typeof MESSAGE_TYPES)[number];
 
+/** The types that two nodes exchange repeatedly, with different content. */
+export const ROUTINE_MESSAGE_TYPES: ReadonlySet<NodeMessageType> = new Set([
+  'ping',
+  'pong',
+  'hello',
+  'down-query',
+  'down-reply',
+  'handshake',
+  'command',
+  'reply',
+]);
+
 /** How long a message fault waits for its message before it expires. */
 export const MESSAGE_WAIT_US = 60_000_000;

@@ -42,6 +42,7 @@ export const chinese: Translated<typeof english> = {
   differences_zero: '部署和负载相同。',
   differences_other: '除高亮的 {{count}} 处差异外，部署和负载相同。',
   sharedFaults: '两次运行都执行：{{faults}}。',
+  ambiguousFault: '消息故障在每次运行中可能影响不同的消息。',
   aligned: '首个故障在运行 1 中发生于 {{first}}，在运行 2 中发生于 {{second}}。',
   oneSeed: '种子均为 {{seed}}；单个种子只是一个样本。',
   andMore: '{{listed}}；另有 {{more}} 项',

@@ -9,6 +9,7 @@ import {
 import {
   countSharedInputs,
   faultTexts,
+  hasAmbiguousFault,
   haveSameFaults,
   originsOf,
 } from '../../analysis/compare/pairFaults.ts';
@@ -39,6 +40,7 @@ export function describeSetting(t: T, name: string, value: string | null): strin
 
 /** The setting of run 2, or null unless it is the only difference between the runs. */
 export function soleDifference(t: T, pair: RunPair): string | null {
+  if (pair.every(hasAmbiguousFault)) return null;
   const [only, ...others] = pairDifferences(pair);
   const isSole = others.length === 0 && haveSameFaults(pair) && areEqual(originsOf(pair));
   if (!isSole || only === undefined || only.values[1] === null) return null;
@@ -55,6 +57,7 @@ export function describeBasis(t: T, pair: RunPair): string {
   const sentences = [
     t('compare.differences', { count }),
     shared.length > 0 && t('compare.sharedFaults', { faults: listOf(t, shared) }),
+    pair.every(hasAmbiguousFault) && t('compare.ambiguousFault'),
     !areEqual(origins) && t('compare.aligned', { first, second }),
     seed === pair[1].setup.seed && t('compare.oneSeed', { seed: String(seed) }),
   ];

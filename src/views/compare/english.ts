@@ -47,6 +47,7 @@ export const english = {
   differences_one: 'Same deployment and workload, except for the highlighted difference.',
   differences_other: 'Same deployment and workload, except for {{count}} highlighted differences.',
   sharedFaults: 'In both runs: {{faults}}.',
+  ambiguousFault: 'A message fault may affect a different message in each run.',
   aligned: 'The first fault is at {{first}} in run 1 and at {{second}} in run 2.',
   oneSeed: 'Both use seed {{seed}}; one seed is only one example.',
   andMore: '{{listed}}; and {{more}} more',

@@ -1,5 +1,5 @@
 /** Reads the failovers and the outcome of one compared run, with the Overview's definitions. */
-import { outagesOf, outcomeOf, type Outcome } from '../../analysis/outcome.ts';
+import { isStillFailing, outagesOf, outcomeOf, type Outcome } from '../../analysis/outcome.ts';
 import type { Episode } from '../../charts/failover/Episode.ts';
 import { leadingEpisode } from '../../charts/failover/frameEpisode.ts';
 import type { TimeView } from '../../charts/time/TimeView.ts';
@@ -29,7 +29,7 @@ const SPAN_MIN_US = 1_000_000;
 
 export function readSide(run: SimulatedRun): Side {
   const { summary, sinceUs, host } = run;
-  const { clients, ok, isReadOnly } = summary.clients;
+  const { clients, ok } = summary.clients;
   const model = emptyModel(summary, null, run);
   appendTrace(model, host.trace.events);
   const episodes = listEpisodes({
@@ -38,7 +38,6 @@ export function readSide(run: SimulatedRun): Side {
     eventAt: (seq) => host.trace.bySeq(seq),
   });
   const outcome = outcomeOf(summary, sinceUs);
-  const wasNeverServed = clients > 0 && (isReadOnly ? ok : outcome.acked) === 0;
   return {
     ...run,
     model,
@@ -47,7 +46,7 @@ export function readSide(run: SimulatedRun): Side {
     promotions: episodes.filter(({ isReplaced }) => isReplaced).length,
     outcome,
     hasClients: clients > 0 || ok > 0,
-    isFailing: outcome.isDown || outcome.outage?.isOver === false || wasNeverServed,
+    isFailing: isStillFailing(summary, outcome),
   };
 }
 

@@ -109,7 +109,7 @@ function outcomeText(preview: Preview, at: number, t: T): string {
   const time = formatDuration(outageUs);
   const hasClients = runStore.getState().summary?.clients.clients !== 0;
   const service = [
-    outageUs === 0
+    outageUs === 0 && isOutageOver
       ? t(hasClients ? 'messages.noOutage' : 'messages.noClients')
       : t(isOutageOver ? 'messages.outage' : 'messages.outageOngoing', { time }),
     ...(promoted.length > 0

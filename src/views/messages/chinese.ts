@@ -60,7 +60,7 @@ export const chinese: Translated<typeof english> = {
   noOutage: '客户端没有中断',
   noClients: '没有客户端，未测量中断',
   outage: '中断 {{time}}',
-  outageOngoing: '中断已持续 {{time}}，仍在继续',
+  outageOngoing: '请求仍然失败',
   promoted: '{{nodes}} 被提升',
   lost_other: '丢失 {{count}} 次写入',
   atRisk_other: '{{count}} 次写入有风险',

@@ -60,7 +60,7 @@ export const english = {
   noOutage: 'No client outage',
   noClients: 'Outage not measured without clients',
   outage: 'Outage {{time}}',
-  outageOngoing: 'Outage still ongoing after {{time}}',
+  outageOngoing: 'Requests still fail',
   promoted: '{{nodes}} promoted',
   lost_one: '{{count}} write lost',
   lost_other: '{{count}} writes lost',

@@ -253,6 +253,7 @@ export const chinese: Translated<typeof english> = {
   error_badLatency:
     '故障列表中的延迟必须大于 0，且只能加在节点之间，例如“slow A to B by 20 ms”。要取消延迟，请用“heal”。',
   error_emptySide: '网络分区的另一侧没有节点了。请先写节点较少的一侧，例如“cut A from all”。',
+  error_unknownMessageType: '“{{name}}”不是消息类型。可用的类型有：{{types}}。',
   error_misplacedClients:
     '客户端只能写在网络分区的第二侧（即 from 之后），例如“cut A from B and clients”。',
   error_lastingLinkFault:

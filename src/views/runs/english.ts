@@ -270,6 +270,7 @@ export const english = {
     'In a fault list, added latency must be above 0 and apply between nodes, as in “slow A to B by 20 ms”. Use “heal” to remove it.',
   error_emptySide:
     'No node is left for the other side of the partition. Name the smaller side first, as in “cut A from all”.',
+  error_unknownMessageType: '“{{name}}” is not a message type. The types are: {{types}}.',
   error_misplacedClients:
     'Clients can only be on the second side of a partition, as in “cut A from B and clients”.',
   error_lastingLinkFault:

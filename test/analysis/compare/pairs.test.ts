@@ -78,6 +78,13 @@ test('Many runs is not given a pair that it would change', () => {
   const network = { ...KILL.setup.network, latencyUs: 9_000 };
   expect(pairQuestion([KILL, { ...KILL, setup: { ...KILL.setup, network } }])).toBeNull();
   expect(pairQuestion([KILL, runOf([])])).toBeNull();
+  expect(pairQuestion([KILL, runOf(['14 kill A'])])).toBeNull();
+});
+
+test('a message fault that starts early does not shift the time axis', () => {
+  expect(originsOf([KILL, runOf(['3 lose next vote from B to A/1', '5 kill A'])])).toEqual([
+    5e6, 5e6,
+  ]);
 });
 
 test('a link restores the pair, and is rejected if it is truncated or from a later version', () => {

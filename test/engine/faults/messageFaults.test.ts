@@ -114,3 +114,9 @@ test('message faults round-trip through their text form, and exclude clients', (
   expect(writeFaults(inputs, setup)).toEqual(lines);
   expect(() => capturedRun({}, ['0 lose next ping from A to clients'], [0, 0])).toThrow(/Clients/);
 });
+
+test('an unknown message type is named, with the valid types', () => {
+  expect(() => capturedRun({}, ['0 lose next votes from B to A/1'], [0, 0])).toThrow(
+    /"votes" is not a message type.*vote-request/,
+  );
+});

@@ -54,6 +54,7 @@ test.each([
     'down-after-milliseconds 9000',
     /^With down-after-milliseconds 9000, the longest outage is \S+\ss longer/,
   ],
+  [['5 kill A', '6 lose next ping from B to C'], '', 'server valkey-9.1', /^In run 2, /],
   [['5 kill A'], '', 'server valkey-9.1; replicas 2', /^In run 2, /],
 ])('the headline for %j with "%s" and "%s"', async (faults, given, setting, headline) => {
   expect(await headlineOf(pairOf(runOf(faults, `${LIGHT}; ${given}`), setting))).toMatch(headline);

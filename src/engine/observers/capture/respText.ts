@@ -1,6 +1,6 @@
 /** Prints commands and replies for the sequence diagram, without passwords and stored values. */
 import { shorten } from '../../../base/shorten.ts';
-import { redactedArguments } from '../../commands/monitoring/redactedArguments.ts';
+import { redactedArgumentsOn } from '../../commands/monitoring/redactedArguments.ts';
 import { quoteBytes } from '../../server/quoteBytes.ts';
 import { bulkText, type Reply } from '../../server/Reply.ts';
 
@@ -12,7 +12,7 @@ const WORD_CHARS_MAX = 160;
 export function commandText(argv: readonly string[]): string {
   const [first = ''] = argv;
   const name = first.toLowerCase();
-  if (PRINTED.test(name)) return redactedArguments(name, argv).map(wordText).join(' ');
+  if (PRINTED.test(name)) return redactedArgumentsOn(null, argv).map(wordText).join(' ');
   return argv.length > 1 ? `${wordText(first)} …` : wordText(first);
 }
 
