@@ -42,7 +42,7 @@ test('one click after a kill shows Redis beside Valkey, and Back and Forward wor
   ).toHaveText(String(detection));
   await page.goBack();
   await expect(page.getByTestId('compare')).toBeHidden();
-  expect(await clockOf(page)).toBe(12);
+  await expect.poll(() => clockOf(page)).toBe(12);
   await page.goForward();
   await side(page, 2)
     .getByRole('button', { name: t('compare.openAlone') })
