@@ -75,7 +75,7 @@ export default defineConfig({
             { name: 'styles', test: /\.module\.css$|[\\/]lucide-react[\\/]/ },
             {
               name: 'shared',
-              test: /[\\/]src[\\/](base|charts|protocol|ui|views)[\\/]/,
+              test: /[\\/]src[\\/](base|charts|protocol|sentences|ui|views)[\\/]/,
               minShareCount: 2,
               maxModuleSize: 3_000,
             },

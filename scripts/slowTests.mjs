@@ -26,7 +26,7 @@ const SLOW_UNIT_TESTS = [
   'test/simulation/',
   'test/store/lesson/playLesson.test.ts',
   'test/tools/sentences/',
-  'test/views/truth/comparison.test.ts',
+  'test/views/accuracy/comparison.test.ts',
 ];
 
 /** The browser tests that `npm test` runs: the main features in Chromium. */

@@ -78,6 +78,12 @@ describe('tidy', () => {
     expect(checked.flatMap(unwantedConstructs)).toEqual([]);
   });
 
+  test('every source file of src/views is in a folder', () => {
+    const loose = listFiles(['src/views']).filter((path) => path.split('/').length === 3);
+
+    expect(loose).toEqual(['src/views/README.md']);
+  });
+
   test('no folder has a vague name such as utils', () => {
     const vague = /\/(utils?|helpers?|common|misc|types)\//;
 

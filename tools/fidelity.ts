@@ -63,7 +63,7 @@ import '../src/engine/lua.ts';
 const RECORDED = 'test/fidelity/recorded';
 const LARGE_CLUSTERS = 'test/fidelity/large.jsonl';
 const RUNS = 200;
-const COMPARISON = 'src/views/truth/comparison.json';
+const COMPARISON = 'src/views/accuracy/comparison.json';
 /** Number of simulated runs shown on the page, each as a dot. */
 const SHOWN_RUNS = 40;
 /** The numbers of masters and replicas that the Sentinels monitored in the recorded experiments. */

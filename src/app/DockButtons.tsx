@@ -2,7 +2,7 @@ import { Columns2, PanelRight, Shield, Terminal } from 'lucide-react';
 import { useT } from '../i18n/useT.ts';
 import { showConsole } from '../store/console/openConsole.ts';
 import { coverSide, setDockOpen, useLayout } from '../store/layout.ts';
-import { showSafety } from '../store/story/showSafety.ts';
+import { showSafety } from '../store/headline/showSafety.ts';
 import { Button } from '../ui/Button.tsx';
 import styles from './DesktopLayout.module.css';
 import { compareOpenRun } from '../store/compare/compareOpenRun.ts';

@@ -21,7 +21,7 @@ const RunsPage = lazyComponent(() =>
 );
 const Compare = lazyComponent(() => import('./Compare.tsx').then((part) => part.Compare));
 const FidelityDialog = lazyComponent(() =>
-  import('../views/truth/FidelityDialog.tsx').then((part) => part.FidelityDialog),
+  import('../views/accuracy/FidelityDialog.tsx').then((part) => part.FidelityDialog),
 );
 const Palette = lazyComponent(() => import('./Palette.tsx').then((part) => part.Palette));
 const ImpactMonitor = lazyComponent(() =>
@@ -61,7 +61,7 @@ export function LaterParts({ isNarrow }: { readonly isNarrow: boolean }) {
       <OverlayBoundary dialog="compare">
         <Compare />
       </OverlayBoundary>
-      <OverlayBoundary dialog="truth">
+      <OverlayBoundary dialog="accuracy">
         <FidelityDialog />
       </OverlayBoundary>
       <OverlayBoundary dialog="palette">

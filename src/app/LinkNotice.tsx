@@ -1,8 +1,8 @@
-import { isolate } from '../base/isolate.ts';
+import { isolate } from '../base/bidiIsolate.ts';
 import { translateCode, useT, type T } from '../i18n/useT.ts';
 import type { SharedNote } from '../protocol/RunOutcome.ts';
 import { nameAt } from '../protocol/deployment.ts';
-import { replayDifferenceOf, outcomeChanges } from '../analysis/story/outcomeChanges.ts';
+import { replayDifferenceOf, outcomeChanges } from '../analysis/headline/outcomeChanges.ts';
 import { runStore, useRun } from '../store/run.ts';
 import { Button } from '../ui/Button.tsx';
 import styles from './LinkNotice.module.css';

@@ -2,7 +2,7 @@ import type { T } from '../i18n/useT.ts';
 import { openDialog } from '../store/layout.ts';
 import type { CommandRow } from '../ui/CommandBox.tsx';
 import { PaletteDialog } from '../views/help/PaletteDialog.tsx';
-import { saveStageCommands } from '../views/saveStageCommands.ts';
+import { saveStageCommands } from './saveStageCommands.ts';
 import { commands } from './commands.ts';
 
 export function Palette() {
@@ -10,6 +10,6 @@ export function Palette() {
 }
 
 function allCommands(t: T): readonly CommandRow[] {
-  const accuracy = { name: t('truth.title'), run: () => openDialog('truth') };
+  const accuracy = { name: t('accuracy.title'), run: () => openDialog('accuracy') };
   return [...commands(t), ...saveStageCommands(t), accuracy];
 }

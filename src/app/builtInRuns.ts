@@ -10,7 +10,7 @@ import pictureLines from '../scenarios/pictures.jsonl?raw';
 import type { Choice } from '../scenarios/Scenario.ts';
 import { openScenario } from '../store/chosenServer.ts';
 import { notify } from '../store/notices.ts';
-import { scenarioTitle } from '../views/scenarioTitle.ts';
+import { scenarioTitle } from '../views/labels/scenarioTitle.ts';
 import type { BuiltInRun, RunKind } from '../views/start/BuiltInRun.ts';
 import { OWN_RUNS, type OwnRun } from './ownRuns.ts';
 

@@ -79,7 +79,9 @@ function runCommands(t: T): readonly Command[] {
 function replayCommands(t: T): readonly Command[] {
   const { summary, isLive } = runStore.getState();
   const last = summary?.failovers.findLast(({ outcome }) => outcome === 'won');
-  return last && !isLive ? [{ name: t('story.replay'), run: () => void replayFailover(last) }] : [];
+  return last && !isLive
+    ? [{ name: t('headline.replay'), run: () => void replayFailover(last) }]
+    : [];
 }
 
 function faultCommands(t: T): readonly Command[] {

@@ -8,7 +8,7 @@ import { english as notices } from '../i18n/notices/english.ts';
 import { english as faults } from '../views/faults/english.ts';
 import { english as shards } from '../views/shards/english.ts';
 import { english as stage } from '../views/stage/english.ts';
-import { english as story } from '../views/story/english.ts';
+import { english as headline } from '../sentences/headline/english.ts';
 import { english as topbar } from '../views/topbar/english.ts';
 import { english as fault } from '../i18n/faultWords.ts';
 import { PANELS } from './panels.ts';
@@ -24,6 +24,6 @@ export const firstWords = {
   faults,
   shards,
   stage,
-  story,
+  headline,
   topbar,
 };

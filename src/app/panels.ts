@@ -3,7 +3,7 @@
  * shortcut, command palette entry, help and data subscriptions are all derived from its
  * `panel.tsx`.
  */
-import type { Panel, PanelName } from '../views/Panel.ts';
+import type { Panel, PanelName } from '../views/panels/Panel.ts';
 
 /**
  * The order of the panels, both as tabs on a phone and as adjacent docked panels on a desktop.
@@ -11,7 +11,7 @@ import type { Panel, PanelName } from '../views/Panel.ts';
  */
 const ORDER: readonly PanelName[] = [
   'overview',
-  'proof',
+  'diagnosis',
   'safety',
   'slots',
   'replication',
@@ -24,7 +24,7 @@ const ORDER: readonly PanelName[] = [
   'inspector',
   'console',
   'timeline',
-  'anatomy',
+  'phases',
 ];
 
 const found: Readonly<Record<string, Panel>> = import.meta.glob('../views/*/panel.tsx', {

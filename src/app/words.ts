@@ -12,23 +12,12 @@ type Strings = Readonly<Record<string, string>>;
 /** String modules, keyed by file path. */
 type Found<Part> = Readonly<Record<string, Part>>;
 
-/**
- * Adds keys such as `cause.why_noMasterauth` to the type-checked string keys, as each `english.ts`
- * does for its own keys.
- */
-declare module '../i18n/translate.ts' {
-  interface PageWords {
-    readonly cause: typeof cause;
-    readonly fault: typeof fault;
-  }
-}
-
-const ENGLISH: Found<Strings> = import.meta.glob(
-  ['../views/**/english.ts', '../i18n/*/english.ts'],
-  { eager: true, import: 'english' },
-);
+const ENGLISH: Found<Strings> = import.meta.glob('../{views,sentences,i18n}/**/english.ts', {
+  eager: true,
+  import: 'english',
+});
 const CHINESE: Found<() => Promise<unknown>> = import.meta.glob(
-  ['../views/**/chinese.ts', '../i18n/*/chinese.ts'],
+  '../{views,sentences,i18n}/**/chinese.ts',
   { import: 'chinese' },
 );
 
@@ -55,7 +44,7 @@ export async function loadChinese(): Promise<Chinese> {
 
 /**
  * Returns the name of the folder that contains a strings file, such as `texts` for
- * `../views/setup/texts/english.ts`.
+ * `../sentences/texts/english.ts`.
  */
 function partAt(path: string): string {
   return path.split('/').at(-2) ?? '';

@@ -2,7 +2,7 @@
  * `slotscope check SOURCE…`: builds a simulated twin of a deployment, reports what is wrong with it
  * and its single points of failure, and fails if there are findings.
  */
-import { isolate } from '../base/isolate.ts';
+import { isolate } from '../base/bidiIsolate.ts';
 import { SERVER_NAMES } from '../protocol/servers/serverNames.ts';
 import { readCommandLine } from './arguments.ts';
 import { InputError } from './check/InputError.ts';

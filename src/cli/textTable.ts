@@ -1,5 +1,5 @@
 /** Formats a table for a terminal, with columns that stay aligned for wide characters too. */
-import { isolate } from '../base/isolate.ts';
+import { isolate } from '../base/bidiIsolate.ts';
 
 const GRAPHEMES = new Intl.Segmenter('en', { granularity: 'grapheme' });
 /** East Asian wide and full-width characters, and emoji. */

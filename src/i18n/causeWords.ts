@@ -10,6 +10,12 @@ import { ENGLISH_CAUSES, type CauseKey } from './causes/english.table.ts';
 
 export const english = wordsOf(ENGLISH_CAUSES, ' ');
 
+declare module './translate.ts' {
+  interface PageWords {
+    readonly cause: typeof english;
+  }
+}
+
 export const loadChinese = async (): Promise<{ readonly chinese: Translated<typeof english> }> => {
   const { CHINESE_CAUSES } = await import('./causes/chinese.table.ts');
   return { chinese: wordsOf(CHINESE_CAUSES, '') };

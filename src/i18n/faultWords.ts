@@ -21,6 +21,12 @@ type Key = `${'name' | 'signal' | 'link'}_${FaultAction}` | `${'event' | 'mark'}
 
 export const english = wordsOf(FAULT_ROWS);
 
+declare module './translate.ts' {
+  interface PageWords {
+    readonly fault: typeof english;
+  }
+}
+
 export const loadChinese = async (): Promise<{ readonly chinese: Translated<typeof english> }> => {
   const { CHINESE_FAULTS } = await import('./faults/chinese.table.ts');
   return { chinese: wordsOf(CHINESE_FAULTS) };

@@ -6,12 +6,9 @@
  * or `nodes_other`, or `nodes_zero` for 0.
  */
 
-import { isolate } from '../base/isolate.ts';
+import { isolate } from '../base/bidiIsolate.ts';
 
-/**
- * The types of all UI strings. `app/words.ts`, which imports the strings of every part of the page,
- * extends this interface.
- */
+/** The types of all UI strings. Each table of English strings extends this interface. */
 export interface PageWords {}
 
 /** The key of a UI string without its plural suffix (`_zero`, `_one` or `_other`). */

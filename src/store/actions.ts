@@ -15,7 +15,7 @@ import { dropClockStep } from './link/applyTransport.ts';
 import { topologyOf } from '../formats/setup/countSetup.ts';
 import { cursorStore } from './time/cursor.ts';
 import { recordUserAction } from './lesson/lesson.ts';
-import { isolateNames } from './isolateNames.ts';
+import { isolateNames } from './bidiIsolateNames.ts';
 import { askHost } from './link/link.ts';
 import { endNotice, endNotices, notify } from './notices.ts';
 import { runStore } from './run.ts';

@@ -26,7 +26,7 @@ export const DIALOGS = [
   'help',
   'palette',
   'partition',
-  'truth',
+  'accuracy',
   'runs',
   'compare',
 ] as const;

@@ -7,7 +7,7 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { ENDED, NodeField, ProcessState, type FrameView } from '../protocol/Frame.ts';
-import { readFacts, type NodeFacts } from '../analysis/story/readFacts.ts';
+import { readFacts, type NodeFacts } from '../analysis/headline/readFacts.ts';
 
 export { readFacts, type NodeFacts };
 

@@ -11,18 +11,18 @@ test('the help and the palette lead to real runs beside simulated ones, the wors
   page.on('request', (request) => fetched.push(request.url()));
   await openPage(page);
   await chooseMore(page, 'Help and shortcuts');
-  await expect(page.getByRole('button', { name: t('truth.title') })).toBeVisible();
+  await expect(page.getByRole('button', { name: t('accuracy.title') })).toBeVisible();
   expect(fetched.filter((url) => url.includes('comparison'))).toEqual([]);
 
-  await page.getByRole('button', { name: t('truth.title') }).click();
+  await page.getByRole('button', { name: t('accuracy.title') }).click();
 
-  const report = page.getByRole('dialog', { name: t('truth.title') });
+  const report = page.getByRole('dialog', { name: t('accuracy.title') });
   await expect(report).toContainText(
-    like('truth.summary', { experiments: /\d+/, differs: /\d+/, tooFew: /\d+/ }),
+    like('accuracy.summary', { experiments: /\d+/, differs: /\d+/, tooFew: /\d+/ }),
   );
   await expect(report.getByRole('heading', { level: 3 }).first()).toHaveText('Not matching');
   await expect(report.locator('[data-agreement]').first()).toContainText(
-    t('truth.verdict_differs'),
+    t('accuracy.verdict_differs'),
   );
   await report.locator('summary', { hasText: 'A master is frozen' }).click();
   const promoted = report.locator('details[open] li', { hasText: 'replica is promoted' });
@@ -32,6 +32,6 @@ test('the help and the palette lead to real runs beside simulated ones, the wors
 
   await page.keyboard.press('Escape');
   await expect(report).toBeHidden();
-  await command(page, t('truth.title'));
+  await command(page, t('accuracy.title'));
   await expect(report).toBeVisible();
 });

@@ -30,7 +30,7 @@ test('language and theme change at once and are remembered', async ({ page }) =>
   await openRunning(page);
   const light = await paperOf(page);
   await chooseMore(page, '中文');
-  await expect(page.getByText(likeChinese('story.intro'))).toBeVisible();
+  await expect(page.getByText(likeChinese('headline.intro'))).toBeVisible();
   await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');
   await chooseMore(page, '深色');
   await expect.poll(() => paperOf(page)).not.toBe(light);
@@ -72,7 +72,7 @@ test('the split brain and failing client labels have space beside the topology',
   page,
 }) => {
   await openPaused(page, 'minority', 1);
-  await expect(storyOf(page)).toContainText(t('story.intro_minority'));
+  await expect(storyOf(page)).toContainText(t('headline.intro_minority'));
   await runUntil(page, 'promotion');
   const shards = page.getByRole('navigation', { name: 'Nodes' });
   await expect(shards.getByText(t('shards.owners', { count: 2 }))).toBeVisible();
@@ -108,8 +108,8 @@ test.describe('on a phone', () => {
     await waitForClock(page, 2);
     await kill(page, 'B');
     await showView(page, 'Failover');
-    await expect(page.getByText(t('anatomy.faultKill', { master: 'B' }))).toBeVisible();
-    await expect(page.getByText(like('anatomy.whyWonIdle', { votes: 2 }))).toBeVisible();
+    await expect(page.getByText(t('phases.faultKill', { master: 'B' }))).toBeVisible();
+    await expect(page.getByText(like('phases.whyWonIdle', { votes: 2 }))).toBeVisible();
     await showView(page, 'redis-cli');
     await expect(page.locator('#console-input')).toBeVisible();
 
@@ -121,7 +121,7 @@ test.describe('on a phone', () => {
 
   test('"why?" brings the answer into sight, with the title of its view', async ({ page }) => {
     await openPaused(page, 'minority', 1);
-    await expect(storyOf(page)).toContainText(t('story.intro_minority'));
+    await expect(storyOf(page)).toContainText(t('headline.intro_minority'));
     await runUntil(page, 'lost write');
     await storyOf(page)
       .getByRole('button', { name: /lost: why/ })
@@ -153,7 +153,7 @@ test.describe('on a phone', () => {
     await speedUp(page);
     await chooseFault(page, 'Partition', /^Isolate/);
     const story = storyOf(page);
-    await expect(story).toContainText(like('story.minority', { master: 'A' }));
+    await expect(story).toContainText(like('headline.minority', { master: 'A' }));
 
     const isInside = await story.evaluate((line) => {
       const { top, bottom } = line.getBoundingClientRect();

@@ -140,10 +140,10 @@ test.describe('without Cluster', () => {
   test('the page shows keys and replication, but not slots, failure detection or failover', async ({
     page,
   }) => {
-    await expect(page.getByText(t('story.introLive'))).toBeVisible();
+    await expect(page.getByText(t('headline.introLive'))).toBeVisible();
     await expect(nodeOf(page, 'A')).toHaveText('A, master, up');
     await expect(page.getByText('0 keys').first()).toBeVisible();
-    await expect(page.getByText(t('anatomy.noCluster')).first()).toBeVisible();
+    await expect(page.getByText(t('phases.noCluster')).first()).toBeVisible();
     await page.getByRole('tab', { name: 'Slots' }).click();
     await expect(page.getByText(t('slots.noCluster'))).toBeVisible();
     await page.getByRole('tab', { name: 'Replication' }).first().click();

@@ -24,14 +24,14 @@ test('the failover phases appear as they happen, with an explanation', async ({ 
   const anatomy = page.getByRole('region', { name: 'Failover' }).last();
 
   await expect(anatomy).toContainText(
-    like('anatomy.waitPfailAny', { fault: t('anatomy.faultKill', { master: 'B' }) }),
+    like('phases.waitPfailAny', { fault: t('phases.faultKill', { master: 'B' }) }),
   );
   await runUntil(page, 'FAIL');
   // The election delay is shorter than a second, so it is watched in slow motion.
   await command(page, 'Speed: 0.1×');
   await playButton(page).click();
   await expect(anatomy).toContainText(
-    like('anatomy.waitDelay', {
+    like('phases.waitDelay', {
       reports: 2,
       masters: 3,
       master: 'B',
@@ -42,7 +42,7 @@ test('the failover phases appear as they happen, with an explanation', async ({ 
   );
   await speedUp(page);
   await expect(anatomy).toContainText(
-    like('anatomy.whyWon', {
+    like('phases.whyWon', {
       winner: 'B/1',
       rank: 0,
       delay: /\d+ ms/,
@@ -51,7 +51,7 @@ test('the failover phases appear as they happen, with an explanation', async ({ 
     }),
   );
   await expect(anatomy.getByRole('row', { name: /Detection/ })).toContainText(
-    t('anatomy.verdictWithin'),
+    t('phases.verdictWithin'),
   );
 
   await listEvents(page);
@@ -67,7 +67,7 @@ test('causes lead from the election back to the kill, and the run can be rewound
 }) => {
   await openRunning(page);
   await kill(page, 'B');
-  await expect(page.getByText(like('anatomy.whyWonIdle', { votes: 2 }))).toBeVisible();
+  await expect(page.getByText(like('phases.whyWonIdle', { votes: 2 }))).toBeVisible();
   await listEvents(page);
   await page.getByRole('searchbox', { name: 'Filter events' }).fill('wins the election in epoch');
   await page.getByRole('button', { name: like('timeline.failoverWon', { node: 'B/1' }) }).click();

@@ -31,9 +31,9 @@ test("a setting that blocks writes is identified, and the tested remedy's button
   await type(page, 'CONFIG SET maxmemory 1mb');
   const story = page.getByRole('region', { name: 'Current status' });
   await expect(story).toContainText(
-    t('proof.because', {
-      symptom: t('proof.unservedSome'),
-      cause: t('proof.command', { line: 'CONFIG SET maxmemory 1mb', nodes: 'A' }),
+    t('diagnosis.because', {
+      symptom: t('diagnosis.unservedSome'),
+      cause: t('diagnosis.command', { line: 'CONFIG SET maxmemory 1mb', nodes: 'A' }),
     }),
   );
   const remedy = story.getByRole('button', { name: 'Set maxmemory to 0' });
@@ -42,11 +42,11 @@ test("a setting that blocks writes is identified, and the tested remedy's button
 
   await story.getByRole('button', { name: 'Why?' }).click();
   const proof = page.getByRole('region', { name: 'Diagnosis', exact: true });
-  const recoveries = [like('proof.atOnce'), like('proof.servedAfter', { seconds: 1 })];
+  const recoveries = [like('diagnosis.atOnce'), like('diagnosis.servedAfter', { seconds: 1 })];
   const atOnceOrSoon = new RegExp(recoveries.map(({ source }) => source).join('|'));
-  await expect(proof).toContainText(t('proof.answer', { answer: 'OOM' }));
+  await expect(proof).toContainText(t('diagnosis.answer', { answer: 'OOM' }));
   await expect(proof).toContainText(
-    joined('Set maxmemory to 0', /.*/, atOnceOrSoon, ` ${t('proof.keeps')}`),
+    joined('Set maxmemory to 0', /.*/, atOnceOrSoon, ` ${t('diagnosis.keeps')}`),
   );
   await expect(proof.getByRole('listitem').filter({ hasText: 'Wait' })).toContainText(
     'still failing',
@@ -92,7 +92,7 @@ test('when the obvious remedy would lose every key, another is offered and the l
   await expect(rowOf(page, 'A')).toContainText('killed');
 
   await restart.getByRole('button', { name: /^Lose/ }).click();
-  await asking.getByRole('button', { name: like('proof.loseYes', { count: /\d+/ }) }).click();
+  await asking.getByRole('button', { name: like('diagnosis.loseYes', { count: /\d+/ }) }).click();
   await expect(storyOf(page).getByRole('button', { name: /writes lost: why/ })).toBeVisible();
 });
 
@@ -132,6 +132,6 @@ test('a pasted cluster with two masters on one machine is warned of it, and the 
   await expectAccessible(page, 'Resilience check');
 
   await story.getByRole('button', { name: 'Power off 10.0.0.22' }).click();
-  await expect(story).toContainText(like('story.noMajority'));
+  await expect(story).toContainText(like('headline.noMajority'));
   await expect(safety).toBeHidden();
 });

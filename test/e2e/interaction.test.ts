@@ -51,7 +51,7 @@ test('clicking a network link offers its actions', async ({ page }) => {
     (stage?.y ?? 0) + (stage?.height ?? 0),
   );
   await offer.getByRole('button', { name: 'Cut it' }).click();
-  await expect(page.getByText(t('story.linkCut', { from: 'A', to: 'B' }))).toBeVisible();
+  await expect(page.getByText(t('headline.linkCut', { from: 'A', to: 'B' }))).toBeVisible();
   await offer.getByRole('button', { name: 'Heal' }).click();
   await expect(offer.getByRole('button', { name: 'Heal' })).toBeHidden();
   await page.keyboard.press('Escape');

@@ -26,7 +26,7 @@ test('by the context menu: PFAIL, FAIL, election, promotion, and slots with a ne
 
   await expectFailover(page, 'B');
   await expect(nodeOf(page, 'B/1')).toContainText(/master, 546\d slots, up/);
-  await expect(page.getByText(like('anatomy.whyWonIdle', { votes: 2 }))).toBeVisible();
+  await expect(page.getByText(like('phases.whyWonIdle', { votes: 2 }))).toBeVisible();
 });
 
 test('by the command palette, and it comes back as a replica', async ({ page }) => {

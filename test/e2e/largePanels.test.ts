@@ -38,7 +38,7 @@ test('panels count by site, name the exceptions and zoom in on one shard', async
   await page.goto(`./#${linkAfterFailures()}`);
   const failover = regionOf(page, 'Failover');
   await expect(failover).toContainText('4 masters');
-  await expect(failover).toContainText(`B ${t('anatomy.stays_noReplica')}`);
+  await expect(failover).toContainText(`B ${t('phases.stays_noReplica')}`);
   await expect(regionOf(page, 'Cluster')).toContainText(t('many.slots_stuck', { slots: 497 }));
   await expect(regionOf(page, 'Cluster')).toContainText('2000 ms');
 

@@ -9,7 +9,7 @@ test('Space pauses a chosen scenario, and closing the dialog returns the focus t
 }) => {
   await openRunning(page);
   await chooseRun(page, t('topbar.scenario_masterDies'));
-  await expect(page.getByText(t('story.intro_masterDies')).first()).toBeVisible();
+  await expect(page.getByText(t('headline.intro_masterDies')).first()).toBeVisible();
   await page.keyboard.press('Space');
   await expect(playButton(page)).toBeVisible();
   await expect(page.getByRole('dialog')).toBeHidden();

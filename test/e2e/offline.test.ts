@@ -24,7 +24,7 @@ test('the page opens with the network off after one visit', async ({ page, conte
   await context.setOffline(true);
   await openPage(page);
 
-  await expect(page.getByText(t('story.intro'))).toBeVisible();
+  await expect(page.getByText(t('headline.intro'))).toBeVisible();
 });
 
 /**

@@ -41,7 +41,7 @@ export const OVERVIEW_RUNS: readonly OverviewRun[] = [
       {
         atS: 80,
         shows: {
-          headline: like('story.replacedSlots', {
+          headline: like('headline.replacedSlots', {
             winner: 'A/1',
             master: 'A',
             slots: 'slots 0–5460',
@@ -123,7 +123,7 @@ export const OVERVIEW_RUNS: readonly OverviewRun[] = [
     inputs: KILL_A,
     moments: [
       { atS: 15, shows: { 'replication-lag': /Worst \d of 10 shards.*A\/1/ } },
-      { atS: 25, shows: { headline: like('story.promoted', { master: 'A' }) } },
+      { atS: 25, shows: { headline: like('headline.promoted', { master: 'A' }) } },
     ],
   },
   {

@@ -7,7 +7,7 @@ test('the page loads under a sub-path without console messages', async ({ page }
   await openPage(page);
 
   await expect(page).toHaveTitle(/Slotscope/);
-  await expect(page.getByText(t('story.intro'))).toBeVisible();
+  await expect(page.getByText(t('headline.intro'))).toBeVisible();
   await expect(storyOf(page).getByRole('button', { name: /^Kill A/ })).toBeEnabled();
 });
 

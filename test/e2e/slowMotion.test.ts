@@ -13,16 +13,16 @@ test('a 2 ms vote is slowed down, and a presentation remote steps through the fa
   await openRunning(page);
   await page.keyboard.press('k');
   const story = storyOf(page);
-  await expect(story).toContainText(like('story.ruler'));
+  await expect(story).toContainText(like('headline.ruler'));
 
   // Press only once. The rest plays automatically, and another press would skip the vote.
   await page.keyboard.press('PageDown');
   await expect(story).toContainText(
     joined(
-      like('story.votes'),
+      like('headline.votes'),
       /.*/,
-      `${t('story.slow')} `,
-      like('story.ruler', { time: /\d+ µs/ }),
+      `${t('headline.slow')} `,
+      like('headline.ruler', { time: /\d+ µs/ }),
     ),
   );
   await advanceUntil(story, A_REPLACED);
@@ -31,7 +31,7 @@ test('a 2 ms vote is slowed down, and a presentation remote steps through the fa
 
   // The replay runs at real speed to convey the duration. Then the run continues where it was.
   await story.getByRole('button', { name: 'Replay failover' }).click();
-  await expect(story).toContainText(like('story.deadUnnoticed', { master: 'A' }));
+  await expect(story).toContainText(like('headline.deadUnnoticed', { master: 'A' }));
   await expect(page.getByTestId('clock')).toContainText(t('topbar.lookingBack'));
   await page.keyboard.press('PageDown');
   await expect(story).toContainText(A_REPLACED);
@@ -44,7 +44,7 @@ test('with reduced motion the same failover is shown as still frames', async ({ 
   await openRunning(page);
   await page.keyboard.press('k');
   const story = storyOf(page);
-  await expect(story).toContainText(like('story.keyFrames_other'));
+  await expect(story).toContainText(like('headline.keyFrames_other'));
   await expect(playButton(page)).toBeVisible();
   await story.getByRole('button', { name: 'Next' }).click();
   await story.getByRole('button', { name: 'Real speed' }).click();

@@ -14,7 +14,7 @@ import {
   WATCHDOG_WIPE,
 } from '../../src/scenarios/replication/masters.ts';
 import type { TraceEvent, TraceKind } from '../../src/protocol/Trace.ts';
-import { comparedOutcome } from '../../src/store/story/alternatives.ts';
+import { comparedOutcome } from '../../src/store/headline/alternatives.ts';
 import { enoughBacklog } from '../../src/views/replication/enoughBacklog.ts';
 import { PlayedScenario } from '../support/PlayedScenario.ts';
 

@@ -3,8 +3,8 @@ import { controlCommandData } from '../../src/bridge/control/runControlCommand.t
 import type { Explained } from '../../src/bridge/explain/explainIncident.ts';
 import { captureIncident } from '../../src/bridge/explain/Incident.ts';
 import type { LiveOptions } from '../../src/host/live/liveSetup.ts';
-import { explainWords, type Explanation } from '../../src/views/explainWords.ts';
-import { nodeEnglish } from '../../src/views/nodeEnglish.ts';
+import { explainWords, type Explanation } from '../../src/sentences/explainWords.ts';
+import { nodeEnglish } from '../../src/sentences/nodeEnglish.ts';
 import { contextOf } from './controlContext.ts';
 import { LiveBench } from './liveWorld.ts';
 

@@ -1,5 +1,5 @@
 /** Puts a simulated run into the page's stores, and reads what the Overview would show of it. */
-import { chooseStory } from '../../src/analysis/story/story.ts';
+import { chooseStory } from '../../src/analysis/headline/headline.ts';
 import { fillNodes } from '../../src/engine/observers/nodeFields.ts';
 import { translatorFor } from '../../src/i18n/translate.ts';
 import { NodeField } from '../../src/protocol/Frame.ts';
@@ -10,8 +10,8 @@ import { runStore } from '../../src/store/run.ts';
 import { applyTrace } from '../../src/store/trace.ts';
 import { readTimeline, type TimelineData } from '../../src/views/failover/readTimeline.ts';
 import { AUTOMATIC, type TimelineChoice } from '../../src/views/failover/timelineChoice.ts';
-import { currentCast } from '../../src/views/story/cast.ts';
-import { formatStory } from '../../src/views/storyWords.ts';
+import { currentCast } from '../../src/views/headline/cast.ts';
+import { formatStory } from '../../src/sentences/headline/headlineWords.ts';
 import type { ObservedRun } from './observedRun.ts';
 
 /**

@@ -1,14 +1,14 @@
 /** The page's current text for a run: the status line, the failover panel and the event list. */
 import { fillNodes } from '../../src/engine/observers/nodeFields.ts';
 import { NodeField } from '../../src/protocol/Frame.ts';
-import { currentFailover } from '../../src/analysis/story/currentFailover.ts';
+import { currentFailover } from '../../src/analysis/headline/currentFailover.ts';
 import { readFacts } from '../../src/store/nodeFacts.ts';
-import { chooseStory } from '../../src/analysis/story/story.ts';
-import { exposedSentence } from '../../src/views/anatomy/exposedSentence.ts';
-import { failoverSentence } from '../../src/views/anatomy/failoverSentence.ts';
-import { activeCauseSentence } from '../../src/views/anatomy/activeCauseSentence.ts';
-import { formatStory } from '../../src/views/storyWords.ts';
-import { eventText } from '../../src/views/eventText.ts';
+import { chooseStory } from '../../src/analysis/headline/headline.ts';
+import { exposedSentence } from '../../src/views/phases/exposedSentence.ts';
+import { failoverSentence } from '../../src/views/phases/failoverSentence.ts';
+import { activeCauseSentence } from '../../src/views/phases/activeCauseSentence.ts';
+import { formatStory } from '../../src/sentences/headline/headlineWords.ts';
+import { eventText } from '../../src/views/labels/eventText.ts';
 import type { ObservedRun } from './observedRun.ts';
 import { translatorFor } from '../../src/i18n/translate.ts';
 

@@ -5,7 +5,7 @@
  */
 import { diagnose } from '../../src/analysis/diagnosis/diagnose.ts';
 import { finish, Sandbox } from '../../src/analysis/Sandbox.ts';
-import { hasOnlyLossyRemedies, recommendedRemedy } from '../../src/analysis/story/findings.ts';
+import { hasOnlyLossyRemedies, recommendedRemedy } from '../../src/analysis/headline/findings.ts';
 import { engineApi } from '../../src/engine/engineApi.ts';
 import type { Mode } from '../../src/protocol/deployment.ts';
 import type { Diagnosis, RemedyResult } from '../../src/protocol/Diagnosis.ts';

@@ -32,10 +32,10 @@ import type { RunSetup } from '../../src/protocol/RunSetup.ts';
 import type { RunSummary } from '../../src/protocol/Summary.ts';
 import type { TraceEvent } from '../../src/protocol/Trace.ts';
 import type { NodeIndex, WorldInput } from '../../src/protocol/WorldInput.ts';
-import { readFacts, type NodeFacts } from '../../src/analysis/story/readFacts.ts';
-import { chooseStory, type Story } from '../../src/analysis/story/story.ts';
-import { isMasterUp, isUp } from '../../src/analysis/story/storyNodes.ts';
-import { isBreaking, faultKindIn } from '../../src/analysis/story/faultKindIn.ts';
+import { readFacts, type NodeFacts } from '../../src/analysis/headline/readFacts.ts';
+import { chooseStory, type Story } from '../../src/analysis/headline/headline.ts';
+import { isMasterUp, isUp } from '../../src/analysis/headline/headlineNodes.ts';
+import { isBreaking, faultKindIn } from '../../src/analysis/headline/faultKindIn.ts';
 
 const SECOND_US = 1_000_000;
 /**

@@ -2,7 +2,7 @@
  * Formats the page's status headline, filling in node names. A diagnosed cause is shown by its ID,
  * because the texts for causes are stored elsewhere.
  */
-import { english } from '../../src/views/story/english.ts';
+import { english } from '../../src/sentences/headline/english.ts';
 import type { Scene } from './Scene.ts';
 
 export function formatHeadline(scene: Scene): string {

@@ -4,8 +4,8 @@
  */
 import type { FailoverPhases } from '../../src/protocol/Summary.ts';
 import type { NodeIndex } from '../../src/protocol/WorldInput.ts';
-import type { StoryCode } from '../../src/analysis/story/StoryCode.ts';
-import { isMasterUp, isOut, isUp } from '../../src/analysis/story/storyNodes.ts';
+import type { StoryCode } from '../../src/analysis/headline/HeadlineCode.ts';
+import { isMasterUp, isOut, isUp } from '../../src/analysis/headline/headlineNodes.ts';
 import { ALL_SLOTS, type Scene } from './Scene.ts';
 import { STATE_CHECKS } from './stateChecks.ts';
 import { WARNING_CHECKS } from './warningChecks.ts';

@@ -1,7 +1,7 @@
 /** Checks for the headlines about links, replicas, migrating slots and Sentinel activity. */
 import type { SentinelView } from '../../src/protocol/sentinel/SentinelView.ts';
 import type { LinkFault } from '../../src/protocol/WorldInput.ts';
-import { isUp } from '../../src/analysis/story/storyNodes.ts';
+import { isUp } from '../../src/analysis/headline/headlineNodes.ts';
 import { ALL_SLOTS, type Scene } from './Scene.ts';
 
 /** An upper bound on the delivery time of any message in a randomized test. */

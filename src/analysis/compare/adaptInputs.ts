@@ -1,6 +1,6 @@
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 import type { TimedInput } from '../../protocol/WorldInput.ts';
-import { sentinelOptions, withSentinelOptions } from '../story/sentinelOptions.ts';
+import { sentinelOptions, withSentinelOptions } from '../headline/sentinelOptions.ts';
 
 /**
  * Adapts the baseline's inputs to an alternative setup. Inputs that change the workload or add a

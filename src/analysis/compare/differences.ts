@@ -10,7 +10,7 @@ import { isSentinel } from '../../protocol/deployment.ts';
 import type { Both } from '../../protocol/RunPair.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 import { DEFAULT_SERVER } from '../../protocol/servers/serverNames.ts';
-import { sentinelOptions } from '../story/sentinelOptions.ts';
+import { sentinelOptions } from '../headline/sentinelOptions.ts';
 import { areEqual, mapBoth } from './both.ts';
 
 export interface Difference {

@@ -3,8 +3,8 @@
  * reads. The search then works on copies, while the simulation continues.
  */
 import type { WhatIfRun } from '../../analysis/diagnosis/WhatIfRun.ts';
-import { situationOf, type Situation } from '../../analysis/story/Situation.ts';
-import { isUp } from '../../analysis/story/storyNodes.ts';
+import { situationOf, type Situation } from '../../analysis/headline/Situation.ts';
+import { isUp } from '../../analysis/headline/headlineNodes.ts';
 import { tooLargeToTry } from '../../analysis/tooLargeToTry.ts';
 import type { LiveWorld } from '../../host/live/LiveWorld.ts';
 

@@ -1,6 +1,6 @@
 /** The text of EXPLAIN: the state, the causes, the tested remedies, and the ports of the nodes. */
 import type { NodeSummary } from '../../protocol/Summary.ts';
-import type { ExplainedCause, ExplainedRemedy, Explanation } from '../../views/explainWords.ts';
+import type { ExplainedCause, ExplainedRemedy, Explanation } from '../../sentences/explainWords.ts';
 
 export function explanationText(
   { state, causes, remedies, notes }: Explanation,

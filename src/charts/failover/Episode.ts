@@ -3,8 +3,8 @@
  * or still pending.
  */
 import type { FailoverPhases, ManualFailover } from '../../protocol/Summary.ts';
-import type { HandoverPhase } from '../anatomy/handoverPhases.ts';
-import type { PhaseName } from '../anatomy/phase.ts';
+import type { HandoverPhase } from '../phases/handoverPhases.ts';
+import type { PhaseName } from '../phases/phase.ts';
 
 export interface EpisodePhase {
   /**

@@ -1,7 +1,7 @@
 /** Converts a Cluster or Sentinel failover to an `Episode` for the failover timeline. */
 import type { FailoverPhases } from '../../protocol/Summary.ts';
-import { failoverPhases, expectedTotalUs, summedPhases } from '../anatomy/failoverPhases.ts';
-import type { PhaseName } from '../anatomy/phase.ts';
+import { failoverPhases, expectedTotalUs, summedPhases } from '../phases/failoverPhases.ts';
+import type { PhaseName } from '../phases/phase.ts';
 import { phaseBetween, type Episode, type EpisodePhase } from './Episode.ts';
 
 export interface FailoverContext {

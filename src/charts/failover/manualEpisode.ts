@@ -3,7 +3,7 @@
  * timeline.
  */
 import type { ManualFailover } from '../../protocol/Summary.ts';
-import { handoverSpans, type HandoverSpan } from '../anatomy/handoverPhases.ts';
+import { handoverSpans, type HandoverSpan } from '../phases/handoverPhases.ts';
 import { phaseBetween, type Episode } from './Episode.ts';
 
 /** Between healthy nodes, a manual failover takes a few round trips and at most one cron tick. */

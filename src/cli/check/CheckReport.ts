@@ -4,7 +4,7 @@ import type { Directives } from '../../protocol/Directives.ts';
 import type { FailureDomain } from '../../protocol/ResilienceReport.ts';
 import type { SlotRange } from '../../protocol/RunSetup.ts';
 import type { ServerName } from '../../protocol/servers/serverNames.ts';
-import type { ExplainedCause, ExplainedRemedy } from '../../views/explainWords.ts';
+import type { ExplainedCause, ExplainedRemedy } from '../../sentences/explainWords.ts';
 
 export interface CheckReport extends TwinResults {
   /** Null if the sources describe no deployment, as a log does. */

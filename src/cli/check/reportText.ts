@@ -1,8 +1,8 @@
 /** Formats the report for a terminal. Long lists are cut short, and `--json` has them in full. */
-import { isolate } from '../../base/isolate.ts';
+import { isolate } from '../../base/bidiIsolate.ts';
 import type { Mode } from '../../protocol/deployment.ts';
 import { SERVER_LABELS } from '../../protocol/servers/serverNames.ts';
-import type { ExplainedRemedy } from '../../views/explainWords.ts';
+import type { ExplainedRemedy } from '../../sentences/explainWords.ts';
 import { textTable } from '../textTable.ts';
 import type { CheckReport, DeploymentFacts, Failure, Finding, NodeFacts } from './CheckReport.ts';
 

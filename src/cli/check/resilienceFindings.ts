@@ -8,7 +8,7 @@ import {
   describeRow,
   describeWarning,
   singlePointsOfFailure,
-} from '../../views/resilienceWords.ts';
+} from '../../sentences/safety/resilienceWords.ts';
 import type { Failure, Finding } from './CheckReport.ts';
 
 type NameOf = (node: number) => string;

@@ -4,7 +4,7 @@ import type { Snapshot, WhatIfRun } from '../../analysis/diagnosis/WhatIfRun.ts'
 import { settleFrom } from '../../analysis/resilience/simulateLoss.ts';
 import { analyzeSettled, countSingleFailures } from '../../analysis/resilience/singleFailures.ts';
 import { finish } from '../../analysis/Sandbox.ts';
-import { situationOf } from '../../analysis/story/Situation.ts';
+import { situationOf } from '../../analysis/headline/Situation.ts';
 import { tooLargeToTry } from '../../analysis/tooLargeToTry.ts';
 import { must } from '../../base/assert.ts';
 import { engineApi } from '../../engine/engineApi.ts';
@@ -12,8 +12,8 @@ import type { T } from '../../i18n/translate.ts';
 import { nameAt } from '../../protocol/deployment.ts';
 import type { Diagnosis } from '../../protocol/Diagnosis.ts';
 import type { ResilienceReport } from '../../protocol/ResilienceReport.ts';
-import { explainWords, type Explanation } from '../../views/explainWords.ts';
-import { describeVerdict } from '../../views/resilienceWords.ts';
+import { explainWords, type Explanation } from '../../sentences/explainWords.ts';
+import { describeVerdict } from '../../sentences/safety/resilienceWords.ts';
 import type { Finding, TwinResults } from './CheckReport.ts';
 import { failuresOf, resilienceFindings } from './resilienceFindings.ts';
 

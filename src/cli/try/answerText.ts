@@ -1,5 +1,5 @@
 /** Formats the results of an experiment as text or JSON, using the same sentences as the web UI. */
-import { isolate } from '../../base/isolate.ts';
+import { isolate } from '../../base/bidiIsolate.ts';
 import { addStrings, translatorFor, type T } from '../../i18n/translate.ts';
 import { ENGINE_VERSION } from '../../protocol/RunSetup.ts';
 import { METRIC_NAMES, distributionOf } from '../../formats/questions/metrics.ts';
@@ -8,22 +8,22 @@ import { runsPlayed, type Experiment } from '../../analysis/experiments/Experime
 import { CONFIDENCE_PERCENT, forecastOf } from '../../analysis/experiments/forecast.ts';
 import { checkRequirements } from '../../analysis/experiments/requirements.ts';
 import type { Losses, WorstSearch } from '../../analysis/experiments/WorstSearch.ts';
-import { english } from '../../views/runs/english.ts';
-import { metricRows } from '../../views/runs/metricRows.ts';
+import { english } from '../../sentences/runs/english.ts';
+import { metricRows } from '../../sentences/runs/metricRows.ts';
 import {
   describeAnswer,
   describeInvalid,
   describeWarnings,
-} from '../../views/runs/describeAnswer.ts';
-import { describeBasis } from '../../views/runs/describeBasis.ts';
-import { describeForecast } from '../../views/runs/describeForecast.ts';
+} from '../../sentences/runs/describeAnswer.ts';
+import { describeBasis } from '../../sentences/runs/describeBasis.ts';
+import { describeForecast } from '../../sentences/runs/describeForecast.ts';
 import {
   captionOf,
   describeChoice,
   describeSequence,
   formatDistributionInline,
   withRange,
-} from '../../views/runs/describeQuestion.ts';
+} from '../../sentences/runs/describeQuestion.ts';
 import { textTable } from '../textTable.ts';
 
 export function englishWords(): T {

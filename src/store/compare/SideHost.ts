@@ -1,6 +1,6 @@
 /** The worker that simulates one of two compared runs, and the latest state that it has sent. */
 import { createStore } from 'zustand/vanilla';
-import { readFacts, type NodeFacts } from '../../analysis/story/readFacts.ts';
+import { readFacts, type NodeFacts } from '../../analysis/headline/readFacts.ts';
 import { unwrapOrThrow } from '../../formats/InputError.ts';
 import { FrameHeader } from '../../protocol/Frame.ts';
 import type { RequestName, Requests } from '../../protocol/messages.ts';

@@ -1,6 +1,6 @@
 import type { HostEvents } from '../../protocol/messages.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
-import { isolateNames } from '../isolateNames.ts';
+import { isolateNames } from '../bidiIsolateNames.ts';
 
 let last: RunSummary | null = null;
 

@@ -3,7 +3,7 @@ import { useT } from '../../i18n/useT.ts';
 import { useNameOf } from '../../store/nodeNames.ts';
 import { useSelection } from '../../store/selection.ts';
 import { EmptyState } from '../../ui/EmptyState.tsx';
-import { SaveChart } from '../SaveChart.tsx';
+import { SaveChart } from '../chart/SaveChart.tsx';
 import { differingRows } from './beliefRows.ts';
 import { LabelledArea } from '../large/beliefs/LabelledArea.tsx';
 import styles from '../large/beliefs/LargeClusterViews.module.css';

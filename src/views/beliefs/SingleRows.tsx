@@ -3,7 +3,7 @@ import { useT } from '../../i18n/useT.ts';
 import { useNameOf } from '../../store/nodeNames.ts';
 import { selectNode, useSelection } from '../../store/selection.ts';
 import { NameList } from '../large/NameList.tsx';
-import { useFirstRows } from '../useFirstRows.tsx';
+import { useFirstRows } from '../controls/useFirstRows.tsx';
 import { GroupArea } from '../large/beliefs/GroupArea.tsx';
 import styles from '../large/beliefs/LargeClusterViews.module.css';
 import { withStatements, type Disagreement } from '../large/beliefs/disagreement.ts';

@@ -8,7 +8,7 @@ import { runStore, useRun } from '../../store/run.ts';
 import type { ClientsSummary } from '../../protocol/ClientsSummary.ts';
 import { LiveCanvas } from '../../ui/LiveCanvas.tsx';
 import { LiveText } from '../../ui/LiveText.tsx';
-import { SaveChart } from '../SaveChart.tsx';
+import { SaveChart } from '../chart/SaveChart.tsx';
 import styles from './ClientChart.module.css';
 import { clientSeries } from './clientSamples.ts';
 import { drawClientChart } from './drawClientChart.ts';

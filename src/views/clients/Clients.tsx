@@ -4,7 +4,7 @@ import { formatDuration } from '../../charts/time/formatTime.ts';
 import { useT } from '../../i18n/useT.ts';
 import { useRun } from '../../store/run.ts';
 import { EmptyState } from '../../ui/EmptyState.tsx';
-import { useIsLargeCluster } from '../useIsLargeCluster.ts';
+import { useIsLargeCluster } from '../large/useIsLargeCluster.ts';
 import { ClientChart } from './ClientChart.tsx';
 import type { ClientChartLine } from './ClientChart.tsx';
 import styles from './Clients.module.css';

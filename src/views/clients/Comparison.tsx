@@ -1,4 +1,4 @@
-import { expectedTotalUs } from '../../charts/anatomy/failoverPhases.ts';
+import { expectedTotalUs } from '../../charts/phases/failoverPhases.ts';
 import { formatInteger } from '../../charts/formatQuantity.ts';
 import { formatClock, formatDuration, formatRange } from '../../charts/time/formatTime.ts';
 import { useT } from '../../i18n/useT.ts';
@@ -9,7 +9,7 @@ import {
   type Comparison as Compared,
   type ComparedOutcome,
   type ComparedRun,
-} from '../../store/story/alternatives.ts';
+} from '../../store/headline/alternatives.ts';
 import { useRun } from '../../store/run.ts';
 import styles from './Comparison.module.css';
 import { settingsText } from './settingsText.ts';

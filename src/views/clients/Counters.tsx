@@ -5,7 +5,7 @@ import { useT } from '../../i18n/useT.ts';
 import { useRun } from '../../store/run.ts';
 import { lazyComponent } from '../../ui/lazy.tsx';
 import { ShardSwatch } from '../../ui/ShardSwatch.tsx';
-import { useIsLargeCluster } from '../useIsLargeCluster.ts';
+import { useIsLargeCluster } from '../large/useIsLargeCluster.ts';
 import styles from './Counters.module.css';
 
 const LargeOutcomes = lazyComponent(() =>

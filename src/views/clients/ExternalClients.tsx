@@ -4,7 +4,7 @@ import type { ExternalClientGroup } from '../../protocol/ExternalClients.ts';
 import { nameOf } from '../../store/nodeNames.ts';
 import { useRun } from '../../store/run.ts';
 import { NameList } from '../large/NameList.tsx';
-import { useIsLargeCluster } from '../useIsLargeCluster.ts';
+import { useIsLargeCluster } from '../large/useIsLargeCluster.ts';
 import { mergeClientGroups } from './mergeClientGroups.ts';
 import styles from './Clients.module.css';
 

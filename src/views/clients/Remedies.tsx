@@ -7,7 +7,7 @@ import {
   openChangeBeside,
   useComparison,
   type Change,
-} from '../../store/story/alternatives.ts';
+} from '../../store/headline/alternatives.ts';
 import { Button } from '../../ui/Button.tsx';
 import styles from './Ledger.module.css';
 import { remediesFor } from './remedies.ts';

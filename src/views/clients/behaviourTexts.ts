@@ -3,7 +3,7 @@ import type { T } from '../../i18n/useT.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 import type { ClientsSummary, MasterPath } from '../../protocol/ClientsSummary.ts';
 import { nameAt } from '../../protocol/deployment.ts';
-import { LIBRARY_NAMES } from '../libraryNames.ts';
+import { LIBRARY_NAMES } from '../labels/libraryNames.ts';
 
 type Shown = Pick<ClientsSummary, 'library' | 'hasFixedAddress' | 'masters'>;
 

@@ -1,5 +1,5 @@
 import { lazyComponent } from '../../ui/lazy.tsx';
-import type { Panel } from '../Panel.ts';
+import type { Panel } from '../panels/Panel.ts';
 import { startClientSampling } from './clientSamples.ts';
 
 const Clients = lazyComponent(() => import('./Clients.tsx').then((part) => part.Clients));

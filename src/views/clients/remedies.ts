@@ -9,8 +9,8 @@
  */
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 import { isSentinel, holdsData, hasSlots } from '../../protocol/deployment.ts';
-import type { Change } from '../../store/story/alternatives.ts';
-import { sentinelOptions, type SentinelOptions } from '../../analysis/story/sentinelOptions.ts';
+import type { Change } from '../../store/headline/alternatives.ts';
+import { sentinelOptions, type SentinelOptions } from '../../analysis/headline/sentinelOptions.ts';
 
 const DEFAULT_TIMEOUT_MS = 15_000;
 /**

@@ -1,9 +1,9 @@
 /** Briefly describes the differences between two setups. */
 import type { T } from '../../i18n/useT.ts';
 import type { RunSetup, WorkloadSetup } from '../../protocol/RunSetup.ts';
-import { changedDirectives, isSameSetup, type Change } from '../../store/story/alternatives.ts';
-import { changedOptions } from '../../analysis/story/sentinelOptions.ts';
-import { LIBRARY_NAMES } from '../libraryNames.ts';
+import { changedDirectives, isSameSetup, type Change } from '../../store/headline/alternatives.ts';
+import { changedOptions } from '../../analysis/headline/sentinelOptions.ts';
+import { LIBRARY_NAMES } from '../labels/libraryNames.ts';
 import { DEFAULT_SERVER, SERVER_LABELS } from '../../protocol/servers/serverNames.ts';
 
 export function settingsText(t: T, from: RunSetup, to: RunSetup): string {

@@ -9,7 +9,7 @@ import { openDialog, useLayout } from '../../store/layout.ts';
 import { isLessonOpen, useLesson } from '../../store/lesson/lesson.ts';
 import { useIsNarrow } from '../../ui/useMedia.ts';
 import { WholePage } from '../../ui/WholePage.tsx';
-import { usePausedRun } from '../usePausedRun.ts';
+import { usePausedRun } from '../runData/usePausedRun.ts';
 import styles from './Compare.module.css';
 import { CompareBar } from './CompareBar.tsx';
 import { listenForCompareKeys } from './compareKeys.ts';

@@ -1,6 +1,6 @@
 import { formatDelta } from '../../charts/time/formatTime.ts';
 import { useT } from '../../i18n/useT.ts';
-import { Chart } from '../Chart.tsx';
+import { Chart } from '../chart/Chart.tsx';
 import { outcomeRows } from './outcomeRows.ts';
 import { observedUs } from './readSide.ts';
 import styles from './Results.module.css';

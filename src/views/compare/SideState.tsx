@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useRef } from 'react';
 import { useStore } from 'zustand';
-import { faultKindIn, isBreaking } from '../../analysis/story/faultKindIn.ts';
-import { chooseStory } from '../../analysis/story/story.ts';
+import { faultKindIn, isBreaking } from '../../analysis/headline/faultKindIn.ts';
+import { chooseStory } from '../../analysis/headline/headline.ts';
 import { forPresentation, TEXT_SCALES } from '../../charts/stage/forPresentation.ts';
 import { layoutWithSentinels } from '../../charts/stage/sentinelLayout.ts';
 import { useT, type T } from '../../i18n/useT.ts';
@@ -13,7 +13,7 @@ import { segmentsOf } from '../overview/readOwnership.ts';
 import { SlotBar } from '../overview/SlotBar.tsx';
 import { describeNode } from '../stage/describeNode.ts';
 import { parseShape, shapeOf } from '../stage/StageView.tsx';
-import { castOf, formatStory } from '../storyWords.ts';
+import { castOf, formatStory } from '../../sentences/headline/headlineWords.ts';
 import styles from './Compare.module.css';
 import { paintSide } from './paintSide.ts';
 import type { Side } from './readSide.ts';

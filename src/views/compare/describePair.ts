@@ -21,7 +21,7 @@ import { translateCode, type T } from '../../i18n/useT.ts';
 import type { RequestError } from '../../protocol/messages.ts';
 import type { Both, RunPair } from '../../protocol/RunPair.ts';
 import { SERVER_LABELS, type ServerName } from '../../protocol/servers/serverNames.ts';
-import { describeInputError } from '../describeInputError.ts';
+import { describeInputError } from '../labels/describeInputError.ts';
 import type { Side } from './readSide.ts';
 
 const LISTED_MAX = 4;

@@ -1,7 +1,7 @@
 /** The rows of the outcome table. A change is given only between two values that are both final. */
 import { mapBoth } from '../../analysis/compare/both.ts';
 import { lengthUs } from '../../analysis/outcome.ts';
-import { shownMs } from '../../charts/anatomy/failoverPhases.ts';
+import { shownMs } from '../../charts/phases/failoverPhases.ts';
 import type { EpisodePhase } from '../../charts/failover/Episode.ts';
 import { groupDigits } from '../../charts/time/formatTime.ts';
 import type { T } from '../../i18n/useT.ts';

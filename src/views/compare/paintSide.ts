@@ -9,7 +9,7 @@ import { onTick } from '../../store/link/frameLoop.ts';
 import { isMotionReduced } from '../../store/settings.ts';
 import { fitCanvas } from '../../ui/fitCanvas.ts';
 import { palette } from '../../ui/palette.ts';
-import { HeldLag } from '../HeldLag.ts';
+import { HeldLag } from '../../charts/replication/HeldLag.ts';
 import { drawStage } from '../stage/drawStage.ts';
 import { laterMarks } from '../stage/laterMarks.ts';
 import type { Scene } from '../stage/Scene.ts';

@@ -8,7 +8,7 @@ import type { TimelineModel } from '../../charts/timeline/TimelineModel.ts';
 import type { Both } from '../../protocol/RunPair.ts';
 import type { SimulatedRun } from '../../store/compare/simulatePair.ts';
 import { listEpisodes } from '../failover/listEpisodes.ts';
-import { emptyModel } from '../FollowedModel.ts';
+import { emptyModel } from '../runData/FollowedModel.ts';
 
 export interface Side extends SimulatedRun {
   readonly model: TimelineModel;

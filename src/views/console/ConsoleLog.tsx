@@ -1,10 +1,10 @@
 import { useEffect, useRef } from 'react';
-import { isolate } from '../../base/isolate.ts';
+import { isolate } from '../../base/bidiIsolate.ts';
 import { useT } from '../../i18n/useT.ts';
 import { useConsole } from '../../store/console/consoleLog.ts';
 import { isClusterRun, useRun } from '../../store/run.ts';
 import styles from './ConsoleLog.module.css';
-import { listServers } from '../listServers.ts';
+import { listServers } from '../labels/listServers.ts';
 
 /** The commands and their replies, in a live region that screen readers announce. */
 export function ConsoleLog() {

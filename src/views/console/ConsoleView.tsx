@@ -8,7 +8,7 @@ import {
 } from '../../store/console/consoleLog.ts';
 import { useRun } from '../../store/run.ts';
 import { IconButton } from '../../ui/IconButton.tsx';
-import { NodeSelect } from '../NodeSelect.tsx';
+import { NodeSelect } from '../controls/NodeSelect.tsx';
 import { ConsoleInput } from './ConsoleInput.tsx';
 import { ConsoleLog } from './ConsoleLog.tsx';
 import styles from './ConsoleView.module.css';

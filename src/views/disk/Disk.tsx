@@ -15,7 +15,7 @@ import { NodeDepth } from './NodeDepth.tsx';
 import { Policies } from './Policies.tsx';
 import { SavedFiles } from './SavedFiles.tsx';
 import { useDepths } from './useDepths.ts';
-import { TimeAxis } from '../TimeAxis.tsx';
+import { TimeAxis } from '../chart/TimeAxis.tsx';
 
 /**
  * Shows a master's writes on a time axis, and which of them each node has in memory, in the page

@@ -1,5 +1,5 @@
 import { lazyComponent } from '../../ui/lazy.tsx';
-import type { Panel } from '../Panel.ts';
+import type { Panel } from '../panels/Panel.ts';
 
 const Disk = lazyComponent(() => import('./Disk.tsx').then((part) => part.Disk));
 

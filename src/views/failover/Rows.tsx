@@ -7,7 +7,7 @@ import { textEm } from '../../charts/textEm.ts';
 import { useT } from '../../i18n/useT.ts';
 import { onTick } from '../../store/link/frameLoop.ts';
 import { LiveText } from '../../ui/LiveText.tsx';
-import { hueOfShard } from '../hueOf.ts';
+import { hueOfShard } from '../chart/hueOf.ts';
 import type { LaneRow, LaneSpan } from './laneRows.ts';
 import { formatLength, type PhaseRow } from './phaseRows.ts';
 import styles from './Rows.module.css';

@@ -5,7 +5,7 @@ import { useT } from '../../i18n/useT.ts';
 import { runClock } from '../../store/time/runClock.ts';
 import { endSeek, seek } from '../../store/time/seek.ts';
 import { DrawnSlider } from '../../ui/DrawnSlider.tsx';
-import { useAnnouncedCursor } from '../useAnnouncedCursor.ts';
+import { useAnnouncedCursor } from '../chart/useAnnouncedCursor.ts';
 import styles from './FailoverTimeline.module.css';
 import { viewAt, type TimelineData } from './readTimeline.ts';
 import { chooseTimeline } from './timelineChoice.ts';

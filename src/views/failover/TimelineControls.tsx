@@ -90,15 +90,15 @@ function Stepper({ data }: { readonly data: TimelineData }) {
     <span className={styles.stepper}>
       <IconButton
         icon={<ChevronLeft size={16} />}
-        label={t('anatomy.earlier')}
-        whyNot={earlier === undefined ? t('anatomy.noEarlier') : null}
+        label={t('phases.earlier')}
+        whyNot={earlier === undefined ? t('phases.noEarlier') : null}
         onClick={() => choose(data, 'failover', earlier)}
       />
-      {t('anatomy.place', { at: framed.place + 1, of: episodes.length })}
+      {t('phases.place', { at: framed.place + 1, of: episodes.length })}
       <IconButton
         icon={<ChevronRight size={16} />}
-        label={t('anatomy.later')}
-        whyNot={later === undefined ? t('anatomy.noLater') : null}
+        label={t('phases.later')}
+        whyNot={later === undefined ? t('phases.noLater') : null}
         onClick={() => choose(data, 'failover', later)}
       />
     </span>

@@ -1,5 +1,5 @@
 /** Builds the phase rows and axis marks of the failover that the timeline shows. */
-import { shownMs } from '../../charts/anatomy/failoverPhases.ts';
+import { shownMs } from '../../charts/phases/failoverPhases.ts';
 import type { Episode, EpisodePhase } from '../../charts/failover/Episode.ts';
 import { formatDuration, groupDigits } from '../../charts/time/formatTime.ts';
 import type { AxisTick } from '../../charts/time/placeTicks.ts';

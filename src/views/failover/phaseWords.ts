@@ -2,8 +2,12 @@
 import type { Episode, EpisodePhase } from '../../charts/failover/Episode.ts';
 import type { T } from '../../i18n/useT.ts';
 import type { ClusterFailover, FailoverPhases, SentinelFailover } from '../../protocol/Summary.ts';
-import { PHASE_WORDS } from '../phaseWords.ts';
-import { describeObstacle, describeTimeout, formatTimeout } from '../failoverWords.ts';
+import { PHASE_WORDS } from '../labels/phaseWords.ts';
+import {
+  describeObstacle,
+  describeTimeout,
+  formatTimeout,
+} from '../../sentences/headline/failoverWords.ts';
 
 type NameOf = (node: number) => string;
 

@@ -9,7 +9,7 @@ import type { T } from '../../i18n/useT.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 import { nameOf } from '../../store/nodeNames.ts';
 import { traceStore } from '../../store/trace.ts';
-import { FollowedModel } from '../FollowedModel.ts';
+import { FollowedModel } from '../runData/FollowedModel.ts';
 import { networkRows, nodeRows, requestRows, type LaneRow } from './laneRows.ts';
 import { listEpisodes } from './listEpisodes.ts';
 import { endMark, phaseRows, startMark, type PhaseRow } from './phaseRows.ts';

@@ -5,7 +5,7 @@ import { runStore } from '../../store/run.ts';
 import { runClock } from '../../store/time/runClock.ts';
 import { branchKeyOf } from '../../store/time/slowMotion.ts';
 import { useIsNarrow } from '../../ui/useMedia.ts';
-import { useSummarized } from '../useSummarized.ts';
+import { useSummarized } from '../runData/useSummarized.ts';
 import { readTimeline, type TimelineData } from './readTimeline.ts';
 import { AUTOMATIC, useTimelineChoice } from './timelineChoice.ts';
 

@@ -85,7 +85,7 @@ export function PartitionItems() {
       </DropItem>
       <DropItem onSelect={() => openDialog('partition')}>{t('faults.partition')}</DropItem>
       {planFault('heal').canAct && <DropRule />}
-      {planFault('heal').canAct && <FaultItem action="heal" title={t('story.offerHeal')} />}
+      {planFault('heal').canAct && <FaultItem action="heal" title={t('headline.offerHeal')} />}
     </>
   );
 }

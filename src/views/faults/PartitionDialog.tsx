@@ -8,7 +8,7 @@ import { useRun } from '../../store/run.ts';
 import { selectionStore } from '../../store/selection.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Modal } from '../../ui/Modal.tsx';
-import { useIsLargeCluster } from '../useIsLargeCluster.ts';
+import { useIsLargeCluster } from '../large/useIsLargeCluster.ts';
 import { PartitionSide, describeSide } from './PartitionSide.tsx';
 import styles from './PartitionDialog.module.css';
 

@@ -89,6 +89,6 @@ export function describeSide(t: T, group: readonly number[]): string {
   const cluster = largeClusterNow();
   const site = cluster && siteOfGroup(cluster, group);
   if (cluster !== null && site !== null) return siteName(t, cluster, site);
-  if (group.length > NAMES_MAX) return t('story.nodes', { count: group.length });
+  if (group.length > NAMES_MAX) return t('headline.nodes', { count: group.length });
   return group.map(nameOf).join(', ');
 }

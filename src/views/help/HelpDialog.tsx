@@ -10,7 +10,7 @@ import {
 } from '../../store/settings.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Modal } from '../../ui/Modal.tsx';
-import type { Panel } from '../Panel.ts';
+import type { Panel } from '../panels/Panel.ts';
 import styles from './HelpDialog.module.css';
 import { KeyList } from './KeyList.tsx';
 import { MarkSample, type MarkName } from './MarkSample.tsx';
@@ -71,8 +71,8 @@ export function HelpDialog({ panels }: { readonly panels: readonly Panel[] }) {
           </dl>
           <h3 className={styles.title}>{t('help.simplified')}</h3>
           <p className={styles.quiet}>{t('help.simplifiedText')}</p>
-          <Button className={styles.truth} onClick={() => openDialog('truth')}>
-            {t('truth.title')}
+          <Button className={styles.truth} onClick={() => openDialog('accuracy')}>
+            {t('accuracy.title')}
           </Button>
         </section>
         <section>

@@ -1,7 +1,7 @@
 import { useT, type T } from '../../i18n/useT.ts';
 import { FAULT_ACTIONS, FAULT_KEYS, FAULT_ACTION_SPECS } from '../../store/faultActions.ts';
 import { Kbd } from '../../ui/Kbd.tsx';
-import type { KeyGroup, Panel } from '../Panel.ts';
+import type { KeyGroup, Panel } from '../panels/Panel.ts';
 import styles from './HelpDialog.module.css';
 
 type Rows = KeyGroup['rows'];

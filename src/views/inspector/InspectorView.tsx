@@ -12,7 +12,7 @@ import { useSelection } from '../../store/selection.ts';
 import { EmptyState } from '../../ui/EmptyState.tsx';
 import { lazyComponent } from '../../ui/lazy.tsx';
 import { TabPanes } from '../../ui/TabPanes.tsx';
-import { useIsLargeCluster } from '../useIsLargeCluster.ts';
+import { useIsLargeCluster } from '../large/useIsLargeCluster.ts';
 import { ConfigTab } from './ConfigTab.tsx';
 import { InspectorHead } from './InspectorHead.tsx';
 import styles from './InspectorView.module.css';

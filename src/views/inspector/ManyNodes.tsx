@@ -2,7 +2,7 @@ import { useMemo, useState } from 'react';
 import { useT } from '../../i18n/useT.ts';
 import { useRun } from '../../store/run.ts';
 import { Button } from '../../ui/Button.tsx';
-import { useFirstRows } from '../useFirstRows.tsx';
+import { useFirstRows } from '../controls/useFirstRows.tsx';
 import { findLines, LINE_KINDS, nodeLines, type LineKind } from './nodeLines.ts';
 import { TextLine } from './TextLine.tsx';
 import styles from './TextTab.module.css';

@@ -17,12 +17,12 @@ import { crashOf } from '../../store/crashes.ts';
 import { selectNode } from '../../store/selection.ts';
 import { IconButton } from '../../ui/IconButton.tsx';
 import { LiveText } from '../../ui/LiveText.tsx';
-import { crashWords } from '../crashWords.ts';
+import { crashWords } from '../labels/crashWords.ts';
 import { FactRow } from './FactRow.tsx';
 import styles from './OverviewTab.module.css';
 import { SentinelOverview } from './SentinelOverview.tsx';
 import { useIsGone } from './useIsGone.ts';
-import { stateText } from '../stateText.ts';
+import { stateText } from '../labels/stateText.ts';
 
 /** Shows the node's own state: its role, its slots, its lag and the nodes that it suspects. */
 export function OverviewTab({ node }: { readonly node: number }) {

@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'react';
-import { isolate } from '../../base/isolate.ts';
+import { isolate } from '../../base/bidiIsolate.ts';
 import { formatClock } from '../../charts/time/formatTime.ts';
 import { useT } from '../../i18n/useT.ts';
 import type { InspectAnswer, InspectTopic } from '../../protocol/messages.ts';

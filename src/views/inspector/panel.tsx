@@ -1,5 +1,5 @@
 import { lazyComponent } from '../../ui/lazy.tsx';
-import type { Panel } from '../Panel.ts';
+import type { Panel } from '../panels/Panel.ts';
 
 const InspectorView = lazyComponent(() =>
   import('./InspectorView.tsx').then((part) => part.InspectorView),

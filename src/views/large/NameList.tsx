@@ -1,6 +1,6 @@
 import { selectNode, useSelection } from '../../store/selection.ts';
 import { useNameOf } from '../../store/nodeNames.ts';
-import { useFirstRows } from '../useFirstRows.tsx';
+import { useFirstRows } from '../controls/useFirstRows.tsx';
 import styles from './Counts.module.css';
 
 const FIRST_NAMES = 12;

@@ -34,5 +34,5 @@ export function describeNodes(t: T, cluster: LargeCluster, nodes: readonly numbe
     cluster.by !== 'none' && nodes.every((node) => cluster.siteOf[node] === site?.index);
   return isOfOne && site !== undefined
     ? t('many.nodesOf', { count, site: siteName(t, cluster, site) })
-    : t('proof.nodes', { count });
+    : t('diagnosis.nodes', { count });
 }

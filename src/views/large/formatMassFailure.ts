@@ -72,7 +72,7 @@ export function formatRecoveryAction(
   cluster: LargeCluster,
   { action, nodes }: RecoveryAction,
 ): string {
-  if (action === 'heal') return t('story.offerHeal');
+  if (action === 'heal') return t('headline.offerHeal');
   const site = siteOfGroup(cluster, nodes);
   return site === null
     ? t(`large.action_${action}`, { count: nodes.length })

@@ -14,7 +14,7 @@ import { Extras } from './Extras.tsx';
 import styles from './LessonBar.module.css';
 import { Reached, Task } from './Task.tsx';
 import { PredictionResult } from './PredictionResult.tsx';
-import { useLocalized } from '../useLocalized.ts';
+import { useLocalized } from '../labels/useLocalized.ts';
 
 /**
  * The area below a lesson step's text. It shows a prediction question, the available actions, or

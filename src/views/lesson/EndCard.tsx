@@ -2,7 +2,7 @@ import { useT } from '../../i18n/useT.ts';
 import { hasFailed, isAtEnd } from '../../lessons/LessonState.ts';
 import { reviewPredictions } from '../../lessons/secondRound.ts';
 import { useLesson } from '../../store/lesson/lesson.ts';
-import { useLocalized } from '../useLocalized.ts';
+import { useLocalized } from '../labels/useLocalized.ts';
 import styles from './SideCard.module.css';
 
 /**

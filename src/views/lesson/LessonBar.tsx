@@ -20,7 +20,7 @@ import { Asked } from './Asked.tsx';
 import styles from './LessonBar.module.css';
 import { listenForClicker } from './listenForClicker.ts';
 import { MainButton } from './MainButton.tsx';
-import { formatMetric, useLanguage, useLocalized } from '../useLocalized.ts';
+import { formatMetric, useLanguage, useLocalized } from '../labels/useLocalized.ts';
 import { serverOfRun } from '../../store/chosenServer.ts';
 import { useRun } from '../../store/run.ts';
 import { DEFAULT_SERVER, SERVER_LABELS } from '../../protocol/servers/serverNames.ts';

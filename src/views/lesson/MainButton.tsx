@@ -17,7 +17,7 @@ import { useIsWorking } from '../../store/lesson/working.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Kbd } from '../../ui/Kbd.tsx';
 import styles from './LessonBar.module.css';
-import { useLocalized } from '../useLocalized.ts';
+import { useLocalized } from '../labels/useLocalized.ts';
 
 /** The lesson's primary button, which performs the next action of the current step. */
 export function MainButton({ state }: { readonly state: LessonState }) {

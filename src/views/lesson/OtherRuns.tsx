@@ -6,7 +6,7 @@ import { spreadIn } from '../../lessons/formatStep.ts';
 import { useLesson } from '../../store/lesson/lesson.ts';
 import { useOtherRuns } from '../../store/lesson/otherRuns.ts';
 import { repeatStep } from '../../store/lesson/playLesson.ts';
-import { formatMetric, useLocalized } from '../useLocalized.ts';
+import { formatMetric, useLocalized } from '../labels/useLocalized.ts';
 import styles from './OtherRuns.module.css';
 
 /**

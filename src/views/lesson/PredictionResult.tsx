@@ -4,7 +4,7 @@ import { ownAnswer, correctOptionOf, type LessonState } from '../../lessons/Less
 import { formatStep } from '../../lessons/formatStep.ts';
 import type { RunFacts } from '../../protocol/claims/RunFacts.ts';
 import styles from './LessonBar.module.css';
-import { formatMetric, useLocalized } from '../useLocalized.ts';
+import { formatMetric, useLocalized } from '../labels/useLocalized.ts';
 import { placeholdersIn, REPLY } from '../../formats/lessons/placeholders.ts';
 
 /**

@@ -3,7 +3,7 @@ import { useLesson } from '../../store/lesson/lesson.ts';
 import { goToStep } from '../../store/lesson/playLesson.ts';
 import { claimsOf, useVerdicts } from './tallyVerdicts.ts';
 import styles from './Tally.module.css';
-import { useLocalized } from '../useLocalized.ts';
+import { useLocalized } from '../labels/useLocalized.ts';
 
 /**
  * In a lesson that tests many statements, shows which of them have turned out true or false so far.

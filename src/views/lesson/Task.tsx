@@ -9,7 +9,7 @@ import { useConsole } from '../../store/console/consoleLog.ts';
 import { typeAt } from '../../store/console/submitConsoleLine.ts';
 import { layoutStore } from '../../store/layout.ts';
 import { goBack, goOn } from '../../store/lesson/playLesson.ts';
-import { useLocalized } from '../useLocalized.ts';
+import { useLocalized } from '../labels/useLocalized.ts';
 import { commandAfterType } from './commandAfterType.ts';
 import styles from './LessonBar.module.css';
 

@@ -1,5 +1,5 @@
 import { shorten } from '../../base/shorten.ts';
-import { hueOfNode } from '../hueOf.ts';
+import { hueOfNode } from '../chart/hueOf.ts';
 import styles from './Diagram.module.css';
 import type { SequenceLayout } from './layoutSequence.ts';
 import type { Sequence } from './Sequence.ts';

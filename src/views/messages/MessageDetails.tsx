@@ -7,7 +7,7 @@ import { isLessonOpen, useLesson } from '../../store/lesson/lesson.ts';
 import { nameOf } from '../../store/nodeNames.ts';
 import { runStore } from '../../store/run.ts';
 import { IconButton } from '../../ui/IconButton.tsx';
-import { eventText } from '../eventText.ts';
+import { eventText } from '../labels/eventText.ts';
 import type { Causes } from './causes.ts';
 import { MessageFaults } from './MessageFaults.tsx';
 import styles from './Messages.module.css';

@@ -4,7 +4,7 @@ import type { T } from '../../i18n/useT.ts';
 import type { CapturedMessage } from '../../protocol/Capture.ts';
 import { CLIENT_END } from '../../protocol/Frame.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
-import { faultLabel } from '../eventText.ts';
+import { faultLabel } from '../labels/eventText.ts';
 import { eventName } from './causes.ts';
 
 type NameOf = (node: number) => string;

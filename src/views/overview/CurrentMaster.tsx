@@ -1,11 +1,11 @@
-import { syncedReplicaOf, isMasterUp, isOut } from '../../analysis/story/storyNodes.ts';
+import { syncedReplicaOf, isMasterUp, isOut } from '../../analysis/headline/headlineNodes.ts';
 import { useT, type T } from '../../i18n/useT.ts';
 import { typeAt } from '../../store/console/submitConsoleLine.ts';
 import { useNodeFacts, type NodeFacts } from '../../store/nodeFacts.ts';
 import { useNameOf } from '../../store/nodeNames.ts';
 import { useRun } from '../../store/run.ts';
 import { Button } from '../../ui/Button.tsx';
-import { Chart } from '../Chart.tsx';
+import { Chart } from '../chart/Chart.tsx';
 import styles from './CurrentMaster.module.css';
 import { RoleCards, type RoleCard } from './RoleCards.tsx';
 

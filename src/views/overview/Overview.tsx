@@ -2,7 +2,7 @@ import { useIsNarrow } from '../../ui/useMedia.ts';
 import { FaultPalette } from '../faults/FaultPalette.tsx';
 import { Topology } from '../stage/Topology.tsx';
 import { TopologyKey } from '../stage/TopologyKey.tsx';
-import { useIsLargeCluster } from '../useIsLargeCluster.ts';
+import { useIsLargeCluster } from '../large/useIsLargeCluster.ts';
 import { StateCharts } from './charts.ts';
 import styles from './Overview.module.css';
 

@@ -1,4 +1,4 @@
-import { hueOfNode } from '../hueOf.ts';
+import { hueOfNode } from '../chart/hueOf.ts';
 import styles from './RoleCards.module.css';
 
 export interface RoleCard {

@@ -1,7 +1,7 @@
 import { useT, type T } from '../../i18n/useT.ts';
 import { useNameOf } from '../../store/nodeNames.ts';
-import { useSummarized } from '../useSummarized.ts';
-import { Chart } from '../Chart.tsx';
+import { useSummarized } from '../runData/useSummarized.ts';
+import { Chart } from '../chart/Chart.tsx';
 import {
   readSentinelReports,
   type SentinelReport,

@@ -4,7 +4,7 @@ import type { SlotRange } from '../../protocol/SlotOwnership.ts';
 import { nameAt } from '../../protocol/deployment.ts';
 import type { NodeSummary } from '../../protocol/Summary.ts';
 import { useRun } from '../../store/run.ts';
-import { hueOfShard } from '../hueOf.ts';
+import { hueOfShard } from '../chart/hueOf.ts';
 import styles from './SlotOwnership.module.css';
 
 export interface BarSegment extends SlotRange {

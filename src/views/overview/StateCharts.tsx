@@ -1,6 +1,6 @@
 import { isSentinel } from '../../protocol/deployment.ts';
 import { isClusterRun, useRun } from '../../store/run.ts';
-import styles from '../Chart.module.css';
+import styles from '../chart/Chart.module.css';
 import { CurrentMaster } from './CurrentMaster.tsx';
 import { ReplicationLag } from './ReplicationLag.tsx';
 import { SentinelMasters } from './SentinelMasters.tsx';

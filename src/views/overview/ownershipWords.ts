@@ -7,7 +7,7 @@ import {
 } from '../../charts/slots/slotSegments.ts';
 import type { T } from '../../i18n/useT.ts';
 import { firstNames } from '../large/firstNames.ts';
-import { describeSlots } from '../slotWords.ts';
+import { describeSlots } from '../../sentences/headline/slotWords.ts';
 
 type NameOf = (node: number) => string;
 

@@ -1,4 +1,4 @@
-import type { Panel } from '../Panel.ts';
+import type { Panel } from '../panels/Panel.ts';
 import { Overview } from './Overview.tsx';
 
 export const panel: Panel = {

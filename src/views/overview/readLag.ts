@@ -1,5 +1,5 @@
 /** Collects the rows of the replication lag chart, and the samples for each row. */
-import { isOut } from '../../analysis/story/storyNodes.ts';
+import { isOut } from '../../analysis/headline/headlineNodes.ts';
 import {
   chooseLagRows,
   type LagRow,
@@ -11,7 +11,7 @@ import { NodeField, ReplLink } from '../../protocol/Frame.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 import { frames } from '../../store/link/link.ts';
 import type { NodeFacts } from '../../store/nodeFacts.ts';
-import { lagSeries } from '../lagSamples.ts';
+import { lagSeries } from '../runData/lagSamples.ts';
 import { LAG_SPAN_US, LagField } from '../../protocol/LagSnapshot.ts';
 
 export interface ShownRow extends Omit<LagRow, 'lagUs'> {

@@ -1,6 +1,6 @@
 /** Collects all the data that the slot ownership chart shows. */
-import { writableNodes } from '../../analysis/story/service.ts';
-import { isOut } from '../../analysis/story/storyNodes.ts';
+import { writableNodes } from '../../analysis/headline/service.ts';
+import { isOut } from '../../analysis/headline/headlineNodes.ts';
 import { PreviousOwners } from '../../charts/slots/PreviousOwners.ts';
 import {
   countSlots,

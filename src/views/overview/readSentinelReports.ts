@@ -2,7 +2,7 @@
  * Collects the master that each Sentinel reports. If the Sentinels monitor several masters, the one
  * in the worst state is used.
  */
-import { isOut } from '../../analysis/story/storyNodes.ts';
+import { isOut } from '../../analysis/headline/headlineNodes.ts';
 import { isSentinel } from '../../protocol/deployment.ts';
 import type { SentinelView } from '../../protocol/sentinel/SentinelView.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';

@@ -1,7 +1,12 @@
 import { formatBytes } from '../../charts/formatQuantity.ts';
 import { useT } from '../../i18n/useT.ts';
 import type { StreamReplicaView } from '../../protocol/replication/StreamView.ts';
-import { compareWith, isSameSetup, reopen, useComparison } from '../../store/story/alternatives.ts';
+import {
+  compareWith,
+  isSameSetup,
+  reopen,
+  useComparison,
+} from '../../store/headline/alternatives.ts';
 import { useRun } from '../../store/run.ts';
 import { Button } from '../../ui/Button.tsx';
 import { enoughBacklog } from './enoughBacklog.ts';

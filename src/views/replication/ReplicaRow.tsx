@@ -14,7 +14,7 @@ import { LiveText } from '../../ui/LiveText.tsx';
 import { ShardSwatch } from '../../ui/ShardSwatch.tsx';
 import { markOf } from '../large/markOf.ts';
 import { drawLag } from './drawLag.ts';
-import { lagSeries } from '../lagSamples.ts';
+import { lagSeries } from '../runData/lagSamples.ts';
 import styles from './Replication.module.css';
 
 interface ReplicaRowProps {

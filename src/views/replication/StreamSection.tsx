@@ -7,7 +7,7 @@ import { subscribeToSections } from '../../store/link/subscriptions.ts';
 import { useNameOf } from '../../store/nodeNames.ts';
 import { useRun } from '../../store/run.ts';
 import { useSelection } from '../../store/selection.ts';
-import { SaveChart } from '../SaveChart.tsx';
+import { SaveChart } from '../chart/SaveChart.tsx';
 import { chooseStream } from './chooseStream.ts';
 import { FullSyncBar } from './FullSyncBar.tsx';
 import { OriginalBacklog, LargerBacklog } from './LargerBacklog.tsx';

@@ -1,7 +1,7 @@
 import type { Rows } from '../../base/csv.ts';
 import { seriesRows } from '../../charts/series/seriesRows.ts';
 import { runStore } from '../../store/run.ts';
-import { lagSeries } from '../lagSamples.ts';
+import { lagSeries } from '../runData/lagSamples.ts';
 import { LagField } from '../../protocol/LagSnapshot.ts';
 
 /** Returns each replica's lag samples in the lag chart's time range, as rows for CSV export. */

@@ -1,6 +1,6 @@
 import { lazyComponent } from '../../ui/lazy.tsx';
-import type { Panel } from '../Panel.ts';
-import { startLagSampling } from '../lagSamples.ts';
+import type { Panel } from '../panels/Panel.ts';
+import { startLagSampling } from '../runData/lagSamples.ts';
 
 const Replication = lazyComponent(() =>
   import('./Replication.tsx').then((part) => part.Replication),

@@ -9,9 +9,9 @@ import styles from './Answer.module.css';
 import { MetricChart } from './MetricChart.tsx';
 import { MetricTable } from './MetricTable.tsx';
 import { MoreSeeds } from './MoreSeeds.tsx';
-import { describeAnswer, describeWarnings } from './describeAnswer.ts';
-import { describeBasis, describeUnwritten } from './describeBasis.ts';
-import { captionOf } from './describeQuestion.ts';
+import { describeAnswer, describeWarnings } from '../../sentences/runs/describeAnswer.ts';
+import { describeBasis, describeUnwritten } from '../../sentences/runs/describeBasis.ts';
+import { captionOf } from '../../sentences/runs/describeQuestion.ts';
 import { Uncertainty } from './Uncertainty.tsx';
 import { WorstList } from './WorstList.tsx';
 

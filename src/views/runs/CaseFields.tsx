@@ -11,7 +11,7 @@ import { editQuestion } from '../../store/runs/manyRuns.ts';
 import { DropItem, DropMenu, DropRule } from '../../ui/DropMenu.tsx';
 import { Part, Remove, type FieldsProps } from './fields.tsx';
 import styles from './Runs.module.css';
-import { describeCase } from './describeQuestion.ts';
+import { describeCase } from '../../sentences/runs/describeQuestion.ts';
 
 const EXAMPLES = [
   '0 kill A',

@@ -11,14 +11,18 @@ import { runRows } from '../../analysis/experiments/runRows.ts';
 import { opensAtUs, openWholeRun } from '../../store/runs/manyRuns.ts';
 import { Button } from '../../ui/Button.tsx';
 import { useSize } from '../../ui/useSize.ts';
-import { SaveChart } from '../SaveChart.tsx';
+import { SaveChart } from '../chart/SaveChart.tsx';
 import styles from './Answer.module.css';
 import { colourOf } from './ChoiceFields.tsx';
 import { RecordedDots, RunsPlot } from './RunsPlot.tsx';
-import { describeUnwritten } from './describeBasis.ts';
-import { describeCase, describeChoices, formatDistribution } from './describeQuestion.ts';
+import { describeUnwritten } from '../../sentences/runs/describeBasis.ts';
+import {
+  describeCase,
+  describeChoices,
+  formatDistribution,
+} from '../../sentences/runs/describeQuestion.ts';
 import { describeRun } from './describeRun.ts';
-import { TimeAxis } from '../TimeAxis.tsx';
+import { TimeAxis } from '../chart/TimeAxis.tsx';
 import { openPair } from '../../store/compare/compare.ts';
 
 interface ChartProps {

@@ -1,7 +1,7 @@
 import { useT } from '../../i18n/useT.ts';
 import type { ManyRuns } from '../../analysis/experiments/ManyRuns.ts';
 import styles from './Answer.module.css';
-import { metricRows } from './metricRows.ts';
+import { metricRows } from '../../sentences/runs/metricRows.ts';
 
 /** A table of each configuration's metrics in every fault scenario. */
 export function MetricTable({ many }: { readonly many: ManyRuns }) {

@@ -5,7 +5,7 @@ import { useT } from '../../i18n/useT.ts';
 import { playFullSeeds, useManyRuns } from '../../store/runs/manyRuns.ts';
 import { Button } from '../../ui/Button.tsx';
 import styles from './Answer.module.css';
-import { formatTimeLeft } from './describeProgress.ts';
+import { formatTimeLeft } from '../../sentences/runs/describeProgress.ts';
 
 /**
  * Offers to run the remaining random seeds of a built-in experiment. The time estimate is based on

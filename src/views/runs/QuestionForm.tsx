@@ -22,7 +22,7 @@ import { ChoiceFields } from './ChoiceFields.tsx';
 import { RequirementFields } from './RequirementFields.tsx';
 import { NumberInput, Part, type FieldsProps } from './fields.tsx';
 import styles from './Runs.module.css';
-import { describeProgress } from './describeProgress.ts';
+import { describeProgress } from '../../sentences/runs/describeProgress.ts';
 import { describeError } from './describeRun.ts';
 import { SiteFields } from './SiteFields.tsx';
 

@@ -5,7 +5,7 @@ import { deployedBy } from '../../analysis/experiments/builtInQuestions.ts';
 import { editQuestion } from '../../store/runs/manyRuns.ts';
 import { NumberInput, Part, Remove, type FieldsProps } from './fields.tsx';
 import styles from './Runs.module.css';
-import { describeCase } from './describeQuestion.ts';
+import { describeCase } from '../../sentences/runs/describeQuestion.ts';
 
 const DEFAULT_REQUIREMENT: Requirement = { figure: 'outage', atMost: 10, percent: 95, case: null };
 

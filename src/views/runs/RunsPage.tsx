@@ -11,14 +11,14 @@ import { keepPoolWarm } from '../../store/runs/experimentPool.ts';
 import { prepareQuestion, useManyRuns } from '../../store/runs/manyRuns.ts';
 import { Button } from '../../ui/Button.tsx';
 import { WholePage } from '../../ui/WholePage.tsx';
-import { SaveChart } from '../SaveChart.tsx';
+import { SaveChart } from '../chart/SaveChart.tsx';
 import { Answer } from './Answer.tsx';
 import { QuestionForm } from './QuestionForm.tsx';
 import styles from './Runs.module.css';
-import { captionOf, describeDeployment } from './describeQuestion.ts';
+import { captionOf, describeDeployment } from '../../sentences/runs/describeQuestion.ts';
 import { Topics } from './Topics.tsx';
-import { copyLink } from '../copyLink.ts';
-import { usePausedRun } from '../usePausedRun.ts';
+import { copyLink } from '../../store/copyLink.ts';
+import { usePausedRun } from '../runData/usePausedRun.ts';
 
 /** The "Many runs" page: the experiment's definition on the left and its results on the right. */
 export function RunsPage() {

@@ -4,7 +4,7 @@ import { useT } from '../../i18n/useT.ts';
 import { stopPlaying, useManyRuns } from '../../store/runs/manyRuns.ts';
 import { Button } from '../../ui/Button.tsx';
 import styles from './Answer.module.css';
-import { describeForecast } from './describeForecast.ts';
+import { describeForecast } from '../../sentences/runs/describeForecast.ts';
 
 /** Shows how certain a preliminary answer is, and offers to stop once its verdict is decided. */
 export function Uncertainty({ many }: { readonly many: ManyRuns }) {

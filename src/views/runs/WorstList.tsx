@@ -11,7 +11,7 @@ import {
 } from '../../analysis/experiments/WorstSearch.ts';
 import { editQuestion, openWholeRun, playQuestion } from '../../store/runs/manyRuns.ts';
 import { Button } from '../../ui/Button.tsx';
-import { SaveChart } from '../SaveChart.tsx';
+import { SaveChart } from '../chart/SaveChart.tsx';
 import styles from './Answer.module.css';
 import {
   captionOf,
@@ -19,7 +19,7 @@ import {
   describeSequence,
   formatDistribution,
   formatDistributionInline,
-} from './describeQuestion.ts';
+} from '../../sentences/runs/describeQuestion.ts';
 import { describeLossReason } from './describeRun.ts';
 
 interface WorstListProps {

@@ -8,7 +8,7 @@ import type { T } from '../../i18n/translate.ts';
 import { translateCode } from '../../i18n/useT.ts';
 import type { RunMetrics } from '../../protocol/Measuring.ts';
 import type { RequestError } from '../../protocol/messages.ts';
-import { describeInputError } from '../describeInputError.ts';
+import { describeInputError } from '../labels/describeInputError.ts';
 
 export function describeRun(t: T, figures: RunMetrics): string {
   const { isBack, outageUs, endUs, replaced, lost, atRisk, unwritten } = figures;

@@ -15,10 +15,10 @@ import {
   describeRow,
   describeUnserved,
   describeVerdict,
-} from '../resilienceWords.ts';
-import styles from '../Tried.module.css';
-import { WhatIfColumn, TriedNote, TriedTitle } from '../WhatIfColumn.tsx';
-import { WhatIfRows, type WhatIfRow } from '../WhatIfRows.tsx';
+} from '../../sentences/safety/resilienceWords.ts';
+import styles from '../whatIf/Tried.module.css';
+import { WhatIfColumn, TriedNote, TriedTitle } from '../whatIf/WhatIfColumn.tsx';
+import { WhatIfRows, type WhatIfRow } from '../whatIf/WhatIfRows.tsx';
 
 /** Shows the effect of losing each node, machine and site, worst first. */
 export function Safety() {
@@ -65,7 +65,7 @@ function Counted({ failures }: { readonly failures: readonly DomainFailure[] }) 
         {fatal.slice(0, COUNTED_ROWS_MAX).map((failure) => (
           <li key={`${failure.place.kind} ${failure.place.nodes[0]}`} className={styles.row}>
             <strong>{describeRow(failure.place, nameOf, t)}</strong>
-            <Button onClick={() => void giveTogether(failure.inputs)}>{t('proof.doIt')}</Button>
+            <Button onClick={() => void giveTogether(failure.inputs)}>{t('diagnosis.doIt')}</Button>
             <p data-bad>{describeUnserved(failure.unserved, t)}</p>
             <p>{adviceOn(failure, t)}</p>
           </li>
@@ -98,6 +98,6 @@ function feltRow(risk: DomainFailureResult, t: T): WhatIfRow {
     outcome: describeRisk(risk, t),
     isBad: risk.unserved > 0,
     advice: adviceOn(risk, t),
-    action: <Button onClick={() => void giveTogether(risk.inputs)}>{t('proof.doIt')}</Button>,
+    action: <Button onClick={() => void giveTogether(risk.inputs)}>{t('diagnosis.doIt')}</Button>,
   };
 }

@@ -1,6 +1,6 @@
 import { lazyComponent } from '../../ui/lazy.tsx';
-import type { Panel } from '../Panel.ts';
-import { showSafety } from '../../store/story/showSafety.ts';
+import type { Panel } from '../panels/Panel.ts';
+import { showSafety } from '../../store/headline/showSafety.ts';
 
 const Safety = lazyComponent(() => import('./Safety.tsx').then((part) => part.Safety));
 

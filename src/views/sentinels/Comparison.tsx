@@ -3,8 +3,8 @@ import type { SentinelView } from '../../protocol/sentinel/SentinelView.ts';
 import { useNameOf } from '../../store/nodeNames.ts';
 import { useRun } from '../../store/run.ts';
 import { selectNode, useSelection } from '../../store/selection.ts';
-import { useFirstRows } from '../useFirstRows.tsx';
-import { useIsLargeCluster } from '../useIsLargeCluster.ts';
+import { useFirstRows } from '../controls/useFirstRows.tsx';
+import { useIsLargeCluster } from '../large/useIsLargeCluster.ts';
 import styles from './Comparison.module.css';
 
 const NONE: readonly SentinelView[] = [];

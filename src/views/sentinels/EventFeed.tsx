@@ -11,7 +11,7 @@ import { endSeek, seek } from '../../store/time/seek.ts';
 import { selectEvent, useSelection } from '../../store/selection.ts';
 import { useSettings } from '../../store/settings.ts';
 import { useIsSeen } from '../../ui/useIsSeen.ts';
-import { usePicked } from '../usePicked.ts';
+import { usePicked } from '../runData/usePicked.ts';
 import styles from './EventFeed.module.css';
 import { printEvent, SUBSCRIBED } from './printed.ts';
 

@@ -1,6 +1,6 @@
 import { isSentinel } from '../../protocol/deployment.ts';
 import { lazyComponent } from '../../ui/lazy.tsx';
-import type { Panel } from '../Panel.ts';
+import type { Panel } from '../panels/Panel.ts';
 
 const Sentinels = lazyComponent(() => import('./Sentinels.tsx').then((part) => part.Sentinels));
 

@@ -3,7 +3,7 @@ import type { ConfDirective, ConfFile } from '../../formats/texts/readRedisConf.
 import { storedName } from '../../formats/settings/directives.ts';
 import styles from './SetupDialog.module.css';
 import type { ServerName } from '../../protocol/servers/serverNames.ts';
-import { listServers } from '../listServers.ts';
+import { listServers } from '../labels/listServers.ts';
 
 /**
  * Reports how the simulator treats each directive of an imported configuration file, so that no

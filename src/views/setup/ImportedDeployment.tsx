@@ -9,7 +9,7 @@ import { ConfVerdict } from './ConfVerdict.tsx';
 import styles from './SetupDialog.module.css';
 import { layoutOf, runOf, twinRunOf, type SetupForm } from './setupForm.ts';
 import { findProblems } from './setupProblems.ts';
-import { describeFact } from './textWords.ts';
+import { describeFact } from '../../sentences/texts/textWords.ts';
 
 /** Maximum number of addresses to list, which is enough for users to recognize their deployment. */
 const ADDRESSES_SHOWN = 60;

@@ -8,7 +8,7 @@ import { forgetGathered, keepGathered, useGathered } from '../../files/importedT
 import { openDialog, useLayout } from '../../store/layout.ts';
 import { parseReplay } from '../../formats/replay/parseReplay.ts';
 import { useRun } from '../../store/run.ts';
-import { runAgain } from '../../store/story/alternatives.ts';
+import { runAgain } from '../../store/headline/alternatives.ts';
 import { NOTHING, type Gathered } from '../../formats/texts/gather.ts';
 import { describesDeployment } from '../../formats/texts/twin/planOf.ts';
 import { Button } from '../../ui/Button.tsx';

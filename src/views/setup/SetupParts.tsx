@@ -4,7 +4,7 @@ import { discardImported } from '../../files/importedTexts.ts';
 import type { parseReplay } from '../../formats/replay/parseReplay.ts';
 import type { Gathered } from '../../formats/texts/gather.ts';
 import { Fold } from '../../ui/Fold.tsx';
-import { LIBRARY_NAMES } from '../libraryNames.ts';
+import { LIBRARY_NAMES } from '../labels/libraryNames.ts';
 import { ConfigField, ConfigFields } from './ConfigFields.tsx';
 import { TIMEOUT_ROW } from './configRows.ts';
 import { ReplayField } from './ReplayField.tsx';

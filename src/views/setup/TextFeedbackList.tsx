@@ -1,7 +1,7 @@
 import { useT } from '../../i18n/useT.ts';
 import type { TextFeedback } from '../../formats/texts/gather.ts';
 import styles from './SetupDialog.module.css';
-import { describeFeedback } from './textWords.ts';
+import { describeFeedback } from '../../sentences/texts/textWords.ts';
 
 /** Shows what kind of text was imported, what it reveals, and what else to provide. */
 export function TextFeedbackList({ feedback }: { readonly feedback: readonly TextFeedback[] }) {

@@ -14,12 +14,12 @@ import { LiveText } from '../../ui/LiveText.tsx';
 import { ShardSwatch } from '../../ui/ShardSwatch.tsx';
 import { describeSiteProblem, siteOfGroup } from '../large/describeSite.ts';
 import { siteName } from '../large/siteName.ts';
-import { usePicked } from '../usePicked.ts';
+import { usePicked } from '../runData/usePicked.ts';
 import styles from './LargeNodeList.module.css';
 import { NodeRows, Section } from './LargeRows.tsx';
 import { liveFact } from './ShardsView.tsx';
 import list from './ShardsView.module.css';
-import { stateText } from '../stateText.ts';
+import { stateText } from '../labels/stateText.ts';
 
 interface Now {
   readonly cluster: LargeCluster;

@@ -17,7 +17,7 @@ import {
   useNodeFacts,
 } from '../../store/nodeFacts.ts';
 import { isClusterRun, useRun } from '../../store/run.ts';
-import { sentinelStateOf } from '../../store/story/sentinelState.ts';
+import { sentinelStateOf } from '../../store/headline/sentinelState.ts';
 import { hoverNode, selectGroup, selectNode, useSelection } from '../../store/selection.ts';
 import { Button } from '../../ui/Button.tsx';
 import { EmptyState } from '../../ui/EmptyState.tsx';
@@ -25,9 +25,9 @@ import { LiveText } from '../../ui/LiveText.tsx';
 import { scrollInto } from '../../ui/scrollInto.ts';
 import { ShardSwatch } from '../../ui/ShardSwatch.tsx';
 import styles from './ShardsView.module.css';
-import { describeBytes } from '../describeBytes.ts';
-import { shownLag } from '../lagSamples.ts';
-import { stateText } from '../stateText.ts';
+import { describeBytes } from '../labels/describeBytes.ts';
+import { shownLag } from '../runData/lagSamples.ts';
+import { stateText } from '../labels/stateText.ts';
 
 /**
  * Lists every shard with all its nodes, including replicas and nodes that are down or have no

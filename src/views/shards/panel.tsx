@@ -1,6 +1,6 @@
-import type { Panel } from '../Panel.ts';
+import type { Panel } from '../panels/Panel.ts';
 import { lazyComponent } from '../../ui/lazy.tsx';
-import { BySize } from '../BySize.tsx';
+import { BySize } from '../large/BySize.tsx';
 import { ShardsView } from './ShardsView.tsx';
 
 const LargeNodeList = lazyComponent(() =>

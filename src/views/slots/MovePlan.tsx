@@ -5,7 +5,7 @@ import { jobOf } from '../../store/console/backgroundJob.ts';
 import { useRun } from '../../store/run.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Kbd } from '../../ui/Kbd.tsx';
-import { NodeSelect } from '../NodeSelect.tsx';
+import { NodeSelect } from '../controls/NodeSelect.tsx';
 import { carryOut } from './carryOut.ts';
 import { CommandLines } from './CommandLines.tsx';
 import styles from './MovePlan.module.css';

@@ -1,4 +1,4 @@
-import { isolate } from '../../base/isolate.ts';
+import { isolate } from '../../base/bidiIsolate.ts';
 import { useT } from '../../i18n/useT.ts';
 import type { OpenSlot, SlotSide } from '../../protocol/SlotMigration.ts';
 import { useRun } from '../../store/run.ts';

@@ -4,7 +4,7 @@ import { onFrame } from '../../store/link/frameLoop.ts';
 import { isClusterRun, useRun } from '../../store/run.ts';
 import { EmptyState } from '../../ui/EmptyState.tsx';
 import { lazyComponent } from '../../ui/lazy.tsx';
-import { useIsLargeCluster } from '../useIsLargeCluster.ts';
+import { useIsLargeCluster } from '../large/useIsLargeCluster.ts';
 import { KeyCalculator } from './KeyCalculator.tsx';
 import { MovePlan } from './MovePlan.tsx';
 import { OpenSlotView } from './OpenSlotView.tsx';

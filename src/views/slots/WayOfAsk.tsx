@@ -1,7 +1,7 @@
-import { isolate } from '../../base/isolate.ts';
+import { isolate } from '../../base/bidiIsolate.ts';
 import { useT } from '../../i18n/useT.ts';
 import type { OpenSlot } from '../../protocol/SlotMigration.ts';
-import { moveOf } from '../../analysis/story/moveStory.ts';
+import { moveOf } from '../../analysis/headline/moveHeadline.ts';
 import { useRun } from '../../store/run.ts';
 import { AskPicture } from './AskPicture.tsx';
 import styles from './WayOfAsk.module.css';

@@ -6,7 +6,7 @@ import { frames } from '../../store/link/link.ts';
 import { runStore } from '../../store/run.ts';
 import { LiveText } from '../../ui/LiveText.tsx';
 import { nextPacketAt } from './nextPacketAt.ts';
-import { packetName } from '../packetWords.ts';
+import { packetName } from './packetWords.ts';
 
 /** Gives screen readers the label that the topology draws on the next message to arrive. */
 export function NextPacket() {

@@ -4,7 +4,7 @@ import { neighbour, type Direction } from '../../charts/stage/stagePick.ts';
 import { useT } from '../../i18n/useT.ts';
 import { useFactsOf } from '../../store/nodeFacts.ts';
 import { useRun } from '../../store/run.ts';
-import { sentinelStateOf } from '../../store/story/sentinelState.ts';
+import { sentinelStateOf } from '../../store/headline/sentinelState.ts';
 import { selectNode, useSelection } from '../../store/selection.ts';
 import { describeNode } from './describeNode.ts';
 import styles from './NodeButtons.module.css';

@@ -13,7 +13,7 @@ import {
   linkFault,
   FAULT_ACTION_SPECS,
 } from '../../store/faultActions.ts';
-import { manualFailoverOf } from '../../store/story/manualFailover.ts';
+import { manualFailoverOf } from '../../store/headline/manualFailover.ts';
 import { typeAt } from '../../store/console/submitConsoleLine.ts';
 import { showViewOf } from '../../store/layout.ts';
 import { useNodeFacts } from '../../store/nodeFacts.ts';

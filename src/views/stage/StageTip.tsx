@@ -3,7 +3,7 @@ import { useT } from '../../i18n/useT.ts';
 import { useNodeFacts } from '../../store/nodeFacts.ts';
 import { isClusterRun, useRun } from '../../store/run.ts';
 import { describeNode } from './describeNode.ts';
-import { packetName } from '../packetWords.ts';
+import { packetName } from './packetWords.ts';
 import styles from './StageTip.module.css';
 import type { StageTipAt } from './useStagePointer.ts';
 

@@ -1,5 +1,5 @@
 import { lazyComponent } from '../../ui/lazy.tsx';
-import { BySize } from '../BySize.tsx';
+import { BySize } from '../large/BySize.tsx';
 import { StageView } from './StageView.tsx';
 
 const LargeStage = lazyComponent(() =>

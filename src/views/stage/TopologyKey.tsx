@@ -4,7 +4,7 @@ import { useNodeFacts } from '../../store/nodeFacts.ts';
 import { isClusterRun, useRun } from '../../store/run.ts';
 import styles from './TopologyKey.module.css';
 import { useNameOf } from '../../store/nodeNames.ts';
-import { isOut } from '../../analysis/story/storyNodes.ts';
+import { isOut } from '../../analysis/headline/headlineNodes.ts';
 
 /** Explains the symbols that the topology currently shows. */
 export function TopologyKey() {

@@ -3,8 +3,8 @@ import { ReplLink } from '../../protocol/Frame.ts';
 import type { NodeSummary } from '../../protocol/Summary.ts';
 import { isClusterRun, runStore, type RunState } from '../../store/run.ts';
 import { roleOf, type NodeFacts } from '../../store/nodeFacts.ts';
-import { sentinelStateOf } from '../../store/story/sentinelState.ts';
-import { stateText } from '../stateText.ts';
+import { sentinelStateOf } from '../../store/headline/sentinelState.ts';
+import { stateText } from '../labels/stateText.ts';
 
 /** Describes a node in one line, for screen readers and the tooltip. */
 export function describeNode(
@@ -32,7 +32,7 @@ export function describeNode(
   const slots = !isCluster
     ? ''
     : fact.slots > 0
-      ? t('stage.slots', { count: fact.slots })
+      ? t('headline.slots', { count: fact.slots })
       : t('stage.noSlots');
   const flags = [
     fact.pfailSeen > 0 || fact.failSeen > 0

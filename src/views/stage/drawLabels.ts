@@ -19,8 +19,8 @@ import { drawWords } from './drawWords.ts';
 import { beliefOf, dimming, isSeenByOther } from './pointOfView.ts';
 import { laterMarks } from './laterMarks.ts';
 import { clientsAlpha, field, type Label, type Scene } from './Scene.ts';
-import { describeBytes } from '../describeBytes.ts';
-import { describeSlots } from '../slotWords.ts';
+import { describeBytes } from '../labels/describeBytes.ts';
+import { describeSlots } from '../../sentences/headline/slotWords.ts';
 import { withRole } from './withRole.ts';
 
 export function drawLabels(scene: Scene): void {

@@ -5,7 +5,7 @@
 import { beliefAt } from '../../base/Beliefs.ts';
 import { Belief, BELIEF_MASK, FEW_NODES_MAX, NodeField } from '../../protocol/Frame.ts';
 import { field, shardOf, type Scene } from './Scene.ts';
-import { isOut } from '../../analysis/story/storyNodes.ts';
+import { isOut } from '../../analysis/headline/headlineNodes.ts';
 
 /**
  * Returns the state of a node as the chosen observer sees it. It is `fine` when the actual state is

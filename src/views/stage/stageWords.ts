@@ -1,6 +1,6 @@
 /** The strings drawn on the canvas, in the current language. */
 import type { T } from '../../i18n/useT.ts';
-import { packetName } from '../packetWords.ts';
+import { packetName } from './packetWords.ts';
 
 export interface StageWords {
   /** Translates any string that has no field of its own in this interface. */
@@ -51,7 +51,7 @@ export function stageWords(t: T): StageWords {
     seenUp: t('stage.seenUp'),
     syncing: t('stage.syncing'),
     keys: memoizeByCount((count) => t('shards.keys', { count })),
-    slots: memoizeByCount((count) => t('stage.slots', { count })),
+    slots: memoizeByCount((count) => t('headline.slots', { count })),
     lag: (bytes) => t('stage.lag', { bytes }),
     upToDate: t('stage.upToDate'),
     asksNow: t('stage.asksNow'),

@@ -22,7 +22,7 @@ import { StageMotion } from './StageMotion.ts';
 import { StageInteraction } from './StageInteraction.ts';
 import { stageWords } from './stageWords.ts';
 import { traceStore } from '../../store/trace.ts';
-import { shownLag } from '../lagSamples.ts';
+import { shownLag } from '../runData/lagSamples.ts';
 
 /**
  * The nodes' animation state. It is kept at module level so that it survives while another tab

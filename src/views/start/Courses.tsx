@@ -6,7 +6,7 @@ import { LESSON_SEED } from '../../store/lesson/lesson.ts';
 import { lessonProgress, type LessonProgress } from '../../store/lesson/lessonsDone.ts';
 import { openAddress } from '../../store/lesson/playLesson.ts';
 import { Button } from '../../ui/Button.tsx';
-import { useLocalized } from '../useLocalized.ts';
+import { useLocalized } from '../labels/useLocalized.ts';
 import { leaveFor } from './leaveFor.ts';
 import styles from './StartSheet.module.css';
 

@@ -1,7 +1,7 @@
 import { Ellipsis } from 'lucide-react';
 import { useId, useState, type ReactNode } from 'react';
 import { flushSync } from 'react-dom';
-import { isolate } from '../../base/isolate.ts';
+import { isolate } from '../../base/bidiIsolate.ts';
 import type { Miniature } from '../../protocol/Miniature.ts';
 import { useT } from '../../i18n/useT.ts';
 import { DropItem, DropMenu } from '../../ui/DropMenu.tsx';

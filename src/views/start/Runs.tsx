@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { useT } from '../../i18n/useT.ts';
 import { Button } from '../../ui/Button.tsx';
-import { useLocalized } from '../useLocalized.ts';
+import { useLocalized } from '../labels/useLocalized.ts';
 import { leaveFor } from './leaveFor.ts';
 import { RUN_KINDS, type BuiltInRun, type RunKind } from './BuiltInRun.ts';
 import { Outcome } from './Outcome.tsx';

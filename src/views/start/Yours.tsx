@@ -10,7 +10,7 @@ import { isLessonOpen, useLesson } from '../../store/lesson/lesson.ts';
 import { useRun } from '../../store/run.ts';
 import { useSettings } from '../../store/settings.ts';
 import { Button } from '../../ui/Button.tsx';
-import { scenarioTitle } from '../scenarioTitle.ts';
+import { scenarioTitle } from '../labels/scenarioTitle.ts';
 import { keyOfOpenRun, miniatureOfOpenRun, nameOpenRun } from './saveOpenRun.ts';
 import { leaveFor } from './leaveFor.ts';
 import { Outcome } from './Outcome.tsx';

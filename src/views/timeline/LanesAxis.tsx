@@ -4,7 +4,7 @@ import type { AxisScale, AxisTick } from '../../charts/time/placeTicks.ts';
 import { spanUs } from '../../charts/time/TimeView.ts';
 import { cursorStore } from '../../store/time/cursor.ts';
 import { runClock } from '../../store/time/runClock.ts';
-import { TimeAxis } from '../TimeAxis.tsx';
+import { TimeAxis } from '../chart/TimeAxis.tsx';
 import { currentView } from './camera.ts';
 import { axisTicks } from './drawAxis.ts';
 import { originMoment } from './origin.ts';

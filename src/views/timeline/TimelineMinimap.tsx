@@ -15,7 +15,7 @@ import { centreOn, currentView } from './camera.ts';
 import { drawMinimap } from './drawMinimap.ts';
 import { pointedUs, steppedUs } from './overviewTime.ts';
 import styles from './TimelineMinimap.module.css';
-import { useAnnouncedCursor } from '../useAnnouncedCursor.ts';
+import { useAnnouncedCursor } from '../chart/useAnnouncedCursor.ts';
 
 /**
  * A thin strip that shows the whole run: where events happened, and which part the timeline shows.

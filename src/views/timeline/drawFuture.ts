@@ -16,7 +16,7 @@ import { withAlpha } from '../../ui/withAlpha.ts';
 import { largePart } from './largePart.ts';
 import { drawBands } from './drawBands.ts';
 import { traceModel } from './traceModel.ts';
-import { emptyModel } from '../FollowedModel.ts';
+import { emptyModel } from '../runData/FollowedModel.ts';
 
 /** Opacity of the background-coloured overlay that fades the simulation. */
 const FADE_OPACITY = 0.55;

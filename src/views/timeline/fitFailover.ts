@@ -1,6 +1,6 @@
 /** Fits the view to a failover, from its fault to its last measured phase. */
 import type { FailoverPhases } from '../../protocol/Summary.ts';
-import { currentFailover } from '../../analysis/story/currentFailover.ts';
+import { currentFailover } from '../../analysis/headline/currentFailover.ts';
 import { runStore } from '../../store/run.ts';
 import { runClock } from '../../store/time/runClock.ts';
 import { showInterval } from './camera.ts';

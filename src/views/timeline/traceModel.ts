@@ -2,7 +2,7 @@
 import type { TimelineModel } from '../../charts/timeline/TimelineModel.ts';
 import { selectionStore } from '../../store/selection.ts';
 import { futureStore } from '../../store/time/future.ts';
-import { FollowedModel } from '../FollowedModel.ts';
+import { FollowedModel } from '../runData/FollowedModel.ts';
 
 const followed = new FollowedModel();
 

@@ -4,8 +4,8 @@ import { eventSeverity, Severity } from '../../charts/timeline/eventSeverity.ts'
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import { useTrace } from '../../store/trace.ts';
 import { useLargeCluster } from '../large/largeClusterNow.ts';
-import { useIsLargeCluster } from '../useIsLargeCluster.ts';
-import { usePicked } from '../usePicked.ts';
+import { useIsLargeCluster } from '../large/useIsLargeCluster.ts';
+import { usePicked } from '../runData/usePicked.ts';
 import type { RunWords } from './useRunWords.ts';
 
 interface ListedEvents {

@@ -12,7 +12,7 @@ import { largeClusterNow } from '../large/largeClusterNow.ts';
 import { describeGroup } from '../large/describeGroup.ts';
 import { actionsLabel, sumText } from './largeEventText.ts';
 import type { TimelineWords } from './drawTimeline.ts';
-import { eventText, faultLabel } from '../eventText.ts';
+import { eventText, faultLabel } from '../labels/eventText.ts';
 
 export interface RunWords {
   readonly nameOf: (node: number) => string;

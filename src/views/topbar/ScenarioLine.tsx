@@ -3,7 +3,7 @@ import { useRun } from '../../store/run.ts';
 import { useSettings } from '../../store/settings.ts';
 import { Button } from '../../ui/Button.tsx';
 import type { OfferedGroup, OfferedScenario } from './Offered.ts';
-import { scenarioOf } from '../scenarioTitle.ts';
+import { scenarioOf } from '../labels/scenarioTitle.ts';
 import styles from './ScenarioLine.module.css';
 import { openScenario, serverOfRun } from '../../store/chosenServer.ts';
 import { DEFAULT_SERVER, SERVER_LABELS } from '../../protocol/servers/serverNames.ts';

@@ -5,7 +5,7 @@
 import { describe, expect, test } from 'vitest';
 import { FailoverCases } from '../../../src/engine/observers/failoverCases.ts';
 import { sinceUs } from '../../../src/engine/observers/activeFaults.ts';
-import { formCommands } from '../../../src/analysis/story/formCommands.ts';
+import { formCommands } from '../../../src/analysis/headline/formCommands.ts';
 import { TraceWriter } from '../../support/traceFixtures.ts';
 import { ObservedRun } from '../../support/observedRun.ts';
 

@@ -3,7 +3,7 @@
  * waited.
  */
 import { expect, test } from 'vitest';
-import { handoverPhases, waitedUs } from '../../../src/charts/anatomy/handoverPhases.ts';
+import { handoverPhases, waitedUs } from '../../../src/charts/phases/handoverPhases.ts';
 import { appendTrace } from '../../../src/charts/timeline/appendTrace.ts';
 import { createTimelineModel } from '../../../src/charts/timeline/TimelineModel.ts';
 import { ObservedRun } from '../../support/observedRun.ts';

@@ -3,9 +3,9 @@ import { beforeAll, expect, test, vi } from 'vitest';
 import { summarize, type World } from '../../../src/engine/index.ts';
 import { LiveBench } from '../../support/liveWorld.ts';
 import { startWords } from '../../support/startWords.ts';
-import { chooseStory } from '../../../src/analysis/story/story.ts';
+import { chooseStory } from '../../../src/analysis/headline/headline.ts';
 import { translatorFor } from '../../../src/i18n/translate.ts';
-import { formatStory } from '../../../src/views/storyWords.ts';
+import { formatStory } from '../../../src/sentences/headline/headlineWords.ts';
 import { ObservedRun } from '../../support/observedRun.ts';
 
 vi.setConfig({ testTimeout: 120_000 });

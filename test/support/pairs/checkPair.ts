@@ -16,7 +16,7 @@ import type { Both, PairedRun, RunPair } from '../../../src/protocol/RunPair.ts'
 import { SERVER_NAMES } from '../../../src/protocol/servers/serverNames.ts';
 import { runStore } from '../../../src/store/run.ts';
 import { applyTrace } from '../../../src/store/trace.ts';
-import { english as anatomy } from '../../../src/views/anatomy/english.ts';
+import { english as phases } from '../../../src/views/phases/english.ts';
 import { english as compare } from '../../../src/views/compare/english.ts';
 import { outcomeRows } from '../../../src/views/compare/outcomeRows.ts';
 import type { Side } from '../../../src/views/compare/readSide.ts';
@@ -24,12 +24,12 @@ import { english as failover } from '../../../src/views/failover/english.ts';
 import { formatLength } from '../../../src/views/failover/phaseRows.ts';
 import { readTimeline } from '../../../src/views/failover/readTimeline.ts';
 import { AUTOMATIC } from '../../../src/views/failover/timelineChoice.ts';
-import { nodeEnglish } from '../../../src/views/nodeEnglish.ts';
+import { nodeEnglish } from '../../../src/sentences/nodeEnglish.ts';
 import { below, chance, pick, type RandomSource } from '../../../tools/simulation/RandomSource.ts';
 import { HostBench } from '../hostBench.ts';
 import { pairOf, runOf, sidesOf } from './pairBench.ts';
 
-const t = nodeEnglish({ anatomy, compare, failover });
+const t = nodeEnglish({ phases, compare, failover });
 /** The Overview caches its model by this number. */
 let generation = 2_000_000;
 

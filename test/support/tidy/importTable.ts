@@ -30,14 +30,20 @@ const IMPORT_TABLE: Readonly<Record<string, FolderRule>> = {
     packages: [],
   },
   worker: { folders: ['host', 'protocol', 'scenarios', 'engine', 'formats'], packages: [] },
+  // This folder turns results into text, for the page and for Node. It formats numbers with `charts`.
+  sentences: {
+    folders: ['base', 'formats', 'analysis', 'charts', 'i18n'],
+    vocabulary: ['protocol'],
+    packages: [],
+  },
   // EXPLAIN prints its answer with the same sentences as the page.
   bridge: {
-    folders: ['base', 'protocol', 'engine', 'formats', 'analysis', 'host', 'i18n', 'views'],
+    folders: ['base', 'protocol', 'engine', 'formats', 'analysis', 'host', 'i18n', 'sentences'],
     packages: [NODE, 'ws'],
   },
   // `check` and `try` print their answers with the same sentences as the page.
   cli: {
-    folders: ['base', 'protocol', 'engine', 'formats', 'analysis', 'host', 'i18n', 'views'],
+    folders: ['base', 'protocol', 'engine', 'formats', 'analysis', 'host', 'i18n', 'sentences'],
     packages: [NODE, 'ioredis'],
   },
   store: {
@@ -63,7 +69,18 @@ const IMPORT_TABLE: Readonly<Record<string, FolderRule>> = {
     ],
   },
   views: {
-    folders: ['base', 'formats', 'analysis', 'lessons', 'store', 'files', 'charts', 'ui', 'i18n'],
+    folders: [
+      'base',
+      'formats',
+      'analysis',
+      'lessons',
+      'store',
+      'files',
+      'charts',
+      'ui',
+      'i18n',
+      'sentences',
+    ],
     vocabulary: ['protocol'],
     packages: ['react', 'react-dom', 'lucide-react', 'zustand', 'uqr', 'd3-scale', 'd3-selection'],
   },
@@ -84,6 +101,7 @@ const IMPORT_TABLE: Readonly<Record<string, FolderRule>> = {
       'ui',
       'views',
       'i18n',
+      'sentences',
     ],
     packages: 'any',
   },
@@ -122,7 +140,19 @@ const ENGINE_ORDER: readonly string[] = [
 /**
  * Alternative subsystems that must not import each other, although the layer order would allow it.
  */
-const ENGINE_STRANGERS: Readonly<Record<string, readonly string[]>> = { cluster: ['sentinel'] };
+const FORBIDDEN_ENGINE_IMPORTS: Readonly<Record<string, readonly string[]>> = {
+  cluster: ['sentinel'],
+};
+/** Folders of src/views that every view may import. They must not import any other view. */
+const SHARED_VIEW_PARTS: ReadonlySet<string | undefined> = new Set([
+  'chart',
+  'controls',
+  'labels',
+  'large',
+  'panels',
+  'runData',
+  'whatIf',
+]);
 /** Folders of src/views that have no panel of their own, which the Overview and Compare use. */
 const OVERVIEW_PARTS: ReadonlySet<string | undefined> = new Set(['stage', 'faults', 'failover']);
 /**
@@ -130,8 +160,8 @@ const OVERVIEW_PARTS: ReadonlySet<string | undefined> = new Set(['stage', 'fault
  * wherever types and constants may.
  */
 const QUESTIONS = 'src/protocol/deployment.ts';
-/** The module that collects the panels' strings for Node, as `app/words.ts` does for the page. */
-const NODE_STRINGS = 'src/views/nodeEnglish.ts';
+/** The only module of `i18n` that imports React. */
+const TRANSLATION_HOOK = 'src/i18n/useT.ts';
 /**
  * The engine's entry points. `lua.ts` exports nothing, because importing it adds Lua support to the
  * engine.
@@ -147,6 +177,8 @@ export function checkImport(path: string, fact: ImportFact): string | undefined 
   if (!/\.\w+$/.test(fact.specifier)) return `'${fact.specifier}' lacks its extension`;
   const target = posix.join(posix.dirname(path), fact.specifier);
   if (!target.startsWith('src/')) return `${target} is outside src`;
+  if (target === TRANSLATION_HOOK && from !== 'views' && from !== 'app')
+    return `${from} may not import ${target}, which imports React`;
   const to = folderOf(target);
   if (to === from) return checkSibling(from, path, target);
   const isAllowed =
@@ -173,21 +205,16 @@ function checkPackage(from: string, rule: FolderRule, fact: ImportFact): string 
 
 function checkSibling(from: string, path: string, target: string): string | undefined {
   const [inner, targetInner] = [path, target].map((each) => innerFolderOf(each));
-  if (path === NODE_STRINGS && target.endsWith('/english.ts')) return undefined;
   if (from === 'views') return checkBetweenPanels(inner, targetInner);
   if (inner === targetInner || inner === undefined) return undefined;
   return from === 'engine' ? checkInsideEngine(inner, targetInner) : undefined;
 }
 
-/**
- * Code shared by all panels lives directly in src/views, or in `large` for large clusters, and must
- * not import any panel.
- */
 function checkBetweenPanels(
   inner: string | undefined,
   target: string | undefined,
 ): string | undefined {
-  const isOwnOrShared = target === inner || target === undefined || target === 'large';
+  const isOwnOrShared = target === inner || SHARED_VIEW_PARTS.has(target);
   const isPart =
     (inner === 'overview' || inner === 'compare') &&
     (OVERVIEW_PARTS.has(target) || target === 'overview');
@@ -200,7 +227,7 @@ function checkInsideEngine(inner: string, target: string | undefined): string | 
   if (at < 0) return `engine/${inner} is not in the engine's order`;
   if (targetAt < 0) return `engine/${target} is not in the engine's order`;
   if (targetAt > at) return `${inner} may not import ${target}, which is in a higher layer`;
-  return ENGINE_STRANGERS[inner]?.includes(target)
+  return FORBIDDEN_ENGINE_IMPORTS[inner]?.includes(target)
     ? `${inner} and ${target} may not import each other`
     : undefined;
 }

@@ -20,7 +20,8 @@ describe('the import table', () => {
     ['src/protocol/Frame.ts', `import type { Micros } from '../base/units.ts';`],
     ['src/views/stage/Stage.tsx', `import { a } from '../../charts/slots/layout.ts';`],
     ['src/views/stage/Stage.tsx', `import { NodeField } from '../../protocol/Frame.ts';`],
-    ['src/views/stage/panel.tsx', `import type { Panel } from '../Panel.ts';`],
+    ['src/views/stage/panel.tsx', `import type { Panel } from '../panels/Panel.ts';`],
+    ['src/cli/try.ts', `import { a } from '../sentences/runs/describeAnswer.ts';`],
     ['src/cli/try.ts', `import { cpus } from 'node:os';`],
     ['src/app/main.tsx', `import('../views/stage/Stage.tsx'); import './theme.css';`],
   ])('allows %s: %s', (path, code) => {
@@ -40,13 +41,27 @@ describe('the import table', () => {
     ['src/protocol/Frame.ts', `import { micros } from '../base/units.ts';`],
     ['src/views/stage/Stage.tsx', `import { a } from '../slots/Slots.tsx';`],
     ['src/views/stage/Stage.tsx', `import { a } from '../../protocol/Frame.ts';`],
-    ['src/views/Panel.ts', `import type { A } from './stage/Stage.tsx';`],
+    ['src/views/panels/Panel.ts', `import type { A } from '../stage/Stage.tsx';`],
     ['src/app/main.tsx', `await import('../engine/index.ts');`],
     ['src/charts/x.ts', `import * as d3 from 'd3-array';`],
     ['src/charts/x.ts', `import { a } from './y';`],
     ['src/elsewhere/x.ts', `import { a } from './y.ts';`],
   ])('refuses %s: %s', (path, code) => {
     expect(checkImports(path, code)).toEqual([expect.any(String)]);
+  });
+
+  test.each(['cli', 'bridge', 'sentences'])('keeps the React layer out of %s', (folder) => {
+    const code = `import type { A } from '../views/labels/eventText.ts';
+      import { b } from '../store/run.ts';
+      import { c } from '../i18n/useT.ts';
+      import { d } from 'react';`;
+
+    expect(checkImports(`src/${folder}/x.ts`, code)).toEqual([
+      `${folder} may not import views`,
+      `${folder} may not import store`,
+      `${folder} may not import src/i18n/useT.ts, which imports React`,
+      `${folder} may not import the package react`,
+    ]);
   });
 });
 

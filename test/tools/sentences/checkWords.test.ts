@@ -6,8 +6,8 @@ import { expect, test } from 'vitest';
 import { checkWords, drawHeadlineRun } from '../../../tools/sentences/checkWords.ts';
 import { checkHeadline } from '../../../tools/sentences/headlineChecks.ts';
 import { Scene } from '../../../tools/sentences/Scene.ts';
-import type { Story } from '../../../src/analysis/story/story.ts';
-import { NO_STORY } from '../../../src/analysis/story/story.ts';
+import type { Story } from '../../../src/analysis/headline/headline.ts';
+import { NO_STORY } from '../../../src/analysis/headline/headline.ts';
 import { recordedAnatomy } from '../../support/traceFixtures.ts';
 import { ObservedRun } from '../../support/observedRun.ts';
 

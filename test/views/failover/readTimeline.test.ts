@@ -4,7 +4,7 @@
  */
 import { beforeAll, describe, expect, test } from 'vitest';
 import { lengthUs, outcomeOf } from '../../../src/analysis/outcome.ts';
-import { shownMs } from '../../../src/charts/anatomy/failoverPhases.ts';
+import { shownMs } from '../../../src/charts/phases/failoverPhases.ts';
 import { formatDuration } from '../../../src/charts/time/formatTime.ts';
 import { STANDALONE_SETUP } from '../../../src/scenarios/watched.ts';
 import type { TimelineData } from '../../../src/views/failover/readTimeline.ts';

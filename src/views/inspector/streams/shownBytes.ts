@@ -1,4 +1,4 @@
-import { isolate } from '../../../base/isolate.ts';
+import { isolate } from '../../../base/bidiIsolate.ts';
 
 /** The ellipsis that `shorten` appends to truncated bytes. */
 const GOES_ON = '…';

@@ -32,7 +32,7 @@ export function Statements({ cluster, group, onOpen, isOpen }: StatementsProps) 
   const who =
     count <= NAMES_MAX
       ? describeNodes(t, cluster, group.nodes)
-      : t('proof.nodes', { count: formatInteger(count) });
+      : t('diagnosis.nodes', { count: formatInteger(count) });
   const isContent = group.statements.length === 0;
   return (
     <div className={styles.camp}>

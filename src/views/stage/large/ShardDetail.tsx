@@ -14,7 +14,7 @@ import styles from './LargeStage.module.css';
 import { detailPainter } from './detailPainter.ts';
 import { describeNodes, describeShard } from './detailWords.ts';
 import { useRun } from '../../../store/run.ts';
-import { currentFailover } from '../../../analysis/story/currentFailover.ts';
+import { currentFailover } from '../../../analysis/headline/currentFailover.ts';
 
 /**
  * Shows the selected node's shard, or else the latest failover's shard, with full node symbols and

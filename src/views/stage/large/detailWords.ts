@@ -28,7 +28,7 @@ export function describeShard(
   const { master, reason, replicas, slots } = shard;
   const site = cluster.sites[cluster.siteOf[master] ?? 0];
   const facts = [
-    cluster.isCluster ? t('stage.slots', { count: slots }) : '',
+    cluster.isCluster ? t('headline.slots', { count: slots }) : '',
     t('large.copies', { count: replicas.length }),
     cluster.by === 'none' || site === undefined ? '' : siteName(t, cluster, site),
   ];

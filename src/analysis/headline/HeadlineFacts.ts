@@ -1,0 +1,37 @@
+/**
+ * The parts of a run's state that determine the UI's status headline and the actions that it
+ * suggests.
+ */
+import type { RunSummary } from '../../protocol/Summary.ts';
+import type { NodeIndex } from '../../protocol/WorldInput.ts';
+import type { StoryNode } from './headlineNodes.ts';
+
+export interface StoryFacts {
+  readonly summary: Pick<
+    RunSummary,
+    | 'failovers'
+    | 'faults'
+    | 'ledger'
+    | 'causes'
+    | 'handovers'
+    | 'clients'
+    | 'operators'
+    | 'openSlots'
+    | 'mergers'
+    | 'nowUs'
+    | 'interruptions'
+  >;
+  readonly nodes: readonly StoryNode[];
+  readonly selected: NodeIndex | null;
+  readonly isCluster: boolean;
+  /**
+   * Whether a script or shared link has more inputs scheduled. If so, the headline suggests no
+   * action that could interfere with those inputs.
+   */
+  readonly isScripted: boolean;
+  /** Whether this run has had any fault, and whether it has had a partition. */
+  readonly wasBroken: boolean;
+  readonly wasCut: boolean;
+  /** The progress of forming a cluster, or null if the run started with a formed cluster. */
+  readonly formation: { readonly haveMet: boolean; readonly wantReplicas: boolean } | null;
+}

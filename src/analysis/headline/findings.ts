@@ -1,0 +1,105 @@
+/**
+ * Decides which parts of the status headline (its text and its suggested actions) come from the
+ * diagnosis.
+ */
+import type { Diagnosis, SymptomKind, RemedyResult } from '../../protocol/Diagnosis.ts';
+import type { DomainFailure, ResilienceReport } from '../../protocol/ResilienceReport.ts';
+import type { Suggestion } from './suggestions.ts';
+import type { StoryCode } from './HeadlineCode.ts';
+
+/**
+ * Symptoms that persist until an operator acts. Lost writes and a replaced master are excluded
+ * because they are past events. A broken replica is excluded because it does not affect clients.
+ */
+const ACUTE: ReadonlySet<SymptomKind> = new Set([
+  'unserved',
+  'restless',
+  'flapping',
+  'abandoned',
+  'divided',
+]);
+
+/** Headlines for running or blocked failovers, which already explain the outage. */
+const SELF_EXPLANATORY: ReadonlySet<StoryCode | null> = new Set<StoryCode>([
+  'noMajority',
+  'apart',
+  'noReplica',
+  'alone',
+  'neverSynced',
+  'barred',
+  'noEligibleReplica',
+  'costly',
+  'serverDown',
+  'downWithReplica',
+  'downWithoutReplica',
+  'slotlessDown',
+  'replicationCycle',
+  'sentinelsDisagree',
+  'saturated',
+  'handoverTimedOut',
+]);
+
+/**
+ * Whether there is a symptom that will not end on its own, so that the diagnosis panel has
+ * something to show.
+ */
+export function isLasting(diagnosis: Diagnosis | null): boolean {
+  return diagnosis !== null && diagnosis.symptom !== null && diagnosis.passesAfterUs < 0;
+}
+
+/**
+ * Whether the symptom requires an operator to act. If so, the headline suggests only remedies that
+ * were tried in what-if simulations.
+ */
+export function needsRemedy(diagnosis: Diagnosis | null): boolean {
+  const kind = diagnosis?.symptom?.kind;
+  return isLasting(diagnosis) && kind !== undefined && ACUTE.has(kind);
+}
+
+/**
+ * Returns the remedy to recommend, or null if there is none. A remedy that loses data is never
+ * recommended. While the search is running, neither is one that leaves writes at risk, because a
+ * later result may save them.
+ */
+export function recommendedRemedy({ trials, isComplete }: Diagnosis): RemedyResult | null {
+  const [best] = trials;
+  if (best?.helps !== true || !best.keepsData) return null;
+  return isComplete || best.atRisk === 0 ? best : null;
+}
+
+/** Whether the search has finished, and every remedy that helped loses data or leaves it at risk. */
+export function hasOnlyLossyRemedies({ trials, isComplete }: Diagnosis): boolean {
+  const helpful = trials.filter(({ helps }) => helps);
+  return isComplete && helpful.length > 0 && helpful.every(({ keepsData }) => !keepsData);
+}
+
+/** Whether the headline's text, and not only its suggested actions, comes from the diagnosis. */
+export function isHeadlineFromDiagnosis(
+  diagnosis: Diagnosis | null,
+  code: StoryCode | null,
+): boolean {
+  return needsRemedy(diagnosis) && diagnosis?.cause !== null && !SELF_EXPLANATORY.has(code);
+}
+
+/**
+ * Returns the result of the what-if simulation that tested this suggested action, or undefined if
+ * it was not tested.
+ */
+export function trialOf(
+  { action, node }: Suggestion,
+  { trials, repairs }: Diagnosis,
+): RemedyResult | undefined {
+  return [...repairs, ...trials].find(({ remedy }) => {
+    if (remedy.kind === 'healLinks') return action === 'heal';
+    if (remedy.kind === 'restart')
+      return action === 'restart' && remedy.nodes.join() === String(node);
+    const isOfNode = remedy.kind === 'undo' && 'node' in remedy.input && remedy.input.node === node;
+    return isOfNode && remedy.input.type.endsWith(`.${action}`);
+  });
+}
+
+/** Returns the worst single failure that leaves slots unserved, or null if none is known. */
+export function warningOf(report: ResilienceReport | 'asked' | null): DomainFailure | null {
+  if (report === null || report === 'asked' || !report.isComplete) return null;
+  return [...report.risks, ...report.counted].find(({ unserved }) => unserved > 0) ?? null;
+}

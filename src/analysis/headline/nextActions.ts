@@ -1,0 +1,101 @@
+/** Chooses the actions that the headline suggests. */
+import { ProcessState } from '../../protocol/Frame.ts';
+import type { FailoverPhases } from '../../protocol/Summary.ts';
+import { migrationTopic } from './moveHeadline.ts';
+import { bringBack, type Suggestion } from './suggestions.ts';
+import type { StoryFacts } from './HeadlineFacts.ts';
+import { isMasterUp, isOut, isUp, type StoryNode } from './headlineNodes.ts';
+
+/**
+ * Suggests the next fault to inject or undo. Commands and settings are not suggested here; they
+ * come from `analysis/diagnosis`, which first tries them in what-if simulations. Nothing is
+ * suggested during a failover, so that the user can watch it.
+ */
+export function suggestionsOf(
+  facts: StoryFacts,
+  failover: FailoverPhases | null,
+): readonly Suggestion[] {
+  const why: readonly Suggestion[] =
+    facts.summary.ledger.lost > 0 ? [{ action: 'why', node: -1 }] : [];
+  const isGoingOn = failover?.outcome === 'running' && !isStuck(failover);
+  if (facts.isScripted || isGoingOn) return why;
+  const move = migrationTopic(facts.summary.operators, facts.summary.openSlots);
+  // Suggest no fault during a slot migration, so that the user can watch it. For a slot that is
+  // stuck in migration, suggest opening the panel that repairs it.
+  if (move?.code === 'moving') return why;
+  if (move !== null) return [...why, { action: 'openSlot', node: -1 }];
+  if (isViewWrong(facts)) return why;
+  const missing = missingOf(facts, failover);
+  const next = repair(facts, failover) ?? (areClientsFailing(facts) ? null : nextFault(facts));
+  return [...why, ...[missing, next].filter((offer) => offer !== null)];
+}
+
+/**
+ * Whether nodes wrongly consider their peers down, because a timeout is too short or the peers'
+ * addresses are outdated. In these cases only the diagnosis can find a remedy.
+ */
+function isViewWrong({ summary }: StoryFacts): boolean {
+  return summary.causes.some(({ id, stops }) => stops === 'trust' || id === 'peersMoved');
+}
+
+/**
+ * Whether clients are failing although nodes are running. Suggesting another fault would not be
+ * useful then.
+ */
+function areClientsFailing({ summary }: StoryFacts): boolean {
+  return summary.causes.some(
+    ({ id, stops }) => stops === 'program' || stops === 'redirect' || id === 'filesGone',
+  );
+}
+
+function isStuck({ waitingFor }: FailoverPhases): boolean {
+  return waitingFor?.kind === 'blocked' || waitingFor?.kind === 'retry';
+}
+
+/** Suggests restoring a Sentinel or replica whose absence blocks the Sentinel failover. */
+function missingOf({ nodes }: StoryFacts, last: FailoverPhases | null): Suggestion | null {
+  return last?.by === 'sentinels' ? bringBack(nodes, last.waitingFor?.missing ?? -1) : null;
+}
+
+/**
+ * Suggests restoring nodes first, starting with the failed master, and then healing the network.
+ */
+function repair(
+  { nodes, summary }: StoryFacts,
+  failover: FailoverPhases | null,
+): Suggestion | null {
+  const isMasterOut = isOut(nodes[failover?.master ?? -1]?.state ?? ProcessState.up);
+  const node = isMasterOut
+    ? (failover?.master ?? -1)
+    : nodes.findIndex(({ state }) => isOut(state));
+  const back = bringBack(nodes, node);
+  if (back !== null) return back;
+  return summary.faults.length > 0 ? { action: 'heal', node: -1 } : null;
+}
+
+/**
+ * Suggests the next fault to try: first killing a master, and then partitioning a master to
+ * demonstrate lost writes.
+ */
+function nextFault({
+  nodes,
+  selected,
+  wasBroken,
+  wasCut,
+  isCluster,
+}: StoryFacts): Suggestion | null {
+  if (nodes.some(({ state }) => state === ProcessState.starting)) return null;
+  if (!wasBroken) {
+    // Skip masters without slots, whose failure has no effect and triggers no failover.
+    const isMissed = (one: StoryNode | undefined): boolean =>
+      isMasterUp(one) && (!isCluster || (one?.slots ?? 0) > 0);
+    const node = isMissed(nodes[selected ?? -1]) ? (selected ?? -1) : nodes.findIndex(isMissed);
+    return node < 0 ? null : { action: 'kill', node };
+  }
+  if (wasCut || !isCluster) return null;
+  const followed = nodes.findIndex(
+    (one, at) => isMasterUp(one) && nodes.some(({ master, state }) => master === at && isUp(state)),
+  );
+  const masters = nodes.filter(isMasterUp).length;
+  return followed < 0 || masters < 3 ? null : { action: 'isolate', node: followed };
+}

@@ -1,0 +1,234 @@
+/** Describes a diagnosis: what is wrong, why, and the result of each remedy. */
+import { formatClock, formatDuration } from '../../charts/time/formatTime.ts';
+import type { T } from '../../i18n/translate.ts';
+import type {
+  Diagnosis,
+  CauseFactor,
+  Symptom,
+  Remedy,
+  RemedyResult,
+} from '../../protocol/Diagnosis.ts';
+import { FAULT_ROWS, type FaultType } from '../../protocol/faults/faults.table.ts';
+import type { NodeIndex, WorldInput } from '../../protocol/WorldInput.ts';
+import { SLOT_COUNT } from '../../base/slotCount.ts';
+import { quoteArgument, splitWords } from '../../base/splitWords.ts';
+import { isSecretDirective, redact, REDACTED } from '../../formats/redact.ts';
+import { describeCause } from './describeCause.ts';
+
+type NameOf = (node: NodeIndex) => string;
+
+/** Maximum number of nodes that a sentence lists by name. More nodes are reported as a count. */
+const NAMES_MAX = 4;
+
+export function describeNodes(nodes: readonly NodeIndex[], nameOf: NameOf, t: T): string {
+  if (nodes.length > NAMES_MAX) return t('diagnosis.nodes', { count: nodes.length });
+  return nodes.map(nameOf).join(', ');
+}
+
+function describeSymptom({ kind, amount, node }: Symptom, nameOf: NameOf, t: T): string {
+  if (kind === 'unserved')
+    return t(amount < SLOT_COUNT ? 'diagnosis.unservedSome' : 'diagnosis.unservedAll');
+  const about = { count: amount, slot: String(amount), node: nameOf(node) };
+  return t(`diagnosis.${kind}`, about);
+}
+
+/** Summarizes a diagnosis in one sentence. */
+export function describeDiagnosis({ symptom, cause }: Diagnosis, nameOf: NameOf, t: T): string {
+  if (symptom === null) return '';
+  const symptomText = describeSymptom(symptom, nameOf, t);
+  if (cause === null) return t('diagnosis.unexplained', { symptom: symptomText });
+  const causes = cause.named.map((element) => describeFactor(element, nameOf, t));
+  const last = causes.at(-1) ?? '';
+  const others = causes.slice(0, -1).join(', ');
+  const all = others === '' ? last : t('diagnosis.and', { first: others, second: last });
+  return t('diagnosis.because', { symptom: symptomText, cause: all });
+}
+
+export function describeFactor(element: CauseFactor, nameOf: NameOf, t: T): string {
+  switch (element.kind) {
+    case 'action':
+      return describeAction(element, nameOf, t);
+    case 'withoutFiles':
+    case 'atNewAddress':
+      return t(`diagnosis.${element.kind}`, { nodes: describeNodes(element.nodes, nameOf, t) });
+    case 'withDirectives':
+      return t('diagnosis.withDirectives', {
+        node: nameOf(element.node),
+        directives: redact(element.directives),
+      });
+    case 'fixedAddress':
+      return t('diagnosis.fixedAddress');
+    case 'setting':
+      return t('diagnosis.setting', {
+        name: element.name,
+        value: shownValue(element.name, element.value) || t('diagnosis.empty'),
+      });
+    case 'unlike':
+      return t('diagnosis.unlike', { names: element.names.join(', ') });
+    case 'shortTimeout': {
+      const { setting, valueMs, answerMs } = element;
+      const key = answerMs > valueMs ? 'diagnosis.tooShort' : 'diagnosis.tight';
+      return t(key, { setting, value: valueMs, answer: answerMs });
+    }
+    case 'program':
+      return describeCause(t, element.id, {
+        node: nameOf(element.node),
+        master: '',
+        error: element.error,
+      });
+    case 'lacking':
+      return t(LACKING[element.what]);
+    case 'unset':
+      return t('diagnosis.unset', { name: element.name, value: element.value });
+  }
+}
+
+/** Returns a directive's value without its passwords. */
+function shownValue(name: string, value: string): string {
+  if (name.startsWith('user ')) return redact(`${name} ${value}`).slice(name.length + 1);
+  return value !== '' && isSecretDirective(name) ? REDACTED : value;
+}
+
+/** Returns a command as it is typed in redis-cli, without its passwords. */
+function shownCommand(argv: readonly string[]): string {
+  const isSecret = (word: string, at: number): boolean =>
+    word !== '' &&
+    at > 1 &&
+    /^(?:requirepass|(?:master|primary)auth|auth-pass)$/i.test(argv[at - 1] ?? '');
+  const words = argv.map((word, at) => (isSecret(word, at) ? REDACTED : quoteArgument(word)));
+  return /^(?:config|sentinel) set /i.test(words.join(' '))
+    ? words.join(' ')
+    : redact(words.join(' '));
+}
+
+const LACKING = {
+  replica: 'diagnosis.lackingReplica',
+  master: 'diagnosis.lackingMaster',
+  sentinel: 'diagnosis.lackingSentinel',
+} as const;
+
+type ActionFactor = Extract<CauseFactor, { readonly kind: 'action' }>;
+
+function describeAction({ atUs, inputs }: ActionFactor, nameOf: NameOf, t: T): string {
+  const [first] = inputs;
+  if (first === undefined) return '';
+  const nodes = inputs.flatMap((input) => ('node' in input ? [input.node] : []));
+  const names = describeNodes(nodes, nameOf, t);
+  if (first.type === 'console.command')
+    return t('diagnosis.command', { line: shownCommand(first.argv), nodes: names });
+  if (first.type === 'network.latency')
+    return t('diagnosis.latency', { amount: formatDuration(first.latencyUs) });
+  const row = FAULT_ROWS[first.type as FaultType];
+  if (row === undefined) return t('diagnosis.otherAction', { time: formatClock(atUs) });
+  const faultName = row.trace.slice('fault.'.length) as 'kill';
+  return t(`fault.event_${faultName}`, { ...factsOf(first, nameOf, t), node: names });
+}
+
+/** Returns the names and numbers to interpolate into a fault's text. */
+function factsOf(input: WorldInput, nameOf: NameOf, t: T): Readonly<Record<string, string>> {
+  const facts: Record<string, string> = { files: '', address: '', directives: '' };
+  for (const [name, value] of Object.entries(input)) {
+    if (Array.isArray(value)) facts[name] = describeNodes(value as readonly NodeIndex[], nameOf, t);
+    else if (name === 'message') facts[name] = String(value);
+    else if (name.endsWith('Us')) facts['amount'] = formatDuration(Number(value));
+  }
+  return facts;
+}
+
+export function describeRemedy(remedy: Remedy, nameOf: NameOf, t: T): string {
+  switch (remedy.kind) {
+    case 'restart':
+    case 'reattach':
+      return t(`diagnosis.${remedy.kind}`, { nodes: describeNodes(remedy.nodes, nameOf, t) });
+    case 'alike':
+      return t('diagnosis.alike', { names: remedy.names.join(', ') });
+    case 'promote':
+    case 'unite':
+      return t(`diagnosis.${remedy.kind}`, { node: nameOf(remedy.node) });
+    case 'undo':
+      return describeUndo(remedy.input, nameOf, t);
+    case 'set':
+      if (remedy.value === '') return t('diagnosis.remove', { name: remedy.name });
+      return t('diagnosis.set', {
+        name: remedy.name,
+        value: shownValue(remedy.name, remedy.value),
+      });
+    case 'command':
+    case 'revert':
+      return t(remedy.kind === 'revert' ? 'diagnosis.revert' : 'diagnosis.run', {
+        line: shownCommand(splitWords(remedy.line) ?? []),
+        nodes: describeNodes(remedy.nodes, nameOf, t),
+      });
+    case 'sequence':
+      return t('diagnosis.sequence', {
+        first: describeRemedy(remedy.first, nameOf, t),
+        second: describeRemedy(remedy.second, nameOf, t),
+      });
+    default:
+      return t(`diagnosis.${remedy.kind}`);
+  }
+}
+
+/**
+ * Lists what an operator does to apply a remedy, in order: one line for each command with its node,
+ * for each repair, and for the wait before a second step. Passwords are hidden.
+ */
+export function describeCommands(
+  { inputs, secondStep }: Pick<RemedyResult, 'inputs' | 'secondStep'>,
+  nameOf: NameOf,
+  t: T,
+): readonly string[] {
+  const lines = inputs.map((input) => describeInput(input, nameOf, t));
+  if (secondStep === undefined) return lines;
+  const wait = t('diagnosis.waitFor', { seconds: secondStep.afterUs / 1_000_000 });
+  return [...lines, wait, ...describeCommands(secondStep, nameOf, t)];
+}
+
+function describeInput(input: WorldInput, nameOf: NameOf, t: T): string {
+  switch (input.type) {
+    case 'console.command':
+      return t('diagnosis.commandOn', { node: nameOf(input.node), line: shownCommand(input.argv) });
+    case 'link.heal':
+      return t('diagnosis.healLinks');
+    case 'workload.set':
+      return t('diagnosis.askForAddress');
+    case 'node.restart':
+      return t('diagnosis.restart', { nodes: nameOf(input.node) });
+    default:
+      return describeUndo(input, nameOf, t);
+  }
+}
+
+function describeUndo(input: WorldInput, nameOf: NameOf, t: T): string {
+  const [action = 'heal'] = Object.keys(FAULT_ROWS[input.type as FaultType].offers);
+  const nodes = 'node' in input ? nameOf(input.node) : '';
+  return t('diagnosis.undo', { action: t(`fault.name_${action as 'heal'}`), nodes });
+}
+
+/** Describes the progress of the what-if simulations. */
+export function describeProgress(done: number, toTry: number, t: T): string {
+  if (toTry === 0) return t('diagnosis.looking');
+  return done < toTry
+    ? t('diagnosis.trying', { done: done + 1, of: toTry })
+    : t('diagnosis.tryingPairs');
+}
+
+/** Describes the cost of a remedy that helps: the time until recovery, and the effect on data. */
+export function describeOutcome(
+  { servedAfterUs, costs, keysLost, brings, lost, atRisk }: RemedyResult,
+  t: T,
+): string {
+  const served =
+    servedAfterUs === 0
+      ? t('diagnosis.atOnce')
+      : t('diagnosis.servedAfter', { seconds: servedAfterUs / 1_000_000 });
+  const left = lost - costs;
+  const writes = [
+    costs > 0 ? t('diagnosis.costs', { count: costs }) : '',
+    keysLost > 0 ? t('diagnosis.destroysKeys', { count: keysLost }) : '',
+    brings > 0 ? t('diagnosis.brings', { count: brings }) : '',
+    atRisk > 0 ? t('diagnosis.thenAtRisk', { count: atRisk }) : '',
+    left > 0 ? t('diagnosis.stay', { count: left }) : '',
+  ].filter((text) => text !== '');
+  return [served, ...(writes.length > 0 ? writes : [t('diagnosis.keeps')])].join(' ');
+}

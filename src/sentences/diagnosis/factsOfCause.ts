@@ -1,0 +1,25 @@
+/**
+ * Returns the node names and numbers to interpolate into sentences about a currently active cause
+ * of client errors.
+ */
+import type { ActiveCause } from '../../protocol/Summary.ts';
+import { safeTimeoutMs } from '../../analysis/headline/safeTimeoutMs.ts';
+import type { CauseFacts } from './describeCause.ts';
+
+export function factsOfCause(
+  { nodes, master, command, have, need, error, name, others = [], isCluster }: ActiveCause,
+  nameOf: (node: number) => string,
+): CauseFacts {
+  return {
+    node: nameOf(nodes[0] ?? -1),
+    master: nameOf(master),
+    others: others.map(nameOf).join(', '),
+    isCluster: isCluster === true,
+    command,
+    have,
+    need,
+    error,
+    name,
+    enough: safeTimeoutMs(have),
+  };
+}

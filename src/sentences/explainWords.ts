@@ -1,0 +1,183 @@
+/**
+ * Puts a deployment's state, its causes and the tested remedies into words, for output outside the
+ * page. The sentences are those of the page's headline and Diagnosis view.
+ */
+import {
+  hasOnlyLossyRemedies,
+  isHeadlineFromDiagnosis,
+  isLasting,
+  needsRemedy,
+  recommendedRemedy,
+} from '../analysis/headline/findings.ts';
+import type { Situation } from '../analysis/headline/Situation.ts';
+import { chooseStory } from '../analysis/headline/headline.ts';
+import { faultKindIn } from '../analysis/headline/faultKindIn.ts';
+import type { T } from '../i18n/translate.ts';
+import type { Diagnosis } from '../protocol/Diagnosis.ts';
+import type { ActiveCause, FailoverPhases, RunSummary } from '../protocol/Summary.ts';
+import { adviceFor } from './diagnosis/causeAdvice.ts';
+import {
+  describeCommands,
+  describeDiagnosis,
+  describeFactor,
+  describeOutcome,
+  describeRemedy,
+} from './diagnosis/diagnosisWords.ts';
+import { factsOfCause } from './diagnosis/factsOfCause.ts';
+import { obstacleOf } from './headline/failoverWords.ts';
+import { castOf, formatCause, formatStory, type Cast } from './headline/headlineWords.ts';
+
+export interface Explanation {
+  /** The headline. */
+  readonly state: string;
+  /** What is wrong now. The list is empty for a healthy deployment. */
+  readonly causes: readonly ExplainedCause[];
+  /** The remedies that helped in a what-if simulation, best first. */
+  readonly remedies: readonly ExplainedRemedy[];
+  /** Other results of the search, and the numbers of lost and at-risk writes. */
+  readonly notes: readonly string[];
+}
+
+export interface ExplainedCause {
+  /** `error` if clients are affected now or the problem needs an operator, otherwise `warning`. */
+  readonly severity: 'error' | 'warning';
+  readonly title: string;
+  /** `detail` and `fix` are empty if there is nothing to add. */
+  readonly detail: string;
+  readonly fix: string;
+}
+
+export interface ExplainedRemedy {
+  readonly title: string;
+  readonly commands: readonly string[];
+  /** When service recovers, and what happens to acknowledged writes. */
+  readonly cost: string;
+  readonly lostWrites: number;
+  readonly keepsData: boolean;
+  /** True for at most one remedy, and never for one that loses data. */
+  readonly isRecommended: boolean;
+}
+
+/**
+ * @param situation from `situationOf(sandbox)`
+ * @param diagnosis the finished diagnosis of the same moment, or null if none was made
+ */
+export function explainWords(situation: Situation, diagnosis: Diagnosis | null, t: T): Explanation {
+  const { summary, nodes } = situation;
+  const cast = castOf(summary, nodes);
+  const story = chooseStory({
+    ...situation,
+    ...faultKindIn([], summary),
+    // The page introduces a run that has had no fault. Here it gets the sentence for its state.
+    wasBroken: true,
+    isCluster: summary.slots !== undefined,
+    isScripted: false,
+    selected: null,
+    formation: null,
+  });
+  // A failed master explains its uncovered slots, and the advice to assign them would be harmful.
+  const isWaiting = summary.failovers.some(({ waitingFor }) => waitingFor !== null);
+  const headline = formatStory(story, cast, t);
+  return {
+    state:
+      diagnosis !== null && isHeadlineFromDiagnosis(diagnosis, story.code)
+        ? describeDiagnosis(diagnosis, cast.nameOf, t)
+        : headline,
+    causes: [
+      ...explainFailover(story.failover, headline, cast, t),
+      ...summary.causes
+        .filter(({ id }) => !isWaiting || id !== 'slotsUncovered')
+        .map((cause) => explainCause(cause, cast, t)),
+      ...explainDiagnosis(diagnosis, cast, t),
+    ],
+    remedies: diagnosis === null ? [] : explainRemedies(diagnosis, cast, t),
+    notes: notesOn(summary, diagnosis, t),
+  };
+}
+
+function explainFailover(
+  failover: FailoverPhases | null,
+  title: string,
+  { nameOf }: Cast,
+  t: T,
+): readonly ExplainedCause[] {
+  if (failover === null || failover.waitingFor === null) return [];
+  const obstacle = obstacleOf(failover, nameOf);
+  const fix = obstacle === null ? '' : adviceFor(t, obstacle.id, obstacle.facts);
+  return [{ severity: 'error', title, detail: '', fix }];
+}
+
+/** These problems leave every key available. */
+const WARNINGS: ReadonlySet<ActiveCause['stops']> = new Set([
+  'sync',
+  'link',
+  'busLink',
+  'handover',
+]);
+
+function explainCause(cause: ActiveCause, { nameOf }: Cast, t: T): ExplainedCause {
+  return {
+    severity: WARNINGS.has(cause.stops) ? 'warning' : 'error',
+    title: formatCause(cause, nameOf, t),
+    detail: '',
+    fix: adviceFor(t, cause.id, factsOfCause(cause, nameOf)),
+  };
+}
+
+function explainDiagnosis(
+  diagnosis: Diagnosis | null,
+  { nameOf }: Cast,
+  t: T,
+): readonly ExplainedCause[] {
+  if (diagnosis === null || !isLasting(diagnosis)) return [];
+  const { chain = [], named = [] } = diagnosis.cause ?? {};
+  const factors = chain.map((factor) => describeFactor(factor, nameOf, t));
+  const best = recommendedRemedy(diagnosis);
+  const remedy = best && describeRemedy(best.remedy, nameOf, t);
+  return [
+    {
+      severity: needsRemedy(diagnosis) ? 'error' : 'warning',
+      title: describeDiagnosis(diagnosis, nameOf, t),
+      detail: chain.length > named.length ? `${t('diagnosis.chain')}: ${factors.join('; ')}.` : '',
+      fix:
+        best === null
+          ? ''
+          : t('diagnosis.outcomeOf', { remedy, outcome: describeOutcome(best, t) }),
+    },
+  ];
+}
+
+/** Without a lasting symptom, the remedies are the repairs of the active faults. */
+function explainRemedies(diagnosis: Diagnosis, { nameOf }: Cast, t: T): readonly ExplainedRemedy[] {
+  const best = recommendedRemedy(diagnosis);
+  return [...diagnosis.trials, ...diagnosis.repairs]
+    .filter(({ helps }) => helps)
+    .map((trial) => ({
+      title: describeRemedy(trial.remedy, nameOf, t),
+      commands: describeCommands(trial, nameOf, t),
+      cost: describeOutcome(trial, t),
+      lostWrites: trial.costs,
+      keepsData: trial.keepsData,
+      isRecommended: trial === best,
+    }));
+}
+
+function notesOn({ ledger }: RunSummary, diagnosis: Diagnosis | null, t: T): readonly string[] {
+  const unsafe = (['lost', 'atRisk'] as const)
+    .filter((kind) => ledger[kind] > 0 && diagnosis?.symptom?.kind !== kind)
+    .map((kind) =>
+      t('diagnosis.unexplained', { symptom: t(`diagnosis.${kind}`, { count: ledger[kind] }) }),
+    );
+  if (diagnosis === null) return unsafe;
+  const { trials, passesAfterUs, untried } = diagnosis;
+  const passes = t('diagnosis.passes', { seconds: passesAfterUs / 1_000_000 });
+  return [
+    ...(passesAfterUs >= 0 ? [t('diagnosis.unexplained', { symptom: passes })] : []),
+    ...(trials.length > 0 && !trials.some(({ helps }) => helps)
+      ? [t('diagnosis.nothingHelps')]
+      : []),
+    ...(hasOnlyLossyRemedies(diagnosis) ? [t('diagnosis.onlyLossy')] : []),
+    ...(untried > 0 ? [t('diagnosis.untried', { count: untried })] : []),
+    ...unsafe,
+  ];
+}

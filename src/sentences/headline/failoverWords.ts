@@ -1,0 +1,102 @@
+/**
+ * Builds the parts of the sentences about a failover that the page's status headline and the
+ * failover timeline share.
+ */
+import { formatDuration } from '../../charts/time/formatTime.ts';
+import type { T } from '../../i18n/translate.ts';
+import type { CauseId } from '../../protocol/causes/causes.table.ts';
+import type {
+  ClusterFailover,
+  FailoverPhases,
+  ManualFailover,
+  SentinelFailover,
+} from '../../protocol/Summary.ts';
+import { factsOfNeedlessFailover, factsOfWait } from '../diagnosis/factsOfWait.ts';
+import { causeTranslator, describeCause, type CauseFacts } from '../diagnosis/describeCause.ts';
+
+type NameOf = (node: number) => string;
+
+/**
+ * Returns why a failover is blocked, as a clause for the end of a sentence, or an empty string if
+ * it is not blocked.
+ */
+export function describeObstacle(failover: FailoverPhases, nameOf: NameOf, t: T): string {
+  const obstacle = obstacleOf(failover, nameOf);
+  if (obstacle === null) return '';
+  const reason = describeCause(causeTranslator(t), obstacle.id, obstacle.facts);
+  const isOfReplica =
+    failover.by === 'sentinels' && failover.waitingFor?.ineligible[0] !== undefined;
+  return isOfReplica ? t('headline.ineligible', { node: obstacle.facts.node, reason }) : reason;
+}
+
+export function clusterWords(failover: ClusterFailover, nameOf: NameOf, t: T) {
+  const { waitingFor, nodeTimeoutMs } = failover;
+  return {
+    candidate: nameOf(waitingFor?.candidate ?? -1),
+    timeout: formatTimeout(nodeTimeoutMs),
+    denier: nameOf(waitingFor?.denier ?? -1),
+    reason: describeObstacle(failover, nameOf, t),
+  };
+}
+
+export function watchWords(failover: SentinelFailover, nameOf: NameOf, t: T) {
+  const { waitingFor, downAfterMs, quorum, leader } = failover;
+  const { have = 0, need = quorum, candidate = -1, sentinel = leader } = waitingFor ?? {};
+  return {
+    candidate: nameOf(candidate),
+    timeout: formatTimeout(downAfterMs),
+    sentinel: nameOf(sentinel),
+    have,
+    need,
+    reason: describeObstacle(failover, nameOf, t),
+  };
+}
+
+/** Says why a manual failover timed out, or returns an empty string if it has not. */
+export function describeTimeout(handover: ManualFailover, nameOf: NameOf, t: T): string {
+  const { timedOut, master, replica } = handover;
+  if (timedOut === undefined) return '';
+  const facts = { node: nameOf(replica), master: nameOf(master) };
+  return t('headline.timedOut', {
+    reason: describeCause(causeTranslator(t), timedOut.reason, facts),
+  });
+}
+
+export function formatTimeout(ms: number): string {
+  return `${Number((ms / 1_000).toPrecision(3))} s`;
+}
+
+/** The cause that a sentence about a failover names, with the values for its texts. */
+export interface Obstacle {
+  readonly id: CauseId;
+  readonly facts: CauseFacts;
+}
+
+/** Returns why a failover is blocked or was unnecessary, or null if it is neither. */
+export function obstacleOf(failover: FailoverPhases, nameOf: NameOf): Obstacle | null {
+  return failover.by === 'cluster'
+    ? clusterObstacle(failover, nameOf)
+    : sentinelObstacle(failover, nameOf);
+}
+
+/** If no replica is eligible, only the first replica's reason is given; the panel lists them all. */
+function sentinelObstacle(failover: SentinelFailover, nameOf: NameOf): Obstacle | null {
+  const { waitingFor, needlessCause } = failover;
+  if (waitingFor === null)
+    return needlessCause && { id: needlessCause, facts: factsOfNeedlessFailover(failover, nameOf) };
+  const facts = factsOfWait(waitingFor, failover, nameOf);
+  const [first] = waitingFor.ineligible;
+  if (first !== undefined)
+    return { id: first.reason, facts: { ...facts, node: nameOf(first.node) } };
+  return waitingFor.block === 'none' ? null : { id: waitingFor.block, facts };
+}
+
+/** If the candidate replica never synced, the reason for the failed sync is reported instead. */
+function clusterObstacle({ waitingFor, master }: ClusterFailover, nameOf: NameOf): Obstacle | null {
+  if (waitingFor === null) return null;
+  const { candidate, keys, ageUs, block, denial, syncProblem } = waitingFor;
+  const age = formatDuration(Math.max(0, ageUs));
+  const facts = { node: nameOf(candidate), master: nameOf(master), keys, age, isCluster: true };
+  if (denial !== null) return { id: denial, facts };
+  return block === 'none' ? null : { id: syncProblem ?? block, facts };
+}

@@ -1,0 +1,16 @@
+/** The page's English strings for programs that run in Node and print the same sentences. */
+import { english as cause } from '../i18n/causeWords.ts';
+import { english as fault } from '../i18n/faultWords.ts';
+import { addStrings, translatorFor, type T } from '../i18n/translate.ts';
+import { english as diagnosis } from './diagnosis/english.ts';
+import { english as headline } from './headline/english.ts';
+
+/**
+ * Registers the strings that `explainWords` needs, and returns the translate function.
+ *
+ * @param more the strings of other panels that the caller needs, by key prefix
+ */
+export function nodeEnglish(more: Parameters<typeof addStrings>[1] = {}): T {
+  addStrings('en', { cause, fault, diagnosis, headline, ...more });
+  return translatorFor('en');
+}

@@ -1,0 +1,140 @@
+/**
+ * Formats the results of the resilience check, which simulates the loss of each node, machine and
+ * site in turn. Each result says what fails and what the effect is.
+ */
+import { SLOT_COUNT } from '../../base/slotCount.ts';
+import { isolate } from '../../base/bidiIsolate.ts';
+import type { T } from '../../i18n/translate.ts';
+import type {
+  Change,
+  DomainFailure,
+  DomainFailureResult,
+  FailureDomain,
+  Fix,
+  ResilienceReport,
+} from '../../protocol/ResilienceReport.ts';
+import type { NodeIndex } from '../../protocol/WorldInput.ts';
+import { describeNodes } from '../diagnosis/diagnosisWords.ts';
+
+type NameOf = (node: NodeIndex) => string;
+
+function describeDomain({ kind, name, nodes }: FailureDomain, nameOf: NameOf, t: T): string {
+  if (kind === 'node') return describeNodes(nodes, nameOf, t);
+  return kind === 'site' ? t('safety.site', { name }) : isolate(name);
+}
+
+/** Describes a failure as an action, such as "Lose 10.0.0.22". */
+export function describeLoss(place: FailureDomain, nameOf: NameOf, t: T): string {
+  return t(place.kind === 'node' ? 'safety.kill' : 'safety.lose', {
+    place: describeDomain(place, nameOf, t),
+  });
+}
+
+/**
+ * Describes the failure of a node, machine or site, and lists the affected nodes for a machine or
+ * site.
+ */
+export function describeRow(place: FailureDomain, nameOf: NameOf, t: T): string {
+  const loss = describeLoss(place, nameOf, t);
+  return place.kind === 'node'
+    ? loss
+    : t('safety.with', { loss, nodes: describeNodes(place.nodes, nameOf, t) });
+}
+
+/**
+ * Describes a failure that leaves slots unserved.
+ *
+ * @param masters the number of masters in the deployment
+ */
+export function describeWarning(
+  { place, unserved }: DomainFailure,
+  masters: number,
+  nameOf: NameOf,
+  t: T,
+): string {
+  const outcome =
+    unserved < SLOT_COUNT ? t('safety.thenSome', { count: unserved }) : t('safety.thenAllFail');
+  const about = { place: describeDomain(place, nameOf, t), outcome };
+  if (place.kind === 'node') return t('safety.warnNode', about);
+  if (place.masters.length > 1)
+    return t('safety.warnMasters', { ...about, some: place.masters.length, all: masters });
+  return t('safety.warnTogether', { ...about, nodes: describeNodes(place.nodes, nameOf, t) });
+}
+
+/**
+ * Returns the overall verdict of the resilience check, which simulates the loss of each node,
+ * machine and site. The verdict is based on the simulations that have finished so far.
+ */
+export function describeVerdict(report: ResilienceReport, nameOf: NameOf, t: T): string {
+  const { risks, counted, isServed, isComplete, masters } = report;
+  const [worst] = singlePointsOfFailure(report);
+  if (!isServed) return t('safety.failing');
+  if (worst !== undefined) return describeWarning(worst, masters, nameOf, t);
+  if (!isComplete) return t('safety.trying');
+  if (risks.length === 0)
+    return counted.length === 0 ? t('safety.notSteady') : t('safety.safeByCount');
+  if (risks.some(({ servedAfterUs }) => servedAfterUs < 0)) return t('safety.notAllBack');
+  const seconds = Math.max(0, ...risks.map(({ servedAfterUs }) => servedAfterUs)) / 1_000_000;
+  return t('safety.safe', { count: risks.length, seconds });
+}
+
+/** The failures after which writes do not resume, worst first. */
+export function singlePointsOfFailure({
+  risks,
+  counted,
+}: ResilienceReport): readonly (DomainFailure | DomainFailureResult)[] {
+  return [...risks, ...counted]
+    .filter(({ unserved }) => unserved > 0)
+    .toSorted((a, b) => b.unserved - a.unserved);
+}
+
+/** Says why writes do not resume. Each kind of obstacle gets one sentence. */
+export function describeObstacles({ obstacles }: DomainFailure, nameOf: NameOf, t: T): string {
+  const firsts = obstacles.filter(
+    (one, at) => obstacles.findIndex(({ kind }) => kind === one.kind) === at,
+  );
+  const sentences = firsts.map((first) => {
+    const masters = obstacles.flatMap((one) =>
+      one.kind === first.kind && 'master' in one ? [one.master] : [],
+    );
+    return t(`safety.${first.kind}`, { ...first, masters: describeNodes(masters, nameOf, t) });
+  });
+  return sentences.join(' ');
+}
+
+/** States a fix, and the result of simulating the same failure with it. */
+export function describeFix({ changes, servedAfterUs }: Fix, nameOf: NameOf, t: T): string {
+  const result =
+    servedAfterUs === null
+      ? t('safety.fixUntested')
+      : t('safety.fixTested', { count: servedAfterUs / 1_000_000 });
+  return [...changes.map((change) => describeChange(change, nameOf, t)), result].join(' ');
+}
+
+function describeChange(change: Change, nameOf: NameOf, t: T): string {
+  if ('count' in change) return t(`safety.${change.kind}`, { count: change.count });
+  return t(`safety.${change.kind}`, {
+    count: change.nodes.length,
+    nodes: describeNodes([...new Set(change.nodes)], nameOf, t),
+    command: 'argv' in change ? change.argv.join(' ') : '',
+  });
+}
+
+export function describeRisk(risk: DomainFailureResult, t: T): string {
+  const { costs, endangers } = risk;
+  return [
+    describeService(risk, t),
+    ...(costs > 0 ? [t('diagnosis.costs', { count: costs })] : []),
+    ...(endangers > 0 ? [t('diagnosis.thenAtRisk', { count: endangers })] : []),
+  ].join(' ');
+}
+
+export function describeUnserved(unserved: number, t: T): string {
+  return t(unserved < SLOT_COUNT ? 'safety.someFail' : 'safety.allFail', { count: unserved });
+}
+
+function describeService({ unserved, servedAfterUs }: DomainFailureResult, t: T): string {
+  if (unserved > 0) return describeUnserved(unserved, t);
+  if (servedAfterUs < 0) return t('safety.stillErrors');
+  return t('safety.back', { seconds: servedAfterUs / 1_000_000 });
+}

@@ -1,0 +1,260 @@
+/**
+ * UI strings that give feedback on pasted configuration or command output. The parsers in
+ * `formats/texts` return these keys.
+ */
+export const english = {
+  is_unknown:
+    'This text was not recognized. Provide CLUSTER NODES or INFO output, a redis.conf, a sentinel.conf, a Compose, Kubernetes or Helm file, or a log.',
+  is_answer:
+    "This is a command reply that does not describe a deployment. Paste the output of CLUSTER NODES, INFO or CONFIG GET '*' instead.",
+  is_clusterInfo:
+    'This is CLUSTER INFO output, which does not list any nodes. Paste the output of CLUSTER NODES to open your cluster.',
+  is_slowlog: 'This is SLOWLOG output, which cannot be replayed as traffic.',
+  is_info: 'This is INFO output. The settings that it shows have been applied.',
+  is_sentinelLog: 'This is a Sentinel log. The simulation includes the masters that it monitors.',
+  slowCount_one: 'This command blocked all other clients while it ran:',
+  slowCount_other: 'Each of these {{count}} commands blocked all other clients while it ran:',
+  slowCommand: '{{ms}} ms: {{command}}',
+  infoLinkUp: 'This server is a replica of {{master}}, and its link is up.',
+  infoLinkDown:
+    'This server is a replica of {{master}}, and its link has been down for {{seconds}} s.',
+  infoLinkNever: 'This server is a replica of {{master}}, and its link is down.',
+  infoStaleSentinel:
+    'Sentinels will not promote this replica if its link went down more than 10 × down-after-milliseconds before they marked the master as down.',
+  infoStaleCluster:
+    'This replica can start an election only if the link has been down for less than cluster-node-timeout × (cluster-replica-validity-factor + 1) + repl-ping-replica-period. A factor of 0 removes this limit.',
+  infoNever: 'This replica has replica-priority 0, so Sentinels never promote it.',
+  infoOfCluster:
+    "To open this cluster, paste the output of CLUSTER NODES. To import all of its settings, paste the output of CONFIG GET '*'.",
+  logWatches: 'This Sentinel monitors {{name}} at {{address}}.',
+  logWatchesQuorum: 'This Sentinel monitors {{name}} at {{address}} with a quorum of {{quorum}}.',
+  logSwitched: '{{at}}: {{name}} switched to {{address}}.',
+  abortNoGoodReplica:
+    '{{at}}: the failover of {{name}} was aborted ({{event}}). Every replica was down, had not responded for 5 s, had replica-priority 0, or had lost its link more than 10 × down-after-milliseconds before the master was marked as down.',
+  abortNotElected:
+    '{{at}}: the failover of {{name}} was aborted ({{event}}). This Sentinel did not get enough votes within 10 s (or failover-timeout, if shorter). The others were unreachable or had voted for another Sentinel.',
+  abortReplicaTimeout:
+    '{{at}}: the failover of {{name}} was aborted ({{event}}). The selected replica did not become a master within failover-timeout. It was unreachable, or the Sentinel was not allowed to run SLAVEOF NO ONE on it.',
+  logNoReplica:
+    'These lines do not mention any replica of this master, so the Sentinel may not have known of any.',
+  logReplicasDown: 'According to this log, these replicas are down: {{replicas}}.',
+  confRefused: 'The server rejects {{name}} in line {{line}} ({{reason}}).',
+  confRefused_fix: 'Correct or remove the line. A server does not start with an invalid directive.',
+  confRefusedSecret: 'The server rejects {{name}} in line {{line}}.',
+  confRefusedSecret_fix: 'Check the number of arguments and their quotes.',
+  is_serverLog:
+    'This is a server log. To simulate the deployment, also provide its redis.conf, INFO or CLUSTER NODES output.',
+  is_deployment: 'This is a deployment file.',
+  is_commandLine: 'These are server command lines.',
+  is_sentinelAnswer: 'This is a reply of a Sentinel.',
+  seen_one: 'Logged at {{at}}.',
+  seen_other: 'Logged {{count}} times, last at {{at}}.',
+  fileTooManyNodes: 'The file deploys {{nodes}} nodes, but at most {{max}} can be simulated.',
+  fileEnvironmentIgnored:
+    '{{name}} sets REPLICATION_MODE, which only Bitnami’s images read, so it starts as a master.',
+  fileEnvironmentIgnored_fix: 'Start it with --replicaof HOST PORT.',
+  replyDown: 'Sentinel has marked {{address}} as down.',
+  replyDown_fix: 'Restart that node, or remove it with SENTINEL RESET if it is gone for good.',
+  replyLinkDown: 'The replica {{address}} has no link to its master.',
+  replyLinkDown_fix: 'Check the replica’s log for the cause.',
+  infoLinkDown_fix:
+    'Check that the master is reachable and that masterauth is correct. The replica’s log states the cause.',
+  infoLinkNever_fix: 'Check replicaof and masterauth, and that the master is reachable.',
+  infoSyncing: 'The replica {{address}} is not in sync yet (state={{state}}).',
+  infoSyncing_fix:
+    'If the full sync keeps restarting, check client-output-buffer-limit and repl-timeout.',
+  infoLag: 'The replica {{address}} has not acknowledged any data for {{seconds}} s.',
+  infoLag_fix: 'Check its load and its network link.',
+  infoSaveFailed:
+    'The last background save failed, so by default the server rejects writes (MISCONF).',
+  infoSaveFailed_fix: 'Free disk space or memory, check the permissions of dir, and run BGSAVE.',
+  infoAofFailed: 'The last write to the append-only file failed, so the server rejects writes.',
+  infoAofFailed_fix: 'Free disk space, or repair the disk.',
+  infoRewriteFailed: 'The last rewrite of the append-only file failed.',
+  infoRewriteFailed_fix: 'Free disk space or memory, and run BGREWRITEAOF.',
+  infoMemoryFull:
+    'The server uses {{percent}} % of maxmemory, and with noeviction it rejects writes at the limit.',
+  infoMemoryFull_fix: 'Raise maxmemory, or choose a maxmemory-policy that evicts keys.',
+  infoRejected:
+    'The server has rejected connections since it started (rejected_connections:{{rejected}}).',
+  infoRejected_fix: 'Raise maxclients, or use connection pools.',
+  infoClusterDown: 'The cluster is down (cluster_state:fail).',
+  infoClusterDown_fix: 'Look for failed masters and unassigned slots in CLUSTER NODES.',
+  abortNoGoodReplica_fix: 'Bring a replica back in sync, and give it a replica-priority above 0.',
+  abortNotElected_fix:
+    'Check with SENTINEL CKQUORUM that a majority is reachable, and remove lost Sentinels with SENTINEL RESET.',
+  abortReplicaTimeout_fix:
+    'Check the Sentinels’ auth-pass and ACL permissions, and any rename-command for SLAVEOF or CONFIG.',
+  logNoQuorum:
+    'This Sentinel marked {{name}} as down, but the log shows no agreement by a quorum (+odown).',
+  logNoQuorum_fix:
+    'Run SENTINEL CKQUORUM, and check that the Sentinels can reach each other and the master.',
+  logNoCause: 'These lines state no known cause of trouble.',
+  logReplicaBuffer:
+    'A replica was disconnected because its output buffer exceeded client-output-buffer-limit.',
+  logReplicaBuffer_fix:
+    'Raise client-output-buffer-limit for the replica class, so that it holds all writes during a full sync.',
+  logClientBuffer:
+    'A client was disconnected because its output buffer exceeded client-output-buffer-limit.',
+  logClientBuffer_fix: 'Make the client read faster, or raise the limit for its class.',
+  logQueryBuffer: 'A client was disconnected because it exceeded client-query-buffer-limit.',
+  logQueryBuffer_fix: 'Send smaller requests, or raise client-query-buffer-limit.',
+  logReplicationTimeout: 'A replication link was silent for longer than repl-timeout.',
+  logReplicationTimeout_fix:
+    'Raise repl-timeout on master and replica above the time that a full sync takes, and check the network.',
+  logBacklog:
+    'A replica needed a full sync because the replication backlog no longer held the data that it had missed.',
+  logBacklog_fix:
+    'Raise repl-backlog-size to at least the write rate times the longest disconnection.',
+  logMasterAuth: 'The replica could not authenticate with its master.',
+  logMasterAuth_fix:
+    'Set masterauth (and masteruser with ACLs) on every node to credentials that the master accepts.',
+  logProtectedMode: 'The master rejected the replica because it runs in protected mode.',
+  logProtectedMode_fix:
+    'Set requirepass and masterauth, or set protected-mode no on a trusted network.',
+  logMasterWithoutLink:
+    'This replica’s master is itself a replica whose link is down (NOMASTERLINK).',
+  logMasterWithoutLink_fix: 'Point replicaof at the current master.',
+  logMasterUnreachable: 'The replica could not connect to its master ({{detail}}).',
+  logMasterUnreachable_fix:
+    'Check that the master is running, and check replicaof, the master’s bind and any firewall.',
+  logDiskFull: 'The disk is full ({{detail}}).',
+  logDiskFull_fix:
+    'Free space in dir. Until then, stop-writes-on-bgsave-error or the AOF makes the server reject writes.',
+  logFork: 'The server could not fork to save or to sync a replica ({{detail}}).',
+  logFork_fix: 'Set vm.overcommit_memory to 1, and lower maxmemory or add memory.',
+  logChildKilled: 'A background save was killed by signal {{detail}}.',
+  logChildKilled_fix:
+    'Signal 9 usually comes from the out-of-memory killer. Lower maxmemory, or raise the memory limit.',
+  logSaveFailed: 'The server could not write its RDB file ({{detail}}).',
+  logSaveFailed_fix: 'Make dir writable for the server’s user, and check dbfilename.',
+  logAofWrite: 'The server could not write its append-only file.',
+  logAofWrite_fix: 'Check the disk that holds dir. The server rejects writes until it succeeds.',
+  logSlowFsync: 'The disk was too slow to fsync the append-only file in time.',
+  logSlowFsync_fix: 'Use a faster disk, or consider no-appendfsync-on-rewrite yes.',
+  logAofDamaged: 'The server could not load its append-only file.',
+  logAofDamaged_fix: 'Back up the file, then repair it with redis-check-aof --fix.',
+  logRdbVersion: 'The server cannot read RDB format version {{detail}}.',
+  logRdbVersion_fix:
+    'Upgrade it to the version that wrote the data. Upgrade replicas before their master.',
+  logOutOfMemory: 'The server ran out of memory and exited.',
+  logOutOfMemory_fix: 'Set maxmemory well below the machine’s memory.',
+  logCrash: 'The server crashed.',
+  logCrash_fix:
+    'Upgrade to the latest patch release, and report the crash log if it happens again.',
+  logPortInUse: 'The server could not listen on its port, because the port is in use.',
+  logPortInUse_fix: 'Stop the other process, or change port.',
+  logOvercommit:
+    'Memory overcommit is disabled, so saves and full syncs can fail when memory is low.',
+  logOvercommit_fix: 'Set vm.overcommit_memory to 1.',
+  logOpenFiles: 'The limit on open files reduced maxclients to {{detail}}.',
+  logOpenFiles_fix: 'Raise ulimit -n for the server.',
+  logSlowScript: 'A script blocked the server for longer than busy-reply-threshold.',
+  logSlowScript_fix: 'Split the script’s work into smaller calls.',
+  logStaleReplica:
+    'The replica could not start an election, because it had been disconnected for too long.',
+  logStaleReplica_fix:
+    'Run CLUSTER FAILOVER FORCE on it, which loses the writes that it missed. cluster-replica-validity-factor 0 removes the limit.',
+  logNoMajority: 'The replica’s election expired without votes from a majority of masters.',
+  logNoMajority_fix:
+    'Restore a majority of the masters, and check that the cluster bus port is reachable.',
+  logVoteMasterUp:
+    'This master refused a vote, because it had not marked the candidate’s master as failed.',
+  logVoteMasterUp_fix:
+    'Check for a partial network partition, and that all nodes have the same cluster-node-timeout.',
+  logVoteRefused: 'This master refused a vote ({{detail}}).',
+  logVoteRefused_fix:
+    'The replica retries after 4 × cluster-node-timeout. If it keeps failing, compare CLUSTER NODES on both nodes.',
+  logManualTimeout: 'A manual failover timed out.',
+  logManualTimeout_fix:
+    'Check that the replica is in sync, that its master owns slots, and that a majority of masters is reachable.',
+  logClusterDown: 'The cluster went down (cluster_state:fail).',
+  logClusterDown_fix:
+    'Give every master a replica on another machine. With cluster-require-full-coverage no, the other shards keep serving.',
+  logNodeFailed: 'The cluster marked the node {{detail}} as failed.',
+  logNodeFailed_fix:
+    'If that node was running, look for slow commands, or raise cluster-node-timeout.',
+  logTilt: 'The Sentinel entered TILT mode, in which it starts no failover.',
+  logTilt_fix:
+    'Look for slow DNS lookups (resolve-hostnames), CPU throttling or a jump of the clock.',
+  logUnresolved: 'The hostname {{detail}} could not be resolved.',
+  logUnresolved_fix:
+    'Use stable IP addresses, or names that still resolve while a node is down together with resolve-hostnames yes.',
+  logConfNotSaved: 'The Sentinel could not save its configuration.',
+  logConfNotSaved_fix: 'Make sentinel.conf and its directory writable.',
+  assumeServer: 'The text names no version, so {{server}} is simulated.',
+  assumeNearestServer: '{{given}} is simulated as {{server}}, the nearest supported version.',
+  assumeIgnored:
+    'These directives are left out, because the simulated {{server}} does not have them: {{names}}.',
+  assumeLastDeployment: 'The texts disagree on whether Cluster is enabled, so {{source}} decides.',
+  assumeCluster: 'The text has cluster directives, so cluster-enabled yes is assumed.',
+  assumeNoFailover:
+    'The text shows neither Cluster nor Sentinel, so no automatic failover is assumed.',
+  assumeClusterSize:
+    'The number of nodes is not given, so {{masters}} masters are assumed (replicas per master: {{count}}).',
+  assumeClusterRoles:
+    'The {{servers}} servers are simulated as {{masters}} masters (replicas per master: {{count}}).',
+  assumeReplicas:
+    'The replicas are not listed, so their number per master is assumed to be {{count}}.',
+  assumeRoles:
+    'The roles of the {{servers}} servers are not given, so replication is assumed (replicas per master: {{count}}).',
+  assumeRolesByName: 'These services are assumed to be replicas because of their names: {{names}}.',
+  assumeNoOtherReplicas:
+    'The master is assumed to have no replicas besides those that the text mentions.',
+  assumeNoChain: 'A replica of a replica is simulated as a direct replica of the master.',
+  assumeInSync:
+    'The simulation starts with working replication links, whatever problems the text reports.',
+  assumeSentinels: 'The number of Sentinels is not given, so {{count}} are assumed.',
+  assumeQuorum: 'The quorum for {{name}} is not given, so {{quorum}} is assumed.',
+  assumeDefault: '{{name}} is not given, so the default of {{value}} ms is assumed.',
+  assumeDefaultSettings: 'Directives that the text does not set have their default values.',
+  assumeLastValue:
+    'These directives differ between the texts, so the last value applies to the servers whose own value is unknown: {{names}}.',
+  assumeOneHost:
+    'All servers are assumed to run on one machine, as the containers of a Compose file or the processes of a script do.',
+  assumePairedPods:
+    'Each pod has a server and a Sentinel, and is assumed to run on a machine of its own. Only required anti-affinity guarantees that.',
+  assumePods:
+    'Each pod is assumed to run on a machine of its own. Only required anti-affinity guarantees that.',
+  assumeOwnMachines:
+    'Each node whose address is not given is assumed to run on a machine of its own.',
+  assumeMachinePerIp:
+    'Each address is assumed to be a separate machine, although containers with different addresses may share one.',
+  assumeHostnames:
+    'Hostnames are given simulated IP addresses, and are assumed to resolve even while their node is down.',
+  assumeLoopback:
+    'The text has only loopback addresses, so all nodes are assumed to run on that machine.',
+  assumeSentinelsBeside:
+    'A Sentinel whose address is not given is assumed to share a machine with a server, as the others do.',
+  assumeUnprotected:
+    'protected-mode is turned off, because it would reject the simulated clients, which run on another machine.',
+  assumeAclUser:
+    'The user in {{name}} is not defined in the text, so its login is assumed to work.',
+  assumeRequirepass: 'The servers are assumed to require the password in masterauth.',
+  assumeMasterauth: 'The replicas are assumed to have the master’s password in masterauth.',
+  assumeAuthPass: 'The Sentinels are assumed to have the servers’ password in auth-pass.',
+  assumeNoPasswords:
+    'A password comes from a variable, so all logins are assumed to work and no password is simulated.',
+  assumeUnknownValues:
+    'These directives come from variables, so their defaults are assumed: {{names}}.',
+  assumeVariableDefaults:
+    'These variables are assumed to be unset, so the file’s defaults apply: {{names}}.',
+  assumeUnseenConf:
+    'The deployment file does not contain the configuration of {{names}}. Separate configuration files are used if you provide them.',
+  assumeProduct: 'The file is read as the settings of {{product}}.',
+  assumeProductDefaults: 'These defaults of {{product}} are assumed: {{values}}.',
+  assumeNoOperator:
+    'Repairs that the operator itself makes, such as promoting a replica, are not simulated.',
+  assumeReplicasAttached:
+    'The replicas are assumed to replicate, although some versions of this operator start them as further masters.',
+  assumeWorkload:
+    'The workload is assumed to be {{clients}} clients that send {{rate}} commands per second, of which {{writes}} % are writes.',
+  assumeNetwork:
+    'All machines are assumed to be in one site, with a round-trip time of {{rtt}} ms.',
+} as const;
+
+declare module '../../i18n/translate.ts' {
+  interface PageWords {
+    readonly texts: typeof english;
+  }
+}

@@ -1,0 +1,167 @@
+/**
+ * Requests a diagnosis when clients of the open run show symptoms, and again after each action or
+ * after some time. The diagnosis is computed in the background while the run continues.
+ */
+import { isLasting } from '../../analysis/headline/findings.ts';
+import type { Diagnosis } from '../../protocol/Diagnosis.ts';
+import type { RunSummary } from '../../protocol/Summary.ts';
+import { isLessonOpen, lessonStore } from '../lesson/lesson.ts';
+import { requestWhatIfs, canRunWhatIfs } from '../link/requestWhatIfs.ts';
+import { historyKeyOf, inputsOfBranch, runStore, type RunState } from '../run.ts';
+
+/**
+ * Time to wait after a user action before diagnosing, so that the action's effect is visible to
+ * clients and to the user.
+ */
+const SETTLED_US = 2_000_000;
+/**
+ * Minimum duration of a symptom before it is diagnosed. A shorter symptom may just be a gap in
+ * client traffic.
+ */
+const LASTING_US = 1_000_000;
+/**
+ * The diagnosis is repeated after this time, because the state may have changed without any action.
+ */
+const AGAIN_US = 10_000_000;
+/**
+ * A failover, automatic or manual, counts as recent for this long, because another one may follow.
+ */
+const RECENT_US = 30_000_000;
+/**
+ * The tolerated ratio of errors to successful replies. Redirections and an occasional slow reply
+ * are not a problem.
+ */
+const ERRORS_MAX = 0.05;
+
+interface Asked {
+  readonly historyKey: string;
+  readonly atUs: number;
+}
+
+interface DiagnosisRequest extends Asked {
+  readonly signs: string;
+  /**
+   * The failure causes that were active at any diagnosis request since the user's last action,
+   * including this request.
+   */
+  readonly causes: ReadonlySet<string>;
+}
+
+let asked: DiagnosisRequest | null = null;
+/** The start of the current uninterrupted period of symptoms, or null if there are none. */
+let symptomPeriod: Asked | null = null;
+
+/** @returns a function that stops watching */
+export function watchSymptoms(): () => void {
+  return runStore.subscribe((run, previous) => {
+    if (run.summary !== previous.summary || run.transport !== previous.transport) consider(run);
+  });
+}
+
+function consider(run: RunState): void {
+  const { summary, setup, diagnosis, transport } = run;
+  const historyKey = historyKeyOf(run);
+  const { nowUs } = transport;
+  const isOfNow = asked?.historyKey === historyKey && nowUs >= asked.atUs && !isOutdated(run);
+  if (!isOfNow) {
+    asked = null;
+    if (diagnosis !== null) runStore.setState({ diagnosis: null });
+  }
+  if (isOfNow && nowUs < (asked?.atUs ?? 0) + AGAIN_US && !hasNewLiveCause(run)) return;
+  if (summary === null || setup === null || isLessonOpen(lessonStore.getState())) return;
+  // A bridge server's simulation can be diagnosed only in its current state, so skip the diagnosis
+  // while the page shows an earlier time.
+  if (run.isLive && !transport.playing) return;
+  const signs = symptomsKeyOf(summary);
+  if (isOfNow && asked?.signs === signs && hasNoFindings(diagnosis)) return;
+  const inputs = inputsOfBranch();
+  const lastUs = inputs.at(-1)?.atUs ?? 0;
+  // Wait until all inputs scheduled by a script or link have taken effect, so that the diagnosis
+  // does not reveal them in advance.
+  if (lastUs + SETTLED_US > nowUs || transport.seeking) return;
+  if (!hasSymptoms(summary)) {
+    symptomPeriod = null;
+    if (diagnosis !== null) runStore.setState({ diagnosis: null });
+    return;
+  }
+  // Require the symptoms to persist, because a newly opened run has not served any requests yet.
+  if (symptomPeriod?.historyKey !== historyKey || symptomPeriod.atUs > nowUs)
+    symptomPeriod = { historyKey, atUs: nowUs };
+  if (nowUs - symptomPeriod.atUs < LASTING_US) return;
+  const causes = new Set([...(asked?.causes ?? []), ...summary.causes.map(({ id }) => id)]);
+  asked = { historyKey, atUs: nowUs, signs, causes };
+  if (!canRunWhatIfs()) return;
+  const own = asked;
+  const onDiagnosis = (known: Diagnosis): void => {
+    // Show partial diagnosis results as they arrive, unless the diagnosis on screen is already more
+    // complete.
+    const previous = runStore.getState().diagnosis;
+    const isWorse =
+      previous !== null &&
+      !known.isComplete &&
+      (previous.isComplete || previous.toTry > known.toTry);
+    if (asked === own && !isWorse) runStore.setState({ diagnosis: known });
+  };
+  void requestWhatIfs('diagnosis', onDiagnosis);
+}
+
+/**
+ * Whether the diagnosis is outdated because a replica has been promoted since it was made. A
+ * promotion changes the cost of undoing a fault. For example, restarting a master without its data
+ * loses writes if no replica has been promoted yet, but not afterwards. The diagnosis of a
+ * persistent problem is kept, because repeated failovers may be that problem.
+ */
+function isOutdated({ diagnosis, summary, transport }: RunState): boolean {
+  if (diagnosis?.isComplete !== true || isLasting(diagnosis)) return false;
+  return (
+    summary?.failovers.some(
+      ({ wonAtUs }) => wonAtUs > diagnosis.atUs && wonAtUs <= transport.nowUs,
+    ) ?? false
+  );
+}
+
+/**
+ * Whether a bridge server's simulation has a problem that no diagnosis has covered yet. A real
+ * client can cause one, for example with CONFIG SET, without any user action on the page.
+ */
+function hasNewLiveCause({ isLive, summary }: RunState): boolean {
+  return isLive && (summary?.causes.some(({ id }) => asked?.causes.has(id) !== true) ?? false);
+}
+
+/**
+ * Returns a fingerprint of the symptoms. A run that was found healthy is not diagnosed again until
+ * the fingerprint changes.
+ */
+function symptomsKeyOf({ causes, ledger, clients, failovers }: RunSummary): string {
+  const ids = causes.map(({ id }) => id);
+  return [...ids, ledger.lost, clients.errors, failovers.length].join();
+}
+
+function hasNoFindings(diagnosis: Diagnosis | null): boolean {
+  return (
+    diagnosis?.isComplete === true && diagnosis.symptom === null && diagnosis.repairs.length === 0
+  );
+}
+
+/**
+ * A cheap check for possible symptoms. The diagnosis determines whether there is a real problem.
+ */
+function hasSymptoms(summary: RunSummary): boolean {
+  const { clients, causes, ledger, nodeFaults, faults, failovers, handovers, nowUs } = summary;
+  const { errorsPerSecond, okPerSecond, shardOk } = clients;
+  return (
+    (clients.clients > 0 && okPerSecond === 0) ||
+    errorsPerSecond > okPerSecond * ERRORS_MAX ||
+    shardOk.includes(0) ||
+    // What-if simulations cannot explain saturation, and would repeat the commands that cause it.
+    causes.some(({ stops }) => stops !== 'responsiveness') ||
+    ledger.lost > 0 ||
+    nodeFaults.length + faults.length > 0 ||
+    failovers.some(({ waitingFor, wonAtUs }) => waitingFor !== null || isRecent(wonAtUs, nowUs)) ||
+    handovers.some(({ wonAtUs, orderedAtUs }) => wonAtUs < 0 && isRecent(orderedAtUs, nowUs))
+  );
+}
+
+function isRecent(atUs: number, nowUs: number): boolean {
+  return atUs >= 0 && nowUs - atUs < RECENT_US;
+}

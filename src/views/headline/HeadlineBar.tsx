@@ -1,0 +1,221 @@
+import { Play } from 'lucide-react';
+import { translateCode, useT } from '../../i18n/useT.ts';
+import { useNameOf } from '../../store/nodeNames.ts';
+import { togglePlaying } from '../../store/actions.ts';
+import {
+  ACTUAL_STATE,
+  showSheetTab,
+  showViewOf,
+  setDockOpen,
+  setDrawingPartition,
+  useLayout,
+} from '../../store/layout.ts';
+import { isLessonOpen, useLesson } from '../../store/lesson/lesson.ts';
+import { isClusterRun, useRun } from '../../store/run.ts';
+import {
+  isHeadlineFromDiagnosis,
+  needsRemedy,
+  warningOf,
+} from '../../analysis/headline/findings.ts';
+import { useSlowMotion } from '../../store/time/slowMotion.ts';
+import { Button } from '../../ui/Button.tsx';
+import { useMedia } from '../../ui/useMedia.ts';
+import { lazyComponent } from '../../ui/lazy.tsx';
+import { Kbd } from '../../ui/Kbd.tsx';
+import { useLasts } from '../../ui/useLasts.ts';
+import { BySize } from '../large/BySize.tsx';
+import { SuggestionButton, useAim } from './SuggestionButton.tsx';
+import styles from './HeadlineBar.module.css';
+import { formatStory } from '../../sentences/headline/headlineWords.ts';
+import { useStory, type PageStory } from './useHeadline.ts';
+import { Headline } from './HeadlineRow.tsx';
+import { replayFailover } from '../../store/time/replayFailover.ts';
+import type { FailoverPhases } from '../../protocol/Summary.ts';
+import { currentCast } from './cast.ts';
+import { serverOfRun } from '../../store/chosenServer.ts';
+import { DEFAULT_SERVER, SERVER_LABELS } from '../../protocol/servers/serverNames.ts';
+
+const LearnOffer = lazyComponent(() => import('./LearnOffer.tsx').then((part) => part.LearnOffer));
+const DiagnosedHeadline = lazyComponent(() =>
+  import('./DiagnosedHeadline.tsx').then((part) => part.DiagnosedHeadline),
+);
+const Why = lazyComponent(() => import('./DiagnosedHeadline.tsx').then((part) => part.Why));
+const SuggestionWarning = lazyComponent(() =>
+  import('./DiagnosedHeadline.tsx').then((part) => part.SuggestionWarning),
+);
+const Warning = lazyComponent(() => import('./Warning.tsx').then((part) => part.Warning));
+const LargeHeadline = lazyComponent(() =>
+  import('./LargeHeadline.tsx').then((part) => part.LargeHeadline),
+);
+const SlowMotion = lazyComponent(() => import('./SlowMotion.tsx').then((part) => part.SlowMotion));
+const SlowMotionWatch = lazyComponent(() =>
+  import('./SlowMotion.tsx').then((part) => part.SlowMotionWatch),
+);
+
+/**
+ * The status headline, which says what is happening and what to do next. It also indicates when the
+ * user is drawing a partition or viewing the cluster from one node's point of view.
+ */
+export function StoryLine() {
+  const t = useT();
+  const isTouched = useMedia('(pointer: coarse)');
+  const isDrawingPartition = useLayout((layout) => layout.isDrawingPartition);
+  const seenBy = useLayout((layout) => layout.seenBy);
+  return (
+    <section
+      className={styles.line}
+      aria-label={t('headline.label')}
+      tabIndex={-1}
+      data-testid="headline"
+    >
+      {isDrawingPartition && (
+        <Headline text={`${t('stage.drawHint')} ${isTouched ? '' : t('stage.drawEnd')}`.trim()}>
+          <Button onClick={() => setDrawingPartition(false)}>{t('headline.cancel')}</Button>
+        </Headline>
+      )}
+      {!isDrawingPartition && seenBy !== ACTUAL_STATE && <Eyes node={seenBy} />}
+      {!isDrawingPartition && seenBy === ACTUAL_STATE && (
+        <BySize
+          few={<StorySentence />}
+          cluster={
+            <LargeHeadline>
+              <StorySentence />
+            </LargeHeadline>
+          }
+        />
+      )}
+      <SlowMotionWatch />
+    </section>
+  );
+}
+
+function Eyes({ node }: { readonly node: number }) {
+  const t = useT();
+  const name = useNameOf()(node);
+  return (
+    <Headline text={t('stage.seenBy', { name })}>
+      <Button onClick={() => showViewOf(ACTUAL_STATE)}>{t('inspector.lookNormally')}</Button>
+    </Headline>
+  );
+}
+
+/** The headlines of problems for which no remedy may have been tested, because no write fails. */
+const EARLY_WARNINGS: ReadonlySet<PageStory['code']> = new Set([
+  'replicationCycle',
+  'sentinelsDisagree',
+  'saturated',
+  'linkDropping',
+  'busLinkDropping',
+  'handoverTimedOut',
+] as const);
+
+/** Opens the Failover panel, which lists every current cause with its advice. */
+function showAdvice(): void {
+  setDockOpen('lanes', true);
+  showSheetTab('phases');
+}
+
+function StorySentence() {
+  const t = useT();
+  const story = useStory();
+  const isSlow = useSlowMotion(({ segments }) => segments.length > 0);
+  const isFirst =
+    useRun((run) => run.setup?.scenario === 'three') && story.isUntouched && story.code === null;
+  const isLeft = useLeftLesson();
+  const intro = useIntro(story);
+  const text = intro ?? formatStory(story, currentCast(), t);
+  const offers = isSlow ? [] : story.offers.filter(({ action }) => action !== 'why');
+  const isProven = useRun(({ diagnosis }) => isHeadlineFromDiagnosis(diagnosis, story.code));
+  const isAcute = useRun(({ diagnosis }) => needsRemedy(diagnosis));
+  const isWarned = useRun(({ resilience }) => warningOf(resilience) !== null) && intro !== null;
+  useAim(isWarned || isAcute ? [] : offers);
+  if (isWarned) return <Warning />;
+  if (isAcute)
+    return (
+      <DiagnosedHeadline headline={isProven ? null : text} offers={offers}>
+        {isLeft && <LearnOffer />}
+      </DiagnosedHeadline>
+    );
+  return (
+    <Headline text={text} note={!isSlow && <SuggestionWarning offers={offers} />}>
+      {!isSlow && <Why />}
+      {!isSlow && EARLY_WARNINGS.has(story.code) && (
+        <Button onClick={showAdvice}>{t('headline.advice')}</Button>
+      )}
+      {(isFirst || isLeft) && <LearnOffer />}
+      {!isSlow && story.failover?.outcome === 'won' && <Replay failover={story.failover} />}
+      {offers.map((offer) => (
+        <SuggestionButton key={`${offer.action}/${offer.node}`} offer={offer} />
+      ))}
+      {offers.length === 0 && !isSlow && <ContinueButton />}
+      {isSlow && <SlowMotion />}
+    </Headline>
+  );
+}
+
+/**
+ * A button that replays the failover at real speed, so that the user can see the true length of
+ * each phase.
+ */
+function Replay({ failover }: { readonly failover: FailoverPhases }) {
+  const t = useT();
+  const isLive = useRun((run) => run.isLive);
+  const isInLesson = useLesson(isLessonOpen);
+  if (isLive || isInLesson) return null;
+  return (
+    <Button className={styles.replay} onClick={() => void replayFailover(failover)}>
+      <Play size={14} aria-hidden />
+      {t('headline.replay')}
+    </Button>
+  );
+}
+
+/**
+ * Whether the user has left a lesson. That is the case if the lesson's run is still open without
+ * the lesson, or if the lesson is unfinished and another run is open.
+ */
+function useLeftLesson(): boolean {
+  const isOfLesson = useRun((run) => run.setup?.scenario.startsWith('lesson-') === true);
+  const isInLesson = useLesson(isLessonOpen);
+  const isHalfWay = useLesson(
+    ({ left }) => left !== null && left.state.at < left.state.lesson.steps.length - 1,
+  );
+  return !isInLesson && (isOfLesson || isHalfWay);
+}
+
+/** Delay before offering to continue, because a run pauses briefly when it is opened or stepped. */
+const STILL_MS = 400;
+
+/**
+ * A Continue button, shown while the run is paused, because whatever the headline is describing
+ * cannot progress until playback resumes.
+ */
+function ContinueButton() {
+  const t = useT();
+  const isStill = useRun(({ isLive, transport }) => !isLive && !transport.playing);
+  if (!useLasts(isStill, STILL_MS)) return null;
+  return (
+    <Button onClick={togglePlaying}>
+      {t('topbar.play')}
+      <Kbd keys="Space" />
+    </Button>
+  );
+}
+
+/** Returns the run's introduction, or null once something has happened. */
+function useIntro({ isUntouched, code }: PageStory): string | null {
+  const t = useT();
+  const isCluster = useRun(isClusterRun);
+  const isWatched = useRun(({ summary }) => (summary?.sentinels.length ?? 0) > 0);
+  const scenario = useRun((run) => run.setup?.scenario ?? '');
+  const isLive = useRun((run) => run.isLive);
+  const server = useRun(serverOfRun);
+  if (!isUntouched || code !== null) return null;
+  if (isLive) return t('headline.introLive');
+  const cluster =
+    server === DEFAULT_SERVER
+      ? t('headline.intro')
+      : t('headline.introOn', { server: SERVER_LABELS[server] });
+  const alone = isWatched ? 'headline.introWatched' : 'headline.introAlone';
+  return translateCode(`headline.intro_${scenario}`, {}, isCluster ? cluster : t(alone));
+}

@@ -1,0 +1,213 @@
+/**
+ * Describes trace events as sentences, replacing their internal identifiers and node indices with
+ * localized text and node names.
+ */
+import { limitIn } from '../../base/simulationLimit.ts';
+import type { T } from '../../i18n/useT.ts';
+import { formatDelta, formatDuration } from '../../charts/time/formatTime.ts';
+import type { FaultTrace } from '../../protocol/faults/faults.table.ts';
+import type { CauseId } from '../../protocol/causes/causes.table.ts';
+import type { SentinelEvent } from '../../protocol/sentinel/events.table.ts';
+import { describeCause } from '../../sentences/diagnosis/describeCause.ts';
+import { UNTIL_FREE_US, type TraceEvent, type TraceKind } from '../../protocol/Trace.ts';
+
+type Camel<K> = K extends `${infer A}.${infer B}` ? `${A}${Capitalize<B>}` : never;
+type PlainKind = Exclude<TraceKind, 'cluster.state' | 'role.master' | 'role.replica' | FaultTrace>;
+type EventKey = `timeline.${Camel<PlainKind>}`;
+type OtherKey =
+  | 'timeline.addressNew'
+  | 'timeline.becameMaster'
+  | 'timeline.nodeBusyOpen'
+  | 'timeline.becameReplica'
+  | 'timeline.slotsLearned'
+  | 'timeline.slotsOwnedAnew'
+  | 'timeline.replLostAny'
+  | 'timeline.failoverPausedAny'
+  | 'timeline.clientUnanswered'
+  | `timeline.${SentinelEvent}`
+  | 'fault.event_kill'
+  | 'fault.mark_kill';
+type Params = Readonly<Record<string, string | number>>;
+
+/** Event fields that hold a node index. */
+const NODE_FACTS: ReadonlySet<string> = new Set([
+  'subject',
+  'reporter',
+  'master',
+  'candidate',
+  'voter',
+  'other',
+  'replica',
+]);
+
+/**
+ * The kinds of trace event whose `reason` field is the ID of a failure cause, with its text in
+ * `i18n/causes`.
+ */
+const BY_CAUSE: ReadonlySet<TraceKind> = new Set([
+  'failover.denied',
+  'failover.blocked',
+  'repl.failed',
+]);
+
+/**
+ * For each kind of trace event, the field that holds an identifier that must be translated (such as
+ * a reason), and the prefix that turns that identifier into a translation key.
+ */
+const CODES: Readonly<Partial<Record<TraceKind, readonly [fact: string, prefix: string]>>> = {
+  'repl.fullresync': ['reason', 'timeline.sync'],
+  'fault.restart': ['files', 'timeline.files'],
+  'write.lost': ['reason', 'clients.loss'],
+  'failover.aborted': ['reason', 'timeline.abort'],
+};
+
+/** @param describeNodes describes one side of a link fault; defaults to listing every node by name */
+export function eventText(
+  event: TraceEvent,
+  nameOf: (node: number) => string,
+  letterOf: (shard: number) => string,
+  t: T,
+  describeNodes = (nodes: readonly number[]): string => nodes.map(nameOf).join(', '),
+): string {
+  const params = factParams(event, nameOf, describeNodes, t);
+  if (event.kind === 'sentinel.event') params['words'] = sentinelEventText(event, params, t);
+  if (BY_CAUSE.has(event.kind)) params['reason'] = reasonOf(event, params, t);
+  if (typeof event.facts['shard'] === 'number') params['shard'] = letterOf(event.facts['shard']);
+  if (event.kind === 'cluster.state') {
+    return t(params['state'] === 'ok' ? 'timeline.clusterStateOk' : 'timeline.clusterStateFail', {
+      node: nameOf(event.node),
+    });
+  }
+  if (event.kind === 'role.master') return translateKey(t, 'timeline.becameMaster', params);
+  if (event.kind === 'role.replica') return translateKey(t, 'timeline.becameReplica', params);
+  // The slots had no previous owner, which is the case when the node learned of them at startup or
+  // after FLUSHSLOTS.
+  if (event.kind === 'slots.taken' && event.facts['from'] === -1) {
+    return translateKey(t, 'timeline.slotsLearned', params);
+  }
+  if (event.kind === 'slots.owned' && event.facts['from'] === -1) {
+    return translateKey(t, 'timeline.slotsOwnedAnew', params);
+  }
+  if (event.facts['lastsUs'] === UNTIL_FREE_US)
+    return translateKey(t, 'timeline.nodeBusyOpen', params);
+  const limit = event.kind === 'node.crashed' ? limitIn(String(event.facts['error'])) : null;
+  if (limit !== null) return t('timeline.nodeAtLimit', { node: nameOf(event.node), limit });
+  // The process crashed in background work, not in a command.
+  if (event.facts['command'] === '' && event.kind.endsWith('.crashed')) {
+    return translateKey(t, `${eventKey(event.kind as PlainKind)}Alone` as EventKey, params);
+  }
+  // Omit the master's name if the master has exited, because its address then no longer maps to a
+  // node.
+  if (event.kind === 'repl.lost' && event.facts['master'] === -1) {
+    return translateKey(t, 'timeline.replLostAny', params);
+  }
+  if (event.kind === 'failover.paused' && event.facts['replica'] === -1) {
+    return translateKey(t, 'timeline.failoverPausedAny', params);
+  }
+  if (event.kind === 'client.failing' && !event.facts['error']) {
+    return translateKey(t, 'timeline.clientUnanswered', params);
+  }
+  if (isFaultKind(event.kind)) return translateKey(t, faultKey(event.kind, 'event'), params);
+  return translateKey(t, eventKey(event.kind), params);
+}
+
+/** Formats a trace event's fields as the values of the placeholders in its UI string. */
+function factParams(
+  event: TraceEvent,
+  nameOf: (node: number) => string,
+  describeNodes: (nodes: readonly number[]) => string,
+  t: T,
+): Record<string, string | number> {
+  const params: Record<string, string | number> = {
+    node: nameOf(event.node),
+    address: '',
+    directives: '',
+  };
+  for (const [fact, value] of Object.entries(event.facts)) {
+    params[fact] =
+      fact === 'from' || fact === 'to'
+        ? describeNodes(String(value).split(',').map(Number))
+        : worded(event.kind, fact, value, nameOf, t);
+    // A fault's amount in µs, such as added latency or a clock offset.
+    if (fact.endsWith('Us')) params['amount'] = formatDelta(Number(value));
+    if (fact === 'lastsUs') params['amount'] = formatDuration(Number(value));
+  }
+  return params;
+}
+
+/**
+ * Number of words in the `master NAME IP PORT` prefix of a Sentinel message. Messages about a
+ * replica or Sentinel have a longer prefix.
+ */
+const ABOUT_MASTER = 4;
+
+function sentinelEventText({ facts }: TraceEvent, params: Params, t: T): string {
+  const rest = String(facts['text']).split(' ').slice(ABOUT_MASTER).join(' ');
+  return translateKey(t, `timeline.${facts['event'] as SentinelEvent}`, { ...params, rest });
+}
+
+function reasonOf({ facts }: TraceEvent, params: Params, t: T): string {
+  const age = formatDuration(Number(facts['ageMs'] ?? 0) * 1_000);
+  const about = { node: String(params['node']), master: String(params['master']), age };
+  const keys = Number(facts['keys'] ?? 0);
+  return describeCause((key, named) => t(key, named), facts['reason'] as CauseId, {
+    ...about,
+    keys,
+  });
+}
+
+/** Returns the short label of a fault's mark, such as `kill B` or `cut A, A/1`. */
+export function faultLabel(event: TraceEvent, nameOf: (node: number) => string, t: T): string {
+  const node = event.facts['from'] === undefined ? nameOf(event.node) : smallerSide(event, nameOf);
+  return translateKey(t, faultKey(event.kind, 'mark'), { node }).trim();
+}
+
+/**
+ * Returns the node names of the smaller of a link fault's two groups, or an empty string if there
+ * are too many.
+ */
+function smallerSide({ facts }: TraceEvent, nameOf: (node: number) => string): string {
+  const [from = [], to = []] = [facts['from'], facts['to']].map((side) => String(side).split(','));
+  const side = to.length < from.length ? to : from;
+  return side.length <= 3 ? side.map((node) => nameOf(Number(node))).join(', ') : '';
+}
+
+function worded(
+  kind: TraceKind,
+  fact: string,
+  value: number | string,
+  nameOf: (node: number) => string,
+  t: T,
+): string | number {
+  const code = CODES[kind];
+  if (code?.[0] === fact)
+    return translateKey(t, `${code[1]}${capital(String(value))}` as EventKey, {});
+  if (fact === 'directives') return ` ${value}`;
+  if (fact === 'address') return value === 'new' ? translateKey(t, 'timeline.addressNew', {}) : '';
+  return NODE_FACTS.has(fact) && typeof value === 'number' ? nameOf(value) : value;
+}
+
+function isFaultKind(kind: TraceKind): kind is FaultTrace {
+  return kind.startsWith('fault.');
+}
+
+function faultKey(kind: string, what: 'event' | 'mark'): OtherKey {
+  return `fault.${what}_${kind.slice('fault.'.length)}` as OtherKey;
+}
+
+function eventKey(kind: PlainKind): EventKey {
+  const [family = '', action = ''] = kind.split('.');
+  return `timeline.${family}${capital(action)}` as EventKey;
+}
+
+/**
+ * Looks up a translation key that was built at run time from an event's kind or fields. This is the
+ * only place in this file where such keys are cast.
+ */
+function translateKey(t: T, key: EventKey | OtherKey, params: Params): string {
+  return (t as (key: string, params: Params) => string)(key, params);
+}
+
+function capital(word: string): string {
+  return word.charAt(0).toUpperCase() + word.slice(1);
+}

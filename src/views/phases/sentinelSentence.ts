@@ -1,0 +1,120 @@
+/**
+ * Describes a Sentinel failover: why it happened, what it is waiting for, or why it is blocked and
+ * what would help.
+ */
+import { formatDuration } from '../../charts/time/formatTime.ts';
+import type { T } from '../../i18n/useT.ts';
+import type { SentinelFailover, SentinelWait } from '../../protocol/Summary.ts';
+import { adviceFor } from '../../sentences/diagnosis/causeAdvice.ts';
+import { causeTranslator, describeCause } from '../../sentences/diagnosis/describeCause.ts';
+import { factsOfNeedlessFailover, factsOfWait } from '../../sentences/diagnosis/factsOfWait.ts';
+import { translateKey, describeFault, type Params, type SentenceFacts } from './sentenceWords.ts';
+import { recoveryUs } from '../../analysis/outcome.ts';
+
+type Facts = SentenceFacts<SentinelFailover>;
+
+export function sentinelSentence(facts: Facts, t: T): string {
+  const { failover } = facts;
+  const params = sharedParams(facts, t);
+  if (failover.outcome === 'won') return wonSentence(facts, params, t);
+  if (failover.outcome === 'returned') return translateKey(t, 'whyReturned', params);
+  if (failover.waitingFor === null) return translateKey(t, 'whyNone', params);
+  return waitSentence(failover.waitingFor, facts, params, t);
+}
+
+function wonSentence({ failover, hasClients, nameOf }: Facts, params: Params, t: T): string {
+  const { isForced, reconfiguredAtUs, instructed, writeOkAtUs, needlessCause } = failover;
+  const parts = [translateKey(t, isForced ? 'sentinelOrdered' : 'sentinelWon', params)];
+  if (needlessCause !== null) {
+    const about = factsOfNeedlessFailover(failover, nameOf);
+    const reason = describeCause(causeTranslator(t), needlessCause, about);
+    parts.push(
+      translateKey(t, 'sentinelHealthyMaster', { ...params, reason }),
+      adviceFor(causeTranslator(t), needlessCause, about),
+    );
+  }
+  const isCut = failover.faultKind === 'fault.cut';
+  if (writeOkAtUs >= 0)
+    parts.push(translateKey(t, isCut ? 'sentinelFirst' : 'sentinelWrites', params));
+  else if (hasClients) parts.push(translateKey(t, 'sentinelNoWrites', params));
+  if (reconfiguredAtUs < 0 && instructed > 0)
+    parts.push(translateKey(t, 'sentinelFollowing', params));
+  return parts.join(' ');
+}
+
+function waitSentence(wait: SentinelWait, facts: Facts, shared: Params, t: T): string {
+  const leftUs = wait.untilUs - facts.nowUs;
+  const params = { ...shared, left: formatDuration(Math.max(0, leftUs)) };
+  switch (wait.kind) {
+    case 'sdown':
+      return translateKey(t, leftUs > 0 ? 'waitSdown' : 'waitSdownAny', params);
+    case 'odown':
+      return translateKey(t, 'waitOdown', params);
+    case 'votes':
+      return translateKey(t, 'waitSentinelVotes', params);
+    case 'choice':
+      return translateKey(t, 'waitChoice', params);
+    case 'promotion':
+      return translateKey(t, 'waitPromotion', params);
+    case 'retry':
+    case 'blocked':
+      return blockedSentence(wait, facts, params, t);
+  }
+}
+
+/**
+ * Explains a blocked failover: the reason (for each replica), the fix, and the time of the next
+ * attempt.
+ */
+function blockedSentence(wait: SentinelWait, facts: Facts, params: Params, t: T): string {
+  const { block, ineligible, untilUs, kind } = wait;
+  const { failover, nameOf, nowUs } = facts;
+  if (block === 'none') return translateKey(t, 'whyNone', params);
+  const words = causeTranslator(t);
+  const about = factsOfWait(wait, failover, nameOf);
+  const key = kind === 'retry' ? 'waitRetry' : 'waitBarred';
+  const parts = [translateKey(t, key, { ...params, reason: describeCause(words, block, about) })];
+  for (const { node, reason } of ineligible) {
+    const own = { ...about, node: nameOf(node) };
+    const reasonText = describeCause(words, reason, own);
+    parts.push(
+      translateKey(t, 'ineligible', { node: own.node, reason: reasonText }),
+      adviceFor(words, reason, own),
+    );
+  }
+  parts.push(adviceFor(words, block, about));
+  const isLater = block === 'noGoodReplica' && untilUs > nowUs;
+  if (isLater) parts.push(translateKey(t, 'nextTry', params));
+  return parts.filter((part) => part !== '').join(' ');
+}
+
+function sharedParams({ failover, nameOf }: Facts, t: T): Params {
+  const { waitingFor, faultAtUs, odownAtUs, lastAbort } = failover;
+  return {
+    master: nameOf(failover.master),
+    fault: describeFault({ failover, nameOf }, t),
+    winner: nameOf(failover.winner),
+    leader: nameOf(failover.leader),
+    sentinel: nameOf(waitingFor?.sentinel ?? -1),
+    candidate: nameOf(waitingFor?.candidate ?? -1),
+    have: waitingFor?.have ?? 0,
+    need: waitingFor?.need ?? 0,
+    agreed: failover.agreed,
+    quorum: failover.quorum,
+    votes: failover.votes,
+    votesNeeded: failover.votesNeeded,
+    told: failover.instructed,
+    following: failover.following,
+    parallel: failover.parallelSyncs,
+    odown: formatDuration(Math.max(0, odownAtUs - faultAtUs)),
+    outage: formatDuration(recoveryUs(failover) ?? 0),
+    downAfter: `${failover.downAfterMs} ms`,
+    abort: lastAbort === null ? '' : translateKey(t, ABORTS[lastAbort], {}),
+  };
+}
+
+const ABORTS = {
+  'not-elected': 'abortNotElected',
+  'no-good-slave': 'abortNoGoodSlave',
+  'slave-timeout': 'abortSlaveTimeout',
+} as const;

@@ -1,0 +1,293 @@
+import { describe, expect, test } from 'vitest';
+import { ProcessState } from '../../../src/protocol/Frame.ts';
+import type { ClusterFailover, FailoverWait } from '../../../src/protocol/Summary.ts';
+import type { LinkFault } from '../../../src/protocol/WorldInput.ts';
+import { chooseStory } from '../../../src/analysis/headline/headline.ts';
+import type { StoryFacts } from '../../../src/analysis/headline/HeadlineFacts.ts';
+import type { StoryNode } from '../../../src/analysis/headline/headlineNodes.ts';
+import { emptySummary } from '../../support/emptySummary.ts';
+import { NO_WAIT, KILLED_AT_US, NODES, recordedAnatomy } from '../../support/traceFixtures.ts';
+
+const { A, B, B1 } = NODES;
+const CUT = { kind: 'cut', from: [B], to: [A], sinceUs: KILLED_AT_US } as unknown as LinkFault;
+const LEDGER = {
+  acked: 9,
+  safe: 9,
+  lost: 0,
+  atRisk: 0,
+  staleReads: 0,
+  lostByReason: {},
+};
+
+/** Three masters with a replica each. */
+function nodes(changes: Readonly<Record<number, Partial<StoryNode>>> = {}): readonly StoryNode[] {
+  return Array.from({ length: 6 }, (_, node) => ({
+    state: ProcessState.up,
+    isMaster: node % 2 === 0,
+    master: node % 2 === 0 ? -1 : node - 1,
+    slots: node % 2 === 0 ? 5_462 : 0,
+    isClusterOk: true,
+    ...changes[node],
+  }));
+}
+
+function storyOf(change: Partial<StoryFacts> & Partial<StoryFacts['summary']>) {
+  const { failovers = [], faults = [], causes = [], ledger = LEDGER, ...others } = change;
+  const { operators = [], openSlots = [], mergers = [], ...rest } = others;
+  const facts = {
+    selected: A,
+    isCluster: true,
+    isScripted: false,
+    formation: null,
+    nodes: nodes(),
+  };
+  const { clients } = emptySummary;
+  const past = { wasBroken: failovers.length > 0, wasCut: faults.length > 0 };
+  return chooseStory({
+    ...facts,
+    ...past,
+    ...rest,
+    summary: {
+      ...emptySummary,
+      failovers,
+      faults,
+      causes,
+      clients,
+      ledger,
+      operators,
+      openSlots,
+      mergers,
+    },
+  });
+}
+
+function waiting(kind: FailoverWait['kind'], change: Partial<ClusterFailover> = {}) {
+  const waitingFor = { ...NO_WAIT, kind, candidate: B1 } as const;
+  return recordedAnatomy({ outcome: 'running', winner: -1, wonAtUs: -1, ...change, waitingFor });
+}
+
+describe('the status line', () => {
+  test('first suggests killing the selected master, or else the first master', () => {
+    expect(storyOf({ selected: B })).toMatchObject({
+      code: null,
+      offers: [{ action: 'kill', node: B }],
+    });
+    expect(storyOf({ selected: B1 }).offers).toEqual([{ action: 'kill', node: A }]);
+  });
+
+  test('does not suggest killing a new server that owns no slots', () => {
+    const joined = [...nodes(), { ...(nodes()[A] as StoryNode), slots: 0 }];
+
+    expect(storyOf({ nodes: joined, selected: 6 })).toMatchObject({
+      code: 'slotless',
+      node: 6,
+      offers: [{ action: 'kill', node: A }],
+    });
+  });
+
+  test('does not say that a master still serves if it rejects writes without its replica', () => {
+    const cause = { id: 'tooFewReplicas', stops: 'write', nodes: [A], master: -1 };
+    const causes = [cause] as unknown as StoryFacts['summary']['causes'];
+    const without = nodes({ [A + 1]: { state: ProcessState.killed } });
+
+    expect(storyOf({ nodes: without }).code).toBe('replicaDown');
+    expect(storyOf({ nodes: without, causes })).toMatchObject({ code: 'refusesWrites', cause });
+  });
+
+  test('reports the abandoned slots of a master that restarted without files before it was flagged', () => {
+    expect(storyOf({ nodes: nodes({ [A]: { slots: 0 } }), wasBroken: true })).toMatchObject({
+      code: 'slotsLost',
+      node: A,
+    });
+  });
+
+  test('suggests no kill until every node has started', () => {
+    expect(storyOf({ nodes: nodes({ [B1]: { state: ProcessState.starting } }) }).offers).toEqual(
+      [],
+    );
+  });
+
+  test('reports recovery from a fault that caused no failover', () => {
+    expect(storyOf({ wasBroken: true }).code).toBe('whole');
+  });
+
+  test('reports each phase of a failover and suggests no action meanwhile', () => {
+    const kinds = ['pfail', 'agreement', 'schedule', 'delay', 'votes'] as const;
+    const stories = kinds.map((kind) => storyOf({ failovers: [waiting(kind)] }));
+
+    expect(stories.map(({ code }) => code)).toEqual([
+      'deadUnnoticed',
+      'suspected',
+      'failed',
+      'delay',
+      'votes',
+    ]);
+    expect(stories.flatMap(({ offers }) => offers)).toEqual([]);
+  });
+
+  test('explains what blocks a failover and suggests the remedy', () => {
+    const out = nodes({ [B]: { state: ProcessState.killed } });
+    const stuck = waiting('noMajority', { outcome: 'noFailover' });
+    const apart = waiting('apart', { outcome: 'noFailover', faultKind: 'fault.cut' });
+
+    expect(storyOf({ failovers: [stuck], nodes: out })).toMatchObject({
+      code: 'noMajority',
+      offers: [{ action: 'restart', node: B }],
+    });
+    expect(storyOf({ failovers: [waiting('blocked')], nodes: out }).offers).toEqual([
+      { action: 'restart', node: B },
+    ]);
+    expect(storyOf({ failovers: [apart], faults: [CUT] })).toMatchObject({
+      code: 'apart',
+      offers: [{ action: 'heal' }],
+    });
+  });
+
+  test('after a failover suggests restarting the old master, then partitioning another', () => {
+    const won = recordedAnatomy();
+    const out = nodes({
+      [B]: { state: ProcessState.killed },
+      [B1]: { isMaster: true, master: -1 },
+    });
+    const back = nodes({
+      [B]: { isMaster: false, master: B1 },
+      [B1]: { isMaster: true, master: -1 },
+    });
+
+    expect(storyOf({ failovers: [won], nodes: out })).toMatchObject({
+      code: 'replaced',
+      offers: [{ action: 'restart', node: B }],
+    });
+    expect(storyOf({ failovers: [won], nodes: back })).toMatchObject({
+      code: 'rejoined',
+      offers: [{ action: 'isolate', node: A }],
+    });
+    expect(storyOf({ failovers: [won], nodes: back, wasCut: true }).offers).toEqual([]);
+  });
+
+  test('reports split brain after a failover behind a partition, until it heals', () => {
+    const won = recordedAnatomy({ faultKind: 'fault.cut' });
+    const split = nodes({ [B1]: { isMaster: true, master: -1 } });
+
+    expect(storyOf({ failovers: [won], nodes: split, faults: [CUT] })).toMatchObject({
+      code: 'split',
+      offers: [{ action: 'heal' }],
+    });
+  });
+
+  test('reports no split brain when the old master rejects clients for lack of a majority', () => {
+    const won = recordedAnatomy({ faultKind: 'fault.cut' });
+    const alone = nodes({
+      [B]: { isClusterOk: false },
+      [B1]: { isMaster: true, master: -1 },
+    });
+
+    expect(storyOf({ failovers: [won], nodes: alone, faults: [CUT] }).code).toBe('minority');
+  });
+
+  test('treats an old master without its files as a new node', () => {
+    const back = nodes({ [B]: { slots: 0 }, [B1]: { isMaster: true, master: -1 } });
+
+    expect(storyOf({ failovers: [recordedAnatomy()], nodes: back }).code).toBe('emptied');
+  });
+
+  test('during a failover distinguishes a full outage from a partial one', () => {
+    const down = { isClusterOk: false };
+    const dead = { [B]: { state: ProcessState.killed } };
+    const failovers = [waiting('noReplica')];
+    const all = nodes({ ...dead, 0: down, 4: down });
+
+    expect(storyOf({ failovers, nodes: all }).areAllMastersRejecting).toBe(true);
+    expect(storyOf({ failovers, nodes: nodes({ ...dead, 0: down }) }).areAllMastersRejecting).toBe(
+      false,
+    );
+    expect(storyOf({ failovers: [recordedAnatomy()], nodes: all }).areAllMastersRejecting).toBe(
+      false,
+    );
+  });
+
+  test('offers to explain lost writes, even during a failover or a script', () => {
+    const ledger = { ...LEDGER, lost: 3 };
+    const why = [{ action: 'why', node: -1 }];
+
+    expect(storyOf({ ledger, failovers: [waiting('votes')] }).offers).toEqual(why);
+    expect(storyOf({ ledger, isScripted: true }).offers).toEqual(why);
+  });
+
+  test('reports later events instead of a finished failover', () => {
+    const won = recordedAnatomy();
+    const back = { [B]: { isMaster: false, master: B1 }, [B1]: { isMaster: true, master: -1 } };
+    const copyOut = nodes({ ...back, [B]: { ...back[B], state: ProcessState.killed } });
+    const slow = { ...CUT, kind: 'slow', sinceUs: won.faultAtUs + 9 } as const;
+
+    expect(storyOf({ failovers: [won], nodes: nodes(back), faults: [slow] }).code).toBe('linkSlow');
+    expect(
+      storyOf({ failovers: [won, recordedAnatomy({ master: A })], nodes: copyOut }),
+    ).toMatchObject({ code: 'replicaDown', node: B });
+  });
+
+  test('guides the user from empty nodes to a cluster step by step', () => {
+    const alone = Array.from({ length: 6 }, () => ({
+      state: ProcessState.up,
+      isMaster: true,
+      master: -1,
+      slots: 0,
+      isClusterOk: true,
+    }));
+    const owners = alone.map((one, node) => ({ ...one, slots: node < 3 ? 5_461 : 0 }));
+    const met = { haveMet: true, wantReplicas: true };
+    const actionsOf = (change: Partial<StoryFacts>) =>
+      storyOf(change).offers.map(({ action }) => action);
+
+    expect(actionsOf({ formation: { ...met, haveMet: false }, nodes: alone })).toEqual(['meet']);
+    expect(actionsOf({ formation: met, nodes: alone })).toEqual(['slots']);
+    expect(actionsOf({ formation: met, nodes: owners })).toEqual(['replicas']);
+    const uninformed = owners.map((one, node) => ({ ...one, isClusterOk: node !== 5 }));
+    expect(actionsOf({ formation: met, nodes: uninformed })).toEqual([]);
+    expect(actionsOf({ formation: met })).toEqual(['kill']);
+    expect(actionsOf({ formation: { ...met, wantReplicas: false }, nodes: owners })).toEqual([
+      'kill',
+    ]);
+  });
+
+  test('reports a failed replica and a failed standalone server, which have no failover', () => {
+    const copy = nodes({ [B1]: { state: ProcessState.paused } });
+    const server = nodes({ [A]: { state: ProcessState.powerCut } });
+    const change = { wasBroken: true };
+
+    expect(storyOf({ nodes: copy, ...change })).toMatchObject({
+      code: 'replicaDown',
+      node: B1,
+      offers: [{ action: 'resume', node: B1 }],
+    });
+    expect(storyOf({ nodes: server.slice(0, 1), isCluster: false, ...change })).toMatchObject({
+      code: 'serverDown',
+      offers: [{ action: 'powerOn', node: A }],
+    });
+    expect(storyOf({ nodes: server, isCluster: false, ...change })).toMatchObject({
+      code: 'downWithReplica',
+      offers: [{ action: 'powerOn', node: A }],
+    });
+  });
+
+  test('reports an open slot before suggesting a kill', () => {
+    const side = { node: A, state: 'migrating', other: B, keyCount: 1, keys: [] };
+    const openSlots = [{ slot: 7, sides: [side] }] as unknown as StoryFacts['summary']['openSlots'];
+
+    expect(storyOf({ openSlots })).toMatchObject({
+      code: 'leftOpen',
+      move: { source: A, target: B, slot: 7 },
+      offers: [{ action: 'openSlot' }],
+    });
+  });
+
+  test('suggests no further fault while nodes use outdated peer addresses', () => {
+    const cause = { id: 'peersMoved', stops: 'write', nodes: [B, A], master: -1 };
+    const causes = [cause] as unknown as StoryFacts['summary']['causes'];
+
+    expect(storyOf({ causes, wasBroken: true })).toMatchObject({
+      code: 'refusesWrites',
+      offers: [],
+    });
+  });
+});

@@ -1,0 +1,43 @@
+import { expect, test } from 'vitest';
+import type { OpenSlot, OperatorView } from '../../../src/protocol/SlotMigration.ts';
+import { migrationTopic } from '../../../src/analysis/headline/moveHeadline.ts';
+
+const PROGRAM: OperatorView = {
+  console: 0,
+  argv: ['--cluster', 'reshard', '10.0.0.1:7000'],
+  state: 'running',
+  startedAtUs: 1,
+  endedAtUs: -1,
+  transfers: [
+    { first: 0, last: 9, source: 0, target: 4 },
+    { first: 6_000, last: 6_009, source: 2, target: 4 },
+  ],
+  done: 10,
+  answers: { ok: 0, moved: 0, ask: 0, errors: 0 },
+};
+const SIDE = { keyCount: 1, keys: [], owns: true } as const;
+const OPEN = {
+  slot: 6_003,
+  sides: [
+    { ...SIDE, node: 4, state: 'importing', other: 2 },
+    { ...SIDE, node: 1, state: 'closed', other: -1 },
+  ],
+} as unknown as OpenSlot;
+
+test('reports the source and target of the next slot migration', () => {
+  expect(migrationTopic([PROGRAM], [OPEN])).toEqual({
+    code: 'moving',
+    move: { source: 2, target: 4, slot: 6_000 },
+  });
+  expect(migrationTopic([{ ...PROGRAM, done: 20 }], [])).toBeNull();
+});
+
+test('reports the source and target of a slot that redis-cli left open', () => {
+  const ended = { ...PROGRAM, state: 'ended' } as const;
+
+  expect(migrationTopic([ended], [OPEN])).toEqual({
+    code: 'leftOpen',
+    move: { source: 2, target: 4, slot: 6_003 },
+  });
+  expect(migrationTopic([ended], [])).toBeNull();
+});

@@ -1,0 +1,83 @@
+/** The status line's claims about clients must also hold for clients that cannot reach a node. */
+import { expect, test } from 'vitest';
+import { ProcessState } from '../../../src/protocol/Frame.ts';
+import type { LinkFault } from '../../../src/protocol/WorldInput.ts';
+import { chooseStory } from '../../../src/analysis/headline/headline.ts';
+import type { StoryFacts } from '../../../src/analysis/headline/HeadlineFacts.ts';
+import type { StoryCode } from '../../../src/analysis/headline/HeadlineCode.ts';
+import type { StoryNode } from '../../../src/analysis/headline/headlineNodes.ts';
+import { emptySummary } from '../../support/emptySummary.ts';
+import { NO_WAIT, recordedAnatomy } from '../../support/traceFixtures.ts';
+
+const MASTER = {
+  state: ProcessState.up,
+  isMaster: true,
+  master: -1,
+  slots: 8_192,
+  isClusterOk: true,
+};
+const [A, A1, B] = [0, 1, 2];
+const NODES: readonly StoryNode[] = [
+  MASTER,
+  { ...MASTER, isMaster: false, master: A, slots: 0 },
+  MASTER,
+];
+
+function codeOf(
+  changes: Readonly<Record<number, Partial<StoryNode>>>,
+  summary: Partial<StoryFacts['summary']> = {},
+  isCluster = true,
+): StoryCode | null {
+  return chooseStory({
+    summary: { ...emptySummary, ...summary },
+    nodes: NODES.map((node, at) => ({ ...node, ...changes[at] })),
+    selected: null,
+    isCluster,
+    isScripted: false,
+    wasBroken: true,
+    wasCut: true,
+    formation: null,
+  }).code;
+}
+
+const dead = { state: ProcessState.killed };
+
+test('a master is said to serve without its replica only if it is running, is a master and its cluster is up', () => {
+  expect(codeOf({ [A1]: dead })).toBe('replicaDown');
+  expect(codeOf({ [A1]: dead, [A]: { isClusterOk: false } })).toBe('replicaGone');
+  expect(codeOf({ [A1]: dead, [A]: { isMaster: false, master: B } }, {}, false)).toBe(
+    'replicaGone',
+  );
+});
+
+test('the cluster is reported healthy only when no client is rejected', () => {
+  const { clients } = emptySummary;
+
+  expect(codeOf({})).toBe('whole');
+  expect(codeOf({ [B]: { isClusterOk: false } })).toBe('unsettled');
+  expect(codeOf({}, { clients: { ...clients, shardOk: [1, 0] } })).toBe('unsettled');
+  expect(codeOf({}, { clients: { ...clients, shardOk: [1, -1] } })).toBe('whole');
+  expect(codeOf({ [B]: { slots: 8_000 } })).toBe('unserved');
+  expect(codeOf({ [A]: { isMaster: false }, [B]: { isMaster: false } }, {}, false)).toBe(
+    'unserved',
+  );
+});
+
+test('clients write to a partitioned master unless they cannot reach it or it has since failed', () => {
+  const waitingFor = { ...NO_WAIT, kind: 'pfail' } as const;
+  const failover = recordedAnatomy({
+    master: A,
+    faultKind: 'fault.cut',
+    outcome: 'running',
+    waitingFor,
+  });
+  const codeFor = (clients: boolean, changes = {}): StoryCode | null => {
+    const cut = { kind: 'cut', from: [A], to: [B], clients, sinceUs: 0 } as unknown as LinkFault;
+    return codeOf(changes, { failovers: [failover], faults: [cut] });
+  };
+
+  expect(codeFor(false)).toBe('cutUnnoticed');
+  expect(codeFor(true)).toBe('silentUnnoticed');
+  expect(codeFor(false, { [A]: { state: ProcessState.paused } })).toBe('silentUnnoticed');
+  expect(codeFor(false, { [A]: dead })).toBe('deadUnnoticed');
+});

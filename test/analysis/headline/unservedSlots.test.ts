@@ -1,0 +1,79 @@
+/** The status line never reports that all is well while slots are not served, even if no client has failed yet. */
+import { beforeAll, expect, test } from 'vitest';
+import { Scene } from '../../../tools/sentences/Scene.ts';
+import { checkHeadline } from '../../../tools/sentences/headlineChecks.ts';
+import { translatorFor } from '../../../src/i18n/translate.ts';
+import { formatStory } from '../../../src/sentences/headline/headlineWords.ts';
+import { startWords } from '../../support/startWords.ts';
+import { ObservedRun, type ObservedOptions } from '../../support/observedRun.ts';
+
+beforeAll(startWords);
+
+const ALL = [0, 1, 2, 3, 4, 5];
+const KILL = { type: 'node.kill', node: 3 } as const;
+const restart = (node: number) => ({ type: 'node.restart', node, files: 'kept' }) as const;
+
+/** An idle cluster whose replica A/1 has been restarted, so that the status line has a recovery to report. */
+function recovered(config: ObservedOptions['config'] = {}): ObservedRun {
+  const run = new ObservedRun({ config, workload: { clients: 0 } });
+  return run.to(5_000).give(KILL).to(5_100).give(restart(3)).to(12_000);
+}
+
+function sceneOf({ world, sink }: ObservedRun): Scene {
+  const given = [{ atUs: 5_000_000, input: KILL }];
+  return new Scene(world.shared.setup, { world, events: sink.events, given });
+}
+
+function sentenceOf(scene: Scene): string {
+  return formatStory(scene.story, { nameOf: (node) => scene.nameOf(node) }, translatorFor('en'));
+}
+
+/** The status line, after checking that slots are not served and that its claim is true. */
+function reportedOutage(run: ObservedRun): string {
+  const scene = sceneOf(run);
+  expect(scene.unserved()).toBeGreaterThan(0);
+  expect(checkHeadline(scene)).toBeNull();
+  return sentenceOf(scene);
+}
+
+test.each([
+  ['ip', 'whole'],
+  ['unknown-endpoint', 'misdirected'],
+])('redirects by %s are reported as %s', (type, code) => {
+  const run = recovered({ 'cluster-preferred-endpoint-type': type });
+
+  // Each node has its own host, so a client that reuses the host of its request connects to the
+  // wrong node.
+  expect(sceneOf(run).story.code).toBe(code);
+});
+
+test.each([
+  ['cluster-announce-ip 192.0.2.1', 'cluster-announce-ip 10.0.0.2'],
+  ['cluster-announce-port 6400', 'cluster-announce-port 0'],
+])('a master with %s is reported until it is corrected', (wrong, right) => {
+  const run = recovered().type(1, `CONFIG SET ${wrong}`).to(15_000);
+  expect(reportedOutage(run)).toMatch(/^New clients cannot reach B: /);
+
+  run.type(1, `CONFIG SET ${right}`).to(20_000);
+  expect(sceneOf(run).story.code).toBe('whole');
+});
+
+test('masters without a hostname are reported when redirects use hostnames', () => {
+  const run = recovered({ 'cluster-preferred-endpoint-type': 'hostname' });
+
+  expect(reportedOutage(run)).toMatch(/^New clients cannot reach 3 masters/);
+});
+
+test('unassigned slots are reported when full coverage is not required', () => {
+  const run = recovered({ 'cluster-require-full-coverage': 'no' });
+  for (const node of ALL) run.type(node, 'CLUSTER DELSLOTSRANGE 0 99');
+
+  expect(reportedOutage(run.to(13_000))).toMatch(/^Some keys cannot be written/);
+});
+
+test('a master that is back but still rejects writes is not reported as recovered', () => {
+  const run = recovered().kill(0).to(12_100).give(restart(0)).to(12_500);
+  expect(reportedOutage(run)).toMatch(/^A came back before .* Some keys cannot be written/);
+
+  expect(sentenceOf(sceneOf(run.to(20_000)))).not.toContain('cannot be written');
+});

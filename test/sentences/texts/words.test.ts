@@ -1,0 +1,29 @@
+import { expect, test } from 'vitest';
+import { InputText } from '../../../src/formats/texts/InputText.ts';
+import { KINDS } from '../../../src/formats/texts/kinds.ts';
+import { english } from '../../../src/sentences/texts/english.ts';
+import { connectReadingHost } from '../../support/readingHost.ts';
+import { listFiles, readText } from '../../support/tidy/SourceFile.ts';
+import { engineChecks } from '../../../src/files/engineChecks.ts';
+
+/** The parsers refer to messages by key, as plain strings. */
+test('every message key that a parser uses has a string, and no string is unused', () => {
+  const sources = listFiles(['src/formats/texts']).map(readText).join('\n');
+  const named = sources.matchAll(/'((?:info|log|abort|slow|assume|conf|file|reply)[A-Z]\w*)'/g);
+  const written = Object.keys(english).map((key) => key.replace(/_(?:one|other|fix)$/, ''));
+
+  expect(new Set([...named].map(([, code]) => code))).toEqual(
+    new Set(written.filter((key) => !/^(?:is_|seen$)/.test(key))),
+  );
+});
+
+test('each kind that is only named has a sentence', async () => {
+  connectReadingHost();
+  const found = KINDS.map(
+    async ({ name, read }) => [name, await read(new InputText([]), engineChecks)] as const,
+  );
+  const bare = (await Promise.all(found)).filter(([, all]) => all && Object.keys(all).length === 0);
+
+  expect(bare.length).toBeGreaterThan(1);
+  expect(bare.filter(([kind]) => !(`is_${kind}` in english))).toEqual([]);
+});
