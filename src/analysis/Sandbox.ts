@@ -116,7 +116,7 @@ export class Sandbox {
   apply(input: WorldInput): Result<null, RequestError> {
     const result = this.engine.giveInput(this.world, input);
     const isUp = (node: number): boolean =>
-      this.engine.look.serviceStatusOf(this.world).states[node] === 'up';
+      this.engine.observers.serviceStatusOf(this.world).states[node] === 'up';
     this.refusalLog.noteInput(input, result, isUp);
     this.collect();
     return result;
@@ -158,11 +158,11 @@ export class Sandbox {
   }
 
   summarize(): RunSummary {
-    return this.engine.look.summarize(this.world, this.trace.past());
+    return this.engine.observers.summarize(this.world, this.trace.past());
   }
 
   summarizeRecovery(): RecoverySummary {
-    return this.engine.look.summarizeRecovery(this.world, this.trace.past());
+    return this.engine.observers.summarizeRecovery(this.world, this.trace.past());
   }
 
   /** Returns the retained events whose sequence number is `seq` or higher. */

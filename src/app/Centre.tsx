@@ -3,7 +3,7 @@ import { useT } from '../i18n/useT.ts';
 import { showCentreTab, useLayout } from '../store/layout.ts';
 import { TabPanes } from '../ui/TabPanes.tsx';
 import { FaultPalette } from '../views/faults/FaultPalette.tsx';
-import { StoryLine } from '../views/headline/HeadlineBar.tsx';
+import { HeadlineBar } from '../views/headline/HeadlineBar.tsx';
 import { Boundary } from './Boundary.tsx';
 import styles from './DesktopLayout.module.css';
 import { DockButtons } from './DockButtons.tsx';
@@ -44,7 +44,7 @@ export function Centre() {
       extra={<DockButtons />}
       top={
         <Boundary>
-          <StoryLine />
+          <HeadlineBar />
         </Boundary>
       }
       around={around}

@@ -5,7 +5,7 @@ import { requestOrNotify } from '../store/actions.ts';
 import { isLessonOpen, lessonStore } from '../store/lesson/lesson.ts';
 import { EMBEDDING } from '../store/embedding.ts';
 import { Button } from '../ui/Button.tsx';
-import { StoryLine } from '../views/headline/HeadlineBar.tsx';
+import { HeadlineBar } from '../views/headline/HeadlineBar.tsx';
 import { Topology } from '../views/stage/Topology.tsx';
 import { FailoverTimeline, StateCharts } from '../views/overview/charts.ts';
 import { Boundary } from './Boundary.tsx';
@@ -67,7 +67,7 @@ export function EmbeddedRun() {
   return (
     <div className={styles.run}>
       <Boundary>
-        <StoryLine />
+        <HeadlineBar />
       </Boundary>
       <div className={styles.stage}>
         <Boundary>

@@ -9,7 +9,7 @@ import { Tally } from '../views/lesson/Tally.tsx';
 import { TimeoutSlider } from '../views/lesson/TimeoutSlider.tsx';
 import { Topology } from '../views/stage/Topology.tsx';
 import { FailoverTimeline, StateCharts } from '../views/overview/charts.ts';
-import { StoryLine } from '../views/headline/HeadlineBar.tsx';
+import { HeadlineBar } from '../views/headline/HeadlineBar.tsx';
 import { Boundary } from './Boundary.tsx';
 import styles from './LessonLayout.module.css';
 import { PanelPane } from './PanelPane.tsx';
@@ -30,9 +30,9 @@ export function LessonLayout() {
     <div className={styles.lesson} data-room={isPresenting || undefined}>
       <Boundary>
         <LessonBar
-          story={
+          headline={
             <Boundary>
-              <StoryLine />
+              <HeadlineBar />
             </Boundary>
           }
         />

@@ -1,4 +1,4 @@
-import { isolate } from '../base/bidiIsolate.ts';
+import { bidiIsolate } from '../base/bidiIsolate.ts';
 import { translateCode, useT, type T } from '../i18n/useT.ts';
 import type { SharedNote } from '../protocol/RunOutcome.ts';
 import { nameAt } from '../protocol/deployment.ts';
@@ -29,7 +29,7 @@ export function LinkNotice() {
   return (
     <div className={styles.notice}>
       <output>
-        {title !== null && <b>{isolate(title)}</b>} {texts.join(' ')}
+        {title !== null && <b>{bidiIsolate(title)}</b>} {texts.join(' ')}
       </output>
       <Button onClick={() => runStore.setState({ sharedNote: null, sharedTitle: null })}>
         {t('app.dismiss')}

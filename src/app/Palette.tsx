@@ -2,8 +2,8 @@ import type { T } from '../i18n/useT.ts';
 import { openDialog } from '../store/layout.ts';
 import type { CommandRow } from '../ui/CommandBox.tsx';
 import { PaletteDialog } from '../views/help/PaletteDialog.tsx';
-import { saveStageCommands } from './saveStageCommands.ts';
 import { commands } from './commands.ts';
+import { saveChartAs } from '../views/chart/saveChartAs.ts';
 
 export function Palette() {
   return <PaletteDialog commands={allCommands} />;
@@ -12,4 +12,17 @@ export function Palette() {
 function allCommands(t: T): readonly CommandRow[] {
   const accuracy = { name: t('accuracy.title'), run: () => openDialog('accuracy') };
   return [...commands(t), ...saveStageCommands(t), accuracy];
+}
+
+/**
+ * Command palette entries that export the topology diagram as an image. The diagram has no toolbar
+ * that could hold an export button.
+ */
+function saveStageCommands(t: T): CommandRow[] {
+  const chart = { current: document.getElementById('stage') };
+  return (['svg', 'png'] as const).map((form) => ({
+    name: t('picture.saveStage', { form: form.toUpperCase() }),
+    whyNot: (chart.current?.clientWidth ?? 0) === 0 ? t('picture.noStage') : null,
+    run: () => void saveChartAs({ name: 'stage', title: t('stage.title'), chart }, form, t),
+  }));
 }

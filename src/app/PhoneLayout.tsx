@@ -11,7 +11,7 @@ import { panel as overview } from '../views/overview/panel.tsx';
 import type { Panel } from '../views/panels/Panel.ts';
 import { Topology } from '../views/stage/Topology.tsx';
 import { ActionsSlot } from '../views/headline/HeadlineRow.tsx';
-import { StoryLine } from '../views/headline/HeadlineBar.tsx';
+import { HeadlineBar } from '../views/headline/HeadlineBar.tsx';
 import { Boundary } from './Boundary.tsx';
 import { PanelPane } from './PanelPane.tsx';
 import { PANELS } from './panels.ts';
@@ -32,7 +32,7 @@ export function PhoneLayout() {
     <div className={styles.phone}>
       <ActionsSlot value={slot}>
         <Boundary>
-          <StoryLine />
+          <HeadlineBar />
         </Boundary>
       </ActionsSlot>
       {shown === overview ? (

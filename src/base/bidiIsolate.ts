@@ -15,7 +15,7 @@ const HIDDEN = /[\0-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f\u00ad\u200b\u202a-\u202e\u206
 const [BEGIN, END] = ['\u2068', '\u2069'];
 
 /** @returns the text unchanged if it has no invisible or right-to-left characters */
-export function isolate(text: string): string {
+export function bidiIsolate(text: string): string {
   const shown = balance(text.replaceAll(HIDDEN, nameOf));
   return RIGHT_TO_LEFT.test(shown) ? `${BEGIN}${shown}${END}` : shown;
 }

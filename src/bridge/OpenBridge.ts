@@ -198,7 +198,7 @@ function gossipWarning({ mode, masters, replicas, nodeTimeoutMs, config }: Optio
 /** Warnings about options that will not behave as the user probably expects. */
 function remarksOn(options: Options, ip: string): readonly string[] {
   const onConfig = Object.entries(options.config).map(([name, value]) =>
-    liveEngineApi.look.remarkOnConfig(name, value, options.server.name),
+    liveEngineApi.observers.remarkOnConfig(name, value, options.server.name),
   );
   return [
     nearestServerNotice(options.server),

@@ -39,13 +39,13 @@ export function beginWorld(
   const startWallUs =
     (isManual ? Math.ceil(wallMs() / 1_000) * 1_000 : wallMs()) * 1_000 - WARM_UP_US;
   const clock = isManual ? new ManualClock(WARM_UP_US) : new RealClock(WARM_UP_US, startWallUs);
-  const { look } = liveEngineApi;
+  const { observers } = liveEngineApi;
   const setup = liveSetup(
     { ...options, server: options.server.name, ip, startWallUs },
-    (...directive) => look.refuseConfig(...directive),
+    (...directive) => observers.refuseConfig(...directive),
   );
   if (!setup.ok) throw new Error(setup.error.text);
-  const engine = { ...liveEngineApi, look: guardObservers(look, log) };
+  const engine = { ...liveEngineApi, observers: guardObservers(observers, log) };
   const world = new LiveWorld(engine, setup.value, options.uiPort !== null);
   while (!world.advance(WARM_UP_US, 100_000));
   world.history.remember(world.world);

@@ -2,7 +2,7 @@
  * `slotscope check SOURCE…`: builds a simulated twin of a deployment, reports what is wrong with it
  * and its single points of failure, and fails if there are findings.
  */
-import { isolate } from '../base/bidiIsolate.ts';
+import { bidiIsolate } from '../base/bidiIsolate.ts';
 import { SERVER_NAMES } from '../protocol/servers/serverNames.ts';
 import { readCommandLine } from './arguments.ts';
 import { InputError } from './check/InputError.ts';
@@ -67,7 +67,7 @@ void main(process.argv.slice(2)).then(
   (thrown: unknown) => {
     // Any other error also ends with code 2, because code 1 would report a finding.
     const text = thrown instanceof InputError ? thrown.message : ((thrown as Error).stack ?? '');
-    console.error(`slotscope check: ${isolate(text)}`);
+    console.error(`slotscope check: ${bidiIsolate(text)}`);
     process.exitCode = 2;
   },
 );

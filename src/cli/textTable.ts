@@ -1,5 +1,5 @@
 /** Formats a table for a terminal, with columns that stay aligned for wide characters too. */
-import { isolate } from '../base/bidiIsolate.ts';
+import { bidiIsolate } from '../base/bidiIsolate.ts';
 
 const GRAPHEMES = new Intl.Segmenter('en', { granularity: 'grapheme' });
 /** East Asian wide and full-width characters, and emoji. */
@@ -13,7 +13,7 @@ const INVISIBLE = /^[\p{Mark}\p{Format}]+$/u;
  */
 export function textTable(given: readonly (readonly string[])[]): string {
   const rows = given.map((row) =>
-    row.map((text) => isolate(text.replaceAll(/[\t\r\n\u2028\u2029]+/g, ' '))),
+    row.map((text) => bidiIsolate(text.replaceAll(/[\t\r\n\u2028\u2029]+/g, ' '))),
   );
   const columnWidth = (column: number): number =>
     Math.max(...rows.map((row) => widthOf(row[column] ?? '')));

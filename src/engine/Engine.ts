@@ -115,7 +115,7 @@ export interface Engine {
    */
   packPast(past: Iterable<EngineWorld>, present: EngineWorld): void;
   hashWorld(world: EngineWorld): string;
-  readonly look: Observers;
+  readonly observers: Observers;
 }
 
 /** Read-only queries on the simulation state. */

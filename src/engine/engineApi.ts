@@ -48,7 +48,7 @@ export const engineApi: Engine = {
   flattenWorld,
   packPast,
   hashWorld,
-  look: {
+  observers: {
     wasStep,
     nextArrivalUs,
     fillFrame,

@@ -119,7 +119,7 @@ export class Cursor {
       branch.head = this.moment;
       const { engine, world } = this;
       branch.clients.note(Math.floor(world.nowUs / SECOND_US), () =>
-        engine.look.clientSecond(world),
+        engine.observers.clientSecond(world),
       );
     }
     return isReached;

@@ -74,7 +74,7 @@ export class Host implements HostContext {
     this.lua = new LuaGate(port);
     const report = (text: string): void =>
       port.post({ kind: 'event', name: 'problem', payload: { text } }, []);
-    this.engine = { ...engine, look: guardObservers(engine.look, report) };
+    this.engine = { ...engine, observers: guardObservers(engine.observers, report) };
   }
 
   start(): void {

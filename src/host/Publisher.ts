@@ -109,7 +109,7 @@ export class Publisher {
     // build during playback than when paused.
     const clock = { ...transport, playing: true };
     try {
-      const buffer = this.engine.look.fillFrame(
+      const buffer = this.engine.observers.fillFrame(
         world,
         EMPTY_SUBSCRIPTION,
         clock,
@@ -177,7 +177,11 @@ export class Publisher {
   summarize(): RunSummary {
     const { trace } = this.run.branch;
     if (this.past?.log !== trace) this.past = { log: trace, read: trace.past() };
-    return this.engine.look.summarize(this.run.cursor.world, this.past.read, this.wants.streamsOf);
+    return this.engine.observers.summarize(
+      this.run.cursor.world,
+      this.past.read,
+      this.wants.streamsOf,
+    );
   }
 
   private publishSummary(clock: () => number, { playing, behind }: TransportState): void {
@@ -195,9 +199,9 @@ export class Publisher {
 
   private sendFrame(clock: () => number, transport: TransportState): void {
     this.frames.noteBegun(clock(), FRAME_MS);
-    const { look } = this.engine;
+    const { observers } = this.engine;
     const take = (byteLength: number): ArrayBuffer => this.pool.take(byteLength);
-    const buffer = look.fillFrame(this.run.cursor.world, this.wants, transport, take);
+    const buffer = observers.fillFrame(this.run.cursor.world, this.wants, transport, take);
     this.port.post({ kind: 'event', name: 'frame', payload: { buffer } }, [buffer]);
     this.frames.noteDone(clock(), transport.behind);
   }

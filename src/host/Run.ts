@@ -83,7 +83,7 @@ export class Run {
   private openBranch(inputs: readonly TimedInput[]): Branch {
     const { engine, setup } = this;
     const world = this.isHeavy ? null : engine.createWorld(setup, this.sink);
-    const weight = world === null ? { bytes: 0, files: new Map() } : engine.look.weigh(world);
+    const weight = world === null ? { bytes: 0, files: new Map() } : engine.observers.weigh(world);
     const start = { moment: START, world, weight };
     return {
       id: 0,
@@ -145,7 +145,7 @@ export class Run {
 
   /** The number of nodes at the current position. */
   get nodeCount(): number {
-    return this.engine.look.nodeCount(this.cursor.world);
+    return this.engine.observers.nodeCount(this.cursor.world);
   }
 
   hash(): string {
@@ -175,7 +175,7 @@ export class Run {
     const { checkpoints } = this.branch;
     if (this.isHeavy) return store.save(world, moment, checkpoints);
     const copy = engine.copyWorld(world);
-    const weight = engine.look.weigh(copy);
+    const weight = engine.observers.weigh(copy);
     engine.packPast(checkpoints.worldsBefore(moment), copy);
     checkpoints.add({ moment, world: copy, weight });
   }

@@ -168,9 +168,13 @@ export class Session {
   }
 
   step(by: StepBy, isBack: boolean, done: () => void): void {
-    const { look } = this.engine;
+    const { observers } = this.engine;
     this.player.pause(this.port.nowMs());
-    this.start(this.run.nowUs, () => (isBack ? stepBack : stepForward)(this.run, look, by), done);
+    this.start(
+      this.run.nowUs,
+      () => (isBack ? stepBack : stepForward)(this.run, observers, by),
+      done,
+    );
   }
 
   /** Switches to another branch and seeks to its furthest position. */

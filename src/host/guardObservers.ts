@@ -14,9 +14,9 @@ export class ObserverError extends Error {
  * Wraps the observers so that they throw `ObserverError`. Each distinct error is reported to `report`
  * once.
  */
-export function guardObservers(look: Observers, report: (text: string) => void): Observers {
+export function guardObservers(observers: Observers, report: (text: string) => void): Observers {
   const reported = new Set<string>();
-  const guarded = Object.entries(look).map(([name, see]) => [
+  const guarded = Object.entries(observers).map(([name, see]) => [
     name,
     (...args: unknown[]): unknown => {
       try {

@@ -95,7 +95,7 @@ export const HANDLERS: { readonly [K in RequestName]: Handler<K> } = {
     const check = new Checker();
     const { node, topic } = readTopic(check, payload, session.run.nodeCount);
     if (check.error !== null) return reply(fail(check.error));
-    reply(ok(context.engine.look.inspectNode(session.run.cursor.world, node, topic)));
+    reply(ok(context.engine.observers.inspectNode(session.run.cursor.world, node, topic)));
   }),
   'inspect.slot': withRun((session, context, payload, reply) => {
     const check = new Checker();
@@ -104,7 +104,7 @@ export const HANDLERS: { readonly [K in RequestName]: Handler<K> } = {
     const last = session.run.nodeCount - 1;
     const seenBy = check.whole(given['seenBy'], 'seenBy', -1, last);
     if (check.error !== null) return reply(fail(check.error));
-    reply(ok(context.engine.look.inspectSlot(session.run.cursor.world, key, seenBy)));
+    reply(ok(context.engine.observers.inspectSlot(session.run.cursor.world, key, seenBy)));
   }),
   'messages.capture': withRun(({ run }, context, payload, reply) =>
     onCapture(() => run, context, payload, reply),
@@ -114,8 +114,8 @@ export const HANDLERS: { readonly [K in RequestName]: Handler<K> } = {
   ),
   'operator.dryRun': withRun(onDryRun),
   'console.commands': ({ engine, session }, _payload, reply) =>
-    reply(ok(engine.look.commandHelp(session?.run.setup.server))),
-  'config.read': (context, payload, reply) => reply(readConfig(context.engine.look, payload)),
+    reply(ok(engine.observers.commandHelp(session?.run.setup.server))),
+  'config.read': (context, payload, reply) => reply(readConfig(context.engine.observers, payload)),
   'workload.set': withRun((session, _context, payload, reply) => {
     const input: WorldInput = { type: 'workload.set', workload: payload as never };
     const checked = checkInput(input, session.run.nodeCount);

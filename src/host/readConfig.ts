@@ -9,7 +9,10 @@ import { Checker } from '../formats/validation/Checker.ts';
 import type { Observers } from '../engine/Engine.ts';
 import { COMMAND_BYTES_MAX, CONFIG_LINES_MAX } from '../protocol/limits.ts';
 
-export function readConfig(look: Observers, payload: unknown): Answer<readonly DirectiveVerdict[]> {
+export function readConfig(
+  observers: Observers,
+  payload: unknown,
+): Answer<readonly DirectiveVerdict[]> {
   const check = new Checker();
   const lines = check.list(payload, 'lines', 0, CONFIG_LINES_MAX).map((line) => {
     const { name, value } = check.record(line, 'line');
@@ -17,14 +20,16 @@ export function readConfig(look: Observers, payload: unknown): Answer<readonly D
   });
   if (check.error !== null) return fail(check.error);
   const monitors = Object.fromEntries(
-    lines.filter((line) => line[0].startsWith(MONITOR) && look.refuseConfig(...line, {}) === null),
+    lines.filter(
+      (line) => line[0].startsWith(MONITOR) && observers.refuseConfig(...line, {}) === null,
+    ),
   );
   return ok(
     lines.map(([name, value]) => {
       if (name.length + value.length > COMMAND_BYTES_MAX) return verdictOf(name, value, TOO_LONG);
       return name.startsWith(SENTINEL)
-        ? verdictOf(name, value, look.refuseConfig(name, value, monitors))
-        : look.readDirective(name, value);
+        ? verdictOf(name, value, observers.refuseConfig(name, value, monitors))
+        : observers.readDirective(name, value);
     }),
   );
 }

@@ -22,7 +22,7 @@ export function writeFile(session: Session, context: HostContext): Result<string
 
 function shareRun({ run }: Session, { engine }: HostContext): SharedRun & { outcome: RunOutcome } {
   run.finishMicrosecond();
-  const outcome = engine.look.outcome(run.cursor.world);
+  const outcome = engine.observers.outcome(run.cursor.world);
   return {
     engineVersion: engine.version,
     setup: run.setup,
@@ -68,7 +68,7 @@ export function openFile(
 export function readerOf({ engine }: Pick<HostContext, 'engine'>): RunReader {
   return {
     engineVersion: engine.version,
-    refuseConfig: (...directive) => engine.look.refuseConfig(...directive),
+    refuseConfig: (...directive) => engine.observers.refuseConfig(...directive),
   };
 }
 
@@ -94,7 +94,7 @@ function openShared(
   const session = context.openRun(shared.setup, shared.inputs);
   session.seek(shared.atUs, () => {
     const { run } = session;
-    const found = context.engine.look.outcome(run.cursor.world);
+    const found = context.engine.observers.outcome(run.cursor.world);
     const note = {
       engineVersion: shared.engineVersion,
       dropped,

@@ -20,23 +20,24 @@ const QUIET_US = 1_000_000;
  */
 const BEFORE_ARRIVAL_US = 1;
 
-export function stepForward(run: Run, look: Observers, by: StepBy): Job {
-  if (by !== 'message') return runToStep(run, look, by);
-  const isAboutToArrive = look.nextArrivalUs(run.cursor.world) <= run.nowUs + BEFORE_ARRIVAL_US;
+export function stepForward(run: Run, observers: Observers, by: StepBy): Job {
+  if (by !== 'message') return runToStep(run, observers, by);
+  const isAboutToArrive =
+    observers.nextArrivalUs(run.cursor.world) <= run.nowUs + BEFORE_ARRIVAL_US;
   return isAboutToArrive
-    ? chainJobs(runToStep(run, look, by), () => approach(run, look))
-    : approach(run, look);
+    ? chainJobs(runToStep(run, observers, by), () => approach(run, observers))
+    : approach(run, observers);
 }
 
 /** Advances until the next message is about to arrive. */
-function approach(run: Run, look: Observers): Job {
+function approach(run: Run, observers: Observers): Job {
   const quietUs = run.nowUs + QUIET_US;
   return {
     work() {
       for (let i = 0; i < EVENTS_PER_CLOCK_CHECK; i++) {
         const beforeArrivalUs = Math.min(
           quietUs,
-          look.nextArrivalUs(run.cursor.world) - BEFORE_ARRIVAL_US,
+          observers.nextArrivalUs(run.cursor.world) - BEFORE_ARRIVAL_US,
         );
         if (beforeArrivalUs <= run.nowUs || run.advance(beforeArrivalUs, 1)) return true;
       }
@@ -45,23 +46,23 @@ function approach(run: Run, look: Observers): Job {
   };
 }
 
-function runToStep(run: Run, look: Observers, by: StepBy): Job {
+function runToStep(run: Run, observers: Observers, by: StepBy): Job {
   const untilUs = run.nowUs + QUIET_US;
   return {
     work() {
       for (let i = 0; i < EVENTS_PER_CLOCK_CHECK; i++) {
         if (run.advance(untilUs, 1)) return true;
-        if (isStep(run, look, by)) return true;
+        if (isStep(run, observers, by)) return true;
       }
       return false;
     },
   };
 }
 
-export function stepBack(run: Run, look: Observers, by: StepBy): Job {
+export function stepBack(run: Run, observers: Observers, by: StepBy): Job {
   const { events, nowUs } = run.cursor.moment;
   if (by === 'event') return seekToEvent(run, Math.max(0, events - 1), nowUs);
-  return new BackJob(run, look, by, events, nowUs);
+  return new BackJob(run, observers, by, events, nowUs);
 }
 
 /**
@@ -70,7 +71,7 @@ export function stepBack(run: Run, look: Observers, by: StepBy): Job {
  */
 class BackJob implements Job {
   private readonly run: Run;
-  private readonly look: Observers;
+  private readonly observers: Observers;
   private readonly by: StepBy;
   private readonly untilUs: number;
   private from = 0;
@@ -78,9 +79,9 @@ class BackJob implements Job {
   private found = -1;
   private landing: Job | null = null;
 
-  constructor(run: Run, look: Observers, by: StepBy, events: number, untilUs: number) {
+  constructor(run: Run, observers: Observers, by: StepBy, events: number, untilUs: number) {
     this.run = run;
-    this.look = look;
+    this.observers = observers;
     this.by = by;
     this.untilUs = untilUs;
     this.end = events;
@@ -95,15 +96,15 @@ class BackJob implements Job {
         return false;
       }
       this.run.advance(this.untilUs, 1);
-      if (isStep(this.run, this.look, this.by)) this.found = this.run.cursor.moment.events;
+      if (isStep(this.run, this.observers, this.by)) this.found = this.run.cursor.moment.events;
     }
     return false;
   }
 
   private landBefore(step: number): Job {
-    const { run, look, by, untilUs } = this;
+    const { run, observers, by, untilUs } = this;
     const before = seekToEvent(run, step - 1, untilUs);
-    return by === 'message' ? chainJobs(before, () => approach(run, look)) : before;
+    return by === 'message' ? chainJobs(before, () => approach(run, observers)) : before;
   }
 
   /**
@@ -125,6 +126,6 @@ class BackJob implements Job {
   }
 }
 
-function isStep(run: Run, look: Observers, by: StepBy): boolean {
-  return by === 'event' || look.wasStep(run.cursor.world, by);
+function isStep(run: Run, observers: Observers, by: StepBy): boolean {
+  return by === 'event' || observers.wasStep(run.cursor.world, by);
 }

@@ -6,7 +6,7 @@
  * or `nodes_other`, or `nodes_zero` for 0.
  */
 
-import { isolate } from '../base/bidiIsolate.ts';
+import { bidiIsolate } from '../base/bidiIsolate.ts';
 
 /** The types of all UI strings. Each table of English strings extends this interface. */
 export interface PageWords {}
@@ -79,7 +79,7 @@ export function translate(name: string, key: string, params: Params): string | n
   const text = find(name, key, params) ?? find(FALLBACK, key, params);
   return (
     text?.replaceAll(/\{\{(\w+)\}\}/g, (_, param: string) =>
-      isolate(String(params[param] ?? '')),
+      bidiIsolate(String(params[param] ?? '')),
     ) ?? null
   );
 }

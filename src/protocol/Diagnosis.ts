@@ -169,13 +169,13 @@ export interface WhatIfOutcome {
    * Number of acknowledged writes that are lost during the what-if simulation, not counting those
    * lost before it.
    */
-  readonly costs: number;
+  readonly newlyLost: number;
   /**
    * Number of acknowledged writes at risk at the end of the simulation (`atRisk`), and the increase
-   * since its start (`endangers`).
+   * since its start (`newlyAtRisk`).
    */
   readonly atRisk: number;
-  readonly endangers: number;
+  readonly newlyAtRisk: number;
   /** The simulation's trace for the timeline, or null if it is too long to send. */
   readonly events: readonly TraceEvent[] | null;
 }
@@ -193,16 +193,16 @@ export interface RemedyResult extends WhatIfOutcome {
   readonly keepsData: boolean;
   /**
    * Number of destroyed keys, if the nodes hold keys that no acknowledged write created, such as
-   * keys from a loaded file. Otherwise it is 0, because `costs` then covers every loss.
+   * keys from a loaded file. Otherwise it is 0, because `newlyLost` then covers every loss.
    */
   readonly keysLost: number;
   /**
    * `lost` is the total number of acknowledged writes that are lost at the end, including those
-   * lost during the what-if simulation (`costs`). `brings` is the number of at-risk writes that the
-   * remedy made safe again.
+   * lost during the what-if simulation (`newlyLost`). `recovered` is the number of at-risk writes
+   * that the remedy made safe again.
    */
   readonly lost: number;
-  readonly brings: number;
+  readonly recovered: number;
   /** The error from a node that rejected one of the commands, or empty if none did. */
   readonly refusal: string;
 }

@@ -10,7 +10,7 @@ import {
   recommendedRemedy,
 } from '../analysis/headline/findings.ts';
 import type { Situation } from '../analysis/headline/Situation.ts';
-import { chooseStory } from '../analysis/headline/headline.ts';
+import { chooseHeadline } from '../analysis/headline/headline.ts';
 import { faultKindIn } from '../analysis/headline/faultKindIn.ts';
 import type { T } from '../i18n/translate.ts';
 import type { Diagnosis } from '../protocol/Diagnosis.ts';
@@ -25,7 +25,7 @@ import {
 } from './diagnosis/diagnosisWords.ts';
 import { factsOfCause } from './diagnosis/factsOfCause.ts';
 import { obstacleOf } from './headline/failoverWords.ts';
-import { castOf, formatCause, formatStory, type Cast } from './headline/headlineWords.ts';
+import { castOf, formatCause, formatHeadline, type Cast } from './headline/headlineWords.ts';
 
 export interface Explanation {
   /** The headline. */
@@ -65,7 +65,7 @@ export interface ExplainedRemedy {
 export function explainWords(situation: Situation, diagnosis: Diagnosis | null, t: T): Explanation {
   const { summary, nodes } = situation;
   const cast = castOf(summary, nodes);
-  const story = chooseStory({
+  const headline = chooseHeadline({
     ...situation,
     ...faultKindIn([], summary),
     // The page introduces a run that has had no fault. Here it gets the sentence for its state.
@@ -77,14 +77,14 @@ export function explainWords(situation: Situation, diagnosis: Diagnosis | null, 
   });
   // A failed master explains its uncovered slots, and the advice to assign them would be harmful.
   const isWaiting = summary.failovers.some(({ waitingFor }) => waitingFor !== null);
-  const headline = formatStory(story, cast, t);
+  const sentence = formatHeadline(headline, cast, t);
   return {
     state:
-      diagnosis !== null && isHeadlineFromDiagnosis(diagnosis, story.code)
+      diagnosis !== null && isHeadlineFromDiagnosis(diagnosis, headline.code)
         ? describeDiagnosis(diagnosis, cast.nameOf, t)
-        : headline,
+        : sentence,
     causes: [
-      ...explainFailover(story.failover, headline, cast, t),
+      ...explainFailover(headline.failover, sentence, cast, t),
       ...summary.causes
         .filter(({ id }) => !isWaiting || id !== 'slotsUncovered')
         .map((cause) => explainCause(cause, cast, t)),
@@ -156,7 +156,7 @@ function explainRemedies(diagnosis: Diagnosis, { nameOf }: Cast, t: T): readonly
       title: describeRemedy(trial.remedy, nameOf, t),
       commands: describeCommands(trial, nameOf, t),
       cost: describeOutcome(trial, t),
-      lostWrites: trial.costs,
+      lostWrites: trial.newlyLost,
       keepsData: trial.keepsData,
       isRecommended: trial === best,
     }));

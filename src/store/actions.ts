@@ -15,7 +15,7 @@ import { dropClockStep } from './link/applyTransport.ts';
 import { topologyOf } from '../formats/setup/countSetup.ts';
 import { cursorStore } from './time/cursor.ts';
 import { recordUserAction } from './lesson/lesson.ts';
-import { isolateNames } from './bidiIsolateNames.ts';
+import { bidiIsolateNames } from './bidiIsolateNames.ts';
 import { askHost } from './link/link.ts';
 import { endNotice, endNotices, notify } from './notices.ts';
 import { runStore } from './run.ts';
@@ -201,7 +201,7 @@ export function applyOpenedRun(opened: RunOpened): void {
   runStore.setState((state) => ({
     phase: 'running',
     setup: opened.setup,
-    summary: isolateNames(opened.summary),
+    summary: bidiIsolateNames(opened.summary),
     sharedNote: opened.shared ?? null,
     sharedTitle: null,
     // Clear the error of any link that failed to open earlier, because it is no longer relevant.

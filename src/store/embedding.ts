@@ -1,3 +1,5 @@
+import { currentPanelName } from './currentPanelName.ts';
+
 /**
  * Whether the page is embedded in an article or slide (`?embed`), and which panels it shows there.
  */
@@ -11,7 +13,7 @@ export function readEmbedding(search: string): Embedding | null {
   const params = new URLSearchParams(search);
   if (!params.has('embed')) return null;
   const panels = (params.get('panels') ?? '').split(',').filter((name) => /^[a-z]+$/.test(name));
-  return { panels };
+  return { panels: panels.map(currentPanelName) };
 }
 
 /** The page's embedding options, which do not change while the page is open. */

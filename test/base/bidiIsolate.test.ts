@@ -1,22 +1,22 @@
 import { expect, test } from 'vitest';
-import { isolate } from '../../src/base/bidiIsolate.ts';
+import { bidiIsolate } from '../../src/base/bidiIsolate.ts';
 
 test.each(['A/1', 'user:1', 'a\tb\nc', 'Zürich 苏黎世 🙂', ''])('%j stays as it is', (text) => {
-  expect(isolate(text)).toBe(text);
+  expect(bidiIsolate(text)).toBe(text);
 });
 
 test('bidirectional override characters are made visible', () => {
-  expect(isolate('Incident \u202eexe.pdf')).toBe('Incident \\u202eexe.pdf');
-  expect(isolate('a\u0007b\u200bc')).toBe('a\\u0007b\\u200bc');
+  expect(bidiIsolate('Incident \u202eexe.pdf')).toBe('Incident \\u202eexe.pdf');
+  expect(bidiIsolate('a\u0007b\u200bc')).toBe('a\\u0007b\\u200bc');
 });
 
 test('a right-to-left name does not reorder the surrounding text', () => {
-  expect(isolate('שלום 1')).toBe('\u2068שלום 1\u2069');
-  expect(isolate('x\u200f')).toBe('\u2068x\u200f\u2069');
+  expect(bidiIsolate('שלום 1')).toBe('\u2068שלום 1\u2069');
+  expect(bidiIsolate('x\u200f')).toBe('\u2068x\u200f\u2069');
 });
 
 test('text cannot escape its isolate, and already isolated text is unchanged', () => {
-  expect(isolate('a\u2069b')).toBe('ab');
-  expect(isolate('a\u2068b')).toBe('a\u2068b\u2069');
-  expect(isolate(`cut off \u2068שלום\u2069!`)).toBe('\u2068cut off \u2068שלום\u2069!\u2069');
+  expect(bidiIsolate('a\u2069b')).toBe('ab');
+  expect(bidiIsolate('a\u2068b')).toBe('a\u2068b\u2069');
+  expect(bidiIsolate(`cut off \u2068שלום\u2069!`)).toBe('\u2068cut off \u2068שלום\u2069!\u2069');
 });

@@ -8,7 +8,7 @@ import { dropFile } from './controls.ts';
 import { test } from './fixtures.ts';
 import { joined, like, likeStep, t } from './strings.ts';
 
-const RESULT = { truth: 'the other masters' };
+const RESULT = { result: 'the other masters' };
 const TOOK = { here: /[\d.]+ s/ };
 
 async function openLesson(page: Page, address: string): Promise<Locator> {
@@ -127,7 +127,7 @@ test('by keys: the same vote with another seed, and the failover at real speed',
   const others = page.getByRole('complementary', { name: t('lesson.otherSeeds') });
   await expect(others).toContainText('the other masters: 20 of 20', { timeout: 90_000 });
   await others
-    .getByRole('button', { name: t('lesson.ofSeed', { seed: 50, truth: 'the other masters' }) })
+    .getByRole('button', { name: t('lesson.ofSeed', { seed: 50, result: 'the other masters' }) })
     .click();
   await expect(others.getByRole('button', { name: 'Seed 50' })).toHaveAttribute(
     'aria-current',

@@ -244,7 +244,10 @@ describe('an observer that throws', () => {
   };
 
   test('is reported once, and the run continues', () => {
-    bench = new HostBench({ ...toyEngine, look: { ...toyEngine.look, fillFrame: fails } });
+    bench = new HostBench({
+      ...toyEngine,
+      observers: { ...toyEngine.observers, fillFrame: fails },
+    });
     bench.get('run.open', opening);
     bench.get('transport.play', null);
     bench.wait(2_000);
@@ -256,7 +259,10 @@ describe('an observer that throws', () => {
   });
 
   test('answers the request with its reason', () => {
-    bench = new HostBench({ ...toyEngine, look: { ...toyEngine.look, inspectNode: fails } });
+    bench = new HostBench({
+      ...toyEngine,
+      observers: { ...toyEngine.observers, inspectNode: fails },
+    });
     bench.get('run.open', opening);
 
     expect(bench.ask('inspect.node', { node: 0, topic: 'info' })).toMatchObject({

@@ -54,7 +54,7 @@ describe('a server whose code throws', () => {
   test('says in its log what a crashed redis-server says', () => {
     breakCommand('echo');
     const run = go(start(ECHO), END_US);
-    const { rows } = engineApi.look.inspectNode(run.cursor.world, 0, 'log');
+    const { rows } = engineApi.observers.inspectNode(run.cursor.world, 0, 'log');
     const lines = rows.map(([, , line]) => String(line));
 
     expect(lines.slice(-7)).toEqual([
@@ -129,6 +129,6 @@ test('clients whose code throws stop, and all nodes go on', () => {
 
   expect(events(run, 'client.crashed')).toMatchObject([{ node: -1, facts: { error: TOO_DEEP } }]);
   expect(new Set(states(run))).toEqual(new Set(['up']));
-  expect(engineApi.look.clientSecond(run.cursor.world)).toMatchObject({ ok: 0, errors: 0 });
+  expect(engineApi.observers.clientSecond(run.cursor.world)).toMatchObject({ ok: 0, errors: 0 });
   expectSameIn(start(...run.branch.inputs), run);
 });

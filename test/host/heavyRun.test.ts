@@ -21,8 +21,8 @@ function open(bytes = 2e8) {
       made.events += handled;
       return handled;
     },
-    look: {
-      ...toyEngine.look,
+    observers: {
+      ...toyEngine.observers,
       nodeCount: () => 400,
       weigh: () => ({ bytes, files: new Map() }),
     },

@@ -36,10 +36,13 @@ test('a reopened run has the same state hash at the same moment, and says so', (
 test('an engine that gives another history opens it at the same moment, with both outcomes', () => {
   const { link, nowUs } = share();
   const found = { masters: [[3, 1] as const], acked: 1, lost: 1 };
-  const look = { ...NEXT.look, outcome: () => found };
-  const opened = new HostBench({ ...NEXT, look, hashWorld: () => 'another' }).get('run.openLink', {
-    link,
-  });
+  const observers = { ...NEXT.observers, outcome: () => found };
+  const opened = new HostBench({ ...NEXT, observers, hashWorld: () => 'another' }).get(
+    'run.openLink',
+    {
+      link,
+    },
+  );
 
   expect(opened.shared).toMatchObject({ engineVersion: ENGINE_VERSION, isSameState: false, found });
   expect(opened.shared?.expected).toMatchObject({ masters: [[0, 1]], lost: 0 });
@@ -64,7 +67,7 @@ test('a directive that nodes cannot have any more is left out and named', () => 
   const { link } = share(toyEngine, { appendonly: 'yes' });
   const refuseConfig = (name: string): string | null =>
     name === 'appendonly' ? 'not any more' : null;
-  const bench = new HostBench({ ...NEXT, look: { ...NEXT.look, refuseConfig } });
+  const bench = new HostBench({ ...NEXT, observers: { ...NEXT.observers, refuseConfig } });
   const { setup, shared } = bench.get('run.openLink', { link });
 
   expect(shared?.dropped).toEqual([{ name: 'appendonly', reason: 'not any more' }]);

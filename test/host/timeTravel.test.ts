@@ -120,7 +120,7 @@ describe('steps', () => {
       bench.get('transport.step', { by: 'message', back: false });
       const { nowUs = 0 } = transport() ?? {};
       const world = bench.host.session?.run.cursor.world;
-      expect(world && toyEngine.look.nextArrivalUs(world)).toBe(nowUs + 1);
+      expect(world && toyEngine.observers.nextArrivalUs(world)).toBe(nowUs + 1);
       arrivals.add(nowUs);
     }
 

@@ -15,7 +15,7 @@ import {
 } from '../../src/scenarios/replication/masters.ts';
 import type { TraceEvent, TraceKind } from '../../src/protocol/Trace.ts';
 import { comparedOutcome } from '../../src/store/headline/alternatives.ts';
-import { enoughBacklog } from '../../src/views/replication/enoughBacklog.ts';
+import { backlogSizeForPartialResync } from '../../src/charts/replication/backlogSizeForPartialResync.ts';
 import { PlayedScenario } from '../support/PlayedScenario.ts';
 
 /** The events of one kind at a node, starting at `fromS`. */
@@ -49,7 +49,7 @@ describe('full syncs', () => {
   test('the larger backlog that the page suggests avoids the full sync', () => {
     const long = new PlayedScenario(CUT_AND_BACKLOG, 'outlasts the backlog', 36);
     const verdict = comparedOutcome(long.summary).verdicts[1];
-    const bytes = verdict === undefined ? null : enoughBacklog(verdict);
+    const bytes = verdict === undefined ? null : backlogSizeForPartialResync(verdict);
     const config = { 'repl-backlog-size': String(bytes) };
     const choices = CUT_AND_BACKLOG.choices.map((choice) => ({
       ...choice,

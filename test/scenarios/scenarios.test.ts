@@ -7,8 +7,8 @@ import { SCENARIO_GROUPS } from '../../src/scenarios/scenarioGroups.ts';
 import { chinese } from '../../src/views/topbar/chinese.ts';
 import { english } from '../../src/views/topbar/english.ts';
 
-const refuse = (...directive: Parameters<typeof engineApi.look.refuseConfig>): string | null =>
-  engineApi.look.refuseConfig(...directive);
+const refuse = (...directive: Parameters<typeof engineApi.observers.refuseConfig>): string | null =>
+  engineApi.observers.refuseConfig(...directive);
 
 describe('scenarios', () => {
   const scenarios = SCENARIO_GROUPS.flatMap((group) => group.scenarios);

@@ -11,7 +11,7 @@ import type { RunSetup } from '../../src/protocol/RunSetup.ts';
 function withTwoMore(setup: RunSetup, isCluster: boolean) {
   const world = engineApi.createWorld(setup, { events: [], isOn: true, replies: [] });
   engineApi.runEvents(world, 1_000_000, Infinity);
-  const cards = () => engineApi.look.summarize(world, []).nodes;
+  const cards = () => engineApi.observers.summarize(world, []).nodes;
   for (let more = 0; more < 2; more++) {
     const input = newServer(cards(), isCluster ? null : (cards()[0] ?? null));
     expect(engineApi.giveInput(world, input)).toMatchObject({ ok: true });
@@ -19,7 +19,7 @@ function withTwoMore(setup: RunSetup, isCluster: boolean) {
   engineApi.runEvents(world, 12_000_000, Infinity);
   return {
     cards: cards(),
-    look: (node: number) => engineApi.look.inspectNode(world, node, 'info'),
+    look: (node: number) => engineApi.observers.inspectNode(world, node, 'info'),
   };
 }
 
@@ -42,7 +42,7 @@ test('without Cluster they replicate the master', () => {
 test('a Sentinel that joins after a failover is given the current master', () => {
   const setup = expandSetup({ ...OFFERED, seed: 3 });
   const world = engineApi.createWorld(setup, { events: [], isOn: true, replies: [] });
-  const summary = () => engineApi.look.summarize(world, []);
+  const summary = () => engineApi.observers.summarize(world, []);
   engineApi.runEvents(world, 5_000_000, Infinity);
   engineApi.giveInput(world, { type: 'node.kill', node: 0 });
   engineApi.runEvents(world, 60_000_000, Infinity);
@@ -67,7 +67,7 @@ test('a Sentinel that joins after a failover is given the current master', () =>
 test('it finds the others through a replica when the master is dead, and the master where no Sentinel runs', () => {
   const setup = expandSetup({ ...OFFERED, seed: 3 });
   const world = engineApi.createWorld(setup, { events: [], isOn: true, replies: [] });
-  const summary = () => engineApi.look.summarize(world, []);
+  const summary = () => engineApi.observers.summarize(world, []);
   const { config = {} } = setup.processes.find(({ kind }) => kind === 'sentinel') ?? {};
   engineApi.runEvents(world, 5_000_000, Infinity);
   engineApi.giveInput(world, { type: 'node.kill', node: 0 });

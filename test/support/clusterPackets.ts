@@ -9,7 +9,7 @@ import {
   HEADER_BYTES,
   MessageType,
   type BusMessage,
-  type Heading,
+  type SenderHeader,
 } from '../../src/engine/cluster/message.ts';
 import { processPacket } from '../../src/engine/cluster/packets.ts';
 import { buildHeartbeat, buildMessage } from '../../src/engine/cluster/send.ts';
@@ -33,7 +33,7 @@ export function cellOf(c: TestCluster, observer: string, subject: string): numbe
 /** The packet and header fields that a test can override. */
 export type PacketChange = Partial<
   BusMessage &
-    Pick<Heading, 'currentEpoch' | 'configEpoch' | 'slotSet' | 'master' | 'flags' | 'address'>
+    Pick<SenderHeader, 'currentEpoch' | 'configEpoch' | 'slotSet' | 'master' | 'flags' | 'address'>
 >;
 
 /** A packet with the header that `sender` would write now, and the given changes. */

@@ -1,5 +1,5 @@
 /** Puts a simulated run into the page's stores, and reads what the Overview would show of it. */
-import { chooseStory } from '../../src/analysis/headline/headline.ts';
+import { chooseHeadline } from '../../src/analysis/headline/headline.ts';
 import { fillNodes } from '../../src/engine/observers/nodeFields.ts';
 import { translatorFor } from '../../src/i18n/translate.ts';
 import { NodeField } from '../../src/protocol/Frame.ts';
@@ -11,7 +11,7 @@ import { applyTrace } from '../../src/store/trace.ts';
 import { readTimeline, type TimelineData } from '../../src/views/failover/readTimeline.ts';
 import { AUTOMATIC, type TimelineChoice } from '../../src/views/failover/timelineChoice.ts';
 import { currentCast } from '../../src/views/headline/cast.ts';
-import { formatStory } from '../../src/sentences/headline/headlineWords.ts';
+import { formatHeadline } from '../../src/sentences/headline/headlineWords.ts';
 import type { ObservedRun } from './observedRun.ts';
 
 /**
@@ -48,8 +48,8 @@ export function headlineOf(run: ObservedRun): string {
     formation: null,
   };
   const isCluster = summary.slots !== undefined;
-  return formatStory(
-    chooseStory({ summary, nodes, isCluster, ...past }),
+  return formatHeadline(
+    chooseHeadline({ summary, nodes, isCluster, ...past }),
     currentCast(),
     translatorFor('en'),
   );

@@ -3,17 +3,17 @@ import { fillNodes } from '../../src/engine/observers/nodeFields.ts';
 import { NodeField } from '../../src/protocol/Frame.ts';
 import { currentFailover } from '../../src/analysis/headline/currentFailover.ts';
 import { readFacts } from '../../src/store/nodeFacts.ts';
-import { chooseStory } from '../../src/analysis/headline/headline.ts';
+import { chooseHeadline } from '../../src/analysis/headline/headline.ts';
 import { exposedSentence } from '../../src/views/phases/exposedSentence.ts';
 import { failoverSentence } from '../../src/views/phases/failoverSentence.ts';
 import { activeCauseSentence } from '../../src/views/phases/activeCauseSentence.ts';
-import { formatStory } from '../../src/sentences/headline/headlineWords.ts';
+import { formatHeadline } from '../../src/sentences/headline/headlineWords.ts';
 import { eventText } from '../../src/views/labels/eventText.ts';
 import type { ObservedRun } from './observedRun.ts';
 import { translatorFor } from '../../src/i18n/translate.ts';
 
 export interface PageTexts {
-  readonly story: string;
+  readonly headline: string;
   readonly panel: string;
   readonly events: string;
   /** The panel's warnings about conditions that would prevent a failover. */
@@ -35,13 +35,13 @@ export function pageTextsOf({ world, summary, sink }: ObservedRun): PageTexts {
     wasCut: false,
     formation: null,
   };
-  const story = chooseStory({ summary, nodes, isCluster, ...past });
+  const headline = chooseHeadline({ summary, nodes, isCluster, ...past });
   const failover = currentFailover(summary.failovers);
   const about = { nameOf, nowUs: world.nowUs, hasClients: summary.clients.clients > 0 };
   const sentence = failover === null ? '' : failoverSentence({ failover, ...about }, t);
   const causes = summary.causes.map((cause) => activeCauseSentence(cause, nameOf, t));
   return {
-    story: formatStory(story, { nameOf }, t),
+    headline: formatHeadline(headline, { nameOf }, t),
     panel: [sentence, ...causes].join('\n'),
     warnings: summary.exposed.map((one) => exposedSentence(one, nameOf, t)),
     events: sink.events.map((event) => eventText(event, nameOf, nameOf, t)).join('\n'),

@@ -16,8 +16,8 @@ export function connectReadingHost(): void {
       if (message.name === 'frame.return') return;
       const answer =
         message.name === 'config.read'
-          ? readConfig(engineApi.look, message.payload)
-          : ok(engineApi.look.commandHelp());
+          ? readConfig(engineApi.observers, message.payload)
+          : ok(engineApi.observers.commandHelp());
       const data = { kind: 'answer', id: message.id, answer } as const;
       queueMicrotask(() => port.onmessage?.(new MessageEvent('message', { data })));
     },

@@ -118,7 +118,7 @@ export const toyEngine: Engine = {
   recordMessages() {
     throw new Error('the toy engine sends no messages');
   },
-  look: {
+  observers: {
     wasStep: (world, by) =>
       toy(world).lastKind === TICK && toy(world).lastTicker === (by === 'tick' ? 3 : 2),
     nextArrivalUs(world) {

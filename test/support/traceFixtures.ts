@@ -130,7 +130,7 @@ export const NO_WAIT = {
 } as const;
 
 /** The summary's phase timings for the same failover. */
-export function recordedAnatomy(change: Partial<ClusterFailover> = {}): ClusterFailover {
+export function recordedPhases(change: Partial<ClusterFailover> = {}): ClusterFailover {
   const at = (ms: number): number => KILLED_AT_US + ms * 1_000;
   const ranks = { rank: Math.max(0, change.rank ?? 0), masterRank: 0 };
   return {

@@ -142,7 +142,7 @@ export class Wires {
   }
 
   /** One side's socket events as text, including data payloads. */
-  story(at: 'a' | 'b'): string[] {
+  received(at: 'a' | 'b'): string[] {
     return this.events
       .filter((each) => each.at === at)
       .map(({ what, payload }) => (payload === undefined ? what : `${what} ${String(payload)}`));

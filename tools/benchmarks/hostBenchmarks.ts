@@ -126,13 +126,13 @@ export function measureFrame(masters: number, replicas: number, nowMs: Clock): F
     if ((pool[0]?.byteLength ?? 0) < bytes) pool[0] = new ArrayBuffer(bytes);
     return pool[0] as ArrayBuffer;
   };
-  const { look } = engineApi;
+  const { observers } = engineApi;
   return {
     nodes: world.servers.length,
-    bytes: look.fillFrame(world, wants, clock, take).byteLength,
-    buildMs: best(nowMs, 200, () => look.fillFrame(world, wants, clock, take)),
-    summaryMs: best(nowMs, 50, () => look.summarize(world, [])),
+    bytes: observers.fillFrame(world, wants, clock, take).byteLength,
+    buildMs: best(nowMs, 200, () => observers.fillFrame(world, wants, clock, take)),
+    summaryMs: best(nowMs, 50, () => observers.summarize(world, [])),
     copyMs: best(nowMs, 3, () => copyWorld(world)),
-    copyMb: look.weigh(world).bytes / 1e6,
+    copyMb: observers.weigh(world).bytes / 1e6,
   };
 }

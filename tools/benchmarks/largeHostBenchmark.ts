@@ -165,7 +165,7 @@ class TimedPage {
   }
 
   private timedEngine(): Engine {
-    const { look } = engineApi;
+    const { observers } = engineApi;
     return {
       ...engineApi,
       runEvents: (world, untilUs, eventsMax) => {
@@ -178,10 +178,11 @@ class TimedPage {
       copyWorld: (...given) => this.timed(this.tally.copies, () => engineApi.copyWorld(...given)),
       flattenWorld: (...given) =>
         this.timed(this.tally.copies, () => engineApi.flattenWorld(...given)),
-      look: {
-        ...look,
-        fillFrame: (...given) => this.timed(this.tally.frames, () => look.fillFrame(...given)),
-        summarize: (...given) => this.timed(this.tally.summaries, () => look.summarize(...given)),
+      observers: {
+        ...observers,
+        fillFrame: (...given) => this.timed(this.tally.frames, () => observers.fillFrame(...given)),
+        summarize: (...given) =>
+          this.timed(this.tally.summaries, () => observers.summarize(...given)),
       },
     };
   }

@@ -80,7 +80,7 @@ function filling(): Stretch {
   const clock = { headUs: world.nowUs, pace: 1, behind: false, playing: true };
   const room = new ArrayBuffer(2 ** 21);
   return () => {
-    for (let i = 0; i < 20; i++) engineApi.look.fillFrame(world, wants, clock, () => room);
+    for (let i = 0; i < 20; i++) engineApi.observers.fillFrame(world, wants, clock, () => room);
   };
 }
 

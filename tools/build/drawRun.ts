@@ -39,7 +39,7 @@ export function drawRun({ setup: given, inputs }: Choice): Omit<RunThumbnail, 'n
     while (!run.advance(untilUs, EVENTS_PER_CLOCK_CHECK));
     const { world } = run.cursor;
     const events = run.branch.trace.between(0, world.traceSeq);
-    return { events, summary: engineApi.look.summarize(world, events) };
+    return { events, summary: engineApi.observers.summarize(world, events) };
   };
   const soon = playUntil((inputs.at(-1)?.atUs ?? 0) + AFTERMATH_US);
   const isFailing = soon.summary.clients.shardOk.includes(0);

@@ -43,8 +43,8 @@ export function checkRemedy(
   for (const one of inputs) log(`${(one.atUs / 1e6).toFixed(3)} s  ${JSON.stringify(one.input)}`);
   const reports: Diagnosis[] = [];
   finish(diagnose(engineApi, { setup, inputs }, atUs, (known) => reports.push(known)));
-  for (const { remedy, helps, costs, atRisk } of reports.at(-1)?.trials ?? [])
-    log(JSON.stringify({ remedy, helps, costs, atRisk }));
+  for (const { remedy, helps, newlyLost, atRisk } of reports.at(-1)?.trials ?? [])
+    log(JSON.stringify({ remedy, helps, newlyLost, atRisk }));
   // The page also shows a recommendation while the search is running, so check those too.
   const recommended = [...new Set(reports.flatMap((known) => recommendedRemedy(known) ?? []))];
   const problems = recommended.length === 0 ? [] : compare(incident, recommended);
@@ -88,7 +88,7 @@ function replay({ setup, inputs, atUs }: RandomIncident, action: Action): Replay
     ...later.map((input) => ({ atUs: atUs + afterUs, input })),
   ]);
   finish(sandbox.runTo(atUs + REPLAYED_US));
-  const { lost, atRisk } = engineApi.look.countWrites(sandbox.world);
+  const { lost, atRisk } = engineApi.observers.countWrites(sandbox.world);
   const refusals = sandbox.refusals().filter(({ input }) => input >= inputs.length);
   return { lost, atRisk, errors: refusals.map(({ text }) => text) };
 }

@@ -33,7 +33,7 @@ import type { RunSummary } from '../../src/protocol/Summary.ts';
 import type { TraceEvent } from '../../src/protocol/Trace.ts';
 import type { NodeIndex, WorldInput } from '../../src/protocol/WorldInput.ts';
 import { readFacts, type NodeFacts } from '../../src/analysis/headline/readFacts.ts';
-import { chooseStory, type Story } from '../../src/analysis/headline/headline.ts';
+import { chooseHeadline, type Headline } from '../../src/analysis/headline/headline.ts';
 import { isMasterUp, isUp } from '../../src/analysis/headline/headlineNodes.ts';
 import { isBreaking, faultKindIn } from '../../src/analysis/headline/faultKindIn.ts';
 
@@ -52,27 +52,27 @@ const CLOCK = { headUs: 0, pace: 1, behind: false, playing: true };
 export class Scene {
   readonly summary: RunSummary;
   readonly nodes: readonly NodeFacts[];
-  readonly story: Story;
+  readonly headline: Headline;
   readonly isCluster: boolean;
   private readonly halt: Halt;
   private readonly setup: RunSetup;
-  private readonly chooseHeadline: typeof chooseStory;
+  private readonly choose: typeof chooseHeadline;
   private readonly frame: FrameView;
   private ahead: Scene | null = null;
   private probed: Service | null = null;
 
-  /** @param chooseHeadline the function that chooses the headline to check; defaults to the page's */
-  constructor(setup: RunSetup, halt: Halt, chooseHeadline = chooseStory) {
+  /** @param choose the function that chooses the headline to check; defaults to the page's */
+  constructor(setup: RunSetup, halt: Halt, choose = chooseHeadline) {
     const { world, events, given } = halt;
     this.setup = setup;
     this.halt = halt;
-    this.chooseHeadline = chooseHeadline;
-    this.summary = engineApi.look.summarize(world, events);
+    this.choose = choose;
+    this.summary = engineApi.observers.summarize(world, events);
     this.frame = frameOf(world, -1);
     this.nodes = this.summary.nodes.map((_, node) => readFacts(this.frame.nodes, node));
     this.isCluster = hasSlots(setup);
     const breaking = given.flatMap(({ input }) => (isBreaking(input) ? [input.type] : []));
-    this.story = chooseHeadline({
+    this.headline = choose({
       summary: this.summary,
       nodes: this.nodes,
       selected: null,
@@ -102,7 +102,7 @@ export class Scene {
   answerOf(node: NodeIndex, timeoutUs = REPLY_TIMEOUT_US, entry = node): string {
     const { world } = this.halt;
     const own = this.isCluster ? frameOf(world, node).slots : null;
-    const groups = engineApi.look.slotGroups(world);
+    const groups = engineApi.observers.slotGroups(world);
     const group = groups.find(({ slots }) => own === null || own[slots[0] ?? 0] === node);
     if (group === undefined) return 'MOVED';
     const sandbox = withoutWorkload(engineApi, world);
@@ -132,7 +132,7 @@ export class Scene {
     for (const input of inputs) sandbox.apply(input);
     finish(sandbox.runTo(world.nowUs + afterUs));
     const halt = { world: sandbox.world, events: sandbox.eventsFrom(0), given };
-    return new Scene(this.setup, halt, this.chooseHeadline);
+    return new Scene(this.setup, halt, this.choose);
   }
 
   /** Returns the diagnosis that the page would show now. */
@@ -237,7 +237,7 @@ export class Scene {
   }
 
   longestAnswerMs(): number {
-    return engineApi.look.longestAnswerMs(this.halt.world);
+    return engineApi.observers.longestAnswerMs(this.halt.world);
   }
 
   lagOf(node: NodeIndex): number {
@@ -268,6 +268,6 @@ export const ALL_SLOTS = SLOT_COUNT;
 function frameOf(world: EngineWorld, seenBy: NodeIndex): FrameView {
   const wants = { beliefs: true, slots: true, packets: false, seenBy };
   return readFrame(
-    engineApi.look.fillFrame(world, wants, CLOCK, (bytes) => new ArrayBuffer(bytes)),
+    engineApi.observers.fillFrame(world, wants, CLOCK, (bytes) => new ArrayBuffer(bytes)),
   );
 }

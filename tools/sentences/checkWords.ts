@@ -86,7 +86,7 @@ export function checkWords(
   let isDiagnosed = !diagnoses;
   for (const halt of haltSwarm(swarm, drawMoments(swarm, halts))) {
     const scene = new Scene(swarm.setup, halt);
-    const { code } = scene.story;
+    const { code } = scene.headline;
     if (!isDiagnosed && scene.unserved() > 0) {
       isDiagnosed = true;
       const why = checkDiagnosis(scene);
@@ -111,8 +111,8 @@ export function checkWords(
 function stillWrong(scene: Scene): string | null {
   const after = scene.later(PROPAGATION_US);
   const isSame =
-    after.story.code === scene.story.code &&
-    after.story.node === scene.story.node &&
-    after.story.failover?.id === scene.story.failover?.id;
+    after.headline.code === scene.headline.code &&
+    after.headline.node === scene.headline.node &&
+    after.headline.failover?.id === scene.headline.failover?.id;
   return isSame ? checkHeadline(after) : null;
 }

@@ -6,7 +6,7 @@ import { english } from '../../src/sentences/headline/english.ts';
 import type { Scene } from './Scene.ts';
 
 export function formatHeadline(scene: Scene): string {
-  const { code, failover, node, cause, areAllMastersRejecting, isPartlyUnserved } = scene.story;
+  const { code, failover, node, cause, areAllMastersRejecting, isPartlyUnserved } = scene.headline;
   const texts: Readonly<Record<string, string>> = english;
   const text = texts[code ?? ''] ?? texts[`${code}_one`] ?? '';
   const wait = failover?.waitingFor;

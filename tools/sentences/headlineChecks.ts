@@ -4,7 +4,7 @@
  */
 import type { FailoverPhases } from '../../src/protocol/Summary.ts';
 import type { NodeIndex } from '../../src/protocol/WorldInput.ts';
-import type { StoryCode } from '../../src/analysis/headline/HeadlineCode.ts';
+import type { HeadlineCode } from '../../src/analysis/headline/HeadlineCode.ts';
 import { isMasterUp, isOut, isUp } from '../../src/analysis/headline/headlineNodes.ts';
 import { ALL_SLOTS, type Scene } from './Scene.ts';
 import { STATE_CHECKS } from './stateChecks.ts';
@@ -18,9 +18,9 @@ type FailoverCheck = (scene: Scene, failover: FailoverPhases) => string | null;
 const about =
   (check: FailoverCheck): Check =>
   (scene) =>
-    scene.story.failover === null
+    scene.headline.failover === null
       ? 'the headline does not refer to a failover'
-      : check(scene, scene.story.failover);
+      : check(scene, scene.headline.failover);
 
 /** A write that is delayed for longer than this counts as rejected, even if it succeeds later. */
 const SOON_US = 200_000;
@@ -134,7 +134,7 @@ const candidateFollows: FailoverCheck = (scene, { master, waitingFor }) => {
 };
 
 const isOutOfService: Check = (scene) => {
-  const { node } = scene.story;
+  const { node } = scene.headline;
   return isOut(scene.nodes[node]?.state ?? 0) ? null : `${scene.nameOf(node)} is running`;
 };
 
@@ -162,7 +162,7 @@ const isWhole: Check = (scene) => {
 };
 
 const isDownAndNotReplaced: Check = (scene) =>
-  isOutOfService(scene) ?? isNotReplaced(scene, scene.story.node);
+  isOutOfService(scene) ?? isNotReplaced(scene, scene.headline.node);
 
 const hasNothing: FailoverCheck = (scene, { master }) => {
   const [slots, keys] = [scene.nodes[master]?.slots ?? 0, scene.keysOf(master)];
@@ -171,12 +171,12 @@ const hasNothing: FailoverCheck = (scene, { master }) => {
 
 const hasRejoined: FailoverCheck = (scene, { master }) => {
   const follows = scene.nodes[master]?.master ?? -1;
-  return follows >= 0 && follows === scene.story.node
+  return follows >= 0 && follows === scene.headline.node
     ? null
     : `it replicates from ${scene.nameOf(follows)}`;
 };
 
-const CHECKS: Readonly<Record<StoryCode, Check>> = {
+const CHECKS: Readonly<Record<HeadlineCode, Check>> = {
   ...STATE_CHECKS,
   ...WARNING_CHECKS,
   // Headlines for Cluster failovers in progress.
@@ -225,15 +225,16 @@ const CHECKS: Readonly<Record<StoryCode, Check>> = {
   slotsLost: missesSlots,
   unserved: missesSlots,
   misdirected: misdirects,
-  slotless: (scene) => (scene.slotsOf(scene.story.node) > 0 ? 'it has slots' : null),
+  slotless: (scene) => (scene.slotsOf(scene.headline.node) > 0 ? 'it has slots' : null),
   replicaDown: (scene) =>
-    isOutOfService(scene) ?? takes(scene, scene.nodes[scene.story.node]?.master ?? -1),
+    isOutOfService(scene) ?? takes(scene, scene.nodes[scene.headline.node]?.master ?? -1),
   replicaGone: isOutOfService,
   serverDown: isDownAndNotReplaced,
   downWithReplica: isDownAndNotReplaced,
   downWithoutReplica: isDownAndNotReplaced,
   slotlessDown: (scene) =>
-    isOutOfService(scene) ?? (scene.slotsOf(scene.story.node) > 0 ? 'it still owns slots' : null),
+    isOutOfService(scene) ??
+    (scene.slotsOf(scene.headline.node) > 0 ? 'it still owns slots' : null),
   sentinelDown: (scene) => isOutOfService(scene) ?? serves(scene),
   sentinelGone: isOutOfService,
   sentinelsFew: (scene) => {
@@ -245,25 +246,27 @@ const CHECKS: Readonly<Record<StoryCode, Check>> = {
   },
   // Headlines for persistent problems.
   notServed: (scene) => {
-    const { nodes = [] } = scene.story.cause ?? {};
+    const { nodes = [] } = scene.headline.cause ?? {};
     return nodes.some((node) => scene.answerOf(node, SOON_US) !== 'OK')
       ? null
       : 'each of the named nodes accepts a write';
   },
   leftOpen: (scene) => {
-    const slot = scene.story.move?.slot;
+    const slot = scene.headline.move?.slot;
     const isOpen = scene.later(AGE_US).summary.openSlots.some((open) => open.slot === slot);
     return isOpen ? null : `slot ${slot} is closed a few seconds later`;
   },
   refusesWrites: (scene) => {
-    const taker = scene.story.cause?.nodes.find((node) => scene.answerOf(node, SOON_US) === 'OK');
+    const taker = scene.headline.cause?.nodes.find(
+      (node) => scene.answerOf(node, SOON_US) === 'OK',
+    );
     return taker === undefined ? null : `${scene.nameOf(taker)} accepts a write`;
   },
 };
 
 /** Returns why the headline is false, or null if it is true or there is none. */
 export function checkHeadline(scene: Scene): string | null {
-  const { code, areAllMastersRejecting, isPartlyUnserved } = scene.story;
+  const { code, areAllMastersRejecting, isPartlyUnserved } = scene.headline;
   const mistake = code === null ? null : CHECKS[code](scene);
   if (mistake !== null) return mistake;
   if (areAllMastersRejecting) return servesNoSlot(scene);

@@ -9,14 +9,14 @@ const SOON_US = 200_000;
 
 const isInForce =
   (kind: LinkFault['kind']) =>
-  ({ story, summary }: Scene): string | null =>
-    summary.faults.some(({ id }) => id === story.fault?.id) && story.fault?.kind === kind
+  ({ headline, summary }: Scene): string | null =>
+    summary.faults.some(({ id }) => id === headline.fault?.id) && headline.fault?.kind === kind
       ? null
       : 'no such fault is active';
 
 /** Returns the running Sentinels' views of the failover's master. */
-function viewsOf({ story, summary, nodes }: Scene): readonly SentinelView[] {
-  const { failover } = story;
+function viewsOf({ headline, summary, nodes }: Scene): readonly SentinelView[] {
+  const { failover } = headline;
   const name = failover?.by === 'sentinels' ? failover.name : '';
   return summary.sentinels.filter(
     (view) => view.name === name && isUp(nodes[view.node]?.state ?? -1),
@@ -27,7 +27,7 @@ function viewsOf({ story, summary, nodes }: Scene): readonly SentinelView[] {
 const named =
   (holds: (view: SentinelView) => boolean, otherwise: string) =>
   (scene: Scene): string | null => {
-    const { failover } = scene.story;
+    const { failover } = scene.headline;
     const node =
       failover?.by === 'sentinels' ? (failover.waitingFor?.sentinel ?? failover.leader) : -1;
     const view = viewsOf(scene).find((one) => one.node === node);
@@ -35,7 +35,7 @@ const named =
   };
 
 function isOutOfSync(scene: Scene): string | null {
-  const [node = -1] = scene.story.cause?.nodes ?? [];
+  const [node = -1] = scene.headline.cause?.nodes ?? [];
   if (!scene.isLinked(node)) return null;
   // Check the replication lag too, because a replication link can be up while no data passes
   // through it.
@@ -83,7 +83,7 @@ export const STATE_CHECKS = {
       ? null
       : 'no Sentinel is waiting to retry',
   merged: (scene: Scene) => {
-    const stillOwner = scene.story.merger?.losers.find((node) => scene.slotsOf(node) > 0);
+    const stillOwner = scene.headline.merger?.losers.find((node) => scene.slotsOf(node) > 0);
     return stillOwner === undefined ? null : `${scene.nameOf(stillOwner)} has slots`;
   },
   notJoined: (scene: Scene) => (scene.unserved() < ALL_SLOTS ? 'slots are served' : null),

@@ -8,8 +8,8 @@ const HELLOS_US = 5_000_000;
 /** The period in which a link must have dropped, plus the time that its headline then remains. */
 const DROPS_US = 120_000_000;
 
-function causeOf({ story }: Scene): ActiveCause & { readonly node: number } {
-  const cause = must(story.cause, 'the headline states a cause');
+function causeOf({ headline }: Scene): ActiveCause & { readonly node: number } {
+  const cause = must(headline.cause, 'the headline states a cause');
   return { ...cause, node: cause.nodes[0] ?? -1 };
 }
 

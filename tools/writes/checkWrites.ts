@@ -87,11 +87,11 @@ function play(
     disagreements.push(...compareWithData(scene, 'held'));
   }
   disagreements.push(...compareWithTry(scene), ...compareWithData(scene, 'held'));
-  const broken = engineApi.look.countWrites(live.world);
+  const broken = engineApi.observers.countWrites(live.world);
   disagreements.push(...compareWithPage(live));
   operator.repair();
   disagreements.push(...compareWithData(scene, 'readable'), ...compareWithPage(live));
-  return { disagreements, broken, repaired: engineApi.look.countWrites(live.world) };
+  return { disagreements, broken, repaired: engineApi.observers.countWrites(live.world) };
 }
 
 function inputsOf({ tape }: LiveWorld): readonly TimedInput[] {
@@ -120,7 +120,7 @@ function compareWithPage(live: LiveWorld): readonly string[] {
   live.finishMicrosecond();
   const { cursor } = new Run(engineApi, live.setup, inputsOf(live));
   while (!cursor.advance(live.nowUs, 1_000_000));
-  return compareCounts('the page', live, engineApi.look.summarize(cursor.world, []).ledger);
+  return compareCounts('the page', live, engineApi.observers.summarize(cursor.world, []).ledger);
 }
 
 function compareCounts(

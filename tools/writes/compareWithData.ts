@@ -36,7 +36,7 @@ export function compareWithData(scene: Scene, depth: 'held' | 'readable'): reado
   const { live, writes } = scene;
   const allowedFor = statusesByData(scene, depth);
   const at = `${(live.nowUs / 1e6).toFixed(3)} s`;
-  const counts = live.engine.look.countWrites(live.world);
+  const counts = live.engine.observers.countWrites(live.world);
   if (counts.acked !== writes.length)
     return [`${at}: ${writes.length} writes were acknowledged, the ledger has ${counts.acked}`];
   const listed = listedWrites(live);

@@ -63,9 +63,9 @@ export function hasLightWorkload({ setup, inputs }: WhatIfRun): boolean {
 }
 
 /** A fingerprint of the roles, the replication links and the numbers of unsafe writes. */
-export function stateKeyOf({ look }: Engine, world: EngineWorld): string {
-  const { lost, atRisk } = look.countWrites(world);
-  return JSON.stringify([look.serviceStatusOf(world), lost, atRisk]);
+export function stateKeyOf({ observers }: Engine, world: EngineWorld): string {
+  const { lost, atRisk } = observers.countWrites(world);
+  return JSON.stringify([observers.serviceStatusOf(world), lost, atRisk]);
 }
 
 export class IdleSkipper {
@@ -135,15 +135,15 @@ function hasChangeSince(sandbox: Sandbox, seq: number): boolean {
  * Whether even a light workload could change the outcome, by filling the memory or an output buffer,
  * or by writing to a faulty disk or link.
  */
-function dependsOnLoad({ engine: { look }, world }: Sandbox): boolean {
-  const { clients, faults, nodeFaults, nodes } = look.summarize(world, []);
+function dependsOnLoad({ engine: { observers }, world }: Sandbox): boolean {
+  const { clients, faults, nodeFaults, nodes } = observers.summarize(world, []);
   if (clients.clients === 0) return false;
   if (nodeFaults.length > 0 || faults.some(({ kind }) => kind !== 'cut')) return true;
   return nodes.filter(holdsData).some(({ index }) => {
-    const { text } = look.inspectNode(world, index, 'info');
+    const { text } = observers.inspectNode(world, index, 'info');
     const limit = infoNumber(text, 'maxmemory');
     if (limit > 0 && limit - infoNumber(text, 'used_memory') < HEADROOM_BYTES) return true;
-    const { rows } = look.inspectNode(world, index, 'config');
+    const { rows } = observers.inspectNode(world, index, 'config');
     const outputLimit = String(rows.find(([name]) => name === OUTPUT_LIMIT)?.[1] ?? '');
     const [, ...bytes] = /(?:slave|replica) (\d+) (\d+)/.exec(outputLimit) ?? [];
     return bytes.map(Number).some((one) => one > 0 && one < HEADROOM_BYTES);

@@ -50,7 +50,7 @@ export class RemedySearch {
     this.incident = incident;
     this.setup = setup;
     this.report = report;
-    this.budget = runBudget(incident.at.engine.look.nodeCount(incident.at.world));
+    this.budget = runBudget(incident.at.engine.observers.nodeCount(incident.at.world));
   }
 
   get progress(): SearchProgress {
@@ -163,7 +163,8 @@ export class RemedySearch {
 
   /** Whether a pair of steps helps, and keeps the data or at least loses less than the others. */
   private isImprovement({ result }: Trial): boolean {
-    const lossOf = ({ costs, atRisk, keysLost }: RemedyResult): number => costs + atRisk + keysLost;
+    const lossOf = ({ newlyLost, atRisk, keysLost }: RemedyResult): number =>
+      newlyLost + atRisk + keysLost;
     const others = this.trials.map((trial) => trial.result).filter(({ helps }) => helps);
     return (
       result.helps && (result.keepsData || others.every((one) => lossOf(result) < lossOf(one)))
@@ -176,7 +177,9 @@ export class RemedySearch {
     const sandbox = at.fork();
     for (const input of inputs) sandbox.apply(input);
     yield* sandbox.runTo(at.nowUs + afterUs);
-    return at.engine.look.countWrites(sandbox.world).lost > measure.writes.lost ? null : sandbox;
+    return at.engine.observers.countWrites(sandbox.world).lost > measure.writes.lost
+      ? null
+      : sandbox;
   }
 
   /** The best remedy so far, if it helps and keeps the data. */
@@ -189,6 +192,6 @@ export class RemedySearch {
   }
 
   private sceneAt({ engine, world }: Snapshot): Scene {
-    return sceneOf(world, this.setup, engine.look);
+    return sceneOf(world, this.setup, engine.observers);
   }
 }

@@ -12,7 +12,7 @@ export interface Scene extends ServiceStatus {
   readonly world: EngineWorld;
   readonly setup: RunSetup;
   readonly summary: RunSummary;
-  readonly look: Observers;
+  readonly observers: Observers;
   readonly isCluster: boolean;
   /** The running servers and the running Sentinels. */
   readonly servers: readonly NodeIndex[];
@@ -22,9 +22,9 @@ export interface Scene extends ServiceStatus {
   readonly views: readonly SentinelView[];
 }
 
-export function sceneOf(world: EngineWorld, setup: RunSetup, look: Observers): Scene {
-  const summary = look.summarize(world, []);
-  const service = look.serviceStatusOf(world);
+export function sceneOf(world: EngineWorld, setup: RunSetup, observers: Observers): Scene {
+  const summary = observers.summarize(world, []);
+  const service = observers.serviceStatusOf(world);
   const nodes = [...service.states.keys()];
   const up = nodes.filter((node) => service.states[node] === 'up');
   const isServer = (node: NodeIndex): boolean => holdsData(summary.nodes[node]);
@@ -33,7 +33,7 @@ export function sceneOf(world: EngineWorld, setup: RunSetup, look: Observers): S
     world,
     setup,
     summary,
-    look,
+    observers,
     isCluster: hasSlots(setup),
     servers: up.filter(isServer),
     sentinels: up.filter((node) => !isServer(node)),
@@ -50,9 +50,9 @@ export function addressOf(node: NodeIndex, { summary }: Scene): string {
 /** Returns a running server's directives. The map is empty if the server is not running. */
 export function configOf(
   node: NodeIndex,
-  { look, world }: Pick<Scene, 'look' | 'world'>,
+  { observers, world }: Pick<Scene, 'observers' | 'world'>,
 ): ReadonlyMap<string, string> {
-  const { rows } = look.inspectNode(world, node, 'config');
+  const { rows } = observers.inspectNode(world, node, 'config');
   return new Map(rows.map(([name, value]) => [String(name), String(value)]));
 }
 
@@ -65,10 +65,10 @@ export function detachedReplicas(service: ServiceStatus): readonly NodeIndex[] {
 /** Sorts running replicas by their data: those with keys first, then by replication offset. */
 export function newestFirst(
   replicas: readonly NodeIndex[],
-  { look, world }: Scene,
+  { observers, world }: Scene,
 ): readonly NodeIndex[] {
   const rated = replicas.map((node) => {
-    const { text } = look.inspectNode(world, node, 'info');
+    const { text } = observers.inspectNode(world, node, 'info');
     const hasKeys = /^db\d+:keys=/m.test(text);
     return { node, offset: hasKeys ? infoNumber(text, 'master_repl_offset') : -1 };
   });

@@ -40,13 +40,13 @@ export function candidatesOf(
   run: WhatIfRun,
   measure: Impact,
   answerMs: number,
-  look: Observers,
+  observers: Observers,
 ): readonly Candidate[] {
   return [
     ...actionCandidates(run),
     ...directiveCandidates(run),
     ...optionCandidates(run),
-    ...settingCandidates(run, measure, answerMs, look),
+    ...settingCandidates(run, measure, answerMs, observers),
     ...missingParts(run),
   ];
 }

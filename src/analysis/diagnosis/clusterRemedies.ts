@@ -72,13 +72,13 @@ function onePerMaster(replicas: readonly NodeIndex[], scene: Scene): readonly No
 }
 
 /** Whether a running node lacks the current address of another running node. */
-function hasStrangers({ servers, summary, look, world }: Scene): boolean {
+function hasStrangers({ servers, summary, observers, world }: Scene): boolean {
   const entries = servers.map((node) => {
     const { id, ip, port } = summary.nodes[node] ?? {};
     return `${id} ${ip}:${port}@`;
   });
   return servers.some((node, own) => {
-    const { text } = look.inspectNode(world, node, 'clusterNodes');
+    const { text } = observers.inspectNode(world, node, 'clusterNodes');
     return entries.some((entry, at) => at !== own && !text.includes(entry));
   });
 }

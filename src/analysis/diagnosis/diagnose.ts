@@ -70,7 +70,7 @@ export function* diagnose(
     played: { end: later, snapshots },
     measure: measureLater,
     symptom,
-    trials: runBudget(engine.look.nodeCount(now.world)),
+    trials: runBudget(engine.observers.nodeCount(now.world)),
     atUs,
     maySkip: maySkip && !isLoadDependent(symptom),
   });
@@ -108,13 +108,13 @@ function* diagnoseTransient({ setup }: WhatIfRun, incident: Incident): Steps<Par
   const passing = { ...incident, symptom };
   const waited = symptom === null ? null : yield* tryRemedy(passing, WAIT);
   const search = new RemedySearch(passing, setup, () => {});
-  yield* search.tryEach(repairsOf(sceneOf(world, setup, engine.look)));
+  yield* search.tryEach(repairsOf(sceneOf(world, setup, engine.observers)));
   const passesAfterUs = waited?.result.servedAfterUs ?? -1;
   return { symptom, passesAfterUs, repairs: search.progress.trials, isComplete: true };
 }
 
-function refusedProgram({ look }: Engine, world: EngineWorld): ActiveCause | undefined {
-  return look.summarize(world, []).causes.find(({ stops }) => stops === 'program');
+function refusedProgram({ observers }: Engine, world: EngineWorld): ActiveCause | undefined {
+  return observers.summarize(world, []).causes.find(({ stops }) => stops === 'program');
 }
 
 /**

@@ -38,8 +38,8 @@ export interface CauseSearch {
 
 export function* findCause(engine: Engine, file: CauseSearch): Steps<Cause | null> {
   const { run, played, measure, symptom } = file;
-  const answerMs = engine.look.longestAnswerMs(played.end.world);
-  const all = candidatesOf(run, measure, answerMs, engine.look);
+  const answerMs = engine.observers.longestAnswerMs(played.end.world);
+  const all = candidatesOf(run, measure, answerMs, engine.observers);
   const present = all
     .filter(({ priority }) => priority !== 'missingPart')
     .toSorted((a, b) => b.fromUs - a.fromUs)

@@ -33,7 +33,7 @@ export function* measureImpact(setup: RunSetup, at: Snapshot): Steps<Impact> {
   const service = yield* probeService(engine, world);
   const summary = at.summarize();
   const outcome = outcomeOf(summary);
-  const serviceStatus = engine.look.serviceStatusOf(world);
+  const serviceStatus = engine.observers.serviceStatusOf(world);
   const { masters, unlinkedReplicas, follows, openSlots } = serviceStatus;
   const replaced = new Set(outcome.unnecessaryFailovers.map(({ master }) => master));
   return {

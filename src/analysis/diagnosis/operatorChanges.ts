@@ -40,7 +40,7 @@ export function* operatorChanges(
     const users = new Map<NodeIndex, readonly string[]>();
     if (/^acl$/i.test(argv[0] ?? ''))
       for (const node of nodes) users.set(node, yield* listUsers(state, node));
-    const before = sceneOf(state.world, run.setup, engine.look);
+    const before = sceneOf(state.world, run.setup, engine.observers);
     changes.push({ argv, nodes: [...nodes], before, users });
   }
   return changes;

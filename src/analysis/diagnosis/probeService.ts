@@ -49,7 +49,7 @@ export function withoutWorkload(engine: Engine, world: EngineWorld): Sandbox {
 }
 
 export function* probeService(engine: Engine, world: EngineWorld): Steps<Service> {
-  const groups = engine.look.slotGroups(world);
+  const groups = engine.observers.slotGroups(world);
   const sandbox = withoutWorkload(engine, world);
   const probes: Probe[] = [];
   for (const [group, { key, entries }] of groups.entries())

@@ -45,8 +45,8 @@ function effortOf(remedy: Remedy): number {
 
 /** The criteria by which remedies are compared, most important first. Lower values are better. */
 function criteriaOf({ result, detached }: Trial): readonly number[] {
-  const { helps, keepsData, costs, keysLost, atRisk, servedAfterUs, remedy } = result;
-  const destroyed = Math.max(costs, keysLost);
+  const { helps, keepsData, newlyLost, keysLost, atRisk, servedAfterUs, remedy } = result;
+  const destroyed = Math.max(newlyLost, keysLost);
   return [
     Number(!helps),
     Number(!keepsData),

@@ -43,13 +43,13 @@ export function settingCandidates(
   { setup }: WhatIfRun,
   measure: Impact,
   answerMs: number,
-  look: Observers,
+  observers: Observers,
 ): readonly Candidate[] {
   const tooShort = shortTimeoutCandidates(setup, answerMs);
   const isTooShort = (name: string): boolean =>
     tooShort.some(({ element }) => element.kind === 'shortTimeout' && element.setting === name);
   return [
-    ...ownValues(setup, measure, look).filter(
+    ...ownValues(setup, measure, observers).filter(
       ({ element }) => element.kind !== 'setting' || !isTooShort(element.name),
     ),
     ...userRights(setup),
@@ -71,16 +71,20 @@ function changing(
   };
 }
 
-function ownValues(setup: RunSetup, { answer }: Impact, look: Observers): readonly Candidate[] {
+function ownValues(
+  setup: RunSetup,
+  { answer }: Impact,
+  observers: Observers,
+): readonly Candidate[] {
   return [...directivesOf(setup)].flatMap(([name, value]) => {
-    const initial = look.initialOf(name, setup.server);
+    const initial = observers.initialOf(name, setup.server);
     const range = REASONABLE_RANGES[name];
     const isReasonable =
       range !== undefined && Number(value) >= range[0] && Number(value) <= range[1];
     if (IDENTITY.has(name) || initial === null || value === initial || isReasonable) return [];
     const isProtection = PROTECTION.test(`${name} ${value}`);
     if (isProtection && ANSWERED_BY[answer]?.test(name) !== true) return [];
-    const instead = settingInstead(name, { look, setup });
+    const instead = settingInstead(name, { observers, setup });
     return [
       changing({ kind: 'setting', name, value }, 'setting', (one) =>
         withSetting(one, name, instead),
@@ -107,9 +111,9 @@ function userRights(setup: RunSetup): readonly Candidate[] {
 /** Returns the value to try instead of a directive's current value. */
 export function settingInstead(
   name: string,
-  { look, setup }: { readonly look: Observers; readonly setup: RunSetup },
+  { observers, setup }: { readonly observers: Observers; readonly setup: RunSetup },
 ): string {
-  return REASONABLE_RANGES[name]?.[2] ?? look.initialOf(name, setup.server) ?? '';
+  return REASONABLE_RANGES[name]?.[2] ?? observers.initialOf(name, setup.server) ?? '';
 }
 
 /**

@@ -26,7 +26,7 @@ export function* tryClientFixes(
   setup: RunSetup,
   node: NodeIndex,
 ): Steps<readonly ClientProbeResult[]> {
-  const { masters, states } = engine.look.serviceStatusOf(world);
+  const { masters, states } = engine.observers.serviceStatusOf(world);
   const running = [...setup.processes.keys()].filter(
     (one) => states[one] === 'up' && holdsData(setup.processes[one]),
   );

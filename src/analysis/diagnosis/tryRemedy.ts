@@ -48,23 +48,23 @@ export function* tryRemedy(incident: Incident, proposal: Proposal): Steps<Trial>
   });
   const { future, writes, refusal, world } = watched;
   const before = measure.writes;
-  const brings = Math.max(0, before.lost + before.atRisk - writes.lost - writes.atRisk);
+  const recovered = Math.max(0, before.lost + before.atRisk - writes.lost - writes.atRisk);
   const isServed = future.servedAfterUs >= 0;
-  const lostKeys = isServed ? engine.look.countLostKeys(at.world, world) : 0;
-  const keysLost = lostKeys > future.costs + future.atRisk ? lostKeys : 0;
+  const lostKeys = isServed ? engine.observers.countLostKeys(at.world, world) : 0;
+  const keysLost = lostKeys > future.newlyLost + future.atRisk ? lostKeys : 0;
   const settledUs = at.nowUs + (secondStep?.afterUs ?? 0) + SETTLING_US;
   const result = {
     ...future,
     ...steps,
     remedy,
-    helps: isServed && refusal === '' && isEnded(incident, watched, brings, settledUs),
-    keepsData: future.costs + future.endangers + keysLost === 0 && !abandonsWrites(watched),
+    helps: isServed && refusal === '' && isEnded(incident, watched, recovered, settledUs),
+    keepsData: future.newlyLost + future.newlyAtRisk + keysLost === 0 && !abandonsWrites(watched),
     keysLost,
     lost: writes.lost,
-    brings,
+    recovered,
     refusal,
   };
-  const detached = detachedReplicas(engine.look.serviceStatusOf(world)).length;
+  const detached = detachedReplicas(engine.observers.serviceStatusOf(world)).length;
   return { result, detached, stateKey: stateKeyOf(engine, world), eventCount: watched.eventCount };
 }
 
@@ -82,10 +82,10 @@ function abandonsWrites({ future, events }: Observation): boolean {
  * causes a split brain.
  */
 function addsRivalMaster(at: Snapshot, { events, world }: Observation): boolean {
-  const { look } = at.engine;
-  const { follows } = look.serviceStatusOf(at.world);
-  const { masters } = look.serviceStatusOf(world);
-  const { nodes } = look.summarize(world, []);
+  const { observers } = at.engine;
+  const { follows } = observers.serviceStatusOf(at.world);
+  const { masters } = observers.serviceStatusOf(world);
+  const { nodes } = observers.summarize(world, []);
   const isRival = (node: number, other: number): boolean =>
     other !== node && (nodes[other]?.shard === nodes[node]?.shard || follows[node] === other);
   return events.some(
@@ -97,11 +97,11 @@ function addsRivalMaster(at: Snapshot, { events, world }: Observation): boolean 
 function isEnded(
   { at, measure, symptom }: Incident,
   watched: Observation,
-  brings: number,
+  recovered: number,
   settledUs: number,
 ): boolean {
-  const { look } = at.engine;
-  const service = look.serviceStatusOf(watched.world);
+  const { observers } = at.engine;
+  const service = observers.serviceStatusOf(watched.world);
   const { unlinkedReplicas, masters, openSlots, follows, states } = service;
   const isAbsent = (wanted: string): boolean =>
     watched.events.every(({ kind, atUs }) => kind !== wanted || atUs < settledUs);
@@ -119,7 +119,7 @@ function isEnded(
       return states[symptom.node] === 'up' && follows[symptom.node] === -1;
     case 'divided': {
       const [master, ...others] = measure.rivalMasters.filter((node) => masters.includes(node));
-      const views = look.summarize(watched.world, []).sentinels;
+      const views = observers.summarize(watched.world, []).sentinels;
       const isStale = (node: number): boolean =>
         node !== master && measure.rivalMasters.includes(node);
       return others.length === 0 && !views.some(({ address }) => isStale(address));
@@ -130,7 +130,7 @@ function isEnded(
       return hasReplica(service, symptom.node);
     case 'lost':
     case 'atRisk':
-      return !isSplit && brings > symptom.amount * RECOVERED_FRACTION_MIN;
+      return !isSplit && recovered > symptom.amount * RECOVERED_FRACTION_MIN;
     case 'unreplicated':
       return !isSplit && unlinkedReplicas.length < symptom.amount;
     // No remedy undoes a completed failover or changes an external client's behaviour.

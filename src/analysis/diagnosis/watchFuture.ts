@@ -70,16 +70,16 @@ export function* watchFuture(
   const skipper = maySkip ? new IdleSkipper(sandbox, lastUs) : null;
   const { isServed, outages, end } = yield* watchService(sandbox, forUs, skipper);
   const { world } = end;
-  const writes = engine.look.countWrites(world);
+  const writes = engine.observers.countWrites(world);
   const events = end.eventsFrom(0);
   const future: WhatIfOutcome = {
     inputs,
     servedAfterUs: isServed ? (outages.at(-1)?.[1] ?? 0) : -1,
     outages,
-    costs: Math.max(0, writes.lost - measure.writes.lost),
+    newlyLost: Math.max(0, writes.lost - measure.writes.lost),
     atRisk: writes.atRisk,
-    endangers: Math.max(0, writes.atRisk - measure.writes.atRisk),
-    events: eventsToShow(events, engine.look.nodeCount(world)),
+    newlyAtRisk: Math.max(0, writes.atRisk - measure.writes.atRisk),
+    events: eventsToShow(events, engine.observers.nodeCount(world)),
   };
   const refusal = sandbox.refusals()[0]?.text ?? '';
   return { future, world, writes, events, refusal, eventCount: end.eventCount };
@@ -144,7 +144,7 @@ function* checkService(
   second: number,
   wasServed: boolean,
 ): Steps<boolean> {
-  const clients = engine.look.clientSecond(world);
+  const clients = engine.observers.clientSecond(world);
   const isQuiet = clients.errors <= clients.ok * ERRORS_MAX;
   // Without a client workload, an outage produces no client errors that would reveal it, so send
   // probe writes more often in that case.

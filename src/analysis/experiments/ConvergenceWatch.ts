@@ -71,7 +71,7 @@ export class ConvergenceWatch {
     const { setup, faultUs, noticeUs } = plan;
     this.sandbox = sandbox;
     this.first = first;
-    this.service = sandbox.engine.look.serviceStatusOf(sandbox.world);
+    this.service = sandbox.engine.observers.serviceStatusOf(sandbox.world);
     this.noticeUs = noticeUs;
     const writesPerSecond = this.first.clients.okPerSecond * (1 - setup.workload.readPercent / 100);
     const delayedUs = delayedEffectUs(setup, script, writesPerSecond);
@@ -90,7 +90,7 @@ export class ConvergenceWatch {
   /** @returns null until the run has converged */
   check(): ObservedRun | null {
     const { engine, world } = this.sandbox;
-    const { ok, errors, latencyP99Us } = engine.look.clientSecond(world);
+    const { ok, errors, latencyP99Us } = engine.observers.clientSecond(world);
     const isSilent = ok === 0 && this.first.clients.okPerSecond >= BUSY_PER_SECOND;
     this.slowestUs = Math.max(this.slowestUs, latencyP99Us);
     const sinceUs = world.nowUs - Math.max(this.lastInputUs, this.sandbox.messageFaultsEndUs);
@@ -102,7 +102,7 @@ export class ConvergenceWatch {
       return null;
     }
     const last = this.sandbox.summarizeRecovery();
-    const service = engine.look.serviceStatusOf(world);
+    const service = engine.observers.serviceStatusOf(world);
     const isAtWork = last.operators.some(({ state }) => state === 'running');
     const isStable = isServed && !isAtWork && this.isSettled(last, service);
     this.stableChecks = isStable ? this.stableChecks + 1 : 0;

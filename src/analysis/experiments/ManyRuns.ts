@@ -39,17 +39,17 @@ export const WHOLE: Share = { index: 1, count: 1 };
  * One run of an experiment, with the setup and all inputs that the web UI needs to open and replay
  * it.
  */
-export interface WholeRun {
+export interface ReplayableRun {
   readonly setup: RunSetup;
   readonly inputs: readonly TimedInput[];
   readonly faultUs: number;
 }
 
-export function wholeRun(
+export function replayableRun(
   deployment: Deployment,
   lines: readonly FaultLine[],
   seed: number,
-): WholeRun {
+): ReplayableRun {
   const { setup, before, scripts, faultUs } = planRuns(deployment, [lines], seed);
   const faults = scripts.flat();
   return { setup, inputs: [...before, ...faults], faultUs: faults[0]?.atUs ?? faultUs };
@@ -148,10 +148,10 @@ export class ManyRuns {
     return this.played(choice, inCase).map(({ figures }) => METRICS[figure].of(figures));
   }
 
-  runOf(choice: number, inCase: number, seed: number): WholeRun | null {
+  runOf(choice: number, inCase: number, seed: number): ReplayableRun | null {
     const read = this.choices[choice];
     const lines = read?.cases[inCase];
-    return read === undefined || lines === undefined ? null : wholeRun(read, lines, seed);
+    return read === undefined || lines === undefined ? null : replayableRun(read, lines, seed);
   }
 
   private seedAt(place: number): number {

@@ -7,7 +7,7 @@ import type { Result } from '../../base/Result.ts';
 import type { RunMetrics } from '../../protocol/Measuring.ts';
 import type { RequestError } from '../../protocol/messages.ts';
 import { distributionOf, type Distribution } from '../../formats/questions/metrics.ts';
-import { wholeRun, type PlayedRun, type WholeRun } from './ManyRuns.ts';
+import { replayableRun, type PlayedRun, type ReplayableRun } from './ManyRuns.ts';
 import { InputError, reading } from '../../formats/InputError.ts';
 import { faultsOf, longerSequences, singleFaults, type FaultSequence } from './searchFaults.ts';
 import { planRuns } from './planRuns.ts';
@@ -121,8 +121,8 @@ export class WorstSearch {
     return this.findings?.length === 0 && runs.every(({ ackedBefore }) => ackedBefore === 0);
   }
 
-  runOf({ faults, middle }: Finding): WholeRun {
-    return wholeRun(this.deployment, readFaults(faults, this.deployment.setup), middle.seed);
+  runOf({ faults, middle }: Finding): ReplayableRun {
+    return replayableRun(this.deployment, readFaults(faults, this.deployment.setup), middle.seed);
   }
 
   /** @returns the worst sequences of each length */

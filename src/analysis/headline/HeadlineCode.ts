@@ -5,7 +5,7 @@
 import type { MoveTopic } from './moveHeadline.ts';
 import type { SentinelCode } from './sentinelHeadline.ts';
 
-export type StoryCode =
+export type HeadlineCode =
   | SentinelCode
   | MoveTopic['code']
   | 'deadUnnoticed'

@@ -4,9 +4,9 @@
  */
 import type { RunSummary } from '../../protocol/Summary.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
-import type { StoryNode } from './headlineNodes.ts';
+import type { HeadlineNode } from './headlineNodes.ts';
 
-export interface StoryFacts {
+export interface HeadlineFacts {
   readonly summary: Pick<
     RunSummary,
     | 'failovers'
@@ -21,7 +21,7 @@ export interface StoryFacts {
     | 'nowUs'
     | 'interruptions'
   >;
-  readonly nodes: readonly StoryNode[];
+  readonly nodes: readonly HeadlineNode[];
   readonly selected: NodeIndex | null;
   readonly isCluster: boolean;
   /**

@@ -3,11 +3,11 @@ import type { Engine, EngineWorld } from '../../engine/Engine.ts';
 import { readFrame } from '../../protocol/Frame.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 import { readFacts } from './readFacts.ts';
-import type { StoryNode } from './headlineNodes.ts';
+import type { HeadlineNode } from './headlineNodes.ts';
 
 export interface Situation {
   readonly summary: RunSummary;
-  readonly nodes: readonly StoryNode[];
+  readonly nodes: readonly HeadlineNode[];
 }
 
 /** A simulation with its trace, such as a `Sandbox`. */
@@ -23,7 +23,12 @@ const NO_CLOCK = { headUs: 0, pace: 1, behind: false, playing: false };
 export function situationOf(simulation: Observable): Situation {
   const { engine, world } = simulation;
   const summary = simulation.summarize();
-  const bytes = engine.look.fillFrame(world, NODES_ONLY, NO_CLOCK, (size) => new ArrayBuffer(size));
+  const bytes = engine.observers.fillFrame(
+    world,
+    NODES_ONLY,
+    NO_CLOCK,
+    (size) => new ArrayBuffer(size),
+  );
   const { nodes } = readFrame(bytes);
   return { summary, nodes: summary.nodes.map((_, node) => readFacts(nodes, node)) };
 }

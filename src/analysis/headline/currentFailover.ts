@@ -1,5 +1,5 @@
 import type { FailoverPhases } from '../../protocol/Summary.ts';
-import { isMasterUp, isOut, type StoryNode } from './headlineNodes.ts';
+import { isMasterUp, isOut, type HeadlineNode } from './headlineNodes.ts';
 
 /**
  * Returns the failover for the headline to describe: the most recent failover that is still pending
@@ -16,7 +16,7 @@ export function currentFailover(failovers: readonly FailoverPhases[]): FailoverP
  */
 export function failoverToReport(
   failovers: readonly FailoverPhases[],
-  nodes: readonly StoryNode[],
+  nodes: readonly HeadlineNode[],
 ): FailoverPhases | null {
   const last = currentFailover(failovers);
   if (last?.outcome !== 'won' || last.waitingFor !== null) return last;

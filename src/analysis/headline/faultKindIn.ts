@@ -5,7 +5,7 @@
 import { FAULT_ROWS } from '../../protocol/faults/faults.table.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 import type { WorldInput } from '../../protocol/WorldInput.ts';
-import type { StoryFacts } from './HeadlineFacts.ts';
+import type { HeadlineFacts } from './HeadlineFacts.ts';
 
 const BREAKING: ReadonlySet<string> = new Set(
   Object.entries(FAULT_ROWS).flatMap(([type, { undoneBy }]) =>
@@ -22,7 +22,7 @@ export function isBreaking({ type }: Pick<WorldInput, 'type'>): boolean {
 export function faultKindIn(
   given: readonly WorldInput['type'][],
   { faults, failovers }: Pick<RunSummary, 'faults' | 'failovers'>,
-): Pick<StoryFacts, 'wasBroken' | 'wasCut'> {
+): Pick<HeadlineFacts, 'wasBroken' | 'wasCut'> {
   const wasCut = given.includes('link.cut') || faults.length > 0;
   // The list of inputs is not available for a simulation that serves real clients, so active faults
   // and failovers also count as evidence that a fault occurred.

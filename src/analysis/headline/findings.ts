@@ -5,7 +5,7 @@
 import type { Diagnosis, SymptomKind, RemedyResult } from '../../protocol/Diagnosis.ts';
 import type { DomainFailure, ResilienceReport } from '../../protocol/ResilienceReport.ts';
 import type { Suggestion } from './suggestions.ts';
-import type { StoryCode } from './HeadlineCode.ts';
+import type { HeadlineCode } from './HeadlineCode.ts';
 
 /**
  * Symptoms that persist until an operator acts. Lost writes and a replaced master are excluded
@@ -20,7 +20,7 @@ const ACUTE: ReadonlySet<SymptomKind> = new Set([
 ]);
 
 /** Headlines for running or blocked failovers, which already explain the outage. */
-const SELF_EXPLANATORY: ReadonlySet<StoryCode | null> = new Set<StoryCode>([
+const SELF_EXPLANATORY: ReadonlySet<HeadlineCode | null> = new Set<HeadlineCode>([
   'noMajority',
   'apart',
   'noReplica',
@@ -76,7 +76,7 @@ export function hasOnlyLossyRemedies({ trials, isComplete }: Diagnosis): boolean
 /** Whether the headline's text, and not only its suggested actions, comes from the diagnosis. */
 export function isHeadlineFromDiagnosis(
   diagnosis: Diagnosis | null,
-  code: StoryCode | null,
+  code: HeadlineCode | null,
 ): boolean {
   return needsRemedy(diagnosis) && diagnosis?.cause !== null && !SELF_EXPLANATORY.has(code);
 }

@@ -19,8 +19,8 @@ import type { Suggestion } from './suggestions.ts';
 import { suggestionsOf } from './nextActions.ts';
 import { sentinelCode } from './sentinelHeadline.ts';
 import { hasUnservedKeys, isAnyClientRejected, isServing, silenceOf } from './service.ts';
-import type { StoryCode } from './HeadlineCode.ts';
-import type { StoryFacts } from './HeadlineFacts.ts';
+import type { HeadlineCode } from './HeadlineCode.ts';
+import type { HeadlineFacts } from './HeadlineFacts.ts';
 import {
   hasMajorityOfSentinels,
   syncedReplicaOf,
@@ -28,12 +28,12 @@ import {
   isOut,
   isUp,
   replicaOf,
-  type StoryNode,
+  type HeadlineNode,
 } from './headlineNodes.ts';
 import { outageDuringUs } from '../outcome.ts';
 
-export interface Story {
-  readonly code: StoryCode | null;
+export interface Headline {
+  readonly code: HeadlineCode | null;
   /** The failover that the headline describes. */
   readonly failover: FailoverPhases | null;
   /**
@@ -63,7 +63,7 @@ export interface Story {
   readonly offers: readonly Suggestion[];
 }
 
-export const NO_STORY: Story = {
+export const NO_HEADLINE: Headline = {
   code: null,
   failover: null,
   outageUs: null,
@@ -80,7 +80,7 @@ export const NO_STORY: Story = {
 const LINK_CODES = { cut: 'linkCut', slow: 'linkSlow', lossy: 'linkLossy' } as const;
 
 /** Headlines that imply that every key is served. */
-const REASSURING: ReadonlySet<StoryCode | null | undefined> = new Set<StoryCode>([
+const REASSURING: ReadonlySet<HeadlineCode | null | undefined> = new Set<HeadlineCode>([
   'returned',
   'replaced',
   'promoted',
@@ -92,10 +92,10 @@ const REASSURING: ReadonlySet<StoryCode | null | undefined> = new Set<StoryCode>
   'moving',
 ]);
 
-export function chooseStory(facts: StoryFacts): Story {
+export function chooseHeadline(facts: HeadlineFacts): Headline {
   const { failovers } = facts.summary;
   const step = failovers.length === 0 ? nextFormStep(facts) : null;
-  if (step !== null) return formingStory(step, facts);
+  if (step !== null) return formingHeadline(step, facts);
   const last = failoverToReport(failovers, facts.nodes);
   const isWaiting = last !== null && last.waitingFor !== null;
   const topic =
@@ -114,7 +114,7 @@ export function chooseStory(facts: StoryFacts): Story {
   const areAllMastersRejecting = isCurrentTopic && !isLong && isClusterDown(facts.nodes);
   const isPartlyUnserved = REASSURING.has(topic.code) && hasUnservedKeys(facts);
   return {
-    ...NO_STORY,
+    ...NO_HEADLINE,
     ...topic,
     areAllMastersRejecting,
     isPartlyUnserved,
@@ -126,7 +126,7 @@ export function chooseStory(facts: StoryFacts): Story {
  * Whether every master reports the cluster as down. By default, a single uncovered slot causes this
  * (cluster-require-full-coverage).
  */
-function isClusterDown(nodes: readonly StoryNode[]): boolean {
+function isClusterDown(nodes: readonly HeadlineNode[]): boolean {
   const owners = nodes.filter((node) => isMasterUp(node) && node.slots > 0);
   return owners.length > 0 && owners.every(({ isClusterOk }) => !isClusterOk);
 }
@@ -141,7 +141,7 @@ const CLUSTER_WIDE: ReadonlySet<ActiveCause['stops']> = new Set([
  * Returns the headline topic for a cluster-wide problem, such as a timeout that is too short. It
  * takes priority over failovers, because it explains why they happen.
  */
-function clusterWideTopic({ summary, nodes }: StoryFacts): Topic | null {
+function clusterWideTopic({ summary, nodes }: HeadlineFacts): Topic | null {
   const cause = summary.causes.find(({ stops }) => CLUSTER_WIDE.has(stops));
   if (cause !== undefined) return topicOfCause(cause);
   const isGone = summary.causes.some(({ id }) => id === 'filesGone');
@@ -149,10 +149,10 @@ function clusterWideTopic({ summary, nodes }: StoryFacts): Topic | null {
 }
 
 type Topic = Partial<
-  Pick<Story, 'code' | 'failover' | 'outageUs' | 'node' | 'fault' | 'cause' | 'move' | 'merger'>
+  Pick<Headline, 'code' | 'failover' | 'outageUs' | 'node' | 'fault' | 'cause' | 'move' | 'merger'>
 >;
 
-function aboutFailover(facts: StoryFacts, failover: FailoverPhases | null): Topic {
+function aboutFailover(facts: HeadlineFacts, failover: FailoverPhases | null): Topic {
   if (failover !== null) {
     const cause = writeRejectionOf(facts, failover.master);
     const code = codeOf(failover, facts, cause !== null);
@@ -171,13 +171,13 @@ function aboutFailover(facts: StoryFacts, failover: FailoverPhases | null): Topi
 }
 
 /** Returns why a running node rejects writes, or null if it accepts them. */
-function writeRejectionOf({ summary }: StoryFacts, node: NodeIndex): ActiveCause | null {
+function writeRejectionOf({ summary }: HeadlineFacts, node: NodeIndex): ActiveCause | null {
   const { causes } = summary;
   return causes.find(({ stops, nodes }) => stops === 'write' && nodes.includes(node)) ?? null;
 }
 
 /** Returns a master that joined a running cluster and has no slots yet, or -1. */
-function slotlessMaster({ nodes, isCluster, formation }: StoryFacts): NodeIndex {
+function slotlessMaster({ nodes, isCluster, formation }: HeadlineFacts): NodeIndex {
   if (!isCluster || formation !== null || nodes.every(({ slots }) => slots === 0)) return -1;
   return nodes.findIndex((node) => isMasterUp(node) && node.slots === 0);
 }
@@ -186,7 +186,7 @@ function slotlessMaster({ nodes, isCluster, formation }: StoryFacts): NodeIndex 
  * Whether running masters cover all slots. A master restarted without its files is a new node, so
  * its old slots are unserved although no node is suspected.
  */
-function isServed(nodes: readonly StoryNode[]): boolean {
+function isServed(nodes: readonly HeadlineNode[]): boolean {
   const served = nodes.reduce((sum, node) => sum + (isMasterUp(node) ? node.slots : 0), 0);
   return served >= SLOT_COUNT;
 }
@@ -196,7 +196,7 @@ function isServed(nodes: readonly StoryNode[]): boolean {
  * nothing to report. A minor event is one that triggers no failover. A link fault counts only if it
  * began after the fault that caused the last failover.
  */
-function minorEventTopic(facts: StoryFacts, last: FailoverPhases | null): Topic | null {
+function minorEventTopic(facts: HeadlineFacts, last: FailoverPhases | null): Topic | null {
   const { nodes, summary, isCluster } = facts;
   const fault = summary.faults.findLast(({ sinceUs }) => sinceUs > (last?.faultAtUs ?? -1));
   if (fault !== undefined) return { fault, code: LINK_CODES[fault.kind] };
@@ -223,12 +223,16 @@ function minorEventTopic(facts: StoryFacts, last: FailoverPhases | null): Topic 
 }
 
 /** A saturated server affects clients, so it matters more than a node that they do not use. */
-function saturation({ summary }: StoryFacts): Topic | null {
+function saturation({ summary }: HeadlineFacts): Topic | null {
   const cause = summary.causes.find(({ stops }) => stops === 'responsiveness');
   return cause === undefined ? null : topicOfCause(cause);
 }
 
-function withoutSentinel(facts: StoryFacts, last: FailoverPhases | null, node: NodeIndex): Topic {
+function withoutSentinel(
+  facts: HeadlineFacts,
+  last: FailoverPhases | null,
+  node: NodeIndex,
+): Topic {
   if (!hasMajorityOfSentinels(facts.nodes)) return { node, code: 'sentinelsFew' };
   return (
     activeCauseTopic(facts, last) ?? {
@@ -241,13 +245,13 @@ function withoutSentinel(facts: StoryFacts, last: FailoverPhases | null, node: N
 /**
  * Returns the headline topic for two clusters that have merged. It is shown until the next fault.
  */
-function merging({ summary }: StoryFacts, last: FailoverPhases | null): Topic | null {
+function merging({ summary }: HeadlineFacts, last: FailoverPhases | null): Topic | null {
   const merger = summary.mergers.at(-1);
   const sinceUs = Math.max(last?.faultAtUs ?? -1, ...summary.faults.map((fault) => fault.sinceUs));
   return merger === undefined || sinceUs > merger.atUs ? null : { merger, code: 'merged' };
 }
 
-function moving({ summary }: StoryFacts): Topic | null {
+function moving({ summary }: HeadlineFacts): Topic | null {
   return migrationTopic(summary.operators, summary.openSlots);
 }
 
@@ -255,7 +259,7 @@ function moving({ summary }: StoryFacts): Topic | null {
  * Returns a headline topic for a current problem that causes client errors. Problems on a replaced
  * master are skipped, because the failover headline better explains why that node rejects writes.
  */
-function activeCauseTopic({ summary }: StoryFacts, last: FailoverPhases | null): Topic | null {
+function activeCauseTopic({ summary }: HeadlineFacts, last: FailoverPhases | null): Topic | null {
   // Until the failover's result has reached every node, some nodes still consider the slots
   // uncovered.
   const isPropagating = last?.by === 'cluster' && last.outcome === 'won' && last.spreadAtUs < 0;
@@ -272,14 +276,14 @@ function activeCauseTopic({ summary }: StoryFacts, last: FailoverPhases | null):
 }
 
 /** A manual failover that timed out is in the past, so any later failover replaces its headline. */
-function timedOutHandover({ summary }: StoryFacts, last: FailoverPhases | null): Topic | null {
+function timedOutHandover({ summary }: HeadlineFacts, last: FailoverPhases | null): Topic | null {
   const cause = summary.causes.find(({ stops }) => stops === 'handover');
   const orderedAtUs = summary.handovers.at(-1)?.orderedAtUs ?? -1;
   return cause === undefined || (last?.faultAtUs ?? -1) > orderedAtUs ? null : topicOfCause(cause);
 }
 
 /** Returns the headline that states a current problem. */
-export function topicOfCause(cause: ActiveCause): Pick<Story, 'code' | 'cause'> {
+export function topicOfCause(cause: ActiveCause): Pick<Headline, 'code' | 'cause'> {
   // If the response time exceeds down-after-milliseconds, a Sentinel always times out. If it is
   // below that value, the Sentinel times out only occasionally, when it happens to be reconnecting.
   const isOccasional = cause.id === 'downAfterTooShort' && cause.have <= cause.need;
@@ -306,13 +310,17 @@ const FORMING = { meet: 'notJoined', slots: 'noSlotsYet', replicas: 'unreplicate
  * CLUSTER REPLICATE fails until a node has learned of its master through gossip, so check whether
  * it is too early for that step. Once a node sees all slots as served, it knows all masters.
  */
-function formingStory(step: FormStep, { nodes }: StoryFacts): Story {
+function formingHeadline(step: FormStep, { nodes }: HeadlineFacts): Headline {
   const isEarly =
     step === 'replicas' && nodes.some(({ state, isClusterOk }) => !isOut(state) && !isClusterOk);
-  return { ...NO_STORY, code: FORMING[step], offers: isEarly ? [] : [{ action: step, node: -1 }] };
+  return {
+    ...NO_HEADLINE,
+    code: FORMING[step],
+    offers: isEarly ? [] : [{ action: step, node: -1 }],
+  };
 }
 
-function nextFormStep({ formation, nodes }: StoryFacts): FormStep | null {
+function nextFormStep({ formation, nodes }: HeadlineFacts): FormStep | null {
   if (formation === null) return null;
   if (!formation.haveMet) return 'meet';
   if (nodes.every(({ slots }) => slots === 0)) return 'slots';
@@ -321,9 +329,9 @@ function nextFormStep({ formation, nodes }: StoryFacts): FormStep | null {
 
 function codeOf(
   failover: FailoverPhases,
-  { nodes, summary }: StoryFacts,
+  { nodes, summary }: HeadlineFacts,
   isRefusing: boolean,
-): StoryCode {
+): HeadlineCode {
   if (failover.by === 'sentinels') {
     const known = sentinelCode(failover, nodes[failover.master], isRefusing);
     if (known !== null) return known;
@@ -344,7 +352,7 @@ function codeOf(
  * partitioned, it has normally stopped serving clients by now, because it does so at about the time
  * that the other nodes mark it PFAIL.
  */
-function codeOfReturned({ isMaster, isClusterOk, slots }: StoryNode): StoryCode {
+function codeOfReturned({ isMaster, isClusterOk, slots }: HeadlineNode): HeadlineCode {
   if (!isMaster) return 'rejoined';
   // A replaced master without slots must have restarted without its files. With its files, it would
   // still claim its slots until it learned of the failover.
@@ -363,7 +371,7 @@ const UNNOTICED = {
 function codeOfWait(
   { faultKind, waitingFor }: ClusterFailover,
   kind: Exclude<WaitKind, 'pfail'>,
-): StoryCode {
+): HeadlineCode {
   const isRefused = waitingFor !== null && waitingFor.denial !== null;
   if (kind === 'agreement') return faultKind === 'node.busy' ? 'suspectedBusy' : 'suspected';
   if (kind === 'schedule') return 'failed';

@@ -5,7 +5,7 @@
 import { ProcessState } from '../../protocol/Frame.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 
-export interface StoryNode {
+export interface HeadlineNode {
   /** A `ProcessState` value. */
   readonly state: number;
   readonly isMaster: boolean;
@@ -18,7 +18,7 @@ export interface StoryNode {
   readonly hasCopy?: boolean;
 }
 
-export function isMasterUp(node: StoryNode | undefined): boolean {
+export function isMasterUp(node: HeadlineNode | undefined): boolean {
   return node !== undefined && node.isMaster && isUp(node.state);
 }
 
@@ -35,18 +35,18 @@ export function isOut(state: number): boolean {
 }
 
 /** Returns a running replica of the master, or -1. */
-export function replicaOf(nodes: readonly StoryNode[], master: NodeIndex): NodeIndex {
+export function replicaOf(nodes: readonly HeadlineNode[], master: NodeIndex): NodeIndex {
   return nodes.findIndex((one) => one.master === master && isUp(one.state));
 }
 
 /** Returns a running replica that has the master's data, or -1. */
-export function syncedReplicaOf(nodes: readonly StoryNode[], master: NodeIndex): NodeIndex {
+export function syncedReplicaOf(nodes: readonly HeadlineNode[], master: NodeIndex): NodeIndex {
   return nodes.findIndex(
     (one) => one.master === master && isUp(one.state) && one.hasCopy !== false,
   );
 }
 
-export function hasMajorityOfSentinels(nodes: readonly StoryNode[]): boolean {
+export function hasMajorityOfSentinels(nodes: readonly HeadlineNode[]): boolean {
   const sentinels = nodes.filter(({ isSentinel }) => isSentinel === true);
   return sentinels.filter(({ state }) => isUp(state)).length * 2 > sentinels.length;
 }

@@ -3,8 +3,8 @@ import { ProcessState } from '../../protocol/Frame.ts';
 import type { FailoverPhases } from '../../protocol/Summary.ts';
 import { migrationTopic } from './moveHeadline.ts';
 import { bringBack, type Suggestion } from './suggestions.ts';
-import type { StoryFacts } from './HeadlineFacts.ts';
-import { isMasterUp, isOut, isUp, type StoryNode } from './headlineNodes.ts';
+import type { HeadlineFacts } from './HeadlineFacts.ts';
+import { isMasterUp, isOut, isUp, type HeadlineNode } from './headlineNodes.ts';
 
 /**
  * Suggests the next fault to inject or undo. Commands and settings are not suggested here; they
@@ -12,7 +12,7 @@ import { isMasterUp, isOut, isUp, type StoryNode } from './headlineNodes.ts';
  * suggested during a failover, so that the user can watch it.
  */
 export function suggestionsOf(
-  facts: StoryFacts,
+  facts: HeadlineFacts,
   failover: FailoverPhases | null,
 ): readonly Suggestion[] {
   const why: readonly Suggestion[] =
@@ -34,7 +34,7 @@ export function suggestionsOf(
  * Whether nodes wrongly consider their peers down, because a timeout is too short or the peers'
  * addresses are outdated. In these cases only the diagnosis can find a remedy.
  */
-function isViewWrong({ summary }: StoryFacts): boolean {
+function isViewWrong({ summary }: HeadlineFacts): boolean {
   return summary.causes.some(({ id, stops }) => stops === 'trust' || id === 'peersMoved');
 }
 
@@ -42,7 +42,7 @@ function isViewWrong({ summary }: StoryFacts): boolean {
  * Whether clients are failing although nodes are running. Suggesting another fault would not be
  * useful then.
  */
-function areClientsFailing({ summary }: StoryFacts): boolean {
+function areClientsFailing({ summary }: HeadlineFacts): boolean {
   return summary.causes.some(
     ({ id, stops }) => stops === 'program' || stops === 'redirect' || id === 'filesGone',
   );
@@ -53,7 +53,7 @@ function isStuck({ waitingFor }: FailoverPhases): boolean {
 }
 
 /** Suggests restoring a Sentinel or replica whose absence blocks the Sentinel failover. */
-function missingOf({ nodes }: StoryFacts, last: FailoverPhases | null): Suggestion | null {
+function missingOf({ nodes }: HeadlineFacts, last: FailoverPhases | null): Suggestion | null {
   return last?.by === 'sentinels' ? bringBack(nodes, last.waitingFor?.missing ?? -1) : null;
 }
 
@@ -61,7 +61,7 @@ function missingOf({ nodes }: StoryFacts, last: FailoverPhases | null): Suggesti
  * Suggests restoring nodes first, starting with the failed master, and then healing the network.
  */
 function repair(
-  { nodes, summary }: StoryFacts,
+  { nodes, summary }: HeadlineFacts,
   failover: FailoverPhases | null,
 ): Suggestion | null {
   const isMasterOut = isOut(nodes[failover?.master ?? -1]?.state ?? ProcessState.up);
@@ -83,11 +83,11 @@ function nextFault({
   wasBroken,
   wasCut,
   isCluster,
-}: StoryFacts): Suggestion | null {
+}: HeadlineFacts): Suggestion | null {
   if (nodes.some(({ state }) => state === ProcessState.starting)) return null;
   if (!wasBroken) {
     // Skip masters without slots, whose failure has no effect and triggers no failover.
-    const isMissed = (one: StoryNode | undefined): boolean =>
+    const isMissed = (one: HeadlineNode | undefined): boolean =>
       isMasterUp(one) && (!isCluster || (one?.slots ?? 0) > 0);
     const node = isMissed(nodes[selected ?? -1]) ? (selected ?? -1) : nodes.findIndex(isMissed);
     return node < 0 ? null : { action: 'kill', node };

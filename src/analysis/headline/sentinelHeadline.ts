@@ -1,7 +1,7 @@
 /** Chooses the headline for a Sentinel failover. */
 import { ENDED } from '../../protocol/Frame.ts';
 import type { SentinelFailover } from '../../protocol/Summary.ts';
-import { FATAL_FAULTS, isOut, isUp, type StoryNode } from './headlineNodes.ts';
+import { FATAL_FAULTS, isOut, isUp, type HeadlineNode } from './headlineNodes.ts';
 
 export type SentinelCode =
   | 'sdownDead'
@@ -27,7 +27,7 @@ export type SentinelCode =
  */
 export function sentinelCode(
   failover: SentinelFailover,
-  master: StoryNode | undefined,
+  master: HeadlineNode | undefined,
   isRefusing = false,
 ): SentinelCode | null {
   const { waitingFor, faultKind } = failover;
@@ -59,7 +59,7 @@ export function sentinelCode(
  */
 function codeOfEnd(
   { outcome, writeOkAtUs, needlessCause }: SentinelFailover,
-  master: StoryNode | undefined,
+  master: HeadlineNode | undefined,
   isRefusing: boolean,
 ): SentinelCode | null {
   if (outcome !== 'won') return null;

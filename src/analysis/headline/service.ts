@@ -7,11 +7,11 @@ import { CAUSE_ROWS } from '../../protocol/causes/causes.table.ts';
 import { ENDED } from '../../protocol/Frame.ts';
 import type { FailoverPhases, RunSummary, ActiveCause } from '../../protocol/Summary.ts';
 import type { LinkFault, NodeIndex } from '../../protocol/WorldInput.ts';
-import { FATAL_FAULTS, isMasterUp, isOut, type StoryNode } from './headlineNodes.ts';
+import { FATAL_FAULTS, isMasterUp, isOut, type HeadlineNode } from './headlineNodes.ts';
 
 interface Service {
   readonly summary: Pick<RunSummary, 'faults' | 'clients' | 'causes' | 'failovers'>;
-  readonly nodes: readonly StoryNode[];
+  readonly nodes: readonly HeadlineNode[];
   readonly isCluster: boolean;
 }
 
@@ -94,7 +94,7 @@ export function areClientsFailing({ shardOk, errorsLately }: RunSummary['clients
  */
 export function silenceOf(
   { faultKind, master }: Pick<FailoverPhases, 'faultKind' | 'master'>,
-  nodes: readonly StoryNode[],
+  nodes: readonly HeadlineNode[],
   faults: readonly LinkFault[],
 ): 'dead' | 'cut' | 'silent' {
   const state = nodes[master]?.state;

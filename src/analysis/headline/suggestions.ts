@@ -3,7 +3,7 @@ import type { FaultAction } from '../../protocol/faults/faults.table.ts';
 import { ProcessState } from '../../protocol/Frame.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import type { FormStep } from './formCommands.ts';
-import type { StoryNode } from './headlineNodes.ts';
+import type { HeadlineNode } from './headlineNodes.ts';
 
 /** A suggested action: a fault, one or more commands, or opening an explanation. */
 export type SuggestedAction =
@@ -19,7 +19,7 @@ export interface Suggestion {
 }
 
 /** Suggests the action that gets a node running again. */
-export function bringBack(nodes: readonly StoryNode[], node: NodeIndex): Suggestion | null {
+export function bringBack(nodes: readonly HeadlineNode[], node: NodeIndex): Suggestion | null {
   const state = nodes[node]?.state;
   if (state === ProcessState.killed) return { action: 'restart', node };
   if (state === ProcessState.paused) return { action: 'resume', node };

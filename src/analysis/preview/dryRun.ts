@@ -29,6 +29,6 @@ export function* dryRun(
     if (isOver || isLate) break;
     yield;
   }
-  const result = engine.look.dryRunOutcome(world, command.console, openSlots);
+  const result = engine.observers.dryRunOutcome(world, command.console, openSlots);
   return ok({ ...result, text, isOver, lastsUs: sandbox.nowUs - startUs });
 }

@@ -45,10 +45,10 @@ export interface Replica {
 
 type Config = ReadonlyMap<string, string>;
 
-export function layoutOf({ look }: Engine, setup: RunSetup, world: EngineWorld): Layout {
-  const summary = look.summarize(world, []);
-  const service = look.serviceStatusOf(world);
-  const configOf = (node: NodeIndex): Config => configOfNode(node, { look, world });
+export function layoutOf({ observers }: Engine, setup: RunSetup, world: EngineWorld): Layout {
+  const summary = observers.summarize(world, []);
+  const service = observers.serviceStatusOf(world);
+  const configOf = (node: NodeIndex): Config => configOfNode(node, { observers, world });
   const isCluster = hasSlots(setup);
   const configs = service.masters.map(configOf);
   const shards = service.masters.map((master, at): Shard => {

@@ -48,8 +48,8 @@ export function* settleFrom(from: Snapshot, run: WhatIfRun): Steps<Settled> {
 
 /** Whether each Sentinel knows its master's replicas and the other Sentinels of that master. */
 function isDiscovered({ engine, world }: Snapshot): boolean {
-  const { follows } = engine.look.serviceStatusOf(world);
-  const { sentinels } = engine.look.summarize(world, []);
+  const { follows } = engine.observers.serviceStatusOf(world);
+  const { sentinels } = engine.observers.summarize(world, []);
   return sentinels.every(
     ({ master, replicas, known }) =>
       replicas.length >= follows.filter((one) => one === master).length &&
@@ -63,10 +63,10 @@ function isDiscovered({ engine, world }: Snapshot): boolean {
  * at once.
  */
 export function observationsUs({ engine, world }: Snapshot): readonly [number, number] {
-  const { look } = engine;
-  const { sentinels } = look.summarize(world, []);
-  const [master = 0] = look.serviceStatusOf(world).masters;
-  const config = configOf(master, { look, world });
+  const { observers } = engine;
+  const { sentinels } = observers.summarize(world, []);
+  const [master = 0] = observers.serviceStatusOf(world).masters;
+  const config = configOf(master, { observers, world });
   const timeoutMs =
     config.get('cluster-enabled') === 'yes' ? Number(config.get('cluster-node-timeout')) : 0;
   const bounded = (...waitsMs: number[]): number => {
@@ -79,7 +79,7 @@ export function observationsUs({ engine, world }: Snapshot): readonly [number, n
     SECOND_ELECTION_TIMEOUTS * timeoutMs,
     ...sentinels.map((one) => 2 * (one.downAfterMs + one.failoverTimeoutMs)),
   );
-  const isLargeCluster = timeoutMs > 0 && look.nodeCount(world) > FEW_NODES_MAX;
+  const isLargeCluster = timeoutMs > 0 && observers.nodeCount(world) > FEW_NODES_MAX;
   return [isLargeCluster ? second : first, second];
 }
 

@@ -38,7 +38,7 @@ export function* analyzeSettled(
   const layout = layoutOf(engine, run.setup, world);
   const isServed = present.measure.unserved === 0;
   const all = isServed ? oneOfEachKindFirst(layout) : [];
-  const toTry = Math.min(all.length, runBudget(engine.look.nodeCount(world)));
+  const toTry = Math.min(all.length, runBudget(engine.observers.nodeCount(world)));
   const known = { atUs: world.nowUs, isServed, masters: layout.shards.length, toTry };
   const risks: DomainFailureResult[] = [];
   let [watchedUs] = observationsUs(present.at);
@@ -125,8 +125,8 @@ function worstFirst(a: DomainFailureResult, b: DomainFailureResult): number {
   return (
     b.unserved - a.unserved ||
     b.servedAfterUs - a.servedAfterUs ||
-    b.costs - a.costs ||
-    b.endangers - a.endangers ||
+    b.newlyLost - a.newlyLost ||
+    b.newlyAtRisk - a.newlyAtRisk ||
     a.place.nodes.length - b.place.nodes.length
   );
 }

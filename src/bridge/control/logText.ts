@@ -9,7 +9,7 @@ const MARKS: Readonly<Record<string, string>> = {
 };
 
 export function logText(world: LiveWorld, node: number, lines: number): string {
-  const { rows } = world.engine.look.inspectNode(world.world, node, 'log');
+  const { rows } = world.engine.observers.inspectNode(world.world, node, 'log');
   return rows
     .slice(-lines)
     .map(([atUs, level = '', text]) => {

@@ -53,7 +53,7 @@ function moving(isKey: boolean): Procedure<void> {
     if (!isKey && !(/^\d+$/.test(subject) && Number(subject) < SLOT_COUNT))
       throw new Refusal(`a slot is a number from 0 to ${SLOT_COUNT - 1}, not '${subject}'`);
     const slot = isKey
-      ? context.act(({ engine, world }) => engine.look.inspectSlot(world, subject, -1).slot)
+      ? context.act(({ engine, world }) => engine.observers.inspectSlot(world, subject, -1).slot)
       : Number(subject);
     const isHalfway = keyword(halfway, 'HALFWAY') !== null;
     await moveSlot(operator, {

@@ -12,7 +12,7 @@ import { addressOf } from './statusData.ts';
  */
 function ownerOf(world: LiveWorld, key: string): number {
   if (!hasSlots(world.setup)) return masterOf(world, undefined);
-  const { slot, owner } = world.engine.look.inspectSlot(world.world, key, -1);
+  const { slot, owner } = world.engine.observers.inspectSlot(world.world, key, -1);
   if (owner < 0) throw new Refusal(`no node owns slot ${slot}`);
   const open = world.engine.openSlots(world.world).find((one) => one.slot === slot);
   const source = open?.sides.find(({ node, state }) => node === owner && state === 'migrating');

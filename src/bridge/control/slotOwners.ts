@@ -11,7 +11,7 @@ export interface SlotImport {
 }
 
 export function slotRangesOf({ engine, world }: LiveWorld): readonly ClaimedRange[] {
-  return engine.look.summarize(world, []).slots?.ranges ?? [];
+  return engine.observers.summarize(world, []).slots?.ranges ?? [];
 }
 
 /** The index of the node that owns a slot, or -1. */

@@ -25,7 +25,7 @@ const REPLAYED_EVENTS_MAX = 300_000;
 export function captureIncident(live: LiveWorld): Incident {
   live.finishMicrosecond();
   const { engine, world, history } = live;
-  const summarize = () => engine.look.summarize(world, history.trace.past());
+  const summarize = () => engine.observers.summarize(world, history.trace.past());
   const situation = situationOf({ engine, world, summarize });
   if (!needsSearch(live, situation)) return { situation, run: null, obstacle: '' };
   const refusal = tooLargeToTry(situation.nodes.length);

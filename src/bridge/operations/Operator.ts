@@ -129,5 +129,5 @@ function untilReset(context: ControlContext): ControlContext {
 }
 
 export function cardsOf({ engine, world }: LiveWorld): readonly NodeSummary[] {
-  return engine.look.summarize(world, []).nodes;
+  return engine.observers.summarize(world, []).nodes;
 }

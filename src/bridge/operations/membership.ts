@@ -52,7 +52,7 @@ async function addToCluster(operator: Operator, master: number | null): Promise<
   const { ip, port, id } = operator.cardOf(member);
   await operator.send(node, 'CLUSTER', 'MEET', ip, port);
   const hasMet = ({ engine, world }: LiveWorld): boolean =>
-    engine.look.inspectNode(world, node, 'clusterNodes').text.includes(id);
+    engine.observers.inspectNode(world, node, 'clusterNodes').text.includes(id);
   await operator.until(hasMet, `the new node did not reach ${port}`);
   if (master !== null) await operator.send(node, 'CLUSTER', 'REPLICATE', id);
   return node;

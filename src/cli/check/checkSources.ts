@@ -133,7 +133,7 @@ function failedNodes({ mode, nodes }: DeploymentFacts): readonly Finding[] {
 }
 
 function linkOf({ setup, inputs, atUs }: Twin, { world }: Snapshot, page: string): string | null {
-  const state = { hash: engineApi.hashWorld(world), outcome: engineApi.look.outcome(world) };
+  const state = { hash: engineApi.hashWorld(world), outcome: engineApi.observers.outcome(world) };
   let link: string | null = null;
   encodeLink(
     { engineVersion: engineApi.version, setup, inputs, atUs, ...state },

@@ -11,7 +11,7 @@ export const ENGINE_KNOWLEDGE: ServerKnowledge = {
       throw new InputError(
         `a configuration has ${lines.length} directives, but the limit is ${CONFIG_LINES_MAX}`,
       );
-    const answer = readConfig(engineApi.look, lines);
+    const answer = readConfig(engineApi.observers, lines);
     if (!answer.ok) throw new InputError(answer.error.text);
     return answer.value;
   },

@@ -1,5 +1,5 @@
 /** Formats the report for a terminal. Long lists are cut short, and `--json` has them in full. */
-import { isolate } from '../../base/bidiIsolate.ts';
+import { bidiIsolate } from '../../base/bidiIsolate.ts';
 import type { Mode } from '../../protocol/deployment.ts';
 import { SERVER_LABELS } from '../../protocol/servers/serverNames.ts';
 import type { ExplainedRemedy } from '../../sentences/explainWords.ts';
@@ -36,7 +36,7 @@ export function reportText(report: CheckReport): string {
   ];
   return sections
     .filter(({ length }) => length > 0)
-    .map((lines) => lines.map(isolate).join('\n'))
+    .map((lines) => lines.map(bidiIsolate).join('\n'))
     .join('\n\n');
 }
 

@@ -24,7 +24,7 @@ export function resilienceFindings(
     title: describeWarning(failure, masters, nameOf, t),
     detail: [
       describeObstacles(failure, nameOf, t),
-      'costs' in failure ? describeRisk(failure, t) : `${t('safety.byCount')}.`,
+      'newlyLost' in failure ? describeRisk(failure, t) : `${t('safety.byCount')}.`,
     ]
       .join(' ')
       .trim(),
@@ -62,8 +62,8 @@ export function failuresOf(
         isSinglePoint: unserved > 0,
         isSimulated: risk !== undefined,
         downtimeSeconds: isBack ? risk.servedAfterUs / 1_000_000 : null,
-        lostWrites: risk?.costs ?? null,
-        writesAtRisk: risk?.endangers ?? null,
+        lostWrites: risk?.newlyLost ?? null,
+        writesAtRisk: risk?.newlyAtRisk ?? null,
       };
     });
 }

@@ -3,7 +3,7 @@ import { readFileSync, statSync } from 'node:fs';
 import { conclusionOf, type Experiment } from '../../analysis/experiments/Experiment.ts';
 import { experimentRows } from '../../analysis/experiments/runRows.ts';
 import { csvOf } from '../../base/csv.ts';
-import { isolate } from '../../base/bidiIsolate.ts';
+import { bidiIsolate } from '../../base/bidiIsolate.ts';
 import type { Result } from '../../base/Result.ts';
 import { readJsonFile } from '../../formats/jsonFile.ts';
 import type { Question } from '../../formats/questions/Question.ts';
@@ -83,6 +83,6 @@ export class ExperimentCommand {
   }
 
   private printError(text: string): void {
-    console.error(`slotscope ${this.name}: ${isolate(text)}`);
+    console.error(`slotscope ${this.name}: ${bidiIsolate(text)}`);
   }
 }

@@ -1,5 +1,5 @@
 /** Formats the results of an experiment as text or JSON, using the same sentences as the web UI. */
-import { isolate } from '../../base/bidiIsolate.ts';
+import { bidiIsolate } from '../../base/bidiIsolate.ts';
 import { addStrings, translatorFor, type T } from '../../i18n/translate.ts';
 import { ENGINE_VERSION } from '../../protocol/RunSetup.ts';
 import { METRIC_NAMES, distributionOf } from '../../formats/questions/metrics.ts';
@@ -42,10 +42,10 @@ export function answerText(experiment: Experiment): string {
     ]),
   );
   const sentences = [...describeAnswer(t, experiment), ...describeWarnings(t, many)]
-    .map(isolate)
+    .map(bidiIsolate)
     .join('\n');
   const worst = search?.findings?.length ? [worstText(t, search)] : [];
-  const basis = describeBasis(t, many.question).map(isolate).join('\n');
+  const basis = describeBasis(t, many.question).map(bidiIsolate).join('\n');
   return [sentences, basis, ...tables, ...worst, captionOf(t, many.question)].join('\n\n');
 }
 

@@ -16,11 +16,11 @@ import {
   type ManualFailover,
 } from './FailoverState.ts';
 import {
-  EMPTY_HEADING,
+  EMPTY_SENDER_HEADER,
   NONE_FORGOTTEN,
   type BusMessage,
   type ForgottenNode,
-  type Heading,
+  type SenderHeader,
   type Suspects,
 } from './message.ts';
 import type { GossipSample } from './gossipSample.ts';
@@ -197,7 +197,7 @@ export interface ClusterState {
   manual: ManualFailover;
   todo: Todo;
   /** The fields of this node's latest packet header that describe the node itself. */
-  heading: Heading;
+  heading: SenderHeader;
   /**
    * Version counter of this node's view of the cluster. A change invalidates the cache of already
    * processed packet headers; see `knownHeaders.ts`.
@@ -321,7 +321,7 @@ export function createClusterState(dictSeed: number): ClusterState {
     // Keep the fields that every heartbeat reads next to each other. The state of a large cluster
     // does not fit in the CPU caches, so this reduces cache misses.
     myself: -1,
-    heading: withCopyLayout(EMPTY_HEADING),
+    heading: withCopyLayout(EMPTY_SENDER_HEADER),
     beliefs: 0,
     known: [],
     ticks: 0,

@@ -14,7 +14,7 @@ import type { World } from '../kernel/World.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { cellOf, firstCellOf, NEAR, NONE, Near, NodeFlag, WIRE_FLAGS } from './BusTable.ts';
 import { clusterOf, type ClusterState } from './ClusterState.ts';
-import type { ForgottenNode, Header, Heading } from './message.ts';
+import type { ForgottenNode, Header, SenderHeader } from './message.ts';
 import { isMaster } from './roles.ts';
 import { shardIdOf } from './shardIds.ts';
 import { slotSetOf } from './slots.ts';
@@ -29,7 +29,7 @@ const HEADINGS = 2 ** 32;
  * This node's current header. The previous header and its ID are reused as long as the content is
  * unchanged.
  */
-export function headingOf(world: World, server: ServerState): Heading {
+export function headingOf(world: World, server: ServerState): SenderHeader {
   const cluster = clusterOf(server);
   const subject = subjectOf(world, server);
   slotSetOf(world, server, subject);
@@ -80,7 +80,11 @@ function isSameList(one: readonly ForgottenNode[], other: readonly ForgottenNode
   return true;
 }
 
-function contentOf(world: World, server: ServerState, subject: number): Omit<Heading, 'number'> {
+function contentOf(
+  world: World,
+  server: ServerState,
+  subject: number,
+): Omit<SenderHeader, 'number'> {
   const { bus } = world;
   const { myself, currentEpoch, stated, forgotten } = clusterOf(server);
   const base = firstCellOf(bus, server.process);

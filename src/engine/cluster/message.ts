@@ -68,7 +68,7 @@ export type GossipEntries = ArrayLike<number>;
 /**
  * The header fields that describe the sender. Headers with the same `number` have the same content.
  */
-export interface Heading {
+export interface SenderHeader {
   readonly number: number;
   readonly sender: number;
   readonly currentEpoch: number;
@@ -130,7 +130,7 @@ export interface BusMessage {
   readonly bytes: number;
   /** Node-table index of the sender. */
   readonly sender: number;
-  readonly heading: Heading;
+  readonly heading: SenderHeader;
   /** The sender's replication offset. */
   readonly offset: number;
   /** Whether the sender's cluster state is ok. */
@@ -164,7 +164,7 @@ export interface BusMessage {
 }
 
 /** The placeholder for a node's packet header until its first header is built. */
-export const EMPTY_HEADING: Heading = {
+export const EMPTY_SENDER_HEADER: SenderHeader = {
   number: 0,
   sender: -1,
   currentEpoch: 0,
@@ -181,7 +181,7 @@ export const BLANK: BusMessage = {
   type: 0,
   bytes: 0,
   sender: -1,
-  heading: EMPTY_HEADING,
+  heading: EMPTY_SENDER_HEADER,
   offset: 0,
   stateOk: true,
   messageFlags: 0,

@@ -21,7 +21,7 @@ export const ConnUse = {
    */
   masterQuestion: 9,
   masterEvents: 10,
-  masterProof: 11,
+  masterRoleCheck: 11,
   migrate: 12,
   operator: 13,
   mixed: 14,

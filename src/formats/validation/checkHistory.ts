@@ -17,13 +17,13 @@ export interface History {
 
 /** @param moment the name of the request's time field */
 export function checkHistory(
-  { look }: { readonly look: { readonly refuseConfig: DirectiveValidator } },
+  { observers }: { readonly observers: { readonly refuseConfig: DirectiveValidator } },
   payload: unknown,
   moment: 'atUs' | 'untilUs',
 ): Result<History, RequestError> {
   const check = new Checker();
   const given = check.record(payload, 'payload');
-  const setup = checkSetup(given['setup'], (...directive) => look.refuseConfig(...directive));
+  const setup = checkSetup(given['setup'], (...directive) => observers.refuseConfig(...directive));
   if (!setup.ok) return setup;
   const inputs = checkInputs(given['inputs'], nodeCountOf(setup.value));
   if (!inputs.ok) return inputs;

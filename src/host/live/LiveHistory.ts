@@ -82,7 +82,7 @@ export class LiveHistory {
   constructor(engine: LiveEngine, start: EngineWorld, isWatched: boolean) {
     this.engine = engine;
     this.isWatched = isWatched;
-    this.trace = new TraceLog(engine.look.nodeCount(start));
+    this.trace = new TraceLog(engine.observers.nodeCount(start));
     this.checkpoints = new Checkpoints([this.copyOf(start)], COPIES_MAX);
   }
 
@@ -202,7 +202,7 @@ export class LiveHistory {
     this.engine.attachSink(copy, this.pastSink);
     const inputs = this.forgotten + this.inputs.length;
     const moment: RunPosition = { nowUs: world.nowUs, events: this.events, inputs };
-    return { moment, world: copy, weight: this.engine.look.weigh(world) };
+    return { moment, world: copy, weight: this.engine.observers.weigh(world) };
   }
 
   private forget(nowUs: number): void {

@@ -251,7 +251,7 @@ export class LiveViewer implements PublishedRun, Viewer {
     const { nowUs } = this.world;
     const run = past ?? this.lookBack(nowUs);
     const back = (): Job =>
-      chainJobs(seekTo(run, nowUs), () => stepBack(run, live.engine.look, by));
+      chainJobs(seekTo(run, nowUs), () => stepBack(run, live.engine.observers, by));
     this.begin(isBack ? back() : this.stepOn(run, by), done);
   }
 
@@ -266,7 +266,7 @@ export class LiveViewer implements PublishedRun, Viewer {
    * shows the running simulation again.
    */
   private stepOn(run: Run, by: StepBy): Job {
-    const job = stepForward(run, this.live.engine.look, by);
+    const job = stepForward(run, this.live.engine.observers, by);
     return {
       work: () => {
         const isDone = job.work();

@@ -194,7 +194,7 @@ export class LiveWorld {
 
   /** Returns the acknowledged writes with the given status, oldest first. */
   writesThatAre(status: 'atRisk' | 'lost'): WriteList {
-    const count = this.engine.look.countWrites(this.world)[status];
+    const count = this.engine.observers.countWrites(this.world)[status];
     if (count === 0) return { named: [], count };
     this.journal.add(this.sink.writes?.splice(0) ?? []);
     const names = this.journal.bySerial();

@@ -46,6 +46,6 @@ function sharedRun(live: LiveWorld): Result<SharedRun & { outcome: RunOutcome },
     inputs: tape.inputs,
     atUs: nowUs,
     hash: engine.hashWorld(world),
-    outcome: engine.look.outcome(world),
+    outcome: engine.observers.outcome(world),
   });
 }

@@ -120,7 +120,7 @@ const HANDLERS: { readonly [K in RequestName]?: Handler<K> } = {
     const check = new Checker();
     const { node, topic } = readTopic(check, payload, nodesOf(viewer));
     if (check.error !== null) return reply(fail(check.error));
-    reply(ok(viewer.live.engine.look.inspectNode(viewer.world, node, topic)));
+    reply(ok(viewer.live.engine.observers.inspectNode(viewer.world, node, topic)));
   },
   'inspect.slot': (viewer, payload, reply) => {
     const check = new Checker();
@@ -128,16 +128,17 @@ const HANDLERS: { readonly [K in RequestName]?: Handler<K> } = {
     const key = check.bytes(given['key'], 'key', 65_536);
     const seenBy = check.whole(given['seenBy'], 'seenBy', -1, nodesOf(viewer) - 1);
     if (check.error !== null) return reply(fail(check.error));
-    reply(ok(viewer.live.engine.look.inspectSlot(viewer.world, key, seenBy)));
+    reply(ok(viewer.live.engine.observers.inspectSlot(viewer.world, key, seenBy)));
   },
-  'config.read': (viewer, payload, reply) => reply(readConfig(viewer.live.engine.look, payload)),
+  'config.read': (viewer, payload, reply) =>
+    reply(readConfig(viewer.live.engine.observers, payload)),
   'console.commands': (viewer, _payload, reply) =>
-    reply(ok(viewer.live.engine.look.commandHelp(viewer.live.setup.server))),
+    reply(ok(viewer.live.engine.observers.commandHelp(viewer.live.setup.server))),
 };
 
 /** Returns the number of nodes at the time shown on the page. */
 function nodesOf({ live, world }: Viewer): number {
-  return live.engine.look.nodeCount(world);
+  return live.engine.observers.nodeCount(world);
 }
 
 function refuse<K extends RequestName>(error: RequestError): Handler<K> {

@@ -43,7 +43,7 @@ export class CheckpointStore {
    * the simulation is too large to store.
    */
   save(world: EngineWorld, moment: RunPosition, checkpoints: Checkpoints): void {
-    const { bytes, flatBytes = bytes, files } = this.engine.look.weigh(world);
+    const { bytes, flatBytes = bytes, files } = this.engine.observers.weigh(world);
     for (;;) {
       // Require room for two checkpoints, so that a new one need not displace the newest.
       const tier = this.tiers.find(({ bytesMax }) => bytes * 2 < bytesMax);

@@ -43,7 +43,7 @@ export const english = {
   resizeShards: 'Resize the node list',
   resizeInspector: 'Resize inspector',
   resizeConsole: 'Resize console',
-  resizeAnatomy: 'Resize failover',
+  resizePhases: 'Resize failover',
   resizeTimeline: 'Resize timeline',
   resilience: 'Resilience check',
   toFailover: 'Back to the failover timeline',

@@ -215,18 +215,18 @@ export function describeProgress(done: number, toTry: number, t: T): string {
 
 /** Describes the cost of a remedy that helps: the time until recovery, and the effect on data. */
 export function describeOutcome(
-  { servedAfterUs, costs, keysLost, brings, lost, atRisk }: RemedyResult,
+  { servedAfterUs, newlyLost, keysLost, recovered, lost, atRisk }: RemedyResult,
   t: T,
 ): string {
   const served =
     servedAfterUs === 0
       ? t('diagnosis.atOnce')
       : t('diagnosis.servedAfter', { seconds: servedAfterUs / 1_000_000 });
-  const left = lost - costs;
+  const left = lost - newlyLost;
   const writes = [
-    costs > 0 ? t('diagnosis.costs', { count: costs }) : '',
+    newlyLost > 0 ? t('diagnosis.costs', { count: newlyLost }) : '',
     keysLost > 0 ? t('diagnosis.destroysKeys', { count: keysLost }) : '',
-    brings > 0 ? t('diagnosis.brings', { count: brings }) : '',
+    recovered > 0 ? t('diagnosis.brings', { count: recovered }) : '',
     atRisk > 0 ? t('diagnosis.thenAtRisk', { count: atRisk }) : '',
     left > 0 ? t('diagnosis.stay', { count: left }) : '',
   ].filter((text) => text !== '');

@@ -6,10 +6,10 @@ import { formatDuration } from '../../charts/time/formatTime.ts';
 import { translateOptional, type T } from '../../i18n/translate.ts';
 import { nameAt } from '../../protocol/deployment.ts';
 import type { ActiveCause, RunSummary } from '../../protocol/Summary.ts';
-import { isMasterUp, type StoryNode } from '../../analysis/headline/headlineNodes.ts';
+import { isMasterUp, type HeadlineNode } from '../../analysis/headline/headlineNodes.ts';
 import { causeTranslator, describeCause } from '../diagnosis/describeCause.ts';
 import type { Suggestion } from '../../analysis/headline/suggestions.ts';
-import { topicOfCause, type Story } from '../../analysis/headline/headline.ts';
+import { topicOfCause, type Headline } from '../../analysis/headline/headline.ts';
 import { factsOfCause } from '../diagnosis/factsOfCause.ts';
 import { clusterWords, watchWords } from './failoverWords.ts';
 import type { SlotRange } from '../../protocol/SlotOwnership.ts';
@@ -26,7 +26,7 @@ export interface Cast {
   readonly isReadOnly?: () => boolean;
 }
 
-export function castOf(summary: RunSummary | null, nodes: readonly StoryNode[]): Cast {
+export function castOf(summary: RunSummary | null, nodes: readonly HeadlineNode[]): Cast {
   const cards = summary?.nodes ?? [];
   return {
     nameOf: (node) => nameAt(cards, node),
@@ -41,24 +41,24 @@ export function castOf(summary: RunSummary | null, nodes: readonly StoryNode[]):
  * Headlines for a master that is down in standalone replication, where only an operator can replace
  * it.
  */
-const UNREPLACED: ReadonlySet<Story['code']> = new Set([
+const UNREPLACED: ReadonlySet<Headline['code']> = new Set([
   'serverDown',
   'downWithReplica',
   'downWithoutReplica',
 ]);
 
-export function formatStory(story: Story, cast: Cast, t: T): string {
-  const sentence = formatTopic(story, cast, t);
-  if (story.areAllMastersRejecting) return sentence + t('headline.meanwhile');
-  return story.isPartlyUnserved ? sentence + t('headline.meanwhileUnserved') : sentence;
+export function formatHeadline(headline: Headline, cast: Cast, t: T): string {
+  const sentence = formatTopic(headline, cast, t);
+  if (headline.areAllMastersRejecting) return sentence + t('headline.meanwhile');
+  return headline.isPartlyUnserved ? sentence + t('headline.meanwhileUnserved') : sentence;
 }
 
 function formatTopic(
-  story: Story,
+  headline: Headline,
   { nameOf, slotsOf, successorOf, isReadOnly }: Cast,
   t: T,
 ): string {
-  const { code, failover, node, fault, cause, move, merger } = story;
+  const { code, failover, node, fault, cause, move, merger } = headline;
   if (code === null) return '';
   if (cause !== null && failover === null)
     return describeActiveCause(cause, nameOf, `headline.${code}`, t);
@@ -88,7 +88,7 @@ function formatTopic(
     master: nameOf(master),
     winner: nameOf(node >= 0 ? node : winner),
     command,
-    outage: formatDuration(story.outageUs ?? 0),
+    outage: formatDuration(headline.outageUs ?? 0),
     ...(failover.by === 'cluster'
       ? clusterWords(failover, nameOf, t)
       : watchWords(failover, nameOf, t)),
@@ -97,7 +97,7 @@ function formatTopic(
       : { reason: describeCause(causeTranslator(t), cause.id, factsOfCause(cause, nameOf)) }),
   };
   const slots = slotsOf?.(winner) ?? [];
-  const key = variantOf(story, slots.length > 0, isReadOnly?.() === true) ?? code;
+  const key = variantOf(headline, slots.length > 0, isReadOnly?.() === true) ?? code;
   const first = formatDuration(firstWriteAtUs(failover) - failover.faultAtUs);
   return translateOptional(t, `headline.${key}`, {
     ...params,
@@ -108,7 +108,7 @@ function formatTopic(
 
 /** Returns a more specific variant of the headline's sentence if more details are known. */
 function variantOf(
-  { code, outageUs, failover }: Story,
+  { code, outageUs, failover }: Headline,
   hasSlots: boolean,
   isReadOnly: boolean,
 ): string | null {

@@ -3,7 +3,7 @@
  * site in turn. Each result says what fails and what the effect is.
  */
 import { SLOT_COUNT } from '../../base/slotCount.ts';
-import { isolate } from '../../base/bidiIsolate.ts';
+import { bidiIsolate } from '../../base/bidiIsolate.ts';
 import type { T } from '../../i18n/translate.ts';
 import type {
   Change,
@@ -20,7 +20,7 @@ type NameOf = (node: NodeIndex) => string;
 
 function describeDomain({ kind, name, nodes }: FailureDomain, nameOf: NameOf, t: T): string {
   if (kind === 'node') return describeNodes(nodes, nameOf, t);
-  return kind === 'site' ? t('safety.site', { name }) : isolate(name);
+  return kind === 'site' ? t('safety.site', { name }) : bidiIsolate(name);
 }
 
 /** Describes a failure as an action, such as "Lose 10.0.0.22". */
@@ -121,11 +121,11 @@ function describeChange(change: Change, nameOf: NameOf, t: T): string {
 }
 
 export function describeRisk(risk: DomainFailureResult, t: T): string {
-  const { costs, endangers } = risk;
+  const { newlyLost, newlyAtRisk } = risk;
   return [
     describeService(risk, t),
-    ...(costs > 0 ? [t('diagnosis.costs', { count: costs })] : []),
-    ...(endangers > 0 ? [t('diagnosis.thenAtRisk', { count: endangers })] : []),
+    ...(newlyLost > 0 ? [t('diagnosis.costs', { count: newlyLost })] : []),
+    ...(newlyAtRisk > 0 ? [t('diagnosis.thenAtRisk', { count: newlyAtRisk })] : []),
   ].join(' ');
 }
 

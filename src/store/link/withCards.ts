@@ -1,6 +1,6 @@
 import type { HostEvents } from '../../protocol/messages.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
-import { isolateNames } from '../bidiIsolateNames.ts';
+import { bidiIsolateNames } from '../bidiIsolateNames.ts';
 
 let last: RunSummary | null = null;
 
@@ -12,6 +12,6 @@ export function withCards({ hasSameCards, ...update }: HostEvents['summary']): R
   last =
     hasSameCards && last
       ? { ...update, nodes: last.nodes, shards: last.shards }
-      : isolateNames(update);
+      : bidiIsolateNames(update);
   return last;
 }

@@ -7,7 +7,7 @@ import {
   playExperiment,
   type Experiment,
 } from '../../analysis/experiments/Experiment.ts';
-import type { WholeRun } from '../../analysis/experiments/ManyRuns.ts';
+import type { ReplayableRun } from '../../analysis/experiments/ManyRuns.ts';
 import type { Question } from '../../formats/questions/Question.ts';
 import { builtInQuestion, type Topic } from '../../analysis/experiments/builtInQuestions.ts';
 import { openRun } from '../actions.ts';
@@ -183,12 +183,12 @@ export function stopPlaying(): void {
   manyRunsStore.setState(({ version }) => ({ version: version + 1, isPlaying: false }));
 }
 
-export function opensAtUs({ faultUs }: WholeRun): number {
+export function opensAtUs({ faultUs }: ReplayableRun): number {
   return Math.max(0, faultUs - LEAD_US);
 }
 
 /** Opens one run of the experiment. The results are kept, so that the user can return to them. */
-export async function openWholeRun(run: WholeRun): Promise<void> {
+export async function openWholeRun(run: ReplayableRun): Promise<void> {
   if (!(await openRun(run.setup, run.inputs, opensAtUs(run)))) return;
   manyRunsStore.setState({
     openedGeneration: runStore.getState().generation,

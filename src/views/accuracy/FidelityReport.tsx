@@ -42,7 +42,7 @@ function Comparison({ all }: { readonly all: Experiments }) {
   const compared = counts.differs + counts.uncertain + counts.agrees;
   const runs = formatInteger(countRuns(all));
   return (
-    <div className={styles.truth}>
+    <div className={styles.accuracy}>
       <p className={styles.summary}>
         {t('accuracy.summary', { ...counts, judged: compared, runs, experiments: all.length })}
       </p>

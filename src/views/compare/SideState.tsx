@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useRef } from 'react';
 import { useStore } from 'zustand';
 import { faultKindIn, isBreaking } from '../../analysis/headline/faultKindIn.ts';
-import { chooseStory } from '../../analysis/headline/headline.ts';
+import { chooseHeadline } from '../../analysis/headline/headline.ts';
 import { forPresentation, TEXT_SCALES } from '../../charts/stage/forPresentation.ts';
 import { layoutWithSentinels } from '../../charts/stage/sentinelLayout.ts';
 import { useT, type T } from '../../i18n/useT.ts';
@@ -13,7 +13,7 @@ import { segmentsOf } from '../overview/readOwnership.ts';
 import { SlotBar } from '../overview/SlotBar.tsx';
 import { describeNode } from '../stage/describeNode.ts';
 import { parseShape, shapeOf } from '../stage/StageView.tsx';
-import { castOf, formatStory } from '../../sentences/headline/headlineWords.ts';
+import { castOf, formatHeadline } from '../../sentences/headline/headlineWords.ts';
 import styles from './Compare.module.css';
 import { paintSide } from './paintSide.ts';
 import type { Side } from './readSide.ts';
@@ -50,7 +50,7 @@ function statusOf(t: T, { setup, inputs }: Side, { summary, nodes }: SideMoment)
   const faults = inputs.flatMap(({ atUs, input }) =>
     atUs <= summary.nowUs && isBreaking(input) ? input.type : [],
   );
-  const story = chooseStory({
+  const headline = chooseHeadline({
     summary,
     nodes,
     selected: null,
@@ -59,7 +59,7 @@ function statusOf(t: T, { setup, inputs }: Side, { summary, nodes }: SideMoment)
     formation: null,
     ...faultKindIn(faults, summary),
   });
-  return story.code === null ? '' : formatStory(story, castOf(summary, nodes), t);
+  return headline.code === null ? '' : formatHeadline(headline, castOf(summary, nodes), t);
 }
 
 function SideTopology({ side, shape }: { readonly side: Side; readonly shape: string }) {

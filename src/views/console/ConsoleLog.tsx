@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'react';
-import { isolate } from '../../base/bidiIsolate.ts';
+import { bidiIsolate } from '../../base/bidiIsolate.ts';
 import { useT } from '../../i18n/useT.ts';
 import { useConsole } from '../../store/console/consoleLog.ts';
 import { isClusterRun, useRun } from '../../store/run.ts';
@@ -33,7 +33,7 @@ export function ConsoleLog() {
       {entries.map((entry) => (
         <pre key={entry.id} className={styles.entry} data-kind={entry.kind}>
           {entry.kind === 'prompt' && <span className={styles.prompt}>{entry.prompt}</span>}
-          {isolate(entry.text)}
+          {bidiIsolate(entry.text)}
           {entry.hint && (
             <span className={styles.hint}>
               {t('console.hint', {

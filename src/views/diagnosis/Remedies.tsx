@@ -34,7 +34,7 @@ export function Remedies({ diagnosis }: { readonly diagnosis: Diagnosis }) {
 }
 
 function helpfulRow(trial: RemedyResult, t: T): WhatIfRow {
-  const { remedy, costs, atRisk, keepsData, inputs, secondStep } = trial;
+  const { remedy, newlyLost, atRisk, keepsData, inputs, secondStep } = trial;
   const hasCommands = [...inputs, ...(secondStep?.inputs ?? [])].some((input) => 'argv' in input);
   return {
     name: describeRemedy(remedy, nameOf, t),
@@ -44,18 +44,18 @@ function helpfulRow(trial: RemedyResult, t: T): WhatIfRow {
     ...(hasCommands && { commands: describeCommands(trial, nameOf, t) }),
     action: remedy.kind !== 'wait' && (
       <RemedyButton trial={trial}>
-        {costs > 0 ? t('diagnosis.lose', { count: costs }) : t('diagnosis.doIt')}
+        {newlyLost > 0 ? t('diagnosis.lose', { count: newlyLost }) : t('diagnosis.doIt')}
       </RemedyButton>
     ),
   };
 }
 
 function uselessRow(trial: RemedyResult, t: T): WhatIfRow {
-  const { remedy, costs, endangers, servedAfterUs, refusal } = trial;
+  const { remedy, newlyLost, newlyAtRisk, servedAfterUs, refusal } = trial;
   const left = t(servedAfterUs < 0 ? 'diagnosis.notServed' : 'diagnosis.noHelp');
   const losses = [
-    ...(costs > 0 ? [t('diagnosis.lostCount', { count: costs })] : []),
-    ...(endangers > 0 ? [t('diagnosis.atRiskCount', { count: endangers })] : []),
+    ...(newlyLost > 0 ? [t('diagnosis.lostCount', { count: newlyLost })] : []),
+    ...(newlyAtRisk > 0 ? [t('diagnosis.atRiskCount', { count: newlyAtRisk })] : []),
   ];
   return {
     name: describeRemedy(remedy, nameOf, t),

@@ -20,7 +20,7 @@ import {
 } from '../../sentences/diagnosis/diagnosisWords.ts';
 import { RemedyButton } from '../whatIf/RemedyButton.tsx';
 import styles from './HeadlineBar.module.css';
-import { Headline } from './HeadlineRow.tsx';
+import { HeadlineRow } from './HeadlineRow.tsx';
 import { SuggestionButton, useAim } from './SuggestionButton.tsx';
 import { formatSuggestion } from '../../sentences/headline/headlineWords.ts';
 
@@ -58,7 +58,7 @@ export function DiagnosedHeadline({ headline, offers, children }: DiagnosedHeadl
   const repairs = offers.filter(({ action }) => REPAIRS.has(action));
   const lossOf = (offer: Suggestion): RemedyResult | undefined => {
     const trial = diagnosis === null ? undefined : trialOf(offer, diagnosis);
-    return trial !== undefined && trial.costs > 0 ? trial : undefined;
+    return trial !== undefined && trial.newlyLost > 0 ? trial : undefined;
   };
   useAim(repairs.filter((offer) => lossOf(offer) === undefined));
   if (diagnosis === null) return null;
@@ -69,7 +69,7 @@ export function DiagnosedHeadline({ headline, offers, children }: DiagnosedHeadl
     trialOf(offer, diagnosis)?.keepsData ?? diagnosis.isComplete;
   const isObvious = others.length < repairs.length;
   return (
-    <Headline
+    <HeadlineRow
       text={headline ?? describeDiagnosis(diagnosis, nameOf, t)}
       note={<span>{describeEvidence(diagnosis, t)}</span>}
     >
@@ -84,13 +84,13 @@ export function DiagnosedHeadline({ headline, offers, children }: DiagnosedHeadl
           <RemedyButton key={key} trial={loss}>
             {t('diagnosis.andLose', {
               remedy: formatSuggestion(offer, 0, { nameOf }, t),
-              count: loss.costs,
+              count: loss.newlyLost,
             })}
           </RemedyButton>
         );
       })}
       {hasRemedy && isObvious && <BestRemedy trial={best} />}
-    </Headline>
+    </HeadlineRow>
   );
 }
 
@@ -144,14 +144,14 @@ export function SuggestionWarning({ offers }: { readonly offers: readonly Sugges
   const result = trial && describeCost(trial, t);
   if (!result) return null;
   return (
-    <span className={styles.proof} data-lost={trial.costs + trial.atRisk > 0 || undefined}>
+    <span className={styles.tested} data-lost={trial.newlyLost + trial.atRisk > 0 || undefined}>
       {t('headline.price', { action: formatSuggestion(offer, 0, { nameOf }, t), result })}
     </span>
   );
 }
 
-function describeCost({ costs, atRisk, servedAfterUs }: RemedyResult, t: T): string | null {
-  if (costs > 0) return t('diagnosis.provenCosts', { count: costs });
+function describeCost({ newlyLost, atRisk, servedAfterUs }: RemedyResult, t: T): string | null {
+  if (newlyLost > 0) return t('diagnosis.provenCosts', { count: newlyLost });
   if (servedAfterUs < 0) return t('diagnosis.provenUseless');
   return atRisk > 0 ? t('diagnosis.provenAtRisk', { count: atRisk }) : null;
 }

@@ -26,9 +26,9 @@ import { useLasts } from '../../ui/useLasts.ts';
 import { BySize } from '../large/BySize.tsx';
 import { SuggestionButton, useAim } from './SuggestionButton.tsx';
 import styles from './HeadlineBar.module.css';
-import { formatStory } from '../../sentences/headline/headlineWords.ts';
-import { useStory, type PageStory } from './useHeadline.ts';
-import { Headline } from './HeadlineRow.tsx';
+import { formatHeadline } from '../../sentences/headline/headlineWords.ts';
+import { useHeadline, type PageHeadline } from './useHeadline.ts';
+import { HeadlineRow } from './HeadlineRow.tsx';
 import { replayFailover } from '../../store/time/replayFailover.ts';
 import type { FailoverPhases } from '../../protocol/Summary.ts';
 import { currentCast } from './cast.ts';
@@ -56,7 +56,7 @@ const SlowMotionWatch = lazyComponent(() =>
  * The status headline, which says what is happening and what to do next. It also indicates when the
  * user is drawing a partition or viewing the cluster from one node's point of view.
  */
-export function StoryLine() {
+export function HeadlineBar() {
   const t = useT();
   const isTouched = useMedia('(pointer: coarse)');
   const isDrawingPartition = useLayout((layout) => layout.isDrawingPartition);
@@ -69,17 +69,17 @@ export function StoryLine() {
       data-testid="headline"
     >
       {isDrawingPartition && (
-        <Headline text={`${t('stage.drawHint')} ${isTouched ? '' : t('stage.drawEnd')}`.trim()}>
+        <HeadlineRow text={`${t('stage.drawHint')} ${isTouched ? '' : t('stage.drawEnd')}`.trim()}>
           <Button onClick={() => setDrawingPartition(false)}>{t('headline.cancel')}</Button>
-        </Headline>
+        </HeadlineRow>
       )}
       {!isDrawingPartition && seenBy !== ACTUAL_STATE && <Eyes node={seenBy} />}
       {!isDrawingPartition && seenBy === ACTUAL_STATE && (
         <BySize
-          few={<StorySentence />}
+          few={<HeadlineSentence />}
           cluster={
             <LargeHeadline>
-              <StorySentence />
+              <HeadlineSentence />
             </LargeHeadline>
           }
         />
@@ -93,14 +93,14 @@ function Eyes({ node }: { readonly node: number }) {
   const t = useT();
   const name = useNameOf()(node);
   return (
-    <Headline text={t('stage.seenBy', { name })}>
+    <HeadlineRow text={t('stage.seenBy', { name })}>
       <Button onClick={() => showViewOf(ACTUAL_STATE)}>{t('inspector.lookNormally')}</Button>
-    </Headline>
+    </HeadlineRow>
   );
 }
 
 /** The headlines of problems for which no remedy may have been tested, because no write fails. */
-const EARLY_WARNINGS: ReadonlySet<PageStory['code']> = new Set([
+const EARLY_WARNINGS: ReadonlySet<PageHeadline['code']> = new Set([
   'replicationCycle',
   'sentinelsDisagree',
   'saturated',
@@ -115,17 +115,19 @@ function showAdvice(): void {
   showSheetTab('phases');
 }
 
-function StorySentence() {
+function HeadlineSentence() {
   const t = useT();
-  const story = useStory();
+  const headline = useHeadline();
   const isSlow = useSlowMotion(({ segments }) => segments.length > 0);
   const isFirst =
-    useRun((run) => run.setup?.scenario === 'three') && story.isUntouched && story.code === null;
+    useRun((run) => run.setup?.scenario === 'three') &&
+    headline.isUntouched &&
+    headline.code === null;
   const isLeft = useLeftLesson();
-  const intro = useIntro(story);
-  const text = intro ?? formatStory(story, currentCast(), t);
-  const offers = isSlow ? [] : story.offers.filter(({ action }) => action !== 'why');
-  const isProven = useRun(({ diagnosis }) => isHeadlineFromDiagnosis(diagnosis, story.code));
+  const intro = useIntro(headline);
+  const text = intro ?? formatHeadline(headline, currentCast(), t);
+  const offers = isSlow ? [] : headline.offers.filter(({ action }) => action !== 'why');
+  const isProven = useRun(({ diagnosis }) => isHeadlineFromDiagnosis(diagnosis, headline.code));
   const isAcute = useRun(({ diagnosis }) => needsRemedy(diagnosis));
   const isWarned = useRun(({ resilience }) => warningOf(resilience) !== null) && intro !== null;
   useAim(isWarned || isAcute ? [] : offers);
@@ -137,19 +139,19 @@ function StorySentence() {
       </DiagnosedHeadline>
     );
   return (
-    <Headline text={text} note={!isSlow && <SuggestionWarning offers={offers} />}>
+    <HeadlineRow text={text} note={!isSlow && <SuggestionWarning offers={offers} />}>
       {!isSlow && <Why />}
-      {!isSlow && EARLY_WARNINGS.has(story.code) && (
+      {!isSlow && EARLY_WARNINGS.has(headline.code) && (
         <Button onClick={showAdvice}>{t('headline.advice')}</Button>
       )}
       {(isFirst || isLeft) && <LearnOffer />}
-      {!isSlow && story.failover?.outcome === 'won' && <Replay failover={story.failover} />}
+      {!isSlow && headline.failover?.outcome === 'won' && <Replay failover={headline.failover} />}
       {offers.map((offer) => (
         <SuggestionButton key={`${offer.action}/${offer.node}`} offer={offer} />
       ))}
       {offers.length === 0 && !isSlow && <ContinueButton />}
       {isSlow && <SlowMotion />}
-    </Headline>
+    </HeadlineRow>
   );
 }
 
@@ -203,7 +205,7 @@ function ContinueButton() {
 }
 
 /** Returns the run's introduction, or null once something has happened. */
-function useIntro({ isUntouched, code }: PageStory): string | null {
+function useIntro({ isUntouched, code }: PageHeadline): string | null {
   const t = useT();
   const isCluster = useRun(isClusterRun);
   const isWatched = useRun(({ summary }) => (summary?.sentinels.length ?? 0) > 0);

@@ -9,7 +9,7 @@ import styles from './HeadlineBar.module.css';
  */
 export const ActionsSlot = createContext<HTMLElement | null>(null);
 
-interface HeadlineProps {
+interface HeadlineRowProps {
   readonly text: string;
   /** The text for screen readers, if it differs from the visible text. */
   readonly announced?: string;
@@ -32,7 +32,7 @@ const VERY_LONG_EM = 90;
  * The status headline. It shows the run's current outcome in bold, followed by details. Data loss
  * and failover risks appear below it, and suggested actions beside it.
  */
-export function Headline({ text, announced, note, children }: HeadlineProps) {
+export function HeadlineRow({ text, announced, note, children }: HeadlineRowProps) {
   const slot = useContext(ActionsSlot);
   const [, lead = text, rest = ''] = /^(.*?(?:\. |。))(.+)$/s.exec(text) ?? [];
   const widthEm = textEm(text);

@@ -8,14 +8,14 @@ import { runFault } from '../../store/runFault.ts';
 import { needsRemedy } from '../../analysis/headline/findings.ts';
 import type { Suggestion } from '../../analysis/headline/suggestions.ts';
 import { hasUnservedKeys } from '../../analysis/headline/service.ts';
-import type { StoryNode } from '../../analysis/headline/headlineNodes.ts';
+import type { HeadlineNode } from '../../analysis/headline/headlineNodes.ts';
 import { Button } from '../../ui/Button.tsx';
 import { useLargeCluster, useClusterStatus } from '../large/largeClusterNow.ts';
 import { formatRecoveryAction, formatMassFailure } from '../large/formatMassFailure.ts';
 import { SuggestionButton, useAim } from './SuggestionButton.tsx';
 import { DiagnosedHeadline } from './DiagnosedHeadline.tsx';
 import { faultsApplied } from './useHeadline.ts';
-import { Headline } from './HeadlineRow.tsx';
+import { HeadlineRow } from './HeadlineRow.tsx';
 
 /**
  * The headline for a mass failure: one sentence with counts, and one button. Smaller failures use
@@ -26,20 +26,21 @@ export function LargeHeadline({ children }: { readonly children: ReactNode }) {
   const [cluster, status, fields] = [useLargeCluster(), useClusterStatus(), frames.latest?.nodes];
   const nodes = useNodeFacts();
   const hasOtherEvent = useRun((run) => hasOngoingEvent(run, nodes));
-  const story = cluster && status && fields ? describeMassFailure(cluster, status, fields) : null;
-  if (cluster === null || story === null || (story.kind === 'back' && hasOtherEvent))
+  const massFailure =
+    cluster && status && fields ? describeMassFailure(cluster, status, fields) : null;
+  if (cluster === null || massFailure === null || (massFailure.kind === 'back' && hasOtherEvent))
     return children;
-  const action = story.kind === 'back' ? null : story.action;
+  const action = massFailure.kind === 'back' ? null : massFailure.action;
   return (
     <Sentence
-      text={formatMassFailure(t, cluster, story)}
+      text={formatMassFailure(t, cluster, massFailure)}
       // The headline's counts change ten times a second. To avoid constant announcements, screen
       // readers are notified only when this key changes, which happens when the failure reaches a
       // new stage.
       turn={
-        story.kind === 'back'
-          ? String(story.unaware > 0)
-          : [story.nodes, story.stuck.length, story.waiting > 0].join()
+        massFailure.kind === 'back'
+          ? String(massFailure.unaware > 0)
+          : [massFailure.nodes, massFailure.stuck.length, massFailure.waiting > 0].join()
       }
       action={action}
       label={action === null ? '' : formatRecoveryAction(t, cluster, action)}
@@ -51,7 +52,7 @@ export function LargeHeadline({ children }: { readonly children: ReactNode }) {
  * Whether an ongoing event is more important for the headline than the aftermath of the mass
  * failure.
  */
-function hasOngoingEvent(run: RunState, nodes: readonly StoryNode[]): boolean {
+function hasOngoingEvent(run: RunState, nodes: readonly HeadlineNode[]): boolean {
   const { summary } = run;
   if (summary === null) return false;
   const { causes, faults, failovers, operators, openSlots } = summary;
@@ -110,7 +111,7 @@ function Sentence({ text, turn, action: wanted, label }: SentenceProps) {
   useAim(offers);
   if (isCured) return <DiagnosedHeadline headline={text} offers={offers} />;
   return (
-    <Headline text={text} announced={announced}>
+    <HeadlineRow text={text} announced={announced}>
       {offers.map((offer) => (
         <SuggestionButton key={offer.action} offer={offer} />
       ))}
@@ -125,6 +126,6 @@ function Sentence({ text, turn, action: wanted, label }: SentenceProps) {
           {label}
         </Button>
       )}
-    </Headline>
+    </HeadlineRow>
   );
 }

@@ -6,7 +6,7 @@ import { useRun } from '../../store/run.ts';
 import { warningOf } from '../../analysis/headline/findings.ts';
 import { Button } from '../../ui/Button.tsx';
 import { describeLoss, describeWarning } from '../../sentences/safety/resilienceWords.ts';
-import { Headline } from './HeadlineRow.tsx';
+import { HeadlineRow } from './HeadlineRow.tsx';
 
 /**
  * Before any fault, warns that a single failure would stop writes, as shown by a what-if
@@ -18,11 +18,11 @@ export function Warning() {
   const risk = warningOf(report);
   if (risk === null || report === null || report === 'asked') return null;
   return (
-    <Headline text={describeWarning(risk, report.masters, nameOf, t)}>
+    <HeadlineRow text={describeWarning(risk, report.masters, nameOf, t)}>
       <Button onClick={() => coverSide('safety')}>{t('safety.all')}</Button>
       <Button look="danger" onClick={() => void giveTogether(risk.inputs)}>
         {describeLoss(risk.place, nameOf, t)}
       </Button>
-    </Headline>
+    </HeadlineRow>
   );
 }

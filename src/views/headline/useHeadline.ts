@@ -8,40 +8,40 @@ import { pickInputs } from '../../store/pickInputs.ts';
 import { isClusterRun, runStore, useRun, type RunState } from '../../store/run.ts';
 import { useSelection } from '../../store/selection.ts';
 import { areClientsFailing } from '../../analysis/headline/service.ts';
-import { NO_STORY, chooseStory, type Story } from '../../analysis/headline/headline.ts';
-import type { StoryFacts } from '../../analysis/headline/HeadlineFacts.ts';
+import { NO_HEADLINE, chooseHeadline, type Headline } from '../../analysis/headline/headline.ts';
+import type { HeadlineFacts } from '../../analysis/headline/HeadlineFacts.ts';
 import { isBreaking, faultKindIn } from '../../analysis/headline/faultKindIn.ts';
 import { firstWriteAtUs, outageDuringUs } from '../../analysis/outcome.ts';
 
-export interface PageStory extends Story {
+export interface PageHeadline extends Headline {
   /** Whether the run has had no faults yet. */
   readonly isUntouched: boolean;
 }
 
 /** Returns the current headline data, and re-renders only when it changes. */
-export function useStory(): PageStory {
+export function useHeadline(): PageHeadline {
   const nodes = useNodeFacts();
   const selected = useSelection((selection) => selection.node);
   const stage = useRun(stageOf);
   return useMemo(() => {
     const run = runStore.getState();
-    if (stage === '' || run.summary === null) return EMPTY_STORY;
+    if (stage === '' || run.summary === null) return EMPTY_HEADLINE;
     const { summary } = run;
     const { given, hasMore } = faultsApplied(run);
     const faultKind = faultKindIn(given, summary);
     const facts = { summary, nodes, selected, isCluster: isClusterRun(run) };
     const strangers = formingStateOf(run);
-    const story = chooseStory({
+    const headline = chooseHeadline({
       ...facts,
       formation: strangers,
       isScripted: hasMore,
       ...faultKind,
     });
-    return { ...story, isUntouched: !faultKind.wasBroken };
+    return { ...headline, isUntouched: !faultKind.wasBroken };
   }, [nodes, selected, stage]);
 }
 
-const EMPTY_STORY: PageStory = { ...NO_STORY, isUntouched: false };
+const EMPTY_HEADLINE: PageHeadline = { ...NO_HEADLINE, isUntouched: false };
 
 /**
  * Caches each setup's node counts, because counting a thousand nodes on every status update is too
@@ -53,7 +53,12 @@ const topologies = new WeakMap<object, ReturnType<typeof topologyOf>>();
  * Returns the progress of creating a cluster from separate nodes. It is null when the simulation
  * serves real clients, because those clients create the cluster themselves.
  */
-function formingStateOf({ setup, isLive, branches, transport }: RunState): StoryFacts['formation'] {
+function formingStateOf({
+  setup,
+  isLive,
+  branches,
+  transport,
+}: RunState): HeadlineFacts['formation'] {
   if (isLive || setup === null) return null;
   const topology = topologies.get(setup) ?? topologyOf(setup);
   topologies.set(setup, topology);

@@ -71,7 +71,7 @@ export function HelpDialog({ panels }: { readonly panels: readonly Panel[] }) {
           </dl>
           <h3 className={styles.title}>{t('help.simplified')}</h3>
           <p className={styles.quiet}>{t('help.simplifiedText')}</p>
-          <Button className={styles.truth} onClick={() => openDialog('accuracy')}>
+          <Button className={styles.accuracy} onClick={() => openDialog('accuracy')}>
             {t('accuracy.title')}
           </Button>
         </section>

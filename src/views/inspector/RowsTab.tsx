@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'react';
-import { isolate } from '../../base/bidiIsolate.ts';
+import { bidiIsolate } from '../../base/bidiIsolate.ts';
 import { formatClock } from '../../charts/time/formatTime.ts';
 import { useT } from '../../i18n/useT.ts';
 import type { InspectAnswer, InspectTopic } from '../../protocol/messages.ts';
@@ -39,9 +39,9 @@ function ValueTable({ rows }: { readonly rows: InspectAnswer['rows'] }) {
         {rows.map(([name, value], at) => (
           <tr key={at}>
             <th scope="row" className={styles.name}>
-              {isolate(String(name))}
+              {bidiIsolate(String(name))}
             </th>
-            <td className={styles.value}>{value === '' ? '""' : isolate(String(value))}</td>
+            <td className={styles.value}>{value === '' ? '""' : bidiIsolate(String(value))}</td>
           </tr>
         ))}
       </tbody>
@@ -64,7 +64,7 @@ function LogTable({ rows }: { readonly rows: InspectAnswer['rows'] }) {
             <tr key={at}>
               <td className={styles.time}>{formatClock(Number(atUs))}</td>
               <td className={styles.log} data-level={level}>
-                {level} {isolate(String(line))}
+                {level} {bidiIsolate(String(line))}
               </td>
             </tr>
           ))}

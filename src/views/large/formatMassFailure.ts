@@ -16,18 +16,21 @@ import { siteName } from './siteName.ts';
 export function formatMassFailure(
   t: T,
   cluster: LargeCluster,
-  story: MassFailure | MassFailureAftermath,
+  massFailure: MassFailure | MassFailureAftermath,
 ): string {
-  if (story.kind === 'back') {
-    const count = story.unaware > 0 ? story.unaware : story.moved;
-    return t(story.unaware > 0 ? 'large.backUnaware' : 'large.back', { count });
+  if (massFailure.kind === 'back') {
+    const count = massFailure.unaware > 0 ? massFailure.unaware : massFailure.moved;
+    return t(massFailure.unaware > 0 ? 'large.backUnaware' : 'large.back', { count });
   }
-  const [who, masters] = [describeAffected(t, cluster, story), describeMasters(t, story)];
+  const [who, masters] = [
+    describeAffected(t, cluster, massFailure),
+    describeMasters(t, massFailure),
+  ];
   return [
     masters === null ? t('large.told', { who }) : t('large.massWithMasters', { who, masters }),
-    story.others > 0 ? t('large.others', { count: story.others }) : '',
-    describeOutcome(t, cluster, story),
-    story.areAllMastersRejecting ? t('large.noMasterServes') : '',
+    massFailure.others > 0 ? t('large.others', { count: massFailure.others }) : '',
+    describeOutcome(t, cluster, massFailure),
+    massFailure.areAllMastersRejecting ? t('large.noMasterServes') : '',
   ].join('');
 }
 

@@ -31,7 +31,7 @@ export function EndCard() {
           ) : (
             <>
               <s>{localize(predicted.says)}</s>{' '}
-              <b>{t('lesson.itWas', { truth: localize(correct.says) })}</b>
+              <b>{t('lesson.itWas', { result: localize(correct.says) })}</b>
             </>
           )}
         </p>

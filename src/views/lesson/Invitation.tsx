@@ -3,7 +3,6 @@ import { useLayout } from '../../store/layout.ts';
 import { useLesson } from '../../store/lesson/lesson.ts';
 import { writeLessonAddress } from '../../store/lesson/lessonAddress.ts';
 import styles from './Invitation.module.css';
-import { isLoopbackHost } from './isLoopbackHost.ts';
 import { QrCode } from './QrCode.tsx';
 
 /**
@@ -26,4 +25,9 @@ export function Invitation() {
       <figcaption>{address.replace(/^https?:\/\//, '')}</figcaption>
     </figure>
   );
+}
+
+/** Whether a host name is a loopback address, which would not work from another device. */
+function isLoopbackHost(host: string): boolean {
+  return /^(?:|localhost|.+\.localhost|127(?:\.\d+){3}|\[::1\])$/i.test(host);
 }

@@ -29,10 +29,10 @@ import { DEFAULT_SERVER, SERVER_LABELS } from '../../protocol/servers/serverName
  * The lesson bar. It shows the step's text, what the learner is asked to do, and one button that
  * always continues.
  *
- * @param story the page's status headline, shown instead of the lesson's text when the learner
+ * @param headline the page's status headline, shown instead of the lesson's text when the learner
  *   departs from the lesson
  */
-export function LessonBar({ story }: { readonly story: ReactNode }) {
+export function LessonBar({ headline }: { readonly headline: ReactNode }) {
   const t = useT();
   const state = useLesson((lesson) => lesson.state);
   const isAside = useLesson((lesson) => lesson.own === 'aside');
@@ -42,7 +42,7 @@ export function LessonBar({ story }: { readonly story: ReactNode }) {
     <section className={styles.bar} aria-label={t('lesson.label')}>
       <Head state={state} />
       {isAside ? (
-        <div className={styles.story}>{story}</div>
+        <div className={styles.headline}>{headline}</div>
       ) : (
         <>
           <Sentence state={state} />

@@ -26,7 +26,7 @@ export function OtherRuns() {
     correct ? localize(correct.says) : t('lesson.otherwise');
   const counts = [...new Set([typical, ...runs.map(correctIn)])].map((correct) => {
     const count = runs.filter((run) => correctIn(run) === correct).length;
-    return t('lesson.inSoMany', { truth: wordsFor(correct), count, of: runs.length });
+    return t('lesson.inSoMany', { result: wordsFor(correct), count, of: runs.length });
   });
   const seeds = Array.from({ length: OTHER_SEEDS }, (_, at) => seedAfter(state.seed, at));
   return (
@@ -38,7 +38,7 @@ export function OtherRuns() {
       <div className={styles.dots}>
         {seeds.map((seed) => {
           const run = runs.find((one) => one.seed === seed);
-          const name = t('lesson.ofSeed', { seed, truth: run ? wordsFor(correctIn(run)) : '…' });
+          const name = t('lesson.ofSeed', { seed, result: run ? wordsFor(correctIn(run)) : '…' });
           return (
             <button
               key={seed}

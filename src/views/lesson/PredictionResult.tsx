@@ -25,8 +25,8 @@ export function PredictionResult({ state }: { readonly state: LessonState }) {
   return (
     <p className={styles.quiet}>
       {own === undefined
-        ? t('lesson.itWas', { truth: correct })
-        : t(key, { said: localize(own.says), truth: correct })}{' '}
+        ? t('lesson.itWas', { result: correct })
+        : t(key, { said: localize(own.says), result: correct })}{' '}
       {metric !== null &&
         t(metric.isTime ? 'lesson.elsewhereTook' : 'lesson.elsewhere', {
           here: metric.here,
@@ -48,7 +48,7 @@ function Compared({ state, first }: { readonly state: LessonState; readonly firs
   return (
     <p className={styles.quiet}>
       {t(option === correctOptionOf(state, first) ? 'lesson.soAgain' : 'lesson.soNow', {
-        truth: correct,
+        result: correct,
       })}{' '}
       {metric !== null &&
         t(metric.isTime ? 'lesson.otherTook' : 'lesson.other', {

@@ -20,8 +20,8 @@ export type PanelName = {
  */
 export interface Panel {
   /**
-   * The panel's folder name. It prefixes the panel's string keys and is stored in the browser, so
-   * it must never change.
+   * The panel's folder name. It prefixes the panel's string keys. Embed links and browser storage
+   * contain it, so a renamed panel needs an entry in `store/currentPanelName.ts`.
    */
   readonly name: PanelName;
   /**

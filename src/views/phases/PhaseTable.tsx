@@ -20,7 +20,7 @@ import { PhaseRow } from './PhaseRow.tsx';
  * A table with a failover's total duration, followed by its phases on the same axis. Phases that
  * run in parallel can be far longer, so they get no bar.
  */
-export function AnatomyTable({ failover }: { readonly failover: FailoverPhases }) {
+export function PhaseTable({ failover }: { readonly failover: FailoverPhases }) {
   const t = useT();
   const id = keyOf(failover);
   const live = () => livePhases(id);

@@ -14,7 +14,7 @@ import { lazyComponent } from '../../ui/lazy.tsx';
 import { SaveChart } from '../chart/SaveChart.tsx';
 import { useIsLargeCluster } from '../large/useIsLargeCluster.ts';
 import styles from './PhasesView.module.css';
-import { AnatomyTable } from './PhaseTable.tsx';
+import { PhaseTable } from './PhaseTable.tsx';
 import { Exposed } from './Exposed.tsx';
 import { HandoverTable } from './HandoverTable.tsx';
 import { keyOf } from './livePhases.ts';
@@ -26,7 +26,7 @@ const LargeFailovers = lazyComponent(() =>
   import('./LargeFailovers.tsx').then((part) => part.LargeFailovers),
 );
 
-export function Anatomy() {
+export function PhasesView() {
   const [isLarge, isCluster] = [useIsLargeCluster(), useRun(isClusterRun)];
   if (!isLarge || !isCluster) return <OneFailover among={[]} />;
   return <LargeFailovers renderOne={(among) => <OneFailover among={among} />} />;
@@ -57,7 +57,7 @@ function OneFailover({ among }: { readonly among: readonly number[] }) {
     choose(next === undefined || next === current ? null : keyOf(next));
   };
   return (
-    <section className={styles.anatomy} aria-label={t('phases.title')}>
+    <section className={styles.view} aria-label={t('phases.title')}>
       <header className={styles.head}>
         <h2 className={styles.title}>{t('phases.title')}</h2>
         {failover !== undefined && <Which failover={failover} />}
@@ -104,7 +104,7 @@ function OneFailover({ among }: { readonly among: readonly number[] }) {
           <NoFailover />
         ) : (
           <div ref={chart}>
-            <AnatomyTable key={keyOf(failover)} failover={failover} />
+            <PhaseTable key={keyOf(failover)} failover={failover} />
             <Sentence id={keyOf(failover)} />
           </div>
         )}

@@ -37,7 +37,7 @@ export function Wave({ wave, status }: WaveProps) {
   };
   const outcome = parts.waiting > 0 ? 'running' : stuck > 0 ? 'stuck' : 'over';
   return (
-    <section className={styles.anatomy} aria-label={t('phases.title')}>
+    <section className={styles.view} aria-label={t('phases.title')}>
       <header className={styles.head}>
         <h2 className={styles.title}>{t('phases.title')}</h2>
         <span className={styles.which}>

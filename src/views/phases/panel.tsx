@@ -1,7 +1,7 @@
 import { lazyComponent } from '../../ui/lazy.tsx';
 import type { Panel } from '../panels/Panel.ts';
 
-const Anatomy = lazyComponent(() => import('./PhasesView.tsx').then((part) => part.Anatomy));
+const PhasesView = lazyComponent(() => import('./PhasesView.tsx').then((part) => part.PhasesView));
 
 export const panel: Panel = {
   name: 'phases',
@@ -15,7 +15,7 @@ export const panel: Panel = {
       collapsible: true,
       groupResizeBehavior: 'preserve-pixel-size',
     },
-    resize: (t) => t('app.resizeAnatomy'),
+    resize: (t) => t('app.resizePhases'),
   },
-  render: () => <Anatomy />,
+  render: () => <PhasesView />,
 };

@@ -9,7 +9,7 @@ import {
 } from '../../store/headline/alternatives.ts';
 import { useRun } from '../../store/run.ts';
 import { Button } from '../../ui/Button.tsx';
-import { enoughBacklog } from './enoughBacklog.ts';
+import { backlogSizeForPartialResync } from '../../charts/replication/backlogSizeForPartialResync.ts';
 import styles from './StreamSection.module.css';
 
 const DIRECTIVE = 'repl-backlog-size';
@@ -24,7 +24,7 @@ export function LargerBacklog({ follower: { node, verdict }, name }: LargerBackl
   const t = useT();
   const isLive = useRun((run) => run.isLive);
   const comparison = useComparison();
-  const bytes = verdict === null ? null : enoughBacklog(verdict);
+  const bytes = verdict === null ? null : backlogSizeForPartialResync(verdict);
   if (bytes === null || isLive) return null;
   const size = formatBytes(bytes);
   const value = String(bytes);

@@ -8,7 +8,7 @@ import { onFrame } from '../../store/link/frameLoop.ts';
 import { frames } from '../../store/link/link.ts';
 import { useNodeFacts } from '../../store/nodeFacts.ts';
 import type { NodeFacts } from '../../store/nodeFacts.ts';
-import { isClusterRun, useRun } from '../../store/run.ts';
+import { isClusterRun, useRun, runStore } from '../../store/run.ts';
 import { useSelection } from '../../store/selection.ts';
 import { EmptyState } from '../../ui/EmptyState.tsx';
 import { lazyComponent } from '../../ui/lazy.tsx';
@@ -18,10 +18,13 @@ import { useMedia } from '../../ui/useMedia.ts';
 import { markOf } from '../large/markOf.ts';
 import { SaveChart } from '../chart/SaveChart.tsx';
 import { useIsLargeCluster } from '../large/useIsLargeCluster.ts';
-import { lagRows } from './lagRows.ts';
 import { ReplicaRow } from './ReplicaRow.tsx';
 import styles from './Replication.module.css';
 import { StreamSection } from './StreamSection.tsx';
+import type { Rows } from '../../base/csv.ts';
+import { seriesRows } from '../../charts/series/seriesRows.ts';
+import { lagSeries } from '../runData/lagSamples.ts';
+import { LagField } from '../../protocol/LagSnapshot.ts';
 
 const LargeReplicas = lazyComponent(() =>
   import('./LargeReplicas.tsx').then((part) => part.LargeReplicas),
@@ -172,4 +175,16 @@ function groupReplicas(
 
 function onTick(draw: (timeMs: number) => void): () => void {
   return onFrame((_frame, timeMs) => draw(timeMs));
+}
+
+/** Returns each replica's lag samples in the lag chart's time range, as rows for CSV export. */
+function lagRows(): Rows {
+  const { summary, transport } = runStore.getState();
+  const rows = (summary?.nodes ?? []).flatMap(({ index, name }) => {
+    const series = lagSeries(index);
+    if (series === undefined) return [];
+    const samples = seriesRows(series, [LagField.bytes, LagField.ageUs], transport.nowUs);
+    return samples.map((sample) => [name, ...sample]);
+  });
+  return [['replica', 'time_s', 'behind_bytes', 'behind_us'], ...rows];
 }

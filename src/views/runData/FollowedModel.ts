@@ -1,5 +1,5 @@
 /** Builds a `TimelineModel` from the trace list, and keeps it up to date. */
-import { isolate } from '../../base/bidiIsolate.ts';
+import { bidiIsolate } from '../../base/bidiIsolate.ts';
 import { isLargeCluster } from '../../charts/large/isLargeCluster.ts';
 import { appendTrace } from '../../charts/timeline/appendTrace.ts';
 import { createTimelineModel } from '../../charts/timeline/TimelineModel.ts';
@@ -89,7 +89,7 @@ function beginJoined(
 ): void {
   for (const { atUs, input } of inputs) {
     if (input.type !== 'process.add') continue;
-    const joined = nodes.find(({ name }) => name === isolate(input.process.name));
+    const joined = nodes.find(({ name }) => name === bidiIsolate(input.process.name));
     lanes.find(({ node }) => node === joined?.index)?.role.beginAt(atUs);
   }
 }

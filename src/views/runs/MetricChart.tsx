@@ -5,7 +5,7 @@ import { valueTicks } from '../../charts/series/layoutSeries.ts';
 import { formatClock } from '../../charts/time/formatTime.ts';
 import { useT } from '../../i18n/useT.ts';
 import { METRICS, distributionOf, type MetricName } from '../../formats/questions/metrics.ts';
-import type { ManyRuns, PlayedRun, WholeRun } from '../../analysis/experiments/ManyRuns.ts';
+import type { ManyRuns, PlayedRun, ReplayableRun } from '../../analysis/experiments/ManyRuns.ts';
 import { comparableRecordings } from '../../analysis/experiments/comparableRecordings.ts';
 import { runRows } from '../../analysis/experiments/runRows.ts';
 import { opensAtUs, openWholeRun } from '../../store/runs/manyRuns.ts';
@@ -62,7 +62,7 @@ export function MetricChart({ many, inCase, figure, caption }: ChartProps) {
   };
   const caseText = describeCase(t, question.cases[inCase], question);
   const title = t('runs.chartTitle', { figure: t(`runs.figure_${figure}`), case: caseText });
-  const whole = (choice: number, { seed }: PlayedRun): WholeRun | null =>
+  const whole = (choice: number, { seed }: PlayedRun): ReplayableRun | null =>
     many.runOf(choice, inCase, seed);
   return (
     <figure ref={chart} className={styles.chart} aria-label={title}>
@@ -135,7 +135,7 @@ function rowsOf(many: ManyRuns, inCase: number, figure: MetricName) {
   });
 }
 
-function open(run: WholeRun | null): void {
+function open(run: ReplayableRun | null): void {
   if (run !== null) void openWholeRun(run);
 }
 

@@ -83,8 +83,8 @@ function adviceOn(failure: DomainFailure, t: T): string {
   return `${describeObstacles(failure, nameOf, t)} ${advice}`.trim();
 }
 
-function isFelt({ outages, costs, endangers }: DomainFailureResult): boolean {
-  return outages.length > 0 || costs + endangers > 0;
+function isFelt({ outages, newlyLost, newlyAtRisk }: DomainFailureResult): boolean {
+  return outages.length > 0 || newlyLost + newlyAtRisk > 0;
 }
 
 function harmlessRow(risk: DomainFailureResult, t: T): WhatIfRow {

@@ -1,12 +1,12 @@
 import type { TextOrigin } from '../../formats/texts/originOf.ts';
-import { useT } from '../../i18n/useT.ts';
+import { useT, type T } from '../../i18n/useT.ts';
 import {
   SERVER_LABELS,
   SERVER_NAMES,
   type ServerName,
 } from '../../protocol/servers/serverNames.ts';
-import { describeOrigin } from './describeOrigin.ts';
 import styles from './SetupDialog.module.css';
+import { listServers } from '../labels/listServers.ts';
 
 interface ServerFieldProps {
   readonly server: ServerName;
@@ -32,4 +32,11 @@ export function ServerField({ server, origin, onChange }: ServerFieldProps) {
       {origin !== null && <output className={styles.taken}>{describeOrigin(t, origin)}</output>}
     </>
   );
+}
+
+/** Explains which server an imported text comes from, and which profile simulates it. */
+function describeOrigin(t: T, { servers, insteadOf }: TextOrigin): string {
+  if (insteadOf !== null)
+    return t('setup.originNearest', { given: insteadOf, server: SERVER_LABELS[servers[0]] });
+  return t('setup.origin', { servers: listServers(t, servers) });
 }

@@ -1,4 +1,4 @@
-import { isolate } from '../../base/bidiIsolate.ts';
+import { bidiIsolate } from '../../base/bidiIsolate.ts';
 import { useT } from '../../i18n/useT.ts';
 import type { OpenSlot, SlotSide } from '../../protocol/SlotMigration.ts';
 import { useRun } from '../../store/run.ts';
@@ -48,7 +48,7 @@ function Side({ side }: { readonly side: SlotSide }) {
         {named.map((key) => (
           <li key={key} className={styles.key}>
             <ShardSwatch {...mark} isKey size={9} />
-            <code>{isolate(key)}</code>
+            <code>{bidiIsolate(key)}</code>
           </li>
         ))}
         {keyCount > named.length && (

@@ -11,12 +11,12 @@ import { Button } from '../../ui/Button.tsx';
 import { NodeSelect } from '../controls/NodeSelect.tsx';
 import { SaveChart } from '../chart/SaveChart.tsx';
 import { MoveProgress, useWay } from './MoveProgress.tsx';
-import { ownerRows } from './ownerRows.ts';
 import { chooseEven, chooseRest } from './slotChoice.ts';
 import styles from './SlotsToolbar.module.css';
-import { pinTable, unpinTable, useSlotTables } from './slotTable.ts';
+import { pinTable, unpinTable, useSlotTables, slotTableStore } from './slotTable.ts';
 import type { Moves } from './useMoves.ts';
 import { useOwnerWords } from './useOwnerWords.ts';
+import type { Rows } from '../../base/csv.ts';
 
 interface ToolbarProps {
   readonly moves: Moves;
@@ -147,4 +147,11 @@ function Comparison() {
       <Button onClick={unpinTable}>{t('slots.unpin')}</Button>
     </>
   );
+}
+
+/** Returns the slot ranges and their owners as rows for CSV export. */
+function ownerRows(nameOf: (node: number) => string): Rows {
+  const runs = slotTableStore.getState().now?.runs ?? [];
+  const rows = runs.map(({ from, to, owner }) => [from, to, owner < 0 ? null : nameOf(owner)]);
+  return [['first_slot', 'last_slot', 'owner'], ...rows];
 }

@@ -1,4 +1,4 @@
-import { isolate } from '../../base/bidiIsolate.ts';
+import { bidiIsolate } from '../../base/bidiIsolate.ts';
 import { useT } from '../../i18n/useT.ts';
 import type { OpenSlot } from '../../protocol/SlotMigration.ts';
 import { moveOf } from '../../analysis/headline/moveHeadline.ts';
@@ -17,7 +17,7 @@ export function WayOfAsk({ open }: { readonly open: OpenSlot }) {
   const [at, to] = [nodes?.[move?.source ?? -1], nodes?.[move?.target ?? -1]];
   if (at === undefined || to === undefined) return null;
   const target = open.sides.find(({ node }) => node === move?.target);
-  const key = isolate(target?.keys[0] ?? t('slots.someKey'));
+  const key = bidiIsolate(target?.keys[0] ?? t('slots.someKey'));
   const steps = [
     [at.name, `GET ${key}`],
     [t('slots.client'), `ASK ${open.slot} ${to.ip}:${to.port}`],

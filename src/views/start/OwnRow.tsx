@@ -1,7 +1,7 @@
 import { Ellipsis } from 'lucide-react';
 import { useId, useState, type ReactNode } from 'react';
 import { flushSync } from 'react-dom';
-import { isolate } from '../../base/bidiIsolate.ts';
+import { bidiIsolate } from '../../base/bidiIsolate.ts';
 import type { Miniature } from '../../protocol/Miniature.ts';
 import { useT } from '../../i18n/useT.ts';
 import { DropItem, DropMenu } from '../../ui/DropMenu.tsx';
@@ -47,7 +47,7 @@ export function OwnRow({
       <button id={`${id}open`} type="button" className={styles.ownRun} data-walk onClick={onOpen}>
         {miniature && <TimelineThumbnail miniature={miniature} isSmall />}
         <span>
-          <b>{isolate(title)}</b>
+          <b>{bidiIsolate(title)}</b>
           <span className={styles.caption}>{children}</span>
         </span>
       </button>

@@ -18,7 +18,6 @@ import { IconButton } from '../../ui/IconButton.tsx';
 import { SaveChart } from '../chart/SaveChart.tsx';
 import { useIsLargeCluster } from '../large/useIsLargeCluster.ts';
 import { showInterval, zoomAtCursor } from './camera.ts';
-import { eventRows } from './eventRows.ts';
 import { fitLastFailover } from './fitFailover.ts';
 import { FollowButton } from './FollowButton.tsx';
 import { causeOf, toCause, toEffect } from './followCauses.ts';
@@ -26,6 +25,7 @@ import { originFault } from './origin.ts';
 import { PastNote } from './PastNote.tsx';
 import styles from './TimelineToolbar.module.css';
 import type { RunWords } from './useRunWords.ts';
+import type { Rows } from '../../base/csv.ts';
 
 interface ToolbarProps {
   readonly words: RunWords;
@@ -107,4 +107,13 @@ export function TimelineToolbar({ words, isListing, onList, chart }: ToolbarProp
       />
     </header>
   );
+}
+
+/** Returns the run's trace events as rows for CSV export. */
+function eventRows({ nameOf, textOf }: RunWords): Rows {
+  const rows = traceStore.getState().list.events.map((event) => {
+    const { atUs, node, kind } = event;
+    return [atUs / 1e6, node < 0 ? null : nameOf(node), kind, textOf(event)];
+  });
+  return [['time_s', 'node', 'kind', 'event'], ...rows];
 }

@@ -40,7 +40,9 @@ export function RemedyButton({ trial, look, ...rest }: Props) {
       <Modal
         open={isAsking}
         onClose={() => setAsking(false)}
-        title={t(trial.costs + trial.keysLost > 0 ? 'diagnosis.loseTitle' : 'diagnosis.riskTitle')}
+        title={t(
+          trial.newlyLost + trial.keysLost > 0 ? 'diagnosis.loseTitle' : 'diagnosis.riskTitle',
+        )}
         intro={t('diagnosis.outcomeOf', {
           remedy: describeRemedy(trial.remedy, nameOf, t),
           outcome: describeOutcome(trial, t),
@@ -53,7 +55,9 @@ export function RemedyButton({ trial, look, ...rest }: Props) {
             {t('diagnosis.loseNo')}
           </Button>
           <Button look="danger" onClick={act}>
-            {trial.costs > 0 ? t('diagnosis.loseYes', { count: trial.costs }) : t('diagnosis.doIt')}
+            {trial.newlyLost > 0
+              ? t('diagnosis.loseYes', { count: trial.newlyLost })
+              : t('diagnosis.doIt')}
           </Button>
         </div>
       </Modal>

@@ -52,7 +52,7 @@ test('after all nodes restart without files, only a new cluster restores service
   ]);
   expect(helpful(known)).toEqual([{ kind: 'form', nodes: [0, 1, 2] }]);
   expect(known.trials[0]?.lost).toBeGreaterThan(500);
-  expect(known.trials[0]).toMatchObject({ brings: 0, costs: 0 });
+  expect(known.trials[0]).toMatchObject({ recovered: 0, newlyLost: 0 });
 });
 
 test('a password set on one node is traced to its command, and the remedy reverts it', () => {
@@ -97,9 +97,9 @@ test('with only an empty replica back, promoting it restores service and restart
   );
   const [first, second] = known.trials;
   expect(first).toMatchObject({ helps: true, remedy: { kind: 'restart', nodes: [0] } });
-  expect(first?.brings).toBeGreaterThan(1_000);
+  expect(first?.recovered).toBeGreaterThan(1_000);
   expect(second?.remedy).toMatchObject({ kind: 'command', line: 'SENTINEL FAILOVER mymaster' });
-  expect(second).toMatchObject({ helps: true, brings: 0 });
+  expect(second).toMatchObject({ helps: true, recovered: 0 });
   expect(second).toMatchObject({ lost: 0 });
   expect(second?.atRisk).toBeGreaterThan(1_000);
 });
@@ -109,7 +109,7 @@ test('when a standalone master without files fails, promoting a replica keeps al
   expect(known.trials[0]).toMatchObject({
     remedy: { kind: 'promote', node: 1 },
     helps: true,
-    costs: 0,
+    newlyLost: 0,
   });
   expect(known.trials[0]?.inputs).toMatchObject([
     { node: 1, argv: ['REPLICAOF', 'NO', 'ONE'] },
@@ -153,7 +153,7 @@ test('a manual failover that times out is explained, and the remedy is the comma
   expect(forced?.helps).toBe(true);
   // The old master cannot sync from the new master across the partition, so it still holds the
   // writes that the new master lacks. They are at risk, but not yet lost.
-  expect(forced).toMatchObject({ costs: 0, endangers: 105 });
+  expect(forced).toMatchObject({ newlyLost: 0, newlyAtRisk: 105 });
 });
 
 test("without a lasting symptom, undoing a fault is still tested: healing loses the partitioned master's writes", () => {
@@ -166,11 +166,13 @@ test("without a lasting symptom, undoing a fault is still tested: healing loses 
   } as const;
   const { repairs, trials } = last(incident(watched(2), 30, at(10, cut)));
   const healed = [...repairs, ...trials].find(({ remedy }) => remedy.kind === 'healLinks');
-  expect(healed?.costs).toBeGreaterThan(100);
+  expect(healed?.newlyLost).toBeGreaterThan(100);
 
   const replica = last(incident(cluster(), 15, at(10, kill(3))));
   expect(replica.symptom).toBeNull();
-  expect(replica.repairs).toMatchObject([{ remedy: { kind: 'restart', nodes: [3] }, costs: 0 }]);
+  expect(replica.repairs).toMatchObject([
+    { remedy: { kind: 'restart', nodes: [3] }, newlyLost: 0 },
+  ]);
 });
 
 test('for a client that ignores redirects, its writes are tested unchanged, in cluster mode and at other nodes', () => {

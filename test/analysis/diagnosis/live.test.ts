@@ -80,8 +80,8 @@ test("external clients' keys are counted: promoting an empty replica leaves the 
   bench.run(3_000);
   const helping = diagnosed(bench).trials.filter(({ helps }) => helps);
   expect(helping).toMatchObject([
-    { remedy: { kind: 'restart', nodes: [0] }, costs: 0, atRisk: 0 },
-    { remedy: { kind: 'promote', node: 1 }, costs: 0, atRisk: 5 },
+    { remedy: { kind: 'restart', nodes: [0] }, newlyLost: 0, atRisk: 0 },
+    { remedy: { kind: 'promote', node: 1 }, newlyLost: 0, atRisk: 5 },
   ]);
 });
 

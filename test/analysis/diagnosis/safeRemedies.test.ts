@@ -32,9 +32,9 @@ function applied({ setup, inputs, atUs }: Incident, remedy: RemedyResult | null 
   sandbox.schedule([...inputs, ...first, ...at((atUs + afterUs) / 1e6, ...later)]);
   finish(sandbox.runTo(atUs + 20_000_000));
   expect(sandbox.refusals()).toEqual([]);
-  const service = engineApi.look.serviceStatusOf(sandbox.world);
+  const service = engineApi.observers.serviceStatusOf(sandbox.world);
   const keys = service.masters.map(
-    (node) => engineApi.look.inspectNode(sandbox.world, node, 'keys').topKeys?.count,
+    (node) => engineApi.observers.inspectNode(sandbox.world, node, 'keys').topKeys?.count,
   );
   return { ...service, keys };
 }
@@ -93,7 +93,7 @@ test('if each Sentinel has its own master and all took writes, every remedy stat
   const known = last(one);
   expect(known.symptom).toMatchObject({ kind: 'divided', amount: 3 });
   expect([recommendedRemedy(known), hasOnlyLossyRemedies(known)]).toEqual([null, true]);
-  expect(known.trials[0]).toMatchObject({ remedy: { kind: 'unite' }, helps: true, costs: 2 });
+  expect(known.trials[0]).toMatchObject({ remedy: { kind: 'unite' }, helps: true, newlyLost: 2 });
   expect(applied(one, known.trials[0])).toMatchObject({ masters: [0], unlinkedReplicas: [] });
 });
 

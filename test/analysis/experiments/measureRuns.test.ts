@@ -3,7 +3,7 @@ import { engineApi } from '../../../src/engine/engineApi.ts';
 import { measureRuns } from '../../../src/analysis/experiments/measureRuns.ts';
 import { Run } from '../../../src/host/Run.ts';
 import type { RunMetrics } from '../../../src/protocol/Measuring.ts';
-import { wholeRun } from '../../../src/analysis/experiments/ManyRuns.ts';
+import { replayableRun } from '../../../src/analysis/experiments/ManyRuns.ts';
 import { planRuns } from '../../../src/analysis/experiments/planRuns.ts';
 import { readFaults } from '../../../src/formats/faults/readFaults.ts';
 import { readSettings } from '../../../src/formats/settings/readSettings.ts';
@@ -16,7 +16,7 @@ function planOf(settings: string, lists: readonly string[], seed = 1) {
   const read = lists.map((list) => readFaults(list.split(', '), deployment.setup));
   return {
     plan: planRuns(deployment, read, seed),
-    whole: wholeRun(deployment, read[0] ?? [], seed),
+    whole: replayableRun(deployment, read[0] ?? [], seed),
   };
 }
 
@@ -38,7 +38,7 @@ test.each([
   const run = new Run(engineApi, whole.setup, whole.inputs);
   while (!run.cursor.advance((figures?.endUs ?? 0) + 30_000_000, 100_000));
   const { world } = run.cursor;
-  const summary = engineApi.look.summarize(world, run.branch.trace.between(0, world.traceSeq));
+  const summary = engineApi.observers.summarize(world, run.branch.trace.between(0, world.traceSeq));
   const { lost, atRisk, outage } = outcomeOf(summary, plan.faultUs);
 
   expect(summary.failovers.filter(({ outcome }) => outcome === 'won')).toHaveLength(1);

@@ -2,11 +2,11 @@ import { describe, expect, test } from 'vitest';
 import { ProcessState } from '../../../src/protocol/Frame.ts';
 import type { ClusterFailover, FailoverWait } from '../../../src/protocol/Summary.ts';
 import type { LinkFault } from '../../../src/protocol/WorldInput.ts';
-import { chooseStory } from '../../../src/analysis/headline/headline.ts';
-import type { StoryFacts } from '../../../src/analysis/headline/HeadlineFacts.ts';
-import type { StoryNode } from '../../../src/analysis/headline/headlineNodes.ts';
+import { chooseHeadline } from '../../../src/analysis/headline/headline.ts';
+import type { HeadlineFacts } from '../../../src/analysis/headline/HeadlineFacts.ts';
+import type { HeadlineNode } from '../../../src/analysis/headline/headlineNodes.ts';
 import { emptySummary } from '../../support/emptySummary.ts';
-import { NO_WAIT, KILLED_AT_US, NODES, recordedAnatomy } from '../../support/traceFixtures.ts';
+import { NO_WAIT, KILLED_AT_US, NODES, recordedPhases } from '../../support/traceFixtures.ts';
 
 const { A, B, B1 } = NODES;
 const CUT = { kind: 'cut', from: [B], to: [A], sinceUs: KILLED_AT_US } as unknown as LinkFault;
@@ -20,7 +20,9 @@ const LEDGER = {
 };
 
 /** Three masters with a replica each. */
-function nodes(changes: Readonly<Record<number, Partial<StoryNode>>> = {}): readonly StoryNode[] {
+function nodes(
+  changes: Readonly<Record<number, Partial<HeadlineNode>>> = {},
+): readonly HeadlineNode[] {
   return Array.from({ length: 6 }, (_, node) => ({
     state: ProcessState.up,
     isMaster: node % 2 === 0,
@@ -31,7 +33,7 @@ function nodes(changes: Readonly<Record<number, Partial<StoryNode>>> = {}): read
   }));
 }
 
-function storyOf(change: Partial<StoryFacts> & Partial<StoryFacts['summary']>) {
+function headlineOf(change: Partial<HeadlineFacts> & Partial<HeadlineFacts['summary']>) {
   const { failovers = [], faults = [], causes = [], ledger = LEDGER, ...others } = change;
   const { operators = [], openSlots = [], mergers = [], ...rest } = others;
   const facts = {
@@ -43,7 +45,7 @@ function storyOf(change: Partial<StoryFacts> & Partial<StoryFacts['summary']>) {
   };
   const { clients } = emptySummary;
   const past = { wasBroken: failovers.length > 0, wasCut: faults.length > 0 };
-  return chooseStory({
+  return chooseHeadline({
     ...facts,
     ...past,
     ...rest,
@@ -63,22 +65,22 @@ function storyOf(change: Partial<StoryFacts> & Partial<StoryFacts['summary']>) {
 
 function waiting(kind: FailoverWait['kind'], change: Partial<ClusterFailover> = {}) {
   const waitingFor = { ...NO_WAIT, kind, candidate: B1 } as const;
-  return recordedAnatomy({ outcome: 'running', winner: -1, wonAtUs: -1, ...change, waitingFor });
+  return recordedPhases({ outcome: 'running', winner: -1, wonAtUs: -1, ...change, waitingFor });
 }
 
 describe('the status line', () => {
   test('first suggests killing the selected master, or else the first master', () => {
-    expect(storyOf({ selected: B })).toMatchObject({
+    expect(headlineOf({ selected: B })).toMatchObject({
       code: null,
       offers: [{ action: 'kill', node: B }],
     });
-    expect(storyOf({ selected: B1 }).offers).toEqual([{ action: 'kill', node: A }]);
+    expect(headlineOf({ selected: B1 }).offers).toEqual([{ action: 'kill', node: A }]);
   });
 
   test('does not suggest killing a new server that owns no slots', () => {
-    const joined = [...nodes(), { ...(nodes()[A] as StoryNode), slots: 0 }];
+    const joined = [...nodes(), { ...(nodes()[A] as HeadlineNode), slots: 0 }];
 
-    expect(storyOf({ nodes: joined, selected: 6 })).toMatchObject({
+    expect(headlineOf({ nodes: joined, selected: 6 })).toMatchObject({
       code: 'slotless',
       node: 6,
       offers: [{ action: 'kill', node: A }],
@@ -87,42 +89,42 @@ describe('the status line', () => {
 
   test('does not say that a master still serves if it rejects writes without its replica', () => {
     const cause = { id: 'tooFewReplicas', stops: 'write', nodes: [A], master: -1 };
-    const causes = [cause] as unknown as StoryFacts['summary']['causes'];
+    const causes = [cause] as unknown as HeadlineFacts['summary']['causes'];
     const without = nodes({ [A + 1]: { state: ProcessState.killed } });
 
-    expect(storyOf({ nodes: without }).code).toBe('replicaDown');
-    expect(storyOf({ nodes: without, causes })).toMatchObject({ code: 'refusesWrites', cause });
+    expect(headlineOf({ nodes: without }).code).toBe('replicaDown');
+    expect(headlineOf({ nodes: without, causes })).toMatchObject({ code: 'refusesWrites', cause });
   });
 
   test('reports the abandoned slots of a master that restarted without files before it was flagged', () => {
-    expect(storyOf({ nodes: nodes({ [A]: { slots: 0 } }), wasBroken: true })).toMatchObject({
+    expect(headlineOf({ nodes: nodes({ [A]: { slots: 0 } }), wasBroken: true })).toMatchObject({
       code: 'slotsLost',
       node: A,
     });
   });
 
   test('suggests no kill until every node has started', () => {
-    expect(storyOf({ nodes: nodes({ [B1]: { state: ProcessState.starting } }) }).offers).toEqual(
+    expect(headlineOf({ nodes: nodes({ [B1]: { state: ProcessState.starting } }) }).offers).toEqual(
       [],
     );
   });
 
   test('reports recovery from a fault that caused no failover', () => {
-    expect(storyOf({ wasBroken: true }).code).toBe('whole');
+    expect(headlineOf({ wasBroken: true }).code).toBe('whole');
   });
 
   test('reports each phase of a failover and suggests no action meanwhile', () => {
     const kinds = ['pfail', 'agreement', 'schedule', 'delay', 'votes'] as const;
-    const stories = kinds.map((kind) => storyOf({ failovers: [waiting(kind)] }));
+    const headlines = kinds.map((kind) => headlineOf({ failovers: [waiting(kind)] }));
 
-    expect(stories.map(({ code }) => code)).toEqual([
+    expect(headlines.map(({ code }) => code)).toEqual([
       'deadUnnoticed',
       'suspected',
       'failed',
       'delay',
       'votes',
     ]);
-    expect(stories.flatMap(({ offers }) => offers)).toEqual([]);
+    expect(headlines.flatMap(({ offers }) => offers)).toEqual([]);
   });
 
   test('explains what blocks a failover and suggests the remedy', () => {
@@ -130,21 +132,21 @@ describe('the status line', () => {
     const stuck = waiting('noMajority', { outcome: 'noFailover' });
     const apart = waiting('apart', { outcome: 'noFailover', faultKind: 'fault.cut' });
 
-    expect(storyOf({ failovers: [stuck], nodes: out })).toMatchObject({
+    expect(headlineOf({ failovers: [stuck], nodes: out })).toMatchObject({
       code: 'noMajority',
       offers: [{ action: 'restart', node: B }],
     });
-    expect(storyOf({ failovers: [waiting('blocked')], nodes: out }).offers).toEqual([
+    expect(headlineOf({ failovers: [waiting('blocked')], nodes: out }).offers).toEqual([
       { action: 'restart', node: B },
     ]);
-    expect(storyOf({ failovers: [apart], faults: [CUT] })).toMatchObject({
+    expect(headlineOf({ failovers: [apart], faults: [CUT] })).toMatchObject({
       code: 'apart',
       offers: [{ action: 'heal' }],
     });
   });
 
   test('after a failover suggests restarting the old master, then partitioning another', () => {
-    const won = recordedAnatomy();
+    const won = recordedPhases();
     const out = nodes({
       [B]: { state: ProcessState.killed },
       [B1]: { isMaster: true, master: -1 },
@@ -154,41 +156,41 @@ describe('the status line', () => {
       [B1]: { isMaster: true, master: -1 },
     });
 
-    expect(storyOf({ failovers: [won], nodes: out })).toMatchObject({
+    expect(headlineOf({ failovers: [won], nodes: out })).toMatchObject({
       code: 'replaced',
       offers: [{ action: 'restart', node: B }],
     });
-    expect(storyOf({ failovers: [won], nodes: back })).toMatchObject({
+    expect(headlineOf({ failovers: [won], nodes: back })).toMatchObject({
       code: 'rejoined',
       offers: [{ action: 'isolate', node: A }],
     });
-    expect(storyOf({ failovers: [won], nodes: back, wasCut: true }).offers).toEqual([]);
+    expect(headlineOf({ failovers: [won], nodes: back, wasCut: true }).offers).toEqual([]);
   });
 
   test('reports split brain after a failover behind a partition, until it heals', () => {
-    const won = recordedAnatomy({ faultKind: 'fault.cut' });
+    const won = recordedPhases({ faultKind: 'fault.cut' });
     const split = nodes({ [B1]: { isMaster: true, master: -1 } });
 
-    expect(storyOf({ failovers: [won], nodes: split, faults: [CUT] })).toMatchObject({
+    expect(headlineOf({ failovers: [won], nodes: split, faults: [CUT] })).toMatchObject({
       code: 'split',
       offers: [{ action: 'heal' }],
     });
   });
 
   test('reports no split brain when the old master rejects clients for lack of a majority', () => {
-    const won = recordedAnatomy({ faultKind: 'fault.cut' });
+    const won = recordedPhases({ faultKind: 'fault.cut' });
     const alone = nodes({
       [B]: { isClusterOk: false },
       [B1]: { isMaster: true, master: -1 },
     });
 
-    expect(storyOf({ failovers: [won], nodes: alone, faults: [CUT] }).code).toBe('minority');
+    expect(headlineOf({ failovers: [won], nodes: alone, faults: [CUT] }).code).toBe('minority');
   });
 
   test('treats an old master without its files as a new node', () => {
     const back = nodes({ [B]: { slots: 0 }, [B1]: { isMaster: true, master: -1 } });
 
-    expect(storyOf({ failovers: [recordedAnatomy()], nodes: back }).code).toBe('emptied');
+    expect(headlineOf({ failovers: [recordedPhases()], nodes: back }).code).toBe('emptied');
   });
 
   test('during a failover distinguishes a full outage from a partial one', () => {
@@ -197,11 +199,11 @@ describe('the status line', () => {
     const failovers = [waiting('noReplica')];
     const all = nodes({ ...dead, 0: down, 4: down });
 
-    expect(storyOf({ failovers, nodes: all }).areAllMastersRejecting).toBe(true);
-    expect(storyOf({ failovers, nodes: nodes({ ...dead, 0: down }) }).areAllMastersRejecting).toBe(
-      false,
-    );
-    expect(storyOf({ failovers: [recordedAnatomy()], nodes: all }).areAllMastersRejecting).toBe(
+    expect(headlineOf({ failovers, nodes: all }).areAllMastersRejecting).toBe(true);
+    expect(
+      headlineOf({ failovers, nodes: nodes({ ...dead, 0: down }) }).areAllMastersRejecting,
+    ).toBe(false);
+    expect(headlineOf({ failovers: [recordedPhases()], nodes: all }).areAllMastersRejecting).toBe(
       false,
     );
   });
@@ -210,19 +212,21 @@ describe('the status line', () => {
     const ledger = { ...LEDGER, lost: 3 };
     const why = [{ action: 'why', node: -1 }];
 
-    expect(storyOf({ ledger, failovers: [waiting('votes')] }).offers).toEqual(why);
-    expect(storyOf({ ledger, isScripted: true }).offers).toEqual(why);
+    expect(headlineOf({ ledger, failovers: [waiting('votes')] }).offers).toEqual(why);
+    expect(headlineOf({ ledger, isScripted: true }).offers).toEqual(why);
   });
 
   test('reports later events instead of a finished failover', () => {
-    const won = recordedAnatomy();
+    const won = recordedPhases();
     const back = { [B]: { isMaster: false, master: B1 }, [B1]: { isMaster: true, master: -1 } };
     const copyOut = nodes({ ...back, [B]: { ...back[B], state: ProcessState.killed } });
     const slow = { ...CUT, kind: 'slow', sinceUs: won.faultAtUs + 9 } as const;
 
-    expect(storyOf({ failovers: [won], nodes: nodes(back), faults: [slow] }).code).toBe('linkSlow');
+    expect(headlineOf({ failovers: [won], nodes: nodes(back), faults: [slow] }).code).toBe(
+      'linkSlow',
+    );
     expect(
-      storyOf({ failovers: [won, recordedAnatomy({ master: A })], nodes: copyOut }),
+      headlineOf({ failovers: [won, recordedPhases({ master: A })], nodes: copyOut }),
     ).toMatchObject({ code: 'replicaDown', node: B });
   });
 
@@ -236,8 +240,8 @@ describe('the status line', () => {
     }));
     const owners = alone.map((one, node) => ({ ...one, slots: node < 3 ? 5_461 : 0 }));
     const met = { haveMet: true, wantReplicas: true };
-    const actionsOf = (change: Partial<StoryFacts>) =>
-      storyOf(change).offers.map(({ action }) => action);
+    const actionsOf = (change: Partial<HeadlineFacts>) =>
+      headlineOf(change).offers.map(({ action }) => action);
 
     expect(actionsOf({ formation: { ...met, haveMet: false }, nodes: alone })).toEqual(['meet']);
     expect(actionsOf({ formation: met, nodes: alone })).toEqual(['slots']);
@@ -255,16 +259,16 @@ describe('the status line', () => {
     const server = nodes({ [A]: { state: ProcessState.powerCut } });
     const change = { wasBroken: true };
 
-    expect(storyOf({ nodes: copy, ...change })).toMatchObject({
+    expect(headlineOf({ nodes: copy, ...change })).toMatchObject({
       code: 'replicaDown',
       node: B1,
       offers: [{ action: 'resume', node: B1 }],
     });
-    expect(storyOf({ nodes: server.slice(0, 1), isCluster: false, ...change })).toMatchObject({
+    expect(headlineOf({ nodes: server.slice(0, 1), isCluster: false, ...change })).toMatchObject({
       code: 'serverDown',
       offers: [{ action: 'powerOn', node: A }],
     });
-    expect(storyOf({ nodes: server, isCluster: false, ...change })).toMatchObject({
+    expect(headlineOf({ nodes: server, isCluster: false, ...change })).toMatchObject({
       code: 'downWithReplica',
       offers: [{ action: 'powerOn', node: A }],
     });
@@ -272,9 +276,11 @@ describe('the status line', () => {
 
   test('reports an open slot before suggesting a kill', () => {
     const side = { node: A, state: 'migrating', other: B, keyCount: 1, keys: [] };
-    const openSlots = [{ slot: 7, sides: [side] }] as unknown as StoryFacts['summary']['openSlots'];
+    const openSlots = [
+      { slot: 7, sides: [side] },
+    ] as unknown as HeadlineFacts['summary']['openSlots'];
 
-    expect(storyOf({ openSlots })).toMatchObject({
+    expect(headlineOf({ openSlots })).toMatchObject({
       code: 'leftOpen',
       move: { source: A, target: B, slot: 7 },
       offers: [{ action: 'openSlot' }],
@@ -283,9 +289,9 @@ describe('the status line', () => {
 
   test('suggests no further fault while nodes use outdated peer addresses', () => {
     const cause = { id: 'peersMoved', stops: 'write', nodes: [B, A], master: -1 };
-    const causes = [cause] as unknown as StoryFacts['summary']['causes'];
+    const causes = [cause] as unknown as HeadlineFacts['summary']['causes'];
 
-    expect(storyOf({ causes, wasBroken: true })).toMatchObject({
+    expect(headlineOf({ causes, wasBroken: true })).toMatchObject({
       code: 'refusesWrites',
       offers: [],
     });

@@ -16,14 +16,14 @@ import type { OpenSlot, OperatorView } from '../../../src/protocol/SlotMigration
 import type { LinkFault } from '../../../src/protocol/WorldInput.ts';
 import { currentFailover } from '../../../src/analysis/headline/currentFailover.ts';
 import { migrationTopic } from '../../../src/analysis/headline/moveHeadline.ts';
-import { chooseStory } from '../../../src/analysis/headline/headline.ts';
-import type { StoryFacts } from '../../../src/analysis/headline/HeadlineFacts.ts';
-import type { StoryNode } from '../../../src/analysis/headline/headlineNodes.ts';
+import { chooseHeadline } from '../../../src/analysis/headline/headline.ts';
+import type { HeadlineFacts } from '../../../src/analysis/headline/HeadlineFacts.ts';
+import type { HeadlineNode } from '../../../src/analysis/headline/headlineNodes.ts';
 import { emptySummary } from '../../support/emptySummary.ts';
 import {
   NO_SENTINEL_WAIT,
   NO_WAIT,
-  recordedAnatomy,
+  recordedPhases,
   recordedBySentinels,
 } from '../../support/traceFixtures.ts';
 
@@ -32,10 +32,10 @@ const SLOTS: Readonly<Record<number, number>> = { [A]: 5_000, [B]: 5_384, [C]: 6
 const DEAD = { state: ProcessState.killed };
 const NEW_MASTER = { isMaster: true, master: -1, slots: 5_384 };
 
-type Changes = Readonly<Record<number, Partial<StoryNode>>>;
+type Changes = Readonly<Record<number, Partial<HeadlineNode>>>;
 
 /** Three masters with a replica each. D is a fourth master, without slots. */
-function nodes(changes: Changes = {}, count = 6): readonly StoryNode[] {
+function nodes(changes: Changes = {}, count = 6): readonly HeadlineNode[] {
   return Array.from({ length: count }, (_, node) => ({
     state: ProcessState.up,
     isMaster: node % 2 === 0,
@@ -46,12 +46,12 @@ function nodes(changes: Changes = {}, count = 6): readonly StoryNode[] {
   }));
 }
 
-function storyOf(
-  all: readonly StoryNode[],
+function headlineOf(
+  all: readonly HeadlineNode[],
   summary: Partial<RunSummary> = {},
-  facts: Partial<StoryFacts> = {},
+  facts: Partial<HeadlineFacts> = {},
 ) {
-  return chooseStory({
+  return chooseHeadline({
     summary: { ...emptySummary, ...summary },
     nodes: all,
     selected: null,
@@ -66,7 +66,7 @@ function storyOf(
 
 /** A completed failover, by default from B to B/1. */
 function won(change: Partial<ClusterFailover> = {}): ClusterFailover {
-  return recordedAnatomy({ master: B, winner: B1, ...change });
+  return recordedPhases({ master: B, winner: B1, ...change });
 }
 
 function waiting(kind: FailoverWait['kind'], change: Partial<ClusterFailover> = {}) {
@@ -85,17 +85,20 @@ function link(kind: LinkFault['kind'], sinceUs: number): LinkFault {
 describe('with two faults', () => {
   test('the latest network fault is reported', () => {
     const faults = [link('cut', 700), link('slow', 900)];
-    expect(storyOf(nodes(), { faults })).toMatchObject({ code: 'linkSlow', fault: faults[1] });
+    expect(headlineOf(nodes(), { faults })).toMatchObject({ code: 'linkSlow', fault: faults[1] });
   });
 
   test('a failed server without slots is reported despite an earlier failover', () => {
     const all = nodes({ [B]: { isMaster: false, master: B1 }, [B1]: NEW_MASTER, [D]: DEAD }, 7);
-    expect(storyOf(all, { failovers: [won()] })).toMatchObject({ code: 'slotlessDown', node: D });
+    expect(headlineOf(all, { failovers: [won()] })).toMatchObject({
+      code: 'slotlessDown',
+      node: D,
+    });
   });
 
   test('a failed replica is reported unless its own master rejects writes', () => {
     const all = nodes({ [A1]: DEAD });
-    const codeWith = (one: ActiveCause) => storyOf(all, { causes: [one] }).code;
+    const codeWith = (one: ActiveCause) => headlineOf(all, { causes: [one] }).code;
 
     expect(codeWith(cause('tooFewReplicas', 'write', C))).toBe('replicaDown');
     expect(codeWith(cause('masterFull', 'sync', A))).toBe('replicaDown');
@@ -104,20 +107,21 @@ describe('with two faults', () => {
 
   test("another master's replica does not count for a server without replicas", () => {
     const all = nodes({ [A]: DEAD, [A1]: { master: B } });
-    expect(storyOf(all, {}, { isCluster: false }).code).toBe('serverDown');
+    expect(headlineOf(all, {}, { isCluster: false }).code).toBe('serverDown');
   });
 
   test('the running one of two replicas can be promoted', () => {
     const all = nodes({ [A]: DEAD, [A1]: DEAD, [B1]: { master: A } });
-    const story = storyOf(all, {}, { isCluster: false });
+    const headline = headlineOf(all, {}, { isCluster: false });
 
-    expect(story.code).toBe('downWithReplica');
+    expect(headline.code).toBe('downWithReplica');
   });
 
   test('the failed master is suggested for restart first, and the other nodes once it is back', () => {
     const gone = nodes({ [A1]: DEAD, [B]: DEAD, [B1]: NEW_MASTER });
     const back = nodes({ [A1]: DEAD, [B]: { isMaster: false }, [B1]: NEW_MASTER, [C]: DEAD });
-    const offersOf = (all: readonly StoryNode[]) => storyOf(all, { failovers: [won()] }).offers;
+    const offersOf = (all: readonly HeadlineNode[]) =>
+      headlineOf(all, { failovers: [won()] }).offers;
 
     expect(offersOf(gone)).toEqual([{ action: 'restart', node: B }]);
     expect(offersOf(back)).toEqual([{ action: 'restart', node: A1 }]);
@@ -128,15 +132,15 @@ describe('with two causes', () => {
   test('a cause that affects nodes other than the old master is reported', () => {
     const all = nodes({ [B]: { isMaster: false, master: B1 }, [B1]: NEW_MASTER });
     const causes = [cause('misconfigured', 'write', B), cause('outOfMemory', 'write', B, C)];
-    const story = storyOf(all, { failovers: [won()], causes });
+    const headline = headlineOf(all, { failovers: [won()], causes });
 
-    expect(story).toMatchObject({ code: 'refusesWrites', cause: causes[1] });
+    expect(headline).toMatchObject({ code: 'refusesWrites', cause: causes[1] });
   });
 
   test('a failover that is still propagating explains missing slots and majorities, and nothing else', () => {
     const all = nodes({ [B]: { isMaster: false, master: B1 }, [B1]: NEW_MASTER });
     const codeOf = (id: string, change: Partial<ClusterFailover>) =>
-      storyOf(all, { failovers: [won(change)], causes: [cause(id, 'write', A)] }).code;
+      headlineOf(all, { failovers: [won(change)], causes: [cause(id, 'write', A)] }).code;
     const underWay = { spreadAtUs: -1, writeOkAtUs: 9_000_000 };
     const propagated = { spreadAtUs: 9_000_000, writeOkAtUs: -1 };
 
@@ -150,14 +154,14 @@ describe('with two causes', () => {
 describe('with several masters', () => {
   test('slots of failed nodes are not served, and a master without its slots counts as forgotten', () => {
     const all = nodes({ [A]: { slots: 0 }, [D]: { ...DEAD, slots: 5_000 } }, 7);
-    expect(storyOf(all)).toMatchObject({ code: 'slotsLost', node: A });
+    expect(headlineOf(all)).toMatchObject({ code: 'slotsLost', node: A });
   });
 
   test('only masters with slots determine whether the cluster is down', () => {
     const down = { isClusterOk: false };
     const failovers = [waiting('noReplica')];
     const areAllRejecting = (changes: Changes) =>
-      storyOf(nodes(changes, 7), { failovers }).areAllMastersRejecting;
+      headlineOf(nodes(changes, 7), { failovers }).areAllMastersRejecting;
 
     expect(areAllRejecting({ [A]: down, [B]: DEAD, [C]: down })).toBe(true);
     expect(areAllRejecting({ [A]: down, [B]: DEAD })).toBe(false);
@@ -167,8 +171,8 @@ describe('with several masters', () => {
     const unpartitioned = { wasCut: false };
     const loading = { state: ProcessState.loading };
 
-    expect(storyOf(nodes({}, 4), {}, unpartitioned).offers).toEqual([]);
-    expect(storyOf(nodes({ [A1]: loading }), {}, unpartitioned).offers).toEqual([
+    expect(headlineOf(nodes({}, 4), {}, unpartitioned).offers).toEqual([]);
+    expect(headlineOf(nodes({ [A1]: loading }), {}, unpartitioned).offers).toEqual([
       { action: 'isolate', node: B },
     ]);
   });
@@ -187,13 +191,15 @@ describe('with several masters', () => {
     ['fault.cut', 'cutUnnoticed'],
   ])('after %s the status is %s, whatever else is broken', (faultKind, code) => {
     const failovers = [waiting('pfail', { faultKind })];
-    expect(storyOf(nodes({ [C1]: DEAD }), { failovers, faults: [link('cut', 1)] }).code).toBe(code);
+    expect(headlineOf(nodes({ [C1]: DEAD }), { failovers, faults: [link('cut', 1)] }).code).toBe(
+      code,
+    );
   });
 });
 
 describe('with several Sentinels', () => {
   const [S1, S2, S3, S4] = [2, 3, 4, 5];
-  const watched = (changes: Changes): readonly StoryNode[] =>
+  const watched = (changes: Changes): readonly HeadlineNode[] =>
     nodes({}, 6).map((_, node) => ({
       state: ProcessState.up,
       isMaster: node === A,
@@ -203,8 +209,8 @@ describe('with several Sentinels', () => {
       isClusterOk: false,
       ...changes[node],
     }));
-  const codeFor = (all: readonly StoryNode[], failovers: readonly FailoverPhases[] = []) =>
-    storyOf(all, { failovers }, { isCluster: false });
+  const codeFor = (all: readonly HeadlineNode[], failovers: readonly FailoverPhases[] = []) =>
+    headlineOf(all, { failovers }, { isCluster: false });
   const stuck = (wait: Partial<SentinelWait>, change = {}) =>
     recordedBySentinels({
       master: A,

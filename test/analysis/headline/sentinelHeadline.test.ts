@@ -1,13 +1,15 @@
 import { describe, expect, test } from 'vitest';
 import { ProcessState } from '../../../src/protocol/Frame.ts';
 import type { SentinelFailover, SentinelWait } from '../../../src/protocol/Summary.ts';
-import { chooseStory } from '../../../src/analysis/headline/headline.ts';
-import type { StoryNode } from '../../../src/analysis/headline/headlineNodes.ts';
+import { chooseHeadline } from '../../../src/analysis/headline/headline.ts';
+import type { HeadlineNode } from '../../../src/analysis/headline/headlineNodes.ts';
 import { emptySummary } from '../../support/emptySummary.ts';
 import { NO_SENTINEL_WAIT, recordedBySentinels } from '../../support/traceFixtures.ts';
 
 /** Builds six nodes: master A, its two replicas and three Sentinels. */
-function nodes(changes: Readonly<Record<number, Partial<StoryNode>>> = {}): readonly StoryNode[] {
+function nodes(
+  changes: Readonly<Record<number, Partial<HeadlineNode>>> = {},
+): readonly HeadlineNode[] {
   return Array.from({ length: 6 }, (_, node) => ({
     state: ProcessState.up,
     isMaster: node === 0,
@@ -19,10 +21,10 @@ function nodes(changes: Readonly<Record<number, Partial<StoryNode>>> = {}): read
   }));
 }
 
-function storyOf(all: readonly StoryNode[], failovers: readonly SentinelFailover[] = []) {
+function headlineOf(all: readonly HeadlineNode[], failovers: readonly SentinelFailover[] = []) {
   const summary = { ...emptySummary, failovers };
   const past = { isScripted: false, wasBroken: true, wasCut: false, formation: null };
-  return chooseStory({ summary, nodes: all, selected: null, isCluster: false, ...past });
+  return chooseHeadline({ summary, nodes: all, selected: null, isCluster: false, ...past });
 }
 
 function waiting(wait: Partial<SentinelWait>): SentinelFailover {
@@ -36,16 +38,16 @@ const DEAD = { state: ProcessState.killed };
 describe('the status line for a master monitored by Sentinels', () => {
   test('reports each phase and suggests no action meanwhile', () => {
     const kinds = ['sdown', 'odown', 'votes', 'choice', 'promotion'] as const;
-    const stories = kinds.map((kind) => storyOf(nodes({ 0: DEAD }), [waiting({ kind })]));
+    const headlines = kinds.map((kind) => headlineOf(nodes({ 0: DEAD }), [waiting({ kind })]));
 
-    expect(stories.map(({ code }) => code)).toEqual([
+    expect(headlines.map(({ code }) => code)).toEqual([
       'sdownDead',
       'sdown',
       'electing',
       'promoting',
       'promoting',
     ]);
-    expect(stories.flatMap(({ offers }) => offers)).toEqual([]);
+    expect(headlines.flatMap(({ offers }) => offers)).toEqual([]);
   });
 
   test('explains why the failover is blocked, and suggests the remedy before restarting the old master', () => {
@@ -54,18 +56,18 @@ describe('the status line for a master monitored by Sentinels', () => {
     const never = waiting({ kind: 'blocked', block: 'noGoodReplica', ineligible });
     const later = waiting({ kind: 'retry', block: 'waitingRetry' });
 
-    expect(storyOf(nodes({ 0: DEAD, 4: DEAD, 5: DEAD }), [few])).toMatchObject({
+    expect(headlineOf(nodes({ 0: DEAD, 4: DEAD, 5: DEAD }), [few])).toMatchObject({
       code: 'barred',
       offers: [
         { action: 'restart', node: 4 },
         { action: 'restart', node: 0 },
       ],
     });
-    expect(storyOf(nodes({ 0: DEAD }), [never])).toMatchObject({
+    expect(headlineOf(nodes({ 0: DEAD }), [never])).toMatchObject({
       code: 'noEligibleReplica',
       offers: [{ action: 'restart', node: 0 }],
     });
-    expect(storyOf(nodes({ 0: DEAD }), [later])).toMatchObject({
+    expect(headlineOf(nodes({ 0: DEAD }), [later])).toMatchObject({
       code: 'retrying',
       offers: [{ action: 'restart', node: 0 }],
     });
@@ -74,7 +76,7 @@ describe('the status line for a master monitored by Sentinels', () => {
   test('does not suggest a command that would lose the keys', () => {
     const empty = waiting({ kind: 'retry', block: 'emptyReplica', candidate: 1 });
 
-    expect(storyOf(nodes({ 0: DEAD }), [empty])).toMatchObject({
+    expect(headlineOf(nodes({ 0: DEAD }), [empty])).toMatchObject({
       code: 'costly',
       offers: [{ action: 'restart', node: 0 }],
     });
@@ -83,7 +85,7 @@ describe('the status line for a master monitored by Sentinels', () => {
   test('does not suggest a forced failover while the master may be alive', () => {
     const later = waiting({ kind: 'retry', block: 'waitingRetry' });
 
-    expect(storyOf(nodes(), [later]).offers).toEqual([]);
+    expect(headlineOf(nodes(), [later]).offers).toEqual([]);
   });
 
   test('reports that a restarted old master accepts writes until it is reconfigured', () => {
@@ -91,13 +93,13 @@ describe('the status line for a master monitored by Sentinels', () => {
     const promoted = { isMaster: true, master: -1 };
     const copy = { isMaster: false, master: 1 };
 
-    expect(storyOf(nodes({ 0: DEAD, 1: promoted }), [won]).code).toBe('replaced');
-    expect(storyOf(nodes({ 1: promoted }), [won]).code).toBe('stale');
-    expect(storyOf(nodes({ 0: copy, 1: promoted }), [won]).code).toBe('rejoined');
+    expect(headlineOf(nodes({ 0: DEAD, 1: promoted }), [won]).code).toBe('replaced');
+    expect(headlineOf(nodes({ 1: promoted }), [won]).code).toBe('stale');
+    expect(headlineOf(nodes({ 0: copy, 1: promoted }), [won]).code).toBe('rejoined');
   });
 
   test('warns of too few Sentinels before the master fails', () => {
-    expect(storyOf(nodes({ 4: DEAD })).code).toBe('sentinelDown');
-    expect(storyOf(nodes({ 4: DEAD, 5: DEAD })).code).toBe('sentinelsFew');
+    expect(headlineOf(nodes({ 4: DEAD })).code).toBe('sentinelDown');
+    expect(headlineOf(nodes({ 4: DEAD, 5: DEAD })).code).toBe('sentinelsFew');
   });
 });

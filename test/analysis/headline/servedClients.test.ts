@@ -5,10 +5,10 @@
 import { expect, test } from 'vitest';
 import { ProcessState } from '../../../src/protocol/Frame.ts';
 import type { RunSummary, ActiveCause } from '../../../src/protocol/Summary.ts';
-import { chooseStory } from '../../../src/analysis/headline/headline.ts';
-import type { StoryNode } from '../../../src/analysis/headline/headlineNodes.ts';
+import { chooseHeadline } from '../../../src/analysis/headline/headline.ts';
+import type { HeadlineNode } from '../../../src/analysis/headline/headlineNodes.ts';
 import { emptySummary } from '../../support/emptySummary.ts';
-import { recordedAnatomy } from '../../support/traceFixtures.ts';
+import { recordedPhases } from '../../support/traceFixtures.ts';
 
 const ALL = [0, 1, 2, 3, 4, 5];
 
@@ -18,7 +18,7 @@ function cause(change: Partial<ActiveCause>): ActiveCause {
 }
 
 /** Three masters with a replica each. */
-function nodes(change: Partial<StoryNode> = {}): readonly StoryNode[] {
+function nodes(change: Partial<HeadlineNode> = {}): readonly HeadlineNode[] {
   return ALL.map((node) => ({
     state: ProcessState.up,
     isMaster: node < 3,
@@ -29,8 +29,8 @@ function nodes(change: Partial<StoryNode> = {}): readonly StoryNode[] {
   }));
 }
 
-function storyOf(summary: Partial<RunSummary>, there = nodes(), isCluster = true) {
-  return chooseStory({
+function headlineOf(summary: Partial<RunSummary>, there = nodes(), isCluster = true) {
+  return chooseHeadline({
     summary: { ...emptySummary, ...summary },
     nodes: there,
     selected: null,
@@ -51,22 +51,22 @@ const shortTimeout = cause({
 });
 
 test('a timeout below the latency explains the resulting failovers, and no untested action is suggested', () => {
-  const failovers = [recordedAnatomy({ outcome: 'running', winner: -1 })];
-  const { code, offers } = storyOf({ causes: [shortTimeout], failovers });
+  const failovers = [recordedPhases({ outcome: 'running', winner: -1 })];
+  const { code, offers } = headlineOf({ causes: [shortTimeout], failovers });
 
   expect(code).toBe('wronglyFailed');
   expect(offers).toEqual([]);
 });
 
 test('a client that ignores redirects is reported, and no further fault is suggested', () => {
-  expect(storyOf({ causes: [cause({})] })).toMatchObject({ code: 'notServed', offers: [] });
+  expect(headlineOf({ causes: [cause({})] })).toMatchObject({ code: 'notServed', offers: [] });
 });
 
 test('the cluster is reported as down when all nodes restarted without their files', () => {
   const gone = cause({ id: 'filesGone', stops: 'write', nodes: ALL });
   const strangers = nodes({ isMaster: true, master: -1, slots: 0, isClusterOk: false });
   const ledger = { ...emptySummary.ledger, lost: 9 };
-  const { code, offers } = storyOf({ causes: [gone], ledger }, strangers);
+  const { code, offers } = headlineOf({ causes: [gone], ledger }, strangers);
 
   expect(code).toBe('dissolved');
   expect(offers.map(({ action }) => action)).toEqual(['why']);
@@ -75,10 +75,14 @@ test('the cluster is reported as down when all nodes restarted without their fil
 test('a replica that has not synced is not presented as a failover candidate', () => {
   const [master, replica] = nodes({ state: ProcessState.killed, isMaster: true, master: -1 });
   const successor = { state: ProcessState.up, isMaster: false, master: 0 };
-  const storyWith = (hasCopy: boolean) =>
-    storyOf({}, [master as StoryNode, { ...(replica as StoryNode), ...successor, hasCopy }], false);
+  const headlineWith = (hasCopy: boolean) =>
+    headlineOf(
+      {},
+      [master as HeadlineNode, { ...(replica as HeadlineNode), ...successor, hasCopy }],
+      false,
+    );
 
-  expect(storyWith(true).code).toBe('downWithReplica');
-  expect(storyWith(false).code).toBe('downWithoutReplica');
-  expect(storyWith(false).offers[0]).toEqual({ action: 'restart', node: 0 });
+  expect(headlineWith(true).code).toBe('downWithReplica');
+  expect(headlineWith(false).code).toBe('downWithoutReplica');
+  expect(headlineWith(false).offers[0]).toEqual({ action: 'restart', node: 0 });
 });

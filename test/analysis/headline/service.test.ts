@@ -2,12 +2,12 @@
 import { expect, test } from 'vitest';
 import { ProcessState } from '../../../src/protocol/Frame.ts';
 import type { LinkFault } from '../../../src/protocol/WorldInput.ts';
-import { chooseStory } from '../../../src/analysis/headline/headline.ts';
-import type { StoryFacts } from '../../../src/analysis/headline/HeadlineFacts.ts';
-import type { StoryCode } from '../../../src/analysis/headline/HeadlineCode.ts';
-import type { StoryNode } from '../../../src/analysis/headline/headlineNodes.ts';
+import { chooseHeadline } from '../../../src/analysis/headline/headline.ts';
+import type { HeadlineFacts } from '../../../src/analysis/headline/HeadlineFacts.ts';
+import type { HeadlineCode } from '../../../src/analysis/headline/HeadlineCode.ts';
+import type { HeadlineNode } from '../../../src/analysis/headline/headlineNodes.ts';
 import { emptySummary } from '../../support/emptySummary.ts';
-import { NO_WAIT, recordedAnatomy } from '../../support/traceFixtures.ts';
+import { NO_WAIT, recordedPhases } from '../../support/traceFixtures.ts';
 
 const MASTER = {
   state: ProcessState.up,
@@ -17,18 +17,18 @@ const MASTER = {
   isClusterOk: true,
 };
 const [A, A1, B] = [0, 1, 2];
-const NODES: readonly StoryNode[] = [
+const NODES: readonly HeadlineNode[] = [
   MASTER,
   { ...MASTER, isMaster: false, master: A, slots: 0 },
   MASTER,
 ];
 
 function codeOf(
-  changes: Readonly<Record<number, Partial<StoryNode>>>,
-  summary: Partial<StoryFacts['summary']> = {},
+  changes: Readonly<Record<number, Partial<HeadlineNode>>>,
+  summary: Partial<HeadlineFacts['summary']> = {},
   isCluster = true,
-): StoryCode | null {
-  return chooseStory({
+): HeadlineCode | null {
+  return chooseHeadline({
     summary: { ...emptySummary, ...summary },
     nodes: NODES.map((node, at) => ({ ...node, ...changes[at] })),
     selected: null,
@@ -65,13 +65,13 @@ test('the cluster is reported healthy only when no client is rejected', () => {
 
 test('clients write to a partitioned master unless they cannot reach it or it has since failed', () => {
   const waitingFor = { ...NO_WAIT, kind: 'pfail' } as const;
-  const failover = recordedAnatomy({
+  const failover = recordedPhases({
     master: A,
     faultKind: 'fault.cut',
     outcome: 'running',
     waitingFor,
   });
-  const codeFor = (clients: boolean, changes = {}): StoryCode | null => {
+  const codeFor = (clients: boolean, changes = {}): HeadlineCode | null => {
     const cut = { kind: 'cut', from: [A], to: [B], clients, sinceUs: 0 } as unknown as LinkFault;
     return codeOf(changes, { failovers: [failover], faults: [cut] });
   };

@@ -3,7 +3,7 @@ import { beforeAll, expect, test } from 'vitest';
 import { Scene } from '../../../tools/sentences/Scene.ts';
 import { checkHeadline } from '../../../tools/sentences/headlineChecks.ts';
 import { translatorFor } from '../../../src/i18n/translate.ts';
-import { formatStory } from '../../../src/sentences/headline/headlineWords.ts';
+import { formatHeadline } from '../../../src/sentences/headline/headlineWords.ts';
 import { startWords } from '../../support/startWords.ts';
 import { ObservedRun, type ObservedOptions } from '../../support/observedRun.ts';
 
@@ -25,7 +25,11 @@ function sceneOf({ world, sink }: ObservedRun): Scene {
 }
 
 function sentenceOf(scene: Scene): string {
-  return formatStory(scene.story, { nameOf: (node) => scene.nameOf(node) }, translatorFor('en'));
+  return formatHeadline(
+    scene.headline,
+    { nameOf: (node) => scene.nameOf(node) },
+    translatorFor('en'),
+  );
 }
 
 /** The status line, after checking that slots are not served and that its claim is true. */
@@ -44,7 +48,7 @@ test.each([
 
   // Each node has its own host, so a client that reuses the host of its request connects to the
   // wrong node.
-  expect(sceneOf(run).story.code).toBe(code);
+  expect(sceneOf(run).headline.code).toBe(code);
 });
 
 test.each([
@@ -55,7 +59,7 @@ test.each([
   expect(reportedOutage(run)).toMatch(/^New clients cannot reach B: /);
 
   run.type(1, `CONFIG SET ${right}`).to(20_000);
-  expect(sceneOf(run).story.code).toBe('whole');
+  expect(sceneOf(run).headline.code).toBe('whole');
 });
 
 test('masters without a hostname are reported when redirects use hostnames', () => {

@@ -47,7 +47,7 @@ test('one fault partitions a site, and healing keeps the latency between sites',
   expect(await bench.order('SITE 1 CUT')).toBe(OK);
   expect(world.faults()).toMatchObject([{ kind: 'cut', from: [0, 2], to: [1, 3] }]);
   await bench.order('HEAL');
-  expect([world.faults(), world.engine.look.longestAnswerMs(world.world)]).toEqual([[], 10]);
+  expect([world.faults(), world.engine.observers.longestAnswerMs(world.world)]).toEqual([[], 10]);
 });
 
 test('an unknown site is rejected with the list of sites', async () => {

@@ -7,14 +7,14 @@ import {
   summedPhases,
   wholeEndUs,
 } from '../../../src/charts/phases/failoverPhases.ts';
-import { KILLED_AT_US, NO_WAIT, recordedAnatomy } from '../../support/traceFixtures.ts';
+import { KILLED_AT_US, NO_WAIT, recordedPhases } from '../../support/traceFixtures.ts';
 import { recoveryUs } from '../../../src/analysis/outcome.ts';
 
 const later = KILLED_AT_US + 20_000_000;
 
 describe('the phases of a failover', () => {
   test('match the recording, each within its expected range', () => {
-    const phases = failoverPhases(recordedAnatomy(), later);
+    const phases = failoverPhases(recordedPhases(), later);
 
     expect(phases.map((one) => [one.name, Math.round((one.endUs - one.startUs) / 1_000)])).toEqual([
       ['detect', 2_056],
@@ -33,11 +33,11 @@ describe('the phases of a failover', () => {
       'free',
       'within',
     ]);
-    expect(recoveryUs(recordedAnatomy())).toBe(3_390_000);
+    expect(recoveryUs(recordedPhases())).toBe(3_390_000);
   });
 
   test.each([3_390_000, 3_390_499, 3_391_501])('add up to the displayed total, %i', (us) => {
-    const failover = recordedAnatomy({
+    const failover = recordedPhases({
       writeOkAtUs: KILLED_AT_US + us,
       failAtUs: KILLED_AT_US + 2_333_499,
     });
@@ -50,15 +50,15 @@ describe('the phases of a failover', () => {
   });
 
   test('end with the election when no client writes', () => {
-    const phases = failoverPhases(recordedAnatomy({ writeOkAtUs: -1 }), later, false);
+    const phases = failoverPhases(recordedPhases({ writeOkAtUs: -1 }), later, false);
 
     expect(phases.map(({ name }) => name)).not.toContain('write');
-    expect(wholeEndUs(phases)).toBe(recordedAnatomy().wonAtUs);
+    expect(wholeEndUs(phases)).toBe(recordedPhases().wonAtUs);
   });
 
   test('have expected ranges that follow from the configuration and the rank', () => {
     const [detect, , delay] = failoverPhases(
-      recordedAnatomy({ rank: 2, nodeTimeoutMs: 5_000 }),
+      recordedPhases({ rank: 2, nodeTimeoutMs: 5_000 }),
       later,
     );
 
@@ -67,7 +67,7 @@ describe('the phases of a failover', () => {
   });
 
   test('have no expected propagation time for an old master behind a partition', () => {
-    const cut = recordedAnatomy({ faultKind: 'fault.cut', spreadAtUs: later });
+    const cut = recordedPhases({ faultKind: 'fault.cut', spreadAtUs: later });
     const spread = failoverPhases(cut, later).at(-1);
 
     expect([spread?.expectedMaxUs, spread?.verdict]).toEqual([Infinity, 'within']);
@@ -76,7 +76,7 @@ describe('the phases of a failover', () => {
   test('do not show detection as late when no observer is left', () => {
     const unreached = { firstPfailAtUs: -1, failAtUs: -1, startedAtUs: -1, wonAtUs: -1 };
     const waitingFor = { kind: 'alone', have: 0, need: 1 } as never;
-    const alone = recordedAnatomy({ outcome: 'noFailover', waitingFor, ...unreached });
+    const alone = recordedPhases({ outcome: 'noFailover', waitingFor, ...unreached });
 
     expect(failoverPhases(alone, later)[0]).toMatchObject({
       state: 'waiting',
@@ -94,7 +94,7 @@ describe('the phases of a failover', () => {
         wonAtUs: -1,
         spreadAtUs: -1,
       } as const;
-      const phases = failoverPhases(recordedAnatomy({ ...change, waitingFor }), later);
+      const phases = failoverPhases(recordedPhases({ ...change, waitingFor }), later);
 
       expect(phases.map((one) => one.state)).toEqual([
         'done',
@@ -109,7 +109,7 @@ describe('the phases of a failover', () => {
   );
 
   test('appear one by one while the failover runs', () => {
-    const running = recordedAnatomy({
+    const running = recordedPhases({
       outcome: 'running',
       startedAtUs: -1,
       wonAtUs: -1,
@@ -131,14 +131,14 @@ describe('the phases of a failover', () => {
   });
 
   test('a phase that exceeds its expected range is late, even while it runs', () => {
-    const stuck = recordedAnatomy({ outcome: 'running', firstPfailAtUs: -1, failAtUs: -1 });
+    const stuck = recordedPhases({ outcome: 'running', firstPfailAtUs: -1, failAtUs: -1 });
     const [detect] = failoverPhases(stuck, KILLED_AT_US + 3_200_000);
 
     expect(detect?.verdict).toBe('late');
   });
 
   test('the remaining phases are never reached if the master returns', () => {
-    const returned = recordedAnatomy({
+    const returned = recordedPhases({
       outcome: 'returned',
       startedAtUs: -1,
       wonAtUs: -1,
@@ -151,8 +151,8 @@ describe('the phases of a failover', () => {
   });
 
   test('the total has an expected range too', () => {
-    expect(expectedTotalUs(recordedAnatomy())).toEqual([2_500_000, 5_199_000]);
-    expect(expectedTotalUs(recordedAnatomy({ rank: 1, nodeTimeoutMs: 5_000 }))).toEqual([
+    expect(expectedTotalUs(recordedPhases())).toEqual([2_500_000, 5_199_000]);
+    expect(expectedTotalUs(recordedPhases({ rank: 1, nodeTimeoutMs: 5_000 }))).toEqual([
       6_500_000, 12_199_000,
     ]);
   });
@@ -160,14 +160,14 @@ describe('the phases of a failover', () => {
   test('a blocked phase can still complete later', () => {
     const waitingFor = { ...NO_WAIT, kind: 'noMajority', have: 1 } as const;
     const unreached = { failAtUs: -1, startedAtUs: -1, wonAtUs: -1, spreadAtUs: -1 };
-    const stuck = recordedAnatomy({ outcome: 'noFailover', waitingFor, ...unreached });
+    const stuck = recordedPhases({ outcome: 'noFailover', waitingFor, ...unreached });
     const states = failoverPhases(stuck, later).map((one) => one.state);
 
     expect(states).toEqual(['done', 'running', 'waiting', 'waiting', 'waiting', 'waiting']);
   });
 
   test('the bar is at least as wide as the longest expected time', () => {
-    const phases = failoverPhases(recordedAnatomy(), later);
+    const phases = failoverPhases(recordedPhases(), later);
 
     expect(phaseScaleUs(phases, 5_199_000)).toBe(5_199_000);
   });

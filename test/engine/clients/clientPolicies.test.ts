@@ -12,7 +12,7 @@ import type { ClientLibrary, WorkloadSetup } from '../../../src/protocol/RunSetu
 import { DEFAULT_SETUP } from '../../../src/scenarios/defaultSetup.ts';
 import { processAt, type Process } from '../../../src/engine/kernel/Process.ts';
 import { killServer, startServer } from '../../../src/engine/server/process.ts';
-import { medianOf, outageOf, type Story } from '../../support/engine/outage.ts';
+import { medianOf, outageOf, type FaultSequence } from '../../support/engine/outage.ts';
 import { runWorld, type RunningWorld } from '../../support/engine/runWorld.ts';
 import { tinyWorld } from '../../support/engine/TinyWorld.ts';
 import { cleanWorkload } from '../../support/engine/workloads.ts';
@@ -39,14 +39,19 @@ function ackedBy(workload: Partial<WorkloadSetup>, seed: number): [RunningWorld,
   return [run, moments];
 }
 
-const KILL: Story = [{ type: 'node.kill', node: 0 }, 12];
-const FREEZE: Story = [{ type: 'node.pause', node: 0 }, 10, { type: 'node.resume', node: 0 }, 3];
+const KILL: FaultSequence = [{ type: 'node.kill', node: 0 }, 12];
+const FREEZE: FaultSequence = [
+  { type: 'node.pause', node: 0 },
+  10,
+  { type: 'node.resume', node: 0 },
+  3,
+];
 
 /** The longest interval without an acknowledged write, in seconds. */
-function gapOf(library: ClientLibrary | undefined, seed: number, story: Story): number {
+function gapOf(library: ClientLibrary | undefined, seed: number, sequence: FaultSequence): number {
   const config = { ...DEFAULT_SETUP.config, save: '', 'cluster-node-timeout': '2000' };
   const workload = { keySpace: 1000, ...(library !== undefined && { library }) };
-  return outageOf({ ...DEFAULT_SETUP, seed, config }, workload, 5 + seed / 10, story).gapS;
+  return outageOf({ ...DEFAULT_SETUP, seed, config }, workload, 5 + seed / 10, sequence).gapS;
 }
 
 /** Elections take between 3.4 and 4.6 s, both in the simulation and on real servers. */

@@ -7,14 +7,24 @@
 import { describe, expect, test, vi } from 'vitest';
 import type { ClientLibrary } from '../../../src/protocol/RunSetup.ts';
 import { SENTINEL_SETUP } from '../../../src/scenarios/watched.ts';
-import { medianOf, outageOf, type Outage, type Story } from '../../support/engine/outage.ts';
+import {
+  medianOf,
+  outageOf,
+  type Outage,
+  type FaultSequence,
+} from '../../support/engine/outage.ts';
 
 vi.setConfig({ testTimeout: 300_000 });
 
 const PER_SECOND = 200;
-const KILL: Story = [{ type: 'node.kill', node: 0 }, 12];
-const FREEZE: Story = [{ type: 'node.pause', node: 0 }, 10, { type: 'node.resume', node: 0 }, 25];
-const FAILOVER: Story = [
+const KILL: FaultSequence = [{ type: 'node.kill', node: 0 }, 12];
+const FREEZE: FaultSequence = [
+  { type: 'node.pause', node: 0 },
+  10,
+  { type: 'node.resume', node: 0 },
+  25,
+];
+const FAILOVER: FaultSequence = [
   {
     type: 'console.command',
     console: 0,
@@ -26,10 +36,10 @@ const FAILOVER: Story = [
 ];
 
 /** Runs one fault with three seeds. */
-function tried(library: ClientLibrary, story: Story): readonly Outage[] {
+function tried(library: ClientLibrary, sequence: FaultSequence): readonly Outage[] {
   return [1, 3, 7].map((seed) => {
     const setup = { ...SENTINEL_SETUP, seed, config: { ...SENTINEL_SETUP.config, save: '' } };
-    return outageOf(setup, { library }, 15 + seed / 10, story);
+    return outageOf(setup, { library }, 15 + seed / 10, sequence);
   });
 }
 

@@ -35,10 +35,10 @@ describe.each(UPTIMES)('across %s of uptime', (_name, uptimeUs) => {
         c.node('A').kill();
         c.run(10_000);
       }
-      const story = (c: typeof late, offsetUs: number): string[] =>
+      const history = (c: typeof late, offsetUs: number): string[] =>
         c.sink.events.map(({ atUs, node, kind }) => `${atUs - offsetUs} ${node} ${kind}`);
 
-      expect(story(late, startUs)).toEqual(story(early, 0));
+      expect(history(late, startUs)).toEqual(history(early, 0));
       expect(late.mastersOf('A').map(({ name }) => name)).toEqual(['A/1']);
       expect(late.nodes.slice(1).every((node) => node.state === 'ok')).toBe(true);
       expect(late.node('B').sent('ping')).toBe(early.node('B').sent('ping'));

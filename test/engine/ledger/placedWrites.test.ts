@@ -68,12 +68,12 @@ function isHeld(
 
 function replayThrough(
   seed: number,
-  story: readonly (WorldInput | number)[],
+  sequence: readonly (WorldInput | number)[],
 ): { lost: number; missing: number; summary: ReturnType<typeof summarizeLedger> } {
   const replay = traffic(12);
   const run: RunningWorld = runWorld({ seed, workload: { clients: 0, replay } });
   const acked = listen(() => run);
-  for (const step of story) {
+  for (const step of sequence) {
     if (typeof step === 'number') run.run(step);
     else run.give(step);
   }

@@ -17,7 +17,7 @@ const FAILOVER: WorldInput = {
 };
 
 /** Applies the inputs at their times, with clients that keep their existing connections. */
-function lossesOf(story: readonly (readonly [second: number, input: WorldInput])[]): object {
+function lossesOf(sequence: readonly (readonly [second: number, input: WorldInput])[]): object {
   const run = new ObservedRun({
     topology: SENTINEL_SETUP.topology,
     config: { 'cluster-enabled': 'no', save: '' },
@@ -28,7 +28,7 @@ function lossesOf(story: readonly (readonly [second: number, input: WorldInput])
       library: 'ioredis',
     }),
   });
-  for (const [second, input] of story) run.to(second * 1_000).give(input);
+  for (const [second, input] of sequence) run.to(second * 1_000).give(input);
   const { ledger } = run.to(70_000).summary;
   expect(ledger.acked - ledger.safe - ledger.lost).toBeLessThan(250);
   return Object.fromEntries(
@@ -47,13 +47,13 @@ test('the new master is replaced too before the old one is demoted', () => {
 });
 
 test('a pause long ago is not blamed for a later loss', () => {
-  const story = [
+  const sequence = [
     [8, { type: 'node.pause', node: MASTER }],
     [9, { type: 'node.resume', node: MASTER }],
     [20, FAILOVER],
   ] as const;
 
-  expect(lossesOf(story)).toEqual({ replacedMaster: true });
+  expect(lossesOf(sequence)).toEqual({ replacedMaster: true });
 });
 
 // After the partition heals, the old master accepts writes until the Sentinels demote it.

@@ -18,7 +18,7 @@ test.each([
     w.write(socket, 'two');
     w.heal();
     w.run(20_000);
-    expect(w.story('b')).toEqual(['data one', 'data two']);
+    expect(w.received('b')).toEqual(['data one', 'data two']);
     // The timing error depends on the initial position of the kernel's timer wheel.
     const lateMs = (w.momentOf('b', 'data') - start) / 1000 - atMs;
     expect(Math.abs(lateMs)).toBeLessThan(8 + atMs * 0.02);
@@ -38,7 +38,7 @@ test('[NT13] segments in flight when the path breaks are lost and retransmitted 
   w.heal();
   w.write(socket, 'three');
   w.run(1_000);
-  expect(w.story('b')).toEqual(['data one', 'data two', 'data three']);
+  expect(w.received('b')).toEqual(['data one', 'data two', 'data three']);
 });
 
 test('[NT13] after 15 retransmissions, about a quarter of an hour, the connection is given up', () => {
@@ -47,9 +47,9 @@ test('[NT13] after 15 retransmissions, about a quarter of an hour, the connectio
   w.cut();
   w.write(socket, 'one');
   w.run(900_000);
-  expect(w.story('a')).toEqual([]);
+  expect(w.received('a')).toEqual([]);
   w.run(400_000);
-  expect(w.story('a')).toEqual(['reset']);
+  expect(w.received('a')).toEqual(['reset']);
 });
 
 test('[NT13] added latency during a partition does not delay the retransmissions', () => {
@@ -62,7 +62,7 @@ test('[NT13] added latency during a partition does not delay the retransmissions
   w.run(3_000);
   w.heal();
   w.run(10_000);
-  expect(w.story('b')).toEqual(['data one']);
+  expect(w.received('b')).toEqual(['data one']);
 });
 
 test('[NT14] a one-way partition: ten segments get through, but their ACKs do not', () => {
@@ -74,10 +74,10 @@ test('[NT14] a one-way partition: ten segments get through, but their ACKs do no
     w.run(5);
   }
   const first = Array.from({ length: 10 }, (_, i) => `data ${i + 1}`);
-  expect(w.story('b')).toEqual(first);
+  expect(w.received('b')).toEqual(first);
   w.heal();
   w.run(500);
-  expect(w.story('b')).toEqual([...first, 'data 11', 'data 12']);
+  expect(w.received('b')).toEqual([...first, 'data 11', 'data 12']);
 });
 
 test.each([
@@ -91,7 +91,7 @@ test.each([
   w.run(gapMs);
   w.write(socket, 'two');
   w.run(150);
-  expect(w.story('b')).toEqual(['data one']);
+  expect(w.received('b')).toEqual(['data one']);
 });
 
 test('[NT14] a one-way partition: traffic in the blocked direction waits', () => {
@@ -100,5 +100,5 @@ test('[NT14] a one-way partition: traffic in the blocked direction waits', () =>
   w.cut('aToB');
   w.write(socket, 'one');
   w.run(500);
-  expect(w.story('b')).toEqual([]);
+  expect(w.received('b')).toEqual([]);
 });

@@ -16,7 +16,7 @@ test('[NT1] data written before the connect completes is sent once it does', () 
   const socket = w.dial();
   w.write(socket, 'early');
   w.run(1);
-  expect(w.story('b')).toEqual(['accepted', 'data early']);
+  expect(w.received('b')).toEqual(['accepted', 'data early']);
 });
 
 test('[NT2] a port without a process refuses, a round trip later', () => {
@@ -33,11 +33,11 @@ test('[NT2] a frozen process is connected to by its kernel', () => {
   w.b.state = 'paused';
   const socket = w.dial();
   w.run(1);
-  expect(w.story('a')).toEqual(['connected']);
+  expect(w.received('a')).toEqual(['connected']);
   expect(w.world.net.words[(socket >> 1) * 2 * SOCKET_FIELDS + SocketField.state]).toBe(
     ConnState.established,
   );
-  expect(w.story('b')).toEqual([]);
+  expect(w.received('b')).toEqual([]);
 });
 
 test('[NT5] into a black hole SYNs leave after 1, 2, 3, 4, 5, 7, 11, 19, 35 and 67 s, and after 131 s it is over', () => {
@@ -57,7 +57,7 @@ test('[NT5] into a black hole SYNs leave after 1, 2, 3, 4, 5, 7, 11, 19, 35 and 
   const expected = [1, 2, 3, 4, 5, 7, 11, 19, 35, 67, 131];
   expect(sent.length).toBe(expected.length);
   sent.forEach((s, i) => expect(s / (expected[i] as number)).toBeCloseTo(1.025, 1));
-  expect(w.story('a')).toEqual(['refused']);
+  expect(w.received('a')).toEqual(['refused']);
 });
 
 test('[NT5] healed, the next SYN gets through', () => {
@@ -87,6 +87,6 @@ test('[NT6] an abandoned connect leaves no state, and its row is reused', () => 
   const second = w.dial();
   expect(second).toBe(first);
   w.run(1);
-  expect(w.story('a')).toEqual(['connected']);
-  expect(w.story('b')).toEqual(['accepted']);
+  expect(w.received('a')).toEqual(['connected']);
+  expect(w.received('b')).toEqual(['accepted']);
 });

@@ -21,8 +21,8 @@ test('[NT21] an unused address drops every SYN until a host takes it', () => {
   moveB(w, '10.0.0.77');
   w.run(1_000);
 
-  expect(w.story('a')).toEqual(['connected']);
-  expect(w.story('b')).toEqual(['accepted']);
+  expect(w.received('a')).toEqual(['connected']);
+  expect(w.received('b')).toEqual(['accepted']);
 });
 
 test('[NT21] a connection reaches the current owner of the address', () => {
@@ -33,7 +33,7 @@ test('[NT21] a connection reaches the current owner of the address', () => {
   expect(w.events).toEqual([]);
   dial(w, '10.0.0.78');
   w.run(1);
-  expect(w.story('a')).toEqual(['connected']);
+  expect(w.received('a')).toEqual(['connected']);
 });
 
 test('[NT21] the loopback network is the local machine', () => {
@@ -41,7 +41,7 @@ test('[NT21] the loopback network is the local machine', () => {
   listen(w.world, w.a, PORT + 1);
   dial(w, '127.0.0.1', PORT + 1);
   w.run(1);
-  expect(w.story('a')).toEqual(['connected', 'accepted']);
+  expect(w.received('a')).toEqual(['connected', 'accepted']);
   expect(hostAt(w.world, 1, '127.0.0.1', PORT + 1)).toBe(1);
 });
 

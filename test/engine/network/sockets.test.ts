@@ -7,7 +7,7 @@ test('[NT15] a close delivers EOF after all sent data', () => {
   w.write(socket, 'last');
   w.close(socket);
   w.run(1);
-  expect(w.story('b')).toEqual(['data last', 'end']);
+  expect(w.received('b')).toEqual(['data last', 'end']);
 });
 
 test("[NT15] EOF also follows data delayed by Nagle's algorithm or a partition", () => {
@@ -17,7 +17,7 @@ test("[NT15] EOF also follows data delayed by Nagle's algorithm or a partition",
   w.write(socket, 'two');
   w.close(socket);
   w.run(100);
-  expect(w.story('b')).toEqual(['data one', 'data two', 'end']);
+  expect(w.received('b')).toEqual(['data one', 'data two', 'end']);
 
   const x = wires();
   const other = x.connect();
@@ -29,7 +29,7 @@ test("[NT15] EOF also follows data delayed by Nagle's algorithm or a partition",
   x.run(50);
   x.heal();
   x.run(5_000);
-  expect(x.story('b')).toEqual(['data one', 'data two', 'end']);
+  expect(x.received('b')).toEqual(['data one', 'data two', 'end']);
 });
 
 test('[NT15] closing with unread data resets the other side', () => {
@@ -40,7 +40,7 @@ test('[NT15] closing with unread data resets the other side', () => {
   w.run(1);
   w.close(w.accepted[0] as number);
   w.run(1);
-  expect(w.story('a')).toEqual(['reset']);
+  expect(w.received('a')).toEqual(['reset']);
 });
 
 test('[NT15] writing to a closed end is answered with a reset', () => {
@@ -48,10 +48,10 @@ test('[NT15] writing to a closed end is answered with a reset', () => {
   const socket = w.connect();
   w.close(w.accepted[0] as number);
   w.run(1);
-  expect(w.story('a')).toEqual(['end']);
+  expect(w.received('a')).toEqual(['end']);
   w.write(socket, 'late');
   w.run(1);
-  expect(w.story('a')).toEqual(['end', 'reset']);
+  expect(w.received('a')).toEqual(['end', 'reset']);
 });
 
 test("[NT16] a killed process's kernel closes its connections, and what it had sent still arrives", () => {
@@ -60,7 +60,7 @@ test("[NT16] a killed process's kernel closes its connections, and what it had s
   w.write(w.accepted[0] as number, 'testament');
   w.kill(w.b);
   w.run(1);
-  expect(w.story('a')).toEqual(['data testament', 'end']);
+  expect(w.received('a')).toEqual(['data testament', 'end']);
 });
 
 test('[NT16] half-open connections to a killed listener are reset', () => {
@@ -69,7 +69,7 @@ test('[NT16] half-open connections to a killed listener are reset', () => {
   w.run(0.15);
   w.kill(w.b);
   w.run(5);
-  expect(w.story('a').at(-1)).toBe('reset');
+  expect(w.received('a').at(-1)).toBe('reset');
 });
 
 test('[NT17] a power failure sends nothing, and the rebooted machine does not know the connection', () => {
@@ -77,14 +77,14 @@ test('[NT17] a power failure sends nothing, and the rebooted machine does not kn
   const socket = w.connect();
   w.kill(w.b, true);
   w.run(5_000);
-  expect(w.story('a')).toEqual([]);
+  expect(w.received('a')).toEqual([]);
   w.write(socket, 'hello?');
   w.run(2_000);
-  expect(w.story('a')).toEqual([]);
+  expect(w.received('a')).toEqual([]);
   const [, host] = w.world.hosts;
   if (host !== undefined) host.isUp = true;
   w.run(5_000);
-  expect(w.story('a')).toEqual(['reset']);
+  expect(w.received('a')).toEqual(['reset']);
 });
 
 test("[NT18] a frozen process's kernel buffers incoming data, which the process reads when it resumes", () => {
@@ -94,11 +94,11 @@ test("[NT18] a frozen process's kernel buffers incoming data, which the process 
   w.write(socket, 'one');
   w.write(socket, 'two');
   w.run(60_000);
-  expect(w.story('a')).toEqual([]);
-  expect(w.story('b')).toEqual([]);
+  expect(w.received('a')).toEqual([]);
+  expect(w.received('b')).toEqual([]);
   w.b.state = 'running';
   w.readAgain('b', w.accepted[0] as number);
-  expect(w.story('b')).toEqual(['data one', 'data two']);
+  expect(w.received('b')).toEqual(['data one', 'data two']);
 });
 
 test('[NT19] a reused socket row never receives segments meant for its previous socket', () => {
@@ -112,5 +112,5 @@ test('[NT19] a reused socket row never receives segments meant for its previous 
   expect(second >> 1).toBe(first >> 1);
   w.events.length = 0;
   w.run(500);
-  expect(w.story('b')).toEqual(['accepted']);
+  expect(w.received('b')).toEqual(['accepted']);
 });

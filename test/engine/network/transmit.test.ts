@@ -89,7 +89,7 @@ describe('Nagle and the delayed acknowledgement', () => {
     const socket = conversation(w, false);
     for (const word of ['one', 'two', 'three', 'four']) w.write(socket, word);
     w.run(100);
-    expect(w.story('b')).toEqual(['data one', 'data two', 'data three', 'data four']);
+    expect(w.received('b')).toEqual(['data one', 'data two', 'data three', 'data four']);
     expect(w.momentOf('b', 'data', 3)).toBe(w.momentOf('b', 'data', 1));
   });
 });
@@ -193,12 +193,12 @@ describe('buffers', () => {
     while (w.write(socket, written, 65_536)) written++;
     w.run(100);
     expect(written * 65_536).toBe(SOCKET_BUFFER_BYTES);
-    expect(w.story('a')).toEqual([]);
+    expect(w.received('a')).toEqual([]);
 
     w.readAgain('b', w.accepted[0] as number);
     w.run(1);
-    expect(w.story('a')).toEqual(['writable']);
-    expect(w.story('b')).toHaveLength(written);
+    expect(w.received('a')).toEqual(['writable']);
+    expect(w.received('b')).toHaveLength(written);
     expect(w.write(socket, 'more')).toBe(true);
   });
 
@@ -209,7 +209,7 @@ describe('buffers', () => {
     w.write(socket, 'long', 40_000);
     w.write(socket, 'short', 10);
     w.run(10);
-    expect(w.story('b')).toEqual(['data long', 'data short']);
+    expect(w.received('b')).toEqual(['data long', 'data short']);
     expect(w.world.net.words[socket * SOCKET_FIELDS + SocketField.queuedBytes]).toBe(0);
   });
 });

@@ -304,9 +304,9 @@ describe('the page names', () => {
 
     // The master closes the connection and the replica reconnects within milliseconds, so only the
     // event list can show it.
-    const text = id === 'outputOverflow' ? shown.events : `${shown.story}\n${shown.panel}`;
+    const text = id === 'outputOverflow' ? shown.events : `${shown.headline}\n${shown.panel}`;
     expect(text).toContain(wordsOf(id as CauseId));
-    expect(`${shown.story}${shown.panel}${shown.events}`).not.toMatch(/\{\{|undefined/);
+    expect(`${shown.headline}${shown.panel}${shown.events}`).not.toMatch(/\{\{|undefined/);
   });
 });
 

@@ -168,7 +168,7 @@ describe('the page names', () => {
     const run = happen();
     const shown = pageTextsOf(run);
 
-    expect(`${shown.story}\n${shown.panel}\n${shown.events}`).toContain(
+    expect(`${shown.headline}\n${shown.panel}\n${shown.events}`).toContain(
       wordsOf(id as ElectionCause | VoteDenial),
     );
   });

@@ -29,10 +29,10 @@ test('a full disk is the cause when Sentinels replace a master that rejects writ
   }).to(12_000);
   run.give({ type: 'disk.fill', node: 0 }).to(19_000);
   const { faultKind, sdownAtUs, faultAtUs, outcome } = run.sentinelFailover;
-  const { story, panel } = pageTextsOf(run);
+  const { headline, panel } = pageTextsOf(run);
 
   expect([faultKind, outcome]).toEqual(['fault.diskFull', 'won']);
   expect((sdownAtUs - faultAtUs) / 1_000_000).toBeCloseTo(3, 0);
   expect(panel).toContain('A’s disk was full');
-  expect(story).toMatch(/replaced A as master\. A rejects writes: its disk is full/);
+  expect(headline).toMatch(/replaced A as master\. A rejects writes: its disk is full/);
 });

@@ -3,9 +3,9 @@ import { beforeAll, expect, test, vi } from 'vitest';
 import { summarize, type World } from '../../../src/engine/index.ts';
 import { LiveBench } from '../../support/liveWorld.ts';
 import { startWords } from '../../support/startWords.ts';
-import { chooseStory } from '../../../src/analysis/headline/headline.ts';
+import { chooseHeadline } from '../../../src/analysis/headline/headline.ts';
 import { translatorFor } from '../../../src/i18n/translate.ts';
-import { formatStory } from '../../../src/sentences/headline/headlineWords.ts';
+import { formatHeadline } from '../../../src/sentences/headline/headlineWords.ts';
 import { ObservedRun } from '../../support/observedRun.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
@@ -58,9 +58,13 @@ test('the page reports which cluster lost its slots to which, and why the writes
     isClusterOk: true,
   }));
   const past = { selected: null, isScripted: false, wasBroken: false, wasCut: false };
-  const story = chooseStory({ summary, nodes, isCluster: true, formation: null, ...past });
+  const headline = chooseHeadline({ summary, nodes, isCluster: true, formation: null, ...past });
   expect(
-    formatStory(story, { nameOf: (node) => summary.nodes[node]?.name ?? '' }, translatorFor('en')),
+    formatHeadline(
+      headline,
+      { nameOf: (node) => summary.nodes[node]?.name ?? '' },
+      translatorFor('en'),
+    ),
   ).toMatch(/^Two clusters were merged/);
 });
 

@@ -2,7 +2,8 @@ import { expect, test } from 'vitest';
 import { LiveBench } from '../../support/liveWorld.ts';
 import { ObservedRun } from '../../support/observedRun.ts';
 
-const programsOf = ({ world }: LiveBench) => world.engine.look.summarize(world.world, []).programs;
+const programsOf = ({ world }: LiveBench) =>
+  world.engine.observers.summarize(world.world, []).programs;
 
 test('clients that are served, replicas and Sentinels are not listed', () => {
   expect(new ObservedRun().to(10_000).summary.programs).toEqual([]);

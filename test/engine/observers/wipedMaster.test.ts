@@ -10,5 +10,5 @@ test('a master that restarts at once without its files leaves its slots unserved
   run.give({ type: 'node.restart', node: 0, files: 'lost' });
 
   for (const ms of [16_000, 60_000])
-    expect(pageTextsOf(run.to(ms)).story).toContain('A has lost its slot assignments');
+    expect(pageTextsOf(run.to(ms)).headline).toContain('A has lost its slot assignments');
 });

@@ -6,7 +6,7 @@ import { isRedisConf } from '../../../src/formats/texts/isRedisConf.ts';
 
 test('every directive is distinguished from a command, unless it is also a command', () => {
   const commands = new Set(commandHelp().map(({ name }) => name.toLowerCase()));
-  expect(engineApi.look.readDirective('port', '1').kind).toBe('own');
+  expect(engineApi.observers.readDirective('port', '1').kind).toBe('own');
   const names = [...tablesNamed().configs.specs.keys(), ...tablesNamed().configs.aliases.keys()];
 
   const unknown = names.filter((name) => !isRedisConf([`${name} 1`]));

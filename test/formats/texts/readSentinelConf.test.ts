@@ -78,7 +78,7 @@ test("the file's masters, replicas and Sentinels become nodes, and their address
 
 test('the run is valid, and its Sentinels find each other and see every node up', async () => {
   const { setup } = await runOf(RUNNING);
-  const checked = checkSetup(setup, (...line) => engineApi.look.refuseConfig(...line));
+  const checked = checkSetup(setup, (...line) => engineApi.observers.refuseConfig(...line));
   expect(checked).toEqual({ ok: true, value: setup });
   const sink = createTraceSink();
   runEvents(createWorld(setup, sink), 15_000_000, Infinity);
@@ -152,7 +152,7 @@ test('with resolve-hostnames names of hosts are places like any other', async ()
     'sentinel known-replica m a-1 6379': '',
   });
   expect(setup.processes[1]?.config).toEqual({ replicaof: 'a 6379' });
-  expect(checkSetup(setup, (...line) => engineApi.look.refuseConfig(...line)).ok).toBe(true);
+  expect(checkSetup(setup, (...line) => engineApi.observers.refuseConfig(...line)).ok).toBe(true);
   const world = createWorld(setup, createTraceSink());
   runEvents(world, 4_000_000, Infinity);
   expect(world.servers.at(-1)?.sentinel?.masters[0]).toMatchObject({

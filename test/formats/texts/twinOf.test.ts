@@ -16,7 +16,7 @@ async function twinOfTexts(texts: Readonly<Record<string, string>>) {
   if (twin === null) throw new Error('the texts describe no deployment');
   const { setup } = twin;
   const { hosts, processes } = setup;
-  expect(checkSetup(setup, (...line) => engineApi.look.refuseConfig(...line)).ok).toBe(true);
+  expect(checkSetup(setup, (...line) => engineApi.observers.refuseConfig(...line)).ok).toBe(true);
   expect(runOf(withTexts(formOf(DEFAULT_SETUP), gathered, NOTHING))).toMatchObject({
     hosts,
     processes,

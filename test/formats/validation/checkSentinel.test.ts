@@ -9,7 +9,7 @@ import type { DirectiveValidator } from '../../../src/protocol/Directives.ts';
 import type { ProcessSetup } from '../../../src/protocol/RunSetup.ts';
 import { WATCHED } from '../../support/sentinelSetup.ts';
 
-const refuse: DirectiveValidator = (...directive) => engineApi.look.refuseConfig(...directive);
+const refuse: DirectiveValidator = (...directive) => engineApi.observers.refuseConfig(...directive);
 
 function changed(change: object): unknown {
   const sentinel = { ...(WATCHED.processes.at(-1) as ProcessSetup), ...change };

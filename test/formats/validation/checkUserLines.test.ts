@@ -5,7 +5,7 @@ import { engineApi } from '../../../src/engine/engineApi.ts';
 import type { DirectiveValidator } from '../../../src/protocol/Directives.ts';
 import { WATCHED } from '../../support/sentinelSetup.ts';
 
-const refuse: DirectiveValidator = (...directive) => engineApi.look.refuseConfig(...directive);
+const refuse: DirectiveValidator = (...directive) => engineApi.observers.refuseConfig(...directive);
 
 test('a setup may have users, and commands under other names', () => {
   const config = { 'user app': 'on >pw +@read ~*', 'rename-command FLUSHALL': '' };

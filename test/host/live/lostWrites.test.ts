@@ -65,10 +65,10 @@ test('the ledger of the page counts a loss when the last copy is gone', () => {
   bench.run(3_000);
   bench.give({ type: 'node.restart', node: 0, files: 'lost' });
   bench.run(3_000);
-  expect(engine.look.outcome(bench.world.world).lost).toBe(0);
+  expect(engine.observers.outcome(bench.world.world).lost).toBe(0);
   bench.run(6_000);
 
-  expect(engine.look.outcome(bench.world.world).lost).toBe(1);
+  expect(engine.observers.outcome(bench.world.world).lost).toBe(1);
 });
 
 test.each(Object.keys(KINDS).flatMap((kind) => SEEDS.map((seed) => [kind, seed] as const)))(

@@ -63,7 +63,7 @@ test('a small run is sent event by event, and a large one folded', () => {
 test("folding loses no node and preserves every node's final view", () => {
   const kinds = ['node.pfail', 'node.fail', 'node.failCleared', 'fault.kill'] as const;
   const row = fc.tuple(fc.constantFrom(...kinds), fc.nat(3), fc.record({ subject: fc.nat(1) }));
-  const stories = (events: readonly TraceEvent[]): string[] =>
+  const descriptions = (events: readonly TraceEvent[]): string[] =>
     [0, 1, 2, 3].flatMap((node) =>
       [0, 1].map((subject) =>
         events
@@ -75,8 +75,8 @@ test("folding loses no node and preserves every node's final view", () => {
   fc.assert(
     fc.property(fc.array(row, { maxLength: 80, size: 'max' }), (rows) => {
       const log = logOf(rows);
-      expect(stories(groupSimilarEvents(log, 0, Infinity))).toEqual(
-        stories(log.between(0, Infinity)),
+      expect(descriptions(groupSimilarEvents(log, 0, Infinity))).toEqual(
+        descriptions(log.between(0, Infinity)),
       );
     }),
   );

@@ -121,14 +121,16 @@ test("a remedy's result lists every write that it loses, restores or leaves lost
     keepsData: true,
     keysLost: 0,
     lost: 0,
-    costs: 0,
+    newlyLost: 0,
     atRisk: 0,
-    endangers: 0,
-    brings: 0,
+    newlyAtRisk: 0,
+    recovered: 0,
     refusal: '',
   };
   expect(describeOutcome(trial, t)).toBe('Service recovers after 5 s. No writes are lost.');
-  expect(describeOutcome({ ...trial, servedAfterUs: 0, lost: 12, costs: 7, brings: 1 }, t)).toBe(
+  expect(
+    describeOutcome({ ...trial, servedAfterUs: 0, lost: 12, newlyLost: 7, recovered: 1 }, t),
+  ).toBe(
     'Service recovers immediately. This loses 7 acknowledged writes. This makes 1 write safe again. 5 writes stay lost.',
   );
 });

@@ -1,13 +1,13 @@
 import { beforeAll, expect, test } from 'vitest';
 import { english } from '../../../src/app/words.ts';
 import type { LinkFault } from '../../../src/protocol/WorldInput.ts';
-import { NO_STORY } from '../../../src/analysis/headline/headline.ts';
-import type { StoryCode } from '../../../src/analysis/headline/HeadlineCode.ts';
+import { NO_HEADLINE } from '../../../src/analysis/headline/headline.ts';
+import type { HeadlineCode } from '../../../src/analysis/headline/HeadlineCode.ts';
 import { translatorFor } from '../../../src/i18n/translate.ts';
-import { formatStory } from '../../../src/sentences/headline/headlineWords.ts';
+import { formatHeadline } from '../../../src/sentences/headline/headlineWords.ts';
 import {
   NO_SENTINEL_WAIT,
-  recordedAnatomy,
+  recordedPhases,
   recordedBySentinels,
 } from '../../support/traceFixtures.ts';
 import { setCurrentLanguage } from '../../../src/i18n/useT.ts';
@@ -18,26 +18,31 @@ const CODES = Object.keys(english.headline).filter(
     !/^(intro|offer|label|nodes|meanwhile|ineligible|outOfSync|refusesWrites|misdirected|ruler|keyFrames)/.test(
       key,
     ),
-) as readonly StoryCode[];
+) as readonly HeadlineCode[];
 
 const cast = { nameOf: (node: number) => `#${node}` };
 
 beforeAll(startWords);
 
 test('the status line names the nodes involved and the duration', () => {
-  const failover = recordedAnatomy();
-  const story = { ...NO_STORY, code: 'replaced', failover, outageUs: 3_390_000 } as const;
+  const failover = recordedPhases();
+  const headline = { ...NO_HEADLINE, code: 'replaced', failover, outageUs: 3_390_000 } as const;
 
-  expect(formatStory(story, cast, translatorFor('en'))).toBe(
+  expect(formatHeadline(headline, cast, translatorFor('en'))).toBe(
     '#3 replaced #2 as master. Writes failed for 3.39 s.',
   );
 });
 
 test('an ongoing failover says when the whole cluster is down', () => {
-  const failover = recordedAnatomy();
-  const story = { ...NO_STORY, code: 'failed', failover, areAllMastersRejecting: true } as const;
+  const failover = recordedPhases();
+  const headline = {
+    ...NO_HEADLINE,
+    code: 'failed',
+    failover,
+    areAllMastersRejecting: true,
+  } as const;
 
-  expect(formatStory(story, cast, translatorFor('en'))).toBe(
+  expect(formatHeadline(headline, cast, translatorFor('en'))).toBe(
     'A majority agrees that #2 has failed (FAIL). The cluster is down (CLUSTERDOWN).',
   );
 });
@@ -51,7 +56,7 @@ const waitingFor = {
 
 test.each(['en', 'zh-CN'])('every status has its sentence in %s', async (language) => {
   setCurrentLanguage(language);
-  const failovers = [recordedAnatomy(), recordedBySentinels({ waitingFor })];
+  const failovers = [recordedPhases(), recordedBySentinels({ waitingFor })];
   const isOpen = (text: string): boolean => text === '' || /\{\{|undefined/.test(text);
   // Some codes apply to clusters, some to Sentinel deployments and some to both.
   const missing = CODES.filter((code) =>
@@ -59,7 +64,7 @@ test.each(['en', 'zh-CN'])('every status has its sentence in %s', async (languag
       const about = code.startsWith('link') ? null : failover;
       const move = /^(moving|leftOpen)$/.test(code) ? { source: 0, target: 4, slot: 7 } : null;
       return isOpen(
-        formatStory({ ...NO_STORY, code, failover: about, move }, cast, translatorFor('en')),
+        formatHeadline({ ...NO_HEADLINE, code, failover: about, move }, cast, translatorFor('en')),
       );
     }),
   );
@@ -71,7 +76,7 @@ test('a link fault names its sides, and counts a large one', async () => {
   setCurrentLanguage('en');
   const fault = { from: [0], to: [1, 2, 3, 4], kind: 'cut' } as unknown as LinkFault;
 
-  expect(formatStory({ ...NO_STORY, code: 'linkCut', fault }, cast, translatorFor('en'))).toBe(
-    '#0 and 4 nodes cannot reach each other.',
-  );
+  expect(
+    formatHeadline({ ...NO_HEADLINE, code: 'linkCut', fault }, cast, translatorFor('en')),
+  ).toBe('#0 and 4 nodes cannot reach each other.');
 });

@@ -16,7 +16,7 @@ import { runStore } from '../../../src/store/run.ts';
 import { changedOptions, sentinelOptions } from '../../../src/analysis/headline/sentinelOptions.ts';
 import { FakeHost } from '../../support/fakeHost.ts';
 import { emptySummary } from '../../support/emptySummary.ts';
-import { recordedAnatomy } from '../../support/traceFixtures.ts';
+import { recordedPhases } from '../../support/traceFixtures.ts';
 
 test("the differences between two configurations are listed with the second one's values", () => {
   const from = { 'cluster-node-timeout': '2000', appendonly: 'yes', hz: '10' };
@@ -30,9 +30,9 @@ test("the differences between two configurations are listed with the second one'
 });
 
 test('the outcome of a run is its writes and its longest outage; one that goes on has no end yet', () => {
-  const won = recordedAnatomy();
+  const won = recordedPhases();
   const { shard, faultAtUs, writeOkAtUs } = won;
-  const open = recordedAnatomy({ shard: 2, writeOkAtUs: -1 });
+  const open = recordedPhases({ shard: 2, writeOkAtUs: -1 });
   const interruptions = [
     { shard, lastOkUs: faultAtUs, fromUs: faultAtUs, toUs: writeOkAtUs },
     { shard: 2, lastOkUs: faultAtUs, fromUs: faultAtUs, toUs: -1 },

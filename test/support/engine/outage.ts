@@ -16,7 +16,7 @@ import type { WorldInput } from '../../../src/protocol/WorldInput.ts';
 import { cleanWorkload } from './workloads.ts';
 
 /** A sequence of inputs and waits in seconds. */
-export type Story = readonly (WorldInput | number)[];
+export type FaultSequence = readonly (WorldInput | number)[];
 
 export interface Outage {
   /**
@@ -32,7 +32,7 @@ export function outageOf(
   setup: CountedSetup,
   workload: Partial<WorkloadSetup>,
   warmS: number,
-  story: Story,
+  sequence: FaultSequence,
 ): Outage {
   const moments: number[] = [];
   const sink = createTraceSink();
@@ -52,7 +52,7 @@ export function outageOf(
   try {
     run(warmS);
     const fromS = world.nowUs / 1_000_000;
-    for (const step of story) {
+    for (const step of sequence) {
       if (typeof step === 'number') run(step);
       else if (!giveInput(world, step).ok) throw new Error(`refused: ${step.type}`);
     }

@@ -14,7 +14,7 @@ import { openRun } from '../../../src/store/actions.ts';
 import { onFrame } from '../../../src/store/link/frameLoop.ts';
 import { connectHost } from '../../../src/store/link/link.ts';
 import { readOverdueFacts } from '../../../src/store/nodeFacts.ts';
-import { NO_WAIT, longTrace, recordedAnatomy, recordedFailover } from '../traceFixtures.ts';
+import { NO_WAIT, longTrace, recordedPhases, recordedFailover } from '../traceFixtures.ts';
 import { ReplayPort } from './ReplayPort.ts';
 
 const asked = new URLSearchParams(location.search);
@@ -47,13 +47,13 @@ const setup: CountedSetup = {
 };
 
 /** The recorded failover phases as they would have been reported at `nowUs`. */
-function anatomyAt(nowUs: number) {
-  const whole = recordedAnatomy();
+function failoversAt(nowUs: number) {
+  const whole = recordedPhases();
   if (nowUs < whole.faultAtUs) return [];
   const reached = (atUs: number): number => (atUs <= nowUs ? atUs : -1);
   const isWon = reached(whole.wonAtUs) >= 0;
   return [
-    recordedAnatomy({
+    recordedPhases({
       outcome: isWon ? 'won' : 'running',
       winner: isWon ? whole.winner : -1,
       firstPfailAtUs: reached(whole.firstPfailAtUs),
@@ -79,7 +79,7 @@ async function show(): Promise<void> {
   const nodes = setup.topology.masters * (setup.topology.replicasPerMaster + 1);
   const events = long > 0 ? longTrace(long, nodes) : recordedFailover();
   const endUs = long > 0 ? (events.at(-1)?.atUs ?? 0) : 17_000_000;
-  const port = new ReplayPort({ setup: expandSetup(setup), events, failovers: anatomyAt, endUs });
+  const port = new ReplayPort({ setup: expandSetup(setup), events, failovers: failoversAt, endUs });
   await initLanguage(asked.get('lang') ?? 'en');
   const ready = connectHost(port);
   port.start();

@@ -100,9 +100,9 @@ function wallOf({ bench }: LessonBench, { facts }: LessonState): Wall {
   const { world, branch } = cursor;
   const clock = { nowUs: world.nowUs, headUs: world.nowUs, pace: 0, behind: false, playing: false };
   const take = (bytes: number): ArrayBuffer => new ArrayBuffer(bytes);
-  const frame = readFrame(engineApi.look.fillFrame(world, WANTS, clock, take));
+  const frame = readFrame(engineApi.observers.fillFrame(world, WANTS, clock, take));
   const trace = branch.trace.between(0, world.traceSeq);
-  const summary = engineApi.look.summarize(world, trace);
+  const summary = engineApi.observers.summarize(world, trace);
   const events = trace.filter(({ atUs }) => atUs >= facts.sinceUs);
   return { frame, run: { ...facts, summary, events } };
 }

@@ -6,9 +6,9 @@ import { expect, test } from 'vitest';
 import { checkWords, drawHeadlineRun } from '../../../tools/sentences/checkWords.ts';
 import { checkHeadline } from '../../../tools/sentences/headlineChecks.ts';
 import { Scene } from '../../../tools/sentences/Scene.ts';
-import type { Story } from '../../../src/analysis/headline/headline.ts';
-import { NO_STORY } from '../../../src/analysis/headline/headline.ts';
-import { recordedAnatomy } from '../../support/traceFixtures.ts';
+import type { Headline } from '../../../src/analysis/headline/headline.ts';
+import { NO_HEADLINE } from '../../../src/analysis/headline/headline.ts';
+import { recordedPhases } from '../../support/traceFixtures.ts';
 import { ObservedRun } from '../../support/observedRun.ts';
 
 /** Enough seeds for two runs of each kind. */
@@ -85,18 +85,20 @@ test.each(SEEDS_WITH_FALSE_HEADLINES)(
 );
 
 /** Checks a status line shown half a second after A is killed, before A/1 is promoted. */
-function mistakeIn(story: Partial<Story>): string | null | undefined {
+function mistakeIn(headline: Partial<Headline>): string | null | undefined {
   const { world, sink } = new ObservedRun()
     .to(10_000)
     .give({ type: 'node.kill', node: 0 })
     .to(10_500);
   const halt = { world, events: sink.events, given: [] };
-  return checkHeadline(new Scene(world.shared.setup, halt, () => ({ ...NO_STORY, ...story })));
+  return checkHeadline(
+    new Scene(world.shared.setup, halt, () => ({ ...NO_HEADLINE, ...headline })),
+  );
 }
 
-const ofA = recordedAnatomy({ master: 0, winner: 3 });
+const ofA = recordedPhases({ master: 0, winner: 3 });
 
-test.each<[string, Partial<Story>, string | null]>([
+test.each<[string, Partial<Headline>, string | null]>([
   ['all are up', { code: 'whole' }, 'A is not up'],
   [
     'no replica can replace it',
@@ -107,12 +109,12 @@ test.each<[string, Partial<Story>, string | null]>([
   ['it was suspected', { code: 'suspected', failover: ofA }, 'no node suspects the master'],
   [
     'it rejects writes',
-    { code: 'minority', failover: recordedAnatomy({ master: 0, winner: 1 }) },
+    { code: 'minority', failover: recordedPhases({ master: 0, winner: 1 }) },
     null,
   ],
   [
     'it still accepts writes',
-    { code: 'split', failover: recordedAnatomy({ master: 0, winner: 1 }) },
+    { code: 'split', failover: recordedPhases({ master: 0, winner: 1 }) },
     "A replies to a write with 'MOVED'",
   ],
   ['it is dead, and no node has noticed', { code: 'deadUnnoticed', failover: ofA }, null],
@@ -121,6 +123,6 @@ test.each<[string, Partial<Story>, string | null]>([
     { code: 'deadUnnoticed', failover: ofA, areAllMastersRejecting: true },
     '10923 slots are served',
   ],
-])('a claim is checked: %s', (_, story, why) => {
-  expect(mistakeIn(story)).toBe(why);
+])('a claim is checked: %s', (_, headline, why) => {
+  expect(mistakeIn(headline)).toBe(why);
 });

@@ -168,9 +168,9 @@ describe('in a cluster', () => {
     const run = healthy({ workload: { clients: 0 } })
       .kill(A)
       .to(3_100);
-    const { story, panel } = pageTextsOf(run.type(A1, 'CLUSTER FAILOVER TAKEOVER').to(4_000));
+    const { headline, panel } = pageTextsOf(run.type(A1, 'CLUSTER FAILOVER TAKEOVER').to(4_000));
 
-    expect(story).toBe('CLUSTER FAILOVER promoted A/1. It now owns A’s slots.');
+    expect(headline).toBe('CLUSTER FAILOVER promoted A/1. It now owns A’s slots.');
     expect(panel).toContain('A/1 was promoted by CLUSTER FAILOVER.');
   });
 

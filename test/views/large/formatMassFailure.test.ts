@@ -20,11 +20,14 @@ function sentenceOf(
   { cluster: largeCluster, status, fields }: FakeLargeCluster,
   language = 'en',
 ): string | null {
-  const [story, t] = [describeMassFailure(largeCluster, status, fields), translatorFor(language)];
-  if (story === null) return null;
-  const action = story.kind === 'back' ? null : story.action;
+  const [massFailure, t] = [
+    describeMassFailure(largeCluster, status, fields),
+    translatorFor(language),
+  ];
+  if (massFailure === null) return null;
+  const action = massFailure.kind === 'back' ? null : massFailure.action;
   return (
-    formatMassFailure(t, largeCluster, story) +
+    formatMassFailure(t, largeCluster, massFailure) +
     (action ? ` [${formatRecoveryAction(t, largeCluster, action)}]` : '')
   );
 }
@@ -57,8 +60,8 @@ test('a partitioned site is described by counts, and healing is suggested once a
 test('a master that cannot fail over is named, and the button targets it', () => {
   const made = cluster();
   replace(made.cut(made.site(3)).kill(1), 3, 8);
-  const story = describeMassFailure(made.cluster, made.status, made.fields);
-  expect(story).toMatchObject({ action: { action: 'restart', nodes: [1] } });
+  const massFailure = describeMassFailure(made.cluster, made.status, made.fields);
+  expect(massFailure).toMatchObject({ action: { action: 'restart', nodes: [1] } });
   expect(sentenceOf(made)).toContain(
     'Site 3 is partitioned; 8 of the 20 affected masters have failed over. No replica can replace B. [Restart 1 node]',
   );

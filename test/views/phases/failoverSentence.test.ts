@@ -6,7 +6,7 @@ import {
   KILLED_AT_US,
   NO_WAIT,
   NODES,
-  recordedAnatomy,
+  recordedPhases,
 } from '../../support/traceFixtures.ts';
 import { translatorFor } from '../../../src/i18n/translate.ts';
 import { startWords } from '../../support/startWords.ts';
@@ -17,7 +17,7 @@ beforeAll(startWords);
 
 function sentenceOf(change: Partial<ClusterFailover>, language = 'en', hasClients = true) {
   const facts = {
-    failover: recordedAnatomy(change),
+    failover: recordedPhases(change),
     nameOf: (node: number) => names[node] ?? '–',
     nowUs: KILLED_AT_US + 3_067_000,
     hasClients,

@@ -6,5 +6,5 @@ test.each<ConfigRow>(CONFIG_ROWS)('$directive of the form has an effect', (row) 
   const { directive, kind, fallback, max } = row;
   const other = kind === 'switch' ? (fallback === 'yes' ? 'no' : 'yes') : String(max);
 
-  expect(engineApi.look.remarkOnConfig(directive, other)).toBeNull();
+  expect(engineApi.observers.remarkOnConfig(directive, other)).toBeNull();
 });

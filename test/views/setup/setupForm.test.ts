@@ -127,7 +127,7 @@ test.each(CONFIG_ROWS.filter(({ kind }) => kind === 'number'))(
   "$directive has Redis's own bounds",
   ({ directive, min, max, fallback }) => {
     const isWrong = (value: number | string) =>
-      engineApi.look.readDirective(directive, String(value)).kind === 'wrong';
+      engineApi.observers.readDirective(directive, String(value)).kind === 'wrong';
 
     expect([fallback, min, max].filter(isWrong)).toEqual([]);
     expect(isWrong(min - 1)).toBe(true);

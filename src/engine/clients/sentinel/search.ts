@@ -76,7 +76,7 @@ export function dropSearch(world: World, search: MasterSearch): void {
   search.step = ++clients.searchSteps;
   search.phase = 'none';
   for (const conn of clients.conns) {
-    const isQuestion = conn.use === ConnUse.masterQuestion || conn.use === ConnUse.masterProof;
+    const isQuestion = conn.use === ConnUse.masterQuestion || conn.use === ConnUse.masterRoleCheck;
     if (conn.isTaken && isQuestion && owners.includes(conn.owner))
       releaseConnection(world, clients, conn);
   }
@@ -214,7 +214,7 @@ function verifyMaster(world: World, search: MasterSearch, sentinel: number, mast
   if (order === 'good' || order === 'all') putFirst(search.sentinels, sentinel);
   if (roleCheck === 'none') return end(world, search, master);
   search.phase = 'proving';
-  const conn = connectClient(world, ConnUse.masterProof, search.step, master);
+  const conn = connectClient(world, ConnUse.masterRoleCheck, search.step, master);
   queueOn(conn, asCommand([roleCheck]), NO_TAG);
 }
 
@@ -265,7 +265,7 @@ serveConnections(ConnUse.masterQuestion, {
     return (isUp ? replyMs : dialMs) * 1000;
   },
 });
-serveConnections(ConnUse.masterProof, {
+serveConnections(ConnUse.masterRoleCheck, {
   onReply: (world, conn, _tag, reply) => onRoleCheckReply(world, conn, reply),
   onDown: onRoleCheckFailed,
   timeoutUs: clientTimeoutUs,

@@ -8,13 +8,13 @@ import { cString } from '../../../base/cString.ts';
 import { isInteger64, parseInteger64 } from '../../keyspace/integers.ts';
 import { counterOf, type Counter } from '../../keyspace/stream/Counter.ts';
 import {
-  HALF_MAX,
+  ID_PART_MAX,
   ID_MAX,
   ID_MIN,
   streamDecrID,
   streamId,
   streamIncrID,
-  type Half,
+  type IdPart,
   type StreamId,
 } from '../../keyspace/stream/streamId.ts';
 import { Errors } from '../../server/errors.ts';
@@ -27,21 +27,21 @@ const WORD_BYTES_MAX = 127;
  * Parses one part of a stream ID as Redis's string2ull does. It falls back on C's strtoull, so
  * leading whitespace and a sign are accepted, but a negative integer in canonical form is rejected.
  */
-function readHalf(text: string): Half | null {
+function readIdPart(text: string): IdPart | null {
   if (/^\d{1,15}$/.test(text)) return Number(text);
   const [, sign, digits] = /^[\t-\r ]*([+-]?)(\d+)$/.exec(text) ?? [];
-  if (digits === undefined || BigInt(digits) > HALF_MAX) return null;
+  if (digits === undefined || BigInt(digits) > ID_PART_MAX) return null;
   if (sign !== '-') return BigInt(digits);
   return isInteger64(text) ? null : -BigInt(digits);
 }
 
 /** Parses `ms-seq`, or `ms` alone with `missingSeq` as the sequence number. */
-export function readId(word: string, missingSeq: Half = 0): StreamId | ErrorReply {
+export function readId(word: string, missingSeq: IdPart = 0): StreamId | ErrorReply {
   if (word.length > WORD_BYTES_MAX) return INVALID_ID;
   const text = cString(word);
   const dash = text.indexOf('-');
-  const ms = readHalf(dash < 0 ? text : text.slice(0, dash));
-  const seq = dash < 0 ? missingSeq : readHalf(text.slice(dash + 1));
+  const ms = readIdPart(dash < 0 ? text : text.slice(0, dash));
+  const seq = dash < 0 ? missingSeq : readIdPart(text.slice(dash + 1));
   return ms === null || seq === null ? INVALID_ID : streamId(ms, seq);
 }
 
@@ -52,7 +52,7 @@ export function readIds(words: readonly string[]): StreamId[] | ErrorReply {
 }
 
 /** Like `readId`, but also accepts `-` and `+` for the smallest and the greatest ID. */
-export function readLooseId(word: string, missingSeq: Half = 0): StreamId | ErrorReply {
+export function readLooseId(word: string, missingSeq: IdPart = 0): StreamId | ErrorReply {
   const text = word.length > WORD_BYTES_MAX ? '' : cString(word);
   if (text === '-') return ID_MIN;
   return text === '+' ? ID_MAX : readId(word, missingSeq);
@@ -73,8 +73,8 @@ export function readStart(word: string): StreamId | ErrorReply {
  * millisecond.
  */
 export function readEnd(word: string): StreamId | ErrorReply {
-  if (!isExclusive(word)) return readLooseId(word, HALF_MAX);
-  const id = readId(word.slice(1), HALF_MAX);
+  if (!isExclusive(word)) return readLooseId(word, ID_PART_MAX);
+  const id = readId(word.slice(1), ID_PART_MAX);
   if (typeof id !== 'string') return id;
   return id === ID_MIN ? error('ERR invalid end ID for the interval') : streamDecrID(id);
 }

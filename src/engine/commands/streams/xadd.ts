@@ -10,7 +10,7 @@ import { signalModifiedKey } from '../../database/lookup.ts';
 import { signalKeyAsReady } from '../../database/waitingKeys.ts';
 import { NODE_BYTES_MAX, type NodeLimits, type Stream } from '../../keyspace/stream/Stream.ts';
 import {
-  HALF_MAX,
+  ID_PART_MAX,
   ID_MAX,
   ID_MIN,
   idText,
@@ -112,7 +112,7 @@ function decideId(call: Call, wanted: WantedId, { lastId }: Stream): StreamId | 
   if (lastId === ID_MAX) return EXHAUSTED;
   if (wanted.open === 'all') return streamNextID(lastId, serverMs(call.world, call.server));
   if (wanted.open === 'seq' && msOf(wanted.id) === msOf(lastId))
-    return seqOf(lastId) === HALF_MAX ? NOT_GREATER : streamIncrID(lastId);
+    return seqOf(lastId) === ID_PART_MAX ? NOT_GREATER : streamIncrID(lastId);
   return wanted.id > lastId ? wanted.id : NOT_GREATER;
 }
 

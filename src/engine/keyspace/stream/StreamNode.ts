@@ -11,7 +11,7 @@ import { isInteger64 } from '../integers.ts';
 import { encodeListpack, LISTPACK_FRAME_BYTES, listpackEntryBytes } from '../listpack.ts';
 import { allocated } from '../memory.ts';
 import { rdbBlobBytes, rdbStringBytes } from '../rdbString.ts';
-import { halfAfter, halfDistance, msOf, seqOf, streamId, type StreamId } from './streamId.ts';
+import { idPartAfter, idPartDistance, msOf, seqOf, streamId, type StreamId } from './streamId.ts';
 
 /** An entry's fields and values, alternating. */
 export type Pairs = readonly string[];
@@ -145,8 +145,8 @@ export class StreamNode {
     const from = elements.length;
     elements.push(
       String(flags),
-      halfDistance(msOf(id), msOf(this.masterId)),
-      halfDistance(seqOf(id), seqOf(this.masterId)),
+      idPartDistance(msOf(id), msOf(this.masterId)),
+      idPartDistance(seqOf(id), seqOf(this.masterId)),
     );
     const step = (flags & SAME_FIELDS) === 0 ? 1 : 2;
     if (step === 1) elements.push(String(pairs.length / 2));
@@ -171,7 +171,7 @@ export class StreamNode {
     const { masterId, masterFields } = this;
     const pairs = isSame ? words.flatMap((word, at) => [masterFields[at] as string, word]) : words;
     this.add(
-      streamId(halfAfter(msOf(masterId), ms), halfAfter(seqOf(masterId), seq)),
+      streamId(idPartAfter(msOf(masterId), ms), idPartAfter(seqOf(masterId), seq)),
       pairs,
       flags,
     );

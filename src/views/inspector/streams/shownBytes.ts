@@ -1,4 +1,4 @@
-import { isolate } from '../../../base/bidiIsolate.ts';
+import { bidiIsolate } from '../../../base/bidiIsolate.ts';
 
 /** The ellipsis that `shorten` appends to truncated bytes. */
 const GOES_ON = '…';
@@ -14,5 +14,5 @@ export function shownBytes(bytes: string): string {
   // Decode truncated bytes in streaming mode, so that a character split by the truncation is
   // dropped.
   const text = new TextDecoder('utf-8', { ignoreBOM: true }).decode(codes, { stream: isCut });
-  return isolate(text) + (isCut ? GOES_ON : '');
+  return bidiIsolate(text) + (isCut ? GOES_ON : '');
 }

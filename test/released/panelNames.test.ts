@@ -1,0 +1,41 @@
+/** The panel names of earlier releases still work in embed links and in stored panel sizes. */
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { PANELS } from '../../src/app/panels.ts';
+import { panelStorage } from '../../src/app/panelStorage.ts';
+import { readEmbedding } from '../../src/store/embedding.ts';
+import { KEPT_SETTINGS } from './keptRuns.ts';
+
+/** The name of each panel in release 21bfdf26, with the label of its tab. */
+const RELEASED_PANELS = {
+  anatomy: 'Failover',
+  beliefs: 'Failure detection',
+  clients: 'Clients',
+  console: 'redis-cli',
+  disk: 'Persistence',
+  inspector: 'Inspector',
+  messages: 'Messages',
+  overview: 'Overview',
+  proof: 'Diagnosis',
+  replication: 'Replication',
+  safety: 'Resilience check',
+  sentinels: 'Sentinels',
+  shards: 'Nodes',
+  slots: 'Slots',
+  timeline: 'Lanes and events',
+};
+
+test.each(Object.entries(RELEASED_PANELS))('?embed&panels=%s shows the panel %s', (name, tab) => {
+  const wanted = readEmbedding(`?embed&panels=${name}`)?.panels ?? [];
+
+  expect(PANELS.filter((panel) => wanted.includes(panel.name))).toMatchObject([{ tab }]);
+});
+
+test.each(['49606f0', '91b1794d'])('the panel sizes that release %s stored apply', (name) => {
+  const storage = KEPT_SETTINGS.find(({ release }) => release === name)?.storage ?? {};
+  vi.stubGlobal('localStorage', { getItem: (key: string) => storage[key] ?? null });
+  onTestFinished(() => void vi.unstubAllGlobals());
+
+  const sizes = panelStorage.getItem('react-resizable-panels:lower');
+
+  expect(JSON.parse(sizes ?? 'null')).toEqual({ timeline: 76.095, phases: 23.905 });
+});
