@@ -86,7 +86,10 @@ function box(style, children) {
  * @returns {readonly Actor[]}
  */
 function castOf(lesson) {
-  const faults = [...(lesson.script ?? []), ...(lesson.steps[0]?.acts?.[0]?.does ?? [])].join('\n');
+  const faults = [
+    ...(lesson.script ?? []),
+    ...(lesson.steps[0]?.actions?.[0]?.commands ?? []),
+  ].join('\n');
   const place = (/** @type {number} */ shard) => (shard < 0 ? Infinity : shard);
   return setupOf(lesson)
     .processes.toSorted((a, b) => (a.shard === b.shard ? 0 : place(a.shard) - place(b.shard)))

@@ -33,7 +33,9 @@ export function lessonPages(lessons) {
 function pageOf({ name, title, steps }, url) {
   const [first] = steps;
   const question = escape(title.en);
-  const about = escape(first?.bet === undefined ? (first?.says.en ?? '') : first.bet.asks.en);
+  const about = escape(
+    first?.prediction === undefined ? (first?.text.en ?? '') : first.prediction.question.en,
+  );
   const picture =
     url === null
       ? '<meta name="twitter:card" content="summary" />'

@@ -3,7 +3,7 @@ type Fields = Readonly<Record<string, unknown>>;
 /**
  * Some fields of the file formats have two names: an original name and a newer standard name. This
  * class maps between them. The documentation uses the standard name. The original name is still
- * accepted, and is used internally and in files that Slotscope writes.
+ * accepted.
  */
 export class Aliases {
   readonly #pairs: readonly (readonly [original: string, standard: string])[];
@@ -37,10 +37,10 @@ export class Aliases {
     return `"${standard}" and "${original}" are two names for the same field; use only "${standard}"`;
   }
 
-  /** A copy of `fields` with the original names. */
-  resolve(fields: Fields): Fields {
+  /** A copy of `fields` with the names that the format's types use. */
+  resolve(fields: Fields, names: 'original' | 'standard' = 'original'): Fields {
     return Object.fromEntries(
-      Object.entries(fields).map(([name, value]) => [this.original(name), value]),
+      Object.entries(fields).map(([name, value]) => [this[names](name), value]),
     );
   }
 }

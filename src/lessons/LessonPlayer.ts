@@ -146,10 +146,10 @@ export class LessonPlayer {
     const round = state?.missed.toSorted((a, b) => a - b) ?? [];
     const [first] = round;
     if (state === null || first === undefined) return;
-    const bets = Object.fromEntries(
+    const predictions = Object.fromEntries(
       Object.entries(state.predictions).filter(([place]) => !round.includes(Number(place))),
     );
-    this.state = { ...state, predictions: bets, round };
+    this.state = { ...state, predictions, round };
     await this.goTo(first);
   }
 
@@ -216,10 +216,10 @@ export class LessonPlayer {
     { lesson, at, actions }: LessonState,
     seed: number,
   ): Promise<number> {
-    const bet = predictionBefore(lesson, at);
+    const asked = predictionBefore(lesson, at);
     const from = Math.max(
       0,
-      lesson.steps.findLastIndex(({ again }, place) => place <= bet && again !== undefined),
+      lesson.steps.findLastIndex(({ again }, place) => place <= asked && again !== undefined),
     );
     const script = lesson.steps[from]?.again ?? lesson.script ?? [];
     const changes = places[from]?.place.changes ?? {};
@@ -229,9 +229,9 @@ export class LessonPlayer {
     await this.showStep({ ...UNTOUCHED, lesson, seed, facts, at: from, actions }, false);
     for (let step = from; step < at; step++) await this.pass(false);
     const isReopened = lesson.steps
-      .slice(bet, at)
-      .some(({ again }, place) => (place > 0 && again) || isOpening(actions[bet + place]));
-    return isReopened ? openedUs : (this.places[bet]?.place.atUs ?? openedUs);
+      .slice(asked, at)
+      .some(({ again }, place) => (place > 0 && again) || isOpening(actions[asked + place]));
+    return isReopened ? openedUs : (this.places[asked]?.place.atUs ?? openedUs);
   }
 
   /**
@@ -252,26 +252,26 @@ export class LessonPlayer {
    * Continues the lesson after the learner performed the step's action with a shortcut, a menu or a
    * console instead of the lesson's own button.
    */
-  async actDone(act: LessonAction): Promise<void> {
+  async actDone(action: LessonAction): Promise<void> {
     const { state } = this;
-    if (isOpening(act) || state === null) return this.act(act);
-    this.state = { ...state, actions: { ...state.actions, [state.at]: act } };
-    this.note(act.says);
+    if (isOpening(action) || state === null) return this.act(action);
+    this.state = { ...state, actions: { ...state.actions, [state.at]: action } };
+    this.note(action.text);
     await this.goOn();
   }
 
   /** Performs one of the actions that the current lesson step offers, then continues the lesson. */
-  async act(act: LessonAction, travels = true, plays = true): Promise<void> {
+  async act(action: LessonAction, travels = true, plays = true): Promise<void> {
     if (this.state === null) return;
     const { at, actions } = this.state;
-    const state = { ...this.state, actions: { ...actions, [at]: act } };
+    const state = { ...this.state, actions: { ...actions, [at]: action } };
     this.state = state;
-    if (isOpening(act)) {
-      const script = act.script ?? this.step?.again ?? state.lesson.script ?? [];
-      await this.world.open(state.lesson, state.seed, script, act.world);
+    if (isOpening(action)) {
+      const script = action.script ?? this.step?.again ?? state.lesson.script ?? [];
+      await this.world.open(state.lesson, state.seed, script, action.world);
     } else await this.world.comeBack();
-    for (const line of act.does ?? []) await this.world.give(line);
-    this.note(act.says);
+    for (const line of action.commands ?? []) await this.world.give(line);
+    this.note(action.text);
     await this.goOn(travels, plays);
   }
 
@@ -295,9 +295,9 @@ export class LessonPlayer {
     const { state, step, lastRequestId } = this;
     const goal = state?.lesson.steps[nextStepIndex(state)]?.waits;
     const isReached = await this.world.isReachedByLine(goal);
-    const act = step?.acts?.[0];
-    if (isReached && lastRequestId === this.lastRequestId && act !== undefined)
-      await this.actDone(act);
+    const action = step?.actions?.[0];
+    if (isReached && lastRequestId === this.lastRequestId && action !== undefined)
+      await this.actDone(action);
   }
 
   /** Continues the lesson after an action that the current step did not offer. */
@@ -316,16 +316,16 @@ export class LessonPlayer {
     if (step === undefined || state === null) return;
     if (needsPrediction(state))
       this.set({ ...state, predictions: { ...state.predictions, [state.at]: -1 } });
-    const typical = step.acts?.find(({ solves }) => solves) ?? step.acts?.[0];
-    const act = state.actions[state.at] ?? typical;
-    if (act !== undefined) await this.act(act, false, plays);
+    const typical = step.actions?.find(({ solves }) => solves) ?? step.actions?.[0];
+    const action = state.actions[state.at] ?? typical;
+    if (action !== undefined) await this.act(action, false, plays);
     else await this.goOn(false, plays);
   }
 
   /** Records the learner's action as an attempt, if the step offers a choice of actions. */
-  private note(says: LocalizedText): void {
+  private note(text: LocalizedText): void {
     if (this.state === null || !offersChoice(this.step)) return;
-    const tries = [...this.state.tries, { says, isSolved: null }].slice(-TRIES_MAX);
+    const tries = [...this.state.tries, { text, isSolved: null }].slice(-TRIES_MAX);
     this.set({ ...this.state, tries });
   }
 

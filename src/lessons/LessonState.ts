@@ -55,7 +55,7 @@ export interface LessonState {
 }
 
 export interface Attempt {
-  readonly says: LessonAction['says'];
+  readonly text: LessonAction['text'];
   /** Whether the attempt reached the goal, or null until it has been evaluated. */
   readonly isSolved: boolean | null;
 }
@@ -64,7 +64,7 @@ type Asking = Pick<LessonState, 'lesson' | 'at' | 'predictions' | 'phase' | 'fir
 
 /** Whether the step's prediction question is still unanswered. */
 export function needsPrediction({ lesson, at, predictions }: Asking): boolean {
-  return lesson.steps[at]?.bet !== undefined && predictions[at] === undefined;
+  return lesson.steps[at]?.prediction !== undefined && predictions[at] === undefined;
 }
 
 /**
@@ -72,14 +72,14 @@ export function needsPrediction({ lesson, at, predictions }: Asking): boolean {
  * a teacher can take a show of hands and choose an answer.
  */
 export function isQuestionOpen({ lesson, at, predictions, phase, first }: Asking): boolean {
-  const { bet, acts = [] } = lesson.steps[at] ?? {};
-  const isUnsaid = predictions[at] === undefined || (predictions[at] === -1 && acts.length < 2);
-  return bet !== undefined && phase === 'told' && first === null && isUnsaid;
+  const { prediction, actions = [] } = lesson.steps[at] ?? {};
+  const isUnsaid = predictions[at] === undefined || (predictions[at] === -1 && actions.length < 2);
+  return prediction !== undefined && phase === 'told' && first === null && isUnsaid;
 }
 
 /** Whether the lesson is waiting for the learner. */
 export function isAsked(state: Asking): boolean {
-  const isToAct = state.lesson.steps[state.at]?.acts !== undefined;
+  const isToAct = state.lesson.steps[state.at]?.actions !== undefined;
   return state.phase === 'told' && state.first === null && (needsPrediction(state) || isToAct);
 }
 
@@ -90,7 +90,7 @@ export function isAsked(state: Asking): boolean {
 export function canRepeat({ lesson, at, phase, first, actions }: LessonState): boolean {
   const isKnown = lesson.steps
     .slice(0, at)
-    .every(({ acts }, place) => acts === undefined || actions[place] !== undefined);
+    .every((step, place) => step.actions === undefined || actions[place] !== undefined);
   const isBusy = phase === 'missed' || (first !== null && phase === 'moving');
   return lesson.steps[at]?.reveals === true && isKnown && !isBusy;
 }
@@ -129,7 +129,7 @@ export function hasFailed({ tries }: LessonState): boolean {
 
 /** Whether a step offers several actions to try. */
 export function offersChoice(step: Step | undefined): boolean {
-  return (step?.acts?.length ?? 0) > 1;
+  return (step?.actions?.length ?? 0) > 1;
 }
 
 /**
@@ -145,7 +145,7 @@ export function correctOptionOf(
   { lesson, at }: Pick<LessonState, 'lesson' | 'at'>,
   facts: RunFacts,
 ): Option | undefined {
-  return lesson.steps[predictionBefore(lesson, at)]?.bet?.options.find((option) =>
+  return lesson.steps[predictionBefore(lesson, at)]?.prediction?.options.find((option) =>
     isTrue(option.isTrue, facts),
   );
 }
@@ -160,7 +160,7 @@ export function ownAnswer({
   predictions,
 }: Pick<LessonState, 'lesson' | 'at' | 'predictions'>): Option | undefined {
   const asked = predictionBefore(lesson, at);
-  return lesson.steps[asked]?.bet?.options[predictions[asked] ?? -1];
+  return lesson.steps[asked]?.prediction?.options[predictions[asked] ?? -1];
 }
 
 /**
@@ -168,5 +168,5 @@ export function ownAnswer({
  * there is none.
  */
 export function predictionBefore({ steps }: Lesson, at: number): number {
-  return steps.findLastIndex(({ bet }, place) => place <= at && bet !== undefined);
+  return steps.findLastIndex(({ prediction }, place) => place <= at && prediction !== undefined);
 }

@@ -15,21 +15,21 @@ import type { LessonAction } from '../formats/lessons/Lesson.ts';
  * @returns the action that the inputs complete, `begun` if they are part of one, or null
  */
 export function doneByHand(
-  acts: readonly LessonAction[],
+  actions: readonly LessonAction[],
   inputs: readonly WorldInput[],
   setup: RunSetup,
   nodes: readonly Pick<NodeEntry, 'name' | 'port'>[] = setup.processes,
 ): LessonAction | 'begun' | null {
   const done = inputs.map(textOf);
-  const proposed = acts.map(({ does = [] }) =>
-    does.flatMap((line) => {
+  const proposed = actions.map(({ commands = [] }) =>
+    commands.flatMap((line) => {
       const read = reading(() => readAction(line, new NodeDirectory(setup, nodes)));
       return read.ok ? read.value.map(({ input }) => textOf(input)) : [];
     }),
   );
-  const matches = acts.filter((_, at) => done.every((input) => proposed[at]?.includes(input)));
+  const matches = actions.filter((_, at) => done.every((input) => proposed[at]?.includes(input)));
   const complete = matches.find(
-    (act) => proposed[acts.indexOf(act)]?.every((input) => done.includes(input)) === true,
+    (action) => proposed[actions.indexOf(action)]?.every((input) => done.includes(input)) === true,
   );
   return complete ?? (matches.length > 0 ? 'begun' : null);
 }

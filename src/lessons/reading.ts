@@ -9,5 +9,5 @@ const CHARACTERS_PER_S = 12;
 const LEAST_S = 3;
 
 export function readingSeconds(step: Step | undefined): number {
-  return Math.max(LEAST_S, (step?.says.en.length ?? 0) / CHARACTERS_PER_S);
+  return Math.max(LEAST_S, (step?.text.en.length ?? 0) / CHARACTERS_PER_S);
 }

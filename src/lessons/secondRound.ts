@@ -18,10 +18,10 @@ import {
 export function missedAt(state: LessonState): readonly number[] {
   const { lesson, at, facts, missed } = state;
   if (lesson.steps[at]?.reveals !== true) return missed;
-  const bet = predictionBefore(lesson, at);
+  const asked = predictionBefore(lesson, at);
   const own = ownAnswer(state);
-  const others = missed.filter((place) => place !== bet);
-  return own === undefined || own === correctOptionOf(state, facts) ? others : [...others, bet];
+  const others = missed.filter((place) => place !== asked);
+  return own === undefined || own === correctOptionOf(state, facts) ? others : [...others, asked];
 }
 
 /**
@@ -59,12 +59,16 @@ export function reviewPredictions({
   predictions,
   correctOptions,
 }: LessonState): readonly ResolvedPrediction[] {
-  const questions = lesson.steps.flatMap(({ bet }) => bet?.asks.en ?? []);
-  const all = lesson.steps.flatMap(({ bet, says }, place) => {
-    const [predicted, correct] = [bet?.options[predictions[place] ?? -1], correctOptions[place]];
-    if (bet === undefined || predicted === undefined || correct === undefined) return [];
-    const isOwn = questions.indexOf(bet.asks.en) === questions.lastIndexOf(bet.asks.en);
-    return [{ place, about: isOwn ? bet.asks : says, predicted, correct }];
+  const questions = lesson.steps.flatMap(({ prediction }) => prediction?.question.en ?? []);
+  const all = lesson.steps.flatMap(({ prediction, text }, place) => {
+    const [predicted, correct] = [
+      prediction?.options[predictions[place] ?? -1],
+      correctOptions[place],
+    ];
+    if (prediction === undefined || predicted === undefined || correct === undefined) return [];
+    const isOwn =
+      questions.indexOf(prediction.question.en) === questions.lastIndexOf(prediction.question.en);
+    return [{ place, about: isOwn ? prediction.question : text, predicted, correct }];
   });
   return all
     .toSorted((a, b) => Number(a.predicted === a.correct) - Number(b.predicted === b.correct))

@@ -28,8 +28,8 @@ export function stepAfter(state: LessonState, facts: RunFacts, isElse: boolean):
  * Whether a lesson action restarts the run, which is the case if it changes the deployment or the
  * scripted faults.
  */
-export function isOpening(act: LessonAction | undefined): boolean {
-  return act?.world !== undefined || act?.script !== undefined;
+export function isOpening(action: LessonAction | undefined): boolean {
+  return action?.world !== undefined || action?.script !== undefined;
 }
 
 /**

@@ -22,25 +22,27 @@ type Language = keyof LocalizedText;
 
 /** Reduces a step to its texts in one language, without conditions or actions. */
 function bare(step: Step, language: Language): object {
-  const text = (sentence: LocalizedText): string =>
+  const fill = (sentence: LocalizedText): string =>
     sentence[language].replaceAll(/\{\w+\}/g, '2.01 s');
   const isTrue = { figure: 'served', atLeast: 0 };
-  const options = step.bet?.options.map(({ says }) => ({ says: text(says), isTrue }));
-  const acts = step.acts?.map(({ says }) => ({ says: text(says) }));
+  const options = step.prediction?.options.map(({ text }) => ({ text: fill(text), isTrue }));
+  const actions = step.actions?.map(({ text }) => ({ text: fill(text) }));
   return {
-    says: text(step.says),
-    ...(step.bet === undefined ? {} : { bet: { asks: text(step.bet.asks), options } }),
-    ...(acts === undefined ? {} : { acts }),
+    text: fill(step.text),
+    ...(step.prediction === undefined
+      ? {}
+      : { prediction: { question: fill(step.prediction.question), options } }),
+    ...(actions === undefined ? {} : { actions }),
   };
 }
 
 function longest(language: Language): readonly object[] {
   const steps = LESSONS.flatMap((lesson) => lesson.steps);
-  const variants = steps.flatMap((step) => (step.orElse ? [step, { says: step.orElse }] : [step]));
+  const variants = steps.flatMap((step) => (step.orElse ? [step, { text: step.orElse }] : [step]));
   const kinds = [
-    variants.filter(({ bet, acts }) => !bet && !acts),
-    variants.flatMap(({ says, bet }) => (bet ? [{ says, bet }] : [])),
-    variants.flatMap(({ says, acts }) => (acts ? [{ says, acts }] : [])),
+    variants.filter(({ prediction, actions }) => !prediction && !actions),
+    variants.flatMap(({ text, prediction }) => (prediction ? [{ text, prediction }] : [])),
+    variants.flatMap(({ text, actions }) => (actions ? [{ text, actions }] : [])),
   ];
   return kinds.flatMap((kind) =>
     kind
@@ -78,7 +80,7 @@ for (const language of ['en', 'zh'] as const)
     const lesson = { name: 'long', title, opensAtS: 1, steps, goal };
     await dropFile(page, JSON.stringify(lesson));
     for (const [at, step] of steps.entries()) {
-      await advanceUntil(bar, (step as { says: string }).says);
+      await advanceUntil(bar, (step as { text: string }).text);
       for (const [width, height] of SIZES) {
         await page.setViewportSize({ width, height });
         expect.soft(await misfits(page), `step ${at + 1}`).toEqual([]);

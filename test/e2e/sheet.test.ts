@@ -41,7 +41,7 @@ test('by keys alone: a run is found while the cluster runs on, then a lesson, wh
   await page.keyboard.press('g');
   await sheet.getByRole('searchbox').fill('lost writes');
   await page.keyboard.press('Enter');
-  await expect(page.getByText(firstStep?.bet?.asks.en as string)).toBeVisible();
+  await expect(page.getByText(firstStep?.prediction?.question.en as string)).toBeVisible();
   await page.keyboard.press('1');
   await page.getByRole('button', { name: 'Partition A' }).press('PageDown');
   await expect(page).toHaveURL(/#cut-off\/2$/);
@@ -49,12 +49,12 @@ test('by keys alone: a run is found while the cluster runs on, then a lesson, wh
   await openPage(page, 'slots/99');
   await expect(page.getByRole('button', { name: 'Next lesson' })).toBeVisible();
   await openPage(page, 'cut-off/2');
-  await expect(page.getByText(secondStep?.says.en as string)).toBeVisible();
+  await expect(page.getByText(secondStep?.text.en as string)).toBeVisible();
   await page.goto('./');
   await page.getByRole('button', { name: 'Lessons', exact: true }).click();
   await expect(sheet).toContainText(like('start.done', { done: 1, of: /\d+/ }));
   await sheet.getByRole('button', { name: t('start.goOn', { title: CUT_OFF.title.en }) }).click();
-  await expect(page.getByText(secondStep?.says.en as string)).toBeVisible();
+  await expect(page.getByText(secondStep?.text.en as string)).toBeVisible();
 });
 
 test('a redis.conf is pasted into its field or into the search, a link opens, and so does a chosen file', async ({

@@ -53,7 +53,7 @@ export function likeChinese(key: StringKey, values: Values = {}): RegExp {
 
 /** Returns a pattern for the English text of a lesson's step, counted from 1. */
 export function likeStep(lesson: Lesson, step: number, values: Values = {}): RegExp {
-  const text = lesson.steps[step - 1]?.says.en;
+  const text = lesson.steps[step - 1]?.text.en;
   if (text === undefined) throw new Error(`${lesson.name} has no step ${step}`);
   return new RegExp(sourceOf(text, /\{(\w+)\}/, values));
 }

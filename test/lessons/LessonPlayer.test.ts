@@ -44,7 +44,7 @@ test('a user who deviates from the script is notified and can return to it', asy
   expect(player.state.at).toBe(3);
 
   await player.goTo(0);
-  await player.act(TAKEOVER.steps[0]?.acts?.[0] as never);
+  await player.act(TAKEOVER.steps[0]?.actions?.[0] as never);
   for (let step = 1; step < ELECTION; step++) await player.next();
   expect(player.state).toMatchObject({ at: ELECTION, phase: 'there' });
 });
@@ -53,21 +53,21 @@ test('all attempts are listed with their outcomes', async () => {
   const { player } = new LessonBench();
   const choice = 2;
   await player.open(NODE_TIMEOUT, choice, 42);
-  const [half, , two] = NODE_TIMEOUT.steps[choice]?.acts ?? [];
-  for (const act of [half, two]) {
-    if (act === undefined) throw new Error('the lesson has no action for this wait');
+  const [half, , two] = NODE_TIMEOUT.steps[choice]?.actions ?? [];
+  for (const action of [half, two]) {
+    if (action === undefined) throw new Error('the lesson has no action for this wait');
     await player.goTo(choice);
-    await player.act(act);
+    await player.act(action);
     for (let at = choice + 1; at < NODE_TIMEOUT.steps.length - 1; at++) await player.next();
   }
 
-  expect(player.state?.tries.map(({ says, isSolved }) => [says.en, isSolved])).toEqual([
+  expect(player.state?.tries.map(({ text, isSolved }) => [text.en, isSolved])).toEqual([
     ['0.5 s', false],
     ['2 s', true],
   ]);
 });
 
-const COMMAND = CUT_OFF.steps.findIndex(({ acts }) => (acts?.length ?? 0) > 1);
+const COMMAND = CUT_OFF.steps.findIndex(({ actions }) => (actions?.length ?? 0) > 1);
 
 async function openCommand(): Promise<LessonBench> {
   const bench = new LessonBench();
@@ -79,7 +79,7 @@ test('an action applies at the time of the question, even if the user let time r
   const { player, bench } = await openCommand();
   const atUs = bench.host.session?.run.nowUs ?? 0;
   bench.get('transport.seek', { atUs: atUs + 20_000_000 });
-  await player.act(CUT_OFF.steps[COMMAND]?.acts?.find(({ solves }) => solves) as never);
+  await player.act(CUT_OFF.steps[COMMAND]?.actions?.find(({ solves }) => solves) as never);
   for (const _ of ['the answer', 'what is left']) await player.next();
 
   expect(player.state).toMatchObject({ at: COMMAND + 2, isElse: true });
@@ -91,7 +91,7 @@ test("a typed command is evaluated under its own text, not a button's label", as
   const { state } = player;
   if (state === null) throw new Error('no lesson is open');
   // The user chose an action and left before its outcome was known.
-  player.state = { ...state, tries: [{ says: { en: '-', zh: '-' }, isSolved: null }] };
+  player.state = { ...state, tries: [{ text: { en: '-', zh: '-' }, isSolved: null }] };
   await player.goTo(COMMAND);
   const argv = ['SAVE'];
   bench.get('input.give', { type: 'console.command', console: 0, node: 0, argv, follow: false });
@@ -99,7 +99,7 @@ test("a typed command is evaluated under its own text, not a button's label", as
   await player.next();
 
   expect(player.state?.tries).toEqual([
-    { says: { en: 'your own way', zh: '你自己的办法' }, isSolved: false },
+    { text: { en: 'your own way', zh: '你自己的办法' }, isSolved: false },
   ]);
 });
 

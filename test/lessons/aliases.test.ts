@@ -2,21 +2,64 @@
 import { expect, test } from 'vitest';
 import { readLesson } from '../../src/formats/lessons/readLesson.ts';
 import { LESSONS } from '../../src/lessons/courses.ts';
+import { withStandardNames } from '../support/withStandardNames.ts';
 
 function readStep(step: object) {
-  const steps = [{ says: 'Now.', ...step }];
+  const steps = [{ ...('says' in step ? {} : { text: 'Now.' }), ...step }];
   const goal = { event: 'node.pfail' };
   return readLesson(JSON.stringify({ name: 'small', title: 'Small', opensAtS: 5, steps, goal }));
 }
 
 test.each(LESSONS)('$name reads the same with the standard names', (lesson) => {
-  const original = JSON.stringify(lesson);
-  const standard = original
-    .replaceAll('"bet":', '"prediction":')
-    .replaceAll('"figure":', '"metric":');
+  const original = JSON.stringify(lesson)
+    .replaceAll('"text":', '"says":')
+    .replaceAll('"prediction":', '"bet":')
+    .replaceAll('"question":', '"asks":')
+    .replaceAll('"actions":', '"acts":')
+    .replaceAll('"commands":', '"does":')
+    .replaceAll('"unjoined":', '"strangers":');
+  const standard = withStandardNames(original).replaceAll('"figure":', '"metric":');
 
-  expect(readLesson(standard)).toHaveProperty('name', lesson.name);
+  expect(readLesson(standard)).toEqual({ script: [], ...lesson });
   expect(readLesson(standard)).toEqual(readLesson(original));
+});
+
+test('`strangers` is renamed in the deployment of a step and of an action', () => {
+  const world = { strangers: true };
+
+  expect(readStep({ again: [], world, acts: [{ text: 'Go', world }] })).toMatchObject({
+    steps: [{ world: { unjoined: true }, actions: [{ world: { unjoined: true } }] }],
+  });
+});
+
+test.each([
+  [{ says: 'a', text: 'b' }, 'step 1: "text" and "says"'],
+  [{ acts: [], actions: [] }, 'step 1: "actions" and "acts"'],
+  [{ acts: [{ does: [], commands: [] }] }, 'step 1, act 1: "commands" and "does"'],
+  [{ actions: [{ says: 'a', text: 'b' }] }, 'step 1, action 1: "text" and "says"'],
+  [{ bet: { asks: 'a', question: 'b' } }, 'step 1, bet: "question" and "asks"'],
+  [{ bet: { options: [{ says: 'a', text: 'b' }] } }, 'step 1, option 1: "text" and "says"'],
+  [{ world: { strangers: true, unjoined: true } }, 'step 1, world: "unjoined" and "strangers"'],
+])('%j gives both names of a field', (step, start) => {
+  expect(readStep(step)).toContain(`${start} are two names for the same field; use only`);
+});
+
+test.each([
+  [{ says: 7 }, 'step 1, says must be'],
+  [{ text: 7 }, 'step 1, text must be'],
+  [{ bet: 1 }, 'step 1, bet must be'],
+  [{ bet: { asks: 7, options: [] } }, 'step 1, asks must be'],
+  [{ bet: { question: 7, options: [] } }, 'step 1, question must be'],
+  [{ acts: 1 }, 'step 1, acts must be'],
+  [{ actions: 1 }, 'step 1, actions must be'],
+  [{ actions: [null] }, 'step 1, action 1 must be'],
+  [{ acts: [{ says: 7 }] }, 'step 1, act 1, says must be'],
+  [{ acts: [{ does: ['melt A'] }] }, 'step 1, act 1, does: "melt A" is not a valid fault'],
+  [{ actions: [{ does: 1 }] }, 'step 1, action 1, does must be'],
+  [{ actions: [{ commands: 1 }] }, 'step 1, action 1, commands must be'],
+  [{ sayz: 'a' }, 'there is no field sayz, did you mean says?'],
+])('the error about %j uses the spelling of the file', (step, text) => {
+  expect(readStep(step)).toContain(text);
 });
 
 test('a nested metric is renamed, and a file of version 1 is migrated with either name', () => {

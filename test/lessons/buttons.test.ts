@@ -16,9 +16,9 @@ function inBytes(text: string): string {
 }
 
 /** The console commands and the configuration of an action, as text. */
-function typedBy({ does = [], script = [], world }: LessonAction): string {
+function typedBy({ commands = [], script = [], world }: LessonAction): string {
   const settings = Object.entries(world?.config ?? {}).map((setting) => setting.join(' '));
-  return inBytes([...does, ...script, ...settings].join('\n'));
+  return inBytes([...commands, ...script, ...settings].join('\n'));
 }
 
 /** The parts of a label that a user could type: commands, and settings with their values. */
@@ -45,51 +45,51 @@ function secondsOf({ script = [], world }: LessonAction, { opensAtS }: Lesson): 
  * The changed settings and redis-cli flags that a label omits. A reader must be able to repeat the
  * action from its label.
  */
-function unsaid(label: string, { does = [] }: LessonAction): readonly string[] {
-  const settings = does.flatMap((action) => /CONFIG SET (\S+ .+)$/.exec(action)?.[1] ?? []);
-  const flags = does.flatMap(
-    (action) => action.match(/(?<=redis-cli --cluster .*)--[\w-]+/g) ?? [],
+function unsaid(label: string, { commands = [] }: LessonAction): readonly string[] {
+  const settings = commands.flatMap((line) => /CONFIG SET (\S+ .+)$/.exec(line)?.[1] ?? []);
+  const flags = commands.flatMap(
+    (line) => line.match(/(?<=redis-cli --cluster .*)--[\w-]+/g) ?? [],
   );
   const typed = [...settings, ...(label.includes('--') ? flags : [])];
   return typed.filter((words) => !inBytes(label).includes(words));
 }
 
-function faults(act: LessonAction, lesson: Lesson): readonly string[] {
+function faults(action: LessonAction, lesson: Lesson): readonly string[] {
   return (['en', 'zh'] as const).flatMap((language) => {
-    const label = act.says[language];
-    const typed = typedBy(act);
+    const label = action.text[language];
+    const typed = typedBy(action);
     return [
       ...commandsIn(label).filter((command) => !typed.includes(command)),
-      ...secondsIn(label).filter((seconds) => !secondsOf(act, lesson).includes(seconds)),
-      ...unsaid(label, act),
+      ...secondsIn(label).filter((seconds) => !secondsOf(action, lesson).includes(seconds)),
+      ...unsaid(label, action),
     ].map((what) => `${lesson.name}, “${label}”: ${what}`);
   });
 }
 
 test('every button does what it says', () => {
   const found = LESSONS.flatMap((lesson) =>
-    lesson.steps.flatMap(({ acts = [] }) => acts.flatMap((act) => faults(act, lesson))),
+    lesson.steps.flatMap(({ actions = [] }) => actions.flatMap((action) => faults(action, lesson))),
   );
   expect(found).toEqual([]);
 });
 
 const LESSON = { name: 'mine', opensAtS: 8 } as Lesson;
-const both = (text: string): LessonAction['says'] => ({ en: text, zh: text });
+const both = (text: string): LessonAction['text'] => ({ en: text, zh: text });
 
 test.each<[string, LessonAction]>([
   [
     'a setting with another value',
-    { says: both('maxclients 1'), does: ['A> CONFIG SET maxclients 1000'] },
+    { text: both('maxclients 1'), commands: ['A> CONFIG SET maxclients 1000'] },
   ],
   [
     'a flag that is left out',
     {
-      says: both('rebalance --cluster-weight'),
-      does: ['A> redis-cli --cluster rebalance x --cluster-use-empty-masters'],
+      text: both('rebalance --cluster-weight'),
+      commands: ['A> redis-cli --cluster rebalance x --cluster-use-empty-masters'],
     },
   ],
-  ['a different duration', { says: both('wait 13 s'), script: ['11 restart A'] }],
-  ['another command', { says: both('WAIT 1 1000'), does: ['A> WAIT 1 500'] }],
-])('%s is found', (_, act) => {
-  expect(faults(act, LESSON)).not.toEqual([]);
+  ['a different duration', { text: both('wait 13 s'), script: ['11 restart A'] }],
+  ['another command', { text: both('WAIT 1 1000'), commands: ['A> WAIT 1 500'] }],
+])('%s is found', (_, action) => {
+  expect(faults(action, LESSON)).not.toEqual([]);
 });

@@ -4,10 +4,10 @@ import { doneByHand } from '../../src/lessons/doneByHand.ts';
 import type { WorldInput } from '../../src/protocol/WorldInput.ts';
 
 const SETUP = setupOf({ name: '', world: { masters: 2 } });
-const says = { en: '', zh: '' };
-const ONE = { says, does: ['kill A'] };
-const BOTH = { says, does: ['kill A', 'cut B from all'] };
-const WORLD = { says, world: { masters: 5 } };
+const text = { en: '', zh: '' };
+const ONE = { text, commands: ['kill A'] };
+const BOTH = { text, commands: ['kill A', 'cut B from all'] };
+const WORLD = { text, world: { masters: 5 } };
 const killA: WorldInput = { type: 'node.kill', node: 0 };
 const cutB: WorldInput = {
   clients: false,
@@ -23,6 +23,6 @@ test.each([
   [[cutB], 'begun'],
   [[{ type: 'node.kill', node: 1 }], null],
   [[killA, { type: 'node.kill', node: 1 }], null],
-] as const)('%j is %j', (inputs, act) => {
-  expect(doneByHand([WORLD, ONE, BOTH], inputs, SETUP)).toBe(act);
+] as const)('%j is %j', (inputs, action) => {
+  expect(doneByHand([WORLD, ONE, BOTH], inputs, SETUP)).toBe(action);
 });

@@ -42,10 +42,10 @@ async function play(lesson: Lesson) {
     },
     figure: (name: ClaimMetricName, step: number): number =>
       CLAIM_METRICS[name].read(factsAt(step)) ?? NaN,
-    correctOptions: (bet: number, reveal: number) =>
-      lesson.steps[bet - 1]?.bet?.options
+    correctOptions: (asked: number, reveal: number) =>
+      lesson.steps[asked - 1]?.prediction?.options
         .filter((one) => isTrue(one.isTrue, factsAt(reveal)))
-        .map(({ says }) => says.en),
+        .map(({ text }) => text.en),
   };
 }
 

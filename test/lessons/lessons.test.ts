@@ -72,7 +72,7 @@ const format = (value: number): string => String(Math.round(value));
 
 function textOf(state: LessonState, language: keyof LocalizedText): string {
   const step = state.lesson.steps[state.at] as Step;
-  const sentence = state.isElse ? (step.orElse ?? step.says) : step.says;
+  const sentence = state.isElse ? (step.orElse ?? step.text) : step.text;
   return formatStep(sentence, language, state.facts, format);
 }
 
@@ -95,13 +95,13 @@ describe.each(SMALL_LESSONS.map((lesson) => [lesson.name, lesson] as const))(
         for (const language of ['en', 'zh'] as const)
           expect(textOf(state, language)).not.toMatch(/–|NaN/);
       // Exactly one option of each prediction is true.
-      for (const [at, { bet }] of lesson.steps.entries()) {
+      for (const [at, { prediction }] of lesson.steps.entries()) {
         const reveal = revealOf(states, at);
-        if (bet === undefined) continue;
-        const comeTrue = bet.options.filter(
+        if (prediction === undefined) continue;
+        const comeTrue = prediction.options.filter(
           ({ isTrue: claim }) => reveal && isTrue(claim, reveal.facts),
         );
-        expect(comeTrue.map(({ says }) => says.en)).toEqual([TRUE[`${lesson.name}/${at + 1}`]]);
+        expect(comeTrue.map(({ text }) => text.en)).toEqual([TRUE[`${lesson.name}/${at + 1}`]]);
       }
     }, 120_000);
   },
@@ -123,11 +123,11 @@ describe.each(LESSONS.map((lesson) => [lesson.name, lesson] as const))(
     }, 120_000);
 
     test('its sentences fit into the bar, in both languages', () => {
-      for (const { says, orElse } of lesson.steps)
-        for (const sentence of orElse === undefined ? [says] : [says, orElse])
+      for (const { text, orElse } of lesson.steps)
+        for (const sentence of orElse === undefined ? [text] : [text, orElse])
           for (const language of ['en', 'zh'] as const) {
-            const text = sentence[language].replaceAll(/\{\w+\}/g, '2.01 s');
-            expect(text.length).toBeLessThanOrEqual(LENGTH_MAX[language]);
+            const filled = sentence[language].replaceAll(/\{\w+\}/g, '2.01 s');
+            expect(filled.length).toBeLessThanOrEqual(LENGTH_MAX[language]);
             expect(placeholdersIn(sentence.en)).toEqual(placeholdersIn(sentence.zh));
           }
     });

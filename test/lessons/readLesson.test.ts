@@ -19,8 +19,8 @@ const SMALL = {
   title: 'Small',
   opensAtS: 5,
   steps: [
-    { says: 'Kill A.', acts: [{ says: 'Kill A', does: ['kill A'] }] },
-    { says: 'It is dead.' },
+    { text: 'Kill A.', actions: [{ text: 'Kill A', commands: ['kill A'] }] },
+    { text: 'It is dead.' },
   ],
   goal: { event: 'node.pfail' },
 };
@@ -49,7 +49,7 @@ test('the lesson in the manual can be opened and solved', async () => {
 
 /** A lesson whose second step waits for `claim`. */
 function waiting(claim: unknown): object {
-  return { ...SMALL, steps: [SMALL.steps[0], { waits: claim, says: 'Now.' }] };
+  return { ...SMALL, steps: [SMALL.steps[0], { waits: claim, text: 'Now.' }] };
 }
 
 test('an invalid claim is reported with its location', () => {
@@ -59,8 +59,8 @@ test('an invalid claim is reported with its location', () => {
 });
 
 test('claims may name nodes of a later world of the lesson, and authors may add notes', () => {
-  const five = { says: 'Again, with five.', again: [], world: { masters: 5 } };
-  const steps = [...SMALL.steps, five, { waits: { event: 'node.fail', node: 'E' }, says: 'So.' }];
+  const five = { text: 'Again, with five.', again: [], world: { masters: 5 } };
+  const steps = [...SMALL.steps, five, { waits: { event: 'node.fail', node: 'E' }, text: 'So.' }];
   expect(readLesson(JSON.stringify({ ...SMALL, _note: 'for Monday', steps }))).toMatchObject({
     name: 'small',
   });
@@ -85,8 +85,8 @@ test.each([
   ['[]', 'the lesson must be an object in braces'],
   [{ ...SMALL, name: 'My lesson' }, /^name must consist of lowercase letters/],
   [{ ...SMALL, opensAtS: '5' }, /^opensAtS must be a number/],
-  [{ ...SMALL, steps: [{ says: 7 }] }, 'step 1, says must be an object in braces'],
-  [{ ...SMALL, steps: [{ says: '{mood}' }] }, /^step 1, says: there is no metric \{mood\}/],
+  [{ ...SMALL, steps: [{ text: 7 }] }, 'step 1, text must be an object in braces'],
+  [{ ...SMALL, steps: [{ text: '{mood}' }] }, /^step 1, text: there is no metric \{mood\}/],
   [
     { ...SMALL, script: ['8 kill Q'] },
     /^script: there is no node named Q\. The nodes are A, B, C, A\/1, B\/1, C\/1 \(in "8 kill Q"\)$/,
@@ -100,8 +100,8 @@ test.each([
   [{ ...SMALL, world: { masters: null } }, /whole numbers/],
   [{ ...SMALL, world: { replicas: 1.5 } }, /whole numbers/],
   [
-    { ...SMALL, steps: [{ says: 'x', acts: [{ says: 'y', does: ['melt A'] }] }] },
-    /^step 1, act 1, does: "melt A" is not a valid fault/,
+    { ...SMALL, steps: [{ text: 'x', actions: [{ text: 'y', commands: ['melt A'] }] }] },
+    /^step 1, action 1, commands: "melt A" is not a valid fault/,
   ],
   [waiting({ event: 'node.pfial' }), 'there is no event node.pfial, did you mean node.pfail\\?'],
   [
@@ -133,10 +133,10 @@ test.each([
     'world, network: there is no setting latencyMs, did you mean latencyUs',
   ],
   [
-    { ...SMALL, steps: [{ says: 'x', look: 'slot' }] },
+    { ...SMALL, steps: [{ text: 'x', look: 'slot' }] },
     'step 1, look: there is no panel slot, did you mean slots',
   ],
-  [{ ...SMALL, steps: [{ says: 'x', reveal: true }] }, 'step 1: there is no field reveal, did you'],
+  [{ ...SMALL, steps: [{ text: 'x', reveal: true }] }, 'step 1: there is no field reveal, did you'],
 ])('%j is refused with its cause', (given, cause) => {
   const read = readLesson(typeof given === 'string' ? given : JSON.stringify(given));
   expect(read).toEqual(expect.stringMatching(cause));

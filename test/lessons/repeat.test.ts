@@ -52,7 +52,7 @@ test('a rerun gets the chosen actions and differs each time', async () => {
   const { player } = new LessonBench();
   await player.open(NODE_TIMEOUT, 0, 42);
   await player.predict(0);
-  await player.act(NODE_TIMEOUT.steps[0]?.acts?.[0] as never);
+  await player.act(NODE_TIMEOUT.steps[0]?.actions?.[0] as never);
   for (const seed of [43, 44]) {
     await player.repeat();
     expect(player.state?.facts.setup).toMatchObject({
@@ -102,7 +102,7 @@ test('changes in one lesson do not affect the next', async () => {
   const { player } = new LessonBench();
   await player.open(NODE_TIMEOUT, 0, 42);
   await player.predict(0);
-  await player.act(NODE_TIMEOUT.steps[0]?.acts?.[0] as never);
+  await player.act(NODE_TIMEOUT.steps[0]?.actions?.[0] as never);
   await player.open(HOW_MANY, 0, 42);
 
   expect(player.state?.facts.setup.config['cluster-node-timeout']).toBe('2000');

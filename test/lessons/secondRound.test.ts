@@ -5,29 +5,29 @@ import { isAtEnd, needsPrediction } from '../../src/lessons/LessonState.ts';
 import { canAskAgain } from '../../src/lessons/secondRound.ts';
 import { LessonBench } from '../support/LessonBench.ts';
 
-const says = { en: '-', zh: '-' };
+const text = { en: '-', zh: '-' };
 
 /** A prediction of whether all masters are serving. The correct answer is yes. */
 const ASKED: readonly Step[] = [
   {
-    says,
+    text,
     again: [],
-    bet: {
-      asks: says,
+    prediction: {
+      question: text,
       options: [
-        { says, isTrue: { figure: 'served', atLeast: 3 } },
-        { says, isTrue: { figure: 'served', atMost: 2 } },
+        { text, isTrue: { figure: 'served', atLeast: 3 } },
+        { text, isTrue: { figure: 'served', atMost: 2 } },
       ],
     },
   },
-  { says, reveals: true },
+  { text, reveals: true },
 ];
 const LESSON: Lesson = {
   name: 'three',
-  title: says,
+  title: text,
   world: {},
   opensAtS: 3,
-  steps: [{ says }, ...ASKED, ...ASKED, ...ASKED],
+  steps: [{ text }, ...ASKED, ...ASKED, ...ASKED],
   goal: { figure: 'served', atLeast: 3 },
   idle: { figure: 'served', atLeast: 3 },
 };

@@ -29,8 +29,8 @@ test('the recap shows each answer beside the outcome of its own run', async () =
   expect(
     reviewPredictions(end).map(({ about, predicted, correct }) => [
       about.en.slice(0, 4),
-      predicted.says.en,
-      correct.says.en,
+      predicted.text.en,
+      correct.text.en,
     ]),
   ).toEqual([
     ['Two ', 'yes', 'no'],

@@ -26,7 +26,7 @@ test.each(SMALL_LESSONS.map((lesson) => [lesson.name, lesson] as const))(
 
 test('a sentence about the wrong node is found, in either language', async () => {
   const steps = TAKEOVER.steps.map((step, at) =>
-    at === 1 ? { ...step, says: { en: 'B is down.', zh: 'B 已宕机。' } } : step,
+    at === 1 ? { ...step, text: { en: 'B is down.', zh: 'B 已宕机。' } } : step,
   );
   const stops = await walkLesson({ ...TAKEOVER, steps });
   expect(stops.flatMap(contradictions)).toEqual([

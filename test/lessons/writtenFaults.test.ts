@@ -5,11 +5,11 @@ import { readLesson } from '../../src/formats/lessons/readLesson.ts';
 import { setupOf } from '../../src/formats/lessons/setupOf.ts';
 import { LessonBench } from '../support/LessonBench.ts';
 
-function textOf(own: object, does: readonly string[] = ['kill A']): string {
+function textOf(own: object, commands: readonly string[] = ['kill A']): string {
   const waits = { event: 'fault.resume', node: 'A' };
   const steps = [
-    { says: 'Begin.', acts: [{ says: 'Go', does, solves: true }] },
-    { says: 'End.', waits },
+    { text: 'Begin.', actions: [{ text: 'Go', commands, solves: true }] },
+    { text: 'End.', waits },
   ];
   return JSON.stringify({ name: 'mine', title: 'Mine', opensAtS: 5, steps, goal: waits, ...own });
 }

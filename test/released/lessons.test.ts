@@ -6,9 +6,10 @@ import { readLesson } from '../../src/formats/lessons/readLesson.ts';
 import { setupsOf } from '../../src/formats/lessons/setupOf.ts';
 import { numberOfStep, indexOfStep } from '../../src/lessons/stepNumbers.ts';
 import { readLessonAddress, type LessonAddress } from '../../src/store/lesson/lessonAddress.ts';
+import { withStandardNames } from '../support/withStandardNames.ts';
 import { readKept } from './keptRuns.ts';
 
-const FILES = JSON.parse(readKept('52e80f5d/lessons.json')) as readonly Lesson[];
+const FILES = JSON.parse(readKept('52e80f5d/lessons.json')) as readonly { readonly name: string }[];
 /** The first and last step of every lesson, and addresses with options, as that release read them. */
 const ADDRESSES = JSON.parse(readKept('52e80f5d/lessonAddresses.json')) as readonly {
   readonly address: string;
@@ -17,23 +18,31 @@ const ADDRESSES = JSON.parse(readKept('52e80f5d/lessonAddresses.json')) as reado
 
 test.each(FILES)('a lesson file opens completely: $name', (lesson) => {
   const text = JSON.stringify(lesson);
-  const migrated = JSON.parse(text.replaceAll('"atRisk"', '"unreplicated"')) as Lesson;
+  const renamed = withStandardNames(text);
+  const migrated = JSON.parse(renamed.replaceAll('"atRisk"', '"unreplicated"')) as Lesson;
 
   expect(readLesson(text)).toEqual({ script: [], ...migrated });
-  for (const [, setup] of setupsOf(lesson)) expect(setup).not.toHaveProperty('settled');
+  expect(readLesson(JSON.stringify({ ...lesson, version: 2 }))).toEqual({
+    script: [],
+    version: 2,
+    ...JSON.parse(renamed),
+  });
+  for (const [, setup] of setupsOf(migrated)) expect(setup).not.toHaveProperty('settled');
 });
 
 test('`atRisk` keeps its meaning in a file without a version, and has the present one in version 2', () => {
   const stored = FILES.find(({ name }) => name === 'cut-off');
-  const betOf = (more: object) =>
-    (readLesson(JSON.stringify({ ...stored, ...more })) as Lesson).steps[0]?.bet;
+  const predictionOf = (more: object) =>
+    (readLesson(JSON.stringify({ ...stored, ...more })) as Lesson).steps[0]?.prediction;
   // The built-in lesson has been reworded since that release, so only its claims are compared.
-  const options = LESSONS.find(({ name }) => name === 'cut-off')?.steps[0]?.bet?.options;
+  const options = LESSONS.find(({ name }) => name === 'cut-off')?.steps[0]?.prediction?.options;
 
-  expect(betOf({})?.options.map(({ isTrue }) => isTrue)).toEqual(
+  expect(predictionOf({})?.options.map(({ isTrue }) => isTrue)).toEqual(
     options?.map(({ isTrue }) => isTrue),
   );
-  expect(betOf({ version: 2 })).toEqual(stored?.steps[0]?.bet);
+  expect(predictionOf({ version: 2 })).toEqual(
+    (JSON.parse(withStandardNames(JSON.stringify(stored))) as Lesson).steps[0]?.prediction,
+  );
   expect(readLesson(JSON.stringify({ ...stored, version: 3 }))).toMatch(/^version must be 1 or 2/);
 });
 

@@ -12,7 +12,7 @@ const lesson = (name: string, more = {}): string =>
     name,
     title: 'Ours',
     opensAtS: 5,
-    steps: [{ says: 'Hello.' }],
+    steps: [{ text: 'Hello.' }],
     goal: { event: 'node.pfail' },
     ...more,
   });
@@ -48,8 +48,8 @@ test.each([
   ],
   [{ 'a.json': lesson('ours', { opensAtS: 'soon' }) }, 'a.json: opensAtS must be'],
   [
-    { 'a.json': lesson('ours', { steps: [{ says: 'Type.', task: 'OK' }] }) },
-    'a.json: step 1: a task needs exactly one act',
+    { 'a.json': lesson('ours', { steps: [{ text: 'Type.', task: 'OK' }] }) },
+    'a.json: step 1: a task needs exactly one action',
   ],
   [
     { 'a.json': lesson('ours', { world: { config: { maxmemory: 'lots' } } }) },

@@ -47,7 +47,9 @@ export class LessonBench {
       if (state.at === lesson.steps.length - 1) return state;
       if (needsPrediction(state)) await this.player.predict(0);
       else if (isAsked(state))
-        await this.player.act(step.acts?.find(({ solves }) => solves) ?? (step.acts?.[0] as never));
+        await this.player.act(
+          step.actions?.find(({ solves }) => solves) ?? (step.actions?.[0] as never),
+        );
       else await this.player.next();
     }
     throw new Error(`lesson ${lesson.name} did not finish`);

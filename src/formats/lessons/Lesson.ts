@@ -28,7 +28,7 @@ export interface LessonWorld {
   /**
    * Whether the nodes start without knowing each other, so that the cluster has yet to be created.
    */
-  readonly strangers?: boolean;
+  readonly unjoined?: boolean;
   /**
    * Whether to start from a cluster that has already run for an hour. Otherwise all nodes boot at
    * once, which is slow with hundreds of nodes.
@@ -47,12 +47,12 @@ export interface LessonWorld {
 
 /** A prediction question that the learner answers before seeing the outcome. */
 export interface Prediction {
-  readonly asks: LocalizedText;
+  readonly question: LocalizedText;
   readonly options: readonly Option[];
 }
 
 export interface Option {
-  readonly says: LocalizedText;
+  readonly text: LocalizedText;
   /**
    * The condition under which this answer is correct. It is evaluated against the simulation, so
    * the lesson's author never hard-codes the right answer.
@@ -62,9 +62,9 @@ export interface Option {
 
 /** An action offered to the learner. The simulation is paused until the action is taken. */
 export interface LessonAction {
-  readonly says: LocalizedText;
+  readonly text: LocalizedText;
   /** Faults or commands without a time, such as `kill A` or `A> GET user:1`. */
-  readonly does?: readonly string[];
+  readonly commands?: readonly string[];
   /**
    * Setup changes. If present, the action restarts the run with these changes and replays it to the
    * same time.
@@ -100,12 +100,12 @@ export interface Step {
    */
   readonly joins?: true;
   /** The step's text. Placeholders such as `{outage}` are filled with metrics from the run. */
-  readonly says: LocalizedText;
+  readonly text: LocalizedText;
   readonly orElse?: LocalizedText;
-  readonly bet?: Prediction;
+  readonly prediction?: Prediction;
   /** If set, this step reveals the answer to the preceding prediction question. */
   readonly reveals?: true;
-  readonly acts?: readonly LessonAction[];
+  readonly actions?: readonly LessonAction[];
   /**
    * Describes a task that the learner solves by typing a command. The task is complete when the
    * condition that the lesson's next step waits for (`waits`) holds.

@@ -1,5 +1,5 @@
 /** Migrates a lesson file from an earlier format version. */
-import { LESSON_ALIASES } from './lessonAliases.ts';
+import { CLAIM_ALIASES } from './lessonAliases.ts';
 
 export const LESSON_VERSION = 2;
 
@@ -12,7 +12,7 @@ export function migrateLesson(text: string, lesson: unknown): unknown {
   if (version !== 1 || !text.includes('atRisk')) return lesson;
   return JSON.parse(JSON.stringify(lesson), (key, value: unknown) => {
     if (typeof value !== 'string') return value;
-    if (LESSON_ALIASES.original(key) === 'figure' && value === 'atRisk') return 'unreplicated';
+    if (CLAIM_ALIASES.original(key) === 'figure' && value === 'atRisk') return 'unreplicated';
     return value.replaceAll('{atRisk}', '{unreplicated}');
   });
 }

@@ -6,7 +6,7 @@ import { nearestWord, unknownWordError } from '../../base/nearestWord.ts';
 import { FACT_VALUES, isNodeFact, TRACE_FACTS } from '../../protocol/traceFacts.table.ts';
 import type { Claim } from '../../protocol/claims/Claim.ts';
 import { CLAIM_METRIC_NAMES } from '../../protocol/claims/metricNames.table.ts';
-import { LESSON_ALIASES } from './lessonAliases.ts';
+import { CLAIM_ALIASES } from './lessonAliases.ts';
 
 /**
  * @param names the nodes that the condition may refer to; null skips this check
@@ -15,12 +15,12 @@ import { LESSON_ALIASES } from './lessonAliases.ts';
 export function readClaim(value: unknown, names: readonly string[] | null = null): Claim | string {
   if (!isRecord(value))
     return `a claim must be an object, not ${JSON.stringify(value) ?? 'nothing'}`;
-  const conflict = LESSON_ALIASES.conflictIn(value);
+  const conflict = CLAIM_ALIASES.conflictIn(value);
   if (conflict !== null) return conflict;
-  const given = LESSON_ALIASES.resolve(value);
+  const given = CLAIM_ALIASES.resolve(value);
   const form = FORMS.find(({ key }) => Object.hasOwn(given, key));
   if (form === undefined) return refuseForm(Object.keys(value));
-  const fields = [LESSON_ALIASES.writtenIn(value, form.key), ...form.fields];
+  const fields = [CLAIM_ALIASES.writtenIn(value, form.key), ...form.fields];
   const unknown = Object.keys(value).find((name) => !fields.includes(name));
   if (unknown !== undefined) return unknownWordError('field', unknown, fields);
   return form.refuse(given, names) ?? withInternalNames(value);
@@ -34,11 +34,11 @@ function withInternalNames(claim: RawObject): Claim {
   if (all !== undefined) return { all: all.map(withInternalNames) };
   if (any !== undefined) return { any: any.map(withInternalNames) };
   if (not !== undefined) return { not: withInternalNames(not) };
-  return LESSON_ALIASES.resolve(claim) as unknown as Claim;
+  return CLAIM_ALIASES.resolve(claim) as unknown as Claim;
 }
 
 function refuseForm(given: readonly string[]): string {
-  const keys = FORMS.map(({ key }) => LESSON_ALIASES.standard(key));
+  const keys = FORMS.map(({ key }) => CLAIM_ALIASES.standard(key));
   const near = given.find((name) => nearestWord(name, keys) !== null);
   if (near !== undefined) return unknownWordError('claim', near, keys);
   return `a claim needs one of ${keys.join(', ')}, but this one has ${given.join(', ') || 'nothing'}`;

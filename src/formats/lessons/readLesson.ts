@@ -16,13 +16,21 @@ import { modeNamed } from '../settings/defaults.ts';
 import { directivesIn, setupOf } from './setupOf.ts';
 import { CLAIM_METRIC_NAMES } from '../../protocol/claims/metricNames.table.ts';
 import { placeholdersIn, REPLY } from './placeholders.ts';
-import { LESSON_ALIASES } from './lessonAliases.ts';
+import {
+  LessonError,
+  list,
+  oneOf,
+  part,
+  record,
+  spelling,
+  unknownKeyIn,
+  type RawObject,
+} from './lessonFields.ts';
 import { LESSON_VERSION, migrateLesson } from './migrateLesson.ts';
 import { nearestServer } from '../settings/nearestServer.ts';
 import { DEFAULT_SERVER, SERVER_NAMES } from '../../protocol/servers/serverNames.ts';
 import { readSettings } from '../settings/readSettings.ts';
 
-type RawObject = Readonly<Record<string, unknown>>;
 type Names = readonly string[];
 
 /** The context in which a step's faults are parsed. */
@@ -34,20 +42,6 @@ interface Scope {
   readonly added: WorldInput[];
 }
 
-/**
- * The allowed fields of each part of a lesson. A field whose name starts with `_`, `$` or `//` is a
- * comment.
- */
-const FIELDS = {
-  lesson: 'version name title world script opensAtS steps knows goal idle',
-  world:
-    'kind server masters replicas emptyNodes strangers settled sites sentinels config workload network',
-  step: 'says orElse waits waitsS quickly joins prediction reveals acts task again world look compare',
-  bet: 'asks options',
-  option: 'says isTrue',
-  act: 'says does script world solves',
-  text: 'en zh',
-} as const;
 const PANELS = [
   'console',
   'slots',
@@ -73,9 +67,6 @@ const SETTINGS = {
   network: Object.keys(DEFAULT_SETUP.network),
   sentinels: [...Object.keys(SENTINELS), 'failoverTimeoutMs', 'parallelSyncs', 'knowReplicas'],
 };
-
-/** A validation error in a lesson. It is thrown and caught only within this file. */
-class LessonError extends Error {}
 
 /** @returns the lesson, or a message for the first error */
 export function readLesson(text: string): Lesson | string {
@@ -161,9 +152,12 @@ function readWhole(given: RawObject): Lesson {
  */
 function worldsIn(steps: readonly unknown[], world: LessonWorld): readonly LessonWorld[] {
   const others = steps.flatMap((step, at) => {
-    const { acts = [], world: own } = record(step, `step ${at + 1}`);
-    const all = [{ world: own }, ...(Array.isArray(acts) ? acts : [])] as readonly RawObject[];
-    return all.map((one) => readWorld(one['world'] ?? {}, `step ${at + 1}, world`));
+    const { actions, world: own } = part(step, `step ${at + 1}`, 'step');
+    const all = [
+      { world: own },
+      ...(Array.isArray(actions) ? actions : []),
+    ] as (RawObject | null)[];
+    return all.map((one) => readWorld(one?.['world'] ?? {}, `step ${at + 1}, world`));
   });
   return [world, ...others.map((own) => ({ ...world, ...own }))];
 }
@@ -206,26 +200,39 @@ function readStep(
   if (waitsS !== undefined && !(typeof waitsS === 'number' && waitsS >= 0))
     throw new LessonError(`${place}, waitsS must be a number of seconds`);
   if (step['again'] !== undefined) readLines(step['again'], `${place}, again`, here, 'timed');
-  const bet = step['bet'] === undefined ? undefined : readPrediction(step['bet'], place, allNames);
-  const acts = list(step['acts'] ?? [], `${place}, acts`).map((one, at) =>
-    readAct(one, `${place}, act ${at + 1}`, here),
+  const prediction =
+    step['prediction'] === undefined
+      ? {}
+      : {
+          prediction: readPrediction(
+            step['prediction'],
+            place,
+            spelling(value, 'prediction'),
+            allNames,
+          ),
+        };
+  const actionsName = spelling(value, 'actions');
+  const actionName = actionsName.slice(0, -1);
+  const actions = list(step['actions'] ?? [], `${place}, ${actionsName}`).map((one, at) =>
+    readLessonAction(one, `${place}, ${actionName} ${at + 1}`, here),
   );
-  if (step['task'] !== undefined && !isTyped(acts))
+  if (step['task'] !== undefined && !isTyped(actions))
     throw new LessonError(
-      `${place}: a task needs exactly one act, which must begin with a command such as "A> GET user:1"`,
+      `${place}: a task needs exactly one ${actionName}, which must begin with a command such as "A> GET user:1"`,
     );
   return {
     ...step,
     ...waits,
+    ...prediction,
+    ...(step['world'] === undefined ? {} : { world: readWorld(step['world'], `${place}, world`) }),
     ...(step['task'] === undefined
       ? {}
       : { task: readLocalizedText(step['task'], `${place}, task`) }),
-    says: readStepText(step['says'], `${place}, says`),
+    text: readStepText(step['text'], `${place}, ${spelling(value, 'text')}`),
     ...(step['orElse'] === undefined
       ? {}
       : { orElse: readStepText(step['orElse'], `${place}, orElse`) }),
-    ...(bet === undefined ? {} : { bet }),
-    ...(acts.length === 0 ? {} : { acts }),
+    ...(actions.length === 0 ? {} : { actions }),
   };
 }
 
@@ -237,29 +244,31 @@ function checkCompare(settings: unknown, place: string, { world }: Scope): void 
   parsed(place, () => readSettings(setupOf({ name: '', world }), settings));
 }
 
-function isTyped(acts: readonly RawObject[]): boolean {
-  const [line] = list(acts[0]?.['does'] ?? [], 'does');
-  return acts.length === 1 && splitCommandLine(String(line)) !== null;
+function isTyped(actions: readonly RawObject[]): boolean {
+  const [line] = list(actions[0]?.['commands'] ?? [], 'commands');
+  return actions.length === 1 && splitCommandLine(String(line)) !== null;
 }
 
-function readPrediction(value: unknown, place: string, allNames: Names) {
-  const bet = part(value, `${place}, prediction`, 'bet');
-  const options = list(bet['options'], `${place}, options`).map((one, at) => {
+function readPrediction(value: unknown, place: string, field: string, allNames: Names) {
+  const prediction = part(value, `${place}, ${field}`, 'prediction');
+  const options = list(prediction['options'], `${place}, options`).map((one, at) => {
     const name = `${place}, option ${at + 1}`;
     const option = part(one, name, 'option');
     const isTrue = claim(option['isTrue'], `${name}, isTrue`, allNames);
-    return { says: readLocalizedText(option['says'], name), isTrue };
+    return { text: readLocalizedText(option['text'], name), isTrue };
   });
-  return { asks: readLocalizedText(bet['asks'], `${place}, asks`), options };
+  const questionPlace = `${place}, ${spelling(value, 'question')}`;
+  return { question: readLocalizedText(prediction['question'], questionPlace), options };
 }
 
-function readAct(value: unknown, place: string, { world, added }: Scope) {
-  const act = part(value, place, 'act');
-  const own = readWorld(act['world'] ?? {}, `${place}, world`);
+function readLessonAction(value: unknown, place: string, { world, added }: Scope) {
+  const action = part(value, place, 'action');
+  const own = readWorld(action['world'] ?? {}, `${place}, world`);
   const here = { world: { ...world, ...own }, added };
-  readLines(act['script'] ?? [], `${place}, script`, here, 'timed');
-  readLines(act['does'] ?? [], `${place}, does`, here, 'untimed');
-  return { ...act, says: readLocalizedText(act['says'], `${place}, says`) };
+  readLines(action['script'] ?? [], `${place}, script`, here, 'timed');
+  readLines(action['commands'] ?? [], `${place}, ${spelling(value, 'commands')}`, here, 'untimed');
+  const text = readLocalizedText(action['text'], `${place}, ${spelling(value, 'text')}`);
+  return { ...action, text, ...(action['world'] === undefined ? {} : { world: own }) };
 }
 
 function isCount(value: unknown, max = 100): boolean {
@@ -282,43 +291,6 @@ function namesOf(world: LessonWorld): Names {
       `world: there can be at most ${NODES_MAX} nodes, not ${masters * (1 + replicas)}`,
     );
   return setupOf({ name: '', world }).processes.map(({ name }) => name);
-}
-
-function record(value: unknown, place: string): RawObject {
-  if (typeof value === 'object' && value !== null && !Array.isArray(value))
-    return value as RawObject;
-  throw new LessonError(`${place} must be an object in braces`);
-}
-
-/** Checks that a value is either absent or one of the known strings. */
-function oneOf(value: unknown, place: string, kind: string, known: readonly string[]): void {
-  if (value === undefined) return;
-  if (typeof value !== 'string') throw new LessonError(`${place}: ${kind} must be a string`);
-  if (!known.includes(value))
-    throw new LessonError(`${place}: ${unknownWordError(kind, value, known)}`);
-}
-
-/** Checks that a value is an object with no unknown fields. */
-function part(value: unknown, place: string, kind: keyof typeof FIELDS): RawObject {
-  const given = record(value, place);
-  const fields = FIELDS[kind].split(' ');
-  const originals = fields.map((name) => LESSON_ALIASES.original(name));
-  const unknown = unknownKeyIn(given, [...fields, ...originals]);
-  const error =
-    unknown === undefined
-      ? LESSON_ALIASES.conflictIn(given)
-      : unknownWordError('field', unknown, fields);
-  if (error !== null) throw new LessonError(`${place}: ${error}`);
-  return LESSON_ALIASES.resolve(given);
-}
-
-function unknownKeyIn(given: RawObject, known: readonly string[]): string | undefined {
-  return Object.keys(given).find((name) => !known.includes(name) && !/^(?:[_$]|\/\/)/.test(name));
-}
-
-function list(value: unknown, place: string): readonly unknown[] {
-  if (Array.isArray(value)) return value;
-  throw new LessonError(`${place} must be a list in brackets`);
 }
 
 /** Reads localized text. A single string is used for both languages. */

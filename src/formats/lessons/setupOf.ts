@@ -20,8 +20,8 @@ const SITE_LATENCY_US = 500;
  * defines it.
  */
 export function setupsOf(lesson: Lesson): readonly (readonly [place: string, setup: RunSetup])[] {
-  const others = lesson.steps.flatMap(({ world, acts = [] }, at) =>
-    [world, ...acts.map((act) => act.world)].flatMap((changes) =>
+  const others = lesson.steps.flatMap(({ world, actions = [] }, at) =>
+    [world, ...actions.map((action) => action.world)].flatMap((changes) =>
       changes === undefined ? [] : [[`step ${at + 1}, world`, setupOf(lesson, changes)] as const],
     ),
   );
@@ -30,7 +30,7 @@ export function setupsOf(lesson: Lesson): readonly (readonly [place: string, set
 
 /** Returns the first server that the lesson names and that only a nearby version can simulate. */
 export function approximatedServer({ world, steps }: Lesson): NearestServer | undefined {
-  const others = steps.flatMap((step) => [step, ...(step.acts ?? [])]).map((one) => one.world);
+  const others = steps.flatMap((step) => [step, ...(step.actions ?? [])]).map((one) => one.world);
   return [world, ...others]
     .flatMap((one) => nearestServer(one?.server ?? '') ?? [])
     .find(({ insteadOf }) => insteadOf !== null);
@@ -49,7 +49,7 @@ export function setupOf(
     masters: all.masters ?? base.topology.masters,
     replicasPerMaster: all.replicas ?? base.topology.replicasPerMaster,
     emptyNodes: all.emptyNodes ?? 0,
-    start: all.strangers ? 'strangers' : 'formed',
+    start: all.unjoined ? 'strangers' : 'formed',
     ...(base === SENTINEL_SETUP ? { sentinels: { ...SENTINELS, ...all.sentinels } } : {}),
   };
   const setup = expandSetup({

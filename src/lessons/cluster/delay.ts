@@ -10,26 +10,26 @@ export const DELAY: Lesson = {
   opensAtS: 8,
   steps: [
     {
-      says: {
+      text: {
         en: 'A has two replicas with the same data. A will crash, and both will learn that it failed.',
         zh: 'A 有两个数据相同的副本。A 即将宕机，它们都会收到故障通知。',
       },
-      bet: {
-        asks: { en: 'When do they ask for votes?', zh: '它们何时请求投票？' },
+      prediction: {
+        question: { en: 'When do they ask for votes?', zh: '它们何时请求投票？' },
         options: [
-          { says: { en: 'at once', zh: '立刻' }, isTrue: { figure: 'delay', atMost: 499_999 } },
+          { text: { en: 'at once', zh: '立刻' }, isTrue: { figure: 'delay', atMost: 499_999 } },
           {
-            says: { en: 'after 0.5 s or more', zh: '至少 0.5 秒之后' },
+            text: { en: 'after 0.5 s or more', zh: '至少 0.5 秒之后' },
             isTrue: { figure: 'delay', atLeast: 500_000 },
           },
         ],
       },
-      acts: [{ says: { en: 'Kill A', zh: '终止 A' }, does: ['kill A'], solves: true }],
+      actions: [{ text: { en: 'Kill A', zh: '终止 A' }, commands: ['kill A'], solves: true }],
     },
     {
       waits: { event: 'node.fail' },
       quickly: true,
-      says: {
+      text: {
         en: 'The FAIL message has been sent. A master does not vote until it has received it.',
         zh: 'FAIL 消息刚刚发出。还没收到它的主节点不会投票。',
       },
@@ -37,14 +37,14 @@ export const DELAY: Lesson = {
     {
       waits: { event: 'failover.scheduled', times: 2 },
       reveals: true,
-      says: {
+      text: {
         en: 'The election delay is 500 ms for FAIL to spread, plus up to 500 ms at random: {delay}.',
         zh: '所以副本先等 500 毫秒，再随机多等至多 500 毫秒，共 {delay}。',
       },
     },
     {
       waits: { event: 'failover.won' },
-      says: {
+      text: {
         en: 'The random delay lets one replica ask first. Two requests at once could split the vote.',
         zh: '随机等待让一个副本先拉票。如果两个同时拉票，选票可能被瓜分。',
       },
@@ -52,7 +52,7 @@ export const DELAY: Lesson = {
     {
       waits: { event: 'failover.denied' },
       waitsS: 2,
-      says: {
+      text: {
         en: 'The other replica asks a moment later and gets no votes: the masters have already voted.',
         zh: '另一个副本晚了一步，没有得到选票：主节点已经投过票了。',
       },

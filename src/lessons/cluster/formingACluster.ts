@@ -15,7 +15,7 @@ const MET: Claim = {
 export const FORMING_A_CLUSTER: Lesson = {
   name: 'strangers',
   title: { en: 'How do six nodes form a cluster?', zh: '六个节点怎样组成集群？' },
-  world: { strangers: true, workload: { clients: 0 } },
+  world: { unjoined: true, workload: { clients: 0 } },
   script: [
     '3 A> CLUSTER SET-CONFIG-EPOCH 1',
     '3 B> CLUSTER SET-CONFIG-EPOCH 2',
@@ -27,30 +27,30 @@ export const FORMING_A_CLUSTER: Lesson = {
   opensAtS: 3.1,
   steps: [
     {
-      says: {
+      text: {
         en: 'Each of six nodes knows only itself. Tell five of them to meet A.',
         zh: '六个节点互不相识。请让其中五个与 A 握手。',
       },
-      bet: {
-        asks: {
+      prediction: {
+        question: {
           en: 'Will B and C discover each other?',
           zh: 'B 和 C 会发现彼此吗？',
         },
         options: [
           {
-            says: { en: 'no', zh: '不会' },
+            text: { en: 'no', zh: '不会' },
             isTrue: { not: MET },
           },
           {
-            says: { en: 'yes', zh: '会' },
+            text: { en: 'yes', zh: '会' },
             isTrue: MET,
           },
         ],
       },
-      acts: [
+      actions: [
         {
-          says: { en: 'CLUSTER MEET, five times', zh: '发送五次 CLUSTER MEET' },
-          does: [
+          text: { en: 'CLUSTER MEET, five times', zh: '发送五次 CLUSTER MEET' },
+          commands: [
             'B> CLUSTER MEET 10.0.0.1 7000',
             'C> CLUSTER MEET 10.0.0.1 7000',
             'A/1> CLUSTER MEET 10.0.0.1 7000',
@@ -63,7 +63,7 @@ export const FORMING_A_CLUSTER: Lesson = {
     },
     {
       waits: { event: 'node.met' },
-      says: {
+      text: {
         en: 'A tells each node about a few other nodes. This is called gossip.',
         zh: 'A 把其他几个节点的信息告诉每个节点。这就是 gossip 协议。',
       },
@@ -71,24 +71,28 @@ export const FORMING_A_CLUSTER: Lesson = {
     {
       waits: MET,
       reveals: true,
-      says: {
+      text: {
         en: 'After {elapsed}, B and C have discovered each other through gossip.',
         zh: '{elapsed} 后，B 和 C 通过 gossip 发现了彼此。',
       },
-      acts: [
-        { says: { en: 'Write: SET a 1', zh: '写入：SET a 1' }, does: ['A> SET a 1'], solves: true },
+      actions: [
+        {
+          text: { en: 'Write: SET a 1', zh: '写入：SET a 1' },
+          commands: ['A> SET a 1'],
+          solves: true,
+        },
       ],
     },
     {
       waits: { reply: 'A', like: 'CLUSTERDOWN' },
-      says: {
+      text: {
         en: 'CLUSTERDOWN: the nodes know each other, but no slots are assigned yet.',
         zh: 'CLUSTERDOWN：节点已互相发现，但还没有分配槽。',
       },
-      acts: [
+      actions: [
         {
-          says: { en: 'Assign the slots', zh: '分配槽' },
-          does: [
+          text: { en: 'Assign the slots', zh: '分配槽' },
+          commands: [
             'A> CLUSTER ADDSLOTSRANGE 0 5460',
             'B> CLUSTER ADDSLOTSRANGE 5461 10922',
             'C> CLUSTER ADDSLOTSRANGE 10923 16383',
@@ -99,7 +103,7 @@ export const FORMING_A_CLUSTER: Lesson = {
     },
     {
       waits: { event: 'cluster.state', facts: { state: 'ok' }, times: 6 },
-      says: {
+      text: {
         en: 'Every slot has a master, and all six nodes know it. The cluster accepts commands.',
         zh: '每个槽都已分配，六个节点也都已获知，集群可以接受命令了。',
       },

@@ -4,11 +4,11 @@ import type { LessonAction, Lesson } from '../../formats/lessons/Lesson.ts';
 const HALF_WAY = 11_643;
 
 const REBALANCE: LessonAction = {
-  says: {
+  text: {
     en: 'rebalance --cluster-use-empty-masters',
     zh: 'rebalance --cluster-use-empty-masters',
   },
-  does: ['A> redis-cli --cluster rebalance 10.0.0.1:7000 --cluster-use-empty-masters'],
+  commands: ['A> redis-cli --cluster rebalance 10.0.0.1:7000 --cluster-use-empty-masters'],
   solves: true,
 };
 
@@ -21,26 +21,26 @@ export const MOVING: Lesson = {
   steps: [
     {
       look: 'slots',
-      says: {
+      text: {
         en: 'D has joined but owns no slots. Redis does not rebalance by itself.',
         zh: 'D 已加入集群，但还没有槽。Redis 不会自动迁移数据。',
       },
-      bet: {
-        asks: {
+      prediction: {
+        question: {
           en: 'Do commands fail while slots migrate?',
           zh: '迁移槽时，客户端的命令会失败吗？',
         },
         options: [
-          { says: { en: 'some', zh: '部分失败' }, isTrue: { event: 'client.failing' } },
-          { says: { en: 'none', zh: '都不会失败' }, isTrue: { not: { event: 'client.failing' } } },
+          { text: { en: 'some', zh: '部分失败' }, isTrue: { event: 'client.failing' } },
+          { text: { en: 'none', zh: '都不会失败' }, isTrue: { not: { event: 'client.failing' } } },
         ],
       },
-      acts: [REBALANCE],
+      actions: [REBALANCE],
     },
     {
       waits: { event: 'slot.migrating' },
       look: 'slots',
-      says: {
+      text: {
         en: 'redis-cli migrates one slot at a time, and each slot key by key.',
         zh: 'redis-cli 逐个迁移槽，槽里的键也逐个迁移。',
       },
@@ -48,7 +48,7 @@ export const MOVING: Lesson = {
     {
       waits: { event: 'client.redirected', facts: { kind: 'moved' } },
       look: 'slots',
-      says: {
+      text: {
         en: 'A client got a MOVED redirect: D now owns this slot, so the client asks D from now on.',
         zh: '有客户端收到 MOVED 重定向：这个槽已属于 D，以后直接访问 D。',
       },
@@ -56,14 +56,14 @@ export const MOVING: Lesson = {
     {
       waits: { event: 'slot.migrating', facts: { slot: HALF_WAY } },
       look: 'slots',
-      says: {
+      text: {
         en: 'Halfway there: {left} slots remain. The slot of user:50 has just started migrating.',
         zh: '已完成一半，还剩 {left} 个槽。user:50 所在的槽刚开始迁移。',
       },
-      acts: [
+      actions: [
         {
-          says: { en: 'Kill redis-cli', zh: '终止 redis-cli' },
-          does: ['stop redis-cli'],
+          text: { en: 'Kill redis-cli', zh: '终止 redis-cli' },
+          commands: ['stop redis-cli'],
           solves: true,
         },
       ],
@@ -71,25 +71,29 @@ export const MOVING: Lesson = {
     {
       waits: { figure: 'programs', atMost: 0 },
       look: 'slots',
-      says: {
+      text: {
         en: 'That slot is stuck in migration. Ask C, the source node, for user:50.',
         zh: '这个槽卡在迁移中。请从源节点 C 读取 user:50。',
       },
-      acts: [
-        { says: { en: 'GET user:50', zh: 'GET user:50' }, does: ['C> GET user:50'], solves: true },
+      actions: [
+        {
+          text: { en: 'GET user:50', zh: 'GET user:50' },
+          commands: ['C> GET user:50'],
+          solves: true,
+        },
       ],
     },
     {
       waits: { reply: 'C', like: 'ASK' },
       look: 'slots',
-      says: {
+      text: {
         en: '{reply}: this key is already on D, so only this request goes there. Now repair the slot.',
         zh: '{reply}：这个键已迁到 D，仅本次请求转向 D。请修复这个槽。',
       },
-      acts: [
+      actions: [
         {
-          says: { en: 'redis-cli --cluster fix', zh: 'redis-cli --cluster fix' },
-          does: ['A> redis-cli --cluster fix 10.0.0.1:7000'],
+          text: { en: 'redis-cli --cluster fix', zh: 'redis-cli --cluster fix' },
+          commands: ['A> redis-cli --cluster fix 10.0.0.1:7000'],
           solves: true,
         },
       ],
@@ -97,17 +101,17 @@ export const MOVING: Lesson = {
     {
       waits: { figure: 'open', atMost: 0 },
       look: 'slots',
-      says: {
+      text: {
         en: 'That slot is repaired. The other slots stay where they are until you rebalance.',
         zh: '这个槽已修复。再次执行 rebalance 才会迁移其余的槽。',
       },
-      acts: [{ ...REBALANCE, says: { en: 'Rebalance again', zh: '再次 rebalance' } }],
+      actions: [{ ...REBALANCE, text: { en: 'Rebalance again', zh: '再次 rebalance' } }],
     },
     {
       waits: { figure: 'programs', atMost: 0 },
       reveals: true,
       look: 'slots',
-      says: {
+      text: {
         en: 'The migration is done. {moved} commands were redirected to the new owner and succeeded.',
         zh: '迁移完成。{moved} 条命令被重定向到新节点，都执行成功。',
       },

@@ -10,22 +10,22 @@ export const RANKS: Lesson = {
   opensAtS: 9.5,
   steps: [
     {
-      says: {
+      text: {
         en: 'A/2 has the best priority; A/1 has the newest data. A will crash.',
         zh: 'A/2 优先级最高，A/1 数据最新。A 即将宕机。',
       },
-      bet: {
-        asks: { en: 'Which one takes over?', zh: '哪个副本会接替 A？' },
+      prediction: {
+        question: { en: 'Which one takes over?', zh: '哪个副本会接替 A？' },
         options: [
-          { says: { en: 'A/2', zh: 'A/2' }, isTrue: { event: 'failover.won', node: 'A/2' } },
-          { says: { en: 'A/1', zh: 'A/1' }, isTrue: { event: 'failover.won', node: 'A/1' } },
+          { text: { en: 'A/2', zh: 'A/2' }, isTrue: { event: 'failover.won', node: 'A/2' } },
+          { text: { en: 'A/1', zh: 'A/1' }, isTrue: { event: 'failover.won', node: 'A/1' } },
         ],
       },
-      acts: [{ says: { en: 'Kill A', zh: '终止 A' }, does: ['kill A'], solves: true }],
+      actions: [{ text: { en: 'Kill A', zh: '终止 A' }, commands: ['kill A'], solves: true }],
     },
     {
       waits: { event: 'failover.scheduled', node: 'A/2' },
-      says: {
+      text: {
         en: 'A/2 knows that another replica has newer data, so it waits 1 s longer to ask for votes.',
         zh: 'A/2 知道另一个副本的数据较新，所以多等 1 秒再请求投票。',
       },
@@ -33,42 +33,42 @@ export const RANKS: Lesson = {
     {
       waits: { event: 'failover.won' },
       reveals: true,
-      says: {
+      text: {
         en: 'A/1 is elected. Cluster ignores replica-priority; only Sentinel uses it.',
         zh: 'A/1 当选。集群不考虑副本优先级，只有哨兵才考虑。',
       },
     },
     {
       waits: { event: 'repl.continue', node: 'A/2' },
-      says: {
+      text: {
         en: 'A/2 now replicates from A/1. A partial resync sent the {bytes} it had missed.',
         zh: 'A/2 改为从 A/1 复制，部分重同步补上了缺失的 {bytes}。',
       },
     },
     {
       again: BEFORE,
-      says: {
+      text: {
         en: 'A will crash again. Make A/2 win, and see what it costs.',
         zh: 'A 将再次宕机。请设法让 A/2 胜出，并观察代价。',
       },
-      acts: [
+      actions: [
         {
-          says: { en: 'A/2: replica-priority 100', zh: 'A/2：replica-priority 100' },
-          does: ['A/2> CONFIG SET replica-priority 100', 'kill A'],
+          text: { en: 'A/2: replica-priority 100', zh: 'A/2：replica-priority 100' },
+          commands: ['A/2> CONFIG SET replica-priority 100', 'kill A'],
         },
         {
-          says: {
+          text: {
             en: 'A/1: cluster-replica-no-failover yes',
             zh: 'A/1：cluster-replica-no-failover yes',
           },
-          does: ['A/1> CONFIG SET cluster-replica-no-failover yes', 'kill A'],
+          commands: ['A/1> CONFIG SET cluster-replica-no-failover yes', 'kill A'],
           solves: true,
         },
       ],
     },
     {
       waits: { event: 'failover.won' },
-      says: {
+      text: {
         en: 'One of the replicas is elected. What did it cost?',
         zh: '一个副本当选了。代价是什么？',
       },
@@ -76,7 +76,7 @@ export const RANKS: Lesson = {
     {
       waits: { figure: 'lost', atLeast: 1 },
       waitsS: 12,
-      says: {
+      text: {
         en: 'A/2 is elected, and {lost} writes that it never received are lost.',
         zh: 'A/2 当选，尚未复制给它的 {lost} 次写入丢失了。',
       },

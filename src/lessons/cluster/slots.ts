@@ -8,44 +8,44 @@ export const SLOTS: Lesson = {
   steps: [
     {
       look: 'console',
-      says: {
+      text: {
         en: 'Ask A for user:1, a key that B stores.',
         zh: 'user:1 存放在 B 上。请试着从 A 读取它。',
       },
-      bet: {
-        asks: { en: 'What does A do?', zh: 'A 会怎么做？' },
+      prediction: {
+        question: { en: 'What does A do?', zh: 'A 会怎么做？' },
         options: [
-          { says: { en: 'fetch it', zh: '代为读取' }, isTrue: { reply: 'A', like: '"' } },
+          { text: { en: 'fetch it', zh: '代为读取' }, isTrue: { reply: 'A', like: '"' } },
           {
-            says: { en: 'redirect to B', zh: '重定向到 B' },
+            text: { en: 'redirect to B', zh: '重定向到 B' },
             isTrue: { reply: 'A', like: 'MOVED' },
           },
-          { says: { en: 'return nil', zh: '返回 nil' }, isTrue: { reply: 'A', like: 'nil' } },
+          { text: { en: 'return nil', zh: '返回 nil' }, isTrue: { reply: 'A', like: 'nil' } },
         ],
       },
-      acts: [
-        { says: { en: 'GET user:1', zh: 'GET user:1' }, does: ['A> GET user:1'], solves: true },
+      actions: [
+        { text: { en: 'GET user:1', zh: 'GET user:1' }, commands: ['A> GET user:1'], solves: true },
       ],
     },
     {
       waits: { reply: 'A', like: 'MOVED' },
       reveals: true,
       look: 'console',
-      says: {
+      text: {
         en: '{reply}: A only redirects the client to the key’s owner.',
         zh: '{reply}：A 只把客户端重定向到键所在的节点。',
       },
     },
     {
       look: 'slots',
-      says: {
+      text: {
         en: 'A key’s slot is the CRC16 of its name modulo 16384. Each master has about {share} slots.',
         zh: '槽号是键名的 CRC16 模 16384。各主节点约有 {share} 个槽。',
       },
-      acts: [
+      actions: [
         {
-          says: { en: 'MSET a 1 b 2', zh: 'MSET a 1 b 2' },
-          does: ['A> MSET a 1 b 2'],
+          text: { en: 'MSET a 1 b 2', zh: 'MSET a 1 b 2' },
+          commands: ['A> MSET a 1 b 2'],
           solves: true,
         },
       ],
@@ -53,18 +53,18 @@ export const SLOTS: Lesson = {
     {
       waits: { reply: 'A', like: 'CROSSSLOT' },
       look: 'console',
-      says: {
+      text: {
         en: 'CROSSSLOT: one command cannot span two slots. Find a way to set two keys at once.',
         zh: 'CROSSSLOT：一条命令不能跨两个槽。怎样用一条命令写两个键？',
       },
-      acts: [
+      actions: [
         {
-          says: { en: 'MSET u1:a 1 u1:b 2', zh: 'MSET u1:a 1 u1:b 2' },
-          does: ['A> -c MSET u1:a 1 u1:b 2'],
+          text: { en: 'MSET u1:a 1 u1:b 2', zh: 'MSET u1:a 1 u1:b 2' },
+          commands: ['A> -c MSET u1:a 1 u1:b 2'],
         },
         {
-          says: { en: 'MSET {u1}:a 1 {u1}:b 2', zh: 'MSET {u1}:a 1 {u1}:b 2' },
-          does: ['A> -c MSET {u1}:a 1 {u1}:b 2'],
+          text: { en: 'MSET {u1}:a 1 {u1}:b 2', zh: 'MSET {u1}:a 1 {u1}:b 2' },
+          commands: ['A> -c MSET {u1}:a 1 {u1}:b 2'],
           solves: true,
         },
       ],
@@ -73,7 +73,7 @@ export const SLOTS: Lesson = {
       waits: { reply: '*', like: 'OK' },
       waitsS: 1,
       look: 'console',
-      says: {
+      text: {
         en: 'OK: only the hash tag, the part in braces, is hashed, so both keys share a slot.',
         zh: 'OK：只有花括号里的哈希标签参与计算，所以两个键在同一个槽。',
       },

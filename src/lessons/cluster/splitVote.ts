@@ -7,32 +7,32 @@ export const SPLIT_VOTE: Lesson = {
   opensAtS: 8,
   steps: [
     {
-      says: {
+      text: {
         en: 'A has two replicas. To replace A, one of them needs the votes of both B and C.',
         zh: 'A 有两个副本。要接替 A，副本必须同时得到 B 和 C 的选票。',
       },
-      acts: [{ says: { en: 'Kill A', zh: '终止 A' }, does: ['kill A'], solves: true }],
+      actions: [{ text: { en: 'Kill A', zh: '终止 A' }, commands: ['kill A'], solves: true }],
     },
     {
       waits: { event: 'failover.scheduled', times: 2 },
       quickly: true,
       look: 'messages',
-      says: {
+      text: {
         en: 'Both replicas will ask for votes. Delay the first request to C by 2 s.',
         zh: '两个副本即将请求投票。请把发给 C 的第一条请求延迟 2 秒。',
       },
-      bet: {
-        asks: { en: 'Which one gets both votes?', zh: '哪个副本能得到两票？' },
+      prediction: {
+        question: { en: 'Which one gets both votes?', zh: '哪个副本能得到两票？' },
         options: [
-          { says: { en: 'A/1', zh: 'A/1' }, isTrue: { event: 'failover.won', node: 'A/1' } },
-          { says: { en: 'A/2', zh: 'A/2' }, isTrue: { event: 'failover.won', node: 'A/2' } },
-          { says: { en: 'neither', zh: '都不能' }, isTrue: { not: { event: 'failover.won' } } },
+          { text: { en: 'A/1', zh: 'A/1' }, isTrue: { event: 'failover.won', node: 'A/1' } },
+          { text: { en: 'A/2', zh: 'A/2' }, isTrue: { event: 'failover.won', node: 'A/2' } },
+          { text: { en: 'neither', zh: '都不能' }, isTrue: { not: { event: 'failover.won' } } },
         ],
       },
-      acts: [
+      actions: [
         {
-          says: { en: 'Delay the request', zh: '延迟这条请求' },
-          does: ['delay next vote-request from A/1, A/2 to C by 2 s'],
+          text: { en: 'Delay the request', zh: '延迟这条请求' },
+          commands: ['delay next vote-request from A/1, A/2 to C by 2 s'],
           solves: true,
         },
       ],
@@ -40,7 +40,7 @@ export const SPLIT_VOTE: Lesson = {
     {
       waits: { all: [{ event: 'message.delayed' }, { event: 'failover.voted', node: 'B' }] },
       look: 'messages',
-      says: {
+      text: {
         en: 'B votes for the first replica that asks. The first request to C is delayed.',
         zh: 'B 把票投给了先发来请求的副本。发给 C 的第一条请求被延迟了。',
       },
@@ -53,7 +53,7 @@ export const SPLIT_VOTE: Lesson = {
         ],
       },
       look: 'messages',
-      says: {
+      text: {
         en: 'C votes for the other replica. B refuses, because it has just voted to replace A.',
         zh: 'C 把票投给了另一个副本。B 刚为接替 A 投过票，因此拒绝了它。',
       },
@@ -62,7 +62,7 @@ export const SPLIT_VOTE: Lesson = {
       waits: { event: 'failover.voteCounted' },
       reveals: true,
       look: 'messages',
-      says: {
+      text: {
         en: 'Each replica got one vote, so neither reached a majority. This is a split vote.',
         zh: '每个副本各得一票，都没有达到多数。这就是选票分裂。',
       },
@@ -71,7 +71,7 @@ export const SPLIT_VOTE: Lesson = {
       waits: { event: 'failover.blocked', facts: { reason: 'expired' } },
       quickly: true,
       look: 'messages',
-      says: {
+      text: {
         en: 'The election has timed out. The cluster stays down until a replica wins a new one.',
         zh: '选举已超时。在副本赢得新的选举之前，集群一直不可用。',
       },
@@ -80,7 +80,7 @@ export const SPLIT_VOTE: Lesson = {
       waits: { event: 'failover.started' },
       quickly: true,
       look: 'messages',
-      says: {
+      text: {
         en: 'About four node timeouts after its first attempt, a replica asks again in a new epoch.',
         zh: '距第一次尝试约四倍节点超时后，一个副本在新的纪元再次请求投票。',
       },
@@ -88,7 +88,7 @@ export const SPLIT_VOTE: Lesson = {
     {
       waits: { figure: 'outage', atLeast: 0 },
       look: 'messages',
-      says: {
+      text: {
         en: 'This time B and C vote for the same replica. Writes resumed after {outage}.',
         zh: '这次 B 和 C 把票投给了同一个副本。{outage} 后写入恢复。',
       },

@@ -9,29 +9,29 @@ export const HOW_MANY: Lesson = {
   opensAtS: 8,
   steps: [
     {
-      says: {
+      text: {
         en: 'Two of three masters are about to crash at once. Each has a replica.',
         zh: '三个主节点中的两个将同时宕机，它们各有一个副本。',
       },
-      bet: {
-        asks: {
+      prediction: {
+        question: {
           en: 'How much data stays available?',
           zh: '之后还有多少数据可用？',
         },
         options: [
-          { says: { en: 'all of it', zh: '全部' }, isTrue: { figure: 'served', atLeast: 3 } },
+          { text: { en: 'all of it', zh: '全部' }, isTrue: { figure: 'served', atLeast: 3 } },
           {
-            says: { en: 'a third', zh: '三分之一' },
+            text: { en: 'a third', zh: '三分之一' },
             isTrue: { figure: 'served', atLeast: 1, atMost: 1 },
           },
-          { says: { en: 'none', zh: '全都不可用' }, isTrue: { figure: 'served', atMost: 0 } },
+          { text: { en: 'none', zh: '全都不可用' }, isTrue: { figure: 'served', atMost: 0 } },
         ],
       },
-      acts: [{ says: { en: 'Kill A and B', zh: '终止 A 和 B' }, does: BOTH, solves: true }],
+      actions: [{ text: { en: 'Kill A and B', zh: '终止 A 和 B' }, commands: BOTH, solves: true }],
     },
     {
       waits: { event: 'node.pfail', times: 8 },
-      says: {
+      text: {
         en: 'Four nodes suspect A and B, but only masters vote, and one of three is not a majority.',
         zh: '四个节点怀疑 A 和 B，但能投票的三个主节点只剩一个，没有过半。',
       },
@@ -39,40 +39,40 @@ export const HOW_MANY: Lesson = {
     {
       waits: { figure: 'served', atMost: 0 },
       reveals: true,
-      says: {
+      text: {
         en: 'Without a majority, C rejects commands for its own keys too.',
         zh: 'C 连不上多数主节点，因此 C 拒绝命令，即使访问的是它自己的键。',
       },
     },
     {
       again: ['8 kill A, A/1'],
-      says: {
+      text: {
         en: 'This time A and A/1 are down. A majority of masters is up, but no replica can replace A.',
         zh: '这次 A 和 A/1 都已宕机：多数主节点还在，却没有副本能接替 A。',
       },
     },
     {
       again: [],
-      says: {
+      text: {
         en: 'A and B will crash again. What would help?',
         zh: 'A 和 B 将再次宕机。怎样才能保持可用？',
       },
-      acts: [
+      actions: [
         {
-          says: { en: 'two replicas each', zh: '各配两个副本' },
+          text: { en: 'two replicas each', zh: '各配两个副本' },
           world: { replicas: 2 },
-          does: BOTH,
+          commands: BOTH,
         },
         {
-          says: { en: 'five masters', zh: '五个主节点' },
+          text: { en: 'five masters', zh: '五个主节点' },
           world: { masters: 5 },
-          does: BOTH,
+          commands: BOTH,
           solves: true,
         },
         {
-          says: { en: '5 s between the crashes', zh: '两次宕机相隔 5 秒' },
+          text: { en: '5 s between the crashes', zh: '两次宕机相隔 5 秒' },
           world: {},
-          does: ['kill A'],
+          commands: ['kill A'],
           script: ['13 kill B'],
         },
       ],
@@ -85,7 +85,7 @@ export const HOW_MANY: Lesson = {
         ],
       },
       waitsS: 20,
-      says: {
+      text: {
         en: 'Each time, a majority of masters remained and elected a replica: all data is available.',
         zh: '每次宕机后，在线的主节点都过半，能选出新主节点：全部数据可用。',
       },

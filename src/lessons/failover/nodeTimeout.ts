@@ -4,10 +4,10 @@ import type { LessonAction, Lesson, LocalizedText } from '../../formats/lessons/
 function wait(
   seconds: string,
   solves: boolean,
-  says: LocalizedText = { en: `${seconds} s`, zh: `${seconds} 秒` },
+  text: LocalizedText = { en: `${seconds} s`, zh: `${seconds} 秒` },
 ): LessonAction {
   const config = { 'cluster-node-timeout': String(Number(seconds) * 1_000) };
-  return { says, world: { config }, does: ['kill A'], ...(solves ? { solves } : {}) };
+  return { text, world: { config }, commands: ['kill A'], ...(solves ? { solves } : {}) };
 }
 
 /** A node timeout that is too short to tolerate a briefly busy node. */
@@ -28,27 +28,27 @@ export const NODE_TIMEOUT: Lesson = {
   opensAtS: 8,
   steps: [
     {
-      says: {
+      text: {
         en: 'The timeout is short: nodes wait only 0.5 s for a reply. A will freeze for 1.5 s.',
         zh: '超时很短，节点只等待回复 0.5 秒。A 即将卡顿 1.5 秒。',
       },
-      bet: {
-        asks: { en: 'What happens to A?', zh: 'A 会怎样？' },
+      prediction: {
+        question: { en: 'What happens to A?', zh: 'A 会怎样？' },
         options: [
           {
-            says: { en: 'it stays master', zh: '仍是主节点' },
+            text: { en: 'it stays master', zh: '仍是主节点' },
             isTrue: { figure: 'replaced', atMost: 0 },
           },
           {
-            says: { en: 'it is replaced', zh: '被副本接替' },
+            text: { en: 'it is replaced', zh: '被副本接替' },
             isTrue: { figure: 'replaced', atLeast: 1 },
           },
         ],
       },
-      acts: [
+      actions: [
         {
-          says: { en: 'Freeze A', zh: '让 A 暂停' },
-          does: ['pause A'],
+          text: { en: 'Freeze A', zh: '让 A 暂停' },
+          commands: ['pause A'],
           script: ['9.5 resume A'],
           solves: true,
         },
@@ -63,7 +63,7 @@ export const NODE_TIMEOUT: Lesson = {
       },
       reveals: true,
       compare: 'cluster-node-timeout 15000',
-      says: {
+      text: {
         en: 'A is healthy, but it is now a replica. A short timeout causes unnecessary failovers.',
         zh: 'A 是健康的，却被降为副本。超时太短，就会引发误切换。',
       },
@@ -72,11 +72,11 @@ export const NODE_TIMEOUT: Lesson = {
       again: [],
       world: { config: { 'cluster-node-timeout': '15000' } },
       look: 'timeout',
-      says: {
+      text: {
         en: 'Choose a timeout that restores writes within 4 s of a crash but tolerates A’s freeze.',
         zh: '请选择超时：既要在宕机后 4 秒内恢复写入，又要容忍 A 短暂卡顿。',
       },
-      acts: [
+      actions: [
         wait('0.5', false),
         wait('1', false),
         wait('2', true),
@@ -87,14 +87,14 @@ export const NODE_TIMEOUT: Lesson = {
     {
       waits: { figure: 'outage', atLeast: 0 },
       quickly: true,
-      says: {
+      text: {
         en: 'Writes failed for {outage}: {silence} to detect the crash, then {rest} to agree and vote.',
         zh: '写入中断 {outage}：检测用时 {silence}，确认和选举用时 {rest}。',
       },
     },
     {
       again: ['8 pause A', '9.5 resume A'],
-      says: {
+      text: {
         en: 'The timeout is the same, but now A only freezes for 1.5 s.',
         zh: '超时不变，但这次 A 只是卡顿 1.5 秒。',
       },
@@ -102,7 +102,7 @@ export const NODE_TIMEOUT: Lesson = {
     {
       waits: { event: 'failover.won' },
       waitsS: 10,
-      says: {
+      text: {
         en: 'The timeout is still too short: a healthy master was replaced.',
         zh: '超时还是太短：又发生了误切换。',
       },
@@ -114,7 +114,7 @@ export const NODE_TIMEOUT: Lesson = {
     {
       waits: BOTH,
       waitsS: 0,
-      says: {
+      text: {
         en: 'Solved. A timeout of {timeout} detects a crash quickly and still tolerates a short freeze.',
         zh: '成功：{timeout} 的超时能及时发现宕机，也能容忍短暂卡顿。',
       },

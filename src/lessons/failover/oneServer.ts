@@ -11,27 +11,29 @@ export const ONE_SERVER: Lesson = {
   opensAtS: 5,
   steps: [
     {
-      says: {
+      text: {
         en: 'One Redis server, A, stores values under keys. You are its client: store a name.',
         zh: '服务器 A 以键值对保存数据。你是它的客户端，请存入一个名字。',
       },
       task: { en: 'A answers OK', zh: 'A 返回 OK' },
-      acts: [
+      actions: [
         {
-          says: { en: 'SET name Ada', zh: 'SET name Ada' },
-          does: ['A> SET name Ada'],
+          text: { en: 'SET name Ada', zh: 'SET name Ada' },
+          commands: ['A> SET name Ada'],
           solves: true,
         },
       ],
     },
     {
       waits: { reply: 'A', like: 'OK' },
-      says: {
+      text: {
         en: 'The value is now in A’s memory. Read it back.',
         zh: '这个值已存入 A 的内存。请把它读出来。',
       },
       task: { en: 'A answers with your value', zh: 'A 返回你存入的值' },
-      acts: [{ says: { en: 'GET name', zh: 'GET name' }, does: ['A> GET name'], solves: true }],
+      actions: [
+        { text: { en: 'GET name', zh: 'GET name' }, commands: ['A> GET name'], solves: true },
+      ],
     },
     {
       waits: { reply: 'A', like: '"' },
@@ -40,21 +42,21 @@ export const ONE_SERVER: Lesson = {
         en: 'That key has no value: you stored yours under a different key.',
         zh: '这个键没有值：你存入时用的是另一个键。',
       },
-      says: {
+      text: {
         en: '“{reply}”. Redis stores and returns values, as long as A is running.',
         zh: '“{reply}”。只要 A 在运行，就能这样存取数据。',
       },
-      acts: [
+      actions: [
         {
-          says: { en: 'Kill A and read again', zh: '终止 A，再读一次' },
-          does: ['kill A', 'A> GET name'],
+          text: { en: 'Kill A and read again', zh: '终止 A，再读一次' },
+          commands: ['kill A', 'A> GET name'],
           solves: true,
         },
       ],
     },
     {
       waits: { reply: '*', like: 'onnect' },
-      says: {
+      text: {
         en: 'A is down. The client gets no reply, and the data in A’s memory is lost.',
         zh: 'A 已宕机：客户端连不上，内存里的数据也丢失了。',
       },
@@ -62,27 +64,27 @@ export const ONE_SERVER: Lesson = {
     {
       again: [],
       world: { replicas: 1, workload: ONE_CLIENT },
-      says: {
+      text: {
         en: 'Add a replica: A is the master and accepts writes; A/1 replicates from A.',
         zh: '加一个副本：A 是主节点，接受写入；副本 A/1 从 A 复制数据。',
       },
-      bet: {
-        asks: { en: 'If A crashes, does A/1 take over?', zh: 'A 宕机后，A/1 会接替它吗？' },
+      prediction: {
+        question: { en: 'If A crashes, does A/1 take over?', zh: 'A 宕机后，A/1 会接替它吗？' },
         options: [
           {
-            says: { en: 'yes, automatically', zh: '会，自动接替' },
+            text: { en: 'yes, automatically', zh: '会，自动接替' },
             isTrue: { event: 'role.master' },
           },
-          { says: { en: 'no', zh: '不会' }, isTrue: { not: { event: 'role.master' } } },
+          { text: { en: 'no', zh: '不会' }, isTrue: { not: { event: 'role.master' } } },
         ],
       },
-      acts: [{ says: { en: 'Kill A', zh: '终止 A' }, does: ['kill A'], solves: true }],
+      actions: [{ text: { en: 'Kill A', zh: '终止 A' }, commands: ['kill A'], solves: true }],
     },
     {
       waits: { event: 'role.master' },
       waitsS: 10,
       reveals: true,
-      says: { en: 'The replica was promoted to master.', zh: '副本已被提升为主节点。' },
+      text: { en: 'The replica was promoted to master.', zh: '副本已被提升为主节点。' },
       orElse: {
         en: 'A/1 has the data, but it waits. Alone it cannot tell a crash from a broken cable.',
         zh: 'A/1 有数据，却只能等待：单凭自己，它分不清 A 是宕机还是断网。',
@@ -91,15 +93,15 @@ export const ONE_SERVER: Lesson = {
     {
       again: [],
       world: { kind: 'cluster', masters: 3, replicas: 1, workload: ONE_CLIENT },
-      says: {
+      text: {
         en: 'Now use a cluster: three masters split the keys, and all nodes monitor each other.',
         zh: '改用集群：三个主节点分管所有键，各节点互相监控。',
       },
-      acts: [{ says: { en: 'Kill A', zh: '终止 A' }, does: ['kill A'], solves: true }],
+      actions: [{ text: { en: 'Kill A', zh: '终止 A' }, commands: ['kill A'], solves: true }],
     },
     {
       waits: { figure: 'outage', atLeast: 0 },
-      says: {
+      text: {
         en: 'A/1 is the master after {outage}, with no manual action. This is called a failover.',
         zh: '{outage} 后 A/1 成为主节点，无需人工干预。这就是故障转移。',
       },

@@ -11,20 +11,20 @@ interface Case {
   readonly world: LessonWorld;
   /** Faults that occur before the question is asked. */
   readonly script: readonly string[];
-  readonly says: LocalizedText;
+  readonly text: LocalizedText;
   readonly kill: LocalizedText;
-  readonly does: readonly string[];
+  readonly commands: readonly string[];
   readonly after: LocalizedText;
 }
 
 const FIRST_WORLD: LessonWorld = { masters: 2, replicas: 3 };
-const KILL_A = { kill: { en: 'Kill A', zh: '终止 A' }, does: ['kill A'] } as const;
+const KILL_A = { kill: { en: 'Kill A', zh: '终止 A' }, commands: ['kill A'] } as const;
 
 const CASES: readonly Case[] = [
   {
     world: FIRST_WORLD,
     script: [],
-    says: {
+    text: {
       en: 'Two masters have three replicas each. A will crash.',
       zh: '两个主节点，各有三个副本。A 即将宕机。',
     },
@@ -37,7 +37,7 @@ const CASES: readonly Case[] = [
   {
     world: { masters: 3, replicas: 1 },
     script: ['7 kill B/1, C/1'],
-    says: {
+    text: {
       en: 'B/1 and C/1 are down. When A crashes, half of all nodes will be down.',
       zh: 'B/1 和 C/1 已宕机。再加上 A，将有一半的节点宕机。',
     },
@@ -50,12 +50,12 @@ const CASES: readonly Case[] = [
   {
     world: { masters: 4, replicas: 1 },
     script: [],
-    says: {
+    text: {
       en: 'Four masters have one replica each. A and B will crash at once.',
       zh: '四个主节点，各有一个副本。A 和 B 将同时宕机。',
     },
     kill: { en: 'Kill A and B', zh: '终止 A 和 B' },
-    does: ['kill A', 'kill B'],
+    commands: ['kill A', 'kill B'],
     after: {
       en: 'Half is not a majority. Failed masters still count, so three of the four must agree.',
       zh: '一半不算多数：宕机的主节点也计入总数，四个中要有三个同意。',
@@ -63,20 +63,23 @@ const CASES: readonly Case[] = [
   },
 ];
 
-function stepsOf({ world, script, says, kill, does, after }: Case): readonly Step[] {
+function stepsOf({ world, script, text, kill, commands, after }: Case): readonly Step[] {
   const options = [
-    { says: { en: 'yes', zh: '有' }, isTrue: ELECTED },
-    { says: { en: 'no', zh: '没有' }, isTrue: { not: ELECTED } },
+    { text: { en: 'yes', zh: '有' }, isTrue: ELECTED },
+    { text: { en: 'no', zh: '没有' }, isTrue: { not: ELECTED } },
   ];
   return [
     {
       again: script,
       world,
-      says,
-      bet: { asks: { en: 'Will a replica take over?', zh: '会有副本接替吗？' }, options },
-      acts: [{ says: kill, does, solves: true }],
+      text,
+      prediction: {
+        question: { en: 'Will a replica take over?', zh: '会有副本接替吗？' },
+        options,
+      },
+      actions: [{ text: kill, commands, solves: true }],
     },
-    { waits: ELECTED, waitsS: 15, reveals: true, says: after },
+    { waits: ELECTED, waitsS: 15, reveals: true, text: after },
   ];
 }
 

@@ -7,52 +7,55 @@ export const TAKEOVER: Lesson = {
   opensAtS: 8,
   steps: [
     {
-      says: {
+      text: {
         en: 'Keys are grouped into 16384 slots, divided among three masters. Each has a replica.',
         zh: '所有键分布在 16384 个槽中，由三个主节点分管，各配一个副本。',
       },
-      bet: {
-        asks: { en: 'If A crashes, who promotes A/1?', zh: 'A 宕机后，谁把 A/1 提升为主节点？' },
+      prediction: {
+        question: {
+          en: 'If A crashes, who promotes A/1?',
+          zh: 'A 宕机后，谁把 A/1 提升为主节点？',
+        },
         options: [
-          { says: { en: 'A/1 itself', zh: 'A/1 自己' }, isTrue: { figure: 'votes', atMost: 0 } },
-          { says: { en: 'its clients', zh: '客户端' }, isTrue: { event: 'failover.ordered' } },
+          { text: { en: 'A/1 itself', zh: 'A/1 自己' }, isTrue: { figure: 'votes', atMost: 0 } },
+          { text: { en: 'its clients', zh: '客户端' }, isTrue: { event: 'failover.ordered' } },
           {
-            says: { en: 'the other masters', zh: '其他主节点' },
+            text: { en: 'the other masters', zh: '其他主节点' },
             isTrue: { figure: 'votes', atLeast: 2 },
           },
         ],
       },
-      acts: [
+      actions: [
         {
-          says: { en: 'Kill A', zh: '终止 A' },
-          does: ['kill A'],
+          text: { en: 'Kill A', zh: '终止 A' },
+          commands: ['kill A'],
           solves: true,
         },
       ],
     },
     {
-      says: {
+      text: {
         en: 'A is down. The other nodes find out only after a timeout of {timeout} with no reply.',
         zh: 'A 已宕机。其他节点连续 {timeout} 收不到回复，才会发现故障。',
       },
     },
     {
       waits: { event: 'node.pfail' },
-      says: {
+      text: {
         en: 'Amber marks nodes that suspect A (PFAIL). A majority of masters must agree that it failed.',
         zh: '橙色节点怀疑 A 故障（PFAIL）。确认故障还需多数主节点同意。',
       },
     },
     {
       waits: { event: 'node.fail' },
-      says: {
+      text: {
         en: 'Red means a majority agrees that A has failed (FAIL). A/1 waits for FAIL to spread.',
         zh: '红色表示多数主节点认定 A 故障（FAIL）。A/1 等待消息传开。',
       },
     },
     {
       waits: { event: 'failover.started' },
-      says: {
+      text: {
         en: 'A/1 asks every master for its vote. Until it wins, all masters reject commands.',
         zh: 'A/1 向每个主节点请求投票。选举结束之前，所有主节点都拒绝命令。',
       },
@@ -60,18 +63,18 @@ export const TAKEOVER: Lesson = {
     {
       waits: { event: 'failover.won' },
       reveals: true,
-      says: {
+      text: {
         en: '{votes} of 3 masters voted for it within {vote}: A/1 is elected.',
         zh: '三个主节点中有 {votes} 个在 {vote} 内投了票，A/1 当选。',
       },
     },
     {
       waits: { figure: 'outage', atLeast: 0 },
-      says: {
+      text: {
         en: 'Writes resumed after {outage}. Nearly all of that time was spent waiting.',
         zh: '{outage} 后写入恢复，几乎全部时间都在等待。',
       },
-      acts: [{ says: { en: 'Restart A', zh: '重启 A' }, does: ['restart A'], solves: true }],
+      actions: [{ text: { en: 'Restart A', zh: '重启 A' }, commands: ['restart A'], solves: true }],
     },
     {
       waits: {
@@ -80,7 +83,7 @@ export const TAKEOVER: Lesson = {
           { event: 'node.failCleared', times: 5 },
         ],
       },
-      says: {
+      text: {
         en: 'A is back. It learns that it was replaced, and now replicates from A/1.',
         zh: 'A 重启后得知自己已被接替，改为从 A/1 复制数据。',
       },

@@ -22,33 +22,33 @@ export const GOSSIP: Lesson = {
   opensAtS: 2,
   steps: [
     {
-      says: {
+      text: {
         en: 'With a 15 s timeout, idle nodes send {heartbeats} heartbeats a second, {heartbeat} each.',
         zh: '超时 15 秒时，空闲集群每秒有 {heartbeats} 次心跳，每次 {heartbeat}。',
       },
-      bet: {
-        asks: {
+      prediction: {
+        question: {
           en: 'And at a timeout of 5 s?',
           zh: '超时改为 5 秒，心跳量会怎样？',
         },
         options: [
           {
-            says: { en: 'about as many', zh: '大致一样' },
+            text: { en: 'about as many', zh: '大致一样' },
             isTrue: { figure: 'heartbeats', atMost: TWICE },
           },
           {
-            says: { en: 'about three times', zh: '大约三倍' },
+            text: { en: 'about three times', zh: '大约三倍' },
             isTrue: { figure: 'heartbeats', atLeast: TWICE + 1, atMost: FOURFOLD },
           },
           {
-            says: { en: 'over four times', zh: '超过四倍' },
+            text: { en: 'over four times', zh: '超过四倍' },
             isTrue: { figure: 'heartbeats', atLeast: FOURFOLD + 1 },
           },
         ],
       },
-      acts: [
+      actions: [
         {
-          says: { en: 'Set the timeout to 5 s', zh: '把超时设为 5 秒' },
+          text: { en: 'Set the timeout to 5 s', zh: '把超时设为 5 秒' },
           world: { config: { 'cluster-node-timeout': '5000' } },
           solves: true,
         },
@@ -58,19 +58,19 @@ export const GOSSIP: Lesson = {
       waitsS: 2,
       quickly: true,
       reveals: true,
-      says: {
+      text: {
         en: 'The average is now {heartbeats}. With no client traffic, each node sends {gossip} a second.',
         zh: '现在每秒 {heartbeats} 次心跳。没有客户端，每个节点每秒也要发 {gossip}。',
       },
     },
     {
-      says: {
+      text: {
         en: 'A node pings a peer if it has had no direct or gossiped update for half the timeout.',
         zh: '超时过半仍没有某节点的消息（含 gossip），就向它发 PING。',
       },
     },
     {
-      says: {
+      text: {
         en: 'Gossip takes seconds to spread: a 7.5 s wait avoids most pings, a 2.5 s wait far fewer.',
         zh: '消息传开要几秒：等 7.5 秒能省掉大多数 PING，等 2.5 秒则不能。',
       },
@@ -78,43 +78,43 @@ export const GOSSIP: Lesson = {
     {
       again: [],
       world: { config: DEFAULT_TIMEOUT },
-      says: {
+      text: {
         en: 'The timeout is 15 s again. A master will crash, and 999 nodes must find out.',
         zh: '超时改回 15 秒。一个主节点即将宕机，999 个节点都需要得知。',
       },
-      bet: {
-        asks: {
+      prediction: {
+        question: {
           en: 'How fast does FAIL reach all nodes?',
           zh: 'FAIL 多久能传遍所有节点？',
         },
         options: [
           {
-            says: { en: 'within 0.1 s', zh: '0.1 秒以内' },
+            text: { en: 'within 0.1 s', zh: '0.1 秒以内' },
             isTrue: { figure: 'sinceFail', atMost: 99_999 },
           },
           {
-            says: { en: 'in about a second', zh: '大约一秒' },
+            text: { en: 'in about a second', zh: '大约一秒' },
             isTrue: { figure: 'sinceFail', atLeast: 100_000, atMost: 3_000_000 },
           },
           {
-            says: { en: 'in many seconds', zh: '好几秒' },
+            text: { en: 'in many seconds', zh: '好几秒' },
             isTrue: { figure: 'sinceFail', atLeast: 3_000_001 },
           },
         ],
       },
-      acts: [{ says: { en: 'Kill A', zh: '终止 A' }, does: ['kill A'], solves: true }],
+      actions: [{ text: { en: 'Kill A', zh: '终止 A' }, commands: ['kill A'], solves: true }],
     },
     {
       waits: { event: 'node.pfail' },
       quickly: true,
-      says: {
+      text: {
         en: 'After {silence}, the first node suspects A (PFAIL). Heartbeats spread that report.',
         zh: '{silence} 后，首个节点怀疑 A（PFAIL），并通过心跳传播。',
       },
     },
     {
       waits: { event: 'node.fail' },
-      says: {
+      text: {
         en: 'After {elapsed}, one node has reports from {quorum} masters, a majority, and marks A as FAIL.',
         zh: '{elapsed} 后，某节点收齐 {quorum} 个主节点的报告，判定 FAIL。',
       },
@@ -123,13 +123,13 @@ export const GOSSIP: Lesson = {
       // Wait for every node except the dead node and the first node that marked it FAIL.
       waits: { event: 'node.fail', times: NODES - 2 },
       reveals: true,
-      says: {
+      text: {
         en: 'FAIL is broadcast. {sinceFail} later, every node has it and stops serving (shown faded).',
         zh: 'FAIL 是广播的：{sinceFail} 后所有节点都收到并停止服务（颜色变淡）。',
       },
     },
     {
-      says: {
+      text: {
         en: 'The replica A/1 has received FAIL too. It waits briefly, then asks 499 masters for votes.',
         zh: '副本 A/1 也收到 FAIL，稍等片刻，再向 499 个主节点请求投票。',
       },
@@ -139,7 +139,7 @@ export const GOSSIP: Lesson = {
       // the winner knows the result, and the topology still draws the other nodes faded.
       waits: { event: 'cluster.state', facts: { state: 'ok' }, times: NODES - 1 },
       quickly: true,
-      says: {
+      text: {
         en: 'After {elapsed}, A/1 is elected and the cluster is up. Most of the time went to agreement.',
         zh: '{elapsed} 后 A/1 当选，集群恢复服务。大部分时间用于达成一致。',
       },

@@ -16,30 +16,30 @@ export const RACK: Lesson = {
   opensAtS: 4,
   steps: [
     {
-      says: {
+      text: {
         en: '240 nodes run in three racks, shown as sites. Each master’s replica is in the next rack.',
         zh: '240 个节点分在三个机架（显示为机房），副本放在主节点的下一个机架。',
       },
-      bet: {
-        asks: {
+      prediction: {
+        question: {
           en: 'A rack of 40 masters loses power. How long until all have failed over?',
           zh: '有 40 个主节点的机架断电，多久能全部恢复？',
         },
         options: [
           {
-            says: { en: 'in under a minute', zh: '一分钟以内' },
+            text: { en: 'in under a minute', zh: '一分钟以内' },
             isTrue: { figure: 'elapsed', atMost: 59_999_999 },
           },
           {
-            says: { en: 'in over a minute', zh: '一分钟以上' },
+            text: { en: 'in over a minute', zh: '一分钟以上' },
             isTrue: { figure: 'elapsed', atLeast: 60_000_000 },
           },
         ],
       },
-      acts: [
+      actions: [
         {
-          says: { en: 'Power off site 3', zh: '让机房 3 断电' },
-          does: ['power off site 3'],
+          text: { en: 'Power off site 3', zh: '让机房 3 断电' },
+          commands: ['power off site 3'],
           solves: true,
         },
       ],
@@ -49,7 +49,7 @@ export const RACK: Lesson = {
       // failures are often detected seconds before the others.
       waits: { event: 'failover.scheduled', times: 30 },
       quickly: true,
-      says: {
+      text: {
         en: 'After {elapsed}, most of the 40 are marked FAIL. The other two racks hold a majority.',
         zh: '{elapsed} 后，40 个主节点大多被标为 FAIL。另两个机架仍占多数。',
       },
@@ -57,7 +57,7 @@ export const RACK: Lesson = {
     {
       waits: { event: 'failover.started' },
       quickly: true,
-      says: {
+      text: {
         en: 'Their replicas ask for votes almost at once. Each master votes once per epoch (round).',
         zh: '它们的副本几乎同时请求投票。每个纪元（即每轮）中，主节点只能投一票。',
       },
@@ -66,7 +66,7 @@ export const RACK: Lesson = {
       waits: REPLACED,
       waitsS: 5,
       quickly: true,
-      says: {
+      text: {
         en: 'This time no elections collided: all {replaced} replicas won, one after another.',
         zh: '这次选举没有冲突：{replaced} 个副本先后当选。',
       },
@@ -76,13 +76,13 @@ export const RACK: Lesson = {
       },
     },
     {
-      says: {
+      text: {
         en: 'While any shard has no master, the whole cluster rejects commands (masters shown faded).',
         zh: '只要有一个分片没有主节点，整个集群就拒绝命令（主节点变淡）。',
       },
     },
     {
-      says: {
+      text: {
         en: 'A replica that loses must wait four node timeouts to retry: a minute at the default 15 s.',
         zh: '落选的副本要等四倍节点超时才能重试。超时默认 15 秒，即要等一分钟。',
       },
@@ -92,7 +92,7 @@ export const RACK: Lesson = {
       waitsS: 200,
       quickly: true,
       reveals: true,
-      says: {
+      text: {
         en: 'After {elapsed}, all 40 have failed over and the cluster is up, with no manual action.',
         zh: '{elapsed} 后，40 个分片都完成故障转移并恢复，无需人工干预。',
       },

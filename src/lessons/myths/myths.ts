@@ -7,7 +7,7 @@ interface Myth {
   readonly world?: LessonWorld;
   /** Faults that occur automatically, with their times in seconds. */
   readonly script?: readonly string[];
-  readonly does?: readonly string[];
+  readonly commands?: readonly string[];
   /** An optional preparatory step that comes before the myth is tested. */
   readonly first?: Step;
   readonly look?: Step['look'];
@@ -25,7 +25,7 @@ const MYTHS: readonly Myth[] = [
       en: '“Nodes forward requests to the key’s owner.”',
       zh: '“节点会把请求转发给键所在的节点。”',
     },
-    does: ['A> GET user:1'],
+    commands: ['A> GET user:1'],
     waits: { reply: 'A', like: ' ' },
     waitsS: 1,
     isTrue: { not: { reply: 'A', like: 'MOVED' } },
@@ -52,7 +52,7 @@ const MYTHS: readonly Myth[] = [
       zh: '“主节点不可用时，副本会接受写入。”',
     },
     world: { kind: 'plain' },
-    does: ['kill A', 'A/1> SET user:1 x'],
+    commands: ['kill A', 'A/1> SET user:1 x'],
     waits: { reply: 'A/1', like: ' ' },
     waitsS: 1,
     isTrue: { reply: 'A/1', like: 'OK' },
@@ -68,7 +68,7 @@ const MYTHS: readonly Myth[] = [
       zh: '“普通的主从复制会选出新的主节点。”',
     },
     world: { kind: 'plain' },
-    does: ['kill A'],
+    commands: ['kill A'],
     waits: { event: 'role.master' },
     waitsS: 20,
     isTrue: { event: 'role.master' },
@@ -104,7 +104,7 @@ const MYTHS: readonly Myth[] = [
   {
     claim: { en: '“One Sentinel is enough for a failover.”', zh: '“一个哨兵就能完成故障转移。”' },
     world: { kind: 'watched' },
-    does: ['cut S1 from A'],
+    commands: ['cut S1 from A'],
     waits: { event: 'sentinel.event', facts: { event: '+switch-master' } },
     waitsS: 8,
     isTrue: { event: 'sentinel.event', facts: { event: '+switch-master' } },
@@ -120,17 +120,17 @@ const MYTHS: readonly Myth[] = [
       zh: '“哨兵使用 Raft：每个决定都经多数同意。”',
     },
     world: { kind: 'watched' },
-    does: ['kill A'],
+    commands: ['kill A'],
     first: {
       waits: { event: 'sentinel.event', facts: { event: '+elected-leader' } },
-      says: {
+      text: {
         en: 'The Sentinels have elected a leader. What if they cannot reach each other now?',
         zh: '哨兵选出了一个领导者。如果这时它们彼此连不上呢？',
       },
-      acts: [
+      actions: [
         {
-          says: { en: 'Partition them', zh: '隔离各哨兵' },
-          does: ['cut S1 from S2, S3', 'cut S2 from S3'],
+          text: { en: 'Partition them', zh: '隔离各哨兵' },
+          commands: ['cut S1 from S2, S3', 'cut S2 from S3'],
           solves: true,
         },
       ],
@@ -147,7 +147,7 @@ const MYTHS: readonly Myth[] = [
     claim: { en: '“With a replica, no write is ever lost.”', zh: '“有副本就不会丢写入。”' },
     world: { replicas: 1 },
     script: ['7 lose 60 % from A to A/1'],
-    does: ['kill A'],
+    commands: ['kill A'],
     waits: { figure: 'lost', atLeast: 1 },
     waitsS: 10,
     isTrue: { figure: 'lost', atMost: 0 },
@@ -191,7 +191,7 @@ const MYTHS: readonly Myth[] = [
   },
   {
     claim: { en: '“A client may ask any node.”', zh: '“客户端可以访问任意节点。”' },
-    does: ['A> -c SET user:1 x'],
+    commands: ['A> -c SET user:1 x'],
     waits: { reply: '*', like: 'OK' },
     waitsS: 1,
     isTrue: { reply: '*', like: 'OK' },
@@ -207,7 +207,7 @@ function stepsOf({
   claim,
   world = {},
   script = [],
-  does,
+  commands,
   first,
   look,
   waits,
@@ -216,15 +216,23 @@ function stepsOf({
   after,
 }: Myth): readonly Step[] {
   const options = [
-    { says: { en: 'true', zh: '对' }, isTrue },
-    { says: { en: 'false', zh: '错' }, isTrue: { not: isTrue } },
+    { text: { en: 'true', zh: '对' }, isTrue },
+    { text: { en: 'false', zh: '错' }, isTrue: { not: isTrue } },
   ];
-  const acts = does && [{ says: { en: 'Try it', zh: '试一试' }, does, solves: true as const }];
-  const asks = { en: 'Is this true?', zh: '是这样吗？' };
+  const actions = commands && [
+    { text: { en: 'Try it', zh: '试一试' }, commands, solves: true as const },
+  ];
+  const question = { en: 'Is this true?', zh: '是这样吗？' };
   return [
-    { again: script, world, says: claim, bet: { asks, options }, ...(acts && { acts }) },
+    {
+      again: script,
+      world,
+      text: claim,
+      prediction: { question, options },
+      ...(actions && { actions }),
+    },
     ...(first ? [first] : []),
-    { waits, waitsS, reveals: true, says: after, ...(look && { look }) },
+    { waits, waitsS, reveals: true, text: after, ...(look && { look }) },
   ];
 }
 
@@ -235,7 +243,7 @@ export const MYTHS_LESSON: Lesson = {
   opensAtS: 8,
   steps: [
     {
-      says: {
+      text: {
         en: 'Here are twelve claims about Redis. Predict whether each is true; a run then tests it.',
         zh: '关于 Redis 的十二种说法。先判断对错，再通过模拟验证。',
       },

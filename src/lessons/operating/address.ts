@@ -9,30 +9,30 @@ export const ADDRESS: Lesson = {
   steps: [
     {
       look: 'console',
-      says: {
+      text: {
         en: 'user:1 is on B, and B has just crashed. Ask A for it.',
         zh: 'user:1 在 B 上，而 B 刚刚宕机了。请从 A 读取这个键。',
       },
-      bet: {
-        asks: { en: 'What does A answer?', zh: 'A 会返回什么？' },
+      prediction: {
+        question: { en: 'What does A answer?', zh: 'A 会返回什么？' },
         options: [
-          { says: { en: 'the value', zh: '键的值' }, isTrue: { reply: 'A', like: '"' } },
+          { text: { en: 'the value', zh: '键的值' }, isTrue: { reply: 'A', like: '"' } },
           {
-            says: { en: 'the failed node’s address', zh: '宕机节点的地址' },
+            text: { en: 'the failed node’s address', zh: '宕机节点的地址' },
             isTrue: { reply: 'A', like: 'MOVED 10778 10.0.0.2' },
           },
-          { says: { en: 'nothing', zh: '没有回复' }, isTrue: { not: { reply: 'A', like: ' ' } } },
+          { text: { en: 'nothing', zh: '没有回复' }, isTrue: { not: { reply: 'A', like: ' ' } } },
         ],
       },
-      acts: [
-        { says: { en: 'GET user:1', zh: 'GET user:1' }, does: ['A> GET user:1'], solves: true },
+      actions: [
+        { text: { en: 'GET user:1', zh: 'GET user:1' }, commands: ['A> GET user:1'], solves: true },
       ],
     },
     {
       waits: { reply: 'A', like: 'MOVED' },
       look: 'console',
       reveals: true,
-      says: {
+      text: {
         en: 'A redirects to B, although B is down. MOVED names the owner even if it has failed.',
         zh: 'B 已宕机，A 仍重定向到 B：MOVED 只看槽的归属，不管节点是否在线。',
       },
@@ -40,14 +40,14 @@ export const ADDRESS: Lesson = {
     {
       waits: { event: 'slots.taken', node: 'A' },
       look: 'clients',
-      says: {
+      text: {
         en: 'B/1 is elected, and A knows it. Ask A again, and follow the redirect.',
         zh: 'B/1 当选，A 也已获知。再访问 A 一次，并跟随重定向。',
       },
-      acts: [
+      actions: [
         {
-          says: { en: 'SET user:1 hi, with -c', zh: '带 -c 执行 SET user:1 hi' },
-          does: ['A> -c SET user:1 hi'],
+          text: { en: 'SET user:1 hi, with -c', zh: '带 -c 执行 SET user:1 hi' },
+          commands: ['A> -c SET user:1 hi'],
           solves: true,
         },
       ],
@@ -55,7 +55,7 @@ export const ADDRESS: Lesson = {
     {
       waits: { reply: '*', like: 'OK' },
       look: 'clients',
-      says: {
+      text: {
         en: 'OK. Clients cache the slot map: of {ok} commands, {moved} were redirected.',
         zh: 'OK。客户端会缓存槽位映射：{ok} 条命令中，{moved} 条被重定向。',
       },

@@ -7,39 +7,39 @@ export const SWITCH_OVER: Lesson = {
   opensAtS: 8,
   steps: [
     {
-      says: {
+      text: {
         en: 'A needs a new disk. You will promote A/1, then demote A a second later.',
         zh: 'A 要换磁盘。先提升 A/1，一秒后再把 A 降为副本。',
       },
-      bet: {
-        asks: { en: 'No node fails. What is lost?', zh: '没有节点故障，会丢失什么？' },
+      prediction: {
+        question: { en: 'No node fails. What is lost?', zh: '没有节点故障，会丢失什么？' },
         options: [
-          { says: { en: 'nothing', zh: '什么也不丢' }, isTrue: { figure: 'lost', atMost: 0 } },
+          { text: { en: 'nothing', zh: '什么也不丢' }, isTrue: { figure: 'lost', atMost: 0 } },
           {
-            says: { en: 'that second’s writes', zh: '那一秒的写入' },
+            text: { en: 'that second’s writes', zh: '那一秒的写入' },
             isTrue: { figure: 'lost', atLeast: 1, atMost: 400 },
           },
-          { says: { en: 'everything', zh: '全部' }, isTrue: { figure: 'lost', atLeast: 401 } },
+          { text: { en: 'everything', zh: '全部' }, isTrue: { figure: 'lost', atLeast: 401 } },
         ],
       },
-      acts: [
+      actions: [
         {
-          says: { en: 'Promote A/1', zh: '提升 A/1' },
-          does: ['A/1> REPLICAOF NO ONE'],
+          text: { en: 'Promote A/1', zh: '提升 A/1' },
+          commands: ['A/1> REPLICAOF NO ONE'],
           solves: true,
         },
       ],
     },
     {
       waitsS: 1,
-      says: {
+      text: {
         en: 'A/1 has been a master for a second, but clients still write to A.',
         zh: 'A/1 成为主节点已有一秒，客户端却还在向 A 写入。',
       },
-      acts: [
+      actions: [
         {
-          says: { en: 'Point A and A/2 at A/1', zh: '让 A 和 A/2 指向 A/1' },
-          does: ['A> REPLICAOF 10.0.0.2 7001', 'A/2> REPLICAOF 10.0.0.2 7001'],
+          text: { en: 'Point A and A/2 at A/1', zh: '让 A 和 A/2 指向 A/1' },
+          commands: ['A> REPLICAOF 10.0.0.2 7001', 'A/2> REPLICAOF 10.0.0.2 7001'],
           solves: true,
         },
       ],
@@ -47,31 +47,31 @@ export const SWITCH_OVER: Lesson = {
     {
       waits: { figure: 'lost', atLeast: 1 },
       reveals: true,
-      says: {
+      text: {
         en: 'A now replicates from A/1. No node failed, yet {lost} writes from that second are lost.',
         zh: 'A 改为从 A/1 复制。没有故障，那一秒的 {lost} 次写入却丢失了。',
       },
     },
     {
       again: [],
-      says: {
+      text: {
         en: 'Fail over again, without losing writes.',
         zh: '再做一次故障转移，这次不要丢失写入。',
       },
-      acts: [
+      actions: [
         {
-          says: { en: 'promote, demote A 0.1 s later', zh: '先提升，0.1 秒后降级 A' },
-          does: ['A/1> REPLICAOF NO ONE'],
+          text: { en: 'promote, demote A 0.1 s later', zh: '先提升，0.1 秒后降级 A' },
+          commands: ['A/1> REPLICAOF NO ONE'],
           script: ['8.1 A> REPLICAOF 10.0.0.2 7001', '8.1 A/2> REPLICAOF 10.0.0.2 7001'],
         },
         {
-          says: { en: 'demote A, then promote', zh: '先降级 A，再提升' },
-          does: ['A> REPLICAOF 10.0.0.2 7001'],
+          text: { en: 'demote A, then promote', zh: '先降级 A，再提升' },
+          commands: ['A> REPLICAOF 10.0.0.2 7001'],
           script: ['8.5 A/1> REPLICAOF NO ONE', '8.5 A/2> REPLICAOF 10.0.0.2 7001'],
         },
         {
-          says: { en: 'pause writes first', zh: '先暂停写入' },
-          does: ['A> CLIENT PAUSE 3000 WRITE'],
+          text: { en: 'pause writes first', zh: '先暂停写入' },
+          commands: ['A> CLIENT PAUSE 3000 WRITE'],
           script: [
             '8.1 A/1> REPLICAOF NO ONE',
             '8.1 A> REPLICAOF 10.0.0.2 7001',
@@ -85,7 +85,7 @@ export const SWITCH_OVER: Lesson = {
     {
       waits: { figure: 'lost', atLeast: 1 },
       waitsS: 12,
-      says: { en: '{lost} writes are lost again.', zh: '又有 {lost} 次写入丢失。' },
+      text: { en: '{lost} writes are lost again.', zh: '又有 {lost} 次写入丢失。' },
       orElse: {
         en: 'No writes are lost: A rejected writes (READONLY) until its clients moved to A/1.',
         zh: '没有写入丢失：客户端改连 A/1 之前，A 拒绝了写入（READONLY）。',

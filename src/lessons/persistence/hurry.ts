@@ -8,35 +8,35 @@ export const HURRY: Lesson = {
   opensAtS: 8.5,
   steps: [
     {
-      says: {
+      text: {
         en: 'A crashed half a second ago. A watchdog could restart it now.',
         zh: 'A 半秒前宕机了。进程管理器可以立即重启它。',
       },
-      bet: {
-        asks: { en: 'If it restarts now, what is lost?', zh: '现在重启，会丢失什么？' },
+      prediction: {
+        question: { en: 'If it restarts now, what is lost?', zh: '现在重启，会丢失什么？' },
         options: [
-          { says: { en: 'nothing', zh: '什么也不丢' }, isTrue: { figure: 'lost', atMost: 0 } },
+          { text: { en: 'nothing', zh: '什么也不丢' }, isTrue: { figure: 'lost', atMost: 0 } },
           {
-            says: { en: 'its last second', zh: '最后一秒' },
+            text: { en: 'its last second', zh: '最后一秒' },
             isTrue: { figure: 'lost', atLeast: 1, atMost: 99 },
           },
           {
-            says: { en: 'all its data', zh: '它的全部数据' },
+            text: { en: 'all its data', zh: '它的全部数据' },
             isTrue: { figure: 'lost', atLeast: 100 },
           },
         ],
       },
-      acts: [{ says: { en: 'Restart A', zh: '重启 A' }, does: ['restart A'], solves: true }],
+      actions: [{ text: { en: 'Restart A', zh: '重启 A' }, commands: ['restart A'], solves: true }],
     },
     {
-      says: {
+      text: {
         en: 'No node noticed the crash. A is still the master, but its memory is empty.',
         zh: '没有节点发现这次宕机。A 仍是主节点，内存却是空的。',
       },
     },
     {
       waits: { event: 'repl.fullresync', node: 'A/1' },
-      says: {
+      text: {
         en: 'A/1 had all the data, but a full sync from its empty master erases it.',
         zh: 'A/1 本来有全部数据，但与空的主节点全量同步后，也被清空。',
       },
@@ -44,29 +44,29 @@ export const HURRY: Lesson = {
     {
       waits: { figure: 'lost', atLeast: 1 },
       reveals: true,
-      says: {
+      text: {
         en: '{lost} writes are lost, because A came back before A/1 could take over.',
         zh: '{lost} 次写入丢失：A 重启后，A/1 就没有机会接替了。',
       },
     },
     {
       again: ['8 kill A'],
-      says: {
+      text: {
         en: 'A has crashed again. Bring it back without losing writes.',
         zh: 'A 又宕机了。请在不丢失写入的前提下恢复它。',
       },
-      acts: [
+      actions: [
         {
-          says: { en: 'restart it with an empty disk', zh: '清空磁盘后重启' },
-          does: ['restart A without files'],
+          text: { en: 'restart it with an empty disk', zh: '清空磁盘后重启' },
+          commands: ['restart A without files'],
         },
         {
-          says: { en: 'wait 3 s, then restart it', zh: '等 3 秒再重启' },
+          text: { en: 'wait 3 s, then restart it', zh: '等 3 秒再重启' },
           script: ['8 kill A', '11.5 restart A'],
           solves: true,
         },
         {
-          says: { en: 'restart it faster', zh: '重启得更快' },
+          text: { en: 'restart it faster', zh: '重启得更快' },
           script: ['8 kill A', '8.1 restart A'],
         },
       ],
@@ -74,7 +74,7 @@ export const HURRY: Lesson = {
     {
       waits: { event: 'role.replica', node: 'A' },
       waitsS: 15,
-      says: {
+      text: {
         en: 'After the failover, A replicates from A/1, not the other way around.',
         zh: '故障转移之后，A 从 A/1 复制数据，而不是反过来。',
       },

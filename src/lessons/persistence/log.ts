@@ -14,22 +14,22 @@ export const LOG: Lesson = {
   steps: [
     {
       look: 'disk',
-      says: {
+      text: {
         en: 'Each write goes to the append-only file (AOF), flushed to disk once a second.',
         zh: '每次写入都追加到 AOF 文件，每秒落盘一次。',
       },
-      bet: {
-        asks: { en: 'Which loses more?', zh: '哪种情况丢得更多？' },
+      prediction: {
+        question: { en: 'Which loses more?', zh: '哪种情况丢得更多？' },
         options: [
-          { says: { en: 'kill -9', zh: 'kill -9' }, isTrue: { figure: 'lost', atMost: -1 } },
-          { says: { en: 'a power failure', zh: '断电' }, isTrue: { figure: 'lost', atLeast: 1 } },
-          { says: { en: 'both the same', zh: '一样多' }, isTrue: { figure: 'lost', atMost: 0 } },
+          { text: { en: 'kill -9', zh: 'kill -9' }, isTrue: { figure: 'lost', atMost: -1 } },
+          { text: { en: 'a power failure', zh: '断电' }, isTrue: { figure: 'lost', atLeast: 1 } },
+          { text: { en: 'both the same', zh: '一样多' }, isTrue: { figure: 'lost', atMost: 0 } },
         ],
       },
-      acts: [
+      actions: [
         {
-          says: { en: 'kill -9, then restart A', zh: 'kill -9，再重启 A' },
-          does: ['kill A'],
+          text: { en: 'kill -9, then restart A', zh: 'kill -9，再重启 A' },
+          commands: ['kill A'],
           script: ['8.5 restart A'],
           solves: true,
         },
@@ -39,14 +39,14 @@ export const LOG: Lesson = {
       // Wait long enough after the last flush to disk that some writes have not been flushed yet.
       waits: { all: [{ event: 'client.recovered' }, { figure: 'elapsed', atLeast: 3_500_000 }] },
       look: 'disk',
-      says: {
+      text: {
         en: 'No writes are lost: only the process ended, and the kernel still had its writes.',
         zh: '没有写入丢失：终止的只是进程，数据还在内核缓存里。',
       },
-      acts: [
+      actions: [
         {
-          says: { en: 'Power A off and on', zh: '断电，再通电' },
-          does: ['power off A', 'power on A'],
+          text: { en: 'Power A off and on', zh: '断电，再通电' },
+          commands: ['power off A', 'power on A'],
           solves: true,
         },
       ],
@@ -55,7 +55,7 @@ export const LOG: Lesson = {
       waits: { figure: 'lost', atLeast: 1 },
       reveals: true,
       look: 'disk',
-      says: {
+      text: {
         en: 'This time the kernel’s cache was wiped too: {lost} writes since the last flush are lost.',
         zh: '这次内核缓存也被清空：上次落盘之后的 {lost} 次写入丢失。',
       },
@@ -63,18 +63,18 @@ export const LOG: Lesson = {
     {
       again: FAILS,
       look: 'disk',
-      says: {
+      text: {
         en: 'The power will fail again. Prevent the loss of writes, and see what that costs.',
         zh: '即将再次断电。请设法避免丢失写入，并观察代价。',
       },
-      acts: [
+      actions: [
         {
-          says: { en: 'appendfsync no', zh: 'appendfsync no' },
-          does: ['A> CONFIG SET appendfsync no'],
+          text: { en: 'appendfsync no', zh: 'appendfsync no' },
+          commands: ['A> CONFIG SET appendfsync no'],
         },
         {
-          says: { en: 'appendfsync always', zh: 'appendfsync always' },
-          does: ['A> CONFIG SET appendfsync always'],
+          text: { en: 'appendfsync always', zh: 'appendfsync always' },
+          commands: ['A> CONFIG SET appendfsync always'],
           solves: true,
         },
       ],
@@ -82,7 +82,7 @@ export const LOG: Lesson = {
     {
       waitsS: 3,
       look: 'disk',
-      says: {
+      text: {
         en: 'The median command latency is now {latency}. Next, the power fails.',
         zh: '现在命令延迟的中位数是 {latency}。接下来断电。',
       },
@@ -91,7 +91,7 @@ export const LOG: Lesson = {
       waits: { figure: 'lost', atLeast: 1 },
       waitsS: 4,
       look: 'disk',
-      says: { en: '{lost} writes are lost.', zh: '{lost} 次写入丢失。' },
+      text: { en: '{lost} writes are lost.', zh: '{lost} 次写入丢失。' },
       orElse: {
         en: 'No writes are lost: every write was flushed to disk before its OK.',
         zh: '没有写入丢失：每次写入都先落盘，再返回 OK。',

@@ -12,25 +12,25 @@ export const SNAPSHOT: Lesson = {
   opensAtS: 11.5,
   steps: [
     {
-      says: {
+      text: {
         en: 'A server with default settings has accepted writes for 11 s. It is about to lose power.',
         zh: '一台默认配置的服务器，已持续写入 11 秒。它即将断电。',
       },
-      bet: {
-        asks: { en: 'Which writes survive?', zh: '哪些写入能保留下来？' },
+      prediction: {
+        question: { en: 'Which writes survive?', zh: '哪些写入能保留下来？' },
         options: [
-          { says: { en: 'everything', zh: '全部' }, isTrue: { figure: 'lost', atMost: 0 } },
+          { text: { en: 'everything', zh: '全部' }, isTrue: { figure: 'lost', atMost: 0 } },
           {
-            says: { en: 'all but the last second', zh: '除最后一秒外的全部' },
+            text: { en: 'all but the last second', zh: '除最后一秒外的全部' },
             isTrue: { figure: 'lost', atLeast: 1, atMost: 400 },
           },
-          { says: { en: 'nothing', zh: '全都不能' }, isTrue: { figure: 'lost', atLeast: 401 } },
+          { text: { en: 'nothing', zh: '全都不能' }, isTrue: { figure: 'lost', atLeast: 401 } },
         ],
       },
-      acts: [
+      actions: [
         {
-          says: { en: 'Power off A', zh: '断电' },
-          does: ['power off A'],
+          text: { en: 'Power off A', zh: '断电' },
+          commands: ['power off A'],
           script: ['12 power on A'],
           solves: true,
         },
@@ -39,27 +39,27 @@ export const SNAPSHOT: Lesson = {
     {
       waitsS: 2,
       reveals: true,
-      says: {
+      text: {
         en: '{lost} writes are lost. By default, the first RDB snapshot comes after a minute or more.',
         zh: '{lost} 次写入丢失：默认至少一分钟后，才保存第一份快照（RDB）。',
       },
     },
     {
       again: [],
-      says: {
+      text: {
         en: 'Try again. Which setting, changed at 5 s, would have saved 9 out of 10 writes?',
         zh: '再来一次。在第 5 秒修改哪项配置，能保住十分之九的写入？',
       },
-      acts: [
+      actions: [
         {
-          says: { en: 'maxmemory 1gb', zh: 'maxmemory 1gb' },
+          text: { en: 'maxmemory 1gb', zh: 'maxmemory 1gb' },
           script: ['5 A> CONFIG SET maxmemory 1073741824', '12 power on A'],
-          does: ['power off A'],
+          commands: ['power off A'],
         },
         {
-          says: { en: 'save "1 1"', zh: 'save "1 1"' },
+          text: { en: 'save "1 1"', zh: 'save "1 1"' },
           script: ['5 A> CONFIG SET save "1 1"', '12 power on A'],
-          does: ['power off A'],
+          commands: ['power off A'],
           solves: true,
         },
       ],
@@ -67,7 +67,7 @@ export const SNAPSHOT: Lesson = {
     {
       waits: { figure: 'lost', atLeast: LOST_MAX + 1 },
       waitsS: 2,
-      says: {
+      text: {
         en: 'There was no snapshot yet: {lost} writes are lost again.',
         zh: '还没有快照：又有 {lost} 次写入丢失。',
       },

@@ -10,31 +10,31 @@ export const LAST_WRITES: Lesson = {
   opensAtS: 8,
   steps: [
     {
-      says: {
+      text: {
         en: 'The link to the replica is congested. A replies as fast as ever.',
         zh: 'A 到副本的链路拥塞了，但 A 的响应和平时一样快。',
       },
-      bet: {
-        asks: {
+      prediction: {
+        question: {
           en: 'Does the replica have every acknowledged write?',
           zh: '已确认的写入，副本都有吗？',
         },
         options: [
-          { says: { en: 'yes', zh: '都有' }, isTrue: { figure: 'lost', atMost: 0 } },
-          { says: { en: 'no', zh: '不都有' }, isTrue: { figure: 'lost', atLeast: 1 } },
+          { text: { en: 'yes', zh: '都有' }, isTrue: { figure: 'lost', atMost: 0 } },
+          { text: { en: 'no', zh: '不都有' }, isTrue: { figure: 'lost', atLeast: 1 } },
         ],
       },
-      acts: [{ says: { en: 'Kill A', zh: '终止 A' }, does: ['kill A'], solves: true }],
+      actions: [{ text: { en: 'Kill A', zh: '终止 A' }, commands: ['kill A'], solves: true }],
     },
     {
-      says: {
+      text: {
         en: 'A is down. Its replica had not caught up yet: this gap is called replication lag.',
         zh: 'A 已宕机，而副本还没追上 A。这个差距叫复制延迟。',
       },
     },
     {
       waits: { event: 'failover.won' },
-      says: {
+      text: {
         en: 'A/1 is elected, with only the data it had received.',
         zh: 'A/1 当选，但它只有此前已收到的数据。',
       },
@@ -42,40 +42,40 @@ export const LAST_WRITES: Lesson = {
     {
       waits: { figure: 'lost', atLeast: 1 },
       reveals: true,
-      says: {
+      text: {
         en: '{lost} acknowledged writes are lost: A replies OK first and replicates afterwards.',
         zh: '{lost} 次已确认的写入丢失：A 先返回 OK，之后才复制。',
       },
     },
     {
       again: [CONGESTED],
-      says: {
+      text: {
         en: 'Try again. What would have saved them?',
         zh: '再来一次。怎样才能保住这些写入？',
       },
-      acts: [
+      actions: [
         {
-          says: { en: 'a bigger backlog', zh: '更大的积压缓冲区' },
+          text: { en: 'a bigger backlog', zh: '更大的积压缓冲区' },
           world: { config: { 'repl-backlog-size': '100mb' } },
-          does: ['kill A'],
+          commands: ['kill A'],
         },
         {
-          says: { en: 'a second replica', zh: '第二个副本' },
+          text: { en: 'a second replica', zh: '第二个副本' },
           world: { replicas: 2 },
-          does: ['kill A'],
+          commands: ['kill A'],
           solves: true,
         },
         {
-          says: { en: 'a shorter timeout', zh: '更短的超时' },
+          text: { en: 'a shorter timeout', zh: '更短的超时' },
           world: { config: { 'cluster-node-timeout': '1000' } },
-          does: ['kill A'],
+          commands: ['kill A'],
         },
       ],
     },
     {
       waits: { figure: 'lost', atLeast: 1 },
       waitsS: 12,
-      says: { en: '{lost} writes are lost again.', zh: '又有 {lost} 次写入丢失。' },
+      text: { en: '{lost} writes are lost again.', zh: '又有 {lost} 次写入丢失。' },
       orElse: {
         en: 'No writes are lost: the replica with more data is elected.',
         zh: '没有写入丢失：数据更全的副本当选。',

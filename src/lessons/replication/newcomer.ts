@@ -13,42 +13,42 @@ export const NEWCOMER: Lesson = {
   opensAtS: 9,
   steps: [
     {
-      says: {
+      text: {
         en: 'A holds 300,000 keys. Its replica A/1 will start with no data.',
         zh: 'A 有 30 万个键。副本 A/1 启动时将没有任何数据。',
       },
-      bet: {
-        asks: { en: 'What do A’s clients notice?', zh: 'A 的客户端会受什么影响？' },
+      prediction: {
+        question: { en: 'What do A’s clients notice?', zh: 'A 的客户端会受什么影响？' },
         options: [
-          { says: { en: 'nothing', zh: '没有影响' }, isTrue: { figure: 'rate', atLeast: 250 } },
+          { text: { en: 'nothing', zh: '没有影响' }, isTrue: { figure: 'rate', atLeast: 250 } },
           {
-            says: { en: 'slower replies', zh: '响应变慢' },
+            text: { en: 'slower replies', zh: '响应变慢' },
             isTrue: { figure: 'rate', atMost: 249 },
           },
           {
-            says: { en: 'errors', zh: '命令报错' },
+            text: { en: 'errors', zh: '命令报错' },
             isTrue: { event: 'client.failing', facts: { error: 'LOADING' } },
           },
         ],
       },
-      acts: [
+      actions: [
         {
-          says: { en: 'Start A/1', zh: '启动 A/1' },
-          does: ['restart A/1 without files'],
+          text: { en: 'Start A/1', zh: '启动 A/1' },
+          commands: ['restart A/1 without files'],
           solves: true,
         },
       ],
     },
     {
       waits: { event: 'repl.psyncSent' },
-      says: {
+      text: {
         en: 'A/1 asks A for all its data, a full sync. PSYNC ? -1 means “I have nothing”.',
         zh: 'A/1 请求全量同步。PSYNC ? -1 表示“我没有任何数据”。',
       },
     },
     {
       waits: { event: 'repl.saveStarted' },
-      says: {
+      text: {
         en: 'A has forked a child process, which sends a snapshot of the current data.',
         zh: 'A 通过 fork 创建子进程，由子进程发送当前数据的快照。',
       },
@@ -56,14 +56,14 @@ export const NEWCOMER: Lesson = {
     {
       waits: { event: 'repl.saveEnded' },
       reveals: true,
-      says: {
+      text: {
         en: 'The snapshot saturated the network: clients got {rate} replies a second.',
         zh: '快照占满了带宽：客户端每秒只收到 {rate} 个回复。',
       },
     },
     {
       waits: { event: 'repl.loaded' },
-      says: {
+      text: {
         en: 'A/1 now replicates from A. It gets the writes made during the sync, then each new write.',
         zh: 'A/1 开始从 A 复制：先补上同步期间的写入，再接收新写入。',
       },

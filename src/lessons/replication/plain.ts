@@ -7,38 +7,38 @@ export const PLAIN: Lesson = {
   opensAtS: 6,
   steps: [
     {
-      says: {
+      text: {
         en: 'Master A replicates its data to two replicas. Write to a replica.',
         zh: '主节点 A 把数据复制给两个副本。试着向副本写入。',
       },
-      acts: [
+      actions: [
         {
-          says: { en: 'SET user:1 x on A/1', zh: '在 A/1 上 SET user:1 x' },
-          does: ['A/1> SET user:1 x'],
+          text: { en: 'SET user:1 x on A/1', zh: '在 A/1 上 SET user:1 x' },
+          commands: ['A/1> SET user:1 x'],
           solves: true,
         },
       ],
     },
     {
       waits: { reply: 'A/1', like: 'READONLY' },
-      says: {
+      text: {
         en: 'READONLY: a replica does not accept writes, and does not forward them to A.',
         zh: 'READONLY：副本不接受写入，也不会转发给 A。',
       },
-      acts: [{ says: { en: 'Kill A', zh: '终止 A' }, does: ['kill A'], solves: true }],
+      actions: [{ text: { en: 'Kill A', zh: '终止 A' }, commands: ['kill A'], solves: true }],
     },
     {
       waits: { event: 'client.failing' },
-      says: {
+      text: {
         en: 'A is down, and its clients cannot write.',
         zh: 'A 已宕机，客户端无法写入。',
       },
-      bet: {
-        asks: { en: 'Which replica is elected?', zh: '哪个副本会当选？' },
+      prediction: {
+        question: { en: 'Which replica is elected?', zh: '哪个副本会当选？' },
         options: [
-          { says: { en: 'A/1', zh: 'A/1' }, isTrue: { event: 'role.master', node: 'A/1' } },
-          { says: { en: 'A/2', zh: 'A/2' }, isTrue: { event: 'role.master', node: 'A/2' } },
-          { says: { en: 'neither', zh: '都不会' }, isTrue: { not: { event: 'role.master' } } },
+          { text: { en: 'A/1', zh: 'A/1' }, isTrue: { event: 'role.master', node: 'A/1' } },
+          { text: { en: 'A/2', zh: 'A/2' }, isTrue: { event: 'role.master', node: 'A/2' } },
+          { text: { en: 'neither', zh: '都不会' }, isTrue: { not: { event: 'role.master' } } },
         ],
       },
     },
@@ -46,29 +46,29 @@ export const PLAIN: Lesson = {
       waits: { event: 'role.master' },
       waitsS: 20,
       reveals: true,
-      says: { en: 'A replica was promoted to master.', zh: '一个副本已被提升为主节点。' },
+      text: { en: 'A replica was promoted to master.', zh: '一个副本已被提升为主节点。' },
       orElse: {
         en: 'Nothing happens, however long you wait. Promote A/1 manually.',
         zh: '等多久都不会有变化。请手动提升 A/1。',
       },
-      acts: [
+      actions: [
         {
-          says: { en: 'Promote A/1, repoint A/2', zh: '提升 A/1，让 A/2 指向它' },
-          does: ['A/1> REPLICAOF NO ONE', 'A/2> REPLICAOF 10.0.0.2 7001'],
+          text: { en: 'Promote A/1, repoint A/2', zh: '提升 A/1，让 A/2 指向它' },
+          commands: ['A/1> REPLICAOF NO ONE', 'A/2> REPLICAOF 10.0.0.2 7001'],
           solves: true,
         },
       ],
     },
     {
       waits: { event: 'repl.continue', node: 'A/2' },
-      says: {
+      text: {
         en: 'A/2 now replicates from A/1, and continues where it left off: a partial resync.',
         zh: 'A/2 改为从 A/1 复制，从中断处继续：这叫部分重同步。',
       },
     },
     {
       waits: { event: 'client.recovered' },
-      says: {
+      text: {
         en: 'The clients have found A/1 and can write again.',
         zh: '客户端找到了 A/1，写入恢复。',
       },

@@ -11,24 +11,24 @@ export const RETURNER: Lesson = {
   opensAtS: 6,
   steps: [
     {
-      says: {
+      text: {
         en: 'A/1 will be partitioned from A for five seconds.',
         zh: '网络分区将使 A/1 与主节点断开五秒。',
       },
-      bet: {
-        asks: { en: 'What does A send afterwards?', zh: '恢复后 A 会发送什么？' },
+      prediction: {
+        question: { en: 'What does A send afterwards?', zh: '恢复后 A 会发送什么？' },
         options: [
-          { says: { en: 'all the data', zh: '全部数据' }, isTrue: { event: 'repl.fullresync' } },
+          { text: { en: 'all the data', zh: '全部数据' }, isTrue: { event: 'repl.fullresync' } },
           {
-            says: { en: 'the missed writes', zh: '缺失的写入' },
+            text: { en: 'the missed writes', zh: '缺失的写入' },
             isTrue: { event: 'repl.continue' },
           },
         ],
       },
-      acts: [
+      actions: [
         {
-          says: { en: 'Partition the network', zh: '制造网络分区' },
-          does: ['cut A from A/1'],
+          text: { en: 'Partition the network', zh: '制造网络分区' },
+          commands: ['cut A from A/1'],
           script: ['11 heal'],
           solves: true,
         },
@@ -36,7 +36,7 @@ export const RETURNER: Lesson = {
     },
     {
       waits: { event: 'repl.lost' },
-      says: {
+      text: {
         en: 'A keeps the last {backlog} of writes in memory: the replication backlog.',
         zh: 'A 把最近 {backlog} 的写入留在内存里，这就是复制积压缓冲区。',
       },
@@ -44,7 +44,7 @@ export const RETURNER: Lesson = {
     {
       waits: { event: 'repl.fullresync' },
       reveals: true,
-      says: {
+      text: {
         en: 'A/1 asks for offset {offset}, which is no longer in the backlog. A starts a full sync.',
         zh: 'A/1 请求的偏移量 {offset} 已不在积压缓冲区里，只能全量同步。',
       },
@@ -52,30 +52,30 @@ export const RETURNER: Lesson = {
     {
       again: ['6 cut A from A/1', '11 heal'],
       look: 'console',
-      says: {
+      text: {
         en: 'The same partition has just begun. Change one setting on A.',
         zh: '同样的网络分区刚刚开始。请在 A 上改一项配置。',
       },
-      acts: [
+      actions: [
         {
-          says: { en: 'repl-timeout 60', zh: 'repl-timeout 60' },
-          does: ['A> CONFIG SET repl-timeout 60'],
+          text: { en: 'repl-timeout 60', zh: 'repl-timeout 60' },
+          commands: ['A> CONFIG SET repl-timeout 60'],
         },
         {
-          says: { en: 'repl-backlog-size 256kb', zh: 'repl-backlog-size 256kb' },
-          does: ['A> CONFIG SET repl-backlog-size 262144'],
+          text: { en: 'repl-backlog-size 256kb', zh: 'repl-backlog-size 256kb' },
+          commands: ['A> CONFIG SET repl-backlog-size 262144'],
           solves: true,
         },
         {
-          says: { en: 'maxmemory 1gb', zh: 'maxmemory 1gb' },
-          does: ['A> CONFIG SET maxmemory 1073741824'],
+          text: { en: 'maxmemory 1gb', zh: 'maxmemory 1gb' },
+          commands: ['A> CONFIG SET maxmemory 1073741824'],
         },
       ],
     },
     {
       waits: { event: 'repl.continue' },
       waitsS: 15,
-      says: {
+      text: {
         en: 'Partial resync (+CONTINUE): A sends only the missed {bytes}.',
         zh: '部分重同步（+CONTINUE）：只补发缺失的 {bytes}。',
       },

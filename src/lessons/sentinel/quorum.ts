@@ -9,28 +9,28 @@ export const QUORUM: Lesson = {
   steps: [
     {
       look: 'sentinels',
-      says: {
+      text: {
         en: 'Two of three Sentinels are down. The quorum is 1, so one Sentinel can mark a master down.',
         zh: '三个哨兵中有两个宕机。法定人数是 1：一个哨兵就能判定主节点下线。',
       },
-      bet: {
-        asks: { en: 'If A crashes, is there a failover?', zh: 'A 宕机后，会故障转移吗？' },
+      prediction: {
+        question: { en: 'If A crashes, is there a failover?', zh: 'A 宕机后，会故障转移吗？' },
         options: [
           {
-            says: { en: 'yes', zh: '会' },
+            text: { en: 'yes', zh: '会' },
             isTrue: { event: 'sentinel.event', facts: { event: '+elected-leader' } },
           },
           {
-            says: { en: 'no', zh: '不会' },
+            text: { en: 'no', zh: '不会' },
             isTrue: { event: 'sentinel.event', facts: { event: '-failover-abort-not-elected' } },
           },
         ],
       },
-      acts: [{ says: { en: 'Kill A', zh: '终止 A' }, does: ['kill A'], solves: true }],
+      actions: [{ text: { en: 'Kill A', zh: '终止 A' }, commands: ['kill A'], solves: true }],
     },
     {
       waits: { event: 'sentinel.event', facts: { event: '+odown' } },
-      says: {
+      text: {
         en: 'A is down. S3 alone meets the quorum and marks it ODOWN.',
         zh: 'A 已宕机。仅 S3 一个就达到法定人数，判定 A 客观下线（ODOWN）。',
       },
@@ -38,23 +38,25 @@ export const QUORUM: Lesson = {
     {
       waits: { event: 'sentinel.event', facts: { event: '-failover-abort-not-elected' } },
       reveals: true,
-      says: {
+      text: {
         en: 'But S3 cannot run a failover alone. That takes two of the three Sentinels: a majority.',
         zh: '但 S3 不能独自执行故障转移：需要过半，即三个哨兵中的两个同意。',
       },
-      acts: [{ says: { en: 'Restart S1', zh: '重启 S1' }, does: ['restart S1'], solves: true }],
+      actions: [
+        { text: { en: 'Restart S1', zh: '重启 S1' }, commands: ['restart S1'], solves: true },
+      ],
     },
     {
       waits: { event: 'sentinel.event', facts: { event: '+switch-master' } },
-      says: {
+      text: {
         en: 'S1 and S3 are a majority of the three Sentinels, so they promoted a replica to master.',
         zh: 'S1 和 S3 在三个哨兵中已过半，于是把一个副本提升为主节点。',
       },
-      acts: [{ says: { en: 'Restart A', zh: '重启 A' }, does: ['restart A'], solves: true }],
+      actions: [{ text: { en: 'Restart A', zh: '重启 A' }, commands: ['restart A'], solves: true }],
     },
     {
       waits: { event: 'role.replica', node: 'A' },
-      says: {
+      text: {
         en: 'A came back as a second master. After ten seconds, a Sentinel made it a replica.',
         zh: 'A 重启后仍以主节点身份运行。十秒后，哨兵把它改成了副本。',
       },

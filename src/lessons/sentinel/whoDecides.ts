@@ -8,38 +8,38 @@ export const WHO_DECIDES: Lesson = {
   steps: [
     {
       look: 'sentinels',
-      says: {
+      text: {
         en: 'Three Sentinels monitor A. They discovered its replicas and each other.',
         zh: '三个哨兵（Sentinel）监控 A，并自动发现了副本和彼此。',
       },
-      bet: {
-        asks: { en: 'Only S1 cannot reach A. What happens?', zh: '只有 S1 连不上 A，会怎样？' },
+      prediction: {
+        question: { en: 'Only S1 cannot reach A. What happens?', zh: '只有 S1 连不上 A，会怎样？' },
         options: [
           {
-            says: { en: 'a failover', zh: '故障转移' },
+            text: { en: 'a failover', zh: '故障转移' },
             isTrue: { event: 'sentinel.event', facts: { event: '+switch-master' } },
           },
           {
-            says: { en: 'nothing', zh: '没有变化' },
+            text: { en: 'nothing', zh: '没有变化' },
             isTrue: { not: { event: 'sentinel.event', facts: { event: '+odown' } } },
           },
           {
-            says: { en: 'A stops', zh: 'A 停止服务' },
+            text: { en: 'A stops', zh: 'A 停止服务' },
             isTrue: { event: 'client.failing' },
           },
         ],
       },
-      acts: [
+      actions: [
         {
-          says: { en: 'Partition S1 from A', zh: '断开 S1 与 A' },
-          does: ['cut S1 from A'],
+          text: { en: 'Partition S1 from A', zh: '断开 S1 与 A' },
+          commands: ['cut S1 from A'],
           solves: true,
         },
       ],
     },
     {
       waits: { event: 'sentinel.event', facts: { event: '+sdown' } },
-      says: {
+      text: {
         en: 'S1 gets no reply from A and marks it as subjectively down (SDOWN). This is only S1’s view.',
         zh: 'S1 收不到回复，把 A 标记为主观下线（SDOWN）。这只是 S1 的判断。',
       },
@@ -48,37 +48,37 @@ export const WHO_DECIDES: Lesson = {
       waits: { event: 'sentinel.event', facts: { event: '+odown' } },
       waitsS: 6,
       reveals: true,
-      says: { en: 'Another Sentinel agrees.', zh: '另一个哨兵也同意了。' },
+      text: { en: 'Another Sentinel agrees.', zh: '另一个哨兵也同意了。' },
       orElse: {
         en: 'No failover starts: a quorum of two Sentinels must agree. Now crash A for real.',
         zh: '没有故障转移：要两个哨兵同意，才达到法定人数。现在让 A 真的宕机。',
       },
-      acts: [{ says: { en: 'Kill A', zh: '终止 A' }, does: ['kill A'], solves: true }],
+      actions: [{ text: { en: 'Kill A', zh: '终止 A' }, commands: ['kill A'], solves: true }],
     },
     {
       waits: { event: 'sentinel.event', facts: { event: '+odown' } },
-      says: {
+      text: {
         en: 'A is down, and two Sentinels agree: they mark it as objectively down (ODOWN).',
         zh: 'A 已宕机，两个哨兵都确认了：A 被标记为客观下线（ODOWN）。',
       },
     },
     {
       waits: { event: 'sentinel.event', facts: { event: '+elected-leader' } },
-      says: {
+      text: {
         en: 'The Sentinels have elected a leader, which chooses the new master.',
         zh: '哨兵选出了一个领导者，由它挑选新的主节点。',
       },
     },
     {
       waits: { event: 'sentinel.event', facts: { event: '+selected-slave' } },
-      says: {
+      text: {
         en: 'The leader picks the replica with the best priority; in a tie, the one with the most data.',
         zh: '领导者选择优先级最高的副本；优先级相同，就选数据最全的。',
       },
     },
     {
       waits: { event: 'client.recovered' },
-      says: {
+      text: {
         en: 'Clients asked a Sentinel for the new master’s address and can write again.',
         zh: '客户端向哨兵查到了新主节点的地址，写入恢复。',
       },

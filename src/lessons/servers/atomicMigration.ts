@@ -5,8 +5,8 @@ const EARLY_SLOT = 5_600;
 
 const JOIN = ['6 A> redis-cli --cluster add-node 10.0.0.7:7006 10.0.0.1:7000'];
 const KILL_SOURCE: LessonAction = {
-  says: { en: 'Kill B', zh: '终止 B' },
-  does: ['kill B'],
+  text: { en: 'Kill B', zh: '终止 B' },
+  commands: ['kill B'],
   solves: true,
 };
 const IMPORT = 'CLUSTER MIGRATION IMPORT 5461 6826';
@@ -20,17 +20,17 @@ export const ATOMIC_MIGRATION: Lesson = {
   steps: [
     {
       look: 'slots',
-      says: {
+      text: {
         en: 'D has joined this Redis 8.8 cluster and owns no slots. Start with classic resharding.',
         zh: 'D 已加入这个 Redis 8.8 集群，还没有槽。先做一次传统迁移。',
       },
-      acts: [
+      actions: [
         {
-          says: {
+          text: {
             en: 'rebalance --cluster-use-empty-masters',
             zh: 'rebalance --cluster-use-empty-masters',
           },
-          does: ['A> redis-cli --cluster rebalance 10.0.0.1:7000 --cluster-use-empty-masters'],
+          commands: ['A> redis-cli --cluster rebalance 10.0.0.1:7000 --cluster-use-empty-masters'],
           solves: true,
         },
       ],
@@ -38,11 +38,11 @@ export const ATOMIC_MIGRATION: Lesson = {
     {
       waits: { event: 'slot.migrating', facts: { slot: EARLY_SLOT } },
       look: 'slots',
-      says: {
+      text: {
         en: 'redis-cli moves one slot at a time from B to D. What happens if B crashes now?',
         zh: 'redis-cli 把槽逐个从 B 迁到 D。如果此时 B 宕机会怎样？',
       },
-      acts: [KILL_SOURCE],
+      actions: [KILL_SOURCE],
     },
     {
       waits: {
@@ -54,7 +54,7 @@ export const ATOMIC_MIGRATION: Lesson = {
       },
       quickly: true,
       look: 'slots',
-      says: {
+      text: {
         en: 'B/1 is elected, but redis-cli has stopped. One slot stays open until an operator fixes it.',
         zh: 'B/1 当选，但 redis-cli 已退出。一个槽卡在迁移中，需要人工修复。',
       },
@@ -62,38 +62,38 @@ export const ATOMIC_MIGRATION: Lesson = {
     {
       again: JOIN,
       look: 'slots',
-      says: {
+      text: {
         en: 'Start over with atomic migration. One command tells D to import a range of slots from B.',
         zh: '改用原子迁移重来：一条命令让 D 从 B 导入一段槽。',
       },
-      acts: [{ says: { en: IMPORT, zh: IMPORT }, does: [`D> ${IMPORT}`], solves: true }],
+      actions: [{ text: { en: IMPORT, zh: IMPORT }, commands: [`D> ${IMPORT}`], solves: true }],
     },
     {
       waits: { event: 'migration.started' },
       look: 'slots',
-      says: {
+      text: {
         en: 'B sends D a snapshot of the whole range, and keeps serving these slots meanwhile.',
         zh: 'B 把整段槽的快照发给 D，期间仍由 B 处理这些槽的请求。',
       },
-      bet: {
-        asks: { en: 'What if B crashes now?', zh: '如果此时 B 宕机呢？' },
+      prediction: {
+        question: { en: 'What if B crashes now?', zh: '如果此时 B 宕机呢？' },
         options: [
           {
-            says: { en: 'a slot stays open', zh: '有槽卡在迁移中' },
+            text: { en: 'a slot stays open', zh: '有槽卡在迁移中' },
             isTrue: { figure: 'open', atLeast: 1 },
           },
           {
-            says: { en: 'D tries again', zh: 'D 自动重试' },
+            text: { en: 'D tries again', zh: 'D 自动重试' },
             isTrue: { event: 'migration.started', node: 'B/1' },
           },
         ],
       },
-      acts: [KILL_SOURCE],
+      actions: [KILL_SOURCE],
     },
     {
       waits: { event: 'migration.failed' },
       look: 'slots',
-      says: {
+      text: {
         en: 'The import failed. No slot is open, because no slot has changed its owner yet.',
         zh: '导入失败。槽的归属还没有变，所以没有槽卡在迁移中。',
       },
@@ -103,7 +103,7 @@ export const ATOMIC_MIGRATION: Lesson = {
       quickly: true,
       reveals: true,
       look: 'slots',
-      says: {
+      text: {
         en: 'B/1 is elected, and D imports the range from it without any help from an operator.',
         zh: 'B/1 当选，D 自动改从它导入这段槽，无需人工介入。',
       },
@@ -111,7 +111,7 @@ export const ATOMIC_MIGRATION: Lesson = {
     {
       waits: { event: 'migration.completed' },
       look: 'slots',
-      says: {
+      text: {
         en: 'After a short write pause, D took over the whole range. No client got an ASK redirect.',
         zh: '短暂暂停写入后，D 一次接管整段槽。没有客户端收到 ASK 重定向。',
       },

@@ -1,9 +1,13 @@
 import type { Lesson, LessonAction } from '../../formats/lessons/Lesson.ts';
 
-const KILL: LessonAction = { says: { en: 'Kill A', zh: '终止 A' }, does: ['kill A'], solves: true };
+const KILL: LessonAction = {
+  text: { en: 'Kill A', zh: '终止 A' },
+  commands: ['kill A'],
+  solves: true,
+};
 const WIPE: LessonAction = {
-  says: { en: 'Restart A without its files', zh: '清空文件并重启 A' },
-  does: ['restart A without files'],
+  text: { en: 'Restart A without its files', zh: '清空文件并重启 A' },
+  commands: ['restart A without files'],
   solves: true,
 };
 
@@ -18,16 +22,16 @@ export const SAME_FAILURE: Lesson = {
   opensAtS: 12,
   steps: [
     {
-      says: {
+      text: {
         en: 'This cluster runs Redis 8.8. You will repeat each failure on Valkey 9.1.',
         zh: '集群运行 Redis 8.8。每种故障都将在 Valkey 9.1 上重做。',
       },
-      acts: [KILL],
+      actions: [KILL],
     },
     {
       waits: { figure: 'outage', atLeast: 0 },
       quickly: true,
-      says: {
+      text: {
         en: 'Writes resumed after {outage}, including an election delay of {delay} on A/1.',
         zh: '{outage} 后写入恢复，其中 A/1 的选举等待占 {delay}。',
       },
@@ -35,31 +39,31 @@ export const SAME_FAILURE: Lesson = {
     {
       again: [],
       world: { server: 'valkey-9.1' },
-      says: {
+      text: {
         en: 'The same cluster now runs Valkey 9.1, with the same node timeout.',
         zh: '同一个集群现在运行 Valkey 9.1，节点超时相同。',
       },
-      bet: {
-        asks: {
+      prediction: {
+        question: {
           en: 'After FAIL, when does A/1 ask for votes?',
           zh: 'FAIL 之后，A/1 何时请求投票？',
         },
         options: [
-          { says: { en: 'at once', zh: '立刻' }, isTrue: { figure: 'delay', atMost: 499_999 } },
+          { text: { en: 'at once', zh: '立刻' }, isTrue: { figure: 'delay', atMost: 499_999 } },
           {
-            says: { en: 'after 0.5 s or more', zh: '至少 0.5 秒之后' },
+            text: { en: 'after 0.5 s or more', zh: '至少 0.5 秒之后' },
             isTrue: { figure: 'delay', atLeast: 500_000 },
           },
         ],
       },
-      acts: [KILL],
+      actions: [KILL],
     },
     {
       waits: { figure: 'outage', atLeast: 0 },
       quickly: true,
       reveals: true,
       compare: 'server redis-8.8',
-      says: {
+      text: {
         en: 'Writes resumed after {outage}. In Valkey, the best replica skips the election delay.',
         zh: '{outage} 后写入恢复。Valkey 中排名最高的副本会跳过选举等待。',
       },
@@ -67,16 +71,16 @@ export const SAME_FAILURE: Lesson = {
     {
       again: [],
       world: { server: 'redis-8.8' },
-      says: {
+      text: {
         en: 'On Redis again, A will restart with an empty disk, like a pod that lost its volume.',
         zh: '回到 Redis。A 将带着空磁盘重启，就像丢了存储卷的 Pod。',
       },
-      acts: [WIPE],
+      actions: [WIPE],
     },
     {
       waits: { figure: 'lost', atLeast: 1 },
       quickly: true,
-      says: {
+      text: {
         en: 'No failover started, and A/1 synced from the empty A. {lost} writes are lost.',
         zh: '没有故障转移，A/1 同步了空的 A，{lost} 次写入丢失。',
       },
@@ -84,27 +88,27 @@ export const SAME_FAILURE: Lesson = {
     {
       again: [],
       world: { server: 'valkey-9.1' },
-      says: {
+      text: {
         en: 'Now do the same on Valkey. Without its files, A will have a new node ID.',
         zh: '在 Valkey 上再做一次。没有了文件，A 将使用新的节点 ID。',
       },
-      bet: {
-        asks: { en: 'What happens to the data of A?', zh: 'A 的数据会怎样？' },
+      prediction: {
+        question: { en: 'What happens to the data of A?', zh: 'A 的数据会怎样？' },
         options: [
-          { says: { en: 'it is lost', zh: '丢失' }, isTrue: { figure: 'lost', atLeast: 1 } },
+          { text: { en: 'it is lost', zh: '丢失' }, isTrue: { figure: 'lost', atLeast: 1 } },
           {
-            says: { en: 'A/1 keeps it', zh: '由 A/1 保住' },
+            text: { en: 'A/1 keeps it', zh: '由 A/1 保住' },
             isTrue: { figure: 'lost', atMost: 0 },
           },
         ],
       },
-      acts: [WIPE],
+      actions: [WIPE],
     },
     {
       waits: { figure: 'outage', atLeast: 0 },
       reveals: true,
       compare: 'server redis-8.8',
-      says: {
+      text: {
         en: 'The new ID made Valkey mark the old A as FAIL. A/1 is elected, and keeps the data.',
         zh: '新 ID 让旧 A 被标为 FAIL。A/1 当选，数据得以保留。',
       },

@@ -2,7 +2,7 @@ import type { LessonAction, Lesson } from '../../formats/lessons/Lesson.ts';
 
 function machines(masters: number, solves: boolean): LessonAction {
   return {
-    says: { en: String(masters), zh: `${masters} 台` },
+    text: { en: String(masters), zh: `${masters} 台` },
     world: { masters },
     ...(solves ? { solves } : {}),
   };
@@ -20,45 +20,45 @@ export const LIBRARY: Lesson = {
   opensAtS: 3,
   steps: [
     {
-      says: {
+      text: {
         en: 'You have 2,000 film records of 3 kB each and one 4 MB server.',
         zh: '两千条影片记录，每条 3 kB，服务器只有 4 MB 内存。',
       },
-      bet: {
-        asks: { en: 'What happens when memory is full?', zh: '内存满了会怎样？' },
+      prediction: {
+        question: { en: 'What happens when memory is full?', zh: '内存满了会怎样？' },
         options: [
           {
-            says: { en: 'keys are evicted', zh: '淘汰旧键' },
+            text: { en: 'keys are evicted', zh: '淘汰旧键' },
             isTrue: { not: { event: 'client.failing' } },
           },
           {
-            says: { en: 'writes are rejected', zh: '拒绝写入' },
+            text: { en: 'writes are rejected', zh: '拒绝写入' },
             isTrue: { event: 'client.failing', facts: { error: 'OOM' } },
           },
-          { says: { en: 'it crashes', zh: '崩溃' }, isTrue: { event: 'node.exited' } },
+          { text: { en: 'it crashes', zh: '崩溃' }, isTrue: { event: 'node.exited' } },
         ],
       },
     },
     {
       waits: { event: 'client.failing' },
       reveals: true,
-      says: {
+      text: {
         en: 'OOM (out of memory): by default, Redis rejects writes and evicts nothing.',
         zh: 'OOM（内存不足）：Redis 默认拒绝写入，不淘汰任何键。',
       },
     },
     {
       again: [],
-      says: {
+      text: {
         en: 'Start over. How many servers do you need?',
         zh: '从头再来。需要几台服务器？',
       },
-      acts: [machines(2, false), machines(3, true)],
+      actions: [machines(2, false), machines(3, true)],
     },
     {
       waits: { event: 'client.failing' },
       waitsS: 20,
-      says: { en: 'OOM again: that is not enough.', zh: '仍然报 OOM，内存还是不够。' },
+      text: { en: 'OOM again: that is not enough.', zh: '仍然报 OOM，内存还是不够。' },
       orElse: {
         en: 'That is enough: each server owns {share} slots and stores only the films in them.',
         zh: '够了：每台服务器负责 {share} 个槽，只保存这些槽里的影片。',

@@ -14,23 +14,26 @@ export const ONE_KEY: Lesson = {
   opensAtS: 4,
   steps: [
     {
-      says: {
+      text: {
         en: 'The trending list is one hot key. Its master handles {rate} commands a second.',
         zh: '热榜就是一个热点键。它的主节点每秒处理 {rate} 条命令。',
       },
-      bet: {
-        asks: { en: 'And with six masters instead of three?', zh: '如果把三个主节点换成六个呢？' },
+      prediction: {
+        question: {
+          en: 'And with six masters instead of three?',
+          zh: '如果把三个主节点换成六个呢？',
+        },
         options: [
           {
-            says: { en: 'twice as many', zh: '多一倍' },
+            text: { en: 'twice as many', zh: '多一倍' },
             isTrue: { figure: 'rate', atLeast: 150_000 },
           },
-          { says: { en: 'the same', zh: '一样' }, isTrue: { figure: 'rate', atMost: 149_999 } },
+          { text: { en: 'the same', zh: '一样' }, isTrue: { figure: 'rate', atMost: 149_999 } },
         ],
       },
-      acts: [
+      actions: [
         {
-          says: { en: 'Use six masters', zh: '改用六个主节点' },
+          text: { en: 'Use six masters', zh: '改用六个主节点' },
           world: { masters: 6, replicas: 1 },
           solves: true,
         },
@@ -39,21 +42,21 @@ export const ONE_KEY: Lesson = {
     {
       waitsS: 1.2,
       reveals: true,
-      says: {
+      text: {
         en: 'Throughput stays at {rate} a second: one master owns the key, and the others are idle.',
         zh: '还是每秒 {rate} 条：一个键只属于一个主节点，其他主节点都空闲。',
       },
     },
     {
       again: [],
-      says: { en: 'Exceed 200,000 commands a second.', zh: '请把吞吐量提高到每秒 20 万条以上。' },
-      acts: [
+      text: { en: 'Exceed 200,000 commands a second.', zh: '请把吞吐量提高到每秒 20 万条以上。' },
+      actions: [
         {
-          says: { en: 'twice as many clients', zh: '客户端加倍' },
+          text: { en: 'twice as many clients', zh: '客户端加倍' },
           world: { masters: 3, replicas: 2, workload: { ...LARGE_CLUSTER, clients: 400 } },
         },
         {
-          says: { en: 'read from replicas too', zh: '也从副本读取' },
+          text: { en: 'read from replicas too', zh: '也从副本读取' },
           world: {
             masters: 3,
             replicas: 2,
@@ -61,7 +64,7 @@ export const ONE_KEY: Lesson = {
           },
         },
         {
-          says: { en: 'pipeline ten commands', zh: '管道批量发十条' },
+          text: { en: 'pipeline ten commands', zh: '管道批量发十条' },
           world: { masters: 3, replicas: 2, workload: { ...LARGE_CLUSTER, pipeline: 10 } },
           solves: true,
         },
@@ -71,7 +74,7 @@ export const ONE_KEY: Lesson = {
       waits: { figure: 'rate', atLeast: 200_000 },
       // Wait 5 s, so that the clients have refreshed their list of replicas.
       waitsS: 5,
-      says: {
+      text: {
         en: 'Throughput is now {rate} commands a second, with {stale} stale reads.',
         zh: '现在每秒 {rate} 条，有 {stale} 次读到了旧数据。',
       },

@@ -9,28 +9,28 @@ export const PAYMENT: Lesson = {
   steps: [
     {
       look: 'console',
-      says: {
+      text: {
         en: 'A customer pays while A is partitioned. Redis replies OK.',
         zh: 'A 被隔离时，一位顾客付了款，Redis 返回 OK。',
       },
-      bet: {
-        asks: { en: 'What do you tell the customer?', zh: '你怎么告诉顾客？' },
+      prediction: {
+        question: { en: 'What do you tell the customer?', zh: '你怎么告诉顾客？' },
         options: [
-          { says: { en: '“Paid.”', zh: '“已付款。”' }, isTrue: { reply: 'A/1', like: 'paid' } },
+          { text: { en: '“Paid.”', zh: '“已付款。”' }, isTrue: { reply: 'A/1', like: 'paid' } },
           {
-            says: { en: '“We will let you know.”', zh: '“稍后通知。”' },
+            text: { en: '“We will let you know.”', zh: '“稍后通知。”' },
             isTrue: { reply: 'A/1', like: 'open' },
           },
         ],
       },
-      acts: [
-        { says: { en: 'WAIT 1 500', zh: 'WAIT 1 500' }, does: ['A> WAIT 1 500'], solves: true },
+      actions: [
+        { text: { en: 'WAIT 1 500', zh: 'WAIT 1 500' }, commands: ['A> WAIT 1 500'], solves: true },
       ],
     },
     {
       waits: { reply: 'A', like: '0' },
       look: 'console',
-      says: {
+      text: {
         en: 'WAIT returns {reply}: no replica has this client’s last write, the payment.',
         zh: 'WAIT 返回 {reply}：没有副本收到这笔付款的记录。',
       },
@@ -39,23 +39,25 @@ export const PAYMENT: Lesson = {
       waits: { event: 'failover.won' },
       joins: true,
       look: 'console',
-      says: {
+      text: {
         en: 'A/1 is elected, but it never received the payment.',
         zh: 'A/1 当选，但它没有收到这笔付款的记录。',
       },
-      acts: [{ says: { en: 'Heal the network', zh: '修复网络' }, does: ['heal'], solves: true }],
+      actions: [
+        { text: { en: 'Heal the network', zh: '修复网络' }, commands: ['heal'], solves: true },
+      ],
     },
     {
       waits: { event: 'role.replica', node: 'A' },
       look: 'console',
-      says: {
+      text: {
         en: 'The partition has healed, and A replicates from A/1. Does A/1 have the payment?',
         zh: '网络已恢复，A 改为从 A/1 复制。A/1 上有这笔付款吗？',
       },
-      acts: [
+      actions: [
         {
-          says: { en: 'GET pay on A/1', zh: '在 A/1 上 GET pay' },
-          does: ['A/1> GET pay'],
+          text: { en: 'GET pay on A/1', zh: '在 A/1 上 GET pay' },
+          commands: ['A/1> GET pay'],
           solves: true,
         },
       ],
@@ -64,14 +66,14 @@ export const PAYMENT: Lesson = {
       waits: { reply: 'A/1', like: '"' },
       look: 'console',
       reveals: true,
-      says: {
+      text: {
         en: 'The value is “{reply}”: the payment is lost. Pay again, and confirm it.',
         zh: '返回“{reply}”：付款记录丢失了。请重新付款，并确认已复制。',
       },
-      acts: [
+      actions: [
         {
-          says: { en: 'SET pay paid, then WAIT 1 500', zh: 'SET pay paid，再 WAIT 1 500' },
-          does: ['A/1> SET pay paid', 'A/1> WAIT 1 500'],
+          text: { en: 'SET pay paid, then WAIT 1 500', zh: 'SET pay paid，再 WAIT 1 500' },
+          commands: ['A/1> SET pay paid', 'A/1> WAIT 1 500'],
           solves: true,
         },
       ],
@@ -80,7 +82,7 @@ export const PAYMENT: Lesson = {
       waits: { reply: 'A/1', like: '(integer) 1' },
       look: 'console',
       compare: 'WAIT 1 500',
-      says: {
+      text: {
         en: 'WAIT returns {reply}: a replica has the payment. WAIT cannot prevent data loss.',
         zh: 'WAIT 返回 {reply}：副本已收到。WAIT 只报告结果，不能防止丢失。',
       },

@@ -20,15 +20,15 @@ export const TICKETS: Lesson = {
   steps: [
     {
       look: 'console',
-      says: {
+      text: {
         en: 'A flash sale has five tickets left. A is partitioned from the cluster.',
         zh: '抢购还剩五张票时，发生了网络分区，A 被隔离。',
       },
-      bet: {
-        asks: { en: 'Can both sides sell ticket 5?', zh: '两侧都能卖出第 5 张票吗？' },
+      prediction: {
+        question: { en: 'Can both sides sell ticket 5?', zh: '两侧都能卖出第 5 张票吗？' },
         options: [
           {
-            says: { en: 'impossible', zh: '不可能' },
+            text: { en: 'impossible', zh: '不可能' },
             isTrue: {
               not: {
                 all: [
@@ -39,7 +39,7 @@ export const TICKETS: Lesson = {
             },
           },
           {
-            says: { en: 'possible', zh: '可能' },
+            text: { en: 'possible', zh: '可能' },
             isTrue: {
               all: [
                 { reply: 'A', like: '4' },
@@ -49,10 +49,10 @@ export const TICKETS: Lesson = {
           },
         ],
       },
-      acts: [
+      actions: [
         {
-          says: { en: 'Sell one on A', zh: '在 A 上卖一张' },
-          does: ['A> DECR stock'],
+          text: { en: 'Sell one on A', zh: '在 A 上卖一张' },
+          commands: ['A> DECR stock'],
           solves: true,
         },
       ],
@@ -60,7 +60,7 @@ export const TICKETS: Lesson = {
     {
       waits: { reply: 'A', like: '4' },
       look: 'console',
-      says: {
+      text: {
         en: 'Node A sold ticket 5, so {reply} remain. The others cannot reach A and fail over.',
         zh: 'A 卖出第 5 张票，剩 {reply} 张。其他节点连不上 A，开始故障转移。',
       },
@@ -69,16 +69,18 @@ export const TICKETS: Lesson = {
       waits: { reply: 'A/1', like: '4' },
       look: 'console',
       reveals: true,
-      says: {
+      text: {
         en: 'A/1 is elected and also sells ticket 5, leaving {reply}: split brain.',
         zh: 'A/1 当选，也卖出了第 5 张票，剩 {reply} 张。这就是脑裂。',
       },
-      acts: [{ says: { en: 'Heal the network', zh: '修复网络' }, does: ['heal'], solves: true }],
+      actions: [
+        { text: { en: 'Heal the network', zh: '修复网络' }, commands: ['heal'], solves: true },
+      ],
     },
     {
       waits: { figure: 'lost', atLeast: 1 },
       look: 'console',
-      says: {
+      text: {
         en: 'Two buyers hold one ticket. A now replicates from A/1, which never saw the first sale.',
         zh: '两人买到同一张票。A 改为从 A/1 复制，而 A/1 没有第一笔交易。',
       },
@@ -86,18 +88,18 @@ export const TICKETS: Lesson = {
     {
       again: SALE,
       look: 'console',
-      says: {
+      text: {
         en: 'A is partitioned again. Change a setting on A so that no ticket is sold twice.',
         zh: 'A 又被隔离了。请在 A 上改一项配置，别让一张票卖两次。',
       },
-      acts: [
+      actions: [
         {
-          says: { en: 'appendonly yes', zh: 'appendonly yes' },
-          does: ['A> CONFIG SET appendonly yes', 'A> DECR stock'],
+          text: { en: 'appendonly yes', zh: 'appendonly yes' },
+          commands: ['A> CONFIG SET appendonly yes', 'A> DECR stock'],
         },
         {
-          says: { en: 'min-replicas-to-write 2', zh: 'min-replicas-to-write 2' },
-          does: ['A> CONFIG SET min-replicas-to-write 2', 'A> DECR stock'],
+          text: { en: 'min-replicas-to-write 2', zh: 'min-replicas-to-write 2' },
+          commands: ['A> CONFIG SET min-replicas-to-write 2', 'A> DECR stock'],
           solves: true,
         },
       ],
@@ -106,7 +108,7 @@ export const TICKETS: Lesson = {
       waits: ONCE,
       waitsS: 5,
       look: 'console',
-      says: {
+      text: {
         en: 'A lacked replicas and rejected the sale (NOREPLICAS). Ticket 5 is sold once, by A/1.',
         zh: '副本不足，A 拒绝了写入（NOREPLICAS）。5 号票只由 A/1 卖出。',
       },

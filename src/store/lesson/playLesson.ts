@@ -218,9 +218,9 @@ export async function goOn(): Promise<void> {
     return busy((player) => player.predict(-1, !layoutStore.getState().isPresenting));
   if (!isAsked(state)) return busy((player) => player.next());
   if (own === 'try') return busy((player) => player.goOwnWay());
-  const acts = state.lesson.steps[state.at]?.acts ?? [];
-  const act = acts.find(({ solves }) => solves) ?? acts[0];
-  if (act !== undefined) await performLessonAction(act);
+  const actions = state.lesson.steps[state.at]?.actions ?? [];
+  const action = actions.find(({ solves }) => solves) ?? actions[0];
+  if (action !== undefined) await performLessonAction(action);
 }
 
 /**
@@ -277,14 +277,14 @@ export async function chooseOption(option: number): Promise<void> {
   if (!isActing()) await busy((player) => player.predict(option));
 }
 
-export async function performLessonAction(act: LessonAction): Promise<void> {
+export async function performLessonAction(action: LessonAction): Promise<void> {
   if (isActing()) return;
   const { own, state } = lessonStore.getState();
   await busy(async (player) => {
     // Undo the user's own actions first, so that the choice applies to the state in which it was
     // offered.
     if (own !== null && state !== null) await player.goTo(state.at);
-    await player.act(act);
+    await player.act(action);
   });
 }
 
@@ -341,13 +341,13 @@ const IDLE_SEGMENT: SlowSegment = { name: 'pass', untilUs: 0, seconds: 0 };
 
 lessonStore.subscribe(({ actions, state, own }, previous) => {
   if (actions.length <= previous.actions.length || state === null || own === 'aside') return;
-  const acts = isAsked(state) ? (state.lesson.steps[state.at]?.acts ?? []) : [];
+  const offered = isAsked(state) ? (state.lesson.steps[state.at]?.actions ?? []) : [];
   const isTyped = actions.every(({ type }) => type === 'console.command');
-  if (acts.length > 0 && isTyped && state.lesson.steps[state.at]?.task !== undefined)
+  if (offered.length > 0 && isTyped && state.lesson.steps[state.at]?.task !== undefined)
     return void (isActing() || busy((player) => player.tryTyped()));
-  const done = doneByHand(acts, actions, state.facts.setup, state.facts.summary.nodes);
+  const done = doneByHand(offered, actions, state.facts.setup, state.facts.summary.nodes);
   if (done !== null && done !== 'begun') void busy((player) => player.actDone(done));
-  else if (done === 'begun' || acts.length > 1) lessonStore.setState({ own: 'try' });
+  else if (done === 'begun' || offered.length > 1) lessonStore.setState({ own: 'try' });
   else pauseForExperiment();
 });
 

@@ -23,8 +23,9 @@ import { useLocalized } from '../labels/useLocalized.ts';
 export function Asked({ state }: { readonly state: LessonState }) {
   const { lesson, at } = state;
   const step = lesson.steps[at];
-  if (step?.bet !== undefined && isQuestionOpen(state)) return <Question prediction={step.bet} />;
-  if (isAsked(state) && offersChoice(step)) return <Choice acts={step?.acts ?? []} />;
+  if (step?.prediction !== undefined && isQuestionOpen(state))
+    return <Question prediction={step.prediction} />;
+  if (isAsked(state) && offersChoice(step)) return <Choice actions={step?.actions ?? []} />;
   if (isAsked(state) && step?.task !== undefined)
     return <Task key={at} state={state} goal={step.task} />;
   return (
@@ -40,27 +41,27 @@ function Question({ prediction }: { readonly prediction: Prediction }) {
   const localize = useLocalized();
   return (
     <fieldset className={styles.asked}>
-      <legend className={styles.question}>{localize(prediction.asks)}</legend>
-      {prediction.options.map(({ says }, option) => (
-        <Button key={says.en} className={styles.option} onClick={() => void chooseOption(option)}>
-          {localize(says)}
+      <legend className={styles.question}>{localize(prediction.question)}</legend>
+      {prediction.options.map(({ text }, option) => (
+        <Button key={text.en} className={styles.option} onClick={() => void chooseOption(option)}>
+          {localize(text)}
         </Button>
       ))}
     </fieldset>
   );
 }
 
-function Choice({ acts }: { readonly acts: readonly LessonAction[] }) {
+function Choice({ actions }: { readonly actions: readonly LessonAction[] }) {
   const localize = useLocalized();
   return (
     <div className={styles.asked}>
-      {acts.map((act) => (
+      {actions.map((action) => (
         <Button
-          key={act.says.en}
+          key={action.text.en}
           className={styles.option}
-          onClick={() => void performLessonAction(act)}
+          onClick={() => void performLessonAction(action)}
         >
-          {localize(act.says)}
+          {localize(action.text)}
         </Button>
       ))}
     </div>
@@ -79,11 +80,11 @@ function Remembered({ state }: { readonly state: LessonState }) {
   const isUndecided = !lesson.steps.slice(asked, at).some(({ reveals }) => reveals === true);
   const own = ownAnswer(state);
   if (own !== undefined && isUndecided)
-    return <p className={styles.quiet}>{t('lesson.expected', { said: localize(own.says) })}</p>;
+    return <p className={styles.quiet}>{t('lesson.expected', { said: localize(own.text) })}</p>;
   if (tries.length === 0) return null;
-  const results = tries.map(({ says, isSolved }) => {
+  const results = tries.map(({ text, isSolved }) => {
     const verdict = isSolved ? 'lesson.solved' : 'lesson.unsolved';
-    return `${localize(says)}: ${t(isSolved === null ? 'lesson.trying' : verdict)}`;
+    return `${localize(text)}: ${t(isSolved === null ? 'lesson.trying' : verdict)}`;
   });
   return (
     <p className={styles.quiet}>

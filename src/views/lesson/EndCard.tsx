@@ -27,11 +27,11 @@ export function EndCard() {
         <p key={place} className={styles.answer}>
           {localize(about)}{' '}
           {predicted === correct ? (
-            <b>{localize(predicted.says)} ✓</b>
+            <b>{localize(predicted.text)} ✓</b>
           ) : (
             <>
-              <s>{localize(predicted.says)}</s>{' '}
-              <b>{t('lesson.itWas', { result: localize(correct.says) })}</b>
+              <s>{localize(predicted.text)}</s>{' '}
+              <b>{t('lesson.itWas', { result: localize(correct.text) })}</b>
             </>
           )}
         </p>

@@ -154,7 +154,7 @@ function Steps({ state }: { readonly state: LessonState }) {
       aria-label={t('lesson.steps', { at: at + 1, of: lesson.steps.length })}
     >
       {lesson.steps.map((step, place) => (
-        <li key={step.says.en}>
+        <li key={step.text.en}>
           <button
             type="button"
             className={styles.dot}
@@ -187,7 +187,7 @@ function stepText(
   language: keyof LocalizedText,
 ): string {
   const step = lesson.steps[at];
-  const text = isElse ? (step?.orElse ?? step?.says) : step?.says;
+  const text = isElse ? (step?.orElse ?? step?.text) : step?.text;
   return text === undefined ? '' : formatStep(text, language, facts, formatMetric);
 }
 

@@ -47,10 +47,10 @@ function Onwards({ state, isWorking }: OnwardsProps) {
   const localize = useLocalized();
   const isTouched = useLesson(({ own }) => own !== null);
   const isPresenting = useLayout((layout) => layout.isPresenting);
-  const { acts = [], task } = state.lesson.steps[state.at] ?? {};
-  const isToFind = acts.length > 1 || task !== undefined;
-  const [act] = acts;
-  const isToAct = isAsked(state) && !needsPrediction(state) && act !== undefined && !isTouched;
+  const { actions = [], task } = state.lesson.steps[state.at] ?? {};
+  const isToFind = actions.length > 1 || task !== undefined;
+  const [action] = actions;
+  const isToAct = isAsked(state) && !needsPrediction(state) && action !== undefined && !isTouched;
   const isAway = state.first !== null;
   const onwards = isAway ? 'lesson.toFirst' : isTouched ? 'lesson.goOn' : 'lesson.next';
   const word = needsPrediction(state)
@@ -58,7 +58,7 @@ function Onwards({ state, isWorking }: OnwardsProps) {
     : isToAct
       ? isToFind
         ? t('lesson.showMe')
-        : localize(act.says)
+        : localize(action.text)
       : t(state.phase === 'moving' ? 'lesson.skip' : onwards);
   const isQuiet = needsPrediction(state) || state.phase === 'moving' || (isToAct && isToFind);
   return (
@@ -93,7 +93,7 @@ function AtTheEnd({ state }: { readonly state: LessonState }) {
   const localize = useLocalized();
   const { lesson } = state;
   const isFailed = hasFailed(state);
-  const asks = canAskAgain(state);
+  const canAsk = canAskAgain(state);
   const next = lessonAfter(lesson.name);
   const onwards = next?.begins
     ? t('lesson.nextCourse', { title: localize(next.begins.title) })
@@ -103,9 +103,9 @@ function AtTheEnd({ state }: { readonly state: LessonState }) {
       <Button
         look={isFailed ? 'strong' : 'plain'}
         className={styles.button}
-        onClick={() => void (asks ? askMissed() : goToStep(retryStepOf(lesson)))}
+        onClick={() => void (canAsk ? askMissed() : goToStep(retryStepOf(lesson)))}
       >
-        {t(asks ? 'lesson.askAgain' : hasPuzzle(lesson) ? 'lesson.again' : 'lesson.restart')}
+        {t(canAsk ? 'lesson.askAgain' : hasPuzzle(lesson) ? 'lesson.again' : 'lesson.restart')}
         {isFailed && <Kbd keys="PgDn" />}
       </Button>
       {next !== null && (

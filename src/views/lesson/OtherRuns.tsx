@@ -23,7 +23,7 @@ export function OtherRuns() {
   const correctIn = ({ facts }: OtherRun): Option | undefined =>
     facts ? correctOptionOf(state, facts) : undefined;
   const wordsFor = (correct: Option | undefined): string =>
-    correct ? localize(correct.says) : t('lesson.otherwise');
+    correct ? localize(correct.text) : t('lesson.otherwise');
   const counts = [...new Set([typical, ...runs.map(correctIn)])].map((correct) => {
     const count = runs.filter((run) => correctIn(run) === correct).length;
     return t('lesson.inSoMany', { result: wordsFor(correct), count, of: runs.length });
@@ -68,7 +68,7 @@ function Spread({
   readonly runs: readonly OtherRun[];
 }) {
   const t = useT();
-  const sentence = state.lesson.steps[state.at]?.says.en ?? '';
+  const sentence = state.lesson.steps[state.at]?.text.en ?? '';
   const spread = spreadIn(
     sentence,
     runs.flatMap(({ facts }) => facts ?? []),

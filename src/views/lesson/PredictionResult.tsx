@@ -19,14 +19,14 @@ export function PredictionResult({ state }: { readonly state: LessonState }) {
   const own = ownAnswer(state);
   const option = correctOptionOf(state, facts);
   if (option === undefined) return null;
-  const correct = localize(option.says);
+  const correct = localize(option.text);
   const key = own === option ? 'lesson.youWereRight' : 'lesson.youSaid';
   const metric = differingMetric(lesson.steps[at], facts, others);
   return (
     <p className={styles.quiet}>
       {own === undefined
         ? t('lesson.itWas', { result: correct })
-        : t(key, { said: localize(own.says), result: correct })}{' '}
+        : t(key, { said: localize(own.text), result: correct })}{' '}
       {metric !== null &&
         t(metric.isTime ? 'lesson.elsewhereTook' : 'lesson.elsewhere', {
           here: metric.here,
@@ -43,7 +43,7 @@ function Compared({ state, first }: { readonly state: LessonState; readonly firs
   const { lesson, at, phase, facts } = state;
   if (phase !== 'told') return null;
   const option = correctOptionOf(state, facts);
-  const correct = option === undefined ? '–' : localize(option.says);
+  const correct = option === undefined ? '–' : localize(option.text);
   const metric = differingMetric(lesson.steps[at], facts, [first]);
   return (
     <p className={styles.quiet}>
@@ -74,7 +74,7 @@ function differingMetric(
   facts: RunFacts,
   others: readonly RunFacts[],
 ): MetricInRuns | null {
-  const inSentence = placeholdersIn(step?.says.en ?? '');
+  const inSentence = placeholdersIn(step?.text.en ?? '');
   const names = inSentence.includes(REPLY) ? inSentence : ['elapsed', ...inSentence];
   for (const name of names.toReversed()) {
     const figure = { en: `{${name}}`, zh: `{${name}}` };

@@ -19,7 +19,7 @@ export function Tally() {
     <ol className={styles.tally} aria-label={t('lesson.tally')}>
       {claims.map((place) => {
         const verdict = verdicts[place];
-        const text = localize(state.lesson.steps[place]?.says ?? { en: '', zh: '' });
+        const text = localize(state.lesson.steps[place]?.text ?? { en: '', zh: '' });
         return (
           <li key={place}>
             <button

@@ -40,7 +40,7 @@ export function Task({
   const [hasTried, setTried] = useState(false);
   const [intended, setIntended] = useState<string | null>(null);
   const answer = useConsole(({ entries }) => entries.at(-1));
-  const solution = state.lesson.steps[state.at]?.acts?.[0]?.does?.[0] ?? '';
+  const solution = state.lesson.steps[state.at]?.actions?.[0]?.commands?.[0] ?? '';
   const { target = 'A', command: example = '' } = splitCommandLine(solution) ?? {};
   const directory = new NodeDirectory(state.facts.setup, state.facts.summary.nodes);
   const [node = -1] = directory.has(target) ? directory.group(target) : [];

@@ -54,15 +54,16 @@ export function listenForClicker(): () => void {
 function onKey(event: KeyboardEvent): void {
   if (isComparing()) return;
   const { key, target } = event;
-  const act = KEYS[key] ?? offeredBy(key);
+  const handle = KEYS[key] ?? offeredBy(key);
   const isOther = event.ctrlKey || event.metaKey || event.altKey;
-  if (act === undefined || isOther || (target instanceof Element && target.closest(TYPED))) return;
+  if (handle === undefined || isOther || (target instanceof Element && target.closest(TYPED)))
+    return;
   // Ignore arrow keys while a node in the topology diagram has the focus, because they then move
   // between nodes.
   if (key.startsWith('Arrow') && target instanceof Element && target.closest('[data-node]')) return;
   event.preventDefault();
   event.stopPropagation();
-  if (!event.repeat) act();
+  if (!event.repeat) handle();
 }
 
 function darken(): void {
@@ -73,8 +74,8 @@ function choose(place: number): void {
   const { state } = lessonStore.getState();
   const step = state?.lesson.steps[state.at];
   if (state === null || step === undefined) return;
-  const act = step.acts?.[place];
+  const action = step.actions?.[place];
   if (isQuestionOpen(state)) {
-    if (step.bet?.options[place] !== undefined) void chooseOption(place);
-  } else if (act !== undefined) void performLessonAction(act);
+    if (step.prediction?.options[place] !== undefined) void chooseOption(place);
+  } else if (action !== undefined) void performLessonAction(action);
 }

@@ -22,7 +22,9 @@ const CLAIMS_MIN = 4;
  * its own run.
  */
 export function claimsOf({ steps }: Lesson): readonly number[] {
-  const places = steps.flatMap(({ bet, again }, place) => (bet && again ? [place] : []));
+  const places = steps.flatMap(({ prediction, again }, place) =>
+    prediction && again ? [place] : [],
+  );
   return places.length < CLAIMS_MIN ? [] : places;
 }
 
@@ -36,7 +38,7 @@ export function withVerdict(known: Verdicts, state: LessonState): Verdicts {
   const place = predictionBefore(lesson, at);
   const correct = correctOptionOf(state, facts);
   if (correct === undefined || !claimsOf(lesson).includes(place)) return known;
-  const isTrue = correct === lesson.steps[place]?.bet?.options[0];
+  const isTrue = correct === lesson.steps[place]?.prediction?.options[0];
   return { ...known, [place]: isTrue ? 'true' : 'false' };
 }
 

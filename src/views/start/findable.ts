@@ -10,7 +10,7 @@ import type { Findable } from './search.ts';
 
 export function findableLesson(lesson: Lesson, course: Course): Findable {
   const { title, name, world, script, steps } = lesson;
-  const sentences = steps.flatMap(({ says, orElse }) => [says.en, orElse?.en ?? '']);
+  const sentences = steps.flatMap(({ text, orElse }) => [text.en, orElse?.en ?? '']);
   const isOnLoss = sentences.some((sentence) => sentence.includes('{lost}'));
   return {
     title: `${title.en} ${title.zh}`,

@@ -54,7 +54,7 @@ test('a lesson file names its server', () => {
         title: 'Own',
         world: { server },
         opensAtS: 1,
-        steps: [{ says: 'Hello' }],
+        steps: [{ text: 'Hello' }],
         goal: { event: 'node.fail' },
       }),
     );

@@ -39,14 +39,14 @@ const SCRIPTED: Lesson = {
   opensAtS: 8,
   steps: [
     {
-      says: { en: 'Kill A.', zh: '杀死 A。' },
-      acts: [
-        { says: { en: 'Kill A', zh: '杀死 A' }, does: ['kill A'], script: ['15.5 restart A'] },
+      text: { en: 'Kill A.', zh: '杀死 A。' },
+      actions: [
+        { text: { en: 'Kill A', zh: '杀死 A' }, commands: ['kill A'], script: ['15.5 restart A'] },
       ],
     },
-    { waits: { event: 'node.pfail' }, says: { en: 'One suspects it.', zh: '有节点怀疑它。' } },
-    { waits: { event: 'node.fail' }, says: { en: 'All know.', zh: '都知道了。' } },
-    { waits: { event: 'fault.restart' }, says: { en: 'A is back.', zh: 'A 回来了。' } },
+    { waits: { event: 'node.pfail' }, text: { en: 'One suspects it.', zh: '有节点怀疑它。' } },
+    { waits: { event: 'node.fail' }, text: { en: 'All know.', zh: '都知道了。' } },
+    { waits: { event: 'fault.restart' }, text: { en: 'A is back.', zh: 'A 回来了。' } },
   ],
   goal: { event: 'failover.won' },
   idle: { event: 'fault.restart' },
@@ -193,7 +193,7 @@ test("a shortcut that performs the button's action advances the lesson", async (
   await giveInput({ type: 'node.kill', node: A });
   await until(() => stateOf()?.phase === 'moving');
 
-  expect(stateOf()?.actions[0]).toBe(SCRIPTED.steps[0]?.acts?.[0]);
+  expect(stateOf()?.actions[0]).toBe(SCRIPTED.steps[0]?.actions?.[0]);
   const { inputs = [] } = host.host.session?.run.branch ?? {};
   expect(inputs.map(({ input }) => input.type)).toEqual(['node.kill', 'node.restart']);
 });
@@ -208,9 +208,12 @@ test('a show of hands lasts until the action, and can still become an answer', a
 });
 
 test('a step with only a question starts a show of hands before anything happens', async () => {
-  const [{ says } = { says: { en: '', zh: '' } }, ...steps] = SCRIPTED.steps;
-  const bet = { asks: says, options: [{ says, isTrue: { event: 'node.pfail' } as const }] };
-  const lesson = { ...SCRIPTED, script: ['8.5 kill A'], steps: [{ says, bet }, ...steps] };
+  const [{ text } = { text: { en: '', zh: '' } }, ...steps] = SCRIPTED.steps;
+  const prediction = {
+    question: text,
+    options: [{ text, isTrue: { event: 'node.pfail' } as const }],
+  };
+  const lesson = { ...SCRIPTED, script: ['8.5 kill A'], steps: [{ text, prediction }, ...steps] };
   setPresenting(true);
   await open(lesson);
   await goOn();

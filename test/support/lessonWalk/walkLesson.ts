@@ -45,7 +45,7 @@ export async function walkLesson(lesson: Lesson, seed = 42): Promise<readonly St
   const stops = await walkOn(bench, 0);
   for (const [at, step] of lesson.steps.entries()) {
     if (!offersChoice(step)) continue;
-    for (let choice = 1; choice < (step.acts?.length ?? 0); choice++) {
+    for (let choice = 1; choice < (step.actions?.length ?? 0); choice++) {
       await player.goTo(at);
       stops.push(...(await walkOn(bench, choice)));
     }
@@ -81,15 +81,15 @@ function stopAt(bench: LessonBench, state: LessonState): Stop {
 }
 
 function chosen({ lesson, at }: LessonState, choice: number): LessonAction {
-  const acts = lesson.steps[at]?.acts ?? [];
-  const act = acts[choice % acts.length];
-  if (act === undefined) throw new Error(`${lesson.name}/${at + 1} has no action`);
-  return act;
+  const actions = lesson.steps[at]?.actions ?? [];
+  const action = actions[choice % actions.length];
+  if (action === undefined) throw new Error(`${lesson.name}/${at + 1} has no action`);
+  return action;
 }
 
 function sentenceAt({ lesson, at, isElse }: LessonState): LocalizedText {
   const step = lesson.steps[at];
-  const sentence = (isElse ? step?.orElse : undefined) ?? step?.says;
+  const sentence = (isElse ? step?.orElse : undefined) ?? step?.text;
   if (sentence === undefined) throw new Error(`${lesson.name}/${at + 1} says nothing`);
   return sentence;
 }
