@@ -8,7 +8,7 @@ import { english as headline } from './headline/english.ts';
 /**
  * Registers the strings that `explainWords` needs, and returns the translate function.
  *
- * @param more the strings of other panels that the caller needs, by key prefix
+ * @param more the other string tables that the caller needs, by key prefix
  */
 export function nodeEnglish(more: Parameters<typeof addStrings>[1] = {}): T {
   addStrings('en', { cause, fault, diagnosis, headline, ...more });
