@@ -5,17 +5,19 @@
  */
 import { statSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { parseArgs } from 'node:util';
+import { readCommandLine } from '../src/cli/arguments.mjs';
 import { runTool } from './run.mjs';
 
-const { values } = parseArgs({ options: { url: { type: 'string' }, course: { type: 'string' } } });
-const { url = '' } = values;
+const SPECS = /** @type {const} */ ({ url: { kind: 'text' }, course: { kind: 'text' } });
+
+const { options } = readCommandLine(process.argv.slice(2), SPECS, 0, 1);
+const url = String(options['url'] ?? '');
 if (url !== '' && !/^https?:\/\/[^\s"<>]+$/.test(url)) {
   console.error(`--url must be a URL that begins with https://, not "${url}"`);
   process.exit(1);
 }
 const course =
-  values.course === undefined ? '' : resolve(process.env['INIT_CWD'] ?? '.', values.course);
+  'course' in options ? resolve(process.env['INIT_CWD'] ?? '.', String(options['course'])) : '';
 if (course !== '' && statSync(course, { throwIfNoEntry: false })?.isDirectory() !== true) {
   console.error(`--course must be a folder, but there is no folder at ${course}`);
   process.exit(1);

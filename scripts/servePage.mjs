@@ -1,5 +1,5 @@
 import { networkInterfaces } from 'node:os';
-import { parseArgs } from 'node:util';
+import { parseCommandLine } from '../src/cli/arguments.mjs';
 import { startStaticServer } from './staticServer.mjs';
 
 const FIRST_PORT = 4173;
@@ -16,20 +16,17 @@ const ALL_ADDRESSES = '0.0.0.0';
 
 /**
  * @param {readonly string[]} args such as `--port 8080 --host`
- * @returns {ServeOptions | string} the options, or the argument that is invalid
+ * @returns {ServeOptions | string} the options, or a message that names the invalid argument
  */
 export function readServeOptions(args) {
-  // `parseArgs` does not support optional values, so give a bare `--host` its default value first.
-  const completed = args.map((arg, at) =>
-    arg === '--host' && args[at + 1]?.startsWith('-') !== false ? `--host=${ALL_ADDRESSES}` : arg,
-  );
-  const options = /** @type {const} */ ({ port: { type: 'string' }, host: { type: 'string' } });
-  const { values, tokens } = parseArgs({ args: completed, options, strict: false, tokens: true });
-  const invalid = tokens.find(
-    (token) =>
-      token.kind !== 'option' || !Object.hasOwn(options, token.name) || token.value === undefined,
-  );
-  return invalid ? String(args[invalid.index]) : /** @type {ServeOptions} */ ({ ...values });
+  try {
+    return parseCommandLine(args, {
+      port: { kind: 'text' },
+      host: { kind: 'text', implied: ALL_ADDRESSES },
+    }).options;
+  } catch (problem) {
+    return /** @type {Error} */ (problem).message;
+  }
 }
 
 /**

@@ -36,7 +36,7 @@ if (word === 'bridge') {
 } else {
   const options = readServeOptions(process.argv.slice(2));
   if (typeof options === 'string') {
-    console.error(`slotscope: '${options}' is not a valid argument\n\n${HELP}`);
+    console.error(`slotscope: ${options}\n\n${HELP}`);
     process.exitCode = 2;
   } else await servePage(join(ROOT, 'dist'), options);
 }

@@ -9,7 +9,7 @@ import { readServeOptions, servePage } from './servePage.mjs';
 endWithNpm();
 const options = readServeOptions(process.argv.slice(2));
 if (typeof options === 'string') {
-  console.error(`'${options}' is not a valid argument; use --host or --port 8080`);
+  console.error(options);
   process.exit(2);
 }
 if (!(await ensurePageIsBuilt())) process.exit(1);

@@ -30,7 +30,7 @@ import {
   measureRealSentinels,
 } from './benchmarks/benchReal.ts';
 import { measureScripts } from './benchmarks/benchScripts.ts';
-import { readOptions, type OptionSpec } from '../src/cli/arguments.ts';
+import { readOptions, type OptionSpec } from '../src/cli/arguments.mjs';
 import '../src/engine/lua.ts';
 
 const SPECS: Readonly<Record<string, OptionSpec>> = {

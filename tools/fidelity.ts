@@ -57,7 +57,7 @@ import {
   serverVerdicts,
   type ServerRecording,
 } from './fidelity/servers/compareServers.ts';
-import { readOptions, type Options, type OptionSpec } from '../src/cli/arguments.ts';
+import { readOptions, type Options, type OptionSpec } from '../src/cli/arguments.mjs';
 import '../src/engine/lua.ts';
 
 const RECORDED = 'test/fidelity/recorded';

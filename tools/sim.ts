@@ -34,7 +34,7 @@ import { runDrawn, type SwarmResult } from './simulation/runSwarm.ts';
 import { SwarmTally } from './simulation/SwarmTally.ts';
 import { onServer } from './simulation/onServer.ts';
 import { SERVER_NAMES, type ServerName } from '../src/protocol/servers/serverNames.ts';
-import { readOptions, type OptionSpec } from '../src/cli/arguments.ts';
+import { readOptions, type OptionSpec } from '../src/cli/arguments.mjs';
 import { checkWords, drawHeadlineRun, type WordsResult } from './sentences/checkWords.ts';
 import { WordsTally } from './sentences/WordsTally.ts';
 import { withNewerFeatures } from './simulation/withNewerFeatures.ts';

@@ -2,7 +2,7 @@
  * Parses and validates the command line of the real-time simulator (`npm run bridge`). Every error
  * message says which values are allowed.
  */
-import { parseArgs } from 'node:util';
+import { parseCommandLine, UsageError, type OptionSpec } from '../cli/arguments.mjs';
 import { toBytes } from '../formats/toBytes.ts';
 import type { SentinelCounts } from '../protocol/CountedSetup.ts';
 import { DOWN_AFTER_MS_MAX, MASTERS_MAX, NODES_MAX, SENTINELS_MAX } from '../protocol/limits.ts';
@@ -69,9 +69,9 @@ export const CONTROL_PORT = 7_999;
 export const UI_PORT = 7_998;
 
 /** Flags whose value may be left out. */
-const OPTIONAL: Readonly<Record<string, string>> = {
-  '--control-port': String(CONTROL_PORT),
-  '--ui': String(UI_PORT),
+const OPTIONAL: Readonly<Partial<Record<Flag, OptionSpec>>> = {
+  '--control-port': { kind: 'text', implied: String(CONTROL_PORT) },
+  '--ui': { kind: 'text', implied: String(UI_PORT) },
 };
 const FLAGS = [
   '--mode',
@@ -116,53 +116,25 @@ const DURATION_FLAGS: readonly Flag[] = [
   '--site-latency',
 ];
 
-class BadFlag extends Error {}
-
 export function parseOptions(args: readonly string[]): ParsedOptions {
   if (args.some((arg) => arg === '--help' || arg === '-h')) return { kind: 'help' };
   try {
     return { kind: 'options', options: readOptions(readFlags(args)) };
   } catch (thrown) {
-    if (thrown instanceof BadFlag) return { kind: 'error', text: thrown.message };
+    if (thrown instanceof UsageError) return { kind: 'error', text: thrown.message };
     throw thrown;
   }
 }
 
-type Values = ReadonlyMap<Flag, readonly string[]>;
+type Values = ReadonlyMap<string, readonly string[]>;
 
 function readFlags(args: readonly string[]): Values {
-  const options = Object.fromEntries(
-    FLAGS.map((flag) => [flag.slice(2), { type: 'string' } as const]),
-  );
-  const { tokens } = parseArgs({
-    args: args.map(withDefault),
-    options,
-    strict: false,
-    tokens: true,
-  });
-  const values = new Map<Flag, string[]>();
-  for (const token of tokens) {
-    const name = token.kind === 'option' ? token.rawName : args[token.index];
-    const flag = FLAGS.find((each) => each === name);
-    if (flag === undefined || token.kind !== 'option')
-      throw new BadFlag(`unknown flag ${name}; valid flags: ${FLAGS.join(' ')} --help`);
-    const { value, inlineValue } = token;
-    if (value === undefined || (!inlineValue && value.startsWith('--')))
-      throw new BadFlag(`${flag} needs a value`);
-    const known = values.get(flag) ?? [];
-    if (known.length > 0 && flag !== '--config') throw new BadFlag(`${flag} was given twice`);
-    values.set(flag, [...known, value]);
-  }
-  return values;
-}
-
-/**
- * If a flag with an optional value was given without one, appends its default value. This is needed
- * because `parseArgs` does not support optional values.
- */
-function withDefault(arg: string, at: number, args: readonly string[]): string {
-  const hasValue = args[at + 1]?.startsWith('--') === false;
-  return hasValue || !Object.hasOwn(OPTIONAL, arg) ? arg : `${arg}=${OPTIONAL[arg]}`;
+  const specs: Record<string, OptionSpec> = {};
+  for (const flag of FLAGS) specs[flag.slice(2)] = OPTIONAL[flag] ?? { kind: 'text' };
+  const { texts } = parseCommandLine(args, { ...specs, help: { kind: 'flag' } });
+  for (const [flag, values] of texts)
+    if (values.length > 1 && flag !== '--config') throw new UsageError(`${flag} was given twice`);
+  return texts;
 }
 
 function readOptions(values: Values): Options {
@@ -204,9 +176,11 @@ function readOptions(values: Values): Options {
     token: one('--token') ?? null,
   };
   if (values.has('--site-latency') && options.sites === 1)
-    throw new BadFlag('--site-latency requires --sites 2 or more');
+    throw new UsageError('--site-latency requires --sites 2 or more');
   if (values.has('--start') && mode !== 'cluster')
-    throw new BadFlag(`--start applies only to a cluster and cannot be used with --mode ${mode}`);
+    throw new UsageError(
+      `--start applies only to a cluster and cannot be used with --mode ${mode}`,
+    );
   checkTogether(options);
   return options;
 }
@@ -214,7 +188,7 @@ function readOptions(values: Values): Options {
 function readServerFlag(name: string): NearestServer {
   const server = nearestServer(name);
   if (server !== null) return server;
-  throw new BadFlag(`--server must be one of ${SERVER_NAMES.join(', ')}, not '${name}'`);
+  throw new UsageError(`--server must be one of ${SERVER_NAMES.join(', ')}, not '${name}'`);
 }
 
 function readMode(name: string): Mode {
@@ -242,7 +216,7 @@ function readSentinels(mode: Mode, values: Values): SentinelCounts | null {
   const one = (flag: Flag): string | undefined => values.get(flag)?.[0];
   const flag = SENTINEL_FLAGS.find((each) => values.has(each));
   if (mode !== 'sentinel' && flag !== undefined)
-    throw new BadFlag(`${flag} requires --mode sentinel`);
+    throw new UsageError(`${flag} requires --mode sentinel`);
   if (mode !== 'sentinel') return null;
   const count = whole('--sentinels', one('--sentinels') ?? '3', 1, SENTINELS_MAX);
   const failoverTimeout = one('--failover-timeout');
@@ -271,14 +245,14 @@ export function serverCount({ masters, replicas, empty }: Options): number {
 function checkTogether(options: Options): void {
   const { mode, empty, port, controlPort, uiPort, token } = options;
   if (mode !== 'cluster' && empty > 0)
-    throw new BadFlag(`--empty creates cluster nodes and cannot be used with --mode ${mode}`);
+    throw new UsageError(`--empty creates cluster nodes and cannot be used with --mode ${mode}`);
   if (nodeCount(options) > NODES_MAX)
-    throw new BadFlag(
+    throw new UsageError(
       `there can be at most ${NODES_MAX} nodes, not ${nodeCount(options)}; reduce --masters or --replicas`,
     );
   const last = port + nodeCount(options) - 1;
   if (last > 65_535)
-    throw new BadFlag(
+    throw new UsageError(
       `${nodeCount(options)} nodes starting at port ${port} need ports up to ${last}, but the highest port is 65535`,
     );
   for (const [flag, extra] of [
@@ -286,11 +260,11 @@ function checkTogether(options: Options): void {
     ['--ui', uiPort],
   ] as const) {
     if (port > 0 && extra !== null && extra >= port && extra <= last)
-      throw new BadFlag(`${flag} ${extra} is one of the nodes' ports ${port} to ${last}`);
+      throw new UsageError(`${flag} ${extra} is one of the nodes' ports ${port} to ${last}`);
   }
   if (controlPort !== null && controlPort > 0 && controlPort === uiPort)
-    throw new BadFlag(`--control-port and --ui cannot both be ${uiPort}`);
-  if (token === '') throw new BadFlag('--token must not be empty');
+    throw new UsageError(`--control-port and --ui cannot both be ${uiPort}`);
+  if (token === '') throw new UsageError('--token must not be empty');
 }
 
 function portOrNull(flag: Flag, text: string | undefined): number | null {
@@ -301,17 +275,17 @@ function whole(flag: Flag, text: string, min: number, max: number): number {
   const { units, unit }: Scale = DURATION_FLAGS.includes(flag) ? MILLISECONDS : { units: {} };
   const value = parseInteger(text, units, unit);
   if (value >= min && value <= max) return value;
-  throw new BadFlag(`${flag} must be a whole number from ${min} to ${max}, not '${text}'`);
+  throw new UsageError(`${flag} must be a whole number from ${min} to ${max}, not '${text}'`);
 }
 
 function choice<T extends string>(flag: Flag, text: string, allowed: readonly T[]): T {
   const found = allowed.find((one) => one === text.toLowerCase());
   if (found !== undefined) return found;
-  throw new BadFlag(`${flag} must be one of ${allowed.join(', ')}, not '${text}'`);
+  throw new UsageError(`${flag} must be one of ${allowed.join(', ')}, not '${text}'`);
 }
 
 function readConfig(values: readonly string[]): Options['config'] {
   const config = reading(() => readConfigFlags(values));
   if (config.ok) return config.value;
-  throw new BadFlag(`--config ${config.error.text}`);
+  throw new UsageError(`--config ${config.error.text}`);
 }

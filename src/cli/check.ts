@@ -4,7 +4,7 @@
  */
 import { bidiIsolate } from '../base/bidiIsolate.ts';
 import { SERVER_NAMES } from '../protocol/servers/serverNames.ts';
-import { readCommandLine } from './arguments.ts';
+import { readCommandLine } from './arguments.mjs';
 import { InputError } from './check/InputError.ts';
 import { reportText } from './check/reportText.ts';
 import { runCheck, TIMEOUT_S } from './check/runCheck.ts';

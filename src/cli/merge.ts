@@ -1,5 +1,5 @@
 /** `slotscope merge FILE…`: combines the output of `slotscope try --shard` into one answer. */
-import { readCommandLine } from './arguments.ts';
+import { readCommandLine } from './arguments.mjs';
 import { endWithParent } from './terminal.ts';
 import { ExperimentCommand, OUTPUT_HELP, OUTPUT_SPECS } from './try/ExperimentCommand.ts';
 import { mergeShards, type NamedShard } from './try/mergeShards.ts';

@@ -11,7 +11,7 @@ import { fail, ok } from '../base/Result.ts';
 import { SEEDS_MAX } from '../formats/questions/Question.ts';
 import { passwordsOf } from '../formats/questions/redactQuestion.ts';
 import { redact } from '../formats/redact.ts';
-import { readCommandLine } from './arguments.ts';
+import { readCommandLine } from './arguments.mjs';
 import { endWithParent, showProgress } from './terminal.ts';
 import { ExperimentCommand, OUTPUT_HELP, OUTPUT_SPECS } from './try/ExperimentCommand.ts';
 import { progressLine } from './try/progressLine.ts';

@@ -89,7 +89,7 @@ test.each([
 
 test.each([
   ['--nodes 3', 'unknown flag --nodes; valid flags: --mode --server --masters'],
-  ['7000', 'unknown flag 7000'],
+  ['7000', 'unexpected argument 7000'],
   ['--port', '--port needs a value'],
   ['--token --ui', '--token needs a value'],
   ['--tokne=secret', 'unknown flag --tokne;'],

@@ -4,7 +4,7 @@
  * with a real one instead, and with `--sentinel` a Sentinel. `--server valkey-9.1` selects the server,
  * except for the comparison of Sentinels.
  */
-import { readOptions } from '../../src/cli/arguments.ts';
+import { readOptions } from '../../src/cli/arguments.mjs';
 import '../../src/engine/lua.ts';
 import { compareSeeds } from './cluster/compareSeeds.ts';
 import { describeDifference, differ } from './differ.ts';

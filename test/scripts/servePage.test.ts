@@ -19,9 +19,10 @@ test.each([
   [['--host', '127.0.0.2', '--port', '8080'], { host: '127.0.0.2', port: '8080' }],
   [['--port=8080', '--host'], { host: '0.0.0.0', port: '8080' }],
   [['--host=127.0.0.2'], { host: '127.0.0.2' }],
-  [['--hots'], '--hots'],
-  [['--port'], '--port'],
-  [['8080'], '8080'],
+  [['--hots'], 'unknown flag --hots; valid flags: --port --host'],
+  [['--port'], '--port needs a value'],
+  [['--port', '--host'], '--port needs a value'],
+  [['8080'], 'unexpected argument 8080; valid flags: --port --host'],
 ])('%j is read as %j', (args, options) => {
   expect(readServeOptions(args)).toEqual(options);
 });

@@ -2,13 +2,14 @@
  * Prints the observable history of a random run: every trace event, every console reply and the
  * counters.
  *
- * `tools/measure/compareHistories.mjs` also copies this file into an earlier checkout and compares
+ * `npm run measure -- histories` also copies this file into an earlier checkout and compares
  * the output. It may therefore use only the engine's API and `drawSwarm`, and only the parts that
  * existed in the first release.
  *
  * `-- SEEDS` prints one line per seed. `-- --seed N` prints the whole history of one seed.
  */
 import { createHash } from 'node:crypto';
+import { readCommandLine } from '../../src/cli/arguments.mjs';
 import {
   createTraceSink,
   createWorld,
@@ -84,11 +85,12 @@ function historyOf(seed: number): readonly string[] {
   ];
 }
 
-const [first = '', second = ''] = process.argv.slice(2);
-if (first === '--seed') {
-  for (const line of historyOf(Number(second))) console.log(line);
+const SPECS = { seed: { kind: 'number', max: 2 ** 32 } } as const;
+const { options, positionals } = readCommandLine(process.argv.slice(2), SPECS, 1);
+if ('seed' in options) {
+  for (const line of historyOf(Number(options['seed']))) console.log(line);
 } else {
-  for (let seed = 1; seed <= Number(first); seed++) {
+  for (let seed = 1; seed <= Number(positionals[0]); seed++) {
     const lines = historyOf(seed);
     const digest = createHash('sha256').update(lines.join('\n')).digest('hex').slice(0, 16);
     console.log(`${seed} ${digest} ${lines.length}`);

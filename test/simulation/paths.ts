@@ -7,7 +7,7 @@
  * only that path, and `--from 5000` sets the first seed. `--seed 17` runs one seed and shows where
  * the states first differ. `--server valkey-9.1` selects another server.
  */
-import { readOptions, type OptionSpec } from '../../src/cli/arguments.ts';
+import { readOptions, type OptionSpec } from '../../src/cli/arguments.mjs';
 import {
   firstDifference,
   looksOf,

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import type { ConnectionOptions } from 'node:tls';
 import { OWN_PAGE } from '../../formats/runs/link.ts';
 import { SERVER_NAMES } from '../../protocol/servers/serverNames.ts';
-import type { Options } from '../arguments.ts';
+import type { Options } from '../arguments.mjs';
 import type { CheckReport } from './CheckReport.ts';
 import { checkSources } from './checkSources.ts';
 import { InputError } from './InputError.ts';

@@ -10,7 +10,7 @@ import type { Question } from '../../formats/questions/Question.ts';
 import { readQuestionFile, readQuestionLink } from '../../formats/questions/questionFile.ts';
 import { RUN_FILE_CHARS_MAX } from '../../protocol/limits.ts';
 import type { RequestError } from '../../protocol/messages.ts';
-import type { Options } from '../arguments.ts';
+import type { Options } from '../arguments.mjs';
 import { answerJson, answerText, invalidText, stoppingText } from './answerText.ts';
 
 export const OUTPUT_SPECS = {

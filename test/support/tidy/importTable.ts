@@ -162,6 +162,8 @@ const OVERVIEW_PARTS: ReadonlySet<string | undefined> = new Set(['stage', 'fault
 const QUESTIONS = 'src/protocol/deployment.ts';
 /** The only module of `i18n` that imports React. */
 const TRANSLATION_HOOK = 'src/i18n/useT.ts';
+/** The parser of command lines, which the bridge shares with the other programs. */
+const ARGUMENTS = 'src/cli/arguments.mjs';
 /**
  * The engine's entry points. `lua.ts` exports nothing, because importing it adds Lua support to the
  * engine.
@@ -184,6 +186,7 @@ export function checkImport(path: string, fact: ImportFact): string | undefined 
   const isAllowed =
     rule.folders.some((folder) => to === folder || to.startsWith(`${folder}/`)) ||
     to.startsWith(`${from}/`) ||
+    (from === 'bridge' && target === ARGUMENTS) ||
     ((fact.isVocabulary || target === QUESTIONS) && rule.vocabulary?.includes(to) === true);
   if (!isAllowed)
     return `${from} may not import ${to}${rule.vocabulary?.includes(to) ? ' functions' : ''}`;
