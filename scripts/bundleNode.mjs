@@ -75,7 +75,7 @@ export function bundlePackage() {
 }
 
 /**
- * Adds the entry point for ES modules and the types for CommonJS, and reformats the library's entry.
+ * Adds the entry point for ES modules and the types, and reformats the library's entry.
  *
  * @param {string} folder
  */
@@ -89,6 +89,7 @@ async function addLibraryFiles(folder) {
   const names = [...types.matchAll(/^export declare function (\w+)/gm)].map(([, name]) => name);
   const wrapper = `import library from './index.cjs';\nexport const { ${names.join(', ')} } = library;\n`;
   writeFileSync(join(folder, 'index.mjs'), wrapper);
+  writeFileSync(join(folder, 'slotscope.d.mts'), `export * from './slotscope.cjs';\n`);
   for (const file of readdirSync(LIBRARY).filter((name) => name.endsWith('.d.ts'))) {
     const text = readFileSync(join(LIBRARY, file), 'utf8').replaceAll(".js';", ".cjs';");
     writeFileSync(join(folder, file.replace('.d.ts', '.d.cts')), text);
