@@ -30,6 +30,7 @@ import {
   measureRealSentinels,
 } from './benchmarks/benchReal.ts';
 import { measureScripts } from './benchmarks/benchScripts.ts';
+import { median } from './measure/results.ts';
 import { readOptions, type OptionSpec } from '../src/cli/arguments.mjs';
 import '../src/engine/lua.ts';
 
@@ -43,37 +44,6 @@ const SPECS: Readonly<Record<string, OptionSpec>> = {
    * instead of absolute results.
    */
   beside: { kind: 'text' },
-  only: {
-    kind: 'text',
-    values: [
-      'idle',
-      'large',
-      'crowd',
-      'sentinels',
-      'reshard',
-      'causes',
-      'check',
-      'rewrite',
-      'replication',
-      'load',
-      'execution',
-      'peers',
-      'bridge',
-      'real',
-      'realSentinels',
-      'realLoad',
-      'complexity',
-      'streams',
-      'scripts',
-      'memory',
-      'checkpoint',
-      'seek',
-      'frame',
-      'wall',
-      'draw',
-      'size',
-    ],
-  },
 };
 
 const now = (): number => performance.now();
@@ -204,24 +174,22 @@ async function workerBoundary(): Promise<Figures> {
     cloned.push(now() - start);
   }
   await worker.terminate();
-  const median = (values: number[]): number =>
-    values.sort((a, b) => a - b)[values.length >> 1] ?? 0;
   const [transferMs, cloneMs] = [median(transferred), median(cloned)];
   return { transferMs, cloneMs, ratio: cloneMs / transferMs };
 }
 
 const FIELDS = Array.from({ length: 16 }, (_, i) => `field${i}`);
 
-/** Measures the page's drawing time by running a separate script that drives a browser. */
+/** The arguments with which Node runs `npm run measure`. */
+const MEASURE = ['--import', './scripts/registerStripTypes.mjs', 'tools/measure/measure.ts'];
+
+/** Measures the page's drawing time in a separate process, which drives a browser. */
 function drawing(): Figures {
-  const text = execFileSync(process.execPath, ['tools/measure/measureDrawing.mjs'], {
-    encoding: 'utf8',
-  });
-  return JSON.parse(text) as Figures;
+  return JSON.parse(String(execFileSync(process.execPath, [...MEASURE, 'drawing']))) as Figures;
 }
 
 function compareWith(revision: string): number {
-  const program = ['tools/measure/compareBenchmarks.mjs', revision, '60', 'settled'];
+  const program = [...MEASURE, 'benchmarks', revision, '60', 'settled'];
   return spawnSync(process.execPath, program, { stdio: 'inherit' }).status ?? 1;
 }
 
@@ -233,53 +201,55 @@ function size(): Figures[] {
     .map((file) => ({ file, gzipKb: gzipSync(readFileSync(join(folder, file))).length / 1000 }));
 }
 
+const sectionsOf = (quick: boolean, port: number): Record<string, () => unknown> => ({
+  idle: () => idle(quick),
+  large: () =>
+    LARGE_CASES.flatMap((what) =>
+      measureLarge(quick ? 100 : 500, what, cpuNow, () => collectedHeap() / 1e6),
+    ),
+  sentinels: () => sentinels(quick),
+  reshard: () =>
+    quick ? measureReshard(400, 100_000, cpuNow) : measureReshard(4_096, 1_000_000, cpuNow),
+  causes: () => [
+    measureScenarios(cpuNow),
+    ...(quick ? [15] : [15, 100]).map((masters) => measureLostShard(masters, cpuNow)),
+  ],
+  check: () => (quick ? [3] : [3, 50, 500]).flatMap((masters) => measureCheck(masters, now)),
+  rewrite: () => measureRewrite(quick ? 100_000 : 1_000_000, cpuNow),
+  replication: () => [
+    measureFullSync(quick ? 100_000 : 1_000_000, cpuNow),
+    measureStream(1, quick ? 2 : 10, cpuNow),
+    measureStream(100, quick ? 2 : 10, cpuNow),
+  ],
+  load,
+  execution: () => measureExecution(cpuNow, quick ? 3 : 8),
+  peers: () => measurePeers(cpuNow, quick ? 3 : 8),
+  bridge: () => measureBridge(quick ? 10_000 : 50_000),
+  real: async () => [await measureReal(6, 5_000, cpuNow), await measureReal(30, 5_000, cpuNow)],
+  realSentinels: () => measureRealSentinels(cpuNow, port),
+  realLoad: () => measureRealLoad(quick ? 20_000 : 100_000, now),
+  complexity: () => measureComplexity(cpuNow, quick ? 100_000 : 1_000_000),
+  streams: () => measureQueue(cpuNow, quick ? 100_000 : 1_000_000),
+  scripts: () => measureScripts(cpuNow),
+  memory: () => measureMemory(quick ? 100_000 : 1_000_000),
+  checkpoint: () => measureCheckpoint(now),
+  seek: () => seek(quick),
+  frame: () => [
+    measureFrame(3, 1, now),
+    measureFrame(50, 3, now),
+    ...(quick ? [] : [measureFrame(500, 1, now)]),
+  ],
+  crowd: () => measureLargeCluster(quick ? 100 : 500, cpuNow, codec),
+  wall: workerBoundary,
+  draw: drawing,
+  size,
+});
+
 async function main(words: readonly string[]): Promise<number> {
-  const options = readOptions(words, SPECS);
-  const quick = options['quick'] === true;
+  const values = Object.keys(sectionsOf(false, 0));
+  const options = readOptions(words, { ...SPECS, only: { kind: 'text', values } });
   if (typeof options['beside'] === 'string') return compareWith(options['beside']);
-  const sections: Record<string, () => unknown> = {
-    idle: () => idle(quick),
-    large: () =>
-      LARGE_CASES.flatMap((what) =>
-        measureLarge(quick ? 100 : 500, what, cpuNow, () => collectedHeap() / 1e6),
-      ),
-    sentinels: () => sentinels(quick),
-    reshard: () =>
-      quick ? measureReshard(400, 100_000, cpuNow) : measureReshard(4_096, 1_000_000, cpuNow),
-    causes: () => [
-      measureScenarios(cpuNow),
-      ...(quick ? [15] : [15, 100]).map((masters) => measureLostShard(masters, cpuNow)),
-    ],
-    check: () => (quick ? [3] : [3, 50, 500]).flatMap((masters) => measureCheck(masters, now)),
-    rewrite: () => measureRewrite(quick ? 100_000 : 1_000_000, cpuNow),
-    replication: () => [
-      measureFullSync(quick ? 100_000 : 1_000_000, cpuNow),
-      measureStream(1, quick ? 2 : 10, cpuNow),
-      measureStream(100, quick ? 2 : 10, cpuNow),
-    ],
-    load,
-    execution: () => measureExecution(cpuNow, quick ? 3 : 8),
-    peers: () => measurePeers(cpuNow, quick ? 3 : 8),
-    bridge: () => measureBridge(quick ? 10_000 : 50_000),
-    real: async () => [await measureReal(6, 5_000, cpuNow), await measureReal(30, 5_000, cpuNow)],
-    realSentinels: () => measureRealSentinels(cpuNow, Number(options['port'] ?? 0)),
-    realLoad: () => measureRealLoad(quick ? 20_000 : 100_000, now),
-    complexity: () => measureComplexity(cpuNow, quick ? 100_000 : 1_000_000),
-    streams: () => measureQueue(cpuNow, quick ? 100_000 : 1_000_000),
-    scripts: () => measureScripts(cpuNow),
-    memory: () => measureMemory(quick ? 100_000 : 1_000_000),
-    checkpoint: () => measureCheckpoint(now),
-    seek: () => seek(quick),
-    frame: () => [
-      measureFrame(3, 1, now),
-      measureFrame(50, 3, now),
-      ...(quick ? [] : [measureFrame(500, 1, now)]),
-    ],
-    crowd: () => measureLargeCluster(quick ? 100 : 500, cpuNow, codec),
-    wall: workerBoundary,
-    draw: drawing,
-    size,
-  };
+  const sections = sectionsOf(options['quick'] === true, Number(options['port'] ?? 0));
   const results: Figures = {};
   for (const [name, measure] of Object.entries(sections)) {
     if (options['only'] !== undefined && options['only'] !== name) continue;

@@ -1,5 +1,5 @@
 /**
- * Measures checkpoints of a large cluster for `compareCheckpoints.mjs`, which also runs this file in
+ * Measures checkpoints of a large cluster for `compareCheckpoints.ts`, which also runs this file in
  * an earlier checkout. Each input line names a step, and the script prints that step's CPU time in ms.
  */
 import { createInterface } from 'node:readline';

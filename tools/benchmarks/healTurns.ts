@@ -1,5 +1,5 @@
 /**
- * Simulates the heal of a large cluster's network partition for `compareScenario.mjs`, which also runs
+ * Simulates the heal of a large cluster's network partition for `compareScenario.ts`, which also runs
  * this file in an earlier checkout. Each input line names a step, and each step prints one number.
  */
 import { createHash } from 'node:crypto';

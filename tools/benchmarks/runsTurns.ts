@@ -1,5 +1,5 @@
 /**
- * Executes the built-in question on timeouts for `compareScenario.mjs`, which also runs this file in
+ * Executes the built-in question on timeouts for `compareScenario.ts`, which also runs this file in
  * an earlier checkout.
  */
 import { createHash } from 'node:crypto';

@@ -1,4 +1,4 @@
-/** The benchmark's side of `tools/measure/startWorker.mjs`. */
+/** The benchmark's side of `startWorker` in `tools/measure/Harness.ts`. */
 import { createInterface } from 'node:readline';
 
 /** Runs the step that each input line names, and prints its result. */

@@ -1,10 +1,15 @@
 /**
- * The workloads used to compare two commits. `tools/measure/compareBenchmarks.mjs` copies this file
+ * The workloads used to compare two commits. `npm run measure -- benchmarks` copies this file
  * into the earlier commit, so it may use only APIs that both have.
  */
-import { copyWorld, directClient, runEvents, type World } from '../../src/engine/index.ts';
+import {
+  copyWorld,
+  directClient,
+  fillFrame,
+  runEvents,
+  type World,
+} from '../../src/engine/index.ts';
 import { benchWorld } from './engineBenchmarks.ts';
-import { engineApi } from '../../src/engine/engineApi.ts';
 
 type Stretch = () => void;
 
@@ -80,7 +85,7 @@ function filling(): Stretch {
   const clock = { headUs: world.nowUs, pace: 1, behind: false, playing: true };
   const room = new ArrayBuffer(2 ** 21);
   return () => {
-    for (let i = 0; i < 20; i++) engineApi.observers.fillFrame(world, wants, clock, () => room);
+    for (let i = 0; i < 20; i++) fillFrame(world, wants, clock, () => room);
   };
 }
 

@@ -1,0 +1,71 @@
+/** Helpers that drive the built page for the measurements. */
+import type { Page } from '@playwright/test';
+
+/**
+ * A JavaScript expression, evaluated in the page, that returns the run's clock in seconds. It
+ * parses `h:mm:ss.s` or a shorter form.
+ */
+export const SECONDS = `(document.querySelector('[data-testid="clock"]')?.textContent ?? '').trim().split(':')
+  .reduce((sum, part) => sum * 60 + Number.parseFloat(part), 0)`;
+
+/**
+ * A JavaScript expression, evaluated in the page, that is true once all phases of the failover on
+ * the timeline have ended.
+ */
+export const IS_FAILOVER_OVER = `(document.querySelector('[data-phase]') !== null &&
+  document.querySelector('[data-phase]:not([data-state="done"], [data-state="skipped"])') === null)`;
+
+export async function waitForClock(page: Page, seconds: number): Promise<void> {
+  await waitUntil(page, `${SECONDS} > ${seconds}`);
+}
+
+/** Waits until an expression, evaluated in the page, is true. */
+export async function waitUntil(page: Page, expression: string): Promise<void> {
+  while (!(await page.evaluate(expression))) await page.waitForTimeout(50);
+}
+
+/** Returns the ms between animation frames until an expression, evaluated in the page, is true. */
+export function frameTimesUntil(page: Page, expression: string): Promise<number[]> {
+  return page.evaluate(`new Promise((done) => {
+    const times = [];
+    let last;
+    const tick = (now) => {
+      if (last !== undefined) times.push(now - last);
+      last = now;
+      if (${expression}) done(times);
+      else requestAnimationFrame(tick);
+    };
+    requestAnimationFrame(tick);
+  })`);
+}
+
+/** Runs a command from the page's command palette. */
+export async function command(page: Page, name: string): Promise<void> {
+  await page.keyboard.press('Control+k');
+  await page.getByRole('combobox', { name: 'Commands' }).fill(name);
+  await page.getByRole('option').filter({ hasText: name }).first().click();
+}
+
+/** Opens the setup form and fills in masters with one replica each. The caller starts the run. */
+export async function fillSetup(page: Page, masters: number) {
+  await command(page, 'New cluster…');
+  const form = page.getByRole('dialog').filter({ has: page.getByLabel('Replicas per master') });
+  await form.getByLabel('Masters', { exact: true }).fill(String(masters));
+  await form.getByLabel('Replicas per master').fill('1');
+  return form;
+}
+
+/** Kills a node that the "Kill a node" menu lists. */
+export async function killNode(page: Page, name: string): Promise<void> {
+  await page.getByRole('button', { name: 'Kill a node' }).click();
+  await page.getByRole('menuitem', { name: new RegExp(`^Kill ${name}(?![A-Z/])`) }).click();
+}
+
+/**
+ * Shows the whole run on the failover timeline and focuses its cursor, so that Shift+ArrowLeft
+ * rewinds by a tenth of the run.
+ */
+export async function focusTimeCursor(page: Page): Promise<void> {
+  await page.getByRole('button', { name: 'Whole run', exact: true }).click();
+  await page.getByRole('slider', { name: 'Time cursor of the failover timeline' }).focus();
+}

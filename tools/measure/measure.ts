@@ -1,0 +1,77 @@
+/**
+ * `npm run measure -- NAME [arguments]` runs one measurement. This driver reads the arguments, and
+ * afterwards closes everything that the measurement opened through its `Harness`.
+ */
+import { parseCommandLine, UsageError, type Specs } from '../../src/cli/arguments.mjs';
+import { compareBenchmarks } from './compareBenchmarks.ts';
+import { compareCheckpoints } from './compareCheckpoints.ts';
+import { compareHistories } from './compareHistories.ts';
+import { compareScenario } from './compareScenario.ts';
+import { Harness } from './Harness.ts';
+import { measureCompare } from './measureCompare.ts';
+import { measureLargeCluster } from './measureLargeCluster.ts';
+import { measureDrawing } from './measureDrawing.ts';
+import { measureFirstAnswer } from './measureFirstAnswer.ts';
+import { measureFirstLoad } from './measureFirstLoad.ts';
+import { measureFrames } from './measureFrames.ts';
+import { measureMemory } from './measureMemory.ts';
+import { measureReactions } from './measureReactions.ts';
+import { takeScreenshots } from './takeScreenshots.ts';
+
+type Measurement = (harness: Harness, numbers: number[], parts: string[]) => Promise<void>;
+
+/** Every argument other than REVISION and PART is a positive whole number. */
+const MEASUREMENTS: readonly (readonly [usage: string, subject: string, run: Measurement])[] = [
+  ['histories REVISION [SEEDS]', 'the events of random runs', compareHistories],
+  ['benchmarks REVISION [TURNS] [PART…]', "the engine's speed and memory", compareBenchmarks],
+  ['checkpoints REVISION [MASTERS]', 'the CPU time of a checkpoint', compareCheckpoints],
+  ['heal REVISION [MASTERS]', 'the CPU time after a partition heals', compareScenario('heal', 500)],
+  ['runs REVISION [SEEDS]', 'the CPU time of an experiment', compareScenario('runs', 100)],
+  ['first-load [VISITS] [REVISION]', 'the times of a first visit', measureFirstLoad],
+  ['first-answer', 'the time until Many runs has an answer', measureFirstAnswer],
+  ['reactions', 'the time from a key press to its effect', measureReactions],
+  ['frames [NODES…]', 'the time between frames during a failover', measureFrames],
+  ['compare', 'the time between frames in Compare', measureCompare],
+  ['drawing', 'the script time per frame', measureDrawing],
+  ['memory [HOURS…]', 'memory use during a simulated day', measureMemory],
+  ['large-cluster [MASTERS] [SEEKS]', 'speed and memory with 1000 nodes', measureLargeCluster],
+  ['screenshots', "regenerates the README's screenshots", takeScreenshots],
+];
+
+const PAGE_SPECS: Specs = { page: { kind: 'text' }, port: { kind: 'number', max: 65_535 } };
+
+const HELP = `npm run measure -- NAME [arguments]
+
+${MEASUREMENTS.map(([usage, subject]) => `  ${usage.padEnd(38)}${subject}`).join('\n')}
+
+REVISION is an earlier commit to compare with. The measurements of the page run in headless Chromium
+and print lines of JSON. They accept --page FOLDER (default: dist) and --port N (default: PORT, or
+any free port).`;
+
+async function main([name, ...args]: readonly string[]): Promise<void> {
+  if ([name, ...args].some((arg) => arg === '--help' || arg === '-h')) return console.log(HELP);
+  const row = MEASUREMENTS.find(([usage]) => usage.split(' ')[0] === name);
+  if (row === undefined) throw new UsageError(`unknown measurement ${name ?? '(none given)'}`);
+  const [usage, , run] = row;
+  const slots = usage.split(' ').slice(1);
+  const needsRevision = slots[0] === 'REVISION';
+  const argumentsMax = usage.endsWith('…]') ? Infinity : slots.length;
+  const line = parseCommandLine(args, needsRevision ? {} : PAGE_SPECS, argumentsMax);
+  const [revisions, parts, numbers]: [string[], string[], number[]] = [[], [], []];
+  for (const [at, text] of line.positionals.entries()) {
+    const slot = (slots[at] ?? slots.at(-1) ?? '').replaceAll(/\W/g, '');
+    if (slot === 'REVISION') revisions.push(text);
+    else if (slot === 'PART') parts.push(text);
+    else if (/^[1-9]\d*$/.test(text)) numbers.push(Number(text));
+    else throw new UsageError(`${slot} must be a positive whole number, not '${text}'`);
+  }
+  if (needsRevision && revisions.length === 0) throw new UsageError(`${name} needs a REVISION`);
+  const harness = new Harness(revisions[0], line.options);
+  await run(harness, numbers, parts).finally(() => harness.close());
+}
+
+await main(process.argv.slice(2)).catch((thrown: unknown) => {
+  console.error(thrown instanceof UsageError ? `${thrown.message}\n\n${HELP}` : thrown);
+  // Code 1 is reserved for a measurement that found a regression.
+  process.exitCode = 2;
+});

@@ -1,0 +1,53 @@
+/**
+ * `npm run screenshots` kills a master in the built page and saves the README's screenshot of the
+ * failover.
+ */
+import { join } from 'node:path';
+import type { Page } from '@playwright/test';
+import { ensurePageIsBuilt } from '../../scripts/buildPage.mjs';
+import { ensureChromium } from '../../scripts/chromium.mjs';
+import { ROOT } from '../../scripts/run.mjs';
+import { IS_FAILOVER_OVER, killNode, SECONDS, waitForClock, waitUntil } from './drivePage.ts';
+import type { Harness } from './Harness.ts';
+import { keepParts, partsOf } from './pictureFacts.mjs';
+
+const PICTURES = [
+  ['light', 'docs/slotscope.png'],
+  ['dark', 'docs/slotscope-dark.png'],
+] as const;
+/** Time for the replicas to sync and for the lag chart to collect some history. */
+const SETTLED_S = 7;
+/**
+ * How long to keep running after the first successful write, so that the charts also show the
+ * recovery.
+ */
+const AFTER_S = 0.6;
+
+/** Kills master B and pauses the run just after its failover. */
+async function failOver(page: Page): Promise<void> {
+  await waitForClock(page, SETTLED_S);
+  await killNode(page, 'B');
+  await waitUntil(page, IS_FAILOVER_OVER);
+  await waitForClock(page, Number(await page.evaluate(SECONDS)) + AFTER_S);
+  await page.getByRole('button', { name: 'Pause', exact: true }).click();
+  // Remove the focus and the node selection, so that neither appears in the screenshot.
+  await page.getByRole('button', { name: 'Play', exact: true }).blur();
+  await page.keyboard.press('Escape');
+  await page.mouse.move(0, 0);
+}
+
+export async function takeScreenshots(harness: Harness): Promise<void> {
+  if (!(await ensureChromium()) || !(await ensurePageIsBuilt())) process.exit(1);
+  for (const [colorScheme, path] of PICTURES) {
+    const page = await harness.newPage({ colorScheme });
+    await page.addInitScript(() => localStorage.setItem('slotscope.slowMotion', '"never"'));
+    await harness.openPage(2, page);
+    if (colorScheme === 'light') keepParts(await partsOf(page));
+    await failOver(page);
+    // Wait for tooltips and focus rings to fade out.
+    await page.waitForTimeout(800);
+    await page.screenshot({ path: join(ROOT, path) });
+    console.log(path);
+    await page.close();
+  }
+}
