@@ -1,4 +1,5 @@
 /** The text that `--help` prints. */
+import { DEFAULT_SERVER, SERVER_NAMES } from '../protocol/servers/serverNames.ts';
 import { CONTROL_PORT, UI_PORT } from './parseOptions.ts';
 
 /**
@@ -12,8 +13,8 @@ Prints a \`ready\` line with the ports once they accept connections. Press Ctrl-
 
   --mode cluster|standalone|sentinel
                               a Redis Cluster, standalone servers, or standalone servers monitored by Sentinels (cluster)
-  --server redis-7.0|redis-8.8|valkey-9.1
-                              the server to simulate; another version selects the nearest of these (redis-7.0)
+  --server ${SERVER_NAMES.join('|')}
+                              the server to simulate; another version selects the nearest of these (${DEFAULT_SERVER})
   --masters N                 number of masters, at most 1000 (cluster 3, standalone and sentinel 1)
   --replicas N                number of replicas per master (cluster 1, standalone 0, sentinel 2)
   --empty N                   number of nodes that have not joined a cluster, for redis-cli --cluster create;

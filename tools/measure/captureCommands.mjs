@@ -1,9 +1,9 @@
 /**
- * Rewrites `newerCommandFacts.table.ts` from the COMMAND replies of the real servers in
- * `.build/servers` and of the installed Redis 7.0.15. The servers listen on Unix sockets only.
+ * Rewrites `newerCommandFacts.table.ts` from the COMMAND replies of the installed Redis 7.0.15 and
+ * of every real server in `.build/servers`. The servers listen on Unix sockets only.
  */
 import { spawn } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Redis } from 'ioredis';
@@ -11,11 +11,12 @@ import { Redis } from 'ioredis';
 const TABLE = 'src/engine/server/table/newerCommandFacts.table.ts';
 
 /** @typedef {[name: string, arity: number, flags: string[], first: number, last: number, step: number, acl: string[], tips: string[], keySpecs: unknown[][], subcommands: Info[]]} Info */
+/** @typedef {{ product: string, version: string, rows: Map<string, string>, since: Map<string, string> }} Capture */
 
 /** @param {unknown} pairs names and values in turn @param {string} name */
 function field(pairs, name) {
   const list = /** @type {unknown[]} */ (pairs);
-  return list[list.indexOf(name) + 1];
+  return list.includes(name) ? list[list.indexOf(name) + 1] : undefined;
 }
 
 /** @param {unknown} search a key spec's `begin_search` or `find_keys` */
@@ -40,15 +41,26 @@ function rowsOf([name, arity, flags, first, last, step, acl, tips, keySpecs, sub
   return [[key, row.replaceAll('"', "'").replaceAll(',', ', ')], ...subcommands.flatMap(rowsOf)];
 }
 
-/** @param {string} program */
-async function capture(program) {
+/** @param {unknown} docs names and COMMAND DOCS in turn @returns {[name: string, since: string][]} */
+function versionsOf(docs = []) {
+  return /** @type {unknown[]} */ (docs).flatMap((doc, at, list) => {
+    const since = at % 2 === 1 && field(doc, 'since');
+    if (typeof since !== 'string') return [];
+    return [[String(list[at - 1]).toLowerCase(), since], ...versionsOf(field(doc, 'subcommands'))];
+  });
+}
+
+/** @param {string} product @param {string} program @returns {Promise<Capture>} */
+async function capture(product, program) {
   const dir = mkdtempSync(join(tmpdir(), 'slotscope-'));
   const path = join(dir, 'socket');
   const server = spawn(program, ['--port', '0', '--unixsocket', path, '--save', ''], { cwd: dir });
   // The client reconnects until the server listens.
   const client = new Redis({ path, protocol: 2 }).on('error', () => {});
   try {
-    return new Map(/** @type {Info[]} */ (await client.call('COMMAND')).flatMap(rowsOf));
+    const rows = new Map(/** @type {Info[]} */ (await client.call('COMMAND')).flatMap(rowsOf));
+    const since = new Map(versionsOf(await client.call('COMMAND', 'DOCS')));
+    return { product, version: String(field(await client.call('HELLO'), 'version')), rows, since };
   } finally {
     client.disconnect();
     server.kill('SIGKILL');
@@ -56,18 +68,57 @@ async function capture(program) {
   }
 }
 
-const folder = join(process.cwd(), '.build/servers');
-const oldest = await capture('redis-server');
-const redis = await capture(join(folder, 'redis-8.8/bin/redis-server'));
-const valkey = await capture(join(folder, 'valkey-9.1/bin/valkey-server'));
+/** @param {string} a @param {string} b */
+const compareVersions = (a, b) => a.localeCompare(b, 'en', { numeric: true });
 
-const lines = [...new Set([...redis.keys(), ...valkey.keys()])].toSorted().flatMap((name) => {
-  const [ofRedis, ofValkey] = [redis.get(name), valkey.get(name)];
-  const rows = ofRedis === ofValkey ? { BOTH: ofRedis } : { REDIS: ofRedis, VALKEY: ofValkey };
-  return Object.entries(rows)
-    .filter(([, row]) => row !== undefined && row !== oldest.get(name))
-    .map(([servers, row]) => `  [${servers}, ${row}],`);
-});
+/**
+ * The releases in which a command got or lost a row, in the notation of `History`. `since` dates
+ * only the command: its flags may have changed later, so a range ends at a captured release.
+ *
+ * @param {string} name @param {string} row @param {Capture[]} releases one product's, oldest first
+ */
+function changesOf(name, row, releases) {
+  return releases.flatMap(({ version, rows, since }, at) => {
+    const previous = releases[at - 1] ?? oldest;
+    const hasRow = rows.get(name) === row;
+    if (hasRow === (previous.rows.get(name) === row)) return [];
+    const nextPatch = previous.version.replace(/\d+$/, (patch) => String(Number(patch) + 1));
+    const added = previous.rows.has(name) ? nextPatch : (since.get(name) ?? nextPatch);
+    const first = compareVersions(added, nextPatch) > 0 ? added : nextPatch;
+    const ends = new Set([first, version].map((end) => end.replace(/\.0$/, '')));
+    return [`${hasRow ? '' : '-'}${[...ends].join('..')}`];
+  });
+}
+
+/** @param {string} name @param {string} row */
+function historyText(name, row) {
+  const fields = [...new Set(newer.map(({ product }) => product))].flatMap((product) => {
+    const releases = newer.filter((release) => release.product === product);
+    const changes = changesOf(name, row, releases);
+    return changes.length === 0 ? [] : [`${product}: '${changes.join(' ')}'`];
+  });
+  return `{ ${fields.join(', ')} }`;
+}
+
+const folder = join(process.cwd(), '.build/servers');
+const oldest = await capture('redis', 'redis-server');
+const newer = await Promise.all(
+  readdirSync(folder)
+    .toSorted(compareVersions)
+    .map((server) => {
+      const [product = ''] = server.split('-');
+      return capture(product, join(folder, server, 'bin', `${product}-server`));
+    }),
+);
+
+const names = new Set(newer.flatMap(({ rows }) => [...rows.keys()]));
+const lines = [...names]
+  .toSorted()
+  .flatMap((name) =>
+    [...new Set(newer.flatMap(({ rows }) => rows.get(name) ?? []))]
+      .filter((row) => row !== oldest.rows.get(name))
+      .map((row) => `  [${historyText(name, row)}, ${row}],`),
+  );
 
 writeFileSync(
   TABLE,
@@ -75,11 +126,10 @@ writeFileSync(
  * The commands that the newer servers have added or changed since Redis 7.0.15, as COMMAND INFO
  * describes them. Generated by \`tools/measure/captureCommands.mjs\`; do not edit it by hand.
  */
-import { BOTH, REDIS, VALKEY } from '../../../protocol/servers/RuleTable.ts';
-import type { ServerName } from '../../../protocol/servers/serverNames.ts';
+import type { History } from '../../../protocol/servers/releases.ts';
 import type { FactRow } from './commandFacts.table.ts';
 
-type Row = readonly [servers: readonly ServerName[], acl: string, tips: string, ...facts: FactRow];
+type Row = readonly [history: History, acl: string, tips: string, ...facts: FactRow];
 
 // oxfmt-ignore
 export const NEWER_FACT_ROWS: readonly Row[] = [

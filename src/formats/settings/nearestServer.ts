@@ -1,4 +1,5 @@
 /** Maps the name or version of a real server to the profile that behaves most like it. */
+import { serversOf, versionNumber } from '../../protocol/servers/releases.ts';
 import { SERVER_NAMES, type ServerName } from '../../protocol/servers/serverNames.ts';
 import { InputError, shortened } from '../InputError.ts';
 
@@ -12,6 +13,15 @@ export interface NearestServer {
 const NAME = /^(redis|valkey)?[-_: ]?v?(?:(\d{1,2})(?:\.(\d{1,2}|x))?(?:\.(?:\d+|x))?)?$/i;
 /** Redis has no version 9, so such a number without a product is a version of Valkey. */
 const FIRST_VALKEY_ONLY_MAJOR = 9;
+/**
+ * The oldest version of its product that each profile approximates. Redis 7.0 to 8.8 fail over
+ * alike, so the commands decide: Redis 7.4 added the expiry of hash fields.
+ */
+const NEAREST_FROM: Readonly<Record<ServerName, string>> = {
+  'redis-7.0': '0',
+  'redis-8.8': '7.4',
+  'valkey-9.1': '0',
+};
 
 /** Returns null if the text names no server. */
 export function nearestServer(text: string): NearestServer | null {
@@ -19,16 +29,10 @@ export function nearestServer(text: string): NearestServer | null {
   const product =
     given?.toLowerCase() ?? (Number(major) >= FIRST_VALKEY_ONLY_MAJOR ? 'valkey' : 'redis');
   if (product === 'redis' && major === undefined) return null;
-  const name = product === 'valkey' ? 'valkey-9.1' : nearestRedis(Number(major), Number(minor));
+  const servers = serversOf(product === 'valkey' ? 'Valkey' : 'Redis');
+  const version = major === undefined ? Infinity : versionNumber(`${major}.${Number(minor) || 0}`);
+  const name = servers.find((one) => versionNumber(NEAREST_FROM[one]) <= version) ?? servers[0];
   return { name, insteadOf: name === `${product}-${major}.${minor}` ? null : text.trim() };
-}
-
-/**
- * Redis 7.0 to 8.8 fail over alike, so the commands decide. Redis 7.4 added the expiry of hash
- * fields, which only the newer profile has.
- */
-function nearestRedis(major: number, minor: number): ServerName {
-  return major > 7 || (major === 7 && minor >= 4) ? 'redis-8.8' : 'redis-7.0';
 }
 
 /** Like `nearestServer`, for a name that the user typed. @throws InputError */

@@ -1,4 +1,6 @@
 /** Finds out which server a pasted text comes from, so that the page can propose its profile. */
+import { profileNamed } from '../../protocol/servers/profiles.ts';
+import { serversOf } from '../../protocol/servers/releases.ts';
 import { SERVER_NAMES, type ServerName } from '../../protocol/servers/serverNames.ts';
 import { nearestServer, type NearestServer } from '../settings/nearestServer.ts';
 import type { InputText } from './InputText.ts';
@@ -33,6 +35,7 @@ const NAMED: readonly (readonly [product: string, RegExp])[] = [
 
 /** nodes.conf has had shard IDs since Redis 7.2. */
 const SHARD_ID = /,shard-id=[0-9a-f]{40}\b/;
+const WITH_SHARD_IDS = SERVER_NAMES.filter((server) => profileNamed(server).rules.shardIds);
 
 /** Returns null if the text could come from any of the servers. */
 export function originOf(text: InputText, confs: readonly ConfFile[]): TextOrigin | null {
@@ -42,7 +45,8 @@ export function originOf(text: InputText, confs: readonly ConfFile[]): TextOrigi
     if (found) return originOfNearest(found, match[1] === undefined);
   }
   const directives = confs.flatMap((conf) => conf.directives);
-  const [first, ...others] = SERVER_NAMES.slice(text.has(SHARD_ID) ? 1 : 0).filter((server) =>
+  const possible = text.has(SHARD_ID) ? WITH_SHARD_IDS : SERVER_NAMES;
+  const [first, ...others] = possible.filter((server) =>
     directives.every(({ servers }) => servers?.includes(server) ?? true),
   );
   const isAny = others.length + 1 === SERVER_NAMES.length;
@@ -56,10 +60,7 @@ export function originOfImage(image: string): TextOrigin {
   const [, version] =
     new RegExp(String.raw`:v?${VERSION}[^:/]*$`).exec(image.split('@')[0] ?? '') ?? [];
   const product = /valkey/i.test(image) ? 'Valkey' : 'Redis';
-  const latest = {
-    name: product === 'Valkey' ? 'valkey-9.1' : 'redis-8.8',
-    insteadOf: null,
-  } as const;
+  const latest = { name: serversOf(product)[0], insteadOf: null };
   const found = version === undefined ? null : nearestServer(`${product} ${version}`);
   return originOfNearest(found ?? latest, found === null);
 }

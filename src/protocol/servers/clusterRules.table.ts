@@ -2,59 +2,59 @@
  * How the newer servers differ from Redis 7.0 in elections, failure detection and the cluster bus.
  * `engine/cluster/SPEC.md` states each rule in full, under the ID in brackets.
  */
-import { BOTH, REDIS, VALKEY, type RuleTable } from './RuleTable.ts';
+import type { RuleTable } from './releases.ts';
 
 export const CLUSTER_RULES = {
   /** The election delay scales with the node timeout and with the number of failed masters (EL1). */
-  scaledElectionDelay: VALKEY,
+  scaledElectionDelay: { valkey: '8.1..9.0' },
   /** Replicas with equal offsets are ranked by node ID, smallest first (EL2). */
-  tiesByNodeId: VALKEY,
+  tiesByNodeId: { valkey: '8.0' },
   /** The best replica skips the delay if all replicas have marked their master FAIL (EL4). */
-  bestReplicaStartsAtOnce: VALKEY,
+  bestReplicaStartsAtOnce: { valkey: '9.1' },
   /** An election is scheduled, and may start, without waiting for the next cron tick (EL5). */
-  electsBeforeSleep: VALKEY,
+  electsBeforeSleep: { valkey: '8.1..9.0' },
   /** An attempt is forgotten when it is won, overtaken or replaced by a manual one (EL6, EL7). */
-  resetsElections: VALKEY,
+  resetsElections: { valkey: '8.0..8.1' },
   /** A master may vote about the same failed master again in the next epoch (EL8). */
-  votesWithoutPause: VALKEY,
+  votesWithoutPause: { valkey: '8.1' },
   /** A master does not vote while it waits to rejoin the cluster after its start (EL9). */
-  noVotesAfterStart: VALKEY,
+  noVotesAfterStart: { valkey: '9.1' },
   /** Only a master's header counts as a claim. A stale candidate is corrected instead (EL10). */
-  onlyMastersClaim: VALKEY,
+  onlyMastersClaim: { valkey: '8.0..9.1' },
   /** A master without slots is replaced by one of its replicas, too (EL11). */
-  replacesEmptyMasters: VALKEY,
+  replacesEmptyMasters: { valkey: '8.0' },
   /** `cluster-manual-failover-timeout` exists (EL12). */
-  manualFailoverTimeout: VALKEY,
+  manualFailoverTimeout: { valkey: '8.1' },
   /** Only masters with slots report failures, and they count the reports at their PFAIL (DT1). */
-  votersDetectFailures: VALKEY,
+  votersDetectFailures: { valkey: '8.0..8.1' },
   /** The only master with slots marks a node FAIL by itself (DT2). */
-  loneMasterDetectsFailures: REDIS,
+  loneMasterDetectsFailures: { redis: '7.2.5', valkey: '7.2.6 -8.1' },
   /** A node does not try to reconnect to every unreachable peer in every cron tick (DT3). */
-  reconnectBackoff: VALKEY,
+  reconnectBackoff: { valkey: '9.0' },
   /** A node is marked FAIL as soon as another node ID answers at its address (DT4). */
-  failsReplacedNodes: VALKEY,
+  failsReplacedNodes: { valkey: '8.1' },
   /** Every node has a shard ID, which replicas take from their master (NB1, NB2). */
-  shardIds: BOTH,
+  shardIds: { redis: '7.2..7.4', valkey: '7.2..8.0' },
   /** CLUSTER SHARDS prints the shard IDs, and every reset starts a new shard (NB1). */
-  showsShardIds: VALKEY,
+  showsShardIds: { valkey: '9.1' },
   /** CLUSTER SHARDS lists no slots for a shard whose nodes are all marked FAIL (NB1). */
-  hidesSlotsOfFailedShards: REDIS,
+  hidesSlotsOfFailedShards: { redis: '7.2.7 -7.4 7.4.1..7.4.7' },
   /** A master or replica follows a failover within its shard whatever its settings are (NB3). */
-  followsOwnShard: VALKEY,
+  followsOwnShard: { valkey: '8.0' },
   /** `CLUSTER REPLICATE NO ONE` turns a replica into an empty master (NB4). */
-  replicateNoOne: VALKEY,
+  replicateNoOne: { valkey: '9.0' },
   /** A node whose role, master or config epoch changes sends a PONG to all nodes (NB5). */
-  announcesChanges: BOTH,
+  announcesChanges: { redis: '8.0.3..8.6', valkey: '8.1' },
   /** Heartbeats spread CLUSTER FORGET (NB6). */
-  spreadsForget: BOTH,
+  spreadsForget: { redis: '7.2', valkey: '7.2' },
   /** Heartbeats carry a secret with which nodes authenticate to each other (NB7). */
-  busSecret: REDIS,
+  busSecret: { redis: '8.0' },
   /** Published messages cross the bus with a short header (NB8). */
-  lightPublish: VALKEY,
+  lightPublish: { valkey: '8.0' },
   /** CLUSTER INFO counts failed nodes and the bytes on the bus (NB9). */
-  busStatistics: VALKEY,
+  busStatistics: { valkey: '9.0..9.1' },
   /** Cluster events are notices, and a node's ID is followed by its name in brackets (NB10). */
-  namedClusterLog: BOTH,
+  namedClusterLog: { redis: '7.2', valkey: '7.2' },
   /** The log names nodes by address, and says more about elections and outages (NB10). */
-  detailedClusterLog: VALKEY,
+  detailedClusterLog: { valkey: '8.0..9.1' },
 } satisfies RuleTable;

@@ -4,11 +4,12 @@
  */
 import { CLUSTER_RULES } from './clusterRules.table.ts';
 import { DATA_RULES } from './dataRules.table.ts';
+import { rowsInRelease, type Release } from './releases.ts';
 import { REPLICATION_RULES } from './replicationRules.table.ts';
 import { DEFAULT_SERVER, SERVER_LABELS, SERVER_NAMES, type ServerName } from './serverNames.ts';
 import { SURFACE_RULES } from './surfaceRules.table.ts';
 
-const RULES = { ...CLUSTER_RULES, ...REPLICATION_RULES, ...DATA_RULES, ...SURFACE_RULES };
+export const RULES = { ...CLUSTER_RULES, ...REPLICATION_RULES, ...DATA_RULES, ...SURFACE_RULES };
 
 export type Rule = keyof typeof RULES;
 export type Rules = Readonly<Record<Rule, boolean>>;
@@ -20,15 +21,13 @@ export interface ServerWords {
   readonly MASTER: string;
 }
 
-export interface ServerProfile {
+/** `version` is the exact version that the profile was compared with. */
+export interface ServerProfile extends Release {
   readonly name: ServerName;
   /** The profile's position in `PROFILES`. */
   readonly index: number;
   /** The name that users see, such as `Valkey 9.1`. */
   readonly label: string;
-  readonly product: string;
-  /** The exact version that the profile was compared with. */
-  readonly version: string;
   readonly rules: Rules;
   /** The directives whose defaults differ from those of Redis 7.0. */
   readonly defaults: Readonly<Record<string, string>>;
@@ -60,10 +59,15 @@ const ROWS: Readonly<Record<ServerName, Row>> = {
   },
 };
 
+/** @throws Error if the tables were not reviewed for the release, or leave a rule undecided */
+export function rulesInRelease(release: Release): Rules {
+  const followed = new Map(rowsInRelease(Object.entries(RULES), release, (row) => row));
+  return Object.fromEntries(Object.keys(RULES).map((rule) => [rule, followed.has(rule)])) as Rules;
+}
+
 export const PROFILES: readonly ServerProfile[] = SERVER_NAMES.map((name, index) => {
-  const followed = Object.entries(RULES).map(([rule, servers]) => [rule, servers.includes(name)]);
-  const rules = Object.fromEntries(followed) as Rules;
-  return { name, index, label: SERVER_LABELS[name], rules, ...ROWS[name] };
+  const row = ROWS[name];
+  return { name, index, label: SERVER_LABELS[name], rules: rulesInRelease(row), ...row };
 });
 
 export function profileNamed(name: ServerName = DEFAULT_SERVER): ServerProfile {

@@ -1,29 +1,29 @@
 /** How the newer servers differ from Redis 7.0 in replication, shutdown, Sentinel and slot migration. */
-import { BOTH, REDIS, VALKEY, type RuleTable } from './RuleTable.ts';
+import type { RuleTable } from './releases.ts';
 
 export const REPLICATION_RULES = {
   /** SHUTDOWN and the signal directives accept SAFE and FAILOVER. */
-  failoverOnShutdown: VALKEY,
+  failoverOnShutdown: { valkey: '9.0' },
   /** A replica sends its version and its cluster node ID in the replication handshake. */
-  replicaAnnouncesIdentity: VALKEY,
+  replicaAnnouncesIdentity: { valkey: '8.0..9.0' },
   /** Routine replication events are logged as notices instead of warnings. */
-  replicationNotices: BOTH,
+  replicationNotices: { redis: '7.2', valkey: '7.2' },
   /** Atomic slot migration starts on the source, with CLUSTER MIGRATESLOTS, and is not retried. */
-  sourceStartsMigration: VALKEY,
+  sourceStartsMigration: { valkey: '9.0' },
   /** Atomic slot migration starts on the target, with CLUSTER MIGRATION, and is retried. */
-  targetStartsMigration: REDIS,
+  targetStartsMigration: { redis: '8.4' },
   /** A master that deletes the keys of a slot that it does not own propagates the deletion. */
-  propagatesLostKeys: BOTH,
+  propagatesLostKeys: { redis: '7.2..8.6', valkey: '7.2..8.0' },
   /** Replicas get CLUSTER SETSLOT first, and the marks of open slots follow a failover. */
-  replicatesSlotMarks: VALKEY,
+  replicatesSlotMarks: { valkey: '8.0' },
   /** A full sync sends the RDB over a second connection, unless repl-rdb-channel is off. */
-  rdbChannel: REDIS,
+  rdbChannel: { redis: '8.0' },
   /** A full sync sends the RDB over a second connection if dual-channel replication is enabled. */
-  dualChannel: VALKEY,
+  dualChannel: { valkey: '8.0' },
   /** WAIT waits for the client's last write, instead of for the offset at its last command. */
-  waitsForOwnWrite: BOTH,
+  waitsForOwnWrite: { redis: '7.2', valkey: '7.2' },
   /** The server has WAITAOF, and a replica reports the offset that its AOF has fsynced. */
-  acknowledgesFsync: BOTH,
+  acknowledgesFsync: { redis: '7.2', valkey: '7.2' },
   /** SENTINEL FAILOVER accepts COORDINATED, which makes the master run FAILOVER. */
-  coordinatedFailover: VALKEY,
+  coordinatedFailover: { valkey: '9.0' },
 } satisfies RuleTable;

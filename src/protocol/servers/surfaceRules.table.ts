@@ -1,41 +1,41 @@
 /** How the newer servers differ from Redis 7.0 in connections, INFO, ACL and directives. */
-import { BOTH, REDIS, VALKEY, type RuleTable } from './RuleTable.ts';
+import type { RuleTable } from './releases.ts';
 
 export const SURFACE_RULES = {
   /** INFO names the product and its version, and reports a fixed, older `redis_version`. */
-  forkIdentity: VALKEY,
+  forkIdentity: { valkey: '7.2.5..8.0' },
   /** The first lines of the log are notices instead of warnings. */
-  startLogAsNotice: BOTH,
+  startLogAsNotice: { redis: '7.2', valkey: '7.2' },
   /** HELLO checks all its options before it authenticates or sets the name. */
-  helloChecksFirst: BOTH,
+  helloChecksFirst: { redis: '7.2', valkey: '7.2' },
   /** CLIENT LIST shows watched keys, the client library and traffic counters. */
-  clientDetails: BOTH,
+  clientDetails: { redis: '7.2..8.6', valkey: '7.2..8.0' },
   /** CLIENT LIST shows the I/O thread and splits the output buffer into shared and unshared. */
-  clientThreadDetails: REDIS,
+  clientThreadDetails: { redis: '8.0..8.8' },
   /** CLIENT LIST shows the capabilities that a client has announced. */
-  clientCapabilities: VALKEY,
+  clientCapabilities: { valkey: '8.1' },
   /** CLIENT KILL has the filter MAXAGE. */
-  killByAge: BOTH,
+  killByAge: { redis: '7.4', valkey: '8.0' },
   /** `primary` is another name for the client type `master`. */
-  primaryClientType: VALKEY,
+  primaryClientType: { valkey: '8.0' },
   /** RESET also turns CLIENT NO-EVICT off. */
-  resetEndsNoEvict: BOTH,
+  resetEndsNoEvict: { redis: '7.2', valkey: '7.2' },
   /** INFO shows listeners, watched and awaited keys, ACL denials and buffer disconnections. */
-  connectionInfo: BOTH,
+  connectionInfo: { redis: '7.2..7.4', valkey: '7.2..8.0' },
   /** INFO shows why clients are paused and for how long. */
-  pauseInfo: VALKEY,
+  pauseInfo: { valkey: '8.1' },
   /** NOPERM errors name the user, and ACL log entries have an ID and timestamps. */
-  detailedAclDenials: BOTH,
+  detailedAclDenials: { redis: '7.2', valkey: '7.2' },
   /** ACL commands print a user's command rules as they were given. */
-  aclRulesAsGiven: BOTH,
+  aclRulesAsGiven: { redis: '7.2', valkey: '7.2' },
   /** A new ACL user has the flag `sanitize-payload`. */
-  aclSanitizesByDefault: BOTH,
+  aclSanitizesByDefault: { redis: '7.2', valkey: '7.2' },
   /** ACL users have database permissions. */
-  aclDatabases: VALKEY,
+  aclDatabases: { valkey: '9.1' },
   /** The directives that both newer servers have added or changed. */
-  sharedDirectives: BOTH,
+  sharedDirectives: { redis: '7.2..8.0', valkey: '7.2..8.1' },
   /** The directives that only Redis has added or changed. */
-  redisDirectives: REDIS,
+  redisDirectives: { redis: '7.2.5..8.8' },
   /** The directives that only Valkey has added or changed. */
-  valkeyDirectives: VALKEY,
+  valkeyDirectives: { valkey: '7.2.5..9.1' },
 } satisfies RuleTable;

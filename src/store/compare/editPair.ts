@@ -9,6 +9,7 @@ import { serverIn } from '../../formats/settings/serverSetting.ts';
 import { withServer } from '../../formats/setup/withServer.ts';
 import type { Answer } from '../../protocol/messages.ts';
 import type { PairedRun, RunPair } from '../../protocol/RunPair.ts';
+import { serversOf } from '../../protocol/servers/releases.ts';
 import { askHost } from '../link/link.ts';
 import { runStore } from '../run.ts';
 import { withoutLacking } from '../switchServer.ts';
@@ -16,7 +17,7 @@ import { compareStore, isComparing, openPair } from './compare.ts';
 import { tooLargeToCompare } from './simulatePair.ts';
 
 export async function openVariant(run: PairedRun, settings?: string): Promise<void> {
-  const other = run.setup.server === 'valkey-9.1' ? 'redis-8.8' : 'valkey-9.1';
+  const [other] = serversOf(run.setup.server?.startsWith('valkey') ? 'Redis' : 'Valkey');
   // The page explains the size limit itself.
   if (tooLargeToCompare(run) !== null) return openPair([run, run]);
   const variant = await vary(run, settings ?? `server ${other}`);

@@ -1,4 +1,6 @@
 /** Looks up what COMMAND INFO says about a command on each real server. */
+import { PROFILES } from '../../../protocol/servers/profiles.ts';
+import { rowsInRelease } from '../../../protocol/servers/releases.ts';
 import {
   DEFAULT_SERVER,
   SERVER_NAMES,
@@ -27,10 +29,14 @@ function factsOf([name, arity, flags, first, last, step, keySpecs]: FactRow): Co
 }
 
 const oldest = FACT_ROWS.map((row) => [row[0], factsOf(row)] as const);
-const byServer = new Map(SERVER_NAMES.map((server) => [server, new Map(oldest)]));
-for (const [servers, acl, tips, ...row] of NEWER_FACT_ROWS) {
-  const facts = { ...factsOf(row), acl, tips };
-  for (const server of servers) byServer.get(server)?.set(row[0], facts);
+const newer = NEWER_FACT_ROWS.map(
+  ([history, acl, tips, ...row]) => [row[0], { ...factsOf(row), acl, tips }, history] as const,
+);
+const byServer = new Map<ServerName, ReadonlyMap<string, CommandFacts>>();
+for (const profile of PROFILES) {
+  const rows = rowsInRelease(newer, profile, ([name, , history]) => [name, history]);
+  const own = rows.map(([name, facts]) => [name, facts] as const);
+  byServer.set(profile.name, new Map([...oldest, ...own]));
 }
 
 /** Looks up a command by its lower-case name. A subcommand is `parent|sub`. */
