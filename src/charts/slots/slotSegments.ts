@@ -2,7 +2,6 @@
  * The segments of the slot ownership bar. A segment is a range of slots that have the same owner,
  * state and previous owner.
  */
-import { scaleLinear } from 'd3-scale';
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import type { ClaimedRange, SlotRange } from '../../protocol/SlotOwnership.ts';
 
@@ -24,7 +23,8 @@ export interface OwnerFacts {
 
 type Slots = Pick<SlotRange, 'first' | 'last'>;
 
-const percent = scaleLinear([0, SLOT_COUNT], [0, 100]);
+// The headline imports this module, so a d3 scale here would add d3 to the page's first load.
+const percent = (slot: number): number => (100 * slot) / SLOT_COUNT;
 
 export function slotSegments(
   ranges: readonly ClaimedRange[],
