@@ -12,17 +12,10 @@
  */
 import { sliceArray } from './stateCopy.ts';
 import { assert } from './assert.ts';
-import {
-  WHEEL_SLOT_COUNT,
-  SLOT_BITS,
-  clearSlot,
-  isNoSlotSet,
-  lowestSlot,
-  setSlot,
-} from './slotBits.ts';
+import { WHEEL_SIZE, SLOT_BITS, clearSlot, isNoSlotSet, lowestSlot, setSlot } from './slotBits.ts';
 
 /** Time span covered by level 1 of the timing wheel, in µs. */
-const SPAN = WHEEL_SLOT_COUNT * WHEEL_SLOT_COUNT;
+const SPAN = WHEEL_SIZE * WHEEL_SIZE;
 /** Later events, such as a timeout of more than 1000 years, are filed in this window. */
 const WINDOW_MAX = 2 ** 31 - 1;
 const NONE = -1;
@@ -32,8 +25,8 @@ const NONE = -1;
  * bitmap of non-empty slots.
  */
 const LISTS0 = 0;
-const LISTS1 = LISTS0 + WHEEL_SLOT_COUNT * 2;
-const BITS0 = LISTS1 + WHEEL_SLOT_COUNT * 2;
+const LISTS1 = LISTS0 + WHEEL_SIZE * 2;
+const BITS0 = LISTS1 + WHEEL_SIZE * 2;
 const BITS1 = BITS0 + SLOT_BITS;
 /**
  * Offset of the first event record in `cells`. It is a multiple of the record length (8), so a
@@ -123,7 +116,7 @@ export class EventWheel {
       this.payloads[index] = payload;
     }
     const ahead = time - this.start0;
-    if (ahead < WHEEL_SLOT_COUNT) append(cells, LISTS0, BITS0, ahead, event);
+    if (ahead < WHEEL_SIZE) append(cells, LISTS0, BITS0, ahead, event);
     else this.fileLater(event, time);
   }
 
@@ -194,7 +187,7 @@ export class EventWheel {
         visit(timeOf(event), kind, at(event + 1), at(event + 2), at(event + 3), payload);
       }
     };
-    for (let slot = 0; slot < WHEEL_SLOT_COUNT; slot++) {
+    for (let slot = 0; slot < WHEEL_SIZE; slot++) {
       walk(at(LISTS0 + slot * 2), () => this.start0 + slot);
       walk(at(LISTS1 + slot * 2), (event) => this.start1 + at(event | OFFSET));
     }
@@ -219,7 +212,7 @@ export class EventWheel {
     const { cells } = this;
     if (isNoSlotSet(cells, BITS1)) return this.advanceOverflow(until);
     const slot = lowestSlot(cells, BITS1);
-    const start = this.start1 + slot * WHEEL_SLOT_COUNT;
+    const start = this.start1 + slot * WHEEL_SIZE;
     if (start > until) return false;
     this.start0 = start;
     const head = cells[LISTS1 + slot * 2] as number;
@@ -228,13 +221,7 @@ export class EventWheel {
     for (let event = head; event !== NONE;) {
       const following = cells[event | NEXT] as number;
       cells[event | NEXT] = NONE;
-      append(
-        cells,
-        LISTS0,
-        BITS0,
-        (cells[event | OFFSET] as number) & (WHEEL_SLOT_COUNT - 1),
-        event,
-      );
+      append(cells, LISTS0, BITS0, (cells[event | OFFSET] as number) & (WHEEL_SIZE - 1), event);
       event = following;
     }
     if (this.capacity > Math.max(RETAINED_CAPACITY, 8 * this.size)) this.shrink();
@@ -267,7 +254,7 @@ export class EventWheel {
       const following = cells[event | NEXT] as number;
       const time = overflowTime(cells, event);
       cells[event | NEXT] = NONE;
-      if (time - start < WHEEL_SLOT_COUNT) append(cells, LISTS0, BITS0, time - start, event);
+      if (time - start < WHEEL_SIZE) append(cells, LISTS0, BITS0, time - start, event);
       else this.fileLater(event, time);
       event = following;
     }

@@ -5,8 +5,8 @@
  * that marks which of the four are non-zero.
  */
 
-export const WHEEL_SLOT_COUNT = 4_096;
-const GROUPS = WHEEL_SLOT_COUNT / 32;
+export const WHEEL_SIZE = 4_096;
+const GROUPS = WHEEL_SIZE / 32;
 const TOP = GROUPS + GROUPS / 32;
 export const SLOT_BITS = TOP + 1;
 

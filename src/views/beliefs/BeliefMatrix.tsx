@@ -2,7 +2,7 @@ import { useState } from 'react';
 import type { KeyboardEvent, PointerEvent } from 'react';
 import { useT } from '../../i18n/useT.ts';
 import { onFrame } from '../../store/link/frameLoop.ts';
-import { hoverNode, selectionStore } from '../../store/selection.ts';
+import { hoverNode, selectionStore, selectEvent, selectNode } from '../../store/selection.ts';
 import { DrawnSlider } from '../../ui/DrawnSlider.tsx';
 import { LiveCanvas } from '../../ui/LiveCanvas.tsx';
 import styles from './BeliefMatrix.module.css';
@@ -10,8 +10,9 @@ import { beliefTableStore, useBeliefTable } from './beliefTable.ts';
 import type { BeliefTable } from './beliefTable.ts';
 import { drawMatrix } from './drawMatrix.ts';
 import { cellAt, matrixSide, matrixSpace } from './matrixSpace.ts';
-import { openBelief } from './openBelief.ts';
 import { useBeliefWords } from './useBeliefWords.ts';
+import { runClock } from '../../store/time/runClock.ts';
+import { traceStore } from '../../store/trace.ts';
 
 interface Cell {
   readonly row: number;
@@ -117,4 +118,27 @@ function moveCell(from: Cell | null, key: string, count: number): Cell | null {
   if (from === null) return { row: 0, column: 0 };
   const clamp = (at: number): number => Math.min(count - 1, Math.max(0, at));
   return { row: clamp(from.row + step[0]), column: clamp(from.column + step[1]) };
+}
+
+const BELIEF_EVENTS: ReadonlySet<string> = new Set([
+  'node.pfail',
+  'node.pfailCleared',
+  'node.fail',
+  'node.failCleared',
+  'node.handshakeDone',
+  'node.met',
+]);
+
+/**
+ * Selects the trace event that set a cell of the matrix, which is the latest event of the row's
+ * node about the column's node.
+ */
+function openBelief(observer: number, subject: number): void {
+  selectNode(observer);
+  const { list } = traceStore.getState();
+  for (let at = list.firstIndexAt(runClock().nowUs + 1) - 1; at >= 0; at--) {
+    const event = list.events[at];
+    if (event === undefined || event.node !== observer || !BELIEF_EVENTS.has(event.kind)) continue;
+    if (event.facts['subject'] === subject) return selectEvent(event.seq);
+  }
 }

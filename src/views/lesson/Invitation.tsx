@@ -3,7 +3,7 @@ import { useLayout } from '../../store/layout.ts';
 import { useLesson } from '../../store/lesson/lesson.ts';
 import { writeLessonAddress } from '../../store/lesson/lessonAddress.ts';
 import styles from './Invitation.module.css';
-import { QrCode } from './QrCode.tsx';
+import { renderSVG } from 'uqr';
 
 /**
  * In presentation mode, shows the URL at which the audience can open this step, or explains why
@@ -30,4 +30,13 @@ export function Invitation() {
 /** Whether a host name is a loopback address, which would not work from another device. */
 function isLoopbackHost(host: string): boolean {
   return /^(?:|localhost|.+\.localhost|127(?:\.\d+){3}|\[::1\])$/i.test(host);
+}
+
+/**
+ * A QR code for a URL, generated locally without any external service. It is dark on light in every
+ * theme, as scanners expect.
+ */
+function QrCode({ text, label }: { readonly text: string; readonly label: string }) {
+  const picture = renderSVG(text, { border: 2 });
+  return <img alt={label} src={`data:image/svg+xml,${encodeURIComponent(picture)}`} />;
 }

@@ -11,10 +11,10 @@ import { SaveChart } from '../chart/SaveChart.tsx';
 import { chooseStream } from './chooseStream.ts';
 import { FullSyncBar } from './FullSyncBar.tsx';
 import { OriginalBacklog, LargerBacklog } from './LargerBacklog.tsx';
-import { OutputRow } from './OutputRow.tsx';
 import { RingMoments } from './RingMoments.tsx';
 import styles from './StreamSection.module.css';
 import { verdictWords } from './verdictWords.ts';
+import { formatBytes } from '../../charts/formatQuantity.ts';
 
 interface StreamSectionProps {
   /**
@@ -112,4 +112,31 @@ const SHOWN_US = 20_000_000;
 
 function isSyncShown({ onlineAtUs }: FullSyncView, nowUs: number): boolean {
   return onlineAtUs < 0 || nowUs - onlineAtUs < SHOWN_US;
+}
+
+interface OutputRowProps {
+  readonly follower: StreamReplicaView;
+  /** The output buffer limit, or 0 for no limit. */
+  readonly maxBytes: number;
+  readonly name: string;
+}
+
+/**
+ * Shows a replica's output buffer on the master, next to the limit at which the replica is
+ * disconnected.
+ */
+function OutputRow({ follower: { outputBytes }, maxBytes, name }: OutputRowProps) {
+  const t = useT();
+  const share = maxBytes === 0 ? 0 : Math.min(1, outputBytes / maxBytes);
+  const unsent = { name, bytes: formatBytes(outputBytes), limit: formatBytes(maxBytes) };
+  return (
+    <div className={styles.output}>
+      <span>{t(maxBytes === 0 ? 'replication.unsentFree' : 'replication.unsent', unsent)}</span>
+      {maxBytes > 0 && (
+        <span className={styles.track} aria-hidden>
+          <span style={{ width: `${share * 100}%` }} data-near={share > 0.8 || undefined} />
+        </span>
+      )}
+    </div>
+  );
 }

@@ -4,16 +4,18 @@ import type { MetricName } from '../../formats/questions/metrics.ts';
 import { isAnswered, type Experiment } from '../../analysis/experiments/Experiment.ts';
 import type { ManyRuns } from '../../analysis/experiments/ManyRuns.ts';
 import { runCount } from '../../formats/questions/Question.ts';
-import { useManyRuns } from '../../store/runs/manyRuns.ts';
+import { useManyRuns, playFullSeeds, stopPlaying } from '../../store/runs/manyRuns.ts';
 import styles from './Answer.module.css';
 import { MetricChart } from './MetricChart.tsx';
 import { MetricTable } from './MetricTable.tsx';
-import { MoreSeeds } from './MoreSeeds.tsx';
 import { describeAnswer, describeWarnings } from '../../sentences/runs/describeAnswer.ts';
 import { describeBasis, describeUnwritten } from '../../sentences/runs/describeBasis.ts';
 import { captionOf } from '../../sentences/runs/describeQuestion.ts';
-import { Uncertainty } from './Uncertainty.tsx';
 import { WorstList } from './WorstList.tsx';
+import { Button } from '../../ui/Button.tsx';
+import { formatTimeLeft } from '../../sentences/runs/describeProgress.ts';
+import { forecastOf } from '../../analysis/experiments/forecast.ts';
+import { describeForecast } from '../../sentences/runs/describeForecast.ts';
 
 /**
  * Shows an experiment's results: the summary, a chart for each relevant metric, and the worst-case
@@ -107,4 +109,46 @@ function chartsOf(many: ManyRuns): readonly (readonly [inCase: number, figure: M
       choices.some((_, choice) => many.values(choice, inCase, loss).some((count) => count > 0)),
     );
   return [...asked, ...losses];
+}
+
+/**
+ * Offers to run the remaining random seeds of a built-in experiment. The time estimate is based on
+ * the runs that have just finished.
+ */
+function MoreSeeds({ experiment }: { readonly experiment: Experiment }) {
+  const t = useT();
+  const { question, fullSeeds, elapsedMs } = useManyRuns((state) => state);
+  if (question !== experiment.many.question || !isAnswered(experiment)) return null;
+  const runs = runCount({ ...question, seeds: fullSeeds });
+  const { done } = experiment.many;
+  if (runs <= done) return null;
+  const time = formatTimeLeft(done, runs, elapsedMs);
+  return (
+    <p className={styles.more} data-no-picture>
+      <Button onClick={playFullSeeds}>{t('runs.moreSeeds', { seeds: fullSeeds })}</Button>
+      {t('runs.moreSeedsCost', { runs: formatInteger(runs - done), time })}
+    </p>
+  );
+}
+
+/** Shows how certain a preliminary answer is, and offers to stop once its verdict is decided. */
+function Uncertainty({ many }: { readonly many: ManyRuns }) {
+  const t = useT();
+  const isPlaying = useManyRuns((state) => state.isPlaying);
+  const forecast = forecastOf(many);
+  if (forecast === null) return null;
+  const [summary, ...choices] = describeForecast(t, many.question, forecast);
+  return (
+    <div className={styles.uncertainty} data-testid="uncertainty">
+      <b>{summary}</b>
+      {choices.map((line, index) => (
+        <p key={index}>{line}</p>
+      ))}
+      {forecast.isDecided && isPlaying && (
+        <Button look="strong" onClick={stopPlaying} data-no-picture>
+          {t('runs.stopDecided')}
+        </Button>
+      )}
+    </div>
+  );
 }

@@ -1,6 +1,5 @@
 /** Draws the topology, from the bottom layer to the top. */
 import { drawBeliefs } from './drawBeliefs.ts';
-import { drawChosenLink } from './drawChosenLink.ts';
 import { drawClients } from './drawClients.ts';
 import { drawFlows } from './drawFlows.ts';
 import { drawLabels } from './drawLabels.ts';
@@ -9,6 +8,7 @@ import { drawPackets } from './drawPackets.ts';
 import { drawReplication } from './drawReplication.ts';
 import { laterMarks } from './laterMarks.ts';
 import type { Scene } from './Scene.ts';
+import { layoutRoute } from '../../charts/stage/stageRoutes.ts';
 
 export function drawStage(scene: Scene): void {
   const { context, layout } = scene;
@@ -30,4 +30,18 @@ export function drawStage(scene: Scene): void {
   drawLabels(scene);
   later?.drawAboveAll(scene);
   context.globalAlpha = 1;
+}
+
+/** Draws the selected link, beneath the traffic on it. */
+function drawChosenLink({ context: c, layout, link, palette }: Scene): void {
+  const route = link && layoutRoute(layout, link[0], link[1], 0);
+  if (!route) return;
+  c.strokeStyle = palette.colour.selected;
+  c.globalAlpha = 0.45;
+  c.lineWidth = 8;
+  c.beginPath();
+  c.moveTo(route.x0, route.y0);
+  c.lineTo(route.x1, route.y1);
+  c.stroke();
+  c.globalAlpha = 1;
 }

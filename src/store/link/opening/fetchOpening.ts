@@ -1,5 +1,4 @@
-import type { Opening } from '../../../protocol/Opening.ts';
-import { readOpening } from './readOpening.ts';
+import type { Opening, OpeningJson, EventMessage } from '../../../protocol/Opening.ts';
 
 /**
  * The URL of the recording of the default run's first seconds, filled in by the build
@@ -21,4 +20,26 @@ export async function fetchOpening(): Promise<Opening | null> {
   } catch {
     return null;
   }
+}
+
+const LENGTH_BYTES = 4;
+
+/**
+ * Parses the decompressed recording of the default run's first seconds. The format is described in
+ * `Opening.ts`.
+ */
+function readOpening(bytes: ArrayBuffer): Opening {
+  let at = LENGTH_BYTES + new DataView(bytes).getUint32(0, true);
+  const json = new TextDecoder().decode(bytes.slice(LENGTH_BYTES, at));
+  const { messages, ...rest } = JSON.parse(json) as OpeningJson;
+  const frameOf = (byteLength: number): EventMessage => {
+    const buffer = bytes.slice(at, at + byteLength);
+    at += byteLength;
+    return { kind: 'event', name: 'frame', payload: { buffer } };
+  };
+  const whole = messages.map(({ atMs, message }) => ({
+    atMs,
+    message: typeof message === 'number' ? frameOf(message) : message,
+  }));
+  return { ...rest, messages: whole };
 }

@@ -2,13 +2,13 @@ import type { KeyboardEvent } from 'react';
 import type { LargeView } from '../../../charts/large/camera.ts';
 import { exceptionsOf, nextException } from '../../../charts/large/exceptions.ts';
 import { neighbour } from '../../../charts/stage/stagePick.ts';
-import { useT } from '../../../i18n/useT.ts';
+import { useT, type T } from '../../../i18n/useT.ts';
 import { useSelection } from '../../../store/selection.ts';
 import { useClusterStatus } from '../../large/largeClusterNow.ts';
-import { describeMark } from '../../large/describeMark.ts';
 import { DIRECTIONS, NodeButton } from '../NodeButtons.tsx';
 import styles from '../NodeButtons.module.css';
 import { chooseNode } from './chooseNode.ts';
+import { NodeMark, type ClusterStatus } from '../../../charts/large/ClusterStatus.ts';
 
 /** Maximum number of abnormal nodes that get a button. The arrow keys reach the others. */
 const LISTED_MAX = 20;
@@ -55,4 +55,18 @@ export function ExceptionButtons({ view }: { readonly view: LargeView }) {
         ))}
     </ul>
   );
+}
+
+/**
+ * Describes what is abnormal about a node beyond its role and state, or returns an empty string.
+ */
+function describeMark(t: T, { marks, cutOff }: ClusterStatus, node: number): string {
+  const words = [
+    cutOff[node] === 1 && t('large.cutOff'),
+    marks[node] === NodeMark.stuck && t('large.look_stuck'),
+    marks[node] === NodeMark.waits && t('large.waits'),
+    marks[node] === NodeMark.replaced && t('large.look_replaced'),
+    marks[node] === NodeMark.candidate && t('large.candidate'),
+  ];
+  return words.filter(Boolean).join(', ');
 }
