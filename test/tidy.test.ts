@@ -60,6 +60,15 @@ describe('tidy', () => {
     expect(broken.map(({ path }) => path)).toEqual([]);
   });
 
+  test('time units are declared once', () => {
+    const unit = /^(export )?const (S|US_PER_S|(SECOND|MINUTE|HOUR|DAY)(_US|_MS|_S)?) = /m;
+    const declaring = sources.filter(
+      ({ path, text }) => !path.startsWith('test/') && unit.test(text),
+    );
+
+    expect(declaring.map(({ path }) => path)).toEqual(['src/base/timeUnits.ts']);
+  });
+
   test('files stay within the line limit', () => {
     expect(sources.flatMap(tooLongFile)).toEqual([]);
   });

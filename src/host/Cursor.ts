@@ -3,13 +3,12 @@
  * reaches them.
  */
 import { must } from '../base/assert.ts';
+import { SECOND_US } from '../base/timeUnits.ts';
 import type { TimedInput } from '../protocol/WorldInput.ts';
 import type { Branch } from './Branch.ts';
 import type { Engine, EngineWorld, HistorySink } from '../engine/Engine.ts';
 import { isBefore, type RunPosition } from './RunPosition.ts';
 import { runUpToInput } from '../analysis/runUpToInput.ts';
-
-const SECOND_US = 1_000_000;
 
 export class Cursor {
   branch: Branch;

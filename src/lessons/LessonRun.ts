@@ -1,4 +1,5 @@
 /** Manages a lesson's run: opens it, tracks its inputs, and returns to earlier positions in it. */
+import { SECOND_US } from '../base/timeUnits.ts';
 import type { Claim } from '../protocol/claims/Claim.ts';
 import type { RunFacts } from '../protocol/claims/RunFacts.ts';
 import type { Lookahead } from '../protocol/messages.ts';
@@ -23,7 +24,6 @@ export interface LessonPosition {
   readonly changes: LessonWorld;
 }
 
-const US_PER_S = 1_000_000;
 /** Time allowed for a node to reply to a command. */
 const ANSWER_US = 200_000;
 
@@ -53,7 +53,7 @@ export class LessonRun {
   ): Promise<RunFacts | null> {
     const setup = setupOf(lesson, changes, seed);
     const inputs = readScript(script, new NodeDirectory(setup));
-    const atUs = Math.round(lesson.opensAtS * US_PER_S);
+    const atUs = Math.round(lesson.opensAtS * SECOND_US);
     const isThere = await this.goTo({ setup, inputs, atUs, opensAtUs: atUs, changes });
     if (!isThere) return null;
     const answer = await this.host.ask('run.ahead', { waits: [], withinUs: 0 });

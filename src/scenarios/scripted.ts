@@ -6,6 +6,7 @@
  * Nodes are numbered masters first (0 A, 1 B, 2 C), then their first replicas (3 A/1, 4 B/1, 5
  * C/1), then the second replicas.
  */
+import { SECOND_US } from '../base/timeUnits.ts';
 import type { CountedSetup } from '../protocol/CountedSetup.ts';
 import type { TimedInput } from '../protocol/WorldInput.ts';
 import { DEFAULT_SETUP } from './defaultSetup.ts';
@@ -15,12 +16,11 @@ export interface ScriptedScenario {
   readonly inputs: readonly TimedInput[];
 }
 
-const S = 1_000_000;
 /**
  * Time of the first fault. The page opens a small cluster at 4 s, so the user has time to read what
  * is about to happen.
  */
-const START_US = 8 * S;
+const START_US = 8 * SECOND_US;
 
 function threeMasters(scenario: string, replicasPerMaster: number): CountedSetup {
   const topology = { ...DEFAULT_SETUP.topology, replicasPerMaster };
@@ -33,7 +33,7 @@ export const SCRIPTED_SCENARIOS: readonly ScriptedScenario[] = [
     setup: threeMasters('masterDies', 1),
     inputs: [
       { atUs: START_US, input: { type: 'node.kill', node: 0 } },
-      { atUs: START_US + 7.5 * S, input: { type: 'node.restart', node: 0, files: 'kept' } },
+      { atUs: START_US + 7.5 * SECOND_US, input: { type: 'node.restart', node: 0, files: 'kept' } },
     ],
   },
   {
@@ -54,7 +54,7 @@ export const SCRIPTED_SCENARIOS: readonly ScriptedScenario[] = [
         atUs: START_US,
         input: { type: 'link.cut', from: [0], to: [1, 2, 3, 4, 5], ways: 'both', clients: false },
       },
-      { atUs: START_US + 7.5 * S, input: { type: 'link.heal', fault: 'all' } },
+      { atUs: START_US + 7.5 * SECOND_US, input: { type: 'link.heal', fault: 'all' } },
     ],
   },
   {
@@ -66,8 +66,8 @@ export const SCRIPTED_SCENARIOS: readonly ScriptedScenario[] = [
         atUs: START_US,
         input: { type: 'link.cut', from: [0], to: [6], ways: 'both', clients: false },
       },
-      { atUs: START_US + 1.5 * S, input: { type: 'node.kill', node: 0 } },
-      { atUs: START_US + 10 * S, input: { type: 'link.heal', fault: 'all' } },
+      { atUs: START_US + 1.5 * SECOND_US, input: { type: 'node.kill', node: 0 } },
+      { atUs: START_US + 10 * SECOND_US, input: { type: 'link.heal', fault: 'all' } },
     ],
   },
   {
@@ -76,9 +76,9 @@ export const SCRIPTED_SCENARIOS: readonly ScriptedScenario[] = [
     setup: threeMasters('emptyRestart', 1),
     inputs: [
       { atUs: START_US, input: { type: 'node.kill', node: 0 } },
-      { atUs: START_US + 5.5 * S, input: { type: 'node.restart', node: 0, files: 'lost' } },
+      { atUs: START_US + 5.5 * SECOND_US, input: { type: 'node.restart', node: 0, files: 'lost' } },
       {
-        atUs: START_US + 7.5 * S,
+        atUs: START_US + 7.5 * SECOND_US,
         input: {
           type: 'console.command',
           console: 0,

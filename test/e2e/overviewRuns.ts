@@ -1,9 +1,8 @@
 /** One run of each kind that the Overview is designed for, at moments before, during and after its fault. */
+import { SECOND_US as S } from '../../src/base/timeUnits.ts';
 import type { TimedInput } from '../../src/protocol/WorldInput.ts';
 import type { ScenarioRun } from './linkTo.ts';
 import { joined, like } from './strings.ts';
-
-const S = 1_000_000;
 
 type ChartId = 'headline' | 'slot-ownership' | 'replication-lag' | 'failover-timeline';
 

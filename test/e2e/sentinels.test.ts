@@ -1,5 +1,6 @@
 /** Tests the Sentinel views: the topology, one Sentinel's view, and the events of all Sentinels. */
 import { expect, type Page } from '@playwright/test';
+import { SECOND_US as S } from '../../src/base/timeUnits.ts';
 import { EVENT_WORDS } from '../../src/i18n/sentinel/eventWords.table.ts';
 import {
   clickNode,
@@ -15,7 +16,6 @@ import { test } from './fixtures.ts';
 import { linkTo } from './linkTo.ts';
 import { likeChinese } from './strings.ts';
 
-const S = 1_000_000;
 const KILLED_S = 14;
 
 /** A link to a run `seconds` after A was killed. */

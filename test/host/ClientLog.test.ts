@@ -1,10 +1,9 @@
 import { expect, test } from 'vitest';
+import { SECOND_US as S } from '../../src/base/timeUnits.ts';
 import { ClientLog } from '../../src/host/ClientLog.ts';
 import { HostBench } from '../support/hostBench.ts';
 import { toyEngine } from '../support/toyEngine.ts';
 import { DEFAULT_RUN } from '../support/defaultRun.ts';
-
-const S = 1_000_000;
 
 function second(at: number) {
   return { second: at, ok: at, errors: 0, redirects: 0, latencyP50Us: 0, latencyP99Us: 0 };

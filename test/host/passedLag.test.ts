@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
+import { SECOND_US as S } from '../../src/base/timeUnits.ts';
 import { engineApi } from '../../src/engine/engineApi.ts';
 import { LagField } from '../../src/protocol/LagSnapshot.ts';
 import { DEFAULT_RUN } from '../support/defaultRun.ts';
 import { HostBench } from '../support/hostBench.ts';
 
-const S = 1_000_000;
 const [A, A1, B1] = [0, 3, 4];
 const CUT = { type: 'link.cut', from: [A], to: [A1], ways: 'both', clients: false } as const;
 

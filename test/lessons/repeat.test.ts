@@ -1,5 +1,6 @@
 /** Tests replaying a lesson with another seed or at real speed. */
 import { expect, test } from 'vitest';
+import { SECOND_US as S } from '../../src/base/timeUnits.ts';
 import { HOW_MANY } from '../../src/lessons/failover/howMany.ts';
 import { NODE_TIMEOUT } from '../../src/lessons/failover/nodeTimeout.ts';
 import { TAKEOVER } from '../../src/lessons/failover/takeover.ts';
@@ -9,7 +10,6 @@ import { LessonBench } from '../support/LessonBench.ts';
 
 const ELECTED = 5;
 const WRITTEN = 6;
-const S = 1_000_000;
 
 async function openAt(at: number): Promise<LessonBench> {
   const bench = new LessonBench();

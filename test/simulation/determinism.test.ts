@@ -1,6 +1,7 @@
 /** The same seed and inputs must produce the same state, however the run reaches it. */
 import { describe, expect, test } from 'vitest';
 import { createRandomStreams, nextBelow } from '../../src/base/random.ts';
+import { SECOND_US as S } from '../../src/base/timeUnits.ts';
 import { engineApi } from '../../src/engine/engineApi.ts';
 import { drawSwarm } from '../../tools/simulation/drawSwarm.ts';
 import type { RunSetup } from '../../src/protocol/RunSetup.ts';
@@ -10,7 +11,6 @@ import { SCRIPTED_SCENARIOS } from '../../src/scenarios/scripted.ts';
 import { HostBench } from '../support/hostBench.ts';
 import { DEFAULT_RUN } from '../support/defaultRun.ts';
 
-const S = 1_000_000;
 const END_US = 16 * S;
 
 /**

@@ -3,6 +3,7 @@
  * the same state.
  */
 import { expect, test } from 'vitest';
+import { SECOND_US as S } from '../../src/base/timeUnits.ts';
 import { engineApi } from '../../src/engine/engineApi.ts';
 import { Draw } from '../conformance/Draw.ts';
 import { DEFAULT_RUN } from '../support/defaultRun.ts';
@@ -10,7 +11,6 @@ import { HostBench } from '../support/hostBench.ts';
 
 const TIMEOUT_MS = 120_000;
 const SEEDS = Array.from({ length: 12 }, (_, i) => i + 1);
-const S = 1_000_000;
 const ACTIONS = 6;
 
 function wander(seed: number): HostBench {

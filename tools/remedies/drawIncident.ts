@@ -1,5 +1,6 @@
 /** Generates a small deployment that suffers one to three faults or wrong operator commands. */
 import { createRandomStreams, randomStream } from '../../src/base/random.ts';
+import { SECOND_US } from '../../src/base/timeUnits.ts';
 import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
 import { withServer } from '../../src/formats/setup/withServer.ts';
 import { MODES, type Mode } from '../../src/protocol/deployment.ts';
@@ -21,7 +22,6 @@ export interface RandomIncident {
   readonly undo: readonly WorldInput[];
 }
 
-const SECOND_US = 1_000_000;
 /** The deployment serves and its replicas are in sync by this time. */
 const READY_US = 4 * SECOND_US;
 const CONSOLE_WRITES = 6;

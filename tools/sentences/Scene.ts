@@ -6,6 +6,7 @@
 import { beliefAt } from '../../src/base/Beliefs.ts';
 import { must } from '../../src/base/assert.ts';
 import { SLOT_COUNT } from '../../src/base/slotCount.ts';
+import { SECOND_US } from '../../src/base/timeUnits.ts';
 import { engineApi } from '../../src/engine/engineApi.ts';
 import type { EngineWorld } from '../../src/engine/Engine.ts';
 import { diagnose } from '../../src/analysis/diagnosis/diagnose.ts';
@@ -37,7 +38,6 @@ import { chooseHeadline, type Headline } from '../../src/analysis/headline/headl
 import { isMasterUp, isUp } from '../../src/analysis/headline/headlineNodes.ts';
 import { isBreaking, faultKindIn } from '../../src/analysis/headline/faultKindIn.ts';
 
-const SECOND_US = 1_000_000;
 /**
  * How far ahead to simulate. A headline that says that a master cannot be replaced is false if the
  * master is replaced within this time.

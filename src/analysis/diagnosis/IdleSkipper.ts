@@ -4,6 +4,7 @@
  * without clients, so that every timeout still expires. If anything changes in that time, the idle
  * simulation is discarded, and the simulation with clients continues.
  */
+import { SECOND_US } from '../../base/timeUnits.ts';
 import type { Engine, EngineWorld } from '../../engine/Engine.ts';
 import { holdsData } from '../../protocol/deployment.ts';
 import { NO_WORKLOAD, type WorkloadSetup } from '../../protocol/RunSetup.ts';
@@ -12,7 +13,6 @@ import type { Sandbox, Steps } from '../Sandbox.ts';
 import { infoNumber } from './infoNumber.ts';
 import type { WhatIfRun } from './WhatIfRun.ts';
 
-const SECOND_US = 1_000_000;
 /** How long the deployment must stay unchanged before the clients are turned off. */
 const UNCHANGED_US = 2 * SECOND_US;
 /** A workload above these rates can saturate a server or fill its buffers. */

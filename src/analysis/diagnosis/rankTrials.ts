@@ -1,8 +1,7 @@
 /** Orders the tested remedies, best first. */
+import { SECOND_US } from '../../base/timeUnits.ts';
 import type { Remedy } from '../../protocol/Diagnosis.ts';
 import type { Trial } from './tryRemedy.ts';
-
-const SECOND_US = 1_000_000;
 
 /**
  * The effort that each kind of remedy takes, expressed as an equivalent number of seconds of

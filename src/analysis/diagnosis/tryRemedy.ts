@@ -1,4 +1,5 @@
 /** Applies a remedy, simulates the next 30 seconds, and checks whether the symptom ended. */
+import { SECOND_US } from '../../base/timeUnits.ts';
 import { OBSERVATION_US, type Symptom, type RemedyResult } from '../../protocol/Diagnosis.ts';
 import { stateKeyOf } from './IdleSkipper.ts';
 import { hasReplica } from './measureImpact.ts';
@@ -8,7 +9,6 @@ import type { Steps } from '../Sandbox.ts';
 import type { Snapshot } from './WhatIfRun.ts';
 import { watchFuture, type Present, type Observation } from './watchFuture.ts';
 
-const SECOND_US = 1_000_000;
 /** The fraction of lost writes that a remedy must recover to count as helping. */
 const RECOVERED_FRACTION_MIN = 0.1;
 /**

@@ -1,4 +1,5 @@
 /** Applies inputs to a copy of the run and records how clients are served afterwards. */
+import { SECOND_US } from '../../base/timeUnits.ts';
 import type { SecondStep, WhatIfOutcome } from '../../protocol/Diagnosis.ts';
 import { FEW_NODES_MAX } from '../../protocol/Frame.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
@@ -12,7 +13,6 @@ import type { LedgerSummary } from '../../protocol/Summary.ts';
 import { IdleSkipper } from './IdleSkipper.ts';
 import { probeService } from './probeService.ts';
 
-const SECOND_US = 1_000_000;
 /**
  * Once all slots are served again, probe writes are sent only at this interval, in seconds, to
  * confirm that the slots stay served.

@@ -1,4 +1,5 @@
 /** Checks a run once a second, and decides when its faults can have no further effect. */
+import { SECOND_US } from '../../base/timeUnits.ts';
 import type { RunPlan } from '../../protocol/Measuring.ts';
 import type { RecoverySummary, RunSummary } from '../../protocol/Summary.ts';
 import type { TimedInput } from '../../protocol/WorldInput.ts';
@@ -15,7 +16,6 @@ export interface ObservedRun {
   readonly slowestUs: number;
 }
 
-const SECOND_US = 1_000_000;
 /** A run has converged after this many consecutive stable checks. */
 const STABLE_CHECKS = 3;
 /**

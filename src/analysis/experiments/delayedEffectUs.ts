@@ -2,6 +2,7 @@
  * Estimates how long it can take until a fault that is never repaired, such as a full disk, makes
  * writes fail. The time for failure detection is not included.
  */
+import { SECOND_US } from '../../base/timeUnits.ts';
 import { isSentinel } from '../../protocol/deployment.ts';
 import type { Directives } from '../../protocol/Directives.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
@@ -9,7 +10,6 @@ import type { TimedInput } from '../../protocol/WorldInput.ts';
 import { currentName } from '../../formats/settings/directives.ts';
 import { INITIAL_VALUES } from '../../formats/settings/initialValues.table.ts';
 
-const SECOND_US = 1_000_000;
 /** The longest interval among Redis's default `save` points, in seconds. */
 const SAVE_S_MAX = 3_600;
 

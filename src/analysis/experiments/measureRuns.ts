@@ -4,6 +4,7 @@
  * stable again, because simulating further idle time would cost more than the failover itself.
  */
 import { fail, ok, type Result } from '../../base/Result.ts';
+import { SECOND_US } from '../../base/timeUnits.ts';
 import { RUN_US_MAX } from '../../protocol/limits.ts';
 import { SCRIPTS_MAX, type RunMetrics, type RunPlan } from '../../protocol/Measuring.ts';
 import type { RequestError } from '../../protocol/messages.ts';
@@ -16,8 +17,6 @@ import { ConvergenceWatch } from './ConvergenceWatch.ts';
 import type { Engine } from '../../engine/Engine.ts';
 import { finish, Sandbox } from '../Sandbox.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
-
-const SECOND_US = 1_000_000;
 
 /**
  * Executes a batch of runs (`RunPlan`) synchronously. This blocks the thread, so call it only in a

@@ -4,6 +4,7 @@
  */
 import { createRandomStreams, nextBelow, randomStream } from '../../base/random.ts';
 import type { Result } from '../../base/Result.ts';
+import { SECOND_US } from '../../base/timeUnits.ts';
 import { hasSlots, isSentinel } from '../../protocol/deployment.ts';
 import type { RunPlan } from '../../protocol/Measuring.ts';
 import type { RequestError } from '../../protocol/messages.ts';
@@ -25,7 +26,6 @@ export interface ReadChoice extends Deployment {
 
 export type WrittenInput = TimedInput & Pick<FaultLine, 'line'>;
 
-const SECOND_US = 1_000_000;
 /**
  * Warm-up time before the first fault. A cluster serves clients after 2 s, and Sentinels discover
  * each other after 4 s. One more second is needed to measure normal operation.

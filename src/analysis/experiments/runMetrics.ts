@@ -2,12 +2,11 @@
  * Computes the metrics of an experiment run by comparing its state (`RunSummary`) at the first
  * fault with its state at the end.
  */
+import { SECOND_US } from '../../base/timeUnits.ts';
 import type { RunMetrics, RunPlan } from '../../protocol/Measuring.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 import { lengthUs, outcomeOf } from '../outcome.ts';
 import type { ObservedRun } from './ConvergenceWatch.ts';
-
-const SECOND_US = 1_000_000;
 
 export function runMetrics(plan: RunPlan, run: ObservedRun): Omit<RunMetrics, 'refusals'> {
   const { first, last } = run;

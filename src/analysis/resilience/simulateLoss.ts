@@ -1,4 +1,5 @@
 /** Simulates the loss of one failure domain in a copy of a deployment that is ready for it. */
+import { SECOND_US } from '../../base/timeUnits.ts';
 import { OBSERVATION_US } from '../../protocol/Diagnosis.ts';
 import { FEW_NODES_MAX } from '../../protocol/Frame.ts';
 import type { DomainFailure, DomainFailureResult } from '../../protocol/ResilienceReport.ts';
@@ -11,7 +12,6 @@ import { watchFuture, type Present } from '../diagnosis/watchFuture.ts';
 import { playRun, resumeRun, type Snapshot, type WhatIfRun } from '../diagnosis/WhatIfRun.ts';
 import type { Steps } from '../Sandbox.ts';
 
-const SECOND_US = 1_000_000;
 /**
  * A run that has only just started gets up to this long to serve clients, sync its replicas and
  * let its Sentinels discover the other nodes. Readiness is checked every `SETTLING_STEP_US`.

@@ -1,9 +1,9 @@
 /** Control commands that fast-forward or reset the simulation. */
+import { DAY_MS } from '../../base/timeUnits.ts';
 import { PortRefused } from '../Listeners.ts';
 import { Refusal, type ControlContext } from './ControlContext.ts';
 import { OK, type ControlCommand } from './ControlCommand.ts';
 
-const DAY_MS = 86_400_000;
 /**
  * Default time limit of the SETTLED control command, which fast-forwards until the deployment is
  * stable. The limit is long because Sentinels wait six minutes to retry after a split vote, and the

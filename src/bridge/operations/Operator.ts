@@ -1,4 +1,5 @@
 /** The steps from which an operator's procedures are built. Each step fast-forwards as it waits. */
+import { SECOND_US } from '../../base/timeUnits.ts';
 import type { NodeStatus } from '../../host/live/LiveEngine.ts';
 import type { LiveWorld } from '../../host/live/LiveWorld.ts';
 import { isErrorReply, type NodeReply } from '../../host/live/readReply.ts';
@@ -9,7 +10,6 @@ import { applyFault } from '../control/applyFault.ts';
 import { Refusal, type ControlContext } from '../control/ControlContext.ts';
 import { listedNodes } from '../control/statusData.ts';
 
-const SECOND_US = 1_000_000;
 const REPLY_S = 60;
 /** The longest wait for one step of a procedure, such as a failover or a shutdown. */
 const STEP_S = 300;

@@ -2,6 +2,7 @@
  * Statistics of a group of overlapping failovers (a wave) at a given time. Durations are reported
  * as minimum and maximum, not as averages.
  */
+import { SECOND_US } from '../../base/timeUnits.ts';
 import type { Loss, Wave } from './Losses.ts';
 
 export interface Step {
@@ -38,7 +39,6 @@ export interface WaveStats {
 }
 
 const LATELY_US = 2_000_000;
-const SECOND_US = 1_000_000;
 
 /**
  * @returns the statistics of the latest group of failovers that had started by `nowUs`, or null if

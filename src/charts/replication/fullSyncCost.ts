@@ -2,6 +2,7 @@
  * The workload's throughput and latency during a replica's full sync, on the same time axis as the
  * sync phases.
  */
+import { SECOND_US } from '../../base/timeUnits.ts';
 import type { ClientSecond } from '../../protocol/messages.ts';
 import type { FullSyncView } from '../../protocol/replication/StreamView.ts';
 import { syncPhases, type SyncPhase } from './syncPhases.ts';
@@ -33,7 +34,6 @@ export interface FullSyncCost {
   readonly waits: CostRow | null;
 }
 
-const SECOND_US = 1_000_000;
 /** The length of time that the chart shows before and after the full sync. */
 const BEFORE_US = 4 * SECOND_US;
 const AFTER_US = 3 * SECOND_US;

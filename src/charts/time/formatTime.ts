@@ -2,14 +2,13 @@
  * Formats times and durations the same way in every language, with digits, a decimal point and SI
  * units. `stepUs` is the finest resolution to show.
  */
-
-const SECOND = 1_000_000;
+import { SECOND_US } from '../../base/timeUnits.ts';
 
 /** Formats virtual time as `00:12.480`, with hours only when needed. */
 export function formatClock(atUs: number, stepUs = 1_000): string {
   const digits = digitsOfSecond(stepUs);
   const scale = 10 ** digits;
-  const units = Math.floor((Math.max(0, atUs) * scale) / SECOND + 1e-6);
+  const units = Math.floor((Math.max(0, atUs) * scale) / SECOND_US + 1e-6);
   const whole = Math.floor(units / scale);
   const fraction = digits === 0 ? '' : `.${String(units % scale).padStart(digits, '0')}`;
   const clock = `${two(Math.floor(whole / 60) % 60)}:${two(whole % 60)}${fraction}`;
@@ -21,9 +20,9 @@ export function formatDelta(deltaUs: number, stepUs = 1_000): string {
   const sign = deltaUs < 0 ? '−' : '+';
   const size = Math.abs(deltaUs);
   if (size === 0) return '0 s';
-  if (size >= 100 * SECOND) return sign + longDuration(size);
+  if (size >= 100 * SECOND_US) return sign + longDuration(size);
   if (stepUs < 1_000 && size < 10_000) return `${sign}${size.toFixed(0)} µs`;
-  return `${sign}${(size / SECOND).toFixed(digitsOfSecond(stepUs))} s`;
+  return `${sign}${(size / SECOND_US).toFixed(digitsOfSecond(stepUs))} s`;
 }
 
 /** Formats a duration to three significant digits: `735 ms`, `1.24 s`, `12.5 s`, `85 µs`. */
@@ -31,9 +30,9 @@ export function formatDuration(us: number): string {
   const size = Math.abs(us);
   if (size < 1_000) return `${Math.round(us)} µs`;
   if (size < 10_000) return `${(us / 1_000).toFixed(1)} ms`;
-  if (size < SECOND) return `${Math.round(us / 1_000)} ms`;
-  if (size < 10 * SECOND) return `${(us / SECOND).toFixed(2)} s`;
-  if (size < 100 * SECOND) return `${(us / SECOND).toFixed(1)} s`;
+  if (size < SECOND_US) return `${Math.round(us / 1_000)} ms`;
+  if (size < 10 * SECOND_US) return `${(us / SECOND_US).toFixed(2)} s`;
+  if (size < 100 * SECOND_US) return `${(us / SECOND_US).toFixed(1)} s`;
   return longDuration(us);
 }
 
@@ -48,9 +47,9 @@ export function formatMs(us: number): string {
  * Formats a range of durations, in ms unless it is long: `500–999 ms`, `15–22.5 s`, `≤ 4000 ms`.
  */
 export function formatRange(minUs: number, maxUs: number): string {
-  const isLong = maxUs >= 10 * SECOND;
+  const isLong = maxUs >= 10 * SECOND_US;
   const text = (us: number): string =>
-    isLong ? String(Number((us / SECOND).toFixed(1))) : groupDigits(us / 1_000);
+    isLong ? String(Number((us / SECOND_US).toFixed(1))) : groupDigits(us / 1_000);
   const unit = isLong ? 's' : 'ms';
   return minUs === 0 ? `≤ ${text(maxUs)} ${unit}` : `${text(minUs)}–${text(maxUs)} ${unit}`;
 }
@@ -66,14 +65,14 @@ export function groupDigits(value: number): string {
 }
 
 function longDuration(us: number): string {
-  const seconds = Math.round(us / SECOND);
+  const seconds = Math.round(us / SECOND_US);
   if (seconds < 3_600) return `${Math.floor(seconds / 60)} min ${seconds % 60} s`;
   return `${Math.floor(seconds / 3_600)} h ${Math.floor(seconds / 60) % 60} min`;
 }
 
 function digitsOfSecond(stepUs: number): number {
-  if (stepUs >= SECOND) return 0;
-  return Math.min(6, Math.max(1, Math.ceil(Math.log10(SECOND / stepUs) - 1e-9)));
+  if (stepUs >= SECOND_US) return 0;
+  return Math.min(6, Math.max(1, Math.ceil(Math.log10(SECOND_US / stepUs) - 1e-9)));
 }
 
 function two(value: number): string {

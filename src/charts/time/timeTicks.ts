@@ -5,6 +5,7 @@
  * Ticks are counted from `originUs` (a selected fault, or 0 for the virtual clock), so that "+1 s"
  * after a fault also falls on a tick.
  */
+import { SECOND_US } from '../../base/timeUnits.ts';
 import { formatClock, formatDelta } from './formatTime.ts';
 import type { TimeView } from './TimeView.ts';
 
@@ -13,19 +14,18 @@ export interface TimeTick {
   readonly label: string;
 }
 
-const SECOND = 1_000_000;
 const STEPS_US: readonly number[] = [
   ...[1, 2, 5, 10, 20, 50, 100, 200, 500].flatMap((n) => [n]),
   ...[1, 2, 5, 10, 20, 50, 100, 200, 500].map((n) => n * 1_000),
   ...[1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 1_800, 3_600, 7_200, 21_600, 86_400].map(
-    (n) => n * SECOND,
+    (n) => n * SECOND_US,
   ),
 ];
 
 /** Smallest round step whose ticks are at least `gapPx` apart. */
 export function tickStepUs(view: TimeView, widthPx: number, gapPx: number): number {
   const wanted = ((view.toUs - view.fromUs) * gapPx) / Math.max(1, widthPx);
-  return STEPS_US.find((step) => step >= wanted) ?? 86_400 * SECOND;
+  return STEPS_US.find((step) => step >= wanted) ?? 86_400 * SECOND_US;
 }
 
 /**

@@ -1,3 +1,5 @@
+import { DAY_S } from '../../base/timeUnits.ts';
+
 /**
  * Formats a time as C's `ctime` does, in UTC and without the newline: `Wed Jun 30 21:49:08 1993`.
  *
@@ -6,7 +8,6 @@
  */
 const DAYS = ['Thu', 'Fri', 'Sat', 'Sun', 'Mon', 'Tue', 'Wed'];
 const MONTHS = 'Mar Apr May Jun Jul Aug Sep Oct Nov Dec Jan Feb'.split(' ');
-const DAY_S = 86_400;
 const ERA_DAYS = 146_097;
 const DAYS_TO_1970 = 719_468;
 

@@ -12,6 +12,7 @@
  * beforeSleep and serverCron.
  */
 import { nextUint32 } from '../../base/random.ts';
+import { SECOND_MS } from '../../base/timeUnits.ts';
 import { EventKind } from '../kernel/EventKind.ts';
 import { NOT_WAITING, SOCKETLESS_MESSAGE, wakeProcess, type Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
@@ -266,8 +267,6 @@ function runCron(world: World, server: ServerState, process: Process): void {
   endTick(world, server, process);
   server.idleUntilLoop = nextPeriodicLoop(server);
 }
-
-const SECOND_MS = 1_000;
 
 function countCpu(stats: ServerStats): void {
   stats.cpuLastSecondUs = stats.cpuUs - stats.cpuThenUs;

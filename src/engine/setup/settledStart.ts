@@ -3,6 +3,7 @@
  * its members are up, connected and in sync, and their cron ticks have drifted apart.
  */
 import { nextBelow, randomStream } from '../../base/random.ts';
+import { HOUR_US } from '../../base/timeUnits.ts';
 import type { MemberSetup, RunSetup } from '../../protocol/RunSetup.ts';
 import { SMALL_NODES_MAX } from '../cluster/gossip.ts';
 import { settleBus } from '../cluster/settleBus.ts';
@@ -14,7 +15,6 @@ import { startServer } from '../server/process.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { directivesOf } from './directives.ts';
 
-const HOUR_US = 3_600_000_000;
 /**
  * The replication offset of an idle master after an hour, which comes from a 14-byte PING every 10
  * s. It must not be 0, because CLUSTER SLOTS omits replicas at offset 0.

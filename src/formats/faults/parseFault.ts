@@ -3,6 +3,7 @@
  * s`, `CUT 7000 *,clients`, `A> GET user:1`. It reads one line without its start time.
  * docs/faults.md describes the syntax.
  */
+import { SECOND_US } from '../../base/timeUnits.ts';
 import { FAULT_ROWS } from '../../protocol/faults/faults.table.ts';
 import type { WorldInput } from '../../protocol/WorldInput.ts';
 import { InputError, shortened } from '../InputError.ts';
@@ -33,7 +34,6 @@ export interface FaultStep {
   readonly isFixed?: boolean;
 }
 
-const SECOND_US = 1_000_000;
 /** Time allowed for a new server to start listening. */
 const STARTUP_US = 500_000;
 

@@ -3,6 +3,7 @@
  * number is the time in seconds from the start of the list. For a range, each run samples a time
  * using its seed. `parseFault.ts` parses the rest of the line.
  */
+import { SECOND_US } from '../../base/timeUnits.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 import type { TimedInput, WorldInput } from '../../protocol/WorldInput.ts';
 import { inLine, InputError, shortened, unwrapOrThrow } from '../InputError.ts';
@@ -27,7 +28,6 @@ interface Start extends Pick<FaultLine, 'fromUs' | 'toUs'> {
   readonly text: string;
 }
 
-const SECOND_US = 1_000_000;
 /** A fault list can span at most one day. */
 const SECONDS_MAX = 86_400;
 const BULLET = String.raw`^[\s\u200b\u200e\u2068]*(?:[-*•]\s+)?`;

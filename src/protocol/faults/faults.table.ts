@@ -3,13 +3,13 @@
  * input type. The effects are implemented in `engine/faults/faultHandlers.ts`, and the Chinese text
  * is in `chinese.table.ts` under the same key.
  */
+import { HOUR_US } from '../../base/timeUnits.ts';
 import type { FaultRow, FieldValues } from './FaultRow.ts';
 import { MESSAGE_TYPES } from './messageTypes.ts';
 
 const NODE = { is: 'node' } as const;
 const GROUP = { is: 'group' } as const;
 const MESSAGE = { is: 'choice', of: MESSAGE_TYPES, drawn: 50 } as const;
-const HOUR_US = 3_600_000_000;
 const YEAR_US = 8_760 * HOUR_US;
 
 const FAULTS = {

@@ -2,6 +2,7 @@
  * Scenarios about how many Sentinels must agree, how many must be running, and how their clocks
  * affect a failover.
  */
+import { HOUR_US } from '../../base/timeUnits.ts';
 import {
   A,
   A1,
@@ -17,8 +18,6 @@ import {
   scenario,
   type Run,
 } from './watch.ts';
-
-const HOUR_US = 3_600_000_000;
 
 function quorumOf(quorum: number, count: number): Run {
   return [

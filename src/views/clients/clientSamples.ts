@@ -4,6 +4,7 @@
  * come from the periodic status summary, which is the only source when the page is attached to a
  * simulation that serves real clients.
  */
+import { SECOND_US } from '../../base/timeUnits.ts';
 import { RingSeries } from '../../charts/series/RingSeries.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 import { onClientSeconds } from '../../store/clientSeconds.ts';
@@ -17,7 +18,6 @@ const SPAN_US = 600_000_000;
 export const ClientField = { ok: 0, errors: 1, redirects: 2, p50Us: 3, p99Us: 4, size: 5 } as const;
 
 const STEP_US = 100_000;
-const SECOND_US = 1_000_000;
 
 export const clientSeries = new RingSeries({
   stepUs: STEP_US,

@@ -1,4 +1,5 @@
 import { useCallback, useLayoutEffect, useRef, type RefObject } from 'react';
+import { SECOND_US } from '../../base/timeUnits.ts';
 import type { AxisScale, AxisTick } from '../../charts/time/placeTicks.ts';
 import { timeTicks } from '../../charts/time/timeTicks.ts';
 import { useT, type T } from '../../i18n/useT.ts';
@@ -15,7 +16,6 @@ import { knownUs, useTimeline } from './useTimeline.ts';
 
 /** The minimum distance between two regular ticks. */
 const TICK_EM = 7;
-const SECOND_US = 1_000_000;
 
 /**
  * The failover timeline. It scrolls with the current time until a fault occurs, then shows the

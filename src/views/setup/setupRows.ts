@@ -1,4 +1,5 @@
 /** The form's numeric fields and their bounds. The failover mode determines which are shown. */
+import { DAY_MS } from '../../base/timeUnits.ts';
 import type { Mode } from '../../protocol/deployment.ts';
 import { MASTERS_MAX } from '../../protocol/limits.ts';
 
@@ -10,7 +11,6 @@ export interface NumberRow {
   readonly decimals?: number;
 }
 
-const DAY_MS = 86_400_000;
 const MASTERS = { name: 'masters', min: 1, max: MASTERS_MAX } as const;
 /** The field for the number of independent masters in a deployment without Cluster. */
 const LONE_MASTERS = { ...MASTERS, max: 50 } as const;

@@ -1,4 +1,5 @@
-const DAY_MS = 86_400_000;
+import { DAY_MS } from '../../base/timeUnits.ts';
+
 const WEEK_DAYS = 7;
 
 /**

@@ -1,10 +1,9 @@
 /** Tests the dry run of an operator's `redis-cli` job. */
 import { expect, test } from 'vitest';
+import { SECOND_US as S } from '../../../src/base/timeUnits.ts';
 import { engineApi } from '../../../src/engine/engineApi.ts';
 import { DEFAULT_RUN } from '../../support/defaultRun.ts';
 import { HostBench } from '../../support/hostBench.ts';
-
-const S = 1_000_000;
 
 function opened(): HostBench {
   const bench = new HostBench(engineApi);

@@ -3,12 +3,12 @@
  * built.
  */
 import { beforeEach, expect, test } from 'vitest';
+import { SECOND_US as S } from '../../../src/base/timeUnits.ts';
 import { engineApi } from '../../../src/engine/engineApi.ts';
 import type { Claim } from '../../../src/protocol/claims/Claim.ts';
 import { DEFAULT_RUN } from '../../support/defaultRun.ts';
 import { HostBench } from '../../support/hostBench.ts';
 
-const S = 1_000_000;
 const FAULT_US = 8 * S;
 let bench: HostBench;
 const transport = () => bench.host.session?.transport;

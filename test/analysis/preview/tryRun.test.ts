@@ -1,11 +1,10 @@
 /** Tests a what-if run that executes alongside the open run. */
 import { expect, test } from 'vitest';
+import { SECOND_US as S } from '../../../src/base/timeUnits.ts';
 import { engineApi } from '../../../src/engine/engineApi.ts';
 import type { TimedInput } from '../../../src/protocol/WorldInput.ts';
 import { DEFAULT_RUN } from '../../support/defaultRun.ts';
 import { HostBench } from '../../support/hostBench.ts';
-
-const S = 1_000_000;
 
 /** B is partitioned from the other nodes, but not from its clients. */
 const inputs: readonly TimedInput[] = [

@@ -1,22 +1,22 @@
 import { expect, test } from 'vitest';
+import { SECOND_US } from '../../../src/base/timeUnits.ts';
 import { phaseBetween, type Episode } from '../../../src/charts/failover/Episode.ts';
 import { frameEpisode, leadingEpisode } from '../../../src/charts/failover/frameEpisode.ts';
 import { manualEpisode } from '../../../src/charts/failover/manualEpisode.ts';
 import type { ManualFailover } from '../../../src/protocol/Summary.ts';
 
-const SECOND = 1_000_000;
-const BLOCKED = [{ name: 'agree', state: 'blocked', startUs: 12 * SECOND, endUs: -1 }] as const;
+const BLOCKED = [{ name: 'agree', state: 'blocked', startUs: 12 * SECOND_US, endUs: -1 }] as const;
 
 /** An ongoing failover that began at 10 s and is expected to take 4 s. */
 function episode(fields: Partial<Episode> = {}): Episode {
   const source = { kind: 'unmonitored', faultKind: 'fault.kill' } as const;
-  const times = { startUs: 10 * SECOND, endUs: -1, expectedUs: 4 * SECOND };
+  const times = { startUs: 10 * SECOND_US, endUs: -1, expectedUs: 4 * SECOND_US };
   return { source, master: 0, successor: -1, isReplaced: false, phases: [], ...times, ...fields };
 }
 
 function secondsOf(one: Episode, nowS: number): readonly number[] {
-  const { fromUs, toUs } = frameEpisode(one, nowS * SECOND);
-  return [fromUs, toUs].map((us) => Math.round(us) / SECOND);
+  const { fromUs, toUs } = frameEpisode(one, nowS * SECOND_US);
+  return [fromUs, toUs].map((us) => Math.round(us) / SECOND_US);
 }
 
 test.each([
@@ -31,7 +31,7 @@ test.each([
 
 test('the frame of a finished episode has margins of 10 % and 26 %, whatever the time', () => {
   for (const nowS of [15, 600])
-    expect(secondsOf(episode({ endUs: 15 * SECOND }), nowS)).toEqual([9.5, 16.3]);
+    expect(secondsOf(episode({ endUs: 15 * SECOND_US }), nowS)).toEqual([9.5, 16.3]);
 });
 
 test('the frame of an open episode is as wide as expected, and grows by half when that is exceeded', () => {
@@ -45,14 +45,14 @@ test('the frame of a blocked episode does not grow with the wait', () => {
 });
 
 test("among the latest fault's episodes, a blocked one is shown first, then an open one, then the last to end", () => {
-  const earlier = episode({ startUs: SECOND, phases: BLOCKED });
+  const earlier = episode({ startUs: SECOND_US, phases: BLOCKED });
   const [blocked, open] = [episode({ phases: BLOCKED }), episode()];
-  const [slow, fast] = [episode({ endUs: 15 * SECOND }), episode({ endUs: 14 * SECOND })];
+  const [slow, fast] = [episode({ endUs: 15 * SECOND_US }), episode({ endUs: 14 * SECOND_US })];
 
-  expect(leadingEpisode([earlier, blocked, open, slow, fast], 20 * SECOND)).toBe(blocked);
-  expect(leadingEpisode([earlier, open, slow, fast], 20 * SECOND)).toBe(open);
-  expect(leadingEpisode([earlier, slow, fast], 20 * SECOND)).toBe(slow);
-  expect(leadingEpisode([earlier, slow], 9 * SECOND)).toBe(earlier);
+  expect(leadingEpisode([earlier, blocked, open, slow, fast], 20 * SECOND_US)).toBe(blocked);
+  expect(leadingEpisode([earlier, open, slow, fast], 20 * SECOND_US)).toBe(open);
+  expect(leadingEpisode([earlier, slow, fast], 20 * SECOND_US)).toBe(slow);
+  expect(leadingEpisode([earlier, slow], 9 * SECOND_US)).toBe(earlier);
   expect(leadingEpisode([earlier], 0)).toBeUndefined();
 });
 
@@ -75,11 +75,11 @@ test('a manual failover lasts until the old master releases its clients', () => 
 });
 
 test('a manual failover that timed out ends at its deadline', () => {
-  const timedOut = { atUs: 5 * SECOND + 100, reason: 'handoverNotInSync' } as const;
+  const timedOut = { atUs: 5 * SECOND_US + 100, reason: 'handoverNotInSync' } as const;
   const late = manualEpisode({ ...PAUSED, timedOut });
 
   expect(manualEpisode(PAUSED).endUs).toBe(-1);
-  expect(late).toMatchObject({ isReplaced: false, endUs: 5 * SECOND + 100 });
+  expect(late).toMatchObject({ isReplaced: false, endUs: 5 * SECOND_US + 100 });
   expect(late.phases.map(({ state }) => state)).toEqual([
     'done',
     'abandoned',

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
+import { SECOND_US as S } from '../../../src/base/timeUnits.ts';
 import { fullSyncCost } from '../../../src/charts/replication/fullSyncCost.ts';
 import type { ClientSecond } from '../../../src/protocol/messages.ts';
 
-const S = 1_000_000;
 /**
  * A full sync that is requested and forked at 10 s, received at 12 s, and loaded and online at 13
  * s.

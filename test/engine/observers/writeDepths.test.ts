@@ -1,10 +1,9 @@
 import { expect, test } from 'vitest';
+import { SECOND_US } from '../../../src/base/timeUnits.ts';
 import { diskOf } from '../../../src/engine/disk/Disk.ts';
 import { writeDepths } from '../../../src/engine/observers/writeDepths.ts';
 import { DEPTH_FIELDS } from '../../../src/protocol/messages.ts';
 import { strangers, type TestCluster } from '../../support/cluster.ts';
-
-const SECOND = 1_000_000;
 
 const alone = (config: Record<string, string> = {}): TestCluster =>
   strangers(1, { config: { 'cluster-enabled': 'no', save: '', ...config } });
@@ -31,7 +30,7 @@ test('everysec: a power failure loses writes since the last fsync, and a kill lo
 
 test('a write that waits for the disk exists only in the process', () => {
   const c = alone({ appendonly: 'yes' });
-  diskOf(c.world, c.node('A').process.host).addedSyncUs = 5 * SECOND;
+  diskOf(c.world, c.node('A').process.host).addedSyncUs = 5 * SECOND_US;
   c.run(1_500);
   c.node('A').ask('SET', 'a', '1');
   c.run(1_200);

@@ -3,6 +3,7 @@
  * node.
  */
 import { describe, expect, test } from 'vitest';
+import { SECOND_US as S } from '../../../src/base/timeUnits.ts';
 import {
   createTraceSink,
   createWorld,
@@ -23,7 +24,6 @@ import { WATCHED } from '../../support/sentinelSetup.ts';
 
 const MASTER = 0;
 const SENTINEL = 3;
-const S = 1_000_000;
 
 class Watched {
   readonly sink = createTraceSink();

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { SECOND_US as S } from '../../../src/base/timeUnits.ts';
 import { clusterOf } from '../../../src/engine/cluster/ClusterState.ts';
 import {
   copyWorld,
@@ -13,8 +14,6 @@ import { HostBench } from '../../support/hostBench.ts';
 import { engineApi } from '../../../src/engine/engineApi.ts';
 import { DEFAULT_RUN } from '../../support/defaultRun.ts';
 import { ObservedRun } from '../../support/observedRun.ts';
-
-const S = 1_000_000;
 
 /** A seventh node, drawn beside A and A/1, on a machine of its own. */
 const ADD: ProcessAddInput = {

@@ -2,6 +2,7 @@
  * Tests how lessons take over the page's single run, and what remains after the user leaves them.
  */
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import { SECOND_US as S } from '../../../src/base/timeUnits.ts';
 import type { Lesson } from '../../../src/formats/lessons/Lesson.ts';
 import { TAKEOVER } from '../../../src/lessons/failover/takeover.ts';
 import { DEFAULT_SETUP } from '../../../src/scenarios/defaultSetup.ts';
@@ -26,7 +27,6 @@ import { inputsOfBranch, runStore } from '../../../src/store/run.ts';
 import { traceStore } from '../../../src/store/trace.ts';
 import { QuickHost } from '../../support/quickHost.ts';
 
-const S = 1_000_000;
 const A = 0;
 const B = 1;
 let host: QuickHost;

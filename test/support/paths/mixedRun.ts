@@ -3,6 +3,7 @@
  * slow replicas, small backlogs, pipelines, large values, subscribers, monitors, paused and blocked
  * clients, low memory, new nodes and restarts without files.
  */
+import { SECOND_US as S } from '../../../src/base/timeUnits.ts';
 import type { CountedSetup } from '../../../src/protocol/CountedSetup.ts';
 import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
 import type { ReplayCommand, RunSetup, WorkloadSetup } from '../../../src/protocol/RunSetup.ts';
@@ -21,7 +22,6 @@ export interface MixedRun {
   readonly endUs: number;
 }
 
-const S = 1_000_000;
 /**
  * The random faults start at this time and are ended by `FAULTS_END_US`, whatever their planned duration.
  */

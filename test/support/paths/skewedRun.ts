@@ -2,13 +2,13 @@
  * Generates a short run of an idle cluster whose wall clocks disagree and jump back, so that nodes
  * hold timestamps that lie in their own future. A partition keeps some pings pending.
  */
+import { SECOND_US as S } from '../../../src/base/timeUnits.ts';
 import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
 import type { TimedInput } from '../../../src/protocol/WorldInput.ts';
 import { DEFAULT_SETUP } from '../../../src/scenarios/defaultSetup.ts';
 import { Draw } from '../../conformance/Draw.ts';
 import type { MixedRun } from './mixedRun.ts';
 
-const S = 1_000_000;
 const END_US = 20 * S;
 const NODES = 6;
 

@@ -1,38 +1,49 @@
 import { expect, test } from 'vitest';
+import { SECOND_US } from '../../../src/base/timeUnits.ts';
 import { bestSurvivor, axisPositionOf, readDepth, spanOf } from '../../../src/views/disk/depths.ts';
 
-const SECOND = 1_000_000;
 /**
  * The fields of a row are: node, whether it has an append-only file, the times up to which writes
  * are executed, written and durable, the writes missing after a stop, a kill and a power failure,
  * the fsync policy, and the fsync times.
  */
-const master = readDepth([0, 1, 9 * SECOND, 9 * SECOND, 8 * SECOND, 0, 0, 30, 1, 7 * SECOND]);
-const replica = readDepth([1, 1, 9 * SECOND, 9 * SECOND, 8.5 * SECOND, 0, 0, 12, 2]);
+const master = readDepth([
+  0,
+  1,
+  9 * SECOND_US,
+  9 * SECOND_US,
+  8 * SECOND_US,
+  0,
+  0,
+  30,
+  1,
+  7 * SECOND_US,
+]);
+const replica = readDepth([1, 1, 9 * SECOND_US, 9 * SECOND_US, 8.5 * SECOND_US, 0, 0, 12, 2]);
 
 test('a row is read by its fields', () => {
   expect(master).toEqual({
     node: 0,
     hasAof: true,
-    executedUs: 9 * SECOND,
-    writtenUs: 9 * SECOND,
-    durableUs: 8 * SECOND,
+    executedUs: 9 * SECOND_US,
+    writtenUs: 9 * SECOND_US,
+    durableUs: 8 * SECOND_US,
     afterStop: 0,
     afterKill: 0,
     afterPowerCut: 30,
     policy: 'everysec',
-    syncsUs: [7 * SECOND],
+    syncsUs: [7 * SECOND_US],
   });
   expect(replica.policy).toBe('no');
 });
 
 test('the axis is as long as the oldest end needs, and a minute at most', () => {
-  const endingAt = (seconds: number) => [{ ...master, durableUs: seconds * SECOND }];
-  expect(spanOf(endingAt(99), 100 * SECOND)).toBe(3);
-  expect(spanOf(endingAt(95), 100 * SECOND)).toBe(9);
-  expect(spanOf(endingAt(75), 100 * SECOND)).toBe(30);
-  expect(spanOf(endingAt(0), 100 * SECOND)).toBe(60);
-  expect([0, 98.5, 100].map((at) => axisPositionOf(at * SECOND, 100 * SECOND, 3))).toEqual([
+  const endingAt = (seconds: number) => [{ ...master, durableUs: seconds * SECOND_US }];
+  expect(spanOf(endingAt(99), 100 * SECOND_US)).toBe(3);
+  expect(spanOf(endingAt(95), 100 * SECOND_US)).toBe(9);
+  expect(spanOf(endingAt(75), 100 * SECOND_US)).toBe(30);
+  expect(spanOf(endingAt(0), 100 * SECOND_US)).toBe(60);
+  expect([0, 98.5, 100].map((at) => axisPositionOf(at * SECOND_US, 100 * SECOND_US, 3))).toEqual([
     0, 0.5, 1,
   ]);
 });

@@ -1,4 +1,5 @@
 /** Cluster experiments in which the servers differ: shutdowns, new node IDs and many failures. */
+import { SECOND_US as S } from '../../../src/base/timeUnits.ts';
 import {
   addPacedWriter,
   giveInput,
@@ -11,7 +12,6 @@ import type { Phases } from '../Recorded.ts';
 import { advance, FAULT_PHASE_US, pollUntil, stampMs, type Trial } from '../trialWorld.ts';
 import { ask, eventsOf, kill, warmCluster, type ServerTrial } from './ServerTrial.ts';
 
-const S = 1_000_000;
 /** The first master and its replica in a cluster of three masters. */
 const [MASTER, REPLICA] = [0, 3];
 

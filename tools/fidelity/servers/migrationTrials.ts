@@ -1,5 +1,6 @@
 /** Slot migrations, classic and atomic: under load, and with a master that dies halfway. */
 import { SLOT_COUNT } from '../../../src/base/slotCount.ts';
+import { SECOND_US as S } from '../../../src/base/timeUnits.ts';
 import {
   clusterStateAt,
   directClient,
@@ -16,7 +17,6 @@ import { ask, eventsOf, kill, warmCluster, type ServerTrial } from './ServerTria
 
 export type MigrationKind = 'classic' | 'atomic';
 
-const S = 1_000_000;
 const [SOURCE, TARGET, WITNESS] = [0, 1, 2];
 
 function fill({ world }: Trial, slot: number, count: number): string[] {

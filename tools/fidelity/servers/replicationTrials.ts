@@ -1,5 +1,6 @@
 /** Experiments without Cluster in which the servers differ: syncs under load, and SENTINEL FAILOVER. */
 import { SLOT_COUNT } from '../../../src/base/slotCount.ts';
+import { SECOND_US as S } from '../../../src/base/timeUnits.ts';
 import {
   addBoundClients,
   boundGroup,
@@ -18,7 +19,6 @@ import { createDeployment, MASTER, VICTIM } from '../sentinel/deployment.ts';
 import { advance, pollUntil } from '../trialWorld.ts';
 import { ask, type ServerTrial } from './ServerTrial.ts';
 
-const S = 1_000_000;
 const MB = 2 ** 20;
 const VALUE_BYTES = 100_000;
 const KEYS = 100;

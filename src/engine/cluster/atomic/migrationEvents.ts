@@ -19,7 +19,7 @@ import { changesData, onSourceMessage, reportProgress } from './target.ts';
 
 const CRON_MS = 100;
 /** The period of keep-alive messages and of retries. */
-const SECOND_MS = 1_000;
+const PERIOD_MS = 1_000;
 
 /** Hook for events on the connection of a migration. */
 export function onMigrationSocket(
@@ -97,7 +97,7 @@ export function migrationCron(world: World, server: ServerState): void {
   if (hasNoMigrationWork(server) || !isPeriod(server, CRON_MS)) return;
   markActive(server);
   runCleanups(world, server);
-  const isNewSecond = isPeriod(server, SECOND_MS);
+  const isNewSecond = isPeriod(server, PERIOD_MS);
   for (const job of currentJobs(server).filter(needsCron)) {
     checkJob(world, server, job);
     if (

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { SECOND_US } from '../../../../src/base/timeUnits.ts';
 import {
   copyWorld,
   createTraceSink,
@@ -10,8 +11,7 @@ import {
 } from '../../../../src/engine/index.ts';
 import { DEFAULT_RUN } from '../../../support/defaultRun.ts';
 
-const SECOND = 1_000_000;
-const MOMENTS = [3.2, 5.05, 7.5, 9.01].map((seconds) => seconds * SECOND);
+const MOMENTS = [3.2, 5.05, 7.5, 9.01].map((seconds) => seconds * SECOND_US);
 
 /** Continues the run with AOF rewrites, a kill during a rewrite, and a power failure. */
 function goOn(world: World): string {
@@ -24,10 +24,10 @@ function goOn(world: World): string {
     () => giveInput(world, { type: 'host.powerOn', node: 1 }),
   ];
   steps.forEach((step, at) => {
-    runEvents(world, (10 + at * 0.7) * SECOND, Infinity);
+    runEvents(world, (10 + at * 0.7) * SECOND_US, Infinity);
     step();
   });
-  runEvents(world, 20 * SECOND, Infinity);
+  runEvents(world, 20 * SECOND_US, Infinity);
   return hashWorld(world);
 }
 
