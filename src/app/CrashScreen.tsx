@@ -1,8 +1,8 @@
 import { formatClock } from '../charts/time/formatTime.ts';
 import { useT } from '../i18n/useT.ts';
+import { copyText } from '../store/clipboard.ts';
 import { useRun } from '../store/run.ts';
 import { Button } from '../ui/Button.tsx';
-import { copyText } from './copyText.ts';
 import styles from './Screens.module.css';
 
 /**

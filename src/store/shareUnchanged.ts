@@ -1,3 +1,5 @@
+import { isRecord } from '../base/isRecord.ts';
+
 /**
  * Structural sharing: returns the new value, reusing the previous value's objects wherever they are
  * deeply equal.
@@ -41,8 +43,4 @@ function shareRecord(previous: PlainRecord, next: PlainRecord): unknown {
 
 function ownOf(record: PlainRecord, key: string): unknown {
   return Object.hasOwn(record, key) ? record[key] : undefined;
-}
-
-function isRecord(value: unknown): value is PlainRecord {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

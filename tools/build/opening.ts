@@ -3,10 +3,11 @@
  * the default run, which the page plays while the engine loads.
  */
 import { writeFileSync } from 'node:fs';
+import { deflateRawSync } from 'node:zlib';
 import { engineApi } from '../../src/engine/engineApi.ts';
 import { recordOpening } from '../../src/host/recordOpening.ts';
+import type { Opening, OpeningJson } from '../../src/protocol/Opening.ts';
 import { FIRST_RUN } from '../../src/scenarios/firstRun.ts';
-import { packOpening } from './packOpening.ts';
 
 /**
  * The duration of the prerecorded start of the default run. It is longer than the engine takes to
@@ -19,3 +20,20 @@ const WANTS = { beliefs: true, slots: false, packets: true, seenBy: -1 };
 const [file] = process.argv.slice(2);
 if (file === undefined) throw new Error('name the file to write');
 writeFileSync(file, packOpening(recordOpening(engineApi, FIRST_RUN, WANTS, LASTS_MS)));
+
+/**
+ * Serializes the recording of the default run's first seconds, in the file format described in
+ * `Opening.ts`.
+ */
+function packOpening(opening: Opening): Uint8Array {
+  const frames: Uint8Array[] = [];
+  const messages = opening.messages.map(({ atMs, message }) => {
+    if (message.name !== 'frame') return { atMs, message };
+    frames.push(new Uint8Array(message.payload.buffer));
+    return { atMs, message: message.payload.buffer.byteLength };
+  });
+  const json = Buffer.from(JSON.stringify({ ...opening, messages } satisfies OpeningJson));
+  const length = Buffer.alloc(4);
+  length.writeUInt32LE(json.length);
+  return deflateRawSync(Buffer.concat([length, json, ...frames]), { level: 9 });
+}

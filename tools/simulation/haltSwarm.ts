@@ -2,13 +2,7 @@
  * Runs a random test and pauses at given times, so that the caller can inspect the simulation and
  * copies of it.
  */
-import {
-  createTraceSink,
-  createWorld,
-  giveInput,
-  runEvents,
-  type World,
-} from '../../src/engine/index.ts';
+import { createTraceSink, createWorld, giveInput } from '../../src/engine/index.ts';
 import type { EngineWorld } from '../../src/engine/Engine.ts';
 import type { TraceEvent } from '../../src/protocol/Trace.ts';
 import type { TimedInput } from '../../src/protocol/WorldInput.ts';
@@ -16,6 +10,7 @@ import { createRandomStreams, randomStream } from '../../src/base/random.ts';
 import { below, chance, type RandomSource } from './RandomSource.ts';
 import type { Swarm } from './drawSwarm.ts';
 import { withIds } from './repairSlots.ts';
+import { advance } from './runSwarm.ts';
 
 export interface Halt {
   readonly world: EngineWorld;
@@ -23,8 +18,6 @@ export interface Halt {
   readonly events: readonly TraceEvent[];
   readonly given: readonly TimedInput[];
 }
-
-const EVENTS_MAX = 50_000_000;
 
 /**
  * Picks the times at which to pause the run. Half of them closely follow an input, because that is
@@ -56,9 +49,4 @@ export function* haltSwarm({ setup, inputs }: Swarm, moments: readonly number[])
     advance(world, momentUs);
     yield { world, events: sink.events, given };
   }
-}
-
-function advance(world: World, untilUs: number): void {
-  if (runEvents(world, untilUs, EVENTS_MAX) === EVENTS_MAX)
-    throw new Error(`the simulation is stuck at ${world.nowUs} µs after ${EVENTS_MAX} events`);
 }

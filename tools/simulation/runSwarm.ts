@@ -150,7 +150,7 @@ function losesFiles({ inputs }: Swarm): boolean {
   return inputs.some(({ input }) => input.type === 'node.restart' && input.files === 'lost');
 }
 
-function advance(world: World, untilUs: number): void {
+export function advance(world: World, untilUs: number): void {
   if (runEvents(world, untilUs, EVENTS_MAX) === EVENTS_MAX)
     throw new Error(`the simulation is stuck at ${world.nowUs} µs after ${EVENTS_MAX} events`);
 }

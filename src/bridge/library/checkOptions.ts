@@ -2,6 +2,7 @@
  * Validates the library's option objects, because JavaScript callers have no compiler to catch
  * mistakes in them.
  */
+import { isRecord } from '../../base/isRecord.ts';
 import { unknownWordError } from '../../base/nearestWord.ts';
 import type { WorldOptions } from './slotscope.d.ts';
 
@@ -37,8 +38,4 @@ export function directivesIn(config: WorldOptions['config'] = {}): Record<string
 
 export function isSet<T>(value: T | null | undefined): value is T {
   return value !== undefined && value !== null;
-}
-
-function isRecord(value: unknown): value is object {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

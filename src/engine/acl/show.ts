@@ -7,7 +7,7 @@ import { rulesOf, type ServerType } from '../server/profile.ts';
 import { printDouble } from '../keyspace/doubleText.ts';
 import { serverMs } from '../server/clock.ts';
 import type { Call } from '../server/CommandSpec.ts';
-import { OK, type Reply } from '../server/Reply.ts';
+import { fieldMap, OK, type Reply } from '../server/Reply.ts';
 import { isOption, readInteger } from '../server/table/arguments.ts';
 import { subcommandSyntaxError } from '../server/table/subcommandSyntaxError.ts';
 import type { LogEntry } from './AclState.ts';
@@ -16,19 +16,15 @@ import { describeChannels, describeCommands, describeKeys, flagsOf } from './des
 
 type Fields = Readonly<Record<string, Reply>>;
 
-function mapOf(fields: Fields): Reply {
-  return { map: Object.entries(fields).flatMap(([name, value]) => [name, value]) };
-}
-
 export function showUser({ server, argv }: Call): Reply {
   const user = server.acl.shared.get(argv[2] as string);
   if (user === undefined) return null;
   const [own, ...others] = user.selectors;
-  return mapOf({
+  return fieldMap({
     flags: { set: flagsOf(server, user) },
     passwords: user.passwords,
     ...fieldsOf(server, own),
-    selectors: others.map((selector) => mapOf(fieldsOf(server, selector))),
+    selectors: others.map((selector) => fieldMap(fieldsOf(server, selector))),
   });
 }
 
@@ -67,5 +63,5 @@ function showEntry(server: ServerType, entry: LogEntry, nowMs: number): Reply {
     'timestamp-created': entry.createdMs,
     'timestamp-last-updated': atMs,
   };
-  return mapOf({ ...facts, 'age-seconds': age, 'client-info': client, ...details });
+  return fieldMap({ ...facts, 'age-seconds': age, 'client-info': client, ...details });
 }

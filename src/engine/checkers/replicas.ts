@@ -4,6 +4,7 @@
  *
  * TTLs are compared too, but access times (LRU) are local to each server.
  */
+import { addressOf } from '../cluster/BusTable.ts';
 import { nameOf } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
 import type { Database } from '../keyspace/Database.ts';
@@ -11,8 +12,8 @@ import { isString, textOf, type Entry } from '../keyspace/Entry.ts';
 import { keySlot } from '../keyspace/keySlot.ts';
 import { isLinkUp, masterIndex } from '../replication/role.ts';
 import type { ServerState } from '../server/ServerState.ts';
-import { replicasOfOldAddress } from './oldAddresses.ts';
 import { broken, excepted, type Finding } from './Finding.ts';
+import { isAlive, members, type Member } from './members.ts';
 
 export function checkReplicas(world: World): Finding[] {
   const findings = replicasOfOldAddress(world).map(({ server }) =>
@@ -89,4 +90,21 @@ function isSame(one: Entry, other: Entry): boolean {
     return one.value === other.value || textOf(one.value) === textOf(other.value);
   if (isString(one.value) || isString(other.value)) return false;
   return one.value.type === other.value.type && one.value.size === other.value.size;
+}
+
+/**
+ * Whether gossip has corrected the master's address while replication still uses the old address.
+ * Only a PING from the master itself redirects replication, and only if the recorded address
+ * differs. Source: redis 7.0.15, cluster.c, clusterProcessGossipSection, nodeUpdateAddressIfNeeded.
+ */
+function followsOldAddress(world: World, { server, process, master }: Member): boolean {
+  if (master < 0 || !isAlive(world, master)) return false;
+  const { ip, port } = addressOf(world.bus, process, master);
+  const { masterHost, masterPort } = server.replication;
+  return masterHost !== null && (masterHost !== ip || masterPort !== port);
+}
+
+/** Finds replicas that replicate from their master's old address. */
+function replicasOfOldAddress(world: World): Member[] {
+  return members(world).filter((member) => followsOldAddress(world, member));
 }

@@ -12,7 +12,7 @@ import { countKeysInSlot, keysInSlot } from '../database/slotKeys.ts';
 import { keySlot } from '../keyspace/keySlot.ts';
 import type { Call, CommandSpec } from '../server/CommandSpec.ts';
 import { printableArgument } from '../server/errors.ts';
-import { OK, error, type Reply } from '../server/Reply.ts';
+import { error, OK, verbatim, type Reply } from '../server/Reply.ts';
 import { hiddenSlotTest } from './atomic/cleanups.ts';
 import { NONE, nodeId } from './BusTable.ts';
 import { clusterInfoText, clusterLinksReply, clusterShardsReply } from './clusterInfo.ts';
@@ -23,10 +23,6 @@ import { genNodesDescription, genNodeDescription } from './describe.ts';
 import { failureReportsCount } from './failure.ts';
 import { isMaster, replicasOf } from './roles.ts';
 import { shardIdOf } from './shardIds.ts';
-
-function verbatim(text: string): Reply {
-  return { format: 'txt', text };
-}
 
 function countFailureReports(call: Call): Reply {
   const { world, server, argv } = call;

@@ -12,8 +12,8 @@ import { share } from '../../base/copyOnWrite.ts';
 import { nextHex } from '../../base/random.ts';
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import { diskOf } from '../disk/Disk.ts';
-import type { Process } from '../kernel/Process.ts';
 import { emit } from '../kernel/trace.ts';
+import { hostOfServer } from '../persistence/aof/AofState.ts';
 import { forgetKnownHeaders } from './knownHeaders.ts';
 import type { World } from '../kernel/World.ts';
 import { serverMs } from '../server/clock.ts';
@@ -122,16 +122,12 @@ export function saveConfigOrDie(world: World, server: ServerState): void {
   if (!todo.saveConfig) return;
   forgetKnownHeaders(cluster);
   const profile = machineProfile(server.machine);
-  const { isFull, addedSyncUs } = diskOf(world, hostOf(world, server));
+  const { isFull, addedSyncUs } = diskOf(world, hostOfServer(world, server));
   server.cpuUs += profile.configWriteUs + (todo.fsync ? profile.fsyncUs + addedSyncUs : 0);
   todo.saveConfig = todo.fsync = false;
   if (isFull && !fitsItsBlocks(world, server))
     return exitFatally(world, server, "Fatal: can't update cluster config file.");
   cluster.savedEpoch = cluster.currentEpoch;
-}
-
-function hostOf(world: World, server: ServerState): number {
-  return (world.processes[server.process] as Process).host;
 }
 
 /** File systems allocate space in blocks of this size. */
@@ -167,7 +163,7 @@ export function loadOrCreate(world: World, server: ServerState): void {
   updateOwnAddress(world, server);
   const cluster = clusterOf(server);
   cluster.savedEpoch = cluster.currentEpoch;
-  if (diskOf(world, hostOf(world, server)).isFull) {
+  if (diskOf(world, hostOfServer(world, server)).isFull) {
     // A new node must save nodes.conf immediately. Redis saves it before it starts listening, and
     // exits if that fails.
     if (saved === null) cluster.todo.saveConfig = true;

@@ -8,7 +8,6 @@ import { defaultUser } from '../acl/AclState.ts';
 import { DEFAULT_NAME, DEFAULT_USER, mayDoAll } from '../acl/AclUser.ts';
 import { checkAllUserCommandPerm } from '../acl/permissions.ts';
 import { checkUserCredentials } from '../acl/login.ts';
-import { diskOf } from '../disk/Disk.ts';
 import type { Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
 import { passesBothWays } from '../network/faults.ts';
@@ -19,6 +18,7 @@ import { tablesOf } from '../server/tables.ts';
 import { ownLinks } from '../server/ownLinks.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { masterProcess } from './masterProcess.ts';
+import { isDiskFull } from './transfer.ts';
 
 /** A process that does not return to its event loop for this many µs counts as busy. */
 const BUSY_US = 100_000;
@@ -131,8 +131,4 @@ function isProtectedMode(world: World, server: ServerState, master: ServerState)
     ({ process }) => (world.processes[process] as Process).host,
   );
   return from !== to && !isLoopback(world.hosts[from ?? -1]?.ip ?? '');
-}
-
-function isDiskFull(world: World, { process }: ServerState): boolean {
-  return diskOf(world, (world.processes[process] as Process).host).isFull;
 }

@@ -129,7 +129,7 @@ function onAborted(world: World, server: ServerState, reply: Reply | undefined):
   cancelReplicationHandshake(world, server, true);
 }
 
-function isDiskFull(world: World, { process }: ServerState): boolean {
+export function isDiskFull(world: World, { process }: ServerState): boolean {
   return diskOf(world, (world.processes[process] as Process).host).isFull;
 }
 

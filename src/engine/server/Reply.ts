@@ -124,3 +124,7 @@ export function bulkText(reply: Reply | undefined): string | null {
 export function fieldMap(fields: Readonly<Record<string, Reply>>): MapReply {
   return { map: Object.entries(fields).flatMap(([name, value]) => [name, value]) };
 }
+
+export function verbatim(text: string): Reply {
+  return { format: 'txt', text };
+}

@@ -2,6 +2,7 @@
  * Validates a claim (a lesson's condition) that comes from untrusted data, such as a message or a
  * user-written lesson.
  */
+import { isRecord } from '../../base/isRecord.ts';
 import { nearestWord, unknownWordError } from '../../base/nearestWord.ts';
 import { FACT_VALUES, isNodeFact, TRACE_FACTS } from '../../protocol/traceFacts.table.ts';
 import type { Claim } from '../../protocol/claims/Claim.ts';
@@ -107,10 +108,6 @@ function refuseNode(value: unknown, name: string, names: Names): string | null {
 
 function refuseUnless(kind: string, value: unknown, known: readonly string[]): string | null {
   return known.includes(String(value)) ? null : unknownWordError(kind, String(value), known);
-}
-
-function isRecord(value: unknown): value is RawObject {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 function wantText(value: unknown, name: string): string | null {

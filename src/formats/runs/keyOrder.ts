@@ -5,6 +5,7 @@
  * Key order matters only for directives, just as line order matters in a configuration file. The
  * directive order is stored separately in arrays, which such tools do not reorder.
  */
+import { isRecord } from '../../base/isRecord.ts';
 import type { Fields } from './difference.ts';
 
 /**
@@ -46,8 +47,4 @@ function sorted(value: unknown, order: (directives: Fields) => Fields): unknown 
       name === DIRECTIVES && isRecord(one) ? order(one) : sorted(one, order),
     ]),
   );
-}
-
-function isRecord(value: unknown): value is Fields {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

@@ -3,6 +3,7 @@
  * stores node counts instead of host and process lists when the lists can be regenerated from the
  * counts.
  */
+import { isRecord } from '../../base/isRecord.ts';
 import { countSetup } from '../setup/countSetup.ts';
 import { expandSetup } from '../setup/expandSetup.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
@@ -79,8 +80,4 @@ export function unpackSetup(packed: Fields): Fields {
     withDifference(FORMAT_DEFAULTS[name], packed[name] as Fields),
   ]);
   return withDifference(FORMAT_DEFAULTS, { ...packed, ...Object.fromEntries(parts) });
-}
-
-function isRecord(value: unknown): boolean {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

@@ -14,6 +14,7 @@ import type { RunOutcome } from '../../protocol/RunOutcome.ts';
 import { Checker } from '../validation/Checker.ts';
 import { RUN_FILE_CHARS_MAX } from '../../protocol/limits.ts';
 import { inOrder, ordersIn, type DirectiveOrders } from './keyOrder.ts';
+import { parseJson } from './link.ts';
 import {
   laterVersion,
   packRun,
@@ -82,14 +83,6 @@ function isOrders(value: unknown): value is DirectiveOrders {
   const isNames = (one: unknown): boolean =>
     Array.isArray(one) && one.every((name) => typeof name === 'string');
   return Array.isArray(value) && value.every(isNames);
-}
-
-function parseJson(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return null;
-  }
 }
 
 function checksum(run: unknown): string {

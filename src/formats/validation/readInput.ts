@@ -3,15 +3,36 @@
  * It is a separate module so that it can be loaded only when a run has inputs.
  */
 import { FAULT_TYPES } from '../../protocol/faults/faults.table.ts';
-import { GIVEN_BYTES_MAX, GIVEN_FILES_MAX } from '../../protocol/limits.ts';
-import type { UploadedFile, WorldInput } from '../../protocol/WorldInput.ts';
+import {
+  COMMAND_BYTES_MAX,
+  ERROR_CHARS_MAX,
+  GIVEN_BYTES_MAX,
+  GIVEN_FILES_MAX,
+  NODES_MAX,
+} from '../../protocol/limits.ts';
+import type {
+  UploadedFile,
+  WorldInput,
+  ProcessCrashInput,
+  ProcessAddInput,
+} from '../../protocol/WorldInput.ts';
 import type { Checker } from './Checker.ts';
-import { checkCrash } from './checkCrash.ts';
 import { readFault } from './checkFault.ts';
-import { checkProcessAdd } from './checkProcessAdd.ts';
+import { checkHost, checkProcess } from './checkProcesses.ts';
 import { keepWithin } from './keepWithin.ts';
 import { checkArgv, checkWorkload } from './checkSetup.ts';
 
+/**
+ * A directive validator that accepts everything, because the engine validates the directives later.
+ */
+const VALIDATED_LATER = (): null => null;
+
+/**
+ * The lowest valid process number. Redis nodes have numbers from 0 up. Negative numbers are
+ * reserved for the simulated clients and for connections from real clients outside the simulation.
+ */
+const FIRST_PROCESS = -3;
+const CRASH_WORDS_MAX = 16;
 const TYPES = [
   'console.command',
   'console.interrupt',
@@ -73,4 +94,42 @@ function readFiles(check: Checker, files: unknown): readonly UploadedFile[] {
     left -= text.length;
     return { name, text };
   });
+}
+
+/** Validates a `process.crash` input in a shared run. */
+function checkCrash(
+  check: Checker,
+  given: Readonly<Record<string, unknown>>,
+  nodeCount: number,
+): ProcessCrashInput {
+  return {
+    type: 'process.crash',
+    process: check.whole(given['process'], 'process', FIRST_PROCESS, nodeCount - 1),
+    events: check.whole(given['events'], 'events', 0, Number.MAX_SAFE_INTEGER),
+    error: check.text(given['error'], 'error', ERROR_CHARS_MAX),
+    words: check
+      .list(given['words'], 'words', 0, CRASH_WORDS_MAX)
+      .map((word) => check.bytes(word, 'words', COMMAND_BYTES_MAX)),
+  };
+}
+
+/**
+ * Validates the shape of a `process.add` input. The engine checks whether the process can actually
+ * be added.
+ */
+function checkProcessAdd(
+  check: Checker,
+  given: Readonly<Record<string, unknown>>,
+  nodeCount: number,
+): ProcessAddInput {
+  keepWithin(check, 'tooManyNodes', 'nodes', nodeCount + 1);
+  const on = check.record(given['on'], 'on');
+  return {
+    type: 'process.add',
+    process: checkProcess(check, given['process'], NODES_MAX, VALIDATED_LATER),
+    on:
+      on['ip'] === undefined
+        ? { node: check.whole(on['node'], 'on.node', 0, nodeCount - 1) }
+        : checkHost(check, on),
+  };
 }

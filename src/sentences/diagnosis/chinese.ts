@@ -91,7 +91,6 @@ export const chinese: Translated<typeof english> = {
   lostCount_other: '丢失 {{count}} 次写入',
   provenCosts_other: '已验证：会丢失 {{count}} 次写入',
   provenAtRisk_other: '已验证：之后有 {{count}} 次写入存在丢失风险',
-  provenFree: '已验证：不会因此丢失写入',
   provenUseless: '已验证：写入仍然失败',
   untried_other: '还有 {{count}} 项没有验证：节点较多时，每次模拟都很耗时。',
   copyWith: '推演：{{what}}',

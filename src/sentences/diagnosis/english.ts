@@ -107,7 +107,6 @@ export const english = {
   provenCosts_other: 'Tested: loses {{count}} writes',
   provenAtRisk_one: 'Tested: {{count}} write is then at risk',
   provenAtRisk_other: 'Tested: {{count}} writes are then at risk',
-  provenFree: 'Tested: no writes lost',
   provenUseless: 'Tested: writes keep failing',
   untried_one:
     '{{count}} more option was not tested, because each simulation is slow with this many nodes.',

@@ -69,7 +69,6 @@ export const chinese: Translated<typeof english> = {
   sites_other: '{{count}} 个机房',
   site: '机房 {{site}}',
   moveNode: '把 {{name}} 移到机房 {{site}}',
-  siteMenu: '机房',
   siteAction_powerCut: '让机房 {{site}} 断电',
   siteAction_powerOn: '恢复机房 {{site}}',
   siteAction_isolate: '隔离机房 {{site}}',

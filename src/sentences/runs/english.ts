@@ -70,7 +70,6 @@ export const english = {
   sites_other: '{{count}} sites',
   site: 'site {{site}}',
   moveNode: 'Move {{name}} to site {{site}}',
-  siteMenu: 'Sites',
   siteAction_powerCut: 'Power off site {{site}}',
   siteAction_powerOn: 'Power on site {{site}}',
   siteAction_isolate: 'Isolate site {{site}}',

@@ -14,7 +14,7 @@ import { Button } from '../../ui/Button.tsx';
 import { DropItem, DropMenu } from '../../ui/DropMenu.tsx';
 import { IconButton } from '../../ui/IconButton.tsx';
 import { LiveText } from '../../ui/LiveText.tsx';
-import { copyLink } from '../../store/copyLink.ts';
+import { copyLink } from '../../store/clipboard.ts';
 import styles from './Compare.module.css';
 import { stepByKey } from './compareKeys.ts';
 

@@ -26,7 +26,6 @@ export const chinese: Translated<typeof english> = {
   killHow: 'kill -9：页缓存仍保留',
   killHowDump: 'kill -9：只剩最近的快照',
   powerCut: '断电',
-  onItsWay: '传输中',
   allSafe: '{{name}} 确认的每次写入都已在磁盘上。',
   cutTakes_other:
     '{{name}} 已确认 {{count}} 次写入，但尚未落盘。kill -9 不会丢失这些写入，断电则会。',

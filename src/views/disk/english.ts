@@ -23,7 +23,6 @@ export const english = {
   killHow: 'kill -9: page cache survives',
   killHowDump: 'kill -9: last snapshot remains',
   powerCut: 'power cut',
-  onItsWay: 'in transit',
   allSafe: 'Every write that {{name}} acknowledged is on its disk.',
   cutTakes_one:
     '{{name}} has acknowledged {{count}} write that is not on disk yet. It would survive kill -9, but not a power failure.',

@@ -6,12 +6,12 @@ import { formatDelta, formatDuration } from '../../charts/time/formatTime.ts';
 import { translateCode, useT } from '../../i18n/useT.ts';
 import { FAULT_ROWS } from '../../protocol/faults/faults.table.ts';
 import { ElectionPhase, NodeField, ProcessState } from '../../protocol/Frame.ts';
+import { copyText } from '../../store/clipboard.ts';
 import { showInspectorTab, type InspectorTab } from '../../store/layout.ts';
 import { onTick } from '../../store/link/frameLoop.ts';
 import { frames } from '../../store/link/link.ts';
 import { useFactsOf } from '../../store/nodeFacts.ts';
 import { useNameOf } from '../../store/nodeNames.ts';
-import { notify } from '../../store/notices.ts';
 import { isClusterRun, useRun } from '../../store/run.ts';
 import { crashOf } from '../../store/crashes.ts';
 import { selectNode } from '../../store/selection.ts';
@@ -177,11 +177,7 @@ function Identity({ node }: { readonly node: number }) {
   const t = useT();
   const card = useRun((run) => run.summary?.nodes[node]);
   if (!card) return null;
-  const onCopy = () =>
-    void navigator.clipboard.writeText(card.id).then(
-      () => notify('copied'),
-      () => notify('copyFailed', 'bad'),
-    );
+  const onCopy = () => void copyText(card.id);
   return (
     <>
       {card.id !== '' && (

@@ -17,7 +17,7 @@ import { QuestionForm } from './QuestionForm.tsx';
 import styles from './Runs.module.css';
 import { captionOf, describeDeployment } from '../../sentences/runs/describeQuestion.ts';
 import { Topics } from './Topics.tsx';
-import { copyLink } from '../../store/copyLink.ts';
+import { copyLink } from '../../store/clipboard.ts';
 import { usePausedRun } from '../runData/usePausedRun.ts';
 
 /** The "Many runs" page: the experiment's definition on the left and its results on the right. */

@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'react';
 import { useT } from '../../i18n/useT.ts';
 import type { RequestError } from '../../protocol/messages.ts';
+import { copyText } from '../../store/clipboard.ts';
 import { openDialog, useLayout } from '../../store/layout.ts';
-import { notify } from '../../store/notices.ts';
 import { useRun } from '../../store/run.ts';
 import { saveRunFile } from '../../files/sharedRuns.ts';
 import { Button } from '../../ui/Button.tsx';
@@ -145,7 +145,7 @@ function Link({ link, hash }: { readonly link: string; readonly hash: string }) 
         <Button disabled={link === ''} onClick={() => void saveRunFile()}>
           {t('share.save')}
         </Button>
-        <Button look="strong" disabled={link === ''} onClick={() => void copy(link)}>
+        <Button look="strong" disabled={link === ''} onClick={() => void copyText(link)}>
           {t('share.copy')}
         </Button>
       </div>
@@ -169,13 +169,4 @@ function NoLink({ error }: { readonly error: RequestError }) {
       </Button>
     </div>
   );
-}
-
-async function copy(link: string): Promise<void> {
-  try {
-    await navigator.clipboard.writeText(link);
-    notify('copied');
-  } catch {
-    notify('copyFailed', 'bad');
-  }
 }

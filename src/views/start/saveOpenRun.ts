@@ -7,8 +7,9 @@ import type { RunSetup } from '../../protocol/RunSetup.ts';
 import { changeSavedRuns, saver } from '../../store/saved/savedRuns.ts';
 import { isLessonOpen, lessonStore } from '../../store/lesson/lesson.ts';
 import { askHost } from '../../store/link/link.ts';
-import { historyKeyOf, inputsOfBranch, runStore, type RunState } from '../../store/run.ts';
+import { historyKeyOf, inputsOfBranch, runStore } from '../../store/run.ts';
 import { manyRunsStore } from '../../store/runs/manyRuns.ts';
+import { branchKeyOf } from '../../store/time/slowMotion.ts';
 import { traceStore } from '../../store/trace.ts';
 import { miniatureOf } from './miniatureOf.ts';
 
@@ -80,7 +81,7 @@ export function nameOpenRun(name: string): Promise<void> {
 
 /** Returns the open run's storage key, or null if the run is not saved. */
 export function keyOfOpenRun(): string | null {
-  return saver.keyOf(lineOf(runStore.getState()));
+  return saver.keyOf(branchKeyOf(runStore.getState()));
 }
 
 export function miniatureOfOpenRun(): Miniature | null {
@@ -96,11 +97,11 @@ async function saveState(name?: string): Promise<void> {
   costMs = performance.now() - askedMs;
   const run = runStore.getState();
   const miniature = miniatureOfOpenRun();
-  const isWanted = lineOf(run) === lineOf(asked) && (name !== undefined || isOwn());
+  const isWanted = branchKeyOf(run) === branchKeyOf(asked) && (name !== undefined || isOwn());
   if (!file.ok || !isWanted || miniature === null) return;
   const atUs = run.transport.nowUs;
   const facts = { scenario: run.setup?.scenario ?? '', atUs, keptAtMs: Date.now(), miniature };
-  await saver.keep({ ...facts, line: lineOf(run), text: file.value }, name);
+  await saver.keep({ ...facts, line: branchKeyOf(run), text: file.value }, name);
   [savedActions, savedUs] = [historyKeyOf(asked), atUs];
 }
 
@@ -131,8 +132,4 @@ function hasChanged(): boolean {
   const { nowUs } = run.transport;
   const isLater = nowUs > savedUs && savedUs < untilUs && nowUs < untilUs + AFTERMATH_US;
   return historyKeyOf(run) !== savedActions || isLater;
-}
-
-function lineOf({ generation, transport }: RunState): string {
-  return `${generation}/${transport.branch}`;
 }

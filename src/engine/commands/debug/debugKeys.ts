@@ -14,11 +14,11 @@ import { rdbValue } from '../../keyspace/rdbEncode.ts';
 import type { Call } from '../../server/CommandSpec.ts';
 import { configText } from '../../server/config.ts';
 import { Errors } from '../../server/errors.ts';
-import { error, type Reply } from '../../server/Reply.ts';
+import { error, verbatim, type Reply } from '../../server/Reply.ts';
 import { selected } from '../../database/keyspaceSlice.ts';
 import { encodingName, refcountOf } from '../keys/object.ts';
 import type { DebugCommand } from '../../server/DebugCommand.ts';
-import { tableOf, tableStats, verbatim } from './tableStats.ts';
+import { tableOf, tableStats } from './tableStats.ts';
 import { rulesOf } from '../../server/profile.ts';
 
 function about(look: (call: Call, entry: Entry) => Reply): DebugCommand['run'] {

@@ -10,7 +10,7 @@ import { Hash } from '../../keyspace/Hash.ts';
 import { SetValue } from '../../keyspace/SetValue.ts';
 import { SortedSet } from '../../keyspace/SortedSet.ts';
 import type { Call } from '../../server/CommandSpec.ts';
-import { error, type Reply } from '../../server/Reply.ts';
+import { error, verbatim, type Reply } from '../../server/Reply.ts';
 import { readInteger } from '../../server/table/arguments.ts';
 import type { DebugCommand } from '../../server/DebugCommand.ts';
 import { databaseLimit } from '../../database/keyspaceSlice.ts';
@@ -56,10 +56,6 @@ function chainLengths(table: ChunkedMap<unknown>, buckets: number): number[] {
     chains[length] = (chains[length] as number) + 1;
   }
   return chains;
-}
-
-export function verbatim(text: string): Reply {
-  return { format: 'txt', text };
 }
 
 /**
