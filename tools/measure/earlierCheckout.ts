@@ -19,7 +19,7 @@ const HELPERS = ['src/base', 'src/cli/arguments.mjs'];
 
 /**
  * Modules that the current measurement code imports but that have moved. Each entry has the current
- * path, the path in releases up to engine version 3, and the exports to forward.
+ * path, its path in an earlier release, and the exports to forward.
  */
 const MOVED_MODULES = [
   [
@@ -36,6 +36,7 @@ const MOVED_MODULES = [
   ['src/formats/setup/sites.ts', 'src/protocol/sites.ts', '*'],
   ['tools/bench.ts', 'src/cli/bench.ts', '*'],
   ['tools/simulation/drawSwarm.ts', 'src/lab/simulation/drawSwarm.ts', '*'],
+  ['tools/simulation/drawSwarm.ts', 'src/host/simulation/drawSwarm.ts', '*'],
 ];
 
 /** Runs a program and returns its output. @throws an Error that includes the program's stderr */
@@ -75,7 +76,7 @@ export function earlierCheckout(revision: string): Checkout {
 function forwardMovedModules(folder: string): void {
   for (const [path = '', earlierPath = '', names = ''] of MOVED_MODULES) {
     const file = join(folder, path);
-    if (existsSync(file)) continue;
+    if (existsSync(file) || !existsSync(join(folder, earlierPath))) continue;
     mkdirSync(dirname(file), { recursive: true });
     const from = posix.relative(posix.dirname(path), earlierPath);
     writeFileSync(file, `export ${names} from './${from}';\n`);

@@ -8,6 +8,8 @@
  */
 import type { Locator, Page } from '@playwright/test';
 import { launchChromiumWithProfile } from '../../scripts/chromium.mjs';
+import { UsageError } from '../../src/cli/arguments.mjs';
+import { FEW_NODES_MAX } from '../../src/protocol/Frame.ts';
 import { fillSetup, focusTimeCursor, SECONDS, waitForClock } from './drivePage.ts';
 import { VIEWPORT, type Harness } from './Harness.ts';
 import { allocatedMb, askWorker, usedMb } from './heap.mjs';
@@ -115,6 +117,9 @@ async function seekBack(page: Page): Promise<object> {
 }
 
 export async function measureLargeCluster(harness: Harness, [masters = 500, seeks = 9]: number[]) {
+  // The page lists sites only for a large cluster.
+  if (masters * 2 <= FEW_NODES_MAX)
+    throw new UsageError(`MASTERS must be more than ${FEW_NODES_MAX / 2}, not '${masters}'`);
   const browser = await launchChromiumWithProfile();
   harness.onClose(() => browser.close());
   const page = await browser.newPage();
