@@ -1,6 +1,13 @@
 import { expect } from '@playwright/test';
-import { KEPT_BROWSER, KEPT_FILES, KEPT_RUNS, KEPT_SETTINGS } from '../released/keptRuns.ts';
-import { shownRun, shownSettings } from '../released/shown.ts';
+import {
+  KEPT_BROWSERS,
+  KEPT_COMPARE,
+  KEPT_FILES,
+  KEPT_RUNS,
+  KEPT_SETTINGS,
+  readKept,
+} from '../released/keptRuns.ts';
+import { shownLesson, shownRun, shownSettings } from '../released/shown.ts';
 import { clockOf, dropFile, openPage, openSheet, playButton, rowOf, seedOf } from './controls.ts';
 import { test } from './fixtures.ts';
 import { createDatabase } from './savedRuns.ts';
@@ -10,9 +17,12 @@ for (const { name, link, facts } of KEPT_RUNS) {
     await openPage(page, link);
 
     const { facts: now } = await shownRun(page);
-    // Released pages had the seed on a button, microseconds on a paused clock, and fewer rows in the ledger.
+    // Earlier pages had the seed on a button, microseconds on a paused clock, and fewer rows in the ledger.
     expect(await seedOf(page)).toBe(facts.seed);
-    expect(now).toMatchObject({ clock: facts.clock.slice(0, -3), ledger: facts.ledger });
+    expect(now).toMatchObject({
+      clock: facts.clock.replace(/(?<=\.\d{3})\d+$/, ''),
+      ledger: facts.ledger,
+    });
     expect(now.nodes).toEqual(facts.nodes);
     await playButton(page).click();
     await expect.poll(() => clockOf(page)).toBeGreaterThan(Number(facts.clock.split(':')[1]));
@@ -46,21 +56,38 @@ for (const { release, storage, shown } of KEPT_SETTINGS) {
   });
 }
 
-test('runs that a released page saved in the browser are listed and open', async ({ page }) => {
-  await createDatabase(page, KEPT_BROWSER.database);
-  await openPage(page);
-  const yours = (await openSheet(page)).getByRole('region', { name: 'Your runs' });
+test('a Compare link of a released page shows the same detection times', async ({ page }) => {
+  await page.goto(`./#${KEPT_COMPARE.link}`);
 
-  await expect(yours.getByRole('listitem')).toHaveText([
-    /currently open/,
-    /Sentinels/,
-    /Failover of A/,
-  ]);
-  await expect(yours).not.toContainText('no preview');
-  await yours.getByRole('button', { name: /^Failover of A 故障转移/ }).click();
-  await expect(rowOf(page, 'A')).toContainText('killed');
-  await expect(rowOf(page, 'A/1')).toContainText('master');
+  const row = page.getByRole('row', { name: /^Detection/ });
+  await expect(row.getByRole('cell')).toHaveText([...KEPT_COMPARE.detection]);
 });
+
+test('a version 2 lesson file plays as it did in release 21bfdf26', async ({ page }) => {
+  const shown = await shownLesson(page, readKept('21bfdf26/lesson.json'));
+
+  expect(shown).toBe(readKept('21bfdf26/lesson.shown.txt').trim());
+});
+
+for (const { release, database } of KEPT_BROWSERS) {
+  test(`runs that release ${release} saved in the browser are listed and open`, async ({
+    page,
+  }) => {
+    await createDatabase(page, database);
+    await openPage(page);
+    const yours = (await openSheet(page)).getByRole('region', { name: 'Your runs' });
+
+    await expect(yours.getByRole('listitem')).toHaveText([
+      /currently open/,
+      /Sentinels/,
+      /Failover of A/,
+    ]);
+    await expect(yours).not.toContainText('no preview');
+    await yours.getByRole('button', { name: /^Failover of A 故障转移/ }).click();
+    await expect(rowOf(page, 'A')).toContainText('killed');
+    await expect(rowOf(page, 'A/1')).toContainText('master');
+  });
+}
 
 test("foreign values under the page's storage keys are ignored", async ({ page }) => {
   await page.addInitScript(() => {

@@ -1,35 +1,40 @@
 /**
- * Checks the data that release 91b1794d left in a browser: saved runs in IndexedDB and lesson
+ * Checks the data that released pages left in a browser: saved runs in IndexedDB and lesson
  * progress in localStorage.
  */
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { engineApi } from '../../src/engine/engineApi.ts';
 import { LESSONS } from '../../src/lessons/courses.ts';
 import { readCard } from '../../src/store/saved/readCard.ts';
 import { lessonProgress } from '../../src/store/lesson/lessonsDone.ts';
 import { HostBench } from '../support/hostBench.ts';
-import { KEPT_BROWSER } from './keptRuns.ts';
+import { KEPT_BROWSERS } from './keptRuns.ts';
 
-const { database, storage } = KEPT_BROWSER;
+describe.each(KEPT_BROWSERS)('release $release', ({ database, storage, engineVersion }) => {
+  test.each(Object.entries(database.runs))(
+    'saved run %s keeps its card and opens',
+    (key, stored) => {
+      const bench = new HostBench(engineApi);
+      bench.returnsFrames = false;
+      const card = readCard(key, stored);
 
-test.each(Object.entries(database.runs))('saved run %s keeps its card and opens', (key, stored) => {
-  const bench = new HostBench(engineApi);
-  bench.returnsFrames = false;
-  const card = readCard(key, stored);
+      const { setup, shared } = bench.get('run.openFile', { text: database.runFiles[key] ?? '' });
 
-  const { setup, shared } = bench.get('run.openFile', { text: database.runFiles[key] ?? '' });
+      expect(card).toMatchObject(stored as object);
+      expect(setup.scenario).toBe(card.scenario);
+      expect(shared).toMatchObject({ engineVersion, dropped: [] });
+      expect(shared?.found.masters).toEqual(shared?.expected?.masters);
+      expect(bench.get('branch.list', null)[0]?.inputs).toMatchObject([{ input: { node: 0 } }]);
+    },
+  );
 
-  expect(card).toMatchObject(stored as object);
-  expect(setup.scenario).toBe(card.scenario);
-  expect(shared).toMatchObject({ engineVersion: 3, dropped: [] });
-  expect(shared?.found.masters).toEqual(shared?.expected?.masters);
-  expect(bench.get('branch.list', null)[0]?.inputs).toMatchObject([{ input: { node: 0 } }]);
-});
+  test('lesson progress is read, and names lessons that exist', () => {
+    vi.stubGlobal('localStorage', { getItem: (key: string) => storage[key] ?? null });
+    onTestFinished(() => void vi.unstubAllGlobals());
 
-test('lesson progress is read, and names lessons that exist', () => {
-  vi.stubGlobal('localStorage', { getItem: (key: string) => storage[key] ?? null });
-  onTestFinished(() => void vi.unstubAllGlobals());
-
-  expect(lessonProgress()).toEqual({ done: ['takeover'], begun: { name: 'cut-off', step: 2 } });
-  expect(LESSONS.map(({ name }) => name)).toEqual(expect.arrayContaining(['takeover', 'cut-off']));
+    expect(lessonProgress()).toEqual({ done: ['takeover'], begun: { name: 'cut-off', step: 2 } });
+    expect(LESSONS.map(({ name }) => name)).toEqual(
+      expect.arrayContaining(['takeover', 'cut-off']),
+    );
+  });
 });

@@ -1,6 +1,7 @@
 /** Links and files saved by released versions, each with the values that the page displayed. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { Both } from '../../src/protocol/RunPair.ts';
 import type { SavedRunDatabase } from '../e2e/savedRuns.ts';
 import type { ShownFacts, ShownSettings } from './shown.ts';
 
@@ -11,6 +12,16 @@ export interface KeptRun {
   /** The state hash computed by the released engine. Different states have different hashes. */
   readonly hash: string;
   readonly facts: ShownFacts;
+  /** The run's `historyOf` in the released engine. It was first collected for 21bfdf26. */
+  readonly history?: readonly string[];
+}
+
+export interface KeptCompare {
+  readonly link: string;
+  /** The cells of the table's Detection row. */
+  readonly detection: readonly string[];
+  /** The link and the history of each run after *Open alone*. */
+  readonly runs: Both<Pick<KeptRun, 'link' | 'history'>>;
 }
 
 /** A traffic file and a link to its replay. */
@@ -37,6 +48,8 @@ export interface KeptQuestion {
 
 /** IndexedDB and localStorage after two saved runs, one finished lesson and one unfinished lesson. */
 export interface KeptBrowser {
+  readonly release: string;
+  readonly engineVersion: number;
   readonly database: SavedRunDatabase;
   readonly storage: Readonly<Record<string, string>>;
 }
@@ -91,7 +104,14 @@ export const KEPT_QUESTIONS: readonly KeptQuestion[] = RELEASES.flatMap((release
   })),
 );
 
-export const KEPT_BROWSER: KeptBrowser = JSON.parse(readKept('91b1794d/browser.json'));
+export const KEPT_BROWSER: KeptBrowser = readBrowser('91b1794d', 3);
+export const KEPT_BROWSERS: readonly KeptBrowser[] = [KEPT_BROWSER, readBrowser('21bfdf26', 4)];
+
+export const KEPT_COMPARE: KeptCompare = JSON.parse(readKept('21bfdf26/compare.json'));
+
+function readBrowser(release: string, engineVersion: number): KeptBrowser {
+  return { release, engineVersion, ...JSON.parse(readKept(`${release}/browser.json`)) };
+}
 
 function readRuns(release: string, folder: string): readonly KeptRun[] {
   return namesIn(`${release}/${folder}`).map((name) => ({

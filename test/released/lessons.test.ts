@@ -1,4 +1,4 @@
-/** Lesson files and lesson links of release 52e80f5d still open. */
+/** Lesson files and lesson links of releases 52e80f5d and 21bfdf26 still open. */
 import { expect, test } from 'vitest';
 import { LESSONS } from '../../src/lessons/courses.ts';
 import type { Lesson } from '../../src/formats/lessons/Lesson.ts';
@@ -7,6 +7,7 @@ import { setupsOf } from '../../src/formats/lessons/setupOf.ts';
 import { numberOfStep, indexOfStep } from '../../src/lessons/stepNumbers.ts';
 import { readLessonAddress, type LessonAddress } from '../../src/store/lesson/lessonAddress.ts';
 import { withStandardNames } from '../support/withStandardNames.ts';
+import { LessonBench } from '../support/LessonBench.ts';
 import { readKept } from './keptRuns.ts';
 
 const FILES = JSON.parse(readKept('52e80f5d/lessons.json')) as readonly { readonly name: string }[];
@@ -44,6 +45,23 @@ test('`atRisk` keeps its meaning in a file without a version, and has the presen
     (JSON.parse(withStandardNames(JSON.stringify(stored))) as Lesson).steps[0]?.prediction,
   );
   expect(readLesson(JSON.stringify({ ...stored, version: 3 }))).toMatch(/^version must be 1 or 2/);
+});
+
+test('a version 2 file with the field names of release 21bfdf26 plays to its end', async () => {
+  const lesson = readLesson(readKept('21bfdf26/lesson.json'));
+  if (typeof lesson === 'string') throw new Error(lesson);
+  const played = new LessonBench();
+
+  // The bench chooses the first answer, which is the wrong one.
+  const end = await played.solve(lesson);
+
+  expect(end).toMatchObject({ at: 1, predictions: { 0: 0 }, missed: [0] });
+  expect(JSON.stringify(end.correctOptions)).toContain('"B discovers C"');
+  expect(played.bench.get('branch.list', null)[0]?.inputs).toMatchObject(
+    [1, 2].map((node) => ({ input: { node, argv: ['CLUSTER', 'MEET', '10.0.0.1', '7000'] } })),
+  );
+  // Release 21bfdf26 ended at this time. Without `strangers`, the nodes would have met at startup.
+  expect(end.facts.summary.nowUs).toBe(4_096_692);
 });
 
 test.each(ADDRESSES)('a lesson address leads to its step: $address', ({ address, read }) => {

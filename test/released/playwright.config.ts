@@ -7,6 +7,9 @@
  *
  * Every link and file is a separate test (`-g NAME` collects one again). The collected values are
  * what that page displayed, and are never edited.
+ *
+ * The page's controls differ between releases, so name the collectors on the command line:
+ * `collectServers collectCommands` for 21bfdf26 and later, and the other three for earlier releases.
  */
 import { defineConfig } from '@playwright/test';
 import base from '../../playwright.config.ts';
@@ -14,7 +17,7 @@ import base from '../../playwright.config.ts';
 export default defineConfig({
   ...base,
   testDir: '.',
-  testMatch: ['collect.ts', 'collectFiles.ts', 'collectStored.ts'],
+  testMatch: 'collect*.ts',
   outputDir: '../../.build/released',
   globalSetup: './siteSetup.ts',
   timeout: 600_000,

@@ -27,7 +27,11 @@ const STATES: Readonly<Record<number, string>> = {
 };
 
 /** The values that the page would display for the opened run. */
-function factsOf(bench: HostBench, { nowUs, setup, summary }: RunOpened): ShownFacts {
+function factsOf(
+  bench: HostBench,
+  { nowUs, setup, summary }: RunOpened,
+  stepUs: number,
+): ShownFacts {
   bench.wait(1_000);
   const buffer = bench.events('frame').at(-1)?.buffer ?? new ArrayBuffer(0);
   const { nodes } = readFrame(buffer);
@@ -42,7 +46,7 @@ function factsOf(bench: HostBench, { nowUs, setup, summary }: RunOpened): ShownF
     'stale reads': formatInteger(staleReads),
   };
   return {
-    clock: formatClock(nowUs, 1),
+    clock: formatClock(nowUs, stepUs),
     seed: String(setup.seed),
     nodes: Object.fromEntries(shown),
     ledger: setup.workload.clients > 0 || setup.workload.replay !== null ? ledger : {},
@@ -65,7 +69,8 @@ describe('a run that was shared from a released page', () => {
     const opened = bench.get('run.openLink', { link });
 
     expect(bench.get('branch.list', null)[0]?.inputs).toEqual(inputsIn(link));
-    const found = factsOf(bench, opened);
+    // Releases before 21bfdf26 showed microseconds on a paused clock.
+    const found = factsOf(bench, opened, /\.\d{6}$/.test(facts.clock) ? 1 : 1_000);
     // Earlier releases showed fewer rows of the ledger.
     expect(found).toMatchObject(facts);
     expect(found.nodes).toEqual(facts.nodes);

@@ -3,7 +3,8 @@
  * version.
  */
 import { expect, type Page } from '@playwright/test';
-import { share } from '../e2e/controls.ts';
+import { advanceUntil } from '../e2e/advanceUntil.ts';
+import { dropFile, openPage, share } from '../e2e/controls.ts';
 
 export interface ShownFacts {
   /** The virtual clock as the paused page shows it. */
@@ -89,4 +90,20 @@ export function shownSettings(page: Page): Promise<ShownSettings> {
       sizes: [boxOf('shards')?.width, boxOf('lower')?.height].map((size) => Math.round(size ?? 0)),
     };
   });
+}
+
+/**
+ * Plays the lesson file of release 21bfdf26, and returns the text of its last step, which contains
+ * a time that the simulation measured.
+ */
+export async function shownLesson(page: Page, file: string): Promise<string> {
+  await openPage(page);
+  await dropFile(page, file);
+  const bar = page.getByRole('region', { name: 'Lesson', exact: true });
+  await expect(bar).toContainText('Each of the three nodes knows only itself.');
+  await expect(bar).toContainText('If B and C meet A, will B discover C?');
+  await bar.getByRole('button', { name: 'B never discovers C' }).click();
+  await bar.getByRole('button', { name: 'Send CLUSTER MEET twice' }).click();
+  await advanceUntil(bar, 'B discovered C after');
+  return /B discovered C after .*?s\./.exec(await bar.innerText())?.[0] ?? '';
 }

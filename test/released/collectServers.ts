@@ -1,0 +1,195 @@
+/**
+ * Collects links on each server, a Compare link, a lesson's texts and browser storage from a page
+ * that has the Overview, which release 21bfdf26 introduced.
+ */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, type Page } from '@playwright/test';
+import { engineApi } from '../../src/engine/engineApi.ts';
+import type { TraceEvent } from '../../src/protocol/Trace.ts';
+import {
+  chooseRun,
+  clockOf,
+  command,
+  kill,
+  openPage,
+  openPaused,
+  openSheet,
+  pause,
+  playButton,
+  rowOf,
+  scrubBackUntil,
+  seedOf,
+  share,
+  speedUp,
+  waitForClock,
+} from '../e2e/controls.ts';
+import { test } from '../e2e/fixtures.ts';
+import { readDatabase } from '../e2e/savedRuns.ts';
+import { HostBench } from '../support/hostBench.ts';
+import { runOf } from '../support/pairs/pairBench.ts';
+import { historyOf } from './history.ts';
+import { keep } from './keep.ts';
+import { shownLesson, shownRun, shownSettings } from './shown.ts';
+import { nameOfRelease } from './siteSetup.ts';
+
+/** Opens the default cluster with these faults. The released page then writes its own link. */
+async function openWith(page: Page, server: string, faults: string[], atS: number): Promise<void> {
+  const bench = new HostBench(engineApi);
+  bench.get('run.open', { ...runOf(faults, `server ${server}`), atUs: atS * 1e6 });
+  await openPage(page, bench.get('run.link', null));
+  await expect.poll(() => clockOf(page)).toBe(atS);
+}
+
+/** Runs in the page. Opens a link in a new worker of the release, and returns the run's trace. */
+function traceOf([url, link]: readonly [string, string]): Promise<TraceEvent[]> {
+  const worker = new Worker(url, { type: 'module' });
+  let events: TraceEvent[] = [];
+  let [publishedUs, endUs] = [0, Infinity];
+  worker.postMessage({ id: 1, name: 'run.openLink', payload: { link } });
+  return new Promise((resolve) => {
+    worker.onmessage = ({ data: { id, answer, name, payload } }) => {
+      if (name === 'trace') events = [...(payload.reset ? [] : events), ...payload.events];
+      if (name === 'summary') publishedUs = payload.nowUs;
+      if (id === 1) endUs = answer.value.nowUs;
+      // The worker publishes the trace before the summary of the same moment.
+      if (publishedUs === endUs) resolve(events);
+    };
+  });
+}
+
+async function releasedHistory(page: Page, link: string): Promise<readonly string[]> {
+  const url = page.workers()[0]?.url() ?? '';
+  const history = historyOf(await page.evaluate(traceOf, [url, link] as const));
+  expect(history).not.toEqual([]);
+  return history;
+}
+
+async function keepLink(page: Page, name: string): Promise<void> {
+  const run = await shownRun(page);
+  const facts = { ...run.facts, seed: await seedOf(page) };
+  keep(`links/${name}.json`, { ...run, facts, history: await releasedHistory(page, run.link) });
+}
+
+const RUNS: Readonly<Record<string, [server: string, faults: string[]]>> = {
+  redis70LostVote: ['redis-7.0', ['3 kill A', '3 lose next vote from B to A/1']],
+  redis88Partition: ['redis-8.8', ['3 cut A from B, C, A/1, B/1, C/1', '9 heal', '11 pause B']],
+  valkey91DelayedVote: [
+    'valkey-9.1',
+    ['3 kill A', '3 delay next vote-request from A/1 to C by 2 s', '11 restart A'],
+  ],
+};
+
+for (const [name, [server, faults]] of Object.entries(RUNS))
+  test(name, async ({ page }) => {
+    await openWith(page, server, faults, 16);
+    await keepLink(page, name);
+  });
+
+test('valkey91Branch', async ({ page }) => {
+  await openWith(page, 'valkey-9.1', ['3 kill A', '8 kill C'], 9);
+  await scrubBackUntil(page, () =>
+    expect(rowOf(page, 'C')).not.toContainText('killed', { timeout: 1_000 }),
+  );
+  await kill(page, 'B');
+  await expect(page.getByRole('button', { name: /^Branch:/ })).toBeVisible();
+  await playButton(page).click();
+  await waitForClock(page, (await clockOf(page)) + 5);
+  await pause(page);
+  await keepLink(page, 'valkey91Branch');
+});
+
+test('compare', async ({ page, context }) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await openWith(page, 'redis-7.0', ['5 kill A'], 12);
+  await page.getByRole('button', { name: 'Compare', exact: true }).click();
+  await page.getByTestId('compare-outcome').waitFor();
+  await page.keyboard.press('End');
+  await page.getByRole('button', { name: 'Copy link' }).click();
+  const copied = (): Promise<string> => page.evaluate(() => navigator.clipboard.readText());
+  await expect.poll(copied).toContain('#vs1.');
+  const link = (await copied()).split('#')[1] ?? '';
+  const detection = await page
+    .getByRole('row', { name: /^Detection/ })
+    .getByRole('cell')
+    .allInnerTexts();
+  const runs = [];
+  for (const number of [1, 2]) {
+    const own = await context.newPage();
+    await own.emulateMedia({ reducedMotion: 'reduce' });
+    await own.goto(`./#${link}`);
+    const side = own.getByRole('region', { name: `Run ${number}` });
+    await side.getByRole('button', { name: /^Open/ }).click();
+    await expect(own.getByTestId('compare')).toBeHidden();
+    const alone = (await share(own)).link;
+    runs.push({ link: alone, history: await releasedHistory(own, alone) });
+    await own.close();
+  }
+  keep('compare.json', { link, detection, runs });
+});
+
+test('lesson', async ({ page }) => {
+  const text = readFileSync(join(import.meta.dirname, nameOfRelease(), 'lesson.json'), 'utf8');
+  keep('lesson.shown.txt', `${await shownLesson(page, text)}\n`);
+});
+
+const storageOf = (page: Page): Promise<Record<string, string>> =>
+  page.evaluate(() => Object.fromEntries(Object.entries(localStorage)));
+
+async function chooseServer(page: Page, name: string): Promise<void> {
+  const menu = page.getByRole('button', { name: /^Server:/ });
+  await menu.click();
+  await page.getByRole('menuitemcheckbox', { name }).click();
+  await expect(menu).toHaveText(name);
+}
+
+test('storedSettings', async ({ page }) => {
+  await openPaused(page, 'three', 3);
+  await page.getByRole('tab', { name: 'Replication' }).first().click();
+  await page.getByRole('separator').first().press('ArrowRight');
+  await chooseServer(page, 'Redis 8.8');
+  await command(page, 'Help and shortcuts');
+  await page.getByRole('checkbox', { name: 'Enable single-key shortcuts' }).uncheck();
+  await page.getByRole('combobox', { name: 'Motion' }).selectOption('reduced');
+  await page.keyboard.press('Escape');
+  await command(page, 'Theme: Dark');
+  await command(page, '中文');
+  await expect(page.locator('html')).toHaveAttribute('lang', /^zh/);
+  // Panel sizes are saved shortly after the last change.
+  await expect.poll(async () => Object.keys(await storageOf(page)).join()).toContain('panels');
+  keep('settings.json', { storage: await storageOf(page), shown: await shownSettings(page) });
+});
+
+test('storedRuns', async ({ page }) => {
+  await openPage(page);
+  await chooseServer(page, 'Valkey 9.1');
+  await waitForClock(page, 3);
+  await kill(page, 'A');
+  await expect(rowOf(page, 'A/1')).toContainText('master');
+  await pause(page);
+  const yours = (await openSheet(page)).getByRole('region', { name: 'Your runs' });
+  await yours.getByRole('button', { name: /^Rename, save or delete/ }).click();
+  await page.getByRole('menuitem', { name: 'Rename…' }).click();
+  await yours.getByRole('textbox').fill('Failover of A 故障转移');
+  await yours.getByRole('textbox').press('Enter');
+  await expect(yours).toContainText('Failover of A');
+  await page.keyboard.press('Escape');
+  await chooseRun(page, '1 master, 2 replicas, 3 Sentinels');
+  await waitForClock(page, 3);
+  await kill(page, 'A');
+  await speedUp(page);
+  await waitForClock(page, 10);
+  await pause(page);
+  await expect.poll(async () => Object.keys((await readDatabase(page)).runs).length).toBe(2);
+  const database = await readDatabase(page);
+
+  // Visit the last step of one lesson and then the third step of another, so that both kinds of
+  // progress are stored.
+  const stored = async (key: string) => (await storageOf(page))[`slotscope.${key}`];
+  await page.goto('./#takeover/99');
+  await expect.poll(() => stored('lessonsDone')).toContain('takeover');
+  await page.goto('./#cut-off/3');
+  await expect.poll(() => stored('lessonBegun')).toContain('"step":2');
+  keep('browser.json', { database, storage: await storageOf(page) });
+});

@@ -1,0 +1,45 @@
+/** Share links and Compare links still give the events that the released engine simulated. */
+import { expect, test } from 'vitest';
+import { engineApi } from '../../src/engine/engineApi.ts';
+import { readPairLink } from '../../src/formats/runs/pairLink.ts';
+import { HostBench } from '../support/hostBench.ts';
+import { historyOf } from './history.ts';
+import { KEPT_COMPARE, KEPT_RUNS } from './keptRuns.ts';
+
+function historyIn(bench: HostBench): readonly string[] {
+  bench.wait(1_000);
+  const traces = bench.events('trace');
+  const start = traces.findLastIndex(({ reset }) => reset);
+  return historyOf(traces.slice(Math.max(0, start)).flatMap(({ events }) => events));
+}
+
+function newBench(): HostBench {
+  const bench = new HostBench(engineApi);
+  bench.returnsFrames = false;
+  return bench;
+}
+
+test.each(KEPT_RUNS.filter(({ history }) => history !== undefined))(
+  'a link gives the recorded history: $name',
+  ({ link, history }) => {
+    const bench = newBench();
+
+    const { shared } = bench.get('run.openLink', { link });
+
+    expect(historyIn(bench)).toEqual(history);
+    expect(shared?.found).toEqual(shared?.expected);
+  },
+);
+
+test.each([0, 1] as const)('side %i of a Compare link gives the recorded history', (side) => {
+  const read = readPairLink(KEPT_COMPARE.link);
+  if (!read.ok) throw new Error(read.error.text);
+  const { link, history } = KEPT_COMPARE.runs[side];
+  const alone = newBench().get('run.openLink', { link });
+  const bench = newBench();
+
+  const { setup } = bench.get('run.open', { ...read.value.pair[side], atUs: alone.nowUs });
+
+  expect(setup).toEqual(alone.setup);
+  expect(historyIn(bench)).toEqual(history);
+});
