@@ -58,10 +58,30 @@ test('files and functions named in documents exist', () => {
   expect([...lostFiles, ...lostFunctions]).toEqual([]);
 });
 
-describe('docs/bridge.md documents', () => {
-  const page = readText('docs/bridge.md');
+/** Tables and other look-up material belong in docs/reference, whose pages may be longer. */
+const GUIDE_WORDS_MAX = 2_000;
+
+test('no page directly in docs has more than 2,000 words', () => {
+  const guides = DOCUMENTS.filter((path) => posix.dirname(path) === 'docs');
+  const tooLong = guides
+    .map((path) => ({ path, words: readText(path).trim().split(/\s+/).length }))
+    .filter(({ words }) => words > GUIDE_WORDS_MAX);
+
+  expect(guides).toContain('docs/testing.md');
+  expect(tooLong).toEqual([]);
+});
+
+describe('docs/reference documents', () => {
+  test('each of its pages in its index', () => {
+    const index = 'docs/reference/README.md';
+    const pages = DOCUMENTS.filter((path) => posix.dirname(path) === 'docs/reference');
+    const listed = linksIn(readText(index)).map((link) => posix.join('docs/reference', link));
+
+    expect(pages.filter((path) => !listed.includes(path))).toEqual([index]);
+  });
 
   test('every flag of the bridge', () => {
+    const page = readText('docs/reference/bridge-flags.md');
     const flags = [...helpText('').matchAll(/^ {2}(--[\w-]+)/gm)].map(([, flag = '']) => flag);
 
     expect(flags.length).toBeGreaterThan(10);
@@ -69,6 +89,7 @@ describe('docs/bridge.md documents', () => {
   });
 
   test('every command of the control port', () => {
+    const page = readText('docs/reference/control-port.md');
     const listed = page.match(/^\| `[^|]*/gm)?.join() ?? '';
     const isListed = (name: string): boolean => new RegExp(`\`${name}[ \`]`).test(listed);
 

@@ -28,7 +28,7 @@ ${OUTPUT_HELP}
   --until-decided
                  stop once the remaining seeds would not change the verdict, with ${CONFIDENCE_PERCENT} % confidence
 
-This question compares two timeouts when master A is killed. docs/many-runs.md in this package describes the format.
+This question compares two timeouts when master A is killed. The format is in this package's docs/reference/questions.md.
 
   { "question": 1, "choices": ["cluster-node-timeout 2000", "cluster-node-timeout 15000"],
     "cases": [{ "faults": ["0 kill A"] }], "seeds": 20, "requirements": [{ "metric": "outage", "atMost": 10 }] }

@@ -1,7 +1,7 @@
 /**
  * The data format of a lesson: a deployment, and steps that each wait for an event in the
  * simulation. A lesson contains no code, so user-written lessons can do everything that the
- * built-in ones can. See docs/lessons.md.
+ * built-in ones can. See docs/reference/lesson-files.md.
  */
 import type { CountedSetup, SentinelCounts } from '../../protocol/CountedSetup.ts';
 import type { Claim } from '../../protocol/claims/Claim.ts';
