@@ -32,6 +32,7 @@ import { drawTrees } from './simulation/drawTrees.ts';
 import { runDisks } from './simulation/runDisks.ts';
 import { runDrawn, type SwarmResult } from './simulation/runSwarm.ts';
 import { SwarmTally } from './simulation/SwarmTally.ts';
+import type { Tally } from './simulation/Tally.ts';
 import { onServer } from './simulation/onServer.ts';
 import { SERVER_NAMES, type ServerName } from '../src/protocol/servers/serverNames.ts';
 import { readOptions, type OptionSpec } from '../src/cli/arguments.mjs';
@@ -129,25 +130,14 @@ function main(words: readonly string[]): void {
 
 type Result = SwarmResult | WordsResult | WritesResult | RemedyCheck;
 
-interface Tally {
-  readonly failed: number;
-  /**
-   * Adds one run's result to the totals. The result must be from the kind of run that this tally
-   * counts.
-   */
-  add(result: Result): string[];
-  summary(): string[];
+function tallyOf(sort: Sort, server: ServerName | undefined): Tally<Result> {
+  const flags = (sort === 'operated' ? '' : ` --${sort}`) + (server ? ` --server ${server}` : '');
+  if (sort === 'words') return new WordsTally(flags);
+  if (sort === 'remedies') return new RemediesTally(flags);
+  return sort === 'writes' ? new WritesTally(flags) : new SwarmTally(flags);
 }
 
-function tallyOf(sort: Sort, server: ServerName | undefined): Tally {
-  const flag = server === undefined ? '' : ` --server ${server}`;
-  if (sort === 'words') return new WordsTally(flag);
-  if (sort === 'remedies') return new RemediesTally(flag);
-  if (sort === 'writes') return new WritesTally(flag);
-  return new SwarmTally((sort === 'operated' ? '' : ` --${sort}`) + flag);
-}
-
-function finish(tally: Tally): void {
+function finish(tally: Tally<Result>): void {
   for (const line of tally.summary()) console.log(line);
   if (tally.failed > 0) process.exitCode ??= 1;
 }

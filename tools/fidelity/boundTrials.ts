@@ -28,15 +28,8 @@ import {
   stampMs,
   warmUp,
   type Trial,
+  type TrialOptions,
 } from './trialWorld.ts';
-
-export interface BoundTrialOptions {
-  readonly seed: number;
-  readonly masters: number;
-  readonly replicas: number;
-  readonly nodeTimeoutMs: number;
-  readonly latencyMs: number;
-}
 
 /** How long the clients run before the fault, in µs. */
 const WRITING_US = 1_000_000;
@@ -53,7 +46,7 @@ interface Prepared {
   readonly group: number;
 }
 
-function prepare(trial: Trial, options: BoundTrialOptions): Prepared {
+function prepare(trial: Trial, options: TrialOptions): Prepared {
   const { world } = trial;
   runUntilHealthy(trial);
   const victim = trial.below(options.masters);
@@ -81,7 +74,7 @@ function slotsOf(world: World, owner: number): [number, number] {
  * Runs the stale-master experiment: pauses a master with SIGSTOP, then resumes it with SIGCONT
  * after `factor` node timeouts.
  */
-export function runStaleTrial(options: BoundTrialOptions & { readonly factor: number }): Phases {
+export function runStaleTrial(options: TrialOptions & { readonly factor: number }): Phases {
   const trial = createTrial(options);
   const { world, sink } = trial;
   const { victim, group } = prepare(trial, options);
@@ -203,9 +196,7 @@ function firstRefusalUs(world: World, group: number, afterUs: number): number {
  * Runs the minority-master experiment: partitions one master and its clients from the cluster for
  * three node timeouts, then heals the partition.
  */
-export function runMinorityTrial(
-  options: BoundTrialOptions & { readonly minReplicas: number },
-): Phases {
+export function runMinorityTrial(options: TrialOptions & { readonly minReplicas: number }): Phases {
   const config: Record<string, string> =
     options.minReplicas > 0
       ? { 'min-replicas-to-write': String(options.minReplicas), 'min-replicas-max-lag': '2' }

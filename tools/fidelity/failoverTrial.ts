@@ -27,15 +27,11 @@ import {
   stampMs,
   warmUp,
   type Trial,
+  type TrialOptions,
 } from './trialWorld.ts';
 
-export interface FailoverOptions {
-  readonly seed: number;
+export interface FailoverOptions extends TrialOptions {
   readonly fault: 'kill' | 'drop' | 'stop';
-  readonly masters: number;
-  readonly replicas: number;
-  readonly nodeTimeoutMs: number;
-  readonly latencyMs: number;
   /**
    * Whether the last replica of every master lags, because its replication stream is blocked before
    * the fault.

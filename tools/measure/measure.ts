@@ -67,7 +67,11 @@ async function main([name, ...args]: readonly string[]): Promise<void> {
   }
   if (needsRevision && revisions.length === 0) throw new UsageError(`${name} needs a REVISION`);
   const harness = new Harness(revisions[0], line.options);
-  await run(harness, numbers, parts).finally(() => harness.close());
+  try {
+    await run(harness, numbers, parts);
+  } finally {
+    await harness.close();
+  }
 }
 
 await main(process.argv.slice(2)).catch((thrown: unknown) => {
