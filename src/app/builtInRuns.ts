@@ -1,7 +1,7 @@
 /** Builds the scenario cards of the start dialog. */
+import { modeOf } from '../formats/settings/withTopology.ts';
 import type { RunThumbnail } from '../protocol/Miniature.ts';
 import { openRunFile } from '../files/sharedRuns.ts';
-import { hasSlots, isSentinel } from '../protocol/deployment.ts';
 import { expandSetup } from '../formats/setup/expandSetup.ts';
 import type { RunSetup } from '../protocol/RunSetup.ts';
 import { DEFAULT_SETUP } from '../scenarios/defaultSetup.ts';
@@ -11,7 +11,7 @@ import type { Choice } from '../scenarios/Scenario.ts';
 import { openScenario } from '../store/chosenServer.ts';
 import { notify } from '../store/notices.ts';
 import { scenarioTitle } from '../views/labels/scenarioTitle.ts';
-import type { BuiltInRun, RunKind } from '../views/start/BuiltInRun.ts';
+import type { BuiltInRun } from '../views/start/BuiltInRun.ts';
 import { OWN_RUNS, type OwnRun } from './ownRuns.ts';
 
 const THUMBNAILS = pictureLines
@@ -40,7 +40,7 @@ export function builtInRuns(): readonly BuiltInRun[] {
         {
           name,
           title: scenarioTitle(name),
-          kind: group === 'toBreak' ? group : kindOf(setup),
+          kind: group === 'toBreak' ? group : modeOf(setup),
           group,
           about,
           picture: THUMBNAILS.find((picture) => picture.name === name) ?? null,
@@ -78,11 +78,6 @@ export function isBuiltInRun({ scenario, seed }: RunSetup, inputCount: number): 
         setup.scenario === scenario &&
         (inputCount === 0 || (setup.seed === seed && inputs.length === inputCount)),
     );
-}
-
-function kindOf(setup: RunSetup): RunKind {
-  if (hasSlots(setup)) return 'cluster';
-  return setup.processes.some(isSentinel) ? 'sentinel' : 'replication';
 }
 
 /**

@@ -6,7 +6,6 @@ import { provideBackgroundHost } from '../store/link/backgroundHost.ts';
 import { fetchOpening } from '../store/link/opening/fetchOpening.ts';
 import { OpeningPort } from '../store/link/opening/OpeningPort.ts';
 import { SocketPort } from '../store/link/SocketPort.ts';
-import { liveAddress } from './liveAddress.ts';
 import { forgetOffline, keepForOffline } from './offline.ts';
 import { startPage } from './startPage.tsx';
 import { trustOwnScripts } from './trustOwnScripts.ts';
@@ -20,4 +19,18 @@ if (live === null) {
   void startPage(() => new OpeningPort(makeWorker(), fetchOpening())).then(keepForOffline);
 } else {
   void startPage(() => new SocketPort(new WebSocket(live)), true).then(forgetOffline);
+}
+
+/**
+ * Returns the WebSocket URL of the bridge server (which runs a simulation for real Redis clients)
+ * if that server served this page. Returns null if the page runs its own simulation.
+ */
+function liveAddress(): string | null {
+  const meta = document.querySelector<HTMLMetaElement>('meta[name="slotscope-live"]');
+  if (meta === null) return null;
+  // Pass on the page's query string, which contains the access token if there is one.
+  const address = new URL(meta.content + location.search, location.href);
+  address.protocol = address.protocol === 'https:' ? 'wss:' : 'ws:';
+  address.hash = '';
+  return address.href;
 }

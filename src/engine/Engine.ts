@@ -7,6 +7,7 @@
 import type { FlatState } from '../base/flatState.ts';
 import type { CopyArray } from '../base/stateCopy.ts';
 import type { Result } from '../base/Result.ts';
+import type { FrameClock } from '../protocol/Frame.ts';
 import type { Failure, Recording, SlotGroup, ServiceStatus } from './index.ts';
 import type {
   ClientSecond,
@@ -17,6 +18,7 @@ import type {
   SlotAnswer,
   ViewSubscription,
   RequestError,
+  CommandHelp,
 } from '../protocol/messages.ts';
 import type { CaptureQuery } from '../protocol/Capture.ts';
 import type { RunOutcome } from '../protocol/RunOutcome.ts';
@@ -65,23 +67,6 @@ export interface Weight {
    * shared file must be counted only once in a memory estimate.
    */
   readonly files: ReadonlyMap<unknown, number>;
-}
-
-export interface CommandHelp {
-  readonly name: string;
-  readonly syntax: string;
-  readonly summary: string;
-}
-
-/**
- * The playback state that the caller supplies for the header of a frame (the data that the page
- * needs for one redraw).
- */
-export interface FrameClock {
-  readonly headUs: number;
-  readonly pace: number;
-  readonly behind: boolean;
-  readonly playing: boolean;
 }
 
 export interface Engine {

@@ -3,10 +3,11 @@
  * pauses there until the learner continues. It is independent of the page: `LessonHost` supplies
  * the run and the display.
  */
+import type { LocalizedText } from '../protocol/LocalizedText.ts';
 import type { Lookahead } from '../protocol/messages.ts';
 import { isTrue } from '../analysis/claims/evaluateClaim.ts';
 import { realTimeSegment, planSlowSegments, shortened } from './slowSegments.ts';
-import type { LessonAction, Lesson, LocalizedText, Step } from '../formats/lessons/Lesson.ts';
+import type { LessonAction, Lesson, Step } from '../formats/lessons/Lesson.ts';
 import {
   predictionBefore,
   canRepeat,

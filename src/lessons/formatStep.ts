@@ -1,9 +1,9 @@
 /** Formats a step's text with metrics from the run. */
 import { CLAIM_METRICS, type ClaimMetric } from '../analysis/claims/claimMetrics.ts';
 import type { RunFacts } from '../protocol/claims/RunFacts.ts';
-import type { LocalizedText } from '../formats/lessons/Lesson.ts';
 import type { ClaimMetricName } from '../protocol/claims/metricNames.table.ts';
 import { placeholdersIn, REPLY } from '../formats/lessons/placeholders.ts';
+import type { LocalizedText } from '../protocol/LocalizedText.ts';
 
 /** Formats a metric's value with its unit. */
 export type FormatMetric = (value: number, unit: ClaimMetric['unit']) => string;

@@ -2,7 +2,8 @@
  * The second round of a lesson, which repeats only the prediction questions that were answered
  * incorrectly.
  */
-import type { Lesson, Option, LocalizedText } from '../formats/lessons/Lesson.ts';
+import type { Lesson, Option } from '../formats/lessons/Lesson.ts';
+import type { LocalizedText } from '../protocol/LocalizedText.ts';
 import {
   predictionBefore,
   offersChoice,

@@ -251,3 +251,11 @@ function layout(shape: FrameShape) {
 function align8(bytes: number): number {
   return (bytes + 7) & ~7;
 }
+
+/** The playback state that the caller supplies, because the engine does not track it. */
+export interface FrameClock {
+  readonly headUs: number;
+  readonly pace: number;
+  readonly behind: boolean;
+  readonly playing: boolean;
+}

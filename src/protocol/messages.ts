@@ -248,10 +248,7 @@ export interface Requests extends CaptureRequests {
   /** Dry-runs a line such as `redis-cli --cluster reshard …` without affecting the run. */
   'operator.dryRun': [{ readonly node: NodeIndex; readonly argv: readonly string[] }, DryRunResult];
   /** Names of commands and their syntax, for completion in the console. */
-  'console.commands': [
-    null,
-    readonly { readonly name: string; readonly syntax: string; readonly summary: string }[],
-  ];
+  'console.commands': [null, readonly CommandHelp[]];
   /** Returns the effect of each redis.conf directive, in order, without changing anything. */
   'config.read': [
     readonly { readonly name: string; readonly value: string }[],
@@ -394,3 +391,10 @@ export type ToPage =
     }[EventName];
 
 export type DiagnosisRequest = 'run.diagnose' | 'run.resilience';
+
+/** A command as the console completes it and hints at its arguments. */
+export interface CommandHelp {
+  readonly name: string;
+  readonly syntax: string;
+  readonly summary: string;
+}

@@ -3,17 +3,9 @@
  * can be compared.
  */
 import type { CountedSetup } from '../protocol/CountedSetup.ts';
+import type { LocalizedText } from '../protocol/LocalizedText.ts';
 import type { RunSetup } from '../protocol/RunSetup.ts';
 import type { TimedInput } from '../protocol/WorldInput.ts';
-
-/**
- * Localized text that belongs to one scenario. The scenario's name is in the page's string tables
- * instead.
- */
-export interface LocalizedText {
-  readonly en: string;
-  readonly zh: string;
-}
 
 export interface Choice {
   /**

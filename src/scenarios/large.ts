@@ -3,11 +3,12 @@
  * the sites, each with one replica in the next site.
  */
 import { expandSetup } from '../formats/setup/expandSetup.ts';
+import type { LocalizedText } from '../protocol/LocalizedText.ts';
 import type { RunSetup } from '../protocol/RunSetup.ts';
 import { nodesBySite, overSites } from '../formats/setup/sites.ts';
 import type { TimedInput } from '../protocol/WorldInput.ts';
 import { DEFAULT_SETUP } from './defaultSetup.ts';
-import type { Choice, LocalizedText, Scenario } from './Scenario.ts';
+import type { Choice, Scenario } from './Scenario.ts';
 import { at, cut, kill } from './sentinel/watch.ts';
 
 /** One-way latency for a 1 ms round trip, as between the zones of a cloud region. */

@@ -212,3 +212,10 @@ export function applyOpenedRun(opened: RunOpened): void {
     generation: state.generation + 1,
   }));
 }
+
+/**
+ * Returns a random seed that is short enough to say aloud. The engine accepts any 32-bit number.
+ */
+export function randomSeed(): number {
+  return (crypto.getRandomValues(new Uint32Array(1))[0] ?? 1) % 10_000;
+}

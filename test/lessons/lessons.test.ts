@@ -4,11 +4,12 @@
  */
 import { describe, expect, test } from 'vitest';
 import { LESSONS } from '../../src/lessons/courses.ts';
-import type { Lesson, LocalizedText, Step } from '../../src/formats/lessons/Lesson.ts';
+import type { Lesson, Step } from '../../src/formats/lessons/Lesson.ts';
 import type { LessonState } from '../../src/lessons/LessonState.ts';
 import { LENGTH_MAX } from '../../src/lessons/reading.ts';
 import { formatStep } from '../../src/lessons/formatStep.ts';
 import { isTrue } from '../../src/analysis/claims/evaluateClaim.ts';
+import type { LocalizedText } from '../../src/protocol/LocalizedText.ts';
 import { LessonBench } from '../support/LessonBench.ts';
 import { SMALL_LESSONS } from '../support/smallLessons.ts';
 import { placeholdersIn } from '../../src/formats/lessons/placeholders.ts';

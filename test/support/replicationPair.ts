@@ -28,10 +28,9 @@ import { connect } from '../../src/engine/network/connect.ts';
 import { handleNetworkEvents } from '../../src/engine/network/handleNetworkEvents.ts';
 import {
   createNetwork,
-  SocketBit,
   SOCKET_FIELDS,
+  SocketBit,
   SocketField,
-  type NetworkOptions,
 } from '../../src/engine/network/Network.ts';
 import { closeSocket, readSegments, takeEvents } from '../../src/engine/network/sockets.ts';
 import { send } from '../../src/engine/network/transmit.ts';
@@ -57,7 +56,7 @@ import {
 import type { Reply } from '../../src/engine/server/Reply.ts';
 import type { ServerState } from '../../src/engine/server/ServerState.ts';
 import { onAwaited, onCallOver } from '../../src/engine/server/systemCall.ts';
-import type { MachineName } from '../../src/protocol/RunSetup.ts';
+import type { MachineName, NetworkSetup } from '../../src/protocol/RunSetup.ts';
 import type { ServerName } from '../../src/protocol/servers/serverNames.ts';
 import type { TraceEvent } from '../../src/protocol/Trace.ts';
 import { transactionsExtension } from '../../src/engine/transactions/transactionsExtension.ts';
@@ -73,7 +72,7 @@ export interface ServersOptions {
   readonly count?: number;
   /** The configuration of every server. It defaults to `save ""` and no diskless sync delay. */
   readonly config?: Readonly<Record<string, string>>;
-  readonly network?: Partial<NetworkOptions>;
+  readonly network?: Partial<NetworkSetup>;
   /** If set, the last process is a Sentinel with these lines in its config file. */
   readonly sentinel?: Readonly<Record<string, string>>;
   /** How many of the last processes are Sentinels when `sentinel` is set, 1 by default. */

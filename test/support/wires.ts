@@ -16,7 +16,7 @@ import { createKernel, type World } from '../../src/engine/kernel/World.ts';
 import { connect } from '../../src/engine/network/connect.ts';
 import { addFault, healFault } from '../../src/engine/network/faults.ts';
 import { handleNetworkEvents } from '../../src/engine/network/handleNetworkEvents.ts';
-import { createNetwork, SocketBit, type NetworkOptions } from '../../src/engine/network/Network.ts';
+import { createNetwork, SocketBit } from '../../src/engine/network/Network.ts';
 import {
   closeAllSockets,
   closeSocket,
@@ -26,6 +26,7 @@ import {
   takeEvents,
 } from '../../src/engine/network/sockets.ts';
 import { canSend, send } from '../../src/engine/network/transmit.ts';
+import type { NetworkSetup } from '../../src/protocol/RunSetup.ts';
 
 /**
  * The test processes have their own process kind, so that they do not replace the driver of another
@@ -52,7 +53,7 @@ export class Wires {
   /** Sockets that b accepted, oldest first. */
   readonly accepted: number[] = [];
 
-  constructor(options: Partial<NetworkOptions>) {
+  constructor(options: Partial<NetworkSetup>) {
     wire();
     this.world = createKernel(1, createTraceSink());
     const { world } = this;
@@ -194,7 +195,7 @@ export class Wires {
   }
 }
 
-export function wires(options: Partial<NetworkOptions> = {}): Wires {
+export function wires(options: Partial<NetworkSetup> = {}): Wires {
   return new Wires(options);
 }
 

@@ -9,7 +9,7 @@
  */
 import { randomStream } from '../../base/random.ts';
 import type { World } from '../kernel/World.ts';
-import type { SitesSetup } from '../../protocol/RunSetup.ts';
+import type { NetworkSetup } from '../../protocol/RunSetup.ts';
 import type { LinkFault } from '../../protocol/WorldInput.ts';
 
 export const ConnState = { free: 0, connecting: 1, established: 2 } as const;
@@ -96,15 +96,6 @@ export const Time = {
 } as const;
 export const SOCKET_TIMES = 4;
 
-export interface NetworkOptions {
-  latencyUs: number;
-  jitterUs: number;
-  lossPermille: number;
-  bandwidthBps: number;
-  clientLatencyUs: number;
-  sites?: SitesSetup;
-}
-
 /**
  * One direction of a connection whose packets are not getting through. The kernel retransmits with
  * exponential back-off.
@@ -152,7 +143,7 @@ export interface MessageFault extends Pick<LinkFault, 'from' | 'to'> {
 }
 
 export interface Network {
-  options: NetworkOptions;
+  options: NetworkSetup;
   stream: number;
   /**
    * Maps `host * 65536 + port` to the index of the listening process. After the process has exited,
@@ -222,7 +213,7 @@ export function addHostLink({ net, hosts }: World): void {
   net.linkFreeUs = links;
 }
 
-export function createNetwork(world: World, options: NetworkOptions, clientHost: number): Network {
+export function createNetwork(world: World, options: NetworkSetup, clientHost: number): Network {
   const room = 64;
   return {
     options,

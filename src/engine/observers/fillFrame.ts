@@ -5,9 +5,10 @@
 import {
   FEW_NODES_MAX,
   FRAME_VERSION,
-  FrameHeader,
   frameByteLength,
+  FrameHeader,
   frameViews,
+  type FrameClock,
   type FrameShape,
 } from '../../protocol/Frame.ts';
 import type { ViewSubscription } from '../../protocol/messages.ts';
@@ -19,14 +20,6 @@ import { nodeCountOf } from '../topology/identity.ts';
 import { fillNodes } from './nodeFields.ts';
 import { packetsInFlight, type PacketList } from './packets.ts';
 import { fillSlotOwners } from '../topology/slotOwners.ts';
-
-/** The playback state that the caller supplies, because the engine does not track it. */
-export interface FrameClock {
-  readonly headUs: number;
-  readonly pace: number;
-  readonly behind: boolean;
-  readonly playing: boolean;
-}
 
 const NO_PACKETS: PacketList = { count: 0, next: -1, fields: new Float32Array(0) };
 

@@ -4,8 +4,10 @@
  *
  * For a process that is not running, only the content of its files is available.
  */
+import { shorten } from '../../base/shorten.ts';
 import { isSentinel } from '../../protocol/deployment.ts';
 import type { InspectAnswer, InspectTopic } from '../../protocol/messages.ts';
+import type { ScriptViews } from '../../protocol/ScriptView.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import { unreachable } from '../../base/assert.ts';
 import { genNodesDescription } from '../cluster/describe.ts';
@@ -17,9 +19,15 @@ import type { ServerState } from '../server/ServerState.ts';
 import { queueViews } from './queueViews.ts';
 import { savedFiles } from './savedFiles.ts';
 import { savedNodesText } from './savedNodesText.ts';
-import { scriptViews } from './scriptViews.ts';
 import { topKeys } from './topKeys.ts';
 import { writeDepths } from './writeDepths.ts';
+
+/** Maximum number of libraries to show, and of functions for each. */
+const NAMES_SHOWN = 12;
+const NAME_BYTES = 64;
+const TEXT_BYTES = 600;
+
+const cut = (name: string): string => shorten(name, NAME_BYTES);
 
 type Rows = InspectAnswer['rows'];
 
@@ -114,4 +122,24 @@ function linkRows(server: ServerState): Rows {
       cachedMaster === null ? 'none' : `${cachedMaster.replId} ${cachedMaster.offset}`,
     ],
   ];
+}
+
+/** A server's recent scripts and its libraries, for the inspector. Has no side effects. */
+function scriptViews({ scripting }: ServerState): ScriptViews {
+  const { scripts, libraries, recent, runs } = scripting;
+  return {
+    cached: scripts.size,
+    libraries: [...libraries.values()].slice(0, NAMES_SHOWN).map(({ name, functions }) => ({
+      name: cut(name),
+      functions: functions.slice(0, NAMES_SHOWN).map((each) => cut(each.name)),
+    })),
+    runs: recent.toReversed().map((record, age) => ({
+      ...record,
+      name: cut(record.name),
+      steps: [...record.steps],
+      firstKey: record.firstKey && cut(record.firstKey),
+      number: runs - age,
+      text: record.isEval ? shorten(scripts.get(record.name)?.body ?? '', TEXT_BYTES) : '',
+    })),
+  };
 }

@@ -4,6 +4,7 @@
  */
 import type { NodeKind } from '../../protocol/deployment.ts';
 import { nearestWord } from '../../base/nearestWord.ts';
+import type { CommandHelp } from '../../protocol/messages.ts';
 import { userRefusal } from '../acl/configuredUsers.ts';
 import { isSentinelDirective } from '../sentinel/directiveName.ts';
 import { directiveError } from '../sentinel/directiveError.ts';
@@ -24,12 +25,6 @@ import {
   SERVER_NAMES,
   type ServerName,
 } from '../../protocol/servers/serverNames.ts';
-
-export interface CommandHelp {
-  readonly name: string;
-  readonly syntax: string;
-  readonly summary: string;
-}
 
 /** Every simulated command and subcommand in upper case, sorted. */
 export function commandHelp(server: ServerName = DEFAULT_SERVER): readonly CommandHelp[] {

@@ -4,6 +4,7 @@
  * Source: redis 7.0.15, redis-cli.c, clusterManagerCommandAddNode, clusterManagerCommandDeleteNode.
  */
 import { FOOTER_BYTES } from '../commands/dump/dump.ts';
+import type { Endpoint } from '../connections/ConnectionTable.ts';
 import { waitForJoin } from './agreement.ts';
 import { checkCluster } from './check.ts';
 import { loadCluster } from './connectMember.ts';
@@ -12,16 +13,7 @@ import { createMember, placeOf, type Member } from './Member.ts';
 import { errorIn, isFine, listIn, print, textIn, type Program } from './Program.ts';
 import { ask, mastersOf, sendExpectingOk, type Session } from './Session.ts';
 
-export interface NodeAddress {
-  readonly ip: string;
-  readonly port: number;
-}
-
-export function* addNode(
-  session: Session,
-  added: NodeAddress,
-  known: NodeAddress,
-): Program<boolean> {
+export function* addNode(session: Session, added: Endpoint, known: Endpoint): Program<boolean> {
   const place = `${added.ip}:${added.port}`;
   yield* print(`>>> Adding node ${place} to cluster ${known.ip}:${known.port}\n`);
   const first = createMember(known.ip, known.port);
@@ -110,7 +102,7 @@ function* copyFunctions(from: Member, to: Member): Program<boolean> {
   return false;
 }
 
-export function* removeNode(session: Session, known: NodeAddress, id: string): Program<boolean> {
+export function* removeNode(session: Session, known: Endpoint, id: string): Program<boolean> {
   yield* print(`>>> Removing node ${id} from cluster ${known.ip}:${known.port}\n`);
   if (!(yield* loadCluster(session, createMember(known.ip, known.port)))) return false;
   const leaver = memberCalled(session, id);

@@ -4,17 +4,17 @@
  * Source: redis 7.0.15, redis-cli.c, clusterManagerCommandRebalance.
  */
 import { SLOT_COUNT } from '../../base/slotCount.ts';
+import type { Endpoint } from '../connections/ConnectionTable.ts';
 import { checkCluster } from './check.ts';
 import { loadCluster } from './connectMember.ts';
 import { createMember, placeOf, type Member } from './Member.ts';
-import type { NodeAddress } from './membership.ts';
 import { moveAtomically } from './moveAtomically.ts';
 import { moveSlot } from './moveSlot.ts';
 import { print, type PlannedMove, type Program } from './Program.ts';
 import { planMoves } from './reshard.ts';
 import type { Session } from './Session.ts';
 
-export function* rebalance(session: Session, known: NodeAddress): Program<boolean> {
+export function* rebalance(session: Session, known: Endpoint): Program<boolean> {
   if (!(yield* loadCluster(session, createMember(known.ip, known.port)))) return false;
   if (!(yield* takeWeights(session))) return false;
   const involved = session.members.filter(

@@ -7,17 +7,18 @@
  */
 import { atoi } from '../../base/atoi.ts';
 import { SLOT_COUNT } from '../../base/slotCount.ts';
+import type { Endpoint } from '../connections/ConnectionTable.ts';
 import { checkCluster } from './check.ts';
 import { loadCluster } from './connectMember.ts';
 import { createMember, type Member } from './Member.ts';
-import { memberCalled, type NodeAddress } from './membership.ts';
+import { memberCalled } from './membership.ts';
 import { moveAtomically } from './moveAtomically.ts';
 import { moveSlot } from './moveSlot.ts';
 import { print, textIn, type PlannedMove, type Program } from './Program.ts';
 import { isYes, type Session } from './Session.ts';
 import { memberText } from './show.ts';
 
-export function* reshard(session: Session, known: NodeAddress): Program<boolean> {
+export function* reshard(session: Session, known: Endpoint): Program<boolean> {
   if (!(yield* loadCluster(session, createMember(known.ip, known.port)))) return false;
   yield* checkCluster(session);
   if (session.errors > 0) {

@@ -2,11 +2,12 @@
 import { atoi } from '../../base/atoi.ts';
 import type { Rules } from '../../protocol/servers/profiles.ts';
 import { formatRaw } from '../clients/cliFormat.ts';
+import type { Endpoint } from '../connections/ConnectionTable.ts';
 import { checkCluster } from './check.ts';
 import { connectMember, loadCluster } from './connectMember.ts';
 import { create } from './create.ts';
 import { createMember, placeOf, readAddress } from './Member.ts';
-import { addNode, removeNode, type NodeAddress } from './membership.ts';
+import { addNode, removeNode } from './membership.ts';
 import { errorIn, isFine, print, type Program } from './Program.ts';
 import { readOptions, withCredentials } from './readOptions.ts';
 import { rebalance } from './rebalance.ts';
@@ -88,7 +89,7 @@ const INVALID =
  *   the IP and the port separately)
  */
 function at(
-  run: (session: Session, place: NodeAddress, rest: readonly string[]) => Program<boolean>,
+  run: (session: Session, place: Endpoint, rest: readonly string[]) => Program<boolean>,
   count?: number,
 ): Subcommand['run'] {
   return function* locate(session, words) {
@@ -100,7 +101,7 @@ function at(
 }
 
 /** Parses an address, or returns null if it is invalid. */
-export function addressIn([ip = '', port]: readonly string[]): NodeAddress | null {
+export function addressIn([ip = '', port]: readonly string[]): Endpoint | null {
   const place = port === undefined ? readAddress(ip) : { ip, port: atoi(port) };
   return place === null || place.ip === '' || place.port === 0 ? null : place;
 }
@@ -112,13 +113,13 @@ function* add(session: Session, [added = '', known = '']: readonly string[]): Pr
   return false;
 }
 
-function* check(session: Session, { ip, port }: NodeAddress): Program<boolean> {
+function* check(session: Session, { ip, port }: Endpoint): Program<boolean> {
   if (!(yield* loadCluster(session, createMember(ip, port)))) return false;
   yield* showCluster(session);
   return yield* checkCluster(session);
 }
 
-function* info(session: Session, { ip, port }: NodeAddress): Program<boolean> {
+function* info(session: Session, { ip, port }: Endpoint): Program<boolean> {
   if (!(yield* loadCluster(session, createMember(ip, port)))) return false;
   yield* showCluster(session);
   return true;
@@ -126,7 +127,7 @@ function* info(session: Session, { ip, port }: NodeAddress): Program<boolean> {
 
 function* call(
   session: Session,
-  { ip, port }: NodeAddress,
+  { ip, port }: Endpoint,
   argv: readonly string[],
 ): Program<boolean> {
   if (!(yield* loadCluster(session, createMember(ip, port)))) return false;
@@ -144,7 +145,7 @@ function* call(
 
 function* setTimeouts(
   session: Session,
-  { ip, port }: NodeAddress,
+  { ip, port }: Endpoint,
   [text = '']: readonly string[],
 ): Program<boolean> {
   const timeout = atoi(text);

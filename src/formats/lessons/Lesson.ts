@@ -5,11 +5,7 @@
  */
 import type { CountedSetup, SentinelCounts } from '../../protocol/CountedSetup.ts';
 import type { Claim } from '../../protocol/claims/Claim.ts';
-
-export interface LocalizedText {
-  readonly en: string;
-  readonly zh: string;
-}
+import type { LocalizedText } from '../../protocol/LocalizedText.ts';
 
 /** The lesson's deployment, as overrides of the default cluster setup. */
 export interface LessonWorld {

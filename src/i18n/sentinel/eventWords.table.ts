@@ -1,14 +1,10 @@
 /**
  * A short explanation of each Sentinel event. Event names use Redis's old term `slave` for replica.
  */
+import type { LocalizedText } from '../../protocol/LocalizedText.ts';
 import type { SentinelEvent } from '../../protocol/sentinel/events.table.ts';
 
-export interface EventWords {
-  readonly en: string;
-  readonly zh: string;
-}
-
-export const EVENT_WORDS: Readonly<Record<SentinelEvent, EventWords>> = {
+export const EVENT_WORDS: Readonly<Record<SentinelEvent, LocalizedText>> = {
   '+monitor': {
     en: 'This Sentinel started monitoring a master.',
     zh: '该哨兵开始监控一个主节点。',

@@ -1,5 +1,6 @@
 import type { Claim } from '../../protocol/claims/Claim.ts';
-import type { LessonAction, Lesson, LocalizedText } from '../../formats/lessons/Lesson.ts';
+import type { LessonAction, Lesson } from '../../formats/lessons/Lesson.ts';
+import type { LocalizedText } from '../../protocol/LocalizedText.ts';
 
 function wait(
   seconds: string,

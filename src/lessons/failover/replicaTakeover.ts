@@ -1,5 +1,6 @@
 import type { Claim } from '../../protocol/claims/Claim.ts';
-import type { Lesson, LessonWorld, LocalizedText, Step } from '../../formats/lessons/Lesson.ts';
+import type { Lesson, LessonWorld, Step } from '../../formats/lessons/Lesson.ts';
+import type { LocalizedText } from '../../protocol/LocalizedText.ts';
 
 const ELECTED: Claim = { event: 'failover.won' };
 

@@ -7,10 +7,11 @@ import { createRandomStreams, nextHex, randomStream } from '../../base/random.ts
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import type { CountedSetup, TopologySetup } from '../../protocol/CountedSetup.ts';
 import { expandSetup, hostIp } from '../../formats/setup/expandSetup.ts';
+import type { LocalizedText } from '../../protocol/LocalizedText.ts';
 import type { ProcessSetup, RunSetup, WorkloadSetup } from '../../protocol/RunSetup.ts';
 import type { TimedInput, WorldInput } from '../../protocol/WorldInput.ts';
 import { DEFAULT_SETUP } from '../defaultSetup.ts';
-import type { Choice, LocalizedText, Scenario } from '../Scenario.ts';
+import type { Choice, Scenario } from '../Scenario.ts';
 import type { ServerName } from '../../protocol/servers/serverNames.ts';
 
 const FIRST_PORT = 7_000;

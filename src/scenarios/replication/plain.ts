@@ -3,9 +3,10 @@
  * are its replicas.
  */
 import { expandSetup } from '../../formats/setup/expandSetup.ts';
+import type { LocalizedText } from '../../protocol/LocalizedText.ts';
 import type { NetworkSetup, RunSetup, WorkloadSetup } from '../../protocol/RunSetup.ts';
 import type { TimedInput } from '../../protocol/WorldInput.ts';
-import type { Choice, LocalizedText, Scenario } from '../Scenario.ts';
+import type { Choice, Scenario } from '../Scenario.ts';
 import { STANDALONE_SETUP } from '../watched.ts';
 
 interface Deployment {

@@ -3,10 +3,11 @@
  * replicas, the nodes are 0 A, 1 A/1, 2 A/2, 3 S1, 4 S2, 5 S3.
  */
 import { expandSetup } from '../../formats/setup/expandSetup.ts';
+import type { LocalizedText } from '../../protocol/LocalizedText.ts';
 import type { RunSetup, WorkloadSetup } from '../../protocol/RunSetup.ts';
 import type { SentinelCounts } from '../../protocol/CountedSetup.ts';
 import type { TimedInput, WorldInput } from '../../protocol/WorldInput.ts';
-import type { Choice, LocalizedText, Scenario } from '../Scenario.ts';
+import type { Choice, Scenario } from '../Scenario.ts';
 import { SENTINELS, SENTINEL_SETUP } from '../watched.ts';
 
 export const A = 0;

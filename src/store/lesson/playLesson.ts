@@ -21,7 +21,7 @@ import {
 import { numberOfStep, indexOfStep } from '../../lessons/stepNumbers.ts';
 import type { RunOpened, RequestError } from '../../protocol/messages.ts';
 import type { WorldInput } from '../../protocol/WorldInput.ts';
-import { applyOpenedRun } from '../actions.ts';
+import { applyOpenedRun, randomSeed } from '../actions.ts';
 import { appendEntry } from '../console/consoleLog.ts';
 import { layoutStore } from '../layout.ts';
 import { LESSON_SEED, lessonStore } from './lesson.ts';
@@ -92,11 +92,6 @@ function showTyped(input: WorldInput): void {
   appendEntry('prompt', input.argv.join(' '), card && `${card.ip}:${card.port}> `);
 }
 
-/** Returns a random seed, for links that give each visitor a different run. */
-function drawSeed(): number {
-  return (crypto.getRandomValues(new Uint32Array(1))[0] ?? 1) % 10_000;
-}
-
 export function hasLesson(name: string): boolean {
   return LESSONS.some((one) => one.name === name);
 }
@@ -113,7 +108,7 @@ export async function openAddress({ name, step, seed }: LessonAddress): Promise<
   if (isLeft && seed !== 'each' && left.state.seed === (seed ?? LESSON_SEED))
     return returnToLesson();
   const at = indexOfStep(lesson, step);
-  return playLesson(lesson, at, seed === 'each' ? drawSeed() : (seed ?? LESSON_SEED));
+  return playLesson(lesson, at, seed === 'each' ? randomSeed() : (seed ?? LESSON_SEED));
 }
 
 /** @returns whether the lesson is now shown, as for `openAddress` */

@@ -1,7 +1,7 @@
 import { formatBytes, formatInteger } from '../../charts/formatQuantity.ts';
 import { formatDuration } from '../../charts/time/formatTime.ts';
-import type { LocalizedText } from '../../formats/lessons/Lesson.ts';
 import type { FormatMetric } from '../../lessons/formatStep.ts';
+import type { LocalizedText } from '../../protocol/LocalizedText.ts';
 import { useSettings } from '../../store/settings.ts';
 
 /** Returns a function that picks the current language from a lesson's own bilingual text. */

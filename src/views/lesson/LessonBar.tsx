@@ -2,9 +2,9 @@ import { ChevronLeft, CircleHelp, LayoutGrid, Presentation, X } from 'lucide-rea
 import { useEffect, type ReactNode } from 'react';
 import { useT, type T } from '../../i18n/useT.ts';
 import { coursePositionOf } from '../../lessons/courses.ts';
-import type { LocalizedText } from '../../formats/lessons/Lesson.ts';
 import { correctOptionOf, type LessonState } from '../../lessons/LessonState.ts';
 import { formatStep } from '../../lessons/formatStep.ts';
+import type { LocalizedText } from '../../protocol/LocalizedText.ts';
 import {
   canOpenStart,
   openDialog,

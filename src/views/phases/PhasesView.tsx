@@ -1,5 +1,6 @@
 import { ChevronLeft, ChevronRight, Route } from 'lucide-react';
 import { useRef, useState } from 'react';
+import type { Rows } from '../../base/csv.ts';
 import { useT } from '../../i18n/useT.ts';
 import type { ClusterFailover, FailoverPhases, SentinelFailover } from '../../protocol/Summary.ts';
 import { useNameOf } from '../../store/nodeNames.ts';
@@ -17,8 +18,7 @@ import styles from './PhasesView.module.css';
 import { PhaseTable } from './PhaseTable.tsx';
 import { Exposed } from './Exposed.tsx';
 import { HandoverTable } from './HandoverTable.tsx';
-import { keyOf } from './livePhases.ts';
-import { phaseRows } from './phaseRows.ts';
+import { keyOf, livePhases } from './livePhases.ts';
 import { Sentence } from './Sentence.tsx';
 import { ActiveCauses } from './ActiveCauses.tsx';
 
@@ -194,4 +194,20 @@ function sentinelProgress(one: SentinelFailover): readonly number[] {
   const { sdownAtUs, odownAtUs, electedAtUs, reconfiguredAtUs, switchedAtUs } = one;
   const settings = [downAfterMs, failoverTimeoutMs, parallelSyncs, quorum];
   return [...settings, sdownAtUs, odownAtUs, electedAtUs, reconfiguredAtUs, switchedAtUs];
+}
+
+/**
+ * Returns a failover's phases as rows for CSV export. The time columns are empty for phases that
+ * have not started.
+ */
+function phaseRows(id: string): Rows {
+  const rows = livePhases(id).phases.map((phase) => {
+    const { name, state, startUs, endUs, expectedMinUs, expectedMaxUs, verdict } = phase;
+    const hasBegun = state === 'running' || state === 'done';
+    const times = hasBegun ? [startUs / 1e6, (endUs - startUs) / 1000] : [null, null];
+    const promise =
+      verdict === 'free' ? [null, null] : [expectedMinUs / 1000, expectedMaxUs / 1000];
+    return [name, state, ...times, ...promise];
+  });
+  return [['phase', 'state', 'start_s', 'took_ms', 'promised_min_ms', 'promised_max_ms'], ...rows];
 }

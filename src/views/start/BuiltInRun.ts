@@ -1,6 +1,6 @@
 /** The description of a built-in run that the app passes to the start dialog. */
+import type { LocalizedText } from '../../protocol/LocalizedText.ts';
 import type { RunThumbnail } from '../../protocol/Miniature.ts';
-import type { LocalizedText } from '../../formats/lessons/Lesson.ts';
 import type { ProcessSetup } from '../../protocol/RunSetup.ts';
 
 /**

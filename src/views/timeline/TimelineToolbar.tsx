@@ -8,9 +8,11 @@ import {
   ZoomOut,
 } from 'lucide-react';
 import type { RefObject } from 'react';
+import { currentFailover } from '../../analysis/headline/currentFailover.ts';
 import { nextOnPath } from '../../charts/timeline/traceChain.ts';
 import { useT } from '../../i18n/useT.ts';
-import { useRun } from '../../store/run.ts';
+import type { FailoverPhases } from '../../protocol/Summary.ts';
+import { runStore, useRun } from '../../store/run.ts';
 import { runClock } from '../../store/time/runClock.ts';
 import { useSelection } from '../../store/selection.ts';
 import { traceStore } from '../../store/trace.ts';
@@ -18,7 +20,6 @@ import { IconButton } from '../../ui/IconButton.tsx';
 import { SaveChart } from '../chart/SaveChart.tsx';
 import { useIsLargeCluster } from '../large/useIsLargeCluster.ts';
 import { showInterval, zoomAtCursor } from './camera.ts';
-import { fitLastFailover } from './fitFailover.ts';
 import { FollowButton } from './FollowButton.tsx';
 import { causeOf, toCause, toEffect } from './followCauses.ts';
 import { originFault } from './origin.ts';
@@ -116,4 +117,24 @@ function eventRows({ nameOf, textOf }: RunWords): Rows {
     return [atUs / 1e6, node < 0 ? null : nameOf(node), kind, textOf(event)];
   });
   return [['time_s', 'node', 'kind', 'event'], ...rows];
+}
+
+/** Fits the view to a failover, from its fault to its last measured phase. */
+function fitLastFailover(): void {
+  const current = currentFailover(runStore.getState().summary?.failovers ?? []);
+  if (current !== null) fitFailover(current);
+}
+
+function fitFailover(failover: FailoverPhases): void {
+  const { faultAtUs, wonAtUs, writeOkAtUs } = failover;
+  const last = Math.max(faultAtUs, wonAtUs, writeOkAtUs, ...momentsOf(failover));
+  const end = failover.outcome === 'running' ? Math.max(last, runClock().nowUs) : last;
+  showInterval(faultAtUs, Math.max(end, faultAtUs + 1_000_000));
+}
+
+function momentsOf(failover: FailoverPhases): readonly number[] {
+  if (failover.by === 'sentinels')
+    return [failover.sdownAtUs, failover.odownAtUs, failover.switchedAtUs];
+  const { firstPfailAtUs, failAtUs, startedAtUs, spreadAtUs } = failover;
+  return [firstPfailAtUs, failAtUs, startedAtUs, spreadAtUs];
 }

@@ -1,6 +1,6 @@
 import { Ellipsis } from 'lucide-react';
 import { useT } from '../../i18n/useT.ts';
-import { openRun } from '../../store/actions.ts';
+import { openRun, randomSeed } from '../../store/actions.ts';
 import { openDialog, openStart } from '../../store/layout.ts';
 import { useRun } from '../../store/run.ts';
 import { setLanguage, setTheme, THEMES, useSettings } from '../../store/settings.ts';
@@ -82,13 +82,6 @@ function SettingItems() {
       ))}
     </>
   );
-}
-
-/**
- * Returns a random seed that is short enough to say aloud. The engine accepts any 32-bit number.
- */
-function randomSeed(): number {
-  return (crypto.getRandomValues(new Uint32Array(1))[0] ?? 1) % 10_000;
 }
 
 /**

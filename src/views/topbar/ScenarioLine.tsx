@@ -1,15 +1,16 @@
 import { useT } from '../../i18n/useT.ts';
+import type { Scenario } from '../../scenarios/Scenario.ts';
+import type { ScenarioGroup } from '../../scenarios/scenarioGroups.ts';
 import { useRun } from '../../store/run.ts';
 import { useSettings } from '../../store/settings.ts';
 import { Button } from '../../ui/Button.tsx';
-import type { OfferedGroup, OfferedScenario } from './Offered.ts';
 import { scenarioOf } from '../labels/scenarioTitle.ts';
 import styles from './ScenarioLine.module.css';
 import { openScenario, serverOfRun } from '../../store/chosenServer.ts';
 import { DEFAULT_SERVER, SERVER_LABELS } from '../../protocol/servers/serverNames.ts';
 
 /** Describes the open scenario, with a selector for the setting that determines its outcome. */
-export function ScenarioLine({ groups }: { readonly groups: readonly OfferedGroup[] }) {
+export function ScenarioLine({ groups }: { readonly groups: readonly ScenarioGroup[] }) {
   const t = useT();
   const run = useRun(({ setup, isLive }) => (isLive ? '' : (setup?.scenario ?? '')));
   const language = useSettings((settings) => (settings.language === 'en' ? 'en' : 'zh'));
@@ -32,7 +33,7 @@ export function ScenarioLine({ groups }: { readonly groups: readonly OfferedGrou
 }
 
 interface SwitchProps {
-  readonly scenario: OfferedScenario;
+  readonly scenario: Scenario;
   /** The name of the scenario variant that is currently open. */
   readonly run: string;
   readonly language: 'en' | 'zh';

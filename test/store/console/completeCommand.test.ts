@@ -1,9 +1,6 @@
 import { expect, test } from 'vitest';
-import {
-  completionsOf,
-  hintFor,
-  type CommandHelp,
-} from '../../../src/store/console/completeCommand.ts';
+import type { CommandHelp } from '../../../src/protocol/messages.ts';
+import { completionsOf, hintFor } from '../../../src/store/console/completeCommand.ts';
 
 const COMMANDS: readonly CommandHelp[] = [
   { name: 'SET', syntax: 'key value [NX | XX] [GET]', summary: '' },

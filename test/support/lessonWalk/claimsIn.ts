@@ -2,8 +2,8 @@
  * Extracts the claims that a lesson's sentence makes about the run, in either language. The
  * vocabulary is deliberately small: a lesson must use these words to describe a node's state.
  */
-import type { LocalizedText } from '../../../src/formats/lessons/Lesson.ts';
 import { ENDED, NodeField, NodeRole } from '../../../src/protocol/Frame.ts';
+import type { LocalizedText } from '../../../src/protocol/LocalizedText.ts';
 import type { Wall } from './walkLesson.ts';
 
 type Kind =

@@ -1,6 +1,6 @@
 /** Plays a lesson and records the text and the screen at every pause. */
 import { engineApi } from '../../../src/engine/engineApi.ts';
-import type { LessonAction, Lesson, LocalizedText } from '../../../src/formats/lessons/Lesson.ts';
+import type { LessonAction, Lesson } from '../../../src/formats/lessons/Lesson.ts';
 import {
   isAsked,
   isAtEnd,
@@ -10,6 +10,7 @@ import {
 } from '../../../src/lessons/LessonState.ts';
 import { readFrame, type FrameView } from '../../../src/protocol/Frame.ts';
 import type { RunFacts } from '../../../src/protocol/claims/RunFacts.ts';
+import type { LocalizedText } from '../../../src/protocol/LocalizedText.ts';
 import { LessonBench } from '../LessonBench.ts';
 
 /** The page's frame at one time, and the history of the run up to that time. */

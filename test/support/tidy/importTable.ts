@@ -81,7 +81,7 @@ const IMPORT_TABLE: Readonly<Record<string, FolderRule>> = {
       'i18n',
       'sentences',
     ],
-    vocabulary: ['protocol'],
+    vocabulary: ['protocol', 'scenarios'],
     packages: ['react', 'react-dom', 'lucide-react', 'zustand', 'uqr', 'd3-scale', 'd3-selection'],
   },
   i18n: { folders: ['base'], vocabulary: ['protocol'], packages: ['react'] },

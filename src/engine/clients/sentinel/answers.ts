@@ -1,12 +1,8 @@
 /** Builds the clients' queries to a Sentinel and parses the replies. */
+import type { Endpoint } from '../../connections/ConnectionTable.ts';
 import { asCommand, type Command } from '../../server/Command.ts';
 import { bulkText, isError, type Reply } from '../../server/Reply.ts';
 import type { DiscoveryPolicy } from '../ClientPolicy.ts';
-
-export interface Address {
-  readonly ip: string;
-  readonly port: number;
-}
 
 export function queryOf(question: DiscoveryPolicy['question'], name: string): Command {
   switch (question) {
@@ -31,7 +27,7 @@ export function masterIn(
   { question, refuses }: Pick<DiscoveryPolicy, 'question' | 'refuses'>,
   name: string,
   reply: Reply,
-): Address | null {
+): Endpoint | null {
   if (question === 'address') {
     const [ip, port] = Array.isArray(reply) ? (reply as readonly Reply[]) : [];
     return typeof ip === 'string' ? { ip, port: Number(port) } : null;
@@ -45,7 +41,7 @@ export function masterIn(
 const GONE = ['s_down', 'o_down', 'disconnected'];
 
 /** The replicas that a Sentinel reports as healthy. */
-export function replicasIn(reply: Reply): readonly Address[] {
+export function replicasIn(reply: Reply): readonly Endpoint[] {
   return instancesIn(reply).flatMap((instance) => addressUnless(instance, GONE) ?? []);
 }
 
@@ -67,7 +63,7 @@ function fieldsOf(words: readonly Reply[]): Instance {
   return fields;
 }
 
-function addressUnless(instance: Instance, refused: readonly string[]): Address | null {
+function addressUnless(instance: Instance, refused: readonly string[]): Endpoint | null {
   const { ip = '', port, flags = '' } = Object.fromEntries(instance);
   if (flags.split(',').some((flag) => refused.includes(flag))) return null;
   return { ip, port: Number(port) };

@@ -1,4 +1,5 @@
 /** Checks whether a server could start from an AOF directory, without loading it. */
+import type { UploadedFile } from '../../../protocol/WorldInput.ts';
 import { configBool } from '../../server/config.ts';
 import { commandOf } from '../../server/dispatch.ts';
 import type { ServerState } from '../../server/ServerState.ts';
@@ -7,16 +8,11 @@ import { ANNOTATION } from './feedAppendOnlyFile.ts';
 import { readAofFile } from './readAofFile.ts';
 import type { AofText } from './readAofText.ts';
 
-interface File {
-  readonly name: string;
-  readonly text: string;
-}
-
 /**
  * The error with which the server would exit, or null if it would start. `files` are in manifest
  * order.
  */
-export function whyNotLoaded(server: ServerState, files: readonly File[]): string | null {
+export function whyNotLoaded(server: ServerState, files: readonly UploadedFile[]): string | null {
   for (const [at, { name, text }] of files.entries()) {
     const read = readAofFile(server, name, text);
     if (!read.ok) return read.error.join(' ');

@@ -3,19 +3,13 @@
  * epoch and slots. Failed nodes are killed once the replicas have synced, open slots are reopened,
  * and nodes that were in a handshake are sent a new MEET.
  */
+import type { RunPosition } from '../../../protocol/messages.ts';
 import type { ProcessSetup, RunSetup } from '../../../protocol/RunSetup.ts';
 import type { CountedSetup } from '../../../protocol/CountedSetup.ts';
 import { expandSetup, shardLetter } from '../../setup/expandSetup.ts';
-import type { TimedInput, WorldInput } from '../../../protocol/WorldInput.ts';
+import type { WorldInput } from '../../../protocol/WorldInput.ts';
 import { isIp, LOOPBACK } from '../topology/Address.ts';
 import type { NodeLine } from './NodeLine.ts';
-
-interface RunOfNodes {
-  readonly setup: RunSetup;
-  readonly inputs: readonly TimedInput[];
-  /** The time at which the run opens. */
-  readonly atUs: number;
-}
 
 /**
  * Redis's default cluster-node-timeout, and the default offset of the cluster bus port from the
@@ -37,7 +31,7 @@ export function runOfNodes(
   like: RunSetup | CountedSetup,
   knownConfig: RunSetup['config'] = {},
   start: 'settled' | 'cold' = 'settled',
-): RunOfNodes {
+): RunPosition {
   const defaults = start === 'cold' ? COLD_CONFIG : CONFIG;
   const config = { ...defaults, ...knownConfig, 'cluster-enabled': 'yes' };
   // One node timeout after the failed nodes are killed, which is just before the other nodes detect

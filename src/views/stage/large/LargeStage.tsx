@@ -3,14 +3,16 @@ import { viewOf } from '../../../charts/large/camera.ts';
 import { layoutLargeCluster } from '../../../charts/large/largeLayout.ts';
 import type { LargeCluster } from '../../../charts/large/groupLargeCluster.ts';
 import { TEXT_SCALES } from '../../../charts/stage/forPresentation.ts';
-import { useT } from '../../../i18n/useT.ts';
+import { useT, type T } from '../../../i18n/useT.ts';
+import { nameAt } from '../../../protocol/deployment.ts';
 import { useLayout } from '../../../store/layout.ts';
 import { subscribeToSections } from '../../../store/link/subscriptions.ts';
 import { useRun } from '../../../store/run.ts';
 import { useSize } from '../../../ui/useSize.ts';
 import { useLargeCluster } from '../../large/largeClusterNow.ts';
+import { siteName } from '../../large/siteName.ts';
 import { NextPacket } from '../NextPacket.tsx';
-import { StageMenu, type MenuTarget } from '../StageMenu.tsx';
+import { StageMenu, type LinkEnd, type MenuTarget } from '../StageMenu.tsx';
 import { StageTip } from '../StageTip.tsx';
 import stage from '../StageView.module.css';
 import { useStageCanvas } from '../useStageCanvas.ts';
@@ -21,10 +23,11 @@ import styles from './LargeStage.module.css';
 import { ExceptionButtons } from './ExceptionButtons.tsx';
 import { Legend } from './Legend.tsx';
 import { ShardDetail } from './ShardDetail.tsx';
-import { linkEnds } from './linkEnds.ts';
 import { SiteHeads } from './SiteHeads.tsx';
 import { useCamera } from './useCamera.ts';
 import { ZoomButtons } from './ZoomButtons.tsx';
+
+const MATES_MAX = 12;
 
 /**
  * The topology of a large cluster. The nodes are drawn as dots grouped by site, with the legend and
@@ -105,3 +108,23 @@ function LargeField({ cluster }: { readonly cluster: LargeCluster }) {
 
 /** Space that a tooltip needs below the pointer. */
 const TIP_PX = 76;
+
+/**
+ * Returns the targets that the context menu offers for a link fault in a large cluster: the rest of
+ * the selected nodes' shard, and each site.
+ */
+function linkEnds(t: T, cluster: LargeCluster, group: readonly number[]): readonly LinkEnd[] {
+  const own = new Set(group);
+  const others = (nodes: readonly number[]) => nodes.filter((node) => !own.has(node));
+  const shard = cluster.shards[cluster.cards[group[0] ?? -1]?.shard ?? -1]?.nodes ?? [];
+  const mates = group.every((node) => shard.includes(node)) ? others(shard) : [];
+  return [
+    ...mates
+      .slice(0, MATES_MAX)
+      .map((node) => ({ name: nameAt(cluster.cards, node), nodes: [node] })),
+    ...cluster.sites.map((site) => ({
+      name: siteName(t, cluster, site),
+      nodes: others(site.nodes),
+    })),
+  ].filter(({ nodes }) => nodes.length > 0);
+}
