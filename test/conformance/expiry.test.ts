@@ -4,7 +4,7 @@
  *
  * Time advances in steps. Nothing expires near a step, so both sides agree on what has expired at
  * each one. A busy machine can cause differences that do not recur. The same commands are then
- * rerun, more slowly if a step was late.
+ * rerun, more slowly if a step was late, and each such difference is printed.
  */
 import { expect, test } from 'vitest';
 import { Draw } from './Draw.ts';
@@ -12,6 +12,7 @@ import type { Argv } from './Family.ts';
 import { Pairs, type Orders } from './Pairs.ts';
 import { RealServer } from './RealServer.ts';
 import { plainReply, repliesAgree } from './replies.ts';
+import { reportUnrepeated } from './reportUnrepeated.ts';
 import { SimulatedServer } from './SimulatedServer.ts';
 
 const STEPS = 14;
@@ -288,13 +289,16 @@ test.each([
   'keys expire and blocked clients time out as on a real server, seed %i, active expiry: %s',
   async (seed, isActive) => {
     let counted = 0;
-    let last: string | null = 'not run';
-    for (let pace = 1; pace <= PACE_MAX && counted < ATTEMPTS && last !== null;) {
+    let hasAgreed = false;
+    const differences: string[] = [];
+    for (let pace = 1; pace <= PACE_MAX && counted < ATTEMPTS && !hasAgreed;) {
       const { difference, isLate } = await attempt(seed, isActive, pace);
       if (isLate) pace *= 2;
       else counted++;
-      last = difference;
+      if (difference === null) hasAgreed = true;
+      else differences.push(`seed ${seed}, ${isLate ? 'late' : 'on time'}:\n${difference}`);
     }
-    expect(last).toBeNull();
+    expect(hasAgreed ? [] : differences).toEqual([]);
+    for (const difference of differences) reportUnrepeated(difference);
   },
 );

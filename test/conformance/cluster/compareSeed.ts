@@ -14,6 +14,7 @@
  * elected; a meeting of clusters that share several epochs (`acquaintance.ts`); and slot migration,
  * manual failover and replica migration.
  */
+import { reportUnrepeated } from '../reportUnrepeated.ts';
 import type { Difference } from './Difference.ts';
 import { drawnSteps, runScript, type Outcome } from './runScript.ts';
 import type { Scene } from './Scene.ts';
@@ -21,11 +22,6 @@ import { shorten } from './shorten.ts';
 
 export interface Comparison {
   readonly steps: number;
-  /**
-   * Differences that did not recur when the steps were repeated, caused by a busy machine or a
-   * narrow race.
-   */
-  readonly unrepeated: readonly string[];
   /** The reproducible difference, or an empty string if there is none. */
   readonly report: string;
   /** See `Outcome.leftOut`. */
@@ -40,19 +36,18 @@ export async function compareSeed(
   steps: number,
   shortenMs: number,
 ): Promise<Comparison> {
-  const unrepeated: string[] = [];
   let outcome = await runScript(scene, drawnSteps(scene, steps));
-  while (outcome.difference !== null) {
+  for (let tries = 0; outcome.difference !== null; tries++) {
     const again = await runScript(scene, drawnSteps(scene, steps, outcome.steps));
     const isRepeated = again.difference !== null && again.steps.length <= outcome.steps.length;
-    if (isRepeated || unrepeated.length >= TRIES) {
+    if (isRepeated || tries >= TRIES) {
       const shortest = await shorten(scene, again.difference === null ? outcome : again, shortenMs);
-      return { steps: outcome.steps.length, unrepeated, report: reportOf(scene, shortest) };
+      return { steps: outcome.steps.length, report: reportOf(scene, shortest) };
     }
-    unrepeated.push(reportOf(scene, outcome));
+    reportUnrepeated(reportOf(scene, outcome));
     outcome = again;
   }
-  return { steps: outcome.steps.length, unrepeated, report: '', leftOut: outcome.leftOut };
+  return { steps: outcome.steps.length, report: '', leftOut: outcome.leftOut };
 }
 
 function reportOf({ seed }: Scene, { steps, difference }: Outcome): string {

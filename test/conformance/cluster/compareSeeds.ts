@@ -29,7 +29,6 @@ export async function compareSeeds(
   for (let seed = from; seed < from + seeds; seed++) {
     const outcome = await compareSeed(sceneOf(seed, server), steps, SHORTEN_MS);
     taken += outcome.steps;
-    for (const once of outcome.unrepeated) print(`differed once, and not again\n${once}\n`);
     if (outcome.report !== '') differing++;
     const early = outcome.leftOut ? `; ended by a repeated MEET after "${outcome.leftOut}"` : '';
     print(outcome.report || `seed ${seed}: ${outcome.steps} steps, the same${early}`);

@@ -1,13 +1,14 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import { stripVTControlCharacters } from 'node:util';
-import { beforeAll, expect, onTestFinished, test } from 'vitest';
+import { beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { runProgram } from '../bridge/runProgram.ts';
 import { missingServer } from '../serverPrograms.ts';
 import { freePorts } from './freePorts.ts';
+import { myself, openMatters } from './openDisagreements.ts';
 import { RealCluster } from './RealCluster.ts';
 import type { Scene } from './Scene.ts';
 import { SimulatedCluster } from './SimulatedCluster.ts';
 import type { Side } from './Side.ts';
+import { QUESTIONS, readTable } from './Table.ts';
 
 const NODES = 8;
 const SCENE: Scene = {
@@ -22,8 +23,7 @@ const SCENE: Scene = {
     save: '',
   },
 };
-/** Long enough for gossip to reach every node. */
-const REST_MS = 4_000;
+const POLL = { interval: 100, timeout: 60_000 };
 
 beforeAll(() => {
   const missing = missingServer('redis-7.0');
@@ -56,6 +56,26 @@ async function plain(text: string, side: Side): Promise<string> {
     from = to;
   }
   return blocks.join('\n');
+}
+
+/**
+ * What keeps a cluster from being converged: nodes that see each other differently, masters that
+ * share a config epoch, a cluster that is down, or a replica that is not in sync.
+ */
+async function unsettledIn(side: Side): Promise<string[]> {
+  const all = await Promise.all(
+    Array.from({ length: NODES }, async (_, node) => readTable(await side.ask(node, QUESTIONS))),
+  );
+  const members = all.filter(({ lines }) => lines.length > 1);
+  const masters = members.map(myself).filter(({ flags }) => flags.includes('master'));
+  const epochs = masters.map(({ epoch }) => epoch);
+  return [
+    ...openMatters(members),
+    ...(new Set(epochs).size < epochs.length ? [`config epochs ${epochs.join()}`] : []),
+    ...members
+      .filter(({ info, others }) => info['cluster_state'] !== 'ok' || others.includes('link down'))
+      .map((table) => `${myself(table).address} is not ready`),
+  ];
 }
 
 interface Printed {
@@ -93,9 +113,13 @@ class Comparison {
       await side.ask(node, [await this.#words(line, side)]);
   }
 
-  async rest(): Promise<void> {
-    await sleep(REST_MS);
-    this.#simulated.pass(REST_MS);
+  /** Waits until both clusters have converged. */
+  async settle(): Promise<void> {
+    await vi.waitFor(async () => {
+      this.#simulated.pass(POLL.interval);
+      const [real, simulated] = [await unsettledIn(this.#real), await unsettledIn(this.#simulated)];
+      if (real.length + simulated.length > 0) throw new Error(JSON.stringify({ real, simulated }));
+    }, POLL);
   }
 
   async #words(line: string, side: Side): Promise<string[]> {
@@ -122,9 +146,9 @@ test('an operator in the simulation does and prints what redis-cli --cluster doe
   // Create the cluster without replicas. redis-cli would swap them at random, because they share a
   // machine with their masters.
   await compare('--cluster create @0 @1 @2 --cluster-yes');
-  await both.rest();
+  await both.settle();
   await compare('--cluster add-node @3 @0 --cluster-slave');
-  await both.rest();
+  await both.settle();
   for (const key of ['a', 'b', 'c', 'd', 'e{a}', 'f{a}'])
     for (const node of [0, 1, 2]) await both.ask(node, `SET ${key} v`);
   await compare('--cluster check @0');
@@ -141,9 +165,9 @@ test('an operator in the simulation does and prints what redis-cli --cluster doe
   await compare('--cluster rebalance @0');
 
   await compare('--cluster add-node @6 @0');
-  await both.rest();
+  await both.settle();
   await compare('--cluster add-node @7 @0 --cluster-slave --cluster-master-id #6');
-  await both.rest();
+  await both.settle();
   await compare('--cluster add-node @7 @0');
 
   await both.ask(1, 'CLUSTER SETSLOT 7 IMPORTING #0');
@@ -152,7 +176,7 @@ test('an operator in the simulation does and prints what redis-cli --cluster doe
   await both.ask(0, 'CLUSTER SETSLOT 9 MIGRATING #1');
   await compare('--cluster reshard @0');
   await compare('--cluster fix @0');
-  await both.rest();
+  await both.settle();
   await compare('--cluster check @0');
   await both.ask(1, 'CLUSTER DELSLOTS 6000 6001');
   await compare('--cluster fix @1', ['no']);

@@ -6,8 +6,9 @@ import { spawn, type ChildProcess } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { vi } from 'vitest';
 import { freePort, RealClient } from '../RealServer.ts';
-import { TIMEOUT_MS, type Tree } from './Tree.ts';
+import type { Tree } from './Tree.ts';
 
 export class RealTree implements Tree {
   readonly ports: number[] = [];
@@ -30,7 +31,7 @@ export class RealTree implements Tree {
 
   /** Retries, because another connection may be using the port at the moment. */
   async start(index: number): Promise<void> {
-    while (!(await this.#launch(index))) await this.rest(50);
+    await vi.waitUntil(() => this.#launch(index), { timeout: 30_000 });
   }
 
   #launch(index: number): Promise<boolean> {
@@ -61,11 +62,7 @@ export class RealTree implements Tree {
 
   async ask(index: number, line: string): Promise<string> {
     const client = await RealClient.open(this.ports[index] as number);
-    const answer = client.send([line.split(' ')]).then(
-      ([reply = '']) => reply,
-      () => '',
-    );
-    const reply = await Promise.race([answer, this.rest(TIMEOUT_MS).then(() => '')]);
+    const [reply = ''] = await client.send([line.split(' ')]).catch(() => []);
     client.close();
     return reply;
   }
@@ -74,10 +71,8 @@ export class RealTree implements Tree {
     return `127.0.0.1 ${this.ports[index]}`;
   }
 
-  rest(ms: number): Promise<void> {
-    return new Promise((resolve) => {
-      setTimeout(resolve, ms);
-    });
+  until(check: () => Promise<void>): Promise<void> {
+    return vi.waitFor(check, { interval: 20, timeout: 30_000 });
   }
 
   async stop(): Promise<void> {

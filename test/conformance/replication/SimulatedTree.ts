@@ -1,6 +1,11 @@
 import { encodeReply } from '../../../src/engine/server/encodeReply.ts';
 import { Servers } from '../../support/replicationPair.ts';
-import { TIMEOUT_MS, type Tree } from './Tree.ts';
+import type { Tree } from './Tree.ts';
+
+const REPLY_TIMEOUT_MS = 500;
+/** Long enough for the full syncs of a chain of two replicas. */
+const UNTIL_TIMEOUT_MS = 3_000;
+const POLL_MS = 20;
 
 export class SimulatedTree implements Tree {
   readonly ports: number[];
@@ -24,7 +29,7 @@ export class SimulatedTree implements Tree {
     const talker = this.#servers.dial(index);
     this.#servers.post(talker, line);
     const isDone = (): boolean => talker.replies.length > 0 || talker.isClosed;
-    for (let ms = 0; ms < TIMEOUT_MS && !isDone(); ms++) this.#servers.run(1);
+    for (let ms = 0; ms < REPLY_TIMEOUT_MS && !isDone(); ms++) this.#servers.run(1);
     const [reply] = talker.replies;
     if (!talker.isClosed) this.#servers.hangUp(talker);
     return reply === undefined ? '' : encodeReply(reply, 2);
@@ -34,7 +39,19 @@ export class SimulatedTree implements Tree {
     return `10.0.0.${index + 1} ${this.ports[index]}`;
   }
 
-  async rest(ms: number): Promise<void> {
+  async until(check: () => Promise<void>): Promise<void> {
+    for (let ms = 0; ms < UNTIL_TIMEOUT_MS; ms += POLL_MS) {
+      try {
+        return await check();
+      } catch {
+        this.pass(POLL_MS);
+      }
+    }
+    await check();
+  }
+
+  /** Advances virtual time. */
+  pass(ms: number): void {
     this.#servers.run(ms);
   }
 }

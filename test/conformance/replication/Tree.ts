@@ -1,16 +1,14 @@
-/** A command that has no reply after this time is assumed to be waiting for a paused master. */
-export const TIMEOUT_MS = 500;
-
 /** Servers that replicate each other, real or simulated. */
 export interface Tree {
   readonly ports: readonly number[];
   start(index: number): Promise<void>;
   kill(index: number): Promise<void>;
-  /** Sends a command and returns the raw reply, or an empty string if there is none. */
+  /** Sends a command and returns the raw reply, or an empty string if the server closes the connection. */
   ask(index: number, line: string): Promise<string>;
   /** Returns a server's address as `host port`, the form that REPLICAOF takes. */
   addressOf(index: number): string;
-  rest(ms: number): Promise<void>;
+  /** Lets time pass until `check` no longer throws. @throws its last error after a timeout */
+  until(check: () => Promise<void>): Promise<void>;
 }
 
 const SHOWN = (

@@ -8,12 +8,14 @@ const CONFIG = { save: '', 'repl-diskless-sync-delay': '0', 'enable-debug-comman
 const COUNT = 3;
 
 /**
- * Each script line is `node: command`, `rest ms` (wait), `kill node` or `start node`. In a command,
- * `@node` stands for that node's address.
+ * Each script line is `node: command`, `kill node`, `start node`, or `until node: command ~ pattern`,
+ * which repeats the command until its reply matches. In a command, `@node` stands for that node's
+ * address.
  */
 const SCRIPTS: Readonly<Record<string, string>> = {
   refusals: `1: REPLICAOF @0
-    rest 1500
+    until 1: INFO replication ~ master_link_status:up
+    until 0: INFO replication ~ state=online
     1: SET a 1
     1: WAIT 1 10
     1: FAILOVER
@@ -36,11 +38,12 @@ const SCRIPTS: Readonly<Record<string, string>> = {
     0: CONFIG GET repl-backlog-size
     0: CONFIG GET client-output-buffer-limit`,
   stale: `1: REPLICAOF @0
-    rest 1500
+    until 1: INFO replication ~ master_link_status:up
+    until 0: INFO replication ~ state=online
     0: SET a 1
-    rest 100
+    until 1: DBSIZE ~ :1
     kill 0
-    rest 200
+    until 1: INFO replication ~ master_link_status:down
     1: GET a
     1: CONFIG SET replica-serve-stale-data no
     1: GET a
@@ -53,10 +56,12 @@ const SCRIPTS: Readonly<Record<string, string>> = {
     1: REPLICAOF NO ONE
     1: GET a`,
   expiry: `1: REPLICAOF @0
-    rest 1500
+    until 1: INFO replication ~ master_link_status:up
+    until 0: INFO replication ~ state=online
     0: DEBUG SET-ACTIVE-EXPIRE 0
     0: SET a 1 PX 100
-    rest 300
+    until 1: DBSIZE ~ :1
+    until 1: PTTL a ~ :-2
     1: GET a
     1: EXISTS a
     1: TTL a
@@ -64,21 +69,24 @@ const SCRIPTS: Readonly<Record<string, string>> = {
     1: DBSIZE
     0: DBSIZE
     0: GET a
-    rest 50
+    until 1: DBSIZE ~ :0
     1: DBSIZE
     0: SET b 1 PX 100
-    rest 300
+    until 1: DBSIZE ~ :1
+    until 1: PTTL b ~ :-2
     1: REPLICAOF NO ONE
-    rest 400
+    until 1: DBSIZE ~ :0
     1: DBSIZE`,
   minReplicas: `1: REPLICAOF @0
     2: REPLICAOF @0
-    rest 1800
+    until 1: INFO replication ~ master_link_status:up
+    until 2: INFO replication ~ master_link_status:up
+    until 0: INFO replication ~ state=online.*state=online
     0: CONFIG SET min-replicas-to-write 2
     0: CONFIG SET min-replicas-max-lag 10
     0: SET a 1
     kill 2
-    rest 200
+    until 0: INFO replication ~ connected_slaves:1
     0: SET a 2
     0: GET a
     0: DEL a
@@ -86,38 +94,51 @@ const SCRIPTS: Readonly<Record<string, string>> = {
     0: PUBLISH c m
     start 2
     2: REPLICAOF @0
-    rest 1800
+    until 1: INFO replication ~ master_link_status:up
+    until 2: INFO replication ~ master_link_status:up
+    until 0: INFO replication ~ state=online.*state=online
     0: SET a 3
     0: WAIT 2 1500`,
   writable: `1: REPLICAOF @0
     2: REPLICAOF @1
-    rest 3000
+    until 1: INFO replication ~ master_link_status:up
+    until 2: INFO replication ~ master_link_status:up
+    until 0: INFO replication ~ state=online
+    until 1: INFO replication ~ state=online
     1: CONFIG SET replica-read-only no
     1: SET own 1
     1: DBSIZE
     0: DBSIZE
     2: DBSIZE
     0: SET all 1
-    rest 50
+    until 2: EXISTS all ~ :1
     2: DBSIZE
     2: GET own`,
   memory: `1: REPLICAOF @0
-    rest 1500
+    until 1: INFO replication ~ master_link_status:up
+    until 0: INFO replication ~ state=online
     1: CONFIG SET maxmemory 1mb
     1: CONFIG SET maxmemory-policy allkeys-lru
     0: DEBUG POPULATE 1000 key 100
     0: SET more 1
-    rest 100
+    until 1: EXISTS more ~ :1
     1: DBSIZE
     1: GET more`,
 };
+
+async function waitForReply(tree: Tree, condition: string): Promise<void> {
+  const [, node, command = '', pattern = ''] = /^(\d): (.*) ~ (.*)$/.exec(condition) ?? [];
+  await tree.until(async () =>
+    expect(await tree.ask(Number(node), command), condition).toMatch(new RegExp(pattern, 's')),
+  );
+}
 
 async function play(tree: Tree, script: string): Promise<string[]> {
   const replies: string[] = [];
   for (const line of script.split('\n').map((each) => each.trim())) {
     const [word = '', ...rest] = line.split(' ');
     const words = rest.join(' ').replaceAll(/@(\d)/g, (_, node) => tree.addressOf(Number(node)));
-    if (word === 'rest') await tree.rest(Number(words));
+    if (word === 'until') await waitForReply(tree, words);
     else if (word === 'kill') await tree.kill(Number(words));
     else if (word === 'start') await tree.start(Number(words));
     else

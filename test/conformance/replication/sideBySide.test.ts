@@ -2,7 +2,7 @@
  * Applies the same random steps to real and simulated standalone servers that replicate each other,
  * and compares the results.
  */
-import { expect, test } from 'vitest';
+import { test, vi } from 'vitest';
 import { Draw } from '../Draw.ts';
 import { RealTree } from './RealTree.ts';
 import { SimulatedTree } from './SimulatedTree.ts';
@@ -10,9 +10,12 @@ import { replicationStates, type Tree } from './Tree.ts';
 
 const COUNT = 4;
 const STEPS = 25;
-const SEEDS = 8;
-/** Long enough for the once-a-second ACK and one connection attempt. */
-const REST_MS = 2_300;
+const SEEDS = [1, 2, 3, 4, 5, 6, 7, 8];
+/** The virtual time after each step, which covers the once-a-second ACK and one connection attempt. */
+const SETTLE_MS = 2_300;
+/** A real server's state counts as final once it has outlasted one run of the replication cron. */
+const STABLE_MS = 1_200;
+const POLL = { interval: 200, timeout: 30_000 };
 /** Pings would make the offsets depend on when a server was started. */
 const CONFIG = {
   save: '3600 1',
@@ -85,36 +88,41 @@ function drawSteps(seed: number): NamedStep[] {
   });
 }
 
-/** Returns each step's reply, followed by the servers' state. */
-async function play(tree: Tree, steps: readonly NamedStep[]): Promise<string[][]> {
-  const replies: string[][] = [];
-  for (const { take, alive } of steps) {
-    const reply = await take(tree);
-    await tree.rest(REST_MS);
-    replies.push([reply, ...(await replicationStates(tree, alive))]);
-  }
-  return replies;
+/** Waits until the real servers have reached the expected state and stay in it. Returns their last state. */
+async function settle(
+  tree: RealTree,
+  alive: readonly boolean[],
+  expected: readonly string[],
+): Promise<string[]> {
+  let states: string[] = [];
+  let equalSinceMs = Infinity;
+  const isSettled = async (): Promise<boolean> => {
+    states = await replicationStates(tree, alive);
+    const nowMs = performance.now();
+    equalSinceMs = states.join() === expected.join() ? Math.min(equalSinceMs, nowMs) : Infinity;
+    return nowMs - equalSinceMs >= STABLE_MS;
+  };
+  await vi.waitUntil(isSettled, POLL).catch((error: unknown) => {
+    // The caller reports a difference better than the timeout does.
+    if (states.join() === expected.join()) throw error;
+  });
+  return states;
 }
 
-async function playReal(seed: number): Promise<string[][]> {
-  const tree = await RealTree.start(COUNT, CONFIG);
-  try {
-    return await play(tree, drawSteps(seed));
-  } finally {
-    await tree.stop();
-  }
-}
-
-test('real and simulated trees agree after each step', { timeout: 300_000 }, async () => {
-  const seeds = Array.from({ length: SEEDS }, (_, at) => at + 1);
-  const real = await Promise.all(seeds.map(playReal));
-  for (const [at, seed] of seeds.entries()) {
-    const steps = drawSteps(seed);
-    const simulated = await play(new SimulatedTree(seed, COUNT, CONFIG), steps);
-    const first = simulated.findIndex(
-      (replies, step) => replies.join() !== real[at]?.[step]?.join(),
-    );
-    const script = steps.slice(0, first + 1).map(({ name }) => name);
-    expect.soft(simulated[first], `seed ${seed}: ${script.join(', ')}`).toEqual(real[at]?.[first]);
-  }
-});
+test.concurrent.for(SEEDS)(
+  'real and simulated trees agree after each step, seed %i',
+  { timeout: 300_000 },
+  async (seed, { expect, onTestFinished }) => {
+    const real = await RealTree.start(COUNT, CONFIG);
+    onTestFinished(() => real.stop());
+    const simulated = new SimulatedTree(seed, COUNT, CONFIG);
+    const script: string[] = [];
+    for (const { name, take, alive } of drawSteps(seed)) {
+      script.push(name);
+      expect(await take(simulated), script.join(', ')).toBe(await take(real));
+      simulated.pass(SETTLE_MS);
+      const states = await replicationStates(simulated, alive);
+      expect(states, script.join(', ')).toEqual(await settle(real, alive, states));
+    }
+  },
+);

@@ -1,4 +1,4 @@
-import { describe, expect, test } from 'vitest';
+import { assert, describe, expect, test } from 'vitest';
 import { healthyCluster, strangers, type TestCluster } from '../../support/cluster.ts';
 
 const MISCONF =
@@ -95,7 +95,7 @@ describe('a full disk', () => {
   test('[NC6] nodes.conf is written in place: a node exits when the file outgrows its blocks, and a new node at once', () => {
     const c = strangers(2);
     const [a, b] = c.nodes;
-    if (a === undefined || b === undefined) return;
+    assert(a !== undefined && b !== undefined);
     fill(c, a.name);
     expect(a.ask('CLUSTER', 'ADDSLOTS', '1', '2', '3')).toBe('OK');
     c.run(50);
