@@ -7,17 +7,18 @@ import {
   consoleLine,
   expectEvent,
   faultsOf,
+  headlineOf,
   kill,
   listEvents,
   nodeOf,
+  openCluster,
   openPaused,
   openRunning,
+  play,
+  playFast,
   rowOf,
   runUntil,
   showView,
-  speedUp,
-  storyOf,
-  waitForClock,
 } from './controls.ts';
 import { test } from './fixtures.ts';
 import { like, likeChinese, t } from './strings.ts';
@@ -72,7 +73,7 @@ test('the split brain and failing client labels have space beside the topology',
   page,
 }) => {
   await openPaused(page, 'minority', 1);
-  await expect(storyOf(page)).toContainText(t('headline.intro_minority'));
+  await expect(headlineOf(page)).toContainText(t('headline.intro_minority'));
   await runUntil(page, 'promotion');
   const shards = page.getByRole('navigation', { name: 'Nodes' });
   await expect(shards.getByText(t('shards.owners', { count: 2 }))).toBeVisible();
@@ -90,9 +91,9 @@ test.describe('with reduced motion', () => {
   test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
   test('nothing is animated, and the failover is still reported', async ({ page }) => {
-    await openRunning(page);
+    await openCluster(page);
     await kill(page, 'A');
-    await speedUp(page);
+    await playFast(page);
     await expect(rowOf(page, 'A/1')).toContainText('master');
 
     expect(await page.evaluate(() => document.getAnimations().length)).toBe(0);
@@ -103,10 +104,9 @@ test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
 
   test('one column holds everything, and a tap kills a master', async ({ page }) => {
-    await page.goto('./');
-    await expect(nodeOf(page, 'B')).toBeAttached();
-    await waitForClock(page, 2);
+    await openCluster(page);
     await kill(page, 'B');
+    await play(page);
     await showView(page, 'Failover');
     await expect(page.getByText(t('phases.faultKill', { master: 'B' }))).toBeVisible();
     await expect(page.getByText(like('phases.whyWonIdle', { votes: 2 }))).toBeVisible();
@@ -121,9 +121,9 @@ test.describe('on a phone', () => {
 
   test('"why?" brings the answer into sight, with the title of its view', async ({ page }) => {
     await openPaused(page, 'minority', 1);
-    await expect(storyOf(page)).toContainText(t('headline.intro_minority'));
+    await expect(headlineOf(page)).toContainText(t('headline.intro_minority'));
     await runUntil(page, 'lost write');
-    await storyOf(page)
+    await headlineOf(page)
       .getByRole('button', { name: /lost: why/ })
       .tap();
 
@@ -136,7 +136,7 @@ test.describe('on a phone', () => {
   test('the fault menus are in one row, and the topology keeps its size when a link is chosen', async ({
     page,
   }) => {
-    await openRunning(page);
+    await openCluster(page);
     const tops = await faultsOf(page)
       .getByRole('button')
       .evaluateAll((buttons) => buttons.map((one) => one.getBoundingClientRect().top));
@@ -149,13 +149,13 @@ test.describe('on a phone', () => {
   });
 
   test('the status line is never clipped, however long it is', async ({ page }) => {
-    await openRunning(page);
-    await speedUp(page);
+    await openCluster(page);
     await chooseFault(page, 'Partition', /^Isolate/);
-    const story = storyOf(page);
-    await expect(story).toContainText(like('headline.minority', { master: 'A' }));
+    await runUntil(page, 'promotion');
+    const headline = headlineOf(page);
+    await expect(headline).toContainText(like('headline.minority', { master: 'A' }));
 
-    const isInside = await story.evaluate((line) => {
+    const isInside = await headline.evaluate((line) => {
       const { top, bottom } = line.getBoundingClientRect();
       return [...line.children].every((part) => {
         const box = part.getBoundingClientRect();
@@ -166,9 +166,10 @@ test.describe('on a phone', () => {
   });
 
   test('a long event wraps onto two lines', async ({ page }) => {
-    await openRunning(page);
+    await openCluster(page);
     await clickNode(page, 'B');
     await page.keyboard.press('k');
+    await runUntil(page, 'promotion');
     await showView(page, 'Lanes and events');
     await listEvents(page);
     await expectEvent(page, 'schedules', like('timeline.failoverScheduled', { delayMs: /\d+/ }));

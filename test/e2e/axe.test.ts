@@ -1,6 +1,6 @@
 import { expect, type Page } from '@playwright/test';
 import { axeOf } from './axeOf.ts';
-import { command, kill, openRunning, pause } from './controls.ts';
+import { command, kill, openCluster } from './controls.ts';
 import { test } from './fixtures.ts';
 
 const DIALOGS = [
@@ -23,10 +23,9 @@ async function findingsIn(page: Page, part: string, hasOnlyColours: boolean): Pr
  * dialog and the command palette.
  */
 async function findingsEverywhere(page: Page, hasOnlyColours: boolean): Promise<string[]> {
-  await openRunning(page);
+  await openCluster(page);
   await kill(page, 'B');
   await page.getByRole('button', { name: 'Show events' }).click();
-  await pause(page);
   const found = await findingsIn(page, 'body', hasOnlyColours);
   const views = await page.getByRole('tablist', { name: 'Views' }).getByRole('tab').all();
   for (const tab of views.slice(1)) {

@@ -1,6 +1,6 @@
 /** A part of the page that throws shows a message and a retry button, and the rest keeps working. */
 import { expect, test, type Page } from '@playwright/test';
-import { chooseMore, nodeOf, openPage, storyOf } from './controls.ts';
+import { chooseMore, headlineOf, nodeOf, openPage } from './controls.ts';
 import { A_REPLACED, like, t } from './strings.ts';
 
 /** Replaces a lazily loaded component by one that throws until `window.isRepaired` is set. */
@@ -24,7 +24,7 @@ test('a failing panel shows a message in its place, and can be retried', async (
   await page.getByRole('tab', { name: 'Slots' }).click();
   const alert = page.getByRole('tabpanel', { name: 'Slots' }).getByRole('alert');
   await expect(alert).toContainText(/internal error.*broken on purpose/);
-  await expect(storyOf(page)).toContainText(t('headline.intro'));
+  await expect(headlineOf(page)).toContainText(t('headline.intro'));
 
   await page.evaluate('window.isRepaired = true');
   await alert.getByRole('button', { name: 'Try again' }).click();
@@ -63,6 +63,6 @@ test('a drawing that throws is reported once, and the other panels go on', async
     page.getByText(like('notices.problem', { text: 'broken on purpose' })),
   ).toBeVisible();
   await page.keyboard.press('k');
-  await expect(storyOf(page)).toContainText(A_REPLACED, { timeout: 90_000 });
+  await expect(headlineOf(page)).toContainText(A_REPLACED, { timeout: 90_000 });
   expect(errors).toEqual(['broken on purpose']);
 });

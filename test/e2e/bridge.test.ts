@@ -6,10 +6,10 @@ import {
   clickNode,
   clockOf,
   expectFailover,
+  headlineOf,
   kill,
   nodeOf,
   rowOf,
-  storyOf,
 } from './controls.ts';
 import { test as base } from './fixtures.ts';
 import { like, t } from './strings.ts';
@@ -160,19 +160,19 @@ test('a client that uses only one node gets advice, and one that breaks a settin
   const single = new Redis(bridge.portOf(0), '127.0.0.1');
   const asking = setInterval(() => void single.set('foo', 'x').catch(() => {}), 100);
   try {
-    const story = storyOf(page);
-    await story.getByRole('button', { name: 'Why?', exact: true }).click();
-    const proof = page.getByRole('region', { name: 'Diagnosis', exact: true });
-    await expect(proof).toContainText(/A client in cluster mode\s*300 of 300 succeeded/);
-    await proof.getByRole('combobox', { name: 'Client library' }).selectOption('ioredis');
-    await expect(proof).toContainText(
+    const headline = headlineOf(page);
+    await headline.getByRole('button', { name: 'Why?', exact: true }).click();
+    const diagnosis = page.getByRole('region', { name: 'Diagnosis', exact: true });
+    await expect(diagnosis).toContainText(/A client in cluster mode\s*300 of 300 succeeded/);
+    await diagnosis.getByRole('combobox', { name: 'Client library' }).selectOption('ioredis');
+    await expect(diagnosis).toContainText(
       `Redis.Cluster([{ host: "127.0.0.1", port: ${bridge.port} }])`,
     );
 
     clearInterval(asking);
     await single.config('SET', 'min-replicas-to-write', '2');
-    await expect(story).toContainText('Set min-replicas-to-write to 0');
-    await story.getByRole('button', { name: 'Set min-replicas-to-write to 0' }).click();
+    await expect(headline).toContainText('Set min-replicas-to-write to 0');
+    await headline.getByRole('button', { name: 'Set min-replicas-to-write to 0' }).click();
     await expect.poll(() => single.set('b', 'x').catch(String)).toBe('OK');
   } finally {
     clearInterval(asking);

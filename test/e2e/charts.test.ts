@@ -4,8 +4,10 @@ import {
   cursorOf,
   kill,
   listEvents,
+  openCluster,
   openPaused,
   openRunning,
+  play,
   playButton,
   runUntil,
   speedUp,
@@ -21,16 +23,16 @@ import { like, t } from './strings.ts';
 test('the failover phases appear as they happen, with an explanation', async ({ page }) => {
   await openPaused(page, 'three', 3);
   await kill(page, 'B');
-  const anatomy = page.getByRole('region', { name: 'Failover' }).last();
+  const phases = page.getByRole('region', { name: 'Failover' }).last();
 
-  await expect(anatomy).toContainText(
+  await expect(phases).toContainText(
     like('phases.waitPfailAny', { fault: t('phases.faultKill', { master: 'B' }) }),
   );
   await runUntil(page, 'FAIL');
   // The election delay is shorter than a second, so it is watched in slow motion.
   await command(page, 'Speed: 0.1×');
   await playButton(page).click();
-  await expect(anatomy).toContainText(
+  await expect(phases).toContainText(
     like('phases.waitDelay', {
       reports: 2,
       masters: 3,
@@ -41,7 +43,7 @@ test('the failover phases appear as they happen, with an explanation', async ({ 
     }),
   );
   await speedUp(page);
-  await expect(anatomy).toContainText(
+  await expect(phases).toContainText(
     like('phases.whyWon', {
       winner: 'B/1',
       rank: 0,
@@ -50,7 +52,7 @@ test('the failover phases appear as they happen, with an explanation', async ({ 
       outage: /\d\.\d+ s/,
     }),
   );
-  await expect(anatomy.getByRole('row', { name: /Detection/ })).toContainText(
+  await expect(phases.getByRole('row', { name: /Detection/ })).toContainText(
     t('phases.verdictWithin'),
   );
 
@@ -59,14 +61,15 @@ test('the failover phases appear as they happen, with an explanation', async ({ 
   await page.getByRole('searchbox', { name: 'Filter events' }).fill('is killed');
   await page.getByRole('button', { name: /B is killed/ }).click();
   await page.keyboard.press('Enter');
-  await expect(anatomy.getByRole('row', { name: /Detection/ })).toContainText('not finished');
+  await expect(phases.getByRole('row', { name: /Detection/ })).toContainText('not finished');
 });
 
 test('causes lead from the election back to the kill, and the run can be rewound', async ({
   page,
 }) => {
-  await openRunning(page);
+  await openCluster(page);
   await kill(page, 'B');
+  await play(page);
   await expect(page.getByText(like('phases.whyWonIdle', { votes: 2 }))).toBeVisible();
   await listEvents(page);
   await page.getByRole('searchbox', { name: 'Filter events' }).fill('wins the election in epoch');
@@ -94,11 +97,10 @@ test("the event list shows a new run's latest events, wherever it was scrolled",
   await expect(page.locator('[aria-posinset="1"]')).toBeInViewport();
   await command(page, 'Scenario: 10 masters');
 
-  await expect(async () => {
-    const place = await newest.getAttribute('aria-posinset');
-    expect(Number(place)).toBeGreaterThan(100);
-    expect(place).toBe(await newest.getAttribute('aria-setsize'));
-  }).toPass();
+  // Both attributes are read at once, because the list keeps growing.
+  const position = (): Promise<number> =>
+    newest.evaluate((row) => (row.ariaPosInSet === row.ariaSetSize ? Number(row.ariaPosInSet) : 0));
+  await expect.poll(position).toBeGreaterThan(100);
 });
 
 test('the slot, failure detection, replication and client views agree', async ({ page }) => {

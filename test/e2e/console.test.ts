@@ -1,5 +1,5 @@
 import { expect } from '@playwright/test';
-import { clickNode, consoleLine, openRunning, pause, replies, type } from './controls.ts';
+import { clickNode, consoleLine, openCluster, openRunning, replies, type } from './controls.ts';
 import { test } from './fixtures.ts';
 import { like, t } from './strings.ts';
 
@@ -75,8 +75,7 @@ test('the line is cleared before the engine answers, so the next command is not 
 test('a command sent while paused shows that it is waiting, and is answered after Play', async ({
   page,
 }) => {
-  await openRunning(page);
-  await pause(page);
+  await openCluster(page);
   await type(page, 'PING');
   const note = page.getByText(t('console.still'));
   await expect(note).toBeVisible();

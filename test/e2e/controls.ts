@@ -12,7 +12,10 @@ export async function openPage(page: Page, link = ''): Promise<void> {
   await expect(page.locator('[data-node="0"]')).toBeAttached();
 }
 
-/** Opens the default cluster and lets it settle: replicas are in sync after the first second. */
+/**
+ * Opens the default cluster as a first visit does, playing. A test that injects a fault uses
+ * `openCluster` instead, so that the fault always has the same virtual time.
+ */
 export async function openRunning(page: Page): Promise<void> {
   await openPage(page);
   await waitForClock(page, 2);
@@ -25,6 +28,11 @@ export async function openRunning(page: Page): Promise<void> {
 export async function openPaused(page: Page, scenario: string, atS: number): Promise<void> {
   await openPage(page, linkTo({ scenario }, atS));
   await expect.poll(() => clockOf(page)).toBe(atS);
+}
+
+/** Opens the default cluster, paused at the time at which a first visit begins. */
+export function openCluster(page: Page): Promise<void> {
+  return openPaused(page, 'three', 4);
 }
 
 /** The virtual clock in seconds. */
@@ -109,6 +117,17 @@ export function playButton(page: Page): Locator {
   return page.getByRole('banner').getByRole('button', { name: 'Play', exact: true });
 }
 
+export async function play(page: Page): Promise<void> {
+  await playButton(page).click();
+  await expect(playButton(page)).toBeHidden();
+}
+
+/** Plays a paused run at ten times the normal speed. */
+export async function playFast(page: Page): Promise<void> {
+  await speedUp(page);
+  await play(page);
+}
+
 export async function pause(page: Page): Promise<void> {
   await page.getByRole('button', { name: 'Pause', exact: true }).first().click();
   await expect(playButton(page)).toBeVisible();
@@ -123,7 +142,10 @@ export async function runUntil(page: Page, name: string): Promise<void> {
     .getByRole('button', { name: /^(Step by$|Speed:)/ })
     .first()
     .click();
+  const fromS = await clockOf(page);
   await page.getByRole('menuitem', { name: `${t('topbar.runUntil')} ${name}` }).click();
+  // A paused run shows the Play button both before and after, so the clock must move first.
+  await waitForClock(page, fromS);
   await expect(playButton(page)).toBeVisible();
 }
 
@@ -133,7 +155,7 @@ export function faultsOf(page: Page): Locator {
 }
 
 /** The headline, with its suggested actions. */
-export function storyOf(page: Page): Locator {
+export function headlineOf(page: Page): Locator {
   return page.getByRole('region', { name: 'Current status' });
 }
 
@@ -253,14 +275,14 @@ export function cursorOf(page: Page): Locator {
   return page.getByRole('slider', { name: t('timeline.scrubber') });
 }
 
-/** Scrubs back by a tenth of the run at a time, until the assertions in `isThere` pass. */
-export async function scrubBackUntil(page: Page, isThere: () => Promise<void>): Promise<void> {
+/** Scrubs back by a tenth of the run at a time, until the clock shows a time before `beforeS`. */
+export async function scrubBack(page: Page, beforeS: number): Promise<void> {
   await page.getByRole('button', { name: t('timeline.fitRun') }).click();
   await cursorOf(page).focus();
-  await expect(async () => {
+  for (let atS = await clockOf(page); atS >= beforeS; atS = await clockOf(page)) {
     await page.keyboard.press('Shift+ArrowLeft');
-    await isThere();
-  }).toPass();
+    await expect.poll(() => clockOf(page)).toBeLessThan(atS);
+  }
   await expect(page.getByText(like('timeline.past'))).toBeVisible();
 }
 
@@ -279,4 +301,12 @@ export async function share(page: Page): Promise<{ link: string; hash: string; a
   await page.keyboard.press('Escape');
   await expect(page.getByRole('dialog')).toBeHidden();
   return { link: address.split('#')[1] ?? '', hash, at };
+}
+
+/** The number of finished runs in the Many runs view. */
+export function runsDone(page: Page): Promise<number> {
+  return page
+    .getByRole('dialog')
+    .getByRole('progressbar')
+    .evaluate((bar: HTMLProgressElement) => bar.value);
 }

@@ -1,6 +1,17 @@
 import { expect, type Page } from '@playwright/test';
 import { axeOf } from './axeOf.ts';
-import { chooseRun, kill, openRunning, paste, replies, rowOf, storyOf, type } from './controls.ts';
+import {
+  headlineOf,
+  kill,
+  openCluster,
+  openPaused,
+  openRunning,
+  paste,
+  play,
+  replies,
+  rowOf,
+  type,
+} from './controls.ts';
 import { test } from './fixtures.ts';
 import { joined, like, t } from './strings.ts';
 
@@ -27,28 +38,29 @@ async function listenToCanvases(page: Page): Promise<() => Promise<readonly stri
 test("a setting that blocks writes is identified, and the tested remedy's button reverts it", async ({
   page,
 }) => {
-  await openRunning(page);
+  await openCluster(page);
   await type(page, 'CONFIG SET maxmemory 1mb');
-  const story = page.getByRole('region', { name: 'Current status' });
-  await expect(story).toContainText(
+  await play(page);
+  const headline = page.getByRole('region', { name: 'Current status' });
+  await expect(headline).toContainText(
     t('diagnosis.because', {
       symptom: t('diagnosis.unservedSome'),
       cause: t('diagnosis.command', { line: 'CONFIG SET maxmemory 1mb', nodes: 'A' }),
     }),
   );
-  const remedy = story.getByRole('button', { name: 'Set maxmemory to 0' });
+  const remedy = headline.getByRole('button', { name: 'Set maxmemory to 0' });
   await expect(remedy).toBeVisible();
   await expect(page.getByRole('navigation', { name: 'Nodes' })).toContainText('rejects writes');
 
-  await story.getByRole('button', { name: 'Why?' }).click();
-  const proof = page.getByRole('region', { name: 'Diagnosis', exact: true });
+  await headline.getByRole('button', { name: 'Why?' }).click();
+  const diagnosis = page.getByRole('region', { name: 'Diagnosis', exact: true });
   const recoveries = [like('diagnosis.atOnce'), like('diagnosis.servedAfter', { seconds: 1 })];
   const atOnceOrSoon = new RegExp(recoveries.map(({ source }) => source).join('|'));
-  await expect(proof).toContainText(t('diagnosis.answer', { answer: 'OOM' }));
-  await expect(proof).toContainText(
+  await expect(diagnosis).toContainText(t('diagnosis.answer', { answer: 'OOM' }));
+  await expect(diagnosis).toContainText(
     joined('Set maxmemory to 0', /.*/, atOnceOrSoon, ` ${t('diagnosis.keeps')}`),
   );
-  await expect(proof.getByRole('listitem').filter({ hasText: 'Wait' })).toContainText(
+  await expect(diagnosis.getByRole('listitem').filter({ hasText: 'Wait' })).toContainText(
     'still failing',
   );
 
@@ -57,17 +69,17 @@ test("a setting that blocks writes is identified, and the tested remedy's button
   await test.step('the timeline shows the what-if run of the row selected with the arrow keys', async () => {
     const drawn = await listenToCanvases(page);
     await expect.poll(drawn).toContain('what-if: Set maxmemory to 0');
-    await proof.locator('[data-tried]').first().focus();
+    await diagnosis.locator('[data-tried]').first().focus();
     await page.keyboard.press('ArrowDown');
-    const second = proof.locator('[data-tried]').nth(1);
+    const second = diagnosis.locator('[data-tried]').nth(1);
     await expect(second).toBeFocused();
     await expect.poll(drawn).toContain(`what-if: ${await second.textContent()}`);
   });
 
-  await story.focus();
+  await headline.focus();
   await page.keyboard.press('Enter');
   // The diagnosis closes, and the panels that it covered are visible again.
-  await expect(proof).toBeHidden();
+  await expect(diagnosis).toBeHidden();
   await expect(remedy).toBeHidden();
   await expect(replies(page)).toContainText('CONFIG SET maxmemory 0');
 });
@@ -75,16 +87,16 @@ test("a setting that blocks writes is identified, and the tested remedy's button
 test('when the obvious remedy would lose every key, another is offered and the loss needs confirmation', async ({
   page,
 }) => {
-  await openRunning(page);
-  await chooseRun(page, t('topbar.scenario_plain'));
+  await openPaused(page, 'plain', 8);
   await expect(rowOf(page, 'A/1')).toContainText(/in sync|lag /);
   await kill(page, 'A');
-  await expect(storyOf(page).getByRole('button', { name: /^Promote A\/[12]/ })).toBeVisible();
-  await expect(storyOf(page).getByRole('button', { name: /^Restart A/ })).toHaveText(
+  await play(page);
+  await expect(headlineOf(page).getByRole('button', { name: /^Promote A\/[12]/ })).toBeVisible();
+  await expect(headlineOf(page).getByRole('button', { name: /^Restart A/ })).toHaveText(
     /lose \d+ writes/,
   );
 
-  await storyOf(page).getByRole('button', { name: 'Why?', exact: true }).click();
+  await headlineOf(page).getByRole('button', { name: 'Why?', exact: true }).click();
   const restart = page.getByRole('listitem').filter({ hasText: 'Restart A' });
   await restart.getByRole('button', { name: /^Lose \d+ writes…/ }).click();
   const asking = page.getByRole('dialog', { name: 'This loses data' });
@@ -93,7 +105,7 @@ test('when the obvious remedy would lose every key, another is offered and the l
 
   await restart.getByRole('button', { name: /^Lose/ }).click();
   await asking.getByRole('button', { name: like('diagnosis.loseYes', { count: /\d+/ }) }).click();
-  await expect(storyOf(page).getByRole('button', { name: /writes lost: why/ })).toBeVisible();
+  await expect(headlineOf(page).getByRole('button', { name: /writes lost: why/ })).toBeVisible();
 });
 
 test('a pasted cluster with two masters on one machine is warned of it, and the warning comes true', async ({
@@ -112,8 +124,8 @@ test('a pasted cluster with two masters on one machine is warned of it, and the 
       `${id('f')} 10.0.0.24:7001@17001 slave ${id('c')} 0 0 3 connected`,
     ].join('\n'),
   );
-  const story = storyOf(page);
-  await expect(story).toContainText(
+  const headline = headlineOf(page);
+  await expect(headline).toContainText(
     t('safety.warnMasters', {
       some: 2,
       all: 3,
@@ -122,7 +134,7 @@ test('a pasted cluster with two masters on one machine is warned of it, and the 
     }),
   );
 
-  await story.getByRole('button', { name: 'Show all risks' }).click();
+  await headline.getByRole('button', { name: 'Show all risks' }).click();
   const safety = page.getByRole('region', { name: 'Resilience check' });
   const rowWith = (text: string) => safety.getByRole('listitem').filter({ hasText: text });
   await expect(rowWith('Power off 10.0.0.23')).toContainText(
@@ -131,7 +143,7 @@ test('a pasted cluster with two masters on one machine is warned of it, and the 
   await expect(rowWith('Power off 10.0.0.24')).toContainText('no impact');
   await expectAccessible(page, 'Resilience check');
 
-  await story.getByRole('button', { name: 'Power off 10.0.0.22' }).click();
-  await expect(story).toContainText(like('headline.noMajority'));
+  await headline.getByRole('button', { name: 'Power off 10.0.0.22' }).click();
+  await expect(headline).toContainText(like('headline.noMajority'));
   await expect(safety).toBeHidden();
 });

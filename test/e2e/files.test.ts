@@ -1,7 +1,7 @@
 /** Tests typical user files. Each is read correctly or rejected with a reason. */
 import { expect, type Page } from '@playwright/test';
 import { gzipSync } from 'node:zlib';
-import { dropFile, openRunning, paste, replies, storyOf, type } from './controls.ts';
+import { dropFile, headlineOf, openRunning, paste, replies, type } from './controls.ts';
 import { test } from './fixtures.ts';
 import { joined, like, t } from './strings.ts';
 
@@ -119,7 +119,7 @@ test('CLUSTER NODES output opens as that cluster, and the page explains why a ma
   await dropFile(page, nodes.join('\n'));
 
   await expect(page.locator('[data-node]')).toHaveCount(2);
-  await expect(storyOf(page)).toContainText(t('headline.noReplica', { master: 'B' }));
+  await expect(headlineOf(page)).toContainText(t('headline.noReplica', { master: 'B' }));
   await type(page, 'CLUSTER MYID');
   await expect(replies(page)).toContainText(id('a'));
   await dropFile(page, nodes.join('\n').replace(' 2 ', ' x '));

@@ -1,5 +1,5 @@
 import { expect } from '@playwright/test';
-import { clickNode, kill, openRunning, replies, type } from './controls.ts';
+import { clickNode, kill, openCluster, openRunning, replies, type } from './controls.ts';
 import { test } from './fixtures.ts';
 import { t } from './strings.ts';
 
@@ -27,14 +27,14 @@ test('a directive is changed in the inspector by a CONFIG SET that the console s
 });
 
 test('the log opens at its newest line', async ({ page }) => {
-  await openRunning(page);
+  await openCluster(page);
   await clickNode(page, 'B/1');
   await page.getByRole('tab', { name: 'Log' }).click();
   await expect(page.getByText(/MASTER <-> REPLICA sync: Finished with success/)).toBeInViewport();
 });
 
 test('a dead node’s tabs say that it is dead, and show what its disk keeps', async ({ page }) => {
-  await openRunning(page);
+  await openCluster(page);
   await kill(page, 'C');
   await page.getByRole('tab', { name: 'Cluster view' }).click();
   await expect(page.getByText(t('inspector.fileNote'))).toBeVisible();

@@ -4,6 +4,7 @@ import {
   centreOf,
   clickNode,
   nodeOf,
+  openCluster,
   openPage,
   openRunning,
   playButton,
@@ -41,7 +42,7 @@ test('Space pauses whatever was clicked last, Enter presses it, and nothing move
 });
 
 test('clicking a network link offers its actions', async ({ page }) => {
-  await openRunning(page);
+  await openCluster(page);
   const [a, b] = [await centreOf(page, 'A'), await centreOf(page, 'B')];
   await page.mouse.click((a.x + b.x) / 2, (a.y + b.y) / 2);
   const offer = page.getByRole('toolbar', { name: 'Link A – B' });

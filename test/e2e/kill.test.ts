@@ -4,13 +4,15 @@ import {
   clickNode,
   command,
   expectFailover,
+  headlineOf,
   kill,
   nodeOf,
+  openCluster,
   openPage,
-  openRunning,
+  play,
+  playFast,
   rowOf,
-  speedUp,
-  storyOf,
+  runUntil,
 } from './controls.ts';
 import { commitsOf, test } from './fixtures.ts';
 import { like, t } from './strings.ts';
@@ -18,11 +20,11 @@ import { like, t } from './strings.ts';
 test('by the context menu: PFAIL, FAIL, election, promotion, and slots with a new owner', async ({
   page,
 }) => {
-  await openRunning(page);
+  await openCluster(page);
   await clickNode(page, 'B', 'right');
   await page.getByRole('menuitem', { name: /^Kill/ }).click();
   await expect(rowOf(page, 'B')).toContainText('killed');
-  await speedUp(page);
+  await playFast(page);
 
   await expectFailover(page, 'B');
   await expect(nodeOf(page, 'B/1')).toContainText(/master, 546\d slots, up/);
@@ -30,14 +32,15 @@ test('by the context menu: PFAIL, FAIL, election, promotion, and slots with a ne
 });
 
 test('by the command palette, and it comes back as a replica', async ({ page }) => {
-  await openRunning(page);
+  await openCluster(page);
   await clickNode(page, 'C');
   await command(page, 'Kill');
   await expect(rowOf(page, 'C')).toContainText('killed');
-  await speedUp(page);
+  await runUntil(page, 'promotion');
   await expect(rowOf(page, 'C/1')).toContainText('master');
 
   await chooseFault(page, 'More faults', /^Restart R$/);
+  await play(page);
   await expect(nodeOf(page, 'C')).toContainText('replica of C/1, up');
 });
 
@@ -65,19 +68,20 @@ test('the key that a button shows does what the button says, with or without a s
   page,
 }) => {
   await openPage(page);
-  await expect(storyOf(page).getByRole('button', { name: 'Kill A K' })).toBeVisible();
+  await expect(headlineOf(page).getByRole('button', { name: 'Kill A K' })).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(nodeOf(page, 'A')).toHaveAttribute('aria-pressed', 'false');
-  await expect(storyOf(page).getByRole('button', { name: 'Kill A K' })).toBeVisible();
+  await expect(headlineOf(page).getByRole('button', { name: 'Kill A K' })).toBeVisible();
   await page.keyboard.press('k');
 
   await expect(rowOf(page, 'A')).toContainText('killed');
 });
 
 test('a failover costs React few commits: what moves is drawn, not rendered', async ({ page }) => {
-  await openRunning(page);
+  await openCluster(page);
   const before = await commitsOf(page);
   await kill(page, 'A');
+  await play(page);
   await expect(rowOf(page, 'A/1')).toContainText('master');
 
   expect(before).toBeGreaterThan(0);

@@ -7,11 +7,11 @@ import {
   centreOf,
   chooseFault,
   command,
+  headlineOf,
   nodeOf,
   openPage,
   pause,
   speedUp,
-  storyOf,
 } from './controls.ts';
 import { test } from './fixtures.ts';
 import { t } from './strings.ts';
@@ -57,7 +57,7 @@ test('with a site partitioned and a master killed, the page names the shard that
   await list.getByRole('button', { name: 'Site 3 22 nodes' }).click();
   await cutSelectedSite(page);
   await speedUp(page);
-  await expect(storyOf(page)).toContainText(
+  await expect(headlineOf(page)).toContainText(
     `${t('large.site_cut', { first: 'Site 3' })}; ${t('large.allReplaced', { count: 11 })}`,
     {
       timeout: 90_000,
@@ -72,7 +72,7 @@ test('with a site partitioned and a master killed, the page names the shard that
   await expect(list.getByRole('button', { name: 'B slot 600' })).toBeVisible();
   await search.press('Enter');
   await page.keyboard.press('k');
-  await expect(storyOf(page)).toContainText(t('large.stuck', { names: 'B' }));
+  await expect(headlineOf(page)).toContainText(t('large.stuck', { names: 'B' }));
   await expect(list.getByRole('button', { name: 'B replicas partitioned' })).toBeVisible();
   await expect(detail).toContainText(t('large.why_apart'));
   const axe = axeOf(page).include('main').include('nav');
@@ -91,7 +91,7 @@ test('with a site partitioned and a master killed, the page names the shard that
   await page.mouse.click(b.x, b.y);
   await expect(detail).toContainText(t('large.detail_stuck', { name: 'B' }));
 
-  await storyOf(page)
+  await headlineOf(page)
     .getByRole('button', { name: /^Restart B/ })
     .click();
   await expect(list.getByRole('heading', { name: 'Needs attention', exact: true })).toBeVisible();

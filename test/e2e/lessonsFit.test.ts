@@ -4,7 +4,8 @@
  */
 import { expect, type Page } from '@playwright/test';
 import { LESSONS } from '../../src/lessons/courses.ts';
-import type { LocalizedText, Step } from '../../src/formats/lessons/Lesson.ts';
+import type { Step } from '../../src/formats/lessons/Lesson.ts';
+import type { LocalizedText } from '../../src/protocol/LocalizedText.ts';
 import { advanceUntil } from './advanceUntil.ts';
 import { dropFile } from './controls.ts';
 import { test } from './fixtures.ts';

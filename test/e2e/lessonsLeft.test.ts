@@ -5,7 +5,7 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { TAKEOVER } from '../../src/lessons/failover/takeover.ts';
 import { advanceUntil } from './advanceUntil.ts';
-import { kill, nodeOf, pause, rowOf, share, storyOf, waitForClock } from './controls.ts';
+import { headlineOf, kill, nodeOf, openPaused, rowOf, share, waitForClock } from './controls.ts';
 import { test } from './fixtures.ts';
 import { likeStep, t } from './strings.ts';
 
@@ -31,7 +31,7 @@ test('leaving a lesson cancels its scripted inputs, and the user can return to t
   // The lesson would have started A again at 15.5 s.
   await waitForClock(page, 18);
   await expect(rowOf(page, 'A')).toContainText('killed');
-  await expect(storyOf(page)).toContainText(t('headline.noMajority', { master: 'B' }));
+  await expect(headlineOf(page)).toContainText(t('headline.noMajority', { master: 'B' }));
 
   await page.getByRole('button', { name: t('lesson.toLesson') }).click();
   await expectStep(barOf(page), 3);
@@ -53,9 +53,7 @@ test('the page answers what happens if two nodes fail, and one key returns to th
 });
 
 test('each address shows its own content, in any order', async ({ page }) => {
-  await page.goto('./');
-  await waitForClock(page, 5);
-  await pause(page);
+  await openPaused(page, 'three', 5);
   const { link } = await share(page);
   const go = (hash: string): Promise<void> =>
     page.evaluate((to) => {
@@ -84,9 +82,7 @@ test('each address shows its own content, in any order', async ({ page }) => {
 test("an embedded frame follows its parent's messages, whatever was opened in it before", async ({
   page,
 }) => {
-  await page.goto('./');
-  await waitForClock(page, 5);
-  await pause(page);
+  await openPaused(page, 'three', 5);
   const { link } = await share(page);
   const body = '<iframe src="./?embed#takeover" width="1200" height="700"></iframe>';
   await page.route('**/deck.html', (route) => route.fulfill({ contentType: 'text/html', body }));

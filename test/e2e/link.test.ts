@@ -1,7 +1,18 @@
 import { expect } from '@playwright/test';
 import { deflateRawSync, inflateRawSync } from 'node:zlib';
 import { fnv1a } from '../../src/base/fnv.ts';
-import { clockOf, kill, openPage, openRunning, rowOf, share, waitForClock } from './controls.ts';
+import {
+  clockOf,
+  kill,
+  openCluster,
+  openPage,
+  openRunning,
+  play,
+  rowOf,
+  runUntil,
+  share,
+  waitForClock,
+} from './controls.ts';
 import { test } from './fixtures.ts';
 import { like, t } from './strings.ts';
 
@@ -22,8 +33,9 @@ test('a shared link opens the same run at the same state hash in a fresh page', 
   page,
   context,
 }) => {
-  await openRunning(page);
+  await openCluster(page);
   await kill(page, 'A');
+  await play(page);
   await expect(rowOf(page, 'A/1')).toContainText('master');
   const shared = await share(page);
   expect(shared.hash).toMatch(/^[0-9a-f]{16}$/);
@@ -39,8 +51,9 @@ test('a shared link opens the same run at the same state hash in a fresh page', 
 });
 
 test('choosing another start time removes the previous link at once', async ({ page }) => {
-  await openRunning(page);
+  await openCluster(page);
   await kill(page, 'A');
+  await runUntil(page, 'promotion');
   await page.getByRole('button', { name: 'Share this run' }).click();
   const link = page.locator('#share-link');
   await expect(link).toHaveValue(/#s2\./);
@@ -63,8 +76,9 @@ test('a link in which a node crashes shows the cause, and that the other nodes c
   page,
   context,
 }) => {
-  await openRunning(page);
+  await openCluster(page);
   await kill(page, 'A');
+  await runUntil(page, 'PFAIL');
   const { link } = await share(page);
   const words = ['KEYS', '*?*?'];
   const crash = { type: 'process.crash', process: 0, events: 0, error: 'too deep', words };

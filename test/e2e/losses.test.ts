@@ -3,29 +3,30 @@ import {
   chooseFault,
   clickNode,
   faultsOf,
+  headlineOf,
+  openCluster,
   openPaused,
-  openRunning,
+  playFast,
   rowOf,
   runUntil,
-  speedUp,
-  storyOf,
 } from './controls.ts';
 import { test } from './fixtures.ts';
 import { joined, like, t } from './strings.ts';
 
 function whyOf(page: Page): Locator {
-  return storyOf(page).getByRole('button', { name: /writes? lost: why\?/ });
+  return headlineOf(page).getByRole('button', { name: /writes? lost: why\?/ });
 }
 
 test('a master partitioned from the other nodes but not from its clients loses acknowledged writes', async ({
   page,
 }) => {
-  await openRunning(page);
+  await openCluster(page);
   await clickNode(page, 'B');
   await chooseFault(page, 'Partition the network', /^Isolate B/);
-  await speedUp(page);
+  await runUntil(page, 'promotion');
   await expect(rowOf(page, 'B/1')).toContainText('master');
   await faultsOf(page).getByRole('button', { name: /^Heal/ }).click();
+  await playFast(page);
 
   await whyOf(page).click();
   await expect(page.getByTestId('loss-answer')).toContainText(

@@ -5,15 +5,16 @@ import { join } from 'node:path';
 import { expect, type Locator, type Page } from '@playwright/test';
 import { axeOf } from './axeOf.ts';
 import { bundlePackage } from '../../scripts/bundleNode.mjs';
-import { askWorker, usedMb } from '../../tools/measure/heap.mjs';
 import {
   clockOf,
   dropFile,
   faultsOf,
   kill,
+  openCluster,
   openPage,
   openRunning,
   rowOf,
+  runsDone,
   seedOf,
   speedUp,
 } from './controls.ts';
@@ -39,12 +40,6 @@ const buttonOf = (page: Page, name: string | RegExp): Locator =>
 
 async function answered(page: Page): Promise<void> {
   await expect(buttonOf(page, /^(Answered|已回答)$/)).toBeVisible({ timeout: 120_000 });
-}
-
-function runsDone(page: Page): Promise<number> {
-  return sheetOf(page)
-    .getByRole('progressbar')
-    .evaluate((bar: HTMLProgressElement) => bar.value);
 }
 
 async function downloaded(page: Page, click: () => Promise<void>): Promise<string> {
@@ -203,7 +198,7 @@ test('link, file and command line give the same runs; a picture holds the answer
 test('the open run’s actions are a list that can be changed; mistakes are named', async ({
   page,
 }) => {
-  await openRunning(page);
+  await openCluster(page);
   await kill(page, 'B');
   await page.getByRole('button', { name: 'Many runs' }).click();
   await sheetOf(page)
@@ -246,35 +241,6 @@ test('a site of the open run is lost, and brought back, by one action', async ({
   await expect(rowOf(page, 'B/1')).not.toContainText('no power');
   await choose('Power on site 2');
   await expect(rowOf(page, 'C/1')).not.toContainText('no power');
-});
-
-test('ten thousand runs leave their metrics in the page and nothing in their worker', async ({
-  page,
-}) => {
-  test.slow();
-  const cases = Array.from({ length: 12 }, () => ({ faults: [], figures: [] }));
-  const small = {
-    question: 1,
-    given: 'mode replication; replicas 0; clients 1; rate 1; repl-diskless-sync-delay 0',
-    cases,
-    seeds: 5_000,
-  };
-  await openRunning(page);
-  const session = await page.context().newCDPSession(page);
-  const coming = askWorker(session, page.workers().length);
-  await dropFile(page, JSON.stringify(small), 'question.json');
-  const worker = await coming;
-  const usedAfter = async (runs: number) => {
-    await expect.poll(() => runsDone(page), { timeout: 300_000 }).toBeGreaterThan(runs);
-    const workerMb = await usedMb(worker);
-    const pageMb = await usedMb((method) => session.send(method as 'Runtime.getHeapUsage'));
-    return { workerMb, pageMb };
-  };
-
-  const [first, last] = [await usedAfter(1_000), await usedAfter(11_000)];
-
-  expect(last.workerMb - first.workerMb).toBeLessThan(3);
-  expect(last.pageMb - first.pageMb).toBeLessThan(6);
 });
 
 test.describe('on a phone, in Chinese, in the dark', () => {

@@ -7,12 +7,13 @@ import {
   clockOf,
   consoleLine,
   cursorOf,
+  headlineOf,
   kill,
+  openCluster,
   openPage,
   openRunning,
+  playFast,
   rowOf,
-  speedUp,
-  storyOf,
   waitForClock,
 } from './controls.ts';
 import { test } from './fixtures.ts';
@@ -51,8 +52,8 @@ for (const size of DESKTOPS)
     await expectChartsInView(page);
     expect(await controlsOf(page)).toBeLessThanOrEqual(CONTROLS_MAX);
 
-    await storyOf(page).getByRole('button', { name: 'Kill A' }).click();
-    await expect(storyOf(page)).toContainText(A_REPLACED);
+    await headlineOf(page).getByRole('button', { name: 'Kill A' }).click();
+    await expect(headlineOf(page)).toContainText(A_REPLACED);
     await expectChartsInView(page);
     expect(await controlsOf(page)).toBeLessThanOrEqual(CONTROLS_MAX);
   });
@@ -60,13 +61,14 @@ for (const size of DESKTOPS)
 test('a failover stays on the timeline, with the outage that the headline reports', async ({
   page,
 }) => {
-  await openRunning(page);
+  await openCluster(page);
   await kill(page, 'A');
-  await speedUp(page);
+  await playFast(page);
   await waitForClock(page, (await clockOf(page)) + 60);
 
   const timeline = page.getByTestId('failover-timeline');
-  const [, outage = 'none'] = /failed for ([\d.]+\ss)/.exec(await storyOf(page).innerText()) ?? [];
+  const [, outage = 'none'] =
+    /failed for ([\d.]+\ss)/.exec(await headlineOf(page).innerText()) ?? [];
   await expect(timeline).toContainText('marked PFAIL');
   await expect(timeline).toContainText(`requests fail for ${outage}`);
   await expect(timeline).toContainText(

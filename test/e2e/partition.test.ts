@@ -7,9 +7,9 @@ import {
   faultsOf,
   listEvents,
   nodeOf,
-  openRunning,
+  openCluster,
+  playFast,
   rowOf,
-  speedUp,
   type Point,
 } from './controls.ts';
 import { test } from './fixtures.ts';
@@ -42,11 +42,11 @@ async function drawPartitionLine(page: Page, these: readonly string[], those: re
 test('a partition drawn with the mouse splits a shard, and healing it restores the shard', async ({
   page,
 }) => {
-  await openRunning(page);
+  await openCluster(page);
   await chooseFault(page, 'Partition the network', 'Draw a partition');
   await expect(page.getByText(t('stage.drawHint'))).toBeVisible();
   await drawPartitionLine(page, ['A', 'A/1'], ['B', 'B/1', 'C', 'C/1']);
-  await speedUp(page);
+  await playFast(page);
 
   await listEvents(page);
   await expectEvent(page, 'network is partitioned', like('fault.event_cut', { from: 'A, A/1' }));
@@ -64,7 +64,7 @@ test('a partition drawn with the mouse splits a shard, and healing it restores t
 });
 
 test('a one-way partition is created and healed from the list by keyboard', async ({ page }) => {
-  await openRunning(page);
+  await openCluster(page);
   const openDialog = async (): Promise<void> => {
     await faultsOf(page).getByRole('button', { name: 'Partition the network' }).press('Enter');
     await page.getByRole('menuitem', { name: 'Choose the sides…' }).press('Enter');
@@ -92,12 +92,12 @@ test('a one-way partition is created and healed from the list by keyboard', asyn
 test('one link is cut where it is drawn, and slowed from the menu of its node', async ({
   page,
 }) => {
-  await openRunning(page);
+  await openCluster(page);
   const [a, b] = [await centreOf(page, 'A'), await centreOf(page, 'A/1')];
   await page.mouse.click((a.x + b.x) / 2, (a.y + b.y) / 2, { button: 'right' });
   await expect(page.getByRole('menu')).toContainText('Link A – A/1');
   await page.getByRole('menuitem', { name: 'Cut it' }).click();
-  await speedUp(page);
+  await playFast(page);
   await expect(rowOf(page, 'A/1')).toContainText(/no link|lag [1-9]/);
   await faultsOf(page).getByRole('button', { name: /^Heal/ }).click();
 

@@ -1,21 +1,36 @@
 import { expect } from '@playwright/test';
-import { clickNode, kill, nodeOf, openRunning, replies, rowOf, speedUp, type } from './controls.ts';
+import {
+  clickNode,
+  kill,
+  nodeOf,
+  openCluster,
+  pause,
+  play,
+  playFast,
+  replies,
+  rowOf,
+  runUntil,
+  type,
+} from './controls.ts';
 import { test } from './fixtures.ts';
 
 test('a node restarted without files is a new node: its old ID fails and the new one joins', async ({
   page,
 }) => {
-  await openRunning(page);
+  await openCluster(page);
   const last = replies(page).locator('[data-kind="reply"]').last();
   await type(page, 'CLUSTER MYID');
+  await play(page);
   await expect(last).toHaveText(/"[0-9a-f]{40}"/);
   const oldId = (await last.innerText()).replaceAll('"', '');
+  await pause(page);
   await kill(page, 'A');
-  await speedUp(page);
+  await runUntil(page, 'promotion');
   await expect(rowOf(page, 'A/1')).toContainText('master');
 
   await clickNode(page, 'A');
   await page.keyboard.press('Shift+R');
+  await playFast(page);
   await expect(nodeOf(page, 'A')).toContainText('A, master, no slots, up');
   await page.getByRole('combobox', { name: 'Endpoint' }).selectOption({ label: 'B 10.0.0.2:7001' });
   await type(page, 'CLUSTER MEET 10.0.0.1 7000');

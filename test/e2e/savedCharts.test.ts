@@ -5,7 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { Resvg } from '@resvg/resvg-js';
 import { expect, type Locator, type Page } from '@playwright/test';
-import { command, expectFailover, kill, openRunning, pause } from './controls.ts';
+import { command, expectFailover, kill, openCluster, runUntil } from './controls.ts';
 import { test } from './fixtures.ts';
 import { t } from './strings.ts';
 
@@ -121,10 +121,10 @@ test('every chart is exported as displayed, together with its data', async ({ pa
   const fetched: string[] = [];
   page.on('request', (request) => fetched.push(request.url()));
   await page.setViewportSize({ width: 1600, height: 1400 });
-  await openRunning(page);
+  await openCluster(page);
   await kill(page, 'B');
+  await runUntil(page, 'promotion');
   await expectFailover(page, 'B');
-  await pause(page);
   expect(fetched.filter((url) => url.includes('chartFile'))).toEqual([]);
 
   const [stage] = await Promise.all([

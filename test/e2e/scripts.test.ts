@@ -1,5 +1,13 @@
 import { expect } from '@playwright/test';
-import { clickNode, expectFailover, openRunning, replies, type } from './controls.ts';
+import {
+  clickNode,
+  expectFailover,
+  openCluster,
+  openRunning,
+  playFast,
+  replies,
+  type,
+} from './controls.ts';
 import { test } from './fixtures.ts';
 
 test('Lua is fetched with the first script, whose effects the inspector shows', async ({
@@ -30,9 +38,10 @@ test('Lua is fetched with the first script, whose effects the inspector shows', 
 });
 
 test('a script that takes all memory ends its node, and the page says so', async ({ page }) => {
-  await openRunning(page);
+  await openCluster(page);
 
   await type(page, `EVAL "return string.rep('x', 2^30)" 0`);
+  await playFast(page);
 
   await expect(page.getByRole('alert')).toContainText('a script needs more than 128 MB of memory');
   await expectFailover(page, 'A');

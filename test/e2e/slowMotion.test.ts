@@ -1,7 +1,7 @@
 /** The first failover of a visit is shown in slow motion, which the user can skip. */
 import { expect } from '@playwright/test';
 import { advanceUntil } from './advanceUntil.ts';
-import { command, openRunning, playButton, rowOf, storyOf } from './controls.ts';
+import { command, headlineOf, openRunning, playButton, rowOf } from './controls.ts';
 import { test } from './fixtures.ts';
 import { A_REPLACED, joined, like, t } from './strings.ts';
 
@@ -12,12 +12,12 @@ test('a 2 ms vote is slowed down, and a presentation remote steps through the fa
 }) => {
   await openRunning(page);
   await page.keyboard.press('k');
-  const story = storyOf(page);
-  await expect(story).toContainText(like('headline.ruler'));
+  const headline = headlineOf(page);
+  await expect(headline).toContainText(like('headline.ruler'));
 
   // Press only once. The rest plays automatically, and another press would skip the vote.
   await page.keyboard.press('PageDown');
-  await expect(story).toContainText(
+  await expect(headline).toContainText(
     joined(
       like('headline.votes'),
       /.*/,
@@ -25,31 +25,31 @@ test('a 2 ms vote is slowed down, and a presentation remote steps through the fa
       like('headline.ruler', { time: /\d+ µs/ }),
     ),
   );
-  await advanceUntil(story, A_REPLACED);
-  await expect(story.getByRole('button', { name: 'Next' })).toBeHidden();
+  await advanceUntil(headline, A_REPLACED);
+  await expect(headline.getByRole('button', { name: 'Next' })).toBeHidden();
   await expect(rowOf(page, 'A/1')).toContainText('master');
 
   // The replay runs at real speed to convey the duration. Then the run continues where it was.
-  await story.getByRole('button', { name: 'Replay failover' }).click();
-  await expect(story).toContainText(like('headline.deadUnnoticed', { master: 'A' }));
+  await headline.getByRole('button', { name: 'Replay failover' }).click();
+  await expect(headline).toContainText(like('headline.deadUnnoticed', { master: 'A' }));
   await expect(page.getByTestId('clock')).toContainText(t('topbar.lookingBack'));
   await page.keyboard.press('PageDown');
-  await expect(story).toContainText(A_REPLACED);
+  await expect(headline).toContainText(A_REPLACED);
   await expect(page.getByTestId('clock')).not.toContainText(t('topbar.lookingBack'));
-  await expect(story.getByRole('button', { name: 'Replay failover' })).toBeVisible();
+  await expect(headline.getByRole('button', { name: 'Replay failover' })).toBeVisible();
 });
 
 test('with reduced motion the same failover is shown as still frames', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openRunning(page);
   await page.keyboard.press('k');
-  const story = storyOf(page);
-  await expect(story).toContainText(like('headline.keyFrames_other'));
+  const headline = headlineOf(page);
+  await expect(headline).toContainText(like('headline.keyFrames_other'));
   await expect(playButton(page)).toBeVisible();
-  await story.getByRole('button', { name: 'Next' }).click();
-  await story.getByRole('button', { name: 'Real speed' }).click();
+  await headline.getByRole('button', { name: 'Next' }).click();
+  await headline.getByRole('button', { name: 'Real speed' }).click();
 
-  await expect(story).toContainText(A_REPLACED);
+  await expect(headline).toContainText(A_REPLACED);
 });
 
 test('with slow motion off, failovers play at normal speed', async ({ page }) => {
@@ -57,5 +57,5 @@ test('with slow motion off, failovers play at normal speed', async ({ page }) =>
   await command(page, t('topbar.slowDown'));
   await page.keyboard.press('k');
 
-  await expect(storyOf(page)).toContainText(A_REPLACED, { timeout: 15_000 });
+  await expect(headlineOf(page)).toContainText(A_REPLACED, { timeout: 15_000 });
 });

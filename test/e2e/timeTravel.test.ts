@@ -4,31 +4,27 @@ import {
   clickNode,
   clockOf,
   kill,
+  openCluster,
   openPaused,
-  openRunning,
-  pause,
+  play,
   playButton,
   rowOf,
   runUntil,
-  scrubBackUntil,
-  speedUp,
+  scrubBack,
   waitForClock,
 } from './controls.ts';
 import { test } from './fixtures.ts';
 import { t } from './strings.ts';
 
 test('scrubbing back and acting there makes a branch; the old future stays', async ({ page }) => {
-  await openRunning(page);
+  await openCluster(page);
+  const killedS = await clockOf(page);
   await kill(page, 'B');
-  await speedUp(page);
+  await runUntil(page, 'promotion');
   await expect(rowOf(page, 'B/1')).toContainText('master');
-  const head = await clockOf(page);
 
-  await pause(page);
-  await scrubBackUntil(page, () =>
-    expect(rowOf(page, 'B')).not.toContainText('killed', { timeout: 1_000 }),
-  );
-  await expect.poll(() => clockOf(page)).toBeLessThan(head);
+  await scrubBack(page, killedS);
+  await expect(rowOf(page, 'B')).not.toContainText('killed');
   await chooseFault(page, 'Kill a node', /^Kill C /);
   await expect(page.getByText(t('notices.branched'))).toBeVisible();
   await expect(page.getByRole('button', { name: 'Branch: branch 1' })).toBeVisible();
@@ -45,8 +41,7 @@ test('scrubbing back and acting there makes a branch; the old future stays', asy
 test('a click on the strip of the whole run goes to that moment, and keys go on from there', async ({
   page,
 }) => {
-  await openRunning(page);
-  await pause(page);
+  await openCluster(page);
   const head = await clockOf(page);
   const overview = page.getByRole('slider', { name: t('timeline.minimap') });
   const { x, y, width, height } = (await overview.boundingBox()) ?? {
@@ -68,7 +63,8 @@ test('a click on the strip of the whole run goes to that moment, and keys go on 
 test('pause holds the clock, steps move it by one event, and run-until stops at what it names', async ({
   page,
 }) => {
-  await openRunning(page);
+  await openCluster(page);
+  await play(page);
   await page.keyboard.press('Space');
   await expect(playButton(page)).toBeVisible();
   const clock = page.getByTestId('clock');
@@ -96,18 +92,17 @@ test('a step by message shows the next one before it arrives; back and again rep
   await runUntil(page, 'FAIL');
   const next = page.getByRole('status').filter({ hasText: 'Next to arrive' });
 
-  await page.keyboard.press('m');
-  // A heartbeat may still arrive before the FAIL message.
-  await expect(async () => {
-    await page.keyboard.press('.');
-    await expect(next).toContainText(/FAIL B, \S+ to \S+/, { timeout: 1_000 });
-  }).toPass();
-  // The first attempt may still see an earlier step finish. That has settled by the second attempt.
-  await expect(async () => {
-    const first = await next.innerText();
-    await page.keyboard.press('.');
-    await expect(next).not.toHaveText(first, { timeout: 2_000 });
-    await page.keyboard.press(',');
-    await expect(next).toHaveText(first, { timeout: 2_000 });
-  }).toPass();
+  const press = async (key: string): Promise<void> => {
+    const before = await next.allInnerTexts();
+    await page.keyboard.press(key);
+    await expect.poll(() => next.allInnerTexts()).not.toEqual(before);
+  };
+
+  await press('m');
+  // Heartbeats may arrive before the FAIL message.
+  while (!/FAIL B, \S+ to \S+/.test(await next.innerText())) await press('.');
+  const first = await next.innerText();
+  await press('.');
+  await press(',');
+  await expect(next).toHaveText(first);
 });

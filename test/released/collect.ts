@@ -11,7 +11,6 @@ import {
   openRunning,
   pause,
   replies,
-  scrubBackUntil,
   share,
   speedUp,
   type,
@@ -19,7 +18,7 @@ import {
 } from '../e2e/controls.ts';
 import { test } from '../e2e/fixtures.ts';
 import { keep } from './keep.ts';
-import { rowOf } from './releasedControls.ts';
+import { rowOf, scrubBackUntil } from './releasedControls.ts';
 import { shownRun } from './shown.ts';
 
 /** Collects one link. `act` brings the run to the point at which it is shared. */

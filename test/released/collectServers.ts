@@ -18,7 +18,6 @@ import {
   pause,
   playButton,
   rowOf,
-  scrubBackUntil,
   seedOf,
   share,
   speedUp,
@@ -30,6 +29,7 @@ import { HostBench } from '../support/hostBench.ts';
 import { runOf } from '../support/pairs/pairBench.ts';
 import { historyOf } from './history.ts';
 import { keep } from './keep.ts';
+import { scrubBackUntil } from './releasedControls.ts';
 import { shownLesson, shownRun, shownSettings } from './shown.ts';
 import { nameOfRelease } from './siteSetup.ts';
 

@@ -1,6 +1,7 @@
 /** Locators for controls of released pages that have other names today. */
 import { expect, type Locator, type Page } from '@playwright/test';
-import { clickNode, faultsOf } from '../e2e/controls.ts';
+import { clickNode, cursorOf, faultsOf } from '../e2e/controls.ts';
+import { like, t } from '../e2e/strings.ts';
 
 export function rowOf(page: Page, name: string): Locator {
   return page
@@ -25,4 +26,15 @@ export async function chooseRun(page: Page, name: string): Promise<void> {
   const sheet = await openSheet(page);
   await sheet.getByRole('region', { name: 'Runs' }).getByRole('button', { name }).click();
   await expect(page.getByTestId('run-name')).toContainText(name);
+}
+
+/** Scrubs back by a tenth of the run at a time, until the assertions in `isThere` pass. */
+export async function scrubBackUntil(page: Page, isThere: () => Promise<void>): Promise<void> {
+  await page.getByRole('button', { name: t('timeline.fitRun') }).click();
+  await cursorOf(page).focus();
+  await expect(async () => {
+    await page.keyboard.press('Shift+ArrowLeft');
+    await isThere();
+  }).toPass();
+  await expect(page.getByText(like('timeline.past'))).toBeVisible();
 }
