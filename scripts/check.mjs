@@ -1,6 +1,6 @@
 /**
- * `npm run check`: runs every check that needs no browser, even after a failure, and lists the
- * failed checks at the end.
+ * `npm run check`: checks types, lint, formatting and unused code. It runs every check, even after a
+ * failure, and lists the failed checks at the end.
  */
 import { runTool } from './run.mjs';
 
@@ -20,7 +20,6 @@ const STEPS = [
   ['oxlint/bin/oxlint', ['--deny-warnings', ...FILES]],
   ['oxfmt/bin/oxfmt', ['--check', ...FILES, 'index.html']],
   ['knip/bin/knip.js', []],
-  ['vitest/vitest.mjs', ['run', '--project=unit', '--reporter=dot']],
 ];
 
 const failed = [];

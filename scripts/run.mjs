@@ -1,5 +1,4 @@
 import { spawn } from 'node:child_process';
-import { setPriority } from 'node:os';
 import { fileURLToPath } from 'node:url';
 
 /** The project's root folder, regardless of the working directory. */
@@ -14,10 +13,8 @@ export const ROOT = fileURLToPath(new URL('..', import.meta.url));
  *
  * - `tied`: for long-running programs. SIGINT is forwarded too (so the child may receive it twice),
  *   and an IPC channel lets the child detect that this process has exited for any reason.
- * - `output`: a file descriptor for the child's stdout and stderr.
- * - `nice`: the child's niceness, from 0 to 19.
  *
- * @typedef {{ env?: Record<string, string>, quiet?: boolean, output?: number, nice?: number }} Manner
+ * @typedef {{ env?: Record<string, string>, quiet?: boolean }} Manner
  *
  * @param {string} program
  * @param {readonly string[]} args
@@ -25,16 +22,14 @@ export const ROOT = fileURLToPath(new URL('..', import.meta.url));
  * @returns {Promise<number>} the exit code; 127 when the program cannot be started
  */
 export function run(program, args, options = {}) {
-  const { env = {}, quiet = false, nice = 0, tied = false, cwd = ROOT } = options;
+  const { env = {}, quiet = false, tied = false, cwd = ROOT } = options;
   return new Promise((resolve) => {
-    const output = quiet ? 'ignore' : (options.output ?? 'inherit');
-    const input = typeof output === 'number' ? 'ignore' : output;
+    const stream = quiet ? 'ignore' : 'inherit';
     const child = spawn(program, args, {
       cwd,
       env: { ...process.env, ...env },
-      stdio: [input, output, output, ...(tied ? /** @type {const} */ (['ipc']) : [])],
+      stdio: [stream, stream, stream, ...(tied ? /** @type {const} */ (['ipc']) : [])],
     });
-    if (nice > 0 && child.pid !== undefined) setPriority(child.pid, nice);
     const onInterrupt = () => {
       if (tied) child.kill('SIGINT');
     };

@@ -1,15 +1,15 @@
-import { closeSync, existsSync, mkdirSync, openSync, readFileSync, rmSync } from 'node:fs';
-import { basename, join, relative } from 'node:path';
+import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
+import { join, relative } from 'node:path';
 import { ROOT, runTool } from './run.mjs';
 import { repeatCommand } from './testPlan.mjs';
 
 /**
- * A failure has the test's `file` and, unless the whole file failed, its `name`: the titles of its
- * groups and of the test, in the form that `-t` accepts. `error` describes a failure that belongs
- * to no test.
+ * A test is identified by its `file` and, unless the whole file or stage is meant, its `name`: the
+ * titles of its groups and of the test, in the form that `-t` accepts. `error` describes a failure
+ * that belongs to no test.
  *
- * @typedef {{ file: string, name?: string, error?: string }} Failure
- * @typedef {{ passed: number, failed: number, failures: readonly Failure[] }} Tally
+ * @typedef {{ file: string, name?: string, error?: string }} TestId
+ * @typedef {{ passed: number, failures: readonly TestId[], skipped: readonly TestId[] }} Tally
  */
 
 /**
@@ -18,21 +18,23 @@ import { repeatCommand } from './testPlan.mjs';
  * @property {readonly string[]} [excluded] files to leave out
  * @property {string} [name] the one test to run
  * @property {boolean} [isTraced] browser tests keep a trace when they fail, which doubles their time
- * @property {boolean} [isAside] another stage is printing, so the output is held until the end
- * @property {boolean} [stepsBack] run at a lower priority
  */
 
-/**
- * The result of a test stage that could not run at all. It counts as one failure, so that it is not
- * mistaken for a success.
- */
-export const BROKEN = Object.freeze({ passed: 0, failed: 1, failures: [] });
-/**
- * The `nice` value of low-priority test stages, which gives them about half the normal CPU share.
- * With a smaller share, they would starve on a busy machine.
- */
-const LOW_PRIORITY_NICE = 3;
+/** @type {Tally} */
+export const NO_TESTS = { passed: 0, failures: [], skipped: [] };
 const STACK_LINES = 4;
+
+/**
+ * The result of a test stage that did not finish. It counts as one failure, so that it is not
+ * mistaken for a success.
+ *
+ * @param {string} stage
+ * @param {string} error
+ * @returns {Tally}
+ */
+export function brokenStage(stage, error, tally = NO_TESTS) {
+  return { ...tally, failures: [{ file: stage, error }] };
+}
 
 /**
  * Runs one project of vitest.config.ts, or some of its files, and counts the results.
@@ -56,18 +58,23 @@ export async function tallyVitest(project, choice = {}) {
     ...files,
   ];
   const env = { SLOTSCOPE_UNHANDLED_ERRORS: errors, SLOTSCOPE_EXCLUDED_TESTS: excluded.join(',') };
-  const code = await runStage('vitest/vitest.mjs', args, choice, env);
+  const code = await runTool('vitest/vitest.mjs', args, { env });
   const result = readReport(report);
   const unhandled = unhandledFailures(project, readReport(errors) ?? []);
-  if (!result) return unhandled.length > 0 ? settle(project, code, 0, unhandled) : BROKEN;
-  const failures = [...failedUnits(result.testResults), ...unhandled];
-  return settle(project, code, result.numPassedTests, failures);
+  if (!result && unhandled.length === 0) return brokenStage(project, 'vitest wrote no report');
+  const results = result?.testResults ?? [];
+  return withExitCode(project, code, {
+    passed: result?.numPassedTests ?? 0,
+    failures: [...failedUnits(results), ...unhandled],
+    // Vitest also reports the tests that `-t` did not select as skipped.
+    skipped: name === undefined ? skippedUnits(results) : [],
+  });
 }
 
 /**
  * @param {string} project
  * @param {readonly { message: string, stack?: string, VITEST_TEST_PATH?: string }[]} errors
- * @returns {Failure[]}
+ * @returns {TestId[]}
  */
 export function unhandledFailures(project, errors) {
   return errors.map(({ message, stack = message, VITEST_TEST_PATH: path }) => ({
@@ -76,9 +83,11 @@ export function unhandledFailures(project, errors) {
   }));
 }
 
+/** @typedef {{ name: string, status: string, assertionResults: { status: string, fullName: string }[] }} FileResult */
+
 /**
- * @param {{ name: string, status: string, assertionResults: { status: string, fullName: string }[] }[]} files
- * @returns {Failure[]}
+ * @param {readonly FileResult[]} files
+ * @returns {TestId[]}
  */
 export function failedUnits(files) {
   return files.flatMap(({ name, status, assertionResults }) => {
@@ -89,6 +98,18 @@ export function failedUnits(files) {
     if (tests.length === 0 && status === 'failed') return [{ file }];
     return tests.map(({ fullName }) => ({ file, name: fullName }));
   });
+}
+
+/**
+ * @param {readonly FileResult[]} files
+ * @returns {TestId[]}
+ */
+export function skippedUnits(files) {
+  return files.flatMap(({ name, assertionResults }) =>
+    assertionResults
+      .filter(({ status }) => status !== 'passed' && status !== 'failed')
+      .map(({ fullName }) => ({ file: relative(ROOT, name), name: fullName })),
+  );
 }
 
 /**
@@ -109,35 +130,38 @@ export async function tallyPlaywright(chromiumPath, choice = {}) {
     ...files.map((file) => `/${literally(file)}$`),
   ];
   const env = { CHROMIUM_PATH: chromiumPath, PLAYWRIGHT_JSON_OUTPUT_FILE: report };
-  const code = await runStage('@playwright/test/cli.js', args, choice, env);
+  const code = await runTool('@playwright/test/cli.js', args, { env });
   const result = readReport(report);
-  if (!result) return BROKEN;
-  const { expected, flaky } = result.stats;
+  if (!result) return brokenStage('e2e', 'Playwright wrote no report');
   // The outermost suite in Playwright's report is the test file.
-  const failures = result.suites.flatMap((/** @type {Suite} */ file) =>
-    failedBrowserTests(file, []),
-  );
-  return settle('e2e', code, expected + flaky, failures);
+  const testsThatAre = (/** @type {string} */ status) =>
+    result.suites.flatMap((/** @type {Suite} */ file) => browserTests(file, status));
+  return withExitCode('e2e', code, {
+    passed: result.stats.expected,
+    failures: testsThatAre('unexpected'),
+    skipped: testsThatAre('skipped'),
+  });
 }
 
 /**
- * @typedef {{ file: string, title: string, ok: boolean }} Spec
+ * @typedef {{ file: string, title: string, tests: { status: string }[] }} Spec
  * @typedef {{ title: string, specs: Spec[], suites?: Suite[] }} Suite
  */
 
 /**
  * @param {Suite} suite
+ * @param {string} status Playwright's status of the tests to list
  * @param {readonly string[]} groups the titles of the enclosing groups
- * @returns {Failure[]}
+ * @returns {TestId[]}
  */
-export function failedBrowserTests({ specs, suites = [] }, groups) {
-  const own = specs.filter(({ ok }) => !ok);
+export function browserTests({ specs, suites = [] }, status, groups = []) {
+  const own = specs.filter(({ tests }) => tests.some((test) => test.status === status));
   return [
     ...own.map(({ file, title }) => ({
       file: `test/e2e/${file}`,
       name: [...groups, title].join(' '),
     })),
-    ...suites.flatMap((suite) => failedBrowserTests(suite, [...groups, suite.title])),
+    ...suites.flatMap((suite) => browserTests(suite, status, [...groups, suite.title])),
   ];
 }
 
@@ -151,58 +175,58 @@ function literally(text) {
 }
 
 /**
- * @param {string} tool
- * @param {readonly string[]} args
- * @param {Choice} choice
- * @param {Record<string, string>} [env]
- */
-async function runStage(tool, args, { isAside = false, stepsBack = false }, env = {}) {
-  const nice = stepsBack ? LOW_PRIORITY_NICE : 0;
-  if (!isAside) return runTool(tool, args, { env, nice });
-  const log = join(ROOT, '.build', `${basename(tool)}.log`);
-  const output = openSync(log, 'w');
-  const code = await runTool(tool, args, { env, nice, output });
-  closeSync(output);
-  process.stdout.write(readFileSync(log));
-  return code;
-}
-
-/**
+ * Counts a non-zero exit code as a failure, even if no test failed.
+ *
  * @param {string} stage
- * @param {number} code the run's exit code; a non-zero code counts as a failure even if no test
- *   failed
- * @param {number} passed
- * @param {readonly Failure[]} failures
+ * @param {number} code
+ * @param {Tally} tally
  * @returns {Tally}
  */
-function settle(stage, code, passed, failures) {
-  const isUnexplained = code !== 0 && failures.length === 0;
-  const all = isUnexplained ? [{ file: stage, error: `exit code ${code}` }] : failures;
-  return { passed, failed: all.length, failures: all };
+function withExitCode(stage, code, tally) {
+  const isUnexplained = code !== 0 && tally.failures.length === 0;
+  return isUnexplained ? brokenStage(stage, `exit code ${code}`, tally) : tally;
 }
 
 /**
- * Prints the summary of a run: each failure with the command that reruns it, and the number of
- * passed tests.
+ * The summary of a run: each skipped test, each failure with the command that reruns it, and the
+ * totals.
+ *
+ * @param {readonly Tally[]} tallies
+ * @param {boolean} allowsSkips if false, a skipped test counts as a failure
+ * @returns {{ lines: string[], isPassed: boolean }}
+ */
+export function summarize(tallies, allowsSkips) {
+  const passed = tallies.reduce((sum, tally) => sum + tally.passed, 0);
+  const skipped = tallies.flatMap((tally) => tally.skipped);
+  const failures = [
+    ...tallies.flatMap((tally) => tally.failures),
+    ...(allowsSkips ? [] : skipped.map((test) => ({ ...test, error: 'must not be skipped' }))),
+  ];
+  const lines = [
+    ...(allowsSkips ? skipped : []).map((test) => `skipped: ${titleOf(test)}`),
+    ...failures.flatMap((test) => [
+      `failed: ${titleOf(test)}`,
+      `  ${repeatCommand(test.file, test.name)}`,
+    ]),
+    `${passed} passed, ${failures.length} failed`,
+  ];
+  return { lines, isPassed: failures.length === 0 && passed > 0 };
+}
+
+/**
+ * Prints the summary of a run, and sets the exit code.
  *
  * @param {readonly Tally[]} tallies
  */
-export function printTally(tallies) {
-  const [passed, failed] = [sumOf(tallies, 'passed'), sumOf(tallies, 'failed')];
-  for (const { file, name, error } of tallies.flatMap(({ failures }) => failures)) {
-    console.log(`failed: ${[file, name, error].filter(Boolean).join(' › ')}`);
-    console.log(`  ${repeatCommand(file, name)}`);
-  }
-  console.log(`${passed} passed, ${failed} failed`);
-  process.exitCode = failed > 0 || passed === 0 ? 1 : 0;
+export function printTally(tallies, allowsSkips = true) {
+  const { lines, isPassed } = summarize(tallies, allowsSkips);
+  console.log(lines.join('\n'));
+  process.exitCode = isPassed ? 0 : 1;
 }
 
-/**
- * @param {readonly Tally[]} tallies
- * @param {'passed' | 'failed'} count
- */
-function sumOf(tallies, count) {
-  return tallies.reduce((sum, tally) => sum + tally[count], 0);
+/** @param {TestId} test */
+function titleOf({ file, name, error }) {
+  return [file, name, error].filter(Boolean).join(' › ');
 }
 
 /** @param {string} name */

@@ -1,74 +1,63 @@
 /**
- * `npm test` runs the quick suite and ends with the line `N passed, N failed`. `--full` runs every
- * test, and `--slow` only the tests that the quick suite leaves out.
+ * `npm test` runs the quick suite and ends with the line `N passed, N failed`. `--full`, `--slow`
+ * and `--gate` select the other suites of `suites.mjs`. With `--no-skips`, a skipped test fails.
  *
  * Other arguments select tests from all suites: stages (`unit`, `e2e`, `conformance`), files,
  * folders or parts of their names. `-t` selects one test by name.
  */
 import { spawnSync } from 'node:child_process';
-import { readdirSync } from 'node:fs';
-import { join } from 'node:path';
 import { ensurePageIsBuilt } from './buildPage.mjs';
 import { ensureChromium } from './chromium.mjs';
-import { ROOT } from './run.mjs';
-import { BROKEN, printTally, tallyPlaywright, tallyVitest } from './tally.mjs';
-import { isSlow } from './slowTests.mjs';
-import { planOf, stageOf } from './testPlan.mjs';
+import { isInSuite, testFiles } from './suites.mjs';
+import { brokenStage, NO_TESTS, printTally, tallyPlaywright, tallyVitest } from './tally.mjs';
+import { planOf, stageOf, STAGES } from './testPlan.mjs';
+
+/**
+ * @typedef {import('./tally.mjs').Choice} Choice
+ * @typedef {import('./testPlan.mjs').Stage} Stage
+ */
 
 const REDIS_VERSION = '7.0.15';
 
-/** @returns {string[]} */
-function testFiles() {
-  return readdirSync(join(ROOT, 'test'), { recursive: true, encoding: 'utf8' })
-    .filter((path) => /\.test\.tsx?$/.test(path))
-    .map((path) => `test/${path.replaceAll('\\', '/')}`);
+/**
+ * @param {Stage} stage
+ * @param {Choice} choice
+ * @returns {Promise<import('./tally.mjs').Tally>}
+ */
+async function tallyStage(stage, choice) {
+  if (stage === 'conformance' && !hasRedis()) {
+    console.log(`left out: conformance, which needs redis-server ${REDIS_VERSION}`);
+    return { ...NO_TESTS, skipped: [{ file: stage }] };
+  }
+  if (stage !== 'e2e') return tallyVitest(stage, choice);
+  if (!(await ensurePageIsBuilt())) return brokenStage(stage, 'the page does not build');
+  const chromiumPath = await ensureChromium();
+  return chromiumPath ? tallyPlaywright(chromiumPath, choice) : brokenStage(stage, 'no Chromium');
+}
+
+function hasRedis() {
+  const { stdout, error } = spawnSync('redis-server', ['--version'], { encoding: 'utf8' });
+  return !error && stdout.includes(`v=${REDIS_VERSION}`);
 }
 
 /**
- * @param {import('./tally.mjs').Choice} [choice]
- * @returns {Promise<import('./tally.mjs').Tally>}
+ * @param {import('./testPlan.mjs').Plan} plan
+ * @returns {[Stage, Choice][]}
  */
-async function tallyBrowser(choice) {
-  if (!(await ensurePageIsBuilt())) return BROKEN;
-  const chromiumPath = await ensureChromium();
-  return chromiumPath ? tallyPlaywright(chromiumPath, choice) : BROKEN;
-}
-
-/** @param {import('./testPlan.mjs').Suite} suite */
-async function tallySuite(suite) {
-  const isChosen = (/** @type {string} */ file) =>
-    suite === 'full' || isSlow(file) === (suite === 'slow');
-  const filesOf = (/** @type {string} */ stage) =>
-    testFiles().filter((file) => stageOf(file) === stage);
-  // Conformance tests mostly wait for real servers, so the other tests run concurrently at a lower
-  // priority.
-  const beside = suite === 'quick' ? undefined : startConformance();
-  const hasLowPriority = beside !== undefined;
-  const slowUnits = filesOf('unit').filter(isSlow);
-  const units = { quick: { excluded: slowUnits }, slow: { files: slowUnits }, full: {} }[suite];
-  const tallies = [
-    await tallyVitest('unit', { ...units, stepsBack: hasLowPriority }),
-    await tallyBrowser({ files: filesOf('e2e').filter(isChosen), stepsBack: hasLowPriority }),
-  ];
-  return beside ? [...tallies, await beside] : tallies;
-}
-
-function startConformance() {
-  const { stdout, error } = spawnSync('redis-server', ['--version'], { encoding: 'utf8' });
-  if (!error && stdout.includes(`v=${REDIS_VERSION}`))
-    return tallyVitest('conformance', { isAside: true });
-  console.log(`left out: conformance, which needs redis-server ${REDIS_VERSION}`);
-  return undefined;
-}
-
-/** @param {import('./testPlan.mjs').Plan} plan */
-async function tallyChosen({ stages, name }) {
-  const tallies = [];
-  for (const [stage, files] of stages) {
-    const choice = { files, isTraced: files.length > 0, ...(name !== undefined && { name }) };
-    tallies.push(await (stage === 'e2e' ? tallyBrowser(choice) : tallyVitest(stage, choice)));
-  }
-  return tallies;
+function choicesOf({ stages, name, suite }) {
+  if (stages.size > 0)
+    return [...stages].map(([stage, files]) => [
+      stage,
+      { files, isTraced: files.length > 0, ...(name !== undefined && { name }) },
+    ]);
+  return STAGES.flatMap((stage) => {
+    const all = testFiles().filter((file) => stageOf(file) === stage);
+    const files = all.filter((file) => isInSuite(file, suite));
+    const excluded = all.filter((file) => !isInSuite(file, suite));
+    if (files.length === 0) return [];
+    // The paths of all unit tests would exceed the length of a command line on Windows.
+    return [[stage, stage === 'unit' && excluded.length < files.length ? { excluded } : { files }]];
+  });
 }
 
 /** Exits with 2 if an argument is invalid. */
@@ -82,4 +71,12 @@ function readPlan() {
 }
 
 const plan = readPlan();
-printTally(await (plan.stages.size === 0 ? tallySuite(plan.suite) : tallyChosen(plan)));
+const tallies = [];
+// The stages never overlap. Conformance tests depend on the timers of real servers, and the other
+// stages use every core.
+for (const [stage, choice] of choicesOf(plan)) {
+  const startMs = performance.now();
+  tallies.push(await tallyStage(stage, choice));
+  console.log(`time: ${Math.round((performance.now() - startMs) / 1_000)} s for ${stage}`);
+}
+printTally(tallies, plan.allowsSkips);

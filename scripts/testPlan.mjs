@@ -1,6 +1,6 @@
 /** Interprets the arguments of `npm test`. */
 import { relative, resolve } from 'node:path';
-import { parseArgs } from 'node:util';
+import { parseCommandLine } from '../src/cli/arguments.mjs';
 import { ROOT } from './run.mjs';
 
 /**
@@ -9,19 +9,21 @@ import { ROOT } from './run.mjs';
  * the tests.
  *
  * @typedef {'unit' | 'conformance' | 'e2e'} Stage
- * @typedef {'quick' | 'slow' | 'full'} Suite
- * @typedef {{ stages: ReadonlyMap<Stage, readonly string[]>, name: string | undefined, suite: Suite
- *   }} Plan
+ * @typedef {'quick' | 'gate' | 'slow' | 'full'} Suite
+ * @typedef {{ stages: ReadonlyMap<Stage, readonly string[]>, name: string | undefined, suite: Suite,
+ *   allowsSkips: boolean }} Plan
  */
 
 /** @type {readonly Stage[]} */
-export const STAGES = ['unit', 'conformance', 'e2e'];
+export const STAGES = ['unit', 'e2e', 'conformance'];
 /** Maximum number of files that are listed in the error for an ambiguous name. */
 const CANDIDATES_SHOWN = 8;
 const OPTIONS = /** @type {const} */ ({
-  test: { type: 'string', short: 't' },
-  full: { type: 'boolean' },
-  slow: { type: 'boolean' },
+  test: { kind: 'text', short: 't' },
+  full: { kind: 'flag' },
+  slow: { kind: 'flag' },
+  gate: { kind: 'flag' },
+  'no-skips': { kind: 'flag' },
 });
 
 /**
@@ -31,12 +33,9 @@ const OPTIONS = /** @type {const} */ ({
  * @throws an Error that says which argument is invalid
  */
 export function planOf(args, files) {
-  const { values, positionals: asked } = parseArgs({
-    args: [...args],
-    options: OPTIONS,
-    allowPositionals: true,
-  });
-  const { test: name, slow, full } = values;
+  const { options, positionals: asked } = parseCommandLine(args, OPTIONS, Infinity);
+  const { test, gate, slow, full } = options;
+  const name = test?.toString();
   if (name !== undefined && asked.length === 0)
     throw new Error('-t also needs the file of the test');
   /** @type {Map<Stage, readonly string[]>} */
@@ -53,7 +52,8 @@ export function planOf(args, files) {
         if (before?.length !== 0) stages.set(stage, [...new Set([...(before ?? []), file])]);
       }
   }
-  return { stages, name, suite: slow ? 'slow' : full ? 'full' : 'quick' };
+  const suite = gate ? 'gate' : slow ? 'slow' : full ? 'full' : 'quick';
+  return { stages, name, suite, allowsSkips: options['no-skips'] !== true };
 }
 
 /** @param {string} file */

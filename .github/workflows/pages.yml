@@ -1,4 +1,4 @@
-# Puts this repository on GitHub Pages, with the lessons and runs in course/: see docs/hosting.md.
+# Tests main and then publishes it on GitHub Pages, with the lessons and runs in course/: see docs/hosting.md.
 name: Publish the page
 
 on:
@@ -8,19 +8,25 @@ on:
 
 permissions:
   contents: read
-  pages: write
-  id-token: write
 
-# A newer push waits: a deployment is never broken off half-way.
+# A newer push waits, so that a deployment is never cancelled halfway.
 concurrency:
   group: pages
   cancel-in-progress: false
 
 jobs:
+  test:
+    uses: ./.github/workflows/test.yml
+
   publish:
-    # A repository that has not switched Pages on is left in peace.
+    needs: test
+    # A push publishes nothing in a repository that has not enabled Pages.
     if: github.event_name == 'workflow_dispatch' || github.event.repository.has_pages
     runs-on: ubuntu-latest
+    permissions:
+      contents: read
+      pages: write
+      id-token: write
     environment:
       name: github-pages
       url: ${{ steps.deployment.outputs.page_url }}

@@ -1,9 +1,9 @@
+# Tests each pull request. pages.yml calls this workflow for each push to main.
 name: Test
 
 on:
-  push:
-    branches: [main]
   pull_request:
+  workflow_call:
 
 permissions:
   contents: read
@@ -32,12 +32,15 @@ jobs:
           cache: npm
       - run: npm cit
 
-  full:
+  gate:
     runs-on: ubuntu-latest
     # Debian 12 has Redis 7.0.15, which the conformance tests compare against.
     container: node:22-bookworm
-    timeout-minutes: 90
+    timeout-minutes: 30
     steps:
       - uses: actions/checkout@v4
+      # .ci/install gets Redis 8.8 and Valkey 9.1 from conda-forge.
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
       - run: bash .ci/run
-      - run: npm run check

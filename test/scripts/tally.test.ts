@@ -1,6 +1,14 @@
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { failedBrowserTests, failedUnits, unhandledFailures } from '../../scripts/tally.mjs';
+import {
+  brokenStage,
+  browserTests,
+  failedUnits,
+  NO_TESTS,
+  skippedUnits,
+  summarize,
+  unhandledFailures,
+} from '../../scripts/tally.mjs';
 
 const file = (status: string, tests: Record<string, string>) => ({
   name: join(process.cwd(), 'test/a.test.ts'),
@@ -33,12 +41,44 @@ describe('the failures that a run reports', () => {
   });
 
   it('include an end-to-end test with the names of its groups', () => {
-    const journey = (title: string, ok: boolean) => ({ file: 'e.test.ts', title, ok });
-    const group = { title: 'on a phone', specs: [journey('bad', false)] };
-    const file = { title: 'e.test.ts', specs: [journey('good', true)], suites: [group] };
+    const spec = (title: string, status: string) => ({
+      file: 'e.test.ts',
+      title,
+      tests: [{ status }],
+    });
+    const group = { title: 'on a phone', specs: [spec('bad', 'unexpected')] };
+    const specs = [spec('good', 'expected'), spec('in WebKit', 'skipped')];
+    const file = { title: 'e.test.ts', specs, suites: [group] };
 
-    expect(failedBrowserTests(file, [])).toEqual([
+    expect(browserTests(file, 'unexpected')).toEqual([
       { file: 'test/e2e/e.test.ts', name: 'on a phone bad' },
     ]);
+    expect(browserTests(file, 'skipped')).toEqual([
+      { file: 'test/e2e/e.test.ts', name: 'in WebKit' },
+    ]);
+  });
+});
+
+describe('the summary of a run', () => {
+  const skipped = skippedUnits([file('passed', { a: 'passed', b: 'skipped', c: 'todo' })]);
+  const tally = { passed: 1, failures: [], skipped };
+
+  it('names each skipped test', () => {
+    expect(summarize([tally], true)).toEqual({
+      lines: ['skipped: test/a.test.ts › b', 'skipped: test/a.test.ts › c', '1 passed, 0 failed'],
+      isPassed: true,
+    });
+  });
+
+  it('counts a skipped test as a failure if skips are not allowed', () => {
+    const { lines, isPassed } = summarize([tally], false);
+
+    expect(lines).toContain('failed: test/a.test.ts › b › must not be skipped');
+    expect([lines.at(-1), isPassed]).toEqual(['1 passed, 2 failed', false]);
+  });
+
+  it('is a failure if a stage did not finish, or if no test ran', () => {
+    expect(summarize([tally, brokenStage('e2e', 'no Chromium')], true).isPassed).toBe(false);
+    expect(summarize([NO_TESTS], true).isPassed).toBe(false);
   });
 });

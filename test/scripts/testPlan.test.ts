@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { planOf, repeatCommand } from '../../scripts/testPlan.mjs';
-import { isSlow } from '../../scripts/slowTests.mjs';
+import { isInSuite, LISTED_PATHS, testFiles } from '../../scripts/suites.mjs';
 
 const FILES = [
   'test/conformance/bridge/sentinel.test.ts',
@@ -54,21 +54,41 @@ describe('npm test with arguments', () => {
       'link may be any of 2 files:\n  test/e2e/link.test.ts\n  test/formats/runs/link.test.ts',
     );
     expect(() => chosen('-t', 'a test')).toThrow('-t also needs the file');
-    expect(() => chosen('kill', '-t')).toThrow('argument missing');
+    expect(() => chosen('kill', '-t')).toThrow('-t needs a value');
   });
 });
 
 describe('the suites', () => {
   it('are chosen by flags', () => {
-    const suites = [[], ['--full'], ['--full', '--slow']].map((args) => planOf(args, FILES).suite);
+    const plans = [[], ['--gate'], ['--full', '--no-skips'], ['--full', '--slow']].map((args) =>
+      planOf(args, FILES),
+    );
 
-    expect(suites).toEqual(['quick', 'full', 'slow']);
+    expect(plans.map(({ suite }) => suite)).toEqual(['quick', 'gate', 'full', 'slow']);
+    expect(plans.map(({ allowsSkips }) => allowsSkips)).toEqual([true, true, false, true]);
+  });
+
+  it('list only paths that exist', () => {
+    const files = testFiles();
+
+    expect(LISTED_PATHS.filter((path) => !files.some((file) => file.startsWith(path)))).toEqual([]);
+  });
+
+  it('put every test in the full suite, and those of the releases and of past bugs in the gate', () => {
+    const files = testFiles();
+    const promises = files.filter((file) => /released|\/(package|repaired)\./.test(file));
+
+    expect(files.filter((file) => !isInSuite(file, 'full'))).toEqual([]);
+    expect(promises.length).toBeGreaterThan(10);
+    expect(
+      promises.filter((file) => !isInSuite(file, 'quick') && !isInSuite(file, 'gate')),
+    ).toEqual([]);
   });
 
   it('leave real servers and other browsers to the slow one', () => {
     const files = [...FILES, 'test/e2e/browsers.test.ts', 'test/e2e/package.test.ts'];
 
-    expect(files.filter(isSlow)).toEqual([
+    expect(files.filter((file) => isInSuite(file, 'slow'))).toEqual([
       'test/conformance/bridge/sentinel.test.ts',
       'test/e2e/browsers.test.ts',
       'test/e2e/package.test.ts',

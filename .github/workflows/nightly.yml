@@ -1,0 +1,26 @@
+# Runs every test, including the long random searches, Firefox and WebKit. A skipped test fails this job.
+name: Nightly
+
+on:
+  schedule:
+    - cron: '17 3 * * *'
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  full:
+    runs-on: ubuntu-latest
+    # Debian 12 has Redis 7.0.15, which the conformance tests compare against.
+    container: node:22-bookworm
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@v4
+      # .ci/install gets Redis 8.8 and Valkey 9.1 from conda-forge.
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+      - run: bash .ci/install --full
+      - run: npm ci
+      - run: npm run test:full -- --no-skips
