@@ -2,7 +2,7 @@
  * Applies the same random steps to real and simulated standalone servers that replicate each other,
  * and compares the results.
  */
-import { test, vi } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { Draw } from '../Draw.ts';
 import { RealTree } from './RealTree.ts';
 import { SimulatedTree } from './SimulatedTree.ts';
@@ -10,7 +10,11 @@ import { replicationStates, type Tree } from './Tree.ts';
 
 const COUNT = 4;
 const STEPS = 25;
-const SEEDS = [1, 2, 3, 4, 5, 6, 7, 8];
+/** The seeds of one row run at the same time. */
+const SEEDS = [
+  [1, 2, 3, 4],
+  [5, 6, 7, 8],
+];
 /** The virtual time after each step, which covers the once-a-second ACK and one connection attempt. */
 const SETTLE_MS = 2_300;
 /** A real server's state counts as final once it has outlasted one run of the replication cron. */
@@ -109,20 +113,40 @@ async function settle(
   return states;
 }
 
-test.concurrent.for(SEEDS)(
-  'real and simulated trees agree after each step, seed %i',
+/** Returns each step's reply, followed by the servers' states. */
+async function simulate(seed: number): Promise<string[][]> {
+  const tree = new SimulatedTree(seed, COUNT, CONFIG);
+  const results: string[][] = [];
+  for (const { take, alive } of drawSteps(seed)) {
+    const reply = await take(tree);
+    tree.pass(SETTLE_MS);
+    results.push([reply, ...(await replicationStates(tree, alive))]);
+  }
+  return results;
+}
+
+/** Applies a seed's steps to real servers, and stops at the first result that is not the simulated one. */
+async function expectRealResults(seed: number, simulated: readonly string[][]): Promise<void> {
+  const tree = await RealTree.start(COUNT, CONFIG);
+  onTestFinished(() => tree.stop());
+  const script: string[] = [];
+  for (const [at, { name, take, alive }] of drawSteps(seed).entries()) {
+    script.push(name);
+    const result = simulated[at] ?? [];
+    const real = [await take(tree), ...(await settle(tree, alive, result.slice(1)))];
+    expect(result, `seed ${seed}: ${script.join(', ')}`).toEqual(real);
+  }
+}
+
+test.each(SEEDS)(
+  'real and simulated trees agree after each step, seeds %i, %i, %i and %i',
   { timeout: 300_000 },
-  async (seed, { expect, onTestFinished }) => {
-    const real = await RealTree.start(COUNT, CONFIG);
-    onTestFinished(() => real.stop());
-    const simulated = new SimulatedTree(seed, COUNT, CONFIG);
-    const script: string[] = [];
-    for (const { name, take, alive } of drawSteps(seed)) {
-      script.push(name);
-      expect(await take(simulated), script.join(', ')).toBe(await take(real));
-      simulated.pass(SETTLE_MS);
-      const states = await replicationStates(simulated, alive);
-      expect(states, script.join(', ')).toEqual(await settle(real, alive, states));
-    }
+  async (...seeds) => {
+    // The simulated trees share the engine's tables of handlers, so only the real ones run concurrently.
+    const runs: (readonly [number, string[][]])[] = [];
+    for (const seed of seeds) runs.push([seed, await simulate(seed)]);
+
+    await Promise.all(runs.map((run) => expectRealResults(...run)));
+    expect.assertions(seeds.length * STEPS);
   },
 );

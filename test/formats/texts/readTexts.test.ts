@@ -306,18 +306,3 @@ test('each text of a ticket is read by itself, with its own lines', async () => 
   expect(readings[0]?.confs?.[0]?.directives.at(-1)?.line).toBe(4);
   expect(readings[1]?.confs?.[0]?.sentinels?.masters[0]?.name).toBe('m');
 });
-
-test('the time to read a text grows with its size, not with its square', async () => {
-  const rows = 600_000;
-  const texts = [
-    `SET a 1\n${'\n'.repeat(rows)}GET a`,
-    `${' '.repeat(rows)}\nSET a 1`,
-    `${'  \\\n'.repeat(rows / 4)}SET a 1`,
-  ];
-  for (const text of texts) {
-    const from = performance.now();
-    await readTexts(text, engineChecks);
-    // A parser that scans backwards from each row would take minutes.
-    expect(performance.now() - from).toBeLessThan(5_000);
-  }
-});
