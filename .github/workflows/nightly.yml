@@ -17,6 +17,9 @@ jobs:
     timeout-minutes: 120
     steps:
       - uses: actions/checkout@v4
+      # The browser tests expect only the built-in lessons and scenarios, and not the course of a fork.
+      - run: rm -f course/*.json course/title.txt
+        shell: bash
       # .ci/install gets Redis 8.8 and Valkey 9.1 from conda-forge.
       - uses: mamba-org/setup-micromamba@v2
         with:

@@ -2,7 +2,7 @@
  * Locates the programs of the real servers that the conformance tests compare with.
  *
  * Redis 7.0.15 is taken from the PATH. The newer servers are installed in
- * `.build/servers/<name>/bin`, which `.ci/run` does with micromamba.
+ * `.build/servers/<name>/bin`, which `.ci/install` does with micromamba.
  */
 import { spawnSync } from 'node:child_process';
 import { resolve } from 'node:path';
