@@ -3,8 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vitest/config';
 
 /**
- * `unit` is what `npm run check` runs: fast, in Node, no real server and no browser. `npm test` adds the slower suites,
- * which have a folder each.
+ * The `unit` project runs in Node, with no real server and no browser. The other kinds of test have a folder each.
  */
 const SLOWER = ['e2e', 'sim-long', 'conformance', 'bench'];
 
@@ -29,6 +28,9 @@ const NATIVE_SIMULATION = {
   },
 };
 
+/** Vitest's default of one second would make a wait for a condition depend on the machine's load. */
+const expect = { poll: { timeout: 30_000 } };
+
 const unhandledErrors: unknown[] = [];
 
 /** An error outside any test fails the run, but the JSON report omits it. `scripts/tally.mjs` reads this file to name it. */
@@ -51,6 +53,7 @@ export default defineConfig({
         test: {
           name: 'unit',
           ...NATIVE_SIMULATION,
+          expect,
           include: ['test/**/*.test.{ts,tsx}'],
           exclude: [...SLOWER.map((folder) => `test/${folder}/**`), ...EXCLUDED],
           // Test files share loaded and compiled modules, which halves the run time. Module state
@@ -72,6 +75,7 @@ export default defineConfig({
         test: {
           name: 'conformance',
           ...NATIVE_SIMULATION,
+          expect,
           include: ['test/conformance/**/*.test.ts'],
           setupFiles: ['src/engine/lua.ts'],
           pool: 'forks',

@@ -1,7 +1,8 @@
 /**
- * `npm run check`: checks types, lint, formatting and unused code. It runs every check, even after a
- * failure, and lists the failed checks at the end.
+ * `npm run check`: runs every check that needs no browser, even after a failure, and lists the
+ * failed checks at the end. `--static` leaves out the unit tests.
  */
+import { readOptions } from '../src/cli/arguments.mjs';
 import { runTool } from './run.mjs';
 
 const FOLDERS = ['src', 'test', 'scripts', 'tools'];
@@ -22,8 +23,14 @@ const STEPS = [
   ['knip/bin/knip.js', []],
 ];
 
+const UNIT_TESTS = /** @type {const} */ ([
+  'vitest/vitest.mjs',
+  ['run', '--project=unit', '--reporter=dot'],
+]);
+
+const options = readOptions(process.argv.slice(2), { static: { kind: 'flag' } });
 const failed = [];
-for (const [tool, args] of STEPS) {
+for (const [tool, args] of options['static'] ? STEPS : [...STEPS, UNIT_TESTS]) {
   const label = [tool.split('/', 1)[0], ...args].join(' ');
   console.log(`\n> ${label}`);
   if ((await runTool(tool, args)) !== 0) failed.push(label);

@@ -25,10 +25,6 @@ const REDIS_VERSION = '7.0.15';
  * @returns {Promise<import('./tally.mjs').Tally>}
  */
 async function tallyStage(stage, choice) {
-  if (stage === 'conformance' && !hasRedis()) {
-    console.log(`left out: conformance, which needs redis-server ${REDIS_VERSION}`);
-    return { ...NO_TESTS, skipped: [{ file: stage }] };
-  }
   if (stage !== 'e2e') return tallyVitest(stage, choice);
   if (!(await ensurePageIsBuilt())) return brokenStage(stage, 'the page does not build');
   const chromiumPath = await ensureChromium();
@@ -75,6 +71,12 @@ const tallies = [];
 // The stages never overlap. Conformance tests depend on the timers of real servers, and the other
 // stages use every core.
 for (const [stage, choice] of choicesOf(plan)) {
+  // Tests that the user has selected always run, and report a missing server themselves.
+  if (stage === 'conformance' && plan.stages.size === 0 && !hasRedis()) {
+    console.log(`left out: conformance, which needs redis-server ${REDIS_VERSION}`);
+    tallies.push({ ...NO_TESTS, skipped: [{ file: stage }] });
+    continue;
+  }
   const startMs = performance.now();
   tallies.push(await tallyStage(stage, choice));
   console.log(`time: ${Math.round((performance.now() - startMs) / 1_000)} s for ${stage}`);

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, type Locator, type Page } from '@playwright/test';
 import { KEPT_BROWSER } from '../released/keptRuns.ts';
-import { chooseRun, kill, openPage, openSheet, rowOf } from './controls.ts';
+import { chooseRun, kill, openCluster, openPage, openSheet, rowOf } from './controls.ts';
 import { test } from './fixtures.ts';
 import { createDatabase, readDatabase } from './savedRuns.ts';
 import { like, t } from './strings.ts';
@@ -94,7 +94,7 @@ for (const [problem, script, expected] of [
 ] as const)
   test(`storage that is ${problem} is reported, and nothing else fails`, async ({ page }) => {
     await page.addInitScript(script);
-    await openPage(page);
+    await openCluster(page);
     await kill(page, 'A');
     const yours = await openYours(page);
     await expect(yours).toContainText(expected);
@@ -147,7 +147,7 @@ test('a damaged card loses its preview, and its run still opens', async ({ page 
 for (const stores of [{}, { runs: {} }])
   test(`missing object stores are created: found ${JSON.stringify(stores)}`, async ({ page }) => {
     await createDatabase(page, stores);
-    await openPage(page);
+    await openCluster(page);
     await kill(page, 'A');
     const yours = await openYours(page);
     await nameOpenRun(yours, 'repaired');

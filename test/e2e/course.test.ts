@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect } from '@playwright/test';
 import { runTool } from '../../scripts/run.mjs';
 import { startStaticServer } from '../../scripts/staticServer.mjs';
-import { command, kill, openPage, openSheet, rowOf } from './controls.ts';
+import { command, kill, openCluster, openSheet, rowOf } from './controls.ts';
 import { test } from './fixtures.ts';
 import { t } from './strings.ts';
 
@@ -24,7 +24,7 @@ test("a course's lessons and runs are listed first, with links, thumbnails and t
   mkdirSync(course, { recursive: true });
   writeFileSync(join(course, 'title.txt'), 'Databases II');
   writeFileSync(join(course, 'lesson.json'), JSON.stringify(LESSON));
-  await openPage(page);
+  await openCluster(page);
   await kill(page, 'B');
   const download = page.waitForEvent('download');
   await command(page, t('topbar.saveFile'));

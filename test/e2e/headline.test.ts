@@ -2,12 +2,15 @@ import { expect } from '@playwright/test';
 import {
   command,
   headlineOf,
+  openCluster,
   openPaused,
   openRunning,
+  playButton,
+  playFast,
   replies,
   rowOf,
   runUntil,
-  speedUp,
+  waitForClock,
 } from './controls.ts';
 import { test } from './fixtures.ts';
 import { A_REPLACED, like, t } from './strings.ts';
@@ -15,11 +18,11 @@ import { A_REPLACED, like, t } from './strings.ts';
 test('following the suggestions kills a master, restores it and demonstrates lost writes', async ({
   page,
 }) => {
-  await openRunning(page);
-  await speedUp(page);
+  await openCluster(page);
   const headline = headlineOf(page);
 
   await headline.getByRole('button', { name: 'Kill A' }).click();
+  await playFast(page);
   await expect(headline).toContainText(A_REPLACED);
   await headline.getByRole('button', { name: 'Restart A' }).click();
   await expect(headline).toContainText(like('headline.rejoined', { winner: 'A/1' }));
@@ -67,18 +70,21 @@ test('three suggestions turn empty nodes into a cluster, and the console shows t
 });
 
 test('by keyboard one suggestion leads to the next', async ({ page }) => {
-  await openRunning(page);
-  await speedUp(page);
+  await openCluster(page);
   const headline = headlineOf(page);
 
   await headline.getByRole('button', { name: 'Kill A' }).press('Enter');
+  await page.keyboard.press('Space');
   const restart = headline.getByRole('button', { name: 'Restart A' });
   await expect(headline).toContainText(like('headline.replacedSlots'));
+  // Suggestions come and go until the cluster has converged.
+  await waitForClock(page, 10);
+  await page.keyboard.press('Space');
+  await expect(playButton(page)).toBeVisible();
+  await expect(restart).toBeVisible();
   await expect(headline).toBeFocused();
-  // The last button is the next suggestion. Others come and go until the cluster has converged.
-  await expect(async () => {
-    await headline.focus();
-    for (const _ of await headline.getByRole('button').all()) await page.keyboard.press('Tab');
-    await expect(restart).toBeFocused({ timeout: 1_000 });
-  }).toPass();
+  const buttons = await headline.getByRole('button').allInnerTexts();
+  const presses = buttons.findIndex((text) => text.startsWith('Restart A')) + 1;
+  for (let count = 0; count < presses; count++) await page.keyboard.press('Tab');
+  await expect(restart).toBeFocused();
 });

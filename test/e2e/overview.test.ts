@@ -12,6 +12,7 @@ import {
   openCluster,
   openPage,
   openRunning,
+  play,
   playFast,
   rowOf,
   waitForClock,
@@ -48,11 +49,12 @@ for (const size of DESKTOPS)
     page,
   }) => {
     await page.setViewportSize(size);
-    await openRunning(page);
+    await openCluster(page);
     await expectChartsInView(page);
     expect(await controlsOf(page)).toBeLessThanOrEqual(CONTROLS_MAX);
 
     await headlineOf(page).getByRole('button', { name: 'Kill A' }).click();
+    await play(page);
     await expect(headlineOf(page)).toContainText(A_REPLACED);
     await expectChartsInView(page);
     expect(await controlsOf(page)).toBeLessThanOrEqual(CONTROLS_MAX);

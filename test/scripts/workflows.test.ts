@@ -14,10 +14,10 @@ test('the page is published only after every job of the tests has passed', () =>
   expect(jobs.publish.if).not.toMatch(/always|cancelled|failure/);
 });
 
-test('the gate runs with micromamba, which installs the newer servers', () => {
+test('the gate runs with micromamba, and fails if the newer servers were not installed', () => {
   expect(stepsOf(workflow('test').jobs.gate).slice(-2)).toEqual([
     'mamba-org/setup-micromamba',
-    'bash .ci/run',
+    'bash .ci/run --no-skips',
   ]);
 });
 

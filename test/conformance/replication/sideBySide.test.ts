@@ -4,6 +4,7 @@
  */
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { Draw } from '../Draw.ts';
+import { reportUnrepeated } from '../reportUnrepeated.ts';
 import { RealTree } from './RealTree.ts';
 import { SimulatedTree } from './SimulatedTree.ts';
 import { replicationStates, type Tree } from './Tree.ts';
@@ -99,6 +100,7 @@ async function settle(
   expected: readonly string[],
 ): Promise<string[]> {
   let states: string[] = [];
+  const startMs = performance.now();
   let equalSinceMs = Infinity;
   const isSettled = async (): Promise<boolean> => {
     states = await replicationStates(tree, alive);
@@ -110,6 +112,9 @@ async function settle(
     // The caller reports a difference better than the timeout does.
     if (states.join() === expected.join()) throw error;
   });
+  const tookMs = Math.round(equalSinceMs - startMs);
+  if (Number.isFinite(tookMs) && tookMs > SETTLE_MS)
+    reportUnrepeated(`the real servers needed ${tookMs} ms to reach\n${states.join('\n')}`);
   return states;
 }
 

@@ -20,7 +20,7 @@ function moveTo(second: number): void {
 async function begin(): Promise<{ readonly done: Promise<void> }> {
   const subscribe = vi.spyOn(runStore, 'subscribe');
   const done = applyRemedy(REMEDY);
-  await vi.waitUntil(() => subscribe.mock.calls.length > 0, { interval: 1 });
+  await vi.waitUntil(() => subscribe.mock.calls.length > 0, { interval: 1, timeout: 30_000 });
   subscribe.mockRestore();
   return { done };
 }
