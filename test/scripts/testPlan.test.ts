@@ -111,6 +111,7 @@ describe('the command that repeats a test', () => {
       stages: new Map([['e2e', ['test/e2e/kill.test.ts']]]),
       name,
       suite: 'quick',
+      allowsSkips: true,
     });
   });
 });

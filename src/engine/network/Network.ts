@@ -143,7 +143,8 @@ export interface MessageFault extends Pick<LinkFault, 'from' | 'to'> {
 }
 
 export interface Network {
-  options: NetworkSetup;
+  /** An input can change the latency. */
+  options: NetworkSetup & { latencyUs: number };
   stream: number;
   /**
    * Maps `host * 65536 + port` to the index of the listening process. After the process has exited,

@@ -8,6 +8,7 @@ import { defaultUser } from '../acl/AclState.ts';
 import { DEFAULT_NAME, DEFAULT_USER, mayDoAll } from '../acl/AclUser.ts';
 import { checkAllUserCommandPerm } from '../acl/permissions.ts';
 import { checkUserCredentials } from '../acl/login.ts';
+import { diskOf } from '../disk/Disk.ts';
 import type { Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
 import { passesBothWays } from '../network/faults.ts';
@@ -18,7 +19,6 @@ import { tablesOf } from '../server/tables.ts';
 import { ownLinks } from '../server/ownLinks.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { masterProcess } from './masterProcess.ts';
-import { isDiskFull } from './transfer.ts';
 
 /** A process that does not return to its event loop for this many µs counts as busy. */
 const BUSY_US = 100_000;
@@ -131,4 +131,8 @@ function isProtectedMode(world: World, server: ServerState, master: ServerState)
     ({ process }) => (world.processes[process] as Process).host,
   );
   return from !== to && !isLoopback(world.hosts[from ?? -1]?.ip ?? '');
+}
+
+export function isDiskFull(world: World, { process }: ServerState): boolean {
+  return diskOf(world, (world.processes[process] as Process).host).isFull;
 }

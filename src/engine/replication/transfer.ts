@@ -4,8 +4,6 @@
  *
  * Source: redis 7.0.15, replication.c, readSyncBulkPayload, replicationAttachToNewMaster.
  */
-import { diskOf } from '../disk/Disk.ts';
-import type { Process } from '../kernel/Process.ts';
 import { emit } from '../kernel/trace.ts';
 import type { World } from '../kernel/World.ts';
 import { hasUnread, raise, readSegments } from '../network/sockets.ts';
@@ -23,6 +21,7 @@ import { sendAck } from './acks.ts';
 import { createMasterClient, discardCachedMaster } from './cachedMaster.ts';
 import { clusterViewOf } from './clusterView.ts';
 import { clearReplicationId2, ensureBacklog, freeReplicationBacklog } from './identity.ts';
+import { isDiskFull } from './linkNow.ts';
 import { logSync } from './logSync.ts';
 import { applyBuffer, returnToMainChannel } from './mainChannel.ts';
 import { cancelReplicationHandshake, headBytes } from './masterAttempt.ts';
@@ -127,10 +126,6 @@ function onAborted(world: World, server: ServerState, reply: Reply | undefined):
     `${wordsOf(server).MASTER} aborted replication with an error: ${reply.error}`,
   );
   cancelReplicationHandshake(world, server, true);
-}
-
-export function isDiskFull(world: World, { process }: ServerState): boolean {
-  return diskOf(world, (world.processes[process] as Process).host).isFull;
 }
 
 /** Handles a full disk. The old data is kept, and the next attempt starts immediately. */
