@@ -2,9 +2,9 @@
  * Assigns each test file to a tier, and the tiers to suites. In the lists below, a path that ends
  * in `/` is a folder.
  *
- * - `quick`: `npm test`. A unit test is in this tier unless it is listed here.
- * - `gate`: `.ci/run` adds these. A browser or conformance test is in this tier unless it is listed here.
- * - `nightly`: only `npm run test:full` runs these.
+ * - `quick`: `npm test`. A unit test is in this tier unless `SLOW_UNIT_TESTS` lists it.
+ * - `gate`: the slow tests that `.ci/run` adds.
+ * - `nightly`: the other slow tests, which only `npm run test:full` runs.
  */
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -48,10 +48,50 @@ const SLOW_UNIT_TESTS = [
 /** The browser tests that `npm test` runs: the main features in Chromium. */
 const QUICK_BROWSER_TESTS = ['kill', 'link', 'partition'].map((name) => `test/e2e/${name}.test.ts`);
 
-const NIGHTLY_TESTS = ['test/e2e/browsers.test.ts', 'test/e2e/manyRunsMemory.test.ts'];
+/** The slow tests of the gate. `.ci/run` must stay within 15 minutes on two cores. */
+const GATE_TESTS = [
+  // Released interfaces: links, files, storage, embed messages, the package and the bridge.
+  'test/analysis/experiments/',
+  'test/conformance/bridge/connections.test.ts',
+  'test/conformance/bridge/control.test.ts',
+  'test/conformance/bridge/lifecycle.test.ts',
+  'test/conformance/bridge/page.test.ts',
+  'test/conformance/library/',
+  'test/e2e/lessonsLeft.test.ts',
+  'test/e2e/package.test.ts',
+  'test/e2e/released.test.ts',
+  // The same history on every platform, and the same replies as each real server.
+  'test/conformance/commandTable.test.ts',
+  'test/conformance/newerServers.test.ts',
+  'test/conformance/newerTables.test.ts',
+  'test/conformance/realServer.test.ts',
+  'test/e2e/determinism.test.ts',
+  'test/fidelity/transcripts.test.ts',
+  'test/simulation/determinism.test.ts',
+  // Correct advice and lessons.
+  'test/analysis/diagnosis/safeRemedies.test.ts',
+  'test/lessons/LessonPlayer.test.ts',
+  'test/lessons/lessons.test.ts',
+  'test/store/lesson/playLesson.test.ts',
+  // Every random seed that has found a bug, and input that could hang or crash the simulation.
+  'test/conformance/readingTime.test.ts',
+  'test/engine/scripting/hostile.test.ts',
+  'test/simulation/newerServers.test.ts',
+  'test/simulation/operated.test.ts',
+  'test/simulation/paths.test.ts',
+  'test/simulation/repaired.test.ts',
+  'test/simulation/sentinels.test.ts',
+  'test/simulation/trees.test.ts',
+  'test/simulation/writes.test.ts',
+  'test/tools/sentences/checkWords.test.ts',
+  // The first screen.
+  'test/e2e/firstLoad.test.ts',
+  'test/e2e/page.test.ts',
+  'test/e2e/readmePicture.test.ts',
+];
 
 /** Every path that the lists name. */
-export const LISTED_PATHS = [...SLOW_UNIT_TESTS, ...QUICK_BROWSER_TESTS, ...NIGHTLY_TESTS];
+export const LISTED_PATHS = [...SLOW_UNIT_TESTS, ...QUICK_BROWSER_TESTS, ...GATE_TESTS];
 
 /** @returns {string[]} the paths of all test files, relative to the project's root */
 export function testFiles() {
@@ -67,9 +107,9 @@ export function testFiles() {
 function tierOf(file) {
   const isIn = (/** @type {readonly string[]} */ paths) =>
     paths.some((path) => file.startsWith(path));
-  if (isIn(NIGHTLY_TESTS)) return 'nightly';
+  if (isIn(GATE_TESTS)) return 'gate';
   if (isIn(QUICK_BROWSER_TESTS)) return 'quick';
-  return isIn(['test/e2e/', 'test/conformance/', ...SLOW_UNIT_TESTS]) ? 'gate' : 'quick';
+  return isIn(['test/e2e/', 'test/conformance/', ...SLOW_UNIT_TESTS]) ? 'nightly' : 'quick';
 }
 
 /**

@@ -2,6 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { planOf, repeatCommand } from '../../scripts/testPlan.mjs';
+import { readText } from '../support/tidy/SourceFile.ts';
 import { isInSuite, LISTED_PATHS, testFiles } from '../../scripts/suites.mjs';
 
 const FILES = [
@@ -76,13 +77,27 @@ describe('the suites', () => {
 
   it('put every test in the full suite, and those of the releases and of past bugs in the gate', () => {
     const files = testFiles();
-    const promises = files.filter((file) => /released|\/(package|repaired)\./.test(file));
+    const promises = files.filter(
+      (file) => /released|\/package\./.test(file) || /regression (seed|run)\b/.test(readText(file)),
+    );
 
     expect(files.filter((file) => !isInSuite(file, 'full'))).toEqual([]);
     expect(promises.length).toBeGreaterThan(10);
     expect(
       promises.filter((file) => !isInSuite(file, 'quick') && !isInSuite(file, 'gate')),
     ).toEqual([]);
+  });
+
+  it('leave other browsers, the memory test and random searches to the nightly job', () => {
+    const files = [
+      'e2e/browsers',
+      'e2e/manyRunsMemory',
+      'simulation/swarm',
+      'conformance/differ',
+    ].map((name) => `test/${name}.test.ts`);
+
+    expect(testFiles()).toEqual(expect.arrayContaining(files));
+    expect(files.filter((file) => isInSuite(file, 'quick') || isInSuite(file, 'gate'))).toEqual([]);
   });
 
   it('leave real servers and other browsers to the slow one', () => {
