@@ -27,11 +27,14 @@ const SLOW_UNIT_TESTS = [
   'test/analysis/resilience/fixes.test.ts',
   'test/engine/clients/sentinelPolicies.test.ts',
   'test/engine/cluster/socketless/sameAsSockets.test.ts',
+  'test/engine/copyWorld.test.ts',
   'test/engine/observers/causes.test.ts',
   'test/engine/observers/electionCauses.test.ts',
   'test/engine/observers/failoverPhases.test.ts',
   'test/engine/observers/fillFrame.test.ts',
+  'test/engine/persistence/rdbFile.test.ts',
   'test/engine/scripting/hostile.test.ts',
+  'test/engine/server/activity.test.ts',
   'test/fidelity/',
   'test/lessons/large.test.ts',
   'test/lessons/LessonPlayer.test.ts',
@@ -39,10 +42,13 @@ const SLOW_UNIT_TESTS = [
   'test/lessons/textMatchesScreen.test.ts',
   'test/scenarios/incidents.test.ts',
   'test/scenarios/operate.test.ts',
+  'test/scenarios/replication.test.ts',
+  'test/scenarios/sentinel.test.ts',
   'test/simulation/',
   'test/store/lesson/playLesson.test.ts',
   'test/tools/sentences/',
   'test/views/accuracy/comparison.test.ts',
+  'test/views/compare/describeOutcome.test.ts',
 ];
 
 /** The browser tests that `npm test` runs: the main features in Chromium. */
@@ -50,14 +56,13 @@ const QUICK_BROWSER_TESTS = ['kill', 'link', 'partition'].map((name) => `test/e2
 
 /** The slow tests of the gate. `.ci/run` must stay within 15 minutes on two cores. */
 const GATE_TESTS = [
-  // Released interfaces: links, files, storage, embed messages, the package and the bridge.
-  'test/analysis/experiments/',
-  'test/conformance/bridge/connections.test.ts',
+  // Released interfaces: links, files, storage, experiments, the package and the bridge.
+  'test/analysis/experiments/ManyRuns.test.ts',
+  'test/analysis/experiments/measureRuns.test.ts',
+  'test/analysis/experiments/verdicts.test.ts',
   'test/conformance/bridge/control.test.ts',
-  'test/conformance/bridge/lifecycle.test.ts',
   'test/conformance/bridge/page.test.ts',
   'test/conformance/library/',
-  'test/e2e/lessonsLeft.test.ts',
   'test/e2e/package.test.ts',
   'test/e2e/released.test.ts',
   // The same history on every platform, and the same replies as each real server.
@@ -68,10 +73,9 @@ const GATE_TESTS = [
   'test/e2e/determinism.test.ts',
   'test/fidelity/transcripts.test.ts',
   'test/simulation/determinism.test.ts',
-  // Correct advice and lessons.
+  // Safe advice, and the lesson player.
   'test/analysis/diagnosis/safeRemedies.test.ts',
   'test/lessons/LessonPlayer.test.ts',
-  'test/lessons/lessons.test.ts',
   'test/store/lesson/playLesson.test.ts',
   // Every random seed that has found a bug, and input that could hang or crash the simulation.
   'test/conformance/readingTime.test.ts',

@@ -7,27 +7,16 @@ import {
   KEPT_SETTINGS,
   readKept,
 } from '../released/keptRuns.ts';
-import { shownLesson, shownRun, shownSettings } from '../released/shown.ts';
-import { clockOf, dropFile, openPage, openSheet, playButton, rowOf, seedOf } from './controls.ts';
+import { shownLesson, shownSettings } from '../released/shown.ts';
+import { dropFile, openPage, openSheet, rowOf } from './controls.ts';
 import { test } from './fixtures.ts';
+import { expectLinkOpens, isFirstOfRelease } from './keptLinks.ts';
 import { createDatabase } from './savedRuns.ts';
 
-for (const { name, link, facts } of KEPT_RUNS) {
-  test(`a link of a released page opens completely: ${name}`, async ({ page }) => {
-    await openPage(page, link);
-
-    const { facts: now } = await shownRun(page);
-    // Earlier pages had the seed on a button, microseconds on a paused clock, and fewer rows in the ledger.
-    expect(await seedOf(page)).toBe(facts.seed);
-    expect(now).toMatchObject({
-      clock: facts.clock.replace(/(?<=\.\d{3})\d+$/, ''),
-      ledger: facts.ledger,
-    });
-    expect(now.nodes).toEqual(facts.nodes);
-    await playButton(page).click();
-    await expect.poll(() => clockOf(page)).toBeGreaterThan(Number(facts.clock.split(':')[1]));
-  });
-}
+// `everyKeptLink.test.ts` opens the other links.
+for (const run of KEPT_RUNS.filter(isFirstOfRelease))
+  test(`a link of a released page opens completely: ${run.name}`, ({ page }) =>
+    expectLinkOpens(page, run));
 
 for (const { name, text, read } of KEPT_FILES) {
   test(`a file that a released page replayed is read the same way: ${name}`, async ({ page }) => {

@@ -129,7 +129,9 @@ const SCRIPTS: Readonly<Record<string, string>> = {
 async function waitForReply(tree: Tree, condition: string): Promise<void> {
   const [, node, command = '', pattern = ''] = /^(\d): (.*) ~ (.*)$/.exec(condition) ?? [];
   await tree.until(async () =>
-    expect(await tree.ask(Number(node), command), `until ${condition}`).toMatch(new RegExp(pattern, 's')),
+    expect(await tree.ask(Number(node), command), `until ${condition}`).toMatch(
+      new RegExp(pattern, 's'),
+    ),
   );
 }
 
