@@ -1,26 +1,16 @@
 /**
- * Defines the outcome of a run: its outages, unnecessary failovers, and writes that are lost or at
- * risk. The web UI, the "Many runs" experiments, `slotscope try`, lessons and the diagnosis all use
- * this definition.
+ * Defines the outcome of a run: its longest outage, unnecessary failovers, and writes that are lost
+ * or at risk. The page, the experiments, lessons, the diagnosis and the command line all use it.
  *
- * The engine reports the underlying data in `RunSummary`. The status of each write is decided in
- * `engine/ledger/WriteClassifier.ts`, so the control port and the library list the same writes that
- * are counted here.
+ * The engine reports the underlying data in `RunSummary`. It finds the outages in
+ * `engine/observers/availability`, and decides the status of each write in
+ * `engine/ledger/WriteClassifier.ts`.
  */
+import type { Availability, Outage, UnavailableShard } from '../protocol/Availability.ts';
 import type { FailoverPhases, RunSummary } from '../protocol/Summary.ts';
 import type { WriteLossReason } from '../protocol/Writes.ts';
-import type { Interruption } from '../protocol/Interruption.ts';
 
-type Facts = Pick<RunSummary, 'nowUs' | 'failovers' | 'interruptions'>;
-
-/** A period in which the clients of one shard were not served: their commands failed or waited without a reply. */
-export interface Outage {
-  readonly shard: number;
-  readonly fromUs: number;
-  /** The end of the outage, or the current time if it is ongoing. */
-  readonly toUs: number;
-  readonly isOver: boolean;
-}
+type Facts = Pick<RunSummary, 'failovers' | 'availability'>;
 
 export interface Outcome {
   /** The longest outage of any shard, or null if there was none. */
@@ -36,8 +26,6 @@ export interface Outcome {
   readonly lossReason: WriteLossReason | null;
 }
 
-/** How long after a fault a reply that was already in flight can still reach its client. */
-const IN_FLIGHT_US = 100_000;
 const DOWN_US = 1_000_000;
 
 /** @param sinceUs outages and failovers that ended before this time are ignored */
@@ -46,7 +34,7 @@ export function outcomeOf(summary: Facts & Pick<RunSummary, 'ledger'>, sinceUs =
   const outages = outagesOf(summary).filter(({ toUs }) => toUs >= sinceUs);
   const [lossReason = null] = Object.entries(lostByReason).toSorted((a, b) => b[1] - a[1])[0] ?? [];
   return {
-    outage: longest(outages),
+    outage: longestOutage(outages),
     isDown: outages.some((outage) => !outage.isOver && lengthUs(outage) >= DOWN_US),
     unnecessaryFailovers: summary.failovers.filter(
       (failover) => isUnnecessary(failover) && failover.wonAtUs >= sinceUs,
@@ -58,11 +46,15 @@ export function outcomeOf(summary: Facts & Pick<RunSummary, 'ledger'>, sinceUs =
   };
 }
 
-/** Whether requests still fail at the time of the summary, or have never succeeded. */
+/** Whether a shard is unavailable at the time of the summary, or requests fail or have never succeeded. */
 export function isStillFailing(
-  { clients: { clients, ok, isReadOnly } }: Pick<RunSummary, 'clients'>,
+  {
+    clients: { clients, ok, isReadOnly },
+    availability,
+  }: Pick<RunSummary, 'clients' | 'availability'>,
   { isDown, outage, acked }: Outcome,
 ): boolean {
+  if (unavailableNow(availability).length > 0) return true;
   return isDown || outage?.isOver === false || (clients > 0 && (isReadOnly ? ok : acked) === 0);
 }
 
@@ -71,20 +63,30 @@ export function lengthUs(outage: Outage | null): number {
 }
 
 /**
- * Returns how long the clients of a failover's shard were not served during the failover. This is
- * less than `recoveryUs` if the old master kept serving them, as it can on the minority side of a
- * partition.
+ * Returns the length of the longest outage that a failover's shard had during the failover. This is
+ * less than `recoveryUs` if the old master kept serving its clients, as it can on the minority side
+ * of a partition.
  *
- * @returns null until the new master has accepted a write or the clients are served again
+ * @returns null while the outage or the failover is still going on
  */
 export function outageDuringUs(summary: Facts, failover: FailoverPhases): number | null {
-  const { shard, faultAtUs, wonAtUs, writeOkAtUs } = failover;
-  const endUs = Math.max(wonAtUs, writeOkAtUs);
-  const outages = outagesOf(summary).filter(
-    (one) => one.shard === shard && one.toUs > faultAtUs && (endUs < 0 || one.fromUs <= endUs),
+  const outages = outagesDuring(summary, failover);
+  if (outages.some(({ isOver }) => !isOver) || failover.outcome === 'running') return null;
+  return lengthUs(longestOutage(outages));
+}
+
+/** The outages of a failover's shard between the fault and the clients' return to a master. */
+export function outagesDuring(summary: Facts, failover: FailoverPhases): readonly Outage[] {
+  const { shard, master, faultAtUs, wonAtUs, writeOkAtUs } = failover;
+  const next = summary.failovers.find((one) => one.shard === shard && one.faultAtUs > faultAtUs);
+  const lastUs = Math.max(wonAtUs, writeOkAtUs);
+  const endUs = lastUs < 0 ? (next?.faultAtUs ?? Infinity) - 1 : lastUs;
+  return outagesOf(summary).filter(
+    (one) =>
+      (one.shard === shard || one.phases.some(({ node }) => node === master)) &&
+      (one.toUs > faultAtUs || !one.isOver) &&
+      one.fromUs <= endUs,
   );
-  if (outages.some(({ isOver }) => !isOver)) return null;
-  return outages.length === 0 && writeOkAtUs < 0 ? null : lengthUs(longest(outages));
 }
 
 /**
@@ -106,35 +108,18 @@ function isUnnecessary({ outcome, isForced, hasMasterEnded }: FailoverPhases): b
   return outcome === 'won' && !isForced && !hasMasterEnded;
 }
 
-export function outagesOf({ interruptions, failovers, nowUs }: Facts): readonly Outage[] {
-  return interruptions.map((one) => ({
-    shard: one.shard,
-    fromUs: startUs(one, failovers),
-    toUs: one.toUs < 0 ? nowUs : one.toUs,
-    isOver: one.toUs >= 0,
-  }));
+export function outagesOf({ availability }: Pick<Facts, 'availability'>): readonly Outage[] {
+  return availability.outages;
 }
 
-/**
- * Returns the time at which an outage began. If a fault took the master down between the last
- * successful command and the first failed one, this is the time of the fault. Otherwise it is the
- * time at which the first failed command was sent.
- */
-function startUs(
-  { shard, lastOkUs, fromUs }: Interruption,
-  failovers: readonly FailoverPhases[],
-): number {
-  const cause = failovers.find(
-    (one) => one.shard === shard && distanceUs(one.faultAtUs, lastOkUs, fromUs) <= IN_FLIGHT_US,
+/** The shards that are unavailable now, for the kind of command by which outages are judged. */
+export function unavailableNow(availability: Availability): readonly UnavailableShard[] {
+  return availability[availability.judgedBy];
+}
+
+export function longestOutage(outages: readonly Outage[]): Outage | null {
+  return outages.reduce<Outage | null>(
+    (a, b) => (a === null || lengthUs(b) > lengthUs(a) ? b : a),
+    null,
   );
-  return cause?.faultAtUs ?? fromUs;
-}
-
-/** Returns how far a time is outside an interval, or 0 if it is inside. */
-function distanceUs(atUs: number, fromUs: number, toUs: number): number {
-  return Math.max(0, fromUs - atUs, atUs - toUs);
-}
-
-function longest(outages: readonly Outage[]): Outage | null {
-  return outages.reduce<Outage | null>((a, b) => (lengthUs(b) > lengthUs(a) ? b : a), null);
 }

@@ -39,6 +39,8 @@ import { serverCommandsExtension } from './commands/info/serverCommandsExtension
 import { onProcessStart } from './faults/start.ts';
 import { handleEvents } from './kernel/dispatch.ts';
 import { onMessageFaultEnd } from './faults/messageFaults.ts';
+import { reviewChangesWith } from './kernel/changes.ts';
+import { reviewAvailability } from './observers/availability/reviewAvailability.ts';
 import { EventKind } from './kernel/EventKind.ts';
 import type { World } from './kernel/World.ts';
 import {
@@ -136,6 +138,7 @@ export function assembleEngine(): void {
   handleSocketlessEvents();
   handlePersistenceEvents();
   listenToWrites();
+  reviewChangesWith(reviewAvailability);
 }
 
 function handleKernelEvents(): void {

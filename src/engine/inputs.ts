@@ -22,6 +22,8 @@ import { addLinkFault, applyFault, isFault, noSuchNode } from './faults/faultHan
 import { noteFailedInput } from './kernel/failure.ts';
 import { CLIENTS, EXTERNAL_CLIENTS, type Process } from './kernel/Process.ts';
 import type { World } from './kernel/World.ts';
+import { reviewChanges } from './kernel/changes.ts';
+import { reviewEveryNode } from './observers/availability/reviewAvailability.ts';
 import { installFiles } from './faults/installFiles.ts';
 import { moveClock } from './faults/moveClock.ts';
 import {
@@ -43,12 +45,19 @@ export function giveInput(world: World, input: WorldInput): Outcome {
   world.cause = -1;
   for (const server of world.servers) if (server !== null) markActive(server);
   const outcome = tryTo(world, input);
+  if (outcome.ok && !isTraffic(input)) reviewEveryNode(world);
+  else reviewChanges(world, world.nowUs);
   if (outcome.ok) return outcome;
   // A rejected input is not recorded in the run's input log, so undo its side effects on the
   // simulation state.
   world.cause = cause;
   noted.forEach((before, index) => Object.assign(world.servers[index] ?? {}, before));
   return outcome;
+}
+
+/** Whether an input affects the nodes only through the events that it schedules. */
+function isTraffic({ type }: WorldInput): boolean {
+  return type.startsWith('outside.') || type.startsWith('console.');
 }
 
 function tryTo(world: World, input: WorldInput): Outcome {

@@ -21,7 +21,7 @@ import type { NodeKind } from './deployment.ts';
 import type { StreamView } from './replication/StreamView.ts';
 import type { SentinelView } from './sentinel/SentinelView.ts';
 import type { FailoverBlock } from './Trace.ts';
-import type { Interruption } from './Interruption.ts';
+import type { Availability } from './Availability.ts';
 import type { OpenSlot, OperatorView, AtomicMigrationView } from './SlotMigration.ts';
 import type { SlotOwnership } from './SlotOwnership.ts';
 
@@ -366,7 +366,7 @@ export interface RunSummary {
   readonly unsafeGroups: readonly UnsafeGroup[];
   /** Number of acknowledged writes that are at risk or have been unreplicated for over a second. */
   readonly unreplicated: number;
-  readonly interruptions: readonly Interruption[];
+  readonly availability: Availability;
   readonly clients: ClientsSummary;
   /** Traffic on the cluster bus. Absent outside Cluster. */
   readonly bus?: BusTraffic;
@@ -384,5 +384,5 @@ export interface RunSummary {
 
 export type RecoverySummary = Pick<
   RunSummary,
-  'faults' | 'nodeFaults' | 'failovers' | 'clients' | 'interruptions' | 'operators'
+  'faults' | 'nodeFaults' | 'failovers' | 'clients' | 'availability' | 'operators'
 >;

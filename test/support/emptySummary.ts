@@ -1,4 +1,14 @@
+import type { Availability } from '../../src/protocol/Availability.ts';
 import type { RunSummary } from '../../src/protocol/Summary.ts';
+
+export const ALL_AVAILABLE: Availability = {
+  writes: [],
+  reads: [],
+  judgedBy: 'writes',
+  outages: [],
+  startupEndUs: [],
+  completeFromUs: 0,
+};
 
 /** A summary of a run in which nothing has happened. */
 export const emptySummary: RunSummary = {
@@ -10,7 +20,7 @@ export const emptySummary: RunSummary = {
   failovers: [],
   unsafeGroups: [],
   unreplicated: 0,
-  interruptions: [],
+  availability: ALL_AVAILABLE,
   ledger: { acked: 0, safe: 0, lost: 0, atRisk: 0, staleReads: 0, lostByReason: {} },
   causes: [],
   exposed: [],

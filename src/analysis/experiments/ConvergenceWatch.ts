@@ -127,7 +127,7 @@ export class ConvergenceWatch {
   ): boolean {
     const { failovers, clients } = summary;
     return (
-      summary.interruptions.every(({ toUs }) => toUs >= 0) &&
+      summary.availability.outages.every(({ isOver }) => isOver) &&
       failovers.every(({ outcome }) => outcome !== 'running') &&
       !clients.shardOk.includes(0) &&
       masters.length <= this.service.masters.length + this.joining &&

@@ -19,7 +19,7 @@ export interface HeadlineFacts {
     | 'openSlots'
     | 'mergers'
     | 'nowUs'
-    | 'interruptions'
+    | 'availability'
   >;
   readonly nodes: readonly HeadlineNode[];
   readonly selected: NodeIndex | null;

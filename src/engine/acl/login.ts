@@ -14,14 +14,15 @@ import { defaultUser, setUser } from './AclState.ts';
 import type { AclUser } from './AclUser.ts';
 
 /** Source: acl.c, ACLCheckUserCredentials. */
-export function checkUserCredentials(
-  { acl }: ServerState,
-  name: string,
-  password: string,
-): boolean {
+export function checkUserCredentials(server: ServerState, name: string, password: string): boolean {
+  return userWithDigest(server, name, sha256(password)) !== null;
+}
+
+/** The enabled user of this name, if it accepts the password that has this SHA-256 digest. */
+export function userWithDigest({ acl }: ServerState, name: string, digest: string): AclUser | null {
   const user = acl.shared.get(name);
-  if (user === undefined || !user.isOn) return false;
-  return user.needsNoPassword || user.passwords.includes(sha256(password));
+  if (user === undefined || !user.isOn) return null;
+  return user.needsNoPassword || user.passwords.includes(digest) ? user : null;
 }
 
 /**

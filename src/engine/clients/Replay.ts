@@ -27,7 +27,8 @@ import {
   serveConnections,
   type DownReason,
 } from '../connections/connections.ts';
-import { noteError, noteOk, noteRedirect, type FailedCommand } from './metrics.ts';
+import { noteError, noteOk, noteRedirect } from './metrics.ts';
+import type { ClientCommand } from './interruptions.ts';
 import { ASKING } from './keys.ts';
 import { awaitService, WAITING, whenServing } from './readyCheck.ts';
 import {
@@ -283,6 +284,6 @@ serveConnections(ConnUse.replay, { onReply, onDown, timeoutUs: TIMEOUT_US });
 function failedCommand({
   slot,
   startedUs,
-}: Pick<FailedCommand, 'slot' | 'startedUs'>): FailedCommand {
+}: Pick<ClientCommand, 'slot' | 'startedUs'>): ClientCommand {
   return { slot: Math.max(0, slot), startedUs, isWrite: false };
 }

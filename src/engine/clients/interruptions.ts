@@ -1,17 +1,20 @@
 /**
- * Records the intervals in which each shard's simulated clients were not served, because their
- * commands failed or got no reply. `analysis/outcome.ts` derives outages from these records.
+ * Records the periods in which the commands of a shard's simulated clients kept failing or got no
+ * reply. The time in which a client is idle after a failure does not count, unless its commands
+ * fail again and again although the shard is available.
  */
-import type { Interruption } from '../../protocol/Interruption.ts';
+import { STALL_US } from '../../protocol/Availability.ts';
 import type { World } from '../kernel/World.ts';
 import { keySlotOf } from '../keyspace/workloadKeys.ts';
+import { accessOf, segmentOf, type Period, type ShardRecord } from './AvailabilityState.ts';
+import { keepPeriod } from './outages.ts';
 
 /** The last successful command of each shard. */
 interface LastSuccess {
   /** Time in µs, or -1 if no command has succeeded. */
-  readonly atUs: Float64Array;
+  readonly atUs: number[];
   /** The latency of the last successful command, in µs. */
-  readonly latencyUs: Float64Array;
+  readonly latencyUs: number[];
 }
 
 export interface Interruptions {
@@ -21,135 +24,185 @@ export interface Interruptions {
    */
   readonly lastOk: LastSuccess;
   readonly lastWrite: LastSuccess;
-  /** Ongoing interruptions, by shard. */
-  readonly open: Map<number, OpenInterruption>;
-  /** Finished interruptions, oldest first. */
-  readonly ended: Interruption[];
+  /** The series of failures that no success has ended yet, by shard. */
+  readonly open: Map<number, Failures>;
 }
 
-interface OpenInterruption {
-  readonly lastOkUs: number;
+interface Failures {
   readonly fromUs: number;
-  /**
-   * If true, only a successful write ends the interruption, because a master can serve reads while
-   * it rejects writes.
-   */
+  /** The workload's generation. A workload that has been restarted has other clients. */
+  readonly generation: number;
+  lastFailureUs: number;
+  /** The first word of the last error, or empty if there was no reply. */
+  error: string;
+  /** Whether a write failed. Successful reads then do not end the series. */
   hasFailedWrite: boolean;
   /** Time of the first success since the last failure, or -1 if there is none yet. */
   firstOkUs: number;
+  /**
+   * The start times of the first and the latest command that failed although the shard was
+   * available all the time, or -1. If they differ, the clients keep failing by themselves.
+   */
+  firstStaleUs: number;
+  lastStaleUs: number;
+}
+
+export interface ClientCommand {
+  readonly slot: number;
+  readonly startedUs: number;
+  readonly isWrite: boolean;
 }
 
 /**
- * A slow reply counts as a service interruption if its latency is at least `STALL_US` and also
- * `STALL_FACTOR` times the latency of the shard's previous command.
+ * A slow reply counts as an interruption if its latency is at least `STALL_US` and also this many
+ * times the latency of the shard's previous command.
  */
-const STALL_US = 100_000;
 const STALL_FACTOR = 4;
-/**
- * Grace period at startup, when clients may connect to a replica before they find the master. If
- * their first write succeeds within this period, the earlier errors do not count as an outage.
- */
-const STARTUP_US = 1_000_000;
-/**
- * Maximum number of finished interruptions that are stored. Above this limit, the shortest are
- * dropped.
- */
-const ENDED_MAX = 256;
 
-export function createInterruptions(shards: number): Interruptions {
-  const none = (): LastSuccess => ({
-    atUs: new Float64Array(shards).fill(-1),
-    latencyUs: new Float64Array(shards),
-  });
-  return { lastOk: none(), lastWrite: none(), open: new Map(), ended: [] };
+export function createInterruptions(): Interruptions {
+  return {
+    lastOk: { atUs: [], latencyUs: [] },
+    lastWrite: { atUs: [], latencyUs: [] },
+    open: new Map(),
+  };
 }
 
-export function noteServed(world: World, shard: number, startedUs: number, isWrite: boolean): void {
+export function noteServed(world: World, slot: number, startedUs: number, isWrite: boolean): void {
   const { interruptions } = world.clients.metrics;
-  const { nowUs } = world;
+  const { nowUs, availability } = world;
+  const { shard } = segmentOf(availability.segments, slot);
   const open = interruptions.open.size === 0 ? undefined : interruptions.open.get(shard);
-  if (open !== undefined) {
-    if (open.firstOkUs < 0) open.firstOkUs = nowUs;
-    if (isWrite || !open.hasFailedWrite) {
-      interruptions.open.delete(shard);
-      const { lastOkUs, fromUs, firstOkUs: toUs } = open;
-      const isStartup = isWrite && nowUs < STARTUP_US && interruptions.lastWrite.atUs[shard] === -1;
-      if (!isStartup) keep(interruptions, { shard, lastOkUs, fromUs, toUs });
-    }
-  } else if (nowUs - startedUs >= STALL_US) {
-    const stall = stallOf(interruptions, { shard, startedUs, isWrite }, nowUs);
-    if (stall !== null) keep(interruptions, { ...stall, toUs: nowUs });
+  if (open !== undefined && open.firstOkUs < 0)
+    open.firstOkUs = wasIdle(open, startedUs) ? open.lastFailureUs : nowUs;
+  if (open !== undefined && (isWrite || !awaitsWrite(world, open))) {
+    interruptions.open.delete(shard);
+    keepPeriod(availability, periodOf(shard, open, open.firstOkUs));
+  }
+  if (nowUs - startedUs >= STALL_US) {
+    const stall = stallOf(world, shard, startedUs, isWrite);
+    if (stall !== null) keepPeriod(availability, { ...stall, toUs: nowUs });
   }
   noteSuccess(interruptions.lastOk, shard, startedUs, nowUs);
   if (isWrite) noteSuccess(interruptions.lastWrite, shard, startedUs, nowUs);
 }
 
 function noteSuccess(last: LastSuccess, shard: number, startedUs: number, nowUs: number): void {
+  while (last.atUs.length <= shard) {
+    last.atUs.push(-1);
+    last.latencyUs.push(0);
+  }
   last.atUs[shard] = nowUs;
   last.latencyUs[shard] = nowUs - startedUs;
 }
 
-export function noteFailed(world: World, shard: number, startedUs: number, isWrite: boolean): void {
-  const { interruptions } = world.clients.metrics;
-  const lastOkUs = interruptions.lastOk.atUs[shard] ?? -1;
-  // Errors before the shard's first successful command are part of startup, not an interruption.
-  if (lastOkUs < 0) return;
-  let open = interruptions.open.get(shard);
-  if (open === undefined) {
-    open = {
-      lastOkUs,
-      fromUs: Math.max(lastOkUs, startedUs),
-      hasFailedWrite: false,
-      firstOkUs: -1,
-    };
-    interruptions.open.set(shard, open);
+export function noteFailed(world: World, command: ClientCommand, error: string): void {
+  const { nowUs, availability } = world;
+  const { shard } = segmentOf(availability.segments, command.slot);
+  const record = availability.shards[shard] as ShardRecord;
+  if (record.startupEndUs < 0) return;
+  if (nowUs < record.graceEndUs && !hasSucceeded(world, shard, command.isWrite)) {
+    record.startupEndUs = nowUs;
+    return;
   }
+  const { startedUs, isWrite } = command;
+  const isStale = record.open === null && startedUs >= record.availableSinceUs;
+  const open = seriesFor(world, shard, startedUs, isStale);
+  open.lastFailureUs = nowUs;
+  open.error = error;
   open.hasFailedWrite ||= isWrite;
   open.firstOkUs = -1;
+  if (!isStale) return;
+  if (open.firstStaleUs < 0) open.firstStaleUs = startedUs;
+  open.lastStaleUs = startedUs;
 }
 
-interface Waiting {
-  readonly shard: number;
-  readonly startedUs: number;
-  readonly isWrite: boolean;
-}
-
-function stallOf(
-  { lastOk, lastWrite }: Interruptions,
-  { shard, startedUs, isWrite }: Waiting,
-  nowUs: number,
-): Interruption | null {
-  const { atUs, latencyUs } = isWrite ? lastWrite : lastOk;
-  const lastUs = atUs[shard] ?? -1;
-  const hasServed = (lastOk.atUs[shard] ?? -1) >= 0;
-  const fromUs = Math.max(lastUs, startedUs);
-  const leastUs = Math.max(STALL_US, STALL_FACTOR * (latencyUs[shard] ?? 0));
-  return !hasServed || nowUs - fromUs < leastUs
-    ? null
-    : { shard, lastOkUs: lastUs < 0 ? fromUs : lastUs, fromUs, toUs: -1 };
-}
-
-function keep({ ended }: Interruptions, interruption: Interruption): void {
-  ended.push(interruption);
-  if (ended.length <= ENDED_MAX) return;
-  const lengths = ended.map(({ fromUs, toUs }) => toUs - fromUs);
-  ended.splice(lengths.indexOf(Math.min(...lengths)), 1);
-}
-
-/** Lists the finished interruptions, then the ongoing ones. Has no side effects. */
-export function listInterruptions({ clients, nowUs }: World): readonly Interruption[] {
-  const { metrics, load, slotShard } = clients;
-  const { interruptions } = metrics;
-  const current = new Map<number, Interruption>();
-  for (const [op, startedUs] of load.startedUs.entries()) {
-    if (startedUs < 0 || nowUs - startedUs < STALL_US) continue;
-    const shard = slotShard[keySlotOf(load.key[op] as number)] as number;
-    const isWrite = load.isWrite[op] === 1;
-    const stall = stallOf(interruptions, { shard, startedUs, isWrite }, nowUs);
-    if (stall !== null && stall.fromUs < (current.get(shard)?.fromUs ?? Infinity))
-      current.set(shard, stall);
+/** The series that a failed command continues, or a new one if the clients were idle before it. */
+function seriesFor(world: World, shard: number, startedUs: number, isStale: boolean): Failures {
+  const { availability, clients } = world;
+  const { open, lastOk } = clients.metrics.interruptions;
+  const { generation } = clients.load;
+  const known = open.get(shard);
+  if (known !== undefined) {
+    const isRepeated = isStale && known.firstStaleUs >= 0 && known.generation === generation;
+    if (isRepeated || !wasIdle(known, startedUs)) return known;
+    keepPeriod(availability, periodOf(shard, known, known.lastFailureUs));
   }
-  for (const [shard, { lastOkUs, fromUs }] of interruptions.open)
-    current.set(shard, { shard, lastOkUs, fromUs, toUs: -1 });
-  return [...interruptions.ended, ...current.values()];
+  const { startupEndUs } = availability.shards[shard] as ShardRecord;
+  const series = {
+    fromUs: Math.max(startedUs, startupEndUs, lastOk.atUs[shard] ?? -1),
+    generation,
+    lastFailureUs: 0,
+    error: '',
+    hasFailedWrite: false,
+    firstOkUs: -1,
+    firstStaleUs: -1,
+    lastStaleUs: -1,
+  };
+  open.set(shard, series);
+  return series;
+}
+
+/** Whether the clients sent nothing to the shard for a while between a failure and this command. */
+function wasIdle({ lastFailureUs }: Failures, startedUs: number): boolean {
+  return startedUs - lastFailureUs > STALL_US;
+}
+
+function awaitsWrite({ clients }: World, { hasFailedWrite }: Failures): boolean {
+  return hasFailedWrite && accessOf(clients.load.setup) === 'writes';
+}
+
+function hasSucceeded({ clients }: World, shard: number, isWrite: boolean): boolean {
+  const { lastOk, lastWrite } = clients.metrics.interruptions;
+  return ((isWrite ? lastWrite : lastOk).atUs[shard] ?? -1) >= 0;
+}
+
+function periodOf(shard: number, { fromUs, error }: Failures, toUs: number): Period {
+  return { shard, fromUs, toUs, reason: 'clientErrors', node: -1, error };
+}
+
+/** The ongoing period in which a command has been waiting, or null if it has not waited long. */
+function stallOf(world: World, shard: number, startedUs: number, isWrite: boolean): Period | null {
+  const { lastOk, lastWrite } = world.clients.metrics.interruptions;
+  const { atUs, latencyUs } = isWrite ? lastWrite : lastOk;
+  const fromUs = Math.max(atUs[shard] ?? -1, startedUs);
+  const leastUs = Math.max(STALL_US, STALL_FACTOR * (latencyUs[shard] ?? 0));
+  const { startupEndUs } = world.availability.shards[shard] as ShardRecord;
+  // Before the first success, there is no latency to compare with.
+  if (!hasSucceeded(world, shard, false) || fromUs <= startupEndUs) return null;
+  if (world.nowUs - fromUs < leastUs) return null;
+  return { shard, fromUs, toUs: Infinity, reason: 'slowReplies', node: -1, error: '' };
+}
+
+/**
+ * Lists the periods that no success has ended yet. Those that are ongoing end at Infinity. Has no
+ * side effects.
+ */
+export function unfinishedInterruptions(world: World): readonly Period[] {
+  const { clients, availability, nowUs } = world;
+  const { load } = clients;
+  const { open } = clients.metrics.interruptions;
+  const stalls = new Map<number, Period>();
+  const retrying = new Set<number>();
+  for (const [op, startedUs] of load.startedUs.entries()) {
+    if (startedUs < 0 || (nowUs - startedUs < STALL_US && open.size === 0)) continue;
+    const { shard } = segmentOf(availability.segments, keySlotOf(load.key[op] as number));
+    const series = open.get(shard);
+    if (series !== undefined && !wasIdle(series, startedUs)) retrying.add(shard);
+    const stall = stallOf(world, shard, startedUs, load.isWrite[op] === 1);
+    if (stall !== null && stall.fromUs < (stalls.get(shard)?.fromUs ?? Infinity))
+      stalls.set(shard, stall);
+  }
+  const failures = [...open].map(([shard, series]) => {
+    const isOngoing = retrying.has(shard) || keepsFailing(world, shard, series);
+    const endUs = Math.max(series.lastFailureUs, series.firstOkUs);
+    return periodOf(shard, series, isOngoing ? Infinity : endUs);
+  });
+  return [...failures, ...stalls.values()];
+}
+
+function keepsFailing(world: World, shard: number, series: Failures): boolean {
+  if (series.generation !== world.clients.load.generation) return false;
+  if (!wasIdle(series, world.nowUs)) return true;
+  const hasSlots = world.availability.segments.some((segment) => segment.shard === shard);
+  return hasSlots && series.lastStaleUs !== series.firstStaleUs;
 }

@@ -3,10 +3,12 @@
  * application, there is one pair for the data nodes and one for the Sentinels. They come from the
  * setup, so clients do not learn a password that a command sets during the run.
  */
+import { sha256 } from '../../base/sha256.ts';
 import { isSentinel } from '../../protocol/deployment.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 import { authArguments, chooseCredentials, type Credentials } from '../acl/Credentials.ts';
-import { checkUserCredentials } from '../acl/login.ts';
+import type { AclUser } from '../acl/AclUser.ts';
+import { userWithDigest } from '../acl/login.ts';
 import type { Connection } from '../connections/Connection.ts';
 import { openConnection, queueLogin } from '../connections/connections.ts';
 import { nodeAt } from '../connections/endpoints.ts';
@@ -65,8 +67,17 @@ function credentialsAt(world: World, endpoint: number): Credentials | null {
 }
 
 /** Whether a data node would reply NOAUTH to a new connection from the simulated clients. */
-export function rejectsClients({ clients }: World, server: ServerState): boolean {
-  const { servers } = clients.logins;
-  if (!server.needsLogin) return false;
-  return servers === null || !checkUserCredentials(server, servers.user, servers.password);
+export function rejectsClients(world: World, server: ServerState): boolean {
+  return server.needsLogin && loginAt(world, server) === null;
+}
+
+/** The digest of each password, because the availability observer checks the login very often. */
+const digests = new WeakMap<Credentials, string>();
+
+/** The user as which the simulated clients would log in, or null if they cannot or do not. */
+export function loginAt({ clients: { logins } }: World, server: ServerState): AclUser | null {
+  const credentials = isSentinel(server) ? logins.sentinels : logins.servers;
+  if (credentials === null) return null;
+  if (!digests.has(credentials)) digests.set(credentials, sha256(credentials.password));
+  return userWithDigest(server, credentials.user, digests.get(credentials) as string);
 }

@@ -1,15 +1,17 @@
 /**
  * Metrics of the workload's clients: counters for the current second and in total, a fixed latency
- * histogram, and each shard's outages.
+ * histogram, and each shard's last result.
  */
 import { nodeAt } from '../connections/endpoints.ts';
 import type { ClientsSummary, MasterPath } from '../../protocol/ClientsSummary.ts';
 import { emit } from '../kernel/trace.ts';
 import type { World } from '../kernel/World.ts';
+import { accessOf } from './AvailabilityState.ts';
 import {
   createInterruptions,
   noteFailed,
   noteServed,
+  type ClientCommand,
   type Interruptions,
 } from './interruptions.ts';
 
@@ -75,7 +77,7 @@ export function createMetrics(shards: number): Metrics {
     shardOk: new Int8Array(shards).fill(-1),
     failingSinceUs: new Float64Array(shards),
     redirectsSeen: new Map(),
-    interruptions: createInterruptions(shards),
+    interruptions: createInterruptions(),
   };
 }
 
@@ -105,7 +107,7 @@ export function noteOk(world: World, slot: number, startedUs: number, isWrite = 
   counts.latency[at] = (counts.latency[at] as number) + 1;
   const shard = slotShard[slot] as number;
   if (metrics.shardOk[shard] !== 1) recover(world, shard);
-  noteServed(world, shard, startedUs, isWrite);
+  noteServed(world, slot, startedUs, isWrite);
 }
 
 function recover(world: World, shard: number): void {
@@ -117,31 +119,24 @@ function recover(world: World, shard: number): void {
   metrics.shardOk[shard] = 1;
 }
 
-export interface FailedCommand {
-  readonly slot: number;
-  readonly startedUs: number;
-  readonly isWrite: boolean;
-}
-
 /** @param error the reply's error code, or empty if there was no reply */
 export function noteError(
   world: World,
-  command: FailedCommand,
+  command: ClientCommand,
   isTimeout: boolean,
   error = '',
 ): void {
-  const { slot, startedUs, isWrite } = command;
   const { metrics, slotShard } = world.clients;
   currentSecond(world).errors++;
   metrics.errors++;
   if (isTimeout) metrics.timeouts++;
-  const shard = slotShard[slot] as number;
+  const shard = slotShard[command.slot] as number;
   if (metrics.shardOk[shard] === 1) {
     emit(world, -1, 'client.failing', { shard, error });
     metrics.failingSinceUs[shard] = world.nowUs;
   }
   if (shard < metrics.shardOk.length) metrics.shardOk[shard] = 0;
-  noteFailed(world, shard, startedUs, isWrite);
+  noteFailed(world, command, error);
 }
 
 /**
@@ -218,7 +213,7 @@ export function summarizeClients(world: World): ClientsSummary {
     clients: load.setup.clients,
     library: load.setup.library ?? null,
     hasFixedAddress: load.setup.fixedAddress === true,
-    isReadOnly: load.setup.readPercent === 100 && load.setup.replay === null,
+    isReadOnly: accessOf(load.setup) === 'reads',
     masters: masterPaths(world),
     okPerSecond: full?.ok ?? 0,
     errorsPerSecond: full?.errors ?? 0,

@@ -20,7 +20,8 @@ import { NO_TAG, queueOn, serveConnections, type DownReason } from '../connectio
 import { ASKING, getCommand, READONLY, setCommand } from './keys.ts';
 import { keySlotOf } from '../keyspace/workloadKeys.ts';
 import { routeOperationsWith, scheduleBatch } from './batches.ts';
-import { noteError, noteOk, noteRedirect, type FailedCommand } from './metrics.ts';
+import { noteError, noteOk, noteRedirect } from './metrics.ts';
+import type { ClientCommand } from './interruptions.ts';
 import {
   applyMoved,
   noteLostNode,
@@ -275,7 +276,7 @@ function retry(world: World, op: number): void {
   sendOperation(world, op, group.master, load.isWrite[op] === 0 && load.setup.readFromReplicas);
 }
 
-function failedCommand({ clients: { load } }: World, op: number): FailedCommand {
+function failedCommand({ clients: { load } }: World, op: number): ClientCommand {
   const slot = keySlotOf(load.key[op] as number);
   return { slot, startedUs: load.startedUs[op] as number, isWrite: load.isWrite[op] === 1 };
 }

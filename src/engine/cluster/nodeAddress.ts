@@ -6,6 +6,7 @@
  * clusterProcessGossipSection, clusterProcessPingExtensions, deriveAnnouncedPorts,
  * getHostnamePingExtSize. Rules AD1-AD7 in cluster/SPEC.md.
  */
+import { noteChange } from '../kernel/changes.ts';
 import type { World } from '../kernel/World.ts';
 import { isOpen, peerHost, peerSocket } from '../network/sockets.ts';
 import { configNumber, configText } from '../server/config.ts';
@@ -17,7 +18,7 @@ import {
   NO_ADDRESS,
   type Address,
 } from './addresses.ts';
-import { addressOf, cellOf, NodeFlag } from './BusTable.ts';
+import { addressOf, cellOf, NONE, NodeFlag } from './BusTable.ts';
 import { invalidateCensus } from './census.ts';
 import { logEvent, nameInLog } from './clusterLog.ts';
 import { updateExtensionBytes } from './extensionBytes.ts';
@@ -41,6 +42,8 @@ export function recordAddress(
     if (isElsewhere(world, column, bus.address[cell] as number)) cluster.movedNodes--;
     if (isElsewhere(world, column, address)) cluster.movedNodes++;
   }
+  if (bus.address[cell] !== address)
+    noteChange(world, column === cluster.myself ? server.process : NONE);
   bus.address[cell] = address;
   // Invalidate the cached data, because the node may have been added or removed, or may have lost
   // or gained an address.

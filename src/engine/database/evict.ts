@@ -78,6 +78,20 @@ export function excessBytes(server: ServerState): number {
   return usedMemory(server) - uncountedBytes(server) - server.eviction.limitBytes;
 }
 
+/** Whether a master would fail to free enough memory for a write. Has no side effects. */
+export function isOutOfMemory(server: ServerState): boolean {
+  if (server.eviction.limitBytes === 0 || !isSafeToPerformEvictions(server)) return false;
+  const excess = excessBytes(server);
+  if (excess <= 0) return false;
+  const policy = configText(server, 'maxmemory-policy');
+  if (policy === 'noeviction') return true;
+  // The size of the keys with a TTL is not tracked, so all keys of their database are counted.
+  let evictableBytes = 0;
+  for (const db of server.keyspace.databases)
+    if (keysOf(db, policy.startsWith('allkeys')).size > 0) evictableBytes += db.memoryBytes;
+  return evictableBytes < excess;
+}
+
 /** Source: evict.c, performEvictions. */
 export function performEvictions(world: World, server: ServerState): EvictionOutcome {
   if (!isSafeToPerformEvictions(server)) return 'enough';

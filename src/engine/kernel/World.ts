@@ -9,6 +9,7 @@ import { EventWheel } from '../../base/EventWheel.ts';
 import { createRandomStreams, type RandomStreams } from '../../base/random.ts';
 import { randomStream, nextBelow } from '../../base/random.ts';
 import type { NodeFault } from '../../protocol/WorldInput.ts';
+import type { Changes } from './changes.ts';
 import type { TraceSink } from './TraceSink.ts';
 
 export interface World {
@@ -45,6 +46,7 @@ export interface World {
    * for hostname resolution.
    */
   nodeFaults: NodeFault[];
+  readonly changes: Changes;
   /**
    * The trace sink is not part of the simulation state. Copies share it, and the hash excludes it.
    */
@@ -83,6 +85,7 @@ export function createKernel(seed: number, trace: TraceSink, startWallUs?: numbe
     faultSeq: [],
     orderSeq: [],
     nodeFaults: [],
+    changes: { nodes: [], dueUs: Infinity },
     clientProcesses: [],
     trace,
   };

@@ -5,6 +5,7 @@
  * once.
  */
 import { must } from '../../base/assert.ts';
+import { reviewChanges } from './changes.ts';
 import { EventKind } from './EventKind.ts';
 import { noteFailedEvent } from './failure.ts';
 import type { World } from './World.ts';
@@ -30,7 +31,7 @@ export function handleEvents(kind: number, handler: EventHandler): void {
  *   `untilUs`
  */
 export function runEvents(world: World, untilUs: number, maxEvents: number): number {
-  const wheel = world.wheel;
+  const { wheel, changes } = world;
   let handled = 0;
   try {
     for (; handled < maxEvents; handled++) {
@@ -39,8 +40,9 @@ export function runEvents(world: World, untilUs: number, maxEvents: number): num
           wheel.rest(untilUs);
           world.nowUs = untilUs;
         }
-        return handled;
+        break;
       }
+      if (changes.dueUs <= wheel.time) reviewChanges(world, wheel.time);
       world.nowUs = wheel.time;
       world.cause = -1;
       const handler = must(handlers[wheel.kind], 'every scheduled kind has a handler');
@@ -50,7 +52,8 @@ export function runEvents(world: World, untilUs: number, maxEvents: number): num
     noteFailedEvent(thrown, handled);
     throw thrown;
   }
-  return maxEvents;
+  reviewChanges(world, world.nowUs);
+  return handled;
 }
 
 /**
@@ -67,6 +70,7 @@ export function runEventsThrough(
   let handled = 0;
   try {
     for (; handled < maxEvents && wheel.pop(untilUs); handled++) {
+      reviewChanges(world, wheel.time);
       world.nowUs = wheel.time;
       world.cause = -1;
       handle(world, must(handlers[wheel.kind], 'every scheduled kind has a handler'));

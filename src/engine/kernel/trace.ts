@@ -6,6 +6,7 @@
  */
 import type { ConsoleReply } from '../../protocol/messages.ts';
 import type { TraceKind } from '../../protocol/Trace.ts';
+import { noteChange } from './changes.ts';
 import type { World } from './World.ts';
 
 /**
@@ -20,6 +21,7 @@ export function emit(
   cause = world.cause,
 ): number {
   const seq = world.traceSeq++;
+  if (node >= 0) noteChange(world, node);
   if (world.trace.isOn) {
     world.trace.events.push({ seq, atUs: world.nowUs, node, kind, cause, facts });
   }

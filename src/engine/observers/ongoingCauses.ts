@@ -19,10 +19,11 @@ import { hasSlots, holdsData } from '../../protocol/deployment.ts';
 import { rejectsClients } from '../clients/logins.ts';
 import { nodeAt } from '../connections/endpoints.ts';
 import { whyDown } from '../cluster/clusterStatus.ts';
+import { isOutOfMemory } from '../database/evict.ts';
 import type { World } from '../kernel/World.ts';
 import { isAofStuck, isMisconfigured } from '../persistence/save.ts';
 import { isStillLoading, syncCause } from '../replication/linkNow.ts';
-import { isMinReplicasOn } from '../replication/replicas.ts';
+import { lacksGoodReplicas } from '../replication/replicas.ts';
 import { secondsSinceMasterInteraction } from '../replication/role.ts';
 import { isKnown } from '../replication/syncFailure.ts';
 import { configBool, configNumber } from '../server/config.ts';
@@ -209,8 +210,6 @@ function isReplicaWrittenTo(world: World, node: NodeIndex): boolean {
 }
 
 function masterNow(world: World, server: ServerState, command: string | undefined): MasterState {
-  const { replication, eviction } = server;
-  const wanted = configNumber(server, 'min-replicas-to-write');
   const cluster = server.cluster === null ? 'ok' : whyDown(world, server);
   return {
     hasLostNodesConf: server.cluster !== null && hasLostItsIdentity(world, server),
@@ -221,10 +220,10 @@ function masterNow(world: World, server: ServerState, command: string | undefine
     cluster,
     hasForgottenOwners: cluster === 'uncovered' && hasForgottenOwners(world, server),
     havePeersMoved: cluster === 'minority' && havePeersMoved(world, server),
-    isOutOfMemory: eviction.limitBytes > 0 && eviction.exceededSinceUs >= 0,
+    isOutOfMemory: isOutOfMemory(server),
     isMisconfigured: isMisconfigured(server),
     isAofStuck: isAofStuck(server),
-    lacksReplicas: isMinReplicasOn(server) && replication.goodReplicas < wanted,
+    lacksReplicas: lacksGoodReplicas(server),
     isPaused: isPaused(server),
   };
 }

@@ -33,7 +33,7 @@ import { sentinelFailovers } from './sentinelFailovers.ts';
 import { sentinelViews } from './sentinelViews.ts';
 import { streamViews } from './streamViews.ts';
 import { ongoingCauses, type CommandOf } from './ongoingCauses.ts';
-import { listInterruptions } from '../clients/interruptions.ts';
+import { availabilityOf } from './availability/availabilityOf.ts';
 import { countUnreplicated } from '../ledger/countUnreplicated.ts';
 import { slotOwnership } from './slotOwnership.ts';
 import { withExternalWrite } from './externalWrites.ts';
@@ -98,7 +98,7 @@ export function summarize(
     unsafeGroups: unsafeGroups(world, writes),
     unreplicated: countUnreplicated(world, writes),
     clients: summarizeClients(world),
-    interruptions: listInterruptions(world),
+    availability: availabilityOf(world),
     ...(hasSlots(world.shared.setup) && {
       bus: busTraffic(world),
       slots: slotOwnership(world, faults),
@@ -119,7 +119,7 @@ export function summarizeRecovery(world: World, past: TracePast): RecoverySummar
     nodeFaults: world.nodeFaults,
     failovers: allFailovers(world, past, new ClusterSnapshot(world), sentinels),
     clients: summarizeClients(world),
-    interruptions: listInterruptions(world),
+    availability: availabilityOf(world),
     operators: operatorViews(world),
   };
 }

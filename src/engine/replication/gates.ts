@@ -8,15 +8,14 @@ import { Errors } from '../server/errors.ts';
 import { error, type ErrorReply } from '../server/Reply.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { callHasFlag, callLacksFlag } from '../server/transaction.ts';
-import { isMinReplicasOn } from './replicas.ts';
+import { lacksGoodReplicas } from './replicas.ts';
 
 /** Rejects writes if there are fewer good replicas than min-replicas-to-write requires. */
 export function minReplicasGate(call: Call, spec: CommandSpec): ErrorReply | null {
   const { server, client } = call;
   const { replication } = server;
-  const wanted = server.numbers['min-replicas-to-write'] ?? 0;
-  if (wanted === 0 || replication.masterHost !== null || client.kind === 'master') return null;
-  if (!isMinReplicasOn(server) || replication.goodReplicas >= wanted) return null;
+  if (replication.masterHost !== null || client.kind === 'master') return null;
+  if (!lacksGoodReplicas(server)) return null;
   return callHasFlag(call, spec, 'write') ? Errors.noReplicas : null;
 }
 

@@ -111,6 +111,12 @@ export function isMinReplicasOn(server: ServerState): boolean {
   );
 }
 
+/** Whether a master has fewer good replicas than min-replicas-to-write requires. */
+export function lacksGoodReplicas(server: ServerState): boolean {
+  const wanted = configNumber(server, 'min-replicas-to-write');
+  return server.replication.goodReplicas < wanted && isMinReplicasOn(server);
+}
+
 /** Hook for the empty line that a loading replica sends as a keep-alive. */
 export function onEmptyLine(server: ServerState, { kind, replica }: Client): void {
   if (kind === 'replica' && replica !== undefined) replica.ackUnix = server.unixtime;

@@ -13,6 +13,8 @@
  */
 import { nextUint32 } from '../../base/random.ts';
 import { SECOND_MS } from '../../base/timeUnits.ts';
+import { STALL_US } from '../../protocol/Availability.ts';
+import { noteChange } from '../kernel/changes.ts';
 import { EventKind } from '../kernel/EventKind.ts';
 import { NOT_WAITING, SOCKETLESS_MESSAGE, wakeProcess, type Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
@@ -55,9 +57,17 @@ export function runServerLoop(world: World, process: Process, socket: number): v
   else if (server.canSkipGates) takeFewSteps(kit.constantSteps, world, server);
   else runSteps(world, server, beforeSleep.all);
   if ((server.idle & IDLE) === 0 && server.activeUs !== server.loopStartUs) updateIdleState(server);
+  if (mayRefuseClients(server)) noteChange(world, process.index);
   // A before-sleep task may have run a postponed command that blocked in a system call, such as
   // MIGRATE. The iteration then ends only when that call returns.
   if (process.awaits === NOT_WAITING) sleep(world, server, process);
+}
+
+/** Whether this event loop iteration may have changed whether the server would serve a client. */
+function mayRefuseClients(server: ServerState): boolean {
+  return (
+    (!server.canSkipGates && server.activeUs === server.loopStartUs) || server.cpuUs >= STALL_US
+  );
 }
 
 /**
@@ -256,6 +266,7 @@ function runCron(world: World, server: ServerState, process: Process): void {
   const { cron } = kitOf(server);
   const steps = stepsOfTick(server);
   runSteps(world, server, steps);
+  if (!server.canSkipGates || steps === cron.all) noteChange(world, process.index);
   // The periodic tasks that just ran on this idle server may have created new work if it has
   // clients or a master link. In that case, check again whether the server is idle.
   const mayHaveWork = steps === cron.awake && (server.clients.size > 0 || server.isReplica);

@@ -5,6 +5,7 @@
 import { withCopyLayout, layOutFields } from '../../base/stateCopy.ts';
 import { nextHex, nextBelow, randomStream } from '../../base/random.ts';
 import { isSentinel, type NodeKind } from '../../protocol/deployment.ts';
+import { noteChange } from '../kernel/changes.ts';
 import { EventKind } from '../kernel/EventKind.ts';
 import { NOT_WAITING, wakeProcess, type Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
@@ -50,6 +51,7 @@ export function startServer(world: World, process: Process, options: StartOption
   process.awaits = NOT_WAITING;
   const server = createServer(world, process, options);
   world.servers[process.index] = server;
+  noteChange(world, process.index);
   updateClock(world, server);
   logStart(world, server);
   for (const extension of kitOf(server).extensions) extension.create?.(world, server);
@@ -166,6 +168,7 @@ export function killServer(world: World, process: Process, silent: boolean): voi
   process.wakeAtUs = -1;
   closeAllSockets(world, process, silent);
   world.servers[process.index] = null;
+  noteChange(world, process.index);
 }
 
 /** Ends a process that shuts down or fails by itself. */

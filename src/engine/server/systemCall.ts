@@ -3,6 +3,7 @@
  * target's replies or a replica loads from its master's socket. Nothing else in the process runs,
  * and data that arrives in the meantime stays in its sockets.
  */
+import { noteChange } from '../kernel/changes.ts';
 import { EventKind } from '../kernel/EventKind.ts';
 import { IN_CALL, NOT_WAITING, OWN_WORK, wakeProcess, type Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
@@ -63,6 +64,7 @@ function stopUntil(world: World, server: ServerState, awaited: number, untilUs: 
   process.awaits = awaited;
   process.busyUntilUs = IN_CALL;
   server.waits++;
+  noteChange(world, process.index);
   const { index, incarnation } = process;
   world.wheel.push(untilUs, EventKind.callOver, index, incarnation, server.waits);
 }
@@ -96,6 +98,7 @@ function continueAfterWait(world: World, process: Process, isOver: boolean): voi
     ? (world.net.words[awaits * SOCKET_FIELDS + SocketField.role] as number)
     : OWN_WORK;
   process.awaits = NOT_WAITING;
+  noteChange(world, process.index);
   if (hasSlept) process.busyUntilUs = world.nowUs;
   server.loopStartUs = world.nowUs;
   server.cpuUs = hasSlept ? machineProfile(server.machine).wakeUs : 0;

@@ -1,5 +1,6 @@
 /** The rows of the failover timeline below the phases: nodes, network faults, and the requests of clients. */
-import { lengthUs, outagesOf, type Outage } from '../../analysis/outcome.ts';
+import { lengthUs, outagesOf } from '../../analysis/outcome.ts';
+import type { Outage } from '../../protocol/Availability.ts';
 import type { Episode } from '../../charts/failover/Episode.ts';
 import {
   gapsBetween,

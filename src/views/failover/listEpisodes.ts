@@ -1,5 +1,6 @@
 /** Lists every failover of a run in chronological order, as timeline episodes. */
-import { firstWriteAtUs, outagesOf, type Outage } from '../../analysis/outcome.ts';
+import { firstWriteAtUs, outagesOf } from '../../analysis/outcome.ts';
+import type { Outage } from '../../protocol/Availability.ts';
 import { automaticEpisode } from '../../charts/failover/automaticEpisode.ts';
 import type { Episode } from '../../charts/failover/Episode.ts';
 import { manualEpisode } from '../../charts/failover/manualEpisode.ts';

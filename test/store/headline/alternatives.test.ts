@@ -33,11 +33,12 @@ test('the outcome of a run is its writes and its longest outage; one that goes o
   const won = recordedPhases();
   const { shard, faultAtUs, writeOkAtUs } = won;
   const open = recordedPhases({ shard: 2, writeOkAtUs: -1 });
-  const interruptions = [
-    { shard, lastOkUs: faultAtUs, fromUs: faultAtUs, toUs: writeOkAtUs },
-    { shard: 2, lastOkUs: faultAtUs, fromUs: faultAtUs, toUs: -1 },
+  const outages = [
+    { shard, fromUs: faultAtUs, toUs: writeOkAtUs, isOver: true, phases: [] },
+    { shard: 2, fromUs: faultAtUs, toUs: 60e6, isOver: false, phases: [] },
   ];
-  const summary = { ...emptySummary, nowUs: 60e6, failovers: [won, open], interruptions };
+  const availability = { ...emptySummary.availability, outages };
+  const summary = { ...emptySummary, nowUs: 60e6, failovers: [won, open], availability };
 
   expect(comparedOutcome(summary)).toEqual({
     acked: 0,

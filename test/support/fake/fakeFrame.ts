@@ -1,4 +1,5 @@
 /** Frames and summaries of the fake world. */
+import { ALL_AVAILABLE } from '../emptySummary.ts';
 import {
   CLIENT_END,
   ElectionPhase,
@@ -144,7 +145,7 @@ export function fakeSummary(world: FakeWorld): RunSummary {
     mergers: [],
     unsafeGroups: [],
     unreplicated: 0,
-    interruptions: [],
+    availability: ALL_AVAILABLE,
     sentinels: [],
     streams: [],
     operators: [],

@@ -1,6 +1,7 @@
 /**
  * A host that replays a fixed trace over the real worker protocol, for viewing and testing charts.
  */
+import { ALL_AVAILABLE } from '../emptySummary.ts';
 import {
   Belief,
   BELIEF_LINKED,
@@ -177,7 +178,7 @@ export class ReplayPort implements WorkerPort {
       streams: [],
       unsafeGroups: [],
       unreplicated: 0,
-      interruptions: [],
+      availability: ALL_AVAILABLE,
       operators: [],
       openSlots: [],
       programs: [],

@@ -54,6 +54,20 @@ const DENIED =
   'authentication password for the default user. NOTE: You only need to do one of the above things in ' +
   'order for the server to start accepting connections from the outside.';
 
+function isInProtectedMode(server: ServerState): boolean {
+  return server.numbers['protected-mode'] === 1 && defaultUser(server).needsNoPassword;
+}
+
+/** Whether protected mode would reject a connection from a simulated host. */
+export function isRejectedByProtectedMode(
+  world: World,
+  server: ServerState,
+  host: number,
+): boolean {
+  if (!isInProtectedMode(server) || host === world.processes[server.process]?.host) return false;
+  return !isLoopback(world.hosts[host]?.ip ?? '');
+}
+
 /** Accept hook for protected mode. Returns true if the connection was rejected. */
 export function rejectInProtectedMode(
   world: World,
@@ -61,9 +75,8 @@ export function rejectInProtectedMode(
   socket: number,
   port: number,
 ): boolean {
-  if (server.numbers['protected-mode'] !== 1 || port !== world.processes[server.process]?.port)
-    return false;
-  if (!defaultUser(server).needsNoPassword || isLocal(world, server, socket)) return false;
+  if (!isInProtectedMode(server) || port !== world.processes[server.process]?.port) return false;
+  if (isLocal(world, server, socket)) return false;
   rejectClient(world, server, socket, DENIED);
   return true;
 }

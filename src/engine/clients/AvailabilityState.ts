@@ -1,0 +1,97 @@
+/**
+ * The record of the availability observer (`observers/availability`), to which the workload's clients
+ * add their failures (`interruptions.ts`). No simulated process reads it.
+ */
+import type { Access, OutagePhase, UnavailableReason } from '../../protocol/Availability.ts';
+import type { WorkloadSetup } from '../../protocol/RunSetup.ts';
+
+/** What the observer saw when it last reviewed a node. */
+export interface NodeRecord {
+  /** Why the node would not serve the kind of command that decides about outages, or null. */
+  refusal: UnavailableReason | null;
+  /** When the node last became a master, or -1 if it was a replica when it last ran. */
+  masterSinceUs: number;
+  /** Outside Cluster, the shard whose data the node has or replicates. */
+  shard: number;
+  /** The slots that the node claims, as pairs of the first slot and the slot after the last. */
+  claims: readonly number[];
+  /** Whether the node gives clients an address for itself at which it does not listen. */
+  isMisannounced: boolean;
+  // The values from which the two fields above were computed, and a checksum of the open slots.
+  incarnation: number;
+  slotCount: number;
+  slotSet: number;
+  address: number;
+  endpointType: string;
+  openSlots: number;
+}
+
+/** Consecutive slots that the same nodes claim. */
+export interface Segment {
+  readonly first: number;
+  readonly last: number;
+  /** The shard of the node that last served these slots. It does not change during an outage. */
+  shard: number;
+  /** The nodes that claim the slots, with the greatest config epoch first. */
+  readonly nodes: readonly number[];
+}
+
+/** A period with one reason. Periods that overlap or touch form an outage. */
+export interface Period extends OutagePhase {
+  readonly shard: number;
+  readonly toUs: number;
+}
+
+export interface ShardRecord {
+  /** The current reason why the shard is unavailable, or null if it is available or starting. */
+  open: OutagePhase | null;
+  availableSinceUs: number;
+  /** The end of the startup, or -1 while the shard is starting. */
+  startupEndUs: number;
+  /** Until this time, the errors of clients that are still looking for the master extend the startup. */
+  graceEndUs: number;
+}
+
+export interface AvailabilityState {
+  readonly nodes: NodeRecord[];
+  readonly shards: ShardRecord[];
+  /** The segments in ascending order. Together they cover all slots. */
+  segments: readonly Segment[];
+  /** The nodes that are in the middle of long work, each with the time at which it began. */
+  readonly blockedSinceUs: Map<number, number>;
+  /** When a node first claimed a slot, or -1 if none has. It is 0 outside Cluster. */
+  firstClaimUs: number;
+  /** The time by which every shard must have started, or Infinity if no shard is waiting for it. */
+  startupDueUs: number;
+  /** The value of `World.traceSeq` at the last review. */
+  traceSeq: number;
+  /** The finished periods. */
+  ended: Period[];
+  /** The latest end of a period that was dropped from `ended`. */
+  completeFromUs: number;
+}
+
+declare module '../kernel/World.ts' {
+  interface World {
+    availability: AvailabilityState;
+  }
+}
+
+/** The kind of command by which a workload's outages are judged. */
+export function accessOf({ clients, readPercent, replay }: WorkloadSetup): Access {
+  return readPercent === 100 && clients > 0 && replay === null ? 'reads' : 'writes';
+}
+
+export function segmentOf(segments: readonly Segment[], slot: number): Segment {
+  let low = 0;
+  for (let high = segments.length - 1; low < high;) {
+    const middle = (low + high) >> 1;
+    if ((segments[middle] as Segment).last < slot) low = middle + 1;
+    else high = middle;
+  }
+  return segments[low] as Segment;
+}
+
+export function startedShard(): ShardRecord {
+  return { open: null, availableSinceUs: 0, startupEndUs: 0, graceEndUs: 0 };
+}

@@ -1,0 +1,119 @@
+/**
+ * Joins the periods in which a shard was unavailable, and those in which its clients kept failing,
+ * into outages. This is the only definition of an outage.
+ */
+import {
+  STALL_US,
+  type Outage,
+  type OutagePhase,
+  type OutageReason,
+} from '../../protocol/Availability.ts';
+import type { AvailabilityState, Period } from './AvailabilityState.ts';
+
+/** The number of finished periods that a run keeps, in addition to `PERIODS_PER_SHARD` for each shard. */
+const PERIODS_MAX = 1_024;
+const PERIODS_PER_SHARD = 8;
+
+/** These reasons only delay a command. */
+const DELAYS: ReadonlySet<OutageReason> = new Set(['frozen', 'busy', 'clientsPaused']);
+
+/** @param periods an ongoing period ends at Infinity */
+export function joinPeriods(periods: readonly Period[], nowUs: number): readonly Outage[] {
+  return runsOf(periods)
+    .map((run) => outageOf(run, nowUs))
+    .filter((outage) => !isShortDelay(outage))
+    .toSorted((a, b) => a.fromUs - b.fromUs || a.shard - b.shard);
+}
+
+/** Periods of one shard that overlap or touch, in the order in which they began. */
+interface Run {
+  readonly shard: number;
+  readonly fromUs: number;
+  toUs: number;
+  readonly periods: Period[];
+}
+
+function runsOf(periods: readonly Period[]): readonly Run[] {
+  const runs: Run[] = [];
+  for (const period of periods.toSorted((a, b) => a.shard - b.shard || a.fromUs - b.fromUs)) {
+    const { shard, fromUs, toUs } = period;
+    const last = runs.at(-1);
+    if (last?.shard !== shard || last.toUs < fromUs)
+      runs.push({ shard, fromUs, toUs, periods: [period] });
+    else {
+      last.toUs = Math.max(last.toUs, toUs);
+      last.periods.push(period);
+    }
+  }
+  return runs;
+}
+
+function outageOf(run: Run, nowUs: number): Outage {
+  const { shard, fromUs, toUs } = run;
+  return {
+    shard,
+    fromUs,
+    toUs: Math.min(toUs, nowUs),
+    isOver: toUs < Infinity,
+    phases: phasesOf(run),
+  };
+}
+
+/** The clients' failures explain only the time in which the shard was available. */
+function phasesOf({ periods, fromUs, toUs }: Run): readonly OutagePhase[] {
+  const ofClients = periods.filter(isOfClients);
+  const phases: OutagePhase[] = [];
+  let coveredUs = fromUs;
+  const coverUntil = (untilUs: number): void => {
+    if (coveredUs >= untilUs) return;
+    const period = ofClients.find((one) => one.toUs > coveredUs);
+    if (period !== undefined) phases.push(phaseOf(period, coveredUs));
+  };
+  for (const period of periods) {
+    if (isOfClients(period)) continue;
+    coverUntil(period.fromUs);
+    phases.push(phaseOf(period, period.fromUs));
+    coveredUs = period.toUs;
+  }
+  coverUntil(toUs);
+  return phases;
+}
+
+function phaseOf({ reason, node, error }: OutagePhase, fromUs: number): OutagePhase {
+  return { fromUs, reason, node, error };
+}
+
+function isOfClients({ reason }: Period): boolean {
+  return reason === 'clientErrors' || reason === 'slowReplies';
+}
+
+function isShortDelay({ isOver, fromUs, toUs, phases }: Outage): boolean {
+  return isOver && toUs - fromUs < STALL_US && phases.every(({ reason }) => DELAYS.has(reason));
+}
+
+/** Stores a finished period. Above the limit, the shortest outages are dropped. */
+export function keepPeriod(state: AvailabilityState, period: Period): void {
+  if (period.toUs <= period.fromUs) return;
+  const limit = PERIODS_MAX + PERIODS_PER_SHARD * state.shards.length;
+  if (state.ended.push(period) <= limit) return;
+  const runs = runsOf(state.ended);
+  // The latest run of a shard may be the beginning of an ongoing outage.
+  const weighed = runs.map((run, at) => ({
+    run,
+    weight: runs[at + 1]?.shard === run.shard ? run.toUs - run.fromUs : Number.MAX_SAFE_INTEGER,
+  }));
+  state.ended = [];
+  for (const { run, weight } of weighed.toSorted((a, b) => b.weight - a.weight)) {
+    if (state.ended.length < limit / 2 || weight === Number.MAX_SAFE_INTEGER)
+      state.ended.push(...shortened(run));
+    else state.completeFromUs = Math.max(state.completeFromUs, run.toUs);
+  }
+}
+
+/** Extends one period of a long run over the later ones, whose reasons are then no longer known. */
+function shortened({ periods, toUs }: Run): readonly Period[] {
+  const kept = periods.slice(0, PERIODS_PER_SHARD / 2);
+  return kept.map((period, at) =>
+    at === kept.length - 1 && periods.length > kept.length ? { ...period, toUs } : period,
+  );
+}

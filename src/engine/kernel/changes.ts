@@ -1,0 +1,32 @@
+/**
+ * Tells the availability observer which nodes may have changed. The observer reviews those nodes
+ * before the next event, so it needs no events of its own and cannot affect the run.
+ */
+import type { World } from './World.ts';
+
+export interface Changes {
+  /** The nodes that may have changed since the last review. -1 stands for no particular node. */
+  readonly nodes: number[];
+  /** The time of the next review, or Infinity if none is needed. */
+  dueUs: number;
+}
+
+/** Reviews `world.changes` at its `dueUs`, empties its list and sets a later `dueUs`. */
+type Reviewer = (world: World) => void;
+
+const reviewer: { run: Reviewer | null } = { run: null };
+
+export function reviewChangesWith(run: Reviewer): void {
+  reviewer.run = run;
+}
+
+export function noteChange(world: World, node: number): void {
+  const { changes } = world;
+  changes.nodes.push(node);
+  changes.dueUs = world.nowUs;
+}
+
+/** Runs the reviews that are due at or before `untilUs`. */
+export function reviewChanges(world: World, untilUs: number): void {
+  while (world.changes.dueUs <= untilUs && reviewer.run !== null) reviewer.run(world);
+}

@@ -1,0 +1,41 @@
+/** Reports the current availability of each shard and the run's outages. Has no side effects. */
+import type { Access, Availability, UnavailableShard } from '../../../protocol/Availability.ts';
+import { accessOf, type Period } from '../../clients/AvailabilityState.ts';
+import { unfinishedInterruptions } from '../../clients/interruptions.ts';
+import { joinPeriods } from '../../clients/outages.ts';
+import type { World } from '../../kernel/World.ts';
+import { everyNode } from '../../topology/identity.ts';
+import { refusalOf } from './refusalOf.ts';
+import { unavailableShards } from './unavailableShards.ts';
+
+export function availabilityOf(world: World): Availability {
+  const { ended, shards, completeFromUs } = world.availability;
+  const ongoing = shards.flatMap(({ open }, shard): Period[] =>
+    open === null ? [] : [{ ...open, shard, toUs: Infinity }],
+  );
+  return {
+    writes: unavailableNow(world, 'writes'),
+    reads: unavailableNow(world, 'reads'),
+    judgedBy: accessOf(world.clients.load.setup),
+    outages: joinPeriods([...ended, ...ongoing, ...unfinishedInterruptions(world)], world.nowUs),
+    startupEndUs: shards.map(({ startupEndUs }) => startupEndUs),
+    completeFromUs,
+  };
+}
+
+function unavailableNow(world: World, access: Access): readonly UnavailableShard[] {
+  const refusals = everyNode(world).map((node) => refusalOf(world, node, access, world.nowUs));
+  const found = unavailableShards(world, access, (node) => refusals[node] ?? null);
+  return [...found.values()].toSorted((a, b) => a.shard - b.shard);
+}
+
+/** The shard to which the outages of a slot are attributed, for each slot range in ascending order. */
+export function slotShardsOf({ availability }: World): readonly SlotRangeShard[] {
+  return availability.segments.map(({ first, last, shard }) => ({ first, last, shard }));
+}
+
+export interface SlotRangeShard {
+  readonly first: number;
+  readonly last: number;
+  readonly shard: number;
+}

@@ -1,0 +1,103 @@
+/**
+ * The availability observer. After each event that may have changed a node, it decides from the
+ * simulation's state whether each shard would serve a client, and records the changes. It writes
+ * only to `world.availability` and `world.changes`, which no simulated process reads.
+ */
+import { STALL_US, type Access } from '../../../protocol/Availability.ts';
+import { hasSlots } from '../../../protocol/deployment.ts';
+import { accessOf, startedShard, type NodeRecord } from '../../clients/AvailabilityState.ts';
+import { NONE } from '../../cluster/BusTable.ts';
+import { noteChange, reviewChanges } from '../../kernel/changes.ts';
+import { IN_CALL, type Process } from '../../kernel/Process.ts';
+import type { World } from '../../kernel/World.ts';
+import { shardOf } from '../../topology/identity.ts';
+import { recordShards, STARTUP_US_MAX } from './recordShards.ts';
+import { Changed, createNodeRecord, reviewNode } from './reviewNode.ts';
+import { initialSegments, rebuildSegments } from './segments.ts';
+import { unavailableShards, type Refusals } from './unavailableShards.ts';
+
+export function createAvailability(world: World, slotShard: Uint16Array): void {
+  const segments = initialSegments(slotShard);
+  const shards = segments.reduce((most, { shard }) => Math.max(most, shard), 0) + 1;
+  const isCluster = hasSlots(world.shared.setup);
+  world.availability = {
+    nodes: [],
+    shards: Array.from({ length: shards }, () => ({ ...startedShard(), startupEndUs: -1 })),
+    segments,
+    blockedSinceUs: new Map(),
+    firstClaimUs: isCluster ? -1 : 0,
+    startupDueUs: isCluster ? Infinity : STARTUP_US_MAX,
+    traceSeq: -1,
+    ended: [],
+    completeFromUs: 0,
+  };
+}
+
+/** Reviews every node at once. An input can change the network, the names or the workload. */
+export function reviewEveryNode(world: World): void {
+  for (const node of world.processes.keys()) noteChange(world, node);
+  for (const record of world.availability.nodes) record.address = NONE;
+  world.availability.traceSeq = -1;
+  reviewChanges(world, world.nowUs);
+}
+
+export function reviewAvailability(world: World): void {
+  const { changes, availability: state } = world;
+  const { nodes, dueUs: atUs } = changes;
+  const access = accessOf(world.clients.load.setup);
+  while (state.nodes.length < world.processes.length)
+    state.nodes.push(createNodeRecord(world, state.nodes.length));
+  if (state.blockedSinceUs.size > 0) nodes.push(...state.blockedSinceUs.keys());
+  let changed: number = atUs >= state.startupDueUs ? Changed.service : Changed.nothing;
+  let last = NONE;
+  for (let node = nodes.pop(); node !== undefined; node = nodes.pop()) {
+    if (node < 0) changed |= reviewViews(state.nodes);
+    else if (node !== last) changed |= reviewNode(world, node, access, atUs);
+    last = node;
+  }
+  if (world.traceSeq !== state.traceSeq) {
+    // Outside Cluster, a trace event shows that a Sentinel may name another master.
+    if (state.traceSeq < 0 || !hasSlots(world.shared.setup)) changed |= Changed.service;
+    state.traceSeq = world.traceSeq;
+  }
+  if ((changed & Changed.claims) !== 0) reviewClaims(world, atUs);
+  if (changed !== Changed.nothing) reviewShards(world, access, atUs);
+  changes.dueUs = nextReviewUs(world, atUs);
+}
+
+/** The nodes' views of each other matter only while a master announces a wrong address. */
+function reviewViews(records: readonly NodeRecord[]): number {
+  return records.some(({ isMisannounced }) => isMisannounced) ? Changed.service : Changed.nothing;
+}
+
+function reviewClaims(world: World, atUs: number): void {
+  const { availability: state } = world;
+  state.segments = rebuildSegments(world);
+  if (state.firstClaimUs >= 0) return;
+  state.firstClaimUs = atUs;
+  state.startupDueUs = atUs + STARTUP_US_MAX;
+}
+
+function reviewShards(world: World, access: Access, atUs: number): void {
+  const { segments, shards, nodes } = world.availability;
+  const refusals: Refusals = (node) => (nodes[node] as NodeRecord).refusal;
+  for (const segment of segments) {
+    const [owner] = segment.nodes;
+    if (owner === undefined || refusals(owner) !== null) continue;
+    segment.shard = shardOf(world, owner);
+    while (shards.length <= segment.shard) shards.push(startedShard());
+  }
+  recordShards(world, unavailableShards(world, access, refusals), atUs);
+}
+
+/** The next time at which the availability can change without an event. */
+function nextReviewUs({ availability, processes }: World, atUs: number): number {
+  let nextUs = availability.startupDueUs;
+  if (availability.blockedSinceUs.size === 0) return nextUs;
+  for (const [node, sinceUs] of availability.blockedSinceUs) {
+    const { busyUntilUs } = processes[node] as Process;
+    const changeUs = busyUntilUs === IN_CALL ? sinceUs + STALL_US : busyUntilUs;
+    if (changeUs > atUs) nextUs = Math.min(nextUs, changeUs);
+  }
+  return nextUs;
+}

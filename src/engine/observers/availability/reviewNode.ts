@@ -1,0 +1,118 @@
+/** Brings the availability observer's record of one node up to date. */
+import { STALL_US, type Access } from '../../../protocol/Availability.ts';
+import type { NodeRecord } from '../../clients/AvailabilityState.ts';
+import { cellOf, NONE } from '../../cluster/BusTable.ts';
+import type { ClusterState } from '../../cluster/ClusterState.ts';
+import type { Process } from '../../kernel/Process.ts';
+import type { World } from '../../kernel/World.ts';
+import { masterIndex } from '../../replication/role.ts';
+import { configText } from '../../server/config.ts';
+import type { ServerState } from '../../server/ServerState.ts';
+import { shardOf } from '../../topology/identity.ts';
+import { misdirects } from './addresses.ts';
+import { refusalOf } from './refusalOf.ts';
+import { claimsOf } from './segments.ts';
+
+/** What a review found to have changed, as bits. */
+export const Changed = { nothing: 0, service: 1, claims: 2 } as const;
+
+export function createNodeRecord(world: World, node: number): NodeRecord {
+  return {
+    refusal: 'down',
+    masterSinceUs: -1,
+    shard: shardOf(world, node),
+    claims: [],
+    isMisannounced: false,
+    incarnation: 0,
+    slotCount: 0,
+    slotSet: NONE,
+    address: NONE,
+    endpointType: '',
+    openSlots: 0,
+  };
+}
+
+/** @returns the `Changed` bits */
+export function reviewNode(world: World, node: number, access: Access, atUs: number): number {
+  const record = world.availability.nodes[node] as NodeRecord;
+  const server = world.servers[node] ?? null;
+  reviewWork(world, world.processes[node] as Process, atUs);
+  const refusal = refusalOf(world, node, access, atUs);
+  const changed = refusal === record.refusal ? Changed.nothing : Changed.service;
+  record.refusal = refusal;
+  if (server === null || server.kind === 'sentinel') return changed;
+  if (server.cluster !== null) return changed | reviewSlots(world, server, server.cluster, record);
+  if (!server.isReplica && record.masterSinceUs < 0) record.masterSinceUs = atUs;
+  if (server.isReplica && world.traceSeq !== world.availability.traceSeq) {
+    record.masterSinceUs = -1;
+    record.shard = world.availability.nodes[masterIndex(world, server)]?.shard ?? record.shard;
+  }
+  return changed | setClaims(record, []);
+}
+
+/** Notes when a node began to work for so long, or for an unknown time, that its clients wait. */
+function reviewWork({ availability }: World, process: Process, atUs: number): void {
+  const { blockedSinceUs } = availability;
+  const { index, busyUntilUs, state } = process;
+  if (blockedSinceUs.size === 0 && busyUntilUs - atUs < STALL_US) return;
+  const sinceUs = blockedSinceUs.get(index) ?? atUs;
+  const isBlocked = state !== 'dead' && busyUntilUs > atUs && busyUntilUs - sinceUs >= STALL_US;
+  if (isBlocked) blockedSinceUs.set(index, sinceUs);
+  else blockedSinceUs.delete(index);
+}
+
+function reviewSlots(
+  world: World,
+  server: ServerState,
+  cluster: ClusterState,
+  record: NodeRecord,
+): number {
+  const { bus } = world;
+  const node = server.process;
+  const cell = cellOf(bus, node, cluster.myself);
+  const slotCount = bus.numSlots[cell] as number;
+  const slotSet = bus.slotSet[cell] as number;
+  const { incarnation } = world.processes[node] as Process;
+  // The node drops its interned slot set at each change, and builds it again when it needs it.
+  const isOtherSet = slotSet !== record.slotSet && record.slotSet !== NONE;
+  let changed: number = Changed.nothing;
+  if (isOtherSet || slotCount !== record.slotCount || incarnation !== record.incarnation)
+    changed = setClaims(record, slotCount === 0 ? [] : claimsOf(world, cluster, slotSet));
+  record.slotCount = slotCount;
+  record.slotSet = slotSet;
+  record.incarnation = incarnation;
+  const openSlots = checksumOfOpenSlots(cluster);
+  if (openSlots !== record.openSlots) changed |= Changed.service;
+  record.openSlots = openSlots;
+  return slotCount === 0 ? changed : changed | reviewAddress(world, server, cell, record);
+}
+
+function setClaims(record: NodeRecord, claims: readonly number[]): number {
+  const before = record.claims;
+  if (before.length === claims.length && before.every((slot, at) => slot === claims[at]))
+    return Changed.nothing;
+  record.claims = [...claims];
+  return Changed.service | Changed.claims;
+}
+
+/** A number that is 0 without open slots, and that changes when one opens, closes or gets another target. */
+function checksumOfOpenSlots({ migratingTo, importingFrom }: ClusterState): number {
+  if (migratingTo.size === 0) return importingFrom.size;
+  const [target = 0] = migratingTo.values();
+  return importingFrom.size + 31 * migratingTo.size + 1_021 * target;
+}
+
+function reviewAddress(
+  world: World,
+  server: ServerState,
+  cell: number,
+  record: NodeRecord,
+): number {
+  const address = world.bus.address[cell] as number;
+  const endpointType = configText(server, 'cluster-preferred-endpoint-type');
+  if (address === record.address && endpointType === record.endpointType) return Changed.nothing;
+  record.address = address;
+  record.endpointType = endpointType;
+  record.isMisannounced = misdirects(world, server.process, server.process);
+  return Changed.service;
+}

@@ -1,0 +1,140 @@
+/**
+ * Finds the shards that a correctly configured client could not use now. Such a client knows the
+ * address of every node, and tries them all. Has no side effects.
+ */
+import { hasSlots } from '../../../protocol/deployment.ts';
+import type {
+  Access,
+  UnavailableReason,
+  UnavailableShard,
+} from '../../../protocol/Availability.ts';
+import { segmentOf, type NodeRecord, type Segment } from '../../clients/AvailabilityState.ts';
+import { processOf } from '../../cluster/BusTable.ts';
+import { listenerAt } from '../../kernel/Host.ts';
+import type { World } from '../../kernel/World.ts';
+import { resolveName } from '../../network/names.ts';
+import { announceAddress, getCurrentMasterAddress } from '../../sentinel/addresses.ts';
+import { clusterAt, columnAt, masterNodeOf } from '../../topology/identity.ts';
+import { listsSlotsOf, misdirects, sampledMembers } from './addresses.ts';
+import { isAnswering } from './refusalOf.ts';
+
+/** Why each node would not serve a command, or null if it would. */
+export type Refusals = (node: number) => UnavailableReason | null;
+
+type Refusal = Pick<UnavailableShard, 'reason' | 'node'>;
+
+export function unavailableShards(
+  world: World,
+  access: Access,
+  refusals: Refusals,
+): ReadonlyMap<number, UnavailableShard> {
+  const found = new Map<number, UnavailableShard>();
+  const add = (shard: number, slots: number, refusal: Refusal | null): void => {
+    if (refusal === null) return;
+    const known = found.get(shard);
+    // CLUSTERDOWN is usually the consequence of another reason.
+    const { reason, node } =
+      known === undefined || known.reason === 'clusterDown' ? refusal : known;
+    found.set(shard, { shard, reason, node, slots: slots + (known?.slots ?? 0) });
+  };
+  const { segments } = world.availability;
+  const isCluster = hasSlots(world.shared.setup);
+  const refusalOf = (isCluster ? clusterRouter : standaloneRouter)(world, access, refusals);
+  for (const segment of segments)
+    add(segment.shard, segment.last - segment.first + 1, refusalOf(segment));
+  if (isCluster && access === 'writes')
+    for (const [slot, node] of stuckSlots(world, refusals))
+      add(segmentOf(segments, slot).shard, 1, { reason: 'stuckMigration', node });
+  return found;
+}
+
+type Router = (segment: Segment) => Refusal | null;
+
+/** The first node's refusal if all the nodes refuse, or null if one of them would serve. */
+function firstRefusal(nodes: readonly number[], refusals: Refusals): Refusal | null {
+  if (nodes.some((node) => refusals(node) === null)) return null;
+  const [node = -1] = nodes;
+  return { reason: node < 0 ? 'noOwner' : (refusals(node) as UnavailableReason), node };
+}
+
+function clusterRouter(world: World, access: Access, refusals: Refusals): Router {
+  const records = world.availability.nodes;
+  let members: readonly number[] | undefined;
+  const isLocated = (node: number): boolean =>
+    records[node]?.isMisannounced !== true ||
+    (members ??= sampledMembers(world)).some(
+      (other) =>
+        isAnswering(refusals(other)) &&
+        listsSlotsOf(world, other, node) &&
+        !misdirects(world, other, node),
+    );
+  const routed: Refusals = (node) => refusals(node) ?? (isLocated(node) ? null : 'wrongAddress');
+  const replicated = new Set<number>();
+  if (readsReplicas(world, access))
+    for (const node of records.keys())
+      if (refusals(node) === null) replicated.add(masterNodeOf(world, node));
+  return ({ nodes }) =>
+    nodes.some((node) => replicated.has(node)) ? null : firstRefusal(nodes, routed);
+}
+
+function readsReplicas({ clients }: World, access: Access): boolean {
+  return access === 'reads' && clients.load.setup.readFromReplicas;
+}
+
+/** Lists the migrating slots whose new keys are redirected to a node that would not accept them. */
+function* stuckSlots(world: World, refusals: Refusals): Generator<[slot: number, source: number]> {
+  const { segments, nodes } = world.availability;
+  for (const [source, { openSlots }] of nodes.entries()) {
+    if (openSlots === 0 || refusals(source) !== null) continue;
+    for (const [slot, column] of clusterAt(world, source)?.migratingTo ?? []) {
+      const owners = segmentOf(segments, slot).nodes.filter((node) => refusals(node) === null);
+      if (owners.length !== 1 || owners[0] !== source) continue;
+      const target = processOf(world, column);
+      const isImporting =
+        columnAt(world, target) === column && clusterAt(world, target)?.importingFrom.has(slot);
+      if (isImporting !== true || refusals(target) !== null || misdirects(world, source, target))
+        yield [slot, source];
+    }
+  }
+}
+
+/**
+ * Under Sentinel, a client uses a master that a Sentinel names. If no Sentinel answers, or if there
+ * is none, the client uses any master of the shard. Without Sentinel, it also reads from replicas.
+ */
+function standaloneRouter(world: World, access: Access, refusals: Refusals): Router {
+  const records = world.availability.nodes;
+  const members = new Map<number, number[]>();
+  for (const [node, { shard }] of records.entries())
+    if (members.get(shard)?.push(node) === undefined) members.set(shard, [node]);
+  const rank = (node: number): number => (records[node] as NodeRecord).masterSinceUs;
+  const located: Refusals = (node) => (node < 0 ? 'wrongAddress' : refusals(node));
+  return ({ shard }) => {
+    const all = (members.get(shard) ?? []).toSorted((a, b) => rank(b) - rank(a));
+    const named = namedMasters(world, shard, refusals);
+    if (named.length === 0) return firstRefusal(all, refusals);
+    const nodes = readsReplicas(world, access) ? [...named, ...all] : named;
+    if (nodes.some((node) => located(node) === null)) return null;
+    const [node = -1] = named;
+    return { reason: located(node) as UnavailableReason, node };
+  };
+}
+
+/**
+ * The nodes that the answering Sentinels name as a shard's master, with the greatest config epoch
+ * first. -1 stands for an address at which no node is configured to listen.
+ */
+function namedMasters(world: World, shard: number, refusals: Refusals): readonly number[] {
+  const name = world.clients.searches.find((search) => search.shard === shard)?.name ?? '';
+  if (name === '') return [];
+  const answers = world.servers.flatMap((server) => {
+    const state = server?.sentinel;
+    const master = state?.masters.find((one) => one.name === name);
+    if (!server || state === undefined || master === undefined) return [];
+    if (!isAnswering(refusals(server.process))) return [];
+    const address = getCurrentMasterAddress(master);
+    const { ip } = resolveName(world, announceAddress(state, address));
+    return [{ node: listenerAt(world, ip, address.port), epoch: master.configEpoch }];
+  });
+  return answers.toSorted((a, b) => b.epoch - a.epoch).map(({ node }) => node);
+}
