@@ -15,6 +15,7 @@
  *   nodes.
  * - `--words` checks that the page's status headlines are true in random runs.
  * - `--writes` compares the engine's record of lost writes with a test application's own record.
+ * - `--availability` compares the availability observer with new clients that try every shard.
  * - `--remedies` checks that the recommended remedy for a random incident loses no more writes than
  *   doing nothing or undoing the incident.
  *
@@ -43,6 +44,9 @@ import { checkWrites, type WritesResult } from './writes/checkWrites.ts';
 import { WritesTally } from './writes/WritesTally.ts';
 import { checkRemedy, type RemedyCheck } from './remedies/checkRemedy.ts';
 import { RemediesTally } from './remedies/RemediesTally.ts';
+import { AvailabilityTally } from './availability/AvailabilityTally.ts';
+import { checkAvailability, type AvailabilityResult } from './availability/checkAvailability.ts';
+import { drawAvailabilityRun } from './availability/drawAvailabilityRun.ts';
 import '../src/engine/lua.ts';
 
 const SPECS: Readonly<Record<string, OptionSpec>> = {
@@ -63,6 +67,7 @@ const SPECS: Readonly<Record<string, OptionSpec>> = {
   words: { kind: 'flag' },
   writes: { kind: 'flag' },
   remedies: { kind: 'flag' },
+  availability: { kind: 'flag' },
 };
 const SEEDS = 100;
 
@@ -78,13 +83,14 @@ const SORTS = {
   settled: (seed: number): Swarm => drawSettled(seed),
   hundreds: (seed: number): Swarm => drawSettled(seed, 'hundreds'),
 };
-type Sort = keyof typeof SORTS | 'disks' | 'words' | 'writes' | 'remedies';
+type Sort = keyof typeof SORTS | 'disks' | 'words' | 'writes' | 'remedies' | 'availability';
 const NAMES: readonly Sort[] = [
   ...(Object.keys(SORTS) as (keyof typeof SORTS)[]),
   'disks',
   'words',
   'writes',
   'remedies',
+  'availability',
 ];
 
 interface Share {
@@ -128,10 +134,11 @@ function main(words: readonly string[]): void {
   }
 }
 
-type Result = SwarmResult | WordsResult | WritesResult | RemedyCheck;
+type Result = SwarmResult | WordsResult | WritesResult | RemedyCheck | AvailabilityResult;
 
 function tallyOf(sort: Sort, server: ServerName | undefined): Tally<Result> {
   const flags = (sort === 'operated' ? '' : ` --${sort}`) + (server ? ` --server ${server}` : '');
+  if (sort === 'availability') return new AvailabilityTally(flags);
   if (sort === 'words') return new WordsTally(flags);
   if (sort === 'remedies') return new RemediesTally(flags);
   return sort === 'writes' ? new WritesTally(flags) : new SwarmTally(flags);
@@ -144,12 +151,7 @@ function finish(tally: Tally<Result>): void {
 
 /** Runs one seed and prints its setup, inputs and findings. */
 function printOneRun(seed: number, sort: Sort, server: ServerName | undefined): void {
-  const swarm =
-    sort === 'words'
-      ? drawHeadlineRun(seed, server)
-      : sort === 'disks' || sort === 'writes' || sort === 'remedies'
-        ? null
-        : drawSort(sort, seed, server);
+  const swarm = swarmOf(sort, seed, server);
   if (swarm !== null) {
     const { setup, inputs } = swarm;
     console.log(JSON.stringify(setup, null, 1));
@@ -161,6 +163,13 @@ function printOneRun(seed: number, sort: Sort, server: ServerName | undefined): 
   if ('ledger' in result) console.log(JSON.stringify(result.ledger));
   for (const line of tally.add(result)) console.log(line);
   finish(tally);
+}
+
+/** The setup and inputs of a seed, or null if its kind of run chooses its inputs as it goes. */
+function swarmOf(sort: Sort, seed: number, server: ServerName | undefined): Swarm | null {
+  if (sort === 'disks' || sort === 'writes' || sort === 'remedies') return null;
+  if (sort === 'words') return drawHeadlineRun(seed, server);
+  return sort === 'availability' ? drawAvailabilityRun(seed, server) : drawSort(sort, seed, server);
 }
 
 function runShare({ from, to, step, sort, server }: Share): void {
@@ -179,6 +188,7 @@ function runOne(
   server: ServerName | undefined,
   log?: (line: string) => void,
 ): Result {
+  if (sort === 'availability') return checkAvailability(seed, server);
   if (sort === 'words') return checkWords(seed, { server });
   if (sort === 'remedies') return checkRemedy(seed, server, log);
   if (sort === 'writes') return checkWrites(seed, log, server);

@@ -35,7 +35,7 @@ export function outcomeOf(summary: Facts & Pick<RunSummary, 'ledger'>, sinceUs =
   const [lossReason = null] = Object.entries(lostByReason).toSorted((a, b) => b[1] - a[1])[0] ?? [];
   return {
     outage: longestOutage(outages),
-    isDown: outages.some((outage) => !outage.isOver && lengthUs(outage) >= DOWN_US),
+    isDown: outages.some(isLasting),
     unnecessaryFailovers: summary.failovers.filter(
       (failover) => isUnnecessary(failover) && failover.wonAtUs >= sinceUs,
     ),
@@ -52,10 +52,21 @@ export function isStillFailing(
     clients: { clients, ok, isReadOnly },
     availability,
   }: Pick<RunSummary, 'clients' | 'availability'>,
-  { isDown, outage, acked }: Outcome,
+  { acked }: Outcome,
 ): boolean {
-  if (unavailableNow(availability).length > 0) return true;
-  return isDown || outage?.isOver === false || (clients > 0 && (isReadOnly ? ok : acked) === 0);
+  return !isFullyServed(availability) || (clients > 0 && (isReadOnly ? ok : acked) === 0);
+}
+
+/** Whether an outage is ongoing and has lasted at least a second. */
+export function isLasting(outage: Outage): boolean {
+  return !outage.isOver && lengthUs(outage) >= DOWN_US;
+}
+
+/** Whether every shard is available now, and no outage is ongoing. */
+export function isFullyServed(availability: Availability): boolean {
+  return (
+    unavailableNow(availability).length === 0 && availability.outages.every(({ isOver }) => isOver)
+  );
 }
 
 export function lengthUs(outage: Outage | null): number {

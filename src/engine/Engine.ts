@@ -8,7 +8,8 @@ import type { FlatState } from '../base/flatState.ts';
 import type { CopyArray } from '../base/stateCopy.ts';
 import type { Result } from '../base/Result.ts';
 import type { FrameClock } from '../protocol/Frame.ts';
-import type { Failure, Recording, SlotGroup, ServiceStatus } from './index.ts';
+import type { Availability } from '../protocol/Availability.ts';
+import type { Failure, Recording, ServiceStatus } from './index.ts';
 import type {
   ClientSecond,
   ConsoleReply,
@@ -152,12 +153,9 @@ export interface Observers {
     console: number,
     slots: readonly number[],
   ): Omit<DryRunResult, 'text' | 'lastsUs' | 'isOver'>;
-  /**
-   * Groups slots that every node routes alike: two slots are in one group if no node's slot table
-   * gives them different owners. For each group, returns a sample key and some nodes, so that the
-   * caller can test whether a write succeeds.
-   */
-  slotGroups(world: EngineWorld): readonly SlotGroup[];
+  availability(world: EngineWorld): Availability;
+  /** The number of slots whose outages are attributed to a shard. */
+  slotCountOf(world: EngineWorld, shard: number): number;
   countWrites(world: EngineWorld): LedgerSummary;
   /** Counts the keys that no acknowledged write created, and that `after` has lost since `before`. */
   countLostKeys(before: EngineWorld, after: EngineWorld): number;

@@ -29,6 +29,7 @@ export function hashWorld(world: World): string {
 }
 
 // Observers: read-only queries on the simulation state.
+export { availabilityOf, slotCountOf } from './observers/availability/availabilityOf.ts';
 export {
   clusterStateAt,
   isFullyLinked,
@@ -67,12 +68,7 @@ export { dryRunOutcome } from './observers/dryRunOutcome.ts';
 export { countLostKeys } from './observers/countLostKeys.ts';
 export { openSlots } from './observers/openSlots.ts';
 export { outcomeOf } from './observers/outcome.ts';
-export {
-  slotGroups,
-  serviceStatusOf,
-  type SlotGroup,
-  type ServiceStatus,
-} from './observers/service.ts';
+export { serviceStatusOf, type ServiceStatus } from './observers/service.ts';
 export { sentinelViews } from './observers/sentinelViews.ts';
 export { clientSecond, summarize, summarizeRecovery } from './observers/summarize.ts';
 export { wasStep } from './observers/lastStep.ts';

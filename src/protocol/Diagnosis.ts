@@ -161,6 +161,8 @@ export const OBSERVATION_US = 30_000_000;
 /** The outcome of a what-if simulation with these inputs. */
 export interface WhatIfOutcome {
   readonly inputs: readonly WorldInput[];
+  /** The length of the longest outage that was ongoing or began after the start, in µs. */
+  readonly outageUs: number;
   /** Time in µs until service was fully restored and stayed so, or -1 if it was not restored. */
   readonly servedAfterUs: number;
   /** Outage intervals, as [from, to] in µs since the start of the what-if simulation. */

@@ -47,10 +47,10 @@ export type Change =
 export interface Fix {
   readonly changes: readonly Change[];
   /**
-   * The time until writes resumed when the same failure hit the changed deployment, or null if the
-   * fix was not simulated.
+   * The longest outage when the same failure hit the changed deployment, or null if the fix was not
+   * simulated.
    */
-  readonly servedAfterUs: number | null;
+  readonly outageUs: number | null;
 }
 
 /** What losing a failure domain does to writes. */

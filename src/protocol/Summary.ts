@@ -384,5 +384,5 @@ export interface RunSummary {
 
 export type RecoverySummary = Pick<
   RunSummary,
-  'faults' | 'nodeFaults' | 'failovers' | 'clients' | 'availability' | 'operators'
+  'faults' | 'nodeFaults' | 'failovers' | 'clients' | 'operators'
 >;

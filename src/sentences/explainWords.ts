@@ -2,6 +2,7 @@
  * Puts a deployment's state, its causes and the tested remedies into words, for output outside the
  * page. The sentences are those of the page's headline and Diagnosis view.
  */
+import { formatDuration } from '../charts/time/formatTime.ts';
 import {
   hasOnlyLossyRemedies,
   isHeadlineFromDiagnosis,
@@ -170,7 +171,7 @@ function notesOn({ ledger }: RunSummary, diagnosis: Diagnosis | null, t: T): rea
     );
   if (diagnosis === null) return unsafe;
   const { trials, passesAfterUs, untried } = diagnosis;
-  const passes = t('diagnosis.passes', { seconds: passesAfterUs / 1_000_000 });
+  const passes = t('diagnosis.passes', { length: formatDuration(passesAfterUs) });
   return [
     ...(passesAfterUs >= 0 ? [t('diagnosis.unexplained', { symptom: passes })] : []),
     ...(trials.length > 0 && !trials.some(({ helps }) => helps)

@@ -10,12 +10,10 @@ import { SECOND_US } from '../../src/base/timeUnits.ts';
 import { engineApi } from '../../src/engine/engineApi.ts';
 import type { EngineWorld } from '../../src/engine/Engine.ts';
 import { diagnose } from '../../src/analysis/diagnosis/diagnose.ts';
-import {
-  firstWord,
-  probeService,
-  withoutWorkload,
-  type Service,
-} from '../../src/analysis/diagnosis/probeService.ts';
+import { serviceOf } from '../../src/analysis/diagnosis/serviceOf.ts';
+import { withoutWorkload } from '../../src/analysis/diagnosis/withoutWorkload.ts';
+import type { World } from '../../src/engine/index.ts';
+import { slotGroups } from '../availability/slotGroups.ts';
 import { finish, listTrace, Sandbox } from '../../src/analysis/Sandbox.ts';
 import type { Halt } from '../simulation/haltSwarm.ts';
 import { hasSlots } from '../../src/protocol/deployment.ts';
@@ -59,7 +57,6 @@ export class Scene {
   private readonly choose: typeof chooseHeadline;
   private readonly frame: FrameView;
   private ahead: Scene | null = null;
-  private probed: Service | null = null;
 
   /** @param choose the function that chooses the headline to check; defaults to the page's */
   constructor(setup: RunSetup, halt: Halt, choose = chooseHeadline) {
@@ -88,8 +85,7 @@ export class Scene {
    * still use hash slots to distribute keys across the masters, so those slots are counted.
    */
   unserved(): number {
-    this.probed ??= finish(probeService(engineApi, this.halt.world));
-    return this.probed.unserved;
+    return serviceOf(engineApi, this.halt.world).unserved;
   }
 
   /**
@@ -102,8 +98,8 @@ export class Scene {
   answerOf(node: NodeIndex, timeoutUs = REPLY_TIMEOUT_US, entry = node): string {
     const { world } = this.halt;
     const own = this.isCluster ? frameOf(world, node).slots : null;
-    const groups = engineApi.observers.slotGroups(world);
-    const group = groups.find(({ slots }) => own === null || own[slots[0] ?? 0] === node);
+    const groups = slotGroups(world as World);
+    const group = groups.find(({ firstSlot }) => own === null || own[firstSlot] === node);
     if (group === undefined) return 'MOVED';
     const sandbox = withoutWorkload(engineApi, world);
     sandbox.apply({
@@ -264,6 +260,11 @@ export class Scene {
 }
 
 export const ALL_SLOTS = SLOT_COUNT;
+
+/** Returns `CLUSTERDOWN` for `(error) CLUSTERDOWN The cluster is down`. */
+function firstWord(text: string): string {
+  return text.replace('(error) ', '').split(' ', 1)[0] ?? '';
+}
 
 function frameOf(world: EngineWorld, seenBy: NodeIndex): FrameView {
   const wants = { beliefs: true, slots: true, packets: false, seenBy };

@@ -19,7 +19,7 @@ export function randomSourceOf({ seed }: Swarm, name: string): RandomSource {
   return { streams, stream: randomStream(streams, name) };
 }
 
-function adding(swarm: Swarm, more: readonly TimedInput[]): Swarm {
+export function adding(swarm: Swarm, more: readonly TimedInput[]): Swarm {
   return { ...swarm, inputs: [...swarm.inputs, ...more].toSorted((a, b) => a.atUs - b.atUs) };
 }
 

@@ -9,6 +9,7 @@ import type { Engine, EngineWorld } from '../../engine/Engine.ts';
 import { holdsData } from '../../protocol/deployment.ts';
 import { NO_WORKLOAD, type WorkloadSetup } from '../../protocol/RunSetup.ts';
 import type { TraceKind } from '../../protocol/Trace.ts';
+import { unavailableNow } from '../outcome.ts';
 import type { Sandbox, Steps } from '../Sandbox.ts';
 import { infoNumber } from './infoNumber.ts';
 import type { WhatIfRun } from './WhatIfRun.ts';
@@ -52,7 +53,9 @@ export function hasLightWorkload({ setup, inputs }: WhatIfRun): boolean {
   const { clients, ratePerSecond, valueBytes, replay, fixedAddress, library } = workload;
   if (replay !== null) return false;
   if (clients === 0) return true;
+  // Without its clients, a workload that only reads would be judged by writes.
   return (
+    workload.readPercent < 100 &&
     fixedAddress !== true &&
     library === undefined &&
     setup.network.bandwidthBps === 0 &&
@@ -68,7 +71,24 @@ export function stateKeyOf({ observers }: Engine, world: EngineWorld): string {
   return JSON.stringify([observers.serviceStatusOf(world), lost, atRisk]);
 }
 
-export class IdleSkipper {
+/** A fingerprint of the availability, which can change without a trace event. */
+function serviceKeyOf({ engine, world }: Sandbox): string {
+  const { writes, outages } = engine.observers.availability(world);
+  return JSON.stringify([writes, outages.length]);
+}
+
+function progressKeyOf(sandbox: Sandbox): string {
+  return serviceKeyOf(sandbox) + stateKeyOf(sandbox.engine, sandbox.world);
+}
+
+/** Whether the clients of an available shard are still failing. Only they can end that outage. */
+function areClientsRecovering({ engine, world }: Sandbox): boolean {
+  const availability = engine.observers.availability(world);
+  const unavailable = new Set(unavailableNow(availability).map(({ shard }) => shard));
+  return availability.outages.some(({ isOver, shard }) => !isOver && !unavailable.has(shard));
+}
+
+class IdleSkipper {
   private readonly sandbox: Sandbox;
   private key: string;
   private seq: number;
@@ -77,7 +97,7 @@ export class IdleSkipper {
   /** @param fromUs the time of the last input that is still to be applied, or the current time */
   constructor(sandbox: Sandbox, fromUs: number) {
     this.sandbox = sandbox;
-    this.key = stateKeyOf(sandbox.engine, sandbox.world);
+    this.key = progressKeyOf(sandbox);
     this.seq = sandbox.world.traceSeq;
     this.notBeforeUs = fromUs + UNCHANGED_US;
   }
@@ -88,37 +108,46 @@ export class IdleSkipper {
    */
   *skipTo(untilUs: number): Steps<Sandbox | null> {
     const { sandbox } = this;
-    const key = stateKeyOf(sandbox.engine, sandbox.world);
+    const key = progressKeyOf(sandbox);
     if (key !== this.key || hasChangeSince(sandbox, this.seq)) this.postpone(UNCHANGED_US);
     this.key = key;
     this.seq = sandbox.world.traceSeq;
     const isEarly = sandbox.nowUs < this.notBeforeUs || sandbox.hasPendingCommands;
     if (isEarly || untilUs - sandbox.nowUs <= UNCHANGED_US) return null;
+    if (areClientsRecovering(sandbox)) return null;
     if (dependsOnLoad(sandbox)) return this.postpone(untilUs - sandbox.nowUs);
+    const serviceKey = serviceKeyOf(sandbox);
     const idle = sandbox.fork();
     idle.apply({ type: 'workload.set', workload: NO_WORKLOAD });
     while (idle.nowUs < untilUs) {
       const seq = idle.world.traceSeq;
       yield* idle.runTo(Math.min(untilUs, idle.nowUs + SECOND_US));
-      if (hasChangeSince(idle, seq)) return this.postpone(idle.nowUs - sandbox.nowUs);
+      if (hasChangeSince(idle, seq) || serviceKeyOf(idle) !== serviceKey)
+        return this.postpone(idle.nowUs - sandbox.nowUs);
     }
-    const isSame = stateKeyOf(idle.engine, idle.world) === key;
+    const isSame = progressKeyOf(idle) === key;
     return isSame ? idle : this.postpone(untilUs - sandbox.nowUs);
   }
 
   /** Keeps the clients running for at least `forUs` from now. */
-  postpone(forUs: number): null {
+  private postpone(forUs: number): null {
     this.notBeforeUs = Math.max(this.notBeforeUs, this.sandbox.nowUs + forUs);
     return null;
   }
 }
 
 /**
- * Advances a sandbox that has no more inputs. Returns the sandbox, or an idle copy of it, at
- * `untilUs`.
+ * Advances a sandbox. Returns the sandbox, or an idle copy of it, at `untilUs`.
+ *
+ * @param lastInputUs the time of the last input, which may still be scheduled
  */
-export function* runAhead(sandbox: Sandbox, untilUs: number, maySkip: boolean): Steps<Sandbox> {
-  const skipper = maySkip ? new IdleSkipper(sandbox, sandbox.nowUs - SECOND_US) : null;
+export function* runAhead(
+  sandbox: Sandbox,
+  untilUs: number,
+  maySkip: boolean,
+  lastInputUs = sandbox.nowUs - SECOND_US,
+): Steps<Sandbox> {
+  const skipper = maySkip ? new IdleSkipper(sandbox, lastInputUs) : null;
   while (sandbox.nowUs < untilUs) {
     yield* sandbox.runTo(Math.min(untilUs, sandbox.nowUs + SECOND_US));
     const idle = skipper === null ? null : yield* skipper.skipTo(untilUs);

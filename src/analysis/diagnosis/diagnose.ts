@@ -50,7 +50,7 @@ export function* diagnose(
   const run = { ...whole, inputs: whole.inputs.filter((one) => one.atUs <= atUs) };
   const known: Diagnosis = { ...NOTHING_KNOWN, atUs };
   const { end: now, snapshots } = yield* playRun(engine, run, atUs);
-  const measure = yield* measureImpact(run.setup, now);
+  const measure = measureImpact(run.setup, now);
   const refused = measure.unserved > 0 ? undefined : refusedProgram(engine, now.world);
   if (refused !== undefined)
     return report({
@@ -60,7 +60,7 @@ export function* diagnose(
   const isLight = hasLightWorkload(run);
   const maySkip = isLight && !symptomsIn(measure).slice(0, 1).some(isLoadDependent);
   const later = yield* runAhead(now.fork(), atUs + AHEAD_US, maySkip);
-  const measureLater = yield* measureImpact(run.setup, later);
+  const measureLater = measureImpact(run.setup, later);
   const symptom = lastingSymptom(measure, measureLater);
   const incident = { at: now, measure, symptom, maySkip: isLight && symptom?.kind !== 'flapping' };
   if (symptom === null) return report({ ...known, ...(yield* diagnoseTransient(run, incident)) });

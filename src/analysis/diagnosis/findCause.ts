@@ -109,7 +109,7 @@ function* measureWithout(
       ? yield* resumeRun(from, changed, atUs)
       : (yield* playRun(engine, changed, atUs)).end;
     const end = yield* runAhead(now, played.end.nowUs, maySkip && hasLightWorkload(changed));
-    return yield* measureImpact(changed.setup, end);
+    return measureImpact(changed.setup, end);
   } catch {
     // The engine could not simulate the changed run, so this test neither confirms nor rules out
     // the candidate cause.

@@ -6,9 +6,8 @@ import type { RunSetup } from '../../protocol/RunSetup.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import { outcomeOf, type Outcome } from '../outcome.ts';
-import type { Steps } from '../Sandbox.ts';
 import { instabilityIn, type Instability } from './instability.ts';
-import { probeService, type Service } from './probeService.ts';
+import { serviceOf, type Service } from './serviceOf.ts';
 import type { Snapshot } from './WhatIfRun.ts';
 
 export interface Impact extends Service, Instability {
@@ -28,16 +27,15 @@ export interface Impact extends Service, Instability {
  */
 const EXPECTED_LOSSES = 15;
 
-export function* measureImpact(setup: RunSetup, at: Snapshot): Steps<Impact> {
+export function measureImpact(setup: RunSetup, at: Snapshot): Impact {
   const { engine, world } = at;
-  const service = yield* probeService(engine, world);
   const summary = at.summarize();
   const outcome = outcomeOf(summary);
   const serviceStatus = engine.observers.serviceStatusOf(world);
   const { masters, unlinkedReplicas, follows, openSlots } = serviceStatus;
   const replaced = new Set(outcome.unnecessaryFailovers.map(({ master }) => master));
   return {
-    ...service,
+    ...serviceOf(engine, world),
     ...instabilityIn(at.eventsFrom(0), world.nowUs, setup, follows),
     writes: outcome,
     replaced: [...replaced].filter((node) => !masters.includes(node)),

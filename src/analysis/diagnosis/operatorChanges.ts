@@ -4,7 +4,7 @@ import type { Engine } from '../../engine/Engine.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import type { Steps } from '../Sandbox.ts';
 import { consoleCommand } from './consoleCommands.ts';
-import { FIRST_CONSOLE, withoutWorkload } from './probeService.ts';
+import { FIRST_CONSOLE, withoutWorkload } from './withoutWorkload.ts';
 import { isRevertible, type OperatorChange } from './revertOf.ts';
 import { sceneOf } from './Scene.ts';
 import { userActionsIn } from './userActions.ts';

@@ -51,7 +51,8 @@ function criteriaOf({ result, detached }: Trial): readonly number[] {
     Number(!keepsData),
     destroyed + atRisk,
     destroyed,
-    servedAfterUs / SECOND_US + effortOf(remedy) + detached * DETACHED_S,
+    // Fractions of a second depend on the timing of the clients' retries, and not on the remedy.
+    Math.floor(servedAfterUs / SECOND_US) + effortOf(remedy) + detached * DETACHED_S,
   ];
 }
 

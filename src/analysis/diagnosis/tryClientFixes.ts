@@ -7,7 +7,7 @@ import { hasSlots, holdsData } from '../../protocol/deployment.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import type { Engine, EngineWorld } from '../../engine/Engine.ts';
-import { FIRST_CONSOLE, withoutWorkload } from './probeService.ts';
+import { FIRST_CONSOLE, withoutWorkload } from './withoutWorkload.ts';
 import type { Steps } from '../Sandbox.ts';
 
 const WRITES = 300;

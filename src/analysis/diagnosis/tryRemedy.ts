@@ -94,6 +94,11 @@ function addsRivalMaster(at: Snapshot, { events, world }: Observation): boolean 
   );
 }
 
+function isMonitored({ engine, world }: Snapshot): boolean {
+  const { slots, sentinels } = engine.observers.summarize(world, []);
+  return slots !== undefined || sentinels.length > 0;
+}
+
 function isEnded(
   { at, measure, symptom }: Incident,
   watched: Observation,
@@ -108,8 +113,10 @@ function isEnded(
   const isSplit = measure.unserved === 0 && addsRivalMaster(at, watched);
   switch (symptom?.kind) {
     case undefined:
-    case 'unserved':
       return true;
+    case 'unserved':
+      // Clients do not leave a master that answers them, unless Cluster or Sentinel replaces it.
+      return measure.answer === '' || isMonitored(at) || !addsRivalMaster(at, watched);
     case 'restless':
       return isAbsent('role.master');
     case 'flapping':

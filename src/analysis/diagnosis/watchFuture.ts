@@ -1,5 +1,5 @@
 /** Applies inputs to a copy of the run and records how clients are served afterwards. */
-import { SECOND_US } from '../../base/timeUnits.ts';
+import type { Outage } from '../../protocol/Availability.ts';
 import type { SecondStep, WhatIfOutcome } from '../../protocol/Diagnosis.ts';
 import { FEW_NODES_MAX } from '../../protocol/Frame.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
@@ -7,24 +7,12 @@ import type { WorldInput } from '../../protocol/WorldInput.ts';
 import type { Engine, EngineWorld } from '../../engine/Engine.ts';
 import { GROUPED_BY } from '../../protocol/groupedEvents.table.ts';
 import type { Impact } from './measureImpact.ts';
+import { isFullyServed, lengthUs, longestOutage } from '../outcome.ts';
 import { Sandbox, type Steps } from '../Sandbox.ts';
 import type { Snapshot } from './WhatIfRun.ts';
 import type { LedgerSummary } from '../../protocol/Summary.ts';
-import { IdleSkipper } from './IdleSkipper.ts';
-import { probeService } from './probeService.ts';
+import { runAhead } from './IdleSkipper.ts';
 
-/**
- * Once all slots are served again, probe writes are sent only at this interval, in seconds, to
- * confirm that the slots stay served.
- */
-const RECHECK_S = 10;
-/** How long clients keep running after an idle simulation ended with a different service state. */
-const RETRY_US = 5 * SECOND_US;
-/**
- * The tolerated ratio of failed to successful client commands, so that redirections and an
- * occasional late reply do not count as an outage.
- */
-const ERRORS_MAX = 0.05;
 /**
  * Maximum number of trace events in the timeline of a what-if result. A longer trace comes from a
  * cluster with too many nodes for a readable timeline.
@@ -67,14 +55,17 @@ export function* watchFuture(
   for (const input of inputs) sandbox.apply(input);
   const lastUs = at.nowUs + (secondStep?.afterUs ?? 0);
   sandbox.schedule((secondStep?.inputs ?? []).map((input) => ({ atUs: lastUs, input })));
-  const skipper = maySkip ? new IdleSkipper(sandbox, lastUs) : null;
-  const { isServed, outages, end } = yield* watchService(sandbox, forUs, skipper);
+  const end = yield* runAhead(sandbox, at.nowUs + forUs, maySkip, lastUs);
   const { world } = end;
+  const availability = engine.observers.availability(world);
+  const later = availability.outages.filter(({ toUs }) => toUs > at.nowUs);
+  const outages = unionSince(at.nowUs, later);
   const writes = engine.observers.countWrites(world);
   const events = end.eventsFrom(0);
   const future: WhatIfOutcome = {
     inputs,
-    servedAfterUs: isServed ? (outages.at(-1)?.[1] ?? 0) : -1,
+    outageUs: lengthUs(longestOutage(later)),
+    servedAfterUs: isFullyServed(availability) ? (outages.at(-1)?.[1] ?? 0) : -1,
     outages,
     newlyLost: Math.max(0, writes.lost - measure.writes.lost),
     atRisk: writes.atRisk,
@@ -96,60 +87,14 @@ function eventsToShow(events: readonly TraceEvent[], nodeCount: number): WhatIfO
   return kept.length > LARGE_CLUSTER_EVENTS_MAX ? null : kept;
 }
 
-interface Served {
-  readonly isServed: boolean;
-  readonly outages: WhatIfOutcome['outages'];
-  /** The sandbox at the end of the observation, or its idle copy. */
-  readonly end: Sandbox;
-}
-
-function* watchService(
-  sandbox: Sandbox,
-  forUs: number,
-  skipper: IdleSkipper | null,
-): Steps<Served> {
-  const startUs = sandbox.nowUs;
-  const outages: [number, number][] = [];
-  const addOutage = (fromUs: number, toUs: number): void => {
-    const last = outages.at(-1);
-    if (last?.[1] === fromUs) last[1] = toUs;
-    else outages.push([fromUs, toUs]);
-  };
-  let isServed = false;
-  for (let sinceUs = SECOND_US; sinceUs <= forUs; sinceUs += SECOND_US) {
-    yield* sandbox.runTo(startUs + sinceUs);
-    isServed = yield* checkService(sandbox, sinceUs / SECOND_US, isServed && sinceUs < forUs);
-    if (!isServed) addOutage(sinceUs - SECOND_US, sinceUs);
-    const idle = skipper === null ? null : yield* skipper.skipTo(startUs + forUs);
-    if (idle === null) continue;
-    const { unserved } = yield* probeService(idle.engine, idle.world);
-    if (isServed === (unserved === 0)) {
-      if (!isServed) addOutage(sinceUs, forUs);
-      return { isServed, outages, end: idle };
-    }
-    // Service changes without a trace event, for example when a CLIENT PAUSE expires or when the
-    // clients reconnect. Only the simulation with clients shows the time of that change.
-    skipper?.postpone(RETRY_US);
+/** The periods in which any shard had an outage, in µs since `startUs`. */
+function unionSince(startUs: number, outages: readonly Outage[]): WhatIfOutcome['outages'] {
+  const union: [number, number][] = [];
+  for (const outage of outages) {
+    const [fromUs, toUs] = [Math.max(0, outage.fromUs - startUs), outage.toUs - startUs];
+    const last = union.at(-1);
+    if (last !== undefined && fromUs <= last[1]) last[1] = Math.max(last[1], toUs);
+    else union.push([fromUs, toUs]);
   }
-  return { isServed, outages, end: sandbox };
-}
-
-/**
- * Returns whether all slots are served now.
- *
- * @param wasServed whether they were served a second ago, which makes most probes unnecessary
- */
-function* checkService(
-  { engine, world }: Sandbox,
-  second: number,
-  wasServed: boolean,
-): Steps<boolean> {
-  const clients = engine.observers.clientSecond(world);
-  const isQuiet = clients.errors <= clients.ok * ERRORS_MAX;
-  // Without a client workload, an outage produces no client errors that would reveal it, so send
-  // probe writes more often in that case.
-  const isDue = second % (clients.ok > 0 ? RECHECK_S : 2) === 0;
-  if (wasServed && isQuiet && !isDue) return true;
-  if (!isQuiet && clients.ok > 0) return false;
-  return (yield* probeService(engine, world)).unserved === 0;
+  return union;
 }

@@ -2,7 +2,7 @@
 import type { Remedy } from '../../protocol/Diagnosis.ts';
 import type { WorldInput } from '../../protocol/WorldInput.ts';
 import type { Steps } from '../Sandbox.ts';
-import { withoutWorkload } from './probeService.ts';
+import { withoutWorkload } from './withoutWorkload.ts';
 import type { Proposal } from './Proposal.ts';
 import type { Snapshot } from './WhatIfRun.ts';
 

@@ -4,6 +4,7 @@ import type { RunPlan } from '../../protocol/Measuring.ts';
 import type { RecoverySummary, RunSummary } from '../../protocol/Summary.ts';
 import type { TimedInput } from '../../protocol/WorldInput.ts';
 import type { ServiceStatus } from '../../engine/index.ts';
+import { isFullyServed } from '../outcome.ts';
 import type { Sandbox } from '../Sandbox.ts';
 import { delayedEffectUs } from './delayedEffectUs.ts';
 
@@ -11,7 +12,7 @@ import { delayedEffectUs } from './delayedEffectUs.ts';
 export interface ObservedRun {
   readonly first: RunSummary;
   readonly last: RunSummary;
-  /** Whether clients were served in the run's last second. */
+  /** Whether every shard was available at the end, and no command failed in the last second. */
   readonly isServed: boolean;
   readonly slowestUs: number;
 }
@@ -28,15 +29,10 @@ const TIMEOUT_MARGIN_US = 30 * SECOND_US;
 const MIGRATION_TIMEOUT_US = 3_600 * SECOND_US;
 /**
  * Average number of writes per shard that clients must send before the absence of errors is taken
- * to mean that all shards accept writes. With this average, the chance that a given shard receives
+ * to mean that they have found every master. With this average, the chance that a given shard receives
  * no write is 1 in 20,000.
  */
 const WRITES_PER_SHARD = 10;
-/**
- * Below this many client commands per second, a second without any traffic can be normal and does
- * not indicate an outage.
- */
-const BUSY_PER_SECOND = 10;
 
 export class ConvergenceWatch {
   private readonly sandbox: Sandbox;
@@ -52,7 +48,7 @@ export class ConvergenceWatch {
   private readonly commandEffectUs: number;
   /**
    * The time needed for every shard to get some writes. Until then, a lack of errors does not show
-   * that writes work.
+   * that the clients have recovered.
    */
   private readonly samplingUs: number;
   private readonly lastInputUs: number;
@@ -90,11 +86,10 @@ export class ConvergenceWatch {
   /** @returns null until the run has converged */
   check(): ObservedRun | null {
     const { engine, world } = this.sandbox;
-    const { ok, errors, latencyP99Us } = engine.observers.clientSecond(world);
-    const isSilent = ok === 0 && this.first.clients.okPerSecond >= BUSY_PER_SECOND;
+    const { errors, latencyP99Us } = engine.observers.clientSecond(world);
     this.slowestUs = Math.max(this.slowestUs, latencyP99Us);
     const sinceUs = world.nowUs - Math.max(this.lastInputUs, this.sandbox.messageFaultsEndUs);
-    const isServed = errors === 0 && !isSilent;
+    const isServed = errors === 0 && isFullyServed(engine.observers.availability(world));
     const overdueUs = sinceUs - 2 * this.noticeUs - this.effectUs;
     const isLate = overdueUs >= TIMEOUT_MARGIN_US;
     if (sinceUs <= 0 || (!isServed && !isLate)) {
@@ -127,7 +122,6 @@ export class ConvergenceWatch {
   ): boolean {
     const { failovers, clients } = summary;
     return (
-      summary.availability.outages.every(({ isOver }) => isOver) &&
       failovers.every(({ outcome }) => outcome !== 'running') &&
       !clients.shardOk.includes(0) &&
       masters.length <= this.service.masters.length + this.joining &&

@@ -16,7 +16,7 @@ export function runMetrics(plan: RunPlan, run: ObservedRun): Omit<RunMetrics, 'r
   return {
     endUs: last.nowUs,
     outageUs: lengthUs(outcome.outage),
-    isBack: run.isServed && !outcome.isDown,
+    isBack: run.isServed,
     replaced: outcome.unnecessaryFailovers.length,
     lost: outcome.lost,
     reason: outcome.lossReason,

@@ -22,7 +22,7 @@ export interface Checked {
 /** The fix that the count suggests. A manual failover may only move the problem, so it is last. */
 export function untestedFix(layout: Layout, failure: DomainFailure): Fix | null {
   const changes = proposeFixes(layout, failure).at(-1) ?? [];
-  return changes.length === 0 ? null : { changes, servedAfterUs: null };
+  return changes.length === 0 ? null : { changes, outageUs: null };
 }
 
 /**
@@ -45,7 +45,7 @@ export function* findFix(
     if (loss === undefined || !isBetter || present.measure.unserved > 0) continue;
     const { result } = yield* simulateLoss(present, countSurvivors(after, loss));
     if (result.unserved === 0 && result.servedAfterUs >= 0)
-      return { changes, servedAfterUs: result.servedAfterUs };
+      return { changes, outageUs: result.outageUs };
   }
   return null;
 }

@@ -6,7 +6,7 @@ import type { DomainFailure, DomainFailureResult } from '../../protocol/Resilien
 import type { Engine } from '../../engine/Engine.ts';
 import { hasLightWorkload } from '../diagnosis/IdleSkipper.ts';
 import { measureImpact } from '../diagnosis/measureImpact.ts';
-import { probeService } from '../diagnosis/probeService.ts';
+import { serviceOf } from '../diagnosis/serviceOf.ts';
 import { configOf } from '../diagnosis/Scene.ts';
 import { watchFuture, type Present } from '../diagnosis/watchFuture.ts';
 import { playRun, resumeRun, type Snapshot, type WhatIfRun } from '../diagnosis/WhatIfRun.ts';
@@ -38,7 +38,7 @@ export function* settle(engine: Engine, run: WhatIfRun, fromUs: number): Steps<S
 export function* settleFrom(from: Snapshot, run: WhatIfRun): Steps<Settled> {
   const maySkip = hasLightWorkload(run);
   for (let at = from; ;) {
-    const measure = yield* measureImpact(run.setup, at);
+    const measure = measureImpact(run.setup, at);
     const isSettled =
       measure.unserved === 0 && measure.unlinkedReplicas.length === 0 && isDiscovered(at);
     if (isSettled || at.nowUs >= from.nowUs + SETTLING_US) return { at, measure, maySkip };
@@ -111,7 +111,7 @@ function* observe(
   const { future, world } = yield* watchFuture(engine, present, counted.inputs, watchedUs, {
     maySkip,
   });
-  const { unserved } = yield* probeService(engine, world);
+  const { unserved } = serviceOf(engine, world);
   const obstacles = unserved > 0 ? counted.obstacles : [];
   return { result: { ...counted, ...future, unserved, obstacles }, watchedUs };
 }

@@ -124,7 +124,7 @@ function verdictsByCount(layout: Layout, failures: readonly DomainFailure[]): Do
 function worstFirst(a: DomainFailureResult, b: DomainFailureResult): number {
   return (
     b.unserved - a.unserved ||
-    b.servedAfterUs - a.servedAfterUs ||
+    b.outageUs - a.outageUs ||
     b.newlyLost - a.newlyLost ||
     b.newlyAtRisk - a.newlyAtRisk ||
     a.place.nodes.length - b.place.nodes.length

@@ -1,5 +1,7 @@
 /** Formats the report for a terminal. Long lists are cut short, and `--json` has them in full. */
 import { bidiIsolate } from '../../base/bidiIsolate.ts';
+import { SECOND_US } from '../../base/timeUnits.ts';
+import { formatOutage } from '../../sentences/safety/resilienceWords.ts';
 import type { Mode } from '../../protocol/deployment.ts';
 import { SERVER_LABELS } from '../../protocol/servers/serverNames.ts';
 import type { ExplainedRemedy } from '../../sentences/explainWords.ts';
@@ -117,7 +119,9 @@ function failureLines(failures: readonly Failure[]): readonly string[] {
 function downtimeOf({ isSinglePoint, isSimulated, downtimeSeconds }: Failure): string {
   if (isSinglePoint) return 'until repaired';
   if (!isSimulated) return 'not simulated';
-  return downtimeSeconds === null ? 'the whole test' : `${downtimeSeconds} s`;
+  return downtimeSeconds === null
+    ? 'the whole test'
+    : formatOutage(Math.round(downtimeSeconds * SECOND_US));
 }
 
 function tableLines(rows: readonly (readonly string[])[]): readonly string[] {

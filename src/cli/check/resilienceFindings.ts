@@ -61,7 +61,7 @@ export function failuresOf(
         nodes: place.nodes.map(nameOf),
         isSinglePoint: unserved > 0,
         isSimulated: risk !== undefined,
-        downtimeSeconds: isBack ? risk.servedAfterUs / 1_000_000 : null,
+        downtimeSeconds: isBack ? risk.outageUs / 1_000_000 : null,
         lostWrites: risk?.newlyLost ?? null,
         writesAtRisk: risk?.newlyAtRisk ?? null,
       };

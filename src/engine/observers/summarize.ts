@@ -119,7 +119,6 @@ export function summarizeRecovery(world: World, past: TracePast): RecoverySummar
     nodeFaults: world.nodeFaults,
     failovers: allFailovers(world, past, new ClusterSnapshot(world), sentinels),
     clients: summarizeClients(world),
-    availability: availabilityOf(world),
     operators: operatorViews(world),
   };
 }

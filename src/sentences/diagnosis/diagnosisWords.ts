@@ -221,7 +221,7 @@ export function describeOutcome(
   const served =
     servedAfterUs === 0
       ? t('diagnosis.atOnce')
-      : t('diagnosis.servedAfter', { seconds: servedAfterUs / 1_000_000 });
+      : t('diagnosis.servedAfter', { length: formatDuration(servedAfterUs) });
   const left = lost - newlyLost;
   const writes = [
     newlyLost > 0 ? t('diagnosis.costs', { count: newlyLost }) : '',

@@ -6,9 +6,9 @@ export const english = {
   all: 'Show all risks',
   trying: 'Testing the failure of each node, machine and site in a what-if simulation.',
   failing: 'Writes are already failing, so no failure was tested.',
-  safe_one: 'Writes resume within {{seconds}} s after the one failure that was tested.',
+  safe_one: 'Writes resume within {{length}} after the one failure that was tested.',
   safe_other:
-    'Writes resume within {{seconds}} s after each of the {{count}} failures that were tested.',
+    'Writes resume within {{length}} after each of the {{count}} failures that were tested.',
   warnNode: '{{place}} is a single point of failure. If it fails, {{outcome}}.',
   warnMasters: '{{some}} of {{all}} masters run on {{place}}. If it fails, {{outcome}}.',
   warnTogether: '{{nodes}} all run on {{place}}. If it fails, {{outcome}}.',
@@ -22,8 +22,9 @@ export const english = {
   with: '{{loss}} ({{nodes}})',
   allFail: 'All writes keep failing.',
   someFail: 'Writes to {{count}} slots keep failing.',
-  back: 'Writes resume after {{seconds}} s.',
-  harmless: 'Tested: no writes fail',
+  back: 'Writes fail for {{length}}.',
+  noOutage: 'No outage occurs.',
+  harmless: 'Tested: no outage and no lost write',
   served: 'no impact',
   stillErrors:
     'Every slot has a master again, but clients still get errors at the end of the simulation.',
@@ -60,9 +61,8 @@ export const english = {
   addSentinels_other: 'Add {{count}} Sentinels on other machines.',
   spreadOverSites:
     'Spread the nodes evenly over {{count}} sites, with each replica in a different site from its master.',
-  fixTested_zero: 'Tested: the same failure then interrupts no writes.',
-  fixTested_one: 'Tested: writes then resume {{count}} s after the same failure.',
-  fixTested_other: 'Tested: writes then resume {{count}} s after the same failure.',
+  fixHarmless: 'Tested: the same failure then interrupts no writes.',
+  fixTested: 'Tested: writes then resume {{length}} after the same failure.',
   fixUntested: 'This fix was not simulated.',
 } as const;
 

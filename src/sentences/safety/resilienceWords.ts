@@ -4,6 +4,7 @@
  */
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import { bidiIsolate } from '../../base/bidiIsolate.ts';
+import { formatDuration } from '../../charts/time/formatTime.ts';
 import type { T } from '../../i18n/translate.ts';
 import type {
   Change,
@@ -17,6 +18,10 @@ import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import { describeNodes } from '../diagnosis/diagnosisWords.ts';
 
 type NameOf = (node: NodeIndex) => string;
+
+export function formatOutage(us: number): string {
+  return us === 0 ? '0 s' : formatDuration(us);
+}
 
 function describeDomain({ kind, name, nodes }: FailureDomain, nameOf: NameOf, t: T): string {
   if (kind === 'node') return describeNodes(nodes, nameOf, t);
@@ -74,8 +79,8 @@ export function describeVerdict(report: ResilienceReport, nameOf: NameOf, t: T):
   if (risks.length === 0)
     return counted.length === 0 ? t('safety.notSteady') : t('safety.safeByCount');
   if (risks.some(({ servedAfterUs }) => servedAfterUs < 0)) return t('safety.notAllBack');
-  const seconds = Math.max(0, ...risks.map(({ servedAfterUs }) => servedAfterUs)) / 1_000_000;
-  return t('safety.safe', { count: risks.length, seconds });
+  const longestUs = Math.max(...risks.map(({ outageUs }) => outageUs));
+  return t('safety.safe', { count: risks.length, length: formatOutage(longestUs) });
 }
 
 /** The failures after which writes do not resume, worst first. */
@@ -103,11 +108,13 @@ export function describeObstacles({ obstacles }: DomainFailure, nameOf: NameOf, 
 }
 
 /** States a fix, and the result of simulating the same failure with it. */
-export function describeFix({ changes, servedAfterUs }: Fix, nameOf: NameOf, t: T): string {
+export function describeFix({ changes, outageUs }: Fix, nameOf: NameOf, t: T): string {
   const result =
-    servedAfterUs === null
+    outageUs === null
       ? t('safety.fixUntested')
-      : t('safety.fixTested', { count: servedAfterUs / 1_000_000 });
+      : t(outageUs === 0 ? 'safety.fixHarmless' : 'safety.fixTested', {
+          length: formatDuration(outageUs),
+        });
   return [...changes.map((change) => describeChange(change, nameOf, t)), result].join(' ');
 }
 
@@ -133,8 +140,10 @@ export function describeUnserved(unserved: number, t: T): string {
   return t(unserved < SLOT_COUNT ? 'safety.someFail' : 'safety.allFail', { count: unserved });
 }
 
-function describeService({ unserved, servedAfterUs }: DomainFailureResult, t: T): string {
+function describeService({ unserved, servedAfterUs, outageUs }: DomainFailureResult, t: T): string {
   if (unserved > 0) return describeUnserved(unserved, t);
   if (servedAfterUs < 0) return t('safety.stillErrors');
-  return t('safety.back', { seconds: servedAfterUs / 1_000_000 });
+  return outageUs === 0
+    ? t('safety.noOutage')
+    : t('safety.back', { length: formatDuration(outageUs) });
 }

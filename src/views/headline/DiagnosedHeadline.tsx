@@ -1,4 +1,5 @@
 import { useEffect, useRef, type ReactNode } from 'react';
+import { formatDuration } from '../../charts/time/formatTime.ts';
 import { useT, type T } from '../../i18n/useT.ts';
 import type { Diagnosis, RemedyResult } from '../../protocol/Diagnosis.ts';
 import { coverSide } from '../../store/layout.ts';
@@ -162,8 +163,10 @@ function describeEvidence(diagnosis: Diagnosis, t: T): string {
   const best = recommendedRemedy(diagnosis);
   if (best === null)
     return t(hasOnlyLossyRemedies(diagnosis) ? 'diagnosis.onlyLossy' : 'diagnosis.nothingHelps');
-  const seconds = best.servedAfterUs / 1_000_000;
-  if (best.remedy.kind === 'wait') return t('diagnosis.passes', { seconds });
+  const length = formatDuration(best.servedAfterUs);
+  if (best.remedy.kind === 'wait') return t('diagnosis.passes', { length });
   if (symptom?.kind !== 'unserved') return t('diagnosis.provenKeeps');
-  return seconds === 0 ? t('diagnosis.provenAtOnce') : t('diagnosis.provenAfter', { seconds });
+  return best.servedAfterUs === 0
+    ? t('diagnosis.provenAtOnce')
+    : t('diagnosis.provenAfter', { length });
 }

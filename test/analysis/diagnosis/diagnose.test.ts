@@ -1,4 +1,7 @@
 import { expect, test } from 'vitest';
+import { playRun } from '../../../src/analysis/diagnosis/WhatIfRun.ts';
+import { finish } from '../../../src/analysis/Sandbox.ts';
+import { engineApi } from '../../../src/engine/engineApi.ts';
 import type { Diagnosis } from '../../../src/protocol/Diagnosis.ts';
 import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
 import type { RunSetup } from '../../../src/protocol/RunSetup.ts';
@@ -17,7 +20,9 @@ test('a healthy cluster has no symptom', () => {
 test('an outage that a failover will end is reported as temporary, with its end time', () => {
   const known = last(incident(cluster(), 11, at(10, kill(0))));
   expect(known.symptom).toMatchObject({ kind: 'unserved', amount: 5461, answer: '' });
-  expect(known.passesAfterUs).toBe(3_000_000);
+  const { end } = finish(playRun(engineApi, incident(cluster(), 11, at(10, kill(0))), 20e6));
+  const endsUs = engineApi.observers.availability(end.world).outages.map(({ toUs }) => toUs);
+  expect(known.passesAfterUs).toBe(Math.max(...endsUs) - 11e6);
   expect(known.trials).toEqual([]);
 });
 

@@ -135,7 +135,7 @@ test('above 200 nodes, the loss of a site gets its verdict from the majority of 
       place: { kind: 'site', name: '1' },
       unserved: 16_384,
       obstacles: [{ kind: 'noMajority', have: 52, need: 53 }],
-      fix: { changes: [{ kind: 'spreadOverSites', count: 3 }], servedAfterUs: null },
+      fix: { changes: [{ kind: 'spreadOverSites', count: 3 }], outageUs: null },
     },
   ]);
   expect(inThree.counted.map(({ unserved }) => unserved)).toEqual(Array(213).fill(0));

@@ -114,7 +114,8 @@ test("a remedy's result lists every write that it loses, restores or leaves lost
   const trial: RemedyResult = {
     remedy: { kind: 'wait' },
     inputs: [],
-    servedAfterUs: 5_000_000,
+    outageUs: 3_612_000,
+    servedAfterUs: 3_612_000,
     outages: [],
     events: null,
     helps: true,
@@ -127,7 +128,7 @@ test("a remedy's result lists every write that it loses, restores or leaves lost
     recovered: 0,
     refusal: '',
   };
-  expect(describeOutcome(trial, t)).toBe('Service recovers after 5 s. No writes are lost.');
+  expect(describeOutcome(trial, t)).toBe('Service recovers after 3.61 s. No writes are lost.');
   expect(
     describeOutcome({ ...trial, servedAfterUs: 0, lost: 12, newlyLost: 7, recovered: 1 }, t),
   ).toBe(

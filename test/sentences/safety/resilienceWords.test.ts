@@ -19,6 +19,7 @@ test('a loss after which clients still fail is not called safe, though every slo
     unserved: 0,
     obstacles: [],
     fix: null,
+    outageUs: 30e6,
     servedAfterUs: -1,
   };
   const done = { atUs: 0, watchedUs: 30e6, isServed: true, isComplete: true, toTry: 1, untried: 0 };

@@ -29,13 +29,8 @@ function unavailableNow(world: World, access: Access): readonly UnavailableShard
   return [...found.values()].toSorted((a, b) => a.shard - b.shard);
 }
 
-/** The shard to which the outages of a slot are attributed, for each slot range in ascending order. */
-export function slotShardsOf({ availability }: World): readonly SlotRangeShard[] {
-  return availability.segments.map(({ first, last, shard }) => ({ first, last, shard }));
-}
-
-export interface SlotRangeShard {
-  readonly first: number;
-  readonly last: number;
-  readonly shard: number;
+/** The number of slots whose outages are attributed to a shard. */
+export function slotCountOf({ availability }: World, shard: number): number {
+  const own = availability.segments.filter((segment) => segment.shard === shard);
+  return own.reduce((sum, { first, last }) => sum + last - first + 1, 0);
 }

@@ -1,0 +1,112 @@
+/**
+ * Connects new clients to a copy of a simulation, tries a write and a read on every group of slots,
+ * and compares the results with the availability observer's answer.
+ */
+import { finish, Sandbox } from '../../src/analysis/Sandbox.ts';
+import { SECOND_US } from '../../src/base/timeUnits.ts';
+import { engineApi } from '../../src/engine/engineApi.ts';
+import { availabilityOf, type World } from '../../src/engine/index.ts';
+import { addedLatencyUs, lossPermille } from '../../src/engine/network/faults.ts';
+import { STALL_US, type Access, type Availability } from '../../src/protocol/Availability.ts';
+import { Attempt } from './Attempt.ts';
+import { Sessions } from './Sessions.ts';
+import { slotGroups } from './slotGroups.ts';
+
+export interface Probe {
+  readonly shard: number;
+  readonly access: Access;
+  /** The observer's reason at the start, or `available`. */
+  readonly predicted: string;
+  /** The number of slots on which the client was not served. */
+  readonly unserved: number;
+  /** Whether the observer's answer for any shard changed before the client had its result. */
+  readonly hasChanged: boolean;
+}
+
+/** The round trips for a lookup or two redirections, each with a connection, a login and commands. */
+const ROUND_TRIPS = 12;
+/** The time that a client waits where lost packets or a full link can delay any reply. */
+const UNRELIABLE_US = 60 * SECOND_US;
+
+export function probeShards(original: World): readonly Probe[] {
+  const sandbox = Sandbox.ofWorld(engineApi, original);
+  const world = sandbox.world as World;
+  const before = availabilityOf(world);
+  const sessions = new Sessions(sandbox);
+  const attempts = slotGroups(world).flatMap((group) =>
+    (['writes', 'reads'] as const).map((access) => new Attempt(world, sessions, group, access)),
+  );
+  const changed = runAttempts(sandbox, sessions, attempts, before);
+  const probes = new Map<string, Probe>();
+  for (const attempt of attempts) {
+    const { access, group, isServed } = attempt;
+    const { shard, slots } = group;
+    const known = probes.get(`${shard} ${access}`);
+    probes.set(`${shard} ${access}`, {
+      shard,
+      access,
+      predicted: reasonOf(before, attempt),
+      unserved: (known?.unserved ?? 0) + (isServed ? 0 : slots),
+      hasChanged: known?.hasChanged === true || changed.has(attempt),
+    });
+  }
+  return [...probes.values()];
+}
+
+/** @returns the attempts during which the observer's answer for their shard changed */
+function runAttempts(
+  sandbox: Sandbox,
+  sessions: Sessions,
+  attempts: readonly Attempt[],
+  before: Availability,
+): ReadonlySet<Attempt> {
+  const world = sandbox.world as World;
+  const { roundTripUs, isReliable } = networkOf(world);
+  const promptUs = ROUND_TRIPS * roundTripUs + 2 * STALL_US;
+  const sentinelsUs = isReliable ? promptUs : UNRELIABLE_US / 2;
+  const changed = new Set<Attempt>();
+  const startUs = world.nowUs;
+  for (let waiting = attempts; waiting.length > 0;) {
+    finish(sandbox.runTo(world.nowUs + Math.max(roundTripUs, (world.nowUs - startUs) >> 3)));
+    sessions.receive();
+    const waitedUs = world.nowUs - startUs;
+    const now = availabilityOf(world);
+    waiting = waiting.filter((attempt) => {
+      if (waitedUs >= sentinelsUs) attempt.giveUpOnSentinels();
+      if (answerOf(now, attempt) !== answerOf(before, attempt)) changed.add(attempt);
+      const isExpected = reasonOf(before, attempt) === 'available' && !changed.has(attempt);
+      const limitUs = isExpected && !isReliable ? UNRELIABLE_US : 2 * promptUs;
+      return !attempt.isServed && !attempt.hasFailed && waitedUs < limitUs;
+    });
+  }
+  return changed;
+}
+
+function reasonOf(availability: Availability, { access, group }: Attempt): string {
+  return availability[access].find(({ shard }) => shard === group.shard)?.reason ?? 'available';
+}
+
+/** Includes the shard's outages, so that a short change between two samples is noticed. */
+function answerOf(availability: Availability, { access, group }: Attempt): string {
+  const phases = availability.outages
+    .filter(({ shard }) => shard === group.shard)
+    .flatMap((outage) =>
+      outage.phases.filter(({ node, reason }) => node >= 0 || reason === 'noOwner'),
+    );
+  const slots = availability[access].find(({ shard }) => shard === group.shard)?.slots;
+  return `${slots} ${phases.length}`;
+}
+
+function networkOf({ net, processes }: World): { roundTripUs: number; isReliable: boolean } {
+  const { clientHost, options } = net;
+  const added = processes.map(
+    ({ host }) => addedLatencyUs(net, clientHost, host) + addedLatencyUs(net, host, clientHost),
+  );
+  const losses = processes.map(
+    ({ host }) => lossPermille(net, clientHost, host) + lossPermille(net, host, clientHost),
+  );
+  return {
+    roundTripUs: 2 * (options.clientLatencyUs + options.jitterUs) + Math.max(...added),
+    isReliable: Math.max(...losses) === 0 && options.bandwidthBps === 0,
+  };
+}
