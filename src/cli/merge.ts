@@ -25,7 +25,8 @@ async function main(words: readonly string[]): Promise<void> {
   const [first = command.refuse(`the shards' files are required\n\n${HELP}`), ...rest] = shards;
   const source = options['question'];
   const question = source === undefined ? null : await command.readQuestion(String(source));
-  command.printAnswer(command.taken(await mergeShards([first, ...rest], question)));
+  const experiment = command.taken(await mergeShards([first, ...rest], question));
+  command.printAnswer(experiment, { engineVersion: first.engineVersion });
 }
 
 endWithParent();

@@ -86,7 +86,10 @@ async function main(words: readonly string[]): Promise<void> {
   if (!played.ok) return command.refuse(redact(played.error.text, passwordsOf(question)));
   if (isShard) console.log(writeShard(experiment, share));
   else
-    command.printAnswer(played.value, isUntilDecided ? experiment.many.question.seeds : undefined);
+    command.printAnswer(
+      played.value,
+      isUntilDecided ? { plannedSeeds: experiment.many.question.seeds } : {},
+    );
 }
 
 if (isMainThread) {

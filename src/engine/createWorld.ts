@@ -2,7 +2,7 @@
 import { nextBelow, randomStream } from '../base/random.ts';
 import { copyState } from '../base/stateCopy.ts';
 import type { ProcessSetup, RunSetup } from '../protocol/RunSetup.ts';
-import { isSentinel, holdsData } from '../protocol/deployment.ts';
+import { holdsData } from '../protocol/deployment.ts';
 import { createLedger } from './ledger/Ledger.ts';
 import { createClients } from './clients/createClients.ts';
 import { configureSearches } from './clients/sentinel/configureSearches.ts';
@@ -87,7 +87,7 @@ function startClients(world: World, host: number): void {
   const { setup } = world.shared;
   const nodes = [...setup.processes.keys()].filter((index) => holdsData(setup.processes[index]));
   const clients = createClients(world, CLIENTS, nodes, slotShards(setup), loginsOf(setup));
-  if (setup.processes.some(isSentinel)) configureSearches(clients, setup);
+  configureSearches(clients, setup);
   createLedger(world);
   createAvailability(world, clients.slotShard);
   setWorkload(world, setup.workload);

@@ -8,7 +8,7 @@ import type { NodeKind } from './deployment.ts';
 import type { ServerName } from './servers/serverNames.ts';
 
 /** Incremented whenever the same seed and inputs would produce a different history. */
-export const ENGINE_VERSION = 4;
+export const ENGINE_VERSION = 5;
 
 /** A machine. Its processes share its address, disk and power supply. */
 export interface HostSetup {

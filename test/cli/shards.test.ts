@@ -111,6 +111,7 @@ test('a missing, repeated or foreign shard is refused', async () => {
   for (const [other, why] of [
     [await shard(question, 3, 3), 'missing shards: 2/3'],
     [{ ...first, name: 'copy.json' }, 'shard 1/3 is repeated: 1.json and copy.json'],
+    [{ ...(await shard(question, 2, 3)), engineVersion: 4 }, 'different versions of Slotscope'],
     [await shard(question, 2, 2), '2.json is one of 2 shards, but 1.json is one of 3'],
     [await shard(questionWith({ seeds: 8 }), 2, 3), '2.json has 8 seeds, but 1.json has 7'],
     [await shard(questionWith({ firstSeed: 2 }), 2, 3), 'belong to different questions'],
@@ -125,7 +126,7 @@ test('a damaged file is refused, and a reformatted one is not', async () => {
     ['\n', 'f is empty'],
     [text.slice(0, -9), 'f is not complete JSON'],
     ['null', 'f is not the output of slotscope try --shard'],
-    [text.replace('"engineVersion":', '"engineVersion":9'), 'another version'],
+    [text.replace('"engineVersion":', '"engineVersion":9'), 'a newer version'],
     [text.replace('"errors":3', '"errors":0'), 'f was changed after it was written'],
   ] as const)
     expect(() => valueOf(readShard('f', damaged))).toThrow(why);

@@ -11,7 +11,7 @@ import { readQuestionFile, readQuestionLink } from '../../formats/questions/ques
 import { RUN_FILE_CHARS_MAX } from '../../protocol/limits.ts';
 import type { RequestError } from '../../protocol/messages.ts';
 import type { Options } from '../arguments.mjs';
-import { answerJson, answerText, invalidText, stoppingText } from './answerText.ts';
+import { answerJson, answerText, invalidText, stoppingText, type Origin } from './answerText.ts';
 
 export const OUTPUT_SPECS = {
   json: { kind: 'flag' },
@@ -65,18 +65,15 @@ export class ExperimentCommand {
     );
   }
 
-  /**
-   * Prints the answer of a finished experiment, and sets the exit code.
-   *
-   * @param plannedSeeds the number of seeds that `--until-decided` started with
-   */
-  printAnswer(experiment: Experiment, plannedSeeds?: number): void {
+  /** Prints the answer of a finished experiment, and sets the exit code. */
+  printAnswer(experiment: Experiment, origin: Origin = {}): void {
+    const { plannedSeeds } = origin;
     const { each, csv, json } = this.options;
     const conclusion = conclusionOf(experiment, each === true);
     if (plannedSeeds !== undefined && !json)
       (csv ? console.error : console.log)(stoppingText(experiment, plannedSeeds));
     if (csv) process.stdout.write(csvOf(experimentRows(experiment)));
-    else if (json) console.log(answerJson(experiment, conclusion === 'met', plannedSeeds));
+    else if (json) console.log(answerJson(experiment, conclusion === 'met', origin));
     else console.log(answerText(experiment));
     if (conclusion === 'invalid') this.printError(invalidText(experiment));
     process.exitCode = EXIT_CODES[conclusion];

@@ -83,12 +83,22 @@ function worstText(t: T, { findings, cures, tried }: WorstSearch): string {
   ]);
 }
 
+/** How an experiment's runs were made. */
+export interface Origin {
+  /** The number of seeds that `--until-decided` started with. */
+  readonly plannedSeeds?: number | undefined;
+  /** The version that simulated the runs, which may be an earlier one if they come from shard files. */
+  readonly engineVersion?: number;
+}
+
 /**
  * Formats the results as JSON. An outage that never ended is written as null.
- *
- * @param plannedSeeds the number of seeds that `--until-decided` started with
  */
-export function answerJson(experiment: Experiment, holds: boolean, plannedSeeds?: number): string {
+export function answerJson(
+  experiment: Experiment,
+  holds: boolean,
+  { plannedSeeds, engineVersion = ENGINE_VERSION }: Origin = {},
+): string {
   const t = englishWords();
   const { many, search } = experiment;
   const { judged, holding, invalid } = checkRequirements(many);
@@ -123,7 +133,7 @@ export function answerJson(experiment: Experiment, holds: boolean, plannedSeeds?
     warnings: describeWarnings(t, many),
     errors: describeInvalid(t, experiment),
   };
-  const counts = { runs: runsPlayed(experiment), seeds, firstSeed, engineVersion: ENGINE_VERSION };
+  const counts = { runs: runsPlayed(experiment), seeds, firstSeed, engineVersion };
   const untilDecided = plannedSeeds && {
     plannedSeeds,
     stoppedEarly: seeds < plannedSeeds,

@@ -47,7 +47,9 @@ export async function mergeShards(
 function whyIncomplete(shards: readonly [NamedShard, ...NamedShard[]]): string | null {
   const [first] = shards;
   const names = new Map<number, string>();
-  for (const { name, index, count, fingerprint, seeds } of shards) {
+  for (const { name, index, count, fingerprint, seeds, engineVersion } of shards) {
+    if (engineVersion !== first.engineVersion)
+      return `${name} and ${first.name} were written by different versions of Slotscope`;
     if (seeds !== first.seeds)
       return `${name} has ${seeds} seeds, but ${first.name} has ${first.seeds}`;
     if (fingerprint !== first.fingerprint)

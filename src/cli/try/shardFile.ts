@@ -73,8 +73,8 @@ export function readShard(name: string, text: string): Result<Shard, RequestErro
   }
   const { checksum, ...shard } = json ?? {};
   if (typeof shard.shard !== 'number') return refuse('is not the output of slotscope try --shard');
-  if (shard.shard !== FORMAT || shard.engineVersion !== ENGINE_VERSION)
-    return refuse('was written by another version of Slotscope');
+  if (shard.shard !== FORMAT || (shard.engineVersion ?? Infinity) > ENGINE_VERSION)
+    return refuse('was written by a newer version of Slotscope');
   if (checksum !== checksumOf(shard)) return refuse('was changed after it was written');
   return ok(shard as Shard);
 }

@@ -106,6 +106,7 @@ export function requestRefresh(world: World, avoid: number, client?: number): vo
   const { cache, process, asksSentinels, load } = world.clients;
   if (asksSentinels) return searchMasters(world, client);
   if (cache.isRefreshing || (load.setup.fixedAddress === true && cache.isLoaded)) return;
+  if (cache.isLoaded && hasConfiguredMasters(world)) return tryNextServer(world, avoid);
   cache.isRefreshing = true;
   const at = Math.max(world.nowUs, cache.startedUs + policyOf(world).map.gapMs * 1000);
   if (at <= world.nowUs) return startRefresh(world, avoid);
@@ -113,11 +114,29 @@ export function requestRefresh(world: World, avoid: number, client?: number): vo
   world.wheel.push(at, EventKind.clientTimer, process, slot, avoid);
 }
 
+/** Whether clients that do not ask Sentinel start with the master addresses in their configuration. */
+function hasConfiguredMasters({ clients: { load, searches } }: World): boolean {
+  return load.setup.fixedAddress === true || searches.length > 1;
+}
+
+/**
+ * With several independent masters, the built-in clients of a server that has failed them try the
+ * next server of the same shard. A client library keeps its one address.
+ */
+function tryNextServer({ clients: { cache, searches, load } }: World, failed: number): void {
+  const place = cache.groups.findIndex(({ master }) => master === failed);
+  const search = searches[place];
+  if (search === undefined || load.setup.library !== undefined) return;
+  const servers = [search.written, ...search.replicas];
+  const master = servers[(servers.indexOf(failed) + 1) % servers.length] as number;
+  cache.groups[place] = { master, replicas: [] };
+}
+
 function startRefresh(world: World, avoid: number): void {
-  const { cache, load } = world.clients;
-  cache.startedUs = world.nowUs;
-  const isFixed = load.setup.fixedAddress === true;
-  const asked = isFixed ? nextConfiguredEndpoint(world, avoid) : anyEndpoint(world, avoid);
+  world.clients.cache.startedUs = world.nowUs;
+  const asked = hasConfiguredMasters(world)
+    ? nextConfiguredEndpoint(world, avoid)
+    : anyEndpoint(world, avoid);
   const conn = connectClient(world, ConnUse.refresh, 0, asked);
   queueOn(conn, CLUSTER_SLOTS, 0);
 }
@@ -129,14 +148,14 @@ function nextConfiguredEndpoint({ clients: { searches } }: World, avoid: number)
 }
 
 function onRefreshReply(world: World, conn: Connection, _tag: number, reply: Reply): void {
-  const { cache, searches, asksSentinels, load } = world.clients;
+  const { cache, searches, asksSentinels } = world.clients;
   const askedAt = conn.endpoint;
   releaseConnection(world, world.clients, conn);
   cache.isRefreshing = false;
   if (asksSentinels) return;
-  // With a hard-coded server address, this request only checks that the server is reachable, so the
+  // With configured server addresses, this request only checks that the server is reachable, so the
   // content of the reply is ignored.
-  if (load.setup.fixedAddress === true)
+  if (hasConfiguredMasters(world))
     return learnGroups(
       world,
       searches.map(({ written }) => ({ master: written, replicas: [] })),

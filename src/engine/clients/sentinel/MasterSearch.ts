@@ -70,8 +70,8 @@ export interface MasterSearch {
 declare module '../ClientsState.ts' {
   interface ClientsState {
     /**
-     * The discovery state of each monitored master, or a single unnamed entry if there are no
-     * Sentinels.
+     * The discovery state of each independent master. The entries have no name if there are no
+     * Sentinels, and a Cluster has a single unnamed entry.
      */
     searches: MasterSearch[];
     /** Counter that provides a unique ID for each step of Sentinel discovery. */

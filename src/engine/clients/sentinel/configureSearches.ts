@@ -1,17 +1,43 @@
-/** Builds the clients' Sentinel configuration from a setup. */
-import { isSentinel } from '../../../protocol/deployment.ts';
+/** Configures the clients for the masters of a setup that is not a Cluster. */
+import { hasSlots, isSentinel } from '../../../protocol/deployment.ts';
 import { hostnameOf } from '../../../formats/setup/hostnameOf.ts';
-import type { RunSetup } from '../../../protocol/RunSetup.ts';
+import type { ProcessSetup, RunSetup } from '../../../protocol/RunSetup.ts';
 import { mastersNamed, type NamedMaster } from '../../../formats/setup/mastersNamed.ts';
 import { endpointAt } from '../../connections/endpoints.ts';
 import type { ClientsState } from '../ClientsState.ts';
 import { createMasterSearch, type MasterSearch } from './MasterSearch.ts';
 
-/**
- * Configures the clients for the masters that a setup's Sentinels monitor: each master's name,
- * initial address and Sentinel addresses.
- */
 export function configureSearches(clients: ClientsState, setup: RunSetup): void {
+  if (setup.processes.some(isSentinel)) configureSentinels(clients, setup);
+  else if (!hasSlots(setup) && setup.shards > 1) configureShards(clients, setup);
+}
+
+/** Gives the clients of each independent master the addresses of that master and its replicas. */
+function configureShards(clients: ClientsState, { shards, processes, hosts }: RunSetup): void {
+  const endpointOf = ({ host, port }: ProcessSetup): number =>
+    endpointAt(clients, hosts[host]?.ip ?? '', port);
+  const groups = Array.from({ length: shards }, (_, shard) =>
+    processes.filter((one) => one.shard === shard),
+  );
+  const searches = groups
+    .filter((servers) => servers.length > 0)
+    .map((servers, place): MasterSearch => {
+      const master =
+        servers.find(({ config }) => config?.['replicaof'] === undefined) ??
+        (servers[0] as ProcessSetup);
+      const replicas = servers.filter((one) => one !== master).map(endpointOf);
+      return {
+        ...createMasterSearch(place),
+        shard: master.shard,
+        written: endpointOf(master),
+        replicas,
+      };
+    });
+  if (searches.length > 1) clients.searches = searches;
+}
+
+/** Gives the clients each monitored master's name, initial address and Sentinel addresses. */
+function configureSentinels(clients: ClientsState, setup: RunSetup): void {
   for (const { host, port, config } of setup.processes.filter(isSentinel)) {
     const ip = setup.hosts[host]?.ip;
     if (ip === undefined) continue;
