@@ -2,10 +2,10 @@
  * Executes the built-in question on timeouts for `compareScenario.ts`, which also runs this file in
  * an earlier checkout.
  */
-import { createHash } from 'node:crypto';
 import { builtInQuestion } from '../../src/analysis/experiments/builtInQuestions.ts';
 import { measureRuns } from '../../src/analysis/experiments/measureRuns.ts';
 import { planRuns, readChoices } from '../../src/analysis/experiments/planRuns.ts';
+import { must } from '../../src/base/assert.ts';
 import { engineApi } from '../../src/engine/engineApi.ts';
 import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
 import { DEFAULT_SETUP } from '../../src/scenarios/defaultSetup.ts';
@@ -14,21 +14,38 @@ import { cpuMsOf, serveSteps } from './serveSteps.ts';
 const question = builtInQuestion('timeout', expandSetup(DEFAULT_SETUP), []);
 const choices = readChoices(question);
 if (!choices.ok) throw new Error(choices.error.text);
-const plans = Array.from({ length: Number(process.argv[2]) }, (_, at) =>
-  choices.value.map((choice) => planRuns(choice, choice.cases, question.firstSeed + at)),
+const seeds = Number(process.argv[2]);
+const plans = Array.from({ length: seeds }, (_, at) =>
+  choices.value.map((deployment, choice) => ({
+    choice,
+    plan: planRuns(deployment, deployment.cases, question.firstSeed + at),
+  })),
 ).flat();
-const history = createHash('sha256');
+/** For each timeout, the number of runs that meet each requirement. */
+const within = choices.value.map(() => question.must.map(() => 0));
 
 await serveSteps({
   prepare: () => plans.length,
   /** Executes the runs of the next timeout and seed. */
   turn: () =>
     cpuMsOf(() => {
-      const runs = measureRuns(engineApi, plans.shift());
+      const { choice, plan } = must(plans.shift(), 'there is a plan for each turn');
+      const runs = measureRuns(engineApi, plan);
       if (!runs.ok) throw new Error(runs.error.text);
-      for (const { errors, redirects, latencyUs, slowestUs } of runs.value)
-        history.update(`${errors} ${redirects} ${latencyUs} ${slowestUs} `);
+      const counts = must(within[choice], 'every choice has its counts');
+      for (const [at, { figure, atMost, case: inCase }] of question.must.entries()) {
+        const run = must(runs.value[inCase ?? 0], 'every case has a run');
+        const outage = run.isBack ? run.outageUs / 1e6 : Infinity;
+        if ((figure === 'outage' ? outage : run.replaced) <= atMost)
+          counts[at] = (counts[at] ?? 0) + 1;
+      }
     }),
-  /** Returns a hash of what the clients saw. Releases define the other metrics differently. */
-  digest: () => history.digest().readUIntBE(0, 6),
+  /** Returns one bit for each timeout that meets the requirements. */
+  digest: () =>
+    within.reduce((bits, counts, choice) => {
+      const holds = question.must.every(
+        ({ percent }, at) => (counts[at] ?? 0) * 100 >= percent * seeds,
+      );
+      return holds ? bits | (1 << choice) : bits;
+    }, 0),
 });

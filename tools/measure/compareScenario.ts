@@ -4,7 +4,8 @@ import type { Harness } from './Harness.ts';
 /**
  * Returns a measurement that compares the CPU time of a whole scenario with an earlier commit: the
  * heal of a partitioned cluster with `size` masters, or the question on timeouts with `size` seeds.
- * The two commits take turns. The exit code is 1 if their histories differ.
+ * The two commits take turns. The exit code is 1 if their results differ, which are the
+ * history of the heal, or the timeouts that meet the question's requirements.
  */
 export function compareScenario(scenario: 'heal' | 'runs', defaultSize: number) {
   return async (harness: Harness, [size = defaultSize]: number[]): Promise<void> => {
@@ -23,7 +24,7 @@ export function compareScenario(scenario: 'heal' | 'runs', defaultSize: number) 
     console.log(
       `${scenario}: ${ratio} times as fast; CPU time at ${checkout.name} ${then}, now ${now}`,
     );
-    console.log(`The histories ${isSame ? 'are identical' : 'DIFFER'}.`);
+    console.log(`The results ${isSame ? 'are identical' : 'DIFFER'}.`);
     if (!isSame) process.exitCode = 1;
   };
 }

@@ -7,6 +7,7 @@ import type { RunSetup } from '../../protocol/RunSetup.ts';
 import type { TimedInput } from '../../protocol/WorldInput.ts';
 import type { MetricName } from '../../formats/questions/metrics.ts';
 import { reading } from '../../formats/InputError.ts';
+import { lightWorkload } from './lightWorkload.ts';
 import { detectionMsOf } from './planRuns.ts';
 import type { Case, Requirement, Question } from '../../formats/questions/Question.ts';
 import { readSettings } from '../../formats/settings/readSettings.ts';
@@ -36,6 +37,8 @@ interface Asked extends Partial<Omit<Question, 'setup' | 'given' | 'cases'>> {
    */
   readonly modes?: readonly Mode[];
   readonly hasSites?: true;
+  /** Whether the experiment asks only about outages and failovers. */
+  readonly isLight?: true;
   readonly given?: string;
   /**
    * Metrics that show the drawbacks of each compared configuration. They are displayed next to the
@@ -52,6 +55,7 @@ const ASKED: Readonly<Record<Topic, (setup: RunSetup) => Asked>> = {
   timeout: (setup) => ({
     modes: FAILOVER_MODES,
     hasSites: true,
+    isLight: true,
     choices: [2_000, 5_000, 15_000].map((ms) => `${timeoutOf(setup)} ${ms}`),
     cases: ['kill', 'stall', 'freeze', 'cutOff'],
     must: [
@@ -61,6 +65,7 @@ const ASKED: Readonly<Record<Topic, (setup: RunSetup) => Asked>> = {
   }),
   replicas: (setup) => ({
     modes: FAILOVER_MODES,
+    isLight: true,
     choices: ['replicas 1', 'replicas 2'],
     cases: ['kill', 'together', 'inTurn', 'cutOff'],
     seeds: 50,
@@ -80,6 +85,7 @@ const ASKED: Readonly<Record<Topic, (setup: RunSetup) => Asked>> = {
   }),
   sentinels: (setup) => ({
     modes: ['sentinel'],
+    isLight: true,
     given: 'sentinels 3; quorum 2; sites 2',
     choices: [1, 2, 3].map((site) => `S3 in site ${site}`),
     cases: [['site', 1], ['site', 2], 'siteThenMaster'],
@@ -124,13 +130,16 @@ export function builtInQuestion(
   setup: RunSetup,
   inputs: readonly TimedInput[],
 ): Question {
-  const { modes, hasSites, given = '', cases, costs = [], ...rest } = ASKED[topic](setup);
+  const { modes, hasSites, isLight, given = '', cases, costs = [], ...rest } = ASKED[topic](setup);
   const mode = modes === undefined || modes.includes(modeOf(setup)) ? '' : `mode ${modes[0]}`;
   const sites = hasSites && setup.network.sites === undefined ? 'sites 2; site-latency 10' : '';
   // Add a default workload if the setup has no clients, because otherwise no write could fail or be
   // lost.
   const clients = setup.workload.clients > 0 ? '' : 'clients 8; rate 300; reads 50; value-bytes 64';
-  const settings = [mode, given, sites, clients].filter((text) => text !== '').join('; ');
+  const joined = (...texts: string[]): string => texts.filter((text) => text !== '').join('; ');
+  const base = joined(mode, given, sites);
+  const light = isLight ? lightWorkload(deployedBy({ setup, given: base })) : '';
+  const settings = joined(base, light || clients);
   const deployed = deployedBy({ setup, given: settings });
   const typical = cases
     .map((one) =>

@@ -5,6 +5,7 @@
  */
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 import { distributionOf, type Distribution } from '../../formats/questions/metrics.ts';
+import { lightWorkload } from './lightWorkload.ts';
 import type { ManyRuns } from './ManyRuns.ts';
 import type { Question } from '../../formats/questions/Question.ts';
 
@@ -21,7 +22,7 @@ export const TIMEOUT_SEEDS = 20;
 export function timeoutQuestion(setup: RunSetup, timeoutsMs: readonly number[]): Question {
   return {
     setup,
-    given: '',
+    given: lightWorkload(setup),
     choices: timeoutsMs.map((timeoutMs) => `cluster-node-timeout ${timeoutMs}`),
     cases: [
       { name: '', faults: ['0 kill A'], figures: ['outage'] },

@@ -187,6 +187,8 @@ export const chinese: Translated<typeof english> = {
   basisWait: '每次写入之后执行 WAIT 1 {{ms}}。',
   basisReplay: '负载：回放录制的命令。',
   basisFilled: '键：{{keys}} 个，其中约 95% 在故障前已写入。',
+  basisLight:
+    '这是轻量负载（每秒 {{rate}} 条命令）。它足以测量中断和故障转移；速率更高时会丢失更多写入，还可能使服务器或网络链路过载。',
   basisEmpty:
     '键：至多 {{keys}} 个。数据库没有预先填充，只包含几秒钟内写入的数据。数据量大时，丢失的写入可能多得多；要验证这一点，请在“公共设置”中输入“keys 100000”。',
   captionEmpty: '数据库未预先填充',

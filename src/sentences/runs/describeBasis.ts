@@ -9,6 +9,7 @@ import type { ManyRuns } from '../../analysis/experiments/ManyRuns.ts';
 import type { Question } from '../../formats/questions/Question.ts';
 import { findSetting, splitSettings } from '../../formats/settings/Setting.ts';
 import { deployedBy } from '../../analysis/experiments/builtInQuestions.ts';
+import { isLight } from '../../analysis/experiments/lightWorkload.ts';
 import { describeDeployment } from './describeQuestion.ts';
 import { serverIn } from '../../formats/settings/serverSetting.ts';
 import { SERVER_LABELS } from '../../protocol/servers/serverNames.ts';
@@ -39,13 +40,14 @@ function describeNearestServers(t: T, { given, choices }: Question): readonly st
 }
 
 function describeLoad(t: T, question: Question): readonly string[] {
-  const { clients, readPercent, valueBytes, keySpace, waitMs, replay } =
-    deployedBy(question).workload;
+  const { workload } = deployedBy(question);
+  const { clients, ratePerSecond, readPercent, valueBytes, keySpace, waitMs, replay } = workload;
   if (clients === 0) return [];
   if (replay !== null) return [t('runs.basisReplay')];
   const isFilled = findSetting(splitSettings(question.given), 'keys') !== undefined;
   return [
     t('runs.basisLoad', { clients, reads: readPercent, bytes: formatInteger(valueBytes) }),
+    ...(isLight(workload) ? [t('runs.basisLight', { rate: ratePerSecond })] : []),
     ...(waitMs === undefined ? [] : [t('runs.basisWait', { ms: waitMs })]),
     t(isFilled ? 'runs.basisFilled' : 'runs.basisEmpty', { keys: formatInteger(keySpace) }),
   ];

@@ -200,6 +200,8 @@ export const english = {
   basisWait: 'Each write is followed by WAIT 1 {{ms}}.',
   basisReplay: 'Workload: a replay of recorded commands.',
   basisFilled: 'Keys: {{keys}}, about 95 % of them written before the fault.',
+  basisLight:
+    'This is a light workload (commands per second: {{rate}}). It is enough to measure outages and failovers, but a higher rate would lose more writes and could overload a server or a link.',
   basisEmpty:
     'Keys: up to {{keys}}. The database is not prefilled, so it holds only a few seconds of writes. A full database can lose far more; to test that, enter “keys 100000” under “In all runs”.',
   captionEmpty: 'database not prefilled',
