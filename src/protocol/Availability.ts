@@ -37,7 +37,7 @@ export const UNAVAILABLE_ERRORS = {
   noOwner: 'CLUSTERDOWN',
   /** The nodes or the Sentinels give clients an address at which the master does not listen. */
   wrongAddress: '',
-  /** A slot is migrating to a node that does not serve it, so its new keys cannot be written. */
+  /** A slot is migrating to a node that does not serve it, so commands for new keys fail. */
   stuckMigration: 'ASK',
 } as const;
 

@@ -57,8 +57,10 @@ export interface Fix {
 export interface DomainFailure {
   readonly place: FailureDomain;
   readonly inputs: readonly WorldInput[];
-  /** Number of slots that stay unserved. */
+  /** Number of slots that stay unserved. Outside Cluster, each master counts as an equal share. */
   readonly unserved: number;
+  /** The number of masters in the deployment. It is present only outside Cluster. */
+  readonly independentMasters?: number;
   /** Why they stay unserved. The list is empty if the reason is not known. */
   readonly obstacles: readonly Obstacle[];
   /** Null if no fix is needed, none was found, or the search has not reached this failure yet. */

@@ -53,7 +53,7 @@ test('a safe cluster has no findings, and each failure has its downtime', async 
   );
   expect(report.notes.join()).toContain('README.md');
   expect(report.assumptions[0]).toContain('assumed to describe one deployment');
-  expect(reportText(report)).toMatch(/0 errors, 0 warnings\. Writes resume within \d s/);
+  expect(reportText(report)).toMatch(/0 errors, 0 warnings\. Writes resume within \d\.\d\d s/);
 });
 
 test('a site that has a master and its replica is a single point of failure', async () => {

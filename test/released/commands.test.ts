@@ -44,6 +44,14 @@ function fieldsOf(value: unknown, path = ''): readonly string[] {
   return [`${path}: ${typeof value}`, ...inner];
 }
 
+/** That release rounded the time until writes resume up to whole seconds. */
+function findingsOf({ output }: Outcome): string {
+  return JSON.stringify(output['findings']).replaceAll(
+    /resume ([\d.]+) s/g,
+    (_, seconds) => `resume ${Math.ceil(Number(seconds))} s`,
+  );
+}
+
 test('shard files are merged into the recorded result', () => {
   const { released, now } = repeat('shards', 'merged');
 
@@ -57,7 +65,7 @@ test.each(['cluster', 'failedMaster', 'log'])(
 
     const fields = new Set(fieldsOf(now.output));
     expect(fieldsOf(released.output).filter((field) => !fields.has(field))).toEqual([]);
-    const { exitCode, output } = released;
-    expect(now).toMatchObject({ exitCode, output: { findings: output['findings'] } });
+    expect(now.exitCode).toBe(released.exitCode);
+    expect(findingsOf(now)).toEqual(findingsOf(released));
   },
 );

@@ -31,7 +31,14 @@ export function countSurvivors(layout: Layout, { place, inputs }: Loss): DomainF
     ({ kind }) => kind === 'noMajority' || (kind === 'noReplica' && needsFullCoverage),
   );
   unserved = isAllDown ? SLOT_COUNT : Math.min(SLOT_COUNT, unserved);
-  return { place, inputs, unserved, obstacles, fix: null };
+  return {
+    place,
+    inputs,
+    unserved,
+    obstacles,
+    fix: null,
+    ...(!isCluster && { independentMasters: shards.length }),
+  };
 }
 
 /**

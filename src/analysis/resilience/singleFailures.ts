@@ -10,6 +10,7 @@ import type {
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 import type { Engine, EngineWorld } from '../../engine/Engine.ts';
 import { runBudget } from '../diagnosis/runBudget.ts';
+import { serviceOf } from '../diagnosis/serviceOf.ts';
 import type { WhatIfRun } from '../diagnosis/WhatIfRun.ts';
 import type { Steps } from '../Sandbox.ts';
 import { countSurvivors, isCertain } from './countSurvivors.ts';
@@ -78,11 +79,12 @@ export function countSingleFailures(
   world: EngineWorld,
 ): ResilienceReport {
   const layout = layoutOf(engine, setup, world);
-  const counted = verdictsByCount(layout, oneOfEachKindFirst(layout));
+  const isServed = serviceOf(engine, world).unserved === 0;
+  const counted = isServed ? verdictsByCount(layout, oneOfEachKindFirst(layout)) : [];
   return {
     atUs: world.nowUs,
     watchedUs: 0,
-    isServed: true,
+    isServed,
     masters: layout.shards.length,
     risks: [],
     counted,

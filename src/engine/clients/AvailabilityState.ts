@@ -45,7 +45,9 @@ export interface Period extends OutagePhase {
 export interface ShardRecord {
   /** The current reason why the shard is unavailable, or null if it is available or starting. */
   open: OutagePhase | null;
+  /** The end and the start of the latest period in which the shard was unavailable, or 0. */
   availableSinceUs: number;
+  unavailableSinceUs: number;
   /** The end of the startup, or -1 while the shard is starting. */
   startupEndUs: number;
   /** Until this time, the errors of clients that are still looking for the master extend the startup. */
@@ -93,5 +95,5 @@ export function segmentOf(segments: readonly Segment[], slot: number): Segment {
 }
 
 export function startedShard(): ShardRecord {
-  return { open: null, availableSinceUs: 0, startupEndUs: 0, graceEndUs: 0 };
+  return { open: null, availableSinceUs: 0, unavailableSinceUs: 0, startupEndUs: 0, graceEndUs: 0 };
 }

@@ -127,9 +127,13 @@ function seriesFor(world: World, shard: number, startedUs: number, isStale: bool
     if (isRepeated || !wasIdle(known, startedUs)) return known;
     keepPeriod(availability, periodOf(shard, known, known.lastFailureUs));
   }
-  const { startupEndUs } = availability.shards[shard] as ShardRecord;
+  const record = availability.shards[shard] as ShardRecord;
   const series = {
-    fromUs: Math.max(startedUs, startupEndUs, lastOk.atUs[shard] ?? -1),
+    fromUs: Math.max(
+      affectedFromUs(record, startedUs),
+      record.startupEndUs,
+      lastOk.atUs[shard] ?? -1,
+    ),
     generation,
     lastFailureUs: 0,
     error: '',
@@ -140,6 +144,13 @@ function seriesFor(world: World, shard: number, startedUs: number, isStale: bool
   };
   open.set(shard, series);
   return series;
+}
+
+/** A command that was in flight when its shard became unavailable was not affected until then. */
+function affectedFromUs({ unavailableSinceUs }: ShardRecord, startedUs: number): number {
+  return unavailableSinceUs - startedUs < STALL_US
+    ? Math.max(startedUs, unavailableSinceUs)
+    : startedUs;
 }
 
 /** Whether the clients sent nothing to the shard for a while between a failure and this command. */
@@ -164,11 +175,11 @@ function periodOf(shard: number, { fromUs, error }: Failures, toUs: number): Per
 function stallOf(world: World, shard: number, startedUs: number, isWrite: boolean): Period | null {
   const { lastOk, lastWrite } = world.clients.metrics.interruptions;
   const { atUs, latencyUs } = isWrite ? lastWrite : lastOk;
-  const fromUs = Math.max(atUs[shard] ?? -1, startedUs);
+  const record = world.availability.shards[shard] as ShardRecord;
+  const fromUs = Math.max(atUs[shard] ?? -1, affectedFromUs(record, startedUs));
   const leastUs = Math.max(STALL_US, STALL_FACTOR * (latencyUs[shard] ?? 0));
-  const { startupEndUs } = world.availability.shards[shard] as ShardRecord;
   // Before the first success, there is no latency to compare with.
-  if (!hasSucceeded(world, shard, false) || fromUs <= startupEndUs) return null;
+  if (!hasSucceeded(world, shard, false) || fromUs <= record.startupEndUs) return null;
   if (world.nowUs - fromUs < leastUs) return null;
   return { shard, fromUs, toUs: Infinity, reason: 'slowReplies', node: -1, error: '' };
 }

@@ -52,13 +52,16 @@ export function describeRow(place: FailureDomain, nameOf: NameOf, t: T): string 
  * @param masters the number of masters in the deployment
  */
 export function describeWarning(
-  { place, unserved }: DomainFailure,
+  failure: DomainFailure,
   masters: number,
   nameOf: NameOf,
   t: T,
 ): string {
+  const { place, unserved } = failure;
   const outcome =
-    unserved < SLOT_COUNT ? t('safety.thenSome', { count: unserved }) : t('safety.thenAllFail');
+    unserved < SLOT_COUNT
+      ? t('safety.thenSome', { part: describePart(failure, t) })
+      : t('safety.thenAllFail');
   const about = { place: describeDomain(place, nameOf, t), outcome };
   if (place.kind === 'node') return t('safety.warnNode', about);
   if (place.masters.length > 1)
@@ -136,12 +139,20 @@ export function describeRisk(risk: DomainFailureResult, t: T): string {
   ].join(' ');
 }
 
-export function describeUnserved(unserved: number, t: T): string {
-  return t(unserved < SLOT_COUNT ? 'safety.someFail' : 'safety.allFail', { count: unserved });
+export function describeUnserved(failure: DomainFailure, t: T): string {
+  if (failure.unserved >= SLOT_COUNT) return t('safety.allFail');
+  return t('safety.someFail', { part: describePart(failure, t) });
 }
 
-function describeService({ unserved, servedAfterUs, outageUs }: DomainFailureResult, t: T): string {
-  if (unserved > 0) return describeUnserved(unserved, t);
+/** Names the unserved part of a deployment. Only a Cluster has slots. */
+function describePart({ unserved, independentMasters: all }: DomainFailure, t: T): string {
+  if (all === undefined) return t('safety.slots', { count: unserved });
+  return t('safety.masters', { some: Math.round((unserved * all) / SLOT_COUNT), all });
+}
+
+function describeService(risk: DomainFailureResult, t: T): string {
+  const { unserved, servedAfterUs, outageUs } = risk;
+  if (unserved > 0) return describeUnserved(risk, t);
   if (servedAfterUs < 0) return t('safety.stillErrors');
   return outageUs === 0
     ? t('safety.noOutage')

@@ -66,7 +66,7 @@ function Counted({ failures }: { readonly failures: readonly DomainFailure[] }) 
           <li key={`${failure.place.kind} ${failure.place.nodes[0]}`} className={styles.row}>
             <strong>{describeRow(failure.place, nameOf, t)}</strong>
             <Button onClick={() => void giveTogether(failure.inputs)}>{t('diagnosis.doIt')}</Button>
-            <p data-bad>{describeUnserved(failure.unserved, t)}</p>
+            <p data-bad>{describeUnserved(failure, t)}</p>
             <p>{adviceOn(failure, t)}</p>
           </li>
         ))}

@@ -84,5 +84,6 @@ function recordShard(
 
 function openPeriod(record: ShardRecord, { reason, node }: UnavailableShard, fromUs: number): void {
   record.open = { fromUs, reason, node, error: UNAVAILABLE_ERRORS[reason] };
+  record.unavailableSinceUs = fromUs;
   record.graceEndUs = 0;
 }

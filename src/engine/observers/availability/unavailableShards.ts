@@ -42,8 +42,8 @@ export function unavailableShards(
   const refusalOf = (isCluster ? clusterRouter : standaloneRouter)(world, access, refusals);
   for (const segment of segments)
     add(segment.shard, segment.last - segment.first + 1, refusalOf(segment));
-  if (isCluster && access === 'writes')
-    for (const [slot, node] of stuckSlots(world, refusals))
+  if (isCluster)
+    for (const [slot, node] of stuckSlots(world, access, refusals))
       add(segmentOf(segments, slot).shard, 1, { reason: 'stuckMigration', node });
   return found;
 }
@@ -81,14 +81,24 @@ function readsReplicas({ clients }: World, access: Access): boolean {
   return access === 'reads' && clients.load.setup.readFromReplicas;
 }
 
-/** Lists the migrating slots whose new keys are redirected to a node that would not accept them. */
-function* stuckSlots(world: World, refusals: Refusals): Generator<[slot: number, source: number]> {
+/** Lists the migrating slots whose missing keys are redirected to a node that would not serve them. */
+function* stuckSlots(
+  world: World,
+  access: Access,
+  refusals: Refusals,
+): Generator<[slot: number, source: number]> {
   const { segments, nodes } = world.availability;
   for (const [source, { openSlots }] of nodes.entries()) {
     if (openSlots === 0 || refusals(source) !== null) continue;
     for (const [slot, column] of clusterAt(world, source)?.migratingTo ?? []) {
       const owners = segmentOf(segments, slot).nodes.filter((node) => refusals(node) === null);
       if (owners.length !== 1 || owners[0] !== source) continue;
+      // A replica that does not know of the migration answers reads itself.
+      const isUnaware = (node: number): boolean =>
+        masterNodeOf(world, node) === source &&
+        clusterAt(world, node)?.migratingTo.has(slot) === false;
+      const readers = readsReplicas(world, access) ? [...nodes.keys()].filter(isUnaware) : [];
+      if (readers.some((node) => refusals(node) === null)) continue;
       const target = processOf(world, column);
       const isImporting =
         columnAt(world, target) === column && clusterAt(world, target)?.importingFrom.has(slot);
