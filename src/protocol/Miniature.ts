@@ -49,6 +49,8 @@ export interface Miniature {
    */
   readonly servedFrom: number | null;
   readonly failing: readonly MiniatureInterval[];
+  /** Intervals whose writes are at risk or lost. Absent in thumbnails saved by earlier versions. */
+  readonly unsafe?: readonly MiniatureInterval[];
   /** Intervals in which a network or machine fault is active. */
   readonly disturbed: readonly MiniatureInterval[];
   readonly losses: readonly number[];

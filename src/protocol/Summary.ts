@@ -5,7 +5,7 @@
 import type { ExternalClientGroup } from './ExternalClients.ts';
 import type { ClientsSummary } from './ClientsSummary.ts';
 import type { LinkFault, NodeFault, NodeIndex } from './WorldInput.ts';
-import type { UnsafeGroup } from './Writes.ts';
+import type { UnsafeGroup, UnsafeTimes } from './Writes.ts';
 import type {
   FailoverCause,
   PredictableCause,
@@ -184,6 +184,8 @@ export interface SentinelWait {
   readonly missing: NodeIndex;
   readonly have: number;
   readonly need: number;
+  /** During `odown`, the number of Sentinels that have marked the master SDOWN. */
+  readonly suspecting?: number;
   readonly untilUs: number;
   /** Number of keys on the replica selected for promotion, if relevant to the wait. */
   readonly keys: number;
@@ -212,6 +214,11 @@ export interface FailoverWait {
   readonly candidate: NodeIndex;
   readonly have: number;
   readonly need: number;
+  /**
+   * During `agreement`, the number of voting masters that have marked the master PFAIL. It exceeds
+   * `have` until their reports have reached each other.
+   */
+  readonly suspecting?: number;
   readonly block: FailoverBlock;
   readonly untilUs: number;
   /** The candidate's key count, and the age of its data in µs (-1 if it has never synced). */
@@ -364,6 +371,7 @@ export interface RunSummary {
   readonly ledger: LedgerSummary;
   /** The largest groups of lost writes, followed by the largest groups of at-risk writes. */
   readonly unsafeGroups: readonly UnsafeGroup[];
+  readonly unsafeTimes: UnsafeTimes;
   /** Number of acknowledged writes that are at risk or have been unreplicated for over a second. */
   readonly unreplicated: number;
   readonly availability: Availability;

@@ -74,3 +74,20 @@ export interface UnsafeGroup {
    */
   readonly holder: { readonly node: NodeIndex; readonly medium: 'memory' | 'file' } | null;
 }
+
+/** The time from the first to the last of some writes that one shard acknowledged, in virtual µs. */
+export interface UnsafePeriod {
+  /** The shard, as in `Outage.shard`. */
+  readonly shard: number;
+  readonly status: Exclude<WriteStatus, 'safe'>;
+  readonly fromUs: number;
+  readonly toUs: number;
+}
+
+/** When the writes that are now lost or at risk were executed. */
+export interface UnsafeTimes {
+  /** Periods that cover every such write since `completeFromUs`. They may overlap. */
+  readonly periods: readonly UnsafePeriod[];
+  /** The status of the writes before this time is no longer known. It is usually 0. */
+  readonly completeFromUs: number;
+}

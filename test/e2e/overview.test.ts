@@ -72,7 +72,7 @@ test('a failover stays on the timeline, with the outage that the headline report
   const [, outage = 'none'] =
     /failed for ([\d.]+\ss)/.exec(await headlineOf(page).innerText()) ?? [];
   await expect(timeline).toContainText('marked PFAIL');
-  await expect(timeline).toContainText(`requests fail for ${outage}`);
+  await expect(timeline).toContainText(`writes fail for ${outage}`);
   await expect(timeline).toContainText(
     like('failover.note_timeout', {
       setting: 'cluster-node-timeout',

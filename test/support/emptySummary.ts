@@ -19,6 +19,7 @@ export const emptySummary: RunSummary = {
   nodeFaults: [],
   failovers: [],
   unsafeGroups: [],
+  unsafeTimes: { periods: [], completeFromUs: 0 },
   unreplicated: 0,
   availability: ALL_AVAILABLE,
   ledger: { acked: 0, safe: 0, lost: 0, atRisk: 0, staleReads: 0, lostByReason: {} },

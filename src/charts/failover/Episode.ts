@@ -2,6 +2,7 @@
  * An episode is one change of master as shown on the failover timeline. It may be automatic, manual
  * or still pending.
  */
+import type { Outage } from '../../protocol/Availability.ts';
 import type { FailoverPhases, ManualFailover } from '../../protocol/Summary.ts';
 import type { HandoverPhase } from '../phases/handoverPhases.ts';
 import type { PhaseName } from '../phases/phase.ts';
@@ -9,9 +10,9 @@ import type { PhaseName } from '../phases/phase.ts';
 export interface EpisodePhase {
   /**
    * The phase's name. `operator` is the wait for a manual promotion in a deployment with neither
-   * Cluster nor Sentinel.
+   * Cluster nor Sentinel. `shutdown` and `earlier` are the part of an outage that precedes the fault.
    */
-  readonly name: PhaseName | HandoverPhase['name'] | 'operator';
+  readonly name: PhaseName | HandoverPhase['name'] | 'operator' | 'shutdown' | 'earlier';
   /**
    * The phase's state. `blocked` means that the phase will not end by itself, and `abandoned` means
    * that the failover ended in another way during the phase.
@@ -37,13 +38,21 @@ export interface Episode {
   /** Time of the fault, or of the command that started a manual failover. */
   readonly startUs: number;
   /**
-   * The end of the failover, which is the first successful write if there is a workload, or -1
-   * while it is ongoing.
+   * The end of the failover, which is the end of its outage if it has one, or -1 while it is
+   * ongoing.
    */
   readonly endUs: number;
   /** The longest that the failover is expected to take with the current settings. */
   readonly expectedUs: number;
   readonly phases: readonly EpisodePhase[];
+  /** The outage that was going on when the master was replaced or came back. */
+  readonly outage?: Outage;
+}
+
+/** The start of the first phase. It precedes the fault if the outage did. */
+export function originOf({ startUs, phases }: Episode): number {
+  const firstUs = phases[0]?.startUs ?? -1;
+  return firstUs < 0 ? startUs : Math.min(startUs, firstUs);
 }
 
 export function episodeKey({ master, startUs }: Episode): string {

@@ -16,9 +16,10 @@ export interface FailoverContext {
 
 export function automaticEpisode(failover: FailoverPhases, context: FailoverContext): Episode {
   const { master, winner, waitingFor, faultAtUs, outcome } = failover;
-  const decidedUs = decisionOf(failover, context);
-  const endUs = endOf(failover, decidedUs, context);
   const all = failoverPhases(failover, faultAtUs, context.awaitsWrite);
+  const reachedUs = Math.max(context.returnedUs, ...all.map(({ endUs }) => endUs));
+  const decidedUs = decisionOf(failover, reachedUs);
+  const endUs = endOf(failover, decidedUs, context);
   const shown = [...summedPhases(all), ...all.filter(({ name }) => name === 'reconfigure')];
   const phases = shown.map(({ name, state, startUs, endUs: doneUs }, at) => {
     if (name === 'write') return phaseBetween(name, [decidedUs, endUs], -1);
@@ -41,7 +42,7 @@ export function automaticEpisode(failover: FailoverPhases, context: FailoverCont
 }
 
 /** Returns when the master was replaced or came back, or -1 if neither has happened. */
-function decisionOf(failover: FailoverPhases, { returnedUs }: FailoverContext): number {
+function decisionOf(failover: FailoverPhases, returnedUs: number): number {
   const { outcome, waitingFor, wonAtUs, faultAtUs } = failover;
   if (outcome === 'won') return wonAtUs;
   return outcome === 'running' || waitingFor !== null ? -1 : Math.max(faultAtUs, returnedUs);

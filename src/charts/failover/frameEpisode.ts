@@ -1,6 +1,6 @@
 /** Chooses which failover the timeline shows, and the time range around it. */
 import type { TimeView } from '../time/TimeView.ts';
-import type { Episode } from './Episode.ts';
+import { originOf, type Episode } from './Episode.ts';
 
 /** The margins before and after a failover on the timeline, as fractions of its duration. */
 const BEFORE = 0.1;
@@ -12,16 +12,35 @@ const AFTER = 0.26;
 const GROWTH = 1.5;
 const SPAN_MIN_US = 1_000;
 
-export function frameEpisode(episode: Episode, nowUs: number): TimeView {
-  const { startUs, endUs } = episode;
-  const spanUs = endUs < 0 ? openSpanUs(episode, nowUs) : Math.max(SPAN_MIN_US, endUs - startUs);
-  const after = endUs < 0 ? BEFORE : AFTER;
-  return { fromUs: startUs - spanUs * BEFORE, toUs: startUs + spanUs * (1 + after) };
+/** What happened after a failover that the timeline must show together with it. */
+export interface Aftermath {
+  /** The time of the last such event, or -1 if there is none. */
+  readonly lastUs: number;
+  /** Whether the problem is still going on, so that the range must include the present. */
+  readonly isOngoing: boolean;
+}
+
+const NO_AFTERMATH: Aftermath = { lastUs: -1, isOngoing: false };
+
+export function frameEpisode(
+  episode: Episode,
+  nowUs: number,
+  { lastUs, isOngoing }: Aftermath = NO_AFTERMATH,
+): TimeView {
+  const originUs = originOf(episode);
+  const isOpen = episode.endUs < 0;
+  let spanUs = isOpen
+    ? episode.startUs - originUs + openSpanUs(episode, nowUs)
+    : Math.max(SPAN_MIN_US, episode.endUs - originUs);
+  if (!isOngoing) spanUs = Math.max(spanUs, lastUs - originUs);
+  else while (originUs + spanUs < nowUs) spanUs *= GROWTH;
+  const after = isOpen || isOngoing ? BEFORE : AFTER;
+  return { fromUs: originUs - spanUs * BEFORE, toUs: originUs + spanUs * (1 + after) };
 }
 
 /**
- * Returns the time span to show for an ongoing failover. The span does not grow during a wait that
- * may never end, because the finished phases would become too narrow to see.
+ * Returns the time span to show for an ongoing failover. A wait that may never end does not make the
+ * span grow by itself, because the finished phases would become too narrow to see.
  */
 function openSpanUs({ startUs, expectedUs, phases, isReplaced }: Episode, nowUs: number): number {
   const reachedUs = Math.max(startUs, ...phases.flatMap((one) => [one.startUs, one.endUs]));

@@ -1,6 +1,6 @@
 /**
  * Computes the time spans for the rows below the phases on the failover timeline. These rows show
- * each node's state and the client outages, and the spans in a row never overlap.
+ * each node's state and the network faults, and the spans in a row never overlap.
  */
 import { ProcessState } from '../../protocol/Frame.ts';
 import type { TimeView } from '../time/TimeView.ts';
@@ -69,12 +69,4 @@ export function unionIn<T extends Period>(periods: readonly T[], view: TimeView)
     else union[union.length - 1] = { ...last, toUs: Math.max(last.toUs, period.toUs) };
   }
   return union.slice(-SPANS_MAX);
-}
-
-/** Returns the gaps between the given time-ordered periods, from the start of the run. */
-export function gapsBetween(periods: readonly Period[], startUs: number): readonly Period[] {
-  const starts = [startUs, ...periods.map(({ toUs }) => toUs)];
-  return starts
-    .map((fromUs, at) => ({ fromUs, toUs: periods[at]?.fromUs ?? Infinity }))
-    .filter(({ fromUs, toUs }) => fromUs < toUs);
 }

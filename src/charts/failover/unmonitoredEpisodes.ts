@@ -2,16 +2,10 @@
  * Builds the failover episodes of a deployment with neither Cluster nor Sentinel, where each master
  * failure has to wait for an operator.
  */
+import type { Outage } from '../../protocol/Availability.ts';
 import { ProcessState } from '../../protocol/Frame.ts';
 import { readRole, type NodeLane } from '../timeline/TimelineModel.ts';
 import { phaseBetween, type Episode } from './Episode.ts';
-
-export interface ClientOutage {
-  readonly shard: number;
-  readonly fromUs: number;
-  readonly toUs: number;
-  readonly isOver: boolean;
-}
 
 /**
  * The time span that the timeline shows while a failed master is waiting for an operator to promote
@@ -30,7 +24,7 @@ const FAULT_KINDS: Readonly<Record<number, string>> = {
  */
 export function unmonitoredEpisodes(
   lanes: readonly NodeLane[],
-  outages: readonly ClientOutage[],
+  outages: readonly Outage[],
   nowUs: number,
 ): readonly Episode[] {
   return lanes.flatMap((lane) =>
@@ -59,6 +53,7 @@ export function unmonitoredEpisodes(
           actedUs < 0 ? { ...operator, state: 'blocked' } : operator,
           ...(outage === undefined ? [] : [phaseBetween('write', [actedUs, endUs], -1)]),
         ],
+        ...(outage && { outage }),
       } satisfies Episode;
     }),
   );

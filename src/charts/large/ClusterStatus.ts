@@ -6,8 +6,8 @@
 export const NodeMark = {
   serves: 0,
   /**
-   * A running master that rejects commands because it is loading or sees the cluster as down. No
-   * failover is in progress for it.
+   * A running master that does not accept writes, for example because it sees the cluster as down.
+   * No failover is in progress for it.
    */
   refuses: 1,
   copy: 2,

@@ -2,6 +2,7 @@
  * Computes the actual status of a large cluster from the node states in a snapshot and the active
  * network partitions. It takes time linear in the node count.
  */
+import type { UnavailableShard } from '../../protocol/Availability.ts';
 import { ElectionPhase, NodeField } from '../../protocol/Frame.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 import { NodeFields } from './NodeFields.ts';
@@ -19,11 +20,15 @@ const MASTER_MARKS = {
   stuck: NodeMark.stuck,
 } as const;
 
-/** @param fields the state of every node, from `FrameView.nodes` */
+/**
+ * @param fields the state of every node, from `FrameView.nodes`
+ * @param unavailable the shards that would not accept a write, if they are known for this time
+ */
 export function clusterStatusOf(
   cluster: LargeCluster,
   fields: Float64Array,
   summary: Pick<RunSummary, 'faults' | 'failovers' | 'nowUs'>,
+  unavailable: readonly UnavailableShard[] = [],
 ): ClusterStatus {
   const nodes = new NodeFields(fields, cluster.cards.length);
   const voters = cluster.isCluster
@@ -32,7 +37,16 @@ export function clusterStatusOf(
   const majority = majorityOf(nodes, voters, summary.faults);
   const failovers = new Map(summary.failovers.map((one) => [one.master, one]));
   const followers = nodes.followers();
-  const facts = { cluster, nodes, majority, followers, failovers, isWatched: voters.length > 0 };
+  const refusing = new Set(unavailable.map(({ node }) => node));
+  const facts = {
+    cluster,
+    nodes,
+    majority,
+    followers,
+    failovers,
+    refusing,
+    isWatched: voters.length > 0,
+  };
   const shards = evaluateShards(facts, voters);
   const marks = Uint8Array.from(nodes.all, (node) => markOf(facts, node, summary.nowUs));
   for (const { master, availability } of shards) marks[master] = MASTER_MARKS[availability];

@@ -21,6 +21,8 @@ export interface ShardFacts {
    * simulation's status summary (`RunSummary`) are included.
    */
   readonly failovers: ReadonlyMap<number, FailoverPhases>;
+  /** The masters that are known not to accept writes now. */
+  readonly refusing: ReadonlySet<number>;
 }
 
 /** @param owners in a Cluster, the masters with slots */
@@ -63,7 +65,10 @@ function evaluateShard(facts: ShardFacts, master: number): ShardStatus {
     return { ...shard, reason, availability: reason === null ? 'waits' : 'stuck' };
   }
   const isOk = !cluster.isCluster || nodes.read(master, NodeField.clusterOk) === 1;
-  return { ...shard, availability: isOk && nodes.isUp(master) ? 'served' : 'refused' };
+  return {
+    ...shard,
+    availability: isOk && nodes.isUp(master) && !facts.refusing.has(master) ? 'served' : 'refused',
+  };
 }
 
 function whyStuck(

@@ -1,6 +1,6 @@
 /**
  * The trace converted to time series (tracks): each node's state and how other nodes saw it, and
- * whether each shard's clients were served. It is built incrementally and rebuilt only on a reset.
+ * each shard's write pauses and losses. It is built incrementally and rebuilt only on a reset.
  *
  * Each node has a timeline row (a lane) with a few sorted tracks, so drawing only needs to query
  * the visible range.
@@ -61,6 +61,8 @@ export interface NodeLane {
    * promoted manually. Each value is the index of the node that emitted the event.
    */
   readonly switches: MarkTrack;
+  /** The periods in which this replica was in a full sync. The value is its master's index. */
+  readonly fullSync: SpanTrack;
   /** The times at which slots migrated to this node. The value is the slot count. */
   readonly arrivals: MarkTrack;
 }
@@ -68,11 +70,6 @@ export interface NodeLane {
 export interface ShardLane {
   readonly shard: number;
   readonly letter: string;
-  /**
-   * Time series with the value 1 for the periods in which the shard's most recent client command
-   * had failed.
-   */
-  readonly failing: SpanTrack;
   /**
    * Time series with the value 1 for the periods in which the master paused writes for a manual
    * failover.
@@ -83,10 +80,8 @@ export interface ShardLane {
    * writes.
    */
   readonly lost: MarkTrack;
-  /**
-   * Time of the shard's first successful client command according to the trace, or NaN if unknown.
-   */
-  firstServedUs: number;
+  /** When one of the shard's nodes first received slots during the run, or Infinity if none has. */
+  firstSlotsUs: number;
 }
 
 /** A link or machine fault, active from `startUs` to `endUs` (Infinity if still active). */
@@ -118,11 +113,6 @@ export interface TimelineModel {
    */
   readonly faults: MarkTrack;
   readonly faultSpans: FaultSpan[];
-  /**
-   * Number of shards whose clients are getting errors, over time. Periods with a count of zero are
-   * not stored.
-   */
-  readonly failingShards: SpanTrack;
   /** Number of events consumed so far. */
   eventCount: number;
   /**
@@ -188,14 +178,12 @@ export function createTimelineModel(
     shards: run.shards.map(({ index, letter }) => ({
       shard: index,
       letter,
-      failing: new SpanTrack(),
       waiting: new SpanTrack(),
       lost: new MarkTrack(),
-      firstServedUs: Number.NaN,
+      firstSlotsUs: Infinity,
     })),
     faults: new MarkTrack(),
     faultSpans: [],
-    failingShards: new SpanTrack(),
     eventCount: 0,
     beliefs: new Map(),
     pfailCounts: new Int32Array(run.nodes.length),
@@ -205,17 +193,6 @@ export function createTimelineModel(
     lastUs: 0,
     version: 0,
   };
-}
-
-/**
- * Returns the time at which a shard first served clients, or Infinity if it has not served any yet.
- *
- * @param ok the result of the shard's last operation: 1 for success, 0 for failure, -1 if there was
- *   none
- */
-export function servedFromUs({ firstServedUs }: ShardLane, ok: number): number {
-  if (!Number.isNaN(firstServedUs)) return firstServedUs;
-  return ok === 1 ? 0 : Number.POSITIVE_INFINITY;
 }
 
 /** Returns a node's process state at a given time, according to its timeline row. */
@@ -242,6 +219,7 @@ function createLane({ index, name, shard }: NodeSummary, isMaster: boolean): Nod
     votes: new MarkTrack(),
     tilt: new SpanTrack(),
     switches: new MarkTrack(),
+    fullSync: new SpanTrack(),
     arrivals: new MarkTrack(),
   };
 }

@@ -10,7 +10,7 @@ import { FAULT_BY_TRACE, FAULT_ROWS } from '../../protocol/faults/faults.table.t
 import { ProcessState } from '../../protocol/Frame.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import { appendSentinelEvent } from './appendSentinelEvent.ts';
-import { Belief, recordFlag, numberFact, setBelief, setCount } from './beliefs.ts';
+import { Belief, recordFlag, numberFact, setBelief } from './beliefs.ts';
 import { ElectionSpan, readRole, roleValue, VoteMark } from './TimelineModel.ts';
 import type { SpanTrack } from './SpanTrack.ts';
 import type { NodeLane, TimelineModel } from './TimelineModel.ts';
@@ -106,11 +106,17 @@ function onEvent(model: TimelineModel, event: TraceEvent, lane: NodeLane | undef
     case 'role.replica':
       return onRole(model, event, lane);
     case 'slots.owned':
-      return onOwned(event, lane);
-    case 'client.failing':
-    case 'client.recovered':
+      return onOwned(model, event, lane);
     case 'write.lost':
-      return onClients(model, event);
+      return onLost(model, event);
+    case 'repl.fullresync':
+      lane?.fullSync.close(event.atUs);
+      return lane?.fullSync.open(event.atUs, numberFact(event, 'master'), event.seq);
+    case 'repl.loaded':
+    case 'repl.lost':
+    case 'repl.failed':
+    case 'repl.connecting':
+      return lane?.fullSync.close(event.atUs);
     case 'repl.promoted':
       if (event.facts['byHand'] === 1) lane?.switches.add(event.atUs, event.node, event.seq);
       return;
@@ -161,6 +167,7 @@ function onElection(event: TraceEvent, lane: NodeLane | undefined): void {
 function onRole(model: TimelineModel, event: TraceEvent, lane: NodeLane | undefined): void {
   if (lane === undefined) return;
   if (event.kind === 'role.master') {
+    lane.fullSync.close(event.atUs);
     const shard = readRole(lane.role.lastValue ?? 0).shard;
     lane.role.open(event.atUs, roleValue(shard, true), event.seq);
     return;
@@ -175,30 +182,17 @@ function onRole(model: TimelineModel, event: TraceEvent, lane: NodeLane | undefi
  * Adds a timeline marker for slots that a node received by migration. Slots acquired through a
  * promotion are skipped, because the role change already shows them.
  */
-function onOwned(event: TraceEvent, lane: NodeLane | undefined): void {
+function onOwned(model: TimelineModel, event: TraceEvent, lane: NodeLane | undefined): void {
+  const shard = model.shards[lane?.shard ?? -1];
+  if (shard !== undefined) shard.firstSlotsUs = Math.min(shard.firstSlotsUs, event.atUs);
   if (lane === undefined || numberFact(event, 'from') < 0) return;
   const isInOffice = lane.role.starts[lane.role.count - 1] !== event.atUs;
   if (isInOffice) lane.arrivals.add(event.atUs, numberFact(event, 'slots'), event.seq);
 }
 
-function onClients(model: TimelineModel, event: TraceEvent): void {
-  const shard = model.shards[numberFact(event, 'shard')];
-  if (shard === undefined) return;
-  if (event.kind === 'write.lost') {
-    shard.lost.add(event.atUs, Math.max(1, numberFact(event, 'writes')), event.seq);
-    return;
-  }
-  const wasFailing = shard.failing.isOpen;
-  // Infer when the shard first served clients. If its first client event is `client.failing`, it
-  // had been serving since the start of the run. If the first event is a recovery, it started
-  // serving at that event.
-  if (Number.isNaN(shard.firstServedUs))
-    shard.firstServedUs = event.kind === 'client.failing' ? 0 : event.atUs;
-  if (event.kind === 'client.failing') shard.failing.open(event.atUs, 1, event.seq);
-  else shard.failing.close(event.atUs);
-  if (wasFailing === shard.failing.isOpen) return;
-  const failing = model.shards.reduce((sum, one) => sum + (one.failing.isOpen ? 1 : 0), 0);
-  setCount(model.failingShards, event.atUs, failing, event.seq);
+function onLost(model: TimelineModel, event: TraceEvent): void {
+  const writes = Math.max(1, numberFact(event, 'writes'));
+  model.shards[numberFact(event, 'shard')]?.lost.add(event.atUs, writes, event.seq);
 }
 
 /**
@@ -219,5 +213,6 @@ function stopNode(
   }
   lane.election.close(event.atUs);
   lane.tilt.close(event.atUs);
+  lane.fullSync.close(event.atUs);
   if (readRole(lane.role.lastValue ?? 0).isMaster) waitingAt(model, lane)?.close(event.atUs);
 }

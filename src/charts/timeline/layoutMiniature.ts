@@ -5,11 +5,12 @@
 import { ProcessState } from '../../protocol/Frame.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
+import { serviceSpans, type ServiceLook } from '../failover/serviceSpans.ts';
 import { appendTrace } from './appendTrace.ts';
 import type { MarkTrack } from './MarkTrack.ts';
 import type { SpanTrack } from './SpanTrack.ts';
-import { createTimelineModel, readRole, servedFromUs } from './TimelineModel.ts';
-import type { NodeLane, ShardLane } from './TimelineModel.ts';
+import { createTimelineModel, readRole } from './TimelineModel.ts';
+import type { NodeLane } from './TimelineModel.ts';
 import { MINIATURE_WIDTH } from '../../protocol/Miniature.ts';
 import type {
   LaneStyle,
@@ -55,15 +56,17 @@ export function layoutMiniature(
   for (const { node, role } of model.lanes)
     role.beginAt(events.find((event) => event.node === node)?.atUs ?? 0);
   const late = events.filter(isAfterBoot);
-  const whole = { fromUs: bootEndUs(events), toUs: summary.nowUs };
-  const [worst] = model.shards.toSorted((a, b) => failingUs(b, whole) - failingUs(a, whole));
+  const service = serviceSpans(summary, new Set(summary.availability.startupEndUs.keys()));
+  const withLook = (...looks: readonly ServiceLook[]): readonly Window[] =>
+    service.filter(({ look }) => looks.includes(look));
   const window = windowOf(late, summary.nowUs, verdict.isFailing);
-  const servedUs = worst ? servedFromUs(worst, summary.clients.shardOk[worst.shard] ?? -1) : NaN;
+  const servedUs = withLook('served')[0]?.fromUs ?? Infinity;
   const count = (kind: string): number => late.filter((event) => event.kind === kind).length;
   return {
     lanes: chooseLanes(model.lanes, late).map((lane) => layoutLane(lane, late, window)),
     servedFrom: Number.isFinite(servedUs) ? placeOf(servedUs, window) : null,
-    failing: worst ? intervalsOf(spansOf(worst.failing), window) : [],
+    failing: intervalsOf(withLook('failing'), window),
+    unsafe: intervalsOf(withLook('atRisk', 'lost'), window),
     disturbed: intervalsOf(
       model.faultSpans.map(({ startUs, endUs }) => ({ fromUs: startUs, toUs: endUs })),
       window,
@@ -155,13 +158,6 @@ export function bootEndUs(events: readonly TraceEvent[]): number {
 
 function isAfterBoot({ atUs, kind }: TraceEvent): boolean {
   return atUs >= BOOTED_US || kind.startsWith('fault.');
-}
-
-function failingUs({ failing }: ShardLane, { fromUs, toUs }: Window): number {
-  return spansOf(failing).reduce(
-    (sum, span) => sum + Math.max(0, Math.min(toUs, span.toUs) - Math.max(fromUs, span.fromUs)),
-    0,
-  );
 }
 
 function spansOf({ starts, ends, values, count }: SpanTrack): readonly Span[] {

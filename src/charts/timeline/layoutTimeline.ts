@@ -8,10 +8,11 @@ import type { TimeView } from '../time/TimeView.ts';
 import { laneRow, visibleLanes } from './layoutRows.ts';
 import type { TimelineRows } from './layoutRows.ts';
 import type { MarkTrack } from './MarkTrack.ts';
+import type { ServiceTracks } from './serviceTracks.ts';
 import { ShapeKind } from './ShapeList.ts';
 import type { ShapeList } from './ShapeList.ts';
 import type { SpanTrack } from './SpanTrack.ts';
-import { ElectionSpan, servedFromUs, VoteMark } from './TimelineModel.ts';
+import { ElectionSpan, VoteMark } from './TimelineModel.ts';
 import type { NodeLane, TimelineModel } from './TimelineModel.ts';
 
 export interface TimelineSpace {
@@ -22,10 +23,7 @@ export interface TimelineSpace {
    */
   readonly headUs: number;
   readonly rows: TimelineRows;
-  /**
-   * The result of each shard's last operation: 1 for success, 0 for failure, -1 if there was none.
-   */
-  readonly shardOk: readonly number[];
+  readonly service: ServiceTracks;
 }
 
 /**
@@ -33,6 +31,8 @@ export interface TimelineSpace {
  * row shows the node's actual state.
  */
 const BELIEF_SHARE = 0.38;
+/** The height of the strip that marks a full sync at the bottom of a replica's row. */
+const SYNC_PX = 3;
 const NARROW_PX = 1;
 const MARK_HALF_PX = 4;
 /**
@@ -67,6 +67,7 @@ function layoutLane(lane: NodeLane, row: number, space: TimelineSpace, out: Shap
   const split = top + beliefHeightPx(heightPx);
   const place = { space, out, row };
   addSpans(place, lane.role, () => ShapeKind.role, split, bottom);
+  addSpans(place, lane.fullSync, () => ShapeKind.fullSync, bottom - SYNC_PX, bottom);
   addSpans(place, lane.process, () => ShapeKind.process, split, bottom);
   addSpans(place, lane.pfail, () => ShapeKind.pfail, top, split);
   addSpans(place, lane.sdown, () => ShapeKind.sdown, top, split);
@@ -97,29 +98,22 @@ function layoutFaults(model: TimelineModel, space: TimelineSpace, out: ShapeList
 }
 
 function layoutClients(model: TimelineModel, space: TimelineSpace, out: ShapeList): void {
-  const { rows } = space;
-  const starts = model.shards.map((shard) => servedFromUs(shard, space.shardOk[shard.shard] ?? -1));
-  const startPx = (fromUs: number): number => Math.max(0, px(space, fromUs));
-  const end = Math.min(space.widthPx, px(space, space.headUs));
-  if (rows.isMerged) {
-    const y1 = rows.clients.yPx + rows.clients.heightPx;
+  const { rows, service } = space;
+  const { shards } = service;
+  if (rows.isMerged || shards === undefined) {
+    const [y0, y1] = [rows.clients.yPx, rows.clients.yPx + rows.clients.heightPx];
     const place = { space, out, row: 0 };
-    const start = startPx(Math.min(Infinity, ...starts));
-    if (end > start) out.add(ShapeKind.served, 0, [start, rows.clients.yPx, end, y1], -1, -1);
-    addSpans(place, model.failingShards, () => ShapeKind.failingShare, rows.clients.yPx, y1);
-    for (const shard of model.shards) {
-      addMarks(place, shard.lost, () => ShapeKind.lost, rows.clients.yPx, y1);
-    }
+    addSpans(place, service.all.track, () => ShapeKind.service, y0, y1);
+    if (shards !== undefined) addSpans(place, shards.failing, () => ShapeKind.failingShare, y0, y1);
+    for (const shard of model.shards) addMarks(place, shard.lost, () => ShapeKind.lost, y0, y1);
     return;
   }
   model.shards.forEach((shard, row) => {
     const y0 = rows.clients.yPx + row * rows.stripHeightPx + 1;
     const y1 = y0 + rows.stripHeightPx - 2;
     const place = { space, out, row };
-    const start = startPx(starts[row] ?? Infinity);
-    if (end > start) out.add(ShapeKind.served, row, [start, y0, end, y1], shard.shard, -1);
+    addSpans(place, shards.of(shard.shard).track, () => ShapeKind.service, y0, y1);
     addSpans(place, shard.waiting, () => ShapeKind.waiting, y0, y1);
-    addSpans(place, shard.failing, () => ShapeKind.failing, y0, y1);
     addMarks(place, shard.lost, () => ShapeKind.lost, y0 - 1, y1 + 1);
   });
 }

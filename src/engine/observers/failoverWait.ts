@@ -151,7 +151,9 @@ function detection(snapshot: ClusterSnapshot, one: FailoverCase, need: number): 
   const flagging = nodesFlagging(snapshot, one.master);
   if (flagging.length === 0) return wait('pfail', { untilUs: firstPfailUs(snapshot, one.master) });
   // A node acts on failure reports only if it has marked the master PFAIL itself.
-  return wait('agreement', { have: mostReports(snapshot, flagging, one.master), need });
+  const have = mostReports(snapshot, flagging, one.master);
+  const suspecting = flagging.filter((node) => snapshot.voters.has(node)).length;
+  return wait('agreement', { have, need, suspecting });
 }
 
 /**

@@ -208,7 +208,8 @@ function normalWait(world: World, there: readonly SentinelView[]): SentinelWait 
     return wait('sdown', { untilUs: sdownUs(world, there) });
   const { node: sentinel, agreed: have, quorum: need } = first;
   const ready = there.filter(({ isOdown }) => isOdown);
-  if (ready.length === 0) return wait('odown', { sentinel, have, need });
+  const suspecting = there.filter(({ isSdown }) => isSdown).length;
+  if (ready.length === 0) return wait('odown', { sentinel, have, need, suspecting });
   const next = ready.toSorted((a, b) => a.nextTryUs - b.nextTryUs)[0] as SentinelView;
   const facts = { sentinel: next.node, untilUs: next.nextTryUs };
   return { ...wait('retry', facts), block: 'waitingRetry' };

@@ -10,6 +10,7 @@ import type { TraceEvent } from '../../protocol/Trace.ts';
 import { pastOf, type TracePast } from '../../protocol/TracePast.ts';
 import { countIfAny, summarizeLedger } from '../ledger/countWrites.ts';
 import { unsafeGroups } from '../ledger/unsafeGroups.ts';
+import { unsafeTimes } from '../ledger/unsafeTimes.ts';
 import { summarizeClients } from '../clients/metrics.ts';
 import { linkFaults } from '../network/faults.ts';
 import type { World } from '../kernel/World.ts';
@@ -96,6 +97,7 @@ export function summarize(
     streams: streamViews(world, past, streamsOf),
     ledger: summarizeLedger(world, writes),
     unsafeGroups: unsafeGroups(world, writes),
+    unsafeTimes: unsafeTimes(world, writes),
     unreplicated: countUnreplicated(world, writes),
     clients: summarizeClients(world),
     availability: availabilityOf(world),

@@ -41,6 +41,7 @@ const isMiniature = recordOf({
   ),
   servedFrom: (value) => value === null || isNumber(value),
   failing: listOf(tupleOf(isNumber, isNumber)),
+  unsafe: (value) => value === undefined || listOf(tupleOf(isNumber, isNumber))(value),
   disturbed: listOf(tupleOf(isNumber, isNumber)),
   losses: listOf(isNumber),
   outcome: recordOf({

@@ -2,6 +2,7 @@
  * The result of a what-if simulation, which the timeline shows to the right of the current time.
  */
 import { createStore } from 'zustand/vanilla';
+import type { WhatIfOutcome } from '../../protocol/Diagnosis.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
 
 export interface ShownFuture {
@@ -9,6 +10,7 @@ export interface ShownFuture {
   readonly atUs: number;
   readonly forUs: number;
   readonly events: readonly TraceEvent[];
+  readonly outcome: WhatIfOutcome;
   /** A description of the simulated action. */
   readonly label: string;
 }

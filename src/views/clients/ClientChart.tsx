@@ -10,7 +10,7 @@ import { LiveCanvas } from '../../ui/LiveCanvas.tsx';
 import { LiveText } from '../../ui/LiveText.tsx';
 import { SaveChart } from '../chart/SaveChart.tsx';
 import styles from './ClientChart.module.css';
-import { clientSeries } from './clientSamples.ts';
+import { clientSeries, startupSamplesUs } from './clientSamples.ts';
 import { drawClientChart } from './drawClientChart.ts';
 import type { ClientLine } from './drawClientChart.ts';
 
@@ -77,6 +77,10 @@ export function ClientChart({ name, title, lines, least, format }: ClientChartPr
             nowUs: runStore.getState().summary?.nowUs ?? 0,
             ago: (seconds) => t('clients.secondsAgo', { seconds }),
             now: t('clients.now'),
+            startup: {
+              untilUs: startupSamplesUs(runStore.getState().summary),
+              label: t('clients.starting'),
+            },
           })
         }
       />

@@ -1,4 +1,5 @@
 import { CircleCheck, CircleDashed, CircleX } from 'lucide-react';
+import { serviceNow, type ShardService } from '../../charts/failover/serviceNow.ts';
 import { formatInteger } from '../../charts/formatQuantity.ts';
 import { shardMark } from '../../charts/shardMark.ts';
 import { useT } from '../../i18n/useT.ts';
@@ -12,12 +13,14 @@ const LargeOutcomes = lazyComponent(() =>
   import('./LargeOutcomes.tsx').then((part) => part.LargeOutcomes),
 );
 
-/** Shows totals since the start, and the result of each shard's last operation. */
+/** Shows totals since the start, and whether each shard serves clients now. */
 export function Counters() {
   const t = useT();
-  const clients = useRun((run) => run.summary?.clients);
+  const summary = useRun((run) => run.summary);
   const isLarge = useIsLargeCluster();
-  if (clients === undefined) return null;
+  if (summary === null) return null;
+  const { clients } = summary;
+  const services = serviceNow(summary);
   const rows = [
     [t('clients.countOk'), clients.ok],
     [t('clients.countErrors'), clients.errors],
@@ -38,12 +41,12 @@ export function Counters() {
           ))}
         </dl>
       </div>
-      {isLarge ? <LargeOutcomes shardOk={clients.shardOk} /> : <Shards shardOk={clients.shardOk} />}
+      {isLarge ? <LargeOutcomes services={services} /> : <Shards services={services} />}
     </section>
   );
 }
 
-function Shards({ shardOk }: { readonly shardOk: readonly number[] }) {
+function Shards({ services }: { readonly services: readonly ShardService[] }) {
   const t = useT();
   const shards = useRun((run) => run.summary?.shards) ?? [];
   return (
@@ -54,7 +57,7 @@ function Shards({ shardOk }: { readonly shardOk: readonly number[] }) {
           <li key={letter} className={styles.shard}>
             <ShardSwatch {...shardMark(shard)} />
             {letter}
-            <ShardOutcome ok={shardOk[shard] ?? -1} />
+            <ShardOutcome service={services[shard] ?? 'unused'} />
           </li>
         ))}
       </ul>
@@ -62,16 +65,16 @@ function Shards({ shardOk }: { readonly shardOk: readonly number[] }) {
   );
 }
 
-function ShardOutcome({ ok }: { readonly ok: number }) {
+function ShardOutcome({ service }: { readonly service: ShardService }) {
   const t = useT();
-  if (ok === 1) {
+  if (service === 'served') {
     return (
       <span className={styles.ok}>
         <CircleCheck size={14} aria-hidden /> {t('clients.shardOk')}
       </span>
     );
   }
-  if (ok === 0) {
+  if (service === 'failing') {
     return (
       <span className={styles.failed}>
         <CircleX size={14} aria-hidden /> {t('clients.shardFailed')}
@@ -80,7 +83,8 @@ function ShardOutcome({ ok }: { readonly ok: number }) {
   }
   return (
     <span className={styles.none}>
-      <CircleDashed size={14} aria-hidden /> {t('clients.shardNone')}
+      <CircleDashed size={14} aria-hidden />{' '}
+      {t(service === 'starting' ? 'clients.starting' : 'clients.shardNone')}
     </span>
   );
 }

@@ -1,28 +1,33 @@
+import type { ShardService } from '../../charts/failover/serviceNow.ts';
 import { useT } from '../../i18n/useT.ts';
 import { useLargeCluster, useClusterStatus } from '../large/largeClusterNow.ts';
 import { NameList } from '../large/NameList.tsx';
 import { SiteTable } from '../large/SiteTable.tsx';
 
 /**
- * Shows the last operation's result for the shards of a large cluster: counts by site, and each
+ * Shows which shards of a large cluster serve clients now: counts by site, and each
  * failing shard by its master's name.
  */
-export function LargeOutcomes({ shardOk }: { readonly shardOk: readonly number[] }) {
+export function LargeOutcomes({ services }: { readonly services: readonly ShardService[] }) {
   const t = useT();
   const [cluster, status] = [useLargeCluster(), useClusterStatus()];
   if (cluster === null || status === null) return null;
   const masters = status.shards.map(({ master }) => master);
-  const withOutcome = (ok: number): readonly number[] =>
-    masters.filter((node) => (shardOk[cluster.cards[node]?.shard ?? -1] ?? -1) === ok);
-  const [served, failed, untried] = [withOutcome(1), withOutcome(0), withOutcome(-1)];
+  const withOutcome = (service: ShardService): readonly number[] =>
+    masters.filter((node) => services[cluster.cards[node]?.shard ?? -1] === service);
+  const [served, failed, starting] = [
+    withOutcome('served'),
+    withOutcome('failing'),
+    withOutcome('starting'),
+  ];
   return (
     <div>
       <SiteTable
         cluster={cluster}
         caption={t('clients.shards')}
-        columns={[t('clients.shardOk'), t('clients.shardFailed'), t('clients.shardNone')]}
+        columns={[t('clients.shardOk'), t('clients.shardFailed'), t('clients.starting')]}
         cellsOf={({ index }) =>
-          [served, failed, untried].map(
+          [served, failed, starting].map(
             (nodes) => nodes.filter((node) => cluster.siteOf[node] === index).length,
           )
         }

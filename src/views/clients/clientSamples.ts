@@ -6,6 +6,7 @@
  */
 import { SECOND_US } from '../../base/timeUnits.ts';
 import { RingSeries } from '../../charts/series/RingSeries.ts';
+import { STALL_US } from '../../protocol/Availability.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 import { onClientSeconds } from '../../store/clientSeconds.ts';
 import { runStore } from '../../store/run.ts';
@@ -40,6 +41,16 @@ export function startClientSampling(): void {
   runStore.subscribe(({ summary }, previous) => {
     if (summary !== null && summary !== previous.summary) sampleClients(summary);
   });
+}
+
+/**
+ * The time until which the samples include a part of the startup, or 0 if it was too short to show
+ * in them. A sample describes the last full second before it.
+ */
+export function startupSamplesUs(summary: Pick<RunSummary, 'availability'> | null): number {
+  const ends = summary?.availability.startupEndUs ?? [];
+  const endUs = ends.includes(-1) ? Infinity : Math.max(0, ...ends);
+  return endUs < STALL_US ? 0 : (Math.floor(endUs / SECOND_US) + 2) * SECOND_US;
 }
 
 function sampleClients({ nowUs, clients }: RunSummary): void {

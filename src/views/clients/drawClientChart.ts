@@ -27,6 +27,8 @@ export interface ClientChartFacts {
   readonly format: (value: number) => string;
   readonly ago: (seconds: number) => string;
   readonly now: string;
+  /** The start of the run, in which errors are normal. */
+  readonly startup: { readonly untilUs: number; readonly label: string };
 }
 
 const LEFT_PX = 58;
@@ -46,6 +48,9 @@ export function drawClientChart(surface: Surface, facts: ClientChartFacts): void
   const fields = lines.map((line) => line.field);
   const top = niceTop(seriesMax(clientSeries, fields, span), facts.least);
   const space = { ...span, widthPx, heightPx, valueMax: top };
+  const xOf = (atUs: number): number =>
+    LEFT_PX + widthPx * Math.max(0, 1 - Math.max(0, nowUs - atUs) / span.spanUs);
+  drawBand(surface, [xOf(0), xOf(facts.startup.untilUs)], heightPx, facts.startup.label);
   drawLineChart(surface, {
     left: LEFT_PX,
     right: 6,
@@ -66,4 +71,22 @@ export function drawClientChart(surface: Surface, facts: ClientChartFacts): void
       return [{ ...line, points, length, colour: palette.colour[line.colour] }];
     }),
   });
+}
+
+/** Shades a period behind the lines, and labels it. */
+function drawBand(
+  { context: c, palette }: Surface,
+  [leftPx, rightPx]: readonly [number, number],
+  heightPx: number,
+  label: string,
+): void {
+  if (rightPx <= leftPx) return;
+  c.fillStyle = palette.colour['paper-3'];
+  c.fillRect(leftPx, TOP_PX, rightPx - leftPx, heightPx);
+  c.font = `11px ${palette.sans}`;
+  c.textAlign = 'center';
+  c.textBaseline = 'top';
+  c.fillStyle = palette.colour['ink-2'];
+  const halfPx = c.measureText(label).width / 2;
+  c.fillText(label, Math.max(LEFT_PX + halfPx, (leftPx + rightPx) / 2), TOP_PX + 3);
 }

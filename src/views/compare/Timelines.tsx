@@ -6,6 +6,7 @@ import { spanUs, type TimeView } from '../../charts/time/TimeView.ts';
 import { useT } from '../../i18n/useT.ts';
 import { nameAt } from '../../protocol/deployment.ts';
 import { Chart } from '../chart/Chart.tsx';
+import { fullSyncRows } from '../failover/fullSyncRows.ts';
 import { networkRows, nodeRows, requestRows } from '../failover/laneRows.ts';
 import { phaseName } from '../failover/phaseWords.ts';
 import rows from '../failover/Rows.module.css';
@@ -79,7 +80,12 @@ function SideRows({ side, number, axis }: SideRowsProps) {
   const { summary, model, episode, episodes, originUs, host } = side;
   const view = { fromUs: originUs + axis.fromUs, toUs: originUs + axis.toUs };
   const facts = { t, summary, model, view, episode, trace: host.trace, isNarrow: true };
-  const lanes = [...nodeRows(facts), ...networkRows(facts), ...requestRows(facts)];
+  const lanes = [
+    ...nodeRows(facts),
+    ...networkRows(facts),
+    ...fullSyncRows(facts),
+    ...requestRows(facts),
+  ];
   const range = {
     '--from': view.fromUs / 1e6,
     '--span': spanUs(view) / 1e6,

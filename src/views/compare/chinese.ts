@@ -23,10 +23,6 @@ export const chinese: Translated<typeof english> = {
   comma: '，',
   failovers_zero: '没有发生故障转移（运行 1 有 {{before}} 次）',
   failovers_other: '发生 {{count}} 次故障转移（运行 1 有 {{before}} 次）',
-  sameFailovers_zero: '与运行 1 一样没有发生故障转移',
-  sameFailovers_other: '与运行 1 一样发生 {{count}} 次故障转移',
-  longerFailover: '故障转移耗时增加 {{by}}',
-  shorterFailover: '故障转移耗时减少 {{by}}',
   longerOutage: '最长中断时间延长 {{by}}',
   shorterOutage: '最长中断时间缩短 {{by}}',
   sameOutage: '最长中断时间与运行 1 相同',
@@ -94,6 +90,5 @@ export const chinese: Translated<typeof english> = {
   differs: '不同',
   ongoing: '仍在持续',
   noFailover: '未发生',
-  noClients: '无客户端',
   noWrites: '无写入',
 };

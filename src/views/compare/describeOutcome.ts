@@ -3,7 +3,7 @@ import { formatDuration } from '../../charts/time/formatTime.ts';
 import type { T } from '../../i18n/useT.ts';
 import type { Both } from '../../protocol/RunPair.ts';
 import { soleDifference } from './describePair.ts';
-import { failoverMs, outageMs } from './outcomeRows.ts';
+import { outageMs } from './outcomeRows.ts';
 import { observedUs, type Side } from './readSide.ts';
 
 export function describeOutcome(t: T, sides: Both<Side>): string {
@@ -11,15 +11,13 @@ export function describeOutcome(t: T, sides: Both<Side>): string {
   const [lost, atRisk] = [to.lost - from.lost, to.atRisk - from.atRisk];
   const clauses = [
     promotions !== before && t('compare.failovers', { count: promotions, before }),
-    sides.every(({ hasClients }) => hasClients)
-      ? describeOutage(t, sides)
-      : describeFailover(t, sides),
+    describeOutage(t, sides),
     lost !== 0 && t(lost > 0 ? 'compare.moreLost' : 'compare.fewerLost', { count: Math.abs(lost) }),
     lost === 0 && to.lost > 0 && t('compare.sameLost', { count: to.lost }),
     atRisk !== 0 &&
       t(atRisk > 0 ? 'compare.moreAtRisk' : 'compare.fewerAtRisk', { count: Math.abs(atRisk) }),
   ].filter((clause) => clause !== false);
-  const last = clauses.pop() ?? t('compare.sameFailovers', { count: promotions });
+  const last = clauses.pop();
   const outcome =
     clauses.length === 0
       ? last
@@ -43,16 +41,6 @@ function describeOutage(t: T, sides: Both<Side>): string {
   const ms = outageMs(second) - outageMs(first);
   if (ms === 0) return t(outageMs(first) === 0 ? 'compare.noOutage' : 'compare.sameOutage');
   return t(ms > 0 ? 'compare.longerOutage' : 'compare.shorterOutage', { by: formatChange(ms) });
-}
-
-/** Without clients there is no outage, so the headline compares the failover if each run has one. */
-function describeFailover(t: T, sides: Both<Side>): string | false {
-  const [from, to] = [failoverMs(sides[0]), failoverMs(sides[1])];
-  const isComparable = sides.every(({ promotions, hasClients }) => promotions === 1 && !hasClients);
-  if (!isComparable || from === null || to === null || from === to) return false;
-  return t(to > from ? 'compare.longerFailover' : 'compare.shorterFailover', {
-    by: formatChange(to - from),
-  });
 }
 
 function formatChange(ms: number): string {

@@ -21,11 +21,6 @@ export const english = {
   failovers_zero: 'there is no failover (run 1 has {{before}})',
   failovers_one: 'there is {{count}} failover (run 1 has {{before}})',
   failovers_other: 'there are {{count}} failovers (run 1 has {{before}})',
-  sameFailovers_zero: 'there is no failover, as in run 1',
-  sameFailovers_one: 'there is {{count}} failover, as in run 1',
-  sameFailovers_other: 'there are {{count}} failovers, as in run 1',
-  longerFailover: 'the failover is {{by}} longer',
-  shorterFailover: 'the failover is {{by}} shorter',
   longerOutage: 'the longest outage is {{by}} longer',
   shorterOutage: 'the longest outage is {{by}} shorter',
   sameOutage: 'the longest outage is as long as in run 1',
@@ -99,7 +94,6 @@ export const english = {
   differs: 'differs',
   ongoing: 'ongoing',
   noFailover: 'no failover',
-  noClients: 'no clients',
   noWrites: 'no writes',
 } as const;
 

@@ -2,7 +2,7 @@
 import { mapBoth } from '../../analysis/compare/both.ts';
 import { lengthUs } from '../../analysis/outcome.ts';
 import { shownMs } from '../../charts/phases/failoverPhases.ts';
-import type { EpisodePhase } from '../../charts/failover/Episode.ts';
+import { originOf, type EpisodePhase } from '../../charts/failover/Episode.ts';
 import { groupDigits } from '../../charts/time/formatTime.ts';
 import type { T } from '../../i18n/useT.ts';
 import { nameAt } from '../../protocol/deployment.ts';
@@ -32,8 +32,9 @@ export function outageMs({ outcome }: Side): number {
 }
 
 /** Returns null unless a replica was promoted and the failover has ended. */
-export function failoverMs({ episode }: Side): number | null {
-  return episode?.isReplaced && episode.endUs >= 0 ? shownMs(episode, episode.startUs) : null;
+function failoverMs({ episode }: Side): number | null {
+  if (!episode?.isReplaced || episode.endUs < 0) return null;
+  return Math.round((episode.endUs - originOf(episode)) / 1_000);
 }
 
 export function outcomeRows(t: T, sides: Both<Side>): readonly OutcomeRow[] {
@@ -74,7 +75,6 @@ function amount(value: number, unit = ''): Cell {
 }
 
 function outageCell(t: T, side: Side): Cell {
-  if (!side.hasClients) return { text: t('compare.noClients') };
   return side.isFailing ? { text: t('compare.ongoing') } : amount(outageMs(side), ' ms');
 }
 
@@ -90,8 +90,8 @@ function phaseCell(t: T, { episode }: Side, name: EpisodePhase['name']): Cell {
   if (phase?.state === 'running') return { text: t('compare.ongoing') };
   if (episode === null || phase?.state !== 'done') return { text: NONE };
   return {
-    ...amount(shownMs(phase, episode.startUs), ' ms'),
-    text: formatLength(phase, episode.startUs),
+    ...amount(shownMs(phase, originOf(episode)), ' ms'),
+    text: formatLength(phase, originOf(episode)),
   };
 }
 

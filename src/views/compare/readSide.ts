@@ -17,7 +17,6 @@ export interface Side extends SimulatedRun {
   readonly episode: Episode | null;
   readonly promotions: number;
   readonly outcome: Outcome;
-  readonly hasClients: boolean;
   /** Whether requests still fail at the end, so that the length of the outage is unknown. */
   readonly isFailing: boolean;
 }
@@ -29,7 +28,6 @@ const SPAN_MIN_US = 1_000_000;
 
 export function readSide(run: SimulatedRun): Side {
   const { summary, sinceUs, host } = run;
-  const { clients, ok } = summary.clients;
   const model = emptyModel(summary, null, run);
   appendTrace(model, host.trace.events);
   const episodes = listEpisodes({
@@ -45,7 +43,6 @@ export function readSide(run: SimulatedRun): Side {
     episode: leadingEpisode(episodes, summary.nowUs) ?? null,
     promotions: episodes.filter(({ isReplaced }) => isReplaced).length,
     outcome,
-    hasClients: clients > 0 || ok > 0,
     isFailing: isStillFailing(summary, outcome),
   };
 }
@@ -78,6 +75,7 @@ function eventTimes({ summary, episodes, inputs, originUs, host }: Side): readon
   return [
     ...[...inputs, ...changes].map(({ atUs }) => Math.max(originUs, atUs)),
     ...episodes.flatMap(({ startUs, endUs }) => [startUs, endUs < 0 ? summary.nowUs : endUs]),
+    ...summary.unsafeTimes.periods.map(({ toUs }) => toUs),
     ...outagesOf(summary).flatMap(({ fromUs, toUs }) => [fromUs, toUs]),
   ];
 }

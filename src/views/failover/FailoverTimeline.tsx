@@ -19,7 +19,7 @@ const TICK_EM = 7;
 
 /**
  * The failover timeline. It scrolls with the current time until a fault occurs, then shows the
- * failover from the fault to the first successful write.
+ * failover from the fault to the end of its consequences.
  * @param isInLesson if true, only the failover's phases and the client impact are shown, without
  *   controls
  */
@@ -104,8 +104,7 @@ function scaleOf(t: T, data: TimelineData, widthEm: number): AxisScale {
     value: atUs,
     label,
   }));
-  const isLater = cursorUs > view.toUs;
-  const label = t(isLater ? 'failover.nowLater' : 'failover.now');
-  const now: AxisTick = { value: Math.min(cursorUs, view.toUs), label, look: 'now' };
+  // The axis omits a tick that is out of range.
+  const now: AxisTick = { value: cursorUs, label: t('failover.now'), look: 'now' };
   return { domain: [view.fromUs, view.toUs], ticks: [...data.marks, now, ...regular] };
 }

@@ -1,23 +1,18 @@
 /** The rows of the failover timeline below the phases: nodes, network faults, and the requests of clients. */
-import { lengthUs, outagesOf } from '../../analysis/outcome.ts';
-import type { Outage } from '../../protocol/Availability.ts';
+import { longestOutage, outagesOf } from '../../analysis/outcome.ts';
 import type { Episode } from '../../charts/failover/Episode.ts';
-import {
-  gapsBetween,
-  nodeSpans,
-  unionIn,
-  type NodeSpan,
-  type Period,
-} from '../../charts/failover/laneSpans.ts';
+import { nodeSpans, unionIn, type NodeSpan, type Period } from '../../charts/failover/laneSpans.ts';
+import { serviceSpans, type ServiceLook } from '../../charts/failover/serviceSpans.ts';
 import { formatDuration } from '../../charts/time/formatTime.ts';
 import type { TimeView } from '../../charts/time/TimeView.ts';
 import type { NodeLane, TimelineModel } from '../../charts/timeline/TimelineModel.ts';
 import type { T } from '../../i18n/useT.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 import type { TraceList } from '../../store/trace.ts';
+import { serviceLabels } from '../labels/serviceWords.ts';
 
 export interface LaneSpan extends Period {
-  readonly look: NodeSpan['look'] | 'served' | 'failing' | 'network';
+  readonly look: NodeSpan['look'] | ServiceLook | 'network' | 'fullSync';
   /** Alternative labels for the span. The longest label that fits is shown. */
   readonly labels: readonly string[];
   readonly shard?: number;
@@ -40,11 +35,8 @@ export interface LaneFacts {
 }
 
 const NODES_MAX = 6;
-/**
- * Maximum delay between the start of an outage and the trace event for the clients' first error
- * reply.
- */
-const ERROR_US = 200_000;
+/** More spans in one row would be too narrow to see. */
+const SPANS_MAX = 120;
 
 export function nodeRows({ t, model, view, episode }: LaneFacts): readonly LaneRow[] {
   const rows = (episode === null ? model.lanes : lanesOf(episode, model)).map((lane) => ({
@@ -89,70 +81,54 @@ export function networkRows({ t, model, view, trace }: LaneFacts): readonly Lane
  */
 export function requestRows(facts: LaneFacts): readonly LaneRow[] {
   const { t, summary, view, episode, isNarrow } = facts;
-  if (summary.clients.clients === 0) return externalRows(facts);
-  const outages = outagesOf(summary).filter(({ toUs }) => toUs > view.fromUs);
-  const [longest] = outages.toSorted((a, b) => lengthUs(b) - lengthUs(a));
-  const shard = summary.shards[summary.nodes[episode?.master ?? -1]?.shard ?? longest?.shard ?? -1];
-  if (shard === undefined || summary.shards.length === 1)
-    return [requestRow(facts, t('failover.requests'), outages, true)];
-  const own = outages.filter((one) => one.shard === shard.index);
-  const others = outages.filter((one) => one.shard !== shard.index);
+  const { nodes, shards } = summary;
+  const longest = longestOutage(outagesOf(summary).filter(({ toUs }) => toUs > view.fromUs));
+  const shard =
+    shards[episode?.outage?.shard ?? nodes[episode?.master ?? -1]?.shard ?? longest?.shard ?? -1];
+  // The slots belong to the new master's shard after the failover, which may be another one.
+  const successor = episode?.isReplaced ? nodes[episode.successor] : undefined;
+  const own = new Set([shard?.index ?? -1, successor?.shard ?? -1]);
+  const others = new Set(
+    [...summary.availability.startupEndUs.keys()].filter((one) => !own.has(one)),
+  );
+  if (shard === undefined || others.size === 0)
+    return [
+      requestRow(facts, t('failover.requests'), new Set(shards.keys())),
+      ...externalRows(facts),
+    ];
   const { letter } = shard;
   return [
-    requestRow(
-      facts,
-      t(isNarrow ? 'failover.toShardShort' : 'failover.toShard', { letter }),
-      own,
-      true,
-    ),
-    requestRow(facts, t(isNarrow ? 'failover.toOthersShort' : 'failover.toOthers'), others, false),
+    requestRow(facts, t(isNarrow ? 'failover.toShardShort' : 'failover.toShard', { letter }), own),
+    requestRow(facts, t(isNarrow ? 'failover.toOthersShort' : 'failover.toOthers'), others),
+    ...externalRows(facts),
   ];
 }
 
 function requestRow(
-  { t, view, trace }: LaneFacts,
+  { t, summary, view }: LaneFacts,
   title: string,
-  outages: readonly Outage[],
-  hasLengths: boolean,
+  shards: ReadonlySet<number>,
 ): LaneRow {
-  const periods = outages.map((one) => ({ ...one, toUs: one.isOver ? one.toUs : Infinity }));
-  const failing = unionIn(periods, view).map((outage): LaneSpan => {
-    const { fromUs, toUs } = outage;
-    const length = hasLengths && toUs < Infinity ? formatDuration(toUs - fromUs) : null;
-    const labels =
-      length === null
-        ? [(hasLengths ? '' : errorOf(outage, trace)) || t('failover.failing')]
-        : [t('failover.failedFor', { length }), length];
-    return { fromUs, toUs, look: 'failing', labels };
-  });
-  const served = gapsBetween(failing, 0).map((period): LaneSpan => ({
-    ...period,
-    look: 'served',
-    labels: [t('failover.served')],
-  }));
-  return { title, spans: [...failing, ...served].toSorted((a, b) => a.fromUs - b.fromUs) };
-}
-
-function errorOf({ shard, fromUs }: Outage, list: TraceList): string {
-  const events = list.events.slice(list.firstIndexAt(fromUs), list.firstIndexAt(fromUs + ERROR_US));
-  const first = events.find(
-    ({ kind, facts }) => kind === 'client.failing' && facts['shard'] === shard,
-  );
-  return String(first?.facts['error'] ?? '');
+  const spans = serviceSpans(summary, shards)
+    .filter(({ fromUs, toUs }) => toUs > view.fromUs && fromUs < view.toUs)
+    .slice(-SPANS_MAX)
+    .map((span) => {
+      const { fromUs, toUs, look } = span;
+      return { fromUs, toUs, look, labels: serviceLabels(t, span, summary.availability.judgedBy) };
+    });
+  return { title, spans };
 }
 
 /**
  * Returns the timeline row for the requests of real external clients. Only their acknowledged
- * writes are known. An outage is therefore shown only if the master has exited, because it then
- * certainly cannot acknowledge writes.
+ * writes are known, so the row shows only the time from the master's exit to the next such write.
  */
 function externalRows({ t, episode }: LaneFacts): readonly LaneRow[] {
   if (episode?.source.kind !== 'automatic') return [];
   const { faultAtUs, hasMasterEnded, externalWriteAtUs } = episode.source.failover;
-  if (externalWriteAtUs === undefined) return [];
+  if (externalWriteAtUs === undefined || !hasMasterEnded) return [];
   const length = formatDuration(externalWriteAtUs - faultAtUs);
   const labels = [t('failover.noWritesFor', { length }), length];
   const gap: LaneSpan = { fromUs: faultAtUs, toUs: externalWriteAtUs, look: 'failing', labels };
-  const after: LaneSpan = { fromUs: externalWriteAtUs, toUs: Infinity, look: 'served', labels: [] };
-  return [{ title: t('failover.realClients'), spans: hasMasterEnded ? [gap, after] : [after] }];
+  return [{ title: t('failover.realClients'), spans: [gap] }];
 }

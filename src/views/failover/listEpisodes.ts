@@ -1,14 +1,15 @@
 /** Lists every failover of a run in chronological order, as timeline episodes. */
-import { firstWriteAtUs, outagesOf } from '../../analysis/outcome.ts';
-import type { Outage } from '../../protocol/Availability.ts';
+import { outagesDuring, outagesOf } from '../../analysis/outcome.ts';
 import { automaticEpisode } from '../../charts/failover/automaticEpisode.ts';
 import type { Episode } from '../../charts/failover/Episode.ts';
 import { manualEpisode } from '../../charts/failover/manualEpisode.ts';
 import { unmonitoredEpisodes } from '../../charts/failover/unmonitoredEpisodes.ts';
+import { withLeadIn } from '../../charts/failover/withLeadIn.ts';
 import type { NodeLane } from '../../charts/timeline/TimelineModel.ts';
 import { isSentinel } from '../../protocol/deployment.ts';
 import type { FailoverPhases, ManualFailover, RunSummary } from '../../protocol/Summary.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
+import { recoveryOf } from '../runData/recoveryOf.ts';
 
 export interface RunRecord {
   readonly summary: RunSummary;
@@ -19,12 +20,19 @@ export interface RunRecord {
 export function listEpisodes({ summary, lanes, eventAt }: RunRecord): readonly Episode[] {
   const { failovers, handovers, nowUs } = summary;
   const outages = outagesOf(summary);
-  const automatic = failovers.map((failover) => episodeOf(failover, { summary, eventAt }, outages));
+  const automatic = failovers.map((failover) => episodeOf(failover, { summary, eventAt }));
   const manual = handovers
     .filter((handover) => !failovers.some((failover) => isPartOf(handover, failover)))
     .map(manualEpisode);
   const isMonitored = summary.slots !== undefined || summary.nodes.some(isSentinel);
-  const unmonitored = isMonitored ? [] : unmonitoredEpisodes(lanes(), outages, nowUs);
+  const unmonitored = (isMonitored ? [] : unmonitoredEpisodes(lanes(), outages, nowUs)).map(
+    (one) => {
+      const { process, shard } = lanes().find(({ node }) => node === one.master) as NodeLane;
+      const stop = eventAt(process.refs[process.indexAt(one.startUs)] ?? -1);
+      const own = outages.filter((outage) => outage.shard === shard);
+      return withLeadIn(one, own, stop?.kind === 'node.exited');
+    },
+  );
   return [...automatic, ...manual, ...unmonitored].toSorted((a, b) => a.startUs - b.startUs);
 }
 
@@ -36,22 +44,18 @@ export function listEpisodes({ summary, lanes, eventAt }: RunRecord): readonly E
 function episodeOf(
   failover: FailoverPhases,
   { summary, eventAt }: Omit<RunRecord, 'lanes'>,
-  outages: readonly Outage[],
 ): Episode {
-  const isWon = failover.outcome === 'won';
-  const last = failover.chain.findLast((seq) => eventAt(seq)?.kind.startsWith('client.') === false);
-  const returnedUs = eventAt(last ?? -1)?.atUs ?? -1;
-  const servedUs = isWon ? firstWriteAtUs(failover) : returnedUs;
-  const outage = outages.find(
-    ({ shard, fromUs, toUs, isOver }) =>
-      shard === failover.shard && fromUs <= servedUs && (!isOver || toUs > servedUs),
-  );
-  const writeOkAtUs = outage === undefined ? servedUs : outage.isOver ? outage.toUs : -1;
-  const awaitsWrite =
-    failover.outcome === 'returned'
-      ? outage !== undefined
-      : summary.clients.clients > 0 || (isWon && servedUs >= 0);
-  return automaticEpisode({ ...failover, writeOkAtUs }, { awaitsWrite, returnedUs });
+  const { outcome, wonAtUs, faultAtUs, faultKind, chain } = failover;
+  const outages = outagesDuring(summary, failover);
+  const last = chain.findLast((seq) => eventAt(seq)?.kind.startsWith('client.') === false);
+  // A master that came back serves its clients before the other nodes clear their failure flags.
+  const servedUs = outages.find(({ fromUs, isOver }) => fromUs <= faultAtUs && isOver)?.toUs;
+  const returnedUs = Math.min(eventAt(last ?? -1)?.atUs ?? -1, servedUs ?? Infinity);
+  const decidedUs = outcome === 'returned' ? returnedUs : wonAtUs;
+  const { awaitsWrite, writeOkAtUs, outage } = recoveryOf(summary, failover, decidedUs);
+  const episode = automaticEpisode({ ...failover, writeOkAtUs }, { awaitsWrite, returnedUs });
+  const hasExited = faultKind === 'node.exited';
+  return withLeadIn({ ...episode, ...(outage && { outage }) }, outages, hasExited);
 }
 
 /**

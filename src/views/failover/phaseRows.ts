@@ -1,10 +1,12 @@
 /** Builds the phase rows and axis marks of the failover that the timeline shows. */
+import { firstWriteAtUs } from '../../analysis/outcome.ts';
 import { shownMs } from '../../charts/phases/failoverPhases.ts';
-import type { Episode, EpisodePhase } from '../../charts/failover/Episode.ts';
+import { originOf, type Episode, type EpisodePhase } from '../../charts/failover/Episode.ts';
 import { formatDuration, groupDigits } from '../../charts/time/formatTime.ts';
 import type { AxisTick } from '../../charts/time/placeTicks.ts';
 import type { TimeView } from '../../charts/time/TimeView.ts';
 import type { T } from '../../i18n/useT.ts';
+import type { Access } from '../../protocol/Availability.ts';
 import { explainPhase, phaseName } from './phaseWords.ts';
 
 type NameOf = (node: number) => string;
@@ -111,31 +113,36 @@ function startWord(source: Episode['source']) {
   return words[faultKind] ?? (isOrdered ? 'manual' : 'silent');
 }
 
-interface ClientImpact {
-  /**
-   * How long the shard's clients were not served. In a partition, this is shorter than the whole
-   * failover.
-   */
-  readonly outageUs: number | null;
-  readonly isReadOnly: boolean;
+/** Returns the axis label for the start of an outage that precedes the fault, if there is one. */
+export function leadInMarks(
+  t: T,
+  { phases, master }: Episode,
+  nameOf: NameOf,
+): readonly AxisTick[] {
+  const [first] = phases;
+  if (first?.name !== 'shutdown' && first?.name !== 'earlier') return [];
+  const label = t(`failover.start_${first.name}`, { names: nameOf(master) });
+  return [{ value: first.startUs, label, look: 'event' }];
 }
 
-export function endMark(
-  t: T,
-  episode: Episode,
-  { outageUs, isReadOnly }: ClientImpact,
-  nameOf: NameOf,
-): AxisTick {
-  const { startUs, endUs, isReplaced, successor, phases } = episode;
-  const after = formatDuration(endUs - startUs);
-  const hasWrite = phases.some(({ name, state }) => name === 'write' && state === 'done');
-  const isResumed = outageUs !== null && formatDuration(outageUs) === after;
-  const [resumed, first] = isReadOnly
-    ? (['readsResumed', 'firstRead'] as const)
-    : (['resumed', 'firstWrite'] as const);
+export function endMark(t: T, episode: Episode, access: Access, nameOf: NameOf): AxisTick {
+  const after = formatDuration(episode.endUs - originOf(episode));
+  const label = t(`failover.end_${endWord(episode, access)}`, {
+    after,
+    name: nameOf(episode.successor),
+  });
+  return { value: episode.endUs, label, look: 'event' };
+}
+
+function endWord(episode: Episode, access: Access) {
+  const { source, endUs, isReplaced, outage } = episode;
   // A manual failover ends when the old master unpauses its clients, which is after the promotion.
-  const replaced = episode.source.kind === 'manual' ? 'completed' : hasWrite ? first : 'promoted';
-  const how = isResumed ? resumed : isReplaced ? replaced : 'ended';
-  const label = t(`failover.end_${how}`, { after, name: nameOf(successor) });
-  return { value: endUs, label, look: 'event' };
+  if (source.kind === 'manual') return isReplaced ? 'completed' : 'ended';
+  // Behind a partition, the outage begins later than the failover, and so is shorter.
+  const isWholeOutage = outage?.fromUs === originOf(episode);
+  const isFirstWrite =
+    isReplaced && source.kind === 'automatic' && firstWriteAtUs(source.failover) === endUs;
+  if (isFirstWrite && !isWholeOutage) return access === 'reads' ? 'firstRead' : 'firstWrite';
+  if (outage?.toUs === endUs) return access === 'reads' ? 'readsResumed' : 'resumed';
+  return isReplaced ? 'promoted' : 'ended';
 }

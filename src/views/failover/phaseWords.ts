@@ -1,8 +1,10 @@
 /** The name of each failover phase, and the sentence that explains it on the timeline. */
 import type { Episode, EpisodePhase } from '../../charts/failover/Episode.ts';
+import { TICK_US } from '../../charts/phases/phase.ts';
 import type { T } from '../../i18n/useT.ts';
 import type { ClusterFailover, FailoverPhases, SentinelFailover } from '../../protocol/Summary.ts';
 import { PHASE_WORDS } from '../labels/phaseWords.ts';
+import { mainPhase, reasonLabel } from '../labels/serviceWords.ts';
 import {
   describeObstacle,
   describeTimeout,
@@ -23,6 +25,7 @@ const PROMPT_US = 1_000_000;
 export function phaseName(t: T, { name }: EpisodePhase, { source }: Episode): string {
   if (name === 'operator' || name === 'pause' || name === 'offsets')
     return t(`failover.name_${name}`);
+  if (name === 'shutdown' || name === 'earlier') return t(`failover.name_${name}`);
   return source.kind === 'manual' && name === 'switch'
     ? t('failover.name_release')
     : t(PHASE_WORDS[name]);
@@ -46,15 +49,15 @@ export function explainPhase(t: T, phase: EpisodePhase, episode: Episode, nameOf
     replica: successor < 0 ? t('failover.aReplica') : nameOf(successor),
   };
   if (state === 'waiting' || state === 'skipped') return '';
+  if (name === 'shutdown' || name === 'earlier') return t(`failover.${name}`, names);
   if (name === 'operator') {
     const how = state === 'blocked' ? 'waiting' : isReplaced ? 'promoted' : 'returned';
     return t(`failover.operator_${how}`, names);
   }
   if (state === 'abandoned' && source.kind === 'manual' && source.handover.timedOut !== undefined)
     return describeTimeout(source.handover, nameOf, t);
-  if (state === 'abandoned') return t(`failover.${whyAbandoned(episode)}`, names);
-  if (name === 'write')
-    return t(isReplaced ? `failover.write_${tense(phase)}` : 'failover.reconnect', names);
+  if (state === 'abandoned') return t(`failover.${whyAbandoned(phase, episode)}`, names);
+  if (name === 'write') return explainRecovery(t, phase, episode, names);
   if (source.kind !== 'automatic') return t(`failover.manual_${name as 'vote'}`, names);
   const { failover } = source;
   if (state === 'blocked')
@@ -82,9 +85,27 @@ function countedTense(phase: EpisodePhase, isCounted: boolean): 'running' | 'unc
   return phase.state === 'running' && !isCounted ? 'uncounted' : tense(phase);
 }
 
-function whyAbandoned({ source, isReplaced }: Episode): 'timedOut' | 'overtaken' | 'returned' {
-  if (isReplaced) return 'overtaken';
-  return source.kind === 'manual' ? 'timedOut' : 'returned';
+function whyAbandoned({ endUs }: EpisodePhase, { source, isReplaced, startUs }: Episode) {
+  if (!isReplaced) return source.kind === 'manual' ? 'timedOut' : 'returned';
+  const hasExited = source.kind === 'automatic' && source.failover.faultKind === 'node.exited';
+  return hasExited && endUs - startUs < TICK_US ? 'handedOver' : 'overtaken';
+}
+
+/** Explains the time from the promotion, or from the master's return, to the end of the outage. */
+function explainRecovery(t: T, phase: EpisodePhase, episode: Episode, names: About): string {
+  const { outage, isReplaced } = episode;
+  const cause =
+    outage && phase.endUs !== phase.startUs ? mainPhase(outage, phase.startUs) : undefined;
+  const isDone = phase.state === 'done';
+  if (cause === undefined) {
+    if (outage !== undefined) return t('failover.write_atOnce', names);
+    return t(isDone ? 'failover.write_done' : 'failover.write_oldMaster', names);
+  }
+  const about = { ...names, reason: reasonLabel(t, cause) };
+  if (cause.reason !== 'clientErrors' && cause.reason !== 'slowReplies')
+    return t('failover.write_unavailable', about);
+  if (!isDone) return t('failover.write_running', about);
+  return t(isReplaced ? 'failover.write_done' : 'failover.reconnect', about);
 }
 
 function explainCluster(
@@ -94,7 +115,7 @@ function explainCluster(
   about: About,
 ): string {
   const { waitingFor, failAtUs, scheduledAtUs, expected, isReplaced } = failover;
-  const { have, need } = waitingFor ?? {};
+  const { have = 0, need, suspecting = 0 } = waitingFor ?? {};
   if (phase.name === 'delay') {
     if (scheduledAtUs - failAtUs > PROMPT_US) return t('failover.retry', about);
     const isSkipped = phase.state === 'done' && expected.delayMs[0] === 0;
@@ -104,6 +125,8 @@ function explainCluster(
     return t(`failover.${phase.name}_replaced`, about);
   if (phase.name === 'detect') return t(`failover.detect_${tense(phase)}`, about);
   const name = phase.name as 'agree' | 'vote';
+  if (name === 'agree' && phase.state === 'running' && suspecting > have)
+    return t('failover.agree_unheard', { ...about, suspecting });
   const isCounted = waitingFor?.kind === (name === 'agree' ? 'agreement' : 'votes');
   return t(`failover.${name}_${countedTense(phase, isCounted)}`, { ...about, have, need });
 }
@@ -115,11 +138,13 @@ function explainSentinels(
   about: About,
 ): string {
   const { waitingFor, quorum, isForced, aborts } = failover;
-  const { have, need } = waitingFor ?? {};
+  const { have = 0, need, suspecting = 0 } = waitingFor ?? {};
   switch (phase.name) {
     case 'detect':
       return t(phase.state === 'running' ? 'failover.detect_running' : 'failover.sdown', about);
     case 'agree':
+      if (phase.state === 'running' && suspecting > have)
+        return t('failover.odown_unheard', { ...about, suspecting });
       return t(`failover.odown_${countedTense(phase, waitingFor?.kind === 'odown')}`, {
         ...about,
         have,

@@ -1,18 +1,21 @@
 /** Collects all the data that the failover timeline shows. */
-import { outageDuringUs } from '../../analysis/outcome.ts';
 import { isLargeCluster } from '../../charts/large/isLargeCluster.ts';
-import { episodeKey, type Episode } from '../../charts/failover/Episode.ts';
+import { aftermathOf } from '../../charts/failover/aftermathOf.ts';
+import { episodeKey, originOf, type Episode } from '../../charts/failover/Episode.ts';
 import { frameEpisode, leadingEpisode } from '../../charts/failover/frameEpisode.ts';
+import { serviceSpans } from '../../charts/failover/serviceSpans.ts';
 import type { AxisTick } from '../../charts/time/placeTicks.ts';
-import { FOLLOWED_SPAN_US, followView, type TimeView } from '../../charts/time/TimeView.ts';
+import { FOLLOWED_SPAN_US, followView, spanUs, type TimeView } from '../../charts/time/TimeView.ts';
+import type { TimelineModel } from '../../charts/timeline/TimelineModel.ts';
 import type { T } from '../../i18n/useT.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 import { nameOf } from '../../store/nodeNames.ts';
 import { traceStore } from '../../store/trace.ts';
 import { FollowedModel } from '../runData/FollowedModel.ts';
-import { networkRows, nodeRows, requestRows, type LaneRow } from './laneRows.ts';
+import { fullSyncNote, fullSyncRows } from './fullSyncRows.ts';
+import { networkRows, nodeRows, requestRows, type LaneFacts, type LaneRow } from './laneRows.ts';
 import { listEpisodes } from './listEpisodes.ts';
-import { endMark, phaseRows, startMark, type PhaseRow } from './phaseRows.ts';
+import { endMark, leadInMarks, phaseRows, startMark, type PhaseRow } from './phaseRows.ts';
 import { timeoutOf } from './phaseWords.ts';
 import { AUTOMATIC, type TimelineChoice, type TimelineMode } from './timelineChoice.ts';
 
@@ -20,6 +23,7 @@ export interface Framed {
   readonly key: string;
   /** The failover's 0-based index among all failovers of the run. */
   readonly place: number;
+  /** The start of the first phase, from which the axis counts. */
   readonly startUs: number;
   readonly endUs: number;
   readonly view: TimeView;
@@ -50,6 +54,8 @@ export interface TimelineOptions {
 }
 
 const MARKS_MAX = 12;
+/** A loss gets its own mark if it follows the failover by this fraction of the visible range. */
+const APART = 0.1;
 const followed = new FollowedModel();
 
 export function readTimeline(summary: RunSummary, options: TimelineOptions): TimelineData | null {
@@ -68,23 +74,37 @@ export function readTimeline(summary: RunSummary, options: TimelineOptions): Tim
   const mode = episode === null && choice.mode === 'failover' ? 'live' : choice.mode;
   const model = followed.read(chosen?.master ?? 0);
   if (model === null) return null;
-  const view = episode === null ? viewOfRows(mode, cursorUs) : frameEpisode(episode, summary.nowUs);
+  const view =
+    episode === null
+      ? viewOfRows(mode, cursorUs)
+      : viewOfEpisode(episode, episodes, summary, model);
   const facts = { t, summary, model, view, episode, isNarrow, trace: traceStore.getState().list };
   return {
     mode,
     framed: episode && framedOf(episode, episodes, view),
     episodes: episodes.map(episodeKey),
     newestUs,
-    note: episode === null ? idleNote(t, episodes.length) : noteOf(t, episode, summary),
-    marks: episode === null ? faultMarks(t, episodes) : episodeMarks(t, episode, episodes, summary),
+    note: episode === null ? idleNote(facts, episodes.length) : noteOf(t, episode, summary),
+    marks: episode === null ? faultMarks(t, episodes) : episodeMarks(facts, episode, episodes),
     phases: episode === null ? [] : phaseRows(t, episode, { view, nowUs: summary.nowUs }, nameOf),
-    nodes: [...nodeRows(facts), ...networkRows(facts)],
+    nodes: [...nodeRows(facts), ...networkRows(facts), ...fullSyncRows(facts)],
     requests: requestRows(facts),
   };
 }
 
+function viewOfEpisode(
+  episode: Episode,
+  all: readonly Episode[],
+  summary: RunSummary,
+  model: TimelineModel,
+): TimeView {
+  const service = serviceSpans(summary, new Set(summary.shards.keys()));
+  const nextUs = all.find(({ startUs }) => startUs > episode.startUs)?.startUs ?? Infinity;
+  return frameEpisode(episode, summary.nowUs, aftermathOf(episode, model, service, nextUs));
+}
+
 function framedOf(episode: Episode, all: readonly Episode[], view: TimeView): Framed {
-  const { startUs, endUs } = episode;
+  const [startUs, { endUs }] = [originOf(episode), episode];
   return { key: episodeKey(episode), place: all.indexOf(episode), startUs, endUs, view };
 }
 
@@ -113,8 +133,8 @@ function viewOfRows(mode: TimelineMode, cursorUs: number): TimeView {
   return { fromUs: steps * FOLLOWED_SPAN_US, toUs: Infinity };
 }
 
-function idleNote(t: T, count: number): string {
-  return t('failover.count', { count });
+function idleNote(facts: LaneFacts, count: number): string {
+  return (count === 0 ? fullSyncNote(facts) : null) ?? facts.t('failover.count', { count });
 }
 
 function noteOf(t: T, { source, master }: Episode, { nodes, shards }: RunSummary): string {
@@ -137,15 +157,21 @@ function faultMarks(t: T, episodes: readonly Episode[]): readonly AxisTick[] {
 }
 
 function episodeMarks(
-  t: T,
+  { t, summary, model, view }: LaneFacts,
   episode: Episode,
   all: readonly Episode[],
-  summary: RunSummary,
 ): readonly AxisTick[] {
-  const { source, endUs } = episode;
-  const start = startMark(t, episode, all, nameOf);
-  if (endUs < 0) return [start];
-  const outageUs = source.kind === 'automatic' ? outageDuringUs(summary, source.failover) : null;
-  const isReadOnly = summary.clients.isReadOnly === true;
-  return [endMark(t, episode, { outageUs, isReadOnly }, nameOf), start];
+  const lostUs = Math.min(
+    ...model.shards.map(({ lost }) => {
+      const at = lost.firstFrom(episode.startUs);
+      return at < lost.count ? (lost.times[at] as number) : Infinity;
+    }),
+  );
+  const loss: AxisTick = { value: lostUs, label: t('failover.lossMark'), look: 'event' };
+  return [
+    ...(episode.endUs < 0 ? [] : [endMark(t, episode, summary.availability.judgedBy, nameOf)]),
+    ...leadInMarks(t, episode, nameOf),
+    startMark(t, episode, all, nameOf),
+    ...(lostUs <= view.toUs && lostUs > episode.endUs + spanUs(view) * APART ? [loss] : []),
+  ];
 }

@@ -49,8 +49,9 @@ export function clusterStatusNow(): ClusterStatus | null {
   // progress.
   const isOpen = summary.failovers.some(({ outcome }) => outcome === 'running');
   const second = isOpen && Math.floor(summary.nowUs / 1_000_000);
-  const keys = [cluster, summary.faults, summary.failovers, factsOfNow(), second];
-  return memoizeStatus(keys, () => clusterStatusOf(cluster, fields, summary));
+  const { writes } = summary.availability;
+  const keys = [cluster, summary.faults, summary.failovers, writes, factsOfNow(), second];
+  return memoizeStatus(keys, () => clusterStatusOf(cluster, fields, summary, writes));
 }
 
 export function useClusterStatus(): ClusterStatus | null {

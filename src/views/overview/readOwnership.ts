@@ -1,5 +1,4 @@
 /** Collects all the data that the slot ownership chart shows. */
-import { writableNodes } from '../../analysis/headline/service.ts';
 import { isOut } from '../../analysis/headline/headlineNodes.ts';
 import { PreviousOwners } from '../../charts/slots/PreviousOwners.ts';
 import {
@@ -41,12 +40,11 @@ let readFor = '';
 
 export function readOwnership(summary: RunSummary, nodes: readonly NodeFacts[]): Ownership {
   const { ranges = [], sides = [] } = summary.slots ?? {};
-  const isWritable = writableNodes({ summary, nodes, isCluster: true });
   const segments = segmentsOf(summary, nodes, previousOwners(summary.nowUs));
   const migration = migrationOf(summary);
   return {
     segments,
-    unwritable: countSlots(ranges.filter(({ owner, rival }) => ![owner, rival].some(isWritable))),
+    unwritable: summary.availability.writes.reduce((sum, { slots }) => sum + slots, 0),
     contested: countSlots(ranges.filter(({ rival }) => rival >= 0)),
     sides,
     migration,
@@ -61,9 +59,28 @@ export function segmentsOf(
 ): readonly SlotSegment[] {
   return slotSegments(summary.slots?.ranges ?? [], {
     isRunning: (node) => !isOut(nodes[node]?.state ?? 0),
-    isWritable: writableNodes({ summary, nodes, isCluster: true }),
+    isWritable: writableOwners(summary, nodes),
     previousOwners: earlierOwners,
   });
+}
+
+/**
+ * Returns a predicate for whether a master's slots can be written. The summary names only one node
+ * for each unavailable shard, so a master also counts if that shard has as many unwritable slots as
+ * the master owns.
+ */
+function writableOwners(
+  { availability, nodes: cards }: RunSummary,
+  nodes: readonly NodeFacts[],
+): (owner: number) => boolean {
+  const { writes } = availability;
+  const named = new Set(
+    writes.map(({ node, reason }) => (reason === 'stuckMigration' ? -1 : node)),
+  );
+  const slotsOf = new Map(writes.map(({ shard, slots }) => [shard, slots]));
+  return (owner) =>
+    !named.has(owner) &&
+    (slotsOf.get(cards[owner]?.shard ?? -1) ?? -1) < (nodes[owner]?.slots ?? 0);
 }
 
 function previousOwners(nowUs: number): ArrayLike<number> {

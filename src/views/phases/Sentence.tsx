@@ -7,6 +7,7 @@ import { LiveText } from '../../ui/LiveText.tsx';
 import styles from './PhasesView.module.css';
 import { failoverSentence } from './failoverSentence.ts';
 import { failoverById } from './livePhases.ts';
+import { recoveryFacts } from './sentenceWords.ts';
 
 /**
  * Explains why the failover happened or what it is waiting for, with a countdown that updates
@@ -16,14 +17,9 @@ export function Sentence({ id }: { readonly id: string }) {
   const t = useT();
   const read = (): string => {
     const failover = failoverById(id);
-    if (failover === undefined) return '';
     const { summary } = runStore.getState();
-    const facts = {
-      failover,
-      nameOf,
-      nowUs: runClock().nowUs,
-      hasClients: (summary?.clients.clients ?? 0) > 0,
-    };
+    if (failover === undefined || summary === null) return '';
+    const facts = { ...recoveryFacts(summary, failover), nameOf, nowUs: runClock().nowUs };
     return failoverSentence(facts, t);
   };
   return (

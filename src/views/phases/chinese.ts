@@ -99,7 +99,7 @@ export const chinese: Translated<typeof english> = {
   whyWonCut:
     '{{fault}}{{agreed}}{{winner}}（rank #{{rank}}）等待 {{delay}} 后获得 {{votes}} 票（需要 {{votesNeeded}} 票）。网络分区开始 {{outage}} 后，新主节点首次接受写入。',
   whyWonWaiting:
-    '{{fault}}{{agreed}}{{winner}}（rank #{{rank}}）等待 {{delay}} 后获得 {{votes}} 票（需要 {{votesNeeded}} 票）。客户端还没有写入成功。',
+    '{{fault}}{{agreed}}{{winner}}（rank #{{rank}}）等待 {{delay}} 后获得 {{votes}} 票（需要 {{votesNeeded}} 票）。发往该分片的请求仍然失败。',
   whyWonOrdered: '{{fault}}CLUSTER FAILOVER 将 {{winner}} 提升为主节点。',
   whyWonIdle:
     '{{fault}}{{agreed}}{{winner}}（rank #{{rank}}）等待 {{delay}} 后获得 {{votes}} 票（需要 {{votesNeeded}} 票）。',
@@ -110,7 +110,7 @@ export const chinese: Translated<typeof english> = {
   waitPfailAny:
     '{{fault}}还没有节点将它标记为 PFAIL：无响应的时间要达到节点超时（{{timeout}}）才会标记。',
   waitAgreement:
-    '{{fault}}{{masters}} 个主节点中有 {{have}} 个已将 {{master}} 标记为 PFAIL，认定 FAIL 需要 {{need}} 个。故障报告通过 gossip 传播。',
+    '{{fault}}{{masters}} 个主节点中有 {{have}} 个已将 {{master}} 标记为 PFAIL，一个节点要收到 {{need}} 份这样的报告才会认定 FAIL。故障报告通过 gossip 传播。',
   waitNoMajority: '{{fault}}没有副本可以提升：{{reason}}。要等更多主节点恢复，故障转移才能继续。',
   waitApart: '{{fault}}网络分区恢复之前，没有副本可以提升：{{reason}}。',
   waitAlone: '{{fault}}没有其他节点在运行，因此无法检测到故障。',
@@ -129,7 +129,7 @@ export const chinese: Translated<typeof english> = {
   sentinelHealthyMaster: '{{master}} 本身正常：{{reason}}。',
   sentinelWrites: '写入在 {{outage}} 后恢复。',
   sentinelFirst: '网络分区开始 {{outage}} 后，新主节点首次接受写入。',
-  sentinelNoWrites: '{{winner}} 还没有收到写入。',
+  sentinelNoWrites: '请求仍然失败，或仍然发往 {{master}}。',
   sentinelFollowing:
     '其他副本正在改为从 {{winner}} 复制，每次 {{parallel}} 个（parallel-syncs）：已完成 {{following}} 个。',
   waitSdown:

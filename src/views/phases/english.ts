@@ -102,7 +102,7 @@ export const english = {
   whyWonCut:
     '{{fault}} {{agreed}} {{winner}} (rank #{{rank}}) waited {{delay}} and won {{votes}} votes ({{votesNeeded}} needed). It accepted its first write {{outage}} after the partition began.',
   whyWonWaiting:
-    '{{fault}} {{agreed}} {{winner}} (rank #{{rank}}) waited {{delay}} and won {{votes}} votes ({{votesNeeded}} needed). No write has succeeded yet.',
+    '{{fault}} {{agreed}} {{winner}} (rank #{{rank}}) waited {{delay}} and won {{votes}} votes ({{votesNeeded}} needed). Requests to the shard still fail.',
   whyWonOrdered: '{{fault}} {{winner}} was promoted by CLUSTER FAILOVER.',
   whyWonIdle:
     '{{fault}} {{agreed}} {{winner}} (rank #{{rank}}) waited {{delay}} and won {{votes}} votes ({{votesNeeded}} needed).',
@@ -113,7 +113,7 @@ export const english = {
   waitPfailAny:
     '{{fault}} No node has marked it PFAIL yet. That happens after the node timeout ({{timeout}}) passes without a reply.',
   waitAgreement:
-    '{{fault}} {{have}} of {{masters}} masters have marked {{master}} as PFAIL, and {{need}} are needed for FAIL. Failure reports spread by gossip.',
+    '{{fault}} {{have}} of {{masters}} masters have marked {{master}} as PFAIL, and a node needs {{need}} such reports to mark it FAIL. Failure reports spread by gossip.',
   waitNoMajority:
     '{{fault}} No replica can be promoted: {{reason}}. The failover cannot proceed until more masters are back.',
   waitApart: '{{fault}} No replica can be promoted until the partition heals: {{reason}}.',
@@ -139,7 +139,7 @@ export const english = {
   sentinelHealthyMaster: '{{master}} itself was healthy: {{reason}}.',
   sentinelWrites: 'Writes resumed after {{outage}}.',
   sentinelFirst: 'It accepted its first write {{outage}} after the partition began.',
-  sentinelNoWrites: '{{winner}} has not received a write yet.',
+  sentinelNoWrites: 'Requests still fail or still go to {{master}}.',
   sentinelFollowing:
     'The other replicas are being reconfigured to replicate from {{winner}}, {{parallel}} at a time (parallel-syncs). Completed so far: {{following}}.',
   waitSdown:

@@ -38,14 +38,14 @@ function clusterSentence(facts: Facts, t: T): string {
   return translateKey(t, 'whyNone', params);
 }
 
-function wonSentence({ failover, hasClients }: Facts, params: Params, t: T): string {
+function wonSentence({ failover, hasClients, outageUs }: Facts, params: Params, t: T): string {
   if (failover.isForced) return translateKey(t, 'whyWonOrdered', params);
   const outage = recoveryUs(failover);
   if (outage === null) return translateKey(t, hasClients ? 'whyWonWaiting' : 'whyWonIdle', params);
   // A partition gets its own sentence, because the old master may have kept serving clients for a
   // while.
   const key = faultKey(failover.faultKind) === 'faultCut' ? 'whyWonCut' : 'whyWon';
-  return translateKey(t, key, { ...params, outage: formatDuration(outage) });
+  return translateKey(t, key, { ...params, outage: formatDuration(outageUs ?? outage) });
 }
 
 function waitSentence(wait: FailoverWait, facts: Facts, shared: Params, t: T): string {
@@ -61,7 +61,7 @@ function waitSentence(wait: FailoverWait, facts: Facts, shared: Params, t: T): s
         params,
       );
     case 'agreement':
-      return translateKey(t, 'waitAgreement', params);
+      return translateKey(t, 'waitAgreement', { ...params, have: wait.suspecting ?? wait.have });
     case 'noMajority':
       return translateKey(t, 'waitNoMajority', {
         ...params,

@@ -12,6 +12,7 @@ import type { FailoverPhase } from '../../charts/phases/phase.ts';
 import type { FailoverPhases } from '../../protocol/Summary.ts';
 import { runStore } from '../../store/run.ts';
 import { runClock } from '../../store/time/runClock.ts';
+import { recoveryOf } from '../runData/recoveryOf.ts';
 import type { PhaseAxis } from './drawPhases.ts';
 
 export interface LivePhases {
@@ -33,9 +34,11 @@ export function failoverById(id: string): FailoverPhases | undefined {
 
 export function livePhases(id: string): LivePhases {
   const failover = failoverById(id);
-  if (failover === undefined) return { phases: [], axis: { fromUs: 0, scaleUs: 1 } };
-  const hasClients = (runStore.getState().summary?.clients.clients ?? 0) > 0;
-  const phases = failoverPhases(failover, runClock().nowUs, hasClients);
+  const { summary } = runStore.getState();
+  if (failover === undefined || summary === null)
+    return { phases: [], axis: { fromUs: 0, scaleUs: 1 } };
+  const { awaitsWrite, writeOkAtUs } = recoveryOf(summary, failover, failover.wonAtUs);
+  const phases = failoverPhases({ ...failover, writeOkAtUs }, runClock().nowUs, awaitsWrite);
   const scaleUs = phaseScaleUs(summedPhases(phases), expectedTotalUs(failover)[1]);
   const axis = { fromUs: failover.faultAtUs, scaleUs };
   return { phases, axis };

@@ -1,13 +1,34 @@
 /** Shared building blocks of the failover sentences. */
+import { lengthUs } from '../../analysis/outcome.ts';
 import type { T } from '../../i18n/useT.ts';
-import type { FailoverPhases } from '../../protocol/Summary.ts';
+import type { FailoverPhases, RunSummary } from '../../protocol/Summary.ts';
+import { recoveryOf } from '../runData/recoveryOf.ts';
 
 export interface SentenceFacts<Phases extends FailoverPhases = FailoverPhases> {
   readonly failover: Phases;
   readonly nameOf: (node: number) => string;
   readonly nowUs: number;
-  /** Whether there is a workload. Without one, no write can mark the end of the failover. */
+  /** Whether clients wait for the new master until `failover.writeOkAtUs`. */
   readonly hasClients: boolean;
+  /** The length of the failover's outage, if that began no later than the fault. */
+  readonly outageUs?: number;
+}
+
+/** Makes the sentence report the same end and length as the run's outage. */
+export function recoveryFacts(
+  summary: RunSummary,
+  failover: FailoverPhases,
+): Pick<SentenceFacts, 'failover' | 'hasClients' | 'outageUs'> {
+  const { awaitsWrite, writeOkAtUs, outage } = recoveryOf(summary, failover, failover.wonAtUs);
+  // The sentence about a partition gives the time of an actual write.
+  if (failover.faultKind === 'fault.cut' && writeOkAtUs >= 0)
+    return { failover, hasClients: false };
+  const isWhole = outage !== null && outage.fromUs <= failover.faultAtUs;
+  return {
+    failover: { ...failover, writeOkAtUs },
+    hasClients: awaitsWrite,
+    ...(isWhole && { outageUs: lengthUs(outage) }),
+  };
 }
 
 export type Params = Record<string, string | number>;

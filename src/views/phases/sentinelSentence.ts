@@ -88,7 +88,7 @@ function blockedSentence(wait: SentinelWait, facts: Facts, params: Params, t: T)
   return parts.filter((part) => part !== '').join(' ');
 }
 
-function sharedParams({ failover, nameOf }: Facts, t: T): Params {
+function sharedParams({ failover, outageUs, nameOf }: Facts, t: T): Params {
   const { waitingFor, faultAtUs, odownAtUs, lastAbort } = failover;
   return {
     master: nameOf(failover.master),
@@ -107,7 +107,7 @@ function sharedParams({ failover, nameOf }: Facts, t: T): Params {
     following: failover.following,
     parallel: failover.parallelSyncs,
     odown: formatDuration(Math.max(0, odownAtUs - faultAtUs)),
-    outage: formatDuration(recoveryUs(failover) ?? 0),
+    outage: formatDuration(outageUs ?? recoveryUs(failover) ?? 0),
     downAfter: `${failover.downAfterMs} ms`,
     abort: lastAbort === null ? '' : translateKey(t, ABORTS[lastAbort], {}),
   };

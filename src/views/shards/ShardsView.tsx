@@ -4,7 +4,8 @@ import { formatCount, formatInteger } from '../../charts/formatQuantity.ts';
 import { shardMark } from '../../charts/shardMark.ts';
 import { useT } from '../../i18n/useT.ts';
 import { FrameHeader, NodeField, NodeRole, ProcessState, ReplLink } from '../../protocol/Frame.ts';
-import type { ShardSummary } from '../../protocol/Summary.ts';
+import { UNAVAILABLE_ERRORS } from '../../protocol/Availability.ts';
+import type { RunSummary, ShardSummary } from '../../protocol/Summary.ts';
 import { isSentinel } from '../../protocol/deployment.ts';
 import { addSentinel, addServer } from '../../store/addServer.ts';
 import { onTick } from '../../store/link/frameLoop.ts';
@@ -110,20 +111,23 @@ function Add({ label, why, onAdd }: AddProps) {
   );
 }
 
+/** A shard that rejects writes is reported even if the workload only reads. */
+function problemOf({ availability }: RunSummary, shard: number) {
+  const { startupEndUs, writes, outages } = availability;
+  if (startupEndUs[shard] === -1) return 'starting';
+  const refusal = writes.find((one) => one.shard === shard);
+  if (refusal !== undefined && UNAVAILABLE_ERRORS[refusal.reason] !== '') return 'refuses';
+  const isFailing = outages.some((one) => one.shard === shard && !one.isOver);
+  return isFailing ? 'clientsFail' : refusal === undefined ? null : 'refuses';
+}
+
 function ShardRow({ shard }: { readonly shard: ShardSummary }) {
   const t = useT();
   const facts = useNodeFacts();
-  const isOk = useRun((run) => run.summary?.clients.shardOk[shard.index] ?? -1);
+  const problem = useRun(({ summary }) => summary && problemOf(summary, shard.index));
   const isCluster = useRun(isClusterRun);
   const masters = shard.nodes.filter((node) => isRunningMaster(facts[node]));
   const served = masters.map((node) => facts[node]?.slots ?? 0).filter((slots) => slots > 0);
-  // Check for rejected writes separately, because reads may still succeed.
-  const isRefusing = useRun(({ summary }) =>
-    (summary?.causes ?? []).some(
-      ({ stops, nodes }) =>
-        stops === 'write' && masters.length > 0 && masters.every((node) => nodes.includes(node)),
-    ),
-  );
   const mark = shardMark(shard.index);
   // A server that is added during the run gets its own new shard, so it is normal for that shard to
   // have no slots.
@@ -145,9 +149,9 @@ function ShardRow({ shard }: { readonly shard: ShardSummary }) {
           {isCluster && !hasNone && <Served counts={served} />}
           {hasNone && <span className={styles.slots}>{t('stage.noSlots')}</span>}
           {!isCluster && <Keys masters={masters} />}
-          {(isRefusing || isOk === 0) && (
-            <span className={styles.bad}>
-              {t(isRefusing ? 'shards.refuses' : 'shards.clientsFail')}
+          {problem && (
+            <span className={problem === 'starting' ? styles.slots : styles.bad}>
+              {t(`shards.${problem}`)}
             </span>
           )}
         </div>

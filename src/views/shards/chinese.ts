@@ -10,6 +10,7 @@ export const chinese: Translated<typeof english> = {
   owners: '{{count}} 个主节点争夺槽',
   noLink: '无连接',
   refuses: '拒绝写入',
+  starting: '启动中',
   clientsFail: '客户端报错',
   selectShard: '选中分片 {{letter}} 的所有节点',
   empty: '开始模拟后，分片会显示在这里。',

@@ -7,6 +7,7 @@ export const english = {
   owners: '{{count}} masters claim its slots',
   noLink: 'no link',
   refuses: 'rejects writes',
+  starting: 'starting',
   clientsFail: 'clients fail',
   selectShard: 'Select all nodes of shard {{letter}}',
   sentinels: 'Sentinels',

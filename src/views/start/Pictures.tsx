@@ -28,7 +28,7 @@ interface TimelineThumbnailProps {
  * were lost.
  */
 export function TimelineThumbnail({ miniature, isSmall = false }: TimelineThumbnailProps) {
-  const { lanes, servedFrom, failing, disturbed, losses } = miniature;
+  const { lanes, servedFrom, failing, unsafe = [], disturbed, losses } = miniature;
   return (
     <span className={styles.time} data-small={isSmall || undefined} aria-hidden>
       {disturbed.map(([from, to]) => (
@@ -50,6 +50,9 @@ export function TimelineThumbnail({ miniature, isSmall = false }: TimelineThumbn
         {servedFrom !== null && (
           <i data-look="served" style={placed(servedFrom, MINIATURE_WIDTH)} />
         )}
+        {unsafe.map(([from, to]) => (
+          <i key={from} data-look="unsafe" style={placed(from, to)} />
+        ))}
         {failing.map(([from, to]) => (
           <i key={from} data-look="failing" style={placed(from, to)} />
         ))}

@@ -20,6 +20,7 @@ import styles from './TimelinePlot.module.css';
 import { TimelineTip } from './TimelineTip.tsx';
 import { gutterPx, timelineRows } from './timelineSpace.ts';
 import { onTimelineKey } from './timelineKeys.ts';
+import { runService } from './runService.ts';
 import { traceModel, traceStamp } from './traceModel.ts';
 import { useAnnouncedCursor } from '../chart/useAnnouncedCursor.ts';
 import { plotPoint, useTimelineGestures } from './useTimelineGestures.ts';
@@ -135,7 +136,8 @@ function baseStamp(): string {
   // roles shown beside the node names.
   const head = Math.min(headUs, toUs);
   const roles = Math.floor(cursorUs / 100_000);
-  return `${bandsStamp()}/${traceStamp()}/${fromUs}/${toUs}/${head}/${roles}/${node}/${hovered}/${event}/${scrollPx}`;
+  const content = `${bandsStamp()}/${traceStamp()}/${runService()?.version}`;
+  return `${content}/${fromUs}/${toUs}/${head}/${roles}/${node}/${hovered}/${event}/${scrollPx}`;
 }
 
 function overlayStamp(): string {

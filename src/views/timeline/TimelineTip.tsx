@@ -3,13 +3,13 @@ import type { RefObject } from 'react';
 import { useT } from '../../i18n/useT.ts';
 import { cursorStore, hoverTime } from '../../store/time/cursor.ts';
 import { onFrame } from '../../store/link/frameLoop.ts';
-import { runStore } from '../../store/run.ts';
 import { traceStore } from '../../store/trace.ts';
 import { describePoint } from './describePoint.ts';
 import { drawnShapes } from './drawTimeline.ts';
 import { originMoment } from './origin.ts';
 import styles from './TimelineTip.module.css';
 import { timelineRows } from './timelineSpace.ts';
+import { runService } from './runService.ts';
 import { traceModel } from './traceModel.ts';
 import { plotPoint } from './useTimelineGestures.ts';
 import type { RunWords } from './useRunWords.ts';
@@ -85,8 +85,7 @@ function wordsAt(
   const eventWords = event === undefined ? '' : words.textOf(event);
   const { atUs, yPx } = point;
   const originUs = originMoment();
-  const shardOk = runStore.getState().summary?.clients.shardOk ?? [];
-  const facts = { model, rows, atUs, yPx, originUs, shardOk, eventWords };
+  const facts = { model, rows, atUs, yPx, originUs, service: runService(), eventWords };
   return describePoint(facts, t).join('\n');
 }
 

@@ -17,6 +17,9 @@ export interface BandFills {
   readonly leads: Fill;
   readonly tilt: Fill;
   readonly failing: Fill;
+  readonly atRisk: Fill;
+  readonly lost: Fill;
+  readonly unknown: Fill;
   readonly roleOf: (value: number) => { readonly body: Fill; readonly edge: string };
 }
 
@@ -47,6 +50,9 @@ function makeFills({ context: c, palette }: Surface): BandFills {
     leads: patternFill(c, 'dots', colour.vote, withAlpha(colour.paper, 0.6), 0.7),
     tilt: patternFill(c, 'hatch', colour.paper, colour.suspect, 0.7),
     failing: patternFill(c, 'hatch', colour.failed, withAlpha(colour.paper, 0.7), 0.7),
+    atRisk: patternFill(c, 'dots', colour.paper, colour.suspect, 0.7),
+    lost: patternFill(c, 'grid', colour.paper, colour.lost, 0.7),
+    unknown: patternFill(c, 'columns', colour.paper, colour['ink-3'], 0.7),
     roleOf: (value) => {
       const known = roles.get(value);
       if (known !== undefined) return known;

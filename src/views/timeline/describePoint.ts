@@ -10,13 +10,14 @@ import {
   isSentinelLane,
   processAt,
   readRole,
-  servedFromUs,
 } from '../../charts/timeline/TimelineModel.ts';
 import type { NodeLane, TimelineModel } from '../../charts/timeline/TimelineModel.ts';
 import type { SpanTrack } from '../../charts/timeline/SpanTrack.ts';
 import type { T } from '../../i18n/useT.ts';
 import { ProcessState } from '../../protocol/Frame.ts';
+import { serviceLabels } from '../labels/serviceWords.ts';
 import { largePart } from './largePart.ts';
+import type { RunService } from './runService.ts';
 
 export interface PointFacts {
   readonly model: TimelineModel;
@@ -24,10 +25,7 @@ export interface PointFacts {
   readonly atUs: number;
   readonly yPx: number;
   readonly originUs: number | null;
-  /**
-   * The result of each shard's last operation: 1 for success, 0 for failure, -1 if there was none.
-   */
-  readonly shardOk: readonly number[];
+  readonly service: RunService | null;
   /** The description of the event under the pointer, or empty. */
   readonly eventWords: string;
 }
@@ -61,6 +59,7 @@ function describeLane(lane: NodeLane, atUs: number, model: TimelineModel, t: T):
   const step = lane.election.values[lane.election.indexAt(atUs)];
   if (isSentinelLane(lane) && step !== undefined)
     lines.push(t(step === ElectionSpan.leads ? 'timeline.laneLeads' : 'timeline.laneAsks'));
+  if (lane.fullSync.indexAt(atUs) >= 0) lines.push(t('failover.fullSync'));
   if (lane.tilt.indexAt(atUs) >= 0) lines.push(t('timeline.laneTilt'));
   if (odown > 0) lines.push(t('timeline.seenOdown', { count: odown }));
   if (sdown > 0) lines.push(t('timeline.seenSdown', { count: sdown, others: sentinels }));
@@ -69,20 +68,22 @@ function describeLane(lane: NodeLane, atUs: number, model: TimelineModel, t: T):
   return lines;
 }
 
-function describeClients({ model, rows, atUs, yPx, shardOk }: PointFacts, t: T): string[] {
+function describeClients({ model, rows, atUs, yPx, service }: PointFacts, t: T): string[] {
   const inside = yPx - rows.clients.yPx;
-  if (inside < 0 || inside >= rows.clients.heightPx) return [];
-  if (rows.isMerged) {
-    const count = countAt(model.failingShards, atUs);
-    return [t('timeline.failingShards', { count, total: model.shards.length })];
+  if (inside < 0 || inside >= rows.clients.heightPx || service?.shards === undefined) return [];
+  const shard = rows.isMerged ? undefined : model.shards[Math.floor(inside / rows.stripHeightPx)];
+  const { spans, track } = shard === undefined ? service.all : service.shards.of(shard.shard);
+  const span = spans[track.indexAt(atUs)];
+  if (span === undefined) return [];
+  const [state = ''] = serviceLabels(t, span, service.judgedBy);
+  if (shard === undefined) {
+    const count = countAt(service.shards.failing, atUs);
+    return [
+      count === 0 ? state : t('timeline.failingShards', { count, total: model.shards.length }),
+    ];
   }
-  const shard = model.shards[Math.floor(inside / rows.stripHeightPx)];
-  if (shard === undefined) return [];
-  const letter = { shard: shard.letter };
-  if (shard.failing.indexAt(atUs) >= 0) return [t('timeline.failingNow', letter)];
-  if (shard.waiting.indexAt(atUs) >= 0) return [t('timeline.waitingNow', letter)];
-  const isServed = atUs >= servedFromUs(shard, shardOk[shard.shard] ?? -1);
-  return [t(isServed ? 'timeline.served' : 'timeline.notServed', letter)];
+  const key = shard.waiting.indexAt(atUs) >= 0 ? 'timeline.waitingNow' : 'timeline.shardService';
+  return [t(key, { shard: shard.letter, state })];
 }
 
 function stateWord(state: number, t: T): string {

@@ -2,6 +2,7 @@
  * Paints the shapes in the timeline's rows: node states, failure flags, elections, client
  * availability and lost writes.
  */
+import { SERVICE_LOOKS } from '../../charts/failover/serviceSpans.ts';
 import { ShapeKind } from '../../charts/timeline/ShapeList.ts';
 import type { ShapeList } from '../../charts/timeline/ShapeList.ts';
 import { readRole } from '../../charts/timeline/TimelineModel.ts';
@@ -50,7 +51,7 @@ export function drawBands(
   part: 'lanes' | 'clients',
 ): void {
   for (let at = 0; at < shapes.count; at++) {
-    if ((shapes.kinds[at] ?? 0) >= ShapeKind.served !== (part === 'clients')) continue;
+    if ((shapes.kinds[at] ?? 0) >= ShapeKind.service !== (part === 'clients')) continue;
     const b = at * 4;
     const x = shapes.boxes[b] ?? 0;
     const y = shapes.boxes[b + 1] ?? 0;
@@ -106,13 +107,13 @@ function drawShape(
       return drawTriangle(surface, box.x + box.w / 2, box.y + box.h - 1, true);
     case ShapeKind.voteDenied:
       return drawTriangle(surface, box.x + box.w / 2, box.y + box.h - 1, false);
-    case ShapeKind.served:
-      c.fillStyle = withAlpha(colour.ok, 0.5);
-      return c.fillRect(box.x, box.y + box.h / 2 - 1, box.w, 2);
+    case ShapeKind.fullSync:
+      c.fillStyle = colour.repl;
+      return c.fillRect(box.x, box.y, box.w, box.h);
+    case ShapeKind.service:
+      return drawService(surface, value, box);
     case ShapeKind.waiting:
       return drawStateBox(surface, box, colour['paper-3'], colour['ink-3']);
-    case ShapeKind.failing:
-      return drawFailing(surface, box, 1);
     case ShapeKind.failingShare:
       return drawFailing(surface, box, value / facts.shards);
     case ShapeKind.lost:
@@ -179,6 +180,28 @@ function drawStateBox(
   c.fillStyle = w < NARROW_PX ? edge : fill;
   c.fillRect(x, y, Math.max(1.5, w), h);
   if (w >= NARROW_PX) outline(c, edge, x, y, w, h);
+}
+
+function drawService(surface: Surface, value: number, box: Box): void {
+  const { context: c, palette } = surface;
+  const { colour } = palette;
+  const { x, y, w, h } = box;
+  switch (SERVICE_LOOKS[value]) {
+    case 'served':
+      c.fillStyle = withAlpha(colour.ok, 0.5);
+      return c.fillRect(x, y + h / 2 - 1, w, 2);
+    case 'starting':
+      return drawStateBox(surface, box, colour.paper, colour['line-3']);
+    case 'atRisk':
+      return drawStateBox(surface, box, bandFills(surface).atRisk, colour.suspect);
+    case 'lost':
+      return drawStateBox(surface, box, bandFills(surface).lost, colour.lost);
+    case 'failing':
+      return drawFailing(surface, box, 1);
+    default:
+      c.fillStyle = bandFills(surface).unknown;
+      return c.fillRect(x, y + h / 2 - 1, w, 2);
+  }
 }
 
 function drawFailing(surface: Surface, { x, y, w, h }: Box, share: number): void {

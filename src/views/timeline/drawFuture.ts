@@ -5,6 +5,7 @@
 import { appendTrace } from '../../charts/timeline/appendTrace.ts';
 import type { Row } from '../../charts/timeline/layoutRows.ts';
 import { layoutTimeline, type TimelineSpace } from '../../charts/timeline/layoutTimeline.ts';
+import { whatIfTracks } from '../../charts/timeline/serviceTracks.ts';
 import { ShapeList } from '../../charts/timeline/ShapeList.ts';
 import type { TimelineModel } from '../../charts/timeline/TimelineModel.ts';
 import { timeToPx } from '../../charts/time/TimeView.ts';
@@ -37,7 +38,8 @@ export function drawFuture(
   if (shown === null || model === null || left >= widthPx) return;
   const sinceUs = headUs - shown.atUs;
   const earlier = { fromUs: view.fromUs - sinceUs, toUs: view.toUs - sinceUs };
-  const then = { ...space, view: earlier, headUs: shown.atUs + shown.forUs };
+  const service = whatIfTracks(shown.outcome, shown.atUs, shown.forUs);
+  const then = { ...space, service, view: earlier, headUs: shown.atUs + shown.forUs };
   layoutTimeline(model, then, shapes);
   const { context: c, palette } = plot;
   const drawPale = ({ yPx, heightPx }: Row, draw: () => void): void => {

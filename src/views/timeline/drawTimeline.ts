@@ -5,7 +5,6 @@ import type { T } from '../../i18n/useT.ts';
 import type { Surface } from '../../ui/LiveCanvas.tsx';
 import { originMoment } from './origin.ts';
 import { runClock } from '../../store/time/runClock.ts';
-import { runStore } from '../../store/run.ts';
 import { selectionStore } from '../../store/selection.ts';
 import { currentView } from './camera.ts';
 import { largePart } from './largePart.ts';
@@ -17,6 +16,7 @@ import { drawGutter } from './drawGutter.ts';
 import { drawLaneWords } from './drawLaneWords.ts';
 import type { LaneWords } from './drawLaneWords.ts';
 import { faultMarks } from './faultLabels.ts';
+import { runService } from './runService.ts';
 import { gutterPx, timelineRows } from './timelineSpace.ts';
 import { traceModel } from './traceModel.ts';
 
@@ -30,8 +30,8 @@ export interface TimelineWords extends LaneWords {
 export const drawnShapes = new ShapeList();
 
 export function drawTimeline(surface: Surface, words: TimelineWords): void {
-  const model = traceModel();
-  if (model === null) return;
+  const [model, service] = [traceModel(), runService()];
+  if (model === null || service === null) return;
   const { context: c } = surface;
   const gutter = gutterPx(surface.width);
   const rows = timelineRows(model, surface.height);
@@ -40,8 +40,7 @@ export function drawTimeline(surface: Surface, words: TimelineWords): void {
   const { node, hoverNode, event } = selectionStore.getState();
   const plot = { ...surface, width: surface.width - gutter };
   const { headUs } = clock;
-  const shardOk = runStore.getState().summary?.clients.shardOk ?? [];
-  const space = { view, widthPx: plot.width, headUs, rows, shardOk };
+  const space = { view, widthPx: plot.width, headUs, rows, service };
   const cluster = largePart(model);
   layoutTimeline(model, space, drawnShapes);
 

@@ -167,10 +167,10 @@ function Scale({ watchedUs }: Pick<Props, 'watchedUs'>) {
 /** Shows this row's what-if simulation on the timeline while the component is mounted. */
 function useFutureOf(row: WhatIfRow | undefined, atUs: number, forUs: number): void {
   const t = useT();
-  const events = row?.future.events;
+  const outcome = row?.future;
   const label = row === undefined ? '' : t('diagnosis.copyWith', { what: row.name });
   useEffect(() => {
-    showFuture(events === undefined || events === null ? null : { atUs, forUs, events, label });
-  }, [events, label, atUs, forUs]);
+    showFuture(outcome?.events ? { atUs, forUs, events: outcome.events, outcome, label } : null);
+  }, [outcome, label, atUs, forUs]);
   useEffect(() => () => showFuture(null), []);
 }

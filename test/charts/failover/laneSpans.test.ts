@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { gapsBetween, nodeSpans, unionIn } from '../../../src/charts/failover/laneSpans.ts';
+import { nodeSpans, unionIn } from '../../../src/charts/failover/laneSpans.ts';
 import { appendTrace } from '../../../src/charts/timeline/appendTrace.ts';
 import { createTimelineModel, type NodeLane } from '../../../src/charts/timeline/TimelineModel.ts';
 import type { TraceKind } from '../../../src/protocol/Trace.ts';
@@ -45,10 +45,4 @@ test('periods that overlap or touch are merged, and those outside the view are d
   ];
 
   expect(unionIn(periods, period(10, 60))).toEqual([period(5, 35), period(40, 50)]);
-});
-
-test('the gaps between periods reach from the start to the future', () => {
-  expect(gapsBetween([], 0)).toEqual([period(0, Infinity)]);
-  expect(gapsBetween([period(5, 8)], 0)).toEqual([period(0, 5), period(8, Infinity)]);
-  expect(gapsBetween([period(0, 2), period(5, Infinity)], 0)).toEqual([period(2, 5)]);
 });

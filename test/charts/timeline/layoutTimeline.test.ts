@@ -1,4 +1,8 @@
 import { describe, expect, test } from 'vitest';
+import { SERVICE_LOOKS } from '../../../src/charts/failover/serviceSpans.ts';
+import { serviceTracks } from '../../../src/charts/timeline/serviceTracks.ts';
+import type { Outage } from '../../../src/protocol/Availability.ts';
+import { emptySummary } from '../../support/emptySummary.ts';
 import { appendTrace } from '../../../src/charts/timeline/appendTrace.ts';
 import {
   laneAtPx,
@@ -42,15 +46,21 @@ function shapesOf(kind: number, shapes: ShapeList) {
     }));
 }
 
+/** The service of three shards that started at 2 s, as known at `nowUs`. */
+function serviceOf(outages: readonly Outage[], nowUs = Infinity) {
+  const availability = { ...emptySummary.availability, outages, startupEndUs: [2e6, 2e6, 2e6] };
+  return serviceTracks({ ...emptySummary, availability, nowUs }, () => 0);
+}
+
 function layoutRecorded(fromMs: number, toMs: number) {
   const model = createTimelineModel(fakeRun(3, 1));
   appendTrace(model, recordedFailover());
   const shapes = new ShapeList();
   const rows = layoutRows({ heightPx: 200, lanes: lanes(6), shards: 3, scrollPx: 0 });
   const view = { fromUs: KILLED_AT_US + fromMs * 1_000, toUs: KILLED_AT_US + toMs * 1_000 };
-  const shardOk = [1, 1, 1];
+  const service = serviceOf([]);
   const headUs = KILLED_AT_US + 12e6;
-  layoutTimeline(model, { view, widthPx: WIDTH_PX, headUs, rows, shardOk }, shapes);
+  layoutTimeline(model, { view, widthPx: WIDTH_PX, headUs, rows, service }, shapes);
   return shapes;
 }
 
@@ -170,7 +180,7 @@ describe('shapes of a recorded failover', () => {
     const shapes = layoutRecorded(-5_000, -4_000);
     const kinds = new Set(shapes.kinds.subarray(0, shapes.count));
 
-    expect([...kinds].toSorted((a, b) => a - b)).toEqual([ShapeKind.role, ShapeKind.served]);
+    expect([...kinds].toSorted((a, b) => a - b)).toEqual([ShapeKind.role, ShapeKind.service]);
   });
 
   test('a point finds the shape under it and the event behind it', () => {
@@ -188,31 +198,38 @@ describe('the strips of clients', () => {
   const rows = layoutRows({ heightPx: 200, lanes: lanes(6), shards: 3, scrollPx: 0 });
   const space = { view: { fromUs: 0, toUs: 10e6 }, widthPx: WIDTH_PX, headUs: 10e6, rows };
 
-  function servedOf(events: readonly TraceEvent[], shardOk: readonly number[]) {
-    const model = createTimelineModel(fakeRun(3, 1));
-    appendTrace(model, events);
+  const outages = [0, 1].map((shard): Outage => ({
+    shard,
+    fromUs: (4 + shard) * 1e6,
+    toUs: 6e6,
+    isOver: true,
+    phases: [],
+  }));
+
+  function laidOut(isMerged: boolean): ShapeList {
     const shapes = new ShapeList();
-    layoutTimeline(model, { ...space, shardOk }, shapes);
-    return shapesOf(ShapeKind.served, shapes).map(({ row, x0 }) => [row, x0]);
+    const service = serviceOf(outages, 9e6);
+    const model = createTimelineModel(fakeRun(3, 1));
+    layoutTimeline(model, { ...space, rows: { ...rows, isMerged }, service }, shapes);
+    return shapes;
   }
 
-  test('show no service before the first success, and service from the start if nothing ever failed', () => {
-    const trace = new TraceWriter();
-    trace.add(2e6, 'client.recovered', -1, { shard: 0, outageMs: 2_000 });
-    expect(servedOf(trace.events, [1, 1, 0])).toEqual([
-      [0, 200],
-      [1, 0],
+  test("show each shard's service, but only as far as it is known", () => {
+    const strip = shapesOf(ShapeKind.service, laidOut(false)).filter(({ row }) => row === 1);
+
+    expect(strip.map(({ value = 0, x1 }) => [SERVICE_LOOKS[value], x1])).toEqual([
+      ['starting', 200],
+      ['served', 500],
+      ['failing', 600],
+      ['served', 900],
     ]);
   });
 
-  test('show no service when no client is running', () => {
-    expect(servedOf([], [-1, -1, -1])).toEqual([]);
-  });
-
-  test('a first error means that there were successes', () => {
-    const trace = new TraceWriter();
-    trace.add(5e6, 'client.failing', -1, { shard: 2 });
-    expect(servedOf(trace.events, [-1, -1, 0])).toEqual([[2, 0]]);
+  test('count the failing shards if all shards share one strip', () => {
+    expect(shapesOf(ShapeKind.failingShare, laidOut(true))).toMatchObject([
+      { x0: 400, value: 1 },
+      { x0: 500, x1: 600, value: 2 },
+    ]);
   });
 });
 
@@ -229,7 +246,7 @@ describe('a run of 100 000 events', () => {
       const shapes = new ShapeList();
       layoutTimeline(
         model,
-        { view, widthPx: WIDTH_PX, headUs: model.lastUs, rows, shardOk: [] },
+        { view, widthPx: WIDTH_PX, headUs: model.lastUs, rows, service: serviceOf([]) },
         shapes,
       );
 

@@ -144,6 +144,7 @@ export function fakeSummary(world: FakeWorld): RunSummary {
     handovers: [],
     mergers: [],
     unsafeGroups: [],
+    unsafeTimes: { periods: [], completeFromUs: 0 },
     unreplicated: 0,
     availability: ALL_AVAILABLE,
     sentinels: [],

@@ -177,6 +177,7 @@ export class ReplayPort implements WorkerPort {
       sentinels: [],
       streams: [],
       unsafeGroups: [],
+      unsafeTimes: { periods: [], completeFromUs: 0 },
       unreplicated: 0,
       availability: ALL_AVAILABLE,
       operators: [],

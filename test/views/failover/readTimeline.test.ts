@@ -26,14 +26,16 @@ const statesOf = ({ phases }: TimelineData) => phases.map(({ name, state }) => `
 const marksOf = ({ marks }: TimelineData) => marks.map(({ label }) => label);
 const labelsOf = ({ requests }: TimelineData, row: number) =>
   requests[row]?.spans.map(({ labels }) => labels[0]);
+const looksOf = ({ requests }: TimelineData, row: number) =>
+  requests[row]?.spans.map(({ look }) => look);
 const phaseOf = ({ phases }: TimelineData, wanted: string) =>
   phases.find(({ name }) => name === wanted);
 
 /** The sum of the lengths that are printed beside the phases. */
-function printedMs({ phases }: TimelineData): number {
+function printedMs({ phases, framed }: TimelineData): number {
   return phases
     .filter(({ name, endUs }) => endUs >= 0 && name !== 'reconfigure')
-    .reduce((sum, phase) => sum + shownMs(phase, FAULT_US), 0);
+    .reduce((sum, phase) => sum + shownMs(phase, framed?.startUs ?? 0), 0);
 }
 
 /** @returns the outage as the page prints it */
@@ -44,7 +46,9 @@ function expectPhasesToBeOutage(run: ObservedRun): string {
 
   expect(printedMs(timeline)).toBe(Math.round(outageUs / 1_000));
   expect(marksOf(timeline)[0]).toBe(`Writes resume, +${outage}`);
-  expect(labelsOf(timeline, 0)).toContain(`requests fail for ${outage}`);
+  expect(labelsOf(timeline, 0)).toContainEqual(
+    expect.stringContaining(`writes fail for ${outage} (`),
+  );
   return outage;
 }
 
@@ -74,7 +78,65 @@ describe('in a cluster', () => {
     expect(endUs - startUs).toBeGreaterThanOrEqual(500_000);
     expect(endUs - startUs).toBeLessThanOrEqual(1_200_000);
     expect(timeline.note).toBe('Shard A. cluster-node-timeout is 2 s (default 15 s)');
-    expect(labelsOf(timeline, 1)).toEqual(['no errors', 'CLUSTERDOWN', 'no errors']);
+    expect(labelsOf(timeline, 1)).toEqual([
+      'accepts writes',
+      expect.stringMatching(/^writes fail for .* \(CLUSTERDOWN\)$/),
+      'accepts writes',
+    ]);
+  });
+
+  test.each([
+    ['one slow client', { clients: 1, ratePerSecond: 1 }],
+    ['no clients', { clients: 0 }],
+  ])('the phases add up to the outage with %s', (_, workload) => {
+    const run = healthy({ workload }).kill(A).to(10_000);
+
+    expectPhasesToBeOutage(run);
+    expect(looksOf(timelineOf(run), 1)).toEqual(['served', 'failing', 'served']);
+  });
+
+  test('the startup is labelled, and a workload that only reads is described by its reads', () => {
+    const run = healthy({ workload: { readPercent: 100 } });
+
+    expect(labelsOf(timelineOf(run), 0)).toEqual(['starting', 'answers reads']);
+    expect(labelsOf(timelineOf(run.kill(A).to(3_500)), 0)?.at(-1)).toMatch(
+      /^reads have failed for 50\d ms \(master down\)$/,
+    );
+  });
+
+  test('the range grows to include a later heal and the loss of writes', () => {
+    const run = healthy()
+      .give(partition([A]))
+      .to(12_000);
+    expect(looksOf(timelineOf(run), 0)).toEqual(['served', 'atRisk', 'failing', 'served']);
+
+    const timeline = timelineOf(run.give({ type: 'link.heal', fault: -1 }).to(25_000));
+    const lostUs = run.sink.events.find(({ kind }) => kind === 'write.lost')?.atUs ?? Infinity;
+    expect(looksOf(timeline, 0)?.slice(-4)).toEqual(['served', 'lost', 'failing', 'served']);
+    expect(timeline.framed?.view.toUs).toBeGreaterThan(lostUs);
+    expect(marksOf(timeline)).toContain('Writes lost');
+    expect(timeline.nodes[0]?.spans.map(({ look }) => look)).toEqual(['master', 'replica']);
+  });
+
+  test('the range includes an outage that begins after the failover and is still going on', () => {
+    const run = healthy({ workload: { clients: 0 } })
+      .kill(A)
+      .to(20_000);
+    const timeline = timelineOf(run.type(B, 'CONFIG SET min-replicas-to-write 2').to(25_000));
+
+    expect(timeline.framed?.view.toUs).toBeGreaterThan(25_000_000);
+    expect(labelsOf(timeline, 1)?.at(-1)).toBe('writes have failed for 5.00 s (NOREPLICAS)');
+  });
+
+  test('masters whose reports have not met yet are all counted as suspecting', () => {
+    const run = healthy({ workload: { clients: 0 } })
+      .kill(A)
+      .to(5_000);
+    run.until(({ failovers }) => failovers[0]?.waitingFor?.suspecting === 2, 1_500);
+
+    expect(phaseOf(timelineOf(run), 'agree')?.explanation).toBe(
+      '2 masters suspect A, but have not all heard from each other yet',
+    );
   });
 
   test('a finished failover stays in its frame until the user chooses another range', () => {
@@ -101,8 +163,8 @@ describe('in a cluster', () => {
 
     // The old master serves its clients until cluster-node-timeout has passed.
     expect(outage?.fromUs).toBeGreaterThan(FAULT_US + 2_000_000);
-    expect(labelsOf(timeline, 0)).toContain(
-      `requests fail for ${formatDuration(lengthUs(outage))}`,
+    expect(labelsOf(timeline, 0)).toContainEqual(
+      expect.stringContaining(`writes fail for ${formatDuration(lengthUs(outage))} (`),
     );
     expect(marksOf(timeline)[0]).toMatch(/^First write on A\/1, \+/);
     expect(printedMs(timeline)).toBe(Math.round(((outage?.toUs ?? 0) - FAULT_US) / 1_000));
@@ -223,7 +285,10 @@ describe('with Sentinel', () => {
 
     expect(phaseOf(timeline, 'promote')?.state).toBe('done');
     expect(phaseOf(timeline, 'write')?.state).toBe('running');
-    expect(labelsOf(timeline, 0)).toEqual(['no errors']);
+    expect(phaseOf(timeline, 'write')?.explanation).toBe(
+      'The simulated clients still use the address of A',
+    );
+    expect(looksOf(timeline, 0)).toEqual(['served', 'atRisk']);
   });
 });
 
@@ -237,6 +302,18 @@ describe('in plain replication', () => {
     expect(statesOf(timeline)).toEqual(['operator done', 'write done']);
     expect(phaseOf(timeline, 'operator')?.explanation).toBe('An operator promotes A/1');
     expect(timeline.framed).toMatchObject({ startUs: FAULT_US, endUs: outage?.toUs });
+  });
+
+  test('a long full sync is drawn, and its duration stays in the note', () => {
+    const run = healthy({ ...UNMONITORED, workload: { clients: 0 } }).kill(1);
+    run.type(A, 'CONFIG SET rdb-key-save-delay 100000').type(A, 'MSET a 1 b 2 c 3 d 4');
+    run.give({ type: 'node.restart', node: 1, files: 'lost' }).to(12_000);
+    const [label = ''] = timelineOf(run).nodes.at(-1)?.spans[0]?.labels ?? [];
+
+    expect(label).toMatch(/^from A, 4\d\d ms$/);
+    expect(timelineOf(run.to(90_000)).note).toBe(
+      `The last full sync, from A to A/1, ran for ${label.slice('from A, '.length)}`,
+    );
   });
 
   test('a dead replica begins no failover', () => {
@@ -324,12 +401,26 @@ describe('on Valkey', () => {
     ]);
   });
 
+  test.each(['default', 'failover'])(
+    'the phases after SIGTERM with %s include the shutdown',
+    (how) => {
+      const run = healthy({ server: 'valkey-9.1', config: { 'shutdown-on-sigterm': how } });
+      run.give({ type: 'node.shutdown', node: A }).to(8_000);
+
+      expectPhasesToBeOutage(run);
+      expect(statesOf(timelineOf(run))[0]).toBe('shutdown done');
+      expect(marksOf(timelineOf(run)).slice(1)).toEqual(['A shuts down', 'A exited']);
+    },
+  );
+
   test('a failover on shutdown claims neither a timeout nor a delay', () => {
     const config = { 'shutdown-on-sigterm': 'failover' };
     const run = healthy({ server: 'valkey-9.1', config });
     run.give({ type: 'node.shutdown', node: A }).to(6_000);
 
     expect(run.failover.outcome).toBe('won');
-    expect(explanationsOf(run).join('\n')).not.toMatch(/No reply|majority|delay|operator/);
+    expect(explanationsOf(run).join('\n')).not.toMatch(
+      /No reply|majority|delay|operator|A command/,
+    );
   });
 });

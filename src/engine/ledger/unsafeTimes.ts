@@ -1,0 +1,34 @@
+/** Reports when the writes that are now lost or at risk were executed, so that charts can mark them. */
+import { hasSlots } from '../../protocol/deployment.ts';
+import type { UnsafePeriod, UnsafeTimes } from '../../protocol/Writes.ts';
+import type { World } from '../kernel/World.ts';
+import { shardOf } from '../topology/identity.ts';
+import type { WriteCounts } from './countWrites.ts';
+import { EntryKind } from './WriteLog.ts';
+
+export function unsafeTimes(world: World, counts: WriteCounts | null): UnsafeTimes {
+  if (counts === null || counts.total.lost + counts.total.atRisk === 0)
+    return { periods: [], completeFromUs: 0 };
+  const { log } = world.ledger;
+  const isCluster = hasSlots(world.shared.setup);
+  const periods = new Map<string, UnsafePeriod>();
+  for (const span of counts.chunks.flatMap(({ spans }) => spans)) {
+    // In a cluster, a slot may have moved away from its initial shard.
+    const shard = isCluster ? shardOf(world, log.history(span.history).process) : span.shard;
+    const status = span.reason === null ? 'atRisk' : 'lost';
+    const key = `${span.history}/${shard}/${status}`;
+    const known = periods.get(key);
+    const fromUs = Math.min(known?.fromUs ?? Infinity, log.detail(span.first) * 1_000);
+    const toUs = Math.max(known?.toUs ?? 0, (log.detail(span.last) + 1) * 1_000);
+    periods.set(key, { shard, status, fromUs, toUs });
+  }
+  return { periods: [...periods.values()], completeFromUs: loggedFromUs(world) };
+}
+
+/** The time since which the write log has every write. */
+function loggedFromUs({ ledger: { log }, nowUs }: World): number {
+  if (log.start <= 1) return 0;
+  for (let serial = log.start; serial < log.end; serial++)
+    if (log.kind(serial) === EntryKind.write) return (log.detail(serial) + 1) * 1_000;
+  return nowUs;
+}

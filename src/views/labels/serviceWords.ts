@@ -1,0 +1,64 @@
+/** The labels of the spans that show a shard's service over time. */
+import type { ServiceSpan } from '../../charts/failover/serviceSpans.ts';
+import { textEm } from '../../charts/textEm.ts';
+import { formatDuration } from '../../charts/time/formatTime.ts';
+import type { T } from '../../i18n/useT.ts';
+import type { Access, Outage, OutagePhase } from '../../protocol/Availability.ts';
+
+const REASONS_MAX = 3;
+
+/** Names the reason for a part of an outage, if possible by the error that clients get. */
+export function reasonLabel(t: T, { reason, error }: OutagePhase): string {
+  switch (reason) {
+    case 'down':
+    case 'frozen':
+    case 'unreachable':
+    case 'busy':
+    case 'maxClients':
+    case 'clientsPaused':
+    case 'noOwner':
+    case 'wrongAddress':
+    case 'stuckMigration':
+    case 'slowReplies':
+      return t(`failover.reason_${reason}`);
+    default:
+      return error === '' ? t('failover.reason_clientErrors') : error;
+  }
+}
+
+/** The phase that takes the most time after `sinceUs`, or the current one if the outage is ongoing. */
+export function mainPhase({ phases, toUs, isOver }: Outage, sinceUs = 0): OutagePhase | undefined {
+  if (!isOver) return phases.at(-1);
+  const lengths = phases.map(
+    ({ fromUs }, at) => (phases[at + 1]?.fromUs ?? toUs) - Math.max(fromUs, sinceUs),
+  );
+  return phases[lengths.indexOf(Math.max(...lengths))];
+}
+
+/** Returns a span's alternative labels, from the longest to the shortest. */
+export function serviceLabels(
+  t: T,
+  { look, outage }: ServiceSpan,
+  access: Access,
+): readonly string[] {
+  if (look === 'served') return [t(`failover.served_${access}`)];
+  if (look === 'starting' || look === 'unknown') return [t(`failover.${look}`)];
+  if (look !== 'failing') return [t(`failover.writes_${look}`), t(`failover.${look}`)];
+  return outage === undefined ? [t(`failover.failing_${access}`)] : outageLabels(t, outage, access);
+}
+
+function outageLabels(t: T, outage: Outage, access: Access): readonly string[] {
+  const length = formatDuration(outage.toUs - outage.fromUs);
+  const reason = reasonLabel(t, mainPhase(outage) as OutagePhase);
+  const all = [...new Set(outage.phases.map((phase) => reasonLabel(t, phase)))];
+  const reasons = all.length > REASONS_MAX ? reason : all.join(' → ');
+  const what = t(`failover.${outage.isOver ? 'failed' : 'ongoing'}_${access}`, { length });
+  const labels = [
+    t('failover.because', { what, reasons }),
+    t('failover.because', { what, reasons: reason }),
+    t('failover.because', { what: length, reasons: reason }),
+    reason,
+    length,
+  ];
+  return [...new Set(labels)].toSorted((a, b) => textEm(b, true) - textEm(a, true));
+}
