@@ -17,10 +17,14 @@ export interface FailoverContext {
 export function automaticEpisode(failover: FailoverPhases, context: FailoverContext): Episode {
   const { master, winner, waitingFor, faultAtUs, outcome } = failover;
   const all = failoverPhases(failover, faultAtUs, context.awaitsWrite);
-  const reachedUs = Math.max(context.returnedUs, ...all.map(({ endUs }) => endUs));
-  const decidedUs = decisionOf(failover, reachedUs);
+  const decidedUs = decisionOf(failover, context);
   const endUs = endOf(failover, decidedUs, context);
-  const shown = [...summedPhases(all), ...all.filter(({ name }) => name === 'reconfigure')];
+  // The other nodes may go on with the failover for a while after the master is back in service.
+  const lastUs = outcome === 'returned' && context.returnedUs >= 0 ? decidedUs : Infinity;
+  const reached = (atUs: number): number => (atUs > lastUs ? -1 : atUs);
+  const shown = [...summedPhases(all), ...all.filter(({ name }) => name === 'reconfigure')].map(
+    (one) => ({ ...one, startUs: reached(one.startUs), endUs: reached(one.endUs) }),
+  );
   const phases = shown.map(({ name, state, startUs, endUs: doneUs }, at) => {
     if (name === 'write') return phaseBetween(name, [decidedUs, endUs], -1);
     // A phase ends at the latest when the master is replaced or comes back, or when an operator's
@@ -42,7 +46,7 @@ export function automaticEpisode(failover: FailoverPhases, context: FailoverCont
 }
 
 /** Returns when the master was replaced or came back, or -1 if neither has happened. */
-function decisionOf(failover: FailoverPhases, returnedUs: number): number {
+function decisionOf(failover: FailoverPhases, { returnedUs }: FailoverContext): number {
   const { outcome, waitingFor, wonAtUs, faultAtUs } = failover;
   if (outcome === 'won') return wonAtUs;
   return outcome === 'running' || waitingFor !== null ? -1 : Math.max(faultAtUs, returnedUs);

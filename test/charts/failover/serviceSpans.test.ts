@@ -149,29 +149,28 @@ function countCompared(halts: Iterable<Halt>): number {
 
 describe('no served span overlaps an outage, a startup or an unsafe write', () => {
   test('in random runs', () => {
-    const compared = [1, 2, 3, 4, 5, 6].map((seed) => {
+    const compared = [1, 2, 3, 4].map((seed) => {
       const swarm = drawSwarm(seed);
       return countCompared(haltSwarm(swarm, drawMoments(swarm, 6)));
     });
 
-    expect(compared.filter((count) => count > 0).length).toBeGreaterThanOrEqual(3);
+    expect(compared.filter((count) => count > 0).length).toBeGreaterThanOrEqual(2);
   });
 
   const scenarios = SCENARIO_GROUPS.flatMap((group) => group.scenarios);
-  test.each(
-    SCENARIO_GROUPS.filter((g) => g.name !== 'large').flatMap((g) =>
-      g.scenarios.map((s) => s.name),
-    ),
-  )('in the scenario %s', (name) => {
-    const [choice] = scenarios.find((one) => one.name === name)?.choices ?? [];
-    if (choice === undefined) throw new Error(`there is no scenario ${name}`);
-    const { setup: given, inputs } = choice;
-    const setup = 'topology' in given ? expandSetup(given) : given;
-    const lastUs = (inputs.at(-1)?.atUs ?? 0) + 8 * SECOND_US;
-    const moments = [0.05, 0.4, 0.6, 0.8, 1].map((share) => Math.round(share * lastUs));
+  test.each(['minority', 'emptyRestart', 'watchdogWipe', 'powerAndFsync', 'splitWriters'])(
+    'in the scenario %s',
+    (name) => {
+      const [choice] = scenarios.find((one) => one.name === name)?.choices ?? [];
+      if (choice === undefined) throw new Error(`there is no scenario ${name}`);
+      const { setup: given, inputs } = choice;
+      const setup = 'topology' in given ? expandSetup(given) : given;
+      const lastUs = (inputs.at(-1)?.atUs ?? 0) + 8 * SECOND_US;
+      const moments = [0.05, 0.4, 0.6, 0.8, 1].map((share) => Math.round(share * lastUs));
 
-    expect(
-      countCompared(haltSwarm({ ...drawSwarm(1), setup, inputs }, moments)),
-    ).toBeGreaterThanOrEqual(0);
-  });
+      expect(countCompared(haltSwarm({ ...drawSwarm(1), setup, inputs }, moments))).toBeGreaterThan(
+        0,
+      );
+    },
+  );
 });

@@ -67,10 +67,10 @@ test('an outage or a failover that never ends has no length and no change', asyn
   expect(cells).toContainEqual(['Failover time', 'no failover', '–']);
 });
 
-test('without clients, the headline compares the failover and makes no claim about writes', async () => {
+test('without clients, the headline compares the outage and makes no claim about writes', async () => {
   const run = { ...KILL, setup: { ...KILL.setup, workload: NO_WORKLOAD } };
   expect(await headlineOf(pairOf(run, 'cluster-node-timeout 5000'))).toMatch(
-    /, the failover is \S+\ss longer\.$/,
+    /, the longest outage is \S+\ss longer\.$/,
   );
 });
 

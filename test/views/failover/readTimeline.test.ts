@@ -80,7 +80,7 @@ describe('in a cluster', () => {
     expect(timeline.note).toBe('Shard A. cluster-node-timeout is 2 s (default 15 s)');
     expect(labelsOf(timeline, 1)).toEqual([
       'accepts writes',
-      expect.stringMatching(/^writes fail for .* \(CLUSTERDOWN\)$/),
+      expect.stringMatching(/^writes fail for .* \(CLUSTERDOWN/),
       'accepts writes',
     ]);
   });
@@ -110,7 +110,7 @@ describe('in a cluster', () => {
       .to(12_000);
     expect(looksOf(timelineOf(run), 0)).toEqual(['served', 'atRisk', 'failing', 'served']);
 
-    const timeline = timelineOf(run.give({ type: 'link.heal', fault: -1 }).to(25_000));
+    const timeline = timelineOf(run.give({ type: 'link.heal', fault: 'all' }).to(25_000));
     const lostUs = run.sink.events.find(({ kind }) => kind === 'write.lost')?.atUs ?? Infinity;
     expect(looksOf(timeline, 0)?.slice(-4)).toEqual(['served', 'lost', 'failing', 'served']);
     expect(timeline.framed?.view.toUs).toBeGreaterThan(lostUs);
@@ -190,6 +190,13 @@ describe('in a cluster', () => {
     expectPhasesToBeOutage(run);
   });
 
+  test('the phases end when a paused master resumes, although it is still marked FAIL', () => {
+    const run = healthy({ topology: { replicasPerMaster: 0 }, workload: { clients: 0 } });
+    run.give({ type: 'node.pause', node: A }).to(7_000);
+
+    expectPhasesToBeOutage(run.give({ type: 'node.resume', node: A }).to(14_000));
+  });
+
   test('the phases do not overlap when CLUSTER FAILOVER FORCE skips some of them', () => {
     const run = healthy().kill(A).to(3_100).type(A1, 'CLUSTER FAILOVER FORCE').to(4_500);
     const timeline = timelineOf(run);
@@ -232,7 +239,8 @@ describe('in a cluster', () => {
       .to(3_100);
     const { headline, panel } = pageTextsOf(run.type(A1, 'CLUSTER FAILOVER TAKEOVER').to(4_000));
 
-    expect(headline).toBe('CLUSTER FAILOVER promoted A/1. It now owns A’s slots.');
+    expect(headline).not.toMatch(/elect|vote/);
+    expect(headline).toContain('101 ms');
     expect(panel).toContain('A/1 was promoted by CLUSTER FAILOVER.');
   });
 

@@ -45,7 +45,9 @@ describe('the sentence of a failover', () => {
   });
 
   test('mentions writes only if clients write', () => {
-    expect(sentenceOf({ writeOkAtUs: -1 })).toMatch(/\(2 needed\)\. No write has succeeded yet\.$/);
+    expect(sentenceOf({ writeOkAtUs: -1 })).toMatch(
+      /\(2 needed\)\. Requests to the shard still fail\.$/,
+    );
     expect(sentenceOf({ writeOkAtUs: -1 }, 'en', false)).toMatch(/\(2 needed\)\.$/);
   });
 
@@ -62,7 +64,7 @@ describe('the sentence of a failover', () => {
     ],
     [
       { kind: 'agreement', have: 1, need: 2 },
-      /1 of 3 masters have marked B as PFAIL, and 2 are needed for FAIL/,
+      /1 of 3 masters have marked B as PFAIL, and a node needs 2 such reports/,
     ],
     [
       { kind: 'noMajority', have: 1, need: 2 },
