@@ -7,13 +7,14 @@ import type { ServiceSpan } from './serviceSpans.ts';
 
 /**
  * The consequences are the end of a network fault, the old master's demotion after it, the loss of
- * writes, and later periods of unsafe writes. An ongoing outage of any shard counts too.
+ * writes, later periods of unsafe writes, and the first write of a real client. An ongoing outage of
+ * any shard counts too.
  *
  * @param service the service of all shards
  * @param nextUs the start of the next failover, or Infinity. Later events belong to that one.
  */
 export function aftermathOf(
-  { startUs, master, isReplaced }: Episode,
+  { startUs, master, isReplaced, source }: Episode,
   { faultSpans, shards, lanes }: TimelineModel,
   service: readonly ServiceSpan[],
   nextUs: number,
@@ -27,6 +28,7 @@ export function aftermathOf(
   );
   const unsafe = service.filter(({ look }) => look === 'atRisk' || look === 'lost');
   const times = [
+    source.kind === 'automatic' ? (source.failover.externalWriteAtUs ?? -1) : -1,
     ...heals,
     ...(isReplaced && heals.length > 0 && demotedUs !== undefined ? [demotedUs] : []),
     ...shards.flatMap(({ lost }) => timesOf(lost)),

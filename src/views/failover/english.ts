@@ -141,7 +141,7 @@ export const english = {
   reason_wrongAddress: 'wrong address',
   reason_stuckMigration: 'stuck migration',
   reason_slowReplies: 'slow replies',
-  reason_clientErrors: 'no reply',
+  reason_clientErrors: 'client errors',
   realClients: 'Real clients',
   noWritesFor: 'no write acknowledged for {{length}}',
   note_default: '{{setting}} is {{timeout}} (the default)',

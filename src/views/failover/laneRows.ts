@@ -9,7 +9,7 @@ import type { NodeLane, TimelineModel } from '../../charts/timeline/TimelineMode
 import type { T } from '../../i18n/useT.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 import type { TraceList } from '../../store/trace.ts';
-import { serviceLabels } from '../labels/serviceWords.ts';
+import { serviceLabels, type Brief } from '../labels/serviceWords.ts';
 
 export interface LaneSpan extends Period {
   readonly look: NodeSpan['look'] | ServiceLook | 'network' | 'fullSync';
@@ -99,7 +99,12 @@ export function requestRows(facts: LaneFacts): readonly LaneRow[] {
   const { letter } = shard;
   return [
     requestRow(facts, t(isNarrow ? 'failover.toShardShort' : 'failover.toShard', { letter }), own),
-    requestRow(facts, t(isNarrow ? 'failover.toOthersShort' : 'failover.toOthers'), others),
+    requestRow(
+      facts,
+      t(isNarrow ? 'failover.toOthersShort' : 'failover.toOthers'),
+      others,
+      'reason',
+    ),
     ...externalRows(facts),
   ];
 }
@@ -108,13 +113,19 @@ function requestRow(
   { t, summary, view }: LaneFacts,
   title: string,
   shards: ReadonlySet<number>,
+  brief: Brief = 'length',
 ): LaneRow {
   const spans = serviceSpans(summary, shards)
     .filter(({ fromUs, toUs }) => toUs > view.fromUs && fromUs < view.toUs)
     .slice(-SPANS_MAX)
     .map((span) => {
       const { fromUs, toUs, look } = span;
-      return { fromUs, toUs, look, labels: serviceLabels(t, span, summary.availability.judgedBy) };
+      return {
+        fromUs,
+        toUs,
+        look,
+        labels: serviceLabels(t, span, summary.availability.judgedBy, brief),
+      };
     });
   return { title, spans };
 }

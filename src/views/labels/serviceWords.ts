@@ -5,6 +5,8 @@ import { formatDuration } from '../../charts/time/formatTime.ts';
 import type { T } from '../../i18n/useT.ts';
 import type { Access, Outage, OutagePhase } from '../../protocol/Availability.ts';
 
+export type Brief = 'length' | 'reason';
+
 const REASONS_MAX = 3;
 
 /** Names the reason for a part of an outage, if possible by the error that clients get. */
@@ -35,19 +37,26 @@ export function mainPhase({ phases, toUs, isOver }: Outage, sinceUs = 0): Outage
   return phases[lengths.indexOf(Math.max(...lengths))];
 }
 
-/** Returns a span's alternative labels, from the longest to the shortest. */
+/**
+ * Returns a span's alternative labels, from the longest to the shortest.
+ *
+ * @param brief what the shortest label of an outage gives
+ */
 export function serviceLabels(
   t: T,
   { look, outage }: ServiceSpan,
   access: Access,
+  brief: Brief = 'length',
 ): readonly string[] {
   if (look === 'served') return [t(`failover.served_${access}`)];
   if (look === 'starting' || look === 'unknown') return [t(`failover.${look}`)];
   if (look !== 'failing') return [t(`failover.writes_${look}`), t(`failover.${look}`)];
-  return outage === undefined ? [t(`failover.failing_${access}`)] : outageLabels(t, outage, access);
+  return outage === undefined
+    ? [t(`failover.failing_${access}`)]
+    : outageLabels(t, outage, access, brief);
 }
 
-function outageLabels(t: T, outage: Outage, access: Access): readonly string[] {
+function outageLabels(t: T, outage: Outage, access: Access, brief: Brief): readonly string[] {
   const length = formatDuration(outage.toUs - outage.fromUs);
   const reason = reasonLabel(t, mainPhase(outage) as OutagePhase);
   const all = [...new Set(outage.phases.map((phase) => reasonLabel(t, phase)))];
@@ -57,8 +66,7 @@ function outageLabels(t: T, outage: Outage, access: Access): readonly string[] {
     t('failover.because', { what, reasons }),
     t('failover.because', { what, reasons: reason }),
     t('failover.because', { what: length, reasons: reason }),
-    reason,
-    length,
+    brief === 'length' ? length : reason,
   ];
   return [...new Set(labels)].toSorted((a, b) => textEm(b, true) - textEm(a, true));
 }
