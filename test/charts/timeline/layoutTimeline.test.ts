@@ -16,14 +16,12 @@ import { laneNeeds } from '../../../src/charts/timeline/laneNeeds.ts';
 import { layoutTimeline } from '../../../src/charts/timeline/layoutTimeline.ts';
 import { ShapeKind, ShapeList } from '../../../src/charts/timeline/ShapeList.ts';
 import { createTimelineModel } from '../../../src/charts/timeline/TimelineModel.ts';
-import type { TraceEvent } from '../../../src/protocol/Trace.ts';
 import {
   fakeRun,
   KILLED_AT_US,
   longTrace,
   NODES,
   recordedFailover,
-  TraceWriter,
 } from '../../support/traceFixtures.ts';
 
 const WIDTH_PX = 1_000;

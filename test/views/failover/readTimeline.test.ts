@@ -195,6 +195,7 @@ describe('in a cluster', () => {
     run.give({ type: 'node.pause', node: A }).to(7_000);
 
     expectPhasesToBeOutage(run.give({ type: 'node.resume', node: A }).to(14_000));
+    expect(timelineOf(run).framed?.endUs).toBeLessThan(7_100_000);
   });
 
   test('the phases do not overlap when CLUSTER FAILOVER FORCE skips some of them', () => {
