@@ -140,7 +140,7 @@ export const chinese: Translated<typeof english> = {
   reason_wrongAddress: '地址错误',
   reason_stuckMigration: '迁移卡住',
   reason_slowReplies: '响应缓慢',
-  reason_clientErrors: '客户端报错',
+  reason_clientErrors: '客户端收到错误',
   realClients: '真实客户端',
   noWritesFor: '{{length}} 内没有写入得到确认',
   note_default: '{{setting}} 为 {{timeout}}（默认值）',

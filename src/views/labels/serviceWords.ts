@@ -40,7 +40,7 @@ export function mainPhase({ phases, toUs, isOver }: Outage, sinceUs = 0): Outage
 /**
  * Returns a span's alternative labels, from the longest to the shortest.
  *
- * @param brief what the shortest label of an outage gives
+ * @param brief what a narrow outage bar gives in preference, if both do not fit
  */
 export function serviceLabels(
   t: T,
@@ -66,7 +66,8 @@ function outageLabels(t: T, outage: Outage, access: Access, brief: Brief): reado
     t('failover.because', { what, reasons }),
     t('failover.because', { what, reasons: reason }),
     t('failover.because', { what: length, reasons: reason }),
-    brief === 'length' ? length : reason,
+    ...(brief === 'reason' ? [reason] : []),
+    length,
   ];
   return [...new Set(labels)].toSorted((a, b) => textEm(b, true) - textEm(a, true));
 }

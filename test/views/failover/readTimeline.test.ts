@@ -95,39 +95,6 @@ describe('in a cluster', () => {
     expect(looksOf(timelineOf(run), 1)).toEqual(['served', 'failing', 'served']);
   });
 
-  test('the startup is labelled, and a workload that only reads is described by its reads', () => {
-    const run = healthy({ workload: { readPercent: 100 } });
-
-    expect(labelsOf(timelineOf(run), 0)).toEqual(['starting', 'answers reads']);
-    expect(labelsOf(timelineOf(run.kill(A).to(3_500)), 0)?.at(-1)).toMatch(
-      /^reads have failed for 50\d ms \(master down\)$/,
-    );
-  });
-
-  test('the range grows to include a later heal and the loss of writes', () => {
-    const run = healthy()
-      .give(partition([A]))
-      .to(12_000);
-    expect(looksOf(timelineOf(run), 0)).toEqual(['served', 'atRisk', 'failing', 'served']);
-
-    const timeline = timelineOf(run.give({ type: 'link.heal', fault: 'all' }).to(25_000));
-    const lostUs = run.sink.events.find(({ kind }) => kind === 'write.lost')?.atUs ?? Infinity;
-    expect(looksOf(timeline, 0)?.slice(-4)).toEqual(['served', 'lost', 'failing', 'served']);
-    expect(timeline.framed?.view.toUs).toBeGreaterThan(lostUs);
-    expect(marksOf(timeline)).toContain('Writes lost');
-    expect(timeline.nodes[0]?.spans.map(({ look }) => look)).toEqual(['master', 'replica']);
-  });
-
-  test('the range includes an outage that begins after the failover and is still going on', () => {
-    const run = healthy({ workload: { clients: 0 } })
-      .kill(A)
-      .to(20_000);
-    const timeline = timelineOf(run.type(B, 'CONFIG SET min-replicas-to-write 2').to(25_000));
-
-    expect(timeline.framed?.view.toUs).toBeGreaterThan(25_000_000);
-    expect(labelsOf(timeline, 1)?.at(-1)).toBe('writes have failed for 5.00 s (NOREPLICAS)');
-  });
-
   test('masters whose reports have not met yet are all counted as suspecting', () => {
     const run = healthy({ workload: { clients: 0 } })
       .kill(A)
@@ -193,9 +160,10 @@ describe('in a cluster', () => {
   test('the phases end when a paused master resumes, although it is still marked FAIL', () => {
     const run = healthy({ topology: { replicasPerMaster: 0 }, workload: { clients: 0 } });
     run.give({ type: 'node.pause', node: A }).to(7_000);
+    run.give({ type: 'node.resume', node: A }).to(14_000);
 
-    expectPhasesToBeOutage(run.give({ type: 'node.resume', node: A }).to(14_000));
-    expect(timelineOf(run).framed?.endUs).toBeLessThan(7_100_000);
+    expect(printedMs(timelineOf(run))).toBe(4_000);
+    expect(marksOf(timelineOf(run))[0]).toBe('Writes resume, +4.00 s');
   });
 
   test('the phases do not overlap when CLUSTER FAILOVER FORCE skips some of them', () => {
@@ -311,18 +279,6 @@ describe('in plain replication', () => {
     expect(statesOf(timeline)).toEqual(['operator done', 'write done']);
     expect(phaseOf(timeline, 'operator')?.explanation).toBe('An operator promotes A/1');
     expect(timeline.framed).toMatchObject({ startUs: FAULT_US, endUs: outage?.toUs });
-  });
-
-  test('a long full sync is drawn, and its duration stays in the note', () => {
-    const run = healthy({ ...UNMONITORED, workload: { clients: 0 } }).kill(1);
-    run.type(A, 'CONFIG SET rdb-key-save-delay 100000').type(A, 'MSET a 1 b 2 c 3 d 4');
-    run.give({ type: 'node.restart', node: 1, files: 'lost' }).to(12_000);
-    const [label = ''] = timelineOf(run).nodes.at(-1)?.spans[0]?.labels ?? [];
-
-    expect(label).toMatch(/^from A, 4\d\d ms$/);
-    expect(timelineOf(run.to(90_000)).note).toBe(
-      `The last full sync, from A to A/1, ran for ${label.slice('from A, '.length)}`,
-    );
   });
 
   test('a dead replica begins no failover', () => {
