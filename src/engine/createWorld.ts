@@ -22,10 +22,7 @@ import { machineNumber, machineProfile } from './server/MachineProfile.ts';
 import { writeFirstNodesConf } from './setup/firstNodesConf.ts';
 import { usesSocketlessLinks, startSettled } from './setup/settledStart.ts';
 import { slotShards } from './setup/slotShards.ts';
-import {
-  createAvailability,
-  reviewEveryNode,
-} from './observers/availability/reviewAvailability.ts';
+import { observeAvailability } from './observers/availability/reviewAvailability.ts';
 import { assembleEngine } from './assemble.ts';
 
 declare module './kernel/World.ts' {
@@ -66,7 +63,7 @@ export function createWorld(setup: RunSetup, trace: TraceSink): World {
   startClients(world, clientHost);
   addExternalClients(world, setup);
   startSettled(world);
-  reviewEveryNode(world);
+  observeAvailability(world);
   // Return a copy of the new state, so that its objects have the same hidden classes in the
   // JavaScript engine as those of later copies (see `withCopyLayout`).
   return copyState(world, largeArraysOf(world));
@@ -89,7 +86,6 @@ function startClients(world: World, host: number): void {
   const clients = createClients(world, CLIENTS, nodes, slotShards(setup), loginsOf(setup));
   configureSearches(clients, setup);
   createLedger(world);
-  createAvailability(world, clients.slotShard);
   setWorkload(world, setup.workload);
 }
 

@@ -229,6 +229,11 @@ export interface RunSetup {
    * must establish every link.
    */
   readonly settled?: true;
+  /**
+   * The clients of several independent masters all use whichever server answers. Only runs that an
+   * earlier engine version saved have this field, so that they replay unchanged.
+   */
+  readonly unboundClients?: true;
   /** Present only in a simulation that serves real clients. */
   readonly live?: LiveSetup;
 }

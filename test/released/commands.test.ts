@@ -44,12 +44,13 @@ function fieldsOf(value: unknown, path = ''): readonly string[] {
   return [`${path}: ${typeof value}`, ...inner];
 }
 
-/** That release rounded the time until writes resume up to whole seconds. */
-function findingsOf({ output }: Outcome): string {
-  return JSON.stringify(output['findings']).replaceAll(
-    /resume ([\d.]+) s/g,
-    (_, seconds) => `resume ${Math.ceil(Number(seconds))} s`,
-  );
+const SECONDS = /([\d.]+) s\b/g;
+
+/** The findings without their durations, which that release gave only in whole seconds. */
+function findingsOf({ output }: Outcome): { text: string; seconds: readonly number[] } {
+  const text = JSON.stringify(output['findings']);
+  const seconds = [...text.matchAll(SECONDS)].map(([, number]) => Number(number));
+  return { text: text.replaceAll(SECONDS, 'N s'), seconds };
 }
 
 test('shard files are merged into the recorded result', () => {
@@ -66,6 +67,9 @@ test.each(['cluster', 'failedMaster', 'log'])(
     const fields = new Set(fieldsOf(now.output));
     expect(fieldsOf(released.output).filter((field) => !fields.has(field))).toEqual([]);
     expect(now.exitCode).toBe(released.exitCode);
-    expect(findingsOf(now)).toEqual(findingsOf(released));
+    const [before, after] = [findingsOf(released), findingsOf(now)];
+    expect(after.text).toBe(before.text);
+    for (const [at, seconds] of after.seconds.entries())
+      expect(Math.abs(seconds - (before.seconds[at] ?? NaN))).toBeLessThan(1);
   },
 );

@@ -2,6 +2,7 @@
  * The record of the availability observer (`observers/availability`), to which the workload's clients
  * add their failures (`interruptions.ts`). No simulated process reads it.
  */
+import { SLOT_COUNT } from '../../base/slotCount.ts';
 import type { Access, OutagePhase, UnavailableReason } from '../../protocol/Availability.ts';
 import type { WorkloadSetup } from '../../protocol/RunSetup.ts';
 
@@ -77,6 +78,34 @@ declare module '../kernel/World.ts' {
   interface World {
     availability: AvailabilityState;
   }
+}
+
+/** @param slotShard the initial shard of each slot */
+export function createAvailability(slotShard: Uint16Array): AvailabilityState {
+  const segments = initialSegments(slotShard);
+  const shards = segments.reduce((most, { shard }) => Math.max(most, shard), 0) + 1;
+  return {
+    nodes: [],
+    shards: Array.from({ length: shards }, () => ({ ...startedShard(), startupEndUs: -1 })),
+    segments,
+    blockedSinceUs: new Map(),
+    firstClaimUs: -1,
+    startupDueUs: Infinity,
+    traceSeq: -1,
+    ended: [],
+    completeFromUs: 0,
+  };
+}
+
+/** The segments of a run in which no node has claimed a slot yet. */
+function initialSegments(slotShard: Uint16Array): readonly Segment[] {
+  const segments: Segment[] = [];
+  for (let first = 0, last = 0; first < SLOT_COUNT; first = ++last) {
+    const shard = slotShard[first] as number;
+    while (slotShard[last + 1] === shard) last++;
+    segments.push({ first, last, shard, nodes: [] });
+  }
+  return segments;
 }
 
 /** The kind of command by which a workload's outages are judged. */

@@ -3,6 +3,7 @@ import { randomStream } from '../../base/random.ts';
 import type { World } from '../kernel/World.ts';
 import { NO_WORKLOAD } from '../../protocol/RunSetup.ts';
 import { endpointAt } from '../connections/endpoints.ts';
+import { createAvailability } from './AvailabilityState.ts';
 import type { ClientsState } from './ClientsState.ts';
 import { createConnectionTable } from '../connections/ConnectionTable.ts';
 import { createMetrics } from './metrics.ts';
@@ -51,6 +52,7 @@ export function createClients(
     replay: createReplay(),
   };
   world.clients = state;
+  world.availability = createAvailability(slotShard);
   for (const node of nodes) {
     const at = world.processes[node];
     const ip = at === undefined ? undefined : world.hosts[at.host]?.ip;

@@ -85,7 +85,7 @@ export function createKernel(seed: number, trace: TraceSink, startWallUs?: numbe
     faultSeq: [],
     orderSeq: [],
     nodeFaults: [],
-    changes: { nodes: [], dueUs: Infinity },
+    changes: { isObserved: false, nodes: [], dueUs: Infinity },
     clientProcesses: [],
     trace,
   };

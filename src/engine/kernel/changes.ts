@@ -2,9 +2,12 @@
  * Tells the availability observer which nodes may have changed. The observer reviews those nodes
  * before the next event, so it needs no events of its own and cannot affect the run.
  */
+import { must } from '../../base/assert.ts';
 import type { World } from './World.ts';
 
 export interface Changes {
+  /** Whether the simulation has the observer. One that consists only of servers does not. */
+  isObserved: boolean;
   /** The nodes that may have changed since the last review. -1 stands for no particular node. */
   readonly nodes: number[];
   /** The time of the next review, or Infinity if none is needed. */
@@ -22,11 +25,14 @@ export function reviewChangesWith(run: Reviewer): void {
 
 export function noteChange(world: World, node: number): void {
   const { changes } = world;
+  if (!changes.isObserved) return;
   changes.nodes.push(node);
   changes.dueUs = world.nowUs;
 }
 
 /** Runs the reviews that are due at or before `untilUs`. */
 export function reviewChanges(world: World, untilUs: number): void {
-  while (world.changes.dueUs <= untilUs && reviewer.run !== null) reviewer.run(world);
+  const { changes } = world;
+  while (changes.dueUs <= untilUs && changes.dueUs < Infinity)
+    must(reviewer.run, 'an observed simulation has a reviewer')(world);
 }

@@ -19,6 +19,7 @@ import { checkInputs } from '../validation/checkInput.ts';
 import { checkSetup, nodeCountOf } from '../validation/checkSetup.ts';
 import type { Fields } from './difference.ts';
 import { INPUTS_MAX, NODES_MAX, RUN_US_MAX } from '../../protocol/limits.ts';
+import { migrateSetup } from './migrateSetup.ts';
 import { packSetup, unpackSetup } from './packedSetup.ts';
 
 export interface SharedRun {
@@ -109,7 +110,7 @@ export function readPackedRun(
   if (!inputs.ok) return inputs;
   const run: SharedRun = {
     engineVersion,
-    setup: setup.value.setup,
+    setup: migrateSetup(setup.value.setup, engineVersion),
     inputs: inputs.value,
     atUs: check.whole(t, 'atUs', 0, RUN_US_MAX),
     hash: check.text(h, 'hash', 64),

@@ -11,6 +11,7 @@ import { checkInputs } from '../validation/checkInput.ts';
 import { fromBase64Url, toBase64Url } from './base64Url.ts';
 import { damaged, LINK_CHARS_MAX, parseJson } from './link.ts';
 import { laterVersion, readSetup } from './packedRun.ts';
+import { migrateSetup } from './migrateSetup.ts';
 import { packSetup, unpackSetup } from './packedSetup.ts';
 
 const FORMAT = 1;
@@ -44,19 +45,20 @@ export function readPairLink(link: string): Result<SharedPair, RequestError> {
   const offsetUs = check.whole(given['offsetUs'], 'offsetUs', -RUN_US_MAX, RUN_US_MAX);
   const [first, second] = check.list(given['runs'], 'runs', 2, 2);
   const read = reading((): SharedPair => ({
-    pair: [readRun(check, first), readRun(check, second)],
+    pair: [readRun(check, first, version), readRun(check, second, version)],
     offsetUs,
   }));
   return check.error === null ? read : fail(check.error);
 }
 
 /** The engine validates the directives later, when it opens the run. @throws InputError */
-function readRun(check: Checker, value: unknown): PairedRun {
+function readRun(check: Checker, value: unknown, engineVersion: number): PairedRun {
   const run = check.record(value, 'run');
   const fields = {
     ...unpackSetup(check.record(run['setup'], 'setup')),
     engineVersion: ENGINE_VERSION,
   };
   const { setup } = unwrapOrThrow(readSetup(fields, () => null));
-  return { setup, inputs: unwrapOrThrow(checkInputs(run['inputs'], setup.processes.length)) };
+  const inputs = unwrapOrThrow(checkInputs(run['inputs'], setup.processes.length));
+  return { setup: migrateSetup(setup, engineVersion), inputs };
 }

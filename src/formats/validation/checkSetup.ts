@@ -49,7 +49,15 @@ export function checkSetup(
 
 type CommonSetup = Pick<
   RunSetup,
-  'engineVersion' | 'seed' | 'scenario' | 'server' | 'network' | 'machine' | 'workload' | 'settled'
+  | 'engineVersion'
+  | 'seed'
+  | 'scenario'
+  | 'server'
+  | 'network'
+  | 'machine'
+  | 'workload'
+  | 'settled'
+  | 'unboundClients'
 >;
 
 /**
@@ -81,6 +89,8 @@ export function checkCommon(check: Checker, given: Readonly<Record<string, unkno
     // cluster). Leave it absent, so that their nodes still boot from scratch.
     ...(given['settled'] !== undefined &&
       check.flag(given['settled'], 'settled') && { settled: true }),
+    ...(given['unboundClients'] !== undefined &&
+      check.flag(given['unboundClients'], 'unboundClients') && { unboundClients: true }),
   };
 }
 

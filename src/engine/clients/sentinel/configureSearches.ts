@@ -9,7 +9,7 @@ import { createMasterSearch, type MasterSearch } from './MasterSearch.ts';
 
 export function configureSearches(clients: ClientsState, setup: RunSetup): void {
   if (setup.processes.some(isSentinel)) configureSentinels(clients, setup);
-  else if (!hasSlots(setup) && setup.shards > 1) configureShards(clients, setup);
+  else if (!hasSlots(setup) && setup.unboundClients !== true) configureShards(clients, setup);
 }
 
 /** Gives the clients of each independent master the addresses of that master and its replicas. */

@@ -58,6 +58,7 @@ function endStartup(
   const isOverdue = found !== undefined && atUs >= availability.startupDueUs;
   record.startupEndUs = isOverdue ? availability.firstClaimUs : atUs;
   record.availableSinceUs = record.startupEndUs;
+  record.unavailableSinceUs = record.startupEndUs;
   if (found === undefined) record.graceEndUs = atUs + GRACE_US;
   else openPeriod(record, found, record.startupEndUs);
 }
@@ -79,11 +80,12 @@ function recordShard(
   if (found === undefined) return;
   // Work of unknown length is noticed only after it has lasted for a while.
   const sinceUs = found.reason === 'busy' ? availability.blockedSinceUs.get(found.node) : atUs;
-  openPeriod(record, found, Math.max(sinceUs ?? atUs, record.availableSinceUs));
+  const fromUs = Math.max(sinceUs ?? atUs, record.availableSinceUs);
+  if (open === null) record.unavailableSinceUs = fromUs;
+  openPeriod(record, found, fromUs);
 }
 
 function openPeriod(record: ShardRecord, { reason, node }: UnavailableShard, fromUs: number): void {
   record.open = { fromUs, reason, node, error: UNAVAILABLE_ERRORS[reason] };
-  record.unavailableSinceUs = fromUs;
   record.graceEndUs = 0;
 }

@@ -13,24 +13,19 @@ import type { World } from '../../kernel/World.ts';
 import { shardOf } from '../../topology/identity.ts';
 import { recordShards, STARTUP_US_MAX } from './recordShards.ts';
 import { Changed, createNodeRecord, reviewNode } from './reviewNode.ts';
-import { initialSegments, rebuildSegments } from './segments.ts';
+import { rebuildSegments } from './segments.ts';
 import { unavailableShards, type Refusals } from './unavailableShards.ts';
 
-export function createAvailability(world: World, slotShard: Uint16Array): void {
-  const segments = initialSegments(slotShard);
-  const shards = segments.reduce((most, { shard }) => Math.max(most, shard), 0) + 1;
-  const isCluster = hasSlots(world.shared.setup);
-  world.availability = {
-    nodes: [],
-    shards: Array.from({ length: shards }, () => ({ ...startedShard(), startupEndUs: -1 })),
-    segments,
-    blockedSinceUs: new Map(),
-    firstClaimUs: isCluster ? -1 : 0,
-    startupDueUs: isCluster ? Infinity : STARTUP_US_MAX,
-    traceSeq: -1,
-    ended: [],
-    completeFromUs: 0,
-  };
+/** Starts to observe a simulation whose nodes and clients have been created. */
+export function observeAvailability(world: World): void {
+  world.changes.isObserved = true;
+  if (!hasSlots(world.shared.setup)) beginStartup(world, 0);
+  reviewEveryNode(world);
+}
+
+function beginStartup({ availability }: World, atUs: number): void {
+  availability.firstClaimUs = atUs;
+  availability.startupDueUs = atUs + STARTUP_US_MAX;
 }
 
 /** Reviews every node at once. An input can change the network, the names or the workload. */
@@ -73,9 +68,7 @@ function reviewViews(records: readonly NodeRecord[]): number {
 function reviewClaims(world: World, atUs: number): void {
   const { availability: state } = world;
   state.segments = rebuildSegments(world);
-  if (state.firstClaimUs >= 0) return;
-  state.firstClaimUs = atUs;
-  state.startupDueUs = atUs + STARTUP_US_MAX;
+  if (state.firstClaimUs < 0) beginStartup(world, atUs);
 }
 
 function reviewShards(world: World, access: Access, atUs: number): void {

@@ -43,11 +43,20 @@ export function reviewNode(world: World, node: number, access: Access, atUs: num
   if (server === null || server.kind === 'sentinel') return changed;
   if (server.cluster !== null) return changed | reviewSlots(world, server, server.cluster, record);
   if (!server.isReplica && record.masterSinceUs < 0) record.masterSinceUs = atUs;
-  if (server.isReplica && world.traceSeq !== world.availability.traceSeq) {
-    record.masterSinceUs = -1;
-    record.shard = world.availability.nodes[masterIndex(world, server)]?.shard ?? record.shard;
-  }
+  if (server.isReplica && world.traceSeq !== world.availability.traceSeq)
+    reviewReplica(world, server, record);
   return changed | setClaims(record, []);
+}
+
+/**
+ * Outside Cluster, a replica belongs to its master's shard. A spare server has no keys of its own, so
+ * it takes over the shard of a master that starts to replicate from it.
+ */
+function reviewReplica(world: World, server: ServerState, record: NodeRecord): void {
+  const master = world.availability.nodes[masterIndex(world, server)];
+  if (master !== undefined && master.shard < world.shared.setup.shards) record.shard = master.shard;
+  else if (master !== undefined && record.masterSinceUs >= 0) master.shard = record.shard;
+  record.masterSinceUs = -1;
 }
 
 /** Notes when a node began to work for so long, or for an unknown time, that its clients wait. */

@@ -7,17 +7,6 @@ import { rangesOfSet } from '../../cluster/slotSets.ts';
 import type { World } from '../../kernel/World.ts';
 import { ownCell } from '../../topology/identity.ts';
 
-/** The segments of a run in which no node has claimed a slot yet. */
-export function initialSegments(slotShard: Uint16Array): readonly Segment[] {
-  const segments: Segment[] = [];
-  for (let first = 0, last = 0; first < SLOT_COUNT; first = ++last) {
-    const shard = slotShard[first] as number;
-    while (slotShard[last + 1] === shard) last++;
-    segments.push({ first, last, shard, nodes: [] });
-  }
-  return segments;
-}
-
 /** A node's own slots, as pairs of the first slot and the slot after the last. */
 export function claimsOf(world: World, cluster: ClusterState, slotSet: number): readonly number[] {
   if (slotSet !== NONE) return rangesOfSet(world.bus.sets, slotSet);

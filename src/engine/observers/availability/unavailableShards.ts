@@ -135,7 +135,10 @@ function standaloneRouter(world: World, access: Access, refusals: Refusals): Rou
  * first. -1 stands for an address at which no node is configured to listen.
  */
 function namedMasters(world: World, shard: number, refusals: Refusals): readonly number[] {
-  const name = world.clients.searches.find((search) => search.shard === shard)?.name ?? '';
+  // A master's shard is not known if the Sentinels monitor it at a wrong address.
+  const name =
+    world.clients.searches.find((one) => (one.shard < 0 ? one.place : one.shard) === shard)?.name ??
+    '';
   if (name === '') return [];
   const answers = world.servers.flatMap((server) => {
     const state = server?.sentinel;

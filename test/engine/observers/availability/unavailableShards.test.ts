@@ -113,6 +113,15 @@ test.each(CASES)('%s', (_, setup, inputs, forWrites, forReads) => {
   expectConfirmed(run);
 });
 
+test('a spare server takes over the shard of a master that replicates from it', () => {
+  const setup = withLoad(plain(0), IDLE);
+  const process = { kind: 'server', name: 'B', shard: 1, port: 7001 } as const;
+  const add = at(2, { type: 'process.add', process, on: { ip: '10.0.0.2' } });
+
+  expect(play(setup, 5, add, at(3, kill(0))).writes).toMatchObject([{ reason: 'down' }]);
+  expect(play(setup, 5, add, at(3, typed(0, 'REPLICAOF 10.0.0.2 7001'))).writes).toEqual([]);
+});
+
 test('a master without a replica takes the whole cluster down', () => {
   const run = play(withLoad(cluster({}, 0), IDLE), 12, at(6, kill(0)));
 
