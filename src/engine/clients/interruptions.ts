@@ -79,7 +79,8 @@ export function noteServed(world: World, slot: number, startedUs: number, isWrit
     keepPeriod(availability, periodOf(shard, open, open.firstOkUs));
   }
   if (nowUs - startedUs >= STALL_US) {
-    const stall = stallOf(world, shard, startedUs, isWrite);
+    // A series of failures already covers the wait until its first success.
+    const stall = stallOf(world, shard, Math.max(startedUs, open?.firstOkUs ?? 0), isWrite);
     if (stall !== null) keepPeriod(availability, { ...stall, toUs: nowUs });
   }
   noteSuccess(interruptions.lastOk, shard, startedUs, nowUs);
