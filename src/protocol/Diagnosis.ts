@@ -194,6 +194,11 @@ export interface RemedyResult extends WhatIfOutcome {
    */
   readonly keepsData: boolean;
   /**
+   * Present if the remedy brings back a master that has been replaced, and it stays a master. Such
+   * a remedy does not count as keeping the data.
+   */
+  readonly addsMaster?: true;
+  /**
    * Number of destroyed keys, if the nodes hold keys that no acknowledged write created, such as
    * keys from a loaded file. Otherwise it is 0, because `newlyLost` then covers every loss.
    */

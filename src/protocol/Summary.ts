@@ -22,6 +22,7 @@ import type { StreamView } from './replication/StreamView.ts';
 import type { SentinelView } from './sentinel/SentinelView.ts';
 import type { FailoverBlock } from './Trace.ts';
 import type { Availability } from './Availability.ts';
+import type { Hazard, LaggingReplica } from './Hazard.ts';
 import type { OpenSlot, OperatorView, AtomicMigrationView } from './SlotMigration.ts';
 import type { SlotOwnership } from './SlotOwnership.ts';
 
@@ -357,6 +358,10 @@ export interface RunSummary {
   readonly failovers: readonly FailoverPhases[];
   readonly causes: readonly ActiveCause[];
   readonly exposed: readonly ExposedMaster[];
+  /** The unsafe states, at most one of each kind. Absent if there are none. */
+  readonly hazards?: readonly Hazard[];
+  /** The replica with the most replication lag. Absent if none lags by a second. */
+  readonly lagging?: LaggingReplica;
   /** The last fifty manual failovers, oldest first. */
   readonly handovers: readonly ManualFailover[];
   /** The most recent merge of two clusters, if any. */

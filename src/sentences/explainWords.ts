@@ -11,22 +11,37 @@ import {
   recommendedRemedy,
 } from '../analysis/headline/findings.ts';
 import type { Situation } from '../analysis/headline/Situation.ts';
-import { chooseHeadline } from '../analysis/headline/headline.ts';
+import { chooseHeadline, type Headline } from '../analysis/headline/headline.ts';
 import { faultKindIn } from '../analysis/headline/faultKindIn.ts';
 import type { T } from '../i18n/translate.ts';
 import type { Diagnosis } from '../protocol/Diagnosis.ts';
 import type { ActiveCause, FailoverPhases, RunSummary } from '../protocol/Summary.ts';
-import { adviceFor } from './diagnosis/causeAdvice.ts';
+import { adviceFor, preventionFor } from './diagnosis/causeAdvice.ts';
 import {
   describeCommands,
   describeDiagnosis,
   describeFactor,
   describeOutcome,
   describeRemedy,
+  diagnosisStory,
 } from './diagnosis/diagnosisWords.ts';
 import { factsOfCause } from './diagnosis/factsOfCause.ts';
 import { obstacleOf } from './headline/failoverWords.ts';
-import { castOf, formatCause, formatHeadline, type Cast } from './headline/headlineWords.ts';
+import { describeDowntime } from './headline/downtimeWords.ts';
+import {
+  castOf,
+  formatCause,
+  formatHeadline,
+  formatReason,
+  formatTopic,
+  type Cast,
+} from './headline/headlineWords.ts';
+import {
+  describeExposed,
+  describeHazard,
+  describeLag,
+  factsOfExposed,
+} from './headline/warningWords.ts';
 
 export interface Explanation {
   /** The headline. */
@@ -64,9 +79,21 @@ export interface ExplainedRemedy {
  * @param diagnosis the finished diagnosis of the same moment, or null if none was made
  */
 export function explainWords(situation: Situation, diagnosis: Diagnosis | null, t: T): Explanation {
-  const { summary, nodes } = situation;
-  const cast = castOf(summary, nodes);
-  const headline = chooseHeadline({
+  return explainHeadline(headlineOf(situation), situation, diagnosis, t);
+}
+
+/**
+ * Explains a simulated copy of a real deployment. The copy does not know how long an outage has
+ * lasted, and its resilience check reports the masters that cannot fail over.
+ */
+export function explainCopy(situation: Situation, diagnosis: Diagnosis | null, t: T): Explanation {
+  const headline = { ...headlineOf(situation), outage: null, outageUs: null, exposed: [] };
+  return explainHeadline(headline, situation, diagnosis, t);
+}
+
+function headlineOf(situation: Situation): Headline {
+  const { summary } = situation;
+  return chooseHeadline({
     ...situation,
     ...faultKindIn([], summary),
     // The page introduces a run that has had no fault. Here it gets the sentence for its state.
@@ -76,24 +103,68 @@ export function explainWords(situation: Situation, diagnosis: Diagnosis | null, 
     selected: null,
     formation: null,
   });
+}
+
+function explainHeadline(
+  headline: Headline,
+  { summary, nodes }: Situation,
+  diagnosis: Diagnosis | null,
+  t: T,
+): Explanation {
+  const cast = castOf(summary, nodes);
   // A failed master explains its uncovered slots, and the advice to assign them would be harmful.
   const isWaiting = summary.failovers.some(({ waitingFor }) => waitingFor !== null);
-  const sentence = formatHeadline(headline, cast, t);
+  const story =
+    diagnosis !== null && isHeadlineFromDiagnosis(diagnosis, headline.code)
+      ? diagnosisStory(diagnosis, headline, cast.nameOf, t)
+      : undefined;
+  const known = [
+    ...explainFailover(headline.failover, formatTopic(headline, cast, t), cast, t),
+    ...summary.causes
+      .filter(({ id }) => !isWaiting || id !== 'slotsUncovered')
+      .map((cause) => explainCause(cause, cast, t)),
+  ];
+  const hasError = known.some(({ severity }) => severity === 'error');
   return {
-    state:
-      diagnosis !== null && isHeadlineFromDiagnosis(diagnosis, headline.code)
-        ? describeDiagnosis(diagnosis, cast.nameOf, t)
-        : sentence,
+    state: formatHeadline(headline, cast, t, story),
     causes: [
-      ...explainFailover(headline.failover, sentence, cast, t),
-      ...summary.causes
-        .filter(({ id }) => !isWaiting || id !== 'slotsUncovered')
-        .map((cause) => explainCause(cause, cast, t)),
+      ...(hasError ? [] : explainDowntime(headline, cast, t)),
+      ...known,
+      ...explainWarnings(headline, cast, t),
       ...explainDiagnosis(diagnosis, cast, t),
     ],
     remedies: diagnosis === null ? [] : explainRemedies(diagnosis, cast, t),
     notes: notesOn(summary, diagnosis, t),
   };
+}
+
+function explainDowntime(headline: Headline, cast: Cast, t: T): readonly ExplainedCause[] {
+  if (headline.downtime === null) return [];
+  const title = formatReason(headline, cast, t, false) || describeDowntime(headline, cast, t);
+  const severity = headline.downtime.kind === 'starting' ? 'warning' : 'error';
+  return [{ severity, title, detail: '', fix: '' }];
+}
+
+/** Lists every unsafe state, including those for which the headline has no room. */
+function explainWarnings(headline: Headline, cast: Cast, t: T): readonly ExplainedCause[] {
+  const { hazards, exposed, lagging } = headline;
+  const { nameOf } = cast;
+  const warning = (title: string, fix: string): ExplainedCause => ({
+    severity: 'warning',
+    title,
+    detail: '',
+    fix,
+  });
+  return [
+    ...hazards.map((hazard) => {
+      const names = { master: nameOf(hazard.master), successor: nameOf(hazard.successor) };
+      return warning(describeHazard(hazard, cast, t), t(`headline.fix_${hazard.id}`, names));
+    }),
+    ...exposed.map((one) =>
+      warning(describeExposed(one, cast, t), preventionFor(t, one.id, factsOfExposed(one, nameOf))),
+    ),
+    ...(lagging === null ? [] : [warning(describeLag(lagging, cast, t), '')]),
+  ];
 }
 
 function explainFailover(

@@ -53,12 +53,15 @@ export function* tryRemedy(incident: Incident, proposal: Proposal): Steps<Trial>
   const lostKeys = isServed ? engine.observers.countLostKeys(at.world, world) : 0;
   const keysLost = lostKeys > future.newlyLost + future.atRisk ? lostKeys : 0;
   const settledUs = at.nowUs + (secondStep?.afterUs ?? 0) + SETTLING_US;
+  const addsMaster = bringsBackRival(at, watched);
+  const isHarmless = !addsMaster && !abandonsWrites(watched);
   const result = {
     ...future,
     ...steps,
     remedy,
     helps: isServed && refusal === '' && isEnded(incident, watched, recovered, settledUs),
-    keepsData: future.newlyLost + future.newlyAtRisk + keysLost === 0 && !abandonsWrites(watched),
+    keepsData: future.newlyLost + future.newlyAtRisk + keysLost === 0 && isHarmless,
+    ...(addsMaster && { addsMaster }),
     keysLost,
     lost: writes.lost,
     recovered,
@@ -75,6 +78,17 @@ export function* tryRemedy(incident: Incident, proposal: Proposal): Steps<Trial>
 function abandonsWrites({ future, events }: Observation): boolean {
   const isReplaced = events.some(({ kind }) => kind === 'role.master' || kind === 'slots.owned');
   return future.atRisk > 0 && isReplaced;
+}
+
+/** Whether a node that was not running ends up as a second master of its shard. */
+function bringsBackRival(at: Snapshot, { world }: Observation): boolean {
+  const { observers } = at.engine;
+  const { states } = observers.serviceStatusOf(at.world);
+  if (states.every((state) => state === 'up')) return false;
+  const { hazards = [] } = observers.summarize(world, []);
+  return hazards.some(
+    ({ id, nodes }) => id === 'rivalMasters' && nodes.some((node) => states[node] !== 'up'),
+  );
 }
 
 /**

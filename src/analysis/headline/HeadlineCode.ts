@@ -31,8 +31,6 @@ export type HeadlineCode =
   | 'emptied'
   | 'rejoined'
   | 'whole'
-  | 'unsettled'
-  | 'unserved'
   | 'misdirected'
   | 'slotless'
   | 'slotsLost'

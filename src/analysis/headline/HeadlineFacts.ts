@@ -20,6 +20,12 @@ export interface HeadlineFacts {
     | 'mergers'
     | 'nowUs'
     | 'availability'
+    | 'nodes'
+    | 'slots'
+    | 'exposed'
+    | 'hazards'
+    | 'lagging'
+    | 'streams'
   >;
   readonly nodes: readonly HeadlineNode[];
   readonly selected: NodeIndex | null;

@@ -1,6 +1,7 @@
 /** Chooses the actions that the headline suggests. */
 import { ProcessState } from '../../protocol/Frame.ts';
 import type { FailoverPhases } from '../../protocol/Summary.ts';
+import { ongoingOutage } from './downtime.ts';
 import { migrationTopic } from './moveHeadline.ts';
 import { bringBack, type Suggestion } from './suggestions.ts';
 import type { HeadlineFacts } from './HeadlineFacts.ts';
@@ -8,8 +9,8 @@ import { isMasterUp, isOut, isUp, type HeadlineNode } from './headlineNodes.ts';
 
 /**
  * Suggests the next fault to inject or undo. Commands and settings are not suggested here; they
- * come from `analysis/diagnosis`, which first tries them in what-if simulations. Nothing is
- * suggested during a failover, so that the user can watch it.
+ * come from `analysis/diagnosis`. The page shows a repair only after the diagnosis has tested it
+ * (`testedOffers`). Nothing is suggested during a failover, so that the user can watch it.
  */
 export function suggestionsOf(
   facts: HeadlineFacts,
@@ -26,7 +27,7 @@ export function suggestionsOf(
   if (move !== null) return [...why, { action: 'openSlot', node: -1 }];
   if (isViewWrong(facts)) return why;
   const missing = missingOf(facts, failover);
-  const next = repair(facts, failover) ?? (areClientsFailing(facts) ? null : nextFault(facts));
+  const next = repair(facts, failover) ?? (isTroubled(facts) ? null : nextFault(facts));
   return [...why, ...[missing, next].filter((offer) => offer !== null)];
 }
 
@@ -39,12 +40,16 @@ function isViewWrong({ summary }: HeadlineFacts): boolean {
 }
 
 /**
- * Whether clients are failing although nodes are running. Suggesting another fault would not be
- * useful then.
+ * Whether clients are failing or the deployment is unsafe, although its nodes are running.
+ * Suggesting another fault would not be useful then.
  */
-function areClientsFailing({ summary }: HeadlineFacts): boolean {
-  return summary.causes.some(
-    ({ id, stops }) => stops === 'program' || stops === 'redirect' || id === 'filesGone',
+function isTroubled({ summary }: HeadlineFacts): boolean {
+  return (
+    ongoingOutage(summary.availability) !== null ||
+    summary.hazards !== undefined ||
+    summary.causes.some(
+      ({ id, stops }) => stops === 'program' || stops === 'redirect' || id === 'filesGone',
+    )
   );
 }
 

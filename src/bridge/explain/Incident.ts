@@ -3,6 +3,7 @@
  * reads. The search then works on copies, while the simulation continues.
  */
 import type { WhatIfRun } from '../../analysis/diagnosis/WhatIfRun.ts';
+import { ongoingOutage } from '../../analysis/headline/downtime.ts';
 import { situationOf, type Situation } from '../../analysis/headline/Situation.ts';
 import { isUp } from '../../analysis/headline/headlineNodes.ts';
 import { tooLargeToTry } from '../../analysis/tooLargeToTry.ts';
@@ -49,8 +50,11 @@ export function withoutCheckpoint(incident: Incident): Incident {
 
 /** Saturation alone needs no search, because what-if simulations do not include real clients. */
 function needsSearch(live: LiveWorld, { summary, nodes }: Situation): boolean {
-  const { causes, faults, nodeFaults, openSlots, ledger } = summary;
+  const { causes, faults, nodeFaults, openSlots, ledger, hazards, availability } = summary;
+  const isSaturated = causes.some(({ stops }) => stops === 'responsiveness');
   return (
+    hazards !== undefined ||
+    (ongoingOutage(availability) !== null && !isSaturated) ||
     causes.some(({ stops }) => stops !== 'responsiveness') ||
     faults.length + nodeFaults.length + openSlots.length + ledger.lost + ledger.atRisk > 0 ||
     !nodes.every(({ state }) => isUp(state)) ||

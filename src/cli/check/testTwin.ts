@@ -12,7 +12,7 @@ import type { T } from '../../i18n/translate.ts';
 import { nameAt } from '../../protocol/deployment.ts';
 import type { Diagnosis } from '../../protocol/Diagnosis.ts';
 import type { ResilienceReport } from '../../protocol/ResilienceReport.ts';
-import { explainWords, type Explanation } from '../../sentences/explainWords.ts';
+import { explainCopy, type Explanation } from '../../sentences/explainWords.ts';
 import { describeVerdict } from '../../sentences/safety/resilienceWords.ts';
 import type { Finding, TwinResults } from './CheckReport.ts';
 import { failuresOf, resilienceFindings } from './resilienceFindings.ts';
@@ -52,7 +52,7 @@ interface Tested {
 
 function count({ setup }: WhatIfRun, opened: Snapshot, t: T): Tested {
   return {
-    now: explainWords(situationOf(opened), null, t),
+    now: explainCopy(situationOf(opened), null, t),
     report: countSingleFailures(engineApi, setup, opened.world),
   };
 }
@@ -74,7 +74,7 @@ function simulate(run: WhatIfRun, opened: Snapshot, t: T, onProgress: Progress):
     }),
   );
   return {
-    now: explainWords(situationOf(at), diagnosis, t),
+    now: explainCopy(situationOf(at), diagnosis, t),
     report: must<ResilienceReport>(report, 'the resilience check reports at least once'),
   };
 }

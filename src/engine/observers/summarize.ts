@@ -22,6 +22,7 @@ import { exposedMasters } from './exposedMasters.ts';
 import { failoverPhases } from './failoverPhases.ts';
 import type { FailoverCase } from './FailoverCase.ts';
 import { FailoverCases } from './failoverCases.ts';
+import { hazardsOf } from './hazards.ts';
 import { listManualFailovers } from './manualFailovers.ts';
 import { ownCell } from '../topology/identity.ts';
 import { lastMerger } from './mergers.ts';
@@ -79,6 +80,7 @@ export function summarize(
   const sentinels = isWatched ? sentinelViews(world) : [];
   const roll = new ClusterSnapshot(world);
   const faults = linkFaults(world);
+  const slots = hasSlots(world.shared.setup) ? slotOwnership(world, faults) : undefined;
   const writes = countIfAny(world);
   const handovers = listManualFailovers(world, past);
   const commandOf: CommandOf = (node) => cases.commandAt(node, world.nowUs);
@@ -101,10 +103,8 @@ export function summarize(
     unreplicated: countUnreplicated(world, writes),
     clients: summarizeClients(world),
     availability: availabilityOf(world),
-    ...(hasSlots(world.shared.setup) && {
-      bus: busTraffic(world),
-      slots: slotOwnership(world, faults),
-    }),
+    ...(slots !== undefined && { bus: busTraffic(world), slots }),
+    ...hazardsOf(world, slots),
     ...(world.outside !== null && { externalConnections: world.outside.conns.size }),
     programs: programGroups(world, sentinels, cases.list.length > 0 || isWatched),
     operators: operatorViews(world),

@@ -1,7 +1,10 @@
 /** Describes a diagnosis: what is wrong, why, and the result of each remedy. */
 import { formatClock, formatDuration } from '../../charts/time/formatTime.ts';
 import type { T } from '../../i18n/translate.ts';
+import type { Headline } from '../../analysis/headline/headline.ts';
+import type { Story } from '../headline/headlineWords.ts';
 import type {
+  Cause,
   Diagnosis,
   CauseFactor,
   Symptom,
@@ -37,11 +40,30 @@ export function describeDiagnosis({ symptom, cause }: Diagnosis, nameOf: NameOf,
   if (symptom === null) return '';
   const symptomText = describeSymptom(symptom, nameOf, t);
   if (cause === null) return t('diagnosis.unexplained', { symptom: symptomText });
-  const causes = cause.named.map((element) => describeFactor(element, nameOf, t));
+  return t('diagnosis.because', { symptom: symptomText, cause: describeFactors(cause, nameOf, t) });
+}
+
+/**
+ * Returns a diagnosis as the topic of a headline. If the headline reports an outage, a diagnosis of
+ * that outage only adds the root cause.
+ */
+export function diagnosisStory(
+  diagnosis: Diagnosis,
+  headline: Headline,
+  nameOf: NameOf,
+  t: T,
+): Story {
+  const { symptom, cause } = diagnosis;
+  if (headline.outage === null || symptom?.kind !== 'unserved' || cause === null)
+    return { text: describeDiagnosis(diagnosis, nameOf, t) };
+  return { text: t('headline.rootCause', { cause: describeFactors(cause, nameOf, t) }) };
+}
+
+function describeFactors({ named }: Cause, nameOf: NameOf, t: T): string {
+  const causes = named.map((element) => describeFactor(element, nameOf, t));
   const last = causes.at(-1) ?? '';
   const others = causes.slice(0, -1).join(', ');
-  const all = others === '' ? last : t('diagnosis.and', { first: others, second: last });
-  return t('diagnosis.because', { symptom: symptomText, cause: all });
+  return others === '' ? last : t('diagnosis.and', { first: others, second: last });
 }
 
 export function describeFactor(element: CauseFactor, nameOf: NameOf, t: T): string {
@@ -215,7 +237,7 @@ export function describeProgress(done: number, toTry: number, t: T): string {
 
 /** Describes the cost of a remedy that helps: the time until recovery, and the effect on data. */
 export function describeOutcome(
-  { servedAfterUs, newlyLost, keysLost, recovered, lost, atRisk }: RemedyResult,
+  { servedAfterUs, newlyLost, keysLost, recovered, lost, atRisk, addsMaster }: RemedyResult,
   t: T,
 ): string {
   const served =
@@ -224,6 +246,7 @@ export function describeOutcome(
       : t('diagnosis.servedAfter', { length: formatDuration(servedAfterUs) });
   const left = lost - newlyLost;
   const writes = [
+    addsMaster === true ? t('diagnosis.addsMaster') : '',
     newlyLost > 0 ? t('diagnosis.costs', { count: newlyLost }) : '',
     keysLost > 0 ? t('diagnosis.destroysKeys', { count: keysLost }) : '',
     recovered > 0 ? t('diagnosis.brings', { count: recovered }) : '',

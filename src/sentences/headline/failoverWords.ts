@@ -35,6 +35,8 @@ export function clusterWords(failover: ClusterFailover, nameOf: NameOf, t: T) {
     candidate: nameOf(waitingFor?.candidate ?? -1),
     timeout: formatTimeout(nodeTimeoutMs),
     denier: nameOf(waitingFor?.denier ?? -1),
+    have: waitingFor?.have,
+    need: waitingFor?.need,
     reason: describeObstacle(failover, nameOf, t),
   };
 }

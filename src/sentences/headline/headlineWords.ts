@@ -4,38 +4,55 @@
  */
 import { formatDuration } from '../../charts/time/formatTime.ts';
 import { translateOptional, type T } from '../../i18n/translate.ts';
-import { nameAt } from '../../protocol/deployment.ts';
-import type { ActiveCause, RunSummary } from '../../protocol/Summary.ts';
-import { isMasterUp, type HeadlineNode } from '../../analysis/headline/headlineNodes.ts';
+import type { OutageReason } from '../../protocol/Availability.ts';
+import type { ActiveCause } from '../../protocol/Summary.ts';
 import { causeTranslator, describeCause } from '../diagnosis/describeCause.ts';
 import type { Suggestion } from '../../analysis/headline/suggestions.ts';
-import { topicOfCause, type Headline } from '../../analysis/headline/headline.ts';
+import type { Headline } from '../../analysis/headline/headline.ts';
+import { topicOfCause } from '../../analysis/headline/topics.ts';
 import { factsOfCause } from '../diagnosis/factsOfCause.ts';
 import { clusterWords, watchWords } from './failoverWords.ts';
-import type { SlotRange } from '../../protocol/SlotOwnership.ts';
-import { describeSlots } from './slotWords.ts';
 import { firstWriteAtUs } from '../../analysis/outcome.ts';
+import type { Cast } from './Cast.ts';
+import { describeDowntime, describePastOutage, describeReason } from './downtimeWords.ts';
+import { formatNames } from './formatNames.ts';
+import {
+  describeExposed,
+  describeFullSync,
+  describeHazard,
+  describeLag,
+  describeUnsafeWrites,
+} from './warningWords.ts';
 
-export interface Cast {
-  readonly nameOf: (node: number) => string;
-  /** Returns the slots that a node owns. Absent if they are unknown. */
-  readonly slotsOf?: (node: number) => readonly SlotRange[];
-  /** Returns another running master of a node's shard, or -1. */
-  readonly successorOf?: (node: number) => number;
-  /** Whether the simulated clients send only reads. */
-  readonly isReadOnly?: () => boolean;
+export { castOf, type Cast } from './Cast.ts';
+
+/** A text that replaces the headline's topic, such as a diagnosis or an introduction. */
+export interface Story {
+  readonly text: string;
+  /** Whether the text says which nodes have failed, as that of a mass failure does. */
+  readonly namesFaults?: boolean;
 }
 
-export function castOf(summary: RunSummary | null, nodes: readonly HeadlineNode[]): Cast {
-  const cards = summary?.nodes ?? [];
-  return {
-    nameOf: (node) => nameAt(cards, node),
-    slotsOf: (node) => summary?.slots?.ranges.filter(({ owner }) => owner === node) ?? [],
-    isReadOnly: () => summary?.clients.isReadOnly === true,
-    successorOf: (node) =>
-      nodes.findIndex((one, at) => isMasterUp(one) && cards[at]?.shard === cards[node]?.shard),
-  };
-}
+/** Headlines that begin by saying why their node is unavailable, with the reasons that they cover. */
+const STATED_REASONS: Partial<Record<NonNullable<Headline['code']>, readonly OutageReason[]>> = {
+  deadUnnoticed: ['down'],
+  sdownDead: ['down'],
+  alone: ['down'],
+  serverDown: ['down'],
+  downWithReplica: ['down'],
+  downWithoutReplica: ['down'],
+  suspectedBusy: ['busy'],
+  slotsLost: ['noOwner'],
+  dissolved: ['noOwner'],
+};
+
+/** Headlines that already report two masters. */
+const OF_RIVALS: ReadonlySet<Headline['code']> = new Set([
+  'split',
+  'stale',
+  'minority',
+  'replacedRefusing',
+]);
 
 /**
  * Headlines for a master that is down in standalone replication, where only an operator can replace
@@ -47,17 +64,95 @@ const UNREPLACED: ReadonlySet<Headline['code']> = new Set([
   'downWithoutReplica',
 ]);
 
-export function formatHeadline(headline: Headline, cast: Cast, t: T): string {
-  const sentence = formatTopic(headline, cast, t);
-  if (headline.areAllMastersRejecting) return sentence + t('headline.meanwhile');
-  return headline.isPartlyUnserved ? sentence + t('headline.meanwhileUnserved') : sentence;
+/**
+ * Returns the whole headline: what clients cannot do now and why, the writes that are lost or at
+ * risk, the unsafe states, and then the last event with its details.
+ */
+export function formatHeadline(headline: Headline, cast: Cast, t: T, story?: Story): string {
+  const { downtime, failover, code, hazards, exposed, lagging } = headline;
+  const topic = story?.text ?? formatTopic(headline, cast, t);
+  const isFailingOver = failover !== null && failover.waitingFor !== null;
+  const isFailing = downtime !== null && downtime.kind !== 'starting';
+  const explainsOutage =
+    isFailing && (story !== undefined || isFailingOver || statesReason(headline));
+  const statesRivals = story === undefined && OF_RIVALS.has(code);
+  const place = explainsOutage ? 'outage' : statesRivals ? 'hazards' : 'end';
+  const topicAt = (wanted: typeof place): string => (place === wanted ? topic : '');
+  // During an outage or a failover, the status line below the headline has the lesser warnings.
+  const isCalm = !isFailing && !isFailingOver;
+  const hasDetails = isCalm && story?.namesFaults !== true;
+  const [firstExposed] = isCalm && code !== 'sentinelsFew' ? exposed : [];
+  const ofFullSync =
+    hasDetails || downtime?.reason === 'slowReplies' || downtime?.reason === 'clientErrors';
+  const sentences = [
+    describeDowntime(headline, cast, t),
+    story?.namesFaults === true ? '' : formatReason(headline, cast, t, story === undefined),
+    topicAt('outage'),
+    saysClusterDown(headline, story) ? t('headline.meanwhile') : '',
+    describeUnsafeWrites(headline, t),
+    topicAt('hazards'),
+    ...hazards
+      .filter(({ id }) => id !== 'rivalMasters' || !statesRivals)
+      .map((hazard) => describeHazard(hazard, cast, t)),
+    firstExposed === undefined ? '' : describeExposed(firstExposed, cast, t),
+    topicAt('end'),
+    ...(hasDetails ? describeOtherFaults(headline, cast, t) : []),
+    hasDetails && lagging !== null ? describeLag(lagging, cast, t) : '',
+    ofFullSync ? describeFullSync(headline, cast, t) : '',
+    ...describePastOutage(headline, cast, t),
+  ];
+  return joinSentences(sentences, t);
 }
 
-function formatTopic(
-  headline: Headline,
-  { nameOf, slotsOf, successorOf, isReadOnly }: Cast,
-  t: T,
-): string {
+/** Joins the sentences that are not empty, each of them once. */
+export function joinSentences(sentences: readonly string[], t: T): string {
+  return [...new Set(sentences)].filter((one) => one !== '').join(t('headline.space'));
+}
+
+function saysClusterDown({ areAllMastersRejecting, downtime }: Headline, story?: Story): boolean {
+  return areAllMastersRejecting && downtime?.kind !== 'starting' && story?.namesFaults !== true;
+}
+
+/** Whether the topic's own sentence says why the shards are unavailable. */
+function statesReason({ downtime, code, failover, node, cause }: Headline): boolean {
+  if (downtime === null || code === null) return false;
+  if (failover === null && cause !== null) return cause === downtime.cause;
+  const subject = failover?.master ?? node;
+  return (
+    STATED_REASONS[code]?.includes(downtime.reason) === true &&
+    downtime.nodes.every((one) => one === subject)
+  );
+}
+
+/**
+ * Says why there is a downtime. It is empty if there is none, or if another sentence says it.
+ *
+ * @param hasTopic whether the topic's sentence is shown too
+ */
+export function formatReason(headline: Headline, cast: Cast, t: T, hasTopic: boolean): string {
+  const { downtime, areAllMastersRejecting } = headline;
+  if (downtime === null || (hasTopic && statesReason(headline))) return '';
+  const { kind, reason, cause } = downtime;
+  if (kind === 'starting' && reason !== 'noOwner') return '';
+  if (cause !== null) return formatCause(cause, cast.nameOf, t);
+  return reason === 'clusterDown' && areAllMastersRejecting
+    ? t('headline.meanwhile')
+    : describeReason(downtime, cast, t);
+}
+
+function describeOtherFaults({ alsoOut }: Headline, cast: Cast, t: T): readonly string[] {
+  return (['down', 'frozen'] as const).flatMap((reason) => {
+    const nodes = alsoOut.filter(
+      (node) => (cast.isPaused?.(node) === true) === (reason === 'frozen'),
+    );
+    const about = { names: formatNames(nodes, cast.nameOf, t), count: nodes.length };
+    return nodes.length === 0 ? [] : [t(`headline.reason_${reason}`, about)];
+  });
+}
+
+/** Describes the headline's event or problem, without the present state. */
+export function formatTopic(headline: Headline, cast: Cast, t: T): string {
+  const { nameOf, successorOf } = cast;
   const { code, failover, node, fault, cause, move, merger } = headline;
   if (code === null) return '';
   if (cause !== null && failover === null)
@@ -76,6 +171,8 @@ function formatTopic(
   const successor = UNREPLACED.has(code) ? (successorOf?.(node) ?? -1) : -1;
   if (successor >= 0)
     return t('headline.promotedManually', { master: nameOf(node), winner: nameOf(successor) });
+  if ((code === 'replicaDown' || code === 'replicaGone') && cast.isPaused?.(node) === true)
+    return t('headline.replicaPaused', { master: nameOf(node) });
   if (failover === null) {
     const sides = {
       from: formatGroup(fault?.from, nameOf, t),
@@ -88,7 +185,6 @@ function formatTopic(
     master: nameOf(master),
     winner: nameOf(node >= 0 ? node : winner),
     command,
-    outage: formatDuration(headline.outageUs ?? 0),
     ...(failover.by === 'cluster'
       ? clusterWords(failover, nameOf, t)
       : watchWords(failover, nameOf, t)),
@@ -96,28 +192,20 @@ function formatTopic(
       ? {}
       : { reason: describeCause(causeTranslator(t), cause.id, factsOfCause(cause, nameOf)) }),
   };
-  const slots = slotsOf?.(winner) ?? [];
-  const key = variantOf(headline, slots.length > 0, isReadOnly?.() === true) ?? code;
   const first = formatDuration(firstWriteAtUs(failover) - failover.faultAtUs);
-  return translateOptional(t, `headline.${key}`, {
-    ...params,
-    first,
-    slots: describeSlots(t, slots),
-  });
+  const key = `headline.${variantOf(headline) ?? code}`;
+  const sentence = translateOptional(t, key, { ...params, first });
+  const voteless = code === 'noMajority' ? (cast.slotlessMasters?.() ?? []) : [];
+  if (voteless.length === 0) return sentence;
+  const about = { names: formatNames(voteless, nameOf, t), count: voteless.length };
+  return joinSentences([sentence, t('headline.noVote', about)], t);
 }
 
 /** Returns a more specific variant of the headline's sentence if more details are known. */
-function variantOf(
-  { code, outageUs, failover }: Headline,
-  hasSlots: boolean,
-  isReadOnly: boolean,
-): string | null {
-  if (code === 'won' && failover?.externalWriteAtUs !== undefined) return 'replacedLive';
-  if (code === 'won' && failover?.isForced === true) return 'wonOrdered';
-  if (code !== 'replaced') return null;
-  if (outageUs === 0) return 'replacedUnnoticed';
-  if (isReadOnly) return 'replacedReads';
-  return hasSlots ? 'replacedSlots' : null;
+function variantOf({ code, failover }: Headline): string | null {
+  const isWon = code === 'won' || code === 'replaced';
+  if (isWon && failover?.externalWriteAtUs !== undefined) return 'replacedLive';
+  return code === 'won' && failover?.isForced === true ? 'wonOrdered' : null;
 }
 
 /** Returns the headline that states a current problem. */

@@ -2,11 +2,14 @@
  * Requests a diagnosis when clients of the open run show symptoms, and again after each action or
  * after some time. The diagnosis is computed in the background while the run continues.
  */
+import { ongoingOutage } from '../../analysis/headline/downtime.ts';
 import { isLasting } from '../../analysis/headline/findings.ts';
+import { isOut } from '../../analysis/headline/headlineNodes.ts';
 import type { Diagnosis } from '../../protocol/Diagnosis.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 import { isLessonOpen, lessonStore } from '../lesson/lesson.ts';
 import { requestWhatIfs, canRunWhatIfs } from '../link/requestWhatIfs.ts';
+import { factsOfNow } from '../nodeFacts.ts';
 import { historyKeyOf, inputsOfBranch, runStore, type RunState } from '../run.ts';
 
 /**
@@ -150,6 +153,10 @@ function hasSymptoms(summary: RunSummary): boolean {
   const { clients, causes, ledger, nodeFaults, faults, failovers, handovers, nowUs } = summary;
   const { errorsPerSecond, okPerSecond, shardOk } = clients;
   return (
+    ongoingOutage(summary.availability) !== null ||
+    summary.hazards !== undefined ||
+    // The headline offers to bring a node back only after the diagnosis has tested that.
+    factsOfNow().some(({ state }) => isOut(state)) ||
     (clients.clients > 0 && okPerSecond === 0) ||
     errorsPerSecond > okPerSecond * ERRORS_MAX ||
     shardOk.includes(0) ||

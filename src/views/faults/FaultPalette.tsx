@@ -2,6 +2,7 @@ import { ChevronDown, CircleX, HeartPulse, SquareSplitHorizontal } from 'lucide-
 import type { ReactNode } from 'react';
 import { useT } from '../../i18n/useT.ts';
 import { FAULT_ACTION_SPECS } from '../../store/faultActions.ts';
+import { useIsHealOffered } from '../../store/headline/healOffer.ts';
 import { useRun } from '../../store/run.ts';
 import { runFault } from '../../store/runFault.ts';
 import { useSelection } from '../../store/selection.ts';
@@ -30,6 +31,7 @@ export function FaultPalette() {
 function NodePalette() {
   const t = useT();
   const isNarrow = useIsNarrow();
+  const isHealOffered = useIsHealOffered();
   const canHeal = useRun(({ summary }) => (summary?.faults.length ?? 0) > 0);
   return (
     <div className={styles.palette} role="toolbar" aria-label={t('faults.toolbar')}>
@@ -62,7 +64,7 @@ function NodePalette() {
           <MoreItems />
         </DropMenu>
       )}
-      {canHeal && !isNarrow && (
+      {canHeal && !isHealOffered && !isNarrow && (
         <Button
           aria-keyshortcuts={FAULT_ACTION_SPECS.heal.keys}
           onClick={() => void runFault('heal')}

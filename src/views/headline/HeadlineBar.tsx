@@ -12,11 +12,7 @@ import {
 } from '../../store/layout.ts';
 import { isLessonOpen, useLesson } from '../../store/lesson/lesson.ts';
 import { isClusterRun, useRun } from '../../store/run.ts';
-import {
-  isHeadlineFromDiagnosis,
-  needsRemedy,
-  warningOf,
-} from '../../analysis/headline/findings.ts';
+import { isRepair, needsRemedy, warningOf } from '../../analysis/headline/findings.ts';
 import { useSlowMotion } from '../../store/time/slowMotion.ts';
 import { Button } from '../../ui/Button.tsx';
 import { useMedia } from '../../ui/useMedia.ts';
@@ -26,12 +22,11 @@ import { useLasts } from '../../ui/useLasts.ts';
 import { BySize } from '../large/BySize.tsx';
 import { SuggestionButton, useAim } from './SuggestionButton.tsx';
 import styles from './HeadlineBar.module.css';
-import { formatHeadline } from '../../sentences/headline/headlineWords.ts';
-import { useHeadline, type PageHeadline } from './useHeadline.ts';
+import { upcomingFault, useHeadline, type PageHeadline } from './useHeadline.ts';
 import { HeadlineRow } from './HeadlineRow.tsx';
 import { replayFailover } from '../../store/time/replayFailover.ts';
 import type { FailoverPhases } from '../../protocol/Summary.ts';
-import { currentCast } from './cast.ts';
+import { headlineText } from './headlineText.ts';
 import { serverOfRun } from '../../store/chosenServer.ts';
 import { DEFAULT_SERVER, SERVER_LABELS } from '../../protocol/servers/serverNames.ts';
 
@@ -40,8 +35,10 @@ const DiagnosedHeadline = lazyComponent(() =>
   import('./DiagnosedHeadline.tsx').then((part) => part.DiagnosedHeadline),
 );
 const Why = lazyComponent(() => import('./DiagnosedHeadline.tsx').then((part) => part.Why));
-const SuggestionWarning = lazyComponent(() =>
-  import('./DiagnosedHeadline.tsx').then((part) => part.SuggestionWarning),
+const Repairs = lazyComponent(() => import('./Repairs.tsx').then((part) => part.Repairs));
+const RepairNote = lazyComponent(() => import('./Repairs.tsx').then((part) => part.RepairNote));
+const UpcomingFault = lazyComponent(() =>
+  import('./UpcomingFault.tsx').then((part) => part.UpcomingFault),
 );
 const Warning = lazyComponent(() => import('./Warning.tsx').then((part) => part.Warning));
 const LargeHeadline = lazyComponent(() =>
@@ -125,31 +122,42 @@ function HeadlineSentence() {
     headline.code === null;
   const isLeft = useLeftLesson();
   const intro = useIntro(headline);
-  const text = intro ?? formatHeadline(headline, currentCast(), t);
+  const isUpcoming = useRun((run) => upcomingFault(run) !== null);
   const offers = isSlow ? [] : headline.offers.filter(({ action }) => action !== 'why');
-  const isProven = useRun(({ diagnosis }) => isHeadlineFromDiagnosis(diagnosis, headline.code));
   const isAcute = useRun(({ diagnosis }) => needsRemedy(diagnosis));
-  const isWarned = useRun(({ resilience }) => warningOf(resilience) !== null) && intro !== null;
-  useAim(isWarned || isAcute ? [] : offers);
+  const hasRisk = useRun(({ resilience }) => warningOf(resilience) !== null);
+  const isWarned = hasRisk && intro !== null && headline.hazards.length + headline.lost === 0;
+  const hasRepairs = !isSlow && (offers.some(isRepair) || headline.hazards.length > 0);
+  const plainOffers = offers.filter((offer) => !isRepair(offer));
+  useAim(isWarned || isAcute ? [] : plainOffers);
   if (isWarned) return <Warning />;
   if (isAcute)
     return (
-      <DiagnosedHeadline headline={isProven ? null : text} offers={offers}>
+      <DiagnosedHeadline headline={{ ...headline, offers }}>
         {isLeft && <LearnOffer />}
       </DiagnosedHeadline>
     );
   return (
-    <HeadlineRow text={text} note={!isSlow && <SuggestionWarning offers={offers} />}>
+    <HeadlineRow
+      {...headlineText(t, intro === null ? undefined : { text: intro })}
+      note={
+        <>
+          {hasRepairs && <RepairNote headline={headline} />}
+          {isUpcoming && <UpcomingFault />}
+        </>
+      }
+    >
       {!isSlow && <Why />}
       {!isSlow && EARLY_WARNINGS.has(headline.code) && (
         <Button onClick={showAdvice}>{t('headline.advice')}</Button>
       )}
       {(isFirst || isLeft) && <LearnOffer />}
       {!isSlow && headline.failover?.outcome === 'won' && <Replay failover={headline.failover} />}
-      {offers.map((offer) => (
+      {plainOffers.length === 0 && !isSlow && <ContinueButton />}
+      {hasRepairs && <Repairs headline={headline} />}
+      {plainOffers.map((offer) => (
         <SuggestionButton key={`${offer.action}/${offer.node}`} offer={offer} />
       ))}
-      {offers.length === 0 && !isSlow && <ContinueButton />}
       {isSlow && <SlowMotion />}
     </HeadlineRow>
   );
@@ -205,19 +213,22 @@ function ContinueButton() {
 }
 
 /** Returns the run's introduction, or null once something has happened. */
-function useIntro({ isUntouched, code }: PageHeadline): string | null {
+function useIntro({ isUntouched, code, downtime }: PageHeadline): string | null {
   const t = useT();
   const isCluster = useRun(isClusterRun);
   const isWatched = useRun(({ summary }) => (summary?.sentinels.length ?? 0) > 0);
   const scenario = useRun((run) => run.setup?.scenario ?? '');
   const isLive = useRun((run) => run.isLive);
   const server = useRun(serverOfRun);
-  if (!isUntouched || code !== null) return null;
+  const isScripted = useRun((run) => upcomingFault(run) !== null);
+  const isFailing = downtime !== null && downtime.kind !== 'starting';
+  if (!isUntouched || code !== null || isFailing) return null;
   if (isLive) return t('headline.introLive');
   const cluster =
     server === DEFAULT_SERVER
       ? t('headline.intro')
       : t('headline.introOn', { server: SERVER_LABELS[server] });
   const alone = isWatched ? 'headline.introWatched' : 'headline.introAlone';
-  return translateCode(`headline.intro_${scenario}`, {}, isCluster ? cluster : t(alone));
+  const general = isScripted ? t('headline.introRecorded') : isCluster ? cluster : t(alone);
+  return translateCode(`headline.intro_${scenario}`, {}, general);
 }

@@ -1,5 +1,7 @@
-import { Check, CircleAlert, TriangleAlert } from 'lucide-react';
+import { Check, CircleAlert, CircleDashed, TriangleAlert } from 'lucide-react';
 import type { ReactNode } from 'react';
+import { exposedMasters } from '../../analysis/headline/exposedMasters.ts';
+import { toneOf } from '../../analysis/headline/toneOf.ts';
 import { formatCount, formatInteger } from '../../charts/formatQuantity.ts';
 import { useT } from '../../i18n/useT.ts';
 import { onTick } from '../../store/link/frameLoop.ts';
@@ -37,8 +39,8 @@ function Writes() {
     };
     return <LiveText subscribe={onTick} everyMs={250} read={read} />;
   };
-  const tone = lost > 0 ? 'lost' : isAtRisk ? 'risk' : 'safe';
-  const Icon = { lost: CircleAlert, risk: TriangleAlert, safe: Check }[tone];
+  const tone = useRun(({ summary }) => (summary === null ? 'neutral' : toneOf(summary)));
+  const Icon = { lost: CircleAlert, risk: TriangleAlert, neutral: CircleDashed, safe: Check }[tone];
   return (
     <Tip text={t('headline.ledger')}>
       <button type="button" data-testid="ledger" data-tone={tone} onClick={() => showLoss()}>
@@ -47,21 +49,16 @@ function Writes() {
           {t('headline.writesLost', { count: lost, many: formatInteger(lost) })}
         </span>{' '}
         {isAtRisk && <b data-testid="at-risk">{live('atRisk', 'headline.atRisk')}</b>}
-        {tone === 'safe' && <span className={styles.count}>{live('acked', 'headline.acked')}</span>}
+        {lost === 0 && !isAtRisk && (
+          <span className={styles.count}>{live('acked', 'headline.acked')}</span>
+        )}
       </button>
     </Tip>
   );
 }
 
-/**
- * Returns the masters that could not be failed over. A replaced master that still claims its slots
- * is excluded, because it needs no failover.
- */
-function exposedMasters({ summary }: RunState): readonly number[] {
-  const rivals = new Set(summary?.slots?.ranges.map(({ rival }) => rival));
-  return (
-    summary?.exposed.flatMap(({ masters }) => masters.filter((node) => !rivals.has(node))) ?? []
-  );
+function exposedNodes({ summary }: RunState): readonly number[] {
+  return summary === null ? [] : exposedMasters(summary).flatMap(({ masters }) => masters);
 }
 
 /**
@@ -70,8 +67,8 @@ function exposedMasters({ summary }: RunState): readonly number[] {
  */
 function Risk() {
   const [t, nameOf] = [useT(), useNameOf()];
-  const count = useRun((run) => exposedMasters(run).length);
-  const master = useRun((run) => exposedMasters(run)[0] ?? -1);
+  const count = useRun((run) => exposedNodes(run).length);
+  const master = useRun((run) => exposedNodes(run)[0] ?? -1);
   const isAlone = useRun(({ summary }) => summary?.exposed.every(({ id }) => id === 'noReplica'));
   if (count === 0) return null;
   const key = count > 1 ? 'many' : 'one';

@@ -23,6 +23,7 @@ export function useAim(offers: readonly Suggestion[]): void {
   const node = aimed?.node ?? -1;
   const keys = (aimed && KEYS[aimed.action]) ?? '';
   useEffect(() => {
+    if (node < 0) return undefined;
     suggestFaultOn(node, keys);
     return () => suggestFaultOn(-1, '');
   }, [node, keys]);
@@ -38,9 +39,15 @@ interface SuggestionProps {
   readonly offer: Suggestion;
   /** Whether another button is the primary one. */
   readonly isSecondary?: boolean;
+  /** Whether the action is a repair that no what-if simulation could test. */
+  readonly isUntested?: boolean;
 }
 
-export function SuggestionButton({ offer, isSecondary = false }: SuggestionProps) {
+export function SuggestionButton({
+  offer,
+  isSecondary = false,
+  isUntested = false,
+}: SuggestionProps) {
   const t = useT();
   const { action, node } = offer;
   const lost = useRun((run) => run.summary?.ledger.lost ?? 0);
@@ -52,6 +59,7 @@ export function SuggestionButton({ offer, isSecondary = false }: SuggestionProps
     return node < 0 || (first === node && others.length === 0);
   });
   const keys = isAimed ? KEYS[action] : undefined;
+  const label = formatSuggestion(offer, lost, { nameOf }, t);
   const act = (): void => {
     if (action === 'why') showLoss();
     else if (action === 'openSlot') showCentreTab('slots');
@@ -60,7 +68,7 @@ export function SuggestionButton({ offer, isSecondary = false }: SuggestionProps
   };
   return (
     <Button
-      look={action === 'kill' ? 'danger' : isSecondary ? 'plain' : 'strong'}
+      look={action === 'kill' || action === 'isolate' ? 'danger' : isSecondary ? 'plain' : 'strong'}
       onClick={({ currentTarget }) => {
         // This button may disappear after the click, so move the focus to the enclosing section,
         // where a keyboard user can continue.
@@ -68,7 +76,7 @@ export function SuggestionButton({ offer, isSecondary = false }: SuggestionProps
         act();
       }}
     >
-      {formatSuggestion(offer, lost, { nameOf }, t)}
+      {isUntested ? t('headline.untested', { action: label }) : label}
       {keys !== undefined && <Kbd keys={keys} />}
     </Button>
   );

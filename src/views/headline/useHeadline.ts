@@ -1,44 +1,61 @@
 import { useMemo } from 'react';
-import type { FailoverPhases } from '../../protocol/Summary.ts';
 import type { TimedInput, WorldInput } from '../../protocol/WorldInput.ts';
 import { topologyOf } from '../../formats/setup/countSetup.ts';
-import { useNodeFacts } from '../../store/nodeFacts.ts';
-import { migrationTopic } from '../../analysis/headline/moveHeadline.ts';
+import { useT } from '../../i18n/useT.ts';
+import { factsOfNow, useNodeFacts } from '../../store/nodeFacts.ts';
 import { pickInputs } from '../../store/pickInputs.ts';
 import { isClusterRun, runStore, useRun, type RunState } from '../../store/run.ts';
-import { useSelection } from '../../store/selection.ts';
-import { areClientsFailing } from '../../analysis/headline/service.ts';
-import { NO_HEADLINE, chooseHeadline, type Headline } from '../../analysis/headline/headline.ts';
+import { selectionStore, useSelection } from '../../store/selection.ts';
+import {
+  NO_HEADLINE,
+  chooseHeadline,
+  withoutMeasurements,
+  type Headline,
+} from '../../analysis/headline/headline.ts';
 import type { HeadlineFacts } from '../../analysis/headline/HeadlineFacts.ts';
 import { isBreaking, faultKindIn } from '../../analysis/headline/faultKindIn.ts';
-import { firstWriteAtUs, outageDuringUs } from '../../analysis/outcome.ts';
+import { formatHeadline } from '../../sentences/headline/headlineWords.ts';
+import { currentCast } from './cast.ts';
 
 export interface PageHeadline extends Headline {
   /** Whether the run has had no faults yet. */
   readonly isUntouched: boolean;
 }
 
-/** Returns the current headline data, and re-renders only when it changes. */
+/**
+ * Returns the current headline data. It re-renders when something new happens, but not when only a
+ * measurement changes, such as the length of an outage. `headlineNow` has the latest measurements.
+ */
 export function useHeadline(): PageHeadline {
+  const t = useT();
   const nodes = useNodeFacts();
   const selected = useSelection((selection) => selection.node);
-  const stage = useRun(stageOf);
-  return useMemo(() => {
-    const run = runStore.getState();
-    if (stage === '' || run.summary === null) return EMPTY_HEADLINE;
-    const { summary } = run;
-    const { given, hasMore } = faultsApplied(run);
-    const faultKind = faultKindIn(given, summary);
-    const facts = { summary, nodes, selected, isCluster: isClusterRun(run) };
-    const strangers = formingStateOf(run);
-    const headline = chooseHeadline({
-      ...facts,
-      formation: strangers,
-      isScripted: hasMore,
-      ...faultKind,
-    });
-    return { ...headline, isUntouched: !faultKind.wasBroken };
-  }, [nodes, selected, stage]);
+  const stage = useRun(({ generation }) => {
+    const headline = headlineNow();
+    const { code, failover, offers, isUntouched } = headline;
+    const text = formatHeadline(withoutMeasurements(headline), currentCast(), t);
+    return JSON.stringify([generation, code, failover?.id, offers, isUntouched, text]);
+  });
+  return useMemo(() => headlineNow(), [nodes, selected, stage]);
+}
+
+let latest: { readonly key: readonly unknown[]; readonly headline: PageHeadline } | null = null;
+
+/** Returns the headline of the open run. It is chosen once for each summary. */
+export function headlineNow(): PageHeadline {
+  const run = runStore.getState();
+  const { summary } = run;
+  if (summary === null) return EMPTY_HEADLINE;
+  const [nodes, selected] = [factsOfNow(), selectionStore.getState().node];
+  const { given, hasMore } = faultsApplied(run);
+  const formation = formingStateOf(run);
+  const key = [summary, nodes, selected, given.length, hasMore, formation?.haveMet, run.setup];
+  if (latest?.key.every((part, at) => part === key[at]) === true) return latest.headline;
+  const faultKind = faultKindIn(given, summary);
+  const facts = { summary, nodes, selected, isCluster: isClusterRun(run), formation };
+  const chosen = chooseHeadline({ ...facts, isScripted: hasMore, ...faultKind });
+  latest = { key, headline: { ...chosen, isUntouched: !faultKind.wasBroken } };
+  return latest.headline;
 }
 
 const EMPTY_HEADLINE: PageHeadline = { ...NO_HEADLINE, isUntouched: false };
@@ -74,57 +91,6 @@ function formingStateOf({
   return { haveMet, wantReplicas: replicasPerMaster > 0 };
 }
 
-/** Returns a key that changes whenever any part of the run that the headline depends on changes. */
-function stageOf(run: RunState): string {
-  const { summary, generation } = run;
-  if (summary === null) return '';
-  const { given, hasMore } = faultsApplied(run);
-  const failovers = summary.failovers.map((failover) => {
-    const { id, outcome, waitingFor } = failover;
-    const outageUs = outageDuringUs(summary, failover);
-    return [id, outcome, firstWriteAtUs(failover), outageUs, waitStage(waitingFor)].join();
-  });
-  const causes = summary.causes.map((cause) => Object.values(cause).join());
-  const move = migrationTopic(summary.operators, summary.openSlots);
-  // Omit the number of the slot that is currently migrating from the change-detection key, because
-  // it changes every few milliseconds.
-  const moves =
-    move &&
-    [
-      move.code,
-      move.move.source,
-      move.move.target,
-      move.code === 'leftOpen' && move.move.slot,
-    ].join();
-  const haveMet = formingStateOf(run)?.haveMet;
-  const mergers = summary.mergers.map(({ atUs, losers }) => [atUs, losers.length].join());
-  const isRefused = areClientsFailing(summary.clients);
-  const counts = [
-    isRefused,
-    summary.faults.length,
-    summary.ledger.lost > 0,
-    given.length,
-    hasMore,
-    haveMet,
-  ];
-  return [generation, ...counts, ...failovers, ...causes, ...mergers, moves].join('/');
-}
-
-/**
- * Returns a change-detection key for the reason why a failover is waiting, limited to the details
- * that the headline shows. Details that change constantly, namely the time and the Sentinels'
- * once-a-second replies, are left out.
- */
-function waitStage(waitingFor: FailoverPhases['waitingFor']): string {
-  if (waitingFor === null) return '';
-  const { kind, candidate, have, need, block } = waitingFor;
-  const own =
-    'ineligible' in waitingFor
-      ? [waitingFor.ineligible.length, waitingFor.sentinel, have, need]
-      : [waitingFor.denial];
-  return [kind, candidate, block, ...own].join();
-}
-
 const NO_INPUTS: readonly TimedInput[] = [];
 const faultsAmong = pickInputs(isBreaking);
 
@@ -141,4 +107,10 @@ export function faultsApplied({ branches, transport }: RunState): {
   // Inputs are in time order, so checking the last one shows whether any are still scheduled.
   const hasMore = (inputs.at(-1)?.atUs ?? 0) > transport.headUs;
   return { given: given.map(({ input }) => input.type), hasMore };
+}
+
+/** Returns the next fault that a script or a shared link has scheduled, or null if there is none. */
+export function upcomingFault({ branches, transport }: RunState): TimedInput | null {
+  const inputs = branches.find(({ id }) => id === transport.branch)?.inputs ?? NO_INPUTS;
+  return faultsAmong(inputs).find(({ atUs }) => atUs > transport.nowUs) ?? null;
 }

@@ -10,7 +10,6 @@ import { useT } from '../../i18n/useT.ts';
 import type { SlotRange } from '../../protocol/SlotOwnership.ts';
 import { useNameOf } from '../../store/nodeNames.ts';
 import { useWidthEm } from '../../ui/useSize.ts';
-import { firstNames } from '../large/firstNames.ts';
 import { useSummarized } from '../runData/useSummarized.ts';
 import { Chart } from '../chart/Chart.tsx';
 import { captionOf, findingsOf } from './ownershipWords.ts';
@@ -143,7 +142,7 @@ function Progress({
   const [t, nameOf] = [useT(), useNameOf()];
   const { remaining, done, total } = migration;
   const pending = remaining.map((one) => ({ ...one, owner: one.target, look: 'pending' as const }));
-  const names = firstNames(t, [...new Set(remaining.map(({ target }) => target))], nameOf);
+  const [next] = remaining;
   return (
     <>
       <Row label={t('overview.moving')}>
@@ -151,7 +150,9 @@ function Progress({
       </Row>
       <label className={styles.progress}>
         <progress value={done} max={total} />
-        {t(names === '' ? 'overview.migrated' : 'overview.migrating', { done, total, names })}
+        {next === undefined
+          ? t('overview.migrated', { done, total })
+          : t('overview.migrating', { done, total, name: nameOf(next.target) })}
       </label>
     </>
   );

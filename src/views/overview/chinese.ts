@@ -13,7 +13,7 @@ export const chinese: Translated<typeof english> = {
   actual: '节点声明',
   seenBy: '{{name}} 一侧',
   moving: '正迁往',
-  migrating: '已向 {{names}} 迁移 {{done}} / {{total}} 个槽',
+  migrating: '已迁移 {{done}} / {{total}} 个槽。正在迁往 {{name}}。',
   migrated: '已迁移 {{done}} / {{total}} 个槽',
   openSlots_other: '{{count}} 个槽处于迁移状态',
   caption_served: '正常服务',

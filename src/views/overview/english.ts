@@ -12,7 +12,7 @@ export const english = {
   actual: 'Claims',
   seenBy: '{{name}}’s side',
   moving: 'Moving to',
-  migrating: '{{done}} of {{total}} slots migrated to {{names}}',
+  migrating: '{{done}} of {{total}} slots migrated. Now moving to {{name}}.',
   migrated: '{{done}} of {{total}} slots migrated',
   openSlots_one: 'Slot {{slot}} is in migration (open slot)',
   openSlots_other: '{{count}} slots are in migration (open slots)',

@@ -1,0 +1,23 @@
+/** States in which a deployment may serve every request, but its data or its clients are not safe. */
+import type { NodeIndex } from './WorldInput.ts';
+
+export interface Hazard {
+  readonly id:
+    | 'rivalMasters' // `nodes` are running masters of one shard, or claim the same slots.
+    | 'wipedReplicas' // `nodes` replaced their data with that of `master`, which restarted empty.
+    | 'followsOldMaster' // `nodes` replicate from `master`, which is down and has been replaced.
+    | 'noSentinelReachable'; // None of the Sentinels in `nodes` would answer a client.
+  readonly nodes: readonly NodeIndex[];
+  /** The master that the first of `nodes` replicates from, or -1. */
+  readonly master: NodeIndex;
+  /** The running master that has replaced `master`, or -1. */
+  readonly successor: NodeIndex;
+}
+
+/** A replica that is at least a second behind its running master. */
+export interface LaggingReplica {
+  readonly node: NodeIndex;
+  readonly master: NodeIndex;
+  readonly bytes: number;
+  readonly us: number;
+}
