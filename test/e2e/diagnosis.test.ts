@@ -43,8 +43,7 @@ test("a setting that blocks writes is identified, and the tested remedy's button
   await play(page);
   const headline = page.getByRole('region', { name: 'Current status' });
   await expect(headline).toContainText(
-    t('diagnosis.because', {
-      symptom: t('diagnosis.unservedSome'),
+    t('headline.rootCause', {
       cause: t('diagnosis.command', { line: 'CONFIG SET maxmemory 1mb', nodes: 'A' }),
     }),
   );

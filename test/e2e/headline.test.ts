@@ -28,7 +28,8 @@ test('following the suggestions kills a master, restores it and demonstrates los
   await expect(headline).toContainText(like('headline.rejoined', { winner: 'A/1' }));
   await headline.getByRole('button', { name: 'Isolate B' }).click();
   await expect(headline).toContainText(like('headline.minority', { master: 'B' }));
-  await headline.getByRole('button', { name: 'Heal the network' }).click();
+  await headline.getByRole('button', { name: /^Heal the network, and lose \d+ writes/ }).click();
+  await page.getByRole('button', { name: like('diagnosis.loseYes', { count: /\d+/ }) }).click();
   await headline.getByRole('button', { name: /\d+ writes lost: why\?/ }).click();
 
   await expect(page.getByText(t('clients.lossMinorityMaster'))).toBeVisible();
@@ -76,7 +77,7 @@ test('by keyboard one suggestion leads to the next', async ({ page }) => {
   await headline.getByRole('button', { name: 'Kill A' }).press('Enter');
   await page.keyboard.press('Space');
   const restart = headline.getByRole('button', { name: 'Restart A' });
-  await expect(headline).toContainText(like('headline.replacedSlots'));
+  await expect(headline).toContainText(like('headline.pastOutage'));
   // Suggestions come and go until the cluster has converged.
   await waitForClock(page, 10);
   await page.keyboard.press('Space');

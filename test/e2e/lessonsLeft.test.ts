@@ -31,7 +31,7 @@ test('leaving a lesson cancels its scripted inputs, and the user can return to t
   // The lesson would have started A again at 15.5 s.
   await waitForClock(page, 18);
   await expect(rowOf(page, 'A')).toContainText('killed');
-  await expect(headlineOf(page)).toContainText(t('headline.noMajority', { master: 'B' }));
+  await expect(headlineOf(page)).toContainText(like('headline.noMajority', { master: 'B' }));
 
   await page.getByRole('button', { name: t('lesson.toLesson') }).click();
   await expectStep(barOf(page), 3);
@@ -45,7 +45,7 @@ test('the page answers what happens if two nodes fail, and one key returns to th
   await expectStep(barOf(page), 3);
   await nodeOf(page, 'B').focus();
   await page.keyboard.press('k');
-  await expect(barOf(page)).toContainText(t('headline.noMajority', { master: 'B' }));
+  await expect(barOf(page)).toContainText(like('headline.noMajority', { master: 'B' }));
   await expect(barOf(page).getByRole('button', { name: t('lesson.toLesson') })).toBeVisible();
   await page.keyboard.press('PageDown');
   await expectStep(barOf(page), 3);

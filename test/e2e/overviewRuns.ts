@@ -40,11 +40,7 @@ export const OVERVIEW_RUNS: readonly OverviewRun[] = [
       {
         atS: 80,
         shows: {
-          headline: like('headline.replacedSlots', {
-            winner: 'A/1',
-            master: 'A',
-            slots: 'slots 0–5460',
-          }),
+          headline: like('headline.pastOutage', { what: 'Writes to slots 0–5460' }),
           'replication-lag': /No replica|Replica down/,
           'failover-timeline': /Detection.*Agreement.*Election delay.*Vote.*Client recovery/,
         },

@@ -155,16 +155,6 @@ export class Scene {
     return afterUs <= 0 ? -1 : this.successorIn(this.later(afterUs), master);
   }
 
-  /** Whether the trace shows clients failing now or within this time. */
-  haveClientsFailed(withinUs: number): boolean {
-    const { events, world } = this.halt;
-    const last = new Map<unknown, boolean>();
-    for (const { kind, facts, atUs } of events)
-      if (kind === 'client.failing' || kind === 'client.recovered')
-        last.set(facts['shard'], kind === 'client.failing' || atUs > world.nowUs - withinUs);
-    return [...last.values()].includes(true) || this.summary.clients.ok === 0;
-  }
-
   /**
    * Returns the node that would replace this running master within 30 s if it were killed now, or
    * -1.

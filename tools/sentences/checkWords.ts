@@ -1,7 +1,6 @@
 /**
  * Pauses a random run at several points and checks the page's headline against the actual state.
  */
-import { english } from '../../src/sentences/headline/english.ts';
 import { drawMoments, haltSwarm } from '../simulation/haltSwarm.ts';
 import { withPasswords, withSlowNetwork } from '../simulation/drawFaults.ts';
 import { drawOperated } from '../simulation/drawOperated.ts';
@@ -11,6 +10,7 @@ import { drawSwarm, type Swarm } from '../simulation/drawSwarm.ts';
 import { drawTrees } from '../simulation/drawTrees.ts';
 import { checkDiagnosis } from './checkDiagnosis.ts';
 import { checkHeadline } from './headlineChecks.ts';
+import { checkPresent, pageHeadline } from './presentChecks.ts';
 import { Scene } from './Scene.ts';
 import type { ServerName } from '../../src/protocol/servers/serverNames.ts';
 import { onServer } from '../simulation/onServer.ts';
@@ -94,12 +94,20 @@ export function checkWords(
       if (typeof why === 'string')
         wrong.push({ atUs: halt.world.nowUs, code: DIAGNOSIS, sentence: 'What helps?', why });
     }
+    const hidden = checkPresent(scene);
+    if (hidden !== null)
+      wrong.push({
+        atUs: halt.world.nowUs,
+        code: 'present',
+        sentence: pageHeadline(scene),
+        why: hidden,
+      });
     if (code === null) continue;
     const why = checkHeadline(scene);
     result.checked.push(code);
     const lasting = why !== null ? stillWrong(scene) : null;
     if (lasting !== null)
-      wrong.push({ atUs: halt.world.nowUs, code, sentence: formatHeadline(scene), why: lasting });
+      wrong.push({ atUs: halt.world.nowUs, code, sentence: pageHeadline(scene), why: lasting });
   }
   return { ...result, wrong };
 }
@@ -115,25 +123,4 @@ function stillWrong(scene: Scene): string | null {
     after.headline.node === scene.headline.node &&
     after.headline.failover?.id === scene.headline.failover?.id;
   return isSame ? checkHeadline(after) : null;
-}
-
-/**
- * Formats the page's status headline, filling in node names. A diagnosed cause is shown by its ID,
- * because the texts for causes are stored elsewhere.
- */
-function formatHeadline(scene: Scene): string {
-  const { code, failover, node, cause, areAllMastersRejecting, isPartlyUnserved } = scene.headline;
-  const texts: Readonly<Record<string, string>> = english;
-  const text = texts[code ?? ''] ?? texts[`${code}_one`] ?? '';
-  const wait = failover?.waitingFor;
-  const values: Readonly<Record<string, string>> = {
-    master: scene.nameOf(failover?.master ?? cause?.master ?? node),
-    winner: scene.nameOf(node >= 0 ? node : (failover?.winner ?? -1)),
-    candidate: scene.nameOf(wait?.candidate ?? -1),
-    node: scene.nameOf(cause?.nodes[0] ?? node),
-    reason: cause?.id ?? wait?.block ?? '',
-  };
-  const sentence = text.replaceAll(/\{\{(\w+)\}\}/g, (_, name: string) => values[name] ?? '…');
-  if (areAllMastersRejecting) return sentence + english.meanwhile;
-  return isPartlyUnserved ? sentence + english.meanwhileUnserved : sentence;
 }

@@ -26,12 +26,6 @@ const about =
 const SOON_US = 200_000;
 
 /**
- * The period that "a moment ago" covers in a headline: the last full second and the current partial
- * second.
- */
-const MOMENT_US = 2_000_000;
-
-/**
  * If the headline says that a slot is stuck in migration, the slot must still be open after this
  * time.
  */
@@ -217,13 +211,8 @@ const CHECKS: Readonly<Record<HeadlineCode, Check>> = {
   rejoined: all(hasRejoined),
   // Headlines for states without a failover.
   whole: isWhole,
-  unsettled: (scene) =>
-    scene.unserved() > 0 || scene.haveClientsFailed(MOMENT_US)
-      ? null
-      : 'every slot is served and no client has failed',
   dissolved: servesNoSlot,
   slotsLost: missesSlots,
-  unserved: missesSlots,
   misdirected: misdirects,
   slotless: (scene) => (scene.slotsOf(scene.headline.node) > 0 ? 'it has slots' : null),
   replicaDown: (scene) =>
@@ -266,9 +255,8 @@ const CHECKS: Readonly<Record<HeadlineCode, Check>> = {
 
 /** Returns why the headline is false, or null if it is true or there is none. */
 export function checkHeadline(scene: Scene): string | null {
-  const { code, areAllMastersRejecting, isPartlyUnserved } = scene.headline;
+  const { code, areAllMastersRejecting } = scene.headline;
   const mistake = code === null ? null : CHECKS[code](scene);
   if (mistake !== null) return mistake;
-  if (areAllMastersRejecting) return servesNoSlot(scene);
-  return isPartlyUnserved && misdirects(scene) !== null ? missesSlots(scene) : null;
+  return areAllMastersRejecting ? servesNoSlot(scene) : null;
 }

@@ -35,7 +35,10 @@ export function drawMoments({ seed, inputs, faultsEndUs, nodeTimeoutMs }: Swarm,
   }).toSorted((a, b) => a - b);
 }
 
-export function* haltSwarm({ setup, inputs }: Swarm, moments: readonly number[]): Generator<Halt> {
+export function* haltSwarm(
+  { setup, inputs }: Pick<Swarm, 'setup' | 'inputs'>,
+  moments: readonly number[],
+): Generator<Halt> {
   const sink = createTraceSink();
   const world = createWorld(setup, sink);
   const given: TimedInput[] = [];

@@ -6,6 +6,7 @@ import { chooseHeadline } from '../../../src/analysis/headline/headline.ts';
 import type { HeadlineFacts } from '../../../src/analysis/headline/HeadlineFacts.ts';
 import type { HeadlineNode } from '../../../src/analysis/headline/headlineNodes.ts';
 import { emptySummary } from '../../support/emptySummary.ts';
+import { unavailable } from '../../support/unavailable.ts';
 import { NO_WAIT, KILLED_AT_US, NODES, recordedPhases } from '../../support/traceFixtures.ts';
 
 const { A, B, B1 } = NODES;
@@ -35,7 +36,8 @@ function nodes(
 
 function headlineOf(change: Partial<HeadlineFacts> & Partial<HeadlineFacts['summary']>) {
   const { failovers = [], faults = [], causes = [], ledger = LEDGER, ...others } = change;
-  const { operators = [], openSlots = [], mergers = [], ...rest } = others;
+  const { operators = [], openSlots = [], mergers = [], ...more } = others;
+  const { availability = emptySummary.availability, ...rest } = more;
   const facts = {
     selected: A,
     isCluster: true,
@@ -59,6 +61,7 @@ function headlineOf(change: Partial<HeadlineFacts> & Partial<HeadlineFacts['summ
       operators,
       openSlots,
       mergers,
+      availability,
     },
   });
 }
@@ -97,7 +100,9 @@ describe('the status line', () => {
   });
 
   test('reports the abandoned slots of a master that restarted without files before it was flagged', () => {
-    expect(headlineOf({ nodes: nodes({ [A]: { slots: 0 } }), wasBroken: true })).toMatchObject({
+    const availability = unavailable([-1, 'noOwner']);
+
+    expect(headlineOf({ nodes: nodes({ [A]: { slots: 0 } }), availability })).toMatchObject({
       code: 'slotsLost',
       node: A,
     });
@@ -194,18 +199,13 @@ describe('the status line', () => {
   });
 
   test('during a failover distinguishes a full outage from a partial one', () => {
-    const down = { isClusterOk: false };
-    const dead = { [B]: { state: ProcessState.killed } };
     const failovers = [waiting('noReplica')];
-    const all = nodes({ ...dead, 0: down, 4: down });
+    const areAllRejecting = (...shards: Parameters<typeof unavailable>): boolean =>
+      headlineOf({ failovers, availability: unavailable(...shards) }).areAllMastersRejecting;
 
-    expect(headlineOf({ failovers, nodes: all }).areAllMastersRejecting).toBe(true);
-    expect(
-      headlineOf({ failovers, nodes: nodes({ ...dead, 0: down }) }).areAllMastersRejecting,
-    ).toBe(false);
-    expect(headlineOf({ failovers: [recordedPhases()], nodes: all }).areAllMastersRejecting).toBe(
-      false,
-    );
+    expect(areAllRejecting([B, 'down'], [A, 'clusterDown'])).toBe(true);
+    expect(areAllRejecting([A, 'clusterDown'])).toBe(false);
+    expect(areAllRejecting([B, 'down'], [A, 'down'])).toBe(false);
   });
 
   test('offers to explain lost writes, even during a failover or a script', () => {

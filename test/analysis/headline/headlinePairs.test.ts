@@ -20,6 +20,7 @@ import { chooseHeadline } from '../../../src/analysis/headline/headline.ts';
 import type { HeadlineFacts } from '../../../src/analysis/headline/HeadlineFacts.ts';
 import type { HeadlineNode } from '../../../src/analysis/headline/headlineNodes.ts';
 import { emptySummary } from '../../support/emptySummary.ts';
+import { unavailable } from '../../support/unavailable.ts';
 import {
   NO_SENTINEL_WAIT,
   NO_WAIT,
@@ -154,17 +155,8 @@ describe('with two causes', () => {
 describe('with several masters', () => {
   test('slots of failed nodes are not served, and a master without its slots counts as forgotten', () => {
     const all = nodes({ [A]: { slots: 0 }, [D]: { ...DEAD, slots: 5_000 } }, 7);
-    expect(headlineOf(all)).toMatchObject({ code: 'slotsLost', node: A });
-  });
-
-  test('only masters with slots determine whether the cluster is down', () => {
-    const down = { isClusterOk: false };
-    const failovers = [waiting('noReplica')];
-    const areAllRejecting = (changes: Changes) =>
-      headlineOf(nodes(changes, 7), { failovers }).areAllMastersRejecting;
-
-    expect(areAllRejecting({ [A]: down, [B]: DEAD, [C]: down })).toBe(true);
-    expect(areAllRejecting({ [A]: down, [B]: DEAD })).toBe(false);
+    const availability = unavailable([D, 'down'], [-1, 'noOwner']);
+    expect(headlineOf(all, { availability })).toMatchObject({ code: 'slotsLost', node: A });
   });
 
   test('no partition is suggested for two masters, and a loading replica does not count as a standby', () => {

@@ -2,8 +2,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import { Scene } from '../../../tools/sentences/Scene.ts';
 import { checkHeadline } from '../../../tools/sentences/headlineChecks.ts';
-import { translatorFor } from '../../../src/i18n/translate.ts';
-import { formatHeadline } from '../../../src/sentences/headline/headlineWords.ts';
+import { pageHeadline } from '../../../tools/sentences/presentChecks.ts';
 import { startWords } from '../../support/startWords.ts';
 import { ObservedRun, type ObservedOptions } from '../../support/observedRun.ts';
 
@@ -24,20 +23,12 @@ function sceneOf({ world, sink }: ObservedRun): Scene {
   return new Scene(world.shared.setup, { world, events: sink.events, given });
 }
 
-function sentenceOf(scene: Scene): string {
-  return formatHeadline(
-    scene.headline,
-    { nameOf: (node) => scene.nameOf(node) },
-    translatorFor('en'),
-  );
-}
-
 /** The status line, after checking that slots are not served and that its claim is true. */
 function reportedOutage(run: ObservedRun): string {
   const scene = sceneOf(run);
   expect(scene.unserved()).toBeGreaterThan(0);
   expect(checkHeadline(scene)).toBeNull();
-  return sentenceOf(scene);
+  return pageHeadline(scene);
 }
 
 test.each([
@@ -56,7 +47,9 @@ test.each([
   ['cluster-announce-port 6400', 'cluster-announce-port 0'],
 ])('a master with %s is reported until it is corrected', (wrong, right) => {
   const run = recovered().type(1, `CONFIG SET ${wrong}`).to(15_000);
-  expect(reportedOutage(run)).toMatch(/^New clients cannot reach B: /);
+  expect(reportedOutage(run)).toMatch(
+    /^Requests on new connections .* New clients cannot reach B: /,
+  );
 
   run.type(1, `CONFIG SET ${right}`).to(20_000);
   expect(sceneOf(run).headline.code).toBe('whole');
@@ -65,19 +58,27 @@ test.each([
 test('masters without a hostname are reported when redirects use hostnames', () => {
   const run = recovered({ 'cluster-preferred-endpoint-type': 'hostname' });
 
-  expect(reportedOutage(run)).toMatch(/^New clients cannot reach 3 masters/);
+  expect(reportedOutage(run)).toMatch(
+    /^Requests on new connections .* New clients cannot reach 3 masters/,
+  );
 });
 
 test('unassigned slots are reported when full coverage is not required', () => {
   const run = recovered({ 'cluster-require-full-coverage': 'no' });
   for (const node of ALL) run.type(node, 'CLUSTER DELSLOTSRANGE 0 99');
 
-  expect(reportedOutage(run.to(13_000))).toMatch(/^Some keys cannot be written/);
+  expect(reportedOutage(run.to(13_000))).toMatch(
+    /^Writes to 100 slots have been unavailable .* No master owns/,
+  );
 });
 
 test('a master that is back but still rejects writes is not reported as recovered', () => {
   const run = recovered().kill(0).to(12_100).give(restart(0)).to(12_500);
-  expect(reportedOutage(run)).toMatch(/^A came back before .* Some keys cannot be written/);
+  expect(reportedOutage(run)).toMatch(
+    /^Writes to slots 0–5460 have been unavailable .* A came back before/,
+  );
 
-  expect(sentenceOf(sceneOf(run.to(20_000)))).not.toContain('cannot be written');
+  expect(pageHeadline(sceneOf(run.to(20_000)))).toMatch(
+    /A came back before .* were unavailable for/,
+  );
 });

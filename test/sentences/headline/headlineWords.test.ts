@@ -7,10 +7,14 @@ import { translatorFor } from '../../../src/i18n/translate.ts';
 import { formatHeadline } from '../../../src/sentences/headline/headlineWords.ts';
 import {
   NO_SENTINEL_WAIT,
+  NO_WAIT,
   recordedPhases,
   recordedBySentinels,
 } from '../../support/traceFixtures.ts';
 import { setCurrentLanguage } from '../../../src/i18n/useT.ts';
+import { downtimeOf } from '../../../src/analysis/headline/downtime.ts';
+import { emptySummary } from '../../support/emptySummary.ts';
+import { unavailable } from '../../support/unavailable.ts';
 import { startWords } from '../../support/startWords.ts';
 
 const CODES = Object.keys(english.headline).filter(
@@ -34,16 +38,17 @@ test('the status line names the nodes involved and the duration', () => {
 });
 
 test('an ongoing failover says when the whole cluster is down', () => {
-  const failover = recordedPhases();
+  const failover = recordedPhases({ waitingFor: { ...NO_WAIT, kind: 'schedule' } });
   const headline = {
     ...NO_HEADLINE,
     code: 'failed',
     failover,
     areAllMastersRejecting: true,
+    downtime: downtimeOf({ ...emptySummary, availability: unavailable([2, 'down']) }),
   } as const;
 
   expect(formatHeadline(headline, cast, translatorFor('en'))).toBe(
-    'A majority agrees that #2 has failed (FAIL). The cluster is down (CLUSTERDOWN).',
+    'Writes would fail now. #2 is down. A majority agrees that #2 has failed (FAIL). The cluster is down (CLUSTERDOWN).',
   );
 });
 

@@ -13,7 +13,9 @@ beforeAll(startWords);
 test('clients that only read have failed reads, not failed writes', () => {
   const run = new ObservedRun({ workload: { readPercent: 100 } }).to(5_000).kill(0).to(15_000);
 
-  expect(headlineOf(run)).toMatch(/^A\/1 replaced A as master\. Reads failed for 4\.00\ss\.$/);
+  expect(headlineOf(run)).toMatch(
+    /A\/1 replaced A as master\. Reads from slots 0–5460 failed for 4\.00\ss\./,
+  );
   expect(JSON.stringify(timelineOf(run))).toContain('Reads resume');
 });
 

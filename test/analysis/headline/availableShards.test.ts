@@ -1,12 +1,13 @@
 /** The status line's claims about clients must also hold for clients that cannot reach a node. */
 import { expect, test } from 'vitest';
 import { ProcessState } from '../../../src/protocol/Frame.ts';
-import type { LinkFault } from '../../../src/protocol/WorldInput.ts';
+import type { Availability } from '../../../src/protocol/Availability.ts';
 import { chooseHeadline } from '../../../src/analysis/headline/headline.ts';
 import type { HeadlineFacts } from '../../../src/analysis/headline/HeadlineFacts.ts';
 import type { HeadlineCode } from '../../../src/analysis/headline/HeadlineCode.ts';
 import type { HeadlineNode } from '../../../src/analysis/headline/headlineNodes.ts';
 import { emptySummary } from '../../support/emptySummary.ts';
+import { unavailable } from '../../support/unavailable.ts';
 import { NO_WAIT, recordedPhases } from '../../support/traceFixtures.ts';
 
 const MASTER = {
@@ -44,23 +45,20 @@ const dead = { state: ProcessState.killed };
 
 test('a master is said to serve without its replica only if it is running, is a master and its cluster is up', () => {
   expect(codeOf({ [A1]: dead })).toBe('replicaDown');
-  expect(codeOf({ [A1]: dead, [A]: { isClusterOk: false } })).toBe('replicaGone');
+  expect(codeOf({ [A1]: dead }, { availability: unavailable([A, 'clusterDown']) })).toBe(
+    'replicaGone',
+  );
   expect(codeOf({ [A1]: dead, [A]: { isMaster: false, master: B } }, {}, false)).toBe(
     'replicaGone',
   );
 });
 
-test('the cluster is reported healthy only when no client is rejected', () => {
-  const { clients } = emptySummary;
+test('the deployment is reported healthy only if every shard has started and is available', () => {
+  const starting = { ...emptySummary.availability, startupEndUs: [0, -1] };
 
   expect(codeOf({})).toBe('whole');
-  expect(codeOf({ [B]: { isClusterOk: false } })).toBe('unsettled');
-  expect(codeOf({}, { clients: { ...clients, shardOk: [1, 0] } })).toBe('unsettled');
-  expect(codeOf({}, { clients: { ...clients, shardOk: [1, -1] } })).toBe('whole');
-  expect(codeOf({ [B]: { slots: 8_000 } })).toBe('unserved');
-  expect(codeOf({ [A]: { isMaster: false }, [B]: { isMaster: false } }, {}, false)).toBe(
-    'unserved',
-  );
+  expect(codeOf({}, { availability: unavailable([B, 'clusterDown']) })).toBeNull();
+  expect(codeOf({}, { availability: starting })).toBeNull();
 });
 
 test('clients write to a partitioned master unless they cannot reach it or it has since failed', () => {
@@ -71,13 +69,11 @@ test('clients write to a partitioned master unless they cannot reach it or it ha
     outcome: 'running',
     waitingFor,
   });
-  const codeFor = (clients: boolean, changes = {}): HeadlineCode | null => {
-    const cut = { kind: 'cut', from: [A], to: [B], clients, sinceUs: 0 } as unknown as LinkFault;
-    return codeOf(changes, { failovers: [failover], faults: [cut] });
-  };
+  const codeFor = (availability: Availability, changes = {}): HeadlineCode | null =>
+    codeOf(changes, { failovers: [failover], availability });
 
-  expect(codeFor(false)).toBe('cutUnnoticed');
-  expect(codeFor(true)).toBe('silentUnnoticed');
-  expect(codeFor(false, { [A]: { state: ProcessState.paused } })).toBe('silentUnnoticed');
-  expect(codeFor(false, { [A]: dead })).toBe('deadUnnoticed');
+  expect(codeFor(unavailable())).toBe('cutUnnoticed');
+  expect(codeFor(unavailable([A, 'unreachable']))).toBe('silentUnnoticed');
+  expect(codeFor(unavailable([A, 'frozen']))).toBe('silentUnnoticed');
+  expect(codeFor(unavailable([A, 'down']), { [A]: dead })).toBe('deadUnnoticed');
 });
