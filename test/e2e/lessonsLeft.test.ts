@@ -7,7 +7,7 @@ import { TAKEOVER } from '../../src/lessons/failover/takeover.ts';
 import { advanceUntil } from './advanceUntil.ts';
 import { headlineOf, kill, nodeOf, openPaused, rowOf, share, waitForClock } from './controls.ts';
 import { test } from './fixtures.ts';
-import { likeStep, t } from './strings.ts';
+import { like, likeStep, t } from './strings.ts';
 
 function barOf(page: Page): Locator {
   return page.getByRole('region', { name: 'Lesson', exact: true });

@@ -207,8 +207,8 @@ export const english = {
   reason_noAuth_other: '{{names}} require a password that the clients do not have (NOAUTH).',
   reason_noPermission_one: '{{names}} denies the command to the clients’ ACL user (NOPERM).',
   reason_noPermission_other: '{{names}} deny the command to the clients’ ACL user (NOPERM).',
-  reason_notMaster_one: 'Clients are sent to {{names}}, which is a replica (READONLY).',
-  reason_notMaster_other: 'Clients are sent to {{names}}, which are replicas (READONLY).',
+  reason_notMaster_one: '{{names}} is a replica and rejects writes (READONLY).',
+  reason_notMaster_other: '{{names}} are replicas and reject writes (READONLY).',
   reason_masterLinkDown_one: '{{names}} has no link to its master and rejects reads (MASTERDOWN).',
   reason_masterLinkDown_other:
     '{{names}} have no link to their masters and reject reads (MASTERDOWN).',

@@ -203,9 +203,10 @@ export function formatTopic(headline: Headline, cast: Cast, t: T): string {
 
 /** Returns a more specific variant of the headline's sentence if more details are known. */
 function variantOf({ code, failover }: Headline): string | null {
-  const isWon = code === 'won' || code === 'replaced';
-  if (isWon && failover?.externalWriteAtUs !== undefined) return 'replacedLive';
-  return code === 'won' && failover?.isForced === true ? 'wonOrdered' : null;
+  if (failover === null || (code !== 'won' && code !== 'replaced')) return null;
+  if (failover.externalWriteAtUs !== undefined) return 'replacedLive';
+  const isFresh = code === 'won' || failover.writeOkAtUs < 0;
+  return isFresh && failover.isForced && failover.by === 'cluster' ? 'wonOrdered' : null;
 }
 
 /** Returns the headline that states a current problem. */

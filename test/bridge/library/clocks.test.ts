@@ -117,7 +117,7 @@ test('forEachSeed seeds and closes each world, and explains the first failure', 
   };
 
   await expect(forEachSeed(5, body)).rejects.toThrow(
-    /^seed 3 failed: no order\n\n.*\[3\].*\n\nState: A is down[^]*#s2\./,
+    /^seed 3 failed: no order\n\n.*\[3\].*\n\nState: Writes .* A is down[^]*#s2\./,
   );
   await forEachSeed([2], body);
 

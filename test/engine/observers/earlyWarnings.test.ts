@@ -45,7 +45,7 @@ describe('a saturated node', () => {
       bench.repeat(1, `DEBUG SLEEP ${seconds}`, clients, 3_000);
 
       expect(causesWithin(bench, 100)).toEqual(['slowCommands']);
-      expect(bench.words.state).toMatch(/^B is saturated: DEBUG takes most/);
+      expect(bench.words.state).toMatch(/B is saturated: DEBUG takes most/);
     },
   );
 
@@ -179,7 +179,7 @@ describe('Sentinels that report different masters', () => {
     const { state } = bench.skip(20_000).words;
 
     expect(state).toMatch(
-      /^The Sentinels disagree: .* different masters for mymaster \(A, A\/1, A\/2\)/,
+      /^Split brain: .* The Sentinels disagree: .* different masters for mymaster \(A, A\/1, A\/2\)/,
     );
     expect(state).toContain('SENTINEL MONITOR was run on S3.');
     expect(adviceOf(bench)).toMatch(/SENTINEL REMOVE mymaster.* are then lost/);
@@ -206,7 +206,7 @@ describe('replicas that replicate from each other', () => {
     bench.control('RESTART 7000 --replicaof 127.0.0.1 7001');
 
     expect(bench.skip(60_000).words.state).toBe(
-      'Replication forms a cycle: its members (A, A/1) replicate from each other, so none of them is a master.',
+      'Writes have been unavailable for 60.0 s. A is a replica and rejects writes (READONLY). Replication forms a cycle: its members (A, A/1) replicate from each other, so none of them is a master.',
     );
     expect(adviceOf(bench)).toMatch(/^Run REPLICAOF NO ONE on A\/1,.* SENTINEL FAILOVER mymaster/);
 

@@ -65,7 +65,7 @@ test('the page reports which cluster lost its slots to which, and why the writes
       { nameOf: (node) => summary.nodes[node]?.name ?? '' },
       translatorFor('en'),
     ),
-  ).toMatch(/^Two clusters were merged/);
+  ).toMatch(/^3 acknowledged writes were lost\. Two clusters were merged/);
 });
 
 test("a failover and the old master's return do not count as a cluster merge", () => {

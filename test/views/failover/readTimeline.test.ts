@@ -199,7 +199,7 @@ describe('in a cluster', () => {
       'vote skipped',
       'write done',
     ]);
-    expect(headlineOf(run)).toMatch(/^(A|B)\/1 replaced \1 as master/);
+    expect(headlineOf(run)).toMatch(/(A|B)\/1 replaced \1 as master/);
   });
 
   test('a promotion by TAKEOVER is not called an election', () => {
@@ -210,6 +210,7 @@ describe('in a cluster', () => {
 
     expect(headline).not.toMatch(/elect|vote/);
     expect(headline).toContain('101 ms');
+    expect(headline).toContain('CLUSTER FAILOVER promoted A/1. It now owns A’s slots.');
     expect(panel).toContain('A/1 was promoted by CLUSTER FAILOVER.');
   });
 
