@@ -34,7 +34,7 @@ function nodes(
   }));
 }
 
-function headlineOf(change: Partial<HeadlineFacts> & Partial<HeadlineFacts['summary']>) {
+function headlineOf(change: Partial<HeadlineFacts & Omit<HeadlineFacts['summary'], 'nodes'>>) {
   const { failovers = [], faults = [], causes = [], ledger = LEDGER, ...others } = change;
   const { operators = [], openSlots = [], mergers = [], ...more } = others;
   const { availability = emptySummary.availability, ...rest } = more;
