@@ -44,7 +44,7 @@ function mistakeIn(text: string, summary: RunSummary, isDown: boolean): string |
   if (isDown && !UNAVAILABLE.test(text)) return 'it does not begin with the unavailability';
   if (isDown && HEALTHY.test(text)) return 'it reports health';
   const outage = longestOutage(summary.availability.outages.filter(({ isOver }) => !isOver));
-  if (outage !== null && !text.includes(` for ${formatDuration(lengthUs(outage))}.`))
+  if (lengthUs(outage) > 0 && !text.includes(` for ${formatDuration(lengthUs(outage))}.`))
     return 'it lacks the length of the outage';
   const { lost, atRisk } = summary.ledger;
   if (lost + atRisk === 0) return null;

@@ -33,7 +33,7 @@ export function describeDowntime({ downtime, outage }: Headline, cast: Cast, t: 
   const what = OF_NEW_CONNECTIONS.has(reason)
     ? t('headline.newConnections')
     : affectedCommands(downtime, outage, cast, t);
-  if (outage === null) return t('headline.unavailable', { what });
+  if (outage === null || lengthUs(outage) === 0) return t('headline.unavailable', { what });
   const length = formatDuration(lengthUs(outage));
   if (outage.phases.every((phase) => DELAYS.has(phase.reason)))
     return t('headline.outageBlocked', { what, length });

@@ -105,7 +105,7 @@ export function formatHeadline(headline: Headline, cast: Cast, t: T, story?: Sto
 }
 
 /** Joins the sentences that are not empty, each of them once. */
-export function joinSentences(sentences: readonly string[], t: T): string {
+function joinSentences(sentences: readonly string[], t: T): string {
   return [...new Set(sentences)].filter((one) => one !== '').join(t('headline.space'));
 }
 

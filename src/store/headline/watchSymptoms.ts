@@ -48,6 +48,7 @@ interface DiagnosisRequest extends Asked {
    * including this request.
    */
   readonly causes: ReadonlySet<string>;
+  isRunning: boolean;
 }
 
 let asked: DiagnosisRequest | null = null;
@@ -70,7 +71,9 @@ function consider(run: RunState): void {
     asked = null;
     if (diagnosis !== null) runStore.setState({ diagnosis: null });
   }
-  if (isOfNow && nowUs < (asked?.atUs ?? 0) + AGAIN_US && !hasNewLiveCause(run)) return;
+  // A new request cancels the running one, so during fast playback none would ever finish.
+  const isDue = asked?.isRunning === false && nowUs >= asked.atUs + AGAIN_US;
+  if (isOfNow && !isDue && !hasNewLiveCause(run)) return;
   if (summary === null || setup === null || isLessonOpen(lessonStore.getState())) return;
   // A bridge server's simulation can be diagnosed only in its current state, so skip the diagnosis
   // while the page shows an earlier time.
@@ -92,8 +95,8 @@ function consider(run: RunState): void {
     symptomPeriod = { historyKey, atUs: nowUs };
   if (nowUs - symptomPeriod.atUs < LASTING_US) return;
   const causes = new Set([...(asked?.causes ?? []), ...summary.causes.map(({ id }) => id)]);
-  asked = { historyKey, atUs: nowUs, signs, causes };
-  if (!canRunWhatIfs()) return;
+  asked = { historyKey, atUs: nowUs, signs, causes, isRunning: canRunWhatIfs() };
+  if (!asked.isRunning) return;
   const own = asked;
   const onDiagnosis = (known: Diagnosis): void => {
     // Show partial diagnosis results as they arrive, unless the diagnosis on screen is already more
@@ -103,9 +106,13 @@ function consider(run: RunState): void {
       previous !== null &&
       !known.isComplete &&
       (previous.isComplete || previous.toTry > known.toTry);
-    if (asked === own && !isWorse) runStore.setState({ diagnosis: known });
+    if (asked !== own || isWorse) return;
+    if (known.isComplete) own.isRunning = false;
+    runStore.setState({ diagnosis: known });
+    // A replica may have been promoted meanwhile, and a paused run sends no further updates.
+    if (isOutdated(runStore.getState())) consider(runStore.getState());
   };
-  void requestWhatIfs('diagnosis', onDiagnosis);
+  void requestWhatIfs('diagnosis', onDiagnosis).then(() => (own.isRunning = false));
 }
 
 /**

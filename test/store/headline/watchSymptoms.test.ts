@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import type { Diagnosis } from '../../../src/protocol/Diagnosis.ts';
+import type { Diagnosis, RemedyResult } from '../../../src/protocol/Diagnosis.ts';
 import type { ToHost, ToPage } from '../../../src/protocol/messages.ts';
 import type { TimedInput } from '../../../src/protocol/WorldInput.ts';
 import { provideBackgroundHost } from '../../../src/store/link/backgroundHost.ts';
@@ -9,6 +9,7 @@ import { lessonStore } from '../../../src/store/lesson/lesson.ts';
 import { runStore } from '../../../src/store/run.ts';
 import { watchSymptoms } from '../../../src/store/headline/watchSymptoms.ts';
 import { emptySummary } from '../../support/emptySummary.ts';
+import { recordedPhases } from '../../support/traceFixtures.ts';
 
 let asked: number[];
 let port: WorkerPort;
@@ -74,8 +75,28 @@ test('client impact is diagnosed once an input has taken effect, and again later
   passTo(13);
   passTo(15);
   expect(asked).toEqual([13_000_000]);
+  publish({ isComplete: true, repairs: [{} as RemedyResult] });
   passTo(23);
   expect(asked).toEqual([13_000_000, 23_000_000]);
+});
+
+test('a running diagnosis is not cancelled by fast playback', () => {
+  open([KILLED]);
+  for (const second of [12, 13, 30, 60]) passTo(second);
+
+  expect(asked).toEqual([13_000_000]);
+});
+
+test('a diagnosis from before a promotion is replaced, also if it arrives while the run is paused', () => {
+  open([KILLED]);
+  for (const second of [12, 13, 15]) passTo(second);
+  const failovers = [recordedPhases({ wonAtUs: 14_000_000 })];
+  runStore.setState({ summary: { ...emptySummary, clients: SUFFERING, failovers } });
+
+  publish({ atUs: 13_000_000, isComplete: true });
+
+  expect(runStore.getState().diagnosis).toBeNull();
+  expect(asked).toEqual([13_000_000, 15_000_000]);
 });
 
 test("no diagnosis runs while healthy, in a lesson, in a live world's past or before a script ends", () => {
