@@ -1,4 +1,3 @@
-import { useMemo } from 'react';
 import type { TimedInput, WorldInput } from '../../protocol/WorldInput.ts';
 import { topologyOf } from '../../formats/setup/countSetup.ts';
 import { useT } from '../../i18n/useT.ts';
@@ -28,15 +27,16 @@ export interface PageHeadline extends Headline {
  */
 export function useHeadline(): PageHeadline {
   const t = useT();
-  const nodes = useNodeFacts();
-  const selected = useSelection((selection) => selection.node);
-  const stage = useRun(({ generation }) => {
+  // These hooks only subscribe to the stores that `headlineNow` reads.
+  useNodeFacts();
+  useSelection((selection) => selection.node);
+  useRun(({ generation }) => {
     const headline = headlineNow();
     const { code, failover, offers, isUntouched } = headline;
     const text = formatHeadline(withoutMeasurements(headline), currentCast(), t);
     return JSON.stringify([generation, code, failover?.id, offers, isUntouched, text]);
   });
-  return useMemo(() => headlineNow(), [nodes, selected, stage]);
+  return headlineNow();
 }
 
 let latest: { readonly key: readonly unknown[]; readonly headline: PageHeadline } | null = null;
