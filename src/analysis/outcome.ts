@@ -92,12 +92,14 @@ export function outagesDuring(summary: Facts, failover: FailoverPhases): readonl
   const next = summary.failovers.find((one) => one.shard === shard && one.faultAtUs > faultAtUs);
   const lastUs = Math.max(wonAtUs, writeOkAtUs);
   const endUs = lastUs < 0 ? (next?.faultAtUs ?? Infinity) - 1 : lastUs;
-  return outagesOf(summary).filter(
+  const outages = outagesOf(summary).filter(
     (one) =>
       (one.shard === shard || one.phases.some(({ node }) => node === master)) &&
       (one.toUs > faultAtUs || !one.isOver) &&
       one.fromUs <= endUs,
   );
+  // If the master came back and no client has written since, later outages have other causes.
+  return lastUs < 0 && failover.outcome === 'returned' ? outages.slice(0, 1) : outages;
 }
 
 /**

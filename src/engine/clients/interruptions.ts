@@ -29,7 +29,7 @@ export interface Interruptions {
 }
 
 interface Failures {
-  readonly fromUs: number;
+  fromUs: number;
   /** The workload's generation. A workload that has been restarted has other clients. */
   readonly generation: number;
   lastFailureUs: number;
@@ -58,6 +58,9 @@ export interface ClientCommand {
  * times the latency of the shard's previous command.
  */
 const STALL_FACTOR = 4;
+
+/** An error that has lasted this long is recorded as a phase of its own when another one follows. */
+const PHASE_US_MIN = 1_000_000;
 
 export function createInterruptions(): Interruptions {
   return {
@@ -108,6 +111,10 @@ export function noteFailed(world: World, command: ClientCommand, error: string):
   const { startedUs, isWrite } = command;
   const isStale = record.open === null && startedUs >= record.availableSinceUs;
   const open = seriesFor(world, shard, startedUs, isStale);
+  if (error !== open.error && open.lastFailureUs - open.fromUs >= PHASE_US_MIN) {
+    keepPeriod(availability, periodOf(shard, open, open.lastFailureUs));
+    open.fromUs = open.lastFailureUs;
+  }
   open.lastFailureUs = nowUs;
   open.error = error;
   open.hasFailedWrite ||= isWrite;

@@ -64,10 +64,18 @@ function phasesOf({ periods, fromUs, toUs }: Run): readonly OutagePhase[] {
   const ofClients = periods.filter(isOfClients);
   const phases: OutagePhase[] = [];
   let coveredUs = fromUs;
+  let next = 0;
   const coverUntil = (untilUs: number): void => {
-    if (coveredUs >= untilUs) return;
-    const period = ofClients.find((one) => one.toUs > coveredUs);
-    if (period !== undefined) phases.push(phaseOf(period, coveredUs));
+    for (; coveredUs < untilUs && next < ofClients.length; next++) {
+      const period = ofClients[next] as Period;
+      if (period.toUs <= coveredUs) continue;
+      const last = phases.at(-1);
+      if (last?.reason !== period.reason || last.error !== period.error)
+        phases.push(phaseOf(period, coveredUs));
+      coveredUs = period.toUs;
+      // The period may go on after the shard's next unavailability.
+      if (coveredUs > untilUs) return;
+    }
   };
   for (const period of periods) {
     if (isOfClients(period)) continue;

@@ -9,8 +9,17 @@ import { EventWheel } from '../../base/EventWheel.ts';
 import { createRandomStreams, type RandomStreams } from '../../base/random.ts';
 import { randomStream, nextBelow } from '../../base/random.ts';
 import type { NodeFault } from '../../protocol/WorldInput.ts';
-import type { Changes } from './changes.ts';
 import type { TraceSink } from './TraceSink.ts';
+
+/** What the availability observer has yet to review; see `changes.ts`. */
+export interface Changes {
+  /** Whether the simulation has the observer. One that consists only of servers does not. */
+  isObserved: boolean;
+  /** The nodes that may have changed since the last review. -1 stands for no particular node. */
+  readonly nodes: number[];
+  /** The time of the next review, or Infinity if none is needed. */
+  dueUs: number;
+}
 
 export interface World {
   readonly seed: number;

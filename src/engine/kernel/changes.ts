@@ -5,15 +5,6 @@
 import { must } from '../../base/assert.ts';
 import type { World } from './World.ts';
 
-export interface Changes {
-  /** Whether the simulation has the observer. One that consists only of servers does not. */
-  isObserved: boolean;
-  /** The nodes that may have changed since the last review. -1 stands for no particular node. */
-  readonly nodes: number[];
-  /** The time of the next review, or Infinity if none is needed. */
-  dueUs: number;
-}
-
 /** Reviews `world.changes` at its `dueUs`, empties its list and sets a later `dueUs`. */
 type Reviewer = (world: World) => void;
 

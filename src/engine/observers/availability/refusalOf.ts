@@ -3,6 +3,7 @@
  * anything. The checks follow the order of the node's own pre-command checks (`GateOrder`).
  */
 import { STALL_US, type Access, type UnavailableReason } from '../../../protocol/Availability.ts';
+import { isSentinel } from '../../../protocol/deployment.ts';
 import { defaultUser } from '../../acl/AclState.ts';
 import { checkAllUserCommandPerm } from '../../acl/permissions.ts';
 import { loginAt } from '../../clients/logins.ts';
@@ -53,7 +54,7 @@ export function refusalOf(
   if (!server.isLoading && isBlocked(world, process, atUs))
     return server.cronLoops === 0 ? 'loading' : 'busy';
   const refusal = connectionRefusal(world, server, access);
-  if (refusal !== null || server.kind === 'sentinel') return refusal;
+  if (refusal !== null || isSentinel(server)) return refusal;
   return access === 'writes' ? writeRefusal(server) : readRefusal(server);
 }
 
@@ -78,7 +79,7 @@ function connectionRefusal(
   if (server.acl.isFree && !server.needsLogin) return null;
   const user = loginAt(world, server) ?? (server.needsLogin ? null : defaultUser(server));
   if (user === null) return 'noAuth';
-  if (server.acl.isFree || server.kind === 'sentinel') return null;
+  if (server.acl.isFree || isSentinel(server)) return null;
   const argv = COMMANDS[access];
   const spec = tablesOf(server).commands.get(access === 'writes' ? 'set' : 'get') as CommandSpec;
   // An application may use only some keys, so only a denied command counts.

@@ -1,5 +1,6 @@
 /** Brings the availability observer's record of one node up to date. */
 import { STALL_US, type Access } from '../../../protocol/Availability.ts';
+import { isSentinel } from '../../../protocol/deployment.ts';
 import type { NodeRecord } from '../../clients/AvailabilityState.ts';
 import { cellOf, NONE } from '../../cluster/BusTable.ts';
 import type { ClusterState } from '../../cluster/ClusterState.ts';
@@ -40,7 +41,7 @@ export function reviewNode(world: World, node: number, access: Access, atUs: num
   const refusal = refusalOf(world, node, access, atUs);
   const changed = refusal === record.refusal ? Changed.nothing : Changed.service;
   record.refusal = refusal;
-  if (server === null || server.kind === 'sentinel') return changed;
+  if (server === null || isSentinel(server)) return changed;
   if (server.cluster !== null) return changed | reviewSlots(world, server, server.cluster, record);
   if (!server.isReplica && record.masterSinceUs < 0) record.masterSinceUs = atUs;
   if (server.isReplica && world.traceSeq !== world.availability.traceSeq)
