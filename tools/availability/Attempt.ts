@@ -11,6 +11,8 @@ import type { ConsoleReply } from '../../src/protocol/messages.ts';
 import type { Sessions } from './Sessions.ts';
 import type { SlotGroup } from './slotGroups.ts';
 
+const ENTRIES_MAX = 40;
+
 export class Attempt {
   readonly group: SlotGroup;
   readonly access: Access;
@@ -28,7 +30,7 @@ export class Attempt {
     this.group = group;
     this.access = access;
     const name = world.clients.searches.find(({ shard }) => shard === group.shard)?.name ?? '';
-    if (hasSlots(world.shared.setup)) for (const node of this.servers()) this.tryClusterNode(node);
+    if (hasSlots(world.shared.setup)) for (const node of this.entries()) this.tryClusterNode(node);
     else if (name === '') this.tryEveryServer();
     else this.askSentinels(name);
   }
@@ -53,6 +55,16 @@ export class Attempt {
 
   private servers(): readonly number[] {
     return this.world.processes.filter(holdsData).map(({ index }) => index);
+  }
+
+  /** In a large cluster, the client saves time by trying only the nodes that claim the slots. */
+  private entries(): readonly number[] {
+    const servers = this.servers();
+    if (servers.length <= ENTRIES_MAX) return servers;
+    return servers.filter((node) => {
+      const cluster = this.world.servers[node]?.cluster;
+      return cluster && cluster.owner[this.group.firstSlot] === cluster.myself;
+    });
   }
 
   /** A cluster client connects to the address that a node lists, even for that node's own slots. */

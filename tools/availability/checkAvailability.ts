@@ -1,10 +1,13 @@
-/** Compares the availability observer with real attempts of new clients, at moments of a run. */
+/** Compares the availability observer, the headline and the timeline with the attempts of new clients. */
 import { unavailableNow } from '../../src/analysis/outcome.ts';
+import { serviceSpans } from '../../src/charts/failover/serviceSpans.ts';
 import { availabilityOf, type World } from '../../src/engine/index.ts';
 import type { Availability } from '../../src/protocol/Availability.ts';
 import { hasSlots, isSentinel } from '../../src/protocol/deployment.ts';
 import type { RunSetup } from '../../src/protocol/RunSetup.ts';
 import type { ServerName } from '../../src/protocol/servers/serverNames.ts';
+import { checkPresent } from '../sentences/presentChecks.ts';
+import { Scene } from '../sentences/Scene.ts';
 import { haltSwarm, type Halt } from '../simulation/haltSwarm.ts';
 import { drawAvailabilityRun, drawCheckedMoments } from './drawAvailabilityRun.ts';
 import { probeShards, type Probe } from './probeShards.ts';
@@ -34,7 +37,7 @@ export function checkAvailability(seed: number, server?: ServerName): Availabili
   return { seed, kind: `${setup.server}/${hasSlots(setup) ? 'cluster' : mode}`, moments };
 }
 
-export function checkMoment(_setup: RunSetup, halt: Halt): MomentCheck {
+export function checkMoment(setup: RunSetup, halt: Halt): MomentCheck {
   const world = halt.world as World;
   const availability = availabilityOf(world);
   const probes = probeShards(world);
@@ -44,6 +47,10 @@ export function checkMoment(_setup: RunSetup, halt: Halt): MomentCheck {
   const findings = [
     ...differing.filter(({ hasChanged }) => !hasChanged).map(describeDisagreement),
     ...unrecorded(availability),
+    ...falseHealth(
+      new Scene(setup, halt),
+      probes.filter(({ unserved, hasChanged }) => unserved > 0 && !hasChanged),
+    ),
   ];
   return {
     confirmed: probes
@@ -60,6 +67,25 @@ function predictedSlots(availability: Availability, { access, shard }: Probe): n
 
 function describeDisagreement({ shard, access, predicted, unserved }: Probe): string {
   return `the observer says "${predicted}" for ${access} in shard ${shard}, but a client failed on ${unserved} slots`;
+}
+
+/** What the headline or the timeline shows as healthy although these attempts have failed. */
+function falseHealth(scene: Scene, failed: readonly Probe[]): readonly string[] {
+  const { summary, headline } = scene;
+  const isGreen = ({ shard, access }: Probe): boolean =>
+    access === summary.availability.judgedBy &&
+    serviceSpans(summary, new Set([shard])).findLast(({ fromUs }) => fromUs <= summary.nowUs)
+      ?.look === 'served';
+  const mistake = checkPresent(scene);
+  return [
+    ...(mistake === null ? [] : [mistake]),
+    ...(failed.length > 0 && headline.downtime === null
+      ? ['a client failed, but the headline does not say so']
+      : []),
+    ...failed
+      .filter(isGreen)
+      .map(({ shard }) => `a client failed, but the track of shard ${shard} is green`),
+  ];
 }
 
 /** The outages are recorded change by change, so they must match the answer computed from scratch. */

@@ -10,7 +10,7 @@ import { addedLatencyUs, lossPermille } from '../../src/engine/network/faults.ts
 import { STALL_US, type Access, type Availability } from '../../src/protocol/Availability.ts';
 import { Attempt } from './Attempt.ts';
 import { Sessions } from './Sessions.ts';
-import { slotGroups } from './slotGroups.ts';
+import { slotGroups, type SlotGroup } from './slotGroups.ts';
 
 export interface Probe {
   readonly shard: number;
@@ -28,12 +28,14 @@ const ROUND_TRIPS = 12;
 /** The time that a client waits where lost packets or a full link can delay any reply. */
 const UNRELIABLE_US = 60 * SECOND_US;
 
+const SHARDS_MAX = 12;
+
 export function probeShards(original: World): readonly Probe[] {
   const sandbox = Sandbox.ofWorld(engineApi, original);
   const world = sandbox.world as World;
   const before = availabilityOf(world);
   const sessions = new Sessions(sandbox);
-  const attempts = slotGroups(world).flatMap((group) =>
+  const attempts = sampledGroups(world, before).flatMap((group) =>
     (['writes', 'reads'] as const).map((access) => new Attempt(world, sessions, group, access)),
   );
   const changed = runAttempts(sandbox, sessions, attempts, before);
@@ -51,6 +53,18 @@ export function probeShards(original: World): readonly Probe[] {
     });
   }
   return [...probes.values()];
+}
+
+/** Of a large cluster, only some available and some unavailable shards are tried. */
+function sampledGroups(world: World, { writes }: Availability): readonly SlotGroup[] {
+  const groups = slotGroups(world);
+  const sample = (shards: readonly { readonly shard: number }[]): readonly number[] =>
+    shards
+      .filter((_, at) => at % Math.ceil(shards.length / SHARDS_MAX) === 0)
+      .map(({ shard }) => shard);
+  if (new Set(groups.map(({ shard }) => shard)).size <= SHARDS_MAX) return groups;
+  const shards = new Set([...sample(groups), ...sample(writes)]);
+  return groups.filter(({ shard }) => shards.has(shard));
 }
 
 /** @returns the attempts during which the observer's answer for their shard changed */

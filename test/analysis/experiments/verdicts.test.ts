@@ -20,6 +20,19 @@ async function tried(given: string, faults: string, own: Partial<Question> = {})
   return { experiment, conclusion, json, metrics: json.choices[0].cases[0] };
 }
 
+test.each(['0 kill A', '0 kill B'])(
+  'a dead master without a replica meets no outage limit: %s',
+  async (faults) => {
+    const must = [{ ...NO_LOSS, figure: 'outage', atMost: 1 }] as const;
+
+    const { conclusion } = await tried('mode replication; masters 2; replicas 0; rate 20', faults, {
+      must,
+    });
+
+    expect(conclusion).toBe('notMet');
+  },
+);
+
 describe('missing writes', () => {
   test.each([
     ['replicas 0; save ""', '0 kill A'],
