@@ -7,8 +7,11 @@ import { SCENARIO_GROUPS } from '../../src/scenarios/scenarioGroups.ts';
 import { checkAvailability, checkMoment } from '../../tools/availability/checkAvailability.ts';
 import { haltSwarm } from '../../tools/simulation/haltSwarm.ts';
 
-/** One cluster, one Sentinel deployment and one replication tree, each on another server. */
-test.each([8, 9, 10])('random run %i', (seed) => {
+/**
+ * One cluster, one Sentinel deployment and one replication tree, each on another server. In run 136, a
+ * replica answers reads before its master has started. In run 438, a paused master redirects new keys.
+ */
+test.each([8, 9, 10, 136, 438])('random run %i', (seed) => {
   const { moments } = checkAvailability(seed);
 
   expect(moments.flatMap(({ findings }) => findings)).toEqual([]);

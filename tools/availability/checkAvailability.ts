@@ -41,9 +41,7 @@ export function checkMoment(setup: RunSetup, halt: Halt): MomentCheck {
   const world = halt.world as World;
   const availability = availabilityOf(world);
   const probes = probeShards(world);
-  const differing = probes.filter(
-    (probe) => probe.unserved !== predictedSlots(availability, probe),
-  );
+  const differing = probes.filter((probe) => !agrees(availability, probe));
   const findings = [
     ...differing.filter(({ hasChanged }) => !hasChanged).map(describeDisagreement),
     ...unrecorded(availability),
@@ -61,8 +59,11 @@ export function checkMoment(setup: RunSetup, halt: Halt): MomentCheck {
   };
 }
 
-function predictedSlots(availability: Availability, { access, shard }: Probe): number {
-  return availability[access].find((one) => one.shard === shard)?.slots ?? 0;
+function agrees(availability: Availability, probe: Probe): boolean {
+  const { access, shard, unserved, servedMigrating } = probe;
+  const predicted = availability[access].find((one) => one.shard === shard)?.slots ?? 0;
+  if (unserved === 0) return predicted === 0;
+  return predicted >= unserved && predicted <= unserved + servedMigrating;
 }
 
 function describeDisagreement({ shard, access, predicted, unserved }: Probe): string {

@@ -19,7 +19,12 @@ export interface Probe {
   readonly predicted: string;
   /** The number of slots on which the client was not served. */
   readonly unserved: number;
-  /** Whether the observer's answer for any shard changed before the client had its result. */
+  /**
+   * The number of migrating slots on which the client was served. That proves nothing about their
+   * existing keys, because a source that rejects commands still redirects those for new keys.
+   */
+  readonly servedMigrating: number;
+  /** Whether the observer's answer for the shard changed before the client had its result. */
   readonly hasChanged: boolean;
 }
 
@@ -42,13 +47,14 @@ export function probeShards(original: World): readonly Probe[] {
   const probes = new Map<string, Probe>();
   for (const attempt of attempts) {
     const { access, group, isServed } = attempt;
-    const { shard, slots } = group;
+    const { shard, slots, isMigrating } = group;
     const known = probes.get(`${shard} ${access}`);
     probes.set(`${shard} ${access}`, {
       shard,
       access,
       predicted: reasonOf(before, attempt),
       unserved: (known?.unserved ?? 0) + (isServed ? 0 : slots),
+      servedMigrating: (known?.servedMigrating ?? 0) + (isServed && isMigrating ? slots : 0),
       hasChanged: known?.hasChanged === true || changed.has(attempt),
     });
   }

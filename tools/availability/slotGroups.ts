@@ -10,6 +10,7 @@ export interface SlotGroup {
   readonly shard: number;
   readonly firstSlot: number;
   slots: number;
+  readonly isMigrating: boolean;
   /** A key in the first slot that no workload uses. */
   readonly key: string;
 }
@@ -28,7 +29,13 @@ export function slotGroups(world: World): readonly SlotGroup[] {
     const { shard, last } = segmentOf(world.availability.segments, slot);
     while (end <= last && routes[end] === routes[slot]) end++;
     const name = `${shard} ${routes[slot]}`;
-    const group = groups.get(name) ?? { shard, firstSlot: slot, slots: 0, key: keyOfSlot(slot, 0) };
+    const group = groups.get(name) ?? {
+      shard,
+      firstSlot: slot,
+      slots: 0,
+      isMigrating: clusters.some(({ migratingTo }) => migratingTo.has(slot)),
+      key: keyOfSlot(slot, 0),
+    };
     group.slots += end - slot;
     groups.set(name, group);
   }

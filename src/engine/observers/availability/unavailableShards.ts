@@ -9,12 +9,12 @@ import type {
   UnavailableShard,
 } from '../../../protocol/Availability.ts';
 import { segmentOf, type NodeRecord, type Segment } from '../../clients/AvailabilityState.ts';
-import { processOf } from '../../cluster/BusTable.ts';
+import { NONE, processOf } from '../../cluster/BusTable.ts';
 import { listenerAt } from '../../kernel/Host.ts';
 import type { World } from '../../kernel/World.ts';
 import { resolveName } from '../../network/names.ts';
 import { announceAddress, getCurrentMasterAddress } from '../../sentinel/addresses.ts';
-import { clusterAt, columnAt, masterNodeOf } from '../../topology/identity.ts';
+import { clusterAt, columnAt, ownCell } from '../../topology/identity.ts';
 import { listsSlotsOf, misdirects, sampledMembers } from './addresses.ts';
 import { isAnswering } from './refusalOf.ts';
 
@@ -69,12 +69,21 @@ function clusterRouter(world: World, access: Access, refusals: Refusals): Router
         !misdirects(world, other, node),
     );
   const routed: Refusals = (node) => refusals(node) ?? (isLocated(node) ? null : 'wrongAddress');
-  const replicated = new Set<number>();
-  if (readsReplicas(world, access))
-    for (const node of records.keys())
-      if (refusals(node) === null) replicated.add(masterNodeOf(world, node));
-  return ({ nodes }) =>
-    nodes.some((node) => replicated.has(node)) ? null : firstRefusal(nodes, routed);
+  const readers = readsReplicas(world, access)
+    ? [...records.keys()].filter((node) => refusals(node) === null)
+    : [];
+  return ({ nodes, first }) => {
+    const refusal = firstRefusal(nodes, routed);
+    return refusal === null || readers.some((node) => replicatesSlot(world, node, first))
+      ? null
+      : refusal;
+  };
+}
+
+/** Whether a node is a replica, and assigns this slot to its master. */
+function replicatesSlot(world: World, node: number, slot: number): boolean {
+  const owner = clusterAt(world, node)?.owner[slot] ?? NONE;
+  return owner !== NONE && owner === world.bus.slaveOf[ownCell(world, node)];
 }
 
 function readsReplicas({ clients }: World, access: Access): boolean {
@@ -95,7 +104,7 @@ function* stuckSlots(
       if (owners.length !== 1 || owners[0] !== source) continue;
       // A replica that does not know of the migration answers reads itself.
       const isUnaware = (node: number): boolean =>
-        masterNodeOf(world, node) === source &&
+        replicatesSlot(world, node, slot) &&
         clusterAt(world, node)?.migratingTo.has(slot) === false;
       const readers = readsReplicas(world, access) ? [...nodes.keys()].filter(isUnaware) : [];
       if (readers.some((node) => refusals(node) === null)) continue;
