@@ -1,8 +1,7 @@
 import { lazy, Suspense, useEffect } from 'react';
 import { writePairLink } from '../formats/runs/pairLink.ts';
 import { compareStore, useCompare } from '../store/compare/compare.ts';
-import { useLayout } from '../store/layout.ts';
-import { writePairAddress } from './addressBar.ts';
+import { setDialogLink, useLayout } from '../store/layout.ts';
 
 /** Unlike a `lazyComponent`, this view is not fetched until it is opened. */
 const ComparePage = lazy(() =>
@@ -19,7 +18,7 @@ export function Compare() {
   useEffect(() => {
     if (pair === null) return undefined;
     const write = (): void =>
-      writePairAddress(writePairLink({ pair, offsetUs: compareStore.getState().offsetUs }));
+      setDialogLink('compare', writePairLink({ pair, offsetUs: compareStore.getState().offsetUs }));
     let timer: ReturnType<typeof setTimeout> | undefined;
     write();
     const stop = compareStore.subscribe(({ isPlaying }) => {

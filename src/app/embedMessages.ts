@@ -6,7 +6,8 @@ import { readLessonAddress } from '../store/lesson/lessonAddress.ts';
 import { lessonStore } from '../store/lesson/lesson.ts';
 import { requestOrNotify } from '../store/actions.ts';
 import { runStore } from '../store/run.ts';
-import { openAddress } from './openAddress.ts';
+import { openDestination } from './navigation/openDestination.ts';
+import { readAddress } from './navigation/Screen.ts';
 import { compareStore, isComparing } from '../store/compare/compare.ts';
 
 /**
@@ -110,6 +111,6 @@ async function handleMessage(data: unknown): Promise<void> {
     void (slotscope === 'next' ? goOn() : goBack());
   } else if (slotscope === 'open' && typeof address === 'string') {
     const isLesson = readLessonAddress(address) !== null;
-    if (isLesson || /^v?s\d\./.test(address)) void openAddress(address);
+    if (isLesson || /^v?s\d\./.test(address)) void openDestination(readAddress(address));
   }
 }

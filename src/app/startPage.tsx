@@ -16,9 +16,9 @@ import { settingsStore } from '../store/settings.ts';
 import { sendSubscription } from '../store/link/subscriptions.ts';
 import type { WorkerPort } from '../store/link/WorkerLink.ts';
 import { App } from './App.tsx';
-import { keepAddressBar, openEntry } from './addressBar.ts';
 import { applyAppearance } from './applyAppearance.ts';
 import { Boundary } from './Boundary.tsx';
+import { keepAddressBar } from './navigation/addressBar.ts';
 import { PANELS } from './panels.ts';
 
 /**
@@ -33,7 +33,7 @@ export async function startPage(makePort: () => WorkerPort, isLive = false): Pro
   await initLanguage(settingsStore.getState().language);
   const root = document.getElementById('root');
   if (!root) return;
-  const restart = () => start(makePort, false);
+  const restart = () => start(makePort, isLive ? attachRun : () => openScenario(DEFAULT_SETUP));
   createRoot(root).render(
     <Boundary>
       <App onRestart={() => void restart()} />
@@ -41,15 +41,11 @@ export async function startPage(makePort: () => WorkerPort, isLive = false): Pro
   );
   onFrame(readOverdueFacts);
   for (const panel of PANELS) panel.startSampling?.();
-  await start(makePort, !isLive);
-  if (!isLive) keepAddressBar();
+  await start(makePort, isLive ? attachRun : keepAddressBar);
 }
 
-/**
- * @param opensEntry whether to open the run or lesson that the current browser history entry refers
- *   to
- */
-async function start(makePort: () => WorkerPort, opensEntry: boolean): Promise<void> {
+/** @param open opens the first run or lesson, once the worker is ready */
+async function start(makePort: () => WorkerPort, open: () => Promise<unknown>): Promise<void> {
   runStore.setState({ phase: 'loading', crash: null, linkError: null });
   // A worker's messages arrive asynchronously, so `onmessage` is set before any can arrive.
   try {
@@ -61,20 +57,6 @@ async function start(makePort: () => WorkerPort, opensEntry: boolean): Promise<v
     return;
   }
   sendSubscription(true);
-  if (runStore.getState().isLive) await attachRun();
-  else {
-    if (opensEntry) await openEntry();
-    if (runStore.getState().phase === 'loading') await openInstead();
-  }
+  await open();
   sendSubscription(true);
-}
-
-/**
- * Opens the default run as a fallback. If a shared link failed to open, its error stays visible
- * until another run is opened.
- */
-async function openInstead(): Promise<void> {
-  const { linkError } = runStore.getState();
-  await openScenario(DEFAULT_SETUP);
-  if (linkError !== null) runStore.setState({ linkError });
 }

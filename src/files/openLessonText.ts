@@ -7,20 +7,20 @@ import { playLesson } from '../store/lesson/playLesson.ts';
 import { SERVER_LABELS } from '../protocol/servers/serverNames.ts';
 
 /**
- * Opens a user-supplied lesson.
+ * Opens a user-supplied lesson at the step with the index `at`.
  *
  * @returns false if the lesson is invalid, in which case the reason is shown
  */
-export async function openLessonText(text: string): Promise<boolean> {
+export async function openLessonText(text: string, at = 0): Promise<boolean> {
   const lesson = readLesson(text);
   const why = typeof lesson === 'string' ? lesson : await findSetupError(lesson);
-  if (why === null && typeof lesson !== 'string') return play(lesson);
+  if (why === null && typeof lesson !== 'string') return play(lesson, at);
   notify('lessonBad', 'bad', { why: why ?? '' });
   return false;
 }
 
-async function play(lesson: Lesson): Promise<boolean> {
-  if (!(await playLesson(lesson))) return false;
+async function play(lesson: Lesson, at: number): Promise<boolean> {
+  if (!(await playLesson(lesson, at))) return false;
   const found = approximatedServer(lesson);
   if (found?.insteadOf)
     notify('serverNearest', 'info', { given: found.insteadOf, server: SERVER_LABELS[found.name] });

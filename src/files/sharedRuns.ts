@@ -15,13 +15,14 @@ import { download } from './download.ts';
 const FILE_BYTES_MAX = 2 * RUN_FILE_CHARS_MAX;
 
 /**
+ * @param visitId the run's earlier ID, if the browser's history reopens it
  * @returns false if the link is corrupt or from a later version; the error is stored for display
  */
-export async function openLink(address: string): Promise<boolean> {
+export async function openLink(address: string, visitId?: string): Promise<boolean> {
   const [link = '', query = ''] = address.split('?');
   const answer = await askHost('run.openLink', { link });
   if (answer.ok) {
-    applyOpenedRun(answer.value);
+    applyOpenedRun(answer.value, visitId);
     runStore.setState({
       sharedTitle: new URLSearchParams(query).get('title')?.slice(0, 200) ?? null,
     });

@@ -19,6 +19,8 @@ export interface Branch {
   readonly inputs: TimedInput[];
   /** The furthest position that has been simulated. */
   head: RunPosition;
+  /** For a restored branch, the time that it had reached. `head` gets there once it is replayed. */
+  readonly restoredUs?: number;
   readonly checkpoints: Checkpoints;
   readonly trace: TraceLog;
   readonly clients: ClientLog;
@@ -26,12 +28,20 @@ export interface Branch {
   repliesShown: number;
 }
 
-export function branchSummary({
-  id,
-  parent,
-  forkedAtUs,
-  inputs,
-  head,
-}: Pick<Branch, 'id' | 'parent' | 'forkedAtUs' | 'inputs' | 'head'>): BranchSummary {
-  return { id, parent, forkedAtUs, headUs: head.nowUs, inputs: inputs.slice() };
+/** Returns the latest time that the user has seen on a branch. */
+export function reachedUs({ head, restoredUs = 0 }: Pick<Branch, 'head' | 'restoredUs'>): number {
+  return Math.max(head.nowUs, restoredUs);
+}
+
+/** Returns how many of a branch's inputs have taken place. The others are only scheduled. */
+export function reachedInputs({ head, inputs, restoredUs = 0 }: Branch): number {
+  if (restoredUs <= head.nowUs) return head.inputs;
+  return inputs.filter(({ atUs }) => atUs <= restoredUs).length;
+}
+
+export function branchSummary(
+  branch: Pick<Branch, 'id' | 'parent' | 'forkedAtUs' | 'inputs' | 'head' | 'restoredUs'>,
+): BranchSummary {
+  const { id, parent, forkedAtUs, inputs } = branch;
+  return { id, parent, forkedAtUs, headUs: reachedUs(branch), inputs: inputs.slice() };
 }

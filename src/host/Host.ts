@@ -105,12 +105,14 @@ export class Host implements HostContext {
 
   openRun(setup: RunSetup, inputs: readonly TimedInput[]): Session {
     this.session?.pause();
+    const replaced = this.session?.tree ?? null;
     this.closeRun();
     this.opening = { setup, inputs };
     const run = new Run(this.engine, setup, inputs);
     if (run.isHeavy) this.port.createCheckpointFile?.((file) => run.store.attach(file));
     const session = new Session(this.port, this.engine, run, this.pool);
     session.publisher.wants = this.wants;
+    session.replaced = replaced;
     this.session = session;
     this.opening = null;
     return session;

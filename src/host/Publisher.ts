@@ -222,8 +222,9 @@ export class Publisher {
   }
 
   private publishBranches(): void {
-    const { branches } = this.run;
-    const text = branches.map((one) => one.inputs.length).join();
+    const { branches, branch } = this.run;
+    // A switch also counts as a change, so that the page learns how far the previous branch got.
+    const text = `${branch.id}:${branches.map((one) => one.inputs.length).join()}`;
     if (text === this.sentBranches) return;
     this.sentBranches = text;
     this.post('branches', branches.map(branchSummary));

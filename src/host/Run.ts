@@ -9,10 +9,10 @@
 import { Sandbox } from '../analysis/Sandbox.ts';
 import { assert, must } from '../base/assert.ts';
 import { fail, ok, type Result } from '../base/Result.ts';
-import type { RequestError } from '../protocol/messages.ts';
+import type { BranchSummary, RequestError } from '../protocol/messages.ts';
 import type { RunSetup } from '../protocol/RunSetup.ts';
 import type { TimedInput, WorldInput } from '../protocol/WorldInput.ts';
-import type { Branch } from './Branch.ts';
+import { reachedInputs, type Branch } from './Branch.ts';
 import { Checkpoints } from './Checkpoints.ts';
 import { ClientLog } from './ClientLog.ts';
 import { Cursor } from './Cursor.ts';
@@ -253,10 +253,24 @@ export class Run {
    */
   dropPlans(): void {
     this.finishMicrosecond();
-    for (const { inputs, head } of this.branches)
-      inputs.length = Math.min(inputs.length, head.inputs);
+    for (const branch of this.branches)
+      branch.inputs.length = Math.min(branch.inputs.length, reachedInputs(branch));
     const { moment } = this.cursor;
     if (moment.inputs < this.branch.inputs.length) this.enter(this.fork(), moment);
+  }
+
+  /** Gives a new run the branches of an earlier one. Each is replayed when it is first shown. */
+  adopt(branches: readonly BranchSummary[]): void {
+    // Record the events of the startup first, because every branch shares them.
+    this.advance(0, 0);
+    const restored = branches.map(({ headUs, inputs, ...origin }) => ({
+      ...this.fork(),
+      ...origin,
+      inputs: [...inputs],
+      restoredUs: headUs,
+    }));
+    this.branches.splice(0, Infinity, ...restored);
+    this.cursor.jump(must(restored[0], 'there is a first branch'), this.cursor.world, START);
   }
 
   /**

@@ -7,6 +7,7 @@
  */
 import type {
   Answer,
+  BranchTree,
   PlaybackSegment,
   RunUntil,
   SeekState,
@@ -16,6 +17,7 @@ import type {
 } from '../protocol/messages.ts';
 import { ok, type Result } from '../base/Result.ts';
 import type { TimedInput, WorldInput } from '../protocol/WorldInput.ts';
+import { branchSummary, reachedUs } from './Branch.ts';
 import { CheckpointPolicy } from './CheckpointPolicy.ts';
 import type { Engine } from '../engine/Engine.ts';
 import type { FramePool } from './FramePool.ts';
@@ -24,7 +26,7 @@ import type { Job } from './Job.ts';
 import { Player } from './Player.ts';
 import { Publisher } from './Publisher.ts';
 import type { Run } from './Run.ts';
-import { seekTo } from './seekJob.ts';
+import { inSequence, seekTo } from './seekJob.ts';
 import { stepBack, stepForward, type StepBy } from './stepJob.ts';
 
 const SLICE_MS = 8;
@@ -43,6 +45,8 @@ const LEAD_US = 3_000_000;
 export class Session {
   readonly run: Run;
   readonly publisher: Publisher;
+  /** The final state of the run that was open before this one. */
+  replaced: BranchTree | null = null;
   private readonly port: HostPort;
   private readonly engine: Engine;
   private readonly player: Player;
@@ -84,6 +88,11 @@ export class Session {
       ...(this.seekState && { seek: this.seekState }),
       legsLeft: player.legsLeft,
     };
+  }
+
+  get tree(): BranchTree {
+    const { branches, branch, nowUs } = this.run;
+    return { branches: branches.map(branchSummary), branch: branch.id, atUs: nowUs };
   }
 
   /**
@@ -181,12 +190,25 @@ export class Session {
   switchTo(id: number, done: (isThere: boolean) => void): void {
     this.player.pause(this.port.nowMs());
     if (!this.run.switchTo(id)) return done(false);
-    const { nowUs } = this.run.branch.head;
+    const nowUs = reachedUs(this.run.branch);
     this.start(
       nowUs,
       () => this.seekJob(nowUs),
       () => done(true),
     );
+  }
+
+  /**
+   * Restores the branches and the position of an earlier run. A branch that was rewound is replayed
+   * to its end first, so that the next input starts a new branch and leaves this one unchanged.
+   */
+  restore({ branches, branch, atUs }: BranchTree, done: () => void): void {
+    const { run } = this;
+    run.adopt(branches);
+    if (branch !== run.branch.id) run.switchTo(branch);
+    const endUs = reachedUs(run.branch);
+    if (endUs <= atUs) return this.seek(atUs, done);
+    this.start(endUs, () => inSequence(this.seekJob(endUs), () => this.seekJob(atUs)), done);
   }
 
   give(input: WorldInput): Answer<{ readonly branched: boolean; readonly branch: number }> {

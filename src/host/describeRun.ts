@@ -1,8 +1,10 @@
 import type { RunOpened } from '../protocol/messages.ts';
 import type { Session } from './Session.ts';
 
-/** Builds the initial description of an opened run for the page. */
+/** Describes an opened run for the page. Only the first description includes the replaced run. */
 export function describe(session: Session): RunOpened {
-  const { run, publisher } = session;
-  return { setup: run.setup, summary: publisher.summarize(), nowUs: run.nowUs };
+  const { run, publisher, replaced } = session;
+  const opened = { setup: run.setup, summary: publisher.summarize(), nowUs: run.nowUs };
+  session.replaced = null;
+  return replaced === null ? opened : { ...opened, replaced };
 }

@@ -14,10 +14,12 @@ import type {
   RequestName,
   Requests,
   RequestError,
+  RunOpened,
 } from '../protocol/messages.ts';
 import type { WorldInput } from '../protocol/WorldInput.ts';
 import { branchSummary } from './Branch.ts';
 import { Checker } from '../formats/validation/Checker.ts';
+import { checkBranchTree } from '../formats/validation/checkBranchTree.ts';
 import { checkHistory } from '../formats/validation/checkHistory.ts';
 import { checkInput, checkInputs } from '../formats/validation/checkInput.ts';
 import { readGlide, readStep, readTopic, readUntil } from './checkLaterRequest.ts';
@@ -40,6 +42,11 @@ type Handler<K extends RequestName> = (
 
 export const HANDLERS: { readonly [K in RequestName]: Handler<K> } = {
   'run.open': onRunOpen,
+  'run.restore': onRestore,
+  'run.changeSetup': withRun((session, context, payload, reply) => {
+    const { setup } = new Checker().record(payload, 'payload');
+    onRestore(context, { ...session.tree, setup }, reply);
+  }),
   'run.try': onTryRun,
   'run.measure': (context, payload, reply) => reply(measureRuns(context.engine, payload)),
   'run.diagnose': withDiagnosis('run.diagnose'),
@@ -130,11 +137,16 @@ const NO_RUN: RequestError = { code: 'noRun', text: 'No run is open.' };
 function withRun<K extends RequestName>(
   act: (session: Session, context: HostContext, payload: unknown, reply: Reply<K>) => void,
 ): Handler<K> {
-  return (context, payload, reply) => {
+  const handle: Handler<K> = (context, payload, reply) => {
     const { session } = context;
     if (session === null) return reply(fail(NO_RUN));
-    session.whenIdle(() => act(session, context, payload, reply));
+    session.whenIdle(() => {
+      // A request that waited ahead of this one may have reopened the run.
+      if (context.session === session) act(session, context, payload, reply);
+      else handle(context, payload, reply);
+    });
   };
+  return handle;
 }
 
 /** Creates a handler that acts on the open run immediately, even during a seek or step. */
@@ -157,6 +169,17 @@ function onRunOpen(context: HostContext, payload: unknown, reply: Reply<'run.ope
   const opened = (): void => reply(ok(describe(session)));
   if (momentUs === 0) opened();
   else session.seek(momentUs, opened);
+}
+
+function onRestore(
+  context: HostContext,
+  payload: unknown,
+  reply: (answer: Answer<RunOpened>) => void,
+): void {
+  const checked = checkBranchTree(context.engine, payload);
+  if (!checked.ok) return reply(checked);
+  const session = context.openRun(checked.value.setup, []);
+  session.restore(checked.value, () => reply(ok(describe(session))));
 }
 
 function onSeek(context: HostContext, payload: unknown, reply: Reply<'transport.seek'>): void {

@@ -39,3 +39,15 @@ export function seekToEvent(run: Run, events: number, untilUs: number): Job {
     },
   };
 }
+
+/** Runs `first` to its end, and then the job that `makeSecond` creates. */
+export function inSequence(first: Job, makeSecond: () => Job): Job {
+  let second: Job | null = null;
+  return {
+    work() {
+      if (second !== null) return second.work();
+      if (first.work()) second = makeSecond();
+      return false;
+    },
+  };
+}

@@ -46,6 +46,14 @@ export interface BranchSummary {
   readonly inputs: readonly TimedInput[];
 }
 
+/** All branches of a run, and the position that is shown. With the setup, they reopen the run. */
+export interface BranchTree {
+  /** The branches in the order of their IDs, which count up from 0. */
+  readonly branches: readonly BranchSummary[];
+  readonly branch: number;
+  readonly atUs: number;
+}
+
 export interface SeekState {
   /** The time at which the replay starts. Equal to `toUs` while that time is not known. */
   readonly fromUs: number;
@@ -190,6 +198,13 @@ export interface RunPosition {
 export interface Requests extends CaptureRequests {
   /** Starts a new run, discarding the old one. `inputs` replay a shared run up to `atUs`. */
   'run.open': [RunPosition, RunOpened];
+  /** Like `run.open`, for a run that has several branches or was rewound. */
+  'run.restore': [BranchTree & { readonly setup: RunSetup }, RunOpened];
+  /**
+   * Reopens the open run with another setup, and keeps its branches and its position. No input is
+   * lost: earlier ones are replayed, and later ones are applied to the new run.
+   */
+  'run.changeSetup': [{ readonly setup: RunSetup }, RunOpened];
   /** Computes the summary of a run at `untilUs` without affecting the open run. */
   'run.try': [
     { readonly setup: RunSetup; readonly inputs: readonly TimedInput[]; readonly untilUs: number },
@@ -265,6 +280,8 @@ export interface RunOpened {
   readonly nowUs: number;
   /** Present only for runs opened from a link or file. */
   readonly shared?: SharedNote;
+  /** The final state of the run that this one replaced, if there was one. */
+  readonly replaced?: BranchTree;
 }
 
 /** The optional data that the page wants in each `Frame`. It never affects the simulation. */

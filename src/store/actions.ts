@@ -14,7 +14,7 @@ import type { TimedInput, WorldInput } from '../protocol/WorldInput.ts';
 import { dropClockStep } from './link/applyTransport.ts';
 import { topologyOf } from '../formats/setup/countSetup.ts';
 import { cursorStore } from './time/cursor.ts';
-import { recordUserAction } from './lesson/lesson.ts';
+import { isLessonOpen, lessonStore, recordUserAction } from './lesson/lesson.ts';
 import { bidiIsolateNames } from './bidiIsolateNames.ts';
 import { askHost } from './link/link.ts';
 import { endNotice, endNotices, notify } from './notices.ts';
@@ -22,6 +22,7 @@ import { runStore } from './run.ts';
 import { clearSelection, selectNode } from './selection.ts';
 import { resetConsole } from './console/consoleLog.ts';
 import { showViewOf, ACTUAL_STATE } from './layout.ts';
+import { newVisitId, saveVisit } from './visits.ts';
 
 /** Requests that start or stop playback. */
 const PLAYBACK_REQUESTS: ReadonlySet<RequestName> = new Set([
@@ -186,8 +187,11 @@ export async function attachRun(): Promise<void> {
 
 /**
  * Switches the page to a newly opened run, and clears all state that referred to the previous one.
+ *
+ * @param visitId the run's earlier ID, if the browser's history reopens it
  */
-export function applyOpenedRun(opened: RunOpened): void {
+export function applyOpenedRun(opened: RunOpened, visitId = newVisitId()): void {
+  if (opened.replaced && !isLessonOpen(lessonStore.getState())) saveVisit(opened.replaced);
   dropClockStep();
   endNotices();
   // Select the first master so that the fault buttons are usable immediately. A large cluster
@@ -210,6 +214,7 @@ export function applyOpenedRun(opened: RunOpened): void {
     diagnosis: null,
     resilience: null,
     generation: state.generation + 1,
+    visitId,
   }));
 }
 

@@ -30,6 +30,8 @@ export const DIALOGS = [
   'runs',
   'compare',
 ] as const;
+/** The dialogs that fill the window. Each has an address and an entry in the browser's history. */
+export const OVERLAYS = ['runs', 'compare'] as const;
 /**
  * The docked panels, which are initially closed. `nodes` is the node list with the inspector,
  * `console` is redis-cli, and `lanes` is the full timeline with its events.
@@ -57,6 +59,11 @@ export interface LayoutState {
   /** Name of the panel that is shown over the right-hand panels, or null if there is none. */
   readonly cover: string | null;
   readonly dialog: DialogName | null;
+  /**
+   * The link that reopens the dialog, if the dialog is one of `OVERLAYS`. It is null until the
+   * dialog has supplied it, and empty if the dialog's content is too long for a link.
+   */
+  readonly dialogLink: string | null;
   /** Presentation mode: the current view fills the page, with large text. */
   readonly isPresenting: boolean;
   /** Whether dragging the mouse draws a network partition instead of selecting nodes. */
@@ -72,6 +79,7 @@ export const layoutStore = createStore<LayoutState>()(() => ({
   seenBy: ACTUAL_STATE,
   cover: null,
   dialog: null,
+  dialogLink: null,
   isPresenting: false,
   isDrawingPartition: false,
 }));
@@ -131,7 +139,11 @@ export function setPresenting(isPresenting: boolean): void {
 }
 
 export function openDialog(dialog: DialogName | null): void {
-  layoutStore.setState({ dialog });
+  if (dialog !== layoutStore.getState().dialog) layoutStore.setState({ dialog, dialogLink: null });
+}
+
+export function setDialogLink(dialog: (typeof OVERLAYS)[number], link: string | null): void {
+  if (dialog === layoutStore.getState().dialog) layoutStore.setState({ dialogLink: link ?? '' });
 }
 
 /**

@@ -55,6 +55,11 @@ export interface RunState {
   readonly resilience: ResilienceReport | 'asked' | null;
   /** Incremented whenever a run is opened. A change invalidates everything that was drawn. */
   readonly generation: number;
+  /**
+   * Identifies the run in the browser's history. Unlike `generation`, it stays the same when Back,
+   * Forward or a reload reopens the run.
+   */
+  readonly visitId: string;
 }
 
 const STOPPED: TransportState = {
@@ -84,6 +89,7 @@ export const runStore = createStore<RunState>()(() => ({
   diagnosis: null,
   resilience: null,
   generation: 0,
+  visitId: '',
 }));
 
 /**

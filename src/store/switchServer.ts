@@ -1,20 +1,22 @@
 /**
- * Replays the open run on another server, with the same seed and the same inputs. Directives that
+ * Replays the open run on another server, with the same seed and all its branches. Directives that
  * the other server lacks are left out, and are restored on a switch to a server that has them.
  */
 import { expandSetup } from '../formats/setup/expandSetup.ts';
 import { withServer } from '../formats/setup/withServer.ts';
 import type { CountedSetup } from '../protocol/CountedSetup.ts';
 import type { Directives } from '../protocol/Directives.ts';
+import { FEW_NODES_MAX } from '../protocol/Frame.ts';
 import { CONFIG_LINES_MAX } from '../protocol/limits.ts';
 import type { RunSetup } from '../protocol/RunSetup.ts';
 import { DEFAULT_SERVER, SERVER_LABELS, type ServerName } from '../protocol/servers/serverNames.ts';
-import { openRun } from './actions.ts';
+import { applyOpenedRun, requestOrNotify, watchPlaybackControl } from './actions.ts';
 import { rememberServer } from './chosenServer.ts';
-import { askHost } from './link/link.ts';
+import { askHost, isReplacingRun, whenRunIsReplaced } from './link/link.ts';
 import { notify } from './notices.ts';
 import { oneAtATime } from './oneAtATime.ts';
-import { inputsOfBranch, runStore } from './run.ts';
+import { runStore } from './run.ts';
+import { selectionStore } from './selection.ts';
 
 /** The open run's setup with the directives that were left out, and that run's `generation`. */
 let complete: { readonly setup: RunSetup; readonly generation: number } | null = null;
@@ -23,14 +25,33 @@ const inTurn = oneAtATime();
 
 export function switchServer(server: ServerName): Promise<void> {
   return inTurn(async () => {
-    const { setup: open, generation, transport } = runStore.getState();
+    await whenRunIsReplaced();
+    const { setup: open, generation } = runStore.getState();
     if (open === null) return;
     rememberServer(server);
     if (server === (open.server ?? DEFAULT_SERVER)) return;
     const setup = complete?.generation === generation ? complete.setup : open;
-    const inputs = inputsOfBranch();
-    await openSupported(withServer(setup, server), (one) => openRun(one, inputs, transport.nowUs));
+    await openSupported(withServer(setup, server), (one) => changeSetup(one, generation));
   });
+}
+
+/**
+ * The worker supplies the inputs, because the page's copy can lack a fault that was just ordered.
+ *
+ * @returns false if the setup was rejected, or if the user has opened another run in the meantime
+ */
+async function changeSetup(setup: RunSetup, generation: number): Promise<boolean> {
+  if (isReplacingRun() || generation !== runStore.getState().generation) return false;
+  const wasSteered = watchPlaybackControl();
+  if (setup.processes.length > FEW_NODES_MAX) notify('starting');
+  const answer = await requestOrNotify('run.changeSetup', { setup });
+  if (!answer.ok) return false;
+  // The nodes are the same, and a shortcut must still act on the node that the user selected.
+  const { node, group, link } = selectionStore.getState();
+  applyOpenedRun(answer.value);
+  selectionStore.setState({ node, group, link });
+  if (!wasSteered()) void requestOrNotify('transport.play', null);
+  return true;
 }
 
 /**

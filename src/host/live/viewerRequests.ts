@@ -68,6 +68,8 @@ const HANDLERS: { readonly [K in RequestName]?: Handler<K> } = {
     reply(ok({ setup: live.setup, summary: publisher.summarize(), nowUs: live.nowUs }));
   },
   'run.open': refuse(NO_OPEN),
+  'run.restore': refuse(NO_OPEN),
+  'run.changeSetup': refuse(NO_OPEN),
   'run.try': refuse(NO_OPEN),
   'run.measure': refuse(NO_OPEN),
   'run.diagnose': (viewer, _payload, reply) => viewer.beginTrials('run.diagnose', reply),

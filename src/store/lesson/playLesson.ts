@@ -34,6 +34,7 @@ import { runStore } from '../run.ts';
 import { selectNode, selectionStore } from '../selection.ts';
 import { endSegmentPlayback, playSegments, nextStill } from '../time/playSegments.ts';
 import { isReplaying, slowMotionStore } from '../time/slowMotion.ts';
+import { newVisitId, saveOpenVisit } from '../visits.ts';
 import { workingStore } from './working.ts';
 
 /** The state of one lesson session, from opening the lesson until leaving it. */
@@ -134,6 +135,7 @@ function begin(
   shownFrom: number,
   work: (player: LessonPlayer) => Promise<void>,
 ): Promise<boolean> {
+  if (session === null) saveOpenVisit();
   end();
   return new Promise((resolve) => {
     const host = hostOf(
@@ -144,12 +146,14 @@ function begin(
     const mine: LessonSession = { player, shownFrom, isOver: false, acting: 0, onShown: resolve };
     session = mine;
     lessonStore.setState({ isComing: true, coming: { lesson, at } });
+    // A resumed lesson may continue the open run, which must not change the saved one.
+    runStore.setState({ visitId: newVisitId() });
     void busy(work).then(() => {
       if (session !== mine || !lessonStore.getState().isComing) return;
       // The requested lesson step was not reached, because an expected event did not occur or the
       // run could not be opened. Show the last step that was reached, if any.
       mine.shownFrom = 0;
-      if (player.state === null) close();
+      if (player.state === null) closeLesson();
       else show(mine, player.state);
     });
   });
@@ -167,7 +171,7 @@ function end(): ReturnType<LessonPlayer['close']> {
 }
 
 /** Closes the lesson and resets the lesson store. */
-function close(): void {
+export function closeLesson(): void {
   const left = end() ?? lessonStore.getState().left;
   const closed = {
     state: null,
@@ -186,14 +190,14 @@ function close(): void {
  * the user's actions apply.
  */
 export function leaveLesson(): void {
-  close();
+  closeLesson();
   void askHost('run.free', null);
   void askHost('transport.glide', { legs: [], stops: true });
 }
 
 /** Closes the lesson when another run is opened. */
 runStore.subscribe(({ generation }, previous) => {
-  if (generation !== previous.generation && !isOpening && session !== null) close();
+  if (generation !== previous.generation && !isOpening && session !== null) closeLesson();
 });
 
 /**

@@ -18,7 +18,17 @@ import { WorkerLink, type EventSink, type WorkerPort } from './WorkerLink.ts';
 import { readNodeFacts } from '../nodeFacts.ts';
 import { applyPassedLag } from '../passedLag.ts';
 
+const OPENING_REQUESTS: ReadonlySet<RequestName> = new Set([
+  'run.open',
+  'run.openLink',
+  'run.openFile',
+  'run.restore',
+  'run.changeSetup',
+]);
+
 let link: WorkerLink | null = null;
+/** The pending answers to `OPENING_REQUESTS`. */
+const openings = new Set<Promise<unknown>>();
 
 /**
  * The latest state snapshot (frame) from the simulation worker. Changes to it do not trigger React
@@ -53,11 +63,31 @@ export function askHost<K extends RequestName>(
   name: K,
   payload: Requests[K][0],
 ): Promise<Answer<Requests[K][1]>> {
-  if (link) return link.ask(name, payload);
+  if (link) return noteOpening(name, link.ask(name, payload));
   return Promise.resolve({
     ok: false,
     error: { code: 'hostGone', text: 'The simulation has not started yet.' },
   });
+}
+
+function noteOpening<T>(name: RequestName, answer: Promise<T>): Promise<T> {
+  if (!OPENING_REQUESTS.has(name)) return answer;
+  openings.add(answer);
+  void answer.then(() => openings.delete(answer));
+  return answer;
+}
+
+/**
+ * Whether the worker is replacing the open run. Meanwhile the store can hold the setup of the old
+ * run together with the branches and the clock of the new one.
+ */
+export function isReplacingRun(): boolean {
+  return openings.size > 0;
+}
+
+/** Resolves once the worker has answered every request that replaces the open run. */
+export async function whenRunIsReplaced(): Promise<void> {
+  while (openings.size > 0) await Promise.all(openings);
 }
 
 function onReady(ready: { readonly engineVersion: number }, resolve: () => void): void {

@@ -132,11 +132,11 @@ export function chooseSeeds(chosen: OwnSeeds): void {
   if (question !== null) editQuestion({ ...question, ...chosen });
 }
 
-/** Opens a shared experiment and runs it again. */
-export function openQuestion(question: Question): void {
+/** Opens a shared experiment and, if `starts`, runs it again. */
+export function openQuestion(question: Question, starts = true): void {
   manyRunsStore.setState({ question, topic: null, fullSeeds: 0, isUntouched: false });
   openDialog('runs');
-  void playQuestion();
+  if (starts) void playQuestion();
 }
 
 /**

@@ -1,23 +1,24 @@
 import { useEffect, useRef } from 'react';
 import { requestOrNotify } from '../../store/actions.ts';
-import { useRun } from '../../store/run.ts';
+import { runStore, useRun } from '../../store/run.ts';
 
 /**
  * Pauses the open run while a full-window view hides it, so that it does not slow down that view's
- * simulations and stays where the user left it.
+ * simulations and stays where the user left it. The run resumes afterwards, unless another run has
+ * replaced it.
  */
 export function usePausedRun(): void {
   const isPlaying = useRun((run) => run.transport.playing);
-  const wasStopped = useRef(false);
+  const pausedGeneration = useRef<number | null>(null);
   useEffect(() => {
     if (!isPlaying) return;
-    wasStopped.current = true;
+    pausedGeneration.current = runStore.getState().generation;
     void requestOrNotify('transport.pause', null);
   }, [isPlaying]);
   useEffect(() => {
-    const stopped = wasStopped;
+    const paused = pausedGeneration;
     return () => {
-      if (stopped.current) void requestOrNotify('transport.play', null);
+      if (paused.current === runStore.getState().generation) void requestOrNotify('transport.play', null);
     };
   }, []);
 }

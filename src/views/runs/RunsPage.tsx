@@ -1,12 +1,12 @@
 import { useEffect, useLayoutEffect, useRef } from 'react';
 import { formatInteger } from '../../charts/formatQuantity.ts';
 import { chooseRunFile } from '../../files/openJson.ts';
-import { linkOfQuestion, saveQuestionFile } from '../../files/sharedQuestions.ts';
+import { addressOfForm, linkOfQuestion, saveQuestionFile } from '../../files/sharedQuestions.ts';
 import { useT } from '../../i18n/useT.ts';
 import { runsPlayed } from '../../analysis/experiments/Experiment.ts';
 import type { Question } from '../../formats/questions/Question.ts';
 import { experimentRows } from '../../analysis/experiments/runRows.ts';
-import { openDialog, useLayout } from '../../store/layout.ts';
+import { openDialog, setDialogLink, useLayout } from '../../store/layout.ts';
 import { keepPoolWarm } from '../../store/runs/experimentPool.ts';
 import { prepareQuestion, useManyRuns } from '../../store/runs/manyRuns.ts';
 import { Button } from '../../ui/Button.tsx';
@@ -19,6 +19,9 @@ import { captionOf, describeDeployment } from '../../sentences/runs/describeQues
 import { Topics } from './Topics.tsx';
 import { copyLink } from '../../store/clipboard.ts';
 import { usePausedRun } from '../runData/usePausedRun.ts';
+
+/** Browsers limit how often the address can change, so it is not updated while the user types. */
+const QUIET_MS = 400;
 
 /** The "Many runs" page: the experiment's definition on the left and its results on the right. */
 export function RunsPage() {
@@ -35,6 +38,7 @@ function OpenPage({ question }: { readonly question: Question }) {
   const experiment = useManyRuns((state) => state.experiment);
   const answer = useRef<HTMLDivElement>(null);
   usePausedRun();
+  useAddress(question, experiment?.many.question === question);
   useEffect(() => keepPoolWarm(), []);
   const bar = (
     <>
@@ -73,6 +77,16 @@ function OpenPage({ question }: { readonly question: Question }) {
       </div>
     </WholePage>
   );
+}
+
+/** Keeps the experiment's link in the address bar. */
+function useAddress(question: Question, isStarted: boolean): void {
+  const hasLink = useLayout((layout) => layout.dialogLink !== null);
+  useEffect(() => {
+    const write = (): void => setDialogLink('runs', addressOfForm(question, isStarted));
+    const timer = setTimeout(write, isStarted || !hasLink ? 0 : QUIET_MS);
+    return () => clearTimeout(timer);
+  }, [question, isStarted, hasLink]);
 }
 
 function Played() {

@@ -1,0 +1,66 @@
+/** Describes what the page shows, as plain data that a browser history entry can hold. */
+import { OVERLAYS } from '../../store/layout.ts';
+import { readLessonAddress } from '../../store/lesson/lessonAddress.ts';
+
+const CONTENTS = ['run', 'lesson', 'ownLesson'] as const;
+
+export interface View {
+  /** `ownLesson` is a lesson that the user supplied, and `runs` is *Many runs*. */
+  readonly kind: (typeof CONTENTS)[number] | (typeof OVERLAYS)[number];
+  /** A run's `visitId`, a lesson's name or the text of a user's lesson. Empty for other views. */
+  readonly id: string;
+  /**
+   * The URL fragment that reopens the view. It is null while it is being computed, and empty if the
+   * view is too long for a link. A user's lesson has no URL, so this is the index of its step.
+   */
+  readonly link: string | null;
+}
+
+export interface Screen {
+  /** The run or lesson. */
+  readonly content: View;
+  /** Compare or *Many runs*, if one of them hides the content. */
+  readonly overlay: View | null;
+}
+
+/** What a history entry asks for. An address alone may name no content. */
+export interface Destination {
+  readonly content: View | null;
+  readonly overlay: View | null;
+}
+
+/** Returns the URL fragment of a screen, without `#`. */
+export function addressOf({ content, overlay }: Screen): string {
+  const { kind, link } = overlay ?? content;
+  return kind === 'ownLesson' ? '' : (link ?? '');
+}
+
+/** Whether two views show the same thing, though possibly at different times or steps. */
+export function isSameView(one: View | null, other: View | null): boolean {
+  return one?.kind === other?.kind && one?.id === other?.id;
+}
+
+/** @param state the entry's `history.state`, which any version of the page may have written */
+export function readEntry(address: string, state: unknown): Destination {
+  const { content, overlay = null, lesson } = (state ?? {}) as Record<string, unknown>;
+  if (isView(content, CONTENTS) && (overlay === null || isView(overlay, OVERLAYS)))
+    if (addressOf({ content, overlay }) === address) return { content, overlay };
+  // Earlier versions stored only the text of a user's lesson.
+  if (address === '' && typeof lesson === 'string')
+    return { content: { kind: 'ownLesson', id: lesson, link: '0' }, overlay: null };
+  return readAddress(address);
+}
+
+export function readAddress(link: string): Destination {
+  if (/^vs\d+\./.test(link)) return { content: null, overlay: { kind: 'compare', id: '', link } };
+  if (link.startsWith('ask.')) return { content: null, overlay: { kind: 'runs', id: '', link } };
+  const name = readLessonAddress(link)?.name;
+  const kind = name === undefined ? 'run' : 'lesson';
+  return { content: { kind, id: name ?? '', link }, overlay: null };
+}
+
+function isView(value: unknown, kinds: readonly unknown[]): value is View {
+  const { kind, id, link } = (value ?? {}) as Record<string, unknown>;
+  const isLink = link === null || typeof link === 'string';
+  return kinds.includes(kind) && typeof id === 'string' && isLink;
+}

@@ -1,0 +1,117 @@
+/** Shows what a history entry or an address asks for. If requests overlap, the last one wins. */
+import { unreachable } from '../../base/assert.ts';
+import { openLink } from '../../files/sharedRuns.ts';
+import { DEFAULT_SETUP } from '../../scenarios/defaultSetup.ts';
+import { applyOpenedRun } from '../../store/actions.ts';
+import { openScenario } from '../../store/chosenServer.ts';
+import { compareStore } from '../../store/compare/compare.ts';
+import { layoutStore, openDialog } from '../../store/layout.ts';
+import { isLessonOpen, lessonStore } from '../../store/lesson/lesson.ts';
+import { readLessonAddress, type LessonAddress } from '../../store/lesson/lessonAddress.ts';
+import { askHost, whenRunIsReplaced } from '../../store/link/link.ts';
+import { notify } from '../../store/notices.ts';
+import { oneAtATime } from '../../store/oneAtATime.ts';
+import { runStore } from '../../store/run.ts';
+import { settingsStore } from '../../store/settings.ts';
+import { findVisit } from '../../store/visits.ts';
+import { overlayOf, readShown } from './readShown.ts';
+import { isSameView, type Destination, type View } from './Screen.ts';
+
+const inTurn = oneAtATime();
+let latest: Destination | null = null;
+
+/** @returns false if the destination was rejected, or superseded before its turn */
+export function openDestination(destination: Destination): Promise<boolean> {
+  latest = destination;
+  if (overlayOf(layoutStore.getState()) === null) openDialog(null);
+  return inTurn(async () => {
+    await whenRunIsReplaced();
+    if (latest !== destination) return false;
+    const { content, overlay } = destination;
+    const hasContent = content === null || isShown(content) || (await open(content));
+    const hasOverlay = overlay !== null && (await open(overlay));
+    if (!hasOverlay && overlayOf(layoutStore.getState()) !== null) openDialog(null);
+    if (runStore.getState().phase === 'loading') await openDefaultRun();
+    return overlay === null ? hasContent : hasOverlay;
+  });
+}
+
+/** Opens the default run. If a link failed to open, its error stays visible. */
+async function openDefaultRun(): Promise<void> {
+  const { linkError } = runStore.getState();
+  await openScenario(DEFAULT_SETUP);
+  if (linkError !== null) runStore.setState({ linkError });
+}
+
+/** A run that is still open stays as it is. A lesson must also be at the same step. */
+function isShown(content: View): boolean {
+  const shown = readShown()?.screen.content ?? null;
+  return isSameView(shown, content) && (content.kind === 'run' || shown?.link === content.link);
+}
+
+async function open(view: View): Promise<boolean> {
+  try {
+    return await openView(view);
+  } catch (thrown) {
+    // The view's code could not be downloaded.
+    notify('problem', 'bad', { text: String(thrown) });
+    return false;
+  }
+}
+
+async function openView({ kind, id, link: known }: View): Promise<boolean> {
+  const link = known ?? '';
+  switch (kind) {
+    case 'run':
+      return openVisit(id, link);
+    case 'lesson': {
+      const address = readLessonAddress(link);
+      return address !== null && openLesson(address);
+    }
+    case 'ownLesson':
+      return (await import('../../files/openLessonText.ts')).openLessonText(id, Number(link));
+    case 'compare':
+      if (link !== '') return (await import('../../store/compare/editPair.ts')).openPairLink(link);
+      // A pair that is too long for a link can be shown again only until the page is reloaded.
+      if (compareStore.getState().pair !== null) openDialog('compare');
+      return true;
+    case 'runs':
+      if (link !== '') return (await import('../../files/sharedQuestions.ts')).openQuestionLink(link);
+      openDialog('runs');
+      return true;
+    default:
+      return unreachable(kind);
+  }
+}
+
+/** Restores a run with all its branches if this tab still has it, and otherwise opens its link. */
+async function openVisit(id: string, link: string): Promise<boolean> {
+  const visit = findVisit(id);
+  if (visit !== null) {
+    // Close a lesson first, so that its pending requests do not reach the restored run.
+    if (isLessonOpen(lessonStore.getState()))
+      (await import('../../store/lesson/playLesson.ts')).closeLesson();
+    const answer = await askHost('run.restore', visit.run);
+    if (answer.ok) {
+      applyOpenedRun(answer.value, id);
+      runStore.setState({ sharedNote: visit.sharedNote, sharedTitle: visit.sharedTitle });
+      return true;
+    }
+  }
+  return link === '' ? openScenario(DEFAULT_SETUP) : openLink(link, id || undefined);
+}
+
+async function openLesson(address: LessonAddress): Promise<boolean> {
+  const { name, language } = address;
+  if (language !== null) settingsStore.setState({ language });
+  lessonStore.setState({ isComing: true });
+  try {
+    const lessons = await import('../../store/lesson/playLesson.ts');
+    if (lessons.hasLesson(name)) return await lessons.openAddress(address);
+  } finally {
+    if (lessonStore.getState().isComing) lessonStore.setState({ isComing: false });
+  }
+  const linkError = { code: 'noLesson', text: `There is no lesson "${name}".`, params: { name } };
+  runStore.setState({ linkError });
+  return false;
+}
