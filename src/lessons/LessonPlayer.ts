@@ -261,8 +261,8 @@ export class LessonPlayer {
     await this.goOn();
   }
 
-  /** Performs one of the actions that the current lesson step offers, then continues the lesson. */
-  async act(action: LessonAction, travels = true, plays = true): Promise<void> {
+  /** Performs one of the step's actions and continues. A skipped step counts as no attempt. */
+  async act(action: LessonAction, isSkipped = false, plays = true): Promise<void> {
     if (this.state === null) return;
     const { at, actions } = this.state;
     const state = { ...this.state, actions: { ...actions, [at]: action } };
@@ -272,8 +272,8 @@ export class LessonPlayer {
       await this.world.open(state.lesson, state.seed, script, action.world);
     } else await this.world.comeBack();
     for (const line of action.commands ?? []) await this.world.give(line);
-    this.note(action.text);
-    await this.goOn(travels, plays);
+    if (!isSkipped) this.note(action.text);
+    await this.goOn(!isSkipped, plays);
   }
 
   /**
@@ -319,7 +319,7 @@ export class LessonPlayer {
       this.set({ ...state, predictions: { ...state.predictions, [state.at]: -1 } });
     const typical = step.actions?.find(({ solves }) => solves) ?? step.actions?.[0];
     const action = state.actions[state.at] ?? typical;
-    if (action !== undefined) await this.act(action, false, plays);
+    if (action !== undefined) await this.act(action, true, plays);
     else await this.goOn(false, plays);
   }
 

@@ -127,6 +127,15 @@ export function hasFailed({ tries }: LessonState): boolean {
   return tries.at(-1)?.isSolved === false;
 }
 
+/**
+ * Returns the action that was chosen for the learner, because the lesson was opened at a later step
+ * than the one that offers the choice.
+ */
+export function exampleOf({ lesson, at, actions, tries }: LessonState): LessonAction | undefined {
+  const choice = lesson.steps.findLastIndex((step, place) => place < at && offersChoice(step));
+  return tries.length === 0 ? actions[choice] : undefined;
+}
+
 /** Whether a step offers several actions to try. */
 export function offersChoice(step: Step | undefined): boolean {
   return (step?.actions?.length ?? 0) > 1;

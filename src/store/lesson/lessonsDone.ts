@@ -1,3 +1,4 @@
+import type { Lesson } from '../../formats/lessons/Lesson.ts';
 import { recall, remember } from '../remembered.ts';
 
 /** The user's lesson progress, stored in this browser. */
@@ -9,20 +10,36 @@ export interface LessonProgress {
 }
 
 export function lessonProgress(): LessonProgress {
-  const done = recall('lessonsDone');
   const { name, step } = (recall('lessonBegun') ?? {}) as Record<string, unknown>;
   const isBegun = typeof name === 'string' && typeof step === 'number' && step >= 0;
   return {
-    done: Array.isArray(done) ? done.filter((one) => typeof one === 'string') : [],
+    done: recallNames('lessonsDone'),
     begun: isBegun ? { name, step } : null,
   };
+}
+
+function recallNames(key: string): readonly string[] {
+  const names = recall(key);
+  return Array.isArray(names) ? names.filter((one) => typeof one === 'string') : [];
+}
+
+/** Records that the learner has answered a question or taken an action in a lesson. */
+export function markAttempted(name: string): void {
+  const names = recallNames('lessonsAttempted');
+  if (!names.includes(name)) remember('lessonsAttempted', [...names, name]);
 }
 
 export function markBegun(name: string, step: number): void {
   remember('lessonBegun', { name, step });
 }
 
-export function markDone(name: string): void {
+/**
+ * Records that the learner has continued to the last step. The lesson counts as done only if the
+ * learner has answered or acted in it, possibly on an earlier visit, or if it asks for neither.
+ */
+export function markFinished({ name, steps }: Lesson): void {
+  const asks = steps.slice(0, -1).some(({ prediction, actions }) => prediction ?? actions);
+  if (asks && !recallNames('lessonsAttempted').includes(name)) return;
   const { done } = lessonProgress();
   remember('lessonBegun', null);
   if (!done.includes(name)) remember('lessonsDone', [...done, name]);

@@ -26,7 +26,7 @@ import { appendEntry } from '../console/consoleLog.ts';
 import { layoutStore } from '../layout.ts';
 import { LESSON_SEED, lessonStore } from './lesson.ts';
 import type { LessonAddress } from './lessonAddress.ts';
-import { markBegun, markDone } from './lessonsDone.ts';
+import { markAttempted, markBegun, markFinished } from './lessonsDone.ts';
 import { playOtherRuns } from './otherRuns.ts';
 import { askHost } from '../link/link.ts';
 import { notify } from '../notices.ts';
@@ -214,9 +214,9 @@ export async function goOn(): Promise<void> {
   // In presentation mode the audience votes at this point, so the question stays on screen until
   // the next key press.
   if (needsPrediction(state))
-    return busy((player) => player.predict(-1, !layoutStore.getState().isPresenting));
+    return attempt((player) => player.predict(-1, !layoutStore.getState().isPresenting));
   if (!isAsked(state)) return busy((player) => player.next());
-  if (own === 'try') return busy((player) => player.goOwnWay());
+  if (own === 'try') return attempt((player) => player.goOwnWay());
   const actions = state.lesson.steps[state.at]?.actions ?? [];
   const action = actions.find(({ solves }) => solves) ?? actions[0];
   if (action !== undefined) await performLessonAction(action);
@@ -273,18 +273,25 @@ export async function goToStep(at: number): Promise<void> {
 }
 
 export async function chooseOption(option: number): Promise<void> {
-  if (!isActing()) await busy((player) => player.predict(option));
+  if (!isActing()) await attempt((player) => player.predict(option));
 }
 
 export async function performLessonAction(action: LessonAction): Promise<void> {
   if (isActing()) return;
   const { own, state } = lessonStore.getState();
-  await busy(async (player) => {
+  await attempt(async (player) => {
     // Undo the user's own actions first, so that the choice applies to the state in which it was
     // offered.
     if (own !== null && state !== null) await player.goTo(state.at);
     await player.act(action);
   });
+}
+
+/** Like `busy`, for an answer or an action of the learner. */
+function attempt(work: (player: LessonPlayer) => Promise<void>): Promise<void> {
+  const { state } = lessonStore.getState();
+  if (state !== null) markAttempted(state.lesson.name);
+  return busy(work);
 }
 
 function isActing(): boolean {
@@ -319,7 +326,8 @@ function show(mine: LessonSession, state: LessonState): void {
   const { look } = state.lesson.steps[state.at] ?? {};
   const hasPanel = look !== undefined && look !== 'timeout';
   if (hasPanel && selectionStore.getState().node === null) selectNode(0);
-  const isSameStep = lessonStore.getState().state?.at === state.at;
+  const { state: previous, isComing } = lessonStore.getState();
+  const isSameStep = previous?.at === state.at;
   // After a replay at real speed, keep the phases of the failover (such as detection and vote) on
   // screen, so that the user can compare their durations.
   const isMeasured = isSameStep && isReplaying(slowMotionStore.getState());
@@ -328,8 +336,11 @@ function show(mine: LessonSession, state: LessonState): void {
   mine.onShown(true);
   if (state.phase === 'told' && !isMeasured)
     slowMotionStore.setState({ segments: [IDLE_SEGMENT], keyFrames: [] });
-  if (isAtEnd(state) && !hasFailed(state)) markDone(state.lesson.name);
-  else if (!isUserSupplied) markBegun(state.lesson.name, numberOfStep(state.lesson, state.at));
+  const isFinished = isAtEnd(state) && !hasFailed(state);
+  // An address can open the last step, but only the learner can finish the lesson.
+  if (isFinished && !isComing && !isSameStep) markFinished(state.lesson);
+  if (!isFinished && !isUserSupplied)
+    markBegun(state.lesson.name, numberOfStep(state.lesson, state.at));
 }
 
 /**
@@ -343,9 +354,9 @@ lessonStore.subscribe(({ actions, state, own }, previous) => {
   const offered = isAsked(state) ? (state.lesson.steps[state.at]?.actions ?? []) : [];
   const isTyped = actions.every(({ type }) => type === 'console.command');
   if (offered.length > 0 && isTyped && state.lesson.steps[state.at]?.task !== undefined)
-    return void (isActing() || busy((player) => player.tryTyped()));
+    return void (isActing() || attempt((player) => player.tryTyped()));
   const done = doneByHand(offered, actions, state.facts.setup, state.facts.summary.nodes);
-  if (done !== null && done !== 'begun') void busy((player) => player.actDone(done));
+  if (done !== null && done !== 'begun') void attempt((player) => player.actDone(done));
   else if (done === 'begun' || offered.length > 1) lessonStore.setState({ own: 'try' });
   else pauseForExperiment();
 });

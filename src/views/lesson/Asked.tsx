@@ -1,6 +1,7 @@
 import { useT } from '../../i18n/useT.ts';
 import type { LessonAction, Prediction } from '../../formats/lessons/Lesson.ts';
 import {
+  exampleOf,
   predictionBefore,
   isAsked,
   isQuestionOpen,
@@ -81,6 +82,11 @@ function Remembered({ state }: { readonly state: LessonState }) {
   const own = ownAnswer(state);
   if (own !== undefined && isUndecided)
     return <p className={styles.quiet}>{t('lesson.expected', { said: localize(own.text) })}</p>;
+  const example = exampleOf(state);
+  if (example !== undefined)
+    return (
+      <p className={styles.quiet}>{t('lesson.example', { action: localize(example.text) })}</p>
+    );
   if (tries.length === 0) return null;
   const results = tries.map(({ text, isSolved }) => {
     const verdict = isSolved ? 'lesson.solved' : 'lesson.unsolved';

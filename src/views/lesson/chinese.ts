@@ -48,6 +48,7 @@ export const chinese: Translated<typeof english> = {
   unsolved: '未达目标',
   trying: '运行中',
   tries: '已尝试',
+  example: '示例做法：{{action}}',
   slow: '慢动作：画面 1 秒 = 模拟 {{time}}',
   quick: '快进：画面 1 秒 = 模拟 {{time}}',
   still: '已暂停',

@@ -46,6 +46,7 @@ export const english = {
   unsolved: 'missed the goal',
   trying: 'running',
   tries: 'Attempts',
+  example: 'Shown as an example: {{action}}',
   slow: 'Slow motion: 1 s on screen = {{time}}',
   quick: 'Fast forward: 1 s on screen = {{time}}',
   still: 'Paused',
