@@ -1,6 +1,6 @@
 import { useT } from '../../i18n/useT.ts';
 import { setWorkload } from '../../store/actions.ts';
-import { useRun } from '../../store/run.ts';
+import { isClusterRun, useRun } from '../../store/run.ts';
 import { Button } from '../../ui/Button.tsx';
 import { behaviourTexts, pathText } from './behaviourTexts.ts';
 import styles from './Clients.module.css';
@@ -12,8 +12,9 @@ import { workloadWith } from '../../store/presentWorkload.ts';
  */
 export function ClientBehaviour() {
   const t = useT();
+  const isCluster = useRun(isClusterRun);
   const behaviour = useRun(({ summary }) =>
-    summary === null ? '' : behaviourTexts(t, summary.clients).join(' '),
+    summary === null ? '' : behaviourTexts(t, summary.clients, isCluster).join(' '),
   );
   const path = useRun(({ summary }) => (summary === null ? null : pathText(t, summary)));
   const isFixed = useRun(({ summary }) => summary?.clients.hasFixedAddress ?? false);

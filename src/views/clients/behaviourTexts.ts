@@ -14,9 +14,12 @@ type Shown = Pick<ClientsSummary, 'library' | 'hasFixedAddress' | 'masters'>;
 export function behaviourTexts(
   t: T,
   { library, hasFixedAddress, masters }: Shown,
+  isCluster: boolean,
 ): readonly string[] {
   const whose = library === null ? [] : [t('clients.conductOf', { name: LIBRARY_NAMES[library] })];
   if (hasFixedAddress) return [...whose, t('clients.fixed')];
+  if (masters.length === 0 && !isCluster)
+    return [...whose, t(library === null ? 'clients.plainOurs' : 'clients.plainLibrary')];
   const part = masters.length === 0 ? 'conduct' : 'watched';
   if (library === null) return [t(`clients.${part}Ours`)];
   return [...whose, t(`clients.${part}_${library}`)];

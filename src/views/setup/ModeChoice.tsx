@@ -44,7 +44,6 @@ function ModeCard({ mode, form, onChange }: ModeChoiceProps & { readonly mode: M
   const timeoutMs = detectionTimeoutMs(form, mode);
   // The election and the promotion add about a second to the detection time.
   const seconds = Math.round(timeoutMs / 1_000) + 1;
-  const isUnsure = mode === 'sentinel' && form.layout !== null && usesHostnames(form.layout);
   return (
     <label className={styles.mode} data-chosen={isChosen || undefined}>
       <span className={styles.card}>
@@ -67,7 +66,7 @@ function ModeCard({ mode, form, onChange }: ModeChoiceProps & { readonly mode: M
         {FACTS.map((fact) => (
           <span key={fact} className={styles.fact} data-fact={fact}>
             <span className={styles.term}>{t(`setup.fact_${fact}`)} </span>
-            {t(isUnsure && fact === 'writes' ? 'setup.writes_named' : `setup.${fact}_${mode}`, {
+            {t(keyOfFact(fact, mode, form), {
               seconds,
               timeout: String(timeoutMs / 1_000),
             })}
@@ -76,6 +75,15 @@ function ModeCard({ mode, form, onChange }: ModeChoiceProps & { readonly mode: M
       </span>
     </label>
   );
+}
+
+function keyOfFact(fact: (typeof FACTS)[number], mode: Mode, form: SetupForm) {
+  const isUnsure = mode === 'sentinel' && form.layout !== null && usesHostnames(form.layout);
+  if (fact === 'writes' && isUnsure) return 'setup.writes_named';
+  // Only the built-in clients know the address of every server.
+  const isFixed =
+    (mode === 'replication' && form.library !== null) || (mode !== 'cluster' && form.fixedAddress);
+  return fact === 'asks' && isFixed ? 'setup.asks_fixed' : (`setup.${fact}_${mode}` as const);
 }
 
 /**

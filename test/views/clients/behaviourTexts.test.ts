@@ -23,16 +23,26 @@ function clients(wanted: Partial<ClientsSummary>): ClientsSummary {
 }
 
 test.each([null, ...CLIENT_LIBRARIES])('%s: another text where Sentinels are asked', (library) => {
-  const alone = behaviourTexts(t, clients({ library }));
-  const watched = behaviourTexts(t, clients({ library, masters: [PATH] }));
+  const alone = behaviourTexts(t, clients({ library }), true);
+  const watched = behaviourTexts(t, clients({ library, masters: [PATH] }), false);
 
   expect(watched).toHaveLength(library === null ? 1 : 2);
   expect(watched.at(-1)).not.toBe(alone.at(-1));
   expect([...alone, ...watched].filter((text) => text.startsWith('no '))).toEqual([]);
 });
 
+test.each([null, ...CLIENT_LIBRARIES])('%s: plain replication has its own text', (library) => {
+  const texts = behaviourTexts(t, clients({ library }), false);
+
+  expect(texts.at(-1)).toBe(library === null ? english.plainOurs : english.plainLibrary);
+});
+
 test('a fixed-address client is described as such, whatever the library', () => {
-  const [whose, what] = behaviourTexts(t, clients({ library: 'ioredis', hasFixedAddress: true }));
+  const [whose, what] = behaviourTexts(
+    t,
+    clients({ library: 'ioredis', hasFixedAddress: true }),
+    false,
+  );
 
   expect(whose).toContain('ioredis');
   expect(what).toBe(english.fixed);
