@@ -100,7 +100,9 @@ export const NodeField = {
   isBarred: 23,
   /** In the state `killed`, 1 if the process in fact shut down or failed by itself. */
   hasExited: 24,
-  size: 25,
+  /** 1 for a running node that was removed from its cluster. It reports itself as a master. */
+  isRemoved: 25,
+  size: 26,
 } as const;
 
 export const ProcessState = {

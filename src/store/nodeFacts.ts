@@ -11,11 +11,12 @@ import { readFacts, type NodeFacts } from '../analysis/headline/readFacts.ts';
 
 export { readFacts, type NodeFacts };
 
-export type RoleWord = 'sentinel' | 'master' | 'replica' | 'wasMaster' | 'wasReplica';
+export type RoleWord = 'sentinel' | 'master' | 'replica' | 'wasMaster' | 'wasReplica' | 'removed';
 
 /** Returns the role that the node itself reports, or its last role if it is not running. */
 export function roleOf(facts: NodeFacts | null): RoleWord {
   if (facts?.isSentinel) return 'sentinel';
+  if (facts?.isRemoved) return 'removed';
   const isGone = ENDED.includes(facts?.state);
   if (facts?.isMaster) return isGone ? 'wasMaster' : 'master';
   return isGone ? 'wasReplica' : 'replica';
@@ -28,19 +29,21 @@ export function isRunningMaster(facts: NodeFacts | null | undefined): boolean {
 export type NodeShape = 'disc' | 'ring' | 'killed' | 'paused' | 'powerCut';
 
 /**
- * Returns the node's shape in lists, matching the topology view. Only replicas are drawn as rings.
+ * Returns the node's shape in lists, matching the topology view. Only running masters of the
+ * deployment are drawn as discs.
  */
 export function shapeOf(facts: NodeFacts | null): NodeShape {
   if (facts?.state === ProcessState.killed) return 'killed';
   if (facts?.state === ProcessState.paused) return 'paused';
   if (facts?.state === ProcessState.powerCut) return 'powerCut';
-  return isRunningMaster(facts) ? 'disc' : 'ring';
+  return isRunningMaster(facts) && !facts?.isRemoved ? 'disc' : 'ring';
 }
 
 const FIELDS = [
   NodeField.state,
   NodeField.hasExited,
   NodeField.role,
+  NodeField.isRemoved,
   NodeField.master,
   NodeField.slots,
   NodeField.clusterOk,

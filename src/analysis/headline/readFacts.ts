@@ -10,6 +10,8 @@ export interface NodeFacts {
   readonly hasExited: boolean;
   readonly isMaster: boolean;
   readonly isSentinel: boolean;
+  /** Present if the node was removed from its cluster. */
+  readonly isRemoved?: true;
   /** The node's master according to the node itself, or -1 if it has none or it is unknown. */
   readonly master: number;
   readonly slots: number;
@@ -34,6 +36,7 @@ export function readFacts(nodes: Float64Array, node: number): NodeFacts {
     hasExited: read(NodeField.hasExited) === 1,
     isMaster: read(NodeField.role) === NodeRole.master,
     isSentinel: read(NodeField.role) === NodeRole.sentinel,
+    ...(read(NodeField.isRemoved) === 1 && { isRemoved: true }),
     master: read(NodeField.master),
     slots: read(NodeField.slots),
     isClusterOk: read(NodeField.clusterOk) === 1,

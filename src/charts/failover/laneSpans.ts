@@ -5,7 +5,7 @@
 import { ProcessState } from '../../protocol/Frame.ts';
 import type { TimeView } from '../time/TimeView.ts';
 import type { SpanTrack } from '../timeline/SpanTrack.ts';
-import { processAt, readRole, type NodeLane } from '../timeline/TimelineModel.ts';
+import { isRemovedRole, processAt, readRole, type NodeLane } from '../timeline/TimelineModel.ts';
 
 export interface Period {
   readonly fromUs: number;
@@ -14,7 +14,7 @@ export interface Period {
 }
 
 export interface NodeSpan extends Period {
-  readonly look: 'master' | 'replica' | 'sentinel' | 'down' | 'paused';
+  readonly look: 'master' | 'replica' | 'sentinel' | 'down' | 'paused' | 'removed';
   readonly shard: number;
 }
 
@@ -32,7 +32,8 @@ export function nodeSpans(lane: NodeLane, view: TimeView): readonly NodeSpan[] {
     const role = lane.role.indexAt(fromUs);
     if (role < 0 || toUs <= view.fromUs || fromUs >= view.toUs) continue;
     const { shard, isMaster } = readRole(lane.role.values[role] ?? 0);
-    const look = lookOf(processAt(lane, fromUs), shard, isMaster);
+    const isRemoved = isRemovedRole(lane.role.values[role]);
+    const look = isRemoved ? 'removed' : lookOf(processAt(lane, fromUs), shard, isMaster);
     const last = spans.at(-1);
     if (last?.look === look && last.shard === shard) spans[spans.length - 1] = { ...last, toUs };
     else spans.push({ fromUs, toUs, look, shard });

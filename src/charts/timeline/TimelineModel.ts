@@ -26,6 +26,10 @@ export interface NodeLane {
   readonly shard: number;
   /** The node's role over time. The values come from `roleValue(shard, isMaster)`. */
   readonly role: SpanTrack;
+  /** The nodes that have forgotten this node (CLUSTER FORGET) since it last joined. */
+  readonly forgottenBy: Set<number>;
+  /** The latest role that the node reported, which `role` hides while the node is removed. */
+  ownRole: number;
   /**
    * The node's `ProcessState` over time. Only the periods in which the process is not up are
    * stored.
@@ -134,6 +138,15 @@ export interface TimelineModel {
   version: number;
 }
 
+/** Returns the value in `NodeLane.role` for a node that was removed from the cluster. */
+export function removedRole(shard: number): number {
+  return -roleValue(shard, false);
+}
+
+export function isRemovedRole(value: number | undefined): boolean {
+  return value !== undefined && value < 0;
+}
+
 export function roleValue(shard: number, isMaster: boolean): number {
   return (shard + 1) * 2 + (isMaster ? 1 : 0);
 }
@@ -144,7 +157,7 @@ export function isSentinelLane({ shard }: Pick<NodeLane, 'shard'>): boolean {
 }
 
 export function readRole(value: number): { readonly shard: number; readonly isMaster: boolean } {
-  return { shard: (value >> 1) - 1, isMaster: (value & 1) === 1 };
+  return { shard: (Math.abs(value) >> 1) - 1, isMaster: (value & 1) === 1 };
 }
 
 /**
@@ -209,6 +222,8 @@ function createLane({ index, name, shard }: NodeSummary, isMaster: boolean): Nod
     name,
     shard,
     role,
+    forgottenBy: new Set(),
+    ownRole: roleValue(shard, isMaster),
     process: new SpanTrack(),
     pfail: new SpanTrack(),
     sdown: new SpanTrack(),

@@ -11,6 +11,7 @@ import { ProcessState } from '../../protocol/Frame.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import { appendSentinelEvent } from './appendSentinelEvent.ts';
 import { Belief, recordFlag, numberFact, setBelief } from './beliefs.ts';
+import { onForgotten, onMet, setRole } from './membership.ts';
 import { ElectionSpan, readRole, roleValue, VoteMark } from './TimelineModel.ts';
 import type { SpanTrack } from './SpanTrack.ts';
 import type { NodeLane, TimelineModel } from './TimelineModel.ts';
@@ -100,8 +101,13 @@ function onEvent(model: TimelineModel, event: TraceEvent, lane: NodeLane | undef
       return recordFlag(model, event, Belief.fail);
     case 'node.pfailCleared':
     case 'node.failCleared':
-    case 'node.forgotten':
       return recordFlag(model, event, Belief.fine);
+    case 'node.forgotten':
+      onForgotten(model, event);
+      return recordFlag(model, event, Belief.fine);
+    case 'node.met':
+    case 'node.handshakeDone':
+      return onMet(model, event);
     case 'role.master':
     case 'role.replica':
       return onRole(model, event, lane);
@@ -168,14 +174,13 @@ function onRole(model: TimelineModel, event: TraceEvent, lane: NodeLane | undefi
   if (lane === undefined) return;
   if (event.kind === 'role.master') {
     lane.fullSync.close(event.atUs);
-    const shard = readRole(lane.role.lastValue ?? 0).shard;
-    lane.role.open(event.atUs, roleValue(shard, true), event.seq);
+    setRole(lane, event, roleValue(readRole(lane.ownRole).shard, true));
     return;
   }
   const master = laneOf(model, numberFact(event, 'master'));
-  const shard = readRole((master ?? lane).role.lastValue ?? 0).shard;
+  const shard = readRole((master ?? lane).ownRole).shard;
   lane.election.close(event.atUs);
-  lane.role.open(event.atUs, roleValue(shard, false), event.seq);
+  setRole(lane, event, roleValue(shard, false));
 }
 
 /**

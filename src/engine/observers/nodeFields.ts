@@ -12,11 +12,12 @@ import {
   ReplLink,
 } from '../../protocol/Frame.ts';
 import type { World } from '../kernel/World.ts';
-import { cellOf, NodeFlag } from '../cluster/BusTable.ts';
+import { cellOf, messagesOf, NodeFlag, Traffic } from '../cluster/BusTable.ts';
 import type { ClusterState } from '../cluster/ClusterState.ts';
 import { authTimeoutMs } from '../cluster/election.ts';
 import { ownBlock } from '../cluster/electionPreconditions.ts';
 import { quorum } from '../cluster/failure.ts';
+import { MessageType } from '../cluster/message.ts';
 import { usedMemory } from '../database/snapshot.ts';
 import { wallMs } from '../kernel/Host.ts';
 import { wasEverInSync } from '../replication/ReplicationState.ts';
@@ -173,6 +174,7 @@ function fillCluster(
   fields[at + NodeField.currentEpoch] = cluster.currentEpoch;
   fields[at + NodeField.votesNeeded] = quorum(cluster.size);
   fields[at + NodeField.isBarred] = server.isReplica && ownBlock(server) !== 'none' ? 1 : 0;
+  fields[at + NodeField.isRemoved] = isRemoved(world, server, cluster) ? 1 : 0;
   fields[at + NodeField.pfailSeen] = cluster.pfailFlags;
   fields[at + NodeField.failSeen] = cluster.failTimeMs.size;
   // Clear the node's election fields, because they may still hold values from an earlier UI redraw.
@@ -180,6 +182,21 @@ function fillCluster(
   if (fields[at + NodeField.election] !== ElectionPhase.none)
     fields.fill(0, at + NodeField.election, at + NodeField.votes + 1);
   fillElection(world, server, cluster, fields, at);
+}
+
+/**
+ * Whether a node is in the state that `redis-cli --cluster del-node` leaves: it has no slots and
+ * knows no other node, but it still has the epoch of its former cluster.
+ */
+function isRemoved({ bus }: World, { process }: ServerState, cluster: ClusterState): boolean {
+  const { known, handshakes, currentEpoch, myself } = cluster;
+  if (known.length > 1 || handshakes.length > 0 || currentEpoch === 0) return false;
+  const cell = cellOf(bus, process, myself);
+  // `redis-cli --cluster create` also gives a new node an epoch, just before the node joins.
+  const wasMember =
+    currentEpoch > (bus.configEpoch[cell] as number) ||
+    messagesOf(bus, process, MessageType.pong, Traffic.received) > 0;
+  return wasMember && bus.numSlots[cell] === 0;
 }
 
 /**

@@ -105,6 +105,7 @@ export const english = {
   span_sentinel: 'Sentinel',
   span_down: '✕ down',
   span_paused: 'paused',
+  span_removed: 'removed from the cluster',
   network: 'Network',
   partition: 'partition',
   degraded: 'slow or lossy',

@@ -192,6 +192,7 @@ function targetOf(scene: Omit<Scene, 'context'>, node: number) {
   const isUp = state === ProcessState.up || state === ProcessState.paused;
   const isMaster = field(scene, node, NodeField.role) === 0;
   const slots = scene.slotsSeen?.[node] ?? field(scene, node, NodeField.slots);
-  const isFilled = state === ProcessState.up && isMaster;
+  const isFilled =
+    state === ProcessState.up && isMaster && field(scene, node, NodeField.isRemoved) === 0;
   return { fill: isFilled ? 1 : 0, share: isUp ? slots / SLOT_COUNT : 0 };
 }

@@ -1,6 +1,6 @@
 /** Prefixes a node's state label with its role. */
 import { nameAt } from '../../protocol/deployment.ts';
-import { ENDED, NodeField, NodeRole } from '../../protocol/Frame.ts';
+import { ENDED, NodeField, NodeRole, ProcessState } from '../../protocol/Frame.ts';
 import { isSeenByOther } from './pointOfView.ts';
 import { field, type Label, type Scene } from './Scene.ts';
 
@@ -14,6 +14,9 @@ export function withRole(scene: Scene, node: number, labels: readonly Label[]): 
   if (state === undefined || labels.length > 1 || !isServer || isSeenByOther(scene, node))
     return labels;
   const role = roleLabel(scene, node);
+  // A removed node rejects writes and has no slots, which is expected and needs no label.
+  const isUp = field(scene, node, NodeField.state) === ProcessState.up;
+  if (isUp && field(scene, node, NodeField.isRemoved) === 1) return [role];
   if (scene.layout.labelLines === 2) return [role, state];
   const short = state.tone === 'ink-2' ? (role.short ?? role.text) : (state.short ?? state.text);
   return [{ ...state, text: `${role.text} · ${state.text}`, short }];
@@ -27,6 +30,10 @@ function roleLabel(scene: Scene, node: number): Label {
       text: translate(isMaster ? 'stage.role_wasMaster' : 'stage.role_replica'),
       tone: 'ink',
     };
+  if (field(scene, node, NodeField.isRemoved) === 1) {
+    const short = translate('stage.role_removedShort');
+    return { text: translate('stage.role_removed'), short, tone: 'ink-2' };
+  }
   if (!isMaster) {
     const name = nameAt(scene.summary.nodes, field(scene, node, NodeField.master), '?');
     const short = translate('stage.role_replica');

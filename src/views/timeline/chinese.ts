@@ -38,6 +38,7 @@ export const chinese: Translated<typeof english> = {
   laneLoading: '正在加载数据',
   roleMaster: '主节点',
   roleReplica: '副本',
+  roleRemoved: '已从集群中移除',
   seenSdown: '{{others}} 个哨兵中有 {{count}} 个判定它下线（SDOWN）',
   seenPfail: '{{others}} 个节点中有 {{count}} 个将它标记为 PFAIL',
   seenOdown_other: '{{count}} 个哨兵已确认达到法定人数（ODOWN）',

@@ -10,6 +10,7 @@ import {
   isSentinelLane,
   processAt,
   readRole,
+  isRemovedRole,
 } from '../../charts/timeline/TimelineModel.ts';
 import type { NodeLane, TimelineModel } from '../../charts/timeline/TimelineModel.ts';
 import type { SpanTrack } from '../../charts/timeline/SpanTrack.ts';
@@ -46,11 +47,12 @@ export function describePoint(facts: PointFacts, t: T): string[] {
 function describeLane(lane: NodeLane, atUs: number, model: TimelineModel, t: T): string[] {
   const sentinels = model.sentinelCount;
   const others = model.nodeCount - sentinels - 1;
-  const role = readRole(lane.role.values[Math.max(0, lane.role.indexAt(atUs))] ?? 0);
+  const role = lane.role.values[Math.max(0, lane.role.indexAt(atUs))] ?? 0;
+  const ownWord = readRole(role).isMaster ? 'timeline.roleMaster' : 'timeline.roleReplica';
   const state = stateWord(processAt(lane, atUs), t);
   const roleWord = isSentinelLane(lane)
     ? t('stage.sentinel')
-    : t(role.isMaster ? 'timeline.roleMaster' : 'timeline.roleReplica');
+    : t(isRemovedRole(role) ? 'timeline.roleRemoved' : ownWord);
   const lines = [`${lane.name}: ${roleWord}, ${state}`];
   const pfail = countAt(lane.pfail, atUs);
   const fail = countAt(lane.fail, atUs);

@@ -5,6 +5,7 @@
 import { laneRow, type TimelineRows } from '../../charts/timeline/layoutRows.ts';
 import { ShapeKind } from '../../charts/timeline/ShapeList.ts';
 import type { ShapeList } from '../../charts/timeline/ShapeList.ts';
+import { isRemovedRole } from '../../charts/timeline/TimelineModel.ts';
 import { ProcessState } from '../../protocol/Frame.ts';
 import type { Surface } from '../../ui/LiveCanvas.tsx';
 
@@ -16,6 +17,7 @@ export interface LaneWords {
   readonly deathBy: (seq: number) => string;
   readonly paused: string;
   readonly powerCut: string;
+  readonly removed: string;
   /**
    * The number of other nodes that can flag a node as failing, which is the number of Redis servers
    * (excluding Sentinels) minus one.
@@ -59,6 +61,10 @@ export function drawLaneWords(
     const kind = shapes.kinds[at];
     if (kind === ShapeKind.process) {
       const word = { text: stateOf(shapes, at, words), indentPx: 16, labelTextColour: '', taken };
+      drawInside(surface, shapes, at, word);
+    }
+    if (kind === ShapeKind.role && isRemovedRole(shapes.values[at])) {
+      const word = { text: words.removed, indentPx: PAD_PX, labelTextColour: '', taken };
       drawInside(surface, shapes, at, word);
     }
     if (kind === ShapeKind.leads || kind === ShapeKind.tilt) {

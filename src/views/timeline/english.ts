@@ -36,6 +36,7 @@ export const english = {
   laneLoading: 'loading',
   roleMaster: 'master',
   roleReplica: 'replica',
+  roleRemoved: 'removed from the cluster',
   seenPfail: '{{count}} of {{others}} nodes have marked it PFAIL',
   seenSdown: '{{count}} of {{others}} Sentinels have marked it as down (SDOWN)',
   seenOdown_one: '{{count}} Sentinel has confirmed a quorum (ODOWN)',

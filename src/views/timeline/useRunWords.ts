@@ -56,6 +56,7 @@ export function useRunWords(): RunWords {
         },
         paused: t('timeline.lanePaused'),
         powerCut: t('timeline.lanePowerCut'),
+        removed: t('timeline.roleRemoved'),
         clients: t('timeline.clients'),
         others: Math.max(1, nodes - sentinels - 1),
         sentinels,
