@@ -5,9 +5,9 @@ import { ENDED } from '../../protocol/Frame.ts';
 import { useFactsOf } from '../../store/nodeFacts.ts';
 import { useNameOf } from '../../store/nodeNames.ts';
 import { runFault } from '../../store/runFault.ts';
-import { useSelection } from '../../store/selection.ts';
 import { Button } from '../../ui/Button.tsx';
 import { EmptyState } from '../../ui/EmptyState.tsx';
+import { ServerChoice, useShownServer } from '../controls/ServerChoice.tsx';
 import { bestSurvivor, spanOf, type Durability } from './depths.ts';
 import styles from './Disk.module.css';
 import { FileButtons } from './FileButtons.tsx';
@@ -23,14 +23,27 @@ import { TimeAxis } from '../chart/TimeAxis.tsx';
  */
 export function Disk() {
   const t = useT();
-  const selected = useSelection((selection) => selection.node);
+  const node = useShownServer();
+  if (node === null) return <EmptyState>{t('disk.noServers')}</EmptyState>;
+  return (
+    <div className={styles.tab}>
+      <ServerChoice node={node} />
+      <DiskOf selected={node} />
+    </div>
+  );
+}
+
+function DiskOf({ selected }: { readonly selected: number }) {
+  const t = useT();
   const depths = useDepths(selected);
   const nameOf = useNameOf();
-  const facts = useFactsOf(selected ?? -1);
-  if (selected !== null && facts?.isSentinel === false && ENDED.includes(facts.state))
-    return <SavedFiles node={selected} name={nameOf(selected)} />;
+  const facts = useFactsOf(selected);
+  if (ENDED.includes(facts?.state)) return <SavedFiles node={selected} name={nameOf(selected)} />;
+  if (facts?.isRemoved)
+    return <EmptyState>{t('disk.removed', { name: nameOf(selected) })}</EmptyState>;
   const [master] = depths;
-  if (master === undefined || selected === null) return <EmptyState>{t('disk.empty')}</EmptyState>;
+  if (master === undefined)
+    return <EmptyState>{t('disk.waiting', { name: nameOf(selected) })}</EmptyState>;
   const nowUs = Math.max(...depths.map(({ executedUs }) => executedUs));
   const spanS = spanOf(depths, nowUs);
   const shown = depths.some(({ node }) => node === selected) ? selected : master.node;

@@ -4,7 +4,9 @@ import type { english } from './english.ts';
 export const chinese: Translated<typeof english> = {
   tab: '持久化',
   title: '近期写入的持久化状态',
-  empty: '选择一个主节点或副本，查看它的哪些写入已经落盘。',
+  noServers: '这次运行没有主节点或副本。',
+  removed: '{{name}} 已从集群中移除，因此不再接收写入。',
+  waiting: '还没有 {{name}} 的持久化数据。',
   span: '最近 {{span}} 秒',
   ago: '{{seconds}} 秒前',
   now: '现在',

@@ -1,7 +1,7 @@
 /**
  * Pure helper functions for the durability data that the simulation worker reports for each node.
  */
-import { DEPTH_FIELDS } from '../../protocol/messages.ts';
+import { DEPTH_FIELDS } from '../../protocol/depthFields.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 
 export const POLICIES = ['always', 'everysec', 'no'] as const;

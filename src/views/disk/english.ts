@@ -1,7 +1,9 @@
 export const english = {
   tab: 'Persistence',
   title: 'Durability of recent writes',
-  empty: 'Select a master or a replica to see which of its writes are on disk.',
+  noServers: 'This run has no master or replica.',
+  removed: '{{name}} was removed from the cluster, so it receives no writes.',
+  waiting: 'No persistence data from {{name}} yet.',
   span: 'last {{span}} s',
   ago: '{{seconds}} s ago',
   now: 'now',

@@ -9,7 +9,7 @@ import { frames } from '../../store/link/link.ts';
 import { useNodeFacts } from '../../store/nodeFacts.ts';
 import type { NodeFacts } from '../../store/nodeFacts.ts';
 import { isClusterRun, useRun, runStore } from '../../store/run.ts';
-import { useSelection } from '../../store/selection.ts';
+import { ServerChoice, useShownServer } from '../controls/ServerChoice.tsx';
 import { EmptyState } from '../../ui/EmptyState.tsx';
 import { lazyComponent } from '../../ui/lazy.tsx';
 import { LiveText } from '../../ui/LiveText.tsx';
@@ -39,7 +39,7 @@ export function Replication() {
   const t = useT();
   const facts = useNodeFacts();
   const shards = useRun((run) => run.summary?.shards) ?? [];
-  const selected = useSelection((selection) => selection.node ?? -1);
+  const selected = useShownServer() ?? -1;
   const isCluster = useRun(isClusterRun);
   const isLarge = useIsLargeCluster();
   const hasReplicas = facts.some(({ isMaster, isSentinel }) => !isMaster && !isSentinel);
@@ -49,11 +49,8 @@ export function Replication() {
   return (
     <section className={styles.replication} aria-label={t('replication.title')}>
       {isLarge && <LargeReplicas />}
-      {shown.length === 0 ? (
-        <p className={styles.hint}>{t('replication.chooseShard')}</p>
-      ) : (
-        <ShardTable groups={shown.map((shard) => groupReplicas(shard, facts, isCluster))} />
-      )}
+      {isLarge && <ServerChoice node={selected} />}
+      <ShardTable groups={shown.map((shard) => groupReplicas(shard, facts, isCluster))} />
       {!isLarge && <StreamSection />}
       {isLarge && shown[0] !== undefined && <StreamSection shard={shown[0]} />}
     </section>

@@ -85,7 +85,6 @@ export const chinese: Translated<typeof english> = {
   copy_unlinked: '与主节点连接断开',
   copy_down: '已宕机',
   alone: '无可用副本的主节点',
-  chooseShard: '选择一个节点，查看其分片的偏移量和复制延迟。',
   syncRunning: '{{name}} 正在全量同步，开始于 {{at}}',
   syncFinished: '{{name}} 已于 {{at}} 完成全量同步',
 };

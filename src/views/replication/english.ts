@@ -85,7 +85,6 @@ export const english = {
   copy_unlinked: 'Link to master down',
   copy_down: 'Down',
   alone: 'Masters without a running replica',
-  chooseShard: 'Select a node to see the offsets and the replication lag of its shard.',
   syncRunning: 'Full sync of {{name}}, running since {{at}}',
   syncFinished: 'Full sync of {{name}}, finished at {{at}}',
 } as const;

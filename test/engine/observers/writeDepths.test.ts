@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { SECOND_US } from '../../../src/base/timeUnits.ts';
 import { diskOf } from '../../../src/engine/disk/Disk.ts';
 import { writeDepths } from '../../../src/engine/observers/writeDepths.ts';
-import { DEPTH_FIELDS } from '../../../src/protocol/messages.ts';
+import { DEPTH_FIELDS } from '../../../src/protocol/depthFields.ts';
 import { strangers, type TestCluster } from '../../support/cluster.ts';
 
 const alone = (config: Record<string, string> = {}): TestCluster =>
