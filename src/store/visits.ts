@@ -9,6 +9,7 @@ import type { BranchTree } from '../protocol/messages.ts';
 import type { RunSetup } from '../protocol/RunSetup.ts';
 import { isReplacingRun } from './link/link.ts';
 import { runStore, type RunState } from './run.ts';
+import { runClock } from './time/runClock.ts';
 
 interface Visit extends Pick<RunState, 'engineVersion' | 'sharedNote' | 'sharedTitle'> {
   readonly run: BranchTree & { readonly setup: RunSetup };
@@ -32,7 +33,8 @@ export function newVisitId(): string {
 export function saveOpenVisit(): void {
   const { branches, transport } = runStore.getState();
   if (isReplacingRun() || branches.length === 0) return;
-  const { branch, nowUs, headUs } = transport;
+  const { branch } = transport;
+  const { nowUs, headUs } = runClock();
   const current = branches.map((one) =>
     one.id === branch ? { ...one, headUs: Math.max(one.headUs, headUs) } : one,
   );

@@ -36,6 +36,17 @@ test('switching replays the same faults, and later scenarios open on the chosen 
   expect(runStore.getState().setup?.server).toBe('valkey-9.1');
 });
 
+test('a fault that is ordered while the server is being switched is not lost', async () => {
+  await openRun(DEFAULT_SETUP);
+
+  const switched = switchServer('redis-8.8');
+  for (const node of [0, 1, 2]) await giveInput({ type: 'node.kill', node });
+  await switched;
+
+  expect(host.host.session?.run.setup.server).toBe('redis-8.8');
+  expect(host.host.session?.run.branch.inputs).toHaveLength(3);
+});
+
 test('a directive that the other server lacks is reported, and returns on switching back', async () => {
   const config = { ...DEFAULT_SETUP.config, 'availability-zone': 'east' };
   await openRun({ ...DEFAULT_SETUP, server: 'valkey-9.1', config });

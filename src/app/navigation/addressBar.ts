@@ -28,7 +28,12 @@ export async function keepAddressBar(): Promise<void> {
     if (action.type === 'push' || action.type === 'replace') writeEntry(action.type, action.screen);
     if (action.type !== 'open') return;
     const isAccepted = await openDestination(action.destination);
-    await dispatch({ type: 'entry.opened', request: action.request, isAccepted, shown: readShown() });
+    await dispatch({
+      type: 'entry.opened',
+      request: action.request,
+      isAccepted,
+      shown: readShown(),
+    });
     void reportScreen();
   };
   const reportScreen = watchScreen(dispatch);

@@ -76,7 +76,8 @@ async function openView({ kind, id, link: known }: View): Promise<boolean> {
       if (compareStore.getState().pair !== null) openDialog('compare');
       return true;
     case 'runs':
-      if (link !== '') return (await import('../../files/sharedQuestions.ts')).openQuestionLink(link);
+      if (link !== '')
+        return (await import('../../files/sharedQuestions.ts')).openQuestionLink(link);
       openDialog('runs');
       return true;
     default:

@@ -18,7 +18,8 @@ export function usePausedRun(): void {
   useEffect(() => {
     const paused = pausedGeneration;
     return () => {
-      if (paused.current === runStore.getState().generation) void requestOrNotify('transport.play', null);
+      if (paused.current === runStore.getState().generation)
+        void requestOrNotify('transport.play', null);
     };
   }, []);
 }

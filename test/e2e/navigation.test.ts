@@ -1,0 +1,64 @@
+/** Back, Forward and reload. `randomActions.test.ts` tests their combinations. */
+import { expect } from '@playwright/test';
+import { clockOf, kill, nodeOf, openCluster, openPage, play, waitForClock } from './controls.ts';
+import { test } from './fixtures.ts';
+import { screenOf } from './screenOf.ts';
+import { t } from './strings.ts';
+
+test('a run that was playing reopens at the time at which it was left', async ({ page }) => {
+  await openCluster(page);
+  await kill(page, 'A');
+  await play(page);
+  await waitForClock(page, 5);
+  const menu = page.getByRole('button', { name: /^Server:/ });
+  await menu.click();
+  await page.getByRole('menuitemcheckbox', { name: 'Redis 8.8' }).click();
+  await expect(menu).toHaveText('Redis 8.8');
+  const leftS = (await clockOf(page)) + 1.5;
+  await waitForClock(page, leftS);
+
+  await page.goBack();
+  await expect.poll(() => screenOf(page)).toMatchObject({ server: 'Redis 7.0', killed: ['A'] });
+  await expect.poll(() => clockOf(page)).toBeLessThan(leftS);
+  expect(await clockOf(page)).toBeGreaterThan(5);
+
+  await page.goForward();
+  await expect.poll(() => screenOf(page)).toMatchObject({ server: 'Redis 8.8' });
+  await waitForClock(page, leftS);
+  await play(page);
+  await waitForClock(page, leftS + 2);
+  await page.reload();
+  await expect.poll(() => screenOf(page)).toMatchObject({ server: 'Redis 8.8' });
+  await waitForClock(page, leftS + 2);
+});
+
+test('Many runs keeps its experiment and the run behind it across a reload', async ({ page }) => {
+  await openCluster(page);
+  await kill(page, 'B');
+  await page.getByRole('button', { name: t('runs.title') }).click();
+  const view = page.getByRole('dialog', { name: t('runs.title') });
+  await expect(page).toHaveURL(/#ask\.[\w-]+\?draft$/);
+  await view.getByRole('button', { name: t('runs.topic_timeout') }).click();
+  await expect(page).toHaveURL(/#ask\.[\w-]+$/);
+
+  await page.reload();
+  await expect(view.getByRole('progressbar')).toBeVisible();
+  await page.goBack();
+  await expect(view).toBeHidden();
+  await expect(nodeOf(page, 'B')).toContainText('killed');
+
+  await page.goForward();
+  await view.getByRole('button', { name: t('runs.back') }).click();
+  await expect(page).toHaveURL(/#s2\./);
+});
+
+test('the Persistence tab shows a master by default, and has a selector', async ({ page }) => {
+  await openPage(page);
+  await page.keyboard.press('Escape');
+  await page.getByRole('tab', { name: 'Persistence' }).click();
+  const tab = page.getByRole('tabpanel', { name: 'Persistence' });
+  await expect(tab).toContainText(t('disk.files', { name: 'A' }));
+
+  await tab.getByRole('combobox', { name: t('stage.shownNode') }).selectOption({ label: 'B/1' });
+  await expect(tab).toContainText(t('disk.files', { name: 'B/1' }));
+});
