@@ -16,6 +16,8 @@ interface Place {
 
 type Action = readonly [name: string, act: () => Promise<unknown>];
 
+/** The nodes' labels can follow the clock by up to 400 ms. */
+const STABLE_MS = 500;
 const LESSONS = ['takeover', 'takeover/3', 'one-server', 'cut-off/2'];
 
 export class RandomUser {
@@ -193,8 +195,14 @@ export class RandomUser {
     await page.goBack();
     await expect(menu).toHaveText(before.server);
     this.place = place;
+    const others = ({ clock, killed = [] }: Partial<SeenRun>) => [
+      clock,
+      killed.filter((one) => one !== node),
+    ];
+    await expect
+      .poll(async () => others((await screenOf(page)) as SeenRun))
+      .toEqual(others(before));
     await this.noteFault(before);
-    expect(this.seen).toMatchObject({ clock: before.clock });
     await page.goForward();
     await this.expectEntry();
   }
@@ -253,14 +261,14 @@ export class RandomUser {
 
   /** Returns the screen once it has the given view, and two readings in a row agree. */
   private async look(view: Seen['view']): Promise<Seen> {
-    let seen: Seen | null = null;
+    let seen: Seen = { view: 'busy', text: '' };
     const isStable = async (): Promise<boolean> => {
       const previous = JSON.stringify(seen);
       seen = await screenOf(this.page);
       return seen.view === view && JSON.stringify(seen) === previous;
     };
-    await expect.poll(isStable, { intervals: [300] }).toBe(true);
-    return screenOf(this.page);
+    await expect.poll(isStable, { intervals: [STABLE_MS] }).toBe(true);
+    return seen;
   }
 
   private entryKey(): Promise<string> {

@@ -40,7 +40,7 @@ test(`${ACTIONS} random actions keep the address and the history correct`, async
   context,
   complaints,
 }) => {
-  test.setTimeout(20 * 60_000);
+  test.setTimeout(30 * 60_000);
   let draws = 0;
   const user = new RandomUser(page, () => fnv1a(`${draws++} ${SEED} draw`) / 2 ** 32);
   await openCluster(page);
