@@ -51,9 +51,9 @@ export const english = {
   'watched_go-redis':
     'This library disconnects from the old master as soon as a Sentinel announces a new one. It resends commands that got no reply, so a write can be applied twice.',
   plainOurs:
-    'These are built-in clients, which know the address of every server. After a connection error, a timeout of 1 s or a READONLY reply, they try another server at random, so they find a promoted replica by themselves. A real client library has one address, which an operator must update; you can choose a library in the setup.',
+    'These are built-in clients, which know the addresses of their master and its replicas. After a connection error, a timeout of 1 s or a READONLY reply, they try another of these servers, so they find a promoted replica by themselves. A real client library has one address, which an operator must update; you can choose a library in the setup.',
   plainLibrary:
-    'Without Sentinel or Cluster, this library connects only to the first master’s address. It does not find a promoted replica.',
+    'Without Sentinel or Cluster, this library connects only to the address of its initial master. It does not find a promoted replica.',
   fixed:
     'These clients use a fixed address and never look up another. After a failover they keep connecting to the old master, and write to it when it is back.',
   pathDirected: '{{sentinel}} directed them to {{node}}.',
