@@ -104,6 +104,10 @@ test('the nodes serve during explain(), and report() has the same text, also aft
   await world.close();
 
   expect(pings).toBeGreaterThan(3);
-  expect(text).toMatch(/^State: Writes have been unavailable for .* A is down[^]*Tested remedies, best first:\n {2}1\. /);
-  expect(await world.report()).toMatch(/^time [^]*\n\nState: Writes have been unavailable for .* A is down[^]*\n\nto replay this run/);
+  expect(text).toMatch(
+    /^State: Writes have been unavailable for .* A is down[^]*Tested remedies, best first:\n {2}1\. /,
+  );
+  expect(await world.report()).toMatch(
+    /^time [^]*\n\nState: Writes have been unavailable for .* A is down[^]*\n\nto replay this run/,
+  );
 });
