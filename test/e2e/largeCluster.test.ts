@@ -91,9 +91,9 @@ test('with a site partitioned and a master killed, the page names the shard that
   await page.mouse.click(b.x, b.y);
   await expect(detail).toContainText(t('large.detail_stuck', { name: 'B' }));
 
-  await headlineOf(page)
-    .getByRole('button', { name: /^Restart B/ })
-    .click();
+  // The run has been paused since the kill, so no what-if simulation has tested the restart.
+  await expect(headlineOf(page).getByRole('button', { name: /^Restart B/ })).toBeHidden();
+  await page.keyboard.press('r');
   await expect(list.getByRole('heading', { name: 'Needs attention', exact: true })).toBeVisible();
 });
 
