@@ -21,3 +21,10 @@ export interface LaggingReplica {
   readonly bytes: number;
   readonly us: number;
 }
+
+export interface HazardSummary {
+  /** The unsafe states, at most one of each kind. Absent if there are none. */
+  readonly hazards?: readonly Hazard[];
+  /** The replica with the most replication lag. Absent if none lags by a second. */
+  readonly lagging?: LaggingReplica;
+}

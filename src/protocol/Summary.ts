@@ -22,7 +22,7 @@ import type { StreamView } from './replication/StreamView.ts';
 import type { SentinelView } from './sentinel/SentinelView.ts';
 import type { FailoverBlock } from './Trace.ts';
 import type { Availability } from './Availability.ts';
-import type { Hazard, LaggingReplica } from './Hazard.ts';
+import type { HazardSummary } from './Hazard.ts';
 import type { OpenSlot, OperatorView, AtomicMigrationView } from './SlotMigration.ts';
 import type { SlotOwnership } from './SlotOwnership.ts';
 
@@ -348,7 +348,7 @@ export interface BusTraffic {
   readonly heartbeatBytes: number;
 }
 
-export interface RunSummary {
+export interface RunSummary extends HazardSummary {
   readonly nowUs: number;
   readonly nodes: readonly NodeSummary[];
   readonly shards: readonly ShardSummary[];
@@ -358,10 +358,6 @@ export interface RunSummary {
   readonly failovers: readonly FailoverPhases[];
   readonly causes: readonly ActiveCause[];
   readonly exposed: readonly ExposedMaster[];
-  /** The unsafe states, at most one of each kind. Absent if there are none. */
-  readonly hazards?: readonly Hazard[];
-  /** The replica with the most replication lag. Absent if none lags by a second. */
-  readonly lagging?: LaggingReplica;
   /** The last fifty manual failovers, oldest first. */
   readonly handovers: readonly ManualFailover[];
   /** The most recent merge of two clusters, if any. */

@@ -1,9 +1,8 @@
 /** Finds the unsafe states of a deployment, and its most lagging replica. Has no side effects. */
 import { SECOND_US } from '../../base/timeUnits.ts';
 import { holdsData, isSentinel } from '../../protocol/deployment.ts';
-import type { Hazard, LaggingReplica } from '../../protocol/Hazard.ts';
+import type { Hazard, HazardSummary, LaggingReplica } from '../../protocol/Hazard.ts';
 import type { SlotOwnership } from '../../protocol/SlotOwnership.ts';
-import type { RunSummary } from '../../protocol/Summary.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import type { World } from '../kernel/World.ts';
 import { lastMasterOf } from '../replication/lastMaster.ts';
@@ -17,10 +16,7 @@ import { replicationLag } from './replicationLag.ts';
 const NONE = -1;
 
 /** @param slots the slot owners, if the deployment is a Cluster */
-export function hazardsOf(
-  world: World,
-  slots: SlotOwnership | undefined,
-): Pick<RunSummary, 'hazards' | 'lagging'> {
+export function hazardsOf(world: World, slots: SlotOwnership | undefined): HazardSummary {
   const servers = everyNode(world).filter(
     (node) => isAlive(world, node) && holdsData(world.processes[node]),
   );

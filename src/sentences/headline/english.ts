@@ -163,8 +163,6 @@ export const english = {
   oneExposed: '{{name}} cannot fail over right now',
   manyExposed: '{{count}} masters cannot fail over right now',
   promotedManually: '{{winner}} is the master now. {{master}} is still down.',
-  /** The separator between two sentences. */
-  space: ' ',
   and: '{{first}} and {{last}}',
   writes: 'Writes',
   reads: 'Reads',

@@ -101,12 +101,13 @@ export function formatHeadline(headline: Headline, cast: Cast, t: T, story?: Sto
     ofFullSync ? describeFullSync(headline, cast, t) : '',
     ...describePastOutage(headline, cast, t),
   ];
-  return joinSentences(sentences, t);
+  return joinSentences(sentences);
 }
 
-/** Joins the sentences that are not empty, each of them once. */
-function joinSentences(sentences: readonly string[], t: T): string {
-  return [...new Set(sentences)].filter((one) => one !== '').join(t('headline.space'));
+/** Joins the sentences that are not empty, each of them once. Chinese has no space between them. */
+function joinSentences(sentences: readonly string[]): string {
+  const shown = [...new Set(sentences)].filter((one) => one !== '');
+  return shown.join(' ').replaceAll('。 ', '。');
 }
 
 function saysClusterDown({ areAllMastersRejecting, downtime }: Headline, story?: Story): boolean {
@@ -198,7 +199,7 @@ export function formatTopic(headline: Headline, cast: Cast, t: T): string {
   const voteless = code === 'noMajority' ? (cast.slotlessMasters?.() ?? []) : [];
   if (voteless.length === 0) return sentence;
   const about = { names: formatNames(voteless, nameOf, t), count: voteless.length };
-  return joinSentences([sentence, t('headline.noVote', about)], t);
+  return joinSentences([sentence, t('headline.noVote', about)]);
 }
 
 /** Returns a more specific variant of the headline's sentence if more details are known. */

@@ -7,7 +7,7 @@ import { useT, type T } from '../../i18n/useT.ts';
 import type { RemedyResult } from '../../protocol/Diagnosis.ts';
 import { describeRemedy } from '../../sentences/diagnosis/diagnosisWords.ts';
 import { formatSuggestion } from '../../sentences/headline/headlineWords.ts';
-import { useHealOffer } from '../../store/headline/healOffer.ts';
+import { setHealOffered } from '../../store/headline/healOffer.ts';
 import { isLessonOpen, useLesson } from '../../store/lesson/lesson.ts';
 import { canRunWhatIfs } from '../../store/link/requestWhatIfs.ts';
 import { nameOf } from '../../store/nodeNames.ts';
@@ -33,7 +33,11 @@ export function Repairs({ headline }: RepairsProps) {
   const untested = useRun(canRunWhatIfs) ? [] : headline.offers.filter(isRepair);
   useAim(repairs.flatMap(({ offer, trial }) => (offer !== null && trial.keepsData ? offer : [])));
   const trials = [best, ...repairs.map(({ trial }) => trial)];
-  useHealOffer(trials.some((trial) => trial?.remedy.kind === 'healLinks'));
+  const hasHeal = trials.some((trial) => trial?.remedy.kind === 'healLinks');
+  useEffect(() => {
+    setHealOffered(hasHeal);
+    return () => setHealOffered(false);
+  }, [hasHeal]);
   return (
     <>
       {untested.map((offer) => (
