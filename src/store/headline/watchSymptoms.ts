@@ -109,8 +109,8 @@ function consider(run: RunState): void {
     if (asked !== own || isWorse) return;
     if (known.isComplete) own.isRunning = false;
     runStore.setState({ diagnosis: known });
-    // A replica may have been promoted meanwhile, and a paused run sends no further updates.
-    if (isOutdated(runStore.getState())) consider(runStore.getState());
+    // The run may have moved on meanwhile, and a paused run sends no further updates.
+    if (known.isComplete) consider(runStore.getState());
   };
   void requestWhatIfs('diagnosis', onDiagnosis).then(() => (own.isRunning = false));
 }

@@ -80,11 +80,13 @@ test('client impact is diagnosed once an input has taken effect, and again later
   expect(asked).toEqual([13_000_000, 23_000_000]);
 });
 
-test('a running diagnosis is not cancelled by fast playback', () => {
+test('a running diagnosis is not cancelled by fast playback, and is repeated when it has finished', () => {
   open([KILLED]);
   for (const second of [12, 13, 30, 60]) passTo(second);
-
   expect(asked).toEqual([13_000_000]);
+
+  publish({ isComplete: true, repairs: [{} as RemedyResult] });
+  expect(asked).toEqual([13_000_000, 60_000_000]);
 });
 
 test('a diagnosis from before a promotion is replaced, also if it arrives while the run is paused', () => {
