@@ -15,7 +15,7 @@ import { chooseHeadline, type Headline } from '../analysis/headline/headline.ts'
 import { faultKindIn } from '../analysis/headline/faultKindIn.ts';
 import type { T } from '../i18n/translate.ts';
 import type { Diagnosis } from '../protocol/Diagnosis.ts';
-import type { ActiveCause, FailoverPhases, RunSummary } from '../protocol/Summary.ts';
+import type { ActiveCause, RunSummary } from '../protocol/Summary.ts';
 import { adviceFor, preventionFor } from './diagnosis/causeAdvice.ts';
 import {
   describeCommands,
@@ -119,7 +119,7 @@ function explainHeadline(
       ? diagnosisStory(diagnosis, headline, cast.nameOf, t)
       : undefined;
   const known = [
-    ...explainFailover(headline.failover, formatTopic(headline, cast, t), cast, t),
+    ...explainFailover(headline, cast, t),
     ...summary.causes
       .filter(({ id }) => !isWaiting || id !== 'slotsUncovered')
       .map((cause) => explainCause(cause, cast, t)),
@@ -167,14 +167,12 @@ function explainWarnings(headline: Headline, cast: Cast, t: T): readonly Explain
   ];
 }
 
-function explainFailover(
-  failover: FailoverPhases | null,
-  title: string,
-  { nameOf }: Cast,
-  t: T,
-): readonly ExplainedCause[] {
+function explainFailover(headline: Headline, cast: Cast, t: T): readonly ExplainedCause[] {
+  const { failover, areAllMastersRejecting } = headline;
   if (failover === null || failover.waitingFor === null) return [];
-  const obstacle = obstacleOf(failover, nameOf);
+  const topic = formatTopic(headline, cast, t);
+  const title = areAllMastersRejecting ? `${topic} ${t('headline.meanwhile')}` : topic;
+  const obstacle = obstacleOf(failover, cast.nameOf);
   const fix = obstacle === null ? '' : adviceFor(t, obstacle.id, obstacle.facts);
   return [{ severity: 'error', title, detail: '', fix }];
 }

@@ -161,7 +161,7 @@ export const chinese: Translated<typeof english> = {
   reason_maxClients_other: '{{names}} 已达到 maxclients 上限。已有连接不会断开。',
   reason_protectedMode_other: '{{names}} 处于保护模式（DENIED）。已有连接不会断开。',
   reason_noAuth_other: '{{names}} 要求的密码客户端没有（NOAUTH）。',
-  reason_noPermission_other: '{{names}} 拒绝客户端的 ACL 用户执行该命令（NOPERM）。',
+  reason_noPermission_other: '{{names}} 不允许客户端的 ACL 用户执行该命令（NOPERM）。',
   reason_notMaster_other: '{{names}} 是副本，因此拒绝写入（READONLY）。',
   reason_masterLinkDown_other: '{{names}} 与主节点的连接已断开，因此拒绝读取（MASTERDOWN）。',
   reason_clusterDown_other: '{{names}} 认为集群不可用（CLUSTERDOWN）。',

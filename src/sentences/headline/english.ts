@@ -203,8 +203,10 @@ export const english = {
     '{{names}} are in protected mode (DENIED). Existing connections stay open.',
   reason_noAuth_one: '{{names}} requires a password that the clients do not have (NOAUTH).',
   reason_noAuth_other: '{{names}} require a password that the clients do not have (NOAUTH).',
-  reason_noPermission_one: '{{names}} denies the command to the clients’ ACL user (NOPERM).',
-  reason_noPermission_other: '{{names}} deny the command to the clients’ ACL user (NOPERM).',
+  reason_noPermission_one:
+    '{{names}} does not allow the clients’ ACL user to run the command (NOPERM).',
+  reason_noPermission_other:
+    '{{names}} do not allow the clients’ ACL user to run the command (NOPERM).',
   reason_notMaster_one: '{{names}} is a replica and rejects writes (READONLY).',
   reason_notMaster_other: '{{names}} are replicas and reject writes (READONLY).',
   reason_masterLinkDown_one: '{{names}} has no link to its master and rejects reads (MASTERDOWN).',
