@@ -12,6 +12,7 @@ import { KEPT_FILES, KEPT_RUNS } from './keptRuns.ts';
 import type { ShownFacts } from './shown.ts';
 
 const ROLES = {
+  removed: 'master',
   sentinel: 'Sentinel',
   master: 'master',
   replica: 'replica',

@@ -105,7 +105,9 @@ export class Attempt {
     this.send(node, [this.command, ...roleCheck], (replies) => {
       const [reply, role] = replies;
       this.isServed ||=
-        roleCheck.length === 0 ? reply !== undefined : /^1\) "master"/.test(role?.text ?? '');
+        roleCheck.length === 0
+          ? reply !== undefined
+          : role?.text.startsWith('1) "master"') === true;
     });
   }
 

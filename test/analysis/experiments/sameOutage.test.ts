@@ -29,7 +29,7 @@ test.each([
   const run = runOf(['12 kill A'], settings, seed);
   const { setup, inputs } = run;
   const plan = { setup, before: [], faultUs: FAULT_US, noticeUs: 5_000_000, scripts: [inputs] };
-  const [{ outageUs = 0, endUs = 0 } = {}] = unwrapOrThrow(measureRuns(engineApi, plan));
+  const { outageUs, endUs } = unwrapOrThrow(measureRuns(engineApi, plan))[0]!;
   const length = formatDuration(outageUs);
   expect(outageUs).toBeGreaterThan(1_000_000);
 

@@ -16,23 +16,15 @@ export function configureSearches(clients: ClientsState, setup: RunSetup): void 
 function configureShards(clients: ClientsState, { shards, processes, hosts }: RunSetup): void {
   const endpointOf = ({ host, port }: ProcessSetup): number =>
     endpointAt(clients, hosts[host]?.ip ?? '', port);
-  const groups = Array.from({ length: shards }, (_, shard) =>
-    processes.filter((one) => one.shard === shard),
-  );
-  const searches = groups
-    .filter((servers) => servers.length > 0)
-    .map((servers, place): MasterSearch => {
-      const master =
-        servers.find(({ config }) => config?.['replicaof'] === undefined) ??
-        (servers[0] as ProcessSetup);
-      const replicas = servers.filter((one) => one !== master).map(endpointOf);
-      return {
-        ...createMasterSearch(place),
-        shard: master.shard,
-        written: endpointOf(master),
-        replicas,
-      };
-    });
+  const searches: MasterSearch[] = [];
+  for (let shard = 0; shard < shards; shard++) {
+    const servers = processes.filter((one) => one.shard === shard);
+    const master = servers.find(({ config }) => config?.['replicaof'] === undefined) ?? servers[0];
+    if (master === undefined) continue;
+    const replicas = servers.filter((one) => one !== master).map(endpointOf);
+    const written = endpointOf(master);
+    searches.push({ ...createMasterSearch(searches.length), shard, written, replicas });
+  }
   if (searches.length > 1) clients.searches = searches;
 }
 
