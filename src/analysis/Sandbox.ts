@@ -6,7 +6,8 @@
 import type { Engine, EngineWorld, HistorySink } from '../engine/Engine.ts';
 import type { ConsoleReply, RequestError } from '../protocol/messages.ts';
 import type { RunSetup } from '../protocol/RunSetup.ts';
-import type { RecoverySummary, RunSummary } from '../protocol/Summary.ts';
+import type { RecoverySummary } from '../protocol/RecoverySummary.ts';
+import type { RunSummary } from '../protocol/Summary.ts';
 import type { TraceEvent } from '../protocol/Trace.ts';
 import { pastOf, type TracePast } from '../protocol/TracePast.ts';
 import type { TimedInput, WorldInput } from '../protocol/WorldInput.ts';

@@ -24,7 +24,8 @@ import type {
 import type { CaptureQuery } from '../protocol/Capture.ts';
 import type { RunOutcome } from '../protocol/RunOutcome.ts';
 import type { RunSetup } from '../protocol/RunSetup.ts';
-import type { LedgerSummary, RecoverySummary, RunSummary } from '../protocol/Summary.ts';
+import type { RecoverySummary } from '../protocol/RecoverySummary.ts';
+import type { LedgerSummary, RunSummary } from '../protocol/Summary.ts';
 import type { TraceEvent } from '../protocol/Trace.ts';
 import type { TracePast } from '../protocol/TracePast.ts';
 import type { NodeIndex, WorldInput } from '../protocol/WorldInput.ts';

@@ -390,8 +390,3 @@ export interface RunSummary extends HazardSummary {
   /** The running and the recently ended atomic slot migrations. Absent if there are none. */
   readonly atomicMigrations?: readonly AtomicMigrationView[];
 }
-
-export type RecoverySummary = Pick<
-  RunSummary,
-  'faults' | 'nodeFaults' | 'failovers' | 'clients' | 'operators'
->;

@@ -152,7 +152,7 @@ export const toyEngine: Engine = {
       latencyP99Us: 0,
     }),
     summarize: (world) => ({ ...emptySummary, nowUs: world.nowUs }),
-    summarizeRecovery: () => emptySummary,
+    summarizeRecovery: () => ({ ...emptySummary, servedSinceUs: Infinity }),
     outcome: (world) => ({ masters: [[0, 1]], acked: toy(world).ticks[0] ?? 0, lost: 0 }),
     inspectNode: (_world, node, topic) => ({ topic, text: `node ${node}`, rows: [] }),
     inspectSlot: () => ({ slot: 0, owner: 0, hashedPart: '' }),

@@ -1,7 +1,8 @@
 /** Checks a run once a second, and decides when its faults can have no further effect. */
 import { SECOND_US } from '../../base/timeUnits.ts';
 import type { RunPlan } from '../../protocol/Measuring.ts';
-import type { RecoverySummary, RunSummary } from '../../protocol/Summary.ts';
+import type { RecoverySummary } from '../../protocol/RecoverySummary.ts';
+import type { RunSummary } from '../../protocol/Summary.ts';
 import type { TimedInput } from '../../protocol/WorldInput.ts';
 import type { ServiceStatus } from '../../engine/index.ts';
 import { isFullyServed } from '../outcome.ts';
@@ -27,12 +28,6 @@ const STABLE_CHECKS = 3;
 const TIMEOUT_MARGIN_US = 30 * SECOND_US;
 /** Maximum time to wait for a slot migration job. */
 const MIGRATION_TIMEOUT_US = 3_600 * SECOND_US;
-/**
- * Average number of writes per shard that clients must send before the absence of errors is taken
- * to mean that they have found every master. With this average, the chance that a given shard receives
- * no write is 1 in 20,000.
- */
-const WRITES_PER_SHARD = 10;
 
 export class ConvergenceWatch {
   private readonly sandbox: Sandbox;
@@ -46,11 +41,6 @@ export class ConvergenceWatch {
    * delayed effect even while every node stays up, for example by stalling a replica.
    */
   private readonly commandEffectUs: number;
-  /**
-   * The time needed for every shard to get some writes. Until then, a lack of errors does not show
-   * that the clients have recovered.
-   */
-  private readonly samplingUs: number;
   private readonly lastInputUs: number;
   /**
    * Duration of the script's final burst of inputs, used to estimate how long a fault lasted before
@@ -74,8 +64,6 @@ export class ConvergenceWatch {
     this.effectUs = Math.max(noticeUs, delayedUs);
     const hasCommands = script.some(({ input }) => input.type === 'console.command');
     this.commandEffectUs = hasCommands ? delayedUs : 0;
-    const samplingUs = (WRITES_PER_SHARD * setup.shards * SECOND_US) / writesPerSecond;
-    this.samplingUs = writesPerSecond > 0 ? Math.min(samplingUs, TIMEOUT_MARGIN_US) : 0;
     this.lastInputUs = script.at(-1)?.atUs ?? faultUs;
     const noticedUs = this.lastInputUs - 2 * noticeUs;
     this.spanUs =
@@ -113,17 +101,18 @@ export class ConvergenceWatch {
   }
 
   /**
-   * Whether no failover is in progress, no replaced master still acts as a master, and all replicas
-   * are synced.
+   * Whether no failover is in progress, no replaced master still acts as a master, all replicas are
+   * synced, and the clients have shown that they can still use every shard.
    */
   private isSettled(
     summary: RecoverySummary,
     { masters, unlinkedReplicas }: ServiceStatus,
   ): boolean {
-    const { failovers, clients } = summary;
+    const { failovers } = summary;
     return (
       failovers.every(({ outcome }) => outcome !== 'running') &&
-      !clients.shardOk.includes(0) &&
+      summary.servedSinceUs >=
+        Math.max(this.lastInputUs, ...failovers.map(({ wonAtUs }) => wonAtUs)) &&
       masters.length <= this.service.masters.length + this.joining &&
       unlinkedReplicas.length <= this.service.unlinkedReplicas.length
     );
@@ -138,6 +127,6 @@ export class ConvergenceWatch {
     const isWhole = faults.length + nodeFaults.length === 0 && states.every((one) => one === 'up');
     const repairedUs = Math.max(this.commandEffectUs, Math.min(this.spanUs, this.noticeUs));
     const lateUs = isWhole ? repairedUs : this.effectUs;
-    return lateUs + Math.max(STABLE_CHECKS * SECOND_US, this.samplingUs);
+    return lateUs + STABLE_CHECKS * SECOND_US;
   }
 }

@@ -3,27 +3,32 @@
  * the simulation's state, so the clients only have to show when they have found the new master.
  */
 import { hasSlots } from '../../protocol/deployment.ts';
-import type { RunSetup, WorkloadSetup } from '../../protocol/RunSetup.ts';
+import type { RunSetup } from '../../protocol/RunSetup.ts';
 
-/** Commands per second. */
-const LIGHT_RATE = 20;
-const CLIENTS = 2;
+/** Commands per second and shard. Each shard then gets a few commands while a run settles. */
+const RATE_PER_SHARD = 2 / 3;
+const RATE_MIN = 2;
 
 /** The settings that make a setup's workload light, or empty if it is light or replays a recording. */
 export function lightWorkload(setup: RunSetup): string {
   const { workload, shards } = setup;
-  if (workload.replay !== null || isLight(workload)) return '';
-  // Outside Cluster, each client uses only one master.
-  const clients = `clients ${hasSlots(setup) ? CLIENTS : Math.max(CLIENTS, shards)}`;
-  const more = workload.clients === 0 ? ['reads 50', 'value-bytes 64'] : [];
+  if (workload.replay !== null || isLight(setup)) return '';
+  const isReadOnly = workload.clients > 0 && workload.readPercent === 100;
   return [
-    clients,
-    `rate ${LIGHT_RATE}`,
-    ...more,
+    // Outside Cluster, each client uses only one master.
+    `clients ${hasSlots(setup) ? 1 : shards}`,
+    `rate ${lightRate(shards)}`,
+    ...(isReadOnly ? [] : ['reads 0']),
+    ...(workload.clients === 0 ? ['value-bytes 64'] : []),
     ...(workload.pipeline > 1 ? ['pipeline 1'] : []),
   ].join('; ');
 }
 
-export function isLight({ clients, ratePerSecond, replay }: WorkloadSetup): boolean {
-  return clients > 0 && replay === null && ratePerSecond > 0 && ratePerSecond <= LIGHT_RATE;
+export function isLight({ workload, shards }: RunSetup): boolean {
+  const { clients, ratePerSecond: rate, replay } = workload;
+  return clients > 0 && replay === null && rate > 0 && rate <= lightRate(shards);
+}
+
+function lightRate(shards: number): number {
+  return Math.max(RATE_MIN, Math.ceil(shards * RATE_PER_SHARD));
 }

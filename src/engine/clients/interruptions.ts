@@ -219,6 +219,16 @@ export function unfinishedInterruptions(world: World): readonly Period[] {
   return [...failures, ...stalls.values()];
 }
 
+/** Computes `RecoverySummary.servedSinceUs`. Has no side effects. */
+export function servedSinceUs({ clients: { load, metrics }, availability }: World): number {
+  if (load.setup.clients === 0) return Infinity;
+  const { lastOk, lastWrite } = metrics.interruptions;
+  const { atUs } = accessOf(load.setup) === 'writes' ? lastWrite : lastOk;
+  return availability.segments
+    .map(({ shard }) => atUs[shard] ?? -1)
+    .reduce((earliest, lastUs) => (lastUs < 0 ? earliest : Math.min(earliest, lastUs)), Infinity);
+}
+
 function keepsFailing(world: World, shard: number, series: Failures): boolean {
   if (series.generation !== world.clients.load.generation) return false;
   if (!wasIdle(series, world.nowUs)) return true;

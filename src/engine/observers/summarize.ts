@@ -5,12 +5,14 @@
 import { hasSlots, isSentinel } from '../../protocol/deployment.ts';
 import type { ClientSecond } from '../../protocol/messages.ts';
 import type { ProcessSetup } from '../../protocol/RunSetup.ts';
-import type { RecoverySummary, RunSummary } from '../../protocol/Summary.ts';
+import type { RecoverySummary } from '../../protocol/RecoverySummary.ts';
+import type { RunSummary } from '../../protocol/Summary.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import { pastOf, type TracePast } from '../../protocol/TracePast.ts';
 import { countIfAny, summarizeLedger } from '../ledger/countWrites.ts';
 import { unsafeGroups } from '../ledger/unsafeGroups.ts';
 import { unsafeTimes } from '../ledger/unsafeTimes.ts';
+import { servedSinceUs } from '../clients/interruptions.ts';
 import { summarizeClients } from '../clients/metrics.ts';
 import { linkFaults } from '../network/faults.ts';
 import type { World } from '../kernel/World.ts';
@@ -120,7 +122,7 @@ export function summarizeRecovery(world: World, past: TracePast): RecoverySummar
     faults: linkFaults(world),
     nodeFaults: world.nodeFaults,
     failovers: allFailovers(world, past, new ClusterSnapshot(world), sentinels),
-    clients: summarizeClients(world),
+    servedSinceUs: servedSinceUs(world),
     operators: operatorViews(world),
   };
 }

@@ -266,7 +266,7 @@ function runCron(world: World, server: ServerState, process: Process): void {
   const { cron } = kitOf(server);
   const steps = stepsOfTick(server);
   runSteps(world, server, steps);
-  if (!server.canSkipGates || steps === cron.all) noteChange(world, process.index);
+  if (!server.canSkipGates) noteChange(world, process.index);
   // The periodic tasks that just ran on this idle server may have created new work if it has
   // clients or a master link. In that case, check again whether the server is idle.
   const mayHaveWork = steps === cron.awake && (server.clients.size > 0 || server.isReplica);

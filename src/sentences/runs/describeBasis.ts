@@ -40,14 +40,15 @@ function describeNearestServers(t: T, { given, choices }: Question): readonly st
 }
 
 function describeLoad(t: T, question: Question): readonly string[] {
-  const { workload } = deployedBy(question);
-  const { clients, ratePerSecond, readPercent, valueBytes, keySpace, waitMs, replay } = workload;
+  const setup = deployedBy(question);
+  const { clients, ratePerSecond, readPercent, valueBytes, keySpace, waitMs, replay } =
+    setup.workload;
   if (clients === 0) return [];
   if (replay !== null) return [t('runs.basisReplay')];
   const isFilled = findSetting(splitSettings(question.given), 'keys') !== undefined;
   return [
     t('runs.basisLoad', { clients, reads: readPercent, bytes: formatInteger(valueBytes) }),
-    ...(isLight(workload) ? [t('runs.basisLight', { rate: ratePerSecond })] : []),
+    ...(isLight(setup) ? [t('runs.basisLight', { rate: ratePerSecond })] : []),
     ...(waitMs === undefined ? [] : [t('runs.basisWait', { ms: waitMs })]),
     t(isFilled ? 'runs.basisFilled' : 'runs.basisEmpty', { keys: formatInteger(keySpace) }),
   ];

@@ -1,0 +1,13 @@
+import type { RunSummary } from './Summary.ts';
+
+/** The part of a run's summary that shows whether the run has recovered. */
+export interface RecoverySummary extends Pick<
+  RunSummary,
+  'faults' | 'nodeFaults' | 'failovers' | 'operators'
+> {
+  /**
+   * The latest time since which every shard that the clients use has served them. It is Infinity if
+   * there are no clients.
+   */
+  readonly servedSinceUs: number;
+}
