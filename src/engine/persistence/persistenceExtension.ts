@@ -59,11 +59,14 @@ function forAof(step: ServerStep): Pick<OrderedStep, 'step' | 'isIdle'> {
 
 const hasNoChild = ({ persistence }: ServerState): boolean => persistence.child === null;
 
-/**
- * Whether there are too few changes for any save rule to trigger, no matter how much time passes.
- */
-function mayNotSaveByRule({ persistence, dirty }: ServerState): boolean {
-  for (const point of persistence.savePoints) if (dirty >= point[1]) return false;
+/** An idle server with unsaved changes checks the save rules about once a second (see `runCron`). */
+const SAVE_MARGIN_SECONDS = 5;
+
+/** Whether every save rule lacks either the changes or the time to trigger soon. */
+function mayNotSaveByRule({ persistence, dirty, unixtime }: ServerState): boolean {
+  const soonSeconds = unixtime - persistence.lastSaveUnix + SAVE_MARGIN_SECONDS;
+  for (const point of persistence.savePoints)
+    if (dirty >= point[1] && soonSeconds > point[0]) return false;
   return true;
 }
 

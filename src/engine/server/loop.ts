@@ -268,8 +268,10 @@ function runCron(world: World, server: ServerState, process: Process): void {
   runSteps(world, server, steps);
   if (!server.canSkipGates) noteChange(world, process.index);
   // The periodic tasks that just ran on this idle server may have created new work if it has
-  // clients or a master link. In that case, check again whether the server is idle.
-  const mayHaveWork = steps === cron.awake && (server.clients.size > 0 || server.isReplica);
+  // clients or a master link, and a save of its changes may soon be due. In those cases, check
+  // again whether the server is idle.
+  const mayHaveWork =
+    steps === cron.awake && (server.clients.size > 0 || server.isReplica || server.dirty > 0);
   if (mayHaveWork && (server.idle & IDLE) !== 0) updateIdleState(server);
   // Re-evaluate `canSkipGates` only after a tick that ran all cron tasks. In other ticks the server
   // is idle, so the result cannot have changed.
