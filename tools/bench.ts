@@ -16,6 +16,7 @@ import { measureLostShard, measureScenarios } from './benchmarks/diagnosisBenchm
 import { measureComplexity, measureExecution } from './benchmarks/executionBenchmarks.ts';
 import { measureFrame, measureSeek } from './benchmarks/hostBenchmarks.ts';
 import { LARGE_CASES, measureLarge } from './benchmarks/largeBenchmarks.ts';
+import { measureObserver } from './benchmarks/observerBenchmark.ts';
 import { measureReshard } from './benchmarks/reshardBenchmark.ts';
 import { measureFullSync, measureStream } from './benchmarks/replicationBenchmark.ts';
 import { measureRewrite } from './benchmarks/rewriteBenchmark.ts';
@@ -215,6 +216,10 @@ const sectionsOf = (quick: boolean, port: number): Record<string, () => unknown>
     ...(quick ? [15] : [15, 100]).map((masters) => measureLostShard(masters, cpuNow)),
   ],
   check: () => (quick ? [3] : [3, 50, 500]).flatMap((masters) => measureCheck(masters, now)),
+  observer: () => [
+    measureObserver(3, 2_000, quick ? 40 : 200, cpuNow),
+    ...(quick ? [] : [measureObserver(500, 15_000, 1, cpuNow)]),
+  ],
   rewrite: () => measureRewrite(quick ? 100_000 : 1_000_000, cpuNow),
   replication: () => [
     measureFullSync(quick ? 100_000 : 1_000_000, cpuNow),
