@@ -37,6 +37,8 @@ export const UNAVAILABLE_ERRORS = {
   noOwner: 'CLUSTERDOWN',
   /** The nodes or the Sentinels give clients an address at which the master does not listen. */
   wrongAddress: '',
+  /** The Sentinels that answer do not monitor the master whose name the clients ask for. */
+  unknownMaster: '',
   /** A slot is migrating to a node that does not serve it, so commands for new keys fail. */
   stuckMigration: 'ASK',
 } as const;

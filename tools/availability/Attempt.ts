@@ -39,7 +39,7 @@ export class Attempt {
     return !this.isServed && this.pending === 0 && !this.isWaitingForSentinels;
   }
 
-  /** If no Sentinel has named a master yet, the client tries the servers that it knows. */
+  /** If no Sentinel has answered yet, the client tries the servers that it knows. */
   giveUpOnSentinels(): void {
     if (this.isWaitingForSentinels) this.tryEveryServer();
     this.isWaitingForSentinels = false;
@@ -85,9 +85,9 @@ export class Attempt {
     for (const { index } of this.world.processes.filter(isSentinel))
       this.send(index, [['SENTINEL', 'GET-MASTER-ADDR-BY-NAME', name]], ([reply]) => {
         const [, host, port] = /"(.*)"\n.*"(\d+)"/.exec(reply?.text ?? '') ?? [];
-        if (host === undefined && this.pending === 0) this.giveUpOnSentinels();
+        if (reply !== undefined) this.isWaitingForSentinels = false;
+        else if (this.pending === 0) this.giveUpOnSentinels();
         if (host === undefined) return;
-        this.isWaitingForSentinels = false;
         this.tryServer(this.nodeAt(host, Number(port)));
         if (this.readsReplicas) this.tryEveryServer();
       });

@@ -7,12 +7,12 @@
 import { SECOND_US } from '../../base/timeUnits.ts';
 import type { Engine, EngineWorld } from '../../engine/Engine.ts';
 import { holdsData } from '../../protocol/deployment.ts';
-import { NO_WORKLOAD, type WorkloadSetup } from '../../protocol/RunSetup.ts';
+import { NO_WORKLOAD } from '../../protocol/RunSetup.ts';
 import type { TraceKind } from '../../protocol/Trace.ts';
 import { unavailableNow } from '../outcome.ts';
 import type { Sandbox, Steps } from '../Sandbox.ts';
 import { infoNumber } from './infoNumber.ts';
-import type { WhatIfRun } from './WhatIfRun.ts';
+import { finalWorkload, type WhatIfRun } from './WhatIfRun.ts';
 
 /** How long the deployment must stay unchanged before the clients are turned off. */
 const UNCHANGED_US = 2 * SECOND_US;
@@ -45,11 +45,8 @@ const CHANGES: ReadonlySet<TraceKind> = new Set<TraceKind>([
 ]);
 
 /** Whether the run's workload is light enough, and ordinary enough, for an `IdleSkipper`. */
-export function hasLightWorkload({ setup, inputs }: WhatIfRun): boolean {
-  const workload = inputs.reduce<WorkloadSetup>(
-    (last, { input }) => (input.type === 'workload.set' ? input.workload : last),
-    setup.workload,
-  );
+export function hasLightWorkload(run: WhatIfRun): boolean {
+  const workload = finalWorkload(run);
   const { clients, ratePerSecond, valueBytes, replay, fixedAddress, library } = workload;
   if (replay !== null) return false;
   if (clients === 0) return true;
@@ -58,7 +55,7 @@ export function hasLightWorkload({ setup, inputs }: WhatIfRun): boolean {
     workload.readPercent < 100 &&
     fixedAddress !== true &&
     library === undefined &&
-    setup.network.bandwidthBps === 0 &&
+    run.setup.network.bandwidthBps === 0 &&
     ratePerSecond > 0 &&
     ratePerSecond <= COMMANDS_PER_SECOND_MAX &&
     ratePerSecond * valueBytes <= BYTES_PER_SECOND_MAX

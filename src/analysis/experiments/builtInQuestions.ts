@@ -49,6 +49,7 @@ interface Asked extends Partial<Omit<Question, 'setup' | 'given' | 'cases'>> {
 }
 
 const FAILOVER_MODES: readonly Mode[] = ['cluster', 'sentinel'];
+const OUTAGE: readonly MetricName[] = ['outage'];
 const NO_LOSS: Requirement = { figure: 'lost', atMost: 0, percent: 100, case: null };
 
 const ASKED: Readonly<Record<Topic, (setup: RunSetup) => Asked>> = {
@@ -65,7 +66,6 @@ const ASKED: Readonly<Record<Topic, (setup: RunSetup) => Asked>> = {
   }),
   replicas: (setup) => ({
     modes: FAILOVER_MODES,
-    isLight: true,
     choices: ['replicas 1', 'replicas 2'],
     cases: ['kill', 'together', 'inTurn', 'cutOff'],
     seeds: 50,
@@ -145,6 +145,8 @@ export function builtInQuestion(
     .map((one) =>
       typeof one === 'string' ? defaultCase(one, deployed) : defaultCase(one[0], deployed, one[1]),
     )
+    // A light workload loses almost no writes, so their number would be misleading.
+    .map((one) => (isLight && one.figures.includes('lost') ? { ...one, figures: OUTAGE } : one))
     .map((one) => ({ ...one, figures: [...one.figures, ...costs] }));
   const asked = {
     setup,

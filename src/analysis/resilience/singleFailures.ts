@@ -11,7 +11,7 @@ import type { RunSetup } from '../../protocol/RunSetup.ts';
 import type { Engine, EngineWorld } from '../../engine/Engine.ts';
 import { runBudget } from '../diagnosis/runBudget.ts';
 import { serviceOf } from '../diagnosis/serviceOf.ts';
-import type { WhatIfRun } from '../diagnosis/WhatIfRun.ts';
+import { finalWorkload, type WhatIfRun } from '../diagnosis/WhatIfRun.ts';
 import type { Steps } from '../Sandbox.ts';
 import { countSurvivors, isCertain } from './countSurvivors.ts';
 import { findFix, untestedFix } from './findFix.ts';
@@ -25,8 +25,22 @@ export function* analyzeSingleFailures(
   askedUs: number,
   report: (known: ResilienceReport) => void,
 ): Steps<void> {
-  const run = { ...whole, inputs: whole.inputs.filter(({ atUs }) => atUs <= askedUs) };
+  const past = { ...whole, inputs: whole.inputs.filter(({ atUs }) => atUs <= askedUs) };
+  const run = withWrites(past, askedUs);
   yield* analyzeSettled(run, yield* settle(engine, run, askedUs), report);
+}
+
+/** The check is about writes, so it adds some to a workload that would be judged by reads. */
+function withWrites(run: WhatIfRun, atUs: number): WhatIfRun {
+  const workload = finalWorkload(run);
+  if (workload.readPercent < 100 || workload.clients === 0) return run;
+  const input = { type: 'workload.set', workload: { ...workload, readPercent: 50 } } as const;
+  return { ...run, inputs: [...run.inputs, { atUs, input }] };
+}
+
+function acceptsAllWrites(engine: Engine, world: EngineWorld): boolean {
+  const { writes } = engine.observers.availability(world);
+  return writes.length === 0 && serviceOf(engine, world).unserved === 0;
 }
 
 /** Like `analyzeSingleFailures`, for a run that has already been simulated until it settled. */
@@ -37,7 +51,7 @@ export function* analyzeSettled(
 ): Steps<void> {
   const { engine, world } = present.at;
   const layout = layoutOf(engine, run.setup, world);
-  const isServed = present.measure.unserved === 0;
+  const isServed = acceptsAllWrites(engine, world);
   const all = isServed ? oneOfEachKindFirst(layout) : [];
   const toTry = Math.min(all.length, runBudget(engine.observers.nodeCount(world)));
   const known = { atUs: world.nowUs, isServed, masters: layout.shards.length, toTry };
@@ -79,7 +93,7 @@ export function countSingleFailures(
   world: EngineWorld,
 ): ResilienceReport {
   const layout = layoutOf(engine, setup, world);
-  const isServed = serviceOf(engine, world).unserved === 0;
+  const isServed = acceptsAllWrites(engine, world);
   const counted = isServed ? verdictsByCount(layout, oneOfEachKindFirst(layout)) : [];
   return {
     atUs: world.nowUs,

@@ -12,7 +12,7 @@ export interface NodeRecord {
   refusal: UnavailableReason | null;
   /** When the node last became a master, or -1 if it was a replica when it last ran. */
   masterSinceUs: number;
-  /** Outside Cluster, the shard whose data the node has or replicates. */
+  /** The shard whose data the node has, which may differ from the one in which it started. */
   shard: number;
   /** The slots that the node claims, as pairs of the first slot and the slot after the last. */
   claims: readonly number[];
@@ -121,6 +121,10 @@ export function segmentOf(segments: readonly Segment[], slot: number): Segment {
     else high = middle;
   }
   return segments[low] as Segment;
+}
+
+export function currentShardOf({ nodes }: AvailabilityState, node: number): number {
+  return nodes[node]?.shard ?? -1;
 }
 
 export function startedShard(): ShardRecord {

@@ -14,6 +14,7 @@ import {
   onEveryTick,
   releaseConnection,
 } from '../connections/connections.ts';
+import { noteDiscovery } from './interruptions.ts';
 import { startReplay } from './Replay.ts';
 import { askReplicas } from './sentinel/search.ts';
 import { stopDiscovery } from './sentinel/routing.ts';
@@ -117,6 +118,7 @@ export function setWorkload(world: World, setup: WorkloadSetup): void {
   load.intervalUs = batchIntervalUs(setup);
   if (!isSameShape) prepareClients(load);
   if (setup.replay !== clients.replay.shared.commands) startReplay(world, setup.replay ?? []);
+  noteDiscovery(world, setup.clients > 0 && !load.isStarted);
   if (setup.clients === 0) return;
   armTick(world, clients);
   const { isLoaded } = clients.cache;
@@ -180,6 +182,7 @@ function startClients(world: World): void {
   const { load, process } = world.clients;
   if (load.isStarted || load.setup.clients === 0) return;
   load.isStarted = true;
+  noteDiscovery(world, false);
   const spreadUs = Math.max(1, Math.min(1_000_000, Math.floor(load.intervalUs || 1000)));
   for (let client = 0; client < load.setup.clients; client++) {
     const at = world.nowUs + nextBelow(world.random, load.stream, spreadUs);

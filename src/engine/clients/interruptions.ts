@@ -26,6 +26,8 @@ export interface Interruptions {
   readonly lastWrite: LastSuccess;
   /** The series of failures that no success has ended yet, by shard. */
   readonly open: Map<number, Failures>;
+  /** Since when the clients have been looking for their first master, or -1 if they are not. */
+  discoverySinceUs: number;
 }
 
 interface Failures {
@@ -62,11 +64,15 @@ const STALL_FACTOR = 4;
 /** An error that has lasted this long is recorded as a phase of its own when another one follows. */
 const PHASE_US_MIN = 1_000_000;
 
+/** The time that new clients may take to find a master, which includes one retry. */
+const DISCOVERY_US = 1_000_000;
+
 export function createInterruptions(): Interruptions {
   return {
     lastOk: { atUs: [], latencyUs: [] },
     lastWrite: { atUs: [], latencyUs: [] },
     open: new Map(),
+    discoverySinceUs: -1,
   };
 }
 
@@ -161,6 +167,28 @@ function affectedFromUs({ unavailableSinceUs }: ShardRecord, startedUs: number):
     : startedUs;
 }
 
+/** Records whether the clients are waiting for their first slot map or master address. */
+export function noteDiscovery(world: World, isWaiting: boolean): void {
+  const { interruptions } = world.clients.metrics;
+  if (isWaiting === interruptions.discoverySinceUs >= 0) return;
+  for (const period of lateDiscovery(world))
+    keepPeriod(world.availability, { ...period, toUs: world.nowUs });
+  interruptions.discoverySinceUs = isWaiting ? world.nowUs : -1;
+}
+
+/** Clients send no command until they have found a master, so their wait counts for every shard. */
+function lateDiscovery({ clients, availability, nowUs }: World): readonly Period[] {
+  const { discoverySinceUs } = clients.metrics.interruptions;
+  if (discoverySinceUs < 0) return [];
+  const shards = new Set(availability.segments.map(({ shard }) => shard));
+  return [...shards].flatMap((shard): Period[] => {
+    const { startupEndUs } = availability.shards[shard] as ShardRecord;
+    const fromUs = Math.max(discoverySinceUs, startupEndUs);
+    if (startupEndUs < 0 || nowUs - fromUs < DISCOVERY_US) return [];
+    return [{ shard, fromUs, toUs: Infinity, reason: 'clientErrors', node: -1, error: '' }];
+  });
+}
+
 /** Whether the clients sent nothing to the shard for a while between a failure and this command. */
 function wasIdle({ lastFailureUs }: Failures, startedUs: number): boolean {
   return startedUs - lastFailureUs > STALL_US;
@@ -187,7 +215,8 @@ function stallOf(world: World, shard: number, startedUs: number, isWrite: boolea
   const fromUs = Math.max(atUs[shard] ?? -1, affectedFromUs(record, startedUs));
   const leastUs = Math.max(STALL_US, STALL_FACTOR * (latencyUs[shard] ?? 0));
   // Before the first success, there is no latency to compare with.
-  if (!hasSucceeded(world, shard, false) || fromUs <= record.startupEndUs) return null;
+  if (!hasSucceeded(world, shard, false)) return null;
+  if (record.startupEndUs < 0 || fromUs <= record.startupEndUs) return null;
   if (world.nowUs - fromUs < leastUs) return null;
   return { shard, fromUs, toUs: Infinity, reason: 'slowReplies', node: -1, error: '' };
 }
@@ -216,7 +245,7 @@ export function unfinishedInterruptions(world: World): readonly Period[] {
     const endUs = Math.max(series.lastFailureUs, series.firstOkUs);
     return periodOf(shard, series, isOngoing ? Infinity : endUs);
   });
-  return [...failures, ...stalls.values()];
+  return [...failures, ...stalls.values(), ...lateDiscovery(world)];
 }
 
 /** Computes `RecoverySummary.servedSinceUs`. Has no side effects. */

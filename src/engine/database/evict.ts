@@ -85,10 +85,12 @@ export function isOutOfMemory(server: ServerState): boolean {
   if (excess <= 0) return false;
   const policy = configText(server, 'maxmemory-policy');
   if (policy === 'noeviction') return true;
-  // The size of the keys with a TTL is not tracked, so all keys of their database are counted.
+  // The size of the keys with a TTL is not tracked, so they are taken to be of average size.
   let evictableBytes = 0;
-  for (const db of server.keyspace.databases)
-    if (keysOf(db, policy.startsWith('allkeys')).size > 0) evictableBytes += db.memoryBytes;
+  for (const db of server.keyspace.databases) {
+    const candidates = keysOf(db, policy.startsWith('allkeys')).size;
+    if (candidates > 0) evictableBytes += (db.memoryBytes * candidates) / db.keys.size;
+  }
   return evictableBytes < excess;
 }
 

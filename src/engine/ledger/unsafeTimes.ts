@@ -1,8 +1,8 @@
 /** Reports when the writes that are now lost or at risk were executed, so that charts can mark them. */
 import { hasSlots } from '../../protocol/deployment.ts';
 import type { UnsafePeriod, UnsafeTimes } from '../../protocol/Writes.ts';
+import { currentShardOf } from '../clients/AvailabilityState.ts';
 import type { World } from '../kernel/World.ts';
-import { shardOf } from '../topology/identity.ts';
 import type { WriteCounts } from './countWrites.ts';
 import { EntryKind } from './WriteLog.ts';
 
@@ -14,7 +14,9 @@ export function unsafeTimes(world: World, counts: WriteCounts | null): UnsafeTim
   const periods = new Map<string, UnsafePeriod>();
   for (const span of counts.chunks.flatMap(({ spans }) => spans)) {
     // In a cluster, a slot may have moved away from its initial shard.
-    const shard = isCluster ? shardOf(world, log.history(span.history).process) : span.shard;
+    const shard = isCluster
+      ? currentShardOf(world.availability, log.history(span.history).process)
+      : span.shard;
     const status = span.reason === null ? 'atRisk' : 'lost';
     const key = `${span.history}/${shard}/${status}`;
     const known = periods.get(key);

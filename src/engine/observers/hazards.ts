@@ -4,12 +4,13 @@ import { holdsData, isSentinel } from '../../protocol/deployment.ts';
 import type { Hazard, HazardSummary, LaggingReplica } from '../../protocol/Hazard.ts';
 import type { SlotOwnership } from '../../protocol/SlotOwnership.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
+import { currentShardOf } from '../clients/AvailabilityState.ts';
 import type { World } from '../kernel/World.ts';
 import { lastMasterOf } from '../replication/lastMaster.ts';
 import { processOf } from '../replication/masterProcess.ts';
 import { replicaOf } from '../replication/ReplicaOfUs.ts';
 import type { ServerState } from '../server/ServerState.ts';
-import { everyNode, isAlive, isMasterNode, masterNodeOf, shardOf } from '../topology/identity.ts';
+import { everyNode, isAlive, isMasterNode, masterNodeOf } from '../topology/identity.ts';
 import { isAnswering, refusalOf } from './availability/refusalOf.ts';
 import { replicationLag } from './replicationLag.ts';
 
@@ -44,7 +45,7 @@ function rivalsForSlots({ ranges }: SlotOwnership): Hazard | null {
 function rivalsInShard(world: World, masters: readonly NodeIndex[]): Hazard | null {
   const byShard = new Map<number, NodeIndex[]>();
   for (const node of masters) {
-    const shard = shardOf(world, node);
+    const shard = currentShardOf(world.availability, node);
     if (byShard.get(shard)?.push(node) === undefined) byShard.set(shard, [node]);
   }
   const rivals = [...byShard.values()].find((nodes) => nodes.length > 1);
@@ -92,7 +93,9 @@ function followersOfOldMaster(
     const old = masterNodeOf(world, node);
     if (old < 0 || isAlive(world, old)) continue;
     if (!isMasterNode(world, old) || lastMasterOf(world, old) !== undefined) continue;
-    const successor = masters.find((one) => shardOf(world, one) === shardOf(world, old));
+    const successor = masters.find(
+      (one) => currentShardOf(world.availability, one) === currentShardOf(world.availability, old),
+    );
     if (successor === undefined) continue;
     const followers = servers.filter((one) => masterNodeOf(world, one) === old);
     return { ...hazard('followsOldMaster', followers, old), successor };

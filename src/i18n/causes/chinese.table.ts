@@ -225,7 +225,7 @@ export const CHINESE_CAUSES: Words = {
     advice: { do: '修复网络。', loses: null },
   },
   noSentinel: {
-    why: '没有运行中的哨兵来检测故障',
+    why: '没有运行中的哨兵在监控它',
     advice: { do: '重启 {{node}}。', loses: null },
   },
   noAuthPass: {

@@ -237,7 +237,7 @@ export const ENGLISH_CAUSES = {
     advice: { do: 'Heal the network.', loses: null },
   },
   noSentinel: {
-    why: 'no Sentinel is running to detect the failure',
+    why: 'no running Sentinel monitors it',
     advice: { do: 'Restart {{node}}.', loses: null },
   },
   noAuthPass: {

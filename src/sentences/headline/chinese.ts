@@ -171,6 +171,7 @@ export const chinese: Translated<typeof english> = {
   reason_clientsPaused_other: '{{names}} 暂停了客户端。',
   reason_noOwner: '部分槽没有主节点负责。',
   reason_wrongAddress: '新客户端得到的地址上没有主节点在监听。',
+  reason_unknownMaster: '哨兵没有监控 {{names}}，因此新客户端查询不到它。',
   reason_stuckMigration: '有槽正从 {{names}} 迁出，但目标节点不接受它的键（ASK）。',
   reason_slowReplies: '分片可用，但响应很慢。',
   reason_clientErrors: '分片可用，但客户端仍收到 {{error}} 错误。',

@@ -16,6 +16,7 @@ const OF_NEW_CONNECTIONS: ReadonlySet<OutageReason> = new Set([
   'protectedMode',
   'noAuth',
   'wrongAddress',
+  'unknownMaster',
 ]);
 /** These reasons only delay a command. */
 const DELAYS: ReadonlySet<OutageReason> = new Set([

@@ -226,6 +226,7 @@ export const english = {
   reason_clientsPaused_other: '{{names}} have paused their clients.',
   reason_noOwner: 'No master owns some of the slots.',
   reason_wrongAddress: 'New clients are given an address at which the master does not listen.',
+  reason_unknownMaster: 'The Sentinels do not monitor {{names}}, so new clients cannot look it up.',
   reason_stuckMigration:
     'A slot is migrating from {{names}} to a node that does not accept its keys (ASK).',
   reason_slowReplies: 'The shard is available, but its replies are slow.',

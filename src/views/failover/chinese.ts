@@ -139,6 +139,7 @@ export const chinese: Translated<typeof english> = {
   reason_clientsPaused: '客户端被暂停',
   reason_noOwner: '哈希槽未分配',
   reason_wrongAddress: '地址错误',
+  reason_unknownMaster: '主节点未被监控',
   reason_stuckMigration: '迁移卡住',
   reason_slowReplies: '响应缓慢',
   reason_clientErrors: '客户端收到错误',

@@ -140,6 +140,7 @@ export const english = {
   reason_clientsPaused: 'clients paused',
   reason_noOwner: 'slots unassigned',
   reason_wrongAddress: 'wrong address',
+  reason_unknownMaster: 'master not monitored',
   reason_stuckMigration: 'stuck migration',
   reason_slowReplies: 'slow replies',
   reason_clientErrors: 'client errors',

@@ -20,6 +20,7 @@ export function reasonLabel(t: T, { reason, error }: OutagePhase): string {
     case 'clientsPaused':
     case 'noOwner':
     case 'wrongAddress':
+    case 'unknownMaster':
     case 'stuckMigration':
     case 'slowReplies':
       return t(`failover.reason_${reason}`);

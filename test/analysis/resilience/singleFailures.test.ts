@@ -7,7 +7,7 @@ import { overSites } from '../../../src/formats/setup/sites.ts';
 import type { ResilienceReport } from '../../../src/protocol/ResilienceReport.ts';
 import type { TimedInput } from '../../../src/protocol/WorldInput.ts';
 import { FakeLargeCluster } from '../../support/FakeLargeCluster.ts';
-import { at, cluster, watched } from '../diagnosis/incidents.ts';
+import { at, cluster, plain, watched } from '../diagnosis/incidents.ts';
 
 function surveyed(
   setup: RunSetup,
@@ -32,6 +32,15 @@ function placed(setup: RunSetup, hosts: readonly number[]): RunSetup {
     processes: setup.processes.map((one, node) => ({ ...one, host: hosts[node] ?? 0 })),
   };
 }
+
+test('a master is a single point of failure even if the workload only reads', () => {
+  const setup = plain(1);
+  const workload = { ...setup.workload, ratePerSecond: 10, readPercent: 100 };
+
+  const [worst] = surveyed({ ...setup, workload }, 3).risks;
+
+  expect(worst).toMatchObject({ place: { nodes: [0] }, unserved: 16_384 });
+});
 
 test('a new cluster first gets time to sync its replicas, and then survives every single failure', () => {
   const { risks, atUs, watchedUs, untried } = surveyed(cluster());

@@ -89,6 +89,38 @@ test('clients with a stale address keep the outage going, however rarely they wr
   expect(outages[0]?.phases.map(({ reason }) => reason)).toEqual(['down', 'clientErrors']);
 });
 
+test('new clients that cannot find their master have an outage', () => {
+  const setup = watched(1);
+  const sentinels = setup.processes.flatMap(({ kind }, node) =>
+    kind === 'sentinel' ? [kill(node)] : [],
+  );
+  const start = { type: 'workload.set', workload: setup.workload } as const;
+
+  const { outages } = play(withLoad(setup, IDLE), 12, at(6, ...sentinels), at(8, start));
+
+  expect(outages).toMatchObject([{ fromUs: 8e6, isOver: false }]);
+});
+
+test('a replica that changed its master and was promoted has outages of its own', () => {
+  const setup = withLoad(cluster({ 'cluster-node-timeout': '3000' }), IDLE);
+  const { nodes } = play(setup, 1).sandbox.summarize();
+  const moved = nodes.findIndex(({ name }) => name === 'B/1');
+  const move = [
+    at(4, typed(moved, `CLUSTER REPLICATE ${nodes[0]?.id}`)),
+    at(7, typed(moved, 'CLUSTER FAILOVER')),
+  ];
+  const pauses = [
+    at(10, pause(moved)),
+    at(10.5, pause(1)),
+    at(11, resume(moved)),
+    at(11.5, resume(1)),
+  ];
+
+  const { outages } = play(setup, 13, ...move, ...pauses);
+
+  expect(outages.filter(({ fromUs }) => fromUs >= 10e6).map(lengthUs)).toEqual([1e6, 1e6]);
+});
+
 test('a workload that only reads is judged by reads', () => {
   const setup = withLoad(cluster(), { readPercent: 100 });
 

@@ -5,6 +5,7 @@
 import { STALL_US, type Access, type UnavailableReason } from '../../../protocol/Availability.ts';
 import { isSentinel } from '../../../protocol/deployment.ts';
 import { defaultUser } from '../../acl/AclState.ts';
+import type { AclUser } from '../../acl/AclUser.ts';
 import { checkAllUserCommandPerm } from '../../acl/permissions.ts';
 import { loginAt } from '../../clients/logins.ts';
 import { isRejectedByProtectedMode } from '../../commands/connection/locality.ts';
@@ -82,9 +83,14 @@ function connectionRefusal(
   if (server.acl.isFree || isSentinel(server)) return null;
   const argv = COMMANDS[access];
   const spec = tablesOf(server).commands.get(access === 'writes' ? 'set' : 'get') as CommandSpec;
-  // An application may use only some keys, so only a denied command counts.
+  // An application may use only some keys, so a denied key counts only if every key is denied.
   const isDenied = checkAllUserCommandPerm(server, user, spec, argv)?.reason === 'command';
-  return isDenied ? 'noPermission' : null;
+  return isDenied || !mayUseSomeKey(user, access) ? 'noPermission' : null;
+}
+
+function mayUseSomeKey({ selectors }: AclUser, access: Access): boolean {
+  const right = access === 'writes' ? 'mayWrite' : 'mayRead';
+  return selectors.some(({ keys }) => keys === null || keys.some((pattern) => pattern[right]));
 }
 
 function isFull(world: World, server: ServerState): boolean {

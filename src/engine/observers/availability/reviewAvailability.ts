@@ -5,12 +5,16 @@
  */
 import { STALL_US, type Access } from '../../../protocol/Availability.ts';
 import { hasSlots } from '../../../protocol/deployment.ts';
-import { accessOf, startedShard, type NodeRecord } from '../../clients/AvailabilityState.ts';
+import {
+  accessOf,
+  startedShard,
+  type NodeRecord,
+  type Segment,
+} from '../../clients/AvailabilityState.ts';
 import { NONE } from '../../cluster/BusTable.ts';
 import { noteChange, reviewChanges } from '../../kernel/changes.ts';
 import { IN_CALL, type Process } from '../../kernel/Process.ts';
 import type { World } from '../../kernel/World.ts';
-import { shardOf } from '../../topology/identity.ts';
 import { recordShards, STARTUP_US_MAX } from './recordShards.ts';
 import { Changed, createNodeRecord, reviewNode } from './reviewNode.ts';
 import { rebuildSegments } from './segments.ts';
@@ -72,15 +76,33 @@ function reviewClaims(world: World, atUs: number): void {
 }
 
 function reviewShards(world: World, access: Access, atUs: number): void {
-  const { segments, shards, nodes } = world.availability;
+  const { segments, nodes } = world.availability;
   const refusals: Refusals = (node) => (nodes[node] as NodeRecord).refusal;
   for (const segment of segments) {
     const [owner] = segment.nodes;
-    if (owner === undefined || refusals(owner) !== null) continue;
-    segment.shard = shardOf(world, owner);
-    while (shards.length <= segment.shard) shards.push(startedShard());
+    if (owner !== undefined && refusals(owner) === null) attribute(world, segment, owner);
   }
   recordShards(world, unavailableShards(world, access, refusals), atUs);
+}
+
+/**
+ * Moves a segment to the shard of the node that serves it. If that shard already has another master,
+ * the node is a replica that changed its master and was promoted, and it joins the segment's shard.
+ */
+function attribute({ availability }: World, segment: Segment, owner: number): void {
+  const { segments, shards, nodes } = availability;
+  const record = nodes[owner] as NodeRecord;
+  if (segment.shard === record.shard) return;
+  const hasOtherMaster = segments.some(
+    ({ shard, nodes: [master] }) =>
+      shard === record.shard &&
+      master !== undefined &&
+      master !== owner &&
+      nodes[master]?.shard === shard,
+  );
+  if (hasOtherMaster) record.shard = segment.shard;
+  else segment.shard = record.shard;
+  while (shards.length <= segment.shard) shards.push(startedShard());
 }
 
 /** The next time at which the availability can change without an event. */

@@ -10,6 +10,7 @@ import type {
 } from '../../../protocol/Availability.ts';
 import { segmentOf, type NodeRecord, type Segment } from '../../clients/AvailabilityState.ts';
 import { NONE, processOf } from '../../cluster/BusTable.ts';
+import { nodeAt } from '../../connections/endpoints.ts';
 import { listenerAt } from '../../kernel/Host.ts';
 import type { World } from '../../kernel/World.ts';
 import { resolveName } from '../../network/names.ts';
@@ -128,10 +129,20 @@ function standaloneRouter(world: World, access: Access, refusals: Refusals): Rou
     if (members.get(shard)?.push(node) === undefined) members.set(shard, [node]);
   const rank = (node: number): number => (records[node] as NodeRecord).masterSinceUs;
   const located: Refusals = (node) => (node < 0 ? 'wrongAddress' : refusals(node));
+  const { searches } = world.clients;
+  const answersAt = (endpoint: number): boolean => {
+    const node = nodeAt(world, endpoint);
+    return node >= 0 && isAnswering(refusals(node));
+  };
   return ({ shard }) => {
     const all = (members.get(shard) ?? []).toSorted((a, b) => rank(b) - rank(a));
-    const named = namedMasters(world, shard, refusals);
-    if (named.length === 0) return firstRefusal(all, refusals);
+    // A master's shard is not known if the Sentinels monitor it at a wrong address.
+    const search = searches.find((one) => (one.shard < 0 ? one.place : one.shard) === shard);
+    const named = namedMasters(world, search?.name ?? '', refusals);
+    if (named.length === 0)
+      return search?.sentinels.some(answersAt) === true
+        ? { reason: 'unknownMaster', node: all[0] ?? -1 }
+        : firstRefusal(all, refusals);
     const nodes = readsReplicas(world, access) ? [...named, ...all] : named;
     if (nodes.some((node) => located(node) === null)) return null;
     const [node = -1] = named;
@@ -140,14 +151,10 @@ function standaloneRouter(world: World, access: Access, refusals: Refusals): Rou
 }
 
 /**
- * The nodes that the answering Sentinels name as a shard's master, with the greatest config epoch
+ * The nodes that the answering Sentinels give for a master's name, with the greatest config epoch
  * first. -1 stands for an address at which no node is configured to listen.
  */
-function namedMasters(world: World, shard: number, refusals: Refusals): readonly number[] {
-  // A master's shard is not known if the Sentinels monitor it at a wrong address.
-  const name =
-    world.clients.searches.find((one) => (one.shard < 0 ? one.place : one.shard) === shard)?.name ??
-    '';
+function namedMasters(world: World, name: string, refusals: Refusals): readonly number[] {
   if (name === '') return [];
   const answers = world.servers.flatMap((server) => {
     const state = server?.sentinel;

@@ -69,6 +69,31 @@ const CASES: readonly Case[] = [
   ['no connection is left', plain(0), [set('maxclients 1')], 'maxClients', 'maxClients'],
   ['a password is set', plain(0), [set('requirepass other')], 'noAuth', 'noAuth'],
   ['protected mode is on', plain(0), [set('protected-mode yes')], 'protectedMode', 'protectedMode'],
+  [
+    'every key is read-only',
+    cluster(),
+    [typed(0, 'ACL SETUSER default resetkeys %R~*')],
+    'noPermission',
+    null,
+  ],
+  [
+    'the Sentinels have removed the master',
+    watched(1),
+    sentinels.map((node) => typed(node, 'SENTINEL REMOVE mymaster')),
+    'unknownMaster',
+    'unknownMaster',
+  ],
+  [
+    'too few keys have a TTL',
+    plain(0),
+    [
+      ...Array.from({ length: 40 }, (_, key) => typed(0, `SETRANGE k${key} 100000 x`)),
+      typed(0, 'SETEX small 900 x'),
+      set('maxmemory-policy volatile-lru maxmemory 3mb'),
+    ],
+    'outOfMemory',
+    null,
+  ],
   ['SET is denied', cluster(), [typed(0, 'ACL SETUSER default -set')], 'noPermission', null],
   [
     'the only master becomes a replica',
