@@ -38,7 +38,9 @@ test('the saved run opens like the link of the same moment', () => {
   const { link } = JSON.parse(readKept('91b1794d/links/savedRun.json')) as { link: string };
   const opened = bench.get('run.openLink', { link });
   const inputs = bench.get('branch.list', null)[0]?.inputs;
+  const other = new HostBench(engineApi);
+  other.returnsFrames = false;
 
-  expect(bench.get('run.openFile', { text: readKept(`${FOLDER}/${RUN_FILE}`) })).toEqual(opened);
-  expect(bench.get('branch.list', null)[0]?.inputs).toEqual(inputs);
+  expect(other.get('run.openFile', { text: readKept(`${FOLDER}/${RUN_FILE}`) })).toEqual(opened);
+  expect(other.get('branch.list', null)[0]?.inputs).toEqual(inputs);
 });

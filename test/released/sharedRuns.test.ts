@@ -47,8 +47,10 @@ test.each(RUNS.filter(({ file }) => file !== undefined))(
     bench.returnsFrames = false;
     const opened = bench.get('run.openLink', { link });
     const inputs = bench.get('branch.list', null)[0]?.inputs;
+    const other = new HostBench(engineApi);
+    other.returnsFrames = false;
 
-    expect(bench.get('run.openFile', { text: file ?? '' })).toEqual(opened);
-    expect(bench.get('branch.list', null)[0]?.inputs).toEqual(inputs);
+    expect(other.get('run.openFile', { text: file ?? '' })).toEqual(opened);
+    expect(other.get('branch.list', null)[0]?.inputs).toEqual(inputs);
   },
 );

@@ -155,6 +155,10 @@ export function bareState(world: World): World {
     twin.cluster.failReports.delete(NO_SUBJECT);
     if (blocked.has(server.cluster)) twin.cluster.pfailFlags--;
   });
+  // The availability observer uses these values only to skip work, and a fast path lets it review
+  // a node less often. Its findings are compared.
+  bare.availability.traceSeq = 0;
+  for (const record of bare.availability.nodes) record.slotSet = 0;
   forgetHeaders(bare.bus, 0, bare.bus.rows);
   bare.bus.dueMs.fill(0);
   bare.net.segPayload = bare.net.segPayload.map(withoutGossip);
