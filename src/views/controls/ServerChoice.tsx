@@ -29,7 +29,13 @@ export function ServerChoice({ node }: { readonly node: number }) {
   return (
     <div className={styles.choice}>
       <span aria-hidden>{label}</span>
-      <NodeSelect label={label} cards={useServers()} node={node} onChoose={selectNode} />
+      <NodeSelect
+        className={styles.select}
+        label={label}
+        cards={useServers()}
+        node={node}
+        onChoose={selectNode}
+      />
     </div>
   );
 }
