@@ -1,6 +1,15 @@
 /** Back, Forward and reload. `randomActions.test.ts` tests their combinations. */
 import { expect } from '@playwright/test';
-import { clockOf, kill, nodeOf, openCluster, openPage, play, waitForClock } from './controls.ts';
+import {
+  clockOf,
+  kill,
+  nodeOf,
+  openCluster,
+  openPage,
+  pause,
+  play,
+  waitForClock,
+} from './controls.ts';
 import { test } from './fixtures.ts';
 import { screenOf } from './screenOf.ts';
 import { t } from './strings.ts';
@@ -14,7 +23,10 @@ test('a run that was playing reopens at the time at which it was left', async ({
   await menu.click();
   await page.getByRole('menuitemcheckbox', { name: 'Redis 8.8' }).click();
   await expect(menu).toHaveText('Redis 8.8');
+  // The clock shows the progress of the replay until the new run starts to play.
+  await pause(page);
   const leftS = (await clockOf(page)) + 1.5;
+  await play(page);
   await waitForClock(page, leftS);
 
   await page.goBack();

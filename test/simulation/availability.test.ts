@@ -7,11 +7,17 @@ import { SCENARIO_GROUPS } from '../../src/scenarios/scenarioGroups.ts';
 import { checkAvailability, checkMoment } from '../../tools/availability/checkAvailability.ts';
 import { haltSwarm } from '../../tools/simulation/haltSwarm.ts';
 
-/**
- * One cluster, one Sentinel deployment and one replication tree, each on another server. In run 136, a
- * replica answers reads before its master has started. In run 438, a paused master redirects new keys.
- */
-test.each([8, 9, 10, 136, 438])('random run %i', (seed) => {
+test.each([
+  [8, 'a cluster'],
+  [9, 'a Sentinel deployment'],
+  [10, 'a replication tree'],
+  [136, 'a replica answers reads before its master has started'],
+  [438, 'a paused master redirects new keys'],
+  [900_566, 'a master with a wrong address also has a stuck migration'],
+  [901_038, 'only nodes that report CLUSTERDOWN know the address of a master'],
+  [901_134, 'a replica has not learned of one of its master’s slots'],
+  [901_350, 'the other nodes assign slots to a master with a wrong address again'],
+])('random run %i: %s', (seed) => {
   const { moments } = checkAvailability(seed);
 
   expect(moments.flatMap(({ findings }) => findings)).toEqual([]);

@@ -16,9 +16,8 @@ export interface NodeRecord {
   shard: number;
   /** The slots that the node claims, as pairs of the first slot and the slot after the last. */
   claims: readonly number[];
-  /** Whether the node gives clients an address for itself at which it does not listen. */
-  isMisannounced: boolean;
-  // The values from which the two fields above were computed, and a checksum of the open slots.
+  // The values with which the claims and the address were last checked, and a checksum of the
+  // open slots.
   incarnation: number;
   slotCount: number;
   slotSet: number;
@@ -62,6 +61,8 @@ export interface AvailabilityState {
   segments: readonly Segment[];
   /** The nodes that are in the middle of long work, each with the time at which it began. */
   readonly blockedSinceUs: Map<number, number>;
+  /** The masters that give clients an address for themselves at which they do not listen. */
+  readonly misannounced: Set<number>;
   /** When a node first claimed a slot, or -1 if none has. It is 0 outside Cluster. */
   firstClaimUs: number;
   /** The time by which every shard must have started, or Infinity if no shard is waiting for it. */
@@ -89,6 +90,7 @@ export function createAvailability(slotShard: Uint16Array): AvailabilityState {
     shards: Array.from({ length: shards }, () => ({ ...startedShard(), startupEndUs: -1 })),
     segments,
     blockedSinceUs: new Map(),
+    misannounced: new Set(),
     firstClaimUs: -1,
     startupDueUs: Infinity,
     traceSeq: -1,

@@ -8,6 +8,7 @@ import { hasSlots } from '../../../protocol/deployment.ts';
 import {
   accessOf,
   startedShard,
+  type AvailabilityState,
   type NodeRecord,
   type Segment,
 } from '../../clients/AvailabilityState.ts';
@@ -50,13 +51,14 @@ export function reviewAvailability(world: World): void {
   let changed: number = atUs >= state.startupDueUs ? Changed.service : Changed.nothing;
   let last = NONE;
   for (let node = nodes.pop(); node !== undefined; node = nodes.pop()) {
-    if (node < 0) changed |= reviewViews(state.nodes);
+    if (node < 0) changed |= reviewViews(state);
     else if (node !== last) changed |= reviewNode(world, node, access, atUs);
     last = node;
   }
   if (world.traceSeq !== state.traceSeq) {
     // Outside Cluster, a trace event shows that a Sentinel may name another master.
     if (state.traceSeq < 0 || !hasSlots(world.shared.setup)) changed |= Changed.service;
+    changed |= reviewViews(state);
     state.traceSeq = world.traceSeq;
   }
   if ((changed & Changed.claims) !== 0) reviewClaims(world, atUs);
@@ -65,8 +67,8 @@ export function reviewAvailability(world: World): void {
 }
 
 /** The nodes' views of each other matter only while a master announces a wrong address. */
-function reviewViews(records: readonly NodeRecord[]): number {
-  return records.some(({ isMisannounced }) => isMisannounced) ? Changed.service : Changed.nothing;
+function reviewViews({ misannounced }: AvailabilityState): number {
+  return misannounced.size > 0 ? Changed.service : Changed.nothing;
 }
 
 function reviewClaims(world: World, atUs: number): void {

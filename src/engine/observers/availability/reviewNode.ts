@@ -23,7 +23,6 @@ export function createNodeRecord(world: World, node: number): NodeRecord {
     masterSinceUs: -1,
     shard: shardOf(world, node),
     claims: [],
-    isMisannounced: false,
     incarnation: 0,
     slotCount: 0,
     slotSet: NONE,
@@ -94,7 +93,10 @@ function reviewSlots(
   const openSlots = checksumOfOpenSlots(cluster);
   if (openSlots !== record.openSlots) changed |= Changed.service;
   record.openSlots = openSlots;
-  return slotCount === 0 ? changed : changed | reviewAddress(world, server, cell, record);
+  if (slotCount > 0) return changed | reviewAddress(world, server, cell, record);
+  if ((changed & Changed.claims) !== 0) world.availability.misannounced.delete(node);
+  record.address = NONE;
+  return changed;
 }
 
 function setClaims(record: NodeRecord, claims: readonly number[]): number {
@@ -123,6 +125,8 @@ function reviewAddress(
   if (address === record.address && endpointType === record.endpointType) return Changed.nothing;
   record.address = address;
   record.endpointType = endpointType;
-  record.isMisannounced = misdirects(world, server.process, server.process);
+  const { misannounced } = world.availability;
+  if (misdirects(world, server.process, server.process)) misannounced.add(server.process);
+  else misannounced.delete(server.process);
   return Changed.service;
 }

@@ -22,7 +22,10 @@ import { isAnswering } from './refusalOf.ts';
 /** Why each node would not serve a command, or null if it would. */
 export type Refusals = (node: number) => UnavailableReason | null;
 
-type Refusal = Pick<UnavailableShard, 'reason' | 'node'>;
+interface Refusal extends Pick<UnavailableShard, 'reason' | 'node'> {
+  /** The number of the segment's slots that replicas serve instead. */
+  readonly replicated?: number;
+}
 
 export function unavailableShards(
   world: World,
@@ -36,16 +39,18 @@ export function unavailableShards(
     // CLUSTERDOWN is usually the consequence of another reason.
     const { reason, node } =
       known === undefined || known.reason === 'clusterDown' ? refusal : known;
-    found.set(shard, { shard, reason, node, slots: slots + (known?.slots ?? 0) });
+    const unserved = slots - (refusal.replicated ?? 0);
+    found.set(shard, { shard, reason, node, slots: unserved + (known?.slots ?? 0) });
   };
   const { segments } = world.availability;
   const isCluster = hasSlots(world.shared.setup);
   const refusalOf = (isCluster ? clusterRouter : standaloneRouter)(world, access, refusals);
   for (const segment of segments)
     add(segment.shard, segment.last - segment.first + 1, refusalOf(segment));
-  if (isCluster)
-    for (const [slot, node] of stuckSlots(world, access, refusals))
-      add(segmentOf(segments, slot).shard, 1, { reason: 'stuckMigration', node });
+  for (const [slot, node] of isCluster ? stuckSlots(world, access, refusals) : []) {
+    const segment = segmentOf(segments, slot);
+    if (refusalOf(segment) === null) add(segment.shard, 1, { reason: 'stuckMigration', node });
+  }
   return found;
 }
 
@@ -59,13 +64,15 @@ function firstRefusal(nodes: readonly number[], refusals: Refusals): Refusal | n
 }
 
 function clusterRouter(world: World, access: Access, refusals: Refusals): Router {
-  const records = world.availability.nodes;
+  const { nodes: records, misannounced } = world.availability;
   let members: readonly number[] | undefined;
+  // A node that reports CLUSTERDOWN redirects no client, and its view is likely to be outdated.
   const isLocated = (node: number): boolean =>
-    records[node]?.isMisannounced !== true ||
+    !misannounced.has(node) ||
     (members ??= sampledMembers(world)).some(
       (other) =>
         isAnswering(refusals(other)) &&
+        clusterAt(world, other)?.state === 'ok' &&
         listsSlotsOf(world, other, node) &&
         !misdirects(world, other, node),
     );
@@ -73,11 +80,14 @@ function clusterRouter(world: World, access: Access, refusals: Refusals): Router
   const readers = readsReplicas(world, access)
     ? [...records.keys()].filter((node) => refusals(node) === null)
     : [];
-  return ({ nodes, first }) => {
+  return ({ nodes, first, last }) => {
     const refusal = firstRefusal(nodes, routed);
-    return refusal === null || readers.some((node) => replicatesSlot(world, node, first))
-      ? null
-      : refusal;
+    if (refusal === null || readers.length === 0) return refusal;
+    // A replica may not have learned of every slot that its master claims.
+    let replicated = 0;
+    for (let slot = first; slot <= last; slot++)
+      if (readers.some((node) => replicatesSlot(world, node, slot))) replicated++;
+    return replicated > last - first ? null : { ...refusal, replicated };
   };
 }
 
