@@ -46,13 +46,14 @@ test('by keys alone: a run is found while the cluster runs on, then a lesson, wh
   await page.getByRole('button', { name: 'Partition A' }).press('PageDown');
   await expect(page).toHaveURL(/#cut-off\/2$/);
 
+  // The address of a lesson's last step does not count as doing the lesson.
   await openPage(page, 'slots/99');
   await expect(page.getByRole('button', { name: 'Next lesson' })).toBeVisible();
   await openPage(page, 'cut-off/2');
   await expect(page.getByText(secondStep?.text.en as string)).toBeVisible();
   await page.goto('./');
   await page.getByRole('button', { name: 'Lessons', exact: true }).click();
-  await expect(sheet).toContainText(like('start.done', { done: 1, of: /\d+/ }));
+  await expect(sheet).toContainText(like('start.done', { done: 0, of: /\d+/ }));
   await sheet.getByRole('button', { name: t('start.goOn', { title: CUT_OFF.title.en }) }).click();
   await expect(page.getByText(secondStep?.text.en as string)).toBeVisible();
 });
