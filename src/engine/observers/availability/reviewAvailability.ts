@@ -51,7 +51,7 @@ export function reviewAvailability(world: World): void {
   let changed: number = atUs >= state.startupDueUs ? Changed.service : Changed.nothing;
   let last = NONE;
   for (let node = nodes.pop(); node !== undefined; node = nodes.pop()) {
-    if (node < 0) changed |= reviewViews(state);
+    if (node < 0) changed |= reviewViews(state) | reviewRedirections(state);
     else if (node !== last) changed |= reviewNode(world, node, access, atUs);
     last = node;
   }
@@ -66,9 +66,14 @@ export function reviewAvailability(world: World): void {
   changes.dueUs = nextReviewUs(world, atUs);
 }
 
-/** The nodes' views of each other matter only while a master announces a wrong address. */
+/** The nodes' views of each other matter while a master announces a wrong address. */
 function reviewViews({ misannounced }: AvailabilityState): number {
   return misannounced.size > 0 ? Changed.service : Changed.nothing;
+}
+
+/** The source of a migration redirects clients to the address that it has for the target. */
+function reviewRedirections({ nodes }: AvailabilityState): number {
+  return nodes.some(({ openSlots }) => openSlots !== 0) ? Changed.service : Changed.nothing;
 }
 
 function reviewClaims(world: World, atUs: number): void {
