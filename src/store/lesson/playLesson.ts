@@ -40,7 +40,7 @@ import { workingStore } from './working.ts';
 /** The state of one lesson session, from opening the lesson until leaving it. */
 interface LessonSession {
   readonly player: LessonPlayer;
-  /** Lesson steps before this index are simulated without being shown. */
+  /** While the lesson opens, the steps before this index are simulated without being shown. */
   shownFrom: number;
   isOver: boolean;
   /** Number of `LessonPlayer` operations in progress. */
@@ -321,6 +321,7 @@ async function busy(work: (player: LessonPlayer) => Promise<void>): Promise<void
 
 function show(mine: LessonSession, state: LessonState): void {
   if (state.at < mine.shownFrom) return;
+  mine.shownFrom = 0;
   // If the lesson step shows a side panel, make sure that a node is selected, because the panel
   // describes the selected node.
   const { look } = state.lesson.steps[state.at] ?? {};

@@ -3,7 +3,7 @@ import type { Lesson } from '../../../src/formats/lessons/Lesson.ts';
 import { exampleOf, isAtEnd, type LessonState } from '../../../src/lessons/LessonState.ts';
 import { lessonStore } from '../../../src/store/lesson/lesson.ts';
 import { lessonProgress } from '../../../src/store/lesson/lessonsDone.ts';
-import { goOn, leaveLesson, playLesson } from '../../../src/store/lesson/playLesson.ts';
+import { goBack, goOn, leaveLesson, playLesson } from '../../../src/store/lesson/playLesson.ts';
 import { QuickHost } from '../../support/quickHost.ts';
 
 const text = (en: string) => ({ en, zh: en });
@@ -76,6 +76,15 @@ test('an action on an earlier visit counts, but the address of the last step doe
   await playLesson(LESSON, 98);
   expect(lessonProgress().done).toEqual([]);
   await playLesson(LESSON, 1);
+  await continueToEnd();
+  expect(lessonProgress().done).toEqual(['choice']);
+});
+
+test('a learner who opens a later step can go back and do the lesson', async () => {
+  await playLesson(LESSON, 1);
+  await goBack();
+  expect(stateNow().at).toBe(0);
+
   await continueToEnd();
   expect(lessonProgress().done).toEqual(['choice']);
 });
