@@ -66,15 +66,15 @@ function firstRefusal(nodes: readonly number[], refusals: Refusals): Refusal | n
 function clusterRouter(world: World, access: Access, refusals: Refusals): Router {
   const { nodes: records, misannounced } = world.availability;
   let members: readonly number[] | undefined;
-  // A node that reports CLUSTERDOWN redirects no client, and its view is likely to be outdated.
+  // While the cluster is down, a node redirects only with `cluster-allow-reads-when-down`.
+  const redirects = (node: number): boolean =>
+    refusals(node) === null ||
+    (isAnswering(refusals(node)) && clusterAt(world, node)?.state === 'ok');
   const isLocated = (node: number): boolean =>
     !misannounced.has(node) ||
     (members ??= sampledMembers(world)).some(
       (other) =>
-        isAnswering(refusals(other)) &&
-        clusterAt(world, other)?.state === 'ok' &&
-        listsSlotsOf(world, other, node) &&
-        !misdirects(world, other, node),
+        redirects(other) && listsSlotsOf(world, other, node) && !misdirects(world, other, node),
     );
   const routed: Refusals = (node) => refusals(node) ?? (isLocated(node) ? null : 'wrongAddress');
   const readers = readsReplicas(world, access)
