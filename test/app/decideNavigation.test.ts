@@ -126,7 +126,7 @@ class Tab {
   }
 }
 
-/** What the user does in the page. */
+/** The user's actions in the page. */
 const CHANGES: Readonly<Record<string, (tab: Tab) => void>> = {
   edit: (tab) => tab.edit(),
   openRun: (tab) => {
@@ -143,7 +143,7 @@ const CHANGES: Readonly<Record<string, (tab: Tab) => void>> = {
   closeOverlay: (tab) => (tab.overlay = null),
 };
 
-/** What the browser and the worker do. */
+/** The events from the browser and the worker. */
 const EVENTS: Readonly<Record<string, (tab: Tab) => void>> = {
   back: (tab) => tab.go(-1),
   backTwice: (tab) => tab.go(-2),

@@ -70,7 +70,7 @@ function describeDisagreement({ shard, access, predicted, unserved }: Probe): st
   return `the observer says "${predicted}" for ${access} in shard ${shard}, but a client failed on ${unserved} slots`;
 }
 
-/** What the headline or the timeline shows as healthy although these attempts have failed. */
+/** Lists the cases in which the headline or the timeline shows health despite a failed attempt. */
 function falseHealth(scene: Scene, failed: readonly Probe[]): readonly string[] {
   const { summary, headline } = scene;
   const isGreen = ({ shard, access }: Probe): boolean =>

@@ -61,7 +61,7 @@ export function probeShards(original: World): readonly Probe[] {
   return [...probes.values()];
 }
 
-/** Of a large cluster, only some available and some unavailable shards are tried. */
+/** In a large cluster, the check tries a sample of the available and the unavailable shards. */
 function sampledGroups(world: World, { writes }: Availability): readonly SlotGroup[] {
   const groups = slotGroups(world);
   const sample = (shards: readonly { readonly shard: number }[]): readonly number[] =>

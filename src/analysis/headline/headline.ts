@@ -23,7 +23,7 @@ import { chooseTopic, type HeadlineTopic } from './topics.ts';
 export interface Headline extends HeadlineTopic, PastOutage {
   /** The ongoing outage that began first, or null if no outage is ongoing. */
   readonly outage: Outage | null;
-  /** What clients cannot do now and why, or null if every shard has started and is available. */
+  /** The failing commands and the reason, or null if every shard has started and is available. */
   readonly downtime: Downtime | null;
   /** Whether every master rejects commands, even for keys in its own slots. */
   readonly areAllMastersRejecting: boolean;

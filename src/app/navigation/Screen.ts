@@ -23,7 +23,7 @@ export interface Screen {
   readonly overlay: View | null;
 }
 
-/** What a history entry asks for. An address alone may name no content. */
+/** The views to open for a history entry. An address alone may name no content. */
 export interface Destination {
   readonly content: View | null;
   readonly overlay: View | null;

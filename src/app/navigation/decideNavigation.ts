@@ -15,7 +15,7 @@ type EntryState =
   | { readonly status: 'rejected'; readonly fallback: Shown | null }
   | {
       readonly status: 'open';
-      /** What the entry holds. */
+      /** The views that the entry stores. */
       readonly screen: Screen;
       /**
        * The page's own link for a run that was opened from a pasted link, or null until it is known.

@@ -12,7 +12,7 @@ const AFTER = 0.26;
 const GROWTH = 1.5;
 const SPAN_MIN_US = 1_000;
 
-/** What happened after a failover that the timeline must show together with it. */
+/** The later events that the timeline must show together with a failover. */
 export interface Aftermath {
   /** The time of the last such event, or -1 if there is none. */
   readonly lastUs: number;

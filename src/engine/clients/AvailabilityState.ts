@@ -6,7 +6,7 @@ import { SLOT_COUNT } from '../../base/slotCount.ts';
 import type { Access, OutagePhase, UnavailableReason } from '../../protocol/Availability.ts';
 import type { WorkloadSetup } from '../../protocol/RunSetup.ts';
 
-/** What the observer saw when it last reviewed a node. */
+/** The state of a node at the observer's last review. */
 export interface NodeRecord {
   /** Why the node would not serve the kind of command that decides about outages, or null. */
   refusal: UnavailableReason | null;

@@ -11,7 +11,7 @@ import { randomStream, nextBelow } from '../../base/random.ts';
 import type { NodeFault } from '../../protocol/WorldInput.ts';
 import type { TraceSink } from './TraceSink.ts';
 
-/** What the availability observer has yet to review; see `changes.ts`. */
+/** The changes that the availability observer has yet to review; see `changes.ts`. */
 export interface Changes {
   /** Whether the simulation has the observer. One that consists only of servers does not. */
   isObserved: boolean;

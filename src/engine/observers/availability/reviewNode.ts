@@ -14,7 +14,7 @@ import { misdirects } from './addresses.ts';
 import { refusalOf } from './refusalOf.ts';
 import { claimsOf } from './segments.ts';
 
-/** What a review found to have changed, as bits. */
+/** Bit flags for the kinds of change that a review can find. */
 export const Changed = { nothing: 0, service: 1, claims: 2 } as const;
 
 export function createNodeRecord(world: World, node: number): NodeRecord {
