@@ -45,7 +45,7 @@ function onKeyDown(event: KeyboardEvent): void {
     openDialog(layoutStore.getState().dialog === 'palette' ? null : 'palette');
     return;
   }
-  if (event.defaultPrevented || isMeta || event.altKey || isBusy(event.target)) return;
+  if (event.defaultPrevented || isMeta || event.altKey || isBusy(event)) return;
   if (!settingsStore.getState().hasLetterKeys && event.key.length === 1) return;
   const run = actionOf(event);
   if (!run) return;
@@ -57,14 +57,13 @@ function onKeyDown(event: KeyboardEvent): void {
  * Whether global shortcuts must be ignored, because the user is typing, a dialog or menu is open,
  * or the focused control handles keys itself.
  */
-function isBusy(target: EventTarget | null): boolean {
+function isBusy({ target, key }: KeyboardEvent): boolean {
   if (layoutStore.getState().dialog !== null) return true;
   if (!(target instanceof HTMLElement)) return false;
-  if (
-    target.closest('input:not([type="checkbox"]), textarea, select, [role="menu"], [role="dialog"]')
-  )
-    return true;
-  return false;
+  if (target.closest('[role="menu"], [role="dialog"]')) return true;
+  // A slider keeps the focus after a drag. It needs the arrow keys, but no letters.
+  if (target.matches('input[type="range"]')) return key.length > 1;
+  return target.closest('input:not([type="checkbox"]), textarea, select') !== null;
 }
 
 function actionOf(event: KeyboardEvent): (() => void) | null {

@@ -22,6 +22,7 @@ import type {
   CommandHelp,
 } from '../protocol/messages.ts';
 import type { CaptureQuery } from '../protocol/Capture.ts';
+import type { LastWrites } from '../protocol/LastWrites.ts';
 import type { RunOutcome } from '../protocol/RunOutcome.ts';
 import type { RunSetup } from '../protocol/RunSetup.ts';
 import type { RecoverySummary } from '../protocol/RecoverySummary.ts';
@@ -154,6 +155,8 @@ export interface Observers {
     console: number,
     slots: readonly number[],
   ): Omit<DryRunResult, 'text' | 'lastsUs' | 'isOver'>;
+  /** The last writes of the shard that `node` belongs to. */
+  lastWrites(world: EngineWorld, node: NodeIndex): LastWrites;
   availability(world: EngineWorld): Availability;
   /** The number of slots whose outages are attributed to a shard. */
   slotCountOf(world: EngineWorld, shard: number): number;

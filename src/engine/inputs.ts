@@ -24,6 +24,8 @@ import { CLIENTS, EXTERNAL_CLIENTS, type Process } from './kernel/Process.ts';
 import type { World } from './kernel/World.ts';
 import { reviewChanges } from './kernel/changes.ts';
 import { reviewEveryNode } from './observers/availability/reviewAvailability.ts';
+import { setReplicationDelay } from './replication/streamDelay.ts';
+import { setDetectionTimeout } from './faults/detectionTimeout.ts';
 import { installFiles } from './faults/installFiles.ts';
 import { moveClock } from './faults/moveClock.ts';
 import {
@@ -104,6 +106,12 @@ function dispatchInput(world: World, input: WorldInput): Outcome {
       return ok(null);
     case 'network.latency':
       world.net.options.latencyUs = input.latencyUs;
+      return ok(null);
+    case 'timeout.set':
+      setDetectionTimeout(world, input.timeoutMs);
+      return ok(null);
+    case 'replication.delay':
+      setReplicationDelay(world, input.delayUs);
       return ok(null);
     default:
       return onExternalInput(world, input);

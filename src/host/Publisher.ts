@@ -177,11 +177,11 @@ export class Publisher {
   summarize(): RunSummary {
     const { trace } = this.run.branch;
     if (this.past?.log !== trace) this.past = { log: trace, read: trace.past() };
-    return this.engine.observers.summarize(
-      this.run.cursor.world,
-      this.past.read,
-      this.wants.streamsOf,
-    );
+    const { observers } = this.engine;
+    const { world } = this.run.cursor;
+    const { streamsOf, writesOf = 0 } = this.wants;
+    const summary = observers.summarize(world, this.past.read, streamsOf);
+    return { ...summary, lastWrites: observers.lastWrites(world, writesOf) };
   }
 
   private publishSummary(clock: () => number, { playing, behind }: TransportState): void {

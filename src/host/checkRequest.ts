@@ -32,5 +32,8 @@ export function readWants(check: Checker, payload: unknown): ViewSubscription {
     ...(given['streamsOf'] === undefined
       ? {}
       : { streamsOf: check.whole(given['streamsOf'], 'streamsOf', 0, NODES_MAX) }),
+    ...(given['writesOf'] !== undefined && {
+      writesOf: check.whole(given['writesOf'], 'writesOf', 0, NODES_MAX),
+    }),
   };
 }

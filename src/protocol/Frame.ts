@@ -68,7 +68,7 @@ export const NodeField = {
   replOffset: 5,
   /** A replica's actual replication lag in bytes; 0 for a master. */
   lagBytes: 6,
-  /** A replica's lag as time: the age in µs of the oldest byte that it has not applied. */
+  /** A replica's lag as time: the age in µs of the oldest write that it has not applied. */
   lagUs: 7,
   /** The state of the replication link, as a `ReplLink` value. */
   replLink: 8,
@@ -102,7 +102,9 @@ export const NodeField = {
   hasExited: 24,
   /** 1 for a running node that was removed from its cluster. It reports itself as a master. */
   isRemoved: 25,
-  size: 26,
+  /** The acknowledged writes that a replica's master has and the replica lacks. */
+  lagWrites: 26,
+  size: 27,
 } as const;
 
 export const ProcessState = {

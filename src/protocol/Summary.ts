@@ -23,6 +23,8 @@ import type { SentinelView } from './sentinel/SentinelView.ts';
 import type { FailoverBlock } from './Trace.ts';
 import type { Availability } from './Availability.ts';
 import type { HazardSummary } from './Hazard.ts';
+import type { LastWrites } from './LastWrites.ts';
+import type { LiveSettings } from './LiveSettings.ts';
 import type { OpenSlot, OperatorView, AtomicMigrationView } from './SlotMigration.ts';
 import type { SlotOwnership } from './SlotOwnership.ts';
 
@@ -375,6 +377,9 @@ export interface RunSummary extends HazardSummary {
   readonly unsafeTimes: UnsafeTimes;
   /** Number of acknowledged writes that are at risk or have been unreplicated for over a second. */
   readonly unreplicated: number;
+  /** Present only in the summaries that are sent to the page. */
+  readonly lastWrites?: LastWrites;
+  readonly settings: LiveSettings;
   readonly availability: Availability;
   readonly clients: ClientsSummary;
   /** Traffic on the cluster bus. Absent outside Cluster. */

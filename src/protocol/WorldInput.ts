@@ -40,6 +40,13 @@ export type WorldInput =
   | { readonly type: 'workload.set'; readonly workload: WorkloadSetup }
   /** Sets the median one-way latency between hosts, in integer µs. */
   | { readonly type: 'network.latency'; readonly latencyUs: number }
+  /**
+   * Sets `cluster-node-timeout` on every cluster node and `down-after-milliseconds` on every
+   * Sentinel. It also reaches nodes that are unreachable, paused or started later.
+   */
+  | { readonly type: 'timeout.set'; readonly timeoutMs: number }
+  /** Makes every node send its replication stream this much later. 0 removes the delay. */
+  | { readonly type: 'replication.delay'; readonly delayUs: number }
   | OutsideInput;
 
 /** Replaces a node's files with those of a real server and starts the node with them. */

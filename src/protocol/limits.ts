@@ -46,3 +46,5 @@ export const IP_CHARS_MAX = 45;
 export const SENTINELS_MAX = 15;
 /** Maximum for down-after-milliseconds and failover-timeout: one day. */
 export const DOWN_AFTER_MS_MAX = 86_400_000;
+/** The longest replication delay. It equals the default `repl-timeout`. */
+export const REPLICATION_DELAY_US_MAX = 60_000_000;

@@ -271,6 +271,8 @@ export interface ViewSubscription {
   readonly packets: boolean;
   /** The index of a shard whose replication streams are always included in summaries. */
   readonly streamsOf?: number;
+  /** A node of the shard whose last writes are included in summaries. The default is node 0. */
+  readonly writesOf?: NodeIndex;
 }
 
 export interface ConsoleReply {

@@ -13,7 +13,7 @@ export function workloadWith(isFixed: boolean): WorkloadSetup | null {
   return isFixed ? { ...present, fixedAddress: true } : withoutFixedAddress(present);
 }
 
-function presentWorkload(): WorkloadSetup | null {
+export function presentWorkload(): WorkloadSetup | null {
   const { setup, transport } = runStore.getState();
   const workloads = inputsOfBranch().flatMap(({ atUs, input }) =>
     input.type === 'workload.set' && atUs <= transport.nowUs ? [input.workload] : [],

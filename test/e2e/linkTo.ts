@@ -26,3 +26,10 @@ export function linkTo(run: ScenarioRun, atS: number): string {
   });
   return bench.get('run.link', null);
 }
+
+/** The inputs of the run that a link opens. */
+export function inputsIn(link: string): readonly TimedInput[] {
+  const bench = new HostBench(engineApi);
+  bench.get('run.openLink', { link });
+  return bench.get('branch.list', null)[0]?.inputs ?? [];
+}

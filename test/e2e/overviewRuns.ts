@@ -51,7 +51,10 @@ export const OVERVIEW_RUNS: readonly OverviewRun[] = [
     kind: 'a partition',
     scenario: 'minority',
     moments: [
-      { atS: 9.5, shows: { headline: /A is partitioned/, 'replication-lag': /Peak: [\d.]+\sKiB/ } },
+      {
+        atS: 9.5,
+        shows: { headline: /A is partitioned/, 'replication-lag': /\sm?s, \d\d+ writes/ },
+      },
       {
         atS: 14,
         shows: {

@@ -17,6 +17,8 @@ import type { ServerName } from '../../src/protocol/servers/serverNames.ts';
 import { DEFAULT_SETUP } from '../../src/scenarios/defaultSetup.ts';
 
 export interface ObservedOptions {
+  /** The setup that the other options change. The default is the default cluster. */
+  readonly base?: CountedSetup;
   readonly seed?: number;
   readonly server?: ServerName;
   readonly topology?: Partial<TopologySetup>;
@@ -34,13 +36,14 @@ export class ObservedRun {
   readonly sink: TraceSink = createTraceSink();
 
   constructor(options: ObservedOptions = {}) {
+    const { base = DEFAULT_SETUP } = options;
     const setup: CountedSetup = {
-      ...DEFAULT_SETUP,
+      ...base,
       seed: options.seed ?? 42,
       ...(options.server && { server: options.server }),
-      topology: { ...DEFAULT_SETUP.topology, ...options.topology },
-      config: { ...DEFAULT_SETUP.config, ...options.config },
-      workload: { ...DEFAULT_SETUP.workload, ...options.workload },
+      topology: { ...base.topology, ...options.topology },
+      config: { ...base.config, ...options.config },
+      workload: { ...base.workload, ...options.workload },
     };
     this.world = createWorld(expandSetup(setup), this.sink);
   }

@@ -16,6 +16,7 @@ import type { LedgerSummary } from '../../src/protocol/Summary.ts';
 import type { TimedInput } from '../../src/protocol/WorldInput.ts';
 import { below, chance, pick, type RandomSource } from '../simulation/RandomSource.ts';
 import { Application } from './Application.ts';
+import { compareCells } from './compareCells.ts';
 import { compareWithData, type Scene } from './compareWithData.ts';
 import { drawDeployment, TIMEOUT_MS } from './drawDeployment.ts';
 import { ExternalClients } from './ExternalClients.ts';
@@ -82,6 +83,7 @@ function play(
     if (chance(random, 60)) operator.operate();
     if (chance(random, 60)) operator.injectFault();
     clients.wait(pick(random, [1, 50, 1_500, 4_000]));
+    disagreements.push(...compareCells(live));
     if (!chance(random, 15)) continue;
     clients.wait(DRAIN_MS);
     disagreements.push(...compareWithData(scene, 'held'));
@@ -91,6 +93,7 @@ function play(
   disagreements.push(...compareWithPage(live));
   operator.repair();
   disagreements.push(...compareWithData(scene, 'readable'), ...compareWithPage(live));
+  disagreements.push(...compareCells(live));
   return { disagreements, broken, repaired: engineApi.observers.countWrites(live.world) };
 }
 

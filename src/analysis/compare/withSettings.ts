@@ -13,6 +13,8 @@ const WITHOUT_NODES: ReadonlySet<WorldInput['type']> = new Set([
   'link.heal',
   'workload.set',
   'network.latency',
+  'timeout.set',
+  'replication.delay',
   'console.interrupt',
 ] as const);
 /** An IP address or a node ID, either of which can belong to another node in another topology. */

@@ -2,8 +2,9 @@
  * Lists the remedies that an operator could try now, the likeliest first. What-if simulations then
  * show which ones help.
  */
-import type { Cause, CauseFactor, Symptom } from '../../protocol/Diagnosis.ts';
+import type { Cause, CauseFactor, Symptom, TimeoutSetting } from '../../protocol/Diagnosis.ts';
 import { withoutFixedAddress } from '../../protocol/RunSetup.ts';
+import type { WorldInput } from '../../protocol/WorldInput.ts';
 import { clusterRemedies, reattachInCluster } from './clusterRemedies.ts';
 import { configSet, ALL_PERMISSIONS, consoleCommand, USER } from './consoleCommands.ts';
 import { distinct, FEW, runOn, setEverywhere, WAIT, type Proposal } from './Proposal.ts';
@@ -80,11 +81,23 @@ function remediesFor(
     case 'action': {
       const lines = element.inputs.map((input) => ('argv' in input ? input.argv.join(' ') : ''));
       const own = changes.filter(({ argv }) => lines.includes(argv.join(' ')));
-      return own.flatMap((change) => revertOf(change, scene));
+      const reverts = own.flatMap((change) => revertOf(change, scene));
+      return [...reverts, ...element.inputs.slice(-1).flatMap((one) => resetsOf(one, scene))];
     }
     default:
       return [];
   }
+}
+
+/** Proposes undoing an input that changed a setting of the whole deployment. */
+function resetsOf(given: WorldInput, scene: Scene): readonly Proposal[] {
+  if (given.type === 'timeout.set') {
+    const setting = scene.isCluster ? 'cluster-node-timeout' : 'down-after-milliseconds';
+    return longerTimeouts({ setting, answerMs: given.timeoutMs / 2 }, scene);
+  }
+  if (given.type !== 'replication.delay') return [];
+  const input = { ...given, delayUs: 0 };
+  return [{ remedy: { kind: 'undo', input }, inputs: [input] }];
 }
 
 /** Proposes copying to all servers the directives that only some servers have. */
@@ -103,7 +116,7 @@ function alignDirectives(names: readonly string[], { setup, servers }: Scene): P
 const TIMEOUTS_MS = [1_000, 2_000, 5_000, 15_000, 60_000];
 
 function longerTimeouts(
-  { setting, answerMs }: Extract<CauseFactor, { readonly kind: 'shortTimeout' }>,
+  { setting, answerMs }: { readonly setting: TimeoutSetting; readonly answerMs: number },
   scene: Scene,
 ): readonly Proposal[] {
   const values = TIMEOUTS_MS.filter((ms) => ms > answerMs * 2).slice(0, 3);

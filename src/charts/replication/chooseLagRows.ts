@@ -8,8 +8,10 @@ const LINK_STATES = [
   'connected',
   'noReplica',
   'fullSync',
+  'replicaPaused',
   'replicaDown',
   'linkDown',
+  'masterPaused',
   'masterDown',
 ] as const;
 export type LinkState = (typeof LINK_STATES)[number];

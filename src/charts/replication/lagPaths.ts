@@ -5,14 +5,14 @@ import { area, line } from 'd3-shape';
 export interface LagSample {
   readonly atUs: number;
   /** NaN if the replica or its master was down, or if the node was not a replica. */
-  readonly bytes: number;
+  readonly lagUs: number;
   readonly isFullSync: boolean;
 }
 
 export interface LagPlot {
   readonly fromUs: number;
   readonly toUs: number;
-  readonly bytesMax: number;
+  readonly lagUsMax: number;
   readonly widthPx: number;
   readonly heightPx: number;
 }
@@ -31,13 +31,22 @@ export interface LagPaths {
 /** Padding that keeps lines and markers inside the plot. */
 const INSET_PX = 4;
 
+/** The shortest scale, on which the lag of a replica in the same network is a flat line. */
+const SCALE_US_MIN = 10_000;
+
+/** The top of the lag scale: a round time that is at least the highest lag. */
+export function lagScaleUs(peakUs: number): number {
+  const power = 10 ** Math.floor(Math.log10(Math.max(peakUs, SCALE_US_MIN)));
+  return power * ([1, 2.5, 5].find((step) => power * step >= peakUs) ?? 10);
+}
+
 export function lagPaths(samples: readonly LagSample[], plot: LagPlot): LagPaths {
   const baseline = plot.heightPx - INSET_PX;
   const x = scaleLinear([plot.fromUs, plot.toUs], [0, plot.widthPx]);
-  const y = scaleLinear([0, plot.bytesMax], [baseline, INSET_PX]).clamp(true);
+  const y = scaleLinear([0, plot.lagUsMax], [baseline, INSET_PX]).clamp(true);
   const xOf = ({ atUs }: LagSample): number => x(atUs);
-  const yOf = ({ bytes }: LagSample): number => y(bytes);
-  const isKnown = ({ bytes }: LagSample): boolean => !Number.isNaN(bytes);
+  const yOf = ({ lagUs }: LagSample): number => y(lagUs);
+  const isKnown = ({ lagUs }: LagSample): boolean => !Number.isNaN(lagUs);
   const starts = samples.filter((one, at) => !isKnown(one) && isKnown(samples[at - 1] ?? one));
   const shapes = {
     line: line(xOf, yOf).defined(isKnown),

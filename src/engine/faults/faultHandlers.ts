@@ -16,6 +16,7 @@ import type { Process } from '../kernel/Process.ts';
 import { emit } from '../kernel/trace.ts';
 import type { World } from '../kernel/World.ts';
 import { onSigterm } from '../replication/shutdown.ts';
+import { reviewStreamDelays } from '../replication/streamDelay.ts';
 import { lacksFile, corruptFile, truncateFile } from './damageFiles.ts';
 import { addMessageFault } from './messageFaults.ts';
 import { moveClock } from './moveClock.ts';
@@ -70,6 +71,9 @@ const NODE_HANDLERS: {
     hostOf(world, process).isUp = true;
     for (const each of onMachineOf(world, process)) start(world, each);
   },
+  // The replication stream reads the active faults directly (`replication/streamDelay.ts`).
+  'replica.slow': reviewStreamDelays,
+  'replica.restore': reviewStreamDelays,
   'disk.fill': (world, process) => {
     diskOf(world, process.host).isFull = true;
     for (const { index } of onMachineOf(world, process)) {

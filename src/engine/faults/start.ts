@@ -3,6 +3,7 @@ import type { Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
 import { startServer } from '../server/process.ts';
 import { directivesOf } from '../setup/directives.ts';
+import { applyDetectionTimeout, NODE_TIMEOUT } from './detectionTimeout.ts';
 
 /**
  * Starts the server with the configuration directives from the simulation's setup.
@@ -15,7 +16,10 @@ export function start(
   given: Readonly<Record<string, string>> = {},
 ): void {
   const { machine, server } = world.shared.setup;
-  startServer(world, process, { machine, server, config: directivesOf(world, process), given });
+  const config = directivesOf(world, process);
+  const started = startServer(world, process, { machine, server, config, given });
+  const isRunning = world.servers[process.index] === started;
+  if (isRunning && given[NODE_TIMEOUT] === undefined) applyDetectionTimeout(world, started);
 }
 
 /** Handles the `processStart` event. */

@@ -4,7 +4,7 @@
  */
 
 /** Number of characters that encode a write's sequence number. Values repeat after 36^6 writes. */
-const IDENTITY = 6;
+export const IDENTITY = 6;
 const IDENTITIES = 36 ** IDENTITY;
 const PAIR = 36 ** 2;
 const PAIRS = Array.from({ length: PAIR }, (_, n) => n.toString(36).padStart(2, '0'));

@@ -28,6 +28,10 @@ export interface Ledger {
    * late write's sequence number to that of the newer write.
    */
   readonly lateWrites: Map<number, number>;
+  /** For each shard, the number of writes that it has executed. */
+  readonly executed: number[];
+  /** The latest writes that were typed in redis-cli, oldest first. */
+  readonly typed: { readonly serial: number; readonly argv: readonly string[] }[];
   acked: number;
   staleReads: number;
   /**
@@ -80,6 +84,8 @@ export function createLedger(world: World): void {
     refusals: createRepeatedErrors(),
     keys: new LedgerKeys(),
     lateWrites: new Map(),
+    executed: [],
+    typed: [],
     acked: 0,
     staleReads: 0,
     retired: emptyCounts(),

@@ -36,6 +36,10 @@ function consoleSender(console: number): number {
   return -1 - console;
 }
 
+export function isConsoleSender({ client }: Call, sender: number): boolean {
+  return client.outside === null && sender < 0;
+}
+
 export function awaitReply(call: Call, sender: number, serial: number, key: string): void {
   const { world, client, argv } = call;
   const { simulated, external } = world.ledger.unanswered;
@@ -52,7 +56,7 @@ function addTo<T>(lists: Map<number, T[]>, sender: number, item: T): void {
 
 function acknowledge(world: World, serial: number): void {
   world.ledger.acked++;
-  world.ledger.log.markAcked(serial);
+  world.ledger.log.markAcked(serial, world.nowUs);
   watchForLateAck(world, serial);
 }
 

@@ -12,6 +12,7 @@ import type { DataListener, Imported } from '../server/DataListener.ts';
 import { isScriptClient } from '../server/scriptClient.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { awaitReply, senderOf } from './acknowledgements.ts';
+import { describeCommand, describeWorkloadWrite } from './describeWrites.ts';
 import { keyId, NO_KEY } from './keyIds.ts';
 import { watchForLosses } from './reportLosses.ts';
 import { isPartitioned, nowMs } from './roleTerms.ts';
@@ -29,7 +30,7 @@ function onChange(call: Call, spec: CommandSpec): void {
   if (!spec.flags.includes('write') || runsScript(spec)) return;
   const keys = recordKeys(call, spec);
   if (isScriptClient(client)) for (const key of keys) server.provenance.scriptKeys.push(key);
-  else recordWrite(call, keys, call.argv[keyPositions(spec, call.argv)[0] ?? -1] ?? '');
+  else recordWrite(call, spec, keys, call.argv[keyPositions(spec, call.argv)[0] ?? -1] ?? '');
 }
 
 export function recordWorkloadWrite(
@@ -39,6 +40,7 @@ export function recordWorkloadWrite(
 ): void {
   const bits = slot | cutFlag(world, server);
   const serial = append(world, server, EntryKind.write, bits, key, nowMs(world));
+  describeWorkloadWrite(world, server, write);
   world.ledger.unanswered.workload.set(write, serial);
   noteWorkloadWrite(world.ledger, key, write);
 }
@@ -49,7 +51,7 @@ export function recordScript(call: Call, spec: CommandSpec): void {
   const { scriptKeys } = server.provenance;
   if (scriptKeys.length === 0 || !runsScript(spec) || client.blocked !== null) return;
   server.provenance.scriptKeys = [];
-  recordWrite(call, scriptKeys, scriptKeys[0]?.[1] ?? '');
+  recordWrite(call, spec, scriptKeys, scriptKeys[0]?.[1] ?? '');
 }
 
 /**
@@ -89,7 +91,12 @@ function recordKeys({ world, server, client, argv }: Call, spec: CommandSpec): D
  *
  * @param shownKey the key under which the write is listed for the user
  */
-function recordWrite(call: Call, keys: readonly DatabaseKey[], shownKey: string): void {
+function recordWrite(
+  call: Call,
+  spec: CommandSpec,
+  keys: readonly DatabaseKey[],
+  shownKey: string,
+): void {
   const { world, server } = call;
   const sender = senderOf(call);
   if (sender === null) return;
@@ -102,6 +109,7 @@ function recordWrite(call: Call, keys: readonly DatabaseKey[], shownKey: string)
     const kind = seen.size === 0 ? EntryKind.write : EntryKind.moreKeys;
     const bits = flags | (db < 0 ? EntryFlag.keyless : keySlot(key));
     append(world, server, kind, bits, id, nowMs(world));
+    if (seen.size === 0) describeCommand(call, spec, sender);
     seen.add(id);
   }
   awaitReply(call, sender, serial, shownKey);

@@ -20,7 +20,7 @@ import { CHUNK_ENTRIES } from './WriteLog.ts';
 const ALERT_MS = 10_000;
 const CHECK_MS = 1_000;
 /**
- * Maximum number of write log entries, which limits the log to 32 MiB. Older writes keep the status
+ * Maximum number of write log entries, which limits the log to 56 MiB. Older writes keep the status
  * that they had when they were dropped from the log.
  */
 const LOG_ENTRIES_MAX = 2 ** 21;

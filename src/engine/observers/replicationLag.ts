@@ -1,9 +1,10 @@
 /**
- * A replica's true replication lag, which no single node can observe: the bytes that it has not
- * applied, and the age of the oldest one.
+ * A replica's true replication lag, which no single node can observe: the bytes and the writes that
+ * it has not applied, and the age of the oldest of them.
  */
 import { SOCKET_TIMES, SOCKET_FIELDS, Time, SocketField } from '../network/Network.ts';
 import type { World } from '../kernel/World.ts';
+import { commonPosition, Lineage } from '../ledger/Lineage.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { replicationOffset } from '../replication/role.ts';
 import { masterNodeOf, virtualUs } from '../topology/identity.ts';
@@ -11,22 +12,42 @@ import { masterNodeOf, virtualUs } from '../topology/identity.ts';
 export interface Lag {
   readonly bytes: number;
   readonly us: number;
+  /** The acknowledged writes that the master has and the replica lacks. */
+  readonly writes: number;
 }
 
-const NO_LAG: Lag = { bytes: 0, us: 0 };
+const NO_LAG: Lag = { bytes: 0, us: 0, writes: 0 };
+/** The write log has times in whole ms, so a shorter lag is read from the network instead. */
+const LOGGED_US_MIN = 2_000;
 
 /**
  * Computes a replica's lag. It is zero for a master, and for a replica whose master is gone,
  * because no node is ahead of it.
  */
 export function replicationLag(world: World, server: ServerState): Lag {
-  const { replication } = server;
-  if (replication.masterHost === null) return NO_LAG;
+  if (server.replication.masterHost === null) return NO_LAG;
   const master = world.servers[masterNodeOf(world, server.process)] ?? null;
   if (master === null) return NO_LAG;
   const bytes = Math.max(0, replicationOffset(master) - replicationOffset(server));
-  if (bytes === 0) return NO_LAG;
-  return { bytes, us: Math.max(0, world.nowUs - oldestUnreadUs(world, server)) };
+  const [ahead, own] = [master.provenance.position, server.provenance.position];
+  if (bytes === 0 && ahead === own) return NO_LAG;
+  // The offsets of a replica that needs a full sync are not comparable, so the write log decides.
+  const { log } = world.ledger;
+  const missing = new Lineage(log, ahead, commonPosition(log, ahead, own));
+  const oldest = missing.oldestWrite();
+  const loggedUs = oldest === undefined ? 0 : world.nowUs - log.detail(oldest) * 1_000;
+  const writes = oldest === undefined ? 0 : missing.countAcked();
+  if (loggedUs >= LOGGED_US_MIN || bytes === 0) return { bytes, us: loggedUs, writes };
+  const sinceUs = delayedSinceUs(master, server) ?? oldestUnreadUs(world, server);
+  return { bytes, us: Math.max(0, world.nowUs - sinceUs), writes };
+}
+
+/** When the oldest command that a replication delay holds back for this replica was queued. */
+function delayedSinceUs(master: ServerState, server: ServerState): number | undefined {
+  const link = master.replication.replicas.find(
+    ({ socket }) => (socket ^ 1) === server.replication.socket,
+  );
+  return link?.replica?.delayed?.queuedUs[0];
 }
 
 /**

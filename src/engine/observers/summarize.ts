@@ -25,6 +25,7 @@ import { failoverPhases } from './failoverPhases.ts';
 import type { FailoverCase } from './FailoverCase.ts';
 import { FailoverCases } from './failoverCases.ts';
 import { hazardsOf } from './hazards.ts';
+import { liveSettings } from './liveSettings.ts';
 import { listManualFailovers } from './manualFailovers.ts';
 import { ownCell } from '../topology/identity.ts';
 import { lastMerger } from './mergers.ts';
@@ -103,6 +104,7 @@ export function summarize(
     unsafeGroups: unsafeGroups(world, writes),
     unsafeTimes: unsafeTimes(world, writes),
     unreplicated: countUnreplicated(world, writes),
+    settings: liveSettings(world),
     clients: summarizeClients(world),
     availability: availabilityOf(world),
     ...(slots !== undefined && { bus: busTraffic(world), slots }),

@@ -21,6 +21,17 @@ export type ReplicaState =
 /** The part of the dataset that a replica asked for (REPLCONF rdb-filter-only). */
 export type RdbFilter = 'everything' | 'functions' | 'nothing';
 
+/** The part of a replica's stream that waits for a replication delay; see `streamDelay.ts`. */
+export interface DelayedStream {
+  /** The commands before this sequence number may be sent. */
+  dueSeq: number;
+  /** For each batch of waiting commands, oldest first: when it was queued, and where it ends. */
+  readonly queuedUs: number[];
+  readonly endSeqs: number[];
+  /** The time of the latest wake-up that was scheduled. */
+  wakeUs: number;
+}
+
 /** A master's record of a client that is a replica or is preparing to become one. */
 export interface ReplicaOfUs {
   state: ReplicaState;
@@ -84,6 +95,8 @@ export interface ReplicaOfUs {
   verdict: SyncVerdict | null;
   /** The trace event that caused the replica's current state. */
   cause: number;
+  /** Present while a replication delay holds back this replica's stream. */
+  delayed?: DelayedStream | undefined;
 }
 
 declare module '../server/Client.ts' {

@@ -27,6 +27,7 @@ import {
 } from './backlog.ts';
 import { closeClientOnOutputBufferLimitReached } from './outputLimits.ts';
 import type { ReplicaOfUs } from './ReplicaOfUs.ts';
+import { mayBeDelayed, releaseDue } from './streamDelay.ts';
 import { selectCommand, type StreamPayload } from './wire.ts';
 import { ANY_DATABASE } from '../server/propagation.ts';
 
@@ -126,7 +127,9 @@ export function writeStream(world: World, server: ServerState, client: Client): 
   const { backlog } = server.replication;
   const { replica } = client;
   if (replica === undefined || backlog === null || !isStreaming(replica)) return;
-  const end = nextSeqOf(backlog);
+  const end = mayBeDelayed(world, replica)
+    ? releaseDue(world, server, client, nextSeqOf(backlog))
+    : nextSeqOf(backlog);
   while (replica.nextSeq < end) {
     if (!canSend(world.net, client.socket)) return;
     sendSegment(world, server, client, replica, segmentFrom(server, backlog, replica, end));
@@ -165,7 +168,8 @@ function segmentFrom(
   const from = replica.nextSeq;
   if (replica.skipBytes > 0) return tornSegment(backlog, from, replica.skipBytes);
   for (const known of shared) {
-    const isWhole = known.fromSeq + known.commands.length === end || known.bytes >= SEGMENT_BYTES;
+    const knownEnd = known.fromSeq + known.commands.length;
+    const isWhole = knownEnd === end || (knownEnd < end && known.bytes >= SEGMENT_BYTES);
     if (known.fromSeq === from && isWhole) return known;
   }
   const segment = buildSegment(backlog, from, end);

@@ -287,3 +287,9 @@ export function has({ flags }: { readonly flags: number }, flag: number): boolea
 export function masterOf(instance: Monitored): Master {
   return instance.kind === 'master' ? instance : instance.master;
 }
+
+/** Source: sentinel.c, sentinelPropagateDownAfterPeriod. */
+export function setDownAfter(master: Master, downAfterMs: number): void {
+  for (const one of [master, ...master.replicas, ...master.sentinels])
+    one.downAfterMs = downAfterMs;
+}

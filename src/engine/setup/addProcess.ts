@@ -42,7 +42,7 @@ export function addProcess(world: World, input: ProcessAddInput): Result<null, R
  * Applies the faults that are active on a machine to a process that was just added to that machine.
  */
 function shareFaults(world: World, node: number, newcomer: number): void {
-  const shared = world.nodeFaults.filter((fault) => fault.node === node);
+  const shared = world.nodeFaults.filter((one) => one.node === node && one.type !== 'replica.slow');
   world.nodeFaults = [
     ...world.nodeFaults,
     ...shared.map((fault) => ({ ...fault, node: newcomer })),

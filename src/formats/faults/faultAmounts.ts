@@ -3,6 +3,7 @@
  * unit that the engine uses, and checks it against the bounds in the fault table.
  */
 import { FAULT_ROWS } from '../../protocol/faults/faults.table.ts';
+import { REPLICATION_DELAY_US_MAX } from '../../protocol/limits.ts';
 import { LATENCY_US_MAX } from '../../protocol/Outside.ts';
 import { InputError, shortened } from '../InputError.ts';
 import { BYTE_UNITS, parseQuantity, PERCENT_UNITS, TIME_UNITS } from '../quantities.ts';
@@ -26,6 +27,8 @@ interface NumberField {
  */
 export function numberField(type: Phrase['type']): NumberField {
   if (type === 'network.latency') return { name: 'latencyUs', min: 0, max: LATENCY_US_MAX };
+  if (type === 'replication.delay')
+    return { name: 'delayUs', min: 0, max: REPLICATION_DELAY_US_MAX };
   const [found] = Object.entries(FAULT_ROWS[type].fields).flatMap(([name, field]) =>
     field.is === 'whole'
       ? [{ name, min: type === 'link.slow' ? 0 : field.min, max: field.max }]

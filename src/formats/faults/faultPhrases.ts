@@ -6,7 +6,7 @@ import { NUMBER, TIME_UNIT } from '../quantities.ts';
 export type Fields = Readonly<Record<string, unknown>>;
 
 export interface Phrase {
-  readonly type: FaultType | 'network.latency';
+  readonly type: FaultType | 'network.latency' | 'replication.delay';
   /**
    * The phrase with its placeholders. `{node}`, `{a}` and `{b}` are groups of nodes; `{ms}`,
    * `{percent}`, `{bytes}` and `{fault}` are numbers.
@@ -49,6 +49,7 @@ const EXTRA_FORMS: readonly (readonly [Phrase['type'], string, Fields?])[] = [
   ['link.heal', 'heal {fault}'],
   ['link.slow', 'LATENCY {ms} {a} {b}'],
   ['network.latency', 'LATENCY {ms}'],
+  ['replication.delay', 'delay replication by {ms} ms'],
   ['host.powerCut', 'lose {node}'],
   // SPOIL is the original name of CORRUPT. Files are still written with SPOIL, so that older
   // versions can read them.

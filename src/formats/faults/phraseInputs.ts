@@ -68,7 +68,7 @@ function nodeInputs(
 ): readonly object[] {
   if (type === 'network.latency')
     return [{ type, latencyUs: fields['latencyUs'] || directory.setup.network.latencyUs }];
-  if (nodes === null) return [{ type, ...fields }];
+  if (nodes === null || type === 'replication.delay') return [{ type, ...fields }];
   const each = FAULT_ROWS[type].isOfMachine ? directory.onePerMachine(nodes) : nodes;
   return each.map((node) => ({ type, node, ...fields }));
 }

@@ -5,10 +5,12 @@
 import { FAULT_TYPES } from '../../protocol/faults/faults.table.ts';
 import {
   COMMAND_BYTES_MAX,
+  DOWN_AFTER_MS_MAX,
   ERROR_CHARS_MAX,
   GIVEN_BYTES_MAX,
   GIVEN_FILES_MAX,
   NODES_MAX,
+  REPLICATION_DELAY_US_MAX,
 } from '../../protocol/limits.ts';
 import type {
   UploadedFile,
@@ -40,6 +42,8 @@ const TYPES = [
   'process.add',
   'process.crash',
   'workload.set',
+  'timeout.set',
+  'replication.delay',
   ...FAULT_TYPES,
 ] as const satisfies readonly WorldInput['type'][];
 
@@ -73,6 +77,16 @@ export function readInput(check: Checker, input: unknown, nodeCount: number): Wo
       return checkCrash(check, given, nodeCount);
     case 'workload.set':
       return { type, workload: checkWorkload(check, given['workload']) };
+    case 'timeout.set':
+      return {
+        type,
+        timeoutMs: check.whole(given['timeoutMs'], 'timeoutMs', 1, DOWN_AFTER_MS_MAX),
+      };
+    case 'replication.delay':
+      return {
+        type,
+        delayUs: check.whole(given['delayUs'], 'delayUs', 0, REPLICATION_DELAY_US_MAX),
+      };
     default:
       return readFault(check, type, given, nodeCount);
   }

@@ -106,6 +106,26 @@ export const CHINESE_FAULTS: FaultWords = {
     mark: '丢弃消息',
     offers: {},
   },
+  'replica.slow': {
+    event: '发往 {{node}} 的复制流被延迟（{{amount}}）',
+    mark: '{{node}} 复制变慢',
+    offers: {
+      slowReplica: {
+        name: '减慢此副本（+2 s）',
+        signal: '每次写入先在主节点的输出缓冲区中等待 2 s，再发给此节点',
+      },
+    },
+  },
+  'replica.restore': {
+    event: '发往 {{node}} 的复制流恢复正常',
+    mark: '{{node}} 复制恢复',
+    offers: {
+      restoreReplica: {
+        name: '恢复此副本的速度',
+        signal: '主节点发出积压的写入，副本随即追上',
+      },
+    },
+  },
   'disk.fill': {
     event: '{{node}} 的磁盘已满',
     mark: '{{node}} 磁盘已满',

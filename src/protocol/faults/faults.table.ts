@@ -4,6 +4,7 @@
  * is in `chinese.table.ts` under the same key.
  */
 import { HOUR_US } from '../../base/timeUnits.ts';
+import { REPLICATION_DELAY_US_MAX } from '../limits.ts';
 import type { FaultRow, FieldValues } from './FaultRow.ts';
 import { MESSAGE_TYPES } from './messageTypes.ts';
 
@@ -360,6 +361,57 @@ const FAULTS = {
     mark: 'lose message',
     offers: {},
     forms: [{ lesson: 'lose next {message} from {a} to {b}' }],
+  },
+  /** Delays the replication stream to this node; see `engine/replication/streamDelay.ts`. */
+  'replica.slow': {
+    fields: {
+      node: NODE,
+      addedUs: { is: 'whole', min: 1_000, max: REPLICATION_DELAY_US_MAX, drawn: [2_000_000] },
+    },
+    needs: 'powered',
+    lasts: 'once',
+    undoneBy: 'replica.restore',
+    trace: 'fault.replicaSlow',
+    event: 'replication to {{node}} is delayed ({{amount}})',
+    mark: 'slow replica {{node}}',
+    offers: {
+      slowReplica: {
+        name: 'Slow this replica (+2 s)',
+        signal: 'Each write waits 2 s in the master’s output buffer before it is sent to this node',
+        keys: 'W',
+        icon: 'snail',
+        with: { addedUs: 2_000_000 },
+      },
+    },
+    forms: [
+      {
+        control: 'REPLICA port SLOW ms',
+        about: 'make its master send the replication stream to this node later by ms',
+        lesson: 'delay replication to {node} by {ms} ms',
+      },
+    ],
+  },
+  'replica.restore': {
+    fields: { node: NODE },
+    needs: 'powered',
+    trace: 'fault.replicaRestored',
+    event: 'replication to {{node}} is back to normal',
+    mark: 'replica restored {{node}}',
+    offers: {
+      restoreReplica: {
+        name: 'Stop slowing this replica',
+        signal: 'Its master sends the waiting writes, and the replica catches up',
+        keys: 'W',
+        icon: 'snail',
+      },
+    },
+    forms: [
+      {
+        control: 'REPLICA port NORMAL',
+        about: 'remove the delay that REPLICA SLOW added',
+        lesson: 'restore replication to {node}',
+      },
+    ],
   },
   /** The disk is full: existing bytes can be overwritten, but files cannot grow or be rewritten. */
   'disk.fill': {

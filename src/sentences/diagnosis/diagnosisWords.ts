@@ -140,6 +140,11 @@ function describeAction({ atUs, inputs }: ActionFactor, nameOf: NameOf, t: T): s
     return t('diagnosis.command', { line: shownCommand(first.argv), nodes: names });
   if (first.type === 'network.latency')
     return t('diagnosis.latency', { amount: formatDuration(first.latencyUs) });
+  const last = inputs.at(-1);
+  if (last?.type === 'timeout.set')
+    return t('diagnosis.timeoutSet', { amount: formatDuration(last.timeoutMs * 1_000) });
+  if (last?.type === 'replication.delay')
+    return t('diagnosis.replicationDelay', { amount: formatDuration(last.delayUs) });
   const row = FAULT_ROWS[first.type as FaultType];
   if (row === undefined) return t('diagnosis.otherAction', { time: formatClock(atUs) });
   const faultName = row.trace.slice('fault.'.length) as 'kill';
@@ -222,6 +227,7 @@ function describeInput(input: WorldInput, nameOf: NameOf, t: T): string {
 }
 
 function describeUndo(input: WorldInput, nameOf: NameOf, t: T): string {
+  if (input.type === 'replication.delay') return t('diagnosis.removeDelay');
   const [action = 'heal'] = Object.keys(FAULT_ROWS[input.type as FaultType].offers);
   const nodes = 'node' in input ? nameOf(input.node) : '';
   return t('diagnosis.undo', { action: t(`fault.name_${action as 'heal'}`), nodes });

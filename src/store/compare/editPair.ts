@@ -2,6 +2,7 @@
 import type { SideIndex } from '../../analysis/compare/both.ts';
 import { withFaults } from '../../analysis/compare/pairFaults.ts';
 import { withSettings } from '../../analysis/compare/withSettings.ts';
+import { withTimeoutInSetup } from '../../analysis/withTimeoutInSetup.ts';
 import { fail, ok } from '../../base/Result.ts';
 import { reading } from '../../formats/InputError.ts';
 import { readPairLink } from '../../formats/runs/pairLink.ts';
@@ -16,7 +17,8 @@ import { withoutLacking } from '../switchServer.ts';
 import { compareStore, isComparing, openPair } from './compare.ts';
 import { tooLargeToCompare } from './simulatePair.ts';
 
-export async function openVariant(run: PairedRun, settings?: string): Promise<void> {
+export async function openVariant(open: PairedRun, settings?: string): Promise<void> {
+  const run = withTimeoutInSetup(open);
   const [other] = serversOf(run.setup.server?.startsWith('valkey') ? 'Redis' : 'Valkey');
   // The page explains the size limit itself.
   if (tooLargeToCompare(run) !== null) return openPair([run, run]);

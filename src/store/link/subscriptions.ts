@@ -41,8 +41,10 @@ export function mergeSubscriptions(
   seenBy: number,
 ): ViewSubscription {
   const streamsOf = all.findLast((one) => one.streamsOf !== undefined)?.streamsOf;
+  const writesOf = all.findLast((one) => one.writesOf !== undefined)?.writesOf;
   return {
     ...(streamsOf === undefined ? {} : { streamsOf }),
+    ...(writesOf === undefined ? {} : { writesOf }),
     beliefs: all.some((one) => one.beliefs),
     slots: all.some((one) => one.slots),
     packets: all.some((one) => one.packets),

@@ -10,6 +10,7 @@ import {
 import type { ReplayableRun } from '../../analysis/experiments/ManyRuns.ts';
 import type { Question } from '../../formats/questions/Question.ts';
 import { builtInQuestion, type Topic } from '../../analysis/experiments/builtInQuestions.ts';
+import { withTimeoutInSetup } from '../../analysis/withTimeoutInSetup.ts';
 import { openRun } from '../actions.ts';
 import { openDialog } from '../layout.ts';
 import { inputsOfBranch, runStore } from '../run.ts';
@@ -107,7 +108,8 @@ export function chooseTopic(topic: Topic): void {
   const isOfAnswer = generation === openedGeneration && topic !== 'incident';
   const setup = isOfAnswer ? (previous?.setup ?? open) : open;
   if (setup === null) return;
-  const full = builtInQuestion(topic, setup, inputsOfBranch());
+  const run = withTimeoutInSetup({ setup, inputs: inputsOfBranch() });
+  const full = builtInQuestion(topic, run.setup, run.inputs);
   const question = { ...full, seeds: Math.min(FIRST_SEEDS, full.seeds), ...ownSeeds };
   const fullSeeds = full.seeds;
   manyRunsStore.setState({ question, topic, fullSeeds, isUntouched: true, error: null });

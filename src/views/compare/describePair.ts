@@ -20,6 +20,8 @@ import { isSecretDirective, passwordsIn, redact, REDACTED } from '../../formats/
 import { translateCode, type T } from '../../i18n/useT.ts';
 import type { RequestError } from '../../protocol/messages.ts';
 import type { Both, RunPair } from '../../protocol/RunPair.ts';
+import type { WorldInput } from '../../protocol/WorldInput.ts';
+import { writeRateOf } from '../../formats/setup/writeRate.ts';
 import { SERVER_LABELS, type ServerName } from '../../protocol/servers/serverNames.ts';
 import { describeInputError } from '../labels/describeInputError.ts';
 import type { Side } from './readSide.ts';
@@ -98,9 +100,19 @@ function inputLines(pair: RunPair, side: SideIndex): readonly string[] {
     passwordsOf(pair),
   ];
   return pair[side].inputs.map(({ atUs, input }, at) => {
-    const text = shorten(redact(redact(texts[at] ?? input.type), passwords), LINE_CHARS);
+    const text = shorten(
+      redact(redact(texts[at] ?? describeSetting(input)), passwords),
+      LINE_CHARS,
+    );
     return atUs === originUs ? text : `${text} (${formatDelta(atUs - originUs)})`;
   });
+}
+
+/** Names an input that has no fault syntax, with its value if a slider gave it. */
+function describeSetting(input: WorldInput): string {
+  if (input.type === 'timeout.set') return `timeout ${input.timeoutMs} ms`;
+  const writes = input.type === 'workload.set' ? writeRateOf(input.workload) : null;
+  return writes === null ? input.type : `workload ${Math.round(writes)} writes/s`;
 }
 
 function passwordsOf(pair: RunPair): readonly string[] {

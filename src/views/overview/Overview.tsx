@@ -3,12 +3,12 @@ import { FaultPalette } from '../faults/FaultPalette.tsx';
 import { Topology } from '../stage/Topology.tsx';
 import { TopologyKey } from '../stage/TopologyKey.tsx';
 import { useIsLargeCluster } from '../large/useIsLargeCluster.ts';
-import { StateCharts } from './charts.ts';
+import { Sliders, StateCharts } from './charts.ts';
 import styles from './Overview.module.css';
 
 /**
- * The default view: the topology with its fault buttons and legend, next to the slot ownership and
- * replication lag charts.
+ * The default view: the topology with its legend, fault buttons and sliders, next to the charts of
+ * slot ownership, replication lag and the last writes.
  */
 export function Overview() {
   const [isNarrow, isLarge] = [useIsNarrow(), useIsLargeCluster()];
@@ -18,9 +18,10 @@ export function Overview() {
         <div className={styles.topology} data-large={isLarge || undefined}>
           <Topology />
         </div>
+        {!isLarge && <TopologyKey />}
         <div className={styles.foot}>
           {!isNarrow && <FaultPalette />}
-          {!isLarge && <TopologyKey />}
+          <Sliders />
         </div>
       </div>
       <div className={styles.charts}>

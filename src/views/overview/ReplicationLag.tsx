@@ -1,104 +1,152 @@
-import { Fragment, useCallback, useEffect, useRef, type RefObject } from 'react';
-import { lagPaths, type LagPaths } from '../../charts/replication/lagPaths.ts';
-import { useT, type T } from '../../i18n/useT.ts';
+import { Snail } from 'lucide-react';
+import { useEffect, useRef, type RefObject } from 'react';
+import { lagPaths, lagScaleUs, type LagPaths } from '../../charts/replication/lagPaths.ts';
+import { useT } from '../../i18n/useT.ts';
+import { LAG_SPAN_US, LAG_STEP_US } from '../../protocol/LagSnapshot.ts';
 import { onTick } from '../../store/link/frameLoop.ts';
+import { frames } from '../../store/link/link.ts';
 import { useNameOf } from '../../store/nodeNames.ts';
 import { runStore } from '../../store/run.ts';
+import { runFault } from '../../store/runFault.ts';
 import { runClock } from '../../store/time/runClock.ts';
+import { IconButton } from '../../ui/IconButton.tsx';
 import { LiveText } from '../../ui/LiveText.tsx';
 import { useSize } from '../../ui/useSize.ts';
-import { shownLag } from '../runData/lagSamples.ts';
-import { describeBytes } from '../labels/describeBytes.ts';
-import { TimeAxis } from '../chart/TimeAxis.tsx';
-import { useSummarized } from '../runData/useSummarized.ts';
 import { Chart } from '../chart/Chart.tsx';
 import { hueOfShard } from '../chart/hueOf.ts';
-import { lagSamplesOf, readLag, type ShownRow } from './readLag.ts';
+import { describeBytes } from '../labels/describeBytes.ts';
+import { shownLag } from '../runData/lagSamples.ts';
+import { describeLink, formatShortTime, hasLag } from './lagWords.ts';
+import { lagSamplesOf, type LagRows, type ShownRow } from './readLag.ts';
 import styles from './ReplicationLag.module.css';
-import { LAG_SPAN_US, LAG_STEP_US } from '../../protocol/LagSnapshot.ts';
-import { frames } from '../../store/link/link.ts';
 
 const PATHS: readonly (keyof LagPaths)[] = ['fullSync', 'area', 'line', 'gap', 'breaks'];
-/** The minimum range of the lag axis, so that the lag of a single write appears as a small bump. */
-const BYTES_LEAST = 400;
-const NO_ROWS: readonly ShownRow[] = [];
 
-/**
- * A chart of each replica's replication lag in bytes over the last ten seconds, on a shared scale.
- */
-export function ReplicationLag() {
+/** A chart of each replica's lag over the last ten seconds, as a time on one shared scale. */
+export function ReplicationLag({
+  lag,
+  canSlow,
+}: {
+  readonly lag: LagRows;
+  readonly canSlow: boolean;
+}) {
   const t = useT();
-  const nameOf = useNameOf();
-  const { rows = NO_ROWS, omitted = 0 } = useSummarized(readLag) ?? {};
-  const grid = useRef<HTMLDivElement>(null);
-  const peak = usePlots(grid, rows);
-  const scale = useCallback(() => secondsAgo(t), [t]);
-  const readNote = (): string =>
-    t(omitted > 0 ? 'overview.lagWorst' : 'overview.lagNote', {
-      peak: describeBytes(t, peak.current),
-      all: rows.length + omitted,
-      shown: rows.length,
-    });
+  const { rows, omitted, hasReplicas } = lag;
+  const note = !hasReplicas
+    ? t('overview.lagNoReplicas')
+    : omitted > 0
+      ? t('overview.lagWorst', { all: rows.length + omitted, shown: rows.length })
+      : t('overview.lagNote');
   return (
     <Chart
       testId="replication-lag"
       title={t('overview.lag')}
-      note={<LiveText subscribe={onTick} everyMs={0} read={readNote} />}
+      note={note}
+      isCollapsed={!hasReplicas}
     >
-      <div ref={grid} className={styles.rows} style={{ ['--rows' as string]: rows.length || 1 }}>
-        {rows.map((row) => (
-          <Fragment key={`${row.shard}/${row.replica}`}>
-            <span className={styles.name} style={hueOfShard(row.shard)}>
-              {row.replica < 0 ? t('overview.shard', { letter: row.letter }) : nameOf(row.replica)}
-            </span>
-            <svg className={styles.plot} aria-hidden>
-              {PATHS.map((path) => (
-                <path key={path} data-path={path} />
-              ))}
-            </svg>
-            <span className={styles.value} data-state={row.state}>
-              <LiveText subscribe={onTick} everyMs={0} read={() => describeLag(t, row)} />
-            </span>
-          </Fragment>
-        ))}
-        <TimeAxis className={styles.axis} scale={scale} />
-      </div>
+      {hasReplicas && <Rows rows={rows} canSlow={canSlow} />}
     </Chart>
   );
 }
 
-function secondsAgo(t: T) {
-  const all = LAG_SPAN_US / 1_000_000;
-  const ticks = [0, all, all / 2].map((seconds) => ({
-    value: -seconds,
-    label: t('overview.secondsAgo', { count: seconds }),
-  }));
-  return { domain: [-all, 0] as const, ticks };
+function Rows({
+  rows,
+  canSlow,
+}: {
+  readonly rows: readonly ShownRow[];
+  readonly canSlow: boolean;
+}) {
+  const t = useT();
+  const grid = useRef<HTMLDivElement>(null);
+  const scaleUs = usePlots(grid, rows);
+  const readScale = (): string => t('overview.lagScale', { top: formatShortTime(scaleUs.current) });
+  return (
+    <div
+      ref={grid}
+      className={styles.rows}
+      data-wide={rows.some((row) => hasLag(row) && row.state !== 'connected') || undefined}
+      style={{ ['--rows' as string]: rows.length || 1 }}
+    >
+      {rows.map((row) => (
+        <Row key={`${row.shard}/${row.replica}`} row={row} canSlow={canSlow} />
+      ))}
+      <p className={styles.axis}>
+        <span>{t('overview.secondsAgo', { count: LAG_SPAN_US / 1_000_000 })}</span>
+        <span>{t('overview.secondsAgo', { count: 0 })}</span>
+      </p>
+      <LiveText className={styles.scale} subscribe={onTick} everyMs={0} read={readScale} />
+    </div>
+  );
 }
 
-function describeLag(t: T, { state, replica }: ShownRow): string {
-  if (state === 'connected') return describeBytes(t, shownLag(replica));
-  if (state !== 'fullSync') return t(`overview.link_${state}`);
-  const followers = runStore.getState().summary?.streams.flatMap(({ replicas }) => replicas);
-  const { bytes = 0, receivedBytes = 0 } =
-    followers?.find(({ node }) => node === replica)?.sync ?? {};
-  return bytes <= 0
-    ? t('overview.link_fullSync')
-    : t('overview.fullSyncAt', { percent: Math.floor((100 * receivedBytes) / bytes) });
+function Row({ row, canSlow }: { readonly row: ShownRow; readonly canSlow: boolean }) {
+  const t = useT();
+  const nameOf = useNameOf();
+  const { replica, isSlowed } = row;
+  const name = replica < 0 ? t('overview.shard', { letter: row.letter }) : nameOf(replica);
+  const readWrites = (): string => t('overview.lagWrites', { count: shownLag(replica, 'writes') });
+  const tooltip = (): string =>
+    t('overview.lagTip', {
+      name,
+      bytes: describeBytes(t, shownLag(replica)),
+      count: shownLag(replica, 'writes'),
+    });
+  return (
+    <div
+      className={styles.row}
+      // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- a fieldset cannot be a subgrid
+      role="group"
+      aria-label={name}
+      onPointerMove={({ currentTarget }) => (currentTarget.title = hasLag(row) ? tooltip() : '')}
+    >
+      <span className={styles.name} style={hueOfShard(row.shard)}>
+        {name}
+      </span>
+      <svg className={styles.plot} aria-hidden data-plot>
+        {PATHS.map((path) => (
+          <path key={path} data-path={path} />
+        ))}
+      </svg>
+      <span className={styles.value} data-state={row.state}>
+        <Live
+          className={styles.link}
+          read={() => describeLink(t, row, runStore.getState().summary)}
+        />{' '}
+        {hasLag(row) && (
+          <span>
+            <Live className={styles.time} read={() => formatShortTime(shownLag(replica, 'us'))} />
+            <Live read={readWrites} />
+          </span>
+        )}
+      </span>
+      {canSlow && replica >= 0 && (
+        <IconButton
+          label={t('overview.slowReplica')}
+          icon={<Snail size={15} aria-hidden />}
+          pressed={isSlowed}
+          onClick={() => void runFault(isSlowed ? 'restoreReplica' : 'slowReplica', [replica])}
+        />
+      )}
+    </div>
+  );
+}
+
+function Live(props: { readonly read: () => string; readonly className?: string | undefined }) {
+  return <LiveText subscribe={onTick} everyMs={0} {...props} />;
 }
 
 /**
  * Redraws the lag plots without re-rendering.
- * @returns a ref to the highest lag that the plots show
+ * @returns a ref to the lag at the top of the plots' scale
  */
 function usePlots(
   grid: RefObject<HTMLElement | null>,
   rows: readonly ShownRow[],
 ): RefObject<number> {
-  const peak = useRef(0);
+  const scaleUs = useRef(lagScaleUs(0));
   const { width, height } = useSize(grid);
   useEffect(() => {
-    const plots = [...(grid.current?.querySelectorAll('svg') ?? [])];
+    const plots = [...(grid.current?.querySelectorAll('[data-plot]') ?? [])];
     const { width: widthPx = 0, height: heightPx = 0 } = plots[0]?.getBoundingClientRect() ?? {};
     let drawn = '';
     return onTick(() => {
@@ -109,14 +157,19 @@ function usePlots(
       if (wanted === drawn) return;
       drawn = wanted;
       const samples = rows.map(({ nodes }) => lagSamplesOf(nodes, toUs));
-      peak.current = Math.max(0, ...samples.flat().map(({ bytes }) => bytes || 0));
-      const bytesMax = Math.max(BYTES_LEAST, peak.current);
-      const plot = { fromUs: toUs - LAG_SPAN_US, toUs, bytesMax, widthPx, heightPx };
+      scaleUs.current = lagScaleUs(Math.max(0, ...samples.flat().map(({ lagUs }) => lagUs || 0)));
+      const plot = {
+        fromUs: toUs - LAG_SPAN_US,
+        toUs,
+        lagUsMax: scaleUs.current,
+        widthPx,
+        heightPx,
+      };
       for (const [row, svg] of plots.entries()) {
         const paths = lagPaths(samples[row] ?? [], plot);
         for (const [at, name] of PATHS.entries()) svg.children[at]?.setAttribute('d', paths[name]);
       }
     });
   }, [grid, rows, width, height]);
-  return peak;
+  return scaleUs;
 }

@@ -1,5 +1,4 @@
 /** Collects the rows of the replication lag chart, and the samples for each row. */
-import { isOut } from '../../analysis/headline/headlineNodes.ts';
 import {
   chooseLagRows,
   type LagRow,
@@ -7,7 +6,7 @@ import {
 } from '../../charts/replication/chooseLagRows.ts';
 import type { LagSample } from '../../charts/replication/lagPaths.ts';
 import { bucketRange } from '../../charts/series/layoutSeries.ts';
-import { NodeField, ReplLink } from '../../protocol/Frame.ts';
+import { ENDED, NodeField, ProcessState, ReplLink } from '../../protocol/Frame.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 import { frames } from '../../store/link/link.ts';
 import type { NodeFacts } from '../../store/nodeFacts.ts';
@@ -21,23 +20,32 @@ export interface ShownRow extends Omit<LagRow, 'lagUs'> {
    * history of its former replicas.
    */
   readonly nodes: readonly number[];
+  /** Whether a `replica.slow` fault delays the row's replica. */
+  readonly isSlowed: boolean;
 }
 
 export interface LagRows {
   readonly rows: readonly ShownRow[];
   /** The number of shards that have no row in the chart. */
   readonly omitted: number;
+  /** Whether the deployment has, or started with, any replica. */
+  readonly hasReplicas: boolean;
 }
 
 export function readLag(summary: RunSummary, nodes: readonly NodeFacts[]): LagRows {
   const all = allRows(summary, nodes);
   const rows = chooseLagRows(all).map(({ lagUs: _lagUs, ...row }) => {
     const { letter = '', nodes: members = [] } = summary.shards[row.shard] ?? {};
-    return { ...row, letter, nodes: row.replica < 0 ? members : [row.replica] };
+    const isSlowed = summary.nodeFaults.some(
+      ({ type, node }) => type === 'replica.slow' && node === row.replica,
+    );
+    return { ...row, letter, nodes: row.replica < 0 ? members : [row.replica], isSlowed };
   });
   const shardsOf = (some: readonly Pick<LagRow, 'shard'>[]): number =>
     new Set(some.map(({ shard }) => shard)).size;
-  return { rows, omitted: shardsOf(all) - shardsOf(rows) };
+  const hasReplicas =
+    all.some(({ replica }) => replica >= 0) || summary.shards.some((one) => one.nodes.length > 1);
+  return { rows, omitted: shardsOf(all) - shardsOf(rows), hasReplicas };
 }
 
 function allRows(summary: RunSummary, nodes: readonly NodeFacts[]): readonly LagRow[] {
@@ -66,8 +74,11 @@ function allRows(summary: RunSummary, nodes: readonly NodeFacts[]): readonly Lag
 
 function stateOf(nodes: readonly NodeFacts[], replica: number): LinkState {
   const { state, master, replLink } = nodes[replica] as NodeFacts;
-  if (isOut(state)) return 'replicaDown';
-  if (isOut(nodes[master]?.state ?? 0)) return 'masterDown';
+  const masterState = nodes[master]?.state;
+  if (ENDED.includes(state)) return 'replicaDown';
+  if (ENDED.includes(masterState)) return 'masterDown';
+  if (state === ProcessState.paused) return 'replicaPaused';
+  if (masterState === ProcessState.paused) return 'masterPaused';
   if (replLink === ReplLink.sync) return 'fullSync';
   return replLink === ReplLink.connected ? 'connected' : 'linkDown';
 }
@@ -81,10 +92,10 @@ export function lagSamplesOf(nodes: readonly number[], nowUs: number): readonly 
   const samples: LagSample[] = [];
   for (let bucket = first + 1; bucket <= last; bucket++) {
     if (Number.isNaN(any.at(bucket, LagField.isFullSync))) continue;
-    const known = all.map((one) => one.at(bucket, LagField.bytes)).filter((one) => one >= 0);
+    const known = all.map((one) => one.at(bucket, LagField.ageUs)).filter((one) => one >= 0);
     samples.push({
       atUs: bucket * any.stepUs,
-      bytes: known.length === 0 ? Number.NaN : Math.max(...known),
+      lagUs: known.length === 0 ? Number.NaN : Math.max(...known),
       isFullSync: all.some((one) => one.at(bucket, LagField.isFullSync) === 1),
     });
   }

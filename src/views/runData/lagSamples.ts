@@ -4,7 +4,7 @@
  * stored outside React and sampling never stops, so a panel opened later can show the past minute.
  */
 import { RingSeries } from '../../charts/series/RingSeries.ts';
-import { FrameHeader, type FrameView } from '../../protocol/Frame.ts';
+import { FrameHeader, NodeField, type FrameView } from '../../protocol/Frame.ts';
 import { LAG_STEP_US, LagField, type LagSnapshot } from '../../protocol/LagSnapshot.ts';
 import type { HostEvents } from '../../protocol/messages.ts';
 import { onFrame } from '../../store/link/frameLoop.ts';
@@ -18,7 +18,11 @@ const UNKNOWN = [Number.NaN, Number.NaN, 0];
 
 const series: RingSeries[] = [];
 let lastSerial = -1;
-const shown = new HeldLag();
+const shown = {
+  bytes: new HeldLag(),
+  us: new HeldLag(NodeField.lagUs),
+  writes: new HeldLag(NodeField.lagWrites),
+};
 
 export function startLagSampling(): void {
   onFrame(sampleFrame);
@@ -29,9 +33,9 @@ export function lagSeries(node: number): RingSeries | undefined {
   return series[node];
 }
 
-/** Returns a replica's lag in bytes, as displayed throughout the Overview. */
-export function shownLag(node: number): number {
-  return shown.of(node);
+/** Returns a replica's lag, as displayed throughout the Overview. */
+export function shownLag(node: number, unit: keyof typeof shown = 'bytes'): number {
+  return shown[unit].of(node);
 }
 
 function samplePassed({ moments, validUntilUs }: HostEvents['lag.passed']): void {
@@ -48,7 +52,8 @@ function sampleFrame(frame: FrameView | null, timeMs: number, serial: number): v
   if (frame === null || serial === lastSerial) return;
   lastSerial = serial;
   keep(readLagSnapshot(frame));
-  shown.update(frame, timeMs, frame.header[FrameHeader.playing] === 1);
+  const isPlaying = frame.header[FrameHeader.playing] === 1;
+  for (const held of Object.values(shown)) held.update(frame, timeMs, isPlaying);
 }
 
 function keep({ atUs, nodes }: LagSnapshot): void {

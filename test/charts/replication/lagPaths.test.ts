@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { lagPaths } from '../../../src/charts/replication/lagPaths.ts';
+import { lagPaths, lagScaleUs } from '../../../src/charts/replication/lagPaths.ts';
 
-/** A sample is 10 px wide. With the inset of 4 px, no lag is at y = 104 and 1000 bytes are at y = 4. */
-const PLOT = { fromUs: 0, toUs: 10, bytesMax: 1_000, widthPx: 100, heightPx: 108 };
+/** A sample is 10 px wide. With the inset of 4 px, no lag is at y = 104 and 1000 µs are at y = 4. */
+const PLOT = { fromUs: 0, toUs: 10, lagUsMax: 1_000, widthPx: 100, heightPx: 108 };
 
 function pathsOf(lags: readonly number[], syncing: readonly number[] = []) {
   return lagPaths(
-    lags.map((bytes, atUs) => ({ atUs, bytes, isFullSync: syncing.includes(atUs) })),
+    lags.map((lagUs, atUs) => ({ atUs, lagUs, isFullSync: syncing.includes(atUs) })),
     PLOT,
   );
 }
@@ -38,4 +38,12 @@ test('a full sync is a band from the baseline to the top', () => {
 
 test('no samples give no paths', () => {
   expect(Object.values(pathsOf([]))).toEqual(['', '', '', '', '']);
+});
+
+test('the scale ends at the next round time, and at no less than 10 ms', () => {
+  const peaksMs = [0, 0.3, 10, 11, 201, 251, 1_000, 5_210];
+
+  expect(peaksMs.map((ms) => lagScaleUs(ms * 1_000) / 1_000)).toEqual([
+    10, 10, 10, 25, 250, 500, 1_000, 10_000,
+  ]);
 });

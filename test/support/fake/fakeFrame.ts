@@ -146,6 +146,7 @@ export function fakeSummary(world: FakeWorld): RunSummary {
     unsafeGroups: [],
     unsafeTimes: { periods: [], completeFromUs: 0 },
     unreplicated: 0,
+    settings: { timeoutMs: 2_000, replicationDelayUs: 0, writesPerSecond: 150 },
     availability: ALL_AVAILABLE,
     sentinels: [],
     streams: [],

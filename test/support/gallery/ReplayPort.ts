@@ -179,6 +179,7 @@ export class ReplayPort implements WorkerPort {
       unsafeGroups: [],
       unsafeTimes: { periods: [], completeFromUs: 0 },
       unreplicated: 0,
+      settings: { timeoutMs: 2_000, replicationDelayUs: 0, writesPerSecond: 150 },
       availability: ALL_AVAILABLE,
       operators: [],
       openSlots: [],

@@ -10,7 +10,7 @@ import { error, type ErrorReply, type Reply } from '../../server/Reply.ts';
 import { flushConfig } from '../configFile.ts';
 import { instanceText, sentinelEvent } from '../events.ts';
 import { closeLink } from '../links.ts';
-import type { Master, Sentinel } from '../SentinelState.ts';
+import { setDownAfter, type Master, type Sentinel } from '../SentinelState.ts';
 import { flushConfigAndReply } from './flushConfigAndReply.ts';
 
 type SetValue = (me: Sentinel, master: Master, value: string) => ErrorReply | 'bad' | null;
@@ -51,9 +51,7 @@ function credential(set: (master: Master, word: string | null) => void): SetValu
 }
 
 const OPTIONS: Readonly<Record<string, SetValue>> = {
-  'down-after-milliseconds': number(1, (master, value) => {
-    for (const one of [master, ...master.replicas, ...master.sentinels]) one.downAfterMs = value;
-  }),
+  'down-after-milliseconds': number(1, setDownAfter),
   'failover-timeout': number(1, (master, value) => (master.failoverTimeoutMs = value)),
   'parallel-syncs': number(1, (master, value) => (master.parallelSyncs = value)),
   'notification-script': script((master, path) => (master.notificationScript = path)),

@@ -1,0 +1,79 @@
+/** Decides which history of writes each row of the last-writes chart shows. */
+import { holdsData } from '../../../protocol/deployment.ts';
+import type { WriteRow } from '../../../protocol/LastWrites.ts';
+import { currentShardOf } from '../../clients/AvailabilityState.ts';
+import type { World } from '../../kernel/World.ts';
+import { commonPosition, Lineage } from '../../ledger/Lineage.ts';
+import type { WriteLog } from '../../ledger/WriteLog.ts';
+import type { WriteSpan } from '../../ledger/WriteSpan.ts';
+import { lastMasterOf } from '../../replication/lastMaster.ts';
+import { everyNode, masterNodeOf } from '../../topology/identity.ts';
+
+export interface History extends Pick<WriteRow, 'node' | 'kind'> {
+  /** The position of the node's data in the write log. */
+  readonly position: number;
+  /** The position at which the history that the row shows ends. */
+  readonly tip: number;
+}
+
+/** The shard whose data a node holds. A replica may have moved to another shard's master. */
+export function dataShardOf(world: World, node: number): number {
+  return currentShardOf(world.availability, topMasterOf(world, node));
+}
+
+export function nodeHistories(world: World, shard: number): readonly History[] {
+  const { log } = world.ledger;
+  const members = everyNode(world).filter(
+    (node) => holdsData(world.processes[node]) && dataShardOf(world, node) === shard,
+  );
+  const masters = members.filter((node) => kindOf(world, node) === 'master');
+  const tips = masters.map((node) => positionOf(world, node)).toSorted((a, b) => b - a);
+  return members.map((node) => {
+    const [kind, position] = [kindOf(world, node), positionOf(world, node)];
+    const master = topMasterOf(world, node);
+    const leaders = kind === 'replica' ? [positionOf(world, master), ...tips] : tips;
+    const followed = leaders.find((tip) => kind !== 'master' && !hasOwnWrites(log, position, tip));
+    return { node, kind, position, tip: followed ?? position };
+  });
+}
+
+/** The history of the newest unsafe writes that no node's history contains, if there are any. */
+export function discardedHistory(
+  { ledger: { log }, servers }: World,
+  histories: readonly History[],
+  spans: readonly WriteSpan[],
+): readonly History[] {
+  const span = spans
+    .toSorted((a, b) => b.last - a.last)
+    .find(({ last }) => !histories.some(({ tip }) => log.holds(tip, last)));
+  if (span === undefined) return [];
+  const node = log.history(span.history).process;
+  const locals = servers[node]?.provenance.localPositions ?? [];
+  const kind = locals.some((local) => log.holds(local, span.last)) ? 'local' : 'discarded';
+  return [{ node, kind, position: span.last, tip: span.last }];
+}
+
+/** Whether the dataset at `position` has an acknowledged write that the one at `other` lacks. */
+function hasOwnWrites(log: WriteLog, position: number, other: number): boolean {
+  return new Lineage(log, position, commonPosition(log, position, other)).newestAcked(1).length > 0;
+}
+
+function kindOf({ servers }: World, node: number): History['kind'] {
+  const server = servers[node];
+  return !server ? 'down' : server.isReplica ? 'replica' : 'master';
+}
+
+function positionOf({ servers, ledger }: World, node: number): number {
+  return servers[node]?.provenance.position ?? ledger.terms.exitPositions[node] ?? 0;
+}
+
+function topMasterOf(world: World, start: number): number {
+  let node = start;
+  // Replicas can form a cycle, so the number of steps is bounded.
+  for (let steps = 0; steps < world.servers.length; steps++) {
+    const master = lastMasterOf(world, node) ?? masterNodeOf(world, node);
+    if (master < 0) return node;
+    node = master;
+  }
+  return start;
+}

@@ -1,0 +1,21 @@
+import type { LiveSettings } from '../../protocol/LiveSettings.ts';
+import { writeRateOf } from '../../formats/setup/writeRate.ts';
+import type { World } from '../kernel/World.ts';
+
+export function liveSettings(world: World): LiveSettings {
+  return {
+    timeoutMs: detectionTimeoutMs(world),
+    replicationDelayUs: world.replicationDelayUs ?? 0,
+    writesPerSecond: writeRateOf(world.clients.load.setup),
+  };
+}
+
+/** The median timeout of the processes that detect failures, or null if none is running. */
+function detectionTimeoutMs({ servers }: World): number | null {
+  const timeouts = servers.flatMap((server) =>
+    server?.cluster
+      ? server.cluster.nodeTimeoutMs
+      : (server?.sentinel?.masters.map(({ downAfterMs }) => downAfterMs) ?? []),
+  );
+  return timeouts.toSorted((a, b) => a - b)[timeouts.length >> 1] ?? null;
+}

@@ -1,0 +1,130 @@
+/** Causes replication lag with the Overview's sliders, and follows single writes. */
+import { expect, type Locator, type Page } from '@playwright/test';
+import { axeOf } from './axeOf.ts';
+import {
+  clockOf,
+  headlineOf,
+  openCluster,
+  openPage,
+  openPaused,
+  pause,
+  play,
+  share,
+  type,
+  waitForClock,
+} from './controls.ts';
+import { test } from './fixtures.ts';
+import { inputsIn, linkTo } from './linkTo.ts';
+
+test.use({ openDocks: [] });
+
+function slider(page: Page, name: string): Locator {
+  return page.getByRole('slider', { name });
+}
+
+function writesOf(page: Page): Locator {
+  return page.getByTestId('last-writes');
+}
+
+async function playFor(page: Page, seconds: number): Promise<void> {
+  const untilS = (await clockOf(page)) + seconds;
+  await play(page);
+  await waitForClock(page, untilS);
+  await pause(page);
+}
+
+for (const scenario of ['three', 'watched', 'plain'])
+  test(`${scenario}: one slider and one click lose writes, and the chart shows which`, async ({
+    page,
+  }) => {
+    await openPaused(page, scenario, 12);
+    await slider(page, 'Replication delay').fill('5');
+    await playFor(page, 1);
+    const lag = page.getByTestId('replication-lag').getByRole('group', { name: 'A/1' });
+    await expect(lag).toContainText(/[45]\d\d\sms, \d+ writes/);
+    const [, announced] = /(\d+) writes/.exec(await lag.innerText()) ?? [];
+
+    await headlineOf(page).getByRole('button', { name: 'Kill A' }).click();
+    await playFor(page, 0.5);
+
+    // A write whose reply or replication was in flight at the kill changes the count by one.
+    const [, lost] = /(\d+) lost/.exec(await writesOf(page).innerText()) ?? [];
+    expect(Math.abs(Number(lost) - Number(announced))).toBeLessThanOrEqual(1);
+    await expect(page.getByTestId('ledger')).toContainText(`${lost} writes lost`);
+    const cell = writesOf(page)
+      .getByRole('option', { name: /lost\)$/ })
+      .first();
+    await expect(cell).toHaveCSS('text-decoration-line', 'line-through');
+    expect((await axeOf(page).analyze()).violations).toEqual([]);
+  });
+
+test('one drag is one input, and a link restores all three sliders', async ({ page, context }) => {
+  await openCluster(page);
+  const box = await slider(page, 'Replication delay').boundingBox();
+  const { x = 0, y = 0, width = 0, height = 0 } = box ?? {};
+  await page.mouse.move(x + 8, y + height / 2);
+  await page.mouse.down();
+  await page.mouse.move(x + width, y + height / 2, { steps: 12 });
+  await page.mouse.up();
+  await slider(page, 'Node timeout').press('ArrowRight');
+  await slider(page, 'Write rate').press('Home');
+  const { link } = await share(page);
+
+  const other = await context.newPage();
+  await openPage(other, link);
+
+  await expect(slider(other, 'Replication delay')).toHaveAttribute('aria-valuetext', '5 s');
+  await expect(slider(other, 'Node timeout')).toHaveAttribute('aria-valuetext', '3 s');
+  await expect(slider(other, 'Write rate')).toHaveAttribute('aria-valuetext', '0/s');
+  expect(inputsIn(link).map(({ input }) => input.type)).toEqual([
+    'replication.delay',
+    'timeout.set',
+    'workload.set',
+  ]);
+});
+
+test('a cell shows its command, and selecting it rewinds to its acknowledgement', async ({
+  page,
+}) => {
+  await openCluster(page);
+  await slider(page, 'Replication delay').fill('8');
+  await playFor(page, 0.5);
+  const first = writesOf(page).getByRole('option').first();
+  const label = (await first.getAttribute('aria-label')) ?? '';
+  await first.hover();
+  await expect(writesOf(page)).toContainText(label);
+
+  await first.click();
+
+  const newest = writesOf(page).getByRole('group').first().getByRole('option').last();
+  await expect(newest).toHaveAttribute('aria-label', label);
+  expect(await clockOf(page)).toBeLessThan(4);
+  await expect(slider(page, 'Replication delay')).toHaveAttribute('aria-valuetext', '0 ms');
+});
+
+test('a typed write is followed to its shard, and reaches a slowed replica late', async ({
+  page,
+}) => {
+  await openCluster(page);
+  const lag = page.getByTestId('replication-lag').getByRole('group', { name: 'B/1' });
+  await lag.getByRole('button', { name: 'Slow this replica' }).click();
+  await page.getByRole('button', { name: 'redis-cli' }).click();
+  await type(page, 'SET user:1 Ada');
+  await play(page);
+
+  const cell = writesOf(page).getByRole('group', { name: /^B\/1/ }).locator('[data-typed]');
+  await expect(cell).toHaveAttribute('aria-label', /^SET user:1 Ada .*not on B\/1/);
+  await expect(cell).toHaveAttribute('data-held', 'true');
+  await lag.getByRole('button', { name: 'Slow this replica', pressed: true }).click();
+  await expect(lag).toContainText(/(0|< 1)\sms, [01] write/);
+});
+
+test('a paused replica keeps its growing figure', async ({ page }) => {
+  const inputs = [{ atUs: 5_000_000, input: { type: 'node.pause', node: 3 } }] as const;
+  await openPage(page, linkTo({ scenario: 'three', inputs }, 10));
+
+  await expect(page.getByTestId('replication-lag')).toContainText(
+    /Paused (4\.9\d|5)\ss, 2\d\d writes/,
+  );
+  await expect(page.getByTestId('replication-lag')).toContainText(/scale: 0 to 5\ss/);
+});
