@@ -19,6 +19,7 @@ test.each([
   [901_350, 'the other nodes assign slots to a master with a wrong address again'],
   [1_900_774, 'the source of a migration learns the correct address of the target'],
   [1_901_371, 'a node that allows reads while the cluster is down redirects them'],
+  [2_901_854, 'a replica redirects a migrating slot to a target that reports CLUSTERDOWN'],
 ])('random run %i: %s', (seed) => {
   const { moments } = checkAvailability(seed);
 

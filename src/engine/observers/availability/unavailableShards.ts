@@ -101,31 +101,37 @@ function readsReplicas({ clients }: World, access: Access): boolean {
   return access === 'reads' && clients.load.setup.readFromReplicas;
 }
 
-/** Lists the migrating slots whose missing keys are redirected to a node that would not serve them. */
-function* stuckSlots(
-  world: World,
-  access: Access,
-  refusals: Refusals,
-): Generator<[slot: number, source: number]> {
+/**
+ * Lists the migrating slots for which every node that would answer redirects the missing keys to a
+ * node that would not serve them. A replica may know of its master's migration and redirect too.
+ */
+function stuckSlots(world: World, access: Access, refusals: Refusals): ReadonlyMap<number, number> {
   const { segments, nodes } = world.availability;
+  const stuck = new Map<number, number>();
+  const isServing = (node: number): boolean => refusals(node) === null;
+  let readers: readonly number[] | undefined;
   for (const [source, { openSlots }] of nodes.entries()) {
-    if (openSlots === 0 || refusals(source) !== null) continue;
-    for (const [slot, column] of clusterAt(world, source)?.migratingTo ?? []) {
-      const owners = segmentOf(segments, slot).nodes.filter((node) => refusals(node) === null);
-      if (owners.length !== 1 || owners[0] !== source) continue;
-      // A replica that does not know of the migration answers reads itself.
-      const isUnaware = (node: number): boolean =>
-        replicatesSlot(world, node, slot) &&
-        clusterAt(world, node)?.migratingTo.has(slot) === false;
-      const readers = readsReplicas(world, access) ? [...nodes.keys()].filter(isUnaware) : [];
-      if (readers.some((node) => refusals(node) === null)) continue;
-      const target = processOf(world, column);
-      const isImporting =
-        columnAt(world, target) === column && clusterAt(world, target)?.importingFrom.has(slot);
-      if (isImporting !== true || refusals(target) !== null || misdirects(world, source, target))
-        yield [slot, source];
+    if (openSlots === 0 || !isServing(source)) continue;
+    readers ??= readsReplicas(world, access) ? [...nodes.keys()].filter(isServing) : [];
+    for (const slot of clusterAt(world, source)?.migratingTo.keys() ?? []) {
+      const owners = segmentOf(segments, slot).nodes.filter(isServing);
+      const answering = [...owners, ...readers.filter((node) => replicatesSlot(world, node, slot))];
+      const isStuck = (node: number): boolean => redirectsInVain(world, node, slot, refusals);
+      if (owners.length <= 1 && answering.includes(source) && answering.every(isStuck))
+        stuck.set(slot, owners[0] ?? source);
     }
   }
+  return stuck;
+}
+
+/** Whether a node sends a slot's missing keys, with ASK, to a node that would not serve them. */
+function redirectsInVain(world: World, node: number, slot: number, refusals: Refusals): boolean {
+  const column = clusterAt(world, node)?.migratingTo.get(slot);
+  if (column === undefined) return false;
+  const target = processOf(world, column);
+  const isImporting =
+    columnAt(world, target) === column && clusterAt(world, target)?.importingFrom.has(slot);
+  return isImporting !== true || refusals(target) !== null || misdirects(world, node, target);
 }
 
 /**
