@@ -100,16 +100,13 @@ function inputLines(pair: RunPair, side: SideIndex): readonly string[] {
     passwordsOf(pair),
   ];
   return pair[side].inputs.map(({ atUs, input }, at) => {
-    const text = shorten(
-      redact(redact(texts[at] ?? describeSetting(input)), passwords),
-      LINE_CHARS,
-    );
+    const text = shorten(redact(redact(texts[at] ?? nameInput(input)), passwords), LINE_CHARS);
     return atUs === originUs ? text : `${text} (${formatDelta(atUs - originUs)})`;
   });
 }
 
 /** Names an input that has no fault syntax, with its value if a slider gave it. */
-function describeSetting(input: WorldInput): string {
+function nameInput(input: WorldInput): string {
   if (input.type === 'timeout.set') return `timeout ${input.timeoutMs} ms`;
   const writes = input.type === 'workload.set' ? writeRateOf(input.workload) : null;
   return writes === null ? input.type : `workload ${Math.round(writes)} writes/s`;
