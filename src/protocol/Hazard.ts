@@ -14,7 +14,7 @@ export interface Hazard {
   readonly successor: NodeIndex;
 }
 
-/** A replica that is at least a second behind its running master. */
+/** A replica that is, or is kept, at least a second behind its running master. */
 export interface LaggingReplica {
   readonly node: NodeIndex;
   readonly master: NodeIndex;

@@ -9,6 +9,7 @@ import type { World } from '../kernel/World.ts';
 import { lastMasterOf } from '../replication/lastMaster.ts';
 import { processOf } from '../replication/masterProcess.ts';
 import { replicaOf } from '../replication/ReplicaOfUs.ts';
+import { delayTo } from '../replication/streamDelay.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { everyNode, isAlive, isMasterNode, masterNodeOf } from '../topology/identity.ts';
 import { isAnswering, refusalOf } from './availability/refusalOf.ts';
@@ -118,10 +119,12 @@ function mostLagging(world: World): LaggingReplica | null {
   let worst: LaggingReplica | null = null;
   for (const server of world.servers) {
     if (!server?.isReplica || server.replication.link !== 'connected') continue;
-    const lag = replicationLag(world, server);
-    if (lag.us < (worst?.us ?? SECOND_US)) continue;
+    const { bytes, us } = replicationLag(world, server);
+    // With an injected delay of exactly a second, the lag crosses that limit with every write.
+    const isLagging = us >= SECOND_US || (us > 0 && delayTo(world, server.process) >= SECOND_US);
+    if (!isLagging || us < (worst?.us ?? 0)) continue;
     const master = masterNodeOf(world, server.process);
-    if (isAlive(world, master)) worst = { node: server.process, master, ...lag };
+    if (isAlive(world, master)) worst = { node: server.process, master, bytes, us };
   }
   return worst;
 }

@@ -83,7 +83,8 @@ function enqueue(
   endSeqs.push(endSeq);
 }
 
-function delayTo({ replicationDelayUs = 0, nodeFaults }: World, node: number): number {
+/** The injected delay of the stream that a node receives. */
+export function delayTo({ replicationDelayUs = 0, nodeFaults }: World, node: number): number {
   const own = nodeFaults.find((fault) => fault.type === 'replica.slow' && fault.node === node);
   return replicationDelayUs + (own?.amount ?? 0);
 }
