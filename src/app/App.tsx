@@ -29,9 +29,6 @@ const EmbeddedRun = lazyComponent(() =>
 const LessonLayout = lazyComponent(() =>
   import('./LessonLayout.tsx').then((part) => part.LessonLayout),
 );
-const RunsButton = lazyComponent(() =>
-  import('../views/runs/RunsButton.tsx').then((part) => part.RunsButton),
-);
 const ScenarioLine = lazyComponent(() =>
   import('./ScenarioLine.tsx').then((part) => part.ScenarioLine),
 );
@@ -64,11 +61,6 @@ export function App({ onRestart }: { readonly onRestart: () => void }) {
               line={
                 <OverlayBoundary>
                   <ScenarioLine />
-                </OverlayBoundary>
-              }
-              manyRuns={
-                <OverlayBoundary>
-                  <RunsButton />
                 </OverlayBoundary>
               }
               isNarrow={isNarrow}

@@ -2,7 +2,6 @@ import { ChevronDown, ChevronLeft } from 'lucide-react';
 import { useState } from 'react';
 import { useT } from '../i18n/useT.ts';
 import { showSheetTab, useLayout } from '../store/layout.ts';
-import { showSafety } from '../store/headline/showSafety.ts';
 import { Button } from '../ui/Button.tsx';
 import { DropItem, DropMenu } from '../ui/DropMenu.tsx';
 import { FaultPalette } from '../views/faults/FaultPalette.tsx';
@@ -12,6 +11,7 @@ import type { Panel } from '../views/panels/Panel.ts';
 import { Topology } from '../views/stage/Topology.tsx';
 import { ActionsSlot } from '../views/headline/HeadlineRow.tsx';
 import { HeadlineBar } from '../views/headline/HeadlineBar.tsx';
+import { WhatIfGroup } from '../views/topbar/WhatIfMenu.tsx';
 import { Boundary } from './Boundary.tsx';
 import { PanelPane } from './PanelPane.tsx';
 import { PANELS } from './panels.ts';
@@ -114,9 +114,7 @@ function ViewsMenu({
             {t(`${panel.name}.tab`)}
           </DropItem>
         ))}
-      <DropItem isChosen={shown.name === 'safety'} onSelect={showSafety}>
-        {t('app.resilience')}
-      </DropItem>
+      <WhatIfGroup />
     </DropMenu>
   );
 }

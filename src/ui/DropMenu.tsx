@@ -54,6 +54,8 @@ interface DropItemProps {
   readonly children: ReactNode;
   readonly keys?: string;
   readonly note?: string;
+  /** A line below the label that says what the item does. */
+  readonly description?: string;
   /** Why the item is disabled. It is greyed out and shows this as its title. */
   readonly whyNot?: string | null;
   /** If present, the item is one option of a radio group. */
@@ -66,7 +68,7 @@ interface DropItemProps {
 }
 
 export function DropItem(props: DropItemProps) {
-  const { children, keys, note, isChosen } = props;
+  const { children, keys, note, description, isChosen } = props;
   const onSelect = (): void => {
     leadFocusTo(props.leadsTo);
     props.onSelect();
@@ -74,7 +76,10 @@ export function DropItem(props: DropItemProps) {
   const inner = (
     <>
       {isChosen !== undefined && <span className={styles.check}>{isChosen ? '•' : ''}</span>}
-      <span className={styles.label}>{children}</span>
+      <span className={styles.label}>
+        {children}
+        {description !== undefined && <span className={styles.description}>{description}</span>}
+      </span>
       {note !== undefined && <span className={styles.head}>{note}</span>}
       {keys !== undefined && <Kbd keys={keys} />}
     </>

@@ -3,7 +3,7 @@ import { axeOf } from './axeOf.ts';
 import { writePairLink } from '../../src/formats/runs/pairLink.ts';
 import type { RunPair } from '../../src/protocol/RunPair.ts';
 import { pairOf, runOf } from '../support/pairs/pairBench.ts';
-import { clockOf, openPage, openPaused } from './controls.ts';
+import { chooseWhatIf, clockOf, openPage, openPaused } from './controls.ts';
 import { test } from './fixtures.ts';
 import { linkTo } from './linkTo.ts';
 import { like, likeChinese, t } from './strings.ts';
@@ -26,13 +26,13 @@ async function expectAccessible(page: Page): Promise<void> {
   expect(violations).toEqual([]);
 }
 
-test('one click after a kill shows Redis beside Valkey, and Back and Forward work', async ({
+test('Compare after a kill shows Redis beside Valkey, and Back and Forward work', async ({
   page,
 }) => {
   await openPage(page, linkTo({ scenario: 'three', inputs: KILL.inputs }, 12));
   await expect(page.locator('[data-phase="detect"]')).toContainText(/\d+ ms/);
   const [detection] = /\d+ ms/.exec(await page.locator('[data-phase="detect"]').innerText()) ?? [];
-  await button(page, 'Compare').click();
+  await chooseWhatIf(page, 'Compare');
   await expect(headline(page)).toHaveText(/^With Valkey 9.1, the longest outage is .* shorter/);
   await expect(
     page
@@ -74,7 +74,7 @@ test('the keyboard moves both runs and changes the pair', async ({ page }) => {
 
 test('a run without faults gets one, and the pair goes to Many runs and back', async ({ page }) => {
   await openPaused(page, 'three', 5);
-  await button(page, 'Compare').click();
+  await chooseWhatIf(page, 'Compare');
   await expect(headline(page)).toHaveText(t('compare.noFault'));
   await button(page, t('compare.killMaster')).click();
   await button(page, 'Check with 100 seeds').click();
@@ -126,7 +126,7 @@ test('a suggested setting opens beside the run, and each topology shows its own 
 
 test('a lesson opens Compare and continues at the same step', async ({ page }) => {
   await openPage(page, 'patience/2');
-  await button(page, 'Compare').click();
+  await chooseWhatIf(page, 'Compare');
   await expect(headline(page)).toHaveText(/^With cluster-node-timeout 15000, there is no failover/);
   await page.keyboard.press('PageDown');
   await button(page, t('compare.backToLesson')).click();

@@ -183,6 +183,17 @@ export async function chooseMore(page: Page, item: string): Promise<void> {
   await expect(page.getByRole('menu')).toBeHidden();
 }
 
+/** The menu that holds Compare, Many runs and the Resilience check. */
+export function whatIfMenu(page: Page): Locator {
+  return page.getByRole('button', { name: /^(What if…|假设分析)/ });
+}
+
+export async function chooseWhatIf(page: Page, item: string): Promise<void> {
+  await whatIfMenu(page).click();
+  await page.getByRole('menuitem', { name: new RegExp(`^${item}`) }).click();
+  await expect(page.getByRole('menu')).toBeHidden();
+}
+
 /** Returns the seed of the open run, as shown in the top bar's More menu. */
 export async function seedOf(page: Page): Promise<string> {
   await page.getByRole('banner').getByRole('button', { name: 'More', exact: true }).click();

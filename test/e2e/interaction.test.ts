@@ -20,7 +20,7 @@ test('Space pauses whatever was clicked last, Enter presses it, and nothing move
   await page.setViewportSize({ width: 1280, height: 720 });
   await openRunning(page);
   await clickNode(page, 'B');
-  const toggle = page.getByRole('button', { name: 'Resilience check' });
+  const toggle = page.getByRole('button', { name: 'Nodes', exact: true });
   await toggle.click();
   await toggle.click();
   await expect(toggle).toBeFocused();

@@ -6,6 +6,7 @@ import { expect, type Locator, type Page } from '@playwright/test';
 import { axeOf } from './axeOf.ts';
 import { bundlePackage } from '../../scripts/bundleNode.mjs';
 import {
+  chooseWhatIf,
   clockOf,
   dropFile,
   faultsOf,
@@ -17,6 +18,7 @@ import {
   runsDone,
   seedOf,
   speedUp,
+  whatIfMenu,
 } from './controls.ts';
 import { test } from './fixtures.ts';
 import { like, t } from './strings.ts';
@@ -61,7 +63,7 @@ async function tryQuestion(...args: string[]) {
 
 test('a built-in question is run, stopped and resumed', async ({ page }) => {
   await openRunning(page);
-  await page.getByRole('button', { name: 'Many runs' }).click();
+  await chooseWhatIf(page, 'Many runs');
   await sheetOf(page).getByRole('textbox', { name: 'Seeds', exact: true }).fill('5000');
   await buttonOf(page, /^Which timeout/).click();
   await expect(page.getByTestId('verdict')).toContainText('Preliminary');
@@ -78,7 +80,7 @@ test('a built-in question is run, stopped and resumed', async ({ page }) => {
   expect(await done()).toBeGreaterThanOrEqual(before);
   await expect.poll(done).toBeGreaterThan(before);
   await buttonOf(page, t('runs.back')).click();
-  await expect(page.getByRole('button', { name: 'Many runs' })).toContainText('%');
+  await expect(whatIfMenu(page)).toContainText('%');
   await expect(page.getByRole('button', { name: 'Pause', exact: true }).first()).toBeVisible();
 });
 
@@ -86,7 +88,7 @@ test('workers start with the view, outlast an answer, and end with the view', as
   await openRunning(page);
   const others = page.workers().length;
   const cores = await page.evaluate(() => Math.min(16, navigator.hardwareConcurrency));
-  await page.getByRole('button', { name: 'Many runs' }).click();
+  await chooseWhatIf(page, 'Many runs');
   await expect.poll(() => page.workers().length).toBe(others + cores);
   const started = page.workers();
 
@@ -149,7 +151,7 @@ test('the worst run opens by keyboard before its fault, and loses the writes tha
   await expect.poll(() => clockOf(page)).toBeGreaterThan(3);
   await speedUp(page);
   await expect(page.getByTestId('lost')).toContainText(new RegExp(`^${lost} writes? lost`));
-  await page.getByRole('button', { name: 'Many runs' }).click();
+  await chooseWhatIf(page, 'Many runs');
   await expect(page.getByTestId('verdict')).toContainText(VERDICT);
 });
 
@@ -200,7 +202,7 @@ test('the open run’s actions are a list that can be changed; mistakes are name
 }) => {
   await openCluster(page);
   await kill(page, 'B');
-  await page.getByRole('button', { name: 'Many runs' }).click();
+  await chooseWhatIf(page, 'Many runs');
   await sheetOf(page)
     .getByRole('combobox', { name: 'Question' })
     .selectOption({ label: t('runs.topic_incident') });

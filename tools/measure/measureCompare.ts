@@ -12,7 +12,8 @@ const IS_PAUSED = `document.querySelector('[role="dialog"] [aria-label="Pause"]'
 export async function measureCompare(harness: Harness): Promise<void> {
   const page = await harness.openPage(8);
   await killNode(page, 'A');
-  await page.getByRole('button', { name: 'Compare', exact: true }).click();
+  await page.getByRole('button', { name: 'What if…' }).click();
+  await page.getByRole('menuitem', { name: /^Compare/ }).click();
   const clickedMs = performance.now();
   await page.getByTestId('compare-outcome').waitFor();
   const readyMs = Math.round(performance.now() - clickedMs);

@@ -32,7 +32,8 @@ export async function measureFirstAnswer(harness: Harness): Promise<void> {
   const [cold, warm]: [number[], number[]] = [[], []];
   for (let round = 0; round < ROUNDS; round++) {
     const page = await harness.openPage(1);
-    await page.getByRole('button', { name: 'Many runs' }).click();
+    await page.getByRole('button', { name: 'What if…' }).click();
+    await page.getByRole('menuitem', { name: /^Many runs/ }).click();
     await page.getByRole('textbox', { name: 'Seeds', exact: true }).fill(SEEDS);
     cold.push(await ask(page, /^Which timeout/));
     await page.getByRole('combobox', { name: 'Question' }).selectOption('timeout');

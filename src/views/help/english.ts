@@ -74,6 +74,9 @@ export const english = {
   paletteShow: 'Show {{name}}',
   crashTest: 'Crash the simulation to see the crash screen',
   engine: 'Engine version {{version}}',
+  whatIf_compare: 'See this run beside one with another server or setting',
+  whatIf_runs: 'Repeat a failure with many seeds to choose a setting',
+  whatIf_safety: 'Find this deployment’s single points of failure',
 } as const;
 
 declare module '../../i18n/translate.ts' {

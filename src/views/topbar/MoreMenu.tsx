@@ -6,7 +6,6 @@ import { useRun } from '../../store/run.ts';
 import { setLanguage, setTheme, THEMES, useSettings } from '../../store/settings.ts';
 import { DropHead, DropItem, DropMenu, DropRule } from '../../ui/DropMenu.tsx';
 import { BranchItems } from './BranchMenu.tsx';
-import { compareOpenRun } from '../../store/compare/compareOpenRun.ts';
 
 /**
  * The overflow menu: seed, branches, commands, help, language and theme. On a phone it also holds
@@ -47,8 +46,6 @@ function RunItems({ isNarrow }: { readonly isNarrow: boolean }) {
         <>
           <DropItem onSelect={() => openStart('scenarios')}>{t('topbar.scenarios')}</DropItem>
           <DropItem onSelect={() => openStart('lessons')}>{t('topbar.lessons')}</DropItem>
-          <DropItem onSelect={() => compareOpenRun()}>{t('topbar.compare')}</DropItem>
-          <DropItem onSelect={() => openDialog('runs')}>{t('runs.title')}</DropItem>
           <DropItem onSelect={() => openDialog('share')}>{t('topbar.share')}</DropItem>
           {hasBranches && <BranchItems />}
         </>

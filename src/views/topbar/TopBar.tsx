@@ -12,14 +12,11 @@ import { StartButtons } from './StartButtons.tsx';
 import styles from './TopBar.module.css';
 import { Transport } from './Transport.tsx';
 import { ServerMenu } from './ServerMenu.tsx';
-import { compareOpenRun } from '../../store/compare/compareOpenRun.ts';
-import { useRun } from '../../store/run.ts';
+import { WhatIfMenu } from './WhatIfMenu.tsx';
 
 interface TopBarProps {
   /** The description of the open scenario, shown below the rest of the bar. */
   readonly line: ReactNode;
-  /** The button that opens the "Many runs" page. */
-  readonly manyRuns: ReactNode;
   readonly isNarrow: boolean;
 }
 
@@ -27,10 +24,9 @@ interface TopBarProps {
  * The top bar: the scenario on the left, playback controls fixed in the middle, and page settings
  * on the right.
  */
-export function TopBar({ line, manyRuns, isNarrow }: TopBarProps) {
+export function TopBar({ line, isNarrow }: TopBarProps) {
   const t = useT();
   const isPresenting = useLayout((layout) => layout.isPresenting) && !isNarrow;
-  const isLive = useRun((run) => run.isLive);
   const isFull = !isPresenting && !isNarrow;
   return (
     <header
@@ -50,13 +46,8 @@ export function TopBar({ line, manyRuns, isNarrow }: TopBarProps) {
         </div>
         <div className={styles.side} data-end>
           {isFull && <BranchMenu />}
-          {isFull && manyRuns}
           {isFull && <PageButtons />}
-          {isPresenting && !isLive && (
-            <Button look="quiet" onClick={() => compareOpenRun()}>
-              {t('topbar.compare')}
-            </Button>
-          )}
+          {isPresenting && <WhatIfMenu />}
           {isPresenting ? (
             <Button look="quiet" onClick={() => setPresenting(false)}>
               {t('topbar.presentEnd')} <Kbd keys="Esc" />

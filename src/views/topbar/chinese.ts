@@ -131,6 +131,7 @@ export const chinese: Translated<typeof english> = {
   scenarios: '场景',
   lessons: '课程',
   newSeed: '换一个种子重新开始',
+  whatIf: '假设分析',
   compare: '对比',
   compareBranch: '与{{name}}对比',
   compareLive: '连接真实客户端的运行无法重放对比。',

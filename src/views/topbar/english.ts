@@ -132,6 +132,7 @@ export const english = {
   scenarios: 'Scenarios',
   lessons: 'Lessons',
   newSeed: 'Restart with a new seed',
+  whatIf: 'What if…',
   compare: 'Compare',
   compareBranch: 'Compare with {{name}}',
   compareLive: 'A run with real clients cannot be replayed for comparison.',
