@@ -24,6 +24,7 @@ import {
   formatDistributionInline,
   withRange,
 } from '../../sentences/runs/describeQuestion.ts';
+import { withTypedSettings } from '../../sentences/runs/describeSettings.ts';
 import { textTable } from '../textTable.ts';
 
 export function englishWords(): T {
@@ -99,7 +100,7 @@ export function answerJson(
   holds: boolean,
   { plannedSeeds, engineVersion = ENGINE_VERSION }: Origin = {},
 ): string {
-  const t = englishWords();
+  const t = withTypedSettings(englishWords());
   const { many, search } = experiment;
   const { judged, holding, invalid } = checkRequirements(many);
   const shown = redactQuestion(many.question);

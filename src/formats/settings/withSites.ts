@@ -18,10 +18,18 @@ import { MILLISECONDS, findSetting, splitSettings, integerOf, type Setting } fro
 const PLACING = /^(.+) in site ?(\S+)$/i;
 const ROUND_TRIP_MS_MAX = 10_000;
 
-export function isPlacementSetting({ name, text }: Setting): boolean {
-  return (
-    name === 'sites' || name === 'site-latency' || (!isSecretDirective(name) && PLACING.test(text))
-  );
+export function isPlacementSetting(setting: Setting): boolean {
+  const { name } = setting;
+  return name === 'sites' || name === 'site-latency' || placementIn(setting) !== null;
+}
+
+/** Returns the parts of a setting such as `S3 in site 2`, or null for any other setting. */
+export function placementIn({
+  name,
+  text,
+}: Pick<Setting, 'name' | 'text'>): { readonly nodes: string; readonly site: string } | null {
+  const [, nodes, site = ''] = (isSecretDirective(name) ? null : PLACING.exec(text)) ?? [];
+  return nodes === undefined ? null : { nodes, site };
 }
 
 /**

@@ -17,8 +17,10 @@ import { describeProblems } from './describeProblems.ts';
 import {
   describeCase,
   describeChoice,
+  describeCondition,
   describeSequence,
   formatWithUnit,
+  quoteChoice,
 } from './describeQuestion.ts';
 
 interface ReportedMetric {
@@ -87,7 +89,9 @@ function describeRequirements(
   const { question } = many;
   const { judged, holding, invalid } = verdict;
   const names = question.choices.map((choice) => describeChoice(t, choice));
-  const choices = holding.map((choice) => names[choice]).join(t('runs.or'));
+  const choices = holding
+    .map((choice) => quoteChoice(t, question.choices[choice] ?? ''))
+    .join(t('runs.or'));
   const isAlone = names.length === 1;
   const head =
     holding.length === 0
@@ -157,12 +161,12 @@ function describeMedians(
     const spread = distributionOf(many.values(index, inCase, figure));
     const value = isByRuns ? spread.some : spread.median;
     const median = value === Infinity ? t('runs.answerNever') : formatWithUnit(t, figure, value);
-    const choice = describeChoice(t, question.choices[index] ?? '');
+    const condition = describeCondition(t, question.choices[index] ?? '');
     if (choices.length === 1 && (figure === 'unwritten' || question.choices.length === 1))
       return median;
-    return t(choice === t('runs.asItIs') ? 'runs.answerUnchanged' : 'runs.answerChoice', {
+    return t(condition === null ? 'runs.answerUnchanged' : 'runs.answerChoice', {
       median,
-      choice,
+      condition,
     });
   });
   return t(isByRuns ? 'runs.answerRuns' : 'runs.told', {

@@ -47,8 +47,14 @@ function describeLoad(t: T, question: Question): readonly string[] {
   if (replay !== null) return [t('runs.basisReplay')];
   const isFilled = findSetting(splitSettings(question.given), 'keys') !== undefined;
   return [
-    t('runs.basisLoad', { clients, reads: readPercent, bytes: formatInteger(valueBytes) }),
-    ...(isLight(setup) ? [t('runs.basisLight', { rate: ratePerSecond })] : []),
+    t('runs.basisLoad', {
+      clients: t('runs.setting_clients', { count: clients }),
+      reads: readPercent,
+      bytes: formatInteger(valueBytes),
+    }),
+    ...(isLight(setup)
+      ? [t('runs.basisLight', { rate: t('runs.setting_rate', { count: ratePerSecond }) })]
+      : []),
     ...(waitMs === undefined ? [] : [t('runs.basisWait', { ms: waitMs })]),
     t(isFilled ? 'runs.basisFilled' : 'runs.basisEmpty', { keys: formatInteger(keySpace) }),
   ];

@@ -17,15 +17,15 @@ import { splitSettings } from '../../formats/settings/Setting.ts';
 import { kindOf } from '../../analysis/experiments/defaultCases.ts';
 import { deployedBy } from '../../analysis/experiments/builtInQuestions.ts';
 import { modeOf } from '../../formats/settings/withTopology.ts';
-import { serverIn } from '../../formats/settings/serverSetting.ts';
+import { isServerSetting, serverIn } from '../../formats/settings/serverSetting.ts';
 import {
   DEFAULT_SERVER,
   SERVER_LABELS,
   type ServerName,
 } from '../../protocol/servers/serverNames.ts';
 import { serverVersion } from '../../formats/settings/serverFacts.ts';
+import { describeSettings, hasWords, LABEL_CHARS } from './describeSettings.ts';
 
-const LABEL_CHARS = 70;
 /**
  * Maximum number of characters of configuration directives in an exported image's caption. The
  * caption is a single line, so a long caption would widen the image.
@@ -35,12 +35,12 @@ const DIRECTIVES_CHARS = 120;
 export function describeDeployment(t: T, question: Question): string {
   const setup = deployedBy(question);
   const { shards: masters, processes, workload } = setup;
-  const counts = {
-    masters,
-    replicas: processes.filter((one) => holdsData(one) && one.shard < masters).length - masters,
-    sentinels: processes.filter(isSentinel).length,
-  };
-  const nodes = t(`runs.deployed_${modeOf(setup)}`, counts);
+  const servers = processes.filter((one) => holdsData(one) && one.shard < masters).length;
+  const nodes = t(`runs.deployed_${modeOf(setup)}`, {
+    masters: t('runs.setting_masters', { count: masters }),
+    replicas: t('runs.replicas', { count: servers - masters }),
+    sentinels: t('runs.setting_sentinels', { count: processes.filter(isSentinel).length }),
+  });
   const sites = sitesOf(question).names.length;
   const deployment = sites > 1 ? t('runs.deployedSites', { deployment: nodes, sites }) : nodes;
   const rate = workload.clients === 0 ? 0 : workload.ratePerSecond || '∞';
@@ -59,18 +59,26 @@ function serversOf({ setup, given, choices }: Question): readonly ServerName[] {
 }
 
 export function describeChoice(t: T, choice: string): string {
-  return (
-    shorten(
-      splitSettings(redact(choice))
-        .map(({ text }) => text)
-        .join(', '),
-      LABEL_CHARS,
-    ) || t('runs.asItIs')
+  return describeSettings(t, splitSettings(redact(choice))).label || t('runs.asItIs');
+}
+
+/** Describes a choice as the subject of a sentence. A phrase such as "No replicas" needs quotes. */
+export function quoteChoice(t: T, choice: string): string {
+  const label = describeChoice(t, choice);
+  const isPhrase = splitSettings(redact(choice)).some(
+    (one) => !isServerSetting(one) && hasWords(t, one),
   );
+  return isPhrase ? t('runs.quoted', { label }) : label;
+}
+
+/** Describes a choice as the condition of a result, or returns null if it changes no setting. */
+export function describeCondition(t: T, choice: string): string | null {
+  const settings = splitSettings(redact(choice));
+  return settings.length === 0 ? null : describeSettings(t, settings).condition;
 }
 
 /**
- * Returns the labels of the compared configurations. If they all vary one setting, the labels are
+ * Returns the labels of the compared configurations. If they all vary one directive, the labels are
  * just the values, and the second result is the setting's name.
  */
 export function describeChoices(
@@ -81,7 +89,8 @@ export function describeChoices(
   const first = settings[0]?.[0];
   const isOne =
     choices.length > 1 && settings.every((all) => all.length === 1 && all[0]?.name === first?.name);
-  if (!isOne) return [choices.map((choice) => describeChoice(t, choice)), ''];
+  if (!isOne || settings.flat().some((one) => hasWords(t, one)))
+    return [choices.map((choice) => describeChoice(t, choice)), ''];
   return [
     settings.map(([one]) => shorten(one?.value ?? '', LABEL_CHARS)),
     first?.text.split(' ')[0] ?? '',
@@ -176,7 +185,9 @@ export function captionOf(t: T, question: Question): string {
   const deployment = [
     describeDeployment(t, question),
     shorten(directives.join('; '), DIRECTIVES_CHARS),
-    settings.map(({ text }) => text).join('; '),
+    settings
+      .map((one) => (hasWords(t, one) ? describeSettings(t, [one]).label : one.text))
+      .join('; '),
     isEmpty ? t('runs.captionEmpty') : '',
   ]
     .filter((part) => part !== '')

@@ -12,7 +12,7 @@ import { openQuestion } from '../../store/runs/manyRuns.ts';
 import { Button } from '../../ui/Button.tsx';
 import styles from './Compare.module.css';
 import { describeOutcome } from './describeOutcome.ts';
-import { describeBasis, describePairError } from './describePair.ts';
+import { describeBasis, describeNoQuestion, describePairError } from './describePair.ts';
 import type { Compared } from './useSides.ts';
 
 interface HeadlineProps {
@@ -56,7 +56,7 @@ function MainButton({ pair }: Pick<HeadlineProps, 'pair'>) {
   if (EMBEDDING !== null) return null;
   const check = (): void => {
     const question = pairQuestion(pair);
-    if (question === null) notify('noQuestion', 'bad', {}, t('compare.noQuestion'));
+    if (question === null) notify('noQuestion', 'bad', {}, describeNoQuestion(t, pair));
     else openQuestion(question);
   };
   return (

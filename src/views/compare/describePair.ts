@@ -22,7 +22,11 @@ import type { RequestError } from '../../protocol/messages.ts';
 import type { Both, RunPair } from '../../protocol/RunPair.ts';
 import type { WorldInput } from '../../protocol/WorldInput.ts';
 import { writeRateOf } from '../../formats/setup/writeRate.ts';
-import { SERVER_LABELS, type ServerName } from '../../protocol/servers/serverNames.ts';
+import {
+  capitalized,
+  describeSettings,
+  type SettingWords,
+} from '../../sentences/runs/describeSettings.ts';
 import { describeInputError } from '../labels/describeInputError.ts';
 import type { Side } from './readSide.ts';
 
@@ -34,19 +38,25 @@ export function pairDifferences(pair: RunPair): readonly Difference[] {
 }
 
 export function describeSetting(t: T, name: string, value: string | null): string {
-  if (name === PER_NODE) return t('compare.perNode');
-  if (value === null) return t('compare.notSet', { name });
-  if (name === 'server') return SERVER_LABELS[value as ServerName];
-  return shorten(settingLine(name, isSecretDirective(name) ? REDACTED : value), LINE_CHARS);
+  return name === PER_NODE ? t('compare.perNode') : settingWords(t, name, value).label;
 }
 
-/** The setting of run 2, or null unless it is the only difference between the runs. */
+function settingWords(t: T, name: string, value: string | null): SettingWords {
+  const shown = value !== null && isSecretDirective(name) ? REDACTED : value;
+  const text = shown === null ? t('compare.notSet', { name }) : settingLine(name, shown);
+  return describeSettings(t, [{ name, value: shown, text }]);
+}
+
+/**
+ * The setting of run 2 as the start of a sentence, such as "Without replicas", or null unless it is
+ * the only difference between the runs.
+ */
 export function soleDifference(t: T, pair: RunPair): string | null {
   if (pair.every(hasAmbiguousFault)) return null;
   const [only, ...others] = pairDifferences(pair);
   const isSole = others.length === 0 && haveSameFaults(pair) && areEqual(originsOf(pair));
   if (!isSole || only === undefined || only.values[1] === null) return null;
-  return describeSetting(t, only.name, only.values[1]);
+  return capitalized(settingWords(t, only.name, only.values[1]).condition);
 }
 
 /** States what was held constant. */
@@ -82,6 +92,22 @@ export function describeRejections(t: T, sides: Both<Side>, side: SideIndex): st
     ({ input, text }) => `${lines[input]}: ${redact(text, passwords)}`,
   );
   return t('compare.rejected', { faults: listOf(t, reasons) });
+}
+
+/** Explains why `pairQuestion` cannot turn the comparison into an experiment. */
+export function describeNoQuestion(t: T, pair: RunPair): string {
+  for (const [side, run] of pair.entries()) {
+    const number = side + 1;
+    if (run.inputs.length === 0) return t('compare.noQuestion_noFault', { number });
+    const action = run.inputs[faultTexts(run).indexOf(null)];
+    if (action === undefined) continue;
+    const [name, at] = [action.input.type, formatClock(action.atUs)];
+    return t('compare.noQuestion_action', { number, name, at });
+  }
+  const differences = pairDifferences(pair).filter(({ name }) => name !== 'seed');
+  if (differences.length === 0) return t('compare.noQuestion_time');
+  const settings = differences.map(({ name, values }) => describeSetting(t, name, values[1]));
+  return t('compare.noQuestion_settings', { settings: listOf(t, settings) });
 }
 
 export function describePairError(error: RequestError, pair: RunPair): string {

@@ -76,7 +76,7 @@ test('a headline names its metric, unit and choices, even for one run that never
   const experiment = await answered({ given: 'rate 40', choices: ['replicas 0', ''] });
 
   expect(describeAnswer(words(), experiment)[0]).toMatch(
-    /^Longest outage when a master is killed \(1 run\): no recovery with replicas 0; \d\.\d s with the current settings\.$/,
+    /^Longest outage when a master is killed \(1 run\): no recovery without replicas; \d\.\d s with the current settings\.$/,
   );
 });
 
@@ -125,7 +125,7 @@ test('the question about servers compares their outages, and the caption names a
   const totalOf = (choice: number) =>
     experiment.many.values(choice, 0, 'outage').reduce((sum, seconds) => sum + seconds, 0);
 
-  expect(describeAnswer(words(), experiment)[0]).toMatch(/^Longest outage .*valkey-9\.1/);
+  expect(describeAnswer(words(), experiment)[0]).toMatch(/^Longest outage .*with Valkey 9\.1/);
   expect(totalOf(2)).toBeLessThan(totalOf(1));
   expect(captionOf(words(), question)).toContain('Redis 7.0.15, Redis 8.8.0, Valkey 9.1.0');
 });

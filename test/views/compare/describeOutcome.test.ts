@@ -40,14 +40,10 @@ test.each([
     'cluster-node-timeout 5000',
     /\d+ more acknowledged writes are lost/,
   ],
-  [
-    ['5 pause A', '10 resume A'],
-    '',
-    'cluster-node-timeout 15000',
-    /there is no failover \(run 1 has 1\)/,
-  ],
-  [['5 kill A'], '', 'min-replicas-to-write 2', /requests still fail .* \(they succeed in run 1\)/],
-  [['5 kill A'], 'mode replication', 'appendonly yes', /requests still fail .* \(as in run 1\)/],
+  [['5 pause A', '10 resume A'], '', 'cluster-node-timeout 15000', /there is no failover/],
+  [['5 kill A'], '', 'min-replicas-to-write 2', /requests are still failing after/],
+  [['5 kill A'], 'mode replication', 'appendonly yes', /requests are still failing in both runs/],
+  [['5 kill A'], '', 'replicas 0', /^Without replicas, there is no failover/],
   [
     ['15 kill A'],
     'mode sentinel',
