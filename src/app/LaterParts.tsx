@@ -74,7 +74,7 @@ export function LaterParts({ isNarrow }: { readonly isNarrow: boolean }) {
         <SeekProgress />
       </OverlayBoundary>
       <OverlayBoundary>
-        <Notices isNarrow={isNarrow} />
+        <Notices />
       </OverlayBoundary>
     </>
   );

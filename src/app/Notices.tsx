@@ -1,19 +1,16 @@
-import { useEffect } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { toast, Toaster } from 'sonner';
 import { translateCode } from '../i18n/useT.ts';
 import { noticeStore, type Notice, type NoticeState } from '../store/notices.ts';
 import { useSettings } from '../store/settings.ts';
 import styles from './Notices.module.css';
-
-/**
- * Distance of toasts from the top of the page, so that they do not cover the top bar. On a narrow
- * page, the top bar has two 44 px rows.
- */
-const UNDER_TWO_LINES_PX = 92;
-const UNDER_BAR_PX = 50;
+import { NOTICE_GAP_PX, placeNotices } from './placeNotices.ts';
 
 /** Shows the store's notices as localized toasts. */
-export function Notices({ isNarrow }: { readonly isNarrow: boolean }) {
+export function Notices() {
+  const toaster = useRef<HTMLElement>(null);
+  const [{ top, left }, move] = useState({ top: 0, left: 0 });
+  useEffect(() => (toaster.current ? placeNotices(toaster.current, move) : undefined), []);
   const theme = useSettings((settings) => settings.theme);
   useEffect(() => {
     // Show the notices that were raised before this component loaded.
@@ -24,11 +21,11 @@ export function Notices({ isNarrow }: { readonly isNarrow: boolean }) {
   return (
     <Toaster
       theme={theme}
-      // Place toasts over the inspector's header, so that they do not hide the topology or timeline
-      // that they refer to.
-      position="top-right"
-      offset={{ top: isNarrow ? UNDER_TWO_LINES_PX : UNDER_BAR_PX, right: 2 }}
-      mobileOffset={{ top: UNDER_TWO_LINES_PX, left: 12, right: 12 }}
+      ref={toaster}
+      position="top-left"
+      gap={NOTICE_GAP_PX}
+      offset={{ top, left }}
+      mobileOffset={{ top, left: 8, right: 8 }}
       toastOptions={{ unstyled: true, duration: 5_000, classNames: { toast: styles.toast ?? '' } }}
     />
   );
