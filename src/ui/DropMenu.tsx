@@ -4,6 +4,8 @@ import { Kbd } from './Kbd.tsx';
 import { giveFocus, leadFocusTo } from './menuFocus.ts';
 import styles from './Menu.module.css';
 import { Button } from './Button.tsx';
+import { SubmenuTitle, useInlineSubmenu } from './useInlineSubmenu.tsx';
+import { useIsNarrow } from './useMedia.ts';
 
 interface DropMenuProps {
   /** The button's accessible name, if its content does not describe it. */
@@ -108,4 +110,32 @@ export function DropHead({ children }: { readonly children: ReactNode }) {
 
 export function DropRule() {
   return <DropdownMenu.Separator className={styles.rule} />;
+}
+
+interface DropSubProps {
+  readonly title: string;
+  readonly children: ReactNode;
+}
+
+export function DropSub({ title, children }: DropSubProps) {
+  const { toggle, list } = useInlineSubmenu(title, children);
+  if (useIsNarrow())
+    return (
+      <>
+        <DropdownMenu.Item {...toggle} />
+        {list}
+      </>
+    );
+  return (
+    <DropdownMenu.Sub>
+      <DropdownMenu.SubTrigger className={styles.item}>
+        <SubmenuTitle title={title} />
+      </DropdownMenu.SubTrigger>
+      <DropdownMenu.Portal>
+        <DropdownMenu.SubContent className={styles.menu} collisionPadding={8}>
+          {children}
+        </DropdownMenu.SubContent>
+      </DropdownMenu.Portal>
+    </DropdownMenu.Sub>
+  );
 }

@@ -3,6 +3,8 @@ import type { ReactNode } from 'react';
 import { Kbd } from './Kbd.tsx';
 import { giveFocus, leadFocusTo } from './menuFocus.ts';
 import styles from './Menu.module.css';
+import { SubmenuTitle, useInlineSubmenu } from './useInlineSubmenu.tsx';
+import { useIsNarrow } from './useMedia.ts';
 
 interface PointMenuProps {
   /** The element that the context menu belongs to. */
@@ -73,11 +75,18 @@ interface PointSubProps {
 }
 
 export function PointSub({ title, children }: PointSubProps) {
+  const { toggle, list } = useInlineSubmenu(title, children);
+  if (useIsNarrow())
+    return (
+      <>
+        <ContextMenu.Item {...toggle} />
+        {list}
+      </>
+    );
   return (
     <ContextMenu.Sub>
       <ContextMenu.SubTrigger className={styles.item}>
-        <span className={styles.label}>{title}</span>
-        <span aria-hidden>›</span>
+        <SubmenuTitle title={title} />
       </ContextMenu.SubTrigger>
       <ContextMenu.Portal>
         <ContextMenu.SubContent className={styles.menu} collisionPadding={8}>

@@ -103,7 +103,7 @@ test('one link is cut where it is drawn, and slowed from the menu of its node', 
 
   await nodeOf(page, 'B').focus();
   await page.keyboard.press('Shift+F10');
-  await page.getByRole('menuitem', { name: 'Link to…' }).press('ArrowRight');
+  await page.getByRole('menuitem', { name: t('faults.linkTo') }).press('ArrowRight');
   await page.getByRole('menuitem', { name: 'C', exact: true }).press('ArrowRight');
   await page.getByRole('menuitem', { name: 'Slow it (' }).press('Enter');
   await command(page, 'Partition the network…');

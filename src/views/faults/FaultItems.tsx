@@ -2,19 +2,15 @@
 import { byShard } from '../../charts/byShard.ts';
 import { useT, type T } from '../../i18n/useT.ts';
 import type { FaultAction } from '../../protocol/faults/faults.table.ts';
-import {
-  decideFault,
-  FAULT_ACTIONS,
-  isWorthShowing,
-  FAULT_ACTION_SPECS,
-} from '../../store/faultActions.ts';
+import { decideFault, FAULT_ACTION_SPECS } from '../../store/faultActions.ts';
 import { openDialog, setDrawingPartition, showCentreTab } from '../../store/layout.ts';
+import { menuFaults } from '../../store/menuFaults.ts';
 import { roleOf, useNodeFacts } from '../../store/nodeFacts.ts';
 import { nameOf } from '../../store/nodeNames.ts';
 import { useRun } from '../../store/run.ts';
 import { faultContext, planFault, runFault } from '../../store/runFault.ts';
 import { selectNode, useSelection } from '../../store/selection.ts';
-import { DropHead, DropItem, DropRule } from '../../ui/DropMenu.tsx';
+import { DropHead, DropItem, DropRule, DropSub } from '../../ui/DropMenu.tsx';
 import { lazyComponent } from '../../ui/lazy.tsx';
 import { FAULT_ICONS } from './faultIcons.tsx';
 
@@ -26,7 +22,7 @@ const SiteItems = lazyComponent(() => import('./SiteItems.tsx').then((part) => p
  */
 const LISTED_MAX = 9;
 const LISTED_OF_MANY = 4;
-const OWN_MENUS: ReadonlySet<FaultAction> = new Set(['kill', 'isolate', 'heal']);
+const OWN_MENUS: ReadonlySet<FaultAction> = new Set(['kill', 'isolate']);
 
 /** Menu items to kill the selected nodes or another running node. */
 export function KillItems() {
@@ -99,16 +95,16 @@ export function MoreItems() {
   const group = useSelection((selection) => selection.group);
   const hasSites = useRun((run) => run.setup?.network.sites !== undefined);
   useNodeFacts();
-  const context = faultContext();
+  const { common, rare } = menuFaults(faultContext());
+  const item = (action: FaultAction) => (
+    <FaultItem key={action} action={action} title={t(`fault.name_${action}`)} />
+  );
   return (
     <>
       {hasSites && <SiteItems />}
       <DropHead>{t('faults.on', { name: describeNodes(t, group) })}</DropHead>
-      {FAULT_ACTIONS.filter(
-        (action) => !OWN_MENUS.has(action) && isWorthShowing(action, context),
-      ).map((action) => (
-        <FaultItem key={action} action={action} title={t(`fault.name_${action}`)} />
-      ))}
+      {common.filter((action) => !OWN_MENUS.has(action)).map(item)}
+      <DropSub title={t('faults.rare')}>{rare.map(item)}</DropSub>
     </>
   );
 }

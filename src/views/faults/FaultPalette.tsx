@@ -46,7 +46,8 @@ function NodePalette() {
       </Menu>
       <Menu
         icon={<SquareSplitHorizontal size={SIZE} aria-hidden />}
-        title={t(isNarrow ? 'faults.partitionShort' : 'faults.partitionNetwork')}
+        title={t('faults.partitionShort')}
+        label={t('faults.partitionNetwork')}
       >
         <PartitionItems />
       </Menu>
@@ -54,9 +55,10 @@ function NodePalette() {
         <DropMenu
           look="quiet"
           align="start"
+          label={t('faults.more')}
           trigger={
             <>
-              {t('faults.more')}
+              {t('faults.moreShort')}
               <ChevronDown size={14} aria-hidden />
             </>
           }
@@ -80,20 +82,18 @@ function NodePalette() {
 interface MenuProps {
   readonly icon: ReactNode;
   readonly title: string;
+  /** The accessible name, if the title is an abbreviation. */
+  readonly label?: string;
   readonly className?: string | undefined;
   readonly children: ReactNode;
 }
 
-function Menu({ icon, title, className, children }: MenuProps) {
+function Menu({ icon, title, ...menu }: MenuProps) {
   const trigger = (
     <>
       {icon}
       {title}
     </>
   );
-  return (
-    <DropMenu look="plain" align="start" className={className} trigger={trigger}>
-      {children}
-    </DropMenu>
-  );
+  return <DropMenu {...menu} look="plain" align="start" trigger={trigger} />;
 }

@@ -6,16 +6,11 @@ import { nameAt } from '../../protocol/deployment.ts';
 import { giveInput } from '../../store/actions.ts';
 import { startJob } from '../../store/console/backgroundJob.ts';
 import type { FaultAction } from '../../protocol/faults/faults.table.ts';
-import {
-  FAULT_ACTIONS,
-  isWorthShowing,
-  LINK_ACTIONS,
-  linkFault,
-  FAULT_ACTION_SPECS,
-} from '../../store/faultActions.ts';
+import { LINK_ACTIONS, linkFault, FAULT_ACTION_SPECS } from '../../store/faultActions.ts';
 import { manualFailoverOf } from '../../store/headline/manualFailover.ts';
 import { typeAt } from '../../store/console/submitConsoleLine.ts';
 import { showViewOf } from '../../store/layout.ts';
+import { menuFaults } from '../../store/menuFaults.ts';
 import { useNodeFacts } from '../../store/nodeFacts.ts';
 import { openConsole } from '../../store/console/openConsole.ts';
 import { removalOf } from '../../store/removeNode.ts';
@@ -101,16 +96,15 @@ function NodeItems({ group, endsOf }: Ends & { readonly group: readonly number[]
   const cards = useRun((run) => run.summary?.nodes) ?? [];
   const isCluster = useRun(isClusterRun);
   const [first = -1] = group;
+  const { common, rare } = menuFaults(faultContext());
+  const item = (action: FaultAction) => <FaultItem key={action} action={action} />;
   return (
     <>
       <PointHead>
         {group.length === 1 ? cards[first]?.name : t('stage.group', { count: group.length })}
       </PointHead>
-      {FAULT_ACTIONS.filter(
-        (action) => action !== 'heal' && isWorthShowing(action, faultContext()),
-      ).map((action) => (
-        <FaultItem key={action} action={action} />
-      ))}
+      {common.map(item)}
+      <PointSub title={t('faults.rare')}>{rare.map(item)}</PointSub>
       <LinksTo group={group} endsOf={endsOf} />
       {group.length === 1 && <HandOverItem node={first} />}
       {group.length === 1 && isCluster && <RemovalItem node={first} />}
