@@ -3,6 +3,7 @@ import { commands } from '../../src/app/commands.ts';
 import { english } from '../../src/app/words.ts';
 import { runStore } from '../../src/store/run.ts';
 import { clearSelection, selectGroup, selectNode } from '../../src/store/selection.ts';
+import { emptySummary } from '../support/emptySummary.ts';
 import { fakeRun } from '../support/traceFixtures.ts';
 import { addStrings, translatorFor } from '../../src/i18n/translate.ts';
 
@@ -18,7 +19,7 @@ afterEach(() => {
 });
 
 test('fault commands in the palette name their target, so all names are unique', () => {
-  runStore.setState({ summary: { ...fakeRun(3, 1), faults: [], failovers: [] } as never });
+  runStore.setState({ summary: { ...emptySummary, ...fakeRun(3, 1) } });
   selectNode(2);
   expect(names()).toContain('Kill: B');
   expect(names()).toContain('Pause: B');
@@ -31,8 +32,8 @@ test('fault commands in the palette name their target, so all names are unique',
 
 test('the Sentinel view and adding a Sentinel are offered only in runs with Sentinels', () => {
   const { nodes, ...run } = fakeRun(1, 1);
-  const summary = { ...run, nodes, faults: [], failovers: [] };
-  runStore.setState({ summary: summary as never });
+  const summary = { ...emptySummary, ...run, nodes };
+  runStore.setState({ summary });
   expect(names()).not.toContain('Show Sentinels');
   expect(names()).not.toContain('Add a Sentinel');
 
@@ -40,4 +41,15 @@ test('the Sentinel view and adding a Sentinel are offered only in runs with Sent
   runStore.setState({ summary: { ...summary, nodes: [...nodes, sentinel] } as never });
   expect(names()).toContain('Show Sentinels');
   expect(names()).toContain('Add a Sentinel');
+});
+
+test('views of replicas and clients are offered only if the run has them', () => {
+  const views = (): readonly string[] =>
+    names().filter((name) => /^Show (Replication|Clients)$/.test(name));
+  runStore.setState({ summary: { ...emptySummary, ...fakeRun(3, 0) } });
+  expect(views()).toEqual([]);
+
+  const clients = { ...emptySummary.clients, clients: 1 };
+  runStore.setState({ summary: { ...emptySummary, ...fakeRun(3, 1), clients } });
+  expect(views()).toEqual(['Show Replication', 'Show Clients']);
 });

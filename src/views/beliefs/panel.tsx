@@ -1,3 +1,4 @@
+import { isClusterRun } from '../../store/run.ts';
 import { lazyComponent } from '../../ui/lazy.tsx';
 import type { Panel } from '../panels/Panel.ts';
 
@@ -7,6 +8,7 @@ export const panel: Panel = {
   name: 'beliefs',
   tab: 'Failure detection',
   place: { at: 'centre', key: '4' },
+  isFor: isClusterRun,
   render: () => <Beliefs />,
   wants: { beliefs: true },
 };

@@ -7,6 +7,7 @@ import { EmptyState } from '../../ui/EmptyState.tsx';
 import { useIsLargeCluster } from '../large/useIsLargeCluster.ts';
 import { ClientChart } from './ClientChart.tsx';
 import type { ClientChartLine } from './ClientChart.tsx';
+import { hasClientData } from './hasClientData.ts';
 import styles from './Clients.module.css';
 import { ClientField } from './clientSamples.ts';
 import { Comparison } from './Comparison.tsx';
@@ -23,12 +24,8 @@ export function Clients() {
   const t = useT();
   const count = useRun((run) => run.summary?.clients.clients ?? 0);
   const isLive = useRun((run) => run.isLive);
-  const hasRun = useRun(
-    ({ summary }) => (summary?.clients.ok ?? 0) > 0 || (summary?.ledger.acked ?? 0) > 0,
-  );
-  const hasPrograms = useRun(({ summary }) => (summary?.programs.length ?? 0) > 0);
-  if (count === 0 && !hasRun && !hasPrograms)
-    return <EmptyState>{t(isLive ? 'clients.emptyLive' : 'clients.empty')}</EmptyState>;
+  const hasData = useRun(hasClientData);
+  if (!hasData) return <EmptyState>{t(isLive ? 'clients.emptyLive' : 'clients.empty')}</EmptyState>;
   return (
     // The panel is focusable so that keyboard users can scroll it.
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex

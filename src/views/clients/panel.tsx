@@ -1,6 +1,7 @@
 import { lazyComponent } from '../../ui/lazy.tsx';
 import type { Panel } from '../panels/Panel.ts';
 import { startClientSampling } from './clientSamples.ts';
+import { hasClientData } from './hasClientData.ts';
 
 const Clients = lazyComponent(() => import('./Clients.tsx').then((part) => part.Clients));
 
@@ -9,6 +10,8 @@ export const panel: Panel = {
   tab: 'Clients',
   place: { at: 'centre', key: '5' },
   isTall: true,
+  // A live run keeps the tab, because it explains why real clients are not charted.
+  isFor: (run) => run.isLive || hasClientData(run),
   render: () => <Clients />,
   startSampling: startClientSampling,
 };
