@@ -52,7 +52,7 @@ export const english = {
   reached: 'reached: ODOWN',
   notReached: 'not reached',
   haveVotes: '{{have}} of {{need}} votes',
-  ofKnown: 'of {{count}} known, including any that are down',
+  ofKnown: 'of {{count}} known Sentinels, including any that are down',
   noMonitoredMaster: 'This Sentinel is not monitoring any master yet.',
   sends: 'Directs clients to',
   itsVote: 'Last vote',
@@ -77,11 +77,11 @@ export const english = {
   step_update_config: 'This Sentinel is switching its configuration to the new master.',
   hintConfigEpoch:
     'The version of this Sentinel’s configuration. If Sentinels disagree, the higher version wins.',
-  hintEpoch: 'The highest election number that this Sentinel has seen.',
+  hintEpoch: 'The highest epoch that this Sentinel has seen. Each election uses a new epoch.',
   hintQuorum:
     'The number of Sentinels that must agree that the master is down (ODOWN). A failover also needs a majority of all Sentinels.',
   hintTimeout:
-    'The time limit for the steps of a failover. A Sentinel waits twice this long before it retries.',
+    'The time limit for the steps of a failover. A Sentinel retries a failover after twice this time.',
   hintNextTry:
     'A Sentinel can retry 2 × failover-timeout after the last attempt began, even if another Sentinel started that attempt.',
   hintTilt:

@@ -77,7 +77,7 @@ test('while views converge the partition sides are the groups, sized by their nu
     );
 
   expect(now.groups.map(({ nodes }) => nodes.length)).toEqual([79, 40]);
-  expect(sentences(now)[0]?.[1]).toMatch(/^Site 3 is FAIL, in \d\d\.\d % of the pairs$/);
+  expect(sentences(now)[0]?.[1]).toMatch(/^Site 3 is FAIL, in \d\d\.\d % of the node pairs$/);
   expect(areaOf('fail')).toBeCloseTo(pairs);
   expect(areaOf('pfail')).toBeCloseTo(40 * 80);
   expect(areas.filter(({ isLine }) => isLine)).toMatchObject([{ width: 2, height: 79 }]);
