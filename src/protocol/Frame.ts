@@ -104,7 +104,12 @@ export const NodeField = {
   isRemoved: 25,
   /** The acknowledged writes that a replica's master has and the replica lacks. */
   lagWrites: 26,
-  size: 27,
+  /** The peer that a Cluster node has pinged and will mark PFAIL next, unless the peer replies. */
+  awaitedPeer: 27,
+  awaitedSinceUs: 28,
+  /** The node's cluster-node-timeout, or 0 if it awaits no peer. */
+  awaitedTimeoutUs: 29,
+  size: 30,
 } as const;
 
 export const ProcessState = {
@@ -147,7 +152,9 @@ export const PacketField = {
   bytes: 5,
   /** The node whose failure the packet reports, or -1. */
   about: 6,
-  size: 7,
+  /** 1 for a heartbeat or a Sentinel's command that can tell its receiver something new. */
+  hasNews: 7,
+  size: 8,
 } as const;
 
 export const PacketKind = {

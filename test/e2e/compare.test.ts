@@ -66,8 +66,8 @@ test('the keyboard moves both runs and changes the pair', async ({ page }) => {
   await page.keyboard.press('Enter');
   await expect(page.getByRole('alert')).toContainText(t('compare.notApplied'));
   await button(page, t('compare.setting')).press('Enter');
-  await page.getByRole('menuitem', { name: 'replicas 0' }).press('Enter');
-  await expect(headline(page)).toHaveText(/^With replicas 0, there is no failover/);
+  await page.getByRole('menuitem', { name: 'No replicas' }).press('Enter');
+  await expect(headline(page)).toHaveText(/^Without replicas, there is no failover/);
   await page.keyboard.press('Escape');
   await expect(page.getByTestId('compare')).toBeHidden();
 });
@@ -78,7 +78,7 @@ test('a run without faults gets one, and the pair goes to Many runs and back', a
   await expect(headline(page)).toHaveText(t('compare.noFault'));
   await button(page, t('compare.killMaster')).click();
   await button(page, 'Check with 100 seeds').click();
-  await expect(page.getByTestId('verdict')).toContainText('valkey-9.1');
+  await expect(page.getByTestId('verdict')).toContainText('Valkey 9.1');
   await expect(page.getByRole('dialog')).toContainText('200 runs');
   // On a fast machine the experiment may have finished, and then there is no button to press.
   await button(page, t('runs.stop')).evaluateAll((all: HTMLElement[]) => all[0]?.click());
@@ -121,12 +121,12 @@ test('a suggested setting opens beside the run, and each topology shows its own 
       return texts;
     });
   await page.keyboard.press('PageDown');
-  await expect.poll(async () => (await labels.jsonValue()).join()).toContain('KiB behind');
+  await expect.poll(async () => (await labels.jsonValue()).join()).toMatch(/\d m?s behind/);
 });
 
 test('a lesson opens Compare and continues at the same step', async ({ page }) => {
   await openPage(page, 'patience/2');
-  await chooseWhatIf(page, 'Compare');
+  await button(page, 'Compare').click();
   await expect(headline(page)).toHaveText(/^With cluster-node-timeout 15000, there is no failover/);
   await page.keyboard.press('PageDown');
   await button(page, t('compare.backToLesson')).click();

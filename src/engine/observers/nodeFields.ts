@@ -34,6 +34,7 @@ import {
   ownCell,
   virtualUs,
 } from '../topology/identity.ts';
+import { fillPingTimeout } from './pingTimeout.ts';
 import { replicationLag } from './replicationLag.ts';
 import { globalSlotCounts } from '../topology/slotOwners.ts';
 import { lastMasterOf } from '../replication/lastMaster.ts';
@@ -70,8 +71,8 @@ const kept = new WeakMap<World, { readonly fields: Float64Array; readonly turn: 
  * Fills `fields` with `NodeField.size` numbers for each node. States, roles, slots and elections
  * are always current.
  *
- * @param isWhole whether offsets, lag, keys, memory and load must be current too; otherwise they
- *   may be a few UI redraws old
+ * @param isWhole whether offsets, lag, keys, memory, load and ping timeouts must be current too;
+ *   otherwise they may be a few UI redraws old
  */
 export function fillNodes(world: World, fields: Float64Array, isWhole = true): void {
   const turns = Math.ceil(nodeCountOf(world) / READ_IN_TURN);
@@ -101,6 +102,7 @@ function fillEach(world: World, fields: Float64Array, isInTurn: (node: number) =
     fillIdentity(world, node, fields, at);
     if (server !== null && isRead) fillServer(world, server, fields, at);
     if (server?.cluster) fillCluster(world, server, server.cluster, fields, at);
+    if (server?.cluster && isRead) fillPingTimeout(world, node, server.cluster, fields, at);
     if (isAlive(world, node)) continue;
     fields[at + NodeField.hasExited] = world.processes[node]?.hasExited ? 1 : 0;
     // A dead node is shown with the slots that it last owned, except those that another node has

@@ -16,6 +16,7 @@ import { EventKind } from '../kernel/EventKind.ts';
 import type { World } from '../kernel/World.ts';
 import { SocketRole } from '../server/Extension.ts';
 import { ballotKind } from './ballots.ts';
+import { busCarriesNews, sentinelCarriesNews } from './carriesNews.ts';
 import { isFlagged, flaggedNodeOf, packetKind } from './packetKind.ts';
 
 /**
@@ -108,6 +109,10 @@ function writePacket(
   scratch[at + PacketField.flagged] = isFlagged(payload) ? 1 : 0;
   scratch[at + PacketField.bytes] = net.segBytes[seg] as number;
   scratch[at + PacketField.about] = flaggedNodeOf(world, payload);
+  const hasNews = Array.isArray(payload)
+    ? busCarriesNews(world, from, to, isFlagged(payload))
+    : sentinelCarriesNews(world, from, payload);
+  scratch[at + PacketField.hasNews] = hasNews ? 1 : 0;
   return true;
 }
 
@@ -139,6 +144,7 @@ function writeHeartbeatPacket(
   scratch[at + PacketField.flagged] = about < 0 ? 0 : 1;
   scratch[at + PacketField.bytes] = beats.templates[beat]?.bytes ?? 0;
   scratch[at + PacketField.about] = about;
+  scratch[at + PacketField.hasNews] = busCarriesNews(world, from, to, about >= 0) ? 1 : 0;
   return true;
 }
 

@@ -25,6 +25,7 @@ const NO_INTERACTION = {
   link: null,
   hovered: null,
   hoveredFault: null,
+  hoveredLink: null,
   stroke: null,
   seenBy: ACTUAL_STATE,
   slotsSeen: null,
@@ -38,11 +39,12 @@ export function paintSide(
   { host, setup }: Side,
   t: T,
 ): () => void {
-  const lag = new HeldLag();
+  const [lag, lagTimes] = [new HeldLag(), new HeldLag(NodeField.lagUs)];
   const fixed = {
     ...NO_INTERACTION,
     layout,
     lagOf: (node: number) => lag.of(node),
+    lagUsOf: (node: number) => lagTimes.of(node),
     words: stageWords(t),
     motion: new StageMotion(),
     isCluster: hasSlots(setup),
@@ -59,7 +61,7 @@ export function paintSide(
     if (!frame || !summary || content.every((one, at) => one === drawn[at])) return;
     const context = fitCanvas(canvas, layout.width, layout.height);
     if (!context) return;
-    lag.update(frame, timeMs, isPlaying);
+    for (const held of [lag, lagTimes]) held.update(frame, timeMs, isPlaying);
     const scene: Scene = {
       ...fixed,
       ...packetsOf({ setup, summary }, speed, isPlaying),

@@ -21,6 +21,7 @@ const MARKS: readonly MarkName[] = [
   'master',
   'replica',
   'belief',
+  'timeout',
   'messages',
   'ballots',
   'down',

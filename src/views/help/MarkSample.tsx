@@ -4,6 +4,7 @@ export type MarkName =
   | 'master'
   | 'replica'
   | 'belief'
+  | 'timeout'
   | 'messages'
   | 'ballots'
   | 'down'
@@ -57,6 +58,12 @@ const SAMPLES = {
       />
       <path d={arc(13, 106, 134)} className={styles.pfail} />
       <path d={arc(14, 166, 194)} className={styles.fail} />
+    </>
+  ),
+  timeout: (
+    <>
+      <circle cx="26" cy="18" r="8" className={styles.disc} />
+      <path d={arc(15, 0, 230)} className={styles.countdown} />
     </>
   ),
   messages: (

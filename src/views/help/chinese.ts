@@ -3,19 +3,21 @@ import type { english } from './english.ts';
 
 export const chinese: Translated<typeof english> = {
   title: '帮助',
-  what: 'Slotscope 在本标签页中模拟 {{server}} 的主从复制、哨兵和集群。每个节点只能通过消息获取信息，故障的结果并非预先设定。',
+  what: 'Slotscope 在本标签页中模拟 {{server}} 的主从复制、哨兵和集群。每个节点只能通过消息获取信息，因此故障的结果完全由协议决定。',
   marks: '图例',
   mark_master: '实心圆：主节点。弧长表示它在 16384 个槽中的占比',
-  mark_replica: '圆环：副本，与主节点相连。缺口表示复制延迟',
+  mark_replica: '圆环：副本，与主节点相连。连线上较粗的部分表示复制延迟',
   mark_belief:
     '节点周围的刻度：该节点眼中其他各节点的状态。灰色短线为正常，橙色为 PFAIL，红色长线为 FAIL',
-  mark_messages: '消息：灰点为 gossip，红色菱形为 FAIL，绿点为复制流，深色点为客户端流量',
+  mark_timeout: '逐渐缩短的外圈弧线：该节点正在等待响应。超时后，它会将对方标记为 PFAIL 或主观下线',
+  mark_messages:
+    '消息：灰点为心跳，橙点为故障报告，红色菱形为 FAIL，绿点为复制流，深色点为客户端流量。选中节点后才会显示它的常规心跳',
   mark_ballots: '紫色三角：空心为投票请求，实心为选票。尖端指向传输方向',
   mark_down: '叉号表示已终止或已退出，双竖线表示已暂停，虚线轮廓表示已断电',
   mark_election: '紫色指针：选举等待。紫色圆环：每个投票节点占一段，刻度线表示多数所需的票数',
   mark_sentinel: '方块：哨兵。外环表示被它判定为下线的节点',
   mark_quorum:
-    '红色圆环：每段代表一个判定该主节点下线的哨兵，刻度线标出法定人数。虚线段代表已宕机的哨兵，它们仍计入总数，但无法参与判定',
+    '主节点外的圆环：每段代表一个判定它下线的哨兵，刻度线标出法定人数。主观下线时为橙色，客观下线时为红色。虚线段代表已宕机的哨兵，它们仍计入总数，但无法参与判定',
   mark_wall: '斜线带：网络分区。点击其上的叉号即可修复',
   words: '术语',
   word_slot: '槽',
@@ -23,13 +25,15 @@ export const chinese: Translated<typeof english> = {
   word_gossip: 'gossip',
   meaning_gossip: '每个 PING 和 PONG 都会附带发送方所知的其他几个节点的状态。',
   word_pfail: 'PFAIL',
-  meaning_pfail: '疑似故障。某个节点在节点超时时间内没有收到另一个节点的响应。',
+  meaning_pfail:
+    '疑似故障。某个节点在 cluster-node-timeout 内没有响应时，等待它的节点会设置此标记。',
   word_fail: 'FAIL',
   meaning_fail: '确认故障。多数主节点都报告了该节点故障，结果会广播给所有节点。',
   word_epoch: '纪元',
   meaning_epoch: '随每次选举递增的计数器。两个主节点都声称负责同一个槽时，纪元较大的一方胜出。',
   word_offset: '偏移量、复制延迟',
-  meaning_offset: '偏移量是复制流中的位置，以字节计。复制延迟是副本尚未处理的字节数。',
+  meaning_offset:
+    '偏移量是复制流中的位置，以字节计。复制延迟是副本落后于主节点的程度，以时间或字节计。',
   word_acked: '已确认、丢失',
   meaning_acked: '客户端收到 OK，写入即为已确认。主从复制是异步的，因此已确认的写入仍可能丢失。',
   keys: '快捷键',

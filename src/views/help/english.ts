@@ -1,13 +1,16 @@
 export const english = {
   title: 'Help',
-  what: 'Slotscope simulates {{server}} replication, Sentinel and Cluster in this browser tab. Each node knows only what it has learned from messages, and the outcome of a fault is never scripted.',
+  what: 'Slotscope simulates {{server}} replication, Sentinel and Cluster in this browser tab. Each node knows only what it has learned from messages, so the outcome of a fault follows from the protocol.',
   marks: 'Legend',
   mark_master: 'Disc: a master. The arc shows its share of the 16384 slots',
-  mark_replica: 'Ring: a replica, linked to its master. The gap shows its replication lag',
+  mark_replica:
+    'Ring: a replica, linked to its master. The thick part of the link shows its replication lag',
   mark_belief:
-    'Ticks around a node: its view of each other node. Short and grey is healthy, amber is PFAIL, and long and red is FAIL',
+    'Ticks around a node: its view of each other node. A short grey tick is a healthy peer, an amber tick is PFAIL, and a long red tick is FAIL',
+  mark_timeout:
+    'Shrinking outer arc: the node is waiting for a reply. When the timeout runs out, it marks that peer PFAIL or SDOWN',
   mark_messages:
-    'Messages: grey is gossip, a red diamond is FAIL, green is the replication stream, and dark is client traffic',
+    'Messages: grey is a heartbeat, amber reports a failure, a red diamond is FAIL, green is the replication stream, and dark is client traffic. Select a node to see its routine heartbeats',
   mark_ballots:
     'Violet triangle: a vote request (hollow) or a vote (filled). It points in the direction of travel',
   mark_down:
@@ -16,7 +19,7 @@ export const english = {
     'Violet clock hand: the election delay. Violet ring: one segment per voter, with a notch that marks the majority',
   mark_sentinel: 'Square: a Sentinel. Its ring shows which nodes it has marked as down',
   mark_quorum:
-    'Red ring: the Sentinels that see this master as down, with a notch that marks the quorum. Dotted segments are Sentinels that are down; they count toward the total but cannot vote',
+    'Ring around a master: the Sentinels that see it as down, with a notch at the quorum. It is amber during SDOWN and red at ODOWN. Dotted segments are Sentinels that are down; they count toward the total but cannot vote',
   mark_wall: 'Hatched line: a network partition. Click its cross to heal it',
   words: 'Glossary',
   word_slot: 'slot',
@@ -25,16 +28,16 @@ export const english = {
   meaning_gossip: 'Each PING and PONG also carries the sender’s view of a few other nodes.',
   word_pfail: 'PFAIL',
   meaning_pfail:
-    'Possible failure. One node has had no reply from another within the node timeout.',
+    'Possible failure. A node sets this flag on a peer that has not replied within cluster-node-timeout.',
   word_fail: 'FAIL',
   meaning_fail:
-    'Confirmed failure. A majority of masters have reported the node, and the result is broadcast to all nodes.',
+    'Confirmed failure. A majority of masters have reported the node as failing, and this flag is broadcast to all nodes.',
   word_epoch: 'epoch',
   meaning_epoch:
     'A counter that increases with each election. If two masters claim a slot, the one with the higher epoch wins.',
   word_offset: 'offset, lag',
   meaning_offset:
-    'The offset is a position in the replication stream, in bytes. Replication lag is how many bytes a replica has yet to apply.',
+    'The offset is a position in the replication stream, in bytes. Replication lag is how far a replica is behind its master, as a time or in bytes.',
   word_acked: 'acknowledged, lost',
   meaning_acked:
     'A write is acknowledged when the client receives OK. Replication is asynchronous, so an acknowledged write can still be lost.',
@@ -72,7 +75,7 @@ export const english = {
   paletteEmpty: 'No command matches.',
   paletteSelect: 'Select {{name}}',
   paletteShow: 'Show {{name}}',
-  crashTest: 'Crash the simulation to see the crash screen',
+  crashTest: 'Test the crash screen by crashing the simulation',
   engine: 'Engine version {{version}}',
   whatIf_compare: 'See this run beside one with another server or setting',
   whatIf_runs: 'Repeat a failure with many seeds to choose a setting',

@@ -26,6 +26,8 @@ export interface Label {
   readonly short?: string;
   readonly tone: 'ink' | 'ink-2' | 'failed' | 'vote' | 'paused' | 'suspect';
   readonly isStrong?: boolean;
+  /** Set if a label in a neutral tone takes priority over the node's role when only one fits. */
+  readonly isUrgent?: boolean;
 }
 
 export interface Scene {
@@ -38,6 +40,7 @@ export interface Scene {
   readonly events: () => readonly TraceEvent[];
   /** Returns the replication lag to display for a node, in bytes. */
   readonly lagOf: (node: number) => number;
+  readonly lagUsOf: (node: number) => number;
   /** Set if the topology does not respond to the pointer, so that no controls are drawn. */
   readonly isReadOnly?: boolean;
   readonly palette: Palette;
@@ -57,6 +60,7 @@ export interface Scene {
   readonly slotsSeen: Float64Array | null;
   readonly partitionLines: readonly DrawnPartition[];
   readonly hoveredFault: number | null;
+  readonly hoveredLink: SelectionState['link'];
   /** The partition line or selection lasso that the user is currently drawing. */
   readonly stroke: { readonly kind: 'wall' | 'lasso'; readonly points: readonly Point[] } | null;
   /**
@@ -107,8 +111,8 @@ const NODES_ALONE: ReadonlySet<SlowSegmentName | null> = new Set([
 ]);
 
 /**
- * Returns the clients' opacity: faint when the failover phase being shown does not involve them,
- * and 0 if there are no clients.
+ * Returns the opacity of the clients' links: faint when the failover phase being shown does not
+ * involve them, and 0 if there are no clients.
  */
 export function clientsAlpha({
   summary,

@@ -9,6 +9,7 @@ export class StageInteraction {
   scene: Scene | null = null;
   stroke: Scene['stroke'] = null;
   hoveredFault: number | null = null;
+  hoveredLink: Scene['link'] = null;
   isDirty = true;
 
   invalidate(): void {
@@ -27,9 +28,10 @@ export class StageInteraction {
     this.isDirty = true;
   }
 
-  hover(fault: number | null): void {
-    if (this.hoveredFault === fault) return;
+  hover(fault: number | null, link: Scene['link'] = null): void {
+    if (this.hoveredFault === fault && this.hoveredLink?.join() === link?.join()) return;
     this.hoveredFault = fault;
+    this.hoveredLink = link;
     this.isDirty = true;
   }
 }

@@ -1,9 +1,16 @@
 import { formatBytes } from '../../charts/formatQuantity.ts';
+import { formatDuration } from '../../charts/time/formatTime.ts';
 import { useT } from '../../i18n/useT.ts';
-import { useNodeFacts } from '../../store/nodeFacts.ts';
+import { ENDED, NodeField } from '../../protocol/Frame.ts';
+import { onTick } from '../../store/link/frameLoop.ts';
+import { frames } from '../../store/link/link.ts';
+import { useNodeFacts, type NodeFacts } from '../../store/nodeFacts.ts';
 import { isClusterRun, useRun } from '../../store/run.ts';
+import { LiveText } from '../../ui/LiveText.tsx';
+import { describeBytes } from '../labels/describeBytes.ts';
 import { describeNode } from './describeNode.ts';
 import { packetName } from './packetWords.ts';
+import { field } from './Scene.ts';
 import styles from './StageTip.module.css';
 import type { StageTipAt } from './useStagePointer.ts';
 
@@ -30,6 +37,7 @@ export function StageTip({
       {tip.node !== null && (
         <>
           <span>{describeNode(t, tip.node, facts[tip.node] ?? null, cards)}</span>
+          {hasLag(facts, tip.node) && <LagLine node={tip.node} />}
           <span className={styles.quiet}>
             {isCluster && t('stage.hover_epoch', { epoch: facts[tip.node]?.configEpoch ?? 0 })}
             {isCluster && ' · '}
@@ -57,4 +65,23 @@ export function StageTip({
       )}
     </div>
   );
+}
+
+/** A replica's lag is defined only while both the replica and its master have a process. */
+function hasLag(facts: readonly NodeFacts[], node: number): boolean {
+  const own = facts[node];
+  const master = facts[own?.master ?? -1];
+  return master !== undefined && !ENDED.includes(own?.state) && !ENDED.includes(master.state);
+}
+
+function LagLine({ node }: { readonly node: number }) {
+  const t = useT();
+  const read = (): string => {
+    const frame = frames.latest;
+    if (frame === null) return '';
+    const time = formatDuration(field({ frame }, node, NodeField.lagUs));
+    const bytes = describeBytes(t, field({ frame }, node, NodeField.lagBytes));
+    return t('stage.hover_lag', { time, bytes });
+  };
+  return <LiveText subscribe={onTick} read={read} />;
 }

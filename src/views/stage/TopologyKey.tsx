@@ -13,12 +13,13 @@ export function TopologyKey() {
   const isCluster = useRun(isClusterRun);
   const hasSentinels = useRun(({ summary }) => summary?.nodes.some(isSentinel) ?? false);
   const hasFaults = useRun(({ summary }) => (summary?.faults.length ?? 0) > 0);
+  const hasOdown = useRun(({ summary }) => summary?.sentinels.some((one) => one.isOdown) ?? false);
   const down = nodes.flatMap(({ state }, node) => (isOut(state) ? node : []));
   const isFlagged = nodes.some(({ pfailSeen }) => pfailSeen > 0);
   // With Sentinels, the legend assumes that any node that is down has been marked SDOWN.
   // `pfailSeen` cannot show this, because for a Sentinel it counts only masters, although a
   // Sentinel also marks replicas and other Sentinels.
-  const hasFail = isCluster ? nodes.some(({ failSeen }) => failSeen > 0) : isFlagged;
+  const hasFail = isCluster ? nodes.some(({ failSeen }) => failSeen > 0) : hasOdown;
   const hasPfail = isFlagged || (hasSentinels && down.length > 0);
   const isOne = down.length === 1 && nodes.every((one) => one.failSeen + one.pfailSeen <= 1);
   const isNamed = isOne && !hasFaults;

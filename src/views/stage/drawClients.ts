@@ -17,7 +17,7 @@ export function drawClients(scene: Scene): void {
   const alpha = clientsAlpha(scene);
   if (alpha === 0) return;
   scene.written.push({ x, y, halfX: 18, halfY: 18 });
-  c.globalAlpha = alpha;
+  c.globalAlpha = 1;
   c.beginPath();
   c.arc(x, y, 13, 0, Math.PI * 2);
   c.fillStyle = palette.colour.paper;

@@ -88,10 +88,9 @@ export function drawDirectionWords(scene: Scene): void {
     ...directionLabels(scene),
   ];
   let top = layout.clients.y + 26;
-  scene.context.globalAlpha = clientsAlpha(scene);
+  scene.context.globalAlpha = 1;
   for (const label of labels)
     if (drawWords(scene, layout.clients, top, label)) top += layout.labelPx + 5;
-  scene.context.globalAlpha = 1;
 }
 
 function directionLabels(scene: Scene): readonly Label[] {

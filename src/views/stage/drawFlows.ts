@@ -8,8 +8,9 @@
  */
 import { layoutRoute, pointOnRoute, type Route } from '../../charts/stage/stageRoutes.ts';
 import { CLIENT_END, FlowField, PacketKind } from '../../protocol/Frame.ts';
-import { isSentinel } from '../../protocol/deployment.ts';
+import { carriesFailureReport, isHeartbeat, showsAllHeartbeats } from './heartbeats.ts';
 import { colourOfKind } from './packetStyle.ts';
+import { isHealthyBystander } from './pointOfView.ts';
 import { clientsAlpha, type Scene } from './Scene.ts';
 
 /** With more flows than this, only the lines are drawn, without moving dots. */
@@ -24,8 +25,8 @@ interface Flow {
   readonly kind: number;
   readonly perSecond: number;
   /**
-   * True for heartbeats and for dimmed client traffic. Both are part of normal operation, so they
-   * are drawn unobtrusively.
+   * True for routine heartbeats and for traffic that has no part in the current failover. Both are
+   * drawn unobtrusively.
    */
   readonly isGossip: boolean;
   readonly colour: string;
@@ -33,18 +34,21 @@ interface Flow {
 }
 
 export function drawFlows(scene: Scene): void {
-  const { context: c, layout } = scene;
-  const count = flowCount(scene);
-  if (count === 0) return;
-  const isCoarse = count <= BEADS_MAX && !scene.hasSinglePackets;
-  if (count <= BEADS_MAX) strokeLines(c, scene);
-  else c.drawImage(freshLayer(scene), 0, 0, layout.width, layout.height);
-  if (isCoarse && scene.isPlaying && !scene.isMotionReduced) drawMovingDots(scene);
-  c.globalAlpha = 1;
-}
-
-function flowCount(scene: Scene): number {
-  return Math.min(FLOWS_MAX, Math.floor(scene.frame.flows.length / FlowField.size));
+  const count = Math.min(FLOWS_MAX, Math.floor(scene.frame.flows.length / FlowField.size));
+  const flows: Flow[] = [];
+  for (let at = 0; at < count; at++) {
+    const flow = readFlow(scene, at);
+    if (flow !== null) flows.push(flow);
+  }
+  if (flows.length > BEADS_MAX) {
+    const { width, height } = scene.layout;
+    scene.context.drawImage(freshLayer(scene, flows), 0, 0, width, height);
+    return;
+  }
+  strokeLines(scene.context, scene, flows);
+  if (!scene.hasSinglePackets && scene.isPlaying && !scene.isMotionReduced)
+    drawMovingDots(scene, flows);
+  scene.context.globalAlpha = 1;
 }
 
 /** Each topology on the page has its own `motion`, and its own cached layer. */
@@ -53,7 +57,7 @@ const layers = new WeakMap<
   { canvas: OffscreenCanvas; key: string; atMs: number }
 >();
 
-function freshLayer(scene: Scene): OffscreenCanvas {
+function freshLayer(scene: Scene, flows: readonly Flow[]): OffscreenCanvas {
   const { layout, palette, timeMs } = scene;
   const ratio = window.devicePixelRatio || 1;
   const key = `${layout.width}×${layout.height}×${ratio}|${layout.places.length}|${palette.version}`;
@@ -66,7 +70,7 @@ function freshLayer(scene: Scene): OffscreenCanvas {
   if (!c) return layer.canvas;
   c.setTransform(ratio, 0, 0, ratio, 0, 0);
   c.clearRect(0, 0, layout.width, layout.height);
-  strokeLines(c, scene);
+  strokeLines(c, scene, flows);
   return layer.canvas;
 }
 
@@ -86,16 +90,15 @@ type Pen = Pick<
   | 'stroke'
 >;
 
-function strokeLines(c: Pen, scene: Scene): void {
-  const count = flowCount(scene);
+function strokeLines(c: Pen, scene: Scene, flows: readonly Flow[]): void {
+  const count = flows.length;
   // When individual packets are drawn, the flow lines are made fainter.
   const hasPackets = scene.isPlaying ? scene.hasSinglePackets : scene.frame.packets.length > 0;
   const quiet = hasPackets ? 0.45 : 1;
   const faint = (count > 400 ? 0.1 : count > 100 ? 0.22 : 0.4) * quiet;
-  for (let at = 0; at < count; at++) {
-    const flow = readFlow(scene, at);
+  for (const flow of flows) {
     // Skip replication traffic, because `drawReplication` draws it along the replication link.
-    if (!flow || flow.kind === PacketKind.replication) continue;
+    if (flow.kind === PacketKind.replication) continue;
     const { route, isGossip } = flow;
     c.strokeStyle = flow.colour;
     c.globalAlpha = isGossip ? faint * 0.6 : faint;
@@ -111,14 +114,13 @@ function strokeLines(c: Pen, scene: Scene): void {
  * Draws the moving dots on each flow. A higher message rate gets more dots, but all dots move at
  * the same speed.
  */
-function drawMovingDots(scene: Scene): void {
+function drawMovingDots(scene: Scene, flows: readonly Flow[]): void {
   const { context: c } = scene;
   const point = { x: 0, y: 0 };
-  for (let at = 0; at < flowCount(scene); at++) {
-    const flow = readFlow(scene, at);
+  for (const flow of flows) {
     // Skip links whose packets are drawn individually, where the moving dots would look like extra
     // packets.
-    if (!flow || scene.isSlow(flow.from, flow.to)) continue;
+    if (scene.isSlow(flow.from, flow.to)) continue;
     c.fillStyle = flow.colour;
     c.globalAlpha = flow.isGossip ? 0.55 : 0.9;
     const beads = Math.max(1, Math.min(5, Math.round(Math.log2(1 + flow.perSecond) / 2)));
@@ -137,17 +139,22 @@ function readFlow(scene: Scene, index: number): Flow | null {
   const { flows } = scene.frame;
   const read = (field: number) => flows[index * FlowField.size + field] ?? 0;
   const [from, to, kind] = [read(FlowField.from), read(FlowField.to), read(FlowField.kind)];
-  const isStream = kind === PacketKind.replication;
-  const route = layoutRoute(scene.layout, from, to, isStream ? 0 : undefined);
+  const ends = { from, to };
+  const isBeat = isHeartbeat(scene, ends, kind);
+  const isReport = isBeat && carriesFailureReport(scene, ends);
+  if (isBeat && !isReport && !showsAllHeartbeats(scene, ends)) return null;
+  const route = layoutRoute(
+    scene.layout,
+    from,
+    to,
+    kind === PacketKind.replication ? 0 : undefined,
+  );
   const perSecond = read(FlowField.perSecond);
   if (!route || perSecond <= 0) return null;
   const isClients = from === CLIENT_END || to === CLIENT_END;
-  const { nodes } = scene.summary;
-  const isSentinels = !isClients && (isSentinel(nodes[from]) || isSentinel(nodes[to]));
-  const isAside = isClients && clientsAlpha(scene) < 1;
-  const isGossip = isAside || isSentinels || kind === PacketKind.ping || kind === PacketKind.pong;
-  const colour = isSentinels
-    ? scene.palette.colour.gossip
-    : colourOfKind(scene.palette, kind, false);
+  const isAside =
+    (isClients && clientsAlpha(scene) < 1) || isHealthyBystander(scene, Math.max(from, to));
+  const isGossip = isBeat ? !isReport : isAside;
+  const colour = colourOfKind(scene.palette, isBeat ? PacketKind.ping : kind, isReport);
   return { from, to, kind, perSecond, isGossip, colour, route };
 }

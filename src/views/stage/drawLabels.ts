@@ -19,7 +19,7 @@ import { drawWords } from './drawWords.ts';
 import { beliefOf, dimming, isSeenByOther } from './pointOfView.ts';
 import { laterMarks } from './laterMarks.ts';
 import { clientsAlpha, field, type Label, type Scene } from './Scene.ts';
-import { describeBytes } from '../labels/describeBytes.ts';
+import { describeLag } from './lagWords.ts';
 import { describeSlots } from '../../sentences/headline/slotWords.ts';
 import { withRole } from './withRole.ts';
 
@@ -49,15 +49,16 @@ function drawName(scene: Scene, { index, x, y, radius }: NodePosition): void {
   // If a pause symbol or an election countdown fills the node's circle, skip the name here. It is
   // shown in the label below the node instead.
   if (!isOther && isCovered(scene, index)) return;
-  c.globalAlpha = (motion.appear[index] ?? 1) * Math.max(0.5, dimming(scene, index));
+  c.globalAlpha = motion.appear[index] ?? 1;
   const size = namePx(radius, layout.wordScale);
   c.font = `600 ${size}px ${palette.sans}`;
-  if (isOther || UNMARKED.includes(state)) {
+  const isFaded = isFilled && dimming(scene, index) < 1;
+  if (!isFaded && (isOther || UNMARKED.includes(state))) {
     c.fillStyle = isFilled ? palette.colour['on-shard'] : palette.colour.ink;
     c.fillText(name, x, y + size * 0.04);
     return;
   }
-  // The node's circle contains a symbol, so give the name a background halo to keep both readable.
+  // The node's circle is faded or contains a symbol, so a background halo keeps the name readable.
   c.lineWidth = 4;
   c.strokeStyle = palette.colour.paper;
   c.strokeText(name, x, y + size * 0.04);
@@ -100,8 +101,7 @@ function drawFacts(scene: Scene, place: NodePosition, labels: readonly Label[]):
   const name = nameAt(scene.summary.nodes, index);
   const prefix = isNamed ? `${name} · ` : '';
   const { layout } = scene;
-  scene.context.globalAlpha =
-    (scene.motion.appear[index] ?? 1) * Math.max(0.9, dimming(scene, index));
+  scene.context.globalAlpha = scene.motion.appear[index] ?? 1;
   let top = y + radius + ringWidth(radius) + 6;
   for (const [at, label] of withRole(scene, index, labels).entries()) {
     const named = { ...label, text: prefix + label.text, ...(isNamed && { short: name }) };
@@ -161,11 +161,8 @@ function factsOf(scene: Scene, index: number): Label {
   if (link === ReplLink.sync) return { text: words.syncing, tone: 'suspect' };
   if (link !== ReplLink.connected)
     return { text: words.noLink, short: words.translate('shards.noLink'), tone: 'suspect' };
-  const lag = scene.lagOf(index);
-  return {
-    text: lag === 0 ? words.upToDate : words.lag(describeBytes(words.translate, lag)),
-    tone: 'ink-2',
-  };
+  const text = describeLag(words.translate, scene.lagUsOf(index), scene.lagOf(index));
+  return { text, tone: 'ink-2' };
 }
 
 /** Returns a node's label as another node sees it, using only that observer's knowledge. */
@@ -190,9 +187,9 @@ function labelAsSeen(scene: Scene, index: number): Label {
 function drawClientsLabel(scene: Scene): void {
   const { context: c, palette, layout, words } = scene;
   // In the Sentinel layout, `drawDirections` labels the clients instead.
-  c.globalAlpha = clientsAlpha(scene);
+  c.globalAlpha = 1;
   if (
-    c.globalAlpha === 0 ||
+    clientsAlpha(scene) === 0 ||
     (scene.summary.clients.masters.length > 0 && layout.arrangement === 'row')
   )
     return;

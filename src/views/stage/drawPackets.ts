@@ -3,10 +3,22 @@
  */
 import { layoutRoute, pointOnRoute, type Route } from '../../charts/stage/stageRoutes.ts';
 import { PacketField, PacketKind } from '../../protocol/Frame.ts';
+import { isHeartbeat, showsAllHeartbeats } from './heartbeats.ts';
 import { colourOfKind, isHollow, tracePacket } from './packetStyle.ts';
 import type { Scene } from './Scene.ts';
 
 const KINDS = 16;
+/** A broadcast to more nodes than this is drawn without its links, which would cover the nodes. */
+const LINKS_MAX = 60;
+const ALWAYS_NEWS: ReadonlySet<number> = new Set([
+  PacketKind.meet,
+  PacketKind.fail,
+  PacketKind.voteRequest,
+  PacketKind.vote,
+  PacketKind.update,
+  PacketKind.sentinelRequest,
+  PacketKind.sentinelVote,
+]);
 
 export function drawPackets(scene: Scene): void {
   const { frame, context: c, palette } = scene;
@@ -19,9 +31,10 @@ export function drawPackets(scene: Scene): void {
   for (const [key, members] of groups) {
     const kind = key % KINDS;
     const isFailureReport = key >= KINDS;
+    const colour = colourOfKind(palette, kind, isFailureReport);
+    drawLinks(scene, members, colour);
     c.beginPath();
     for (const at of members) traceOne(scene, at, kind, isFailureReport);
-    const colour = colourOfKind(palette, kind, isFailureReport);
     c.lineWidth = 1.4;
     c.strokeStyle = isHollow(kind) ? colour : palette.colour.paper;
     c.fillStyle = isHollow(kind) ? palette.colour.paper : colour;
@@ -53,10 +66,31 @@ export function pickPacket(scene: Scene, x: number, y: number): number {
   return best;
 }
 
-function isShown({ hasSinglePackets, isSlow, frame }: Scene, at: number): boolean {
-  if (hasSinglePackets) return true;
-  const read = (field: number) => frame.packets[at + field] ?? 0;
-  return isSlow(read(PacketField.from), read(PacketField.to));
+function isShown(scene: Scene, at: number): boolean {
+  const read = (field: number) => scene.frame.packets[at + field] ?? 0;
+  const ends = { from: read(PacketField.from), to: read(PacketField.to) };
+  if (!scene.hasSinglePackets && !scene.isSlow(ends.from, ends.to)) return false;
+  if (read(PacketField.hasNews) === 1) return true;
+  return !isHeartbeat(scene, ends, read(PacketField.kind)) || showsAllHeartbeats(scene, ends);
+}
+
+/** Draws the links of messages between nodes, because those links are otherwise hidden. */
+function drawLinks(scene: Scene, members: readonly number[], colour: string): void {
+  const { context: c, frame } = scene;
+  if (members.length > LINKS_MAX || scene.slowSegment !== null) return;
+  c.beginPath();
+  for (const at of members) {
+    const isNews =
+      frame.packets[at + PacketField.hasNews] === 1 ||
+      ALWAYS_NEWS.has(frame.packets[at + PacketField.kind] ?? -1);
+    const route = isNews ? routeOf(scene, at) : null;
+    if (route === null) continue;
+    c.moveTo(route.x0, route.y0);
+    c.quadraticCurveTo(route.cx, route.cy, route.x1, route.y1);
+  }
+  [c.strokeStyle, c.lineWidth, c.globalAlpha] = [colour, 1, 0.4];
+  c.stroke();
+  c.globalAlpha = 1;
 }
 
 function groupByLook(scene: Scene, count: number): Map<number, number[]> {

@@ -4,7 +4,7 @@
  */
 import { positionOf, ringWidth } from '../../charts/stage/stageLayout.ts';
 import { ENDED, NodeField, ReplLink } from '../../protocol/Frame.ts';
-import { dimming } from './pointOfView.ts';
+import { dimming, isHealthyBystander } from './pointOfView.ts';
 import { field, type Scene } from './Scene.ts';
 
 /** The lag at which the lag bar is full: one megabyte. The bar uses a log scale. */
@@ -32,7 +32,8 @@ function drawTie(scene: Scene, replica: number, master: number): void {
   const to = length - b.radius - ringWidth(b.radius) - 2;
   if (to <= from) return;
   const link = field(scene, replica, NodeField.replLink);
-  c.globalAlpha = (scene.motion.appear[replica] ?? 1) * dimming(scene, replica);
+  const alpha = Math.min(dimming(scene, replica), isHealthyBystander(scene, replica) ? 0.35 : 1);
+  c.globalAlpha = (scene.motion.appear[replica] ?? 1) * alpha;
   c.strokeStyle = palette.colour.repl;
   const stroke = (start: number, end: number, width: number) => {
     c.lineWidth = width;

@@ -5,29 +5,18 @@
 import { majorityGauge, quorumGauge } from '../../charts/stage/sentinelWatch.ts';
 import { positionOf, ringWidth, type NodePosition } from '../../charts/stage/stageLayout.ts';
 import type { VoteGauge } from '../../charts/stage/voteGauge.ts';
-import { FrameHeader } from '../../protocol/Frame.ts';
 import type { SentinelView } from '../../protocol/sentinel/SentinelView.ts';
+import { sentinelCountdown } from './countdowns.ts';
 import { drawRing } from './drawBeliefs.ts';
 import { drawGauge, notchAngle, type GaugeGeometry } from './drawGauge.ts';
 import type { Scene } from './Scene.ts';
 import { goneIn, watchOf } from './watch.ts';
 
 /**
- * A master is shown as unresponsive only after this long without a reply. A shorter time may just
- * be the round trip of a PING.
- */
-const SILENCE_MIN_US = 200_000;
-/**
  * Minimum drawing width at which a vote gauge's notch is labelled. On a phone, the labels below the
  * node give the required vote count instead.
  */
 const NOTCH_WIDTH_MIN = 600;
-
-/** Returns how long a master has not replied to a Sentinel in µs, or 0 if it is replying. */
-export function silenceOf({ frame }: Scene, { silentSinceUs }: SentinelView): number {
-  const pastUs = (frame.header[FrameHeader.nowUs] ?? 0) - silentSinceUs;
-  return silentSinceUs >= 0 && pastUs >= SILENCE_MIN_US ? pastUs : 0;
-}
 
 /**
  * Draws a line, beneath the nodes, from each Sentinel to a master that does not reply. The line
@@ -37,7 +26,7 @@ export function drawUnansweredPings(scene: Scene): void {
   const { context: c, palette, layout } = scene;
   for (const view of watchOf(scene)?.gaugeViews ?? []) {
     const [from, to] = [positionOf(layout, view.node), positionOf(layout, view.master)];
-    if (!from || !to || (!view.isSdown && silenceOf(scene, view) === 0)) continue;
+    if (!from || !to || (!view.isSdown && sentinelCountdown(scene, view) === null)) continue;
     const length = Math.hypot(to.x - from.x, to.y - from.y);
     const [ux, uy] = [(to.x - from.x) / length, (to.y - from.y) / length];
     const [start, stop] = [outside(from), length - outside(to)];
@@ -97,7 +86,7 @@ function drawMajority(
 function drawQuorum(
   scene: Scene,
   { x, y, radius }: NodePosition,
-  { quorum }: SentinelView,
+  { quorum, isOdown }: SentinelView,
   gauge: VoteGauge,
 ): void {
   const place = {
@@ -106,7 +95,7 @@ function drawQuorum(
     reach: radius + ringWidth(radius) * 0.6,
     width: Math.max(3, radius * 0.24),
   };
-  drawGauge(scene, place, gauge, 'failed');
+  drawGauge(scene, place, gauge, isOdown ? 'failed' : 'suspect-mark');
   drawNotchWord(scene, place, gauge, scene.words.translate('sentinels.quorum', { count: quorum }));
 }
 

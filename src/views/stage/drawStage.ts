@@ -19,7 +19,8 @@ export function drawStage(scene: Scene): void {
   later?.drawBeneathAll(scene);
   drawFlows(scene);
   drawReplication(scene);
-  drawChosenLink(scene);
+  drawChosenLink(scene, scene.hoveredLink, 0.2);
+  drawChosenLink(scene, scene.link, 0.45);
   later?.drawBeneathNodes(scene);
   drawClients(scene);
   drawNodes(scene);
@@ -32,12 +33,16 @@ export function drawStage(scene: Scene): void {
   context.globalAlpha = 1;
 }
 
-/** Draws the selected link, beneath the traffic on it. */
-function drawChosenLink({ context: c, layout, link, palette }: Scene): void {
+/** Highlights a link, which may have no visible traffic. */
+function drawChosenLink(
+  { context: c, layout, palette }: Scene,
+  link: Scene['link'],
+  alpha: number,
+): void {
   const route = link && layoutRoute(layout, link[0], link[1], 0);
   if (!route) return;
   c.strokeStyle = palette.colour.selected;
-  c.globalAlpha = 0.45;
+  c.globalAlpha = alpha;
   c.lineWidth = 8;
   c.beginPath();
   c.moveTo(route.x0, route.y0);

@@ -9,6 +9,7 @@ import type { LinkFault } from '../../protocol/WorldInput.ts';
 import type { SlowSegmentName } from '../../lessons/slowSegments.ts';
 import { runStore } from '../../store/run.ts';
 import { currentSegment, slowMotionStore } from '../../store/time/slowMotion.ts';
+import { drawCountdowns } from './countdowns.ts';
 import { suspectLabels } from './suspectLabels.ts';
 import { drawMessageLabels, drawMessages } from './drawSlowMotion.ts';
 import { drawDirections, drawDirectionWords, isSwinging } from './drawDirections.ts';
@@ -56,6 +57,7 @@ export function drawBeneathNodes(scene: Scene): void {
 }
 
 export function drawOnNodes(scene: Scene): void {
+  drawCountdowns(scene);
   drawElection(scene);
   drawSentinels(scene);
 }

@@ -46,18 +46,18 @@ export function dimming(scene: Scene, subject: number): number {
     case Belief.unknown:
       return 0.14;
     default:
-      return recedes(scene, subject) ? 0.35 : 1;
+      return 1;
   }
 }
 
-/** With more nodes than this, a failure is hard to spot, so healthy shards are dimmed. */
+/** With more nodes than this, a failure is hard to spot, so healthy shards' links are dimmed. */
 const FEW_NODES = 12;
 
 /**
- * Whether to dim a node because its shard is healthy while another shard has a node down or a
- * failover in progress.
+ * Whether to dim a node's links, because its shard is healthy while another shard has a node down
+ * or a failover in progress.
  */
-function recedes(scene: Scene, node: number): boolean {
+export function isHealthyBystander(scene: Scene, node: number): boolean {
   const { summary, nodeCount, seenBy, frame } = scene;
   if (nodeCount <= FEW_NODES || nodeCount > FEW_NODES_MAX || seenBy >= 0) return false;
   if (troubled.frame !== frame) {

@@ -22,8 +22,6 @@ export interface StageWords {
   readonly syncing: string;
   readonly slots: (count: number) => string;
   readonly keys: (count: number) => string;
-  readonly lag: (bytes: string) => string;
-  readonly upToDate: string;
   readonly asksNow: string;
   readonly electionIn: (time: string) => string;
   readonly votes: (have: number, need: number) => string;
@@ -52,8 +50,6 @@ export function stageWords(t: T): StageWords {
     syncing: t('stage.syncing'),
     keys: memoizeByCount((count) => t('shards.keys', { count })),
     slots: memoizeByCount((count) => t('headline.slots', { count })),
-    lag: (bytes) => t('stage.lag', { bytes }),
-    upToDate: t('stage.upToDate'),
     asksNow: t('stage.asksNow'),
     electionIn: (time) => t('stage.electionIn', { time }),
     votes: (have, need) => t('stage.votes', { have, need }),

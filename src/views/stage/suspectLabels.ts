@@ -1,6 +1,6 @@
 /**
- * Labels each cluster node with the peers that it has marked PFAIL or FAIL. The ring around the
- * node shows the same information graphically.
+ * Labels each cluster node with the peers that it has marked PFAIL or FAIL, or is waiting for. The
+ * rings around the node show the same information graphically.
  */
 import { beliefAt } from '../../base/Beliefs.ts';
 import {
@@ -12,6 +12,7 @@ import {
   ProcessState,
 } from '../../protocol/Frame.ts';
 import { nameAt } from '../../protocol/deployment.ts';
+import { clusterCountdown, countdownLabel } from './countdowns.ts';
 import { field, type Label, type Scene } from './Scene.ts';
 import type { Labels } from './watchLabels.ts';
 
@@ -46,7 +47,8 @@ function saysOf(scene: Scene, node: number, missed: readonly number[]): readonly
       (one) => (beliefAt(frame.beliefs, nodeCount, node, one) & BELIEF_MASK) === belief,
     );
   const [failed, suspects] = [held(Belief.fail), held(Belief.pfail)];
-  if (failed.length + suspects.length === 0) return [];
+  const wait = clusterCountdown(scene, node);
+  if (failed.length + suspects.length === 0 && wait === null) return [];
   if (failed.length > 0)
     return [
       {
@@ -59,6 +61,7 @@ function saysOf(scene: Scene, node: number, missed: readonly number[]): readonly
   // If a master sees the cluster as down, show that instead of the nodes that it suspects.
   if (isMaster && field(scene, node, NodeField.clusterOk) === 0)
     return [{ text: words.clusterDown, short: words.translate('stage.rejects'), tone: 'failed' }];
+  if (suspects.length === 0 && wait !== null) return [countdownLabel(scene, wait)];
   return [
     {
       text: words.translate('stage.suspects', { names: namesOf(scene, suspects) }),

@@ -1,5 +1,6 @@
 import { useEffect, useState, type RefObject } from 'react';
 import { SLOT_COUNT } from '../../base/slotCount.ts';
+import { HeldLag } from '../../charts/replication/HeldLag.ts';
 import type { StageLayout } from '../../charts/stage/stageLayout.ts';
 import { slowLinks } from '../../charts/stage/slowLinks.ts';
 import { SEEN_MS, showsSinglePackets } from '../../charts/stage/showsSinglePackets.ts';
@@ -29,6 +30,7 @@ import { shownLag } from '../runData/lagSamples.ts';
  * hides the topology.
  */
 const motion = new StageMotion();
+const lagTimes = new HeldLag(NodeField.lagUs);
 
 /** A custom painter that replaces the default drawing of a small cluster. */
 export interface StagePainter {
@@ -73,6 +75,7 @@ export function useStageCanvas(
         lastMs = timeMs;
         const context = fitCanvas(element, layout.width, layout.height);
         if (!context) return;
+        lagTimes.update(frame, timeMs, isPlaying);
         const scene: Scene = {
           ...readState(frame, summary, layout, interaction, painter),
           context,
@@ -149,7 +152,7 @@ function readState(
   frame: FrameView,
   summary: Scene['summary'],
   layout: StageLayout,
-  { stroke, hoveredFault }: StageInteraction,
+  { stroke, hoveredFault, hoveredLink }: StageInteraction,
   painter: StagePainter | undefined,
 ): Read {
   const { group, link, hoverNode } = selectionStore.getState();
@@ -163,6 +166,7 @@ function readState(
     summary,
     events: () => traceStore.getState().list.until(frame.header[FrameHeader.nowUs] ?? 0),
     lagOf: shownLag,
+    lagUsOf: (node) => lagTimes.of(node),
     nodeCount,
     palette: palette(),
     isCluster: isClusterRun(runStore.getState()),
@@ -177,6 +181,7 @@ function readState(
       later?.partitionLinesOf(layout, summary.faults) ??
       [],
     hoveredFault,
+    hoveredLink,
     stroke,
     isMotionReduced: isMotionReduced(),
   };

@@ -64,7 +64,7 @@ export function useStagePointer(interaction: StageInteraction, layout: StageLayo
       const link = isFree && packet === null ? pickLink(layout, at) : null;
       hoverNode(node);
       setOver(node !== null || fault !== null || link !== null);
-      interaction.hover(fault);
+      interaction.hover(fault, link);
       setTip((previous) => nextTip(previous, { ...at, node, packet, link }));
     },
     [interaction, layout],
@@ -100,6 +100,7 @@ export function useStagePointer(interaction: StageInteraction, layout: StageLayo
       onLeave: () => {
         drag.current = null;
         interaction.draw(null);
+        interaction.hover(null);
         hoverNode(null);
         setTip(null);
       },

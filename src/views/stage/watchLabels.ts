@@ -8,7 +8,7 @@ import { formatInteger } from '../../charts/formatQuantity.ts';
 import { NodeField, ProcessState } from '../../protocol/Frame.ts';
 import { nameAt } from '../../protocol/deployment.ts';
 import type { ReplicaView, SentinelView } from '../../protocol/sentinel/SentinelView.ts';
-import { silenceOf } from './drawSentinels.ts';
+import { countdownLabel, sentinelCountdown } from './countdowns.ts';
 import { field, type Label, type Scene } from './Scene.ts';
 import { goneIn, watchOf } from './watch.ts';
 
@@ -55,12 +55,9 @@ function sentinelLabel(scene: Scene, view: SentinelView): Label {
       short: `${name}: SDOWN`,
       tone: 'suspect',
     };
-  const silentUs = silenceOf(scene, view);
-  if (silentUs === 0) return { text: translate('sentinels.up', { name }), tone: 'ink-2' };
-  const past = (silentUs / 1_000_000).toFixed(1);
-  const all = view.downAfterMs / 1_000;
-  const text = translate('sentinels.waits', { name, past, all });
-  return { text, short: `${name}: ${past} / ${all} s`, tone: 'ink-2' };
+  const wait = sentinelCountdown(scene, view);
+  if (wait !== null) return countdownLabel(scene, wait);
+  return { text: translate('sentinels.up', { name }), tone: 'ink-2' };
 }
 
 function failoverLabel(scene: Scene, view: SentinelView): Label {

@@ -18,7 +18,8 @@ export function withRole(scene: Scene, node: number, labels: readonly Label[]): 
   const isUp = field(scene, node, NodeField.state) === ProcessState.up;
   if (isUp && field(scene, node, NodeField.isRemoved) === 1) return [role];
   if (scene.layout.labelLines === 2) return [role, state];
-  const short = state.tone === 'ink-2' ? (role.short ?? role.text) : (state.short ?? state.text);
+  const isRoutine = state.tone === 'ink-2' && state.isUrgent !== true;
+  const short = isRoutine ? (role.short ?? role.text) : (state.short ?? state.text);
   return [{ ...state, text: `${role.text} · ${state.text}`, short }];
 }
 

@@ -12,6 +12,7 @@ import {
   PacketKind,
   type FrameView,
 } from '../../../protocol/Frame.ts';
+import { drawCountdowns } from '../countdowns.ts';
 import { drawElection } from '../drawElection.ts';
 import { drawLabels } from '../drawLabels.ts';
 import { drawSentinels } from '../drawSentinels.ts';
@@ -42,9 +43,10 @@ export function drawShortLabels(scene: Scene): void {
   drawLabels({ ...scene, words: { ...words, ...short } });
 }
 
-/** Draws the decorations around the nodes: peer-state rings, elections and Sentinel gauges. */
+/** Draws the decorations around the nodes: peer states, timeouts, elections and Sentinels. */
 export function drawAroundNodes(scene: Scene): void {
   if (scene.isCluster) drawFailureArcs(scene);
+  drawCountdowns(scene);
   drawElection(scene);
   drawSentinels(scene);
 }

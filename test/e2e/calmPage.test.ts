@@ -1,0 +1,79 @@
+import { expect, type Page } from '@playwright/test';
+import { chooseWhatIf, clickNode, faultsOf, nodeOf, openCluster, openPaused } from './controls.ts';
+import { test } from './fixtures.ts';
+import { like, t } from './strings.ts';
+
+test.use({ openDocks: [] });
+
+const PHONE = { width: 390, height: 844 };
+
+test('tabs that do not apply are hidden, and a stored one gives way to the Overview', async ({
+  page,
+}) => {
+  const tabs = page.getByRole('tablist', { name: t('app.centre') }).getByRole('tab');
+  await openCluster(page);
+  await page.getByRole('tab', { name: 'Slots' }).click();
+
+  await openPaused(page, 'watched', 3);
+  const shared = ['Overview', 'Replication', 'Clients', 'Messages'];
+  await expect(tabs).toHaveText([...shared, 'Sentinels', 'Persistence']);
+  await expect(tabs.first()).toHaveAttribute('aria-selected', 'true');
+  await openPaused(page, 'plain', 2);
+  await expect(tabs).toHaveText([...shared, 'Persistence']);
+});
+
+test('the What if menu opens the Resilience check', async ({ page }) => {
+  await openCluster(page);
+  await chooseWhatIf(page, 'Resilience check');
+  await expect(page.getByRole('region', { name: 'Resilience check' })).toBeVisible();
+});
+
+test('rare faults are in a submenu, which works by keyboard and fits on a phone', async ({
+  page,
+}) => {
+  const submenu = page.getByRole('menuitem', { name: t('faults.rare') });
+  const item = (name: string) => page.getByRole('menuitem', { name });
+  await openCluster(page);
+  await faultsOf(page).getByRole('button', { name: 'More' }).press('Enter');
+  await expect(item('Fill its disk')).toBeHidden();
+  await submenu.press('ArrowRight');
+  await expect(item('Fill its disk')).toBeFocused();
+  await page.keyboard.press('Enter');
+  await expect(page.getByRole('menu')).toHaveCount(0);
+
+  await page.setViewportSize(PHONE);
+  await faultsOf(page).getByRole('button', { name: 'Kill' }).click();
+  await submenu.click();
+  await expect(item('Restore its disk')).toBeInViewport({ ratio: 1 });
+  await page.keyboard.press('Escape');
+  await expect(page.getByRole('menu')).toHaveCount(0);
+  await clickNode(page, 'B', 'right');
+  await submenu.click();
+  await expect(item('Fail DNS lookups after 5 s')).toBeInViewport({ ratio: 0.9 });
+});
+
+/** Returns the names of the controls that a notice overlaps. */
+function coveredControls(page: Page): Promise<readonly string[]> {
+  return page.locator('[data-sonner-toast]').evaluate((notice) => {
+    const box = notice.getBoundingClientRect();
+    return [...document.querySelectorAll('button, input, select, a, [role="slider"]')]
+      .filter((control) => {
+        const { left, right, top, bottom } = control.getBoundingClientRect();
+        return left < box.right && right > box.left && top < box.bottom && bottom > box.top;
+      })
+      .map((control) => control.ariaLabel ?? control.textContent);
+  });
+}
+
+for (const size of [{ width: 1440, height: 900 }, { width: 1280, height: 720 }, PHONE])
+  test(`the notice of a new branch covers no control at ${size.width} px`, async ({ page }) => {
+    await page.setViewportSize(size);
+    await openCluster(page);
+    await page.keyboard.press(',');
+    await expect(page.getByTestId('clock')).toContainText('03.');
+    await page.keyboard.press('k');
+    await expect(nodeOf(page, 'A')).toContainText('killed');
+
+    await expect(page.getByText(like('notices.branched'))).toBeInViewport({ ratio: 1 });
+    await expect.poll(() => coveredControls(page)).toEqual([]);
+  });

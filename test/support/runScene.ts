@@ -1,0 +1,55 @@
+import { layoutWithSentinels } from '../../src/charts/stage/sentinelLayout.ts';
+import { fillFrame } from '../../src/engine/index.ts';
+import { translatorFor } from '../../src/i18n/translate.ts';
+import { NodeField, readFrame, type FrameView } from '../../src/protocol/Frame.ts';
+import { field, type Scene } from '../../src/views/stage/Scene.ts';
+import { StageMotion } from '../../src/views/stage/StageMotion.ts';
+import { stageWords } from '../../src/views/stage/stageWords.ts';
+import { parseShape, shapeOf } from '../../src/views/stage/StageView.tsx';
+import { DrawingLog } from './DrawingLog.ts';
+import type { ObservedRun } from './observedRun.ts';
+
+export function frameOf({ world }: ObservedRun): FrameView {
+  const wants = { beliefs: true, slots: false, packets: true, seenBy: -1 };
+  const clock = { headUs: world.nowUs, pace: 1, behind: false, playing: false };
+  return readFrame(fillFrame(world, wants, clock, (bytes) => new ArrayBuffer(bytes)));
+}
+
+/** The topology's scene for a paused run, with a log of what is drawn. */
+export function sceneOf(run: ObservedRun, changes: Partial<Scene> = {}): [Scene, DrawingLog] {
+  const [frame, { summary }] = [frameOf(run), run];
+  const log = new DrawingLog(900, 500);
+  const scene: Scene = {
+    context: log.surface.context,
+    palette: log.surface.palette,
+    layout: layoutWithSentinels(...parseShape(shapeOf({ summary })), 900, 500),
+    frame,
+    nodeCount: summary.nodes.length,
+    summary,
+    events: () => run.sink.events,
+    lagOf: (node) => field({ frame }, node, NodeField.lagBytes),
+    lagUsOf: (node) => field({ frame }, node, NodeField.lagUs),
+    words: stageWords(translatorFor('en')),
+    motion: new StageMotion(),
+    selected: new Set(),
+    link: null,
+    hovered: null,
+    isCluster: summary.sentinels.length === 0,
+    seenBy: -1,
+    slotsSeen: null,
+    partitionLines: [],
+    hoveredFault: null,
+    hoveredLink: null,
+    stroke: null,
+    lost: new Set(),
+    timeMs: 0,
+    isPlaying: false,
+    hasSinglePackets: true,
+    isSlow: () => false,
+    slowSegment: null,
+    isMotionReduced: true,
+    written: [],
+    ...changes,
+  };
+  return [scene, log];
+}
