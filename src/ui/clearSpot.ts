@@ -16,7 +16,7 @@ export interface Surroundings {
 
 const STEP_PX = 8;
 /** The costs of covering one pixel. A chart is mostly blank, so it costs less than text. */
-const COST = { controls: 1_000_000, texts: 8, charts: 1 } as const;
+const COST = { controls: 10_000_000, texts: 100, charts: 1 } as const;
 const KINDS = ['controls', 'texts', 'charts'] as const;
 
 /** Returns the cheapest position. A tie goes to the topmost position, and then to the rightmost. */

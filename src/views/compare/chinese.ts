@@ -43,7 +43,7 @@ export const chinese: Translated<typeof english> = {
   sharedFaults: '两次运行都执行：{{faults}}。',
   ambiguousFault: '消息故障在每次运行中可能影响不同的消息。',
   aligned: '首个故障在运行 1 中发生于 {{first}}，在运行 2 中发生于 {{second}}。',
-  oneSeed: '两次运行的种子均为 {{seed}}；换用其他种子，结果可能不同。',
+  oneSeed: '种子均为 {{seed}}；结果会因种子而异。',
   andMore: '{{listed}}；另有 {{more}} 项',
   noOwnFaults: '没有额外故障',
   rejected: '以下操作在本次运行中被拒绝或未完成：{{faults}}',

@@ -50,7 +50,7 @@ export const english = {
   sharedFaults: 'In both runs: {{faults}}.',
   ambiguousFault: 'A message fault may affect a different message in each run.',
   aligned: 'The first fault is at {{first}} in run 1 and at {{second}} in run 2.',
-  oneSeed: 'Both runs use seed {{seed}}; other seeds may give other results.',
+  oneSeed: 'Both use seed {{seed}}; results vary by seed.',
   andMore: '{{listed}}; and {{more}} more',
   noOwnFaults: 'no additional fault',
   rejected: 'These actions were rejected or did not finish in this run: {{faults}}',

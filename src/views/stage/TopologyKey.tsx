@@ -1,4 +1,5 @@
 import { isSentinel } from '../../protocol/deployment.ts';
+import type { SentinelView } from '../../protocol/sentinel/SentinelView.ts';
 import { useT } from '../../i18n/useT.ts';
 import { useNodeFacts } from '../../store/nodeFacts.ts';
 import { isClusterRun, useRun } from '../../store/run.ts';
@@ -14,19 +15,18 @@ export function TopologyKey() {
   const hasSentinels = useRun(({ summary }) => summary?.nodes.some(isSentinel) ?? false);
   const hasFaults = useRun(({ summary }) => (summary?.faults.length ?? 0) > 0);
   const hasOdown = useRun(({ summary }) => summary?.sentinels.some((one) => one.isOdown) ?? false);
+  const hasSdown = useRun(({ summary }) => summary?.sentinels.some(seesSdown) ?? false);
   const down = nodes.flatMap(({ state }, node) => (isOut(state) ? node : []));
-  const isFlagged = nodes.some(({ pfailSeen }) => pfailSeen > 0);
-  // With Sentinels, the legend assumes that any node that is down has been marked SDOWN.
-  // `pfailSeen` cannot show this, because for a Sentinel it counts only masters, although a
-  // Sentinel also marks replicas and other Sentinels.
   const hasFail = isCluster ? nodes.some(({ failSeen }) => failSeen > 0) : hasOdown;
-  const hasPfail = isFlagged || (hasSentinels && down.length > 0);
+  const hasPfail = isCluster ? nodes.some(({ pfailSeen }) => pfailSeen > 0) : hasSdown;
+  const isDetecting = (isCluster || hasSentinels) && down.length > 0 && !hasFail && !hasSdown;
   const isOne = down.length === 1 && nodes.every((one) => one.failSeen + one.pfailSeen <= 1);
   const isNamed = isOne && !hasFaults;
   const name = isNamed ? nameOf(down[0] ?? -1) : t('stage.aPeer');
   const marks = [
     hasFail && (['fail', isCluster ? 'fail' : 'odown'] as const),
     hasPfail && (['pfail', isCluster ? 'pfail' : 'sdown'] as const),
+    isDetecting && (['timeout', 'timeout'] as const),
     (isCluster || hasSentinels) && (['fine', 'fine'] as const),
     isCluster && !hasFail && !hasPfail && (['share', 'share'] as const),
     !isCluster && !hasFail && !hasPfail && (['stream', 'stream'] as const),
@@ -43,4 +43,8 @@ export function TopologyKey() {
       ))}
     </ul>
   );
+}
+
+function seesSdown({ isSdown, replicas, peers }: SentinelView): boolean {
+  return isSdown || [...replicas, ...peers].some(({ isDown }) => isDown);
 }

@@ -77,6 +77,7 @@ export const chinese: Translated<typeof english> = {
   key_odown: '判定客观下线',
   key_sdown: '判定主观下线',
   key_fine: '认为某节点正常',
+  key_timeout: '距超时的剩余时间',
   key_share: '负责的槽占比',
   key_stream: '复制连接',
   role_master: '主节点',

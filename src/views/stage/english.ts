@@ -74,6 +74,7 @@ export const english = {
   key_odown: 'sees ODOWN',
   key_sdown: 'sees SDOWN',
   key_fine: 'sees a peer as up',
+  key_timeout: 'time until timeout',
   key_share: 'share of slots',
   key_stream: 'replication link',
   role_master: 'Master',
