@@ -161,8 +161,8 @@ function factsOf(scene: Scene, index: number): Label {
   if (link === ReplLink.sync) return { text: words.syncing, tone: 'suspect' };
   if (link !== ReplLink.connected)
     return { text: words.noLink, short: words.translate('shards.noLink'), tone: 'suspect' };
-  const text = describeLag(words.translate, scene.lagUsOf(index), scene.lagOf(index));
-  return { text, tone: 'ink-2' };
+  const lag = describeLag(words.translate, scene.lagUsOf(index), scene.lagOf(index));
+  return { text: lag ?? words.translate('stage.upToDate'), tone: 'ink-2', isUrgent: lag !== null };
 }
 
 /** Returns a node's label as another node sees it, using only that observer's knowledge. */

@@ -6,9 +6,9 @@ import { describeBytes } from '../labels/describeBytes.ts';
 const NOTICEABLE_US = 10_000;
 const NOTICEABLE_BYTES = 65_536;
 
-/** Describes the lag of a connected replica, as a time if possible. */
-export function describeLag(t: T, us: number, bytes: number): string {
+/** Describes the lag of a connected replica, as a time if possible, or returns null if it is small. */
+export function describeLag(t: T, us: number, bytes: number): string | null {
   if (us >= NOTICEABLE_US) return t('stage.lag', { amount: formatDuration(us) });
   if (bytes >= NOTICEABLE_BYTES) return t('stage.lag', { amount: describeBytes(t, bytes) });
-  return t('stage.upToDate');
+  return null;
 }

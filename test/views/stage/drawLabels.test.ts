@@ -14,12 +14,12 @@ import { startWords } from '../../support/startWords.ts';
 beforeAll(startWords);
 
 test.each([
-  [0, 0, 'in sync'],
-  [150, 98, 'in sync'],
+  [0, 0, null],
+  [150, 98, null],
   [200_000, 980, '200 ms behind'],
   [5_210_000, 25_600, '5.21 s behind'],
   [150, 2 ** 20, '1.00 MiB behind'],
-])('a lag of %i µs and %i bytes reads "%s"', (us, bytes, text) => {
+])('a lag of %i µs and %i bytes is described as %j', (us, bytes, text) => {
   expect(describeLag(translatorFor('en'), us, bytes)).toBe(text);
 });
 
