@@ -20,6 +20,7 @@ export function PointMenu({ children, items }: PointMenuProps) {
       <ContextMenu.Portal>
         <ContextMenu.Content
           className={styles.menu}
+          data-at-pointer
           collisionPadding={8}
           onCloseAutoFocus={giveFocus}
         >

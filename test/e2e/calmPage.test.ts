@@ -49,7 +49,7 @@ test('rare faults are in a submenu, which works by keyboard and fits on a phone'
   await expect(page.getByRole('menu')).toHaveCount(0);
   await clickNode(page, 'B', 'right');
   await submenu.click();
-  await expect(item('Fail DNS lookups after 5 s')).toBeInViewport({ ratio: 0.9 });
+  await expect(item('Fail DNS lookups after 5 s')).toBeInViewport({ ratio: 1 });
 });
 
 /** Returns the names of the controls that a notice overlaps. */
