@@ -152,8 +152,8 @@ test.describe('on a phone, in Chinese and the dark theme', () => {
 
   test('the runs fit the screen and respond to touch', async ({ page }) => {
     await openPage(page, linkTo({ scenario: 'three', inputs: KILL.inputs }, 6));
-    await button(page, '更多').tap();
-    await page.getByRole('menuitem', { name: '对比' }).tap();
+    await button(page, '视图').tap();
+    await page.getByRole('menuitem', { name: /^对比/ }).tap();
     await expect(headline(page)).toHaveText(likeChinese('compare.shorterOutage'));
     await expectAccessible(page);
     expect(await page.getByTestId('compare').evaluate((one) => one.scrollWidth)).toBe(390);

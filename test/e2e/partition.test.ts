@@ -53,7 +53,8 @@ test('a partition drawn with the mouse splits a shard, and healing it restores t
   await expectEvent(page, 'B marks A', /B marks A as FAIL/);
   await expectEvent(page, 'A: cluster_state', /A: cluster_state fail/);
 
-  await faultsOf(page).getByRole('button', { name: /^Heal/ }).click();
+  // The headline's button replaces the toolbar's as soon as healing has been tested.
+  await page.getByRole('button', { name: /^Heal/ }).first().click();
   await expectEvent(page, 'healed', like('fault.event_heal'));
   await expectEvent(
     page,

@@ -49,6 +49,8 @@ export function sentinelScene({ sentinels, killed = [], clients, nowUs = 0 }: Wa
     layout,
     summary,
     nodeCount: 6,
+    lagOf: () => 0,
+    lagUsOf: () => 0,
     frame: { nodes: fields, header } as FrameView,
     words: stageWords(translatorFor('en')),
   };

@@ -13,6 +13,7 @@ import {
 } from '../../protocol/Frame.ts';
 import { nameAt } from '../../protocol/deployment.ts';
 import { clusterCountdown, countdownLabel } from './countdowns.ts';
+import { describeLag } from './lagWords.ts';
 import { field, type Label, type Scene } from './Scene.ts';
 import type { Labels } from './watchLabels.ts';
 
@@ -47,7 +48,9 @@ function saysOf(scene: Scene, node: number, missed: readonly number[]): readonly
       (one) => (beliefAt(frame.beliefs, nodeCount, node, one) & BELIEF_MASK) === belief,
     );
   const [failed, suspects] = [held(Belief.fail), held(Belief.pfail)];
-  const wait = clusterCountdown(scene, node);
+  // A lagging replica keeps its lag as its label, because its arc already shows the countdown.
+  const lag = describeLag(words.translate, scene.lagUsOf(node), scene.lagOf(node));
+  const wait = lag === null ? clusterCountdown(scene, node) : null;
   if (failed.length + suspects.length === 0 && wait === null) return [];
   if (failed.length > 0)
     return [
