@@ -101,7 +101,7 @@ export function describeNoQuestion(t: T, pair: RunPair): string {
     if (run.inputs.length === 0) return t('compare.noQuestion_noFault', { number });
     const action = run.inputs[faultTexts(run).indexOf(null)];
     if (action === undefined) continue;
-    const [name, at] = [action.input.type, formatClock(action.atUs)];
+    const [name, at] = [nameInput(action.input), formatClock(action.atUs)];
     return t('compare.noQuestion_action', { number, name, at });
   }
   const differences = pairDifferences(pair).filter(({ name }) => name !== 'seed');

@@ -19,7 +19,7 @@ import { drawWords } from './drawWords.ts';
 import { beliefOf, dimming, isSeenByOther } from './pointOfView.ts';
 import { laterMarks } from './laterMarks.ts';
 import { clientsAlpha, field, type Label, type Scene } from './Scene.ts';
-import { describeLag } from './lagWords.ts';
+import { describeLag } from './describeLag.ts';
 import { describeSlots } from '../../sentences/headline/slotWords.ts';
 import { withRole } from './withRole.ts';
 

@@ -13,7 +13,7 @@ import {
 } from '../../protocol/Frame.ts';
 import { nameAt } from '../../protocol/deployment.ts';
 import { clusterCountdown, countdownLabel } from './countdowns.ts';
-import { describeLag } from './lagWords.ts';
+import { describeLag } from './describeLag.ts';
 import { field, type Label, type Scene } from './Scene.ts';
 import type { Labels } from './watchLabels.ts';
 

@@ -1,6 +1,5 @@
 import { useEffect, useState, type RefObject } from 'react';
 import { SLOT_COUNT } from '../../base/slotCount.ts';
-import { HeldLag } from '../../charts/replication/HeldLag.ts';
 import type { StageLayout } from '../../charts/stage/stageLayout.ts';
 import { slowLinks } from '../../charts/stage/slowLinks.ts';
 import { SEEN_MS, showsSinglePackets } from '../../charts/stage/showsSinglePackets.ts';
@@ -30,7 +29,6 @@ import { shownLag } from '../runData/lagSamples.ts';
  * hides the topology.
  */
 const motion = new StageMotion();
-const lagTimes = new HeldLag(NodeField.lagUs);
 
 /** A custom painter that replaces the default drawing of a small cluster. */
 export interface StagePainter {
@@ -75,7 +73,6 @@ export function useStageCanvas(
         lastMs = timeMs;
         const context = fitCanvas(element, layout.width, layout.height);
         if (!context) return;
-        lagTimes.update(frame, timeMs, isPlaying);
         const scene: Scene = {
           ...readState(frame, summary, layout, interaction, painter),
           context,
@@ -166,7 +163,7 @@ function readState(
     summary,
     events: () => traceStore.getState().list.until(frame.header[FrameHeader.nowUs] ?? 0),
     lagOf: shownLag,
-    lagUsOf: (node) => lagTimes.of(node),
+    lagUsOf: (node) => shownLag(node, 'us'),
     nodeCount,
     palette: palette(),
     isCluster: isClusterRun(runStore.getState()),

@@ -5,6 +5,7 @@ import { NO_WORKLOAD } from '../../../src/protocol/RunSetup.ts';
 import { describeOutcome } from '../../../src/views/compare/describeOutcome.ts';
 import {
   describeBasis,
+  describeNoQuestion,
   describeRejections,
   describeSetting,
   pairDifferences,
@@ -108,4 +109,12 @@ test('passwords are not printed', () => {
   );
   expect(settings).toHaveLength(3);
   expect([...settings, describeBasis(t, pair)].join()).not.toContain('hunter2');
+});
+
+test('a comparison that Many runs cannot repeat is explained by its cause', () => {
+  const input = { type: 'workload.set', workload: NO_WORKLOAD } as const;
+  const changed = { ...KILL, inputs: [...KILL.inputs, { atUs: 6_000_000, input }] };
+  expect(describeNoQuestion(t, [KILL, runOf([], LIGHT)])).toContain('run 2 has no fault');
+  expect(describeNoQuestion(t, [changed, KILL])).toContain('00:06.000 in run 1 (workload');
+  expect(describeNoQuestion(t, [KILL, runOf(['6 kill A'], LIGHT)])).toContain('only in when');
 });

@@ -3,7 +3,7 @@ import { translatorFor } from '../../../src/i18n/translate.ts';
 import { drawLabels } from '../../../src/views/stage/drawLabels.ts';
 import { drawNodes } from '../../../src/views/stage/drawNodes.ts';
 import { drawSentinels } from '../../../src/views/stage/drawSentinels.ts';
-import { describeLag } from '../../../src/views/stage/lagWords.ts';
+import { describeLag } from '../../../src/views/stage/describeLag.ts';
 import { DrawingLog } from '../../support/DrawingLog.ts';
 import { ObservedRun } from '../../support/observedRun.ts';
 import { sceneOf } from '../../support/runScene.ts';
