@@ -63,7 +63,7 @@ function fillMaster(scene: Scene, { index, x, y }: NodePosition, hue: string, r:
   c.arc(x, y, r * fill, 0, Math.PI * 2);
   c.fillStyle = r > 5 ? patternFill(c, pattern, hue, marks) : hue;
   c.fill();
-  if (r < 14 || pattern === 'solid') return;
+  if (r < 9 || pattern === 'solid') return;
   // A solid centre keeps the name readable on any pattern.
   c.beginPath();
   c.arc(x, y, r * fill * 0.56, 0, Math.PI * 2);
