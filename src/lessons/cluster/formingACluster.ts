@@ -1,12 +1,9 @@
 import type { Claim } from '../../protocol/claims/Claim.ts';
 import type { Lesson } from '../../formats/lessons/Lesson.ts';
 
-/**
- * The condition that B and C have met. It matches whichever of the two nodes learns of the other
- * first.
- */
+/** The condition that B and C each know the other. */
 const MET: Claim = {
-  any: [
+  all: [
     { event: 'node.met', node: 'B', facts: { subject: 'C' } },
     { event: 'node.met', node: 'C', facts: { subject: 'B' } },
   ],
