@@ -2,6 +2,7 @@ import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vite';
 import { contentSecurityPolicy } from './scripts/contentSecurityPolicy.mjs';
 import { CONSTANTS, constantFunctions } from './scripts/constantFunctions.mjs';
+import { EARLY_CHUNK, earlyScript } from './scripts/earlyScript.mjs';
 import { mergeLicenses } from './scripts/mergeLicenses.mjs';
 import { foldConstants } from './scripts/foldConstants.mjs';
 import { lessonPages } from './scripts/lessonPages.mjs';
@@ -25,6 +26,7 @@ export default defineConfig({
     react(),
     contentSecurityPolicy(),
     openingFile(),
+    earlyScript(),
     runPictures(thumbnailRuns()),
     course.plugin,
     lessonPages([...course.lessons, ...LESSONS]),
@@ -39,13 +41,9 @@ export default defineConfig({
       checks: { pluginTimings: false },
       output: {
         ...CONSTANTS.output,
-        // The Lua chunk must not import the worker's entry file. WebKit would run that file again
-        // and create a second engine.
-        codeSplitting: {
-          groups: [
-            { name: 'engine', tags: ['$initial'], test: (id) => !id.endsWith('.worker.ts') },
-          ],
-        },
+        // The engine is one chunk, including the code that the Lua and diagnosis chunks import.
+        // Those chunks must not import the worker's entry file, which WebKit would run again.
+        codeSplitting: { groups: [{ name: 'engine', test: /[\\/]startHost\.ts$/ }] },
       },
     },
   },
@@ -65,6 +63,7 @@ export default defineConfig({
           name === 'serviceWorker' ? SERVICE_WORKER : 'assets/[name]-[hash].js',
         codeSplitting: {
           groups: [
+            { name: EARLY_CHUNK, test: /[\\/]firstWorker\.ts$/ },
             // Each panel keeps its own strings. The Chinese ones are bundled into a single chunk.
             { name: 'chinese', test: /[\\/]chinese(\.table)?\.ts$/ },
             // Everything needed for first paint is also a single chunk, including code shared with

@@ -1,29 +1,38 @@
-import { useEffect } from 'react';
-import { fetchLazyParts, lazyComponent } from '../ui/lazy.tsx';
+import type { ComponentType } from 'react';
+import { useLayout, type DialogName } from '../store/layout.ts';
+import { useRun } from '../store/run.ts';
+import { lazyComponent } from '../ui/lazy.tsx';
 import { OverlayBoundary } from './Boundary.tsx';
 import { PANELS } from './panels.ts';
 
-const PartitionDialog = lazyComponent(() =>
+const PartitionDialog = lazyDialog('partition', () =>
   import('../views/faults/PartitionDialog.tsx').then((part) => part.PartitionDialog),
 );
-const SetupDialog = lazyComponent(() =>
+const SetupDialog = lazyDialog('setup', () =>
   import('../views/setup/SetupDialog.tsx').then((part) => part.SetupDialog),
 );
-const ShareDialog = lazyComponent(() =>
+const ShareDialog = lazyDialog('share', () =>
   import('../views/share/ShareDialog.tsx').then((part) => part.ShareDialog),
 );
-const HelpDialog = lazyComponent(() =>
+const HelpDialog = lazyDialog('help', () =>
   import('../views/help/HelpDialog.tsx').then((part) => part.HelpDialog),
 );
-const Start = lazyComponent(() => import('./Start.tsx').then((part) => part.Start));
-const RunsPage = lazyComponent(() =>
+const Start = lazyComponent(
+  () => import('./Start.tsx').then((part) => part.Start),
+  // This component also saves the run, so it is needed as soon as the user has changed the run.
+  function useIsNeeded() {
+    const isOpen = useLayout((layout) => layout.dialog === 'start');
+    return useRun(({ branches }) => branches.some(({ inputs }) => inputs.length > 0)) || isOpen;
+  },
+);
+const RunsPage = lazyDialog('runs', () =>
   import('../views/runs/RunsPage.tsx').then((part) => part.RunsPage),
 );
-const Compare = lazyComponent(() => import('./Compare.tsx').then((part) => part.Compare));
-const FidelityDialog = lazyComponent(() =>
+const Compare = lazyDialog('compare', () => import('./Compare.tsx').then((part) => part.Compare));
+const FidelityDialog = lazyDialog('accuracy', () =>
   import('../views/accuracy/FidelityDialog.tsx').then((part) => part.FidelityDialog),
 );
-const Palette = lazyComponent(() => import('./Palette.tsx').then((part) => part.Palette));
+const Palette = lazyDialog('palette', () => import('./Palette.tsx').then((part) => part.Palette));
 const ImpactMonitor = lazyComponent(() =>
   import('./ImpactMonitor.ts').then((part) => part.ImpactMonitor),
 );
@@ -32,12 +41,18 @@ const SeekProgress = lazyComponent(() =>
 );
 const Notices = lazyComponent(() => import('./Notices.tsx').then((part) => part.Notices));
 
-/**
- * Lazy-loaded dialogs and toasts. Mounting this also fetches the panels that are not visible yet
- * (see their `panel.tsx`).
- */
+/** Creates a dialog that is fetched when it opens, unless it has been prefetched by then. */
+function lazyDialog<Props extends object>(
+  name: DialogName,
+  load: () => Promise<ComponentType<Props>>,
+): ComponentType<Props> {
+  return lazyComponent(load, function useIsOpen() {
+    return useLayout((layout) => layout.dialog === name);
+  });
+}
+
+/** Lazy-loaded dialogs and toasts. */
 export function LaterParts({ isNarrow }: { readonly isNarrow: boolean }) {
-  useEffect(fetchLazyParts, []);
   return (
     <>
       <OverlayBoundary dialog="partition">

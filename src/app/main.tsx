@@ -1,24 +1,25 @@
 /**
- * The page's entry point. It starts the simulation engine in a Web Worker. If a bridge server
+ * The page's entry point. It runs the simulation engine in a Web Worker. If a bridge server
  * served the page, it connects to that server's simulation instead.
  */
 import { provideBackgroundHost } from '../store/link/backgroundHost.ts';
-import { fetchOpening } from '../store/link/opening/fetchOpening.ts';
 import { OpeningPort } from '../store/link/opening/OpeningPort.ts';
 import { SocketPort } from '../store/link/SocketPort.ts';
+import { LIVE_META, makeWorker, takeWorker } from './firstWorker.ts';
 import { forgetOffline, keepForOffline } from './offline.ts';
 import { startPage } from './startPage.tsx';
-import { trustOwnScripts } from './trustOwnScripts.ts';
 
-trustOwnScripts();
 const live = liveAddress();
 if (live === null) {
-  const makeWorker = (): Worker =>
-    new Worker(new URL('../worker/engine.worker.ts', import.meta.url), { type: 'module' });
   provideBackgroundHost(makeWorker);
-  void startPage(() => new OpeningPort(makeWorker(), fetchOpening())).then(keepForOffline);
+  void startPage(makeWorkerPort).then(keepForOffline);
 } else {
   void startPage(() => new SocketPort(new WebSocket(live)), true).then(forgetOffline);
+}
+
+function makeWorkerPort(): OpeningPort {
+  const { worker, opening } = takeWorker();
+  return new OpeningPort(worker, opening);
 }
 
 /**
@@ -26,10 +27,9 @@ if (live === null) {
  * if that server served this page. Returns null if the page runs its own simulation.
  */
 function liveAddress(): string | null {
-  const meta = document.querySelector<HTMLMetaElement>('meta[name="slotscope-live"]');
-  if (meta === null) return null;
+  if (LIVE_META === null) return null;
   // Pass on the page's query string, which contains the access token if there is one.
-  const address = new URL(meta.content + location.search, location.href);
+  const address = new URL(LIVE_META.content + location.search, location.href);
   address.protocol = address.protocol === 'https:' ? 'wss:' : 'ws:';
   address.hash = '';
   return address.href;

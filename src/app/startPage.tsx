@@ -9,12 +9,13 @@ import { DEFAULT_SETUP } from '../scenarios/defaultSetup.ts';
 import { attachRun } from '../store/actions.ts';
 import { openScenario } from '../store/chosenServer.ts';
 import { onFrame } from '../store/link/frameLoop.ts';
-import { connectHost } from '../store/link/link.ts';
+import { askHost, connectHost } from '../store/link/link.ts';
 import { readOverdueFacts } from '../store/nodeFacts.ts';
 import { runStore } from '../store/run.ts';
 import { settingsStore } from '../store/settings.ts';
 import { sendSubscription } from '../store/link/subscriptions.ts';
 import type { WorkerPort } from '../store/link/WorkerLink.ts';
+import { prefetchLazyParts } from '../ui/lazy.tsx';
 import { App } from './App.tsx';
 import { applyAppearance } from './applyAppearance.ts';
 import { Boundary } from './Boundary.tsx';
@@ -22,6 +23,8 @@ import { keepAddressBar } from './navigation/addressBar.ts';
 import { PANELS } from './panels.ts';
 
 /**
+ * Resolves when the first run is open and the page's remaining parts have been fetched.
+ *
  * @param makePort starts a new simulation worker (or server connection) on each call, because the
  *   page needs a new one after a crash
  * @param isLive whether a bridge server is already running a simulation that the page should attach
@@ -42,6 +45,10 @@ export async function startPage(makePort: () => WorkerPort, isLive = false): Pro
   onFrame(readOverdueFacts);
   for (const panel of PANELS) panel.startSampling?.();
   await start(makePort, isLive ? attachRun : keepAddressBar);
+  // The recorded opening answers no queries, so this reply means that the engine has taken over.
+  // Until then, prefetching would compete with the engine for the network and the CPU.
+  await askHost('branch.list', null);
+  await prefetchLazyParts();
 }
 
 /** @param open opens the first run or lesson, once the worker is ready */

@@ -1,7 +1,7 @@
 /**
  * Lazy loading for the parts of the page that the first paint does not need. Their code is in
- * separate chunks that are fetched right after the first paint, so users do not wait for them
- * later. A part renders nothing until it has loaded.
+ * separate chunks. A part is fetched when it is first shown, or earlier if the browser is idle
+ * (`prefetchLazyParts`). It renders nothing until it has loaded.
  */
 import { useEffect, useSyncExternalStore, type ComponentType } from 'react';
 
@@ -38,7 +38,11 @@ function fetchCommon(): Promise<void> {
 /** Lazy-loaded code that is not a component. `now` returns null until it has loaded. */
 export interface LazyPart<Part> {
   readonly now: () => Part | null;
-  /** @returns a function that unsubscribes */
+  /**
+   * Fetches the part, and calls the listener when it has loaded.
+   *
+   * @returns a function that unsubscribes
+   */
   readonly listen: (listener: () => void) => () => void;
 }
 
@@ -64,17 +68,29 @@ export function lazyPart<Part>(load: () => Promise<Part>): LazyPart<Part> & {
     notify();
   };
   fetches.push(fetch);
-  return { now: () => part, listen, fetch };
+  const fetchAndListen = (listener: () => void): (() => void) => {
+    void fetch();
+    return listen(listener);
+  };
+  return { now: () => part, listen: fetchAndListen, fetch };
 }
 
-/** Creates a lazy-loaded component. */
+/**
+ * Creates a lazy-loaded component, which is fetched when it is mounted.
+ *
+ * @param useIsNeeded delays the fetch for a component that is mounted while hidden, such as a dialog
+ */
 export function lazyComponent<Props extends object>(
   load: () => Promise<ComponentType<Props>>,
+  useIsNeeded: () => boolean = () => true,
 ): ComponentType<Props> {
   const { now, fetch } = lazyPart(load);
   return function Later(props) {
     const View = useSyncExternalStore(listen, now);
-    useEffect(() => void fetch(), []);
+    const isNeeded = useIsNeeded();
+    useEffect(() => {
+      if (isNeeded) void fetch();
+    }, [isNeeded]);
     return View && <View {...props} />;
   };
 }
@@ -82,6 +98,30 @@ export function lazyComponent<Props extends object>(
 /** Fetches every part that has not loaded yet. */
 export function fetchLazyParts(): void {
   for (const fetch of fetches) void fetch();
+}
+
+/**
+ * Fetches the remaining parts, one in each idle period, so that user input is handled first.
+ * Resolves when every part has loaded or failed.
+ */
+export async function prefetchLazyParts(): Promise<void> {
+  const started: Promise<void>[] = [];
+  for (const fetch of fetches) {
+    await new Promise<void>(whenIdle);
+    started.push(fetch());
+  }
+  await Promise.all(started);
+}
+
+/** The longest wait for an idle period. A large run may keep the page busy all the time. */
+const IDLE_WAIT_MS_MAX = 100;
+/** Safari has no idle callbacks, so it waits for about one frame instead. */
+const FRAME_MS = 16;
+
+function whenIdle(work: () => void): void {
+  if ('requestIdleCallback' in globalThis)
+    requestIdleCallback(() => work(), { timeout: IDLE_WAIT_MS_MAX });
+  else setTimeout(work, FRAME_MS);
 }
 
 /** Whether the last attempt to load any part failed. */

@@ -1,42 +1,14 @@
 /**
- * The Web Worker that runs the simulation. It is a thin wrapper that supplies the playback layer
- * (`Host`) with its environment, such as a clock and a scheduler.
+ * The entry point of the Web Worker that runs the simulation. The first message, whatever it
+ * contains, makes the worker fetch the engine. The page can therefore start the worker early, and
+ * still download its own script first (`app/firstWorker.ts`).
  */
-import { engineApi } from '../engine/engineApi.ts';
-import { Host } from '../host/Host.ts';
-import type { ToPage } from '../protocol/messages.ts';
-import { createCheckpointFile, removeAbandonedFiles } from './checkpointFiles.ts';
-import { streamCodec } from './codec.ts';
-import { soon } from './soon.ts';
+const queued: unknown[] = [];
 
-const host = new Host(
-  {
-    nowMs: () => performance.now(),
-    schedule: (delayMs, turn) => {
-      if (delayMs <= 0) soon(turn);
-      else setTimeout(turn, delayMs);
-    },
-    post,
-    codec: streamCodec,
-    createCheckpointFile,
-    fetchLua: (done) =>
-      void import('../engine/lua.ts').then(
-        () => done(true),
-        () => done(false),
-      ),
-  },
-  engineApi,
-  (done) =>
-    void import('../host/answerDiagnosis.ts').then(
-      ({ answerDiagnosis }) => done(answerDiagnosis),
-      () => done(null),
-    ),
-);
-
-function post(message: ToPage, transfer: readonly ArrayBuffer[]): void {
-  postMessage(message, [...transfer]);
-}
-
-onmessage = (event: MessageEvent<unknown>) => host.receive(event.data);
-host.start();
-removeAbandonedFiles();
+onmessage = ({ data }: MessageEvent<unknown>) => {
+  if (queued.push(data) > 1) return;
+  import('./startHost.ts')
+    .then(({ startHost }) => startHost(queued.splice(0)))
+    // The page's `Worker` gets an error event for a reported error, but not for a rejected promise.
+    .catch(reportError);
+};

@@ -2,7 +2,7 @@
 import { gzipSync } from 'node:zlib';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from '@playwright/test';
+import { expect, test, type Page } from '@playwright/test';
 import { DIST } from '../../scripts/buildPage.mjs';
 import { clockOf, kill, nodeOf, openPage, waitForClock } from './controls.ts';
 import { t } from './strings.ts';
@@ -54,22 +54,79 @@ for (const [name, prefix, kbMax] of [
     expect(gzippedKb(join('assets', file))).toBeLessThan(kbMax);
   });
 
+const ENGINE = /\/engine-[^/]+\.js$/;
+
+/** Holds back the matching requests until the returned function is called. */
+async function holdBack(page: Page, url: RegExp): Promise<() => void> {
+  let release = (): void => {};
+  const released = new Promise<void>((resolve) => (release = resolve));
+  await page.route(url, async (route) => {
+    await released;
+    await route.continue();
+  });
+  return release;
+}
+
+test('the worker starts before the page’s script has loaded, and fetches the engine after it', async ({
+  page,
+}) => {
+  const releasePage = await holdBack(page, /\/index-[^/]+\.js$/);
+  const started = page.waitForEvent('worker');
+  await page.goto('./', { waitUntil: 'commit' });
+  const worker = await started;
+  const engineCount = () =>
+    worker.evaluate(
+      (pattern) =>
+        performance.getEntriesByType('resource').filter(({ name }) => name.match(pattern)).length,
+      ENGINE.source,
+    );
+  await expect.poll(() => worker.evaluate('onmessage !== null')).toBe(true);
+  expect(await engineCount()).toBe(0);
+
+  releasePage();
+  await expect.poll(engineCount).toBe(1);
+  expect(page.workers()).toEqual([worker]);
+});
+
+test('until the engine has loaded, a dialog is fetched only when it is opened', async ({
+  page,
+}) => {
+  await holdBack(page, ENGINE);
+  const fetched: string[] = [];
+  page.on('request', (request) => fetched.push(request.url()));
+  await openPage(page);
+  await page.keyboard.press('?');
+
+  await expect(page.getByRole('dialog')).toBeVisible();
+  expect(fetched.flatMap((url) => /\/(\w+Dialog|Slots)-/.exec(url)?.[1] ?? [])).toEqual([
+    'HelpDialog',
+  ]);
+});
+
+for (const [name, url] of [
+  ['worker', /\/engine\.worker-/],
+  ['engine', ENGINE],
+] as const)
+  test(`the page can start again if the ${name} could not be loaded`, async ({ page }) => {
+    await page.route(url, (route) => route.abort());
+    await page.goto('./');
+    await expect(page.getByText(t('app.lostTitle'))).toBeVisible();
+
+    await page.unroute(url);
+    await page.getByRole('button', { name: t('app.startAgain') }).click();
+    await kill(page, 'A');
+  });
+
 test('the simulation plays before the engine has loaded, and the engine then applies pending inputs', async ({
   page,
 }) => {
-  let letEngineCome = (): void => {};
-  const mayCome = new Promise<void>((resolve) => (letEngineCome = resolve));
-  await page.route('**/engine.worker-*.js', async (route) => {
-    await mayCome;
-    await route.continue();
-  });
-
+  const releaseEngine = await holdBack(page, ENGINE);
   await openPage(page);
   await waitForClock(page, 4.5);
   await page.keyboard.press('k');
   const stoodAtS = await clockOf(page);
   await expect(nodeOf(page, 'A')).not.toContainText('killed');
-  letEngineCome();
+  releaseEngine();
   await expect(nodeOf(page, 'A')).toContainText('killed');
   expect(await clockOf(page)).toBeGreaterThanOrEqual(stoodAtS);
 });

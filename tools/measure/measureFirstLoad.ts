@@ -5,7 +5,8 @@
  *
  * With a revision, it also builds that commit and alternates between the two pages, so that other
  * load on the machine affects both equally. `ratio` is the current time until the clock starts,
- * divided by that of the earlier commit. The exit code is 1 if a ratio is over the budget.
+ * divided by that of the earlier commit, and `killRatio` is the same for the time until the kill.
+ * The exit code is 1 if `ratio` is over the budget.
  */
 import { join } from 'node:path';
 import { outputOf } from './earlierCheckout.ts';
@@ -87,9 +88,11 @@ export async function measureFirstLoad(harness: Harness, [visits = 11]: number[]
   await visitInTurn(harness, urls, 1, 1);
   for (const slowness of [1, 4]) {
     const [now, then] = await visitInTurn(harness, urls, slowness, visits);
-    const ratio = now && then && Number((now.movesMs / then.movesMs).toFixed(3));
+    const ratioOf = (name: keyof Visit) =>
+      now && then && Number((now[name] / then[name]).toFixed(3));
+    const ratio = ratioOf('movesMs');
     const beside = then && { commit: earlier?.name, ...then };
-    report({ slowness, ...now, beside, ratio });
+    report({ slowness, ...now, beside, ratio, killRatio: ratioOf('killedMs') });
     if (ratio !== undefined && ratio > RATIO_MAX) {
       console.error(`The ratio ${ratio} is over the budget of ${RATIO_MAX}.`);
       process.exitCode = 1;

@@ -145,8 +145,7 @@ export class OpeningPort implements WorkerPort {
     if (message.kind === 'event' && message.name === 'transport.state' && this.#isStarting) return;
     if (message.kind === 'answer' && message.id < 0) this.#onAnswer(message.id);
     else if (this.#playback === null || message.kind === 'answer') this.#deliver(message);
-    else if (message.name === 'host.ready') this.#catchUp();
-    else this.#receiveEarly(message);
+    else if (message.name !== 'host.ready') this.#receiveEarly(message);
   }
 
   #receiveEarly(message: EventMessage): void {
@@ -161,11 +160,12 @@ export class OpeningPort implements WorkerPort {
 
   /**
    * Asks the engine to advance to the simulated time that the prerecorded run will be showing by
-   * the time the engine is ready.
+   * the time the engine is ready. The first request is sent while the worker is still loading, so
+   * that the engine simulates the start of the run while the page renders its first screen.
    */
   #catchUp(): void {
     const [opening, playback] = [this.#opening, this.#playback];
-    if (!this.#isWorkerReady || opening === null || playback === null) return;
+    if (opening === null || playback === null) return;
     const atUs = playback.momentIn(LEAD_MS);
     if (this.#goalUs !== null && atUs >= this.#goalUs)
       this.#order({ id: CATCH_UP, name: 'transport.seek', payload: { atUs } });

@@ -124,6 +124,18 @@ test('the run is shown before the worker loads, and continues in the worker seam
   );
 });
 
+test('the engine opens the run without waiting for the page to handle its messages', async () => {
+  await open(OPENING);
+  ask('run.open', FIRST_RUN);
+  ask('transport.play');
+  // A page that is rendering its first screen receives no messages.
+  worker.onmessage = () => {};
+  worker.load();
+  pass(300);
+
+  expect(worker.bench?.host.session?.run.nowUs).toBe(FIRST_RUN.atUs);
+});
+
 const DONE = { ok: true, value: { branched: false, branch: 0 } };
 
 function expectKilledAt(atUs: number): void {
@@ -155,9 +167,11 @@ test('an input while the engine waits for playback applies at the displayed time
   await open(OPENING);
   ask('run.open', FIRST_RUN);
   ask('transport.play');
+  pass(50);
   worker.load();
   pass(100);
   const shownUs = moments.at(-1) ?? 0;
+  expect(worker.bench?.host.session?.run.nowUs).toBeGreaterThan(shownUs + 20_000);
   const killed = ask('input.give', { type: 'node.kill', node: 0 });
   pass(300);
 
