@@ -39,11 +39,12 @@ function lastReply({ replies }: RunFacts): string {
 export function spreadIn(sentence: string, runs: readonly RunFacts[], format: FormatMetric) {
   for (const name of ['elapsed', ...placeholdersIn(sentence)].toReversed()) {
     if (name === REPLY) return null;
-    const { read, unit }: ClaimMetric = CLAIM_METRICS[name as ClaimMetricName];
+    const metric = name as ClaimMetricName;
+    const { read, unit }: ClaimMetric = CLAIM_METRICS[metric];
     const values = runs.flatMap((facts) => read(facts) ?? []);
     if (values.length === 0) continue;
     const [least, most] = [format(Math.min(...values), unit), format(Math.max(...values), unit)];
-    if (least !== most) return { least, most, isElapsed: name === 'elapsed' };
+    if (least !== most) return { least, most, metric };
   }
   return null;
 }

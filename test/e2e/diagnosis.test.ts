@@ -92,7 +92,7 @@ test('when the obvious remedy would lose every key, another is offered and the l
   await play(page);
   await expect(headlineOf(page).getByRole('button', { name: /^Promote A\/[12]/ })).toBeVisible();
   await expect(headlineOf(page).getByRole('button', { name: /^Restart A/ })).toHaveText(
-    /lose \d+ writes/,
+    /loses \d+ writes/,
   );
 
   await headlineOf(page).getByRole('button', { name: 'Why?', exact: true }).click();

@@ -28,7 +28,7 @@ test('following the suggestions kills a master, restores it and demonstrates los
   await expect(headline).toContainText(like('headline.rejoined', { winner: 'A/1' }));
   await headline.getByRole('button', { name: 'Isolate B' }).click();
   await expect(headline).toContainText(like('headline.minority', { master: 'B' }));
-  await headline.getByRole('button', { name: /^Heal the network, and lose \d+ writes/ }).click();
+  await headline.getByRole('button', { name: /^Heal the network \(loses \d+ writes\)/ }).click();
   await page.getByRole('button', { name: like('diagnosis.loseYes', { count: /\d+/ }) }).click();
   await headline.getByRole('button', { name: /\d+ writes lost: why\?/ }).click();
 

@@ -32,7 +32,7 @@ export const english = {
   sharedDiffers: 'The result differs from the run that was shared: {{changes}}.',
   shared_masters: 'master {{found}} instead of {{expected}}',
   shared_acked: '{{found}} acknowledged writes instead of {{expected}}',
-  shared_lost: '{{found}} lost instead of {{expected}}',
+  shared_lost: '{{found}} lost writes instead of {{expected}}',
   linkDetails: 'Details: {{text}}',
   partsMissing:
     'Some panels or dialogs could not be loaded, but the rest of the page works. If trying again does not help, reload the page.',

@@ -14,7 +14,7 @@ type Words = Readonly<Record<CauseId, CauseText>> &
 
 const BY_HAND: Advice = {
   do: '重启 {{node}}。也可以在 {{sentinel}} 上执行 SENTINEL FAILOVER {{name}}，该命令无需其他哨兵同意。',
-  loses: '但如果 {{master}} 仍在网络分区的另一侧运行，它此后接受的写入会丢失。',
+  loses: '但如果 {{master}} 仍在网络分区的另一侧运行，它在故障转移之后接受的写入会丢失。',
 };
 
 export const CHINESE_CAUSES: Words = {
@@ -35,7 +35,7 @@ export const CHINESE_CAUSES: Words = {
     },
   },
   masterDown: { why: '它的主节点没有运行' },
-  masterOutOfReach: { why: '两者之间存在网络分区' },
+  masterOutOfReach: { why: '它与主节点之间存在网络分区' },
   masterSilent: { why: '它的主节点已暂停，无法响应' },
   masterBusy: { why: '它的主节点被一条慢命令阻塞，无法响应' },
   masterFull: {
@@ -120,7 +120,7 @@ export const CHINESE_CAUSES: Words = {
   ownersForgotten: {
     why: '部分槽所属的主节点已被 CLUSTER FORGET 从它的节点表中移除',
     advice: {
-      do: '60 秒后它会重新发现这些节点。要立即恢复，请在 {{node}} 上对每个地址执行 CLUSTER MEET。',
+      do: '60 秒后 {{node}} 会重新发现这些节点。要立即恢复，请在 {{node}} 上对每个地址执行 CLUSTER MEET。',
       loses: null,
     },
   },
@@ -167,7 +167,7 @@ export const CHINESE_CAUSES: Words = {
   tooFewReplicas: {
     why: 'min-replicas-to-write 要求 {{need}} 个副本保持同步，现在只有 {{have}} 个',
     advice: {
-      do: '恢复它的副本。也可以将 min-replicas-to-write 设为 0，在没有副本时继续接受写入。',
+      do: '恢复主节点的副本。也可以将 min-replicas-to-write 设为 0，在没有副本时继续接受写入。',
       loses: '但主节点一旦宕机，没有副本期间接受的写入会全部丢失。',
     },
   },
@@ -180,7 +180,7 @@ export const CHINESE_CAUSES: Words = {
   noReplicaFailover: {
     why: '它的 cluster-replica-no-failover 为 yes',
     advice: {
-      do: '在 {{node}} 上用 CONFIG SET 将该配置改为 no。',
+      do: '在 {{node}} 上执行 CONFIG SET cluster-replica-no-failover no。',
       loses: null,
     },
   },
@@ -402,7 +402,7 @@ export const CHINESE_CAUSES: Words = {
   replTimeoutTooShort: {
     why: '它的 repl-timeout 是 {{have}} 秒，而空闲的主节点每 {{need}} 秒才向它发送心跳（repl-ping-replica-period）',
     advice: {
-      do: '在 {{node}} 上用 CONFIG SET 把 repl-timeout 调到远大于 {{need}} 的值。默认值是 60。',
+      do: '在 {{node}} 上用 CONFIG SET 把 repl-timeout 调到远大于 {{need}} 秒。默认值是 60 秒。',
       loses: null,
     },
   },

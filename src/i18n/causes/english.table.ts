@@ -12,7 +12,7 @@ import type { CauseId } from '../../protocol/causes/causes.table.ts';
 const BY_HAND = {
   do: 'Restart {{node}}. Alternatively, run SENTINEL FAILOVER {{name}} on {{sentinel}}, which needs no agreement from the other Sentinels.',
   loses:
-    'If {{master}} is still running behind a network partition, any writes that it accepts after that are lost.',
+    'If {{master}} is still running behind a network partition, any writes that it accepts after the failover are lost.',
 } as const satisfies Advice;
 
 export const ENGLISH_CAUSES = {
@@ -33,7 +33,7 @@ export const ENGLISH_CAUSES = {
     },
   },
   masterDown: { why: 'its master is not running' },
-  masterOutOfReach: { why: 'there is a network partition between them' },
+  masterOutOfReach: { why: 'a network partition separates it from its master' },
   masterSilent: { why: 'its master is paused and does not respond' },
   masterBusy: { why: 'its master is blocked by a slow command and does not respond' },
   masterFull: {
@@ -123,7 +123,7 @@ export const ENGLISH_CAUSES = {
   ownersForgotten: {
     why: 'CLUSTER FORGET removed the owners of some slots from its node table',
     advice: {
-      do: 'It rediscovers those nodes after 60 s. To add them back immediately, run CLUSTER MEET on {{node}} with each address.',
+      do: '{{node}} rediscovers those nodes after 60 s. To add them back immediately, run CLUSTER MEET on {{node}} with each address.',
       loses: null,
     },
   },
@@ -170,7 +170,7 @@ export const ENGLISH_CAUSES = {
   tooFewReplicas: {
     why: 'min-replicas-to-write requires {{need}} in-sync replicas, but it has only {{have}}',
     advice: {
-      do: 'Restore its replicas. Alternatively, set min-replicas-to-write to 0 to accept writes without them.',
+      do: 'Restore the master’s replicas. Alternatively, set min-replicas-to-write to 0 to accept writes without them.',
       loses: 'If the master then fails, all writes that it accepted without a replica are lost.',
     },
   },
@@ -183,7 +183,7 @@ export const ENGLISH_CAUSES = {
   noReplicaFailover: {
     why: 'its cluster-replica-no-failover is yes',
     advice: {
-      do: 'Use CONFIG SET on {{node}} to change that setting to no.',
+      do: 'Run CONFIG SET cluster-replica-no-failover no on {{node}}.',
       loses: null,
     },
   },
@@ -263,7 +263,7 @@ export const ENGLISH_CAUSES = {
       'Start another Sentinel. If one has been removed permanently, run SENTINEL RESET {{name}} on each of the others.',
   },
   sentinelsApart: {
-    why: 'the Sentinels are partitioned, and {{sentinel}} can reach only {{have}} of the {{need}} that are needed',
+    why: 'the Sentinels are partitioned, and {{sentinel}} can reach only {{have}} of the {{need}} Sentinels that a failover needs',
     advice: { do: 'Heal the network.', loses: null },
   },
   sentinelsStrange: {
@@ -422,7 +422,7 @@ export const ENGLISH_CAUSES = {
   replTimeoutTooShort: {
     why: 'its repl-timeout is {{have}} s, but an idle master pings it only every {{need}} s (repl-ping-replica-period)',
     advice: {
-      do: 'Use CONFIG SET on {{node}} to raise repl-timeout well above {{need}}. The default is 60.',
+      do: 'Use CONFIG SET on {{node}} to raise repl-timeout well above {{need}} s. The default is 60 s.',
       loses: null,
     },
   },

@@ -7,7 +7,7 @@ export const english = {
   noBranch: 'A live session keeps running while you rewind, so you cannot change its past.',
   noShare: 'A live session cannot be shared as a link.',
   noFuture: 'You are already at the latest time.',
-  past: 'Viewing {{ago}} ago; the live session is still running',
+  past: 'Showing the state from {{ago}} ago; the live session is still running',
   save: 'Save client commands for replay',
 } as const;
 

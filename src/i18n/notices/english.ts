@@ -17,8 +17,7 @@ export const english = {
     'A live session keeps running while you rewind, so you cannot change its past. Return to the present first.',
   livePortRefused:
     'This node cannot listen on port {{port}}, because the port is in use or you lack permission to open it. Restart the node at another address.',
-  linkTooLong:
-    'This run is too long for a link, so the address bar is empty. Save the run as a file instead.',
+  linkTooLong: 'This run is too large to share as a link. Save it as a file instead.',
   storageFull: 'This run was not saved because the browser’s storage is full. Save it as a file.',
   keptGone: 'That run is no longer stored in this browser.',
   slowedUpTo: 'only in runs of up to {{max}} nodes',
@@ -48,7 +47,7 @@ export const english = {
   fileTooLarge:
     '{{name}} is {{size}} MB. Command and configuration files are limited to {{max}} MB.',
   nodesAssumed:
-    'The node list has no settings, so {{server}} is simulated with its defaults ({{name}} {{value}}) and one machine for each address. Paste a redis.conf to change them.',
+    'A node list contains no settings, so {{server}} is simulated with its defaults ({{name}} {{value}}) and one machine for each address. Paste a redis.conf to change the settings.',
   file_redis:
     '{{names}}: these are Redis or Valkey data files (a dump or an AOF). Load them into a node in the Persistence tab.',
   file_packed:
@@ -74,7 +73,8 @@ export const english = {
   whyNot_noPower: 'The host is powered off.',
   whyNot_inForce: 'This fault is already active.',
   whyNot_notInForce: 'No such fault is active.',
-  whyNot_everyone: 'All nodes are selected, so none would be on the other side.',
+  whyNot_everyone:
+    'All nodes are selected, so no node would be on the other side of the partition.',
   whyNot_nothingToHeal: 'There is no network fault to heal.',
 } as const;
 

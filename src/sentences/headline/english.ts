@@ -9,7 +9,7 @@ export const english = {
   introWatched: 'Sentinels monitor this master and its replicas. Kill the master.',
   introAlone:
     'This is plain replication, with no automatic failover. Kill the master to see what happens.',
-  introRecorded: 'This run replays recorded faults. The first one is still to come.',
+  introRecorded: 'This run replays recorded faults. The first fault has not occurred yet.',
   intro_masterDies: 'A is about to be killed. Watch which nodes notice, and which one takes over.',
   intro_minority: 'A is about to be partitioned from the other nodes, but not from its clients.',
   intro_noMajority: 'One of two masters is about to be killed. Can the other form a majority?',
@@ -38,7 +38,7 @@ export const english = {
   misdirected_other: 'New clients cannot reach {{count}} masters. {{node}}: {{reason}}.',
   wronglyFailed: 'Running nodes are marked as failed: {{reason}}.',
   timeoutTooShort: 'A running master can be marked as failed: {{reason}}.',
-  notServed: 'A client of {{node}} is getting errors: {{reason}}.',
+  notServed: 'An application connected to {{node}} is getting errors: {{reason}}.',
   replicationCycle: 'Replication forms a cycle: {{reason}}.',
   sentinelsDisagree: 'The Sentinels disagree: {{reason}}.',
   saturated_one: '{{node}} is saturated: {{reason}}.',
@@ -56,13 +56,13 @@ export const english = {
   dissolved:
     'No slots are served. The nodes restarted with no persisted data and no longer form a cluster.',
   merged:
-    'Two clusters were merged by CLUSTER MEET. {{to}} took all slots from {{from}}, which dropped their own keys.',
+    'Two clusters were merged by CLUSTER MEET. {{to}} took over all slots, and {{from}} discarded their keys.',
   blocked: '{{candidate}} cannot start an election: {{reason}}.',
   noMajority:
     'No replica can replace {{master}}: a failover needs votes from a majority of the masters that own slots ({{need}}), and only {{have}} can vote.',
   apart: '{{candidate}} cannot replace {{master}}. It cannot reach a majority of the masters.',
   noReplica: '{{master}} has no replica that could replace it. Its keys are unavailable.',
-  alone: '{{master}} is down, and no other node is running to notice it.',
+  alone: '{{master}} is down, and no other node is running to detect the failure.',
   returned: '{{master}} came back before a replica took over.',
   won: '{{winner}} won the election. It now owns {{master}}’s slots.',
   wonOrdered: 'CLUSTER FAILOVER promoted {{winner}}. It now owns {{master}}’s slots.',
@@ -97,7 +97,7 @@ export const english = {
   sentinelsFew:
     'Too few Sentinels are left for a majority. If the master failed now, no failover could happen.',
   sdownDead:
-    '{{master}} is down. Each Sentinel waits {{timeout}} for a reply before it marks it as down.',
+    '{{master}} is down. Each Sentinel waits {{timeout}} for a reply before marking it as down.',
   sdownCut:
     '{{master}} is partitioned, but clients may still write to it. The Sentinels wait {{timeout}} for a reply.',
   sdownSilent:
@@ -118,7 +118,7 @@ export const english = {
   replacedRefusing:
     '{{winner}} replaced {{master}} as master. {{master}} rejects writes: {{reason}}.',
   stale:
-    'Split brain: {{winner}} was promoted, but {{master}} still accepts writes. They will be lost when a Sentinel makes it a replica.',
+    'Split brain: {{winner}} was promoted, but {{master}} still accepts writes. Those writes will be lost when a Sentinel demotes it.',
   nodes: '{{count}} nodes',
   linkCut: '{{from}} and {{to}} cannot reach each other.',
   linkSlow: 'The network between {{from}} and {{to}} is slower now.',
@@ -128,7 +128,7 @@ export const english = {
   unreplicated: 'All slots are assigned. No master has a replica yet.',
   slow: 'Slow motion',
   quick: 'Fast forward',
-  ruler: '1 s here = {{time}}',
+  ruler: '1 s on screen = {{time}}',
   keyFrames_one: 'One more key frame',
   keyFrames_other: '{{count}} more key frames',
   next: 'Next',
@@ -177,12 +177,12 @@ export const english = {
   outageBlocked: '{{what}} have been blocked for {{length}}.',
   outageIdle: '{{what}} have been unavailable for {{length}}.',
   unavailable: '{{what}} would fail now.',
-  starting_writes: 'The nodes are starting and do not accept all writes yet.',
-  starting_reads: 'The nodes are starting and do not answer all reads yet.',
+  starting_writes: 'The nodes are starting, so some or all writes would still fail.',
+  starting_reads: 'The nodes are starting, so some or all reads would still fail.',
   pastOutage: '{{what}} failed for {{length}}.',
   pastOutageIdle: '{{what}} were unavailable for {{length}}.',
   lastOutage: 'The last outage lasted {{length}}.',
-  pastClusterDown: 'All slots were down for {{length}} (CLUSTERDOWN).',
+  pastClusterDown: 'The whole cluster was down for {{length}} (CLUSTERDOWN).',
   noOutage: 'There was no outage.',
   rootCause: 'Root cause: {{cause}}.',
   reason_down_one: '{{names}} is down.',
@@ -224,7 +224,7 @@ export const english = {
     '{{names}} have fewer in-sync replicas than min-replicas-to-write (NOREPLICAS).',
   reason_clientsPaused_one: '{{names}} has paused its clients.',
   reason_clientsPaused_other: '{{names}} have paused their clients.',
-  reason_noOwner: 'No master owns some of the slots.',
+  reason_noOwner: 'Some slots are not assigned to any master.',
   reason_wrongAddress: 'New clients are given an address at which the master does not listen.',
   reason_unknownMaster: 'The Sentinels do not monitor {{names}}, so new clients cannot look it up.',
   reason_stuckMigration:
@@ -271,7 +271,7 @@ export const english = {
   fullSyncOver: 'The full sync from {{master}} to {{node}} took {{length}}.',
   upcoming: 'Next recorded fault, at {{time}}: {{fault}}. Press Play.',
   untested: '{{action}} (not tested)',
-  awaitingTest: '“{{action}}” is offered once it has been tested',
+  awaitingTest: '“{{action}}” will be offered after a what-if simulation has tested it',
   slots_one: '{{count}} slot',
   slots_other: '{{count}} slots',
   slotRange_one: 'slot {{range}}',

@@ -7,7 +7,7 @@ export const chinese: Translated<typeof english> = {
   how: '逐个模拟每个节点、每台机器和每个机房发生故障',
   all: '查看全部风险',
   trying: '正在逐个推演节点、机器和机房发生故障的后果。',
-  failing: '当前写入已经失败，因此没有验证任何故障。',
+  failing: '当前写入已经失败，因此没有再模拟其他故障。',
   safe_other: '已验证 {{count}} 种故障，写入都能在 {{length}} 内恢复。',
   warnNode: '{{place}} 是单点故障。如果它发生故障，{{outcome}}。',
   warnMasters: '{{all}} 个主节点中有 {{some}} 个运行在 {{place}} 上。如果它发生故障，{{outcome}}。',
@@ -28,12 +28,13 @@ export const chinese: Translated<typeof english> = {
   harmless: '已验证：没有中断，也没有丢失写入',
   served: '没有影响',
   stillErrors: '主节点已重新接受写入，但模拟结束时客户端仍在报错。',
-  notAllBack: '每种故障发生后，主节点都能重新接受写入，但客户端不一定能及时恢复。',
+  notAllBack:
+    '每种故障发生后，主节点都能重新接受写入，但在部分情况下，模拟结束时客户端仍会收到错误。',
   safeByCount:
     '任何单一故障发生后，剩余的主节点和副本都足以完成故障转移。该部署规模过大，无法逐个模拟故障，因此中断时长未知。',
   notSteady:
-    '该部署规模过大，无法逐个模拟故障；在故障尚未恢复或副本仍在同步时，也无法按节点数量作出判断。',
-  byCount: '按节点数量判断，未经模拟',
+    '该部署规模过大，无法逐个模拟故障。只有在没有故障且所有副本都已同步时，才能按剩余节点数量进行估计。',
+  byCount: '按剩余节点数量估计，未经模拟',
   survivable_other: '其余 {{count}} 种故障发生后，剩余节点都足以恢复写入。',
   moreLikeIt_other: '另有 {{count}} 种故障也会导致写入中断。',
   noMajority: '选举需要 {{need}} 个主节点投票，而届时只剩 {{have}} 个。',

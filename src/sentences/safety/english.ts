@@ -5,7 +5,7 @@ export const english = {
   how: 'Simulates the failure of each node, machine and site, one at a time',
   all: 'Show all risks',
   trying: 'Testing the failure of each node, machine and site in a what-if simulation.',
-  failing: 'Writes are already failing, so no failure was tested.',
+  failing: 'Writes are already failing, so the check did not simulate any further failures.',
   safe_one: 'Writes resume within {{length}} after the one failure that was tested.',
   safe_other:
     'Writes resume within {{length}} after each of the {{count}} failures that were tested.',
@@ -31,15 +31,15 @@ export const english = {
   stillErrors:
     'Masters accept writes again, but clients still get errors at the end of the simulation.',
   notAllBack:
-    'Masters accept writes again after each failure, but clients do not always recover in time.',
+    'Masters accept writes again after each failure, but in some cases clients still get errors at the end of the simulation.',
   safeByCount:
     'After any single failure, enough masters and replicas remain for a failover. This deployment is too large to simulate each failure, so the downtime is not known.',
   notSteady:
-    'This deployment is too large to simulate each failure, and its nodes cannot be counted while a fault is active or a replica is syncing.',
-  byCount: 'Judged by counting nodes, not simulated',
-  survivable_one: 'After {{count}} other failure, enough nodes remain for writes to resume.',
+    'This deployment is too large to simulate each failure. An estimate from the number of remaining nodes is possible only when no fault is active and all replicas are in sync.',
+  byCount: 'Estimated from the number of remaining nodes, not simulated',
+  survivable_one: '{{count}} other failure leaves enough nodes for writes to resume.',
   survivable_other:
-    'After each of {{count}} other failures, enough nodes remain for writes to resume.',
+    'Each of the {{count}} other failures leaves enough nodes for writes to resume.',
   moreLikeIt_one: '{{count}} more failure also stops writes.',
   moreLikeIt_other: '{{count}} more failures also stop writes.',
   noMajority: 'An election needs the votes of {{need}} of the masters, and {{have}} would remain.',
@@ -48,7 +48,7 @@ export const english = {
   fewSentinels:
     'A failover of {{masters}} needs {{need}} of the Sentinels, and {{have}} would remain.',
   fewReplicas:
-    'min-replicas-to-write is {{need}}, and the master of the shard of {{masters}} would have {{have}}.',
+    'min-replicas-to-write is {{need}}, but the replica count would drop to {{have}} for {{masters}}.',
   fix: 'Fix: {{fix}}',
   move_one: 'Move {{nodes}} to a machine of its own.',
   move_other: 'Move {{nodes}} to machines of their own.',

@@ -41,7 +41,7 @@ export const chinese: Translated<typeof english> = {
     '这是服务器日志。要模拟该部署，请同时提供 redis.conf、INFO 或 CLUSTER NODES 的输出。',
   is_deployment: '这是部署文件。',
   is_commandLine: '这是服务器的启动命令。',
-  is_sentinelAnswer: '这是哨兵的回复。',
+  is_sentinelAnswer: '这是 SENTINEL 命令的输出。',
   seen_other: '共记录 {{count}} 次，最后一次在 {{at}}。',
   fileTooManyNodes: '该文件部署了 {{nodes}} 个节点，但最多只能模拟 {{max}} 个。',
   fileEnvironmentIgnored:
@@ -72,12 +72,12 @@ export const chinese: Translated<typeof english> = {
   infoClusterDown_fix: '请在 CLUSTER NODES 中查找故障的主节点和未分配的槽。',
   abortNoGoodReplica_fix: '请让一个副本恢复同步，并将其 replica-priority 设为大于 0。',
   abortNotElected_fix:
-    '请用 SENTINEL CKQUORUM 确认多数哨兵可达，并用 SENTINEL RESET 移除已失效的哨兵。',
+    '请用 SENTINEL CKQUORUM 确认多数哨兵可达。如果某个哨兵已永久下线，请在其余哨兵上执行 SENTINEL RESET。',
   abortReplicaTimeout_fix:
     '请检查哨兵的 auth-pass 和 ACL 权限，以及 SLAVEOF、CONFIG 是否被 rename-command 改名。',
   logNoQuorum: '该哨兵已将 {{name}} 标记为下线，但日志中没有达到法定人数的记录（+odown）。',
   logNoQuorum_fix: '请执行 SENTINEL CKQUORUM，并检查哨兵之间以及到主节点是否连通。',
-  logNoCause: '这些日志中没有已知的故障原因。',
+  logNoCause: '这些日志与 Slotscope 能识别的问题均不匹配。',
   logReplicaBuffer: '副本的输出缓冲区超过 client-output-buffer-limit，连接被断开。',
   logReplicaBuffer_fix:
     '请调高 replica 类别的 client-output-buffer-limit，使其能容纳全量同步期间的所有写入。',
@@ -101,7 +101,7 @@ export const chinese: Translated<typeof english> = {
   logMasterUnreachable_fix: '请确认主节点正在运行，并检查 replicaof、主节点的 bind 和防火墙。',
   logDiskFull: '磁盘已满（{{detail}}）。',
   logDiskFull_fix:
-    '请释放 dir 所在磁盘的空间。在此之前，stop-writes-on-bgsave-error 或 AOF 会使服务器拒绝写入。',
+    '请释放数据目录（dir）所在磁盘的空间。在此之前，如果启用了 AOF 或 stop-writes-on-bgsave-error，服务器会拒绝写入。',
   logFork: '服务器无法 fork 子进程来保存数据或同步副本（{{detail}}）。',
   logFork_fix: '请将 vm.overcommit_memory 设为 1，并调低 maxmemory 或增加内存。',
   logChildKilled: '后台保存进程被信号 {{detail}} 终止。',
@@ -110,7 +110,8 @@ export const chinese: Translated<typeof english> = {
   logSaveFailed: '服务器无法写入 RDB 文件（{{detail}}）。',
   logSaveFailed_fix: '请确保服务器的用户可以写入 dir，并检查 dbfilename。',
   logAofWrite: '服务器无法写入 AOF。',
-  logAofWrite_fix: '请检查 dir 所在的磁盘。写入成功之前，服务器会拒绝写命令。',
+  logAofWrite_fix:
+    '请检查数据目录（dir）所在的磁盘。在能够重新写入该文件之前，服务器会拒绝写命令。',
   logSlowFsync: '磁盘过慢，未能及时对 AOF 执行 fsync。',
   logSlowFsync_fix: '请使用更快的磁盘，或考虑 no-appendfsync-on-rewrite yes。',
   logAofDamaged: '服务器无法加载 AOF。',
@@ -122,7 +123,7 @@ export const chinese: Translated<typeof english> = {
   logCrash: '服务器崩溃了。',
   logCrash_fix: '请升级到最新的补丁版本；如果再次发生，请提交崩溃日志。',
   logPortInUse: '端口已被占用，服务器无法监听。',
-  logPortInUse_fix: '请停止占用端口的进程，或修改 port。',
+  logPortInUse_fix: '请停止占用端口的进程，或改用其他端口。',
   logOvercommit: '未启用内存 overcommit，内存不足时保存和全量同步可能失败。',
   logOvercommit_fix: '请将 vm.overcommit_memory 设为 1。',
   logOpenFiles: '受打开文件数限制，maxclients 被降为 {{detail}}。',
@@ -131,7 +132,7 @@ export const chinese: Translated<typeof english> = {
   logSlowScript_fix: '请将脚本的工作拆分成多次较小的调用。',
   logStaleReplica: '副本断开时间过长，无法发起选举。',
   logStaleReplica_fix:
-    '可在该副本上执行 CLUSTER FAILOVER FORCE，但会丢失它缺失的写入。cluster-replica-validity-factor 0 可取消此限制。',
+    '可在该副本上执行 CLUSTER FAILOVER FORCE，但它尚未收到的写入会丢失。要允许数据过旧的副本发起选举，请将 cluster-replica-validity-factor 设为 0。',
   logNoMajority: '副本未获得多数主节点的投票，选举超时。',
   logNoMajority_fix: '请恢复多数主节点，并检查集群总线端口是否可达。',
   logVoteMasterUp: '该主节点未将候选者的主节点标记为故障，因此拒绝投票。',
@@ -168,7 +169,7 @@ export const chinese: Translated<typeof english> = {
   assumeRolesByName: '根据名称假定以下服务是副本：{{names}}。',
   assumeNoOtherReplicas: '假定主节点只有文本中提到的副本。',
   assumeNoChain: '副本的副本按主节点的直接副本模拟。',
-  assumeInSync: '无论文本报告了什么问题，模拟开始时复制连接均正常。',
+  assumeInSync: '即使文本报告了复制问题，模拟开始时所有副本也都已同步。',
   assumeSentinels: '未给出哨兵数量，假定为 {{count}} 个。',
   assumeQuorum: '未给出 {{name}} 的法定人数，假定为 {{quorum}}。',
   assumeDefault: '未给出 {{name}}，假定为默认值 {{value}} ms。',
@@ -176,15 +177,16 @@ export const chinese: Translated<typeof english> = {
   assumeLastValue: '以下指令在各文本中不一致，自身取值未知的服务器使用最后一个值：{{names}}。',
   assumeOneHost: '假定所有服务器运行在同一台机器上，Compose 文件中的容器或脚本启动的进程通常如此。',
   assumePairedPods:
-    '每个 Pod 含一个服务器和一个哨兵，并假定独占一台机器。只有强制反亲和性才能保证这一点。',
-  assumePods: '假定每个 Pod 独占一台机器。只有强制反亲和性才能保证这一点。',
+    '每个 Pod 含一个服务器和一个哨兵，并假定独占一台机器。只有配置了强制的 Pod 反亲和性规则，Kubernetes 才能保证这一点。',
+  assumePods:
+    '假定每个 Pod 独占一台机器。只有配置了强制的 Pod 反亲和性规则，Kubernetes 才能保证这一点。',
   assumeOwnMachines: '假定每个未给出地址的节点独占一台机器。',
   assumeMachinePerIp: '假定每个地址对应一台独立的机器，但地址不同的容器也可能共用一台机器。',
   assumeHostnames: '主机名被分配了模拟的 IP 地址，并假定节点下线时仍可解析。',
-  assumeLoopback: '文本中只有回环地址，因此假定所有节点都在这台机器上。',
+  assumeLoopback: '文本中只有回环地址，因此假定所有节点都在同一台机器上。',
   assumeSentinelsBeside: '假定未给出地址的哨兵与其他哨兵一样，和某个服务器共用一台机器。',
   assumeUnprotected: '已关闭 protected-mode，否则它会拒绝运行在另一台机器上的模拟客户端。',
-  assumeAclUser: '文本中没有定义 {{name}} 指定的用户，假定其可以正常登录。',
+  assumeAclUser: '文本中没有定义 {{name}} 指定的 ACL 用户，假定认证能够成功。',
   assumeRequirepass: '假定服务器要求的密码与 masterauth 相同。',
   assumeMasterauth: '假定副本的 masterauth 是主节点的密码。',
   assumeAuthPass: '假定哨兵的 auth-pass 是服务器的密码。',
@@ -194,9 +196,9 @@ export const chinese: Translated<typeof english> = {
   assumeUnseenConf: '部署文件不包含 {{names}} 的配置。如果另外提供了配置文件，则会使用这些文件。',
   assumeProduct: '该文件按 {{product}} 的配置读取。',
   assumeProductDefaults: '假定使用 {{product}} 的以下默认值：{{values}}。',
-  assumeNoOperator: '不模拟 Operator 自身执行的修复，例如提升副本。',
+  assumeNoOperator: '不模拟 Kubernetes Operator 执行的操作，例如提升副本。',
   assumeReplicasAttached:
-    '假定副本正常复制，但该 Operator 的某些版本会将它们作为额外的主节点启动。',
+    '假定副本已连接到主节点，但该 Kubernetes Operator 的某些版本会将它们作为独立的主节点启动。',
   assumeWorkload:
     '假定负载为 {{clients}} 个客户端，每秒共发送 {{rate}} 条命令，其中 {{writes}}% 是写命令。',
   assumeNetwork: '假定所有机器位于同一站点，往返时间为 {{rtt}} ms。',

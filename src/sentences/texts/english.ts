@@ -45,8 +45,8 @@ export const english = {
   is_serverLog:
     'This is a server log. To simulate the deployment, also provide its redis.conf, INFO or CLUSTER NODES output.',
   is_deployment: 'This is a deployment file.',
-  is_commandLine: 'These are server command lines.',
-  is_sentinelAnswer: 'This is a reply of a Sentinel.',
+  is_commandLine: 'These are commands that start servers.',
+  is_sentinelAnswer: 'This is the output of a SENTINEL command.',
   seen_one: 'Logged at {{at}}.',
   seen_other: 'Logged {{count}} times, last at {{at}}.',
   fileTooManyNodes: 'The file deploys {{nodes}} nodes, but at most {{max}} can be simulated.',
@@ -54,7 +54,7 @@ export const english = {
     '{{name}} sets REPLICATION_MODE, which only Bitnami’s images read, so it starts as a master.',
   fileEnvironmentIgnored_fix: 'Start it with --replicaof HOST PORT.',
   replyDown: 'Sentinel has marked {{address}} as down.',
-  replyDown_fix: 'Restart that node, or remove it with SENTINEL RESET if it is gone for good.',
+  replyDown_fix: 'Restart that node. If it has been removed permanently, run SENTINEL RESET.',
   replyLinkDown: 'The replica {{address}} has no link to its master.',
   replyLinkDown_fix: 'Check the replica’s log for the cause.',
   infoLinkDown_fix:
@@ -82,14 +82,14 @@ export const english = {
   infoClusterDown_fix: 'Look for failed masters and unassigned slots in CLUSTER NODES.',
   abortNoGoodReplica_fix: 'Bring a replica back in sync, and give it a replica-priority above 0.',
   abortNotElected_fix:
-    'Check with SENTINEL CKQUORUM that a majority is reachable, and remove lost Sentinels with SENTINEL RESET.',
+    'Run SENTINEL CKQUORUM to check that a majority is reachable. If a Sentinel has been removed permanently, run SENTINEL RESET on the others.',
   abortReplicaTimeout_fix:
     'Check the Sentinels’ auth-pass and ACL permissions, and any rename-command for SLAVEOF or CONFIG.',
   logNoQuorum:
     'This Sentinel marked {{name}} as down, but the log shows no agreement by a quorum (+odown).',
   logNoQuorum_fix:
     'Run SENTINEL CKQUORUM, and check that the Sentinels can reach each other and the master.',
-  logNoCause: 'These lines state no known cause of trouble.',
+  logNoCause: 'These log lines match none of the problems that Slotscope recognizes.',
   logReplicaBuffer:
     'A replica was disconnected because its output buffer exceeded client-output-buffer-limit.',
   logReplicaBuffer_fix:
@@ -120,7 +120,7 @@ export const english = {
     'Check that the master is running, and check replicaof, the master’s bind and any firewall.',
   logDiskFull: 'The disk is full ({{detail}}).',
   logDiskFull_fix:
-    'Free space in dir. Until then, stop-writes-on-bgsave-error or the AOF makes the server reject writes.',
+    'Free up space on the disk that holds the data directory (dir). Until then, the server rejects writes if the AOF or stop-writes-on-bgsave-error is enabled.',
   logFork: 'The server could not fork to save or to sync a replica ({{detail}}).',
   logFork_fix: 'Set vm.overcommit_memory to 1, and lower maxmemory or add memory.',
   logChildKilled: 'A background save was killed by signal {{detail}}.',
@@ -129,21 +129,22 @@ export const english = {
   logSaveFailed: 'The server could not write its RDB file ({{detail}}).',
   logSaveFailed_fix: 'Make dir writable for the server’s user, and check dbfilename.',
   logAofWrite: 'The server could not write its append-only file.',
-  logAofWrite_fix: 'Check the disk that holds dir. The server rejects writes until it succeeds.',
+  logAofWrite_fix:
+    'Check the disk that holds the data directory (dir). The server rejects writes until it can write the file again.',
   logSlowFsync: 'The disk was too slow to fsync the append-only file in time.',
   logSlowFsync_fix: 'Use a faster disk, or consider no-appendfsync-on-rewrite yes.',
   logAofDamaged: 'The server could not load its append-only file.',
   logAofDamaged_fix: 'Back up the file, then repair it with redis-check-aof --fix.',
   logRdbVersion: 'The server cannot read RDB format version {{detail}}.',
   logRdbVersion_fix:
-    'Upgrade it to the version that wrote the data. Upgrade replicas before their master.',
+    'Upgrade this server to the version that wrote the data. Upgrade replicas before their master.',
   logOutOfMemory: 'The server ran out of memory and exited.',
   logOutOfMemory_fix: 'Set maxmemory well below the machine’s memory.',
   logCrash: 'The server crashed.',
   logCrash_fix:
     'Upgrade to the latest patch release, and report the crash log if it happens again.',
   logPortInUse: 'The server could not listen on its port, because the port is in use.',
-  logPortInUse_fix: 'Stop the other process, or change port.',
+  logPortInUse_fix: 'Stop the process that uses the port, or configure a different port.',
   logOvercommit:
     'Memory overcommit is disabled, so saves and full syncs can fail when memory is low.',
   logOvercommit_fix: 'Set vm.overcommit_memory to 1.',
@@ -154,7 +155,7 @@ export const english = {
   logStaleReplica:
     'The replica could not start an election, because it had been disconnected for too long.',
   logStaleReplica_fix:
-    'Run CLUSTER FAILOVER FORCE on it, which loses the writes that it missed. cluster-replica-validity-factor 0 removes the limit.',
+    'Run CLUSTER FAILOVER FORCE on the replica; writes that it has not received are lost. To allow elections with stale data, set cluster-replica-validity-factor to 0.',
   logNoMajority: 'The replica’s election expired without votes from a majority of masters.',
   logNoMajority_fix:
     'Restore a majority of the masters, and check that the cluster bus port is reachable.',
@@ -176,17 +177,18 @@ export const english = {
     'If that node was running, look for slow commands, or raise cluster-node-timeout.',
   logTilt: 'The Sentinel entered TILT mode, in which it starts no failover.',
   logTilt_fix:
-    'Look for slow DNS lookups (resolve-hostnames), CPU throttling or a jump of the clock.',
+    'Look for slow DNS lookups (resolve-hostnames), CPU throttling or a system clock change.',
   logUnresolved: 'The hostname {{detail}} could not be resolved.',
   logUnresolved_fix:
-    'Use stable IP addresses, or names that still resolve while a node is down together with resolve-hostnames yes.',
+    'Use stable IP addresses. Alternatively, set resolve-hostnames to yes and use hostnames that still resolve while a node is down.',
   logConfNotSaved: 'The Sentinel could not save its configuration.',
   logConfNotSaved_fix: 'Make sentinel.conf and its directory writable.',
-  assumeServer: 'The text names no version, so {{server}} is simulated.',
+  assumeServer: 'The text does not state a server version, so {{server}} is simulated.',
   assumeNearestServer: '{{given}} is simulated as {{server}}, the nearest supported version.',
   assumeIgnored:
     'These directives are left out, because the simulated {{server}} does not have them: {{names}}.',
-  assumeLastDeployment: 'The texts disagree on whether Cluster is enabled, so {{source}} decides.',
+  assumeLastDeployment:
+    'The texts disagree on whether Cluster is enabled, so the setting from {{source}} is used.',
   assumeCluster: 'The text has cluster directives, so cluster-enabled yes is assumed.',
   assumeNoFailover:
     'The text shows neither Cluster nor Sentinel, so no automatic failover is assumed.',
@@ -195,27 +197,27 @@ export const english = {
   assumeClusterRoles:
     'The {{servers}} servers are simulated as {{masters}} masters (replicas per master: {{count}}).',
   assumeReplicas:
-    'The replicas are not listed, so their number per master is assumed to be {{count}}.',
+    'The replicas are not listed, so the replica count of each master is assumed to be {{count}}.',
   assumeRoles:
-    'The roles of the {{servers}} servers are not given, so replication is assumed (replicas per master: {{count}}).',
+    'The roles of the {{servers}} servers are not given, so they are simulated as masters with replicas (replicas per master: {{count}}).',
   assumeRolesByName: 'These services are assumed to be replicas because of their names: {{names}}.',
   assumeNoOtherReplicas:
     'The master is assumed to have no replicas besides those that the text mentions.',
   assumeNoChain: 'A replica of a replica is simulated as a direct replica of the master.',
   assumeInSync:
-    'The simulation starts with working replication links, whatever problems the text reports.',
+    'The simulation starts with all replicas in sync, even if the text reports a replication problem.',
   assumeSentinels: 'The number of Sentinels is not given, so {{count}} are assumed.',
   assumeQuorum: 'The quorum for {{name}} is not given, so {{quorum}} is assumed.',
   assumeDefault: '{{name}} is not given, so the default of {{value}} ms is assumed.',
   assumeDefaultSettings: 'Directives that the text does not set have their default values.',
   assumeLastValue:
-    'These directives differ between the texts, so the last value applies to the servers whose own value is unknown: {{names}}.',
+    'The texts give different values for these directives: {{names}}. A server whose own value is unknown uses the last one.',
   assumeOneHost:
     'All servers are assumed to run on one machine, as the containers of a Compose file or the processes of a script do.',
   assumePairedPods:
-    'Each pod has a server and a Sentinel, and is assumed to run on a machine of its own. Only required anti-affinity guarantees that.',
+    'Each pod has a server and a Sentinel, and is assumed to run on its own machine. Kubernetes guarantees this only with a required pod anti-affinity rule.',
   assumePods:
-    'Each pod is assumed to run on a machine of its own. Only required anti-affinity guarantees that.',
+    'Each pod is assumed to run on its own machine. Kubernetes guarantees this only with a required pod anti-affinity rule.',
   assumeOwnMachines:
     'Each node whose address is not given is assumed to run on a machine of its own.',
   assumeMachinePerIp:
@@ -223,13 +225,13 @@ export const english = {
   assumeHostnames:
     'Hostnames are given simulated IP addresses, and are assumed to resolve even while their node is down.',
   assumeLoopback:
-    'The text has only loopback addresses, so all nodes are assumed to run on that machine.',
+    'The text has only loopback addresses, so all nodes are assumed to run on the same machine.',
   assumeSentinelsBeside:
     'A Sentinel whose address is not given is assumed to share a machine with a server, as the others do.',
   assumeUnprotected:
     'protected-mode is turned off, because it would reject the simulated clients, which run on another machine.',
   assumeAclUser:
-    'The user in {{name}} is not defined in the text, so its login is assumed to work.',
+    'The text does not define the ACL user that {{name}} refers to, so authentication is assumed to succeed.',
   assumeRequirepass: 'The servers are assumed to require the password in masterauth.',
   assumeMasterauth: 'The replicas are assumed to have the master’s password in masterauth.',
   assumeAuthPass: 'The Sentinels are assumed to have the servers’ password in auth-pass.',
@@ -244,9 +246,9 @@ export const english = {
   assumeProduct: 'The file is read as the settings of {{product}}.',
   assumeProductDefaults: 'These defaults of {{product}} are assumed: {{values}}.',
   assumeNoOperator:
-    'Repairs that the operator itself makes, such as promoting a replica, are not simulated.',
+    'Actions of the Kubernetes operator, such as promoting a replica, are not simulated.',
   assumeReplicasAttached:
-    'The replicas are assumed to replicate, although some versions of this operator start them as further masters.',
+    'The replicas are assumed to be attached to a master, although some versions of this Kubernetes operator start them as independent masters.',
   assumeWorkload:
     'The workload is assumed to be {{clients}} clients that send {{rate}} commands per second, of which {{writes}} % are writes.',
   assumeNetwork:

@@ -26,8 +26,8 @@ export const english = {
   hintHottest:
     'The share of commands that have this key as their first key. More shards do not help with a hot key, because it lives in one slot on one master.',
   ofCommands_zero: 'no command with a key has been received yet',
-  ofCommands_one: 'in its only command with a key',
-  ofCommands_other: 'in its last {{count}} commands with a key',
+  ofCommands_one: 'based on 1 command that had a key',
+  ofCommands_other: 'based on the last {{count}} commands that had a key',
   inSlot: 'slot {{slot}}',
   biggest: 'Biggest',
   hintBiggest:

@@ -2,7 +2,7 @@
 export const english = {
   site: 'Site {{site}}',
   all: 'All nodes',
-  selectSite: 'Select all of its nodes to kill, isolate or restart them together',
+  selectSite: 'Select all nodes of this site to kill, isolate or restart them together',
   masters_one: '{{count}} master',
   masters_other: '{{count}} masters',
   gained: '{{all}}: {{own}} + {{gained}}',

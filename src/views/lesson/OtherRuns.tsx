@@ -75,8 +75,6 @@ function Spread({
     formatMetric,
   );
   if (spread === null) return null;
-  const { least, most, isElapsed } = spread;
-  return (
-    <span>{t(isElapsed ? 'lesson.tookBetween' : 'lesson.figureBetween', { least, most })}</span>
-  );
+  const metric = t(`lesson.metric_${spread.metric}`);
+  return <span>{t('lesson.figureBetween', { ...spread, metric })}</span>;
 }

@@ -21,7 +21,7 @@ export const chinese: Translated<typeof english> = {
   loading: '正在重放这段时间以记录消息…',
   failed: '无法记录消息。{{why}}',
   none: '这段时间内没有所选类型的消息。复制流和普通的客户端命令不会显示。',
-  hint: '选择箭头即可查看消息。灰色条带是折叠的时间段。',
+  hint: '选择箭头即可查看消息。灰色条带表示空闲时段，未按比例绘制。',
   omitted_other: '时序图已满，之后的 {{count}} 条消息未显示。',
   forgotten: '桥接服务已不再保留这段时间的完整历史，因此部分消息缺失。',
   more_other: '另 {{count}} 个',

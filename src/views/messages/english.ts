@@ -18,10 +18,11 @@ export const english = {
   loading: 'Replaying this period to record its messages…',
   failed: 'The messages could not be recorded. {{why}}',
   none: 'This period has no messages of the selected types. The replication stream and ordinary client commands are not shown.',
-  hint: 'Select an arrow to inspect its message. Grey bands are folded periods.',
+  hint: 'Select an arrow to inspect its message. Grey bands mark idle periods, which are not drawn to scale.',
   omitted_one: 'The diagram is full, so {{count}} later message is not shown.',
   omitted_other: 'The diagram is full, so {{count}} later messages are not shown.',
-  forgotten: 'The bridge no longer has the history of this whole period, so messages are missing.',
+  forgotten:
+    'The bridge has discarded part of this period’s history, so some messages are missing.',
   more_one: '{{count}} more',
   more_other: '{{count}} more',
   way: '{{from}} to {{to}}',
@@ -52,7 +53,7 @@ export const english = {
   lose: 'Lose message',
   tcp: 'A delay also holds up later messages on this TCP connection. A loss resets the connection.',
   noFaults:
-    'This message cannot be delayed or lost. That requires a message that was delivered on its own between two nodes, over a healthy connection.',
+    'This message cannot be delayed or lost. A fault can target only a message that was delivered separately between two nodes over a healthy connection.',
   noFaultsLive: 'Real clients are connected, so past messages cannot be changed.',
   simulating: 'Simulating…',
   tooLarge: 'This cluster is too large for a preview.',

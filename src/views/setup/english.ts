@@ -62,7 +62,7 @@ export const english = {
   machine: 'Machine',
   machine_typical: 'typical server',
   machine_recorded: 'the machine used for the recorded runs',
-  machine_contended: 'the same machine, under its recorded load',
+  machine_contended: 'the machine used for the recorded runs, under load',
   machine_free: 'ideal: no CPU cost',
   workload: 'Workload',
   clients: 'Clients',
@@ -106,7 +106,7 @@ export const english = {
   problem_notText: 'this is not UTF-8 text; save the file as UTF-8',
   problem_shell: 'this line uses shell syntax that cannot be evaluated here',
   problem_tooLong: 'a command is limited to 64 KiB and 1024 arguments',
-  problem_tooLate: 'more than 30 days after the first line',
+  problem_tooLate: 'its timestamp is more than 30 days after the first line’s',
   problem_empty: 'the input contains no commands',
   problem_tooLarge: 'larger than 8 MiB',
   problem_tooMany: 'more than 100 000 commands',
@@ -126,7 +126,7 @@ export const english = {
   importedTitle: 'Your deployment',
   assumptions: 'Assumptions',
   introNoDeployment:
-    'No cluster can be started from this text, because it describes no deployment.',
+    'This text does not describe a deployment, so no simulation can be started from it.',
   dismiss: 'OK',
   fileNames:
     'This file identifies masters by hostname. If a failed machine’s name stops resolving and the lookup takes more than 2 s, the Sentinels enter TILT mode and do not fail over. To see this, kill the master, then choose “Fail DNS lookups after 5 s”.',
@@ -137,8 +137,8 @@ export const english = {
   confTaken_one: '{{count}} directive applied:',
   confTaken_other: '{{count}} directives applied:',
   confUnknown: '{{name}} is not a simulated directive and is ignored',
-  confLacking: '{{name}} is left out, because this line works only on {{servers}}',
-  origin: 'The imported text matches {{servers}}.',
+  confLacking: '{{name}} is ignored because this directive or value requires {{servers}}',
+  origin: 'The imported text appears to come from {{servers}}.',
   originNearest:
     'The imported text comes from {{given}}. The nearest supported version is {{server}}.',
   confIdle: 'These directives are accepted but have no effect in the simulation: {{names}}.',
@@ -161,12 +161,12 @@ export const english = {
   warnTwoSentinels:
     'A majority of two Sentinels is two, so if one fails, the other cannot start a failover.',
   warnEvenSentinels:
-    'An even number of Sentinels tolerates no more failures than one Sentinel fewer would.',
+    'Use an odd number of Sentinels. For example, four Sentinels tolerate only one failure, the same as three.',
   warnQuorumAbove:
     'The quorum is higher than the number of Sentinels, so no master is ever marked ODOWN or replaced.',
   warnQuorumOne: 'One Sentinel that cannot reach a healthy master is enough to trigger a failover.',
   warnShortDownAfter:
-    'A master that is merely busy for this long will be failed over, and any writes that it accepts afterwards will be lost.',
+    'A master that is busy for longer than the down-after timeout will be failed over, and any writes that it accepts afterwards will be lost.',
   warnGossip:
     'With this many nodes and this timeout, heartbeats overload the nodes and the simulation runs slowly.',
   takeDefault: 'Use the Redis default (15000 ms)',

@@ -4,7 +4,7 @@ export const english = {
     'The link contains the seed, the settings and every action, so anyone who opens it sees the same run.',
   save: 'Save as a file',
   tooLong:
-    'This run is too long for a link. Save it as a file, then drop the file on this page to open it.',
+    'This run is too large to share as a link. Save it as a file, then drop the file on this page to open it.',
   name: 'Title',
   nameHint: 'What this run shows',
   start: 'Opens',

@@ -62,14 +62,14 @@ describe('an outage', () => {
     const allDownUs =
       summary.failovers[0]!.wonAtUs - Math.max(...outages.map(({ fromUs }) => fromUs));
     const [, length = '', ms = ''] =
-      /for (.+?)\. All slots were down for (\d+) ms/.exec(textOf(run)) ?? [];
+      /for (.+?)\. The whole cluster was down for (\d+) ms/.exec(textOf(run)) ?? [];
     expect(length).toBe(formatDuration(lengthUs(own ?? null)));
     expect(Math.abs(Number(ms) * 1_000 - allDownUs)).toBeLessThan(2_000);
   });
 
   test('is reported without clients, and after a kill during the startup', () => {
     const run = new ObservedRun(IDLE).to(100);
-    expect(textOf(run)).toBe('The nodes are starting and do not accept all writes yet.');
+    expect(textOf(run)).toBe('The nodes are starting, so some or all writes would still fail.');
     expect(toneOf(run.summary)).toBe('neutral');
 
     expect(textOf(run.kill(0).to(1_100))).toMatch(

@@ -68,7 +68,7 @@ test('unassigned slots are reported when full coverage is not required', () => {
   for (const node of ALL) run.type(node, 'CLUSTER DELSLOTSRANGE 0 99');
 
   expect(reportedOutage(run.to(13_000))).toMatch(
-    /^Writes to slots 0–99 have been unavailable .* No master owns/,
+    /^Writes to slots 0–99 have been unavailable .* Some slots are not assigned/,
   );
 });
 

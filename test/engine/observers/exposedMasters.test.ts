@@ -108,7 +108,7 @@ const DANGERS: readonly Danger[] = [
   },
   {
     id: 'noReplicaFailover',
-    says: 'CONFIG SET on A/1 to change that setting to no',
+    says: 'CONFIG SET cluster-replica-no-failover no on A/1',
     happen: () => cluster().type(3, 'CONFIG SET cluster-replica-no-failover yes').to(9_000),
     clear: (run) => run.type(3, 'CONFIG SET cluster-replica-no-failover no').to(10_000),
   },

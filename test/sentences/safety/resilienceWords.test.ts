@@ -26,6 +26,6 @@ test('a loss after which clients still fail is not called safe, though every slo
 
   expect(describeRisk(risk, t)).toContain('clients still get errors');
   expect(describeVerdict({ ...done, masters: 3, risks: [risk], counted: [] }, String, t)).toContain(
-    'not always',
+    'in some cases clients still get errors',
   );
 });

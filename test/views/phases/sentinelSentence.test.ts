@@ -60,7 +60,7 @@ describe('the sentence of a failover by Sentinels', () => {
     );
 
     expect(sentence).toContain('Restart S2. Alternatively, run SENTINEL FAILOVER mymaster on S1');
-    expect(sentence).toContain('any writes that it accepts after that are lost');
+    expect(sentence).toContain('any writes that it accepts after the failover are lost');
   });
 
   test.each(['en', 'zh-CN'])('leaves no placeholder unfilled in %s', (language) => {
