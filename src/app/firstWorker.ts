@@ -16,7 +16,12 @@ interface Prepared {
 /** The bridge server adds this element to the page that it serves. That page needs no worker. */
 export const LIVE_META = document.querySelector<HTMLMetaElement>('meta[name="slotscope-live"]');
 
+/** The longest time for which the first render waits for the worker to start. */
+const START_WAIT_MS_MAX = 250;
+
 let first: Prepared | null = null;
+/** Resolves when the latest worker from `takeWorker` is running and its recording is decoded. */
+let started: Promise<unknown> = Promise.resolve();
 
 trustOwnScripts();
 if (LIVE_META === null) prepareFirst();
@@ -47,6 +52,16 @@ export function makeWorker(): Worker {
 export function takeWorker(): Prepared {
   const taken = first ?? prepare();
   first = null;
-  taken.worker.postMessage(null);
+  const { port1, port2 } = new MessageChannel();
+  started = Promise.all([new Promise((resolve) => (port1.onmessage = resolve)), taken.opening]);
+  taken.worker.postMessage(null, [port2]);
   return taken;
+}
+
+/**
+ * Waits briefly until the worker is running. If the page's script arrived as quickly as this one,
+ * the worker is still starting, and the first render would block it for much longer than this wait.
+ */
+export async function waitForWorker(): Promise<void> {
+  await Promise.race([started, new Promise((resolve) => setTimeout(resolve, START_WAIT_MS_MAX))]);
 }

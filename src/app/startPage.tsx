@@ -19,6 +19,7 @@ import { prefetchLazyParts } from '../ui/lazy.tsx';
 import { App } from './App.tsx';
 import { applyAppearance } from './applyAppearance.ts';
 import { Boundary } from './Boundary.tsx';
+import { waitForWorker } from './firstWorker.ts';
 import { keepAddressBar } from './navigation/addressBar.ts';
 import { PANELS } from './panels.ts';
 
@@ -37,14 +38,16 @@ export async function startPage(makePort: () => WorkerPort, isLive = false): Pro
   const root = document.getElementById('root');
   if (!root) return;
   const restart = () => start(makePort, isLive ? attachRun : () => openScenario(DEFAULT_SETUP));
+  onFrame(readOverdueFacts);
+  for (const panel of PANELS) panel.startSampling?.();
+  const opened = start(makePort, isLive ? attachRun : keepAddressBar);
+  await waitForWorker();
   createRoot(root).render(
     <Boundary>
       <App onRestart={() => void restart()} />
     </Boundary>,
   );
-  onFrame(readOverdueFacts);
-  for (const panel of PANELS) panel.startSampling?.();
-  await start(makePort, isLive ? attachRun : keepAddressBar);
+  await opened;
   // The recorded opening answers no queries, so this reply means that the engine has taken over.
   // Until then, prefetching would compete with the engine for the network and the CPU.
   await askHost('branch.list', null);

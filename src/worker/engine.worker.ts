@@ -5,7 +5,9 @@
  */
 const queued: unknown[] = [];
 
-onmessage = ({ data }: MessageEvent<unknown>) => {
+onmessage = ({ data, ports }: MessageEvent<unknown>) => {
+  // A message with a port asks for confirmation that the worker is running.
+  ports[0]?.postMessage(null);
   if (queued.push(data) > 1) return;
   import('./startHost.ts')
     .then(({ startHost }) => startHost(queued.splice(0)))

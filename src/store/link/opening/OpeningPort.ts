@@ -17,6 +17,12 @@ import { Playback } from './Playback.ts';
  */
 const LEAD_MS = 150;
 /**
+ * If the engine is at most this far behind the time on screen, the recording stops and waits for
+ * it. The engine needs only a few frames for that, and would have to start again if it ran ahead
+ * and the user then acted.
+ */
+const SHORT_GAP_US = 1_000_000;
+/**
  * IDs of this port's own requests. They are negative because the page's request IDs count up from
  * 1.
  */
@@ -42,6 +48,9 @@ const READ_ONLY_REQUESTS: ReadonlySet<RequestName> = new Set([
   'console.commands',
   'config.read',
 ]);
+
+/** The engine applies these requests only after a seek in progress has finished. */
+const INPUT_REQUESTS: ReadonlySet<RequestName> = new Set(['input.give', 'input.giveAll']);
 
 type Request = Exclude<ToHost, { readonly name: 'frame.return' }>;
 
@@ -72,6 +81,7 @@ export class OpeningPort implements WorkerPort {
    * may still report that it is paused.
    */
   #isStarting = false;
+  #hasSentPlay = false;
   /**
    * Requests from the page that are queued until the engine has caught up with the time on screen.
    */
@@ -138,6 +148,7 @@ export class OpeningPort implements WorkerPort {
     if (READ_ONLY_REQUESTS.has(message.name)) return;
     playback.stop();
     if (this.#hasArrived) this.#catchUp();
+    else this.#sendAhead(playback);
   }
 
   #receive(message: ToPage): void {
@@ -178,6 +189,28 @@ export class OpeningPort implements WorkerPort {
     }
     this.#goalUs = atUs;
     this.#hasArrived = false;
+    this.#sendAhead(playback);
+  }
+
+  /**
+   * Sends the user's inputs as soon as the engine is seeking to the time at which the recording
+   * stopped. This saves a round trip through the page's main thread, which is busy at this point.
+   * Other actions, such as a pause, would interrupt the seek, so they wait for the hand-over.
+   */
+  #sendAhead(playback: Playback): void {
+    if (!playback.hasBegun || playback.isPlaying || playback.shownUs !== this.#goalUs) return;
+    const actions = this.#waiting.filter(({ name }) => !READ_ONLY_REQUESTS.has(name));
+    if (!actions.every(({ name }) => INPUT_REQUESTS.has(name))) return;
+    this.#play();
+    for (const message of actions) this.#order(message);
+    this.#waiting = this.#waiting.filter((message) => !actions.includes(message));
+  }
+
+  #play(): void {
+    if (this.#hasSentPlay) return;
+    this.#hasSentPlay = true;
+    this.#isStarting = true;
+    this.#order({ id: PLAY, name: 'transport.play', payload: null });
   }
 
   #onAnswer(id: number): void {
@@ -188,15 +221,17 @@ export class OpeningPort implements WorkerPort {
     if (playback.shownUs === goalUs) this.#handOver(playback);
     else if (playback.isPlaying && playback.shownUs < goalUs)
       playback.stopAt(goalUs, () => this.#handOver(playback));
-    else this.#catchUp();
+    else {
+      if (playback.hasBegun && playback.shownUs - goalUs <= SHORT_GAP_US) playback.stop();
+      this.#catchUp();
+    }
   }
 
   /** Switches from the prerecorded run to the engine, which has now reached the displayed time. */
   #handOver(playback: Playback): void {
     playback.stop();
     for (const message of this.#early) this.#deliver(message);
-    this.#isStarting = playback.hasBegun;
-    if (playback.hasBegun) this.#order({ id: PLAY, name: 'transport.play', payload: null });
+    if (playback.hasBegun) this.#play();
     this.#end();
   }
 

@@ -11,7 +11,7 @@ import type { WorkerPort } from '../../../../src/store/link/WorkerLink.ts';
 import { HostBench } from '../../../support/hostBench.ts';
 
 const WANTS = { beliefs: true, slots: false, packets: true, seenBy: -1 };
-const OPENING = recordOpening(engineApi, FIRST_RUN, WANTS, 1_000);
+const OPENING = recordOpening(engineApi, FIRST_RUN, WANTS, 1_500);
 const STEP_MS = 5;
 
 /** A worker that takes time to load and then runs a real host. */
@@ -167,7 +167,7 @@ test('an input while the engine waits for playback applies at the displayed time
   await open(OPENING);
   ask('run.open', FIRST_RUN);
   ask('transport.play');
-  pass(50);
+  pass(1_100);
   worker.load();
   pass(100);
   const shownUs = moments.at(-1) ?? 0;
@@ -177,6 +177,27 @@ test('an input while the engine waits for playback applies at the displayed time
 
   expect(killed()).toEqual(DONE);
   expectKilledAt(shownUs);
+});
+
+test('an input is sent together with the seek to the displayed time', async () => {
+  await open(OPENING);
+  ask('run.open', FIRST_RUN);
+  ask('transport.play');
+  pass(100);
+  const shownUs = moments.at(-1) ?? 0;
+  ask('input.give', { type: 'node.kill', node: 0 });
+  // The page handles the reply to `run.open`, and is then too busy to handle any other message.
+  const receive = worker.onmessage;
+  worker.onmessage = (event) => {
+    receive?.(event);
+    if (event.data.kind === 'answer' && event.data.id < 0) worker.onmessage = () => {};
+  };
+  worker.load();
+  pass(300);
+
+  expect(worker.bench?.events('branches').at(-1)?.[0]?.inputs).toEqual([
+    { atUs: shownUs, input: { type: 'node.kill', node: 0 } },
+  ]);
 });
 
 test('pausing before the engine loads pauses at the displayed time', async () => {
