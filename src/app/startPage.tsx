@@ -40,18 +40,25 @@ export async function startPage(makePort: () => WorkerPort, isLive = false): Pro
   const restart = () => start(makePort, isLive ? attachRun : () => openScenario(DEFAULT_SETUP));
   onFrame(readOverdueFacts);
   for (const panel of PANELS) panel.startSampling?.();
-  const opened = start(makePort, isLive ? attachRun : keepAddressBar);
-  await waitForWorker();
-  createRoot(root).render(
-    <Boundary>
-      <App onRestart={() => void restart()} />
-    </Boundary>,
-  );
+  const opened = start(makePort, () => shown.then(isLive ? attachRun : keepAddressBar));
+  const shown = showPage(root, () => void restart());
   await opened;
   // The recorded opening answers no queries, so this reply means that the engine has taken over.
   // Until then, prefetching would compete with the engine for the network and the CPU.
   await askHost('branch.list', null);
   await prefetchLazyParts();
+}
+
+/** Renders the top bar and the loading screen, which the browser can paint before a run opens. */
+async function showPage(root: HTMLElement, onRestart: () => void): Promise<void> {
+  await waitForWorker();
+  createRoot(root).render(
+    <Boundary>
+      <App onRestart={onRestart} />
+    </Boundary>,
+  );
+  // React renders in a separate task, which it has queued ahead of this timer.
+  await new Promise((resolve) => setTimeout(resolve));
 }
 
 /** @param open opens the first run or lesson, once the worker is ready */

@@ -69,7 +69,7 @@ export function lazyPart<Part>(load: () => Promise<Part>): LazyPart<Part> & {
   };
   fetches.push(fetch);
   const fetchAndListen = (listener: () => void): (() => void) => {
-    void fetch();
+    whenIdle(() => void fetch());
     return listen(listener);
   };
   return { now: () => part, listen: fetchAndListen, fetch };
@@ -89,7 +89,8 @@ export function lazyComponent<Props extends object>(
     const View = useSyncExternalStore(listen, now);
     const isNeeded = useIsNeeded();
     useEffect(() => {
-      if (isNeeded) void fetch();
+      // Starting a fetch changes the document's head, which would delay the paint of this render.
+      if (isNeeded && now() === null) whenIdle(() => void fetch());
     }, [isNeeded]);
     return View && <View {...props} />;
   };
