@@ -5,7 +5,7 @@ import { like, t } from './strings.ts';
 
 test('the page survives an engine crash and starts a new engine', async ({ page }) => {
   await openRunning(page);
-  await command(page, 'Crash the simulation');
+  await command(page, t('help.crashTest'));
 
   const screen = page.getByRole('alert');
   await expect(screen).toContainText(t('app.crashTitle'));
