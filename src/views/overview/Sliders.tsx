@@ -3,6 +3,8 @@ import { withWriteRate } from '../../formats/setup/writeRate.ts';
 import { giveInput, setWorkload } from '../../store/actions.ts';
 import { presentWorkload } from '../../store/presentWorkload.ts';
 import { isClusterRun, useRun } from '../../store/run.ts';
+import { hasReplicas } from '../runData/hasReplicas.ts';
+import { useSummarized } from '../runData/useSummarized.ts';
 import { formatShortTime } from './lagWords.ts';
 import { Slider } from './Slider.tsx';
 import styles from './Sliders.module.css';
@@ -18,11 +20,7 @@ export function Sliders() {
   const timeoutMs = useRun(({ summary }) => summary?.settings.timeoutMs ?? null);
   const delayUs = useRun(({ summary }) => summary?.settings.replicationDelayUs ?? 0);
   const writes = useRun(({ summary }) => summary?.settings.writesPerSecond ?? null);
-  const hasReplicas = useRun(
-    ({ summary }) =>
-      summary?.shards.some(({ nodes }) => nodes.length > 1) === true ||
-      (summary?.streams.length ?? 0) > 0,
-  );
+  const canDelay = useSummarized(hasReplicas) === true;
   return (
     <div className={styles.sliders}>
       {timeoutMs !== null && (
@@ -35,7 +33,7 @@ export function Sliders() {
           apply={(ms) => giveInput({ type: 'timeout.set', timeoutMs: ms })}
         />
       )}
-      {hasReplicas && (
+      {canDelay && (
         <Slider
           name={t('overview.delay')}
           help={t('overview.delayHelp')}

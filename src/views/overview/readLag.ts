@@ -10,6 +10,7 @@ import { ENDED, NodeField, ProcessState, ReplLink } from '../../protocol/Frame.t
 import type { RunSummary } from '../../protocol/Summary.ts';
 import { frames } from '../../store/link/link.ts';
 import type { NodeFacts } from '../../store/nodeFacts.ts';
+import { hasReplicas } from '../runData/hasReplicas.ts';
 import { lagSeries } from '../runData/lagSamples.ts';
 import { LAG_SPAN_US, LagField } from '../../protocol/LagSnapshot.ts';
 
@@ -28,7 +29,6 @@ export interface LagRows {
   readonly rows: readonly ShownRow[];
   /** The number of shards that have no row in the chart. */
   readonly omitted: number;
-  /** Whether the deployment has, or started with, any replica. */
   readonly hasReplicas: boolean;
 }
 
@@ -43,9 +43,11 @@ export function readLag(summary: RunSummary, nodes: readonly NodeFacts[]): LagRo
   });
   const shardsOf = (some: readonly Pick<LagRow, 'shard'>[]): number =>
     new Set(some.map(({ shard }) => shard)).size;
-  const hasReplicas =
-    all.some(({ replica }) => replica >= 0) || summary.shards.some((one) => one.nodes.length > 1);
-  return { rows, omitted: shardsOf(all) - shardsOf(rows), hasReplicas };
+  return {
+    rows,
+    omitted: shardsOf(all) - shardsOf(rows),
+    hasReplicas: hasReplicas(summary, nodes),
+  };
 }
 
 function allRows(summary: RunSummary, nodes: readonly NodeFacts[]): readonly LagRow[] {

@@ -5,7 +5,7 @@ export const chinese: Translated<typeof english> = {
   tab: '复制',
   title: '复制',
   empty: '此部署没有副本。请新建部署，并为每个主节点至少配置一个副本。',
-  waiting: '还没有收到偏移量。如果模拟已暂停，请点击“播放”继续。',
+  waiting: '暂无复制数据，请点击“播放”。',
   shard: '分片 {{letter}}',
   noMaster: '当前没有主节点',
   noReplica: '该分片目前没有副本，写入不会被复制。',

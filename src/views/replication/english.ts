@@ -2,7 +2,7 @@ export const english = {
   tab: 'Replication',
   title: 'Replication',
   empty: 'This deployment has no replicas. Start a new one with at least one replica per master.',
-  waiting: 'The offsets have not arrived yet. Press play if the run is paused.',
+  waiting: 'No replication data yet. Press Play.',
   shard: 'Shard {{letter}}',
   noMaster: 'no master now',
   noReplica: 'This shard has no replica now, so its writes are not replicated.',

@@ -1,6 +1,7 @@
 import { factsOfNow } from '../../store/nodeFacts.ts';
 import { lazyComponent } from '../../ui/lazy.tsx';
 import type { Panel } from '../panels/Panel.ts';
+import { hasReplicas } from '../runData/hasReplicas.ts';
 import { startLagSampling } from '../runData/lagSamples.ts';
 
 const Replication = lazyComponent(() =>
@@ -12,10 +13,7 @@ export const panel: Panel = {
   tab: 'Replication',
   place: { at: 'centre', key: '3' },
   isTall: true,
-  // The shards keep their initial members, so the tab stays when the last replica is promoted.
-  isFor: ({ summary }) =>
-    (summary?.shards.some(({ nodes }) => nodes.length > 1) ?? false) ||
-    factsOfNow().some(({ isMaster, isSentinel }) => !isMaster && !isSentinel),
+  isFor: ({ summary }) => hasReplicas(summary, factsOfNow()),
   render: () => <Replication />,
   startSampling: startLagSampling,
 };
