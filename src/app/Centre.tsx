@@ -4,6 +4,7 @@ import { showCentreTab, useLayout } from '../store/layout.ts';
 import { TabPanes } from '../ui/TabPanes.tsx';
 import { FaultPalette } from '../views/faults/FaultPalette.tsx';
 import { HeadlineBar } from '../views/headline/HeadlineBar.tsx';
+import type { PanelName } from '../views/panels/Panel.ts';
 import { Boundary } from './Boundary.tsx';
 import styles from './DesktopLayout.module.css';
 import { DockButtons } from './DockButtons.tsx';
@@ -12,16 +13,25 @@ import { asTab } from './PanelPane.tsx';
 import { CENTRE_PANELS } from './panels.ts';
 import { useIsShown } from './shownPanels.ts';
 
+/** Returns the name of the selected view. One that does not apply to the run gives way to the Overview. */
+export function useCentreTab(): PanelName {
+  const wanted = useLayout((layout) => layout.centreTab);
+  const isThere = useIsShown();
+  return (
+    CENTRE_PANELS.find(({ panel }) => panel.name === wanted && isThere(panel))?.panel.name ??
+    'overview'
+  );
+}
+
 /**
  * The centre of the page, between the docked panels: the tabs, the status headline and the selected
  * view.
  */
 export function Centre() {
   const t = useT();
-  const wanted = useLayout((layout) => layout.centreTab);
   const isThere = useIsShown();
   const panes = CENTRE_PANELS.flatMap(({ panel }) => (isThere(panel) ? [asTab(panel, t)] : []));
-  const tab = panes.find((pane) => pane.name === wanted)?.name ?? 'overview';
+  const tab = useCentreTab();
   const around = (pane: ReactNode): ReactNode => (
     <Columns>
       {pane}

@@ -1,85 +1,96 @@
-import { ChevronLeft } from 'lucide-react';
-import { useEffect } from 'react';
-import { Group, Panel, Separator, useDefaultLayout } from 'react-resizable-panels';
-import { useStore } from 'zustand';
+import { useEffect, useRef, type ReactNode } from 'react';
+import { Group, Panel, Separator, useDefaultLayout, usePanelRef } from 'react-resizable-panels';
 import { useT } from '../i18n/useT.ts';
 import { setDockOpen, useLayout } from '../store/layout.ts';
 import { onNodeClick } from '../store/selection.ts';
-import { futureStore } from '../store/time/future.ts';
-import { Button } from '../ui/Button.tsx';
-import { FailoverTimeline } from '../views/overview/charts.ts';
+import { Timeline } from '../views/timeline/panel.tsx';
 import { Boundary } from './Boundary.tsx';
-import { Centre } from './Centre.tsx';
+import { Centre, useCentreTab } from './Centre.tsx';
 import styles from './DesktopLayout.module.css';
-import { Dock } from './Docks.tsx';
+import { WithCover } from './Docks.tsx';
 import { panelStorage } from './panelStorage.ts';
 
+/** The timeline's share of the height in percent, by default and after the user has added a track. */
+const TIMELINE_SHARE = 36;
+const TRACKS_SHARE = 50;
+
 /**
- * The desktop layout, with the selected view above the failover timeline. Double-clicking a
- * separator resets its size.
+ * The desktop layout, with the selected view above the timeline. Outside the Overview the timeline
+ * is a strip, unless the user expands it or a covering panel draws its what-if simulations on it.
  */
 export function DesktopLayout() {
-  const t = useT();
-  const rows = useDefaultLayout({
-    id: 'rows',
-    storage: panelStorage,
-    onlySaveAfterUserInteractions: true,
-  });
   const isPresenting = useLayout((layout) => layout.isPresenting);
+  const isExpanded = useLayout((layout) => layout.isTimelineExpanded);
+  const isCovered = useLayout((layout) => layout.cover !== null);
+  const canCollapse = useCentreTab() !== 'overview' && !isCovered;
+  const isStrip = canCollapse && !isExpanded;
   useEffect(
     () => (isPresenting ? undefined : onNodeClick(() => setDockOpen('nodes', true))),
     [isPresenting],
   );
-  if (isPresenting)
-    return (
-      <div className={styles.room} data-room>
-        <Centre />
-        <Boundary>
-          <FailoverTimeline />
-        </Boundary>
-      </div>
-    );
+  const timeline = (
+    <Boundary>
+      <Timeline look={isStrip ? 'strip' : 'full'} canCollapse={canCollapse} />
+    </Boundary>
+  );
   return (
-    <Group {...rows} orientation="vertical" className={styles.group}>
+    <WithCover>
+      {isPresenting ? (
+        <div className={styles.room} data-room data-strip={isStrip || undefined}>
+          <Centre />
+          {timeline}
+        </div>
+      ) : (
+        <div className={styles.centre}>
+          <Rows>{!isStrip && timeline}</Rows>
+          {isStrip && timeline}
+        </div>
+      )}
+    </WithCover>
+  );
+}
+
+/** The selected view above the timeline, if any. Double-clicking the separator resets its position. */
+function Rows({ children }: { readonly children: ReactNode }) {
+  const t = useT();
+  const rows = useDefaultLayout({
+    id: children ? 'rows' : 'rows-alone',
+    storage: panelStorage,
+    onlySaveAfterUserInteractions: true,
+  });
+  const lower = useRoomForTracks();
+  return (
+    <Group {...rows} orientation="vertical" className={styles.columns}>
       <Panel id="upper" minSize={240}>
         <Centre />
       </Panel>
-      <Separator className={styles.level} aria-label={t('app.resizeTimeline')} />
-      <Panel id="lower" defaultSize="35%" minSize={224} collapsible>
-        <Lower />
-      </Panel>
+      {children && <Separator className={styles.level} aria-label={t('app.resizeTimeline')} />}
+      {children && (
+        <Panel
+          id="lower"
+          panelRef={lower}
+          defaultSize={`${TIMELINE_SHARE}%`}
+          minSize={224}
+          collapsible
+        >
+          {children}
+        </Panel>
+      )}
     </Group>
   );
 }
 
-/**
- * The failover timeline pane. It stays visible while a what-if simulation is shown, because that
- * simulation's result is drawn on the timeline.
- */
-function Lower() {
-  const t = useT();
-  const isOpen = useLayout((layout) => layout.openDocks.includes('lanes'));
-  const hasFuture = useStore(futureStore, ({ shown }) => shown !== null);
-  if (!isOpen && !hasFuture)
-    return (
-      <Boundary>
-        <FailoverTimeline />
-      </Boundary>
-    );
-  return (
-    <div className={styles.lanes}>
-      {isOpen && (
-        <Button
-          look="quiet"
-          className={styles.back}
-          title={t('app.toFailover')}
-          aria-label={t('app.toFailover')}
-          onClick={() => setDockOpen('lanes', false)}
-        >
-          <ChevronLeft size={16} aria-hidden />
-        </Button>
-      )}
-      <Dock id="lower" at="bottom" open={['lanes']} />
-    </div>
-  );
+/** Enlarges the timeline when the user adds rows to it, and shrinks it after the last has gone. */
+function useRoomForTracks(): ReturnType<typeof usePanelRef> {
+  const lower = usePanelRef();
+  const count = useLayout(({ tracks }) => tracks.filter((track) => track !== 'details').length);
+  const before = useRef(count);
+  useEffect(() => {
+    const share = Math.round(lower.current?.getSize().asPercentage ?? 0);
+    if (count > before.current && share < TRACKS_SHARE) lower.current?.resize(`${TRACKS_SHARE}%`);
+    if (count === 0 && share === TRACKS_SHARE && before.current > 0)
+      lower.current?.resize(`${TIMELINE_SHARE}%`);
+    before.current = count;
+  }, [lower, count]);
+  return lower;
 }

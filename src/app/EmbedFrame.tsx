@@ -7,13 +7,17 @@ import { EMBEDDING } from '../store/embedding.ts';
 import { Button } from '../ui/Button.tsx';
 import { HeadlineBar } from '../views/headline/HeadlineBar.tsx';
 import { Topology } from '../views/stage/Topology.tsx';
-import { FailoverTimeline, StateCharts } from '../views/overview/charts.ts';
+import { StateCharts } from '../views/overview/charts.ts';
+import { Timeline } from '../views/timeline/panel.tsx';
 import { Boundary } from './Boundary.tsx';
 import styles from './EmbedFrame.module.css';
 import { parentOrigin, talkToParent } from './embedMessages.ts';
 import { PanelPane } from './PanelPane.tsx';
 import { PANELS } from './panels.ts';
 import { compareStore } from '../store/compare/compare.ts';
+
+/** These panel names share one timeline. `store/layout.ts` chooses the tracks for each. */
+const WITH_TIMELINE: ReadonlySet<string> = new Set(['overview', 'timeline', 'phases']);
 
 /**
  * The wrapper around a page that is embedded in an iframe. Playback starts only after a click and
@@ -63,7 +67,7 @@ function pauseOutOfView(element: HTMLElement): () => void {
  */
 export function EmbeddedRun() {
   const wanted = EMBEDDING?.panels ?? [];
-  const panels = PANELS.filter((panel) => panel.name !== 'overview' && wanted.includes(panel.name));
+  const panels = PANELS.filter(({ name }) => !WITH_TIMELINE.has(name) && wanted.includes(name));
   return (
     <div className={styles.run}>
       <Boundary>
@@ -78,7 +82,13 @@ export function EmbeddedRun() {
         <div className={styles.charts}>
           <Boundary>
             <StateCharts />
-            <FailoverTimeline />
+          </Boundary>
+        </div>
+      )}
+      {wanted.some((name) => WITH_TIMELINE.has(name)) && (
+        <div className={styles.timeline}>
+          <Boundary>
+            <Timeline />
           </Boundary>
         </div>
       )}

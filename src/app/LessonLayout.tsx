@@ -8,8 +8,9 @@ import { Ruler } from '../views/lesson/Ruler.tsx';
 import { Tally } from '../views/lesson/Tally.tsx';
 import { TimeoutSlider } from '../views/lesson/TimeoutSlider.tsx';
 import { Topology } from '../views/stage/Topology.tsx';
-import { FailoverTimeline, StateCharts } from '../views/overview/charts.ts';
+import { StateCharts } from '../views/overview/charts.ts';
 import { HeadlineBar } from '../views/headline/HeadlineBar.tsx';
+import { Timeline } from '../views/timeline/panel.tsx';
 import { Boundary } from './Boundary.tsx';
 import styles from './LessonLayout.module.css';
 import { PanelPane } from './PanelPane.tsx';
@@ -76,7 +77,7 @@ export function LessonLayout() {
       </Boundary>
       <div className={styles.timeline}>
         <Boundary>
-          <FailoverTimeline isInLesson />
+          <Timeline look="lesson" />
         </Boundary>
       </div>
       {isDark && <div className={styles.dark} />}

@@ -5,13 +5,13 @@ import { showSheetTab, useLayout } from '../store/layout.ts';
 import { Button } from '../ui/Button.tsx';
 import { DropItem, DropMenu } from '../ui/DropMenu.tsx';
 import { FaultPalette } from '../views/faults/FaultPalette.tsx';
-import { FailoverTimeline } from '../views/overview/charts.ts';
 import { panel as overview } from '../views/overview/panel.tsx';
 import type { Panel } from '../views/panels/Panel.ts';
 import { Topology } from '../views/stage/Topology.tsx';
 import { ActionsSlot } from '../views/headline/HeadlineRow.tsx';
 import { HeadlineBar } from '../views/headline/HeadlineBar.tsx';
 import { WhatIfGroup } from '../views/topbar/WhatIfMenu.tsx';
+import { Timeline } from '../views/timeline/panel.tsx';
 import { Boundary } from './Boundary.tsx';
 import { PanelPane } from './PanelPane.tsx';
 import { PANELS } from './panels.ts';
@@ -40,7 +40,7 @@ export function PhoneLayout() {
           <PanelPane panel={overview} />
           <div className={styles.timeline}>
             <Boundary>
-              <FailoverTimeline />
+              <Timeline />
             </Boundary>
           </div>
         </div>

@@ -24,7 +24,6 @@ const ORDER: readonly PanelName[] = [
   'inspector',
   'console',
   'timeline',
-  'phases',
 ];
 
 const found: Readonly<Record<string, Panel>> = import.meta.glob('../views/*/panel.tsx', {

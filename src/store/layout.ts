@@ -32,12 +32,20 @@ export const DIALOGS = [
 ] as const;
 /** The dialogs that fill the window. Each has an address and an entry in the browser's history. */
 export const OVERLAYS = ['runs', 'compare'] as const;
-/**
- * The docked panels, which are initially closed. `nodes` is the node list with the inspector,
- * `console` is redis-cli, and `lanes` is the full timeline with its events.
- */
-const DOCKS = ['nodes', 'console', 'lanes'] as const;
+/** The docked panels, which are initially closed. `nodes` is the node list with the inspector. */
+const DOCKS = ['nodes', 'console'] as const;
+
+/** The tracks and panes that the user can add to the timeline. */
+export const TRACKS = ['nodes', 'lag', 'fullSyncs', 'migrations', 'events', 'details'] as const;
+
+/** The tracks that stand for each of the two panels that earlier releases had in the `lanes` dock. */
+const TRACKS_OF_PANELS: Readonly<Record<string, readonly TrackName[]>> = {
+  timeline: ['nodes', 'fullSyncs', 'migrations'],
+  phases: ['details'],
+};
+
 export type DockName = (typeof DOCKS)[number];
+export type TrackName = (typeof TRACKS)[number];
 export type StartPart = 'scenarios' | 'lessons';
 export type InspectorTab = (typeof INSPECTOR_TABS)[number];
 export type DialogName = (typeof DIALOGS)[number];
@@ -52,6 +60,9 @@ export interface LayoutState {
   /** Name of the panel that is shown on a phone. */
   readonly sheetTab: string;
   readonly openDocks: readonly DockName[];
+  readonly tracks: readonly TrackName[];
+  /** Whether the timeline keeps its full height outside the Overview. */
+  readonly isTimelineExpanded: boolean;
   /** The section that the start dialog shows: scenarios or lessons. */
   readonly startPart: StartPart;
   /** The node whose view the topology and the slot map show, or `ACTUAL_STATE` for the actual state. */
@@ -74,7 +85,8 @@ export const layoutStore = createStore<LayoutState>()(() => ({
   centreTab: recallText('centreTab', 'overview'),
   inspectorTab: recallOneOf('inspectorTab', INSPECTOR_TABS, 'overview'),
   sheetTab: 'overview',
-  openDocks: recallDocks(),
+  ...recallTimeline(),
+  openDocks: recallSome('openDocks', DOCKS),
   startPart: 'scenarios',
   seenBy: ACTUAL_STATE,
   cover: null,
@@ -93,9 +105,48 @@ export function showCentreTab(centreTab: string): void {
   layoutStore.setState({ centreTab, sheetTab: centreTab });
 }
 
-function recallDocks(): readonly DockName[] {
-  const stored = recall('openDocks');
-  return DOCKS.filter((dock) => Array.isArray(stored) && stored.includes(dock));
+function recallSome<Name extends string>(key: string, names: readonly Name[]): readonly Name[] {
+  const stored = recall(key);
+  return names.filter((name) => Array.isArray(stored) && stored.includes(name));
+}
+
+export function tracksOfPanels(panels: readonly string[]): readonly TrackName[] {
+  return Object.entries(TRACKS_OF_PANELS).flatMap(([name, tracks]) =>
+    panels.includes(name) ? tracks : [],
+  );
+}
+
+function recallTimeline(): Pick<LayoutState, 'tracks' | 'isTimelineExpanded'> {
+  if (EMBEDDING !== null)
+    return { tracks: tracksOfPanels(EMBEDDING.panels), isTimelineExpanded: true };
+  if (recall('tracks') === null && recallSome('openDocks', ['lanes']).length > 0) {
+    const tracks = tracksOfPanels(['timeline', 'phases']);
+    remember('tracks', tracks);
+    remember('isTimelineExpanded', true);
+    return { tracks, isTimelineExpanded: true };
+  }
+  return {
+    tracks: recallSome('tracks', TRACKS),
+    isTimelineExpanded: recall('isTimelineExpanded') === true,
+  };
+}
+
+export function showTrack(track: TrackName, isShown: boolean): void {
+  const { tracks: previous } = layoutStore.getState();
+  const tracks = TRACKS.filter((one) => (one === track ? isShown : previous.includes(one)));
+  if (EMBEDDING === null) remember('tracks', tracks);
+  layoutStore.setState({ tracks });
+}
+
+export function setTimelineExpanded(isTimelineExpanded: boolean): void {
+  remember('isTimelineExpanded', isTimelineExpanded);
+  layoutStore.setState({ isTimelineExpanded });
+}
+
+/** Brings the timeline's details into view, from any tab and on a phone. */
+export function showTimelineDetails(): void {
+  showTrack('details', true);
+  layoutStore.setState({ isTimelineExpanded: true, sheetTab: 'timeline' });
 }
 
 export function setDockOpen(dock: DockName, isOpen: boolean): void {

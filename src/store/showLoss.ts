@@ -1,4 +1,4 @@
-import { setDockOpen, showCentreTab, showSheetTab } from './layout.ts';
+import { showCentreTab, showTimelineDetails } from './layout.ts';
 import { selectEvent } from './selection.ts';
 import { traceStore } from './trace.ts';
 
@@ -19,8 +19,7 @@ export function showLoss(): void {
  */
 export function showLossOnLanes(reason: string): void {
   selectNewestLoss(reason);
-  setDockOpen('lanes', true);
-  showSheetTab('timeline');
+  showTimelineDetails();
 }
 
 function selectNewestLoss(reason?: string): void {

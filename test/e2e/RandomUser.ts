@@ -1,7 +1,16 @@
 /** A user who takes random actions in the page, and remembers what each history entry showed. */
 import { expect, type Page } from '@playwright/test';
 import { SERVER_LABELS } from '../../src/protocol/servers/serverNames.ts';
-import { clockOf, command, cursorOf, nodeOf, pause, play, waitForClock } from './controls.ts';
+import {
+  clockOf,
+  command,
+  cursorOf,
+  nodeOf,
+  pause,
+  play,
+  rangeButton,
+  waitForClock,
+} from './controls.ts';
 import { screenOf, type Seen, type SeenRun } from './screenOf.ts';
 import { t } from './strings.ts';
 
@@ -148,7 +157,7 @@ export class RandomUser {
     const { page } = this;
     const fromS = await clockOf(page);
     if (fromS < 1) return;
-    await page.getByRole('button', { name: t('timeline.fitRun') }).click();
+    await rangeButton(page, 'whole').click();
     await cursorOf(page).press('Shift+ArrowLeft');
     await expect.poll(() => clockOf(page)).toBeLessThan(fromS);
     await this.update();

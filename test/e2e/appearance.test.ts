@@ -107,7 +107,7 @@ test.describe('on a phone', () => {
     await openCluster(page);
     await kill(page, 'B');
     await play(page);
-    await showView(page, 'Failover');
+    await showView(page, 'Timeline');
     await expect(page.getByText(t('phases.faultKill', { master: 'B' }))).toBeVisible();
     await expect(page.getByText(like('phases.whyWonIdle', { votes: 2 }))).toBeVisible();
     await showView(page, 'redis-cli');
@@ -170,7 +170,7 @@ test.describe('on a phone', () => {
     await clickNode(page, 'B');
     await page.keyboard.press('k');
     await runUntil(page, 'promotion');
-    await showView(page, 'Lanes and events');
+    await showView(page, 'Timeline');
     await listEvents(page);
     await expectEvent(page, 'schedules', like('timeline.failoverScheduled', { delayMs: /\d+/ }));
 

@@ -1,6 +1,6 @@
 import { expect, type Page } from '@playwright/test';
 import { axeOf } from './axeOf.ts';
-import { command, kill, openCluster } from './controls.ts';
+import { command, kill, listEvents, openCluster } from './controls.ts';
 import { test } from './fixtures.ts';
 
 const DIALOGS = [
@@ -25,7 +25,7 @@ async function findingsIn(page: Page, part: string, hasOnlyColours: boolean): Pr
 async function findingsEverywhere(page: Page, hasOnlyColours: boolean): Promise<string[]> {
   await openCluster(page);
   await kill(page, 'B');
-  await page.getByRole('button', { name: 'Show events' }).click();
+  await listEvents(page);
   const found = await findingsIn(page, 'body', hasOnlyColours);
   const views = await page.getByRole('tablist', { name: 'Views' }).getByRole('tab').all();
   for (const tab of views.slice(1)) {

@@ -9,6 +9,7 @@ import {
   headlineOf,
   kill,
   nodeOf,
+  rangeButton,
   rowOf,
 } from './controls.ts';
 import { test as base } from './fixtures.ts';
@@ -96,7 +97,7 @@ test('a live world can be rewound for viewing, but not paused, slowed or branche
   await expect(page.getByText(t('notices.liveNoBranch'))).toBeVisible();
   expect(await clockOf(page)).toBe(then);
 
-  await page.getByRole('button', { name: 'Follow live' }).click();
+  await rangeButton(page, 'live').click();
   await expect(page.getByText(t('topbar.lookingBack'), { exact: true })).toBeHidden();
   await expect.poll(() => clockOf(page)).toBeGreaterThan(then);
 });

@@ -9,6 +9,7 @@ import {
   openRunning,
   play,
   playButton,
+  rangeButton,
   runUntil,
   speedUp,
 } from './controls.ts';
@@ -23,7 +24,7 @@ import { like, t } from './strings.ts';
 test('the failover phases appear as they happen, with an explanation', async ({ page }) => {
   await openPaused(page, 'three', 3);
   await kill(page, 'B');
-  const phases = page.getByRole('region', { name: 'Failover' }).last();
+  const phases = page.getByRole('region', { name: t('timeline.track_details') });
 
   await expect(phases).toContainText(
     like('phases.waitPfailAny', { fault: t('phases.faultKill', { master: 'B' }) }),
@@ -57,11 +58,12 @@ test('the failover phases appear as they happen, with an explanation', async ({ 
   );
 
   await listEvents(page);
-  await expect(page.getByRole('button', { name: /recover after/ }).last()).toBeInViewport();
+  const events = page.getByRole('list', { name: 'Events' });
+  await expect(events.getByRole('button', { name: /recover after/ }).last()).toBeInViewport();
   await page.getByRole('searchbox', { name: 'Filter events' }).fill('is killed');
-  await page.getByRole('button', { name: /B is killed/ }).click();
+  await events.getByRole('button', { name: /B is killed/ }).click();
   await page.keyboard.press('Enter');
-  await expect(phases.getByRole('row', { name: /Detection/ })).toContainText('not finished');
+  await expect(phases).toContainText(like('phases.waitPfailAny'));
 });
 
 test('causes lead from the election back to the kill, and the run can be rewound', async ({
@@ -82,7 +84,7 @@ test('causes lead from the election back to the kill, and the run can be rewound
   const before = await cursorOf(page).getAttribute('aria-valuetext');
   await page.keyboard.press('Shift+ArrowLeft');
   await expect(cursorOf(page)).not.toHaveAttribute('aria-valuetext', before ?? '');
-  await page.getByRole('button', { name: 'Follow live' }).click();
+  await rangeButton(page, 'live').click();
   await expect(page.getByText(like('timeline.past'))).toBeHidden();
 });
 

@@ -1,5 +1,6 @@
 /** Shared helpers that operate the page as a user would. Each waits for its effect. */
 import { expect, type Locator, type Page } from '@playwright/test';
+import type { TrackName } from '../../src/store/layout.ts';
 import { linkTo } from './linkTo.ts';
 import { like, t } from './strings.ts';
 
@@ -160,7 +161,11 @@ export function headlineOf(page: Page): Locator {
 }
 
 /** Chooses an item of one of the fault menus. */
-export async function chooseFault(page: Page, menu: string, item: string | RegExp): Promise<void> {
+export async function chooseFault(
+  page: Page,
+  menu: string | RegExp,
+  item: string | RegExp,
+): Promise<void> {
   await faultsOf(page).getByRole('button', { name: menu }).click();
   await page.getByRole('menuitem', { name: item }).click();
   await expect(page.getByRole('menu')).toBeHidden();
@@ -169,7 +174,7 @@ export async function chooseFault(page: Page, menu: string, item: string | RegEx
 /** Selects a node and kills it from the menu. */
 export async function kill(page: Page, name: string): Promise<void> {
   await clickNode(page, name);
-  await chooseFault(page, 'Kill', new RegExp(`^Kill ${name} `));
+  await chooseFault(page, /^(Kill|Faults)/, new RegExp(`^Kill ${name} `));
   await expect(nodeOf(page, name)).toContainText('killed');
 }
 
@@ -209,15 +214,35 @@ export async function showView(page: Page, name: string): Promise<void> {
   await page.getByRole('menuitemcheckbox', { name, exact: true }).click();
 }
 
+export function timelineOf(page: Page): Locator {
+  return page.getByTestId('failover-timeline');
+}
+
+/** Adds a track to the timeline, or removes it. */
+export async function toggleTrack(page: Page, track: TrackName): Promise<void> {
+  await timelineOf(page)
+    .getByRole('button', { name: t('timeline.tracks') })
+    .click();
+  await page.getByRole('menuitemcheckbox', { name: t(`timeline.track_${track}`) }).click();
+  await expect(page.getByRole('menu')).toBeHidden();
+}
+
+/** One of the buttons that choose the timeline's range. */
+export function rangeButton(page: Page, mode: 'failover' | 'whole' | 'live'): Locator {
+  return timelineOf(page).getByRole('button', { name: t(`failover.mode_${mode}`), exact: true });
+}
+
 /** Opens the list of events beside the timeline. */
 export async function listEvents(page: Page): Promise<void> {
-  await page.getByRole('button', { name: 'Show events' }).click();
+  await toggleTrack(page, 'events');
 }
 
 /** Filters the event list and waits for an event with this text. */
 export async function expectEvent(page: Page, filter: string, text: RegExp): Promise<void> {
   await page.getByRole('searchbox', { name: 'Filter events' }).fill(filter);
-  await expect(page.getByRole('button', { name: text }).first()).toBeVisible();
+  await expect(
+    page.getByRole('list', { name: 'Events' }).getByRole('button', { name: text }).first(),
+  ).toBeVisible();
 }
 
 /**
@@ -283,12 +308,12 @@ export async function paste(page: Page, text: string): Promise<void> {
 
 /** The timeline's scrubber. */
 export function cursorOf(page: Page): Locator {
-  return page.getByRole('slider', { name: t('timeline.scrubber') });
+  return page.getByRole('slider', { name: t('failover.cursor') });
 }
 
 /** Scrubs back by a tenth of the run at a time, until the clock shows a time before `beforeS`. */
 export async function scrubBack(page: Page, beforeS: number): Promise<void> {
-  await page.getByRole('button', { name: t('timeline.fitRun') }).click();
+  await rangeButton(page, 'whole').click();
   await cursorOf(page).focus();
   for (let atS = await clockOf(page); atS >= beforeS; atS = await clockOf(page)) {
     await page.keyboard.press('Shift+ArrowLeft');

@@ -10,6 +10,7 @@ import {
   play,
   replies,
   rowOf,
+  timelineOf,
   type,
 } from './controls.ts';
 import { test } from './fixtures.ts';
@@ -18,21 +19,6 @@ import { joined, like, t } from './strings.ts';
 async function expectAccessible(page: Page, name: string): Promise<void> {
   const { violations } = await axeOf(page).include(`section[aria-label="${name}"]`).analyze();
   expect(violations.map(({ id }) => id)).toEqual([]);
-}
-
-/** Records every text that is drawn on a canvas. */
-async function listenToCanvases(page: Page): Promise<() => Promise<readonly string[]>> {
-  await page.evaluate(() => {
-    const drawn = new Set<string>();
-    Object.assign(window, { drawn });
-    const { prototype } = CanvasRenderingContext2D;
-    const fillText = Reflect.get(prototype, 'fillText');
-    prototype.fillText = function note(text, ...rest) {
-      drawn.add(text);
-      fillText.call(this, text, ...rest);
-    };
-  });
-  return () => page.evaluate(() => [...(Reflect.get(window, 'drawn') as Set<string>)]);
 }
 
 test("a setting that blocks writes is identified, and the tested remedy's button reverts it", async ({
@@ -66,13 +52,14 @@ test("a setting that blocks writes is identified, and the tested remedy's button
   await expectAccessible(page, 'Diagnosis');
 
   await test.step('the timeline shows the what-if run of the row selected with the arrow keys', async () => {
-    const drawn = await listenToCanvases(page);
-    await expect.poll(drawn).toContain('what-if: Set maxmemory to 0');
+    const timeline = timelineOf(page);
+    await expect(timeline).toContainText(t('timeline.whatIf'));
+    await expect(timeline).toContainText('what-if: Set maxmemory to 0');
     await diagnosis.locator('[data-tried]').first().focus();
     await page.keyboard.press('ArrowDown');
     const second = diagnosis.locator('[data-tried]').nth(1);
     await expect(second).toBeFocused();
-    await expect.poll(drawn).toContain(`what-if: ${await second.textContent()}`);
+    await expect(timeline).toContainText(`what-if: ${await second.textContent()}`);
   });
 
   await headline.focus();

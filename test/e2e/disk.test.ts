@@ -1,6 +1,6 @@
 import { expect } from '@playwright/test';
 import { readFileSync } from 'node:fs';
-import { openRunning, type } from './controls.ts';
+import { listEvents, openRunning, type } from './controls.ts';
 import { test } from './fixtures.ts';
 import { like, t } from './strings.ts';
 
@@ -36,7 +36,7 @@ test('the Persistence tab enables the append-only file, and downloads and upload
     page.getByText(like('notices.error', { text: /.*Unexpected EOF reading RDB file/ })),
   ).toBeVisible();
   await give('dump.rdb', bytes);
-  await page.getByRole('button', { name: 'Show events' }).click();
+  await listEvents(page);
   await expect(
     page.getByText(like('timeline.nodeFilesGiven', { node: 'A' })).first(),
   ).toBeVisible();

@@ -23,7 +23,7 @@ const COUNT_COMMITS = `
 
 interface Options {
   readonly slowMotion: 'never' | 'first';
-  readonly openDocks: readonly DockName[];
+  readonly openDocks: readonly (DockName | 'lanes')[];
 }
 
 /** Stores the settings that are not set yet. A blank page has no storage. */
@@ -65,8 +65,8 @@ const BLOCKED = 'Service Worker registration blocked';
 export const test = base.extend<{ complaints: string[] } & Options>({
   // Slow motion is off unless a test is about it.
   slowMotion: ['never', { option: true }],
-  // Most tests use the node list, redis-cli or the timeline's per-node lanes, which are all closed
-  // on a first visit.
+  // Most tests use the node list, redis-cli or the timeline's node tracks and details, which are all
+  // closed on a first visit. `lanes` is the dock of earlier releases, which opens those tracks.
   openDocks: [['nodes', 'console', 'lanes'], { option: true }],
   complaints: [
     async ({ context, slowMotion, openDocks }, use) => {

@@ -8,6 +8,7 @@ import {
   openPage,
   openRunning,
   playButton,
+  rangeButton,
   replies,
   rowOf,
 } from './controls.ts';
@@ -29,7 +30,7 @@ test('Space pauses whatever was clicked last, Enter presses it, and nothing move
 
   const back = page.getByRole('button', { name: /^Step back/ });
   const before = await back.boundingBox();
-  const follow = page.getByRole('button', { name: 'Follow live' });
+  const follow = rangeButton(page, 'live');
   await expect(follow).toHaveAttribute('aria-pressed', 'true');
   await back.click();
   await expect(page.getByText(t('topbar.lookingBack'), { exact: true })).toBeVisible();

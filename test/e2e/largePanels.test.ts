@@ -36,7 +36,7 @@ const regionOf = (page: Page, name: string): Locator =>
 
 test('panels count by site, name the exceptions and zoom in on one shard', async ({ page }) => {
   await page.goto(`./#${linkAfterFailures()}`);
-  const failover = regionOf(page, 'Failover');
+  const failover = regionOf(page, t('timeline.track_details'));
   await expect(failover).toContainText('4 masters');
   await expect(failover).toContainText(`B ${t('phases.stays_noReplica')}`);
   await expect(regionOf(page, 'Cluster')).toContainText(t('many.slots_stuck', { slots: 497 }));

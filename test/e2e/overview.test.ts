@@ -6,7 +6,6 @@ import {
   clickNode,
   clockOf,
   consoleLine,
-  cursorOf,
   headlineOf,
   kill,
   openCluster,
@@ -15,6 +14,8 @@ import {
   play,
   playFast,
   rowOf,
+  timelineOf,
+  toggleTrack,
   waitForClock,
 } from './controls.ts';
 import { test } from './fixtures.ts';
@@ -72,7 +73,7 @@ test('a failover stays on the timeline, with the outage that the headline report
   const [, outage = 'none'] =
     /failed for ([\d.]+\ss)/.exec(await headlineOf(page).innerText()) ?? [];
   await expect(timeline).toContainText('marked PFAIL');
-  await expect(timeline).toContainText(`writes fail for ${outage}`);
+  await expect(timeline).toContainText(`unavailable for ${outage}`);
   await expect(timeline).toContainText(
     like('failover.note_timeout', {
       setting: 'cluster-node-timeout',
@@ -89,29 +90,31 @@ test('a failover stays on the timeline, with the outage that the headline report
 
 test('each closed panel opens with one click, and the page remembers it', async ({ page }) => {
   await openRunning(page);
-  const parts = [rowOf(page, 'B'), consoleLine(page), cursorOf(page)];
+  const otherNode = timelineOf(page).getByText('Writes to shard C');
+  const parts = [rowOf(page, 'B'), consoleLine(page), otherNode];
   for (const part of parts) await expect(part).toBeHidden();
 
   await clickNode(page, 'B');
   await page.getByRole('button', { name: 'redis-cli', exact: true }).click();
-  await page.getByRole('button', { name: t('failover.lanes') }).click();
+  await toggleTrack(page, 'nodes');
   for (const part of parts) await expect(part).toBeVisible();
   await page.reload();
   for (const part of parts) await expect(part).toBeVisible();
 
   await page.getByRole('button', { name: 'Nodes', exact: true }).click();
-  await page.getByRole('button', { name: t('app.toFailover') }).click();
+  await toggleTrack(page, 'nodes');
   await page.reload();
   await expect(consoleLine(page)).toBeVisible();
   await expect(rowOf(page, 'B')).toBeHidden();
-  await expect(page.getByTestId('failover-timeline')).toBeVisible();
+  await expect(timelineOf(page)).toBeVisible();
+  await expect(otherNode).toBeHidden();
 });
 
-test('the causes of a loss open the lanes', async ({ page }) => {
+test('the causes of a loss open on the timeline', async ({ page }) => {
   await openPage(page, linkTo({ scenario: 'minority' }, 25));
   await page.getByTestId('ledger').click();
   await page.getByRole('button', { name: t('clients.seeOnTimeline') }).click();
-  await expect(cursorOf(page)).toBeVisible();
+  await expect(timelineOf(page)).toContainText(like('timeline.writeLost'));
 });
 
 async function expectLegible(page: Page, moment: string): Promise<void> {

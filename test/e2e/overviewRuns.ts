@@ -42,7 +42,7 @@ export const OVERVIEW_RUNS: readonly OverviewRun[] = [
         shows: {
           headline: like('headline.pastOutage', { what: 'Writes to slots 0–5460' }),
           'replication-lag': /No replica|Replica down/,
-          'failover-timeline': /Detection.*Agreement.*Election delay.*Vote.*Client recovery/,
+          'failover-timeline': /Detection.*Agreement.*Election.*Client recovery/,
         },
       },
     ],

@@ -268,6 +268,5 @@ test("the link of a test's world opens its script and its failover in the page",
   await openPage(page, (await script('link.mjs', text)).trim().split('#')[1]);
   await expect(page.getByTestId('ledger')).toHaveText(/No writes lost\s*\(1 acknowledged\)/);
   await page.getByRole('button', { name: 'Nodes', exact: true }).click();
-  await page.getByRole('button', { name: t('failover.lanes') }).click();
   await expectFailover(page, 'A');
 });

@@ -73,13 +73,14 @@ const region = (page: Page, name: string | RegExp): Locator =>
 const CHARTS: readonly Chart[] = [
   {
     title: 'Timeline',
-    shown: (page) => page.getByRole('slider', { name: t('timeline.scrubber') }).locator('..'),
-    text: '>B/1<',
+    shown: (page) => page.getByRole('list', { name: t('timeline.tracks') }).locator('..'),
+    text: '>Node B/1<',
     rows: /^\uFEFFtime_s,node,kind,event\r\n[^]*,B\/1,role\.master,B\/1 becomes a master/,
   },
   {
     title: 'Failover',
-    shown: (page) => region(page, 'Failover').getByRole('table').first().locator('..'),
+    shown: (page) =>
+      region(page, t('timeline.track_details')).getByRole('table').first().locator('..'),
     text: '>Detection<',
     rows: /\r\ndetect,done,[\d.]+,[\d.]+,\d+,\d+\r\n/,
   },

@@ -3,14 +3,17 @@ import {
   chooseFault,
   clickNode,
   clockOf,
+  cursorOf,
   kill,
   openCluster,
   openPaused,
   play,
   playButton,
+  rangeButton,
   rowOf,
   runUntil,
   scrubBack,
+  timelineOf,
   waitForClock,
 } from './controls.ts';
 import { test } from './fixtures.ts';
@@ -38,25 +41,21 @@ test('scrubbing back and acting there makes a branch; the old future stays', asy
   await expect(rowOf(page, 'C')).not.toContainText('killed');
 });
 
-test('a click on the strip of the whole run goes to that moment, and keys go on from there', async ({
-  page,
-}) => {
+test('a click on the axis goes to that moment, and keys go on from there', async ({ page }) => {
   await openCluster(page);
-  const head = await clockOf(page);
-  const overview = page.getByRole('slider', { name: t('timeline.minimap') });
-  const { x, y, width, height } = (await overview.boundingBox()) ?? {
-    x: 0,
-    y: 0,
-    width: 0,
-    height: 0,
-  };
-  await page.mouse.click(x + width / 4, y + height / 2);
-  await expect.poll(() => clockOf(page)).toBeCloseTo(head / 4, 1);
-  await expect(overview).toBeFocused();
+  await rangeButton(page, 'whole').click();
+  const tick = await timelineOf(page).getByText('00:02', { exact: true }).boundingBox();
+  if (tick === null) throw new Error('the axis has no tick at 2 s');
+
+  await page.mouse.click(tick.x + tick.width / 2, tick.y + tick.height / 2);
+  await expect.poll(() => clockOf(page)).toBeCloseTo(2, 1);
+  await expect(cursorOf(page)).toBeFocused();
+  // The range of a short run is 12 s long, and this key moves by a tenth of it.
   await page.keyboard.press('Shift+ArrowRight');
-  await expect.poll(() => clockOf(page)).toBeCloseTo(head * 0.35, 1);
-  await page.mouse.click(x + width - 1, y + height / 2);
-  await expect.poll(() => clockOf(page)).toBeGreaterThanOrEqual(head);
+  await expect.poll(() => clockOf(page)).toBeCloseTo(3.2, 1);
+
+  await page.keyboard.press('End');
+  await expect.poll(() => clockOf(page)).toBe(4);
   await expect(page.getByTestId('clock')).not.toContainText(t('topbar.lookingBack'));
 });
 

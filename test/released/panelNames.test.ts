@@ -3,11 +3,11 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { PANELS } from '../../src/app/panels.ts';
 import { panelStorage } from '../../src/app/panelStorage.ts';
 import { readEmbedding } from '../../src/store/embedding.ts';
+import { tracksOfPanels } from '../../src/store/layout.ts';
 import { KEPT_SETTINGS } from './keptRuns.ts';
 
 /** The name of each panel in release 21bfdf26, with the label of its tab. */
 const RELEASED_PANELS = {
-  anatomy: 'Failover',
   beliefs: 'Failure detection',
   clients: 'Clients',
   console: 'redis-cli',
@@ -21,13 +21,21 @@ const RELEASED_PANELS = {
   sentinels: 'Sentinels',
   shards: 'Nodes',
   slots: 'Slots',
-  timeline: 'Lanes and events',
+  timeline: 'Timeline',
 };
 
 test.each(Object.entries(RELEASED_PANELS))('?embed&panels=%s shows the panel %s', (name, tab) => {
   const wanted = readEmbedding(`?embed&panels=${name}`)?.panels ?? [];
 
   expect(PANELS.filter((panel) => wanted.includes(panel.name))).toMatchObject([{ tab }]);
+});
+
+test.each([
+  ['anatomy', 'details'],
+  ['phases', 'details'],
+  ['timeline', 'nodes'],
+])('?embed&panels=%s adds the track %s to the timeline', (name, track) => {
+  expect(tracksOfPanels(readEmbedding(`?embed&panels=${name}`)?.panels ?? [])).toContain(track);
 });
 
 test.each(['49606f0', '91b1794d'])('the panel sizes that release %s stored apply', (name) => {

@@ -6,10 +6,17 @@ import { NodeField } from '../../src/protocol/Frame.ts';
 import type { RunSummary } from '../../src/protocol/Summary.ts';
 import type { WorldInput } from '../../src/protocol/WorldInput.ts';
 import { readFacts, type NodeFacts } from '../../src/store/nodeFacts.ts';
+import { nameOf } from '../../src/store/nodeNames.ts';
 import { runStore } from '../../src/store/run.ts';
 import { applyTrace } from '../../src/store/trace.ts';
-import { readTimeline, type TimelineData } from '../../src/views/failover/readTimeline.ts';
-import { AUTOMATIC, type TimelineChoice } from '../../src/views/failover/timelineChoice.ts';
+import {
+  episodeOf,
+  readTimeline,
+  type TimelineData,
+  type TimelineOptions,
+} from '../../src/views/timeline/readTimeline.ts';
+import { AUTOMATIC, type TimelineChoice } from '../../src/views/timeline/camera.ts';
+import { phaseRows, type PhaseRow } from '../../src/views/failover/phaseRows.ts';
 import { currentCast } from '../../src/views/headline/cast.ts';
 import { formatHeadline } from '../../src/sentences/headline/headlineWords.ts';
 import type { ObservedRun } from './observedRun.ts';
@@ -30,12 +37,23 @@ export function openOnPage(run: ObservedRun): readonly [RunSummary, readonly Nod
   return [summary, summary.nodes.map(({ index }) => readFacts(fields, index))];
 }
 
-export function timelineOf(run: ObservedRun, choice: TimelineChoice = AUTOMATIC): TimelineData {
+/** A timeline's tracks, with the phases that its details list. */
+export type ShownTimeline = TimelineData & { readonly phases: readonly PhaseRow[] };
+
+export function timelineOf(
+  run: ObservedRun,
+  choice: TimelineChoice = AUTOMATIC,
+  more: Partial<TimelineOptions> = {},
+): ShownTimeline {
   const [summary] = openOnPage(run);
   const options = { t: translatorFor('en'), choice, isNarrow: false, cursorUs: summary.nowUs };
-  const timeline = readTimeline(summary, options);
+  const timeline = readTimeline(summary, { ...options, ...more });
   if (timeline === null) throw new Error('no run is open');
-  return timeline;
+  const episode = episodeOf(summary, timeline.episode);
+  const phases = episode
+    ? phaseRows(options.t, episode, summary.nowUs, nameOf).slice(0, episode.phases.length)
+    : [];
+  return { ...timeline, phases };
 }
 
 export function headlineOf(run: ObservedRun): string {

@@ -4,7 +4,7 @@
  */
 import type { Outage } from '../../protocol/Availability.ts';
 import type { FailoverPhases, ManualFailover } from '../../protocol/Summary.ts';
-import type { HandoverPhase } from '../phases/handoverPhases.ts';
+import type { HandoverPhaseName } from '../phases/handoverPhases.ts';
 import type { PhaseName } from '../phases/phase.ts';
 
 export interface EpisodePhase {
@@ -12,7 +12,7 @@ export interface EpisodePhase {
    * The phase's name. `operator` is the wait for a manual promotion in a deployment with neither
    * Cluster nor Sentinel. `shutdown` and `earlier` are the part of an outage that precedes the fault.
    */
-  readonly name: PhaseName | HandoverPhase['name'] | 'operator' | 'shutdown' | 'earlier';
+  readonly name: PhaseName | HandoverPhaseName | 'operator' | 'shutdown' | 'earlier';
   /**
    * The phase's state. `blocked` means that the phase will not end by itself, and `abandoned` means
    * that the failover ended in another way during the phase.

@@ -5,6 +5,9 @@ import type { Episode } from './Episode.ts';
 import type { Aftermath } from './frameEpisode.ts';
 import type { ServiceSpan } from './serviceSpans.ts';
 
+/** While a network fault lasts, this fraction of the failover's duration is shown after its end. */
+const UNHEALED_SHARE = 0.5;
+
 /**
  * The consequences are the end of a network fault, the old master's demotion after it, the loss of
  * writes, later periods of unsafe writes, and the first write of a real client. An ongoing outage of
@@ -14,7 +17,7 @@ import type { ServiceSpan } from './serviceSpans.ts';
  * @param nextUs the start of the next failover, or Infinity. Later events belong to that one.
  */
 export function aftermathOf(
-  { startUs, master, isReplaced, source }: Episode,
+  { startUs, endUs: overUs, master, isReplaced, source }: Episode,
   { faultSpans, shards, lanes }: TimelineModel,
   service: readonly ServiceSpan[],
   nextUs: number,
@@ -22,6 +25,7 @@ export function aftermathOf(
   const heals = faultSpans
     .filter((span) => typeof span.fault === 'number' && span.startUs <= startUs)
     .flatMap(({ endUs }) => (endUs > startUs ? endUs : []));
+  const isUnhealed = heals.includes(Infinity) && overUs >= 0;
   const role = lanes.find(({ node }) => node === master)?.role;
   const demotedUs = role?.starts.find(
     (atUs, at) => atUs > startUs && !readRole(role.values[at] ?? 0).isMaster,
@@ -30,6 +34,7 @@ export function aftermathOf(
   const times = [
     source.kind === 'automatic' ? (source.failover.externalWriteAtUs ?? -1) : -1,
     ...heals,
+    isUnhealed ? overUs + (overUs - startUs) * UNHEALED_SHARE : -1,
     ...(isReplaced && heals.length > 0 && demotedUs !== undefined ? [demotedUs] : []),
     ...shards.flatMap(({ lost }) => timesOf(lost)),
     ...unsafe.map(({ toUs }) => toUs),

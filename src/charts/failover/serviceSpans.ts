@@ -3,6 +3,7 @@
  * writes that are no longer safe. Every chart of service over time draws these spans.
  */
 import { STALL_US, type Outage } from '../../protocol/Availability.ts';
+import type { WhatIfOutcome } from '../../protocol/Diagnosis.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 import type { Period } from './laneSpans.ts';
 import { usedShards } from './serviceNow.ts';
@@ -62,6 +63,24 @@ export function serviceSpans(
     })),
   ]);
   return joined(spans.map((span, at) => withoutSliver(span, spans[at - 1], nowUs)));
+}
+
+/**
+ * Returns the service of all shards in a what-if simulation that starts at `atUs`. Such a simulation
+ * does not report when its unsafe writes were accepted. If it has any, no period counts as served.
+ */
+export function whatIfSpans(
+  { outages, newlyLost, newlyAtRisk }: Pick<WhatIfOutcome, 'outages' | 'newlyLost' | 'newlyAtRisk'>,
+  atUs: number,
+): readonly ServiceSpan[] {
+  return overlaid([
+    { look: 'unknown', fromUs: 0, toUs: newlyLost + newlyAtRisk === 0 ? atUs : Infinity },
+    ...outages.map(([fromUs, toUs]): ServiceSpan => ({
+      look: 'failing',
+      fromUs: atUs + fromUs,
+      toUs: atUs + toUs,
+    })),
+  ]);
 }
 
 /** Flattens overlapping spans, so that the worst look wins. The time that none covers is `served`. */

@@ -38,16 +38,6 @@ export function expectedTotalUs(failover: FailoverPhases): readonly [minUs: numb
   return failover.by === 'cluster' ? clusterExpectedUs(failover) : sentinelExpectedUs(failover);
 }
 
-/**
- * Returns the duration that the full width of the phase bar represents: a round number that covers
- * all phases and the maximum expected duration.
- */
-export function phaseScaleUs(phases: readonly FailoverPhase[], expectedMaxUs: number): number {
-  const last = phases.reduce((max, one) => Math.max(max, one.endUs), 0);
-  const first = phases[0]?.startUs ?? 0;
-  return Math.max(expectedMaxUs, (last - first) * 1.04);
-}
-
 /** Returns the sequential phases, which add up to the total. */
 export function summedPhases(phases: readonly FailoverPhase[]): readonly FailoverPhase[] {
   return phases.filter(({ name }) => !PARALLEL_PHASES.has(name));
@@ -63,16 +53,4 @@ export function shownMs(
 ): number {
   const msAt = (us: number): number => Math.round((us - originUs) / 1_000);
   return msAt(endUs) - msAt(startUs);
-}
-
-/**
- * Returns the end time of the last sequential phase that the failover has reached, or -1 if the
- * failover is stuck before a phase that has not started.
- */
-export function wholeEndUs(phases: readonly FailoverPhase[]): number {
-  const summed = summedPhases(phases);
-  const isStuck =
-    summed.some(({ state }) => state === 'waiting') &&
-    !summed.some(({ state }) => state === 'running');
-  return isStuck ? -1 : Math.max(...summed.map(({ endUs }) => endUs));
 }

@@ -16,14 +16,10 @@
  */
 import type { ManualFailover } from '../../protocol/Summary.ts';
 
-export interface HandoverPhase {
-  readonly name: 'pause' | 'offsets' | 'vote' | 'switch';
-  /** The phase's duration, or -1 if it has not ended. */
-  readonly tookUs: number;
-}
+export type HandoverPhaseName = 'pause' | 'offsets' | 'vote' | 'switch';
 
 /** A phase of a manual failover with its start and end times. A time is -1 until it is reached. */
-export type HandoverSpan = readonly [name: HandoverPhase['name'], fromUs: number, toUs: number];
+export type HandoverSpan = readonly [name: HandoverPhaseName, fromUs: number, toUs: number];
 
 export function handoverSpans(handover: ManualFailover): readonly HandoverSpan[] {
   const { how, orderedAtUs, pausedAtUs, startedAtUs, wonAtUs, releasedAtUs } = handover;
@@ -38,13 +34,6 @@ export function handoverSpans(handover: ManualFailover): readonly HandoverSpan[]
     ['vote', startedAtUs, wonAtUs],
     ['switch', wonAtUs, releasedAtUs],
   ];
-}
-
-export function handoverPhases(handover: ManualFailover): readonly HandoverPhase[] {
-  return handoverSpans(handover).map(([name, fromUs, toUs]) => ({
-    name,
-    tookUs: fromUs < 0 || toUs < 0 ? -1 : toUs - fromUs,
-  }));
 }
 
 /** Returns how long the master's clients were paused, or -1 if they still are or never were. */

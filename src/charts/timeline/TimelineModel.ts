@@ -54,8 +54,8 @@ export interface NodeLane {
   readonly fail: SpanTrack;
   /** The node's election phases, as `ElectionSpan` values. */
   readonly election: SpanTrack;
-  /** The times at which elections were scheduled. The value is the delay in µs. */
-  readonly delays: MarkTrack;
+  /** The periods in which this node rejects commands because it cannot reach most masters. */
+  readonly minority: SpanTrack;
   /** This node's votes, as `VoteMark` values. */
   readonly votes: MarkTrack;
   /** The periods in which this Sentinel is in TILT mode. */
@@ -69,6 +69,8 @@ export interface NodeLane {
   readonly fullSync: SpanTrack;
   /** The times at which slots migrated to this node. The value is the slot count. */
   readonly arrivals: MarkTrack;
+  /** The periods in which this node imports slots. The value is the source node's index. */
+  readonly imports: SpanTrack;
 }
 
 export interface ShardLane {
@@ -117,6 +119,8 @@ export interface TimelineModel {
    */
   readonly faults: MarkTrack;
   readonly faultSpans: FaultSpan[];
+  /** Markers for all but the minor events. Each value is the event's `Severity`. */
+  readonly events: MarkTrack;
   /** Number of events consumed so far. */
   eventCount: number;
   /**
@@ -197,6 +201,7 @@ export function createTimelineModel(
     })),
     faults: new MarkTrack(),
     faultSpans: [],
+    events: new MarkTrack(),
     eventCount: 0,
     beliefs: new Map(),
     pfailCounts: new Int32Array(run.nodes.length),
@@ -230,11 +235,12 @@ function createLane({ index, name, shard }: NodeSummary, isMaster: boolean): Nod
     odown: new SpanTrack(),
     fail: new SpanTrack(),
     election: new SpanTrack(),
-    delays: new MarkTrack(),
+    minority: new SpanTrack(),
     votes: new MarkTrack(),
     tilt: new SpanTrack(),
     switches: new MarkTrack(),
     fullSync: new SpanTrack(),
     arrivals: new MarkTrack(),
+    imports: new SpanTrack(),
   };
 }

@@ -11,6 +11,7 @@ import { ProcessState } from '../../protocol/Frame.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import { appendSentinelEvent } from './appendSentinelEvent.ts';
 import { Belief, recordFlag, numberFact, setBelief } from './beliefs.ts';
+import { eventSeverity, Severity } from './eventSeverity.ts';
 import { onForgotten, onMet, setRole } from './membership.ts';
 import { ElectionSpan, readRole, roleValue, VoteMark } from './TimelineModel.ts';
 import type { SpanTrack } from './SpanTrack.ts';
@@ -23,6 +24,8 @@ export function appendTrace(model: TimelineModel, events: readonly TraceEvent[],
     if (event === undefined) continue;
     model.eventCount++;
     if (event.atUs > model.lastUs) model.lastUs = event.atUs;
+    const severity = eventSeverity(event);
+    if (severity > Severity.quiet) model.events.add(event.atUs, severity, event.seq);
     const lane = laneOf(model, event.node);
     if (event.kind.startsWith('fault.')) onFault(model, event, lane);
     else onEvent(model, event, lane);
@@ -111,8 +114,8 @@ function onEvent(model: TimelineModel, event: TraceEvent, lane: NodeLane | undef
     case 'role.master':
     case 'role.replica':
       return onRole(model, event, lane);
-    case 'slots.owned':
-      return onOwned(model, event, lane);
+    case 'cluster.state':
+      return onClusterState(model, event);
     case 'write.lost':
       return onLost(model, event);
     case 'repl.fullresync':
@@ -131,6 +134,7 @@ function onEvent(model: TimelineModel, event: TraceEvent, lane: NodeLane | undef
     case 'failover.released':
       return waitingAt(model, lane)?.close(event.atUs);
     default:
+      onMigration(model, event, lane);
       if (event.kind.startsWith('failover.'))
         for (const node of nodesOf(event)) onElection(event, laneOf(model, node));
   }
@@ -145,11 +149,35 @@ function waitingAt(model: TimelineModel, lane: NodeLane | undefined): SpanTrack 
   return model.shards[readRole(lane?.role.lastValue ?? 0).shard]?.waiting;
 }
 
+function onClusterState(model: TimelineModel, event: TraceEvent): void {
+  for (const node of nodesOf(event)) {
+    const track = laneOf(model, node)?.minority;
+    if (event.facts['reason'] === 'minority') track?.open(event.atUs, 1, event.seq);
+    else track?.close(event.atUs);
+  }
+}
+
+function onMigration(model: TimelineModel, event: TraceEvent, lane: NodeLane | undefined): void {
+  const { kind, node, atUs, seq } = event;
+  switch (kind) {
+    case 'slot.importing':
+      return lane?.imports.open(atUs, numberFact(event, 'other'), seq);
+    case 'migration.started':
+      return laneOf(model, numberFact(event, 'other'))?.imports.open(atUs, node, seq);
+    case 'migration.failed':
+      laneOf(model, numberFact(event, 'other'))?.imports.close(atUs);
+      return lane?.imports.close(atUs);
+    case 'slots.owned':
+      lane?.imports.close(atUs);
+      return onOwned(model, event, lane);
+    default:
+  }
+}
+
 function onElection(event: TraceEvent, lane: NodeLane | undefined): void {
   if (lane === undefined) return;
   switch (event.kind) {
     case 'failover.scheduled':
-      lane.delays.add(event.atUs, numberFact(event, 'delayMs') * 1_000, event.seq);
       lane.election.close(event.atUs);
       return lane.election.open(event.atUs, ElectionSpan.delay, event.seq);
     case 'failover.started':
@@ -218,6 +246,8 @@ function stopNode(
   }
   lane.election.close(event.atUs);
   lane.tilt.close(event.atUs);
+  lane.minority.close(event.atUs);
+  lane.imports.close(event.atUs);
   lane.fullSync.close(event.atUs);
   if (readRole(lane.role.lastValue ?? 0).isMaster) waitingAt(model, lane)?.close(event.atUs);
 }

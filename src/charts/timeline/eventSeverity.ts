@@ -1,4 +1,4 @@
-/** Ranks events by their importance in a whole run, for the minimap and the event list. */
+/** Ranks events by their importance in a whole run, for the events track and the event list. */
 import type { SentinelEvent } from '../../protocol/sentinel/events.table.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
 

@@ -5,10 +5,10 @@
 import { ProcessState } from '../../protocol/Frame.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
+import { spansIn } from '../failover/laneSpans.ts';
 import { serviceSpans, type ServiceLook } from '../failover/serviceSpans.ts';
 import { appendTrace } from './appendTrace.ts';
 import type { MarkTrack } from './MarkTrack.ts';
-import type { SpanTrack } from './SpanTrack.ts';
 import { createTimelineModel, readRole } from './TimelineModel.ts';
 import type { NodeLane } from './TimelineModel.ts';
 import { MINIATURE_WIDTH } from '../../protocol/Miniature.ts';
@@ -21,6 +21,7 @@ import type {
 } from '../../protocol/Miniature.ts';
 
 const LANES_MAX = 3;
+const WHOLE_RUN = { fromUs: 0, toUs: Infinity };
 /**
  * The start-up period, in which nodes boot, replicas do their first sync and clients are rejected.
  */
@@ -35,10 +36,6 @@ const NOTABLE =
 interface Window {
   readonly fromUs: number;
   readonly toUs: number;
-}
-
-interface Span extends Window {
-  readonly value: number;
 }
 
 /** @param startsUnjoined whether the nodes boot as masters without slots */
@@ -125,14 +122,14 @@ function chooseLanes(
 function layoutLane(lane: NodeLane, events: readonly TraceEvent[], window: Window): MiniatureLane {
   const drawn = (span: Window, look: LaneStyle, shard: number): MiniatureLane['spans'] =>
     intervalsOf([span], window).map(([from, to]) => [from, to, look, shard]);
-  const roles = spansOf(lane.role).flatMap((span) => {
+  const roles = spansIn(lane.role, WHOLE_RUN).flatMap((span) => {
     const { shard, isMaster } = readRole(span.value);
     return drawn(span, shard < 0 ? 'watcher' : isMaster ? 'master' : 'replica', shard);
   });
   const copies = fullSyncsOf(lane.node, events).flatMap((span) =>
     drawn(span, 'copying', lane.shard),
   );
-  const stops = spansOf(lane.process).flatMap((span) =>
+  const stops = spansIn(lane.process, WHOLE_RUN).flatMap((span) =>
     drawn(span, span.value === ProcessState.paused ? 'paused' : 'dead', lane.shard),
   );
   const spans = [...roles, ...copies, ...stops];
@@ -158,14 +155,6 @@ export function bootEndUs(events: readonly TraceEvent[]): number {
 
 function isAfterBoot({ atUs, kind }: TraceEvent): boolean {
   return atUs >= BOOTED_US || kind.startsWith('fault.');
-}
-
-function spansOf({ starts, ends, values, count }: SpanTrack): readonly Span[] {
-  return Array.from({ length: count }, (_, at) => ({
-    fromUs: starts[at] ?? 0,
-    toUs: ends[at] ?? 0,
-    value: values[at] ?? 0,
-  }));
 }
 
 /** Converts spans to thumbnail intervals, merging those that touch at this scale. */

@@ -34,6 +34,7 @@ export function onMet(model: TimelineModel, event: TraceEvent): void {
   const lane = subjectOf(model, event);
   if (lane === undefined || lane.forgottenBy.size === 0) return;
   lane.forgottenBy.clear();
+  lane.minority.close(event.atUs);
   if (isRemoved(lane)) lane.role.open(event.atUs, lane.ownRole, event.seq);
 }
 

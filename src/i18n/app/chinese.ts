@@ -40,8 +40,6 @@ export const chinese: Translated<typeof english> = {
   resizeShards: '调整节点列表宽度',
   resizeInspector: '调整节点详情栏宽度',
   resizeConsole: '调整控制台高度',
-  resizePhases: '调整故障转移栏宽度',
   resizeTimeline: '调整时间线高度',
   resilience: '容灾检查',
-  toFailover: '返回故障转移时间线',
 };

@@ -43,10 +43,8 @@ export const english = {
   resizeShards: 'Resize the node list',
   resizeInspector: 'Resize inspector',
   resizeConsole: 'Resize console',
-  resizePhases: 'Resize failover',
   resizeTimeline: 'Resize timeline',
   resilience: 'Resilience check',
-  toFailover: 'Back to the failover timeline',
 } as const;
 
 declare module '../translate.ts' {

@@ -2,16 +2,11 @@
  * The rows of the failover timeline. CSS positions their bars from times in seconds, so that the
  * bars move without re-rendering.
  */
-import type { CSSProperties } from 'react';
+import type { CSSProperties, ReactNode } from 'react';
 import { textEm } from '../../charts/textEm.ts';
-import { useT } from '../../i18n/useT.ts';
-import { onTick } from '../../store/link/frameLoop.ts';
-import { LiveText } from '../../ui/LiveText.tsx';
 import { hueOfShard } from '../chart/hueOf.ts';
 import type { LaneRow, LaneSpan } from './laneRows.ts';
-import { formatLength, type PhaseRow } from './phaseRows.ts';
 import styles from './Rows.module.css';
-import { knownUs } from './useTimeline.ts';
 
 /** The padding around a label inside its bar. */
 const PADDING_EM = 1.2;
@@ -24,52 +19,67 @@ export function period(fromUs: number, toUs: number): CSSProperties {
   } as CSSProperties;
 }
 
-export function Phase({ row, originUs }: { readonly row: PhaseRow; readonly originUs: number }) {
-  const t = useT();
-  const { name, state, startUs, endUs, title, explanation, side, isLongest } = row;
-  const running = (): string => formatLength({ startUs, endUs: knownUs() }, originUs);
+/** Identifies a bar for as long as it is on the timeline. */
+export function barId({ title }: LaneRow, { look, fromUs }: LaneSpan): string {
+  return `${title}/${look}/${fromUs}`;
+}
+
+interface LaneProps {
+  readonly row: LaneRow;
+  readonly isFirst: boolean;
+  /** Whether the row's node is selected or under the pointer. */
+  readonly emphasis?: 'selected' | 'hovered' | undefined;
+  /** The `barId` of the selected bar. */
+  readonly selected?: string | null;
+  /** A figure to show beside the title. */
+  readonly value?: ReactNode;
+  /** A drawing to show behind the bars. */
+  readonly children?: ReactNode;
+}
+
+export function Lane({ row, isFirst, emphasis, selected, value, children }: LaneProps) {
+  const bars = (spans: readonly LaneSpan[]): ReactNode =>
+    spans.map((span) => {
+      const id = barId(row, span);
+      return <Span key={id} id={id} span={span} isSelected={id === selected} />;
+    });
   return (
-    <li className={styles.row} data-phase={name} data-state={state}>
+    <li
+      className={styles.row}
+      data-first={isFirst || undefined}
+      data-row-node={row.node}
+      data-emphasis={emphasis}
+    >
       <span className={styles.title}>
-        <span>{title}</span>{' '}
-        <span className={styles.length} data-longest={isLongest || undefined}>
-          {state === 'running' && <LiveText subscribe={onTick} everyMs={50} read={running} />}
-          {state === 'blocked' && t('failover.isBlocked')}
-          {(state === 'waiting' || state === 'skipped') && '–'}
-          {endUs >= 0 && formatLength(row, originUs)}
-        </span>
-        {isLongest && <span className="visually-hidden"> {t('failover.longest')}</span>}
+        <span>{row.title}</span> {value}
       </span>
-      <span className={styles.plot} style={period(startUs < 0 ? originUs : startUs, endUs)}>
-        {startUs >= 0 && <i className={styles.bar} />}
-        <span className={styles.explanation} data-side={side}>
-          {explanation}
-        </span>
-      </span>
-    </li>
-  );
-}
-
-export function Lane({ row, isFirst }: { readonly row: LaneRow; readonly isFirst: boolean }) {
-  return (
-    <li className={styles.row} data-first={isFirst || undefined}>
-      <span className={styles.title}>{row.title}</span>
       <span className={styles.plot} data-lane>
-        {row.spans.map((span) => (
-          <Span key={span.fromUs} span={span} />
-        ))}
+        {children}
+        {bars(row.spans)}
+        {row.future && <span className={styles.future}>{bars(row.future)}</span>}
       </span>
     </li>
   );
 }
 
-function Span({ span }: { readonly span: LaneSpan }) {
-  const { fromUs, toUs, look, labels, shard = -1 } = span;
+interface SpanProps {
+  readonly id: string;
+  readonly span: LaneSpan;
+  readonly isSelected: boolean;
+}
+
+function Span({ id, span, isSelected }: SpanProps) {
+  const { fromUs, toUs, look, labels, shard = -1, seq, severity } = span;
   const needs = labels.map((label) => textEm(label, true) + PADDING_EM);
   return (
     <span
-      className={styles.span}
+      className={fromUs === toUs ? styles.mark : styles.span}
       data-look={look}
+      data-bar={id}
+      data-tip={labels[0]}
+      data-seq={seq}
+      data-severity={severity}
+      data-selected={isSelected || undefined}
       style={{ ...period(fromUs, toUs), ...hueOfShard(shard) }}
     >
       {labels.map((label, at) => (

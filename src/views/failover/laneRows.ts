@@ -1,26 +1,61 @@
-/** The rows of the failover timeline below the phases: nodes, network faults, and the requests of clients. */
-import { longestOutage, outagesOf } from '../../analysis/outcome.ts';
+/** The timeline's rows for nodes and network faults, and the types that all rows share. */
 import type { Episode } from '../../charts/failover/Episode.ts';
-import { nodeSpans, unionIn, type NodeSpan, type Period } from '../../charts/failover/laneSpans.ts';
-import { serviceSpans, type ServiceLook } from '../../charts/failover/serviceSpans.ts';
-import { formatDuration } from '../../charts/time/formatTime.ts';
-import type { TimeView } from '../../charts/time/TimeView.ts';
+import {
+  nodeSpans,
+  thinned,
+  unionIn,
+  type NodeSpan,
+  type Period,
+} from '../../charts/failover/laneSpans.ts';
+import type { ServiceLook } from '../../charts/failover/serviceSpans.ts';
+import { spanUs, type TimeView } from '../../charts/time/TimeView.ts';
 import type { NodeLane, TimelineModel } from '../../charts/timeline/TimelineModel.ts';
 import type { T } from '../../i18n/useT.ts';
+import { nameAt } from '../../protocol/deployment.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
+import type { TraceEvent, TraceKind } from '../../protocol/Trace.ts';
 import type { TraceList } from '../../store/trace.ts';
-import { serviceLabels, type Brief } from '../labels/serviceWords.ts';
+
+/** The looks of the bars that are neither the state of a node nor the service of a shard. */
+export type BarLook =
+  | 'network'
+  | 'fullSync'
+  | 'suspected'
+  | 'flagged'
+  | 'delay'
+  | 'election'
+  | 'label'
+  | 'note';
+
+/** The looks of the symbols that mark an instant. Each has its own shape. */
+export type MarkLook =
+  | 'granted'
+  | 'denied'
+  | 'switched'
+  | 'slots'
+  | 'loss'
+  | 'event'
+  | 'cause'
+  | 'chosen';
 
 export interface LaneSpan extends Period {
-  readonly look: NodeSpan['look'] | ServiceLook | 'network' | 'fullSync';
-  /** Alternative labels for the span. The longest label that fits is shown. */
+  readonly look: NodeSpan['look'] | ServiceLook | BarLook | MarkLook;
+  /** Alternative labels for the span, from the longest to the shortest. The first that fits is shown. */
   readonly labels: readonly string[];
   readonly shard?: number;
+  /** The trace event that began the span. Selecting the span shows its causes. */
+  readonly seq?: number;
+  /** The `Severity` of an event mark. */
+  readonly severity?: number;
 }
 
 export interface LaneRow {
   readonly title: string;
   readonly spans: readonly LaneSpan[];
+  /** The node that the row describes. */
+  readonly node?: number;
+  /** The row's spans in the what-if simulation that is being shown. */
+  readonly future?: readonly LaneSpan[];
 }
 
 export interface LaneFacts {
@@ -35,17 +70,40 @@ export interface LaneFacts {
 }
 
 const NODES_MAX = 6;
-/** More spans in one row would be too narrow to see. */
-const SPANS_MAX = 120;
+const NAMES_MAX = 3;
+/** Periods shorter than this fraction of the rows' time range are merged. */
+const GRAIN = 1 / 600;
+const STOP_WORDS: Partial<Record<TraceKind, Parameters<T>[0]>> = {
+  'fault.kill': 'stage.state_killed',
+  'fault.powerCut': 'stage.state_powerCut',
+  'node.exited': 'stage.state_exited',
+  'node.crashed': 'timeline.laneCrashed',
+};
 
-export function nodeRows({ t, model, view, episode }: LaneFacts): readonly LaneRow[] {
-  const rows = (episode === null ? model.lanes : lanesOf(episode, model)).map((lane) => ({
-    title: t('failover.node', { name: lane.name }),
-    spans: nodeSpans(lane, view).map((span) => ({
+export function grainOf(view: TimeView): number {
+  return spanUs(view) * GRAIN;
+}
+
+export function nodeRow({ t, view, trace }: LaneFacts, lane: NodeLane): LaneRow {
+  const states = thinned(nodeSpans(lane, view), grainOf(view), ({ look }) => +(look === 'down'));
+  const spans = states.map((span) => {
+    const what = t(`failover.span_${span.look}`);
+    if (span.look === 'rejecting') return { ...span, labels: [t('failover.minority'), what] };
+    const kind = trace.bySeq(span.seq)?.kind;
+    const how = span.look === 'down' && kind !== undefined && STOP_WORDS[kind];
+    return {
       ...span,
-      labels: [t(`failover.span_${span.look}`)],
-    })),
-  }));
+      labels: how ? [t('failover.because', { what, reasons: t(how) }), what] : [what],
+    };
+  });
+  return { title: t('failover.node', { name: lane.name }), spans, node: lane.node };
+}
+
+/** Returns the rows of the failover's two nodes or, without a failover, of the most eventful nodes. */
+export function nodeRows(facts: LaneFacts): readonly LaneRow[] {
+  const { model, episode } = facts;
+  const lanes = episode === null ? model.lanes : lanesOf(episode, model);
+  const rows = lanes.map((lane) => nodeRow(facts, lane));
   const isEventful = ({ spans }: LaneRow): boolean => spans.length > 1 || spans[0]?.look === 'down';
   const shown = rows.toSorted((a, b) => Number(isEventful(b)) - Number(isEventful(a)));
   return rows.filter((row) => shown.indexOf(row) < NODES_MAX);
@@ -63,83 +121,45 @@ function lanesOf({ master, successor }: Episode, { lanes }: TimelineModel): read
   return [own, other].filter((lane) => lane !== undefined);
 }
 
-export function networkRows({ t, model, view, trace }: LaneFacts): readonly LaneRow[] {
+export function networkRows(facts: LaneFacts): readonly LaneRow[] {
+  const { t, model, view, trace } = facts;
   const faults = model.faultSpans
     .filter(({ fault }) => typeof fault === 'number')
-    .map(({ startUs, endUs, ref }): LaneSpan => {
-      const isCut = trace.bySeq(ref)?.kind === 'fault.cut';
-      const labels = [t(isCut ? 'failover.partition' : 'failover.degraded')];
-      return { fromUs: startUs, toUs: endUs, look: 'network', labels };
-    });
-  const spans = unionIn(faults, view);
+    .map(({ startUs, endUs, ref }) => ({ fromUs: startUs, toUs: endUs, seq: ref }));
+  const spans = unionIn(faults, view).map((span): LaneSpan => {
+    const cut = trace.bySeq(span.seq);
+    if (cut?.kind !== 'fault.cut')
+      return { ...span, look: 'network', labels: [t('failover.degraded')] };
+    const isAlone =
+      faults.filter(({ fromUs }) => fromUs >= span.fromUs && fromUs < span.toUs).length === 1;
+    const labels = [...(isAlone ? describeCut(facts, cut) : []), t('failover.partition')];
+    return { ...span, look: 'network', labels };
+  });
   return spans.length === 0 ? [] : [{ title: t('failover.network'), spans }];
 }
 
-/**
- * Returns the client request rows. The first is for the shard of the displayed failover, or else
- * the shard with the longest outage, and the second combines all other shards.
- */
-export function requestRows(facts: LaneFacts): readonly LaneRow[] {
-  const { t, summary, view, episode, isNarrow } = facts;
-  const { nodes, shards } = summary;
-  const longest = longestOutage(outagesOf(summary).filter(({ toUs }) => toUs > view.fromUs));
-  const shard =
-    shards[episode?.outage?.shard ?? nodes[episode?.master ?? -1]?.shard ?? longest?.shard ?? -1];
-  // The slots belong to the new master's shard after the failover, which may be another one.
-  const successor = episode?.isReplaced ? nodes[episode.successor] : undefined;
-  const own = new Set([shard?.index ?? -1, successor?.shard ?? -1]);
-  const others = new Set(
-    [...summary.availability.startupEndUs.keys()].filter((one) => !own.has(one)),
-  );
-  if (shard === undefined || others.size === 0)
-    return [
-      requestRow(facts, t('failover.requests'), new Set(shards.keys())),
-      ...externalRows(facts),
-    ];
-  const { letter } = shard;
-  return [
-    requestRow(facts, t(isNarrow ? 'failover.toShardShort' : 'failover.toShard', { letter }), own),
-    requestRow(
-      facts,
-      t(isNarrow ? 'failover.toOthersShort' : 'failover.toOthers'),
-      others,
-      'reason',
-    ),
-    ...externalRows(facts),
-  ];
+/** Names the smaller side of a partition, if that side is cut off from all other nodes. */
+function describeCut(
+  { t, summary: { nodes } }: LaneFacts,
+  { facts }: TraceEvent,
+): readonly string[] {
+  const [side = [], other = []] = [facts['from'], facts['to']]
+    .map((list) => String(list).split(',').map(Number))
+    .toSorted((a, b) => a.length - b.length);
+  const isComplete = facts['ways'] !== 'one' && facts['plane'] === undefined;
+  if (!isComplete || side.length + other.length < nodes.length) return [];
+  const names =
+    side.length > NAMES_MAX
+      ? t('failover.nodes', { count: side.length })
+      : joinNames(
+          t,
+          side.map((node) => nameAt(nodes, node)),
+        );
+  return [t('failover.cutOff', { names, count: side.length })];
 }
 
-function requestRow(
-  { t, summary, view }: LaneFacts,
-  title: string,
-  shards: ReadonlySet<number>,
-  brief: Brief = 'length',
-): LaneRow {
-  const spans = serviceSpans(summary, shards)
-    .filter(({ fromUs, toUs }) => toUs > view.fromUs && fromUs < view.toUs)
-    .slice(-SPANS_MAX)
-    .map((span) => {
-      const { fromUs, toUs, look } = span;
-      return {
-        fromUs,
-        toUs,
-        look,
-        labels: serviceLabels(t, span, summary.availability.judgedBy, brief),
-      };
-    });
-  return { title, spans };
-}
-
-/**
- * Returns the timeline row for the requests of real external clients. Only their acknowledged
- * writes are known, so the row shows only the time from the master's exit to the next such write.
- */
-function externalRows({ t, episode }: LaneFacts): readonly LaneRow[] {
-  if (episode?.source.kind !== 'automatic') return [];
-  const { faultAtUs, hasMasterEnded, externalWriteAtUs } = episode.source.failover;
-  if (externalWriteAtUs === undefined || !hasMasterEnded) return [];
-  const length = formatDuration(externalWriteAtUs - faultAtUs);
-  const labels = [t('failover.noWritesFor', { length }), length];
-  const gap: LaneSpan = { fromUs: faultAtUs, toUs: externalWriteAtUs, look: 'failing', labels };
-  return [{ title: t('failover.realClients'), spans: [gap] }];
+/** Joins names as in `A, B and C`. */
+export function joinNames(t: T, names: readonly string[]): string {
+  const [first, last] = [names.slice(0, -1).join(t('failover.comma')), names.at(-1) ?? ''];
+  return first === '' ? last : t('failover.and', { first, last });
 }

@@ -62,7 +62,10 @@ function episodeOf(
  * Whether a manual failover is part of an automatic one. CLUSTER FAILOVER FORCE or TAKEOVER can
  * complete a failover that began with a fault.
  */
-function isPartOf({ master, orderedAtUs }: ManualFailover, failover: FailoverPhases): boolean {
+export function isPartOf(
+  { master, orderedAtUs }: ManualFailover,
+  failover: FailoverPhases,
+): boolean {
   const { outcome, faultAtUs, wonAtUs } = failover;
   const wasOpen = outcome === 'won' ? wonAtUs >= orderedAtUs : failover.waitingFor !== null;
   return failover.master === master && faultAtUs <= orderedAtUs && wasOpen;

@@ -2,21 +2,18 @@
 import { firstWriteAtUs } from '../../analysis/outcome.ts';
 import { shownMs } from '../../charts/phases/failoverPhases.ts';
 import { originOf, type Episode, type EpisodePhase } from '../../charts/failover/Episode.ts';
+import { measurePhases, type MeasuredPhase } from '../../charts/failover/measurePhases.ts';
 import { formatDuration, groupDigits } from '../../charts/time/formatTime.ts';
 import type { AxisTick } from '../../charts/time/placeTicks.ts';
-import type { TimeView } from '../../charts/time/TimeView.ts';
 import type { T } from '../../i18n/useT.ts';
 import type { Access } from '../../protocol/Availability.ts';
-import { explainPhase, phaseName } from './phaseWords.ts';
+import { explainElection, explainPhase, phaseName } from './phaseWords.ts';
 
 type NameOf = (node: number) => string;
 
-export interface PhaseRow extends EpisodePhase {
+export interface PhaseRow extends MeasuredPhase {
   readonly title: string;
   readonly explanation: string;
-  /** Where the explanation is placed relative to the bar, chosen so that it has the most space. */
-  readonly side: 'before' | 'over' | 'after';
-  readonly isLongest: boolean;
 }
 
 const FAULT_WORDS = {
@@ -31,38 +28,45 @@ const NAMES_MAX = 2;
 /** Durations of at least this length are not shown in milliseconds, which would be hard to read. */
 const LONG_US = 100_000_000;
 
+/** Returns every phase of a failover, as its details list them. */
 export function phaseRows(
   t: T,
   episode: Episode,
-  { view, nowUs }: { readonly view: TimeView; readonly nowUs: number },
+  nowUs: number,
   nameOf: NameOf,
 ): readonly PhaseRow[] {
-  const shareOf = (atUs: number): number => (atUs - view.fromUs) / (view.toUs - view.fromUs);
-  const lengths = episode.phases.map(({ name, startUs, endUs }) =>
-    endUs < 0 || name === 'reconfigure' ? 0 : endUs - startUs,
-  );
-  const longest = episode.endUs < 0 ? -1 : lengths.indexOf(Math.max(...lengths));
-  return episode.phases.map((phase, at) => {
-    const before = shareOf(phase.startUs);
-    const after = Math.max(0, 1 - shareOf(phase.endUs < 0 ? nowUs : phase.endUs));
-    return {
-      ...phase,
-      title: phaseName(t, phase, episode),
-      explanation: explainPhase(t, phase, episode, nameOf),
-      side: phase.state === 'blocked' ? (before > 0.55 ? 'before' : 'over') : sideOf(before, after),
-      isLongest: at === longest,
-    };
-  });
+  return measurePhases(episode, nowUs).map((phase, at) => ({
+    ...phase,
+    title: phaseName(t, phase, episode),
+    explanation: at < episode.phases.length ? explainPhase(t, phase, episode, nameOf) : '',
+  }));
 }
 
 /**
- * Chooses where to place a phase's explanation.
- * @param before the fraction of the row that is free before the bar
- * @param after the fraction of the row that is free after the bar
+ * Returns the phases that get a track. The vote takes only milliseconds, so it shares one track with
+ * the election delay.
  */
-function sideOf(before: number, after: number): PhaseRow['side'] {
-  if (before < 0.42 && after < 0.52) return 'over';
-  return before >= after ? 'before' : 'after';
+export function phaseTracks(
+  t: T,
+  episode: Episode,
+  rows: readonly PhaseRow[],
+  nameOf: NameOf,
+): readonly PhaseRow[] {
+  const own = rows.slice(0, episode.phases.length);
+  const at = own.findIndex(({ name }) => name === 'delay');
+  const [delay, vote] = [own[at], own[at + 1]];
+  if (delay === undefined || vote === undefined) return own;
+  const hasBoth = delay.startUs >= 0 && vote.startUs >= 0;
+  const election = {
+    ...(vote.startUs < 0 ? delay : vote),
+    ...(hasBoth && { startUs: delay.startUs, expectedUs: delay.expectedUs }),
+    title: t('failover.name_election'),
+  };
+  const won =
+    delay.state === 'done' && vote.state === 'done'
+      ? explainElection(t, episode, formatLength(delay, originOf(episode)), nameOf)
+      : null;
+  return own.toSpliced(at, 2, { ...election, explanation: won ?? election.explanation });
 }
 
 /**

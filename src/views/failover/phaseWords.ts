@@ -68,6 +68,31 @@ export function explainPhase(t: T, phase: EpisodePhase, episode: Episode, nameOf
     : explainSentinels(t, phase, failover, { ...about, leader: nameOf(failover.leader) });
 }
 
+/** Explains a won election. Returns null if it did not consist of one delay and one vote. */
+export function explainElection(
+  t: T,
+  episode: Episode,
+  delay: string,
+  nameOf: NameOf,
+): string | null {
+  const { source, successor } = episode;
+  if (source.kind !== 'automatic' || source.failover.by !== 'cluster') return null;
+  if (source.failover.isForced) return null;
+  return t(`failover.election_${delayKind(source.failover)}`, {
+    replica: nameOf(successor),
+    delay,
+  });
+}
+
+function delayKind({
+  scheduledAtUs,
+  failAtUs,
+  expected,
+}: ClusterFailover): 'retry' | 'skipped' | 'waited' {
+  if (scheduledAtUs - failAtUs > PROMPT_US) return 'retry';
+  return expected.delayMs[0] === 0 ? 'skipped' : 'waited';
+}
+
 type About = Readonly<Record<string, string>>;
 
 function tense({ state }: EpisodePhase): 'running' | 'done' {
@@ -114,11 +139,11 @@ function explainCluster(
   failover: ClusterFailover,
   about: About,
 ): string {
-  const { waitingFor, failAtUs, scheduledAtUs, expected, isReplaced } = failover;
+  const { waitingFor, isReplaced } = failover;
   const { have = 0, need, suspecting = 0 } = waitingFor ?? {};
   if (phase.name === 'delay') {
-    if (scheduledAtUs - failAtUs > PROMPT_US) return t('failover.retry', about);
-    const isSkipped = phase.state === 'done' && expected.delayMs[0] === 0;
+    if (delayKind(failover) === 'retry') return t('failover.retry', about);
+    const isSkipped = phase.state === 'done' && delayKind(failover) === 'skipped';
     return t(isSkipped ? 'failover.delay_skipped' : 'failover.delay', about);
   }
   if (isReplaced && (phase.name === 'detect' || phase.name === 'agree'))

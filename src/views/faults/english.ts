@@ -20,7 +20,7 @@ export const english = {
   cutOneWay: '{{from}} → ✕ {{to}}',
   none: 'No network fault is active.',
   kill: 'Kill a node',
-  killShort: 'Kill',
+  killShort: 'Faults',
   partitionNetwork: 'Partition the network',
   partitionShort: 'Partition',
   more: 'More faults',

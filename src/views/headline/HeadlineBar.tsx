@@ -4,9 +4,8 @@ import { useNameOf } from '../../store/nodeNames.ts';
 import { togglePlaying } from '../../store/actions.ts';
 import {
   ACTUAL_STATE,
-  showSheetTab,
+  showTimelineDetails,
   showViewOf,
-  setDockOpen,
   setDrawingPartition,
   useLayout,
 } from '../../store/layout.ts';
@@ -106,12 +105,6 @@ const EARLY_WARNINGS: ReadonlySet<PageHeadline['code']> = new Set([
   'handoverTimedOut',
 ] as const);
 
-/** Opens the Failover panel, which lists every current cause with its advice. */
-function showAdvice(): void {
-  setDockOpen('lanes', true);
-  showSheetTab('phases');
-}
-
 function HeadlineSentence() {
   const t = useT();
   const headline = useHeadline();
@@ -149,7 +142,7 @@ function HeadlineSentence() {
     >
       {!isSlow && <Why />}
       {!isSlow && EARLY_WARNINGS.has(headline.code) && (
-        <Button onClick={showAdvice}>{t('headline.advice')}</Button>
+        <Button onClick={showTimelineDetails}>{t('headline.advice')}</Button>
       )}
       {(isFirst || isLeft) && <LearnOffer />}
       {!isSlow && headline.failover?.outcome === 'won' && <Replay failover={headline.failover} />}

@@ -37,7 +37,7 @@ export const chinese: Translated<typeof english> = {
   word_acked: '已确认、丢失',
   meaning_acked: '客户端收到 OK，写入即为已确认。主从复制是异步的，因此已确认的写入仍可能丢失。',
   keys: '快捷键',
-  timelineKeys: '“泳道与事件”中的快捷键',
+  timelineKeys: '时间线中的快捷键',
   key_cursor: '移动时间游标；按住 Shift 加速',
   key_zoom: '放大、缩小',
   key_pan: '向左或向右平移',

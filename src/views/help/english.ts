@@ -42,7 +42,7 @@ export const english = {
   meaning_acked:
     'A write is acknowledged when the client receives OK. Replication is asynchronous, so an acknowledged write can still be lost.',
   keys: 'Keyboard shortcuts',
-  timelineKeys: 'Shortcuts in Lanes and events',
+  timelineKeys: 'Shortcuts in the timeline',
   key_cursor: 'Move through time; hold Shift to move faster',
   key_zoom: 'Zoom in, zoom out',
   key_pan: 'Pan left or right',

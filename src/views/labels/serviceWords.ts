@@ -52,22 +52,19 @@ export function serviceLabels(
   if (look === 'served') return [t(`failover.served_${access}`)];
   if (look === 'starting' || look === 'unknown') return [t(`failover.${look}`)];
   if (look !== 'failing') return [t(`failover.writes_${look}`), t(`failover.${look}`)];
-  return outage === undefined
-    ? [t(`failover.failing_${access}`)]
-    : outageLabels(t, outage, access, brief);
+  return outage === undefined ? [t('failover.failing')] : outageLabels(t, outage, brief);
 }
 
-function outageLabels(t: T, outage: Outage, access: Access, brief: Brief): readonly string[] {
+function outageLabels(t: T, outage: Outage, brief: Brief): readonly string[] {
   const length = formatDuration(outage.toUs - outage.fromUs);
   const reason = reasonLabel(t, mainPhase(outage) as OutagePhase);
   const all = [...new Set(outage.phases.map((phase) => reasonLabel(t, phase)))];
   const reasons = all.length > REASONS_MAX ? reason : all.join(' → ');
-  const what = t(`failover.${outage.isOver ? 'failed' : 'ongoing'}_${access}`, { length });
+  const what = t(outage.isOver ? 'failover.failed' : 'failover.ongoing', { length });
   const labels = [
     t('failover.because', { what, reasons }),
     t('failover.because', { what, reasons: reason }),
-    t('failover.because', { what: length, reasons: reason }),
-    ...(brief === 'reason' ? [reason] : []),
+    ...(brief === 'reason' ? [`${reason} ${length}`, reason] : [what]),
     length,
   ];
   return [...new Set(labels)].toSorted((a, b) => textEm(b, true) - textEm(a, true));

@@ -8,6 +8,3 @@ export const StateCharts = lazyComponent(() =>
   import('./StateCharts.tsx').then((part) => part.StateCharts),
 );
 export const Sliders = lazyComponent(() => import('./Sliders.tsx').then((part) => part.Sliders));
-export const FailoverTimeline = lazyComponent(() =>
-  import('../failover/FailoverTimeline.tsx').then((part) => part.FailoverTimeline),
-);

@@ -67,12 +67,11 @@ export type PanelPlacement =
   | { readonly at: 'left' }
   /** The panel is shown over the right-hand panels while it is open. See `coverSide`. */
   | { readonly at: 'cover' }
-  /**
-   * The panel is docked on the right, below the previous panel in the list, or at the bottom,
-   * beside the previous panel.
-   */
+  /** The panel is below the main view, which only the timeline uses. */
+  | { readonly at: 'bottom' }
+  /** The panel is docked on the right, below the previous panel in the list. */
   | {
-      readonly at: 'right' | 'bottom';
+      readonly at: 'right';
       /**
        * The collapsible page area (dock) that contains the panel. The panel is visible while that
        * area is open.

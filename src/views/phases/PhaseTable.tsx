@@ -1,86 +1,102 @@
+import { Check, CircleDashed, TriangleAlert } from 'lucide-react';
+import { Fragment } from 'react';
+import { lengthUs } from '../../analysis/outcome.ts';
+import type { Rows } from '../../base/csv.ts';
+import { originOf, type Episode } from '../../charts/failover/Episode.ts';
 import {
-  expectedTotalUs,
-  shownMs,
-  summedPhases,
-  wholeEndUs,
-} from '../../charts/phases/failoverPhases.ts';
-import type { FailoverPhase } from '../../charts/phases/phase.ts';
-import { formatRange, groupDigits } from '../../charts/time/formatTime.ts';
-import { useT } from '../../i18n/useT.ts';
-import type { FailoverPhases } from '../../protocol/Summary.ts';
-import { onFrame } from '../../store/link/frameLoop.ts';
-import { LiveCanvas } from '../../ui/LiveCanvas.tsx';
-import { LiveText } from '../../ui/LiveText.tsx';
-import styles from './PhasesView.module.css';
-import { drawTotal } from './drawPhases.ts';
-import { keyOf, livePhases } from './livePhases.ts';
-import { PhaseRow } from './PhaseRow.tsx';
+  expectedWholeUs,
+  measurePhases,
+  type DurationRange,
+} from '../../charts/failover/measurePhases.ts';
+import { formatDuration, formatRange } from '../../charts/time/formatTime.ts';
+import { useT, type T } from '../../i18n/useT.ts';
+import { nameOf } from '../../store/nodeNames.ts';
+import { runStore, useRun, type RunState } from '../../store/run.ts';
+import { formatLength, phaseRows, type PhaseRow } from '../failover/phaseRows.ts';
+import { latestSummary } from '../runData/latestSummary.ts';
+import styles from './Details.module.css';
+import { phaseHint, totalHint } from './phaseHint.ts';
 
-/**
- * A table with a failover's total duration, followed by its phases on the same axis. Phases that
- * run in parallel can be far longer, so they get no bar.
- */
-export function PhaseTable({ failover }: { readonly failover: FailoverPhases }) {
+const VERDICTS = {
+  within: [Check, 'phases.verdictWithin'],
+  early: [TriangleAlert, 'phases.verdictEarly'],
+  late: [TriangleAlert, 'phases.verdictLate'],
+  unknown: [CircleDashed, 'phases.verdictUnknown'],
+} as const;
+
+interface PhaseTableProps {
+  readonly episode: Episode;
+  readonly selected: string | null;
+}
+
+/** Lists the durations that the timeline draws, each beside its expected range. */
+export function PhaseTable({ episode, selected }: PhaseTableProps) {
   const t = useT();
-  const id = keyOf(failover);
-  const live = () => livePhases(id);
-  const { phases } = live();
-  const summed = summedPhases(phases);
-  const rowOf = (phase: FailoverPhase) => (
-    <PhaseRow
-      key={phase.name}
-      failover={failover}
-      phase={phase}
-      live={live}
-      place={phases.indexOf(phase)}
-      hasBar={summed.includes(phase)}
-    />
+  const isOpen = useRun((run) =>
+    measurePhases(episode, latestUs(run)).some(({ state }) => state === 'running'),
   );
-  const [expectedMinUs, expectedMaxUs] = expectedTotalUs(failover);
+  const nowUs = useRun((run) => (isOpen ? latestUs(run) : episode.endUs));
+  const rows = phaseRows(t, episode, nowUs, nameOf);
+  const [originUs, { source, outage }] = [originOf(episode), episode];
+  const failover = source.kind === 'automatic' ? source.failover : null;
+  const isRunning = episode.phases.some(({ state }) => state === 'running');
+  const totalEndUs = episode.endUs >= 0 ? episode.endUs : isRunning ? nowUs : -1;
+  const lengthOf = ({ state, startUs, endUs }: PhaseRow): string => {
+    if (state === 'blocked') return t('failover.isBlocked');
+    if (startUs < 0) return t(state === 'skipped' ? 'phases.never' : 'phases.notYet');
+    return formatLength({ startUs, endUs: endUs < 0 ? nowUs : endUs }, originUs);
+  };
   return (
     <table className={styles.table}>
       <thead>
         <tr>
-          <th scope="col" colSpan={2}>
-            {t('phases.columnPhase')}
-          </th>
-          <th scope="col" className={styles.number}>
-            {t('phases.columnTook')}
-          </th>
-          <th scope="col" colSpan={2} className={styles.promise}>
-            {t('phases.columnPromise')}
-          </th>
+          <th scope="col">{t('phases.columnPhase')}</th>
+          <th scope="col">{t('phases.columnTook')}</th>
+          {failover && (
+            <th scope="col" colSpan={2}>
+              {t('phases.columnPromise')}
+            </th>
+          )}
         </tr>
       </thead>
       <tbody>
-        <tr className={styles.total} title={totalHint(failover, t)}>
+        <tr className={styles.total} title={failover ? totalHint(failover, t) : undefined}>
           <th scope="row">{t('phases.total')}</th>
-          <td className={styles.bar}>
-            <LiveCanvas
-              className={styles.canvas}
-              subscribe={onFrame}
-              stamp={() =>
-                live()
-                  .phases.map((one) => one.endUs)
-                  .join('/')
-              }
-              draw={(surface) => {
-                const now = live();
-                drawTotal(surface, now.phases, now.axis);
-              }}
-            />
+          <td>
+            {totalEndUs < 0
+              ? t('phases.notYet')
+              : formatLength({ startUs: originUs, endUs: totalEndUs }, originUs)}
           </td>
-          <td className={styles.number}>
-            <LiveText subscribe={onTick} read={() => totalText(id) ?? t('phases.notYet')} />
-          </td>
-          <td className={styles.promise} colSpan={2}>
-            {formatRange(expectedMinUs, expectedMaxUs)}
-          </td>
+          <td>{rangeText(t, expectedWholeUs(episode))}</td>
         </tr>
-        <NoteRow text={timeoutText(failover, t)} />
-        {summed.map(rowOf)}
-        {summed.length < phases.length && <NoteRow text={t('phases.inParallel')} />}
-        {phases.filter((phase) => !summed.includes(phase)).map(rowOf)}
+        {rows.map((row, at) => {
+          const hint = failover ? phaseHint(failover, row.name, t) : '';
+          const isSelected = row.name === selected;
+          return (
+            <Fragment key={row.name}>
+              {row.isParallel && !rows[at - 1]?.isParallel && (
+                <NoteRow text={t('phases.inParallel')} />
+              )}
+              <tr title={hint} aria-current={isSelected || undefined}>
+                <th scope="row">{row.title}</th>
+                <td>{lengthOf(row)}</td>
+                <td>{rangeText(t, row.expectedUs)}</td>
+                <td>
+                  <Verdict verdict={row.verdict} />
+                </td>
+              </tr>
+              {isSelected && hint !== '' && <NoteRow text={hint} />}
+            </Fragment>
+          );
+        })}
+        {outage !== undefined && outage.fromUs > originUs && (
+          <NoteRow
+            text={t('phases.laterOutage', {
+              after: formatDuration(outage.fromUs - originUs),
+              length: formatDuration(lengthUs(outage)),
+            })}
+          />
+        )}
       </tbody>
     </table>
   );
@@ -89,36 +105,49 @@ export function PhaseTable({ failover }: { readonly failover: FailoverPhases }) 
 function NoteRow({ text }: { readonly text: string }) {
   return (
     <tr>
-      <td colSpan={5} className={styles.note}>
+      <td colSpan={4} className={styles.note}>
         {text}
       </td>
     </tr>
   );
 }
 
-function timeoutText(failover: FailoverPhases, t: ReturnType<typeof useT>): string {
-  return failover.by === 'cluster'
-    ? t('phases.nodeTimeout', { ms: String(failover.nodeTimeoutMs) })
-    : t('phases.downAfter', { ms: String(failover.downAfterMs) });
+function Verdict({ verdict }: Pick<PhaseRow, 'verdict'>) {
+  const t = useT();
+  if (verdict === 'free') return null;
+  const [Icon, word] = VERDICTS[verdict];
+  return (
+    <span title={t(word)}>
+      <Icon size={13} aria-hidden />
+      <span className="visually-hidden">{t(word)}</span>
+    </span>
+  );
 }
 
-function totalHint(failover: FailoverPhases, t: ReturnType<typeof useT>): string {
-  if (failover.by === 'cluster')
-    return t('phases.hintTotal', { timeout: `${failover.nodeTimeoutMs} ms` });
-  return t('phases.hintSentinelTotal', { downAfter: `${failover.downAfterMs} ms` });
+function latestUs({ summary }: RunState): number {
+  return summary === null ? 0 : latestSummary(summary).nowUs;
 }
 
-/**
- * Formats the total duration of the failover's phases so far, or returns null if the failover is
- * stuck before a phase that has not started.
- */
-function totalText(id: string): string | null {
-  const { phases, axis } = livePhases(id);
-  const endUs = wholeEndUs(phases);
-  if (endUs < 0) return null;
-  return `${groupDigits(shownMs({ startUs: axis.fromUs, endUs }, axis.fromUs))} ms`;
+function rangeText(t: T, range: DurationRange | null): string {
+  if (range === null) return '';
+  return range[1] === Infinity ? t('phases.onceHealed') : formatRange(...range);
 }
 
-function onTick(draw: (timeMs: number) => void): () => void {
-  return onFrame((_frame, timeMs) => draw(timeMs));
+/** The CSV format has fewer states than the timeline. */
+const CSV_STATES = { blocked: 'running', abandoned: 'done', skipped: 'never' } as const;
+
+/** Returns the table's data for export. The times of a phase that has not started are empty. */
+export function phaseCsv(episode: Episode): Rows {
+  const nowUs = latestUs(runStore.getState());
+  const rows = measurePhases(episode, nowUs).map(({ name, state, startUs, endUs, expectedUs }) => [
+    name,
+    startUs < 0 && state === 'blocked'
+      ? 'waiting'
+      : (CSV_STATES[state as keyof typeof CSV_STATES] ?? state),
+    ...(startUs < 0
+      ? [null, null]
+      : [startUs / 1e6, ((endUs < 0 ? nowUs : endUs) - startUs) / 1000]),
+    ...(expectedUs?.map((us) => us / 1000) ?? [null, null]),
+  ]);
+  return [['phase', 'state', 'start_s', 'took_ms', 'promised_min_ms', 'promised_max_ms'], ...rows];
 }

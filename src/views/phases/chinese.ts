@@ -2,8 +2,6 @@ import type { Translated } from '../../i18n/Translated.ts';
 import type { english } from './english.ts';
 
 export const chinese: Translated<typeof english> = {
-  tab: '故障转移',
-  title: '故障转移',
   empty: '还没有发生故障转移。终止一个带副本的主节点，即可在这里看到各个阶段。',
   noReplicas: '还没有发生故障转移。这个集群没有副本：请新建带副本的集群。',
   noCluster: '此部署没有自动故障转移。向副本发送 REPLICAOF NO ONE 可以手动提升它。',
@@ -16,7 +14,6 @@ export const chinese: Translated<typeof english> = {
   later: '下一次故障转移',
   noEarlier: '这是第一次',
   noLater: '这是最后一次',
-  showChain: '在时间线上显示因果链',
   epoch: '纪元 {{epoch}}',
   outcomeRunning: '进行中',
   outcomeWon: '已完成',
@@ -26,7 +23,7 @@ export const chinese: Translated<typeof english> = {
   columnTook: '耗时',
   columnPromise: '预期范围',
   total: '合计',
-  hintTotal: '从故障发生到首次写入成功。预期范围按节点超时 {{timeout}} 计算。',
+  hintTotal: '从第一个阶段开始到首次写入成功。预期范围按节点超时 {{timeout}} 计算。',
   phaseDetect: '故障检测',
   phaseAgree: '达成共识',
   phaseDelay: '选举等待',
@@ -54,7 +51,7 @@ export const chinese: Translated<typeof english> = {
   phaseReconfigure: '重新配置',
   phaseSwitch: '地址切换',
   hintSentinelTotal:
-    '从故障发生到首次写入成功。预期范围按 down-after-milliseconds 为 {{downAfter}} 计算。',
+    '从第一个阶段开始到首次写入成功。预期范围按 down-after-milliseconds 为 {{downAfter}} 计算。',
   hintSdown:
     '从故障发生到首个哨兵判定主节点主观下线（+sdown），即 PING 在 down-after-milliseconds（{{downAfter}}）内一直没有响应。',
   hintOdown:
@@ -71,7 +68,6 @@ export const chinese: Translated<typeof english> = {
   hintSwitch:
     '从副本被提升到所有运行中的哨兵都发布 +switch-master，领导者通常最后发布。此阶段不计入合计。',
   notYet: '–',
-  never: '未发生',
   onceHealed: '恢复连通后',
   verdictWithin: '在预期范围内',
   verdictEarly: '快于预期',
@@ -150,12 +146,7 @@ export const chinese: Translated<typeof english> = {
   abortNotElected: '没有选出领导者。',
   abortNoGoodSlave: '没有可以提升的副本。',
   abortSlaveTimeout: '选定的副本没有成为主节点。',
-  handover: '手动故障转移：{{master}} → {{replica}}',
   handoverForced: '{{how}} 不会等待 {{master}}，因此尚未复制到 {{replica}} 的写入会丢失。',
-  handoverPause: '暂停写入',
-  handoverOffsets: '追平偏移量',
-  handoverVote: '投票',
-  handoverSwitch: '角色切换',
   handoverWaited: '发往 {{master}} 的写入等待了 {{time}}。',
   exposed: '如果 {{master}} 现在宕机，没有节点能接替它：{{reason}}。',
   exposedReplica: '如果 {{master}} 现在宕机，{{node}} 无法接替它：{{reason}}。',
@@ -187,7 +178,8 @@ export const chinese: Translated<typeof english> = {
   stays_unwatched: '无法故障转移：没有哨兵在监控。请手动提升一个副本。',
   stays_forgotten: '重启时没有已持久化的数据，因此没有节点负责这些槽。',
   waveRetry_other: '{{count}} 个副本得票不足，最早的一个将在 {{seconds}} 秒后重试。',
-  nodeTimeout: 'cluster-node-timeout 为 {{ms}} ms',
-  downAfter: 'down-after-milliseconds 为 {{ms}}',
   inParallel: '并行阶段，不计入合计：',
+  title: '故障转移',
+  never: '未发生',
+  laterOutage: '服务中断在故障发生 {{after}} 后才开始，持续了 {{length}}，因此比合计耗时短。',
 };

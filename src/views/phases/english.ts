@@ -1,6 +1,4 @@
 export const english = {
-  tab: 'Failover',
-  title: 'Failover',
   empty: 'No failover yet. Kill a master that has a replica to see each phase here.',
   noReplicas:
     'No failover yet. This cluster has no replicas, so start one with replicas to see a failover.',
@@ -15,7 +13,6 @@ export const english = {
   later: 'Later failover',
   noEarlier: 'this is the first failover',
   noLater: 'this is the last failover',
-  showChain: 'Show its causes on the timeline',
   epoch: 'epoch {{epoch}}',
   outcomeRunning: 'running',
   outcomeWon: 'completed',
@@ -26,7 +23,7 @@ export const english = {
   columnPromise: 'Expected range',
   total: 'Total',
   hintTotal:
-    'From the fault to the first successful write. The expected range assumes a node timeout of {{timeout}}.',
+    'From the start of the first phase to the first successful write. The expected range assumes a node timeout of {{timeout}}.',
   phaseDetect: 'Detection',
   phaseAgree: 'Agreement',
   phaseDelay: 'Election delay',
@@ -56,7 +53,7 @@ export const english = {
   phaseReconfigure: 'Reconfiguration',
   phaseSwitch: 'Address switch',
   hintSentinelTotal:
-    'From the fault to the first successful write. The expected range assumes that down-after-milliseconds is {{downAfter}}.',
+    'From the start of the first phase to the first successful write. The expected range assumes that down-after-milliseconds is {{downAfter}}.',
   hintSdown:
     'From the fault until the first Sentinel marks the master as down (+sdown). This happens when a PING goes unanswered for down-after-milliseconds ({{downAfter}}).',
   hintOdown:
@@ -74,7 +71,6 @@ export const english = {
   hintSwitch:
     'This phase lasts from the promotion until every running Sentinel has published +switch-master, which the leader usually does last. It is not part of the total.',
   notYet: '–',
-  never: 'not reached',
   onceHealed: 'once reachable',
   verdictWithin: 'within the expected range',
   verdictEarly: 'faster than expected',
@@ -161,13 +157,8 @@ export const english = {
   abortNotElected: 'No leader was elected.',
   abortNoGoodSlave: 'There was no replica to promote.',
   abortSlaveTimeout: 'The selected replica did not become a master.',
-  handover: 'Manual failover: {{master}} → {{replica}}',
   handoverForced:
     '{{how}} did not wait for {{master}}, so writes that had not reached {{replica}} are lost.',
-  handoverPause: 'Write pause',
-  handoverOffsets: 'Offset catch-up',
-  handoverVote: 'Vote',
-  handoverSwitch: 'Role switch',
   handoverWaited: 'Writes to {{master}} were delayed by {{time}}.',
   exposed: 'If {{master}} failed now, it could not be replaced: {{reason}}.',
   exposedReplica: 'If {{master}} failed now, {{node}} could not replace it: {{reason}}.',
@@ -205,9 +196,11 @@ export const english = {
   stays_forgotten: 'restarted with no persisted data, so no node claims the slots.',
   waveRetry_one: '{{count}} replica got too few votes and will retry in {{seconds}} s.',
   waveRetry_other: '{{count}} replicas got too few votes. The first will retry in {{seconds}} s.',
-  nodeTimeout: 'with cluster-node-timeout {{ms}} ms',
-  downAfter: 'with down-after-milliseconds {{ms}}',
   inParallel: 'In parallel, not part of the total:',
+  title: 'Failover',
+  never: 'not reached',
+  laterOutage:
+    'The outage began {{after}} after the fault and lasted {{length}}, so it is shorter than the total.',
 } as const;
 
 declare module '../../i18n/translate.ts' {

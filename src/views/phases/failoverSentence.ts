@@ -128,7 +128,7 @@ function causeFacts(
   return { node: nameOf(candidate), master: nameOf(failover.master), keys, age };
 }
 
-function sharedParams({ failover, nameOf }: Facts, t: T): Params {
+function sharedParams({ failover, nameOf, originUs = failover.faultAtUs }: Facts, t: T): Params {
   const master = nameOf(failover.master);
   const candidate = failover.waitingFor?.candidate ?? -1;
   const params = {
@@ -138,7 +138,7 @@ function sharedParams({ failover, nameOf }: Facts, t: T): Params {
     candidate: candidate < 0 ? t('phases.aReplica') : nameOf(candidate),
     rank: Math.max(0, failover.rank),
     // The delay is measured as in the phase table, from FAIL to the vote request.
-    delay: `${shownMs({ startUs: failover.failAtUs, endUs: failover.startedAtUs }, failover.faultAtUs)} ms`,
+    delay: `${shownMs({ startUs: failover.failAtUs, endUs: failover.startedAtUs }, originUs)} ms`,
     epoch: failover.epoch,
     votes: failover.votes,
     votesNeeded: failover.votesNeeded,

@@ -1,16 +1,21 @@
 /** Explains where a phase starts and ends, and which current settings determine its duration. */
-import type { PhaseName } from '../../charts/phases/phase.ts';
 import type { T } from '../../i18n/useT.ts';
 import type { ClusterFailover, FailoverPhases, SentinelFailover } from '../../protocol/Summary.ts';
 
-export function phaseHint(failover: FailoverPhases, phase: PhaseName, t: T): string {
+export function phaseHint(failover: FailoverPhases, phase: string, t: T): string {
   if (failover.by === 'cluster') return clusterHint(failover, phase, t);
   return phase in OF_SENTINELS
     ? t(OF_SENTINELS[phase as keyof typeof OF_SENTINELS], settingsOf(failover))
     : '';
 }
 
-function clusterHint({ expected, isReplaced }: ClusterFailover, phase: PhaseName, t: T): string {
+export function totalHint(failover: FailoverPhases, t: T): string {
+  return failover.by === 'cluster'
+    ? t('phases.hintTotal', { timeout: `${failover.nodeTimeoutMs} ms` })
+    : t('phases.hintSentinelTotal', settingsOf(failover));
+}
+
+function clusterHint({ expected, isReplaced }: ClusterFailover, phase: string, t: T): string {
   const unit = expected.scaledUnitMs;
   if (phase === 'detect' && isReplaced) return t('phases.hintDetectReplaced');
   if (phase === 'detect' && unit !== null) return t('phases.hintDetectBackoff');

@@ -12,6 +12,8 @@ export interface SentenceFacts<Phases extends FailoverPhases = FailoverPhases> {
   readonly hasClients: boolean;
   /** The length of the failover's outage, if that began no later than the fault. */
   readonly outageUs?: number;
+  /** The time from which the timeline counts, if that is earlier than the fault. */
+  readonly originUs?: number;
 }
 
 /** Makes the sentence report the same end and length as the run's outage. */

@@ -3,6 +3,8 @@
  * state snapshots that are drawn and, during a seek, directly from the simulation worker. They are
  * stored outside React and sampling never stops, so a panel opened later can show the past minute.
  */
+import { SECOND_US } from '../../base/timeUnits.ts';
+import { isLargeCluster } from '../../charts/large/isLargeCluster.ts';
 import { RingSeries } from '../../charts/series/RingSeries.ts';
 import { FrameHeader, NodeField, type FrameView } from '../../protocol/Frame.ts';
 import { LAG_STEP_US, LagField, type LagSnapshot } from '../../protocol/LagSnapshot.ts';
@@ -17,6 +19,9 @@ const SPAN_US = 60_000_000;
 const UNKNOWN = [Number.NaN, Number.NaN, 0];
 
 const series: RingSeries[] = [];
+/** The timeline also needs each replica's lag for an hour, which a large cluster has no memory for. */
+const LONG_SERIES = { stepUs: SECOND_US, buckets: 3_600, fields: 1 };
+const longSeries: (RingSeries | undefined)[] = [];
 let lastSerial = -1;
 const shown = {
   bytes: new HeldLag(),
@@ -27,6 +32,17 @@ const shown = {
 export function startLagSampling(): void {
   onFrame(sampleFrame);
   onPassedLag(samplePassed);
+}
+
+/**
+ * Returns a replica's peak lag as a time, or NaN if there is no sample. It is the peak of a whole
+ * second if `isCoarse` is set, or if the finer samples of that time have been overwritten.
+ */
+export function lagUsAt(node: number, atUs: number, isCoarse = false): number {
+  const fine = (field: number): number =>
+    series[node]?.at(Math.floor(atUs / LAG_STEP_US), field) ?? Number.NaN;
+  if (!isCoarse && !Number.isNaN(fine(LagField.isFullSync))) return fine(LagField.ageUs);
+  return longSeries[node]?.at(Math.floor(atUs / SECOND_US), 0) ?? fine(LagField.ageUs);
 }
 
 export function lagSeries(node: number): RingSeries | undefined {
@@ -40,7 +56,7 @@ export function shownLag(node: number, unit: keyof typeof shown = 'bytes'): numb
 
 function samplePassed({ moments, validUntilUs }: HostEvents['lag.passed']): void {
   if (validUntilUs !== null) {
-    for (const one of series) one.forgetAfter(validUntilUs);
+    for (const one of [...series, ...longSeries]) one?.forgetAfter(validUntilUs);
     // Do not sample a state snapshot that is still waiting to be drawn, because it belongs to the
     // previous run or to a discarded history.
     lastSerial = frames.serial;
@@ -59,6 +75,12 @@ function sampleFrame(frame: FrameView | null, timeMs: number, serial: number): v
 function keep({ atUs, nodes }: LagSnapshot): void {
   for (const [node, lag] of nodes.entries())
     (series[node] ??= createSeries()).samplePeak(atUs, lag ?? UNKNOWN);
+  if (isLargeCluster(nodes.length)) return;
+  for (const [node, lag] of nodes.entries())
+    if (lag !== null)
+      (longSeries[node] ??= new RingSeries(LONG_SERIES)).samplePeak(atUs, [
+        lag[LagField.ageUs] ?? Number.NaN,
+      ]);
 }
 
 function createSeries(): RingSeries {

@@ -1,22 +1,22 @@
-import { useEffect, useRef, useState } from 'react';
-import type { KeyboardEvent } from 'react';
-import { formatClock, formatDelta } from '../../charts/time/formatTime.ts';
+import { ArrowLeftToLine, ArrowRightToLine } from 'lucide-react';
+import { useEffect, useRef, useState, type KeyboardEvent } from 'react';
 import { eventAtTime } from '../../charts/timeline/eventAtTime.ts';
 import { eventSeverity } from '../../charts/timeline/eventSeverity.ts';
-import { indexOfSeq } from '../../charts/timeline/traceChain.ts';
+import { indexOfSeq, nextOnPath } from '../../charts/timeline/traceChain.ts';
 import { useT } from '../../i18n/useT.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import { useRun } from '../../store/run.ts';
 import { selectionStore, useSelection } from '../../store/selection.ts';
-import { useTrace } from '../../store/trace.ts';
+import { traceStore, useTrace } from '../../store/trace.ts';
+import { IconButton } from '../../ui/IconButton.tsx';
 import { useMedia } from '../../ui/useMedia.ts';
 import styles from './EventList.module.css';
-import { chooseEvent, seekToChosen } from './followCauses.ts';
-import { originMoment } from './origin.ts';
+import { causeOf, chooseEvent, seekToChosen, toCause, toEffect } from './followCauses.ts';
+import { timeSince } from './origin.ts';
 import { scrollRowIntoView, useFollowedRow } from '../../ui/useFollowedRow.ts';
 import { useWindowedRows } from '../../ui/useWindowedRows.ts';
 import { useListedEvents } from './useListedEvents.ts';
-import type { RunWords } from './useRunWords.ts';
+import { useRunWords } from './useRunWords.ts';
 
 const ROW_PX = 22;
 /**
@@ -26,8 +26,8 @@ const ROW_PX = 22;
 const TWO_LINES_PX = 36;
 
 /** The run's events as a filterable text list. Only the visible rows are rendered. */
-export function EventList({ words }: { readonly words: RunWords }) {
-  const t = useT();
+export function EventList() {
+  const [t, words] = [useT(), useRunWords()];
   const [filter, setFilter] = useState('');
   const [hasQuiet, setQuiet] = useState(false);
   const epoch = useTrace((trace) => trace.epoch);
@@ -43,7 +43,6 @@ export function EventList({ words }: { readonly words: RunWords }) {
   useEffect(() => {
     if (chosenAt >= 0) scrollRowIntoView(box.current, chosenAt * rowPx, rowPx);
   }, [chosenAt, rowPx]);
-  const originUs = originMoment();
   return (
     <div className={styles.list}>
       <div className={styles.head}>
@@ -55,6 +54,7 @@ export function EventList({ words }: { readonly words: RunWords }) {
           placeholder={t('timeline.eventsFilterHint')}
           onChange={(event) => setFilter(event.target.value)}
         />
+        <CauseButtons chosen={chosen} />
         <label className={styles.quiet}>
           <input type="checkbox" checked={hasQuiet} onChange={() => setQuiet(!hasQuiet)} />
           {t('timeline.eventsQuiet')}
@@ -80,15 +80,36 @@ export function EventList({ words }: { readonly words: RunWords }) {
               isChosen={event.seq === chosen}
               isAhead={rows.first + at > newestAt}
               isReachable={event.seq === chosen || (chosenAt < 0 && at === 0)}
-              time={
-                originUs === null ? formatClock(event.atUs) : formatDelta(event.atUs - originUs)
-              }
+              time={timeSince(event.atUs)}
               text={textOf(event)}
             />
           ))}
         </ul>
       </div>
     </div>
+  );
+}
+
+function CauseButtons({ chosen }: { readonly chosen: number | null }) {
+  const t = useT();
+  const { events } = traceStore.getState().list;
+  return (
+    <>
+      <IconButton
+        icon={<ArrowLeftToLine size={16} />}
+        label={t('timeline.toCause')}
+        keys="["
+        whyNot={chosen === null || causeOf(chosen) ? null : t('timeline.noCause')}
+        onClick={toCause}
+      />
+      <IconButton
+        icon={<ArrowRightToLine size={16} />}
+        label={t('timeline.toEffect')}
+        keys="]"
+        whyNot={chosen === null || nextOnPath(events, chosen) ? null : t('timeline.noEffect')}
+        onClick={toEffect}
+      />
+    </>
   );
 }
 

@@ -28,7 +28,7 @@ function sumAt(tracks: readonly SpanTrack[], atUs: number): number {
  * @param band the index of a summary row (band): a site's index or, after the last site, the row of
  *   shards without a master
  */
-export function bandName({ history: { cluster }, t }: BandMoment, band: number): string {
+function bandName({ history: { cluster }, t }: BandMoment, band: number): string {
   const site = cluster.sites[band];
   return site === undefined ? t('timeline.noMaster') : siteName(t, cluster, site);
 }
@@ -45,7 +45,7 @@ export function bandCount({ history, atUs }: BandMoment, band: number): number {
  * Describes the problems that a summary row (band) of the timeline shows at this time, or returns
  * an empty list if there are none.
  */
-export function bandAnomalies(moment: BandMoment, band: number): readonly string[] {
+function bandAnomalies(moment: BandMoment, band: number): readonly string[] {
   const { history, atUs, t } = moment;
   const phrase = (key: Parameters<T>[0], count: number, site = ''): readonly string[] =>
     count === 0 ? [] : [t(key, { count, site })];
@@ -80,7 +80,7 @@ function waitingWords({ history, atUs, t }: BandMoment): readonly string[] {
 }
 
 /** Names the masters that cannot be replaced, or returns an empty string if there are none. */
-export function stuckWords({ history, atUs, t }: BandMoment): string {
+function stuckWords({ history, atUs, t }: BandMoment): string {
   const stuck = stuckAt(history, atUs);
   if (stuck === null) return '';
   const { cards, isCluster } = history.cluster;

@@ -1,6 +1,6 @@
-/** The timeline's camera: its time range, its scroll position, and whether it follows playback. */
-import { createStore } from 'zustand/vanilla';
+/** The time range that the timeline shows, and the user's ways of changing it. */
 import { useStore } from 'zustand';
+import { createStore } from 'zustand/vanilla';
 import { isLargeCluster } from '../../charts/large/isLargeCluster.ts';
 import {
   FOLLOWED_SPAN_US,
@@ -9,108 +9,160 @@ import {
   panView,
   revealTime,
   spanAtSpeed,
+  spanUs,
   zoomView,
+  type TimeBounds,
+  type TimeView,
 } from '../../charts/time/TimeView.ts';
-import type { TimeBounds, TimeView } from '../../charts/time/TimeView.ts';
-import { runStore, type RunState } from '../../store/run.ts';
+import { runStore } from '../../store/run.ts';
+import { selectionStore } from '../../store/selection.ts';
+import { shareUnchanged } from '../../store/shareUnchanged.ts';
 import { futureStore } from '../../store/time/future.ts';
 import { runClock } from '../../store/time/runClock.ts';
+import { isPast, resumeFromNow } from '../../store/time/toNow.ts';
+import { latestSummary } from '../runData/latestSummary.ts';
 
-export interface Camera {
+export type TimelineMode = 'failover' | 'whole' | 'live';
+
+export interface TimelineChoice {
+  readonly mode: TimelineMode;
+  /** The key of the failover to show, or null to show the most relevant failover. */
+  readonly episode: string | null;
+  /**
+   * The start time of the newest failover when the user made this choice. If a later fault occurs,
+   * the timeline switches to that fault, unless it is showing the whole run.
+   */
+  readonly newestUs: number;
+  /** The node that the user has selected since then, if the cluster is large. */
+  readonly focus?: number | null;
+}
+
+/** A range that the user has zoomed or panned to. It replaces the range of the mode. */
+export interface Zoom {
   readonly view: TimeView;
-  readonly scrollPx: number;
+  /** Whether only the range's length counts, because the range scrolls with the present. */
   readonly isFollowing: boolean;
 }
 
-/**
- * Minimum time span to show when zooming to an event's causes, so that a short chain of causes is
- * shown in context.
- */
-const SPAN_LEAST_US = 1_000_000;
+/** The choice that is in effect, with the range of its failover if it shows one. */
+export interface Framing extends TimelineChoice {
+  readonly framed: { readonly view: TimeView } | null;
+}
 
-/**
- * The fraction of the timeline's width used for a what-if simulation, which is drawn to the right
- * of the current time.
- */
-const FUTURE_SHARE = 0.45;
-const SPAN_WITH_FUTURE_US = 40_000_000;
+interface Camera {
+  readonly choice: TimelineChoice;
+  readonly zoom: Zoom | null;
+}
 
+export const AUTOMATIC: TimelineChoice = { mode: 'failover', episode: null, newestUs: -1 };
+
+/** A failover takes longer in a large cluster, so its live range is longer by this factor. */
 const LARGE_WIDENING = 4;
+/** A short chain of causes is shown with at least this much time around it. */
+const CHAIN_SPAN_MIN_US = 1_000_000;
 
-const AT_START: Camera = {
-  view: { fromUs: 0, toUs: FOLLOWED_SPAN_US },
-  scrollPx: 0,
-  isFollowing: true,
-};
+export const cameraStore = createStore<Camera>()(() => ({ choice: AUTOMATIC, zoom: null }));
+let framing: Framing = { mode: 'live', episode: null, newestUs: -1, framed: null };
 
-export const cameraStore = createStore<Camera>()(() => AT_START);
-
-runStore.subscribe((run, previous) => {
-  const { generation, transport } = run;
-  // Reset the view for a new run.
-  if (generation !== previous.generation) cameraStore.setState(AT_START);
-  const isWider = generation !== previous.generation && widening(run) > 1;
-  if (isWider || transport.speed !== previous.transport.speed) magnify(transport.speed);
+runStore.subscribe(({ generation }, previous) => {
+  if (generation !== previous.generation) cameraStore.setState({ choice: AUTOMATIC, zoom: null });
 });
 
-/**
- * Returns the factor by which the timeline's time span is widened. A failover takes longer in a
- * large cluster, and the fault should stay in view until the last election.
- */
-function widening({ setup }: Pick<RunState, 'setup'>): number {
-  return isLargeCluster(setup?.processes.length ?? 0) ? LARGE_WIDENING : 1;
-}
-
-futureStore.subscribe(({ shown }, previous) => {
-  if ((shown === null) !== (previous.shown === null)) magnify(runStore.getState().transport.speed);
+// In a large cluster, the timeline shows the failover of the shard that the user selects.
+selectionStore.subscribe(({ node }, previous) => {
+  if (node === previous.node || !isLargeRun()) return;
+  cameraStore.setState({
+    choice: { mode: framing.mode, episode: null, newestUs: framing.newestUs, focus: node },
+  });
 });
-
-// A large cluster's timeline shows a wider time span. Apply it now if needed, because this module
-// may load after the cluster has been opened.
-if (widening(runStore.getState()) > 1) magnify(runStore.getState().transport.speed);
-
-/**
- * Zooms in at slow playback speeds and out at fast speeds, unless the user has positioned the view
- * manually.
- */
-function magnify(speed: number): void {
-  if (!cameraStore.getState().isFollowing) return;
-  const hasFuture = futureStore.getState().shown !== null;
-  const spanUs = hasFuture ? SPAN_WITH_FUTURE_US : spanAtSpeed(speed);
-  const around = { fromUs: 0, toUs: spanUs * widening(runStore.getState()) };
-  cameraStore.setState({ view: follow(around, runClock().nowUs) });
-}
-
-function follow(view: TimeView, nowUs: number): TimeView {
-  const margin = futureStore.getState().shown === null ? undefined : FUTURE_SHARE;
-  return followView(view, nowUs, bounds(), margin);
-}
 
 export function useCamera<T>(select: (camera: Camera) => T): T {
   return useStore(cameraStore, select);
 }
 
-function bounds(): TimeBounds {
-  return { startUs: 0, headUs: runClock().headUs };
+export function isOutdated(choice: TimelineChoice, newestUs: number): boolean {
+  return choice.mode !== 'whole' && newestUs > choice.newestUs;
 }
 
-/**
- * Returns the visible time range for the current frame, advancing it if the timeline is following
- * playback.
- */
+/** Tells the camera what the timeline has rendered. A newer fault ends the user's zoom. */
+export function setFraming(rendered: Framing): void {
+  framing = rendered;
+  const { choice, zoom } = cameraStore.getState();
+  if (zoom !== null && isOutdated(choice, rendered.newestUs)) cameraStore.setState({ zoom: null });
+}
+
+/** The time up to which the tracks are drawn. */
+export function knownUs(): number {
+  const { summary } = runStore.getState();
+  return Math.max(runClock().nowUs, summary === null ? 0 : latestSummary(summary).nowUs);
+}
+
+/** Returns the time range that is visible in the current animation frame. */
 export function currentView(): TimeView {
-  const { view, isFollowing } = cameraStore.getState();
-  const { nowUs, headUs } = runClock();
-  // After a rewind the visible time range stays fixed, so that the axis does not move under the
-  // pointer while the user drags the cursor.
-  if (!isFollowing || (nowUs < headUs && nowUs <= view.toUs)) return view;
-  const moved = follow(view, nowUs);
-  if (moved.fromUs !== view.fromUs) cameraStore.setState({ view: moved });
-  return moved;
+  return viewOf(framing, cameraStore.getState().zoom, runClock().cursorUs, knownUs());
 }
 
+export function viewOf(
+  { mode, framed }: Pick<Framing, 'mode' | 'framed'>,
+  zoom: Zoom | null,
+  cursorUs: number,
+  endUs: number,
+): TimeView {
+  if (zoom !== null)
+    return zoom.isFollowing ? liveView(spanUs(zoom.view), cursorUs, endUs) : zoom.view;
+  if (framed !== null) return withFuture(framed.view, endUs);
+  if (mode === 'whole')
+    return withFuture({ fromUs: 0, toUs: Math.max(FOLLOWED_SPAN_US, endUs * 1.04) }, endUs);
+  const lengthUs = spanAtSpeed(runStore.getState().transport.speed);
+  const widening = isLargeRun() ? LARGE_WIDENING : 1;
+  return withFuture(liveView(lengthUs * widening, cursorUs, endUs), endUs);
+}
+
+/** The range stays fixed while the cursor is dragged back within it. */
+function liveView(lengthUs: number, cursorUs: number, endUs: number): TimeView {
+  const upTo = (atUs: number): TimeView =>
+    followView({ fromUs: 0, toUs: lengthUs }, atUs, { startUs: 0, headUs: endUs });
+  return upTo(cursorUs >= upTo(endUs).fromUs ? endUs : cursorUs);
+}
+
+/** Extends a range to the right of the present, so that it includes a what-if simulation's result. */
+function withFuture(view: TimeView, endUs: number): TimeView {
+  const { shown } = futureStore.getState();
+  if (shown === null) return view;
+  const fromUs = Math.max(view.fromUs, endUs - 2 * shown.forUs);
+  const neededUs = Math.max((endUs - fromUs) * 0.6, shown.outcome.servedAfterUs * 1.3);
+  return { fromUs, toUs: endUs + Math.min(shown.forUs, neededUs) };
+}
+
+function isLargeRun(): boolean {
+  return isLargeCluster(runStore.getState().summary?.nodes.length ?? 0);
+}
+
+export function chooseRange(mode: TimelineMode, episode: string | null = null): void {
+  cameraStore.setState({ choice: { mode, episode, newestUs: framing.newestUs }, zoom: null });
+  if (mode === 'live' && isPast(runStore.getState())) void resumeFromNow();
+}
+
+/** Keeps the present choice, even if the cursor moves to a time before its failover. */
+export function holdRange(zoom = cameraStore.getState().zoom): void {
+  const { mode, episode, newestUs } = framing;
+  const choice = shareUnchanged(cameraStore.getState().choice, { mode, episode, newestUs });
+  cameraStore.setState({ choice, zoom });
+}
+
+function bounds(): TimeBounds {
+  return { startUs: 0, headUs: runClock().headUs + (futureStore.getState().shown?.forUs ?? 0) };
+}
+
+function fixView(view: TimeView): void {
+  holdRange({ view, isFollowing: false });
+}
+
+/** A live range keeps following the present while the run plays. */
 export function zoomAt(anchorUs: number, factor: number): void {
-  cameraStore.setState(({ view }) => ({ view: zoomView(view, anchorUs, factor, bounds()) }));
+  const wasFollowing = cameraStore.getState().zoom?.isFollowing ?? framing.mode === 'live';
+  const isFollowing = wasFollowing && runStore.getState().transport.playing;
+  holdRange({ view: zoomView(currentView(), anchorUs, factor, bounds()), isFollowing });
 }
 
 /** Zooms around the cursor if it is visible, otherwise around the centre. */
@@ -120,51 +172,33 @@ export function zoomAtCursor(factor: number): void {
   zoomAt(cursorUs >= fromUs && cursorUs <= toUs ? cursorUs : (fromUs + toUs) / 2, factor);
 }
 
-/** Pans the timeline by a fraction of the visible time span, and stops following playback. */
+/** Pans by a fraction of the visible range. */
 export function panBy(share: number): void {
   const view = currentView();
-  const byUs = share * (view.toUs - view.fromUs);
-  cameraStore.setState({ view: panView(view, byUs, bounds()), isFollowing: false });
-}
-
-export function showInterval(fromUs: number, toUs: number): void {
-  cameraStore.setState({ view: fitView(fromUs, toUs, bounds()), isFollowing: false });
-}
-
-export function centreOn(atUs: number): void {
-  const view = currentView();
-  const byUs = atUs - (view.fromUs + view.toUs) / 2;
-  cameraStore.setState({ view: panView(view, byUs, bounds()), isFollowing: false });
-}
-
-export function reveal(atUs: number): void {
-  const view = currentView();
-  const moved = revealTime(view, atUs, bounds());
-  if (moved !== view) cameraStore.setState({ view: moved, isFollowing: false });
+  fixView(panView(view, share * spanUs(view), bounds()));
 }
 
 /**
- * Brings an event and its causes into view. If the user has positioned the view, it moves as little
- * as possible. If the view is following playback, it stops following, so that the event stays
- * visible.
+ * Brings an event into view and stops the scrolling. A range that the user has set moves as little
+ * as possible, and any other range also shows the event's causes.
+ *
+ * @param rootUs the time of the event's first cause
  */
-export function revealChain(rootUs: number, atUs: number): void {
-  if (!cameraStore.getState().isFollowing) return reveal(atUs);
+export function reveal(rootUs: number, atUs: number): void {
   const view = currentView();
-  const isShown = rootUs > view.fromUs && atUs < view.toUs;
-  if (isShown) cameraStore.setState({ view, isFollowing: false });
-  else showInterval(rootUs, Math.max(atUs, rootUs + SPAN_LEAST_US));
+  if (cameraStore.getState().zoom?.isFollowing === false) {
+    if (atUs < view.fromUs || atUs > view.toUs) fixView(revealTime(view, atUs, bounds()));
+  } else if (rootUs < view.fromUs || atUs > view.toUs)
+    fixView(fitView(rootUs, Math.max(atUs, rootUs + CHAIN_SPAN_MIN_US), bounds()));
+  else if (framing.mode === 'live') fixView(view);
 }
 
-export function setFollowing(isFollowing: boolean): void {
-  cameraStore.setState({ isFollowing });
-}
-
-export function scrollLanes(byPx: number): void {
-  cameraStore.setState(({ scrollPx }) => ({ scrollPx: Math.max(0, scrollPx + byPx) }));
-}
-
-/** Stores the scroll position after the layout has clamped it. */
-export function clampScroll(scrollPx: number): void {
-  if (cameraStore.getState().scrollPx !== scrollPx) cameraStore.setState({ scrollPx });
+/**
+ * Returns the time range for which the rows are built. It covers the visible range and changes in
+ * steps, so that scrolling and zooming rarely render the rows again.
+ */
+export function rowsRange(view: TimeView): TimeView {
+  const stepUs = 2 ** Math.ceil(Math.log2(spanUs(view)));
+  const fromUs = Math.floor(view.fromUs / stepUs) * stepUs;
+  return { fromUs, toUs: fromUs + 3 * stepUs };
 }

@@ -1,15 +1,40 @@
-/** The `[` and `]` keys, which move from the selected event to its cause or its effect. */
+/** Selects bars and events on the timeline, and moves from an event to its cause or its effect. */
+import { useStore } from 'zustand';
+import { createStore } from 'zustand/vanilla';
 import { isLargeCluster } from '../../charts/large/isLargeCluster.ts';
 import { subjectOf } from '../../charts/history/EventSums.ts';
 import { indexAtTime, nextOnPath } from '../../charts/timeline/traceChain.ts';
 import { eventSeverity, Severity } from '../../charts/timeline/eventSeverity.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
+import { showTrack } from '../../store/layout.ts';
 import { runStore } from '../../store/run.ts';
 import { runClock } from '../../store/time/runClock.ts';
 import { seek } from '../../store/time/seek.ts';
 import { selectEvent, selectionStore, selectNode } from '../../store/selection.ts';
 import { traceStore } from '../../store/trace.ts';
-import { reveal } from './camera.ts';
+import { holdRange } from './camera.ts';
+
+/** The ID of the selected bar: a phase's name, or a `barId`. */
+const barStore = createStore<string | null>()(() => null);
+
+runStore.subscribe(({ generation }, previous) => {
+  if (generation !== previous.generation) barStore.setState(null);
+});
+
+export function useSelectedBar(): string | null {
+  return useStore(barStore);
+}
+
+/**
+ * Selects a bar and opens its details.
+ *
+ * @param seq the event that began or ended the bar, whose causes the details list
+ */
+export function selectBar(id: string | null, seq = -1): void {
+  barStore.setState(id);
+  selectEvent(traceStore.getState().list.bySeq(seq)?.seq ?? null);
+  if (id !== null) showTrack('details', true);
+}
 
 export function chooseEvent(event: TraceEvent): void {
   selectEvent(event.seq);
@@ -18,7 +43,6 @@ export function chooseEvent(event: TraceEvent): void {
   const isOfMany = isLargeCluster(runStore.getState().summary?.nodes.length ?? 0);
   const node = isOfMany && subjectOf(event) >= 0 ? subjectOf(event) : event.node;
   if (node >= 0) selectNode(node);
-  reveal(event.atUs);
 }
 
 export function causeOf(seq: number): TraceEvent | undefined {
@@ -61,7 +85,9 @@ export function stepEvent(direction: 1 | -1): void {
 export function seekToChosen(): void {
   const { event } = selectionStore.getState();
   const found = event === null ? undefined : traceStore.getState().list.bySeq(event);
-  if (found !== undefined) seek(found.atUs);
+  if (found === undefined) return;
+  holdRange();
+  seek(found.atUs);
 }
 
 function lastBefore(atUs: number): TraceEvent | undefined {

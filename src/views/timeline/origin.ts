@@ -2,6 +2,7 @@
  * Finds the time from which relative times are measured: the fault at the root of the selected
  * event's causal chain, if there is one.
  */
+import { formatClock, formatDelta } from '../../charts/time/formatTime.ts';
 import { indexFromSeq } from '../../charts/timeline/traceChain.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import { selectionStore } from '../../store/selection.ts';
@@ -45,4 +46,10 @@ export function originFault(): TraceEvent | null {
 
 export function originMoment(): number | null {
   return originFault()?.atUs ?? null;
+}
+
+/** Formats a time relative to the selected event's fault or, without one, as the virtual clock. */
+export function timeSince(atUs: number): string {
+  const originUs = originMoment();
+  return originUs === null ? formatClock(atUs) : formatDelta(atUs - originUs);
 }

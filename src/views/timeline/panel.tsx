@@ -1,12 +1,14 @@
 import { lazyComponent } from '../../ui/lazy.tsx';
 import type { Panel } from '../panels/Panel.ts';
 
-const Timeline = lazyComponent(() => import('./Timeline.tsx').then((part) => part.Timeline));
+/** The timeline's code is loaded right after the first paint. */
+export const Timeline = lazyComponent(() => import('./Timeline.tsx').then((part) => part.Timeline));
 
 export const panel: Panel = {
   name: 'timeline',
-  tab: 'Lanes and events',
-  place: { at: 'bottom', dock: 'lanes', size: { minSize: 320 } },
+  tab: 'Timeline',
+  place: { at: 'bottom' },
+  isTall: true,
   render: () => <Timeline />,
   keys: (t) => ({
     title: t('help.timelineKeys'),

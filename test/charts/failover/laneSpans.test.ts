@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
-import { nodeSpans, unionIn } from '../../../src/charts/failover/laneSpans.ts';
+import { marksIn, nodeSpans, thinned, unionIn } from '../../../src/charts/failover/laneSpans.ts';
 import { appendTrace } from '../../../src/charts/timeline/appendTrace.ts';
+import { MarkTrack } from '../../../src/charts/timeline/MarkTrack.ts';
 import { createTimelineModel, type NodeLane } from '../../../src/charts/timeline/TimelineModel.ts';
 import type { TraceKind } from '../../../src/protocol/Trace.ts';
 import { fakeRun } from '../../support/traceFixtures.ts';
@@ -45,4 +46,23 @@ test('periods that overlap or touch are merged, and those outside the view are d
   ];
 
   expect(unionIn(periods, period(10, 60))).toEqual([period(5, 35), period(40, 50)]);
+});
+
+test('spans that are too short to see are merged, and the worst one is kept', () => {
+  const spans = Array.from({ length: 1_000 }, (_, at) => ({
+    ...period(at, at + 1),
+    harm: +(at === 505),
+  }));
+
+  const merged = thinned(spans, 101, ({ harm }) => harm);
+
+  expect(merged).toHaveLength(10);
+  expect(merged.filter(({ harm }) => harm > 0)).toEqual([{ ...period(500, 600), harm: 1 }]);
+});
+
+test('of several marks in one step, the one with the highest value is kept', () => {
+  const track = new MarkTrack();
+  for (const [seq, value] of [1, 6, 2, 3, 1].entries()) track.add(10 * seq, value, seq);
+
+  expect(marksIn(track, period(0, 40), 30).map(({ seq }) => seq)).toEqual([1, 3]);
 });

@@ -1,8 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { SECOND_US } from '../../../src/base/timeUnits.ts';
 import { serviceNow } from '../../../src/charts/failover/serviceNow.ts';
-import { serviceSpans, type ServiceFacts } from '../../../src/charts/failover/serviceSpans.ts';
-import { whatIfTracks } from '../../../src/charts/timeline/serviceTracks.ts';
+import {
+  serviceSpans,
+  whatIfSpans,
+  type ServiceFacts,
+} from '../../../src/charts/failover/serviceSpans.ts';
 import { summarize, type World } from '../../../src/engine/index.ts';
 import { unsafeWrites } from '../../../src/engine/ledger/countWrites.ts';
 import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
@@ -79,7 +82,7 @@ test('a master without slots is not shown as served', () => {
 
 test('a what-if simulation that loses writes has no served span', () => {
   const looks = (newlyLost: number) =>
-    whatIfTracks({ outages: [[0, 4]], newlyLost, newlyAtRisk: 0 }, 10, 30).all.spans.map(
+    whatIfSpans({ outages: [[0, 4]], newlyLost, newlyAtRisk: 0 }, 10).map(
       ({ fromUs, look }) => `${fromUs} ${look}`,
     );
 

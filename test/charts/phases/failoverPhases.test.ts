@@ -1,11 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import {
   failoverPhases,
-  phaseScaleUs,
   expectedTotalUs,
   shownMs,
   summedPhases,
-  wholeEndUs,
 } from '../../../src/charts/phases/failoverPhases.ts';
 import { KILLED_AT_US, NO_WAIT, recordedPhases } from '../../support/traceFixtures.ts';
 import { recoveryUs } from '../../../src/analysis/outcome.ts';
@@ -43,17 +41,16 @@ describe('the phases of a failover', () => {
     });
     const phases = failoverPhases(failover, later);
     const shown = summedPhases(phases).map((one) => shownMs(one, KILLED_AT_US));
-    const whole = { startUs: KILLED_AT_US, endUs: wholeEndUs(phases) };
+    const whole = { startUs: KILLED_AT_US, endUs: KILLED_AT_US + us };
 
     expect(shown.reduce((sum, ms) => sum + ms, 0)).toBe(shownMs(whole, KILLED_AT_US));
-    expect(wholeEndUs(phases)).toBe(KILLED_AT_US + us);
   });
 
   test('end with the election when no client writes', () => {
     const phases = failoverPhases(recordedPhases({ writeOkAtUs: -1 }), later, false);
 
     expect(phases.map(({ name }) => name)).not.toContain('write');
-    expect(wholeEndUs(phases)).toBe(recordedPhases().wonAtUs);
+    expect(summedPhases(phases).at(-1)?.endUs).toBe(recordedPhases().wonAtUs);
   });
 
   test('have expected ranges that follow from the configuration and the rank', () => {
@@ -164,11 +161,5 @@ describe('the phases of a failover', () => {
     const states = failoverPhases(stuck, later).map((one) => one.state);
 
     expect(states).toEqual(['done', 'running', 'waiting', 'waiting', 'waiting', 'waiting']);
-  });
-
-  test('the bar is at least as wide as the longest expected time', () => {
-    const phases = failoverPhases(recordedPhases(), later);
-
-    expect(phaseScaleUs(phases, 5_199_000)).toBe(5_199_000);
   });
 });

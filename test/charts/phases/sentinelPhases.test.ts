@@ -3,7 +3,6 @@ import {
   failoverPhases,
   expectedTotalUs,
   summedPhases,
-  wholeEndUs,
 } from '../../../src/charts/phases/failoverPhases.ts';
 import {
   KILLED_AT_US,
@@ -44,7 +43,7 @@ describe('the phases of a failover by Sentinels', () => {
     const phases = failoverPhases(recordedBySentinels(), later);
 
     expect(summedPhases(phases).map(({ name }) => name)).not.toContain('reconfigure');
-    expect(wholeEndUs(phases)).toBe(recordedBySentinels().writeOkAtUs);
+    expect(summedPhases(phases).at(-1)?.endUs).toBe(recordedBySentinels().writeOkAtUs);
   });
 
   test('return to the election after an aborted attempt', () => {

@@ -83,7 +83,6 @@ describe('the timeline of a recorded failover', () => {
       [2_368, 3_377, ElectionSpan.delay],
       [3_377, 3_378.9, ElectionSpan.votes],
     ]);
-    expect(lane?.delays.values[0]).toBe(935_000);
     expect(recorded().lanes[NODES.A]?.votes.count).toBe(1);
   });
 

@@ -3,7 +3,7 @@
  * waited.
  */
 import { expect, test } from 'vitest';
-import { handoverPhases, waitedUs } from '../../../src/charts/phases/handoverPhases.ts';
+import { handoverSpans, waitedUs } from '../../../src/charts/phases/handoverPhases.ts';
 import { appendTrace } from '../../../src/charts/timeline/appendTrace.ts';
 import { createTimelineModel } from '../../../src/charts/timeline/TimelineModel.ts';
 import { ObservedRun } from '../../support/observedRun.ts';
@@ -26,7 +26,7 @@ test('the phases of a manual failover are consecutive and brief', () => {
   const run = ordered().to(10_000);
   const [handover] = run.summary.handovers;
   if (handover === undefined) throw new Error('expected a manual failover');
-  const phases = handoverPhases(handover);
+  const phases = handoverSpans(handover).map(([name, from, to]) => ({ name, tookUs: to - from }));
 
   expect(handover).toMatchObject({ master: A, replica: A1 });
   expect(phases.map(({ name }) => name)).toEqual(['pause', 'offsets', 'vote', 'switch']);
@@ -67,7 +67,7 @@ test('without Cluster, FAILOVER switches masters without a vote', () => {
   const run = new ObservedRun({ topology, config }).to(8_000).type(A, 'FAILOVER').to(10_000);
   const [handover] = run.summary.handovers;
   if (handover === undefined) throw new Error('expected a manual failover');
-  const phases = handoverPhases(handover);
+  const phases = handoverSpans(handover).map(([name, from, to]) => ({ name, tookUs: to - from }));
 
   expect(handover).toMatchObject({ how: 'plain', master: A, replica: 1 });
   expect(phases.map(({ name }) => name)).toEqual(['offsets', 'switch']);

@@ -21,9 +21,9 @@ import { english as compare } from '../../../src/views/compare/english.ts';
 import { outcomeRows } from '../../../src/views/compare/outcomeRows.ts';
 import type { Side } from '../../../src/views/compare/readSide.ts';
 import { english as failover } from '../../../src/views/failover/english.ts';
-import { formatLength } from '../../../src/views/failover/phaseRows.ts';
-import { readTimeline } from '../../../src/views/failover/readTimeline.ts';
-import { AUTOMATIC } from '../../../src/views/failover/timelineChoice.ts';
+import { formatLength, phaseRows } from '../../../src/views/failover/phaseRows.ts';
+import { episodeOf, readTimeline } from '../../../src/views/timeline/readTimeline.ts';
+import { AUTOMATIC } from '../../../src/views/timeline/camera.ts';
 import { nodeEnglish } from '../../../src/sentences/nodeEnglish.ts';
 import { below, chance, pick, type RandomSource } from '../../../tools/simulation/RandomSource.ts';
 import { HostBench } from '../hostBench.ts';
@@ -98,6 +98,10 @@ function checkSide(run: PairedRun, sides: Both<Side>, index: SideIndex, offsetUs
   });
   const { startUs, endUs } = overview?.framed ?? {};
   assertEqual([side.episode?.startUs, side.episode?.endUs], [startUs, endUs]);
-  for (const phase of overview?.phases.filter(({ state }) => state === 'done') ?? [])
+  const episode = episodeOf(summary, overview?.episode ?? null);
+  const rows = episode
+    ? phaseRows(t, episode, summary.nowUs, String).slice(0, episode.phases.length)
+    : [];
+  for (const phase of rows.filter(({ state }) => state === 'done'))
     assertEqual(table.get(phase.title), formatLength(phase, startUs ?? 0));
 }

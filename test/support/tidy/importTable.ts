@@ -155,6 +155,9 @@ const SHARED_VIEW_PARTS: ReadonlySet<string | undefined> = new Set([
 ]);
 /** Folders of src/views that have no panel of their own, which the Overview and Compare use. */
 const OVERVIEW_PARTS: ReadonlySet<string | undefined> = new Set(['stage', 'faults', 'failover']);
+/** Folders of src/views that hold the timeline's rows and its details. */
+const TIMELINE_PARTS: ReadonlySet<string | undefined> = new Set(['failover', 'phases']);
+
 /**
  * A module of widely used queries on plain data. Although it exports functions, it may be imported
  * wherever types and constants may.
@@ -221,7 +224,10 @@ function checkBetweenPanels(
   const isPart =
     (inner === 'overview' || inner === 'compare') &&
     (OVERVIEW_PARTS.has(target) || target === 'overview');
-  return isOwnOrShared || isPart ? undefined : `only the app may import a panel: ${target}`;
+  const isOfTimeline = TIMELINE_PARTS.has(target) && (inner === 'timeline' || inner === 'phases');
+  return isOwnOrShared || isPart || isOfTimeline
+    ? undefined
+    : `only the app may import a panel: ${target}`;
 }
 
 function checkInsideEngine(inner: string, target: string | undefined): string | undefined {

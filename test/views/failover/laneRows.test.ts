@@ -1,9 +1,8 @@
 /** Tests the rows below the phases of the failover timeline, and the time range that shows them. */
 import { beforeAll, expect, test } from 'vitest';
 import { STANDALONE_SETUP } from '../../../src/scenarios/watched.ts';
-import type { TimelineData } from '../../../src/views/failover/readTimeline.ts';
 import { ObservedRun, type ObservedOptions } from '../../support/observedRun.ts';
-import { partition, timelineOf } from '../../support/overviewOf.ts';
+import { partition, timelineOf, type ShownTimeline } from '../../support/overviewOf.ts';
 import { GUARDED } from '../../support/sentinelSetup.ts';
 import { startWords } from '../../support/startWords.ts';
 
@@ -13,18 +12,18 @@ const [A, B] = [0, 1];
 const UNMONITORED = { ...GUARDED, topology: STANDALONE_SETUP.topology };
 
 const healthy = (options: ObservedOptions = {}): ObservedRun => new ObservedRun(options).to(3_000);
-const marksOf = ({ marks }: TimelineData) => marks.map(({ label }) => label);
-const labelsOf = ({ requests }: TimelineData, row: number) =>
+const marksOf = ({ marks }: ShownTimeline) => marks.map(({ label }) => label);
+const labelsOf = ({ requests }: ShownTimeline, row: number) =>
   requests[row]?.spans.map(({ labels }) => labels[0]);
-const looksOf = ({ requests }: TimelineData, row: number) =>
+const looksOf = ({ requests }: ShownTimeline, row: number) =>
   requests[row]?.spans.map(({ look }) => look);
 
 test('the startup is labelled, and a workload that only reads is described by its reads', () => {
   const run = healthy({ workload: { readPercent: 100 } });
 
-  expect(labelsOf(timelineOf(run), 0)).toEqual(['starting', 'answers reads']);
+  expect(labelsOf(timelineOf(run), 0)).toEqual(['starting', 'answered']);
   expect(labelsOf(timelineOf(run.kill(A).to(3_500)), 0)?.at(-1)).toMatch(
-    /^reads have failed for 50\d ms \(master down\)$/,
+    /^unavailable for 50\d ms so far \(master down\)$/,
   );
 });
 
@@ -36,10 +35,14 @@ test('the range grows to include a later heal and the loss of writes', () => {
 
   const timeline = timelineOf(run.give({ type: 'link.heal', fault: 'all' }).to(25_000));
   const lostUs = run.sink.events.find(({ kind }) => kind === 'write.lost')?.atUs ?? Infinity;
-  expect(looksOf(timeline, 0)?.slice(-4)).toEqual(['served', 'lost', 'failing', 'served']);
+  expect(looksOf(timeline, 0)?.slice(-5)).toEqual(['served', 'lost', 'failing', 'served', 'loss']);
   expect(timeline.framed?.view.toUs).toBeGreaterThan(lostUs);
   expect(marksOf(timeline)).toContain('Writes lost');
-  expect(timeline.nodes[0]?.spans.map(({ look }) => look)).toEqual(['master', 'replica']);
+  expect(timeline.nodes[0]?.spans.map(({ look }) => look)).toEqual([
+    'master',
+    'rejecting',
+    'replica',
+  ]);
 });
 
 test('the range includes an outage that begins after the failover and is still going on', () => {
@@ -49,7 +52,7 @@ test('the range includes an outage that begins after the failover and is still g
   const timeline = timelineOf(run.type(B, 'CONFIG SET min-replicas-to-write 2').to(25_000));
 
   expect(timeline.framed?.view.toUs).toBeGreaterThan(25_000_000);
-  expect(labelsOf(timeline, 1)?.at(-1)).toBe('writes have failed for 5.00 s (NOREPLICAS)');
+  expect(labelsOf(timeline, 1)?.at(-1)).toBe('unavailable for 5.00 s so far (NOREPLICAS)');
 });
 
 test('a long full sync is drawn, and its duration stays in the note', () => {

@@ -2,11 +2,16 @@ import { afterEach, beforeEach, describe, expect, onTestFinished, test } from 'v
 import { runStore } from '../../../src/store/run.ts';
 import { clearSelection, selectEvent, selectionStore } from '../../../src/store/selection.ts';
 import { applyTrace } from '../../../src/store/trace.ts';
-import { cameraStore, currentView, setFollowing } from '../../../src/views/timeline/camera.ts';
+import {
+  cameraStore,
+  chooseRange,
+  currentView,
+  reveal,
+} from '../../../src/views/timeline/camera.ts';
 import { stepEvent, toCause, toEffect } from '../../../src/views/timeline/followCauses.ts';
 import { originMoment } from '../../../src/views/timeline/origin.ts';
 import { onTimelineKey } from '../../../src/views/timeline/timelineKeys.ts';
-import { traceModel } from '../../../src/views/timeline/traceModel.ts';
+import { FollowedModel } from '../../../src/views/runData/FollowedModel.ts';
 import { DEFAULT_RUN } from '../../support/defaultRun.ts';
 import { fakeRun, KILLED_AT_US, NODES, recordedFailover } from '../../support/traceFixtures.ts';
 
@@ -23,7 +28,7 @@ beforeEach(() => {
   runStore.setState({ summary, transport });
   applyTrace(events, true, 0);
   clearSelection();
-  setFollowing(true);
+  chooseRange('live');
 });
 
 afterEach(() => {
@@ -76,9 +81,9 @@ describe('following causes', () => {
   });
 
   test('brings the chosen event into view and stops following', () => {
-    selectEvent(seqOf('failover.scheduled'));
-    cameraStore.setState({ view: { fromUs: 15e6, toUs: 20e6 }, isFollowing: false });
-    toCause();
+    cameraStore.setState({ zoom: { view: { fromUs: 15e6, toUs: 20e6 }, isFollowing: false } });
+
+    reveal(KILLED_AT_US, KILLED_AT_US + 2_334_000);
     const { fromUs, toUs } = currentView();
 
     expect(fromUs).toBeLessThan(KILLED_AT_US + 2_334_000);
@@ -116,9 +121,9 @@ describe('keys', () => {
     onTimelineKey({ key: 'a', shiftKey: false });
 
     expect(closer.toUs - closer.fromUs).toBeLessThan(before.toUs - before.fromUs);
-    expect(cameraStore.getState().isFollowing).toBe(false);
+    expect(cameraStore.getState().zoom?.isFollowing).toBe(false);
     onTimelineKey({ key: 'F', shiftKey: true });
-    expect(cameraStore.getState().isFollowing).toBe(true);
+    expect(currentView()).toEqual(before);
   });
 
   test('ignore keys that they do not handle', () => {
@@ -127,6 +132,9 @@ describe('keys', () => {
 });
 
 describe('the model of the page', () => {
+  const followed = new FollowedModel();
+  const traceModel = () => followed.read(null);
+
   test('is updated incrementally and rebuilt after a reset', () => {
     const first = traceModel();
     const last = events.at(-1);

@@ -1,6 +1,5 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import { EventSums } from '../../../src/charts/history/EventSums.ts';
-import { layoutLargeRows } from '../../../src/charts/history/layoutLargeRows.ts';
 import { appendTrace } from '../../../src/charts/timeline/appendTrace.ts';
 import { createTimelineModel } from '../../../src/charts/timeline/TimelineModel.ts';
 import { countAt } from '../../../src/charts/history/LargeClusterHistory.ts';
@@ -99,15 +98,4 @@ test("the selected shard has lanes that count every node's view", () => {
   const [master] = model.lanes;
   expect(model.lanes.map(({ name }) => name)).toEqual(['C', 'C/1']);
   expect(master && [16, 20, 31].map((at) => countAt(master.fail, at * S))).toEqual([0, 39, 38]);
-});
-
-test.each([0, 2, 6])('bands, %i lanes and the clients share the height', (lanes) => {
-  const rows = layoutLargeRows({ heightPx: 180, sites: 3, lanes, shards: 500, scrollPx: 0 });
-  const all = [...(rows.cluster?.sites ?? []), rows.cluster?.masterless, rows.lanes, rows.clients];
-
-  const edges = all.flatMap((row) => (row ? [row.yPx, row.yPx + row.heightPx] : []));
-  expect(edges).toHaveLength(12);
-  expect(edges).toEqual(edges.toSorted((a, b) => a - b));
-  expect(edges.at(-1)).toBeLessThanOrEqual(180);
-  expect(rows.lanes.heightPx).toBe(rows.lanesTotalPx);
 });

@@ -1,0 +1,179 @@
+/** The timeline's rows that show when the shards accepted writes, and which of those are unsafe. */
+import { longestOutage, outagesOf } from '../../analysis/outcome.ts';
+import { isIn, marksIn, spansIn, thinned, unionIn } from '../../charts/failover/laneSpans.ts';
+import {
+  overlaid,
+  SERVICE_LOOKS,
+  serviceSpans,
+  type ServiceSpan,
+} from '../../charts/failover/serviceSpans.ts';
+import { requestDrops } from '../../charts/failover/requestDrops.ts';
+import { formatDuration, groupDigits } from '../../charts/time/formatTime.ts';
+import type { ShardLane } from '../../charts/timeline/TimelineModel.ts';
+import { nameAt } from '../../protocol/deployment.ts';
+import type { ClientSecond } from '../../protocol/messages.ts';
+import { mainPhase, reasonLabel, serviceLabels, type Brief } from '../labels/serviceWords.ts';
+import { grainOf, joinNames, type LaneFacts, type LaneRow, type LaneSpan } from './laneRows.ts';
+
+/** A title with more shard letters would not fit its column. */
+const LETTERS_MAX = 2;
+
+/**
+ * Returns the write rows. The first is for the shard of the displayed failover, or else the shard
+ * with the longest outage, and the second combines all other shards.
+ */
+export function requestRows(facts: LaneFacts): readonly LaneRow[] {
+  const { summary, view, episode } = facts;
+  const { nodes, shards } = summary;
+  const longest = longestOutage(outagesOf(summary).filter(({ toUs }) => toUs > view.fromUs));
+  const shard =
+    shards[episode?.outage?.shard ?? nodes[episode?.master ?? -1]?.shard ?? longest?.shard ?? -1];
+  // The slots belong to the new master's shard after the failover, which may be another one.
+  const successor = episode?.isReplaced ? nodes[episode.successor] : undefined;
+  const own = new Set([shard?.index ?? -1, successor?.shard ?? -1]);
+  const others = [...summary.availability.startupEndUs.keys()].filter((one) => !own.has(one));
+  if (shard === undefined || others.length === 0)
+    return [allShardsRow(facts), ...externalRows(facts)];
+  return [
+    { title: titleOf(facts, [shard.index]), spans: spansOf(facts, own, 'length') },
+    { title: titleOf(facts, others), spans: spansOf(facts, new Set(others), 'reason') },
+    ...externalRows(facts),
+  ];
+}
+
+export function allShardsRow(facts: LaneFacts): LaneRow {
+  const { t, summary } = facts;
+  return {
+    title: t(`failover.all_${summary.availability.judgedBy}`),
+    spans: spansOf(facts, new Set(summary.shards.keys()), 'length'),
+  };
+}
+
+/** @param usedFromUs the time before which the shard had no keys to serve */
+export function shardRow(facts: LaneFacts, lane: ShardLane, usedFromUs: number): LaneRow {
+  const pauses = spansIn(lane.waiting, facts.view).map((span): LaneSpan => ({
+    ...span,
+    look: 'rejecting',
+    labels: [facts.t('failover.pausedWrites')],
+  }));
+  const spans = spansOf(facts, new Set([lane.shard]), 'reason', usedFromUs);
+  return { title: titleOf(facts, [lane.shard]), spans: [...spans, ...pauses] };
+}
+
+function titleOf({ t, summary, isNarrow }: LaneFacts, indices: readonly number[]): string {
+  const letters = indices.map((index) => summary.shards[index]?.letter ?? '');
+  const shards =
+    letters.length > (isNarrow ? 1 : LETTERS_MAX)
+      ? t('failover.otherShards')
+      : t('failover.shards', { count: letters.length, letters: joinNames(t, letters) });
+  return t(`failover.${isNarrow ? 'toShort' : 'to'}_${summary.availability.judgedBy}`, { shards });
+}
+
+function spansOf(
+  facts: LaneFacts,
+  shards: ReadonlySet<number>,
+  brief: Brief,
+  usedFromUs = 0,
+): readonly LaneSpan[] {
+  const { t, summary, view, model } = facts;
+  const unused: ServiceSpan = { look: 'unknown', fromUs: 0, toUs: usedFromUs };
+  const all = overlaid([unused, ...serviceSpans(summary, shards)]);
+  const losses = model.shards
+    .flatMap(({ shard, lost }) => (shards.has(shard) ? marksIn(lost, view, grainOf(view)) : []))
+    .map((mark): LaneSpan => ({ ...mark, look: 'loss', labels: [] }));
+  const visible = all.filter((span) => isIn(span, view));
+  const spans = thinned(visible, grainOf(view), ({ look }) => SERVICE_LOOKS.indexOf(look)).map(
+    (span): LaneSpan => {
+      const { fromUs, toUs, look } = span;
+      const labels = serviceLabels(t, span, summary.availability.judgedBy, brief);
+      const isOnly = look !== 'failing' && all.filter((one) => one.look === look).length === 1;
+      const fuller = fullerLabels(facts, span, { shards, labels, isOnly });
+      const seq = look === 'lost' ? losses.find((one) => one.fromUs >= fromUs)?.seq : undefined;
+      return { fromUs, toUs, look, labels: fuller ?? labels, ...(seq !== undefined && { seq }) };
+    },
+  );
+  return [
+    ...spans,
+    ...thinned(
+      losses.toSorted((a, b) => a.fromUs - b.fromUs),
+      1,
+      () => 0,
+    ),
+  ];
+}
+
+interface SpanContext {
+  readonly shards: ReadonlySet<number>;
+  readonly labels: readonly string[];
+  /** Whether the row has no other span of this look in the whole run. */
+  readonly isOnly: boolean;
+}
+
+/** Adds the number of unsafe writes or the new master's name to a span's labels, if it is known. */
+function fullerLabels(
+  { t, summary, episode }: LaneFacts,
+  { look, fromUs }: ServiceSpan,
+  { shards, labels, isOnly }: SpanContext,
+): readonly string[] | null {
+  const [what = '', brief = ''] = labels;
+  if (look === 'served' && episode?.isReplaced && shards.size === 1) {
+    const isAfter = fromUs === episode.outage?.toUs && shards.has(episode.outage.shard);
+    const node = nameAt(summary.nodes, episode.successor);
+    return isAfter ? [t('failover.acceptedBy', { what, node }), what] : null;
+  }
+  if ((look !== 'atRisk' && look !== 'lost') || !isOnly) return null;
+  const groups = summary.unsafeGroups.filter(
+    ({ reason }) => (reason !== null) === (look === 'lost'),
+  );
+  const sum = (some: typeof groups): number => some.reduce((all, { writes }) => all + writes, 0);
+  const own = sum(groups.filter(({ shard }) => shards.has(shard)));
+  // A summary lists only the largest groups.
+  if (own === 0 || sum(groups) !== summary.ledger[look]) return null;
+  const writes = groupDigits(own);
+  return [...[what, brief].map((one) => t('failover.counted', { writes, what: one })), brief];
+}
+
+/**
+ * Returns the timeline row for the requests of real external clients. Only their acknowledged
+ * writes are known, so the row shows only the time from the master's exit to the next such write.
+ */
+function externalRows({ t, episode }: LaneFacts): readonly LaneRow[] {
+  if (episode?.source.kind !== 'automatic') return [];
+  const { faultAtUs, hasMasterEnded, externalWriteAtUs } = episode.source.failover;
+  if (externalWriteAtUs === undefined || !hasMasterEnded) return [];
+  const length = formatDuration(externalWriteAtUs - faultAtUs);
+  const labels = [t('failover.noWritesFor', { length }), length];
+  const gap: LaneSpan = { fromUs: faultAtUs, toUs: externalWriteAtUs, look: 'failing', labels };
+  return [{ title: t('failover.realClients'), spans: [gap] }];
+}
+
+/** Returns a label for each drop in successful requests, which gives the reason. */
+export function dropSpans(
+  { t, summary, view }: LaneFacts,
+  seconds: readonly ClientSecond[],
+): readonly LaneSpan[] {
+  const service = serviceSpans(summary, new Set(summary.shards.keys()));
+  const drops = requestDrops(
+    seconds,
+    service.filter((span) => isIn(span, view)),
+  );
+  return unionIn(drops, view).flatMap(({ fromUs, toUs, outage, isStalled }) => {
+    const phase = mainPhase(outage);
+    if (phase === undefined) return [];
+    const about = {
+      count: summary.clients.clients,
+      node: nameAt(summary.nodes, phase.node),
+      reason: reasonLabel(t, phase),
+    };
+    const waiting = [
+      ...(isStalled && about.count > 1 ? [t('timeline.dropStalled', about)] : []),
+      t('timeline.dropWaiting', about),
+    ];
+    const isWaiting = phase.node >= 0 && phase.error === '' && phase.reason !== 'down';
+    const labels =
+      isWaiting || (isStalled && phase.node >= 0)
+        ? waiting
+        : [t('timeline.dropFailing', about), about.reason];
+    return { fromUs, toUs, look: 'note', labels };
+  });
+}

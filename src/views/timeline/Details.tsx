@@ -1,0 +1,99 @@
+import { X } from 'lucide-react';
+import { useCallback } from 'react';
+import { formatClock, formatDuration } from '../../charts/time/formatTime.ts';
+import { useT } from '../../i18n/useT.ts';
+import type { RunSummary } from '../../protocol/Summary.ts';
+import { showTrack } from '../../store/layout.ts';
+import { useSelection } from '../../store/selection.ts';
+import { IconButton } from '../../ui/IconButton.tsx';
+import { barId } from '../failover/Rows.tsx';
+import styles from '../phases/Details.module.css';
+import { FailoverDetails } from '../phases/FailoverDetails.tsx';
+import { latestSummary } from '../runData/latestSummary.ts';
+import { useSummarized } from '../runData/useSummarized.ts';
+import { chooseEvent, selectBar, useSelectedBar } from './followCauses.ts';
+import { chosenChain, originFault, timeSince } from './origin.ts';
+import { episodeOf, type TimelineData } from './readTimeline.ts';
+import { useRunWords } from './useRunWords.ts';
+
+/** The pane beside the tracks, with the selected bar, its causes and the details of the failover. */
+export function Details({ data }: { readonly data: TimelineData }) {
+  const t = useT();
+  const bar = useSelectedBar();
+  const { detailed } = data;
+  const episode = useSummarized(
+    useCallback((summary: RunSummary) => episodeOf(latestSummary(summary), detailed), [detailed]),
+  );
+  const isPhase = data.phaseTracks.some(({ name }) => name === bar);
+  const close = (): void => {
+    selectBar(null);
+    showTrack('details', false);
+  };
+  return (
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it may scroll
+    <section className={styles.pane} aria-label={t('timeline.track_details')} tabIndex={0}>
+      <span className={styles.close}>
+        <IconButton icon={<X size={14} />} label={t('timeline.closeDetails')} onClick={close} />
+      </span>
+      <SelectedBar data={data} id={bar} />
+      {!isPhase && <Causes />}
+      <FailoverDetails episode={episode} selected={bar} />
+      {isPhase && <Causes />}
+    </section>
+  );
+}
+
+function SelectedBar({ data, id }: { readonly data: TimelineData; readonly id: string | null }) {
+  const t = useT();
+  const [found] = [...data.nodes, ...data.requests, ...data.added].flatMap((row) =>
+    row.spans
+      .filter((span) => barId(row, span) === id)
+      .map((span) => ({ title: row.title, ...span })),
+  );
+  if (found === undefined || found.fromUs === found.toUs) return null;
+  const { title, labels, fromUs, toUs } = found;
+  const times = {
+    from: formatClock(fromUs),
+    to: formatClock(toUs),
+    length: formatDuration(toUs - fromUs),
+  };
+  return (
+    <div className={styles.part}>
+      <h3>{title}</h3>
+      <p>{labels[0]}</p>
+      <p className={styles.note}>
+        {t(toUs === Infinity ? 'timeline.periodOpen' : 'timeline.period', times)}
+      </p>
+    </div>
+  );
+}
+
+/** Lists the selected event after its causes. */
+function Causes() {
+  const [t, words] = [useT(), useRunWords()];
+  const selected = useSelection((selection) => selection.event);
+  const [chain, fault] = [selected === null ? [] : chosenChain(), originFault()];
+  if (chain.length === 0) return null;
+  return (
+    <div className={styles.part}>
+      <h3>{t('timeline.causes')}</h3>
+      {fault && (
+        <p className={styles.note}>{t('timeline.since', { fault: words.faultLabel(fault.seq) })}</p>
+      )}
+      <ol className={styles.causes}>
+        {chain.map((event) => (
+          <li key={event.seq}>
+            <button
+              type="button"
+              aria-current={event.seq === selected || undefined}
+              onClick={() => chooseEvent(event)}
+            >
+              <span className={styles.note}>{timeSince(event.atUs)}</span>{' '}
+              <span>{words.textOf(event)}</span>
+            </button>
+          </li>
+        ))}
+      </ol>
+    </div>
+  );
+}

@@ -1,0 +1,90 @@
+import { useSyncExternalStore } from 'react';
+import { textEm } from '../../charts/textEm.ts';
+import { timeToPx } from '../../charts/time/TimeView.ts';
+import { useT } from '../../i18n/useT.ts';
+import { useLayout } from '../../store/layout.ts';
+import { onTick } from '../../store/link/frameLoop.ts';
+import { LiveText } from '../../ui/LiveText.tsx';
+import { formatLength, type PhaseRow } from '../failover/phaseRows.ts';
+import styles from '../failover/Rows.module.css';
+import { period } from '../failover/Rows.tsx';
+import { currentView, knownUs } from './camera.ts';
+import { useSelectedBar } from './followCauses.ts';
+import type { PhaseTrackRow, TimelineData } from './readTimeline.ts';
+
+/** The size of an explanation's text, and the space that it needs around it. */
+const TEXT_EM = 0.92;
+const GAPS_EM = 1;
+
+interface PhaseTrackProps {
+  readonly row: PhaseTrackRow;
+  readonly data: TimelineData;
+  /** The width of the visible time range. */
+  readonly widthEm: number;
+}
+
+/** One phase of the failover, with its duration and its explanation. */
+export function PhaseTrack({ row, data, widthEm }: PhaseTrackProps) {
+  const t = useT();
+  const { name, state, startUs, endUs, title, explanation, expectedUs, seq } = row;
+  const originUs = data.framed?.startUs ?? 0;
+  const side = useSyncExternalStore(onTick, () => sideOf(row, widthEm));
+  const isSelected = useSelectedBar() === name;
+  const hasDetails = useLayout((layout) => layout.tracks.includes('details'));
+  const text = <span className={styles.explanation}>{explanation}</span>;
+  return (
+    <li className={styles.row} data-phase={name} data-state={state} data-side={side}>
+      <span className={styles.title}>
+        <span>{title}</span>{' '}
+        <span className={styles.length} data-longest={row.isLongest || undefined}>
+          <PhaseLength row={row} originUs={originUs} />
+        </span>
+        {row.isLongest && <span className="visually-hidden"> {t('failover.longest')}</span>}
+      </span>
+      <span className={styles.plot} style={period(startUs < 0 ? originUs : startUs, endUs)}>
+        {hasDetails && startUs >= 0 && expectedUs !== null && (
+          <i
+            className={styles.expected}
+            style={period(startUs + expectedUs[0], startUs + expectedUs[1])}
+          />
+        )}
+        {startUs >= 0 && (
+          <i
+            className={styles.bar}
+            data-bar={name}
+            data-tip={explanation}
+            data-seq={seq}
+            data-selected={isSelected || undefined}
+          />
+        )}
+        {side !== 'below' && text}
+      </span>
+      {side === 'below' && text}
+    </li>
+  );
+}
+
+function PhaseLength({ row, originUs }: { readonly row: PhaseRow; readonly originUs: number }) {
+  const t = useT();
+  const { state, startUs, endUs } = row;
+  if (endUs >= 0) return formatLength(row, originUs);
+  if (state !== 'running') return state === 'blocked' ? t('failover.isBlocked') : '–';
+  const read = (): string => formatLength({ startUs, endUs: knownUs() }, originUs);
+  return <LiveText subscribe={onTick} everyMs={50} read={read} />;
+}
+
+/** Returns the first place, relative to its bar, at which a phase's explanation fits. */
+function sideOf(
+  { startUs, endUs, explanation }: PhaseRow,
+  widthEm: number,
+): 'after' | 'before' | 'over' | 'below' {
+  if (explanation === '' || widthEm === 0) return 'after';
+  const view = currentView();
+  const placeOf = (atUs: number): number =>
+    Math.min(widthEm, Math.max(0, timeToPx(view, atUs, widthEm)));
+  const [left, right] = [placeOf(startUs), placeOf(endUs < 0 ? knownUs() : endUs)];
+  const needEm = textEm(explanation) * TEXT_EM + GAPS_EM;
+  if (widthEm - right >= needEm) return 'after';
+  if (left >= needEm) return 'before';
+  return widthEm - left >= needEm && right - left >= needEm / 2 ? 'over' : 'below';
+}

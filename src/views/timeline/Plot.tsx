@@ -1,0 +1,161 @@
+import {
+  useCallback,
+  useEffect,
+  useLayoutEffect,
+  useRef,
+  type ReactNode,
+  type RefObject,
+} from 'react';
+import { SECOND_US } from '../../base/timeUnits.ts';
+import { formatClock, formatDelta } from '../../charts/time/formatTime.ts';
+import type { AxisScale, AxisTick } from '../../charts/time/placeTicks.ts';
+import { spanUs } from '../../charts/time/TimeView.ts';
+import { timeTicks } from '../../charts/time/timeTicks.ts';
+import { useT, type T } from '../../i18n/useT.ts';
+import { onTick } from '../../store/link/frameLoop.ts';
+import { selectionStore } from '../../store/selection.ts';
+import { cursorStore } from '../../store/time/cursor.ts';
+import { futureStore } from '../../store/time/future.ts';
+import { runClock } from '../../store/time/runClock.ts';
+import { DrawnSlider } from '../../ui/DrawnSlider.tsx';
+import { useWidthEm } from '../../ui/useSize.ts';
+import { TimeAxis } from '../chart/TimeAxis.tsx';
+import { useAnnouncedCursor } from '../chart/useAnnouncedCursor.ts';
+import { currentView, knownUs, reveal, setFraming } from './camera.ts';
+import { chosenChain, originMoment } from './origin.ts';
+import type { TimelineData, TimelineLook } from './readTimeline.ts';
+import styles from './Timeline.module.css';
+import { onTimelineKey, scrubTo } from './timelineKeys.ts';
+import { Tracks } from './Tracks.tsx';
+import { useGestures } from './useGestures.ts';
+import { useTooltip } from './useTooltip.ts';
+
+/** The minimum distance between two regular ticks. */
+const TICK_EM = 7;
+
+interface PlotProps {
+  readonly data: TimelineData;
+  readonly look: TimelineLook;
+  /** Receives the element that contains the axis and the tracks. */
+  readonly plot: RefObject<HTMLDivElement | null>;
+}
+
+/** The axis and the tracks. Outside a lesson they are one slider, which moves the page in time. */
+export function Plot({ data, look, plot }: PlotProps) {
+  const t = useT();
+  const area = useRef<HTMLDivElement>(null);
+  const widthEm = useWidthEm(area);
+  useMovingView(plot, data);
+  const scale = useCallback((axisEm: number) => scaleOf(t, data, axisEm), [t, data]);
+  const drawing = (
+    <div ref={plot} className={styles.plot}>
+      <div ref={area} className={styles.area} />
+      <TimeAxis className={styles.axis} scale={scale} isLive hasGrid />
+      <Tracks data={data} look={look} widthEm={widthEm} />
+    </div>
+  );
+  return look === 'lesson' ? drawing : <Scrubber area={area}>{drawing}</Scrubber>;
+}
+
+interface ScrubberProps {
+  /** The element that covers the visible time range. */
+  readonly area: RefObject<HTMLElement | null>;
+  readonly children: ReactNode;
+}
+
+function Scrubber({ area, children }: ScrubberProps) {
+  const t = useT();
+  const slider = useRef<HTMLInputElement>(null);
+  const surface = useRef<HTMLDivElement>(null);
+  const tip = useRef<HTMLDivElement>(null);
+  useAnnouncedCursor(slider);
+  useGestures(surface, area);
+  useTooltip(surface, tip);
+  useEffect(revealSelectedEvents, []);
+  return (
+    <DrawnSlider
+      className={styles.scrubber}
+      inputRef={slider}
+      label={t('failover.cursor')}
+      help={t('timeline.scrubberHelp')}
+      min={0}
+      max={0}
+      value={0}
+      valueText=""
+      onValue={(ms) => scrubTo(ms * 1_000)}
+      onKey={onTimelineKey}
+    >
+      <div ref={surface} className={styles.surface}>
+        {children}
+        <div ref={tip} className={styles.tip} hidden />
+      </div>
+    </DrawnSlider>
+  );
+}
+
+/** Brings each event into view that the user selects, here or in another panel. */
+function revealSelectedEvents(): () => void {
+  const show = (): void => {
+    const chain = chosenChain();
+    const [root, last] = [chain[0], chain.at(-1)];
+    if (root !== undefined && last !== undefined) reveal(root.atUs, last.atUs);
+  };
+  show();
+  return selectionStore.subscribe(({ event }, previous) => {
+    if (event !== previous.event) show();
+  });
+}
+
+/**
+ * Writes the visible time range and the current time, in seconds, to the CSS properties that
+ * position the bars.
+ */
+function useMovingView(plot: RefObject<HTMLElement | null>, data: TimelineData): void {
+  useLayoutEffect(() => {
+    let written = '';
+    const write = (): void => {
+      const [view, endUs, { shown }] = [currentView(), knownUs(), futureStore.getState()];
+      const times = {
+        from: view.fromUs,
+        span: spanUs(view),
+        known: Math.min(endUs, view.toUs),
+        cursor: Math.min(runClock().cursorUs, view.toUs),
+        'future-from': shown === null ? 0 : view.fromUs - (endUs - shown.atUs),
+        'future-known': shown === null ? 0 : shown.atUs + shown.forUs,
+      };
+      const text = Object.entries(times)
+        .map(([name, us]) => `--${name}:${us / SECOND_US}`)
+        .join(';');
+      if (text !== written) setStyle(plot.current, text);
+      written = text;
+    };
+    setFraming(data);
+    write();
+    return onTick(write);
+  }, [plot, data]);
+}
+
+/** Times count from the selected event's fault or from the failover, and otherwise from the start. */
+function scaleOf(t: T, { framed, marks }: TimelineData, widthEm: number): AxisScale {
+  const view = currentView();
+  const { cursorUs, headUs } = runClock();
+  const { hoverAtUs } = cursorStore.getState();
+  const originUs = originMoment() ?? framed?.startUs ?? null;
+  const stepUs = spanUs(view) < 200_000 ? 10 : 1_000;
+  const timeOf = (atUs: number): string =>
+    originUs === null ? formatClock(atUs, stepUs) : formatDelta(atUs - originUs, stepUs);
+  const options = { originUs: originUs ?? 0, isRelative: originUs !== null, gapPx: TICK_EM };
+  const label = headUs - cursorUs > 1 ? timeOf(cursorUs) : t('failover.now');
+  // The axis omits a tick that is out of range.
+  const ticks: readonly AxisTick[] = [
+    ...(hoverAtUs === null ? [] : [{ value: hoverAtUs, label: timeOf(hoverAtUs) }]),
+    ...marks,
+    { value: cursorUs, label, look: 'now' },
+    ...timeTicks(view, widthEm, options).map((tick) => ({ value: tick.atUs, label: tick.label })),
+  ];
+  return { domain: [view.fromUs, view.toUs], ticks };
+}
+
+function setStyle(element: HTMLElement | null, cssText: string): void {
+  if (element !== null) element.style.cssText = cssText;
+}

@@ -1,0 +1,38 @@
+import { SECOND_US } from '../../base/timeUnits.ts';
+import { groupDigits } from '../../charts/time/formatTime.ts';
+import { useT } from '../../i18n/useT.ts';
+import type { ClientSecond } from '../../protocol/messages.ts';
+import { knownSeconds } from '../../store/clientSeconds.ts';
+import type { LaneSpan } from '../failover/laneRows.ts';
+import { drawSamples, SeriesTrack, type Samples } from './SeriesTrack.tsx';
+
+const SUCCESSES: Samples = { stepUs: SECOND_US, at: (step) => secondAt(step)?.ok ?? Number.NaN };
+
+/** The requests per second that the simulated clients completed, with the reason for each drop. */
+export function RequestsTrack({ drops }: { readonly drops: readonly LaneSpan[] }) {
+  const t = useT();
+  return (
+    <SeriesTrack
+      row={{ title: t('timeline.requests'), spans: drops }}
+      isFirst={false}
+      stamp={() => `${knownSeconds().at(-1)?.second}/${knownSeconds().at(-1)?.ok}`}
+      draw={(surface, view) =>
+        drawSamples(surface, view, SUCCESSES, { colour: surface.palette.colour['ink-2'], least: 1 })
+      }
+      valueAt={(atUs) => {
+        const last = secondAt(Math.floor(atUs / SECOND_US) - 1);
+        return last === undefined ? '–' : `${groupDigits(last.ok)}/s`;
+      }}
+      describe={(atUs) => {
+        const second = secondAt(Math.floor(atUs / SECOND_US));
+        return second ? t('timeline.requestRate', { ...second }) : t('failover.unknown');
+      }}
+    />
+  );
+}
+
+/** Returns the clients' results in the second that starts at this many seconds. */
+function secondAt(startS: number): ClientSecond | undefined {
+  const seconds = knownSeconds();
+  return seconds[startS + 1 - (seconds[0]?.second ?? 0)];
+}

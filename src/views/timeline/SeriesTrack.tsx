@@ -1,0 +1,105 @@
+import type { PointerEvent, ReactNode } from 'react';
+import { pxToTime, timeToPx, type TimeView } from '../../charts/time/TimeView.ts';
+import { onFrame, onTick } from '../../store/link/frameLoop.ts';
+import { runClock } from '../../store/time/runClock.ts';
+import { LiveCanvas, type Surface } from '../../ui/LiveCanvas.tsx';
+import { LiveText } from '../../ui/LiveText.tsx';
+import { withAlpha } from '../../ui/withAlpha.ts';
+import type { LaneRow } from '../failover/laneRows.ts';
+import { Lane } from '../failover/Rows.tsx';
+import { currentView, knownUs } from './camera.ts';
+import styles from './Timeline.module.css';
+
+interface SeriesTrackProps {
+  readonly row: LaneRow;
+  readonly isFirst: boolean;
+  /** Returns a value that changes whenever the series does. */
+  readonly stamp: () => unknown;
+  readonly draw: (surface: Surface, view: TimeView) => void;
+  /** Returns the figure to show beside the title, for the cursor's time. */
+  readonly valueAt: (atUs: number) => string;
+  /** Returns the tooltip's text. */
+  readonly describe: (atUs: number) => string;
+  readonly children?: ReactNode;
+}
+
+/** A track that draws a quantity over time on a canvas. */
+export function SeriesTrack({
+  row,
+  isFirst,
+  stamp,
+  draw,
+  valueAt,
+  describe,
+  children,
+}: SeriesTrackProps) {
+  const value = <LiveText subscribe={onTick} read={() => valueAt(runClock().cursorUs)} />;
+  const onPointerMove = ({ currentTarget, clientX }: PointerEvent<HTMLElement>): void => {
+    const { left, width } = currentTarget.getBoundingClientRect();
+    currentTarget.setAttribute(
+      'data-tip',
+      describe(pxToTime(currentView(), clientX - left, width)),
+    );
+  };
+  const stampOfView = (): string => {
+    const { fromUs, toUs } = currentView();
+    return `${fromUs}/${toUs}/${Math.min(toUs, knownUs())}/${String(stamp())}/${row.title}`;
+  };
+  return (
+    <Lane row={row} isFirst={isFirst} value={value}>
+      <div className={styles.series} onPointerMoveCapture={onPointerMove}>
+        <LiveCanvas
+          subscribe={onFrame}
+          stamp={stampOfView}
+          draw={(surface) => draw(surface, currentView())}
+        />
+      </div>
+      {children}
+    </Lane>
+  );
+}
+
+/** A series of samples at regular intervals. */
+export interface Samples {
+  readonly stepUs: number;
+  /** Returns the sample of the interval that starts at `step * stepUs`, or NaN if there is none. */
+  readonly at: (step: number) => number;
+}
+
+/**
+ * Draws samples as a stepped area from zero to their peak. Zero is a line along the bottom, and a
+ * period without samples is a dotted line through the middle.
+ *
+ * @param least the smallest value that the full height may stand for
+ * @returns the value that the full height stands for
+ */
+export function drawSamples(
+  { context: c, palette, width, height }: Surface,
+  view: TimeView,
+  { stepUs, at }: Samples,
+  { colour, least }: { readonly colour: string; readonly least: number },
+): number {
+  const endUs = Math.min(view.toUs, knownUs());
+  const columns: { readonly x: number; value: number }[] = [];
+  for (let step = Math.max(0, Math.floor(view.fromUs / stepUs)); step * stepUs < endUs; step++) {
+    const x = Math.max(0, Math.round(timeToPx(view, step * stepUs, width)));
+    const [last, value] = [columns.at(-1), at(step)];
+    if (last?.x !== x) columns.push({ x, value });
+    else if (value > last.value || Number.isNaN(last.value)) last.value = value;
+  }
+  const top = columns.reduce((most, { value }) => (value > most ? value : most), least);
+  for (const [index, { x, value }] of columns.entries()) {
+    const length = (columns[index + 1]?.x ?? timeToPx(view, endUs, width)) - x;
+    const y = Math.round((height - 1) * (1 - value / top));
+    c.fillStyle = Number.isNaN(value) ? palette.colour['ink-3'] : colour;
+    if (Number.isNaN(value)) {
+      for (let dot = Math.ceil(x / 4) * 4; dot < x + length; dot += 4)
+        c.fillRect(dot, height >> 1, 1, 1);
+      continue;
+    }
+    c.fillRect(x, y, length, 1);
+    c.fillStyle = withAlpha(colour, 0.18);
+    c.fillRect(x, y, length, height - y);
+  }
+  return top;
+}

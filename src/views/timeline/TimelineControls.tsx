@@ -1,0 +1,197 @@
+import {
+  ArrowLeft,
+  ArrowRight,
+  ChevronDown,
+  ChevronLeft,
+  ChevronRight,
+  ZoomIn,
+  ZoomOut,
+} from 'lucide-react';
+import type { RefObject } from 'react';
+import type { Rows } from '../../base/csv.ts';
+import { useT } from '../../i18n/useT.ts';
+import { setTimelineExpanded, showTrack, TRACKS, useLayout } from '../../store/layout.ts';
+import { isClusterRun, runStore, useRun } from '../../store/run.ts';
+import { isPast } from '../../store/time/toNow.ts';
+import { traceStore } from '../../store/trace.ts';
+import { Button } from '../../ui/Button.tsx';
+import { DropItem, DropMenu, DropRule } from '../../ui/DropMenu.tsx';
+import { IconButton } from '../../ui/IconButton.tsx';
+import { useIsNarrow } from '../../ui/useMedia.ts';
+import { SaveChart } from '../chart/SaveChart.tsx';
+import rows from '../failover/Rows.module.css';
+import { chooseRange, panBy, useCamera, zoomAtCursor, type TimelineMode } from './camera.ts';
+import type { TimelineData } from './readTimeline.ts';
+import styles from './Timeline.module.css';
+import { useRunWords, type RunWords } from './useRunWords.ts';
+
+const MODES: readonly TimelineMode[] = ['failover', 'whole', 'live'];
+
+/** Zooming in comes last, so that its button stays in place when the others appear. */
+const MOVES = [
+  { word: 'panLeft', keys: 'A', Icon: ArrowLeft, move: () => panBy(-0.3) },
+  { word: 'panRight', keys: 'D', Icon: ArrowRight, move: () => panBy(0.3) },
+  { word: 'zoomOut', keys: 'S', Icon: ZoomOut, move: () => zoomAtCursor(1.5) },
+  { word: 'zoomIn', keys: 'W', Icon: ZoomIn, move: () => zoomAtCursor(1 / 1.5) },
+] as const;
+
+interface ControlsProps {
+  readonly data: TimelineData;
+  readonly plot: RefObject<Element | null>;
+  readonly canCollapse: boolean;
+}
+
+/** The legend, and the controls for the time range, the tracks and the export. */
+export function TimelineControls({ data, plot, canCollapse }: ControlsProps) {
+  const [t, isNarrow, words] = [useT(), useIsNarrow(), useRunWords()];
+  const isZoomed = useCamera(({ zoom }) => zoom !== null);
+  const isFixed = useCamera(({ zoom }) => zoom?.isFollowing === false);
+  const isBack = useRun(isPast);
+  const modes = MODES.filter((mode) => mode !== 'failover' || data.episodes.length > 0).map(
+    (mode) => ({
+      label: t(`failover.mode_${mode}`),
+      isChosen: mode === data.mode && !isFixed && !(mode === 'live' && isBack),
+      select: () => chooseRange(mode, mode === 'failover' ? episodeToShow(data) : null),
+    }),
+  );
+  return (
+    <div className={styles.controls}>
+      {!isNarrow && <Legend />}
+      <Stepper data={data} />
+      {!isNarrow && (
+        <>
+          {MOVES.slice(isZoomed ? 0 : -1).map(({ word, keys, Icon, move }) => (
+            <IconButton
+              key={word}
+              icon={<Icon size={16} />}
+              label={t(`timeline.${word}`)}
+              keys={keys}
+              onClick={move}
+            />
+          ))}
+          <fieldset className={styles.modes} aria-label={t('failover.range')}>
+            {modes.map(({ label, isChosen, select }) => (
+              <Button key={label} look="quiet" aria-pressed={isChosen} onClick={select}>
+                {label}
+              </Button>
+            ))}
+          </fieldset>
+        </>
+      )}
+      <DropMenu
+        look="quiet"
+        trigger={
+          <>
+            {t('timeline.tracks')}
+            <ChevronDown size={14} aria-hidden />
+          </>
+        }
+      >
+        <TrackItems />
+        {isNarrow && (
+          <>
+            <DropRule />
+            {modes.map(({ label, isChosen, select }) => (
+              <DropItem key={label} isChosen={isChosen} onSelect={select}>
+                {label}
+              </DropItem>
+            ))}
+            <DropRule />
+            {MOVES.toReversed().map(({ word, move }) => (
+              <DropItem key={word} onSelect={move}>
+                {t(`timeline.${word}`)}
+              </DropItem>
+            ))}
+          </>
+        )}
+      </DropMenu>
+      <SaveChart
+        name="timeline"
+        title={t('timeline.tab')}
+        chart={plot}
+        rows={() => eventRows(words)}
+      />
+      {canCollapse && (
+        <IconButton
+          icon={<ChevronDown size={16} />}
+          label={t('timeline.collapse')}
+          onClick={() => setTimelineExpanded(false)}
+        />
+      )}
+    </div>
+  );
+}
+
+function TrackItems() {
+  const t = useT();
+  const [shown, isCluster] = [useLayout((layout) => layout.tracks), useRun(isClusterRun)];
+  return TRACKS.filter((track) => isCluster || track !== 'migrations').map((track) => (
+    <DropItem
+      key={track}
+      isChosen={shown.includes(track)}
+      onSelect={() => showTrack(track, !shown.includes(track))}
+    >
+      {t(`timeline.track_${track}`)}
+    </DropItem>
+  ));
+}
+
+export function Legend() {
+  const t = useT();
+  const access = useRun(({ summary }) => summary?.availability.judgedBy ?? 'writes');
+  const words = {
+    served: t(`failover.served_${access}`),
+    atRisk: t('timeline.legendUnsafe'),
+    failing: t('failover.failing'),
+  };
+  return (
+    <span className={styles.legend} aria-hidden>
+      {Object.entries(words).map(([look, word]) => (
+        <span key={look}>
+          <i className={rows.span} data-look={look} /> {word}
+        </span>
+      ))}
+    </span>
+  );
+}
+
+/**
+ * Returns the key of the failover that is already shown or, if the cursor is before the newest
+ * fault, of the first one. After a rewind to before the first fault, no failover would be selected
+ * automatically.
+ */
+function episodeToShow({ episode, episodes, newestUs }: TimelineData): string | null {
+  return episode ?? (runStore.getState().transport.nowUs < newestUs ? (episodes[0] ?? null) : null);
+}
+
+function Stepper({ data: { framed, episodes } }: { readonly data: TimelineData }) {
+  const t = useT();
+  if (framed === null || episodes.length < 2) return null;
+  const [earlier, later] = [episodes[framed.place - 1], episodes[framed.place + 1]];
+  return (
+    <span className={styles.stepper}>
+      <IconButton
+        icon={<ChevronLeft size={16} />}
+        label={t('phases.earlier')}
+        whyNot={earlier === undefined ? t('phases.noEarlier') : null}
+        onClick={() => chooseRange('failover', earlier)}
+      />
+      {t('phases.place', { at: framed.place + 1, of: episodes.length })}
+      <IconButton
+        icon={<ChevronRight size={16} />}
+        label={t('phases.later')}
+        whyNot={later === undefined ? t('phases.noLater') : null}
+        onClick={() => chooseRange('failover', later)}
+      />
+    </span>
+  );
+}
+
+/** Returns the run's trace events as rows for CSV export. */
+function eventRows({ nameOf, textOf }: RunWords): Rows {
+  const events = traceStore.getState().list.events.map((event) => {
+    const { atUs, node, kind } = event;
+    return [atUs / 1e6, node < 0 ? null : nameOf(node), kind, textOf(event)];
+  });
+  return [['time_s', 'node', 'kind', 'event'], ...events];
+}

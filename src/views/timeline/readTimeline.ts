@@ -1,0 +1,252 @@
+/** Collects the data that the timeline shows. */
+import { aftermathOf } from '../../charts/failover/aftermathOf.ts';
+import { episodeKey, originOf, type Episode } from '../../charts/failover/Episode.ts';
+import { frameEpisode, leadingEpisode } from '../../charts/failover/frameEpisode.ts';
+import { serviceSpans } from '../../charts/failover/serviceSpans.ts';
+import { isLargeCluster } from '../../charts/large/isLargeCluster.ts';
+import type { AxisTick } from '../../charts/time/placeTicks.ts';
+import { spanUs, type TimeView } from '../../charts/time/TimeView.ts';
+import type { TimelineModel } from '../../charts/timeline/TimelineModel.ts';
+import type { T } from '../../i18n/useT.ts';
+import type { RunSummary } from '../../protocol/Summary.ts';
+import { knownSeconds } from '../../store/clientSeconds.ts';
+import { nameOf } from '../../store/nodeNames.ts';
+import { traceStore } from '../../store/trace.ts';
+import { fullSyncNote, fullSyncRows } from '../failover/fullSyncRows.ts';
+import {
+  networkRows,
+  nodeRows,
+  type LaneFacts,
+  type LaneRow,
+  type LaneSpan,
+} from '../failover/laneRows.ts';
+import { listEpisodes } from '../failover/listEpisodes.ts';
+import {
+  endMark,
+  leadInMarks,
+  phaseRows,
+  phaseTracks,
+  startMark,
+  type PhaseRow,
+} from '../failover/phaseRows.ts';
+import { timeoutOf } from '../failover/phaseWords.ts';
+import { allShardsRow, dropSpans, requestRows } from '../failover/requestRows.ts';
+import { memoizeLast } from '../large/largeClusterNow.ts';
+import { FollowedModel } from '../runData/FollowedModel.ts';
+import {
+  AUTOMATIC,
+  isOutdated,
+  rowsRange,
+  viewOf,
+  type Framing,
+  type TimelineChoice,
+  type Zoom,
+} from './camera.ts';
+
+/**
+ * A `lesson` shows only the failover's phases and their effect on writes, without controls. A `strip`
+ * is one row with the writes to all shards.
+ */
+export type TimelineLook = 'full' | 'lesson' | 'strip';
+
+export interface Framed {
+  /** The failover's 0-based index among all failovers of the run. */
+  readonly place: number;
+  /** The start of the first phase, from which the axis counts. */
+  readonly startUs: number;
+  readonly endUs: number;
+  readonly view: TimeView;
+}
+
+export interface PhaseTrackRow extends PhaseRow {
+  readonly isLongest: boolean;
+  /** The last event on the failover's chain of causes up to the end of the phase, or -1. */
+  readonly seq: number;
+}
+
+export interface TimelineRows {
+  readonly nodes: readonly LaneRow[];
+  readonly requests: readonly LaneRow[];
+  readonly added: readonly LaneRow[];
+  /** The nodes that the lag track shows. */
+  readonly replicas: readonly number[];
+}
+
+export interface TimelineData extends Framing, TimelineRows {
+  readonly framed: Framed | null;
+  /** The keys of all failovers, in chronological order. */
+  readonly episodes: readonly string[];
+  /** The key of the failover that the details describe, even if the range does not frame it. */
+  readonly detailed: string | null;
+  readonly note: string;
+  readonly marks: readonly AxisTick[];
+  readonly phaseTracks: readonly PhaseTrackRow[];
+  /** The reasons for drops in successful requests, or null if that track is not shown. */
+  readonly drops: readonly LaneSpan[] | null;
+}
+
+export interface TimelineOptions {
+  readonly t: T;
+  readonly choice: TimelineChoice;
+  readonly isNarrow: boolean;
+  /** The playback position. After a rewind, it is earlier than the summary's time. */
+  readonly cursorUs: number;
+  readonly look?: TimelineLook;
+  readonly zoom?: Zoom | null;
+  /** Adds the optional tracks to the default rows. */
+  readonly add?: (rows: TimelineRows, facts: LaneFacts) => TimelineRows;
+}
+
+const MARKS_MAX = 12;
+/** A loss gets its own mark if it follows the failover by this fraction of the visible range. */
+const APART = 0.1;
+const followed = new FollowedModel();
+const memoize = memoizeLast<readonly Episode[]>();
+
+export function readTimeline(summary: RunSummary, options: TimelineOptions): TimelineData | null {
+  const { t, isNarrow, cursorUs, look = 'full', zoom = null } = options;
+  const episodes = episodesOf(summary);
+  const newestUs = episodes.at(-1)?.startUs ?? -1;
+  const choice = isOutdated(options.choice, newestUs) ? AUTOMATIC : options.choice;
+  const chosen = episodeOf(summary, choice.episode) ?? preferredEpisode(summary, choice, cursorUs);
+  const episode = (choice.mode === 'failover' ? chosen : undefined) ?? null;
+  const mode = episode === null && choice.mode === 'failover' ? 'live' : choice.mode;
+  const model = followed.read(chosen?.master ?? 0);
+  if (model === null) return null;
+  const framed =
+    episode && framedOf(episode, episodes, viewOfEpisode(episode, episodes, summary, model));
+  const visible = viewOf({ mode, framed }, zoom, cursorUs, summary.nowUs);
+  const view = visible === framed?.view ? visible : rowsRange(visible);
+  const facts = { t, summary, model, view, episode, isNarrow, trace: traceStore.getState().list };
+  const rows = defaultRows(facts, look);
+  return {
+    mode,
+    episode: episode && episodeKey(episode),
+    newestUs,
+    framed,
+    episodes: episodes.map(episodeKey),
+    detailed: chosen === undefined ? null : episodeKey(chosen),
+    note: episode === null ? idleNote(facts, episodes.length) : noteOf(t, episode, summary),
+    marks:
+      episode && framed
+        ? episodeMarks({ ...facts, view: framed.view }, episode, episodes)
+        : faultMarks(t, episodes),
+    phaseTracks: episode === null || look === 'strip' ? [] : phaseTracksOf(facts, episode),
+    drops: look === 'full' && summary.clients.ok > 0 ? dropSpans(facts, knownSeconds()) : null,
+    ...(options.add?.(rows, facts) ?? rows),
+  };
+}
+
+function episodesOf(summary: RunSummary): readonly Episode[] {
+  const { list, version } = traceStore.getState();
+  return memoize([summary, version], () =>
+    listEpisodes({
+      summary,
+      lanes: () => (isLargeCluster(summary.nodes.length) ? [] : (followed.read(0)?.lanes ?? [])),
+      eventAt: (seq) => list.bySeq(seq),
+    }),
+  );
+}
+
+export function episodeOf(summary: RunSummary, key: string | null): Episode | null {
+  return episodesOf(summary).find((one) => episodeKey(one) === key) ?? null;
+}
+
+/** Returns the most relevant failover, if possible of the shard that the user has selected. */
+function preferredEpisode(
+  summary: RunSummary,
+  { focus }: TimelineChoice,
+  cursorUs: number,
+): Episode | undefined {
+  const { nodes, shards } = summary;
+  const all = episodesOf(summary);
+  const shard = shards[nodes[focus ?? -1]?.shard ?? -1];
+  const own = all.filter(({ master }) => shard?.nodes.includes(master));
+  return leadingEpisode(own, cursorUs) ?? leadingEpisode(all, cursorUs);
+}
+
+function defaultRows(facts: LaneFacts, look: TimelineLook): TimelineRows {
+  const none = { nodes: [], added: [], replicas: [] };
+  if (look === 'strip') return { ...none, requests: [allShardsRow(facts)] };
+  if (look === 'lesson') return { ...none, requests: requestRows(facts).slice(0, 1) };
+  const nodes = [...nodeRows(facts), ...networkRows(facts), ...fullSyncRows(facts)];
+  return { ...none, nodes, requests: requestRows(facts) };
+}
+
+function phaseTracksOf(
+  { t, summary, trace }: LaneFacts,
+  episode: Episode,
+): readonly PhaseTrackRow[] {
+  const rows = phaseTracks(t, episode, phaseRows(t, episode, summary.nowUs, nameOf), nameOf);
+  const lengths = rows.map(({ isParallel, startUs, endUs }) =>
+    endUs < 0 || isParallel ? 0 : endUs - startUs,
+  );
+  const longest = episode.endUs < 0 ? -1 : lengths.indexOf(Math.max(...lengths));
+  const chain = episode.source.kind === 'automatic' ? episode.source.failover.chain : [];
+  // In a large run, an event may be missing because it was merged into an equivalent one.
+  const events = chain.flatMap((seq) => trace.bySeq(seq) ?? []);
+  return rows.map((row, at) => ({
+    ...row,
+    isLongest: at === longest,
+    seq: events.findLast(({ atUs }) => row.endUs < 0 || atUs <= row.endUs)?.seq ?? -1,
+  }));
+}
+
+function viewOfEpisode(
+  episode: Episode,
+  all: readonly Episode[],
+  summary: RunSummary,
+  model: TimelineModel,
+): TimeView {
+  const service = serviceSpans(summary, new Set(summary.shards.keys()));
+  const nextUs = all.find(({ startUs }) => startUs > episode.startUs)?.startUs ?? Infinity;
+  return frameEpisode(episode, summary.nowUs, aftermathOf(episode, model, service, nextUs));
+}
+
+function framedOf(episode: Episode, all: readonly Episode[], view: TimeView): Framed {
+  const [startUs, { endUs }] = [originOf(episode), episode];
+  return { place: all.indexOf(episode), startUs, endUs, view };
+}
+
+function idleNote(facts: LaneFacts, count: number): string {
+  return (count === 0 ? fullSyncNote(facts) : null) ?? facts.t('failover.count', { count });
+}
+
+function noteOf(t: T, { source, master }: Episode, { nodes, shards }: RunSummary): string {
+  if (source.kind !== 'automatic') return t(`failover.note_${source.kind}`);
+  const { letter = '' } = shards[nodes[master]?.shard ?? -1] ?? {};
+  const about = timeoutOf(source.failover);
+  const note = t(
+    about.timeout === about.defaultTimeout ? 'failover.note_default' : 'failover.note_timeout',
+    about,
+  );
+  return shards.length > 1 ? t('failover.note_shard', { letter, note }) : note;
+}
+
+function faultMarks(t: T, episodes: readonly Episode[]): readonly AxisTick[] {
+  const distinct = [...new Map(episodes.map((one) => [one.startUs, one])).values()];
+  return distinct
+    .slice(-MARKS_MAX)
+    .toReversed()
+    .map((one) => startMark(t, one, episodes, nameOf));
+}
+
+function episodeMarks(
+  { t, summary, model, view }: LaneFacts,
+  episode: Episode,
+  all: readonly Episode[],
+): readonly AxisTick[] {
+  const lostUs = Math.min(
+    ...model.shards.map(({ lost }) => {
+      const at = lost.firstFrom(episode.startUs);
+      return at < lost.count ? (lost.times[at] as number) : Infinity;
+    }),
+  );
+  const loss: AxisTick = { value: lostUs, label: t('failover.lossMark'), look: 'event' };
+  return [
+    ...(episode.endUs < 0 ? [] : [endMark(t, episode, summary.availability.judgedBy, nameOf)]),
+    ...leadInMarks(t, episode, nameOf),
+    startMark(t, episode, all, nameOf),
+    ...(lostUs <= view.toUs && lostUs > episode.endUs + spanUs(view) * APART ? [loss] : []),
+  ];
+}

@@ -1,0 +1,103 @@
+/** Tests the timeline's default and added tracks, and that its details give the same figures. */
+import { beforeAll, expect, test } from 'vitest';
+import { expectedWholeUs } from '../../../src/charts/failover/measurePhases.ts';
+import type { TrackName } from '../../../src/store/layout.ts';
+import type { LaneRow } from '../../../src/views/failover/laneRows.ts';
+import { phaseCsv } from '../../../src/views/phases/PhaseTable.tsx';
+import { withAddedRows } from '../../../src/views/timeline/addedRows.ts';
+import { AUTOMATIC, rowsRange } from '../../../src/views/timeline/camera.ts';
+import { episodeOf } from '../../../src/views/timeline/readTimeline.ts';
+import { ObservedRun } from '../../support/observedRun.ts';
+import { partition, timelineOf } from '../../support/overviewOf.ts';
+import { startWords } from '../../support/startWords.ts';
+
+beforeAll(startWords);
+
+const A = 0;
+const labelsOf = (row: LaneRow | undefined) => row?.spans.map(({ labels }) => labels[0]);
+
+function rowsWith(run: ObservedRun, ...tracks: readonly TrackName[]): ReadonlyMap<string, LaneRow> {
+  const words = { nameOf: String, textOf: String, sumOf: String, faultLabel: String };
+  const additions = { tracks, words, focus: null, event: null, future: null };
+  const { nodes, requests, added } = timelineOf(run, AUTOMATIC, {
+    add: (rows, facts) => withAddedRows(rows, facts, additions),
+  });
+  return new Map([...nodes, ...requests, ...added].map((row) => [row.title, row]));
+}
+
+test('a partition shows the old master, the network and the writes that are at risk', () => {
+  const run = new ObservedRun()
+    .to(3_000)
+    .give(partition([A]))
+    .to(8_000);
+  const rows = rowsWith(run);
+
+  expect([...rows.keys()]).toEqual([
+    'Node A',
+    'Node A/1',
+    'Network',
+    'Writes to shard A',
+    'Writes to shards B and C',
+  ]);
+  expect(labelsOf(rows.get('Node A'))).toEqual([
+    'master',
+    'rejects writes: it cannot reach a majority of masters',
+  ]);
+  expect(labelsOf(rows.get('Network'))).toEqual(['A is partitioned from the other nodes']);
+  expect(labelsOf(rows.get('Writes to shard A'))).toEqual([
+    'accepted',
+    `${run.summary.ledger.atRisk} acknowledged, now at risk`,
+    expect.stringMatching(/^unavailable for /),
+    'accepted by A/1',
+  ]);
+});
+
+test('the election track covers the delay and the vote', () => {
+  const { phases, phaseTracks } = timelineOf(new ObservedRun().to(3_000).kill(A).to(8_000));
+
+  expect(phaseTracks.map(({ title }) => title)).toEqual([
+    'Detection',
+    'Agreement',
+    'Election',
+    'Client recovery',
+  ]);
+  expect(phaseTracks[2]).toMatchObject({
+    startUs: phases[2]?.startUs,
+    endUs: phases[3]?.endUs,
+    explanation: expect.stringMatching(/^A\/1 waits \d+ ms, then wins the vote$/),
+  });
+});
+
+test('the added tracks show every node and shard, with failure flags and votes', () => {
+  const rows = rowsWith(new ObservedRun().to(3_000).kill(A).to(8_000), 'nodes', 'migrations');
+
+  expect([...rows.keys()].filter((title) => title.startsWith('Node '))).toHaveLength(6);
+  expect(labelsOf(rows.get('Failure flags on A'))?.at(-1)).toBe('5 of 5 nodes have marked it FAIL');
+  expect(rows.get('Node B')?.spans.map(({ look }) => look)).toEqual(['master', 'granted']);
+  expect(labelsOf(rows.get('Writes to shard C'))?.[1]).toContain('CLUSTERDOWN');
+  expect(labelsOf(rows.get('Slot migrations'))).toEqual(['none in this time range']);
+});
+
+test('after SIGTERM, the details count from the signal as the tracks do', () => {
+  const run = new ObservedRun({ server: 'valkey-9.1' }).to(3_000);
+  const { framed, episode: key } = timelineOf(
+    run.give({ type: 'node.shutdown', node: A }).to(8_000),
+  );
+  const episode = episodeOf(run.summary, key);
+  if (episode === null || framed === null) throw new Error('expected a failover');
+  const summed = phaseCsv(episode).slice(1, -1);
+
+  expect(summed[0]?.slice(0, 3)).toEqual(['shutdown', 'done', framed.startUs / 1e6]);
+  expect(summed.reduce((sum, row) => sum + Number(row[3]), 0)).toBeCloseTo(
+    (framed.endUs - framed.startUs) / 1_000,
+  );
+  expect(expectedWholeUs(episode)?.[1]).toBeGreaterThan(framed.endUs - framed.startUs);
+});
+
+test.each([200, 1_234_567, 3.6e9])('the rows are built for all of a range of %i µs', (lengthUs) => {
+  const view = { fromUs: 7_654_321, toUs: 7_654_321 + lengthUs };
+  const range = rowsRange(view);
+
+  expect(range.fromUs).toBeLessThanOrEqual(view.fromUs);
+  expect(range.toUs).toBeGreaterThanOrEqual(view.toUs + lengthUs);
+});
