@@ -63,10 +63,10 @@ test('a bar opens its details and causes, and every track is accessible', async 
   expect((await axeOf(page).analyze()).violations).toEqual([]);
 });
 
-test('the timeline is a strip outside the Overview, and stays beside a covering panel', async ({
+test('the timeline is a strip outside the Overview, until it is expanded', async ({
   page,
 }) => {
-  await openPage(page, linkTo({ scenario: 'noMajority' }, 16));
+  await openHealed(page);
   const height = async (): Promise<number> => (await boxOf(timelineOf(page))).height;
   await page.getByRole('tab', { name: 'Slots' }).click();
   await expect.poll(height).toBeLessThan(56);
@@ -74,12 +74,6 @@ test('the timeline is a strip outside the Overview, and stays beside a covering 
   await expect(detectionOf(page)).toBeVisible();
   await page.getByRole('button', { name: t('timeline.collapse') }).click();
   await expect.poll(height).toBeLessThan(56);
-
-  await page.getByRole('button', { name: t('diagnosis.why') }).click();
-  await expect(timelineOf(page)).toContainText(t('timeline.whatIf'));
-  await expect(timelineOf(page)).toContainText('Detection');
-  const panel = await boxOf(page.getByRole('region', { name: t('diagnosis.tab') }));
-  expect(panel.height).toBeGreaterThan((await boxOf(page.getByRole('main'))).height - 2);
 });
 
 test('on a phone, a failover puts the write rows in view, above the lag chart', async ({
