@@ -40,7 +40,7 @@ export function WithCover({ children }: { readonly children: ReactNode }) {
       </Panel>
       {cover && <Separator className={styles.upright} aria-label={t('app.resizeInspector')} />}
       {cover && (
-        <Panel id="cover" defaultSize={400} minSize={260} maxSize={620} {...FIXED}>
+        <Panel id="cover" defaultSize={380} minSize={260} maxSize={620} {...FIXED}>
           <div className={styles.panel}>
             <PanelPane panel={cover} />
           </div>

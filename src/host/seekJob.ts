@@ -3,6 +3,9 @@ import { EVENTS_PER_CLOCK_CHECK, type Job } from './Job.ts';
 import type { Run } from './Run.ts';
 import { LAG_SPAN_US, LAG_STEP_US } from '../protocol/LagSnapshot.ts';
 
+/** The timeline's lag track needs a longer period, which costs little unless the cluster is large. */
+const TIMELINE_LAG_SPAN_US = 6 * LAG_SPAN_US;
+
 /**
  * Moves the run to the state in which everything up to and including `atUs` has happened.
  *
@@ -12,7 +15,8 @@ import { LAG_SPAN_US, LAG_STEP_US } from '../protocol/LagSnapshot.ts';
 export function seekTo(run: Run, atUs: number, sample?: () => void): Job {
   run.rewind((moment) => moment.nowUs <= atUs);
   if (sample === undefined) return { work: () => run.advance(atUs, EVENTS_PER_CLOCK_CHECK) };
-  const fromUs = Math.max(run.nowUs, atUs - LAG_SPAN_US);
+  const spanUs = run.branch.trace.isLarge ? LAG_SPAN_US : TIMELINE_LAG_SPAN_US;
+  const fromUs = Math.max(run.nowUs, atUs - spanUs);
   let nextUs = (Math.floor(fromUs / LAG_STEP_US) + 1) * LAG_STEP_US;
   return {
     work() {

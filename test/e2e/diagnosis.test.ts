@@ -53,7 +53,10 @@ test("a setting that blocks writes is identified, and the tested remedy's button
 
   await test.step('the timeline shows the what-if run of the row selected with the arrow keys', async () => {
     const timeline = timelineOf(page);
-    const [panel, main] = await Promise.all([diagnosis.boundingBox(), page.getByRole('main').boundingBox()]);
+    const [panel, main] = await Promise.all([
+      diagnosis.boundingBox(),
+      page.getByRole('main').boundingBox(),
+    ]);
     expect(panel?.height).toBeCloseTo(main?.height ?? 0, -1);
     await expect(timeline).toContainText(t('timeline.whatIf'));
     await expect(timeline).toContainText('what-if: Set maxmemory to 0');

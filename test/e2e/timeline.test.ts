@@ -63,9 +63,7 @@ test('a bar opens its details and causes, and every track is accessible', async 
   expect((await axeOf(page).analyze()).violations).toEqual([]);
 });
 
-test('the timeline is a strip outside the Overview, until it is expanded', async ({
-  page,
-}) => {
+test('the timeline is a strip outside the Overview, until it is expanded', async ({ page }) => {
   await openHealed(page);
   const height = async (): Promise<number> => (await boxOf(timelineOf(page))).height;
   await page.getByRole('tab', { name: 'Slots' }).click();

@@ -15,7 +15,7 @@ function openAt(atUs: number): HostBench {
   return bench;
 }
 
-test('a run that opens at a moment sends the lag of the ten seconds before it', () => {
+test('a run that opens at a moment sends the lag of the time before it', () => {
   const passed = openAt(12 * S).events('lag.passed');
   const moments = passed.flatMap((one) => one.moments);
   const bytesOf = (node: number, atUs: number) =>
@@ -23,7 +23,7 @@ test('a run that opens at a moment sends the lag of the ten seconds before it', 
 
   expect(passed[0]?.validUntilUs).toBe(-1);
   expect(moments.map(({ atUs }) => atUs)).toEqual(
-    Array.from({ length: 99 }, (_, step) => 2.1 * S + step * 100_000),
+    Array.from({ length: 119 }, (_, step) => (step + 1) * 100_000),
   );
   expect(bytesOf(A, 11 * S)).toBeUndefined();
   expect(bytesOf(A1, 11 * S)).toBeGreaterThan(1_000);

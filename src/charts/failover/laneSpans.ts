@@ -110,13 +110,19 @@ function stateAt(lane: NodeLane, atUs: number): Omit<NodeSpan, keyof Period> {
 /**
  * Merges the overlapping periods that fall in the visible time range. A merged period takes its
  * other fields from the first period that it contains.
+ *
+ * @param gapUs the longest gap between two periods that still counts as an overlap
  */
-export function unionIn<T extends Period>(periods: readonly T[], view: TimeView): readonly T[] {
+export function unionIn<T extends Period>(
+  periods: readonly T[],
+  view: TimeView,
+  gapUs = 0,
+): readonly T[] {
   const union: T[] = [];
   const visible = periods.filter((period) => isIn(period, view));
   for (const period of visible.toSorted((a, b) => a.fromUs - b.fromUs)) {
     const last = union.at(-1);
-    if (last === undefined || last.toUs < period.fromUs) union.push(period);
+    if (last === undefined || last.toUs + gapUs < period.fromUs) union.push(period);
     else union[union.length - 1] = { ...last, toUs: Math.max(last.toUs, period.toUs) };
   }
   return union;

@@ -49,6 +49,7 @@ export function Lane({ row, isFirst, emphasis, selected, value, children }: Lane
       data-first={isFirst || undefined}
       data-row-node={row.node}
       data-emphasis={emphasis}
+      data-future={row.future && ''}
     >
       <span className={styles.title}>
         <span>{row.title}</span> {value}
@@ -70,10 +71,11 @@ interface SpanProps {
 
 function Span({ id, span, isSelected }: SpanProps) {
   const { fromUs, toUs, look, labels, shard = -1, seq, severity } = span;
+  const isMark = fromUs === toUs;
   const needs = labels.map((label) => textEm(label, true) + PADDING_EM);
   return (
     <span
-      className={fromUs === toUs ? styles.mark : styles.span}
+      className={isMark ? styles.mark : styles.span}
       data-look={look}
       data-bar={id}
       data-tip={labels[0]}
@@ -82,7 +84,7 @@ function Span({ id, span, isSelected }: SpanProps) {
       data-selected={isSelected || undefined}
       style={{ ...period(fromUs, toUs), ...hueOfShard(shard) }}
     >
-      {labels.map((label, at) => (
+      {(isMark ? [] : labels).map((label, at) => (
         <b
           key={label}
           aria-hidden={at > 0 || undefined}

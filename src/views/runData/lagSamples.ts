@@ -35,14 +35,18 @@ export function startLagSampling(): void {
 }
 
 /**
- * Returns a replica's peak lag as a time, or NaN if there is no sample. It is the peak of a whole
- * second if `isCoarse` is set, or if the finer samples of that time have been overwritten.
+ * Returns a replica's lag as a time, or NaN if there is no sample. It is the peak of a whole second
+ * if `isCoarse` is set, or if the finer samples of that time have been overwritten.
  */
 export function lagUsAt(node: number, atUs: number, isCoarse = false): number {
-  const fine = (field: number): number =>
-    series[node]?.at(Math.floor(atUs / LAG_STEP_US), field) ?? Number.NaN;
-  if (!isCoarse && !Number.isNaN(fine(LagField.isFullSync))) return fine(LagField.ageUs);
-  return longSeries[node]?.at(Math.floor(atUs / SECOND_US), 0) ?? fine(LagField.ageUs);
+  const fine = series[node];
+  const last = Math.floor(atUs / LAG_STEP_US);
+  // Fast playback skips steps, so a sample holds until the next one, for up to a second.
+  for (let step = last; fine && step > last - SECOND_US / LAG_STEP_US; step--) {
+    const hasSample = !Number.isNaN(fine.at(step, LagField.isFullSync));
+    if (hasSample && !(isCoarse && longSeries[node])) return fine.at(step, LagField.ageUs);
+  }
+  return longSeries[node]?.at(Math.floor(atUs / SECOND_US), 0) ?? Number.NaN;
 }
 
 export function lagSeries(node: number): RingSeries | undefined {

@@ -41,13 +41,15 @@ export function SiteTracks() {
       valueAt={(atUs) => read(atUs, (moment) => String(bandCount(moment, band)))}
       describe={(atUs) => read(atUs, (moment) => describeBand(moment, band).join('\n'))}
     >
-      <LiveText
-        className={styles.caption}
-        subscribe={onTick}
-        read={() =>
-          read(runClock().cursorUs, (moment) => describeBand(moment, band).slice(1).join(', '))
-        }
-      />
+      <span className={styles.atCursor}>
+        <LiveText
+          className={styles.caption}
+          subscribe={onTick}
+          read={() =>
+            read(runClock().cursorUs, (moment) => describeBand(moment, band).slice(1).join(', '))
+          }
+        />
+      </span>
     </SeriesTrack>
   ));
 }

@@ -30,10 +30,11 @@ export function Tracks({ data, look, widthEm }: TracksProps) {
   const tracks = useLayout((layout) => layout.tracks);
   const [isLarge, isFull] = [useIsLargeCluster(), look === 'full'];
   const node = useSelection((selection) => selection.node);
+  const hasFuture = data.requests.some(({ future }) => future !== undefined);
+  useEffect(() => scrollTo(list.current, `[data-row-node="${node}"]`), [node]);
   useEffect(() => {
-    const row = list.current?.querySelector<HTMLElement>(`[data-row-node="${node}"]`);
-    if (row) scrollRowIntoView(list.current, row.offsetTop, row.offsetHeight);
-  }, [node]);
+    if (hasFuture) scrollTo(list.current, '[data-future]:not([data-row-node])');
+  }, [hasFuture]);
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it may scroll and holds no control
     <ul
@@ -53,6 +54,11 @@ export function Tracks({ data, look, widthEm }: TracksProps) {
       {group(data.added)}
     </ul>
   );
+}
+
+function scrollTo(list: HTMLElement | null, selector: string): void {
+  const row = list?.querySelector<HTMLElement>(selector);
+  if (row) scrollRowIntoView(list, row.offsetTop, row.offsetHeight);
 }
 
 function group(rows: readonly LaneRow[]): ReactNode {

@@ -1,5 +1,5 @@
 /** The rows that the Tracks menu, a selected event and a what-if simulation add to the timeline. */
-import { isIn, marksIn, spansIn, thinned } from '../../charts/failover/laneSpans.ts';
+import { isIn, marksIn, spansIn, unionIn } from '../../charts/failover/laneSpans.ts';
 import { whatIfSpans } from '../../charts/failover/serviceSpans.ts';
 import { isLargeCluster } from '../../charts/large/isLargeCluster.ts';
 import { appendTrace } from '../../charts/timeline/appendTrace.ts';
@@ -183,8 +183,16 @@ function shardRows(facts: LaneFacts): readonly LaneRow[] {
 
 function migrationRows({ t, model, view, summary }: LaneFacts): readonly LaneRow[] {
   return model.lanes.flatMap(({ name, imports, arrivals }) => {
+    const all = spansIn(imports, view);
+    const bySource = [...new Set(all.map(({ value }) => value))].flatMap((source) =>
+      unionIn(
+        all.filter(({ value }) => value === source),
+        view,
+        grainOf(view),
+      ),
+    );
     const spans = [
-      ...thinned(spansIn(imports, view), grainOf(view), () => 0).map((span): LaneSpan => ({
+      ...bySource.map((span): LaneSpan => ({
         ...span,
         look: 'fullSync',
         labels: [t('timeline.importFrom', { name: nameAt(summary.nodes, span.value) })],
