@@ -23,7 +23,7 @@ async function boxOf(
 async function openHealed(page: Page): Promise<void> {
   await openPage(page, HEALED);
   await expect.poll(() => clockOf(page)).toBe(25);
-  await expect(timelineOf(page)).toContainText(t('failover.lossMark'));
+  await expect(page.locator('[data-look="loss"]')).toBeInViewport();
 }
 
 test('the wheel, a button and a key zoom, and a range button resets the zoom', async ({ page }) => {
@@ -59,7 +59,7 @@ test('a bar opens its details and causes, and every track is accessible', async 
 
   for (const track of ['nodes', 'lag', 'fullSyncs', 'migrations', 'events'] as const)
     await toggleTrack(page, track);
-  await expect(timelineOf(page)).toContainText(/Lag of B\/1.*Node C\/1.*Full sync of A/);
+  await expect(timelineOf(page)).toContainText(/Lag of B\/1.*Full sync of A.*Node C\/1/);
   expect((await axeOf(page).analyze()).violations).toEqual([]);
 });
 

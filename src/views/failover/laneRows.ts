@@ -67,6 +67,8 @@ export interface LaneFacts {
   /** The failover that the timeline is showing, or null if there is none. */
   readonly episode: Episode | null;
   readonly isNarrow: boolean;
+  /** While the run plays, an ongoing outage's length grows in steps, so that the rows rarely render. */
+  readonly isPlaying?: boolean;
 }
 
 const NODES_MAX = 6;

@@ -17,6 +17,7 @@ import { grainOf, joinNames, type LaneFacts, type LaneRow, type LaneSpan } from 
 
 /** A title with more shard letters would not fit its column. */
 const LETTERS_MAX = 2;
+const LENGTH_STEP_US = 500_000;
 
 /**
  * Returns the write rows. The first is for the shard of the displayed failover, or else the shard
@@ -85,7 +86,12 @@ function spansOf(
   const spans = thinned(visible, grainOf(view), ({ look }) => SERVICE_LOOKS.indexOf(look)).map(
     (span): LaneSpan => {
       const { fromUs, toUs, look } = span;
-      const labels = serviceLabels(t, span, summary.availability.judgedBy, brief);
+      const labels = serviceLabels(
+        t,
+        facts.isPlaying ? stepped(span) : span,
+        summary.availability.judgedBy,
+        brief,
+      );
       const isOnly = look !== 'failing' && all.filter((one) => one.look === look).length === 1;
       const fuller = fullerLabels(facts, span, { shards, labels, isOnly });
       const seq = look === 'lost' ? losses.find((one) => one.fromUs >= fromUs)?.seq : undefined;
@@ -100,6 +106,13 @@ function spansOf(
       () => 0,
     ),
   ];
+}
+
+/** Rounds the length of an ongoing outage down to whole steps. Its first step has no length. */
+function stepped({ outage, ...span }: ServiceSpan): ServiceSpan {
+  if (outage === undefined || outage.isOver) return { ...span, ...(outage && { outage }) };
+  const toUs = outage.toUs - ((outage.toUs - outage.fromUs) % LENGTH_STEP_US);
+  return toUs > outage.fromUs ? { ...span, outage: { ...outage, toUs } } : span;
 }
 
 interface SpanContext {

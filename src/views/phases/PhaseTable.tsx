@@ -1,5 +1,5 @@
 import { Check, CircleDashed, TriangleAlert } from 'lucide-react';
-import { Fragment } from 'react';
+import { Fragment, type ReactNode } from 'react';
 import { lengthUs } from '../../analysis/outcome.ts';
 import type { Rows } from '../../base/csv.ts';
 import { originOf, type Episode } from '../../charts/failover/Episode.ts';
@@ -10,8 +10,10 @@ import {
 } from '../../charts/failover/measurePhases.ts';
 import { formatDuration, formatRange } from '../../charts/time/formatTime.ts';
 import { useT, type T } from '../../i18n/useT.ts';
+import { onTick } from '../../store/link/frameLoop.ts';
 import { nameOf } from '../../store/nodeNames.ts';
 import { runStore, useRun, type RunState } from '../../store/run.ts';
+import { LiveText } from '../../ui/LiveText.tsx';
 import { formatLength, phaseRows, type PhaseRow } from '../failover/phaseRows.ts';
 import { latestSummary } from '../runData/latestSummary.ts';
 import styles from './Details.module.css';
@@ -32,19 +34,27 @@ interface PhaseTableProps {
 /** Lists the durations that the timeline draws, each beside its expected range. */
 export function PhaseTable({ episode, selected }: PhaseTableProps) {
   const t = useT();
-  const isOpen = useRun((run) =>
-    measurePhases(episode, latestUs(run)).some(({ state }) => state === 'running'),
+  // A running phase can become late without any other change.
+  useRun((run) =>
+    measurePhases(episode, latestUs(run))
+      .map(({ verdict }) => verdict)
+      .join(),
   );
-  const nowUs = useRun((run) => (isOpen ? latestUs(run) : episode.endUs));
-  const rows = phaseRows(t, episode, nowUs, nameOf);
+  const rows = phaseRows(t, episode, latestUs(), nameOf);
   const [originUs, { source, outage }] = [originOf(episode), episode];
   const failover = source.kind === 'automatic' ? source.failover : null;
   const isRunning = episode.phases.some(({ state }) => state === 'running');
-  const totalEndUs = episode.endUs >= 0 ? episode.endUs : isRunning ? nowUs : -1;
-  const lengthOf = ({ state, startUs, endUs }: PhaseRow): string => {
-    if (state === 'blocked') return t('failover.isBlocked');
-    if (startUs < 0) return t(state === 'skipped' ? 'phases.never' : 'phases.notYet');
-    return formatLength({ startUs, endUs: endUs < 0 ? nowUs : endUs }, originUs);
+  const whole = { startUs: originUs, endUs: episode.endUs };
+  const lengthOf = (phase: Pick<PhaseRow, 'startUs' | 'endUs'>): ReactNode => {
+    if (phase.endUs >= 0) return formatLength(phase, originUs);
+    const read = (): string => formatLength({ ...phase, endUs: latestUs() }, originUs);
+    return <LiveText subscribe={onTick} read={read} />;
+  };
+  const cellOf = (row: PhaseRow): ReactNode => {
+    if (row.state === 'blocked') return t('failover.isBlocked');
+    return row.startUs < 0
+      ? t(row.state === 'skipped' ? 'phases.never' : 'phases.notYet')
+      : lengthOf(row);
   };
   return (
     <table className={styles.table}>
@@ -62,11 +72,7 @@ export function PhaseTable({ episode, selected }: PhaseTableProps) {
       <tbody>
         <tr className={styles.total} title={failover ? totalHint(failover, t) : undefined}>
           <th scope="row">{t('phases.total')}</th>
-          <td>
-            {totalEndUs < 0
-              ? t('phases.notYet')
-              : formatLength({ startUs: originUs, endUs: totalEndUs }, originUs)}
-          </td>
+          <td>{whole.endUs >= 0 || isRunning ? lengthOf(whole) : t('phases.notYet')}</td>
           <td>{rangeText(t, expectedWholeUs(episode))}</td>
         </tr>
         {rows.map((row, at) => {
@@ -79,7 +85,7 @@ export function PhaseTable({ episode, selected }: PhaseTableProps) {
               )}
               <tr title={hint} aria-current={isSelected || undefined}>
                 <th scope="row">{row.title}</th>
-                <td>{lengthOf(row)}</td>
+                <td>{cellOf(row)}</td>
                 <td>{rangeText(t, row.expectedUs)}</td>
                 <td>
                   <Verdict verdict={row.verdict} />
@@ -89,7 +95,7 @@ export function PhaseTable({ episode, selected }: PhaseTableProps) {
             </Fragment>
           );
         })}
-        {outage !== undefined && outage.fromUs > originUs && (
+        {outage?.isOver && outage.fromUs > originUs && (
           <NoteRow
             text={t('phases.laterOutage', {
               after: formatDuration(outage.fromUs - originUs),
@@ -124,7 +130,7 @@ function Verdict({ verdict }: Pick<PhaseRow, 'verdict'>) {
   );
 }
 
-function latestUs({ summary }: RunState): number {
+function latestUs({ summary }: RunState = runStore.getState()): number {
   return summary === null ? 0 : latestSummary(summary).nowUs;
 }
 
@@ -138,7 +144,7 @@ const CSV_STATES = { blocked: 'running', abandoned: 'done', skipped: 'never' } a
 
 /** Returns the table's data for export. The times of a phase that has not started are empty. */
 export function phaseCsv(episode: Episode): Rows {
-  const nowUs = latestUs(runStore.getState());
+  const nowUs = latestUs();
   const rows = measurePhases(episode, nowUs).map(({ name, state, startUs, endUs, expectedUs }) => [
     name,
     startUs < 0 && state === 'blocked'

@@ -1,29 +1,28 @@
 import { X } from 'lucide-react';
-import { useCallback } from 'react';
+import type { Episode } from '../../charts/failover/Episode.ts';
 import { formatClock, formatDuration } from '../../charts/time/formatTime.ts';
 import { useT } from '../../i18n/useT.ts';
-import type { RunSummary } from '../../protocol/Summary.ts';
 import { showTrack } from '../../store/layout.ts';
+import { runStore, useRun, type RunState } from '../../store/run.ts';
 import { useSelection } from '../../store/selection.ts';
 import { IconButton } from '../../ui/IconButton.tsx';
 import { barId } from '../failover/Rows.tsx';
 import styles from '../phases/Details.module.css';
 import { FailoverDetails } from '../phases/FailoverDetails.tsx';
 import { latestSummary } from '../runData/latestSummary.ts';
-import { useSummarized } from '../runData/useSummarized.ts';
 import { chooseEvent, selectBar, useSelectedBar } from './followCauses.ts';
 import { chosenChain, originFault, timeSince } from './origin.ts';
 import { episodeOf, type TimelineData } from './readTimeline.ts';
 import { useRunWords } from './useRunWords.ts';
 
+/** These fields of a failover change with every summary. The details read them without rendering. */
+const GROWING: ReadonlySet<string> = new Set(['waitingFor', 'toUs']);
+
 /** The pane beside the tracks, with the selected bar, its causes and the details of the failover. */
 export function Details({ data }: { readonly data: TimelineData }) {
   const t = useT();
   const bar = useSelectedBar();
-  const { detailed } = data;
-  const episode = useSummarized(
-    useCallback((summary: RunSummary) => episodeOf(latestSummary(summary), detailed), [detailed]),
-  );
+  const episode = useEpisode(data.detailed);
   const isPhase = data.phaseTracks.some(({ name }) => name === bar);
   const close = (): void => {
     selectBar(null);
@@ -41,6 +40,16 @@ export function Details({ data }: { readonly data: TimelineData }) {
       {isPhase && <Causes />}
     </section>
   );
+}
+
+/** Returns a failover, and renders again when it makes progress but not when only time passes. */
+function useEpisode(key: string | null): Episode | null {
+  const read = ({ summary }: RunState): Episode | null =>
+    summary && episodeOf(latestSummary(summary), key);
+  useRun((run) =>
+    JSON.stringify(read(run), (name, value: unknown) => (GROWING.has(name) ? null : value)),
+  );
+  return read(runStore.getState());
 }
 
 function SelectedBar({ data, id }: { readonly data: TimelineData; readonly id: string | null }) {

@@ -91,6 +91,7 @@ export interface TimelineOptions {
   readonly isNarrow: boolean;
   /** The playback position. After a rewind, it is earlier than the summary's time. */
   readonly cursorUs: number;
+  readonly isPlaying?: boolean;
   readonly look?: TimelineLook;
   readonly zoom?: Zoom | null;
   /** Adds the optional tracks to the default rows. */
@@ -104,7 +105,7 @@ const followed = new FollowedModel();
 const memoize = memoizeLast<readonly Episode[]>();
 
 export function readTimeline(summary: RunSummary, options: TimelineOptions): TimelineData | null {
-  const { t, isNarrow, cursorUs, look = 'full', zoom = null } = options;
+  const { t, isNarrow, cursorUs, isPlaying = false, look = 'full', zoom = null } = options;
   const episodes = episodesOf(summary);
   const newestUs = episodes.at(-1)?.startUs ?? -1;
   const choice = isOutdated(options.choice, newestUs) ? AUTOMATIC : options.choice;
@@ -117,7 +118,16 @@ export function readTimeline(summary: RunSummary, options: TimelineOptions): Tim
     episode && framedOf(episode, episodes, viewOfEpisode(episode, episodes, summary, model));
   const visible = viewOf({ mode, framed }, zoom, cursorUs, summary.nowUs);
   const view = visible === framed?.view ? visible : rowsRange(visible);
-  const facts = { t, summary, model, view, episode, isNarrow, trace: traceStore.getState().list };
+  const facts = {
+    t,
+    summary,
+    model,
+    view,
+    episode,
+    isNarrow,
+    isPlaying,
+    trace: traceStore.getState().list,
+  };
   const rows = defaultRows(facts, look);
   return {
     mode,
