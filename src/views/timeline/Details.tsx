@@ -4,13 +4,13 @@ import { formatClock, formatDuration } from '../../charts/time/formatTime.ts';
 import { useT } from '../../i18n/useT.ts';
 import { showTrack } from '../../store/layout.ts';
 import { runStore, useRun, type RunState } from '../../store/run.ts';
-import { useSelection } from '../../store/selection.ts';
+import { selectEvent, useSelection } from '../../store/selection.ts';
 import { IconButton } from '../../ui/IconButton.tsx';
 import { barId } from '../failover/Rows.tsx';
 import styles from '../phases/Details.module.css';
 import { FailoverDetails } from '../phases/FailoverDetails.tsx';
 import { latestSummary } from '../runData/latestSummary.ts';
-import { chooseEvent, selectBar, useSelectedBar } from './followCauses.ts';
+import { selectBar, useSelectedBar } from './followCauses.ts';
 import { chosenChain, originFault, timeSince } from './origin.ts';
 import { episodeOf, type TimelineData } from './readTimeline.ts';
 import { useRunWords } from './useRunWords.ts';
@@ -95,7 +95,7 @@ function Causes() {
             <button
               type="button"
               aria-current={event.seq === selected || undefined}
-              onClick={() => chooseEvent(event)}
+              onClick={() => selectEvent(event.seq)}
             >
               <span className={styles.note}>{timeSince(event.atUs)}</span>{' '}
               <span>{words.textOf(event)}</span>

@@ -10,6 +10,9 @@ import { Lane } from '../failover/Rows.tsx';
 import { currentView, knownUs } from './camera.ts';
 import styles from './Timeline.module.css';
 
+/** The samples cover an hour. A much longer range skips some, which bounds the cost of a frame. */
+const STEPS_MAX = 7_200;
+
 interface SeriesTrackProps {
   readonly row: LaneRow;
   readonly isFirst: boolean;
@@ -80,8 +83,13 @@ export function drawSamples(
   { colour, least }: { readonly colour: string; readonly least: number },
 ): number {
   const endUs = Math.min(view.toUs, knownUs());
+  const stride = Math.ceil((endUs - view.fromUs) / stepUs / STEPS_MAX);
   const columns: { readonly x: number; value: number }[] = [];
-  for (let step = Math.max(0, Math.floor(view.fromUs / stepUs)); step * stepUs < endUs; step++) {
+  for (
+    let step = Math.max(0, Math.floor(view.fromUs / stepUs));
+    step * stepUs < endUs;
+    step += stride
+  ) {
     const x = Math.max(0, Math.round(timeToPx(view, step * stepUs, width)));
     const [last, value] = [columns.at(-1), at(step)];
     if (last?.x !== x) columns.push({ x, value });

@@ -37,7 +37,7 @@ export function selectBar(id: string | null, seq = -1): void {
 }
 
 export function chooseEvent(event: TraceEvent): void {
-  selectEvent(event.seq);
+  selectBar(null, event.seq);
   // A large cluster's timeline has node rows for only one shard, so select the node that the event
   // is about rather than one of the hundreds of nodes that emitted it.
   const isOfMany = isLargeCluster(runStore.getState().summary?.nodes.length ?? 0);
