@@ -42,7 +42,7 @@ test('rare faults are in a submenu, which works by keyboard and fits on a phone'
   await expect(page.getByRole('menu')).toHaveCount(0);
 
   await page.setViewportSize(PHONE);
-  await faultsOf(page).getByRole('button', { name: 'Kill' }).click();
+  await faultsOf(page).getByRole('button', { name: 'Faults' }).click();
   await submenu.click();
   await expect(item('Restore its disk')).toBeInViewport({ ratio: 1 });
   await page.keyboard.press('Escape');

@@ -24,7 +24,6 @@ import { clusterNodesText } from '../support/clusterNodesText.ts';
 import { findGo, findPython } from '../support/otherLanguages.ts';
 import { linksIn } from '../support/tidy/markdown.ts';
 import { expectFailover, nodeOf, openPage } from './controls.ts';
-import { t } from './strings.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'slotscope-'));
 const installed = join(folder, 'node_modules/slotscope');

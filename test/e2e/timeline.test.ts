@@ -1,7 +1,15 @@
 /** Tests the timeline's gestures, details and place in the page. */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { axeOf } from './axeOf.ts';
-import { clockOf, cursorOf, openPage, rangeButton, timelineOf, toggleTrack } from './controls.ts';
+import {
+  clockOf,
+  cursorOf,
+  nodeOf,
+  openPage,
+  rangeButton,
+  timelineOf,
+  toggleTrack,
+} from './controls.ts';
 import { test } from './fixtures.ts';
 import { linkTo } from './linkTo.ts';
 import { like, t } from './strings.ts';
@@ -80,6 +88,8 @@ test('on a phone, a failover puts the write rows in view, above the lag chart', 
   await page.setViewportSize({ width: 390, height: 844 });
   await openHealed(page);
 
+  await expect(nodeOf(page, 'B/1')).toBeInViewport({ ratio: 1 });
+  expect((await boxOf(page.locator('#stage'))).height).toBeGreaterThan(200);
   await expect(timelineOf(page).getByText('Writes, other shards')).toBeInViewport({ ratio: 1 });
   await expect(timelineOf(page).getByText(like('failover.agree_done'))).toBeInViewport({
     ratio: 1,

@@ -1,7 +1,7 @@
 /** Locators for controls of released pages that have other names today. */
 import { expect, type Locator, type Page } from '@playwright/test';
-import { clickNode, cursorOf, faultsOf } from '../e2e/controls.ts';
-import { like, t } from '../e2e/strings.ts';
+import { clickNode, faultsOf } from '../e2e/controls.ts';
+import { like } from '../e2e/strings.ts';
 
 export function rowOf(page: Page, name: string): Locator {
   return page
@@ -30,8 +30,8 @@ export async function chooseRun(page: Page, name: string): Promise<void> {
 
 /** Scrubs back by a tenth of the run at a time, until the assertions in `isThere` pass. */
 export async function scrubBackUntil(page: Page, isThere: () => Promise<void>): Promise<void> {
-  await page.getByRole('button', { name: t('timeline.fitRun') }).click();
-  await cursorOf(page).focus();
+  await page.getByRole('button', { name: 'Show the whole run' }).click();
+  await page.getByRole('slider', { name: /^Time cursor (of|for) the whole page$/ }).focus();
   await expect(async () => {
     await page.keyboard.press('Shift+ArrowLeft');
     await isThere();

@@ -156,7 +156,7 @@ export function roleValue(shard: number, isMaster: boolean): number {
 }
 
 /** Whether a timeline row belongs to a Sentinel, which is the only kind of node without a shard. */
-export function isSentinelLane({ shard }: Pick<NodeLane, 'shard'>): boolean {
+function isSentinelLane({ shard }: Pick<NodeLane, 'shard'>): boolean {
   return shard < 0;
 }
 

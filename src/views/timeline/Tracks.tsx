@@ -33,14 +33,15 @@ export function Tracks({ data, look, widthEm }: TracksProps) {
   const hasFuture = data.requests.some(({ future }) => future !== undefined);
   useEffect(() => scrollTo(list.current, `[data-row-node="${node}"]`), [node]);
   useEffect(() => {
-    if (hasFuture) scrollTo(list.current, '[data-future]:not([data-row-node])');
-  }, [hasFuture]);
+    if (hasFuture && data.nodes.length > 0)
+      scrollTo(list.current, '[data-future]:not([data-row-node])');
+  }, [hasFuture, data.nodes.length]);
   return (
-    // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it may scroll and holds no control
     <ul
       ref={list}
       className={styles.rows}
       aria-label={t('timeline.tracks')}
+      // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it may scroll and holds no control
       tabIndex={isFull ? 0 : undefined}
     >
       {data.phaseTracks.map((row) => (

@@ -40,6 +40,7 @@ export interface Additions {
 
 const NAMES_MAX = 3;
 const LASTING_FAULTS_MAX = 4;
+const CHANGED_NODES_MAX = 4;
 /** A large cluster's model has lanes for one shard, so the selected shard needs its own model. */
 const selectedShard = new FollowedModel();
 
@@ -63,9 +64,16 @@ export function withAddedRows(
     const found = read(facts);
     return found.length === 0 ? [emptyRow(facts, track)] : found.filter(isNew);
   };
-  const others = hasNodes ? model.lanes.map((lane) => nodeRow(facts, lane)).filter(isNew) : [];
+  const rowsFor = (lanes: readonly NodeLane[]): readonly LaneRow[] =>
+    lanes
+      .map((lane) => nodeRow(facts, lane))
+      .filter(isNew)
+      .flatMap((row) => withActivity(facts, row, additions));
   return {
-    nodes: rows.nodes.flatMap((row) => withActivity(own, row, additions)),
+    nodes: [
+      ...rows.nodes.flatMap((row) => withActivity(own, row, additions)),
+      ...(future && !hasNodes ? rowsFor(changedLanes(model, future)) : []),
+    ],
     requests: [...rows.requests, ...(future ? [whatIfRow(facts, future)] : [])],
     replicas: model.lanes
       .filter(({ role }) => role.values.subarray(0, role.count).some(isReplicaRole))
@@ -78,8 +86,7 @@ export function withAddedRows(
       ...rowsOf('fullSyncs', () => fullSyncRows(facts, true)),
       ...(summary.slots ? rowsOf('migrations', migrationRows) : []),
       ...(hasNodes || tracks.includes('events') ? faultRows(facts, words) : []),
-      ...others.flatMap((row) => withActivity(facts, row, additions)),
-      ...(hasNodes ? shardRows(facts).filter(isNew) : []),
+      ...(hasNodes ? [...rowsFor(model.lanes), ...shardRows(facts).filter(isNew)] : []),
     ],
   };
 }
@@ -213,6 +220,14 @@ function whatIfRow({ t, summary }: LaneFacts, { outcome, atUs }: ShownFuture): L
     labels: serviceLabels(t, span, summary.availability.judgedBy),
   }));
   return { title: t('timeline.whatIf'), spans: [], future: startingAt(spans, atUs) };
+}
+
+/** Returns the first few nodes that suffer a fault or change their role in a what-if simulation. */
+function changedLanes({ lanes }: TimelineModel, { events }: ShownFuture): readonly NodeLane[] {
+  const changed = new Set(
+    events.flatMap(({ kind, node }) => (/^(fault|role)\./.test(kind) ? node : [])),
+  );
+  return lanes.filter(({ node }) => changed.has(node)).slice(0, CHANGED_NODES_MAX);
 }
 
 const futures = new WeakMap<ShownFuture, Map<number | undefined, TimelineModel>>();
