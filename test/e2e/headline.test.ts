@@ -32,7 +32,7 @@ test('following the suggestions kills a master, restores it and demonstrates los
   await page.getByRole('button', { name: like('diagnosis.loseYes', { count: /\d+/ }) }).click();
   await headline.getByRole('button', { name: /\d+ writes lost: why\?/ }).click();
 
-  await expect(page.getByText(t('clients.lossMinorityMaster'))).toBeVisible();
+  await expect(page.getByRole('tabpanel').getByText(t('clients.lossMinorityMaster'))).toBeVisible();
 });
 
 test('a scripted scenario plays by itself while the status line describes it', async ({ page }) => {

@@ -81,7 +81,7 @@ test.describe('a student on a phone, in Chinese', () => {
 
   const killByTap = async (page: Page, name: string): Promise<void> => {
     await clickNode(page, name);
-    await page.getByRole('toolbar').getByRole('button', { name: '终止' }).tap();
+    await page.getByRole('toolbar').getByRole('button', { name: '故障' }).tap();
     await page.getByRole('menuitem', { name: new RegExp(`^终止 ${name} `) }).tap();
     await expect(nodeOf(page, name)).toContainText('已终止');
   };

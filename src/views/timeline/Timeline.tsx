@@ -52,13 +52,22 @@ export function Timeline({ look = 'full', canCollapse = false }: TimelineProps) 
         />
       </section>
     );
+  const { mode, episode, episodes, newestUs } = data;
   const isFull = look === 'full';
   return (
     <Chart
       testId="failover-timeline"
       title={t('failover.title')}
       note={isFull ? <Note text={data.note} /> : data.note}
-      controls={isFull && <TimelineControls data={data} plot={plot} canCollapse={canCollapse} />}
+      controls={
+        isFull && (
+          <TimelineControls
+            {...{ mode, episode, episodes, newestUs }}
+            plot={plot}
+            canCollapse={canCollapse}
+          />
+        )
+      }
     >
       <div className={styles.body} data-look={look}>
         <Plot data={data} look={look} plot={plot} />

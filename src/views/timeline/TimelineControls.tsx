@@ -7,7 +7,7 @@ import {
   ZoomIn,
   ZoomOut,
 } from 'lucide-react';
-import type { RefObject } from 'react';
+import { memo, type RefObject } from 'react';
 import type { Rows } from '../../base/csv.ts';
 import { useT } from '../../i18n/useT.ts';
 import { setTimelineExpanded, showTrack, TRACKS, useLayout } from '../../store/layout.ts';
@@ -35,14 +35,20 @@ const MOVES = [
   { word: 'zoomIn', keys: 'W', Icon: ZoomIn, move: () => zoomAtCursor(1 / 1.5) },
 ] as const;
 
-interface ControlsProps {
-  readonly data: TimelineData;
+type Ranges = Pick<TimelineData, 'mode' | 'episode' | 'episodes' | 'newestUs'>;
+
+interface ControlsProps extends Ranges {
   readonly plot: RefObject<Element | null>;
   readonly canCollapse: boolean;
 }
 
-/** The legend, and the controls for the time range, the tracks and the export. */
-export function TimelineControls({ data, plot, canCollapse }: ControlsProps) {
+/**
+ * The legend, and the controls for the time range, the tracks and the export. They do not render
+ * with the tracks, because an open menu is costly to render.
+ */
+export const TimelineControls = memo(Controls);
+
+function Controls({ plot, canCollapse, ...data }: ControlsProps) {
   const [t, isNarrow, words] = [useT(), useIsNarrow(), useRunWords()];
   const isZoomed = useCamera(({ zoom }) => zoom !== null);
   const isFixed = useCamera(({ zoom }) => zoom?.isFollowing === false);
@@ -160,14 +166,15 @@ export function Legend() {
  * fault, of the first one. After a rewind to before the first fault, no failover would be selected
  * automatically.
  */
-function episodeToShow({ episode, episodes, newestUs }: TimelineData): string | null {
+function episodeToShow({ episode, episodes, newestUs }: Ranges): string | null {
   return episode ?? (runStore.getState().transport.nowUs < newestUs ? (episodes[0] ?? null) : null);
 }
 
-function Stepper({ data: { framed, episodes } }: { readonly data: TimelineData }) {
+function Stepper({ data: { episode, episodes } }: { readonly data: Ranges }) {
   const t = useT();
-  if (framed === null || episodes.length < 2) return null;
-  const [earlier, later] = [episodes[framed.place - 1], episodes[framed.place + 1]];
+  const place = episodes.indexOf(episode ?? '');
+  if (place < 0 || episodes.length < 2) return null;
+  const [earlier, later] = [episodes[place - 1], episodes[place + 1]];
   return (
     <span className={styles.stepper}>
       <IconButton
@@ -176,7 +183,7 @@ function Stepper({ data: { framed, episodes } }: { readonly data: TimelineData }
         whyNot={earlier === undefined ? t('phases.noEarlier') : null}
         onClick={() => chooseRange('failover', earlier)}
       />
-      {t('phases.place', { at: framed.place + 1, of: episodes.length })}
+      {t('phases.place', { at: place + 1, of: episodes.length })}
       <IconButton
         icon={<ChevronRight size={16} />}
         label={t('phases.later')}

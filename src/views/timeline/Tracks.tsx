@@ -1,4 +1,4 @@
-import { useEffect, useRef, type ReactNode } from 'react';
+import { memo, useEffect, useRef, type ReactNode } from 'react';
 import { useT } from '../../i18n/useT.ts';
 import { useLayout } from '../../store/layout.ts';
 import { useSelection } from '../../store/selection.ts';
@@ -66,7 +66,10 @@ function group(rows: readonly LaneRow[]): ReactNode {
   return rows.map((row, at) => <Track key={`${at} ${row.title}`} row={row} isFirst={at === 0} />);
 }
 
-function Track({ row, isFirst }: { readonly row: LaneRow; readonly isFirst: boolean }) {
+/** A row keeps its identity while it is unchanged, so most tracks skip most renders. */
+const Track = memo(OneTrack);
+
+function OneTrack({ row, isFirst }: { readonly row: LaneRow; readonly isFirst: boolean }) {
   const selected = useSelectedBar();
   const hasNodes = useLayout((layout) => layout.tracks.includes('nodes'));
   const emphasis = useSelection(({ node, hoverNode }) =>

@@ -50,8 +50,6 @@ import {
 export type TimelineLook = 'full' | 'lesson' | 'strip';
 
 export interface Framed {
-  /** The failover's 0-based index among all failovers of the run. */
-  readonly place: number;
   /** The start of the first phase, from which the axis counts. */
   readonly startUs: number;
   readonly endUs: number;
@@ -114,8 +112,7 @@ export function readTimeline(summary: RunSummary, options: TimelineOptions): Tim
   const mode = episode === null && choice.mode === 'failover' ? 'live' : choice.mode;
   const model = followed.read(chosen?.master ?? 0);
   if (model === null) return null;
-  const framed =
-    episode && framedOf(episode, episodes, viewOfEpisode(episode, episodes, summary, model));
+  const framed = episode && framedOf(episode, viewOfEpisode(episode, episodes, summary, model));
   const visible = viewOf({ mode, framed }, zoom, cursorUs, summary.nowUs);
   const view = visible === framed?.view ? visible : rowsRange(visible);
   const facts = {
@@ -213,9 +210,9 @@ function viewOfEpisode(
   return frameEpisode(episode, summary.nowUs, aftermathOf(episode, model, service, nextUs));
 }
 
-function framedOf(episode: Episode, all: readonly Episode[], view: TimeView): Framed {
+function framedOf(episode: Episode, view: TimeView): Framed {
   const [startUs, { endUs }] = [originOf(episode), episode];
-  return { place: all.indexOf(episode), startUs, endUs, view };
+  return { startUs, endUs, view };
 }
 
 function idleNote(facts: LaneFacts, count: number): string {

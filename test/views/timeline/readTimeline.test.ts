@@ -121,7 +121,6 @@ describe('in a cluster', () => {
     expect(timelineOf(run.to(63_000)).framed).toEqual(framed);
     expect(timelineOf(run, live)).toMatchObject({ framed: null, note: '1 failover in this run' });
     expect(timelineOf(run.kill(B).to(63_100), live).framed).toMatchObject({
-      place: 1,
       startUs: 63_000_000,
     });
   });
