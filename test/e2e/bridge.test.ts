@@ -80,7 +80,10 @@ test('a live world can be rewound for viewing, but not paused, slowed or branche
 }) => {
   expect(bridge.ready).toContain('ui=');
   await expectWhyNot(page, 'Pause', t('live.noPace'));
-  await expectWhyNot(page, '1×', t('live.noPace'));
+  await page.getByRole('button', { name: 'Speed: 1×' }).click();
+  await expect(page.getByRole('menu')).toContainText(t('live.noPace'));
+  await expect(page.getByRole('menu')).not.toContainText('10×');
+  await page.keyboard.press('Escape');
   await expectWhyNot(page, /^Live/, t('live.noOpen'));
   await expectWhyNot(page, /^Share/, t('live.noShare'));
 
@@ -145,8 +148,7 @@ test.describe('without Cluster', () => {
     await expect(nodeOf(page, 'A')).toHaveText('A, master, up');
     await expect(page.getByText('0 keys').first()).toBeVisible();
     await expect(page.getByText(t('phases.noCluster')).first()).toBeVisible();
-    await page.getByRole('tab', { name: 'Slots' }).click();
-    await expect(page.getByText(t('slots.noCluster'))).toBeVisible();
+    await expect(page.getByRole('tab', { name: 'Slots' })).toHaveCount(0);
     await page.getByRole('tab', { name: 'Replication' }).first().click();
     await expect(page.getByText(/A at offset \d+/)).toBeVisible();
     await expect(page.getByRole('row', { name: /^A\/1 .* connected A/ })).toBeVisible();

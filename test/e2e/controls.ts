@@ -138,13 +138,13 @@ export async function pause(page: Page): Promise<void> {
 
 /** Runs the simulation until the next event with the given name, and pauses there. */
 export async function runUntil(page: Page, name: string): Promise<void> {
-  // On a phone, the "run until" items are in the speed menu.
   await page
-    .getByRole('button', { name: /^(Step by$|Speed:)/ })
+    .getByRole('button', { name: /^Speed:/ })
     .first()
     .click();
   const fromS = await clockOf(page);
-  await page.getByRole('menuitem', { name: `${t('topbar.runUntil')} ${name}` }).click();
+  await page.getByRole('menuitem', { name: t('topbar.runUntil') }).click();
+  await page.getByRole('menuitem', { name, exact: true }).click();
   // A paused run shows the Play button both before and after, so the clock must move first.
   await waitForClock(page, fromS);
   await expect(playButton(page)).toBeVisible();

@@ -26,7 +26,7 @@ import { A_REPLACED, like, t } from './strings.ts';
 
 test.use({ openDocks: [] });
 
-const CHARTS = ['slot-ownership', 'replication-lag', 'failover-timeline'];
+const CHARTS = ['slot-ownership', 'replication-lag', 'last-writes', 'failover-timeline'];
 const DESKTOPS = [
   { width: 1440, height: 900 },
   { width: 1280, height: 720 },

@@ -10,10 +10,9 @@ import { test } from './fixtures.ts';
 import { t } from './strings.ts';
 
 async function save(page: Page, title: string, form: string): Promise<Buffer> {
-  await page
-    .getByRole('button', { name: `Save as a file: ${title}` })
-    .first()
-    .click();
+  const menu = title === 'Timeline' ? t('timeline.tracks') : `Save as a file: ${title}`;
+  await page.getByRole('button', { name: menu }).first().click();
+  if (title === 'Timeline') await page.getByRole('menuitem', { name: t('share.save') }).click();
   const [download] = await Promise.all([
     page.waitForEvent('download'),
     page.getByRole('menuitem', { name: form }).click(),

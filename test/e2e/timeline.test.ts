@@ -34,7 +34,7 @@ async function openHealed(page: Page): Promise<void> {
   await expect(page.locator('[data-look="loss"]')).toBeInViewport();
 }
 
-test('the wheel, a button and a key zoom, and a range button resets the zoom', async ({ page }) => {
+test('the wheel, the menu and a key zoom, and a range button resets the zoom', async ({ page }) => {
   await openHealed(page);
   const width = async (): Promise<number> => (await boxOf(detectionOf(page))).width;
   const framedPx = await width();
@@ -43,7 +43,8 @@ test('the wheel, a button and a key zoom, and a range button resets the zoom', a
   await page.mouse.wheel(0, -100);
   await expect.poll(width).toBeGreaterThan(framedPx * 1.2);
   await expect(rangeButton(page, 'failover')).toHaveAttribute('aria-pressed', 'false');
-  await page.getByRole('button', { name: t('timeline.zoomOut') }).click();
+  await page.getByRole('button', { name: t('timeline.tracks') }).click();
+  await page.getByRole('menuitem', { name: t('timeline.zoomOut') }).click();
   await expect.poll(width).toBeLessThan(framedPx);
   await cursorOf(page).press('w');
   await expect.poll(width).toBeGreaterThan(framedPx);

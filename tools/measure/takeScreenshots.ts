@@ -1,6 +1,6 @@
 /**
- * `npm run screenshots` kills a master in the built page and saves the README's screenshot of the
- * failover.
+ * `npm run screenshots` delays replication in the built page, kills a master, and saves the
+ * README's screenshot of the failover.
  */
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
@@ -15,17 +15,23 @@ const PICTURES = [
   ['light', 'docs/slotscope.png'],
   ['dark', 'docs/slotscope-dark.png'],
 ] as const;
-/** Time for the replicas to sync and for the lag chart to collect some history. */
+/** Time for the replicas to sync. */
 const SETTLED_S = 7;
+/** How long the replicas lag before the kill. */
+const LAGGING_S = 3;
 /**
  * How long to keep running after the first successful write, so that the charts also show the
  * recovery.
  */
 const AFTER_S = 0.6;
+/** The position of the replication delay slider that stands for 200 ms. */
+const DELAY_STOP = '4';
 
-/** Kills master B and pauses the run just after its failover. */
+/** Delays replication, kills master B, and pauses the run just after its failover. */
 async function failOver(page: Page): Promise<void> {
   await waitForClock(page, SETTLED_S);
+  await page.getByRole('slider', { name: 'Replication delay' }).fill(DELAY_STOP);
+  await waitForClock(page, Number(await page.evaluate(SECONDS)) + LAGGING_S);
   await killNode(page, 'B');
   await waitUntil(page, IS_FAILOVER_OVER);
   await waitForClock(page, Number(await page.evaluate(SECONDS)) + AFTER_S);

@@ -11,7 +11,6 @@ import { saveChartAs, type ChartForm, type SavedChart } from './saveChartAs.ts';
  */
 export function SaveChart({ children, ...saved }: PropsWithChildren<SavedChart>) {
   const t = useT();
-  const forms: readonly ChartForm[] = saved.rows ? ['svg', 'png', 'csv'] : ['svg', 'png'];
   const label = t('picture.save', { title: saved.title });
   return (
     <DropMenu
@@ -20,16 +19,23 @@ export function SaveChart({ children, ...saved }: PropsWithChildren<SavedChart>)
       head={label}
       trigger={<Download size={15} aria-hidden />}
     >
-      {forms.map((form) => (
-        <DropItem
-          key={form}
-          note={t(`picture.${form}`)}
-          onSelect={() => void saveChartAs(saved, form, t)}
-        >
-          {form.toUpperCase()}
-        </DropItem>
-      ))}
+      <SaveItems {...saved} />
       {children}
     </DropMenu>
   );
+}
+
+/** One menu item for each format in which the chart can be saved. */
+export function SaveItems(saved: SavedChart) {
+  const t = useT();
+  const forms: readonly ChartForm[] = saved.rows ? ['svg', 'png', 'csv'] : ['svg', 'png'];
+  return forms.map((form) => (
+    <DropItem
+      key={form}
+      note={t(`picture.${form}`)}
+      onSelect={() => void saveChartAs(saved, form, t)}
+    >
+      {form.toUpperCase()}
+    </DropItem>
+  ));
 }

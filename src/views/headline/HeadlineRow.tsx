@@ -91,8 +91,21 @@ function Sentences({ text, read }: SentencesProps) {
   return (
     <>
       <b ref={bold}>{lead}</b>
-      <span ref={plain}>{rest}</span>
+      <span ref={plain}>{read === undefined ? withWholeDurations(rest) : rest}</span>
     </>
+  );
+}
+
+/** Prevents a line break between a duration and its unit. */
+function withWholeDurations(text: string): ReactNode {
+  return text.split(/(\d[\d.]* m?s\b)/).map((part, at) =>
+    at % 2 === 0 ? (
+      part
+    ) : (
+      <span key={at} className={styles.duration}>
+        {part}
+      </span>
+    ),
   );
 }
 

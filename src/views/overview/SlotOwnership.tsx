@@ -124,7 +124,8 @@ function Captions({ segments }: { readonly segments: readonly SlotSegment[] }) {
             {segment.owner >= 0 && (
               <span className="visually-hidden">{nameOf(segment.owner)}: </span>
             )}
-            {formatSlots(segment)} <span data-tone={tone}>{text}</span>
+            <span className={styles.range}>{formatSlots(segment)}</span>{' '}
+            <span data-tone={tone}>{text}</span>
           </li>
         );
       })}

@@ -1,12 +1,4 @@
-import {
-  ArrowLeft,
-  ArrowRight,
-  ChevronDown,
-  ChevronLeft,
-  ChevronRight,
-  ZoomIn,
-  ZoomOut,
-} from 'lucide-react';
+import { ChevronDown, ChevronLeft, ChevronRight } from 'lucide-react';
 import { memo, type RefObject } from 'react';
 import type { Rows } from '../../base/csv.ts';
 import { useT } from '../../i18n/useT.ts';
@@ -15,10 +7,10 @@ import { isClusterRun, runStore, useRun } from '../../store/run.ts';
 import { isPast } from '../../store/time/toNow.ts';
 import { traceStore } from '../../store/trace.ts';
 import { Button } from '../../ui/Button.tsx';
-import { DropItem, DropMenu, DropRule } from '../../ui/DropMenu.tsx';
+import { DropItem, DropMenu, DropRule, DropSub } from '../../ui/DropMenu.tsx';
 import { IconButton } from '../../ui/IconButton.tsx';
 import { useIsNarrow } from '../../ui/useMedia.ts';
-import { SaveChart } from '../chart/SaveChart.tsx';
+import { SaveItems } from '../chart/SaveChart.tsx';
 import rows from '../failover/Rows.module.css';
 import { chooseRange, panBy, useCamera, zoomAtCursor, type TimelineMode } from './camera.ts';
 import type { TimelineData } from './readTimeline.ts';
@@ -27,12 +19,11 @@ import { useRunWords, type RunWords } from './useRunWords.ts';
 
 const MODES: readonly TimelineMode[] = ['failover', 'whole', 'live'];
 
-/** Zooming in comes last, so that its button stays in place when the others appear. */
 const MOVES = [
-  { word: 'panLeft', keys: 'A', Icon: ArrowLeft, move: () => panBy(-0.3) },
-  { word: 'panRight', keys: 'D', Icon: ArrowRight, move: () => panBy(0.3) },
-  { word: 'zoomOut', keys: 'S', Icon: ZoomOut, move: () => zoomAtCursor(1.5) },
-  { word: 'zoomIn', keys: 'W', Icon: ZoomIn, move: () => zoomAtCursor(1 / 1.5) },
+  { word: 'zoomIn', keys: 'W', move: () => zoomAtCursor(1 / 1.5) },
+  { word: 'zoomOut', keys: 'S', move: () => zoomAtCursor(1.5) },
+  { word: 'panLeft', keys: 'A', move: () => panBy(-0.3) },
+  { word: 'panRight', keys: 'D', move: () => panBy(0.3) },
 ] as const;
 
 type Ranges = Pick<TimelineData, 'mode' | 'episode' | 'episodes' | 'newestUs'>;
@@ -50,7 +41,6 @@ export const TimelineControls = memo(Controls);
 
 function Controls({ plot, canCollapse, ...data }: ControlsProps) {
   const [t, isNarrow, words] = [useT(), useIsNarrow(), useRunWords()];
-  const isZoomed = useCamera(({ zoom }) => zoom !== null);
   const isFixed = useCamera(({ zoom }) => zoom?.isFollowing === false);
   const isBack = useRun(isPast);
   const modes = MODES.filter((mode) => mode !== 'failover' || data.episodes.length > 0).map(
@@ -65,24 +55,13 @@ function Controls({ plot, canCollapse, ...data }: ControlsProps) {
       {!isNarrow && <Legend />}
       <Stepper data={data} />
       {!isNarrow && (
-        <>
-          {MOVES.slice(isZoomed ? 0 : -1).map(({ word, keys, Icon, move }) => (
-            <IconButton
-              key={word}
-              icon={<Icon size={16} />}
-              label={t(`timeline.${word}`)}
-              keys={keys}
-              onClick={move}
-            />
+        <fieldset className={styles.modes} aria-label={t('failover.range')}>
+          {modes.map(({ label, isChosen, select }) => (
+            <Button key={label} look="quiet" aria-pressed={isChosen} onClick={select}>
+              {label}
+            </Button>
           ))}
-          <fieldset className={styles.modes} aria-label={t('failover.range')}>
-            {modes.map(({ label, isChosen, select }) => (
-              <Button key={label} look="quiet" aria-pressed={isChosen} onClick={select}>
-                {label}
-              </Button>
-            ))}
-          </fieldset>
-        </>
+        </fieldset>
       )}
       <DropMenu
         look="quiet"
@@ -102,21 +81,24 @@ function Controls({ plot, canCollapse, ...data }: ControlsProps) {
                 {label}
               </DropItem>
             ))}
-            <DropRule />
-            {MOVES.toReversed().map(({ word, move }) => (
-              <DropItem key={word} onSelect={move}>
-                {t(`timeline.${word}`)}
-              </DropItem>
-            ))}
           </>
         )}
+        <DropRule />
+        {MOVES.map(({ word, keys, move }) => (
+          <DropItem key={word} keys={keys} onSelect={move}>
+            {t(`timeline.${word}`)}
+          </DropItem>
+        ))}
+        <DropRule />
+        <DropSub title={t('share.save')}>
+          <SaveItems
+            name="timeline"
+            title={t('timeline.tab')}
+            chart={plot}
+            rows={() => eventRows(words)}
+          />
+        </DropSub>
       </DropMenu>
-      <SaveChart
-        name="timeline"
-        title={t('timeline.tab')}
-        chart={plot}
-        rows={() => eventRows(words)}
-      />
       {canCollapse && (
         <IconButton
           icon={<ChevronDown size={16} />}

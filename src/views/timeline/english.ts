@@ -121,8 +121,8 @@ export const english = {
   clientUnanswered: 'clients of shard {{shard}} stop getting replies',
   clientRecovered: 'clients of shard {{shard}} recover after {{outageMs}} ms',
   clientCrashed:
-    'the simulated clients stop on {{command}} because of a bug in their code ({{error}})',
-  clientCrashedAlone: 'the simulated clients stop because of a bug in their code ({{error}})',
+    'an internal Slotscope error stops the simulated clients at {{command}} ({{error}})',
+  clientCrashedAlone: 'an internal Slotscope error stops the simulated clients ({{error}})',
   writeLost: '{{writes}} acknowledged writes to shard {{shard}} are lost: {{reason}}',
   writeJudged: 'write totals: {{acked}} acknowledged, {{kept}} safe, {{lost}} lost',
   syncNoHistory: 'it has no replication ID to resume from',

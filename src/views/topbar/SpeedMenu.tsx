@@ -3,14 +3,16 @@ import { useT, type T } from '../../i18n/useT.ts';
 import { setSpeed } from '../../store/actions.ts';
 import { useRun } from '../../store/run.ts';
 import { isSlowerThanRealTime } from '../../store/time/isSlowerThanRealTime.ts';
-import { Button } from '../../ui/Button.tsx';
 import { DropHead, DropItem, DropMenu, DropRule } from '../../ui/DropMenu.tsx';
 import { useIsNarrow } from '../../ui/useMedia.ts';
 import { SPEEDS, speedText } from './speedScale.ts';
+import { StepItems } from './StepItems.tsx';
 import styles from './TopBar.module.css';
-import { StepItems } from './Transport.tsx';
 
-/** Shows the requested playback speed, or the actual speed if the computer cannot keep up. */
+/**
+ * The menu for the speed and the step unit. Its button shows the requested speed, or the actual
+ * speed if the computer cannot keep up.
+ */
 export function SpeedMenu() {
   const t = useT();
   const isNarrow = useIsNarrow();
@@ -22,12 +24,6 @@ export function SpeedMenu() {
     behind && playing ? Math.max(0.001, Number(reached.toPrecision(2))) : null,
   );
   const isSlow = useRun(isSlowerThanRealTime);
-  if (isLive && !isNarrow)
-    return (
-      <Button look="quiet" className={styles.speed} whyNot={t('live.noPace')}>
-        1×
-      </Button>
-    );
   const wanted = speed === null ? t('topbar.auto') : describeSpeed(t, speed);
   const behind = pace === null ? undefined : t('topbar.behindWhy', { pace });
   const trigger = (
@@ -46,14 +42,14 @@ export function SpeedMenu() {
       label={`${t('topbar.speed')}: ${wanted}`}
       trigger={trigger}
     >
-      <DropHead>{behind ?? t('topbar.speedKeys')}</DropHead>
+      <DropHead>{isLive ? t('live.noPace') : (behind ?? t('topbar.speedKeys'))}</DropHead>
       {(isLive ? [] : SPEEDS).map((one) => (
         <DropItem key={one} isChosen={one === speed} leadsTo="main" onSelect={() => setSpeed(one)}>
           {one === 0 ? t('topbar.speedMax') : speedText(one)}
         </DropItem>
       ))}
-      {isNarrow && <DropRule />}
-      {isNarrow && <StepItems hasBack />}
+      <DropRule />
+      <StepItems hasBack={isNarrow} />
     </DropMenu>
   );
 }

@@ -1,23 +1,13 @@
-import { ChevronDown, Pause, Play, StepBack, StepForward } from 'lucide-react';
+import { Pause, Play, StepBack, StepForward } from 'lucide-react';
 import { useT } from '../../i18n/useT.ts';
 import { togglePlaying } from '../../store/actions.ts';
 import { useRun } from '../../store/run.ts';
-import { UNTIL, runUntilNext } from '../../store/time/runUntilNext.ts';
-import { STEP_KEYS, STEP_UNITS, step, stepBy, useStepUnit } from '../../store/time/step.ts';
-import { resumeFromNow, isPast } from '../../store/time/toNow.ts';
-import {
-  isArmed,
-  setSlowing,
-  SLOWED_NODES_MAX,
-  useSlowMotion,
-} from '../../store/time/slowMotion.ts';
-import { DropHead, DropItem, DropMenu, DropRule } from '../../ui/DropMenu.tsx';
+import { step, useStepUnit } from '../../store/time/step.ts';
+import { isPast } from '../../store/time/toNow.ts';
 import { IconButton } from '../../ui/IconButton.tsx';
 import styles from './Transport.module.css';
 
-/**
- * The playback controls: back, play or pause, and forward. The adjacent menu selects the step unit.
- */
+/** The playback controls: back, play or pause, and forward. The speed menu sets the step unit. */
 export function Transport({ isNarrow }: { readonly isNarrow: boolean }) {
   const t = useT();
   const isPlaying = useRun((run) => run.transport.playing);
@@ -49,60 +39,6 @@ export function Transport({ isNarrow }: { readonly isNarrow: boolean }) {
         whyNot={isAtLiveEnd ? t('live.noFuture') : null}
         onClick={() => step(false)}
       />
-      <DropMenu
-        className={styles.unit}
-        label={t('topbar.stepBy')}
-        trigger={<ChevronDown size={12} aria-hidden />}
-      >
-        <StepItems />
-      </DropMenu>
     </div>
-  );
-}
-
-/**
- * @param hasBack whether to include a step back item, for phones, whose top bar has no step buttons
- */
-export function StepItems({ hasBack = false }: { readonly hasBack?: boolean }) {
-  const t = useT();
-  const isLive = useRun((run) => run.isLive);
-  const unit = useStepUnit();
-  const isSlowing = useSlowMotion(isArmed);
-  const isTooLarge = useRun((run) => (run.setup?.processes.length ?? 0) > SLOWED_NODES_MAX);
-  return (
-    <>
-      {hasBack && <DropItem onSelect={() => step(true)}>{t('topbar.stepBack')}</DropItem>}
-      {hasBack && <DropItem onSelect={() => void resumeFromNow()}>{t('topbar.toNow')}</DropItem>}
-      <DropHead>{t('topbar.stepBy')}</DropHead>
-      {STEP_UNITS.map((name) => (
-        <DropItem
-          key={name}
-          isChosen={name === unit}
-          keys={STEP_KEYS[name]}
-          leadsTo="main"
-          onSelect={() => stepBy(name)}
-        >
-          {t(`topbar.by_${name}`)}
-        </DropItem>
-      ))}
-      {!isLive && (
-        <>
-          <DropRule />
-          {UNTIL.map(([name, kind]) => (
-            <DropItem key={name} leadsTo="main" onSelect={() => void runUntilNext(kind)}>
-              {t('topbar.runUntil')} {t(`topbar.until_${name}`)}
-            </DropItem>
-          ))}
-          <DropRule />
-          <DropItem
-            isChosen={isSlowing}
-            {...(isTooLarge && { note: t('notices.slowedUpTo', { max: SLOWED_NODES_MAX }) })}
-            onSelect={() => setSlowing(!isSlowing)}
-          >
-            {t('topbar.slowDown')}
-          </DropItem>
-        </>
-      )}
-    </>
   );
 }
