@@ -12,6 +12,7 @@ import { nodeAt } from '../connections/endpoints.ts';
 import type { World } from '../kernel/World.ts';
 import { chainOf, type BySeq } from './chainOf.ts';
 import { GRADUAL_FAULTS, num } from './activeFaults.ts';
+import { newMasterWriteAtUs } from './newMasterWrite.ts';
 import { readTrace } from './readTrace.ts';
 import { abortOf, type SentinelCase, type SentinelAttempt } from './SentinelCase.ts';
 import { SentinelCases } from './SentinelCases.ts';
@@ -122,16 +123,18 @@ function outSinceUs({ fault, sdown }: SentinelCase, downAfterMs: number): number
 
 /**
  * The time at which writes resumed after a Sentinel failover, or -1 if they have not resumed or the
- * clients cannot find the new master. If the recorded recovery is only the old master's demotion,
- * it counts only when the workload has clients.
+ * clients cannot find the new master. Clients that changed masters without an error report no
+ * recovery, so the new master's first write is looked up instead.
  */
 function writeOkAtUs(world: World, { recovered, won }: SentinelCase): number {
   const { asksSentinels, cache, load } = world.clients;
   const winner = won === null ? -1 : num(won, 'subject');
   const isKnown =
     asksSentinels || cache.groups.some(({ master }) => nodeAt(world, master) === winner);
-  const isPresumed = recovered?.kind === 'role.replica' && load.setup.clients === 0;
-  return recovered === null || isPresumed || !isKnown ? -1 : recovered.atUs;
+  if (!isKnown) return -1;
+  if (recovered?.kind === 'client.recovered') return recovered.atUs;
+  if (won === null || load.setup.clients === 0) return -1;
+  return newMasterWriteAtUs(world, { winner, wonAtUs: won.atUs }) ?? recovered?.atUs ?? -1;
 }
 
 /**

@@ -76,7 +76,10 @@ export function formatHeadline(headline: Headline, cast: Cast, t: T, story?: Sto
   const explainsOutage =
     isFailing && (story !== undefined || isFailingOver || statesReason(headline));
   const statesRivals = story === undefined && OF_RIVALS.has(code);
-  const place = explainsOutage ? 'outage' : statesRivals ? 'hazards' : 'end';
+  const unsafeWrites = describeUnsafeWrites(headline, t);
+  // The event that made writes unsafe follows them, unless a hazard is more urgent.
+  const explainsWrites = unsafeWrites !== '' && hazards.length === 0;
+  const place = explainsOutage ? 'outage' : statesRivals || explainsWrites ? 'hazards' : 'end';
   const topicAt = (wanted: typeof place): string => (place === wanted ? topic : '');
   // During an outage or a failover, the status line below the headline has the lesser warnings.
   const isCalm = !isFailing && !isFailingOver;
@@ -89,7 +92,7 @@ export function formatHeadline(headline: Headline, cast: Cast, t: T, story?: Sto
     story?.namesFaults === true ? '' : formatReason(headline, cast, t, story === undefined),
     topicAt('outage'),
     saysClusterDown(headline, story) ? t('headline.meanwhile') : '',
-    describeUnsafeWrites(headline, t),
+    unsafeWrites,
     topicAt('hazards'),
     ...hazards
       .filter(({ id }) => id !== 'rivalMasters' || !statesRivals)

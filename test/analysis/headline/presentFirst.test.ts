@@ -146,6 +146,14 @@ describe('an outage', () => {
 });
 
 describe('an unsafe state', () => {
+  test('follows the failover that lost writes', () => {
+    const run = new ObservedRun().to(5_000).give({ type: 'replication.delay', delayUs: 500_000 });
+
+    expect(textOf(run.to(7_000).kill(0).to(14_000))).toMatch(
+      /^\d+ acknowledged writes were lost\. A\/1 replaced A as master\. A\/1 has no replica/,
+    );
+  });
+
   test('follows from promoting a replica by hand and restarting the old master', () => {
     const run = new ObservedRun(PLAIN).to(3_000).kill(0).type(1, 'REPLICAOF NO ONE');
     expect(textOf(run.to(5_000))).toContain(

@@ -31,3 +31,23 @@ test('clients that ask the Sentinels', () => {
   expect(run.sentinelFailover.writeOkAtUs).toBeGreaterThan(0);
   expect(pageTextsOf(run).panel).toContain('It accepted its first write');
 });
+
+test('clients that change masters without an error do not wait for the demotion', () => {
+  const run = new ObservedRun(GUARDED).to(12_000);
+  run.give({ type: 'link.cut', from: [0], to: [1, 2, 3, 4, 5], ways: 'both', clients: false });
+  const { wonAtUs, writeOkAtUs } = run.to(20_000).sentinelFailover;
+
+  expect(run.sink.events.filter(({ kind }) => kind === 'client.failing')).toEqual([]);
+  expect(writeOkAtUs).toBeGreaterThanOrEqual(wonAtUs);
+  expect(writeOkAtUs).toBeLessThan(wonAtUs + 1_000_000);
+  run.give({ type: 'link.heal', fault: 'all' }).to(45_000);
+  expect(run.sentinelFailover.writeOkAtUs).toBe(writeOkAtUs);
+});
+
+test('a write typed in redis-cli does not show that the clients have found the new master', () => {
+  const run = new ObservedRun(GUARDED).to(12_000);
+  run.give({ type: 'link.cut', from: [0, 3], to: [1, 2, 4, 5], ways: 'both', clients: false });
+  run.type(run.to(20_000).sentinelFailover.winner, 'SET typed 1').to(21_000);
+
+  expect(run.sentinelFailover).toMatchObject({ outcome: 'won', writeOkAtUs: -1 });
+});
