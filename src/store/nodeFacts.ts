@@ -64,7 +64,7 @@ const FIELDS = [
  */
 const OVERDUE_MS = 400;
 
-const nodeFactsStore = createStore<{ readonly facts: readonly NodeFacts[] }>()(() => ({
+export const nodeFactsStore = createStore<{ readonly facts: readonly NodeFacts[] }>()(() => ({
   facts: [],
 }));
 

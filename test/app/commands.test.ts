@@ -1,6 +1,7 @@
 import { afterEach, expect, test } from 'vitest';
 import { commands } from '../../src/app/commands.ts';
 import { english } from '../../src/app/words.ts';
+import { nodeFactsStore } from '../../src/store/nodeFacts.ts';
 import { runStore } from '../../src/store/run.ts';
 import { clearSelection, selectGroup, selectNode } from '../../src/store/selection.ts';
 import { emptySummary } from '../support/emptySummary.ts';
@@ -48,6 +49,11 @@ test('views of replicas and clients are offered only if the run has them', () =>
     names().filter((name) => /^Show (Replication|Clients)$/.test(name));
   runStore.setState({ summary: { ...emptySummary, ...fakeRun(3, 0) } });
   expect(views()).toEqual([]);
+
+  // A master that was made a replica by a command.
+  nodeFactsStore.setState({ facts: [{ isMaster: false, isSentinel: false }] as never });
+  expect(views()).toEqual(['Show Replication']);
+  nodeFactsStore.setState({ facts: [] });
 
   const clients = { ...emptySummary.clients, clients: 1 };
   runStore.setState({ summary: { ...emptySummary, ...fakeRun(3, 1), clients } });

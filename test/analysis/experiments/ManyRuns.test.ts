@@ -107,7 +107,7 @@ test('a requirement is met when exactly its percentage of runs satisfies it', as
 test('a loss in one run of 200 is outside the percentile range but is still reported', () => {
   const spread = distributionOf(Array.from({ length: 200 }, (_, run) => (run === 7 ? 450 : 0)));
 
-  expect(formatDistribution(words(), 'lost', spread)).toEqual(['0', 'up to 450 in 1 of 200']);
+  expect(formatDistribution(words(), 'lost', spread)).toEqual(['0', 'up to 450, in 1 of 200 runs']);
   expect(distributionOf([3, Infinity, 1, 2, Infinity])).toMatchObject({
     low: 1,
     median: 3,

@@ -42,7 +42,7 @@ test.each([
     sink: { events: sandbox.eventsFrom(0) },
   } as ObservedRun;
   expect(headlineOf(page)).toContain(`failed for ${length}.`);
-  expect(JSON.stringify(timelineOf(page).requests)).toContain(`writes fail for ${length}`);
+  expect(JSON.stringify(timelineOf(page).requests)).toContain(`unavailable for ${length}`);
 
   const [side] = await sidesOf([run, run]);
   expect(lengthUs(side.outcome.outage)).toBe(outageUs);
