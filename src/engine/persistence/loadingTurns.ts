@@ -4,6 +4,7 @@
  *
  * Source: redis 7.0.15, networking.c, processEventsWhileBlocked; server.c, main.
  */
+import { noteChange } from '../kernel/changes.ts';
 import { wakeProcess, type Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
 import { kitOf } from '../server/kit.ts';
@@ -30,6 +31,7 @@ export function leaveLoading(server: ServerState): void {
 
 /** Runs the post-load hooks and then starts accepting clients. */
 export function finishStartup(world: World, server: ServerState): void {
+  noteChange(world, server.process);
   for (const extension of kitOf(server).extensions) {
     extension.onBootLoaded?.(world, server);
     if (world.servers[server.process] !== server) return;
