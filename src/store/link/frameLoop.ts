@@ -17,9 +17,10 @@ export interface Draw {
 const draws = new Set<Draw>();
 /**
  * Draw callbacks that have thrown an error. Each callback's error is reported once, not on every
- * frame.
+ * frame. A panel may replace its callback, so the last error is not reported again either.
  */
 const reported = new WeakSet<Draw>();
+let lastError: string | null = null;
 let handle = 0;
 
 /** @returns a function that unregisters the callback */
@@ -45,8 +46,10 @@ function turn(timeMs: number): void {
 function report(draw: Draw, thrown: unknown): void {
   if (reported.has(draw)) return;
   reported.add(draw);
-  reportError(thrown);
   const text = thrown instanceof Error ? thrown.message : String(thrown);
+  if (text === lastError) return;
+  lastError = text;
+  reportError(thrown);
   notify('problem', 'bad', { text }, text);
 }
 
