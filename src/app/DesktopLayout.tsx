@@ -11,7 +11,7 @@ import { WithCover } from './Docks.tsx';
 import { panelStorage } from './panelStorage.ts';
 
 /** The timeline's share of the height in percent, by default and after the user has added a track. */
-const TIMELINE_SHARE = 36;
+const TIMELINE_SHARE = 35;
 const TRACKS_SHARE = 50;
 
 /**

@@ -26,7 +26,7 @@ import { A_REPLACED, like, t } from './strings.ts';
 
 test.use({ openDocks: [] });
 
-const CHARTS = ['slot-ownership', 'replication-lag', 'last-writes', 'failover-timeline'];
+const CHARTS = ['slot-ownership', 'replication-lag', 'failover-timeline'];
 const DESKTOPS = [
   { width: 1440, height: 900 },
   { width: 1280, height: 720 },
@@ -58,6 +58,7 @@ for (const size of DESKTOPS)
     await play(page);
     await expect(headlineOf(page)).toContainText(A_REPLACED);
     await expectChartsInView(page);
+    await expect(page.getByTestId('last-writes')).toBeInViewport({ ratio: 1 });
     expect(await controlsOf(page)).toBeLessThanOrEqual(CONTROLS_MAX);
   });
 
@@ -128,6 +129,9 @@ async function expectLegible(page: Page, moment: string): Promise<void> {
       .toEqual([]);
   }
   await expectChartsInView(page);
+  // A run without replicas has no cells.
+  for (const cells of await page.getByTestId('last-writes').getByRole('listbox').all())
+    await expect(cells).toBeInViewport({ ratio: 1 });
 }
 
 for (const [place, run] of OVERVIEW_RUNS.entries())

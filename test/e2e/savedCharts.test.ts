@@ -12,7 +12,6 @@ import { t } from './strings.ts';
 async function save(page: Page, title: string, form: string): Promise<Buffer> {
   const menu = title === 'Timeline' ? t('timeline.tracks') : `Save as a file: ${title}`;
   await page.getByRole('button', { name: menu }).first().click();
-  if (title === 'Timeline') await page.getByRole('menuitem', { name: t('share.save') }).click();
   const [download] = await Promise.all([
     page.waitForEvent('download'),
     page.getByRole('menuitem', { name: form }).click(),

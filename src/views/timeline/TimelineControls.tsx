@@ -7,7 +7,7 @@ import { isClusterRun, runStore, useRun } from '../../store/run.ts';
 import { isPast } from '../../store/time/toNow.ts';
 import { traceStore } from '../../store/trace.ts';
 import { Button } from '../../ui/Button.tsx';
-import { DropItem, DropMenu, DropRule, DropSub } from '../../ui/DropMenu.tsx';
+import { DropHead, DropItem, DropMenu, DropRule } from '../../ui/DropMenu.tsx';
 import { IconButton } from '../../ui/IconButton.tsx';
 import { useIsNarrow } from '../../ui/useMedia.ts';
 import { SaveItems } from '../chart/SaveChart.tsx';
@@ -90,14 +90,13 @@ function Controls({ plot, canCollapse, ...data }: ControlsProps) {
           </DropItem>
         ))}
         <DropRule />
-        <DropSub title={t('share.save')}>
-          <SaveItems
-            name="timeline"
-            title={t('timeline.tab')}
-            chart={plot}
-            rows={() => eventRows(words)}
-          />
-        </DropSub>
+        <DropHead>{t('picture.save', { title: t('timeline.tab') })}</DropHead>
+        <SaveItems
+          name="timeline"
+          title={t('timeline.tab')}
+          chart={plot}
+          rows={() => eventRows(words)}
+        />
       </DropMenu>
       {canCollapse && (
         <IconButton
