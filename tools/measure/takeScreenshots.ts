@@ -36,6 +36,8 @@ async function failOver(page: Page): Promise<void> {
   await waitUntil(page, IS_FAILOVER_OVER);
   await waitForClock(page, Number(await page.evaluate(SECONDS)) + AFTER_S);
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
+  // The headline offers the restart once a what-if simulation has tested it.
+  await page.getByRole('button', { name: 'Restart B' }).waitFor();
   // Remove the focus and the node selection, so that neither appears in the screenshot.
   await page.getByRole('button', { name: 'Play', exact: true }).blur();
   await page.keyboard.press('Escape');
