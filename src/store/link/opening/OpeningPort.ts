@@ -195,7 +195,7 @@ export class OpeningPort implements WorkerPort {
   /**
    * Sends the user's inputs as soon as the engine is seeking to the time at which the recording
    * stopped. This saves a round trip through the page's main thread, which is busy at this point.
-   * Other actions, such as a pause, would interrupt the seek, so they wait for the hand-over.
+   * Other actions, such as a pause, would interrupt the seek, so they wait until the seek has ended.
    */
   #sendAhead(playback: Playback): void {
     if (!playback.hasBegun || playback.isPlaying || playback.shownUs !== this.#goalUs) return;
