@@ -64,6 +64,11 @@ export interface Fact {
   readonly params: Readonly<Record<string, string | number>>;
   /** Present if the fact reports a problem. */
   readonly severity?: 'error' | 'warning';
+  /** The node, key or directive that a problem is about. It becomes part of the finding's ID. */
+  readonly subject?: string;
+  /** The line that shows the fact. Without `file`, the line is in the text that was read. */
+  readonly line?: number;
+  readonly file?: string;
 }
 
 export function fact(code: string, params: Fact['params'] = {}, severity?: Fact['severity']): Fact {

@@ -3,7 +3,8 @@ import { isSecretDirective } from '../redact.ts';
 import type { Gathered, NamedConf } from './gather.ts';
 import type { Fact } from './TextReading.ts';
 
-export interface Problem extends Required<Fact> {
+export interface Problem extends Fact {
+  readonly severity: NonNullable<Fact['severity']>;
   /** The file or server that shows the problem. */
   readonly source: string;
 }
