@@ -3,6 +3,7 @@
  *
  * Source: redis 7.0.15, cluster.c, clusterGenNodeDescription.
  */
+import type { Directives } from '../../../protocol/Directives.ts';
 import type { SlotRange } from '../../../protocol/RunSetup.ts';
 
 /** A migrating or importing slot, with the ID of the other node. */
@@ -29,6 +30,10 @@ export interface NodeLine {
   readonly open: readonly OpenSlot[];
   /** The replication offset in bytes, if known. CLUSTER NODES itself does not report it. */
   readonly offset?: number;
+  /** Directives that are known to apply to this node. */
+  readonly config?: Directives;
+  /** The 1-based number of the node's line in the text. */
+  readonly line?: number;
 }
 
 /** The 1-based number and the text of a line that could not be parsed. */

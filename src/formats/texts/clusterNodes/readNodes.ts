@@ -31,7 +31,7 @@ export function readNodes(text: InputText): Pick<Findings, 'nodes' | 'badLine'> 
     }
     // If the text has replies from several nodes, the first reply takes precedence, and later
     // replies only add nodes that are missing from it.
-    if (!nodes.has(node.id)) nodes.set(node.id, node);
+    if (!nodes.has(node.id)) nodes.set(node.id, { ...node, line });
   }
   return { nodes: [...nodes.values()] };
 }

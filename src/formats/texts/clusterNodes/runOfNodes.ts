@@ -54,7 +54,7 @@ export function runOfNodes(
     const place = counts[shard] as number;
     counts[shard] = place + 1;
     const { ip, port } = places[index] as NodeAddress;
-    const config = configOf(one, port);
+    const config = { ...one.config, ...configOf(one, port) };
     return {
       kind: 'server',
       name: nameOf(shard, place),

@@ -64,7 +64,13 @@ describe('CLUSTER NODES output', () => {
     ['indented', LINES.map((line) => `    ${line}`).join('\n')],
   ])('is read %s', (_how, text) => {
     expect(isNodesText(text)).toBe(true);
-    expect(linesOf(text)).toEqual(linesOf(TEXT));
+    expect(linesOf(text)).toEqual(
+      linesOf(TEXT).map((node) => ({ ...node, line: expect.any(Number) })),
+    );
+  });
+
+  test('gives each node the number of its line', () => {
+    expect(linesOf(`\n\n${TEXT}`).map(({ line }) => line)).toEqual([3, 4, 5, 6, 7, 8]);
   });
 
   test.each([
