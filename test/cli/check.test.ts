@@ -80,7 +80,7 @@ test('a failed master that still owns slots is an error, although its twin fails
 
   expect(findings[0]).toMatchObject({
     severity: 'error',
-    title: 'B (10.0.1.2:7001) is marked as failing.',
+    title: 'The master 10.0.1.2:7001 is marked as failing.',
   });
 });
 

@@ -1,14 +1,11 @@
 /** Collects what the files and servers on the command line say about one deployment. */
 import { gather, NOTHING, type Gathered } from '../../formats/texts/gather.ts';
 import type { TextReading } from '../../formats/texts/TextReading.ts';
-import type { Finding } from './CheckReport.ts';
 
 export class Sources {
   gathered: Gathered = NOTHING;
   readonly assumptions = new Set<string>();
   readonly notes: string[] = [];
-  /** Problems that only a comparison of live servers shows. */
-  readonly findings: Finding[] = [];
 
   /** @param source a file's name, or a server's `host:port` */
   add(source: string, readings: readonly TextReading[]): void {

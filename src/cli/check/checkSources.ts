@@ -16,7 +16,7 @@ import { nodeEnglish } from '../../sentences/nodeEnglish.ts';
 import { english as safety } from '../../sentences/safety/english.ts';
 import { english as texts } from '../../sentences/texts/english.ts';
 import { describeAdvice, describeFact, describeKind } from '../../sentences/texts/textWords.ts';
-import type { CheckReport, DeploymentFacts, Finding } from './CheckReport.ts';
+import type { CheckReport, Finding } from './CheckReport.ts';
 import { deploymentFacts } from './deploymentFacts.ts';
 import { InputError } from './InputError.ts';
 import { inSubnets } from './inSubnets.ts';
@@ -37,7 +37,7 @@ export function checkSources(sources: Sources, settings: CheckSettings): CheckRe
   const t = nodeEnglish({ safety, texts });
   const { gathered } = sources;
   const twin = buildTwin(gathered, settings);
-  const stated = [...textFindings(gathered, t), ...sources.findings];
+  const stated = textFindings(gathered, t);
   const notes = [...sources.notes, ...(twin === null ? observations(gathered, t) : [])];
   if (twin === null) {
     const untested = { remedies: [], failures: [], verdict: null, link: null };
@@ -49,7 +49,7 @@ export function checkSources(sources: Sources, settings: CheckSettings): CheckRe
   const link = linkOf(twin, opened, settings.page);
   const deployment = deploymentFacts(twin);
   const tested = testTwin(run, opened, t, settings.onProgress);
-  const findings = [...stated, ...failedNodes(deployment), ...tested.findings];
+  const findings = [...stated, ...tested.findings];
   const roundTripMs = DEFAULT_SITE_LATENCY_US / 500;
   return {
     deployment,
@@ -107,29 +107,6 @@ function observations({ feedback }: Gathered, t: T): readonly string[] {
     ...facts.filter(({ severity }) => !severity).map((fact) => describeFact(t, fact)),
   ]);
   return [...new Set(sentences.filter((sentence) => sentence !== null))];
-}
-
-/**
- * The twin may replace a failed master although the real cluster has not, so failed nodes are
- * reported from the node list. Sentinel's replies report theirs as problems of the text.
- */
-function failedNodes({ mode, nodes }: DeploymentFacts): readonly Finding[] {
-  return (mode === 'cluster' ? nodes : [])
-    .filter(({ isDown }) => isDown)
-    .map(({ name, address, slots }) => ({
-      title: `${name} (${address}) is marked as failing.`,
-      ...(slots.length > 0
-        ? {
-            severity: 'error',
-            detail: 'It still owns slots, so no replica has replaced it yet.',
-            fix: 'Restart it. If it has a replica that does not take over, that replica’s log states the reason.',
-          }
-        : {
-            severity: 'warning',
-            detail: 'It owns no slots.',
-            fix: 'Restart it, or run CLUSTER FORGET on every other node if it is gone for good.',
-          }),
-    }));
 }
 
 function linkOf({ setup, inputs, atUs }: Twin, { world }: Snapshot, page: string): string | null {

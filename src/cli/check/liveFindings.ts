@@ -1,12 +1,32 @@
-/** Finds the problems of live servers that their twin does not reproduce. */
+/** Finds the problems that only a comparison of running servers shows. */
+import { about, fact, type Fact } from '../../formats/texts/TextReading.ts';
 import { isIp } from '../../formats/texts/topology/Address.ts';
-import type { Finding } from './CheckReport.ts';
 import type { ServerReplies } from './readServer.ts';
 import { formatAddress } from './ServerAddress.ts';
-import { listNames } from './Sources.ts';
+import { listNames, type Sources } from './Sources.ts';
 
-/** Reports each name for which the Sentinels give different masters. */
-export function sentinelFindings(all: readonly ServerReplies[]): readonly Finding[] {
+export function addLiveFindings(all: readonly ServerReplies[], sources: Sources): void {
+  for (const [source, found] of sentinelFacts(all))
+    sources.add(source, [{ kind: 'sentinelAnswer', facts: [found] }]);
+  const stale = all.filter((one) => hasStaleLogin(one, all));
+  for (const { address } of stale)
+    sources.add(formatAddress(address), [{ kind: 'info', hasStaleLogin: true }]);
+  // A master needs no masterauth until a failover turns it into a replica.
+  const lacking = all.filter(
+    (one) => isFailedOver(one) && one.config?.get('requirepass') && !one.config.get('masterauth'),
+  );
+  for (const [servers, code, severity] of [
+    [stale, 'confStaleMasterauth', 'error'],
+    [lacking, 'confNoMasterauth', 'warning'],
+  ] as const) {
+    const names = servers.map(({ address }) => formatAddress(address));
+    const facts = [about(fact(code, { names: listNames(names) }, severity), 'masterauth')];
+    if (names[0] !== undefined) sources.add(names[0], [{ kind: 'info', facts }]);
+  }
+}
+
+/** Reports each name for which the Sentinels give different masters, with one of these Sentinels. */
+function sentinelFacts(all: readonly ServerReplies[]): readonly (readonly [string, Fact])[] {
   const views = all.flatMap(({ address, readings }) =>
     readings
       .flatMap(({ kind, groups = [] }) => (kind === 'sentinelAnswer' ? groups : []))
@@ -17,39 +37,56 @@ export function sentinelFindings(all: readonly ServerReplies[]): readonly Findin
           : [],
       ),
   );
-  return [...new Set(views.map(({ name }) => name))].flatMap((name): Finding[] => {
+  return [...new Set(views.map(({ name }) => name))].flatMap((name) => {
     const own = views.filter((view) => view.name === name);
     if (new Set(own.map(({ master }) => master)).size < 2) return [];
-    return [
-      {
-        severity: 'error',
-        title: `The Sentinels report different masters for ${name}.`,
-        detail: `${own.map(({ sentinel, master }) => `${sentinel} reports ${master}`).join(', ')}.`,
-        fix: `During a failover this lasts a few seconds, so check again. If it persists, choose the master whose data you want to keep, and run SENTINEL REMOVE and SENTINEL MONITOR for ${name} on the Sentinels that report another.`,
-      },
-    ];
+    const list = own.map(({ sentinel, master }) => `${sentinel} → ${master}`).join(', ');
+    const found = about(fact('replyMastersDiffer', { name, list }, 'error'), name);
+    return [[own[0]?.sentinel ?? '', found] as const];
   });
 }
 
 /**
- * Reports servers that require a password but have none to send to a master. A master does not need
- * one until a failover turns it into a replica.
+ * Whether a server's `masterauth` is rejected by its master, or by a server that a failover could
+ * make its master. If none of those was read, they are assumed to have the server's own password.
  */
-export function loginFindings(all: readonly ServerReplies[]): readonly Finding[] {
-  const lacking = all.filter(
-    (one) => isFailedOver(one) && one.config?.get('requirepass') && !one.config.get('masterauth'),
+function hasStaleLogin(server: ServerReplies, all: readonly ServerReplies[]): boolean {
+  const [password, user] = ['masterauth', 'masteruser'].map((name) => server.config?.get(name));
+  // CONFIG GET does not show the passwords of ACL users.
+  if (!password || (user && user !== 'default')) return false;
+  const master = masterOf(server);
+  if (master === null && !isFailedOver(server)) return false;
+  const peers = all.filter(
+    (one) =>
+      one !== server &&
+      isSameShard(one, server) &&
+      (isFailedOver(server) || masterOf(one) === null),
   );
-  if (lacking.length === 0) return [];
-  const names = listNames(lacking.map(({ address }) => formatAddress(address)));
-  return [
-    {
-      severity: 'warning',
-      title: `requirepass is set but masterauth is not, on ${names}.`,
-      detail:
-        'Such a node cannot sync from a master that requires a password. That includes a former master that returns as a replica after a failover.',
-      fix: 'Set masterauth on every node, including the masters.',
-    },
-  ];
+  if (peers.length === 0) return requiresAnother(server, password);
+  // A server without a password rejects AUTH, unless the command names the user.
+  return peers.some((one) => requiresAnother(one, password) || (isOpen(one) && !user));
+}
+
+/** The default user may have further passwords, such as the one that this check has logged in with. */
+function requiresAnother({ config, address }: ServerReplies, password: string): boolean {
+  const required = config?.get('requirepass');
+  const isProven = /^(?:default)?$/.test(address.user) && address.password === password;
+  return Boolean(required) && required !== password && !isProven;
+}
+
+function isOpen({ address }: ServerReplies): boolean {
+  return address.password === '';
+}
+
+function masterOf({ info }: ServerReplies): string | null {
+  const [host, port] = [info.get('master_host'), Number(info.get('master_port'))];
+  return host === undefined ? null : formatAddress({ host, port });
+}
+
+function isSameShard(a: ServerReplies, b: ServerReplies): boolean {
+  const [first, second] = [a, b].map((one) => masterOf(one) ?? formatAddress(one.address));
+  const id = a.info.get('master_replid');
+  return first === second || (id !== undefined && id === b.info.get('master_replid'));
 }
 
 function isFailedOver({ config, sentinels }: ServerReplies): boolean {

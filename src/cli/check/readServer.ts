@@ -12,6 +12,7 @@ import { formatAddress, type ServerAddress } from './ServerAddress.ts';
 export interface ServerReplies {
   readonly address: ServerAddress;
   readonly isSentinel: boolean;
+  readonly info: InfoFields;
   readonly readings: readonly TextReading[];
   /** The directives that affect a failover, or null if the server refused CONFIG GET. */
   readonly config: ReadonlyMap<string, string> | null;
@@ -21,6 +22,8 @@ export interface ServerReplies {
    */
   readonly sentinels: number | null;
 }
+
+type Replies = Omit<ServerReplies, 'address' | 'info'>;
 
 /** The directives that decide whether and when a failover happens, and what it loses. */
 const DIRECTIVES: ReadonlySet<string> = new Set(
@@ -33,7 +36,7 @@ const DIRECTIVES: ReadonlySet<string> = new Set(
 /** These are read only to check that replicas can log in. They do not become part of the twin. */
 const LOGINS: ReadonlySet<string> = new Set(['requirepass', 'masterauth', 'masteruser']);
 
-/** @param listsNodes whether to ask a node of a cluster for the list of all nodes */
+/** @param listsNodes whether to read a cluster node's list of all nodes, or only its own line */
 export async function readServer(
   address: ServerAddress,
   settings: ConnectionSettings,
@@ -51,20 +54,38 @@ export async function readServer(
     const replies = fields.has('sentinel_masters')
       ? await readSentinel(connection, address)
       : await readDataServer(connection, fields, listsNodes);
-    return { ...replies, address, readings: [...(await read(info)), ...replies.readings] };
+    return {
+      ...replies,
+      address,
+      info: fields,
+      readings: [...(await read(info)), ...replies.readings],
+    };
   } finally {
     connection.close();
   }
 }
 
-function read(reply: unknown): Promise<readonly TextReading[]> {
-  return readTexts(typeof reply === 'string' ? reply : JSON.stringify(reply), ENGINE_KNOWLEDGE);
+/** The user does not see the replies, so their line numbers are dropped. */
+async function read(reply: unknown): Promise<readonly TextReading[]> {
+  const text = typeof reply === 'string' ? reply : JSON.stringify(reply);
+  return (await readTexts(text, ENGINE_KNOWLEDGE)).map(
+    ({ facts, nodes, ownLines, ...reading }) => ({
+      ...reading,
+      ...(facts && { facts: facts.map(({ line: _, ...fact }) => fact) }),
+      ...(nodes && { nodes: nodes.map(({ line: _, ...node }) => node) }),
+      ...(ownLines && { ownLines: ownLines.map(({ line: _, ...node }) => node) }),
+    }),
+  );
 }
 
-async function readSentinel(
-  connection: Connection,
-  address: ServerAddress,
-): Promise<Omit<ServerReplies, 'address'>> {
+/** Reads only the line in which a node describes itself, which is the one with its open slots. */
+async function readOwnLine(connection: Connection): Promise<readonly TextReading[]> {
+  const lines = String(await connection.require('CLUSTER', 'NODES')).split('\n');
+  const readings = await read(lines.find((line) => /^\S+ \S+ myself\b/.test(line)) ?? '');
+  return readings.map(({ nodes: _, ...reading }) => ({ ...reading, counts: { mode: 'cluster' } }));
+}
+
+async function readSentinel(connection: Connection, address: ServerAddress): Promise<Replies> {
   const masters = listOf(await connection.require('SENTINEL', 'MASTERS'));
   if (masters.length === 0)
     throw new InputError(`the Sentinel at ${formatAddress(address)} monitors no master.`);
@@ -82,11 +103,12 @@ async function readDataServer(
   connection: Connection,
   info: InfoFields,
   listsNodes: boolean,
-): Promise<Omit<ServerReplies, 'address'>> {
+): Promise<Replies> {
   const isCluster = info.get('cluster_enabled') === '1';
   const readings: TextReading[] = [];
   if (isCluster && listsNodes)
     readings.push(...(await read(await connection.require('CLUSTER', 'NODES'))));
+  else if (isCluster) readings.push(...(await readOwnLine(connection)));
   if (isCluster) {
     const state = await connection.ask('CLUSTER', 'INFO');
     if (typeof state === 'string') readings.push(...(await read(state)));
@@ -95,7 +117,10 @@ async function readDataServer(
   const lines = [...(config ?? [])]
     .filter(([name]) => DIRECTIVES.has(name) && (isCluster || !name.startsWith('cluster-')))
     .map(([name, value]) => `${name} ${quoteArgument(value)}`);
-  if (lines.length > 0) readings.push(await readDirectives(lines.join('\n'), ENGINE_KNOWLEDGE));
+  if (lines.length > 0) {
+    const { confs = [], ...reading } = await readDirectives(lines.join('\n'), ENGINE_KNOWLEDGE);
+    readings.push({ ...reading, confs: confs.map((conf) => ({ ...conf, isReply: true })) });
+  }
   const sentinels = isCluster ? 0 : await countSentinels(connection);
   return { isSentinel: false, readings, config, sentinels };
 }

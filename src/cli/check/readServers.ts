@@ -4,7 +4,7 @@ import { membersOf } from '../../formats/texts/topology/ServerGroup.ts';
 import { NODES_MAX } from '../../protocol/limits.ts';
 import type { ConnectionSettings } from './Connection.ts';
 import { InputError } from './InputError.ts';
-import { loginFindings, sentinelFindings } from './liveFindings.ts';
+import { addLiveFindings } from './liveFindings.ts';
 import { readServer, type ServerReplies } from './readServer.ts';
 import { formatAddress, type ServerAddress } from './ServerAddress.ts';
 import { listNames, type Sources } from './Sources.ts';
@@ -29,7 +29,7 @@ export async function readServers(
   // Where the replies disagree the later one decides, so the given servers come last.
   const all = [...(settings.discovers ? await discover(given, settings, sources) : []), ...given];
   for (const { address, readings } of all) sources.add(formatAddress(address), readings);
-  sources.findings.push(...sentinelFindings(all), ...loginFindings(all));
+  addLiveFindings(all, sources);
   assumeSettings(all, settings, sources);
   if (sources.gathered.watched === null) assumeSentinels(all, sources);
 }
@@ -91,18 +91,23 @@ function listedNodes({ address, readings }: ServerReplies): readonly ServerAddre
 function assumeSettings(
   all: readonly ServerReplies[],
   { discovers }: LiveSettings,
-  { assumptions }: Sources,
+  { assumptions, gathered }: Sources,
 ): void {
   const refused = all.filter(({ config }) => config === null);
+  const known = gathered.settings.filter(({ kind }) => kind !== 'info');
+  const fallback =
+    known.length === 0
+      ? 'default settings are assumed. Pass a redis.conf with the real ones'
+      : `the settings from ${listNames([...new Set(known.map(({ source }) => source))])} are used`;
   if (refused.length > 0)
     assumptions.add(
-      `CONFIG GET was refused by ${namesOf(refused)}, so default settings are assumed. Pass a redis.conf with the real ones. A managed service may also fail over by its own means, which is not simulated.`,
+      `CONFIG GET was refused by ${namesOf(refused)}, so ${fallback}. A managed service may also fail over by its own means, which is not simulated.`,
     );
   if (all.some(({ isSentinel }) => !isSentinel))
     assumptions.add('Passwords, ACL users and TLS are left out of the twin.');
   if (!discovers)
     assumptions.add(
-      `Only ${namesOf(all)} was queried, so the other nodes are assumed to be as it describes them. Use --discover to read every node.`,
+      `Only ${namesOf(all)} was queried, so the other nodes are assumed to be as it describes them, with the same settings and no replication problems or open slots of their own. Use --discover to read every node.`,
     );
 }
 

@@ -1,20 +1,18 @@
 /** Runs the page's diagnosis and its resilience check on a twin. */
-import { diagnose } from '../../analysis/diagnosis/diagnose.ts';
 import type { Snapshot, WhatIfRun } from '../../analysis/diagnosis/WhatIfRun.ts';
 import { settleFrom } from '../../analysis/resilience/simulateLoss.ts';
 import { analyzeSettled, countSingleFailures } from '../../analysis/resilience/singleFailures.ts';
 import { finish } from '../../analysis/Sandbox.ts';
-import { situationOf } from '../../analysis/headline/Situation.ts';
 import { tooLargeToTry } from '../../analysis/tooLargeToTry.ts';
 import { must } from '../../base/assert.ts';
 import { engineApi } from '../../engine/engineApi.ts';
 import type { T } from '../../i18n/translate.ts';
 import { nameAt } from '../../protocol/deployment.ts';
-import type { Diagnosis } from '../../protocol/Diagnosis.ts';
 import type { ResilienceReport } from '../../protocol/ResilienceReport.ts';
-import { explainCopy, type Explanation } from '../../sentences/explainWords.ts';
+import type { Explanation } from '../../sentences/explainWords.ts';
 import { describeVerdict } from '../../sentences/safety/resilienceWords.ts';
 import type { Finding, TwinResults } from './CheckReport.ts';
+import { diagnoseTwin, explainTwin } from './explainTwin.ts';
 import { failuresOf, resilienceFindings } from './resilienceFindings.ts';
 
 type Progress = (text: string) => void;
@@ -50,22 +48,16 @@ interface Tested {
   readonly report: ResilienceReport;
 }
 
-function count({ setup }: WhatIfRun, opened: Snapshot, t: T): Tested {
+function count(run: WhatIfRun, opened: Snapshot, t: T): Tested {
   return {
-    now: explainCopy(situationOf(opened), null, t),
-    report: countSingleFailures(engineApi, setup, opened.world),
+    now: explainTwin(run, opened, null, t),
+    report: countSingleFailures(engineApi, run.setup, opened.world),
   };
 }
 
 function simulate(run: WhatIfRun, opened: Snapshot, t: T, onProgress: Progress): Tested {
   const present = finish(settleFrom(opened, run));
-  const { at, measure } = present;
-  const { unserved, unlinkedReplicas, openSlots } = measure;
-  let diagnosis: Diagnosis | null = null;
-  if (unserved + unlinkedReplicas.length + openSlots.length > 0) {
-    onProgress('Looking for the cause of the current problem');
-    finish(diagnose(engineApi, run, at.nowUs, (known) => (diagnosis = known)));
-  }
+  const diagnosis = diagnoseTwin(run, present, onProgress);
   let report: ResilienceReport | null = null;
   finish(
     analyzeSettled(run, present, (known) => {
@@ -74,7 +66,7 @@ function simulate(run: WhatIfRun, opened: Snapshot, t: T, onProgress: Progress):
     }),
   );
   return {
-    now: explainCopy(situationOf(at), diagnosis, t),
+    now: explainTwin(run, present.at, diagnosis, t),
     report: must<ResilienceReport>(report, 'the resilience check reports at least once'),
   };
 }

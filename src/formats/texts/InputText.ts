@@ -27,7 +27,10 @@ export class InputText {
   }
 
   get logEntries(): readonly LogEntry[] {
-    this.#logEntries ??= this.lines.flatMap((line) => entryOf(line) ?? []);
+    this.#logEntries ??= this.lines.flatMap((text, index) => {
+      const entry = entryOf(text);
+      return entry === null ? [] : [{ ...entry, line: this.from + index }];
+    });
     return this.#logEntries;
   }
 

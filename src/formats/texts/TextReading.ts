@@ -33,6 +33,10 @@ export type KindName =
  */
 export interface Findings {
   readonly nodes?: readonly NodeLine[];
+  /** The lines in which nodes describe themselves. A node lists only its own open slots. */
+  readonly ownLines?: readonly NodeLine[];
+  /** Whether the queried server's `masterauth` is not the password of its current or future master. */
+  readonly hasStaleLogin?: boolean;
   readonly stream?: ReportedOffset;
   /** A CLUSTER NODES line that could not be parsed. */
   readonly badLine?: BadLine;
@@ -73,4 +77,9 @@ export interface Fact {
 
 export function fact(code: string, params: Fact['params'] = {}, severity?: Fact['severity']): Fact {
   return { code, params, ...(severity !== undefined && { severity }) };
+}
+
+/** Adds a problem's subject and line to a fact, as far as they are known. */
+export function about(found: Fact, subject: string | undefined, line?: number): Fact {
+  return { ...found, ...(subject && { subject }), ...(line && { line }) };
 }

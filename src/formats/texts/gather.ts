@@ -2,6 +2,7 @@
  * Merges all the texts about one deployment, such as a sentinel.conf and a redis.conf, in any
  * order.
  */
+import { withServerNamed } from './answers/withServerNamed.ts';
 import type { NodeLine } from './clusterNodes/NodeLine.ts';
 import { withOffsets, type ReportedOffset } from './clusterNodes/withOffsets.ts';
 import type { ConfFile } from './readRedisConf.ts';
@@ -75,7 +76,9 @@ export function gather(before: Gathered, source: string, reading: TextReading): 
   const settings = named.filter(({ conf }) => conf.sentinels === null);
   const isOther = (one: FromText): boolean => one.source !== source || one.kind !== kind;
   const part = partOf(source, reading, address);
-  const hasPart = confs.length + Object.keys(part.counts).length + part.groups.length > 0;
+  const hasPart =
+    confs.length + Object.keys(part.counts).length + part.groups.length > 0 ||
+    reading.hasStaleLogin === true;
   return {
     settings:
       settings.length === 0 ? before.settings : [...before.settings.filter(isOther), ...settings],
@@ -87,7 +90,7 @@ export function gather(before: Gathered, source: string, reading: TextReading): 
       : before.parts,
     origin: originAfter(before.origin, reading.origin),
     traffic: traffic === undefined ? before.traffic : { source, text: traffic },
-    feedback: feedbackAfter(before.feedback, source, reading, hasPart),
+    feedback: feedbackAfter(before.feedback, source, withServerNamed(reading, address), hasPart),
   };
 }
 

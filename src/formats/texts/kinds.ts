@@ -87,8 +87,10 @@ export const KINDS: readonly TextKind[] = [
   {
     name: 'clusterInfo',
     isLike: (text) => text.has(/^cluster_state:/),
-    read: async (text) =>
-      text.has(/^cluster_state:fail/) ? { facts: [fact('infoClusterDown', {}, 'error')] } : {},
+    read: async ({ sourceLines }) => {
+      const line = sourceLines.find(({ text }) => text.startsWith('cluster_state:fail'))?.line;
+      return line ? { facts: [{ ...fact('infoClusterDown', {}, 'error'), line }] } : {};
+    },
   },
   {
     name: 'answer',

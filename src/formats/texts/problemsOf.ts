@@ -1,6 +1,7 @@
 /** Lists what the gathered texts show to be wrong: causes in logs, INFO values and bad directives. */
-import { isSecretDirective } from '../redact.ts';
-import type { Gathered, NamedConf } from './gather.ts';
+import { confProblems } from './confProblems.ts';
+import type { Gathered } from './gather.ts';
+import { stateProblems } from './stateProblems.ts';
 import type { Fact } from './TextReading.ts';
 
 export interface Problem extends Fact {
@@ -9,26 +10,43 @@ export interface Problem extends Fact {
   readonly source: string;
 }
 
+/** These facts all say that a replica is not in sync. The most informative one comes first. */
+const UNSYNCED = [
+  'infoReplicaDown',
+  'infoReplicaNever',
+  'infoSyncing',
+  'replyLinkDown',
+  'infoUnlisted',
+];
+
 /** Returns the facts that have a severity, errors first. */
-export function problemsOf({ feedback, settings, watched }: Gathered): readonly Problem[] {
+export function problemsOf(gathered: Gathered): readonly Problem[] {
+  const { feedback, settings, watched } = gathered;
   const confs = [...settings, ...(watched === null ? [] : [watched])];
-  const texts = [...feedback, ...confs.map((one) => ({ ...one, facts: refusedIn(one) }))];
-  return (['error', 'warning'] as const).flatMap((severity) =>
-    texts.flatMap(({ source, facts }) =>
-      facts.flatMap((fact) => (fact.severity === severity ? [{ ...fact, severity, source }] : [])),
-    ),
+  const texts = [
+    ...feedback,
+    ...confs.map(({ source, conf }) => ({ source, facts: confProblems(conf) })),
+    ...stateProblems(gathered),
+  ];
+  const all = texts.flatMap(({ source, facts }) =>
+    facts.flatMap(({ severity, ...fact }) => (severity ? [{ ...fact, severity, source }] : [])),
+  );
+  const problems = oneForEachReplica(all);
+  return ['error', 'warning'].flatMap((wanted) =>
+    problems.filter(({ severity }) => severity === wanted),
   );
 }
 
-function refusedIn({ conf }: NamedConf): readonly Fact[] {
-  return conf.directives.flatMap(({ kind, name: whole, line, reason = '' }): Fact[] => {
-    if (kind !== 'wrong') return [];
-    // The name of a malformed Sentinel directive includes its arguments, and the server's message
-    // may quote them.
-    const name = whole.split(' ').slice(0, 2).join(' ');
-    const params = { line, name };
-    return isSecretDirective(name)
-      ? [{ code: 'confRefusedSecret', params, severity: 'error' }]
-      : [{ code: 'confRefused', params: { ...params, reason }, severity: 'error' }];
+/** A replica, its master and each Sentinel may all report the same broken link. */
+function oneForEachReplica(problems: readonly Problem[]): readonly Problem[] {
+  const rankOf = ({ code }: Problem): number => UNSYNCED.indexOf(code);
+  const reports = problems
+    .filter((one) => rankOf(one) >= 0)
+    .toSorted((a, b) => rankOf(a) - rankOf(b));
+  return problems.flatMap((problem): Problem[] => {
+    if (rankOf(problem) < 0) return [problem];
+    const same = reports.filter(({ subject }) => subject === problem.subject);
+    const isError = same.some(({ severity }) => severity === 'error');
+    return same[0] === problem ? [{ ...problem, severity: isError ? 'error' : 'warning' }] : [];
   });
 }

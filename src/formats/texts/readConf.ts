@@ -9,15 +9,14 @@ import { isSentinelLine } from './sentinelConf/fileLines.ts';
 import { readSentinelConf } from './sentinelConf/readSentinelConf.ts';
 import type { ServerKnowledge } from './ServerKnowledge.ts';
 
-export function readConf(
+export async function readConf(
   { lines, sourceLines, from }: InputText,
   knowledge: ServerKnowledge,
 ): Promise<ConfFile> {
   const answer = confOfAnswer(lines);
-  return readConfLines(
-    answer?.map((text, index) => ({ line: from + index, text })) ?? sourceLines,
-    knowledge,
-  );
+  if (answer === null) return readConfLines(sourceLines, knowledge);
+  const numbered = answer.map((text, index) => ({ line: from + index, text }));
+  return { ...(await readConfLines(numbered, knowledge)), isReply: true };
 }
 
 /** Reads directives from any source, keeping their line numbers in the original input. */

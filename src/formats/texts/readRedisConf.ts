@@ -8,6 +8,7 @@ import { isPromptLine } from './isPromptLine.ts';
 import type { SentinelFile } from './sentinelConf/SentinelFile.ts';
 import { splitWords } from '../../base/splitWords.ts';
 import { accumulateValue, directiveOf, storedName } from '../settings/directives.ts';
+import { isSecretDirective } from '../redact.ts';
 import { toBytes } from '../toBytes.ts';
 import type { ServerKnowledge } from './ServerKnowledge.ts';
 
@@ -20,10 +21,14 @@ export interface ConfFile {
   readonly directives: readonly ConfDirective[];
   /** The monitored masters of a sentinel.conf, or null for a redis.conf. */
   readonly sentinels: SentinelFile | null;
+  /** Whether the directives come from a running server, and not from a file. */
+  readonly isReply?: boolean;
 }
 
 export interface ConfDirective extends DirectiveVerdict {
   readonly line: number;
+  /** Whether an unknown name may be printed. A line that has no value may be a stray password. */
+  readonly isQuotable?: boolean;
 }
 
 interface ConfLine {
@@ -31,6 +36,8 @@ interface ConfLine {
   readonly name: string;
   /** The directive's value, or null if the line has unbalanced quotes. */
   readonly value: string | null;
+  /** The number of words after the name. */
+  readonly count: number;
 }
 
 export async function readRedisConf(
@@ -41,21 +48,39 @@ export async function readRedisConf(
   const verdicts = await knowledge.checkDirectives(
     lines.map(({ name, value }) => ({ name, value: value ?? '' })),
   );
-  const directives = lines.flatMap(({ line, name, value }, at): ConfDirective[] => {
+  const directives = lines.flatMap((line, at): ConfDirective[] => {
     const verdict = verdicts[at];
-    if (verdict === undefined) return [];
-    return [{ ...(value === null ? { name, kind: 'wrong', reason: QUOTES } : verdict), line }];
+    return verdict === undefined ? [] : [{ ...judge(line, verdict), line: line.line }];
   });
   const kept = directives.filter(({ kind }) => kind === 'taken' || kind === 'idle');
   const config = Object.fromEntries(kept.map(({ name, value = '' }) => [storedName(name), value]));
   const own = lines.flatMap(({ value }, at) =>
-    verdicts[at]?.kind === 'own' && value !== null ? [[verdicts[at].name, value]] : [],
+    directives[at]?.kind === 'own' && value !== null ? [[directives[at].name, value]] : [],
   );
   return { config, own: Object.fromEntries(own), directives, sentinels: null };
 }
 
 /** Source: redis 7.0.15, config.c, loadServerConfigFromString. */
 export const QUOTES = 'Unbalanced quotes in configuration line';
+const ARGUMENTS = 'wrong number of arguments';
+
+/** Matches the directives that take several arguments. All others take exactly one. */
+const SEVERAL_ARGUMENTS =
+  /^(?:save|(?:rdma-)?bind|client-output-buffer-limit|oom-score-adj-values|(?:replica|slave)of|shutdown-on-sig(?:int|term)|latency-tracking-info-percentiles|loadmodule|sentinel|(?:user|rename-command)(?: .*)?)$/s;
+
+function isMalformed({ name, value, count }: ConfLine): boolean {
+  if (value === null) return true;
+  return !SEVERAL_ARGUMENTS.test(name) && (count > 1 || (count === 0 && isSecretDirective(name)));
+}
+
+function judge(line: ConfLine, verdict: DirectiveVerdict): Omit<ConfDirective, 'line'> {
+  const { name, value, count } = line;
+  const isName = /^[a-z][\w.-]*$/.test(name);
+  if (verdict.kind === 'unknown' && (value !== null || !isName))
+    return { ...verdict, isQuotable: isName && count > 0 };
+  if (!isMalformed(line) || (verdict.kind === 'wrong' && value !== null)) return verdict;
+  return { name, kind: 'wrong', reason: value === null ? QUOTES : ARGUMENTS };
+}
 
 function joinLines(source: readonly SourceLine[]): readonly ConfLine[] {
   const found = new Map<string, ConfLine>();
@@ -68,7 +93,10 @@ function joinLines(source: readonly SourceLine[]): readonly ConfLine[] {
         ? { name: (trimmed.split(/\s/)[0] ?? '').toLowerCase(), value: null }
         : directiveOf(words);
     const previous = found.get(name)?.value ?? '';
-    found.set(name, { line, name, value: value && accumulateValue(name, previous, value) });
+    const count = (words ?? trimmed.split(/\s+/)).length - 1;
+    const read = { line, name, count, value: value && accumulateValue(name, previous, value) };
+    // A malformed line stops the server even if a later line sets the same directive.
+    found.set(isMalformed(read) ? `${name}\n` : name, read);
   }
   return [...found.values()];
 }

@@ -42,6 +42,55 @@ export const english = {
   confRefused_fix: 'Correct or remove the line. A server does not start with an invalid directive.',
   confRefusedSecret: 'The server rejects {{name}} in line {{line}}.',
   confRefusedSecret_fix: 'Check the number of arguments and their quotes.',
+  confUnknown: 'Line {{line}} sets {{name}}, which is not a directive of Redis or Valkey.',
+  confUnknown_fix:
+    'Correct the spelling, or remove the line. A server does not start with an unknown directive, unless a module defines it.',
+  confUnknownLine: 'Line {{line}} is not a directive of Redis or Valkey.',
+  confUnknownLine_detail: 'The line is not quoted here, because it may contain a password.',
+  confUnknownLine_fix:
+    'Write the directive and its value on one line, separated by a space, or remove the line. A server does not start with it.',
+  confNoMasterauth: 'requirepass is set but masterauth is not, on {{names}}.',
+  confNoMasterauth_detail:
+    'Such a node cannot sync from a master that requires a password. That includes a former master that returns as a replica after a failover.',
+  confNoMasterauth_fix: 'Set masterauth on every node, including the masters.',
+  confStaleMasterauth: 'masterauth does not match the master’s requirepass, on {{names}}.',
+  confStaleMasterauth_detail:
+    'Replication links that are up stay up, but these nodes cannot authenticate when they reconnect or after a failover. Further passwords that an ACL rule gives the default user were not read.',
+  confStaleMasterauth_fix:
+    'Give all nodes the same requirepass and masterauth with CONFIG SET, and save them with CONFIG REWRITE.',
+  replyMastersDiffer: 'The Sentinels report different masters for {{name}}.',
+  replyMastersDiffer_detail: 'Each Sentinel and the master that it reports: {{list}}.',
+  replyMastersDiffer_fix:
+    'During a failover this lasts a few seconds, so check again. If it persists, choose the master whose data you want to keep, and run SENTINEL REMOVE and SENTINEL MONITOR for {{name}} on the Sentinels that report another.',
+  infoReplicaDown:
+    'The replica {{address}} has had no link to its master {{master}} for {{seconds}} s.',
+  infoReplicaDown_fix:
+    'Check the replica’s log for the cause. Common causes are an unreachable master, a wrong masterauth and a failing full sync.',
+  infoReplicaNever: 'The replica {{address}} has never synced with its master {{master}}.',
+  infoReplicaNever_detail:
+    'If the master fails, a cluster does not promote this replica. Sentinel may promote it, and the master’s data is then lost.',
+  infoReplicaNever_fix:
+    'Check the replica’s log for the cause. Common causes are an unreachable master, a wrong masterauth and a failing full sync.',
+  infoUnlisted: 'The replica {{address}} is not connected to its master.',
+  infoUnlisted_detail: 'The master’s INFO does not list it.',
+  infoUnlisted_fix: 'Check that the replica is running, and check its log for the cause.',
+  infoOpenSlot: 'Slot {{slot}} is open: its migration from {{from}} to {{to}} has not finished.',
+  infoOpenSlot_detail:
+    'The slot’s keys may be split between the two masters, and some can become unreachable if one of them fails.',
+  infoOpenSlot_fix: 'If no resharding is in progress, run redis-cli --cluster fix {{address}}.',
+  infoMasterFailing: 'The master {{address}} is marked as failing.',
+  infoMasterFailing_detail: 'It still owns slots, so no replica has replaced it yet.',
+  infoMasterFailing_fix:
+    'Restart it. If it has a replica that does not take over, that replica’s log states the reason.',
+  infoNodeFailing: 'The node {{address}} is marked as failing.',
+  infoNodeFailing_detail: 'It owns no slots.',
+  infoNodeFailing_fix:
+    'Restart it, or run CLUSTER FORGET on every other node if it has been removed permanently.',
+  infoNoAddress: 'The cluster has no address for the node {{id}} (noaddr).',
+  infoNoAddress_detail:
+    'This usually means that a node with another ID now answers at its address, for example after a restart without nodes.conf.',
+  infoNoAddress_fix:
+    'If the node owns slots, move them to a running master. Then run CLUSTER FORGET {{id}} on every other node.',
   is_serverLog:
     'This is a server log. To simulate the deployment, also provide its redis.conf, INFO or CLUSTER NODES output.',
   is_deployment: 'This is a deployment file.',
@@ -183,15 +232,14 @@ export const english = {
     'Use stable IP addresses. Alternatively, set resolve-hostnames to yes and use hostnames that still resolve while a node is down.',
   logConfNotSaved: 'The Sentinel could not save its configuration.',
   logConfNotSaved_fix: 'Make sentinel.conf and its directory writable.',
-  assumeServer: 'The text does not state a server version, so {{server}} is simulated.',
+  assumeServer: 'The server version is not given, so {{server}} is simulated.',
   assumeNearestServer: '{{given}} is simulated as {{server}}, the nearest supported version.',
   assumeIgnored:
     'These directives are left out, because the simulated {{server}} does not have them: {{names}}.',
   assumeLastDeployment:
-    'The texts disagree on whether Cluster is enabled, so the setting from {{source}} is used.',
-  assumeCluster: 'The text has cluster directives, so cluster-enabled yes is assumed.',
-  assumeNoFailover:
-    'The text shows neither Cluster nor Sentinel, so no automatic failover is assumed.',
+    'The sources disagree on whether Cluster is enabled, so the setting from {{source}} is used.',
+  assumeCluster: 'Cluster directives are set, so cluster-enabled yes is assumed.',
+  assumeNoFailover: 'Neither Cluster nor Sentinel was found, so no automatic failover is assumed.',
   assumeClusterSize:
     'The number of nodes is not given, so {{masters}} masters are assumed (replicas per master: {{count}}).',
   assumeClusterRoles:
@@ -201,17 +249,21 @@ export const english = {
   assumeRoles:
     'The roles of the {{servers}} servers are not given, so they are simulated as masters with replicas (replicas per master: {{count}}).',
   assumeRolesByName: 'These services are assumed to be replicas because of their names: {{names}}.',
-  assumeNoOtherReplicas:
-    'The master is assumed to have no replicas besides those that the text mentions.',
+  assumeNoOtherReplicas: 'The master is assumed to have no replicas besides those that were found.',
   assumeNoChain: 'A replica of a replica is simulated as a direct replica of the master.',
   assumeInSync:
-    'The simulation starts with all replicas in sync, even if the text reports a replication problem.',
+    'The simulation starts with all replicas in sync, even if the log reports a replication problem.',
+  assumeUnsynced:
+    'A replica that is not in sync stays empty in the simulation, where it is given a login that its master rejects. The real replica may have older data, and may sync later.',
+  assumeOtherMark:
+    'Only one of the two nodes of an open slot was read, so the other is assumed to have marked the slot too.',
+  assumeNoAddress: 'A node without an address is simulated as down, at an address in 192.0.2.0/24.',
   assumeSentinels: 'The number of Sentinels is not given, so {{count}} are assumed.',
   assumeQuorum: 'The quorum for {{name}} is not given, so {{quorum}} is assumed.',
   assumeDefault: '{{name}} is not given, so the default of {{value}} ms is assumed.',
-  assumeDefaultSettings: 'Directives that the text does not set have their default values.',
+  assumeDefaultSettings: 'Directives whose values were not read have their defaults.',
   assumeLastValue:
-    'The texts give different values for these directives: {{names}}. A server whose own value is unknown uses the last one.',
+    'The sources give different values for these directives: {{names}}. A server whose own value is unknown uses the last one.',
   assumeOneHost:
     'All servers are assumed to run on one machine, as the containers of a Compose file or the processes of a script do.',
   assumePairedPods:
@@ -225,13 +277,13 @@ export const english = {
   assumeHostnames:
     'Hostnames are given simulated IP addresses, and are assumed to resolve even while their node is down.',
   assumeLoopback:
-    'The text has only loopback addresses, so all nodes are assumed to run on the same machine.',
+    'All known addresses are loopback addresses, so all nodes are assumed to run on the same machine.',
   assumeSentinelsBeside:
     'A Sentinel whose address is not given is assumed to share a machine with a server, as the others do.',
   assumeUnprotected:
     'protected-mode is turned off, because it would reject the simulated clients, which run on another machine.',
   assumeAclUser:
-    'The text does not define the ACL user that {{name}} refers to, so authentication is assumed to succeed.',
+    'The ACL user that {{name}} refers to is not defined in any source, so authentication is assumed to succeed.',
   assumeRequirepass: 'The servers are assumed to require the password in masterauth.',
   assumeMasterauth: 'The replicas are assumed to have the master’s password in masterauth.',
   assumeAuthPass: 'The Sentinels are assumed to have the servers’ password in auth-pass.',

@@ -8,9 +8,9 @@ import { engineChecks } from '../../../src/files/engineChecks.ts';
 
 /** The parsers refer to messages by key, as plain strings. */
 test('every message key that a parser uses has a string, and no string is unused', () => {
-  const sources = listFiles(['src/formats/texts']).map(readText).join('\n');
+  const sources = listFiles(['src/formats/texts', 'src/cli/check']).map(readText).join('\n');
   const named = sources.matchAll(/'((?:info|log|abort|slow|assume|conf|file|reply)[A-Z]\w*)'/g);
-  const written = Object.keys(english).map((key) => key.replace(/_(?:one|other|fix)$/, ''));
+  const written = Object.keys(english).map((key) => key.replace(/_(?:one|other|fix|detail)$/, ''));
 
   expect(new Set([...named].map(([, code]) => code))).toEqual(
     new Set(written.filter((key) => !/^(?:is_|seen$)/.test(key))),

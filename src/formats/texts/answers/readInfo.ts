@@ -8,7 +8,7 @@ import { addressOf, NO_ADDRESS } from '../topology/Address.ts';
 import { mergeCounts, type Counts } from '../topology/Counts.ts';
 import { padded, type KnownServer, type ServerGroup } from '../topology/ServerGroup.ts';
 import { infoFacts } from './infoFacts.ts';
-import { entriesOf, serversInInfo, type InfoFields } from './InfoFields.ts';
+import { entriesOf, isOnline, replicasIn, serversInInfo, type InfoFields } from './InfoFields.ts';
 
 /** INFO fields that mirror a directive. */
 const DIRECTIVES: ReadonlyMap<string, string> = new Map([
@@ -26,10 +26,10 @@ const SWITCHES: ReadonlyMap<string, string> = new Map([
 ]);
 
 export async function readInfo(
-  { lines }: InputText,
+  { lines, from }: InputText,
   knowledge: ServerKnowledge,
 ): Promise<Findings> {
-  const all = serversInInfo(lines);
+  const all = serversInInfo(lines, from);
   const counts = mergeCounts(all.map(countsOf));
   const servers = all.filter((fields) => !isOfSentinel(fields));
   const monitored = new Map(all.flatMap(monitoredIn).map((one) => [one.name, one]));
@@ -51,9 +51,6 @@ export async function readInfo(
     assumptions: [
       ...monitors.map(({ name, quorum }) => fact('assumeQuorum', { name, quorum })),
       ...(servers.some(isChained) ? [fact('assumeNoChain')] : []),
-      ...(servers.some((one) => one.get('master_link_status') === 'down')
-        ? [fact('assumeInSync')]
-        : []),
     ],
     ...streamOf(servers[0] ?? new Map()),
   };
@@ -98,12 +95,13 @@ function groupOf(fields: InfoFields, isSelf: boolean): readonly ServerGroup[] {
     ...addressOf('', fields.get('tcp_port')),
     ...(runId !== undefined && { runId }),
     ...(/^\d{1,9}$/.test(priority) && { config: { 'replica-priority': priority } }),
+    ...(fields.get('master_link_status') === 'down' && { linkFault: 'unsynced' }),
     isSelf,
   };
-  const listed = entriesOf(fields, 'slave')
-    // During a full sync over two connections, a replica is listed twice.
-    .filter((one) => one.get('type') !== 'rdb-channel')
-    .map((one) => addressOf(one.get('ip'), one.get('port')));
+  const listed = replicasIn(fields).map((one): KnownServer => ({
+    ...addressOf(one.get('ip'), one.get('port')),
+    ...(!isOnline(one) && { linkFault: 'unsynced' }),
+  }));
   const replicas =
     listed.length > 0 ? listed : padded([], Number(fields.get('connected_slaves') ?? 0));
   if (role === 'master' || role === 'primary') return [{ master: self, replicas }];

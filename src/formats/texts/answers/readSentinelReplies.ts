@@ -7,8 +7,8 @@ import type { InputText } from '../InputText.ts';
 import { recordsOf, replyValues, type ReplyRecord } from '../replyValues.ts';
 import { readGeneratedConf } from '../sentinelConf/readGeneratedConf.ts';
 import type { ServerKnowledge } from '../ServerKnowledge.ts';
-import { fact, type Fact, type Findings } from '../TextReading.ts';
-import { addressOf, NO_ADDRESS, type Address } from '../topology/Address.ts';
+import { about, fact, type Fact, type Findings } from '../TextReading.ts';
+import { addressOf, addressText, NO_ADDRESS, type Address } from '../topology/Address.ts';
 import {
   padded,
   type KnownSentinel,
@@ -27,10 +27,10 @@ const KEYS = [
 const ID = /^[0-9a-f]{40}$/;
 
 export async function readSentinelReplies(
-  { lines }: InputText,
+  text: InputText,
   knowledge: ServerKnowledge,
 ): Promise<Findings | null> {
-  const instances = recordsOf(replyValues(lines), KEYS).filter(
+  const instances = recordsOf(replyValues(text.lines), KEYS).filter(
     (one) => addressIn(one).port !== null,
   );
   const having = (...roles: string[]) =>
@@ -46,7 +46,7 @@ export async function readSentinelReplies(
     counts: { mode: 'sentinel', ...(others.length + peers.length > 0 && { sentinels: count }) },
     groups: [...masters.map(groupOfMaster), ...groupsOfReplicas(replicas)],
     sentinels: [{ ...NO_ADDRESS, isSelf: true }, ...peers.map(sentinelOf)],
-    facts: [...masters, ...replicas, ...peers].flatMap(problemsOf),
+    facts: problemsIn([...masters, ...replicas, ...peers], text),
   };
 }
 
@@ -59,7 +59,7 @@ function addressIn(instance: ReplyRecord): Address {
 }
 
 function describeAddress(instance: ReplyRecord): string {
-  return `${instance.get('ip')}:${instance.get('port')}`;
+  return addressText(addressIn(instance)) ?? `${instance.get('ip')}:${instance.get('port')}`;
 }
 
 function serverOf(instance: ReplyRecord): KnownServer {
@@ -69,6 +69,7 @@ function serverOf(instance: ReplyRecord): KnownServer {
     ...addressIn(instance),
     ...(ID.test(runId) && { runId }),
     ...(/^\d{1,9}$/.test(priority) && { config: { 'replica-priority': priority } }),
+    ...(isLinkDown(instance) && !hasFlag(instance, 's_down') && { linkFault: 'unsynced' }),
     isDown: hasFlag(instance, 's_down'),
   };
 }
@@ -111,11 +112,29 @@ function linesOf(master: ReplyRecord): readonly string[] {
   ];
 }
 
-function problemsOf(instance: ReplyRecord): readonly Fact[] {
+function isLinkDown(instance: ReplyRecord): boolean {
+  return instance.get('master-link-status') === 'err';
+}
+
+/** @param hasGoodReplica whether any replica is running and in sync */
+function problemOf(instance: ReplyRecord, hasGoodReplica: boolean): Fact | null {
   const params = { address: describeAddress(instance) };
   if (hasFlag(instance, 's_down'))
-    return [fact('replyDown', params, instance.has('quorum') ? 'error' : 'warning')];
-  return instance.get('master-link-status') === 'err'
-    ? [fact('replyLinkDown', params, 'warning')]
-    : [];
+    return fact('replyDown', params, instance.has('quorum') ? 'error' : 'warning');
+  if (!isLinkDown(instance)) return null;
+  return fact('replyLinkDown', params, hasGoodReplica ? 'warning' : 'error');
+}
+
+function problemsIn(instances: readonly ReplyRecord[], text: InputText): readonly Fact[] {
+  const hasGoodReplica = instances.some(
+    (one) => one.get('master-link-status') === 'ok' && !hasFlag(one, 's_down'),
+  );
+  return instances.flatMap((instance) => {
+    const problem = problemOf(instance, hasGoodReplica);
+    if (problem === null) return [];
+    // An instance's record begins with its name.
+    const name = instance.get('name') ?? '';
+    const first = text.sourceLines.find((line) => line.text.split(/[\s",]+/).includes(name));
+    return [about(problem, describeAddress(instance), first?.line)];
+  });
 }

@@ -5,11 +5,13 @@
  */
 import type { Directives } from '../../../protocol/Directives.ts';
 import type { SlotRange } from '../../../protocol/RunSetup.ts';
+import type { LinkFault } from '../topology/ServerGroup.ts';
 
 /** A migrating or importing slot, with the ID of the other node. */
 export interface OpenSlot {
   readonly slot: number;
   readonly way: 'migrating' | 'importing';
+  /** Empty if the text does not name the other node. */
   readonly peer: string;
 }
 
@@ -34,6 +36,7 @@ export interface NodeLine {
   readonly config?: Directives;
   /** The 1-based number of the node's line in the text. */
   readonly line?: number;
+  readonly linkFault?: LinkFault;
 }
 
 /** The 1-based number and the text of a line that could not be parsed. */
@@ -61,6 +64,10 @@ export function nodeAt(
     slots: [],
     open: [],
   };
+}
+
+export function isDown({ flags }: NodeLine): boolean {
+  return ['fail', 'fail?', 'noaddr'].some((flag) => flags.has(flag));
 }
 
 const NODE_LINE = /^[0-9a-f]{40}\s+\S*:\d+\S*\s+[a-z?,]+\s+(?:[0-9a-f]{40}|-)(?:\s|$)/;

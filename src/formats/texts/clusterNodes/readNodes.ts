@@ -22,7 +22,8 @@ const BEGINNING = /^[0-9a-f]{40}\s+\S*:\d/;
 const REST =
   /^(?:(?:-|\d+(?:-\d+)?|(?:dis)?connected|[0-9a-f]{40}|\[\d+-[<>]-[0-9a-f]{40}\]|(?:myself,)?(?:master|slave)\S*)(?:\s+|$))+$/;
 
-export function readNodes(text: InputText): Pick<Findings, 'nodes' | 'badLine'> {
+export function readNodes(text: InputText): Pick<Findings, 'nodes' | 'ownLines' | 'badLine'> {
+  const ownLines: NodeLine[] = [];
   const nodes = new Map<string, NodeLine>();
   for (const { line, words } of recordsIn(text)) {
     const node = readNode(words);
@@ -32,8 +33,9 @@ export function readNodes(text: InputText): Pick<Findings, 'nodes' | 'badLine'> 
     // If the text has replies from several nodes, the first reply takes precedence, and later
     // replies only add nodes that are missing from it.
     if (!nodes.has(node.id)) nodes.set(node.id, { ...node, line });
+    if (node.flags.has('myself') || node.open.length > 0) ownLines.push({ ...node, line });
   }
-  return { nodes: [...nodes.values()] };
+  return { nodes: [...nodes.values()], ownLines };
 }
 
 /** Length of the excerpt in an error message, which is enough to identify the line. */

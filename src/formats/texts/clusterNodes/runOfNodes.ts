@@ -7,9 +7,10 @@ import type { RunPosition } from '../../../protocol/messages.ts';
 import type { ProcessSetup, RunSetup } from '../../../protocol/RunSetup.ts';
 import type { CountedSetup } from '../../../protocol/CountedSetup.ts';
 import { expandSetup, shardLetter } from '../../setup/expandSetup.ts';
-import type { WorldInput } from '../../../protocol/WorldInput.ts';
+import type { TimedInput, WorldInput } from '../../../protocol/WorldInput.ts';
 import { isIp, LOOPBACK } from '../topology/Address.ts';
-import type { NodeLine } from './NodeLine.ts';
+import { isUnsynced, staleLoginInputs } from '../twin/linkFaults.ts';
+import { isDown, type NodeLine } from './NodeLine.ts';
 
 /**
  * Redis's default cluster-node-timeout, and the default offset of the cluster bus port from the
@@ -82,7 +83,10 @@ export function runOfNodes(
       shards: masters.length,
       ...(start === 'settled' && { settled: true }),
     },
-    inputs: inputs.map((input) => ({ atUs: SETTLED_US, input })),
+    inputs: [
+      ...(start === 'settled' ? disconnections(members) : []),
+      ...inputs.map((input) => ({ atUs: SETTLED_US, input })),
+    ],
     atUs: isAnyDead ? nearlyNoticedUs : SETTLED_US,
   };
 }
@@ -181,6 +185,13 @@ function offsetOf({ offset = 0 }: NodeLine): { readonly offset?: number } {
   return offset === 0 ? {} : { offset };
 }
 
+/** A settled cluster starts with all links up, so each replica that is not in sync is restarted. */
+function disconnections(members: readonly NodeLine[]): readonly TimedInput[] {
+  return members.flatMap((member, node): TimedInput[] =>
+    isUnsynced(member) ? [{ atUs: 0, input: { type: 'node.restart', node, files: 'kept' } }] : [],
+  );
+}
+
 /**
  * Returns the simulation inputs, such as killing failed nodes, that bring the cluster into the
  * state that these CLUSTER NODES lines describe.
@@ -188,28 +199,27 @@ function offsetOf({ offset = 0 }: NodeLine): { readonly offset?: number } {
 function inputsOf(lines: readonly NodeLine[], members: readonly NodeLine[]): readonly WorldInput[] {
   const myself = members.findIndex(({ flags }) => flags.has('myself'));
   const asked = Math.max(0, myself >= 0 ? myself : members.findIndex((one) => !isDown(one)));
-  const typed = (...argv: string[]): WorldInput => ({
+  const typed = (node: number, ...argv: string[]): WorldInput => ({
     type: 'console.command',
     console: 0,
-    node: asked,
+    node,
     argv,
     follow: false,
   });
   return [
-    ...members.flatMap(({ open }) =>
-      open.map(({ slot, way, peer }) =>
-        typed('CLUSTER', 'SETSLOT', String(slot), way.toUpperCase(), peer),
-      ),
+    ...staleLoginInputs(members),
+    ...members.flatMap(({ open }, node) =>
+      open
+        .filter(({ peer }) => peer !== '')
+        .map(({ slot, way, peer }) =>
+          typed(node, 'CLUSTER', 'SETSLOT', String(slot), way.toUpperCase(), peer),
+        ),
     ),
     ...lines
       .filter(({ flags, port }) => flags.has('handshake') && port > 0)
-      .map(({ ip, port }) => typed('CLUSTER', 'MEET', ip, String(port))),
+      .map(({ ip, port }) => typed(asked, 'CLUSTER', 'MEET', ip, String(port))),
     ...members.flatMap((member, node): WorldInput[] =>
       isDown(member) && node !== asked ? [{ type: 'node.kill', node }] : [],
     ),
   ];
-}
-
-function isDown({ flags }: NodeLine): boolean {
-  return ['fail', 'fail?', 'noaddr'].some((flag) => flags.has(flag));
 }

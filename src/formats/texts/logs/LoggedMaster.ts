@@ -1,5 +1,6 @@
 /** Reconstructs the sentinel.conf lines for one master from a Sentinel's log. */
-import { fact, type Fact } from '../TextReading.ts';
+import { about, fact, type Fact } from '../TextReading.ts';
+import type { LogEntry } from './logEntries.ts';
 
 interface Other {
   /** A Sentinel's ID, or a replica's address. */
@@ -16,6 +17,7 @@ export class LoggedMaster {
   #quorum: number | null = null;
   /** The last event about the master's state. */
   #state = '';
+  #stateLine = 0;
   readonly #replicas = new Set<string>();
   readonly #down = new Set<string>();
   readonly #sentinels = new Map<string, string>();
@@ -31,13 +33,14 @@ export class LoggedMaster {
   }
 
   /** @param more the rest of the line: `quorum 2` for +monitor, `2/2` for +odown */
-  note(event: string, address: string, more: string): void {
+  note(event: string, address: string, more: string, line: number): void {
     this.#address = address;
     const stated = event === '+odown' ? /^\d+\/(\d+)/.exec(more)?.[1] : undefined;
     const monitored = event === '+monitor' ? /^(\d+)$/.exec(more)?.[1] : undefined;
     const quorum = stated ?? monitored;
     if (quorum !== undefined) this.#quorum = Number(quorum);
-    if (/^(?:[+-]sdown|\+odown|\+monitor)$/.test(event)) this.#state = event;
+    if (/^(?:[+-]sdown|\+odown|\+monitor)$/.test(event))
+      [this.#state, this.#stateLine] = [event, line];
   }
 
   noteOther(event: string, role: string, { id, address }: Other): void {
@@ -54,7 +57,7 @@ export class LoggedMaster {
         ? fact('logWatches', { name, address })
         : fact('logWatchesQuorum', { name, address, quorum: this.#quorum });
     return this.#state === '+sdown'
-      ? [watches, fact('logNoQuorum', { name }, 'warning')]
+      ? [watches, about(fact('logNoQuorum', { name }, 'warning'), name, this.#stateLine)]
       : [watches];
   }
 
@@ -65,11 +68,11 @@ export class LoggedMaster {
   }
 
   /** Explains an aborted failover: the general reason, and the evidence in this log. */
-  whyAborted(code: string, event: string, at: string): readonly Fact[] {
+  whyAborted(code: string, event: string, { at, line }: LogEntry): readonly Fact[] {
     const params = { name: this.#name, event, at };
     const isOfReplicas = code === 'abortNoGoodReplica';
     const down = [...this.#replicas].filter((one) => this.#down.has(one));
-    const aborted = fact(code, params, 'error');
+    const aborted = about(fact(code, params, 'error'), this.#name, line);
     if (!isOfReplicas) return [aborted];
     if (this.#replicas.size === 0) return [aborted, fact('logNoReplica', params)];
     const replicas = down.join(', ').replaceAll(' ', ':').replaceAll(',:', ', ');

@@ -12,7 +12,9 @@ interface Sighting {
   readonly times: number;
   /** How often the problem appeared, ended and appeared again. */
   readonly episodes: number;
+  /** The time and the line of the latest appearance. */
   readonly at: string;
+  readonly line: number;
   readonly detail: string;
   readonly isOver: boolean;
 }
@@ -20,7 +22,7 @@ interface Sighting {
 /** Returns one fact for each cause, in the order of their first appearance. */
 export function causesInLog(entries: readonly LogEntry[]): readonly Fact[] {
   const seen = new Map<LogCause, Sighting>();
-  for (const { at, message: whole } of entries) {
+  for (const { at, line, message: whole } of entries) {
     const message = whole.slice(0, MESSAGE_CHARS_MAX);
     for (const [cause, sighting] of seen)
       if (cause.recovery?.test(message)) seen.set(cause, { ...sighting, isOver: true });
@@ -32,11 +34,17 @@ export function causesInLog(entries: readonly LogEntry[]): readonly Fact[] {
       times: times + 1,
       episodes: episodes + Number(isOver),
       at,
+      line,
       detail,
       isOver: false,
     });
   }
-  return [...seen].map(([{ code, severity }, { times, episodes, at, detail, isOver }]) =>
-    fact(code, { times, at, detail }, isOver && episodes < RECURRING_FROM ? 'warning' : severity),
-  );
+  return [...seen].map(([{ code, severity }, { times, episodes, at, line, detail, isOver }]) => ({
+    ...fact(
+      code,
+      { times, at, detail },
+      isOver && episodes < RECURRING_FROM ? 'warning' : severity,
+    ),
+    line,
+  }));
 }

@@ -9,6 +9,8 @@ export interface LogEntry {
   /** The time as the log gives it, without fractions of a second. */
   readonly at: string;
   readonly message: string;
+  /** The 1-based line number. */
+  readonly line: number;
 }
 
 /** Versions before 5.0 omit the year, and versions before 3.0 write `[pid]` without a role. */
@@ -23,7 +25,7 @@ const BARE_EVENT =
 /** Matches a line in the files of Docker's json-file driver. */
 const DOCKER = /^\{"log":"(.*?)(?:\\r)?\\n","stream"/;
 
-export function entryOf(line: string): LogEntry | null {
+export function entryOf(line: string): Omit<LogEntry, 'line'> | null {
   const text = DOCKER.exec(line)?.[1]?.replaceAll('\\"', '"') ?? line;
   const [, time = '', message] =
     LOGFMT.exec(text) ?? JSON_LINE.exec(text) ?? LEGACY.exec(text) ?? BARE_EVENT.exec(text) ?? [];

@@ -37,7 +37,8 @@ export async function readSentinelLog(
     return master;
   };
   let outcome: readonly Fact[] = [];
-  for (const { at, message } of logEntries) {
+  for (const entry of logEntries) {
+    const { at, message, line } = entry;
     const [, event = '', rest = ''] = EVENT.exec(message) ?? [];
     const switched = event === '+switch-master' ? SWITCHED.exec(rest.trim()) : null;
     if (switched) {
@@ -49,12 +50,12 @@ export async function readSentinelLog(
       ABOUT.exec(rest.trim()) ?? [];
     if (role === undefined) continue;
     const master = masterOf(role === 'master' ? own : (masterName ?? ''));
-    if (role === 'master') master.note(event, `${ip} ${port}`, more);
+    if (role === 'master') master.note(event, `${ip} ${port}`, more, line);
     else master.noteOther(event, role, { id: own, address: `${ip} ${port}` });
     if (role !== 'master' && masterIp !== undefined)
-      master.note('', `${masterIp} ${masterPort}`, '');
+      master.note('', `${masterIp} ${masterPort}`, '', line);
     const code = ABORTS[event];
-    if (code !== undefined) outcome = master.whyAborted(code, event, at);
+    if (code !== undefined) outcome = master.whyAborted(code, event, entry);
   }
   masters.delete('');
   if (masters.size === 0) return null;

@@ -5,7 +5,8 @@
 import type { DirectiveVerdict } from '../../../protocol/Directives.ts';
 import type { SourceLine } from '../InputText.ts';
 import { QUOTES, readRedisConf, type ConfDirective, type ConfFile } from '../readRedisConf.ts';
-import { addressOf, isIp, type Address } from '../topology/Address.ts';
+import { isIp, type Address } from '../topology/Address.ts';
+import { listeningAddress } from '../topology/listeningAddress.ts';
 import { splitFile, type FileLine } from './fileLines.ts';
 import type { FileMaster, SentinelFile } from './SentinelFile.ts';
 import type { ServerKnowledge } from '../ServerKnowledge.ts';
@@ -47,11 +48,11 @@ export async function readSentinelConf(
 }
 
 function ownAddress(lines: readonly FileLine[], { own }: ConfFile): Address {
-  const announced = (option: string) => lines.find(({ words }) => words?.[0] === option)?.value;
-  // A Sentinel that listens on a single address besides loopback is reached at that address.
-  const bound = (own['bind'] ?? '').split(' ').filter((ip) => /^(?!127\.)\d+\./.test(ip));
-  const host = announced('announce-ip') ?? (bound.length === 1 ? bound[0] : undefined);
-  return addressOf(host, announced('announce-port') ?? own['port']);
+  const announced = lines.filter(({ words }) => ANNOUNCE_OPTIONS.has(words?.[0] ?? ''));
+  return listeningAddress({
+    ...own,
+    ...Object.fromEntries(announced.map(({ name, value }) => [name, value])),
+  });
 }
 
 /**

@@ -48,3 +48,9 @@ export function isLoopback(host: string | null): boolean {
 export function isSameAddress(a: Address, b: Address): boolean {
   return a.host !== null && a.port !== null && a.host === b.host && a.port === b.port;
 }
+
+/** Returns `host:port`, or only the host if the port is unknown, or null if the host is unknown. */
+export function addressText({ host, port }: Address): string | null {
+  if (host === null || port === null) return host;
+  return `${host.includes(':') ? `[${host}]` : host}:${port}`;
+}

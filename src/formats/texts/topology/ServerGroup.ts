@@ -3,6 +3,15 @@ import type { Directives } from '../../../protocol/Directives.ts';
 import { NODES_MAX } from '../../../protocol/limits.ts';
 import { NO_ADDRESS, type Address } from './Address.ts';
 
+/**
+ * A fault in the replication of a running server.
+ *
+ * - `unsynced`: the replica's link is down, or its full sync has not finished.
+ * - `unlisted`: the master's INFO does not list the replica as connected.
+ * - `staleLogin`: the server's `masterauth` no longer works, so its next connection will fail.
+ */
+export type LinkFault = 'unsynced' | 'unlisted' | 'staleLogin';
+
 export interface KnownServer extends Address {
   /** Directives that are known to apply to this server. */
   readonly config?: Directives;
@@ -12,6 +21,7 @@ export interface KnownServer extends Address {
   /** Whether this server wrote the text. A server does not report its own IP address. */
   readonly isSelf?: boolean;
   readonly isDown?: boolean;
+  readonly linkFault?: LinkFault;
 }
 
 /** A master and its replicas. */

@@ -1,10 +1,12 @@
 /** What one text says about the topology of a deployment. */
 import type { Mode } from '../../../protocol/deployment.ts';
+import type { NodeLine } from '../clusterNodes/NodeLine.ts';
 import type { ConfFile } from '../readRedisConf.ts';
 import type { FileMaster, SentinelFile } from '../sentinelConf/SentinelFile.ts';
 import type { Fact, KindName, TextReading } from '../TextReading.ts';
-import { addressInDirective, addressOf, type Address } from './Address.ts';
+import { addressInDirective, isLoopback, type Address } from './Address.ts';
 import type { Counts } from './Counts.ts';
+import { listeningAddress } from './listeningAddress.ts';
 import type { KnownSentinel, ServerGroup } from './ServerGroup.ts';
 
 export interface TopologyPart {
@@ -14,11 +16,15 @@ export interface TopologyPart {
   readonly groups: readonly ServerGroup[];
   readonly sentinels: readonly KnownSentinel[];
   readonly assumptions: readonly Fact[];
+  /** The address at which the server that wrote the text was queried. */
+  readonly address?: Address;
+  readonly ownLines?: readonly NodeLine[];
+  readonly hasStaleLogin?: boolean;
 }
 
 /** @param self the address of the server that wrote the text */
 export function partOf(source: string, reading: TextReading, self: Address): TopologyPart {
-  const { kind, confs = [], counts = {}, assumptions = [] } = reading;
+  const { kind, confs = [], counts = {}, assumptions = [], ownLines, hasStaleLogin } = reading;
   const file = confs.find(({ sentinels }) => sentinels?.masters.length)?.sentinels ?? null;
   const mode = modeOf(reading, file);
   const groups = reading.groups ?? [
@@ -43,6 +49,9 @@ export function partOf(source: string, reading: TextReading, self: Address): Top
     })),
     sentinels: sentinels.map(located),
     assumptions,
+    address: self,
+    ...(ownLines && { ownLines }),
+    ...(hasStaleLogin && { hasStaleLogin }),
   };
 }
 
@@ -57,7 +66,7 @@ function modeOf({ nodes, counts, confs = [] }: TextReading, file: unknown): Mode
   return isReplica || enabled.includes('no') ? 'replication' : undefined;
 }
 
-function masterOf({ own }: ConfFile): Address | null {
+export function masterOf({ own }: ConfFile): Address | null {
   const value = own['replicaof'] ?? '';
   return /^(?:no one)?$/i.test(value) ? null : addressInDirective(value);
 }
@@ -66,9 +75,19 @@ function groupOfReplica(confSource: string, conf: ConfFile): readonly ServerGrou
   const master = conf.sentinels === null ? masterOf(conf) : null;
   if (master === null) return [];
   const { config, own } = conf;
-  const port = addressOf('', own['port']).port ?? addressOf('', own['tls-port']).port;
-  const replica = { host: null, port, config, confSource, isSelf: true };
+  const replica = {
+    ...besideLocal(listeningAddress(own), [master]),
+    config,
+    confSource,
+    isSelf: true,
+  };
   return [{ master, replicas: [replica], isPartial: true }];
+}
+
+/** A process that reaches its master over loopback runs on the master's machine, whatever it binds. */
+function besideLocal(own: Address, masters: readonly Address[]): Address {
+  const local = masters.find(({ host }) => isLoopback(host));
+  return local === undefined || own.host === null ? own : { ...own, host: local.host };
 }
 
 function groupOfMaster({ name, address, replicas }: FileMaster, kind: KindName): ServerGroup {
@@ -83,8 +102,9 @@ function groupOfMaster({ name, address, replicas }: FileMaster, kind: KindName):
 /** Returns the Sentinel that wrote the file, followed by its peers. */
 function sentinelsOfFile({ id, address, masters }: SentinelFile): readonly KnownSentinel[] {
   const peers = new Map(masters.flatMap((master) => master.peers.map((one) => [one.id, one])));
+  const monitored = masters.map((master) => addressInDirective(master.address));
   return [
-    { ...address, ...(id !== null && { id }), isSelf: true },
+    { ...besideLocal(address, monitored), ...(id !== null && { id }), isSelf: true },
     ...[...peers.values()].map((peer) => ({
       ...addressInDirective(peer.address),
       id: peer.id,

@@ -5,9 +5,9 @@
  */
 import type { Directives } from '../../../protocol/Directives.ts';
 import { fact, type Fact } from '../TextReading.ts';
-import { membersOf } from '../topology/ServerGroup.ts';
 import { optionKey, type Monitor } from './Layout.ts';
-import { mapServers, without, type Settings } from './planSettings.ts';
+import { mapServers, serversOf } from './Members.ts';
+import { without, type Settings } from './planSettings.ts';
 
 /** @param hasSentinelConf whether the Sentinels' options come from a complete sentinel.conf */
 export function planAccess(given: Settings, hasSentinelConf: boolean, assumed: Fact[]): Settings {
@@ -22,7 +22,7 @@ export function planAccess(given: Settings, hasSentinelConf: boolean, assumed: F
 }
 
 function configsOf({ config, layout }: Settings): readonly Directives[] {
-  const servers = layout.groups.flatMap(membersOf);
+  const servers = serversOf(layout);
   return servers.length === 0 ? [config] : servers.map((one) => ({ ...config, ...one.config }));
 }
 
@@ -30,7 +30,7 @@ function withoutEverywhere({ config, layout }: Settings, names: readonly string[
   return {
     config: without(config, names),
     layout: {
-      ...mapServers(layout, (one) => ({ ...one, config: without(one.config ?? {}, names) })),
+      ...mapServers(layout, (one) => ({ config: without(one.config ?? {}, names) })),
       sentinelConfig: without(layout.sentinelConfig, names),
     },
   };

@@ -17,6 +17,7 @@ import { placementAssumptions } from './placement.ts';
 import { planAccess } from './planAccess.ts';
 import { planGroups, type GroupPlan } from './planGroups.ts';
 import { planSettings, type Settings } from './planSettings.ts';
+import { planState, withBoundMasters } from './planState.ts';
 
 export interface Plan extends Settings {
   /** Whether the texts contain only settings that fit any mode. */
@@ -37,7 +38,7 @@ export function planOf(given: Gathered, current: ServerName): Plan | null {
   if (!describesDeployment(given)) return null;
   const assumed: Fact[] = [];
   const { gathered, counts, mode } = chooseMode(given, assumed);
-  const { settings, watched, parts } = gathered;
+  const { watched, parts } = gathered;
   const nodes = mode === 'cluster' ? gathered.nodes : null;
   const { topology, ...servers } =
     mode === 'cluster'
@@ -45,6 +46,7 @@ export function planOf(given: Gathered, current: ServerName): Plan | null {
       : planGroups(gathered, { ...counts, mode }, assumed);
   const layout: Layout = {
     ...servers,
+    groups: withBoundMasters(servers.groups, gathered),
     mode,
     nodes,
     placement: nodes === null ? (counts.placement ?? null) : null,
@@ -56,9 +58,9 @@ export function planOf(given: Gathered, current: ServerName): Plan | null {
     ...readersAssumptions(gathered),
   );
   const server = chooseServer(gathered, current, assumed);
-  const planned = planSettings(settings, layout, assumed);
+  const planned = planSettings(gathered, layout, assumed);
   return {
-    ...planAccess(planned, watched?.kind === 'conf', assumed),
+    ...planState(planAccess(planned, watched?.kind === 'conf', assumed), gathered, assumed),
     isModeOpen: parts.every((part) => Object.keys(part.counts).length + part.groups.length === 0),
     server,
     topology,
@@ -138,11 +140,10 @@ function chooseServer(gathered: Gathered, current: ServerName, assumed: Fact[]):
   if (origin === null || origin.isInferred) assumed.push(fact('assumeServer', { server }));
   else if (origin.insteadOf !== null)
     assumed.push(fact('assumeNearestServer', { given: origin.insteadOf, server }));
-  const unknown = directivesOf(gathered).filter(({ kind }) => kind === 'unknown');
-  // A line that is a single word may be a stray password, so it is not quoted.
-  const names = [...unknown.map((one) => one.name), ...lackingDirectives(gathered, name)].filter(
-    (one) => /^[a-z][a-z\d]*(?:[-_. ][\w.-]+)+$|^(?:include|loadmodule|aclfile)$/.test(one),
+  const unknown = directivesOf(gathered).filter(
+    ({ kind, isQuotable }) => kind === 'unknown' && isQuotable,
   );
+  const names = [...unknown.map((one) => one.name), ...lackingDirectives(gathered, name)];
   if (names.length > 0) assumed.push(fact('assumeIgnored', { server, names: listed(names) }));
   return name;
 }

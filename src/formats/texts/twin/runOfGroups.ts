@@ -16,6 +16,7 @@ import {
   type Layout,
   type Monitor,
 } from './Layout.ts';
+import { staleLoginInputs } from './linkFaults.ts';
 import { Machines } from './Machines.ts';
 import { hasSentinelsBesideServers, hostsOf, loopbackHostOf } from './placement.ts';
 import type { TwinRun } from './TwinRun.ts';
@@ -58,7 +59,10 @@ export function runOfGroups(counted: CountedSetup, layout: Layout): TwinRun {
       processes: nodes.map(({ process }) => process),
       shards,
     },
-    inputs: down.map((node) => ({ atUs: syncedUs, input: { type: 'node.kill', node } })),
+    inputs: [
+      ...staleLoginInputs(nodes.map(({ known }): KnownServer => known)),
+      ...down.map((node) => ({ type: 'node.kill', node }) as const),
+    ].map((input) => ({ atUs: syncedUs, input })),
     atUs: syncedUs + noticeUs,
     places: nodes.flatMap(({ known: { host, port }, process }) =>
       host === null ? [] : [[port === null ? host : `${host}:${port}`, process.name] as const],

@@ -1,0 +1,35 @@
+/** Reports the lines of a configuration file with which a real server does not start. */
+import { isSecretDirective } from '../redact.ts';
+import type { ConfDirective, ConfFile } from './readRedisConf.ts';
+import { about, fact, type Fact } from './TextReading.ts';
+
+/** Real servers accept these directives, although the simulated ones do not have them. */
+const NOT_SIMULATED =
+  /^(?:include|loadmodule|aclfile|sentinel|list-max-ziplist-(?:entries|value)|lua-replicate-commands|gopher-enabled|(?:search|json|ts|bf|cf|vset)-.*|[a-z][\w-]*\.[\w.-]+)$/;
+
+export function confProblems({ directives, isReply }: ConfFile): readonly Fact[] {
+  // A module may define any directive, and an included file may load a module.
+  const mayHaveModule = directives.some(({ name }) => name === 'loadmodule' || name === 'include');
+  return directives.flatMap((one) => {
+    if (one.kind === 'wrong') return [refused(one)];
+    if (one.kind !== 'unknown' || isReply || (one.isQuotable && NOT_SIMULATED.test(one.name)))
+      return [];
+    return [unknown(one, mayHaveModule && !isSecretDirective(one.name) ? 'warning' : 'error')];
+  });
+}
+
+function refused({ name: whole, line, reason = '' }: ConfDirective): Fact {
+  // The name of a malformed Sentinel directive includes its arguments, and the server's message may
+  // quote them.
+  const name = whole.split(' ').slice(0, 2).join(' ');
+  const found = isSecretDirective(name)
+    ? fact('confRefusedSecret', { line, name }, 'error')
+    : fact('confRefused', { line, name, reason }, 'error');
+  return about(found, name, line);
+}
+
+function unknown({ name, line, isQuotable }: ConfDirective, severity: Fact['severity']): Fact {
+  return isQuotable
+    ? about(fact('confUnknown', { line, name }, severity), name, line)
+    : about(fact('confUnknownLine', { line }, severity), undefined, line);
+}
