@@ -1,5 +1,5 @@
 import { networkInterfaces } from 'node:os';
-import { parseCommandLine } from '../src/cli/arguments.mjs';
+import { hidePasswords, parseCommandLine } from '../src/cli/arguments.mjs';
 import { startStaticServer } from './staticServer.mjs';
 
 const FIRST_PORT = 4173;
@@ -112,6 +112,6 @@ export async function serveFrom(folder, port, hosts) {
  * @returns {never}
  */
 function giveUp(why, code) {
-  console.error(why);
+  console.error(hidePasswords(why));
   process.exit(code);
 }

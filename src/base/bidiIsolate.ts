@@ -8,16 +8,22 @@
 const RIGHT_TO_LEFT = /[\u0590-\u08ff\u200f\ufb1d-\ufdff\ufe70-\ufefc]|[\ud802\ud803\ud83a\ud83b]/;
 /**
  * Bidirectional overrides and embeddings, control characters and zero-width characters, except line
- * breaks and tabs.
+ * breaks and tabs. A carriage return on its own would let a terminal overwrite the line.
  */
-// oxlint-disable-next-line no-control-regex
-const HIDDEN = /[\0-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f\u00ad\u200b\u202a-\u202e\u2060-\u2067\ufeff]/g;
+const HIDDEN =
+  // oxlint-disable-next-line no-control-regex
+  /\r(?!\n)|[\0-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f\u00ad\u200b\u202a-\u202e\u2060-\u2067\ufeff]/g;
 const [BEGIN, END] = ['\u2068', '\u2069'];
 
 /** @returns the text unchanged if it has no invisible or right-to-left characters */
 export function bidiIsolate(text: string): string {
-  const shown = balance(text.replaceAll(HIDDEN, nameOf));
+  const shown = balance(escapeHidden(text));
   return RIGHT_TO_LEFT.test(shown) ? `${BEGIN}${shown}${END}` : shown;
+}
+
+/** Replaces invisible characters with escape sequences. JSON stays valid, and keeps its values. */
+export function escapeHidden(text: string): string {
+  return text.replaceAll(HIDDEN, nameOf);
 }
 
 /** Formats a character as an escape sequence, such as `\u202e`. */

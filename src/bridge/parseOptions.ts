@@ -2,7 +2,7 @@
  * Parses and validates the command line of the real-time simulator (`npm run bridge`). Every error
  * message says which values are allowed.
  */
-import { parseCommandLine, UsageError, type OptionSpec } from '../cli/arguments.mjs';
+import { hidePasswords, parseCommandLine, UsageError, type OptionSpec } from '../cli/arguments.mjs';
 import { toBytes } from '../formats/toBytes.ts';
 import type { SentinelCounts } from '../protocol/CountedSetup.ts';
 import { DOWN_AFTER_MS_MAX, MASTERS_MAX, NODES_MAX, SENTINELS_MAX } from '../protocol/limits.ts';
@@ -121,7 +121,8 @@ export function parseOptions(args: readonly string[]): ParsedOptions {
   try {
     return { kind: 'options', options: readOptions(readFlags(args)) };
   } catch (thrown) {
-    if (thrown instanceof UsageError) return { kind: 'error', text: thrown.message };
+    if (thrown instanceof UsageError)
+      return { kind: 'error', text: hidePasswords(thrown.message, args) };
     throw thrown;
   }
 }

@@ -25,6 +25,34 @@ import { parseArgs } from 'node:util';
 /** An invalid command line. The message names the argument and says what is allowed. */
 export class UsageError extends Error {}
 
+/** Matches the login of a URL, or of an address such as `user:password@host` or `password@host:6379`. */
+const LOGIN = /^(?:--[\w-]+=)?(?:.*?:\/\/(.+)@|(.*:.*)@|(.+)@[^@/]*:\d)/s;
+/** Matches a password in a connection string, a query, a variable or a quoted redis-cli command. */
+const NAMED_PASSWORD =
+  /((?:pass(?:word|wd)?|pwd|auth|token)\s*=\s*|(?:^| )(?:-a|--\w*(?:pass|auth)\w*) +)(.+?)(?=[,;&] ?\w+=| -|$)/gis;
+
+/**
+ * Hides the passwords in these arguments wherever a message repeats them. A mistaken argument is
+ * often a server's address or a connection string.
+ *
+ * @param {string} message
+ * @param {readonly string[]} args
+ */
+export function hidePasswords(message, args = process.argv.slice(2)) {
+  let text = message;
+  for (const arg of args) {
+    const named = [...arg.matchAll(NAMED_PASSWORD)];
+    for (const [whole, name] of named) text = text.replaceAll(whole, () => `${name}***`);
+    const rest = named.reduce(
+      (left, [whole, name]) => left.replace(whole, () => `${name}***`),
+      arg,
+    );
+    const login = LOGIN.exec(rest)?.slice(1).find(Boolean);
+    if (login !== undefined) text = text.replaceAll(`${login}@`, '***@');
+  }
+  return text;
+}
+
 /**
  * Like `readCommandLine`, for a program that takes only flags.
  *
@@ -70,6 +98,22 @@ function describeValue({ kind, values, min = 0, max = 1e9 }) {
  * @throws a UsageError
  */
 export function parseCommandLine(args, specs, positionalsMax = 0) {
+  try {
+    return readTokens(args, specs, positionalsMax);
+  } catch (thrown) {
+    throw thrown instanceof UsageError
+      ? new UsageError(hidePasswords(thrown.message, args))
+      : thrown;
+  }
+}
+
+/**
+ * @param {readonly string[]} args
+ * @param {Specs} specs
+ * @param {number} positionalsMax
+ * @returns {CommandLine}
+ */
+function readTokens(args, specs, positionalsMax) {
   const names = Object.keys(specs).map((name) => `--${name}`);
   const valid = names.length === 0 ? 'there are no flags' : `valid flags: ${names.join(' ')}`;
   /** @type {Record<string, string | number | boolean>} */

@@ -4,7 +4,7 @@
  */
 import { bidiIsolate } from '../base/bidiIsolate.ts';
 import { SERVER_NAMES } from '../protocol/servers/serverNames.ts';
-import { readCommandLine } from './arguments.mjs';
+import { hidePasswords, readCommandLine } from './arguments.mjs';
 import { InputError } from './check/InputError.ts';
 import { reportText } from './check/reportText.ts';
 import { runCheck, TIMEOUT_S } from './check/runCheck.ts';
@@ -14,7 +14,8 @@ const HELP = `slotscope check SOURCE… [flags]
 
 A SOURCE is a file, a folder, - for standard input, or a redis://, rediss:// or valkey:// address. Files can be
 configuration files, CLUSTER NODES, INFO or SENTINEL output, Compose, Kubernetes and Helm files, or logs. All sources
-describe one deployment. A server gets only read-only commands, and its password may be given in REDISCLI_AUTH.
+describe one deployment. A server gets only read-only commands, and its password may be given in REDISCLI_AUTH or
+VALKEYCLI_AUTH. To log in as a user with that password, write redis://USER:@HOST.
 
   --json            print the report as JSON
   --fail-on LEVEL   the lowest severity that gives exit code 1: error (default), warning or never
@@ -67,7 +68,7 @@ void main(process.argv.slice(2)).then(
   (thrown: unknown) => {
     // Any other error also ends with code 2, because code 1 would report a finding.
     const text = thrown instanceof InputError ? thrown.message : ((thrown as Error).stack ?? '');
-    console.error(`slotscope check: ${bidiIsolate(text)}`);
+    console.error(`slotscope check: ${bidiIsolate(hidePasswords(text))}`);
     process.exitCode = 2;
   },
 );

@@ -1,7 +1,12 @@
 /** `slotscope merge FILE…`: combines the output of `slotscope try --shard` into one answer. */
 import { readCommandLine } from './arguments.mjs';
 import { endWithParent } from './terminal.ts';
-import { ExperimentCommand, OUTPUT_HELP, OUTPUT_SPECS } from './try/ExperimentCommand.ts';
+import {
+  ExperimentCommand,
+  nameOfFile,
+  OUTPUT_HELP,
+  OUTPUT_SPECS,
+} from './try/ExperimentCommand.ts';
 import { mergeShards, type NamedShard } from './try/mergeShards.ts';
 import { readShard } from './try/shardFile.ts';
 
@@ -20,8 +25,10 @@ async function main(words: readonly string[]): Promise<void> {
   const { options, positionals } = readCommandLine(words, SPECS, Infinity);
   const command = new ExperimentCommand('merge', options);
   const shards: NamedShard[] = [];
-  for (const name of positionals)
-    shards.push({ ...command.taken(readShard(name, await command.readFile(name))), name });
+  for (const path of positionals) {
+    const name = nameOfFile(path);
+    shards.push({ ...command.taken(readShard(name, await command.readFile(path))), name });
+  }
   const [first = command.refuse(`the shards' files are required\n\n${HELP}`), ...rest] = shards;
   const source = options['question'];
   const question = source === undefined ? null : await command.readQuestion(String(source));

@@ -19,7 +19,7 @@ import { readShare, SHARDS_MAX, writeShard } from './try/shardFile.ts';
 import { servePlans, Threads } from './try/Threads.ts';
 import '../engine/lua.ts';
 
-const HELP = `slotscope try QUESTION [flags]    QUESTION is a file or a link from the page's "Many runs"
+const HELP = `slotscope try QUESTION [flags]    QUESTION is a file, - for standard input, or a link from the page's "Many runs"
 
 ${OUTPUT_HELP}
   --seeds N      number of seeds (default: as in the question)

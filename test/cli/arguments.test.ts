@@ -48,3 +48,19 @@ test.each([
 ])('%s is rejected', (line, message) => {
   expect(() => parse(line)).toThrow(message);
 });
+
+test.each([
+  ['rediss://:hunter2@cache:6379', 'rediss://***@cache:6379'],
+  ['redis://hun@ter2@cache', 'redis://***@cache'],
+  ['app:hunter2@cache', '***@cache'],
+  ['hunter2@cache:6379', '***@cache:6379'],
+  ['cache:6379,password=hun@t,er2,ssl=True', 'cache:6379,password=***,ssl=True'],
+  ['redis://cache?password=hunter2&db=1', 'redis://cache?password=***&db=1'],
+  ['REDISCLI_AUTH=hunter2', 'REDISCLI_AUTH=***'],
+  ['redis-cli -a hunter2 -p 1', 'redis-cli -a *** -p 1'],
+  ['node_modules/@scope/question.json', 'node_modules/@scope/question.json'],
+])('the mistaken argument %s is shown as %s', (argument, shown) => {
+  expect(() => parseCommandLine([argument], SPECS)).toThrow(`argument ${shown};`);
+  expect(() => parseCommandLine(['--level', argument], SPECS)).toThrow(`not '${shown}'`);
+  expect(() => parseCommandLine([`--seeds=${argument}`], SPECS)).toThrow(`not '${shown}'`);
+});

@@ -37,8 +37,35 @@ test.each([
   ['rediss://app:p%40ss@[::1]:7000/2', { host: '::1', isTls: true, user: 'app', password: 'p@ss' }],
   ['valkey://:a@b/c#d%@10.0.0.1:1', { host: '10.0.0.1', port: 1, password: 'a@b/c#d%' }],
   ['redis://secret@cache', { user: '', password: 'secret' }],
+  ['redis://app:@cache', { user: 'app', password: 'fallback' }],
+  ['redis://:a?b=c@cache', { host: 'cache', password: 'a?b=c' }],
+  ['rediss://cache/0?ssl_cert_reqs=required&socket_timeout=1', { host: 'cache', isTls: true }],
+  ['redis://cache?username=app&password=a@b', { host: 'cache', user: 'app', password: 'a@b' }],
 ])('%s is parsed', (text, address) => {
   expect(parseAddress(text, 'fallback')).toMatchObject(address);
+});
+
+test('a query parameter that would change the connection is refused by name', () => {
+  expect(() => parseAddress('redis://:hunter2@cache?ssl=true')).toThrow('not supported: ssl.');
+});
+
+test('each product’s variable comes first for its own addresses', () => {
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const passwords = () => ['redis://a', 'valkey://a'].map((one) => parseAddress(one).password);
+
+  vi.stubEnv('REDISCLI_AUTH', '').stubEnv('VALKEYCLI_AUTH', 'v');
+  expect(passwords()).toEqual(['v', 'v']);
+  vi.stubEnv('REDISCLI_AUTH', 'r');
+  expect(passwords()).toEqual(['r', 'v']);
+});
+
+test('a TLS flag with an address without TLS is refused before the password is sent', async () => {
+  const { port, received } = await mockServer(() => '+OK\r\n');
+
+  const checked = runCheck([`redis://:hunter2@127.0.0.1:${port}`], { insecure: true });
+
+  await expect(checked).rejects.toThrow('--insecure applies only to TLS');
+  expect(received).toEqual([]);
 });
 
 test('refused commands become assumptions, and other nodes are contacted only on request', async () => {

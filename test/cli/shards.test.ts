@@ -133,6 +133,17 @@ test('a damaged file is refused, and a reformatted one is not', async () => {
   expect(readShard('f', JSON.stringify(JSON.parse(text), null, 2)).ok).toBe(true);
 });
 
+test('a complete shard with other text, or with sorted keys, is refused with that reason', async () => {
+  const text = await textOf(questionWith({}), 1, 2);
+  const sorted = Object.entries(JSON.parse(text)).toSorted(([a], [b]) => (a < b ? -1 : 1));
+  const reasonOf = (given: string) => JSON.stringify(readShard('a', given));
+
+  expect(reasonOf(`> slotscope try\n\n${text}`)).toContain('contains other text');
+  expect(reasonOf(`${text}\nDone.`)).toContain('contains other text');
+  expect(reasonOf(`${text}\n${text}`)).toContain('contains 2 shards');
+  expect(reasonOf(JSON.stringify(Object.fromEntries(sorted)))).toContain('in another order');
+});
+
 test('a share counts from 1', () => {
   expect(readShare('4/4')).toEqual({ index: 4, count: 4 });
   for (const text of ['0/4', '5/4', '1', '1/0', '1.5/4', '1/10001'])

@@ -48,6 +48,10 @@ function predictionFor({ deployment, failures }: CheckReport, port: number) {
   return failures.find(({ kind, nodes }) => kind === 'node' && nodes[0] === name)!;
 }
 
+function titlesOf({ findings }: CheckReport, pattern: RegExp): readonly string[] {
+  return findings.map(({ title }) => title).filter((title) => pattern.test(title));
+}
+
 /** Returns a function that lists the commands that MONITOR has shown since. */
 async function monitor(port: number): Promise<() => Promise<string[]>> {
   const socket = connect(port, '127.0.0.1').on('error', () => {});
@@ -101,6 +105,78 @@ describe.for(SERVER_NAMES.filter((server) => !isServerMissing(server)))('%s', (s
     expect((await check(c)).findings).toContainEqual(
       expect.objectContaining({ title: 'The cluster is down (cluster_state:fail).' }),
     );
+  });
+
+  test('the twin of a cluster has its open slot, its settings and its stuck replica', async () => {
+    const a = await freePorts(5);
+    const [b, c, replica, stuck] = [a + 1, a + 2, a + 3, a + 4];
+    const ports = [a, b, c, replica, stuck];
+    const lines = [...LOGIN, 'cluster-enabled yes', 'cluster-node-timeout 3000'];
+    await Promise.all(ports.map((port) => start(server, port, lines)));
+    await ask(stuck, 'CONFIG SET masteruser missing');
+    for (const [at, range] of ['0 5000', '5001 11000', '11001 16383'].entries())
+      await ask(a + at, `CLUSTER ADDSLOTSRANGE ${range}`);
+    for (const port of ports.slice(1)) await ask(a, `CLUSTER MEET 127.0.0.1 ${port}`);
+    const idOf = async (port: number) => (await ask(port, 'CLUSTER MYID')).split('\r\n')[1];
+    await until(replica, `CLUSTER REPLICATE ${await idOf(b)}`, /OK/);
+    await until(stuck, `CLUSTER REPLICATE ${await idOf(c)}`, /OK/);
+    await until(b, 'INFO replication', /state=online/);
+    await until(replica, 'INFO replication', /master_link_status:up/);
+    await until(c, 'CLUSTER NODES', /slave[^]*slave/);
+    for (const port of ports) await until(port, 'CLUSTER INFO', /state:ok/);
+    await until(b, `CLUSTER SETSLOT 3300 IMPORTING ${await idOf(a)}`, /OK/);
+    await until(a, `CLUSTER SETSLOT 3300 MIGRATING ${await idOf(b)}`, /OK/);
+    await ask(b, 'CONFIG SET min-replicas-to-write 1');
+
+    const report = await check(c, true);
+
+    expect(titlesOf(report, /3300/)).toEqual([expect.stringContaining('Slot 3300 is open')]);
+    expect(titlesOf(report, /sync|link|masterauth|log in/)).toEqual([
+      expect.stringContaining(`The replica 127.0.0.1:${stuck} has never synced`),
+    ]);
+    expect(predictionFor(report, replica).isSinglePoint).toBe(true);
+    expect(predictionFor(report, c).isSinglePoint).toBe(true);
+    expect(predictionFor(report, stuck).isSinglePoint).toBe(false);
+  });
+
+  test('under Sentinel, a stale masterauth and an empty replica make a failover harmful', async () => {
+    const master = await freePorts(4);
+    const [first, second, sentinel] = [master + 1, master + 2, master + 3];
+    const lines = [...LOGIN, 'min-replicas-to-write 1'];
+    await start(server, master, lines);
+    for (const port of [first, second])
+      await start(server, port, [...lines, `replicaof 127.0.0.1 ${master}`]);
+    await until(master, 'INFO replication', /online[^]*online/);
+    for (const port of [first, second]) await until(port, 'INFO replication', /link_status:up/);
+    await start(server, sentinel, [
+      `sentinel monitor cache 127.0.0.1 ${master} 1`,
+      `sentinel auth-pass cache ${PASSWORD}`,
+      'sentinel down-after-milliseconds cache 3000',
+      'sentinel failover-timeout cache 5000',
+    ]);
+    await until(sentinel, 'SENTINEL REPLICAS cache', /\nok\r[^]*\nok\r/);
+    await until(master, 'PUBSUB NUMSUB __sentinel__:hello', /:1/);
+    expect(predictionFor(await check(sentinel, true), master).isSinglePoint).toBe(false);
+    for (const port of [master, first, second]) await ask(port, 'CONFIG SET masterauth former-one');
+
+    const stale = await check(sentinel, true);
+
+    expect(titlesOf(stale, /masterauth/)).toEqual([expect.stringContaining('does not match')]);
+    expect(JSON.stringify(stale)).not.toContain('former-one');
+    expect(predictionFor(stale, master).isSinglePoint).toBe(true);
+    for (const port of [master, first, second])
+      await ask(
+        port,
+        `CONFIG SET masterauth ${PASSWORD} masteruser missing min-replicas-to-write 0`,
+      );
+    await ask(master, 'CLIENT KILL TYPE replica');
+    for (const port of [first, second]) await until(port, 'INFO replication', /link_status:down/);
+
+    const stuck = await check(sentinel, true);
+
+    expect(titlesOf(stuck, /sync|link|masterauth|log in/)).toHaveLength(2);
+    const { isSinglePoint, lostWrites } = predictionFor(stuck, master);
+    expect(isSinglePoint || lostWrites! > 0).toBe(true);
   });
 
   test('with Sentinel, the master is replaced once, and not a second time', async () => {

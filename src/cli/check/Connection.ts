@@ -5,6 +5,7 @@ import { Redis } from 'ioredis';
 import { redact } from '../../formats/redact.ts';
 import { InputError } from './InputError.ts';
 import { formatAddress, type ServerAddress } from './ServerAddress.ts';
+import { explainTlsFailure } from './tlsOptions.ts';
 
 /** Apart from AUTH, these are all the commands that `check` sends. None of them changes anything. */
 type Query =
@@ -91,17 +92,20 @@ export class Connection {
   }
 
   #explain(message: string, context: string): string {
-    const { isTls } = this.#address;
+    const { isTls, isLoginAmbiguous } = this.#address;
     const hint = isTls ? 'If it does not use TLS, use redis://' : 'If it uses TLS, use rediss://';
     if (/ETIMEDOUT|timed out/.test(message))
       return `it did not answer within ${this.#timeoutMs / 1_000} s. ${hint}`;
-    if (/ECONNRESET|Connection is closed/.test(message)) return `it closed the connection. ${hint}`;
+    if (/ECONNRESET|EPIPE|Connection is closed/.test(message))
+      return `it closed the connection. ${isTls ? 'If it requires a client certificate, pass --cert and --key. ' : ''}${hint}`;
     if (message.includes('ECONNREFUSED')) return 'the connection was refused';
     if (/^Protocol error|RESP type/.test(message)) return 'it is not a Redis or Valkey server';
     if (message.startsWith('NOAUTH'))
-      return 'it requires a password. Put the password in the address or in REDISCLI_AUTH';
+      return 'it requires a password. Put the password in the address, in REDISCLI_AUTH or in VALKEYCLI_AUTH';
+    if (isLoginAmbiguous && /^WRONGPASS|invalid password/.test(message))
+      return 'it rejected the password. As in redis-cli, a login without a colon is a password. To log in as a user with the password in REDISCLI_AUTH, write redis://USER:@HOST';
     // A server without AUTH repeats the command's arguments in its error.
     if (/unknown command .AUTH/i.test(message)) return 'it does not accept AUTH';
-    return /certificate/i.test(message) ? `${message}. See --cacert and --cert` : context + message;
+    return explainTlsFailure(message) ?? context + message;
   }
 }

@@ -7,6 +7,7 @@ import { decodeText } from '../../formats/decodeText.ts';
 import { readTexts } from '../../formats/texts/readTexts.ts';
 import type { KindName, TextReading } from '../../formats/texts/TextReading.ts';
 import { REPLAY_BYTES_MAX } from '../../protocol/limits.ts';
+import { hidePasswords } from '../arguments.mjs';
 import { ENGINE_KNOWLEDGE } from './engineKnowledge.ts';
 import { InputError } from './InputError.ts';
 import { listNames, type Sources } from './Sources.ts';
@@ -46,8 +47,8 @@ function isFolder(path: string): boolean {
     return statSync(path).isDirectory();
   } catch (thrown) {
     // A mistyped address is taken for a file's name, and may contain a password.
-    const name = path.replace(/^.*@/s, '***@');
-    const hint = /:\d+$/.test(name) ? ' The address of a server begins with redis://.' : '';
+    const name = hidePasswords(path, [path]).replace(/^.*@/s, '***@');
+    const hint = /:\d+(?:,|$)/.test(name) ? ' The address of a server begins with redis://.' : '';
     throw new InputError(`${name} cannot be read: ${reasonOf(thrown)}.${hint}`);
   }
 }

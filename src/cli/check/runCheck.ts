@@ -1,16 +1,14 @@
 /** Reads every source of a command line, and checks the deployment that they describe. */
-import { readFileSync } from 'node:fs';
-import type { ConnectionOptions } from 'node:tls';
 import { OWN_PAGE } from '../../formats/runs/link.ts';
 import { SERVER_NAMES } from '../../protocol/servers/serverNames.ts';
 import type { Options } from '../arguments.mjs';
 import type { CheckReport } from './CheckReport.ts';
 import { checkSources } from './checkSources.ts';
-import { InputError } from './InputError.ts';
 import { parseSites } from './inSubnets.ts';
 import { readPath } from './readFiles.ts';
 import { isAddress, parseAddress } from './ServerAddress.ts';
 import { listNames, Sources } from './Sources.ts';
+import { tlsOptions } from './tlsOptions.ts';
 
 export const TIMEOUT_S = 5;
 
@@ -23,9 +21,7 @@ export async function runCheck(
   const sites = options['sites'] === undefined ? null : parseSites(String(options['sites']));
   const server = SERVER_NAMES.find((name) => name === options['server']);
   const words = [...new Set(given)];
-  const addresses = words
-    .filter(isAddress)
-    .map((text) => parseAddress(text, process.env['REDISCLI_AUTH']));
+  const addresses = words.filter(isAddress).map((text) => parseAddress(text));
   const sources = new Sources();
   const files: string[] = [];
   for (const path of words.filter((word) => !isAddress(word)))
@@ -41,7 +37,7 @@ export async function runCheck(
     const discovers = options['discover'] === true;
     await readServers(
       addresses,
-      { timeoutMs, tls: tlsOf(options), discovers, onProgress },
+      { timeoutMs, tls: tlsOptions(options, addresses), discovers, onProgress },
       sources,
     );
   }
@@ -52,15 +48,4 @@ export async function runCheck(
     ...(server && { server }),
     ...(sites && { sites }),
   });
-}
-
-function tlsOf(options: Options): ConnectionOptions {
-  const [ca, cert, key] = ['cacert', 'cert', 'key'].map((name) => {
-    try {
-      return options[name] === undefined ? undefined : readFileSync(String(options[name]));
-    } catch (thrown) {
-      throw new InputError(`--${name}: ${(thrown as Error).message}`);
-    }
-  });
-  return { ca, cert, key, rejectUnauthorized: options['insecure'] !== true };
 }

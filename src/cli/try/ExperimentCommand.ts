@@ -1,16 +1,16 @@
 /** What `slotscope try` and `slotscope merge` share: reading input, refusing it, and the answer. */
-import { readFileSync, statSync } from 'node:fs';
+import { createReadStream } from 'node:fs';
 import { conclusionOf, type Experiment } from '../../analysis/experiments/Experiment.ts';
 import { experimentRows } from '../../analysis/experiments/runRows.ts';
-import { csvOf } from '../../base/csv.ts';
-import { bidiIsolate } from '../../base/bidiIsolate.ts';
+import { csvOf, type Cell } from '../../base/csv.ts';
+import { bidiIsolate, escapeHidden } from '../../base/bidiIsolate.ts';
 import type { Result } from '../../base/Result.ts';
 import { readJsonFile } from '../../formats/jsonFile.ts';
 import type { Question } from '../../formats/questions/Question.ts';
 import { readQuestionFile, readQuestionLink } from '../../formats/questions/questionFile.ts';
 import { RUN_FILE_CHARS_MAX } from '../../protocol/limits.ts';
 import type { RequestError } from '../../protocol/messages.ts';
-import type { Options } from '../arguments.mjs';
+import { hidePasswords, type Options } from '../arguments.mjs';
 import { answerJson, answerText, invalidText, stoppingText, type Origin } from './answerText.ts';
 
 export const OUTPUT_SPECS = {
@@ -24,6 +24,14 @@ export const OUTPUT_HELP = `  --json         print the results as JSON
   --each         require every choice to meet the requirements (default: at least one)`;
 
 const EXIT_CODES = { met: 0, notMet: 1, invalid: 2 } as const;
+
+export function nameOfFile(path: string): string {
+  return path === '-' ? 'standard input' : path;
+}
+
+function printable(cell: Cell): Cell {
+  return typeof cell === 'string' ? escapeHidden(cell) : cell;
+}
 
 export class ExperimentCommand {
   private readonly name: string;
@@ -44,13 +52,21 @@ export class ExperimentCommand {
     return result.ok ? result.value : this.refuse(result.error.text);
   }
 
+  /** Reads a file, or standard input if the path is `-`. */
   async readFile(path: string): Promise<string> {
+    const name = nameOfFile(path);
+    const chunks: Buffer[] = [];
+    let size = 0;
     try {
-      if (statSync(path).size > RUN_FILE_CHARS_MAX)
-        this.refuse(`${path} is larger than ${RUN_FILE_CHARS_MAX / 2 ** 20} MB`);
-      return await readJsonFile(new Blob([readFileSync(path)]));
+      for await (const chunk of path === '-' ? process.stdin : createReadStream(path)) {
+        chunks.push(chunk as Buffer);
+        size += (chunk as Buffer).length;
+        if (size > RUN_FILE_CHARS_MAX)
+          this.refuse(`${name} is larger than ${RUN_FILE_CHARS_MAX / 2 ** 20} MB`);
+      }
+      return await readJsonFile(new Blob([Buffer.concat(chunks)]));
     } catch (thrown) {
-      return this.refuse(`${path} cannot be read: ${(thrown as Error).message}`);
+      return this.refuse(`${name} cannot be read: ${(thrown as Error).message}`);
     }
   }
 
@@ -72,14 +88,15 @@ export class ExperimentCommand {
     const conclusion = conclusionOf(experiment, each === true);
     if (plannedSeeds !== undefined && !json)
       (csv ? console.error : console.log)(stoppingText(experiment, plannedSeeds));
-    if (csv) process.stdout.write(csvOf(experimentRows(experiment)));
-    else if (json) console.log(answerJson(experiment, conclusion === 'met', origin));
+    if (csv)
+      process.stdout.write(csvOf(experimentRows(experiment).map((row) => row.map(printable))));
+    else if (json) console.log(escapeHidden(answerJson(experiment, conclusion === 'met', origin)));
     else console.log(answerText(experiment));
     if (conclusion === 'invalid') this.printError(invalidText(experiment));
     process.exitCode = EXIT_CODES[conclusion];
   }
 
   private printError(text: string): void {
-    console.error(`slotscope ${this.name}: ${bidiIsolate(text)}`);
+    console.error(`slotscope ${this.name}: ${bidiIsolate(hidePasswords(text))}`);
   }
 }

@@ -69,14 +69,30 @@ export function readShard(name: string, text: string): Result<Shard, RequestErro
   try {
     json = JSON.parse(text) as typeof json;
   } catch {
-    return refuse(text.trim() === '' ? 'is empty' : 'is not complete JSON');
+    return refuse(whyUnreadable(text));
   }
   const { checksum, ...shard } = json ?? {};
   if (typeof shard.shard !== 'number') return refuse('is not the output of slotscope try --shard');
   if (shard.shard !== FORMAT || (shard.engineVersion ?? Infinity) > ENGINE_VERSION)
     return refuse('was written by a newer version of Slotscope');
-  if (checksum !== checksumOf(shard)) return refuse('was changed after it was written');
+  if (checksum !== checksumOf(shard))
+    return refuse(
+      Object.keys(shard)[0] === 'shard'
+        ? 'was changed after it was written'
+        : 'has its keys in another order than slotscope try wrote them, so its checksum cannot be verified; pass the original file',
+    );
   return ok(shard as Shard);
+}
+
+function whyUnreadable(text: string): string {
+  if (text.trim() === '') return 'is empty';
+  const ends = text.match(/"checksum":\s*"[\da-f]{64}"\s*\}/g)?.length ?? 0;
+  const starts = text.match(/\{\s*"shard":/g)?.length ?? 0;
+  if (Math.min(starts, ends) > 1) return `contains ${ends} shards; save each in a file of its own`;
+  const isSurrounded = !/^\s*\{\s*"shard":/.test(text) || !/[\da-f]{64}"\s*\}\s*$/.test(text);
+  return starts > 0 && ends > 0 && isSurrounded
+    ? 'contains other text besides the shard, such as a timestamp or the banner of npm run; save only the output of slotscope try, for example with npm run --silent'
+    : 'is not complete JSON';
 }
 
 function checksumOf(shard: Partial<Shard>): string {

@@ -41,6 +41,8 @@ export function isRedisConf(lines: readonly string[]): boolean {
   for (const line of lines) {
     const [name = '', value, further] = line.trim().toLowerCase().split(/\s+/);
     if (name === '' || name.startsWith('#') || UNDECIDED.has(name) || isPromptLine(line)) continue;
+    // A misspelt password line decides nothing, but must not hide the directives below it.
+    if (!DIRECTIVES.has(name) && /^(?:req[a-z]*pas|mastera)\w*(?:$|=)/.test(name)) continue;
     if (name === 'sentinel') return further !== undefined && SENTINEL_OPTIONS.has(value ?? '');
     return value !== undefined && (DIRECTIVES.has(name) || HYPHENATED.test(name));
   }

@@ -1,6 +1,7 @@
 /** Extracts information about a deployment from any kind of pasted text. */
 import { hasInvalidUtf8 } from '../decodeText.ts';
 import { formatOfCommands } from '../replay/CommandReader.ts';
+import { describedFiles } from './describedFiles.ts';
 import { InputText } from './InputText.ts';
 import { KINDS } from './kinds.ts';
 import { readConfLines } from './readConf.ts';
@@ -24,7 +25,7 @@ export async function readTexts(
   given: string,
   knowledge: ServerKnowledge,
 ): Promise<readonly TextReading[]> {
-  const texts = textsIn(given).flatMap(splitSession);
+  const texts = textsIn(given).flatMap(describedFiles).flatMap(splitSession);
   const readings: TextReading[] = [];
   for (const text of texts) {
     const found = await readText(text, knowledge);
@@ -33,7 +34,16 @@ export async function readTexts(
   }
   // A reply that describes nothing is worth mentioning only if there is nothing else.
   const useful = readings.filter(({ kind }) => kind !== 'answer');
-  return useful.length > 0 ? useful : readings;
+  return useful.length > 0 ? withJoinedFiles(useful) : readings;
+}
+
+/** The files in one input become one reading, because a later reading would replace an earlier one. */
+function withJoinedFiles(readings: readonly TextReading[]): readonly TextReading[] {
+  const files = readings.filter(({ kind, address }) => kind === 'conf' && address === undefined);
+  if (files.length < 2) return readings;
+  const confs = files.flatMap((file) => file.confs ?? []);
+  const joined: TextReading = Object.assign({}, ...files, { confs });
+  return [...readings.filter((one) => !files.includes(one)), joined];
 }
 
 /** Reads an unrecognized text as commands to replay. */

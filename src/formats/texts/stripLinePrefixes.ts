@@ -2,6 +2,8 @@
  * Strips line prefixes that are not part of the content: email quote marks, container names and
  * line numbers.
  */
+import { isPromptLine } from './isPromptLine.ts';
+import { isRedisConf } from './isRedisConf.ts';
 
 interface LinePrefix {
   readonly mark: RegExp;
@@ -34,7 +36,7 @@ export function stripLinePrefixes(lines: readonly string[]): readonly string[] {
     now = withoutNumbers(now);
     if (now === before) break;
   }
-  return now;
+  return withoutGrepPrefixes(now);
 }
 
 /**
@@ -74,4 +76,17 @@ function withoutNumbers(lines: readonly string[]): readonly string[] {
     count++;
   }
   return count < 2 ? lines : lines.map((line) => line.replace(NUMBERED, ''));
+}
+
+/** Matches `12:`, `redis.conf:12:` and `redis.conf:`. A line of context has `-` instead of `:`. */
+const GREP_PREFIX = /^(?:([^\s:]+\.conf)[:-](?:\d+[:-])?|\d+[:-])/;
+
+/** Strips the prefixes that grep adds to the lines of one configuration file. */
+function withoutGrepPrefixes(lines: readonly string[]): readonly string[] {
+  const isContent = (line: string) => !/^(?:--)?\s*$/.test(line) && !isPromptLine(line);
+  const content = lines.filter(isContent);
+  if (!content.every((line) => GREP_PREFIX.test(line))) return lines;
+  if (new Set(content.map((line) => GREP_PREFIX.exec(line)?.[1])).size !== 1) return lines;
+  const bare = lines.map((line) => (isContent(line) ? line.replace(GREP_PREFIX, '') : ''));
+  return isRedisConf(bare) ? bare : lines;
 }

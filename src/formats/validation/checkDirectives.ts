@@ -57,11 +57,17 @@ export function sortDirectives(
     const isName = NAME.test(name);
     const text = isName ? check.bytes(value, name, 1_024) : '';
     if (check.error !== null) break;
-    const reason = isName ? refuseConfig(name, text, file) : 'unknown directive';
+    const reason = isName ? refuseConfig(name, text, file) : whyNoName(name);
     if (reason === null) good[name] = text;
     else bad.push({ name: name.slice(0, 64), reason });
   }
   return { good, bad };
+}
+
+function whyNoName(name: string): string {
+  return /^sentinel [a-z-]+ /.test(name)
+    ? 'the master’s name or another argument is too long, or has a character that is not supported'
+    : 'unknown directive';
 }
 
 /** Rejects the entire configuration if any directive is invalid. */

@@ -302,7 +302,7 @@ test('each text of a ticket is read by itself, with its own lines', async () => 
   const text = `We run this:\n\`\`\`\nhz 20\nno-such 1\n\`\`\`\nand this:\n{code:bash}\nsentinel monitor m 10.2.0.1 6379 2\n{code}\nThanks!`;
   const readings = await readTexts(text, engineChecks);
 
-  expect(readings.map(({ kind }) => kind)).toEqual(['conf', 'conf']);
+  expect(readings.map(({ kind }) => kind)).toEqual(['conf']);
   expect(readings[0]?.confs?.[0]?.directives.at(-1)?.line).toBe(4);
-  expect(readings[1]?.confs?.[0]?.sentinels?.masters[0]?.name).toBe('m');
+  expect(readings[0]?.confs?.[1]?.sentinels?.masters[0]?.name).toBe('m');
 });

@@ -92,11 +92,11 @@ export class Members {
   }
 
   #ownerOf(one: NamedConf): Member | undefined {
-    return (
-      this.queried(one) ??
-      this.all.find(({ confSource }) => confSource === one.source && masterOf(one.conf) !== null) ??
-      this.at(fileAddress(one))
-    );
+    const address = fileAddress(one);
+    const isReplica = masterOf(one.conf) !== null;
+    // One source may contain the files of several replicas.
+    const own = this.all.filter(({ confSource }) => isReplica && confSource === one.source);
+    return this.queried(one) ?? (own.length === 1 ? own[0] : this.at(address));
   }
 
   /** Without Cluster, a file that has no `replicaof` is taken to be a master's. */

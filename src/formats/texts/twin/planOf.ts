@@ -6,6 +6,7 @@ import type { TopologySetup } from '../../../protocol/CountedSetup.ts';
 import type { Mode } from '../../../protocol/deployment.ts';
 import { SERVER_LABELS, type ServerName } from '../../../protocol/servers/serverNames.ts';
 import { storedName } from '../../settings/directives.ts';
+import { nodesOfFiles } from '../clusterNodes/nodesOfFiles.ts';
 import { NODE_TIMEOUT_MS } from '../clusterNodes/runOfNodes.ts';
 import { configOfAll, type Gathered } from '../gather.ts';
 import { proposedServer } from '../originOf.ts';
@@ -89,7 +90,9 @@ function chooseMode(
   if (last !== undefined && parts.length < given.parts.length)
     assumed.push(fact('assumeLastDeployment', { source: last.source }));
   const counts = mergeCounts(parts.map((part) => part.counts));
-  const gathered = { ...given, parts };
+  const isUnlisted = isCluster && given.nodes === null && Object.keys(counts).length === 1;
+  const nodes = isUnlisted ? nodesOfFiles(given.settings, assumed) : given.nodes;
+  const gathered = { ...given, parts, nodes };
   if (counts.mode !== undefined) return { gathered, counts, mode: counts.mode };
   const hasGroups = parts.some(({ groups }) => groups.length > 0);
   const names = Object.keys(configOfAll(given.settings));
