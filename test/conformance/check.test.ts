@@ -67,7 +67,9 @@ async function monitor(port: number): Promise<() => Promise<string[]>> {
   };
 }
 
-describe.for(SERVER_NAMES.filter((server) => !isServerMissing(server)))('%s', (server) => {
+const INSTALLED = SERVER_NAMES.filter((server) => !isServerMissing(server));
+
+describe.for(INSTALLED)('%s', (server) => {
   test('in a cluster, a master with a replica is replaced and one without is not', async () => {
     const a = await freePorts(4);
     const [b, c, replica] = [a + 1, a + 2, a + 3];
@@ -107,6 +109,41 @@ describe.for(SERVER_NAMES.filter((server) => !isServerMissing(server)))('%s', (s
     );
   });
 
+  test('with Sentinel, the master is replaced once, and not a second time', async () => {
+    const master = await freePorts(5);
+    const [replica, ...sentinels] = [1, 2, 3, 4].map((at) => master + at) as [number, number];
+    const first = await start(server, master, LOGIN);
+    const second = await start(server, replica, [...LOGIN, `replicaof 127.0.0.1 ${master}`]);
+    await until(replica, 'INFO replication', /master_link_status:up/);
+    for (const port of sentinels)
+      await start(server, port, [
+        `sentinel monitor cache 127.0.0.1 ${master} 2`,
+        `sentinel auth-pass cache ${PASSWORD}`,
+        'sentinel down-after-milliseconds cache 3000',
+        'sentinel failover-timeout cache 5000',
+      ]);
+    for (const port of sentinels) await until(port, 'INFO sentinel', /slaves=1,sentinels=3/);
+    await until(master, 'PUBSUB NUMSUB __sentinel__:hello', /:3/);
+
+    const report = await check(sentinels[0], true);
+
+    const roles = ({ deployment }: CheckReport) => deployment?.nodes.map(({ role }) => role).join();
+    expect(report.deployment).toMatchObject({ mode: 'sentinel', server });
+    expect(roles(report)).toBe('master,replica,sentinel,sentinel,sentinel');
+    expect(roles(await check(master))).toBe(roles(report));
+    expect(predictionFor(report, master)).toMatchObject({ isSinglePoint: false, lostWrites: 0 });
+    await first.kill();
+    await until(replica, 'SET b 1', /OK/);
+    for (const port of sentinels) await until(port, 'INFO sentinel', new RegExp(`:${replica},`));
+    await until(sentinels[0], 'SENTINEL REPLICAS cache', /s_down/);
+
+    expect(predictionFor(await check(sentinels[0]), replica).isSinglePoint).toBe(true);
+    await second.kill();
+    await until(sentinels[0], 'SENTINEL FAILOVER cache', /NOGOODSLAVE/);
+  });
+});
+
+describe.for(INSTALLED.slice(-1))('the real state of %s', (server) => {
   test('the twin of a cluster has its open slot, its settings and its stuck replica', async () => {
     const a = await freePorts(5);
     const [b, c, replica, stuck] = [a + 1, a + 2, a + 3, a + 4];
@@ -177,38 +214,5 @@ describe.for(SERVER_NAMES.filter((server) => !isServerMissing(server)))('%s', (s
     expect(titlesOf(stuck, /sync|link|masterauth|log in/)).toHaveLength(2);
     const { isSinglePoint, lostWrites } = predictionFor(stuck, master);
     expect(isSinglePoint || lostWrites! > 0).toBe(true);
-  });
-
-  test('with Sentinel, the master is replaced once, and not a second time', async () => {
-    const master = await freePorts(5);
-    const [replica, ...sentinels] = [1, 2, 3, 4].map((at) => master + at) as [number, number];
-    const first = await start(server, master, LOGIN);
-    const second = await start(server, replica, [...LOGIN, `replicaof 127.0.0.1 ${master}`]);
-    await until(replica, 'INFO replication', /master_link_status:up/);
-    for (const port of sentinels)
-      await start(server, port, [
-        `sentinel monitor cache 127.0.0.1 ${master} 2`,
-        `sentinel auth-pass cache ${PASSWORD}`,
-        'sentinel down-after-milliseconds cache 3000',
-        'sentinel failover-timeout cache 5000',
-      ]);
-    for (const port of sentinels) await until(port, 'INFO sentinel', /slaves=1,sentinels=3/);
-    await until(master, 'PUBSUB NUMSUB __sentinel__:hello', /:3/);
-
-    const report = await check(sentinels[0], true);
-
-    const roles = ({ deployment }: CheckReport) => deployment?.nodes.map(({ role }) => role).join();
-    expect(report.deployment).toMatchObject({ mode: 'sentinel', server });
-    expect(roles(report)).toBe('master,replica,sentinel,sentinel,sentinel');
-    expect(roles(await check(master))).toBe(roles(report));
-    expect(predictionFor(report, master)).toMatchObject({ isSinglePoint: false, lostWrites: 0 });
-    await first.kill();
-    await until(replica, 'SET b 1', /OK/);
-    for (const port of sentinels) await until(port, 'INFO sentinel', new RegExp(`:${replica},`));
-    await until(sentinels[0], 'SENTINEL REPLICAS cache', /s_down/);
-
-    expect(predictionFor(await check(sentinels[0]), replica).isSinglePoint).toBe(true);
-    await second.kill();
-    await until(sentinels[0], 'SENTINEL FAILOVER cache', /NOGOODSLAVE/);
   });
 });

@@ -3,17 +3,27 @@ import { isSecretDirective } from '../redact.ts';
 import type { ConfDirective, ConfFile } from './readRedisConf.ts';
 import { about, fact, type Fact } from './TextReading.ts';
 
-/** Real servers accept these directives, although the simulated ones do not have them. */
-const NOT_SIMULATED =
-  /^(?:include|loadmodule|aclfile|sentinel|list-max-ziplist-(?:entries|value)|lua-replicate-commands|gopher-enabled|(?:search|json|ts|bf|cf|vset)-.*|[a-z][\w-]*\.[\w.-]+)$/;
+/** Real servers accept these directives. The simulated ones lack them, or they are deprecated or hidden. */
+const NOT_SIMULATED: ReadonlySet<string> = new Set(
+  `include loadmodule aclfile sentinel list-max-ziplist-entries list-max-ziplist-value
+  lua-replicate-commands gopher-enabled io-threads-do-reads dynamic-hz events-per-io-thread
+  cluster-slot-migration-sync-buffer-drain-timeout debug-context enable-debug-assert
+  min-io-threads-avoid-copy-reply min-string-size-avoid-copy-reply
+  min-string-size-avoid-copy-reply-threaded`.split(/\s+/),
+);
+/** Matches `module.option`, and the options of the modules that Redis 8 includes. */
+const OF_MODULE = /^(?:search|json|ts|bf|cf|vset)-|\.\w/;
+
+function isAccepted({ name, isQuotable }: ConfDirective): boolean {
+  return isQuotable === true && (NOT_SIMULATED.has(name) || OF_MODULE.test(name));
+}
 
 export function confProblems({ directives, isReply }: ConfFile): readonly Fact[] {
   // A module may define any directive, and an included file may load a module.
   const mayHaveModule = directives.some(({ name }) => name === 'loadmodule' || name === 'include');
   return directives.flatMap((one) => {
     if (one.kind === 'wrong') return [refused(one)];
-    if (one.kind !== 'unknown' || isReply || (one.isQuotable && NOT_SIMULATED.test(one.name)))
-      return [];
+    if (one.kind !== 'unknown' || isReply || isAccepted(one)) return [];
     return [unknown(one, mayHaveModule && !isSecretDirective(one.name) ? 'warning' : 'error')];
   });
 }

@@ -66,7 +66,7 @@ const ARGUMENTS = 'wrong number of arguments';
 
 /** Matches the directives that take several arguments. All others take exactly one. */
 const SEVERAL_ARGUMENTS =
-  /^(?:save|(?:rdma-)?bind|client-output-buffer-limit|oom-score-adj-values|(?:replica|slave)of|shutdown-on-sig(?:int|term)|latency-tracking-info-percentiles|loadmodule|sentinel|(?:user|rename-command)(?: .*)?)$/s;
+  /^(?:save|(?:rdma-)?bind|client-output-buffer-limit|oom-score-adj-values|(?:replica|slave)of|shutdown-on-sig(?:int|term)|latency-tracking-info-percentiles|cluster-slot-stats-enabled|loadmodule|sentinel|(?:user|rename-command)(?: .*)?)$/s;
 
 function isMalformed({ name, value, count }: ConfLine): boolean {
   if (value === null) return true;
