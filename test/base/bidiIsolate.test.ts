@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { bidiIsolate } from '../../src/base/bidiIsolate.ts';
+import { bidiIsolate, escapeHidden } from '../../src/base/bidiIsolate.ts';
 
 test.each(['A/1', 'user:1', 'a\tb\nc', 'Zürich 苏黎世 🙂', ''])('%j stays as it is', (text) => {
   expect(bidiIsolate(text)).toBe(text);
@@ -19,4 +19,12 @@ test('text cannot escape its isolate, and already isolated text is unchanged', (
   expect(bidiIsolate('a\u2069b')).toBe('ab');
   expect(bidiIsolate('a\u2068b')).toBe('a\u2068b\u2069');
   expect(bidiIsolate(`cut off \u2068שלום\u2069!`)).toBe('\u2068cut off \u2068שלום\u2069!\u2069');
+});
+
+test('a carriage return is shown unless it ends a line, and escaped JSON keeps its values', () => {
+  const name = 'a\u009B\u202E\rb';
+
+  expect(bidiIsolate('a\rb\r\n')).toBe('a\\u000db\r\n');
+  expect(escapeHidden(JSON.stringify(name))).toBe('"a\\u009b\\u202e\\rb"');
+  expect(JSON.parse(escapeHidden(JSON.stringify(name)))).toBe(name);
 });

@@ -71,9 +71,9 @@ async function read(reply: unknown): Promise<readonly TextReading[]> {
   return (await readTexts(text, ENGINE_KNOWLEDGE)).map(
     ({ facts, nodes, ownLines, ...reading }) => ({
       ...reading,
-      ...(facts && { facts: facts.map(({ line: _, ...fact }) => fact) }),
-      ...(nodes && { nodes: nodes.map(({ line: _, ...node }) => node) }),
-      ...(ownLines && { ownLines: ownLines.map(({ line: _, ...node }) => node) }),
+      ...(facts && { facts: facts.map(({ line: _line, ...fact }) => fact) }),
+      ...(nodes && { nodes: nodes.map(({ line: _line, ...node }) => node) }),
+      ...(ownLines && { ownLines: ownLines.map(({ line: _line, ...node }) => node) }),
     }),
   );
 }
@@ -82,7 +82,10 @@ async function read(reply: unknown): Promise<readonly TextReading[]> {
 async function readOwnLine(connection: Connection): Promise<readonly TextReading[]> {
   const lines = String(await connection.require('CLUSTER', 'NODES')).split('\n');
   const readings = await read(lines.find((line) => /^\S+ \S+ myself\b/.test(line)) ?? '');
-  return readings.map(({ nodes: _, ...reading }) => ({ ...reading, counts: { mode: 'cluster' } }));
+  return readings.map(({ nodes: _onlyItself, ...reading }) => ({
+    ...reading,
+    counts: { mode: 'cluster' },
+  }));
 }
 
 async function readSentinel(connection: Connection, address: ServerAddress): Promise<Replies> {

@@ -215,7 +215,7 @@ export const chinese: Translated<typeof english> = {
   assumeInSync: '即使日志报告了复制问题，模拟开始时所有副本也都已同步。',
   assumeUnsynced:
     '未完成同步的副本在模拟中保持为空，方法是让它使用主节点会拒绝的登录信息。真实的副本可能有旧数据，也可能稍后完成同步。',
-  assumeOtherMark: '迁移中的哈希槽只读取了其中一个节点，假定另一个节点也标记了该槽。',
+  assumeOtherMark: '迁移中的哈希槽涉及两个节点，但只读取了其中一个，假定另一个节点也标记了该槽。',
   assumeNoAddress: '没有地址的节点按宕机模拟，并使用 192.0.2.0/24 中的地址。',
   assumeSentinels: '未给出哨兵数量，假定为 {{count}} 个。',
   assumeQuorum: '未给出 {{name}} 的法定人数，假定为 {{quorum}}。',

@@ -56,6 +56,7 @@ export function runOfNodes(
     counts[shard] = place + 1;
     const { ip, port } = places[index] as NodeAddress;
     const config = { ...one.config, ...configOf(one, port) };
+    const role = master === null ? offsetOf(one) : { replicaOf: shard };
     return {
       kind: 'server',
       name: nameOf(shard, place),
@@ -63,12 +64,7 @@ export function runOfNodes(
       host: hosts.get(ip) as number,
       port,
       ...(Object.keys(config).length === 0 ? {} : { config }),
-      files: {
-        nodesConf: {
-          ...memberOf(one),
-          ...(master === null ? offsetOf(one) : { replicaOf: shard }),
-        },
-      },
+      files: { nodesConf: { ...memberOf(one), ...role } },
     };
   });
   const inputs = inputsOf(lines, members);
