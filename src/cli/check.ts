@@ -1,11 +1,12 @@
 /**
- * `slotscope check SOURCE…`: builds a simulated twin of a deployment, reports what is wrong with it
+ * `slotscope check SOURCE…`: builds a simulated twin of each deployment, reports what is wrong with it
  * and its single points of failure, and fails if there are findings.
  */
-import { bidiIsolate } from '../base/bidiIsolate.ts';
+import { bidiIsolate, escapeHidden } from '../base/bidiIsolate.ts';
 import { SERVER_NAMES } from '../protocol/servers/serverNames.ts';
 import { hidePasswords, readCommandLine } from './arguments.mjs';
 import { InputError } from './check/InputError.ts';
+import { failedSarif, reportSarif } from './check/reportSarif.ts';
 import { reportText } from './check/reportText.ts';
 import { runCheck, TIMEOUT_S } from './check/runCheck.ts';
 import { endWithParent, showProgress } from './terminal.ts';
@@ -13,11 +14,15 @@ import { endWithParent, showProgress } from './terminal.ts';
 const HELP = `slotscope check SOURCE… [flags]
 
 A SOURCE is a file, a folder, - for standard input, or a redis://, rediss:// or valkey:// address. Files can be
-configuration files, CLUSTER NODES, INFO or SENTINEL output, Compose, Kubernetes and Helm files, or logs. All sources
-describe one deployment. A server gets only read-only commands, and its password may be given in REDISCLI_AUTH or
+configuration files, CLUSTER NODES, INFO or SENTINEL output, Compose, Kubernetes and Helm files, or logs. Each
+deployment is checked separately. A server gets only read-only commands, and its password may be given in REDISCLI_AUTH or
 VALKEYCLI_AUTH. To log in as a user with that password, write redis://USER:@HOST.
 
-  --json            print the report as JSON
+  --verbose         also print the nodes, the tested failures, the assumptions and a link
+  --format NAME     text (default), json or sarif; --json is short for --format json
+  --ignore ID       accept a finding, or all of a kind; a comment \`# slotscope-ignore ID\` in the file does the same
+  --max-outage T    fail if writes stop for longer than this, such as 10s
+  --profile NAME    activate a Compose profile
   --fail-on LEVEL   the lowest severity that gives exit code 1: error (default), warning or never
   --discover        also connect to the nodes that a server lists, with the same password
   --timeout S       seconds to wait for a connection or a reply (default ${TIMEOUT_S})
@@ -26,7 +31,7 @@ VALKEYCLI_AUTH. To log in as a user with that password, write redis://USER:@HOST
   --page URL        the page that the link opens (default: the one that \`npx slotscope\` serves)
   --cacert FILE, --cert FILE, --key FILE, --insecure    TLS options, as in redis-cli
 
-The exit code is 0 if there is no finding at or above --fail-on, 1 if there is one, and 2 if a source cannot be read.`;
+The exit code is 0 if there is no finding at or above --fail-on, 1 if there is one, and 2 if a source is not understood.`;
 
 /** The severities that each value of `--fail-on` fails on. */
 const FAILING: Readonly<Record<string, readonly string[]>> = {
@@ -37,6 +42,11 @@ const FAILING: Readonly<Record<string, readonly string[]>> = {
 
 const SPECS = {
   json: { kind: 'flag' },
+  format: { kind: 'text', values: ['text', 'json', 'sarif'] },
+  verbose: { kind: 'flag', short: 'v' },
+  ignore: { kind: 'text' },
+  'max-outage': { kind: 'text' },
+  profile: { kind: 'text' },
   'fail-on': { kind: 'text', values: Object.keys(FAILING) },
   discover: { kind: 'flag' },
   timeout: { kind: 'number', min: 0.1, max: 600 },
@@ -54,21 +64,36 @@ async function main(words: readonly string[]): Promise<number> {
     console.log(HELP);
     return 0;
   }
-  const { options, positionals } = readCommandLine(words, SPECS, Infinity);
-  if (positionals.length === 0) throw new InputError(`a source is required\n\n${HELP}`);
-  const report = await runCheck(positionals, options, showProgress).finally(() => showProgress(''));
-  console.log(options['json'] ? JSON.stringify(report, null, 2) : reportText(report));
-  const failing = FAILING[String(options['fail-on'] ?? 'error')] ?? [];
-  return Number(report.findings.some(({ severity }) => failing.includes(severity)));
+  const { options, texts, positionals } = readCommandLine(words, SPECS, Infinity);
+  const format = options['json'] ? 'json' : options['format'];
+  // These flags may be repeated.
+  const lists = ['ignore', 'profile'].flatMap((name) =>
+    name in options ? [[name, texts.get(`--${name}`)?.join()]] : [],
+  );
+  try {
+    if (positionals.length === 0) throw new InputError(`a source is required\n\n${HELP}`);
+    const all = { ...options, ...Object.fromEntries(lists) };
+    const report = await runCheck(positionals, all, showProgress).finally(() => showProgress(''));
+    if (format === 'json' || format === 'sarif')
+      printJson(format === 'json' ? report : reportSarif(report));
+    else console.log(reportText(report, options['verbose'] === true));
+    const failing = FAILING[String(options['fail-on'] ?? 'error')] ?? [];
+    return Number(report.findings.some(({ severity }) => failing.includes(severity)));
+  } catch (thrown) {
+    // Any other error also ends with code 2, because code 1 would report a finding.
+    const error = hidePasswords(
+      thrown instanceof InputError ? thrown.message : ((thrown as Error).stack ?? ''),
+    );
+    console.error(`slotscope check: ${bidiIsolate(error)}`);
+    if (format === 'json' || format === 'sarif')
+      printJson(format === 'json' ? { error } : failedSarif(error));
+    return 2;
+  }
+}
+
+function printJson(value: object): void {
+  console.log(escapeHidden(JSON.stringify(value, null, 2)));
 }
 
 endWithParent();
-void main(process.argv.slice(2)).then(
-  (code) => (process.exitCode = code),
-  (thrown: unknown) => {
-    // Any other error also ends with code 2, because code 1 would report a finding.
-    const text = thrown instanceof InputError ? thrown.message : ((thrown as Error).stack ?? '');
-    console.error(`slotscope check: ${bidiIsolate(hidePasswords(text))}`);
-    process.exitCode = 2;
-  },
-);
+void main(process.argv.slice(2)).then((code) => (process.exitCode = code));

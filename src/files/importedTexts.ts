@@ -23,10 +23,24 @@ import {
 } from '../formats/texts/readTexts.ts';
 import type { TextReading } from '../formats/texts/TextReading.ts';
 import { engineChecks } from './engineChecks.ts';
+import {
+  isDeploymentFile,
+  NO_DEPLOYMENTS,
+  readImportedFiles,
+  withDeployment,
+  type ImportedDeployments,
+} from './importedDeployments.ts';
 import { DEFAULT_SERVER, SERVER_LABELS } from '../protocol/servers/serverNames.ts';
 import { openSupported } from '../store/switchServer.ts';
 
-interface ImportedTexts {
+interface Imported {
+  /** The texts that are read one at a time, such as a redis.conf. */
+  readonly plain: Gathered;
+  readonly deployments: ImportedDeployments;
+}
+
+interface ImportedTexts extends Imported {
+  /** The plain texts together with the chosen deployment. */
   readonly gathered: Gathered;
   /**
    * Whether the setup form shows the imported texts. If false, a run has already been created from
@@ -40,7 +54,11 @@ interface ImportedTexts {
   readonly generation: number;
 }
 
-const NONE: ImportedTexts = { gathered: NOTHING, isShown: false, generation: -1 };
+const NONE: ImportedTexts = {
+  ...combined({ plain: NOTHING, deployments: NO_DEPLOYMENTS }),
+  isShown: false,
+  generation: -1,
+};
 const importedTextsStore = createStore<ImportedTexts>()(() => NONE);
 
 /**
@@ -49,6 +67,20 @@ const importedTextsStore = createStore<ImportedTexts>()(() => NONE);
  */
 export function useGathered(): Gathered {
   return useStore(importedTextsStore, shownOf);
+}
+
+function combined({ plain, deployments }: Imported): Omit<ImportedTexts, 'isShown' | 'generation'> {
+  return { plain, deployments, gathered: withDeployment(plain, deployments) };
+}
+
+export function useDeployments(): ImportedDeployments {
+  return useStore(importedTextsStore, ({ deployments }) => deployments);
+}
+
+export function chooseDeployment(chosen: number): void {
+  importedTextsStore.setState(({ plain, deployments }) =>
+    combined({ plain, deployments: { ...deployments, chosen } }),
+  );
 }
 
 function shownOf({ gathered, isShown }: ImportedTexts): Gathered {
@@ -61,6 +93,8 @@ export interface ImportedText extends TextReading {
    * old one.
    */
   readonly source: string;
+  /** The whole text. If it is absent, no deployment file can refer to it. */
+  readonly text?: string;
 }
 
 export async function readImportedText(
@@ -69,7 +103,27 @@ export async function readImportedText(
 ): Promise<readonly ImportedText[]> {
   const readings = await readTexts(text, engineChecks);
   const all = readings.length > 0 ? readings : [await readUnmarked(text, engineChecks)];
-  return all.map((one) => ({ ...one, source }));
+  return all.map((one) => ({ ...one, source, text }));
+}
+
+/** Adds texts to the earlier ones. A text that only looks like a deployment file is read as any unknown text. */
+async function withTexts(before: Imported, texts: readonly ImportedText[]): Promise<Imported> {
+  const files = new Map(before.deployments.files.map((file) => [file.name, file]));
+  for (const { source: name, text } of texts) {
+    const readings = texts.filter(({ source, kind }) => source === name && kind !== 'unknown');
+    if (text !== undefined) files.set(name, { name, text, readings });
+  }
+  const deployments = await readImportedFiles([...files.values()]);
+  let { plain } = before;
+  for (const one of texts) {
+    const isUnused =
+      !deployments.used.has(one.source) &&
+      texts.filter(({ source }) => source === one.source).every(isDeploymentFile);
+    if (!isDeploymentFile(one)) plain = gather(plain, one.source, one);
+    else if (isUnused)
+      plain = gather(plain, one.source, await readUnmarked(one.text ?? '', engineChecks));
+  }
+  return { plain, deployments };
 }
 
 /**
@@ -80,13 +134,13 @@ export async function readImportedText(
 export async function importTexts(texts: readonly ImportedText[]): Promise<void> {
   const badLine = texts.find((one) => one.badLine !== undefined)?.badLine;
   if (badLine !== undefined) return notify('nodesLine', 'bad', { ...badLine });
-  const gathered = texts.reduce((all, one) => gather(all, one.source, one), gatheredBefore(texts));
+  const imported = combined(await withTexts(importedBefore(texts), texts));
   if (texts.every(({ nodes }) => nodes !== undefined)) {
-    if (await openNodes(gathered)) keepGathered(gathered);
+    if (await openNodes(imported.gathered)) keep(imported);
     return;
   }
   const { generation } = runStore.getState();
-  importedTextsStore.setState({ gathered, isShown: true, generation });
+  importedTextsStore.setState({ ...imported, isShown: true, generation });
   openDialog('setup');
 }
 
@@ -95,11 +149,11 @@ export async function importTexts(texts: readonly ImportedText[]): Promise<void>
  * texts in the setup form, or the texts from which the open run was created. The latter are left
  * out if the new texts contain only client traffic.
  */
-function gatheredBefore(texts: readonly ImportedText[]): Gathered {
-  const { gathered, isShown, generation } = importedTextsStore.getState();
+function importedBefore(texts: readonly ImportedText[]): Imported {
+  const { isShown, generation, ...imported } = importedTextsStore.getState();
   const isOfRun = generation === runStore.getState().generation;
   const isTraffic = texts.every(({ traffic }) => traffic !== undefined);
-  return isShown || (isOfRun && !isTraffic) ? gathered : NOTHING;
+  return isShown || (isOfRun && !isTraffic) ? imported : NONE;
 }
 
 async function openNodes(gathered: Gathered): Promise<boolean> {
@@ -119,9 +173,14 @@ async function openNodes(gathered: Gathered): Promise<boolean> {
  * Keeps the imported texts after a run was created from them, because the user may still import
  * another file of the same deployment.
  */
-export function keepGathered(gathered = shownOf(importedTextsStore.getState())): void {
+export function keepGathered(): void {
+  const now = importedTextsStore.getState();
+  keep(now.isShown ? now : NONE);
+}
+
+function keep(imported: ReturnType<typeof combined>): void {
   const { generation } = runStore.getState();
-  importedTextsStore.setState({ gathered, isShown: false, generation });
+  importedTextsStore.setState({ ...imported, isShown: false, generation });
   openDialog(null);
 }
 
@@ -150,15 +209,21 @@ export async function importFieldText(field: TextField, text: string): Promise<v
     readings.length > 0 || text.trim() === ''
       ? readings
       : [await FIELDS[field](text, engineChecks)];
+  const { files } = importedTextsStore.getState().deployments;
+  const deployments = await readImportedFiles(files.filter(({ name }) => name !== field));
   // Discard this result if the user typed more while the text was being parsed.
   if (serial !== lastTyped) return;
-  importedTextsStore.setState((now) => ({ gathered: withoutSource(now.gathered, field) }));
-  if (all.length > 0) await importTexts(all.map((one) => ({ ...one, source: field })));
+  importedTextsStore.setState(({ plain }) =>
+    combined({ plain: withoutSource(plain, field), deployments }),
+  );
+  if (all.length > 0) await importTexts(all.map((one) => ({ ...one, source: field, text })));
 }
 
 /** Discards the imported nodes and counts, or the imported traffic. */
 export function discardImported(part: 'topology' | 'traffic'): void {
-  importedTextsStore.setState(({ gathered }) => ({
-    gathered: part === 'traffic' ? { ...gathered, traffic: null } : withoutTopology(gathered),
-  }));
+  importedTextsStore.setState(({ plain, gathered }) =>
+    part === 'traffic'
+      ? { plain: { ...plain, traffic: null }, gathered: { ...gathered, traffic: null } }
+      : combined({ plain: withoutTopology(gathered), deployments: NO_DEPLOYMENTS }),
+  );
 }

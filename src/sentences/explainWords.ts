@@ -55,6 +55,8 @@ export interface Explanation {
 }
 
 export interface ExplainedCause {
+  /** Names the kind of problem, and does not depend on the wording. */
+  readonly code: string;
   /** `error` if clients are affected now or the problem needs an operator, otherwise `warning`. */
   readonly severity: 'error' | 'warning';
   readonly title: string;
@@ -142,14 +144,15 @@ function explainDowntime(headline: Headline, cast: Cast, t: T): readonly Explain
   if (headline.downtime === null) return [];
   const title = formatReason(headline, cast, t, false) || describeDowntime(headline, cast, t);
   const severity = headline.downtime.kind === 'starting' ? 'warning' : 'error';
-  return [{ severity, title, detail: '', fix: '' }];
+  return [{ code: 'downtime', severity, title, detail: '', fix: '' }];
 }
 
 /** Lists every unsafe state, including those for which the headline has no room. */
 function explainWarnings(headline: Headline, cast: Cast, t: T): readonly ExplainedCause[] {
   const { hazards, exposed, lagging } = headline;
   const { nameOf } = cast;
-  const warning = (title: string, fix: string): ExplainedCause => ({
+  const warning = (code: string, title: string, fix: string): ExplainedCause => ({
+    code,
     severity: 'warning',
     title,
     detail: '',
@@ -158,12 +161,20 @@ function explainWarnings(headline: Headline, cast: Cast, t: T): readonly Explain
   return [
     ...hazards.map((hazard) => {
       const names = { master: nameOf(hazard.master), successor: nameOf(hazard.successor) };
-      return warning(describeHazard(hazard, cast, t), t(`headline.fix_${hazard.id}`, names));
+      return warning(
+        hazard.id,
+        describeHazard(hazard, cast, t),
+        t(`headline.fix_${hazard.id}`, names),
+      );
     }),
     ...exposed.map((one) =>
-      warning(describeExposed(one, cast, t), preventionFor(t, one.id, factsOfExposed(one, nameOf))),
+      warning(
+        one.id,
+        describeExposed(one, cast, t),
+        preventionFor(t, one.id, factsOfExposed(one, nameOf)),
+      ),
     ),
-    ...(lagging === null ? [] : [warning(describeLag(lagging, cast, t), '')]),
+    ...(lagging === null ? [] : [warning('replicationLag', describeLag(lagging, cast, t), '')]),
   ];
 }
 
@@ -174,7 +185,7 @@ function explainFailover(headline: Headline, cast: Cast, t: T): readonly Explain
   const title = areAllMastersRejecting ? `${topic} ${t('headline.meanwhile')}` : topic;
   const obstacle = obstacleOf(failover, cast.nameOf);
   const fix = obstacle === null ? '' : adviceFor(t, obstacle.id, obstacle.facts);
-  return [{ severity: 'error', title, detail: '', fix }];
+  return [{ code: 'failoverWaiting', severity: 'error', title, detail: '', fix }];
 }
 
 /** These problems leave every key available. */
@@ -187,6 +198,7 @@ const WARNINGS: ReadonlySet<ActiveCause['stops']> = new Set([
 
 function explainCause(cause: ActiveCause, { nameOf }: Cast, t: T): ExplainedCause {
   return {
+    code: cause.id,
     severity: WARNINGS.has(cause.stops) ? 'warning' : 'error',
     title: formatCause(cause, nameOf, t),
     detail: '',
@@ -206,6 +218,7 @@ function explainDiagnosis(
   const remedy = best && describeRemedy(best.remedy, nameOf, t);
   return [
     {
+      code: 'diagnosis',
       severity: needsRemedy(diagnosis) ? 'error' : 'warning',
       title: describeDiagnosis(diagnosis, nameOf, t),
       detail: chain.length > named.length ? `${t('diagnosis.chain')}: ${factors.join('; ')}.` : '',

@@ -10,7 +10,7 @@ import { majorityOf } from './countSurvivors.ts';
 import type { Layout, Shard } from './Layout.ts';
 
 /** The fewest masters, Sentinels or sites of which a majority survives the loss of one. */
-const VOTERS_MIN = 3;
+export const VOTERS_MIN = 3;
 
 /** @returns alternative lists of changes, least effort first */
 export function proposeFixes(layout: Layout, failure: DomainFailure): readonly Change[][] {

@@ -8,6 +8,7 @@ import type {
   ResilienceReport,
 } from '../../protocol/ResilienceReport.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
+import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import type { Engine, EngineWorld } from '../../engine/Engine.ts';
 import { runBudget } from '../diagnosis/runBudget.ts';
 import { serviceOf } from '../diagnosis/serviceOf.ts';
@@ -48,9 +49,13 @@ export function* analyzeSettled(
   run: WhatIfRun,
   present: Settled,
   report: (known: ResilienceReport) => void,
+  testsFixes = true,
 ): Steps<void> {
   const { engine, world } = present.at;
-  const layout = layoutOf(engine, run.setup, world);
+  const layout = withoutReplicas(
+    layoutOf(engine, run.setup, world),
+    present.measure.unlinkedReplicas,
+  );
   const isServed = acceptsAllWrites(engine, world);
   const all = isServed ? oneOfEachKindFirst(layout) : [];
   const toTry = Math.min(all.length, runBudget(engine.observers.nodeCount(world)));
@@ -80,10 +85,19 @@ export function* analyzeSettled(
     reportProgress();
   }
   for (const [at, risk] of risks.entries()) {
-    if (risk.unserved === 0) continue;
+    if (risk.unserved === 0 || !testsFixes) continue;
     risks[at] = { ...risk, fix: yield* findFix(engine, { run, layout, atUs: known.atUs }, risk) };
     reportProgress();
   }
+}
+
+/** A replica that has not synced although it had the time cannot take its master's place. */
+function withoutReplicas(layout: Layout, unsynced: readonly NodeIndex[]): Layout {
+  const shards = layout.shards.map((shard) => ({
+    ...shard,
+    replicas: shard.replicas.filter(({ node }) => !unsynced.includes(node)),
+  }));
+  return { ...layout, shards };
 }
 
 /** The resilience check of a deployment that is too large for any what-if simulation. */

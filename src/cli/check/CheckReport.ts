@@ -6,29 +6,50 @@ import type { SlotRange } from '../../protocol/RunSetup.ts';
 import type { ServerName } from '../../protocol/servers/serverNames.ts';
 import type { ExplainedCause, ExplainedRemedy } from '../../sentences/explainWords.ts';
 
-export interface CheckReport extends TwinResults {
-  /** Null if the sources describe no deployment, as a log does. */
-  readonly deployment: DeploymentFacts | null;
+export interface CheckReport {
+  /** The first of `deployments`, or null if the sources describe none, as a log does. */
+  readonly deployment: CheckedDeployment | null;
+  readonly deployments: readonly CheckedDeployment[];
+  /** The assumptions of all deployments. */
   readonly assumptions: readonly string[];
+  /** Errors come before warnings. */
+  readonly findings: readonly Finding[];
+  /** The findings that `--ignore` or a comment has accepted. */
+  readonly accepted: readonly Finding[];
+  /** False if a part of the input was not understood or had to be guessed. */
+  readonly isComplete: boolean;
+  /** The tested remedies for what is wrong now, best first. */
+  readonly remedies: readonly ExplainedRemedy[];
+  /** Every failure that has a verdict, worst first within each deployment. */
+  readonly failures: readonly Failure[];
+  /** The verdict of the worst deployment, or null if there is none. */
+  readonly verdict: string | null;
   /** Observations that need no action, and the files that were skipped. */
   readonly notes: readonly string[];
-  /** Opens the twin in the page. Null if there is no twin, or if it is too large for a link. */
+  /** The link of the first deployment. */
   readonly link: string | null;
 }
 
-/** What the simulations of the twin have shown. */
-export interface TwinResults {
-  /** Errors come before warnings. */
-  readonly findings: readonly Finding[];
-  /** The tested remedies for what is wrong now, best first. */
-  readonly remedies: readonly ExplainedRemedy[];
-  /** Every failure that has a verdict, worst first. */
-  readonly failures: readonly Failure[];
-  /** The result of the resilience check in one sentence, or null if there is no twin. */
-  readonly verdict: string | null;
+export interface Finding extends Omit<ExplainedCause, 'code'> {
+  /** The kind of finding and its subject, such as `no-failover/cache`. */
+  readonly id: string;
+  /** The name of the deployment, or null if the finding belongs to none. */
+  readonly deployment: string | null;
+  /** A file, or the address of a running server, which has no line. */
+  readonly file: string;
+  readonly line: number | null;
+  /** The tested edit of the user's files as a unified diff, or an empty string. */
+  readonly diff: string;
 }
 
-export type Finding = ExplainedCause;
+export interface CheckedDeployment extends DeploymentFacts {
+  readonly name: string;
+  readonly assumptions: readonly string[];
+  /** The result of the resilience check in one sentence. */
+  readonly verdict: string;
+  /** Opens the twin in the page. Null if the twin is too large for a link. */
+  readonly link: string | null;
+}
 
 export interface DeploymentFacts {
   readonly mode: Mode;
@@ -39,6 +60,8 @@ export interface DeploymentFacts {
 
 export interface NodeFacts {
   readonly name: string;
+  /** The name that findings use: that of the pod or service, or else `name`. */
+  readonly label: string;
   readonly address: string;
   readonly machine: string;
   /** The site's number, counted from 1, or null if no sites were given. */
@@ -50,6 +73,7 @@ export interface NodeFacts {
 
 /** The effect of losing one node, machine or site. */
 export interface Failure {
+  readonly deployment: string;
   readonly kind: FailureDomain['kind'];
   readonly title: string;
   readonly nodes: readonly string[];

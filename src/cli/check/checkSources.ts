@@ -1,69 +1,76 @@
-/** Builds the twin that the sources describe, tests it, and assembles the report. */
-import type { BlockList } from 'node:net';
-import { deflateRawSync } from 'node:zlib';
-import { playRun, type Snapshot } from '../../analysis/diagnosis/WhatIfRun.ts';
-import { finish } from '../../analysis/Sandbox.ts';
-import { engineApi } from '../../engine/engineApi.ts';
-import { encodeLink, linkOnPage } from '../../formats/runs/link.ts';
-import { DEFAULT_SITE_LATENCY_US } from '../../formats/setup/sites.ts';
+/** Checks each deployment that the sources describe, and assembles the report. */
+import { membersIn } from '../../formats/deployment/assemble/Deployment.ts';
 import type { Gathered } from '../../formats/texts/gather.ts';
-import { problemsOf } from '../../formats/texts/problemsOf.ts';
-import { twinOf, type Twin } from '../../formats/texts/twinOf.ts';
-import { checkHistory } from '../../formats/validation/checkHistory.ts';
 import type { T } from '../../i18n/translate.ts';
-import type { ServerName } from '../../protocol/servers/serverNames.ts';
-import { nodeEnglish } from '../../sentences/nodeEnglish.ts';
-import { english as safety } from '../../sentences/safety/english.ts';
-import { english as texts } from '../../sentences/texts/english.ts';
-import { describeAdvice, describeFact, describeKind } from '../../sentences/texts/textWords.ts';
+import { describeFact, describeKind } from '../../sentences/texts/textWords.ts';
+import { checkDeployment, type Checked, type CheckSettings } from './checkDeployment.ts';
 import type { CheckReport, Finding } from './CheckReport.ts';
-import { deploymentFacts } from './deploymentFacts.ts';
-import { InputError } from './InputError.ts';
-import { inSubnets } from './inSubnets.ts';
-import { listNames, type Sources } from './Sources.ts';
-import { testTwin } from './testTwin.ts';
-import { withoutPasswords } from './withoutPasswords.ts';
+import {
+  acceptancesIn,
+  accepts,
+  findingOf,
+  findingOfFact,
+  isUnknown,
+  type Acceptance,
+} from './findings.ts';
+import type { Files } from './readSources.ts';
+import { Sources } from './Sources.ts';
 
-export interface CheckSettings {
-  /** Overrides the server that the sources name. */
-  readonly server?: ServerName;
-  readonly sites?: readonly BlockList[];
-  /** The URL of the page that the link opens. */
-  readonly page: string;
-  readonly onProgress: (text: string) => void;
-}
-
-export function checkSources(sources: Sources, settings: CheckSettings): CheckReport {
-  const t = nodeEnglish({ safety, texts });
-  const { gathered } = sources;
-  const twin = buildTwin(gathered, settings);
-  const stated = textFindings(gathered, t);
-  const notes = [...sources.notes, ...(twin === null ? observations(gathered, t) : [])];
-  if (twin === null) {
-    const untested = { remedies: [], failures: [], verdict: null, link: null };
-    return { deployment: null, assumptions: [], findings: stated, notes, ...untested };
-  }
-  settings.onProgress('Starting the twin');
-  const run = { setup: twin.setup, inputs: twin.inputs };
-  const { end: opened } = finish(playRun(engineApi, run, twin.atUs));
-  const link = linkOf(twin, opened, settings.page);
-  const deployment = deploymentFacts(twin);
-  const tested = testTwin(run, opened, t, settings.onProgress);
-  const findings = [...stated, ...tested.findings];
-  const roundTripMs = DEFAULT_SITE_LATENCY_US / 500;
+/** @param ignored the IDs that `--ignore` accepts */
+export async function checkSources(
+  sources: Sources,
+  files: Files,
+  ignored: readonly string[],
+  settings: CheckSettings,
+): Promise<CheckReport> {
+  const { t } = settings;
+  // Plain texts and servers add to a single deployment. Beside several, they describe one of their own.
+  const isJoined = files.deployments.length === 1;
+  const results: Checked[] = [];
+  for (const read of files.deployments)
+    results.push(await checkDeployment(read, isJoined ? sources : new Sources(), files, settings));
+  if (!isJoined && sources.texts.length > 0)
+    results.push(await checkDeployment(null, sources, files, settings));
+  const deployments = results.flatMap(({ deployment }) => deployment ?? []);
+  const general = files.facts
+    .filter(({ severity }) => severity !== undefined)
+    .map((fact) => findingOfFact(fact, { deployment: null, file: '', line: 1 }, t));
+  const found = [...results.flatMap(({ findings }) => findings), ...general];
+  const all = (deployments.length + found.length === 0 ? [nothingTested(sources)] : found).toSorted(
+    (a, b) => rankOf(a) - rankOf(b),
+  );
+  const acceptances = [...ignored.map((id) => ({ id })), ...commentsOf(files)];
+  const isAccepting = (acceptance: Acceptance, finding: Finding): boolean =>
+    accepts(acceptance, finding, filesOf(finding, files));
+  const accepted = all.filter((finding) => acceptances.some((one) => isAccepting(one, finding)));
+  const unused = acceptances.filter((one) => !all.some((finding) => isAccepting(one, finding)));
+  const worst =
+    results.find(({ findings }) => findings.some(({ severity }) => severity === 'error'))
+      ?.deployment ?? deployments[0];
   return {
-    deployment,
-    assumptions: [
-      ...sources.assumptions,
-      ...twin.assumptions.map((fact) => describeFact(t, fact)),
-      ...(settings.sites
-        ? [`The round trip between sites is assumed to be ${roundTripMs} ms.`]
-        : []),
+    deployment: deployments[0] ?? null,
+    deployments,
+    assumptions: [...new Set(deployments.flatMap(({ assumptions }) => assumptions))],
+    findings: all.filter((finding) => !accepted.includes(finding)),
+    accepted,
+    isComplete: !all.some(isUnknown),
+    remedies: results.flatMap(({ remedies }) => remedies),
+    failures: results.flatMap(({ failures }) => failures),
+    verdict: worst?.verdict ?? null,
+    notes: [
+      ...new Set([
+        ...sources.notes,
+        ...files.facts
+          .filter(({ severity }) => severity === undefined)
+          .map((fact) => describeFact(t, fact)),
+        ...(deployments.length === 0 ? observations(sources.gathered, t) : []),
+        ...deployments.flatMap(({ name, link }) =>
+          link === null ? [`The twin of ${name} is too large for a link.`] : [],
+        ),
+        ...unused.map(({ id }) => `No finding has the accepted ID ${id}.`),
+      ]),
     ],
-    ...tested,
-    findings: findings.toSorted((a, b) => rankOf(a) - rankOf(b)),
-    notes: link === null ? [...notes, 'The twin is too large for a link.'] : notes,
-    link,
+    link: deployments[0]?.link ?? null,
   };
 }
 
@@ -71,51 +78,39 @@ function rankOf({ severity }: Finding): number {
   return severity === 'error' ? 0 : 1;
 }
 
-function buildTwin(gathered: Gathered, { server, sites }: CheckSettings): Twin | null {
-  const origin = server && ({ servers: [server], insteadOf: null, isInferred: false } as const);
-  const twin = twinOf(origin ? { ...gathered, origin } : gathered);
-  if (twin === null) return null;
-  const setup = withoutPasswords(sites ? inSubnets(twin.setup, sites) : twin.setup);
-  const checked = checkHistory(engineApi, { ...twin, setup }, 'atUs');
-  if (!checked.ok)
-    throw new InputError(`the deployment cannot be simulated: ${checked.error.text}`);
-  const assumptions = twin.assumptions.filter(({ code }) => !sites || code !== 'assumeNetwork');
-  return { ...twin, setup: checked.value.setup, inputs: checked.value.inputs, assumptions };
+/** A text that shows no problem is no evidence that the deployment survives a failure. */
+function nothingTested({ texts }: Sources): Finding {
+  return findingOf(
+    'unknownDeployment',
+    null,
+    { deployment: null, file: texts[0]?.[0] ?? '', line: 1 },
+    {
+      severity: 'warning',
+      title: 'The sources describe no deployment, so no failure was tested.',
+      fix: 'Also provide the address of a server, the output of CLUSTER NODES, or the deployment files.',
+    },
+  );
 }
 
-/** The same problem in several sources, such as a cluster that is down, is reported once. */
-function textFindings(gathered: Gathered, t: T): readonly Finding[] {
-  const findings = new Map<string, Finding & { readonly sources: string[] }>();
-  for (const problem of problemsOf(gathered)) {
-    const [title, fix] = [describeFact(t, problem), describeAdvice(t, problem) ?? ''];
-    const known = findings.get(title) ?? { ...problem, title, detail: '', fix, sources: [] };
-    known.sources.push(problem.source);
-    findings.set(title, known);
-  }
-  return [...findings.values()].map(({ severity, title, fix, sources }) => ({
-    severity,
-    title,
-    detail: `Source: ${listNames([...new Set(sources)])}.`,
-    fix,
-  }));
+function commentsOf({ all, deployments }: Files): readonly Acceptance[] {
+  const texts = new Map([
+    ...(deployments[0]?.texts ?? []),
+    ...all.map(({ name, text }) => [name, text] as const),
+  ]);
+  return [...texts].flatMap(([file, text]) => acceptancesIn(file, text));
 }
 
-/** What was found in texts that describe no deployment, apart from their problems. */
+function filesOf({ deployment: name }: Finding, { deployments, all }: Files): readonly string[] {
+  const read = deployments.find(({ deployment }) => deployment.name === name);
+  if (read === undefined || deployments.length === 1) return all.map((file) => file.name);
+  return membersIn(read.deployment).flatMap(({ workload }) => [workload.at.file, workload.scope]);
+}
+
+/** Returns what was found in texts that describe no deployment, apart from their problems. */
 function observations({ feedback }: Gathered, t: T): readonly string[] {
   const sentences = feedback.flatMap(({ kind, facts }) => [
     describeKind(t, kind),
     ...facts.filter(({ severity }) => !severity).map((fact) => describeFact(t, fact)),
   ]);
-  return [...new Set(sentences.filter((sentence) => sentence !== null))];
-}
-
-function linkOf({ setup, inputs, atUs }: Twin, { world }: Snapshot, page: string): string | null {
-  const state = { hash: engineApi.hashWorld(world), outcome: engineApi.observers.outcome(world) };
-  let link: string | null = null;
-  encodeLink(
-    { engineVersion: engineApi.version, setup, inputs, atUs, ...state },
-    { deflate: (bytes, done) => done(deflateRawSync(bytes)) },
-    (made) => (link = made.ok ? linkOnPage(page, made.value) : null),
-  );
-  return link;
+  return sentences.filter((sentence) => sentence !== null);
 }

@@ -9,7 +9,7 @@ import type { DeploymentFacts, NodeFacts } from './CheckReport.ts';
 import { formatAddress } from './ServerAddress.ts';
 import { holdsPassword } from './withoutPasswords.ts';
 
-export function deploymentFacts({ setup, inputs, places }: TwinRun): DeploymentFacts {
+export function deploymentFacts({ setup, inputs, places, labels }: TwinRun): DeploymentFacts {
   const { processes, hosts, network, server = DEFAULT_SERVER } = setup;
   const addresses = new Map(places.map(([address, name]) => [name, address]));
   const down = new Set(inputs.map(({ input }) => (input.type === 'node.kill' ? input.node : -1)));
@@ -18,6 +18,7 @@ export function deploymentFacts({ setup, inputs, places }: TwinRun): DeploymentF
     const machine = hosts[host]?.ip ?? '';
     return {
       name,
+      label: labels[node] ?? name,
       address: addresses.get(name) ?? formatAddress({ host: machine, port }),
       machine,
       site: network.sites ? (network.sites.ofHost[host] ?? 0) + 1 : null,

@@ -28,8 +28,10 @@ export function diagnoseTwin(
   return diagnosis;
 }
 
+/** @param labels the names of the nodes in the user's files */
 export function explainTwin(
   { setup }: WhatIfRun,
+  labels: readonly string[],
   at: Present['at'],
   diagnosis: Diagnosis | null,
   t: T,
@@ -40,7 +42,8 @@ export function explainTwin(
     const others = cause.nodes.filter((node) => cause.stops !== 'sync' || !unsynced.includes(node));
     return others.length === 0 && cause.nodes.length > 0 ? [] : [{ ...cause, nodes: others }];
   });
-  const situation = { summary: { ...summary, causes }, nodes };
+  const cards = summary.nodes.map((card, node) => ({ ...card, name: labels[node] ?? card.name }));
+  const situation = { summary: { ...summary, causes, nodes: cards }, nodes };
   const explained = explainCopy(situation, diagnosis, t);
   // Each open slot already has a finding, so only the tested remedies are kept.
   return diagnosis?.symptom?.kind === 'open'

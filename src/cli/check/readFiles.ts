@@ -1,20 +1,21 @@
 /** Reads the sources that are files, folders or standard input. */
-import { createReadStream, readdirSync, statSync } from 'node:fs';
-import { join } from 'node:path';
+import { createReadStream, readdirSync, readFileSync, statSync } from 'node:fs';
+import { join, sep } from 'node:path';
 import type { Readable } from 'node:stream';
 import { binaryKind, type BinaryKind } from '../../formats/binaryKind.ts';
 import { decodeText } from '../../formats/decodeText.ts';
+import type { ReadFile } from '../../formats/deployment/readDeployments.ts';
 import { readTexts } from '../../formats/texts/readTexts.ts';
-import type { KindName, TextReading } from '../../formats/texts/TextReading.ts';
+import type { KindName } from '../../formats/texts/TextReading.ts';
 import { REPLAY_BYTES_MAX } from '../../protocol/limits.ts';
 import { hidePasswords } from '../arguments.mjs';
 import { ENGINE_KNOWLEDGE } from './engineKnowledge.ts';
 import { InputError } from './InputError.ts';
-import { listNames, type Sources } from './Sources.ts';
 
 const FILES_MAX = 1_000;
 /** In a folder, documents and source code are skipped, because they often quote other deployments. */
-const READABLE = /^[^.]+$|\.(?:conf|cfg|ya?ml|json|txt|out|sh|log(?:\.\d+)?)$/i;
+const READABLE =
+  /^[^.]+$|\.(?:conf|cfg|ya?ml|json|txt|out|sh|tf|tfvars|j2|bicep|service|log(?:\.\d+)?)$/i;
 const DATA_FILE = /\.(?:rdb|aof|manifest)$/i;
 const SKIPPED = /^\.|^node_modules$/;
 
@@ -28,18 +29,30 @@ const BINARIES: Readonly<Record<BinaryKind, string>> = {
   document: 'a picture or a document. Save its content as plain text',
   binary: 'not a text file',
 };
-const EXPECTED =
-  'Provide a server’s address, CLUSTER NODES or INFO output, a redis.conf, a sentinel.conf, a Compose, Kubernetes or Helm file, or a log';
 const USELESS: ReadonlySet<KindName> = new Set(['traffic', 'answer']);
 
-/** @returns the names of the texts that were understood */
-export async function readPath(path: string, sources: Sources): Promise<readonly string[]> {
-  if (path !== '-' && isFolder(path)) return readFolder(path, sources);
-  const name = path === '-' ? 'standard input' : path;
+/** @param skipped receives the files of a folder that are not text, too large or not of a readable type */
+export async function readPath(path: string, skipped: string[]): Promise<readonly ReadFile[]> {
+  if (path !== '-' && isFolder(path)) return readFolder(path, skipped);
+  const name = path === '-' ? 'standard input' : withSlashes(path);
   const read = await readStream(name, path === '-' ? process.stdin : createReadStream(path));
   if (typeof read === 'string') throw new InputError(`${name} is ${read}.`);
-  sources.add(name, read);
-  return [name];
+  return [read];
+}
+
+/** Reads a file that a deployment file refers to, such as `.env` or a mounted redis.conf. */
+export function readReferenced(path: string): string | null {
+  try {
+    const stats = statSync(path);
+    return stats.isFile() && stats.size <= REPLAY_BYTES_MAX ? decodeText(readFileSync(path)) : null;
+  } catch {
+    // The reader reports the file as not provided.
+    return null;
+  }
+}
+
+function withSlashes(path: string): string {
+  return path.replaceAll(sep, '/');
 }
 
 function isFolder(path: string): boolean {
@@ -59,30 +72,35 @@ function reasonOf(thrown: unknown): string {
   return /^[A-Z]+: ([^,]+)/.exec(message)?.[1] ?? message;
 }
 
-async function readFolder(folder: string, sources: Sources): Promise<readonly string[]> {
+async function readFolder(folder: string, skipped: string[]): Promise<readonly ReadFile[]> {
+  const files: ReadFile[] = [];
   const all = filesIn(folder, []);
-  const understood: string[] = [];
-  for (const { name, path } of all) {
-    const read = READABLE.test(name) ? await readStream(path, createReadStream(path)) : '';
-    if (typeof read === 'string') continue;
-    sources.add(path, read);
-    understood.push(path);
+  for (const { name, path, isFile } of all) {
+    const read =
+      isFile && READABLE.test(name)
+        ? await readStream(withSlashes(path), createReadStream(path))
+        : '';
+    if (typeof read === 'string') skipped.push(withSlashes(path));
+    else files.push({ ...read, isFound: true });
   }
-  const skipped = all.map(({ path }) => path).filter((path) => !understood.includes(path));
-  if (understood.length === 0 && skipped.some((path) => DATA_FILE.test(path)))
-    throw new InputError(`${skipped.find((path) => DATA_FILE.test(path))} is ${DATA}.`);
-  if (understood.length === 0)
-    throw new InputError(`no file in ${folder} was recognized. ${EXPECTED}.`);
-  if (skipped.length > 0)
-    sources.notes.push(
-      `These files were skipped, because they are too large or were not recognized: ${listNames(skipped)}.`,
-    );
-  return understood;
+  const data = all.find(({ name }) => DATA_FILE.test(name));
+  if (files.length === 0 && data !== undefined) throw new InputError(`${data.path} is ${DATA}.`);
+  return files;
 }
 
 interface Entry {
   readonly name: string;
   readonly path: string;
+  /** False for a link that leads nowhere, or to itself. */
+  readonly isFile: boolean;
+}
+
+function kindOf(path: string): 'file' | 'broken' | 'other' {
+  try {
+    return statSync(path).isFile() ? 'file' : 'other';
+  } catch {
+    return 'broken';
+  }
 }
 
 /** Follows links to files, as in a mounted ConfigMap, but not links to folders, which may form a cycle. */
@@ -93,7 +111,7 @@ function filesIn(folder: string, found: Entry[]): readonly Entry[] {
     const path = join(folder, name);
     if (SKIPPED.test(name)) continue;
     if (entry.isDirectory()) filesIn(path, found);
-    else if (statSync(path, { throwIfNoEntry: false })?.isFile()) found.push({ name, path });
+    else if (kindOf(path) !== 'other') found.push({ name, path, isFile: kindOf(path) === 'file' });
     if (found.length > FILES_MAX)
       throw new InputError(
         `a folder may contain at most ${FILES_MAX} files. Name the files instead.`,
@@ -102,11 +120,8 @@ function filesIn(folder: string, found: Entry[]): readonly Entry[] {
   return found;
 }
 
-/** Returns the readings of a text, or what the content is if it cannot be used. */
-async function readStream(
-  name: string,
-  stream: Readable,
-): Promise<readonly TextReading[] | string> {
+/** Returns a text with its readings, or what the content is if it cannot be used. */
+async function readStream(name: string, stream: Readable): Promise<ReadFile | string> {
   const bytes = await firstBytes(stream).catch((thrown: unknown) => {
     throw new InputError(`${name} cannot be read: ${reasonOf(thrown)}.`);
   });
@@ -120,8 +135,7 @@ async function readStream(
   const bad = readings.find(({ badLine }) => badLine !== undefined)?.badLine;
   if (bad !== undefined)
     throw new InputError(`line ${bad.line} of ${name} is not valid CLUSTER NODES output.`);
-  const useful = readings.filter(({ kind }) => !USELESS.has(kind));
-  return useful.length > 0 ? useful : `not a text that describes a deployment. ${EXPECTED}`;
+  return { name, text, readings: readings.filter(({ kind }) => !USELESS.has(kind)) };
 }
 
 /** Stops reading as soon as the size limit is exceeded. */

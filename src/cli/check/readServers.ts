@@ -28,7 +28,10 @@ export async function readServers(
   }
   // Where the replies disagree the later one decides, so the given servers come last.
   const all = [...(settings.discovers ? await discover(given, settings, sources) : []), ...given];
-  for (const { address, readings } of all) sources.add(formatAddress(address), readings);
+  for (const { address, readings } of all) {
+    sources.servers.add(formatAddress(address));
+    sources.add(formatAddress(address), readings);
+  }
   addLiveFindings(all, sources);
   assumeSettings(all, settings, sources);
   if (sources.gathered.watched === null) assumeSentinels(all, sources);

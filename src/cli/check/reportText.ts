@@ -1,4 +1,4 @@
-/** Formats the report for a terminal. Long lists are cut short, and `--json` has them in full. */
+/** Formats the report for a terminal. The findings come first, and `--verbose` adds the rest. */
 import { bidiIsolate } from '../../base/bidiIsolate.ts';
 import { SECOND_US } from '../../base/timeUnits.ts';
 import { formatOutage } from '../../sentences/safety/resilienceWords.ts';
@@ -6,7 +6,7 @@ import type { Mode } from '../../protocol/deployment.ts';
 import { SERVER_LABELS } from '../../protocol/servers/serverNames.ts';
 import type { ExplainedRemedy } from '../../sentences/explainWords.ts';
 import { textTable } from '../textTable.ts';
-import type { CheckReport, DeploymentFacts, Failure, Finding, NodeFacts } from './CheckReport.ts';
+import type { CheckedDeployment, CheckReport, Failure, Finding, NodeFacts } from './CheckReport.ts';
 
 const ROWS_MAX = 12;
 const RANGES_MAX = 3;
@@ -17,29 +17,99 @@ const MODES: Readonly<Record<Mode, string>> = {
   replication: 'without automatic failover',
 };
 
-export function reportText(report: CheckReport): string {
-  const { deployment, assumptions, notes, findings, remedies, failures, verdict, link } = report;
-  const countOf = (severity: Finding['severity']): string =>
-    counted(findings.filter((one) => one.severity === severity).length, severity);
-  // If there is a single point of failure, the verdict only repeats the first finding.
-  const conclusion = failures.some(({ isSinglePoint }) => isSinglePoint) ? '' : (verdict ?? '');
-  const sections = [
-    deployment === null ? [] : deploymentLines(deployment),
-    section('Assumptions', assumptions.flatMap(listItem)),
-    section('Notes', notes.flatMap(listItem)),
-    section(
-      'Findings',
-      shortened(findings, (shown) => shown.flatMap(findingLines)),
-    ),
+/** The findings of the short report get this many lines, so that the whole report fits on a screen. */
+const FINDING_LINES_MAX = 28;
+const BRIEF_FINDINGS_MAX = 4;
+const DEPLOYMENTS_MAX = 4;
+
+export function reportText(report: CheckReport, isVerbose = false): string {
+  const { deployments, findings, accepted, remedies, notes } = report;
+  const details = [
+    section('Accepted findings', accepted.map(briefLine)),
     section('Tested remedies, best first', remedies.flatMap(remedyLines)),
-    section('Single failures', shortened(failures, failureLines)),
-    link === null ? [] : ['To explore the twin, run `npx slotscope` and open:', link],
-    wrapped(`${countOf('error')}, ${countOf('warning')}. ${conclusion}`, ''),
+    ...deployments.flatMap((one) => deploymentSections(one, report)),
+    section('Notes', notes.flatMap(listItem)),
+  ];
+  const sections = [
+    ...(isVerbose
+      ? [...findings.map(findingLines), ...details]
+      : [...firstFindings(findings), summaryLines(report)]),
+    wrapped(lastLine(report), ''),
   ];
   return sections
     .filter(({ length }) => length > 0)
     .map((lines) => lines.map(bidiIsolate).join('\n'))
     .join('\n\n');
+}
+
+function firstFindings(findings: readonly Finding[]): readonly (readonly string[])[] {
+  let room = FINDING_LINES_MAX;
+  const whole = findings
+    .map(findingLines)
+    .filter((lines, at) => (room -= lines.length + 1) >= 0 || at === 0);
+  const rest = findings.slice(whole.length);
+  const more = rest.length - BRIEF_FINDINGS_MAX;
+  return [
+    ...whole,
+    [
+      ...rest.slice(0, BRIEF_FINDINGS_MAX).map(briefLine),
+      ...(more > 0 ? [`  … and ${more} more.`] : []),
+    ],
+  ];
+}
+
+function summaryLines({ deployments, assumptions, notes }: CheckReport): readonly string[] {
+  if (deployments.length === 0)
+    return notes.slice(0, ROWS_MAX).flatMap((note) => wrapped(note, ''));
+  const more = deployments.length - DEPLOYMENTS_MAX;
+  const rest = [
+    counted(assumptions.length, 'assumption'),
+    ...(notes.length > 0 ? [counted(notes.length, 'note')] : []),
+  ];
+  return [
+    ...deployments.slice(0, DEPLOYMENTS_MAX).map(heading),
+    ...(more > 0 ? [`… and ${counted(more, 'more deployment')}.`] : []),
+    ...wrapped(
+      `--verbose lists the nodes, the tested failures, ${rest.join(', ')} and a link to the twin.`,
+      '',
+    ),
+  ];
+}
+
+/** The verdict is given only if nothing in the report contradicts it. */
+function lastLine({ findings, accepted, isComplete, deployments, verdict }: CheckReport): string {
+  const countOf = (severity: Finding['severity']): string =>
+    counted(findings.filter((one) => one.severity === severity).length, severity);
+  const counts = [
+    countOf('error'),
+    countOf('warning'),
+    ...(accepted.length > 0 ? [`${accepted.length} accepted`] : []),
+  ].join(', ');
+  if (!isComplete)
+    return `${counts}. The check is incomplete, because a part of the input was not understood or had to be guessed.`;
+  const isClean = findings.length + accepted.length === 0 && deployments.length === 1;
+  return isClean ? `${counts}. ${verdict} Automatic restarts were not tested.` : `${counts}.`;
+}
+
+function deploymentSections(
+  deployment: CheckedDeployment,
+  { failures }: CheckReport,
+): readonly (readonly string[])[] {
+  const { name, settings, nodes, assumptions, verdict, link } = deployment;
+  const directives = Object.entries(settings).map(
+    ([directive, value]) => `${directive} ${value || '""'}`,
+  );
+  const own = failures.filter((failure) => failure.deployment === name);
+  return [
+    [
+      heading(deployment),
+      ...shortened(nodes, (shown) => tableLines(shown.map(nodeRow))),
+      ...(directives.length === 0 ? [] : wrapped(`Settings: ${directives.join(', ')}`, '  ')),
+    ],
+    section('Single failures', [...shortened(own, failureLines), ...wrapped(verdict, '  ')]),
+    section('Assumptions', assumptions.flatMap(listItem)),
+    link === null ? [] : ['To explore the twin, run `npx slotscope` and open:', link],
+  ];
 }
 
 function section(title: string, lines: readonly string[]): readonly string[] {
@@ -60,20 +130,15 @@ function counted(count: number, noun: string): string {
   return `${count} ${noun}${count === 1 ? '' : 's'}`;
 }
 
-function deploymentLines({ mode, server, settings, nodes }: DeploymentFacts): readonly string[] {
+function heading({ name, mode, server, nodes }: CheckedDeployment): string {
   const having = (role: NodeFacts['role']) => nodes.filter((node) => node.role === role).length;
-  const machines = new Set(nodes.map(({ machine }) => machine)).size;
   const sizes = [
     counted(having('master'), 'master'),
     counted(having('replica'), 'replica'),
     ...(mode === 'sentinel' ? [counted(having('sentinel'), 'Sentinel')] : []),
+    counted(new Set(nodes.map(({ machine }) => machine)).size, 'machine'),
   ];
-  const directives = Object.entries(settings).map(([name, value]) => `${name} ${value || '""'}`);
-  return [
-    `${SERVER_LABELS[server]} ${MODES[mode]}: ${sizes.join(', ')}, ${counted(machines, 'machine')}`,
-    ...shortened(nodes, (shown) => tableLines(shown.map(nodeRow))),
-    ...(directives.length === 0 ? [] : wrapped(`Settings: ${directives.join(', ')}`, '  ')),
-  ];
+  return `${name}: ${SERVER_LABELS[server]} ${MODES[mode]}, ${sizes.join(', ')}`;
 }
 
 function nodeRow({ name, role, address, machine, site, slots, isDown }: NodeFacts): string[] {
@@ -91,11 +156,31 @@ function listItem(sentence: string): readonly string[] {
   return wrapped(sentence, '  - ');
 }
 
-function findingLines({ severity, title, detail, fix }: Finding): readonly string[] {
+function placeOf({ file, line }: Finding): string {
+  return line === null ? file : `${file}:${line}`;
+}
+
+function briefLine(finding: Finding): string {
+  return `  ${finding.severity}: ${finding.id} at ${placeOf(finding)}`;
+}
+
+function findingLines(finding: Finding): readonly string[] {
+  const { severity, title, id, detail, fix, diff } = finding;
+  // The diff needs no second heading, and no first one if it is about the finding's own file.
+  const edits = diff
+    .split('\n')
+    .filter(
+      (line) =>
+        line !== '' &&
+        !line.startsWith('+++ ') &&
+        (line !== `--- ${finding.file}` || !diff.startsWith(line)),
+    );
   return [
-    ...wrapped(`${severity}: ${title}`, '  '),
-    ...wrapped(detail, '    '),
-    ...(fix === '' ? [] : wrapped(`Fix: ${fix}`, '    ')),
+    ...wrapped(`${severity}: ${title}`, ''),
+    `  ${placeOf(finding)}  ${id}`,
+    ...wrapped(detail, '  '),
+    ...(fix === '' ? [] : wrapped(`Fix: ${fix}`, '  ')),
+    ...edits.map((line) => `    ${line}`),
   ];
 }
 

@@ -1,72 +1,43 @@
 /** Runs the page's diagnosis and its resilience check on a twin. */
-import type { Snapshot, WhatIfRun } from '../../analysis/diagnosis/WhatIfRun.ts';
-import { settleFrom } from '../../analysis/resilience/simulateLoss.ts';
 import { analyzeSettled, countSingleFailures } from '../../analysis/resilience/singleFailures.ts';
 import { finish } from '../../analysis/Sandbox.ts';
-import { tooLargeToTry } from '../../analysis/tooLargeToTry.ts';
 import { must } from '../../base/assert.ts';
 import { engineApi } from '../../engine/engineApi.ts';
 import type { T } from '../../i18n/translate.ts';
-import { nameAt } from '../../protocol/deployment.ts';
 import type { ResilienceReport } from '../../protocol/ResilienceReport.ts';
 import type { Explanation } from '../../sentences/explainWords.ts';
-import { describeVerdict } from '../../sentences/safety/resilienceWords.ts';
-import type { Finding, TwinResults } from './CheckReport.ts';
 import { diagnoseTwin, explainTwin } from './explainTwin.ts';
-import { failuresOf, resilienceFindings } from './resilienceFindings.ts';
+import type { OpenTwin } from './OpenTwin.ts';
 
-type Progress = (text: string) => void;
-
-/** @param opened the twin at the time at which it has reached the state in the sources */
-export function testTwin(
-  run: WhatIfRun,
-  opened: Snapshot,
-  t: T,
-  onProgress: Progress,
-): TwinResults {
-  const nameOf = (node: number): string => nameAt(run.setup.processes, node);
-  const { now, report } =
-    tooLargeToTry(run.setup.processes.length) === null
-      ? simulate(run, opened, t, onProgress)
-      : count(run, opened, t);
-  const isExplained = report.isServed || now.causes.some(({ severity }) => severity === 'error');
-  const failing: Finding = { severity: 'error', title: now.state, detail: '', fix: '' };
-  return {
-    findings: [
-      ...(isExplained ? [] : [failing]),
-      ...now.causes,
-      ...resilienceFindings(report, nameOf, t),
-    ],
-    remedies: now.remedies,
-    failures: failuresOf(report, nameOf, t),
-    verdict: describeVerdict(report, nameOf, t),
-  };
-}
-
-interface Tested {
+export interface Tested {
   readonly now: Explanation;
   readonly report: ResilienceReport;
 }
 
-function count(run: WhatIfRun, opened: Snapshot, t: T): Tested {
-  return {
-    now: explainTwin(run, opened, null, t),
-    report: countSingleFailures(engineApi, run.setup, opened.world),
-  };
-}
-
-function simulate(run: WhatIfRun, opened: Snapshot, t: T, onProgress: Progress): Tested {
-  const present = finish(settleFrom(opened, run));
-  const diagnosis = diagnoseTwin(run, present, onProgress);
+/**
+ * The fixes and remedies that the twin could try are commands for running servers. A deployment
+ * that files create gets edits of those files instead.
+ */
+export function testTwin(
+  { twin, run, opened, present }: OpenTwin,
+  t: T,
+  onProgress: (text: string) => void,
+): Tested {
+  const explain = explainTwin.bind(null, run, twin.labels, present?.at ?? opened);
+  const plain = explain(null, t);
+  if (present === null)
+    return { now: plain, report: countSingleFailures(engineApi, run.setup, opened.world) };
+  const isRunning = twin.labels.length === 0;
+  const diagnosis =
+    isRunning || plain.causes.length === 0 ? diagnoseTwin(run, present, onProgress) : null;
   let report: ResilienceReport | null = null;
-  finish(
-    analyzeSettled(run, present, (known) => {
-      const { risks, toTry, isComplete } = (report = known);
-      onProgress(isComplete ? 'Testing fixes' : `Testing failure ${risks.length + 1} of ${toTry}`);
-    }),
-  );
+  const onReport = (known: ResilienceReport): void => {
+    const { risks, toTry, isComplete } = (report = known);
+    onProgress(isComplete ? 'Testing fixes' : `Testing failure ${risks.length + 1} of ${toTry}`);
+  };
+  finish(analyzeSettled(run, present, onReport, isRunning));
   return {
-    now: explainTwin(run, present.at, diagnosis, t),
+    now: diagnosis === null ? plain : explain(diagnosis, t),
     report: must<ResilienceReport>(report, 'the resilience check reports at least once'),
   };
 }

@@ -18,6 +18,7 @@ export type KindName =
   | 'conf'
   | 'deployment'
   | 'commandLine'
+  | 'refused'
   | 'sentinelAnswer'
   | 'sentinelLog'
   | 'serverLog'

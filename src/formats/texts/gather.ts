@@ -116,7 +116,6 @@ function feedbackAfter(
 const COMPLETENESS: readonly KindName[] = [
   'info',
   'sentinelLog',
-  'commandLine',
   'deployment',
   'sentinelAnswer',
   'conf',

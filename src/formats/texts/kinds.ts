@@ -29,6 +29,12 @@ const ANSWER_LINE =
 const YAML_LINE = /^\s*(?:(?:- )?["']?[\w./-]+["']?:(?:\s|$)|\{)/;
 
 export const KINDS: readonly TextKind[] = [
+  // Deployment files and scripts refer to each other, so `readDeployments` reads them together.
+  {
+    name: 'deployment',
+    isLike: (text) => text.has(/^(?:apiVersion: |services:\s*$)/),
+    read: async () => ({}),
+  },
   {
     name: 'clusterNodes',
     isLike: ({ lines }) => lines.some(isNodeLine),
@@ -100,14 +106,12 @@ export const KINDS: readonly TextKind[] = [
   {
     name: 'deployment',
     isLike: ({ lines }) => YAML_LINE.test(lines.find(hasContent) ?? ''),
-    read: async (text, knowledge) =>
-      (await import('./deployment/readYaml.ts')).readYaml(text, knowledge),
+    read: async () => ({}),
   },
   {
     name: 'commandLine',
     isLike: (text) => text.has(/\b(?:redis|valkey)-(?:server|sentinel)\b/),
-    read: async (text, knowledge) =>
-      (await import('./deployment/readCommands.ts')).readCommands(text, knowledge),
+    read: async () => ({}),
   },
 ];
 

@@ -1,7 +1,9 @@
 import type { Translated } from '../../i18n/Translated.ts';
+import { chinese as deployments } from '../deployments/chinese.ts';
 import type { english } from './english.ts';
 
 export const chinese: Translated<typeof english> = {
+  ...deployments,
   is_unknown:
     '无法识别这段文本：请提供 CLUSTER NODES 或 INFO 的输出、redis.conf、sentinel.conf、Compose、Kubernetes 或 Helm 文件，或日志。',
   is_answer:
@@ -83,13 +85,10 @@ export const chinese: Translated<typeof english> = {
   is_serverLog:
     '这是服务器日志。要模拟该部署，请同时提供 redis.conf、INFO 或 CLUSTER NODES 的输出。',
   is_deployment: '这是部署文件。',
+  is_refused: '无法从该文件中读出部署。',
   is_commandLine: '这是服务器的启动命令。',
   is_sentinelAnswer: '这是 SENTINEL 命令的输出。',
   seen_other: '共记录 {{count}} 次，最后一次在 {{at}}。',
-  fileTooManyNodes: '该文件部署了 {{nodes}} 个节点，但最多只能模拟 {{max}} 个。',
-  fileEnvironmentIgnored:
-    '{{name}} 设置了 REPLICATION_MODE，但只有 Bitnami 镜像会读取它，因此该服务以主节点身份启动。',
-  fileEnvironmentIgnored_fix: '请用 --replicaof HOST PORT 启动它。',
   replyDown: '哨兵已将 {{address}} 标记为下线。',
   replyDown_fix: '请重启该节点；如果它已永久下线，请用 SENTINEL RESET 将其移除。',
   replyLinkDown: '副本 {{address}} 与主节点的连接已断开。',
@@ -207,11 +206,7 @@ export const chinese: Translated<typeof english> = {
   assumeClusterRoles:
     '{{servers}} 台服务器按 {{masters}} 个主节点模拟（每个主节点 {{count}} 个副本）。',
   assumeReplicas: '未列出副本，假定每个主节点有 {{count}} 个副本。',
-  assumeRoles:
-    '未给出 {{servers}} 台服务器的角色，假定它们组成主从复制（每个主节点 {{count}} 个副本）。',
-  assumeRolesByName: '根据名称假定以下服务是副本：{{names}}。',
   assumeNoOtherReplicas: '假定主节点只有已发现的副本。',
-  assumeNoChain: '副本的副本按主节点的直接副本模拟。',
   assumeInSync: '即使日志报告了复制问题，模拟开始时所有副本也都已同步。',
   assumeUnsynced:
     '未完成同步的副本在模拟中保持为空，方法是让它使用主节点会拒绝的登录信息。真实的副本可能有旧数据，也可能稍后完成同步。',
@@ -222,11 +217,6 @@ export const chinese: Translated<typeof english> = {
   assumeDefault: '未给出 {{name}}，假定为默认值 {{value}} ms。',
   assumeDefaultSettings: '未读取到的指令均取默认值。',
   assumeLastValue: '以下指令在各来源中不一致，自身取值未知的服务器使用最后一个值：{{names}}。',
-  assumeOneHost: '假定所有服务器运行在同一台机器上，Compose 文件中的容器或脚本启动的进程通常如此。',
-  assumePairedPods:
-    '每个 Pod 含一个服务器和一个哨兵，并假定独占一台机器。只有配置了强制的 Pod 反亲和性规则，Kubernetes 才能保证这一点。',
-  assumePods:
-    '假定每个 Pod 独占一台机器。只有配置了强制的 Pod 反亲和性规则，Kubernetes 才能保证这一点。',
   assumeOwnMachines: '假定每个未给出地址的节点独占一台机器。',
   assumeMachinePerIp: '假定每个地址对应一台独立的机器，但地址不同的容器也可能共用一台机器。',
   assumeHostnames: '主机名被分配了模拟的 IP 地址，并假定节点下线时仍可解析。',
@@ -237,15 +227,6 @@ export const chinese: Translated<typeof english> = {
   assumeRequirepass: '假定服务器要求的密码与 masterauth 相同。',
   assumeMasterauth: '假定副本的 masterauth 是主节点的密码。',
   assumeAuthPass: '假定哨兵的 auth-pass 是服务器的密码。',
-  assumeNoPasswords: '有密码来自变量，因此假定所有登录都能成功，不模拟密码。',
-  assumeUnknownValues: '以下指令的值来自变量，假定为默认值：{{names}}。',
-  assumeVariableDefaults: '假定以下变量未设置，因此使用文件中的默认值：{{names}}。',
-  assumeUnseenConf: '部署文件不包含 {{names}} 的配置。如果另外提供了配置文件，则会使用这些文件。',
-  assumeProduct: '该文件按 {{product}} 的配置读取。',
-  assumeProductDefaults: '假定使用 {{product}} 的以下默认值：{{values}}。',
-  assumeNoOperator: '不模拟 Kubernetes Operator 执行的操作，例如提升副本。',
-  assumeReplicasAttached:
-    '假定副本已连接到主节点，但该 Kubernetes Operator 的某些版本会将它们作为独立的主节点启动。',
   assumeWorkload:
     '假定负载为 {{clients}} 个客户端，每秒共发送 {{rate}} 条命令，其中 {{writes}}% 是写命令。',
   assumeNetwork: '假定所有机器位于同一站点，往返时间为 {{rtt}} ms。',

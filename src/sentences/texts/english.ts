@@ -2,7 +2,10 @@
  * UI strings that give feedback on pasted configuration or command output. The parsers in
  * `formats/texts` return these keys.
  */
+import { english as deployments } from '../deployments/english.ts';
+
 export const english = {
+  ...deployments,
   is_unknown:
     'This text was not recognized. Provide CLUSTER NODES or INFO output, a redis.conf, a sentinel.conf, a Compose, Kubernetes or Helm file, or a log.',
   is_answer:
@@ -94,14 +97,11 @@ export const english = {
   is_serverLog:
     'This is a server log. To simulate the deployment, also provide its redis.conf, INFO or CLUSTER NODES output.',
   is_deployment: 'This is a deployment file.',
+  is_refused: 'No deployment could be read from this file.',
   is_commandLine: 'These are commands that start servers.',
   is_sentinelAnswer: 'This is the output of a SENTINEL command.',
   seen_one: 'Logged at {{at}}.',
   seen_other: 'Logged {{count}} times, last at {{at}}.',
-  fileTooManyNodes: 'The file deploys {{nodes}} nodes, but at most {{max}} can be simulated.',
-  fileEnvironmentIgnored:
-    '{{name}} sets REPLICATION_MODE, which only Bitnami’s images read, so it starts as a master.',
-  fileEnvironmentIgnored_fix: 'Start it with --replicaof HOST PORT.',
   replyDown: 'Sentinel has marked {{address}} as down.',
   replyDown_fix: 'Restart that node. If it has been removed permanently, run SENTINEL RESET.',
   replyLinkDown: 'The replica {{address}} has no link to its master.',
@@ -246,11 +246,7 @@ export const english = {
     'The {{servers}} servers are simulated as {{masters}} masters (replicas per master: {{count}}).',
   assumeReplicas:
     'The replicas are not listed, so the replica count of each master is assumed to be {{count}}.',
-  assumeRoles:
-    'The roles of the {{servers}} servers are not given, so they are simulated as masters with replicas (replicas per master: {{count}}).',
-  assumeRolesByName: 'These services are assumed to be replicas because of their names: {{names}}.',
   assumeNoOtherReplicas: 'The master is assumed to have no replicas besides those that were found.',
-  assumeNoChain: 'A replica of a replica is simulated as a direct replica of the master.',
   assumeInSync:
     'The simulation starts with all replicas in sync, even if the log reports a replication problem.',
   assumeUnsynced:
@@ -264,12 +260,6 @@ export const english = {
   assumeDefaultSettings: 'Directives whose values were not read have their defaults.',
   assumeLastValue:
     'The sources give different values for these directives: {{names}}. A server whose own value is unknown uses the last one.',
-  assumeOneHost:
-    'All servers are assumed to run on one machine, as the containers of a Compose file or the processes of a script do.',
-  assumePairedPods:
-    'Each pod has a server and a Sentinel, and is assumed to run on its own machine. Kubernetes guarantees this only with a required pod anti-affinity rule.',
-  assumePods:
-    'Each pod is assumed to run on its own machine. Kubernetes guarantees this only with a required pod anti-affinity rule.',
   assumeOwnMachines:
     'Each node whose address is not given is assumed to run on a machine of its own.',
   assumeMachinePerIp:
@@ -287,20 +277,6 @@ export const english = {
   assumeRequirepass: 'The servers are assumed to require the password in masterauth.',
   assumeMasterauth: 'The replicas are assumed to have the master’s password in masterauth.',
   assumeAuthPass: 'The Sentinels are assumed to have the servers’ password in auth-pass.',
-  assumeNoPasswords:
-    'A password comes from a variable, so all logins are assumed to work and no password is simulated.',
-  assumeUnknownValues:
-    'These directives come from variables, so their defaults are assumed: {{names}}.',
-  assumeVariableDefaults:
-    'These variables are assumed to be unset, so the file’s defaults apply: {{names}}.',
-  assumeUnseenConf:
-    'The deployment file does not contain the configuration of {{names}}. Separate configuration files are used if you provide them.',
-  assumeProduct: 'The file is read as the settings of {{product}}.',
-  assumeProductDefaults: 'These defaults of {{product}} are assumed: {{values}}.',
-  assumeNoOperator:
-    'Actions of the Kubernetes operator, such as promoting a replica, are not simulated.',
-  assumeReplicasAttached:
-    'The replicas are assumed to be attached to a master, although some versions of this Kubernetes operator start them as independent masters.',
   assumeWorkload:
     'The workload is assumed to be {{clients}} clients that send {{rate}} commands per second, of which {{writes}} % are writes.',
   assumeNetwork:

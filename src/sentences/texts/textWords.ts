@@ -15,6 +15,11 @@ export function describeAdvice(t: T, { code, params }: Fact): string | null {
   return lookUp(t, `${code}_fix`, params);
 }
 
+/** Adds the reason for a problem, or returns null if the first sentence is enough. */
+export function describeDetail(t: T, { code, params }: Fact): string | null {
+  return lookUp(t, `${code}_detail`, params);
+}
+
 /** Says what kind of text was read. Returns null for the kinds that describe a deployment. */
 export function describeKind(t: T, kind: KindName): string | null {
   return lookUp(t, `is_${kind}`, {});
@@ -22,8 +27,16 @@ export function describeKind(t: T, kind: KindName): string | null {
 
 /** Returns the kind of a text and each of its facts, with the fix if there is one. */
 export function describeFeedback(t: T, { kind, facts }: TextFeedback): readonly string[] {
-  const sentences = facts.flatMap((fact) => [describeFact(t, fact), describeAdvice(t, fact)]);
+  const sentences = facts.flatMap((fact) => [
+    placeOf(fact) + describeFact(t, fact),
+    describeAdvice(t, fact),
+  ]);
   return [describeKind(t, kind), ...sentences].filter((sentence) => sentence !== null);
+}
+
+/** A refusal has its place in its own sentence. */
+function placeOf({ file, line, params }: Fact): string {
+  return file === undefined || 'file' in params ? '' : `${file}:${line}: `;
 }
 
 function lookUp(t: T, name: string, params: Params): string | null {

@@ -61,9 +61,8 @@ export function ImportedDeployment({ form, gathered }: ImportedDeploymentProps) 
 }
 
 function addressesOf(form: SetupForm, t: T): readonly string[] {
-  return (
-    form.layout?.nodes?.map(({ ip, port }) => `${ip}:${port}`) ??
-    twinRunOf(form)?.places.map(([address, node]) => t('setup.filePlace', { address, node })) ??
-    []
-  );
+  const places = twinRunOf(form)?.places ?? [];
+  if (places.length > 0)
+    return places.map(([address, node]) => t('setup.filePlace', { address, node }));
+  return form.layout?.nodes?.map(({ ip, port }) => `${ip}:${port}`) ?? [];
 }

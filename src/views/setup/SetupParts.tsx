@@ -14,6 +14,7 @@ import { TextFeedbackList } from './TextFeedbackList.tsx';
 import styles from './SetupDialog.module.css';
 import { canSettle, configOf, formOnServer, rowsOf, type SetupForm } from './setupForm.ts';
 import { NETWORK_ROWS, START_ROWS, WORKLOAD_ROWS } from './setupRows.ts';
+import { DeploymentChoice } from './DeploymentChoice.tsx';
 import { ImportedDeployment } from './ImportedDeployment.tsx';
 import { ServerField } from './ServerField.tsx';
 
@@ -49,6 +50,7 @@ export function SetupParts(props: SetupPartsProps) {
   const setConfig = (config: SetupForm['config']) => onChange({ config });
   return (
     <>
+      <DeploymentChoice />
       <TextFeedbackList feedback={gathered.feedback} />
       <ModeChoice form={form} onChange={(chosen) => onChange({ mode: chosen })} />
       <ImportedDeployment form={form} gathered={gathered} />

@@ -118,6 +118,7 @@ export const chinese: Translated<typeof english> = {
   noteSites: '{{sites}} 个机房',
   nodesMore: '另有 {{more}} 个',
   noteStrangers: '节点未加入集群',
+  importedChoice: '部署（这些文件中共有 {{deployments}} 个）',
   importedTitle: '你的部署',
   assumptions: '假设',
   introNoDeployment: '这段文本没有描述任何部署，无法据此启动模拟。',

@@ -123,6 +123,7 @@ export const english = {
   noteSettled: 'already running for an hour',
   noteCold: 'cold start',
   noteSites: '{{sites}} sites',
+  importedChoice: 'Deployment ({{deployments}} in these files)',
   importedTitle: 'Your deployment',
   assumptions: 'Assumptions',
   introNoDeployment:

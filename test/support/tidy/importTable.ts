@@ -21,7 +21,7 @@ const IMPORT_TABLE: Readonly<Record<string, FolderRule>> = {
   'formats/setup': { folders: ['base', 'protocol'], packages: [] },
   engine: { folders: ['base', 'protocol', 'formats/setup'], packages: [] },
   scenarios: { folders: ['base', 'protocol', 'formats/setup'], packages: [] },
-  formats: { folders: ['base', 'protocol', 'scenarios'], packages: ['yaml'] },
+  formats: { folders: ['base', 'protocol', 'scenarios'], packages: ['yaml', 'unbash'] },
   analysis: { folders: ['base', 'protocol', 'engine', 'scenarios', 'formats'], packages: [] },
   // This folder has the lesson data and the player. The page and the tests supply the host.
   lessons: { folders: ['base', 'protocol', 'scenarios', 'formats', 'analysis'], packages: [] },

@@ -1,6 +1,7 @@
 /** The servers and Sentinels of a deployment without Cluster, as far as a text reveals them. */
 import type { Directives } from '../../../protocol/Directives.ts';
 import { NODES_MAX } from '../../../protocol/limits.ts';
+import type { SentinelFile } from '../sentinelConf/SentinelFile.ts';
 import { NO_ADDRESS, type Address } from './Address.ts';
 
 /**
@@ -12,7 +13,15 @@ import { NO_ADDRESS, type Address } from './Address.ts';
  */
 export type LinkFault = 'unsynced' | 'unlisted' | 'staleLogin';
 
-export interface KnownServer extends Address {
+/** A node that a deployment file creates. */
+export interface Deployed {
+  /** The name of its pod or service. */
+  readonly label?: string;
+  /** Nodes with the same value share a machine. */
+  readonly machine?: string;
+}
+
+export interface KnownServer extends Address, Deployed {
   /** Directives that are known to apply to this server. */
   readonly config?: Directives;
   /** Servers with different run IDs or configuration files are distinct, whatever their address. */
@@ -35,7 +44,9 @@ export interface ServerGroup {
   readonly isPartial?: boolean;
 }
 
-export interface KnownSentinel extends Address {
+export interface KnownSentinel extends Address, Deployed {
+  /** The Sentinel's own file, if it differs from that of the others. */
+  readonly file?: SentinelFile;
   readonly id?: string;
   /** The names of the masters that it monitors. If absent, it monitors all of them. */
   readonly watches?: readonly string[];

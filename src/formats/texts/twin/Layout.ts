@@ -3,7 +3,6 @@ import type { Mode } from '../../../protocol/deployment.ts';
 import type { Directives } from '../../../protocol/Directives.ts';
 import type { NodeLine } from '../clusterNodes/NodeLine.ts';
 import type { FileMaster } from '../sentinelConf/SentinelFile.ts';
-import type { Placement } from '../topology/Counts.ts';
 import type { KnownSentinel, ServerGroup } from '../topology/ServerGroup.ts';
 
 export interface Layout {
@@ -13,8 +12,6 @@ export interface Layout {
   /** The masters and replicas of a deployment without Cluster. */
   readonly groups: readonly MonitoredGroup[];
   readonly sentinels: readonly KnownSentinel[];
-  /** Null if the nodes' addresses decide which of them share a machine. */
-  readonly placement: Placement | null;
   /** Directives that every Sentinel has about itself. */
   readonly sentinelConfig: Directives;
   /** Directives for the replicas whose own configuration is unknown. */
@@ -41,6 +38,11 @@ export function optionKey({ name }: Pick<Monitor, 'name'>, option: string): stri
 
 export function monitorsOf({ groups }: Pick<Layout, 'groups'>): readonly Monitor[] {
   return groups.flatMap(({ monitor }) => monitor ?? []);
+}
+
+/** Whether a deployment file lists the nodes, and thus all their settings and their machines. */
+export function isDeployed({ nodes, groups }: Pick<Layout, 'nodes' | 'groups'>): boolean {
+  return (nodes?.[0] ?? groups[0]?.master)?.machine !== undefined;
 }
 
 /** Whether the Sentinels refer to a server by its hostname. */

@@ -9,4 +9,6 @@ export interface TwinRun {
   readonly atUs: number;
   /** Maps the addresses and service names in the texts to the nodes that represent them. */
   readonly places: readonly (readonly [address: string, node: string])[];
+  /** The name of each node in the deployment files. The list is empty unless they list every node. */
+  readonly labels: readonly string[];
 }

@@ -2,7 +2,7 @@
 import { fact, type Fact } from '../TextReading.ts';
 import { isIp, isLoopback, type Address } from '../topology/Address.ts';
 import { membersOf } from '../topology/ServerGroup.ts';
-import type { Layout } from './Layout.ts';
+import { isDeployed, type Layout } from './Layout.ts';
 
 export function hostsOf({ groups, sentinels, nodes }: Layout): readonly (string | null)[] {
   if (nodes !== null) return nodes.map(({ ip }) => ip || null);
@@ -22,23 +22,16 @@ export function loopbackHostOf(layout: Layout): string | null {
  * Whether the Sentinels share machines with the servers. If all Sentinels with a known address do,
  * the others probably do too.
  */
-export function hasSentinelsBesideServers({ groups, sentinels, placement }: Layout): boolean {
-  if (placement !== null) return placement === 'paired';
+export function hasSentinelsBesideServers({ groups, sentinels }: Layout): boolean {
   const servers = groups.flatMap(membersOf);
   const isBeside = ({ host }: Address) => servers.some((server) => server.host === host);
   const known = sentinels.filter(({ host }) => host !== null);
   return known.length > 0 && known.every(isBeside);
 }
 
-const PLACEMENTS = {
-  together: 'assumeOneHost',
-  paired: 'assumePairedPods',
-  pods: 'assumePods',
-} as const;
-
 /** @param sentinels the number of Sentinels in the twin */
 export function placementAssumptions(layout: Layout, sentinels: number): readonly Fact[] {
-  if (layout.placement !== null) return [fact(PLACEMENTS[layout.placement])];
+  if (isDeployed(layout)) return [];
   const known = hostsOf(layout).filter((host) => host !== null);
   if (known.length === 0) return [fact('assumeOwnMachines')];
   const hasOpenServers = layout.groups.some(

@@ -5,14 +5,18 @@
  */
 import type { Directives } from '../../../protocol/Directives.ts';
 import { fact, type Fact } from '../TextReading.ts';
-import { optionKey, type Monitor } from './Layout.ts';
+import { isDeployed, optionKey, type Monitor } from './Layout.ts';
 import { mapServers, serversOf } from './Members.ts';
 import { without, type Settings } from './planSettings.ts';
 
 /** @param hasSentinelConf whether the Sentinels' options come from a complete sentinel.conf */
 export function planAccess(given: Settings, hasSentinelConf: boolean, assumed: Fact[]): Settings {
   const open = withoutProtectedMode(given, assumed);
-  const complete = withMasterauth(withRequirepass(withKnownUsers(open, assumed), assumed), assumed);
+  const known = withKnownUsers(open, assumed);
+  // A deployment file shows both sides of each login.
+  const complete = isDeployed(known.layout)
+    ? known
+    : withMasterauth(withRequirepass(known, assumed), assumed);
   const groups = complete.layout.groups.map((group) => {
     const config = { ...complete.config, ...group.master.config };
     const monitor = group.monitor && withAuthPass(group.monitor, config, hasSentinelConf, assumed);

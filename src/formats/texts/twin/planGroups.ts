@@ -31,18 +31,18 @@ export function planGroups(
 ): GroupPlan {
   const parts = withoutTunnels(given);
   const monitors = counts.mode === 'sentinel' ? (watched?.conf.sentinels?.masters ?? []) : [];
-  const known = knownGroups(parts, counts);
-  const open = padded([], counts.masters ?? Math.max(1, monitors.length));
+  const known = knownGroups(parts);
+  const open = padded([], Math.max(1, monitors.length));
   const groups = known.length > 0 ? known : open.map((master) => ({ master, replicas: null }));
   const topology = {
     masters: groups.length,
-    replicasPerMaster: countReplicas(groups, counts, assumed),
+    replicasPerMaster: countReplicas(groups, counts.mode, assumed),
     emptyNodes: 0,
     start: 'formed',
     mode: 'standalone',
   } as const;
   if (counts.mode !== 'sentinel') return { groups, sentinels: [], topology };
-  const { sentinels, count } = knownSentinels(parts, counts, assumed);
+  const { sentinels, count } = knownSentinels(parts, assumed);
   const monitored = withMonitors(groups, monitors, count, assumed);
   const options = optionsOf(monitorsOf({ groups: monitored }), assumed);
   return {
@@ -76,47 +76,45 @@ function withoutTunnels(parts: readonly TopologyPart[]): readonly TopologyPart[]
  * A file that deploys the servers lists all of them, so it is used alone. Otherwise the texts are
  * merged, and the replies of running servers override files and logs, which may be out of date.
  */
-function knownGroups(parts: readonly TopologyPart[], counts: Counts): readonly ServerGroup[] {
-  if (counts.placement !== undefined)
-    return parts.findLast((part) => part.counts.placement && part.groups.length > 0)?.groups ?? [];
+function knownGroups(parts: readonly TopologyPart[]): readonly ServerGroup[] {
+  const deployed = deployedPart(parts);
+  if (deployed !== undefined) return deployed.groups;
   const isLive = ({ kind }: TopologyPart) => Number(kind === 'info' || kind === 'sentinelAnswer');
   return mergeGroups(
     parts.toSorted((a, b) => isLive(a) - isLive(b)).flatMap((part) => part.groups),
   );
 }
 
+function deployedPart(parts: readonly TopologyPart[]): TopologyPart | undefined {
+  return parts.findLast(({ kind, groups }) => kind === 'deployment' && groups.length > 0);
+}
+
 function countReplicas(
   groups: readonly ServerGroup[],
-  { mode, replicas, servers }: Counts & { readonly mode: Exclude<Mode, 'cluster'> },
+  mode: Exclude<Mode, 'cluster'>,
   assumed: Fact[],
 ): number {
   if (groups.some((group) => group.isPartial && group.replicas !== null))
     assumed.push(fact('assumeNoOtherReplicas'));
   if (groups.every((group) => group.replicas !== null)) return groups[0]?.replicas?.length ?? 0;
-  if (replicas !== undefined) return replicas;
-  const count =
-    servers === undefined
-      ? ASSUMED_REPLICAS[mode]
-      : Math.max(0, Math.floor(servers / groups.length) - 1);
-  if (servers === undefined) assumed.push(fact('assumeReplicas', { count }));
-  else if (count > 0) assumed.push(fact('assumeRoles', { servers, count }));
-  return count;
+  assumed.push(fact('assumeReplicas', { count: ASSUMED_REPLICAS[mode] }));
+  return ASSUMED_REPLICAS[mode];
 }
 
 function knownSentinels(
   parts: readonly TopologyPart[],
-  { placement }: Counts,
   assumed: Fact[],
 ): { readonly sentinels: readonly KnownSentinel[]; readonly count: number } {
-  const used = parts.filter(({ counts }) => !placement || counts.placement !== undefined);
+  const deployed = deployedPart(parts)?.sentinels ?? [];
+  if (deployed.length > 0) return { sentinels: deployed, count: deployed.length };
   const files = parts.filter((part) => part.kind === 'conf' && part.counts.mode === 'sentinel');
   const stated = Math.max(
     files.length > 1 ? files.length : 0,
-    ...used.map(({ counts }) => counts.sentinels ?? 0),
+    ...parts.map(({ counts }) => counts.sentinels ?? 0),
   );
   const count = stated || ASSUMED_SENTINELS;
   if (stated === 0) assumed.push(fact('assumeSentinels', { count }));
-  const listed = placement ? [] : mergeSentinels(parts.flatMap((part) => part.sentinels));
+  const listed = mergeSentinels(parts.flatMap((part) => part.sentinels));
   // A Sentinel that was queried under another address than its peers use appears twice.
   const isSurplus = (one: KnownSentinel) => one.isSelf === true && listed.length > count;
   const located = listed.filter((one) => !isSurplus(one) || one.host !== null);

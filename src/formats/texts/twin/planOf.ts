@@ -13,7 +13,7 @@ import { proposedServer } from '../originOf.ts';
 import type { ConfDirective } from '../readRedisConf.ts';
 import { fact, type Fact } from '../TextReading.ts';
 import { mergeCounts, type Counts } from '../topology/Counts.ts';
-import type { Layout } from './Layout.ts';
+import { isDeployed, type Layout } from './Layout.ts';
 import { placementAssumptions } from './placement.ts';
 import { planAccess } from './planAccess.ts';
 import { planGroups, type GroupPlan } from './planGroups.ts';
@@ -43,14 +43,13 @@ export function planOf(given: Gathered, current: ServerName): Plan | null {
   const nodes = mode === 'cluster' ? gathered.nodes : null;
   const { topology, ...servers } =
     mode === 'cluster'
-      ? planCluster(gathered, counts, assumed)
+      ? planCluster(gathered, assumed)
       : planGroups(gathered, { ...counts, mode }, assumed);
   const layout: Layout = {
     ...servers,
     groups: withBoundMasters(servers.groups, gathered),
     mode,
     nodes,
-    placement: nodes === null ? (counts.placement ?? null) : null,
     sentinelConfig: watched?.conf.sentinels?.own ?? {},
     replicaConfig: {},
   };
@@ -61,7 +60,11 @@ export function planOf(given: Gathered, current: ServerName): Plan | null {
   const server = chooseServer(gathered, current, assumed);
   const planned = planSettings(gathered, layout, assumed);
   return {
-    ...planState(planAccess(planned, watched?.kind === 'conf', assumed), gathered, assumed),
+    ...planState(
+      planAccess(planned, watched?.kind === 'conf' || isDeployed(layout), assumed),
+      gathered,
+      assumed,
+    ),
     isModeOpen: parts.every((part) => Object.keys(part.counts).length + part.groups.length === 0),
     server,
     topology,
@@ -98,34 +101,20 @@ function chooseMode(
   const names = Object.keys(configOfAll(given.settings));
   const mode =
     !hasGroups && names.some((name) => name.startsWith('cluster-')) ? 'cluster' : 'replication';
-  if (counts.servers !== 1)
-    assumed.push(fact(mode === 'cluster' ? 'assumeCluster' : 'assumeNoFailover'));
+  assumed.push(fact(mode === 'cluster' ? 'assumeCluster' : 'assumeNoFailover'));
   return { gathered, counts, mode };
 }
 
-function planCluster({ nodes, settings }: Gathered, counts: Counts, assumed: Fact[]): GroupPlan {
+function planCluster({ nodes, settings }: Gathered, assumed: Fact[]): GroupPlan {
   if (configOfAll(settings)['cluster-node-timeout'] === undefined)
     assumed.push(fact('assumeDefault', { name: 'cluster-node-timeout', value: NODE_TIMEOUT_MS }));
   const listed = nodes?.filter(({ master }) => master === null).length ?? 0;
+  if (nodes === null)
+    assumed.push(fact('assumeClusterSize', { masters: CLUSTER_MASTERS, count: 1 }));
   const [masters, replicasPerMaster] =
-    nodes === null ? clusterSize(counts, assumed) : [listed, Number(listed < nodes.length)];
+    nodes === null ? [CLUSTER_MASTERS, 1] : [listed, Number(listed < nodes.length)];
   const topology = { masters, replicasPerMaster, emptyNodes: 0, start: 'formed' } as const;
   return { topology, groups: [], sentinels: [] };
-}
-
-/** Returns the number of masters, and the number of replicas that each has. */
-function clusterSize(counts: Counts, assumed: Fact[]): readonly [number, number] {
-  const { servers = 0 } = counts;
-  const count =
-    counts.replicas ?? Number(servers >= 2 * CLUSTER_MASTERS || servers < CLUSTER_MASTERS);
-  if (counts.masters === undefined && servers < Math.max(CLUSTER_MASTERS, 1 + count)) {
-    assumed.push(fact('assumeClusterSize', { masters: CLUSTER_MASTERS, count }));
-    return [CLUSTER_MASTERS, count];
-  }
-  const masters = counts.masters ?? Math.floor(servers / (1 + count));
-  if (counts.replicas === undefined || (servers > 0 && masters * (1 + count) !== servers))
-    assumed.push(fact('assumeClusterRoles', { servers, masters, count }));
-  return [masters, count];
 }
 
 /** A quorum that one text had to assume no longer matters if a better text is used instead. */

@@ -6,7 +6,7 @@ import type { ProcessSetup } from '../../../protocol/RunSetup.ts';
 import { shardLetter } from '../../setup/expandSetup.ts';
 import { hostnameOf } from '../../setup/hostnameOf.ts';
 import { SETTLED_US } from '../clusterNodes/runOfNodes.ts';
-import { isIp, isSameAddress, type Address } from '../topology/Address.ts';
+import { isIp, isSameAddress } from '../topology/Address.ts';
 import { padded, type KnownSentinel, type KnownServer } from '../topology/ServerGroup.ts';
 import {
   MONITOR_DEFAULTS,
@@ -51,6 +51,7 @@ export function runOfGroups(counted: CountedSetup, layout: Layout): TwinRun {
   const delayS = Number(common.config['repl-diskless-sync-delay'] ?? SYNC_DELAY_S);
   const syncedUs = SETTLED_US + delayS * 1_000_000;
   const down = nodes.flatMap(({ known }, node) => (known.isDown ? [node] : []));
+  const labels = nodes.flatMap(({ known }) => known.label ?? []);
   const noticeUs = down.length === 0 ? 0 : (topology.sentinels?.downAfterMs ?? 0) * 1_000;
   return {
     setup: {
@@ -67,6 +68,7 @@ export function runOfGroups(counted: CountedSetup, layout: Layout): TwinRun {
     places: nodes.flatMap(({ known: { host, port }, process }) =>
       host === null ? [] : [[port === null ? host : `${host}:${port}`, process.name] as const],
     ),
+    labels: labels.length === nodes.length ? labels : [],
   };
 }
 
@@ -95,7 +97,8 @@ class GroupBuilder {
         const process = { kind: 'server', name: `${name}/${place + 1}`, shard, config } as const;
         return this.#find(known) ?? this.#add(known, process, this.#machineOf(known));
       });
-      const addresses = nodes.map((node) => this.#addressOf(node));
+      // A replica that Sentinels knew by both its name and its IP address would count as two.
+      const addresses = nodes.map((node) => this.#addressOf(node, this.#announces(node.known)));
       return monitor ? [{ monitor, master: this.#addressOf(master), replicas: addresses }] : [];
     });
   }
@@ -107,9 +110,15 @@ class GroupBuilder {
     padded(sentinels, counts.count).forEach((known: KnownSentinel, place) => {
       const lines = monitored
         .filter(({ monitor }) => known.watches?.includes(monitor.name) ?? true)
-        .map((one) => linesOf(isOnly ? { ...one, monitor: withCounts(one.monitor, counts) } : one));
+        .map((one) => {
+          const own = known.file?.masters.find(({ name }) => name === one.monitor.name);
+          return linesOf({
+            ...one,
+            monitor: own ?? (isOnly ? withCounts(one.monitor, counts) : one.monitor),
+          });
+        });
       const id = known.id === undefined ? {} : { 'sentinel myid': known.id };
-      const config: Directives = Object.assign({}, sentinelConfig, id, ...lines);
+      const config: Directives = Object.assign({}, known.file?.own ?? sentinelConfig, id, ...lines);
       const machine = (known.host === null ? free.shift() : undefined) ?? this.#machineOf(known);
       this.#add(known, { kind: 'sentinel', name: `S${place + 1}`, shard: -1, config }, machine);
     });
@@ -124,8 +133,11 @@ class GroupBuilder {
   }
 
   /** Sentinels may monitor one server under several names. */
-  #find(address: Address): Node | undefined {
-    return this.nodes.find(({ known }) => isSameAddress(known, address));
+  #find(server: KnownServer): Node | undefined {
+    const { label } = server;
+    return this.nodes.find(({ known }) =>
+      label ? known.label === label : isSameAddress(known, server),
+    );
   }
 
   #addMaster(known: KnownServer): Node {
@@ -137,23 +149,29 @@ class GroupBuilder {
 
   #add(known: Node['known'], process: Omit<ProcessSetup, 'host' | 'port'>, host: number): Node {
     const wanted = known.port ?? (holdsData(process) ? SERVER_PORT : SENTINEL_PORT);
-    const node = {
-      known,
-      process: { ...process, host, port: this.machines.takePort(host, wanted) },
-    };
+    const config = { ...process.config, 'replica-announce-ip': hostnameOf(process.name) };
+    const announced = holdsData(process) && this.#announces(known) && { config };
+    const port = this.machines.takePort(host, wanted);
+    const node = { known, process: { ...process, ...announced, host, port } };
     this.nodes.push(node);
     return node;
   }
 
-  #machineOf({ host }: Address): number {
-    const { placement } = this.#layout;
-    if (placement === null) return this.machines.machineOf(host ?? this.#loopback);
-    return this.machines.machineOf(placement === 'together' ? 'host' : null);
+  #machineOf({ host, machine }: Node['known']): number {
+    return this.machines.machineOf(machine ?? host ?? this.#loopback);
+  }
+
+  #isNamed({ host }: Node['known']): boolean {
+    return usesHostnames(this.#layout) && !isIp(host ?? '');
+  }
+
+  #announces(known: Node['known']): boolean {
+    const announces = this.#layout.sentinelConfig['sentinel announce-hostnames']?.toLowerCase();
+    return announces === 'yes' && this.#isNamed(known);
   }
 
   /** The simulated resolver knows each node by its own name, not by the name in the texts. */
-  #addressOf({ known, process }: Node): string {
-    const isNamed = usesHostnames(this.#layout) && !isIp(known.host ?? '');
+  #addressOf({ known, process }: Node, isNamed = this.#isNamed(known)): string {
     const host = isNamed ? hostnameOf(process.name) : this.machines.hosts[process.host]?.ip;
     return `${host} ${process.port}`;
   }

@@ -7,20 +7,18 @@ import { runOfGroups } from './runOfGroups.ts';
 import type { TwinRun } from './TwinRun.ts';
 
 export function runOfLayout(counted: CountedSetup, layout: Layout): TwinRun {
-  if (layout.mode !== 'cluster') return runOfGroups(counted, layout);
-  if (layout.nodes !== null) {
-    const start = counted.settled ? 'settled' : 'cold';
-    return { ...runOfNodes(layout.nodes, counted, counted.config, start), places: [] };
+  const { mode, nodes } = layout;
+  if (mode !== 'cluster') return runOfGroups(counted, layout);
+  if (nodes === null) {
+    const atUs = counted.settled ? SETTLED_US : 0;
+    return { setup: expandSetup(counted), inputs: [], atUs, places: [], labels: [] };
   }
-  const setup = expandSetup(counted);
-  const together = {
-    hosts: setup.hosts.slice(0, 1),
-    processes: setup.processes.map((process) => ({ ...process, host: 0 })),
-  };
-  return {
-    setup: layout.placement === 'together' ? { ...setup, ...together } : setup,
-    inputs: [],
-    atUs: counted.settled ? SETTLED_US : 0,
-    places: [],
-  };
+  const run = runOfNodes(nodes, counted, counted.config, counted.settled ? 'settled' : 'cold');
+  const byId = new Map(nodes.map((node) => [node.id, node]));
+  const named = run.setup.processes.flatMap(({ name, files }) => {
+    const id = typeof files?.nodesConf === 'object' ? files.nodesConf.id : undefined;
+    const label = byId.get(id ?? '')?.label;
+    return label === undefined ? [] : [[label, name] as const];
+  });
+  return { ...run, places: named, labels: named.map(([label]) => label) };
 }

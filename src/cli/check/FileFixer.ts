@@ -1,0 +1,195 @@
+/** Tests a fix as an edit of the user's files: it applies the edit, reads the files again, and simulates them. */
+import { majorityOf } from '../../analysis/resilience/countSurvivors.ts';
+import { VOTERS_MIN } from '../../analysis/resilience/proposeFixes.ts';
+import { formatDuration } from '../../charts/time/formatTime.ts';
+import { sizeOf } from '../../formats/deployment/assemble/Deployment.ts';
+import { applyEdits, diffOf, joinChanges, type Change } from '../../formats/deployment/Change.ts';
+import type { ReadDeployment } from '../../formats/deployment/readDeployments.ts';
+import { Refusal } from '../../formats/deployment/Refusal.ts';
+import {
+  repairOf,
+  resize,
+  setDirective,
+  setFailureTimeout,
+  spread,
+} from '../../formats/deployment/repairs.ts';
+import type { Topology } from '../../formats/deployment/Workload.ts';
+import type { Fact } from '../../formats/texts/TextReading.ts';
+import type { DomainFailure, Obstacle } from '../../protocol/ResilienceReport.ts';
+import type { Finding } from './CheckReport.ts';
+import { Deployed } from './Deployed.ts';
+import type { OpenTwin } from './OpenTwin.ts';
+import type { Files } from './readSources.ts';
+
+export type TestedFix = Pick<Finding, 'fix' | 'diff'>;
+
+/** Returns the next edit, or null if none is known, or a sentence with the result once the goal is reached. */
+type Goal = (now: Deployed) => Change | null | string;
+
+/** An edit may uncover another obstacle, as Sentinels do that have no replica to promote. */
+const EDITS_MAX = 3;
+/** A failover takes about this much longer than the timeout. A cluster needs up to one more timeout to agree. */
+const ELECTION_MS = 2_000;
+const TIMEOUT_MS_MIN = 1_000;
+
+export class FileFixer {
+  readonly #start: Deployed;
+  readonly #files: Files;
+  readonly #open: (read: ReadDeployment) => OpenTwin | null;
+
+  constructor(start: Deployed, files: Files, open: (read: ReadDeployment) => OpenTwin | null) {
+    this.#start = start;
+    this.#files = files;
+    this.#open = open;
+  }
+
+  /** Makes the loss of any one pod survivable. */
+  forPods(): Promise<TestedFix | null> {
+    return this.#reach((now) => {
+      const obstacles = now.weakPods().flatMap((failure) => failure.obstacles);
+      return obstacles.length > 0
+        ? remove(now.read, obstacles)
+        : survival(now, 'the loss of a master');
+    });
+  }
+
+  /** Makes the masters accept writes that they reject for lack of replicas. */
+  forRejectedWrites(): Promise<TestedFix | null> {
+    return this.#reach((now) => {
+      const { replicas } = sizeOf(now.read.deployment);
+      return now.open.isServing
+        ? 'the edited files then accept writes'
+        : setDirective(now.read, 'min-replicas-to-write', Math.max(0, replicas - 1));
+    });
+  }
+
+  forPlacement(topology: Topology): Promise<TestedFix | null> {
+    const failure = `the loss of a ${topology}, in the worst placement that is still allowed`;
+    return this.#reach((now) =>
+      now.worstPlacement(topology) ? spread(now.read, topology) : survival(now, failure),
+    );
+  }
+
+  forFact(fact: Fact): Promise<TestedFix | null> {
+    return this.#reach((now) => {
+      const same = now.read.reading.facts?.find(({ code }) => code === fact.code);
+      if (same !== undefined) return repairOf(now.read, same);
+      return now.open.isServing
+        ? 'the edited files no longer have this problem, and accept writes'
+        : null;
+    });
+  }
+
+  forOutage({ place, inputs }: DomainFailure, limitUs: number): Promise<TestedFix | null> {
+    const spareMs = limitUs / 1_000 - ELECTION_MS;
+    const timeoutMs =
+      Math.floor(spareMs / (this.#start.read.deployment.isCluster ? 2_000 : 1_000)) * 1_000;
+    return this.#reach((now) => {
+      if (now === this.#start)
+        return timeoutMs < TIMEOUT_MS_MIN ? null : setFailureTimeout(now.read, timeoutMs);
+      const result = now.open.simulate({ place, inputs });
+      return result?.unserved === 0 && result.outageUs <= limitUs
+        ? resumption(result.outageUs, 'the same failure')
+        : null;
+    });
+  }
+
+  async #reach(goal: Goal): Promise<TestedFix | null> {
+    const edited = new Map<string, string>();
+    const settings: string[] = [];
+    let now: Deployed | null = this.#start;
+    for (let edits = 0; now !== null; edits++) {
+      const step = goal(now);
+      if (typeof step === 'string')
+        return edits === 0 ? null : this.#describe(settings, edited, step);
+      if (step === null || edits === EDITS_MAX) return null;
+      settings.push(...step.settings);
+      for (const file of new Set(step.edits.map((edit) => edit.file)))
+        edited.set(
+          file,
+          applyEdits(
+            now.read.texts.get(file) ?? '',
+            step.edits.filter((edit) => edit.file === file),
+          ),
+        );
+      now = await this.#readAgain(edited);
+    }
+    return null;
+  }
+
+  /** Returns null if the edit has broken the files, or has brought a new problem. */
+  async #readAgain(edited: ReadonlyMap<string, string>): Promise<Deployed | null> {
+    const { read: before } = this.#start;
+    const again = await this.#files.readAgain(edited).catch((thrown: unknown) => {
+      if (thrown instanceof Refusal) return null;
+      throw thrown;
+    });
+    const isSameList = again?.deployments.length === this.#files.deployments.length;
+    const read = isSameList
+      ? (again.deployments.find(({ deployment }) => deployment.name === before.deployment.name) ??
+        again.deployments[this.#files.deployments.indexOf(before)])
+      : undefined;
+    const isOld = ({ code }: Fact): boolean =>
+      before.reading.facts?.some((fact) => fact.code === code) === true;
+    const open = read?.reading.facts?.every(isOld) ? this.#open(read) : null;
+    return read === undefined || open === null ? null : new Deployed(read, open);
+  }
+
+  #describe(
+    settings: readonly string[],
+    edited: ReadonlyMap<string, string>,
+    result: string,
+  ): TestedFix {
+    // A later value of a key replaces the earlier one.
+    const last = new Map(settings.map((setting) => [setting.replace(/:? \S+$/, ''), setting]));
+    const list = new Intl.ListFormat('en-GB').format(last.values());
+    const diffs = [...edited].map(([file, text]) =>
+      diffOf(file, this.#start.read.texts.get(file) ?? '', text),
+    );
+    return { fix: `Set ${list}. Tested: ${result}.`, diff: diffs.join('\n') };
+  }
+}
+
+function resumption(outageUs: number, failure: string): string {
+  return `writes then resume ${formatDuration(outageUs)} after ${failure}`;
+}
+
+/** Simulates the loss of the first master's pod, or returns null if writes do not resume. */
+function survival(now: Deployed, failure: string): string | null {
+  const loss = now.open.layout.losses.find(
+    (one) => one.place.masters.length > 0 && now.isOnePod(one),
+  );
+  const result = loss && now.open.isServing ? now.open.simulate(loss) : null;
+  return result?.unserved === 0 && result.servedAfterUs >= 0
+    ? resumption(result.outageUs, failure)
+    : null;
+}
+
+function remove(read: ReadDeployment, obstacles: readonly Obstacle[]): Change | null {
+  const now = sizeOf(read.deployment);
+  const has = (kind: Obstacle['kind']): boolean => obstacles.some((one) => one.kind === kind);
+  const needed = Math.max(
+    0,
+    ...obstacles.map((one) => (one.kind === 'fewReplicas' ? one.need : 0)),
+  );
+  const size = {
+    masters: has('noMajority') ? Math.max(VOTERS_MIN, now.masters) : now.masters,
+    replicas: Math.max(now.replicas, needed + 1),
+    sentinels: read.deployment.isCluster ? 0 : Math.max(VOTERS_MIN, now.sentinels),
+  };
+  const isLarger =
+    size.masters > now.masters || size.replicas > now.replicas || size.sentinels > now.sentinels;
+  return (
+    (isLarger ? resize(read, size) : null) ??
+    joinChanges([
+      has('noReplica') ? setDirective(read, 'replica-priority', 100, (old) => old === '0') : null,
+      has('noReplica') ? setDirective(read, 'cluster-replica-no-failover', 'no') : null,
+      has('fewSentinels')
+        ? setDirective(read, 'sentinel monitor', majorityOf(now.sentinels))
+        : null,
+      has('fewReplicas')
+        ? setDirective(read, 'min-replicas-to-write', Math.max(0, now.replicas - 1))
+        : null,
+    ])
+  );
+}

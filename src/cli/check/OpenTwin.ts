@@ -1,0 +1,80 @@
+/** A twin that has reached the state in its sources, and is ready for what-if simulations. */
+import type { BlockList } from 'node:net';
+import { playRun, type Snapshot, type WhatIfRun } from '../../analysis/diagnosis/WhatIfRun.ts';
+import { countSurvivors } from '../../analysis/resilience/countSurvivors.ts';
+import type { Loss } from '../../analysis/resilience/failureDomains.ts';
+import { layoutOf, type Layout } from '../../analysis/resilience/Layout.ts';
+import { settleFrom, simulateLoss, type Settled } from '../../analysis/resilience/simulateLoss.ts';
+import { finish } from '../../analysis/Sandbox.ts';
+import { tooLargeToTry } from '../../analysis/tooLargeToTry.ts';
+import { engineApi } from '../../engine/engineApi.ts';
+import type { Gathered } from '../../formats/texts/gather.ts';
+import { twinOf, type Twin } from '../../formats/texts/twinOf.ts';
+import { checkHistory } from '../../formats/validation/checkHistory.ts';
+import { nameAt } from '../../protocol/deployment.ts';
+import type { DomainFailure, DomainFailureResult } from '../../protocol/ResilienceReport.ts';
+import type { ServerName } from '../../protocol/servers/serverNames.ts';
+import { InputError } from './InputError.ts';
+import { inSubnets } from './inSubnets.ts';
+import { withoutPasswords } from './withoutPasswords.ts';
+
+export interface TwinSettings {
+  /** Overrides the server that the sources name. */
+  readonly server?: ServerName;
+  readonly sites?: readonly BlockList[];
+}
+
+export class OpenTwin {
+  readonly twin: Twin;
+  readonly run: WhatIfRun;
+  readonly opened: Snapshot;
+  /** Null if the twin is too large for what-if simulations. */
+  readonly present: Settled | null;
+  readonly layout: Layout;
+
+  constructor(twin: Twin) {
+    this.twin = twin;
+    this.run = { setup: twin.setup, inputs: twin.inputs };
+    this.opened = finish(playRun(engineApi, this.run, twin.atUs)).end;
+    const isSmall = tooLargeToTry(twin.setup.processes.length) === null;
+    this.present = isSmall ? finish(settleFrom(this.opened, this.run)) : null;
+    this.layout = layoutOf(engineApi, twin.setup, (this.present?.at ?? this.opened).world);
+  }
+
+  /** Returns a node's name in the user's files, or else its name in the twin. */
+  readonly nameOf = (node: number): string =>
+    this.twin.labels[node] ?? nameAt(this.twin.setup.processes, node);
+
+  /** Whether the twin accepts all writes, with every replica in sync. */
+  get isServing(): boolean {
+    const { unserved, unlinkedReplicas } = this.present?.measure ?? {};
+    return unserved === 0 && unlinkedReplicas?.length === 0;
+  }
+
+  count(loss: Loss): DomainFailure {
+    return countSurvivors(this.layout, loss);
+  }
+
+  /** Returns null if the twin is too large. */
+  simulate(loss: Loss): DomainFailureResult | null {
+    return this.present && finish(simulateLoss(this.present, this.count(loss))).result;
+  }
+}
+
+/** @returns null if the texts describe no deployment */
+export function openTwin(gathered: Gathered, { server, sites }: TwinSettings): OpenTwin | null {
+  const origin = server && ({ servers: [server], insteadOf: null, isInferred: false } as const);
+  const twin = twinOf(origin ? { ...gathered, origin } : gathered);
+  if (twin === null) return null;
+  const setup = withoutPasswords(sites ? inSubnets(twin.setup, sites) : twin.setup);
+  const checked = checkHistory(engineApi, { ...twin, setup }, 'atUs');
+  if (!checked.ok)
+    throw new InputError(`the deployment cannot be simulated: ${checked.error.text}`);
+  const assumptions = twin.assumptions.filter(({ code }) => !sites || code !== 'assumeNetwork');
+  return new OpenTwin({
+    ...twin,
+    setup: checked.value.setup,
+    inputs: checked.value.inputs,
+    assumptions,
+  });
+}

@@ -1,0 +1,191 @@
+/** Builds the twin of one deployment, tests it, and collects its part of the report. */
+import { deflateRawSync } from 'node:zlib';
+import { engineApi } from '../../engine/engineApi.ts';
+import type { ReadDeployment } from '../../formats/deployment/readDeployments.ts';
+import { encodeLink, linkOnPage } from '../../formats/runs/link.ts';
+import { DEFAULT_SITE_LATENCY_US } from '../../formats/setup/sites.ts';
+import { baseName } from '../../formats/shell/paths.ts';
+import { gather, NOTHING, type Gathered } from '../../formats/texts/gather.ts';
+import { problemsOf, type Problem } from '../../formats/texts/problemsOf.ts';
+import type { T } from '../../i18n/translate.ts';
+import { describeFact } from '../../sentences/texts/textWords.ts';
+import type { CheckedDeployment, CheckReport, Finding } from './CheckReport.ts';
+import { Deployed } from './Deployed.ts';
+import { deploymentFacts } from './deploymentFacts.ts';
+import { FileFixer } from './FileFixer.ts';
+import { findingOf, findingOfFact, type Site } from './findings.ts';
+import { openTwin, type OpenTwin, type TwinSettings } from './OpenTwin.ts';
+import type { Files } from './readSources.ts';
+import { listNames, type Sources } from './Sources.ts';
+import { testTwin } from './testTwin.ts';
+import { TwinCheck, type Editing } from './TwinCheck.ts';
+
+export interface CheckSettings extends TwinSettings {
+  /** The URL of the page that the link opens. */
+  readonly page: string;
+  /** The longest outage that passes, or null. */
+  readonly outageUsMax: number | null;
+  readonly onProgress: (text: string) => void;
+  readonly t: T;
+}
+
+export interface Checked extends Pick<CheckReport, 'findings' | 'remedies' | 'failures'> {
+  readonly deployment: CheckedDeployment | null;
+}
+
+/** These assumptions decide the verdict, so they are reported as warnings. */
+const GUESSES = /^assume(?:ClusterSize|Replicas|Sentinels|Quorum)$/;
+const NOT_AS_WRITTEN = 'No failover can be relied on until the errors in the files are fixed.';
+
+/**
+ * @param read the deployment that files create, or null for the one that the plain texts describe
+ * @param sources the plain texts and the servers that belong to the deployment
+ */
+export async function checkDeployment(
+  read: ReadDeployment | null,
+  sources: Sources,
+  files: Files,
+  settings: CheckSettings,
+): Promise<Checked> {
+  const { t, onProgress } = settings;
+  const gatherWith = (own: ReadDeployment | null): Gathered =>
+    sources.texts.reduce(
+      (all, [source, reading]) => gather(all, source, reading),
+      own ? gather(NOTHING, own.deployment.at.file, own.reading) : NOTHING,
+    );
+  const gathered = gatherWith(read);
+  onProgress('Starting the twin');
+  const open = openTwin(gathered, settings);
+  const source =
+    (gathered.parts.find(({ kind }) => kind !== 'conf') ?? gathered.parts[0])?.source ?? '';
+  const name = read?.deployment.name ?? baseName(source);
+  const site = { deployment: name, ...(read?.deployment.at ?? placeOf(source, sources)) };
+  if (open === null)
+    return {
+      deployment: null,
+      findings: await statedFindings(gathered, { ...site, deployment: null }, sources, null, t),
+      remedies: [],
+      failures: [],
+    };
+  const deployed = read !== null && open.twin.labels.length > 0 ? new Deployed(read, open) : null;
+  const editing = deployed && {
+    deployed,
+    fixer: new FileFixer(deployed, files, (again) => openTwin(gatherWith(again), settings)),
+  };
+  const stated = [
+    ...(await statedFindings(gathered, site, sources, editing, t)),
+    ...guesses(open, site, t),
+  ];
+  const facts = {
+    name,
+    ...deploymentFacts(open.twin),
+    assumptions: assumptionsOf(open, sources, settings),
+    link: linkOf(open, settings.page),
+  };
+  const isBroken = read?.reading.facts?.some(({ severity }) => severity === 'error') === true;
+  // If the errors in the files already stop the twin, every further finding would have the same cause.
+  if (isBroken && !open.isServing)
+    return {
+      deployment: { ...facts, verdict: NOT_AS_WRITTEN },
+      findings: stated,
+      remedies: [],
+      failures: [],
+    };
+  const tested = testTwin(open, t, onProgress);
+  const check = new TwinCheck(open, tested, site, editing, t);
+  const failures = check.failures.filter(({ isSinglePoint }) => isSinglePoint || !isBroken);
+  return {
+    deployment: {
+      ...facts,
+      verdict: isBroken && failures.length === 0 ? NOT_AS_WRITTEN : check.verdict,
+    },
+    findings: [...stated, ...(await check.findings(settings.outageUsMax))],
+    remedies: tested.now.remedies,
+    failures,
+  };
+}
+
+function placeOf(source: string, { servers }: Sources): Omit<Site, 'deployment'> {
+  return { file: source, line: servers.has(source) ? null : 1 };
+}
+
+/** The same problem in several sources, such as a cluster that is down, is reported once. */
+async function statedFindings(
+  gathered: Gathered,
+  site: Site,
+  sources: Sources,
+  editing: Editing | null,
+  t: T,
+): Promise<readonly Finding[]> {
+  const byTitle = new Map<string, [Problem, ...Problem[]]>();
+  for (const problem of problemsOf(gathered)) {
+    const key = `${describeFact(t, problem)} ${problem.file} ${problem.file && problem.line}`;
+    const known = byTitle.get(key);
+    byTitle.set(key, known ? [...known, problem] : [problem]);
+  }
+  const findings: Finding[] = [];
+  for (const same of byTitle.values()) {
+    const [problem] = same;
+    const own = placeOf(problem.source, sources);
+    const finding = findingOfFact(problem, { ...site, ...own }, t);
+    const origin =
+      problem.file === undefined
+        ? `Source: ${listNames([...new Set(same.map(({ source }) => source))])}.`
+        : '';
+    const line = own.line === null ? null : finding.line;
+    findings.push({
+      ...finding,
+      line,
+      detail: `${finding.detail} ${origin}`.trim(),
+      ...(await editing?.fixer.forFact(problem)),
+    });
+  }
+  return findings;
+}
+
+function guesses({ twin }: OpenTwin, site: Site, t: T): readonly Finding[] {
+  const [title, ...others] = twin.assumptions
+    .filter(({ code }) => GUESSES.test(code))
+    .map((fact) => describeFact(t, fact));
+  const fix =
+    'Provide the address of a server or a Sentinel, the output of CLUSTER NODES, or the file of each node.';
+  return title === undefined
+    ? []
+    : [
+        findingOf('unknownCount', site.deployment, site, {
+          severity: 'warning',
+          title,
+          detail: others.join(' '),
+          fix,
+        }),
+      ];
+}
+
+function assumptionsOf(
+  { twin }: OpenTwin,
+  sources: Sources,
+  { sites, t }: CheckSettings,
+): readonly string[] {
+  return [
+    ...sources.assumptions,
+    ...twin.assumptions.map((fact) => describeFact(t, fact)),
+    ...(sites
+      ? [`The round trip between sites is assumed to be ${DEFAULT_SITE_LATENCY_US / 500} ms.`]
+      : []),
+    'A process that fails stays down. An automatic restart, which may bring it back without its data, is not simulated.',
+  ];
+}
+
+function linkOf(
+  { twin: { setup, inputs, atUs }, opened: { world } }: OpenTwin,
+  page: string,
+): string | null {
+  const state = { hash: engineApi.hashWorld(world), outcome: engineApi.observers.outcome(world) };
+  let link: string | null = null;
+  encodeLink(
+    { engineVersion: engineApi.version, setup, inputs, atUs, ...state },
+    { deflate: (bytes, done) => done(deflateRawSync(bytes)) },
+    (made) => (link = made.ok ? linkOnPage(page, made.value) : null),
+  );
+  return link;
+}

@@ -1,0 +1,88 @@
+/** Reads the files of a command line, and refuses each source from which nothing was understood. */
+import {
+  readDeployments,
+  type DeploymentFiles,
+  type ReadFile,
+} from '../../formats/deployment/readDeployments.ts';
+import { Refusal } from '../../formats/deployment/Refusal.ts';
+import type { ProjectOptions } from '../../formats/deployment/Project.ts';
+import { looseReadings } from '../../formats/deployment/looseReadings.ts';
+import { joinPath, pathInside } from '../../formats/shell/paths.ts';
+import type { Fact } from '../../formats/texts/TextReading.ts';
+import type { T } from '../../i18n/translate.ts';
+import { describeAdvice, describeFact } from '../../sentences/texts/textWords.ts';
+import { ENGINE_KNOWLEDGE } from './engineKnowledge.ts';
+import { InputError } from './InputError.ts';
+import { readPath, readReferenced } from './readFiles.ts';
+import { listNames, type Sources } from './Sources.ts';
+
+const EXPECTED =
+  'Provide a server’s address, CLUSTER NODES or INFO output, a redis.conf, a sentinel.conf, a Compose, Kubernetes or Helm file, or a log';
+
+export interface Files extends DeploymentFiles {
+  readonly all: readonly ReadFile[];
+  /** Reads the deployments again, with the given texts in place of their files. */
+  readonly readAgain: (edited: ReadonlyMap<string, string>) => Promise<DeploymentFiles>;
+}
+
+/** Adds the plain texts to `sources`, and returns the deployments that the other files create. */
+export async function readSources(
+  paths: readonly string[],
+  profiles: ProjectOptions['profiles'],
+  sources: Sources,
+  t: T,
+): Promise<Files> {
+  const skipped: string[] = [];
+  const byPath = new Map<string, readonly ReadFile[]>();
+  for (const path of paths) byPath.set(path, await readPath(path, skipped));
+  const all = [
+    ...new Map([...byPath.values()].flat().map((file) => [joinPath('', file.name), file])).values(),
+  ];
+  const readAgain = (edited: ReadonlyMap<string, string>): Promise<DeploymentFiles> => {
+    const files = all.map((file) => ({ ...file, text: edited.get(file.name) ?? file.text }));
+    const open = (path: string): string | null => edited.get(path) ?? readReferenced(path);
+    return readDeployments(files, ENGINE_KNOWLEDGE, { open, ...(profiles && { profiles }) });
+  };
+  const read = await readAgain(new Map()).catch((thrown: unknown) => {
+    throw thrown instanceof Refusal ? new InputError(describeFact(t, thrown.fact)) : thrown;
+  });
+  const loose = new Map(all.map((file) => [file.name, looseReadings(file, read)]));
+  const isUnderstood = ({ name }: ReadFile): boolean =>
+    read.used.has(name) || Boolean(loose.get(name)?.length);
+  for (const [path, files] of byPath) {
+    if (files.some(isUnderstood)) continue;
+    const [only] = files.filter(({ isFound }) => !isFound);
+    const start =
+      only === undefined
+        ? `no file in ${path} was recognized`
+        : `${only.name} is not a text that describes a deployment`;
+    const reasons = read.facts.filter(
+      ({ file = '' }) => only?.name === file || pathInside(joinPath('', path), file) !== null,
+    );
+    throw new InputError(
+      `${start}. ${reasons.length === 0 ? `${EXPECTED}.` : reasonsText(reasons, t)}`,
+    );
+  }
+  for (const [name, readings] of loose) sources.add(name, readings);
+  const texts = [...loose].flatMap(([name, { length }]) => (length > 0 ? [name] : []));
+  if (texts.length > 1)
+    sources.assumptions.add(
+      `These files are assumed to describe one deployment: ${listNames(texts)}.`,
+    );
+  const unused = [
+    ...skipped,
+    ...all.filter((file) => !isUnderstood(file)).map(({ name }) => name),
+  ].filter((name) => !read.used.has(name));
+  if (unused.length > 0)
+    sources.notes.push(
+      `These files were skipped, because they are too large, were not recognized or belong to no deployment: ${listNames(unused)}.`,
+    );
+  return { ...read, all, readAgain };
+}
+
+function reasonsText(facts: readonly Fact[], t: T): string {
+  const sentences = facts.flatMap((fact) =>
+    [describeFact(t, fact), describeAdvice(t, fact) ?? []].flat(),
+  );
+  return [...new Set(sentences)].slice(0, 6).join(' ');
+}

@@ -1,0 +1,86 @@
+/** A fix, as edits of the user's files. */
+import { redact, REDACTED } from '../redact.ts';
+
+/** Replaces the text between two offsets of a cleaned file. */
+export interface TextEdit {
+  readonly file: string;
+  readonly from: number;
+  readonly to: number;
+  readonly text: string;
+}
+
+export interface Change {
+  /** The keys and directives that are set, such as `replica.replicaCount: 3`. */
+  readonly settings: readonly string[];
+  readonly edits: readonly TextEdit[];
+}
+
+/** Returns null if there is no change. Equal edits, as for pods that share a file, count once. */
+export function joinChanges(changes: readonly (Change | null | undefined)[]): Change | null {
+  const edits = new Map(
+    changes.flatMap((one) => one?.edits ?? []).map((edit) => [JSON.stringify(edit), edit]),
+  );
+  const settings = new Set(changes.flatMap((one) => one?.settings ?? []));
+  return edits.size === 0 ? null : { settings: [...settings], edits: [...edits.values()] };
+}
+
+/** Of two insertions at one offset, the more indented one belongs to the inner map and comes first. */
+export function applyEdits(text: string, edits: readonly TextEdit[]): string {
+  const indentOf = (edit: TextEdit): number => /^\n */.exec(edit.text)?.[0].length ?? Infinity;
+  return edits
+    .toSorted((a, b) => b.from - a.from || indentOf(a) - indentOf(b))
+    .reduce((now, edit) => now.slice(0, edit.from) + edit.text + now.slice(edit.to), text);
+}
+
+const SECRET =
+  /((?:pass\w*|secret\w*|token|auth)["']?\s*[:=]\s*)(?![{[\s])("[^"]*"|'[^']*'|[^\s,}]+)/gi;
+const LINE_MAX = 200;
+
+/** Returns a unified diff without context lines and without passwords. */
+export function diffOf(file: string, before: string, after: string): string {
+  const shown = (sign: string) => (line: string) =>
+    sign +
+    (line.length > LINE_MAX ? ' (a long line)' : redact(line).replaceAll(SECRET, `$1${REDACTED}`));
+  const lines = hunksOf(before.split('\n'), after.split('\n'), 0, 0).flatMap((hunk) => {
+    const range = (start: number, { length }: readonly string[]) =>
+      `${start + Number(length > 0)},${length}`;
+    return [
+      `@@ -${range(hunk.oldStart, hunk.removed)} +${range(hunk.newStart, hunk.added)} @@`,
+      ...hunk.removed.map(shown('-')),
+      ...hunk.added.map(shown('+')),
+    ];
+  });
+  return [`--- ${file}`, `+++ ${file}`, ...lines].join('\n');
+}
+
+interface Hunk {
+  readonly oldStart: number;
+  readonly newStart: number;
+  readonly removed: readonly string[];
+  readonly added: readonly string[];
+}
+
+/** Skips the common lines at both ends, and splits the rest at a line that each side has once. */
+function hunksOf(
+  a: readonly string[],
+  b: readonly string[],
+  oldAt: number,
+  newAt: number,
+): readonly Hunk[] {
+  const shorter = Math.min(a.length, b.length);
+  let [head, tail] = [0, 0];
+  while (head < shorter && a[head] === b[head]) head++;
+  while (head + tail < shorter && a.at(-1 - tail) === b.at(-1 - tail)) tail++;
+  const [removed, added] = [a.slice(head, a.length - tail), b.slice(head, b.length - tail)];
+  const [oldStart, newStart] = [oldAt + head, newAt + head];
+  const isOnce = (lines: readonly string[], line: string): boolean =>
+    lines.includes(line) && lines.indexOf(line) === lines.lastIndexOf(line);
+  const anchor = removed.find((line) => isOnce(removed, line) && isOnce(added, line));
+  if (anchor === undefined)
+    return removed.length + added.length === 0 ? [] : [{ oldStart, newStart, removed, added }];
+  const [i, j] = [removed.indexOf(anchor), added.indexOf(anchor)];
+  return [
+    ...hunksOf(removed.slice(0, i), added.slice(0, j), oldStart, newStart),
+    ...hunksOf(removed.slice(i), added.slice(j), oldStart + i, newStart + j),
+  ];
+}

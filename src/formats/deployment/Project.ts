@@ -1,0 +1,114 @@
+/** The files that are read together, and the state that all their readers share. */
+import type { ParsedScript } from 'unbash';
+import { NODES_MAX } from '../../protocol/limits.ts';
+import type { Place, PlacedText } from '../shell/Origins.ts';
+import { baseName, folderOf, joinPath } from '../shell/paths.ts';
+import { Unknowns } from '../shell/Unknowns.ts';
+import { isRedisConf } from '../texts/isRedisConf.ts';
+import type { Fact } from '../texts/TextReading.ts';
+import { problemAt, Refusal } from './Refusal.ts';
+import type { Tree } from './yaml/Tree.ts';
+
+export interface SourceFile {
+  readonly name: string;
+  readonly text: string;
+  /** Whether the file was found in a folder, so that it has no position on the command line. */
+  readonly isFound?: boolean;
+}
+
+export interface ProjectOptions {
+  /** Returns the text of a file that a given file refers to, such as `.env`, or null. */
+  readonly open?: (path: string) => string | null;
+  /** The active profiles of Compose. */
+  readonly profiles?: readonly string[];
+}
+
+export class Project {
+  readonly files: readonly SourceFile[];
+  readonly options: ProjectOptions;
+  readonly unknowns = new Unknowns();
+  readonly scripts = new Map<string, ParsedScript>();
+  /** Notes and problems that belong to no single deployment. */
+  readonly facts: Fact[] = [];
+  /** The text of each file that was read, to which the offsets of an edit refer. */
+  readonly used = new Map<string, string>();
+  /** The values files that belong to a release, including those that change nothing. */
+  readonly layers = new Set<string>();
+  readonly #opened = new Map<string, PlacedText | null>();
+
+  constructor(files: readonly SourceFile[], options: ProjectOptions) {
+    this.files = files;
+    this.options = options;
+  }
+
+  /** Opens a file by a path relative to the file that names it. An absolute path is on another machine. */
+  open(from: string, path: string): PlacedText | null {
+    if (/^[/~]|^\w:/.test(path)) return null;
+    const name = joinPath(folderOf(from), path);
+    if (!this.#opened.has(name)) {
+      const given = this.files.find((file) => joinPath('', file.name) === name);
+      const text = (given?.text ?? this.options.open?.(name))?.replaceAll('\r\n', '\n');
+      const file = given?.name ?? name;
+      if (text !== undefined && !this.used.has(file)) this.used.set(file, text);
+      this.#opened.set(name, text === undefined ? null : { text, at: { file, line: 1 } });
+    }
+    return this.#opened.get(name) ?? null;
+  }
+
+  /** Opens the only given file with the same name as a path. */
+  sameName(path: string): PlacedText | null {
+    return this.#only(this.files.filter(({ name }) => baseName(name) === baseName(path)));
+  }
+
+  #only([only, other]: readonly SourceFile[]): PlacedText | null {
+    return only === undefined || other !== undefined
+      ? null
+      : this.open(only.name, baseName(only.name));
+  }
+
+  /**
+   * Finds a given file that stands for a missing script or configuration file: the only one with
+   * that name, or else the only configuration of that kind that the user has named.
+   */
+  namesake(path: string): PlacedText | null {
+    const isLike = ({ text, isFound }: SourceFile): boolean =>
+      !isFound &&
+      isRedisConf(text.split('\n')) &&
+      /^\s*sentinel /m.test(text) === path.includes('sentinel');
+    if (!/\.(?:conf|sh)$/.test(path)) return null;
+    return (
+      this.sameName(path) ?? this.#only(path.endsWith('.conf') ? this.files.filter(isLike) : [])
+    );
+  }
+}
+
+/** Reports each key below `tree` that its reader has neither used nor declared irrelevant. */
+export function unknownKeys(name: string, tree: Tree): readonly Fact[] {
+  return tree
+    .unread()
+    .map(({ path, at }) =>
+      problemAt('warning', 'unknownKey', `${name}/${path}`, at, { key: path }),
+    );
+}
+
+/** @throws a Refusal if so many nodes cannot be simulated */
+export function checkedCount(nodes: number, at: Place): number {
+  if (nodes > NODES_MAX) throw new Refusal('refuseTooManyNodes', at, { nodes, max: NODES_MAX });
+  return nodes;
+}
+
+/** Returns the candidates whose files are closest to a file: in it, in its folder, and so on. */
+export function nearest<One>(
+  file: string,
+  candidates: readonly One[],
+  fileOf: (one: One) => string,
+): readonly One[] {
+  const parts = file.split('/');
+  const closeness = (one: One): number => {
+    const other = fileOf(one).split('/');
+    const at = parts.findIndex((part, index) => part !== other[index]);
+    return at < 0 ? Infinity : 2 * at + Number(at === other.length - 1);
+  };
+  const best = candidates.reduce((most, one) => Math.max(most, closeness(one)), 0);
+  return candidates.filter((one) => closeness(one) === best);
+}

@@ -1,0 +1,120 @@
+/**
+ * The model that every Compose file, manifest, chart and operator is resolved into. Each fact keeps
+ * its place in the user's files.
+ */
+import type { Place } from '../shell/Origins.ts';
+import type { Fact } from '../texts/TextReading.ts';
+import type { Change } from './Change.ts';
+import type { Tree } from './yaml/Tree.ts';
+
+/** One line of a server's configuration. Its text may contain unknowns. */
+export interface Line {
+  readonly text: string;
+  readonly at: Place;
+  /** The key of a chart or an image from which the line's last word comes. */
+  readonly key?: Tree;
+}
+
+export interface Process {
+  readonly kind: 'server' | 'sentinel';
+  readonly image: string;
+  readonly at: Place;
+  /** The configurations with which the process may start. A script may choose among them at run time. */
+  readonly variants: readonly (readonly Line[])[];
+  readonly memoryLimit?: MemoryLimit | undefined;
+}
+
+export interface MemoryLimit {
+  readonly bytes: number;
+  readonly key: Tree;
+}
+
+/** A Kubernetes pod, a container of a Compose service, or the processes of a script. */
+export interface Pod {
+  readonly name: string;
+  /** The further names and addresses under which other pods reach it. */
+  readonly hostnames: readonly string[];
+  /** Null stands for a value that depends on the name of a Helm release. */
+  readonly labels: ReadonlyMap<string, string | null>;
+  readonly processes: readonly Process[];
+  /** The machine that the pod runs on, if the files decide it. */
+  readonly machine?: string | undefined;
+  /** The shard of a cluster that an operator puts the pod in. The first pod of a shard is its master. */
+  readonly shard?: number;
+  /** Whether the pod's loopback address is that of its machine. */
+  readonly hasHostNetwork?: boolean;
+  /** Maps the ports that are published on the machine to the pod's own. */
+  readonly published?: ReadonlyMap<number, number>;
+}
+
+export type Topology = 'machine' | 'zone';
+
+/** Allows at most `max` of the pods that it selects on one machine, or in one zone. */
+export interface SpreadRule {
+  readonly topology: Topology;
+  readonly selects: (self: Pod, other: Pod) => boolean;
+  /** Receives the number of selected pods. */
+  readonly max: (selected: number) => number;
+}
+
+export interface Placement {
+  /** The key that decides whether pods may share a machine. */
+  readonly key: Tree | null;
+  /** The values that each label of a pod's machine may have. */
+  readonly allowed: ReadonlyMap<string, readonly string[]>;
+  /** The line that restricts the pods to some machines. */
+  readonly pinnedAt?: Place | undefined;
+  readonly rules: readonly SpreadRule[];
+  /** Whether the files say anything about zones. */
+  readonly hasZones: boolean;
+  /** Returns the edit that keeps the given pods apart. */
+  readonly spread?: (topology: Topology, pods: readonly Pod[]) => Change | null;
+}
+
+export const NO_RULES: Placement = { key: null, allowed: new Map(), rules: [], hasZones: false };
+
+/** The size of a deployment. `replicas` counts those of each master. */
+export interface Size {
+  readonly masters: number;
+  readonly replicas: number;
+  readonly sentinels: number;
+}
+
+/** A command that a job or a script sends with redis-cli, such as `--cluster create`. */
+export interface ClientCall {
+  readonly args: readonly string[];
+  readonly at: Place;
+  /** The pod that sends the command, unless that pod runs no server. */
+  readonly from?: string;
+  /** Whether every course of the script sends it. */
+  readonly isCertain: boolean;
+}
+
+export interface Workload {
+  readonly name: string;
+  readonly at: Place;
+  /** The Kubernetes namespace or the Compose project. */
+  readonly scope: string;
+  /** The Helm release or the operator's resource. Its workloads form one deployment. */
+  readonly release?: string | undefined;
+  readonly pods: readonly Pod[];
+  readonly placement: Placement;
+  /** Problems, and assumptions, which have no severity. */
+  readonly facts: readonly Fact[];
+  /** Whether the files list every name that its pods can resolve. */
+  readonly knowsAllHosts?: boolean;
+  /** The key that holds the number of pods. */
+  readonly count?: Tree;
+  /** Returns the edit that gives the deployment another size, if more than `count` has to change. */
+  readonly resize?: (size: Size, now: Size) => Change | null;
+}
+
+/** The result of reading one kind of file. */
+export interface Resolved {
+  readonly workloads: readonly Workload[];
+  readonly calls: readonly ClientCall[];
+}
+
+export function joinResolved(all: readonly Resolved[]): Resolved {
+  return { workloads: all.flatMap((one) => one.workloads), calls: all.flatMap((one) => one.calls) };
+}

@@ -1,0 +1,80 @@
+/** Finds members by the addresses that a directive or a command uses. */
+import { hostOfIp } from '../../shell/programs.ts';
+import { hasUnknown } from '../../shell/Unknowns.ts';
+import { isIp, isLoopback } from '../../texts/topology/Address.ts';
+import { nearest } from '../Project.ts';
+import { valueOf, type Member } from './Member.ts';
+
+export interface Target {
+  readonly host: string;
+  readonly port: number | null;
+}
+
+export function targetOf(host = '', port = ''): Target {
+  return { host: hostOfIp(host).toLowerCase(), port: /^\d+$/.test(port) ? Number(port) : null };
+}
+
+export function isOwnHost(host: string): boolean {
+  return isLoopback(host) || host === 'localhost' || host === '0.0.0.0';
+}
+
+export class Directory {
+  readonly #members: readonly Member[];
+  readonly #byName = new Map<string, Member[]>();
+
+  constructor(members: readonly Member[]) {
+    this.#members = members;
+    for (const member of members) {
+      const announced =
+        valueOf(member.variants[0] ?? [], '(?:replica|slave|cluster)-announce-ip') ?? '';
+      const names = [
+        member.pod.name,
+        ...member.pod.hostnames,
+        ...(isIp(announced) && !isLoopback(announced) ? [announced] : []),
+      ];
+      for (const name of new Set(names.map((one) => one.toLowerCase()))) {
+        if (!this.#byName.has(name)) this.#byName.set(name, []);
+        this.#byName.get(name)?.push(member);
+      }
+    }
+  }
+
+  /**
+   * A name may stand for several pods, as that of a Service does.
+   *
+   * @param from the member that uses the address, or the file that contains it
+   */
+  find({ host, port }: Target, from: Member | string): readonly Member[] {
+    const own = typeof from === 'string' ? undefined : from;
+    const isOwn = isOwnHost(host);
+    const named = isOwn ? this.#members.filter(({ pod }) => pod === own?.pod) : this.#named(host);
+    const listening = named.filter((one) => one.port === port);
+    const isOnHost = own === undefined || own.pod.hasHostNetwork === true;
+    const mayBeMachine = isOwn
+      ? isOnHost
+      : isIp(host) || hasUnknown(host) || host.startsWith('host.');
+    const published = listening.length === 0 && mayBeMachine ? this.#publishing(port) : [];
+    // A Service may listen on another port than its pods.
+    const found =
+      [listening, published].find(({ length }) => length > 0) ??
+      (isOwn ? named.filter((one) => one.port === null) : named);
+    const inScope = found.filter(({ workload }) => workload.scope === own?.workload.scope);
+    const file = typeof from === 'string' ? from : from.workload.at.file;
+    return nearest(file, inScope.length > 0 ? inScope : found, ({ workload }) => workload.at.file);
+  }
+
+  /** Kubernetes appends a domain to a name. A pod's own name takes precedence over that of a Service. */
+  #named(host: string): readonly Member[] {
+    const name = this.#byName.has(host) || isIp(host) ? host : (host.split('.')[0] ?? '');
+    const all = this.#byName.get(name) ?? [];
+    const exact = all.filter(({ pod }) => pod.name.toLowerCase() === name);
+    return exact.length > 0 ? exact : all;
+  }
+
+  #publishing(port: number | null): readonly Member[] {
+    return this.#members.filter(({ pod, port: own }) => {
+      const inner = pod.hasHostNetwork ? port : pod.published?.get(port ?? 0);
+      return Boolean(inner) && (own === inner || (own === null && !pod.hasHostNetwork));
+    });
+  }
+}

@@ -1,0 +1,81 @@
+/** The servers and Sentinels of all workloads. */
+import { splitWords } from '../../../base/splitWords.ts';
+import { hasUnknown } from '../../shell/Unknowns.ts';
+import type { Line, Pod, Process, Workload } from '../Workload.ts';
+
+export interface Member {
+  /** The name that findings use. */
+  readonly label: string;
+  readonly workload: Workload;
+  readonly pod: Pod;
+  readonly process: Process;
+  /** Null if a variable decides the port. */
+  readonly port: number | null;
+  readonly variants: readonly (readonly Line[])[];
+}
+
+export const NAMED_REPLICA = /slave|replica(?!tion)|follower/i;
+
+export function wordsOf({ text }: Line): readonly string[] {
+  return splitWords(text) ?? text.split(/\s+/);
+}
+
+/** Returns the last line that sets a directive. @param names a pattern such as `replicaof|slaveof` */
+export function lineOf(lines: readonly Line[], names: string): Line | undefined {
+  const pattern = new RegExp(`^(?:${names})(?:\\s|$)`, 'i');
+  return lines.findLast(({ text }) => pattern.test(text));
+}
+
+export function valueOf(lines: readonly Line[], names: string): string | undefined {
+  const line = lineOf(lines, names);
+  return line && wordsOf(line).at(-1);
+}
+
+export function replicaofIn(lines: readonly Line[]): Line | undefined {
+  const line = lineOf(lines, 'replicaof|slaveof');
+  return line && /\sno\s+one$/i.test(line.text) ? undefined : line;
+}
+
+export function monitorsIn(lines: readonly Line[]): readonly Line[] {
+  return lines.filter(({ text }) => /^sentinel\s+monitor\s/i.test(text));
+}
+
+/** Returns the name in a `sentinel monitor` line, or the usual one if a variable decides it. */
+export function monitoredName(line: Line | undefined): string {
+  const name = line && wordsOf(line)[2];
+  return name === undefined || hasUnknown(name) ? 'mymaster' : name;
+}
+
+/** Whether a part of the configuration is missing, such as a file that was not provided. */
+export function isGap({ text }: Line): boolean {
+  return hasUnknown(text.split(/\s/)[0] ?? '');
+}
+
+export function hasGap({ variants }: Member): boolean {
+  return variants.some((lines) => lines.some(isGap));
+}
+
+export function isServer({ process }: Member): boolean {
+  return process.kind === 'server';
+}
+
+export function membersOf(workload: Workload): readonly Member[] {
+  return workload.pods.flatMap((pod) =>
+    pod.processes.map((process, at) => {
+      const port = portOf(process);
+      const isShared = pod.processes.some(
+        (other) => other !== process && other.kind === process.kind,
+      );
+      const isBeside = process.kind === 'sentinel' && pod.processes.length > 1;
+      const label = pod.name + (isShared ? `:${port ?? at + 1}` : isBeside ? '/sentinel' : '');
+      return { label, workload, pod, process, port, variants: process.variants };
+    }),
+  );
+}
+
+function portOf({ kind, variants: [lines = []] }: Process): number | null {
+  const stated = valueOf(lines, 'port');
+  const port = stated === '0' ? valueOf(lines, 'tls-port') : stated;
+  if (port === undefined) return lines.some(isGap) ? null : kind === 'server' ? 6_379 : 26_379;
+  return /^\d+$/.test(port) ? Number(port) : null;
+}

@@ -1,0 +1,164 @@
+/** Reads the container of a Compose service: its image, command, environment and files. */
+import { emptyVolume, type Mount, type Volume } from '../../shell/Files.ts';
+import type { PlacedText } from '../../shell/Origins.ts';
+import { joinPath } from '../../shell/paths.ts';
+import { memoryLimitOf, type Container, type Variable } from '../container/Container.ts';
+import type { Project } from '../Project.ts';
+import type { Tree } from '../yaml/Tree.ts';
+import { withMapOf, type ComposeFile } from './ComposeFile.ts';
+import { readDockerfile, stockImage, type BuiltImage } from './dockerfile.ts';
+import { variablesIn } from './variables.ts';
+
+export function containerOfService(
+  name: string,
+  service: Tree,
+  compose: ComposeFile,
+  project: Project,
+): Container {
+  const image = imageOfService(service, compose, project);
+  const [entrypoint, command] = [service.get('entrypoint'), service.get('command')];
+  const hasEntrypoint = entrypoint.isPresent && entrypoint.parts.content !== null;
+  const limit = service.has('mem_limit') ? 'mem_limit' : 'deploy.resources.limits.memory';
+  return {
+    name,
+    at: service.at,
+    image: image.image,
+    argv: [
+      ...(hasEntrypoint ? wordsOf(entrypoint) : image.entrypoint),
+      ...(!command.isEmpty ? wordsOf(command) : hasEntrypoint ? [] : image.command),
+    ],
+    environment: new Map([
+      ...image.environment,
+      ...filesOfVariables(service.get('env_file'), compose, project),
+      ...variablesOf(service.get('environment'), compose),
+    ]),
+    mounts: [
+      ...service.get('volumes').items.flatMap((item) => mountOf(item, project)),
+      ...grantedFiles(service, 'configs', compose, project),
+      ...grantedFiles(service, 'secrets', compose, project),
+    ],
+    folder: service.get('working_dir').text() ?? image.folder,
+    ...(image.build.length > 0 && { build: image.build }),
+    memoryLimit: memoryLimitOf(service.get(limit), 1_024),
+  };
+}
+
+function imageOfService(service: Tree, compose: ComposeFile, project: Project): BuiltImage {
+  const named = stockImage(service.get('image').text() ?? '', service.get('image').at);
+  const build = service.get('build');
+  const context = build.peek || build.get('context').peek || '.';
+  const inline = build.get('dockerfile_inline');
+  const path = joinPath(context, build.get('dockerfile').peek || 'Dockerfile');
+  const file = build.isEmpty
+    ? null
+    : inline.isEmpty
+      ? project.open(build.at.file, path)
+      : inline.placedText();
+  if (file === null) return named;
+  const args = variablesOf(withMapOf(build.ignore(), 'args').get('args'), compose);
+  return readDockerfile(file, args, (source) =>
+    hostVolume(build, joinPath(context, source), project),
+  );
+}
+
+/** Compose splits a string as a shell would, but runs no shell. */
+function wordsOf(command: Tree): readonly PlacedText[] {
+  if (command.isList) return command.items.map((item) => item.placedText());
+  const whole = command.placedText();
+  return [...whole.text.matchAll(/(?:"(?:\\.|[^"\\])*"|'[^']*'|\\.|[^\s"'\\])+/gs)].map((word) => {
+    const text = word[0].replaceAll(
+      /"((?:\\.|[^"\\])*)"|'([^']*)'|\\(.)/gs,
+      (_, double?: string, single?: string, escaped?: string) =>
+        double?.replaceAll(/\\(["\\$`\n])/g, '$1') ?? single ?? escaped ?? '',
+    );
+    const lines = whole.isPacked ? 0 : whole.text.slice(0, word.index).split('\n').length - 1;
+    return { ...whole, text, at: { ...whole.at, line: whole.at.line + lines } };
+  });
+}
+
+/** A name without a value is passed on from the environment in which Compose runs. */
+function variablesOf(map: Tree, compose: ComposeFile): ReadonlyMap<string, Variable> {
+  const entries = map.entries.map(([name, key]) => {
+    const passed = compose.variables.get(name)?.value ?? compose.unknown(name);
+    const value = key.parts.content === null ? passed : key.peek;
+    return [name, { value, at: key.ignore().at, ...(key.parts.syntax && { key }) }] as const;
+  });
+  return new Map(entries);
+}
+
+/** A file that is missing stays unread, and is thus reported. */
+function filesOfVariables(
+  given: Tree,
+  compose: ComposeFile,
+  project: Project,
+): readonly [string, Variable][] {
+  return (given.isList ? given.items : [given]).flatMap((item) => {
+    const path = item.isMap ? item.ignore('required format').get('path') : item;
+    const file = path.read((text) => project.open(item.at.file, text) ?? undefined);
+    return file === undefined
+      ? []
+      : [
+          ...variablesIn(
+            file,
+            (name) => compose.variables.get(name)?.value ?? compose.unknown(name),
+          ),
+        ];
+  });
+}
+
+function hostVolume({ at }: Tree, given: string, project: Project): Volume {
+  const pwd = project.unknowns.value('$PWD');
+  const path = given.startsWith(pwd) ? `.${given.slice(pwd.length)}` : given;
+  const isFile = /\.(?:conf|sh|acl)$/.test(path);
+  return {
+    name: path,
+    contents: isFile ? 'missing' : 'partial',
+    fileAt: (inner) => project.open(at.file, joinPath(path, inner)),
+  };
+}
+
+function mountOf(item: Tree, project: Project): readonly Mount[] {
+  const parts = item.peek.split(/(?<!^\w):/);
+  const [source = '', path = '', mode = ''] = item.isMap
+    ? [item.get('source').peek, item.get('target').peek, item.get('read_only').flag() ? 'ro' : '']
+    : parts.length === 1
+      ? ['', ...parts]
+      : parts;
+  if (path === '') return [];
+  const isNamed = /^(?:\w[\w.-]*)?$/.test(source) && item.get('type').peek !== 'bind';
+  const volume = isNamed ? emptyVolume(path) : hostVolume(item, source, project);
+  item.ignore();
+  // A named volume starts with the image's files at its path, so it hides nothing.
+  return isNamed && !mode.includes('ro')
+    ? []
+    : [{ path, volume, isReadOnly: mode.split(',').includes('ro') }];
+}
+
+function grantedFiles(
+  service: Tree,
+  kind: 'configs' | 'secrets',
+  compose: ComposeFile,
+  project: Project,
+): readonly Mount[] {
+  return service
+    .get(kind)
+    .ignore()
+    .items.map((item) => {
+      const name = item.peek || item.get('source').peek;
+      const path = joinPath(
+        kind === 'secrets' ? '/run/secrets' : '/',
+        item.get('target').peek || name,
+      );
+      const definition = compose.root.get(kind).child(name);
+      const content = definition.get('content');
+      const file = content.isEmpty
+        ? project.open(definition.at.file, definition.get('file').peek || '/')
+        : content.placedText();
+      const volume = {
+        name: definition.get('file').peek || name,
+        contents: 'missing',
+        fileAt: () => file,
+      } as const;
+      return { path, volume, isReadOnly: content.isEmpty };
+    });
+}

@@ -1,0 +1,205 @@
+/** Resolves a Compose project into workloads. */
+import { baseName, folderOf } from '../../shell/paths.ts';
+import { hasUnknown } from '../../shell/Unknowns.ts';
+import { fact, type Fact } from '../../texts/TextReading.ts';
+import type { Change } from '../Change.ts';
+import type { Container } from '../container/Container.ts';
+import { imageOf } from '../container/images.ts';
+import { leftOut, startPod } from '../container/startPod.ts';
+import { checkedCount, unknownKeys, type Project } from '../Project.ts';
+import { problemAt } from '../Refusal.ts';
+import { joinResolved, NO_RULES, type Pod, type Resolved, type Size } from '../Workload.ts';
+import { setKeys, type Setting } from '../yaml/setKeys.ts';
+import type { Tree } from '../yaml/Tree.ts';
+import { ComposeFile, servicesOf } from './ComposeFile.ts';
+import { containerOfService } from './containerOfService.ts';
+import { isForSwarm, swarmPlacement } from './swarmPlacement.ts';
+
+const IRRELEVANT = `x-* annotations attach blkio_config cap_* cgroup* cpu* credential_spec depends_on develop device* dns* domainname
+  expose extra_hosts external_links gpus group_add healthcheck init ipc isolation label* links logging log_* mac_address
+  mem_reservation mem_swappiness memswap_limit oom_* pid pids_limit platform privileged profiles pull_* read_only restart runtime
+  security_opt shm_size stdin_open stop_* storage_opt sysctls tmpfs tty ulimits user userns_mode uts networks ports
+  deploy.labels deploy.restart_policy deploy.*_config deploy.endpoint_mode deploy.resources.reservations
+  deploy.resources.limits.cpus deploy.resources.limits.pids`;
+/** A global service runs on each machine of the swarm, and the file does not say how many there are. */
+const ASSUMED_MACHINES = 3;
+
+interface Stack {
+  readonly project: Project;
+  readonly compose: ComposeFile;
+  readonly services: readonly (readonly [string, Tree])[];
+  readonly isSwarm: boolean;
+  readonly file: string;
+}
+
+export function readCompose(layers: readonly Tree[], project: Project): Resolved {
+  const compose = new ComposeFile(layers, project);
+  const services = compose.activeServices();
+  const isSwarm = isForSwarm(
+    compose.root,
+    services.map(([, service]) => service),
+  );
+  const stack = { project, compose, services, isSwarm, file: layers.at(-1)?.at.file ?? '' };
+  const layered =
+    layers.length > 1
+      ? [fact('assumeLayers', { files: layers.map(({ at }) => baseName(at.file)).join(', ') })]
+      : [];
+  const { workloads, calls } = joinResolved(
+    services.map(([name, service]) => readService(name, service, stack)),
+  );
+  return {
+    calls,
+    workloads: workloads.map((one) => ({ ...one, facts: [...layered, ...one.facts] })),
+  };
+}
+
+function readService(name: string, service: Tree, stack: Stack): Resolved {
+  const { project, compose, isSwarm, file } = stack;
+  const container = containerOfService(name, service, compose, project);
+  const count = service.get(service.has('scale') ? 'scale' : 'deploy.replicas');
+  const isGlobal = isSwarm && service.get('deploy.mode').peek === 'global';
+  const copies = count.count() ?? (isGlobal ? ASSUMED_MACHINES : 1);
+  const hostname = service.get('hostname').text() ?? name;
+  const substitute = (path: string) => project.namesake(path);
+  const { processes, calls, facts } = startPod(
+    name,
+    [container],
+    { project, hostname, before: [], substitute },
+    0,
+  );
+  const sent = calls.map((call) => ({ ...call, from: copies === 1 ? name : `${name}-1` }));
+  if (processes.length === 0) noteOther(container, service, project);
+  if (processes.length === 0 || copies === 0)
+    return { workloads: [], calls: copies === 0 ? [] : sent };
+  const pods = Array.from({ length: checkedCount(copies, count.at) }, (_, at): Pod => ({
+    name: copies === 1 ? name : `${name}-${at + 1}`,
+    hostnames: [hostname, ...namesOf(name, service, stack, at + 1)],
+    labels: new Map([['service', name]]),
+    processes,
+    machine: isSwarm ? undefined : `docker:${file}`,
+    hasHostNetwork: [service.get('network_mode').text(), service.get('net').text()].some(
+      (mode) => mode && mode !== 'bridge',
+    ),
+    published: publishedPorts(service.get('ports')),
+  }));
+  const placement = isSwarm ? swarmPlacement(name, service) : NO_RULES;
+  service.get('deploy.mode').oneOf('replicated');
+  const isOpen =
+    service.has('extra_hosts', 'external_links', 'network_mode', 'net') ||
+    compose.root.get('networks').children.some((one) => one.has('external'));
+  const workload = {
+    name,
+    at: service.at,
+    scope: file,
+    pods,
+    placement,
+    // A service with a fixed name or port cannot be scaled.
+    ...((count.isPresent || !service.has('ports', 'container_name')) && { count }),
+    knowsAllHosts: !isOpen,
+    resize: (size: Size, now: Size) =>
+      now.sentinels === 0 ? addSentinels(name, container, stack, size, now) : null,
+    facts: [
+      ...facts,
+      ...(isGlobal
+        ? [
+            problemAt('warning', 'unknownCount', name, service.get('deploy.mode').at, {
+              name,
+              count: copies,
+            }),
+          ]
+        : []),
+      ...unsetVariables(service, compose),
+      ...unknownKeys(name, service.ignore(IRRELEVANT)),
+    ],
+  };
+  return { workloads: [workload], calls: sent };
+}
+
+/** A service may be a server if its image is built from files that were not provided, or comes from a variable. */
+function noteOther(container: Container, service: Tree, { facts }: Project): void {
+  const { image, build } = container;
+  const isUnseen =
+    hasUnknown(image) || (build === undefined && service.get('build').unread().length > 0);
+  facts.push(...leftOut(container, isUnseen));
+}
+
+function namesOf(
+  name: string,
+  service: Tree,
+  { services, file, compose }: Stack,
+  number: number,
+): readonly string[] {
+  const project = compose.root.get('name').peek || baseName(folderOf(file));
+  const links = services.flatMap(([, other]) =>
+    other.get('links').items.map(({ peek }) => peek.split(':')),
+  );
+  return [
+    name,
+    `tasks.${name}`,
+    ...['-', '_'].flatMap((mark) => [
+      [project, name].join(mark),
+      [project, name, number].join(mark),
+    ]),
+    service.get('container_name').text() ?? name,
+    ...links.flatMap(([target, alias]) => (target === name && alias ? [alias] : [])),
+    ...service
+      .get('networks')
+      .children.flatMap((network) => [
+        network.get('ipv4_address').peek || name,
+        ...network.get('aliases').texts(),
+      ]),
+  ];
+}
+
+function publishedPorts(ports: Tree): ReadonlyMap<number, number> {
+  const pairs = ports.items.map((item) =>
+    item.isMap
+      ? [item.get('published').peek, item.get('target').peek]
+      : item.peek
+          .replace(/\/\w+$/, '')
+          .split(':')
+          .slice(-2),
+  );
+  return new Map(pairs.map(([outer, inner]) => [Number(outer), Number(inner)]));
+}
+
+function unsetVariables(service: Tree, { unset }: ComposeFile): readonly Fact[] {
+  const placesOf = (tree: Tree): readonly string[] => [
+    `${tree.at.file}:${tree.at.line}`,
+    ...tree.children.flatMap(placesOf),
+  ];
+  const own = new Set(placesOf(service));
+  const names = new Set(
+    unset.filter(({ file, line }) => own.has(`${file}:${line}`)).map(({ name }) => name),
+  );
+  return names.size === 0 ? [] : [fact('assumeVariableDefaults', { names: [...names].join(', ') })];
+}
+
+/** The new services have no passwords, so the test of this fix fails for a master that needs one. */
+function addSentinels(
+  master: string,
+  { image }: Container,
+  { compose }: Stack,
+  size: Size,
+  now: Size,
+): Change | null {
+  const services = servicesOf(compose.root);
+  const conf = [
+    'resolve-hostnames yes',
+    `monitor ${master} ${master} 6379 2`,
+    `down-after-milliseconds ${master} 5000`,
+  ];
+  const program = imageOf(image).product;
+  const script = `printf 'sentinel %s\\n' ${conf.map((line) => `'${line}'`).join(' ')} > /tmp/s.conf && ${program}-sentinel /tmp/s.conf`;
+  const replica: Setting = [
+    services.child(`${master}-replica`),
+    { image, command: `${program}-server --replicaof ${master} 6379` },
+  ];
+  const sentinel: Setting = [
+    services.child(`${master}-sentinel`),
+    { image, command: ['sh', '-c', script], deploy: { replicas: size.sentinels } },
+  ];
+  if (size.sentinels === 0 || !/^[\w.-]+$/.test(master) || imageOf(image).family !== 'official')
+    return null;
+  return setKeys(now.replicas === 0 ? [replica, sentinel] : [sentinel]);
+}

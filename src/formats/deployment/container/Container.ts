@@ -1,0 +1,53 @@
+/** A container as Compose or Kubernetes starts it. */
+import type { Mount } from '../../shell/Files.ts';
+import type { Place, PlacedText } from '../../shell/Origins.ts';
+import type { Line, MemoryLimit } from '../Workload.ts';
+import type { Tree } from '../yaml/Tree.ts';
+
+export interface Variable {
+  readonly value: string;
+  readonly at: Place;
+  /** The key that holds the value, if a fix can set it. */
+  readonly key?: Tree;
+}
+
+/** An instruction of a Dockerfile that changes the image's files. */
+export type BuildStep =
+  | { readonly run: readonly string[]; readonly folder: string; readonly at: Place }
+  | { readonly copy: Mount };
+
+export interface Container {
+  readonly name: string;
+  readonly at: Place;
+  readonly image: string;
+  /** The entrypoint and its arguments. The list is empty if the image's own command is not known. */
+  readonly argv: readonly PlacedText[];
+  readonly environment: ReadonlyMap<string, Variable>;
+  readonly mounts: readonly Mount[];
+  readonly folder: string;
+  readonly build?: readonly BuildStep[];
+  /** A command that runs beside the main process, such as a postStart hook. */
+  readonly hook?: readonly PlacedText[];
+  readonly memoryLimit?: MemoryLimit | undefined;
+}
+
+/** A server or a Sentinel that a container has started. */
+export interface Launch {
+  readonly kind: 'server' | 'sentinel';
+  readonly at: Place;
+  readonly lines: readonly Line[];
+  /** The configuration file on the command line, if there is one. */
+  readonly file?: { readonly path: string; readonly isReadOnly: boolean };
+}
+
+const UNITS = 'bkmgt';
+
+/** @param base 1024 where `512m` is a binary unit, as in Compose. `512Mi` always is one. */
+export function memoryLimitOf(key: Tree, base: 1000 | 1024): MemoryLimit | undefined {
+  const bytes = key.read((text) => {
+    const [, number, unit = '', binary] = /^([\d.]+)\s?(?:([kmgt])(i)?)?b?$/i.exec(text) ?? [];
+    const power = Math.max(0, UNITS.indexOf(unit.toLowerCase()));
+    return number === undefined ? undefined : Number(number) * (binary ? 1_024 : base) ** power;
+  });
+  return bytes ? { bytes, key } : undefined;
+}

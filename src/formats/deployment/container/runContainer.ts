@@ -1,0 +1,176 @@
+/** Evaluates the start of a container once, to see which servers it starts and with which settings. */
+import { emptyVolume, Files, type Storage } from '../../shell/Files.ts';
+import { Origins, type Place, type PlacedText } from '../../shell/Origins.ts';
+import { baseName } from '../../shell/paths.ts';
+import { commonProgram } from '../../shell/programs.ts';
+import { runArguments, unknownResult } from '../../shell/runCommand.ts';
+import { runNode } from '../../shell/runNode.ts';
+import { Shell, type Call, type Machine, type Program } from '../../shell/Shell.ts';
+import type { Project } from '../Project.ts';
+import type { ClientCall, Line } from '../Workload.ts';
+import { bitnamiProgram, isBitnamiLibrary } from './bitnamiImage.ts';
+import type { Container, Launch } from './Container.ts';
+import { imageOf } from './images.ts';
+import { launchOf, linesOfFile } from './serverLines.ts';
+
+export interface Outcome {
+  readonly launches: Launch[];
+  readonly calls: Omit<ClientCall, 'isCertain'>[];
+  /** The scripts that were not provided or could not be evaluated. */
+  readonly unread: { readonly name: string; readonly at: Place }[];
+  /** Whether the main process has ended after starting a server as a daemon. */
+  hasEnded: boolean;
+}
+
+export interface PodStart {
+  readonly project: Project;
+  readonly hostname: string;
+  /** The init containers. */
+  readonly before: readonly Container[];
+  readonly substitute: Storage['substitute'];
+}
+
+const SILENT = { input: { text: '' }, write: () => {} };
+
+export function runContainer(container: Container, pod: PodStart, ask: Machine['ask']): Outcome {
+  const { project, substitute } = pod;
+  const storage = {
+    written: new Map(),
+    origins: new Origins(),
+    unknowns: project.unknowns,
+    substitute,
+  };
+  const outcome: Outcome = { launches: [], calls: [], unread: [], hasEnded: false };
+  for (const one of pod.before)
+    new Run(one, pod, storage, ask, { ...outcome, launches: [] }).start();
+  new Run(container, pod, storage, ask, outcome).start();
+  return outcome;
+}
+
+class Run {
+  readonly #container: Container;
+  readonly #pod: PodStart;
+  readonly #outcome: Outcome;
+  readonly #machine: Machine;
+  #isBuilding = true;
+  #daemonStep = -1;
+
+  constructor(
+    container: Container,
+    pod: PodStart,
+    storage: Storage,
+    ask: Machine['ask'],
+    outcome: Outcome,
+  ) {
+    this.#container = container;
+    this.#pod = pod;
+    this.#outcome = outcome;
+    const isKnown =
+      !['custom', 'other'].includes(imageOf(container.image).family) || container.build;
+    const root = {
+      ...emptyVolume('/', isKnown ? 'complete' : 'partial'),
+      fileAt: (path: string) =>
+        isBitnamiLibrary(`/${path}`) ? { text: '', at: container.at } : null,
+    };
+    this.#machine = {
+      files: new Files(root, storage),
+      origins: storage.origins,
+      unknowns: storage.unknowns,
+      scripts: pod.project.scripts,
+      run: runNode,
+      programOf: (name) => this.#programOf(name),
+      // An image exists only if every step of its build has succeeded.
+      ask: (question) => !this.#isBuilding && ask(question),
+      onUnread: (name, at) => void (this.#isBuilding || outcome.unread.push({ name, at })),
+      asked: 0,
+      steps: 0,
+      isBlocked: false,
+    };
+  }
+
+  start(): void {
+    const { build = [], mounts, argv, hook, folder, at } = this.#container;
+    const machine = this.#machine;
+    for (const step of build)
+      if ('copy' in step) machine.files.mount(step.copy);
+      else runArguments(this.#shell(step.folder, step.at), step.run, SILENT);
+    this.#isBuilding = false;
+    for (const mount of mounts) machine.files.mount(mount);
+    const run = (words: readonly PlacedText[]): void => {
+      for (const word of words) machine.origins.add(word);
+      machine.isBlocked = false;
+      runArguments(
+        this.#shell(folder, words.at(-1)?.at ?? at),
+        words.map(({ text }) => text),
+        SILENT,
+      );
+    };
+    run(argv);
+    this.#outcome.hasEnded = this.#daemonStep === machine.steps;
+    if (hook !== undefined) run(hook);
+  }
+
+  #shell(folder: string, at: Place): Shell {
+    const variables = [...this.#container.environment].map(
+      ([name, { value }]): [string, string] => [name, value],
+    );
+    return new Shell(this.#machine, [['HOSTNAME', this.#pod.hostname], ...variables], folder, at);
+  }
+
+  #programOf(path: string): Program | undefined {
+    const name = baseName(path);
+    const { family, product, variant } = imageOf(this.#container.image);
+    if (/^(?:redis|valkey)-(?:server|sentinel)$/.test(name)) return (call) => this.#start(call, []);
+    if (/^(?:redis|valkey)-(?:cli|trib(?:\.rb|\.py)?)$/.test(name))
+      return (call) => this.#send(call);
+    if (name === 'ruby') return (call) => runArguments(call.shell, call.args, call);
+    if (name === 'docker-entrypoint.sh' && (family === 'official' || !path.includes('/')))
+      return officialEntrypoint;
+    if (name === 'redis-stack-server' || (family === 'stack' && path === '/entrypoint.sh'))
+      return (call) => this.#startStack(call);
+    const folder = variant === 'server' ? product : `${product}-${variant}`;
+    const isBitnami = family === 'bitnami' || path.startsWith('/opt/bitnami/');
+    const own = isBitnami
+      ? bitnamiProgram(path, folder, this.#container, this.#start.bind(this))
+      : undefined;
+    return own ?? commonProgram(path);
+  }
+
+  #start(call: Call, generated: readonly Line[]): number {
+    if (this.#isBuilding || call.args.some((arg) => /^(?:-v|--version)$/.test(arg))) return 0;
+    const launch = launchOf(call, generated);
+    const isDaemon = /yes/i.test(
+      launch.lines.findLast(({ text }) => /^daemonize /i.test(text))?.text ?? '',
+    );
+    this.#outcome.launches.push(launch);
+    if (isDaemon) this.#daemonStep = this.#machine.steps;
+    this.#machine.isBlocked = !isDaemon && !call.isBackground;
+    return 0;
+  }
+
+  #startStack(call: Call): number {
+    const { shell } = call;
+    const hasFile = shell.machine.files.has('/redis-stack.conf');
+    const more = (shell.get('REDIS_ARGS') ?? '').split(/\s+/).filter((word) => word !== '');
+    const args = [...call.args, ...more, '--protected-mode', 'no'];
+    return this.#start(
+      { ...call, args },
+      hasFile ? linesOfFile(shell, '/redis-stack.conf', shell.at) : [],
+    );
+  }
+
+  #send(call: Call): ReturnType<Program> {
+    const args = call.name.includes('-trib') ? ['--cluster', ...call.args] : call.args;
+    if (!this.#isBuilding)
+      this.#outcome.calls.push({ args, at: call.shell.at, from: this.#pod.hostname });
+    return unknownResult(call);
+  }
+}
+
+/** The script of the official images starts the server if it gets only options or a file. */
+function officialEntrypoint(call: Call): ReturnType<Program> {
+  const { shell, args } = call;
+  const argv = /^-|\.conf$/.test(args[0] ?? '') ? ['redis-server', ...args] : args;
+  const extra = /-server$/.test(argv[0] ?? '') ? (shell.get('VALKEY_EXTRA_FLAGS') ?? '') : '';
+  return runArguments(shell, [...argv, ...extra.split(/\s+/).filter((word) => word !== '')], call);
+}

@@ -1,0 +1,96 @@
+/**
+ * Reads the configuration of a starting server: its file, the files that it includes, and then its
+ * options. Source: redis 7.0.15, server.c, main.
+ */
+import { quoteArgument } from '../../../base/splitWords.ts';
+import type { Place, PlacedText } from '../../shell/Origins.ts';
+import { baseName, folderOf } from '../../shell/paths.ts';
+import type { Call, Shell } from '../../shell/Shell.ts';
+import type { Line } from '../Workload.ts';
+import type { Launch } from './Container.ts';
+
+const INCLUDES_MAX = 8;
+
+/** @param generated the lines of a file that the image writes, which come before the options */
+export function launchOf(
+  { name, args, shell, input }: Call,
+  generated: readonly Line[] = [],
+): Launch {
+  const { at } = shell;
+  const [first = '--'] = args;
+  const path = first.startsWith('-') ? null : shell.pathOf(first);
+  const options = optionLines(args.slice(path === null ? 0 : 1), at, (word) =>
+    shell.machine.origins.placeOf(word),
+  );
+  const lines = [
+    ...generated,
+    ...(path === null ? [] : linesOfFile(shell, path, at)),
+    ...(args.includes('-') ? linesOfText(shell, input.text, at) : []),
+    ...options.filter(({ text }) => text !== 'sentinel'),
+  ];
+  const isSentinel = name.endsWith('-sentinel') || args.includes('--sentinel');
+  return {
+    kind: isSentinel ? 'sentinel' : 'server',
+    at,
+    lines: withIncludes(shell, lines, 0),
+    ...(path !== null && { file: { path, isReadOnly: shell.machine.files.isReadOnly(path) } }),
+  };
+}
+
+/** Turns `--name value` into directives. An option and its value may be one argument. */
+export function optionLines(
+  words: readonly string[],
+  at: Place,
+  placeOf: (word: string) => Place | undefined = () => undefined,
+): readonly Line[] {
+  const lines: Line[] = [];
+  for (const word of words.filter((one) => one !== '-')) {
+    const last = lines.at(-1);
+    if (word.startsWith('--') || last === undefined)
+      lines.push({ text: word.replace(/^--/, ''), at: placeOf(word) ?? at });
+    else lines[lines.length - 1] = { ...last, text: `${last.text} ${quoteValue(last.text, word)}` };
+  }
+  return lines;
+}
+
+/** The server splits a single argument of a directive that takes several, as in `--save "60 1"`. */
+function quoteValue(line: string, word: string): string {
+  return word !== '' && /^(?:save|replicaof|slaveof|bind|client-output-buffer-limit)$/.test(line)
+    ? word
+    : quoteArgument(word);
+}
+
+export function linesOfFile(shell: Shell, path: string, at: Place): readonly Line[] {
+  return linesOfText(shell, shell.machine.files.read(path), at);
+}
+
+/** Returns the lines of a text that are neither comments nor empty. */
+export function linesIn({ text, at, isPacked }: PlacedText): readonly Line[] {
+  return text
+    .split('\n')
+    .map((line, index) => ({
+      text: line.trim(),
+      at: { ...at, line: at.line + (isPacked ? 0 : index) },
+    }))
+    .filter((line) => !/^(?:#|$)/.test(line.text));
+}
+
+function linesOfText({ machine }: Shell, text: string, at: Place): readonly Line[] {
+  return text
+    .split('\n')
+    .filter((line) => !/^\s*(?:#|$)/.test(line))
+    .map((line) => ({ text: line.trim(), at: machine.origins.placeOf(line) ?? at }));
+}
+
+function withIncludes(shell: Shell, lines: readonly Line[], depth: number): readonly Line[] {
+  return lines.flatMap((line) => {
+    const given = /^include\s+["']?([^"']+)/i.exec(line.text)?.[1];
+    if (given === undefined || depth === INCLUDES_MAX) return line;
+    const path = shell.pathOf(given);
+    const ending = baseName(path).split('*').at(-1) ?? '';
+    const paths = path.includes('*')
+      ? shell.machine.files.list(folderOf(path)).filter((one) => one.endsWith(ending))
+      : [path];
+    return paths.flatMap((one) => withIncludes(shell, linesOfFile(shell, one, line.at), depth + 1));
+  });
+}

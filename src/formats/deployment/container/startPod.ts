@@ -1,0 +1,183 @@
+/** Finds the servers and Sentinels that the containers of one pod start. */
+import { explorePaths } from '../../shell/explorePaths.ts';
+import { fact, type Fact } from '../../texts/TextReading.ts';
+import { problemAt } from '../Refusal.ts';
+import type { ClientCall, Process } from '../Workload.ts';
+import type { Container, Launch } from './Container.ts';
+import { imageOf } from './images.ts';
+import { runContainer, type Outcome, type PodStart } from './runContainer.ts';
+
+export interface StartedPod {
+  readonly processes: readonly Process[];
+  readonly calls: readonly ClientCall[];
+  readonly facts: readonly Fact[];
+}
+
+/** The first pods of a workload get every course of their scripts explored, and the others the first few. */
+const PODS_EXPLORED = 8;
+const RUNS_MAX = 64;
+const LATER_RUNS_MAX = 2;
+/** Matches the names of containers that only run a client, although their image has a server. */
+const CLIENT_NAME =
+  /(?:^|[-_])(?:init\w*|creat\w+|setup|cli|client|bench\w*|backup|bootstrap|tests?|fix|entry|config\w*|health\w*)(?:[-_\d]|$)/i;
+
+const SERVER_NAME =
+  /^(?:redis|valkey|sentinel)(?:[-_]?(?:master|primary|slave|replica|node|server|sentinel|cluster|\d+))*$/i;
+
+/** @param workload the name that findings use */
+export function startPod(
+  workload: string,
+  containers: readonly Container[],
+  pod: PodStart,
+  ordinal: number,
+): StartedPod {
+  const runsMax = ordinal < PODS_EXPLORED ? RUNS_MAX : LATER_RUNS_MAX;
+  const runs = containers.map((container) => ({
+    container,
+    outcomes: explorePaths((ask) => runContainer(container, pod, ask), runsMax),
+  }));
+  const started = runs.flatMap(({ container, outcomes }) => processesOf(container, outcomes));
+  const guessed = runs.flatMap(({ container, outcomes }) => {
+    const process = outcomes.some(({ launches }) => launches.length > 0)
+      ? null
+      : guessedProcess(container, outcomes, pod);
+    // Beside a known server, a container with the same image is a sidecar.
+    return process === null || started.some(({ kind }) => kind === process.kind) ? [] : [process];
+  });
+  const serving = runs.filter(({ outcomes }) =>
+    outcomes.some(({ launches }) => launches.length > 0),
+  );
+  const senders = serving.length > 0 ? serving : runs;
+  return {
+    processes: [...started, ...guessed],
+    calls: runs.flatMap((run) =>
+      callsOf(run.outcomes).filter(
+        ({ args }) => senders.includes(run) || args.includes('--cluster'),
+      ),
+    ),
+    facts: serving.flatMap(({ container, outcomes }) => factsOf(workload, container, outcomes)),
+  };
+}
+
+/**
+ * Names a container that starts no server, if it could be taken for one. With an unknown image, one
+ * that has a server's name gives a warning.
+ *
+ * @param isUnseen whether the files that make the image were not provided
+ */
+export function leftOut(
+  { name, image, at, argv }: Pick<Container, 'name' | 'image' | 'at' | 'argv'>,
+  isUnseen: boolean,
+): readonly Fact[] {
+  if (!/redis|valkey|sentinel/i.test(`${name} ${image}`)) return [];
+  const mayServe =
+    argv.length === 0 && (isUnseen ? !CLIENT_NAME.test(name) : SERVER_NAME.test(name));
+  return [
+    mayServe
+      ? problemAt('warning', 'unknownImage', name, at, { name })
+      : { ...fact('noteNotServer', { name }), ...at },
+  ];
+}
+
+/** A course of a script that starts no server is an error path, and does not count. */
+function processesOf(
+  { image, memoryLimit }: Container,
+  outcomes: readonly Outcome[],
+): readonly Process[] {
+  const most = outcomes.reduce<readonly Launch[]>(
+    (best, { launches }) => (launches.length > best.length ? launches : best),
+    [],
+  );
+  return most.map(({ kind, at }, index) => {
+    const variants = outcomes.flatMap(({ launches }) =>
+      launches.length === most.length && launches[index]?.kind === kind
+        ? [launches[index].lines]
+        : [],
+    );
+    const distinct = new Map(
+      variants.map((lines) => [lines.map(({ text }) => text).join('\n'), lines]),
+    );
+    return { kind, image, at, memoryLimit, variants: [...distinct.values()] };
+  });
+}
+
+/** A server's image with a script that was not provided probably starts a server, with unknown settings. */
+function guessedProcess(
+  container: Container,
+  outcomes: readonly Outcome[],
+  { project }: PodStart,
+): Process | null {
+  const { name, image, at, argv, memoryLimit } = container;
+  const { family, variant } = imageOf(image);
+  const script = argv.length === 0 ? { name: image, at } : outcomes[0]?.unread[0];
+  if (family === 'other' || script === undefined || (argv.length > 0 && CLIENT_NAME.test(name)))
+    return null;
+  const kind =
+    variant === 'sentinel' || /sentinel/i.test(`${name} ${script.name}`) ? 'sentinel' : 'server';
+  const lines = [
+    project.unknowns.value(script.name),
+    ...(variant === 'cluster' ? ['cluster-enabled yes'] : []),
+  ];
+  return {
+    kind,
+    image,
+    at,
+    memoryLimit,
+    variants: [lines.map((text) => ({ text, at: script.at }))],
+  };
+}
+
+function callsOf(outcomes: readonly Outcome[]): readonly ClientCall[] {
+  const keyOf = ({ args }: Pick<ClientCall, 'args'>): string => args.join(' ');
+  const calls = new Map(
+    outcomes.flatMap((outcome) => outcome.calls).map((call) => [keyOf(call), call]),
+  );
+  const complete = outcomes.filter(
+    ({ launches }) => launches.length === outcomes[0]?.launches.length,
+  );
+  return [...calls].map(([key, call]) => ({
+    ...call,
+    isCertain: complete.every((outcome) => outcome.calls.some((one) => keyOf(one) === key)),
+  }));
+}
+
+function factsOf(
+  name: string,
+  container: Container,
+  outcomes: readonly Outcome[],
+): readonly Fact[] {
+  const serving = outcomes.filter(({ launches }) => launches.length > 0);
+  const launches = serving.flatMap((outcome) => outcome.launches);
+  const sentinels = launches.filter(({ kind }) => kind === 'sentinel');
+  const at = sentinels[0]?.at ?? launches[0]?.at ?? container.at;
+  const isBitnami = imageOf(container.image).family === 'bitnami';
+  const always = (test: (launch: Launch) => boolean): boolean =>
+    sentinels.length > 0 && sentinels.every(test);
+  const mode = container.environment.get('REDIS_REPLICATION_MODE');
+  const isModeIgnored =
+    /^(?:slave|replica)$/.test(mode?.value ?? '') &&
+    !launches.some(({ lines }) =>
+      lines.some(({ text }) => /^(?:replicaof|slaveof) |^\W$/i.test(text)),
+    );
+  const checks = [
+    ['sentinelReadOnly', always(({ file }) => file?.isReadOnly === true)],
+    ['sentinelWithoutFile', !isBitnami && always(({ file }) => file === undefined)],
+    ['containerEnds', container.name !== '' && serving.every(({ hasEnded }) => hasEnded)],
+  ] as const;
+  return [
+    ...checks.flatMap(([code, applies]) =>
+      applies
+        ? [problemAt('error', code, name, at, { name, path: sentinels[0]?.file?.path ?? '' })]
+        : [],
+    ),
+    ...(mode && isModeIgnored
+      ? [problemAt('warning', 'fileEnvironmentIgnored', name, mode.at, { name })]
+      : []),
+    ...serving.flatMap(({ unread }) =>
+      unread.map((script) =>
+        problemAt('warning', 'unknownScript', name, script.at, { name, script: script.name }),
+      ),
+    ),
+    ...(serving.length > 1 ? [fact('assumeFirstStart')] : []),
+  ];
+}

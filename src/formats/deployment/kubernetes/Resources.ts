@@ -1,0 +1,103 @@
+/** The Kubernetes resources of all manifests, and the references between them. */
+import { emptyVolume, type Volume } from '../../shell/Files.ts';
+import type { PlacedText } from '../../shell/Origins.ts';
+import { baseName } from '../../shell/paths.ts';
+import { nearest } from '../Project.ts';
+import type { Tree } from '../yaml/Tree.ts';
+
+export function kindOf(resource: Tree): string {
+  return resource.get('kind').peek;
+}
+
+export function nameOf(resource: Tree): string {
+  return resource.get('metadata.name').peek;
+}
+
+export function namespaceOf(resource: Tree): string {
+  return resource.get('metadata.namespace').peek;
+}
+
+/** A resource without a namespace gets that of the command that applies it. */
+export function mayShareNamespace(a: string, b: string): boolean {
+  return a === b || a === '' || b === '';
+}
+
+export class Resources {
+  readonly all: readonly Tree[];
+  readonly #files = new Map<Tree, ReadonlyMap<string, PlacedText>>();
+
+  constructor(documents: readonly Tree[]) {
+    this.all = documents.flatMap(itemsOf);
+  }
+
+  /** Returns the resources of a kind that `from` can refer to. */
+  ofKind(kind: string, from: Tree): readonly Tree[] {
+    return this.all.filter(
+      (one) => kindOf(one) === kind && mayShareNamespace(namespaceOf(one), namespaceOf(from)),
+    );
+  }
+
+  /** Of several with that name, as in the folders of two environments, the closest file wins. */
+  find(kind: string, name: string, from: Tree): Tree | undefined {
+    const named = this.ofKind(kind, from).filter((one) => nameOf(one) === name);
+    return nearest(from.at.file, named, ({ at }) => at.file).at(-1);
+  }
+
+  /** Returns the keys of a ConfigMap or a Secret. */
+  filesOf(resource: Tree): ReadonlyMap<string, PlacedText> {
+    const isEncoded = kindOf(resource) === 'Secret';
+    const files =
+      this.#files.get(resource) ??
+      new Map([
+        ...resource.get('data').entries.flatMap(([key, value]) => {
+          const file = isEncoded ? decoded(value) : value.placedText();
+          return file === null ? [] : [[key, file] as const];
+        }),
+        ...resource
+          .get('stringData')
+          .entries.map(([key, value]) => [key, value.placedText()] as const),
+      ]);
+    this.#files.set(resource, files);
+    return files;
+  }
+
+  /** @param items the keys to project, each with its path. If there are none, every key is a file. */
+  volumeOf(kind: string, name: string, items: readonly Tree[], from: Tree): Volume {
+    const resource = this.find(kind, name, from);
+    const label = `${kind} ${name}`;
+    if (resource === undefined) return emptyVolume(label, 'missing');
+    const all = this.filesOf(resource);
+    const files =
+      items.length === 0
+        ? all
+        : new Map(items.map((item) => [item.get('path').peek, all.get(item.get('key').peek)]));
+    return {
+      name: label,
+      contents: 'complete',
+      paths: [...files.keys()],
+      fileAt: (path) => files.get(path) ?? null,
+    };
+  }
+
+  /** Finds the only key with the name of a file that no volume provides. */
+  namesake(path: string, from: Tree): PlacedText | null {
+    const holders = [...this.ofKind('ConfigMap', from), ...this.ofKind('Secret', from)];
+    const [only, other] = holders.flatMap((one) => this.filesOf(one).get(baseName(path)) ?? []);
+    return other === undefined && /\.(?:conf|sh)$/.test(path) ? (only ?? null) : null;
+  }
+}
+
+function itemsOf(document: Tree): readonly Tree[] {
+  if (document.isList) return document.items.flatMap(itemsOf);
+  return kindOf(document).endsWith('List')
+    ? document.get('items').items.flatMap(itemsOf)
+    : [document];
+}
+
+function decoded(value: Tree): PlacedText | null {
+  try {
+    return { text: atob(value.peek), at: value.at, isPacked: true };
+  } catch {
+    return null;
+  }
+}

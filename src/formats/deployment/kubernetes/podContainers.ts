@@ -1,0 +1,202 @@
+/** Reads the containers of a pod, with their environment and their files. */
+import { emptyVolume, type Volume } from '../../shell/Files.ts';
+import { ipOfHost } from '../../shell/programs.ts';
+import { memoryLimitOf, type Container, type Variable } from '../container/Container.ts';
+import { commandOfImage, imageOf } from '../container/images.ts';
+import type { Project } from '../Project.ts';
+import type { Tree } from '../yaml/Tree.ts';
+import { nameOf, namespaceOf, type Resources } from './Resources.ts';
+
+const IRRELEVANT = `imagePullPolicy ports *Probe securityContext stdin* tty termination* resizePolicy restartPolicy volumeDevices
+  lifecycle.preStop lifecycle.stopSignal resources.requests resources.claims resources.limits.cpu resources.limits.*-* resources.limits.*/*`;
+
+export interface PodContext {
+  readonly project: Project;
+  readonly resources: Resources;
+  /** The workload, or the pod itself. */
+  readonly owner: Tree;
+  readonly spec: Tree;
+  readonly name: string;
+  readonly labels: ReadonlyMap<string, string | null>;
+}
+
+export function podContainers(
+  pod: PodContext,
+): Record<'containers' | 'initContainers', readonly Container[]> {
+  const claims = pod.owner.get('spec.volumeClaimTemplates').ignore().items.map(nameOf);
+  const volumes = new Map([
+    ...claims.map((name) => [name, emptyVolume(name)] as const),
+    ...pod.spec
+      .get('volumes')
+      .ignore()
+      .items.map((one) => [one.get('name').peek, volumeOf(one, pod)] as const),
+  ]);
+  const read = (key: string) =>
+    pod.spec.get(key).items.map((one) => containerOf(one, volumes, pod));
+  return { containers: read('containers'), initContainers: read('initContainers') };
+}
+
+/** Kubernetes always mounts ConfigMaps and Secrets read-only. */
+interface PodVolume extends Volume {
+  readonly isReadOnly?: boolean;
+}
+
+function volumeOf(volume: Tree, { resources, owner }: PodContext): PodVolume {
+  const sources = volume.has('projected') ? volume.get('projected.sources').items : [volume];
+  const parts = sources.flatMap((source) =>
+    source.entries.flatMap(([key, one]) => {
+      const name = one.get('name').peek || one.get('secretName').peek;
+      const kind = { configMap: 'ConfigMap', secret: 'Secret' }[key];
+      return kind === undefined
+        ? []
+        : [resources.volumeOf(kind, name, one.get('items').items, owner)];
+    }),
+  );
+  const name = volume.get('name').peek;
+  if (parts.length === 0)
+    return emptyVolume(name, volume.has('hostPath', 'nfs', 'csi') ? 'partial' : 'complete');
+  return {
+    ...(parts.find(({ contents }) => contents === 'missing') ?? (parts[0] as Volume)),
+    paths: parts.flatMap(({ paths = [] }) => paths),
+    fileAt: (path) => parts.map((part) => part.fileAt(path)).find((file) => file !== null) ?? null,
+    isReadOnly: true,
+  };
+}
+
+function containerOf(
+  tree: Tree,
+  volumes: ReadonlyMap<string, PodVolume>,
+  pod: PodContext,
+): Container {
+  const image = tree.ignore(IRRELEVANT).get('image').text() ?? '';
+  const environment = environmentOf(tree, pod);
+  const wordsAt = (path: string) =>
+    tree
+      .get(path)
+      .items.map((item) => ({ ...item.placedText(), text: expanded(item.peek, environment) }));
+  const [entrypoint = [], own = []] = commandOfImage(imageOf(image)).map((words) =>
+    words.map((text) => ({ text, at: tree.get('image').at })),
+  );
+  const [command, args, hook] = [
+    wordsAt('command'),
+    wordsAt('args'),
+    wordsAt('lifecycle.postStart.exec.command'),
+  ];
+  const mounts = tree
+    .get('volumeMounts')
+    .ignore()
+    .items.map((mount) => {
+      const volume: PodVolume = volumes.get(mount.get('name').peek) ?? emptyVolume('');
+      const isReadOnly = volume.isReadOnly === true || mount.get('readOnly').flag() === true;
+      return {
+        path: mount.get('mountPath').peek,
+        subPath: mount.get('subPath').peek,
+        volume,
+        isReadOnly,
+      };
+    });
+  // The entrypoint of an unknown image receives the arguments, and most likely runs them.
+  const isOpaque =
+    command.length === 0 && entrypoint.length === 0 && /^-|\.conf$/.test(args[0]?.text ?? '');
+  return {
+    name: tree.get('name').text() ?? '',
+    at: tree.at,
+    image,
+    argv: isOpaque
+      ? []
+      : command.length > 0
+        ? [...command, ...args]
+        : [...entrypoint, ...(args.length > 0 ? args : own)],
+    environment,
+    mounts,
+    folder: tree.get('workingDir').text() ?? '/data',
+    ...(hook.length > 0 && { hook }),
+    memoryLimit: memoryLimitOf(tree.get('resources.limits.memory'), 1_000),
+  };
+}
+
+/** Kubernetes replaces `$(NAME)` if the container has that variable, and `$$` by `$`. */
+function expanded(text: string, environment: ReadonlyMap<string, Variable>): string {
+  return text.replaceAll(/\$\$|\$\((\w+)\)/g, (whole, name?: string) =>
+    name === undefined ? '$' : (environment.get(name)?.value ?? whole),
+  );
+}
+
+function environmentOf(container: Tree, pod: PodContext): ReadonlyMap<string, Variable> {
+  const { resources, owner } = pod;
+  const variables = new Map<string, Variable>();
+  for (const service of resources.ofKind('Service', owner)) {
+    const prefix = nameOf(service).toUpperCase().replaceAll('-', '_');
+    const port = service.get('spec.ports').items[0]?.get('port').peek ?? '';
+    variables.set(`${prefix}_SERVICE_HOST`, { value: ipOfHost(nameOf(service)), at: service.at });
+    variables.set(`${prefix}_SERVICE_PORT`, { value: port, at: service.at });
+  }
+  for (const source of container.get('envFrom').ignore().items)
+    for (const [name, variable] of variablesFrom(source, container, pod))
+      variables.set(source.get('prefix').peek + name, variable);
+  for (const item of container.get('env').ignore().items) {
+    const key = item.get('value');
+    const value = item.has('valueFrom')
+      ? referencedValue(item.get('valueFrom'), pod)
+      : expanded(key.peek, variables);
+    variables.set(item.get('name').peek, { value, at: item.at, ...(key.isPresent && { key }) });
+  }
+  return variables;
+}
+
+/** If the ConfigMap or Secret was not provided, it may define any variable that the pod's texts mention. */
+function variablesFrom(
+  source: Tree,
+  container: Tree,
+  pod: PodContext,
+): readonly (readonly [string, Variable])[] {
+  const { resources, owner, project } = pod;
+  const [kind, name] = source.has('secretRef')
+    ? ['Secret', source.get('secretRef.name').peek]
+    : ['ConfigMap', source.get('configMapRef.name').peek];
+  const resource = resources.find(kind, name, owner);
+  if (resource !== undefined)
+    return [...resources.filesOf(resource)].map(([key, { text, at }]) => [
+      key,
+      { value: text, at },
+    ]);
+  const texts = [...container.get('command').items, ...container.get('args').items].map(
+    ({ peek }) => peek,
+  );
+  const files = resources
+    .ofKind('ConfigMap', owner)
+    .flatMap((one) => [...resources.filesOf(one).values()]);
+  const mentioned = [...texts, ...files.map(({ text }) => text)]
+    .join('\n')
+    .matchAll(/\$[({]?([A-Z][A-Z\d_]+)/g);
+  return [...new Set(Array.from(mentioned, ([, key = '']) => key))]
+    .filter(
+      (key) =>
+        key !== 'HOSTNAME' &&
+        (kind === 'ConfigMap' || /PASS|SECRET|AUTH|TOKEN|KEY/.test(key)) &&
+        !key.endsWith('_FILE'),
+    )
+    .map((key) => [
+      key,
+      { value: project.unknowns.value(`${kind} ${name}/${key}`), at: source.at },
+    ]);
+}
+
+function referencedValue(
+  from: Tree,
+  { resources, owner, project, name, labels }: PodContext,
+): string {
+  const field = from.get('fieldRef.fieldPath').peek;
+  if (field === 'metadata.name') return name;
+  if (field === 'metadata.namespace') return namespaceOf(owner) || 'default';
+  if (field.startsWith('status.podIP')) return ipOfHost(name);
+  const label = labels.get(/^metadata\.labels\['(.*)'\]$/.exec(field)?.[1] ?? '');
+  if (label) return label;
+  const [kind, reference] = from.has('secretKeyRef')
+    ? ['Secret', from.get('secretKeyRef')]
+    : ['ConfigMap', from.get('configMapKeyRef')];
+  const [holder, key] = [reference.get('name').peek, reference.get('key').peek];
+  const resource = resources.find(kind, holder, owner);
+  const value = resource && resources.filesOf(resource).get(key)?.text;
+  return value ?? project.unknowns.value(field || `${kind} ${holder}/${key}`);
+}

@@ -1,0 +1,172 @@
+/** Reads the rules by which Kubernetes places pods. A preferred rule guarantees nothing. */
+import type { Change } from '../Change.ts';
+import type { Placement, Pod, SpreadRule, Topology } from '../Workload.ts';
+import { parseEmbedded } from '../yaml/parseYaml.ts';
+import { setKeys } from '../yaml/setKeys.ts';
+import type { Tree } from '../yaml/Tree.ts';
+
+export const HOSTNAME = 'kubernetes.io/hostname';
+export const ZONE = 'topology.kubernetes.io/zone';
+const REQUIRED = 'requiredDuringSchedulingIgnoredDuringExecution';
+const PREFERRED = 'preferredDuringSchedulingIgnoredDuringExecution';
+/** Topology spread balances pods over the zones that exist, and most regions have three. */
+const ASSUMED_ZONES = 3;
+
+/** Keeps the pods of each shard on different machines, as some operators can. */
+export const SHARD_APART: SpreadRule = {
+  topology: 'machine',
+  max: () => 1,
+  selects: (self, other) => self.shard === other.shard,
+};
+
+/** The name under which `Placement.allowed` lists a machine's label. */
+export function labelOf(key: string): string {
+  return key === HOSTNAME || key === 'metadata.name'
+    ? 'hostname'
+    : /[/.]zone$/.test(key)
+      ? 'zone'
+      : key;
+}
+
+export function topologyOf(key: string): Topology {
+  return labelOf(key) === 'zone' ? 'zone' : 'machine';
+}
+
+/** @param spec a pod's spec, or the values of a chart that have the same keys */
+export function podPlacement(spec: Tree, affinity = spec.get('affinity')): Placement {
+  const constraints = spec.get('topologySpreadConstraints');
+  const rules = parseEmbedded(affinity);
+  rules.ignore(`*.${PREFERRED}`);
+  const selector = spec
+    .get('nodeSelector')
+    .ignore()
+    .entries.map(([key, { peek }]) => [labelOf(key), [peek]] as const);
+  const allowed = new Map([...selector, ...requiredNodes(rules.get(`nodeAffinity.${REQUIRED}`))]);
+  const zones = allowed.get('zone')?.length ?? ASSUMED_ZONES;
+  const spreads = parseEmbedded(constraints).items;
+  return {
+    key: affinity,
+    allowed,
+    pinnedAt: [spec.get('nodeName'), spec.get('nodeSelector'), rules.get('nodeAffinity')].find(
+      (one) => !one.isEmpty,
+    )?.at,
+    rules: [
+      ...rules.get(`podAntiAffinity.${REQUIRED}`).items.flatMap(antiAffinity),
+      ...spreads.flatMap((one) => spreadRule(one, zones)),
+    ],
+    hasZones: allowed.has('zone') || [rules, ...spreads].some(mentionsZone),
+    spread: (topology, pods) =>
+      addRule(
+        topology === 'zone' ? constraints : rules.get(`podAntiAffinity.${REQUIRED}`),
+        topology,
+        pods,
+      ),
+  };
+}
+
+function mentionsZone(tree: Tree): boolean {
+  return tree.path.endsWith('topologyKey')
+    ? labelOf(tree.peek) === 'zone'
+    : tree.children.some(mentionsZone);
+}
+
+/** The terms are alternatives, so a label is restricted only if each of them restricts it. */
+function requiredNodes(required: Tree): readonly (readonly [string, readonly string[]])[] {
+  const terms = required
+    .ignore()
+    .get('nodeSelectorTerms')
+    .items.map((term) => {
+      const expressions = [...term.get('matchExpressions').items, ...term.get('matchFields').items];
+      const lists = expressions.filter((one) => one.get('operator').peek === 'In');
+      return new Map(lists.map((one) => [labelOf(one.get('key').peek), one.get('values').texts()]));
+    });
+  return [...(terms[0]?.keys() ?? [])]
+    .filter((key) => terms.every((term) => term.has(key)))
+    .map((key) => [key, [...new Set(terms.flatMap((term) => term.get(key) ?? []))]]);
+}
+
+function antiAffinity(term: Tree): readonly SpreadRule[] {
+  const key = term.ignore('namespace* m*LabelKeys').get('topologyKey').text();
+  const selects = selectorOf(term.get('labelSelector'));
+  return key === undefined ? [] : [{ topology: topologyOf(key), selects, max: () => 1 }];
+}
+
+function spreadRule(constraint: Tree, zones: number): readonly SpreadRule[] {
+  constraint.ignore('node*Policy matchLabelKeys');
+  const isRequired =
+    constraint.get('whenUnsatisfiable').oneOf('DoNotSchedule', 'ScheduleAnyway') !==
+    'ScheduleAnyway';
+  const topology = topologyOf(constraint.get('topologyKey').text() ?? '');
+  const domains = Math.max(zones, constraint.get('minDomains').count() ?? 0);
+  const rule = skewRule(
+    topology,
+    constraint.get('maxSkew').count() ?? 1,
+    selectorOf(constraint.get('labelSelector')),
+    domains,
+  );
+  return isRequired ? [rule] : [];
+}
+
+/** A machine has at most `skew` pods more than an empty one, and the cluster is assumed to have such machines. */
+export function skewRule(
+  topology: Topology,
+  skew: number,
+  selects: SpreadRule['selects'],
+  zones = ASSUMED_ZONES,
+): SpreadRule {
+  const max = (pods: number): number =>
+    topology === 'zone' ? Math.floor((pods + (zones - 1) * skew) / zones) : skew;
+  return { topology, selects, max };
+}
+
+/** A selector that is absent selects no pod. A value from a template is assumed to match. */
+function selectorOf(selector: Tree): SpreadRule['selects'] {
+  const requirements = [
+    ...selector
+      .get('matchLabels')
+      .ignore()
+      .entries.map(([key, { peek }]) => ({ key, operator: 'In', values: [peek] })),
+    ...selector.get('matchExpressions').items.map((one) => ({
+      key: one.get('key').text() ?? '',
+      operator: one.get('operator').oneOf('In', 'NotIn', 'Exists', 'DoesNotExist') ?? 'In',
+      values: one.get('values').texts(),
+    })),
+  ];
+  return (_, { labels }) =>
+    selector.isMap &&
+    requirements.every(({ key, operator, values }) => {
+      const value = labels.get(key);
+      const isIn =
+        value !== undefined &&
+        values.some((one) => value === null || one === value || one.includes('{{'));
+      return operator.endsWith('In')
+        ? isIn === (operator === 'In')
+        : labels.has(key) === (operator === 'Exists');
+    });
+}
+
+/** Adds a required rule whose selector is a label that all the pods have. */
+function addRule(list: Tree, topology: Topology, pods: readonly Pod[]): Change | null {
+  const [key] = [...(pods[0]?.labels.keys() ?? [])].filter(
+    (one) => !one.includes('pod-') && pods.every(({ labels }) => labels.get(one)),
+  );
+  if (key === undefined) return null;
+  const values = [...new Set(pods.map(({ labels }) => labels.get(key)))];
+  const labelSelector =
+    values.length === 1
+      ? { matchLabels: { [key]: values[0] } }
+      : { matchExpressions: [{ key, operator: 'In', values }] };
+  const rule =
+    topology === 'zone'
+      ? { maxSkew: 1, topologyKey: ZONE, whenUnsatisfiable: 'DoNotSchedule' }
+      : { topologyKey: HOSTNAME };
+  const soft = list.items.find(
+    (one) => topologyOf(one.get('topologyKey').peek) === 'zone' && one.has('whenUnsatisfiable'),
+  );
+  if (soft !== undefined)
+    return setKeys([
+      [soft.get('whenUnsatisfiable'), 'DoNotSchedule'],
+      [soft.get('maxSkew'), 1],
+    ]);
+  return list.isEmpty ? setKeys([[list, [{ ...rule, labelSelector }]]]) : null;
+}

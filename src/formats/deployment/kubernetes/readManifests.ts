@@ -1,0 +1,268 @@
+/** Resolves the workloads of Kubernetes manifests, and the pods that `kubectl get` lists. */
+import { NODES_MAX } from '../../../protocol/limits.ts';
+import type { Fact } from '../../texts/TextReading.ts';
+import { leftOut, startPod, type StartedPod } from '../container/startPod.ts';
+import { checkedCount, unknownKeys, type Project } from '../Project.ts';
+import { problemAt } from '../Refusal.ts';
+import { joinResolved, type Placement, type Pod, type Resolved } from '../Workload.ts';
+import type { Tree } from '../yaml/Tree.ts';
+import { podContainers } from './podContainers.ts';
+import { podPlacement } from './podPlacement.ts';
+import { kindOf, nameOf, namespaceOf, type Resources } from './Resources.ts';
+
+const CONTROLLERS =
+  /^(?:StatefulSet|Deployment|ReplicaSet|ReplicationController|DaemonSet|DeploymentConfig|Job)$/;
+const IRRELEVANT = `apiVersion kind metadata status spec.selector spec.serviceName spec.podManagementPolicy spec.*trategy
+  spec.revisionHistoryLimit spec.minReadySeconds spec.progressDeadlineSeconds spec.persistentVolumeClaimRetentionPolicy
+  spec.triggers spec.template.metadata`;
+const IRRELEVANT_IN_POD = `activeDeadlineSeconds automountServiceAccountToken dns* enableServiceLinks ephemeralContainers hostAliases hostIPC
+  hostPID hostUsers imagePullSecrets os overhead preemptionPolicy priority* readinessGates resourceClaims restartPolicy runtimeClassName
+  schedulerName securityContext serviceAccount* setHostnameAsFQDN shareProcessNamespace subdomain terminationGracePeriodSeconds tolerations`;
+/** A DaemonSet runs on each machine, and the manifest does not say how many there are. */
+const ASSUMED_MACHINES = 3;
+
+/** A pod as its manifest or its controller's template describes it. */
+interface Instance {
+  readonly name: string;
+  readonly owner: Tree;
+  readonly spec: Tree;
+  readonly labels: ReadonlyMap<string, string | null>;
+  /** The pod in the output of `kubectl get`, which says where it runs. */
+  readonly running: Tree | undefined;
+}
+
+/** @param isManaged whether an operator's resource in the input already describes a workload */
+export function readManifests(
+  resources: Resources,
+  project: Project,
+  isManaged: (resource: Tree) => boolean,
+): Resolved {
+  const groups = new Map<Tree | string, Tree[]>();
+  for (const resource of resources.all) {
+    const kind = kindOf(resource);
+    const isTest = resource.get('metadata.annotations').child('helm.sh/hook').peek.includes('test');
+    if ((kind !== 'Pod' && !CONTROLLERS.test(kind)) || isTest) continue;
+    const top = topOwner(resource, resources);
+    const absent =
+      top === resource && kind === 'Pod' ? ownerOf(resource)?.get('name').peek : undefined;
+    const key = absent ? `${namespaceOf(resource)}/${absent}` : top;
+    if (!isManaged(top))
+      groups.set(key, [...(groups.get(key) ?? []), ...(kind === 'Pod' ? [resource] : [])]);
+  }
+  return joinResolved(
+    [...groups].map(([key, pods]) =>
+      typeof key === 'string' || kindOf(key) === 'Pod'
+        ? readWorkload(
+            typeof key === 'string' ? key.replace(/.*\//, '') : nameOf(key),
+            pods.map(listedPod),
+            resources,
+            project,
+          )
+        : readWorkload(nameOf(key), templatePods(key, pods), resources, project),
+    ),
+  );
+}
+
+function ownerOf(resource: Tree): Tree | undefined {
+  return resource.get('metadata.ownerReferences').items[0];
+}
+
+/** The pods of a Deployment name its ReplicaSet, which the input may lack. */
+function topOwner(resource: Tree, resources: Resources, depth = 0): Tree {
+  const [kind = '', name = ''] = ['kind', 'name'].map((key) => ownerOf(resource)?.get(key).peek);
+  const deployment =
+    kind === 'ReplicaSet'
+      ? resources.find('Deployment', name.replace(/-\w+$/, ''), resource)
+      : undefined;
+  const owner =
+    depth > 3 || name === '' ? undefined : (resources.find(kind, name, resource) ?? deployment);
+  return owner === undefined ? resource : topOwner(owner, resources, depth + 1);
+}
+
+function labelsOf(metadata: Tree): readonly (readonly [string, string])[] {
+  return metadata.get('labels').entries.map(([key, { peek }]) => [key, peek]);
+}
+
+function listedPod(pod: Tree): Instance {
+  return {
+    name: nameOf(pod),
+    owner: pod,
+    spec: pod.get('spec'),
+    labels: new Map(labelsOf(pod.get('metadata'))),
+    running: pod,
+  };
+}
+
+function templatePods(owner: Tree, running: readonly Tree[]): readonly Instance[] {
+  const template = owner.get('spec.template');
+  const stated = owner.get('spec.replicas');
+  const isDaemon = kindOf(owner) === 'DaemonSet';
+  const count = stated.count() ?? (isDaemon ? running.length || ASSUMED_MACHINES : 1);
+  const first = owner.get('spec.ordinals.start').count() ?? 0;
+  return Array.from({ length: Math.min(count, NODES_MAX + 1) }, (_, at) => {
+    const name = `${nameOf(owner)}-${first + at}`;
+    const own = [
+      ['statefulset.kubernetes.io/pod-name', name],
+      ['apps.kubernetes.io/pod-index', String(first + at)],
+    ] as const;
+    const labels = new Map([...labelsOf(template.get('metadata')), ...own]);
+    const listed =
+      kindOf(owner) === 'StatefulSet' ? running.find((pod) => nameOf(pod) === name) : running[at];
+    return { name, owner, spec: template.get('spec'), labels, running: listed };
+  });
+}
+
+function start(
+  workload: string,
+  instance: Instance,
+  ordinal: number,
+  resources: Resources,
+  project: Project,
+): StartedPod {
+  const { owner, spec, name } = instance;
+  const { containers, initContainers } = podContainers({ ...instance, resources, project });
+  const substitute = (path: string) => resources.namesake(path, owner) ?? project.namesake(path);
+  // Only the pods of a StatefulSet have an ordinal in their name.
+  const isNumbered = /^(?:StatefulSet|Pod)$/.test(kindOf(owner));
+  const hostname = spec.get('hostname').text() ?? (isNumbered ? name : `${name}x`);
+  const pod = startPod(
+    workload,
+    containers,
+    { project, hostname, before: initContainers, substitute },
+    ordinal,
+  );
+  const others = spec
+    .get('containers')
+    .items.filter((_, at) => !pod.processes.some(({ image }) => image === containers[at]?.image));
+  for (const container of [...others, ...spec.get('initContainers').items]) container.ignore();
+  return { ...pod, calls: pod.calls.map((call) => ({ ...call, from: name })) };
+}
+
+function readWorkload(
+  name: string,
+  instances: readonly Instance[],
+  resources: Resources,
+  project: Project,
+): Resolved {
+  const [first] = instances;
+  if (first === undefined) return { workloads: [], calls: [] };
+  const { owner, spec } = first;
+  const pilot = start(name, first, 0, resources, project);
+  if (pilot.processes.length === 0 || kindOf(owner) === 'Job') {
+    const [container] = podContainers({ ...first, resources, project }).containers;
+    if (container !== undefined && kindOf(owner) !== 'Job')
+      project.facts.push(...leftOut({ ...container, name }, false));
+    return { workloads: [], calls: pilot.calls };
+  }
+  const count = owner.get('spec.replicas');
+  checkedCount(count.count() ?? instances.length, count.at);
+  const started = instances.map((one, at) =>
+    at === 0 ? pilot : start(name, one, at, resources, project),
+  );
+  const services = resources.ofKind('Service', owner);
+  const pods = instances.map((one, at) => podOf(one, started[at] ?? pilot, services));
+  const placements = instances.map((one) => podPlacement(one.spec.ignore(IRRELEVANT_IN_POD)));
+  const workload = {
+    name,
+    at: count.isPresent ? count.at : owner.at,
+    scope: namespaceOf(owner),
+    release:
+      first.labels.get('app.kubernetes.io/instance') ?? first.labels.get('release') ?? undefined,
+    pods,
+    placement: withExclusivePorts(placements[0] as Placement, first, pods),
+    ...(kindOf(owner) !== 'Pod' && { count }),
+    knowsAllHosts: pods.some(({ hostnames }) =>
+      services.some((one) => hostnames.includes(nameOf(one))),
+    ),
+    facts: [...started.flatMap(({ facts }) => facts), ...factsOf(name, instances, resources)],
+  };
+  return { workloads: [workload], calls: started.flatMap(({ calls }) => calls) };
+}
+
+function podOf(
+  { name, owner, spec, labels, running }: Instance,
+  { processes }: StartedPod,
+  services: readonly Tree[],
+): Pod {
+  const own = services.filter((service) => {
+    const selector = service.get('spec.selector').entries;
+    return selector.length > 0 && selector.every(([key, { peek }]) => labels.get(key) === peek);
+  });
+  const addresses = [
+    ...own.map((one) => one.get('spec.clusterIP').peek),
+    running?.get('status.podIP').peek ?? '',
+  ];
+  const machine = running?.get('spec.nodeName').text() ?? spec.get('nodeName').text();
+  return {
+    name,
+    hostnames: [
+      ...own.map(nameOf),
+      ...addresses,
+      spec.get('hostname').peek,
+      `${name}x`,
+      nameOf(owner),
+    ].filter((one) => one !== ''),
+    labels,
+    processes,
+    machine,
+    hasHostNetwork: spec.get('hostNetwork').flag() === true,
+  };
+}
+
+/** A machine runs one pod of a DaemonSet, and one pod that takes a given port of the machine. */
+function withExclusivePorts(
+  placement: Placement,
+  { owner, spec }: Instance,
+  pods: readonly Pod[],
+): Placement {
+  const ports = spec.get('containers').items.flatMap((one) => one.get('ports').items);
+  const isExclusive =
+    kindOf(owner) === 'DaemonSet' ||
+    ports.some((one) => one.has('hostPort') || pods[0]?.hasHostNetwork);
+  const rule = {
+    topology: 'machine',
+    max: () => 1,
+    selects: (_: Pod, other: Pod) => pods.includes(other),
+  } as const;
+  return isExclusive ? { ...placement, rules: [...placement.rules, rule] } : placement;
+}
+
+function factsOf(
+  name: string,
+  instances: readonly Instance[],
+  resources: Resources,
+): readonly Fact[] {
+  const [{ owner, running }] = instances as [Instance];
+  const scalers = [
+    ...resources.ofKind('HorizontalPodAutoscaler', owner),
+    ...resources.ofKind('ScaledObject', owner),
+  ];
+  const scaler = scalers.find((one) => one.get('spec.scaleTargetRef.name').peek === name);
+  const isGuessed =
+    scaler !== undefined || (kindOf(owner) === 'DaemonSet' && running === undefined);
+  const stopped = instances.flatMap((one) => {
+    const phase = one.running?.get('status.phase');
+    return phase?.peek && phase.peek !== 'Running'
+      ? [
+          problemAt('error', 'podNotRunning', one.name, phase.at, {
+            name: one.name,
+            phase: phase.peek,
+          }),
+        ]
+      : [];
+  });
+  return [
+    ...(isGuessed
+      ? [
+          problemAt('warning', 'unknownCount', name, (scaler ?? owner).at, {
+            name,
+            count: instances.length,
+          }),
+        ]
+      : []),
+    ...stopped,
+    ...[...new Set(instances.map((one) => one.owner))].flatMap((one) =>
+      unknownKeys(name, one.ignore(IRRELEVANT)),
+    ),
+  ];
+}

@@ -1,0 +1,74 @@
+/** Recognizes the inputs that are not read, so that the refusal can name them and say what to provide. */
+import { baseName, folderOf, pathInside } from '../shell/paths.ts';
+import type { SourceFile } from './Project.ts';
+import { Refusal } from './Refusal.ts';
+import type { Tree } from './yaml/Tree.ts';
+
+const SERVER = /redis|valkey|elasticache|memorydb/i;
+/** Each row has the refusal, the names of the tool's files, and a line that only they have. */
+const TOOLS: readonly (readonly [code: string, names: RegExp, line: RegExp])[] = [
+  [
+    'refuseTerraform',
+    /\.(?:tf|tfvars|hcl)$/,
+    /^(?:resource|module|provider|variable) +"[^"]+"(?: +"[^"]+")? *\{/m,
+  ],
+  ['refuseManaged', /\.bicep$/, /AWS::(?:ElastiCache|MemoryDB)::|Microsoft\.Cache\//],
+  [
+    'refuseAnsible',
+    /\.j2$|(?:^|\/)(?:group_vars|host_vars|roles\/[^/]+\/\w+)\//,
+    /^[- ] (?:hosts: \S|(?:tasks|roles|become|gather_facts|register|notify):|(?:ansible|community)\.\w+\.\w+:)|^(?:redis|valkey)_\w+: /m,
+  ],
+];
+/** A kustomization with only these keys applies its resources as they are. */
+const PLAIN_KEYS =
+  /^(?:apiVersion|kind|metadata|namespace|resources|labels|commonLabels|commonAnnotations)$/;
+
+/** Returns the refusal for a file of Terraform, Ansible or a managed service. */
+export function toolOf({ name, text, isFound }: SourceFile): Refusal | null {
+  if (/^(?:apiVersion|services):/m.test(text) || (isFound && !SERVER.test(name + text)))
+    return null;
+  const [code, , pattern] =
+    TOOLS.find(([, names, line]) => names.test(name) || line.test(text)) ?? [];
+  const line = text.slice(0, Math.max(0, pattern ? text.search(pattern) : 0)).split('\n').length;
+  return code === undefined ? null : new Refusal(code, { file: name, line });
+}
+
+export function isKustomization(document: Tree): boolean {
+  return (
+    document.get('apiVersion').peek.startsWith('kustomize.config.') ||
+    /^kustomization\.ya?ml$/i.test(baseName(document.at.file))
+  );
+}
+
+/** @throws a Refusal if the kustomization changes its resources, or has some that were not provided */
+export function checkKustomization(document: Tree, files: readonly SourceFile[]): void {
+  const folder = folderOf(document.at.file);
+  const isGiven = ({ peek }: Tree): boolean =>
+    !/^\.\.|:\/\//.test(peek) &&
+    files.some(({ name }) => pathInside(folder, name)?.startsWith(peek.replace(/^\.\//, '')));
+  const [key, value] = document.entries.find(([name]) => !PLAIN_KEYS.test(name)) ?? [];
+  const absent = document.get('resources').items.find((item) => !isGiven(item));
+  const cause = value ?? absent;
+  if (cause !== undefined)
+    throw new Refusal('refuseKustomize', cause.at, {
+      key: key ?? 'resources',
+      folder: folder || '.',
+    });
+}
+
+/** Returns the folder of the Helm chart that a file is a template of, or null. */
+export function chartOfTemplate({ name }: SourceFile, files: readonly SourceFile[]): string | null {
+  const folder = /^(.*?)(?:^|\/)templates\//.exec(name)?.[1];
+  return files.some(
+    (file) => folderOf(file.name) === folder && baseName(file.name) === 'Chart.yaml',
+  )
+    ? (folder ?? null)
+    : null;
+}
+
+/** Whether a template creates servers, and does not merely refer to them. */
+export function deploysServers(template: string): boolean {
+  return /(?:redis|valkey)-(?:server|sentinel)|image:.*(?:redis|valkey)|kind: *(?:Redis|Valkey)|containerPort:.*(?:6379|redis|valkey)/i.test(
+    template,
+  );
+}

@@ -1,0 +1,236 @@
+/** Builds the workloads that a Helm chart or an operator creates from the user's values. */
+import { quoteArgument } from '../../../base/splitWords.ts';
+import type { Place, PlacedText } from '../../shell/Origins.ts';
+import { fact, type Fact } from '../../texts/TextReading.ts';
+import { linesIn, optionLines } from '../container/serverLines.ts';
+import type { Resources } from '../kubernetes/Resources.ts';
+import { checkedCount, unknownKeys, type Project } from '../Project.ts';
+import type {
+  Line,
+  MemoryLimit,
+  Placement,
+  Pod,
+  Process,
+  Resolved,
+  Workload,
+} from '../Workload.ts';
+import type { Tree } from '../yaml/Tree.ts';
+
+/** One installation of a chart, or one resource of an operator. */
+export interface Release {
+  readonly name: string;
+  /** The chart's values, or the resource's spec. */
+  readonly values: Tree;
+  /** The resource or the file that holds the values. */
+  readonly owner: Tree;
+  readonly scope: string;
+  readonly project: Project;
+  readonly resources: Resources;
+  /** The name of a subchart, which replaces the chart's name in the labels of its pods. */
+  readonly alias?: string | undefined;
+  /** The chart's major version, if the files state it. */
+  readonly version?: number | undefined;
+}
+
+export type Labels = readonly (readonly [string, string | null])[];
+
+export interface PodSet {
+  /** The end of the workload's name, such as `master`. */
+  readonly suffix: string;
+  readonly count: number;
+  readonly at: Place;
+  readonly labels: Labels;
+  readonly placement: Placement;
+  readonly processes: (ordinal: number) => readonly Process[];
+  readonly shardOf?: (ordinal: number) => number;
+}
+
+const TEMPLATE = /\{\{.*?\}\}|\$\{.*?\}/g;
+
+export class Product {
+  readonly release: Release;
+  readonly facts: Fact[] = [];
+  readonly #label: string;
+  readonly #defaults = new Set<string>();
+
+  constructor(label: string, release: Release) {
+    this.#label = label;
+    this.release = release;
+  }
+
+  /** The password stands for any that the product generates or takes from a Secret. */
+  get password(): string {
+    return this.release.project.unknowns.value('the password');
+  }
+
+  get login(): readonly Line[] {
+    return this.fixed(`requirepass ${this.password}`, `masterauth ${this.password}`);
+  }
+
+  count(key: Tree, fallback: number): number {
+    const stated = key.count();
+    if (stated === undefined) this.#defaults.add(`${key.path}=${fallback}`);
+    return stated ?? fallback;
+  }
+
+  /** Returns `start` followed by the number at a key. */
+  setting(start: string, key: Tree, fallback: number): Line {
+    return { text: `${start} ${this.count(key, fallback)}`, at: key.at, key };
+  }
+
+  fixed(...texts: readonly string[]): readonly Line[] {
+    return texts.map((text) => ({ text, at: this.release.values.at }));
+  }
+
+  /** Reads directives that are given as one text, or as a list of lines. */
+  lines(key: Tree): readonly Line[] {
+    return (key.isList ? key.items : [key]).flatMap((one) => this.linesOf(one.placedText()));
+  }
+
+  linesOf(text: PlacedText): readonly Line[] {
+    return linesIn(text).map((line) => ({ ...line, text: this.#rendered(line.text) }));
+  }
+
+  /** Reads command-line options, such as `--maxmemory 1gb`, as directives. */
+  flags(key: Tree): readonly Line[] {
+    const placeOf = (word: string) => key.items.find(({ peek }) => peek === word)?.at;
+    return optionLines(
+      key.texts().map((word) => this.#rendered(word)),
+      key.at,
+      placeOf,
+    );
+  }
+
+  /**
+   * Reads directives that are given as a map, over the product's own. Null removes one of those.
+   *
+   * @param startOf returns the words before a directive's value
+   */
+  entries(
+    key: Tree,
+    defaults: Readonly<Record<string, string>> = {},
+    startOf: (name: string) => string = String,
+  ): readonly Line[] {
+    const names = new Set([...Object.keys(defaults), ...key.entries.map(([name]) => name)]);
+    return [...names].toSorted().flatMap((name) => {
+      const own = key.child(name);
+      if (!own.isPresent) this.#defaults.add(`${own.path}=${defaults[name]}`);
+      if (own.parts.content === null) return [];
+      const values = own.isList
+        ? own.texts()
+        : [own.isPresent ? helmText(own) : (defaults[name] ?? '')];
+      return values.map((value) => ({
+        text: `${startOf(name)} ${this.#rendered(value)}`.trim(),
+        at: own.at,
+        key: own,
+      }));
+    });
+  }
+
+  /** Reads the commands to disable. By default, the charts disable those that delete all keys. */
+  disabled(key: Tree): readonly Line[] {
+    const given = [...key.ignore().texts(), ...key.peek.split(',').filter(Boolean)];
+    const commands = key.isPresent ? given : ['FLUSHDB', 'FLUSHALL'];
+    return commands.map((command) => ({
+      text: `rename-command ${quoteArgument(command)} ""`,
+      at: key.at,
+    }));
+  }
+
+  /** Reads an image that is given as `repository` and `tag`. */
+  image(key: Tree, fallback: 'redis' | 'valkey'): string {
+    const name = /valkey/.test(key.ignore().get('repository').peek) ? 'valkey' : fallback;
+    return `${name}:${key.get('tag').peek || 'latest'}`;
+  }
+
+  process(
+    kind: Process['kind'],
+    image: string,
+    lines: readonly Line[],
+    memoryLimit?: MemoryLimit,
+  ): Process {
+    return { kind, image, at: this.release.values.at, variants: [lines], memoryLimit };
+  }
+
+  /** Returns the server of one pod in a set whose first pod starts as the master of the others. */
+  inRole(server: Process, suffix: string, ordinal: number): Process {
+    const role = this.fixed(
+      ...(ordinal === 0 ? [] : [`replicaof ${this.podName(suffix, 0)} 6379`]),
+    );
+    return { ...server, variants: server.variants.map((lines) => [...role, ...lines]) };
+  }
+
+  podName(suffix: string, ordinal: number): string {
+    return `${this.#nameOf(suffix)}-${ordinal}`;
+  }
+
+  /** @param resize returns the edit that gives the release another size */
+  finish(sets: readonly PodSet[], resize?: Workload['resize']): Resolved {
+    const { name, values, scope } = this.release;
+    const [product, defaults] = [this.#label, [...this.#defaults].join(', ')];
+    const facts = [
+      fact('assumeProduct', { product }),
+      ...(defaults === '' ? [] : [fact('assumeProductDefaults', { product, values: defaults })]),
+      ...this.facts,
+      ...unknownKeys(name, values),
+    ];
+    const workloads = sets
+      .filter(({ count }) => count > 0)
+      .map((set): Workload => {
+        const pods = Array.from({ length: checkedCount(set.count, set.at) }, (_, ordinal): Pod => ({
+          name: this.podName(set.suffix, ordinal),
+          hostnames: [],
+          labels: new Map(set.labels),
+          processes: set.processes(ordinal),
+          ...(set.shardOf && { shard: set.shardOf(ordinal) }),
+        }));
+        const { at, placement } = set;
+        return {
+          name: this.#nameOf(set.suffix),
+          at,
+          scope,
+          release: name,
+          pods,
+          placement,
+          facts,
+          ...(resize && { resize }),
+        };
+      });
+    return { workloads, calls: [] };
+  }
+
+  #nameOf(suffix: string): string {
+    return suffix === '' ? this.release.name : `${this.release.name}-${suffix}`;
+  }
+
+  #rendered(text: string): string {
+    return text.replaceAll(TEMPLATE, () =>
+      this.release.project.unknowns.value('a template expression'),
+    );
+  }
+}
+
+/** Helm prints an unquoted `yes` as `true`, which a server then rejects. */
+function helmText(key: Tree): string {
+  const flag = key.parts.syntax?.style === 'plain' ? key.flag() : undefined;
+  return flag === undefined ? (key.text() ?? '') : String(flag);
+}
+
+/** Marks the blocks as irrelevant that are switched off. One that is on stays unread, and is reported. */
+export function ignoreIfOff(parent: Tree, paths: string): void {
+  for (const block of paths.split(/\s+/).map((path) => parent.get(path)))
+    if (!/^(?:true|yes|on|y)$/i.test(block.get('enabled').peek)) block.ignore();
+}
+
+/** Marks additional environment variables as irrelevant, unless the server's image may read them. */
+export function ignoreOtherVariables(list: Tree): void {
+  const isOwn =
+    /^(?:REDIS|VALKEY|CLUSTER|SENTINEL)_(?!.*(?:PASSWORD|AUTH|TLS|ANNOUNCE|DISABLE_COMMANDS|DNS|IP|ENDPOINT|THREADS))/;
+  for (const item of list.items) if (!isOwn.test(item.get('name').peek)) item.ignore();
+}
+
+export function labelsAt(...keys: readonly Tree[]): Labels {
+  return keys.flatMap((key) =>
+    key.ignore().entries.map(([name, { peek }]) => [name, peek] as const),
+  );
+}

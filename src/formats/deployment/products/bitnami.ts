@@ -1,0 +1,209 @@
+/** Bitnami's redis and valkey charts. Source: their templates, at versions 23.1.1 and 4.0.2. */
+import { fact } from '../../texts/TextReading.ts';
+import type { Line, Resolved, Size } from '../Workload.ts';
+import { setKeys, type Setting } from '../yaml/setKeys.ts';
+import type { Tree } from '../yaml/Tree.ts';
+import { bitnamiLabels, bitnamiMemory, bitnamiPlacement, IRRELEVANT } from './bitnamiPods.ts';
+import { ignoreIfOff, Product, type PodSet, type Release } from './Product.ts';
+
+const IRRELEVANT_FOR_SENTINEL = `image get*Timeout automateClusterRecovery *ShutdownWaitFailover
+  replicaSyncCheck masterService externalAccess usePassword staticID initialCheckTimeout
+  cleanDelaySeconds`;
+const SWITCHES = `diagnosticMode replica.autoscaling.hpa replica.externalMaster replica.externalPrimary
+  sentinel.externalMaster sentinel.externalPrimary`;
+
+/** The keys of one chart. Before version 14, the redis chart had other names for most of them. */
+interface Keys {
+  readonly chart: 'redis' | 'valkey';
+  readonly master: 'master' | 'primary';
+  readonly replica: 'replica' | 'slave';
+  readonly replicaCount: string;
+  readonly common: string;
+  readonly own: string;
+  readonly auth: string;
+}
+
+function keysOf({ values, version }: Release, chart: Keys['chart']): Keys {
+  const hasOldKeys =
+    values.has('cluster.slaveCount', 'cluster.enabled', 'slave') &&
+    !values.has('architecture', 'replica');
+  const master = chart === 'redis' ? 'master' : 'primary';
+  return chart === 'redis' && (version === undefined ? hasOldKeys : version < 14)
+    ? {
+        chart,
+        master,
+        replica: 'slave',
+        replicaCount: 'cluster.slaveCount',
+        common: 'configmap',
+        own: 'configmap',
+        auth: 'usePassword',
+      }
+    : {
+        chart,
+        master,
+        replica: 'replica',
+        replicaCount: 'replica.replicaCount',
+        common: 'commonConfiguration',
+        own: 'configuration',
+        auth: 'auth.enabled',
+      };
+}
+
+export function bitnami(release: Release, chart: Keys['chart']): Resolved {
+  const { values } = release;
+  const keys = keysOf(release, chart);
+  const product = new Product(`bitnami/${chart}`, release);
+  const isOld = keys.replica === 'slave';
+  const architecture = values.get(isOld ? 'cluster.enabled' : 'architecture');
+  const isStandalone = isOld
+    ? architecture.flag() === false
+    : architecture.oneOf('standalone', 'replication') === 'standalone';
+  const hasSentinel = values.get('sentinel.enabled').flag() === true && !isStandalone;
+  const countKey = values.get(keys.replicaCount);
+  const count = isStandalone ? 0 : product.count(countKey, isOld ? 2 : 3);
+  values.ignore(
+    `${IRRELEVANT} auth.password auth.existingSecret* auth.usePasswordFile* auth.sentinel auth.acl`,
+  );
+  ignoreIfOff(values, SWITCHES);
+  if (!values.has('replica.autoscaling.hpa')) ignoreIfOff(values, 'replica.autoscaling');
+  values.ignore('replica.autoscaling.vpa');
+  const sets = hasSentinel
+    ? [nodes(product, keys, count)]
+    : [masters(product, keys), ...(count > 0 ? [replicas(product, keys, count)] : [])];
+  // A misspelt `enabled` must not hide behind the keys of a block that is switched off.
+  const isSentinelOff = !hasSentinel && (isStandalone || values.has('sentinel.enabled'));
+  const unused = [
+    ...(hasSentinel ? [keys.master] : []),
+    ...(isSentinelOff ? ['sentinel'] : []),
+    ...(count === 0 ? [keys.replica, keys.replicaCount] : []),
+  ];
+  for (const block of unused.map((path) => values.get(path)))
+    if (block.unread().length > 0 && block.get('enabled').unread().length === 0)
+      product.facts.push(fact('assumeUnusedKey', { key: block.ignore().path }));
+  const resize = (size: Size) => {
+    const settings: Setting[] = isStandalone ? [[architecture, isOld ? true : 'replication']] : [];
+    const pods = Math.max(count, size.replicas + 1, size.sentinels);
+    return setKeys([
+      ...settings,
+      [values.get('sentinel.enabled'), true],
+      ...(pods === count && hasSentinel ? [] : [[countKey, pods] as const]),
+    ]);
+  };
+  return product.finish(sets, resize);
+}
+
+function hasLogin({ release }: Product, keys: Keys): boolean {
+  return release.values.get(keys.auth).flag() ?? true;
+}
+
+/** With Sentinel the common configuration is read last, and without it first. */
+function serverLines(
+  product: Product,
+  keys: Keys,
+  block: Tree,
+  isCommonLast = false,
+): readonly Line[] {
+  const key = product.release.values.get(keys.common);
+  const common = key.isPresent ? product.lines(key) : product.fixed('appendonly yes', 'save ""');
+  const own = [
+    ...product.lines(block.get(keys.own)),
+    ...product.disabled(block.get('disableCommands')),
+  ];
+  return [
+    ...(hasLogin(product, keys) ? product.login : product.fixed('protected-mode no')),
+    ...(isCommonLast ? [...own, ...common] : [...common, ...own]),
+    ...product.flags(block.get('extraFlags')),
+  ];
+}
+
+function podSet(
+  product: Product,
+  keys: Keys,
+  block: Tree,
+  component: string,
+  lines: readonly Line[],
+): Omit<PodSet, 'count' | 'at'> {
+  const { release } = product;
+  const image = product.image(release.values.get('image'), keys.chart);
+  const hasPresets =
+    keys.replica !== 'slave' && (keys.chart === 'valkey' || (release.version ?? Infinity) >= 19);
+  const server = product.process('server', image, lines, bitnamiMemory(block, hasPresets));
+  const labels = bitnamiLabels(release, keys.chart, block, component);
+  return {
+    suffix: component,
+    labels,
+    placement: bitnamiPlacement(block),
+    processes: () => [server],
+  };
+}
+
+function masters(product: Product, keys: Keys): PodSet {
+  const { values } = product.release;
+  const block = values.get(keys.master);
+  const count = block.get(keys.chart === 'redis' ? 'count' : 'replicaCount').count() ?? 1;
+  const at = values.get(values.has('sentinel.enabled') ? 'sentinel.enabled' : 'architecture').at;
+  return {
+    ...podSet(product, keys, block, keys.master, serverLines(product, keys, block)),
+    count,
+    at,
+  };
+}
+
+function replicas(product: Product, keys: Keys, count: number): PodSet {
+  const { values } = product.release;
+  const block = values.get(keys.replica);
+  const lines = [
+    ...product.fixed(`replicaof ${product.podName(keys.master, 0)} 6379`),
+    ...serverLines(product, keys, block),
+  ];
+  return {
+    ...podSet(product, keys, block, keys.replica, lines),
+    suffix: 'replicas',
+    count,
+    at: values.get(keys.replicaCount).at,
+  };
+}
+
+/** With Sentinel, `replicaCount` is the number of all pods, and each has a server and a Sentinel. */
+function nodes(product: Product, keys: Keys, count: number): PodSet {
+  const { values } = product.release;
+  const [block, sentinel] = [
+    values.get(keys.replica),
+    values.get('sentinel').ignore(IRRELEVANT_FOR_SENTINEL),
+  ];
+  const name = sentinel.get(`${keys.master}Set`).text() ?? `my${keys.master}`;
+  const set = podSet(product, keys, block, 'node', serverLines(product, keys, block, true));
+  const servers = set.processes(0);
+  const ownLogin =
+    values.get('auth.sentinel').flag() === false ? [] : [`requirepass ${product.password}`];
+  const lines = [
+    product.setting(
+      `sentinel monitor ${name} ${product.podName('node', 0)} 6379`,
+      sentinel.get('quorum'),
+      2,
+    ),
+    product.setting(
+      `sentinel down-after-milliseconds ${name}`,
+      sentinel.get('downAfterMilliseconds'),
+      60_000,
+    ),
+    product.setting(`sentinel failover-timeout ${name}`, sentinel.get('failoverTimeout'), 180_000),
+    product.setting(`sentinel parallel-syncs ${name}`, sentinel.get('parallelSyncs'), 1),
+    ...product.lines(sentinel.get(keys.own)),
+    ...(hasLogin(product, keys)
+      ? product.fixed(`sentinel auth-pass ${name} ${product.password}`, ...ownLogin)
+      : []),
+    ...product.fixed('sentinel announce-hostnames yes', 'sentinel resolve-hostnames yes'),
+  ];
+  const monitor = product.process(
+    'sentinel',
+    servers[0]?.image ?? '',
+    lines,
+    bitnamiMemory(sentinel),
+  );
+  const processes = (ordinal: number) => [
+    ...servers.map((one) => product.inRole(one, 'node', ordinal)),
+    monitor,
+  ];
+  return { ...set, count, at: values.get(keys.replicaCount).at, processes };
+}

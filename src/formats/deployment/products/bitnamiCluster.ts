@@ -1,0 +1,55 @@
+/** Bitnami's redis-cluster and valkey-cluster charts. Source: their templates, at 13.0.5 and 3.0.25. */
+import type { Resolved, Size } from '../Workload.ts';
+import { setKeys } from '../yaml/setKeys.ts';
+import { bitnamiLabels, bitnamiMemory, bitnamiPlacement, IRRELEVANT } from './bitnamiPods.ts';
+import { ignoreIfOff, Product, type Release } from './Product.ts';
+
+/** The lines of the chart's redis.conf that differ from a server's defaults. */
+const DEFAULTS = ['save 900 1 300 10 60 10000', 'repl-diskless-sync no', 'cluster-enabled yes'];
+
+export function bitnamiCluster(release: Release, name: 'redis' | 'valkey'): Resolved {
+  const { values } = release;
+  const product = new Product(`bitnami/${name}-cluster`, release);
+  const block = values.get(name);
+  const [nodesKey, replicasKey] = [values.get('cluster.nodes'), values.get('cluster.replicas')];
+  const [count, replicas] = [product.count(nodesKey, 6), product.count(replicasKey, 1)];
+  values.ignore(
+    `${IRRELEVANT} updateJob initJob cluster.init cluster.externalAccess cluster.update cluster.busPort`,
+  );
+  ignoreIfOff(values, 'diagnosticMode');
+  const [override, aof] = [block.get('defaultConfigOverride'), block.get('useAOFPersistence')];
+  const hasAof = aof.read((text) => /^(?:yes|true|on)$/i.test(text)) ?? true;
+  const lines = [
+    ...(override.isEmpty ? product.fixed(...DEFAULTS) : product.lines(override)),
+    ...product.lines(block.get('configmap')),
+    ...product.fixed('bind 0.0.0.0', 'protected-mode no', `appendonly ${hasAof ? 'yes' : 'no'}`),
+    ...(values.get('usePassword').flag() === false ? [] : product.login),
+  ];
+  const server = product.process(
+    'server',
+    product.image(values.get('image'), name),
+    lines,
+    bitnamiMemory(block),
+  );
+  const labels = bitnamiLabels(release, `${name}-cluster`, block);
+  const set = {
+    suffix: '',
+    count,
+    at: nodesKey.at,
+    labels,
+    placement: bitnamiPlacement(block),
+    processes: () => [server],
+  };
+  const resize = (size: Size) =>
+    setKeys([
+      [nodesKey, size.masters * (1 + size.replicas)],
+      [replicasKey, size.replicas],
+    ]);
+  const { workloads } = product.finish([set], resize);
+  const addresses = workloads.flatMap(({ pods }) => pods.map((pod) => `${pod.name}:6379`));
+  const args = ['--cluster', 'create', ...addresses, '--cluster-replicas', String(replicas)];
+  return {
+    workloads,
+    calls: [{ args, at: nodesKey.at, from: product.podName('', 0), isCertain: true }],
+  };
+}

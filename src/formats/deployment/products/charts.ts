@@ -1,0 +1,130 @@
+/**
+ * Recognizes the supported Helm charts. A values file does not name its chart, so the chart is
+ * recognized by keys that the others lack, unless a resource or a Chart.yaml names it.
+ */
+import type { Resolved } from '../Workload.ts';
+import type { Tree } from '../yaml/Tree.ts';
+import { bitnami } from './bitnami.ts';
+import { bitnamiCluster } from './bitnamiCluster.ts';
+import { chartKeyOf, opstree, OPSTREE_KINDS, type OpstreeKind } from './opstree.ts';
+import type { Release } from './Product.ts';
+import { redisHa } from './redisHa.ts';
+import { valkeyChart } from './valkeyChart.ts';
+
+const NAMED_CHARTS = ['redis', 'valkey', 'redis-cluster', 'valkey-cluster', 'redis-ha'] as const;
+export type Chart = (typeof NAMED_CHARTS)[number] | 'valkey-helm' | OpstreeKind;
+
+export const NAMES_SERVER = /redis|valkey/i;
+/** Bitnami's database charts share keys such as `architecture` and `replicaCount`. */
+const OTHER_SOFTWARE =
+  /postgres|mysql|maria|mongo|kafka|rabbit|elastic|etcd|nats|minio|memcached|keydb|dragonfly/i;
+const OTHER_PUBLISHERS = /cloudpirates|groundhog2k|pascaliske|truecharts|bjw-s|helmforge/i;
+const OPSTREE_CHARTS: Readonly<Record<string, OpstreeKind>> = {
+  redis: 'Redis',
+  'redis-cluster': 'RedisCluster',
+  'redis-replication': 'RedisReplication',
+  'redis-sentinel': 'RedisSentinel',
+};
+
+/** @param hint the names around the values, such as that of the file or the subchart */
+export function chartOfValues(values: Tree, hint: string): Chart | null {
+  const names = `${hint} ${values.get('image.repository').peek}`;
+  const isNamed = NAMES_SERVER.test(names);
+  if (OTHER_SOFTWARE.test(names) && !isNamed) return null;
+  const has = (paths: string): boolean => values.has(...paths.split(' '));
+  const isValkey =
+    has('valkey primary sentinel.primarySet') ||
+    (/valkey/i.test(names) && !has('redis master sentinel.masterSet'));
+  const hasOwnKeys = values
+    .get('cluster')
+    .entries.every(([key]) => /^(?:init|nodes|replicas|externalAccess|update)$/.test(key));
+  const isCluster =
+    (has('cluster.nodes cluster.replicas') &&
+      (isNamed || (hasOwnKeys && has('cluster.nodes')) || has('usePassword redis.configmap'))) ||
+    has('redis.useAOFPersistence valkey.useAOFPersistence') ||
+    (/(?:redis|valkey)-cluster/.test(names) &&
+      has('usePassword password existingSecret persistence') &&
+      !has('architecture sentinel master replica'));
+  const isHa =
+    has(
+      'hardAntiAffinity redis.masterGroupName ro_replicas sentinel.config.down-after-milliseconds',
+    ) ||
+    (has('replicas haproxy') && has('sentinel.quorum sentinel.config redis.config')) ||
+    (/redis-ha/.test(names) && has('replicas haproxy persistentVolume enabled'));
+  const isBitnami =
+    has(
+      'replica.replicaCount sentinel.enabled sentinel.downAfterMilliseconds cluster.slaveCount commonConfiguration master.disableCommands',
+    ) ||
+    (has('architecture') && (isNamed || has('master replica'))) ||
+    (isNamed &&
+      has(
+        'master.persistence master.resources master.count primary.persistence replica.persistence slave',
+      ));
+  const checks: readonly (readonly [Chart, boolean])[] = [
+    ...OPSTREE_KINDS.map(
+      (kind) =>
+        [kind, values.get(chartKeyOf(kind)).isMap && !has(`${chartKeyOf(kind)}.enabled`)] as const,
+    ),
+    [isValkey ? 'valkey-cluster' : 'redis-cluster', isCluster],
+    ['redis-ha', isHa],
+    [
+      'valkey-helm',
+      has('valkeyConfig valkeyLogLevel replica.replicas auth.aclUsers') ||
+        (isValkey && has('replica.enabled dataStorage')),
+    ],
+    [isValkey ? 'valkey' : 'redis', isBitnami],
+  ];
+  return checks.find(([, applies]) => applies)?.[0] ?? null;
+}
+
+/**
+ * Identifies a chart by its name and its repository.
+ *
+ * @returns `other` for a chart that deploys a server but is not supported, and null for any other chart
+ */
+export function chartNamed(
+  reference: string,
+  repository: string,
+  values: Tree,
+): Chart | 'other' | null {
+  const name = reference.replace(/:[^/]*$/, '').replace(/.*\//, '');
+  const source = `${repository} ${reference}`;
+  if (!/^(?:redis|valkey)(?:-(?:cluster|ha|replication|sentinel|stack\S*))?$/.test(name))
+    return null;
+  const byKeys = chartOfValues(values, name);
+  if (OTHER_PUBLISHERS.test(source)) return 'other';
+  if (
+    /ot-container-kit|ot-helm|opstree/i.test(source) ||
+    byKeys?.startsWith('Redis') ||
+    /replication|sentinel/.test(name)
+  )
+    return OPSTREE_CHARTS[name] ?? 'other';
+  const isValkeyHelm =
+    !/bitnami/.test(source) &&
+    (byKeys === 'valkey-helm' || /valkey[.-]io|valkey-helm/.test(source));
+  return name === 'valkey' && isValkeyHelm
+    ? 'valkey-helm'
+    : (NAMED_CHARTS.find((one) => one === name) ?? 'other');
+}
+
+/** @param replications the names of the releases that an OT-Container-Kit RedisSentinel may monitor */
+export function readChart(
+  chart: Chart,
+  release: Release,
+  replications: readonly string[],
+): Resolved {
+  switch (chart) {
+    case 'redis':
+    case 'valkey':
+      return bitnami(release, chart);
+    case 'redis-cluster':
+    case 'valkey-cluster':
+      return bitnamiCluster(release, chart === 'redis-cluster' ? 'redis' : 'valkey');
+    case 'redis-ha':
+      return redisHa(release);
+    case 'valkey-helm':
+      return valkeyChart(release);
+    default:
+      return opstree(release, chart, true, replications);
+  }
+}

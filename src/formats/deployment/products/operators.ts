@@ -1,0 +1,228 @@
+/** The resources of the Spotahome, valkey.io and Hyperspike operators. The defaults are those in their sources. */
+import { ipOfHost } from '../../shell/programs.ts';
+import { fact } from '../../texts/TextReading.ts';
+import { memoryLimitOf } from '../container/Container.ts';
+import { podPlacement, SHARD_APART, skewRule } from '../kubernetes/podPlacement.ts';
+import type { Line, MemoryLimit, Placement, Resolved, Size } from '../Workload.ts';
+import { setKeys } from '../yaml/setKeys.ts';
+import type { Tree } from '../yaml/Tree.ts';
+import { labelsAt, Product, type PodSet, type Release } from './Product.ts';
+
+const IRRELEVANT = `*ecurityContext *Probe disablePodDisruptionBudget podDisruptionBudget dnsPolicy
+  exporter* extra* hostNetwork imagePull* initContainers *Annotations port priorityClassName
+  service* shutdownConfigMap startupConfigMap configCopy storage persistence terminationGracePeriod*
+  tolerations resources.requests resources.limits.cpu resources.limits.*-*`;
+const VALKEY_DEFAULTS = {
+  'cluster-node-timeout': '2000',
+  'cluster-allow-replica-migration': 'no',
+  'cluster-replica-validity-factor': '0',
+  'shutdown-on-sigterm': 'failover',
+};
+
+export function operatorProduct(label: string, release: Release): Product {
+  const product = new Product(label, release);
+  product.facts.push(fact('assumeNoOperator'));
+  return product;
+}
+
+export function memoryAt(block: Tree): MemoryLimit | undefined {
+  return memoryLimitOf(block.ignore(IRRELEVANT).get('resources.limits.memory'), 1_000);
+}
+
+/** The operator applies `customConfig` with CONFIG SET, which replaces the default `save`. */
+function overridden(defaults: readonly Line[], given: readonly Line[]): readonly Line[] {
+  const nameOf = ({ text }: Line) => text.split(' ')[0];
+  return [
+    ...defaults.filter((line) => !given.some((one) => nameOf(one) === nameOf(line))),
+    ...given,
+  ];
+}
+
+/** The servers are a StatefulSet and the Sentinels a separate Deployment. */
+export function spotahome(release: Release): Resolved {
+  const { values, name, owner } = release;
+  const product = operatorProduct('Spotahome RedisFailover', release);
+  const [redis, sentinel] = [
+    values.ignore('auth labelWhitelist').get('redis'),
+    values.get('sentinel').ignore('image resources'),
+  ];
+  const renames = redis.get('customCommandRenames').items.map((one) => ({
+    text: `rename-command ${one.get('from').text()} "${one.get('to').text() ?? ''}"`,
+    at: one.at,
+  }));
+  const image = redis.get('image').text() ?? 'redis:6.2.6';
+  const lines = [
+    ...renames,
+    ...overridden(product.fixed('save 900 1 300 10'), product.lines(redis.get('customConfig'))),
+  ];
+  const server = product.process('server', image, lines, memoryAt(redis));
+  const setOf = (block: Tree, component: string): Omit<PodSet, 'processes'> => ({
+    suffix: component,
+    count: product.count(block.ignore(IRRELEVANT).get('replicas'), 3) || 3,
+    at: block.get('replicas').at,
+    labels: [
+      ['app.kubernetes.io/component', component],
+      ['app.kubernetes.io/name', name],
+      ['app.kubernetes.io/part-of', 'redis-failover'],
+      ['redisfailovers.databases.spotahome.com/name', name],
+      ...labelsAt(owner.get('metadata.labels')),
+    ],
+    placement: podPlacement(block),
+  });
+  const [servers, sentinels] = [setOf(redis, 'redis'), setOf(sentinel, 'sentinel')];
+  const monitor = product.process(
+    'sentinel',
+    image,
+    spotahomeMonitor(product, sentinel, sentinels),
+  );
+  return product.finish(
+    [
+      { ...servers, processes: (at) => [product.inRole(server, 'redis', at)] },
+      { ...sentinels, processes: () => [monitor] },
+    ],
+    (size, now) =>
+      setKeys([
+        ...(size.replicas > now.replicas
+          ? [[redis.get('replicas'), size.replicas + 1] as const]
+          : []),
+        ...(size.sentinels > now.sentinels
+          ? [[sentinel.get('replicas'), size.sentinels] as const]
+          : []),
+      ]),
+  );
+}
+
+/** By default, the quorum is a majority. */
+function spotahomeMonitor(
+  product: Product,
+  block: Tree,
+  { count, at }: Pick<PodSet, 'count' | 'at'>,
+): readonly Line[] {
+  const defaults = product.fixed(
+    'down-after-milliseconds 5000',
+    'failover-timeout 10000',
+    'parallel-syncs 2',
+  );
+  const options = overridden(defaults, product.lines(block.get('customConfig')));
+  const stated = options.find(({ text }) => text.startsWith('quorum '));
+  const quorum = stated?.text.split(' ')[1] ?? Math.floor(count / 2) + 1;
+  return [
+    {
+      text: `sentinel monitor mymaster ${ipOfHost(product.podName('redis', 0))} 6379 ${quorum}`,
+      at: stated?.at ?? at,
+    },
+    ...options
+      .filter((line) => line !== stated)
+      .map((line) => ({ ...line, text: `sentinel ${line.text.replace(' ', ' mymaster ')}` })),
+  ];
+}
+
+interface Shards {
+  readonly shards: Tree;
+  /** The key with the number of replicas in each shard, or with the number of all its pods. */
+  readonly replicas: Tree;
+  readonly countsMaster?: boolean;
+  readonly placement: Placement;
+}
+
+export function shardedCluster(
+  product: Product,
+  image: string,
+  lines: readonly Line[],
+  limit: MemoryLimit | undefined,
+  keys: Shards,
+): Resolved {
+  const extra = Number(keys.countsMaster === true);
+  const shards = product.count(keys.shards, 3) || 1;
+  const server = product.process(
+    'server',
+    image,
+    [...product.fixed('cluster-enabled yes'), ...lines],
+    limit,
+  );
+  const set: PodSet = {
+    suffix: '',
+    count: shards * (product.count(keys.replicas, extra) + 1 - extra),
+    at: keys.replicas.at,
+    labels: [
+      ['app.kubernetes.io/instance', product.release.name],
+      ['app.kubernetes.io/name', null],
+      ['app.kubernetes.io/component', null],
+      ['valkey.io/cluster', null],
+    ],
+    placement: keys.placement,
+    processes: () => [server],
+    shardOf: (ordinal) => ordinal % shards,
+  };
+  return product.finish([set], (size: Size) =>
+    setKeys([
+      [keys.shards, size.masters],
+      [keys.replicas, size.replicas + extra],
+    ]),
+  );
+}
+
+function valkeyImage(values: Tree): string {
+  return `valkey:${/:([^:/]+)$/.exec(values.get('image').text() ?? '')?.[1] ?? 'latest'}`;
+}
+
+/** Earlier versions have the keys of `scheduling` directly in the spec. */
+export function valkeyOperator(release: Release): Resolved {
+  const values = release.values.ignore('users networking tls workloadType');
+  const product = operatorProduct('valkey.io ValkeyCluster', release);
+  const scheduling = values.get('scheduling').ignore(IRRELEVANT);
+  const own = podPlacement(values.has('scheduling') ? scheduling : values);
+  const modeOf = (path: string): Tree => scheduling.get(path.replace('.', '.spread.')).get('mode');
+  const rules = (['node', 'zone'] as const).flatMap((axis) => {
+    const topology = axis === 'node' ? 'machine' : 'zone';
+    const all = {
+      shard: skewRule(topology, 1, SHARD_APART.selects),
+      primaries: skewRule(
+        topology,
+        1,
+        (_, { name, shard = -1 }) => name === product.podName('', shard),
+      ),
+      pods: skewRule(topology, 1, () => true),
+    };
+    return Object.entries(all).flatMap(([name, rule]) =>
+      modeOf(`${axis}.${name}`).oneOf('Required', 'Preferred', 'Disabled') === 'Required'
+        ? [rule]
+        : [],
+    );
+  });
+  const placement: Placement = {
+    ...own,
+    key: modeOf('node.pods'),
+    rules: [...own.rules, ...rules],
+    hasZones: own.hasZones || scheduling.has('zone'),
+    spread: (topology) =>
+      setKeys(
+        (topology === 'zone' ? ['zone.shard', 'zone.primaries'] : ['node.pods']).map((path) => [
+          modeOf(path),
+          'Required',
+        ]),
+      ),
+  };
+  const lines = product.entries(values.get('config'), VALKEY_DEFAULTS);
+  return shardedCluster(product, valkeyImage(values), lines, memoryAt(values), {
+    shards: values.get('shards'),
+    replicas: values.get('replicas'),
+    placement,
+  });
+}
+
+/** `nodes` is the number of shards. */
+export function hyperspike(release: Release): Resolved {
+  const values = release.values.ignore(
+    'anonymousAuth cert* cluster* externalAccess prometheus* tls volumePermissions',
+  );
+  const product = operatorProduct('Hyperspike Valkey', release);
+  if (values.get('replicas').count()) product.facts.push(fact('assumeReplicasAttached'));
+  const { allowed, hasZones } = podPlacement(values);
+  const placement = { key: null, allowed, rules: [], hasZones };
+  return shardedCluster(product, valkeyImage(values), [], memoryAt(values), {
+    shards: values.get('nodes'),
+    replicas: values.get('replicas'),
+    placement,
+  });
+}

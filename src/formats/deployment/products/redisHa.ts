@@ -1,0 +1,157 @@
+/** DandyDeveloper's redis-ha chart. Source: its templates, at version 4.39.0. */
+import { ipOfHost } from '../../shell/programs.ts';
+import { memoryLimitOf } from '../container/Container.ts';
+import { podPlacement, skewRule, topologyOf, ZONE } from '../kubernetes/podPlacement.ts';
+import type { Line, Placement, Resolved, Size, SpreadRule } from '../Workload.ts';
+import { setKeys } from '../yaml/setKeys.ts';
+import type { Tree } from '../yaml/Tree.ts';
+import { labelsAt, Product, type Labels, type Release } from './Product.ts';
+
+const IRRELEVANT = `enabled global *Override imagePullSecrets podManagementPolicy priorityClassName
+  serviceLabels configmap* serviceAccount haproxy rbac sysctlImage schedulerName *ecurityContext
+  tolerations exporter podDisruptionBudget redisPassword authSecretAnnotations existingSecret
+  authKey persistentVolume init hostPath emptyDir tls restore prometheusRule extra* networkPolicy
+  splitBrainDetection podAnnotations podSecurityPolicy`;
+const IRRELEVANT_IN_CONTAINER = `port bind tls* authClients auth password existingSecret authKey
+  envFrom minReadySeconds terminationGracePeriodSeconds *Probe lifecycle *nnotations updateStrategy
+  extraVolumeMounts resources.requests resources.limits.cpu resources.limits.*-*`;
+const SERVER_DEFAULTS = {
+  'min-replicas-to-write': '1',
+  'min-replicas-max-lag': '5',
+  maxmemory: '0',
+  'maxmemory-policy': 'volatile-lru',
+  save: '900 1',
+  'repl-diskless-sync': 'yes',
+  rdbcompression: 'yes',
+  rdbchecksum: 'yes',
+};
+const SENTINEL_DEFAULTS = {
+  'down-after-milliseconds': '10000',
+  'failover-timeout': '180000',
+  'parallel-syncs': '5',
+  maxclients: '10000',
+};
+
+export function redisHa(release: Release): Resolved {
+  const values = release.values.ignore(IRRELEVANT);
+  const product = new Product('dandydeveloper/redis-ha', release);
+  const redis = values.get('redis').ignore(IRRELEVANT_IN_CONTAINER);
+  const countKey = values.get('replicas');
+  const count = product.count(countKey, 3);
+  const image = product.image(values.get('image'), 'redis');
+  const hasLogin = values.get('auth').flag() === true;
+  const lines = customLines(product, redis, 'disableCommands config') ?? [
+    ...product.disabled(redis.get('disableCommands')),
+    ...product.entries(redis.get('config'), SERVER_DEFAULTS),
+    ...(hasLogin ? product.login : []),
+  ];
+  const server = product.process(
+    'server',
+    image,
+    lines,
+    memoryLimitOf(redis.get('resources.limits.memory'), 1_000),
+  );
+  const sentinel = product.process('sentinel', image, sentinelLines(product, hasLogin));
+  const readOnly = values.get('ro_replicas');
+  const never = {
+    ...server,
+    variants: [[...lines, { text: 'replica-priority 0', at: readOnly.at, key: readOnly }]],
+  };
+  const ordinals = readOnly.text()?.split(',').map(Number) ?? [];
+  const labels: Labels = [
+    ['app', values.get('nameOverride').peek || (release.alias ?? 'redis-ha')],
+    ['release', null],
+    ...labelsAt(values.get('labels')),
+  ];
+  const processes = (ordinal: number) => [
+    product.inRole(ordinals.includes(ordinal) ? never : server, 'server', ordinal),
+    sentinel,
+  ];
+  const set = {
+    suffix: 'server',
+    count,
+    at: countKey.at,
+    labels,
+    placement: placementOf(values),
+    processes,
+  };
+  return product.finish([set], (size: Size) =>
+    setKeys([[countKey, Math.max(count, size.replicas + 1, size.sentinels)]]),
+  );
+}
+
+/** `customConfig` replaces the whole file, so the keys that would generate it have no effect. */
+function customLines(product: Product, block: Tree, replaced: string): readonly Line[] | null {
+  if (block.get('customConfig').isEmpty) return null;
+  return product.lines(block.ignore(replaced).get('customConfig'));
+}
+
+function sentinelLines(product: Product, hasLogin: boolean): readonly Line[] {
+  const { values } = product.release;
+  const sentinel = values.get('sentinel').ignore(`${IRRELEVANT_IN_CONTAINER} resources`);
+  const name =
+    values.get('redis.masterGroupName').read((text) => (text.includes('{{') ? 'mymaster' : text)) ??
+    'mymaster';
+  const hostnames = ['resolve', 'announce'].filter((verb) =>
+    sentinel.get(`${verb}Hostnames`).flag(),
+  );
+  const startOf = (option: string): string =>
+    option === 'maxclients' ? option : `sentinel ${option} ${name}`;
+  return [
+    product.setting(
+      `sentinel monitor ${name} ${ipOfHost(product.podName('server', 0))} 6379`,
+      sentinel.get('quorum'),
+      2,
+    ),
+    ...(customLines(product, sentinel, 'config') ?? [
+      ...product.entries(sentinel.get('config'), SENTINEL_DEFAULTS, startOf),
+      ...(hasLogin ? product.fixed(`sentinel auth-pass ${name} ${product.password}`) : []),
+      ...(sentinel.get('auth').flag() ? product.fixed(`requirepass ${product.password}`) : []),
+      ...product.fixed(...hostnames.map((verb) => `sentinel ${verb}-hostnames yes`)),
+    ]),
+  ];
+}
+
+/** `affinity` replaces both `additionalAffinities` and `hardAntiAffinity`. */
+function placementOf(values: Tree): Placement {
+  const [affinity, key, spread] = [
+    values.get('affinity'),
+    values.get('hardAntiAffinity'),
+    values.get('topologySpreadConstraints').ignore(),
+  ];
+  const isHard = (key.flag() ?? true) && affinity.isEmpty;
+  if (!affinity.isEmpty) values.ignore('additionalAffinities');
+  const own = podPlacement(
+    values,
+    affinity.isEmpty ? values.get('additionalAffinities') : affinity,
+  );
+  const isSpread = spread.get('enabled').flag() === true;
+  const topology = topologyOf(spread.get('topologyKey').peek || ZONE);
+  const rules: SpreadRule[] = [
+    ...(isHard ? [skewRule('machine', 1, () => true)] : []),
+    ...(isSpread && spread.get('whenUnsatisfiable').peek === 'DoNotSchedule'
+      ? [
+          skewRule(
+            topology,
+            spread.get('maxSkew').count() ?? 1,
+            () => true,
+            own.allowed.get('zone')?.length,
+          ),
+        ]
+      : []),
+  ];
+  return {
+    ...own,
+    key: affinity.isEmpty ? key : affinity,
+    rules: [...own.rules, ...rules],
+    hasZones: own.hasZones || (isSpread && topology === 'zone'),
+    spread: (wanted, pods) => {
+      if (wanted === 'zone')
+        return setKeys([
+          [spread.get('enabled'), true],
+          [spread.get('whenUnsatisfiable'), 'DoNotSchedule'],
+        ]);
+      return affinity.isEmpty ? setKeys([[key, true]]) : (own.spread?.(wanted, pods) ?? null);
+    },
+  };
+}

@@ -1,0 +1,57 @@
+/** The Valkey project's chart, which has no automatic failover. Source: its templates, at 0.11.0. */
+import { fact } from '../../texts/TextReading.ts';
+import { memoryLimitOf } from '../container/Container.ts';
+import { podPlacement } from '../kubernetes/podPlacement.ts';
+import type { Resolved } from '../Workload.ts';
+import { labelsAt, Product, type Labels, type Release } from './Product.ts';
+
+const IRRELEVANT = `enabled global imagePullSecrets *Override clusterDomain serviceAccount *Annotations
+  *ecurityContext *ClassName service networkPolicy initResources *Probe extra*Containers dataStorage
+  extraValkeySecrets extraVolume* auth tls tolerations deploymentStrategy podDisruptionBudget
+  valkeyLogLevel env metrics replica.replicationUser replica.service replica.persist*
+  resources.requests resources.limits.cpu resources.limits.*-*`;
+
+export function valkeyChart(release: Release): Resolved {
+  const values = release.values.ignore(IRRELEVANT);
+  const product = new Product('valkey/valkey', release);
+  const replica = values.get('replica');
+  const isReplicated = replica.get('enabled').flag() === true;
+  if (!isReplicated) replica.ignore('replicas disklessSync minReplicas*');
+  values.get('extraSecretValkeyConfigs').oneOf('false');
+  if (values.get('auth.enabled').flag()) product.facts.push(fact('assumeNoPasswords'));
+  const least = replica.get('minReplicasToWrite');
+  const limits = [
+    product.setting('min-replicas-to-write', least, 0),
+    product.setting('min-replicas-max-lag', replica.get('minReplicasMaxLag'), 10),
+  ];
+  const diskless = replica.get('disklessSync').flag()
+    ? product.fixed('repl-diskless-sync yes', 'repl-diskless-sync-delay 5')
+    : [];
+  const lines = [
+    ...product.fixed('protected-mode no'),
+    ...(isReplicated && least.count() ? limits : []),
+    ...product.lines(values.get('valkeyConfig')),
+  ];
+  const image = product.image(values.get('image'), 'valkey');
+  const limit = memoryLimitOf(values.get('resources.limits.memory'), 1_000);
+  const [master, other] = [
+    product.process('server', image, lines, limit),
+    product.process('server', image, [...diskless, ...lines], limit),
+  ];
+  const labels: Labels = [
+    ['app.kubernetes.io/name', values.get('nameOverride').peek || (release.alias ?? 'valkey')],
+    ['app.kubernetes.io/instance', null],
+    ...labelsAt(values.get('commonLabels'), values.get('podLabels')),
+  ];
+  const set = {
+    suffix: '',
+    // `replica.replicas` does not count the primary.
+    count: isReplicated ? 1 + product.count(replica.get('replicas'), 2) : 1,
+    at: replica.get('enabled').at,
+    labels,
+    placement: podPlacement(values),
+    processes: (ordinal: number) => [product.inRole(ordinal === 0 ? master : other, '', ordinal)],
+  };
+  product.facts.push(fact('assumeNoSentinelChart'));
+  return product.finish([set]);
+}

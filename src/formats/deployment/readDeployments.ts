@@ -1,0 +1,273 @@
+/**
+ * Reads deployment files in stages: it cleans and parses them, combines their layers, resolves them
+ * into workloads, and sorts the workloads into deployments. The page and `slotscope check` both
+ * start here.
+ */
+import { baseName } from '../shell/paths.ts';
+import { hasUnknown } from '../shell/Unknowns.ts';
+import { isRedisConf } from '../texts/isRedisConf.ts';
+import { readConfLines } from '../texts/readConf.ts';
+import type { ServerKnowledge } from '../texts/ServerKnowledge.ts';
+import type { Fact, TextReading } from '../texts/TextReading.ts';
+import { createsCluster } from './assemble/clusters.ts';
+import { deploymentsOf } from './assemble/deploymentsOf.ts';
+import { readingOf } from './assemble/readingOf.ts';
+import { Settings } from './assemble/Settings.ts';
+import { isCompose } from './compose/ComposeFile.ts';
+import { readCompose } from './compose/readCompose.ts';
+import { linesIn } from './container/serverLines.ts';
+import { readManifests } from './kubernetes/readManifests.ts';
+import { kindOf, Resources } from './kubernetes/Resources.ts';
+import {
+  chartOfTemplate,
+  checkKustomization,
+  deploysServers,
+  isKustomization,
+  toolOf,
+} from './otherTools.ts';
+import { isOperatorResource, readProducts } from './products/readProducts.ts';
+import { releasesOfResource } from './products/gitOps.ts';
+import { releasesOfValues } from './products/releases.ts';
+import { Project, type ProjectOptions, type SourceFile } from './Project.ts';
+import { clusterCommandsIn, readCommands } from './readCommands.ts';
+import { problemAt, Refusal } from './Refusal.ts';
+import type { Editable } from './repairs.ts';
+import { stacksOf } from './stacks.ts';
+import { joinResolved, type Resolved } from './Workload.ts';
+import { cleanYaml } from './yaml/cleanYaml.ts';
+import { parseYaml } from './yaml/parseYaml.ts';
+import type { Tree } from './yaml/Tree.ts';
+
+/** A file, with what the readers of plain texts have found in it. */
+export interface ReadFile extends SourceFile {
+  readonly readings: readonly TextReading[];
+}
+
+export interface ReadDeployment extends Editable {
+  readonly reading: TextReading;
+}
+
+export interface DeploymentFiles {
+  readonly deployments: readonly ReadDeployment[];
+  /** The settings in files that deploy nothing, such as a lone ConfigMap, by the name of the file. */
+  readonly settings: ReadonlyMap<string, TextReading>;
+  /** Notes and problems that belong to no single deployment. */
+  readonly facts: readonly Fact[];
+  /** The files that are part of a deployment. */
+  readonly used: ReadonlySet<string>;
+}
+
+const MAY_MATTER = /redis|valkey|sentinel|(?:^|\/)(?:values|(?:docker-)?compose)[^/]*\n/i;
+
+/** @throws a Refusal if a file has a syntax error, or needs a tool that is not reimplemented here */
+export async function readDeployments(
+  files: readonly ReadFile[],
+  knowledge: ServerKnowledge,
+  options: ProjectOptions = {},
+): Promise<DeploymentFiles> {
+  const project = new Project(files, options);
+  const refusals = new Map(files.map((file) => [file, toolOf(file)]));
+  const documents = files
+    .filter((file) => refusals.get(file) === null)
+    .flatMap((file) => documentsOf(file, project));
+  const resources = new Resources(
+    documents.filter(
+      (one) => one.has('kind', 'releases') || one.items.some((item) => item.has('kind')),
+    ),
+  );
+  const deployed = resolve(documents, resources, project);
+  const isScript = ({ name, readings, isFound }: ReadFile): boolean =>
+    readings.some(({ kind }) => kind === 'commandLine') &&
+    !project.used.has(name) &&
+    !(isFound && deployed.workloads.length > 0);
+  const scripts = joinResolved(files.filter(isScript).map((file) => readCommands(file, project)));
+  // A single command may run on any number of machines, so it provides only settings.
+  const isSingle =
+    scripts.workloads.flatMap(({ pods }) => pods.flatMap(({ processes }) => processes)).length ===
+    1;
+  const { workloads, calls } = joinResolved(isSingle ? [deployed] : [deployed, scripts]);
+  const [refusal] = [...refusals.values()].filter((one) => one !== null);
+  if (
+    refusal !== undefined &&
+    (workloads.length === 0 || files.some((file) => !file.isFound && refusals.get(file)))
+  )
+    throw refusal;
+  if (refusal !== undefined)
+    project.facts.push(
+      problemAt('warning', 'unknownPart', baseName(refusal.at.file), refusal.at, {
+        name: refusal.at.file,
+      }),
+    );
+  const isCreated = calls.some(createsCluster);
+  const all = deploymentsOf(
+    { workloads, calls: isCreated ? calls : [...calls, ...files.flatMap(clusterCommandsIn)] },
+    files.map(({ name }) => name),
+  );
+  const deployments: ReadDeployment[] = [];
+  for (const deployment of all) {
+    const settings = new Settings(deployment, project.unknowns);
+    const reading = await readingOf(deployment, settings, knowledge);
+    deployments.push({ deployment, reading, chosen: settings.chosen, texts: project.used });
+  }
+  const isOnlySettings =
+    all.length === 0 && !project.facts.some(({ severity }) => severity !== undefined);
+  const settings = await settingsOf(
+    isOnlySettings ? resources : new Resources([]),
+    isSingle ? scripts : joinResolved([]),
+    knowledge,
+  );
+  const parsed = new Set(
+    documents
+      .filter((one) => !one.has('kind') && !isCompose(one) && !one.isList)
+      .map(({ at }) => at.file),
+  );
+  const used = [...project.used.keys(), ...workloads.map(({ at }) => at.file)].filter(
+    (name) => !parsed.has(name) || project.layers.has(name),
+  );
+  return {
+    deployments,
+    settings,
+    facts: project.facts,
+    used: new Set(all.length === 0 ? settings.keys() : [...used, ...settings.keys()]),
+  };
+}
+
+function documentsOf(file: ReadFile, project: Project): readonly Tree[] {
+  const { name, text, readings, isFound } = file;
+  const isNamed = /\.ya?ml$/i.test(name);
+  const chart = chartOfTemplate(file, project.files);
+  if (chart !== null && deploysServers(text))
+    throw new Refusal('refuseChart', { file: name, line: 1 }, { folder: chart || '.' });
+  const isOther = readings.length > 0 && !readings.some(({ kind }) => kind === 'deployment');
+  const cleaned =
+    chart !== null || (isOther && !isNamed)
+      ? null
+      : (cleanYaml(text) ?? (isNamed && !isOther ? text : null));
+  if (cleaned === null) return [];
+  try {
+    const template = /^[^#\n]*\{\{-? *(?:\.Values\.|include ")/m.exec(cleaned);
+    if (template !== null && /^kind: *(?:StatefulSet|Deployment|Redis|Valkey)/m.test(cleaned))
+      throw new Refusal('refuseTemplate', {
+        file: name,
+        line: cleaned.slice(0, template.index).split('\n').length,
+      });
+    const documents = parseYaml(name, cleaned);
+    project.used.set(name, cleaned);
+    return documents;
+  } catch (thrown) {
+    // A folder may contain any broken file, and a text that is not named as YAML may be prose.
+    if (
+      thrown instanceof Refusal &&
+      (isFound || !isNamed) &&
+      !MAY_MATTER.test(`${name}\n${text}`) &&
+      !/^\t/m.test(text)
+    )
+      return [];
+    throw thrown;
+  }
+}
+
+function resolve(documents: readonly Tree[], resources: Resources, project: Project): Resolved {
+  const isOrdered = ({ at }: Tree): boolean =>
+    project.files.some(({ name, isFound }) => name === at.file && !isFound) &&
+    documents.filter((one) => one.at.file === at.file).length === 1;
+  for (const document of documents.filter(isKustomization))
+    checkKustomization(document, project.files);
+  const others = documents.filter(
+    (one) => one.isMap && !one.has('kind', 'releases') && !isKustomization(one),
+  );
+  const [composed, charts] = [
+    others.filter(isCompose),
+    others.filter(({ at }) => /^(?:Chart|requirements)\.yaml$/.test(baseName(at.file))),
+  ];
+  const installed = resources.all.flatMap((resource) =>
+    releasesOfResource(resource, resources, project),
+  );
+  const values = others.filter(
+    (one) => !composed.includes(one) && !charts.includes(one) && !project.layers.has(one.at.file),
+  );
+  const releases = [
+    ...installed,
+    ...releasesOfValues(
+      values.map((tree) => ({ tree, isOrdered: isOrdered(tree) })),
+      charts,
+      project,
+    ),
+  ];
+  return joinResolved([
+    ...composeStacks(composed, isOrdered).map((stack) => readCompose(stack, project)),
+    readManifests(resources, project, isOperatorResource),
+    readProducts(releases, resources, project),
+  ]);
+}
+
+/** In a folder, a file that has an image for each service is a project of its own, and so is one that another file includes. */
+function composeStacks(
+  documents: readonly Tree[],
+  isOrdered: (tree: Tree) => boolean,
+): readonly (readonly Tree[])[] {
+  const referenced = documents.flatMap((root) => [
+    ...root
+      .get('include')
+      .items.flatMap((item) => [item, item.get('path'), ...item.get('path').items]),
+    ...root.get('services').children.map((service) => service.get('extends.file')),
+  ]);
+  const isReferenced = ({ at }: Tree): boolean =>
+    referenced.some((one) => one.at.file !== at.file && baseName(one.peek) === baseName(at.file));
+  const layers = documents
+    .filter((one) => !isReferenced(one))
+    .map((tree) => {
+      const isFragment = tree
+        .get('services')
+        .children.some((one) => !one.has('image', 'build', 'extends'));
+      return { tree, isOrdered: isOrdered(tree), isFragment: isFragment && documents.length > 1 };
+    });
+  const isApart = ({ tree, isFragment, isOrdered: isNamed }: (typeof layers)[number]): boolean =>
+    !isFragment &&
+    !isNamed &&
+    !/^(?:docker-)?compose(?:\.override)?\.ya?ml$/.test(baseName(tree.at.file));
+  const folders = [...new Set(layers.map(({ tree }) => tree.at.file.replace(/[^/]*$/, '')))];
+  const inFolder = (folder: string) =>
+    layers.filter(
+      (one) =>
+        !isApart(one) &&
+        (one.isOrdered && one.isFragment
+          ? folder === folders[0]
+          : one.tree.at.file.replace(/[^/]*$/, '') === folder),
+    );
+  return [
+    ...folders.flatMap((folder) => stacksOf(inFolder(folder))),
+    ...layers.filter(isApart).map(({ tree }) => [tree]),
+  ];
+}
+
+async function settingsOf(
+  resources: Resources,
+  { workloads }: Resolved,
+  knowledge: ServerKnowledge,
+): Promise<ReadonlyMap<string, TextReading>> {
+  const holders = resources.all.filter((one) => /^(?:ConfigMap|Secret)$/.test(kindOf(one)));
+  const embedded = holders
+    .flatMap((one) => [...resources.filesOf(one).values()])
+    .filter(({ text }) => isRedisConf(text.split('\n')) && !/[;{]\s*$/m.test(text));
+  const files = [
+    ...embedded.map(linesIn),
+    ...workloads.flatMap(({ pods }) =>
+      pods.flatMap(({ processes }) =>
+        processes.map(({ variants: [lines = []] }) =>
+          lines.filter(({ text }) => !hasUnknown(text)),
+        ),
+      ),
+    ),
+  ];
+  const settings = new Map<string, TextReading>();
+  for (const lines of files.filter(({ length }) => length > 0)) {
+    const file = lines.at(-1)?.at.file ?? '';
+    const conf = await readConfLines(
+      lines.map(({ text, at }) => ({ text, line: at.line })),
+      knowledge,
+    );
+    settings.set(file, { kind: 'conf', confs: [...(settings.get(file)?.confs ?? []), conf] });
+  }
+  return settings;
+}

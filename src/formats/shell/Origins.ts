@@ -1,0 +1,49 @@
+/** Remembers where each line of text came from while a script copies, edits and writes files. */
+
+export interface Place {
+  readonly file: string;
+  /** The 1-based line number. */
+  readonly line: number;
+}
+
+/** A file, or a string in a YAML file. */
+export interface PlacedText {
+  readonly text: string;
+  readonly at: Place;
+  /** Whether the text is encoded or folded, so that all its lines count as the first one. */
+  readonly isPacked?: boolean;
+}
+
+const LINE_NUMBERS = new WeakMap<PlacedText, ReadonlyMap<string, number>>();
+
+export class Origins {
+  readonly #texts = new Set<PlacedText>();
+  readonly #written = new Map<string, Place>();
+
+  add(text: PlacedText): void {
+    this.#texts.add(text);
+  }
+
+  /** Records the place of each line whose origin is not known yet. */
+  note(text: string, at: Place | undefined): void {
+    for (const line of text.split('\n'))
+      if (at !== undefined && this.placeOf(line) === undefined) this.#written.set(line.trim(), at);
+  }
+
+  placeOf(line: string): Place | undefined {
+    const wanted = line.trim();
+    for (const text of this.#texts) {
+      const index = lineNumbersOf(text).get(wanted);
+      if (index !== undefined)
+        return { ...text.at, line: text.at.line + (text.isPacked ? 0 : index) };
+    }
+    return this.#written.get(wanted);
+  }
+}
+
+function lineNumbersOf(text: PlacedText): ReadonlyMap<string, number> {
+  const numbers =
+    LINE_NUMBERS.get(text) ?? new Map(text.text.split('\n').map((line, at) => [line.trim(), at]));
+  LINE_NUMBERS.set(text, numbers);
+  return numbers;
+}

@@ -1,0 +1,146 @@
+/** Evaluates the statements of a shell script. */
+import type { AndOr, Case, CommandNode, CompoundList } from 'unbash';
+import { calculate } from './calculate.ts';
+import { matches, testExpression } from './conditions.ts';
+import { Expander } from './expand.ts';
+import { withRedirects } from './redirects.ts';
+import { runCommand } from './runCommand.ts';
+import type { Runnable, Shell, Status, Streams } from './Shell.ts';
+
+/** The most iterations of a loop whose course is known, and of one that depends on an unknown. */
+const ITERATIONS_MAX = 1_024;
+const UNKNOWN_ITERATIONS_MAX = 2;
+
+function runList(shell: Shell, list: Pick<CompoundList, 'commands'>, streams: Streams): Status {
+  let status: Status = 0;
+  for (const { command, background, pos } of list.commands) {
+    if (shell.isStopped) break;
+    shell.offset = pos;
+    status = shell.status = background
+      ? runNode(shell.subshell(), command, { ...streams, isBackground: true })
+      : runNode(shell, command, streams);
+  }
+  return status;
+}
+
+export function runNode(shell: Shell, node: Runnable, streams: Streams): Status {
+  switch (node.type) {
+    case 'Script':
+    case 'CompoundList':
+      return runList(shell, node, streams);
+    case 'AndOr':
+      return runAndOr(shell, node, streams);
+    case 'Pipeline':
+      return runPipeline(shell, node.commands, streams);
+    case 'Time':
+      return node.command ? runNode(shell, node.command, streams) : 0;
+    case 'Negation':
+      return Number(shell.isSuccess(node.command ? runNode(shell, node.command, streams) : 0));
+    case 'Command':
+      return runCommand(shell, node, streams);
+    case 'Redirected':
+      return withRedirects(new Expander(shell), node.redirects, streams, (inner) =>
+        runNode(shell, node.command, inner),
+      );
+    case 'Function':
+      shell.functions.set(node.name.value, { body: node.body, source: shell.source });
+      return 0;
+    case 'BraceGroup':
+      return runList(shell, node.body, streams);
+    case 'Subshell':
+      return runList(shell.subshell(), node.body, streams);
+    case 'If': {
+      const branch = shell.isSuccess(runList(shell, node.clause, streams)) ? node.then : node.else;
+      return branch && !shell.isStopped ? runNode(shell, branch, streams) : 0;
+    }
+    case 'Case':
+      return runCase(shell, node, streams);
+    case 'TestCommand':
+      return Number(!testExpression(new Expander(shell), node.expression));
+    case 'ArithmeticCommand': {
+      const value = calculate(new Expander(shell), node.expression);
+      return value === null ? `${node.body} is 0` : Number(value === 0);
+    }
+    case 'For':
+    case 'ArithmeticFor':
+    case 'While':
+      return runLoop(shell, node.body, nextOf(shell, node, streams), streams);
+    case 'Select':
+    case 'Coproc':
+      shell.machine.onUnread(node.type.toLowerCase(), shell.at);
+      return 0;
+  }
+}
+
+function runAndOr(shell: Shell, { commands, operators }: AndOr, streams: Streams): Status {
+  let status: Status = 0;
+  for (const [at, command] of commands.entries()) {
+    if (shell.isStopped) break;
+    if (at > 0 && shell.isSuccess(status) !== (operators[at - 1] === '&&')) continue;
+    shell.offset = command.pos;
+    status = shell.status = runNode(shell, command, streams);
+  }
+  return status;
+}
+
+function runPipeline(shell: Shell, commands: readonly CommandNode[], streams: Streams): Status {
+  let { input } = streams;
+  let status: Status = 0;
+  for (const [at, command] of commands.entries()) {
+    const output = { text: '' };
+    const write = (text: string): void => void (output.text += text);
+    const own = { ...streams, input, ...(at < commands.length - 1 && { write }) };
+    status = runNode(shell.subshell(), command, own);
+    input = output;
+  }
+  return status;
+}
+
+function runCase(shell: Shell, { word, items }: Case, streams: Streams): Status {
+  const words = new Expander(shell);
+  const text = words.text(word);
+  const item = items.find(({ pattern }) =>
+    pattern.some((one) => matches(shell, text, words.pattern(one))),
+  );
+  return item === undefined ? 0 : runList(shell, item.body, streams);
+}
+
+type Loop = Extract<CommandNode, { type: 'For' | 'ArithmeticFor' | 'While' }>;
+
+/** Returns a function that prepares an iteration, and says whether it takes place. */
+function nextOf(shell: Shell, loop: Loop, streams: Streams): (iteration: number) => boolean {
+  const words = new Expander(shell);
+  if (loop.type === 'For') {
+    const values =
+      loop.wordlist?.flatMap((word) => words.fields(word)) ?? shell.parameters.slice(1);
+    return (at) =>
+      at < values.length && !!shell.variables.set(loop.name.value, values.slice(at, at + 1));
+  }
+  if (loop.type === 'ArithmeticFor')
+    return (at) => {
+      calculate(words, at === 0 ? loop.initialize : loop.update);
+      return (calculate(words, loop.test) ?? Number(at === 0)) !== 0;
+    };
+  const { asked } = shell.machine;
+  return (at) => {
+    const isEndless = /^(?:true|:)\b/.test(shell.source.slice(loop.clause.pos, loop.clause.end));
+    if (at >= UNKNOWN_ITERATIONS_MAX && (isEndless || shell.machine.asked > asked)) return false;
+    return shell.isSuccess(runList(shell, loop.clause, streams)) === (loop.kind === 'while');
+  };
+}
+
+function runLoop(
+  shell: Shell,
+  body: CompoundList,
+  next: (iteration: number) => boolean,
+  streams: Streams,
+): Status {
+  let status: Status = 0;
+  for (let at = 0; at < ITERATIONS_MAX && !shell.isStopped && next(at); at++) {
+    status = runList(shell, body, streams);
+    const { jump } = shell;
+    if (jump === 'break' || jump === 'continue') shell.jump = null;
+    if (jump === 'break') break;
+  }
+  return status;
+}

@@ -1,0 +1,136 @@
+/** Strings for the facts that `formats/deployment` finds in deployment files. */
+export const english = {
+  refuseSyntax: 'Line {{line}} of {{file}} is not valid YAML: {{reason}}.',
+  refuseTemplate:
+    'Line {{line}} of {{file}} has a template expression. Render the template first, for example with: helm template CHART | slotscope check -',
+  refuseChart:
+    '{{file}} is a template of a Helm chart, and templates are not rendered here. Run: helm template {{folder}} | slotscope check -',
+  refuseKustomize:
+    'Line {{line}} of {{file}} has {{key}}, which only kustomize can apply. Run: kubectl kustomize {{folder}} | slotscope check -',
+  refuseTerraform:
+    '{{file}} is a Terraform file, which is not read. A managed service fails over by other means than Sentinel or Cluster. For servers that you run yourself, provide their configuration files, Helm values or addresses.',
+  refuseManaged:
+    '{{file}} describes a managed service, which fails over by other means than Sentinel or Cluster and is not simulated.',
+  refuseAnsible:
+    '{{file}} is an Ansible file or a Jinja template, which is not read. Provide the configuration files that it generates, or the address of a server.',
+  refuseReference:
+    'Line {{line}} of {{file}} refers to {{name}}, which was not found or refers back to it.',
+  refuseTooManyNodes:
+    'Line {{line}} of {{file}} deploys {{nodes}} nodes, but at most {{max}} can be simulated.',
+  unknownKey: 'The key {{key}} is not understood, so its effect was not checked.',
+  unknownKey_fix:
+    'Check its spelling, its indentation and its value. For a chart, check the output of helm template instead.',
+  unknownConf: 'The configuration of {{name}} is incomplete, because {{source}} is not known.',
+  unknownConf_fix: 'Provide that file or resource, or check the running servers.',
+  unknownScript: '{{name}} runs {{script}}, which was not provided or could not be evaluated.',
+  unknownScript_fix: 'Provide the script, or check the running servers.',
+  unknownValue:
+    '{{directive}} of {{name}} depends on {{source}}, which is not known, so the default is assumed.',
+  unknownValue_fix: 'Provide the value, for example in a .env file or a ConfigMap.',
+  unknownCondition:
+    'A script of {{name}} sets {{directive}} under a condition that is decided at run time.',
+  unknownCondition_fix: 'Check the running servers.',
+  unknownValues:
+    'The values in {{name}} were not provided, so the chart’s defaults are assumed for them.',
+  unknownValues_fix: 'Provide these values too.',
+  unknownCount:
+    'The file does not decide how many instances {{name}} has, so {{count}} are assumed.',
+  unknownCount_fix: 'Check the running servers, or the output of kubectl get pods -o yaml.',
+  unknownReplicas:
+    'A variable decides the number of replicas, so the {{servers}} servers are simulated as {{masters}} masters (replicas per master: {{count}}).',
+  unknownReplicas_fix: 'Provide the value, or the output of CLUSTER NODES.',
+  unknownRoles: 'The role of {{name}} is not known, so it is simulated as a replica of {{master}}.',
+  unknownRoles_fix: 'Provide its configuration, or check the running servers.',
+  unknownHost:
+    '{{name}} refers to {{host}}, which no server in the files has. It is assumed to be {{master}}.',
+  unknownHost_fix: 'Provide the file that defines this name or address.',
+  unknownMaster: '{{name}} refers to {{master}}, which the files do not deploy.',
+  unknownMaster_fix: 'Provide the files that deploy the master and its replicas.',
+  unknownChain:
+    '{{name}} is a replica of a replica, and is simulated as a direct replica of {{master}}.',
+  unknownChain_fix: 'Sentinel promotes only direct replicas, so point replicaof at the master.',
+  unknownImage: 'The image of {{name}} is not known, so it was not checked.',
+  unknownImage_fix:
+    'If it runs a server, provide the files that build the image, or check the running server.',
+  unknownPart:
+    '{{name}} seems to deploy Redis or Valkey, but is not a supported chart, operator or tool.',
+  unknownPart_fix:
+    'Check the rendered manifests, the output of kubectl get all -o yaml, or the running servers.',
+  wrongHost: '{{name}} refers to {{host}}, but no server in the files has that name or address.',
+  wrongHost_fix: 'Use the name of {{master}}.',
+  ownReplica: '{{name}} is configured as a replica of itself, so it accepts no writes.',
+  ownReplica_fix: 'Start the first pod without replicaof.',
+  otherReplication:
+    'redisReplicationName is {{name}}, so these Sentinels do not monitor {{names}}.',
+  otherReplication_fix: 'Set redisReplicationName to the name of the RedisReplication.',
+  sentinelReadOnly:
+    'The Sentinels of {{name}} exit at start-up, because {{path}} is on a read-only volume.',
+  sentinelReadOnly_fix:
+    'A Sentinel must be able to write its file, and a ConfigMap is always read-only. Copy the file to a writable volume first.',
+  sentinelWithoutFile:
+    'The Sentinels of {{name}} exit at start-up, because they have no configuration file.',
+  sentinelWithoutFile_fix: 'Pass a writable file as the first argument.',
+  sentinelIdle:
+    'The Sentinels of {{name}} monitor no master, because their file has no sentinel monitor line.',
+  sentinelIdle_fix: 'Add a sentinel monitor line.',
+  sentinelHostname:
+    'The Sentinels of {{name}} exit at start-up, because they monitor the hostname {{host}} without resolve-hostnames.',
+  sentinelHostname_fix: 'Add sentinel resolve-hostnames yes.',
+  containerEnds:
+    'The container of {{name}} exits at start-up, because the server detaches from it (daemonize yes).',
+  containerEnds_fix: 'Set daemonize no.',
+  bindsLoopback: '{{name}} listens only on loopback, so no other container can connect to it.',
+  bindsLoopback_fix: 'Remove bind, or set it to 0.0.0.0.',
+  protectedMode:
+    '{{name}} is in protected mode without a password, so it rejects all other containers.',
+  protectedMode_fix:
+    'Set requirepass and masterauth, or set protected-mode no on a trusted network.',
+  noMasterauth:
+    '{{name}} has no masterauth, so it cannot replicate from a master that requires a password.',
+  noMasterauth_fix: 'Set masterauth on every server, including the masters.',
+  masterWithoutMasterauth:
+    '{{name}} has requirepass but no masterauth, so it cannot return as a replica after a failover.',
+  masterWithoutMasterauth_fix: 'Set masterauth on every server, including the masters.',
+  clusterTooSmall:
+    'The cluster cannot be created: {{servers}} nodes with {{replicas}} replicas per master give {{masters}} masters, and redis-cli requires 3.',
+  clusterTooSmall_fix: 'Add nodes, or create fewer replicas.',
+  podNotRunning: 'The pod {{name}} is in the phase {{phase}}.',
+  podNotRunning_fix: 'kubectl describe pod {{name}} states the reason.',
+  memoryLimit:
+    'maxmemory of {{name}} is {{maxmemory}} MiB, but {{key}} limits its memory to {{limit}} MiB, so the kernel kills the server first.',
+  memoryLimit_fix: 'Set maxmemory well below the limit, or raise the limit.',
+  replicaMemoryLimit:
+    '{{key}} limits the memory of {{name}} to {{limit}} MiB, but its master may hold {{master}} MiB.',
+  replicaMemoryLimit_fix: 'Give the replicas as much memory as their master.',
+  independentPods:
+    'The {{servers}} instances of {{name}} are unrelated servers, so each has different keys.',
+  independentPods_fix: 'Run one instance, or set up replication or Cluster.',
+  fileEnvironmentIgnored:
+    '{{name}} sets REDIS_REPLICATION_MODE, which has no effect here, so it starts as a master.',
+  fileEnvironmentIgnored_fix:
+    'Start it with --replicaof HOST PORT. Only Bitnami’s images read that variable, and only without a mounted redis.conf.',
+  noteNotServer: '{{name}} was left out, because it starts no server.',
+  noteProfile:
+    '{{name}} was left out, because its profile is not active. To include it, pass --profile {{profile}}.',
+  assumeLayers: 'These files are applied in this order: {{files}}.',
+  assumeFirstStart: 'Start-up scripts are evaluated for the first start, with empty volumes.',
+  assumeOneHost:
+    'The containers of a Compose file, or the processes of a script, run on one machine.',
+  assumePods:
+    'The twin gives each pod a machine of its own. slotscope check also tests the worst placement that the files allow.',
+  assumeNoZones: 'The files say nothing about zones, so the loss of a zone is not tested.',
+  assumeFitsLimit: 'The data of {{name}} is assumed to fit into {{limit}} MiB ({{key}}).',
+  assumeNoPasswords: 'Not all passwords and users are known, so all logins are assumed to work.',
+  assumeSamePassword: 'Passwords that come from Secrets or variables are assumed to match.',
+  assumeVariableDefaults:
+    'These variables are in no .env file, and are assumed not to override a default: {{names}}.',
+  assumeProduct: 'The file is read as the settings of {{product}}.',
+  assumeProductDefaults: 'These defaults of {{product}} are assumed: {{values}}.',
+  assumeUnusedKey: 'With these values, the chart does not use {{key}}.',
+  assumeNoSentinelChart:
+    'This chart cannot deploy Sentinels, so automatic failover requires another chart.',
+  assumeNoOperator:
+    'Actions of the Kubernetes operator, such as promoting a replica, are not simulated.',
+  assumeReplicasAttached:
+    'The replicas are assumed to be attached to a master, although some versions of this Kubernetes operator start them as independent masters.',
+} as const;
