@@ -66,6 +66,7 @@ export class TwinCheck {
       ...found,
       ...(isSound ? await this.#placement() : []),
       ...(await this.#slow(limitUs)),
+      ...this.#quorumOfAll(),
       ...this.#undecided(),
     ];
   }
@@ -259,6 +260,24 @@ export class TwinCheck {
       ...(await this.#editing?.fixer.forOutage(worst, limitUs)),
     } as const;
     return [this.#finding('maxOutage', words, this.#lineOf(`(?:sentinel )?${directive}`))];
+  }
+
+  /** No single failure shows this risk, unless a Sentinel shares the master's machine. */
+  #quorumOfAll(): readonly Finding[] {
+    const isExplained =
+      this.#causes.some(({ isSingle }) => isSingle) ||
+      (this.#editing === null && this.#causes.length > 0);
+    const { sentinels = [] } =
+      this.#open.layout.shards.find((shard) =>
+        shard.sentinels.some((one) => one.quorum >= one.known),
+      ) ?? {};
+    if (isExplained || sentinels.length === 0) return [];
+    const words = {
+      severity: 'warning',
+      title: `The quorum is ${sentinels[0]?.quorum} of ${sentinels.length} Sentinels, so there is no failover while any Sentinel is down.`,
+      fix: 'Run at least 3 Sentinels, and set the quorum to a majority of them.',
+    } as const;
+    return [this.#finding('quorumOfAll', words, this.#lineOf('sentinel monitor'))];
   }
 
   #undecided(): readonly Finding[] {

@@ -82,7 +82,10 @@ export async function checkDeployment(
     assumptions: assumptionsOf(open, sources, settings),
     link: linkOf(open, settings.page),
   };
-  const isBroken = read?.reading.facts?.some(({ severity }) => severity === 'error') === true;
+  const isBroken =
+    read?.reading.facts?.some(
+      ({ severity, code }) => severity === 'error' && code !== 'noPersistence',
+    ) === true;
   // If the errors in the files already stop the twin, every further finding would have the same cause.
   if (isBroken && !open.isServing)
     return {

@@ -22,6 +22,17 @@ export interface Process {
   /** The configurations with which the process may start. A script may choose among them at run time. */
   readonly variants: readonly (readonly Line[])[];
   readonly memoryLimit?: MemoryLimit | undefined;
+  /** Absent if it is not known where the server keeps its files. */
+  readonly storage?: Storage | undefined;
+}
+
+/** The volume with a server's files. */
+export interface Storage {
+  readonly at: Place;
+  /** Whether the files are lost when the pod is replaced. */
+  readonly isEphemeral: boolean;
+  /** The volume and the folder in it, if other pods can mount the same. */
+  readonly shared?: string | undefined;
 }
 
 export interface MemoryLimit {
@@ -103,6 +114,8 @@ export interface Workload {
   readonly facts: readonly Fact[];
   /** Whether the files list every name that its pods can resolve. */
   readonly knowsAllHosts?: boolean;
+  /** Whether something starts a server again after it has crashed. */
+  readonly isRestarted?: boolean;
   /** The key that holds the number of pods. */
   readonly count?: Tree;
   /** Returns the edit that gives the deployment another size, if more than `count` has to change. */

@@ -53,6 +53,7 @@ export function readCommands({ name: file, text }: SourceFile, project: Project)
       argv,
       environment: new Map(),
       mounts: [],
+      storage: new Map(),
       folder: '/data',
     };
     const substitute = (path: string) =>

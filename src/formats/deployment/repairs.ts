@@ -176,6 +176,8 @@ export function repairOf(editable: Editable, { code, params }: Fact): Change | n
         'maxmemory',
         `${Math.floor(Number(params['limit']) * MAXMEMORY_SHARE)}mb`,
       );
+    case 'noPersistence':
+      return setDirective(editable, 'appendonly', 'yes');
     case 'protectedMode':
       return setDirective(editable, 'protected-mode', 'no');
     case 'sentinelHostname':

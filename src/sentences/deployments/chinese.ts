@@ -76,6 +76,13 @@ export const chinese: Translated<typeof english> = {
   clusterTooSmall:
     '无法创建集群：{{servers}} 个节点、每个主节点 {{replicas}} 个副本，只能得到 {{masters}} 个主节点，而 redis-cli 要求 3 个。',
   clusterTooSmall_fix: '请增加节点，或减少副本数。',
+  noVolume: '{{name}} 没有用于保存 nodes.conf 的持久卷，因此 Pod 被替换后无法重新加入集群。',
+  noVolume_fix: '请在数据目录挂载持久卷。',
+  sharedVolume: '{{name}} 与 {{first}} 会写入共享卷 {{volume}} 中的同一批文件。',
+  sharedVolume_fix: '请为每台服务器提供独立的卷或目录。',
+  noPersistence:
+    '{{name}} 没有启用持久化，却会被自动重启。如果主节点在故障转移之前重启，它会带着空数据集恢复，副本也会随之清空。',
+  noPersistence_fix: '请设置 appendonly yes，或关闭自动重启。',
   podNotRunning: 'Pod {{name}} 处于 {{phase}} 阶段。',
   podNotRunning_fix: 'kubectl describe pod {{name}} 会给出原因。',
   memoryLimit:

@@ -94,6 +94,14 @@ export const english = {
   clusterTooSmall:
     'The cluster cannot be created: {{servers}} nodes with {{replicas}} replicas per master give {{masters}} masters, and redis-cli requires 3.',
   clusterTooSmall_fix: 'Add nodes, or create fewer replicas.',
+  noVolume:
+    '{{name}} has no persistent volume for nodes.conf, so a replaced pod does not rejoin the cluster.',
+  noVolume_fix: 'Mount a persistent volume at the data directory.',
+  sharedVolume: '{{name}} and {{first}} write the same files in the shared volume {{volume}}.',
+  sharedVolume_fix: 'Give each server a volume or a directory of its own.',
+  noPersistence:
+    '{{name}} has no persistence and is restarted automatically. If the master restarts before a failover, it returns empty, and its replicas copy the empty dataset.',
+  noPersistence_fix: 'Set appendonly yes, or turn off automatic restarts.',
   podNotRunning: 'The pod {{name}} is in the phase {{phase}}.',
   podNotRunning_fix: 'kubectl describe pod {{name}} states the reason.',
   memoryLimit:

@@ -46,7 +46,7 @@ export const english = {
   noFailover: 'No Sentinel monitors {{masters}}, so there is no automatic failover.',
   noReplica: 'No replica of {{masters}} would remain that may be promoted.',
   fewSentinels:
-    'A failover of {{masters}} needs {{need}} of the Sentinels, and {{have}} would remain.',
+    'A failover of {{masters}} needs {{need}} of the Sentinels for the quorum and a majority, and {{have}} would remain.',
   fewReplicas:
     'min-replicas-to-write is {{need}}, but the replica count would drop to {{have}} for {{masters}}.',
   fix: 'Fix: {{fix}}',

@@ -21,6 +21,9 @@ import { machineOf } from './machines.ts';
 import type { Member } from './Member.ts';
 import type { Settings } from './Settings.ts';
 import { startupProblems } from './startupProblems.ts';
+import { storageProblems } from './storageProblems.ts';
+
+const NAMES_MAX = 3;
 
 type Confs = ReadonlyMap<Member, ConfFile>;
 type KnownOf = (member: Member) => KnownServer & Required<Deployed> & Pick<ConfFile, 'config'>;
@@ -56,6 +59,7 @@ export async function readingOf(
     ...settings.facts,
     ...rejected,
     ...startupProblems(deployment, settings.chosen),
+    ...storageProblems(deployment, settings.chosen),
     ...placementFacts(deployment),
   ]);
   return {
@@ -72,19 +76,27 @@ export async function readingOf(
   };
 }
 
-/** One cause gives one finding, even if several pods or services have it. */
+/** One cause gives one finding, which names all the services that have it. */
 function distinct(facts: readonly Fact[]): readonly Fact[] {
-  const found = new Map<string, Fact>();
+  const found = new Map<string, { readonly first: Fact; readonly names: Set<unknown> }>();
   for (const one of facts) {
-    const { code, params, severity, file, line } = one;
-    const key = JSON.stringify(
-      severity === undefined
-        ? [code, params]
-        : [code, file, line, params['key'], params['directive']],
-    );
-    if (!found.has(key)) found.set(key, one);
+    const { name, ...others } = one.params;
+    const isOfLine = one.code === 'unknownKey' || one.code.startsWith('conf');
+    const key = JSON.stringify([one.code, others, ...(isOfLine ? [one.file, one.line] : [])]);
+    const known = found.get(key) ?? { first: one, names: new Set() };
+    found.set(key, { ...known, names: known.names.add(name) });
   }
-  return [...found.values()];
+  return [...found.values()].map(({ first, names }) =>
+    names.size === 1
+      ? first
+      : {
+          ...first,
+          params: {
+            ...first.params,
+            name: [...names].slice(0, NAMES_MAX).join(', ') + (names.size > NAMES_MAX ? ', …' : ''),
+          },
+        },
+  );
 }
 
 /** Members with the same lines are read once. Each line is numbered by its position, which leads back to its place. */

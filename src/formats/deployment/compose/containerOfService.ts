@@ -1,9 +1,11 @@
 /** Reads the container of a Compose service: its image, command, environment and files. */
 import { emptyVolume, type Mount, type Volume } from '../../shell/Files.ts';
 import type { PlacedText } from '../../shell/Origins.ts';
-import { joinPath } from '../../shell/paths.ts';
+import { baseName, joinPath } from '../../shell/paths.ts';
 import { memoryLimitOf, type Container, type Variable } from '../container/Container.ts';
+import { imageOf } from '../container/images.ts';
 import type { Project } from '../Project.ts';
+import type { Storage } from '../Workload.ts';
 import type { Tree } from '../yaml/Tree.ts';
 import { withMapOf, type ComposeFile } from './ComposeFile.ts';
 import { readDockerfile, stockImage, type BuiltImage } from './dockerfile.ts';
@@ -37,6 +39,7 @@ export function containerOfService(
       ...grantedFiles(service, 'configs', compose, project),
       ...grantedFiles(service, 'secrets', compose, project),
     ],
+    storage: new Map(service.get('volumes').items.map(storageOf)),
     folder: service.get('working_dir').text() ?? image.folder,
     ...(image.build.length > 0 && { build: image.build }),
     memoryLimit: memoryLimitOf(service.get(limit), 1_024),
@@ -54,11 +57,25 @@ function imageOfService(service: Tree, compose: ComposeFile, project: Project): 
     : inline.isEmpty
       ? project.open(build.at.file, path)
       : inline.placedText();
-  if (file === null) return named;
+  if (file === null) return imageBeside(named, project) ?? named;
   const args = variablesOf(withMapOf(build.ignore(), 'args').get('args'), compose);
   return readDockerfile(file, args, (source) =>
-    hostVolume(build, joinPath(context, source), project),
+    hostVolume(build.at.file, joinPath(context, source), project),
   );
+}
+
+/** Swarm cannot build, so an image that is not known may come from a given folder with its name. */
+function imageBeside({ image }: BuiltImage, project: Project): BuiltImage | undefined {
+  const ending = `/${baseName(image).replace(/[:@].*/, '')}/Dockerfile`;
+  const [only, other] = project.files.filter(({ name }) => `/${name}`.endsWith(ending));
+  const isKnown = !['custom', 'other'].includes(imageOf(image).family);
+  const file =
+    only === undefined || other !== undefined || isKnown
+      ? null
+      : project.open(only.name, 'Dockerfile');
+  return file === null
+    ? undefined
+    : readDockerfile(file, new Map(), (source) => hostVolume(file.at.file, source, project));
 }
 
 /** Compose splits a string as a shell would, but runs no shell. */
@@ -106,27 +123,42 @@ function filesOfVariables(
   });
 }
 
-function hostVolume({ at }: Tree, given: string, project: Project): Volume {
+function hostVolume(from: string, given: string, project: Project): Volume {
   const pwd = project.unknowns.value('$PWD');
   const path = given.startsWith(pwd) ? `.${given.slice(pwd.length)}` : given;
   const isFile = /\.(?:conf|sh|acl)$/.test(path);
   return {
     name: path,
     contents: isFile ? 'missing' : 'partial',
-    fileAt: (inner) => project.open(at.file, joinPath(path, inner)),
+    fileAt: (inner) => project.open(from, joinPath(path, inner)),
   };
 }
 
-function mountOf(item: Tree, project: Project): readonly Mount[] {
+/** Returns the source, the target and the mode of an entry of `volumes`. */
+function partsOf(item: Tree): readonly string[] {
+  if (item.isMap)
+    return [
+      item.get('source').peek,
+      item.get('target').peek,
+      item.get('read_only').flag() ? 'ro' : '',
+    ];
   const parts = item.peek.split(/(?<!^\w):/);
-  const [source = '', path = '', mode = ''] = item.isMap
-    ? [item.get('source').peek, item.get('target').peek, item.get('read_only').flag() ? 'ro' : '']
-    : parts.length === 1
-      ? ['', ...parts]
-      : parts;
+  return parts.length === 1 ? ['', ...parts] : parts;
+}
+
+function storageOf(item: Tree): readonly [string, Storage] {
+  const [source = '', path = ''] = partsOf(item);
+  return [
+    joinPath('/', path),
+    { at: item.at, isEphemeral: false, shared: joinPath('', source) || undefined },
+  ];
+}
+
+function mountOf(item: Tree, project: Project): readonly Mount[] {
+  const [source = '', path = '', mode = ''] = partsOf(item);
   if (path === '') return [];
   const isNamed = /^(?:\w[\w.-]*)?$/.test(source) && item.get('type').peek !== 'bind';
-  const volume = isNamed ? emptyVolume(path) : hostVolume(item, source, project);
+  const volume = isNamed ? emptyVolume(path) : hostVolume(item.at.file, source, project);
   item.ignore();
   // A named volume starts with the image's files at its path, so it hides nothing.
   return isNamed && !mode.includes('ro')

@@ -95,6 +95,9 @@ function readService(name: string, service: Tree, stack: Stack): Resolved {
     placement,
     // A service with a fixed name or port cannot be scaled.
     ...((count.isPresent || !service.has('ports', 'container_name')) && { count }),
+    isRestarted: isSwarm
+      ? service.get('deploy.restart_policy.condition').peek !== 'none'
+      : /^(?:always|unless|on-)/.test(service.get('restart').peek),
     knowsAllHosts: !isOpen,
     resize: (size: Size, now: Size) =>
       now.sentinels === 0 ? addSentinels(name, container, stack, size, now) : null,

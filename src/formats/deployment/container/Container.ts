@@ -1,7 +1,7 @@
 /** A container as Compose or Kubernetes starts it. */
 import type { Mount } from '../../shell/Files.ts';
 import type { Place, PlacedText } from '../../shell/Origins.ts';
-import type { Line, MemoryLimit } from '../Workload.ts';
+import type { Line, MemoryLimit, Storage } from '../Workload.ts';
 import type { Tree } from '../yaml/Tree.ts';
 
 export interface Variable {
@@ -24,6 +24,8 @@ export interface Container {
   readonly argv: readonly PlacedText[];
   readonly environment: ReadonlyMap<string, Variable>;
   readonly mounts: readonly Mount[];
+  /** The volumes that may hold a server's files, by their paths. */
+  readonly storage: ReadonlyMap<string, Storage>;
   readonly folder: string;
   readonly build?: readonly BuildStep[];
   /** A command that runs beside the main process, such as a postStart hook. */
@@ -36,6 +38,8 @@ export interface Launch {
   readonly kind: 'server' | 'sentinel';
   readonly at: Place;
   readonly lines: readonly Line[];
+  /** The folder with nodes.conf in a cluster, and otherwise that with the data. */
+  readonly folder: string;
   /** The configuration file on the command line, if there is one. */
   readonly file?: { readonly path: string; readonly isReadOnly: boolean };
 }

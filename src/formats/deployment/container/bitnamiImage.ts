@@ -125,6 +125,7 @@ function commonLines(settings: Settings): readonly Line[] {
       'save ""',
       ...(policy ? [`save ${policy}`] : []),
     ),
+    ...settings.fixed(`dir /bitnami/${settings.folder.split('-')[0]}/data`),
     ...settings.line('appendonly', 'AOF_ENABLED', 'yes'),
     ...settings.line('port', settings.get('PORT') ? 'PORT' : 'PORT_NUMBER'),
     ...settings.line('requirepass', 'PASSWORD'),

@@ -4,7 +4,7 @@
  */
 import { quoteArgument } from '../../../base/splitWords.ts';
 import type { Place, PlacedText } from '../../shell/Origins.ts';
-import { baseName, folderOf } from '../../shell/paths.ts';
+import { baseName, folderOf, joinPath } from '../../shell/paths.ts';
 import type { Call, Shell } from '../../shell/Shell.ts';
 import type { Line } from '../Workload.ts';
 import type { Launch } from './Container.ts';
@@ -29,10 +29,17 @@ export function launchOf(
     ...options.filter(({ text }) => text !== 'sentinel'),
   ];
   const isSentinel = name.endsWith('-sentinel') || args.includes('--sentinel');
+  const all = withIncludes(shell, lines, 0);
+  const pathOf = (name: string): string =>
+    all
+      .findLast(({ text }) => text.startsWith(`${name} `))
+      ?.text.slice(name.length)
+      .replaceAll(/[\s"']/g, '') ?? '.';
   return {
     kind: isSentinel ? 'sentinel' : 'server',
     at,
-    lines: withIncludes(shell, lines, 0),
+    lines: all,
+    folder: joinPath(shell.pathOf(pathOf('dir')), folderOf(pathOf('cluster-config-file'))),
     ...(path !== null && { file: { path, isReadOnly: shell.machine.files.isReadOnly(path) } }),
   };
 }

@@ -1,8 +1,10 @@
 /** Finds the servers and Sentinels that the containers of one pod start. */
 import { explorePaths } from '../../shell/explorePaths.ts';
+import { joinPath, pathInside } from '../../shell/paths.ts';
+import { hasUnknown } from '../../shell/Unknowns.ts';
 import { fact, type Fact } from '../../texts/TextReading.ts';
 import { problemAt } from '../Refusal.ts';
-import type { ClientCall, Process } from '../Workload.ts';
+import type { ClientCall, Process, Storage } from '../Workload.ts';
 import type { Container, Launch } from './Container.ts';
 import { imageOf } from './images.ts';
 import { runContainer, type Outcome, type PodStart } from './runContainer.ts';
@@ -81,14 +83,14 @@ export function leftOut(
 
 /** A course of a script that starts no server is an error path, and does not count. */
 function processesOf(
-  { image, memoryLimit }: Container,
+  { image, memoryLimit, storage }: Container,
   outcomes: readonly Outcome[],
 ): readonly Process[] {
   const most = outcomes.reduce<readonly Launch[]>(
     (best, { launches }) => (launches.length > best.length ? launches : best),
     [],
   );
-  return most.map(({ kind, at }, index) => {
+  return most.map(({ kind, at, folder }, index) => {
     const variants = outcomes.flatMap(({ launches }) =>
       launches.length === most.length && launches[index]?.kind === kind
         ? [launches[index].lines]
@@ -97,8 +99,28 @@ function processesOf(
     const distinct = new Map(
       variants.map((lines) => [lines.map(({ text }) => text).join('\n'), lines]),
     );
-    return { kind, image, at, memoryLimit, variants: [...distinct.values()] };
+    return {
+      kind,
+      image,
+      at,
+      memoryLimit,
+      variants: [...distinct.values()],
+      storage: storageAt(folder, storage),
+    };
   });
+}
+
+function storageAt(folder: string, volumes: Container['storage']): Storage | undefined {
+  const [path] = [...volumes.keys()]
+    .filter((one) => pathInside(one, folder) !== null)
+    .toSorted((a, b) => b.length - a.length);
+  const volume = path === undefined || hasUnknown(folder) ? undefined : volumes.get(path);
+  return (
+    volume && {
+      ...volume,
+      shared: volume.shared && joinPath(volume.shared, pathInside(path ?? '', folder) ?? ''),
+    }
+  );
 }
 
 /** A server's image with a script that was not provided probably starts a server, with unknown settings. */

@@ -1,5 +1,6 @@
 /** Reads the containers of a pod, with their environment and their files. */
 import { emptyVolume, type Volume } from '../../shell/Files.ts';
+import { joinPath } from '../../shell/paths.ts';
 import { ipOfHost } from '../../shell/programs.ts';
 import { memoryLimitOf, type Container, type Variable } from '../container/Container.ts';
 import { commandOfImage, imageOf } from '../container/images.ts';
@@ -109,10 +110,33 @@ function containerOf(
         : [...entrypoint, ...(args.length > 0 ? args : own)],
     environment,
     mounts,
+    storage: storageOf(tree, pod),
     folder: tree.get('workingDir').text() ?? '/data',
     ...(hook.length > 0 && { hook }),
     memoryLimit: memoryLimitOf(tree.get('resources.limits.memory'), 1_000),
   };
+}
+
+/** The container's own file system lasts no longer than an emptyDir. */
+function storageOf(container: Tree, { spec, owner }: PodContext): Container['storage'] {
+  const claims = owner.get('spec.volumeClaimTemplates').items.map(nameOf);
+  const mounts = container.get('volumeMounts').items.map((mount) => {
+    const name = mount.get('name').peek;
+    const volume = claims.includes(name)
+      ? undefined
+      : spec.get('volumes').items.find((one) => one.get('name').peek === name);
+    const claim = mount.has('subPathExpr')
+      ? ''
+      : volume?.get('persistentVolumeClaim.claimName').peek;
+    const shared = claim ? joinPath(claim, mount.get('subPath').peek) : undefined;
+    const storage = {
+      at: (volume ?? mount).at,
+      isEphemeral: volume?.has('emptyDir') === true,
+      shared,
+    };
+    return [joinPath('/', mount.get('mountPath').peek), storage] as const;
+  });
+  return new Map([['/', { at: container.at, isEphemeral: true }], ...mounts]);
 }
 
 /** Kubernetes replaces `$(NAME)` if the container has that variable, and `$$` by `$`. */

@@ -1,5 +1,6 @@
 /** Reads the rules by which Kubernetes places pods. A preferred rule guarantees nothing. */
 import type { Change } from '../Change.ts';
+import { Refusal } from '../Refusal.ts';
 import type { Placement, Pod, SpreadRule, Topology } from '../Workload.ts';
 import { parseEmbedded } from '../yaml/parseYaml.ts';
 import { setKeys } from '../yaml/setKeys.ts';
@@ -35,7 +36,7 @@ export function topologyOf(key: string): Topology {
 /** @param spec a pod's spec, or the values of a chart that have the same keys */
 export function podPlacement(spec: Tree, affinity = spec.get('affinity')): Placement {
   const constraints = spec.get('topologySpreadConstraints');
-  const rules = parseEmbedded(affinity);
+  const rules = embedded(affinity);
   rules.ignore(`*.${PREFERRED}`);
   const selector = spec
     .get('nodeSelector')
@@ -43,7 +44,7 @@ export function podPlacement(spec: Tree, affinity = spec.get('affinity')): Place
     .entries.map(([key, { peek }]) => [labelOf(key), [peek]] as const);
   const allowed = new Map([...selector, ...requiredNodes(rules.get(`nodeAffinity.${REQUIRED}`))]);
   const zones = allowed.get('zone')?.length ?? ASSUMED_ZONES;
-  const spreads = parseEmbedded(constraints).items;
+  const spreads = embedded(constraints).items;
   return {
     key: affinity,
     allowed,
@@ -62,6 +63,19 @@ export function podPlacement(spec: Tree, affinity = spec.get('affinity')): Place
         pods,
       ),
   };
+}
+
+/** A chart may take these rules as a template. One that is no YAML until it is rendered stays unread. */
+function embedded(tree: Tree): Tree {
+  if (tree.peek === '') return tree;
+  try {
+    const parsed = parseEmbedded(tree.with({}));
+    tree.ignore();
+    return parsed;
+  } catch (thrown) {
+    if (thrown instanceof Refusal) return tree;
+    throw thrown;
+  }
 }
 
 function mentionsZone(tree: Tree): boolean {
@@ -138,7 +152,7 @@ function selectorOf(selector: Tree): SpreadRule['selects'] {
       const value = labels.get(key);
       const isIn =
         value !== undefined &&
-        values.some((one) => value === null || one === value || one.includes('{{'));
+        values.some((one) => value === null || one === value || /\{\{|\uEBFF/.test(one));
       return operator.endsWith('In')
         ? isIn === (operator === 'In')
         : labels.has(key) === (operator === 'Exists');

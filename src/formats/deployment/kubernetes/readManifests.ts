@@ -146,7 +146,7 @@ function readWorkload(
 ): Resolved {
   const [first] = instances;
   if (first === undefined) return { workloads: [], calls: [] };
-  const { owner, spec } = first;
+  const { owner } = first;
   const pilot = start(name, first, 0, resources, project);
   if (pilot.processes.length === 0 || kindOf(owner) === 'Job') {
     const [container] = podContainers({ ...first, resources, project }).containers;
@@ -171,6 +171,7 @@ function readWorkload(
     pods,
     placement: withExclusivePorts(placements[0] as Placement, first, pods),
     ...(kindOf(owner) !== 'Pod' && { count }),
+    isRestarted: first.spec.get('restartPolicy').peek !== 'Never',
     knowsAllHosts: pods.some(({ hostnames }) =>
       services.some((one) => hostnames.includes(nameOf(one))),
     ),

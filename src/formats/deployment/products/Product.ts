@@ -45,7 +45,7 @@ export interface PodSet {
   readonly shardOf?: (ordinal: number) => number;
 }
 
-const TEMPLATE = /\{\{.*?\}\}|\$\{.*?\}/g;
+const TEMPLATE = /\{\{.*?\}\}|\uEBFF+|\$\{.*?\}/g;
 
 export class Product {
   readonly release: Release;
@@ -193,6 +193,7 @@ export class Product {
           pods,
           placement,
           facts,
+          isRestarted: true,
           ...(resize && { resize }),
         };
       });

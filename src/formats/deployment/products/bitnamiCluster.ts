@@ -31,6 +31,8 @@ export function bitnamiCluster(release: Release, name: 'redis' | 'valkey'): Reso
     lines,
     bitnamiMemory(block),
   );
+  const persistence = values.get('persistence.enabled');
+  const storage = { at: persistence.at, isEphemeral: persistence.flag() === false };
   const labels = bitnamiLabels(release, `${name}-cluster`, block);
   const set = {
     suffix: '',
@@ -38,7 +40,7 @@ export function bitnamiCluster(release: Release, name: 'redis' | 'valkey'): Reso
     at: nodesKey.at,
     labels,
     placement: bitnamiPlacement(block),
-    processes: () => [server],
+    processes: () => [{ ...server, storage }],
   };
   const resize = (size: Size) =>
     setKeys([

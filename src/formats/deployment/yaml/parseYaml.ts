@@ -19,7 +19,10 @@ export function parseYaml(file: string, source: string): readonly Tree[] {
   return new Parser({ file, line: 1 }, source, 0, source).documents();
 }
 
-/** Parses a string that holds YAML, such as the values in an Argo CD Application. */
+/**
+ * Parses a string that holds YAML, such as the values in an Argo CD Application. Each character of
+ * a template expression in it becomes an unknown, so that the offsets stay the same.
+ */
 export function parseEmbedded(tree: Tree): Tree {
   if (tree.peek === '') return tree;
   const { syntax } = tree.parts;
@@ -27,9 +30,13 @@ export function parseEmbedded(tree: Tree): Tree {
   const start = syntax?.style === 'literal' ? syntax.source.indexOf('\n', syntax.from) + 1 : 0;
   const parser =
     syntax === undefined || start === 0
-      ? new Parser(at, text, 0, null)
-      : new Parser(at, syntax.source.slice(start, syntax.to), start, syntax.source);
+      ? new Parser(at, masked(text), 0, null)
+      : new Parser(at, masked(syntax.source.slice(start, syntax.to)), start, syntax.source);
   return parser.documents()[0] ?? tree.with({ content: null });
+}
+
+function masked(text: string): string {
+  return text.replaceAll(/\{\{.*?\}\}/g, ({ length }) => '\uEBFF'.repeat(length));
 }
 
 class Parser {

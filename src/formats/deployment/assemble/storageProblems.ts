@@ -1,0 +1,69 @@
+/** Finds the volumes and settings with which a server loses or overwrites its files. */
+import type { Fact } from '../../texts/TextReading.ts';
+import { problemAt } from '../Refusal.ts';
+import type { Line } from '../Workload.ts';
+import { serversIn, type Deployment } from './Deployment.ts';
+import { isGap, lineOf, valueOf, type Member } from './Member.ts';
+
+type Chosen = ReadonlyMap<Member, readonly Line[]>;
+
+export function storageProblems(deployment: Deployment, chosen: Chosen): readonly Fact[] {
+  const servers = serversIn(deployment).filter((one) => !chosen.get(one)?.some(isGap));
+  const nodes = deployment.isCluster ? servers : [];
+  return [
+    ...nodes.flatMap(({ workload: { name }, process: { storage } }) =>
+      storage?.isEphemeral ? [problemAt('warning', 'noVolume', name, storage.at, { name })] : [],
+    ),
+    ...sharedFiles(servers, chosen),
+    ...deployment.shards.flatMap(({ master, replicas }) =>
+      replicas.length > 0 && servers.includes(master)
+        ? emptyRestart(master, chosen.get(master) ?? [])
+        : [],
+    ),
+  ];
+}
+
+function sharedFiles(servers: readonly Member[], chosen: Chosen): readonly Fact[] {
+  const owners = new Map<string, Member>();
+  return servers.flatMap((server) => {
+    const { shared, at } = server.process.storage ?? {};
+    if (shared === undefined || at === undefined) return [];
+    const lines = chosen.get(server) ?? [];
+    const file = [
+      shared,
+      ...['dbfilename', 'cluster-config-file', 'appendfilename'].map((name) =>
+        valueOf(lines, name),
+      ),
+    ].join();
+    const first = owners.get(file);
+    if (first === undefined) owners.set(file, server);
+    return first === undefined
+      ? []
+      : [
+          problemAt('warning', 'sharedVolume', first.workload.name, at, {
+            name: server.workload.name,
+            first: first.label,
+            volume: shared,
+          }),
+        ];
+  });
+}
+
+/** Source: Redis's documentation, "Safety of replication when master has persistence turned off". */
+function emptyRestart(
+  { workload: { name, isRestarted } }: Member,
+  lines: readonly Line[],
+): readonly Fact[] {
+  const save = lineOf(lines, 'save');
+  const hasFiles =
+    save === undefined ||
+    !/^save\s*(?:""|'')?$/i.test(save.text) ||
+    /^(?:yes|\W)/i.test(valueOf(lines, 'appendonly') ?? '');
+  return isRestarted && !hasFiles
+    ? [
+        problemAt('error', 'noPersistence', name, (lineOf(lines, 'appendonly') ?? save).at, {
+          name,
+        }),
+      ]
+    : [];
+}
