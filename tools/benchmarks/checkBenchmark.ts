@@ -5,16 +5,25 @@ import { clusterNodesText } from '../../test/support/clusterNodesText.ts';
 
 const BUNDLE = "await (await import('./scripts/bundleNode.mjs')).bundlePackage()";
 
-/** Checks a safe cluster, and one in which the first master shares a machine with its replica. */
+/** Bitnami's default timeouts are the longest, and its default placement gives a fix to test. */
+const SENTINEL_VALUES = 'sentinel:\n  enabled: true\n';
+
+/**
+ * Checks a safe cluster, one in which the first master shares a machine with its replica, and Helm
+ * values of the same size.
+ */
 export function measureCheck(masters: number, now: () => number): Record<string, unknown>[] {
   execFileSync(process.execPath, ['--input-type=module', '--eval', BUNDLE]);
   const ipOf = (node: number): string => `10.0.${Math.floor(node / 250)}.${(node % 250) + 1}`;
-  const layouts = {
-    'a machine for each node': ipOf,
-    'one shard on one machine': (node: number) => ipOf(node === masters ? 0 : node),
+  const inputs = {
+    'a machine for each node': clusterNodesText(masters, ipOf),
+    'one shard on one machine': clusterNodesText(masters, (node) =>
+      ipOf(node === masters ? 0 : node),
+    ),
+    'values of a cluster': `cluster:\n  nodes: ${2 * masters}\n`,
+    ...(masters === 3 && { 'values with Sentinel': SENTINEL_VALUES }),
   };
-  return Object.entries(layouts).map(([layout, place]) => {
-    const input = clusterNodesText(masters, place);
+  return Object.entries(inputs).map(([layout, input]) => {
     const args = ['scripts/slotscope.mjs', 'check', '-', '--json'];
     const startMs = now();
     const { stdout } = spawnSync(process.execPath, args, { input, maxBuffer: Infinity });

@@ -1,7 +1,6 @@
 /** Tests a fix as an edit of the user's files: it applies the edit, reads the files again, and simulates them. */
 import { majorityOf } from '../../analysis/resilience/countSurvivors.ts';
 import { VOTERS_MIN } from '../../analysis/resilience/proposeFixes.ts';
-import { formatDuration } from '../../charts/time/formatTime.ts';
 import { sizeOf } from '../../formats/deployment/assemble/Deployment.ts';
 import { applyEdits, diffOf, joinChanges, type Change } from '../../formats/deployment/Change.ts';
 import type { ReadDeployment } from '../../formats/deployment/readDeployments.ts';
@@ -16,6 +15,7 @@ import {
 import type { Topology } from '../../formats/deployment/Workload.ts';
 import type { Fact } from '../../formats/texts/TextReading.ts';
 import type { DomainFailure, Obstacle } from '../../protocol/ResilienceReport.ts';
+import { formatOutage } from '../../sentences/safety/resilienceWords.ts';
 import type { Finding } from './CheckReport.ts';
 import { Deployed } from './Deployed.ts';
 import type { OpenTwin } from './OpenTwin.ts';
@@ -151,7 +151,7 @@ export class FileFixer {
 }
 
 function resumption(outageUs: number, failure: string): string {
-  return `writes then resume ${formatDuration(outageUs)} after ${failure}`;
+  return `writes then resume ${formatOutage(outageUs)} after ${failure}`;
 }
 
 /** Simulates the loss of the first master's pod, or returns null if writes do not resume. */

@@ -72,37 +72,37 @@ export async function checkDeployment(
     deployed,
     fixer: new FileFixer(deployed, files, (again) => openTwin(gatherWith(again), settings)),
   };
-  const stated = [
-    ...(await statedFindings(gathered, site, sources, editing, t)),
-    ...guesses(open, site, t),
-  ];
-  const facts = {
-    name,
-    ...deploymentFacts(open.twin),
-    assumptions: assumptionsOf(open, sources, settings),
-    link: linkOf(open, settings.page),
+  const stated = await statedFindings(gathered, site, sources, editing, t);
+  const { verdict, findings, ...results } = await simulate(open, site, editing, settings);
+  const [assumptions, link] = [assumptionsOf(open, sources, settings), linkOf(open, settings.page)];
+  return {
+    deployment: { name, ...deploymentFacts(open.twin), assumptions, verdict, link },
+    findings: [...stated, ...guesses(open, site, t), ...findings],
+    ...results,
   };
-  const isBroken =
-    read?.reading.facts?.some(
-      ({ severity, code }) => severity === 'error' && code !== 'noPersistence',
-    ) === true;
-  // If the errors in the files already stop the twin, every further finding would have the same cause.
+}
+
+/** The twin always starts, so it must not report a failover for files that have an error. */
+async function simulate(
+  open: OpenTwin,
+  site: Site & { readonly deployment: string },
+  editing: Editing | null,
+  { t, onProgress, outageUsMax }: CheckSettings,
+): Promise<Omit<Checked, 'deployment'> & Pick<CheckedDeployment, 'verdict'>> {
+  const facts = editing?.deployed.read.reading.facts ?? [];
+  const isBroken = facts.some(
+    ({ severity, code }) => severity === 'error' && code !== 'noPersistence',
+  );
+  // If those errors stop the twin too, every further finding would have the same cause.
   if (isBroken && !open.isServing)
-    return {
-      deployment: { ...facts, verdict: NOT_AS_WRITTEN },
-      findings: stated,
-      remedies: [],
-      failures: [],
-    };
+    return { verdict: NOT_AS_WRITTEN, findings: [], remedies: [], failures: [] };
   const tested = testTwin(open, t, onProgress);
   const check = new TwinCheck(open, tested, site, editing, t);
   const failures = check.failures.filter(({ isSinglePoint }) => isSinglePoint || !isBroken);
+  const verdict = isBroken && failures.length === 0 ? NOT_AS_WRITTEN : check.verdict;
   return {
-    deployment: {
-      ...facts,
-      verdict: isBroken && failures.length === 0 ? NOT_AS_WRITTEN : check.verdict,
-    },
-    findings: [...stated, ...(await check.findings(settings.outageUsMax))],
+    verdict,
+    findings: await check.findings(outageUsMax),
     remedies: tested.now.remedies,
     failures,
   };

@@ -1,7 +1,8 @@
 /** Recognizes the inputs that are not read, so that the refusal can name them and say what to provide. */
 import { baseName, folderOf, pathInside } from '../shell/paths.ts';
+import type { Fact } from '../texts/TextReading.ts';
 import type { SourceFile } from './Project.ts';
-import { Refusal } from './Refusal.ts';
+import { problemAt, Refusal } from './Refusal.ts';
 import type { Tree } from './yaml/Tree.ts';
 
 const SERVER = /redis|valkey|elasticache|memorydb/i;
@@ -31,6 +32,22 @@ export function toolOf({ name, text, isFound }: SourceFile): Refusal | null {
     TOOLS.find(([, names, line]) => names.test(name) || line.test(text)) ?? [];
   const line = text.slice(0, Math.max(0, pattern ? text.search(pattern) : 0)).split('\n').length;
   return code === undefined ? null : new Refusal(code, { file: name, line });
+}
+
+/**
+ * Returns a warning for the files of other tools in a folder that also has a deployment.
+ *
+ * @throws a Refusal if the user has named such a file, or if there is nothing else to check
+ */
+export function otherTools(files: readonly SourceFile[], hasDeployment: boolean): readonly Fact[] {
+  const [first] = files.flatMap((file) => {
+    const refusal = toolOf(file);
+    if (refusal !== null && !(hasDeployment && file.isFound)) throw refusal;
+    return refusal?.at ?? [];
+  });
+  return first === undefined
+    ? []
+    : [problemAt('warning', 'unknownPart', baseName(first.file), first, { name: first.file })];
 }
 
 export function isKustomization(document: Tree): boolean {

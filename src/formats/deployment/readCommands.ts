@@ -1,10 +1,11 @@
 /** Reads the commands that start servers on one machine: a script, a systemd unit, `docker run` or `ps`. */
 import { splitWords } from '../../base/splitWords.ts';
 import type { Place } from '../shell/Origins.ts';
-import { baseName } from '../shell/paths.ts';
+import { baseName, pathInside } from '../shell/paths.ts';
 import { textsIn } from '../texts/textsIn.ts';
+import { portOf } from './assemble/Member.ts';
 import { linesIn, optionLines } from './container/serverLines.ts';
-import { startPod } from './container/startPod.ts';
+import { startPod, type StartedPod } from './container/startPod.ts';
 import type { Project, SourceFile } from './Project.ts';
 import {
   NO_RULES,
@@ -19,71 +20,66 @@ import {
 const CALL =
   /(?<![\w-])(?:redis|valkey)-(server|sentinel)(\s+(?:--|[\u2013\u2014]\w|\S+\.conf\b|\.?\/|[\w.*:[\]]+:\d+(?!\S)|\$)(?:"[^"]*"|'[^']*'|[^;&|>"'])*|\s*&?\s*$)/g;
 
-export function readCommands({ name: file, text }: SourceFile, project: Project): Resolved {
-  const at = { file, line: 1 };
-  const workloadOf = (
-    name: string,
-    processes: readonly Process[],
-    facts: Workload['facts'] = [],
-  ): Workload => {
-    const pod = {
-      name,
-      hostnames: [],
-      labels: new Map(),
-      processes,
-      machine: `host:${file}`,
-      hasHostNetwork: true,
-    };
+export function readCommands(file: SourceFile, project: Project): Resolved {
+  const script = file.text.startsWith('#!') ? runScript(file, project) : null;
+  if (script !== null && script.processes.length > 1)
     return {
-      name,
-      at: processes[0]?.at ?? at,
-      scope: file,
-      pods: [pod],
-      placement: NO_RULES,
-      facts,
+      workloads: [workloadOf(baseName(file.name), file.name, script.processes, script.facts)],
+      calls: script.calls,
     };
-  };
-  if (text.startsWith('#!')) {
-    const name = baseName(file);
-    const argv = ['sh', '-c', text.replaceAll('\r\n', '\n')].map((word) => ({ text: word, at }));
-    const container = {
-      name: '',
-      at,
-      image: '',
-      argv,
-      environment: new Map(),
-      mounts: [],
-      storage: new Map(),
-      folder: '/data',
-    };
-    const substitute = (path: string) =>
-      project.open(file, path.replace(/^\/data\//, '')) ?? project.namesake(path);
-    const { processes, calls, facts } = startPod(
-      name,
-      [container],
-      { project, hostname: name, before: [], substitute },
-      0,
-    );
-    if (processes.length > 1) return { workloads: [workloadOf(name, processes, facts)], calls };
-  }
-  const commands = commandsIn(text, file);
-  const workloads = commands.flatMap(({ text: command, at: place }) =>
+  const workloads = commandsIn(file.text, file.name).flatMap(({ text: command, at }) =>
     [...command.matchAll(CALL)].flatMap(({ 1: program, 2: rest = '', index }) => {
       if (rest.trim().length < 2 && !/^\s*(?:\$ |\S*\/)?$/.test(command.slice(0, index))) return [];
-      const process = processOf(program === 'sentinel', rest, place, project);
-      const port = process.variants[0]
-        ?.findLast((line) => line.text.startsWith('port '))
-        ?.text.slice('port '.length);
-      return [
-        workloadOf(
-          /\s--name[ =](\S+)/.exec(command)?.[1] ??
-            `localhost:${port ?? (process.kind === 'server' ? 6_379 : 26_379)}`,
-          [process],
-        ),
-      ];
+      const process = processOf(program === 'sentinel', rest, at, project);
+      const name =
+        /\s--name[ =](\S+)/.exec(command)?.[1] ?? `localhost:${portOf(process) ?? at.line}`;
+      return [workloadOf(name, file.name, [process], [])];
     }),
   );
   return { workloads, calls: [] };
+}
+
+function workloadOf(
+  name: string,
+  file: string,
+  processes: readonly Process[],
+  facts: Workload['facts'],
+): Workload {
+  const pod = {
+    name,
+    hostnames: [],
+    labels: new Map(),
+    processes,
+    machine: `host:${file}`,
+    hasHostNetwork: true,
+  };
+  return {
+    name,
+    at: processes[0]?.at ?? { file, line: 1 },
+    scope: file,
+    pods: [pod],
+    placement: NO_RULES,
+    facts,
+  };
+}
+
+/** The script's working directory stands for the folder of its file. */
+function runScript({ name: file, text }: SourceFile, project: Project): StartedPod {
+  const [at, hostname, folder] = [{ file, line: 1 }, baseName(file), '/script'];
+  const argv = ['sh', '-c', text.replaceAll('\r\n', '\n')].map((word) => ({ text: word, at }));
+  const container = {
+    name: '',
+    at,
+    image: '',
+    argv,
+    environment: new Map(),
+    mounts: [],
+    storage: new Map(),
+    folder,
+  };
+  const substitute = (path: string) =>
+    project.open(file, pathInside(folder, path) ?? path) ?? project.namesake(path);
+  return startPod(hostname, [container], { project, hostname, before: [], substitute }, 0);
 }
 
 /** Returns the lines that are not comments. A backslash joins a line with the next. */

@@ -11,6 +11,7 @@ import type { ServerKnowledge } from '../texts/ServerKnowledge.ts';
 import type { Fact, TextReading } from '../texts/TextReading.ts';
 import { createsCluster } from './assemble/clusters.ts';
 import { deploymentsOf } from './assemble/deploymentsOf.ts';
+import { membersOf } from './assemble/Member.ts';
 import { readingOf } from './assemble/readingOf.ts';
 import { Settings } from './assemble/Settings.ts';
 import { isCompose } from './compose/ComposeFile.ts';
@@ -23,6 +24,7 @@ import {
   checkKustomization,
   deploysServers,
   isKustomization,
+  otherTools,
   toolOf,
 } from './otherTools.ts';
 import { isOperatorResource, readProducts } from './products/readProducts.ts';
@@ -30,7 +32,7 @@ import { releasesOfResource } from './products/gitOps.ts';
 import { releasesOfValues } from './products/releases.ts';
 import { Project, type ProjectOptions, type SourceFile } from './Project.ts';
 import { clusterCommandsIn, readCommands } from './readCommands.ts';
-import { problemAt, Refusal } from './Refusal.ts';
+import { Refusal } from './Refusal.ts';
 import type { Editable } from './repairs.ts';
 import { stacksOf } from './stacks.ts';
 import { joinResolved, type Resolved } from './Workload.ts';
@@ -66,9 +68,8 @@ export async function readDeployments(
   options: ProjectOptions = {},
 ): Promise<DeploymentFiles> {
   const project = new Project(files, options);
-  const refusals = new Map(files.map((file) => [file, toolOf(file)]));
   const documents = files
-    .filter((file) => refusals.get(file) === null)
+    .filter((file) => toolOf(file) === null)
     .flatMap((file) => documentsOf(file, project));
   const resources = new Resources(
     documents.filter(
@@ -76,60 +77,55 @@ export async function readDeployments(
     ),
   );
   const deployed = resolve(documents, resources, project);
-  const isScript = ({ name, readings, isFound }: ReadFile): boolean =>
-    readings.some(({ kind }) => kind === 'commandLine') &&
-    !project.used.has(name) &&
-    !(isFound && deployed.workloads.length > 0);
-  const scripts = joinResolved(files.filter(isScript).map((file) => readCommands(file, project)));
+  const scripts = readScripts(files, deployed, project);
   // A single command may run on any number of machines, so it provides only settings.
-  const isSingle =
-    scripts.workloads.flatMap(({ pods }) => pods.flatMap(({ processes }) => processes)).length ===
-    1;
+  const isSingle = scripts.workloads.flatMap(membersOf).length === 1;
   const { workloads, calls } = joinResolved(isSingle ? [deployed] : [deployed, scripts]);
-  const [refusal] = [...refusals.values()].filter((one) => one !== null);
-  if (
-    refusal !== undefined &&
-    (workloads.length === 0 || files.some((file) => !file.isFound && refusals.get(file)))
-  )
-    throw refusal;
-  if (refusal !== undefined)
-    project.facts.push(
-      problemAt('warning', 'unknownPart', baseName(refusal.at.file), refusal.at, {
-        name: refusal.at.file,
-      }),
-    );
-  const isCreated = calls.some(createsCluster);
-  const all = deploymentsOf(
-    { workloads, calls: isCreated ? calls : [...calls, ...files.flatMap(clusterCommandsIn)] },
-    files.map(({ name }) => name),
-  );
+  project.facts.push(...otherTools(files, workloads.length > 0));
+  const creations = calls.some(createsCluster) ? [] : files.flatMap(clusterCommandsIn);
   const deployments: ReadDeployment[] = [];
-  for (const deployment of all) {
+  for (const deployment of deploymentsOf(
+    { workloads, calls: [...calls, ...creations] },
+    files.map(({ name }) => name),
+  )) {
     const settings = new Settings(deployment, project.unknowns);
     const reading = await readingOf(deployment, settings, knowledge);
     deployments.push({ deployment, reading, chosen: settings.chosen, texts: project.used });
   }
   const isOnlySettings =
-    all.length === 0 && !project.facts.some(({ severity }) => severity !== undefined);
+    deployments.length === 0 && project.facts.every(({ severity }) => !severity);
   const settings = await settingsOf(
     isOnlySettings ? resources : new Resources([]),
     isSingle ? scripts : joinResolved([]),
     knowledge,
   );
-  const parsed = new Set(
-    documents
-      .filter((one) => !one.has('kind') && !isCompose(one) && !one.isList)
-      .map(({ at }) => at.file),
-  );
-  const used = [...project.used.keys(), ...workloads.map(({ at }) => at.file)].filter(
-    (name) => !parsed.has(name) || project.layers.has(name),
-  );
+  const used =
+    deployments.length === 0
+      ? []
+      : [...workloads.map(({ at }) => at.file), ...usedFiles(documents, project)];
   return {
     deployments,
     settings,
     facts: project.facts,
-    used: new Set(all.length === 0 ? settings.keys() : [...used, ...settings.keys()]),
+    used: new Set([...used, ...settings.keys()]),
   };
+}
+
+/** In a folder with a deployment file, a script that no container runs is not a deployment of its own. */
+function readScripts(files: readonly ReadFile[], deployed: Resolved, project: Project): Resolved {
+  const isScript = ({ name, readings, isFound }: ReadFile): boolean =>
+    readings.some(({ kind }) => kind === 'commandLine') &&
+    !project.used.has(name) &&
+    !(isFound && deployed.workloads.length > 0);
+  return joinResolved(files.filter(isScript).map((file) => readCommands(file, project)));
+}
+
+/** YAML that is neither a manifest nor a Compose file counts only as the values of a release. */
+function usedFiles(documents: readonly Tree[], { used, layers }: Project): readonly string[] {
+  const values = documents.filter((one) => !one.has('kind') && !isCompose(one) && !one.isList);
+  return [...used.keys()].filter(
+    (name) => layers.has(name) || !values.some(({ at }) => at.file === name),
+  );
 }
 
 function documentsOf(file: ReadFile, project: Project): readonly Tree[] {

@@ -159,7 +159,7 @@ export function unknownResult({ shell, name, args, input, write }: Call): Status
 export function runUnknown(call: Call): Status {
   const { files, unknowns } = call.shell.machine;
   for (const path of call.args.map((arg) => call.shell.pathOf(arg))) {
-    const text = /\.conf$/.test(path) ? files.find(path) : null;
+    const text = path.endsWith('.conf') ? files.find(path) : null;
     if (text !== null) files.write(path, `${text}\n${unknowns.output(baseName(call.name))}\n`);
   }
   return unknownResult(call);

@@ -40,7 +40,8 @@ export const chinese: Translated<typeof english> = {
   noMajority: '选举需要 {{need}} 个主节点投票，而届时只剩 {{have}} 个。',
   noFailover: '没有哨兵监控 {{masters}}，因此不会自动故障转移。',
   noReplica: '届时 {{masters}} 没有可以提升的副本。',
-  fewSentinels: '{{masters}} 的故障转移需要 {{need}} 个哨兵，而届时只剩 {{have}} 个。',
+  fewSentinels:
+    '{{masters}} 的故障转移需要 {{need}} 个哨兵才能达到法定人数和多数，而届时只剩 {{have}} 个。',
   fewReplicas:
     'min-replicas-to-write 为 {{need}}，而届时 {{masters}} 所在分片的主节点只有 {{have}} 个副本。',
   fix: '解决办法：{{fix}}',

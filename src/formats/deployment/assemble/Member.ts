@@ -1,5 +1,6 @@
 /** The servers and Sentinels of all workloads. */
 import { splitWords } from '../../../base/splitWords.ts';
+import { holdsData, isSentinel } from '../../../protocol/deployment.ts';
 import { hasUnknown } from '../../shell/Unknowns.ts';
 import type { Line, Pod, Process, Workload } from '../Workload.ts';
 
@@ -56,7 +57,7 @@ export function hasGap({ variants }: Member): boolean {
 }
 
 export function isServer({ process }: Member): boolean {
-  return process.kind === 'server';
+  return holdsData(process);
 }
 
 export function membersOf(workload: Workload): readonly Member[] {
@@ -66,16 +67,17 @@ export function membersOf(workload: Workload): readonly Member[] {
       const isShared = pod.processes.some(
         (other) => other !== process && other.kind === process.kind,
       );
-      const isBeside = process.kind === 'sentinel' && pod.processes.length > 1;
+      const isBeside = isSentinel(process) && pod.processes.length > 1;
       const label = pod.name + (isShared ? `:${port ?? at + 1}` : isBeside ? '/sentinel' : '');
       return { label, workload, pod, process, port, variants: process.variants };
     }),
   );
 }
 
-function portOf({ kind, variants: [lines = []] }: Process): number | null {
+export function portOf(process: Process): number | null {
+  const [lines = []] = process.variants;
   const stated = valueOf(lines, 'port');
   const port = stated === '0' ? valueOf(lines, 'tls-port') : stated;
-  if (port === undefined) return lines.some(isGap) ? null : kind === 'server' ? 6_379 : 26_379;
+  if (port === undefined) return lines.some(isGap) ? null : holdsData(process) ? 6_379 : 26_379;
   return /^\d+$/.test(port) ? Number(port) : null;
 }

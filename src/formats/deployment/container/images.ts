@@ -18,9 +18,9 @@ export function imageOf(reference: string): Image {
     .replace(/:[^/]*$/, '')
     .toLowerCase();
   const name = repository.slice(repository.lastIndexOf('/') + 1).replace(/^bitnami\w*-/, '');
-  const variant = /sentinel$/.test(name)
+  const variant = name.endsWith('sentinel')
     ? 'sentinel'
-    : /cluster$/.test(name)
+    : name.endsWith('cluster')
       ? 'cluster'
       : 'server';
   const product = name.includes('valkey') ? 'valkey' : 'redis';

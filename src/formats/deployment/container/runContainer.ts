@@ -171,6 +171,6 @@ class Run {
 function officialEntrypoint(call: Call): ReturnType<Program> {
   const { shell, args } = call;
   const argv = /^-|\.conf$/.test(args[0] ?? '') ? ['redis-server', ...args] : args;
-  const extra = /-server$/.test(argv[0] ?? '') ? (shell.get('VALKEY_EXTRA_FLAGS') ?? '') : '';
+  const extra = argv[0]?.endsWith('-server') ? (shell.get('VALKEY_EXTRA_FLAGS') ?? '') : '';
   return runArguments(shell, [...argv, ...extra.split(/\s+/).filter((word) => word !== '')], call);
 }

@@ -1,4 +1,5 @@
 /** Finds the servers and Sentinels that the containers of one pod start. */
+import { isSentinel } from '../../../protocol/deployment.ts';
 import { explorePaths } from '../../shell/explorePaths.ts';
 import { joinPath, pathInside } from '../../shell/paths.ts';
 import { hasUnknown } from '../../shell/Unknowns.ts';
@@ -170,7 +171,7 @@ function factsOf(
 ): readonly Fact[] {
   const serving = outcomes.filter(({ launches }) => launches.length > 0);
   const launches = serving.flatMap((outcome) => outcome.launches);
-  const sentinels = launches.filter(({ kind }) => kind === 'sentinel');
+  const sentinels = launches.filter(isSentinel);
   const at = sentinels[0]?.at ?? launches[0]?.at ?? container.at;
   const isBitnami = imageOf(container.image).family === 'bitnami';
   const always = (test: (launch: Launch) => boolean): boolean =>

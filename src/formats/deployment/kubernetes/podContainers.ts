@@ -5,6 +5,7 @@ import { ipOfHost } from '../../shell/programs.ts';
 import { memoryLimitOf, type Container, type Variable } from '../container/Container.ts';
 import { commandOfImage, imageOf } from '../container/images.ts';
 import type { Project } from '../Project.ts';
+import type { Storage } from '../Workload.ts';
 import type { Tree } from '../yaml/Tree.ts';
 import { nameOf, namespaceOf, type Resources } from './Resources.ts';
 
@@ -136,7 +137,7 @@ function storageOf(container: Tree, { spec, owner }: PodContext): Container['sto
     };
     return [joinPath('/', mount.get('mountPath').peek), storage] as const;
   });
-  return new Map([['/', { at: container.at, isEphemeral: true }], ...mounts]);
+  return new Map<string, Storage>([['/', { at: container.at, isEphemeral: true }], ...mounts]);
 }
 
 /** Kubernetes replaces `$(NAME)` if the container has that variable, and `$$` by `$`. */

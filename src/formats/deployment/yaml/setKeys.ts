@@ -3,7 +3,8 @@ import { stringify } from 'yaml';
 import type { Change, TextEdit } from '../Change.ts';
 import type { Tree } from './Tree.ts';
 
-export type Setting = readonly [key: Tree, value: unknown];
+type Value = string | number | boolean | object;
+export type Setting = readonly [key: Tree, value: Value];
 type Entries = Record<string, unknown>;
 
 /** Returns null if a key cannot be edited, or if every key already has its value. */
@@ -60,11 +61,12 @@ function endOf(tree: Tree): number {
   return source.slice(0, end).trimEnd().length;
 }
 
-function replacement(tree: Tree, value: unknown): TextEdit | null {
+function replacement(tree: Tree, value: Value): TextEdit | null {
   const { key, source, style } = tree.parts.syntax ?? {};
   if (key === undefined || source === undefined) return null;
-  const isQuoted = style === 'quoted' && typeof value !== 'object';
-  const inline = key.isInFlow || isQuoted ? JSON.stringify(isQuoted ? String(value) : value) : null;
+  const scalar = typeof value === 'object' ? null : String(value);
+  const isQuoted = style === 'quoted' && scalar !== null;
+  const inline = key.isInFlow || isQuoted ? JSON.stringify(isQuoted ? scalar : value) : null;
   const isBlock = inline === null && typeof value === 'object';
   const text = isBlock
     ? `:\n${blockOf(value, columnOf(source, key.from) + 2)}`
