@@ -47,9 +47,12 @@ export class FileFixer {
   forPods(): Promise<TestedFix | null> {
     return this.#reach((now) => {
       const obstacles = now.weakPods().flatMap((failure) => failure.obstacles);
-      return obstacles.length > 0
-        ? remove(now.read, obstacles)
-        : survival(now, 'the loss of a master');
+      if (obstacles.length > 0) return remove(now.read, obstacles);
+      const isShared = now.open.layout.losses.some((loss) => now.open.count(loss).unserved > 0);
+      return survival(
+        now,
+        `the loss of a master${isShared ? ', but not after the loss of their shared machine' : ''}`,
+      );
     });
   }
 
@@ -146,7 +149,10 @@ export class FileFixer {
     const diffs = [...edited].map(([file, text]) =>
       diffOf(file, this.#start.read.texts.get(file) ?? '', text),
     );
-    return { fix: `Set ${list}. Tested: ${result}.`, diff: diffs.join('\n') };
+    return {
+      fix: `${settings.every((one) => !/[ =]/.test(one)) ? 'Add' : 'Set'} ${list}. Tested: ${result}.`,
+      diff: diffs.join('\n'),
+    };
   }
 }
 

@@ -31,6 +31,12 @@ export interface Editing {
 const ONE_HOST_FIX =
   'Run the servers on separate machines, with Swarm, Kubernetes or a Compose file for each machine. If one machine is intended, accept this finding.';
 
+const PINNED_FIX =
+  'Allow more machines in the rule at this line, and require the instances to be apart.';
+/** Sentinel needs these commands for a failover. */
+const RENAMED =
+  'rename-command\\s+(?:replicaof|slaveof|multi|exec|info|ping|publish|subscribe|config|client)';
+
 export class TwinCheck {
   readonly #open: OpenTwin;
   readonly #tested: Tested;
@@ -59,7 +65,11 @@ export class TwinCheck {
 
   /** @param limitUs the longest outage that passes, or null */
   async findings(limitUs: number | null): Promise<readonly Finding[]> {
-    const found = [...(await this.#currentProblems())];
+    // In files, a risk that the twin shows now is the reason for a single point of failure, and no further finding.
+    const isMerged = this.#editing !== null && this.#causes.some(({ isSingle }) => isSingle);
+    const found = (await this.#currentProblems()).filter(
+      ({ severity }) => !isMerged || severity === 'error',
+    );
     for (const cause of this.#causes) found.push(await this.#singlePoint(cause));
     const isSound = this.#tested.report.isServed && this.#causes.length === 0;
     return [
@@ -114,7 +124,7 @@ export class TwinCheck {
       : type === 'pod'
         ? `the machine of ${pod}`
         : type === 'docker'
-          ? 'one Docker host'
+          ? 'the Docker host'
           : 'one machine';
   }
 
@@ -185,7 +195,11 @@ export class TwinCheck {
     if (isSingle)
       return this.#finding(
         code,
-        { ...words, fix: advice, ...(await this.#editing.fixer.forPods()) },
+        {
+          ...words,
+          ...(code === 'singlePoint' ? this.#reasonOf(words) : { fix: advice }),
+          ...(await this.#editing.fixer.forPods()),
+        },
         member?.workload.at,
       );
     const machine = member === undefined || place.kind === 'site' ? place.name : machineOf(member);
@@ -193,10 +207,31 @@ export class TwinCheck {
     const subject = isUnnamed ? undefined : `${this.#site.deployment}/${machine}`;
     return this.#finding(
       code,
-      { ...words, fix: isUnnamed ? ONE_HOST_FIX : advice },
+      {
+        ...words,
+        fix: isUnnamed
+          ? ONE_HOST_FIX
+          : member?.workload.placement.pinnedAt && place.kind === 'machine'
+            ? PINNED_FIX
+            : advice,
+      },
       member?.workload.placement.pinnedAt ?? member?.workload.at,
       subject,
     );
+  }
+
+  /** Explains a failure after which enough nodes remain, although writes do not resume. */
+  #reasonOf({ detail = '' }: Words): Partial<Words> {
+    const renamed = this.#lineOf(RENAMED);
+    const reasons = this.#tested.now.causes.map(({ title }) => title);
+    if (renamed)
+      reasons.push(
+        `rename-command at ${renamed.file}:${renamed.line} hides a command that Sentinel uses.`,
+      );
+    const fix =
+      this.#tested.now.causes[0]?.fix ??
+      (renamed ? 'Remove that line, or add a matching sentinel rename-command.' : '');
+    return { detail: [...reasons, detail].join(' '), fix };
   }
 
   /** Tests the worst placement that the files allow. A zone counts only if they mention zones. */
@@ -226,7 +261,7 @@ export class TwinCheck {
         severity: 'warning',
         title: `${names} may all run ${topology === 'zone' ? 'in one zone' : 'on one machine'}${reason}. If it fails, writes stop.`,
         detail: describeEffect(failure, this.#open.nameOf, this.#t),
-        fix: `Add a required rule that keeps the pods ${topology === 'zone' ? 'in different zones' : 'on different machines'}.`,
+        fix: `Add a required rule that keeps the instances ${topology === 'zone' ? 'in different zones' : 'on different machines'}, and check that it selects them.`,
         ...(await fixer?.forPlacement(topology)),
       } as const;
       return [this.#finding(topology === 'zone' ? 'sharedZone' : 'sharedMachine', words, key?.at)];
@@ -274,7 +309,7 @@ export class TwinCheck {
     if (isExplained || sentinels.length === 0) return [];
     const words = {
       severity: 'warning',
-      title: `The quorum is ${sentinels[0]?.quorum} of ${sentinels.length} Sentinels, so there is no failover while any Sentinel is down.`,
+      title: `The quorum is ${sentinels[0]?.quorum} of ${sentinels[0]?.known} Sentinels, so there is no failover while any Sentinel is down.`,
       fix: 'Run at least 3 Sentinels, and set the quorum to a majority of them.',
     } as const;
     return [this.#finding('quorumOfAll', words, this.#lineOf('sentinel monitor'))];

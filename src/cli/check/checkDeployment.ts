@@ -100,9 +100,11 @@ async function simulate(
   const check = new TwinCheck(open, tested, site, editing, t);
   const failures = check.failures.filter(({ isSinglePoint }) => isSinglePoint || !isBroken);
   const verdict = isBroken && failures.length === 0 ? NOT_AS_WRITTEN : check.verdict;
+  const isConsequence = (finding: Finding): boolean =>
+    isBroken && !/^(?:one|shared|no)-/.test(finding.id);
   return {
     verdict,
-    findings: await check.findings(outageUsMax),
+    findings: (await check.findings(outageUsMax)).filter((finding) => !isConsequence(finding)),
     remedies: tested.now.remedies,
     failures,
   };

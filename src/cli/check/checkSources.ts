@@ -40,8 +40,15 @@ export async function checkSources(
     (a, b) => rankOf(a) - rankOf(b),
   );
   const acceptances = [...ignored.map((id) => ({ id })), ...commentsOf(files)];
-  const isAccepting = (acceptance: Acceptance, finding: Finding): boolean =>
-    accepts(acceptance, finding, filesOf(finding, files));
+  const isAccepting = ({ id, file }: Acceptance, finding: Finding): boolean => {
+    // In a file with several deployments, a kind alone would also accept the findings of the others.
+    const isShared =
+      files.deployments.filter(({ deployment }) => deployment.at.file === file).length > 1;
+    return (
+      (id.includes('/') || !isShared) &&
+      accepts({ id, ...(file && { file }) }, finding, filesOf(finding, files))
+    );
+  };
   const accepted = all.filter((finding) => acceptances.some((one) => isAccepting(one, finding)));
   const unused = acceptances.filter((one) => !all.some((finding) => isAccepting(one, finding)));
   const worst =
@@ -67,7 +74,10 @@ export async function checkSources(
         ...deployments.flatMap(({ name, link }) =>
           link === null ? [`The twin of ${name} is too large for a link.`] : [],
         ),
-        ...unused.map(({ id }) => `No finding has the accepted ID ${id}.`),
+        ...unused.map(
+          ({ id }) =>
+            `The ID ${id} accepts no finding.${id.includes('/') ? '' : ' In a file with several deployments, a comment needs a whole ID.'}`,
+        ),
       ]),
     ],
     link: deployments[0]?.link ?? null,

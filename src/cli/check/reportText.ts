@@ -18,9 +18,10 @@ const MODES: Readonly<Record<Mode, string>> = {
 };
 
 /** The findings of the short report get this many lines, so that the whole report fits on a screen. */
-const FINDING_LINES_MAX = 28;
+const FINDING_LINES_MAX = 24;
 const BRIEF_FINDINGS_MAX = 4;
-const DEPLOYMENTS_MAX = 4;
+const DEPLOYMENTS_MAX = 3;
+const NOTES_MAX = 2;
 
 export function reportText(report: CheckReport, isVerbose = false): string {
   const { deployments, findings, accepted, remedies, notes } = report;
@@ -69,6 +70,10 @@ function summaryLines({ deployments, assumptions, notes }: CheckReport): readonl
   return [
     ...deployments.slice(0, DEPLOYMENTS_MAX).map(heading),
     ...(more > 0 ? [`… and ${counted(more, 'more deployment')}.`] : []),
+    ...notes
+      .filter((note) => !/starts no server|were skipped/.test(note))
+      .slice(0, NOTES_MAX)
+      .flatMap((note) => wrapped(`Note: ${note}`, '')),
     ...wrapped(
       `--verbose lists the nodes, the tested failures, ${rest.join(', ')} and a link to the twin.`,
       '',

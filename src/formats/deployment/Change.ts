@@ -1,5 +1,5 @@
 /** A fix, as edits of the user's files. */
-import { redact, REDACTED } from '../redact.ts';
+import { REDACTED } from '../redact.ts';
 
 /** Replaces the text between two offsets of a cleaned file. */
 export interface TextEdit {
@@ -32,22 +32,50 @@ export function applyEdits(text: string, edits: readonly TextEdit[]): string {
     .reduce((now, edit) => now.slice(0, edit.from) + edit.text + now.slice(edit.to), text);
 }
 
-const SECRET =
-  /((?:pass\w*|secret\w*|token|auth)["']?\s*[:=]\s*)(?![{[\s])("[^"]*"|'[^']*'|[^\s,}]+)/gi;
+const SECRET = /pass|auth|secret|token|\buser\b|\s-a\s|:\/\/[^/\s]*@/i;
 const LINE_MAX = 200;
+
+/**
+ * Returns a line of a diff. Of a line that is long or may contain a password, only the part that differs from
+ * `other` is shown, after the word whose value it is.
+ */
+function shownLine(line: string, other = ''): string {
+  if (line.length <= LINE_MAX && !SECRET.test(line)) return line;
+  const [own = [], others = []] = [line, other].map((text) => text.split(/(?<=[\s,[{:])(?!\s)/));
+  const [head, tail] = commonEnds(own, others);
+  const changed = own
+    .slice(head, own.length - tail)
+    .join('')
+    .trim();
+  const key =
+    own.length === others.length
+      ? (own.slice(0, head).findLast((word) => /\w/.test(word)) ?? '')
+      : '';
+  // A fix adds only `masterauth` with a password, and the values that it replaces are single words.
+  const text = SECRET.test(changed)
+    ? `${/-*masterauth/.exec(changed)?.[0] ?? ''} ${REDACTED}`
+    : key + changed;
+  return `${/^\s*/.exec(line)?.[0]}${[head > 1 ? '…' : '', text.trim(), tail > 0 ? '…' : ''].filter(Boolean).join(' ')}`;
+}
+
+/** Returns the numbers of equal items at the start and at the end of two lists. */
+function commonEnds(a: readonly string[], b: readonly string[]): readonly [number, number] {
+  const shorter = Math.min(a.length, b.length);
+  let [head, tail] = [0, 0];
+  while (head < shorter && a[head] === b[head]) head++;
+  while (head + tail < shorter && a.at(-1 - tail) === b.at(-1 - tail)) tail++;
+  return [head, tail];
+}
 
 /** Returns a unified diff without context lines and without passwords. */
 export function diffOf(file: string, before: string, after: string): string {
-  const shown = (sign: string) => (line: string) =>
-    sign +
-    (line.length > LINE_MAX ? ' (a long line)' : redact(line).replaceAll(SECRET, `$1${REDACTED}`));
   const lines = hunksOf(before.split('\n'), after.split('\n'), 0, 0).flatMap((hunk) => {
     const range = (start: number, { length }: readonly string[]) =>
       `${start + Number(length > 0)},${length}`;
     return [
       `@@ -${range(hunk.oldStart, hunk.removed)} +${range(hunk.newStart, hunk.added)} @@`,
-      ...hunk.removed.map(shown('-')),
-      ...hunk.added.map(shown('+')),
+      ...hunk.removed.map((line, at) => `-${shownLine(line, hunk.added[at])}`),
+      ...hunk.added.map((line, at) => `+${shownLine(line, hunk.removed[at])}`),
     ];
   });
   return [`--- ${file}`, `+++ ${file}`, ...lines].join('\n');
@@ -67,10 +95,7 @@ function hunksOf(
   oldAt: number,
   newAt: number,
 ): readonly Hunk[] {
-  const shorter = Math.min(a.length, b.length);
-  let [head, tail] = [0, 0];
-  while (head < shorter && a[head] === b[head]) head++;
-  while (head + tail < shorter && a.at(-1 - tail) === b.at(-1 - tail)) tail++;
+  const [head, tail] = commonEnds(a, b);
   const [removed, added] = [a.slice(head, a.length - tail), b.slice(head, b.length - tail)];
   const [oldStart, newStart] = [oldAt + head, newAt + head];
   const isOnce = (lines: readonly string[], line: string): boolean =>

@@ -23,6 +23,10 @@ export interface ProjectOptions {
   readonly profiles?: readonly string[];
 }
 
+/** Matches a relevant key that one level of indentation too many has moved into an irrelevant block. */
+const MISPLACED =
+  /(?:^|\.)(?:persistence|service|\w*Probe|\w*ecurityContext|requests|image|pdb|healthcheck|logging)\.(?:nodeSelector|affinity|podAntiAffinityPreset|topologySpreadConstraints|replicaCount|replicas|configuration|sentinel|limits|deploy|environment)$/;
+
 export class Project {
   readonly files: readonly SourceFile[];
   readonly options: ProjectOptions;
@@ -84,11 +88,29 @@ export class Project {
 
 /** Reports each key below `tree` that its reader has neither used nor declared irrelevant. */
 export function unknownKeys(name: string, tree: Tree): readonly Fact[] {
-  return tree
-    .unread()
-    .map(({ path, at }) =>
+  const all = descendantsOf(tree).filter(
+    ({ path }) => !/(?:^|\.)(?:metadata|\w*[lL]abels|\w*nnotations)\./.test(path),
+  );
+  const misplaced = all.filter(({ path, isEmpty }) => MISPLACED.test(path) && !isEmpty);
+  return [
+    ...[...tree.unread(), ...misplaced].map(({ path, at }) =>
       problemAt('warning', 'unknownKey', `${name}/${path}`, at, { key: path }),
-    );
+    ),
+    ...all.flatMap(({ path, at, parts: { replacedLine } }) =>
+      replacedLine === undefined
+        ? []
+        : [
+            problemAt('warning', 'unknownDuplicate', `${name}/${path}`, at, {
+              key: path,
+              first: String(replacedLine),
+            }),
+          ],
+    ),
+  ];
+}
+
+function descendantsOf(tree: Tree): readonly Tree[] {
+  return tree.children.flatMap((child) => [child, ...descendantsOf(child)]);
 }
 
 /** @throws a Refusal if so many nodes cannot be simulated */

@@ -54,6 +54,10 @@ export interface Pod {
   readonly shard?: number;
   /** Whether the pod's loopback address is that of its machine. */
   readonly hasHostNetwork?: boolean;
+  /** The Kubernetes namespace, if the manifest states it. */
+  readonly namespace?: string;
+  /** The networks of a Compose service. The list is empty if it uses that of the machine or of another container. */
+  readonly networks?: readonly string[];
   /** Maps the ports that are published on the machine to the pod's own. */
   readonly published?: ReadonlyMap<number, number>;
 }

@@ -1,5 +1,5 @@
 /** Recognizes the inputs that are not read, so that the refusal can name them and say what to provide. */
-import { baseName, folderOf, pathInside } from '../shell/paths.ts';
+import { baseName, folderOf, joinPath, pathInside } from '../shell/paths.ts';
 import type { Fact } from '../texts/TextReading.ts';
 import type { SourceFile } from './Project.ts';
 import { problemAt, Refusal } from './Refusal.ts';
@@ -57,8 +57,12 @@ export function isKustomization(document: Tree): boolean {
   );
 }
 
-/** @throws a Refusal if the kustomization changes its resources, or has some that were not provided */
-export function checkKustomization(document: Tree, files: readonly SourceFile[]): void {
+/**
+ * Returns the manifests beside a kustomization that it does not apply.
+ *
+ * @throws a Refusal if the kustomization changes its resources, or has some that were not provided
+ */
+export function unlistedFiles(document: Tree, files: readonly SourceFile[]): readonly string[] {
   const folder = folderOf(document.at.file);
   const isGiven = ({ peek }: Tree): boolean =>
     !/^\.\.|:\/\//.test(peek) &&
@@ -71,6 +75,16 @@ export function checkKustomization(document: Tree, files: readonly SourceFile[])
       key: key ?? 'resources',
       folder: folder || '.',
     });
+  const listed = [
+    document.at.file,
+    ...document.get('resources').items.map(({ peek }) => joinPath(folder, peek)),
+  ];
+  const beside = files.filter(
+    ({ name, isFound, text }) => isFound && folderOf(name) === folder && /^kind:/m.test(text),
+  );
+  return beside
+    .map(({ name }) => name)
+    .filter((name) => !listed.some((one) => joinPath('', one) === joinPath('', name)));
 }
 
 /** Returns the folder of the Helm chart that a file is a template of, or null. */

@@ -15,13 +15,14 @@ import { membersOf } from './assemble/Member.ts';
 import { readingOf } from './assemble/readingOf.ts';
 import { Settings } from './assemble/Settings.ts';
 import { isCompose } from './compose/ComposeFile.ts';
+import { composeStacks } from './compose/composeStacks.ts';
 import { readCompose } from './compose/readCompose.ts';
 import { linesIn } from './container/serverLines.ts';
 import { readManifests } from './kubernetes/readManifests.ts';
 import { kindOf, Resources } from './kubernetes/Resources.ts';
 import {
   chartOfTemplate,
-  checkKustomization,
+  unlistedFiles,
   deploysServers,
   isKustomization,
   otherTools,
@@ -34,7 +35,6 @@ import { Project, type ProjectOptions, type SourceFile } from './Project.ts';
 import { clusterCommandsIn, readCommands } from './readCommands.ts';
 import { Refusal } from './Refusal.ts';
 import type { Editable } from './repairs.ts';
-import { stacksOf } from './stacks.ts';
 import { joinResolved, type Resolved } from './Workload.ts';
 import { cleanYaml } from './yaml/cleanYaml.ts';
 import { parseYaml } from './yaml/parseYaml.ts';
@@ -68,9 +68,12 @@ export async function readDeployments(
   options: ProjectOptions = {},
 ): Promise<DeploymentFiles> {
   const project = new Project(files, options);
-  const documents = files
+  const parsed = files
     .filter((file) => toolOf(file) === null)
     .flatMap((file) => documentsOf(file, project));
+  const unlisted = parsed.filter(isKustomization).flatMap((one) => unlistedFiles(one, files));
+  const documents = parsed.filter(({ at }) => !unlisted.includes(at.file));
+  for (const name of unlisted) project.used.delete(name);
   const resources = new Resources(
     documents.filter(
       (one) => one.has('kind', 'releases') || one.items.some((item) => item.has('kind')),
@@ -167,8 +170,6 @@ function resolve(documents: readonly Tree[], resources: Resources, project: Proj
   const isOrdered = ({ at }: Tree): boolean =>
     project.files.some(({ name, isFound }) => name === at.file && !isFound) &&
     documents.filter((one) => one.at.file === at.file).length === 1;
-  for (const document of documents.filter(isKustomization))
-    checkKustomization(document, project.files);
   const others = documents.filter(
     (one) => one.isMap && !one.has('kind', 'releases') && !isKustomization(one),
   );
@@ -195,46 +196,6 @@ function resolve(documents: readonly Tree[], resources: Resources, project: Proj
     readManifests(resources, project, isOperatorResource),
     readProducts(releases, resources, project),
   ]);
-}
-
-/** In a folder, a file that has an image for each service is a project of its own, and so is one that another file includes. */
-function composeStacks(
-  documents: readonly Tree[],
-  isOrdered: (tree: Tree) => boolean,
-): readonly (readonly Tree[])[] {
-  const referenced = documents.flatMap((root) => [
-    ...root
-      .get('include')
-      .items.flatMap((item) => [item, item.get('path'), ...item.get('path').items]),
-    ...root.get('services').children.map((service) => service.get('extends.file')),
-  ]);
-  const isReferenced = ({ at }: Tree): boolean =>
-    referenced.some((one) => one.at.file !== at.file && baseName(one.peek) === baseName(at.file));
-  const layers = documents
-    .filter((one) => !isReferenced(one))
-    .map((tree) => {
-      const isFragment = tree
-        .get('services')
-        .children.some((one) => !one.has('image', 'build', 'extends'));
-      return { tree, isOrdered: isOrdered(tree), isFragment: isFragment && documents.length > 1 };
-    });
-  const isApart = ({ tree, isFragment, isOrdered: isNamed }: (typeof layers)[number]): boolean =>
-    !isFragment &&
-    !isNamed &&
-    !/^(?:docker-)?compose(?:\.override)?\.ya?ml$/.test(baseName(tree.at.file));
-  const folders = [...new Set(layers.map(({ tree }) => tree.at.file.replace(/[^/]*$/, '')))];
-  const inFolder = (folder: string) =>
-    layers.filter(
-      (one) =>
-        !isApart(one) &&
-        (one.isOrdered && one.isFragment
-          ? folder === folders[0]
-          : one.tree.at.file.replace(/[^/]*$/, '') === folder),
-    );
-  return [
-    ...folders.flatMap((folder) => stacksOf(inFolder(folder))),
-    ...layers.filter(isApart).map(({ tree }) => [tree]),
-  ];
 }
 
 async function settingsOf(

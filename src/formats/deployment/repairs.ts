@@ -56,6 +56,8 @@ function setValue({ texts }: Editable, line: Line, value: string | number): Chan
     pattern.exec(area) ??
     new RegExp(String.raw`(?<=^[^\n]*[=: ]["']?)${old}(?=["']?(?:\n|$))`).exec(area);
   if (found === null) return null;
+  const defined = inDotenv(texts, /^\$\{?(\w+)/.exec(found[0])?.[1], value);
+  if (defined !== null) return defined;
   const edit = {
     file: line.at.file,
     from: from + found.index,
@@ -65,6 +67,23 @@ function setValue({ texts }: Editable, line: Line, value: string | number): Chan
   return {
     settings: [`${option === 'monitor' ? 'the quorum to' : option} ${value}`],
     edits: [edit],
+  };
+}
+
+/** A value that comes from a `.env` file is changed there. */
+function inDotenv(
+  texts: Editable['texts'],
+  name: string | undefined,
+  value: string | number,
+): Change | null {
+  const pattern = new RegExp(`(?<=^(?:export )?${name}=)\\S*`, 'm');
+  const [file, text = ''] =
+    [...texts].find(([path, own]) => path.endsWith('.env') && pattern.test(own)) ?? [];
+  const found = pattern.exec(text);
+  if (name === undefined || file === undefined || found === null) return null;
+  return {
+    settings: [`${name}=${value}`],
+    edits: [{ file, from: found.index, to: found.index + found[0].length, text: String(value) }],
   };
 }
 
@@ -110,7 +129,7 @@ export function resize(editable: Editable, size: Size): Change | null {
   );
   if (own !== null) return own;
   const grow = (member: Member | undefined, more: number): Change | null =>
-    member?.workload.count && more > 0
+    member?.workload.count && member.workload.count.unread().length === 0 && more > 0
       ? setKeys([[member.workload.count, member.workload.pods.length + more]])
       : null;
   const [servers, sentinel] = [serversIn(deployment), deployment.sentinels.at(-1)?.member];
@@ -189,7 +208,7 @@ export function repairOf(editable: Editable, { code, params }: Fact): Change | n
             .map((line) => insertBefore(editable, line, 'sentinel resolve-hostnames yes')),
         )
       );
-    case 'noMasterauth':
+    case 'noMasterPassword':
     case 'masterWithoutMasterauth':
       return joinChanges(
         [...editable.chosen.values()].map((lines) => addMasterauth(editable, lines)),

@@ -1,4 +1,4 @@
-/** Decides which values files or Compose files are layers of one deployment. */
+/** Decides which files are layers of one deployment. */
 import { baseName, folderOf, pathInside } from '../shell/paths.ts';
 import type { Tree } from './yaml/Tree.ts';
 
@@ -12,8 +12,7 @@ export interface Layer {
 
 const ENVIRONMENT =
   /(?:^|[/._-])(prod|prd|stag|stg|dev|test|qa|uat|local|ci|preprod|sandbox|demo)(?:uction|ing|e|elopment)?(?=[/._-])/gi;
-const BASE =
-  /^(?:values|(?:docker-)?compose)\.\w+$|(?:^|[._-])(?:base|common|defaults?|shared)[._-]/i;
+const BASE = /^values\.\w+$|(?:^|[._-])(?:base|common|defaults?|shared)[._-]/i;
 const IN_ORDER = /^\d+[._-]|[._-]overrides?\./i;
 
 /**
@@ -45,6 +44,7 @@ function stacksInFolders(layers: readonly Layer[]): readonly (readonly Layer[])[
   const homeOf = ({ tree }: Layer): string => folderOf(tree.at.file);
   const isBelow = (base: Layer, layer: Layer): boolean => {
     if (pathInside(homeOf(base), homeOf(layer)) === null || base === layer) return false;
+    if (new Set([base, layer].map(environmentOf).filter(Boolean)).size > 1) return false;
     const isEarlier = layers.indexOf(base) < layers.indexOf(layer);
     if (base.tree.at.file === layer.tree.at.file) return isEarlier && layer.isFragment;
     const isBeside = homeOf(base) === homeOf(layer);
@@ -57,7 +57,11 @@ function stacksInFolders(layers: readonly Layer[]): readonly (readonly Layer[])[
       (layer.isFragment || IN_ORDER.test(nameOf(layer)))
     );
   };
-  const tops = layers.filter((layer) => !layers.some((other) => isBelow(layer, other)));
+  // Unless a file overrides it for production, values.yaml may well be what production uses.
+  const isReplaced = (base: Layer, other: Layer): boolean =>
+    isBelow(base, other) &&
+    (!/^values\.\w+$/.test(nameOf(base)) || /^(?:prod|prd|)$/.test(environmentOf(other)));
+  const tops = layers.filter((layer) => !layers.some((other) => isReplaced(layer, other)));
   return tops.map((top) => [
     ...layers
       .filter((base) => isBelow(base, top))

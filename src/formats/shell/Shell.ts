@@ -49,8 +49,8 @@ export interface Machine {
   readonly programOf: (name: string) => Program | undefined;
   /** Decides a condition that depends on an unknown. The same question gets the same answer. */
   readonly ask: (question: string) => boolean;
-  /** Reports a script that was not provided or could not be evaluated. */
-  readonly onUnread: (name: string, at: Place) => void;
+  /** Reports a script that was not provided, could not be evaluated, or has a syntax error. */
+  readonly onUnread: (name: string, at: Place, isInvalid?: boolean) => void;
   /** The number of questions so far, by which a loop notices that it depends on an unknown. */
   asked: number;
   steps: number;

@@ -140,7 +140,7 @@ export function runScript(shell: Shell, source: string, name: string, streams: S
   const { scripts, onUnread, run } = shell.machine;
   const script = scripts.get(source) ?? parse(source);
   scripts.set(source, script);
-  if (script.errors?.length) onUnread(name, shell.at);
+  if (script.errors?.length) onUnread(name, shell.at, name !== 'eval' && !hasUnknown(source));
   const { source: outer, offset, caller } = shell;
   Object.assign(shell, { caller: shell.at, source, offset: 0 });
   const status = run(shell, script, streams);

@@ -53,11 +53,11 @@ export const english = {
   unknownImage_fix:
     'If it runs a server, provide the files that build the image, or check the running server.',
   unknownPart:
-    '{{name}} seems to deploy Redis or Valkey, but is not a supported chart, operator or tool.',
+    '{{name}} seems to deploy Redis or Valkey, but its form, chart or operator is not understood.',
   unknownPart_fix:
     'Check the rendered manifests, the output of kubectl get all -o yaml, or the running servers.',
   wrongHost: '{{name}} refers to {{host}}, but no server in the files has that name or address.',
-  wrongHost_fix: 'Use the name of {{master}}.',
+  wrongHost_fix: 'Replace it by {{master}}, or by another name of that server.',
   ownReplica: '{{name}} is configured as a replica of itself, so it accepts no writes.',
   ownReplica_fix: 'Start the first pod without replicaof.',
   otherReplication:
@@ -85,9 +85,32 @@ export const english = {
     '{{name}} is in protected mode without a password, so it rejects all other containers.',
   protectedMode_fix:
     'Set requirepass and masterauth, or set protected-mode no on a trusted network.',
-  noMasterauth:
-    '{{name}} has no masterauth, so it cannot replicate from a master that requires a password.',
-  noMasterauth_fix: 'Set masterauth on every server, including the masters.',
+  noMasterPassword:
+    '{{name}} has no {{directive}}, so it cannot log in to {{master}}, which requires a password.',
+  noMasterPassword_fix: 'Set {{directive}} to the master’s requirepass.',
+  wrongMasterPassword:
+    '{{directive}} of {{name}} differs from the requirepass of {{master}}, so its login fails.',
+  wrongMasterPassword_fix: 'Set {{directive}} to the master’s requirepass.',
+  wrongPort: '{{name}} connects to port {{port}}, but {{master}} listens on port {{own}}.',
+  wrongPort_fix: 'Use port {{own}}. A published port applies only outside the containers’ network.',
+  otherNetwork: '{{name}} cannot reach {{master}}, because they share no network.',
+  otherNetwork_fix: 'Attach both to one network.',
+  tlsMismatch: '{{name}} connects without TLS, but {{master}} accepts only TLS.',
+  tlsMismatch_fix: 'Set tls-replication yes, with the certificates.',
+  monitorsReplica: '{{name}} monitors {{replica}}, which is a replica of {{master}}.',
+  monitorsReplica_fix: 'Point sentinel monitor at {{master}}.',
+  sentinelNames:
+    '{{name}} calls the master {{own}}, but {{first}} calls it {{usual}}, so they do not vote together.',
+  sentinelNames_fix: 'Use one name in every sentinel monitor line.',
+  scriptSyntax: 'The script that {{name}} runs ({{script}}) has a syntax error.',
+  scriptSyntax_fix: 'Check it with sh -n.',
+  noInstances: '{{name}} has 0 replicas, so it runs no server and was not checked.',
+  noInstances_fix:
+    'If it is scaled up by other means, check the output of kubectl get pods -o yaml.',
+  unknownDuplicate:
+    'The key {{key}} is given twice, so its value in line {{first}} was not checked.',
+  unknownDuplicate_fix:
+    'Merge the two. Depending on the tool, the last one counts or the file is rejected.',
   masterWithoutMasterauth:
     '{{name}} has requirepass but no masterauth, so it cannot return as a replica after a failover.',
   masterWithoutMasterauth_fix: 'Set masterauth on every server, including the masters.',

@@ -105,7 +105,10 @@ export function describeObstacles({ obstacles }: DomainFailure, nameOf: NameOf, 
     const masters = obstacles.flatMap((one) =>
       one.kind === first.kind && 'master' in one ? [one.master] : [],
     );
-    return t(`safety.${first.kind}`, { ...first, masters: describeNodes(masters, nameOf, t) });
+    return t(`safety.${first.kind}`, {
+      ...first,
+      masters: describeNodes([...new Set(masters)], nameOf, t),
+    });
   });
   return sentences.join(' ');
 }

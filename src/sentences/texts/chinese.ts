@@ -88,6 +88,7 @@ export const chinese: Translated<typeof english> = {
   is_refused: '无法从该文件中读出部署。',
   is_commandLine: '这是服务器的启动命令。',
   is_sentinelAnswer: '这是 SENTINEL 命令的输出。',
+  seenToo: '{{others}} 也是如此。',
   seen_other: '共记录 {{count}} 次，最后一次在 {{at}}。',
   replyDown: '哨兵已将 {{address}} 标记为下线。',
   replyDown_fix: '请重启该节点；如果它已永久下线，请用 SENTINEL RESET 将其移除。',

@@ -100,6 +100,7 @@ export const english = {
   is_refused: 'No deployment could be read from this file.',
   is_commandLine: 'These are commands that start servers.',
   is_sentinelAnswer: 'This is the output of a SENTINEL command.',
+  seenToo: 'The same applies to {{others}}.',
   seen_one: 'Logged at {{at}}.',
   seen_other: 'Logged {{count}} times, last at {{at}}.',
   replyDown: 'Sentinel has marked {{address}} as down.',

@@ -6,7 +6,8 @@ import { translateOptional, type Params, type T } from '../../i18n/translate.ts'
 /** States an observation, an assumption or a problem. */
 export function describeFact(t: T, { code, params }: Fact): string {
   const sentence = lookUp(t, code, params) ?? code;
-  const { times, at } = params;
+  const { times, at, others } = params;
+  if (others !== undefined) return `${sentence} ${t('texts.seenToo', { others })}`;
   return times === undefined ? sentence : `${sentence} ${t('texts.seen', { count: times, at })}`;
 }
 

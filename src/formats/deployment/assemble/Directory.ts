@@ -3,7 +3,8 @@ import { hostOfIp } from '../../shell/programs.ts';
 import { hasUnknown } from '../../shell/Unknowns.ts';
 import { isIp, isLoopback } from '../../texts/topology/Address.ts';
 import { nearest } from '../Project.ts';
-import { valueOf, type Member } from './Member.ts';
+import type { Line } from '../Workload.ts';
+import { valueOf, wordsOf, type Member } from './Member.ts';
 
 export interface Target {
   readonly host: string;
@@ -12,6 +13,12 @@ export interface Target {
 
 export function targetOf(host = '', port = ''): Target {
   return { host: hostOfIp(host).toLowerCase(), port: /^\d+$/.test(port) ? Number(port) : null };
+}
+
+/** Returns the address in a `replicaof` or a `sentinel monitor` line. */
+export function addressIn(line: Line): Target {
+  const words = wordsOf(line).join(' ').split(' ');
+  return targetOf(...words.slice(/^sentinel$/i.test(words[0] ?? '') ? 3 : 1));
 }
 
 export function isOwnHost(host: string): boolean {

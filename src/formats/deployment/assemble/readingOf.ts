@@ -17,6 +17,7 @@ import type {
 import { toBytes } from '../../toBytes.ts';
 import type { Line } from '../Workload.ts';
 import { membersIn, serversIn, workloadsIn, type Deployment } from './Deployment.ts';
+import { linkProblems } from './linkProblems.ts';
 import { machineOf } from './machines.ts';
 import type { Member } from './Member.ts';
 import type { Settings } from './Settings.ts';
@@ -51,7 +52,7 @@ export async function readingOf(
       confSource: label,
     };
   };
-  const watching = sentinels.flatMap(({ member }) => confs.get(member) ?? []).slice(0, 1);
+  const watching = sentinelConf(sentinels.flatMap(({ member }) => confs.get(member) ?? []));
   const image = servers.map(({ process }) => process.image).find((one) => /redis|valkey/.test(one));
   const facts = distinct([
     ...workloadsIn(deployment).flatMap((workload) => workload.facts),
@@ -59,6 +60,7 @@ export async function readingOf(
     ...settings.facts,
     ...rejected,
     ...startupProblems(deployment, settings.chosen),
+    ...linkProblems(deployment, settings.chosen),
     ...storageProblems(deployment, settings.chosen),
     ...placementFacts(deployment),
   ]);
@@ -86,17 +88,11 @@ function distinct(facts: readonly Fact[]): readonly Fact[] {
     const known = found.get(key) ?? { first: one, names: new Set() };
     found.set(key, { ...known, names: known.names.add(name) });
   }
-  return [...found.values()].map(({ first, names }) =>
-    names.size === 1
-      ? first
-      : {
-          ...first,
-          params: {
-            ...first.params,
-            name: [...names].slice(0, NAMES_MAX).join(', ') + (names.size > NAMES_MAX ? ', …' : ''),
-          },
-        },
-  );
+  return [...found.values()].map(({ first, names }) => {
+    const others =
+      [...names].slice(1, NAMES_MAX + 1).join(', ') + (names.size > NAMES_MAX + 1 ? ', …' : '');
+    return others === '' ? first : { ...first, params: { ...first.params, others } };
+  });
 }
 
 /** Members with the same lines are read once. Each line is numbered by its position, which leads back to its place. */
@@ -145,6 +141,14 @@ function sharedConf(all: readonly ConfFile[]): ConfFile {
     directives: confs.flatMap(({ directives }) => directives),
     sentinels: null,
   };
+}
+
+/** Returns the first Sentinel's file, with the masters that only the others monitor. */
+function sentinelConf(confs: readonly ConfFile[]): readonly ConfFile[] {
+  const [first] = confs;
+  const all = confs.flatMap(({ sentinels }) => sentinels?.masters ?? []);
+  const masters = all.filter((one, at) => all.findIndex(({ name }) => name === one.name) === at);
+  return first?.sentinels ? [{ ...first, sentinels: { ...first.sentinels, masters } }] : [];
 }
 
 /** A master that Sentinels monitor under two names is in two groups. */

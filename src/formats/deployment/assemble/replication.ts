@@ -6,7 +6,7 @@ import { nearest } from '../Project.ts';
 import { problemAt } from '../Refusal.ts';
 import { NO_RULES, type Line } from '../Workload.ts';
 import type { Roles, Sentinel } from './Deployment.ts';
-import { Directory, isOwnHost, targetOf, type Target } from './Directory.ts';
+import { addressIn, Directory, isOwnHost } from './Directory.ts';
 import {
   hasGap,
   isServer,
@@ -14,14 +14,8 @@ import {
   monitorsIn,
   NAMED_REPLICA,
   replicaofIn,
-  wordsOf,
   type Member,
 } from './Member.ts';
-
-function addressIn(line: Line): Target {
-  const words = wordsOf(line).join(' ').split(' ');
-  return targetOf(...words.slice(/^sentinel$/i.test(words[0] ?? '') ? 3 : 1));
-}
 
 function mayLead({ variants }: Member): boolean {
   return variants.some((lines) => replicaofIn(lines) === undefined);
@@ -221,7 +215,8 @@ class Replication {
       );
     const masterOf = (name: string): Member => {
       const own = lines.filter((line) => monitoredName(line) === name);
-      const [found] = own.flatMap((line) => this.#find(line, member));
+      const all = own.flatMap((line) => this.#find(line, member));
+      const found = all.find(mayLead) ?? all[0];
       const beside = this.#servers.find(({ pod }) => pod === member.pod);
       const server =
         found ?? beside ?? this.#likelyMaster(member, own[0]) ?? this.#absentMaster(member, own[0]);
@@ -229,6 +224,21 @@ class Replication {
       const stated = own.every((line) => !hasUnknown(addressIn(line).host)) ? own[0] : undefined;
       if (found === undefined && stated !== undefined && !this.#absent.has(master))
         this.#report(member, guess(member, stated, master));
+      if (
+        stated !== undefined &&
+        found !== undefined &&
+        found !== master &&
+        !mayLead(found) &&
+        !this.#open.has(found)
+      )
+        this.#report(
+          member,
+          problemAt('error', 'monitorsReplica', workload.name, stated.at, {
+            name: workload.name,
+            replica: found.label,
+            master: master.label,
+          }),
+        );
       return master;
     };
     const names = lines.length === 0 ? [monitoredName(undefined)] : lines.map(monitoredName);

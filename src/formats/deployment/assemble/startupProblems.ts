@@ -26,7 +26,6 @@ export function startupProblems(deployment: Deployment, chosen: Chosen): readonl
         ...(isSpread && !lines.some(isGap) ? listenerProblems(member, lines) : []),
       ];
     }),
-    ...missingMasterauth(deployment, chosen),
     ...smallReplicas(deployment, chosen),
     ...independentPods(deployment),
   ];
@@ -67,37 +66,6 @@ function listenerProblems(
     !hasLogin &&
     (bind === undefined || versionOf(process.image) >= 7);
   return mode && isProtected ? [problemAt('error', 'protectedMode', name, mode.at, { name })] : [];
-}
-
-/** A master needs no masterauth until a failover turns it into a replica. */
-function missingMasterauth(
-  { shards, isCluster, sentinels }: Deployment,
-  chosen: Chosen,
-): readonly Fact[] {
-  const linesOf = (member: Member): readonly Line[] => chosen.get(member) ?? [];
-  const lacks = (member: Member): boolean =>
-    !valueOf(linesOf(member), 'masterauth|primaryauth') && !linesOf(member).some(isGap);
-  const found = shards.flatMap(({ master, replicas }) => {
-    const line = lineOf(linesOf(master), 'requirepass');
-    if (line === undefined || !wordsOf(line)[1] || replicas.length === 0) return [];
-    const lacking = replicas.find(lacks);
-    const { name, at } = (lacking ?? master).workload;
-    if (lacking)
-      return [
-        problemAt(
-          'error',
-          'noMasterauth',
-          name,
-          lineOf(linesOf(lacking), 'requirepass|replicaof|slaveof')?.at ?? at,
-          { name },
-        ),
-      ];
-    return lacks(master) && (isCluster || sentinels.length > 0)
-      ? [problemAt('warning', 'masterWithoutMasterauth', name, line.at, { name })]
-      : [];
-  });
-  const errors = found.filter(({ severity }) => severity === 'error');
-  return (errors.length > 0 ? errors : found).slice(0, 1);
 }
 
 function maxmemoryOf(lines: readonly Line[]): number {

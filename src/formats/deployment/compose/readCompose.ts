@@ -81,6 +81,7 @@ function readService(name: string, service: Tree, stack: Stack): Resolved {
       (mode) => mode && mode !== 'bridge',
     ),
     published: publishedPorts(service.get('ports')),
+    networks: networksOf(service),
   }));
   const placement = isSwarm ? swarmPlacement(name, service) : NO_RULES;
   service.get('deploy.mode').oneOf('replicated');
@@ -152,6 +153,14 @@ function namesOf(
         ...network.get('aliases').texts(),
       ]),
   ];
+}
+
+function networksOf(service: Tree): readonly string[] {
+  const stated = [
+    ...service.get('networks').entries.map(([name]) => name),
+    ...service.get('networks').texts(),
+  ];
+  return service.has('network_mode', 'net') ? [] : stated.length > 0 ? stated : ['default'];
 }
 
 function publishedPorts(ports: Tree): ReadonlyMap<number, number> {

@@ -51,7 +51,10 @@ export function memoryLimitOf(key: Tree, base: 1000 | 1024): MemoryLimit | undef
   const bytes = key.read((text) => {
     const [, number, unit = '', binary] = /^([\d.]+)\s?(?:([kmgt])(i)?)?b?$/i.exec(text) ?? [];
     const power = Math.max(0, UNITS.indexOf(unit.toLowerCase()));
-    return number === undefined ? undefined : Number(number) * (binary ? 1_024 : base) ** power;
+    // For Kubernetes, `512m` is half a byte.
+    return number === undefined || (base === 1_000 && unit === 'm')
+      ? undefined
+      : Number(number) * (binary ? 1_024 : base) ** power;
   });
   return bytes ? { bytes, key } : undefined;
 }

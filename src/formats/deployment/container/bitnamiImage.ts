@@ -8,7 +8,8 @@ import { runArguments } from '../../shell/runCommand.ts';
 import type { Call, Program } from '../../shell/Shell.ts';
 import { hasUnknown } from '../../shell/Unknowns.ts';
 import type { Line } from '../Workload.ts';
-import type { Container } from './Container.ts';
+import type { Container, Variable } from './Container.ts';
+import { imageOf } from './images.ts';
 import { linesOfFile } from './serverLines.ts';
 
 /** Starts a server with the lines that the image has generated. */
@@ -30,6 +31,32 @@ const FUNCTIONS: Readonly<Record<string, Program>> = {
     );
   },
 };
+
+const KNOWN_VARIABLES = `PASSWORD PORT PORT_NUMBER (?:MASTER|PRIMARY)_(?:HOST|PORT_NUMBER|PASSWORD|SET) AOF_ENABLED
+  REPLICATION_MODE RDB_POLICY.* DISABLE_COMMANDS EXTRA_FLAGS ACLFILE IO_THREADS.* .*TLS_.* .*DATA_DIR DATABASE
+  REPLICA_(?:IP|PORT) ALLOW_REMOTE_CONNECTIONS NODES .*DNS_.* CLUSTER_(?:CREATOR|REPLICAS|DYNAMIC_IPS|ANNOUNCE_.*|PREFERRED_.*|SLEEP_.*)
+  SENTINEL_(?:HOST|PORT_NUMBER|(?:MASTER|PRIMARY)_NAME|PASSWORD|QUORUM|DOWN_AFTER_MILLISECONDS|FAILOVER_TIMEOUT|RESOLVE_HOSTNAMES|ANNOUNCE_.*)`;
+const KNOWN_VARIABLE = new RegExp(`^(?:${KNOWN_VARIABLES.split(/\s+/).join('|')})(?:_FILE)?$`);
+
+/** Returns the variables that are meant for the image's own script, but that it is not known to read. */
+export function unknownVariables({
+  argv,
+  environment,
+  image,
+}: Container): readonly (readonly [string, Variable])[] {
+  const { family, product } = imageOf(image);
+  if (family !== 'bitnami' || !SCRIPT.test(argv.at(-1)?.text ?? '')) return [];
+  // A variable from a file may be shared with other services.
+  return [...environment].filter(([name, { at }]) => {
+    const [, prefix, rest = ''] = /^(REDIS|VALKEY)_(.*)$/.exec(name) ?? [];
+    return (
+      prefix !== undefined &&
+      !at.file.endsWith('.env') &&
+      !(prefix.toLowerCase() === product && KNOWN_VARIABLE.test(rest)) &&
+      !/SERVICE_(?:HOST|PORT)$/.test(name)
+    );
+  });
+}
 
 /** Whether the image has this file of functions, so that a script may load it. */
 export function isBitnamiLibrary(path: string): boolean {

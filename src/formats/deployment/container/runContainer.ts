@@ -17,7 +17,7 @@ export interface Outcome {
   readonly launches: Launch[];
   readonly calls: Omit<ClientCall, 'isCertain'>[];
   /** The scripts that were not provided or could not be evaluated. */
-  readonly unread: { readonly name: string; readonly at: Place }[];
+  readonly unread: { readonly name: string; readonly at: Place; readonly isInvalid: boolean }[];
   /** Whether the main process has ended after starting a server as a daemon. */
   hasEnded: boolean;
 }
@@ -81,7 +81,8 @@ class Run {
       programOf: (name) => this.#programOf(name),
       // An image exists only if every step of its build has succeeded.
       ask: (question) => !this.#isBuilding && ask(question),
-      onUnread: (name, at) => void (this.#isBuilding || outcome.unread.push({ name, at })),
+      onUnread: (name, at, isInvalid = false) =>
+        void (this.#isBuilding || outcome.unread.push({ name, at, isInvalid })),
       asked: 0,
       steps: 0,
       isBlocked: false,

@@ -6,6 +6,7 @@ import { hasUnknown } from '../../shell/Unknowns.ts';
 import { fact, type Fact } from '../../texts/TextReading.ts';
 import { problemAt } from '../Refusal.ts';
 import type { ClientCall, Process, Storage } from '../Workload.ts';
+import { unknownVariables } from './bitnamiImage.ts';
 import type { Container, Launch } from './Container.ts';
 import { imageOf } from './images.ts';
 import { runContainer, type Outcome, type PodStart } from './runContainer.ts';
@@ -198,8 +199,17 @@ function factsOf(
       : []),
     ...serving.flatMap(({ unread }) =>
       unread.map((script) =>
-        problemAt('warning', 'unknownScript', name, script.at, { name, script: script.name }),
+        problemAt(
+          script.isInvalid ? 'error' : 'warning',
+          script.isInvalid ? 'scriptSyntax' : 'unknownScript',
+          name,
+          script.at,
+          { name, script: script.name },
+        ),
       ),
+    ),
+    ...unknownVariables(container).map(([key, { at: place }]) =>
+      problemAt('warning', 'unknownKey', `${name}/${key}`, place, { key }),
     ),
     ...(serving.length > 1 ? [fact('assumeFirstStart')] : []),
   ];

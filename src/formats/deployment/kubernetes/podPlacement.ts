@@ -99,26 +99,54 @@ function requiredNodes(required: Tree): readonly (readonly [string, readonly str
     .map((key) => [key, [...new Set(terms.flatMap((term) => term.get(key) ?? []))]]);
 }
 
+/** A label that no machine has keeps nothing apart, so an unknown key stays unread and is reported. */
+function topologyAt(key: Tree): Topology | 'region' | undefined {
+  return key.read((text) =>
+    /[/.]region$/.test(text)
+      ? 'region'
+      : /^(?:hostname|zone)$/.test(labelOf(text)) && text !== 'zone' && text !== 'hostname'
+        ? topologyOf(text)
+        : undefined,
+  );
+}
+
+/** Pods in different regions are also in different zones. */
 function antiAffinity(term: Tree): readonly SpreadRule[] {
-  const key = term.ignore('namespace* m*LabelKeys').get('topologyKey').text();
-  const selects = selectorOf(term.get('labelSelector'));
-  return key === undefined ? [] : [{ topology: topologyOf(key), selects, max: () => 1 }];
+  const topology = topologyAt(term.ignore('namespaceSelector').get('topologyKey'));
+  const namespaces = term.get('namespaces').texts();
+  const matches = termSelector(term);
+  const selects: SpreadRule['selects'] = (self, other) =>
+    matches(self, other) &&
+    (namespaces.length === 0 || !other.namespace || namespaces.includes(other.namespace));
+  return topology === undefined
+    ? []
+    : [{ topology: topology === 'region' ? 'zone' : topology, selects, max: () => 1 }];
+}
+
+function termSelector(term: Tree): SpreadRule['selects'] {
+  const matches = selectorOf(term.get('labelSelector'));
+  const [same, different] = [
+    term.get('matchLabelKeys').texts(),
+    term.get('mismatchLabelKeys').texts(),
+  ];
+  return (self, other) => {
+    const isSame = (key: string): boolean => self.labels.get(key) === other.labels.get(key);
+    return matches(self, other) && same.every(isSame) && !different.some(isSame);
+  };
 }
 
 function spreadRule(constraint: Tree, zones: number): readonly SpreadRule[] {
-  constraint.ignore('node*Policy matchLabelKeys');
+  constraint.ignore('node*Policy');
   const isRequired =
     constraint.get('whenUnsatisfiable').oneOf('DoNotSchedule', 'ScheduleAnyway') !==
     'ScheduleAnyway';
-  const topology = topologyOf(constraint.get('topologyKey').text() ?? '');
+  const topology = topologyAt(constraint.get('topologyKey'));
   const domains = Math.max(zones, constraint.get('minDomains').count() ?? 0);
-  const rule = skewRule(
-    topology,
-    constraint.get('maxSkew').count() ?? 1,
-    selectorOf(constraint.get('labelSelector')),
-    domains,
-  );
-  return isRequired ? [rule] : [];
+  const [skew, selects] = [constraint.get('maxSkew').count() ?? 1, termSelector(constraint)];
+  // Most clusters are in one region, so spreading over regions guarantees nothing.
+  return isRequired && topology !== undefined && topology !== 'region'
+    ? [skewRule(topology, skew, selects, domains)]
+    : [];
 }
 
 /** A machine has at most `skew` pods more than an empty one, and the cluster is assumed to have such machines. */

@@ -1,6 +1,7 @@
 /** Resolves the workloads of Kubernetes manifests, and the pods that `kubectl get` lists. */
 import { NODES_MAX } from '../../../protocol/limits.ts';
 import type { Fact } from '../../texts/TextReading.ts';
+import { imageOf } from '../container/images.ts';
 import { leftOut, startPod, type StartedPod } from '../container/startPod.ts';
 import { checkedCount, unknownKeys, type Project } from '../Project.ts';
 import { problemAt } from '../Refusal.ts';
@@ -12,6 +13,9 @@ import { kindOf, nameOf, namespaceOf, type Resources } from './Resources.ts';
 
 const CONTROLLERS =
   /^(?:StatefulSet|Deployment|ReplicaSet|ReplicationController|DaemonSet|DeploymentConfig|Job)$/;
+/** These kinds may name a server's image without deploying a server. */
+const NO_SERVERS =
+  /Job$|^(?:ControllerRevision|CustomResourceDefinition|Application.*|Helm.*|Kustomization|Image.*|Workflow.*|Task|)$/;
 const IRRELEVANT = `apiVersion kind metadata status spec.selector spec.serviceName spec.podManagementPolicy spec.*trategy
   spec.revisionHistoryLimit spec.minReadySeconds spec.progressDeadlineSeconds spec.persistentVolumeClaimRetentionPolicy
   spec.triggers spec.template.metadata`;
@@ -20,6 +24,8 @@ const IRRELEVANT_IN_POD = `activeDeadlineSeconds automountServiceAccountToken dn
   schedulerName securityContext serviceAccount* setHostnameAsFQDN shareProcessNamespace subdomain terminationGracePeriodSeconds tolerations`;
 /** A DaemonSet runs on each machine, and the manifest does not say how many there are. */
 const ASSUMED_MACHINES = 3;
+/** A count that is not understood is reported, and this many pods are enough for any mode. */
+const ASSUMED_PODS = 6;
 
 /** A pod as its manifest or its controller's template describes it. */
 interface Instance {
@@ -41,7 +47,22 @@ export function readManifests(
   for (const resource of resources.all) {
     const kind = kindOf(resource);
     const isTest = resource.get('metadata.annotations').child('helm.sh/hook').peek.includes('test');
-    if ((kind !== 'Pod' && !CONTROLLERS.test(kind)) || isTest) continue;
+    const isKnown = resource.has('spec.containers')
+      ? kind === 'Pod'
+      : CONTROLLERS.test(kind) && resource.has('spec.template.spec.containers');
+    if (
+      !isKnown &&
+      !isTest &&
+      !isManaged(resource) &&
+      !NO_SERVERS.test(kind) &&
+      hasServerImage(resource)
+    ) {
+      const name = nameOf(resource);
+      project.facts.push(
+        problemAt('warning', 'unknownPart', name, resource.at, { name: `${kind} ${name}` }),
+      );
+    }
+    if (!isKnown || isTest) continue;
     const top = topOwner(resource, resources);
     const absent =
       top === resource && kind === 'Pod' ? ownerOf(resource)?.get('name').peek : undefined;
@@ -60,6 +81,13 @@ export function readManifests(
           )
         : readWorkload(nameOf(key), templatePods(key, pods), resources, project),
     ),
+  );
+}
+
+function hasServerImage(tree: Tree): boolean {
+  return (
+    tree.entries.some(([key, { peek }]) => key === 'image' && imageOf(peek).family !== 'other') ||
+    tree.children.some(hasServerImage)
   );
 }
 
@@ -97,9 +125,11 @@ function templatePods(owner: Tree, running: readonly Tree[]): readonly Instance[
   const template = owner.get('spec.template');
   const stated = owner.get('spec.replicas');
   const isDaemon = kindOf(owner) === 'DaemonSet';
-  const count = stated.count() ?? (isDaemon ? running.length || ASSUMED_MACHINES : 1);
+  const count =
+    stated.count() ??
+    (isDaemon ? running.length || ASSUMED_MACHINES : stated.isEmpty ? 1 : ASSUMED_PODS);
   const first = owner.get('spec.ordinals.start').count() ?? 0;
-  return Array.from({ length: Math.min(count, NODES_MAX + 1) }, (_, at) => {
+  return Array.from({ length: Math.min(Math.max(1, count), NODES_MAX + 1) }, (_, at) => {
     const name = `${nameOf(owner)}-${first + at}`;
     const own = [
       ['statefulset.kubernetes.io/pod-name', name],
@@ -155,7 +185,11 @@ function readWorkload(
     return { workloads: [], calls: pilot.calls };
   }
   const count = owner.get('spec.replicas');
-  checkedCount(count.count() ?? instances.length, count.at);
+  if (checkedCount(count.count() ?? instances.length, count.at) === 0) {
+    if (kindOf(owner) !== 'ReplicaSet')
+      project.facts.push(problemAt('warning', 'noInstances', name, count.at, { name }));
+    return { workloads: [], calls: [] };
+  }
   const started = instances.map((one, at) =>
     at === 0 ? pilot : start(name, one, at, resources, project),
   );
@@ -206,6 +240,7 @@ function podOf(
     labels,
     processes,
     machine,
+    namespace: namespaceOf(owner),
     hasHostNetwork: spec.get('hostNetwork').flag() === true,
   };
 }

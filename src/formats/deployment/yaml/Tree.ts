@@ -27,6 +27,8 @@ export interface TreeParts {
   readonly syntax?: Syntax | undefined;
   /** Compose's `!reset` or `!override`. */
   readonly tag?: string | undefined;
+  /** The line of an earlier key with the same name and another value, which this one replaces. */
+  readonly replacedLine?: number;
   /** For a key that the file lacks: the nearest value that exists, and the keys below it. */
   readonly missing?: { readonly parent: Tree; readonly keys: readonly string[] };
 }

@@ -138,13 +138,20 @@ class Parser {
       const name = String(key.value);
       const [from, to] = [key.range[0] + this.#offset, key.range[1] + this.#offset];
       const syntax = { from, to, isInFlow: map.flow === true };
-      if (name !== '<<') own.set(name, this.#treeOf(value, pathTo(path, name), depth, syntax));
+      if (name !== '<<')
+        own.set(name, after(own.get(name), this.#treeOf(value, pathTo(path, name), depth, syntax)));
       else
         for (const one of isSeq(value) ? value.items.toReversed() : [value])
           for (const entry of this.#treeOf(one, path, depth).entries) merged.set(...entry);
     }
     return new Map([...merged, ...own]);
   }
+}
+
+function after(earlier: Tree | undefined, tree: Tree): Tree {
+  const isLost =
+    earlier !== undefined && !earlier.isEmpty && earlier.parts.content !== tree.parts.content;
+  return isLost ? tree.with({ replacedLine: earlier.at.line }) : tree;
 }
 
 function textOf({ value, type }: Scalar): string | null {

@@ -1,0 +1,170 @@
+/** Finds the replicas and Sentinels that cannot connect to their master, or cannot log in. */
+import { hasUnknown } from '../../shell/Unknowns.ts';
+import type { Fact } from '../../texts/TextReading.ts';
+import { problemAt } from '../Refusal.ts';
+import type { Line } from '../Workload.ts';
+import type { Deployment } from './Deployment.ts';
+import { addressIn } from './Directory.ts';
+import {
+  isGap,
+  isServer,
+  lineOf,
+  monitoredName,
+  monitorsIn,
+  replicaofIn,
+  valueOf,
+  type Member,
+} from './Member.ts';
+
+/** A member with the lines that it starts with. */
+interface End extends Member {
+  readonly lines: readonly Line[];
+}
+
+/** A replica or a Sentinel, with its master and the line that names that master. */
+interface Link {
+  readonly from: End;
+  readonly master: End;
+  readonly line: Line | undefined;
+}
+
+export function linkProblems(
+  deployment: Deployment,
+  chosen: ReadonlyMap<Member, readonly Line[]>,
+): readonly Fact[] {
+  const { shards, sentinels, isCluster } = deployment;
+  const endOf = (member: Member): End => ({ ...member, lines: chosen.get(member) ?? [] });
+  const linkOf = (
+    from: Member,
+    master: Member,
+    find: (lines: readonly Line[]) => Line | undefined,
+  ): Link => ({ from: endOf(from), master: endOf(master), line: find(endOf(from).lines) });
+  const absent = shards.flatMap(({ master, isAbsent }) => (isAbsent ? [master.label] : []));
+  const links = [
+    ...shards.flatMap(({ master, replicas }) =>
+      replicas.map((replica) => linkOf(replica, master, replicaofIn)),
+    ),
+    ...sentinels.flatMap(({ member, masters }) =>
+      [...masters].map(([name, master]) =>
+        linkOf(member, master, (lines) =>
+          monitorsIn(lines).find((one) => monitoredName(one) === name),
+        ),
+      ),
+    ),
+  ].filter(
+    ({ from, master }) =>
+      !absent.includes(master.label) && ![...from.lines, ...master.lines].some(isGap),
+  );
+  const errors = links.flatMap((link) => addressProblem(link) ?? loginProblem(link) ?? []);
+  const failingOver =
+    isCluster || sentinels.length > 0 ? shards.filter(({ replicas }) => replicas.length > 0) : [];
+  return [
+    ...errors,
+    ...(errors.length > 0
+      ? []
+      : failingOver.flatMap(({ master }) => returnProblem(endOf(master)) ?? [])),
+    ...nameProblems(deployment),
+  ];
+}
+
+function addressProblem({ from, master, line }: Link): Fact | undefined {
+  const { name } = from.workload;
+  const at = line?.at ?? from.process.at;
+  const params = { name, master: master.workload.name };
+  const isTlsOnly = valueOf(master.lines, 'port') === '0';
+  if (isTlsOnly && !/^(?:yes|\W)/i.test(valueOf(from.lines, 'tls-replication') ?? ''))
+    return problemAt('error', 'tlsMismatch', name, at, params);
+  const { host = '', port = null } = line ? addressIn(line) : {};
+  const { pod } = master;
+  // A Service may listen on another port than its pods, but a container's own name leads straight to it.
+  const isDirect =
+    pod.networks === undefined
+      ? master.workload.count !== undefined && host.split('.')[0] === pod.name
+      : pod.hostnames.includes(host);
+  if (!isDirect) return undefined;
+  const isApart =
+    pod.networks?.length &&
+    from.pod.networks?.length &&
+    !pod.networks.some((one) => from.pod.networks?.includes(one));
+  if (isApart) return problemAt('error', 'otherNetwork', name, at, params);
+  const isOther =
+    port !== null &&
+    master.port !== null &&
+    port !== master.port &&
+    String(port) !== valueOf(master.lines, 'tls-port');
+  return isOther
+    ? problemAt('error', 'wrongPort', name, at, {
+        ...params,
+        port: String(port),
+        own: String(master.port),
+      })
+    : undefined;
+}
+
+/** With ACL users, the twin decides whether a login works. */
+function loginProblem({ from, master, line }: Link): Fact | undefined {
+  const required = valueOf(master.lines, 'requirepass');
+  if (!required || lineOf(master.lines, 'user|aclfile') !== undefined) return undefined;
+  const { name } = from.workload;
+  const directive = isServer(from)
+    ? 'masterauth|primaryauth'
+    : `sentinel auth-pass${line ? ` ${monitoredName(line).replaceAll(/\W/g, '.')}` : ''}|sentinel auth-pass \\W`;
+  const [own, given] = [lineOf(from.lines, directive), valueOf(from.lines, directive)];
+  const params = {
+    name,
+    master: master.workload.name,
+    directive: isServer(from) ? 'masterauth' : 'auth-pass',
+  };
+  if (own === undefined || !given)
+    return problemAt(
+      'error',
+      'noMasterPassword',
+      name,
+      (line ?? lineOf(from.lines, 'requirepass') ?? from.process).at,
+      params,
+    );
+  return given === required || hasUnknown(given + required)
+    ? undefined
+    : problemAt('error', 'wrongMasterPassword', name, own.at, params);
+}
+
+/** A master needs no masterauth until a failover turns it into a replica. */
+function returnProblem({ workload: { name }, lines }: End): Fact | undefined {
+  const line = lineOf(lines, 'requirepass');
+  const lacks =
+    valueOf(lines, 'requirepass') &&
+    !valueOf(lines, 'masterauth|primaryauth') &&
+    !lines.some(isGap);
+  return line && lacks
+    ? problemAt('warning', 'masterWithoutMasterauth', name, line.at, { name })
+    : undefined;
+}
+
+/** Sentinels vote only with those that use the same name for the master. */
+function nameProblems({ shards, sentinels }: Deployment): readonly Fact[] {
+  return shards.flatMap(({ master }) => {
+    const uses = sentinels.map(({ member, masters }) => ({
+      member,
+      names: [...masters].flatMap(([name, one]) => (one === master ? [name] : [])).join(),
+    }));
+    const [first, ...others] = uses.filter(({ names }) => names !== '');
+    const other = others.find(({ names }) => names !== first?.names);
+    if (first === undefined || other === undefined) return [];
+    const { workload, variants, process } = other.member;
+    const params = {
+      name: workload.name,
+      own: other.names,
+      first: first.member.workload.name,
+      usual: first.names,
+    };
+    return [
+      problemAt(
+        'error',
+        'sentinelNames',
+        workload.name,
+        (monitorsIn(variants[0] ?? [])[0] ?? process).at,
+        params,
+      ),
+    ];
+  });
+}
