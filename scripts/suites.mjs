@@ -25,6 +25,7 @@ const SLOW_UNIT_TESTS = [
   'test/analysis/diagnosis/',
   'test/analysis/experiments/',
   'test/analysis/resilience/fixes.test.ts',
+  'test/cli/checkAllReports.test.ts',
   'test/engine/clients/sentinelPolicies.test.ts',
   'test/engine/cluster/socketless/sameAsSockets.test.ts',
   'test/engine/copyWorld.test.ts',

@@ -46,12 +46,13 @@ function fieldsOf(value: unknown, path = ''): readonly string[] {
 
 const SECONDS = /([\d.]+) s\b/g;
 
-/** The findings without their durations, which that release gave only in whole seconds. */
+/** The released fields of the findings, without the durations, which that release gave only in whole seconds. */
 function findingsOf({ output }: Outcome): { text: string; seconds: readonly number[] } {
   // That release also named a failed node by its letter in the twin, and gave no source.
   const findings = (output['findings'] as readonly Record<string, string>[]).map((one) => {
     const address = /([\d.]+:\d+)\)? is marked as failing/.exec(one['title'] ?? '')?.[1];
-    return address === undefined ? one : [address, one['severity'], one['fix']];
+    const { severity, title, detail, fix } = one;
+    return address === undefined ? { severity, title, detail, fix } : [address, severity, fix];
   });
   const text = JSON.stringify(findings);
   const seconds = [...text.matchAll(SECONDS)].map(([, number]) => Number(number));

@@ -1,12 +1,26 @@
 import { ENGINE_KNOWLEDGE } from '../../src/cli/check/engineKnowledge.ts';
+import { looseReadings } from '../../src/formats/deployment/looseReadings.ts';
+import { readDeployments, type ReadFile } from '../../src/formats/deployment/readDeployments.ts';
 import { gather, NOTHING, type Gathered } from '../../src/formats/texts/gather.ts';
 import { readTexts } from '../../src/formats/texts/readTexts.ts';
 
-/** Reads texts by their source, in order. */
-export async function gatherTexts(texts: Readonly<Record<string, string>>): Promise<Gathered> {
-  let all = NOTHING;
-  for (const [source, text] of Object.entries(texts))
-    for (const reading of await readTexts(text, ENGINE_KNOWLEDGE))
-      all = gather(all, source, reading);
+type Texts = Readonly<Record<string, string>>;
+
+/** Reads texts by their source, in order, as `slotscope check` reads files. */
+export async function readAsFiles(texts: Texts) {
+  const files: ReadFile[] = [];
+  for (const [name, text] of Object.entries(texts))
+    files.push({ name, text, readings: await readTexts(text, ENGINE_KNOWLEDGE) });
+  return { ...(await readDeployments(files, ENGINE_KNOWLEDGE)), files };
+}
+
+/** Merges texts that describe at most one deployment. */
+export async function gatherTexts(texts: Texts): Promise<Gathered> {
+  const read = await readAsFiles(texts);
+  const [first, second] = read.deployments;
+  if (second !== undefined) throw new Error('the texts describe several deployments');
+  let all = first ? gather(NOTHING, first.deployment.at.file, first.reading) : NOTHING;
+  for (const file of read.files)
+    for (const reading of looseReadings(file, read)) all = gather(all, file.name, reading);
   return all;
 }

@@ -9,7 +9,7 @@ export function valuesOf(shell: Shell, name: string): readonly string[] | undefi
   if (name === '@') return positional;
   if (name === '*') return [positional.join(' ')];
   if (name === '#') return [String(positional.length)];
-  if (name === '?') return [shell.isSuccess(shell.status) ? '0' : '1'];
+  if (name === '?') return [shell.isSuccess(shell.status) ? '0' : String(Number(shell.status) || 1)];
   if (/^(?:[$!]|RANDOM)$/.test(name)) return [shell.machine.unknowns.value(`$${name}`)];
   const value = /^\d+$/.test(name) ? shell.parameters[Number(name)] : shell.get(name);
   return value === undefined ? undefined : [value];
@@ -62,7 +62,7 @@ function transform(words: Words, operation: ParameterOperation, value: string): 
       words.text(replacement),
     );
   }
-  if (operation.type === 'CaseModification')
+  if (operation.type === 'CaseModification' && operation.operator.length === 2)
     return operation.operator[0] === '^' ? value.toUpperCase() : value.toLowerCase();
   if (hasUnknown(value)) return unknown();
   if (operation.type === 'Remove')

@@ -151,7 +151,7 @@ const PROGRAMS: ReadonlyMap<string, Program> = new Map(
     ln: copy,
     rm: onEachFile(() => null),
     touch: onEachFile((text) => text ?? ''),
-    basename: printing(([path = '']) => baseName(path)),
+    basename: printing(([path = '', suffix]) => (suffix === undefined ? baseName(path) : null)),
     dirname: printing(([path = '']) => folderOf(path) || '.'),
     pwd: printing((_, { shell }) => shell.folder),
     seq: printing(([from, to, more]) =>

@@ -146,10 +146,12 @@ test('with resolve-hostnames names of hosts are places like any other', async ()
     ['redis-1.redis:6379', 'A/1'],
   ]);
   // The simulated run also uses hostnames, but replaces those in the file with its own.
+  // A replica that announces no hostname is known by its IP address.
+  const { ip } = setup.hosts[setup.processes[1]!.host]!;
   expect(setup.processes.at(-1)?.config).toMatchObject({
     'sentinel resolve-hostnames': 'yes',
     'sentinel monitor m': 'a 6379 1',
-    'sentinel known-replica m a-1 6379': '',
+    [`sentinel known-replica m ${ip} 6379`]: '',
   });
   expect(setup.processes[1]?.config).toEqual({ replicaof: 'a 6379' });
   expect(checkSetup(setup, (...line) => engineApi.observers.refuseConfig(...line)).ok).toBe(true);
@@ -158,7 +160,7 @@ test('with resolve-hostnames names of hosts are places like any other', async ()
   expect(world.servers.at(-1)?.sentinel?.masters[0]).toMatchObject({
     hostname: 'a',
     ip: '10.0.0.1',
-    replicas: [{ hostname: 'a-1', ip: '10.0.0.2' }],
+    replicas: [{ hostname: ip, ip: '10.0.0.2' }],
   });
 });
 

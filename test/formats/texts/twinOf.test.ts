@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { engineApi } from '../../../src/engine/engineApi.ts';
+import { sizeOf } from '../../../src/formats/deployment/assemble/Deployment.ts';
 import { NOTHING } from '../../../src/formats/texts/gather.ts';
 import { problemsOf } from '../../../src/formats/texts/problemsOf.ts';
 import { twinOf } from '../../../src/formats/texts/twinOf.ts';
@@ -7,7 +8,7 @@ import { checkSetup } from '../../../src/formats/validation/checkSetup.ts';
 import { DEFAULT_SETUP } from '../../../src/scenarios/defaultSetup.ts';
 import { formOf, runOf } from '../../../src/views/setup/setupForm.ts';
 import { withTexts } from '../../../src/views/setup/withTexts.ts';
-import { gatherTexts } from '../../support/gatherTexts.ts';
+import { gatherTexts, readAsFiles } from '../../support/gatherTexts.ts';
 
 /** Builds a twin, and checks that it is valid and that the page's form gives the same nodes. */
 async function twinOfTexts(texts: Readonly<Record<string, string>>) {
@@ -79,7 +80,6 @@ test.each([
       '{ name: db, image: valkey/valkey }, { name: watch, image: valkey/valkey, command: [valkey-sentinel, /s.conf] }, { image: redis_exporter }',
     ),
   ],
-  ['plain 2 2 0 1', 'services:\n  cache: { image: redis }\n  queue: { image: redis }'],
   [
     'plain 1 3 1 1',
     'services:\n  a: { image: bitnami/redis }\n  b: { image: bitnami/redis, scale: 2, environment: { REDIS_REPLICATION_MODE: slave, REDIS_MASTER_HOST: a } }\n  c: { image: bitnami/redis-sentinel }',
@@ -87,6 +87,17 @@ test.each([
   ['plain 1 2 0 2', 'port 6380\nreplicaof 10.8.0.1 6379'],
 ])('a deployment of size %s is read from %j', async (size, text) => {
   expect((await twinOfTexts({ file: text })).size).toBe(size);
+});
+
+test('unrelated servers in one file are separate deployments', async () => {
+  const { deployments } = await readAsFiles({
+    file: 'services:\n  cache: { image: redis }\n  queue: { image: redis }',
+  });
+
+  expect(deployments.map(({ deployment }) => [deployment.name, sizeOf(deployment)])).toEqual([
+    ['cache', { masters: 1, replicas: 0, sentinels: 0 }],
+    ['queue', { masters: 1, replicas: 0, sentinels: 0 }],
+  ]);
 });
 
 test('a StatefulSet and the ConfigMap in another file make a cluster', async () => {
@@ -218,7 +229,12 @@ test('a rejected line is reported without its password', async () => {
 test.each([
   'services:\n  web: { image: nginx }',
   'no-such-directive 1',
-  'cluster: { nodes: 999999 }',
 ])('%j has no twin', async (text) => {
   expect(twinOf(await gatherTexts({ text }))).toBeNull();
+});
+
+test('a chart with more nodes than can be simulated is refused', async () => {
+  await expect(gatherTexts({ text: 'cluster: { nodes: 999999 }' })).rejects.toMatchObject({
+    fact: { code: 'refuseTooManyNodes', params: { nodes: 999_999 } },
+  });
 });

@@ -6,13 +6,19 @@ import { connectReadingHost } from '../../support/readingHost.ts';
 import { listFiles, readText } from '../../support/tidy/SourceFile.ts';
 import { engineChecks } from '../../../src/files/engineChecks.ts';
 
+/** A problem in a deployment file has its code after its severity, unless an expression chooses it. */
+const PROBLEM = /(?:problemAt\(\s*|: )'(?:error|warning)',\s*'(\w+)'/g;
+
 /** The parsers refer to messages by key, as plain strings. */
 test('every message key that a parser uses has a string, and no string is unused', () => {
-  const sources = listFiles(['src/formats/texts', 'src/cli/check']).map(readText).join('\n');
-  const named = sources.matchAll(/'((?:info|log|abort|slow|assume|conf|file|reply)[A-Z]\w*)'/g);
+  const sources = listFiles(['src/formats/texts', 'src/formats/deployment', 'src/cli/check'])
+    .map(readText)
+    .join('\n');
+  const prefixed = /'((?:info|log|abort|slow|assume|conf|file|reply|refuse|note)[A-Z]\w*)'/g;
+  const named = [...sources.matchAll(prefixed), ...sources.matchAll(PROBLEM)];
   const written = Object.keys(english).map((key) => key.replace(/_(?:one|other|fix|detail)$/, ''));
 
-  expect(new Set([...named].map(([, code]) => code))).toEqual(
+  expect(new Set(named.map(([, code]) => code))).toEqual(
     new Set(written.filter((key) => !/^(?:is_|seen$)/.test(key))),
   );
 });

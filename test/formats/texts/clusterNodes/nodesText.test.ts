@@ -43,8 +43,8 @@ function linesOf(text: string) {
 }
 
 function isNodesText(text: string): boolean {
-  const [nodes] = KINDS;
-  return textsIn(text).some((given) => nodes?.isLike(given));
+  const kinds = textsIn(text).map((given) => KINDS.find(({ isLike }) => isLike(given)));
+  return kinds.some((kind) => kind?.name === 'clusterNodes');
 }
 
 describe('CLUSTER NODES output', () => {
