@@ -28,8 +28,8 @@ type Goal = (now: Deployed) => Change | null | string;
 
 /** An edit may uncover another obstacle, as Sentinels do that have no replica to promote. */
 const EDITS_MAX = 3;
-/** A failover takes about this much longer than the timeout. A cluster needs up to one more timeout to agree. */
-const ELECTION_MS = 2_000;
+/** A failover takes up to this much longer than the timeout. A cluster needs up to one more timeout to agree. */
+const ELECTION_MS = 3_000;
 const TIMEOUT_MS_MIN = 1_000;
 
 export class FileFixer {

@@ -89,7 +89,13 @@ function commandsIn(text: string, file: string): readonly Line[] {
     const last = commands.at(-1);
     if (last !== undefined && /\\\s*$/.test(last.text))
       commands[commands.length - 1] = { ...last, text: last.text.replace(/\\\s*$/, () => own) };
-    else if (!/^\s*#/.test(own)) commands.push({ text: own, at: { file, line } });
+    else if (!/^\s*#/.test(own))
+      commands.push({
+        text: own.replace(/^(?:CMD|ENTRYPOINT) +\[.*/, (list) =>
+          list.replaceAll(/"([^"\s,]+)"|[[\],]/g, ' $1'),
+        ),
+        at: { file, line },
+      });
   }
   return commands;
 }

@@ -9,7 +9,8 @@ export function valuesOf(shell: Shell, name: string): readonly string[] | undefi
   if (name === '@') return positional;
   if (name === '*') return [positional.join(' ')];
   if (name === '#') return [String(positional.length)];
-  if (name === '?') return [shell.isSuccess(shell.status) ? '0' : String(Number(shell.status) || 1)];
+  if (name === '?')
+    return [shell.isSuccess(shell.status) ? '0' : String(Number(shell.status) || 1)];
   if (/^(?:[$!]|RANDOM)$/.test(name)) return [shell.machine.unknowns.value(`$${name}`)];
   const value = /^\d+$/.test(name) ? shell.parameters[Number(name)] : shell.get(name);
   return value === undefined ? undefined : [value];

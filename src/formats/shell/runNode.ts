@@ -4,7 +4,7 @@ import { calculate } from './calculate.ts';
 import { matches, testExpression } from './conditions.ts';
 import { Expander } from './expand.ts';
 import { withRedirects } from './redirects.ts';
-import { runCommand } from './runCommand.ts';
+import { runArguments, runCommand } from './runCommand.ts';
 import type { Runnable, Shell, Status, Streams } from './Shell.ts';
 
 /** The most iterations of a loop whose course is known, and of one that depends on an unknown. */
@@ -137,6 +137,8 @@ function runLoop(
 ): Status {
   let status: Status = 0;
   for (let at = 0; at < ITERATIONS_MAX && !shell.isStopped && next(at); at++) {
+    // Each iteration counts as a step, so that nested loops without a command also end.
+    runArguments(shell, [':'], streams);
     status = runList(shell, body, streams);
     const { jump } = shell;
     if (jump === 'break' || jump === 'continue') shell.jump = null;

@@ -208,6 +208,7 @@ export const chinese: Translated<typeof english> = {
     '{{servers}} 台服务器按 {{masters}} 个主节点模拟（每个主节点 {{count}} 个副本）。',
   assumeReplicas: '未列出副本，假定每个主节点有 {{count}} 个副本。',
   assumeNoOtherReplicas: '假定主节点只有已发现的副本。',
+  assumeNoChain: '副本的副本按主节点的直接副本模拟。',
   assumeInSync: '即使日志报告了复制问题，模拟开始时所有副本也都已同步。',
   assumeUnsynced:
     '未完成同步的副本在模拟中保持为空，方法是让它使用主节点会拒绝的登录信息。真实的副本可能有旧数据，也可能稍后完成同步。',

@@ -248,6 +248,7 @@ export const english = {
   assumeReplicas:
     'The replicas are not listed, so the replica count of each master is assumed to be {{count}}.',
   assumeNoOtherReplicas: 'The master is assumed to have no replicas besides those that were found.',
+  assumeNoChain: 'A replica of a replica is simulated as a direct replica of the master.',
   assumeInSync:
     'The simulation starts with all replicas in sync, even if the log reports a replication problem.',
   assumeUnsynced:

@@ -18,7 +18,7 @@ export function bitnamiCluster(release: Release, name: 'redis' | 'valkey'): Reso
   );
   ignoreIfOff(values, 'diagnosticMode');
   const [override, aof] = [block.get('defaultConfigOverride'), block.get('useAOFPersistence')];
-  const hasAof = aof.read((text) => /^(?:yes|true|on)$/i.test(text)) ?? true;
+  const hasAof = aof.flag() ?? (aof.oneOf('yes', 'no', 'false') ?? 'yes') === 'yes';
   const lines = [
     ...(override.isEmpty ? product.fixed(...DEFAULTS) : product.lines(override)),
     ...product.lines(block.get('configmap')),

@@ -10,7 +10,7 @@ type Entries = Record<string, unknown>;
 /** Returns null if a key cannot be edited, or if every key already has its value. */
 export function setKeys(settings: readonly Setting[]): Change | null {
   const changed = settings.filter(
-    ([key, value]) => typeof value === 'object' || key.peek !== String(value),
+    ([key, value]) => typeof value === 'object' || key.parts.content !== String(value),
   );
   const added = new Map<Tree, Entries>();
   const edits: (TextEdit | null)[] = [];
