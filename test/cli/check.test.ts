@@ -1,24 +1,11 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { gzipSync, inflateRawSync } from 'node:zlib';
-import { afterAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { InputError } from '../../src/cli/check/InputError.ts';
 import { reportText } from '../../src/cli/check/reportText.ts';
 import { runCheck } from '../../src/cli/check/runCheck.ts';
 import { clusterNodesText } from '../support/clusterNodesText.ts';
-
-const ROOT = mkdtempSync(join(tmpdir(), 'slotscope-check-'));
-afterAll(() => rmSync(ROOT, { recursive: true }));
-
-function folderOf(files: Record<string, string | Uint8Array>): string {
-  const folder = mkdtempSync(join(ROOT, 'case-'));
-  for (const [name, content] of Object.entries(files)) {
-    mkdirSync(dirname(join(folder, name)), { recursive: true });
-    writeFileSync(join(folder, name), content);
-  }
-  return folder;
-}
+import { folderOf } from '../support/folderOf.ts';
 
 const fileOf = (content: string | Uint8Array) => join(folderOf({ text: content }), 'text');
 const linkedRun = (link: string | null) =>
@@ -139,7 +126,7 @@ test.each([
   ['a damaged node list', () => fileOf(SPREAD.replace('0-5460', '0-99999')), 'line 1 of'],
   ['a folder of data', () => folderOf({ 'a.rdb': 'REDIS0010' }), 'a dump'],
   ['a folder of other files', () => folderOf({ 'a.txt': 'hello there' }), 'no file in'],
-  ['a missing file', () => join(ROOT, 'missing'), 'no such file'],
+  ['a missing file', () => join(folderOf({}), 'missing'), 'no such file'],
   ['an address without a scheme', () => ':hunter2@localhost:1', 'begins with redis://'],
   ['another scheme', () => 'http://:hunter2@127.0.0.1:1', 'must have the form'],
 ])('%s is refused with the reason', async (_, source, reason) => {

@@ -1,7 +1,12 @@
-import { test } from 'vitest';
-import { ANSWERS, expectReport, QUICK_INPUTS } from './deploymentCases.ts';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { ANSWERS, FOLDER, QUICK_INPUTS, reportOf } from './deploymentCases.ts';
 
-test.each(Object.keys(ANSWERS).filter((input) => !QUICK_INPUTS.includes(input)))(
-  '%s has the right answer and its recorded report',
-  (input) => expectReport(input),
-);
+const INPUTS = Object.keys(ANSWERS).filter((input) => !QUICK_INPUTS.includes(input));
+
+test.each(INPUTS)('%s has the right answer and its recorded report', async (input) => {
+  const { text, faults } = await reportOf(input);
+
+  expect(faults).toEqual([]);
+  await expect(text).toMatchFileSnapshot(join(FOLDER, `${input}.report`));
+});

@@ -14,20 +14,21 @@ import { nodeEnglish } from '../../src/sentences/nodeEnglish.ts';
 import { english as texts } from '../../src/sentences/texts/english.ts';
 import {
   ANSWERS,
-  countsOf,
-  expectRefusal,
-  expectReport,
   FOLDER,
   pathOf,
   QUICK_INPUTS,
+  refusalOf,
+  reportOf,
+  twinFaults,
   withoutFolder,
+  type Outcome,
 } from './deploymentCases.ts';
 
 const INPUTS = Object.keys(ANSWERS).toSorted();
 const t = nodeEnglish({ texts });
 
-function factLine({ severity = 'note', code, subject = '-', file = '', line = 0 }: Fact): string {
-  return `  ${severity} ${code} ${subject} ${file}:${line}`;
+function factLine({ severity, code, subject = '-', file = '', line = 0 }: Fact): string {
+  return `  ${severity ?? 'note'} ${code} ${subject} ${file}:${line}`;
 }
 
 function twinLines({ mode, server, nodes }: DeploymentFacts): readonly string[] {
@@ -35,9 +36,8 @@ function twinLines({ mode, server, nodes }: DeploymentFacts): readonly string[] 
   return [`  ${mode} on ${server}`, ...rows];
 }
 
-/** Lists the deployments of an input with their nodes and problems, and checks the counts of the first. */
-async function modelLines(input: string): Promise<readonly string[]> {
-  const { right, run, refusal } = ANSWERS[input]!;
+/** Lists the deployments of an input with their nodes and problems. */
+async function modelOf(input: string): Promise<Outcome> {
   const sources = new Sources();
   const { deployments, facts } = await readSources([pathOf(input)], undefined, sources, t);
   const all = [
@@ -50,16 +50,14 @@ async function modelLines(input: string): Promise<readonly string[]> {
     const twin = twinOf(gathered);
     return { name, problems: problemsOf(gathered), twin: twin && deploymentFacts(twin) };
   });
-
-  expect(refusal, right).toBeUndefined();
-  if (run) expect(all[0]?.twin && countsOf(all[0].twin), right).toMatchObject(run);
-  return [
+  const lines = [
     ...facts.map(factLine),
     ...all.flatMap(({ name, twin, problems }) => [
       `  ${name}`,
       ...[...(twin ? twinLines(twin) : []), ...problems.map(factLine)].map((line) => `  ${line}`),
     ]),
   ];
+  return { text: lines.join('\n'), faults: twinFaults(ANSWERS[input]!, all[0]?.twin ?? null) };
 }
 
 test('every input has an answer and a report', () => {
@@ -69,16 +67,19 @@ test('every input has an answer and a report', () => {
 });
 
 test('every input is read as its recorded deployments, without a simulation', async () => {
-  const lines: string[] = [];
+  const models: string[] = [];
   for (const input of INPUTS) {
-    const refused = (thrown: unknown) => [`  refused: ${expectRefusal(input, thrown)}`];
-    lines.push(input, ...(await modelLines(input).catch(refused)), '');
+    const { text, faults } = await modelOf(input).catch((thrown) => refusalOf(input, thrown));
+    expect({ input, faults }).toEqual({ input, faults: [] });
+    models.push(`${input}\n${escapeHidden(withoutFolder(text))}\n`);
   }
 
-  const text = escapeHidden(withoutFolder(lines.join('\n')));
-  await expect(text).toMatchFileSnapshot(join(FOLDER, 'models.txt'));
+  await expect(models.join('\n')).toMatchFileSnapshot(join(FOLDER, 'models.txt'));
 });
 
-test.each(QUICK_INPUTS)('%s has the right answer and its recorded report', (input) =>
-  expectReport(input),
-);
+test.each(QUICK_INPUTS)('%s has the right answer and its recorded report', async (input) => {
+  const { text, faults } = await reportOf(input);
+
+  expect(faults).toEqual([]);
+  await expect(text).toMatchFileSnapshot(join(FOLDER, `${input}.report`));
+});

@@ -4,7 +4,6 @@
  */
 import { readFileSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
-import { expect } from 'vitest';
 import { escapeHidden } from '../../src/base/bidiIsolate.ts';
 import type { CheckReport, DeploymentFacts, Finding } from '../../src/cli/check/CheckReport.ts';
 import { InputError } from '../../src/cli/check/InputError.ts';
@@ -50,48 +49,78 @@ export function withoutFolder(text: string): string {
   return text.replaceAll(PREFIX, '');
 }
 
-export function countsOf({ mode, nodes }: DeploymentFacts) {
+function countsOf({ mode, nodes }: DeploymentFacts) {
   const sentinels = nodes.filter(({ role }) => role === 'sentinel').length;
   const machines = new Set(nodes.map(({ machine }) => machine)).size;
   return { cluster: mode === 'cluster', servers: nodes.length - sentinels, sentinels, machines };
 }
 
-/** Returns the message of a refusal, after checking that the input may be refused with it. */
-export function expectRefusal(input: string, thrown: unknown): string {
+export interface Outcome {
+  readonly text: string;
+  /** The ways in which the result differs from the right answer. */
+  readonly faults: readonly string[];
+}
+
+/** Checks an input, and returns its verbose report or its refusal, with the exit code. */
+export async function reportOf(input: string): Promise<Outcome> {
+  const answer = ANSWERS[input]!;
+  try {
+    // A link changes with every version of the engine.
+    const whole = await runCheck([pathOf(input)], {});
+    const deployments = whole.deployments.map((one) => ({ ...one, link: null }));
+    const report = { ...whole, deployment: deployments[0] ?? null, deployments, link: null };
+    const text = `${reportText(report, true)}\n\nExit code ${Number(errorsOf(report).length > 0)}\n`;
+    const faults = [...twinFaults(answer, report.deployment), ...reportFaults(answer, report)];
+    return { text: withoutFolder(text), faults };
+  } catch (thrown) {
+    const { text, faults } = refusalOf(input, thrown);
+    return { text: `${text}\n\nExit code 2\n`, faults };
+  }
+}
+
+export function refusalOf(input: string, thrown: unknown): Outcome {
   const { refusal, orRefusal } = ANSWERS[input]!;
   const pattern = refusal ?? orRefusal;
   if (!(thrown instanceof InputError) || pattern === undefined) throw thrown;
-  expect(thrown.message.replaceAll(pathOf(input), '')).toMatch(new RegExp(pattern, 'i'));
-  return thrown.message;
+  const faults = missing(pattern, thrown.message.replaceAll(pathOf(input), ''));
+  return { text: withoutFolder(thrown.message), faults };
 }
 
-export async function expectReport(input: string): Promise<void> {
-  const text = await runCheck([pathOf(input)], {}).then(
-    (report) => expectAnswer(ANSWERS[input]!, report),
-    (thrown: unknown) => `${expectRefusal(input, thrown)}\n\nExit code 2\n`,
-  );
-  await expect(withoutFolder(text)).toMatchFileSnapshot(join(FOLDER, `${input}.report`));
+export function twinFaults(
+  { run = {}, refusal }: Answer,
+  twin: DeploymentFacts | null,
+): readonly string[] {
+  if (refusal !== undefined) return ['the input is not refused'];
+  const counts: Readonly<Record<string, unknown>> = twin ? countsOf(twin) : {};
+  return Object.entries(run)
+    .filter(([name, value]) => counts[name] !== value)
+    .map(([name, value]) => `${name} is ${JSON.stringify(counts[name])}, not ${value}`);
 }
 
-/** Returns the verbose report without its links, which change with every version of the engine. */
-function expectAnswer(answer: Answer, report: CheckReport): string {
-  const { right, run, finding, noFinding, says, never, refusal } = answer;
-  const deployments = report.deployments.map((one) => ({ ...one, link: null }));
-  const bare = { ...report, deployment: deployments[0] ?? null, deployments, link: null };
-  const errors = report.findings.filter(({ severity }) => severity === 'error');
+function reportFaults(answer: Answer, report: CheckReport): readonly string[] {
+  const errors = errorsOf(report);
   const exit = Number(errors.length > 0);
-  const text = reportText(bare, true);
   // The command escapes hidden characters when it prints JSON.
-  const output = escapeHidden(JSON.stringify(bare, null, 2));
+  const json = escapeHidden(JSON.stringify(report, null, 2));
+  return [
+    ...((answer.exit ?? exit) === exit ? [] : [`the exit code is ${exit}`]),
+    ...missing(answer.finding, wordsOf(report.findings)),
+    ...unwanted(answer.noFinding, wordsOf(errors)),
+    ...missing(answer.says, json),
+    ...unwanted(answer.never, json + reportText(report, true)),
+  ];
+}
 
-  expect(refusal, right).toBeUndefined();
-  expect(exit, right).toBe(answer.exit ?? exit);
-  if (run) expect(report.deployment && countsOf(report.deployment), right).toMatchObject(run);
-  if (finding) expect(wordsOf(report.findings), right).toMatch(new RegExp(finding, 'i'));
-  if (noFinding) expect(wordsOf(errors), right).not.toMatch(new RegExp(noFinding, 'i'));
-  if (says) expect(output, right).toMatch(new RegExp(says, 'i'));
-  if (never) expect(output + text, right).not.toMatch(new RegExp(never, 'i'));
-  return `${text}\n\nExit code ${exit}\n`;
+function missing(pattern: string | undefined, text: string): readonly string[] {
+  return pattern && !new RegExp(pattern, 'i').test(text) ? [`/${pattern}/ is missing`] : [];
+}
+
+function unwanted(pattern: string | undefined, text: string): readonly string[] {
+  return pattern && new RegExp(pattern, 'i').test(text) ? [`/${pattern}/ is present`] : [];
+}
+
+function errorsOf({ findings }: CheckReport): readonly Finding[] {
+  return findings.filter(({ severity }) => severity === 'error');
 }
 
 function wordsOf(findings: readonly Finding[]): string {

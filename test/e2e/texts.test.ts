@@ -45,6 +45,34 @@ test('texts of one deployment are dropped and pasted, and each is understood or 
   });
 });
 
+test('one of two imported deployments is chosen, and a broken file is refused', async ({
+  page,
+}) => {
+  await openRunning(page);
+  const form = page.getByRole('dialog', { name: 'New cluster' });
+  const imported = form.getByRole('region', { name: t('setup.importedTitle') });
+  const choice = form.getByRole('combobox', {
+    name: t('setup.importedChoice', { deployments: 2 }),
+  });
+  await test.step('the form shows only the chosen deployment', async () => {
+    const compose = 'services:\n  orders: { image: redis }\n  carts: { image: redis }\n';
+    await dropAll(page, [['compose.yml', compose]]);
+    await expect(choice.getByRole('option')).toHaveText(['orders', 'carts']);
+    await expect(imported).toContainText('orders:6379');
+    await choice.selectOption('carts');
+    await expect(imported).toContainText('carts:6379');
+    await expect(imported).not.toContainText('orders:6379');
+  });
+  await test.step('a syntax error is reported with its line, and no deployment is shown', async () => {
+    await dropAll(page, [['values.yaml', 'sentinel:\n  enabled: true\n\tquorum: 2\n']]);
+    await expect(
+      form.getByText(like('texts.refuseSyntax', { file: 'values.yaml', line: 3 })),
+    ).toBeVisible();
+    await expect(imported).toBeHidden();
+    await expect(choice).toBeHidden();
+  });
+});
+
 test('a pasted cluster above 200 nodes gets a warning and a fix without simulations', async ({
   page,
 }) => {

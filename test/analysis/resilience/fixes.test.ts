@@ -76,7 +76,7 @@ const CASES: readonly (readonly [string, RunSetup, RegExp, TimedInput[]?])[] = [
   [
     'two Sentinels, one beside the master',
     placed(watched(1, { count: 2 }), { 2: 0 }),
-    /needs 2 of the Sentinels, and 1 would remain\. Add a Sentinel.* Tested/,
+    /needs 2 of the Sentinels for the quorum and a majority, and 1 would remain\. Add a Sentinel.* Tested/,
   ],
   [
     'a quorum of all Sentinels',

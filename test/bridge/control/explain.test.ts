@@ -39,7 +39,7 @@ test('names an operator’s command after its checkpoint was dropped, and change
   expect(hashOf(bench.skip(5_000))).toBe(hashOf(control.skip(10_000)));
 });
 
-test('hides passwords', async () => {
+test('hides passwords, and gives each cause a code', async () => {
   const config = { requirepass: 'hunter22', masterauth: 'hunter22' };
   const bench = new IncidentBench({ replicas: 1, config });
   bench.give({
@@ -52,9 +52,10 @@ test('hides passwords', async () => {
   bench.skip(10).control('KILL 7001');
   bench.control('RESTART 7001 --masterauth swordfish');
 
-  const { text } = await bench.skip(3_000).explain();
+  const { text, causes } = await bench.skip(3_000).explain();
 
   expect(text).toContain('masterauth does not match');
+  expect(causes.map(({ code }) => code)).toEqual(['wrongMasterauth', 'diagnosis']);
   expect(text).not.toMatch(/hunter22|swordfish/);
 });
 

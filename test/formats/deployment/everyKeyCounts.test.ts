@@ -50,7 +50,9 @@ function moved(source: string, from: Path, to: Path, value?: string): Edit {
 function misspellings(name: string): fc.Arbitrary<string> {
   return fc
     .tuple(fc.nat(name.length - 1), fc.constantFrom(0, 2))
-    .map(([index, times]) => name.slice(0, index) + name[index]!.repeat(times) + name.slice(index + 1));
+    .map(
+      ([index, times]) => name.slice(0, index) + name[index]!.repeat(times) + name.slice(index + 1),
+    );
 }
 
 /** The key, or a block around it, is misspelt or indented by one level too few or too many. */
@@ -99,7 +101,10 @@ async function resultOf(text: string) {
   return {
     twins,
     problems: facts.filter(({ severity }) => severity !== undefined).map(({ code }) => code),
-    summary: JSON.stringify([twins, known.map(({ code, params }) => [code, { ...params, line: 0 }])]),
+    summary: JSON.stringify([
+      twins,
+      known.map(({ code, params }) => [code, { ...params, line: 0 }]),
+    ]),
     unknownKeys: facts.filter((one) => !known.includes(one)).map(({ params }) => params['key']),
   };
 }
@@ -114,7 +119,16 @@ test.each(Object.entries(VALID_FILES))('no relevant key is passed over: %s', asy
       if (thrown instanceof Refusal) return null;
       throw thrown;
     });
-    if (after?.summary === before.summary) expect(after.unknownKeys.join()).toContain(key);
+    return after?.summary !== before.summary || after.unknownKeys.join().includes(key);
   });
-  await fc.assert(property, { seed: 1, numRuns: Number(process.env['RUNS'] ?? 30) });
+  await fc.assert(property, { seed: 1, numRuns: 30 });
+});
+
+test.each([
+  ['StatefulSet', 'topologyKey', 'kubernetes.io/host'],
+  ['bitnami/redis-cluster', 'useAOFPersistence', 'several'],
+])('in the file of %s, an unknown value of %s is named', async (name, key, value) => {
+  const text = VALID_FILES[name]!.replace(new RegExp(`${key}: .*`), `${key}: ${value}`);
+
+  expect((await resultOf(stringify(valuesOf(text), OPTIONS))).unknownKeys.join()).toContain(key);
 });

@@ -136,4 +136,3 @@ commonConfiguration: |-
     expect([deployments, [...used]]).toEqual([[], []]);
   });
 });
-

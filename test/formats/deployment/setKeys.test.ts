@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { Document, parse, visit } from 'yaml';
+import { Document, isScalar, parse, parseDocument, visit } from 'yaml';
 import { applyEdits } from '../../../src/formats/deployment/Change.ts';
 import { parseYaml } from '../../../src/formats/deployment/yaml/parseYaml.ts';
 import { setKeys } from '../../../src/formats/deployment/yaml/setKeys.ts';
 
 type Values = Record<string, unknown>;
-type Setting = readonly [path: readonly string[], value: unknown];
+type Setting = readonly [path: readonly string[], value: string | number | boolean | object];
 
 const VERSION = { version: '1.1' } as const;
 /** With so few names, a setting often meets an existing key. */
@@ -48,6 +48,13 @@ function withSetting(values: unknown, [[first, ...rest], value]: Setting): unkno
   return { ...map, [first]: withSetting(map?.[first], [rest, value]) };
 }
 
+/** A value that replaces a quoted one stays a string, as the `env` of a container requires. */
+function asStored(source: string, [path, value]: Setting): Setting {
+  const old = parseDocument(source).getIn(path, true);
+  const isQuoted = isScalar(old) && old.type?.startsWith('QUOTE');
+  return [path, isQuoted && typeof value !== 'object' ? String(value) : value];
+}
+
 const settings = fc
   .array(
     fc.tuple(
@@ -59,22 +66,27 @@ const settings = fc
   // No setting is inside another.
   .map((all) =>
     all.filter(([path], at) =>
-      all.slice(0, at).every(([other]) => path.some((name, depth) => name !== (other[depth] ?? name))),
+      all
+        .slice(0, at)
+        .every(([other]) => path.some((name, depth) => name !== (other[depth] ?? name))),
     ),
   );
 const styles = fc.array(fc.nat(6), { minLength: 1, maxLength: 12 });
-const source = fc
+const documents = fc
   .tuple(mapOf(2, 1), styles, fc.constantFrom(2, 4))
   .map((parts) => written(...parts));
 
 test('an edit sets the wanted values, and keeps all others', () => {
-  const property = fc.property(source, settings, (before, wanted) => {
+  const property = fc.property(documents, settings, (before, wanted) => {
     const [tree] = parseYaml('values.yaml', before);
 
     const change = setKeys(wanted.map(([path, value]) => [tree!.get(path.join('.')), value]));
 
     const after = applyEdits(before, change?.edits ?? []);
-    expect(parse(after, VERSION), after).toEqual(wanted.reduce(withSetting, parse(before, VERSION)));
+    const stored = wanted.map((setting) => asStored(before, setting));
+    expect(parse(after, VERSION)).toEqual(
+      stored.reduce<unknown>(withSetting, parse(before, VERSION)),
+    );
   });
-  fc.assert(property, { seed: 1, numRuns: Number(process.env['RUNS'] ?? 300) });
+  fc.assert(property, { seed: 1, numRuns: 300 });
 });

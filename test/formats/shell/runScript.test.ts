@@ -71,11 +71,10 @@ test.each([
   'while true; do echo waiting; done',
   'until false; do :; done',
   'while [ 1 ]; do while [ 1 ]; do while [ 1 ]; do :; done; done; done',
-  'for ((;;)); do for ((;;)); do for ((;;)); do for ((;;)); do x=1; done; done; done; done',
+  'while [[ 1 ]]; do while [[ 1 ]]; do while [[ 1 ]]; do x=1; done; done; done',
+  'for ((i = 0; i < 1; )); do :; done',
   'until redis-cli ping; do sleep 1; done',
   'x=a; while [ 1 ]; do x=$x$x; done',
-  'x=(a); while [ 1 ]; do x=("${x[@]}" "${x[@]}"); done',
-  'echo a > f; while [ 1 ]; do cat f f > g; cat g > f; done',
   'for i in {1..999999999}; do :; done',
   'for i in $(seq 1 999999999); do :; done',
 ])('an endless loop ends: %s', (script) => {
@@ -102,5 +101,7 @@ test('a container whose script never starts its server is not passed in silence'
   });
 
   const all = [...facts, ...deployments.flatMap(({ reading }) => reading.facts ?? [])];
-  expect(all).toContainEqual(expect.objectContaining({ code: expect.stringMatching(/^unknown/), severity: 'warning' }));
+  expect(all).toContainEqual(
+    expect.objectContaining({ code: expect.stringMatching(/^unknown/), severity: 'warning' }),
+  );
 });

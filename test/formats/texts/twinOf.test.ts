@@ -40,8 +40,12 @@ const pods = (replicas: number, containers: string) =>
   resource(
     'apps',
     'StatefulSet',
-    `{ replicas: ${replicas}, template: { spec: { containers: [${containers}] } } }`,
+    `{ replicas: ${replicas}, template: { spec: { containers: [${containers}] } } }\nmetadata: { name: cache }`,
   );
+const SIDECARS =
+  '{ name: watch, image: valkey/valkey, command: [valkey-sentinel, /s.conf] }, { image: redis_exporter }';
+const START =
+  'case $HOSTNAME in *-0) valkey-server;; *) valkey-server --replicaof cache-0 6379;; esac';
 const OPSTREE = 'redis.redis.opstreelabs.in';
 
 // The size is the mode and the numbers of masters, servers, Sentinels and machines.
@@ -73,12 +77,11 @@ test.each([
       '{ shardings: [{ shards: 3, template: { name: redis, replicas: 2 } }] }',
     ),
   ],
+  // Servers without replicaof are all masters.
+  ['plain 3 3 3 3', pods(3, `{ name: db, image: valkey/valkey }, ${SIDECARS}`)],
   [
     'plain 1 3 3 3',
-    pods(
-      3,
-      '{ name: db, image: valkey/valkey }, { name: watch, image: valkey/valkey, command: [valkey-sentinel, /s.conf] }, { image: redis_exporter }',
-    ),
+    pods(3, `{ name: db, image: valkey/valkey, command: [sh, -c, '${START}'] }, ${SIDECARS}`),
   ],
   [
     'plain 1 3 1 1',
@@ -226,12 +229,12 @@ test('a rejected line is reported without its password', async () => {
   expect(JSON.stringify(problems)).not.toContain('hunter2');
 });
 
-test.each([
-  'services:\n  web: { image: nginx }',
-  'no-such-directive 1',
-])('%j has no twin', async (text) => {
-  expect(twinOf(await gatherTexts({ text }))).toBeNull();
-});
+test.each(['services:\n  web: { image: nginx }', 'no-such-directive 1'])(
+  '%j has no twin',
+  async (text) => {
+    expect(twinOf(await gatherTexts({ text }))).toBeNull();
+  },
+);
 
 test('a chart with more nodes than can be simulated is refused', async () => {
   await expect(gatherTexts({ text: 'cluster: { nodes: 999999 }' })).rejects.toMatchObject({

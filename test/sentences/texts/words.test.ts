@@ -6,8 +6,10 @@ import { connectReadingHost } from '../../support/readingHost.ts';
 import { listFiles, readText } from '../../support/tidy/SourceFile.ts';
 import { engineChecks } from '../../../src/files/engineChecks.ts';
 
-/** A problem in a deployment file has its code after its severity, unless an expression chooses it. */
-const PROBLEM = /(?:problemAt\(\s*|: )'(?:error|warning)',\s*'(\w+)'/g;
+/** A problem in a deployment file has its code directly after its severity. */
+const PROBLEM = /problemAt\(\s*'(?:error|warning)',\s*'(\w+)'/g;
+/** An expression chooses these codes, so they are recognized by their names. */
+const CHOSEN = /'(sentinelReadOnly|sentinelWithoutFile|containerEnds|wrongHost|unknownHost)'/g;
 
 /** The parsers refer to messages by key, as plain strings. */
 test('every message key that a parser uses has a string, and no string is unused', () => {
@@ -15,7 +17,7 @@ test('every message key that a parser uses has a string, and no string is unused
     .map(readText)
     .join('\n');
   const prefixed = /'((?:info|log|abort|slow|assume|conf|file|reply|refuse|note)[A-Z]\w*)'/g;
-  const named = [...sources.matchAll(prefixed), ...sources.matchAll(PROBLEM)];
+  const named = [prefixed, PROBLEM, CHOSEN].flatMap((code) => [...sources.matchAll(code)]);
   const written = Object.keys(english).map((key) => key.replace(/_(?:one|other|fix|detail)$/, ''));
 
   expect(new Set(named.map(([, code]) => code))).toEqual(
