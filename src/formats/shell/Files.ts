@@ -1,7 +1,7 @@
 /** The file system that a container sees when it starts for the first time. */
 import type { Origins, PlacedText } from './Origins.ts';
 import { baseName, folderOf, joinPath, pathInside } from './paths.ts';
-import type { Unknowns } from './Unknowns.ts';
+import { TEXT_MAX, type Unknowns } from './Unknowns.ts';
 
 /** An image, a ConfigMap, a folder of the host or an empty volume. */
 export interface Volume {
@@ -101,8 +101,9 @@ export class Files {
   write(path: string, text: string | null): boolean {
     const [{ volume, isReadOnly }, inner] = this.#locate(path);
     if (isReadOnly) return false;
-    const { written } = this.#storage;
-    written.set(volume, (written.get(volume) ?? new Map()).set(inner, text));
+    const { written, unknowns } = this.#storage;
+    const kept = (text?.length ?? 0) > TEXT_MAX ? `${unknowns.value(path)}\n` : text;
+    written.set(volume, (written.get(volume) ?? new Map()).set(inner, kept));
     return true;
   }
 

@@ -70,6 +70,11 @@ export class Shell {
   folder: string;
   status: Status = 0;
   jump: 'exit' | 'return' | 'break' | 'continue' | null = null;
+  /** The number of loops that `break` or `continue` has yet to leave. */
+  loopsToLeave = 0;
+  /** Whether `set -e` is on, and whether a condition is running, in which it has no effect. */
+  exitsOnError = false;
+  isInCondition = false;
   depth = 0;
   /** The running script, and the offset of the running command in it. */
   source = '';
@@ -121,11 +126,13 @@ export class Shell {
 
   subshell(): Shell {
     const copy = this.child(this.parameters);
-    const { source, offset, status } = this;
+    const { source, offset, status, exitsOnError, isInCondition } = this;
     return Object.assign(copy, {
       source,
       offset,
       status,
+      exitsOnError,
+      isInCondition,
       variables: new Map(this.variables),
       exported: new Set(this.exported),
       functions: new Map(this.functions),

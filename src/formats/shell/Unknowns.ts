@@ -55,3 +55,6 @@ export function hasUnknownOutput(text: string): boolean {
 export function mayBeEmpty(text: string): boolean {
   return /^[\uEC00-\uF7FF]*$/.test(text);
 }
+
+/** A longer value, list or file is replaced by an unknown, so that a loop cannot exhaust the memory. */
+export const TEXT_MAX = 2 ** 20;

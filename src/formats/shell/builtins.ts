@@ -11,7 +11,22 @@ export function succeeding(act: (call: Call) => unknown): Program {
   };
 }
 
-function jump(kind: NonNullable<Shell['jump']>): Program {
+function leaveLoop(kind: 'break' | 'continue'): Program {
+  return succeeding(({ shell, args }) => {
+    shell.jump = kind;
+    shell.loopsToLeave = Number(args[0] ?? 1);
+  });
+}
+
+/** Applies `-e`, `+e` and `-o errexit`. No other option changes what a script does here. */
+function setOptions(shell: Shell, options: readonly string[]): Shell {
+  for (const [at, option] of options.entries())
+    if (/^[-+][a-z]*e/.test(option) || options[at + 1] === 'errexit')
+      shell.exitsOnError = option.startsWith('-');
+  return shell;
+}
+
+function jump(kind: 'exit' | 'return'): Program {
   return ({ shell, args: [status] }) => {
     shell.jump = kind;
     return status === undefined ? shell.status : Number(status);
@@ -31,11 +46,14 @@ function startShell(call: Call): Status {
   const at = args.findIndex(
     (arg, index) => !/^[-+]/.test(arg) && !/^-\w*o$/.test(args[index - 1] ?? ''),
   );
-  if (at < 0) return runScript(shell.child([name]), call.input.text, name, call);
+  const options = at < 0 ? args : args.slice(0, at);
+  const child = (parameters: readonly string[]): Shell =>
+    setOptions(shell.child(parameters), options);
+  if (at < 0) return runScript(child([name]), call.input.text, name, call);
   const [first = '', ...rest] = args.slice(at);
-  if (!args.slice(0, at).some((option) => /^-[a-z]*c/.test(option)))
-    return runFile(shell.child([first, ...rest]), first, call);
-  return runScript(shell.child(rest.length > 0 ? rest : [name]), first, `${name} -c`, call);
+  if (!options.some((option) => /^-[a-z]*c/.test(option)))
+    return runFile(child([first, ...rest]), first, call);
+  return runScript(child(rest.length > 0 ? rest : [name]), first, `${name} -c`, call);
 }
 
 function source(call: Call): Status {
@@ -64,6 +82,7 @@ function env(call: Call): Status {
 function set({ shell, args }: Call): Status {
   const start = args[0] === '--' ? 1 : /^[-+]/.test(args[0] ?? '-') ? -1 : 0;
   if (start >= 0) shell.parameters = [shell.parameters[0] ?? '', ...args.slice(start)];
+  else setOptions(shell, args);
   return 0;
 }
 
@@ -85,8 +104,8 @@ export const BUILTINS: Readonly<Record<string, Program>> = {
   false: () => 1,
   exit: jump('exit'),
   return: jump('return'),
-  break: jump('break'),
-  continue: jump('continue'),
+  break: leaveLoop('break'),
+  continue: leaveLoop('continue'),
   test: ({ shell, args }) => Number(!testArguments(shell, args)),
   '[': ({ shell, args }) => Number(!testArguments(shell, args.slice(0, -1))),
   eval: (call) => runScript(call.shell, call.args.join(' '), 'eval', call),

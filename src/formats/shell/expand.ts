@@ -54,13 +54,7 @@ export class Expander implements Words {
         for (const inner of part.parts) append(this.#valuesOf(inner));
       else if (part.type === 'Literal' || part.type.endsWith('Quoted'))
         append(this.#valuesOf(part));
-      else
-        append(
-          this.#valuesOf(part)
-            .join(' ')
-            .split(/\s+/)
-            .map((value) => value || null),
-        );
+      else append(splitFields(this.#valuesOf(part), this.shell.get('IFS')));
     }
     const last = parts.at(-1);
     const isPattern = last?.type === 'Literal' && last.text.includes('*');
@@ -105,10 +99,26 @@ export class Expander implements Words {
   }
 }
 
+/** Splits unquoted values at the characters of `IFS`. Null stands for a field that is empty so far. */
+function splitFields(values: readonly string[], separators = ' \t\n'): readonly (string | null)[] {
+  const spaces = `[${separators.replaceAll(/\S/g, '')}]`;
+  const others = `[${separators.replaceAll(/\s/g, '').replaceAll(/[\\\]^-]/g, '\\$&')}]`;
+  const separator = new RegExp(`${spaces}*(${others})${spaces}*|${spaces}+`);
+  return values.flatMap((value) => {
+    // A separator that is not white space also ends an empty field.
+    const parts: readonly (string | undefined)[] = value.split(separator);
+    return parts.flatMap((part, at) => (at % 2 === 1 ? [] : [part || (parts[at + 1] ? '' : null)]));
+  });
+}
+
 function outputOf(shell: Shell, script: ParsedScript): string {
   let output = '';
   const streams = { input: { text: '' }, write: (text: string) => void (output += text) };
-  shell.status = shell.machine.run(shell.subshell(), script, streams);
+  shell.status = shell.machine.run(
+    Object.assign(shell.subshell(), { exitsOnError: false }),
+    script,
+    streams,
+  );
   return output;
 }
 

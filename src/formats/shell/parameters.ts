@@ -23,6 +23,8 @@ export function isEmpty(shell: Shell, text: string): boolean {
 export function expandParameter(words: Words, part: ParameterExpansionPart): readonly string[] {
   const { shell } = words;
   const { prefix, operation } = part;
+  if (prefix === '!' && part.index)
+    return (shell.variables.get(part.parameter) ?? []).map((_, at) => String(at));
   const name = prefix === '!' ? (valuesOf(shell, part.parameter)?.[0] ?? '') : part.parameter;
   const index = part.index && words.text(part.index);
   const values = index === undefined ? valuesOf(shell, name) : elementsOf(shell, name, index);
@@ -41,6 +43,8 @@ export function expandParameter(words: Words, part: ParameterExpansionPart): rea
     return [words.text(operand)];
   }
   const all = values ?? (index === '@' ? [] : ['']);
+  if (operation?.type === 'Slice' && (index === '@' || name === '@'))
+    return sliceOf(words, operation, name === '@' ? shell.parameters : all);
   return operation === undefined ? all : all.map((value) => transform(words, operation, value));
 }
 
@@ -68,9 +72,18 @@ function transform(words: Words, operation: ParameterOperation, value: string): 
   if (hasUnknown(value)) return unknown();
   if (operation.type === 'Remove')
     return without(value, operation.operator, new RegExp(`^${words.pattern(operation.operand)}$`));
-  if (operation.type !== 'Slice') return unknown();
-  const rest = value.slice(Number(words.text(operation.offset).replaceAll(/[()]/g, '')));
-  return operation.length ? rest.slice(0, Number(words.text(operation.length))) : rest;
+  return operation.type === 'Slice' ? sliceOf(words, operation, [...value]).join('') : unknown();
+}
+
+function sliceOf(
+  words: Words,
+  { offset, length }: Extract<ParameterOperation, { type: 'Slice' }>,
+  items: readonly string[],
+): readonly string[] {
+  const numberOf = (text: string): number =>
+    Number(words.shell.get(text) ?? text.replaceAll(/[()]/g, ''));
+  const rest = items.slice(numberOf(words.text(offset)));
+  return length ? rest.slice(0, numberOf(words.text(length))) : rest;
 }
 
 /** Removes the shortest or the longest matching prefix (`#`, `##`) or suffix (`%`, `%%`). */

@@ -7,7 +7,7 @@ import { baseName, folderOf } from './paths.ts';
 import { unknownResult } from './runCommand.ts';
 import { sed } from './sed.ts';
 import type { Call, Program, Status } from './Shell.ts';
-import { hasUnknown } from './Unknowns.ts';
+import { hasUnknown, TEXT_MAX } from './Unknowns.ts';
 
 /** These programs succeed, and their effects do not matter for a server's configuration. */
 const HARMLESS =
@@ -60,8 +60,16 @@ function printf(call: Call): Status {
   let text = '';
   for (let left = Infinity; values.length < left && (left === Infinity || values.length > 0);) {
     left = values.length;
-    text += unescaped(format).replaceAll(/%[-\d.]*([sdbq%])/g, (_, kind: string) =>
-      kind === '%' ? kind : (values.shift() ?? ''),
+    text += unescaped(format).replaceAll(
+      /%([-0]?)(\d*)[\d.]*([sdbq%])/g,
+      (_, flag: string, width: string, kind: string) => {
+        const given = kind === '%' ? kind : (values.shift() ?? '');
+        const [value, length] = [
+          kind === 'b' ? unescaped(given) : given,
+          Math.min(+width, TEXT_MAX),
+        ];
+        return flag === '-' ? value.padEnd(length) : value.padStart(length, flag || ' ');
+      },
     );
   }
   return print(call, text);

@@ -4,12 +4,12 @@ import { Expander } from './expand.ts';
 import { baseName } from './paths.ts';
 import { withRedirects } from './redirects.ts';
 import type { Call, Shell, Status, Streams } from './Shell.ts';
-import { hasUnknown } from './Unknowns.ts';
+import { hasUnknown, TEXT_MAX } from './Unknowns.ts';
 
 /** These limits end a script that loops or recurses without end. */
 const STEPS_MAX = 100_000;
 const DEPTH_MAX = 30;
-const TEXT_MAX = 2 ** 20;
+const ELEMENTS_MAX = 4_096;
 const DECLARATIONS = /^(?:export|local|declare|readonly|typeset)$/;
 const SEARCH_PATH = ['/usr/local/bin', '/usr/bin', '/bin'];
 
@@ -42,13 +42,13 @@ export function runCommand(shell: Shell, command: Command, streams: Streams): St
 function assign(words: Expander, { name, value, append, index }: Assignment): string {
   const { variables, machine } = words.shell;
   const old = variables.get(name) ?? [];
-  if (value.type === 'ArrayValue')
-    variables.set(name, [
-      ...(append ? old : []),
-      ...value.elements.flatMap((one) => words.fields(one)),
-    ]);
-  else {
-    const at = Math.min(old.length, Number(words.text(index)) || 0);
+  if (value.type === 'ArrayValue') {
+    const all = (append ? old : []).concat(value.elements.flatMap((one) => words.fields(one)));
+    const isLong = all.length > ELEMENTS_MAX || all.join('').length > TEXT_MAX;
+    variables.set(name, isLong ? [machine.unknowns.output(name)] : all);
+  } else {
+    const subscript = words.text(index);
+    const at = Math.min(old.length, Number(words.shell.get(subscript) ?? subscript) || 0);
     const text = (append ? (old[at] ?? '') : '') + words.text(value);
     variables.set(
       name,
@@ -129,6 +129,7 @@ export function runFile(shell: Shell, path: string, streams: Streams): Status {
   const { files, unknowns, onUnread } = shell.machine;
   const text = files.read(shell.pathOf(path));
   const isMissing = text.trim().length === 1 && hasUnknown(text);
+  if (/^#!.*sh +-[a-z]*e/.test(text)) shell.exitsOnError = true;
   if (!isMissing && !/^#!(?!.*sh\b)/.test(text))
     return runScript(shell, text, baseName(path), streams);
   onUnread(isMissing ? unknowns.nameIn(text) : path, shell.at);

@@ -10,6 +10,7 @@ import type { Runnable, Shell, Status, Streams } from './Shell.ts';
 /** The most iterations of a loop whose course is known, and of one that depends on an unknown. */
 const ITERATIONS_MAX = 1_024;
 const UNKNOWN_ITERATIONS_MAX = 2;
+const CAN_FAIL = /^(?:\w*Command|Pipeline|Subshell)$/;
 
 function runList(shell: Shell, list: Pick<CompoundList, 'commands'>, streams: Streams): Status {
   let status: Status = 0;
@@ -18,8 +19,25 @@ function runList(shell: Shell, list: Pick<CompoundList, 'commands'>, streams: St
     shell.offset = pos;
     status = shell.status = background
       ? runNode(shell.subshell(), command, { ...streams, isBackground: true })
-      : runNode(shell, command, streams);
+      : runOrExit(shell, command, streams);
   }
+  return status;
+}
+
+/** Applies `set -e`. A command whose result is unknown is taken to succeed. */
+function runOrExit(shell: Shell, node: Runnable, streams: Streams): Status {
+  const status = runNode(shell, node, streams);
+  const { type } = node.type === 'Redirected' ? node.command : node;
+  const hasFailed = typeof status === 'number' && status !== 0 && CAN_FAIL.test(type);
+  if (hasFailed && shell.exitsOnError && !shell.isInCondition) shell.jump ??= 'exit';
+  return status;
+}
+
+function runCondition(shell: Shell, node: Runnable, streams: Streams): Status {
+  const { isInCondition } = shell;
+  shell.isInCondition = true;
+  const status = runNode(shell, node, streams);
+  shell.isInCondition = isInCondition;
   return status;
 }
 
@@ -35,7 +53,7 @@ export function runNode(shell: Shell, node: Runnable, streams: Streams): Status 
     case 'Time':
       return node.command ? runNode(shell, node.command, streams) : 0;
     case 'Negation':
-      return Number(shell.isSuccess(node.command ? runNode(shell, node.command, streams) : 0));
+      return Number(shell.isSuccess(node.command ? runCondition(shell, node.command, streams) : 0));
     case 'Command':
       return runCommand(shell, node, streams);
     case 'Redirected':
@@ -50,7 +68,9 @@ export function runNode(shell: Shell, node: Runnable, streams: Streams): Status 
     case 'Subshell':
       return runList(shell.subshell(), node.body, streams);
     case 'If': {
-      const branch = shell.isSuccess(runList(shell, node.clause, streams)) ? node.then : node.else;
+      const branch = shell.isSuccess(runCondition(shell, node.clause, streams))
+        ? node.then
+        : node.else;
       return branch && !shell.isStopped ? runNode(shell, branch, streams) : 0;
     }
     case 'Case':
@@ -78,7 +98,8 @@ function runAndOr(shell: Shell, { commands, operators }: AndOr, streams: Streams
     if (shell.isStopped) break;
     if (at > 0 && shell.isSuccess(status) !== (operators[at - 1] === '&&')) continue;
     shell.offset = command.pos;
-    status = shell.status = runNode(shell, command, streams);
+    const run = at === commands.length - 1 ? runOrExit : runCondition;
+    status = shell.status = run(shell, command, streams);
   }
   return status;
 }
@@ -122,10 +143,13 @@ function nextOf(shell: Shell, loop: Loop, streams: Streams): (iteration: number)
       return (calculate(words, loop.test) ?? Number(at === 0)) !== 0;
     };
   const { asked } = shell.machine;
+  let before = '';
   return (at) => {
-    const isEndless = /^(?:true|:)\b/.test(shell.source.slice(loop.clause.pos, loop.clause.end));
-    if (at >= UNKNOWN_ITERATIONS_MAX && (isEndless || shell.machine.asked > asked)) return false;
-    return shell.isSuccess(runList(shell, loop.clause, streams)) === (loop.kind === 'while');
+    const state = JSON.stringify([...shell.variables, shell.parameters, streams.input.text.length]);
+    const isRepeating = state === before;
+    before = state;
+    if (at >= UNKNOWN_ITERATIONS_MAX && (isRepeating || shell.machine.asked > asked)) return false;
+    return shell.isSuccess(runCondition(shell, loop.clause, streams)) === (loop.kind === 'while');
   };
 }
 
@@ -141,7 +165,7 @@ function runLoop(
     runArguments(shell, [':'], streams);
     status = runList(shell, body, streams);
     const { jump } = shell;
-    if (jump === 'break' || jump === 'continue') shell.jump = null;
+    if ((jump === 'break' || jump === 'continue') && --shell.loopsToLeave <= 0) shell.jump = null;
     if (jump === 'break') break;
   }
   return status;

@@ -12,7 +12,7 @@ import { runNode } from '../../../src/formats/shell/runNode.ts';
 import { Shell, type Machine } from '../../../src/formats/shell/Shell.ts';
 import { hasUnknown, Unknowns } from '../../../src/formats/shell/Unknowns.ts';
 import { readAsFiles } from '../../support/gatherTexts.ts';
-import { KNOWN_DIFFERENCES, SCRIPTS, UNSUPPORTED } from './scripts.ts';
+import { SCRIPTS, UNSUPPORTED } from './scripts.ts';
 
 const ENVIRONMENT = { HOSTNAME: 'cache-node-12', EMPTY: '' };
 const ROOT = mkdtempSync(join(tmpdir(), 'slotscope-shell-'));
@@ -57,10 +57,6 @@ describe.skipIf(runBash(':').error)('the output equals that of bash', () => {
     expect([stdout === '', stderr]).toEqual([false, '']);
     expect(evaluate(script)).toEqual({ output: stdout, unread: [] });
   });
-
-  test.fails.each(Object.entries(KNOWN_DIFFERENCES))('known difference: %s', (_, script) => {
-    expect(evaluate(script).output).toBe(runBash(script).stdout);
-  });
 });
 
 test.each(UNSUPPORTED)('the output is marked as unknown: %s', (script) => {
@@ -104,4 +100,11 @@ test('a container whose script never starts its server is not passed in silence'
   expect(all).toContainEqual(
     expect.objectContaining({ code: expect.stringMatching(/^unknown/), severity: 'warning' }),
   );
+});
+
+test.each([
+  'x=(a); while [ 1 ]; do x=("${x[@]}" "${x[@]}"); done; echo "${x[@]}"',
+  'echo a > f; for i in {1..40}; do cat f f > g; cp g f; done; cat f',
+])('a value that doubles in a loop becomes unknown: %s', (script) => {
+  expect(hasUnknown(evaluate(script).output)).toBe(true);
 });

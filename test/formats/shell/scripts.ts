@@ -54,6 +54,24 @@ export const SCRIPTS: Readonly<Record<string, string>> = {
   'source and eval': `echo 'a=1' > f; . ./f; eval "b=\\$a$a"; echo $a $b`,
   exit: 'echo a; f() { exit 0; }; f; echo b',
   'array indices': 'a=(x y z); i=2; a[1]=q; echo "${a[@]}" ${a[i]} ${a[$i]} ${a[-1]}',
+  'the field separator': `a=x,y,,z; IFS=,; printf '[%s]' $a`,
+  'array slices': 'a=(x y z); echo "${a[@]:1}" "${a[@]:0:2}"',
+  'nested loops': 'for a in 1 2; do for b in 1 2; do echo $a$b; break 2; done; done',
+  'a loop that ends with break':
+    'i=0; while true; do i=$((i + 1)); [ $i = 6 ] && break; done; echo $i',
+  'set -e': 'set -e; echo a; false || echo b; false; echo c',
+  'slices of the positional parameters': 'set -- aa bb cc; echo "${@:2}"',
+  'the keys of an array': 'a=(x y); echo "${!a[@]}"',
+  'an assignment to a calculated index': 'a=(x y); i=1; a[i]=q; echo "${a[@]}"',
+  'field widths in printf': "printf '%03d %-4s|' 7 x",
+  'escapes in an argument of printf': "printf '%b' 'a\\n'",
+  'set -e in conditions and lists':
+    'set -e; f() { false; echo f; }; if f; then echo y; fi; false && echo n; ! true; x=$(false; echo s); echo $x; true && false; echo n',
+  'the option -e of a shell':
+    "bash -ec 'echo a; (false; echo n); echo n'; set -o errexit; set +e; false; echo b",
+  'continue in an outer loop':
+    'for a in 1 2; do for b in 1 2; do continue 2; echo n; done; echo n; done; echo $a$b',
+  'separators beside white space': `a=' x , y,,z, '; IFS=', '; printf '[%s]' $a; IFS=; printf '[%s]' $a`,
 };
 
 /** The evaluator does not implement these features, and must say that it does not know the output. */
@@ -67,18 +85,3 @@ export const UNSUPPORTED: readonly string[] = [
   'basename /a/b.conf .conf',
   'date +%s',
 ];
-
-/** The evaluator still prints a wrong output for these scripts. A corrected one belongs in `SCRIPTS`. */
-export const KNOWN_DIFFERENCES: Readonly<Record<string, string>> = {
-  'the field separator': `a=x,y,,z; IFS=,; printf '[%s]' $a`,
-  'array slices': 'a=(x y z); echo "${a[@]:1}" "${a[@]:0:2}"',
-  'nested loops': 'for a in 1 2; do for b in 1 2; do echo $a$b; break 2; done; done',
-  'a loop that ends with break':
-    'i=0; while true; do i=$((i + 1)); [ $i = 6 ] && break; done; echo $i',
-  'set -e': 'set -e; echo a; false || echo b; false; echo c',
-  'slices of the positional parameters': 'set -- aa bb cc; echo "${@:2}"',
-  'the keys of an array': 'a=(x y); echo "${!a[@]}"',
-  'an assignment to a calculated index': 'a=(x y); i=1; a[i]=q; echo "${a[@]}"',
-  'field widths in printf': "printf '%03d %-4s|' 7 x",
-  'escapes in an argument of printf': "printf '%b' 'a\\n'",
-};
