@@ -24,6 +24,13 @@ export class Deployed {
     this.members = open.twin.labels.flatMap((label) => byLabel.get(label) ?? []);
   }
 
+  /** Whether the files have an error that the twin, which always starts, does not show. */
+  get isBroken(): boolean {
+    return (this.read.reading.facts ?? []).some(
+      ({ severity, code }) => severity === 'error' && code !== 'noPersistence',
+    );
+  }
+
   /** Whether a failure hits only one pod, so that no placement could avoid it. */
   isOnePod({ place }: Loss): boolean {
     return new Set(place.nodes.map((node) => this.members[node]?.pod)).size === 1;

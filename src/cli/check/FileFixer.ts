@@ -31,6 +31,8 @@ const EDITS_MAX = 3;
 /** A failover takes up to this much longer than the timeout. A cluster needs up to one more timeout to agree. */
 const ELECTION_MS = 3_000;
 const TIMEOUT_MS_MIN = 1_000;
+const IS_GONE = 'the edited files no longer have this problem';
+const OTHER_ERRORS = `${IS_GONE}, but their other errors remain`;
 
 export class FileFixer {
   readonly #start: Deployed;
@@ -77,9 +79,8 @@ export class FileFixer {
     return this.#reach((now) => {
       const same = now.read.reading.facts?.find(({ code }) => code === fact.code);
       if (same !== undefined) return repairOf(now.read, same);
-      return now.open.isServing
-        ? 'the edited files no longer have this problem, and accept writes'
-        : null;
+      if (now.isBroken) return OTHER_ERRORS;
+      return now.open.isServing ? `${IS_GONE}, and accept writes` : null;
     });
   }
 
@@ -145,12 +146,15 @@ export class FileFixer {
   ): TestedFix {
     // A later value of a key replaces the earlier one.
     const last = new Map(settings.map((setting) => [setting.replace(/:? \S+$/, ''), setting]));
-    const list = new Intl.ListFormat('en-GB').format(last.values());
+    const byVerb = Map.groupBy(last.values(), (setting) => (/[ =]/.test(setting) ? 'Set' : 'Add'));
+    const steps = [...byVerb].map(
+      ([verb, own]) => `${verb} ${new Intl.ListFormat('en-GB').format(own)}.`,
+    );
     const diffs = [...edited].map(([file, text]) =>
       diffOf(file, this.#start.read.texts.get(file) ?? '', text),
     );
     return {
-      fix: `${settings.every((one) => !/[ =]/.test(one)) ? 'Add' : 'Set'} ${list}. Tested: ${result}.`,
+      fix: `${steps.join(' ')} Tested: ${result}.`,
       diff: diffs.join('\n'),
     };
   }
@@ -166,9 +170,8 @@ function survival(now: Deployed, failure: string): string | null {
     (one) => one.place.masters.length > 0 && now.isOnePod(one),
   );
   const result = loss && now.open.isServing ? now.open.simulate(loss) : null;
-  return result?.unserved === 0 && result.servedAfterUs >= 0
-    ? resumption(result.outageUs, failure)
-    : null;
+  if (result?.unserved !== 0 || result.servedAfterUs < 0) return null;
+  return now.isBroken ? OTHER_ERRORS : resumption(result.outageUs, failure);
 }
 
 function remove(read: ReadDeployment, obstacles: readonly Obstacle[]): Change | null {

@@ -89,10 +89,7 @@ async function simulate(
   editing: Editing | null,
   { t, onProgress, outageUsMax }: CheckSettings,
 ): Promise<Omit<Checked, 'deployment'> & Pick<CheckedDeployment, 'verdict'>> {
-  const facts = editing?.deployed.read.reading.facts ?? [];
-  const isBroken = facts.some(
-    ({ severity, code }) => severity === 'error' && code !== 'noPersistence',
-  );
+  const isBroken = editing?.deployed.isBroken === true;
   // If those errors stop the twin too, every further finding would have the same cause.
   if (isBroken && !open.isServing)
     return { verdict: NOT_AS_WRITTEN, findings: [], remedies: [], failures: [] };

@@ -26,7 +26,7 @@ export function setKeys(settings: readonly Setting[]): Change | null {
   if (edits.length === 0 || edits.includes(null)) return null;
   return {
     settings: changed.map(([{ path }, value]) =>
-      typeof value === 'object' ? path : `${path}: ${JSON.stringify(value).replaceAll('"', '')}`,
+      typeof value === 'object' ? path : `${path}: ${value === '' ? '""' : String(value)}`,
     ),
     edits: edits.filter((edit) => edit !== null),
   };
