@@ -50,6 +50,8 @@ export const chinese: Translated<typeof english> = {
   wrongHost_fix: '请把它改为 {{master}}，或该服务器的其他名称。',
   ownReplica: '{{name}} 被配置为自己的副本，因此不接受写入。',
   ownReplica_fix: '启动第一个 Pod 时不要设置 replicaof。',
+  chartRejects: 'Helm 无法渲染 {{product}}，因为 {{key}} 缺失、为 null，或与其他值冲突。',
+  chartRejects_fix: '请修正 {{key}}。helm template 会显示原因。',
   otherReplication: 'redisReplicationName 是 {{name}}，因此这些哨兵没有监控 {{names}}。',
   otherReplication_fix: '请把 redisReplicationName 设为 RedisReplication 的名称。',
   sentinelReadOnly: '{{name}} 的哨兵启动时就会退出，因为 {{path}} 位于只读卷上。',

@@ -60,6 +60,9 @@ export const english = {
   wrongHost_fix: 'Replace it by {{master}}, or by another name of that server.',
   ownReplica: '{{name}} is configured as a replica of itself, so it accepts no writes.',
   ownReplica_fix: 'Start the first pod without replicaof.',
+  chartRejects:
+    'Helm cannot render {{product}}, because {{key}} is missing, null or in conflict with another value.',
+  chartRejects_fix: 'Correct {{key}}. helm template prints the reason.',
   otherReplication:
     'redisReplicationName is {{name}}, so these Sentinels do not monitor {{names}}.',
   otherReplication_fix: 'Set redisReplicationName to the name of the RedisReplication.',

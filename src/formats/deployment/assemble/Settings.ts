@@ -93,8 +93,10 @@ export class Settings {
           isMalformed(line) ||
           (hasUnknown(line.text) && RELEVANT.test(nameOf(line))),
       ).length;
+    const openMonitors = (lines: readonly Line[]): number =>
+      monitorsIn(lines).filter(({ text }) => hasUnknown(text)).length;
     const [best = [], ...others] = (fitting.length > 0 ? fitting : member.variants).toSorted(
-      (a, b) => unknownsIn(a) - unknownsIn(b),
+      (a, b) => unknownsIn(a) - unknownsIn(b) || openMonitors(a) - openMonitors(b),
     );
     const relevant = (lines: readonly Line[]) =>
       lines.filter((line) => RELEVANT.test(nameOf(line)) && !hasUnknown(line.text));

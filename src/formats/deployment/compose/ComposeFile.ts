@@ -1,4 +1,5 @@
 /** Combines Compose files as Compose does: `.env`, overrides, `include`, `extends` and profiles. */
+import { joinPath } from '../../shell/paths.ts';
 import { fact } from '../../texts/TextReading.ts';
 import type { Variable } from '../container/Container.ts';
 import type { Project } from '../Project.ts';
@@ -9,6 +10,8 @@ import { interpolate, variablesIn } from './variables.ts';
 
 const REPLACED_LISTS: ReadonlySet<string> = new Set(['command', 'entrypoint', 'test']);
 const DEPTH_MAX = 16;
+
+type Variables = ReadonlyMap<string, Variable>;
 
 /** The first format had its services at the top level. */
 export function servicesOf(root: Tree): Tree {
@@ -27,22 +30,29 @@ export function isCompose(root: Tree): boolean {
 
 export class ComposeFile {
   readonly root: Tree;
-  readonly variables: ReadonlyMap<string, Variable>;
+  readonly variables: Variables;
   /** The variables that the Redis services' strings use without a value, by the place of the string. */
   readonly unset: { readonly name: string; readonly file: string; readonly line: number }[] = [];
   readonly #project: Project;
+  readonly #layers: readonly string[];
 
   constructor(layers: readonly Tree[], project: Project) {
     this.#project = project;
+    this.#layers = layers.map(({ at }) => at.file);
     const dotenv = project.open(layers[0]?.at.file ?? '', '.env');
     this.variables =
       dotenv === null ? new Map() : variablesIn(dotenv, (name) => this.unknown(name));
-    this.root = layers.map((layer) => this.#loaded(layer, 0)).reduce(merge);
+    this.root = layers.map((layer) => this.#loaded(layer, this.variables, 0)).reduce(merge);
   }
 
   /** Compose also takes variables from the shell that runs it, so one without a value is unknown. */
   unknown(name: string): string {
     return this.#project.unknowns.value(`$${name}`);
+  }
+
+  /** Returns the file to which a path is relative. For an override, that is the project's first file. */
+  baseOf({ at: { file } }: Tree): string {
+    return this.#layers.includes(file) ? (this.#layers[0] ?? file) : file;
   }
 
   /** Returns the services whose profiles are active. */
@@ -62,56 +72,76 @@ export class ComposeFile {
     });
   }
 
-  #loaded(given: Tree, depth: number): Tree {
-    const root = this.#interpolated(given);
+  #loaded(given: Tree, variables: Variables, depth: number): Tree {
+    const root = this.#interpolated(given, variables);
     const services = servicesOf(root);
     const resolved = services.with({
       content: new Map(
-        services.entries.map(([name, one]) => [name, this.#extended(one, services, depth)]),
+        services.entries.map(([name, one]) => [
+          name,
+          this.#extended(one, services, variables, depth),
+        ]),
       ),
     });
     const own = root.with({
       content: new Map([...(services === root ? [] : root.entries), ['services', resolved]]),
     });
-    const paths = root.get('include').items.flatMap((item) => {
-      const path = item.isMap ? item.get('path') : item;
-      return path.isList ? path.items : [path];
-    });
-    return [...paths.map((path) => this.#loaded(this.#open(path, depth), depth + 1)), own].reduce(
-      merge,
-    );
+    const included = root
+      .get('include')
+      .items.flatMap((item) => this.#included(item, variables, depth));
+    return [...included, own].reduce(merge);
   }
 
-  #interpolated(tree: Tree): Tree {
+  /** An included project has a `.env` file of its own, for the variables that are not yet set. */
+  #included(item: Tree, outer: Variables, depth: number): readonly Tree[] {
+    const paths = listOf(item.isMap ? item.get('path') : item);
+    const folder = item.get('project_directory').peek || joinPath(paths[0]?.peek ?? '', '..');
+    const names = item.has('env_file')
+      ? listOf(item.get('env_file')).map(({ peek }) => peek)
+      : [joinPath(folder, '.env')];
+    const own = names
+      .flatMap((name) => this.#project.open(this.baseOf(item), name) ?? [])
+      .flatMap((file) => [...variablesIn(file, (name) => this.unknown(name), outer)]);
+    const variables = new Map([...own, ...outer]);
+    return paths.map((path) => this.#loaded(this.#open(path, depth), variables, depth + 1));
+  }
+
+  #interpolated(tree: Tree, variables: Variables): Tree {
     return mapStrings(tree, (text, at) => {
       const lookUp = (name: string): string | undefined => {
-        if (!this.variables.has(name)) this.unset.push({ name, ...at });
-        return this.variables.get(name)?.value;
+        if (!variables.has(name)) this.unset.push({ name, ...at });
+        return variables.get(name)?.value;
       };
       return interpolate(text, lookUp, (name) => this.unknown(name));
     });
   }
 
   #open(path: Tree, depth: number): Tree {
-    const file = depth < DEPTH_MAX ? this.#project.open(path.at.file, path.text() ?? '') : null;
+    const file =
+      depth < DEPTH_MAX ? this.#project.open(this.baseOf(path), path.text() ?? '') : null;
     const [root] = file === null ? [] : parseYaml(file.at.file, file.text);
     if (root === undefined) throw new Refusal('refuseReference', path.at, { name: path.peek });
     return root;
   }
 
-  #extended(service: Tree, siblings: Tree, depth: number): Tree {
+  #extended(service: Tree, siblings: Tree, variables: Variables, depth: number): Tree {
     const own = withMapOf(service, 'environment');
     const reference = own.get('extends').ignore();
     if (reference.isEmpty) return own;
     const name = reference.peek || reference.get('service').peek;
     const services = reference.has('file')
-      ? servicesOf(this.#interpolated(this.#open(reference.get('file'), depth)))
+      ? servicesOf(this.#interpolated(this.#open(reference.get('file'), depth), variables))
       : siblings;
     const base = services.child(name);
     if (!base.isMap || depth >= DEPTH_MAX)
       throw new Refusal('refuseReference', reference.at, { name });
-    return merge(this.#extended(base, services, depth + 1), own);
+    return merge(this.#extended(base, services, variables, depth + 1), own);
   }
+}
+
+/** Many keys take either one value or a list. */
+export function listOf(tree: Tree): readonly Tree[] {
+  return tree.isList ? tree.items : [tree];
 }
 
 function merge(base: Tree, over: Tree): Tree {

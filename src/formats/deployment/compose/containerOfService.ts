@@ -7,9 +7,12 @@ import { imageOf } from '../container/images.ts';
 import type { Project } from '../Project.ts';
 import type { Storage } from '../Workload.ts';
 import type { Tree } from '../yaml/Tree.ts';
-import { withMapOf, type ComposeFile } from './ComposeFile.ts';
+import { listOf, withMapOf, type ComposeFile } from './ComposeFile.ts';
 import { readDockerfile, stockImage, type BuiltImage } from './dockerfile.ts';
 import { variablesIn } from './variables.ts';
+
+const WORD = /(?:"(?:\\.|[^"\\])*"|'[^']*'|`[^`]*`|\$\([^)]*\)|\\.|[^\s"'\\;&|<>])+|[;&|<>]/gs;
+const ESCAPES: Readonly<Record<string, string>> = { n: '\n', t: '\t' };
 
 export function containerOfService(
   name: string,
@@ -35,7 +38,7 @@ export function containerOfService(
       ...variablesOf(service.get('environment'), compose),
     ]),
     mounts: [
-      ...service.get('volumes').items.flatMap((item) => mountOf(item, project)),
+      ...service.get('volumes').items.flatMap((item) => mountOf(item, compose, project)),
       ...grantedFiles(service, 'configs', compose, project),
       ...grantedFiles(service, 'secrets', compose, project),
     ],
@@ -55,12 +58,12 @@ function imageOfService(service: Tree, compose: ComposeFile, project: Project): 
   const file = build.isEmpty
     ? null
     : inline.isEmpty
-      ? project.open(build.at.file, path)
+      ? project.open(compose.baseOf(build), path)
       : inline.placedText();
   if (file === null) return imageBeside(named, project) ?? named;
   const args = variablesOf(withMapOf(build.ignore(), 'args').get('args'), compose);
   return readDockerfile(file, args, (source) =>
-    hostVolume(build.at.file, joinPath(context, source), project),
+    hostVolume(compose.baseOf(build), joinPath(context, source), project),
   );
 }
 
@@ -78,15 +81,23 @@ function imageBeside({ image }: BuiltImage, project: Project): BuiltImage | unde
     : readDockerfile(file, new Map(), (source) => hostVolume(file.at.file, source, project));
 }
 
-/** Compose splits a string as a shell would, but runs no shell. */
+function unescaped(text: string): string {
+  return text.replaceAll(/\\(.)/gs, (_, letter: string) => ESCAPES[letter] ?? letter);
+}
+
+/**
+ * Compose splits a string as a shell would, but runs no shell. It drops everything from the first
+ * operator on, such as `&&` or `>`.
+ */
 function wordsOf(command: Tree): readonly PlacedText[] {
   if (command.isList) return command.items.map((item) => item.placedText());
   const whole = command.placedText();
-  return [...whole.text.matchAll(/(?:"(?:\\.|[^"\\])*"|'[^']*'|\\.|[^\s"'\\])+/gs)].map((word) => {
+  const words = [...whole.text.matchAll(WORD)];
+  const end = words.findIndex(({ index }) => /^(?:[;&|<>]|\d+>)/.test(whole.text.slice(index)));
+  return words.slice(0, end < 0 ? undefined : end).map((word) => {
     const text = word[0].replaceAll(
-      /"((?:\\.|[^"\\])*)"|'([^']*)'|\\(.)/gs,
-      (_, double?: string, single?: string, escaped?: string) =>
-        double?.replaceAll(/\\(["\\$`\n])/g, '$1') ?? single ?? escaped ?? '',
+      /"((?:\\.|[^"\\])*)"|'([^']*)'|\\./gs,
+      (part, double?: string, single?: string) => single ?? unescaped(double ?? part),
     );
     const lines = whole.isPacked ? 0 : whole.text.slice(0, word.index).split('\n').length - 1;
     return { ...whole, text, at: { ...whole.at, line: whole.at.line + lines } };
@@ -103,23 +114,19 @@ function variablesOf(map: Tree, compose: ComposeFile): ReadonlyMap<string, Varia
   return new Map(entries);
 }
 
-/** A file that is missing stays unread, and is thus reported. */
+/** A required file that is missing stays unread, and is thus reported. */
 function filesOfVariables(
   given: Tree,
   compose: ComposeFile,
   project: Project,
 ): readonly [string, Variable][] {
-  return (given.isList ? given.items : [given]).flatMap((item) => {
+  return listOf(given).flatMap((item) => {
     const path = item.isMap ? item.ignore('required format').get('path') : item;
-    const file = path.read((text) => project.open(item.at.file, text) ?? undefined);
+    const file = path.read((text) => project.open(compose.baseOf(item), text) ?? undefined);
+    if (item.get('required').flag() === false) item.ignore();
     return file === undefined
       ? []
-      : [
-          ...variablesIn(
-            file,
-            (name) => compose.variables.get(name)?.value ?? compose.unknown(name),
-          ),
-        ];
+      : [...variablesIn(file, (name) => compose.unknown(name), compose.variables)];
   });
 }
 
@@ -154,11 +161,11 @@ function storageOf(item: Tree): readonly [string, Storage] {
   ];
 }
 
-function mountOf(item: Tree, project: Project): readonly Mount[] {
+function mountOf(item: Tree, compose: ComposeFile, project: Project): readonly Mount[] {
   const [source = '', path = '', mode = ''] = partsOf(item);
   if (path === '') return [];
   const isNamed = /^(?:\w[\w.-]*)?$/.test(source) && item.get('type').peek !== 'bind';
-  const volume = isNamed ? emptyVolume(path) : hostVolume(item.at.file, source, project);
+  const volume = isNamed ? emptyVolume(path) : hostVolume(compose.baseOf(item), source, project);
   item.ignore();
   // A named volume starts with the image's files at its path, so it hides nothing.
   return isNamed && !mode.includes('ro')
@@ -184,7 +191,7 @@ function grantedFiles(
       const definition = compose.root.get(kind).child(name);
       const content = definition.get('content');
       const file = content.isEmpty
-        ? project.open(definition.at.file, definition.get('file').peek || '/')
+        ? project.open(compose.baseOf(definition), definition.get('file').peek || '/')
         : content.placedText();
       const volume = {
         name: definition.get('file').peek || name,

@@ -16,7 +16,7 @@ import { containerOfService } from './containerOfService.ts';
 import { isForSwarm, swarmPlacement } from './swarmPlacement.ts';
 
 const IRRELEVANT = `x-* annotations attach blkio_config cap_* cgroup* cpu* credential_spec depends_on develop device* dns* domainname
-  expose extra_hosts external_links gpus group_add healthcheck init ipc isolation label* links logging log_* mac_address
+  expose extends extra_hosts external_links gpus group_add healthcheck init ipc isolation label* links logging log_* mac_address
   mem_reservation mem_swappiness memswap_limit oom_* pid pids_limit platform privileged profiles pull_* read_only restart runtime
   security_opt shm_size stdin_open stop_* storage_opt sysctls tmpfs tty ulimits user userns_mode uts networks ports
   deploy.labels deploy.restart_policy deploy.*_config deploy.endpoint_mode deploy.resources.reservations

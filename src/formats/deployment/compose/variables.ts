@@ -8,16 +8,20 @@ export type LookUp = (name: string) => string | undefined;
 const ASSIGNMENT =
   /^\s*(?:export\s+)?([\w.-]+)\s*[=:]\s*(?:"((?:\\.|[^"\\])*)"|'([^']*)'|(.*?))\s*(?:\s#.*)?$/;
 
+/** @param outer the variables that the file may use, which take precedence over its own */
 export function variablesIn(
   { text, at }: PlacedText,
   unset: (name: string) => string,
+  outer: ReadonlyMap<string, Variable> = new Map(),
 ): ReadonlyMap<string, Variable> {
   const variables = new Map<string, Variable>();
   for (const [index, line] of text.split('\n').entries()) {
     const [, name, double, single, bare = ''] = ASSIGNMENT.exec(line) ?? [];
     if (name === undefined) continue;
     const given = double?.replaceAll(/\\(["\\])/g, '$1') ?? bare;
-    const value = single ?? interpolate(given, (other) => variables.get(other)?.value, unset);
+    const value =
+      single ??
+      interpolate(given, (other) => (outer.get(other) ?? variables.get(other))?.value, unset);
     variables.set(name, { value, at: { ...at, line: index + 1 } });
   }
   return variables;

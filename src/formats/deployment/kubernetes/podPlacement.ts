@@ -33,8 +33,15 @@ export function topologyOf(key: string): Topology {
   return labelOf(key) === 'zone' ? 'zone' : 'machine';
 }
 
-/** @param spec a pod's spec, or the values of a chart that have the same keys */
-export function podPlacement(spec: Tree, affinity = spec.get('affinity')): Placement {
+/**
+ * @param spec a pod's spec, or the values of a chart that have the same keys
+ * @param preset the labels that a chart requires of a machine in addition
+ */
+export function podPlacement(
+  spec: Tree,
+  affinity = spec.get('affinity'),
+  preset: Placement['allowed'] = new Map(),
+): Placement {
   const constraints = spec.get('topologySpreadConstraints');
   const rules = embedded(affinity);
   rules.ignore(`*.${PREFERRED}`);
@@ -42,7 +49,11 @@ export function podPlacement(spec: Tree, affinity = spec.get('affinity')): Place
     .get('nodeSelector')
     .ignore()
     .entries.map(([key, { peek }]) => [labelOf(key), [peek]] as const);
-  const allowed = new Map([...selector, ...requiredNodes(rules.get(`nodeAffinity.${REQUIRED}`))]);
+  const allowed = new Map([
+    ...selector,
+    ...preset,
+    ...requiredNodes(rules.get(`nodeAffinity.${REQUIRED}`)),
+  ]);
   const zones = allowed.get('zone')?.length ?? ASSUMED_ZONES;
   const spreads = embedded(constraints).items;
   return {

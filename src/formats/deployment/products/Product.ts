@@ -5,6 +5,7 @@ import { fact, type Fact } from '../../texts/TextReading.ts';
 import { linesIn, optionLines } from '../container/serverLines.ts';
 import type { Resources } from '../kubernetes/Resources.ts';
 import { checkedCount, unknownKeys, type Project } from '../Project.ts';
+import { problemAt } from '../Refusal.ts';
 import type {
   Line,
   MemoryLimit,
@@ -67,7 +68,9 @@ export class Product {
     return this.fixed(`requirepass ${this.password}`, `masterauth ${this.password}`);
   }
 
-  count(key: Tree, fallback: number): number {
+  /** @param removed the number that results if null removes the chart's default */
+  count(key: Tree, fallback: number, removed = fallback): number {
+    if (isRemoved(key)) return removed;
     const stated = key.count();
     if (stated === undefined) this.#defaults.add(`${key.path}=${fallback}`);
     return stated ?? fallback;
@@ -76,6 +79,26 @@ export class Product {
   /** Returns `start` followed by the number at a key. */
   setting(start: string, key: Tree, fallback: number): Line {
     return { text: `${start} ${this.count(key, fallback)}`, at: key.at, key };
+  }
+
+  /** Like `setting`, for a template that prints the value as it is. */
+  printed(start: string, key: Tree, fallback: number): Line {
+    const line = this.setting(start, key, fallback);
+    const isPrinted = isRemoved(key) || key.count() !== undefined;
+    return isPrinted ? { ...line, text: `${start} ${helmText(key)}`.trim() } : line;
+  }
+
+  /** Reports a key because of which Helm cannot render the chart. */
+  reject(key: Tree): void {
+    const params = { product: this.#label, key: key.path };
+    this.facts.push(
+      problemAt('error', 'chartRejects', `${this.release.name}/${key.path}`, key.at, params),
+    );
+  }
+
+  /** Notes a key that the chart does not pass on. */
+  unused(key: Tree): void {
+    if (!key.isEmpty) this.facts.push(fact('assumeUnusedKey', { key: key.ignore().path }));
   }
 
   fixed(...texts: readonly string[]): readonly Line[] {
@@ -115,9 +138,9 @@ export class Product {
     return [...names].toSorted().flatMap((name) => {
       const own = key.child(name);
       if (!own.isPresent) this.#defaults.add(`${own.path}=${defaults[name]}`);
-      if (own.parts.content === null) return [];
+      if (isRemoved(own) && name in defaults) return [];
       const values = own.isList
-        ? own.texts()
+        ? own.items.map(helmText)
         : [own.isPresent ? helmText(own) : (defaults[name] ?? '')];
       return values.map((value) => ({
         text: `${startOf(name)} ${this.#rendered(value)}`.trim(),
@@ -211,10 +234,25 @@ export class Product {
   }
 }
 
-/** Helm prints an unquoted `yes` as `true`, which a server then rejects. */
-function helmText(key: Tree): string {
-  const flag = key.parts.syntax?.style === 'plain' ? key.flag() : undefined;
-  return flag === undefined ? (key.text() ?? '') : String(flag);
+/** Helm removes the chart's default for a key whose value is null. */
+export function isRemoved(key: Tree): boolean {
+  return key.parts.content === null;
+}
+
+/** Reads a switch that is on in the chart's default values. */
+export function isLeftOn(key: Tree): boolean {
+  return key.flag() ?? !isRemoved(key);
+}
+
+/** Helm prints an unquoted `yes` as `true` and 1000000 as `1e+06`, which a server then rejects. */
+export function helmText(key: Tree): string {
+  const text = key.text() ?? '';
+  if (key.parts.syntax?.style !== 'plain') return text;
+  if (/^[1-9]\d{6,}$/.test(text))
+    return Number(text)
+      .toExponential()
+      .replace(/\+(?=\d$)/, '+0');
+  return String(key.flag() ?? text);
 }
 
 /** Marks the blocks as irrelevant that are switched off. One that is on stays unread, and is reported. */

@@ -1,10 +1,9 @@
 /** Bitnami's redis and valkey charts. Source: their templates, at versions 23.1.1 and 4.0.2. */
-import { fact } from '../../texts/TextReading.ts';
 import type { Line, Resolved, Size } from '../Workload.ts';
 import { setKeys, type Setting } from '../yaml/setKeys.ts';
 import type { Tree } from '../yaml/Tree.ts';
 import { bitnamiLabels, bitnamiMemory, bitnamiPlacement, IRRELEVANT } from './bitnamiPods.ts';
-import { ignoreIfOff, Product, type PodSet, type Release } from './Product.ts';
+import { ignoreIfOff, isLeftOn, isRemoved, Product, type PodSet, type Release } from './Product.ts';
 
 const IRRELEVANT_FOR_SENTINEL = `image get*Timeout automateClusterRecovery *ShutdownWaitFailover
   replicaSyncCheck masterService externalAccess usePassword staticID initialCheckTimeout
@@ -60,7 +59,8 @@ export function bitnami(release: Release, chart: Keys['chart']): Resolved {
     : architecture.oneOf('standalone', 'replication') === 'standalone';
   const hasSentinel = values.get('sentinel.enabled').flag() === true && !isStandalone;
   const countKey = values.get(keys.replicaCount);
-  const count = isStandalone ? 0 : product.count(countKey, isOld ? 2 : 3);
+  const count = isStandalone ? 0 : product.count(countKey, isOld ? 2 : 3, 1);
+  if (!isOld) checkSwitches(product, isStandalone, hasSentinel);
   values.ignore(
     `${IRRELEVANT} auth.password auth.existingSecret* auth.usePasswordFile* auth.sentinel auth.acl`,
   );
@@ -79,7 +79,7 @@ export function bitnami(release: Release, chart: Keys['chart']): Resolved {
   ];
   for (const block of unused.map((path) => values.get(path)))
     if (block.unread().length > 0 && block.get('enabled').unread().length === 0)
-      product.facts.push(fact('assumeUnusedKey', { key: block.ignore().path }));
+      product.unused(block);
   const resize = (size: Size) => {
     const settings: Setting[] = isStandalone ? [[architecture, isOld ? true : 'replication']] : [];
     const pods = Math.max(count, size.replicas + 1, size.sentinels);
@@ -90,6 +90,16 @@ export function bitnami(release: Release, chart: Keys['chart']): Resolved {
     ]);
   };
   return product.finish(sets, resize);
+}
+
+/** The chart refuses Sentinel without replication, and its templates fail on some null switches. */
+function checkSwitches(product: Product, isStandalone: boolean, hasSentinel: boolean): void {
+  const { values } = product.release;
+  const [sentinel, auth] = [values.get('sentinel.enabled'), values.get('auth.enabled')];
+  if (isStandalone && sentinel.flag()) product.reject(sentinel);
+  if (isRemoved(auth)) product.reject(auth);
+  if (hasSentinel && isLeftOn(auth) && isRemoved(values.get('auth.sentinel')))
+    product.reject(values.get('auth.sentinel'));
 }
 
 function hasLogin({ release }: Product, keys: Keys): boolean {
@@ -127,7 +137,7 @@ function podSet(
   const image = product.image(release.values.get('image'), keys.chart);
   const hasPresets =
     keys.replica !== 'slave' && (keys.chart === 'valkey' || (release.version ?? Infinity) >= 19);
-  const server = product.process('server', image, lines, bitnamiMemory(block, hasPresets));
+  const server = product.process('server', image, lines, bitnamiMemory(product, block, hasPresets));
   const labels = bitnamiLabels(release, keys.chart, block, component);
   return {
     suffix: component,
@@ -177,29 +187,29 @@ function nodes(product: Product, keys: Keys, count: number): PodSet {
   const ownLogin =
     values.get('auth.sentinel').flag() === false ? [] : [`requirepass ${product.password}`];
   const lines = [
-    product.setting(
+    ...product.fixed('sentinel announce-hostnames yes', 'sentinel resolve-hostnames yes'),
+    product.printed(
       `sentinel monitor ${name} ${product.podName('node', 0)} 6379`,
       sentinel.get('quorum'),
       2,
     ),
-    product.setting(
+    product.printed(
       `sentinel down-after-milliseconds ${name}`,
       sentinel.get('downAfterMilliseconds'),
       60_000,
     ),
-    product.setting(`sentinel failover-timeout ${name}`, sentinel.get('failoverTimeout'), 180_000),
-    product.setting(`sentinel parallel-syncs ${name}`, sentinel.get('parallelSyncs'), 1),
+    product.printed(`sentinel failover-timeout ${name}`, sentinel.get('failoverTimeout'), 180_000),
+    product.printed(`sentinel parallel-syncs ${name}`, sentinel.get('parallelSyncs'), 1),
     ...product.lines(sentinel.get(keys.own)),
     ...(hasLogin(product, keys)
       ? product.fixed(`sentinel auth-pass ${name} ${product.password}`, ...ownLogin)
       : []),
-    ...product.fixed('sentinel announce-hostnames yes', 'sentinel resolve-hostnames yes'),
   ];
   const monitor = product.process(
     'sentinel',
     servers[0]?.image ?? '',
     lines,
-    bitnamiMemory(sentinel),
+    bitnamiMemory(product, sentinel),
   );
   const processes = (ordinal: number) => [
     ...servers.map((one) => product.inRole(one, 'node', ordinal)),

@@ -1,11 +1,28 @@
 /** Bitnami's redis-cluster and valkey-cluster charts. Source: their templates, at 13.0.5 and 3.0.25. */
 import type { Resolved, Size } from '../Workload.ts';
 import { setKeys } from '../yaml/setKeys.ts';
+import type { Tree } from '../yaml/Tree.ts';
 import { bitnamiLabels, bitnamiMemory, bitnamiPlacement, IRRELEVANT } from './bitnamiPods.ts';
-import { ignoreIfOff, Product, type Release } from './Product.ts';
+import { helmText, ignoreIfOff, isLeftOn, isRemoved, Product, type Release } from './Product.ts';
 
 /** The lines of the chart's redis.conf that differ from a server's defaults. */
-const DEFAULTS = ['save 900 1 300 10 60 10000', 'repl-diskless-sync no', 'cluster-enabled yes'];
+const DEFAULTS = [
+  'save 900 1 300 10 60 10000',
+  'repl-diskless-sync no',
+  'cluster-enabled yes',
+  ...['eviction', 'expire', 'server-del', 'user-del', 'user-flush'].map(
+    (name) => `lazyfree-lazy-${name} no`,
+  ),
+  'replica-lazy-flush no',
+  'dynamic-hz yes',
+];
+
+/** Only the redis-cluster chart turns a boolean into a word that a server accepts, and only it prints null. */
+function appendonlyOf(key: Tree, name: 'redis' | 'valkey'): string {
+  const text = helmText(key) || 'yes';
+  if (name === 'valkey') return text;
+  return isRemoved(key) ? '<nil>' : text.replace(/^true$/, 'yes').replace(/^false$/, 'no');
+}
 
 export function bitnamiCluster(release: Release, name: 'redis' | 'valkey'): Resolved {
   const { values } = release;
@@ -18,21 +35,21 @@ export function bitnamiCluster(release: Release, name: 'redis' | 'valkey'): Reso
   );
   ignoreIfOff(values, 'diagnosticMode');
   const [override, aof] = [block.get('defaultConfigOverride'), block.get('useAOFPersistence')];
-  const hasAof = aof.flag() ?? (aof.oneOf('yes', 'no', 'false') ?? 'yes') === 'yes';
   const lines = [
     ...(override.isEmpty ? product.fixed(...DEFAULTS) : product.lines(override)),
     ...product.lines(block.get('configmap')),
-    ...product.fixed('bind 0.0.0.0', 'protected-mode no', `appendonly ${hasAof ? 'yes' : 'no'}`),
-    ...(values.get('usePassword').flag() === false ? [] : product.login),
+    ...product.fixed('bind 0.0.0.0', 'protected-mode no'),
+    { text: `appendonly ${appendonlyOf(aof, name)}`, at: aof.at, key: aof },
+    ...(isLeftOn(values.get('usePassword')) ? product.login : []),
   ];
   const server = product.process(
     'server',
     product.image(values.get('image'), name),
     lines,
-    bitnamiMemory(block),
+    bitnamiMemory(product, block),
   );
   const persistence = values.get('persistence.enabled');
-  const storage = { at: persistence.at, isEphemeral: persistence.flag() === false };
+  const storage = { at: persistence.at, isEphemeral: !isLeftOn(persistence) };
   const labels = bitnamiLabels(release, `${name}-cluster`, block);
   const set = {
     suffix: '',

@@ -4,7 +4,14 @@ import { labelOf, podPlacement } from '../kubernetes/podPlacement.ts';
 import type { MemoryLimit, Placement, SpreadRule } from '../Workload.ts';
 import { setKeys } from '../yaml/setKeys.ts';
 import type { Tree } from '../yaml/Tree.ts';
-import { ignoreOtherVariables, labelsAt, type Labels, type Release } from './Product.ts';
+import {
+  ignoreOtherVariables,
+  isRemoved,
+  labelsAt,
+  type Labels,
+  type Product,
+  type Release,
+} from './Product.ts';
 
 export const IRRELEVANT = `enabled global kubeVersion apiVersions *Override commonLabels *Annotations
   clusterDomain extraDeploy useHostnames nameResolution* serviceBindings networkPolicy
@@ -30,13 +37,18 @@ const PRESETS_MIB: Readonly<Record<string, number>> = {
 const COMPONENT = 'app.kubernetes.io/component';
 
 /** `resources` replaces the preset as a whole. */
-export function bitnamiMemory(block: Tree, hasPresets = true): MemoryLimit | undefined {
+export function bitnamiMemory(
+  product: Product,
+  block: Tree,
+  hasPresets = true,
+): MemoryLimit | undefined {
   const key = block.ignore(IRRELEVANT_IN_POD).get('resourcesPreset');
   const preset = key.oneOf(...Object.keys(PRESETS_MIB)) ?? (hasPresets ? 'nano' : 'none');
   block.get('kind').oneOf('StatefulSet', 'Deployment');
   ignoreOtherVariables(block.get('extraEnvVars'));
   if (block.get('resources').children.length > 0)
     return memoryLimitOf(block.get('resources.limits.memory'), 1_000);
+  if (hasPresets && isRemoved(key)) product.reject(key);
   return preset === 'none' ? undefined : { bytes: (PRESETS_MIB[preset] ?? 0) * 2 ** 20, key };
 }
 
@@ -56,13 +68,12 @@ export function bitnamiLabels(
 
 /** `affinity` replaces all the presets. */
 export function bitnamiPlacement(block: Tree): Placement {
-  const placement = podPlacement(block);
   const key = block.get('podAntiAffinityPreset');
   const preset = key.oneOf('soft', 'hard');
   const nodes = block.get('nodeAffinityPreset').ignore();
   block.get('podAffinityPreset').oneOf('soft');
-  if (block.get('affinity').children.length > 0 || block.get('affinity').peek !== '')
-    return placement;
+  const affinity = block.get('affinity');
+  if (affinity.children.length > 0 || affinity.peek !== '') return podPlacement(block);
   const rule: SpreadRule = {
     topology: 'machine',
     max: () => 1,
@@ -72,12 +83,11 @@ export function bitnamiPlacement(block: Tree): Placement {
     nodes.get('type').peek === 'hard'
       ? [[labelOf(nodes.get('key').peek), nodes.get('values').texts()] as const]
       : [];
+  const placement = podPlacement(block, affinity, new Map(required));
   return {
     ...placement,
     key,
-    allowed: new Map([...placement.allowed, ...required]),
     rules: preset === 'hard' ? [...placement.rules, rule] : placement.rules,
-    hasZones: placement.hasZones || required[0]?.[0] === 'zone',
     spread: (topology, pods) =>
       topology === 'zone' ? (placement.spread?.(topology, pods) ?? null) : setKeys([[key, 'hard']]),
   };

@@ -10,7 +10,7 @@ import { problemAt } from '../Refusal.ts';
 import type { Line, Process, Resolved, Size } from '../Workload.ts';
 import { setKeys, type Setting } from '../yaml/setKeys.ts';
 import type { Tree } from '../yaml/Tree.ts';
-import { ignoreOtherVariables, Product, type PodSet, type Release } from './Product.ts';
+import { ignoreOtherVariables, isLeftOn, Product, type PodSet, type Release } from './Product.ts';
 
 export const OPSTREE_KINDS = [
   'Redis',
@@ -26,6 +26,10 @@ const IRRELEVANT = `enabled name TLS acl hostPort hostNetwork port initContainer
   serviceMonitor ignoreAnnotations imagePull* minReadySeconds persistentVolumeClaimRetentionPolicy
   redisSecret service serviceType updateStrategy recreate* resources.requests resources.limits.cpu
   resources.limits.*-* redisReplicationPassword redisPort *Hostnames`;
+const EXAMPLE_CONFIG = ['tcp-keepalive 400', 'slowlog-max-len 158', 'stream-node-max-bytes 2048'];
+/** The defaults of down-after-milliseconds and failover-timeout. The redis-sentinel chart has its own. */
+const OPERATOR_TIMES_MS = [5_000, 10_000] as const;
+const CHART_TIMES_MS = [30_000, 180_000] as const;
 const ROLE_ANTI_AFFINITY = 'redisclusters.redis.redis.opstreelabs.in/role-anti-affinity';
 
 export function chartKeyOf(kind: OpstreeKind): string {
@@ -71,10 +75,12 @@ class Opstree {
   additional(key: Tree): readonly Line[] {
     const { resources, owner } = this.product.release;
     const external = this.values.get('externalConfig');
-    if (this.isChart)
-      return external.ignore().get('enabled').flag()
+    if (this.isChart) {
+      if (!external.ignore().get('enabled').flag()) return [];
+      return external.has('data')
         ? this.product.lines(external.get('data'))
-        : [];
+        : this.product.fixed(...EXAMPLE_CONFIG);
+    }
     const map = key.read((name) => resources.find('ConfigMap', name, owner));
     return map === undefined
       ? []
@@ -89,22 +95,22 @@ class Opstree {
       this.container;
     for (const one of [this.container, this.values]) if (one !== holder) one.ignore('resources');
     const limit = memoryLimitOf(holder.get('resources.limits.memory'), 1_000);
-    const lines = [this.config, ...(own && !this.isChart ? [own.get('redisConfig')] : [])].flatMap(
-      (config) => {
-        const percent = config.get('maxMemoryPercentOfLimit');
-        const bytes = Math.floor(((limit?.bytes ?? 0) * (percent.count() ?? 0)) / 100);
-        return [
-          ...(bytes > 0 ? [{ text: `maxmemory ${bytes}`, at: percent.at }] : []),
-          ...this.additional(config.get('additionalRedisConfig')),
-          ...product.lines(config.get('dynamicConfig')),
-        ];
-      },
-    );
+    const configs = [this.config, ...(own && !this.isChart ? [own.get('redisConfig')] : [])];
+    // The operator applies these with CONFIG SET, so they replace those of every file.
+    const dynamic = configs.flatMap((config) => product.lines(config.get('dynamicConfig')));
+    const lines = configs.flatMap((config) => {
+      const percent = config.get('maxMemoryPercentOfLimit');
+      const bytes = Math.floor(((limit?.bytes ?? 0) * (percent.count() ?? 0)) / 100);
+      return [
+        ...(bytes > 0 ? [{ text: `maxmemory ${bytes}`, at: percent.at }] : []),
+        ...this.additional(config.get('additionalRedisConfig')),
+      ];
+    });
     const persistence = isPersistent ? ['save 900 1 300 10 60 10000', 'appendonly yes'] : [];
     return product.process(
       'server',
       this.image,
-      [...product.fixed(...first, ...persistence), ...lines],
+      [...product.fixed(...first, ...persistence), ...lines, ...dynamic],
       limit,
     );
   }
@@ -126,19 +132,32 @@ class Opstree {
     return { suffix, count, at: key.at, labels, placement: podPlacement(spec.ignore(IRRELEVANT)) };
   }
 
-  sentinel(config: Tree, master: string, hasAdditional: boolean): Process {
-    const { product } = this;
-    const name = config.ignore(IRRELEVANT).get('masterGroupName').text() ?? 'myMaster';
+  sentinel(config: Tree, master: string, isEmbedded: boolean): Process {
+    const { product, isChart } = this;
+    const [downAfterMs, timeoutMs] = isChart && !isEmbedded ? CHART_TIMES_MS : OPERATOR_TIMES_MS;
+    // The redis-replication chart does not pass these keys on.
+    const isPartial = isChart && isEmbedded;
+    const passed = (key: string): Tree => {
+      if (!isPartial) return config.get(key);
+      product.unused(config.get(key));
+      return config.get(key).with({ content: undefined });
+    };
+    const name = passed('masterGroupName').text() ?? 'myMaster';
+    config.ignore(IRRELEVANT);
     const lines = [
-      product.setting(`sentinel monitor ${name} ${ipOfHost(master)} 6379`, config.get('quorum'), 2),
+      product.setting(`sentinel monitor ${name} ${ipOfHost(master)} 6379`, passed('quorum'), 2),
       product.setting(
         `sentinel down-after-milliseconds ${name}`,
         config.get('downAfterMilliseconds'),
-        5_000,
+        downAfterMs,
       ),
-      product.setting(`sentinel failover-timeout ${name}`, config.get('failoverTimeout'), 10_000),
+      product.setting(
+        `sentinel failover-timeout ${name}`,
+        config.get('failoverTimeout'),
+        timeoutMs,
+      ),
       product.setting(`sentinel parallel-syncs ${name}`, config.get('parallelSyncs'), 1),
-      ...(hasAdditional ? this.additional(config.get('additionalSentinelConfig')) : []),
+      ...(isPartial ? [] : this.additional(config.get('additionalSentinelConfig'))),
     ];
     return product.process('sentinel', this.image, lines);
   }
@@ -165,7 +184,7 @@ export function opstree(
   const block = own.values.get('sentinel').ignore('image tag resources');
   const isOn = !isChart || block.get('enabled').flag() === true;
   const size = isOn ? (block.get('size').count() ?? (isChart ? 3 : 0)) : 0;
-  const sentinel = size > 0 ? own.sentinel(block, own.product.podName('', 0), !isChart) : null;
+  const sentinel = size > 0 ? own.sentinel(block, own.product.podName('', 0), true) : null;
   const watching = sentinel
     ? [{ ...own.podSet('s', block.get('size'), size, block), processes: () => [sentinel] }]
     : [];
@@ -208,7 +227,7 @@ function sentinels(own: Opstree, replications: readonly string[]): Resolved {
   const sentinel = own.sentinel(
     config,
     `${replications.includes(name) ? name : (replications[0] ?? name)}-0`,
-    true,
+    false,
   );
   const set = {
     ...own.podSet('sentinel', sizeKey, product.count(sizeKey, 3), own.values),
@@ -223,11 +242,16 @@ function cluster(own: Opstree): Resolved {
   const [leaders, followers] = ['Leader', 'Follower'].map((role) =>
     main.get(isChart ? role.toLowerCase() : `redis${role}`),
   ) as [Tree, Tree];
+  // The chart has its own default for `replicas`, and uses `clusterSize` only for null or 0.
+  const hasOwnCount = (key: Tree): boolean =>
+    isChart ? !key.isPresent || (!key.isEmpty && key.count() !== 0) : !key.isEmpty;
   const keyOf = (block: Tree): Tree =>
-    isChart || block.has('replicas') ? block.get('replicas') : main.get('clusterSize');
+    hasOwnCount(block.get('replicas')) ? block.get('replicas') : main.get('clusterSize');
   main.get('clusterSize').count();
   const masters = product.count(keyOf(leaders), 3);
-  const isPersistent = (main.get('persistenceEnabled').flag() ?? isChart) && own.hasStorage;
+  const persistence = main.get('persistenceEnabled');
+  const isPersistent =
+    (isChart ? isLeftOn(persistence) : persistence.flag() === true) && own.hasStorage;
   const annotation = product.release.owner.get('metadata.annotations').child(ROLE_ANTI_AFFINITY);
   const arePairsApart =
     (isChart ? main.get('enableMasterSlaveAntiAffinity') : annotation).flag() === true;
@@ -246,6 +270,8 @@ function cluster(own: Opstree): Resolved {
     const rules = arePairsApart ? [...set.placement.rules, SHARD_APART] : set.placement.rules;
     return {
       ...set,
+      // Workloads from different files would count as different clusters.
+      at: set.at.file === keyOf(leaders).at.file ? set.at : keyOf(leaders).at,
       placement: { ...set.placement, rules },
       processes: () => [server],
       shardOf: (at) => at % Math.max(1, masters),

@@ -5,7 +5,7 @@ import { podPlacement, skewRule, topologyOf, ZONE } from '../kubernetes/podPlace
 import type { Line, Placement, Resolved, Size, SpreadRule } from '../Workload.ts';
 import { setKeys } from '../yaml/setKeys.ts';
 import type { Tree } from '../yaml/Tree.ts';
-import { labelsAt, Product, type Labels, type Release } from './Product.ts';
+import { isLeftOn, labelsAt, Product, type Labels, type Release } from './Product.ts';
 
 const IRRELEVANT = `enabled global *Override imagePullSecrets podManagementPolicy priorityClassName
   serviceLabels configmap* serviceAccount haproxy rbac sysctlImage schedulerName *ecurityContext
@@ -37,7 +37,7 @@ export function redisHa(release: Release): Resolved {
   const product = new Product('dandydeveloper/redis-ha', release);
   const redis = values.get('redis').ignore(IRRELEVANT_IN_CONTAINER);
   const countKey = values.get('replicas');
-  const count = product.count(countKey, 3);
+  const count = product.count(countKey, 3, 1);
   const image = product.image(values.get('image'), 'redis');
   const hasLogin = values.get('auth').flag() === true;
   const lines = customLines(product, redis, 'disableCommands config') ?? [
@@ -51,7 +51,12 @@ export function redisHa(release: Release): Resolved {
     lines,
     memoryLimitOf(redis.get('resources.limits.memory'), 1_000),
   );
-  const sentinel = product.process('sentinel', image, sentinelLines(product, hasLogin));
+  const sentinel = product.process(
+    'sentinel',
+    image,
+    sentinelLines(product, hasLogin),
+    memoryLimitOf(values.get('sentinel.resources.limits.memory'), 1_000),
+  );
   const readOnly = values.get('ro_replicas');
   const never = {
     ...server,
@@ -72,7 +77,7 @@ export function redisHa(release: Release): Resolved {
     count,
     at: countKey.at,
     labels,
-    placement: placementOf(values),
+    placement: placementOf(product),
     processes,
   };
   return product.finish([set], (size: Size) =>
@@ -88,7 +93,7 @@ function customLines(product: Product, block: Tree, replaced: string): readonly 
 
 function sentinelLines(product: Product, hasLogin: boolean): readonly Line[] {
   const { values } = product.release;
-  const sentinel = values.get('sentinel').ignore(`${IRRELEVANT_IN_CONTAINER} resources`);
+  const sentinel = values.get('sentinel').ignore(IRRELEVANT_IN_CONTAINER);
   const name =
     values.get('redis.masterGroupName').read((text) => (text.includes('{{') ? 'mymaster' : text)) ??
     'mymaster';
@@ -98,7 +103,7 @@ function sentinelLines(product: Product, hasLogin: boolean): readonly Line[] {
   const startOf = (option: string): string =>
     option === 'maxclients' ? option : `sentinel ${option} ${name}`;
   return [
-    product.setting(
+    product.printed(
       `sentinel monitor ${name} ${ipOfHost(product.podName('server', 0))} 6379`,
       sentinel.get('quorum'),
       2,
@@ -112,19 +117,27 @@ function sentinelLines(product: Product, hasLogin: boolean): readonly Line[] {
   ];
 }
 
+/** The chart writes its own `podAntiAffinity` after these rules, and the later key wins. */
+function additionalAffinities(product: Product): Tree {
+  const rules = product.release.values.get('additionalAffinities');
+  if (!rules.has('podAntiAffinity')) return rules;
+  product.unused(rules.get('podAntiAffinity'));
+  return rules.with({
+    content: new Map(rules.entries.filter(([key]) => key !== 'podAntiAffinity')),
+  });
+}
+
 /** `affinity` replaces both `additionalAffinities` and `hardAntiAffinity`. */
-function placementOf(values: Tree): Placement {
+function placementOf(product: Product): Placement {
+  const { values } = product.release;
   const [affinity, key, spread] = [
     values.get('affinity'),
     values.get('hardAntiAffinity'),
     values.get('topologySpreadConstraints').ignore(),
   ];
-  const isHard = (key.flag() ?? true) && affinity.isEmpty;
+  const isHard = isLeftOn(key) && affinity.isEmpty;
   if (!affinity.isEmpty) values.ignore('additionalAffinities');
-  const own = podPlacement(
-    values,
-    affinity.isEmpty ? values.get('additionalAffinities') : affinity,
-  );
+  const own = podPlacement(values, affinity.isEmpty ? additionalAffinities(product) : affinity);
   const isSpread = spread.get('enabled').flag() === true;
   const topology = topologyOf(spread.get('topologyKey').peek || ZONE);
   const rules: SpreadRule[] = [

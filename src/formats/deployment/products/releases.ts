@@ -66,11 +66,7 @@ export function releasesOfValues(
         /values/i.test(baseName(one.tree.at.file)) ||
         (isNear(one.tree) && sharesKey(one.tree, found)),
     );
-  const kindOf = ({ tree }: Layer): string =>
-    found
-      .get(tree)
-      ?.find(({ alias }) => alias === undefined)
-      ?.chart.replace('valkey', 'redis') ?? '';
+  const kindOf = ({ tree }: Layer): string => kindOfLayer(tree, found);
   const kinds = new Set(layers.map(kindOf).filter((kind) => kind !== ''));
   const groups =
     kinds.size < 2
@@ -90,6 +86,25 @@ export function releasesOfValues(
       facts: layered,
     }));
   });
+}
+
+/** `sentinel.enabled` suggests Bitnami's chart, but OT-Container-Kit's redis-replication has that key too. */
+function kindOfLayer(tree: Tree, found: ReadonlyMap<Tree, readonly ChartRelease[]>): string {
+  const chart = found.get(tree)?.find(({ alias }) => alias === undefined)?.chart ?? '';
+  const kind = chart.replace('valkey', 'redis');
+  const isAmbiguous =
+    kind === 'redis' &&
+    !tree.has(
+      'architecture',
+      'auth',
+      'master',
+      'primary',
+      'replica',
+      'cluster',
+      'commonConfiguration',
+    ) &&
+    [...found.values()].flat().some((one) => one.chart === 'RedisReplication');
+  return isAmbiguous ? 'RedisReplication' : kind;
 }
 
 function sharesKey(tree: Tree, found: ReadonlyMap<Tree, readonly ChartRelease[]>): boolean {

@@ -18,11 +18,13 @@ export function valkeyChart(release: Release): Resolved {
   const isReplicated = replica.get('enabled').flag() === true;
   if (!isReplicated) replica.ignore('replicas disklessSync minReplicas*');
   values.get('extraSecretValkeyConfigs').oneOf('false');
-  if (values.get('auth.enabled').flag()) product.facts.push(fact('assumeNoPasswords'));
+  if (values.get('auth.enabled').flag()) checkUsers(product, isReplicated);
+  if (isReplicated && replica.get('persistence.size').isEmpty)
+    product.reject(replica.get('persistence.size'));
   const least = replica.get('minReplicasToWrite');
   const limits = [
     product.setting('min-replicas-to-write', least, 0),
-    product.setting('min-replicas-max-lag', replica.get('minReplicasMaxLag'), 10),
+    product.printed('min-replicas-max-lag', replica.get('minReplicasMaxLag'), 10),
   ];
   const diskless = replica.get('disklessSync').flag()
     ? product.fixed('repl-diskless-sync yes', 'repl-diskless-sync-delay 5')
@@ -46,7 +48,7 @@ export function valkeyChart(release: Release): Resolved {
   const set = {
     suffix: '',
     // `replica.replicas` does not count the primary.
-    count: isReplicated ? 1 + product.count(replica.get('replicas'), 2) : 1,
+    count: isReplicated ? 1 + product.count(replica.get('replicas'), 2, 0) : 1,
     at: replica.get('enabled').at,
     labels,
     placement: podPlacement(values),
@@ -54,4 +56,19 @@ export function valkeyChart(release: Release): Resolved {
   };
   product.facts.push(fact('assumeNoSentinelChart'));
   return product.finish([set]);
+}
+
+/** A password may be given on Helm's command line, so only the users are checked. */
+function checkUsers(product: Product, isReplicated: boolean): void {
+  const { values } = product.release;
+  const users = values.get('auth.aclUsers');
+  const needed = [
+    ...(users.isEmpty && !values.get('auth.aclConfig').isEmpty ? [] : ['default']),
+    ...(isReplicated ? [values.get('replica.replicationUser').peek || 'default'] : []),
+  ];
+  const lacking = [...needed.map((name) => users.child(name)), ...users.children]
+    .map((user) => user.get('permissions'))
+    .find(({ isEmpty }) => isEmpty);
+  if (lacking !== undefined) product.reject(lacking);
+  product.facts.push(fact('assumeNoPasswords'));
 }
