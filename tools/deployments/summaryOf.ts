@@ -1,0 +1,110 @@
+/** Reduces the twins of some files to the facts that must not depend on the form of the files. */
+import { ENGINE_KNOWLEDGE } from '../../src/cli/check/engineKnowledge.ts';
+import { readPath, readReferenced } from '../../src/cli/check/readFiles.ts';
+import { findConfig } from '../../src/engine/server/config.ts';
+import { tablesNamed } from '../../src/engine/server/tables.ts';
+import { membersIn } from '../../src/formats/deployment/assemble/Deployment.ts';
+import { crowdOf } from '../../src/formats/deployment/assemble/machines.ts';
+import {
+  readDeployments,
+  type ReadDeployment,
+} from '../../src/formats/deployment/readDeployments.ts';
+import { Refusal } from '../../src/formats/deployment/Refusal.ts';
+import { gather, NOTHING } from '../../src/formats/texts/gather.ts';
+import type { Fact } from '../../src/formats/texts/TextReading.ts';
+import { twinOf } from '../../src/formats/texts/twinOf.ts';
+import { DEFAULT_SERVER } from '../../src/protocol/servers/serverNames.ts';
+
+type Entry = readonly [string, string];
+type Summary = ReadonlyMap<string, string>;
+
+/** These directives name files, or decide only what the log looks like. */
+const COSMETIC = /^(?:dir|pidfile|aclfile|always-show-logo)$/;
+
+export async function summaryOf(
+  paths: readonly string[],
+  profiles?: readonly string[],
+): Promise<Summary> {
+  const files = (await Promise.all(paths.map((path) => readPath(path, [])))).flat();
+  try {
+    const { deployments, facts } = await readDeployments(files, ENGINE_KNOWLEDGE, {
+      open: readReferenced,
+      ...(profiles && { profiles }),
+    });
+    const all = deployments
+      .map(entriesOf)
+      .toSorted((a, b) => b.length - a.length || String(a).localeCompare(String(b)));
+    return new Map([
+      ...findingsIn([...facts, ...deployments.flatMap(({ reading }) => reading.facts ?? [])]),
+      ...all.flatMap((entries, at) =>
+        entries.map(([key, value]): Entry => [`${at + 1} ${key}`, value]),
+      ),
+    ]);
+  } catch (thrown) {
+    if (thrown instanceof Refusal) return new Map([['refusal', thrown.fact.code]]);
+    throw thrown;
+  }
+}
+
+export function differencesOf(own: Summary, real: Summary): readonly string[] {
+  const differences = [...new Set([...own.keys(), ...real.keys()])]
+    .filter((key) => own.get(key) !== real.get(key))
+    .map(
+      (key) =>
+        `${key}: ${own.get(key) ?? 'absent'} in the files, ${real.get(key) ?? 'absent'} when rendered`,
+    );
+  return real.has('1 mode')
+    ? differences
+    : ['The rendered files deploy no server.', ...differences];
+}
+
+function findingsIn(facts: readonly Fact[]): readonly Entry[] {
+  return facts.flatMap(({ code, severity, params }): Entry[] =>
+    severity === undefined
+      ? []
+      : [[`finding ${code}${code === 'unknownKey' ? ` ${String(params['key'])}` : ''}`, severity]],
+  );
+}
+
+/** The nodes are sorted by their descriptions, because Compose prints its services in another order. */
+function entriesOf({ deployment, reading }: ReadDeployment): readonly Entry[] {
+  const twin = twinOf(gather(NOTHING, deployment.at.file, reading));
+  if (twin === null) return [['mode', 'no twin']];
+  const { processes, config, server = DEFAULT_SERVER } = twin.setup;
+  const isStated = ([name, value]: Entry): boolean =>
+    !COSMETIC.test(name) && value !== findConfig(tablesNamed(server).configs, name)?.initial;
+  const members = membersIn(deployment);
+  const nodes = processes.map((node, at): readonly Entry[] => {
+    const directives = Object.entries({ ...config, ...node.config }).filter(isStated);
+    const member = members.find(({ label }) => label === twin.labels[at]);
+    return [
+      [
+        'role',
+        `${node.kind} ${node.shard} ${deployment.shards.some(({ master }) => master === member) ? 'master' : 'other'}`,
+      ],
+      ...directives.map(withoutPassword).toSorted(([a], [b]) => a.localeCompare(b)),
+      ['memory limit', String(member?.process.memoryLimit?.bytes ?? 'none')],
+      ['nodes on its machine', String(processes.filter(({ host }) => host === node.host).length)],
+    ];
+  });
+  const crowds = (['machine', 'zone'] as const).map((topology): Entry => [
+    `worst ${topology}`,
+    members.map((first) => crowdOf(deployment, topology, [first]).length).join(),
+  ]);
+  return [
+    ['mode', `${reading.counts?.mode} on ${server}`],
+    ...crowds,
+    ...nodes
+      .toSorted((a, b) => String(a).localeCompare(String(b)))
+      .flatMap((entries, at) =>
+        entries.map(([key, value]): Entry => [`node ${at + 1} ${key}`, value]),
+      ),
+  ];
+}
+
+function withoutPassword([name, value]: Entry): Entry {
+  return [
+    name,
+    /(?:pass|auth)\b/.test(name) ? 'set' : value.replaceAll(/(auth-pass \S+) \S+/g, '$1 set'),
+  ];
+}
