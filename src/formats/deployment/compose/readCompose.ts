@@ -85,9 +85,6 @@ function readService(name: string, service: Tree, stack: Stack): Resolved {
   }));
   const placement = isSwarm ? swarmPlacement(name, service) : NO_RULES;
   service.get('deploy.mode').oneOf('replicated');
-  const isOpen =
-    service.has('extra_hosts', 'external_links', 'network_mode', 'net') ||
-    compose.root.get('networks').children.some((one) => one.has('external'));
   const workload = {
     name,
     at: service.at,
@@ -96,10 +93,8 @@ function readService(name: string, service: Tree, stack: Stack): Resolved {
     placement,
     // A service with a fixed name or port cannot be scaled.
     ...((count.isPresent || !service.has('ports', 'container_name')) && { count }),
-    isRestarted: isSwarm
-      ? service.get('deploy.restart_policy.condition').peek !== 'none'
-      : /^(?:always|unless|on-)/.test(service.get('restart').peek),
-    knowsAllHosts: !isOpen,
+    isRestarted: isRestarted(service, isSwarm),
+    knowsAllHosts: !hasOutsideHosts(service, compose),
     resize: (size: Size, now: Size) =>
       now.sentinels === 0 ? addSentinels(name, container, stack, size, now) : null,
     facts: [
@@ -117,6 +112,19 @@ function readService(name: string, service: Tree, stack: Stack): Resolved {
     ],
   };
   return { workloads: [workload], calls: sent };
+}
+
+function hasOutsideHosts(service: Tree, compose: ComposeFile): boolean {
+  return (
+    service.has('extra_hosts', 'external_links', 'network_mode', 'net') ||
+    compose.root.get('networks').children.some((one) => one.has('external'))
+  );
+}
+
+function isRestarted(service: Tree, isSwarm: boolean): boolean {
+  return isSwarm
+    ? service.get('deploy.restart_policy.condition').peek !== 'none'
+    : /^(?:always|unless|on-)/.test(service.get('restart').peek);
 }
 
 /** A service may be a server if its image is built from files that were not provided, or comes from a variable. */

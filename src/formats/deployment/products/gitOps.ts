@@ -35,6 +35,19 @@ export function releasesOfResource(
   });
 }
 
+function k3sChart(spec: Tree): Installation {
+  const layers = [
+    parseEmbedded(spec.get('valuesContent')),
+    ...spec.get('set').entries.map((entry) => parameter(...entry)),
+  ];
+  return {
+    name: spec.get('chart'),
+    repository: spec.get('repo').peek,
+    version: spec.get('version'),
+    layers,
+  };
+}
+
 function installationsOf(
   resource: Tree,
   resources: Resources,
@@ -69,20 +82,8 @@ function installationsOf(
       });
     case 'HelmRelease':
       return [fluxRelease(resource, resources)];
-    case 'HelmChart': {
-      const layers = [
-        parseEmbedded(spec.get('valuesContent')),
-        ...spec.get('set').entries.map((entry) => parameter(...entry)),
-      ];
-      return [
-        {
-          name: spec.get('chart'),
-          repository: spec.get('repo').peek,
-          version: spec.get('version'),
-          layers,
-        },
-      ];
-    }
+    case 'HelmChart':
+      return [k3sChart(spec)];
     default:
       return resource
         .get('releases')

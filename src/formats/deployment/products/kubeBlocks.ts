@@ -62,6 +62,12 @@ export function kubeBlocks(release: Release): Resolved | null {
       keys,
     );
   }
+  return replication(product, image, block, sentinel);
+}
+
+function replication(product: Product, image: string, block: Tree, sentinel?: Tree): Resolved {
+  const { release } = product;
+  const { values } = release;
   const setOf = (one: Tree, fallback: number): Omit<PodSet, 'processes'> => ({
     suffix: one.get('name').peek,
     count: product.count(one.ignore(IRRELEVANT).get('replicas'), fallback),
