@@ -116,8 +116,9 @@ additionalAffinities:
       - { topologyKey: kubernetes.io/hostname, labelSelector: { matchLabels: { app: redis-ha } } }`,
     ],
   ])('allows all redis-ha pods on one machine with %s', async (_, values) => {
-    const { deployment } = await read(values);
+    const { deployment, codes } = await read(values);
     expect(crowdOf(deployment, 'machine', [])).toHaveLength(6);
+    expect(codes).toEqual(values.includes('additional') ? ['unknownDuplicate'] : []);
   });
 
   it('spreads pods over only the zones that a node affinity preset allows', async () => {

@@ -5,7 +5,7 @@ import type { Placement, Resolved } from '../Workload.ts';
 import { setKeys } from '../yaml/setKeys.ts';
 import type { Tree } from '../yaml/Tree.ts';
 import { memoryAt, operatorProduct, shardedCluster } from './operators.ts';
-import type { PodSet, Release } from './Product.ts';
+import type { PodSet, Product, Release } from './Product.ts';
 
 const IRRELEVANT = `name cluster*Def* clusterVersionRef componentDef* shardingDef topology monitor
   terminationPolicy disableExporter enabledLogs volume* systemAccounts services backup tls issuer

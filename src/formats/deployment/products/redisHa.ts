@@ -2,6 +2,7 @@
 import { ipOfHost } from '../../shell/programs.ts';
 import { memoryLimitOf } from '../container/Container.ts';
 import { podPlacement, skewRule, topologyOf, ZONE } from '../kubernetes/podPlacement.ts';
+import { problemAt } from '../Refusal.ts';
 import type { Line, Placement, Resolved, Size, SpreadRule } from '../Workload.ts';
 import { setKeys } from '../yaml/setKeys.ts';
 import type { Tree } from '../yaml/Tree.ts';
@@ -121,7 +122,11 @@ function sentinelLines(product: Product, hasLogin: boolean): readonly Line[] {
 function additionalAffinities(product: Product): Tree {
   const rules = product.release.values.get('additionalAffinities');
   if (!rules.has('podAntiAffinity')) return rules;
-  product.unused(rules.get('podAntiAffinity'));
+  const { path, at } = rules.get('podAntiAffinity').ignore();
+  const params = { key: path, first: String(at.line) };
+  product.facts.push(
+    problemAt('warning', 'unknownDuplicate', `${product.release.name}/${path}`, at, params),
+  );
   return rules.with({
     content: new Map(rules.entries.filter(([key]) => key !== 'podAntiAffinity')),
   });
