@@ -146,10 +146,10 @@ export class FileFixer {
   ): TestedFix {
     // A later value of a key replaces the earlier one.
     const last = new Map(settings.map((setting) => [setting.replace(/:? \S+$/, ''), setting]));
-    const byVerb = Map.groupBy(last.values(), (setting) => (/[ =]/.test(setting) ? 'Set' : 'Add'));
-    const steps = [...byVerb].map(
-      ([verb, own]) => `${verb} ${new Intl.ListFormat('en-GB').format(own)}.`,
-    );
+    const steps = ['Set', 'Add'].flatMap((verb) => {
+      const own = [...last.values()].filter((one) => /[ =]/.test(one) === (verb === 'Set'));
+      return own.length === 0 ? [] : `${verb} ${new Intl.ListFormat('en-GB').format(own)}.`;
+    });
     const diffs = [...edited].map(([file, text]) =>
       diffOf(file, this.#start.read.texts.get(file) ?? '', text),
     );

@@ -31,6 +31,7 @@ export interface CheckSettings extends TwinSettings {
 
 export interface Checked extends Pick<CheckReport, 'findings' | 'remedies' | 'failures'> {
   readonly deployment: CheckedDeployment | null;
+  readonly notes?: readonly string[];
 }
 
 /** These assumptions decide the verdict, so they are reported as warnings. */
@@ -78,6 +79,7 @@ export async function checkDeployment(
   return {
     deployment: { name, ...deploymentFacts(open.twin), assumptions, verdict, link },
     findings: [...stated, ...guesses(open, site, t), ...findings],
+    notes: legendOf(open, findings),
     ...results,
   };
 }
@@ -88,7 +90,7 @@ async function simulate(
   site: Site & { readonly deployment: string },
   editing: Editing | null,
   { t, onProgress, outageUsMax }: CheckSettings,
-): Promise<Omit<Checked, 'deployment'> & Pick<CheckedDeployment, 'verdict'>> {
+): Promise<Omit<Checked, 'deployment' | 'notes'> & Pick<CheckedDeployment, 'verdict'>> {
   const isBroken = editing?.deployed.isBroken === true;
   // If those errors stop the twin too, every further finding would have the same cause.
   if (isBroken && !open.isServing)
@@ -105,6 +107,15 @@ async function simulate(
     remedies: tested.now.remedies,
     failures,
   };
+}
+
+/** Without deployment files, findings use the names of the twin, such as A/1. */
+function legendOf({ twin }: OpenTwin, findings: readonly Finding[]): readonly string[] {
+  const text = findings.map(({ title, detail, fix }) => `${title} ${detail} ${fix}`).join(' ');
+  const words = new Set(text.split(/[^\w/]+/));
+  const named = twin.labels.length > 0 ? [] : twin.places.filter(([, name]) => words.has(name));
+  const list = named.map(([address, name]) => `${name} is ${address}`);
+  return list.length === 0 ? [] : [`In the twin, ${listNames(list)}.`];
 }
 
 function placeOf(source: string, { servers }: Sources): Omit<Site, 'deployment'> {

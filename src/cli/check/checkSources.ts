@@ -64,24 +64,33 @@ export async function checkSources(
     remedies: results.flatMap(({ remedies }) => remedies),
     failures: results.flatMap(({ failures }) => failures),
     verdict: worst?.verdict ?? null,
-    notes: [
-      ...new Set([
-        ...sources.notes,
-        ...files.facts
-          .filter(({ severity }) => severity === undefined)
-          .map((fact) => describeFact(t, fact)),
-        ...(deployments.length === 0 ? observations(sources.gathered, t) : []),
-        ...deployments.flatMap(({ name, link }) =>
-          link === null ? [`The twin of ${name} is too large for a link.`] : [],
-        ),
-        ...unused.map(
-          ({ id }) =>
-            `The ID ${id} accepts no finding.${id.includes('/') ? '' : ' In a file with several deployments, a comment needs a whole ID.'}`,
-        ),
-      ]),
-    ],
+    notes: [...new Set([...notesOf(results, sources, files, t), ...unused.map(unusedNote)])],
     link: deployments[0]?.link ?? null,
   };
+}
+
+function notesOf(
+  results: readonly Checked[],
+  sources: Sources,
+  files: Files,
+  t: T,
+): readonly string[] {
+  const deployments = results.flatMap(({ deployment }) => deployment ?? []);
+  return [
+    ...results.flatMap(({ notes = [] }) => notes),
+    ...sources.notes,
+    ...files.facts
+      .filter(({ severity }) => severity === undefined)
+      .map((fact) => describeFact(t, fact)),
+    ...(deployments.length === 0 ? observations(sources.gathered, t) : []),
+    ...deployments.flatMap(({ name, link }) =>
+      link === null ? [`The twin of ${name} is too large for a link.`] : [],
+    ),
+  ];
+}
+
+function unusedNote({ id }: Acceptance): string {
+  return `The ID ${id} accepts no finding.${id.includes('/') ? '' : ' In a file with several deployments, a comment needs a whole ID.'}`;
 }
 
 function rankOf({ severity }: Finding): number {

@@ -73,7 +73,8 @@ export function describeCause(
 ): Words {
   const [worst] = failures;
   // A pod is named by its first node.
-  const nodes = failures.flatMap(({ place }) => place.nodes.slice(0, 1)).toSorted((a, b) => a - b);
+  const inOrder = failures.toSorted((a, b) => (a.place.nodes[0] ?? 0) - (b.place.nodes[0] ?? 0));
+  const nodes = inOrder.flatMap(({ place }) => place.nodes.slice(0, 1));
   const place = isSingle
     ? ({ ...worst.place, kind: 'node', nodes } as const)
     : { ...worst.place, name: machine ?? worst.place.name };
@@ -85,7 +86,7 @@ export function describeCause(
         ? describeWarning({ ...worst, place }, masters, nameOf, t)
         : `Each of ${describeNodes(nodes, nameOf, t)} is a single point of failure. If one fails, ${outcome}.`,
     detail: describeEffect(
-      { ...worst, obstacles: failures.flatMap(({ obstacles }) => obstacles) },
+      { ...worst, obstacles: inOrder.flatMap(({ obstacles }) => obstacles) },
       nameOf,
       t,
     ),
@@ -109,7 +110,7 @@ export function joinedFix(fixes: readonly (Fix | null)[]): Fix | null {
       'nodes' in change
         ? {
             ...change,
-            nodes: [...earlier, ...change.nodes.filter((node) => !earlier.includes(node))],
+            nodes: [...new Set([...earlier, ...change.nodes])].toSorted((a, b) => a - b),
           }
         : change,
     );

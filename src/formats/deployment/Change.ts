@@ -36,26 +36,24 @@ const SECRET = /pass|auth|secret|token|\buser\b|\s-a\s|:\/\/[^/\s]*@/i;
 const LINE_MAX = 200;
 
 /**
- * Returns a line of a diff. Of a line that is long or may contain a password, only the part that differs from
- * `other` is shown, after the word whose value it is.
+ * Returns a line of a diff. Of a line that is long or may contain a password, only the parts that differ from
+ * `other` are shown, each after the word whose value it is.
  */
 function shownLine(line: string, other = ''): string {
   if (line.length <= LINE_MAX && !SECRET.test(line)) return line;
-  const [own = [], others = []] = [line, other].map((text) => text.split(/(?<=[\s,[{:])(?!\s)/));
-  const [head, tail] = commonEnds(own, others);
-  const changed = own
-    .slice(head, own.length - tail)
-    .join('')
-    .trim();
-  const key =
-    own.length === others.length
-      ? (own.slice(0, head).findLast((word) => /\w/.test(word)) ?? '')
-      : '';
-  // A fix adds only `masterauth` with a password, and the values that it replaces are single words.
-  const text = SECRET.test(changed)
-    ? `${/-*masterauth/.exec(changed)?.[0] ?? ''} ${REDACTED}`
-    : key + changed;
-  return `${/^\s*/.exec(line)?.[0]}${[head > 1 ? '…' : '', text.trim(), tail > 0 ? '…' : ''].filter(Boolean).join(' ')}`;
+  const [own = [], others = []] = [line, other].map((text) =>
+    text.split(/(?<=[\s,[{:])(?!\s)|(?=\\n)/),
+  );
+  const parts = hunksOf(own, others, 0, 0).flatMap(({ oldStart, removed, added }) => {
+    const changed = removed.join('').trim();
+    if (changed === '') return [];
+    // A fix adds only `masterauth` with a password, and the values that it replaces are single words.
+    if (SECRET.test(changed))
+      return `${/-*masterauth/.exec(changed)?.[0] ?? ''} ${REDACTED}`.trim();
+    const key = own.slice(0, oldStart).findLast((word) => /\w/.test(word)) ?? '';
+    return removed.length === added.length ? key + changed : changed;
+  });
+  return `${/^\s*/.exec(line)?.[0]}${['', ...parts, ''].join(' … ').trim()}`;
 }
 
 /** Returns the numbers of equal items at the start and at the end of two lists. */

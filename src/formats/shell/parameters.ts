@@ -72,7 +72,9 @@ function transform(words: Words, operation: ParameterOperation, value: string): 
   if (hasUnknown(value)) return unknown();
   if (operation.type === 'Remove')
     return without(value, operation.operator, new RegExp(`^${words.pattern(operation.operand)}$`));
-  return operation.type === 'Slice' ? sliceOf(words, operation, [...value]).join('') : unknown();
+  return operation.type === 'Slice'
+    ? sliceOf(words, operation, value.split('')).join('')
+    : unknown();
 }
 
 function sliceOf(

@@ -16,6 +16,8 @@ export interface Gathered {
   readonly settings: readonly NamedConf[];
   /** The Sentinel configuration, which lists the monitored masters. */
   readonly watched: NamedConf | null;
+  /** Every Sentinel configuration, including `watched`. Any of them may have an invalid line. */
+  readonly sentinelConfs: readonly NamedConf[];
   /** The nodes of the user's cluster. */
   readonly nodes: readonly NodeLine[] | null;
   /**
@@ -54,6 +56,7 @@ export interface TextFeedback extends FromText {
 export const NOTHING: Gathered = {
   settings: [],
   watched: null,
+  sentinelConfs: [],
   nodes: null,
   stream: null,
   parts: [],
@@ -74,6 +77,7 @@ export function gather(before: Gathered, source: string, reading: TextReading): 
   const address = reading.address ?? leadingAddress(source) ?? NO_ADDRESS;
   const named = confs.map((conf): NamedConf => ({ source, kind, address, conf }));
   const settings = named.filter(({ conf }) => conf.sentinels === null);
+  const watching = named.filter(({ conf }) => conf.sentinels !== null);
   const isOther = (one: FromText): boolean => one.source !== source || one.kind !== kind;
   const part = partOf(source, reading, address);
   const hasPart =
@@ -82,7 +86,11 @@ export function gather(before: Gathered, source: string, reading: TextReading): 
   return {
     settings:
       settings.length === 0 ? before.settings : [...before.settings.filter(isOther), ...settings],
-    watched: named.filter(({ conf }) => conf.sentinels !== null).reduce(betterOf, before.watched),
+    watched: watching.reduce(betterOf, before.watched),
+    sentinelConfs:
+      watching.length === 0
+        ? before.sentinelConfs
+        : [...before.sentinelConfs.filter(isOther), ...watching],
     nodes: nodesAfter(before, reading),
     stream: reading.stream ?? before.stream,
     parts: hasPart
@@ -152,6 +160,7 @@ export function withoutSource(before: Gathered, source: string): Gathered {
   return {
     ...before,
     settings: kept(before.settings),
+    sentinelConfs: kept(before.sentinelConfs),
     parts: kept(before.parts),
     feedback: kept(before.feedback),
     watched: before.watched?.source === source ? null : before.watched,
@@ -161,7 +170,7 @@ export function withoutSource(before: Gathered, source: string): Gathered {
 
 /** Removes the nodes, addresses and counts, and keeps the servers' settings. */
 export function withoutTopology(before: Gathered): Gathered {
-  return { ...before, nodes: null, watched: null, parts: [] };
+  return { ...before, nodes: null, watched: null, sentinelConfs: [], parts: [] };
 }
 
 /** Merges the settings of all files. */

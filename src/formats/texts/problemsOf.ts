@@ -21,8 +21,8 @@ const UNSYNCED = [
 
 /** Returns the facts that have a severity, errors first. */
 export function problemsOf(gathered: Gathered): readonly Problem[] {
-  const { feedback, settings, watched } = gathered;
-  const confs = [...settings, ...(watched === null ? [] : [watched])];
+  const { feedback, settings, sentinelConfs } = gathered;
+  const confs = [...settings, ...sentinelConfs];
   const texts = [
     ...feedback,
     ...confs.map(({ source, conf }) => ({ source, facts: confProblems(conf) })),

@@ -65,7 +65,7 @@ export const chinese: Translated<typeof english> = {
     '{{name}} 的哨兵启动时就会退出，因为它们监控主机名 {{host}}，却没有启用 resolve-hostnames。',
   sentinelHostname_fix: '请添加 sentinel resolve-hostnames yes。',
   containerEnds: '{{name}} 的容器启动时就会退出，因为服务器转入了后台（daemonize yes）。',
-  containerEnds_fix: '请设置 daemonize no。',
+  containerEnds_fix: '请不要设置 daemonize yes。',
   bindsLoopback: '{{name}} 只监听回环地址，其他容器无法连接它。',
   bindsLoopback_fix: '请删除 bind，或把它设为 0.0.0.0。',
   protectedMode: '{{name}} 处于保护模式且没有密码，因此会拒绝所有其他容器。',
@@ -100,6 +100,9 @@ export const chinese: Translated<typeof english> = {
   clusterTooSmall_fix: '请增加节点，或减少副本数。',
   noVolume: '{{name}} 没有用于保存 nodes.conf 的持久卷，因此 Pod 被替换后无法重新加入集群。',
   noVolume_fix: '请在数据目录挂载持久卷。',
+  noDataVolume:
+    '{{name}} 没有持久卷，因此被替换的 Pod 启动时数据集为空。如果它以主节点身份恢复，副本也会随之清空。',
+  noDataVolume_fix: '请在数据目录挂载持久卷，或启用 Chart 的持久化。',
   sharedVolume: '{{name}} 与 {{first}} 会写入共享卷 {{volume}} 中的同一批文件。',
   sharedVolume_fix: '请为每台服务器提供独立的卷或目录。',
   noPersistence:
@@ -123,11 +126,12 @@ export const chinese: Translated<typeof english> = {
   noteProfile:
     '{{name}} 的 profile 未启用，因此没有包含在内。如需包含，请传入 --profile {{profile}}。',
   assumeLayers: '这些文件按以下顺序应用：{{files}}。',
+  assumeNamesake: '{{path}} 不在所提供的任何卷中，因此假定它就是 {{source}} 处的同名文件。',
   assumeFirstStart: '启动脚本按首次启动、卷为空的情形求值。',
   assumeOneHost: 'Compose 文件中的容器或脚本启动的进程都运行在同一台机器上。',
   assumePods: '模拟中每个 Pod 独占一台机器。slotscope check 还会测试文件所允许的最差调度结果。',
   assumeNoZones: '文件没有提到可用区，因此不测试可用区故障。',
-  assumeFitsLimit: '假定 {{name}} 的数据不超过 {{limit}} MiB（{{key}}）。',
+  assumeFitsLimit: '假定 {{limit}} MiB（{{key}}）能容纳 {{name}} 的数据。',
   assumeNoPasswords: '部分密码或用户未知，因此假定所有登录都能成功。',
   assumeSamePassword: '假定来自 Secret 或变量的密码彼此一致。',
   assumeVariableDefaults: '以下变量不在任何 .env 文件中，假定它们不会覆盖默认值：{{names}}。',

@@ -81,7 +81,7 @@ export const english = {
   sentinelHostname_fix: 'Add sentinel resolve-hostnames yes.',
   containerEnds:
     'The container of {{name}} exits at start-up, because the server detaches from it (daemonize yes).',
-  containerEnds_fix: 'Set daemonize no.',
+  containerEnds_fix: 'Do not set daemonize yes.',
   bindsLoopback: '{{name}} listens only on loopback, so no other container can connect to it.',
   bindsLoopback_fix: 'Remove bind, or set it to 0.0.0.0.',
   protectedMode:
@@ -123,6 +123,10 @@ export const english = {
   noVolume:
     '{{name}} has no persistent volume for nodes.conf, so a replaced pod does not rejoin the cluster.',
   noVolume_fix: 'Mount a persistent volume at the data directory.',
+  noDataVolume:
+    '{{name}} has no persistent volume, so a replaced pod starts empty. If it returns as the master, its replicas copy the empty dataset.',
+  noDataVolume_fix:
+    'Mount a persistent volume at the data directory, or turn on the chart’s persistence.',
   sharedVolume: '{{name}} and {{first}} write the same files in the shared volume {{volume}}.',
   sharedVolume_fix: 'Give each server a volume or a directory of its own.',
   noPersistence:
@@ -147,6 +151,8 @@ export const english = {
   noteProfile:
     '{{name}} was left out, because its profile is not active. To include it, pass --profile {{profile}}.',
   assumeLayers: 'These files are applied in this order: {{files}}.',
+  assumeNamesake:
+    '{{path}} is in no given volume, so it is assumed to be the file of that name at {{source}}.',
   assumeFirstStart: 'Start-up scripts are evaluated for the first start, with empty volumes.',
   assumeOneHost:
     'The containers of a Compose file, or the processes of a script, run on one machine.',

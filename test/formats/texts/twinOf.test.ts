@@ -221,6 +221,17 @@ test('a problem that the log shows to be over is only a warning', async () => {
   ]);
 });
 
+test('a rejected line is reported in whichever Sentinel file it is', async () => {
+  const sound = 'sentinel monitor m 10.8.0.1 6379 2';
+  const broken = `${sound}\n${sound}`;
+
+  for (const texts of [
+    { broken, sound },
+    { sound, broken },
+  ])
+    expect(problemsOf(await gatherTexts(texts))).toMatchObject([{ source: 'broken', line: 2 }]);
+});
+
 test('a rejected line is reported without its password', async () => {
   const conf = 'sentinel monitor m 10.8.0.1 6379 2\nsentinel auth-pass m hunter2 extra';
   const problems = problemsOf(await gatherTexts({ conf, other: 'hz 10\nuser app on hunter2' }));

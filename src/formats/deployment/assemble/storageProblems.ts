@@ -17,7 +17,7 @@ export function storageProblems(deployment: Deployment, chosen: Chosen): readonl
     ...sharedFiles(servers, chosen),
     ...deployment.shards.flatMap(({ master, replicas }) =>
       replicas.length > 0 && servers.includes(master)
-        ? emptyRestart(master, chosen.get(master) ?? [])
+        ? emptyRestart(master, chosen.get(master) ?? [], deployment.isCluster)
         : [],
     ),
   ];
@@ -51,19 +51,20 @@ function sharedFiles(servers: readonly Member[], chosen: Chosen): readonly Fact[
 
 /** Source: Redis's documentation, "Safety of replication when master has persistence turned off". */
 function emptyRestart(
-  { workload: { name, isRestarted } }: Member,
+  { workload: { name, isRestarted }, process: { storage } }: Member,
   lines: readonly Line[],
+  isCluster: boolean,
 ): readonly Fact[] {
   const save = lineOf(lines, 'save');
   const hasFiles =
     save === undefined ||
     !/^save\s*(?:""|'')?$/i.test(save.text) ||
     /^(?:yes|\W)/i.test(valueOf(lines, 'appendonly') ?? '');
-  return isRestarted && !hasFiles
-    ? [
-        problemAt('error', 'noPersistence', name, (lineOf(lines, 'appendonly') ?? save).at, {
-          name,
-        }),
-      ]
+  if (isRestarted && !hasFiles)
+    return [
+      problemAt('error', 'noPersistence', name, (lineOf(lines, 'appendonly') ?? save).at, { name }),
+    ];
+  return storage?.isEphemeral && !isCluster
+    ? [problemAt('warning', 'noDataVolume', name, storage.at, { name })]
     : [];
 }

@@ -7,7 +7,7 @@ import { imageOf } from '../container/images.ts';
 import type { Project } from '../Project.ts';
 import type { Storage } from '../Workload.ts';
 import type { Tree } from '../yaml/Tree.ts';
-import { listOf, withMapOf, type ComposeFile } from './ComposeFile.ts';
+import { listOf, servicesOf, withMapOf, type ComposeFile } from './ComposeFile.ts';
 import { readDockerfile, stockImage, type BuiltImage } from './dockerfile.ts';
 import { variablesIn } from './variables.ts';
 
@@ -51,7 +51,11 @@ export function containerOfService(
 
 function imageOfService(service: Tree, compose: ComposeFile, project: Project): BuiltImage {
   const named = stockImage(service.get('image').text() ?? '', service.get('image').at);
-  const build = service.get('build');
+  // One service may build the image that others only name.
+  const builder = servicesOf(compose.root).children.find(
+    (one) => one.has('build') && named.image !== '' && one.get('image').peek === named.image,
+  );
+  const build = (service.has('build') ? service : (builder ?? service)).get('build');
   const context = build.peek || build.get('context').peek || '.';
   const inline = build.get('dockerfile_inline');
   const path = joinPath(context, build.get('dockerfile').peek || 'Dockerfile');

@@ -35,10 +35,12 @@ interface Stack {
 export function readCompose(layers: readonly Tree[], project: Project): Resolved {
   const compose = new ComposeFile(layers, project);
   const services = compose.activeServices();
-  const isSwarm = isForSwarm(
-    compose.root,
-    services.map(([, service]) => service),
-  );
+  const isSwarm =
+    isStackDeployed(layers, project) ||
+    isForSwarm(
+      compose.root,
+      services.map(([, service]) => service),
+    );
   const stack = { project, compose, services, isSwarm, file: layers.at(-1)?.at.file ?? '' };
   const layered =
     layers.length > 1
@@ -51,6 +53,15 @@ export function readCompose(layers: readonly Tree[], project: Project): Resolved
     calls,
     workloads: workloads.map((one) => ({ ...one, facts: [...layered, ...one.facts] })),
   };
+}
+
+/** Whether a given script passes one of the files to `docker stack deploy`. */
+function isStackDeployed(layers: readonly Tree[], { files }: Project): boolean {
+  const commands = files.flatMap(
+    ({ text }) => text.match(/^[^#\n]*docker stack deploy .*/gm) ?? [],
+  );
+  const names = new Set(commands.flatMap((command) => command.split(/[\s="']+/).map(baseName)));
+  return layers.some(({ at }) => names.has(baseName(at.file)));
 }
 
 function readService(name: string, service: Tree, stack: Stack): Resolved {

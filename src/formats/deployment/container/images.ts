@@ -10,7 +10,7 @@ export interface Image {
 const OFFICIAL =
   /^(?:redis|valkey|valkey-(?:bundle|extensions)|redismod|rejson|redisearch|redis(?:graph|timeseries|bloom|json))$/;
 const SERVER =
-  /^(?:redis|valkey)[-_](?:sentinel|cluster|server|node|master|primary|slave|replica|ha|alpine)$/;
+  /^(?:redis|valkey)(?:[-_](?:sentinel|cluster|server|node|master|primary|slave|replica|ha|alpine))+$/;
 
 export function imageOf(reference: string): Image {
   const repository = reference

@@ -36,9 +36,19 @@ export function startPod(
   ordinal: number,
 ): StartedPod {
   const runsMax = ordinal < PODS_EXPLORED ? RUNS_MAX : LATER_RUNS_MAX;
+  const assumed = new Map<string, Fact>();
+  const substitute: PodStart['substitute'] = (path) => {
+    const found = pod.substitute(path);
+    if (found !== null)
+      assumed.set(
+        path,
+        fact('assumeNamesake', { path, source: `${found.at.file}:${found.at.line}` }),
+      );
+    return found;
+  };
   const runs = containers.map((container) => ({
     container,
-    outcomes: explorePaths((ask) => runContainer(container, pod, ask), runsMax),
+    outcomes: explorePaths((ask) => runContainer(container, { ...pod, substitute }, ask), runsMax),
   }));
   const started = runs.flatMap(({ container, outcomes }) => processesOf(container, outcomes));
   const guessed = runs.flatMap(({ container, outcomes }) => {
@@ -51,36 +61,46 @@ export function startPod(
   const serving = runs.filter(({ outcomes }) =>
     outcomes.some(({ launches }) => launches.length > 0),
   );
+  const processes = [...started, ...guessed];
   const senders = serving.length > 0 ? serving : runs;
   return {
-    processes: [...started, ...guessed],
+    processes,
     calls: runs.flatMap((run) =>
       callsOf(run.outcomes).filter(
         ({ args }) => senders.includes(run) || args.includes('--cluster'),
       ),
     ),
-    facts: serving.flatMap(({ container, outcomes }) => factsOf(workload, container, outcomes)),
+    facts: [
+      ...assumed.values(),
+      ...serving.flatMap(({ container, outcomes }) => factsOf(workload, container, outcomes)),
+      // A sidecar with an unknown image may be the server's Sentinel.
+      ...containers
+        .filter(
+          ({ image }) => processes.length > 0 && !processes.some((one) => one.image === image),
+        )
+        .flatMap((container) => leftOut(container, false))
+        .filter(({ severity }) => severity !== undefined),
+    ],
   };
 }
 
 /**
  * Names a container that starts no server, if it could be taken for one. With an unknown image, one
- * that has a server's name gives a warning.
+ * that has a server's name or configuration file gives a warning.
  *
  * @param isUnseen whether the files that make the image were not provided
  */
 export function leftOut(
-  { name, image, at, argv }: Pick<Container, 'name' | 'image' | 'at' | 'argv'>,
+  { name, image, at, argv, mounts }: Container,
   isUnseen: boolean,
 ): readonly Fact[] {
-  if (!/redis|valkey|sentinel/i.test(`${name} ${image}`)) return [];
+  const hasConf = mounts.some(({ path }) => /(?:redis|valkey|sentinel)[^/]*\.conf$/.test(path));
+  const isNamed = /redis|valkey|sentinel/i.test(`${name} ${image}`);
   const mayServe =
-    argv.length === 0 && (isUnseen ? !CLIENT_NAME.test(name) : SERVER_NAME.test(name));
-  return [
-    mayServe
-      ? problemAt('warning', 'unknownImage', name, at, { name })
-      : { ...fact('noteNotServer', { name }), ...at },
-  ];
+    argv.length === 0 &&
+    (SERVER_NAME.test(name) || ((hasConf || (isNamed && isUnseen)) && !CLIENT_NAME.test(name)));
+  if (mayServe) return [problemAt('warning', 'unknownImage', name, at, { name })];
+  return isNamed ? [{ ...fact('noteNotServer', { name }), ...at }] : [];
 }
 
 /** A course of a script that starts no server is an error path, and does not count. */

@@ -18,7 +18,7 @@ export function namespaceOf(resource: Tree): string {
 }
 
 /** A resource without a namespace gets that of the command that applies it. */
-export function mayShareNamespace(a: string, b: string): boolean {
+function mayShareNamespace(a: string, b: string): boolean {
   return a === b || a === '' || b === '';
 }
 

@@ -6,7 +6,7 @@ import { parseEmbedded } from '../yaml/parseYaml.ts';
 import { setKeys } from '../yaml/setKeys.ts';
 import type { Tree } from '../yaml/Tree.ts';
 
-export const HOSTNAME = 'kubernetes.io/hostname';
+const HOSTNAME = 'kubernetes.io/hostname';
 export const ZONE = 'topology.kubernetes.io/zone';
 const REQUIRED = 'requiredDuringSchedulingIgnoredDuringExecution';
 const PREFERRED = 'preferredDuringSchedulingIgnoredDuringExecution';

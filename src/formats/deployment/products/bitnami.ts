@@ -137,7 +137,11 @@ function podSet(
   const image = product.image(release.values.get('image'), keys.chart);
   const hasPresets =
     keys.replica !== 'slave' && (keys.chart === 'valkey' || (release.version ?? Infinity) >= 19);
-  const server = product.process('server', image, lines, bitnamiMemory(product, block, hasPresets));
+  const persistence = block.get('persistence.enabled');
+  const server = {
+    ...product.process('server', image, lines, bitnamiMemory(product, block, hasPresets)),
+    storage: { at: persistence.at, isEphemeral: !isLeftOn(persistence) },
+  };
   const labels = bitnamiLabels(release, keys.chart, block, component);
   return {
     suffix: component,

@@ -46,12 +46,19 @@ export function redisHa(release: Release): Resolved {
     ...product.entries(redis.get('config'), SERVER_DEFAULTS),
     ...(hasLogin ? product.login : []),
   ];
-  const server = product.process(
-    'server',
-    image,
-    lines,
-    memoryLimitOf(redis.get('resources.limits.memory'), 1_000),
-  );
+  const volume = values.get('persistentVolume.enabled');
+  const server = {
+    ...product.process(
+      'server',
+      image,
+      lines,
+      memoryLimitOf(redis.get('resources.limits.memory'), 1_000),
+    ),
+    storage: {
+      at: volume.at,
+      isEphemeral: !isLeftOn(volume) && !values.get('hostPath').has('path'),
+    },
+  };
   const sentinel = product.process(
     'sentinel',
     image,
