@@ -112,7 +112,7 @@ test.each([
 
   expect(idsOf(report.accepted)).toEqual(names.map((name) => `too-few-replicas/${name}`));
   expect(report.findings).toHaveLength(2 - names.length);
-  expect(report.notes.join().includes('No finding has the accepted ID')).toBe(names.length === 0);
+  expect(report.notes.join().includes('accepts no finding')).toBe(names.length === 0);
   expect(reportText(report)).not.toContain('Writes resume');
 });
 
@@ -175,7 +175,7 @@ test('the diff of a fix hides a password in the edited line', async () => {
 
   const report = await runCheck([folderOf({ 'compose.yml': compose })], {});
 
-  expect(report.findings[0]?.diff).toMatch(/\n\+ *command: --requirepass \*\*\* /);
+  expect(report.findings[0]?.diff).toContain('\n+    … --min-replicas-to-write 0 …');
   expect(JSON.stringify(report) + reportText(report, true)).not.toContain('hunter2');
 });
 

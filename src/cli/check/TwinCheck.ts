@@ -32,7 +32,7 @@ const ONE_HOST_FIX =
   'Run the servers on separate machines, with Swarm, Kubernetes or a Compose file for each machine. If one machine is intended, accept this finding.';
 
 const PINNED_FIX =
-  'Allow more machines in the rule at this line, and require the instances to be apart.';
+  'Do not pin the instances to one machine, and add a required rule that keeps them apart.';
 /** Sentinel needs these commands for a failover. */
 const RENAMED =
   'rename-command\\s+(?:replicaof|slaveof|multi|exec|info|ping|publish|subscribe|config|client)';

@@ -51,7 +51,9 @@ function shownLine(line: string, other = ''): string {
     if (SECRET.test(changed))
       return `${/-*masterauth/.exec(changed)?.[0] ?? ''} ${REDACTED}`.trim();
     const key = own.slice(0, oldStart).findLast((word) => /\w/.test(word)) ?? '';
-    return removed.length === added.length ? key + changed : changed;
+    // The word before `NAME=value` belongs to another setting, and may be its password.
+    const isValue = removed.length === added.length && !/^-|[=:]/.test(changed);
+    return isValue && !SECRET.test(key) ? key + changed : changed;
   });
   return `${/^\s*/.exec(line)?.[0]}${['', ...parts, ''].join(' … ').trim()}`;
 }

@@ -70,7 +70,7 @@ export function linkProblems(
 function addressProblem({ from, master, line }: Link): Fact | undefined {
   const { name } = from.workload;
   const at = line?.at ?? from.process.at;
-  const params = { name, master: master.workload.name };
+  const params = { name, master: master.label };
   const isTlsOnly = valueOf(master.lines, 'port') === '0';
   if (isTlsOnly && !/^(?:yes|\W)/i.test(valueOf(from.lines, 'tls-replication') ?? ''))
     return problemAt('error', 'tlsMismatch', name, at, params);
@@ -112,7 +112,7 @@ function loginProblem({ from, master, line }: Link): Fact | undefined {
   const [own, given] = [lineOf(from.lines, directive), valueOf(from.lines, directive)];
   const params = {
     name,
-    master: master.workload.name,
+    master: master.label,
     directive: isServer(from) ? 'masterauth' : 'auth-pass',
   };
   if (own === undefined || !given)

@@ -60,11 +60,11 @@ function emptyRestart(
     save === undefined ||
     !/^save\s*(?:""|'')?$/i.test(save.text) ||
     /^(?:yes|\W)/i.test(valueOf(lines, 'appendonly') ?? '');
-  if (isRestarted && !hasFiles)
-    return [
-      problemAt('error', 'noPersistence', name, (lineOf(lines, 'appendonly') ?? save).at, { name }),
-    ];
-  return storage?.isEphemeral && !isCluster
-    ? [problemAt('warning', 'noDataVolume', name, storage.at, { name })]
-    : [];
+  const off = isRestarted && !hasFiles ? (lineOf(lines, 'appendonly') ?? save) : undefined;
+  return [
+    ...(off ? [problemAt('error', 'noPersistence', name, off.at, { name })] : []),
+    ...(storage?.isEphemeral && !isCluster
+      ? [problemAt('warning', 'noDataVolume', name, storage.at, { name })]
+      : []),
+  ];
 }
