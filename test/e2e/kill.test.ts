@@ -79,11 +79,12 @@ test('the key that a button shows does what the button says, with or without a s
 
 test('a failover costs React few commits: what moves is drawn, not rendered', async ({ page }) => {
   await openCluster(page);
-  const before = await commitsOf(page);
   await kill(page, 'A');
+  // The count starts here, because the commits of the menu depend on the machine's load.
+  const before = await commitsOf(page);
   await play(page);
   await expect(rowOf(page, 'A/1')).toContainText('master');
 
   expect(before).toBeGreaterThan(0);
-  expect((await commitsOf(page)) - before).toBeLessThan(60);
+  expect((await commitsOf(page)) - before).toBeLessThan(50);
 });

@@ -125,10 +125,10 @@ test.each(Object.entries(VALID_FILES))('no relevant key is passed over: %s', asy
 });
 
 test.each([
-  ['StatefulSet', 'topologyKey', 'kubernetes.io/host'],
-  ['bitnami/redis-cluster', 'useAOFPersistence', 'several'],
-])('in the file of %s, an unknown value of %s is named', async (name, key, value) => {
+  ['StatefulSet', 'topologyKey', 'kubernetes.io/host', 'unknownKey'],
+  ['bitnami/redis-cluster', 'useAOFPersistence', 'several', 'confRefused'],
+])('in the file of %s, an unknown value of %s is reported', async (name, key, value, code) => {
   const text = VALID_FILES[name]!.replace(new RegExp(`${key}: .*`), `${key}: ${value}`);
 
-  expect((await resultOf(stringify(valuesOf(text), OPTIONS))).unknownKeys.join()).toContain(key);
+  expect((await resultOf(stringify(valuesOf(text), OPTIONS))).problems).toContain(code);
 });

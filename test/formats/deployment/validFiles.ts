@@ -40,7 +40,6 @@ persistence:
   enabled: false => true
 ${name}:
   configmap: cluster-node-timeout 4000 => cluster-node-timeout 9000
-  useAOFPersistence: no => yes
   podAntiAffinityPreset: hard => soft`;
 }
 
@@ -62,7 +61,7 @@ master:
 replica:
   replicaCount: 2 => 1
   configuration: replica-priority 0 => replica-priority 5`,
-  'bitnami/redis-cluster': bitnamiCluster('redis'),
+  'bitnami/redis-cluster': `${bitnamiCluster('redis')}\n  useAOFPersistence: no => yes`,
   'bitnami/valkey-cluster': bitnamiCluster('valkey'),
   'redis-ha': `
 replicas: 5 => 4
@@ -97,7 +96,7 @@ redisReplication:
 sentinel:
   enabled: true => false
   size: 5 => 3
-  quorum: 3 => 2`,
+  downAfterMilliseconds: 4000 => 9000`,
   RedisCluster: resource(
     OPSTREE,
     'RedisCluster',

@@ -9,7 +9,8 @@ import { engineChecks } from '../../../src/files/engineChecks.ts';
 /** A problem in a deployment file has its code directly after its severity. */
 const PROBLEM = /problemAt\(\s*'(?:error|warning)',\s*'(\w+)'/g;
 /** An expression chooses these codes, so they are recognized by their names. */
-const CHOSEN = /'(sentinelReadOnly|sentinelWithoutFile|containerEnds|wrongHost|unknownHost)'/g;
+const CHOSEN =
+  /'(sentinelReadOnly|sentinelWithoutFile|containerEnds|scriptSyntax|unknownScript|wrongHost|unknownHost)'/g;
 
 /** The parsers refer to messages by key, as plain strings. */
 test('every message key that a parser uses has a string, and no string is unused', () => {
@@ -21,7 +22,7 @@ test('every message key that a parser uses has a string, and no string is unused
   const written = Object.keys(english).map((key) => key.replace(/_(?:one|other|fix|detail)$/, ''));
 
   expect(new Set(named.map(([, code]) => code))).toEqual(
-    new Set(written.filter((key) => !/^(?:is_|seen$)/.test(key))),
+    new Set(written.filter((key) => !/^(?:is_|seen(?:Too)?$)/.test(key))),
   );
 });
 
