@@ -2,6 +2,7 @@
  * `npm run screenshots` delays replication in the built page, kills a master, and saves the
  * README's screenshot of the failover.
  */
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { ensurePageIsBuilt } from '../../scripts/buildPage.mjs';
@@ -12,8 +13,8 @@ import type { Harness } from './Harness.ts';
 import { keepParts, partsOf } from './pictureFacts.mjs';
 
 const PICTURES = [
-  ['light', 'docs/slotscope.png'],
-  ['dark', 'docs/slotscope-dark.png'],
+  ['light', 'docs/slotscope.webp'],
+  ['dark', 'docs/slotscope-dark.webp'],
 ] as const;
 /** Time for the replicas to sync. */
 const SETTLED_S = 7;
@@ -54,7 +55,10 @@ export async function takeScreenshots(harness: Harness): Promise<void> {
     await failOver(page);
     // Wait for tooltips and focus rings to fade out.
     await page.waitForTimeout(800);
-    await page.screenshot({ path: join(ROOT, path) });
+    // The npm package has both pictures, and WebP is much smaller than PNG. Playwright does not offer it.
+    const session = await page.context().newCDPSession(page);
+    const { data } = await session.send('Page.captureScreenshot', { format: 'webp', quality: 92 });
+    writeFileSync(join(ROOT, path), data, 'base64');
     console.log(path);
     await page.close();
   }
