@@ -28,10 +28,9 @@ export function describeKind(t: T, kind: KindName): string | null {
 
 /** Returns the kind of a text and each of its facts, with the fix if there is one. */
 export function describeFeedback(t: T, { kind, facts }: TextFeedback): readonly string[] {
-  const sentences = facts.flatMap((fact) => [
-    placeOf(fact) + describeFact(t, fact),
-    describeAdvice(t, fact),
-  ]);
+  const sentences = facts.map((fact) =>
+    `${placeOf(fact)}${describeFact(t, fact)} ${describeAdvice(t, fact) ?? ''}`.trim(),
+  );
   return [describeKind(t, kind), ...sentences].filter((sentence) => sentence !== null);
 }
 
