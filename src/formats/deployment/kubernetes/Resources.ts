@@ -9,8 +9,9 @@ export function kindOf(resource: Tree): string {
   return resource.get('kind').peek;
 }
 
+/** A fragment without a name is called by its kind. */
 export function nameOf(resource: Tree): string {
-  return resource.get('metadata.name').peek;
+  return resource.get('metadata.name').peek || kindOf(resource).toLowerCase();
 }
 
 export function namespaceOf(resource: Tree): string {
@@ -25,21 +26,27 @@ function mayShareNamespace(a: string, b: string): boolean {
 export class Resources {
   readonly all: readonly Tree[];
   readonly #files = new Map<Tree, ReadonlyMap<string, PlacedText>>();
+  /** Lists each resource under its kind, and under its kind with its name. */
+  readonly #index = new Map<string, Tree[]>();
 
   constructor(documents: readonly Tree[]) {
     this.all = documents.flatMap(itemsOf);
+    for (const one of this.all)
+      for (const key of [kindOf(one), `${kindOf(one)}/${nameOf(one)}`]) {
+        const known = this.#index.get(key) ?? [];
+        known.push(one);
+        this.#index.set(key, known);
+      }
   }
 
   /** Returns the resources of a kind that `from` can refer to. */
   ofKind(kind: string, from: Tree): readonly Tree[] {
-    return this.all.filter(
-      (one) => kindOf(one) === kind && mayShareNamespace(namespaceOf(one), namespaceOf(from)),
-    );
+    return this.#visible(kind, from);
   }
 
   /** Of several with that name, as in the folders of two environments, the closest file wins. */
   find(kind: string, name: string, from: Tree): Tree | undefined {
-    const named = this.ofKind(kind, from).filter((one) => nameOf(one) === name);
+    const named = this.#visible(`${kind}/${name}`, from);
     return nearest(from.at.file, named, ({ at }) => at.file).at(-1);
   }
 
@@ -81,9 +88,17 @@ export class Resources {
 
   /** Finds the only key with the name of a file that no volume provides. */
   namesake(path: string, from: Tree): PlacedText | null {
+    if (!/\.(?:conf|sh)$/.test(path)) return null;
     const holders = [...this.ofKind('ConfigMap', from), ...this.ofKind('Secret', from)];
     const [only, other] = holders.flatMap((one) => this.filesOf(one).get(baseName(path)) ?? []);
-    return other === undefined && /\.(?:conf|sh)$/.test(path) ? (only ?? null) : null;
+    return other === undefined ? (only ?? null) : null;
+  }
+
+  #visible(key: string, from: Tree): readonly Tree[] {
+    const namespace = namespaceOf(from);
+    return (this.#index.get(key) ?? []).filter((one) =>
+      mayShareNamespace(namespaceOf(one), namespace),
+    );
   }
 }
 

@@ -147,10 +147,25 @@ function expanded(text: string, environment: ReadonlyMap<string, Variable>): str
   );
 }
 
+/** A dump of a whole namespace has thousands of other pods, which need not see every resource. */
+function relatedTo({ resources, owner, spec }: PodContext, kind: string): readonly Tree[] {
+  const texts = spec
+    .get('containers')
+    .items.flatMap((one) => [
+      one.get('name'),
+      one.get('image'),
+      ...one.get('command').items,
+      ...one.get('args').items,
+    ]);
+  const isRelated = [nameOf(owner), ...texts.map(({ peek }) => peek)].some((text) =>
+    /redis|valkey|sentinel|_SERVICE_|\.sh\b/i.test(text),
+  );
+  return isRelated ? resources.ofKind(kind, owner) : [];
+}
+
 function environmentOf(container: Tree, pod: PodContext): ReadonlyMap<string, Variable> {
-  const { resources, owner } = pod;
   const variables = new Map<string, Variable>();
-  for (const service of resources.ofKind('Service', owner)) {
+  for (const service of relatedTo(pod, 'Service')) {
     const prefix = nameOf(service).toUpperCase().replaceAll('-', '_');
     const port = service.get('spec.ports').items[0]?.get('port').peek ?? '';
     variables.set(`${prefix}_SERVICE_HOST`, { value: ipOfHost(nameOf(service)), at: service.at });
@@ -188,9 +203,7 @@ function variablesFrom(
   const texts = [...container.get('command').items, ...container.get('args').items].map(
     ({ peek }) => peek,
   );
-  const files = resources
-    .ofKind('ConfigMap', owner)
-    .flatMap((one) => [...resources.filesOf(one).values()]);
+  const files = relatedTo(pod, 'ConfigMap').flatMap((one) => [...resources.filesOf(one).values()]);
   const mentioned = [...texts, ...files.map(({ text }) => text)]
     .join('\n')
     .matchAll(/\$[({]?([A-Z][A-Z\d_]+)/g);
