@@ -110,8 +110,9 @@ function filesIn(folder: string, found: Entry[]): readonly Entry[] {
     const { name } = entry;
     const path = join(folder, name);
     if (SKIPPED.test(name)) continue;
-    if (entry.isDirectory()) filesIn(path, found);
-    else if (kindOf(path) !== 'other') found.push({ name, path, isFile: kindOf(path) === 'file' });
+    const kind = entry.isDirectory() ? 'folder' : kindOf(path);
+    if (kind === 'folder') filesIn(path, found);
+    else if (kind !== 'other') found.push({ name, path, isFile: kind === 'file' });
     if (found.length > FILES_MAX)
       throw new InputError(
         `a folder may contain at most ${FILES_MAX} files. Name the files instead.`,

@@ -24,7 +24,7 @@ export function joinChanges(changes: readonly (Change | null | undefined)[]): Ch
   return edits.size === 0 ? null : { settings: [...settings], edits: [...edits.values()] };
 }
 
-/** Of two insertions at one offset, the more indented one belongs to the inner map and comes first. */
+/** If two insertions have the same offset, the more indented one comes first, because it belongs to the inner map. */
 export function applyEdits(text: string, edits: readonly TextEdit[]): string {
   const indentOf = (edit: TextEdit): number => /^\n */.exec(edit.text)?.[0].length ?? Infinity;
   return edits

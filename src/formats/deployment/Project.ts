@@ -27,6 +27,9 @@ export interface ProjectOptions {
 const MISPLACED =
   /(?:^|\.)(?:persistence|service|\w*Probe|\w*ecurityContext|requests|image|pdb|healthcheck|logging)\.(?:nodeSelector|affinity|podAntiAffinityPreset|topologySpreadConstraints|replicaCount|replicas|configuration|sentinel|limits|deploy|environment)$/;
 
+/** A DaemonSet or a global service runs on each machine, and no file says how many there are. */
+export const ASSUMED_MACHINES = 3;
+
 export class Project {
   readonly files: readonly SourceFile[];
   readonly options: ProjectOptions;

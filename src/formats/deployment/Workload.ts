@@ -101,7 +101,7 @@ export interface ClientCall {
   readonly at: Place;
   /** The pod that sends the command, unless that pod runs no server. */
   readonly from?: string;
-  /** Whether every course of the script sends it. */
+  /** Whether every path through the script sends it. */
   readonly isCertain: boolean;
 }
 

@@ -9,7 +9,7 @@ import {
   workloadsIn,
   type Deployment,
 } from './assemble/Deployment.ts';
-import { lineOf, monitorsIn, wordsOf, type Member } from './assemble/Member.ts';
+import { lineOf, monitorsIn, wordsOf, type Chosen, type Member } from './assemble/Member.ts';
 import { nameOf } from './assemble/Settings.ts';
 import { joinChanges, type Change } from './Change.ts';
 import type { Line, Size, Topology } from './Workload.ts';
@@ -18,7 +18,7 @@ import { setKeys } from './yaml/setKeys.ts';
 /** A deployment, with the lines of each member and the texts that edits refer to. */
 export interface Editable {
   readonly deployment: Deployment;
-  readonly chosen: ReadonlyMap<Member, readonly Line[]>;
+  readonly chosen: Chosen;
   readonly texts: ReadonlyMap<string, string>;
 }
 

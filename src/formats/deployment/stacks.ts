@@ -1,5 +1,6 @@
 /** Decides which files are layers of one deployment. */
 import { baseName, folderOf, pathInside } from '../shell/paths.ts';
+import { fact, type Fact } from '../texts/TextReading.ts';
 import type { Tree } from './yaml/Tree.ts';
 
 export interface Layer {
@@ -31,6 +32,12 @@ export function stacksOf(layers: readonly Layer[]): readonly (readonly Tree[])[]
   return [...named, ...stacksInFolders(layers.filter(({ isOrdered }) => !isOrdered))]
     .filter((stack) => stack.some(({ isFragment }) => !isFragment))
     .map((stack) => stack.map(({ tree }) => tree));
+}
+
+/** States the order of the files, if there are several. */
+export function layerFacts(stack: readonly Tree[]): readonly Fact[] {
+  const files = stack.map(({ at }) => baseName(at.file)).join(', ');
+  return stack.length > 1 ? [fact('assumeLayers', { files })] : [];
 }
 
 /** Only the last folder counts, because the path may lead through a folder such as `test`. */

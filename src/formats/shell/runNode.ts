@@ -7,7 +7,7 @@ import { withRedirects } from './redirects.ts';
 import { runArguments, runCommand } from './runCommand.ts';
 import type { Runnable, Shell, Status, Streams } from './Shell.ts';
 
-/** The most iterations of a loop whose course is known, and of one that depends on an unknown. */
+/** The most iterations of a loop whose conditions are known, and of one that depends on an unknown. */
 const ITERATIONS_MAX = 1_024;
 const UNKNOWN_ITERATIONS_MAX = 2;
 const CAN_FAIL = /^(?:\w*Command|Pipeline|Subshell)$/;

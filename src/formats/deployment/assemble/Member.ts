@@ -15,6 +15,9 @@ export interface Member {
   readonly variants: readonly (readonly Line[])[];
 }
 
+/** The lines with which each member starts. */
+export type Chosen = ReadonlyMap<Member, readonly Line[]>;
+
 export const NAMED_REPLICA = /slave|replica(?!tion)|follower/i;
 
 export function wordsOf({ text }: Line): readonly string[] {

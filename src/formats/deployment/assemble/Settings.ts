@@ -81,7 +81,7 @@ export class Settings {
     return sentinel === undefined ? lines : [...this.#monitors(sentinel), ...lines];
   }
 
-  /** Of the configurations that fit a member's role, the one with the fewest unknowns is used. */
+  /** Returns the configuration that fits a member's role and has the fewest unknowns. */
   #choose(member: Member, isReplica: boolean): readonly Line[] {
     const fitting = member.variants.filter(
       (lines) => (replicaofIn(lines) !== undefined) === isReplica,

@@ -13,6 +13,7 @@ import {
   monitorsIn,
   replicaofIn,
   valueOf,
+  type Chosen,
   type Member,
 } from './Member.ts';
 
@@ -28,10 +29,7 @@ interface Link {
   readonly line: Line | undefined;
 }
 
-export function linkProblems(
-  deployment: Deployment,
-  chosen: ReadonlyMap<Member, readonly Line[]>,
-): readonly Fact[] {
+export function linkProblems(deployment: Deployment, chosen: Chosen): readonly Fact[] {
   const { shards, sentinels, isCluster } = deployment;
   const endOf = (member: Member): End => ({ ...member, lines: chosen.get(member) ?? [] });
   const linkOf = (

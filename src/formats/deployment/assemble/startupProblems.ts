@@ -8,9 +8,16 @@ import { versionOf } from '../container/images.ts';
 import { problemAt } from '../Refusal.ts';
 import type { Line } from '../Workload.ts';
 import { membersIn, type Deployment } from './Deployment.ts';
-import { isGap, isServer, lineOf, monitorsIn, valueOf, wordsOf, type Member } from './Member.ts';
-
-type Chosen = ReadonlyMap<Member, readonly Line[]>;
+import {
+  isGap,
+  isServer,
+  lineOf,
+  monitorsIn,
+  valueOf,
+  wordsOf,
+  type Chosen,
+  type Member,
+} from './Member.ts';
 
 /** Sentinel has rejected hostnames without `resolve-hostnames` since this version. */
 const RESOLVING_FROM = 6.2;

@@ -3,9 +3,7 @@ import type { Fact } from '../../texts/TextReading.ts';
 import { problemAt } from '../Refusal.ts';
 import type { Line } from '../Workload.ts';
 import { serversIn, type Deployment } from './Deployment.ts';
-import { isGap, lineOf, valueOf, type Member } from './Member.ts';
-
-type Chosen = ReadonlyMap<Member, readonly Line[]>;
+import { isGap, lineOf, valueOf, type Chosen, type Member } from './Member.ts';
 
 export function storageProblems(deployment: Deployment, chosen: Chosen): readonly Fact[] {
   const servers = serversIn(deployment).filter((one) => !chosen.get(one)?.some(isGap));

@@ -6,8 +6,9 @@ import type { Change } from '../Change.ts';
 import type { Container } from '../container/Container.ts';
 import { imageOf } from '../container/images.ts';
 import { leftOut, startPod } from '../container/startPod.ts';
-import { checkedCount, unknownKeys, type Project } from '../Project.ts';
+import { ASSUMED_MACHINES, checkedCount, unknownKeys, type Project } from '../Project.ts';
 import { problemAt } from '../Refusal.ts';
+import { layerFacts } from '../stacks.ts';
 import { joinResolved, NO_RULES, type Pod, type Resolved, type Size } from '../Workload.ts';
 import { setKeys, type Setting } from '../yaml/setKeys.ts';
 import type { Tree } from '../yaml/Tree.ts';
@@ -21,8 +22,6 @@ const IRRELEVANT = `x-* annotations attach blkio_config cap_* cgroup* cpu* crede
   security_opt shm_size stdin_open stop_* storage_opt sysctls tmpfs tty ulimits user userns_mode uts networks ports
   deploy.labels deploy.restart_policy deploy.*_config deploy.endpoint_mode deploy.resources.reservations
   deploy.resources.limits.cpus deploy.resources.limits.pids`;
-/** A global service runs on each machine of the swarm, and the file does not say how many there are. */
-const ASSUMED_MACHINES = 3;
 
 interface Stack {
   readonly project: Project;
@@ -42,10 +41,7 @@ export function readCompose(layers: readonly Tree[], project: Project): Resolved
       services.map(([, service]) => service),
     );
   const stack = { project, compose, services, isSwarm, file: layers.at(-1)?.at.file ?? '' };
-  const layered =
-    layers.length > 1
-      ? [fact('assumeLayers', { files: layers.map(({ at }) => baseName(at.file)).join(', ') })]
-      : [];
+  const layered = layerFacts(layers);
   const { workloads, calls } = joinResolved(
     services.map(([name, service]) => readService(name, service, stack)),
   );

@@ -17,7 +17,7 @@ export interface StartedPod {
   readonly facts: readonly Fact[];
 }
 
-/** The first pods of a workload get every course of their scripts explored, and the others the first few. */
+/** Every path through a script is explored for the first pods of a workload, and only a few for the others. */
 const PODS_EXPLORED = 8;
 const RUNS_MAX = 64;
 const LATER_RUNS_MAX = 2;
@@ -103,7 +103,7 @@ export function leftOut(
   return isNamed ? [{ ...fact('noteNotServer', { name }), ...at }] : [];
 }
 
-/** A course of a script that starts no server is an error path, and does not count. */
+/** A path through a script that starts no server is an error path, and does not count. */
 function processesOf(
   { image, memoryLimit, storage }: Container,
   outcomes: readonly Outcome[],

@@ -44,7 +44,7 @@ export class Resources {
     return this.#visible(kind, from);
   }
 
-  /** Of several with that name, as in the folders of two environments, the closest file wins. */
+  /** If several resources have that name, as in two environments, this returns the one in the closest file. */
   find(kind: string, name: string, from: Tree): Tree | undefined {
     const named = this.#visible(`${kind}/${name}`, from);
     return nearest(from.at.file, named, ({ at }) => at.file).at(-1);

@@ -3,7 +3,7 @@ import { NODES_MAX } from '../../../protocol/limits.ts';
 import type { Fact } from '../../texts/TextReading.ts';
 import { imageOf } from '../container/images.ts';
 import { leftOut, startPod, type StartedPod } from '../container/startPod.ts';
-import { checkedCount, unknownKeys, type Project } from '../Project.ts';
+import { ASSUMED_MACHINES, checkedCount, unknownKeys, type Project } from '../Project.ts';
 import { problemAt } from '../Refusal.ts';
 import { joinResolved, type Placement, type Pod, type Resolved } from '../Workload.ts';
 import type { Tree } from '../yaml/Tree.ts';
@@ -22,8 +22,6 @@ const IRRELEVANT = `apiVersion kind metadata status spec.selector spec.serviceNa
 const IRRELEVANT_IN_POD = `activeDeadlineSeconds automountServiceAccountToken dns* enableServiceLinks ephemeralContainers hostAliases hostIPC
   hostPID hostUsers imagePullSecrets os overhead preemptionPolicy priority* readinessGates resourceClaims restartPolicy runtimeClassName
   schedulerName securityContext serviceAccount* setHostnameAsFQDN shareProcessNamespace subdomain terminationGracePeriodSeconds tolerations`;
-/** A DaemonSet runs on each machine, and the manifest does not say how many there are. */
-const ASSUMED_MACHINES = 3;
 /** A count that is not understood is reported, and this many pods are enough for any mode. */
 const ASSUMED_PODS = 6;
 

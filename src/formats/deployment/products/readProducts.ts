@@ -37,7 +37,7 @@ export function readProducts(
   });
   const operators = resources.all.filter(isOperatorResource).flatMap((owner) => {
     const type = `${owner.get('apiVersion').peek.split('/')[0]}/${kindOf(owner)}`;
-    const name = nameOf(owner) || kindOf(owner).toLowerCase();
+    const name = nameOf(owner);
     const release = {
       name,
       values: owner.get('spec'),

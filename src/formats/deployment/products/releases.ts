@@ -1,9 +1,9 @@
 /** Finds the Helm releases in values files and umbrella charts. */
 import { baseName, folderOf, pathInside } from '../../shell/paths.ts';
-import { fact, type Fact } from '../../texts/TextReading.ts';
+import type { Fact } from '../../texts/TextReading.ts';
 import type { Project } from '../Project.ts';
 import { problemAt } from '../Refusal.ts';
-import { stacksOf, type Layer } from '../stacks.ts';
+import { layerFacts, stacksOf, type Layer } from '../stacks.ts';
 import { mapStrings, mergeTrees, type Tree } from '../yaml/Tree.ts';
 import { chartNamed, chartOfValues, NAMES_SERVER, type Chart } from './charts.ts';
 import type { Release } from './Product.ts';
@@ -76,10 +76,7 @@ export function releasesOfValues(
   for (const { tree } of files)
     if (!stacks.some((stack) => stack.includes(tree))) find(tree, project.facts);
   return stacks.flatMap((stack) => {
-    const layered =
-      stack.length > 1
-        ? [fact('assumeLayers', { files: stack.map(({ at }) => baseName(at.file)).join(', ') })]
-        : [];
+    const layered = layerFacts(stack);
     for (const { at } of stack) project.layers.add(at.file);
     return find(mergedValues(stack, stack[0] as Tree), project.facts).map((release) => ({
       ...release,
