@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { ENGINE_KNOWLEDGE } from '../../../src/cli/check/engineKnowledge.ts';
 import { sizeOf } from '../../../src/formats/deployment/assemble/Deployment.ts';
+import { crowdOf } from '../../../src/formats/deployment/assemble/machines.ts';
 import { diffOf } from '../../../src/formats/deployment/Change.ts';
 import { readDeployments } from '../../../src/formats/deployment/readDeployments.ts';
 
@@ -93,6 +94,26 @@ it.each([
 ])('reports %s: case %#', async (code, text, right, wrong) => {
   expect(text).toContain(right);
   expect((await read({ 'file.yaml': text.replace(right, wrong) })).codes).toEqual([code]);
+});
+
+it.each([
+  `hardAntiAffinity: false
+topologySpreadConstraints: { enabled: true, whenUnsatisfiable: DoNotSchedule, topologyKey: KEY }`,
+  `apiVersion: apps.kubeblocks.io/v1alpha1
+kind: Cluster
+metadata: { name: cache }
+spec:
+  affinity: { podAntiAffinity: Required, topologyKeys: [KEY] }
+  componentSpecs: [{ name: redis, replicas: 3 }]`,
+])('only a known topology key keeps pods apart: %#', async (text) => {
+  const podsTogether = async (key: string) => {
+    const { deployment } = await read({ 'file.yaml': text.replace('KEY', key) });
+    return new Set(crowdOf(deployment, 'machine', []).map(({ pod }) => pod)).size;
+  };
+
+  expect(await podsTogether('kubernetes.io/hostname')).toBe(1);
+  expect(await podsTogether('kubernetes.io/host')).toBe(3);
+  expect(await podsTogether('topology.kubernetes.io/region')).toBe(3);
 });
 
 describe('Compose', () => {

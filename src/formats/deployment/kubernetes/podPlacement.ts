@@ -7,7 +7,7 @@ import { setKeys } from '../yaml/setKeys.ts';
 import type { Tree } from '../yaml/Tree.ts';
 
 const HOSTNAME = 'kubernetes.io/hostname';
-export const ZONE = 'topology.kubernetes.io/zone';
+const ZONE = 'topology.kubernetes.io/zone';
 const REQUIRED = 'requiredDuringSchedulingIgnoredDuringExecution';
 const PREFERRED = 'preferredDuringSchedulingIgnoredDuringExecution';
 /** Topology spread balances pods over the zones that exist, and most regions have three. */
@@ -29,7 +29,7 @@ export function labelOf(key: string): string {
       : key;
 }
 
-export function topologyOf(key: string): Topology {
+function topologyOf(key: string): Topology {
   return labelOf(key) === 'zone' ? 'zone' : 'machine';
 }
 
@@ -111,7 +111,7 @@ function requiredNodes(required: Tree): readonly (readonly [string, readonly str
 }
 
 /** A label that no machine has keeps nothing apart, so an unknown key stays unread and is reported. */
-function topologyAt(key: Tree): Topology | 'region' | undefined {
+export function topologyAt(key: Tree): Topology | 'region' | undefined {
   return key.read((text) =>
     /[/.]region$/.test(text)
       ? 'region'

@@ -1,6 +1,6 @@
 /** KubeBlocks' Cluster resource with the Redis or Valkey add-on. */
 import { ipOfHost } from '../../shell/programs.ts';
-import { podPlacement, skewRule, topologyOf } from '../kubernetes/podPlacement.ts';
+import { podPlacement, skewRule, topologyAt } from '../kubernetes/podPlacement.ts';
 import type { Placement, Resolved } from '../Workload.ts';
 import { setKeys } from '../yaml/setKeys.ts';
 import type { Tree } from '../yaml/Tree.ts';
@@ -112,10 +112,11 @@ function placementOf(values: Tree, component: Tree): Placement {
   const isRequired = old.get('podAntiAffinity').oneOf('Required', 'Preferred') === 'Required';
   const rules = old
     .get('topologyKeys')
-    .texts()
-    .map((key) =>
+    .items.map(topologyAt)
+    .filter((topology) => topology !== undefined && topology !== 'region')
+    .map((topology) =>
       skewRule(
-        topologyOf(key),
+        topology,
         1,
         (self, other) =>
           self.shard === other.shard && self.labels.get(COMPONENT) === other.labels.get(COMPONENT),

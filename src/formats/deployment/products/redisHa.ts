@@ -1,7 +1,7 @@
 /** DandyDeveloper's redis-ha chart. Source: its templates, at version 4.39.0. */
 import { ipOfHost } from '../../shell/programs.ts';
 import { memoryLimitOf } from '../container/Container.ts';
-import { podPlacement, skewRule, topologyOf, ZONE } from '../kubernetes/podPlacement.ts';
+import { podPlacement, skewRule, topologyAt } from '../kubernetes/podPlacement.ts';
 import { problemAt } from '../Refusal.ts';
 import type { Line, Placement, Resolved, Size, SpreadRule } from '../Workload.ts';
 import { setKeys } from '../yaml/setKeys.ts';
@@ -151,10 +151,14 @@ function placementOf(product: Product): Placement {
   if (!affinity.isEmpty) values.ignore('additionalAffinities');
   const own = podPlacement(values, affinity.isEmpty ? additionalAffinities(product) : affinity);
   const isSpread = spread.get('enabled').flag() === true;
-  const topology = topologyOf(spread.get('topologyKey').peek || ZONE);
+  const topologyKey = spread.get('topologyKey');
+  const topology = topologyKey.isEmpty ? 'zone' : topologyAt(topologyKey);
   const rules: SpreadRule[] = [
     ...(isHard ? [skewRule('machine', 1, () => true)] : []),
-    ...(isSpread && spread.get('whenUnsatisfiable').peek === 'DoNotSchedule'
+    ...(isSpread &&
+    topology !== undefined &&
+    topology !== 'region' &&
+    spread.get('whenUnsatisfiable').peek === 'DoNotSchedule'
       ? [
           skewRule(
             topology,
