@@ -11,7 +11,6 @@ import { afterEach, expect, test } from 'vitest';
 import { WebSocket } from 'ws';
 import { PageServer } from '../../../src/bridge/ui/PageServer.ts';
 import { WorkloadRecorder } from '../../../src/host/live/WorkloadRecorder.ts';
-import { freePorts } from '../../conformance/bridge/RunningBridge.ts';
 import { SocketBench } from '../../support/SocketBench.ts';
 
 const closing: (() => void)[] = [];
@@ -28,13 +27,13 @@ async function serve(token: string | null = null) {
   const opening = '<link rel="preload" as="fetch" href="./assets/opening-1f.bin" crossorigin>';
   writeFileSync(join(folder, 'index.html'), `<head>${opening}</head>the page`);
   writeFileSync(join(folder, 'assets/a.css'), 'a {}');
-  const access = { host: '127.0.0.1', port: await freePorts(1), token };
+  const access = { host: '127.0.0.1', port: 0, token };
   const { starts } = bench.bridge;
   const life = { world: bench.world, recorder: new WorkloadRecorder(0) };
   const server = new PageServer(() => life, starts, folder, access);
-  await server.open();
+  const port = await server.open();
   closing.push(() => server.close());
-  return { bench, address: `127.0.0.1:${access.port}` };
+  return { bench, address: `127.0.0.1:${port}` };
 }
 
 async function got(url: string): Promise<string> {
