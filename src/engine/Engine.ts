@@ -27,6 +27,7 @@ import type { RunOutcome } from '../protocol/RunOutcome.ts';
 import type { RunSetup } from '../protocol/RunSetup.ts';
 import type { RecoverySummary } from '../protocol/RecoverySummary.ts';
 import type { LedgerSummary, RunSummary } from '../protocol/Summary.ts';
+import type { SupervisorActivity, SupervisorView } from '../protocol/supervisor/SupervisorView.ts';
 import type { TraceEvent } from '../protocol/Trace.ts';
 import type { TracePast } from '../protocol/TracePast.ts';
 import type { NodeIndex, WorldInput } from '../protocol/WorldInput.ts';
@@ -164,6 +165,8 @@ export interface Observers {
   /** Counts the keys that no acknowledged write created, and that `after` has lost since `before`. */
   countLostKeys(before: EngineWorld, after: EngineWorld): number;
   serviceStatusOf(world: EngineWorld): ServiceStatus;
+  supervisorActivity(world: EngineWorld): SupervisorActivity;
+  supervisorView(world: EngineWorld): SupervisorView | undefined;
   summarizeRecovery(world: EngineWorld, past: TracePast): RecoverySummary;
   /** The longest round-trip time between two nodes, in ms. */
   longestAnswerMs(world: EngineWorld): number;

@@ -36,7 +36,7 @@ import { zsetsExtension } from './commands/zsets/zsetsExtension.ts';
 import { connectionExtension } from './commands/connection/connectionExtension.ts';
 import { keyspaceExtension } from './commands/keys/keyspaceExtension.ts';
 import { serverCommandsExtension } from './commands/info/serverCommandsExtension.ts';
-import { onProcessStart } from './faults/start.ts';
+import { onProcessStart } from './setup/start.ts';
 import { handleEvents } from './kernel/dispatch.ts';
 import { onMessageFaultEnd } from './faults/messageFaults.ts';
 import { reviewChangesWith } from './kernel/changes.ts';
@@ -67,6 +67,7 @@ import { assembleServer, kit } from './server/kit.ts';
 import { runServerLoop } from './server/loop.ts';
 import { pauseExtension } from './server/pause.ts';
 import { onAwaited, onCallOver } from './server/systemCall.ts';
+import { onSupervisorTimer, runAgent } from './supervisor/supervisorEvents.ts';
 import { transactionsExtension } from './transactions/transactionsExtension.ts';
 import { runWorkloadCommand } from './workloadCommand.ts';
 
@@ -114,6 +115,7 @@ const DRIVERS: Readonly<Record<ProcessKind, ProcessDriver>> = {
   sentinel: runServerLoop,
   clients: runClients,
   outside: runExternalClients,
+  agent: runAgent,
 };
 
 /**
@@ -148,6 +150,7 @@ function handleKernelEvents(): void {
   afterSystemCalls(onAwaited);
   handleEvents(EventKind.processStart, onProcessStart);
   handleEvents(EventKind.clientTimer, onClientTimer);
+  handleEvents(EventKind.supervisorTimer, onSupervisorTimer);
 }
 
 /** Handles `netArrive` by trying the fast path for the receiver's kind of process. */

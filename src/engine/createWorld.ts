@@ -1,6 +1,7 @@
 /** Builds a running simulation from a setup: hosts, processes, network, disks and clients. */
 import { nextBelow, randomStream } from '../base/random.ts';
 import { copyState } from '../base/stateCopy.ts';
+import { isSupervised } from '../formats/setup/supervisionOf.ts';
 import type { ProcessSetup, RunSetup } from '../protocol/RunSetup.ts';
 import { holdsData } from '../protocol/deployment.ts';
 import { createLedger } from './ledger/Ledger.ts';
@@ -22,6 +23,7 @@ import { machineNumber, machineProfile } from './server/MachineProfile.ts';
 import { writeFirstNodesConf } from './setup/firstNodesConf.ts';
 import { usesSocketlessLinks, startSettled } from './setup/settledStart.ts';
 import { slotShards } from './setup/slotShards.ts';
+import { ensureSupervisor } from './supervisor/createSupervisor.ts';
 import { observeAvailability } from './observers/availability/reviewAvailability.ts';
 import { assembleEngine } from './assemble.ts';
 
@@ -62,6 +64,7 @@ export function createWorld(setup: RunSetup, trace: TraceSink): World {
   scheduleStarts(world, nodes);
   startClients(world, clientHost);
   addExternalClients(world, setup);
+  if (isSupervised(setup)) ensureSupervisor(world);
   startSettled(world);
   observeAvailability(world);
   // Return a copy of the new state, so that its objects have the same hidden classes in the

@@ -33,6 +33,8 @@ import {
   summarizeLedger,
   wasStep,
   estimateWorldSize,
+  supervisorActivity,
+  supervisorView,
 } from './index.ts';
 import { ENGINE_VERSION } from '../protocol/RunSetup.ts';
 import type { Engine } from './Engine.ts';
@@ -67,6 +69,8 @@ export const engineApi: Engine = {
     countWrites: summarizeLedger,
     countLostKeys,
     serviceStatusOf,
+    supervisorActivity,
+    supervisorView,
     summarizeRecovery,
     longestAnswerMs,
     initialOf,

@@ -13,7 +13,13 @@ import { stopClients } from './clients/stopClients.ts';
 import { abortAllConnections } from './clients/externalClients.ts';
 import { EventKind } from './kernel/EventKind.ts';
 import { emptyScratch, takeFailureContext } from './kernel/failure.ts';
-import { CLIENTS, EXTERNAL_CLIENTS, runningProcess, type Process } from './kernel/Process.ts';
+import {
+  CLIENTS,
+  EXTERNAL_CLIENTS,
+  FIRST_AGENT,
+  runningProcess,
+  type Process,
+} from './kernel/Process.ts';
 import { emit } from './kernel/trace.ts';
 import type { World } from './kernel/World.ts';
 import { SOCKET_FIELDS, SocketField } from './network/Network.ts';
@@ -54,7 +60,8 @@ export function failureIn(world: World, thrown: unknown): Failure | null {
   const argv = currentCommand();
   const process = runningProcess()?.index ?? noted?.owner ?? ownerOfEvent(world);
   emptyScratch();
-  if (noted === null || process === null) return null;
+  // The supervisor is not a simulated program that could crash.
+  if (noted === null || process === null || process <= FIRST_AGENT) return null;
   return {
     handled: noted.handled,
     atUs: world.nowUs,

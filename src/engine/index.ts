@@ -151,3 +151,4 @@ export { ackedWrites, checkDurability, heldWrites } from './checkers/durability.
 export { checkElections } from './checkers/elections.ts';
 export { checkInvariants, checkConvergedInvariants } from './checkers/invariants.ts';
 export { summarizeLedger, unsafeWrites } from './ledger/countWrites.ts';
+export { supervisorActivity, supervisorView } from './observers/supervisorView.ts';

@@ -25,7 +25,7 @@ import type { World } from './kernel/World.ts';
 import { reviewChanges } from './kernel/changes.ts';
 import { reviewEveryNode } from './observers/availability/reviewAvailability.ts';
 import { setReplicationDelay } from './replication/streamDelay.ts';
-import { setDetectionTimeout } from './faults/detectionTimeout.ts';
+import { setDetectionTimeout } from './setup/detectionTimeout.ts';
 import { installFiles } from './faults/installFiles.ts';
 import { moveClock } from './faults/moveClock.ts';
 import {
@@ -37,6 +37,7 @@ import {
 import { activityOf, markActive } from './server/activity.ts';
 import { canBeForced } from './server/forcedErrors.ts';
 import { addProcess } from './setup/addProcess.ts';
+import { ensureSupervisor, superviseNewProcesses } from './supervisor/createSupervisor.ts';
 
 type Outcome = Result<null, RequestError>;
 
@@ -99,8 +100,12 @@ function dispatchInput(world: World, input: WorldInput): Outcome {
       const given = installFiles(world, process, input);
       return given.ok ? given : fail({ code: 'input.badFile', text: given.error });
     }
-    case 'process.add':
-      return addProcess(world, input);
+    case 'process.add': {
+      const added = addProcess(world, input);
+      if (added.ok && input.process.supervision !== undefined) ensureSupervisor(world);
+      superviseNewProcesses(world);
+      return added;
+    }
     case 'process.crash':
       crashProcess(world, input);
       return ok(null);

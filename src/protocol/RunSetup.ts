@@ -6,6 +6,7 @@
  */
 import type { NodeKind } from './deployment.ts';
 import type { ServerName } from './servers/serverNames.ts';
+import type { SupervisionSetup } from './supervisor/Supervision.ts';
 
 /** Incremented whenever the same seed and inputs would produce a different history. */
 export const ENGINE_VERSION = 5;
@@ -67,6 +68,13 @@ export interface ProcessSetup {
   readonly config?: Readonly<Record<string, string>>;
   /** The process's initial files. If absent, its data directory is empty. */
   readonly files?: FilesSetup;
+  /**
+   * The ordinal of the process's pod. Processes with the same ordinal are replaced together, and a
+   * rollout begins with the highest. If absent, the process has a pod of its own, after all others.
+   */
+  readonly pod?: number;
+  /** The process's own supervision options, which override the run's shared options. */
+  readonly supervision?: SupervisionSetup;
 }
 
 /**
@@ -234,6 +242,8 @@ export interface RunSetup {
    * earlier engine version saved have this field, so that they replay unchanged.
    */
   readonly unboundClients?: true;
+  /** How all processes are supervised. If absent, a process that ends stays down. */
+  readonly supervision?: SupervisionSetup;
   /** Present only in a simulation that serves real clients. */
   readonly live?: LiveSetup;
 }

@@ -26,6 +26,7 @@ import type { HazardSummary } from './Hazard.ts';
 import type { LastWrites } from './LastWrites.ts';
 import type { LiveSettings } from './LiveSettings.ts';
 import type { OpenSlot, OperatorView, AtomicMigrationView } from './SlotMigration.ts';
+import type { SupervisorView } from './supervisor/SupervisorView.ts';
 import type { SlotOwnership } from './SlotOwnership.ts';
 
 export interface NodeSummary {
@@ -394,4 +395,6 @@ export interface RunSummary extends HazardSummary {
   readonly openSlots: readonly OpenSlot[];
   /** The running and the recently ended atomic slot migrations. Absent if there are none. */
   readonly atomicMigrations?: readonly AtomicMigrationView[];
+  /** Absent in a run that has had neither a supervisor nor a rollout. */
+  readonly supervisor?: SupervisorView;
 }

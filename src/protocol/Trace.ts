@@ -12,7 +12,8 @@ export type TraceKind =
    * A fault was injected or undone. `node` is the target, and the fields are those of the input.
    * For a link fault, `node` is -1 and the fields are `fault`, `ways`, `from` and `to`
    * (comma-separated node indices), and `amount`. `fault.heal` has the field `fault`, which is -1
-   * if all faults were healed.
+   * if all faults were healed. When the supervisor signals or starts a process, it emits the same
+   * event as the fault that does so, with the field `by` set to 'supervisor'.
    */
   | FaultTrace
   /** The node started with the node ID `id`. */
@@ -29,6 +30,23 @@ export type TraceKind =
   | 'node.free'
   /** A simulator bug threw `error` while the node was running `command`. See `process.crash`. */
   | 'node.crashed'
+  // The supervisor. `node` is the supervised process.
+  /** The process has ended, and will be restarted after `delayMs`. */
+  | 'supervisor.backOff'
+  /** systemd reached its start limit, and leaves the process down. */
+  | 'supervisor.gaveUp'
+  /** The process is being ended because of `reason` (an `EndReason`). */
+  | 'supervisor.ending'
+  /** The process's preStop hook began to hand its role to a replica. */
+  | 'pod.handingOver'
+  /** The process's pod is gone. `files` is 'kept' or 'lost'. */
+  | 'pod.removed'
+  | 'pod.ready'
+  | 'pod.notReady'
+  /** A rollout has replaced all its pods. `node` is -1, and `pods` is their number. */
+  | 'rollout.done'
+  /** A rollout paused, because the master (`node`) could not hand its role to a replica. */
+  | 'rollout.halted'
   // Message faults. `node` is the receiver, and `message` is the message's type.
   | 'message.delayed'
   | 'message.lost'

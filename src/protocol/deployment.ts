@@ -23,6 +23,8 @@ const KINDS = {
   clients: { isNode: false, holdsData: false, isSentinel: false },
   /** The simulated process that stands in for real clients, which connect over real TCP ports. */
   outside: { isNode: false, holdsData: false, isSentinel: false },
+  /** The process that runs a supervisor's probes and hooks for one node. */
+  agent: { isNode: false, holdsData: false, isSentinel: false },
 } as const satisfies Readonly<Record<string, KindRow>>;
 
 type Kinds = typeof KINDS;

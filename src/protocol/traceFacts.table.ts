@@ -3,6 +3,7 @@
  */
 import { FAULT_ROWS, type FaultTrace } from './faults/faults.table.ts';
 import { SENTINEL_EVENTS } from './sentinel/events.table.ts';
+import { END_REASONS } from './supervisor/Supervision.ts';
 import type { TraceKind } from './Trace.ts';
 import { WRITE_LOSS_REASONS } from './Writes.ts';
 
@@ -13,6 +14,15 @@ const OWN: Readonly<Record<Exclude<TraceKind, FaultTrace>, string>> = {
   'node.busy': 'command lastsUs',
   'node.free': 'command lastsUs',
   'node.crashed': 'error command',
+  'supervisor.backOff': 'delayMs',
+  'supervisor.gaveUp': '',
+  'supervisor.ending': 'reason',
+  'pod.handingOver': '',
+  'pod.removed': 'files',
+  'pod.ready': '',
+  'pod.notReady': '',
+  'rollout.done': 'pods',
+  'rollout.halted': '',
   'message.delayed': 'from message lastsUs',
   'message.lost': 'from message',
   'message.missed': 'from to message',
@@ -77,9 +87,12 @@ const OWN: Readonly<Record<Exclude<TraceKind, FaultTrace>, string>> = {
   'write.judged': 'acked kept lost',
 };
 
-/** Besides its input's fields, a network fault has an ID and an amount of latency or loss. */
+/**
+ * Besides its input's fields, a network fault has an ID and an amount of latency or loss, and an
+ * action of the supervisor has the field `by`.
+ */
 const OF_FAULTS = Object.values(FAULT_ROWS).map(
-  ({ trace, fields }) => [trace, ['fault', 'amount', ...Object.keys(fields)]] as const,
+  ({ trace, fields }) => [trace, ['fault', 'amount', 'by', ...Object.keys(fields)]] as const,
 );
 
 export const TRACE_FACTS: Readonly<Record<string, readonly string[]>> = {
@@ -97,6 +110,8 @@ export const FACT_VALUES: Readonly<Record<string, readonly string[]>> = {
   'node.fail via': ['quorum', 'message', 'newId'],
   'node.failCleared reason': ['replica', 'slotless', 'undo'],
   'failover.ordered how': ['default', 'force', 'takeover'],
+  'supervisor.ending reason': END_REASONS,
+  'pod.removed files': ['kept', 'lost'],
   'write.lost reason': WRITE_LOSS_REASONS,
 };
 

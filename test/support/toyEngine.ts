@@ -169,6 +169,8 @@ export const toyEngine: Engine = {
     slotCountOf: () => 0,
     countLostKeys: () => 0,
     countWrites: () => emptySummary.ledger,
+    supervisorActivity: () => ({ isAtWork: false, actedAtUs: -1, advancedAtUs: -1 }),
+    supervisorView: () => undefined,
     serviceStatusOf: () => ({
       states: [],
       masters: [],

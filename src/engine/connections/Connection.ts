@@ -25,6 +25,8 @@ export const ConnUse = {
   migrate: 12,
   operator: 13,
   mixed: 14,
+  /** A probe, a hook or another script of the supervisor. */
+  script: 15,
 } as const;
 
 /** One TCP connection to one endpoint. The table entry is reused after the connection closes. */

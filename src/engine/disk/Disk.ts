@@ -171,10 +171,16 @@ export function syncDirectory(world: World, host: number): void {
   disk.durableNames = new Map(disk.names);
 }
 
-/** Deletes every file of one process, durably. */
-export function wipeFiles(world: World, host: number, process: number): void {
+/** Durably deletes the files of one process for which `isLost` holds. */
+export function wipeFiles(
+  world: World,
+  host: number,
+  process: number,
+  isLost: (path: string) => boolean = () => true,
+): void {
   const disk = diskOf(world, host);
   const prefix = pathOf(process, '');
   for (const names of [disk.names, disk.durableNames])
-    for (const path of names.keys()) if (path.startsWith(prefix)) names.delete(path);
+    for (const path of names.keys())
+      if (path.startsWith(prefix) && isLost(path)) names.delete(path);
 }

@@ -6,10 +6,11 @@ import { fail, ok, type Result } from '../../base/Result.ts';
 import { FAULT_ROWS, type FaultInput } from '../../protocol/faults/faults.table.ts';
 import { NEEDS, type Need } from '../../protocol/faults/FaultRow.ts';
 import type { RequestError } from '../../protocol/messages.ts';
+import type { TraceEvent } from '../../protocol/Trace.ts';
 import type { LinkFault, NodeIndex } from '../../protocol/WorldInput.ts';
 import { noteNetChange } from '../cluster/socketless/unanswered.ts';
 import { noteConfigBlocks } from '../cluster/savedConfig.ts';
-import { diskOf, wipeFiles } from '../disk/Disk.ts';
+import { diskOf } from '../disk/Disk.ts';
 import { losePower } from '../disk/durable.ts';
 import { clockErrorUs, hostOf } from '../kernel/Host.ts';
 import type { Process } from '../kernel/Process.ts';
@@ -20,22 +21,32 @@ import { reviewStreamDelays } from '../replication/streamDelay.ts';
 import { lacksFile, corruptFile, truncateFile } from './damageFiles.ts';
 import { addMessageFault } from './messageFaults.ts';
 import { moveClock } from './moveClock.ts';
-import { move, whyNotMove } from './move.ts';
-import { start } from './start.ts';
+import { move, whyNotMove } from '../setup/move.ts';
+import { loseFiles } from '../setup/loseFiles.ts';
+import {
+  deletePodOf,
+  drain,
+  setPaused,
+  startByHand,
+  startRollout,
+  stopProcess,
+  whyNotDeletePod,
+  whyNotSetPaused,
+} from '../supervisor/supervisorInputs.ts';
 import { addFault, healFault } from '../network/faults.ts';
 import { nodeState } from '../observers/liveNodes.ts';
-import { removeLog } from '../server/logFile.ts';
 import { readStartArguments } from '../server/startArguments.ts';
 import { killServer, pauseServer, resumeServer } from '../server/process.ts';
 
 type Outcome = Result<null, RequestError>;
 
 /**
- * The faults that affect a process or its machine, as opposed to network links. Before such a
+ * The faults that affect a process or its machine, as opposed to network links or the
+ * whole deployment. Before such a
  * fault's handler runs, the process has been checked to be in a state that allows the fault.
  */
 type NodeChange = Extract<FaultInput, { readonly node: NodeIndex }>;
-type LinkChange = Exclude<FaultInput, NodeChange>;
+type OtherChange = Exclude<FaultInput, NodeChange>;
 
 const NODE_HANDLERS: {
   readonly [T in NodeChange['type']]: (
@@ -51,15 +62,14 @@ const NODE_HANDLERS: {
   },
   'node.restart': (world, process, { files, directives = '', address, port }) => {
     killServer(world, process, false);
-    if (files === 'lost') {
-      world.nodesConf[process.index] = { shared: null };
-      wipeFiles(world, process.host, process.index);
-      removeLog(world, process);
-    }
+    if (files === 'lost') loseFiles(world, process, { data: true, config: true });
     if (address === 'new') move(world, process, port);
     const read = readStartArguments(directives, world.shared.setup.server);
-    start(world, process, read.ok ? read.value : {});
+    startByHand(world, process, read.ok ? read.value : {});
   },
+  'node.stop': stopProcess,
+  'pod.delete': deletePodOf,
+  'host.drain': drain,
   'node.pause': (_world, process) => pauseServer(process),
   'node.resume': resumeServer,
   'host.powerCut': (world, process) => {
@@ -69,7 +79,7 @@ const NODE_HANDLERS: {
   },
   'host.powerOn': (world, process) => {
     hostOf(world, process).isUp = true;
-    for (const each of onMachineOf(world, process)) start(world, each);
+    for (const each of onMachineOf(world, process)) startByHand(world, each);
   },
   // The replication stream reads the active faults directly (`replication/streamDelay.ts`).
   'replica.slow': reviewStreamDelays,
@@ -100,8 +110,8 @@ const NODE_HANDLERS: {
     moveClock(world, hostOf(world, process), -clockErrorUs(world, process.host)),
 };
 
-const LINK_HANDLERS: {
-  readonly [T in LinkChange['type']]: (world: World, input: FaultInput<T>) => Outcome;
+const OTHER_HANDLERS: {
+  readonly [T in OtherChange['type']]: (world: World, input: FaultInput<T>) => Outcome;
 } = {
   'link.cut': (world, input) => addLinkFault(world, { ...input, kind: 'cut', amount: 0 }),
   'link.slow': (world, { from, to, addedUs }) =>
@@ -110,6 +120,14 @@ const LINK_HANDLERS: {
     addLinkFault(world, { ...BOTH_WAYS, from, to, kind: 'lossy', amount: lossPermille }),
   'message.delay': addMessageFault,
   'message.lose': addMessageFault,
+  'rollout.start': (world, input) => {
+    const { type: _type, failsOver, ...facts } = input;
+    world.cause = emit(world, NO_NODE, 'fault.rollout', { ...facts, failsOver: Number(failsOver) });
+    startRollout(world, input);
+    return ok(null);
+  },
+  'rollout.pause': (world) => pauseRollout(world, true),
+  'rollout.resume': (world) => pauseRollout(world, false),
   'link.heal': (world, { fault }) => {
     if (!healFault(world, fault)) {
       return fail({ code: 'input.noSuchFault', text: 'there is no such link fault to heal' });
@@ -124,7 +142,7 @@ const NO_NODE = -1;
 
 /** Applies a fault now, or returns why it cannot be applied. */
 export function applyFault(world: World, input: FaultInput): Outcome {
-  const outcome = 'node' in input ? applyToNode(world, input) : changeLinks(world, input);
+  const outcome = 'node' in input ? applyToNode(world, input) : changeOther(world, input);
   if (outcome.ok && !('message' in input)) noteNetChange(world);
   return outcome;
 }
@@ -133,11 +151,19 @@ export function isFault(input: { readonly type: string }): input is FaultInput {
   return Object.hasOwn(FAULT_ROWS, input.type);
 }
 
-function changeLinks<T extends LinkChange['type']>(
+function changeOther<T extends OtherChange['type']>(
   world: World,
   input: FaultInput<T> & { readonly type: T },
 ): Outcome {
-  return LINK_HANDLERS[input.type](world, input);
+  return OTHER_HANDLERS[input.type](world, input);
+}
+
+function pauseRollout(world: World, isPaused: boolean): Outcome {
+  const text = whyNotSetPaused(world, isPaused);
+  if (text !== null) return fail({ code: 'input.impossible', text });
+  emit(world, NO_NODE, isPaused ? 'fault.rolloutPause' : 'fault.rolloutResume');
+  setPaused(world, isPaused);
+  return ok(null);
 }
 
 function applyToNode(world: World, input: NodeChange): Outcome {
@@ -147,7 +173,7 @@ function applyToNode(world: World, input: NodeChange): Outcome {
   if (needs !== undefined && !holds(world, process, needs)) return isNot(process, needs);
   const refusal = whyNot(world, process, input);
   if (refusal !== null) return fail({ code: 'input.impossible', text: refusal });
-  const { type: _type, node: _node, ...facts } = input;
+  const facts = factsOf(input);
   // A machine fault also affects the other processes on that machine.
   const concerned = isOfMachine === true ? onMachineOf(world, process) : [process];
   for (const { index } of concerned) {
@@ -160,6 +186,12 @@ function applyToNode(world: World, input: NodeChange): Outcome {
   return ok(null);
 }
 
+/** The fields of a fault's trace event, which holds a flag as 0 or 1. */
+function factsOf(input: NodeChange): TraceEvent['facts'] {
+  const { type: _type, node: _node, ...fields } = input;
+  return 'failsOver' in fields ? { failsOver: Number(fields.failsOver) } : fields;
+}
+
 /**
  * Returns why a fault cannot be applied, for reasons that the fault's definition in
  * `faults.table.ts` does not cover, such as an unknown directive or a missing file. Returns null if
@@ -168,6 +200,7 @@ function applyToNode(world: World, input: NodeChange): Outcome {
 function whyNot(world: World, process: Process, input: NodeChange): string | null {
   if (input.type === 'disk.tear') return lacksFile(world, process, 'aof');
   if (input.type === 'disk.spoil') return lacksFile(world, process, input.file);
+  if (input.type === 'pod.delete') return whyNotDeletePod(world, process);
   if (input.type !== 'node.restart') return null;
   const read = readStartArguments(input.directives ?? '', world.shared.setup.server);
   if (!read.ok) return read.error;

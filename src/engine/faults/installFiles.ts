@@ -22,7 +22,7 @@ import { saveConfig } from '../server/configFile.ts';
 import { configBool, configText } from '../server/config.ts';
 import { killServer } from '../server/process.ts';
 import type { ServerState } from '../server/ServerState.ts';
-import { start } from './start.ts';
+import { start } from '../setup/start.ts';
 import { canReadVersion, hasRdbSignature, rdbVersionOf } from '../keyspace/rdbVersions.ts';
 import { rulesOf } from '../server/profile.ts';
 import { PROFILES } from '../../protocol/servers/profiles.ts';

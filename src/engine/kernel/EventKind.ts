@@ -43,7 +43,7 @@ export const EventKind = {
   childDone: 15,
   /** A user input is due. The payload is a `WorldInput`. */
   input: 16,
-  /** A supervisor starts a process. Operands: process, incarnation. */
+  /** A process starts for the first time. Operands: process, incarnation. */
   processStart: 17,
   /**
    * A blocking system call times out. Operands: process, incarnation, sequence number of the call.
@@ -78,5 +78,10 @@ export const EventKind = {
   netChanged: 24,
   /** A message fault stops waiting for its message. Operand: the fault's trace event. */
   messageFaultEnd: 25,
-  count: 26,
+  /**
+   * A timer of the supervisor is due. Operands: node, `SupervisorTimer`, and a stamp that detects
+   * stale timers.
+   */
+  supervisorTimer: 26,
+  count: 27,
 } as const;

@@ -64,6 +64,8 @@ declare module './World.ts' {
  */
 export const CLIENTS = -2;
 export const EXTERNAL_CLIENTS = -3;
+/** The supervisor's agents have this index and the ones below it. */
+export const FIRST_AGENT = -4;
 
 /** A node's display name. */
 export function nameOf({ processes }: World, node: number): string {
@@ -88,6 +90,7 @@ const drivers: Record<ProcessKind, ProcessDriver | undefined> = {
   sentinel: undefined,
   clients: undefined,
   outside: undefined,
+  agent: undefined,
 };
 
 /** Registers the function that runs one event loop iteration for this kind of process. */

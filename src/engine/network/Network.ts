@@ -39,6 +39,8 @@ export const SocketBit = {
   withOutside: 4096,
   /** The socket's owner will write to it at the end of the current event loop iteration. */
   owed: 8192,
+  /** Set on both sockets of a connection from a supervisor's agent to its own machine. */
+  loopback: 16_384,
 } as const;
 
 /**

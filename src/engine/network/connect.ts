@@ -8,11 +8,11 @@
  */
 import type { CutPlane } from '../../protocol/WorldInput.ts';
 import { EventKind } from '../kernel/EventKind.ts';
-import { processAt, type Process } from '../kernel/Process.ts';
+import { FIRST_AGENT, processAt, type Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
 import { passesBothWays, planeOf } from './faults.ts';
 import { kernelTimerUs } from './kernelTimer.ts';
-import { sampleDelayUs, medianDelayUs } from './latency.ts';
+import { LOOPBACK_US, sampleDelayUs, medianDelayUs } from './latency.ts';
 import { ConnState, NONE, SocketBit, type Network, SOCKET_FIELDS, SocketField } from './Network.ts';
 import { hostAt, ipNumber } from './routes.ts';
 import { generationOf, isOpen, raise } from './sockets.ts';
@@ -178,13 +178,22 @@ function clientBits(net: Network, from: number, to: number): number {
   return from === net.clientHost || to === net.clientHost ? SocketBit.withClients : 0;
 }
 
+/** The delay of one segment of the handshake that `caller` began. */
+function handshakeDelayUs(world: World, caller: Process, from: number, to: number): number {
+  return isLoopbackCall(caller, from, to) ? LOOPBACK_US : sampleDelayUs(world, from, to, 0);
+}
+
+function isLoopbackCall(caller: Process, from: number, to: number): boolean {
+  return from === to && caller.index <= FIRST_AGENT;
+}
+
 function sendSyn(world: World, conn: number, attempt: number, atUs: number): void {
   const { net } = world;
   const from = processAt(
     world,
     net.words[conn * 2 * SOCKET_FIELDS + SocketField.process] as number,
   ) as Process;
-  const delay = sampleDelayUs(world, from.host, wantedHost(world, from, conn), 0);
+  const delay = handshakeDelayUs(world, from, from.host, wantedHost(world, from, conn));
   world.wheel.push(
     atUs + delay,
     EventKind.netSyn,
@@ -209,7 +218,7 @@ export function onNetSyn(world: World, conn: number, generation: number, attempt
     world.wheel.push(at, EventKind.netSynRetry, conn, generation, attempt);
     return;
   }
-  const back = sampleDelayUs(world, host, from.host, 0);
+  const back = handshakeDelayUs(world, from, host, from.host);
   const listener = acceptorAt(world, host, port);
   const established = listener !== undefined;
   world.wheel.push(
@@ -224,7 +233,15 @@ export function onNetSyn(world: World, conn: number, generation: number, attempt
   net.words[(conn * 2 + 1) * SOCKET_FIELDS + SocketField.role] = 0;
   net.words[(conn * 2 + 1) * SOCKET_FIELDS + SocketField.bits] =
     SocketBit.open | clientBits(net, from.host, host);
+  if (isLoopbackCall(from, from.host, host)) markLoopback(net, conn);
   world.wheel.push(world.nowUs + back + back, EventKind.netAccept, conn, generation);
+}
+
+function markLoopback({ words }: Network, conn: number): void {
+  for (const socket of [conn * 2, conn * 2 + 1]) {
+    const at = socket * SOCKET_FIELDS + SocketField.bits;
+    words[at] = (words[at] as number) | SocketBit.loopback;
+  }
 }
 
 /** Handles the `netSynRetry` event: a SYN has timed out without a reply. */

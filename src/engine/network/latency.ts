@@ -29,6 +29,9 @@ function externalDelayUs({ shared }: World): number {
   return shared.setup.live?.instantClients ? 0 : 1;
 }
 
+/** The delay between a probe and its process, which a slow or lossy network does not affect. */
+export const LOOPBACK_US = 20;
+
 /** Linux's minimum retransmission timeout. */
 export const RTO_MIN_US = 200_000;
 
@@ -58,6 +61,8 @@ export function sampleSocketDelayUs(world: World, socket: number, bytes: number)
   const { net } = world;
   const { options, words } = net;
   const row = socket * SOCKET_FIELDS;
+  const bits = words[row + SocketField.bits] as number;
+  if ((bits & SocketBit.loopback) !== 0) return LOOPBACK_US;
   if (isUneven(net) || options.bandwidthBps > 0 || options.lossPermille > 0) {
     const from = processAt(world, words[row + SocketField.process] as number) as Process;
     const to = processAt(
@@ -66,7 +71,6 @@ export function sampleSocketDelayUs(world: World, socket: number, bytes: number)
     );
     return sampleDelayUs(world, from.host, to === undefined ? NONE : to.host, bytes);
   }
-  const bits = words[row + SocketField.bits] as number;
   if ((bits & SocketBit.withOutside) !== 0) return externalDelayUs(world);
   const isClient = (bits & SocketBit.withClients) !== 0;
   return sampleJitteredUs(world, isClient ? options.clientLatencyUs : options.latencyUs);

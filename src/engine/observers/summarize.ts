@@ -41,6 +41,7 @@ import { ongoingCauses, type CommandOf } from './ongoingCauses.ts';
 import { availabilityOf } from './availability/availabilityOf.ts';
 import { countUnreplicated } from '../ledger/countUnreplicated.ts';
 import { slotOwnership } from './slotOwnership.ts';
+import { supervisorView } from './supervisorView.ts';
 import { withExternalWrite } from './externalWrites.ts';
 
 /**
@@ -86,6 +87,7 @@ export function summarize(
   const slots = hasSlots(world.shared.setup) ? slotOwnership(world, faults) : undefined;
   const writes = countIfAny(world);
   const handovers = listManualFailovers(world, past);
+  const supervisor = supervisorView(world);
   const commandOf: CommandOf = (node) => cases.commandAt(node, world.nowUs);
   return {
     nowUs: world.nowUs,
@@ -114,6 +116,7 @@ export function summarize(
     operators: operatorViews(world),
     openSlots: openSlots(world),
     ...atomicMigrations(world),
+    ...(supervisor !== undefined && { supervisor }),
   };
 }
 

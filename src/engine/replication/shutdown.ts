@@ -22,7 +22,7 @@ import { configNumber, configText } from '../server/config.ts';
 import { Errors } from '../server/errors.ts';
 import { serverMs } from '../server/clock.ts';
 import { isPaused, pauseClients, unpauseClients } from '../server/pause.ts';
-import { exitServer } from '../server/process.ts';
+import { exitCleanly } from '../server/process.ts';
 import { profileOf } from '../server/profile.ts';
 import { error, NO_REPLY, OK, type NoReply, type Reply } from '../server/Reply.ts';
 import { log, serverNowUs, type ServerState } from '../server/ServerState.ts';
@@ -183,7 +183,7 @@ export function finishShutdown(world: World, server: ServerState, plan: Shutdown
   writePending(world, server);
   log(world, server, 'warning', `${profileOf(server).product} is now ready to exit, bye bye...`);
   world.cause = emit(world, server.process, 'node.exited', {}, plan.cause);
-  exitServer(world, server.process);
+  exitCleanly(world, server.process);
   return true;
 }
 

@@ -7,7 +7,7 @@ import { shutdownOptions } from '../replication/shutdownOptions.ts';
 import { writePending } from '../server/clients.ts';
 import type { Call } from '../server/CommandSpec.ts';
 import { Errors } from '../server/errors.ts';
-import { exitServer } from '../server/process.ts';
+import { exitCleanly } from '../server/process.ts';
 import { NO_REPLY, type NoReply, type Reply } from '../server/Reply.ts';
 import { log, type ServerState } from '../server/ServerState.ts';
 import { sentinelTimer } from './timer.ts';
@@ -33,5 +33,5 @@ function exit(world: World, server: ServerState): void {
   log(world, server, routineLevel(server), 'User requested shutdown...');
   writePending(world, server);
   log(world, server, 'warning', 'Sentinel is now ready to exit, bye bye...');
-  exitServer(world, server.process);
+  exitCleanly(world, server.process);
 }

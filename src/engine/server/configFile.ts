@@ -13,18 +13,32 @@ import { kitOf } from './kit.ts';
 import { tablesOf } from './tables.ts';
 import { log, type ServerState } from './ServerState.ts';
 
-const NAME = 'redis.conf';
+export const CONFIG_FILE = 'redis.conf';
 
 /** The directives from the last rewrite, or none if the file was never rewritten. */
 export function savedConfig(world: World, process: Process): Readonly<Record<string, string>> {
-  const file = readFile(world, process.host, pathOf(process.index, NAME));
+  const file = readFile(world, process.host, pathOf(process.index, CONFIG_FILE));
   return (file?.shared ?? {}) as Readonly<Record<string, string>>;
+}
+
+/** Changes directives in the rewritten file, if there is one, as a start-up script does. */
+export function amendSavedConfig(
+  world: World,
+  process: Process,
+  changes: Readonly<Record<string, string>>,
+): void {
+  const path = pathOf(process.index, CONFIG_FILE);
+  const file = readFile(world, process.host, path);
+  if (file === null) return;
+  const shared = { ...savedConfig(world, process), ...changes };
+  writeFile(world, process.host, path, { bytes: file.bytes, shared });
+  syncFile(world, process.host, path);
 }
 
 /** Writes all directives. Returns false if the disk is full. */
 export function saveConfig(world: World, server: ServerState): boolean {
   const { host } = world.processes[server.process] as Process;
-  const path = pathOf(server.process, NAME);
+  const path = pathOf(server.process, CONFIG_FILE);
   for (const extension of kitOf(server).extensions) extension.beforeConfigSaved?.(server);
   const shared = { ...Object.fromEntries(server.config), ...server.fileLines };
   // Omit `replicaof` in Cluster mode, where the replication topology is stored in nodes.conf.

@@ -8,6 +8,7 @@ import { isSentinel, type NodeKind } from '../../protocol/deployment.ts';
 import { noteChange } from '../kernel/changes.ts';
 import { EventKind } from '../kernel/EventKind.ts';
 import { NOT_WAITING, wakeProcess, type Process } from '../kernel/Process.ts';
+import { notifySupervisor } from '../kernel/SupervisorState.ts';
 import type { World } from '../kernel/World.ts';
 import { closeAllSockets, listen } from '../network/sockets.ts';
 import type { MachineName } from '../../protocol/RunSetup.ts';
@@ -52,6 +53,7 @@ export function startServer(world: World, process: Process, options: StartOption
   const server = createServer(world, process, options);
   world.servers[process.index] = server;
   noteChange(world, process.index);
+  notifySupervisor(world, process.index);
   updateClock(world, server);
   logStart(world, server);
   for (const extension of kitOf(server).extensions) extension.create?.(world, server);
@@ -169,6 +171,7 @@ export function killServer(world: World, process: Process, silent: boolean): voi
   closeAllSockets(world, process, silent);
   world.servers[process.index] = null;
   noteChange(world, process.index);
+  notifySupervisor(world, process.index);
 }
 
 /** Ends a process that shuts down or fails by itself. */
@@ -176,6 +179,13 @@ export function exitServer(world: World, index: number): void {
   const process = world.processes[index] as Process;
   killServer(world, process, false);
   process.hasExited = true;
+}
+
+/** Ends a process with exit status 0, which the restart policy `on-failure` does not restart. */
+export function exitCleanly(world: World, index: number): void {
+  const container = world.supervisor?.containers[index];
+  if (container !== undefined) container.hasExitedCleanly = true;
+  exitServer(world, index);
 }
 
 /** SIGSTOP: the kernel still accepts connections and acknowledges data for the process. */

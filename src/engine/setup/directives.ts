@@ -7,11 +7,12 @@
 import { isSentinel } from '../../protocol/deployment.ts';
 import type { Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
+import { podDirectives } from './podDirectives.ts';
 
 export function directivesOf(world: World, process: Process): Readonly<Record<string, string>> {
   const { setup, processes } = world.shared;
   const own = processes[process.index]?.config;
-  if (isSentinel(process)) return own ?? {};
+  if (isSentinel(process)) return podDirectives(world, process, own ?? {});
   const open = setup.live === undefined ? { 'protected-mode': 'no' } : {};
-  return { ...open, ...setup.config, ...own };
+  return podDirectives(world, process, { ...open, ...setup.config, ...own });
 }

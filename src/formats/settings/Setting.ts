@@ -39,7 +39,7 @@ export const MILLISECONDS: Scale = { units: TIME_UNITS, unit: 1_000 };
  * known names, because a comma starts a new setting only if one of them follows it.
  */
 const OTHER_NAMES =
-  /^(?:mode|masters|replicas|sentinels?|start|quorum|down-after-milliseconds|failover-timeout|parallel-syncs|sites|site-latency|bandwidth|wait|library|clients|client-timeout|rate|reads|pipeline|value-bytes|keys|requirepass|server|(?:master|primary)(?:auth|user)|user|rename-command)$/;
+  /^(?:mode|masters|replicas|sentinels?|start|quorum|down-after-milliseconds|failover-timeout|parallel-syncs|sites|site-latency|bandwidth|wait|library|clients|client-timeout|rate|reads|pipeline|value-bytes|keys|requirepass|server|(?:master|primary)(?:auth|user)|user|rename-command|supervisor|restart-policy|(?:config-)?volume|pod-address|start-role|pod-start|grace-period|pre-stop(?:-sleep)?|startup-probe|liveness|readiness|memory-limit|operator-interval)$/;
 /**
  * Maps two of Slotscope's command-line flag names, such as `--node-timeout`, to the corresponding
  * setting names.

@@ -11,6 +11,7 @@ import { isSecretDirective } from '../redact.ts';
 import { directiveOf, overlayDirectives, readDirectives, storedName } from './directives.ts';
 import { isSentinelSetting, withSentinelSettings } from './withSentinelSettings.ts';
 import { isPlacementSetting, withSites } from './withSites.ts';
+import { isSupervisionSetting, withSupervision } from './withSupervision.ts';
 import { isTopologySetting, withTopology } from './withTopology.ts';
 import {
   argumentsOf,
@@ -55,7 +56,8 @@ export function readSettings(base: RunSetup, ...texts: readonly string[]): Deplo
   const nodes = withTopology(withServerSetting(base, settings), settings);
   const built = withSentinelSettings(nodes, settings);
   const loaded = settings.filter(isOfLoad).reduce(withLoadSetting, built);
-  const setup = withSites(layers.reduce(withDirectives, loaded), base, settings);
+  const placed = withSites(layers.reduce(withDirectives, loaded), base, settings);
+  const setup = withSupervision(placed, settings);
   unwrapOrThrow(checkSetup(setup, () => null));
   return { setup, isFilled: settings.some(({ name }) => name === 'keys') };
 }
@@ -91,6 +93,7 @@ function withDirectives(setup: RunSetup, settings: readonly Setting[]): RunSetup
       !isTopologySetting(one) &&
       !isSentinelSetting(one) &&
       !isPlacementSetting(one) &&
+      !isSupervisionSetting(one) &&
       !isOfLoad(one),
   );
   if (lines.length === 0) return setup;

@@ -11,6 +11,7 @@ import { isSentinel, holdsData, NODE_KINDS } from '../../protocol/deployment.ts'
 import type { DirectiveValidator } from '../../protocol/Directives.ts';
 import { checkDirectives } from './checkDirectives.ts';
 import type { Checker } from './Checker.ts';
+import { checkSupervision } from './checkSupervision.ts';
 import { keepWithin } from './keepWithin.ts';
 import { IP_CHARS_MAX, NODES_MAX, OFFSET_MAX, PORT_MAX } from '../../protocol/limits.ts';
 
@@ -72,7 +73,7 @@ export function checkProcess(
   refuseConfig: DirectiveValidator,
 ): Omit<ProcessSetup, 'host' | 'files'> {
   const given = check.record(process, 'process');
-  const { config } = given;
+  const { config, pod } = given;
   const kind = check.choice(given['kind'], 'kind', NODE_KINDS);
   const hasShard = holdsData({ kind });
   return {
@@ -81,6 +82,8 @@ export function checkProcess(
     shard: check.whole(given['shard'], 'shard', hasShard ? 0 : -1, hasShard ? shards : -1),
     port: check.whole(given['port'], 'port', 1, PORT_MAX),
     ...(config === undefined ? {} : { config: checkDirectives(check, config, refuseConfig, kind) }),
+    ...(pod !== undefined && { pod: check.whole(pod, 'pod', 0, NODES_MAX - 1) }),
+    ...checkSupervision(check, given['supervision']),
   };
 }
 

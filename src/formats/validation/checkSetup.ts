@@ -17,6 +17,7 @@ import type { DirectiveValidator } from '../../protocol/Directives.ts';
 import { checkDirectives, validatorFor } from './checkDirectives.ts';
 import { Checker } from './Checker.ts';
 import { checkHosts, checkProcesses } from './checkProcesses.ts';
+import { checkSupervision } from './checkSupervision.ts';
 import { keepWithin } from './keepWithin.ts';
 import {
   ARGUMENTS_MAX,
@@ -58,6 +59,7 @@ type CommonSetup = Pick<
   | 'workload'
   | 'settled'
   | 'unboundClients'
+  | 'supervision'
 >;
 
 /**
@@ -91,6 +93,7 @@ export function checkCommon(check: Checker, given: Readonly<Record<string, unkno
       check.flag(given['settled'], 'settled') && { settled: true }),
     ...(given['unboundClients'] !== undefined &&
       check.flag(given['unboundClients'], 'unboundClients') && { unboundClients: true }),
+    ...checkSupervision(check, given['supervision']),
   };
 }
 

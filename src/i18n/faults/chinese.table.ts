@@ -216,6 +216,24 @@ export const CHINESE_FAULTS: FaultWords = {
       },
     },
   },
+  'node.stop': {
+    event: '{{node}} 被停止，不再自动重启',
+    mark: '停止 {{node}}',
+    offers: {},
+  },
+  'pod.delete': {
+    event: '{{node}} 的 Pod 被删除',
+    mark: '删除 Pod {{node}}',
+    offers: {},
+  },
+  'host.drain': {
+    event: '{{node}} 所在的机器被排空（drain）',
+    mark: '排空 {{node}}',
+    offers: {},
+  },
+  'rollout.start': { event: '滚动重启开始', mark: '滚动重启', offers: {} },
+  'rollout.pause': { event: '滚动重启已暂停', mark: '暂停滚动重启', offers: {} },
+  'rollout.resume': { event: '滚动重启继续', mark: '继续滚动重启', offers: {} },
   'link.heal': {
     event: '一处网络故障已修复',
     mark: '修复',

@@ -7,6 +7,7 @@ import { HOUR_US } from '../../base/timeUnits.ts';
 import { REPLICATION_DELAY_US_MAX } from '../limits.ts';
 import type { FaultRow, FieldValues } from './FaultRow.ts';
 import { MESSAGE_TYPES } from './messageTypes.ts';
+import { SUPERVISOR_FAULTS } from './supervisorFaults.table.ts';
 
 const NODE = { is: 'node' } as const;
 const GROUP = { is: 'group' } as const;
@@ -671,6 +672,7 @@ const FAULTS = {
     },
     forms: [{ control: 'NAME port BACK', about: 'make DNS lookups of the node succeed again' }],
   },
+  ...SUPERVISOR_FAULTS,
   /** Undoes one link fault by its id (see `LinkFault`), or all of them. */
   'link.heal': {
     fields: { fault: { is: 'linkFault' } },

@@ -57,6 +57,7 @@ const BY_CAUSE: ReadonlySet<TraceKind> = new Set([
 const CODES: Readonly<Partial<Record<TraceKind, readonly [fact: string, prefix: string]>>> = {
   'repl.fullresync': ['reason', 'timeline.sync'],
   'fault.restart': ['files', 'timeline.files'],
+  'supervisor.ending': ['reason', 'timeline.end'],
   'write.lost': ['reason', 'clients.loss'],
   'failover.aborted': ['reason', 'timeline.abort'],
 };

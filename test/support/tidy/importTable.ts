@@ -135,6 +135,7 @@ const ENGINE_ORDER: readonly string[] = [
   // `setup` creates the initial state of a world and of processes added later. The engine's
   // top-level files and the restart code use it.
   'setup',
+  'supervisor',
   'faults',
 ];
 /**

@@ -20,6 +20,11 @@ import { scriptMemory } from './scriptMemory.ts';
 const PROCESS_BYTES = 5_800_000;
 const MACHINE_BYTES = 8_589_934_592;
 
+/** INFO's used_memory_rss, in bytes. */
+export function residentBytes(server: ServerState): number {
+  return usedMemory(server) + PROCESS_BYTES;
+}
+
 /** Source: redis 7.0.15, server.c, bytesToHuman. */
 function humanBytes(bytes: number): string {
   if (bytes < 1024) return `${bytes}B`;

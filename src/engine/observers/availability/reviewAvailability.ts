@@ -35,10 +35,15 @@ function beginStartup({ availability }: World, atUs: number): void {
 
 /** Reviews every node at once. An input can change the network, the names or the workload. */
 export function reviewEveryNode(world: World): void {
+  noteEveryNode(world);
+  reviewChanges(world, world.nowUs);
+}
+
+/** Has every node reviewed before the next event. */
+export function noteEveryNode(world: World): void {
   for (const node of world.processes.keys()) noteChange(world, node);
   for (const record of world.availability.nodes) record.address = NONE;
   world.availability.traceSeq = -1;
-  reviewChanges(world, world.nowUs);
 }
 
 export function reviewAvailability(world: World): void {

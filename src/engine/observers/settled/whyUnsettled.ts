@@ -7,11 +7,13 @@
  */
 import { holdsData } from '../../../protocol/deployment.ts';
 import { processOf } from '../../cluster/BusTable.ts';
+import { openRollout } from '../../kernel/SupervisorState.ts';
 import type { World } from '../../kernel/World.ts';
 import { isStillLoading, syncCause } from '../../replication/linkNow.ts';
 import { isLinkUp } from '../../replication/role.ts';
 import { clusterAt, isMasterNode, masterNodeOf } from '../../topology/identity.ts';
 import { replicationLag } from '../replicationLag.ts';
+import { pendingRestart } from '../supervisorView.ts';
 import { whyClusterUnsettled, whySlotsDisputed } from './whyClusterUnsettled.ts';
 import { whySentinelsUnsettled } from './whySentinelsUnsettled.ts';
 import { firstReason, Side } from './Side.ts';
@@ -22,10 +24,19 @@ import { firstReason, Side } from './Side.ts';
  *
  * @param pausedSlots the slots whose migration was stopped halfway on purpose
  */
-export function whyUnsettled(
-  world: World,
-  pausedSlots: ReadonlySet<number> = new Set(),
-): string | null {
+export function whyUnsettled(world: World, pausedSlots: SlotFilter = new Set()): string | null {
+  const rollout = openRollout(world);
+  if (rollout?.state !== 'running') return whyNodesUnsettled(world, pausedSlots);
+  const ports = rollout.waitsFor.map((node) => world.processes[node]?.port).join(', ');
+  return `a rollout is in progress${ports === '' ? '' : ` and waits for ${ports}`}`;
+}
+
+type SlotFilter = Pick<ReadonlySet<number>, 'has'>;
+
+/** Like `whyUnsettled`, but ignores a rollout. */
+export function whyNodesUnsettled(world: World, pausedSlots: SlotFilter): string | null {
+  const restart = pendingRestart(world);
+  if (restart !== null) return restart;
   const side = new Side(world);
   if (side.nodes.length === 0) return 'no node is running';
   return (
@@ -58,7 +69,7 @@ function whyChanging(side: Side, node: number): string | null {
 }
 
 /** A migration is in progress while both its ends are reachable masters that have the slot open. */
-function whyMigrating(side: Side, node: number, paused: ReadonlySet<number>): string | null {
+function whyMigrating(side: Side, node: number, paused: SlotFilter): string | null {
   const { world } = side;
   if (!isMasterNode(world, node)) return null;
   return firstReason(clusterAt(world, node)?.migratingTo ?? [], ([slot, column]) => {

@@ -2,7 +2,7 @@
 import type { Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
 import { startServer } from '../server/process.ts';
-import { directivesOf } from '../setup/directives.ts';
+import { directivesOf } from './directives.ts';
 import { applyDetectionTimeout, NODE_TIMEOUT } from './detectionTimeout.ts';
 
 /**

@@ -16,25 +16,29 @@ import type { World } from '../kernel/World.ts';
  *   `whyNotMove`
  */
 export function move(world: World, process: Process, port: number | undefined): void {
-  if (port === undefined) return moveHost(world, process);
+  if (port === undefined) return moveHost(world, process.host, firstUnusedIp(world));
   process.port = port;
   endpointAt(world.clients, hostOf(world, process).ip, port);
 }
 
-/**
- * Gives the process's machine the first unused IP, which may be one that was released earlier. The
- * simulated clients are assumed to find their servers through DNS, so they are given the new
- * address too.
- */
-function moveHost(world: World, { host, port }: Process): void {
-  const taken = new Set(world.hosts.map(({ ip }) => ip));
-  let at = world.hosts.length;
+/** The address may be one that was released earlier. */
+function firstUnusedIp({ hosts }: World): string {
+  const taken = new Set(hosts.map(({ ip }) => ip));
+  let at = hosts.length;
   while (taken.has(hostIp(at))) at++;
-  const ip = hostIp(at);
+  return hostIp(at);
+}
+
+/**
+ * Gives a machine another IP. The simulated clients are assumed to find their servers through DNS,
+ * so they are given the new address too.
+ */
+export function moveHost(world: World, host: number, ip: string): void {
   // Replace the hosts array instead of modifying it, because address lookups are cached for each
   // array object.
   world.hosts = world.hosts.map((one) => (one.index === host ? { ...one, ip } : one));
-  endpointAt(world.clients, ip, port);
+  for (const { port } of world.processes.filter((one) => one.host === host))
+    endpointAt(world.clients, ip, port);
 }
 
 /** Why the process cannot change its address, or null if it can. */

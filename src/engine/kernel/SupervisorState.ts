@@ -1,0 +1,123 @@
+/**
+ * The state of the supervisor. `engine/supervisor` changes it, and the observers read it. A process
+ * knows nothing of its supervisor, which learns of each start and exit through an event.
+ */
+import type { ProbeKind, Supervision } from '../../protocol/supervisor/Supervision.ts';
+import type {
+  ContainerPhase,
+  ContainerView,
+  RolloutStep,
+  RolloutView,
+} from '../../protocol/supervisor/SupervisorView.ts';
+import { EventKind } from './EventKind.ts';
+import type { World } from './World.ts';
+
+/** The supervisor's record of one process. */
+export interface Container {
+  readonly node: number;
+  /** The ordinal of the container's pod. */
+  readonly pod: number;
+  readonly options: Supervision;
+  phase: ContainerPhase;
+  /** Whether the process will be restarted, stay down or get a new pod when it has ended. */
+  afterExit: 'restart' | 'stay' | 'replace';
+  /** The incarnation of the process at the last review. */
+  incarnation: number;
+  /** Incremented at each change of phase, which cancels the timers of the previous phase. */
+  stamp: number;
+  /** The trace event that led to the current phase. */
+  cause: number;
+  podCreatedUs: number;
+  /** The time of the last start, or -1 before the first one. */
+  startedUs: number;
+  startAtUs: number;
+  /** The end of the grace period, in the phase `terminating`. */
+  killAtUs: number;
+  /** Whether the preStop hook is still running, so that the process has not had SIGTERM. */
+  isInHook: boolean;
+  /** Whether the preStop hook of a Sentinel waits for that of the server in its pod. */
+  awaitsServer: boolean;
+  /** Whether the process last ended with exit status 0. */
+  hasExitedCleanly: boolean;
+  /** Whether the files were lost since the last start. */
+  hasLostFiles: boolean;
+  restarts: number;
+  /** The delay of the last automatic restart, or -1 if the back-off has been reset. */
+  backOffUs: number;
+  /** systemd's count of starts, and the time at which it began counting. */
+  recentStarts: { count: number; sinceUs: number };
+  hasPassedStartup: boolean;
+  isReady: boolean;
+  /** The number of consecutive failures of each probe. */
+  failures: Record<ProbeKind, number>;
+  lastEnd: ContainerView['lastEnd'];
+  /** Whether the start-up script must run before the next start. */
+  needsRole: boolean;
+  /** The master that the start-up script wrote into the configuration, by the master's name. */
+  chosenMasters: Readonly<Record<string, string>> | null;
+}
+
+type Mutable<T> = { -readonly [Field in keyof T]: T[Field] };
+
+export interface Step extends Mutable<RolloutStep> {
+  /** Only a rollout that waits for convergence hands over before the pod terminates. */
+  phase: 'pending' | 'handingOver' | 'handedOver' | 'replacing' | 'done';
+}
+
+export interface Rollout extends Mutable<Omit<RolloutView, 'steps'>> {
+  readonly steps: Step[];
+  readonly awaitsSettled: boolean;
+  /** The time for which each pod stays down, or -1 for the pod's own start time. */
+  readonly downUs: number;
+  /** The trace event of the input that began the rollout. */
+  readonly cause: number;
+}
+
+export interface SupervisorState {
+  /** By node index. */
+  readonly containers: Container[];
+  /** The most recent rollouts, oldest first. Only the last one can be running. */
+  rollouts: Rollout[];
+  /** The number of pod addresses that have been assigned. */
+  addresses: number;
+  /** The last time that the supervisor signalled or started a process, or -1. */
+  actedAtUs: number;
+  /** Whether the operator has yet to find the deployment in order since a process last started. */
+  needsReconcile: boolean;
+  isPollScheduled: boolean;
+}
+
+declare module './World.ts' {
+  interface World {
+    /** Absent until the setup or an input needs a supervisor. */
+    supervisor?: SupervisorState;
+  }
+}
+
+/** The meanings of the second operand of a `supervisorTimer` event. */
+export const SupervisorTimer = {
+  review: 0,
+  start: 1,
+  signal: 2,
+  endOfGrace: 3,
+  memory: 4,
+  startup: 5,
+  liveness: 6,
+  readiness: 7,
+  /** A script's sleep or timeout ends. The first operand is the task, and not a node. */
+  task: 8,
+  rollout: 9,
+  reconcile: 10,
+} as const;
+
+/** Tells the supervisor, if there is one, that a process has started or ended. */
+export function notifySupervisor(world: World, node: number): void {
+  if (world.supervisor === undefined) return;
+  world.wheel.push(world.nowUs, EventKind.supervisorTimer, node, SupervisorTimer.review, 0);
+}
+
+/** The rollout that is running or paused. */
+export function openRollout({ supervisor }: World): Rollout | undefined {
+  const last = supervisor?.rollouts.at(-1);
+  return last?.endedAtUs === -1 ? last : undefined;
+}

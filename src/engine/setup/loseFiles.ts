@@ -1,0 +1,21 @@
+/** Deletes the files of a process that is not running, as the loss of a volume does. */
+import { pathOf, wipeFiles } from '../disk/Disk.ts';
+import type { Process } from '../kernel/Process.ts';
+import type { World } from '../kernel/World.ts';
+import { CONFIG_FILE } from '../server/configFile.ts';
+import { removeLog } from '../server/logFile.ts';
+
+/** `data` stands for every file but the configuration file: snapshots, AOFs, nodes.conf and the log. */
+export function loseFiles(
+  world: World,
+  process: Process,
+  { data, config }: { readonly data: boolean; readonly config: boolean },
+): void {
+  const configPath = pathOf(process.index, CONFIG_FILE);
+  wipeFiles(world, process.host, process.index, (path) => (path === configPath ? config : data));
+  const container = world.supervisor?.containers[process.index];
+  if (config && container !== undefined) container.chosenMasters = null;
+  if (!data) return;
+  world.nodesConf[process.index] = { shared: null };
+  removeLog(world, process);
+}

@@ -1,0 +1,60 @@
+/** Starts a process again, after the script that chooses its role. Rule SV9 in SPEC.md. */
+import { hasSlots, isSentinel } from '../../protocol/deployment.ts';
+import { hostOf } from '../kernel/Host.ts';
+import type { Container } from '../kernel/SupervisorState.ts';
+import { emit } from '../kernel/trace.ts';
+import type { World } from '../kernel/World.ts';
+import { amendSavedConfig } from '../server/configFile.ts';
+import { start } from '../setup/start.ts';
+import { masterNamesOf } from './masterNames.ts';
+import { enterPhase, memberOf, processOf, sentinelsFor, setTimer } from './phases.ts';
+import { NOWHERE } from './scripts/Script.ts';
+import { startTask, supervisorOf } from './tasks.ts';
+
+export function scheduleStart(world: World, container: Container, afterUs: number): void {
+  enterPhase(world, container, 'waiting');
+  container.startAtUs = world.nowUs + afterUs;
+  setTimer(world, container, 'start', container.startAtUs);
+}
+
+export function onStartDue(world: World, container: Container): void {
+  const process = processOf(world, container);
+  const { startRole } = container.options;
+  if (!container.needsRole || startRole === 'configured' || hasSlots(world.shared.setup))
+    return launch(world, container, {});
+  const names = masterNamesOf(world, process);
+  if (startRole === 'master' || startRole === 'replica') {
+    const isMaster = startRole === 'master' && !isSentinel(process);
+    const address = isMaster ? '' : `${NOWHERE.host} ${NOWHERE.port}`;
+    const keys = names.length > 0 ? names : [''];
+    return launch(world, container, Object.fromEntries(keys.map((name) => [name, address])));
+  }
+  enterPhase(world, container, 'starting');
+  startTask(world, container.node, {
+    is: 'findMasters',
+    with: {
+      self: memberOf(world, process),
+      sentinels: sentinelsFor(world, container),
+      names,
+      forcesFailover: startRole === 'sentinel-failover',
+    },
+  });
+}
+
+/** @param masters the result of the start-up script, which is empty if it changes nothing */
+export function launch(
+  world: World,
+  container: Container,
+  masters: Readonly<Record<string, string>>,
+): void {
+  const process = processOf(world, container);
+  if (!hostOf(world, process).isUp) return enterPhase(world, container, 'stopped');
+  const [replicaof] = Object.values(masters);
+  if (replicaof !== undefined) container.chosenMasters = masters;
+  if (replicaof !== undefined && !isSentinel(process))
+    amendSavedConfig(world, process, { replicaof });
+  const facts = { files: container.hasLostFiles ? 'lost' : 'kept', by: 'supervisor' };
+  world.cause = emit(world, container.node, 'fault.restart', facts);
+  supervisorOf(world).actedAtUs = world.nowUs;
+  start(world, process);
+}

@@ -1,0 +1,60 @@
+/** The phases of a container, and the timers that belong to one phase. */
+import { must } from '../../base/assert.ts';
+import { hostnameOf } from '../../formats/setup/hostnameOf.ts';
+import { isSentinel } from '../../protocol/deployment.ts';
+import type { ContainerPhase } from '../../protocol/supervisor/SupervisorView.ts';
+import { EventKind } from '../kernel/EventKind.ts';
+import { hostOf } from '../kernel/Host.ts';
+import type { Process } from '../kernel/Process.ts';
+import { SupervisorTimer, type Container } from '../kernel/SupervisorState.ts';
+import type { World } from '../kernel/World.ts';
+import type { Address, Member } from './scripts/Script.ts';
+import { cancelTasks, supervisorOf } from './tasks.ts';
+
+export function containerOf(world: World, node: number): Container {
+  return must(supervisorOf(world).containers[node], 'every node has a container');
+}
+
+export function processOf(world: World, { node }: Container): Process {
+  return must(world.processes[node], 'every container has a process');
+}
+
+export function containersOf(world: World, pod: number): readonly Container[] {
+  return supervisorOf(world).containers.filter((one) => one.pod === pod);
+}
+
+/** Begins a phase, and cancels the timers and scripts of the previous one. */
+export function enterPhase(world: World, container: Container, phase: ContainerPhase): void {
+  container.phase = phase;
+  container.stamp++;
+  container.cause = world.cause;
+  container.startAtUs = -1;
+  container.isReady = false;
+  container.isInHook = false;
+  container.awaitsServer = false;
+  container.failures = { startup: 0, liveness: 0, readiness: 0 };
+  cancelTasks(world, container.node);
+}
+
+export function setTimer(
+  world: World,
+  { node, stamp }: Container,
+  timer: keyof typeof SupervisorTimer,
+  atUs: number,
+): void {
+  world.wheel.push(atUs, EventKind.supervisorTimer, node, SupervisorTimer[timer], stamp);
+}
+
+export function memberOf(world: World, process: Process): Member {
+  const { ip } = hostOf(world, process);
+  return { host: ip, port: process.port, hosts: [ip, hostnameOf(process.name)] };
+}
+
+/** The running Sentinels, as a Service lists them. The one in the container's own pod is first. */
+export function sentinelsFor(world: World, { node, pod }: Container): readonly Address[] {
+  const isOwn = ({ index }: Process): number => Number(containerOf(world, index).pod === pod);
+  return world.processes
+    .filter((one) => isSentinel(one) && one.index !== node && one.state !== 'dead')
+    .toSorted((a, b) => isOwn(b) - isOwn(a))
+    .map((one) => memberOf(world, one));
+}

@@ -1,0 +1,86 @@
+/** Replaces pods, and decides which files outlive a container or a pod. Rule SV8 in SPEC.md. */
+import { isSentinel } from '../../protocol/deployment.ts';
+import type { Volume } from '../../protocol/supervisor/Supervision.ts';
+import { hostOf } from '../kernel/Host.ts';
+import { openRollout, type Container } from '../kernel/SupervisorState.ts';
+import { emit } from '../kernel/trace.ts';
+import type { World } from '../kernel/World.ts';
+import { loseFiles } from '../setup/loseFiles.ts';
+import { moveHost } from '../setup/move.ts';
+import { scheduleStart } from './launch.ts';
+import { containersOf, enterPhase, processOf } from './phases.ts';
+import { supervisorOf } from './tasks.ts';
+import { terminate, type Manner } from './terminate.ts';
+
+/** Begins to end the processes of a pod. A new pod starts when all of them have ended. */
+export function deletePod(
+  world: World,
+  pod: number,
+  mannerOf: (container: Container) => Manner = ({ options }) => options.preStop,
+): void {
+  const { cause } = world;
+  for (const container of containersOf(world, pod)) {
+    world.cause = cause;
+    container.afterExit = 'replace';
+    if (processOf(world, container).state === 'dead') enterPhase(world, container, 'stopped');
+    else terminate(world, container, mannerOf(container));
+  }
+  replaceIfEnded(world, pod);
+}
+
+/** A pod on a machine without power is not replaced, because its end cannot be confirmed. */
+export function replaceIfEnded(world: World, pod: number): void {
+  const containers = containersOf(world, pod);
+  const hasEnded = (one: Container): boolean =>
+    one.phase === 'stopped' && hostOf(world, processOf(world, one)).isUp;
+  if (!containers.some((one) => one.afterExit === 'replace') || !containers.every(hasEnded)) return;
+  const rollout = openRollout(world);
+  const step = rollout?.steps.find((one) => one.pod === pod && one.phase === 'replacing');
+  const downUs = step === undefined ? -1 : (rollout?.downUs ?? -1);
+  if (step?.stoppedAtUs === -1) step.stoppedAtUs = world.nowUs;
+  changeAddress(world, containers);
+  for (const container of containers.filter(({ afterExit }) => afterExit === 'replace')) {
+    dropFiles(world, container, (volume) => volume !== 'persistent');
+    // The start-up script of a server runs in each new pod, whichever files the pod finds.
+    container.needsRole ||= !isSentinel(processOf(world, container));
+    container.afterExit = 'restart';
+    container.podCreatedUs = world.nowUs;
+    container.restarts = 0;
+    container.backOffUs = -1;
+    const files = container.hasLostFiles ? 'lost' : 'kept';
+    world.cause = emit(world, container.node, 'pod.removed', { files });
+    scheduleStart(world, container, downUs < 0 ? container.options.podStartMs * 1_000 : downUs);
+  }
+}
+
+/** Deletes the data files and the configuration file if `isLost` holds for their volumes. */
+export function dropFiles(
+  world: World,
+  container: Container,
+  isLost: (volume: Volume) => boolean,
+): void {
+  const { volume, configVolume } = container.options;
+  const [data, config] = [isLost(volume), isLost(configVolume ?? volume)];
+  if (data || config) loseFiles(world, processOf(world, container), { data, config });
+  container.hasLostFiles ||= data;
+  container.needsRole ||= config;
+}
+
+/** A pod that shares its simulated machine with another pod keeps the machine's address. */
+function changeAddress(world: World, containers: readonly Container[]): void {
+  const processes = containers.map((one) => processOf(world, one));
+  const movable = containers.filter(({ options }) => options.address !== 'fixed');
+  for (const host of new Set(movable.map((one) => processOf(world, one).host))) {
+    if (world.processes.some((one) => one.host === host && !processes.includes(one))) continue;
+    moveHost(world, host, nextPodIp(world));
+  }
+}
+
+/** Pods get their addresses in turn from 10.244.0.0 upwards, so that none is used twice. */
+function nextPodIp(world: World): string {
+  for (;;) {
+    const at = supervisorOf(world).addresses++;
+    const ip = `10.${244 + (Math.floor(at / 62_500) % 10)}.${Math.floor(at / 250) % 250}.${(at % 250) + 1}`;
+    if (world.hosts.every((host) => host.ip !== ip)) return ip;
+  }
+}

@@ -1,0 +1,68 @@
+/** Reacts to the start or the exit of a process, whatever caused it. Rule SV1 in SPEC.md. */
+import { nextBelow, randomStream } from '../../base/random.ts';
+import { HOUR_US } from '../../base/timeUnits.ts';
+import { noteNetChange } from '../cluster/socketless/unanswered.ts';
+import { hostOf } from '../kernel/Host.ts';
+import type { Container } from '../kernel/SupervisorState.ts';
+import { emit } from '../kernel/trace.ts';
+import type { World } from '../kernel/World.ts';
+import { noteEveryNode } from '../observers/availability/reviewAvailability.ts';
+import { countStart, nextRestartUs } from './backOff.ts';
+import { scheduleStart } from './launch.ts';
+import { enterPhase, processOf } from './phases.ts';
+import { dropFiles, replaceIfEnded } from './pods.ts';
+import { beginProbes } from './probes.ts';
+import { supervisorOf } from './tasks.ts';
+import { terminate } from './terminate.ts';
+
+export function review(world: World, container: Container): void {
+  const process = processOf(world, container);
+  if (process.incarnation === container.incarnation) return;
+  container.incarnation = process.incarnation;
+  // A process that fails during its start is first seen when it has already ended.
+  const wasRunning = container.phase === 'running' || container.phase === 'terminating';
+  if (process.state !== 'dead' || !wasRunning) noteStart(world, container);
+  if (process.state === 'dead') onExit(world, container);
+  else onRunning(world, container);
+  container.hasExitedCleanly = false;
+  // As after a fault, the fast paths and the observer must notice a new listener or address.
+  noteNetChange(world);
+  noteEveryNode(world);
+}
+
+function noteStart(world: World, container: Container): void {
+  if (container.startedUs < 0) {
+    // The probes of the first pods tick at unrelated times, as if the pods were old.
+    const stream = randomStream(world.random, 'supervisor');
+    container.podCreatedUs = world.nowUs - HOUR_US - nextBelow(world.random, stream, 60_000_000);
+  }
+  container.startedUs = world.nowUs;
+  container.hasLostFiles = false;
+  container.needsRole = false;
+  countStart(world, container);
+  supervisorOf(world).needsReconcile = container.options.reconcileMs > 0;
+}
+
+function onRunning(world: World, container: Container): void {
+  const isEstablished = (world.servers[container.node]?.startedUs ?? 0) < 0;
+  enterPhase(world, container, 'running');
+  if (container.afterExit === 'restart') beginProbes(world, container, isEstablished);
+  else terminate(world, container);
+}
+
+function onExit(world: World, container: Container): void {
+  const { node, options, afterExit } = container;
+  world.cause = world.faultSeq[node] ?? -1;
+  enterPhase(world, container, 'stopped');
+  dropFiles(world, container, (volume) => volume === 'none');
+  if (afterExit !== 'restart') return replaceIfEnded(world, container.pod);
+  const isWanted =
+    options.restart === 'always' ||
+    (options.restart === 'on-failure' && !container.hasExitedCleanly);
+  if (!isWanted || !hostOf(world, processOf(world, container)).isUp) return;
+  const delayUs = nextRestartUs(world, container);
+  if (delayUs === null) return void emit(world, node, 'supervisor.gaveUp');
+  container.restarts++;
+  world.cause = emit(world, node, 'supervisor.backOff', { delayMs: Math.round(delayUs / 1_000) });
+  scheduleStart(world, container, delayUs);
+}

@@ -1,0 +1,149 @@
+/** Replaces pods one at a time. Rules SV12 and SV13 in SPEC.md. */
+import { EventKind } from '../kernel/EventKind.ts';
+import {
+  openRollout,
+  SupervisorTimer,
+  type Container,
+  type Rollout,
+  type Step,
+} from '../kernel/SupervisorState.ts';
+import { emit } from '../kernel/trace.ts';
+import type { World } from '../kernel/World.ts';
+import { whyNodesUnsettled } from '../observers/settled/whyUnsettled.ts';
+import { containerOf, containersOf } from './phases.ts';
+import { deletePod } from './pods.ts';
+import type { HandOverResult } from './scripts/handOver.ts';
+import { servingMasterIn } from './servingMaster.ts';
+import { hasTask, startTask, supervisorOf } from './tasks.ts';
+import { handOverJob, type Manner } from './terminate.ts';
+
+/** The interval at which a rollout checks whether the deployment has converged. */
+const POLL_US = 100_000;
+const ROLLOUTS_MAX = 20;
+/** A slot that is left in migration on purpose must not hold a rollout up. */
+const EVERY_SLOT = { has: (): boolean => true };
+
+export type RolloutPlan = Pick<Rollout, 'kind' | 'failsOver' | 'awaitsSettled' | 'downUs'>;
+
+/** @param pods the ordinals, in the order in which they are replaced */
+export function beginRollout(world: World, plan: RolloutPlan, pods: readonly number[]): void {
+  const supervisor = supervisorOf(world);
+  const { nowUs, cause } = world;
+  const open = openRollout(world);
+  const isSameDrain = open?.kind === 'drain' && plan.kind === 'drain';
+  if (isSameDrain && open.failsOver === plan.failsOver) {
+    const waiting = open.steps.filter(({ phase }) => phase !== 'done').map(({ pod }) => pod);
+    open.steps.push(
+      ...pods.filter((pod) => !waiting.includes(pod)).map((pod) => stepOf(world, pod)),
+    );
+  } else {
+    if (open !== undefined)
+      Object.assign(open, { state: 'replaced', endedAtUs: nowUs, waitsFor: [] });
+    const steps = pods.map((pod) => stepOf(world, pod));
+    const times = { startedAtUs: nowUs, endedAtUs: -1 };
+    supervisor.rollouts = [
+      ...supervisor.rollouts.slice(1 - ROLLOUTS_MAX),
+      { ...plan, ...times, state: 'running', failedHandover: -1, steps, waitsFor: [], cause },
+    ];
+  }
+  scheduleRollout(world, 0);
+}
+
+function stepOf(world: World, pod: number): Step {
+  const nodes = containersOf(world, pod).map(({ node }) => node);
+  const times = { beganAtUs: -1, stoppedAtUs: -1, startedAtUs: -1, readyAtUs: -1 };
+  return { pod, nodes, phase: 'pending', stoppedMaster: -1, ...times };
+}
+
+export function scheduleRollout(world: World, afterUs: number): void {
+  const supervisor = supervisorOf(world);
+  if (supervisor.isPollScheduled) return;
+  supervisor.isPollScheduled = true;
+  world.wheel.push(
+    world.nowUs + afterUs,
+    EventKind.supervisorTimer,
+    -1,
+    SupervisorTimer.rollout,
+    0,
+  );
+}
+
+/** Takes every step of the open rollout that is possible now. */
+export function advanceRollout(world: World): void {
+  const rollout = openRollout(world);
+  if (rollout === undefined) return;
+  world.cause = rollout.cause;
+  const step = rollout.steps.find((one) => one.phase !== 'done' && !advance(world, rollout, one));
+  if (step === undefined) {
+    Object.assign(rollout, { state: 'done', endedAtUs: world.nowUs, waitsFor: [] });
+    emit(world, -1, 'rollout.done', { pods: rollout.steps.length });
+  } else if (rollout.awaitsSettled && rollout.state === 'running') scheduleRollout(world, POLL_US);
+}
+
+/** @returns whether the step is done */
+function advance(world: World, rollout: Rollout, step: Step): boolean {
+  if (step.phase === 'replacing') return finishIfReady(world, rollout, step);
+  if (step.phase === 'handingOver') {
+    // The script ends without a result if its process dies.
+    if (step.nodes.some((node) => hasTask(world, node, 'handOver'))) return false;
+    step.phase = 'handedOver';
+  }
+  if (rollout.state !== 'running' || !isClear(world, rollout)) return false;
+  if (step.beganAtUs < 0) step.beganAtUs = world.nowUs;
+  if (step.phase === 'pending' && beginHandOver(world, rollout, step)) return false;
+  step.phase = 'replacing';
+  rollout.waitsFor = step.nodes;
+  deletePod(world, step.pod, (container) => mannerOf(rollout, container));
+  return false;
+}
+
+/** Whether the rollout may stop another pod. */
+function isClear(world: World, rollout: Rollout): boolean {
+  if (rollout.awaitsSettled) {
+    rollout.waitsFor = [];
+    return whyNodesUnsettled(world, EVERY_SLOT) === null;
+  }
+  const unready = supervisorOf(world).containers.filter(({ isReady }) => !isReady);
+  rollout.waitsFor = unready.map(({ node }) => node);
+  return unready.length === 0;
+}
+
+function finishIfReady(world: World, rollout: Rollout, step: Step): boolean {
+  const containers = step.nodes.map((node) => containerOf(world, node));
+  if (step.stoppedAtUs < 0 || containers.some(({ phase }) => phase !== 'running')) return false;
+  if (step.startedAtUs < 0) step.startedAtUs = world.nowUs;
+  const isReady = rollout.awaitsSettled
+    ? isClear(world, rollout)
+    : containers.every((one) => one.isReady);
+  if (!isReady) return false;
+  step.readyAtUs = world.nowUs;
+  step.phase = 'done';
+  return true;
+}
+
+function mannerOf({ awaitsSettled, failsOver }: Rollout, { options }: Container): Manner {
+  if (awaitsSettled) return 'patient';
+  return failsOver && options.preStop === 'none' ? 'failover' : options.preStop;
+}
+
+/** A rollout that waits for convergence lets the handover settle before it stops the old master. */
+function beginHandOver(world: World, rollout: Rollout, step: Step): boolean {
+  if (!rollout.awaitsSettled || !rollout.failsOver) return false;
+  const master = servingMasterIn(world, step);
+  const job =
+    master < 0 ? null : handOverJob(world, containerOf(world, master), 'failover-without-pause');
+  if (job === null) return false;
+  step.phase = 'handingOver';
+  startTask(world, master, { is: 'handOver', with: job });
+  return true;
+}
+
+export function onHandOverResult(world: World, node: number, result: HandOverResult): void {
+  const rollout = openRollout(world);
+  const step = rollout?.steps.find(({ phase }) => phase === 'handingOver');
+  if (result !== 'failed' || rollout === undefined || step === undefined) return;
+  step.phase = 'pending';
+  rollout.state = 'paused';
+  rollout.failedHandover = node;
+  emit(world, node, 'rollout.halted');
+}

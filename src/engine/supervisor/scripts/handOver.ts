@@ -1,0 +1,84 @@
+/** The preStop hook that hands a master's role to a replica. Rule SV11 in supervisor/SPEC.md. */
+import type { PreStopHook } from '../../../protocol/supervisor/Supervision.ts';
+import { errorIn, isFine, listIn } from '../../operator/Program.ts';
+import {
+  addressIn,
+  ask,
+  isAt,
+  masterAccordingTo,
+  pairsIn,
+  replicationOf,
+  sleep,
+  type Address,
+  type Fields,
+  type Member,
+  type Script,
+} from './Script.ts';
+
+export interface HandOverJob {
+  readonly hook: Exclude<PreStopHook, 'none'>;
+  readonly self: Member;
+  /** Empty in a cluster. */
+  readonly sentinels: readonly Address[];
+}
+
+/** `unneeded` means that the node is no master, or has no replica that could take its role. */
+export type HandOverResult = 'unneeded' | 'done' | 'failed';
+
+const POLL_MS = 200;
+/** Redis abandons a manual failover in a cluster after 5 s (CLUSTER_MF_TIMEOUT). */
+const CLUSTER_WAIT_MS = 6_000;
+/** The wait for the Sentinels, and the longest pause of writes. It fits the default grace period. */
+const SENTINEL_WAIT_MS = 20_000;
+
+export function* handOver(job: HandOverJob): Script<HandOverResult> {
+  const info = yield* replicationOf(job.self);
+  if (!info.has('role')) return 'failed';
+  const successor = info.get('role') === 'master' ? bestReplica(info) : undefined;
+  if (successor === undefined) return 'unneeded';
+  return job.sentinels.length > 0 ? yield* withSentinels(job) : yield* inCluster(job, successor);
+}
+
+/** The online replica with the highest replication offset. */
+function bestReplica(info: Fields): Address | undefined {
+  const replicas = [...info.values()].flatMap((line) => {
+    const [, host, port, offset] = /^ip=(.*),port=(\d+),state=online,offset=(\d+)/.exec(line) ?? [];
+    return host === undefined ? [] : [{ host, port: Number(port), offset: Number(offset) }];
+  });
+  return replicas.toSorted((a, b) => b.offset - a.offset)[0];
+}
+
+function* inCluster({ hook, self }: HandOverJob, successor: Address): Script<HandOverResult> {
+  if (!isFine(yield* ask(successor, 'CLUSTER', 'FAILOVER'))) return 'failed';
+  if (hook === 'failover-without-wait') return 'done';
+  return yield* awaitHandOver(CLUSTER_WAIT_MS, function* () {
+    return (yield* replicationOf(self)).get('role') === 'slave';
+  });
+}
+
+function* withSentinels({ hook, self, sentinels }: HandOverJob): Script<HandOverResult> {
+  for (const sentinel of sentinels) {
+    const answer = yield* ask(sentinel, 'SENTINEL', 'MASTERS');
+    if (!isFine(answer)) continue;
+    const masters = listIn(answer).map(pairsIn);
+    const name = masters.find((one) => isAt(self, addressIn(one, 'ip', 'port')))?.get('name');
+    if (name === undefined) return 'unneeded';
+    if (hook === 'failover') yield* ask(self, 'CLIENT', 'PAUSE', String(SENTINEL_WAIT_MS), 'WRITE');
+    const reply = yield* ask(sentinel, 'SENTINEL', 'FAILOVER', name);
+    if (!isFine(reply) && errorIn(reply)?.startsWith('INPROG') !== true) return 'failed';
+    if (hook === 'failover-without-wait') return 'done';
+    return yield* awaitHandOver(SENTINEL_WAIT_MS, function* () {
+      const master = yield* masterAccordingTo(sentinel, name);
+      return master !== null && !isAt(self, master);
+    });
+  }
+  return 'failed';
+}
+
+function* awaitHandOver(forMs: number, isDone: () => Script<boolean>): Script<HandOverResult> {
+  for (let waitedMs = 0; waitedMs < forMs; waitedMs += POLL_MS) {
+    yield* sleep(POLL_MS);
+    if (yield* isDone()) return 'done';
+  }
+  return 'failed';
+}

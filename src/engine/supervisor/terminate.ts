@@ -1,0 +1,128 @@
+/**
+ * Ends a process as a supervisor does: the preStop hook, SIGTERM, and SIGKILL after the grace
+ * period. Rules SV7 and SV10 in SPEC.md.
+ */
+import { SECOND_US } from '../../base/timeUnits.ts';
+import { hasSlots, isSentinel } from '../../protocol/deployment.ts';
+import type { EndReason, PreStopHook } from '../../protocol/supervisor/Supervision.ts';
+import type { Container } from '../kernel/SupervisorState.ts';
+import { emit } from '../kernel/trace.ts';
+import type { World } from '../kernel/World.ts';
+import { onSigterm } from '../replication/shutdown.ts';
+import { killServer } from '../server/process.ts';
+import { containersOf, enterPhase, memberOf, processOf, sentinelsFor, setTimer } from './phases.ts';
+import type { HandOverJob } from './scripts/handOver.ts';
+import { noteSigterm } from './servingMaster.ts';
+import { cancelTasks, startTask, supervisorOf } from './tasks.ts';
+
+/** The kubelet allows this long after SIGTERM, even if the hook has used up the grace period. */
+const AFTER_HOOK_US = 2 * SECOND_US;
+/** The interval at which the hook of a Sentinel checks on the hook of the server in its pod. */
+const AWAIT_POLL_US = 200_000;
+
+/** `patient` sends SIGTERM at once and never sends SIGKILL. */
+export type Manner = PreStopHook | 'patient';
+
+/** Begins to end a running process. Its exit reaches the supervisor like any other. */
+export function terminate(
+  world: World,
+  container: Container,
+  manner: Manner = container.options.preStop,
+): void {
+  if (container.phase !== 'running') return;
+  enterPhase(world, container, 'terminating');
+  if (manner === 'patient') return sendSigterm(world, container);
+  const graceUs = container.options.gracePeriodMs * 1_000;
+  container.killAtUs = world.nowUs + graceUs;
+  container.isInHook = true;
+  setTimer(world, container, 'endOfGrace', container.killAtUs);
+  if (manner === 'none' || graceUs === 0) return endHook(world, container);
+  if (isSentinel(processOf(world, container))) {
+    container.awaitsServer = true;
+    // The pod's server may begin its own hook later in this event.
+    return setTimer(world, container, 'signal', world.nowUs);
+  }
+  const job = handOverJob(world, container, manner);
+  if (job === null) endHook(world, container);
+  else startTask(world, container.node, { is: 'preStop', with: job });
+}
+
+/** @returns null if the process is no master, or if nothing could fail it over */
+export function handOverJob(
+  world: World,
+  container: Container,
+  hook: HandOverJob['hook'],
+): HandOverJob | null {
+  const process = processOf(world, container);
+  const sentinels = sentinelsFor(world, container);
+  const canFailOver = hasSlots(world.shared.setup) || sentinels.length > 0;
+  if (!canFailOver || isSentinel(process) || world.servers[process.index]?.isReplica !== false)
+    return null;
+  world.cause = emit(world, container.node, 'pod.handingOver');
+  return { hook, self: memberOf(world, process), sentinels };
+}
+
+/** Called when the hook's commands have ended. */
+export function endHook(world: World, container: Container): void {
+  setTimer(world, container, 'signal', world.nowUs + container.options.preStopSleepMs * 1_000);
+}
+
+export function onSignalDue(world: World, container: Container): void {
+  if (!container.isInHook) return;
+  const others = containersOf(world, container.pod).filter((one) => one !== container);
+  if (!container.awaitsServer) sendSigterm(world, container);
+  else if (others.some((one) => one.isInHook && !one.awaitsServer))
+    setTimer(world, container, 'signal', world.nowUs + AWAIT_POLL_US);
+  else {
+    container.awaitsServer = false;
+    endHook(world, container);
+  }
+}
+
+export function onEndOfGrace(world: World, container: Container): void {
+  if (container.isInHook) {
+    cancelTasks(world, container.node);
+    sendSigterm(world, container);
+  }
+  if (world.nowUs < container.killAtUs)
+    setTimer(world, container, 'endOfGrace', container.killAtUs);
+  else kill(world, container, 'grace');
+}
+
+function sendSigterm(world: World, container: Container): void {
+  const { node, options } = container;
+  container.isInHook = false;
+  if (options.supervisor === 'kubernetes')
+    container.killAtUs = Math.max(container.killAtUs, world.nowUs + AFTER_HOOK_US);
+  const server = world.servers[node];
+  if (!server) return;
+  noteSigterm(world, node);
+  noteSignal(world, container, 'fault.shutdown');
+  // A loading server exits in its signal handler, which cannot run while the process is paused.
+  if (processOf(world, container).state === 'running' || !server.isLoading)
+    onSigterm(world, server);
+}
+
+/** Records why a process is about to be ended. */
+export function noteEnd(world: World, container: Container, reason: EndReason): void {
+  container.lastEnd = { reason, atUs: world.nowUs };
+  world.cause = emit(world, container.node, 'supervisor.ending', { reason });
+}
+
+export function kill(world: World, container: Container, reason: EndReason): void {
+  const process = processOf(world, container);
+  if (process.state === 'dead') return;
+  noteEnd(world, container, reason);
+  noteSignal(world, container, 'fault.kill');
+  killServer(world, process, false);
+}
+
+function noteSignal(
+  world: World,
+  { node }: Container,
+  kind: 'fault.kill' | 'fault.shutdown',
+): void {
+  world.cause = emit(world, node, kind, { by: 'supervisor' });
+  world.faultSeq[node] = world.cause;
+  supervisorOf(world).actedAtUs = world.nowUs;
+}

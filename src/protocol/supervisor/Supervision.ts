@@ -1,0 +1,118 @@
+/**
+ * How a supervisor runs a process: whether it restarts it, which files survive, and the probes and
+ * hooks of its container. `engine/supervisor/SPEC.md` lists the behaviour and its sources.
+ */
+
+export const SUPERVISORS = ['none', 'kubernetes', 'docker', 'systemd'] as const;
+export type SupervisorName = (typeof SUPERVISORS)[number];
+
+/** `on-failure` does not restart a process that exited with status 0, as after SHUTDOWN. */
+export const RESTART_POLICIES = ['always', 'on-failure', 'never'] as const;
+
+/**
+ * Where files are kept. A `persistent` volume outlives its pod, an `ephemeral` one outlives only a
+ * container, and with `none` every restart begins without the files.
+ */
+export const VOLUMES = ['persistent', 'ephemeral', 'none'] as const;
+export type Volume = (typeof VOLUMES)[number];
+
+/**
+ * The condition under which a probe passes:
+ * - `port`: the port accepts a connection;
+ * - `reply`: PING gets any reply, including LOADING and MASTERDOWN;
+ * - `ping`: PING gets PONG;
+ * - `sync`: the node has loaded its data, and is a master or has a link to its master. In a
+ *   cluster, its cluster_state must also be ok, and a master must own slots;
+ * - `not-syncing`: the node is neither in a full sync nor waiting for an operator to give it a master;
+ * - `cluster`: cluster_state is ok.
+ */
+export const PROBE_CHECKS = ['port', 'reply', 'ping', 'sync', 'not-syncing', 'cluster'] as const;
+export type ProbeCheck = (typeof PROBE_CHECKS)[number];
+
+export interface Probe {
+  readonly check: ProbeCheck;
+  readonly initialDelayMs: number;
+  readonly periodMs: number;
+  readonly timeoutMs: number;
+  /** The number of consecutive failures after which the probe counts as failed. */
+  readonly failures: number;
+}
+
+export const PROBE_KINDS = ['startup', 'liveness', 'readiness'] as const;
+export type ProbeKind = (typeof PROBE_KINDS)[number];
+
+/**
+ * The commands that run before SIGTERM. `failover` hands a master's role to a replica and waits
+ * until that is done. Under Sentinel, it first pauses the master's writes, so that none is lost.
+ * `failover-without-wait` only sends the failover command.
+ */
+export const PRE_STOP_HOOKS = [
+  'none',
+  'failover',
+  'failover-without-pause',
+  'failover-without-wait',
+] as const;
+export type PreStopHook = (typeof PRE_STOP_HOOKS)[number];
+
+/**
+ * How a server outside Cluster chooses its role when its configuration file is created anew:
+ * - `configured`: it has the role that it had at the start of the run;
+ * - `sentinel`: it asks the Sentinels for the master, and is `configured` if none of them answers;
+ * - `sentinel-failover`: the same, but if they name the server itself, it requests a failover;
+ * - `master`: it starts as a master;
+ * - `replica`: it starts as a replica of its own loopback address, which never syncs.
+ */
+export const START_ROLES = [
+  'configured',
+  'sentinel',
+  'sentinel-failover',
+  'master',
+  'replica',
+] as const;
+export type StartRole = (typeof START_ROLES)[number];
+
+/**
+ * How other nodes reach a pod. With `hostname` and `ip`, a replaced pod has a new IP address, and
+ * replicas and Sentinels refer to it by its hostname or by that address. A `fixed` address stays.
+ */
+export const POD_ADDRESSES = ['hostname', 'ip', 'fixed'] as const;
+
+export interface Supervision {
+  readonly supervisor: SupervisorName;
+  readonly restart: (typeof RESTART_POLICIES)[number];
+  /** The volume of the data files and nodes.conf. */
+  readonly volume: Volume;
+  /** The volume of the configuration file, or null if it is kept with the data. */
+  readonly configVolume: Volume | null;
+  readonly address: (typeof POD_ADDRESSES)[number];
+  readonly startRole: StartRole;
+  /** The time from the end of a deleted pod to the start of its successor's processes. */
+  readonly podStartMs: number;
+  /** The time from the start of the preStop hook to SIGKILL. */
+  readonly gracePeriodMs: number;
+  readonly preStop: PreStopHook;
+  /** A wait between the preStop hook's commands and SIGTERM. */
+  readonly preStopSleepMs: number;
+  /** Until this probe has passed once, the other two do not run. If it fails, the process restarts. */
+  readonly startup: Probe | null;
+  readonly liveness: Probe | null;
+  /** Without this probe, a container is ready as soon as it has started. */
+  readonly readiness: Probe | null;
+  /** The resident memory above which the kernel kills the process, or 0 for no limit. */
+  readonly memoryLimitBytes: number;
+  /** The interval at which an operator repairs roles and membership, or 0 for no operator. */
+  readonly reconcileMs: number;
+}
+
+/** The options that a setup states. `formats/setup/supervisionOf.ts` supplies the others. */
+export type SupervisionSetup = Partial<Supervision>;
+
+/** The longest duration of any option, in ms. */
+export const SUPERVISION_MS_MAX = 3_600_000;
+export const PROBE_PERIOD_MS_MIN = 100;
+export const PROBE_FAILURES_MAX = 10_000;
+export const MEMORY_LIMIT_BYTES_MAX = 2 ** 50;
+
+/** Why a supervisor or the kernel ended a process that no input had named. */
+export const END_REASONS = ['startup', 'liveness', 'memory', 'grace'] as const;
+export type EndReason = (typeof END_REASONS)[number];

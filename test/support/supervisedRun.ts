@@ -1,0 +1,100 @@
+import { finish, Sandbox } from '../../src/analysis/Sandbox.ts';
+import { longestOutage, lengthUs } from '../../src/analysis/outcome.ts';
+import { engineApi } from '../../src/engine/engineApi.ts';
+import type { World } from '../../src/engine/kernel/World.ts';
+import { NodeDirectory } from '../../src/formats/faults/NodeDirectory.ts';
+import { readAction } from '../../src/formats/faults/readFaults.ts';
+import { DEFAULT_DEPLOYMENTS } from '../../src/formats/settings/defaultDeployments.ts';
+import { readSettings } from '../../src/formats/settings/readSettings.ts';
+import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
+import type { RunSetup } from '../../src/protocol/RunSetup.ts';
+import type { TraceEvent, TraceKind } from '../../src/protocol/Trace.ts';
+
+const { observers } = engineApi;
+
+/** A run that is described by settings and driven by fault lines, as an experiment is. */
+export class SupervisedRun {
+  readonly setup: RunSetup;
+  readonly sandbox: Sandbox;
+
+  /** The run begins with 20 s in which the replicas sync and the Sentinels find each other. */
+  constructor(settings: string, seed = 1, change = (setup: RunSetup): RunSetup => setup) {
+    const base = { ...expandSetup(DEFAULT_DEPLOYMENTS.cluster), seed };
+    this.setup = change(readSettings(base, 'rate 100', settings).setup);
+    this.sandbox = Sandbox.ofSetup(engineApi, this.setup);
+    this.wait(20);
+  }
+
+  get world(): World {
+    return this.sandbox.world as World;
+  }
+
+  get nowS(): number {
+    return this.sandbox.nowUs / 1e6;
+  }
+
+  node(name: string): number {
+    return this.world.processes.findIndex((one) => one.name === name);
+  }
+
+  /** Throws if the engine rejects the fault. */
+  do(line: string): this {
+    for (const { input } of readAction(line, NodeDirectory.after(this.setup, []))) {
+      const result = this.sandbox.apply(input);
+      if (!result.ok) throw new Error(result.error.text);
+    }
+    return this;
+  }
+
+  wait(seconds: number): this {
+    finish(this.sandbox.runTo(this.sandbox.nowUs + Math.round(seconds * 1e6)));
+    return this;
+  }
+
+  /** Runs until the supervisor has nothing left to do, and then for another 15 s. */
+  finish(secondsMax = 300): this {
+    const isIdle = (): boolean => !observers.supervisorActivity(this.world).isAtWork;
+    finish(this.sandbox.runUntil(isIdle, 100_000, secondsMax * 1e6));
+    return this.wait(15);
+  }
+
+  events(kind: TraceKind, name?: string): readonly TraceEvent[] {
+    const isOfNode = ({ node }: TraceEvent): boolean =>
+      name === undefined || node === this.node(name);
+    return this.sandbox.eventsFrom(0).filter((one) => one.kind === kind && isOfNode(one));
+  }
+
+  /** The times of the events, in seconds. */
+  times(kind: TraceKind, name?: string): readonly number[] {
+    return this.events(kind, name).map(({ atUs }) => atUs / 1e6);
+  }
+
+  container(name: string) {
+    return observers.supervisorView(this.world)?.containers[this.node(name)];
+  }
+
+  get rollout() {
+    return observers.supervisorView(this.world)?.rollouts.at(-1);
+  }
+
+  get masters(): readonly string[] {
+    const { masters } = observers.serviceStatusOf(this.world);
+    return masters.map((node) => this.world.processes[node]?.name ?? '');
+  }
+
+  get writes() {
+    return observers.countWrites(this.world);
+  }
+
+  get longestOutageS(): number {
+    return lengthUs(longestOutage(observers.availability(this.world).outages)) / 1e6;
+  }
+
+  /** Whether every shard accepts writes and every running replica has a link to its master. */
+  get isWhole(): boolean {
+    const { writes, outages } = observers.availability(this.world);
+    const { unlinkedReplicas, states } = observers.serviceStatusOf(this.world);
+    const isServed = writes.length === 0 && outages.every(({ isOver }) => isOver);
+    return isServed && unlinkedReplicas.length === 0 && states.every((one) => one === 'up');
+  }
+}
