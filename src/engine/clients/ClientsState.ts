@@ -41,6 +41,11 @@ export function anyEndpoint(world: World, avoid: number): number {
   if (count <= 1) return 0;
   const drawn = nextBelow(world.random, stream, avoid >= 0 ? count - 1 : count);
   let at = avoid >= 0 && drawn >= avoid ? drawn + 1 : drawn;
-  while (isSentinel(world.processes[nodeAt(world, at)])) at = (at + 1) % count;
+  while (isUseless(world, nodeAt(world, at))) at = (at + 1) % count;
   return at;
+}
+
+/** Each replaced pod leaves an address in the list, which a real client would have dropped. */
+function isUseless({ processes, supervisor }: World, node: number): boolean {
+  return node < 0 ? (supervisor?.addresses ?? 0) > 0 : isSentinel(processes[node]);
 }

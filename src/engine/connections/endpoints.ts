@@ -17,6 +17,16 @@ export function endpointAt(from: ConnectionTable, ip: string, port: number): num
   return from.endpoints.length - 1;
 }
 
+/** Makes the endpoints at one IP lead to another, as a DNS name does when its record changes. */
+export function repointEndpoints(from: ConnectionTable, oldIp: string, ip: string): void {
+  for (const [at, { ip: known, port }] of from.endpoints.entries()) {
+    if (known !== oldIp) continue;
+    from.endpoints[at] = { ip, port };
+    from.addresses.delete(`${oldIp}:${port}`);
+    from.addresses.set(`${ip}:${port}`, at);
+  }
+}
+
 /** The endpoint named in a redirection from endpoint `askedAt`, or -1 if the address is invalid. */
 export function redirectedTo(from: ConnectionTable, address: string, askedAt: number): number {
   const colon = address.lastIndexOf(':');

@@ -1,6 +1,7 @@
 /** Replaces pods, and decides which files outlive a container or a pod. Rule SV8 in SPEC.md. */
-import { isSentinel } from '../../protocol/deployment.ts';
+import { hasSlots, isSentinel } from '../../protocol/deployment.ts';
 import type { Volume } from '../../protocol/supervisor/Supervision.ts';
+import { repointEndpoints } from '../connections/endpoints.ts';
 import { hostOf } from '../kernel/Host.ts';
 import { openRollout, type Container } from '../kernel/SupervisorState.ts';
 import { emit } from '../kernel/trace.ts';
@@ -72,7 +73,10 @@ function changeAddress(world: World, containers: readonly Container[]): void {
   const movable = containers.filter(({ options }) => options.address !== 'fixed');
   for (const host of new Set(movable.map((one) => processOf(world, one).host))) {
     if (world.processes.some((one) => one.host === host && !processes.includes(one))) continue;
-    moveHost(world, host, nextPodIp(world));
+    const ip = nextPodIp(world);
+    // Clients are configured with hostnames. Cluster clients then use the IPs that nodes give them.
+    if (!hasSlots(world.shared.setup)) repointEndpoints(world.clients, hostOf(world, { host }).ip, ip);
+    moveHost(world, host, ip);
   }
 }
 

@@ -52,7 +52,8 @@ export function* replicationOf(node: Address): Script<Fields> {
 
 /** The fields of a Sentinel's description of an instance, which alternates names and values. */
 export function pairsIn(answer: Answer): Fields {
-  const words = listIn(answer).map(textIn);
+  const isMap = typeof answer === 'object' && answer !== null && 'map' in answer;
+  const words = (isMap ? answer.map : listIn(answer)).map(textIn);
   return new Map(words.flatMap((name, at) => (at % 2 === 0 ? [[name, words[at + 1] ?? '']] : [])));
 }
 
