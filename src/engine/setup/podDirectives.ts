@@ -12,16 +12,27 @@ type Directives = Readonly<Record<string, string>>;
 
 export const MONITOR = 'sentinel monitor ';
 const KNOWN_REPLICA = 'sentinel known-replica ';
+const ANNOUNCE_IP = 'cluster-announce-ip';
 const ADDRESS = /\b(\d+\.\d+\.\d+\.\d+) (\d+)\b/;
 
 export function podDirectives(world: World, process: Process, given: Directives): Directives {
   const container = world.supervisor?.containers[process.index];
-  if (container === undefined || hasSlots(world.shared.setup)) return given;
+  if (container === undefined) return given;
   const { options, chosenMasters } = container;
+  if (hasSlots(world.shared.setup))
+    return options.address === 'hostname' ? withAnnouncedIp(world, process, given) : given;
   const addressed = options.address === 'fixed' ? given : withPodAddresses(world, given);
   const own = options.address === 'hostname' ? hostnameDirectives(process) : {};
   const directives = { ...own, ...addressed };
   return chosenMasters === null ? directives : withMasters(process, directives, chosenMasters);
+}
+
+/** Without this directive, a moved node lists itself at the old address from its nodes.conf. */
+function withAnnouncedIp(world: World, process: Process, directives: Directives): Directives {
+  const { ip } = hostOf(world, process);
+  const firstIp = world.shared.setup.hosts[process.host]?.ip;
+  const announcesOwnIp = (directives[ANNOUNCE_IP] ?? firstIp) === firstIp;
+  return ip !== firstIp && announcesOwnIp ? { ...directives, [ANNOUNCE_IP]: ip } : directives;
 }
 
 /** The host by which the other nodes refer to a process now. */

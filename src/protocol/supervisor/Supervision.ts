@@ -74,6 +74,8 @@ export type StartRole = (typeof START_ROLES)[number];
 /**
  * How other nodes reach a pod. With `hostname` and `ip`, a replaced pod has a new IP address, and
  * replicas and Sentinels refer to it by its hostname or by that address. A `fixed` address stays.
+ * The cluster bus uses IP addresses either way: with `hostname`, a cluster node gets its new one in
+ * `cluster-announce-ip`, and with `ip` it keeps listing itself at the address in its nodes.conf.
  */
 export const POD_ADDRESSES = ['hostname', 'ip', 'fixed'] as const;
 
