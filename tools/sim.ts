@@ -16,6 +16,7 @@
  * - `--words` checks that the page's status headlines are true in random runs.
  * - `--writes` compares the engine's record of lost writes with a test application's own record.
  * - `--availability` compares the availability observer with new clients that try every shard.
+ * - `--supervised` adds a supervisor, its faults and rollouts to `--writes` or `--availability`.
  * - `--remedies` checks that the recommended remedy for a random incident loses no more writes than
  *   doing nothing or undoing the incident.
  *
@@ -68,6 +69,7 @@ const SPECS: Readonly<Record<string, OptionSpec>> = {
   writes: { kind: 'flag' },
   remedies: { kind: 'flag' },
   availability: { kind: 'flag' },
+  supervised: { kind: 'flag' },
 };
 const SEEDS = 100;
 
@@ -93,12 +95,18 @@ const NAMES: readonly Sort[] = [
   'availability',
 ];
 
+/** The options that decide which run a seed stands for. */
+interface Kind {
+  readonly sort: Sort;
+  readonly server: ServerName | undefined;
+  readonly isSupervised: boolean;
+}
+
 interface Share {
   readonly from: number;
   readonly to: number;
   readonly step: number;
-  readonly sort: Sort;
-  readonly server: ServerName | undefined;
+  readonly kind: Kind;
 }
 
 function main(words: readonly string[]): void {
@@ -106,19 +114,24 @@ function main(words: readonly string[]): void {
   const seed = options['seed'];
   const sort = NAMES.find((name) => options[name] === true) ?? 'operated';
   const server = options['server'] as ServerName | undefined;
-  if (typeof seed === 'number') return printOneRun(seed, sort, server);
+  const kind = { sort, server, isSupervised: options['supervised'] === true };
+  if (kind.isSupervised && sort !== 'writes' && sort !== 'availability') {
+    console.error('--supervised needs --writes or --availability');
+    process.exitCode = 2;
+    return;
+  }
+  if (typeof seed === 'number') return printOneRun(seed, kind);
   const from = Number(options['from'] ?? 1);
   const seeds = Number(options['seeds'] ?? SEEDS);
   const threads = Math.min(Number(options['threads'] ?? availableParallelism()), seeds);
-  const tally = tallyOf(sort, server);
+  const tally = tallyOf(kind);
   let running = threads;
   for (let thread = 0; thread < threads; thread++) {
     const share: Share = {
       from: from + thread,
       to: from + seeds,
       step: threads,
-      sort,
-      server,
+      kind,
     };
     const worker = new Worker(import.meta.filename, { workerData: share });
     worker.on('message', (result: Result) => {
@@ -136,8 +149,11 @@ function main(words: readonly string[]): void {
 
 type Result = SwarmResult | WordsResult | WritesResult | RemedyCheck | AvailabilityResult;
 
-function tallyOf(sort: Sort, server: ServerName | undefined): Tally<Result> {
-  const flags = (sort === 'operated' ? '' : ` --${sort}`) + (server ? ` --server ${server}` : '');
+function tallyOf({ sort, server, isSupervised }: Kind): Tally<Result> {
+  const flags =
+    (sort === 'operated' ? '' : ` --${sort}`) +
+    (server ? ` --server ${server}` : '') +
+    (isSupervised ? ' --supervised' : '');
   if (sort === 'availability') return new AvailabilityTally(flags);
   if (sort === 'words') return new WordsTally(flags);
   if (sort === 'remedies') return new RemediesTally(flags);
@@ -150,31 +166,32 @@ function finish(tally: Tally<Result>): void {
 }
 
 /** Runs one seed and prints its setup, inputs and findings. */
-function printOneRun(seed: number, sort: Sort, server: ServerName | undefined): void {
-  const swarm = swarmOf(sort, seed, server);
+function printOneRun(seed: number, kind: Kind): void {
+  const swarm = swarmOf(kind, seed);
   if (swarm !== null) {
     const { setup, inputs } = swarm;
     console.log(JSON.stringify(setup, null, 1));
     for (const { atUs, input } of inputs)
       console.log(`${(atUs / 1e6).toFixed(3)} s  ${JSON.stringify(input)}`);
   }
-  const tally = tallyOf(sort, server);
-  const result = runOne(seed, sort, server, (line) => console.log(line));
+  const tally = tallyOf(kind);
+  const result = runOne(seed, kind, (line) => console.log(line));
   if ('ledger' in result) console.log(JSON.stringify(result.ledger));
   for (const line of tally.add(result)) console.log(line);
   finish(tally);
 }
 
 /** The setup and inputs of a seed, or null if its kind of run chooses its inputs as it goes. */
-function swarmOf(sort: Sort, seed: number, server: ServerName | undefined): Swarm | null {
+function swarmOf({ sort, server, isSupervised }: Kind, seed: number): Swarm | null {
   if (sort === 'disks' || sort === 'writes' || sort === 'remedies') return null;
   if (sort === 'words') return drawHeadlineRun(seed, server);
-  return sort === 'availability' ? drawAvailabilityRun(seed, server) : drawSort(sort, seed, server);
+  return sort === 'availability'
+    ? drawAvailabilityRun(seed, server, isSupervised)
+    : drawSort(sort, seed, server);
 }
 
-function runShare({ from, to, step, sort, server }: Share): void {
-  for (let seed = from; seed < to; seed += step)
-    parentPort?.postMessage(runOne(seed, sort, server));
+function runShare({ from, to, step, kind }: Share): void {
+  for (let seed = from; seed < to; seed += step) parentPort?.postMessage(runOne(seed, kind));
 }
 
 function drawSort(sort: keyof typeof SORTS, seed: number, server: ServerName | undefined): Swarm {
@@ -184,14 +201,13 @@ function drawSort(sort: keyof typeof SORTS, seed: number, server: ServerName | u
 
 function runOne(
   seed: number,
-  sort: Sort,
-  server: ServerName | undefined,
+  { sort, server, isSupervised }: Kind,
   log?: (line: string) => void,
 ): Result {
-  if (sort === 'availability') return checkAvailability(seed, server);
+  if (sort === 'availability') return checkAvailability(seed, server, isSupervised);
   if (sort === 'words') return checkWords(seed, { server });
   if (sort === 'remedies') return checkRemedy(seed, server, log);
-  if (sort === 'writes') return checkWrites(seed, log, server);
+  if (sort === 'writes') return checkWrites(seed, log, server, isSupervised);
   return sort === 'disks'
     ? runDisks(seed, log, server)
     : runDrawn(drawSort(sort, seed, server), log);

@@ -16,6 +16,7 @@ import { RACK } from './large/rack.ts';
 import type { Course, Lesson } from '../formats/lessons/Lesson.ts';
 import { MYTHS_LESSON } from './myths/myths.ts';
 import { ADDRESS } from './operating/address.ts';
+import { ROLLOUT } from './operating/rollout.ts';
 import { SWITCH_OVER } from './operating/switchOver.ts';
 import { OWN_COURSES } from './ownCourses.ts';
 import { HURRY } from './persistence/hurry.ts';
@@ -61,7 +62,7 @@ export const COURSES: readonly Course[] = [
   {
     name: 'operating',
     title: { en: 'Operations and clients', zh: '运维与客户端' },
-    lessons: [SWITCH_OVER, ADDRESS],
+    lessons: [SWITCH_OVER, ROLLOUT, ADDRESS],
   },
   {
     name: 'servers',

@@ -76,6 +76,18 @@ export type CauseFactor =
       readonly node: NodeIndex;
       readonly directives: string;
     }
+  /** The supervisor's automatic restart, or the option of the pods or of a rollout that is named. */
+  | {
+      readonly kind: 'supervision';
+      readonly what:
+        | 'startup'
+        | 'liveness'
+        | 'memory'
+        | 'readiness'
+        | 'noFailover'
+        | 'volume'
+        | 'restart';
+    }
   /** Clients use a hard-coded address. */
   | { readonly kind: 'fixedAddress' }
   | { readonly kind: 'setting'; readonly name: string; readonly value: string }

@@ -51,6 +51,8 @@ export interface RunMetrics {
     readonly input: number;
     readonly text: string;
     readonly isPartial?: true;
+    /** Set if the supervisor was still acting on the input at `endUs`, so the metrics are incomplete. */
+    readonly isUnfinished?: true;
   }[];
   /** Number of commands that succeeded before the first fault, and how many of them were writes. */
   readonly okBefore: number;

@@ -39,6 +39,7 @@ const TRUE: Readonly<Record<string, string>> = {
   'hurry/1': 'all its data',
   'snapshot/1': 'nothing',
   'switch/1': 'that second’s writes',
+  'rollout/1': 'once for each master',
   'address/1': 'the failed node’s address',
   'same-failure/3': 'at once',
   'same-failure/7': 'A/1 keeps it',

@@ -17,7 +17,7 @@ function play(label: string, server: ServerName): RunSummary {
     ...choice,
     setup: withServer(choice.setup, server),
   }));
-  const played = new PlayedScenario({ ...ROLLING_RESTART, choices }, label, 42);
+  const played = new PlayedScenario({ ...ROLLING_RESTART, choices }, label, 55);
 
   expect(played.masters).toEqual(['A/1', 'B/1', 'C/1']);
   expect(played.unsynced).toEqual([]);

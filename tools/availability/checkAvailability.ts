@@ -27,8 +27,12 @@ export interface AvailabilityResult {
   readonly moments: readonly MomentCheck[];
 }
 
-export function checkAvailability(seed: number, server?: ServerName): AvailabilityResult {
-  const swarm = drawAvailabilityRun(seed, server);
+export function checkAvailability(
+  seed: number,
+  server?: ServerName,
+  isSupervised = false,
+): AvailabilityResult {
+  const swarm = drawAvailabilityRun(seed, server, isSupervised);
   const { setup } = swarm;
   const moments: MomentCheck[] = [];
   for (const halt of haltSwarm(swarm, drawCheckedMoments(swarm)))

@@ -18,6 +18,7 @@ import { drawMoments } from '../simulation/haltSwarm.ts';
 import { onServer } from '../simulation/onServer.ts';
 import { below, chance, pick, type RandomSource } from '../simulation/RandomSource.ts';
 import { withNewerFeatures } from '../simulation/withNewerFeatures.ts';
+import { withSupervisor } from '../simulation/withSupervisor.ts';
 
 /** Their number is not a multiple of the number of servers, so that every pair occurs. */
 const GENERATORS: readonly ((seed: number, server?: ServerName) => Swarm)[] = [
@@ -68,10 +69,15 @@ const MESSAGES: readonly NodeMessageType[] = [
 const FIRST_CONSOLE = 5_000;
 const RANDOM_MOMENTS = 7;
 
-export function drawAvailabilityRun(seed: number, wanted?: ServerName): Swarm {
+export function drawAvailabilityRun(
+  seed: number,
+  wanted?: ServerName,
+  isSupervised = false,
+): Swarm {
   const server = wanted ?? SERVER_NAMES[seed % SERVER_NAMES.length];
   const draw = GENERATORS[seed % GENERATORS.length] ?? drawOperated;
-  const drawn = withNewerFeatures(onServer(draw(seed, server), server));
+  const plain = withNewerFeatures(onServer(draw(seed, server), server));
+  const drawn = isSupervised ? withSupervisor(plain) : plain;
   const random = randomSourceOf(drawn, 'availability');
   const swarm = chance(random, 10) ? withPasswords(drawn) : drawn;
   const workload = { ...swarm.setup.workload, ...pick(random, WORKLOADS) };

@@ -41,7 +41,12 @@ export function drawRun({ setup: given, inputs }: Choice): Omit<RunThumbnail, 'n
     const events = run.branch.trace.between(0, world.traceSeq);
     return { events, summary: engineApi.observers.summarize(world, events) };
   };
-  const soon = playUntil((inputs.at(-1)?.atUs ?? 0) + AFTERMATH_US);
+  let soon = playUntil((inputs.at(-1)?.atUs ?? 0) + AFTERMATH_US);
+  while (
+    run.nowUs < RETRIES_US &&
+    engineApi.observers.supervisorActivity(run.cursor.world).isAtWork
+  )
+    soon = playUntil(run.nowUs + AFTERMATH_US);
   const isFailing = soon.summary.clients.shardOk.includes(0);
   let played = isFailing ? playUntil(run.nowUs + EXTRA_WAIT_US) : soon;
   while (run.nowUs < RETRIES_US && waitsForRetry(setup, played.summary))

@@ -3,6 +3,7 @@ import type { LiveWorld } from '../../src/host/live/LiveWorld.ts';
 import { profileNamed } from '../../src/protocol/servers/profiles.ts';
 import type { WorldInput } from '../../src/protocol/WorldInput.ts';
 import { chance, pick, type RandomSource } from '../simulation/RandomSource.ts';
+import { drawSupervisorFault } from '../simulation/withSupervisor.ts';
 import { TAGS } from './Application.ts';
 import type { Deployment } from './drawDeployment.ts';
 import type { ExternalClients } from './ExternalClients.ts';
@@ -38,6 +39,8 @@ export class Operator {
    */
   injectFault(): void {
     const { random, live } = this;
+    if (live.setup.supervision !== undefined && chance(random, 40))
+      return void live.give(drawSupervisorFault(random, live.setup));
     const all = [...live.ports().keys()];
     const node = pick(random, chance(random, 85) ? this.deployment.servers : all);
     const others = all.filter((one) => one !== node && chance(random, 85));
@@ -75,6 +78,7 @@ export class Operator {
   repair(): void {
     const { live, clients } = this;
     live.give({ type: 'link.heal', fault: 'all' });
+    if (live.setup.supervision !== undefined) this.endRollout();
     for (const node of live.ports().keys()) {
       live.give({ type: 'host.powerOn', node });
       live.give({ type: 'node.resume', node });
@@ -90,6 +94,14 @@ export class Operator {
       if (isStandalone) this.followOneMaster();
       clients.wait(RECOVERY_MS);
     } while (isStandalone && this.hasRivalMasters());
+  }
+
+  /** Lets the pods that are being replaced start again, so that the repair finds them running. */
+  private endRollout(): void {
+    const { live, clients } = this;
+    live.give({ type: 'rollout.pause' });
+    for (const node of live.ports().keys()) live.give({ type: 'host.powerOn', node });
+    clients.wait(RECOVERY_MS);
   }
 
   private hasRivalMasters(): boolean {

@@ -23,6 +23,7 @@ import { ExternalClients } from './ExternalClients.ts';
 import { Operator } from './Operator.ts';
 import type { ServerName } from '../../src/protocol/servers/serverNames.ts';
 import { onServer } from '../simulation/onServer.ts';
+import { supervised } from '../simulation/withSupervisor.ts';
 
 export interface WritesResult {
   readonly seed: number;
@@ -44,10 +45,12 @@ export function checkWrites(
   seed: number,
   log?: (line: string) => void,
   server?: ServerName,
+  isSupervised = false,
 ): WritesResult {
   const streams = createRandomStreams(seed);
   const random: RandomSource = { streams, stream: randomStream(streams, 'writes') };
-  const deployment = onServer(drawDeployment(random, seed), server);
+  const plain = onServer(drawDeployment(random, seed), server);
+  const deployment = isSupervised ? { ...plain, setup: supervised(random, plain.setup) } : plain;
   const live = new LiveWorld(liveEngineApi, deployment.setup);
   live.nameWrites();
   const clients = new ExternalClients(live, deployment.password);
@@ -140,10 +143,16 @@ function compareCounts(
 }
 
 function logInputs(live: LiveWorld, log: (line: string) => void): void {
-  const { processes, config, network, workload } = live.setup;
+  const { processes, config, network, workload, supervision } = live.setup;
   const machines = processes.map(({ name, host }) => `${name}@${host}`).join(' ');
   log(
-    JSON.stringify({ machines, config, latencyUs: network.latencyUs, clients: workload.clients }),
+    JSON.stringify({
+      machines,
+      config,
+      latencyUs: network.latencyUs,
+      clients: workload.clients,
+      supervision,
+    }),
   );
   const nodes = new Map<number, number>();
   for (const { atUs, input } of inputsOf(live)) {

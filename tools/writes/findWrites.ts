@@ -5,6 +5,7 @@
 import type { World } from '../../src/engine/index.ts';
 import { copyWorld, createTraceSink, giveInput, runEvents } from '../../src/engine/index.ts';
 import type { ServerState } from '../../src/engine/server/ServerState.ts';
+import { supervisionOf } from '../../src/formats/setup/supervisionOf.ts';
 import type { LiveWorld } from '../../src/host/live/LiveWorld.ts';
 import type { RecordedWrite } from './Application.ts';
 import type { Deployment } from './drawDeployment.ts';
@@ -69,6 +70,7 @@ export function allDataSets(
 function inIsolation(world: World, act: (copy: World) => void): readonly (ServerState | null)[] {
   const copy = copyWorld(world, createTraceSink(false));
   const nodes = [...copy.servers.keys()];
+  disableSupervisor(copy);
   for (const node of nodes) {
     const to = nodes.filter((other) => copy.processes[other]?.host !== copy.processes[node]?.host);
     giveInput(copy, { type: 'link.cut', from: [node], to, ways: 'both', clients: true });
@@ -76,6 +78,16 @@ function inIsolation(world: World, act: (copy: World) => void): readonly (Server
   act(copy);
   runEvents(copy, copy.nowUs + LOAD_US, Infinity);
   return copy.servers;
+}
+
+/** The supervisor would restart processes and delete their files while the copy is examined. */
+function disableSupervisor({ supervisor, shared }: World): void {
+  if (supervisor === undefined) return;
+  const options = supervisionOf({ ...shared.setup, supervision: {} });
+  supervisor.rollouts = [];
+  supervisor.tasks.clear();
+  for (const container of supervisor.containers)
+    Object.assign(container, { options, afterExit: 'restart', stamp: container.stamp + 1 });
 }
 
 /**

@@ -2,10 +2,15 @@
 import { fnv1a } from '../../base/fnv.ts';
 import { INITIAL_VALUES } from '../../formats/settings/initialValues.table.ts';
 import { changedDefault } from '../../formats/settings/serverFacts.ts';
+import {
+  SUPERVISION_SETTINGS,
+  supervisionValues,
+} from '../../formats/settings/supervisionValues.ts';
 import { modeOf } from '../../formats/settings/withTopology.ts';
 import { countSetup, topologyOf } from '../../formats/setup/countSetup.ts';
 import { expandSetup } from '../../formats/setup/expandSetup.ts';
 import { mastersNamed } from '../../formats/setup/mastersNamed.ts';
+import { supervisionOf } from '../../formats/setup/supervisionOf.ts';
 import { isSentinel } from '../../protocol/deployment.ts';
 import type { Both } from '../../protocol/RunPair.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
@@ -38,7 +43,10 @@ export function differencesOf(setups: Both<RunSetup>): readonly Difference[] {
 /** Returns a setting's value, which for a directive that is not set is the server's default. */
 export function settingOf(setup: RunSetup, name: string): string | null {
   const value =
-    settingsOf(setup)[name] ?? changedDefault(setup.server, name) ?? INITIAL_VALUES[name];
+    settingsOf(setup)[name] ??
+    supervisionValues(supervisionOf(setup))[name] ??
+    changedDefault(setup.server, name) ??
+    INITIAL_VALUES[name];
   return value === undefined ? null : String(value);
 }
 
@@ -60,6 +68,7 @@ function settingsOf(setup: RunSetup): Settings {
     emptyNodes,
     formed: start === 'formed',
     start: setup.settled ? 'settled' : 'cold',
+    ...statedSupervision(setup),
     ...sentinelSettings(setup),
     ...setup.config,
     ...workloadSettings(setup),
@@ -70,6 +79,15 @@ function settingsOf(setup: RunSetup): Settings {
     machine: setup.machine,
     seed: setup.seed,
   };
+}
+
+/** The defaults that follow from the choice of a supervisor are not differences of their own. */
+function statedSupervision(setup: RunSetup): Settings {
+  const values = supervisionValues(supervisionOf(setup));
+  const stated = Object.entries(SUPERVISION_SETTINGS).filter(([option]) =>
+    Object.hasOwn(setup.supervision ?? {}, option),
+  );
+  return Object.fromEntries(stated.map(([, name]) => [name, values[name]]));
 }
 
 function workloadSettings({ workload }: RunSetup): Settings {

@@ -1,6 +1,8 @@
 import { modeOf } from '../../formats/settings/withTopology.ts';
+import { hasPods, supervisionOf } from '../../formats/setup/supervisionOf.ts';
 import { CLIENT_LIBRARIES, type RunSetup } from '../../protocol/RunSetup.ts';
 import { SERVER_NAMES } from '../../protocol/servers/serverNames.ts';
+import { SUPERVISORS } from '../../protocol/supervisor/Supervision.ts';
 
 const TIMEOUTS_MS = ['500', '2000', '5000', '15000'];
 
@@ -14,6 +16,10 @@ export function suggestedSettings(setup: RunSetup): Readonly<Record<string, read
     replicas: ['0', '1', '2'],
     'min-replicas-to-write': ['0', '1'],
     appendonly: ['no', 'yes'],
+    supervisor: SUPERVISORS,
+    ...(hasPods(supervisionOf(setup).supervisor) && { volume: ['persistent', 'ephemeral'] }),
+    readiness: ['ping', 'sync'],
+    ...(mode !== 'replication' && { 'pre-stop': ['none', 'failover'] }),
     ...(setup.workload.clients > 0 && { WAIT: ['1 500'], library: CLIENT_LIBRARIES }),
   };
 }

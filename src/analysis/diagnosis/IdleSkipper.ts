@@ -28,6 +28,7 @@ const CHANGES: ReadonlySet<TraceKind> = new Set<TraceKind>([
   'node.started',
   'node.exited',
   'node.busy',
+  'supervisor.ending',
   'cluster.state',
   'failover.ordered',
   'failover.paused',
@@ -111,6 +112,8 @@ class IdleSkipper {
     this.seq = sandbox.world.traceSeq;
     const isEarly = sandbox.nowUs < this.notBeforeUs || sandbox.hasPendingCommands;
     if (isEarly || untilUs - sandbox.nowUs <= UNCHANGED_US) return null;
+    if (sandbox.engine.observers.supervisorActivity(sandbox.world).isAtWork)
+      return this.postpone(UNCHANGED_US);
     if (areClientsRecovering(sandbox)) return null;
     if (dependsOnLoad(sandbox)) return this.postpone(untilUs - sandbox.nowUs);
     const serviceKey = serviceKeyOf(sandbox);
@@ -162,13 +165,17 @@ function hasChangeSince(sandbox: Sandbox, seq: number): boolean {
  * or by writing to a faulty disk or link.
  */
 function dependsOnLoad({ engine: { observers }, world }: Sandbox): boolean {
-  const { clients, faults, nodeFaults, nodes } = observers.summarize(world, []);
+  const { clients, faults, nodeFaults, nodes, supervisor } = observers.summarize(world, []);
   if (clients.clients === 0) return false;
   if (nodeFaults.length > 0 || faults.some(({ kind }) => kind !== 'cut')) return true;
   return nodes.filter(holdsData).some(({ index }) => {
     const { text } = observers.inspectNode(world, index, 'info');
-    const limit = infoNumber(text, 'maxmemory');
-    if (limit > 0 && limit - infoNumber(text, 'used_memory') < HEADROOM_BYTES) return true;
+    const limits = [
+      infoNumber(text, 'maxmemory'),
+      supervisor?.containers[index]?.memoryLimitBytes ?? 0,
+    ];
+    const used = infoNumber(text, 'used_memory');
+    if (limits.some((limit) => limit > 0 && limit - used < HEADROOM_BYTES)) return true;
     const { rows } = observers.inspectNode(world, index, 'config');
     const outputLimit = String(rows.find(([name]) => name === OUTPUT_LIMIT)?.[1] ?? '');
     const [, ...bytes] = /(?:slave|replica) (\d+) (\d+)/.exec(outputLimit) ?? [];

@@ -12,6 +12,7 @@ import type { Candidate, CausePriority } from './Candidate.ts';
 import { userActionsIn } from './userActions.ts';
 import { missingParts } from './missingParts.ts';
 import { settingCandidates } from './settingCandidates.ts';
+import { supervisionCandidates } from './supervisionCandidates.ts';
 import type { Observers } from '../../engine/Engine.ts';
 import type { WhatIfRun } from './WhatIfRun.ts';
 
@@ -21,6 +22,8 @@ const LOSSES: ReadonlySet<string> = new Set([
   'node.shutdown',
   'node.pause',
   'node.restart',
+  'node.stop',
+  'pod.delete',
   'host.powerCut',
 ]);
 /**
@@ -46,6 +49,7 @@ export function candidatesOf(
     ...actionCandidates(run),
     ...directiveCandidates(run),
     ...optionCandidates(run),
+    ...supervisionCandidates(run),
     ...settingCandidates(run, measure, answerMs, observers),
     ...missingParts(run),
   ];

@@ -3,6 +3,7 @@ import { SECOND_US } from '../../base/timeUnits.ts';
 import type { RunPlan } from '../../protocol/Measuring.ts';
 import type { RecoverySummary } from '../../protocol/RecoverySummary.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
+import type { SupervisorActivity } from '../../protocol/supervisor/SupervisorView.ts';
 import type { TimedInput } from '../../protocol/WorldInput.ts';
 import type { ServiceStatus } from '../../engine/index.ts';
 import { isFullyServed } from '../outcome.ts';
@@ -16,6 +17,8 @@ export interface ObservedRun {
   /** Whether every shard was available at the end, and no command failed in the last second. */
   readonly isServed: boolean;
   readonly slowestUs: number;
+  /** Whether the run ended in a crash loop, or with a rollout that made no progress. */
+  readonly isSupervisorAtWork: boolean;
 }
 
 /** A run has converged after this many consecutive stable checks. */
@@ -28,6 +31,11 @@ const STABLE_CHECKS = 3;
 const TIMEOUT_MARGIN_US = 30 * SECOND_US;
 /** Maximum time to wait for a slot migration job. */
 const MIGRATION_TIMEOUT_US = 3_600 * SECOND_US;
+/**
+ * Maximum time to wait for the supervisor after the last input or the last pod of a rollout. It is
+ * longer than the kubelet's longest back-off.
+ */
+const SUPERVISOR_TIMEOUT_US = 360 * SECOND_US;
 
 export class ConvergenceWatch {
   private readonly sandbox: Sandbox;
@@ -76,7 +84,8 @@ export class ConvergenceWatch {
     const { engine, world } = this.sandbox;
     const { errors, latencyP99Us } = engine.observers.clientSecond(world);
     this.slowestUs = Math.max(this.slowestUs, latencyP99Us);
-    const sinceUs = world.nowUs - Math.max(this.lastInputUs, this.sandbox.messageFaultsEndUs);
+    const supervisor = engine.observers.supervisorActivity(world);
+    const sinceUs = world.nowUs - this.lastDisturbanceUs(supervisor);
     const isServed = errors === 0 && isFullyServed(engine.observers.availability(world));
     const overdueUs = sinceUs - 2 * this.noticeUs - this.effectUs;
     const isLate = overdueUs >= TIMEOUT_MARGIN_US;
@@ -97,7 +106,15 @@ export class ConvergenceWatch {
       last: this.sandbox.summarize(),
       isServed,
       slowestUs: this.slowestUs,
+      isSupervisorAtWork: supervisor.isAtWork || supervisor.actedAtUs > world.nowUs - sinceUs,
     };
+  }
+
+  /** The time of the last input or action of the supervisor, which is now while it is at work. */
+  private lastDisturbanceUs({ isAtWork, actedAtUs, advancedAtUs }: SupervisorActivity): number {
+    const inputUs = Math.max(this.lastInputUs, this.sandbox.messageFaultsEndUs);
+    const limitUs = Math.max(inputUs, advancedAtUs) + SUPERVISOR_TIMEOUT_US;
+    return Math.max(inputUs, Math.min(limitUs, isAtWork ? this.sandbox.nowUs : actedAtUs));
   }
 
   /**
@@ -124,9 +141,12 @@ export class ConvergenceWatch {
    * timeout.
    */
   private waitUs({ faults, nodeFaults }: RecoverySummary, { states }: ServiceStatus): number {
+    const { engine, world } = this.sandbox;
+    // The other nodes may not have noticed yet that the supervisor restarted one of them.
+    const hasRestarted = engine.observers.supervisorActivity(world).actedAtUs >= 0;
     const isWhole = faults.length + nodeFaults.length === 0 && states.every((one) => one === 'up');
     const repairedUs = Math.max(this.commandEffectUs, Math.min(this.spanUs, this.noticeUs));
-    const lateUs = isWhole ? repairedUs : this.effectUs;
+    const lateUs = isWhole && !hasRestarted ? repairedUs : this.effectUs;
     return lateUs + STABLE_CHECKS * SECOND_US;
   }
 }

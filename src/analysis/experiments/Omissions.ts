@@ -13,10 +13,11 @@ export interface Omission {
    *
    * - `refused`: a line of the fault scenario had no effect.
    * - `partlyRefused`: a line took effect only partly.
+   * - `unfinished`: a rollout or a series of restarts had not ended when the run did.
    * - `noCommand`: no command succeeded before the first fault.
    * - `noWrite`: commands succeeded before the first fault, but no write did.
    */
-  readonly kind: 'refused' | 'partlyRefused' | 'noCommand' | 'noWrite';
+  readonly kind: 'refused' | 'partlyRefused' | 'unfinished' | 'noCommand' | 'noWrite';
   /**
    * The rejected fault line as the user wrote it, and the server's error from the run with the
    * lowest seed. Both are empty if the problem is in the workload.
@@ -37,8 +38,11 @@ export class Omissions {
     if (run.ackedBefore === 0) this.count(seed, run.okBefore === 0 ? 'noCommand' : 'noWrite');
     if (run.refusals.length === 0) return;
     const script = linesOfInputs();
-    for (const line of new Set(run.refusals.map(({ input }) => script[input]?.line))) {
-      const refusals = run.refusals.filter(({ input }) => script[input]?.line === line);
+    const rejected = run.refusals.filter(({ isUnfinished }) => !isUnfinished);
+    for (const { input, text } of run.refusals.filter(({ isUnfinished }) => isUnfinished))
+      this.count(seed, 'unfinished', script[input]?.line, text);
+    for (const line of new Set(rejected.map(({ input }) => script[input]?.line))) {
+      const refusals = rejected.filter(({ input }) => script[input]?.line === line);
       const whole = refusals.filter(({ isPartial }) => !isPartial);
       // A scenario line such as `add master D` starts a server and then runs redis-cli to add it.
       // The line counts as rejected if redis-cli fails, even though the server has started.

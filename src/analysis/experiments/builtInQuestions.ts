@@ -13,6 +13,7 @@ import type { Case, Requirement, Question } from '../../formats/questions/Questi
 import { readSettings } from '../../formats/settings/readSettings.ts';
 import { defaultCase, type CaseKind } from './defaultCases.ts';
 import { modeOf } from '../../formats/settings/withTopology.ts';
+import { isSupervised } from '../../formats/setup/supervisionOf.ts';
 import { writeFaults } from '../../formats/faults/writeFaults.ts';
 import { SERVER_NAMES } from '../../protocol/servers/serverNames.ts';
 
@@ -23,6 +24,8 @@ export const TOPICS = [
   'sentinels',
   'grow',
   'fsync',
+  'handover',
+  'readiness',
   'servers',
   'incident',
   'worst',
@@ -51,6 +54,8 @@ interface Asked extends Partial<Omit<Question, 'setup' | 'given' | 'cases'>> {
 const FAILOVER_MODES: readonly Mode[] = ['cluster', 'sentinel'];
 const OUTAGE: readonly MetricName[] = ['outage'];
 const NO_LOSS: Requirement = { figure: 'lost', atMost: 0, percent: 100, case: null };
+
+const SLOW_SYNC = 'keys 2000; value-bytes 10000; bandwidth 10';
 
 const ASKED: Readonly<Record<Topic, (setup: RunSetup) => Asked>> = {
   timeout: (setup) => ({
@@ -106,6 +111,25 @@ const ASKED: Readonly<Record<Topic, (setup: RunSetup) => Asked>> = {
     choices: ['appendfsync everysec', 'appendfsync always'],
     cases: ['blackout'],
     costs: ['latency'],
+    must: [NO_LOSS],
+  }),
+  handover: (setup) => ({
+    modes: FAILOVER_MODES,
+    given: isSupervised(setup) ? '' : 'supervisor kubernetes; readiness sync',
+    choices: ['pre-stop none', 'pre-stop failover'],
+    cases: ['rollout'],
+    costs: ['lost', 'errors'],
+    seeds: 20,
+    must: [NO_LOSS, { figure: 'outage', atMost: 2, percent: 95, case: null }],
+  }),
+  // The dataset and the link are chosen so that a full sync takes longer than a pod takes to stop.
+  readiness: () => ({
+    modes: ['sentinel'],
+    given: `replicas 1; ${SLOW_SYNC}; supervisor kubernetes; volume ephemeral; pre-stop failover`,
+    choices: ['readiness ping', 'readiness sync'],
+    cases: ['rollout'],
+    costs: ['lost'],
+    seeds: 10,
     must: [NO_LOSS],
   }),
   servers: () => ({

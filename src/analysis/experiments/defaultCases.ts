@@ -39,6 +39,7 @@ const DEFAULT_CASES = {
     seconds: 10,
   },
   blackout: { faults: ['0 power off all', '{seconds} power on all'], figure: 'lost', seconds: 5 },
+  rollout: { faults: ['0 rolling restart'], figure: 'outage' },
   grow: { faults: ['0 add master {newcomer}', '4 rebalance'], figure: 'moving' },
 } as const satisfies Readonly<Record<string, DefaultCase>>;
 

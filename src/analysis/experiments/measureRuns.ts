@@ -14,6 +14,7 @@ import { checkHistory } from '../../formats/validation/checkHistory.ts';
 import { checkInputs } from '../../formats/validation/checkInput.ts';
 import { runMetrics } from './runMetrics.ts';
 import { ConvergenceWatch } from './ConvergenceWatch.ts';
+import { unfinishedWork } from './unfinishedWork.ts';
 import type { Engine } from '../../engine/Engine.ts';
 import { finish, Sandbox } from '../Sandbox.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
@@ -89,6 +90,8 @@ function playScript(
   for (let second = Math.floor(plan.faultUs / SECOND_US) + 1; ; second++) {
     finish(sandbox.runTo(second * SECOND_US));
     const watched = watch.check();
-    if (watched !== null) return { ...runMetrics(plan, watched), refusals: sandbox.refusals() };
+    if (watched === null) continue;
+    const unfinished = watched.isSupervisorAtWork ? [unfinishedWork(watched.last, script)] : [];
+    return { ...runMetrics(plan, watched), refusals: [...sandbox.refusals(), ...unfinished] };
   }
 }

@@ -47,9 +47,7 @@ export interface Verdict {
 export function checkRequirements(many: ManyRuns): Verdict {
   const { choices, cases, must } = many.question;
   const problems = problemsOf(many);
-  const invalid = [
-    ...new Set(problems.filter(({ isFatal }) => isFatal).map(({ choice }) => choice)),
-  ];
+  const invalid = [...new Set(problems.filter((one) => one.isFatal).map(({ choice }) => choice))];
   const requirements = must.flatMap((requirement) =>
     [...cases.keys()]
       .filter((index) => (requirement.case ?? index) === index)
@@ -98,10 +96,15 @@ function problemsOf({ omissions, question }: ManyRuns): readonly Problem[] {
           choice,
           case: inCase,
           ofRuns: tally.runs,
-          isFatal: omission.kind !== 'partlyRefused' && omission.runs === tally.runs,
+          isFatal: isFatal(omission, tally.runs),
         })),
     ),
   );
+}
+
+/** The metrics of an unfinished run may be too low, so even one such run leaves the verdict open. */
+function isFatal({ kind, runs }: Omission, ofRuns: number): boolean {
+  return kind === 'unfinished' || (kind !== 'partlyRefused' && runs === ofRuns);
 }
 
 /**

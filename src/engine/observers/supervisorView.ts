@@ -12,8 +12,11 @@ export function supervisorView({ supervisor }: World): SupervisorView | undefine
   return {
     containers: supervisor.containers.map(
       ({ node, options, pod, phase, isReady, restarts, startAtUs, lastEnd }) => {
-        const { supervisor: name } = options;
-        return { node, supervisor: name, pod, phase, isReady, restarts, startAtUs, lastEnd };
+        const stated = {
+          supervisor: options.supervisor,
+          memoryLimitBytes: options.memoryLimitBytes,
+        };
+        return { node, ...stated, pod, phase, isReady, restarts, startAtUs, lastEnd };
       },
     ),
     rollouts: supervisor.rollouts.map(rolloutView),

@@ -75,7 +75,8 @@ function changeAddress(world: World, containers: readonly Container[]): void {
     if (world.processes.some((one) => one.host === host && !processes.includes(one))) continue;
     const ip = nextPodIp(world);
     // Clients are configured with hostnames. Cluster clients then use the IPs that nodes give them.
-    if (!hasSlots(world.shared.setup)) repointEndpoints(world.clients, hostOf(world, { host }).ip, ip);
+    if (!hasSlots(world.shared.setup))
+      repointEndpoints(world.clients, hostOf(world, { host }).ip, ip);
     moveHost(world, host, ip);
   }
 }

@@ -6,9 +6,13 @@
 import type { CountedSetup, SentinelCounts } from '../../protocol/CountedSetup.ts';
 import type { Claim } from '../../protocol/claims/Claim.ts';
 import type { LocalizedText } from '../../protocol/LocalizedText.ts';
+import type { SupervisionSettingName } from '../settings/supervisionValues.ts';
 
-/** The lesson's deployment, as overrides of the default cluster setup. */
-export interface LessonWorld {
+/**
+ * The lesson's deployment, as overrides of the default cluster setup. Each setting of the
+ * supervisor is a field too, such as `supervisor: 'kubernetes'`.
+ */
+export interface LessonWorld extends Readonly<Partial<Record<SupervisionSettingName, string>>> {
   /**
    * A name accepted by `modeNamed`, such as `plain` (standalone) or `watched` (Sentinel). Defaults
    * to a cluster.

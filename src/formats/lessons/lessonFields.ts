@@ -1,5 +1,6 @@
 /** Checks the names and shapes of a lesson file's fields, and translates their aliases. */
 import { nearestWord, unknownWordError } from '../../base/nearestWord.ts';
+import { SUPERVISION_SETTINGS } from '../settings/supervisionValues.ts';
 import { LESSON_ALIASES } from './lessonAliases.ts';
 
 export type RawObject = Readonly<Record<string, unknown>>;
@@ -10,8 +11,7 @@ export type RawObject = Readonly<Record<string, unknown>>;
  */
 const FIELDS = {
   lesson: 'version name title world script opensAtS steps knows goal idle',
-  world:
-    'kind server masters replicas emptyNodes unjoined settled sites sentinels config workload network',
+  world: `kind server masters replicas emptyNodes unjoined settled sites sentinels config workload network ${Object.values(SUPERVISION_SETTINGS).join(' ')}`,
   step: 'text orElse waits waitsS quickly joins prediction reveals actions task again world look compare',
   prediction: 'question options',
   option: 'text isTrue',

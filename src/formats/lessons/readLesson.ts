@@ -13,7 +13,7 @@ import { unknownWordError } from '../../base/nearestWord.ts';
 import { reading } from '../InputError.ts';
 import { parseRelaxedJson } from '../relaxedJson.ts';
 import { modeNamed } from '../settings/defaults.ts';
-import { directivesIn, setupOf } from './setupOf.ts';
+import { directivesIn, supervisionIn, setupOf } from './setupOf.ts';
 import { CLAIM_METRIC_NAMES } from '../../protocol/claims/metricNames.table.ts';
 import { placeholdersIn, REPLY } from './placeholders.ts';
 import {
@@ -178,6 +178,7 @@ function readWorld(value: unknown, place: string): LessonWorld {
   if (typeof server !== 'string' || nearestServer(server) === null)
     oneOf(server, place, 'server', SERVER_NAMES);
   parsed(place, () => directivesIn(world));
+  parsed(place, () => supervisionIn(world));
   if (world['settled'] !== undefined && typeof world['settled'] !== 'boolean')
     throw new LessonError(`${place}: settled must be true or false`);
   if (!isCount(world['sites'], SITES_MAX) || world['sites'] === 0)

@@ -2,6 +2,7 @@
 import type { CountedSetup } from '../../protocol/CountedSetup.ts';
 import { expandSetup } from '../setup/expandSetup.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
+import type { SupervisionSetup } from '../../protocol/supervisor/Supervision.ts';
 import { overSites } from '../setup/sites.ts';
 import { DEFAULT_SETUP } from '../../scenarios/defaultSetup.ts';
 import { SENTINELS, SENTINEL_SETUP } from '../../scenarios/watched.ts';
@@ -10,6 +11,9 @@ import { modeNamed } from '../settings/defaults.ts';
 import { overlayDirectives, readDirectives } from '../settings/directives.ts';
 import type { Lesson, LessonWorld } from './Lesson.ts';
 import { nearestServer, type NearestServer } from '../settings/nearestServer.ts';
+import { splitSettings } from '../settings/Setting.ts';
+import { SUPERVISION_SETTINGS } from '../settings/supervisionValues.ts';
+import { readSupervision, withSupervisionOptions } from '../settings/withSupervision.ts';
 import { withServer } from '../setup/withServer.ts';
 
 /** One-way latency between sites. */
@@ -63,7 +67,16 @@ export function setupOf(
     ...(all.settled === true && { settled: true }),
   });
   const server = nearestServer(all.server ?? '')?.name;
-  return overSites(withServer(setup, server), all.sites ?? 1, SITE_LATENCY_US);
+  const supervised = withSupervisionOptions(withServer(setup, server), supervisionIn(all));
+  return overSites(supervised, all.sites ?? 1, SITE_LATENCY_US);
+}
+
+/** @throws InputError */
+export function supervisionIn(world: LessonWorld): SupervisionSetup {
+  const settings = Object.values(SUPERVISION_SETTINGS).flatMap((name) =>
+    world[name] === undefined ? [] : splitSettings(`${name} ${String(world[name])}`),
+  );
+  return readSupervision(settings);
 }
 
 /**

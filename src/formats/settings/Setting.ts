@@ -14,6 +14,7 @@ import {
 } from '../typedText.ts';
 import { currentName } from './directives.ts';
 import { ANY_INITIAL_VALUES } from './initialValues.table.ts';
+import { SUPERVISION_SETTINGS } from './supervisionValues.ts';
 
 export interface Setting {
   /** The setting's first word, in lower case. */
@@ -39,7 +40,8 @@ export const MILLISECONDS: Scale = { units: TIME_UNITS, unit: 1_000 };
  * known names, because a comma starts a new setting only if one of them follows it.
  */
 const OTHER_NAMES =
-  /^(?:mode|masters|replicas|sentinels?|start|quorum|down-after-milliseconds|failover-timeout|parallel-syncs|sites|site-latency|bandwidth|wait|library|clients|client-timeout|rate|reads|pipeline|value-bytes|keys|requirepass|server|(?:master|primary)(?:auth|user)|user|rename-command|supervisor|restart-policy|(?:config-)?volume|pod-address|start-role|pod-start|grace-period|pre-stop(?:-sleep)?|startup-probe|liveness|readiness|memory-limit|operator-interval)$/;
+  /^(?:mode|masters|replicas|sentinels?|start|quorum|down-after-milliseconds|failover-timeout|parallel-syncs|sites|site-latency|bandwidth|wait|library|clients|client-timeout|rate|reads|pipeline|value-bytes|keys|requirepass|server|(?:master|primary)(?:auth|user)|user|rename-command)$/;
+const SUPERVISION_NAMES: readonly string[] = Object.values(SUPERVISION_SETTINGS);
 /**
  * Maps two of Slotscope's command-line flag names, such as `--node-timeout`, to the corresponding
  * setting names.
@@ -102,7 +104,11 @@ function splitAtCommas(part: string): readonly string[] {
     ...maskQuoted(part).matchAll(/(?:, ?|(?<==\S+) (?=[\w-]+=))(?=([\w-]+)[ =:])/g),
   ].find(([, name = '']) => {
     const known = currentName(name.toLowerCase());
-    return OTHER_NAMES.test(known) || Object.hasOwn(ANY_INITIAL_VALUES, known);
+    return (
+      OTHER_NAMES.test(known) ||
+      SUPERVISION_NAMES.includes(known) ||
+      Object.hasOwn(ANY_INITIAL_VALUES, known)
+    );
   });
   if (next === undefined) return [part];
   return [part.slice(0, next.index).trim(), ...splitAtCommas(part.slice(next.index + 1).trim())];

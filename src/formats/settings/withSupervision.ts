@@ -16,10 +16,13 @@ import {
 import { BYTE_UNITS } from '../quantities.ts';
 import { millisecondsOf, readProbe } from './readProbe.ts';
 import { integerOf, oneOf, type Setting } from './Setting.ts';
+import type { SupervisionSettingName } from './supervisionValues.ts';
 
 const SUPERVISOR_ALIASES: Readonly<Record<string, string>> = { k8s: 'kubernetes' };
 
-const READERS: Readonly<Record<string, (setting: Setting) => SupervisionSetup>> = {
+type Reader = (setting: Setting) => SupervisionSetup;
+
+const READERS: Readonly<Record<SupervisionSettingName, Reader>> = {
   supervisor: (setting) => {
     const value = SUPERVISOR_ALIASES[setting.value.toLowerCase()] ?? setting.value;
     return { supervisor: oneOf({ ...setting, value }, SUPERVISORS) };
@@ -46,14 +49,22 @@ export function isSupervisionSetting({ name }: Setting): boolean {
   return Object.hasOwn(READERS, name);
 }
 
-/** A setting applies to every process, so it replaces the option that a process states itself. */
-export function withSupervision(base: RunSetup, settings: readonly Setting[]): RunSetup {
-  const read = settings.filter(isSupervisionSetting).map((one) => READERS[one.name]?.(one));
-  return read.length === 0 ? base : withSupervisionOptions(base, Object.assign({}, ...read));
+/** Reads the supervision settings among `settings`. @throws InputError */
+export function readSupervision(settings: readonly Setting[]): SupervisionSetup {
+  const read = settings
+    .filter(isSupervisionSetting)
+    .map((one) => READERS[one.name as SupervisionSettingName](one));
+  return Object.assign({}, ...read);
 }
 
-/** Gives every process these options. */
+/** @throws InputError */
+export function withSupervision(base: RunSetup, settings: readonly Setting[]): RunSetup {
+  return withSupervisionOptions(base, readSupervision(settings));
+}
+
+/** Gives every process these options, in place of those that a process states itself. */
 export function withSupervisionOptions(base: RunSetup, options: SupervisionSetup): RunSetup {
+  if (Object.keys(options).length === 0) return base;
   const { supervision: shared, ...setup } = base;
   const processes = setup.processes.map(({ supervision: own = {}, ...process }) => {
     const kept = Object.entries(own).filter(([name]) => !Object.hasOwn(options, name));

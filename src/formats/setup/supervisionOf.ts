@@ -26,7 +26,7 @@ const UNSUPERVISED: Supervision = {
   preStopSleepMs: 0,
   startup: null,
   liveness: null,
-  readiness: { ...probeOf('ping'), periodMs: 5_000 },
+  readiness: probeOf('ping'),
   memoryLimitBytes: 0,
   reconcileMs: 0,
 };

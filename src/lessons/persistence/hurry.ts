@@ -83,16 +83,50 @@ export const HURRY: Lesson = {
         zh: '太早了：故障转移还没发生，A 就重启了，而且没有数据。',
       },
     },
+    {
+      again: ['8 kill A'],
+      text: {
+        en: 'In production, Docker restarts A within 0.1 s, and does not ask you. Protect the data.',
+        zh: '生产环境中，Docker 会在 0.1 秒内自行重启 A。请保护好数据。',
+      },
+      actions: [
+        {
+          text: { en: 'add a second replica', zh: '再加一个副本' },
+          world: { supervisor: 'docker', replicas: 2 },
+          script: ['8 kill A'],
+        },
+        {
+          text: { en: 'halve the node timeout', zh: '把节点超时减半' },
+          world: { supervisor: 'docker', config: { 'cluster-node-timeout': '1000' } },
+          script: ['8 kill A'],
+        },
+        {
+          text: { en: 'turn on the append-only file', zh: '开启 AOF' },
+          world: { supervisor: 'docker', config: { appendonly: 'yes' } },
+          script: ['8 kill A'],
+          solves: true,
+        },
+      ],
+    },
+    {
+      waits: { figure: 'lost', atLeast: 1 },
+      waitsS: 15,
+      text: {
+        en: 'A still returned empty before any failover, and {lost} writes are lost.',
+        zh: 'A 仍然赶在故障转移之前空着重启，{lost} 次写入丢失。',
+      },
+      orElse: {
+        en: 'A loaded its append-only file, so it returned with every write.',
+        zh: 'A 加载了 AOF，带着全部写入回来了。',
+      },
+    },
   ],
   knows: {
-    en: 'A master that restarts with no data before a failover also wipes its replicas.',
-    zh: '没有数据的主节点如果在故障转移之前重启，它的副本也会被清空。',
+    en: 'A master that restarts with no data before a failover also wipes its replicas. With automatic restarts, a master needs persistence.',
+    zh: '没有数据的主节点如果在故障转移之前重启，它的副本也会被清空。启用自动重启时，主节点必须持久化。',
   },
   goal: {
-    all: [
-      { figure: 'lost', atMost: 0 },
-      { event: 'role.replica', node: 'A' },
-    ],
+    all: [{ figure: 'lost', atMost: 0 }, { event: 'client.recovered' }],
   },
   idle: {
     all: [

@@ -20,6 +20,8 @@ export interface ContainerView {
   readonly pod: number;
   readonly phase: ContainerPhase;
   readonly isReady: boolean;
+  /** 0 for no limit. */
+  readonly memoryLimitBytes: number;
   /** The number of automatic restarts since the pod was created. */
   readonly restarts: number;
   /** The time of the next start in the phase `waiting`, and otherwise -1. */

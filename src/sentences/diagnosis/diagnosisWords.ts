@@ -78,6 +78,8 @@ export function describeFactor(element: CauseFactor, nameOf: NameOf, t: T): stri
         node: nameOf(element.node),
         directives: redact(element.directives),
       });
+    case 'supervision':
+      return t(`diagnosis.supervision_${element.what}`);
     case 'fixedAddress':
       return t('diagnosis.fixedAddress');
     case 'setting':

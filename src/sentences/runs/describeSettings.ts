@@ -80,6 +80,10 @@ const READERS: Readonly<Record<string, Reader>> = {
   bandwidth: number(BANDWIDTH_UNITS),
   sites: number(),
   'site-latency': duration(1_000),
+  supervisor: option,
+  volume: option,
+  readiness: option,
+  'pre-stop': option,
   machine: text,
   seed: text,
 };

@@ -19,6 +19,8 @@ export const english = {
   topic_sentinels: 'Where should the third Sentinel run?',
   topic_grow: 'How long does it take to add a master?',
   topic_fsync: 'appendfsync everysec or always?',
+  topic_handover: 'A rolling restart with or without a failover first?',
+  topic_readiness: 'Which readiness probe?',
   topic_servers: 'Redis or Valkey?',
   topic_incident: 'Our incident, with one setting changed',
   topic_worst: 'Which faults lose the most writes?',
@@ -29,6 +31,10 @@ export const english = {
   about_grow:
     'Migrates slots with your key sizes, and measures the time and the effect on clients.',
   about_fsync: 'Compares the latency of each policy, and the writes lost in a power failure.',
+  about_handover:
+    'Compares the outages and losses when each master is stopped, or first hands over.',
+  about_readiness:
+    'Shows what a rollout loses if it continues before a new pod has finished its full sync.',
   about_servers:
     'Runs the same faults on Redis 7.0, Redis 8.8 and Valkey 9.1, and compares the outages.',
   about_incident: 'Uses the current run’s configuration and faults, as a list that you can edit.',
@@ -107,6 +113,16 @@ export const english = {
   setting_siteLatency: 'an RTT of {{time}} between sites',
   setting_siteLatency_none: 'no links between sites',
   setting_placement: '{{nodes}} in site {{site}}',
+  setting_supervisor_none: 'no automatic restarts',
+  setting_supervisor_kubernetes: 'restarts by Kubernetes',
+  setting_supervisor_docker: 'restarts by Docker',
+  setting_supervisor_systemd: 'restarts by systemd',
+  setting_volume_persistent: 'persistent volumes',
+  setting_volume_ephemeral: 'ephemeral volumes',
+  setting_readiness_ping: 'the readiness probe “answers PING”',
+  setting_readiness_sync: 'the readiness probe “is in sync”',
+  setting_preStop_none: 'no failover before a stop',
+  setting_preStop_failover: 'a failover before each stop',
   setting_machine: 'the “{{value}}” machine profile',
   setting_machine_none: 'the default machine profile',
   setting_seed: 'seed {{value}}',
@@ -197,6 +213,7 @@ export const english = {
   case_site: 'site {{site}} fails',
   case_siteThenMaster: 'site 2 fails and a master fails {{seconds}} s later',
   case_blackout: 'all machines lose power for {{seconds}} s',
+  case_rollout: 'every node is restarted in turn',
   case_grow: 'a master is added and slots migrate to it',
   caseNoFault: 'there is no fault',
 
@@ -248,6 +265,7 @@ export const english = {
   invalidPlain: 'The experiment was not valid.',
   problem_refused: '“{{line}}” had no effect in {{runs}}: {{why}}.',
   problem_partlyRefused: 'Part of “{{line}}” had no effect in {{runs}}: {{why}}.',
+  problem_unfinished: 'The result of “{{line}}” is unknown in {{runs}}: {{why}}.',
   problem_noCommand:
     'No command succeeded before the first fault in {{runs}}. Check that there are clients, and that the servers accept their commands.',
   problem_noWrite:

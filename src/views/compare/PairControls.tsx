@@ -15,7 +15,7 @@ import { DropItem, DropMenu } from '../../ui/DropMenu.tsx';
 import styles from './Compare.module.css';
 import { describeSetting } from './describePair.ts';
 
-const FAULT_KINDS = ['kill', 'freeze', 'cutOff', 'machine', 'restart'] as const;
+const FAULT_KINDS = ['kill', 'freeze', 'cutOff', 'machine', 'restart', 'rollout'] as const;
 
 /** Chooses the setting in which the runs differ, and the faults that they share. */
 export function PairControls({ pair }: { readonly pair: RunPair }) {

@@ -60,6 +60,7 @@ export const chinese: Translated<typeof english> = {
   fault_freeze: '暂停一个主节点 {{seconds}} 秒',
   fault_cutOff: '隔离一个主节点 {{seconds}} 秒',
   fault_machine: '让一个主节点断电',
+  fault_rollout: '滚动重启',
   fault_restart: '重启一个主节点',
   otherFault: '在当前时刻向两次运行添加的故障',
   add: '添加到两次运行',

@@ -67,6 +67,7 @@ export const english = {
   fault_freeze: 'Pause a master for {{seconds}} s',
   fault_cutOff: 'Partition a master for {{seconds}} s',
   fault_machine: 'Power off a master',
+  fault_rollout: 'Rolling restart',
   fault_restart: 'Restart a master',
   otherFault: 'Fault to add to both runs at the playhead',
   add: 'Add fault to both',

@@ -4,6 +4,7 @@
  * the same replies always bring it to the same point.
  */
 import { listIn, textIn, type Answer } from '../../operator/Program.ts';
+import type { MapReply } from '../../server/Reply.ts';
 
 export interface Address {
   readonly host: string;
@@ -52,8 +53,8 @@ export function* replicationOf(node: Address): Script<Fields> {
 
 /** The fields of a Sentinel's description of an instance, which alternates names and values. */
 export function pairsIn(answer: Answer): Fields {
-  const isMap = typeof answer === 'object' && answer !== null && 'map' in answer;
-  const words = (isMap ? answer.map : listIn(answer)).map(textIn);
+  const isMap = typeof answer === 'object' && answer !== null && Object.hasOwn(answer, 'map');
+  const words = (isMap ? (answer as MapReply).map : listIn(answer)).map(textIn);
   return new Map(words.flatMap((name, at) => (at % 2 === 0 ? [[name, words[at + 1] ?? '']] : [])));
 }
 

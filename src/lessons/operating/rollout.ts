@@ -1,0 +1,116 @@
+import type { Lesson } from '../../formats/lessons/Lesson.ts';
+import type { Claim } from '../../protocol/claims/Claim.ts';
+
+const WITHOUT_OUTAGE: Claim = {
+  all: [{ event: 'rollout.done' }, { not: { event: 'client.failing' } }],
+};
+
+export const ROLLOUT: Lesson = {
+  name: 'rollout',
+  title: { en: 'Can you restart every node without downtime?', zh: '能否不停服重启所有节点？' },
+  world: { supervisor: 'kubernetes', readiness: 'sync every 2 s', 'pod-start': '4 s' },
+  opensAtS: 8,
+  steps: [
+    {
+      text: {
+        en: 'Kubernetes will replace the six pods one at a time, and wait until each is ready.',
+        zh: 'Kubernetes 将逐个替换六个 Pod，并等待每个 Pod 就绪。',
+      },
+      prediction: {
+        question: {
+          en: 'Every master has a replica. Do writes fail?',
+          zh: '每个主节点都有副本。写入会失败吗？',
+        },
+        options: [
+          { text: { en: 'never', zh: '完全不会' }, isTrue: { not: { event: 'client.failing' } } },
+          {
+            text: { en: 'once for each master', zh: '每个主节点一次' },
+            isTrue: {
+              all: [{ event: 'client.failing' }, { figure: 'replaced', atLeast: 3, atMost: 3 }],
+            },
+          },
+          {
+            text: { en: 'once for each pod', zh: '每个 Pod 一次' },
+            isTrue: { figure: 'replaced', atLeast: 6 },
+          },
+        ],
+      },
+      actions: [
+        {
+          text: { en: 'Start the rolling restart', zh: '开始滚动重启' },
+          commands: ['rolling restart'],
+          solves: true,
+        },
+      ],
+    },
+    {
+      waits: { event: 'fault.shutdown', node: 'C' },
+      waitsS: 40,
+      quickly: true,
+      text: {
+        en: 'The three replicas are done. Kubernetes knows no roles, so it now stops the master C.',
+        zh: '三个副本已完成。Kubernetes 不区分角色，接着就停止主节点 C。',
+      },
+    },
+    {
+      waits: { all: [{ event: 'failover.won', node: 'C/1' }, { event: 'client.recovered' }] },
+      text: {
+        en: 'The planned stop was treated as a failure. C/1 is the master now, but writes failed.',
+        zh: '计划内的停止被当作故障处理。C/1 成为主节点，但此前写入一直失败。',
+      },
+    },
+    {
+      waits: { event: 'rollout.done' },
+      waitsS: 40,
+      quickly: true,
+      reveals: true,
+      text: {
+        en: 'Each of the three masters caused an outage. The last one lasted {outage}.',
+        zh: '三个主节点各造成一次中断，最后一次持续了 {outage}。',
+      },
+    },
+    {
+      again: [],
+      text: {
+        en: 'Restart every pod again, without one failed write.',
+        zh: '再把所有 Pod 重启一遍，这次不能有写入失败。',
+      },
+      actions: [
+        {
+          text: { en: 'start the new pods faster', zh: '让新 Pod 启动得更快' },
+          world: { 'pod-start': '1 s' },
+          commands: ['rolling restart'],
+        },
+        {
+          text: { en: 'lengthen the grace period', zh: '延长宽限期' },
+          world: { 'grace-period': '120 s' },
+          commands: ['rolling restart'],
+        },
+        {
+          text: { en: 'fail over in a preStop hook', zh: '在 preStop 钩子中故障转移' },
+          commands: ['rolling restart with failover'],
+          solves: true,
+        },
+      ],
+    },
+    {
+      waits: WITHOUT_OUTAGE,
+      waitsS: 45,
+      quickly: true,
+      text: {
+        en: 'No write failed. Each master handed its slots to its replica before it stopped.',
+        zh: '没有写入失败：每个主节点停止之前，都先把槽交给了副本。',
+      },
+      orElse: {
+        en: 'Writes failed again, because each master still owned its slots when it stopped.',
+        zh: '写入又失败了：各主节点停止时仍然持有槽。',
+      },
+    },
+  ],
+  knows: {
+    en: 'A rollout avoids downtime only if each master hands its role to a synced replica before it stops.',
+    zh: '每个主节点停止前都把角色交给已同步的副本，滚动重启才不会中断服务。',
+  },
+  goal: WITHOUT_OUTAGE,
+  idle: { not: { event: 'client.failing' } },
+};
