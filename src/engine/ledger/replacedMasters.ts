@@ -21,8 +21,10 @@ export function replacedMasters(
 ): ReadonlySet<number> {
   const replaced = new Set<number>();
   const monitored = new Set<number>();
+  const named = new Set<number>();
   for (const record of newestRecords(world)) {
     const current = currentMaster(world, record);
+    if (current >= 0) named.add(current);
     for (const node of [record, ...record.replicas].map((one) => nodeAt(world, one))) {
       if (node < 0) continue;
       monitored.add(node);
@@ -30,9 +32,12 @@ export function replacedMasters(
     }
   }
   const latest = latestPromotions(world, running);
+  const namedShards = new Set([...named].map((node) => shardOf(world, node)));
   for (const { index } of world.processes) {
-    const winner = latest.get(shardOf(world, index)) ?? index;
-    if (winner !== index && !monitored.has(index)) replaced.add(index);
+    if (monitored.has(index) || named.has(index)) continue;
+    const shard = shardOf(world, index);
+    // A node can also start as a master that the Sentinels have never seen, as a new pod may.
+    if ((latest.get(shard) ?? (namedShards.has(shard) ? -1 : index)) !== index) replaced.add(index);
   }
   return replaced;
 }
