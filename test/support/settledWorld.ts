@@ -21,6 +21,7 @@ import {
 } from '../../src/protocol/RunSetup.ts';
 import type { ServerName } from '../../src/protocol/servers/serverNames.ts';
 import type { WorldInput } from '../../src/protocol/WorldInput.ts';
+import type { SupervisionSetup } from '../../src/protocol/supervisor/Supervision.ts';
 import { DEFAULT_SETUP } from '../../src/scenarios/defaultSetup.ts';
 
 export interface SettledOptions {
@@ -32,6 +33,7 @@ export interface SettledOptions {
   readonly machine?: MachineName;
   readonly network?: Partial<NetworkSetup>;
   readonly config?: Readonly<Record<string, string>>;
+  readonly supervision?: SupervisionSetup;
 }
 
 export function settledSetup(options: SettledOptions = {}): RunSetup {
@@ -41,6 +43,7 @@ export function settledSetup(options: SettledOptions = {}): RunSetup {
     settled: true,
     seed,
     ...(options.server && { server: options.server }),
+    ...(options.supervision && { supervision: options.supervision }),
     machine,
     topology: { masters, replicasPerMaster: replicas, emptyNodes: 0, start: 'formed' },
     config: {

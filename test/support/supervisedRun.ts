@@ -7,10 +7,16 @@ import { readAction } from '../../src/formats/faults/readFaults.ts';
 import { DEFAULT_DEPLOYMENTS } from '../../src/formats/settings/defaultDeployments.ts';
 import { readSettings } from '../../src/formats/settings/readSettings.ts';
 import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
+import { holdsData } from '../../src/protocol/deployment.ts';
 import type { RunSetup } from '../../src/protocol/RunSetup.ts';
 import type { TraceEvent, TraceKind } from '../../src/protocol/Trace.ts';
 
 const { observers } = engineApi;
+
+export function supervisedSetup(settings: string): RunSetup {
+  const base = { ...expandSetup(DEFAULT_DEPLOYMENTS.cluster), seed: 1 };
+  return readSettings(base, 'rate 100', settings).setup;
+}
 
 /** A run that is described by settings and driven by fault lines, as an experiment is. */
 export class SupervisedRun {
@@ -19,8 +25,7 @@ export class SupervisedRun {
 
   /** The run begins with 20 s in which the replicas sync and the Sentinels find each other. */
   constructor(settings: string, seed = 1, change = (setup: RunSetup): RunSetup => setup) {
-    const base = { ...expandSetup(DEFAULT_DEPLOYMENTS.cluster), seed };
-    this.setup = change(readSettings(base, 'rate 100', settings).setup);
+    this.setup = change({ ...supervisedSetup(settings), seed });
     this.sandbox = Sandbox.ofSetup(engineApi, this.setup);
     this.wait(20);
   }
@@ -97,4 +102,14 @@ export class SupervisedRun {
     const isServed = writes.length === 0 && outages.every(({ isOver }) => isOver);
     return isServed && unlinkedReplicas.length === 0 && states.every((one) => one === 'up');
   }
+}
+
+/** Moves each Sentinel into the pod of one server, as most Helm charts do. */
+export function withSidecars(setup: RunSetup): RunSetup {
+  const servers = setup.processes.filter(holdsData).length;
+  const processes = setup.processes.map((process, node) => {
+    const pod = node % servers;
+    return { ...process, host: pod, pod };
+  });
+  return { ...setup, processes };
 }

@@ -55,8 +55,6 @@ const FAILOVER_MODES: readonly Mode[] = ['cluster', 'sentinel'];
 const OUTAGE: readonly MetricName[] = ['outage'];
 const NO_LOSS: Requirement = { figure: 'lost', atMost: 0, percent: 100, case: null };
 
-const SLOW_SYNC = 'keys 2000; value-bytes 10000; bandwidth 10';
-
 const ASKED: Readonly<Record<Topic, (setup: RunSetup) => Asked>> = {
   timeout: (setup) => ({
     modes: FAILOVER_MODES,
@@ -122,14 +120,15 @@ const ASKED: Readonly<Record<Topic, (setup: RunSetup) => Asked>> = {
     seeds: 20,
     must: [NO_LOSS, { figure: 'outage', atMost: 2, percent: 95, case: null }],
   }),
-  // The dataset and the link are chosen so that a full sync takes longer than a pod takes to stop.
+  // The delay gives a small dataset the 20 s snapshot of a large one, which outlasts a shutdown.
   readiness: () => ({
     modes: ['sentinel'],
-    given: `replicas 1; ${SLOW_SYNC}; supervisor kubernetes; volume ephemeral; pre-stop failover`,
+    given:
+      'replicas 1; keys 500; rdb-key-save-delay 40000; supervisor kubernetes; volume ephemeral; pre-stop failover',
     choices: ['readiness ping', 'readiness sync'],
     cases: ['rollout'],
     costs: ['lost'],
-    seeds: 10,
+    seeds: 20,
     must: [NO_LOSS],
   }),
   servers: () => ({

@@ -47,6 +47,8 @@ export interface Container {
   /** systemd's count of starts, and the time at which it began counting. */
   recentStarts: { count: number; sinceUs: number };
   hasPassedStartup: boolean;
+  /** Whether the process was restarted, and its liveness probe has not passed since. */
+  awaitsLiveness: boolean;
   isReady: boolean;
   /** The number of consecutive failures of each probe. */
   failures: Record<ProbeKind, number>;

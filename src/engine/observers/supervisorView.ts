@@ -55,6 +55,7 @@ function pendingWork(world: World, container: Container): string | null {
   if (phase === 'waiting' || phase === 'starting') return 'is about to be started';
   if (phase === 'stopped') return null;
   if (!hasPassedStartup) return 'has not passed its startup probe';
+  if (container.awaitsLiveness) return 'has not passed its liveness probe';
   const isFrozen = process.state === 'paused' && (options.liveness?.check ?? 'port') !== 'port';
   return isFrozen || failures.liveness > 0 ? 'is failing its liveness probe' : null;
 }

@@ -1,6 +1,6 @@
 /**
  * Adapts a process's configuration to its pod. A setup names nodes by their first IP addresses,
- * which a replaced pod does not keep. Rules SV8 and SV9 in supervisor/SPEC.md.
+ * which a replaced pod does not keep. Rules SU8 and SU9 in supervisor/SPEC.md.
  */
 import { hostnameOf } from '../../formats/setup/hostnameOf.ts';
 import { hasSlots, isSentinel } from '../../protocol/deployment.ts';

@@ -1,4 +1,4 @@
-/** The delay before each supervisor restarts a process. Rules SV2 to SV4 in SPEC.md. */
+/** The delay before each supervisor restarts a process. Rules SU2 to SU4 in SPEC.md. */
 import { unreachable } from '../../base/assert.ts';
 import { nextBelow, randomStream } from '../../base/random.ts';
 import { SECOND_US } from '../../base/timeUnits.ts';

@@ -62,6 +62,7 @@ function createContainer(world: World, process: Process, pod: number): Container
     backOffUs: -1,
     recentStarts: { count: 0, sinceUs: 0 },
     hasPassedStartup: true,
+    awaitsLiveness: false,
     isReady: state === 'running',
     failures: { startup: 0, liveness: 0, readiness: 0 },
     lastEnd: null,

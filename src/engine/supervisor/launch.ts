@@ -1,4 +1,4 @@
-/** Starts a process again, after the script that chooses its role. Rule SV9 in SPEC.md. */
+/** Starts a process again, after the script that chooses its role. Rule SU9 in SPEC.md. */
 import { hasSlots, isSentinel } from '../../protocol/deployment.ts';
 import { hostOf } from '../kernel/Host.ts';
 import type { Container } from '../kernel/SupervisorState.ts';

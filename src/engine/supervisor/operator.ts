@@ -1,4 +1,4 @@
-/** Runs an operator's passes over the deployment. Rules SV14 and SV15 in SPEC.md. */
+/** Runs an operator's passes over the deployment. Rules SU14 and SU15 in SPEC.md. */
 import { hasSlots, holdsData, isSentinel } from '../../protocol/deployment.ts';
 import { EventKind } from '../kernel/EventKind.ts';
 import type { Process } from '../kernel/Process.ts';

@@ -1,4 +1,4 @@
-/** Replaces pods, and decides which files outlive a container or a pod. Rule SV8 in SPEC.md. */
+/** Replaces pods, and decides which files outlive a container or a pod. Rule SU8 in SPEC.md. */
 import { hasSlots, isSentinel } from '../../protocol/deployment.ts';
 import type { Volume } from '../../protocol/supervisor/Supervision.ts';
 import { repointEndpoints } from '../connections/endpoints.ts';

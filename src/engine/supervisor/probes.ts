@@ -1,4 +1,4 @@
-/** Schedules a container's probes and acts on their results. Rules SV5 to SV7 in SPEC.md. */
+/** Schedules a container's probes and acts on their results. Rules SU5 to SU7 in SPEC.md. */
 import { SECOND_US } from '../../base/timeUnits.ts';
 import { hasSlots, isSentinel } from '../../protocol/deployment.ts';
 import { PROBE_KINDS, type ProbeKind } from '../../protocol/supervisor/Supervision.ts';
@@ -70,7 +70,7 @@ export function onProbeResult(
     noteEnd(world, container, kind);
     return terminate(world, container);
   }
-  if (kind === 'liveness') return;
+  if (kind === 'liveness') return void (container.awaitsLiveness = false);
   container.hasPassedStartup = true;
   if (options.readiness === null) setReady(world, container, true);
 }

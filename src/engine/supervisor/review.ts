@@ -1,4 +1,4 @@
-/** Reacts to the start or the exit of a process, whatever caused it. Rule SV1 in SPEC.md. */
+/** Reacts to the start or the exit of a process, whatever caused it. Rule SU1 in SPEC.md. */
 import { nextBelow, randomStream } from '../../base/random.ts';
 import { HOUR_US } from '../../base/timeUnits.ts';
 import { noteNetChange } from '../cluster/socketless/unanswered.ts';
@@ -36,6 +36,7 @@ function noteStart(world: World, container: Container): void {
     const stream = randomStream(world.random, 'supervisor');
     container.podCreatedUs = world.nowUs - HOUR_US - nextBelow(world.random, stream, 60_000_000);
   }
+  container.awaitsLiveness = container.startedUs >= 0 && container.options.liveness !== null;
   container.startedUs = world.nowUs;
   container.hasLostFiles = false;
   container.needsRole = false;

@@ -1,6 +1,6 @@
 /**
  * Ends a process as a supervisor does: the preStop hook, SIGTERM, and SIGKILL after the grace
- * period. Rules SV7 and SV10 in SPEC.md.
+ * period. Rules SU7 and SU10 in SPEC.md.
  */
 import { SECOND_US } from '../../base/timeUnits.ts';
 import { hasSlots, isSentinel } from '../../protocol/deployment.ts';

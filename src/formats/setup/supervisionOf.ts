@@ -31,7 +31,7 @@ const UNSUPERVISED: Supervision = {
   reconcileMs: 0,
 };
 
-/** Rule SV1 in `engine/supervisor/SPEC.md` has the sources. */
+/** Rule SU1 in `engine/supervisor/SPEC.md` has the sources. */
 const DEFAULTS: Readonly<Record<SupervisorName, Partial<Supervision>>> = {
   none: {},
   kubernetes: { restart: 'always', address: 'hostname', startRole: 'sentinel' },

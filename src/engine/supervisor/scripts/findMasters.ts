@@ -1,4 +1,4 @@
-/** The start-up script that asks the Sentinels for the master. Rule SV9 in supervisor/SPEC.md. */
+/** The start-up script that asks the Sentinels for the master. Rule SU9 in supervisor/SPEC.md. */
 import { isFine } from '../../operator/Program.ts';
 import {
   ask,

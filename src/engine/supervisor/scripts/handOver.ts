@@ -1,4 +1,4 @@
-/** The preStop hook that hands a master's role to a replica. Rule SV11 in supervisor/SPEC.md. */
+/** The preStop hook that hands a master's role to a replica. Rule SU11 in supervisor/SPEC.md. */
 import type { PreStopHook } from '../../../protocol/supervisor/Supervision.ts';
 import { errorIn, isFine, listIn } from '../../operator/Program.ts';
 import {

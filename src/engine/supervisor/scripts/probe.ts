@@ -1,4 +1,4 @@
-/** The commands of a probe. Rule SV5 in supervisor/SPEC.md. */
+/** The commands of a probe. Rule SU5 in supervisor/SPEC.md. */
 import { unreachable } from '../../../base/assert.ts';
 import type { Probe } from '../../../protocol/supervisor/Supervision.ts';
 import { isFine, textIn, type Answer } from '../../operator/Program.ts';

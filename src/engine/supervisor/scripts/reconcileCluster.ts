@@ -1,6 +1,6 @@
 /**
  * One pass of an operator over a cluster: it joins the nodes that have lost their nodes.conf, and
- * removes their old IDs. Rule SV15 in supervisor/SPEC.md.
+ * removes their old IDs. Rule SU15 in supervisor/SPEC.md.
  */
 import { textIn } from '../../operator/Program.ts';
 import { ask, sleep, type Address, type Script } from './Script.ts';

@@ -1,5 +1,5 @@
 /**
- * One pass of an operator over a master, its replicas and its Sentinels. Rule SV14 in
+ * One pass of an operator over a master, its replicas and its Sentinels. Rule SU14 in
  * supervisor/SPEC.md.
  */
 import { isFine } from '../../operator/Program.ts';
@@ -7,7 +7,6 @@ import {
   addressIn,
   ask,
   isAt,
-  NOWHERE,
   pairsIn,
   replicationOf,
   type Address,
@@ -69,8 +68,10 @@ function chooseMaster(group: ReplicationGroup, seen: readonly Seen[]): Seen | un
   const masters = seen.filter(isMaster);
   const followed = masters.find(({ info }) => info.get('connected_slaves') !== '0');
   if (masters.length > 0) return followed ?? masters[0];
-  const haveNoMaster = seen.every((one) => masterOf(one).port === NOWHERE.port);
-  return haveNoMaster || group.sentinels.length === 0 ? seen[0] : undefined;
+  const haveNeverSynced = seen.every(
+    ({ info }) => info.get('master_link_down_since_seconds') === '-1',
+  );
+  return haveNeverSynced || group.sentinels.length === 0 ? seen[0] : undefined;
 }
 
 function* reconcileSentinels(

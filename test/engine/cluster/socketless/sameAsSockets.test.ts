@@ -250,3 +250,18 @@ test('the same packets and flows are shown', () => {
   expect(shown[0]).toEqual(shown[1]);
   expect(shown[0]?.flows.messagesPerSecond).toBeGreaterThan(500);
 });
+
+test.each(RUNS)('a supervisor restarts and replaces nodes, seed %i on %s', (seed, server) => {
+  const supervision = { supervisor: 'kubernetes', podStartMs: 1_000 } as const;
+  const rollout = { type: 'rollout.start', failsOver: true } as const;
+
+  const world = expectSame({ seed, server, supervision }, [
+    on('node.kill', 0),
+    on('pod.delete', 1),
+    6_000,
+    rollout,
+    8_000,
+  ]);
+
+  expect(world.supervisor?.addresses).toBeGreaterThan(3);
+});

@@ -1,0 +1,117 @@
+import { expect, test } from 'vitest';
+import { engineApi } from '../../../src/engine/engineApi.ts';
+import { finish } from '../../../src/analysis/Sandbox.ts';
+import { SERVER_NAMES } from '../../../src/protocol/servers/serverNames.ts';
+import { SupervisedRun } from '../../support/supervisedRun.ts';
+
+const K8S = 'supervisor kubernetes';
+const stopped = (run: SupervisedRun) =>
+  run.events('fault.shutdown').map(({ node }) => run.world.processes[node]?.name);
+
+test.each(['', K8S])(
+  '[SU12] with "%s", a rollout goes from the highest ordinal down',
+  (settings) => {
+    const run = new SupervisedRun(settings).do('rolling restart').finish();
+    const steps = run.rollout?.steps ?? [];
+
+    expect(stopped(run)).toEqual(['C/1', 'B/1', 'A/1', 'C', 'B', 'A']);
+    expect(steps.slice(1).map((step) => step.beganAtUs)).toEqual(
+      steps.slice(0, -1).map((step) => step.readyAtUs),
+    );
+    expect(steps.map((step) => step.stoppedMaster)).toEqual([-1, -1, -1, 2, 1, 0]);
+    expect(run.longestOutageS).toBeGreaterThan(2);
+    expect([run.rollout?.state, run.isWhole]).toEqual(['done', true]);
+  },
+);
+
+test.each(SERVER_NAMES)(
+  '[SU12] on %s, a failover first avoids every outage of a cluster',
+  (server) => {
+    const run = new SupervisedRun(`server ${server}; ${K8S}; readiness sync every 1 s`);
+    run.do('rolling restart with failover').finish();
+
+    expect(run.rollout?.steps.map((step) => step.stoppedMaster)).toEqual(Array(6).fill(-1));
+    expect([run.longestOutageS, run.writes.lost, run.isWhole]).toEqual([0, 0, true]);
+  },
+);
+
+test('[SU12] under Sentinel, clients find the master after every pod has changed its address', () => {
+  const run = new SupervisedRun(
+    `mode sentinel; ${K8S}; volume ephemeral; readiness sync every 1 s`,
+  );
+  run.do('rolling restart with failover').finish();
+
+  expect(run.longestOutageS).toBeLessThan(2);
+  expect([run.rollout?.state, run.writes.lost, run.isWhole]).toEqual(['done', 0, true]);
+});
+
+test('[SU12] a rollout waits for any pod that is not ready', () => {
+  const run = new SupervisedRun(K8S).do('stop A/1').wait(1).do('rolling restart').wait(60);
+  expect(run.rollout).toMatchObject({ state: 'running', waitsFor: [run.node('A/1')] });
+  expect(stopped(run)).toEqual(['A/1']);
+
+  expect(run.do('restart A/1').finish().rollout?.state).toBe('done');
+});
+
+test('[SU12] a paused rollout finishes its current pod, and stops no other until it is resumed', () => {
+  const run = new SupervisedRun(K8S).do('rolling restart').wait(1).do('pause the rollout').wait(30);
+  expect([stopped(run), run.isWhole]).toEqual([['C/1'], true]);
+  expect(() => run.do('pause the rollout')).toThrow('the rollout is already paused');
+
+  expect(run.do('resume the rollout').finish().rollout?.state).toBe('done');
+  expect(() => run.do('resume the rollout')).toThrow('no rollout is in progress');
+});
+
+test('[SU13] a drain replaces only the named machines, one pod at a time', () => {
+  const run = new SupervisedRun(K8S).do('drain A/1, A with failover').finish();
+  const [first, second] = run.rollout?.steps ?? [];
+
+  expect(stopped(run)).toEqual(['A/1', 'A']);
+  expect(second?.beganAtUs).toBe(first?.readyAtUs);
+  expect(run.masters).toContain('A/1');
+});
+
+test('[SU13] a rollout by role takes the replicas, the masters and the Sentinels in turn', () => {
+  const run = new SupervisedRun('mode sentinel').do('rolling restart by role').finish();
+
+  expect(stopped(run)).toEqual(['A/1', 'A/2', 'A', 'S1', 'S2', 'S3']);
+});
+
+const DETACHED = `${K8S}; volume ephemeral; pod-address ip; start-role replica; readiness sync every 1 s`;
+
+test('[SU14] only an operator attaches the pods that start without a master', () => {
+  const play = (operator: string): SupervisedRun =>
+    new SupervisedRun(`mode sentinel; ${DETACHED}; ${operator}`)
+      .do('rolling restart by role with failover')
+      .finish(150);
+  expect(play('').rollout).toMatchObject({ state: 'running', waitsFor: [1] });
+
+  const run = play('operator-interval 10 s');
+  expect([run.rollout?.state, run.writes.lost, run.isWhole]).toEqual(['done', 0, true]);
+  expect(run.sandbox.summarize().sentinels.map(({ known }) => known)).toEqual([3, 3, 3]);
+});
+
+test('[SU15] an operator joins a cluster node that has lost its nodes.conf', () => {
+  const run = new SupervisedRun(`${DETACHED}; operator-interval 2 s`).do('delete pod A/1').finish();
+
+  expect(engineApi.observers.serviceStatusOf(run.world).follows[run.node('A/1')]).toBe(0);
+  expect(run.world.servers.map((one) => one?.cluster?.known.length)).toEqual(Array(6).fill(6));
+});
+
+test.each(['cluster', 'sentinel'])(
+  'in %s mode, a copy that is taken in the middle of any script continues like the original',
+  (mode) => {
+    const settings = `mode ${mode}; ${K8S}; volume ephemeral; operator-interval 1 s; liveness ping every 500 ms; readiness sync every 500 ms; pod-start 1 s`;
+    const straight = new SupervisedRun(settings).do('rolling restart with failover').wait(30);
+    let copy = new SupervisedRun(settings).do('rolling restart with failover').sandbox;
+    let copiedScripts = 0;
+    while (copy.nowUs < straight.sandbox.nowUs) {
+      finish(copy.runTo(copy.nowUs + 125_000));
+      copy = copy.fork();
+      copiedScripts += (copy.world as typeof straight.world).supervisor?.tasks.size ?? 0;
+    }
+
+    expect(copiedScripts).toBeGreaterThan(5);
+    expect(engineApi.hashWorld(copy.world)).toBe(engineApi.hashWorld(straight.world));
+  },
+);
