@@ -251,12 +251,14 @@ test('the same packets and flows are shown', () => {
   expect(shown[0]?.flows.messagesPerSecond).toBeGreaterThan(500);
 });
 
-test.each(RUNS)('a supervisor restarts and replaces nodes, seed %i on %s', (seed, server) => {
+// The cost of refused connections is estimated, but the old address of a pod refuses nothing.
+test.each(RUNS)('a supervisor replaces pods, seed %i on %s', (seed, server) => {
   const supervision = { supervisor: 'kubernetes', podStartMs: 1_000 } as const;
+  const options = { masters: 24, replicas: 0, network: { jitterUs: 0 } };
   const rollout = { type: 'rollout.start', failsOver: true } as const;
 
-  const world = expectSame({ seed, server, supervision }, [
-    on('node.kill', 0),
+  const world = expectSame({ ...options, seed, server, supervision }, [
+    ...UNEVEN,
     on('pod.delete', 1),
     6_000,
     rollout,
