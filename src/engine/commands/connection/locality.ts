@@ -3,13 +3,14 @@
  * loopback interface.
  *
  * Differs from Redis: when the web UI is connected to the bridge (the program that exposes
- * simulated nodes on real TCP ports), commands entered in the UI's console count as local. Source:
- * redis 7.0.15, networking.c, clientAcceptHandler, islocalClient; server.c, allowProtectedAction.
+ * simulated nodes on real TCP ports), commands entered in the UI's console count as local, and so do
+ * those of a simulated operator. Source: redis 7.0.15, networking.c, clientAcceptHandler,
+ * islocalClient; server.c, allowProtectedAction.
  */
 import { defaultUser } from '../../acl/AclState.ts';
 import { SOCKET_FIELDS, SocketField } from '../../network/Network.ts';
 import { peerHost, peerSocket } from '../../network/sockets.ts';
-import { CLIENTS } from '../../kernel/Process.ts';
+import { CLIENTS, FIRST_AGENT } from '../../kernel/Process.ts';
 import type { World } from '../../kernel/World.ts';
 import { rejectClient } from '../../server/clients.ts';
 import type { Call } from '../../server/CommandSpec.ts';
@@ -24,7 +25,8 @@ function isLocal(world: World, server: ServerState, socket: number): boolean {
   if (host === world.processes[server.process]?.host) return true;
   const peer = world.net.words[peerSocket(socket) * SOCKET_FIELDS + SocketField.process];
   const isLive = world.net.outsideHost >= 0;
-  return isLoopback(world.hosts[host]?.ip ?? '127.0.0.1') || (isLive && peer === CLIENTS);
+  const isOwnTool = peer === CLIENTS || peer === FIRST_AGENT;
+  return isLoopback(world.hosts[host]?.ip ?? '127.0.0.1') || (isLive && isOwnTool);
 }
 
 function isLoopback(address: string): boolean {
