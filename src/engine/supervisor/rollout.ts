@@ -9,11 +9,13 @@ import {
 } from '../kernel/SupervisorState.ts';
 import { emit } from '../kernel/trace.ts';
 import type { World } from '../kernel/World.ts';
+import { serviceStatusOf } from '../observers/service.ts';
+import { largestSide } from '../observers/settled/Side.ts';
 import { whyNodesUnsettled } from '../observers/settled/whyUnsettled.ts';
-import { containerOf, containersOf } from './phases.ts';
+import { masterNodeOf } from '../topology/identity.ts';
+import { containerOf, containersOf, memberOf } from './phases.ts';
 import { deletePod } from './pods.ts';
 import type { HandOverResult } from './scripts/handOver.ts';
-import { servingMasterIn } from './servingMaster.ts';
 import { hasTask, startTask, supervisorOf } from './tasks.ts';
 import { handOverJob, type Manner } from './terminate.ts';
 
@@ -126,15 +128,24 @@ function mannerOf({ awaitsSettled, failsOver }: Rollout, { options }: Container)
   return failsOver && options.preStop === 'none' ? 'failover' : options.preStop;
 }
 
-/** A rollout that waits for convergence lets the handover settle before it stops the old master. */
+/**
+ * A rollout that waits for convergence lets the handover settle before it stops the old master. The
+ * first reachable replica is promoted, and a master without one is restarted in place.
+ */
 function beginHandOver(world: World, rollout: Rollout, step: Step): boolean {
   if (!rollout.awaitsSettled || !rollout.failsOver) return false;
-  const master = servingMasterIn(world, step);
-  const job =
-    master < 0 ? null : handOverJob(world, containerOf(world, master), 'failover-without-pause');
+  const master = serviceStatusOf(world).masters.find((node) => step.nodes.includes(node));
+  if (master === undefined) return false;
+  const replica = largestSide(world).find((node) => masterNodeOf(world, node) === master);
+  const successor = world.processes[replica ?? -1];
+  if (successor === undefined) return false;
+  const job = handOverJob(world, containerOf(world, master), 'failover-without-pause');
   if (job === null) return false;
   step.phase = 'handingOver';
-  startTask(world, master, { is: 'handOver', with: job });
+  startTask(world, master, {
+    is: 'handOver',
+    with: { ...job, successor: memberOf(world, successor) },
+  });
   return true;
 }
 

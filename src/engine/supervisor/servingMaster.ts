@@ -11,7 +11,7 @@ export function noteSigterm(world: World, node: number): void {
 }
 
 /** The step's master that clients are sent to, or -1 if it has none. */
-export function servingMasterIn(world: World, { nodes }: Step): number {
+function servingMasterIn(world: World, { nodes }: Step): number {
   const { masters } = serviceStatusOf(world);
   const master = nodes.find((node) => masters.includes(node)) ?? -1;
   if (hasSlots(world.shared.setup) || !world.processes.some(isSentinel)) return master;

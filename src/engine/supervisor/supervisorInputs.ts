@@ -3,12 +3,14 @@ import { hasPods, supervisionOf } from '../../formats/setup/supervisionOf.ts';
 import { isSentinel } from '../../protocol/deployment.ts';
 import type { FaultInput } from '../../protocol/faults/faults.table.ts';
 import type { Process } from '../kernel/Process.ts';
-import { openRollout, type Container } from '../kernel/SupervisorState.ts';
+import { openRollout, type Container, type Rollout } from '../kernel/SupervisorState.ts';
 import type { World } from '../kernel/World.ts';
+import { isNotShuttingDown } from '../replication/shutdown.ts';
 import { start } from '../setup/start.ts';
 import { ensureSupervisor } from './createSupervisor.ts';
 import { containerOf, enterPhase, processOf } from './phases.ts';
 import { deletePod, replaceIfEnded } from './pods.ts';
+import { beginProbes } from './probes.ts';
 import { review } from './review.ts';
 import { beginRollout, scheduleRollout } from './rollout.ts';
 import { supervisorOf } from './tasks.ts';
@@ -101,5 +103,26 @@ export function setPaused(world: World, isPaused: boolean): void {
   if (rollout === undefined) return;
   rollout.state = isPaused ? 'paused' : 'running';
   rollout.failedHandover = -1;
+  if (isPaused && rollout.awaitsSettled) keepRefusingPod(world, rollout);
   scheduleRollout(world, 0);
+}
+
+/**
+ * A rollout that waits for convergence never sends SIGKILL. If a server has aborted its shutdown,
+ * its pod would terminate for ever, so pausing the rollout takes that step back.
+ */
+function keepRefusingPod(world: World, { steps }: Rollout): void {
+  const step = steps.find(({ phase, stoppedAtUs }) => phase === 'replacing' && stoppedAtUs < 0);
+  const containers = step?.nodes.map((node) => containerOf(world, node)) ?? [];
+  const hasRefused = ({ node, afterExit }: Container): boolean => {
+    const server = world.servers[node];
+    return afterExit === 'replace' && !!server && !server.sentinel && isNotShuttingDown(server);
+  };
+  if (step === undefined || !containers.every(hasRefused)) return;
+  step.phase = 'pending';
+  for (const container of containers) {
+    container.afterExit = 'restart';
+    enterPhase(world, container, 'running');
+    beginProbes(world, container, true);
+  }
 }

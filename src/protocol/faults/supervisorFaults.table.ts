@@ -1,5 +1,5 @@
 /** The rows of `faults.table.ts` that the supervisor carries out. */
-import { HOUR_US } from '../../base/timeUnits.ts';
+import { DAY_MS } from '../../base/timeUnits.ts';
 import type { FaultRow } from './FaultRow.ts';
 
 const NODE = { is: 'node' } as const;
@@ -75,7 +75,7 @@ export const SUPERVISOR_FAULTS = {
        */
       until: { is: 'choice', of: ['ready', 'settled'], drawn: 0, isOptional: true },
       /** The time for which each pod stays down, instead of its own start time. */
-      downUs: { is: 'whole', min: 0, max: HOUR_US, drawn: [], isOptional: true },
+      downUs: { is: 'whole', min: 0, max: DAY_MS * 1_000, drawn: [], isOptional: true },
     },
     trace: 'fault.rollout',
     event: 'a rolling restart begins',

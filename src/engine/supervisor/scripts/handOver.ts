@@ -1,6 +1,7 @@
 /** The preStop hook that hands a master's role to a replica. Rule SU11 in supervisor/SPEC.md. */
 import type { PreStopHook } from '../../../protocol/supervisor/Supervision.ts';
 import { errorIn, isFine, listIn } from '../../operator/Program.ts';
+import { preferReplica } from './preferReplica.ts';
 import {
   addressIn,
   ask,
@@ -20,6 +21,8 @@ export interface HandOverJob {
   readonly self: Member;
   /** Empty in a cluster. */
   readonly sentinels: readonly Address[];
+  /** The replica to promote. If absent, the offsets or the Sentinels decide. */
+  readonly successor?: Member;
 }
 
 /** `unneeded` means that the node is no master, or has no replica that could take its role. */
@@ -34,7 +37,8 @@ const SENTINEL_WAIT_MS = 20_000;
 export function* handOver(job: HandOverJob): Script<HandOverResult> {
   const info = yield* replicationOf(job.self);
   if (!info.has('role')) return 'failed';
-  const successor = info.get('role') === 'master' ? bestReplica(info) : undefined;
+  const successor =
+    info.get('role') === 'master' ? (job.successor ?? bestReplica(info)) : undefined;
   if (successor === undefined) return 'unneeded';
   return job.sentinels.length > 0 ? yield* withSentinels(job) : yield* inCluster(job, successor);
 }
@@ -56,23 +60,33 @@ function* inCluster({ hook, self }: HandOverJob, successor: Address): Script<Han
   });
 }
 
-function* withSentinels({ hook, self, sentinels }: HandOverJob): Script<HandOverResult> {
+function* withSentinels(job: HandOverJob): Script<HandOverResult> {
+  const { self, sentinels, successor } = job;
   for (const sentinel of sentinels) {
     const answer = yield* ask(sentinel, 'SENTINEL', 'MASTERS');
     if (!isFine(answer)) continue;
     const masters = listIn(answer).map(pairsIn);
     const name = masters.find((one) => isAt(self, addressIn(one, 'ip', 'port')))?.get('name');
     if (name === undefined) return 'unneeded';
-    if (hook === 'failover') yield* ask(self, 'CLIENT', 'PAUSE', String(SENTINEL_WAIT_MS), 'WRITE');
-    const reply = yield* ask(sentinel, 'SENTINEL', 'FAILOVER', name);
-    if (!isFine(reply) && errorIn(reply)?.startsWith('INPROG') !== true) return 'failed';
-    if (hook === 'failover-without-wait') return 'done';
-    return yield* awaitHandOver(SENTINEL_WAIT_MS, function* () {
-      const master = yield* masterAccordingTo(sentinel, name);
-      return master !== null && !isAt(self, master);
-    });
+    const failover = throughSentinel(job, sentinel, name);
+    return yield* successor ? preferReplica(successor, sentinel, name, failover) : failover;
   }
   return 'failed';
+}
+
+function* throughSentinel(
+  { hook, self }: HandOverJob,
+  sentinel: Address,
+  name: string,
+): Script<HandOverResult> {
+  if (hook === 'failover') yield* ask(self, 'CLIENT', 'PAUSE', String(SENTINEL_WAIT_MS), 'WRITE');
+  const reply = yield* ask(sentinel, 'SENTINEL', 'FAILOVER', name);
+  if (!isFine(reply) && errorIn(reply)?.startsWith('INPROG') !== true) return 'failed';
+  if (hook === 'failover-without-wait') return 'done';
+  return yield* awaitHandOver(SENTINEL_WAIT_MS, function* () {
+    const master = yield* masterAccordingTo(sentinel, name);
+    return master !== null && !isAt(self, master);
+  });
 }
 
 function* awaitHandOver(forMs: number, isDone: () => Script<boolean>): Script<HandOverResult> {
