@@ -48,13 +48,13 @@ export class RealProcess {
     });
   }
 
-  /** Kills the process and resolves when it has exited. */
-  async kill(): Promise<void> {
+  /** Signals the process and resolves when it has exited. */
+  async kill(signal: NodeJS.Signals = 'SIGKILL'): Promise<void> {
     const process = this.#process;
     this.#process = null;
     if (process === null || process.exitCode !== null || process.signalCode !== null) return;
     const gone = new Promise((resolve) => process.once('close', resolve));
-    process.kill('SIGKILL');
+    process.kill(signal);
     await gone;
   }
 
