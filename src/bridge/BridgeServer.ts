@@ -21,8 +21,8 @@ export class BridgeServer {
   readonly starts: Starts;
   private readonly listeners: Listeners;
   private readonly connections = new Map<number, Connection>();
-  /** The node that each connection belongs to. */
-  private readonly nodes = new WeakMap<Connection, number>();
+  /** The node and the client's address of each connection. */
+  private readonly ends = new WeakMap<Connection, { node: number; caller: string }>();
   private world: LiveWorld;
   private lastConn = 0;
 
@@ -66,15 +66,24 @@ export class BridgeServer {
     return this.listeners.openAll(world.ports());
   }
 
-  /**
-   * Resets the connections to these nodes, or to all nodes if `nodes` is null.
-   *
-   * @returns the number of connections that were reset
-   */
-  disconnect(nodes: readonly number[] | null): number {
-    return [...this.connections.values()].filter(
-      (one) => (nodes === null || nodes.includes(this.nodes.get(one) ?? -1)) && one.reset(),
-    ).length;
+  /** Resolves when the ports match the nodes, which a supervisor may just have stopped or started. */
+  updatePorts(): Promise<unknown> {
+    this.listeners.follow((node) => this.world.isAccepting(node), 0);
+    return this.listeners.opened();
+  }
+
+  portError(): string | null {
+    return this.listeners.error();
+  }
+
+  /** See `ControlContext.disconnect`. */
+  disconnect(nodes: readonly number[] | null, caller?: string): number {
+    const isChosen = (connection: Connection): boolean => {
+      const ends = this.ends.get(connection);
+      const isOfNode = nodes === null || nodes.includes(ends?.node ?? -1);
+      return isOfNode && (caller === undefined || caller === ends?.caller);
+    };
+    return [...this.connections.values()].filter((one) => isChosen(one) && one.reset()).length;
   }
 
   close(): void {
@@ -88,10 +97,11 @@ export class BridgeServer {
     const { remoteAddress = '?', remotePort = 0 } = socket;
     const give = (input: OutsideInput): void => this.loop.give(input);
     const gone = (): void => void this.connections.delete(conn);
-    give({ type: 'outside.open', conn, node, caller: callerName(remoteAddress, remotePort) });
+    const caller = callerName(remoteAddress, remotePort);
+    give({ type: 'outside.open', conn, node, caller });
     const connection = new Connection(socket, conn, give, gone);
     this.connections.set(conn, connection);
-    this.nodes.set(connection, node);
+    this.ends.set(connection, { node, caller });
   }
 
   private deliver(events: readonly OutsideEvent[]): void {

@@ -8,12 +8,10 @@ import { monotonicMs } from './realTime.ts';
 interface Listener {
   port: number;
   server: Server | null;
-  /**
-   * `triedMs` is the time of the last attempt to reopen the port. `lastWarning` is the last error that was
-   * reported to the user for this port.
-   */
-  triedMs: number;
-  lastWarning: string;
+  /** The attempt to open the port that is under way, if any. It never rejects. */
+  opening: Promise<unknown> | null;
+  /** The last attempt to reopen the port for the running process, if that attempt failed. */
+  failure: { readonly atMs: number; readonly text: string } | null;
 }
 
 const RETRY_MS = 250;
@@ -25,7 +23,7 @@ const RETRY_MS = 250;
 const BACKLOG = 65_535;
 
 function closedListener(port: number): Listener {
-  return { port, server: null, triedMs: -Infinity, lastWarning: '' };
+  return { port, server: null, opening: null, failure: null };
 }
 
 export class Listeners {
@@ -58,10 +56,8 @@ export class Listeners {
       if (listener.port !== ports[node]) this.close(listener);
     const open = async (listener: Listener, node: number): Promise<void> => {
       if (listener.server !== null) return;
-      const port = ports[node] ?? listener.port;
-      Object.assign(listener, { port, triedMs: monotonicMs() });
-      this.replace(node, port, await this.listen(node, port));
-      listener.triedMs = -Infinity;
+      listener.port = ports[node] ?? listener.port;
+      await this.open(node, listener);
     };
     const tried = await Promise.allSettled(this.listeners.map(open));
     for (const one of tried) if (one.status === 'rejected') throw one.reason;
@@ -78,17 +74,29 @@ export class Listeners {
     if (this.isClosed) return void server.close();
     const listener = (this.listeners[node] ??= closedListener(port));
     this.close(listener);
-    Object.assign(listener, { port, server, lastWarning: '' });
+    Object.assign(listener, { port, server });
   }
 
-  /** Opens or closes each listener to match the state of its node. */
-  follow(isAccepting: (node: number) => boolean): void {
+  /**
+   * Opens or closes each listener to match the state of its node.
+   *
+   * @param retryMs the real time after which a port that could not be opened is tried again
+   */
+  follow(isAccepting: (node: number) => boolean, retryMs = RETRY_MS): void {
     for (const [node, listener] of this.listeners.entries()) {
-      const isWanted = isAccepting(node);
-      if (isWanted === (listener.server !== null)) continue;
-      if (!isWanted) this.close(listener);
-      else this.reopen(node, listener);
+      if (!isAccepting(node)) this.close(listener);
+      else if (listener.server === null) this.reopen(node, listener, retryMs);
     }
+  }
+
+  /** Resolves when every attempt to open a port has ended. */
+  opened(): Promise<unknown> {
+    return Promise.all(this.listeners.flatMap(({ opening }) => opening ?? []));
+  }
+
+  /** Why the port of a running node could not be reopened, or null if there is no such port. */
+  error(): string | null {
+    return this.listeners.find(({ failure }) => failure !== null)?.failure?.text ?? null;
   }
 
   closeAll(): void {
@@ -99,20 +107,24 @@ export class Listeners {
   private close(listener: Listener): void {
     listener.server?.close();
     listener.server = null;
+    listener.failure = null;
   }
 
-  private reopen(node: number, listener: Listener): void {
-    const nowMs = monotonicMs();
-    if (nowMs - listener.triedMs < RETRY_MS) return;
-    listener.triedMs = nowMs;
+  private reopen(node: number, listener: Listener, retryMs: number): void {
+    const { opening, failure } = listener;
+    if (this.isClosed || opening !== null) return;
+    if (failure !== null && monotonicMs() - failure.atMs < retryMs) return;
+    this.open(node, listener).catch(({ message: text }: Error) => {
+      if (text !== failure?.text) this.log(text);
+      listener.failure = { atMs: monotonicMs(), text };
+    });
+  }
+
+  private open(node: number, listener: Listener): Promise<void> {
     const { port } = listener;
-    this.listen(node, port).then(
-      (server) => (this.isOpen(node, port) ? server.close() : this.replace(node, port, server)),
-      ({ message }: Error) => {
-        if (message !== listener.lastWarning) this.log(message);
-        listener.lastWarning = message;
-      },
-    );
+    const attempt = this.listen(node, port).then((server) => this.replace(node, port, server));
+    listener.opening = attempt.catch(() => {}).then(() => (listener.opening = null));
+    return attempt;
   }
 
   /** Starts a listener on `port` for connections to `node`. Rejects with a readable message. */

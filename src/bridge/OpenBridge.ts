@@ -87,10 +87,15 @@ export class OpenBridge {
       act: (work) => loop.act(work),
       give: (input) => starts.give(input),
       recorder: () => this.session.recorder,
-      fastForward: (us, isDone) => fastForward(loop, us, isDone, this.advanceTimers),
+      fastForward: async (us, isDone) => {
+        const skippedUs = await fastForward(loop, us, isDone, this.advanceTimers);
+        await this.server.updatePorts();
+        return skippedUs;
+      },
       add: (inputAt) => starts.add(inputAt, (taken) => this.nextPort(taken)),
       reset: () => starts.inTurn(() => this.reset()),
-      disconnect: (nodes) => this.server.disconnect(nodes),
+      disconnect: (nodes, caller) => this.server.disconnect(nodes, caller),
+      portError: () => this.server.portError(),
     };
   }
 

@@ -72,9 +72,9 @@ export class Starts {
     });
   }
 
-  /** Runs a task that opens ports, after all earlier such tasks have finished. */
+  /** Runs a task that opens ports, after all earlier attempts to open one have finished. */
   inTurn<T>(work: () => Promise<T>): Promise<T> {
-    const done = this.last.then(work);
+    const done = this.last.then(() => this.listeners.opened()).then(work);
     this.last = done.catch(() => {});
     return done;
   }

@@ -34,6 +34,12 @@ Prints a \`ready\` line with the ports once they accept connections. Press Ctrl-
   --host ADDRESS              address to listen on and to announce (127.0.0.1)
   --seed N                    seed for all randomness in the simulation (1)
   --config NAME=VALUE         a redis.conf directive for every node; may be repeated
+  --supervisor none|kubernetes|docker|systemd
+                              the supervisor that restarts a node after it has exited or crashed (none)
+  --volume persistent|ephemeral|none
+                              whether a node's files outlive its pod, only its container, or neither (persistent)
+  --readiness PROBE           the probe that a rollout waits for, such as sync or 'ping every 2 s' (ping every 5 s)
+  --supervision SETTINGS      further settings of the supervisor, such as 'pod-start 2 s; liveness ping'
   --cpu real|free             whether commands take CPU time as on a real machine, or no time
                               (real, or free with a manual clock)
   --clock real|manual         whether simulated time follows real time, or moves only on request (real)

@@ -12,6 +12,8 @@ import { COLD_NODES_MAX, modeNamed, REPLICAS_MAX, STARTS } from '../formats/sett
 import { MILLISECONDS, type Scale } from '../formats/settings/Setting.ts';
 import { SITES_MAX } from '../formats/setup/sites.ts';
 import { readConfigFlags } from './readConfigFlags.ts';
+import { readSupervisionFlags, SUPERVISION_FLAGS } from './readSupervisionFlags.ts';
+import type { SupervisionSetup } from '../protocol/supervisor/Supervision.ts';
 import { nearestServer, type NearestServer } from '../formats/settings/nearestServer.ts';
 import { DEFAULT_SERVER, SERVER_NAMES } from '../protocol/servers/serverNames.ts';
 
@@ -50,6 +52,8 @@ export interface Options {
   readonly host: string;
   readonly seed: number;
   readonly config: Readonly<Record<string, string>>;
+  /** The options of the nodes' supervisor, if any is stated. */
+  readonly supervision: SupervisionSetup | undefined;
   readonly cpu: 'real' | 'free';
   /** Whether simulated time follows real time, or moves only on request. */
   readonly clock: 'real' | 'manual';
@@ -92,6 +96,7 @@ const FLAGS = [
   '--host',
   '--seed',
   '--config',
+  ...SUPERVISION_FLAGS,
   '--cpu',
   '--clock',
   '--control-port',
@@ -169,6 +174,7 @@ function readOptions(values: Values): Options {
     host: one('--host') ?? '127.0.0.1',
     seed: whole('--seed', one('--seed') ?? '1', 0, 4_294_967_295),
     config: readConfig(values.get('--config') ?? []),
+    supervision: readSupervisionFlags(one),
     // Without CPU costs, a client library's background commands do not move a manual clock.
     cpu: choice('--cpu', one('--cpu') ?? (clock === 'real' ? 'real' : 'free'), ['real', 'free']),
     clock,

@@ -155,3 +155,15 @@ test('flags take the names, units and repeated directives that questions take', 
     },
   });
 });
+
+test('the named supervision flags override the settings of --supervision', () => {
+  const flags = [
+    '--volume=none',
+    '--supervision=volume ephemeral; pod-start 2 s',
+    '--supervisor=k8s',
+  ];
+
+  expect(parseOptions(flags)).toMatchObject({
+    options: { supervision: { supervisor: 'kubernetes', volume: 'none', podStartMs: 2_000 } },
+  });
+});

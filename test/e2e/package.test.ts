@@ -160,7 +160,7 @@ test('its examples for vitest pass', async () => {
   const vitest = [resolve('node_modules/vitest/vitest.mjs'), 'run', '--testTimeout=100000'];
 
   expect(await passed(project, process.execPath, [...vitest, '--dir=vitest'])).toContain(
-    '4 passed',
+    '5 passed',
   );
 });
 

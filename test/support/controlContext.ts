@@ -16,5 +16,6 @@ export function contextOf(world: LiveWorld, recorder = new WorkloadRecorder(0)):
     add: needsBridge,
     reset: needsBridge,
     disconnect: needsBridge,
+    portError: () => null,
   };
 }

@@ -33,13 +33,22 @@ export interface ControlContext {
   /**
    * Resets the client connections to these nodes, or to all nodes if `nodes` is null.
    *
+   * @param caller restricts this to the connection from one address, as CLIENT LIST shows it
    * @returns the number of connections that were reset
    */
-  readonly disconnect: (nodes: readonly number[] | null) => number;
+  readonly disconnect: (nodes: readonly number[] | null, caller?: string) => number;
+  /** Why the port of a running node is not open, or null if every such port is open. */
+  readonly portError: () => string | null;
 }
 
 /** Thrown when a control command is rejected. The message is sent to the caller. */
 export class Refusal extends Error {}
+
+/** A supervisor starts a node even if another program has taken its port, so callers must check. */
+export function requireOpenPorts(context: ControlContext): void {
+  const error = context.portError();
+  if (error !== null) throw new Refusal(error);
+}
 
 /** Index of the node with this port. */
 export function nodeAt(context: ControlContext, text = ''): number {

@@ -33,6 +33,14 @@ function readTimes(text = ''): number {
   throw new Refusal(`times must be a whole number from 1 to 999999999, not '${text}'`);
 }
 
+function disconnect(context: ControlContext, [ports, caller]: readonly string[]): number {
+  const count = context.disconnect(ports === undefined ? null : groupAt(context, ports), caller);
+  if (count > 0 || caller === undefined) return count;
+  throw new Refusal(
+    `${ports} has no open connection from '${caller}'; use the addr of CLIENT INFO or CLIENT LIST, such as 127.0.0.1:50000`,
+  );
+}
+
 export const CLIENT_COMMANDS: Readonly<Record<string, ControlCommand>> = {
   ERROR: {
     syntax: ERROR_SYNTAX,
@@ -46,10 +54,12 @@ export const CLIENT_COMMANDS: Readonly<Record<string, ControlCommand>> = {
     },
   },
   DISCONNECT: {
-    syntax: '[ports]',
-    forms: ['DISCONNECT [ports] - reset the client connections to these nodes, or to all nodes'],
-    words: [0, 1],
-    run: (context, [ports]) =>
-      context.disconnect(ports === undefined ? null : groupAt(context, ports)),
+    syntax: '[ports [client-address]]',
+    forms: [
+      'DISCONNECT [ports] - reset the client connections to these nodes, or to all nodes',
+      'DISCONNECT port client-address - reset only the connection that has this addr in CLIENT LIST',
+    ],
+    words: [0, 2],
+    run: disconnect,
   },
 };

@@ -49,23 +49,28 @@ export const FAULT_COMMANDS: Readonly<Record<string, ControlCommand>> = Object.f
 );
 
 function commandNamed(name: string): ControlCommand {
-  const usages = USAGES.filter(([form]) => form.startsWith(`${name} `));
-  // Build the syntax for the usage error. All forms of a command have the same first argument, so
-  // it is shown only once, as in `port FULL|FREE`.
-  const syntax = usages
-    .map(([form], at) =>
-      form
-        .split(' ')
-        .slice(at === 0 ? 1 : 2)
-        .join(' '),
-    )
-    .join('|');
+  const usages = USAGES.filter(([form]) => form.split(' ')[0] === name);
+  const syntax = syntaxOf(usages.map(([form]) => form.split(' ').slice(1)));
   return {
     syntax,
     forms: usages.map(([form, about]) => `${form} - ${about}`),
     words: [0, Infinity],
     run: (context, args) => runFault(context, [name, ...args], `usage: ${name} ${syntax}`),
   };
+}
+
+/**
+ * Joins the arguments of a command's forms for its usage error. A first argument that they share is
+ * shown only once, as in `port FULL|FREE` and `port [WITH FAILOVER]`.
+ */
+function syntaxOf(forms: readonly (readonly string[])[]): string {
+  const shared = forms.every(([first]) => first === forms[0]?.[0]) ? 1 : 0;
+  const rests = forms.map((words) => words.slice(shared).join(' '));
+  const choices = rests.filter((rest) => rest !== '').join('|');
+  const isOptional = choices !== '' && rests.includes('');
+  return [...(forms[0]?.slice(0, shared) ?? []), isOptional ? `[${choices}]` : choices]
+    .join(' ')
+    .trim();
 }
 
 /**

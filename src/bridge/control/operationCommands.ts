@@ -5,7 +5,7 @@ import { failover } from '../operations/failover.ts';
 import { addNode, addSentinel, removeNode } from '../operations/membership.ts';
 import { Operator } from '../operations/Operator.ts';
 import { moveSlot, rebalance } from '../operations/resharding.ts';
-import { rollingRestart, shutdown } from '../operations/restarts.ts';
+import { awaitExit, awaitRollout, rollingRestart, shutdown } from '../operations/restarts.ts';
 import { textOf } from './bytes.ts';
 import { OK, type ControlCommand } from './ControlCommand.ts';
 import { groupAt, nodeAt, Refusal, type ControlContext } from './ControlContext.ts';
@@ -17,6 +17,8 @@ type Procedure<Result> = (operator: Operator, words: Words) => Promise<Result>;
 type Described = Pick<ControlCommand, 'syntax' | 'forms' | 'words'>;
 
 const DOWN_MS = '1000';
+/** The default progressDeadlineSeconds of a Kubernetes Deployment. */
+const PROGRESS_MS = '600000';
 
 function described(
   name: string,
@@ -154,6 +156,28 @@ export const OPERATION_COMMANDS: Readonly<Record<string, ControlCommand>> = {
       [0, 2],
     ),
     ...replyingOk(restartAll),
+  },
+  'WAIT-EXIT': {
+    ...described(
+      'WAIT-EXIT',
+      'ports',
+      'after STOP or DELETE-POD, fast-forward until the nodes have exited',
+      [1, 1],
+    ),
+    ...replyingOk(async (operator, [ports]) =>
+      awaitExit(operator, groupAt(operator.context, ports)),
+    ),
+  },
+  'WAIT-ROLLOUT': {
+    ...described(
+      'WAIT-ROLLOUT',
+      '[ms]',
+      'after ROLLOUT or DRAIN, fast-forward until it is done or has made no progress for ms',
+      [0, 1],
+    ),
+    ...replyingOk(async (operator, [ms = PROGRESS_MS]) =>
+      awaitRollout(operator, parseDurationUs(ms)),
+    ),
   },
   SEND: {
     ...described(

@@ -1,8 +1,10 @@
-/** Control commands that look up a master. */
+/** Control commands that look up masters. */
 import type { LiveWorld } from '../../host/live/LiveWorld.ts';
 import { hasSlots } from '../../protocol/deployment.ts';
+import type { Address } from '../library/slotscope.d.ts';
 import { Refusal } from './ControlContext.ts';
 import type { ControlCommand } from './ControlCommand.ts';
+import { slotRangesOf } from './slotOwners.ts';
 import { addressOf } from './statusData.ts';
 
 /**
@@ -48,6 +50,22 @@ function onlyMaster(world: LiveWorld): number {
   throw new Refusal(`the master is ambiguous, because several are running: ${ports}`);
 }
 
+/**
+ * The running masters that clients are sent to. A master that has been replaced is left out, even
+ * if it still considers itself a master.
+ */
+function servingMasters(world: LiveWorld): readonly Address[] {
+  const views = world.sentinels().toSorted((a, b) => b.configEpoch - a.configEpoch);
+  const announced = views.map(({ name }) => views.find((view) => view.name === name)?.address);
+  const isCluster = hasSlots(world.setup);
+  const chosen = new Set(isCluster ? slotRangesOf(world).map(({ owner }) => owner) : announced);
+  const isChosen = (node: number): boolean => chosen.has(node) || (!isCluster && chosen.size === 0);
+  return world
+    .nodes()
+    .filter(({ index, state, role }) => state === 'up' && role === 'master' && isChosen(index))
+    .map(({ index }) => addressOf(world, index));
+}
+
 function naming(
   find: (world: LiveWorld, word?: string) => number,
 ): Pick<ControlCommand, 'run' | 'data'> {
@@ -71,5 +89,12 @@ export const OWNER_COMMANDS: Readonly<Record<string, ControlCommand>> = {
     ],
     words: [0, 1],
     ...naming(masterOf),
+  },
+  MASTERS: {
+    syntax: '',
+    forms: ['MASTERS - return the ports of the running masters that clients are sent to'],
+    words: [0, 0],
+    run: (context) => context.act(servingMasters).map(({ port }) => port),
+    data: (context) => context.act(servingMasters),
   },
 };

@@ -3,6 +3,7 @@ import type { NodeStatus } from '../../host/live/LiveEngine.ts';
 import type { LiveWorld } from '../../host/live/LiveWorld.ts';
 import type { Address, NodeInfo, Status } from '../library/slotscope.d.ts';
 import { importsOf } from './slotOwners.ts';
+import { containersOf, rolloutData } from './supervisorStatus.ts';
 
 export function addressOf(world: LiveWorld, node: number): Address {
   const host = world.setup.live?.ip ?? '';
@@ -18,11 +19,14 @@ export function listedNodes(world: LiveWorld): readonly NodeStatus[] {
 export function statusData(world: LiveWorld): Status {
   const ports = world.ports();
   const portOf = (node: number): number => ports[node] ?? 0;
+  const containers = containersOf(world);
   return {
     timeMs: Math.floor(world.nowUs / 1_000),
     seed: world.setup.seed,
     waitingFor: world.whyUnsettled(),
-    nodes: listedNodes(world).map((node) => nodeInfo(world, node)),
+    nodes: listedNodes(world).map((node) =>
+      nodeInfo(world, node, containers[node.index]?.restarts ?? 0),
+    ),
     beliefs: world.sentinels().map(({ node, name, address, isSdown, isOdown, step }) => ({
       sentinel: portOf(node),
       name,
@@ -44,11 +48,12 @@ export function statusData(world: LiveWorld): Status {
       from: portOf(from),
       to: portOf(to),
     })),
+    rollout: rolloutData(world),
     latencyMs: world.latencyUs() / 1_000,
   };
 }
 
-function nodeInfo(world: LiveWorld, node: NodeStatus): NodeInfo {
+function nodeInfo(world: LiveWorld, node: NodeStatus, restarts: number): NodeInfo {
   const { name, state, role, masterPort, slots, keys, clients, clusterState, copy } = node;
   return {
     ...addressOf(world, node.index),
@@ -60,6 +65,7 @@ function nodeInfo(world: LiveWorld, node: NodeStatus): NodeInfo {
     clients,
     clusterState,
     isLoading: node.isLoading,
+    restarts,
     master: masterPort < 0 ? null : masterPort,
     link: copy?.link ?? null,
     lagBytes: copy?.lagBytes ?? 0,

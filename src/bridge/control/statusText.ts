@@ -8,6 +8,7 @@ import { nodesBySite } from '../../formats/setup/sites.ts';
 import type { LinkFault, NodeFault } from '../../protocol/WorldInput.ts';
 import { beliefText } from './beliefText.ts';
 import { listedNodes } from './statusData.ts';
+import { containersOf, containerWords, rolloutData, rolloutLine } from './supervisorStatus.ts';
 
 export function statusText(world: LiveWorld): string {
   const statuses = world.nodes();
@@ -20,15 +21,19 @@ export function statusText(world: LiveWorld): string {
     : [];
   const beliefsOf = ({ index }: NodeStatus): readonly string[] =>
     sentinels.filter(({ node }) => node === index).map((view) => `  ${beliefText(view, names)}`);
+  const [containers, rollout] = [containersOf(world), rolloutData(world)];
+  const lineOf = (node: NodeStatus): string =>
+    [nodeLine(node), ...containerWords(containers[node.index], world.nowUs)].join(' ');
   const lines = [
     `time ${(world.nowUs / 1_000_000).toFixed(3)} s, seed ${world.setup.seed}`,
-    ...listedNodes(world).flatMap((node) => [nodeLine(node), ...beliefsOf(node)]),
+    ...listedNodes(world).flatMap((node) => [lineOf(node), ...beliefsOf(node)]),
     ...nodesBySite(world.setup, statuses.length).map(
       (nodes, site) => `site ${site + 1} ${names(nodes)}`,
     ),
     `latency ${world.latencyUs() / 1_000} ms`,
     ...world.faults().map((fault) => faultLine(fault, names)),
     ...world.nodeFaults().map((fault) => nodeFaultLine(fault, names)),
+    ...(rollout === null ? [] : [rolloutLine(rollout)]),
   ];
   return `${lines.join('\n')}\n`;
 }

@@ -1,7 +1,7 @@
 /** Control commands that fast-forward or reset the simulation. */
 import { DAY_MS } from '../../base/timeUnits.ts';
 import { PortRefused } from '../Listeners.ts';
-import { Refusal, type ControlContext } from './ControlContext.ts';
+import { Refusal, requireOpenPorts, type ControlContext } from './ControlContext.ts';
 import { OK, type ControlCommand } from './ControlCommand.ts';
 
 /**
@@ -9,7 +9,7 @@ import { OK, type ControlCommand } from './ControlCommand.ts';
  * stable. The limit is long because Sentinels wait six minutes to retry after a split vote, and the
  * vote may split again.
  */
-const SETTLED_MS = 30 * 60_000;
+export const SETTLED_MS = 30 * 60_000;
 
 export function parseDurationUs(text = ''): number {
   const ms = /^\d{1,15}(\.\d{1,3})?$/.test(text) ? Number(text) : NaN;
@@ -26,6 +26,7 @@ export async function settle(context: ControlContext, ms = String(SETTLED_MS)): 
     (world) => (reason = world.whyUnsettled()) === null,
   );
   if (us === null) throw new Refusal(`not settled within ${ms} ms: ${String(reason)}`);
+  requireOpenPorts(context);
   return us / 1_000;
 }
 

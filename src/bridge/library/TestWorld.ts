@@ -10,6 +10,7 @@ import { trackOpenWorld } from './openWorlds.ts';
 import type * as Api from './slotscope.d.ts';
 import { until, type Clocks } from './until.ts';
 import {
+  callerOf,
   commandWords,
   diskWords,
   errorWords,
@@ -18,6 +19,7 @@ import {
   portOf,
   portsOf,
   restartWords,
+  rolloutWords,
   sideOf,
 } from './commandArguments.ts';
 
@@ -102,6 +104,10 @@ export class TestWorld implements Api.World {
     return (await this.control('OWNER', key)) as Api.Address;
   }
 
+  async masters(): Promise<Api.Address[]> {
+    return (await this.control('MASTERS')) as Api.Address[];
+  }
+
   async replicasOf(master: Api.NodeRef): Promise<Api.Address[]> {
     const port = portOf(master);
     const { nodes } = await this.status();
@@ -177,6 +183,10 @@ export class TestWorld implements Api.World {
     return (await this.control('DISCONNECT', ...given(nodes).map(sideOf))) as number;
   }
 
+  async resetConnection(node: Api.NodeRef, client: Api.ClientRef): Promise<void> {
+    await this.control('DISCONNECT', portOf(node), callerOf(client));
+  }
+
   async forceError(command: string, error: string, options: Api.ErrorOptions = {}): Promise<void> {
     if (typeof error !== 'string') throw new TypeError('slotscope: the error must be a string');
     await this.control('ERROR', command, error, ...errorWords(options));
@@ -215,6 +225,26 @@ export class TestWorld implements Api.World {
     checkOptions(options, ['failover', 'downMs']);
     const how = options.failover === false ? ['NO-FAILOVER'] : [];
     await this.control('ROLLING-RESTART', ...given(options.downMs).map(inMs), ...how);
+  }
+
+  async stop(nodes: Api.Nodes): Promise<void> {
+    await this.control('STOP', portsOf(nodes));
+    await this.control('WAIT-EXIT', portsOf(nodes));
+  }
+
+  async deletePod(nodes: Api.Nodes): Promise<void> {
+    await this.control('DELETE-POD', portsOf(nodes));
+    await this.control('WAIT-EXIT', portsOf(nodes));
+  }
+
+  async drain(nodes: Api.Nodes, options: Api.RolloutOptions = {}): Promise<void> {
+    await this.control('DRAIN', portsOf(nodes), ...rolloutWords(options));
+    await this.control('WAIT-ROLLOUT', ...given(options.withinMs).map(inMs));
+  }
+
+  async rollout(options: Api.RolloutOptions = {}): Promise<void> {
+    await this.control('ROLLOUT', ...rolloutWords(options));
+    await this.control('WAIT-ROLLOUT', ...given(options.withinMs).map(inMs));
   }
 
   async command(

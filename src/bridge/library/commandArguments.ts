@@ -1,6 +1,9 @@
 /** Converts the arguments of the library's methods to control-command arguments. */
+import { DAY_MS } from '../../base/timeUnits.ts';
+import { callerName } from '../callerName.ts';
 import { checkOptions, directivesIn, isSet } from './checkOptions.ts';
 import type {
+  ClientRef,
   DiskFault,
   ErrorOptions,
   FailoverOptions,
@@ -8,6 +11,7 @@ import type {
   NodeRef,
   Nodes,
   RestartOptions,
+  RolloutOptions,
   Side,
 } from './slotscope.d.ts';
 
@@ -35,6 +39,24 @@ export function failoverWords(options: FailoverOptions): readonly Word[] {
   // A takeover implies force, as in Redis.
   if (options.takeover === true) return ['TAKEOVER'];
   return options.force === true ? ['FORCE'] : [];
+}
+
+export function rolloutWords(options: RolloutOptions): readonly Word[] {
+  checkOptions(options, ['failover', 'withinMs']);
+  const { failover, withinMs = 0 } = options;
+  // The limit is used only after the rollout has begun, which is too late to reject it.
+  if (!(typeof withinMs === 'number' && withinMs >= 0 && withinMs <= DAY_MS))
+    throw new TypeError(`slotscope: withinMs must be a number from 0 to ${DAY_MS}`);
+  return failover === true ? ['WITH', 'FAILOVER'] : [];
+}
+
+export function callerOf(client: ClientRef): string {
+  if (typeof client === 'string') return client;
+  const { localAddress, localPort } = client ?? {};
+  if (localAddress && localPort) return callerName(localAddress, localPort);
+  throw new TypeError(
+    'slotscope: a client must be a connected socket, or the addr that CLIENT INFO reports',
+  );
 }
 
 export function moveWords(keyOrSlot: Word, to: NodeRef, options: MoveOptions): readonly Word[] {

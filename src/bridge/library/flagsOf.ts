@@ -29,10 +29,14 @@ const FLAGS: Readonly<Record<string, string>> = {
   controlPort: '--control-port',
   ui: '--ui',
   config: '--config',
+  supervisor: '--supervisor',
+  volume: '--volume',
+  readiness: '--readiness',
+  supervision: '--supervision',
 };
 
 const COMMON =
-  'server config password sites siteLatencyMs seed port host cpu clock timers controlPort ui ownProcess'.split(
+  'server config password sites siteLatencyMs seed port host cpu clock timers controlPort ui ownProcess supervisor volume readiness supervision'.split(
     ' ',
   );
 const OPTIONS: Readonly<Record<Mode, readonly string[]>> = {

@@ -18,6 +18,23 @@ export interface WorldOptions {
    * Their own password is `sentinelPassword`.
    */
   readonly password?: string | undefined;
+  /**
+   * The supervisor that starts a node again after it has exited, with its own delays and back-off.
+   * `kill()` is then a crash, and `stop()` keeps a node down. Default: `none`.
+   */
+  readonly supervisor?: 'none' | 'kubernetes' | 'docker' | 'systemd' | undefined;
+  /**
+   * A `persistent` volume outlives its pod. An `ephemeral` one outlives a crash, but not
+   * `deletePod()` or a rollout. With `none`, every exit loses the files. Default: `persistent`.
+   */
+  readonly volume?: 'persistent' | 'ephemeral' | 'none' | undefined;
+  /**
+   * The probe that `rollout()` and `drain()` wait for: `ping` (answers PING), `sync` (is in sync),
+   * or a whole probe such as `sync every 2 s`. Default: `ping every 5 s`.
+   */
+  readonly readiness?: 'ping' | 'sync' | 'none' | (string & {}) | undefined;
+  /** Further settings of the supervisor, such as `pod-start 2 s; liveness ping`. See docs/restarts.md. */
+  readonly supervision?: string | undefined;
   /** Number of data centres to spread the nodes across, for the `SITE` command. Default: 1. */
   readonly sites?: number | undefined;
   /** Round-trip time between two sites, in ms. Default: 10. */
@@ -112,6 +129,14 @@ export type Nodes = NodeRef | readonly NodeRef[];
  */
 export type Side = NodeRef | 'others' | 'clients' | readonly (NodeRef | 'others' | 'clients')[];
 
+/**
+ * Identifies a client's connection, by its socket (such as `redis.stream` of ioredis) or by the
+ * `addr` that CLIENT INFO and CLIENT LIST report (such as `127.0.0.1:50000`).
+ */
+export type ClientRef =
+  | string
+  | { readonly localAddress?: string | undefined; readonly localPort?: number | undefined };
+
 export interface RestartOptions {
   /**
    * Deletes the node's files first, so it starts with no data and, in a cluster, with a new node
@@ -174,6 +199,13 @@ export interface RollingRestartOptions {
   readonly failover?: boolean | undefined;
   /** How long each node stays down. Default: 1000. */
   readonly downMs?: number | undefined;
+}
+
+export interface RolloutOptions {
+  /** Whether a preStop hook first hands a master's role to a replica. Default: false. */
+  readonly failover?: boolean | undefined;
+  /** The simulated time within which each pod must stop, and then become ready. Default: 600000. */
+  readonly withinMs?: number | undefined;
 }
 
 export interface UntilOptions {

@@ -71,6 +71,8 @@ export interface NodeInfo extends Address {
   slots: number;
   keys: number;
   clients: number;
+  /** The number of times that the supervisor has restarted the node in its current pod. */
+  restarts: number;
 }
 
 /** One Sentinel's view of one master. `sentinel` and `master` are ports. */
@@ -104,6 +106,16 @@ export interface Migration {
   to: number;
 }
 
+/** A rollout or a drain that is not done yet. */
+export interface Rollout {
+  state: 'running' | 'paused';
+  pods: number;
+  /** The number of pods that have been replaced and have become ready. */
+  replaced: number;
+  /** The ports of the nodes that must become ready before the rollout continues. */
+  waitsFor: number[];
+}
+
 export interface Status {
   /** Simulated time since the processes started. */
   timeMs: number;
@@ -118,5 +130,6 @@ export interface Status {
   beliefs: Belief[];
   faults: NetworkFault[];
   migrations: Migration[];
+  rollout: Rollout | null;
   latencyMs: number;
 }

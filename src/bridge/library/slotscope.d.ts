@@ -2,6 +2,7 @@
 /// <reference lib="esnext.disposable" />
 import type {
   AddNodeOptions,
+  ClientRef,
   ClusterOptions,
   DiskFault,
   ErrorOptions,
@@ -11,6 +12,7 @@ import type {
   Nodes,
   RestartOptions,
   RollingRestartOptions,
+  RolloutOptions,
   SentinelOptions,
   ServerOptions,
   Side,
@@ -90,6 +92,11 @@ export interface World extends AsyncDisposable {
    * While the key's slot is being migrated, the owner is the node that would serve the key.
    */
   ownerOf(key: string | Uint8Array): Promise<Address>;
+  /**
+   * Returns the running masters that clients are sent to, in the order of `nodes`: those that own
+   * slots, or those that the Sentinels announce. A dead, paused or replaced master is left out.
+   */
+  masters(): Promise<Address[]>;
   /** Returns the running nodes that replicate from `master`. */
   replicasOf(master: NodeRef): Promise<Address[]>;
   /** Returns the state of every node, and the active network faults. */
@@ -105,7 +112,10 @@ export interface World extends AsyncDisposable {
    */
   atRisk(): Promise<LostWrite[]>;
 
-  /** Kills the node, like `kill -9`. Its connections close, and its port refuses new ones. */
+  /**
+   * Kills the node, like `kill -9`. Its connections close, and its port refuses new ones until
+   * `restart()` or a supervisor starts it again.
+   */
   kill(nodes: Nodes): Promise<void>;
   /** Restarts the node. If it is running, it is killed first. */
   restart(nodes: Nodes, options?: RestartOptions): Promise<void>;
@@ -151,6 +161,11 @@ export interface World extends AsyncDisposable {
    */
   disconnect(nodes?: Nodes): Promise<number>;
   /**
+   * Resets one client's connection to the node with a TCP RST. The other connections stay open.
+   * Rejects if there is no such connection.
+   */
+  resetConnection(node: NodeRef, client: ClientRef): Promise<void>;
+  /**
    * Rejects the next matching command (such as `SET`, `CLUSTER SLOTS`, or `*` for any) with `error`
    * (such as `OOM command not allowed`), without executing it.
    */
@@ -183,6 +198,24 @@ export interface World extends AsyncDisposable {
   shutdown(nodes: Nodes): Promise<void>;
   /** Shuts down and restarts every running node in turn: replicas, masters, and then Sentinels. */
   rollingRestart(options?: RollingRestartOptions): Promise<void>;
+  /**
+   * Stops the nodes as their supervisor does, with SIGKILL after the grace period, and fast-forwards
+   * until they have exited. They stay down until `restart()`.
+   */
+  stop(nodes: Nodes): Promise<void>;
+  /**
+   * Deletes the nodes' pods, and fast-forwards until their processes have exited. Each new pod starts
+   * later on the same port. It requires the supervisor `kubernetes` or `docker`.
+   */
+  deletePod(nodes: Nodes): Promise<void>;
+  /** Replaces the pods on the nodes' machines in turn, in the same way as `rollout()`. */
+  drain(nodes: Nodes, options?: RolloutOptions): Promise<void>;
+  /**
+   * Replaces every pod as a StatefulSet does, from the last node to the first, and fast-forwards until
+   * the last pod is ready. If the rollout is stuck, it rejects with the nodes that are not ready,
+   * and the rollout keeps waiting for them.
+   */
+  rollout(options?: RolloutOptions): Promise<void>;
   /**
    * Sends one Redis command to a node on a new connection, logged in with the world's password. It
    * follows no redirection, and rejects if the reply is an error.

@@ -12,7 +12,7 @@ import { listedNodes } from '../control/statusData.ts';
 
 const REPLY_S = 60;
 /** The longest wait for one step of a procedure, such as a failover or a shutdown. */
-const STEP_S = 300;
+export const STEP_S = 300;
 
 export class Operator {
   readonly context: ControlContext;

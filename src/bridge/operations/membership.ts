@@ -1,5 +1,6 @@
 /** Adds nodes to a running deployment, and removes them. */
 import { newSentinel, newServer } from '../../formats/setup/newProcess.ts';
+import { isSupervised } from '../../formats/setup/supervisionOf.ts';
 import type { LiveWorld } from '../../host/live/LiveWorld.ts';
 import { isSentinel } from '../../protocol/deployment.ts';
 import { NODES_MAX } from '../../protocol/limits.ts';
@@ -115,6 +116,9 @@ export async function removeNode(operator: Operator, node: number): Promise<void
   else await requireReplaced(operator, node);
   const { state } = operator.statusOf(node);
   if (state === 'up' || state === 'paused') await operator.apply([{ type: 'node.kill', node }]);
+  // A supervisor would start the killed node again.
+  if (state !== 'off' && operator.context.act(({ setup }) => isSupervised(setup)))
+    await operator.apply([{ type: 'node.stop', node }]);
   operator.context.act((world) => world.removedNodes.add(node));
   const { id } = operator.cardOf(node);
   // Valkey spreads CLUSTER FORGET by gossip, so a node may have forgotten the ID already.

@@ -12,6 +12,8 @@ import type { DirectiveValidator } from '../../protocol/Directives.ts';
 import { badDirective } from '../../formats/validation/checkDirectives.ts';
 import { configureSentinels } from './configureSentinels.ts';
 import type { ServerName } from '../../protocol/servers/serverNames.ts';
+import type { SupervisionSetup } from '../../protocol/supervisor/Supervision.ts';
+import { withSupervisionOptions } from '../../formats/settings/withSupervision.ts';
 import { withServer } from '../../formats/setup/withServer.ts';
 
 export interface LiveOptions {
@@ -38,6 +40,7 @@ export interface LiveOptions {
   readonly seed: number;
   /** Configuration directives that apply to every node. */
   readonly config: Readonly<Record<string, string>>;
+  readonly supervision?: SupervisionSetup | undefined;
   readonly cpu: 'real' | 'free';
   readonly clock?: 'real' | 'manual';
   /** Wall clock (Unix epoch, µs) at virtual time 0. */
@@ -98,9 +101,9 @@ export function liveSetup(
   if (!checked.ok) return checked;
   const [bad] = checked.value.dropped;
   if (bad !== undefined) return fail(badDirective(bad));
-  return ok(
-    withSites(configureSentinels(checked.value.setup, options.sentinelPassword ?? null), options),
-  );
+  const { sentinelPassword = null, supervision = {} } = options;
+  const placed = withSites(configureSentinels(checked.value.setup, sentinelPassword), options);
+  return ok(withSupervisionOptions(placed, supervision));
 }
 
 function withSites(setup: RunSetup, { sites = 1, siteLatencyMs = 0 }: LiveOptions): RunSetup {

@@ -187,6 +187,11 @@ test.each([
   ],
   ['CUT 7000,7001,7002,7003,7004,7005 *', 'ERR no node is left on the other side'],
   ['LATENCY 5 * 7001', "ERR '*' (all others) can only be the second group"],
+  ['ROLLOUT NOW', 'ERR usage: ROLLOUT [WITH FAILOVER|PAUSE|RESUME]'],
+  ['ROLLOUT PAUSE', 'ERR no rollout is in progress'],
+  ['DRAIN', 'ERR usage: DRAIN port [WITH FAILOVER]'],
+  ['STOP', 'ERR usage: STOP port'],
+  ['DELETE-POD 7000', expect.stringContaining('ERR node A has no pod')],
   ['INFO server', 'ERR usage: INFO [LOG port [lines]]'],
   ['RESUME 7000', 'ERR node 7000 is up; only a paused node can be resumed'],
   ['POWERON 7000', 'ERR node 7000 is up; its host is already powered on'],
@@ -204,7 +209,7 @@ test.each([
   [
     'EXPLODE',
     "ERR unknown command 'EXPLODE'; valid commands: KILL, SIGTERM, RESTART, PAUSE, RESUME, POWEROFF, POWERON, CUT, " +
-      'CUT-ONE-WAY, REPLICA, DISK, CLOCK, NAME, SITE, HEAL, LATENCY, STATUS, INFO, LOG, SAVE-WORKLOAD, ERROR, DISCONNECT, FAILOVER, MOVE-SLOT, MOVE-KEY, REBALANCE, ADD-NODE, ADD-SENTINEL, REMOVE-NODE, SHUTDOWN, ROLLING-RESTART, SEND, ADVANCE, SETTLED, RESET, OWNER, MASTER, LOST, ATRISK, REPORT, LINK, SAVE-RUN, EXPLAIN, JSON, COMMANDS, PING',
+      'CUT-ONE-WAY, REPLICA, DISK, CLOCK, NAME, STOP, DELETE-POD, DRAIN, ROLLOUT, SITE, HEAL, LATENCY, STATUS, INFO, LOG, SAVE-WORKLOAD, ERROR, DISCONNECT, FAILOVER, MOVE-SLOT, MOVE-KEY, REBALANCE, ADD-NODE, ADD-SENTINEL, REMOVE-NODE, SHUTDOWN, ROLLING-RESTART, WAIT-EXIT, WAIT-ROLLOUT, SEND, ADVANCE, SETTLED, RESET, OWNER, MASTER, MASTERS, LOST, ATRISK, REPORT, LINK, SAVE-RUN, EXPLAIN, JSON, COMMANDS, PING',
   ],
 ])('%s is refused with a reason and changes nothing', (line, error) => {
   const control = new Control();
