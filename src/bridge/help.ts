@@ -38,7 +38,7 @@ Prints a \`ready\` line with the ports once they accept connections. Press Ctrl-
                               the supervisor that restarts a node after it has exited or crashed (none)
   --volume persistent|ephemeral|none
                               whether a node's files outlive its pod, only its container, or neither (persistent)
-  --readiness PROBE           the probe that a rollout waits for, such as sync or 'ping every 2 s' (ping every 5 s)
+  --readiness PROBE           the probe that a rollout waits for, such as sync or 'ping every 2 s' (ping)
   --supervision SETTINGS      further settings of the supervisor, such as 'pod-start 2 s; liveness ping'
   --cpu real|free             whether commands take CPU time as on a real machine, or no time
                               (real, or free with a manual clock)

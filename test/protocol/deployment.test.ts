@@ -10,7 +10,7 @@ import {
 
 describe('a deployment reports', () => {
   test('which of its processes are nodes', () => {
-    expect(PROCESS_KINDS).toEqual(['server', 'sentinel', 'clients', 'outside']);
+    expect(PROCESS_KINDS).toEqual(['server', 'sentinel', 'clients', 'outside', 'agent']);
     expect(NODE_KINDS).toEqual(['server', 'sentinel']);
   });
 

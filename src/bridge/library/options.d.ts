@@ -30,7 +30,7 @@ export interface WorldOptions {
   readonly volume?: 'persistent' | 'ephemeral' | 'none' | undefined;
   /**
    * The probe that `rollout()` and `drain()` wait for: `ping` (answers PING), `sync` (is in sync),
-   * or a whole probe such as `sync every 2 s`. Default: `ping every 5 s`.
+   * or a whole probe such as `sync every 2 s`. Default: `ping`.
    */
   readonly readiness?: 'ping' | 'sync' | 'none' | (string & {}) | undefined;
   /** Further settings of the supervisor, such as `pod-start 2 s; liveness ping`. See docs/restarts.md. */

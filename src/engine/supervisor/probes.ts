@@ -1,6 +1,6 @@
 /** Schedules a container's probes and acts on their results. Rules SU5 to SU7 in SPEC.md. */
 import { SECOND_US } from '../../base/timeUnits.ts';
-import { hasSlots, isSentinel } from '../../protocol/deployment.ts';
+import { hasSlots, holdsData } from '../../protocol/deployment.ts';
 import { PROBE_KINDS, type ProbeKind } from '../../protocol/supervisor/Supervision.ts';
 import { residentBytes } from '../commands/info/infoMemory.ts';
 import type { Container } from '../kernel/SupervisorState.ts';
@@ -48,12 +48,8 @@ export function onProbeDue(world: World, container: Container, kind: ProbeKind):
   setTimer(world, container, kind, world.nowUs + probe.periodMs * 1_000);
   if ((kind !== 'startup' && !hasPassedStartup) || hasTask(world, node, kind)) return;
   const process = processOf(world, container);
-  const server = hasSlots(world.shared.setup) ? 'clusterNode' : 'server';
-  const job = { probe, self: memberOf(world, process) };
-  startTask(world, node, {
-    is: kind,
-    with: { ...job, kind: isSentinel(process) ? 'sentinel' : server },
-  });
+  const target = { hasData: holdsData(process), isInCluster: hasSlots(world.shared.setup) };
+  startTask(world, node, { is: kind, with: { probe, self: memberOf(world, process), ...target } });
 }
 
 export function onProbeResult(

@@ -1,4 +1,4 @@
-/** Replaces pods one at a time. Rules SU12 and SU13 in SPEC.md. */
+/** Replaces pods one at a time. Rules SU12, SU13 and SU16 in SPEC.md. */
 import { EventKind } from '../kernel/EventKind.ts';
 import {
   openRollout,

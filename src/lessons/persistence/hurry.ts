@@ -86,7 +86,7 @@ export const HURRY: Lesson = {
     {
       again: ['8 kill A'],
       text: {
-        en: 'In production, Docker restarts A within 0.1 s, and does not ask you. Protect the data.',
+        en: 'In production, Docker restarts A by itself within 0.1 s. Protect the data.',
         zh: '生产环境中，Docker 会在 0.1 秒内自行重启 A。请保护好数据。',
       },
       actions: [

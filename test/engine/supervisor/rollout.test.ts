@@ -77,6 +77,16 @@ test('[SU13] a rollout by role takes the replicas, the masters and the Sentinels
   expect(stopped(run)).toEqual(['A/1', 'A/2', 'A', 'S1', 'S2', 'S3']);
 });
 
+test('[SU16] a rollout that waits for convergence pauses if a master cannot hand over its role', () => {
+  const run = new SupervisedRun('').do('kill C/1');
+  run.sandbox.apply({ type: 'rollout.start', failsOver: true, order: 'role', until: 'settled' });
+  while (run.times('fault.shutdown', 'A').length === 0) run.wait(1);
+  run.do('B/1> ACL SETUSER default -cluster|failover').finish();
+
+  expect(stopped(run)).toEqual(['A/1', 'B/1', 'A']);
+  expect(run.rollout).toMatchObject({ state: 'paused', failedHandover: run.node('B') });
+});
+
 const DETACHED = `${K8S}; volume ephemeral; pod-address ip; start-role replica; readiness sync every 1 s`;
 
 test('[SU14] only an operator attaches the pods that start without a master', () => {

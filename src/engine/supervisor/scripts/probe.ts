@@ -7,20 +7,22 @@ import { fieldsIn, NOWHERE, type Address, type Fields, type Script } from './Scr
 export interface ProbeJob {
   readonly probe: Probe;
   readonly self: Address;
-  readonly kind: 'server' | 'clusterNode' | 'sentinel';
+  readonly hasData: boolean;
+  readonly isInCluster: boolean;
 }
 
 type Ask = (...argv: readonly string[]) => Script<Answer>;
 
 /** @returns whether the probe passed */
-export function* runProbe({ probe: { check, timeoutMs }, self, kind }: ProbeJob): Script<boolean> {
+export function* runProbe({ probe, self, hasData, isInCluster }: ProbeJob): Script<boolean> {
+  const { check, timeoutMs } = probe;
   const ask: Ask = function* (...argv) {
     return yield { do: 'ask', to: self, argv, timeoutMs };
   };
   if (check === 'port') return (yield* ask()) !== undefined;
   if (check === 'reply') return (yield* ask('PING')) !== undefined;
   // A Sentinel has no data to sync, and only a cluster node has a cluster_state.
-  if (check === 'ping' || kind === 'sentinel' || (check === 'cluster' && kind === 'server'))
+  if (check === 'ping' || !hasData || (check === 'cluster' && !isInCluster))
     return isFine(yield* ask('PING'));
   switch (check) {
     case 'cluster':
@@ -28,7 +30,7 @@ export function* runProbe({ probe: { check, timeoutMs }, self, kind }: ProbeJob)
     case 'not-syncing':
       return isNotSyncing(fieldsIn(yield* ask('INFO', 'replication')));
     case 'sync':
-      return yield* isInSync(ask, kind === 'clusterNode');
+      return yield* isInSync(ask, isInCluster);
     default:
       return unreachable(check);
   }
@@ -46,12 +48,12 @@ function isNotSyncing(info: Fields): boolean {
   );
 }
 
-function* isInSync(ask: Ask, isClusterNode: boolean): Script<boolean> {
+function* isInSync(ask: Ask, isInCluster: boolean): Script<boolean> {
   const info = fieldsIn(yield* ask('INFO', 'persistence', 'replication'));
   const isMaster = info.get('role') === 'master';
   if (info.get('loading') !== '0' || !(isMaster || info.get('master_link_status') === 'up'))
     return false;
-  if (!isClusterNode) return true;
+  if (!isInCluster) return true;
   if (!(yield* isClusterOk(ask))) return false;
   // A node that has lost its nodes.conf is a master without slots, and holds no shard's data.
   return !isMaster || /myself.* connected \d/.test(textIn(yield* ask('CLUSTER', 'NODES')));
