@@ -31,6 +31,7 @@ import {
   startRollout,
   stopProcess,
   whyNotDeletePod,
+  whyNotDrain,
   whyNotSetPaused,
 } from '../supervisor/supervisorInputs.ts';
 import { addFault, healFault } from '../network/faults.ts';
@@ -200,6 +201,7 @@ function factsOf(input: NodeChange): TraceEvent['facts'] {
 function whyNot(world: World, process: Process, input: NodeChange): string | null {
   if (input.type === 'disk.tear') return lacksFile(world, process, 'aof');
   if (input.type === 'disk.spoil') return lacksFile(world, process, input.file);
+  if (input.type === 'host.drain') return whyNotDrain(world, input);
   if (input.type === 'pod.delete') return whyNotDeletePod(world, process);
   if (input.type !== 'node.restart') return null;
   const read = readStartArguments(input.directives ?? '', world.shared.setup.server);

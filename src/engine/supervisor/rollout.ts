@@ -27,13 +27,16 @@ const EVERY_SLOT = { has: (): boolean => true };
 
 export type RolloutPlan = Pick<Rollout, 'kind' | 'failsOver' | 'awaitsSettled' | 'downUs'>;
 
-/** @param pods the ordinals, in the order in which they are replaced */
+/**
+ * A drain joins a running drain. Otherwise the new rollout takes the place of the open one.
+ *
+ * @param pods the ordinals, in the order in which they are replaced
+ */
 export function beginRollout(world: World, plan: RolloutPlan, pods: readonly number[]): void {
   const supervisor = supervisorOf(world);
   const { nowUs, cause } = world;
   const open = openRollout(world);
-  const isSameDrain = open?.kind === 'drain' && plan.kind === 'drain';
-  if (isSameDrain && open.failsOver === plan.failsOver) {
+  if (open?.state === 'running' && plan.kind === 'drain') {
     const waiting = open.steps.filter(({ phase }) => phase !== 'done').map(({ pod }) => pod);
     open.steps.push(
       ...pods.filter((pod) => !waiting.includes(pod)).map((pod) => stepOf(world, pod)),
@@ -84,7 +87,13 @@ export function advanceRollout(world: World): void {
 
 /** @returns whether the step is done */
 function advance(world: World, rollout: Rollout, step: Step): boolean {
-  if (step.phase === 'replacing') return finishIfReady(world, rollout, step);
+  if (step.phase === 'replacing') {
+    // `stop` cancels the replacement of a terminating pod, so the step must begin again.
+    const isReplaced = (node: number): boolean => containerOf(world, node).afterExit === 'replace';
+    if (step.stoppedAtUs >= 0 || step.nodes.some(isReplaced))
+      return finishIfReady(world, rollout, step);
+    step.phase = 'pending';
+  }
   if (step.phase === 'handingOver') {
     // The script ends without a result if its process dies.
     if (step.nodes.some((node) => hasTask(world, node, 'handOver'))) return false;

@@ -56,6 +56,14 @@ export function deletePodOf(world: World, { index }: Process): void {
   deletePod(world, (currentContainers(world)[index] as Container).pod);
 }
 
+export function whyNotDrain(world: World, { failsOver }: FaultInput<'host.drain'>): string | null {
+  const open = openRollout(world);
+  if (open?.state !== 'running') return null;
+  if (open.kind !== 'drain') return 'a rolling restart is in progress; wait for it or pause it';
+  if (open.failsOver === failsOver) return null;
+  return `a drain ${failsOver ? 'without' : 'with'} failover is in progress`;
+}
+
 export function drain(world: World, { host }: Process, input: FaultInput<'host.drain'>): void {
   const here = currentContainers(world).filter((one) => processOf(world, one).host === host);
   const { failsOver } = input;

@@ -1,6 +1,9 @@
 import { expect, test } from 'vitest';
 import { engineApi } from '../../../src/engine/engineApi.ts';
-import { finish } from '../../../src/analysis/Sandbox.ts';
+import { finish, Sandbox } from '../../../src/analysis/Sandbox.ts';
+import { unflattenState } from '../../../src/base/flatState.ts';
+import { sliceArray } from '../../../src/base/stateCopy.ts';
+import type { World } from '../../../src/engine/index.ts';
 import { SERVER_NAMES } from '../../../src/protocol/servers/serverNames.ts';
 import { SupervisedRun } from '../../support/supervisedRun.ts';
 
@@ -71,6 +74,19 @@ test('[SU13] a drain replaces only the named machines, one pod at a time', () =>
   expect(run.masters).toContain('A/1');
 });
 
+test('[SU12] a pod that is stopped while it terminates is replaced after its restart', () => {
+  const run = new SupervisedRun(K8S).do('rolling restart').wait(0.001).do('stop C/1').wait(10);
+  expect(run.events('pod.removed')).toEqual([]);
+
+  expect(run.do('restart C/1').finish().events('pod.removed')).toHaveLength(6);
+});
+
+test('[SU13] a drain does not cancel a rolling restart', () => {
+  const run = new SupervisedRun(K8S).do('rolling restart');
+
+  expect(() => run.do('drain A')).toThrow('a rolling restart is in progress');
+});
+
 test('[SU13] a rollout by role takes the replicas, the masters and the Sentinels in turn', () => {
   const run = new SupervisedRun('mode sentinel').do('rolling restart by role').finish();
 
@@ -109,7 +125,7 @@ test('[SU15] an operator joins a cluster node that has lost its nodes.conf', () 
 });
 
 test.each(['cluster', 'sentinel'])(
-  'in %s mode, a copy that is taken in the middle of any script continues like the original',
+  'in %s mode, a checkpoint from the middle of any script continues like the original',
   (mode) => {
     const settings = `mode ${mode}; ${K8S}; volume ephemeral; operator-interval 1 s; liveness ping every 500 ms; readiness sync every 500 ms; pod-start 1 s`;
     const straight = new SupervisedRun(settings).do('rolling restart with failover').wait(30);
@@ -117,8 +133,10 @@ test.each(['cluster', 'sentinel'])(
     let copiedScripts = 0;
     while (copy.nowUs < straight.sandbox.nowUs) {
       finish(copy.runTo(copy.nowUs + 125_000));
-      copy = copy.fork();
-      copiedScripts += (copy.world as typeof straight.world).supervisor?.tasks.size ?? 0;
+      const flat = engineApi.flattenWorld(copy.world, sliceArray);
+      const stored = unflattenState(flat, sliceArray) as World;
+      copy = Sandbox.ofWorld(engineApi, stored);
+      copiedScripts += (copy.world as World).supervisor?.tasks.size ?? 0;
     }
 
     expect(copiedScripts).toBeGreaterThan(5);

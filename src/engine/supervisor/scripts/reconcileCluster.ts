@@ -41,20 +41,28 @@ export function* reconcileCluster(pods: readonly ClusterPod[]): Script<boolean> 
   for (const { pod } of strangers)
     yield* ask(pod, 'CLUSTER', 'MEET', member.pod.host, String(member.pod.port));
   if (strangers.length > 0) yield* sleep(GOSSIP_MS);
-  const empty = seen.filter(({ myself }) => myself.flags.includes('master') && !myself.hasSlots);
-  for (const { pod } of empty) {
-    const master = seen.find((one) => one.pod.shard === pod.shard && one.myself.hasSlots);
-    if (master !== undefined) yield* ask(pod, 'CLUSTER', 'REPLICATE', master.myself.id);
-  }
+  const attached = yield* attachEmptyMasters(seen);
   const gone = member.lines.filter(
     ({ id, flags, hasSlots }) =>
       !hasSlots && flags.includes('fail') && seen.every(({ myself }) => myself.id !== id),
   );
   // While a pod is down, its ID cannot be told from one that is gone for good.
-  const areAllSeen = seen.length === pods.length && strangers.length + empty.length > 0;
+  const areAllSeen = seen.length === pods.length && strangers.length + attached > 0;
   for (const { id } of areAllSeen ? gone : [])
     for (const { pod } of seen) yield* ask(pod, 'CLUSTER', 'FORGET', id);
-  return strangers.length + empty.length === 0;
+  return strangers.length + attached === 0;
+}
+
+/** @returns the number of masters without slots whose shard has a master to replicate from */
+function* attachEmptyMasters(seen: readonly Seen[]): Script<number> {
+  let attached = 0;
+  for (const { pod, myself } of seen) {
+    const master = seen.find((one) => one.pod.shard === pod.shard && one.myself.hasSlots);
+    if (!myself.flags.includes('master') || myself.hasSlots || master === undefined) continue;
+    yield* ask(pod, 'CLUSTER', 'REPLICATE', master.myself.id);
+    attached++;
+  }
+  return attached;
 }
 
 function nodeLineOf(line: string): NodeLine {
