@@ -6,12 +6,12 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { ensurePageIsBuilt } from './buildPage.mjs';
 import { bundlePackage } from './bundleNode.mjs';
-import { compressScripts } from './compressScripts.mjs';
+import { compressAssets } from './compressAssets.mjs';
 import { ROOT } from './run.mjs';
 
 // Skip the build if the development dependencies are not installed.
 if (existsSync(join(ROOT, 'node_modules/vite'))) {
   if (!(await ensurePageIsBuilt())) process.exit(1);
-  compressScripts(join(ROOT, 'dist/assets'));
+  compressAssets(join(ROOT, 'dist/assets'));
   await bundlePackage();
 }

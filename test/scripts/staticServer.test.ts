@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { brotliDecompressSync, gunzipSync } from 'node:zlib';
 import { afterAll, expect, test } from 'vitest';
-import { compressScripts } from '../../scripts/compressScripts.mjs';
+import { compressAssets } from '../../scripts/compressAssets.mjs';
 import { startStaticServer } from '../../scripts/staticServer.mjs';
 
 const folder = mkdtempSync(join(tmpdir(), 'slotscope-'));
@@ -44,12 +44,12 @@ test('text is compressed with an encoding that the browser accepts', async () =>
   expect(brotli.body.length).toBeLessThan(TEXT.length / 10);
 });
 
-test('a script that is stored only as a gzip copy is served to every browser', async () => {
-  writeFileSync(join(folder, 'packed.js'), TEXT);
-  compressScripts(folder);
-  rmSync(join(folder, 'packed.js'));
+test.each(['packed.js', 'packed.css'])('%s is served from its gzip copy alone', async (name) => {
+  writeFileSync(join(folder, name), TEXT);
+  compressAssets(folder);
+  rmSync(join(folder, name));
   const server = await startStaticServer({ folder });
-  const url = `${server.url}packed.js`;
+  const url = `${server.url}${name}`;
   const [gzip, plain] = [await get(url, 'gzip, deflate, br'), await get(url, 'identity')];
   await server.close();
 

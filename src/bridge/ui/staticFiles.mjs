@@ -9,10 +9,13 @@ import { constants, createBrotliCompress, createGunzip, createGzip } from 'node:
 
 /**
  * `isGzipped` means that `path` is a gzip copy of the file, which is how the npm package stores the
- * page's scripts.
+ * page's scripts and style sheets.
  *
  * @typedef {{ path: string, size: number, type: string, isGzipped: boolean }} StaticFile
  */
+
+/** Matches the files that the npm package stores only as gzip copies. */
+export const GZIPPED = /\.(?:js|css)$/;
 
 /** The content types of the files in a build. Any other file is served as binary data. */
 const TYPES = /** @type {Record<string, string>} */ ({
@@ -40,7 +43,7 @@ export function findFile(folder, path) {
   const wanted = join(root, path.endsWith('/') || path === '' ? `${path}index.html` : path);
   if (!wanted.startsWith(root)) return undefined;
   const type = TYPES[extname(wanted)] ?? 'application/octet-stream';
-  for (const stored of extname(wanted) === '.js' ? [wanted, `${wanted}.gz`] : [wanted]) {
+  for (const stored of GZIPPED.test(wanted) ? [wanted, `${wanted}.gz`] : [wanted]) {
     const stats = statSync(stored, { throwIfNoEntry: false });
     if (stats?.isFile())
       return { path: stored, size: stats.size, type, isGzipped: stored !== wanted };
