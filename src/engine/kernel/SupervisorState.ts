@@ -53,6 +53,7 @@ export interface Container {
   /** The number of consecutive failures of each probe. */
   failures: Record<ProbeKind, number>;
   lastEnd: ContainerView['lastEnd'];
+  lastExit: ContainerView['lastExit'];
   /** Whether the start-up script must run before the next start. */
   needsRole: boolean;
   /** The master that the start-up script wrote into the configuration, by the master's name. */

@@ -75,7 +75,7 @@ function wipedReplicas(world: World, masters: readonly NodeIndex[]): Hazard | nu
 }
 
 /** A promoted replica is excluded by its second replication ID, because it got its data by a sync. */
-function hasRestartedEmpty(world: World, server: ServerState): boolean {
+export function hasRestartedEmpty(world: World, server: ServerState): boolean {
   const { process, persistence, replication } = server;
   return (
     (world.processes[process]?.incarnation ?? 0) > 1 &&

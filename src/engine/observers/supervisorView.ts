@@ -1,25 +1,42 @@
 /** Describes the supervisor's containers and rollouts, and whether it still has work to do. */
+import { holdsData } from '../../protocol/deployment.ts';
 import type {
+  ContainerView,
   SupervisorActivity,
   SupervisorView,
 } from '../../protocol/supervisor/SupervisorView.ts';
 import { openRollout, type Container, type Rollout } from '../kernel/SupervisorState.ts';
 import type { World } from '../kernel/World.ts';
+import { hasRestartedEmpty } from './hazards.ts';
 
 /** @returns undefined in a run that has had neither a supervisor nor a rollout */
-export function supervisorView({ supervisor }: World): SupervisorView | undefined {
+export function supervisorView(world: World): SupervisorView | undefined {
+  const { supervisor } = world;
   if (supervisor === undefined) return undefined;
   return {
-    containers: supervisor.containers.map(
-      ({ node, options, pod, phase, isReady, restarts, startAtUs, lastEnd }) => {
-        const stated = {
-          supervisor: options.supervisor,
-          memoryLimitBytes: options.memoryLimitBytes,
-        };
-        return { node, ...stated, pod, phase, isReady, restarts, startAtUs, lastEnd };
-      },
-    ),
+    containers: supervisor.containers.map((container) => containerView(world, container)),
     rollouts: supervisor.rollouts.map(rolloutView),
+  };
+}
+
+function containerView(world: World, container: Container): ContainerView {
+  const { node, options, pod, phase, isReady, restarts, startAtUs, lastEnd, lastExit } = container;
+  const server = world.servers[node];
+  const isLoadedMaster = server && holdsData(server) && !server.isReplica && !server.isLoading;
+  return {
+    node,
+    pod,
+    phase,
+    isReady,
+    restarts,
+    startAtUs,
+    lastEnd,
+    lastExit,
+    supervisor: options.supervisor,
+    memoryLimitBytes: options.memoryLimitBytes,
+    startedAtUs: container.startedUs,
+    hasLostFiles: container.hasLostFiles,
+    ...(isLoadedMaster && hasRestartedEmpty(world, server) && { isEmptyMaster: true }),
   };
 }
 

@@ -66,6 +66,7 @@ function createContainer(world: World, process: Process, pod: number): Container
     isReady: state === 'running',
     failures: { startup: 0, liveness: 0, readiness: 0 },
     lastEnd: null,
+    lastExit: null,
     needsRole: false,
     chosenMasters: null,
   };

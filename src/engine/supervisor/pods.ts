@@ -47,6 +47,7 @@ export function replaceIfEnded(world: World, pod: number): void {
     container.afterExit = 'restart';
     container.podCreatedUs = world.nowUs;
     container.restarts = 0;
+    container.lastExit = null;
     container.backOffUs = -1;
     const files = container.hasLostFiles ? 'lost' : 'kept';
     world.cause = emit(world, container.node, 'pod.removed', { files });

@@ -1,6 +1,7 @@
 /** Reacts to the start or the exit of a process, whatever caused it. Rule SU1 in SPEC.md. */
 import { nextBelow, randomStream } from '../../base/random.ts';
-import { HOUR_US } from '../../base/timeUnits.ts';
+import { HOUR_US, SECOND_US } from '../../base/timeUnits.ts';
+import type { ProcessExit } from '../../protocol/supervisor/SupervisorView.ts';
 import { noteNetChange } from '../cluster/socketless/unanswered.ts';
 import { hostOf } from '../kernel/Host.ts';
 import type { Container } from '../kernel/SupervisorState.ts';
@@ -14,6 +15,9 @@ import { dropFiles, replaceIfEnded } from './pods.ts';
 import { beginProbes } from './probes.ts';
 import { supervisorOf } from './tasks.ts';
 import { terminate } from './terminate.ts';
+
+/** An exit after a longer run does not count as a repetition, as in the kubelet's back-off. */
+const SHORT_RUN_US = 600 * SECOND_US;
 
 export function review(world: World, container: Container): void {
   const process = processOf(world, container);
@@ -51,18 +55,29 @@ function onRunning(world: World, container: Container): void {
   else terminate(world, container);
 }
 
+function exitOf({ nowUs }: World, { lastEnd, lastExit, startedUs }: Container): ProcessExit {
+  const reason = lastEnd !== null && lastEnd.atUs >= startedUs ? lastEnd.reason : null;
+  const isRepeated = lastExit?.reason === reason && nowUs - startedUs < SHORT_RUN_US;
+  return { reason, repeats: isRepeated ? lastExit.repeats + 1 : 1, isFinal: false };
+}
+
 function onExit(world: World, container: Container): void {
   const { node, options, afterExit } = container;
   world.cause = world.faultSeq[node] ?? -1;
   enterPhase(world, container, 'stopped');
   dropFiles(world, container, (volume) => volume === 'none');
+  const exit = exitOf(world, container);
+  container.lastExit = afterExit === 'restart' ? exit : null;
   if (afterExit !== 'restart') return replaceIfEnded(world, container.pod);
   const isWanted =
     options.restart === 'always' ||
     (options.restart === 'on-failure' && !container.hasExitedCleanly);
   if (!isWanted || !hostOf(world, processOf(world, container)).isUp) return;
   const delayUs = nextRestartUs(world, container);
-  if (delayUs === null) return void emit(world, node, 'supervisor.gaveUp');
+  if (delayUs === null) {
+    container.lastExit = { ...exit, isFinal: true };
+    return void emit(world, node, 'supervisor.gaveUp');
+  }
   container.restarts++;
   world.cause = emit(world, node, 'supervisor.backOff', { delayMs: Math.round(delayUs / 1_000) });
   scheduleStart(world, container, delayUs);

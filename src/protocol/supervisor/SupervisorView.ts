@@ -13,6 +13,15 @@ export type ContainerPhase =
   /** The process is down, and the supervisor will not start it. */
   | 'stopped';
 
+export interface ProcessExit {
+  /** Null if a fault ended the process, or if it exited by itself. */
+  readonly reason: EndReason | null;
+  /** The number of consecutive exits for this reason, with only short runs between them. */
+  readonly repeats: number;
+  /** Whether systemd has reached its start limit, and leaves the process down. */
+  readonly isFinal: boolean;
+}
+
 export interface ContainerView {
   readonly node: NodeIndex;
   readonly supervisor: SupervisorName;
@@ -26,6 +35,14 @@ export interface ContainerView {
   readonly restarts: number;
   /** The time of the next start in the phase `waiting`, and otherwise -1. */
   readonly startAtUs: number;
+  /** The time of the last start, or -1 before the first one. */
+  readonly startedAtUs: number;
+  /** The pod's last exit, unless a stop or the pod's deletion caused it. */
+  readonly lastExit: ProcessExit | null;
+  /** Whether the process is down and its data files are gone. */
+  readonly hasLostFiles: boolean;
+  /** Present if the process is a master that was restarted and loaded no data. */
+  readonly isEmptyMaster?: true;
   /** The last time that a probe, the memory limit or the grace period ended the process. */
   readonly lastEnd: { readonly reason: EndReason; readonly atUs: number } | null;
 }
