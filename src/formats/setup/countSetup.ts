@@ -4,12 +4,20 @@
  */
 import type { CountedSetup, TopologySetup } from '../../protocol/CountedSetup.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
+import type { SupervisionSetup } from '../../protocol/supervisor/Supervision.ts';
 import { holdsData, hasSlots } from '../../protocol/deployment.ts';
 import { countSentinels } from './sentinelProcesses.ts';
 
 export function countSetup(setup: RunSetup): CountedSetup {
   const { hosts: _hosts, processes: _processes, shards: _shards, live: _live, ...common } = setup;
-  return { ...common, topology: topologyOf(setup) };
+  const supervision = statedSupervision(setup);
+  return { ...common, topology: topologyOf(setup), ...(supervision && { supervision }) };
+}
+
+/** The supervision options of the first server, which stands for all nodes. */
+function statedSupervision({ processes, supervision }: RunSetup): SupervisionSetup | undefined {
+  const own = processes.find(holdsData)?.supervision;
+  return own === undefined ? supervision : { ...supervision, ...own };
 }
 
 /** Approximates a non-uniform setup with node counts, taking its first shard as representative. */

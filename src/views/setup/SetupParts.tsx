@@ -5,6 +5,7 @@ import type { parseReplay } from '../../formats/replay/parseReplay.ts';
 import type { Gathered } from '../../formats/texts/gather.ts';
 import { Fold } from '../../ui/Fold.tsx';
 import { LIBRARY_NAMES } from '../labels/libraryNames.ts';
+import { Choice } from './Choice.tsx';
 import { ConfigField, ConfigFields } from './ConfigFields.tsx';
 import { TIMEOUT_ROW } from './configRows.ts';
 import { ReplayField } from './ReplayField.tsx';
@@ -17,6 +18,7 @@ import { NETWORK_ROWS, START_ROWS, WORKLOAD_ROWS } from './setupRows.ts';
 import { DeploymentChoice } from './DeploymentChoice.tsx';
 import { ImportedDeployment } from './ImportedDeployment.tsx';
 import { ServerField } from './ServerField.tsx';
+import { SupervisorFields } from './SupervisorFields.tsx';
 
 const MACHINES: readonly MachineName[] = ['typical', 'recorded', 'contended', 'free'];
 
@@ -75,6 +77,10 @@ export function SetupParts(props: SetupPartsProps) {
           onChange={setConfig}
         />
       </Fold>
+      <SupervisorFields
+        stated={form.supervision}
+        onChange={(supervision) => onChange({ supervision })}
+      />
       <Fold title={t('setup.network')} note={networkNote(form, t)}>
         <NumberRows rows={NETWORK_ROWS} form={form} onChange={onChange} />
         <Machine form={form} onChange={onChange} />
@@ -174,19 +180,12 @@ function Start({ form, onChange }: PartProps) {
 function Machine({ form, onChange }: PartProps) {
   const t = useT();
   return (
-    <label className={styles.choice}>
-      {t('setup.machine')}
-      <select
-        value={form.machine}
-        onChange={(event) => onChange({ machine: event.target.value as MachineName })}
-      >
-        {MACHINES.map((machine) => (
-          <option key={machine} value={machine}>
-            {t(`setup.machine_${machine}`)}
-          </option>
-        ))}
-      </select>
-    </label>
+    <Choice
+      label={t('setup.machine')}
+      value={form.machine}
+      options={MACHINES.map((one) => [one, t(`setup.machine_${one}`)])}
+      onChange={(machine) => onChange({ machine })}
+    />
   );
 }
 

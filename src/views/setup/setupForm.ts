@@ -18,6 +18,7 @@ import { MONITOR_DEFAULTS, monitorsOf, type Layout } from '../../formats/texts/t
 import { runOfLayout } from '../../formats/texts/twin/runOfLayout.ts';
 import type { TwinRun } from '../../formats/texts/twin/TwinRun.ts';
 import type { Mode } from '../../protocol/deployment.ts';
+import type { SupervisionSetup } from '../../protocol/supervisor/Supervision.ts';
 import { defaultsOn } from './configRows.ts';
 import { topologyRows, type NumberName, type NumberRow } from './setupRows.ts';
 import { withServer } from '../../formats/setup/withServer.ts';
@@ -49,6 +50,8 @@ export interface SetupForm {
   /** The client library to imitate, or null for the generic client. */
   readonly library: ClientLibrary | null;
   readonly replay: readonly ReplayCommand[] | null;
+  /** All stated options of the supervisor, including those that have no field. */
+  readonly supervision: SupervisionSetup | undefined;
 }
 
 /**
@@ -106,6 +109,7 @@ export function formOf(setup: CountedSetup): SetupForm {
     fixedAddress: workload.fixedAddress === true,
     library: workload.library ?? null,
     replay: workload.replay,
+    supervision: setup.supervision,
   };
 }
 
@@ -158,6 +162,7 @@ export function setupOf(form: SetupForm): CountedSetup {
     machine: form.machine,
     workload: workloadOf(form),
     ...(canSettle(form) && !form.isCold && { settled: true }),
+    ...(form.supervision && { supervision: form.supervision }),
   };
 }
 
