@@ -7,7 +7,7 @@ import { requestOrNotify, setSpeed, togglePlaying } from '../store/actions.ts';
 import type { NodeSummary } from '../protocol/Summary.ts';
 import { SCENARIO_GROUPS } from '../scenarios/scenarioGroups.ts';
 import { chooseRunFile } from '../files/openJson.ts';
-import { FAULT_ACTIONS, FAULT_ACTION_SPECS } from '../store/faultActions.ts';
+import { FAULT_ACTIONS, FAULT_ACTION_SPECS, needsSelection } from '../store/faultActions.ts';
 import {
   canOpenStart,
   layoutStore,
@@ -89,9 +89,8 @@ function faultCommands(t: T): readonly Command[] {
     ...FAULT_ACTIONS.map((action) => {
       const plan = planFault(action);
       const label = t(`fault.name_${action}`);
-      // The heal command applies to all network links and has no target. Other commands name their
-      // target node, because "Pause" alone could mean pausing the simulation.
-      const target = action === 'heal' ? undefined : selectionName(t);
+      // A command names its target node, because "Pause" alone could mean pausing the simulation.
+      const target = needsSelection(action) ? selectionName(t) : undefined;
       return {
         name: target === undefined ? label : `${label}: ${target}`,
         keys: FAULT_ACTION_SPECS[action].keys,

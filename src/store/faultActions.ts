@@ -3,6 +3,7 @@
  * menu, the keyboard shortcuts and the command palette all use this data. The faults are defined in
  * `protocol/faults/faults.table.ts`. An action that would have no effect carries a reason code.
  */
+import { hasPods } from '../formats/setup/supervisionOf.ts';
 import { ProcessState } from '../protocol/Frame.ts';
 import {
   FAULT_ROWS,
@@ -18,6 +19,7 @@ import {
   type NodeState,
   type FaultActionRow,
 } from '../protocol/faults/FaultRow.ts';
+import type { SupervisorView } from '../protocol/supervisor/SupervisorView.ts';
 import type { LinkFault, NodeFault, NodeIndex, WorldInput } from '../protocol/WorldInput.ts';
 
 interface FaultActionSpec extends FaultActionRow {
@@ -36,8 +38,18 @@ export const FAULT_ACTIONS = Object.keys(FAULT_ACTION_SPECS) as readonly FaultAc
 
 /** The distinct keyboard shortcuts, in the format that `Kbd` displays. */
 export const FAULT_KEYS = [
-  ...new Set(FAULT_ACTIONS.map((action) => FAULT_ACTION_SPECS[action].keys)),
+  ...new Set(FAULT_ACTIONS.flatMap((action) => FAULT_ACTION_SPECS[action].keys ?? [])),
 ];
+
+/** The actions that apply to the whole deployment, whichever nodes are selected. */
+export const ROLLOUT_ACTIONS = FAULT_ACTIONS.filter((action) =>
+  FAULT_ACTION_SPECS[action].type.startsWith('rollout.'),
+);
+
+/** Whether an action applies to the selected nodes. */
+export function needsSelection(action: FaultAction): boolean {
+  return action !== 'heal' && !ROLLOUT_ACTIONS.includes(action);
+}
 
 export type WhyNot =
   | 'nothingSelected'
@@ -50,6 +62,9 @@ export type WhyNot =
   | 'inForce'
   | 'notInForce'
   | 'everyone'
+  | 'noPod'
+  | 'noRollout'
+  | 'rolloutNotPaused'
   | 'nothingToHeal';
 
 export interface FaultContext {
@@ -58,6 +73,7 @@ export interface FaultContext {
   readonly states: readonly number[];
   readonly faults: readonly LinkFault[];
   readonly nodeFaults: readonly NodeFault[];
+  readonly supervisor?: SupervisorView | undefined;
 }
 
 export type FaultPlan =
@@ -66,8 +82,13 @@ export type FaultPlan =
 
 export function decideFault(action: FaultAction, context: FaultContext): FaultPlan {
   if (action === 'heal') return heal(context.faults);
-  const { group, states } = context;
-  if (group.length === 0) return no('nothingSelected');
+  if (ROLLOUT_ACTIONS.includes(action)) return decideRollout(action, context);
+  const { states, supervisor } = context;
+  if (context.group.length === 0) return no('nothingSelected');
+  const isInPod = (node: NodeIndex): boolean =>
+    hasPods(supervisor?.containers[node]?.supervisor ?? 'none');
+  const group = action === 'deletePod' ? context.group.filter(isInPod) : context.group;
+  if (group.length === 0) return no('noPod');
   const { type, needs = FAULT_ROWS[type].needs } = FAULT_ACTION_SPECS[action];
   if (needs === undefined) {
     const others = states.map((_, node) => node).filter((node) => !group.includes(node));
@@ -79,6 +100,13 @@ export function decideFault(action: FaultAction, context: FaultContext): FaultPl
   const left = able.filter((node) => hasEffect(type, node, context.nodeFaults));
   if (left.length > 0) return yes(left.map((node) => input(action, { node })));
   return no(FAULT_ROWS[type].lasts === undefined ? 'notInForce' : 'inForce');
+}
+
+function decideRollout(action: FaultAction, { supervisor }: FaultContext): FaultPlan {
+  const state = supervisor?.rollouts.at(-1)?.state;
+  if (action === 'pauseRollout' && state !== 'running') return no('noRollout');
+  if (action === 'resumeRollout' && state !== 'paused') return no('rolloutNotPaused');
+  return yes([input(action, {})]);
 }
 
 function isUndoing(action: FaultAction): boolean {
@@ -103,7 +131,7 @@ export function actionOfKey(keys: string, context: FaultContext): FaultAction {
  */
 export function isWorthShowing(action: FaultAction, context: FaultContext): boolean {
   const { keys, toolbar } = FAULT_ACTION_SPECS[action];
-  if (actionOfKey(keys, context) !== action) return false;
+  if (keys !== undefined && actionOfKey(keys, context) !== action) return false;
   return toolbar !== undefined || !isUndoing(action) || decideFault(action, context).canAct;
 }
 

@@ -19,14 +19,19 @@ import { targetsOf, selectionStore } from './selection.ts';
 export function faultContext(
   group: readonly NodeIndex[] = selectionStore.getState().group,
 ): FaultContext {
-  const { faults = [], nodeFaults = [], nodes = [] } = runStore.getState().summary ?? {};
+  const {
+    faults = [],
+    nodeFaults = [],
+    nodes = [],
+    supervisor,
+  } = runStore.getState().summary ?? {};
   const frame = frames.latest?.nodes;
   const states = nodes.map((_, node) =>
     frame !== undefined && (node + 1) * NodeField.size <= frame.length
       ? readFacts(frame, node).state
       : ProcessState.up,
   );
-  return { group, states, faults, nodeFaults };
+  return { group, states, faults, nodeFaults, supervisor };
 }
 
 /** Returns the fault context for the nodes that a keyboard shortcut currently targets. */
@@ -36,7 +41,7 @@ export function contextOfKey(keys: string): FaultContext {
 
 export function planFault(
   action: FaultAction,
-  group: readonly NodeIndex[] = contextOfKey(FAULT_ACTION_SPECS[action].keys).group,
+  group: readonly NodeIndex[] = contextOfKey(FAULT_ACTION_SPECS[action].keys ?? '').group,
 ): FaultPlan {
   return decideFault(action, faultContext(group));
 }

@@ -6,7 +6,7 @@ import { Kbd } from './Kbd.tsx';
 
 export interface CommandRow {
   readonly name: string;
-  readonly keys?: string;
+  readonly keys?: string | undefined;
   /** Why the command is disabled. */
   readonly whyNot?: string | null;
   /**

@@ -54,7 +54,7 @@ export function DropMenu({
 interface DropItemProps {
   readonly onSelect: () => void;
   readonly children: ReactNode;
-  readonly keys?: string;
+  readonly keys?: string | undefined;
   readonly note?: string;
   /** A line below the label that says what the item does. */
   readonly description?: string;

@@ -34,7 +34,7 @@ export function PointMenu({ children, items }: PointMenuProps) {
 interface PointItemProps {
   readonly onSelect: () => void;
   readonly children: ReactNode;
-  readonly keys?: string;
+  readonly keys?: string | undefined;
   /** ID of the element to focus afterwards. */
   readonly leadsTo?: string;
   /** Why the item is disabled. It stays in the menu and shows this reason. */

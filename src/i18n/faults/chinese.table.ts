@@ -219,21 +219,43 @@ export const CHINESE_FAULTS: FaultWords = {
   'node.stop': {
     event: '{{node}} 被停止，不再自动重启',
     mark: '停止 {{node}}',
-    offers: {},
+    offers: { stop: { name: '停止', signal: '关闭进程，并且不再自动重启它' } },
   },
   'pod.delete': {
     event: '{{node}} 的 Pod 被删除',
     mark: '删除 Pod {{node}}',
-    offers: {},
+    offers: {
+      deletePod: { name: '删除 Pod', signal: '在新的 Pod 中重新启动节点；只有持久卷会保留文件' },
+    },
   },
   'host.drain': {
     event: '{{node}} 所在的机器被排空（drain）',
     mark: '排空 {{node}}',
-    offers: {},
+    offers: { drain: { name: '排空（drain）', signal: '逐个替换该节点所在机器上的 Pod' } },
   },
-  'rollout.start': { event: '滚动重启开始', mark: '滚动重启', offers: {} },
-  'rollout.pause': { event: '滚动重启已暂停', mark: '暂停滚动重启', offers: {} },
-  'rollout.resume': { event: '滚动重启继续', mark: '继续滚动重启', offers: {} },
+  'rollout.start': {
+    event: '滚动重启开始',
+    mark: '滚动重启',
+    offers: {
+      rollout: { name: '滚动重启', signal: '逐个重启节点，每个节点就绪后再重启下一个' },
+      rolloutWithFailover: {
+        name: '滚动重启（先故障转移）',
+        signal: '逐个重启节点；主节点先把角色交给副本',
+      },
+    },
+  },
+  'rollout.pause': {
+    event: '滚动重启已暂停',
+    mark: '暂停滚动重启',
+    offers: {
+      pauseRollout: { name: '暂停滚动重启', signal: '正在替换的 Pod 仍会启动，但不再停止下一个' },
+    },
+  },
+  'rollout.resume': {
+    event: '滚动重启继续',
+    mark: '继续滚动重启',
+    offers: { resumeRollout: { name: '继续滚动重启', signal: '从下一个 Pod 继续' } },
+  },
   'link.heal': {
     event: '一处网络故障已修复',
     mark: '修复',

@@ -65,5 +65,8 @@ export const chinese: Translated<typeof english> = {
   whyNot_inForce: '该故障已生效。',
   whyNot_notInForce: '当前没有这种故障。',
   whyNot_everyone: '已选中所有节点，分区的另一侧将没有节点。',
+  whyNot_noPod: '该节点没有 Pod。请在配置中把进程管理器设为 Kubernetes 或 Docker。',
+  whyNot_noRollout: '当前没有正在进行的滚动重启。',
+  whyNot_rolloutNotPaused: '当前没有已暂停的滚动重启。',
   whyNot_nothingToHeal: '没有需要修复的网络故障。',
 };

@@ -75,6 +75,9 @@ export const english = {
   whyNot_notInForce: 'No such fault is active.',
   whyNot_everyone:
     'All nodes are selected, so no node would be on the other side of the partition.',
+  whyNot_noPod: 'The node has no pod. Choose Kubernetes or Docker as the supervisor in the setup.',
+  whyNot_noRollout: 'No rollout is running.',
+  whyNot_rolloutNotPaused: 'No rollout is paused.',
   whyNot_nothingToHeal: 'There is no network fault to heal.',
 } as const;
 

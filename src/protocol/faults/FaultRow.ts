@@ -100,9 +100,9 @@ export interface FaultEventText {
 export interface FaultActionRow extends FaultActionText {
   /**
    * The shortcut, as `Kbd` shows it. If several actions share a shortcut, it runs the first
-   * applicable one.
+   * applicable one. If absent, the action has no shortcut.
    */
-  readonly keys: string;
+  readonly keys?: string;
   readonly icon: string;
   /**
    * Shows a toolbar button below the topology, as a label or an icon. If absent, the action is only
@@ -149,7 +149,7 @@ export interface FaultForm {
 /** The description of one fault. Its text is English; other languages have their own tables. */
 export interface FaultRow extends FaultEventText {
   readonly fields: Readonly<Record<string, Field>>;
-  /** The precondition on the target process. Absent for link faults. */
+  /** The precondition on the target process. Absent for link faults and rollouts. */
   readonly needs?: Need;
   /** The process's state after the fault. If absent, the state is unchanged. */
   readonly leaves?: NodeState;

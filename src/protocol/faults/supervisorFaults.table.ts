@@ -14,7 +14,13 @@ export const SUPERVISOR_FAULTS = {
     trace: 'fault.stop',
     event: '{{node}} is stopped, and will not be restarted',
     mark: 'stop {{node}}',
-    offers: {},
+    offers: {
+      stop: {
+        name: 'Stop',
+        signal: 'Shuts the process down, and keeps its supervisor from restarting it',
+        icon: 'stop',
+      },
+    },
     forms: [
       {
         control: 'STOP port',
@@ -29,7 +35,13 @@ export const SUPERVISOR_FAULTS = {
     trace: 'fault.deletePod',
     event: 'the pod of {{node}} is deleted',
     mark: 'delete pod {{node}}',
-    offers: {},
+    offers: {
+      deletePod: {
+        name: 'Delete pod',
+        signal: 'Starts the node again in a new pod. Only a persistent volume keeps its files',
+        icon: 'trash',
+      },
+    },
     forms: [
       {
         control: 'DELETE-POD port',
@@ -47,7 +59,14 @@ export const SUPERVISOR_FAULTS = {
     trace: 'fault.drain',
     event: 'the machine of {{node}} is drained',
     mark: 'drain {{node}}',
-    offers: {},
+    offers: {
+      drain: {
+        name: 'Drain',
+        signal: 'Replaces the pods on the machine of this node, one at a time',
+        icon: 'rollout',
+        with: { failsOver: false },
+      },
+    },
     forms: [
       {
         control: 'DRAIN port',
@@ -80,7 +99,20 @@ export const SUPERVISOR_FAULTS = {
     trace: 'fault.rollout',
     event: 'a rolling restart begins',
     mark: 'rolling restart',
-    offers: {},
+    offers: {
+      rollout: {
+        name: 'Rolling restart',
+        signal: 'Restarts the nodes one at a time, and waits until each is ready',
+        icon: 'rollout',
+        with: { failsOver: false },
+      },
+      rolloutWithFailover: {
+        name: 'Rolling restart with failover',
+        signal: 'Restarts the nodes one at a time. A master first hands its role to a replica',
+        icon: 'rollout',
+        with: { failsOver: true },
+      },
+    },
     forms: [
       {
         control: 'ROLLOUT',
@@ -104,7 +136,13 @@ export const SUPERVISOR_FAULTS = {
     trace: 'fault.rolloutPause',
     event: 'the rollout is paused',
     mark: 'pause rollout',
-    offers: {},
+    offers: {
+      pauseRollout: {
+        name: 'Pause the rollout',
+        signal: 'The pod that is being replaced still starts, but the next one is not stopped',
+        icon: 'pause',
+      },
+    },
     forms: [
       {
         control: 'ROLLOUT PAUSE',
@@ -118,7 +156,13 @@ export const SUPERVISOR_FAULTS = {
     trace: 'fault.rolloutResume',
     event: 'the rollout is resumed',
     mark: 'resume rollout',
-    offers: {},
+    offers: {
+      resumeRollout: {
+        name: 'Resume the rollout',
+        signal: 'Continues with the next pod',
+        icon: 'play',
+      },
+    },
     forms: [
       {
         control: 'ROLLOUT RESUME',

@@ -87,20 +87,22 @@ export function PartitionItems() {
 }
 
 /**
- * Items of the More menu: the faults on the selected nodes that have no menu of their own, and
- * faults on whole sites.
+ * Items of the More menu: the faults on the selected nodes that have no menu of their own,
+ * faults on whole sites, and rollouts.
  */
 export function MoreItems() {
   const t = useT();
   const group = useSelection((selection) => selection.group);
   const hasSites = useRun((run) => run.setup?.network.sites !== undefined);
   useNodeFacts();
-  const { common, rare } = menuFaults(faultContext());
+  const { common, rare, rollout } = menuFaults(faultContext());
   const item = (action: FaultAction) => (
     <FaultItem key={action} action={action} title={t(`fault.name_${action}`)} />
   );
   return (
     <>
+      {rollout.map(item)}
+      <DropRule />
       {hasSites && <SiteItems />}
       <DropHead>{t('faults.on', { name: describeNodes(t, group) })}</DropHead>
       {common.filter((action) => !OWN_MENUS.has(action)).map(item)}
