@@ -41,6 +41,8 @@ export type TraceKind =
   | 'pod.handingOver'
   /** The process's pod is gone. `files` is 'kept' or 'lost'. */
   | 'pod.removed'
+  /** A restarted server has the role `role`, from its files or from its start-up script. */
+  | 'pod.started'
   | 'pod.ready'
   | 'pod.notReady'
   /** A rollout has replaced all its pods. `node` is -1, and `pods` is their number. */

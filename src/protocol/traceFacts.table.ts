@@ -19,6 +19,7 @@ const OWN: Readonly<Record<Exclude<TraceKind, FaultTrace>, string>> = {
   'supervisor.ending': 'reason',
   'pod.handingOver': '',
   'pod.removed': 'files',
+  'pod.started': 'role',
   'pod.ready': '',
   'pod.notReady': '',
   'rollout.done': 'pods',
@@ -111,6 +112,7 @@ export const FACT_VALUES: Readonly<Record<string, readonly string[]>> = {
   'node.failCleared reason': ['replica', 'slotless', 'undo'],
   'failover.ordered how': ['default', 'force', 'takeover'],
   'supervisor.ending reason': END_REASONS,
+  'pod.started role': ['master', 'replica'],
   'pod.removed files': ['kept', 'lost'],
   'write.lost reason': WRITE_LOSS_REASONS,
 };

@@ -1,6 +1,7 @@
 /** Reacts to the start or the exit of a process, whatever caused it. Rule SU1 in SPEC.md. */
 import { nextBelow, randomStream } from '../../base/random.ts';
 import { HOUR_US, SECOND_US } from '../../base/timeUnits.ts';
+import { holdsData } from '../../protocol/deployment.ts';
 import type { ProcessExit } from '../../protocol/supervisor/SupervisorView.ts';
 import { noteNetChange } from '../cluster/socketless/unanswered.ts';
 import { hostOf } from '../kernel/Host.ts';
@@ -49,7 +50,10 @@ function noteStart(world: World, container: Container): void {
 }
 
 function onRunning(world: World, container: Container): void {
-  const isEstablished = (world.servers[container.node]?.startedUs ?? 0) < 0;
+  const server = world.servers[container.node];
+  const isEstablished = (server?.startedUs ?? 0) < 0;
+  if (server && holdsData(server) && container.incarnation > 1)
+    emit(world, container.node, 'pod.started', { role: server.isReplica ? 'replica' : 'master' });
   enterPhase(world, container, 'running');
   if (container.afterExit === 'restart') beginProbes(world, container, isEstablished);
   else terminate(world, container);
