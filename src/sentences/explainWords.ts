@@ -10,6 +10,7 @@ import {
   needsRemedy,
   recommendedRemedy,
 } from '../analysis/headline/findings.ts';
+import type { RestartNote } from '../analysis/headline/restartNotes.ts';
 import type { Situation } from '../analysis/headline/Situation.ts';
 import { chooseHeadline, type Headline } from '../analysis/headline/headline.ts';
 import { faultKindIn } from '../analysis/headline/faultKindIn.ts';
@@ -36,6 +37,7 @@ import {
   formatTopic,
   type Cast,
 } from './headline/headlineWords.ts';
+import { describeRestart, describeRollout } from './headline/supervisorWords.ts';
 import {
   describeExposed,
   describeHazard,
@@ -147,9 +149,18 @@ function explainDowntime(headline: Headline, cast: Cast, t: T): readonly Explain
   return [{ code: 'downtime', severity, title, detail: '', fix: '' }];
 }
 
+/** The states of a restart that do not pass by themselves, with their codes. */
+const RESTART_CODES: Partial<Record<RestartNote['state'], string>> = {
+  gaveUp: 'startLimit',
+  looping: 'crashLoop',
+  empty: 'restartedEmpty',
+  stray: 'restartedEmpty',
+  ended: 'terminated',
+};
+
 /** Lists every unsafe state, including those for which the headline has no room. */
 function explainWarnings(headline: Headline, cast: Cast, t: T): readonly ExplainedCause[] {
-  const { hazards, exposed, lagging } = headline;
+  const { hazards, exposed, lagging, restarts, rollout, lost, atRisk } = headline;
   const { nameOf } = cast;
   const warning = (code: string, title: string, fix: string): ExplainedCause => ({
     code,
@@ -174,6 +185,15 @@ function explainWarnings(headline: Headline, cast: Cast, t: T): readonly Explain
         preventionFor(t, one.id, factsOfExposed(one, nameOf)),
       ),
     ),
+    ...restarts.flatMap((note) => {
+      // An empty master is no problem if it never had data.
+      const code =
+        note.state === 'empty' && lost + atRisk === 0 ? undefined : RESTART_CODES[note.state];
+      return code === undefined ? [] : warning(code, describeRestart(note, cast, t), '');
+    }),
+    ...(rollout?.stalledUs
+      ? [warning('rolloutStalled', describeRollout(rollout, cast, t).filter(Boolean).join(' '), '')]
+      : []),
     ...(lagging === null ? [] : [warning('replicationLag', describeLag(lagging, cast, t), '')]),
   ];
 }

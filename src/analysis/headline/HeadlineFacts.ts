@@ -26,6 +26,7 @@ export interface HeadlineFacts {
     | 'hazards'
     | 'lagging'
     | 'streams'
+    | 'supervisor'
   >;
   readonly nodes: readonly HeadlineNode[];
   readonly selected: NodeIndex | null;

@@ -17,8 +17,11 @@ import { isOut } from './headlineNodes.ts';
 import { longFullSync, type LongFullSync } from './longFullSync.ts';
 import { suggestionsOf } from './nextActions.ts';
 import { lastOutage, outageOfFailover, type PastOutage } from './pastOutage.ts';
+import type { RestartNote } from './restartNotes.ts';
+import type { RolloutReport } from './rolloutReport.ts';
 import type { Suggestion } from './suggestions.ts';
 import { chooseTopic, type HeadlineTopic } from './topics.ts';
+import { withSupervisor } from './withSupervisor.ts';
 
 export interface Headline extends HeadlineTopic, PastOutage {
   /** The ongoing outage that began first, or null if no outage is ongoing. */
@@ -36,6 +39,8 @@ export interface Headline extends HeadlineTopic, PastOutage {
   readonly alsoOut: readonly NodeIndex[];
   readonly lagging: LaggingReplica | null;
   readonly fullSync: LongFullSync | null;
+  readonly rollout: RolloutReport | null;
+  readonly restarts: readonly RestartNote[];
   readonly offers: readonly Suggestion[];
 }
 
@@ -59,6 +64,8 @@ export const NO_HEADLINE: Headline = {
   alsoOut: [],
   lagging: null,
   fullSync: null,
+  rollout: null,
+  restarts: [],
   offers: [],
 };
 
@@ -69,12 +76,13 @@ export function chooseHeadline(facts: HeadlineFacts): Headline {
   if (step !== null) return { ...present, exposed: [], ...formingHeadline(step, facts) };
   const last = failoverToReport(summary.failovers, nodes);
   const headline = { ...present, ...chooseTopic(facts, last) };
-  return {
+  const complete = {
     ...headline,
     ...pastOutageOf(headline, summary),
     alsoOut: unnamedOutNodes(headline, facts),
     offers: suggestionsOf(facts, last),
   };
+  return withSupervisor(complete, facts);
 }
 
 function presentOf(summary: HeadlineFacts['summary']): Partial<Headline> {
@@ -116,7 +124,7 @@ function unnamedOutNodes(
  * changes only when something new has happened.
  */
 export function withoutMeasurements(headline: Headline): Headline {
-  const { outage, lost, atRisk, lagging, fullSync } = headline;
+  const { outage, lost, atRisk, lagging, fullSync, rollout, restarts } = headline;
   return {
     ...headline,
     outage: outage && { ...outage, toUs: outage.fromUs },
@@ -124,6 +132,8 @@ export function withoutMeasurements(headline: Headline): Headline {
     atRisk: Math.sign(atRisk),
     lagging: lagging && { ...lagging, bytes: 0, us: 0 },
     fullSync: fullSync?.isOver === false ? { ...fullSync, lengthUs: 0 } : fullSync,
+    rollout: rollout && { ...rollout, stalledUs: rollout.stalledUs && 0 },
+    restarts: restarts.map((note) => ({ ...note, inUs: note.inUs && 0 })),
   };
 }
 

@@ -36,6 +36,12 @@ export function formatDuration(us: number): string {
   return longDuration(us);
 }
 
+/** Formats the time until an event, rounded up to whole seconds: `10 s`, `2 min 40 s`. */
+export function formatCountdown(us: number): string {
+  const seconds = Math.max(1, Math.ceil(us / SECOND_US));
+  return seconds < 100 ? `${seconds} s` : longDuration(seconds * SECOND_US);
+}
+
 /** Formats a duration in milliseconds with digit grouping, for tables and bars: `3 838 ms`. */
 export function formatMs(us: number): string {
   if (Math.abs(us) < 1_000) return `${(us / 1_000).toFixed(us === 0 ? 0 : 2)} ms`;

@@ -16,6 +16,7 @@ import { firstWriteAtUs } from '../../analysis/outcome.ts';
 import type { Cast } from './Cast.ts';
 import { describeDowntime, describePastOutage, describeReason } from './downtimeWords.ts';
 import { formatNames } from './formatNames.ts';
+import { describeRestart, describeRollout, describeRolloutOutages } from './supervisorWords.ts';
 import {
   describeExposed,
   describeFullSync,
@@ -64,12 +65,15 @@ const UNREPLACED: ReadonlySet<Headline['code']> = new Set([
   'downWithoutReplica',
 ]);
 
+/** The headline has room for this many notes about restarts. EXPLAIN lists every problem. */
+const RESTART_NOTES_MAX = 2;
+
 /**
  * Returns the whole headline: what clients cannot do now and why, the writes that are lost or at
- * risk, the unsafe states, and then the last event with its details.
+ * risk, the unsafe states, the supervisor's work, and then the last event with its details.
  */
 export function formatHeadline(headline: Headline, cast: Cast, t: T, story?: Story): string {
-  const { downtime, failover, code, hazards, exposed, lagging } = headline;
+  const { downtime, failover, code, hazards, exposed, lagging, rollout, restarts } = headline;
   const topic = story?.text ?? formatTopic(headline, cast, t);
   const isFailingOver = failover !== null && failover.waitingFor !== null;
   const isFailing = downtime !== null && downtime.kind !== 'starting';
@@ -97,12 +101,15 @@ export function formatHeadline(headline: Headline, cast: Cast, t: T, story?: Sto
     ...hazards
       .filter(({ id }) => id !== 'rivalMasters' || !statesRivals)
       .map((hazard) => describeHazard(hazard, cast, t)),
+    ...(rollout === null ? [] : describeRollout(rollout, cast, t)),
+    ...restarts.slice(0, RESTART_NOTES_MAX).map((note) => describeRestart(note, cast, t)),
     firstExposed === undefined ? '' : describeExposed(firstExposed, cast, t),
     topicAt('end'),
     ...(hasDetails ? describeOtherFaults(headline, cast, t) : []),
     hasDetails && lagging !== null ? describeLag(lagging, cast, t) : '',
     ofFullSync ? describeFullSync(headline, cast, t) : '',
     ...describePastOutage(headline, cast, t),
+    isCalm ? describeRolloutOutages(headline, cast, t) : '',
   ];
   return joinSentences(sentences);
 }

@@ -59,7 +59,9 @@ function statusOf(t: T, { setup, inputs }: Side, { summary, nodes }: SideMoment)
     formation: null,
     ...faultKindIn(faults, summary),
   });
-  return headline.code === null ? '' : formatHeadline(headline, castOf(summary, nodes), t);
+  const isUneventful =
+    headline.code === null && !headline.rollout && headline.restarts.length === 0;
+  return isUneventful ? '' : formatHeadline(headline, castOf(summary, nodes), t);
 }
 
 function SideTopology({ side, shape }: { readonly side: Side; readonly shape: string }) {

@@ -36,6 +36,9 @@ const DiagnosedHeadline = lazyComponent(() =>
 const Why = lazyComponent(() => import('./DiagnosedHeadline.tsx').then((part) => part.Why));
 const Repairs = lazyComponent(() => import('./Repairs.tsx').then((part) => part.Repairs));
 const RepairNote = lazyComponent(() => import('./Repairs.tsx').then((part) => part.RepairNote));
+const RolloutButtons = lazyComponent(() =>
+  import('./RolloutButtons.tsx').then((part) => part.RolloutButtons),
+);
 const UpcomingFault = lazyComponent(() =>
   import('./UpcomingFault.tsx').then((part) => part.UpcomingFault),
 );
@@ -123,11 +126,13 @@ function HeadlineSentence() {
   const hasRepairs = !isSlow && (offers.some(isRepair) || headline.hazards.length > 0);
   const plainOffers = offers.filter((offer) => !isRepair(offer));
   useAim(isWarned || isAcute ? [] : plainOffers);
+  const rolloutButtons = headline.rollout && <RolloutButtons rollout={headline.rollout} />;
   if (isWarned) return <Warning />;
   if (isAcute)
     return (
       <DiagnosedHeadline headline={{ ...headline, offers }}>
         {isLeft && <LearnOffer />}
+        {rolloutButtons}
       </DiagnosedHeadline>
     );
   return (
@@ -145,7 +150,10 @@ function HeadlineSentence() {
         <Button onClick={showTimelineDetails}>{t('headline.advice')}</Button>
       )}
       {(isFirst || isLeft) && <LearnOffer />}
-      {!isSlow && headline.failover?.outcome === 'won' && <Replay failover={headline.failover} />}
+      {rolloutButtons ??
+        (!isSlow && headline.failover?.outcome === 'won' && (
+          <Replay failover={headline.failover} />
+        ))}
       {plainOffers.length === 0 && !isSlow && <ContinueButton />}
       {hasRepairs && <Repairs headline={headline} />}
       {plainOffers.map((offer) => (

@@ -26,9 +26,16 @@ export function LargeHeadline({ children }: { readonly children: ReactNode }) {
   const t = useT();
   const [cluster, status, fields] = [useLargeCluster(), useClusterStatus(), frames.latest?.nodes];
   const hasOtherEvent = useRun(hasOngoingEvent);
+  const hasRollout = useHeadline().rollout !== null;
   const massFailure =
     cluster && status && fields ? describeMassFailure(cluster, status, fields) : null;
-  if (cluster === null || massFailure === null || (massFailure.kind === 'back' && hasOtherEvent))
+  // A rollout fails one master after another on purpose, and the normal headline sums that up.
+  if (
+    cluster === null ||
+    hasRollout ||
+    massFailure === null ||
+    (massFailure.kind === 'back' && hasOtherEvent)
+  )
     return children;
   const action = massFailure.kind === 'back' ? null : massFailure.action;
   return (

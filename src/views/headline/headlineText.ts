@@ -9,8 +9,13 @@ import { headlineNow } from './useHeadline.ts';
 export function headlineText(t: T, story?: Story): HeadlineText {
   const read = (): string => formatHeadline(headlineNow(), currentCast(), t, story);
   const stage = formatHeadline(withoutMeasurements(headlineNow()), currentCast(), t, story);
-  const { outage, atRisk, lost, lagging, fullSync } = headlineNow();
+  const { outage, atRisk, lost, lagging, fullSync, rollout, restarts } = headlineNow();
   const isRunning =
-    outage !== null || atRisk + lost > 0 || lagging !== null || fullSync?.isOver === false;
+    outage !== null ||
+    atRisk + lost > 0 ||
+    lagging !== null ||
+    fullSync?.isOver === false ||
+    Boolean(rollout?.stalledUs) ||
+    restarts.some(({ inUs }) => inUs !== null);
   return { text: read(), ...(isRunning && { running: { read, stage } }) };
 }

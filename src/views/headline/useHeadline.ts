@@ -32,9 +32,17 @@ export function useHeadline(): PageHeadline {
   useSelection((selection) => selection.node);
   useRun(({ generation }) => {
     const headline = headlineNow();
-    const { code, failover, offers, isUntouched } = headline;
+    const { code, failover, offers, isUntouched, rollout } = headline;
     const text = formatHeadline(withoutMeasurements(headline), currentCast(), t);
-    return JSON.stringify([generation, code, failover?.id, offers, isUntouched, text]);
+    return JSON.stringify([
+      generation,
+      code,
+      failover?.id,
+      offers,
+      isUntouched,
+      rollout?.startedAtUs,
+      text,
+    ]);
   });
   return headlineNow();
 }

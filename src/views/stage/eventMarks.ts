@@ -10,6 +10,7 @@ import type { SlowSegmentName } from '../../lessons/slowSegments.ts';
 import { runStore } from '../../store/run.ts';
 import { currentSegment, slowMotionStore } from '../../store/time/slowMotion.ts';
 import { drawCountdowns } from './countdowns.ts';
+import { withSupervisorLabels } from './supervisorLabels.ts';
 import { suspectLabels } from './suspectLabels.ts';
 import { drawMessageLabels, drawMessages } from './drawSlowMotion.ts';
 import { drawDirections, drawDirectionWords, isSwinging } from './drawDirections.ts';
@@ -41,13 +42,14 @@ export function slowSegmentNow(): SlowSegmentName | null {
 }
 
 /**
- * Returns the labels about failure detection, elections and Sentinel activity that currently
+ * Returns the labels about failure detection, elections, Sentinels and restarts that currently
  * replace the nodes' default labels.
  */
 export function labelsNow(scene: Scene): Labels {
-  return scene.isCluster
+  const ofFailover = scene.isCluster
     ? new Map([...suspectLabels(scene), ...voteLabels(scene)])
     : watchLabels(scene);
+  return withSupervisorLabels(scene, ofFailover);
 }
 
 /** Draws the layers that are above the traffic flows and beneath the node symbols. */

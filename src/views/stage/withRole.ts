@@ -26,6 +26,9 @@ export function withRole(scene: Scene, node: number, labels: readonly Label[]): 
 function roleLabel(scene: Scene, node: number): Label {
   const { translate } = scene.words;
   const isMaster = field(scene, node, NodeField.role) === NodeRole.master;
+  // The role of a node that is down is read from its files.
+  if (scene.summary.supervisor?.containers[node]?.hasLostFiles === true)
+    return { text: translate('stage.filesLost'), tone: 'ink' };
   if (ENDED.includes(field(scene, node, NodeField.state)))
     return {
       text: translate(isMaster ? 'stage.role_wasMaster' : 'stage.role_replica'),

@@ -1,0 +1,47 @@
+import { withOtherRollout } from '../../analysis/compare/withOtherRollout.ts';
+import type { RolloutReport } from '../../analysis/headline/rolloutReport.ts';
+import { withTimeoutInSetup } from '../../analysis/withTimeoutInSetup.ts';
+import { isLargeCluster } from '../../charts/large/isLargeCluster.ts';
+import { supervisionOf } from '../../formats/setup/supervisionOf.ts';
+import { useT } from '../../i18n/useT.ts';
+import { hasSlots, holdsData, isSentinel } from '../../protocol/deployment.ts';
+import { openPair } from '../../store/compare/compare.ts';
+import { isLessonOpen, useLesson } from '../../store/lesson/lesson.ts';
+import { inputsOfBranch, runStore, useRun, type RunState } from '../../store/run.ts';
+import { runFault } from '../../store/runFault.ts';
+import { Button } from '../../ui/Button.tsx';
+
+/** The headline's buttons that compare a rollout with the other kind, and that pause or resume it. */
+export function RolloutButtons({ rollout }: { readonly rollout: RolloutReport }) {
+  const t = useT();
+  const [isComparable, isInLesson] = [useRun(canCompare), useLesson(isLessonOpen)];
+  const { state, failsOver, startedAtUs } = rollout;
+  const action = state === 'paused' ? 'resumeRollout' : 'pauseRollout';
+  if (isInLesson) return null;
+  return (
+    <>
+      {isComparable && (
+        <Button onClick={() => compare(startedAtUs)}>
+          {t(failsOver ? 'headline.compareWithoutFailover' : 'headline.compareWithFailover')}
+        </Button>
+      )}
+      {state !== 'done' && (
+        <Button onClick={() => void runFault(action)}>{t(`fault.name_${action}`)}</Button>
+      )}
+    </>
+  );
+}
+
+/** The two kinds of rollout are the same if no failover is possible, or if a preStop hook decides. */
+function canCompare({ setup, isLive }: RunState): boolean {
+  if (setup === null || isLive || isLargeCluster(setup.processes.length)) return false;
+  const { preStop } = supervisionOf(setup, setup.processes.find(holdsData));
+  return preStop === 'none' && (hasSlots(setup) || setup.processes.some(isSentinel));
+}
+
+function compare(startedAtUs: number): void {
+  const { setup } = runStore.getState();
+  if (setup === null) return;
+  const run = withTimeoutInSetup({ setup, inputs: inputsOfBranch() });
+  openPair([run, withOtherRollout(run, startedAtUs)]);
+}
