@@ -5,8 +5,11 @@ import {
   decideFault,
   FAULT_ACTIONS,
   isWorthShowing,
+  ROLLOUT_ACTIONS,
   type FaultContext,
 } from '../../src/store/faultActions.ts';
+import { menuFaults } from '../../src/store/menuFaults.ts';
+import { SupervisedRun } from '../support/supervisedRun.ts';
 
 const { up, killed, paused, powerCut, starting } = ProcessState;
 
@@ -54,8 +57,8 @@ describe('decideFault', () => {
     expect(decideFault(action, context({ states }))).toEqual({ canAct: false, whyNot });
   });
 
-  test('without a selection every action but healing asks for one', () => {
-    for (const action of FAULT_ACTIONS) {
+  test('without a selection every action but healing and rollouts asks for one', () => {
+    for (const action of FAULT_ACTIONS.filter((one) => !ROLLOUT_ACTIONS.includes(one))) {
       const plan = decideFault(action, context({ group: [] }));
       expect(plan).toEqual({
         canAct: false,
@@ -107,4 +110,22 @@ test('menus offer one action of each pair, and a start without files only for st
   expect(shown([up, up])).toContain('restart');
   expect(shown([up, up])).not.toContain('restartEmpty');
   expect(shown([killed, up])).toContain('restartEmpty');
+});
+
+test('a rollout needs no selection, and only a node in a pod offers to delete it', () => {
+  const run = new SupervisedRun('mode replication; rate 1; supervisor docker');
+  const menu = () => menuFaults(context({ supervisor: run.sandbox.summarize().supervisor }));
+
+  expect(decideFault('rolloutWithFailover', context({ group: [] }))).toEqual({
+    canAct: true,
+    inputs: [{ type: 'rollout.start', failsOver: true }],
+  });
+  expect(decideFault('deletePod', context())).toEqual({ canAct: false, whyNot: 'noPod' });
+  expect(menuFaults(context()).common).not.toContain('deletePod');
+  expect(menu().common).toEqual(expect.arrayContaining(['stop', 'deletePod', 'drain']));
+  expect(menu().rollout).toEqual(['rollout', 'rolloutWithFailover']);
+  run.do('rolling restart');
+  expect(menu().rollout.slice(2)).toEqual(['pauseRollout']);
+  run.do('pause the rollout');
+  expect(menu().rollout.slice(2)).toEqual(['resumeRollout']);
 });

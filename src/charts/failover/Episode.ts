@@ -10,9 +10,9 @@ import type { PhaseName } from '../phases/phase.ts';
 export interface EpisodePhase {
   /**
    * The phase's name. `operator` is the wait for a manual promotion in a deployment with neither
-   * Cluster nor Sentinel. `shutdown` and `earlier` are the part of an outage that precedes the fault.
+   * Cluster nor Sentinel, and `restart` replaces it if a supervisor restarts the master. `shutdown` and `earlier` are the part of an outage that precedes the fault.
    */
-  readonly name: PhaseName | HandoverPhaseName | 'operator' | 'shutdown' | 'earlier';
+  readonly name: PhaseName | HandoverPhaseName | 'operator' | 'restart' | 'shutdown' | 'earlier';
   /**
    * The phase's state. `blocked` means that the phase will not end by itself, and `abandoned` means
    * that the failover ended in another way during the phase.

@@ -114,7 +114,7 @@ export interface TimelineModel {
   readonly sentinelCount: number;
   readonly shards: readonly ShardLane[];
   /**
-   * Markers for the `fault.*` events. Each value is the affected node's index, or -1 for a link
+   * Markers for the injected faults. Each value is the affected node's index, or -1 for a link
    * fault.
    */
   readonly faults: MarkTrack;

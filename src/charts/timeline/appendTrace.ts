@@ -5,6 +5,7 @@
  * PFAIL and FAIL flags are counted separately for each flagged node. The flags set by a killed node
  * are cleared, but those set by a paused node remain, as they do in the paused process.
  */
+import { isUserFault } from '../../base/isUserFault.ts';
 import { nodesOf } from '../../base/nodesOf.ts';
 import { FAULT_BY_TRACE, FAULT_ROWS } from '../../protocol/faults/faults.table.ts';
 import { ProcessState } from '../../protocol/Frame.ts';
@@ -34,7 +35,8 @@ export function appendTrace(model: TimelineModel, events: readonly TraceEvent[],
 }
 
 function onFault(model: TimelineModel, event: TraceEvent, lane: NodeLane | undefined): void {
-  model.faults.add(event.atUs, lane === undefined ? -1 : event.node, event.seq);
+  if (isUserFault(event))
+    model.faults.add(event.atUs, lane === undefined ? -1 : event.node, event.seq);
   const row = FAULT_BY_TRACE[event.kind];
   switch (row?.leaves) {
     case 'dead':
@@ -52,7 +54,7 @@ function onFault(model: TimelineModel, event: TraceEvent, lane: NodeLane | undef
       return lane?.process.close(event.atUs);
     default:
       // After SIGTERM, the `node.exited` event shows when the process stops.
-      if (event.kind === 'fault.shutdown') return;
+      if (event.kind === 'fault.shutdown' || event.kind === 'fault.stop') return;
       return row?.undoneBy === undefined ? endSpans(model, event) : beginSpan(model, event);
   }
 }
@@ -113,6 +115,7 @@ function onEvent(model: TimelineModel, event: TraceEvent, lane: NodeLane | undef
       return onMet(model, event);
     case 'role.master':
     case 'role.replica':
+    case 'pod.started':
       return onRole(model, event, lane);
     case 'cluster.state':
       return onClusterState(model, event);
@@ -200,7 +203,7 @@ function onElection(event: TraceEvent, lane: NodeLane | undefined): void {
 
 function onRole(model: TimelineModel, event: TraceEvent, lane: NodeLane | undefined): void {
   if (lane === undefined) return;
-  if (event.kind === 'role.master') {
+  if (event.kind === 'role.master' || event.facts['role'] === 'master') {
     lane.fullSync.close(event.atUs);
     setRole(lane, event, roleValue(readRole(lane.ownRole).shard, true));
     return;

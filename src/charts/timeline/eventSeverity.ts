@@ -1,4 +1,5 @@
 /** Ranks events by their importance in a whole run, for the events track and the event list. */
+import { isUserFault } from '../../base/isUserFault.ts';
 import type { SentinelEvent } from '../../protocol/sentinel/events.table.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
 
@@ -45,7 +46,7 @@ const SENTINEL_SEVERITIES: Readonly<Partial<Record<SentinelEvent, number>>> = {
 type RatedEvent = Pick<TraceEvent, 'kind' | 'facts'>;
 
 export function eventSeverity({ kind, facts }: RatedEvent): number {
-  if (kind.startsWith('fault.')) return Severity.fault;
+  if (isUserFault({ kind, facts })) return Severity.fault;
   if (kind === 'sentinel.event')
     return SENTINEL_SEVERITIES[facts['event'] as SentinelEvent] ?? Severity.note;
   switch (kind) {
@@ -58,6 +59,8 @@ export function eventSeverity({ kind, facts }: RatedEvent): number {
     case 'node.exited':
     case 'node.crashed':
     case 'client.crashed':
+    case 'supervisor.ending':
+    case 'supervisor.gaveUp':
       return Severity.failed;
     case 'cluster.state':
       return facts['state'] === 'fail' && facts['reason'] !== 'startup'
@@ -68,6 +71,8 @@ export function eventSeverity({ kind, facts }: RatedEvent): number {
     case 'failover.expired':
     case 'epoch.collision':
     case 'migration.failed':
+    case 'pod.notReady':
+    case 'rollout.halted':
       return Severity.suspect;
     case 'failover.scheduled':
     case 'failover.started':

@@ -4,6 +4,7 @@
  * default this applies only to the first failover after the page loads; the user can turn it on or
  * off permanently.
  */
+import { isUserFault } from '../../base/isUserFault.ts';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { planSlowSegments, stillOf, type SlowSegment } from '../../lessons/slowSegments.ts';
@@ -115,7 +116,8 @@ export function watchForFailovers(): () => void {
   const look = ({ list }: Pick<TraceState, 'list'>): void => {
     const fresh = list.events.slice(list.events.findLastIndex(({ seq }) => seq <= seen) + 1);
     seen = list.events.at(-1)?.seq ?? -1;
-    const fault = fresh.find(({ kind }) => kind.startsWith('fault.'));
+    // A rollout has many steps, which the user follows at normal speed.
+    const fault = fresh.find((event) => isUserFault(event) && !/rollout|drain/.test(event.kind));
     if (fault !== undefined && isWatched()) void slowDown();
   };
   look(traceStore.getState());

@@ -52,7 +52,7 @@ export function Lane({ row, isFirst, emphasis, selected, value, children }: Lane
       data-future={row.future && ''}
     >
       <span className={styles.title}>
-        <span>{row.title}</span> {value}
+        <span>{row.title}</span> {value ?? (row.note && <small>{row.note}</small>)}
       </span>
       <span className={styles.plot} data-lane>
         {children}
@@ -70,7 +70,7 @@ interface SpanProps {
 }
 
 function Span({ id, span, isSelected }: SpanProps) {
-  const { fromUs, toUs, look, labels, shard = -1, seq, severity } = span;
+  const { fromUs, toUs, look, labels, shard = -1, seq, severity, episode } = span;
   const isMark = fromUs === toUs;
   const needs = labels.map((label) => textEm(label, true) + PADDING_EM);
   return (
@@ -81,6 +81,7 @@ function Span({ id, span, isSelected }: SpanProps) {
       data-tip={labels[0]}
       data-seq={seq}
       data-severity={severity}
+      data-episode={episode}
       data-selected={isSelected || undefined}
       style={{ ...period(fromUs, toUs), ...hueOfShard(shard) }}
     >

@@ -20,6 +20,7 @@ import type { TraceList } from '../../store/trace.ts';
 export type BarLook =
   | 'network'
   | 'fullSync'
+  | 'stopped'
   | 'suspected'
   | 'flagged'
   | 'delay'
@@ -33,6 +34,7 @@ export type MarkLook =
   | 'denied'
   | 'switched'
   | 'slots'
+  | 'ready'
   | 'loss'
   | 'event'
   | 'cause'
@@ -47,10 +49,14 @@ export interface LaneSpan extends Period {
   readonly seq?: number;
   /** The `Severity` of an event mark. */
   readonly severity?: number;
+  /** The key of the failover that the timeline frames when the span is selected. */
+  readonly episode?: string;
 }
 
 export interface LaneRow {
   readonly title: string;
+  /** A short text beside the title. */
+  readonly note?: string;
   readonly spans: readonly LaneSpan[];
   /** The node that the row describes. */
   readonly node?: number;

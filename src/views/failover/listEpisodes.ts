@@ -1,7 +1,7 @@
 /** Lists every failover of a run in chronological order, as timeline episodes. */
 import { outagesDuring, outagesOf } from '../../analysis/outcome.ts';
 import { automaticEpisode } from '../../charts/failover/automaticEpisode.ts';
-import type { Episode } from '../../charts/failover/Episode.ts';
+import { phaseBetween, type Episode } from '../../charts/failover/Episode.ts';
 import { manualEpisode } from '../../charts/failover/manualEpisode.ts';
 import { unmonitoredEpisodes } from '../../charts/failover/unmonitoredEpisodes.ts';
 import { withLeadIn } from '../../charts/failover/withLeadIn.ts';
@@ -30,10 +30,28 @@ export function listEpisodes({ summary, lanes, eventAt }: RunRecord): readonly E
       const { process, shard } = lanes().find(({ node }) => node === one.master) as NodeLane;
       const stop = eventAt(process.refs[process.indexAt(one.startUs)] ?? -1);
       const own = outages.filter((outage) => outage.shard === shard);
-      return withLeadIn(one, own, stop?.kind === 'node.exited');
+      return withLeadIn(withRestart(one, summary), own, stop?.kind === 'node.exited');
     },
   );
   return [...automatic, ...manual, ...unmonitored].toSorted((a, b) => a.startUs - b.startUs);
+}
+
+/** A master that its supervisor restarts does not wait for an operator. */
+function withRestart(episode: Episode, { supervisor }: RunSummary): Episode {
+  const {
+    source,
+    master,
+    isReplaced,
+    phases: [wait, ...later],
+  } = episode;
+  const phase = supervisor?.containers[master]?.phase;
+  const hasEnded = source.kind === 'unmonitored' && source.faultKind === 'fault.kill';
+  if (wait === undefined || phase === undefined || !hasEnded || isReplaced) return episode;
+  if (wait.state === 'blocked' && phase === 'stopped') return episode;
+  return {
+    ...episode,
+    phases: [phaseBetween('restart', [wait.startUs, wait.endUs], -1), ...later],
+  };
 }
 
 /**

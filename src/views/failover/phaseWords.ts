@@ -25,7 +25,8 @@ const PROMPT_US = 1_000_000;
 export function phaseName(t: T, { name }: EpisodePhase, { source }: Episode): string {
   if (name === 'operator' || name === 'pause' || name === 'offsets')
     return t(`failover.name_${name}`);
-  if (name === 'shutdown' || name === 'earlier') return t(`failover.name_${name}`);
+  if (name === 'shutdown' || name === 'earlier' || name === 'restart')
+    return t(`failover.name_${name}`);
   return source.kind === 'manual' && name === 'switch'
     ? t('failover.name_release')
     : t(PHASE_WORDS[name]);
@@ -49,7 +50,8 @@ export function explainPhase(t: T, phase: EpisodePhase, episode: Episode, nameOf
     replica: successor < 0 ? t('failover.aReplica') : nameOf(successor),
   };
   if (state === 'waiting' || state === 'skipped') return '';
-  if (name === 'shutdown' || name === 'earlier') return t(`failover.${name}`, names);
+  if (name === 'shutdown' || name === 'earlier' || name === 'restart')
+    return t(`failover.${name}`, names);
   if (name === 'operator') {
     const how = state === 'blocked' ? 'waiting' : isReplaced ? 'promoted' : 'returned';
     return t(`failover.operator_${how}`, names);

@@ -51,13 +51,18 @@ export function allShardsRow(facts: LaneFacts): LaneRow {
 }
 
 /** @param usedFromUs the time before which the shard had no keys to serve */
-export function shardRow(facts: LaneFacts, lane: ShardLane, usedFromUs: number): LaneRow {
+export function shardRow(
+  facts: LaneFacts,
+  lane: ShardLane,
+  usedFromUs: number,
+  brief: Brief = 'reason',
+): LaneRow {
   const pauses = spansIn(lane.waiting, facts.view).map((span): LaneSpan => ({
     ...span,
     look: 'rejecting',
     labels: [facts.t('failover.pausedWrites')],
   }));
-  const spans = spansOf(facts, new Set([lane.shard]), 'reason', usedFromUs);
+  const spans = spansOf(facts, new Set([lane.shard]), brief, usedFromUs);
   return { title: titleOf(facts, [lane.shard]), spans: [...spans, ...pauses] };
 }
 

@@ -9,6 +9,8 @@ import type { FaultTrace } from '../../protocol/faults/faults.table.ts';
 import type { CauseId } from '../../protocol/causes/causes.table.ts';
 import type { SentinelEvent } from '../../protocol/sentinel/events.table.ts';
 import { describeCause } from '../../sentences/diagnosis/describeCause.ts';
+import type { EndReason } from '../../protocol/supervisor/Supervision.ts';
+import { runStore } from '../../store/run.ts';
 import { UNTIL_FREE_US, type TraceEvent, type TraceKind } from '../../protocol/Trace.ts';
 
 type Camel<K> = K extends `${infer A}.${infer B}` ? `${A}${Capitalize<B>}` : never;
@@ -57,7 +59,8 @@ const BY_CAUSE: ReadonlySet<TraceKind> = new Set([
 const CODES: Readonly<Partial<Record<TraceKind, readonly [fact: string, prefix: string]>>> = {
   'repl.fullresync': ['reason', 'timeline.sync'],
   'fault.restart': ['files', 'timeline.files'],
-  'supervisor.ending': ['reason', 'timeline.end'],
+  'pod.started': ['role', 'timeline.as'],
+  'pod.removed': ['files', 'timeline.volume'],
   'write.lost': ['reason', 'clients.loss'],
   'failover.aborted': ['reason', 'timeline.abort'],
 };
@@ -72,6 +75,10 @@ export function eventText(
 ): string {
   const params = factParams(event, nameOf, describeNodes, t);
   if (event.kind === 'sentinel.event') params['words'] = sentinelEventText(event, params, t);
+  if (event.kind === 'supervisor.ending')
+    params['reason'] = t(`headline.end_${event.facts['reason'] as EndReason}`, {
+      count: 1,
+    });
   if (BY_CAUSE.has(event.kind)) params['reason'] = reasonOf(event, params, t);
   if (typeof event.facts['shard'] === 'number') params['shard'] = letterOf(event.facts['shard']);
   if (event.kind === 'cluster.state') {
@@ -108,8 +115,20 @@ export function eventText(
   if (event.kind === 'client.failing' && !event.facts['error']) {
     return translateKey(t, 'timeline.clientUnanswered', params);
   }
+  if (event.facts['by'] === 'supervisor') return supervisorText(event, params, t);
   if (isFaultKind(event.kind)) return translateKey(t, faultKey(event.kind, 'event'), params);
   return translateKey(t, eventKey(event.kind), params);
+}
+
+/** Describes a signal or a start. Without a supervisor, only a rollout or a stop has these. */
+function supervisorText({ kind, node }: TraceEvent, params: Params, t: T): string {
+  const name = runStore.getState().summary?.supervisor?.containers[node]?.supervisor ?? 'none';
+  const action = kind.slice('fault.'.length) as 'kill' | 'shutdown' | 'restart';
+  if (name === 'none') return translateKey(t, faultKey(kind, 'event'), params);
+  return t(`timeline.supervisor_${action}`, {
+    ...params,
+    supervisor: t(`headline.supervisor_${name}`),
+  });
 }
 
 /** Formats a trace event's fields as the values of the placeholders in its UI string. */
@@ -132,6 +151,7 @@ function factParams(
     // A fault's amount in µs, such as added latency or a clock offset.
     if (fact.endsWith('Us')) params['amount'] = formatDelta(Number(value));
     if (fact === 'lastsUs') params['amount'] = formatDuration(Number(value));
+    if (fact === 'delayMs') params['delay'] = formatDuration(Number(value) * 1_000);
   }
   return params;
 }
@@ -159,6 +179,7 @@ function reasonOf({ facts }: TraceEvent, params: Params, t: T): string {
 
 /** Returns the short label of a fault's mark, such as `kill B` or `cut A, A/1`. */
 export function faultLabel(event: TraceEvent, nameOf: (node: number) => string, t: T): string {
+  if (event.facts['by'] === 'supervisor') return eventText(event, nameOf, String, t);
   const node = event.facts['from'] === undefined ? nameOf(event.node) : smallerSide(event, nameOf);
   return translateKey(t, faultKey(event.kind, 'mark'), { node }).trim();
 }

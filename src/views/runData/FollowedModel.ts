@@ -11,6 +11,9 @@ import { selectionStore } from '../../store/selection.ts';
 import { traceStore } from '../../store/trace.ts';
 import type { TimedInput } from '../../protocol/WorldInput.ts';
 
+/** Selects the rows of a large cluster: those of one node's shard, or those of the listed nodes. */
+type Focus = number | readonly number[] | null;
+
 /**
  * A timeline model that is updated as trace events arrive. In a large cluster, it has per-node rows
  * only for the shard of the selected node.
@@ -24,13 +27,13 @@ export class FollowedModel {
   #fed = 0;
 
   /** Returns the up-to-date model, or null until a run is open. */
-  read(focus: number | null): TimelineModel | null {
+  read(focus: Focus): TimelineModel | null {
     const { summary, generation } = runStore.getState();
     const { list, epoch } = traceStore.getState();
     if (summary === null) return null;
     const { nodes, shards } = summary;
-    const first = lanedNodes(summary, focus)?.[0];
-    const wanted = [generation, epoch, nodes.length, shards.length, first].join('/');
+    const laned = lanedNodes(summary, focus)?.join();
+    const wanted = [generation, epoch, nodes.length, shards.length, laned].join('/');
     const known = list.dropped + list.events.length;
     if (this.#model === null || wanted !== this.#builtFor || known < this.#fed) {
       this.#model = emptyModel(summary, focus);
@@ -53,7 +56,7 @@ export class FollowedModel {
 /** Creates a timeline model with a row (lane) for each node of a run, and no events. */
 export function emptyModel(
   summary: RunSummary,
-  focus = selectionStore.getState().node,
+  focus: Focus = selectionStore.getState().node,
   { setup, inputs } = { setup: runStore.getState().setup, inputs: inputsOfBranch() },
 ): TimelineModel {
   const empty = createTimelineModel(
@@ -69,11 +72,9 @@ export function emptyModel(
  * Returns the nodes that get a timeline row (lane). In a large cluster these are the nodes of the
  * selected node's shard. Otherwise it returns undefined, which means all nodes.
  */
-function lanedNodes(
-  { nodes, shards }: RunSummary,
-  focus: number | null,
-): readonly number[] | undefined {
+function lanedNodes({ nodes, shards }: RunSummary, focus: Focus): readonly number[] | undefined {
   if (!isLargeCluster(nodes.length)) return undefined;
+  if (typeof focus === 'object' && focus !== null) return focus;
   const card = nodes[focus ?? -1];
   return card === undefined ? [] : (shards[card.shard]?.nodes ?? [card.index]);
 }

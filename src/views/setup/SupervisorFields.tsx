@@ -28,7 +28,7 @@ interface SupervisorFieldsProps {
 export function SupervisorFields({ stated = {}, onChange }: SupervisorFieldsProps) {
   const t = useT();
   const { supervisor, volume, readiness } = supervisionOf({ supervision: stated });
-  const check = readiness?.check ?? 'none';
+  const check: Readiness = readiness?.check ?? 'none';
   const change = (part: SupervisionSetup): void =>
     onChange(withoutDefaults({ ...stated, ...part }));
   const values = supervisionValues(supervisionOf({ supervision: stated }));

@@ -2,6 +2,7 @@
  * Creates a share link that opens the run at a chosen time. This requires seeking to that time, so
  * the previous playback position is restored afterwards.
  */
+import { isUserFault } from '../../base/isUserFault.ts';
 import type { RequestError } from '../../protocol/messages.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import { requestOrNotify } from '../../store/actions.ts';
@@ -30,7 +31,7 @@ const BEFORE_US = 1_000_000;
  * no fault.
  */
 export function firstFaultUs(events: readonly TraceEvent[], nowUs: number): number | null {
-  const fault = events.find(({ kind, atUs }) => kind.startsWith('fault.') && atUs <= nowUs);
+  const fault = events.find((event) => isUserFault(event) && event.atUs <= nowUs);
   return fault === undefined ? null : Math.max(0, fault.atUs - BEFORE_US);
 }
 

@@ -14,7 +14,7 @@ import { Chart } from '../chart/Chart.tsx';
 import { Plot } from './Plot.tsx';
 import type { TimelineLook } from './readTimeline.ts';
 import styles from './Timeline.module.css';
-import { Legend, TimelineControls } from './TimelineControls.tsx';
+import { Legend, RolloutLegend, TimelineControls } from './TimelineControls.tsx';
 import { onTimelineKey } from './timelineKeys.ts';
 import { useTimeline } from './useTimeline.ts';
 
@@ -29,7 +29,8 @@ interface TimelineProps {
 
 /**
  * The page's timeline, whose tracks share one axis and one cursor. It scrolls with the current time
- * until a fault occurs, then shows the failover from the fault to the end of its consequences.
+ * until a fault occurs, then shows the failover from the fault to the end of its consequences. It
+ * frames a rollout as a whole.
  */
 export function Timeline({ look = 'full', canCollapse = false }: TimelineProps) {
   const [t, isNarrow] = [useT(), useIsNarrow()];
@@ -52,24 +53,28 @@ export function Timeline({ look = 'full', canCollapse = false }: TimelineProps) 
         />
       </section>
     );
-  const { mode, episode, episodes, newestUs } = data;
+  const { mode, episode, episodes, rollouts, newestUs } = data;
   const isFull = look === 'full';
   return (
     <Chart
       testId="failover-timeline"
-      title={t('failover.title')}
+      title={t(mode === 'rollout' ? 'failover.titleRollout' : 'failover.title')}
       note={isFull ? <Note text={data.note} /> : data.note}
       controls={
         isFull && (
           <TimelineControls
-            {...{ mode, episode, episodes, newestUs }}
+            {...{ mode, episode, episodes, rollouts, newestUs }}
             plot={plot}
             canCollapse={canCollapse}
           />
         )
       }
     >
-      <div className={styles.body} data-look={look}>
+      <div
+        className={styles.body}
+        data-look={look}
+        data-rollout={mode === 'rollout' ? tracks.length : undefined}
+      >
         <Plot data={data} look={look} plot={plot} />
         {isFull && tracks.includes('events') && (
           <div role="presentation" className={styles.side} onKeyDown={onListKey}>
@@ -82,6 +87,11 @@ export function Timeline({ look = 'full', canCollapse = false }: TimelineProps) 
           </div>
         )}
       </div>
+      {mode === 'rollout' && (
+        <RolloutLegend
+          hasOutage={isFull && data.requests.some(({ spans }) => spans.some((one) => one.episode))}
+        />
+      )}
       {isFull && isNarrow && <Legend />}
     </Chart>
   );

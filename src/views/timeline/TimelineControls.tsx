@@ -17,7 +17,7 @@ import type { TimelineData } from './readTimeline.ts';
 import styles from './Timeline.module.css';
 import { useRunWords, type RunWords } from './useRunWords.ts';
 
-const MODES: readonly TimelineMode[] = ['failover', 'whole', 'live'];
+const MODES: readonly TimelineMode[] = ['rollout', 'failover', 'whole', 'live'];
 
 const MOVES = [
   { word: 'zoomIn', keys: 'W', move: () => zoomAtCursor(1 / 1.5) },
@@ -26,7 +26,7 @@ const MOVES = [
   { word: 'panRight', keys: 'D', move: () => panBy(0.3) },
 ] as const;
 
-type Ranges = Pick<TimelineData, 'mode' | 'episode' | 'episodes' | 'newestUs'>;
+type Ranges = Pick<TimelineData, 'mode' | 'episode' | 'episodes' | 'rollouts' | 'newestUs'>;
 
 interface ControlsProps extends Ranges {
   readonly plot: RefObject<Element | null>;
@@ -43,13 +43,17 @@ function Controls({ plot, canCollapse, ...data }: ControlsProps) {
   const [t, isNarrow, words] = [useT(), useIsNarrow(), useRunWords()];
   const isFixed = useCamera(({ zoom }) => zoom?.isFollowing === false);
   const isBack = useRun(isPast);
-  const modes = MODES.filter((mode) => mode !== 'failover' || data.episodes.length > 0).map(
-    (mode) => ({
-      label: t(`failover.mode_${mode}`),
-      isChosen: mode === data.mode && !isFixed && !(mode === 'live' && isBack),
-      select: () => chooseRange(mode, mode === 'failover' ? episodeToShow(data) : null),
-    }),
-  );
+  const isMissing = {
+    rollout: data.rollouts.length === 0,
+    failover: data.episodes.length === 0,
+    whole: false,
+    live: false,
+  };
+  const modes = MODES.filter((mode) => !isMissing[mode]).map((mode) => ({
+    label: t(`failover.mode_${mode}`),
+    isChosen: mode === data.mode && !isFixed && !(mode === 'live' && isBack),
+    select: () => chooseRange(mode, mode === 'failover' ? episodeToShow(data) : null),
+  }));
   return (
     <div className={styles.controls}>
       {!isNarrow && <Legend />}
@@ -142,17 +146,47 @@ export function Legend() {
   );
 }
 
+/** Explains the marks of a rollout's rows, and says that its outages can be selected. */
+export function RolloutLegend({ hasOutage }: { readonly hasOutage: boolean }) {
+  const t = useT();
+  return (
+    <p className={styles.hint}>
+      <i className={rows.mark} data-look="ready" /> {t('failover.ready')}{' '}
+      {hasOutage && t('failover.selectOutage')}
+    </p>
+  );
+}
+
 /**
  * Returns the key of the failover that is already shown or, if the cursor is before the newest
  * fault, of the first one. After a rewind to before the first fault, no failover would be selected
  * automatically.
  */
-function episodeToShow({ episode, episodes, newestUs }: Ranges): string | null {
+function episodeToShow({ mode, episode, episodes, newestUs }: Ranges): string | null {
+  if (mode === 'rollout') return episodes.at(-1) ?? null;
   return episode ?? (runStore.getState().transport.nowUs < newestUs ? (episodes[0] ?? null) : null);
 }
 
-function Stepper({ data: { episode, episodes } }: { readonly data: Ranges }) {
+const STEP_WORDS = {
+  failover: {
+    earlier: 'phases.earlier',
+    later: 'phases.later',
+    noEarlier: 'phases.noEarlier',
+    noLater: 'phases.noLater',
+  },
+  rollout: {
+    earlier: 'failover.earlierPart',
+    later: 'failover.laterPart',
+    noEarlier: 'failover.noEarlierPart',
+    noLater: 'failover.noLaterPart',
+  },
+} as const;
+
+function Stepper({ data }: { readonly data: Ranges }) {
   const t = useT();
+  const { mode, episode } = data;
+  const episodes = mode === 'rollout' ? data.rollouts : data.episodes;
+  const words = STEP_WORDS[mode === 'rollout' ? mode : 'failover'];
   const place = episodes.indexOf(episode ?? '');
   if (place < 0 || episodes.length < 2) return null;
   const [earlier, later] = [episodes[place - 1], episodes[place + 1]];
@@ -160,16 +194,16 @@ function Stepper({ data: { episode, episodes } }: { readonly data: Ranges }) {
     <span className={styles.stepper}>
       <IconButton
         icon={<ChevronLeft size={16} />}
-        label={t('phases.earlier')}
-        whyNot={earlier === undefined ? t('phases.noEarlier') : null}
-        onClick={() => chooseRange('failover', earlier)}
+        label={t(words.earlier)}
+        whyNot={earlier === undefined ? t(words.noEarlier) : null}
+        onClick={() => chooseRange(mode, earlier)}
       />
       {t('phases.place', { at: place + 1, of: episodes.length })}
       <IconButton
         icon={<ChevronRight size={16} />}
-        label={t('phases.later')}
-        whyNot={later === undefined ? t('phases.noLater') : null}
-        onClick={() => chooseRange('failover', later)}
+        label={t(words.later)}
+        whyNot={later === undefined ? t(words.noLater) : null}
+        onClick={() => chooseRange(mode, later)}
       />
     </span>
   );

@@ -22,14 +22,14 @@ import { runClock } from '../../store/time/runClock.ts';
 import { isPast, resumeFromNow } from '../../store/time/toNow.ts';
 import { latestSummary } from '../runData/latestSummary.ts';
 
-export type TimelineMode = 'failover' | 'whole' | 'live';
+export type TimelineMode = 'rollout' | 'failover' | 'whole' | 'live';
 
 export interface TimelineChoice {
   readonly mode: TimelineMode;
-  /** The key of the failover to show, or null to show the most relevant failover. */
+  /** The key of the failover or the `RolloutPart` to show, or null to show the most relevant one. */
   readonly episode: string | null;
   /**
-   * The start time of the newest failover when the user made this choice. If a later fault occurs,
+   * The start time of the newest failover or rollout when the user made this choice. If a later fault occurs,
    * the timeline switches to that fault, unless it is showing the whole run.
    */
   readonly newestUs: number;

@@ -2,6 +2,7 @@
  * Describes a large cluster's events briefly. The sides of a partition are named by site,
  * simultaneous user actions are combined, and similar events from many nodes are aggregated.
  */
+import { isUserFault } from '../../base/isUserFault.ts';
 import type { LargeCluster } from '../../charts/large/groupLargeCluster.ts';
 import type { EventSum } from '../../charts/history/EventSums.ts';
 import { formatDuration } from '../../charts/time/formatTime.ts';
@@ -47,7 +48,7 @@ export function sumText(
   text: string,
 ): string {
   if (sum.count === 1) return text;
-  if (first.kind.startsWith('fault.')) return actionOf(t, cluster, first, [...sum.nodes]);
+  if (isUserFault(first)) return actionOf(t, cluster, first, [...sum.nodes]);
   const key = sum.nodes.size > 1 ? SUMS[first.kind] : undefined;
   const sentence =
     key === undefined
@@ -73,7 +74,7 @@ export function actionsLabel(
   { atUs }: TraceEvent,
 ): string {
   const moment = list.events.slice(list.firstIndexAt(atUs), list.firstIndexAt(atUs + 1));
-  const faults = moment.filter(({ kind }) => kind.startsWith('fault.'));
+  const faults = moment.filter(isUserFault);
   const actions = [...new Set(faults.map(({ kind }) => kind))].map((kind) => {
     const sameKind = faults.filter((fault) => fault.kind === kind);
     return actionOf(t, cluster, { kind }, sameKind.flatMap(concerned));

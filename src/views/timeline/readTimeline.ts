@@ -2,6 +2,7 @@
 import { aftermathOf } from '../../charts/failover/aftermathOf.ts';
 import { episodeKey, originOf, type Episode } from '../../charts/failover/Episode.ts';
 import { frameEpisode, leadingEpisode } from '../../charts/failover/frameEpisode.ts';
+import { framePart, rolloutParts, type RolloutPart } from '../../charts/failover/rolloutParts.ts';
 import { serviceSpans } from '../../charts/failover/serviceSpans.ts';
 import { isLargeCluster } from '../../charts/large/isLargeCluster.ts';
 import type { AxisTick } from '../../charts/time/placeTicks.ts';
@@ -31,17 +32,11 @@ import {
 } from '../failover/phaseRows.ts';
 import { timeoutOf } from '../failover/phaseWords.ts';
 import { allShardsRow, dropSpans, requestRows } from '../failover/requestRows.ts';
+import { rolloutNodeRows, rolloutNote, rolloutWriteRows } from '../failover/rolloutRows.ts';
 import { memoizeLast } from '../large/largeClusterNow.ts';
 import { FollowedModel } from '../runData/FollowedModel.ts';
-import {
-  AUTOMATIC,
-  isOutdated,
-  rowsRange,
-  viewOf,
-  type Framing,
-  type TimelineChoice,
-  type Zoom,
-} from './camera.ts';
+import { rowsRange, viewOf, type Framing, type TimelineChoice, type Zoom } from './camera.ts';
+import { resolveChoice } from './resolveChoice.ts';
 
 /**
  * A `lesson` shows only the failover's phases and their effect on writes, without controls. A `strip`
@@ -50,7 +45,7 @@ import {
 export type TimelineLook = 'full' | 'lesson' | 'strip';
 
 export interface Framed {
-  /** The start of the first phase, from which the axis counts. */
+  /** The start of the first phase or of the rollout, from which the axis counts. */
   readonly startUs: number;
   readonly endUs: number;
   readonly view: TimeView;
@@ -74,6 +69,8 @@ export interface TimelineData extends Framing, TimelineRows {
   readonly framed: Framed | null;
   /** The keys of all failovers, in chronological order. */
   readonly episodes: readonly string[];
+  /** The keys of the parts of all rollouts, in chronological order. */
+  readonly rollouts: readonly string[];
   /** The key of the failover that the details describe, even if the range does not frame it. */
   readonly detailed: string | null;
   readonly note: string;
@@ -96,6 +93,8 @@ export interface TimelineOptions {
   readonly add?: (rows: TimelineRows, facts: LaneFacts) => TimelineRows;
 }
 
+/** A small window shows this many rows. If a rollout would have more, its shards share one row. */
+const ROLLOUT_ROWS_MAX = 9;
 const MARKS_MAX = 12;
 /** A loss gets its own mark if it follows the failover by this fraction of the visible range. */
 const APART = 0.1;
@@ -105,43 +104,75 @@ const memoize = memoizeLast<readonly Episode[]>();
 export function readTimeline(summary: RunSummary, options: TimelineOptions): TimelineData | null {
   const { t, isNarrow, cursorUs, isPlaying = false, look = 'full', zoom = null } = options;
   const episodes = episodesOf(summary);
-  const newestUs = episodes.at(-1)?.startUs ?? -1;
-  const choice = isOutdated(options.choice, newestUs) ? AUTOMATIC : options.choice;
+  const parts = rolloutParts(summary.supervisor?.rollouts ?? []);
+  const { choice, newestUs, part } = resolveChoice(options.choice, episodes, parts, cursorUs);
   const chosen = episodeOf(summary, choice.episode) ?? preferredEpisode(summary, choice, cursorUs);
   const episode = (choice.mode === 'failover' ? chosen : undefined) ?? null;
-  const mode = episode === null && choice.mode === 'failover' ? 'live' : choice.mode;
-  const model = followed.read(chosen?.master ?? 0);
+  const isEmpty = choice.mode !== 'whole' && episode === null && part === null;
+  const mode = isEmpty ? 'live' : choice.mode;
+  const model = followed.read(part?.steps.flatMap(({ nodes }) => nodes) ?? chosen?.master ?? 0);
   if (model === null) return null;
-  const framed = episode && framedOf(episode, viewOfEpisode(episode, episodes, summary, model));
+  const framed = part
+    ? framedPart(part, summary)
+    : episode && framedOf(episode, viewOfEpisode(episode, episodes, summary, model));
   const visible = viewOf({ mode, framed }, zoom, cursorUs, summary.nowUs);
   const view = visible === framed?.view ? visible : rowsRange(visible);
-  const facts = {
-    t,
-    summary,
-    model,
-    view,
-    episode,
-    isNarrow,
-    isPlaying,
-    trace: traceStore.getState().list,
-  };
-  const rows = defaultRows(facts, look);
+  const trace = traceStore.getState().list;
+  const facts = { t, summary, model, view, episode, isNarrow, isPlaying, trace };
+  const rows = part ? rolloutRows(facts, part, episodes, look) : defaultRows(facts, look);
+  const hasDrops = look === 'full' && summary.clients.ok > 0 && part === null;
   return {
     mode,
-    episode: episode && episodeKey(episode),
+    episode: part?.key ?? (episode && episodeKey(episode)),
     newestUs,
     framed,
     episodes: episodes.map(episodeKey),
+    rollouts: parts.map(({ key }) => key),
     detailed: chosen === undefined ? null : episodeKey(chosen),
-    note: episode === null ? idleNote(facts, episodes.length) : noteOf(t, episode, summary),
-    marks:
-      episode && framed
-        ? episodeMarks({ ...facts, view: framed.view }, episode, episodes)
-        : faultMarks(t, episodes),
+    ...(part ? captionsOfPart(t, part) : captionsOf(facts, framed, episodes)),
     phaseTracks: episode === null || look === 'strip' ? [] : phaseTracksOf(facts, episode),
-    drops: look === 'full' && summary.clients.ok > 0 ? dropSpans(facts, knownSeconds()) : null,
+    drops: hasDrops ? dropSpans(facts, knownSeconds()) : null,
     ...(options.add?.(rows, facts) ?? rows),
   };
+}
+
+type Captions = Pick<TimelineData, 'note' | 'marks'>;
+
+function captionsOf(
+  facts: LaneFacts,
+  framed: Framed | null,
+  episodes: readonly Episode[],
+): Captions {
+  const { t, summary, episode } = facts;
+  if (episode === null || framed === null)
+    return { note: idleNote(facts, episodes.length), marks: faultMarks(t, episodes) };
+  const marks = episodeMarks({ ...facts, view: framed.view }, episode, episodes);
+  return { note: noteOf(t, episode, summary), marks };
+}
+
+function captionsOfPart(t: T, part: RolloutPart): Captions {
+  const label = t('failover.start_rollout');
+  return {
+    note: rolloutNote(t, part),
+    marks: [{ value: part.rollout.startedAtUs, label, look: 'event' }],
+  };
+}
+
+function framedPart(part: RolloutPart, { availability, nowUs }: RunSummary): Framed {
+  const view = framePart(part, availability.outages, nowUs);
+  return { startUs: part.rollout.startedAtUs, endUs: part.endUs, view };
+}
+
+function rolloutRows(
+  facts: LaneFacts,
+  part: RolloutPart,
+  episodes: readonly Episode[],
+  look: TimelineLook,
+): TimelineRows {
+  const nodes = look === 'strip' ? [] : [...rolloutNodeRows(facts, part), ...networkRows(facts)];
+  const hasRoom = look === 'full' && nodes.length + facts.summary.shards.length <= ROLLOUT_ROWS_MAX;
+  const requests = rolloutWriteRows(facts, episodes, !hasRoom);
+  return { nodes, requests, added: [], replicas: [] };
 }
 
 function episodesOf(summary: RunSummary): readonly Episode[] {

@@ -4,7 +4,7 @@ import { pxToTime } from '../../charts/time/TimeView.ts';
 import { hoverNode, selectNode } from '../../store/selection.ts';
 import { hoverTime } from '../../store/time/cursor.ts';
 import { endSeek } from '../../store/time/seek.ts';
-import { currentView, panBy, zoomAt } from './camera.ts';
+import { chooseRange, currentView, panBy, zoomAt } from './camera.ts';
 import { selectBar } from './followCauses.ts';
 import { scrubTo } from './timelineKeys.ts';
 
@@ -115,8 +115,10 @@ class Gestures {
     const {
       bar,
       look,
+      episode,
       seq = '-1',
     } = (target as Element).closest<HTMLElement>('[data-bar]')?.dataset ?? {};
+    if (episode !== undefined) return chooseRange('failover', episode);
     const isBackground = look === 'served' || (node !== null && seq === '-1');
     if (bar !== undefined && !isBackground) return selectBar(bar, Number(seq));
     selectBar(null);

@@ -46,7 +46,7 @@ export function useRunWords(): RunWords {
         cluster === null ? '' : sumText(t, cluster, event, sum, sentenceOf(event)),
       faultLabel: (seq) => {
         const event = traceStore.getState().list.bySeq(seq);
-        return event === undefined ? '' : (actionsOf?.(event) ?? faultLabel(event, nameOf, t));
+        return event === undefined ? '' : actionsOf?.(event) || faultLabel(event, nameOf, t);
       },
     };
   }, [nameOf, letters, cluster, t]);
