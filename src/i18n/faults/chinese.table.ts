@@ -246,14 +246,14 @@ export const CHINESE_FAULTS: FaultWords = {
   },
   'rollout.pause': {
     event: '滚动重启已暂停',
-    mark: '暂停滚动重启',
+    mark: '滚动重启暂停',
     offers: {
       pauseRollout: { name: '暂停滚动重启', signal: '正在替换的 Pod 仍会启动，但不再停止下一个' },
     },
   },
   'rollout.resume': {
     event: '滚动重启继续',
-    mark: '继续滚动重启',
+    mark: '滚动重启恢复',
     offers: { resumeRollout: { name: '继续滚动重启', signal: '从下一个 Pod 继续' } },
   },
   'link.heal': {

@@ -16,7 +16,7 @@ export const chinese: Translated<typeof english> = {
   note_part: '第 {{first}} 至 {{last}} 步，共 {{all}} 步。{{note}}',
   titleRollout: '滚动重启时间线',
   mode_rollout: '本次滚动重启',
-  start_rollout: '滚动重启开始',
+  start_rollout: '开始滚动重启',
   earlierPart: '之前的滚动重启步骤',
   laterPart: '之后的滚动重启步骤',
   noEarlierPart: '这是最早的步骤',
