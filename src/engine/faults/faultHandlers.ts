@@ -22,7 +22,7 @@ import { lacksFile, corruptFile, truncateFile } from './damageFiles.ts';
 import { addMessageFault } from './messageFaults.ts';
 import { moveClock } from './moveClock.ts';
 import { move, whyNotMove } from '../setup/move.ts';
-import { loseFiles } from '../setup/loseFiles.ts';
+import { loseFiles, loseNodesConf } from '../setup/loseFiles.ts';
 import {
   deletePodOf,
   drain,
@@ -63,7 +63,10 @@ const NODE_HANDLERS: {
   },
   'node.restart': (world, process, { files, directives = '', address, port }) => {
     killServer(world, process, false);
-    if (files === 'lost') loseFiles(world, process, { data: true, config: true });
+    if (files === 'lost') {
+      loseFiles(world, process, { data: true, config: true });
+      loseNodesConf(world, process);
+    }
     if (address === 'new') move(world, process, port);
     const read = readStartArguments(directives, world.shared.setup.server);
     startByHand(world, process, read.ok ? read.value : {});

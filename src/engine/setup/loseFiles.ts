@@ -5,7 +5,7 @@ import type { World } from '../kernel/World.ts';
 import { CONFIG_FILE } from '../server/configFile.ts';
 import { removeLog } from '../server/logFile.ts';
 
-/** `data` stands for every file but the configuration file: snapshots, AOFs, nodes.conf and the log. */
+/** `data` stands for the snapshots, the AOFs and the log. */
 export function loseFiles(
   world: World,
   process: Process,
@@ -15,7 +15,13 @@ export function loseFiles(
   wipeFiles(world, process.host, process.index, (path) => (path === configPath ? config : data));
   const container = world.supervisor?.containers[process.index];
   if (config && container !== undefined) container.chosenMasters = null;
-  if (!data) return;
-  world.nodesConf[process.index] = { shared: null };
-  removeLog(world, process);
+  if (data) removeLog(world, process);
+}
+
+/**
+ * Deletes nodes.conf. Callers do this only just before the next start, because the observers read
+ * the role and the slots of a node that is down from that file.
+ */
+export function loseNodesConf(world: World, { index }: Process): void {
+  world.nodesConf[index] = { shared: null };
 }

@@ -3,6 +3,7 @@ import type { Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
 import { startServer } from '../server/process.ts';
 import { directivesOf } from './directives.ts';
+import { loseNodesConf } from './loseFiles.ts';
 import { applyDetectionTimeout, NODE_TIMEOUT } from './detectionTimeout.ts';
 
 /**
@@ -16,6 +17,8 @@ export function start(
   given: Readonly<Record<string, string>> = {},
 ): void {
   const { machine, server } = world.shared.setup;
+  if (world.supervisor?.containers[process.index]?.hasLostFiles === true)
+    loseNodesConf(world, process);
   const config = directivesOf(world, process);
   const started = startServer(world, process, { machine, server, config, given });
   const isRunning = world.servers[process.index] === started;

@@ -23,6 +23,12 @@ test.each([
   expect(run.container('A')?.phase).toBe('running');
 });
 
+test('[SU8] the failover of a master is reported while its pod and its files are gone', () => {
+  const run = new SupervisedRun(`${K8S}; volume ephemeral`).do('delete pod A').wait(2);
+
+  expect(run.sandbox.summarize().failovers).toMatchObject([{ master: 0, outcome: 'running' }]);
+});
+
 test('[SU8] the processes of one pod are replaced together, and share the new address', () => {
   const run = new SupervisedRun(`mode sentinel; ${K8S}`, 1, withSidecars)
     .do('delete pod A/1')
