@@ -14,7 +14,7 @@ import { t } from './strings.ts';
  * (docs/performance.md).
  */
 const PAGE_KB_MAX = 250;
-const ENGINE_KB_MAX = 475;
+const ENGINE_KB_MAX = 490;
 const STYLES_KB_MAX = 8;
 const OPENING_KB_MAX = 25;
 

@@ -8,7 +8,7 @@ const WITHOUT_OUTAGE: Claim = {
 export const ROLLOUT: Lesson = {
   name: 'rollout',
   title: { en: 'Can you restart every node without downtime?', zh: '能否不停服重启所有节点？' },
-  world: { supervisor: 'kubernetes', readiness: 'sync every 2 s', 'pod-start': '4 s' },
+  world: { supervisor: 'kubernetes', readiness: 'sync every 2 s', 'pod-start': '6 s' },
   opensAtS: 8,
   steps: [
     {
@@ -95,7 +95,7 @@ export const ROLLOUT: Lesson = {
     },
     {
       waits: WITHOUT_OUTAGE,
-      waitsS: 45,
+      waitsS: 55,
       quickly: true,
       text: {
         en: 'No write failed. Each master handed its slots to its replica before it stopped.',
