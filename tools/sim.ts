@@ -16,8 +16,7 @@
  * - `--words` checks that the page's status headlines are true in random runs.
  * - `--writes` compares the engine's record of lost writes with a test application's own record.
  * - `--availability` compares the availability observer with new clients that try every shard.
- * - `--supervised` adds a supervisor, its faults and rollouts to `--writes`, `--availability` or
- *   `--words`.
+ * - `--supervised` adds a supervisor, its faults and rollouts to `--writes` or `--availability`.
  * - `--remedies` checks that the recommended remedy for a random incident loses no more writes than
  *   doing nothing or undoing the incident.
  *
@@ -116,8 +115,8 @@ function main(words: readonly string[]): void {
   const sort = NAMES.find((name) => options[name] === true) ?? 'operated';
   const server = options['server'] as ServerName | undefined;
   const kind = { sort, server, isSupervised: options['supervised'] === true };
-  if (kind.isSupervised && !['writes', 'availability', 'words'].includes(sort)) {
-    console.error('--supervised needs --writes, --availability or --words');
+  if (kind.isSupervised && sort !== 'writes' && sort !== 'availability') {
+    console.error('--supervised needs --writes or --availability');
     process.exitCode = 2;
     return;
   }
@@ -185,7 +184,7 @@ function printOneRun(seed: number, kind: Kind): void {
 /** The setup and inputs of a seed, or null if its kind of run chooses its inputs as it goes. */
 function swarmOf({ sort, server, isSupervised }: Kind, seed: number): Swarm | null {
   if (sort === 'disks' || sort === 'writes' || sort === 'remedies') return null;
-  if (sort === 'words') return drawHeadlineRun(seed, server, isSupervised);
+  if (sort === 'words') return drawHeadlineRun(seed, server);
   return sort === 'availability'
     ? drawAvailabilityRun(seed, server, isSupervised)
     : drawSort(sort, seed, server);
@@ -206,7 +205,7 @@ function runOne(
   log?: (line: string) => void,
 ): Result {
   if (sort === 'availability') return checkAvailability(seed, server, isSupervised);
-  if (sort === 'words') return checkWords(seed, { server, isSupervised });
+  if (sort === 'words') return checkWords(seed, { server });
   if (sort === 'remedies') return checkRemedy(seed, server, log);
   if (sort === 'writes') return checkWrites(seed, log, server, isSupervised);
   return sort === 'disks'

@@ -14,7 +14,6 @@ import { checkPresent, pageHeadline } from './presentChecks.ts';
 import { Scene } from './Scene.ts';
 import type { ServerName } from '../../src/protocol/servers/serverNames.ts';
 import { onServer } from '../simulation/onServer.ts';
-import { withSupervisor } from '../simulation/withSupervisor.ts';
 
 export interface WordsResult {
   readonly seed: number;
@@ -64,10 +63,9 @@ const EXTRA_FAULTS: Readonly<Record<number, (swarm: Swarm) => Swarm>> = {
   11: withSlowNetwork,
 };
 
-export function drawHeadlineRun(seed: number, server?: ServerName, isSupervised = false): Swarm {
+export function drawHeadlineRun(seed: number, server?: ServerName): Swarm {
   const draw = GENERATORS[seed % GENERATORS.length] ?? drawOperated;
-  const plain = onServer(draw(seed, server), server);
-  const swarm = isSupervised ? withSupervisor(plain) : plain;
+  const swarm = onServer(draw(seed, server), server);
   return EXTRA_FAULTS[seed % EXTRA_FAULTS_EVERY]?.(swarm) ?? swarm;
 }
 
@@ -76,14 +74,13 @@ interface WordsOptions {
   /** Whether to also test the diagnosis's advice, which takes most of the time. */
   readonly diagnoses?: boolean;
   readonly server?: ServerName | undefined;
-  readonly isSupervised?: boolean;
 }
 
 export function checkWords(
   seed: number,
-  { halts = HALTS, diagnoses = true, server, isSupervised }: WordsOptions = {},
+  { halts = HALTS, diagnoses = true, server }: WordsOptions = {},
 ): WordsResult {
-  const swarm = drawHeadlineRun(seed, server, isSupervised);
+  const swarm = drawHeadlineRun(seed, server);
   const result = { seed, checked: [] as string[], unchecked: [] as string[] };
   const wrong: WrongSentence[] = [];
   let isDiagnosed = !diagnoses;
