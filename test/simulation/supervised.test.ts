@@ -18,7 +18,8 @@ test.each([
   expect(checkWrites(seed, undefined, undefined, true).disagreements).toEqual([]);
 });
 
-test.each(SEEDS)('new clients confirm the availability, seed %i', (seed) => {
+// In seeds 1074 and 1570, the master changes while a client tries it.
+test.each([...SEEDS, 1_074, 1_570])('new clients confirm the availability, seed %i', (seed) => {
   const { moments } = checkAvailability(seed, undefined, true);
 
   expect(moments.flatMap(({ findings }) => findings)).toEqual([]);

@@ -24,7 +24,7 @@ export interface Probe {
    * existing keys, because a source that rejects commands still redirects those for new keys.
    */
   readonly servedMigrating: number;
-  /** Whether the observer's answer for the shard changed before the client had its result. */
+  /** Whether the observer's answer for the shard, or its master, changed before the client had its result. */
   readonly hasChanged: boolean;
 }
 
@@ -86,6 +86,7 @@ function runAttempts(
   const sentinelsUs = isReliable ? promptUs : UNRELIABLE_US / 2;
   const changed = new Set<Attempt>();
   const startUs = world.nowUs;
+  const firstMasters = new Map(attempts.map((one) => [one, mastersOf(world, one)]));
   for (let waiting = attempts; waiting.length > 0;) {
     finish(sandbox.runTo(world.nowUs + Math.max(roundTripUs, (world.nowUs - startUs) >> 3)));
     sessions.receive();
@@ -94,12 +95,27 @@ function runAttempts(
     waiting = waiting.filter((attempt) => {
       if (waitedUs >= sentinelsUs) attempt.giveUpOnSentinels();
       if (answerOf(now, attempt) !== answerOf(before, attempt)) changed.add(attempt);
+      if (attempt.hasFailed && mastersOf(world, attempt) !== firstMasters.get(attempt))
+        changed.add(attempt);
       const isExpected = reasonOf(before, attempt) === 'available' && !changed.has(attempt);
       const limitUs = isExpected && !isReliable ? UNRELIABLE_US : 2 * promptUs;
       return !attempt.isServed && !attempt.hasFailed && waitedUs < limitUs;
     });
   }
   return changed;
+}
+
+/**
+ * The processes that are masters of an attempt's shard. If one restarts at once, or takes another's
+ * place, a client can fail although the shard was available at every moment.
+ */
+function mastersOf({ servers, availability }: World, { group }: Attempt): string {
+  const isOfShard = (node: number): boolean => availability.nodes[node]?.shard === group.shard;
+  return servers
+    .flatMap((server) =>
+      server && !server.isReplica && isOfShard(server.process) ? server.runId : [],
+    )
+    .join();
 }
 
 function reasonOf(availability: Availability, { access, group }: Attempt): string {
