@@ -68,6 +68,8 @@ function chooseMaster(group: ReplicationGroup, seen: readonly Seen[]): Seen | un
   const masters = seen.filter(isMaster);
   const followed = masters.find(({ info }) => info.get('connected_slaves') !== '0');
   if (masters.length > 0) return followed ?? masters[0];
+  // A master whose pod is not running may return with its data.
+  if (seen.length < group.wanted.servers) return undefined;
   const haveNeverSynced = seen.every(
     ({ info }) => info.get('master_link_down_since_seconds') === '-1',
   );
