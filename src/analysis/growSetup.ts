@@ -41,8 +41,8 @@ export function withHost(setup: RunSetup): RunSetup {
   return { ...setup, hosts: [...setup.hosts, { ip }] };
 }
 
-/** Adds a copy of the process `like`. It runs on a new machine, so that its port is free. */
-export function withProcess(setup: RunSetup, like: ProcessSetup): RunSetup {
+/** Adds a copy of the process `like`. It runs in a new pod on a new machine, so that its port is free. */
+export function withProcess(setup: RunSetup, { pod: _pod, ...like }: ProcessSetup): RunSetup {
   const { hosts, processes } = setup;
   const process = { ...like, name: `${like.name}+${processes.length}`, host: hosts.length };
   return { ...withHost(setup), processes: [...processes, process] };

@@ -6,7 +6,7 @@
  */
 import type { NodeKind } from './deployment.ts';
 import type { ServerName } from './servers/serverNames.ts';
-import type { SupervisionSetup } from './supervisor/Supervision.ts';
+import type { GuessedPart, SupervisionSetup } from './supervisor/Supervision.ts';
 
 /** Incremented whenever the same seed and inputs would produce a different history. */
 export const ENGINE_VERSION = 5;
@@ -75,6 +75,11 @@ export interface ProcessSetup {
   readonly pod?: number;
   /** The process's own supervision options, which override the run's shared options. */
   readonly supervision?: SupervisionSetup;
+  /**
+   * The parts of the deployment files that were not understood. They do not affect the run, but the
+   * Resilience check passes no restart that depends on one.
+   */
+  readonly guessed?: readonly GuessedPart[];
 }
 
 /**

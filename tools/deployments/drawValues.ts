@@ -4,6 +4,30 @@ import { drawPlacement, drawResources, TOPOLOGIES } from './drawPod.ts';
 
 type Server = 'redis' | 'valkey';
 
+function drawProbes(draw: Draw): Values {
+  const probe = (): Values | undefined =>
+    draw.maybe({
+      enabled: draw.maybe(draw.flag()),
+      initialDelaySeconds: draw.maybe(0, 45),
+      periodSeconds: draw.maybe(2, 20),
+      failureThreshold: draw.maybe(1, 10),
+    });
+  return { startupProbe: probe(), livenessProbe: probe(), readinessProbe: probe() };
+}
+
+function drawHook(draw: Draw): Values | undefined {
+  return draw.maybe({ preStop: { exec: { command: ['sh', '-c', 'sleep 5'] } } });
+}
+
+function bitnamiLifecycle(draw: Draw): Values {
+  const command = ['sh', '-c', 'redis-cli ping | grep -q PONG'];
+  return {
+    ...drawProbes(draw),
+    customLivenessProbe: draw.maybe({ exec: { command }, periodSeconds: 3 }),
+    lifecycleHooks: drawHook(draw),
+  };
+}
+
 function bitnamiPod(draw: Draw, labels: readonly Values[]): Values {
   return {
     resourcesPreset: draw.value('none', 'micro', 'large'),
@@ -15,6 +39,7 @@ function bitnamiPod(draw: Draw, labels: readonly Values[]): Values {
       values: ['a', 'b'],
     }),
     ...drawPlacement(draw, labels),
+    ...bitnamiLifecycle(draw),
   };
 }
 
@@ -53,6 +78,9 @@ export function drawBitnami(draw: Draw, server: Server): Values {
       parallelSyncs: draw.value(1, 2),
       configuration: draw.maybe('sentinel resolve-hostnames no\n', 'maxclients 500\n'),
       resourcesPreset: draw.value('none', 'micro'),
+      terminationGracePeriodSeconds: draw.maybe(20, 90),
+      replicaSyncCheck: draw.maybe(draw.flag()),
+      ...drawProbes(draw),
     },
   };
 }
@@ -98,6 +126,9 @@ export function drawRedisHa(draw: Draw): Values {
       masterGroupName: draw.maybe('cache'),
       disableCommands: draw.value([], ['KEYS']),
       resources: drawResources(draw),
+      terminationGracePeriodSeconds: draw.maybe(20, 90),
+      lifecycle: drawHook(draw),
+      ...drawProbes(draw),
       config: {
         'min-replicas-to-write': draw.value(0, 2),
         maxmemory: draw.value('200mb', '100000000', 100_000, 100_000_000),
@@ -135,6 +166,7 @@ export function drawValkey(draw: Draw): Values {
       persistence: draw.chance(90) ? { size: '1Gi' } : undefined,
     },
     resources: drawResources(draw),
+    ...drawProbes(draw),
     ...drawPlacement(draw, [{ 'app.kubernetes.io/name': 'valkey' }]),
   };
 }

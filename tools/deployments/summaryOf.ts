@@ -10,10 +10,12 @@ import {
   type ReadDeployment,
 } from '../../src/formats/deployment/readDeployments.ts';
 import { Refusal } from '../../src/formats/deployment/Refusal.ts';
+import { supervisionOf } from '../../src/formats/setup/supervisionOf.ts';
 import { gather, NOTHING } from '../../src/formats/texts/gather.ts';
 import type { Fact } from '../../src/formats/texts/TextReading.ts';
 import { twinOf } from '../../src/formats/texts/twinOf.ts';
 import { DEFAULT_SERVER } from '../../src/protocol/servers/serverNames.ts';
+import type { Supervision } from '../../src/protocol/supervisor/Supervision.ts';
 
 type Entry = readonly [string, string];
 type Summary = ReadonlyMap<string, string>;
@@ -84,6 +86,7 @@ function entriesOf({ deployment, reading }: ReadDeployment): readonly Entry[] {
       ],
       ...directives.map(withoutPassword).toSorted(([a], [b]) => a.localeCompare(b)),
       ['memory limit', String(member?.process.memoryLimit?.bytes ?? 'none')],
+      ...supervisionEntries(supervisionOf(twin.setup, node)),
       ['nodes on its machine', String(processes.filter(({ host }) => host === node.host).length)],
     ];
   });
@@ -100,6 +103,14 @@ function entriesOf({ deployment, reading }: ReadDeployment): readonly Entry[] {
         entries.map(([key, value]): Entry => [`node ${at + 1} ${key}`, value]),
       ),
   ];
+}
+
+/** Bitnami's charts add a second to the timeout that their probes' scripts apply. */
+function supervisionEntries(options: Supervision): readonly Entry[] {
+  return Object.entries(options).map(([name, value]) => [
+    name,
+    JSON.stringify(value, (key, one: unknown) => (key === 'timeoutMs' ? undefined : one)),
+  ]);
 }
 
 function withoutPassword([name, value]: Entry): Entry {

@@ -24,6 +24,11 @@ export function joinChanges(changes: readonly (Change | null | undefined)[]): Ch
   return edits.size === 0 ? null : { settings: [...settings], edits: [...edits.values()] };
 }
 
+/** Like `joinChanges`, but returns null unless every change is possible. */
+export function joinAll(changes: readonly (Change | null)[]): Change | null {
+  return changes.includes(null) ? null : joinChanges(changes);
+}
+
 /** If two insertions have the same offset, the more indented one comes first, because it belongs to the inner map. */
 export function applyEdits(text: string, edits: readonly TextEdit[]): string {
   const indentOf = (edit: TextEdit): number => /^\n */.exec(edit.text)?.[0].length ?? Infinity;

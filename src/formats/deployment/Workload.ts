@@ -2,6 +2,11 @@
  * The model that every Compose file, manifest, chart and operator is resolved into. Each fact keeps
  * its place in the user's files.
  */
+import type {
+  GuessedPart,
+  SupervisionSetup,
+  Volume,
+} from '../../protocol/supervisor/Supervision.ts';
 import type { Place } from '../shell/Origins.ts';
 import type { Fact } from '../texts/TextReading.ts';
 import type { Change } from './Change.ts';
@@ -24,13 +29,43 @@ export interface Process {
   readonly memoryLimit?: MemoryLimit | undefined;
   /** Absent if it is not known where the server keeps its files. */
   readonly storage?: Storage | undefined;
+  /** The key of a chart that would set `appendonly`. */
+  readonly aofKey?: Tree | undefined;
+  /** Absent if the files do not say what supervises the process. */
+  readonly lifecycle?: Lifecycle | undefined;
+}
+
+/** How a supervisor starts, probes and stops a process. */
+export interface Lifecycle {
+  /** The options that `storage` and `memoryLimit` do not decide. */
+  readonly options: SupervisionSetup;
+  readonly guesses?: readonly Guess[];
+  /** Whether a probe also queries another server. */
+  readonly probesOthers?: boolean;
+}
+
+/** A probe, a hook or a script that was not understood. */
+export interface Guess {
+  readonly part: GuessedPart;
+  /** Absent if another finding already reports the cause. */
+  readonly at?: Place;
+}
+
+/** A later option replaces an earlier one. */
+export function joinLifecycles(all: readonly Lifecycle[]): Lifecycle {
+  return {
+    options: Object.assign({}, ...all.map(({ options }) => options)),
+    guesses: all.flatMap(({ guesses = [] }) => guesses),
+    probesOthers: all.some(({ probesOthers }) => probesOthers),
+  };
 }
 
 /** The volume with a server's files. */
 export interface Storage {
   readonly at: Place;
-  /** Whether the files are lost when the pod is replaced. */
-  readonly isEphemeral: boolean;
+  readonly volume: Volume;
+  /** Returns the edit that makes the volume persistent. */
+  readonly persist?: () => Change | null;
   /** The volume and the folder in it, if other pods can mount the same. */
   readonly shared?: string | undefined;
 }
@@ -54,6 +89,8 @@ export interface Pod {
   readonly shard?: number;
   /** Whether the pod's loopback address is that of its machine. */
   readonly hasHostNetwork?: boolean;
+  /** Whether a Service gives this pod alone an IP address, which stays when the pod is replaced. */
+  readonly hasOwnService?: boolean;
   /** The Kubernetes namespace, if the manifest states it. */
   readonly namespace?: string;
   /** The networks of a Compose service. The list is empty if it uses that of the machine or of another container. */
@@ -118,8 +155,8 @@ export interface Workload {
   readonly facts: readonly Fact[];
   /** Whether the files list every name that its pods can resolve. */
   readonly knowsAllHosts?: boolean;
-  /** Whether something starts a server again after it has crashed. */
-  readonly isRestarted?: boolean;
+  /** Whether a rollout replaces these pods before those of the deployment's other workloads. */
+  readonly rollsFirst?: boolean | undefined;
   /** The key that holds the number of pods. */
   readonly count?: Tree;
   /** Returns the edit that gives the deployment another size, if more than `count` has to change. */

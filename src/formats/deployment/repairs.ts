@@ -11,7 +11,7 @@ import {
 } from './assemble/Deployment.ts';
 import { lineOf, monitorsIn, wordsOf, type Chosen, type Member } from './assemble/Member.ts';
 import { nameOf } from './assemble/Settings.ts';
-import { joinChanges, type Change } from './Change.ts';
+import { joinAll, joinChanges, type Change } from './Change.ts';
 import type { Line, Size, Topology } from './Workload.ts';
 import { setKeys } from './yaml/setKeys.ts';
 
@@ -24,6 +24,8 @@ export interface Editable {
 
 /** A value may be some lines below the place of its directive, as in a list of arguments. */
 const LINES_SEARCHED = 30;
+
+const AOF_ANCHORS = 'save|dir|port|protected-mode|cluster-enabled|replicaof|requirepass';
 
 /** Changes the last word of each line that sets a directive. @param names a pattern for the directive */
 export function setDirective(
@@ -166,6 +168,38 @@ export function spread({ deployment }: Editable, topology: Topology): Change | n
   );
 }
 
+/** Adds an option before another, if that one is part of a command that is written as one string. */
+function insertOption({ texts }: Editable, line: Line, text: string): Change | null {
+  const [start, area] = areaOf(texts.get(line.at.file) ?? '', line.at.line);
+  const option = new RegExp(`(?<=^[^\\n]*\\w +)--${escapeRegExp(nameOf(line))} `).exec(area);
+  if (option === null) return null;
+  const from = start + option.index;
+  return { settings: [text], edits: [{ file: line.at.file, from, to: from, text: `--${text} ` }] };
+}
+
+/** Turns on the AOF of every server. A configuration that lacks the directive gets it before another one. */
+export function enableAof(editable: Editable): Change | null {
+  const changes = serversIn(editable.deployment).flatMap((server) => {
+    const lines = editable.chosen.get(server) ?? [];
+    const [line, anchor] = [lineOf(lines, 'appendonly'), lineOf(lines, AOF_ANCHORS)];
+    const { aofKey } = server.process;
+    if (line !== undefined) return /yes$/i.test(line.text) ? [] : setValue(editable, line, 'yes');
+    if (aofKey !== undefined) return setKeys([[aofKey, 'yes']]);
+    if (anchor === undefined) return null;
+    const text = 'appendonly yes';
+    return insertBefore(editable, anchor, text) ?? insertOption(editable, anchor, text);
+  });
+  return joinAll(changes);
+}
+
+/** Gives every server a persistent volume. */
+export function persistVolumes({ deployment }: Editable): Change | null {
+  const all = serversIn(deployment).map(({ process }) => process.storage);
+  return joinAll(
+    all.flatMap((one) => (one?.volume === 'persistent' ? [] : (one?.persist?.() ?? null))),
+  );
+}
+
 /** Repeats the line or the option that sets `requirepass`, with the value as the file writes it. */
 function addMasterauth({ texts }: Editable, lines: readonly Line[]): Change | null {
   const line = lineOf(lines, 'requirepass');
@@ -195,8 +229,6 @@ export function repairOf(editable: Editable, { code, params }: Fact): Change | n
         'maxmemory',
         `${Math.floor(Number(params['limit']) * MAXMEMORY_SHARE)}mb`,
       );
-    case 'noPersistence':
-      return setDirective(editable, 'appendonly', 'yes');
     case 'protectedMode':
       return setDirective(editable, 'protected-mode', 'no');
     case 'sentinelHostname':

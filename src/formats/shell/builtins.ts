@@ -70,7 +70,9 @@ function exec(call: Call): Status {
 
 function env(call: Call): Status {
   const child = call.shell.child(call.shell.parameters);
-  const start = call.args.findIndex((arg) => !/^-|^\w+=/.test(arg));
+  const start = call.args.findIndex(
+    (arg, at) => !/^-|^\w+=/.test(arg) && call.args[at - 1] !== '-u',
+  );
   for (const arg of start < 0 ? [] : call.args.slice(0, start)) {
     const [, name = '', value = ''] = /^(\w+)=(.*)$/s.exec(arg) ?? [];
     child.variables.set(name, [value]);

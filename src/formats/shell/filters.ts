@@ -44,7 +44,8 @@ function filter(valued: string, leading: number, select: Select): Program {
     const selected = isKnown ? select(lines, options) : null;
     if (selected === null) return unknownResult({ ...call, input: { text } });
     if (!options.flags.includes('q')) call.write(selected.map((line) => `${line}\n`).join(''));
-    return Number(call.name.endsWith('grep') && selected.length === 0);
+    const isNone = options.flags.includes('c') ? selected[0] === '0' : selected.length === 0;
+    return Number(call.name.endsWith('grep') && isNone);
   };
 }
 
@@ -55,10 +56,11 @@ function grep(isExtended: boolean): Program {
       isExtended || /[EP]/.test(flags),
       flags.includes('i') ? 'i' : '',
     );
-    if (pattern === null || /[^EPFeioqsv]/.test(flags)) return null;
+    if (pattern === null || /[^EPFceioqsv]/.test(flags)) return null;
     const has = (line: string): boolean =>
       flags.includes('F') ? line.includes(source) : pattern.test(line);
     const found = lines.filter((line) => has(line) !== flags.includes('v'));
+    if (flags.includes('c')) return [String(found.length)];
     return flags.includes('o') ? found.map((line) => pattern.exec(line)?.[0] ?? '') : found;
   });
 }

@@ -6,7 +6,7 @@ import type { Call, Status } from './Shell.ts';
 /** Returns the lines that take the place of one line. */
 type Step = (line: string, number: number, isLast: boolean, printed: string[]) => readonly string[];
 
-const ADDRESS = /^\s*(\d+|\$|\/(?:\\.|[^/\\])*\/)?\s*/;
+const ADDRESS = /^\s*(\d+|\$|\/(?:\\.|[^/\\])*\/)?\s*(!?)\s*/;
 const SUBSTITUTION = /^s(.)((?:\\.|(?!\1)[^\\])*)\1((?:\\.|(?!\1)[^\\])*)\1([gIip]*)[\s;]*/s;
 const INSERTION = /^([aic])\\?\s*([^\n]*)\s*/;
 
@@ -49,7 +49,7 @@ export function sed(call: Call): Status {
 function stepsOf(script: string, isExtended: boolean): readonly Step[] | null {
   const steps: Step[] = [];
   for (let rest = script.trim(); rest !== '';) {
-    const [lead = '', address] = ADDRESS.exec(rest) ?? [];
+    const [lead = '', address, negation] = ADDRESS.exec(rest) ?? [];
     const found = commandOf(rest.slice(lead.length), isExtended);
     const pattern = address?.startsWith('/')
       ? posixRegExp(address.slice(1, -1), isExtended)
@@ -59,7 +59,7 @@ function stepsOf(script: string, isExtended: boolean): readonly Step[] | null {
     steps.push((line, number, isLast, printed) => {
       const isChosen =
         pattern?.test(line) ?? (address === '$' ? isLast : Number(address ?? number) === number);
-      return isChosen ? step(line, number, isLast, printed) : [line];
+      return isChosen === (negation === '') ? step(line, number, isLast, printed) : [line];
     });
     rest = rest.slice(lead.length + length);
   }

@@ -11,7 +11,7 @@ import { isSentinel, holdsData, NODE_KINDS } from '../../protocol/deployment.ts'
 import type { DirectiveValidator } from '../../protocol/Directives.ts';
 import { checkDirectives } from './checkDirectives.ts';
 import type { Checker } from './Checker.ts';
-import { checkSupervision } from './checkSupervision.ts';
+import { checkGuessed, checkSupervision } from './checkSupervision.ts';
 import { keepWithin } from './keepWithin.ts';
 import { IP_CHARS_MAX, NODES_MAX, OFFSET_MAX, PORT_MAX } from '../../protocol/limits.ts';
 
@@ -73,7 +73,7 @@ export function checkProcess(
   refuseConfig: DirectiveValidator,
 ): Omit<ProcessSetup, 'host' | 'files'> {
   const given = check.record(process, 'process');
-  const { config, pod } = given;
+  const { config, pod, guessed } = given;
   const kind = check.choice(given['kind'], 'kind', NODE_KINDS);
   const hasShard = holdsData({ kind });
   return {
@@ -84,6 +84,7 @@ export function checkProcess(
     ...(config === undefined ? {} : { config: checkDirectives(check, config, refuseConfig, kind) }),
     ...(pod !== undefined && { pod: check.whole(pod, 'pod', 0, NODES_MAX - 1) }),
     ...checkSupervision(check, given['supervision']),
+    ...(guessed !== undefined && { guessed: checkGuessed(check, guessed) }),
   };
 }
 

@@ -1,5 +1,6 @@
 /** Validates the supervision options of a setup or of one process. An absent option stays absent. */
 import {
+  GUESSED_PARTS,
   MEMORY_LIMIT_BYTES_MAX,
   POD_ADDRESSES,
   PRE_STOP_HOOKS,
@@ -11,6 +12,7 @@ import {
   SUPERVISION_MS_MAX,
   SUPERVISORS,
   VOLUMES,
+  type GuessedPart,
   type Probe,
   type Supervision,
   type SupervisionSetup,
@@ -72,4 +74,9 @@ export function checkSupervision(
       stated.map(([name, read]) => [name, read(check, given[name], `supervision.${name}`)]),
     ),
   };
+}
+
+export function checkGuessed(check: Checker, guessed: unknown): readonly GuessedPart[] {
+  const parts = check.list(guessed, 'guessed', 0, GUESSED_PARTS.length);
+  return parts.map((part) => check.choice(part, 'guessed', GUESSED_PARTS));
 }

@@ -109,6 +109,13 @@ export interface Supervision {
 /** The options that a setup states. `formats/setup/supervisionOf.ts` supplies the others. */
 export type SupervisionSetup = Partial<Supervision>;
 
+/**
+ * The parts of an imported deployment that may not have been understood. `files` stands for the
+ * server's persistence and its data directory.
+ */
+export const GUESSED_PARTS = [...PROBE_KINDS, 'preStop', 'startRole', 'files'] as const;
+export type GuessedPart = (typeof GUESSED_PARTS)[number];
+
 /** The longest duration of any option, in ms. */
 export const SUPERVISION_MS_MAX = 3_600_000;
 export const PROBE_PERIOD_MS_MIN = 100;

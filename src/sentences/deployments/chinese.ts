@@ -46,6 +46,17 @@ export const chinese: Translated<typeof english> = {
   unknownImage_fix: '如果它运行服务器，请提供构建该镜像的文件，或检查正在运行的服务器。',
   unknownPart: '{{name}} 似乎部署了 Redis 或 Valkey，但无法理解它的格式、chart 或 Operator。',
   unknownPart_fix: '请检查渲染后的清单、kubectl get all -o yaml 的输出，或正在运行的服务器。',
+  unknownProbe: '无法理解 {{name}} 的 {{part}} 探针，因此依赖该探针的重启测试不会判为通过。',
+  unknownProbe_fix:
+    '请提供探针运行的脚本。能够理解的探针包括：连接服务器端口，或发送 PING、ROLE、INFO、CLUSTER INFO。',
+  unknownHook: '无法理解 {{name}} 的 preStop 钩子，因此会运行该钩子的重启测试不会判为通过。',
+  unknownHook_fix:
+    '请提供钩子运行的脚本。能够理解的操作包括：等待、保存数据、暂停客户端和请求故障转移。',
+  unknownStart: '无法理解 {{name}} 的启动脚本如何选择角色，因此重启测试不会判为通过。',
+  unknownStart_fix:
+    '请在真实部署上测试重启。能够理解的脚本包括：设置固定角色，或向 Sentinel 查询主节点。',
+  unknownFolder: '{{name}} 的数据目录未知，因此重启测试不会判为通过。',
+  unknownFolder_fix: '请提供 dir 的值，例如通过 .env 文件或 ConfigMap。',
   wrongHost: '{{name}} 引用了 {{host}}，但文件中没有服务器使用该名称或地址。',
   wrongHost_fix: '请把它改为 {{master}}，或该服务器的其他名称。',
   ownReplica: '{{name}} 被配置为自己的副本，因此不接受写入。',
@@ -98,16 +109,8 @@ export const chinese: Translated<typeof english> = {
   clusterTooSmall:
     '无法创建集群：{{servers}} 个节点、每个主节点 {{replicas}} 个副本，只能得到 {{masters}} 个主节点，而 redis-cli 要求 3 个。',
   clusterTooSmall_fix: '请增加节点，或减少副本数。',
-  noVolume: '{{name}} 没有用于保存 nodes.conf 的持久卷，因此 Pod 被替换后无法重新加入集群。',
-  noVolume_fix: '请在数据目录挂载持久卷。',
-  noDataVolume:
-    '{{name}} 没有持久卷，因此被替换的 Pod 启动时数据集为空。如果它以主节点身份恢复，副本也会随之清空。',
-  noDataVolume_fix: '请在数据目录挂载持久卷，或启用 Chart 的持久化。',
   sharedVolume: '{{name}} 与 {{first}} 会写入共享卷 {{volume}} 中的同一批文件。',
   sharedVolume_fix: '请为每台服务器提供独立的卷或目录。',
-  noPersistence:
-    '{{name}} 没有启用持久化，却会被自动重启。如果主节点在故障转移之前重启，它会带着空数据集恢复，副本也会随之清空。',
-  noPersistence_fix: '请设置 appendonly yes，或关闭自动重启。',
   podNotRunning: 'Pod {{name}} 处于 {{phase}} 阶段。',
   podNotRunning_fix: 'kubectl describe pod {{name}} 会给出原因。',
   memoryLimit:
@@ -137,9 +140,12 @@ export const chinese: Translated<typeof english> = {
   assumeVariableDefaults: '以下变量不在任何 .env 文件中，假定它们不会覆盖默认值：{{names}}。',
   assumeProduct: '该文件按 {{product}} 的配置读取。',
   assumeProductDefaults: '假定使用 {{product}} 的以下默认值：{{values}}。',
+  assumeLifecycle: '假定 {{product}} 的探针、钩子和启动脚本与以下版本相同：{{version}}。',
+  assumeOtherServerUp: '{{name}} 的探针还会查询另一台服务器；假定该服务器在重启期间也能响应。',
+  assumeSwarmRestart: '假定 Swarm 与 Docker 一样在 100 ms 后重启任务，尽管它默认等待 5 s。',
   assumeUnusedKey: '使用这些 values 时，chart 不会用到 {{key}}。',
   assumeNoSentinelChart: '该 chart 不能部署哨兵，因此自动故障转移需要换用其他 chart。',
-  assumeNoOperator: '不模拟 Kubernetes Operator 自身的操作，例如提升副本。',
+  assumeNoOperator: '假定 Kubernetes Operator 只修复重新启动的 Pod，在主节点宕机期间不会提升副本。',
   assumeReplicasAttached:
     '假定副本已连接到主节点，尽管该 Kubernetes Operator 的某些版本会把它们启动为独立的主节点。',
 };

@@ -56,6 +56,20 @@ export const english = {
     '{{name}} seems to deploy Redis or Valkey, but its form, chart or operator is not understood.',
   unknownPart_fix:
     'Check the rendered manifests, the output of kubectl get all -o yaml, or the running servers.',
+  unknownProbe:
+    'The {{part}} probe of {{name}} is not understood, so no restart that depends on it can pass.',
+  unknownProbe_fix:
+    'Provide the script that it runs. A probe is understood if it opens the server’s port, or sends PING, ROLE, INFO or CLUSTER INFO.',
+  unknownHook:
+    'The preStop hook of {{name}} is not understood, so no restart that runs it can pass.',
+  unknownHook_fix:
+    'Provide the script that it runs. A hook is understood if it only sleeps, saves, pauses clients or requests a failover.',
+  unknownStart:
+    'The way in which the start-up script of {{name}} chooses a role is not understood, so no restart can pass.',
+  unknownStart_fix:
+    'Test restarts on a real deployment. A script is understood if it sets a fixed role, or asks the Sentinels for the master.',
+  unknownFolder: 'The data directory of {{name}} is not known, so no restart can pass.',
+  unknownFolder_fix: 'Provide the value of dir, for example in a .env file or a ConfigMap.',
   wrongHost: '{{name}} refers to {{host}}, but no server in the files has that name or address.',
   wrongHost_fix: 'Replace it by {{master}}, or by another name of that server.',
   ownReplica: '{{name}} is configured as a replica of itself, so it accepts no writes.',
@@ -120,18 +134,8 @@ export const english = {
   clusterTooSmall:
     'The cluster cannot be created: {{servers}} nodes with {{replicas}} replicas per master give {{masters}} masters, and redis-cli requires 3.',
   clusterTooSmall_fix: 'Add nodes, or create fewer replicas.',
-  noVolume:
-    '{{name}} has no persistent volume for nodes.conf, so a replaced pod does not rejoin the cluster.',
-  noVolume_fix: 'Mount a persistent volume at the data directory.',
-  noDataVolume:
-    '{{name}} has no persistent volume, so a replaced pod starts empty. If it returns as the master, its replicas copy the empty dataset.',
-  noDataVolume_fix:
-    'Mount a persistent volume at the data directory, or turn on the chart’s persistence.',
   sharedVolume: '{{name}} and {{first}} write the same files in the shared volume {{volume}}.',
   sharedVolume_fix: 'Give each server a volume or a directory of its own.',
-  noPersistence:
-    '{{name}} has no persistence and is restarted automatically. If the master restarts before a failover, it returns empty, and its replicas copy the empty dataset.',
-  noPersistence_fix: 'Set appendonly yes, or turn off automatic restarts.',
   podNotRunning: 'The pod {{name}} is in the phase {{phase}}.',
   podNotRunning_fix: 'kubectl describe pod {{name}} states the reason.',
   memoryLimit:
@@ -166,11 +170,17 @@ export const english = {
     'These variables are in no .env file, and are assumed not to override a default: {{names}}.',
   assumeProduct: 'The file is read as the settings of {{product}}.',
   assumeProductDefaults: 'These defaults of {{product}} are assumed: {{values}}.',
+  assumeLifecycle:
+    'The probes, hooks and start-up scripts of {{product}} are assumed to be those of this version: {{version}}.',
+  assumeOtherServerUp:
+    'A probe of {{name}} also queries another server, which is assumed to answer even while it restarts.',
+  assumeSwarmRestart:
+    'Swarm is assumed to restart a task after 100 ms, as Docker does, although it waits 5 s by default.',
   assumeUnusedKey: 'With these values, the chart does not use {{key}}.',
   assumeNoSentinelChart:
     'This chart cannot deploy Sentinels, so automatic failover requires another chart.',
   assumeNoOperator:
-    'Actions of the Kubernetes operator, such as promoting a replica, are not simulated.',
+    'The Kubernetes operator is assumed to repair only pods that return. It promotes no replica while a master is down.',
   assumeReplicasAttached:
     'The replicas are assumed to be attached to a master, although some versions of this Kubernetes operator start them as independent masters.',
 } as const;

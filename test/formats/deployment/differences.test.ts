@@ -98,10 +98,10 @@ data: { redis-additional.conf: maxmemory 1mb }`);
   });
 
   it('reads a null switch as off', async () => {
-    const { codes, lines } = await read(
+    const { deployment, lines } = await read(
       `${CLUSTER}usePassword: null\npersistence: { enabled: null }`,
     );
-    expect(codes).toContain('noVolume');
+    expect(membersIn(deployment)[0]?.process.storage?.volume).toBe('ephemeral');
     expect(lines.join()).not.toContain('requirepass');
   });
 

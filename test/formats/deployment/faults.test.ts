@@ -90,7 +90,6 @@ it.each([
   ['unknownKey', MANIFEST, 'kubernetes.io/hostname', 'kubernetes.io/host'],
   ['unknownDuplicate', VALUES, 'replica:', 'sentinel: { enabled: true }\nreplica:'],
   ['unknownKey', VALUES, 'persistence: {', 'persistence: { replicaCount: 1,'],
-  ['noDataVolume', VALUES, 'persistence: { enabled: true', 'persistence: { enabled: false'],
 ])('reports %s: case %#', async (code, text, right, wrong) => {
   expect(text).toContain(right);
   expect((await read({ 'file.yaml': text.replace(right, wrong) })).codes).toEqual([code]);

@@ -19,10 +19,11 @@ import type { Line } from '../Workload.ts';
 import { membersIn, serversIn, workloadsIn, type Deployment } from './Deployment.ts';
 import { linkProblems } from './linkProblems.ts';
 import { machineOf } from './machines.ts';
-import type { Member } from './Member.ts';
+import { lineOf, type Chosen, type Member } from './Member.ts';
 import type { Settings } from './Settings.ts';
+import { sharedFiles } from './sharedFiles.ts';
 import { startupProblems } from './startupProblems.ts';
-import { storageProblems } from './storageProblems.ts';
+import { lifecycleFacts, supervisedMembers } from './supervisedMembers.ts';
 
 const NAMES_MAX = 3;
 
@@ -38,6 +39,7 @@ export async function readingOf(
   const { confs, rejected } = await readConfs(deployment, settings, knowledge);
   const servers = serversIn(deployment);
   const shared = sharedConf(servers.map((one) => confs.get(one) as ConfFile));
+  const supervised = supervisedMembers(deployment, settings.chosen);
   const knownOf: KnownOf = (member) => {
     const own = Object.entries(confs.get(member)?.config ?? {}).filter(
       ([name]) => !(name in shared.config),
@@ -50,6 +52,7 @@ export async function readingOf(
       machine: machineOf(member),
       config: Object.fromEntries(own),
       confSource: label,
+      supervised: supervised.get(member) ?? {},
     };
   };
   const watching = sentinelConf(sentinels.flatMap(({ member }) => confs.get(member) ?? []));
@@ -61,7 +64,8 @@ export async function readingOf(
     ...rejected,
     ...startupProblems(deployment, settings.chosen),
     ...linkProblems(deployment, settings.chosen),
-    ...storageProblems(deployment, settings.chosen),
+    ...sharedFiles(deployment, settings.chosen),
+    ...lifecycleFacts(deployment, settings.chosen),
     ...placementFacts(deployment),
   ]);
   return {
@@ -71,7 +75,7 @@ export async function readingOf(
     ...(isCluster
       ? { nodes: nodesOf(deployment, knownOf), groups: [] }
       : { groups: groupsOf(deployment, knownOf) }),
-    sentinels: sentinelsOf(deployment, confs, knownOf),
+    sentinels: sentinelsOf(deployment, confs, settings.chosen, knownOf),
     ...(image !== undefined && { origin: originOfImage(image) }),
     facts: facts.filter(({ severity }) => severity !== undefined),
     assumptions: facts.filter(({ severity }) => severity === undefined),
@@ -168,11 +172,12 @@ function groupsOf({ shards, sentinels }: Deployment, knownOf: KnownOf): readonly
 function sentinelsOf(
   { sentinels }: Deployment,
   confs: Confs,
+  chosen: Chosen,
   knownOf: KnownOf,
 ): readonly KnownSentinel[] {
   const first = sentinels[0] && confs.get(sentinels[0].member);
-  return sentinels.map(({ member, masters }) => {
-    const { host, port, label, machine } = knownOf(member);
+  return sentinels.map(({ member, masters }, index) => {
+    const { host, port, label, machine, supervised } = knownOf(member);
     const conf = confs.get(member);
     const watches = [...masters.keys()].map(toBytes);
     return {
@@ -180,16 +185,22 @@ function sentinelsOf(
       port,
       label,
       machine,
+      supervised,
       watches,
+      // A Sentinel whose files state an ID keeps it in a new pod.
+      ...(lineOf(chosen.get(member) ?? [], 'sentinel myid') && { id: idOf(index) }),
       ...(conf !== first && conf?.sentinels && { file: conf.sentinels }),
     };
   });
 }
 
+function idOf(index: number): string {
+  return (index + 1).toString(16).padStart(40, '0');
+}
+
 function nodesOf({ shards, spares }: Deployment, knownOf: KnownOf): readonly NodeLine[] {
   const slots = evenSlots(shards.length);
   const machines = new Map<string, Set<number>>();
-  const idOf = (index: number): string => (index + 1).toString(16).padStart(40, '0');
   const roles = [
     ...shards.map(({ master }) => [master, null] as const),
     ...shards.flatMap(({ replicas }, shard) =>
@@ -198,7 +209,7 @@ function nodesOf({ shards, spares }: Deployment, knownOf: KnownOf): readonly Nod
     ...spares.map((spare) => [spare, null] as const),
   ];
   return roles.map(([member, master], index) => {
-    const { label, machine, config } = knownOf(member);
+    const { label, machine, config, supervised } = knownOf(member);
     const ports = machines.get(machine) ?? new Set<number>();
     let port = member.port ?? 6_379;
     while (ports.has(port)) port++;
@@ -208,7 +219,7 @@ function nodesOf({ shards, spares }: Deployment, knownOf: KnownOf): readonly Nod
       master,
       index,
     );
-    return { ...node, slots: slots.slice(index, index + 1), label, machine, config };
+    return { ...node, slots: slots.slice(index, index + 1), label, machine, config, supervised };
   });
 }
 

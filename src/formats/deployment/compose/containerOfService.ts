@@ -159,10 +159,8 @@ function partsOf(item: Tree): readonly string[] {
 
 function storageOf(item: Tree): readonly [string, Storage] {
   const [source = '', path = ''] = partsOf(item);
-  return [
-    joinPath('/', path),
-    { at: item.at, isEphemeral: false, shared: joinPath('', source) || undefined },
-  ];
+  const volume = item.get('type').peek === 'tmpfs' ? 'none' : 'persistent';
+  return [joinPath('/', path), { at: item.at, volume, shared: joinPath('', source) || undefined }];
 }
 
 function mountOf(item: Tree, compose: ComposeFile, project: Project): readonly Mount[] {

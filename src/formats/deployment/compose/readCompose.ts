@@ -14,13 +14,15 @@ import { setKeys, type Setting } from '../yaml/setKeys.ts';
 import type { Tree } from '../yaml/Tree.ts';
 import { ComposeFile, servicesOf } from './ComposeFile.ts';
 import { containerOfService } from './containerOfService.ts';
+import { supervised } from './supervised.ts';
 import { isForSwarm, swarmPlacement } from './swarmPlacement.ts';
 
 const IRRELEVANT = `x-* annotations attach blkio_config cap_* cgroup* cpu* credential_spec depends_on develop device* dns* domainname
   expose extends extra_hosts external_links gpus group_add healthcheck init ipc isolation label* links logging log_* mac_address
-  mem_reservation mem_swappiness memswap_limit oom_* pid pids_limit platform privileged profiles pull_* read_only restart runtime
-  security_opt shm_size stdin_open stop_* storage_opt sysctls tmpfs tty ulimits user userns_mode uts networks ports
-  deploy.labels deploy.restart_policy deploy.*_config deploy.endpoint_mode deploy.resources.reservations
+  mem_reservation mem_swappiness memswap_limit oom_* pid pids_limit platform privileged profiles pull_* read_only runtime
+  security_opt shm_size stdin_open stop_signal storage_opt sysctls tmpfs tty ulimits user userns_mode uts networks ports
+  deploy.labels deploy.restart_policy.delay deploy.restart_policy.max_attempts deploy.restart_policy.window
+  deploy.*_config deploy.endpoint_mode deploy.resources.reservations
   deploy.resources.limits.cpus deploy.resources.limits.pids`;
 
 interface Stack {
@@ -62,7 +64,11 @@ function isStackDeployed(layers: readonly Tree[], { files }: Project): boolean {
 
 function readService(name: string, service: Tree, stack: Stack): Resolved {
   const { project, compose, isSwarm, file } = stack;
-  const container = containerOfService(name, service, compose, project);
+  const container = supervised(
+    containerOfService(name, service, compose, project),
+    service,
+    isSwarm,
+  );
   const count = service.get(service.has('scale') ? 'scale' : 'deploy.replicas');
   const isGlobal = isSwarm && service.get('deploy.mode').peek === 'global';
   const copies = count.count() ?? (isGlobal ? ASSUMED_MACHINES : 1);
@@ -100,20 +106,13 @@ function readService(name: string, service: Tree, stack: Stack): Resolved {
     placement,
     // A service with a fixed name or port cannot be scaled.
     ...((count.isPresent || !service.has('ports', 'container_name')) && { count }),
-    isRestarted: isRestarted(service, isSwarm),
     knowsAllHosts: !hasOutsideHosts(service, compose),
     resize: (size: Size, now: Size) =>
       now.sentinels === 0 ? addSentinels(name, container, stack, size, now) : null,
     facts: [
       ...facts,
-      ...(isGlobal
-        ? [
-            problemAt('warning', 'unknownCount', name, service.get('deploy.mode').at, {
-              name,
-              count: copies,
-            }),
-          ]
-        : []),
+      ...(isGlobal ? [guessedCount(name, service, copies)] : []),
+      ...(isSwarm ? [fact('assumeSwarmRestart')] : []),
       ...unsetVariables(service, compose),
       ...unknownKeys(name, service.ignore(IRRELEVANT)),
     ],
@@ -121,17 +120,16 @@ function readService(name: string, service: Tree, stack: Stack): Resolved {
   return { workloads: [workload], calls: sent };
 }
 
+function guessedCount(name: string, service: Tree, count: number): Fact {
+  const { at } = service.get('deploy.mode');
+  return problemAt('warning', 'unknownCount', name, at, { name, count });
+}
+
 function hasOutsideHosts(service: Tree, compose: ComposeFile): boolean {
   return (
     service.has('extra_hosts', 'external_links', 'network_mode', 'net') ||
     compose.root.get('networks').children.some((one) => one.has('external'))
   );
-}
-
-function isRestarted(service: Tree, isSwarm: boolean): boolean {
-  return isSwarm
-    ? service.get('deploy.restart_policy.condition').peek !== 'none'
-    : /^(?:always|unless|on-)/.test(service.get('restart').peek);
 }
 
 /** A service may be a server if its image is built from files that were not provided, or comes from a variable. */

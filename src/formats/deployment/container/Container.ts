@@ -1,6 +1,9 @@
 /** A container as Compose or Kubernetes starts it. */
+import type { SupervisionSetup } from '../../../protocol/supervisor/Supervision.ts';
 import type { Mount } from '../../shell/Files.ts';
 import type { Place, PlacedText } from '../../shell/Origins.ts';
+import { joinPath, pathInside } from '../../shell/paths.ts';
+import { hasUnknown } from '../../shell/Unknowns.ts';
 import type { Line, MemoryLimit, Storage } from '../Workload.ts';
 import type { Tree } from '../yaml/Tree.ts';
 
@@ -31,6 +34,10 @@ export interface Container {
   /** A command that runs beside the main process, such as a postStart hook. */
   readonly hook?: readonly PlacedText[];
   readonly memoryLimit?: MemoryLimit | undefined;
+  /** The supervisor, with its restart policy and its grace period. Absent if it is not known. */
+  readonly supervision?: SupervisionSetup;
+  /** The container's entry in a pod's manifest, which has its probes and its preStop hook. */
+  readonly spec?: Tree;
 }
 
 /** A server or a Sentinel that a container has started. */
@@ -57,4 +64,25 @@ export function memoryLimitOf(key: Tree, base: 1000 | 1024): MemoryLimit | undef
       : Number(number) * (binary ? 1_024 : base) ** power;
   });
   return bytes ? { bytes, key } : undefined;
+}
+
+/** Kubernetes replaces `$(NAME)` if the container has that variable, and `$$` by `$`. */
+export function expanded(text: string, environment: ReadonlyMap<string, Variable>): string {
+  return text.replaceAll(/\$\$|\$\((\w+)\)/g, (whole, name?: string) =>
+    name === undefined ? '$' : (environment.get(name)?.value ?? whole),
+  );
+}
+
+/** Returns the volume that holds a path, or undefined if it is not known. */
+export function storageAt(folder: string, volumes: Container['storage']): Storage | undefined {
+  const [path] = [...volumes.keys()]
+    .filter((one) => pathInside(one, folder) !== null)
+    .toSorted((a, b) => b.length - a.length);
+  const volume = path === undefined || hasUnknown(folder) ? undefined : volumes.get(path);
+  return (
+    volume && {
+      ...volume,
+      shared: volume.shared && joinPath(volume.shared, pathInside(path ?? '', folder) ?? ''),
+    }
+  );
 }

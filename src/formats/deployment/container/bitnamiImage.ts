@@ -22,6 +22,8 @@ const YES = /^(?:yes|true|1)$/i;
 const FUNCTIONS: Readonly<Record<string, Program>> = {
   is_boolean_yes: ({ args: [value = ''] }) =>
     hasUnknown(value) ? `${value} is no` : Number(!YES.test(value)),
+  ...Object.fromEntries(['info', 'debug', 'warn', 'error'].map((name) => [name, () => 0])),
+  retry_while: (call) => runArguments(call.shell, (call.args[0] ?? '').trim().split(/\s+/), call),
   replace_in_file: (call) => {
     const [path = '', pattern, replacement] = call.args;
     return runArguments(
@@ -81,6 +83,8 @@ export function bitnamiProgram(
     if (folder.endsWith('-sentinel'))
       return start({ ...call, name: folder, args }, sentinelLines(settings));
     if (folder.endsWith('-cluster')) createCluster(call, settings);
+    else if (settings.get('SENTINEL_HOST') && isReplica(settings))
+      runArguments(call.shell, ['redis-cli', 'sentinel', 'get-master-addr-by-name'], call);
     return start(
       { ...call, args },
       folder.endsWith('-cluster') ? clusterLines(settings) : serverLines(settings),
@@ -161,10 +165,13 @@ function commonLines(settings: Settings): readonly Line[] {
   ];
 }
 
+function isReplica(settings: Settings): boolean {
+  return /^(?:slave|replica)$/.test(settings.get('REPLICATION_MODE') ?? '');
+}
+
 /** A mounted redis.conf replaces everything that the variables would set. */
 function serverLines(settings: Settings): readonly Line[] {
   const mode = settings.get('REPLICATION_MODE');
-  const isReplica = mode === 'slave' || mode === 'replica';
   const master = settings.get('MASTER_HOST') ?? settings.get('SENTINEL_HOST') ?? 'redis';
   return (
     settings.file('mounted-etc/*.conf') ?? [
@@ -172,8 +179,10 @@ function serverLines(settings: Settings): readonly Line[] {
       ...commonLines(settings),
       ...(mode === undefined
         ? []
-        : settings.line('masterauth', isReplica ? 'MASTER_PASSWORD' : 'PASSWORD')),
-      ...(isReplica ? settings.line(`replicaof ${master}`, 'MASTER_PORT_NUMBER', '6379') : []),
+        : settings.line('masterauth', isReplica(settings) ? 'MASTER_PASSWORD' : 'PASSWORD')),
+      ...(isReplica(settings)
+        ? settings.line(`replicaof ${master}`, 'MASTER_PORT_NUMBER', '6379')
+        : []),
       ...(settings.file('mounted-etc/overrides.conf') ?? []),
     ]
   );

@@ -5,7 +5,7 @@ import { baseName } from '../../shell/paths.ts';
 import { commonProgram } from '../../shell/programs.ts';
 import { runArguments, unknownResult } from '../../shell/runCommand.ts';
 import { runNode } from '../../shell/runNode.ts';
-import { Shell, type Call, type Machine, type Program } from '../../shell/Shell.ts';
+import { Shell, type Call, type Machine, type Program, type Status } from '../../shell/Shell.ts';
 import type { Project } from '../Project.ts';
 import type { ClientCall, Line } from '../Workload.ts';
 import { bitnamiProgram, isBitnamiLibrary } from './bitnamiImage.ts';
@@ -32,25 +32,91 @@ export interface PodStart {
 
 const SILENT = { input: { text: '' }, write: () => {} };
 
+/** The result of a probe or a hook. */
+export interface Executed {
+  readonly isSuccess: boolean;
+  /** Whether it ran a script that was not provided or could not be evaluated. */
+  readonly isUnread: boolean;
+}
+
+/** Replaces some of a container's programs. It receives the one that would run otherwise. */
+export type Programs = (name: string, usual: Program | undefined) => Program | undefined;
+
 export function runContainer(container: Container, pod: PodStart, ask: Machine['ask']): Outcome {
-  const { project, substitute } = pod;
-  const storage = {
-    written: new Map(),
-    origins: new Origins(),
-    unknowns: project.unknowns,
-    substitute,
-  };
-  const outcome: Outcome = { launches: [], calls: [], unread: [], hasEnded: false };
+  return firstStart(container, pod, storageOf(pod), ask).outcome;
+}
+
+/**
+ * Starts a container, adds a line to its server's configuration file as CONFIG REWRITE would, and
+ * starts the container again.
+ *
+ * @param isNewPod whether the init containers also run again
+ */
+export function restartContainer(
+  container: Container,
+  pod: PodStart,
+  line: string,
+  isNewPod: boolean,
+): Launch | undefined {
+  const storage = storageOf(pod);
+  const run = firstStart(container, pod, storage, () => false);
+  const path = run.outcome.launches.splice(0)[0]?.file?.path;
+  if (path === undefined) return undefined;
+  run.files.write(path, `${run.files.read(path)}\n${line}\n`);
+  if (isNewPod) runInitContainers(pod, storage, () => false, run.outcome);
+  run.start();
+  return run.outcome.launches[0];
+}
+
+/** Runs a command in a container, as a probe or a hook does. */
+export function execIn(
+  container: Container,
+  pod: PodStart,
+  ask: Machine['ask'],
+  argv: readonly PlacedText[],
+  programs: Programs,
+): Executed {
+  const run = new Run(container, pod, storageOf(pod), ask, noOutcome(), programs);
+  const status = run.run(argv);
+  const isSuccess = typeof status === 'number' ? status === 0 : !ask(status);
+  return { isSuccess, isUnread: run.outcome.unread.length > 0 };
+}
+
+function storageOf({ project: { unknowns }, substitute }: PodStart): Storage {
+  return { written: new Map(), origins: new Origins(), unknowns, substitute };
+}
+
+function noOutcome(): Outcome {
+  return { launches: [], calls: [], unread: [], hasEnded: false };
+}
+
+function runInitContainers(
+  pod: PodStart,
+  storage: Storage,
+  ask: Machine['ask'],
+  outcome: Outcome,
+): void {
   for (const one of pod.before)
     new Run(one, pod, storage, ask, { ...outcome, launches: [] }).start();
-  new Run(container, pod, storage, ask, outcome).start();
-  return outcome;
+}
+
+function firstStart(
+  container: Container,
+  pod: PodStart,
+  storage: Storage,
+  ask: Machine['ask'],
+): Run {
+  const outcome = noOutcome();
+  runInitContainers(pod, storage, ask, outcome);
+  const run = new Run(container, pod, storage, ask, outcome);
+  run.start();
+  return run;
 }
 
 class Run {
+  readonly outcome: Outcome;
   readonly #container: Container;
   readonly #pod: PodStart;
-  readonly #outcome: Outcome;
   readonly #machine: Machine;
   #isBuilding = true;
   #daemonStep = -1;
@@ -61,10 +127,11 @@ class Run {
     storage: Storage,
     ask: Machine['ask'],
     outcome: Outcome,
+    programs: Programs = (_, usual) => usual,
   ) {
     this.#container = container;
     this.#pod = pod;
-    this.#outcome = outcome;
+    this.outcome = outcome;
     const isKnown =
       !['custom', 'other'].includes(imageOf(container.image).family) || container.build;
     const root = {
@@ -78,7 +145,7 @@ class Run {
       unknowns: storage.unknowns,
       scripts: pod.project.scripts,
       run: runNode,
-      programOf: (name) => this.#programOf(name),
+      programOf: (name) => programs(baseName(name), this.#programOf(name)),
       // An image exists only if every step of its build has succeeded.
       ask: (question) => !this.#isBuilding && ask(question),
       onUnread: (name, at, isInvalid = false) =>
@@ -87,28 +154,38 @@ class Run {
       steps: 0,
       isBlocked: false,
     };
+    this.#build();
+  }
+
+  get files(): Files {
+    return this.#machine.files;
   }
 
   start(): void {
-    const { build = [], mounts, argv, hook, folder, at } = this.#container;
-    const machine = this.#machine;
+    const { argv, hook } = this.#container;
+    this.run(argv);
+    this.outcome.hasEnded = this.#daemonStep === this.#machine.steps;
+    if (hook !== undefined) this.run(hook);
+  }
+
+  run(words: readonly PlacedText[]): Status {
+    const { folder, at } = this.#container;
+    for (const word of words) this.#machine.origins.add(word);
+    this.#machine.isBlocked = false;
+    return runArguments(
+      this.#shell(folder, words.at(-1)?.at ?? at),
+      words.map(({ text }) => text),
+      SILENT,
+    );
+  }
+
+  #build(): void {
+    const { build = [], mounts } = this.#container;
     for (const step of build)
-      if ('copy' in step) machine.files.mount(step.copy);
+      if ('copy' in step) this.files.mount(step.copy);
       else runArguments(this.#shell(step.folder, step.at), step.run, SILENT);
     this.#isBuilding = false;
-    for (const mount of mounts) machine.files.mount(mount);
-    const run = (words: readonly PlacedText[]): void => {
-      for (const word of words) machine.origins.add(word);
-      machine.isBlocked = false;
-      runArguments(
-        this.#shell(folder, words.at(-1)?.at ?? at),
-        words.map(({ text }) => text),
-        SILENT,
-      );
-    };
-    run(argv);
-    this.#outcome.hasEnded = this.#daemonStep === machine.steps;
-    if (hook !== undefined) run(hook);
+    for (const mount of mounts) this.files.mount(mount);
   }
 
   #shell(folder: string, at: Place): Shell {
@@ -143,7 +220,7 @@ class Run {
     const isDaemon = /yes/i.test(
       launch.lines.findLast(({ text }) => /^daemonize /i.test(text))?.text ?? '',
     );
-    this.#outcome.launches.push(launch);
+    this.outcome.launches.push(launch);
     if (isDaemon) this.#daemonStep = this.#machine.steps;
     this.#machine.isBlocked = !isDaemon && !call.isBackground;
     return 0;
@@ -163,7 +240,7 @@ class Run {
   #send(call: Call): ReturnType<Program> {
     const args = call.name.includes('-trib') ? ['--cluster', ...call.args] : call.args;
     if (!this.#isBuilding)
-      this.#outcome.calls.push({ args, at: call.shell.at, from: this.#pod.hostname });
+      this.outcome.calls.push({ args, at: call.shell.at, from: this.#pod.hostname });
     return unknownResult(call);
   }
 }

@@ -1,13 +1,12 @@
 /** Finds the servers and Sentinels that the containers of one pod start. */
 import { isSentinel } from '../../../protocol/deployment.ts';
 import { explorePaths } from '../../shell/explorePaths.ts';
-import { joinPath, pathInside } from '../../shell/paths.ts';
-import { hasUnknown } from '../../shell/Unknowns.ts';
 import { fact, type Fact } from '../../texts/TextReading.ts';
+import { containerLifecycle } from '../lifecycle/containerLifecycle.ts';
 import { problemAt } from '../Refusal.ts';
-import type { ClientCall, Process, Storage } from '../Workload.ts';
+import type { ClientCall, Process } from '../Workload.ts';
 import { unknownVariables } from './bitnamiImage.ts';
-import type { Container, Launch } from './Container.ts';
+import { storageAt, type Container, type Launch } from './Container.ts';
 import { imageOf } from './images.ts';
 import { runContainer, type Outcome, type PodStart } from './runContainer.ts';
 
@@ -50,13 +49,18 @@ export function startPod(
     container,
     outcomes: explorePaths((ask) => runContainer(container, { ...pod, substitute }, ask), runsMax),
   }));
-  const started = runs.flatMap(({ container, outcomes }) => processesOf(container, outcomes));
-  const guessed = runs.flatMap(({ container, outcomes }) => {
+  const started = runs.flatMap((run) =>
+    supervised(processesOf(run.container, run.outcomes), run, pod),
+  );
+  const guessed = runs.flatMap((run) => {
+    const { container, outcomes } = run;
     const process = outcomes.some(({ launches }) => launches.length > 0)
       ? null
       : guessedProcess(container, outcomes, pod);
     // Beside a known server, a container with the same image is a sidecar.
-    return process === null || started.some(({ kind }) => kind === process.kind) ? [] : [process];
+    return process === null || started.some(({ kind }) => kind === process.kind)
+      ? []
+      : supervised([process], run, pod);
   });
   const serving = runs.filter(({ outcomes }) =>
     outcomes.some(({ launches }) => launches.length > 0),
@@ -103,6 +107,22 @@ export function leftOut(
   return isNamed ? [{ ...fact('noteNotServer', { name }), ...at }] : [];
 }
 
+/**
+ * A supervisor watches a container and not the processes in it, so it does not restart one of
+ * several. The probes of a container without a server, or with several, are not simulated.
+ */
+function supervised(
+  processes: readonly Process[],
+  { container, outcomes }: { readonly container: Container; readonly outcomes: readonly Outcome[] },
+  pod: PodStart,
+): readonly Process[] {
+  const [only, other] = processes;
+  if (only !== undefined && other === undefined)
+    return [{ ...only, lifecycle: containerLifecycle(only, container, pod, outcomes) }];
+  container.spec?.ignore('*Probe lifecycle.preStop');
+  return processes;
+}
+
 /** A path through a script that starts no server is an error path, and does not count. */
 function processesOf(
   { image, memoryLimit, storage }: Container,
@@ -130,19 +150,6 @@ function processesOf(
       storage: storageAt(folder, storage),
     };
   });
-}
-
-function storageAt(folder: string, volumes: Container['storage']): Storage | undefined {
-  const [path] = [...volumes.keys()]
-    .filter((one) => pathInside(one, folder) !== null)
-    .toSorted((a, b) => b.length - a.length);
-  const volume = path === undefined || hasUnknown(folder) ? undefined : volumes.get(path);
-  return (
-    volume && {
-      ...volume,
-      shared: volume.shared && joinPath(volume.shared, pathInside(path ?? '', folder) ?? ''),
-    }
-  );
 }
 
 /** A server's image with a script that was not provided probably starts a server, with unknown settings. */

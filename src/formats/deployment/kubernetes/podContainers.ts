@@ -1,16 +1,28 @@
 /** Reads the containers of a pod, with their environment and their files. */
+import type { SupervisionSetup } from '../../../protocol/supervisor/Supervision.ts';
 import { emptyVolume, type Volume } from '../../shell/Files.ts';
 import { joinPath } from '../../shell/paths.ts';
 import { ipOfHost } from '../../shell/programs.ts';
-import { memoryLimitOf, type Container, type Variable } from '../container/Container.ts';
+import type { Change } from '../Change.ts';
+import { expanded, memoryLimitOf, type Container, type Variable } from '../container/Container.ts';
 import { commandOfImage, imageOf } from '../container/images.ts';
+import { secondsAt } from '../lifecycle/readProbe.ts';
 import type { Project } from '../Project.ts';
 import type { Storage } from '../Workload.ts';
+import { setKeys } from '../yaml/setKeys.ts';
 import type { Tree } from '../yaml/Tree.ts';
-import { nameOf, namespaceOf, type Resources } from './Resources.ts';
+import { kindOf, nameOf, namespaceOf, type Resources } from './Resources.ts';
 
-const IRRELEVANT = `imagePullPolicy ports *Probe securityContext stdin* tty termination* resizePolicy restartPolicy volumeDevices
-  lifecycle.preStop lifecycle.stopSignal resources.requests resources.claims resources.limits.cpu resources.limits.*-* resources.limits.*/*`;
+const IRRELEVANT = `imagePullPolicy ports securityContext stdin* tty termination* resizePolicy restartPolicy volumeDevices
+  lifecycle.stopSignal resources.requests resources.claims resources.limits.cpu resources.limits.*-* resources.limits.*/*`;
+
+const RESTART_POLICIES = { Always: 'always', OnFailure: 'on-failure', Never: 'never' } as const;
+
+/** The claim that a fix adds. */
+export const CLAIM_SPEC = {
+  accessModes: ['ReadWriteOnce'],
+  resources: { requests: { storage: '1Gi' } },
+};
 
 export interface PodContext {
   readonly project: Project;
@@ -115,10 +127,32 @@ function containerOf(
     folder: tree.get('workingDir').text() ?? '/data',
     ...(hook.length > 0 && { hook }),
     memoryLimit: memoryLimitOf(tree.get('resources.limits.memory'), 1_000),
+    supervision: supervisionOf(pod),
+    spec: tree,
   };
 }
 
-/** The container's own file system lasts no longer than an emptyDir. */
+function supervisionOf({ spec }: PodContext): SupervisionSetup {
+  const policy = spec.get('restartPolicy').oneOf('Always', 'OnFailure', 'Never') ?? 'Always';
+  const gracePeriodMs = secondsAt(spec.get('terminationGracePeriodSeconds'));
+  return {
+    supervisor: 'kubernetes',
+    restart: RESTART_POLICIES[policy],
+    ...(gracePeriodMs !== undefined && { gracePeriodMs }),
+  };
+}
+
+/** A StatefulSet's claim replaces the volume of the same name in its pods. */
+function addClaim(owner: Tree, name: string, mounts?: Tree): Change | null {
+  const claims = owner.get('spec.volumeClaimTemplates');
+  if (kindOf(owner) !== 'StatefulSet' || !claims.isEmpty || mounts?.isEmpty === false) return null;
+  return setKeys([
+    ...(mounts ? [[mounts, [{ name, mountPath: '/data' }]] as const] : []),
+    [claims, [{ metadata: { name }, spec: CLAIM_SPEC }]],
+  ]);
+}
+
+/** A restarted container begins with the files of its image, so its own file system is no volume. */
 function storageOf(container: Tree, { spec, owner }: PodContext): Container['storage'] {
   const claims = owner.get('spec.volumeClaimTemplates').items.map(nameOf);
   const mounts = container.get('volumeMounts').items.map((mount) => {
@@ -130,21 +164,19 @@ function storageOf(container: Tree, { spec, owner }: PodContext): Container['sto
       ? ''
       : volume?.get('persistentVolumeClaim.claimName').peek;
     const shared = claim ? joinPath(claim, mount.get('subPath').peek) : undefined;
-    const storage = {
+    const storage: Storage = {
       at: (volume ?? mount).at,
-      isEphemeral: volume?.has('emptyDir') === true,
+      volume: volume?.has('emptyDir', 'ephemeral') ? 'ephemeral' : 'persistent',
+      persist: () => addClaim(owner, name),
       shared,
     };
     return [joinPath('/', mount.get('mountPath').peek), storage] as const;
   });
-  return new Map<string, Storage>([['/', { at: container.at, isEphemeral: true }], ...mounts]);
-}
-
-/** Kubernetes replaces `$(NAME)` if the container has that variable, and `$$` by `$`. */
-function expanded(text: string, environment: ReadonlyMap<string, Variable>): string {
-  return text.replaceAll(/\$\$|\$\((\w+)\)/g, (whole, name?: string) =>
-    name === undefined ? '$' : (environment.get(name)?.value ?? whole),
-  );
+  const persist = (): Change | null => addClaim(owner, 'data', container.get('volumeMounts'));
+  return new Map<string, Storage>([
+    ['/', { at: container.at, volume: 'none', persist }],
+    ...mounts,
+  ]);
 }
 
 /** A dump of a whole namespace has thousands of other pods, which need not see every resource. */

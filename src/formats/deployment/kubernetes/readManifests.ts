@@ -20,8 +20,8 @@ const IRRELEVANT = `apiVersion kind metadata status spec.selector spec.serviceNa
   spec.revisionHistoryLimit spec.minReadySeconds spec.progressDeadlineSeconds spec.persistentVolumeClaimRetentionPolicy
   spec.triggers spec.template.metadata`;
 const IRRELEVANT_IN_POD = `activeDeadlineSeconds automountServiceAccountToken dns* enableServiceLinks ephemeralContainers hostAliases hostIPC
-  hostPID hostUsers imagePullSecrets os overhead preemptionPolicy priority* readinessGates resourceClaims restartPolicy runtimeClassName
-  schedulerName securityContext serviceAccount* setHostnameAsFQDN shareProcessNamespace subdomain terminationGracePeriodSeconds tolerations`;
+  hostPID hostUsers imagePullSecrets os overhead preemptionPolicy priority* readinessGates resourceClaims runtimeClassName
+  schedulerName securityContext serviceAccount* setHostnameAsFQDN shareProcessNamespace subdomain tolerations`;
 /** A count that is not understood is reported, and this many pods are enough for any mode. */
 const ASSUMED_PODS = 6;
 
@@ -203,7 +203,6 @@ function readWorkload(
     pods,
     placement: withExclusivePorts(placements[0] as Placement, first, pods),
     ...(kindOf(owner) !== 'Pod' && { count }),
-    isRestarted: first.spec.get('restartPolicy').peek !== 'Never',
     knowsAllHosts: pods.some(({ hostnames }) =>
       services.some((one) => hostnames.includes(nameOf(one))),
     ),
@@ -240,7 +239,16 @@ function podOf(
     machine,
     namespace: namespaceOf(owner),
     hasHostNetwork: spec.get('hostNetwork').flag() === true,
+    hasOwnService: own.some((one) => isOwnService(one, owner)),
   };
+}
+
+/** @param service a Service that selects the pod */
+function isOwnService(service: Tree, owner: Tree): boolean {
+  const isSingle =
+    (owner.get('spec.replicas').count() ?? 1) === 1 ||
+    service.get('spec.selector').entries.some(([key]) => /\/pod-(?:name|index)$/.test(key));
+  return isSingle && service.get('spec.clusterIP').peek !== 'None';
 }
 
 /** A machine runs one pod of a DaemonSet, and one pod that takes a given port of the machine. */

@@ -43,6 +43,7 @@ export interface PodSet {
   readonly labels: Labels;
   readonly placement: Placement;
   readonly processes: (ordinal: number) => readonly Process[];
+  readonly rollsFirst?: boolean;
   readonly shardOf?: (ordinal: number) => number;
 }
 
@@ -51,11 +52,11 @@ const TEMPLATE = /\{\{.*?\}\}|\uEBFF+|\$\{.*?\}/g;
 export class Product {
   readonly release: Release;
   readonly facts: Fact[] = [];
-  readonly #label: string;
+  readonly label: string;
   readonly #defaults = new Set<string>();
 
   constructor(label: string, release: Release) {
-    this.#label = label;
+    this.label = label;
     this.release = release;
   }
 
@@ -66,6 +67,11 @@ export class Product {
 
   get login(): readonly Line[] {
     return this.fixed(`requirepass ${this.password}`, `masterauth ${this.password}`);
+  }
+
+  /** The line of a Sentinel whose ID the product derives from the name of its pod. */
+  get sentinelId(): Line {
+    return { text: 'sentinel myid ID', at: this.release.values.at };
   }
 
   /** @param removed the number that results if null removes the chart's default */
@@ -90,7 +96,7 @@ export class Product {
 
   /** Reports a key because of which Helm cannot render the chart. */
   reject(key: Tree): void {
-    const params = { product: this.#label, key: key.path };
+    const params = { product: this.label, key: key.path };
     this.facts.push(
       problemAt('error', 'chartRejects', `${this.release.name}/${key.path}`, key.at, params),
     );
@@ -190,7 +196,7 @@ export class Product {
   /** @param resize returns the edit that gives the release another size */
   finish(sets: readonly PodSet[], resize?: Workload['resize']): Resolved {
     const { name, values, scope } = this.release;
-    const [product, defaults] = [this.#label, [...this.#defaults].join(', ')];
+    const [product, defaults] = [this.label, [...this.#defaults].join(', ')];
     const facts = [
       fact('assumeProduct', { product }),
       ...(defaults === '' ? [] : [fact('assumeProductDefaults', { product, values: defaults })]),
@@ -207,7 +213,7 @@ export class Product {
           processes: set.processes(ordinal),
           ...(set.shardOf && { shard: set.shardOf(ordinal) }),
         }));
-        const { at, placement } = set;
+        const { at, placement, rollsFirst } = set;
         return {
           name: this.#nameOf(set.suffix),
           at,
@@ -216,7 +222,7 @@ export class Product {
           pods,
           placement,
           facts,
-          isRestarted: true,
+          rollsFirst,
           ...(resize && { resize }),
         };
       });

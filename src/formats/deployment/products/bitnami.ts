@@ -1,12 +1,21 @@
 /** Bitnami's redis and valkey charts. Source: their templates, at versions 23.1.1 and 4.0.2. */
-import type { Line, Resolved, Size } from '../Workload.ts';
+import { holdsData } from '../../../protocol/deployment.ts';
+import type { Line, Process, Resolved, Size } from '../Workload.ts';
 import { setKeys, type Setting } from '../yaml/setKeys.ts';
 import type { Tree } from '../yaml/Tree.ts';
-import { bitnamiLabels, bitnamiMemory, bitnamiPlacement, IRRELEVANT } from './bitnamiPods.ts';
+import {
+  bitnamiKeys,
+  bitnamiLabels,
+  bitnamiMemory,
+  bitnamiPlacement,
+  IRRELEVANT,
+} from './bitnamiPods.ts';
+import { LIFECYCLES, type LifecycleRow } from './lifecycles.table.ts';
+import { claimUnlessOff, withLifecycle } from './productLifecycle.ts';
 import { ignoreIfOff, isLeftOn, isRemoved, Product, type PodSet, type Release } from './Product.ts';
 
-const IRRELEVANT_FOR_SENTINEL = `image get*Timeout automateClusterRecovery *ShutdownWaitFailover
-  replicaSyncCheck masterService externalAccess usePassword staticID initialCheckTimeout
+const IRRELEVANT_FOR_SENTINEL = `image get*Timeout automateClusterRecovery
+  masterService externalAccess usePassword staticID initialCheckTimeout
   cleanDelaySeconds`;
 const SWITCHES = `diagnosticMode replica.autoscaling.hpa replica.externalMaster replica.externalPrimary
   sentinel.externalMaster sentinel.externalPrimary`;
@@ -132,16 +141,16 @@ function podSet(
   block: Tree,
   component: string,
   lines: readonly Line[],
+  supervise: (server: Process) => Process,
 ): Omit<PodSet, 'count' | 'at'> {
   const { release } = product;
   const image = product.image(release.values.get('image'), keys.chart);
   const hasPresets =
     keys.replica !== 'slave' && (keys.chart === 'valkey' || (release.version ?? Infinity) >= 19);
-  const persistence = block.get('persistence.enabled');
-  const server = {
+  const server = supervise({
     ...product.process('server', image, lines, bitnamiMemory(product, block, hasPresets)),
-    storage: { at: persistence.at, isEphemeral: !isLeftOn(persistence) },
-  };
+    storage: claimUnlessOff(block.get('persistence.enabled')),
+  });
   const labels = bitnamiLabels(release, keys.chart, block, component);
   return {
     suffix: component,
@@ -156,8 +165,10 @@ function masters(product: Product, keys: Keys): PodSet {
   const block = values.get(keys.master);
   const count = block.get(keys.chart === 'redis' ? 'count' : 'replicaCount').count() ?? 1;
   const at = values.get(values.has('sentinel.enabled') ? 'sentinel.enabled' : 'architecture').at;
+  const supervise = (server: Process): Process =>
+    withLifecycle(product, server, LIFECYCLES.bitnamiMaster, bitnamiKeys(block));
   return {
-    ...podSet(product, keys, block, keys.master, serverLines(product, keys, block)),
+    ...podSet(product, keys, block, keys.master, serverLines(product, keys, block), supervise),
     count,
     at,
   };
@@ -170,12 +181,40 @@ function replicas(product: Product, keys: Keys, count: number): PodSet {
     ...product.fixed(`replicaof ${product.podName(keys.master, 0)} 6379`),
     ...serverLines(product, keys, block),
   ];
+  const supervise = (server: Process): Process =>
+    withLifecycle(product, server, LIFECYCLES.bitnamiReplica, {
+      ...bitnamiKeys(block),
+      own: { options: {}, probesOthers: true },
+    });
   return {
-    ...podSet(product, keys, block, keys.replica, lines),
+    ...podSet(product, keys, block, keys.replica, lines, supervise),
     suffix: 'replicas',
     count,
     at: values.get(keys.replicaCount).at,
   };
+}
+
+/** Both containers of a pod with a Sentinel have the grace period under `sentinel`. */
+function inNode(product: Product, keys: Keys, process: Process): Process {
+  const { values } = product.release;
+  const sentinel = values.get('sentinel');
+  const isServer = holdsData(process);
+  const { version, options } = isServer ? LIFECYCLES.bitnamiNode : LIFECYCLES.bitnamiSentinel;
+  const checksSync = sentinel.get('replicaSyncCheck').flag() && keys.chart === 'redis';
+  const waits = isLeftOn(sentinel.get(`${keys.chart}ShutdownWaitFailover`));
+  const row: LifecycleRow = {
+    version,
+    options: {
+      ...options,
+      ...(!isLeftOn(values.get('useHostnames')) && { address: 'ip' }),
+      ...(isServer && checksSync && { readiness: { ...options.readiness, check: 'sync' } }),
+      ...(isServer && !waits && { preStop: 'failover-without-wait' }),
+    },
+  };
+  return withLifecycle(product, process, row, {
+    ...bitnamiKeys(isServer ? values.get(keys.replica) : sentinel),
+    grace: sentinel.get('terminationGracePeriodSeconds'),
+  });
 }
 
 /** With Sentinel, `replicaCount` is the number of all pods, and each has a server and a Sentinel. */
@@ -186,12 +225,20 @@ function nodes(product: Product, keys: Keys, count: number): PodSet {
     values.get('sentinel').ignore(IRRELEVANT_FOR_SENTINEL),
   ];
   const name = sentinel.get(`${keys.master}Set`).text() ?? `my${keys.master}`;
-  const set = podSet(product, keys, block, 'node', serverLines(product, keys, block, true));
+  const set = podSet(
+    product,
+    keys,
+    block,
+    'node',
+    serverLines(product, keys, block, true),
+    (server) => inNode(product, keys, server),
+  );
   const servers = set.processes(0);
   const ownLogin =
     values.get('auth.sentinel').flag() === false ? [] : [`requirepass ${product.password}`];
   const lines = [
     ...product.fixed('sentinel announce-hostnames yes', 'sentinel resolve-hostnames yes'),
+    product.sentinelId,
     product.printed(
       `sentinel monitor ${name} ${product.podName('node', 0)} 6379`,
       sentinel.get('quorum'),
@@ -209,11 +256,10 @@ function nodes(product: Product, keys: Keys, count: number): PodSet {
       ? product.fixed(`sentinel auth-pass ${name} ${product.password}`, ...ownLogin)
       : []),
   ];
-  const monitor = product.process(
-    'sentinel',
-    servers[0]?.image ?? '',
-    lines,
-    bitnamiMemory(product, sentinel),
+  const monitor = inNode(
+    product,
+    keys,
+    product.process('sentinel', servers[0]?.image ?? '', lines, bitnamiMemory(product, sentinel)),
   );
   const processes = (ordinal: number) => [
     ...servers.map((one) => product.inRole(one, 'node', ordinal)),

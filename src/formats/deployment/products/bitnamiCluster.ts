@@ -2,7 +2,15 @@
 import type { Resolved, Size } from '../Workload.ts';
 import { setKeys } from '../yaml/setKeys.ts';
 import type { Tree } from '../yaml/Tree.ts';
-import { bitnamiLabels, bitnamiMemory, bitnamiPlacement, IRRELEVANT } from './bitnamiPods.ts';
+import {
+  bitnamiKeys,
+  bitnamiLabels,
+  bitnamiMemory,
+  bitnamiPlacement,
+  IRRELEVANT,
+} from './bitnamiPods.ts';
+import { LIFECYCLES } from './lifecycles.table.ts';
+import { claimUnlessOff, withLifecycle } from './productLifecycle.ts';
 import { helmText, ignoreIfOff, isLeftOn, isRemoved, Product, type Release } from './Product.ts';
 
 /** The lines of the chart's redis.conf that differ from a server's defaults. */
@@ -48,8 +56,10 @@ export function bitnamiCluster(release: Release, name: 'redis' | 'valkey'): Reso
     lines,
     bitnamiMemory(product, block),
   );
-  const persistence = values.get('persistence.enabled');
-  const storage = { at: persistence.at, isEphemeral: !isLeftOn(persistence) };
+  const node = {
+    ...withLifecycle(product, server, LIFECYCLES.bitnamiCluster, bitnamiKeys(block)),
+    storage: claimUnlessOff(values.get('persistence.enabled')),
+  };
   const labels = bitnamiLabels(release, `${name}-cluster`, block);
   const set = {
     suffix: '',
@@ -57,7 +67,7 @@ export function bitnamiCluster(release: Release, name: 'redis' | 'valkey'): Reso
     at: nodesKey.at,
     labels,
     placement: bitnamiPlacement(block),
-    processes: () => [{ ...server, storage }],
+    processes: () => [node],
   };
   const resize = (size: Size) =>
     setKeys([

@@ -12,13 +12,14 @@ import {
   type Product,
   type Release,
 } from './Product.ts';
+import type { LifecycleKeys } from './productLifecycle.ts';
 
 export const IRRELEVANT = `enabled global kubeVersion apiVersions *Override commonLabels *Annotations
   clusterDomain extraDeploy useHostnames nameResolution* serviceBindings networkPolicy
   podSecurityPolicy rbac serviceAccount pdb podDisruptionBudget tls metrics volumePermissions
   kubectl sysctl* useExternalDNS *ecurityContext service persistence existingSecret* password
   persistentVolumeClaimRetentionPolicy usePasswordFile*`;
-const IRRELEVANT_IN_POD = `revisionHistoryLimit enableServiceLinks containerPorts *Probe schedulerName
+const IRRELEVANT_IN_POD = `revisionHistoryLimit enableServiceLinks containerPorts schedulerName
   *ecurityContext updateStrategy minReadySeconds priorityClassName podManagementPolicy hostAliases
   automountServiceAccountToken *nnotations shareProcessNamespace tolerations dns* lifecycleHooks
   extraVolume* sidecars initContainers persistence persistentVolumeClaimRetentionPolicy service
@@ -35,6 +36,12 @@ const PRESETS_MIB: Readonly<Record<string, number>> = {
   '2xlarge': 12_288,
 };
 const COMPONENT = 'app.kubernetes.io/component';
+
+/** `lifecycleHooks` replaces the chart's hook, even if it has no `preStop`. */
+export function bitnamiKeys(block: Tree): LifecycleKeys {
+  const hooks = block.get('lifecycleHooks');
+  return { block, hook: hooks.isEmpty ? undefined : hooks.get('preStop') };
+}
 
 /** `resources` replaces the preset as a whole. */
 export function bitnamiMemory(

@@ -4,7 +4,9 @@ import { podPlacement, skewRule, topologyAt } from '../kubernetes/podPlacement.t
 import type { Placement, Resolved } from '../Workload.ts';
 import { setKeys } from '../yaml/setKeys.ts';
 import type { Tree } from '../yaml/Tree.ts';
-import { memoryAt, operatorProduct, shardedCluster } from './operators.ts';
+import { LIFECYCLES } from './lifecycles.table.ts';
+import { withLifecycle } from './productLifecycle.ts';
+import { claimIfStated, memoryAt, operatorProduct, shardedCluster } from './operators.ts';
 import type { PodSet, Product, Release } from './Product.ts';
 
 const IRRELEVANT = `name cluster*Def* clusterVersionRef componentDef* shardingDef topology monitor
@@ -17,6 +19,8 @@ const CLUSTER_DEFAULTS = [
   'appendonly yes',
 ];
 const SENTINEL_DEFAULTS = [
+  'sentinel resolve-hostnames yes',
+  'sentinel announce-hostnames yes',
   'sentinel down-after-milliseconds mymaster 20000',
   'sentinel failover-timeout mymaster 60000',
 ];
@@ -53,6 +57,9 @@ export function kubeBlocks(release: Release): Resolved | null {
       replicas: block.get('replicas'),
       countsMaster: true,
       placement: placementOf(values, block),
+      storage: claimIfStated(block.get('volumeClaimTemplates')),
+      lifecycle: LIFECYCLES.kubeBlocksCluster,
+      block,
     };
     return shardedCluster(
       product,
@@ -78,13 +85,25 @@ function replication(product: Product, image: string, block: Tree, sentinel?: Tr
     ],
     placement: placementOf(values, one),
   });
-  const server = product.process('server', image, product.fixed('appendonly yes'), memoryAt(block));
+  const row = image.startsWith('valkey') ? LIFECYCLES.kubeBlocksValkey : LIFECYCLES.kubeBlocksRedis;
+  const process = product.process(
+    'server',
+    image,
+    product.fixed('appendonly yes'),
+    memoryAt(block),
+  );
+  const server = {
+    ...withLifecycle(product, process, row, { block }),
+    storage: claimIfStated(block.get('volumeClaimTemplates')),
+  };
   const servers = setOf(block, 1);
   const master = ipOfHost(product.podName(servers.suffix, 0));
-  const monitor = product.process(
-    'sentinel',
-    image,
-    product.fixed(`sentinel monitor mymaster ${master} 6379 2`, ...SENTINEL_DEFAULTS),
+  const lines = product.fixed(`sentinel monitor mymaster ${master} 6379 2`, ...SENTINEL_DEFAULTS);
+  const monitor = withLifecycle(
+    product,
+    product.process('sentinel', image, lines),
+    LIFECYCLES.kubeBlocksSentinel,
+    { block: sentinel ?? block },
   );
   const sets = [
     { ...servers, processes: (at: number) => [product.inRole(server, servers.suffix, at)] },

@@ -1,11 +1,22 @@
 /** The resources of the Spotahome, valkey.io and Hyperspike operators. The defaults are those in their sources. */
+import { holdsData } from '../../../protocol/deployment.ts';
 import { ipOfHost } from '../../shell/programs.ts';
 import { fact } from '../../texts/TextReading.ts';
 import { memoryLimitOf } from '../container/Container.ts';
 import { podPlacement, SHARD_APART, skewRule } from '../kubernetes/podPlacement.ts';
-import type { Line, MemoryLimit, Placement, Resolved, Size } from '../Workload.ts';
+import type {
+  Line,
+  MemoryLimit,
+  Placement,
+  Process,
+  Resolved,
+  Size,
+  Storage,
+} from '../Workload.ts';
 import { setKeys } from '../yaml/setKeys.ts';
 import type { Tree } from '../yaml/Tree.ts';
+import { LIFECYCLES, type LifecycleRow } from './lifecycles.table.ts';
+import { withLifecycle } from './productLifecycle.ts';
 import { labelsAt, Product, type PodSet, type Release } from './Product.ts';
 
 const IRRELEVANT = `*ecurityContext *Probe disablePodDisruptionBudget podDisruptionBudget dnsPolicy
@@ -27,6 +38,22 @@ export function operatorProduct(label: string, release: Release): Product {
 
 export function memoryAt(block: Tree): MemoryLimit | undefined {
   return memoryLimitOf(block.ignore(IRRELEVANT).get('resources.limits.memory'), 1_000);
+}
+
+/** Returns the volume of a resource that has an emptyDir unless a key requests a claim. */
+export function claimIfStated(key: Tree): Storage {
+  return { at: key.at, volume: key.isEmpty ? 'ephemeral' : 'persistent' };
+}
+
+/** The scripts in these ConfigMaps replace the operator's hook and add a startup probe. */
+function spotahomePod(product: Product, process: Process, block: Tree): Process {
+  const scripts = [
+    ['preStop', block.get('shutdownConfigMap')],
+    ['startup', block.get('startupConfigMap')],
+  ] as const;
+  const guesses = scripts.flatMap(([part, { isEmpty, at }]) => (isEmpty ? [] : [{ part, at }]));
+  const row = holdsData(process) ? LIFECYCLES.spotahomeServer : LIFECYCLES.spotahomeSentinel;
+  return withLifecycle(product, process, row, { block, own: { options: {}, guesses } });
 }
 
 /** The operator applies `customConfig` with CONFIG SET, which replaces the default `save`. */
@@ -55,7 +82,10 @@ export function spotahome(release: Release): Resolved {
     ...renames,
     ...overridden(product.fixed('save 900 1 300 10'), product.lines(redis.get('customConfig'))),
   ];
-  const server = product.process('server', image, lines, memoryAt(redis));
+  const server = {
+    ...spotahomePod(product, product.process('server', image, lines, memoryAt(redis)), redis),
+    storage: claimIfStated(redis.get('storage.persistentVolumeClaim')),
+  };
   const setOf = (block: Tree, component: string): Omit<PodSet, 'processes'> => ({
     suffix: component,
     count: product.count(block.ignore(IRRELEVANT).get('replicas'), 3) || 3,
@@ -70,10 +100,10 @@ export function spotahome(release: Release): Resolved {
     placement: podPlacement(block),
   });
   const [servers, sentinels] = [setOf(redis, 'redis'), setOf(sentinel, 'sentinel')];
-  const monitor = product.process(
-    'sentinel',
-    image,
-    spotahomeMonitor(product, sentinel, sentinels),
+  const monitor = spotahomePod(
+    product,
+    product.process('sentinel', image, spotahomeMonitor(product, sentinel, sentinels)),
+    sentinel,
   );
   return product.finish(
     [
@@ -123,6 +153,11 @@ interface Shards {
   readonly replicas: Tree;
   readonly countsMaster?: boolean;
   readonly placement: Placement;
+  readonly storage: Storage;
+  readonly aofKey?: Tree;
+  readonly lifecycle: LifecycleRow;
+  /** The block with the settings of the pods. */
+  readonly block: Tree;
 }
 
 export function shardedCluster(
@@ -140,6 +175,11 @@ export function shardedCluster(
     [...product.fixed('cluster-enabled yes'), ...lines],
     limit,
   );
+  const node = {
+    ...withLifecycle(product, server, keys.lifecycle, keys),
+    storage: keys.storage,
+    aofKey: keys.aofKey,
+  };
   const set: PodSet = {
     suffix: '',
     count: shards * (product.count(keys.replicas, extra) + 1 - extra),
@@ -151,7 +191,7 @@ export function shardedCluster(
       ['valkey.io/cluster', null],
     ],
     placement: keys.placement,
-    processes: () => [server],
+    processes: () => [node],
     shardOf: (ordinal) => ordinal % shards,
   };
   return product.finish([set], (size: Size) =>
@@ -208,6 +248,10 @@ export function valkeyOperator(release: Release): Resolved {
     shards: values.get('shards'),
     replicas: values.get('replicas'),
     placement,
+    storage: claimIfStated(values.get('persistence')),
+    aofKey: values.get('config.appendonly'),
+    lifecycle: LIFECYCLES.valkeyOperator,
+    block: values,
   });
 }
 
@@ -224,5 +268,8 @@ export function hyperspike(release: Release): Resolved {
     shards: values.get('nodes'),
     replicas: values.get('replicas'),
     placement,
+    storage: { at: values.at, volume: 'persistent' },
+    lifecycle: LIFECYCLES.hyperspike,
+    block: values,
   });
 }

@@ -5,11 +5,14 @@
 import { ipOfHost } from '../../shell/programs.ts';
 import { fact } from '../../texts/TextReading.ts';
 import { memoryLimitOf } from '../container/Container.ts';
+import { CLAIM_SPEC } from '../kubernetes/podContainers.ts';
 import { podPlacement, SHARD_APART } from '../kubernetes/podPlacement.ts';
 import { problemAt } from '../Refusal.ts';
-import type { Line, Process, Resolved, Size } from '../Workload.ts';
+import type { Line, Process, Resolved, Size, Storage } from '../Workload.ts';
 import { setKeys, type Setting } from '../yaml/setKeys.ts';
 import type { Tree } from '../yaml/Tree.ts';
+import { LIFECYCLES } from './lifecycles.table.ts';
+import { withLifecycle } from './productLifecycle.ts';
 import { ignoreOtherVariables, isLeftOn, Product, type PodSet, type Release } from './Product.ts';
 
 export const OPSTREE_KINDS = [
@@ -69,6 +72,22 @@ class Opstree {
     return this.isChart
       ? this.values.get('storageSpec').parts.content !== null
       : !this.values.get('storage').isEmpty;
+  }
+
+  /** Without a claim, no volume is mounted. A cluster's nodes.conf needs a claim of its own. */
+  storage(isCluster: boolean): Storage {
+    const key = this.values.get(this.isChart ? 'storageSpec' : 'storage');
+    const nodesConf = key.get('nodeConfVolume');
+    const hasNodesConf = this.isChart ? isLeftOn(nodesConf) : nodesConf.flag() === true;
+    if (!this.hasStorage) return { at: key.at, volume: 'none' };
+    if (!isCluster || hasNodesConf) return { at: key.at, volume: 'persistent' };
+    const claim = key.get('nodeConfVolumeClaimTemplate');
+    const added = this.isChart || !claim.isEmpty ? [] : [[claim, { spec: CLAIM_SPEC }] as const];
+    return {
+      at: nodesConf.at,
+      volume: 'none',
+      persist: () => setKeys([[nodesConf, true], ...added]),
+    };
   }
 
   /** A resource names a ConfigMap with further directives, and a chart creates that ConfigMap. */
@@ -159,7 +178,10 @@ class Opstree {
       product.setting(`sentinel parallel-syncs ${name}`, config.get('parallelSyncs'), 1),
       ...(isPartial ? [] : this.additional(config.get('additionalSentinelConfig'))),
     ];
-    return product.process('sentinel', this.image, lines);
+    const process = product.process('sentinel', this.image, lines);
+    const block = isEmbedded ? config : this.values;
+    const row = isChart && !isEmbedded ? 'opstreeSentinelChart' : 'opstreeSentinel';
+    return withLifecycle(product, process, LIFECYCLES[row], { block });
   }
 }
 
@@ -173,7 +195,16 @@ export function opstree(
   const own = new Opstree(release, kind, isChart);
   if (kind === 'RedisCluster') return cluster(own);
   if (kind === 'RedisSentinel') return sentinels(own, replications);
-  const server = own.server([], own.hasStorage);
+  const block = own.values.get('sentinel');
+  const isOn = kind !== 'Redis' && (!isChart || block.get('enabled').flag() === true);
+  const size = isOn ? (block.get('size').count() ?? (isChart ? 3 : 0)) : 0;
+  const server = {
+    ...withLifecycle(own.product, own.server([], own.hasStorage), LIFECYCLES.opstreeReplication, {
+      block: own.main,
+      own: { options: size === 0 ? { preStop: 'none' } : {} },
+    }),
+    storage: own.storage(false),
+  };
   const key = own.main.get('clusterSize');
   const count = kind === 'Redis' ? 1 : own.product.count(key, 3);
   const servers = {
@@ -181,9 +212,7 @@ export function opstree(
     processes: (at: number) => [own.product.inRole(server, '', at)],
   };
   if (kind === 'Redis') return own.product.finish([servers]);
-  const block = own.values.get('sentinel').ignore('image tag resources');
-  const isOn = !isChart || block.get('enabled').flag() === true;
-  const size = isOn ? (block.get('size').count() ?? (isChart ? 3 : 0)) : 0;
+  block.ignore('image tag resources');
   const sentinel = size > 0 ? own.sentinel(block, own.product.podName('', 0), true) : null;
   const watching = sentinel
     ? [{ ...own.podSet('s', block.get('size'), size, block), processes: () => [sentinel] }]
@@ -261,6 +290,10 @@ function cluster(own: Opstree): Resolved {
       isPersistent,
       block,
     );
+    const node = {
+      ...withLifecycle(product, server, LIFECYCLES.opstreeCluster, { block }),
+      storage: own.storage(true),
+    };
     const set = own.podSet(
       block === leaders ? 'leader' : 'follower',
       keyOf(block),
@@ -273,7 +306,8 @@ function cluster(own: Opstree): Resolved {
       // Workloads from different files would count as different clusters.
       at: set.at.file === keyOf(leaders).at.file ? set.at : keyOf(leaders).at,
       placement: { ...set.placement, rules },
-      processes: () => [server],
+      processes: () => [node],
+      rollsFirst: block === leaders,
       shardOf: (at) => at % Math.max(1, masters),
     };
   });

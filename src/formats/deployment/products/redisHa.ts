@@ -3,10 +3,12 @@ import { ipOfHost } from '../../shell/programs.ts';
 import { memoryLimitOf } from '../container/Container.ts';
 import { podPlacement, skewRule, topologyAt } from '../kubernetes/podPlacement.ts';
 import { problemAt } from '../Refusal.ts';
-import type { Line, Placement, Resolved, Size, SpreadRule } from '../Workload.ts';
+import type { Line, Placement, Process, Resolved, Size, SpreadRule, Storage } from '../Workload.ts';
 import { setKeys } from '../yaml/setKeys.ts';
 import type { Tree } from '../yaml/Tree.ts';
-import { isLeftOn, labelsAt, Product, type Labels, type Release } from './Product.ts';
+import { LIFECYCLES } from './lifecycles.table.ts';
+import { claimUnlessOff, withLifecycle } from './productLifecycle.ts';
+import { isLeftOn, isRemoved, labelsAt, Product, type Labels, type Release } from './Product.ts';
 
 const IRRELEVANT = `enabled global *Override imagePullSecrets podManagementPolicy priorityClassName
   serviceLabels configmap* serviceAccount haproxy rbac sysctlImage schedulerName *ecurityContext
@@ -14,8 +16,13 @@ const IRRELEVANT = `enabled global *Override imagePullSecrets podManagementPolic
   authKey persistentVolume init hostPath emptyDir tls restore prometheusRule extra* networkPolicy
   splitBrainDetection podAnnotations podSecurityPolicy`;
 const IRRELEVANT_IN_CONTAINER = `port bind tls* authClients auth password existingSecret authKey
-  envFrom minReadySeconds terminationGracePeriodSeconds *Probe lifecycle *nnotations updateStrategy
+  envFrom minReadySeconds terminationGracePeriodSeconds lifecycle *nnotations updateStrategy
   extraVolumeMounts resources.requests resources.limits.cpu resources.limits.*-*`;
+const CONTAINERS = {
+  server: ['redis', LIFECYCLES.redisHaServer],
+  sentinel: ['sentinel', LIFECYCLES.redisHaSentinel],
+} as const;
+const OWN_HOOK = '/readonly-config/trigger-failover-if-master.sh';
 const SERVER_DEFAULTS = {
   'min-replicas-to-write': '1',
   'min-replicas-max-lag': '5',
@@ -46,25 +53,22 @@ export function redisHa(release: Release): Resolved {
     ...product.entries(redis.get('config'), SERVER_DEFAULTS),
     ...(hasLogin ? product.login : []),
   ];
-  const volume = values.get('persistentVolume.enabled');
-  const server = {
-    ...product.process(
-      'server',
-      image,
-      lines,
-      memoryLimitOf(redis.get('resources.limits.memory'), 1_000),
-    ),
-    storage: {
-      at: volume.at,
-      isEphemeral: !isLeftOn(volume) && !values.get('hostPath').has('path'),
-    },
+  const containerOf = (kind: Process['kind'], own: readonly Line[]): Process => {
+    const [key, row] = CONTAINERS[kind];
+    const block = values.get(key);
+    const limit = memoryLimitOf(block.get('resources.limits.memory'), 1_000);
+    return withLifecycle(product, product.process(kind, image, own, limit), row, {
+      block,
+      grace: redis.get('terminationGracePeriodSeconds'),
+      hook: hookOf(block.get('lifecycle')),
+    });
   };
-  const sentinel = product.process(
-    'sentinel',
-    image,
-    sentinelLines(product, hasLogin),
-    memoryLimitOf(values.get('sentinel.resources.limits.memory'), 1_000),
-  );
+  const server = {
+    ...containerOf('server', lines),
+    storage: storageOf(values),
+    aofKey: redis.get('config.appendonly'),
+  };
+  const sentinel = containerOf('sentinel', sentinelLines(product, hasLogin));
   const readOnly = values.get('ro_replicas');
   const never = {
     ...server,
@@ -93,6 +97,18 @@ export function redisHa(release: Release): Resolved {
   );
 }
 
+/** Returns the key of a hook that differs from the chart's, or that removes it. */
+function hookOf(lifecycle: Tree): Tree | undefined {
+  const hook = lifecycle.get('preStop');
+  const isOwn = hook.get('exec.command').items.at(-1)?.peek === OWN_HOOK;
+  return isRemoved(lifecycle) || isRemoved(hook) || (!hook.isEmpty && !isOwn) ? hook : undefined;
+}
+
+function storageOf(values: Tree): Storage {
+  const claim = claimUnlessOff(values.get('persistentVolume.enabled'));
+  return values.get('hostPath').has('path') ? { ...claim, volume: 'persistent' } : claim;
+}
+
 /** `customConfig` replaces the whole file, so the keys that would generate it have no effect. */
 function customLines(product: Product, block: Tree, replaced: string): readonly Line[] | null {
   if (block.get('customConfig').isEmpty) return null;
@@ -111,6 +127,7 @@ function sentinelLines(product: Product, hasLogin: boolean): readonly Line[] {
   const startOf = (option: string): string =>
     option === 'maxclients' ? option : `sentinel ${option} ${name}`;
   return [
+    product.sentinelId,
     product.printed(
       `sentinel monitor ${name} ${ipOfHost(product.podName('server', 0))} 6379`,
       sentinel.get('quorum'),

@@ -2,11 +2,15 @@
 import { fact } from '../../texts/TextReading.ts';
 import { memoryLimitOf } from '../container/Container.ts';
 import { podPlacement } from '../kubernetes/podPlacement.ts';
-import type { Resolved } from '../Workload.ts';
+import type { Line, Process, Resolved, Storage } from '../Workload.ts';
+import { setKeys } from '../yaml/setKeys.ts';
+import type { Tree } from '../yaml/Tree.ts';
+import { LIFECYCLES } from './lifecycles.table.ts';
+import { withLifecycle } from './productLifecycle.ts';
 import { labelsAt, Product, type Labels, type Release } from './Product.ts';
 
 const IRRELEVANT = `enabled global imagePullSecrets *Override clusterDomain serviceAccount *Annotations
-  *ecurityContext *ClassName service networkPolicy initResources *Probe extra*Containers dataStorage
+  *ecurityContext *ClassName service networkPolicy initResources extra*Containers dataStorage
   extraValkeySecrets extraVolume* auth tls tolerations deploymentStrategy podDisruptionBudget
   valkeyLogLevel env metrics replica.replicationUser replica.service replica.persist*
   resources.requests resources.limits.cpu resources.limits.*-*`;
@@ -36,10 +40,16 @@ export function valkeyChart(release: Release): Resolved {
   ];
   const image = product.image(values.get('image'), 'valkey');
   const limit = memoryLimitOf(values.get('resources.limits.memory'), 1_000);
-  const [master, other] = [
-    product.process('server', image, lines, limit),
-    product.process('server', image, [...diskless, ...lines], limit),
-  ];
+  const serverOf = (own: readonly Line[]): Process => ({
+    ...withLifecycle(
+      product,
+      product.process('server', image, own, limit),
+      LIFECYCLES.valkeyChart,
+      { block: values },
+    ),
+    storage: storageOf(values.get('dataStorage'), isReplicated),
+  });
+  const [master, other] = [serverOf(lines), serverOf([...diskless, ...lines])];
   const labels: Labels = [
     ['app.kubernetes.io/name', values.get('nameOverride').peek || (release.alias ?? 'valkey')],
     ['app.kubernetes.io/instance', null],
@@ -56,6 +66,19 @@ export function valkeyChart(release: Release): Resolved {
   };
   product.facts.push(fact('assumeNoSentinelChart'));
   return product.finish([set]);
+}
+
+/** The chart requires a claim for replicas. Without them, `dataStorage` decides. */
+function storageOf(key: Tree, isReplicated: boolean): Storage {
+  const [enabled, size] = [key.get('enabled'), key.get('requestedSize')];
+  const hasSource = [size, key.get('persistentVolumeClaimName'), key.get('hostPath')].some(
+    ({ isEmpty }) => !isEmpty,
+  );
+  return {
+    at: enabled.at,
+    volume: isReplicated || (enabled.flag() && hasSource) ? 'persistent' : 'ephemeral',
+    persist: () => setKeys([[enabled, true], ...(hasSource ? [] : [[size, '1Gi'] as const])]),
+  };
 }
 
 /** A password may be given on Helm's command line, so only the users are checked. */

@@ -64,6 +64,7 @@ export function runOfNodes(
       host: hosts.get(ip) as number,
       port,
       ...(Object.keys(config).length === 0 ? {} : { config }),
+      ...one.supervised,
       files: { nodesConf: { ...memberOf(one), ...role } },
     };
   });

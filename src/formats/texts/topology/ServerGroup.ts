@@ -1,6 +1,7 @@
 /** The servers and Sentinels of a deployment without Cluster, as far as a text reveals them. */
 import type { Directives } from '../../../protocol/Directives.ts';
 import { NODES_MAX } from '../../../protocol/limits.ts';
+import type { ProcessSetup } from '../../../protocol/RunSetup.ts';
 import type { SentinelFile } from '../sentinelConf/SentinelFile.ts';
 import { NO_ADDRESS, type Address } from './Address.ts';
 
@@ -13,12 +14,16 @@ import { NO_ADDRESS, type Address } from './Address.ts';
  */
 export type LinkFault = 'unsynced' | 'unlisted' | 'staleLogin';
 
+export type Supervised = Pick<ProcessSetup, 'pod' | 'supervision' | 'guessed'>;
+
 /** A node that a deployment file creates. */
 export interface Deployed {
   /** The name of its pod or service. */
   readonly label?: string;
   /** Nodes with the same value share a machine. */
   readonly machine?: string;
+  /** Empty if the file does not say what supervises the node. */
+  readonly supervised?: Supervised;
 }
 
 export interface KnownServer extends Address, Deployed {

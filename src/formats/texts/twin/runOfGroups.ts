@@ -152,7 +152,7 @@ class GroupBuilder {
     const config = { ...process.config, 'replica-announce-ip': hostnameOf(process.name) };
     const announced = holdsData(process) && this.#announces(known) && { config };
     const port = this.machines.takePort(host, wanted);
-    const node = { known, process: { ...process, ...announced, host, port } };
+    const node = { known, process: { ...process, ...announced, ...known.supervised, host, port } };
     this.nodes.push(node);
     return node;
   }
@@ -167,7 +167,8 @@ class GroupBuilder {
 
   #announces(known: Node['known']): boolean {
     const announces = this.#layout.sentinelConfig['sentinel announce-hostnames']?.toLowerCase();
-    return announces === 'yes' && this.#isNamed(known);
+    const isKnownByIp = known.supervised?.supervision?.address === 'ip';
+    return announces === 'yes' && this.#isNamed(known) && !isKnownByIp;
   }
 
   /** The simulated resolver knows each node by its own name, not by the name in the texts. */

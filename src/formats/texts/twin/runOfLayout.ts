@@ -1,5 +1,7 @@
 /** Builds the run for a layout. The page's form and `twinOf` both end here. */
 import type { CountedSetup } from '../../../protocol/CountedSetup.ts';
+import type { RunSetup } from '../../../protocol/RunSetup.ts';
+import { withSupervisionOptions } from '../../settings/withSupervision.ts';
 import { expandSetup } from '../../setup/expandSetup.ts';
 import { runOfNodes, SETTLED_US } from '../clusterNodes/runOfNodes.ts';
 import type { Layout } from './Layout.ts';
@@ -7,6 +9,20 @@ import { runOfGroups } from './runOfGroups.ts';
 import type { TwinRun } from './TwinRun.ts';
 
 export function runOfLayout(counted: CountedSetup, layout: Layout): TwinRun {
+  const run = buildRun(counted, layout);
+  return { ...run, setup: withSharedSupervision(run.setup) };
+}
+
+/** States the options that all processes have only once. A node that is added later then has them too. */
+function withSharedSupervision(setup: RunSetup): RunSetup {
+  const all = setup.processes.map(({ supervision = {} }) => new Map(Object.entries(supervision)));
+  const shared = [...(all[0] ?? [])].filter(([name, value]) =>
+    all.every((one) => JSON.stringify(one.get(name)) === JSON.stringify(value)),
+  );
+  return shared.length === 0 ? setup : withSupervisionOptions(setup, Object.fromEntries(shared));
+}
+
+function buildRun(counted: CountedSetup, layout: Layout): TwinRun {
   const { mode, nodes } = layout;
   if (mode !== 'cluster') return runOfGroups(counted, layout);
   if (nodes === null) {

@@ -1,0 +1,97 @@
+/** Completes the supervision of each member of a deployment, and gives each pod its place in a rollout. */
+import { holdsData } from '../../../protocol/deployment.ts';
+import type { GuessedPart, Supervision } from '../../../protocol/supervisor/Supervision.ts';
+import { hostOfIp } from '../../shell/programs.ts';
+import { hasUnknown } from '../../shell/Unknowns.ts';
+import { fact, type Fact } from '../../texts/TextReading.ts';
+import { isIp } from '../../texts/topology/Address.ts';
+import type { Supervised } from '../../texts/topology/ServerGroup.ts';
+import { problemAt } from '../Refusal.ts';
+import type { Guess, Pod, Workload } from '../Workload.ts';
+import { membersIn, workloadsIn, type Deployment } from './Deployment.ts';
+import { isGap, isServer, valueOf, type Chosen, type Member } from './Member.ts';
+
+const CODES: Readonly<Record<GuessedPart, string>> = {
+  startup: 'unknownProbe',
+  liveness: 'unknownProbe',
+  readiness: 'unknownProbe',
+  preStop: 'unknownHook',
+  startRole: 'unknownStart',
+  files: 'unknownFolder',
+};
+
+export function supervisedMembers(
+  deployment: Deployment,
+  chosen: Chosen,
+): ReadonlyMap<Member, Supervised> {
+  const ordinals = new Map(podsInOrder(deployment).map((pod, ordinal) => [pod, ordinal]));
+  const entries = membersIn(deployment).flatMap((member) => {
+    const { lifecycle, storage, memoryLimit } = member.process;
+    if (lifecycle === undefined) return [];
+    const { options } = lifecycle;
+    const guessed = [...new Set(guessesOf(member, chosen).map(({ part }) => part))];
+    const supervision = {
+      ...options,
+      address: addressOf(member, deployment, chosen),
+      volume: (isServer(member) ? storage?.volume : options.configVolume) ?? 'persistent',
+      ...(memoryLimit && { memoryLimitBytes: Math.round(memoryLimit.bytes) }),
+    };
+    const pod = ordinals.get(member.pod) ?? 0;
+    return [[member, { pod, supervision, ...(guessed.length > 0 && { guessed }) }] as const];
+  });
+  return new Map(entries);
+}
+
+export function lifecycleFacts(deployment: Deployment, chosen: Chosen): readonly Fact[] {
+  return membersIn(deployment).flatMap((member) => {
+    const { name } = member.workload;
+    const unknown = guessesOf(member, chosen).flatMap(({ part, at }) => {
+      const isProbe = CODES[part] === 'unknownProbe';
+      const subject = isProbe ? `${name}/${part}` : name;
+      return at ? [problemAt('warning', CODES[part], subject, at, { name, part })] : [];
+    });
+    return member.process.lifecycle?.probesOthers
+      ? [...unknown, fact('assumeOtherServerUp', { name })]
+      : unknown;
+  });
+}
+
+/** A rollout begins with the last pod, so it replaces the pods that have only a Sentinel at its end. */
+function podsInOrder(deployment: Deployment): readonly Pod[] {
+  const rankOf = ({ rollsFirst, pods }: Workload): number =>
+    rollsFirst ? 2 : Number(pods.some(({ processes }) => processes.some(holdsData)));
+  return workloadsIn(deployment)
+    .toSorted((a, b) => rankOf(a) - rankOf(b))
+    .flatMap(({ pods }) => pods);
+}
+
+function guessesOf(member: Member, chosen: Chosen): readonly Guess[] {
+  const { lifecycle, storage, at } = member.process;
+  const { guesses = [] } = lifecycle ?? {};
+  if (lifecycle === undefined || !isServer(member)) return guesses;
+  const isOpen = (chosen.get(member) ?? []).some(
+    (line) => isGap(line) || (/^(?:save|appendonly) /i.test(line.text) && hasUnknown(line.text)),
+  );
+  if (isOpen) return [...guesses, { part: 'files' }];
+  return storage === undefined ? [...guesses, { part: 'files', at }] : guesses;
+}
+
+/** Sentinels know a pod by its hostname only if the pod announces that name, and they resolve it. */
+function addressOf(
+  member: Member,
+  { isCluster, sentinels }: Deployment,
+  chosen: Chosen,
+): Supervision['address'] {
+  const { pod, process } = member;
+  const { supervisor, address: stated } = process.lifecycle?.options ?? {};
+  if (supervisor !== 'kubernetes' || pod.hasHostNetwork || stated === 'fixed') return 'fixed';
+  if (sentinels.length === 0) return isCluster ? 'ip' : 'hostname';
+  if (pod.hasOwnService) return 'fixed';
+  const host = valueOf(chosen.get(member) ?? [], '(?:replica-|slave-|sentinel )announce-ip');
+  const isNamed =
+    stated === 'hostname' || (host !== undefined && !isIp(host) && hostOfIp(host) === host);
+  const areResolved = sentinels.every(
+    (one) => valueOf(chosen.get(one.member) ?? [], 'sentinel resolve-hostnames') === 'yes',
+  );
+  return isNamed && areResolved ? 'hostname' : 'ip';
+}

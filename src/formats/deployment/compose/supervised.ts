@@ -1,0 +1,69 @@
+/** Reads how Docker restarts and stops the container of a service. A health check restarts nothing. */
+import { SUPERVISION_MS_MAX, type Supervision } from '../../../protocol/supervisor/Supervision.ts';
+import { joinPath } from '../../shell/paths.ts';
+import type { Change } from '../Change.ts';
+import type { Container } from '../container/Container.ts';
+import { imageOf } from '../container/images.ts';
+import type { Storage } from '../Workload.ts';
+import { setKeys } from '../yaml/setKeys.ts';
+import type { Tree } from '../yaml/Tree.ts';
+import { listOf } from './ComposeFile.ts';
+
+const POLICIES: readonly (readonly [RegExp, Supervision['restart']])[] = [
+  [/^(?:always|unless-stopped|any)$/, 'always'],
+  [/^on-failure(?::\d+)?$/, 'on-failure'],
+  [/^(?:no|none|false)$/, 'never'],
+];
+const UNITS_MS: Readonly<Record<string, number>> = { us: 1e-3, ms: 1, s: 1e3, m: 6e4, h: 3.6e6 };
+
+/** Compose restarts a container with its files, whereas Swarm replaces it by a new one. */
+export function supervised(container: Container, service: Tree, isSwarm: boolean): Container {
+  const gracePeriodMs = service.get('stop_grace_period').read(durationMs);
+  const own: Storage = {
+    at: service.at,
+    volume: isSwarm ? 'none' : 'ephemeral',
+    persist: () => (isSwarm ? null : mountFolder(container, service.get('volumes'))),
+  };
+  const inMemory = listOf(service.get('tmpfs'))
+    .filter(({ isEmpty }) => !isEmpty)
+    .map(
+      ({ peek, at }) => [joinPath('/', peek.replace(/:.*/, '')), { at, volume: 'none' }] as const,
+    );
+  return {
+    ...container,
+    storage: new Map<string, Storage>([['/', own], ...container.storage, ...inMemory]),
+    supervision: {
+      supervisor: 'docker',
+      restart: restartOf(service, isSwarm),
+      ...(gracePeriodMs !== undefined && { gracePeriodMs }),
+    },
+  };
+}
+
+/** A folder of the host needs no declaration elsewhere in the file, as a named volume would. */
+function mountFolder({ name, image }: Container, volumes: Tree): Change | null {
+  const path = imageOf(image).family === 'bitnami' ? '/bitnami' : '/data';
+  const isPossible = volumes.isEmpty && /^[\w.-]+$/.test(name);
+  return isPossible ? setKeys([[volumes, [`./${name}-data:${path}`]]]) : null;
+}
+
+/** `deploy.restart_policy` overrides `restart`, which Swarm ignores. */
+function restartOf(service: Tree, isSwarm: boolean): Supervision['restart'] {
+  const [condition, restart] = ['deploy.restart_policy.condition', 'restart'].map((path) =>
+    service.get(path).read((text) => POLICIES.find(([words]) => words.test(text))?.[1]),
+  );
+  return (
+    condition ?? (isSwarm || service.has('deploy.restart_policy') ? 'always' : (restart ?? 'never'))
+  );
+}
+
+/** Parses a duration such as `1m30s`. */
+function durationMs(text: string): number | undefined {
+  const parts = [...text.matchAll(/(\d+(?:\.\d+)?)(us|ms|s|m|h)/g)];
+  if (parts.map(([whole]) => whole).join('') !== text) return undefined;
+  const ms = parts.reduce(
+    (sum, [, number, unit = '']) => sum + Number(number) * (UNITS_MS[unit] ?? 0),
+    0,
+  );
+  return Math.min(SUPERVISION_MS_MAX, Math.round(ms));
+}

@@ -1,0 +1,91 @@
+/** Finds how the only process of a container is probed and stopped, and what it does when it returns. */
+import { isSentinel } from '../../../protocol/deployment.ts';
+import { PROBE_KINDS, type Volume } from '../../../protocol/supervisor/Supervision.ts';
+import { monitorsIn, portOf, replicaofIn } from '../assemble/Member.ts';
+import { storageAt, type Container } from '../container/Container.ts';
+import { imageOf } from '../container/images.ts';
+import { restartContainer, type Outcome, type PodStart } from '../container/runContainer.ts';
+import { joinLifecycles, type Lifecycle, type Process } from '../Workload.ts';
+import type { Tree } from '../yaml/Tree.ts';
+import type { Target } from './execute.ts';
+import { readHook } from './readHook.ts';
+import { readProbe } from './readProbe.ts';
+
+/** Stands for a line that CONFIG REWRITE has saved. */
+const REWRITTEN = 'replicaof rewritten.invalid 1';
+/** A script that sends one of these may repair a node that returns, in a way that is not simulated. */
+const REPAIR = /^(?:meet|add-node|replicate|forget|fix|reset|replicaof|slaveof)$/;
+
+/** The pods of a workload share their probes and their hook, which are evaluated only once. */
+const EVALUATED = new WeakMap<Tree, Lifecycle>();
+
+export function containerLifecycle(
+  process: Process,
+  container: Container,
+  pod: PodStart,
+  outcomes: readonly Outcome[],
+): Lifecycle | undefined {
+  const { supervision, spec } = container;
+  if (supervision === undefined) return undefined;
+  return joinLifecycles([
+    { options: { ...supervision, configVolume: configVolumeOf(process, container, pod) } },
+    startOf(process, outcomes),
+    ...(spec
+      ? [probesAndHook(spec, { container, pod, kind: process.kind, port: portOf(process) })]
+      : []),
+  ]);
+}
+
+function probesAndHook(spec: Tree, target: Target): Lifecycle {
+  const lifecycle =
+    EVALUATED.get(spec) ??
+    joinLifecycles([
+      ...PROBE_KINDS.map((kind) => readProbe(kind, spec.get(`${kind}Probe`), target)),
+      readHook(spec.get('lifecycle.preStop'), target),
+    ]);
+  EVALUATED.set(spec, lifecycle);
+  return lifecycle;
+}
+
+/** A saved role lasts only until a script writes the file again, or an option overrides it. */
+function configVolumeOf(process: Process, container: Container, pod: PodStart): Volume {
+  const volumeAfter = (isNewPod: boolean): Volume => {
+    const { lines = [], file } = restartContainer(container, pod, REWRITTEN, isNewPod) ?? {};
+    const isKept = file !== undefined && replicaofIn(lines)?.text === REWRITTEN;
+    return isKept ? (storageAt(file.path, container.storage)?.volume ?? 'none') : 'none';
+  };
+  const { family, product } = imageOf(container.image);
+  // Bitnami's Sentinel image generates its file only if its volume has none.
+  if (
+    family === 'bitnami' &&
+    isSentinel(process) &&
+    container.argv.at(-1)?.text.endsWith('/run.sh')
+  )
+    return storageAt(`/bitnami/${product}-sentinel/conf`, container.storage)?.volume ?? 'none';
+  const volume = volumeAfter(false);
+  return volume === 'persistent' && volumeAfter(true) === 'none' ? 'ephemeral' : volume;
+}
+
+function startOf(process: Process, outcomes: readonly Outcome[]): Lifecycle {
+  const { variants, at } = process;
+  const words = outcomes.flatMap(({ calls }) => calls.flatMap(({ args }) => args));
+  const sends = (pattern: RegExp): boolean => words.some((one) => pattern.test(one.toLowerCase()));
+  // The process of a container without any launch was guessed from its image.
+  const serving = outcomes.filter(({ launches }) => launches.length > 0);
+  const isUnread = serving.length === 0 || serving.some(({ unread }) => unread.length > 0);
+  const guesses = isUnread ? [{ part: 'startRole' } as const] : [];
+  if (sends(/^get-(?:master|primary)-addr-by-name$/)) {
+    // Such a script requests a failover if the master that the Sentinels name does not answer.
+    const replacesMaster = !isSentinel(process) && sends(/^failover$/) && sends(/^ping$/);
+    return { options: { startRole: replacesMaster ? 'sentinel-failover' : 'sentinel' }, guesses };
+  }
+  const masters = variants.map((lines) =>
+    isSentinel(process) ? monitorsIn(lines)[0]?.text.split(/\s+/)[3] : replicaofIn(lines)?.text,
+  );
+  // A master that is found with redis-cli, but not through a Sentinel, may be any server.
+  const isSearched = words.length > 0 && new Set(masters).size > 1;
+  return {
+    options: { startRole: 'configured' },
+    guesses: !isUnread && (isSearched || sends(REPAIR)) ? [{ part: 'startRole', at }] : guesses,
+  };
+}

@@ -1,0 +1,71 @@
+/** Reads a preStop hook. A command is classified by what it does when its server is a master. */
+import { isSentinel } from '../../../protocol/deployment.ts';
+import { SUPERVISION_MS_MAX, type PreStopHook } from '../../../protocol/supervisor/Supervision.ts';
+import type { Programs } from '../container/runContainer.ts';
+import type { Lifecycle } from '../Workload.ts';
+import type { Tree } from '../yaml/Tree.ts';
+import { execute, type Target } from './execute.ts';
+import { answer, CLIENT, requestOf } from './mockClient.ts';
+import { secondsAt } from './readProbe.ts';
+
+/** A command that the hook sends, the seconds that it sleeps, or null for an unknown program. */
+type Step = string | number | null;
+
+const FAILOVER = /^(?:sentinel|cluster) failover/;
+const QUERY =
+  /^(?:ping|role|info|cluster (?:info|nodes|myid|replicas|slaves)|sentinel (?:get-|master))/;
+/** SIGTERM makes a server save and exit too, so the simulation leaves these commands out. */
+const OTHER = /^(?:client pause|(?:bg|last|acl )?save|shutdown)/;
+
+/** A hook that is not understood is simulated as no hook. */
+export function readHook(key: Tree, target: Target): Lifecycle {
+  const hook = (preStop: PreStopHook, preStopSleepMs = 0): Lifecycle => ({
+    options: { preStop, preStopSleepMs },
+  });
+  if (key.ignore().isEmpty) return hook('none');
+  if (key.has('sleep')) return hook('none', secondsAt(key.get('sleep.seconds')));
+  const runs = execute(key.get('exec.command'), target, () => {
+    const steps: Step[] = [];
+    return [recording(steps), steps];
+  });
+  const paths = runs.map(({ log }) => log);
+  const isKnown = (step: Step): boolean =>
+    typeof step === 'number' || [FAILOVER, QUERY, OTHER].some((known) => is(known)(step));
+  if (!key.has('exec') || runs.some(({ isUnread }) => isUnread) || !paths.flat().every(isKnown))
+    return { ...hook('none'), guesses: [{ part: 'preStop', at: key.at }] };
+  // A Sentinel's hook that queries anything keeps the Sentinel running during the failover.
+  if (isSentinel(target) && paths.flat().some(is(QUERY))) return hook('failover');
+  const steps = paths.find((path) => path.some(is(FAILOVER)));
+  if (steps === undefined) return hook('none', sleepMsIn(paths[0] ?? []));
+  const later = steps.slice(steps.findIndex(is(FAILOVER)));
+  if (!later.some(is(QUERY))) return hook('failover-without-wait', sleepMsIn(later));
+  return hook(steps.some(is(/^(?:client pause|cluster)/)) ? 'failover' : 'failover-without-pause');
+}
+
+function is(pattern: RegExp): (step: Step) => boolean {
+  return (step) => typeof step === 'string' && pattern.test(step);
+}
+
+function sleepMsIn(steps: readonly Step[]): number {
+  const seconds = steps.reduce<number>((sum, one) => sum + (typeof one === 'number' ? one : 0), 0);
+  return Math.min(SUPERVISION_MS_MAX, Math.round(seconds * 1_000));
+}
+
+/** The server is a master until the hook has requested a failover. */
+function recording(steps: Step[]): Programs {
+  return (name, usual) => {
+    if (usual === undefined) steps.push(null);
+    if (name === 'sleep')
+      return ({ args }) => {
+        steps.push(Number.parseFloat(args[0] ?? '') || 0);
+        return 0;
+      };
+    if (!CLIENT.test(name)) return usual;
+    return (call) => {
+      const { command, isLocal } = requestOf(call);
+      // A master rejects CLUSTER FAILOVER, which must be sent to its replica.
+      if (!isLocal || !command.startsWith('cluster failover')) steps.push(command);
+      return answer(call, steps.some(is(FAILOVER)) ? 'replica' : 'master');
+    };
+  };
+}
