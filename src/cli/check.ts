@@ -1,15 +1,19 @@
 /**
- * `slotscope check SOURCE…`: builds a simulated twin of each deployment, reports what is wrong with it
- * and its single points of failure, and fails if there are findings.
+ * `slotscope check SOURCE…`: builds a simulated twin of each deployment, reports what is wrong with it,
+ * its single points of failure and the restarts that harm it, and fails if there are findings.
  */
+import { isMainThread } from 'node:worker_threads';
 import { bidiIsolate, escapeHidden } from '../base/bidiIsolate.ts';
+import type { RestartReport } from '../protocol/RestartReport.ts';
 import { SERVER_NAMES } from '../protocol/servers/serverNames.ts';
 import { hidePasswords, readCommandLine } from './arguments.mjs';
 import { InputError } from './check/InputError.ts';
 import { failedSarif, reportSarif } from './check/reportSarif.ts';
 import { reportText } from './check/reportText.ts';
 import { runCheck, TIMEOUT_S } from './check/runCheck.ts';
+import { testRestarts, type RestartJob } from './check/testRestarts.ts';
 import { endWithParent, showProgress } from './terminal.ts';
+import { serveJobs, ThreadPool } from './ThreadPool.ts';
 
 const HELP = `slotscope check SOURCE… [flags]
 
@@ -70,10 +74,14 @@ async function main(words: readonly string[]): Promise<number> {
   const lists = ['ignore', 'profile'].flatMap((name) =>
     name in options ? [[name, texts.get(`--${name}`)?.join()]] : [],
   );
+  const threads = new ThreadPool<RestartJob, RestartReport>(new URL(import.meta.url));
   try {
     if (positionals.length === 0) throw new InputError(`a source is required\n\n${HELP}`);
     const all = { ...options, ...Object.fromEntries(lists) };
-    const report = await runCheck(positionals, all, showProgress).finally(() => showProgress(''));
+    const inThread = threads.run.bind(threads);
+    const report = await runCheck(positionals, all, showProgress, inThread).finally(() =>
+      showProgress(''),
+    );
     if (format === 'json' || format === 'sarif')
       printJson(format === 'json' ? report : reportSarif(report));
     else console.log(reportText(report, options['verbose'] === true));
@@ -88,6 +96,8 @@ async function main(words: readonly string[]): Promise<number> {
     if (format === 'json' || format === 'sarif')
       printJson(format === 'json' ? { error } : failedSarif(error));
     return 2;
+  } finally {
+    await threads.close();
   }
 }
 
@@ -95,5 +105,7 @@ function printJson(value: object): void {
   console.log(escapeHidden(JSON.stringify(value, null, 2)));
 }
 
-endWithParent();
-void main(process.argv.slice(2)).then((code) => (process.exitCode = code));
+if (isMainThread) {
+  endWithParent();
+  void main(process.argv.slice(2)).then((code) => (process.exitCode = code));
+} else serveJobs(testRestarts);

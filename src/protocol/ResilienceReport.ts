@@ -3,11 +3,12 @@
  * for each single point of failure.
  */
 import type { WhatIfOutcome } from './Diagnosis.ts';
+import type { RestartReport } from './RestartReport.ts';
 import type { NodeIndex, WorldInput } from './WorldInput.ts';
 
 /** A failure domain: processes that can fail together. */
 export interface FailureDomain {
-  /** A `node` is killed; a `machine` or `site` loses power. */
+  /** A `node` is killed and stays down; a `machine` or `site` loses power. */
   readonly kind: 'node' | 'machine' | 'site';
   /** The machine's address or the 1-based site number. Empty for a node. */
   readonly name: string;
@@ -95,4 +96,6 @@ export interface ResilienceReport {
   readonly untried: number;
   /** Whether every failure has its final verdict. Fixes are tested after that. */
   readonly isComplete: boolean;
+  /** Absent if nothing supervises the deployment's masters. */
+  readonly restarts?: RestartReport;
 }

@@ -103,6 +103,16 @@ describe('the command', () => {
   });
 });
 
+test('--max-outage also applies to restarts', async () => {
+  const manifest = `kind: StatefulSet
+metadata: { name: db }
+spec: { template: { spec: { containers: [{ name: redis, image: redis }] } } }`;
+
+  const { findings } = await runCheck([folderOf({ 'db.yaml': manifest })], { 'max-outage': '3s' });
+
+  expect(findings.find(({ id }) => id === 'max-outage/db')?.title).toContain('A restart stops');
+});
+
 test.each([
   ['too-few-replicas/carts', ['carts']],
   ['too-few-replicas', ['orders', 'carts']],

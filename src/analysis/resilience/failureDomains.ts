@@ -3,6 +3,7 @@ import type { ServiceStatus } from '../../engine/index.ts';
 import type { NodeSummary } from '../../protocol/Summary.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 import { nodesBySite } from '../../formats/setup/sites.ts';
+import { supervisionOf } from '../../formats/setup/supervisionOf.ts';
 import type { FailureDomain } from '../../protocol/ResilienceReport.ts';
 import type { NodeIndex, WorldInput } from '../../protocol/WorldInput.ts';
 
@@ -56,13 +57,22 @@ export function failureDomains(
     })),
     ...running.map((node) => ({
       place: placeOf('node', '', [node]),
-      inputs: [{ type: 'node.kill', node } as const],
+      inputs: killForGood(setup, node),
     })),
   ];
   return losses.toSorted(
     ({ place: a }, { place: b }) =>
       b.masters.length - a.masters.length || b.nodes.length - a.nodes.length,
   );
+}
+
+/** A supervisor would restart a process that is only killed. */
+function killForGood(setup: RunSetup, node: NodeIndex): readonly WorldInput[] {
+  const isRestarted = supervisionOf(setup, setup.processes[node]).restart !== 'never';
+  return [
+    { type: 'node.kill', node },
+    ...(isRestarted ? [{ type: 'node.stop', node } as const] : []),
+  ];
 }
 
 function isSeveral(nodes: readonly NodeIndex[]): boolean {

@@ -94,7 +94,11 @@ export interface SimulatedLoss {
  */
 export function* simulateLoss(present: Settled, counted: DomainFailure): Steps<SimulatedLoss> {
   const [first, second] = observationsUs(present.at);
-  const short = yield* observe(present, counted, first);
+  // Outside Cluster, the timeouts matter only if a master is lost or too few replicas remain.
+  const isMinor =
+    counted.independentMasters !== undefined &&
+    counted.place.masters.length + counted.unserved === 0;
+  const short = yield* observe(present, counted, isMinor ? OBSERVATION_US : first);
   const mayRetry = short.result.unserved > 0 && counted.unserved === 0 && second > first;
   return mayRetry ? yield* observe(present, counted, second) : short;
 }

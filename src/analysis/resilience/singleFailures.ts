@@ -1,12 +1,13 @@
 /**
  * The resilience check. It fails each node, machine and site once in a what-if simulation, and then
- * tests a fix for each single point of failure.
+ * tests a fix for each single point of failure. A supervised deployment is also restarted.
  */
 import type {
   DomainFailure,
   DomainFailureResult,
   ResilienceReport,
 } from '../../protocol/ResilienceReport.ts';
+import type { RestartReport } from '../../protocol/RestartReport.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import type { Engine, EngineWorld } from '../../engine/Engine.ts';
@@ -17,6 +18,8 @@ import type { Steps } from '../Sandbox.ts';
 import { countSurvivors, isCertain } from './countSurvivors.ts';
 import { findFix, untestedFix } from './findFix.ts';
 import { layoutOf, type Layout } from './Layout.ts';
+import { analyzeRestarts } from './restarts/analyzeRestarts.ts';
+import { listRestarts } from './restarts/listRestarts.ts';
 import { observationsUs, settle, simulateLoss, type Settled } from './simulateLoss.ts';
 
 /** @param report called with the partial result after each update */
@@ -28,7 +31,17 @@ export function* analyzeSingleFailures(
 ): Steps<void> {
   const past = { ...whole, inputs: whole.inputs.filter(({ atUs }) => atUs <= askedUs) };
   const run = withWrites(past, askedUs);
-  yield* analyzeSettled(run, yield* settle(engine, run, askedUs), report);
+  const present = yield* settle(engine, run, askedUs);
+  if (listRestarts(run.setup, layoutOf(engine, run.setup, present.at.world)).length === 0)
+    return yield* analyzeSettled(run, present, report);
+  let failures: ResilienceReport | undefined;
+  const reportWith = (restarts: RestartReport): void =>
+    failures && report({ ...failures, restarts });
+  yield* analyzeSettled(run, present, (known) => {
+    failures = known;
+    reportWith({ results: [], isComplete: !known.isServed });
+  });
+  if (failures?.isServed) yield* analyzeRestarts(run, present.at, reportWith);
 }
 
 /** The check is about writes, so it adds some to a workload that would be judged by reads. */

@@ -2,6 +2,7 @@
 import type { Mode } from '../../protocol/deployment.ts';
 import type { Directives } from '../../protocol/Directives.ts';
 import type { FailureDomain } from '../../protocol/ResilienceReport.ts';
+import type { RestartResult } from '../../protocol/RestartReport.ts';
 import type { SlotRange } from '../../protocol/RunSetup.ts';
 import type { ServerName } from '../../protocol/servers/serverNames.ts';
 import type { ExplainedCause, ExplainedRemedy } from '../../sentences/explainWords.ts';
@@ -22,6 +23,8 @@ export interface CheckReport {
   readonly remedies: readonly ExplainedRemedy[];
   /** Every failure that has a verdict, worst first within each deployment. */
   readonly failures: readonly Failure[];
+  /** The simulated restarts of the deployments that have a supervisor. */
+  readonly restarts: readonly TestedRestart[];
   /** The verdict of the worst deployment, or null if there is none. */
   readonly verdict: string | null;
   /** Observations that need no action, and the files that were skipped. */
@@ -45,7 +48,7 @@ export interface Finding extends Omit<ExplainedCause, 'code'> {
 export interface CheckedDeployment extends DeploymentFacts {
   readonly name: string;
   readonly assumptions: readonly string[];
-  /** The result of the resilience check in one sentence. */
+  /** The result of the resilience check in one sentence, and that of the restarts in another. */
   readonly verdict: string;
   /** Opens the twin in the page. Null if the twin is too large for a link. */
   readonly link: string | null;
@@ -84,5 +87,16 @@ export interface Failure {
   readonly downtimeSeconds: number | null;
   readonly lostWrites: number | null;
   /** Acknowledged writes that only the failed nodes have. */
+  readonly writesAtRisk: number | null;
+}
+
+/** The effect of a crash with its restart, of a replaced pod, or of a rollout. */
+export interface TestedRestart extends Pick<RestartResult, 'kind' | 'verdict'> {
+  readonly deployment: string;
+  readonly title: string;
+  readonly nodes: readonly string[];
+  /** Null if writes do not resume. All three figures are null if the verdict is `unknown`. */
+  readonly downtimeSeconds: number | null;
+  readonly lostWrites: number | null;
   readonly writesAtRisk: number | null;
 }

@@ -26,9 +26,7 @@ export class Deployed {
 
   /** Whether the files have an error that the twin, which always starts, does not show. */
   get isBroken(): boolean {
-    return (this.read.reading.facts ?? []).some(
-      ({ severity, code }) => severity === 'error' && code !== 'noPersistence',
-    );
+    return (this.read.reading.facts ?? []).some(({ severity }) => severity === 'error');
   }
 
   /** Whether a failure hits only one pod, so that no placement could avoid it. */

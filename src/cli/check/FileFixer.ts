@@ -1,11 +1,20 @@
 /** Tests a fix as an edit of the user's files: it applies the edit, reads the files again, and simulates them. */
 import { majorityOf } from '../../analysis/resilience/countSurvivors.ts';
 import { VOTERS_MIN } from '../../analysis/resilience/proposeFixes.ts';
+import { isHarmless } from '../../analysis/resilience/restarts/findRestartFix.ts';
 import { sizeOf } from '../../formats/deployment/assemble/Deployment.ts';
-import { applyEdits, diffOf, joinChanges, type Change } from '../../formats/deployment/Change.ts';
+import {
+  applyEdits,
+  diffOf,
+  joinAll,
+  joinChanges,
+  type Change,
+} from '../../formats/deployment/Change.ts';
 import type { ReadDeployment } from '../../formats/deployment/readDeployments.ts';
 import { Refusal } from '../../formats/deployment/Refusal.ts';
 import {
+  enableAof,
+  persistVolumes,
   repairOf,
   resize,
   setDirective,
@@ -15,6 +24,7 @@ import {
 import type { Topology } from '../../formats/deployment/Workload.ts';
 import type { Fact } from '../../formats/texts/TextReading.ts';
 import type { DomainFailure, Obstacle } from '../../protocol/ResilienceReport.ts';
+import type { RestartRemedy, RestartResult } from '../../protocol/RestartReport.ts';
 import { formatOutage } from '../../sentences/safety/resilienceWords.ts';
 import type { Finding } from './CheckReport.ts';
 import { Deployed } from './Deployed.ts';
@@ -33,6 +43,11 @@ const ELECTION_MS = 3_000;
 const TIMEOUT_MS_MIN = 1_000;
 const IS_GONE = 'the edited files no longer have this problem';
 const OTHER_ERRORS = `${IS_GONE}, but their other errors remain`;
+
+const RESTART_EDITS: Partial<Record<RestartRemedy, (read: ReadDeployment) => Change | null>> = {
+  appendOnly: enableAof,
+  volume: persistVolumes,
+};
 
 export class FileFixer {
   readonly #start: Deployed;
@@ -95,6 +110,17 @@ export class FileFixer {
       return result?.unserved === 0 && result.outageUs <= limitUs
         ? resumption(result.outageUs, 'the same failure')
         : null;
+    });
+  }
+
+  /** Turns the remedies that worked in the twin into edits, if each of them is one. */
+  forRestart(failed: RestartResult): Promise<TestedFix | null> {
+    const edits = failed.fix.map((remedy) => RESTART_EDITS[remedy]?.(this.#start.read) ?? null);
+    return this.#reach((now) => {
+      if (now === this.#start) return joinAll(edits);
+      const result = now.open.restart(failed);
+      if (result === null || !isHarmless(result)) return null;
+      return now.isBroken ? OTHER_ERRORS : 'the same restart then does no harm';
     });
   }
 

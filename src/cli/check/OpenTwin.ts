@@ -4,6 +4,8 @@ import { playRun, type Snapshot, type WhatIfRun } from '../../analysis/diagnosis
 import { countSurvivors } from '../../analysis/resilience/countSurvivors.ts';
 import type { Loss } from '../../analysis/resilience/failureDomains.ts';
 import { layoutOf, type Layout } from '../../analysis/resilience/Layout.ts';
+import { listRestarts } from '../../analysis/resilience/restarts/listRestarts.ts';
+import { simulateRestart, warmUp } from '../../analysis/resilience/restarts/simulateRestart.ts';
 import { settleFrom, simulateLoss, type Settled } from '../../analysis/resilience/simulateLoss.ts';
 import { finish } from '../../analysis/Sandbox.ts';
 import { tooLargeToTry } from '../../analysis/tooLargeToTry.ts';
@@ -13,6 +15,7 @@ import { twinOf, type Twin } from '../../formats/texts/twinOf.ts';
 import { checkHistory } from '../../formats/validation/checkHistory.ts';
 import { nameAt } from '../../protocol/deployment.ts';
 import type { DomainFailure, DomainFailureResult } from '../../protocol/ResilienceReport.ts';
+import type { Restart, RestartResult } from '../../protocol/RestartReport.ts';
 import type { ServerName } from '../../protocol/servers/serverNames.ts';
 import { InputError } from './InputError.ts';
 import { inSubnets } from './inSubnets.ts';
@@ -51,8 +54,19 @@ export class OpenTwin {
     return unserved === 0 && unlinkedReplicas?.length === 0;
   }
 
+  /** The list is empty if nothing supervises the servers. */
+  get restarts(): readonly Restart[] {
+    return listRestarts(this.run.setup, this.layout);
+  }
+
   count(loss: Loss): DomainFailure {
     return countSurvivors(this.layout, loss);
+  }
+
+  /** Returns null if the twin is too large. */
+  restart(restart: Restart): RestartResult | null {
+    const before = this.present && finish(warmUp(this.run, this.present.at));
+    return before && finish(simulateRestart(this.run.setup, before, restart));
   }
 
   /** Returns null if the twin is too large. */

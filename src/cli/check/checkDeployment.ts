@@ -4,19 +4,23 @@ import { engineApi } from '../../engine/engineApi.ts';
 import type { ReadDeployment } from '../../formats/deployment/readDeployments.ts';
 import { encodeLink, linkOnPage } from '../../formats/runs/link.ts';
 import { DEFAULT_SITE_LATENCY_US } from '../../formats/setup/sites.ts';
+import { supervisionOf } from '../../formats/setup/supervisionOf.ts';
 import { baseName } from '../../formats/shell/paths.ts';
 import { gather, NOTHING, type Gathered } from '../../formats/texts/gather.ts';
 import { problemsOf, type Problem } from '../../formats/texts/problemsOf.ts';
 import type { T } from '../../i18n/translate.ts';
+import { describeRestartVerdict } from '../../sentences/safety/restartWords.ts';
 import { describeFact } from '../../sentences/texts/textWords.ts';
 import type { CheckedDeployment, CheckReport, Finding } from './CheckReport.ts';
 import { Deployed } from './Deployed.ts';
 import { deploymentFacts } from './deploymentFacts.ts';
 import { FileFixer } from './FileFixer.ts';
-import { findingOf, findingOfFact, type Site } from './findings.ts';
+import { findingOf, findingOfFact, ruleOf, type Site } from './findings.ts';
 import { openTwin, type OpenTwin, type TwinSettings } from './OpenTwin.ts';
 import type { Files } from './readSources.ts';
+import { RestartCheck } from './RestartCheck.ts';
 import { listNames, type Sources } from './Sources.ts';
+import { beginRestarts, type RestartTester } from './testRestarts.ts';
 import { testTwin } from './testTwin.ts';
 import { TwinCheck, type Editing } from './TwinCheck.ts';
 
@@ -26,10 +30,14 @@ export interface CheckSettings extends TwinSettings {
   /** The longest outage that passes, or null. */
   readonly outageUsMax: number | null;
   readonly onProgress: (text: string) => void;
+  readonly restartTester?: RestartTester | undefined;
   readonly t: T;
 }
 
-export interface Checked extends Pick<CheckReport, 'findings' | 'remedies' | 'failures'> {
+export interface Checked extends Pick<
+  CheckReport,
+  'findings' | 'remedies' | 'failures' | 'restarts'
+> {
   readonly deployment: CheckedDeployment | null;
   readonly notes?: readonly string[];
 }
@@ -67,6 +75,7 @@ export async function checkDeployment(
       findings: await statedFindings(gathered, { ...site, deployment: null }, sources, null, t),
       remedies: [],
       failures: [],
+      restarts: [],
     };
   const deployed = read !== null && open.twin.labels.length > 0 ? new Deployed(read, open) : null;
   const editing = deployed && {
@@ -75,7 +84,11 @@ export async function checkDeployment(
   };
   const stated = await statedFindings(gathered, site, sources, editing, t);
   const { verdict, findings, ...results } = await simulate(open, site, editing, settings);
-  const [assumptions, link] = [assumptionsOf(open, sources, settings), linkOf(open, settings.page)];
+  const assumptions = [
+    ...assumptionsOf(open, sources, settings),
+    ...restartAssumptions(open, results.restarts),
+  ];
+  const link = linkOf(open, settings.page);
   return {
     deployment: { name, ...deploymentFacts(open.twin), assumptions, verdict, link },
     findings: [...stated, ...guesses(open, site, t), ...findings],
@@ -89,23 +102,33 @@ async function simulate(
   open: OpenTwin,
   site: Site & { readonly deployment: string },
   editing: Editing | null,
-  { t, onProgress, outageUsMax }: CheckSettings,
+  { t, onProgress, outageUsMax, restartTester }: CheckSettings,
 ): Promise<Omit<Checked, 'deployment' | 'notes'> & Pick<CheckedDeployment, 'verdict'>> {
   const isBroken = editing?.deployed.isBroken === true;
-  // If those errors stop the twin too, every further finding would have the same cause.
-  if (isBroken && !open.isServing)
-    return { verdict: NOT_AS_WRITTEN, findings: [], remedies: [], failures: [] };
+  // If those errors stop the twin too, every simulated finding would have the same cause.
+  if (isBroken && !open.isServing) {
+    const findings = await new RestartCheck([], editing, t).findings(null);
+    return { verdict: NOT_AS_WRITTEN, findings, remedies: [], failures: [], restarts: [] };
+  }
+  const finishRestarts = beginRestarts(open, restartTester);
   const tested = testTwin(open, t, onProgress);
   const check = new TwinCheck(open, tested, site, editing, t);
   const failures = check.failures.filter(({ isSinglePoint }) => isSinglePoint || !isBroken);
   const verdict = isBroken && failures.length === 0 ? NOT_AS_WRITTEN : check.verdict;
+  const ofFailures = await check.findings(outageUsMax);
+  if (finishRestarts !== null) onProgress('Testing restarts');
+  const report = await finishRestarts?.();
+  const restartCheck = editing && new RestartCheck(report?.results ?? [], editing, t);
+  const isSlow = ofFailures.some((finding) => ruleOf(finding) === 'max-outage');
+  const ofRestarts = (await restartCheck?.findings(isSlow ? null : outageUsMax)) ?? [];
   const isConsequence = (finding: Finding): boolean =>
     isBroken && !/^(?:one|shared|no)-/.test(finding.id);
   return {
-    verdict,
-    findings: (await check.findings(outageUsMax)).filter((finding) => !isConsequence(finding)),
+    verdict: report && !isBroken ? `${verdict} ${describeRestartVerdict(report, t)}` : verdict,
+    findings: [...ofFailures, ...ofRestarts].filter((finding) => !isConsequence(finding)),
     remedies: tested.now.remedies,
     failures,
+    restarts: (restartCheck?.restarts ?? []).filter((one) => !isBroken || one.verdict === 'failed'),
   };
 }
 
@@ -185,7 +208,23 @@ function assumptionsOf(
     ...(sites
       ? [`The round trip between sites is assumed to be ${DEFAULT_SITE_LATENCY_US / 500} ms.`]
       : []),
-    'A process that fails stays down. An automatic restart, which may bring it back without its data, is not simulated.',
+  ];
+}
+
+function restartAssumptions({ run }: OpenTwin, restarts: Checked['restarts']): readonly string[] {
+  if (restarts.length === 0)
+    return [
+      'A process that fails stays down. An automatic restart, which may bring it back without its data, is not simulated.',
+    ];
+  const { podStartMs } = supervisionOf(run.setup, run.setup.processes[0]);
+  return [
+    `Restarts are simulated with a small dataset that loads and syncs at once, and a new pod or container starts after ${podStartMs / 1_000} s.`,
+    'Probes, hooks and start-up scripts are assumed to have the passwords and certificates that they need.',
+    ...(restarts.some(({ kind }) => kind === 'rollout')
+      ? [
+          'A rollout replaces one pod at a time and one workload after another, and waits until each pod is ready.',
+        ]
+      : []),
   ];
 }
 

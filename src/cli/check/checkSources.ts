@@ -63,6 +63,7 @@ export async function checkSources(
     isComplete: !all.some(isUnknown),
     remedies: results.flatMap(({ remedies }) => remedies),
     failures: results.flatMap(({ failures }) => failures),
+    restarts: results.flatMap(({ restarts }) => restarts),
     verdict: worst?.verdict ?? null,
     notes: [...new Set([...notesOf(results, sources, files, t), ...unused.map(unusedNote)])],
     link: deployments[0]?.link ?? null,

@@ -6,7 +6,14 @@ import type { Mode } from '../../protocol/deployment.ts';
 import { SERVER_LABELS } from '../../protocol/servers/serverNames.ts';
 import type { ExplainedRemedy } from '../../sentences/explainWords.ts';
 import { textTable } from '../textTable.ts';
-import type { CheckedDeployment, CheckReport, Failure, Finding, NodeFacts } from './CheckReport.ts';
+import type {
+  CheckedDeployment,
+  CheckReport,
+  Failure,
+  Finding,
+  NodeFacts,
+  TestedRestart,
+} from './CheckReport.ts';
 
 const ROWS_MAX = 12;
 const RANGES_MAX = 3;
@@ -82,7 +89,8 @@ function summaryLines({ deployments, assumptions, notes }: CheckReport): readonl
 }
 
 /** The verdict is given only if nothing in the report contradicts it. */
-function lastLine({ findings, accepted, isComplete, deployments, verdict }: CheckReport): string {
+function lastLine(report: CheckReport): string {
+  const { findings, accepted, isComplete, deployments, restarts, verdict } = report;
   const countOf = (severity: Finding['severity']): string =>
     counted(findings.filter((one) => one.severity === severity).length, severity);
   const counts = [
@@ -93,12 +101,13 @@ function lastLine({ findings, accepted, isComplete, deployments, verdict }: Chec
   if (!isComplete)
     return `${counts}. The check is incomplete, because a part of the input was not understood or had to be guessed.`;
   const isClean = findings.length + accepted.length === 0 && deployments.length === 1;
-  return isClean ? `${counts}. ${verdict} Automatic restarts were not tested.` : `${counts}.`;
+  const untested = restarts.length === 0 ? ' Automatic restarts were not tested.' : '';
+  return isClean ? `${counts}. ${verdict}${untested}` : `${counts}.`;
 }
 
 function deploymentSections(
   deployment: CheckedDeployment,
-  { failures }: CheckReport,
+  { failures, restarts }: CheckReport,
 ): readonly (readonly string[])[] {
   const { name, settings, nodes, assumptions, verdict, link } = deployment;
   const directives = Object.entries(settings).map(
@@ -111,7 +120,15 @@ function deploymentSections(
       ...shortened(nodes, (shown) => tableLines(shown.map(nodeRow))),
       ...(directives.length === 0 ? [] : wrapped(`Settings: ${directives.join(', ')}`, '  ')),
     ],
-    section('Single failures', [...shortened(own, failureLines), ...wrapped(verdict, '  ')]),
+    section('Single failures', shortened(own, failureLines)),
+    section(
+      'Restarts',
+      shortened(
+        restarts.filter((one) => one.deployment === name),
+        restartLines,
+      ),
+    ),
+    wrapped(verdict, ''),
     section('Assumptions', assumptions.flatMap(listItem)),
     link === null ? [] : ['To explore the twin, run `npx slotscope` and open:', link],
   ];
@@ -206,12 +223,28 @@ function failureLines(failures: readonly Failure[]): readonly string[] {
   return tableLines([['Failure', 'Writes fail for', 'Lost writes', 'At risk'], ...rows]);
 }
 
+function restartLines(restarts: readonly TestedRestart[]): readonly string[] {
+  const rows = restarts.map(({ title, verdict, downtimeSeconds, lostWrites, writesAtRisk }) => [
+    title,
+    verdict,
+    downtimeSeconds === null
+      ? verdict === 'unknown'
+        ? '–'
+        : 'until repaired'
+      : inSeconds(downtimeSeconds),
+    ...[lostWrites, writesAtRisk].map((count) => String(count ?? '–')),
+  ]);
+  return tableLines([['Restart', 'Result', 'Writes fail for', 'Lost writes', 'At risk'], ...rows]);
+}
+
+function inSeconds(seconds: number): string {
+  return formatOutage(Math.round(seconds * SECOND_US));
+}
+
 function downtimeOf({ isSinglePoint, isSimulated, downtimeSeconds }: Failure): string {
   if (isSinglePoint) return 'until repaired';
   if (!isSimulated) return 'not simulated';
-  return downtimeSeconds === null
-    ? 'the whole test'
-    : formatOutage(Math.round(downtimeSeconds * SECOND_US));
+  return downtimeSeconds === null ? 'the whole test' : inSeconds(downtimeSeconds);
 }
 
 function tableLines(rows: readonly (readonly string[])[]): readonly string[] {

@@ -12,6 +12,7 @@ import { parseSites } from './inSubnets.ts';
 import { readSources } from './readSources.ts';
 import { isAddress, parseAddress } from './ServerAddress.ts';
 import { Sources } from './Sources.ts';
+import type { RestartTester } from './testRestarts.ts';
 import { tlsOptions } from './tlsOptions.ts';
 
 export const TIMEOUT_S = 5;
@@ -19,12 +20,14 @@ const UNITS_US: Readonly<Record<string, number>> = { ms: 1e3, s: 1e6, m: 60e6, m
 
 /**
  * @param options the flags. `ignore` and `profile` are lists that commas separate.
+ * @param restartTester simulates the restarts of a large twin in another thread
  * @throws an InputError if a source or an option cannot be used
  */
 export async function runCheck(
   given: readonly string[],
   options: Options,
   onProgress: (text: string) => void = () => {},
+  restartTester?: RestartTester,
 ): Promise<CheckReport> {
   const t = nodeEnglish({ safety, texts });
   const sites = options['sites'] === undefined ? null : parseSites(String(options['sites']));
@@ -62,6 +65,7 @@ export async function runCheck(
     page,
     outageUsMax,
     onProgress,
+    restartTester,
     t,
     ...(server && { server }),
     ...(sites && { sites }),

@@ -63,6 +63,61 @@ export const english = {
   addSentinels_other: 'Add {{count}} Sentinels on other machines.',
   spreadOverSites:
     'Spread the nodes evenly over {{count}} sites, with each replica in a different site from its master.',
+  restarts: 'Restarts',
+  restartsHow:
+    'The supervisor restarts each node with its probes, hooks and volumes. Each restart is observed until the deployment has converged.',
+  restartsTrying: 'Testing restarts in what-if simulations.',
+  restartsSkipped:
+    'Restarts were not tested, because a fault is active, a node is down or a replica is not in sync.',
+  restartsPassed_one:
+    'The one restart that was tested interrupts writes for {{length}}, and does no other harm.',
+  restartsPassed_other:
+    'The {{count}} restarts that were tested interrupt writes for at most {{length}}, and do no other harm.',
+  restartsFailed:
+    'Restarts that lose data or from which the deployment does not recover: {{some}} of {{all}}.',
+  restartsUnknown: 'Restarts whose result is unknown: {{some}} of {{all}}.',
+  pod: 'pod',
+  container: 'container',
+  restart_crash: 'Crash and restart master {{nodes}}',
+  restart_deleteMaster: 'Replace the {{unit}} of master {{nodes}}',
+  restart_forceDelete: 'Replace the {{unit}} of master {{nodes}} without its preStop hook',
+  restart_deleteReplica: 'Replace the {{unit}} of replica {{nodes}}',
+  restart_rollout: 'Rolling restart',
+  restart_shortRollout: 'Rolling restart of one shard only ({{nodes}})',
+  harm_unserved: 'Writes still fail after {{length}}.',
+  harm_crashLoop: 'The supervisor keeps restarting {{nodes}}.',
+  harm_splitBrain: 'After {{length}}, {{nodes}} are all masters of the same keys.',
+  harm_notRejoined: '{{nodes}} did not rejoin the deployment within {{length}}.',
+  harm_stuck: 'The rollout is still waiting for {{nodes}} to become ready.',
+  restartUnfinished:
+    'The result is unknown, because the deployment had not converged after {{length}}.',
+  restartGuessed:
+    'The result is unknown, because it depends on a probe, a hook, a script or a setting that was not understood.',
+  cause_noPersistence:
+    '{{name}} has no persistence. If the master restarts before a failover, it returns empty, and any replicas copy the empty dataset.',
+  cause_oldSnapshot:
+    '{{name}} has no AOF. If the master crashes and restarts before a failover, it loses every write since its last snapshot, and so do any replicas.',
+  cause_noDataVolume:
+    '{{name}} has no persistent volume. If the master is replaced before a failover, it restarts empty, and any replicas copy the empty dataset.',
+  cause_noVolume:
+    '{{name}} has no persistent volume for nodes.conf and its data, so a replaced node restarts empty, with a new node ID.',
+  cause_restartLoop: 'After a restart, {{name}} is in a crash loop.',
+  cause_restartOutage: 'Writes do not resume after a restart of {{name}}.',
+  cause_restartSplitBrain: 'A restart of {{name}} ends in a split brain.',
+  cause_noRejoin: 'After a restart of {{name}}, a node does not rejoin the deployment.',
+  cause_rolloutStuck: 'A rolling restart gets stuck, because {{name}} does not become ready.',
+  cause_restartLosesWrites:
+    'A restart of {{name}} loses acknowledged writes that replication lag does not explain.',
+  remedy_appendOnly: 'Set appendonly yes.',
+  remedy_volume: 'Mount a persistent volume at the data directory.',
+  remedy_askSentinels:
+    'Give each node a stable address or hostname, and have it ask the Sentinels for the master whenever it starts.',
+  remedy_failoverHook:
+    'Use a preStop hook that pauses the master’s writes, requests a failover and waits for it.',
+  remedy_syncReadiness: 'Use a readiness probe that passes on a replica only when it is in sync.',
+  remedy_tolerantProbes:
+    'Remove the startup probe, and let the liveness probe accept any reply to PING.',
+  restartFixTested: 'Tested in the simulation: the same restart then does no harm.',
   fixHarmless: 'Tested: the same failure then interrupts no writes.',
   fixTested: 'Tested: writes then resume {{length}} after the same failure.',
   fixUntested: 'This fix was not simulated.',

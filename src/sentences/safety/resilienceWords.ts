@@ -135,11 +135,14 @@ function describeChange(change: Change, nameOf: NameOf, t: T): string {
 
 export function describeRisk(risk: DomainFailureResult, t: T): string {
   const { newlyLost, newlyAtRisk } = risk;
+  return [describeService(risk, t), ...describeLostWrites(newlyLost, newlyAtRisk, t)].join(' ');
+}
+
+export function describeLostWrites(lost: number, atRisk: number, t: T): readonly string[] {
   return [
-    describeService(risk, t),
-    ...(newlyLost > 0 ? [t('diagnosis.costs', { count: newlyLost })] : []),
-    ...(newlyAtRisk > 0 ? [t('diagnosis.thenAtRisk', { count: newlyAtRisk })] : []),
-  ].join(' ');
+    ...(lost > 0 ? [t('diagnosis.costs', { count: lost })] : []),
+    ...(atRisk > 0 ? [t('diagnosis.thenAtRisk', { count: atRisk })] : []),
+  ];
 }
 
 export function describeUnserved(failure: DomainFailure, t: T): string {
@@ -156,7 +159,10 @@ function describePart({ unserved, independentMasters: all }: DomainFailure, t: T
 function describeService(risk: DomainFailureResult, t: T): string {
   const { unserved, servedAfterUs, outageUs } = risk;
   if (unserved > 0) return describeUnserved(risk, t);
-  if (servedAfterUs < 0) return t('safety.stillErrors');
+  return servedAfterUs < 0 ? t('safety.stillErrors') : describeOutage(outageUs, t);
+}
+
+export function describeOutage(outageUs: number, t: T): string {
   return outageUs === 0
     ? t('safety.noOutage')
     : t('safety.back', { length: formatDuration(outageUs) });

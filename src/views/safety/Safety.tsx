@@ -16,6 +16,8 @@ import {
   describeUnserved,
   describeVerdict,
 } from '../../sentences/safety/resilienceWords.ts';
+import { describeRestartVerdict } from '../../sentences/safety/restartWords.ts';
+import { Restarts } from './Restarts.tsx';
 import styles from '../whatIf/Tried.module.css';
 import { WhatIfColumn, TriedNote, TriedTitle } from '../whatIf/WhatIfColumn.tsx';
 import { WhatIfRows, type WhatIfRow } from '../whatIf/WhatIfRows.tsx';
@@ -25,11 +27,22 @@ export function Safety() {
   const t = useT();
   const report = useRun((run) => run.resilience);
   if (report === null) return null;
-  const sentence = report === 'asked' ? t('safety.trying') : describeVerdict(report, nameOf, t);
+  if (report === 'asked')
+    return (
+      <WhatIfColumn title={t('safety.tab')} sentence={t('safety.trying')}>
+        {null}
+      </WhatIfColumn>
+    );
+  const { restarts, toTry, counted } = report;
+  const verdicts = [
+    describeVerdict(report, nameOf, t),
+    restarts && describeRestartVerdict(restarts, t),
+  ];
   return (
-    <WhatIfColumn title={t('safety.tab')} sentence={sentence}>
-      {report !== 'asked' && report.toTry > 0 && <Losses report={report} />}
-      {report !== 'asked' && report.counted.length > 0 && <Counted failures={report.counted} />}
+    <WhatIfColumn title={t('safety.tab')} sentence={verdicts.filter(Boolean).join(' ')}>
+      {toTry > 0 && <Losses report={report} />}
+      {counted.length > 0 && <Counted failures={counted} />}
+      {restarts && restarts.results.length > 0 && <Restarts results={restarts.results} />}
     </WhatIfColumn>
   );
 }

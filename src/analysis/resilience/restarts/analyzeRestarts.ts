@@ -1,0 +1,50 @@
+/** Simulates the restarts of a supervised deployment, and tests a fix for each cause of harm. */
+import type {
+  FailedRestart,
+  RestartReport,
+  RestartResult,
+} from '../../../protocol/RestartReport.ts';
+import type { Snapshot, WhatIfRun } from '../../diagnosis/WhatIfRun.ts';
+import type { Steps } from '../../Sandbox.ts';
+import { layoutOf } from '../Layout.ts';
+import { findRestartFix } from './findRestartFix.ts';
+import { listRestarts } from './listRestarts.ts';
+import { simulateRestart, warmUp } from './simulateRestart.ts';
+
+/**
+ * No restart is simulated while a fault is active or a replica is not in sync, because its harm
+ * could not be told from that of the restart.
+ *
+ * @param report called with the partial result after each update
+ */
+export function* analyzeRestarts(
+  run: WhatIfRun,
+  settled: Snapshot,
+  report: (known: RestartReport) => void = () => {},
+): Steps<RestartReport> {
+  const before = yield* warmUp(run, settled);
+  const layout = layoutOf(before.engine, run.setup, before.world);
+  const isWhole =
+    layout.isSteady &&
+    layout.deadSentinels.length === 0 &&
+    layout.shards.every(({ dead }) => dead.length === 0);
+  let results: readonly RestartResult[] = [];
+  for (const restart of isWhole ? listRestarts(run.setup, layout) : []) {
+    report({ results, isComplete: false });
+    results = [...results, yield* simulateRestart(run.setup, before, restart)];
+  }
+  for (const first of firstOfEachCause(results)) {
+    report({ results, isComplete: true });
+    const fix = yield* findRestartFix(before.engine, run, settled.nowUs, first);
+    results = results.map((one) => (one === first ? { ...one, fix } : one));
+  }
+  report({ results, isComplete: true });
+  return { results, isComplete: true };
+}
+
+export function firstOfEachCause(results: readonly RestartResult[]): readonly FailedRestart[] {
+  return results.filter(
+    (one): one is FailedRestart =>
+      one.cause !== null && results.find(({ cause }) => cause === one.cause) === one,
+  );
+}

@@ -1,0 +1,106 @@
+/** Finds the changes with which a restart that has failed passes. */
+import type { Engine } from '../../../engine/Engine.ts';
+import { withSupervisionOptions } from '../../../formats/settings/withSupervision.ts';
+import { probeOf } from '../../../formats/setup/supervisionOf.ts';
+import { hasSlots, holdsData, isSentinel } from '../../../protocol/deployment.ts';
+import type {
+  RestartCause,
+  RestartRemedy,
+  RestartResult,
+} from '../../../protocol/RestartReport.ts';
+import type { RunSetup } from '../../../protocol/RunSetup.ts';
+import type { WhatIfRun } from '../../diagnosis/WhatIfRun.ts';
+import type { Steps } from '../../Sandbox.ts';
+import { settle } from '../simulateLoss.ts';
+import { optionsOf } from './listRestarts.ts';
+import { simulateRestart, warmUp } from './simulateRestart.ts';
+
+const SIMULATIONS_MAX = 3;
+
+export const REMEDIES: Readonly<Record<RestartCause, readonly RestartRemedy[]>> = {
+  noPersistence: ['appendOnly'],
+  oldSnapshot: ['appendOnly'],
+  noDataVolume: ['volume'],
+  noVolume: ['volume'],
+  restartLoop: ['tolerantProbes'],
+  restartOutage: ['askSentinels', 'syncReadiness', 'failoverHook'],
+  restartSplitBrain: ['askSentinels'],
+  noRejoin: ['askSentinels', 'syncReadiness'],
+  rolloutStuck: ['askSentinels'],
+  restartLosesWrites: ['failoverHook', 'askSentinels', 'syncReadiness'],
+};
+
+/**
+ * A remedy may uncover another cause, as a volume does for a server that saves nothing to it. It is
+ * then kept, and a remedy for that cause is added.
+ */
+export function* findRestartFix(
+  engine: Engine,
+  run: WhatIfRun,
+  atUs: number,
+  failed: RestartResult,
+): Steps<readonly RestartRemedy[]> {
+  const tried = new Set<RestartRemedy>();
+  let [kept, { cause }] = [[] as readonly RestartRemedy[], failed];
+  // A live simulation is replayed from a checkpoint, so its setup cannot be changed.
+  while (cause !== null && tried.size < SIMULATIONS_MAX && run.since === undefined) {
+    const next = REMEDIES[cause].find(
+      (one) => !tried.has(one) && isPossible(one, run.setup, failed),
+    );
+    if (next === undefined) break;
+    tried.add(next);
+    const remedies = [...kept, next];
+    const changed = { ...run, setup: remedies.reduce(withRemedy, run.setup) };
+    const before = yield* warmUp(changed, (yield* settle(engine, changed, atUs)).at);
+    const result = yield* simulateRestart(changed.setup, before, failed);
+    if (isHarmless(result)) return remedies;
+    if (result.cause !== cause) [kept, cause] = [remedies, result.cause];
+  }
+  return [];
+}
+
+/** Whether the simulation saw no harm, although a part that was not understood may hide one. */
+export function isHarmless({ verdict, guessed, harms, lost, atRisk }: RestartResult): boolean {
+  const isClean = harms.length + lost + atRisk === 0;
+  return verdict === 'passed' || (verdict === 'unknown' && guessed.length > 0 && isClean);
+}
+
+function isPossible(
+  remedy: RestartRemedy,
+  setup: RunSetup,
+  { kind, nodes }: RestartResult,
+): boolean {
+  const hasSentinels = setup.processes.some(isSentinel);
+  const { supervisor, preStop } = optionsOf(setup, nodes[0] ?? 0);
+  if (remedy === 'askSentinels') return hasSentinels;
+  if (remedy === 'syncReadiness') return kind === 'rollout';
+  if (remedy !== 'failoverHook') return true;
+  const runsHook = supervisor === 'kubernetes' && kind !== 'crash' && kind !== 'forceDelete';
+  return runsHook && preStop !== 'failover' && (hasSentinels || hasSlots(setup));
+}
+
+function withRemedy(setup: RunSetup, remedy: RestartRemedy): RunSetup {
+  const isAddressed = optionsOf(setup, 0).address !== 'ip';
+  switch (remedy) {
+    case 'appendOnly': {
+      const processes = setup.processes.map((one) =>
+        holdsData(one) ? { ...one, config: { ...one.config, appendonly: 'yes' } } : one,
+      );
+      return { ...setup, processes };
+    }
+    case 'volume':
+      return withSupervisionOptions(setup, { volume: 'persistent' });
+    case 'askSentinels':
+      return withSupervisionOptions(setup, {
+        startRole: 'sentinel',
+        configVolume: 'none',
+        ...(!isAddressed && { address: 'hostname' }),
+      });
+    case 'failoverHook':
+      return withSupervisionOptions(setup, { preStop: 'failover', preStopSleepMs: 0 });
+    case 'syncReadiness':
+      return withSupervisionOptions(setup, { readiness: probeOf('sync') });
+    case 'tolerantProbes':
+      return withSupervisionOptions(setup, { startup: null, liveness: probeOf('reply') });
+  }
+}

@@ -1,0 +1,158 @@
+/** Simulates one restart, and observes the deployment until it has converged or has stopped changing. */
+import { SECOND_US } from '../../../base/timeUnits.ts';
+import type { Harm, Restart, RestartResult } from '../../../protocol/RestartReport.ts';
+import type { RunSetup } from '../../../protocol/RunSetup.ts';
+import { PROBE_KINDS, type GuessedPart } from '../../../protocol/supervisor/Supervision.ts';
+import { hasLightWorkload } from '../../diagnosis/IdleSkipper.ts';
+import { finalWorkload, type Snapshot, type WhatIfRun } from '../../diagnosis/WhatIfRun.ts';
+import { lengthUs, longestOutage } from '../../outcome.ts';
+import type { Sandbox, Steps } from '../../Sandbox.ts';
+import { observationsUs } from '../simulateLoss.ts';
+import { harmsIn, membersIn } from './harmsIn.ts';
+import { optionsOf } from './listRestarts.ts';
+import { causeOf, missingFiles, type Evidence } from './restartCause.ts';
+
+/** The longest wait for the first pods to become ready, and the longest observation of a restart. */
+const WARM_UP_US_MAX = 600 * SECOND_US;
+const OBSERVATION_US_MAX = 1_800 * SECOND_US;
+/** A deployment has converged once nothing has been wrong for this long. */
+const CONVERGED_US = 3 * SECOND_US;
+/** While the supervisor is at work, the harms are listed only this often. */
+const REVIEW_US = 10 * SECOND_US;
+/** This rate is enough to show a lost write, and keeps a long rollout cheap to simulate. */
+const COMMANDS_PER_MASTER = 20;
+
+/** The parts of a pod that each kind of restart does not use. */
+const UNUSED: Readonly<Record<Restart['kind'], readonly GuessedPart[]>> = {
+  crash: ['readiness', 'preStop'],
+  forceDelete: ['readiness', 'preStop'],
+  deleteMaster: ['readiness'],
+  deleteReplica: ['readiness'],
+  rollout: [],
+};
+
+/** Returns the deployment once its pods are ready. A workload that stresses nothing is reduced. */
+export function* warmUp(run: WhatIfRun, from: Snapshot): Steps<Snapshot> {
+  const sandbox = from.fork();
+  const {
+    engine: { observers },
+    world,
+  } = sandbox;
+  const workload = finalWorkload(run);
+  const rate = COMMANDS_PER_MASTER * observers.serviceStatusOf(world).masters.length;
+  if (hasLightWorkload(run) && workload.ratePerSecond > rate)
+    sandbox.apply({ type: 'workload.set', workload: { ...workload, ratePerSecond: rate } });
+  const isReady = (): boolean =>
+    !observers.supervisorActivity(world).isAtWork &&
+    (observers.supervisorView(world)?.containers ?? []).every(
+      (one) => one.isReady || one.phase === 'stopped',
+    );
+  yield* sandbox.runTo(sandbox.nowUs + SECOND_US);
+  yield* sandbox.runUntil(isReady, SECOND_US, WARM_UP_US_MAX);
+  return sandbox;
+}
+
+/** @param before the result of `warmUp` */
+export function* simulateRestart(
+  setup: RunSetup,
+  before: Snapshot,
+  restart: Restart,
+): Steps<RestartResult> {
+  const sandbox = before.fork();
+  const {
+    engine: { observers },
+    world,
+  } = sandbox;
+  const isApplied = restart.inputs.every((input) => sandbox.apply(input).ok);
+  const { harms, isFinished } = yield* observe(setup, before, sandbox);
+  const [earlier, writes] = [observers.countWrites(before.world), observers.countWrites(world)];
+  const lostBy = (reason: string): number =>
+    (writes.lostByReason[reason] ?? 0) - (earlier.lostByReason[reason] ?? 0);
+  const [lost, atRisk] = [writes.lost - earlier.lost, Math.max(0, writes.atRisk - earlier.atRisk)];
+  const evidence: Evidence = {
+    harms: isFinished ? harms : [],
+    losesWrites: lost > lostBy('asyncReplication') || (isFinished && atRisk > 0),
+    losesDataset: ['emptyRestart', 'notOnDisk', 'notPersisted', 'neverSynced'].some(
+      (one) => lostBy(one) > 0,
+    ),
+  };
+  const files = missingFiles(setup, before, restart);
+  const guessed = guessedIn(setup, restart);
+  const found = causeOf(evidence, files);
+  // A script that was not understood may prevent the harm, but it cannot bring back missing files.
+  const isCertain = guessed.length === 0 || (found === files && !guessed.includes('files'));
+  const cause = isCertain ? found : null;
+  const outages = observers.availability(world).outages.filter(({ toUs }) => toUs > before.nowUs);
+  const isKnown = isApplied && isFinished && guessed.length === 0;
+  return {
+    ...restart,
+    verdict: cause !== null ? 'failed' : isKnown ? 'passed' : 'unknown',
+    cause,
+    harms: evidence.harms,
+    guessed,
+    lost,
+    atRisk,
+    outageUs: lengthUs(longestOutage(outages)),
+    watchedUs: sandbox.nowUs - before.nowUs,
+    fix: [],
+  };
+}
+
+function guessedIn({ processes }: RunSetup, { kind, nodes }: Restart): readonly GuessedPart[] {
+  const parts = new Set(nodes.flatMap((node) => processes[node]?.guessed ?? []));
+  return [...parts].filter((part) => !UNUSED[kind].includes(part));
+}
+
+interface Observation {
+  readonly harms: readonly Harm[];
+  /** False if the supervisor was still at work when the time was up. */
+  readonly isFinished: boolean;
+}
+
+/**
+ * A harm counts once it has outlasted every timeout and probe since the supervisor's last action.
+ * Failing writes also get the time for a second failover.
+ */
+function* observe(setup: RunSetup, before: Snapshot, sandbox: Sandbox): Steps<Observation> {
+  const {
+    engine: { observers },
+    world,
+  } = sandbox;
+  const members = membersIn(setup, before);
+  const [firstUs, secondUs] = observationsUs(before);
+  const supervisorUs = longestWaitUs(setup);
+  const isIdle = (): boolean => !observers.supervisorActivity(world).isAtWork;
+  let troubleAtUs = sandbox.nowUs;
+  while (sandbox.nowUs < before.nowUs + OBSERVATION_US_MAX) {
+    yield* sandbox.runTo(sandbox.nowUs + SECOND_US);
+    const wasAtWork = !isIdle();
+    yield* sandbox.runUntil(isIdle, SECOND_US, REVIEW_US);
+    const { actedAtUs } = observers.supervisorActivity(world);
+    const harms = harmsIn(setup, before, members, sandbox);
+    const has = (kind: Harm['kind']): boolean => harms.some((harm) => harm.kind === kind);
+    if (wasAtWork || harms.length > 0) troubleAtUs = sandbox.nowUs;
+    const patienceUs = supervisorUs + (has('unserved') ? secondUs : firstUs);
+    const isOverdue = sandbox.nowUs - Math.max(actedAtUs, before.nowUs) > patienceUs;
+    if (
+      has('crashLoop') ||
+      (isOverdue && harms.length > 0) ||
+      sandbox.nowUs - troubleAtUs >= CONVERGED_US
+    )
+      return { harms, isFinished: true };
+  }
+  return { harms: [], isFinished: false };
+}
+
+/** The longest time for which a supervisor may do nothing, although it has not finished. */
+function longestWaitUs(setup: RunSetup): number {
+  const waitsMs = [...setup.processes.keys()].map((node) => {
+    const options = optionsOf(setup, node);
+    const probesMs = PROBE_KINDS.map((kind) => {
+      const { initialDelayMs = 0, periodMs = 0, failures = 0 } = options[kind] ?? {};
+      return initialDelayMs + periodMs * (kind === 'readiness' ? 2 : failures + 1);
+    });
+    const { gracePeriodMs, podStartMs, reconcileMs } = options;
+    return Math.max(gracePeriodMs, podStartMs, ...probesMs) + 2 * reconcileMs;
+  });
+  return Math.max(...waitsMs) * 1_000;
+}

@@ -1,0 +1,66 @@
+/** Formats the results of the restarts that the resilience check simulates. */
+import { formatDuration } from '../../charts/time/formatTime.ts';
+import type { T } from '../../i18n/translate.ts';
+import type {
+  Restart,
+  RestartCause,
+  RestartRemedy,
+  RestartReport,
+  RestartResult,
+} from '../../protocol/RestartReport.ts';
+import type { NodeIndex } from '../../protocol/WorldInput.ts';
+import { describeNodes } from '../diagnosis/diagnosisWords.ts';
+import { describeLostWrites, describeOutage, formatOutage } from './resilienceWords.ts';
+
+type NameOf = (node: NodeIndex) => string;
+
+export function describeRestart(restart: Restart, nameOf: NameOf, t: T): string {
+  const { kind, nodes, isContainer, isShortened } = restart;
+  return t(`safety.restart_${isShortened ? 'shortRollout' : kind}`, {
+    nodes: describeNodes(isShortened ? nodes : nodes.slice(0, 1), nameOf, t),
+    unit: t(isContainer ? 'safety.container' : 'safety.pod'),
+  });
+}
+
+export function describeRestartEffect(result: RestartResult, nameOf: NameOf, t: T): string {
+  const { verdict, harms, guessed, lost, atRisk, outageUs, watchedUs } = result;
+  const length = formatDuration(watchedUs);
+  if (verdict === 'unknown')
+    return guessed.length > 0
+      ? t('safety.restartGuessed')
+      : t('safety.restartUnfinished', { length });
+  return [
+    ...(harms.some(({ kind }) => kind === 'unserved') ? [] : [describeOutage(outageUs, t)]),
+    ...harms.map(({ kind, nodes }) =>
+      t(`safety.harm_${kind}`, { length, nodes: describeNodes(nodes, nameOf, t) }),
+    ),
+    ...describeLostWrites(lost, atRisk, t),
+  ].join(' ');
+}
+
+/** Returns the node that the sentence about a restart's cause names. */
+export function subjectOf({ nodes, harms, cause }: RestartResult): NodeIndex {
+  const kind = cause === 'restartLoop' ? 'crashLoop' : cause === 'rolloutStuck' ? 'stuck' : null;
+  return harms.find((harm) => harm.kind === kind)?.nodes[0] ?? nodes[0] ?? 0;
+}
+
+export function describeRestartCause(cause: RestartCause, name: string, t: T): string {
+  return t(`safety.cause_${cause}`, { name });
+}
+
+export function describeRemedies(remedies: readonly RestartRemedy[], t: T): string {
+  return remedies.map((remedy) => t(`safety.remedy_${remedy}`)).join(' ');
+}
+
+export function describeRestartVerdict({ results, isComplete }: RestartReport, t: T): string {
+  const all = results.length;
+  const [failed = 0, unknown = 0] = ['failed', 'unknown'].map(
+    (wanted) => results.filter(({ verdict }) => verdict === wanted).length,
+  );
+  if (!isComplete) return t('safety.restartsTrying');
+  if (all === 0) return t('safety.restartsSkipped');
+  if (failed > 0) return t('safety.restartsFailed', { some: failed, all });
+  if (unknown > 0) return t('safety.restartsUnknown', { some: unknown, all });
+  const length = formatOutage(Math.max(...results.map(({ outageUs }) => outageUs)));
+  return t('safety.restartsPassed', { count: all, length });
+}
