@@ -152,3 +152,4 @@ export { checkElections } from './checkers/elections.ts';
 export { checkInvariants, checkConvergedInvariants } from './checkers/invariants.ts';
 export { summarizeLedger, unsafeWrites } from './ledger/countWrites.ts';
 export { supervisorActivity, supervisorView } from './observers/supervisorView.ts';
+export { versionSummary } from './observers/versionSummary.ts';

@@ -127,7 +127,7 @@ function store(
 /** Records, acknowledges and propagates a write. A replica only appends it to its own AOF. */
 function finishWrite(world: World, server: ServerState, client: Client, command: KeyCommand): void {
   if (client.kind === 'master') {
-    takeStamp(server, command);
+    takeStamp(world, server, client.db, command);
     if (!server.keepsAof) return;
   } else {
     recordWorkloadWrite(world, server, command);

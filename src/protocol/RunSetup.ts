@@ -66,6 +66,8 @@ export interface ProcessSetup {
    * name: `sentinel monitor a` maps to `10.0.0.1 7000 1`.
    */
   readonly config?: Readonly<Record<string, string>>;
+  /** The server that the process starts as, if it differs from the run's server. */
+  readonly server?: ServerName;
   /** The process's initial files. If absent, its data directory is empty. */
   readonly files?: FilesSetup;
   /**

@@ -20,6 +20,8 @@ export const WRITE_LOSS_REASONS = [
   'clustersMet', // The accepting master lost its slots when two clusters merged.
   'overwrittenByOlder', // MIGRATE overwrote the key with an older value that lacks the write.
   'replicaWrite', // A writable replica accepted the write, which is never propagated.
+  'rejectedSnapshot', // The promoted replica could not load the snapshot of its master's version.
+  'skippedByReplica', // The promoted replica had rejected the replicated command.
   'unexplained', // No reason was found, which indicates a bug in the simulator.
 ] as const;
 

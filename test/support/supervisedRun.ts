@@ -1,7 +1,9 @@
 import { finish, Sandbox } from '../../src/analysis/Sandbox.ts';
 import { longestOutage, lengthUs } from '../../src/analysis/outcome.ts';
+import { splitWords } from '../../src/base/splitWords.ts';
 import { engineApi } from '../../src/engine/engineApi.ts';
 import type { World } from '../../src/engine/kernel/World.ts';
+import { loggedBefore } from '../../src/engine/server/logFile.ts';
 import { NodeDirectory } from '../../src/formats/faults/NodeDirectory.ts';
 import { readAction } from '../../src/formats/faults/readFaults.ts';
 import { DEFAULT_DEPLOYMENTS } from '../../src/formats/settings/defaultDeployments.ts';
@@ -22,6 +24,7 @@ export function supervisedSetup(settings: string): RunSetup {
 export class SupervisedRun {
   readonly setup: RunSetup;
   readonly sandbox: Sandbox;
+  #consoles = 0;
 
   /** The run begins with 20 s in which the replicas sync and the Sentinels find each other. */
   constructor(settings: string, seed = 1, change = (setup: RunSetup): RunSetup => setup) {
@@ -49,6 +52,25 @@ export class SupervisedRun {
       if (!result.ok) throw new Error(result.error.text);
     }
     return this;
+  }
+
+  /** Sends commands over one new connection, and returns the last reply as redis-cli prints it. */
+  ask(name: string, ...lines: readonly string[]): string {
+    const [node, console] = [this.node(name), ++this.#consoles];
+    let text = '';
+    for (const line of lines) {
+      const argv = splitWords(line) ?? [];
+      this.sandbox.apply({ type: 'console.command', console, node, argv, follow: false });
+      finish(this.sandbox.runUntil(() => !this.sandbox.hasPendingCommands, 1_000, 10e6));
+      text = this.sandbox.takeReplies().at(-1)?.text ?? '';
+    }
+    return text;
+  }
+
+  log(name: string): readonly string[] {
+    const node = this.node(name);
+    const lines = this.world.servers[node]?.log ?? loggedBefore(this.world, node);
+    return lines.map(([, , text]) => text);
   }
 
   wait(seconds: number): this {

@@ -50,10 +50,10 @@ function syntaxError([name, ...args]: readonly string[], directory: NodeDirector
   if (name !== 'RESTART') return null;
   const options = Object.keys(FAULT_ROWS['node.restart'].forms[0]?.options ?? {});
   const unknown = others.find(
-    (arg, at) => !options.includes(arg.toUpperCase()) && others[at - 1]?.toUpperCase() !== 'AT',
+    (arg, at) => !options.includes(arg.toUpperCase()) && !/^A[ST]$/i.test(others[at - 1] ?? ''),
   );
   if (unknown === undefined || unknown.startsWith('--')) return null;
-  return `unknown RESTART option '${unknown}'; valid options: WITHOUT-FILES, AT port`;
+  return `unknown RESTART option '${unknown}'; valid options: AS server, WITHOUT-FILES, WITHOUT-DATA, REPAIRED, AT port`;
 }
 
 function noSuchSite(site: string, { sites }: NodeDirectory): string {

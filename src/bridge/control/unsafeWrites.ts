@@ -23,6 +23,8 @@ const WHY: Readonly<Record<WriteLossReason | 'atRisk', string>> = {
   notPersisted: 'the last node that held it is down, and no file has it',
   staleVote: 'its master was elected with stale votes',
   neverSynced: 'a replica that never had the data became the master',
+  rejectedSnapshot: "a replica that could not load its master's snapshot became the master",
+  skippedByReplica: 'a replica that had rejected the command became the master',
   behindCopy: 'a replica that was down at the time became the master',
   slotSteal: 'another master took over its slot without migrating the keys',
   clustersMet: 'two clusters were merged, and its master lost the slot',

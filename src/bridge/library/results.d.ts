@@ -24,6 +24,8 @@ export type LossReason =
   | 'staleVote'
   | 'neverSynced'
   | 'behindCopy'
+  | 'rejectedSnapshot'
+  | 'skippedByReplica'
   | 'slotSteal'
   | 'clustersMet'
   | 'overwrittenByOlder'

@@ -137,6 +137,8 @@ export interface ClusterState {
   forgotten: { shared: readonly ForgottenNode[] };
   /** The nodes that are no longer in the shard in which they started; see `shardIds.ts`. */
   shardIds: Map<number, string>;
+  /** The profile index of each peer that runs another server; see `foreignPeers.ts`. */
+  foreignPeers: Map<number, number>;
   /**
    * Failure reports: reported node → reporting node → wall-clock ms of the last report. Both keys
    * are node-table indexes.
@@ -350,6 +352,7 @@ export function createClusterState(dictSeed: number): ClusterState {
     blacklist: new Map(),
     forgotten: { shared: NONE_FORGOTTEN },
     shardIds: new Map(),
+    foreignPeers: new Map(),
     failReports: new Map(),
     failTimeMs: new ColumnMap(),
     votedTimeMs: new ColumnMap(),

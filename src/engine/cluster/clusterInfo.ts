@@ -16,7 +16,6 @@ import type { Reply } from '../server/Reply.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { migrationInfoLines } from './atomic/targetCommands.ts';
 import {
-  addressOf,
   cellOf,
   firstCellOf,
   messagesOf,
@@ -36,6 +35,7 @@ import { isMaster, isVoter, masterOf, replicasOf } from './roles.ts';
 import { shardIdOf } from './shardIds.ts';
 import { sendBufferOf } from './sendBuffers.ts';
 import { announcedOffset, isFailed } from './slotsReply.ts';
+import { clientAddressOf } from './foreignPeers.ts';
 
 /** The text of CLUSTER INFO. Each line ends with CRLF. */
 export function clusterInfoText(world: World, server: ServerState): string {
@@ -161,7 +161,7 @@ function shardsOf(world: World, server: ServerState): number[][] {
 
 function shardNode(world: World, server: ServerState, column: number): Reply {
   const isReplica = !isMaster(world, server, column);
-  const address = addressOf(world.bus, server.process, column);
+  const address = clientAddressOf(world, server, column);
   const { ip, port, hostname } = address;
   const offset = announcedOffset(world, server, column);
   const health = isFailed(world, server, column)

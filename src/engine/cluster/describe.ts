@@ -10,10 +10,11 @@ import type { World } from '../kernel/World.ts';
 import { configText } from '../server/config.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import type { Address } from './addresses.ts';
-import { addressOf, firstCellOf, NONE, NodeFlag, nodeId, NEAR, Near } from './BusTable.ts';
+import { firstCellOf, NONE, NodeFlag, nodeId, NEAR, Near } from './BusTable.ts';
 import { pongMsOf } from './peerTimes.ts';
 import { clusterOf, type ClusterState } from './ClusterState.ts';
 import { nodesInOrder } from './dict.ts';
+import { clientAddressOf } from './foreignPeers.ts';
 import { isLink } from './socketless/Link.ts';
 
 const FLAG_TEXT: readonly (readonly [number, string])[] = [
@@ -42,7 +43,7 @@ export function addressText({ ip, port, busPort, hostname }: Address): string {
  * A node's `ip:port` as it appears in MOVED and ASK, according to cluster-preferred-endpoint-type.
  */
 export function endpoint(world: World, server: ServerState, column: number): string {
-  const address = addressOf(world.bus, server.process, column);
+  const address = clientAddressOf(world, server, column);
   return `${preferredEndpoint(server, address)}:${address.port}`;
 }
 
@@ -87,7 +88,7 @@ export function genNodeDescription(
   const isLinked = column === cluster.myself || isLink(bus.outLink[cell] as number);
   const words = [
     nodeId(world, column),
-    addressText(addressOf(bus, server.process, column)),
+    addressText(clientAddressOf(world, server, column)),
     representNodeFlags(bus.flags[cell] as number),
     master === NONE ? '-' : nodeId(world, master),
     String(bus.near[cell * NEAR + Near.pingSentMs]),

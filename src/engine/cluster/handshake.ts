@@ -107,6 +107,7 @@ export function delNode(world: World, server: ServerState, column: number): void
   recordAddress(world, server, column, NO_ADDRESS);
   clearCell(bus, cell);
   cluster.shardIds.delete(column);
+  cluster.foreignPeers.delete(column);
   if (out !== NONE) freeClusterLink(world, server, out);
   if (incoming !== NONE) freeClusterLink(world, server, incoming);
   cluster.known = cluster.known.filter((other) => other !== column);

@@ -97,6 +97,7 @@ function contentOf(
     flags: (bus.flags[base + myself] as number) & (WIRE_FLAGS | NodeFlag.masterFailed),
     address: stated,
     shardId: shardIdOf(world, server, myself),
+    profile: server.profile,
     forgotten: forgotten.shared,
   };
 }

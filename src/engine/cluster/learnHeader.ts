@@ -25,6 +25,7 @@ import {
   nodeRemoveReplica,
   setNodeAsMaster,
 } from './roles.ts';
+import { learnServer } from './foreignPeers.ts';
 import { areInSameShard, shardIdOf, updateShardId } from './shardIds.ts';
 import { followTargetFailover } from './slotMarks.ts';
 import { delNodeSlots, slotSetOf } from './slots.ts';
@@ -64,6 +65,7 @@ function restartIfOvertaken(world: World, server: ServerState, { sender, heading
 export function learnOfSender(world: World, server: ServerState, header: Header): void {
   const { sender, heading } = header;
   const wasMaster = isMaster(world, server, sender);
+  learnServer(world, server, header);
   copyNoFailover(world, server, header);
   if (wasMaster && heading.master !== NONE && !learnDemotion(world, server, header)) return;
   if (heading.master === NONE) setNodeAsMaster(world, server, sender);
@@ -75,9 +77,10 @@ export function learnOfSender(world: World, server: ServerState, header: Header)
   }
   updateAnnouncedHostname(world, server, header);
   // A replica whose master is known has that master's shard, whatever it announces.
-  if (masterOf(world, server, sender) === NONE)
+  if (masterOf(world, server, sender) === NONE && heading.shardId !== '')
     updateShardId(world, server, sender, heading.shardId);
-  if (heading.forgotten.length > 0) learnForgotten(world, server, header);
+  if (heading.forgotten.length > 0 && rulesOf(server).spreadsForget)
+    learnForgotten(world, server, header);
 }
 
 function copyNoFailover(world: World, server: ServerState, message: Header): void {

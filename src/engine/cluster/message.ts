@@ -86,6 +86,8 @@ export interface SenderHeader {
   readonly address: number;
   /** The sender's shard ID, or an empty string if it has none. */
   readonly shardId: string;
+  /** The index of the sender's server profile, which decides the flags and extensions that it sends. */
+  readonly profile: number;
   readonly forgotten: readonly ForgottenNode[];
 }
 
@@ -174,6 +176,7 @@ export const EMPTY_SENDER_HEADER: SenderHeader = {
   flags: 0,
   address: NO_ADDRESS,
   shardId: '',
+  profile: 0,
   forgotten: NONE_FORGOTTEN,
 };
 

@@ -12,6 +12,7 @@ import { rulesOf } from '../server/profile.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { NONE } from './BusTable.ts';
 import { clusterOf } from './ClusterState.ts';
+import { peerRules } from './foreignPeers.ts';
 import {
   HEADER_BYTES,
   LIGHT_HEADER_BYTES,
@@ -22,7 +23,7 @@ import {
 } from './message.ts';
 import { outSocket } from './socketless/createSockets.ts';
 import { masterOf, replicasOf } from './roles.ts';
-import { broadcastMessage, buildMessage, sendMessage } from './send.ts';
+import { buildMessage, sendMessage } from './send.ts';
 
 /** Hook that runs when a local client publishes. Source: cluster.c, clusterPropagatePublish. */
 export function propagatePublish(
@@ -33,25 +34,29 @@ export function propagatePublish(
   isShard: boolean,
 ): void {
   const type = isShard ? MessageType.publishShard : MessageType.publish;
+  const messageFor = (isLight: boolean): BusMessage => {
+    const headerBytes = isLight ? LIGHT_HEADER_BYTES : HEADER_BYTES;
+    const bytes = headerBytes + PUBLISH_BODY_BYTES + channel.length + text.length;
+    const body = { publication: { channel, text }, messageFlags: isLight ? MessageFlag.light : 0 };
+    return buildMessage(world, server, type, bytes, body);
+  };
+  const { myself, known } = clusterOf(server);
   const { lightPublish } = rulesOf(server);
-  const headerBytes = lightPublish ? LIGHT_HEADER_BYTES : HEADER_BYTES;
-  const messageFlags = lightPublish ? MessageFlag.light : 0;
-  const bytes = headerBytes + PUBLISH_BODY_BYTES + channel.length + text.length;
-  const publication = { channel, text };
-  const message = buildMessage(world, server, type, bytes, { publication, messageFlags });
-  if (isShard) sendToShard(world, server, message);
-  else broadcastMessage(world, server, message);
+  const usual = messageFor(lightPublish);
+  for (const column of isShard ? ownShard(world, server) : known) {
+    const link = outSocket(world, server, column);
+    if (column === myself || link === NONE) continue;
+    const needsFullHeader = lightPublish && !peerRules(server, column).lightPublish;
+    sendMessage(world, server, link, needsFullHeader ? messageFor(false) : usual);
+  }
 }
 
-/** Sends a message to all other nodes of our shard: the master and its replicas. */
-function sendToShard(world: World, server: ServerState, message: BusMessage): void {
+/** The nodes of our shard: the master and its replicas. */
+function ownShard(world: World, server: ServerState): readonly number[] {
   const { myself } = clusterOf(server);
   const mine = masterOf(world, server, myself);
   const master = mine === NONE ? myself : mine;
-  for (const column of [master, ...replicasOf(world, server, master)]) {
-    const link = outSocket(world, server, column);
-    if (column !== myself && link !== NONE) sendMessage(world, server, link, message);
-  }
+  return [master, ...replicasOf(world, server, master)];
 }
 
 /** Handles a PUBLISH or PUBLISHSHARD packet from a known node. */

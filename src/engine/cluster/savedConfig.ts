@@ -36,10 +36,11 @@ import {
 import { pongMsOf, pongSecondOf } from './peerTimes.ts';
 import { clusterOf } from './ClusterState.ts';
 import { genNodesDescription } from './describe.ts';
+import { isMisread } from './foreignPeers.ts';
 import { addNode } from './handshake.ts';
 import { updateOwnAddress } from './nodeAddress.ts';
 import { nodeAddReplica } from './roles.ts';
-import { recordShardId, shardIdOf } from './shardIds.ts';
+import { inventShardIds, recordShardId, shardIdOf } from './shardIds.ts';
 import { slotSetOf } from './slots.ts';
 import { EMPTY_SET, hasSlot, spanOf } from './slotSets.ts';
 
@@ -65,6 +66,8 @@ export interface SavedNode {
   readonly hasPong: boolean;
   /** Whether a ping to the node was pending. */
   readonly wasPinged: boolean;
+  /** Set if the line has an invalid client address; see `foreignPeers.ts`. */
+  readonly isMisread?: true;
 }
 
 export interface SavedConfig {
@@ -101,6 +104,7 @@ export function captureConfig(world: World, server: ServerState): SavedConfig {
     shardId: shardIdOf(world, server, column),
     hasPong: pongMsOf(bus, base + column) !== 0,
     wasPinged: bus.near[(base + column) * NEAR + Near.pingSentMs] !== 0,
+    ...(isMisread(server, column) && { isMisread: true as const }),
   }));
   return {
     myself: cluster.myself,
@@ -189,6 +193,7 @@ function loadConfig(world: World, server: ServerState, saved: SavedConfig): void
   cluster.owner = share(ownersOf(world, saved.nodes));
   for (const node of saved.nodes)
     if (node.master !== NONE) nodeAddReplica(world, server, node.column, node.master);
+  inventShardIds(world, server, saved.nodes);
   let epoch = saved.currentEpoch;
   for (const node of saved.nodes) if (node.epoch > epoch) epoch = node.epoch;
   cluster.currentEpoch = epoch;

@@ -10,6 +10,7 @@ import { cellOf, NEAR, Near, NONE, NodeFlag } from './BusTable.ts';
 import { notePong } from './peerTimes.ts';
 import { clusterOf } from './ClusterState.ts';
 import { updateClusterState } from './clusterStatus.ts';
+import { learnServer } from './foreignPeers.ts';
 import { headingOf, noteKnownHeader } from './knownHeaders.ts';
 import type { Header } from './message.ts';
 import { simulatePongAges } from './simulatePongAges.ts';
@@ -55,6 +56,7 @@ export function settleBus(
     cluster.firstUpdateMs = serverMs(world, member) + sinceUs / 1000;
     cluster.unlinked -= others.length;
     recordAllPeers(world, member, others, ages.subarray(at * nodes));
+    for (const other of others) learnServer(world, member, other);
     cluster.todo.saveConfig = cluster.todo.fsync = false;
     updateClusterState(world, member);
     for (const other of others) if (other.address !== NONE) noteKnownHeader(world, member, other);

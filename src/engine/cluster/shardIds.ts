@@ -4,11 +4,13 @@
  *
  * Source: valkey 9.1, cluster_legacy.c, updateShardId. Rule NB1 in cluster/SPEC.md.
  */
+import { nextHex } from '../../base/random.ts';
 import type { World } from '../kernel/World.ts';
 import { rulesOf } from '../server/profile.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { firstCellOf, NONE } from './BusTable.ts';
 import { clusterOf } from './ClusterState.ts';
+import type { SavedNode } from './savedConfig.ts';
 
 /** The shard of a node in this server's view, or an empty string if the server has no shard IDs. */
 export function shardIdOf(world: World, server: ServerState, column: number): string {
@@ -35,7 +37,7 @@ export function recordShardId(world: World, server: ServerState, column: number,
 
 /** Moves a node and its replicas to a shard. On Redis, the replicas of a replica stay behind. */
 export function updateShardId(world: World, server: ServerState, column: number, id: string): void {
-  if (id === shardIdOf(world, server, column)) return;
+  if (!rulesOf(server).shardIds || id === shardIdOf(world, server, column)) return;
   const { known, todo } = clusterOf(server);
   const base = firstCellOf(world.bus, server.process);
   const { slaveOf } = world.bus;
@@ -44,4 +46,18 @@ export function updateShardId(world: World, server: ServerState, column: number,
     for (const other of known)
       if (slaveOf[base + other] === column) recordShardId(world, server, other, id);
   todo.saveConfig = true;
+}
+
+/** Gives a random ID to each shard that has none in nodes.conf, because Redis 7.0 wrote the line. */
+export function inventShardIds(
+  world: World,
+  server: ServerState,
+  nodes: readonly SavedNode[],
+): void {
+  if (!rulesOf(server).shardIds || nodes.every(({ shardId }) => shardId !== '')) return;
+  for (const { column, master, shardId } of nodes)
+    if (master === NONE && shardId === '')
+      recordShardId(world, server, column, nextHex(world.random, server.random, 40));
+  for (const { column, master } of nodes)
+    if (master !== NONE) recordShardId(world, server, column, shardIdOf(world, server, master));
 }

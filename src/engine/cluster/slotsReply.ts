@@ -8,11 +8,12 @@ import { replicationOffset } from '../replication/role.ts';
 import { configText } from '../server/config.ts';
 import type { Reply } from '../server/Reply.ts';
 import type { ServerState } from '../server/ServerState.ts';
-import { addressOf, cellOf, NONE, NodeFlag, nodeId } from './BusTable.ts';
+import { cellOf, NONE, NodeFlag, nodeId } from './BusTable.ts';
 import { clusterOf } from './ClusterState.ts';
 import { preferredEndpoint } from './describe.ts';
 import { replicasOf } from './roles.ts';
 import { ownedRanges } from './ownedRanges.ts';
+import { clientAddressOf } from './foreignPeers.ts';
 
 /** CLUSTER SLOTS: the contiguous slot ranges with their owners, in ascending order. */
 export function clusterSlotsReply(world: World, server: ServerState): Reply {
@@ -31,7 +32,7 @@ function slotNodes(world: World, server: ServerState, master: number): Reply[] {
 
 function slotNode(world: World, server: ServerState, column: number): Reply {
   const type = configText(server, 'cluster-preferred-endpoint-type');
-  const address = addressOf(world.bus, server.process, column);
+  const address = clientAddressOf(world, server, column);
   const { ip, port, hostname } = address;
   const shown: Reply = type === 'unknown-endpoint' ? null : preferredEndpoint(server, address);
   const metadata: Reply[] = type === 'ip' ? [] : ['ip', ip];

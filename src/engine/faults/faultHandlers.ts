@@ -21,8 +21,7 @@ import { reviewStreamDelays } from '../replication/streamDelay.ts';
 import { lacksFile, corruptFile, truncateFile } from './damageFiles.ts';
 import { addMessageFault } from './messageFaults.ts';
 import { moveClock } from './moveClock.ts';
-import { move, whyNotMove } from '../setup/move.ts';
-import { loseFiles, loseNodesConf } from '../setup/loseFiles.ts';
+import { restart, whyNotRestart } from './restart.ts';
 import {
   deletePodOf,
   drain,
@@ -33,10 +32,10 @@ import {
   whyNotDeletePod,
   whyNotDrain,
   whyNotSetPaused,
+  whyNotStartRollout,
 } from '../supervisor/supervisorInputs.ts';
 import { addFault, healFault } from '../network/faults.ts';
 import { nodeState } from '../observers/liveNodes.ts';
-import { readStartArguments } from '../server/startArguments.ts';
 import { killServer, pauseServer, resumeServer } from '../server/process.ts';
 
 type Outcome = Result<null, RequestError>;
@@ -61,16 +60,7 @@ const NODE_HANDLERS: {
     const server = world.servers[index];
     if (server) onSigterm(world, server);
   },
-  'node.restart': (world, process, { files, directives = '', address, port }) => {
-    killServer(world, process, false);
-    if (files === 'lost') {
-      loseFiles(world, process, { data: true, config: true });
-      loseNodesConf(world, process);
-    }
-    if (address === 'new') move(world, process, port);
-    const read = readStartArguments(directives, world.shared.setup.server);
-    startByHand(world, process, read.ok ? read.value : {});
-  },
+  'node.restart': restart,
   'node.stop': stopProcess,
   'pod.delete': deletePodOf,
   'host.drain': drain,
@@ -125,6 +115,8 @@ const OTHER_HANDLERS: {
   'message.delay': addMessageFault,
   'message.lose': addMessageFault,
   'rollout.start': (world, input) => {
+    const text = whyNotStartRollout(input);
+    if (text !== null) return fail({ code: 'input.impossible', text });
     const { type: _type, failsOver, ...facts } = input;
     world.cause = emit(world, NO_NODE, 'fault.rollout', { ...facts, failsOver: Number(failsOver) });
     startRollout(world, input);
@@ -206,10 +198,7 @@ function whyNot(world: World, process: Process, input: NodeChange): string | nul
   if (input.type === 'disk.spoil') return lacksFile(world, process, input.file);
   if (input.type === 'host.drain') return whyNotDrain(world, input);
   if (input.type === 'pod.delete') return whyNotDeletePod(world, process);
-  if (input.type !== 'node.restart') return null;
-  const read = readStartArguments(input.directives ?? '', world.shared.setup.server);
-  if (!read.ok) return read.error;
-  return input.address === 'new' ? whyNotMove(world, process, input.port) : null;
+  return input.type === 'node.restart' ? whyNotRestart(world, process, input) : null;
 }
 
 /**

@@ -2,6 +2,7 @@
  * The state of the supervisor. `engine/supervisor` changes it, and the observers read it. A process
  * knows nothing of its supervisor, which learns of each start and exit through an event.
  */
+import type { Directives } from '../../protocol/Directives.ts';
 import type { ProbeKind, Supervision } from '../../protocol/supervisor/Supervision.ts';
 import type {
   ContainerPhase,
@@ -70,6 +71,8 @@ export interface Step extends Mutable<RolloutStep> {
 export interface Rollout extends Mutable<Omit<RolloutView, 'steps'>> {
   readonly steps: Step[];
   readonly awaitsSettled: boolean;
+  /** For an upgrade, the command-line directives that are installed with the server. */
+  readonly directives?: Directives;
   /** The time for which each pod stays down, or -1 for the pod's own start time. */
   readonly downUs: number;
   /** The trace event of the input that began the rollout. */

@@ -88,6 +88,21 @@ const VERSION_80: RdbVersion = {
   newerTypes: [...VERSION_11_TYPES, RdbType.hash2],
 };
 
+/** Valkey sends this format to a replica that is not Valkey 9. */
+export const VERSION_11: RdbVersion = {
+  ...VERSION_80,
+  number: 11,
+  signature: 'REDIS0011',
+  newerTypes: VERSION_11_TYPES,
+};
+
+/** From this number on, each product has its own value types. */
+const FIRST_FOREIGN_TYPE = 22;
+
+export function isForeignType(type: number): boolean {
+  return type >= FIRST_FOREIGN_TYPE;
+}
+
 export function rdbVersionOf({ rdbVersion14, rdbVersion80 }: Rules): RdbVersion {
   return rdbVersion14 ? VERSION_14 : rdbVersion80 ? VERSION_80 : VERSION_10;
 }

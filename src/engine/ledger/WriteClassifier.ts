@@ -14,6 +14,7 @@ import type { World } from '../kernel/World.ts';
 import { dataCopies, unreadRestores, type DataCopy } from './dataCopies.ts';
 import { keyMovesOf, isSlotDeletion, type KeyMoves, type Route, type Stay } from './KeyMoves.ts';
 import { ServingNodes } from './ServingNodes.ts';
+import { hasSkipped } from './skippedWrites.ts';
 import { EntryFlag, EntryKind, type WriteLog } from './WriteLog.ts';
 
 /** The placeholder slot owner for a write without a key. Any serving node may hold such a write. */
@@ -28,6 +29,8 @@ export class WriteClassifier {
   readonly unread: ReadonlySet<number>;
   private readonly log: WriteLog;
   private readonly moves: KeyMoves;
+  /** The copies that have skipped a write. */
+  private readonly incomplete: readonly DataCopy[];
   private readonly memories = new Map<number, DataCopy>();
   private readonly servingCopies = new Map<number, readonly DataCopy[]>();
   /**
@@ -43,6 +46,7 @@ export class WriteClassifier {
     this.log = world.ledger.log;
     this.moves = keyMovesOf(this.log);
     this.copies = dataCopies(world);
+    this.incomplete = this.copies.filter(({ skipped }) => skipped !== undefined);
     this.serving = new ServingNodes(world);
     for (const copy of this.copies)
       if (copy.medium === 'memory') this.memories.set(copy.process, copy);
@@ -75,12 +79,22 @@ export class WriteClassifier {
   }
 
   private statusOfKey(serial: number): WriteStatus {
-    const route = this.moves.routeOf(serial);
+    // A master that lacks a write migrates the key without it.
+    const isLeftOut = this.log.has(serial, EntryFlag.leftOut);
+    const route = isLeftOut ? null : this.moves.routeOf(serial);
     if (route !== null) return this.statusOfRoute(serial, route);
+    if (isLeftOut || this.incomplete.some((copy) => hasSkipped(this.log, copy, serial)))
+      return this.statusByCopies(serial);
     const history = this.log.historyOf(serial);
     if (serial <= this.safeUpTo(this.ownerOf(serial), history)) return 'safe';
     if (this.serving.importers.size > 0 && this.isHeldByImporter(serial)) return 'safe';
     return serial <= this.heldUpTo(history) ? 'atRisk' : 'lost';
+  }
+
+  private statusByCopies(serial: number): WriteStatus {
+    const hasWrite = (copy: DataCopy): boolean => this.holds(copy, serial);
+    if (this.copiesServing(this.ownerOf(serial)).some(hasWrite)) return 'safe';
+    return this.copies.some(hasWrite) ? 'atRisk' : 'lost';
   }
 
   private statusOfRoute(serial: number, { stays, isReleased }: Route): WriteStatus {
@@ -154,7 +168,8 @@ export class WriteClassifier {
   }
 
   private holds(copy: DataCopy, serial: number): boolean {
-    return this.newestHeld([copy], this.log.historyOf(serial)) >= serial;
+    const isReached = this.newestHeld([copy], this.log.historyOf(serial)) >= serial;
+    return isReached && !hasSkipped(this.log, copy, serial);
   }
 
   private hasStay(copy: DataCopy, { since, ends }: Stay): boolean {

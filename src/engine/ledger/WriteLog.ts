@@ -66,12 +66,14 @@ export const EntryFlag = {
   cutOff: 1 << 19,
   /** The write has no key, like FLUSHALL. */
   keyless: 1 << 20,
+  /** A replica that had skipped the write became a master. */
+  leftOut: 1 << 21,
 } as const;
 
 const SLOT_MASK = 0x3fff;
 const KIND_SHIFT = 14;
 const KIND_MASK = 15;
-const REASON_SHIFT = 21;
+const REASON_SHIFT = 22;
 
 const Column = { history: 0, bits: 1, key: 2, detail: 3, number: 4, value: 5, ackUs: 6 } as const;
 const WIDTH = 7;
@@ -237,6 +239,10 @@ export class WriteLog {
     numbers[at + Column.bits] = (numbers[at + Column.bits] as number) | EntryFlag.acked;
     const afterUs = atUs - (numbers[at + Column.detail] as number) * 1_000;
     numbers[at + Column.ackUs] = Math.min(INT_MAX, afterUs);
+  }
+
+  markLeftOut(serial: number): void {
+    this.addBits(serial, EntryFlag.leftOut);
   }
 
   recordReason(serial: number, code: number): void {

@@ -97,7 +97,10 @@ function layoutOf(world: World, { copies, serving, unread }: WriteClassifier): r
   };
   for (const { state, index } of world.processes)
     facts.push(state, world.servers[index]?.isLoading);
-  for (const { process, medium, localPositions } of copies) add(medium, process, localPositions);
+  for (const { process, medium, localPositions, skipped } of copies) {
+    add(medium, process, localPositions);
+    facts.push(skipped);
+  }
   serving.byOwner.forEach((nodes, owner) => add('owner', owner, nodes));
   serving.importers.forEach((nodes, slot) => add('importers', slot, nodes));
   add('anySlot', 0, serving.anySlot);

@@ -31,7 +31,7 @@ export function dataCopies(world: World): readonly DataCopy[] {
   const copies: DataCopy[] = [];
   const add = (process: number, medium: DataCopy['medium'], held?: Provenance): void => {
     if (held === undefined || isEmpty(held)) return;
-    copies.push({ process, medium, position: held.position, localPositions: held.localPositions });
+    copies.push({ process, medium, ...held });
   };
   for (const server of world.servers) {
     if (server === null || !holdsData(server)) continue;
@@ -104,7 +104,8 @@ function streamInFlight(world: World, server: ServerState): Provenance | undefin
     ? world.ledger.terms.exitPositions[words[row + SocketField.process] as number]
     : (lastStamp(unreadCommands(world, socket)) ??
       lastStamp(master?.queue ?? mainChannel?.commands ?? []));
-  return { position: position ?? 0, localPositions: [] };
+  const { skipped } = provenanceOf(server);
+  return { position: position ?? 0, localPositions: [], ...(skipped && { skipped }) };
 }
 
 /** Whether data that was sent to this socket will still arrive. */

@@ -11,6 +11,7 @@ import { changeRecorder, noteRestoreTarget, recordScript } from './recordChanges
 import { noteArrival, noteRejection } from './repeatedErrors.ts';
 import { onLedgerTick, watchForLosses } from './reportLosses.ts';
 import { beginTerm, endTerm } from './roleTerms.ts';
+import { noteMaster } from './skippedWrites.ts';
 
 /**
  * Registers the hooks through which clients report their writes for loss tracking. One call covers
@@ -54,6 +55,7 @@ export const ledgerExtension: ServerExtension = {
   },
   onRoleChanged: (world, server) => {
     server.provenance.history = 0;
+    noteMaster(world, server);
     beginTerm(world, server, server.isReplica ? 'demoted' : 'promoted', !server.isReplica);
     watchForLosses(world);
   },

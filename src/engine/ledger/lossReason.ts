@@ -30,6 +30,7 @@ export function explainLoss(
   const code = log.reasonCode(serial);
   const recorded = code === 0 ? undefined : WRITE_LOSS_REASONS[code - 1];
   if (recorded !== undefined) return { reason: recorded, isFinal: true };
+  if (log.has(serial, EntryFlag.leftOut)) return { reason: 'skippedByReplica', isFinal: true };
   const hasEnd = (one: Stay | undefined, kind: number): boolean =>
     one?.ends.some((end) => log.kind(end) === kind) === true;
   // A copy that a failed import made never served the write, so it does not explain the loss.
@@ -79,6 +80,7 @@ function reasonWithMaster(
   const successor = terms.known.get(terms.current[master.process] as number);
   if (term === undefined || successor === undefined) return 'unexplained';
   if (term.isStale || successor.isStale) return 'staleVote';
+  if (successor.hasRejectedSnapshot && term !== successor) return 'rejectedSnapshot';
   const restart = reasonInRestart(world, write, master, successor);
   if (restart !== null) return restart;
   if (!term.isMaster) return 'replicaWrite';

@@ -16,6 +16,7 @@ import { describeCommand, describeWorkloadWrite } from './describeWrites.ts';
 import { keyId, NO_KEY } from './keyIds.ts';
 import { watchForLosses } from './reportLosses.ts';
 import { isPartitioned, nowMs } from './roleTerms.ts';
+import { onAppliedAfterSkip, onSkipped } from './skippedWrites.ts';
 import { forgetAllKeys, forgetKey, noteWorkloadWrite } from './staleReads.ts';
 import { EntryFlag, EntryKind } from './WriteLog.ts';
 
@@ -216,6 +217,8 @@ function cutFlag(world: World, { process }: ServerState): number {
 
 export const changeRecorder: DataListener = {
   onChange,
+  onSkipped,
+  onAppliedAfterSkip,
   onKeySent: (world, server, db, key) =>
     append(world, server, EntryKind.send, keySlot(key), keyId(db, key), 0),
   onKeyRemoved: (world, server, db, key) =>

@@ -30,6 +30,8 @@ export interface RoleTerm {
    * master or was not promoted.
    */
   readonly promotedFrom: number;
+  /** Whether the node was promoted after it had failed to load its master's snapshot. */
+  readonly hasRejectedSnapshot: boolean;
   readonly startMs: number;
   /** The trace event that caused the process to take this role. */
   readonly cause: number;
@@ -110,6 +112,7 @@ export function beginTerm(
     isMaster,
     isStale,
     promotedFrom: began === 'promoted' ? server.replication.syncedWith : -1,
+    hasRejectedSnapshot: began === 'promoted' && server.replication.rejection !== null,
     startMs,
     cause: world.cause,
     endMs: -1,

@@ -5,6 +5,7 @@
 import type { UnsafeGroup } from '../../protocol/Writes.ts';
 import type { World } from '../kernel/World.ts';
 import type { WriteCounts } from './countWrites.ts';
+import { skippedEntries } from './skippedWrites.ts';
 import type { WriteClassifier } from './WriteClassifier.ts';
 import { addSpan, type WriteSpan } from './WriteSpan.ts';
 
@@ -59,7 +60,9 @@ function holderOf(
   { first, last }: WriteSpan,
 ): UnsafeGroup['holder'] {
   if ([first, last].some((serial) => classifier.staysOf(serial).length > 0)) return null;
-  for (const { process, medium, position, localPositions } of classifier.copies) {
+  for (const copy of classifier.copies) {
+    const { process, medium, position, localPositions } = copy;
+    if (skippedEntries(copy).some((serial) => serial >= first && serial <= last)) continue;
     const hasAll = [position, ...localPositions].some((at) => log.holds(at, last));
     if (hasAll && medium !== 'transfer') return { node: process, medium };
   }

@@ -5,6 +5,7 @@ import type { RunSummary } from '../../protocol/Summary.ts';
 import { isFinished, type MigrationJob } from '../cluster/atomic/MigrationState.ts';
 import { countKeysInRanges } from '../cluster/atomic/slotRanges.ts';
 import { NONE, processOf } from '../cluster/BusTable.ts';
+import { serverOf } from '../kernel/Installation.ts';
 import type { World } from '../kernel/World.ts';
 import { serverMs } from '../server/clock.ts';
 
@@ -36,11 +37,11 @@ export function atomicMigrations(world: World): Pick<RunSummary, 'atomicMigratio
 }
 
 function viewOf(world: World, sides: Sides): AtomicMigrationView {
-  const { rules } = profileNamed(world.shared.setup.server);
   const job = decidingJob(sides);
   const { name, ranges, phase, error } = job;
   const nodeOf = (id: string): number => processOf(world, world.bus.columnOfId.get(id) ?? NONE);
   const [source, target] = [nodeOf(job.sourceId), nodeOf(job.targetId)];
+  const { rules } = profileNamed(serverOf(world, sides.source === undefined ? target : source));
   const keysOn = (node: number): number => {
     const server = world.servers[node];
     return server ? countKeysInRanges(server, ranges) : 0;

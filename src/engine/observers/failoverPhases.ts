@@ -12,6 +12,7 @@ import { num, outSinceUs } from './activeFaults.ts';
 import type { ClusterSnapshot } from './ClusterSnapshot.ts';
 import { shardOf } from '../topology/identity.ts';
 import { hasMasterEnded } from './hasMasterEnded.ts';
+import { serverOf } from '../kernel/Installation.ts';
 
 /** Obstacles to a failover that waiting does not resolve. */
 const IMPOSSIBLE: ReadonlySet<FailoverWait['kind']> = new Set([
@@ -31,7 +32,7 @@ export function failoverPhases(
   const waitingFor = isRunning ? failoverWait(roll, one) : null;
   const cannot = waitingFor !== null && IMPOSSIBLE.has(waitingFor.kind);
   const attempt = attemptOf(one);
-  const { rules } = profileNamed(roll.world.shared.setup.server);
+  const { rules } = profileNamed(serverOf(roll.world, attempt?.candidate ?? one.master));
   const nodeTimeoutMs = timeoutOfOthersMs(roll, one);
   return {
     by: 'cluster',

@@ -4,6 +4,7 @@ import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import type { Address } from '../cluster/addresses.ts';
 import { NONE, NodeFlag, nodeId } from '../cluster/BusTable.ts';
 import { addressText, representNodeFlags } from '../cluster/describe.ts';
+import { busSecretOf } from '../cluster/foreignPeers.ts';
 import type { SavedConfig, SavedNode } from '../cluster/savedConfig.ts';
 import { hasSlot } from '../cluster/slotSets.ts';
 import type { World } from '../kernel/World.ts';
@@ -27,7 +28,7 @@ function savedLine(world: World, { myself, nodes }: SavedConfig, saved: SavedNod
   const address = world.bus.addresses.rows[saved.address] as Address;
   return [
     nodeId(world, saved.column),
-    addressText(address) + auxFields(address, saved),
+    addressText(address) + auxFields(world, address, saved),
     representNodeFlags(saved.flags | (isMyself ? NodeFlag.myself : 0)),
     saved.master === NONE ? '-' : nodeId(world, saved.master),
     '0 0',
@@ -38,8 +39,10 @@ function savedLine(world: World, { myself, nodes }: SavedConfig, saved: SavedNod
 }
 
 /** Servers with shard IDs write further fields after the hostname, even if the hostname is empty. */
-function auxFields({ hostname }: Address, { shardId }: SavedNode): string {
-  return shardId === '' ? '' : `${hostname === '' ? ',' : ''},tls-port=0,shard-id=${shardId}`;
+function auxFields(world: World, { hostname }: Address, { shardId, isMisread }: SavedNode): string {
+  if (shardId === '') return '';
+  const client = isMisread === true ? `,client-ipv4=${busSecretOf(world)}` : '';
+  return `${hostname === '' ? ',' : ''}${client},tls-port=0,shard-id=${shardId}`;
 }
 
 function rangesOf(world: World, set: number): string[] {

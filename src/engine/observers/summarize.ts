@@ -42,6 +42,7 @@ import { availabilityOf } from './availability/availabilityOf.ts';
 import { countUnreplicated } from '../ledger/countUnreplicated.ts';
 import { slotOwnership } from './slotOwnership.ts';
 import { supervisorView } from './supervisorView.ts';
+import { versionSummary } from './versionSummary.ts';
 import { withExternalWrite } from './externalWrites.ts';
 
 /**
@@ -88,6 +89,7 @@ export function summarize(
   const writes = countIfAny(world);
   const handovers = listManualFailovers(world, past);
   const supervisor = supervisorView(world);
+  const versions = versionSummary(world);
   const commandOf: CommandOf = (node) => cases.commandAt(node, world.nowUs);
   return {
     nowUs: world.nowUs,
@@ -117,6 +119,7 @@ export function summarize(
     openSlots: openSlots(world),
     ...atomicMigrations(world),
     ...(supervisor !== undefined && { supervisor }),
+    ...(versions !== undefined && { versions }),
   };
 }
 

@@ -41,7 +41,14 @@ function containerView(world: World, container: Container): ContainerView {
 }
 
 function rolloutView(rollout: Rollout): SupervisorView['rollouts'][number] {
-  const { awaitsSettled: _settled, downUs: _downUs, cause: _cause, steps, ...view } = rollout;
+  const {
+    awaitsSettled: _settled,
+    downUs: _downUs,
+    directives: _directives,
+    cause: _cause,
+    steps,
+    ...view
+  } = rollout;
   return { ...view, steps: steps.map(({ phase: _phase, ...step }) => step) };
 }
 

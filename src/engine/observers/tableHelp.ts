@@ -94,7 +94,7 @@ export function configRefusal(
   return near === null ? reason : `${reason}, did you mean ${near}?`;
 }
 
-const NO_SUCH_DIRECTIVE = 'there is no such directive';
+export const NO_SUCH_DIRECTIVE = 'there is no such directive';
 
 /** Why one server rejects a line of its configuration file, or null if it accepts the line. */
 export function lineRefusal(

@@ -6,10 +6,14 @@
 import type { AnswerCounts, SlotTransfer } from '../../protocol/SlotMigration.ts';
 import type { World } from '../kernel/World.ts';
 import type { Answer } from './Program.ts';
+import { serverOf } from '../kernel/Installation.ts';
+import type { ServerName } from '../../protocol/servers/serverNames.ts';
 
 export interface Operator {
   readonly console: number;
   readonly argv: readonly string[];
+  /** The release that the program comes from, which is that of the first node. */
+  readonly server: ServerName;
   /**
    * The results of the program's steps so far, such as server replies and user input. Copies of a
    * simulation share the list, and `count` is the number of entries that belong to this copy.
@@ -68,6 +72,7 @@ export function createOperator(world: World, console: number, argv: readonly str
   return {
     console,
     argv,
+    server: serverOf(world, 0),
     answers: { shared: [], count: 0 },
     lines: [],
     waitsFor: 'time',

@@ -81,14 +81,15 @@ export function stopOperator(
 function start(world: World, console: number, argv: readonly string[]): void {
   const operator = createOperator(world, console, argv);
   (world.clients.operators ??= []).push(operator);
-  const program = runProgram(world, argv);
+  const program = runProgram(world, operator);
   programs.set(operator, program);
   follow(world, operator, program, program.next());
 }
 
-function runProgram(world: World, [name, ...argv]: readonly string[]): Program<number> {
+function runProgram(world: World, operator: Operator): Program<number> {
+  const [name, ...argv] = operator.argv;
   const credentials = world.clients.logins.servers;
-  const { rules } = profileNamed(world.shared.setup.server);
+  const { rules } = profileNamed(operator.server);
   return (name === MOVE_SLOTS ? runMoveSlots : runRedisCli)(argv, credentials, rules);
 }
 
@@ -176,7 +177,7 @@ function remember({ answers }: Operator, answer: Answer): void {
 function programOf(world: World, operator: Operator): Program<number> {
   const known = programs.get(operator);
   if (known !== undefined) return known;
-  const program = runProgram(world, operator.argv);
+  const program = runProgram(world, operator);
   programs.set(operator, program);
   const { shared, count } = operator.answers;
   let replayed = 0;

@@ -36,6 +36,8 @@ export interface RdbContent {
    * creation time.
    */
   readonly madeBy: string | null;
+  /** Set if Valkey wrote the RDB in the older format that Redis replicas get. */
+  readonly isVersion11?: true;
   /** Keys whose values are empty collections, which files from old Redis versions can contain. */
   readonly emptyKeys?: readonly string[];
 }
@@ -55,7 +57,7 @@ export interface ForkedChild {
   readonly target: 'disk' | 'socket' | 'aof';
   readonly startedUs: number;
   readonly startedUnix: number;
-  readonly image: RdbImage;
+  image: RdbImage;
   readonly dirtyAtFork: number;
   /** Time that the child needs to serialise everything, in µs. */
   readonly workUs: number;

@@ -12,15 +12,23 @@ import type { RdbContent } from './PersistenceState.ts';
 export function fileProvenance({ cached, tail }: Inode): Provenance {
   const items = tail?.items as StreamEntries | undefined;
   for (let at = (items?.length ?? 0) - 1; at >= 0; at--) {
-    const position = items?.at(at)?.stamp ?? 0;
-    if (position !== 0) return { position, localPositions: [] };
+    const command = items?.at(at);
+    if (command?.stamp) return provenanceAt(command);
   }
   if (isRaw(cached.shared)) return rawProvenance(cached.shared);
   return (cached.shared as Partial<RdbContent> | null)?.dataset?.provenance ?? NO_PROVENANCE;
 }
 
 export function rawProvenance({ stamps }: RawFile): Provenance {
-  return { position: stamps?.at(-1)?.stamp ?? 0, localPositions: [] };
+  return provenanceAt(stamps?.at(-1) ?? {});
+}
+
+function provenanceAt({ stamp = 0, skipped }: Partial<StampAt>): Provenance {
+  return { position: stamp, localPositions: [], ...(skipped && { skipped }) };
+}
+
+function stampAt(end: number, { position, skipped }: Provenance): StampAt {
+  return { end, stamp: position, ...(skipped && { skipped }) };
 }
 
 /**
@@ -38,11 +46,11 @@ function stampsIn(inode: Inode): readonly StampAt[] {
   const { bytes, shared } = inode.cached;
   const stamps: StampAt[] = isRaw(shared)
     ? [...(shared.stamps ?? [])]
-    : [{ end: bytes, stamp: fileProvenance({ ...inode, tail: null }).position }];
+    : [stampAt(bytes, fileProvenance({ ...inode, tail: null }))];
   let end = bytes;
   for (const command of (inode.tail?.items as StreamEntries | undefined) ?? []) {
     end += command.bytes;
-    if (command.stamp) stamps.push({ end, stamp: command.stamp });
+    if (command.stamp) stamps.push(stampAt(end, provenanceAt(command)));
   }
   return stamps;
 }

@@ -16,11 +16,14 @@ import { loadManifestFromDisk } from './aof/loadManifestFromDisk.ts';
 import { restartAofAfterSync, stopAppendOnly } from './aof/switching.ts';
 import { dropExpired, loadDataset } from './dataset.ts';
 import { scheduleNextLoadPart, haltTimers, leaveLoading, finishStartup } from './loadingTurns.ts';
-import { openRawRdb } from './rawRdb.ts';
+import { exitWithLog, openRawRdb } from './rawRdb.ts';
 import { persistenceWatcher, type Loading, type RdbImage } from './PersistenceState.ts';
 import { loadWorkUs } from './rdbImage.ts';
 import { logHeader, logLoaded } from './rdbLog.ts';
+import { formatOf, notLoadedLine, snapshotRefusal } from './snapshotVersions.ts';
+import { rulesOf } from '../server/profile.ts';
 import { logReady } from '../server/startLog.ts';
+import { readerOf } from '../server/snapshotReader.ts';
 
 /**
  * Loads the AOF or RDB file at startup, before the first cron. Source: server.c, loadDataFromDisk.
@@ -40,16 +43,18 @@ export function loadDataFromDisk(world: World, server: ServerState): void {
 }
 
 /**
- * The RDB file on disk. Returns null if there is none, or if it is corrupt and the server has
- * exited.
+ * The RDB file on disk. Returns null if there is none, or if the server cannot load it and
+ * has exited.
  */
 export function savedImage(world: World, server: ServerState): RdbImage | null {
   const { index, host } = world.processes[server.process] as Process;
   const file = readFile(world, host, pathOf(index, configText(server, 'dbfilename')));
   if (file === null || file.shared === null) return null;
-  return 'text' in (file.shared as object)
-    ? openRawRdb(world, server, file.shared as RawFile)
-    : (file as RdbImage);
+  if ('text' in (file.shared as object)) return openRawRdb(world, server, file.shared as RawFile);
+  const refusal = snapshotRefusal(readerOf(server), formatOf((file as RdbImage).shared));
+  if (refusal === null) return file as RdbImage;
+  exitWithLog(world, server, [refusal.line, notLoadedLine(rulesOf(server))]);
+  return null;
 }
 
 /** Starts a load and processes its first part immediately. */

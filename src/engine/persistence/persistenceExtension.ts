@@ -43,6 +43,7 @@ import {
   startScheduledSave,
 } from './save.ts';
 import { bgsaveCommand, lastsaveCommand, saveCommand } from './saveCommands.ts';
+import { choice } from '../server/configRows.ts';
 
 /** Whether the AOF has no buffered data and no pending work. */
 const isAofIdle = ({ aof }: ServerState): boolean => aof === null || !aof.hasWork;
@@ -119,6 +120,7 @@ const delay = (name: string): ConfigSpec => ({
 });
 
 const configs: readonly ConfigSpec[] = [
+  choice('rdb-version-check', 'strict', ['strict', 'relaxed'], { needs: 'rdbVersion80' }),
   {
     name: 'save',
     kind: 'text',

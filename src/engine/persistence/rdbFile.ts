@@ -10,7 +10,7 @@ import { rdbLength, rdbString } from '../keyspace/rdbString.ts';
 import { RdbWriter } from '../keyspace/RdbWriter.ts';
 import { rdbLibraries } from '../scripting/libraries.ts';
 import type { RdbContent } from './PersistenceState.ts';
-import { rdbVersionOf } from '../keyspace/rdbVersions.ts';
+import { formatOf } from './snapshotVersions.ts';
 
 const AUX = '\xfa';
 const RESIZE_DATABASE = '\xfb';
@@ -65,8 +65,8 @@ function* entryPieces(
 
 function rdbHeader(content: RdbContent): string {
   const { createdUnix, usedMemory, replication, isAofBase } = content;
-  const { options, serverVersion } = content.dataset.shared;
-  const { signature, versionField } = rdbVersionOf(options.rules);
+  const { serverVersion } = content.dataset.shared;
+  const { signature, versionField } = formatOf(content).version;
   const fields: [string, string | number][] = [
     [versionField, serverVersion],
     ['redis-bits', 64],

@@ -21,8 +21,10 @@ import type { ServerState } from '../server/ServerState.ts';
 import { datasetOf, duplicatedKey } from './dataset.ts';
 import type { RdbContent, RdbImage, ReplicationAux } from './PersistenceState.ts';
 import { rulesOf } from '../server/profile.ts';
-import { rdbVersionOf, newerUnsimulatedType } from '../keyspace/rdbVersions.ts';
+import { foreignTypeLine, isForeignVersion, notLoadedLine, versionIn } from './snapshotVersions.ts';
+import { isForeignType, newerUnsimulatedType } from '../keyspace/rdbVersions.ts';
 import type { Rules } from '../../protocol/servers/profiles.ts';
+import { readerOf } from '../server/snapshotReader.ts';
 
 /** From this version on, the file ends with an 8-byte checksum. */
 const CHECKED_VERSION = 5;
@@ -86,34 +88,16 @@ export function readRdbFile(server: ServerState, text: string): Result<RdbImage,
   const reader = new RdbReader(text);
   const header = reader.take(HEADER_BYTES);
   if (header === null) return fail(short(server, 0));
-  const version = versionIn(header, server);
-  if (typeof version === 'string') return invalid(version);
+  const version = versionIn(header, readerOf(server));
+  if (typeof version === 'string') return fail([version, notLoadedLine(rulesOf(server))]);
   const reading = beginReading(server, reader);
-  const refusal = readAll(reading);
+  const refusal = readAll(reading, version);
   if (refusal !== null) return fail(refusal);
   const broken = refuseLibraries(server, reading.libraries);
   if (broken !== null) return fail([`Failed loading library, ${broken}`, ...short(server, 0)]);
   const checked = version < CHECKED_VERSION ? ok(true) : check(server, text, reader);
   if (!checked.ok) return checked;
   return ok({ bytes: reader.position, shared: contentOf(reading, checked.value) });
-}
-
-/** The format version in a file's signature, or the reason why the server cannot read the file. */
-function versionIn(header: string, server: ServerState): number | string {
-  const own = rdbVersionOf(rulesOf(server));
-  if (header === own.signature) return own.number;
-  const word = ['REDIS', own.signature.replace(/\d+/, '')].find((one) => header.startsWith(one));
-  if (word === undefined) return 'Wrong signature trying to load DB from file';
-  const version = Number.parseInt(header.slice(word.length), 10) || 0;
-  const isKnown = word === 'REDIS' && version >= 1 && version <= own.redisVersionMax;
-  return isKnown ? version : `Can't handle RDB format version ${version}`;
-}
-
-/** The fatal error of a server whose dump file is not in RDB format. */
-export const NO_RDB = 'Fatal error loading the DB: Invalid argument. Exiting.';
-
-function invalid(reason: string): Result<never, string[]> {
-  return fail([reason, NO_RDB]);
 }
 
 function short(server: ServerState, position: number): string[] {
@@ -140,7 +124,7 @@ function beginReading(server: ServerState, reader: RdbReader): Reading {
 }
 
 /** Reads everything up to the end marker. Returns the error lines if that fails. */
-function readAll(reading: Reading): string[] | null {
+function readAll(reading: Reading, version: number): string[] | null {
   const { reader, server } = reading;
   const { rules } = reading.limits;
   const firstOpcode = hasNewerFormat(rules) ? Opcode.slotInfo : LIBRARY_OPCODE;
@@ -148,6 +132,8 @@ function readAll(reading: Reading): string[] | null {
     const type = reader.byte();
     if (type === Opcode.end) return null;
     if (type === null) return short(server, reader.position);
+    if (type < firstOpcode && isForeignType(type) && isForeignVersion(version, rules))
+      return [foreignTypeLine(type, version), notLoadedLine(rules)];
     const absent = absentContent(type, rules);
     if (absent !== undefined) return [`The RDB file holds ${absent}, which is not simulated.`];
     const isRead = type >= firstOpcode ? readMark(reading, type) : readKey(reading, type);

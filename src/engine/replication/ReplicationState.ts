@@ -209,6 +209,10 @@ export interface ReplicationState {
    * node's data since. Used only by the simulation's consistency checks.
    */
   lacksKeys: boolean;
+  /** Whether the master has answered the last PSYNC with a full sync that has not succeeded. */
+  needsFullSync: boolean;
+  /** What became of the old data, if the replica has rejected a snapshot since it last loaded one. */
+  rejection: 'emptied' | 'kept' | null;
   /**
    * Set by cluster mode: the server starts as a replica although no master has been configured yet.
    */
@@ -280,6 +284,8 @@ export function createReplication(world: World, server: ServerState): void {
     newlineUnix: 0,
     syncedWith: -1,
     lacksKeys: false,
+    needsFullSync: false,
+    rejection: null,
     bootsAsReplica: false,
     shutdown: null,
     sigtermCause: null,

@@ -15,6 +15,7 @@ import { machineProfile } from '../server/MachineProfile.ts';
 import { serverNowUs, type ServerState } from '../server/ServerState.ts';
 import { appendToStream } from './feed.ts';
 import type { LinkPayload } from './wire.ts';
+import { panicIfConfigured } from '../server/propagationError.ts';
 
 /** Reads once from the master's socket and executes the commands. */
 export function readStream(world: World, server: ServerState): void {
@@ -53,7 +54,9 @@ export function executeQueue(world: World, server: ServerState, master: Client):
   let done = 0;
   while (done < queue.length && master.blocked === null && replication.master === master) {
     const command = queue[done++] as Command;
+    const errors = server.stats.unexpectedErrorReplies;
     runCommand(world, server, master, command);
+    if (server.stats.unexpectedErrorReplies > errors) panicIfConfigured(world, server, master);
     if (world.servers[server.process] !== server) return;
     // A client pause has postponed the command. It is queued again when the pause ends.
     if (master.blocked !== null) break;

@@ -27,6 +27,7 @@ import {
   checkChildrenDone,
 } from '../persistence/child.ts';
 import type { ForkedChild, RdbImage } from '../persistence/PersistenceState.ts';
+import { firstForeignKey, formatOf } from '../persistence/snapshotVersions.ts';
 import { nextSeqOf } from './backlog.ts';
 import { startMainChannel } from './rdbChannel.ts';
 import { replicaPutOnline, replicaName, sendLine } from './replicas.ts';
@@ -34,6 +35,7 @@ import { replicaOf, isRdbChannel, type ReplicaOfUs } from './ReplicaOfUs.ts';
 import type { Pipe } from './ReplicationState.ts';
 import { routineLevel } from './routineLevel.ts';
 import { noteFileForReplicas } from './syncFiles.ts';
+import { getsVersion11 } from './syncVersions.ts';
 import {
   EOF_HEADER_BYTES,
   EOF_MARK_BYTES,
@@ -81,21 +83,23 @@ function waitingWith(server: ServerState, first: Client): Client[] {
   return replicasIn(server, 'waitBgsaveStart').filter(
     (client) =>
       replicaOf(client).wants === replicaOf(first).wants &&
-      isRdbChannel(client) === isRdbChannel(first),
+      isRdbChannel(client) === isRdbChannel(first) &&
+      getsVersion11(server, replicaOf(client)) === getsVersion11(server, replicaOf(first)),
   );
 }
 
 /**
  * Forks a child that writes an RDB for the waiting replicas that want the same content as `first`
  * (everything, only functions, or nothing). The transfer can be diskless only if all of them
- * support the EOF marker. A partial RDB is always sent diskless, because it must not replace the
- * RDB file on disk. Source: replication.c, startBgsaveForReplication.
+ * support the EOF marker. A partial RDB or one in an older format is always sent diskless, because
+ * it must not replace the RDB file on disk. Source: replication.c, startBgsaveForReplication.
  */
 export function startBgsaveForReplication(world: World, server: ServerState, first: Client): void {
   const waiting = waitingWith(server, first);
   const isPart = replicaOf(first).wants !== 'everything';
+  const isVersion11 = getsVersion11(server, replicaOf(first));
   const isSocket =
-    (configBool(server, 'repl-diskless-sync') || isPart || isRdbChannel(first)) &&
+    (configBool(server, 'repl-diskless-sync') || isPart || isVersion11 || isRdbChannel(first)) &&
     waiting.every((client) => replicaOf(client).hasEof);
   const target = isSocket ? 'replicas sockets' : 'disk';
   log(world, server, 'notice', `Starting BGSAVE for SYNC with target: ${target}`);
@@ -111,7 +115,23 @@ export function startBgsaveForReplication(world: World, server: ServerState, fir
     replicaOf(client).cause = saved;
     setupReplicaForFullResync(world, server, client, server.replication.masterReplOffset);
   }
-  if (isSocket) openPipe(world, server, child);
+  if (isVersion11) streamVersion11(world, server, child);
+  else if (isSocket) openPipe(world, server, child);
+}
+
+/** The child fails if the older format has no type for one of the values. */
+function streamVersion11(world: World, server: ServerState, child: ForkedChild): void {
+  child.image = { ...child.image, shared: { ...child.image.shared, isVersion11: true } };
+  const found = firstForeignKey(formatOf(child.image.shared));
+  if (found === null) return openPipe(world, server, child);
+  log(
+    world,
+    server,
+    'warning',
+    `Can't store key '${found.key}' (db ${found.db}) in RDB version 11`,
+  );
+  child.outcome = 'error';
+  endChildAt(world, server, serverNowUs(server) + sampleExitUs(world, server));
 }
 
 /**

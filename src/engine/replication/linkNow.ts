@@ -19,6 +19,7 @@ import { tablesOf } from '../server/tables.ts';
 import { ownLinks } from '../server/ownLinks.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { masterProcess } from './masterProcess.ts';
+import { snapshotProblem } from './syncVersions.ts';
 
 /** A process that does not return to its event loop for this many µs counts as busy. */
 const BUSY_US = 100_000;
@@ -58,6 +59,7 @@ const NO_MASTER = {
   isMisconfigured: false,
   isOrphan: false,
   isSourceFull: false,
+  snapshot: null,
   hasOverflowed: false,
 } as const;
 
@@ -76,6 +78,7 @@ function sourceNow(
     isMisconfigured: isMisconfigured(master),
     isOrphan: masterHost !== null && link !== 'connected',
     isSourceFull: !configBool(master, 'repl-diskless-sync') && isDiskFull(world, master),
+    snapshot: snapshotProblem(server, master),
     hasOverflowed: master.unixtime - overflowUnix <= OVERFLOW_SECONDS,
   };
 }

@@ -251,18 +251,18 @@ function loseLink(world: World, server: ServerState, reason: string): void {
   const facts = { master: masterProcess(world, server), reason };
   if (replication.link === 'connected') return loseMaster(world, server, reason);
   replication.cause = emit(world, server.process, 'repl.lost', facts, replication.cause);
+  // An orderly close sets no errno, so Redis prints "Success".
+  const problem = reason === LINK_ENDED ? 'Success' : reason;
   if (replication.link === 'transfer') {
-    log(
-      world,
-      server,
-      'warning',
-      `I/O error trying to sync with ${wordsOf(server).MASTER}: ${reason}`,
-    );
+    const { MASTER } = wordsOf(server);
+    const text =
+      replication.transfer?.size === -1
+        ? `I/O error reading bulk count from ${MASTER}: ${problem}`
+        : `I/O error trying to sync with ${MASTER}: ${reason}`;
+    log(world, server, 'warning', text);
     cancelReplicationHandshake(world, server, true);
     return;
   }
-  // An orderly close sets no errno, so Redis prints "Success".
-  const problem = reason === LINK_ENDED ? 'Success' : reason;
   log(world, server, 'warning', `Failed to read response from the server: ${problem}`);
   const isPsync = replication.link === 'receivePsync';
   log(world, server, 'warning', `${wordsOf(server).Master} ${isPsync ? NO_PSYNC_REPLY : NO_REPLY}`);

@@ -65,6 +65,7 @@ function textOf(reply: Reply): string {
 function onFullResync(world: World, server: ServerState, line: string): void {
   const { replication } = server;
   const [, id = '', offset = ''] = line.split(' ');
+  replication.needsFullSync = true;
   replication.initialId = id;
   replication.initialOffset = Number(offset);
   log(world, server, 'notice', `Full resync from ${wordsOf(server).master}: ${id}:${offset}`);
@@ -111,6 +112,7 @@ function onContinue(world: World, server: ServerState, newId: string): void {
     disconnectReplicas(world, server);
   }
   replication.cachedMaster = null;
+  replication.needsFullSync = false;
   createMasterClient(world, server, id, cached.offset, cached.db);
   ensureBacklog(server);
   logSync(world, server, `${wordsOf(server).Master} accepted a Partial Resynchronization.`);

@@ -80,6 +80,7 @@ import {
   waitaofCommand,
 } from './wait.ts';
 import { noteLastMaster } from './lastMaster.ts';
+import { choice } from '../server/configRows.ts';
 
 const bool = (name: string, initial: 'yes' | 'no', alias?: string): ConfigSpec => ({
   name,
@@ -122,6 +123,7 @@ function checkReplicaof(value: string): Result<string> {
 }
 
 const configs: readonly ConfigSpec[] = [
+  choice('propagation-error-behavior', 'ignore', ['ignore', 'panic', 'panic-on-replicas']),
   {
     name: 'replicaof',
     kind: 'text',

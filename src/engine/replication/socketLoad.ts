@@ -15,14 +15,17 @@ import { killRdbChild } from '../persistence/child.ts';
 import { clearDataset } from '../persistence/dataset.ts';
 import { endLoading, startLoading, stopLoading } from '../persistence/loading.ts';
 import type { Loading, RdbImage } from '../persistence/PersistenceState.ts';
+import { formatOf, snapshotRefusal } from '../persistence/snapshotVersions.ts';
 import { configNumber } from '../server/config.ts';
 import { SocketRole } from '../server/Extension.ts';
 import { machineProfile } from '../server/MachineProfile.ts';
 import { wordsOf } from '../server/profile.ts';
 import { log, serverNowUs, type ServerState } from '../server/ServerState.ts';
+import { readerOf } from '../server/snapshotReader.ts';
 import { awaitSocket, registerContinuation } from '../server/systemCall.ts';
 import { logSync } from './logSync.ts';
 import { cancelReplicationHandshake, headBytes } from './masterAttempt.ts';
+import { rejectSnapshot } from './rejectSnapshot.ts';
 import type { Transfer } from './ReplicationState.ts';
 import { attachToNewMaster, sendNewlineToMaster, takePart } from './transfer.ts';
 
@@ -37,6 +40,7 @@ export function loadFromSocket(
 ): void {
   const { replication, persistence } = server;
   const { socket } = replication;
+  if (persistence.loading === null && isRejected(world, server, transfer)) return;
   const loading = persistence.loading ?? begin(world, server, transfer);
   const most = configNumber(server, 'loading-process-events-interval-bytes');
   while (transfer.image === null && hasUnread(world.net, socket)) {
@@ -54,6 +58,16 @@ export function loadFromSocket(
   if (isOver || !isOpen(world.net, socket)) return fail(world, server, 'Success');
   transfer.parsedUs = serverNowUs(server);
   awaitSocket(world, server, socket, configNumber(server, 'repl-timeout') * 1_000_000);
+}
+
+/** Ends the sync if the server cannot load this version. */
+function isRejected(world: World, server: ServerState, { source, target }: Transfer): boolean {
+  const refusal = snapshotRefusal(readerOf(server), formatOf((source as RdbImage).shared));
+  if (refusal === null) return false;
+  killRdbChild(world, server);
+  if (target === 'memory') attachToNewMaster(world, server);
+  rejectSnapshot(world, server, refusal);
+  return true;
 }
 
 /**

@@ -17,6 +17,8 @@ import { addedSaveUs, killRdbChild, storeImage } from '../persistence/child.ts';
 import { clearDataset, keyCount } from '../persistence/dataset.ts';
 import { beginLoading } from '../persistence/loading.ts';
 import type { RdbImage } from '../persistence/PersistenceState.ts';
+import { formatOf, snapshotRefusal } from '../persistence/snapshotVersions.ts';
+import { readerOf } from '../server/snapshotReader.ts';
 import { sendAck } from './acks.ts';
 import { createMasterClient, discardCachedMaster } from './cachedMaster.ts';
 import { clusterViewOf } from './clusterView.ts';
@@ -25,6 +27,7 @@ import { isDiskFull } from './linkNow.ts';
 import { logSync } from './logSync.ts';
 import { applyBuffer, returnToMainChannel } from './mainChannel.ts';
 import { cancelReplicationHandshake, headBytes } from './masterAttempt.ts';
+import { rejectSnapshot } from './rejectSnapshot.ts';
 import { disconnectReplicas } from './replicas.ts';
 import type { Transfer } from './ReplicationState.ts';
 import { removeFileOfMaster } from './syncFiles.ts';
@@ -154,10 +157,13 @@ export function attachToNewMaster(world: World, server: ServerState): void {
  */
 function finishTransfer(world: World, server: ServerState, image: RdbImage): void {
   attachToNewMaster(world, server);
-  logSync(world, server, 'Flushing old data');
-  if (keyCount(server) > 0) sendNewlineToMaster(world, server);
-  clearDataset(server);
-  logSync(world, server, 'Loading DB in memory');
+  const refusal = snapshotRefusal(readerOf(server), formatOf(image.shared));
+  if (refusal === null) {
+    logSync(world, server, 'Flushing old data');
+    if (keyCount(server) > 0) sendNewlineToMaster(world, server);
+    clearDataset(server);
+    logSync(world, server, 'Loading DB in memory');
+  }
   const { child } = server.persistence;
   if (child !== null && child.target !== 'aof') {
     const text =
@@ -168,6 +174,7 @@ function finishTransfer(world: World, server: ServerState, image: RdbImage): voi
   }
   server.cpuUs += machineProfile(server.machine).fsyncUs * 2 + addedSaveUs(world, server);
   storeImage(world, server, image);
+  if (refusal !== null) return rejectSnapshot(world, server, refusal);
   if (server.replication.transfer !== null)
     server.replication.transfer.parsedUs = serverNowUs(server);
   beginLoading(world, server, image);
@@ -212,6 +219,8 @@ export function onSynced(world: World, server: ServerState, image: RdbImage): vo
   if (target !== 'disk') server.dirty++;
   if (target === 'disk') removeFileOfMaster(world, server);
   replication.transfer = null;
+  replication.needsFullSync = false;
+  replication.rejection = null;
   const { initialId, initialOffset } = replication;
   const db = image.shared.replication?.streamDb ?? 0;
   clusterViewOf(server)?.restoreSlotStates(

@@ -1,5 +1,6 @@
 /** The representation of a command on the wire, and command flags. */
 import { must } from '../../base/assert.ts';
+import type { Skip } from './provenance.ts';
 
 /**
  * An immutable command: its arguments (binary strings) and its exact size in RESP. Read `argv` only
@@ -20,6 +21,8 @@ export interface Command {
    * see `provenance.ts`.
    */
   readonly stamp?: number;
+  /** In an AOF, the writes before `stamp` that the file lacks. */
+  readonly skipped?: Skip;
   /**
    * Returns a copy of this command with `stamp` set. It is an optional optimization: without it,
    * `withStamp` builds a generic copy.

@@ -1,4 +1,5 @@
 import type { World } from '../kernel/World.ts';
+import type { Command } from './Command.ts';
 import type { Call, CommandSpec } from './CommandSpec.ts';
 import type { ServerState } from './ServerState.ts';
 
@@ -9,6 +10,15 @@ export interface DataListener {
    * effects are propagated.
    */
   readonly onChange: (call: Call, spec: CommandSpec) => void;
+  /** Called when a command from the master or from the AOF has failed. */
+  readonly onSkipped: (call: Call) => void;
+  /** Called when such a command has run on a dataset that lacks a skipped write, or may come to. */
+  readonly onAppliedAfterSkip: (
+    world: World,
+    server: ServerState,
+    db: number,
+    command: Command,
+  ) => void;
   /**
    * Called when MIGRATE sends a key.
    *
@@ -55,6 +65,8 @@ export interface Imported {
 
 export const NO_DATA_LISTENER: DataListener = {
   onChange: () => undefined,
+  onSkipped: () => undefined,
+  onAppliedAfterSkip: () => undefined,
   onKeySent: () => 0,
   onKeyRemoved: () => undefined,
   onSlotReleased: () => undefined,

@@ -189,7 +189,7 @@ export function serverNowUs(server: ServerState): number {
   return server.loopStartUs + Math.ceil(server.cpuUs);
 }
 
-const LOG_LINES = 400;
+export const LOG_LINES = 400;
 
 /** The log levels, from least to most severe. `loglevel` sets the lowest level that is logged. */
 const LEVELS = ['debug', 'verbose', 'notice', 'warning'] as const;

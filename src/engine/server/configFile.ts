@@ -5,32 +5,59 @@
  * Source: redis 7.0.15, config.c, rewriteConfig, rewriteConfigOverwriteFile (write, fsync, rename,
  * fsync of the directory).
  */
+import { isSentinel } from '../../protocol/deployment.ts';
+import type { Directives } from '../../protocol/Directives.ts';
+import type { ServerName } from '../../protocol/servers/serverNames.ts';
 import { diskOf, pathOf, readFile, syncDirectory, syncFile, writeFile } from '../disk/Disk.ts';
+import { serverOf } from '../kernel/Installation.ts';
 import type { Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
 import { findConfig } from './config.ts';
 import { kitOf } from './kit.ts';
-import { tablesOf } from './tables.ts';
+import { profileOf } from './profile.ts';
+import { tablesNamed, tablesOf } from './tables.ts';
 import { log, type ServerState } from './ServerState.ts';
 
 export const CONFIG_FILE = 'redis.conf';
 
-/** The directives from the last rewrite, or none if the file was never rewritten. */
-export function savedConfig(world: World, process: Process): Readonly<Record<string, string>> {
-  const file = readFile(world, process.host, pathOf(process.index, CONFIG_FILE));
-  return (file?.shared ?? {}) as Readonly<Record<string, string>>;
+interface RewrittenFile {
+  /** Every directive of the server, including those that have their default values. */
+  readonly directives: Directives;
+  readonly writtenBy: ServerName;
 }
 
-/** Changes directives in the rewritten file, if there is one, as a start-up script does. */
+function rewrittenFile(world: World, { host, index }: Process): RewrittenFile | null {
+  return (readFile(world, host, pathOf(index, CONFIG_FILE))?.shared ??
+    null) as RewrittenFile | null;
+}
+
+/**
+ * The directives from the last rewrite, or none if the file was never rewritten. A real file omits
+ * the defaults of the server that wrote it, which matters when another server reads it.
+ *
+ * @param first the initial configuration, whose lines a rewrite always keeps
+ */
+function savedConfig(world: World, process: Process, first: Directives): Directives {
+  const file = rewrittenFile(world, process);
+  if (file === null || file.writtenBy === serverOf(world, process.index))
+    return file?.directives ?? {};
+  const { configs } = tablesNamed(file.writtenBy);
+  const isWritten = ([name, value]: readonly [string, string]): boolean =>
+    name in first || findConfig(configs, name)?.initial !== value;
+  return Object.fromEntries(Object.entries(file.directives).filter(isWritten));
+}
+
+/** Changes directives in the rewritten file, if there is one, as a script or an operator does. */
 export function amendSavedConfig(
   world: World,
   process: Process,
-  changes: Readonly<Record<string, string>>,
+  amend: (directives: Directives) => Directives,
 ): void {
   const path = pathOf(process.index, CONFIG_FILE);
   const file = readFile(world, process.host, path);
   if (file === null) return;
-  const shared = { ...savedConfig(world, process), ...changes };
+  const { directives, writtenBy } = file.shared as RewrittenFile;
+  const shared: RewrittenFile = { directives: amend(directives), writtenBy };
   writeFile(world, process.host, path, { bytes: file.bytes, shared });
   syncFile(world, process.host, path);
 }
@@ -40,9 +67,10 @@ export function saveConfig(world: World, server: ServerState): boolean {
   const { host } = world.processes[server.process] as Process;
   const path = pathOf(server.process, CONFIG_FILE);
   for (const extension of kitOf(server).extensions) extension.beforeConfigSaved?.(server);
-  const shared = { ...Object.fromEntries(server.config), ...server.fileLines };
+  const directives = { ...Object.fromEntries(server.config), ...server.fileLines };
   // Omit `replicaof` in Cluster mode, where the replication topology is stored in nodes.conf.
-  if (server.config.get('cluster-enabled') === 'yes') delete shared['replicaof'];
+  if (server.config.get('cluster-enabled') === 'yes') delete directives['replicaof'];
+  const shared: RewrittenFile = { directives, writtenBy: profileOf(server).name };
   if (!writeFile(world, host, path, { bytes: fileBytes(server), shared })) {
     const text = 'Failed after writing (0) bytes to tmp config file (No space left on device)';
     log(world, server, 'warning', text);
@@ -66,4 +94,18 @@ function fileBytes(server: ServerState): number {
   for (const [name, value] of Object.entries(server.fileLines))
     bytes += name.length + value.length + 2;
   return bytes;
+}
+
+/**
+ * Merges a process's initial directives with those of its rewritten configuration file. A rewritten
+ * file lists all ACL users, so initial `user` lines are dropped; otherwise a deleted user would
+ * come back. For the same reason, a Sentinel uses only its rewritten file, which holds its entire
+ * state.
+ */
+export function configOf(world: World, process: Process, first: Directives): Directives {
+  const saved = savedConfig(world, process, first);
+  if (Object.keys(saved).length === 0) return first;
+  if (isSentinel(process)) return saved;
+  const kept = Object.entries(first).filter(([name]) => !name.startsWith('user '));
+  return { ...Object.fromEntries(kept), ...saved };
 }

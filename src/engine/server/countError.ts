@@ -6,6 +6,7 @@
  */
 import { AOF_CLIENT_ID, NO_COMMAND, type Client } from './Client.ts';
 import { Errors } from './errors.ts';
+import { wordsOf } from './profile.ts';
 import type { ErrorReply } from './Reply.ts';
 import { logAt, serverNowUs, type ServerState } from './ServerState.ts';
 
@@ -35,7 +36,7 @@ export function countError(server: ServerState, client: Client, reply: ErrorRepl
 }
 
 function traceDisagreement(server: ServerState, client: Client, reply: ErrorReply): void {
-  const [from, to] = endsOf(client);
+  const [from, to] = endsOf(client, wordsOf(server).master);
   const { error } = reply;
   const isPlain = error.startsWith('ERR ') && !PREDEFINED_ERRORS.has(reply);
   const shown = isPlain ? error.slice('ERR '.length) : `-${error}`;
@@ -47,9 +48,9 @@ function traceDisagreement(server: ServerState, client: Client, reply: ErrorRepl
   logAt(server, serverNowUs(server), 'warning', text);
 }
 
-function endsOf({ id, kind }: Client): readonly [from: string, to: string] {
-  if (kind !== 'master') return ['master', 'replica'];
-  return id === AOF_CLIENT_ID ? ['server', 'AOF-loading-client'] : ['replica', 'master'];
+function endsOf({ id, kind }: Client, master: string): readonly [from: string, to: string] {
+  if (kind !== 'master') return [master, 'replica'];
+  return id === AOF_CLIENT_ID ? ['server', 'AOF-loading-client'] : ['replica', master];
 }
 
 const SHOWN_MAX = 4096;

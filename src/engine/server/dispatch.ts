@@ -294,7 +294,8 @@ function recordChange(call: Call, spec: CommandSpec, hasChanged: boolean): void 
   recordEffects(call, hasChanged);
 }
 
-function noteError(call: Call, reply: ErrorReply): void {
+export function noteError(call: Call, reply: ErrorReply): void {
+  if (call.client.kind === 'master') kit.dataListener.onSkipped(call);
   countError(call.server, call.client, reply);
   noteRejected(call, reply.error);
 }

@@ -1,6 +1,10 @@
 /** Fatal exits of a server. It logs the reason, and the connections of its peers are reset. */
+import { noteChange } from '../kernel/changes.ts';
+import type { Process } from '../kernel/Process.ts';
+import { notifySupervisor } from '../kernel/SupervisorState.ts';
 import { emit } from '../kernel/trace.ts';
 import type { World } from '../kernel/World.ts';
+import { appendToLog } from './logFile.ts';
 import { exitServer } from './process.ts';
 import { log, type ServerState } from './ServerState.ts';
 
@@ -19,4 +23,15 @@ export function panic(world: World, server: ServerState, claim: string, place: s
   log(world, server, 'warning', '------------------------------------------------');
   log(world, server, 'warning', '!!! Software Failure. Press left mouse button to continue');
   exitFatally(world, server, `Guru Meditation: ${claim} #${place}`);
+}
+
+/** A process starts, prints these lines and exits before it has created a server. */
+export function failToStart(world: World, process: Process, lines: readonly string[]): void {
+  appendToLog(world, process, lines);
+  world.cause = emit(world, process.index, 'node.exited');
+  // One increment stands for the start, and one for the exit.
+  process.incarnation += 2;
+  process.hasExited = true;
+  noteChange(world, process.index);
+  notifySupervisor(world, process.index);
 }

@@ -3,7 +3,7 @@ import { WRITE_BACK_US } from '../disk/Disk.ts';
 import { clockErrorUs } from '../kernel/Host.ts';
 import type { Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
-import type { LogLine, ServerState } from './ServerState.ts';
+import { LOG_LINES, type LogLine, type ServerState } from './ServerState.ts';
 
 declare module '../kernel/World.ts' {
   interface World {
@@ -25,6 +25,18 @@ export function saveLogOnExit(world: World, server: ServerState, silent: boolean
   const keptUs = silent ? shownUs - WRITE_BACK_US : Infinity;
   const shared = server.log.filter(([atUs]) => atUs <= keptUs);
   (world.logFiles ??= [])[server.process] = { shared };
+}
+
+/** Adds warnings to the log of a process that is not running. */
+export function appendToLog(
+  world: World,
+  { index, host }: Process,
+  texts: readonly string[],
+): void {
+  const shownUs = world.nowUs + clockErrorUs(world, host);
+  const lines = texts.map((text): LogLine => [shownUs, 'warning', text]);
+  const shared = [...loggedBefore(world, index).slice(-LOG_LINES), ...lines];
+  (world.logFiles ??= [])[index] = { shared };
 }
 
 /** The log lines of a process that is not running. */

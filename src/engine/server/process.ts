@@ -16,7 +16,7 @@ import { profileNamed } from '../../protocol/servers/profiles.ts';
 import type { ServerName } from '../../protocol/servers/serverNames.ts';
 import { defaultConfig, findConfig, storeConfig, writableConfig } from './config.ts';
 import { hzOf } from './hz.ts';
-import { savedConfig } from './configFile.ts';
+import { configOf } from './configFile.ts';
 import { parseConfig } from './configValue.ts';
 import { kitOf } from './kit.ts';
 import { saveLogOnExit, loggedBefore } from './logFile.ts';
@@ -122,24 +122,11 @@ function createServer(world: World, process: Process, options: StartOptions): Se
     pauseKind: 'none',
     log: [...loggedBefore(world, process.index)],
   } as unknown as ServerState);
-  applyConfig(server, fileOf(kind, options.config, savedConfig(world, process)));
+  applyConfig(server, configOf(world, process, options.config));
   if (options.given !== undefined) applyConfig(server, options.given);
   server.renamed = readRenamed(server.fileLines, options.server);
   server.tickMs = Math.floor(1000 / hzOf(server));
   return server;
-}
-
-/**
- * Merges a process's initial directives with those of its rewritten configuration file. A rewritten
- * file lists all ACL users, so initial `user` lines are dropped; otherwise a deleted user would
- * come back. For the same reason, a Sentinel uses only its rewritten file, which holds its entire
- * state.
- */
-function fileOf(kind: NodeKind, first: Directives, saved: Directives): Directives {
-  if (Object.keys(saved).length === 0) return first;
-  if (isSentinel({ kind })) return saved;
-  const kept = Object.entries(first).filter(([name]) => !name.startsWith('user '));
-  return { ...Object.fromEntries(kept), ...saved };
 }
 
 function applyConfig(server: ServerState, config: Directives): void {

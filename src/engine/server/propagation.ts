@@ -10,7 +10,7 @@ import { afterFailure } from '../kernel/failure.ts';
 import type { World } from '../kernel/World.ts';
 import { asCommand, withStamp, type Command } from './Command.ts';
 import type { Call, CommandSpec } from './CommandSpec.ts';
-import { kitOf } from './kit.ts';
+import { kit, kitOf } from './kit.ts';
 import type { ServerState } from './ServerState.ts';
 import { rulesOf } from './profile.ts';
 
@@ -168,7 +168,15 @@ function feedAsIs(world: World, server: ServerState, db: number, command: Comman
 }
 
 function append(world: World, server: ServerState, db: number, command: Command): void {
-  if (server.keepsAof) file.append?.(world, server, db, command);
+  if (!server.keepsAof) return;
+  const skipped = command.stamp ? server.provenance.skipped?.shared : undefined;
+  const { bytes, stamp = 0 } = command;
+  file.append?.(
+    world,
+    server,
+    db,
+    skipped ? { argv: command.argv, bytes, stamp, skipped } : command,
+  );
 }
 
 function replicate(world: World, server: ServerState, db: number, command: Command): void {
@@ -238,15 +246,19 @@ export function recordEffects(call: Call, changed: boolean): void {
   unit.rewritten = null;
   unit.isForced = false;
   unit.isPrevented = false;
-  if (call.client.kind === 'master') takeStamp(call.server, call.command);
+  if (call.client.kind === 'master')
+    takeStamp(call.world, call.server, call.client.db, call.command);
   if (isPrevented || (!changed && !isForced)) return;
   if (call.client.kind === 'master' && !call.server.keepsAof) return;
   if (rewritten === null) unit.isAsSent = true;
   else for (const argv of rewritten) alsoPropagate(call.client.db, argv);
 }
 
-export function takeStamp(server: ServerState, { stamp = 0 }: Command): void {
-  if (stamp !== 0) server.provenance.position = stamp;
+export function takeStamp(world: World, server: ServerState, db: number, command: Command): void {
+  const { provenance } = server;
+  if (provenance.skipped !== null || provenance.failedKeys !== null || command.skipped)
+    kit.dataListener.onAppliedAfterSkip(world, server, db, command);
+  if (command.stamp) provenance.position = command.stamp;
 }
 
 /** The number of commands collected for propagation so far. */

@@ -19,6 +19,19 @@ export interface Provenance {
    * writes on a writable replica, and the deletion of keys in slots that it lost.
    */
   readonly localPositions: readonly number[];
+  /** The writes before `position` that the dataset lacks, because their commands failed. */
+  readonly skipped?: Skip;
+}
+
+/**
+ * The newest item of an immutable list of skipped writes, which many copies of the data share
+ * (`ledger/skippedWrites.ts`).
+ */
+export interface Skip {
+  /** The skipped entry of the write log, or 0 if a later write has replaced the key's whole value. */
+  readonly serial: number;
+  readonly key: number;
+  readonly earlier: Skip | undefined;
 }
 
 export const NO_PROVENANCE: Provenance = { position: 0, localPositions: [] };
@@ -26,6 +39,9 @@ export const NO_PROVENANCE: Provenance = { position: 0, localPositions: [] };
 export interface ServerProvenance {
   position: number;
   localPositions: readonly number[];
+  skipped: { readonly shared: Skip } | null;
+  /** The keys of the commands that have failed in the master's transaction that is running. */
+  failedKeys: readonly number[] | null;
   /**
    * The ID of the write history (a linear sequence of writes in the write log) to which this
    * server's next write is appended, or 0 if that write starts a new history.
@@ -42,11 +58,20 @@ interface HasProvenance {
 }
 
 export function createProvenance(): ServerProvenance {
-  return { position: 0, localPositions: [], history: 0, replacements: 0, scriptKeys: [] };
+  return {
+    position: 0,
+    localPositions: [],
+    skipped: null,
+    failedKeys: null,
+    history: 0,
+    replacements: 0,
+    scriptKeys: [],
+  };
 }
 
 export function provenanceOf({ provenance }: HasProvenance): Provenance {
-  return { position: provenance.position, localPositions: provenance.localPositions };
+  const { position, localPositions, skipped } = provenance;
+  return { position, localPositions, ...(skipped && { skipped: skipped.shared }) };
 }
 
 /**
@@ -55,6 +80,7 @@ export function provenanceOf({ provenance }: HasProvenance): Provenance {
 export function replaceProvenance({ provenance }: HasProvenance, source: Provenance): void {
   provenance.position = source.position;
   provenance.localPositions = source.localPositions;
+  provenance.skipped = source.skipped ? { shared: source.skipped } : null;
   provenance.history = 0;
   provenance.replacements++;
 }

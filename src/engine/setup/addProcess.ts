@@ -76,7 +76,12 @@ function validateAddition(world: World, { process, on }: ProcessAddInput): Reque
   if (shard > shards) return refusal('badShard', `the next shard is ${shards}`, { max: shards });
   for (const [directive, value] of Object.entries(config)) {
     const file = isSentinel(process) ? config : undefined;
-    const reason = configRefusal(directive, value, file, world.shared.setup.server);
+    const reason = configRefusal(
+      directive,
+      value,
+      file,
+      process.server ?? world.shared.setup.server,
+    );
     if (reason === null) continue;
     return refusal('badConfig', `${directive}: ${reason}`, { name: directive, reason });
   }

@@ -11,6 +11,7 @@ import { NO_ADDRESS } from '../cluster/addresses.ts';
 import { columnFor, NONE, NodeFlag, type Identity } from '../cluster/BusTable.ts';
 import type { SavedNode } from '../cluster/savedConfig.ts';
 import { EMPTY_SET, internSet } from '../cluster/slotSets.ts';
+import { serverOf } from '../kernel/Installation.ts';
 import type { World } from '../kernel/World.ts';
 
 /**
@@ -75,9 +76,9 @@ function joinShards(
   });
 }
 
-function firstShardId({ bus, shared }: World, column: number): string {
-  const { shardIds } = profileNamed(shared.setup.server).rules;
-  return shardIds ? (bus.identities[column] as Identity).shardId : '';
+function firstShardId(world: World, column: number): string {
+  const { process, shardId } = world.bus.identities[column] as Identity;
+  return profileNamed(serverOf(world, process)).rules.shardIds ? shardId : '';
 }
 
 /**

@@ -18,6 +18,11 @@ export function loseFiles(
   if (data) removeLog(world, process);
 }
 
+/** Deletes the snapshots and the AOFs, as an operator does before a rollback. */
+export function deleteDataFiles(world: World, { host, index }: Process): void {
+  wipeFiles(world, host, index, (path) => path !== pathOf(index, CONFIG_FILE));
+}
+
 /**
  * Deletes nodes.conf. Callers do this only just before the next start, because the observers read
  * the role and the slots of a node that is down from that file.

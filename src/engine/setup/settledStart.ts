@@ -8,6 +8,7 @@ import type { MemberSetup, RunSetup } from '../../protocol/RunSetup.ts';
 import { SMALL_NODES_MAX } from '../cluster/gossip.ts';
 import { settleBus } from '../cluster/settleBus.ts';
 import { EventKind } from '../kernel/EventKind.ts';
+import { serverOf } from '../kernel/Installation.ts';
 import type { Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
 import { settleReplica } from '../replication/settleReplica.ts';
@@ -69,10 +70,10 @@ export function startSettled(world: World): void {
 }
 
 function startLongAgo(world: World, process: Process, stream: number): ServerState {
-  const { machine, server: name } = world.shared.setup;
+  const { machine } = world.shared.setup;
   const server = startServer(world, process, {
     machine,
-    server: name,
+    server: serverOf(world, process.index),
     config: directivesOf(world, process),
   });
   const draw = (bound: number): number => nextBelow(world.random, stream, bound);

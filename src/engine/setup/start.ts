@@ -1,25 +1,31 @@
 /** Starts processes, at the beginning of the run and after faults. */
+import { serverOf } from '../kernel/Installation.ts';
 import type { Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
+import { failToStart } from '../server/fatalExit.ts';
 import { startServer } from '../server/process.ts';
-import { directivesOf } from './directives.ts';
+import { acceptedDirectivesOf, configurationRefusal } from './foreignConfig.ts';
 import { loseNodesConf } from './loseFiles.ts';
 import { applyDetectionTimeout, NODE_TIMEOUT } from './detectionTimeout.ts';
 
 /**
  * Starts the server with the configuration directives from the simulation's setup.
  *
- * @param given command-line directives, which apply to this start only
+ * @param once command-line directives, which apply to this start only
  */
 export function start(
   world: World,
   process: Process,
-  given: Readonly<Record<string, string>> = {},
+  once: Readonly<Record<string, string>> = {},
 ): void {
-  const { machine, server } = world.shared.setup;
+  const { machine } = world.shared.setup;
+  const server = serverOf(world, process.index);
   if (world.supervisor?.containers[process.index]?.hasLostFiles === true)
     loseNodesConf(world, process);
-  const config = directivesOf(world, process);
+  const refusal = configurationRefusal(world, process);
+  if (refusal !== null) return failToStart(world, process, refusal.lines);
+  const config = acceptedDirectivesOf(world, process);
+  const given = { ...world.installations?.get(process.index)?.directives, ...once };
   const started = startServer(world, process, { machine, server, config, given });
   const isRunning = world.servers[process.index] === started;
   if (isRunning && given[NODE_TIMEOUT] === undefined) applyDetectionTimeout(world, started);

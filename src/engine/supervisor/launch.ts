@@ -52,8 +52,10 @@ export function launch(
   const [replicaof] = Object.values(masters);
   if (replicaof !== undefined) container.chosenMasters = masters;
   if (replicaof !== undefined && !isSentinel(process))
-    amendSavedConfig(world, process, { replicaof });
-  const facts = { files: container.hasLostFiles ? 'lost' : 'kept', by: 'supervisor' };
+    amendSavedConfig(world, process, (lines) => ({ ...lines, replicaof }));
+  const server = container.restarts === 0 && world.installations?.get(container.node)?.server;
+  const files = container.hasLostFiles ? 'lost' : 'kept';
+  const facts = { files, by: 'supervisor', ...(server && { server }) };
   world.cause = emit(world, container.node, 'fault.restart', facts);
   supervisorOf(world).actedAtUs = world.nowUs;
   start(world, process);

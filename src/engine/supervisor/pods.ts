@@ -3,6 +3,7 @@ import { hasSlots, isSentinel } from '../../protocol/deployment.ts';
 import type { Volume } from '../../protocol/supervisor/Supervision.ts';
 import { repointEndpoints } from '../connections/endpoints.ts';
 import { hostOf } from '../kernel/Host.ts';
+import { install } from '../kernel/Installation.ts';
 import { openRollout, type Container } from '../kernel/SupervisorState.ts';
 import { emit } from '../kernel/trace.ts';
 import type { World } from '../kernel/World.ts';
@@ -41,6 +42,7 @@ export function replaceIfEnded(world: World, pod: number): void {
   if (step?.stoppedAtUs === -1) step.stoppedAtUs = world.nowUs;
   changeAddress(world, containers);
   for (const container of containers.filter(({ afterExit }) => afterExit === 'replace')) {
+    installUpgrade(world, container);
     dropFiles(world, container, (volume) => volume !== 'persistent');
     // The start-up script of a server runs in each new pod, whichever files the pod finds.
     container.needsRole ||= !isSentinel(processOf(world, container));
@@ -53,6 +55,14 @@ export function replaceIfEnded(world: World, pod: number): void {
     world.cause = emit(world, container.node, 'pod.removed', { files });
     scheduleStart(world, container, downUs < 0 ? container.options.podStartMs * 1_000 : downUs);
   }
+}
+
+/** As in a StatefulSet, any pod that is created during an upgrade gets the new server. */
+function installUpgrade(world: World, container: Container): void {
+  const { server, directives = {} } = openRollout(world) ?? {};
+  if (server === undefined) return;
+  const own = isSentinel(processOf(world, container)) ? {} : directives;
+  install(world, container.node, { server, directives: own, isRepaired: false });
 }
 
 /** Deletes the data files and the configuration file if `isLost` holds for their volumes. */

@@ -25,7 +25,10 @@ const ROLLOUTS_MAX = 20;
 /** A slot that is left in migration on purpose must not hold a rollout up. */
 const EVERY_SLOT = { has: (): boolean => true };
 
-export type RolloutPlan = Pick<Rollout, 'kind' | 'failsOver' | 'awaitsSettled' | 'downUs'>;
+export type RolloutPlan = Pick<
+  Rollout,
+  'kind' | 'failsOver' | 'awaitsSettled' | 'downUs' | 'server' | 'directives'
+>;
 
 /**
  * A drain joins a running drain. Otherwise the new rollout takes the place of the open one.

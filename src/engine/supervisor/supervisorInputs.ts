@@ -6,6 +6,7 @@ import type { Process } from '../kernel/Process.ts';
 import { openRollout, type Container, type Rollout } from '../kernel/SupervisorState.ts';
 import type { World } from '../kernel/World.ts';
 import { isNotShuttingDown } from '../replication/shutdown.ts';
+import { readStartArguments } from '../server/startArguments.ts';
 import { start } from '../setup/start.ts';
 import { ensureSupervisor } from './createSupervisor.ts';
 import { containerOf, enterPhase, processOf } from './phases.ts';
@@ -74,14 +75,24 @@ export function drain(world: World, { host }: Process, input: FaultInput<'host.d
   );
 }
 
+export function whyNotStartRollout(input: FaultInput<'rollout.start'>): string | null {
+  const { server, directives } = input;
+  if (directives === undefined) return null;
+  if (server === undefined) return 'only a rolling upgrade takes directives';
+  const read = readStartArguments(directives, server);
+  return read.ok ? null : read.error;
+}
+
 export function startRollout(world: World, input: FaultInput<'rollout.start'>): void {
-  const { failsOver, order, until, downUs = -1 } = input;
+  const { failsOver, order, until, server, downUs = -1 } = input;
+  const read = readStartArguments(input.directives ?? '', server);
+  const upgrade = server !== undefined && { server, directives: read.ok ? read.value : {} };
   const awaitsSettled = until === 'settled';
   const containers = currentContainers(world).filter(
     (one) => !awaitsSettled || processOf(world, one).state === 'running',
   );
   const pods = order === 'role' ? byRole(world, containers) : highestFirst(containers);
-  beginRollout(world, { kind: 'restart', failsOver, awaitsSettled, downUs }, pods);
+  beginRollout(world, { kind: 'restart', failsOver, awaitsSettled, downUs, ...upgrade }, pods);
 }
 
 function highestFirst(containers: readonly Container[]): readonly number[] {

@@ -22,6 +22,8 @@ export interface Phrase {
 }
 
 export const DURATION = `${NUMBER} ?${TIME_UNIT}`;
+/** A server as it is typed: `valkey-9.1`, `Redis 8.8`, or any word, which then gets a specific error. */
+export const SERVER = String.raw`(?:redis|valkey) v?\d\S*|\S+`;
 
 const NAME = String.raw`(?:site \d+|[^\s,]+)`;
 const GROUP = `${NAME}(?:(?:,? and |, ?)${NAME})*`;
@@ -37,6 +39,7 @@ const PATTERNS: Readonly<Record<string, string>> = {
   '{a}': `(?<a>${GROUP})`,
   '{b}': `(?<b>${GROUP})`,
   '{message}': '(?<message>[\\w-]{1,40})',
+  '{server}': `(?<server>${SERVER})`,
   '{ms} ms': `(?<ms>[+-]?${DURATION})`,
   '{ms}': `(?<ms>[+-]?${DURATION}|\\S+)`,
   '{percent} %': `(?<percent>${NUMBER} ?(?:%|percent))`,
@@ -67,7 +70,10 @@ export const PHRASES: readonly Phrase[] = [
   ...fromTable(({ control }) =>
     control
       ?.replaceAll(/ \[[^\]]*\]/g, '')
-      .replaceAll(/\b(?:port|a|b|ms|bytes)\b/g, (part) => `{${part === 'port' ? 'node' : part}}`),
+      .replaceAll(
+        /\b(?:port|a|b|ms|bytes|server)\b/g,
+        (part) => `{${part === 'port' ? 'node' : part}}`,
+      ),
   ),
 ];
 
@@ -103,7 +109,7 @@ const SYNONYMS: readonly (readonly [typed: RegExp, standard: string])[] = [
   [/ (?:all (?:the )?others|the (?:others|rest)|all nodes|everything)(?=,| |$)/gi, ' all'],
   [/ ,| &(?= )/g, ','],
   [/ (?:node|master|replica|sentinel)(?= (?:[a-z]\d*(?:\/\d+)?|\d+)(?:,| |$))/gi, ''],
-  [/, (?=without files$)/i, ' '],
+  [/, (?=without (?:files|data)$)/i, ' '],
   [/^drop (?=[\d.])/i, 'lose '],
   [/^cut (?:between (\S+) and (\S+)|(.+) <-> (.+))$/i, 'cut $1$3 from $2$4'],
   [/^cut (?:(.+) from (.+?),? one[ -]way|(.+) -> (.+))$/i, 'CUT-ONE-WAY $1$3 $2$4'],
@@ -122,8 +128,15 @@ const SYNONYMS: readonly (readonly [typed: RegExp, standard: string])[] = [
     /^(?:(?:do |start )?(?:a )?(?:rolling[ -]restart|rollout(?: restart)?)|滚动重启)(?= with(?:out)? |$)/i,
     'rolling restart',
   ],
-  [/^(rolling restart|drain .+) with (?:a )?failover(?: first)?$/i, '$1 with failover'],
-  [/^(rolling restart|drain .+) without (?:a )?failover(?: first)?$/i, '$1'],
+  [
+    /^(?:(?:do |start )?(?:a )?(?:rolling[ -])?(?:upgrade|downgrade|rollback) to |滚动升级到 ?)/i,
+    'rolling upgrade to ',
+  ],
+  [
+    /^(rolling restart|rolling upgrade .+|drain .+) with (?:a )?failover(?: first)?$/i,
+    '$1 with failover',
+  ],
+  [/^(rolling restart|rolling upgrade .+|drain .+) without (?:a )?failover(?: first)?$/i, '$1'],
   [/^(pause|resume) rollout$/i, '$1 the rollout'],
   [/^(?:delete (?:the )?pods? (?:of )?|删除 ?pod ?)(.+)$/i, 'delete pod $1'],
   [/^(site \d+) (off|on)$/i, 'power $2 $1'],
@@ -142,11 +155,13 @@ const EXAMPLES = [
   'shut down A',
   'restart A',
   'restart A without files',
+  'restart A as valkey-9.1',
   'stop A',
   'delete pod A',
   'drain A',
   'rolling restart',
   'rolling restart with failover',
+  'rolling upgrade to redis-8.8 with failover',
   'pause A',
   'pause A for 12 s',
   'resume A',

@@ -149,7 +149,9 @@ function restartSteps(
   directory: NodeDirectory,
 ): readonly FaultStep[] | null {
   const standard = withoutSynonyms(text);
-  const read = /^restart /i.test(standard) ? phraseInputs(standard, directory) : null;
+  const read = /^(?:restart|rolling upgrade|rollout to) /i.test(standard)
+    ? phraseInputs(standard, directory)
+    : null;
   if (read === null) return null;
   const directives = readRestartDirectives(typed);
   return [{ ...read, afterUs: 0, inputs: read.inputs.map((input) => ({ ...input, directives })) }];

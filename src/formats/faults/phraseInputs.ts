@@ -5,6 +5,7 @@
 import { FAULT_ROWS } from '../../protocol/faults/faults.table.ts';
 import type { WorldInput } from '../../protocol/WorldInput.ts';
 import { InputError } from '../InputError.ts';
+import { readExactServer } from '../settings/nearestServer.ts';
 import { readAmount } from './faultAmounts.ts';
 import { phraseFor, type Fields, type Phrase } from './faultPhrases.ts';
 import { isCollective, splitNames, type NodeDirectory } from './NodeDirectory.ts';
@@ -23,12 +24,13 @@ export function phraseInputs(typed: string, directory: NodeDirectory): PhraseInp
   const text = phraseFor(rest) === undefined ? withCommas(rest, directory) : rest;
   const phrase = phraseFor(text);
   if (phrase === undefined) return null;
-  const { node, a, b = '', message, ...numbers } = phrase.pattern.exec(text)?.groups ?? {};
+  const { node, a, b = '', message, server, ...numbers } = phrase.pattern.exec(text)?.groups ?? {};
   const nodes = node === undefined ? null : directory.group(node);
   const fields = {
     ...phrase.fixed,
     ...options,
     ...(message && { message: readMessageType(message) }),
+    ...(server && { server: readExactServer(server) }),
     ...readAmount(phrase.type, numbers),
   };
   const all =

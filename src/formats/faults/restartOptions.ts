@@ -1,32 +1,45 @@
 /**
- * The options of `restart A`: `without files`, `at another address`, `AT 7100`, and directives such
- * as `--appendonly yes`.
+ * The options of `restart A`: `as valkey-9.1`, `without files`, `without data`, `with repaired
+ * config`, `at another address`, `AT 7100`, and directives such as `--appendonly yes`.
  */
 import { quoteArgument, splitWords } from '../../base/splitWords.ts';
 import { FAULT_ROWS } from '../../protocol/faults/faults.table.ts';
 import { InputError, reading, shortened } from '../InputError.ts';
 import { redact } from '../redact.ts';
 import { currentName } from '../settings/directives.ts';
+import { readExactServer } from '../settings/nearestServer.ts';
 import { plainValue } from '../settings/plainValue.ts';
 import { asBytes } from '../typedText.ts';
 import { readAmount } from './faultAmounts.ts';
-import type { Fields } from './faultPhrases.ts';
+import { SERVER, type Fields } from './faultPhrases.ts';
 
 const OPTIONS = FAULT_ROWS['node.restart'].forms[0]?.options ?? {};
-const LAST_OPTION = / (?:(without[- ]files)|at another address|at(?: port)?(?: (\S+))?)$/i;
+/** Each option's pattern, and the fields that it sets given the text that the pattern captured. */
+const READERS: readonly (readonly [string, (value: string) => Fields | undefined])[] = [
+  ['without[- ]files', () => OPTIONS['WITHOUT-FILES']],
+  ['without[- ](?:its )?data(?: files)?', () => OPTIONS['WITHOUT-DATA']],
+  ['(?:with (?:a )?)?repaired(?: config(?:uration)?)?', () => OPTIONS['REPAIRED']],
+  ['at another address', () => OPTIONS['AT']],
+  [
+    'at(?: port)?(?: (\\S+))?',
+    (port) => ({ ...OPTIONS['AT'], ...readAmount('node.restart', { port }) }),
+  ],
+  [`as(?: (${SERVER}))?`, (server) => ({ server: readExactServer(server) })],
+];
 
 /**
  * @returns the text without its options, and the fields that they set. If an option is repeated,
  *   the last one wins.
  */
 export function takeRestartOptions(text: string): readonly [rest: string, fields: Fields] {
-  const found = /^restart \S+ /i.test(text) ? LAST_OPTION.exec(text) : null;
-  if (found === null) return [text, {}];
-  const [option, withoutFiles, port = ''] = found;
-  const [rest, earlier] = takeRestartOptions(text.slice(0, found.index));
-  if (withoutFiles !== undefined) return [rest, { ...earlier, ...OPTIONS['WITHOUT-FILES'] }];
-  const address = /address$/i.test(option) ? {} : readAmount('node.restart', { port });
-  return [rest, { ...earlier, ...OPTIONS['AT'], ...address }];
+  if (!/^restart \S+ /i.test(text)) return [text, {}];
+  for (const [pattern, read] of READERS) {
+    const found = new RegExp(` ${pattern}$`, 'i').exec(text);
+    if (found === null) continue;
+    const [rest, earlier] = takeRestartOptions(text.slice(0, found.index));
+    return [rest, { ...earlier, ...read(found[1] ?? '') }];
+  }
+  return [text, {}];
 }
 
 /**

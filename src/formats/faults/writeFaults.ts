@@ -54,10 +54,15 @@ function fillIn({ type, text }: Phrase, input: Fields, directory: NodeDirectory)
 }
 
 function restartOptions(input: WorldInput): string {
-  if (input.type !== 'node.restart') return '';
-  const { address, port, directives } = input;
-  const at = address === 'new' ? ` at ${port ?? 'another address'}` : '';
-  return directives === undefined ? at : `${at} ${directives}`;
+  const directives = 'directives' in input ? ` ${input.directives}` : '';
+  if (input.type !== 'node.restart') return directives;
+  const { server, config, address, port } = input;
+  return [
+    server === undefined ? '' : ` as ${server}`,
+    config === 'repaired' ? ' with repaired config' : '',
+    address === 'new' ? ` at ${port ?? 'another address'}` : '',
+    directives,
+  ].join('');
 }
 
 function readsBack(text: string, input: WorldInput, directory: NodeDirectory): boolean {

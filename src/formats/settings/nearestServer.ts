@@ -38,10 +38,24 @@ export function nearestServer(text: string): NearestServer | null {
 /** Like `nearestServer`, for a name that the user typed. @throws InputError */
 export function readServer(text: string): NearestServer {
   const found = nearestServer(text);
-  if (found !== null) return found;
+  if (found === null) throw notAServer(text);
+  return found;
+}
+
+/**
+ * Reads the server of an upgrade. The nearest profile will not do here, because it may have another
+ * RDB format than the version that was asked for. @throws InputError
+ */
+export function readExactServer(text: string): ServerName {
+  const found = nearestServer(text);
+  if (found === null || (found.insteadOf !== null && /\d/.test(text))) throw notAServer(text);
+  return found.name;
+}
+
+function notAServer(text: string): InputError {
   const [allowed, given] = [SERVER_NAMES.join(', '), shortened(text)];
   const message = `server must be one of ${allowed}, not '${given}'.`;
-  throw new InputError('notOneOf', message, { name: 'server', allowed, given });
+  return new InputError('notOneOf', message, { name: 'server', allowed, given });
 }
 
 /** An English notice if the profile is not the version that was asked for; otherwise null. */

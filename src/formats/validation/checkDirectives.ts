@@ -29,13 +29,13 @@ export interface SortedDirectives {
   readonly bad: readonly BadDirective[];
 }
 
-/** Returns a validator for the server that an unchecked setup names. */
+/** Returns a validator for the server that an unchecked setup names, unless a process names its own. */
 export function validatorFor(
   setup: Readonly<Record<string, unknown>>,
   refuseConfig: DirectiveValidator,
 ): DirectiveValidator {
   const server = SERVER_NAMES.find((name) => name === setup['server']);
-  return (name, value, file) => refuseConfig(name, value, file, server);
+  return (name, value, file, own) => refuseConfig(name, value, file, own ?? server);
 }
 
 /**

@@ -9,7 +9,8 @@ import type {
 } from '../../protocol/RunSetup.ts';
 import { isSentinel, holdsData, NODE_KINDS } from '../../protocol/deployment.ts';
 import type { DirectiveValidator } from '../../protocol/Directives.ts';
-import { checkDirectives } from './checkDirectives.ts';
+import { SERVER_NAMES } from '../../protocol/servers/serverNames.ts';
+import { checkDirectives, validatorFor } from './checkDirectives.ts';
 import type { Checker } from './Checker.ts';
 import { checkGuessed, checkSupervision } from './checkSupervision.ts';
 import { keepWithin } from './keepWithin.ts';
@@ -73,7 +74,7 @@ export function checkProcess(
   refuseConfig: DirectiveValidator,
 ): Omit<ProcessSetup, 'host' | 'files'> {
   const given = check.record(process, 'process');
-  const { config, pod, guessed } = given;
+  const { config, pod, guessed, server } = given;
   const kind = check.choice(given['kind'], 'kind', NODE_KINDS);
   const hasShard = holdsData({ kind });
   return {
@@ -81,7 +82,10 @@ export function checkProcess(
     name: check.text(given['name'], 'name', 16),
     shard: check.whole(given['shard'], 'shard', hasShard ? 0 : -1, hasShard ? shards : -1),
     port: check.whole(given['port'], 'port', 1, PORT_MAX),
-    ...(config === undefined ? {} : { config: checkDirectives(check, config, refuseConfig, kind) }),
+    ...(server !== undefined && { server: check.choice(server, 'server', SERVER_NAMES) }),
+    ...(config !== undefined && {
+      config: checkDirectives(check, config, validatorFor(given, refuseConfig), kind),
+    }),
     ...(pod !== undefined && { pod: check.whole(pod, 'pod', 0, NODES_MAX - 1) }),
     ...checkSupervision(check, given['supervision']),
     ...(guessed !== undefined && { guessed: checkGuessed(check, guessed) }),

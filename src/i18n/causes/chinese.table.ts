@@ -94,6 +94,17 @@ export const CHINESE_CAUSES: Words = {
     why: '它需要先把快照写入自己的磁盘，而磁盘已满',
     advice: { do: '为 {{node}} 腾出磁盘空间。', loses: null },
   },
+  snapshotUnwritable: {
+    why: '{{master}} 运行 Valkey，且有带 TTL 的哈希字段，无法写入发给 Redis 的快照',
+    advice: { do: '将 {{node}} 重启为 Valkey。', loses: null },
+  },
+  snapshotUnreadable: {
+    why: '它的服务器版本无法加载 {{master}} 的快照',
+    advice: {
+      do: '用 {{master}} 的服务器版本重启 {{node}}。在它完成同步之前不要提升它。',
+      loses: null,
+    },
+  },
   outputOverflow: {
     why: '它跟不上写入速度，{{master}} 因此断开了连接（client-output-buffer-limit）',
     advice: {

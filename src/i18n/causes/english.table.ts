@@ -95,6 +95,17 @@ export const ENGLISH_CAUSES = {
     why: 'it must write the snapshot to its own disk first, and that disk is full',
     advice: { do: 'Free up disk space on {{node}}.', loses: null },
   },
+  snapshotUnwritable: {
+    why: '{{master}} runs Valkey and has a hash field with a TTL, which it cannot write in a snapshot for Redis',
+    advice: { do: 'Restart {{node}} as Valkey.', loses: null },
+  },
+  snapshotUnreadable: {
+    why: 'its server version cannot load the snapshot of {{master}}',
+    advice: {
+      do: 'Restart {{node}} with the server version of {{master}}. Do not promote it before it has synced.',
+      loses: null,
+    },
+  },
   outputOverflow: {
     why: 'it cannot keep up with the writes, so {{master}} disconnected it (client-output-buffer-limit)',
     advice: {

@@ -17,7 +17,7 @@ export const CHINESE_FAULTS: FaultWords = {
     },
   },
   'node.restart': {
-    event: '{{node}} 重启{{files}}{{address}}{{directives}}',
+    event: '{{node}} 重启{{server}}{{files}}{{config}}{{address}}{{directives}}',
     mark: '重启 {{node}}',
     offers: {
       restart: { name: '重启', signal: '使用原有 nodes.conf 与数据文件重新启动进程' },
@@ -234,7 +234,7 @@ export const CHINESE_FAULTS: FaultWords = {
     offers: { drain: { name: '排空（drain）', signal: '逐个替换该节点所在机器上的 Pod' } },
   },
   'rollout.start': {
-    event: '滚动重启开始',
+    event: '滚动重启开始{{server}}{{directives}}',
     mark: '滚动重启',
     offers: {
       rollout: { name: '滚动重启', signal: '逐个重启节点，每个节点就绪后再重启下一个' },

@@ -4,6 +4,12 @@
  * all take their explanations from these rows.
  */
 
+/**
+ * `unreadable`: the replica cannot load the master's snapshot. `unwritable`: the master cannot write
+ * its data in the format that the replica reads.
+ */
+export type SnapshotProblem = 'unreadable' | 'unwritable';
+
 /** The current state of an out-of-sync replica and its master. */
 export interface ReplicaLinkState {
   /**
@@ -33,6 +39,8 @@ export interface ReplicaLinkState {
   readonly isSourceFull: boolean;
   /** The replica's own disk is full. */
   readonly isTargetFull: boolean;
+  /** Why no full sync between the two servers' versions can succeed, or null if one can. */
+  readonly snapshot: SnapshotProblem | null;
   /** The master recently disconnected the replica for exceeding client-output-buffer-limit. */
   readonly hasOverflowed: boolean;
 }

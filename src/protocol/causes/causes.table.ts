@@ -101,6 +101,16 @@ const CAUSES = {
     // Source: replication.c, readSyncBulkPayload: Write error or short write writing to the DB dump file
     holds: ({ isTargetFull }) => isTargetFull,
   },
+  snapshotUnwritable: {
+    stops: 'sync',
+    // Source: valkey 9.1, rdb.c, rdbSaveKeyValuePair: Can't store key in RDB version 11
+    holds: ({ snapshot }) => snapshot === 'unwritable',
+  },
+  snapshotUnreadable: {
+    stops: 'sync',
+    // Source: rdb.c, rdbLoadRioWithLoadingCtx: Can't handle RDB format version
+    holds: ({ snapshot }) => snapshot === 'unreadable',
+  },
   outputOverflow: {
     stops: 'sync',
     // Source: networking.c, closeClientOnOutputBufferLimitReached: overcoming of output buffer limits

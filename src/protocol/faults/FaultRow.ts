@@ -127,8 +127,8 @@ export interface FaultForm {
    * The fault's syntax as a control-port command, as the help lists it. This syntax and the
    * `lesson` syntax are both accepted everywhere.
    *
-   * `port` is the node, `a` and `b` are groups of nodes, `ms` is a duration (stored in µs), and
-   * `bytes` is a byte count. Words in capitals are literal, `[CAPITALS]` is optional, `[CAPITALS
+   * `port` is the node, `a` and `b` are groups of nodes, `ms` is a duration (stored in µs),
+   * `bytes` is a byte count, and `server` names a server. Words in capitals are literal, `[CAPITALS]` is optional, `[CAPITALS
    * port]` is optional with a number, and `--directive value ...` stands for any directives. Use
    * only ASCII, which every terminal can show.
    */
@@ -138,7 +138,7 @@ export interface FaultForm {
   /**
    * The fault's syntax as an English phrase. `{node}` is a list of target nodes, and `{a}` and
    * `{b}` are groups. `{ms}` and `{percent}` are the fault's amount, stored in µs or permille.
-   * `{message}` is a message type.
+   * `{message}` is a message type, and `{server}` a server.
    */
   readonly lesson?: string;
   readonly with?: Readonly<Record<string, number | string | boolean>>;

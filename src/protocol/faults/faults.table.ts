@@ -7,7 +7,7 @@ import { HOUR_US } from '../../base/timeUnits.ts';
 import { REPLICATION_DELAY_US_MAX } from '../limits.ts';
 import type { FaultRow, FieldValues } from './FaultRow.ts';
 import { MESSAGE_TYPES } from './messageTypes.ts';
-import { SUPERVISOR_FAULTS } from './supervisorFaults.table.ts';
+import { SERVER, SUPERVISOR_FAULTS } from './supervisorFaults.table.ts';
 
 const NODE = { is: 'node' } as const;
 const GROUP = { is: 'group' } as const;
@@ -68,7 +68,12 @@ const FAULTS = {
   'node.restart': {
     fields: {
       node: NODE,
-      files: { is: 'choice', of: ['kept', 'lost'], drawn: 30, isRare: true },
+      /** `dataLost` deletes the snapshot and the AOF, and keeps nodes.conf and the configuration. */
+      files: { is: 'choice', of: ['kept', 'lost', 'dataLost'], drawn: 30, isRare: true },
+      /** The server that the node runs from now on, also after later restarts. */
+      server: SERVER,
+      /** `repaired` removes whatever the server cannot read from its configuration and nodes.conf. */
+      config: { is: 'choice', of: ['kept', 'repaired'], drawn: 0, isOptional: true },
       /** Directives that override the configuration file for this start only. */
       directives: { is: 'directives', isOptional: true },
       /** `new` gives the machine a different IP address, like a recreated container. */
@@ -82,7 +87,7 @@ const FAULTS = {
     needs: 'powered',
     leaves: 'up',
     trace: 'fault.restart',
-    event: '{{node}} is restarted {{files}}{{address}}{{directives}}',
+    event: '{{node}} is restarted{{server}} {{files}}{{config}}{{address}}{{directives}}',
     mark: 'restart {{node}}',
     storm: { faces: [11] },
     offers: {
@@ -124,14 +129,22 @@ const FAULTS = {
     },
     forms: [
       {
-        control: 'RESTART port [WITHOUT-FILES] [AT port] [--directive value ...]',
+        control:
+          'RESTART port [AS server] [WITHOUT-FILES] [WITHOUT-DATA] [REPAIRED] [AT port] [--directive value ...]',
         about:
-          'restart the node, with its files or as a new empty node; AT moves it to another port permanently; directives apply to this start only',
+          'restart the node, with its files or as a new empty node; AS changes its server and AT its port permanently; WITHOUT-DATA keeps only its configuration and nodes.conf, and REPAIRED fixes those for its server; directives apply to this start only',
         lesson: 'restart {node}',
         with: { files: 'kept' },
-        options: { 'WITHOUT-FILES': { files: 'lost' }, AT: { address: 'new' } },
+        options: {
+          AS: {},
+          'WITHOUT-FILES': { files: 'lost' },
+          'WITHOUT-DATA': { files: 'dataLost' },
+          REPAIRED: { config: 'repaired' },
+          AT: { address: 'new' },
+        },
       },
       { lesson: 'restart {node} without files', with: { files: 'lost' } },
+      { lesson: 'restart {node} without data', with: { files: 'dataLost' } },
     ],
   },
   'node.pause': {

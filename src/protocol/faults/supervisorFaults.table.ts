@@ -1,9 +1,11 @@
 /** The rows of `faults.table.ts` that the supervisor carries out. */
 import { DAY_MS } from '../../base/timeUnits.ts';
+import { SERVER_NAMES } from '../servers/serverNames.ts';
 import type { FaultRow } from './FaultRow.ts';
 
 const NODE = { is: 'node' } as const;
 const FAILS_OVER = { is: 'flag', drawn: 50 } as const;
+export const SERVER = { is: 'choice', of: SERVER_NAMES, drawn: 0, isOptional: true } as const;
 
 export const SUPERVISOR_FAULTS = {
   /** Shuts the process down if it is running, and cancels any automatic restart. */
@@ -95,9 +97,13 @@ export const SUPERVISOR_FAULTS = {
       until: { is: 'choice', of: ['ready', 'settled'], drawn: 0, isOptional: true },
       /** The time for which each pod stays down, instead of its own start time. */
       downUs: { is: 'whole', min: 0, max: DAY_MS * 1_000, drawn: [], isOptional: true },
+      /** The server that the new pods run, which makes the rollout an upgrade or a rollback. */
+      server: SERVER,
+      /** Command-line directives that are installed with `server`, and apply to every later start. */
+      directives: { is: 'directives', isOptional: true },
     },
     trace: 'fault.rollout',
-    event: 'a rolling restart begins',
+    event: 'a rolling restart begins{{server}}{{directives}}',
     mark: 'rolling restart',
     offers: {
       rollout: {
@@ -125,6 +131,23 @@ export const SUPERVISOR_FAULTS = {
         about: 'the same, but a master first hands its role to a replica',
         lesson: 'rolling restart with failover',
         with: { failsOver: true },
+      },
+      {
+        control: 'ROLLOUT TO server',
+        about: 'the same as ROLLOUT, but the new pods run this server',
+        lesson: 'rolling upgrade to {server}',
+        with: { failsOver: false },
+      },
+      {
+        control: 'ROLLOUT TO server WITH FAILOVER',
+        about: 'the same, but a master first hands its role to a replica',
+        lesson: 'rolling upgrade to {server} with failover',
+        with: { failsOver: true },
+      },
+      { lesson: 'rolling upgrade to {server} by role', with: { failsOver: false, order: 'role' } },
+      {
+        lesson: 'rolling upgrade to {server} by role with failover',
+        with: { failsOver: true, order: 'role' },
       },
       { lesson: 'rolling restart by role', with: { failsOver: false, order: 'role' } },
       { lesson: 'rolling restart by role with failover', with: { failsOver: true, order: 'role' } },

@@ -49,6 +49,8 @@ export const CLUSTER_RULES = {
   spreadsForget: { redis: '7.2', valkey: '7.2' },
   /** Heartbeats carry a secret with which nodes authenticate to each other (NB7). */
   busSecret: { redis: '8.0' },
+  /** A node reads the extension in which Redis sends its secret as a client address (NB11). */
+  clientAddressExtension: { valkey: '8.0' },
   /** Published messages cross the bus with a short header (NB8). */
   lightPublish: { valkey: '8.0' },
   /** CLUSTER INFO counts failed nodes and the bytes on the bus (NB9). */

@@ -31,6 +31,9 @@ export const DATA_RULES = {
   rdbVersion14: { redis: '8.8' },
   /** Files have the signature VALKEY080. */
   rdbVersion80: { valkey: '9.0' },
+  /** The error for a snapshot that cannot be loaded refers to the log instead of giving a reason. */
+  loadErrorsReferToLog: { redis: '7.2..8.8', valkey: '7.2..9.1' },
+
   // Strings and keys
   /** SET has the option IFEQ. */
   setIfEqual: { redis: '8.4', valkey: '8.1' },

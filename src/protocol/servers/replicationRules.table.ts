@@ -6,6 +6,8 @@ export const REPLICATION_RULES = {
   failoverOnShutdown: { valkey: '9.0' },
   /** A replica sends its version and its cluster node ID in the replication handshake. */
   replicaAnnouncesIdentity: { valkey: '8.0..9.0' },
+  /** A replica checks the version of a snapshot before it flushes its old data. */
+  checksVersionBeforeFlush: { valkey: '8.1..9.1' },
   /** Routine replication events are logged as notices instead of warnings. */
   replicationNotices: { redis: '7.2', valkey: '7.2' },
   /** Atomic slot migration starts on the source, with CLUSTER MIGRATESLOTS, and is not retried. */

@@ -1,6 +1,7 @@
 /** The state of the supervisor and its rollouts, as the summary reports it. */
 import type { NodeIndex } from '../WorldInput.ts';
 import type { EndReason, SupervisorName } from './Supervision.ts';
+import type { ServerName } from '../servers/serverNames.ts';
 
 export type ContainerPhase =
   | 'running'
@@ -62,6 +63,8 @@ export interface RolloutStep {
 
 export interface RolloutView {
   readonly kind: 'restart' | 'drain';
+  /** The server that the new pods run, if the rollout is an upgrade. */
+  readonly server?: ServerName;
   readonly failsOver: boolean;
   /** `replaced` means that a later rollout began before this one was done. */
   readonly state: 'running' | 'paused' | 'done' | 'replaced';

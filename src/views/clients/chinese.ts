@@ -172,6 +172,8 @@ export const chinese: Translated<typeof english> = {
   because_staleVote: '某个副本凭上一轮选举的选票当选，当前主节点从未收到这些数据',
   because_neverSynced: '从未完成同步的副本成为了主节点',
   because_behindCopy: '某个节点因宕机而没有这些数据，后来却成为了主节点',
+  because_rejectedSnapshot: '某个副本因服务器版本不同而无法加载主节点的快照，后来却成为了主节点',
+  because_skippedByReplica: '某个副本拒绝了这条复制过来的命令，后来却成为了主节点',
   because_slotSteal: '另一个主节点接管了该槽，却没有得到其中的键',
   because_clustersMet: '主节点被并入另一个集群，它的槽被该集群接管',
   because_overwrittenByOlder: '执行 MIGRATE 时，键被不含这些数据的值覆盖',

@@ -194,6 +194,9 @@ export const english = {
     'a replica won with votes from an earlier election, and the current master never received that data',
   because_neverSynced: 'a replica that had never completed a sync became the master',
   because_behindCopy: 'a node that had been down and did not have that data became the master',
+  because_rejectedSnapshot:
+    'a replica whose server version could not load the snapshot of its master became the master',
+  because_skippedByReplica: 'a replica that had rejected the replicated command became the master',
   because_slotSteal: 'another master took over the slot without its keys',
   because_clustersMet: 'the master was joined to another cluster, which took over its slots',
   because_overwrittenByOlder:

@@ -12,6 +12,7 @@ import { describeCause } from '../../sentences/diagnosis/describeCause.ts';
 import type { EndReason } from '../../protocol/supervisor/Supervision.ts';
 import { runStore } from '../../store/run.ts';
 import { UNTIL_FREE_US, type TraceEvent, type TraceKind } from '../../protocol/Trace.ts';
+import { SERVER_LABELS, type ServerName } from '../../protocol/servers/serverNames.ts';
 
 type Camel<K> = K extends `${infer A}.${infer B}` ? `${A}${Capitalize<B>}` : never;
 type PlainKind = Exclude<TraceKind, 'cluster.state' | 'role.master' | 'role.replica' | FaultTrace>;
@@ -142,6 +143,8 @@ function factParams(
     node: nameOf(event.node),
     address: '',
     directives: '',
+    server: '',
+    config: '',
   };
   for (const [fact, value] of Object.entries(event.facts)) {
     params[fact] =
@@ -205,6 +208,9 @@ function worded(
   if (code?.[0] === fact)
     return translateKey(t, `${code[1]}${capital(String(value))}` as EventKey, {});
   if (fact === 'directives') return ` ${value}`;
+  if (fact === 'server')
+    return t('timeline.asServer', { server: SERVER_LABELS[value as ServerName] });
+  if (fact === 'config') return value === 'repaired' ? t('timeline.configRepaired') : '';
   if (fact === 'address') return value === 'new' ? translateKey(t, 'timeline.addressNew', {}) : '';
   return NODE_FACTS.has(fact) && typeof value === 'number' ? nameOf(value) : value;
 }

@@ -30,6 +30,8 @@ export interface JobIdentity {
 /** The first message on a connection. Only a source logs in, with `masteruser` and `masterauth`. */
 export interface MigrationRequest extends JobIdentity {
   readonly type: 'request';
+  /** Whether the target sends the request, as on Redis, or the source, as on Valkey. */
+  readonly isFromTarget: boolean;
   readonly user: string;
   readonly password: string;
 }

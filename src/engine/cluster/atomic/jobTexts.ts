@@ -100,7 +100,9 @@ export function problemText(
   problem: JobProblem,
   details = '',
 ): string {
-  return textsOf(server).problems[problem][job.isImport ? 1 : 0].replace('%', () => details);
+  const text = textsOf(server).problems[problem][job.isImport ? 1 : 0];
+  const step = details.startsWith('WRONGPASS') ? 'AUTH' : '$&';
+  return text.replace('CLUSTER SYNCSLOTS SYNC', step).replace('%', () => details);
 }
 
 /** The words with which log lines name a job. */

@@ -67,6 +67,7 @@ export function sendRequest(world: World, server: ServerState, job: MigrationJob
   const [user, password] = [configText(server, 'masteruser'), configText(server, 'masterauth')];
   sendMessage(world, server, job.socket, {
     type: 'request',
+    isFromTarget: job.isImport,
     name,
     ranges,
     sourceId,
@@ -83,6 +84,8 @@ export function acceptRequest(
   server: ServerState,
   request: MigrationRequest,
 ): MigrationJob | string {
+  const foreign = whyNotUnderstood(server, request);
+  if (foreign !== null) return foreign;
   if (server.cluster === null) return Errors.clusterDisabled.error;
   if (server.isLoading) return Errors.loading.error;
   if (isInsideYieldingLongCommand(server)) return 'BUSY The server is busy running a script.';
@@ -92,6 +95,19 @@ export function acceptRequest(
   if (typeof job !== 'string') beginAttempt(world, server, job);
   return job;
 }
+
+/** The two products cannot migrate slots to each other, and Redis 7.0 cannot take part (rule AM13). */
+function whyNotUnderstood(server: ServerState, { isFromTarget }: MigrationRequest): string | null {
+  const { targetStartsMigration, sourceStartsMigration } = rulesOf(server);
+  // Redis logs in with the cluster's secret, which the other servers take for a wrong password.
+  if (isFromTarget) return targetStartsMigration ? null : WRONG_PASSWORD;
+  if (sourceStartsMigration) return null;
+  return targetStartsMigration
+    ? 'ERR CLUSTER SYNCSLOTS subcommands are only allowed for internal clients'
+    : "ERR unknown subcommand 'SYNCSLOTS'. Try CLUSTER HELP.";
+}
+
+const WRONG_PASSWORD = 'WRONGPASS invalid username-password pair or user is disabled.';
 
 function acceptExport(
   world: World,
@@ -125,7 +141,7 @@ function acceptImport(
   const { ranges, sourceId, user, password } = request;
   if (password === '' && server.needsLogin) return 'NOAUTH Authentication required.';
   if (password !== '' && !checkUserCredentials(server, user || 'default', password))
-    return 'WRONGPASS invalid username-password pair or user is disabled.';
+    return WRONG_PASSWORD;
   const problem = whyNotMigratable(server);
   if (problem !== null) return `ERR ${problem}`;
   const source = knownColumn(world, server, sourceId);

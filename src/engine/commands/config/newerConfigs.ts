@@ -113,7 +113,6 @@ const ofValkey = needing(
     NOT_SIMULATED.feature,
     yesNo('hide-user-data-from-log', 'yes'),
     yesNo('import-mode', 'no'),
-    choice('rdb-version-check', 'strict', ['strict', 'relaxed']),
     long('commandlog-request-larger-than', MEGABYTE, -1),
     long('commandlog-reply-larger-than', MEGABYTE, -1),
     long('commandlog-large-request-max-len', 128),

@@ -190,7 +190,6 @@ const tls = remarked(
 
 const absent = remarked(
   NOT_SIMULATED.feature,
-  choice('propagation-error-behavior', 'ignore', ['ignore', 'panic', 'panic-on-replicas']),
   choice('sanitize-dump-payload', 'no', ['no', 'yes', 'clients']),
 );
 

@@ -40,6 +40,7 @@ import { dbDelete } from '../../database/waitingKeys.ts';
 import { storedValue } from '../../keyspace/storedValue.ts';
 import { rulesOf } from '../../server/profile.ts';
 import { canReadVersion, rdbVersionOf, newerUnsimulatedType } from '../../keyspace/rdbVersions.ts';
+import { readerOf } from '../../server/snapshotReader.ts';
 
 const VERSION_BYTES = 2;
 export const FOOTER_BYTES = 10;
@@ -85,7 +86,8 @@ export function isIntact(server: ServerState, payload: string): boolean {
   const end = payload.length - FOOTER_BYTES;
   if (end < 0) return false;
   const version = payload.charCodeAt(end) + 256 * payload.charCodeAt(end + 1);
-  if (!canReadVersion(rdbVersionOf(rulesOf(server)), version)) return false;
+  const { rules, isRelaxed } = readerOf(server);
+  if (!isRelaxed && !canReadVersion(rdbVersionOf(rules), version)) return false;
   if (server.keyspace.skipsChecksums) return true;
   const checked = end + VERSION_BYTES;
   return crc64(payload.slice(0, checked)) === payload.slice(checked);

@@ -1,7 +1,8 @@
 /** Checks the addresses that cluster nodes give to clients in CLUSTER SLOTS and in redirections. */
 import type { NodeIndex } from '../../../protocol/WorldInput.ts';
-import { addressOf, cellOf } from '../../cluster/BusTable.ts';
+import { cellOf } from '../../cluster/BusTable.ts';
 import { preferredEndpoint } from '../../cluster/describe.ts';
+import { clientAddressOf } from '../../cluster/foreignPeers.ts';
 import type { World } from '../../kernel/World.ts';
 import { resolveName } from '../../network/names.ts';
 import type { ServerState } from '../../server/ServerState.ts';
@@ -29,8 +30,9 @@ export function listsSlotsOf(world: World, observer: NodeIndex, master: NodeInde
 export function misdirects(world: World, observer: NodeIndex, node: NodeIndex): boolean {
   // Real clients may reach the nodes through DNS or port forwarding, which the simulation cannot see.
   if (world.outside !== null) return false;
-  const address = addressOf(world.bus, observer, columnAt(world, node));
-  const host = preferredEndpoint(world.servers[observer] as ServerState, address);
+  const server = world.servers[observer] as ServerState;
+  const address = clientAddressOf(world, server, columnAt(world, node));
+  const host = preferredEndpoint(server, address);
   // An empty host means the host that the client queried.
   const ip = host === '' ? ipOf(world, observer) : resolveName(world, host).ip;
   return ip !== ipOf(world, node) || address.port !== world.processes[node]?.port;

@@ -14,6 +14,8 @@ import type { World } from '../../kernel/World.ts';
 import { countIfAny, type WriteCounts } from '../../ledger/countWrites.ts';
 import { commonPosition, Lineage } from '../../ledger/Lineage.ts';
 import { nowMs } from '../../ledger/roleTerms.ts';
+import { skippedEntries } from '../../ledger/skippedWrites.ts';
+import { provenanceOf } from '../../server/provenance.ts';
 import { EntryFlag, type WriteLog } from '../../ledger/WriteLog.ts';
 import { addSpan, type WriteSpan } from '../../ledger/WriteSpan.ts';
 import { chooseWrites, type Choice, type ChosenWrite } from './chooseWrites.ts';
@@ -101,6 +103,8 @@ function describeRow(world: World, counts: WriteCounts | null, row: Row, chart: 
   const { log } = world.ledger;
   const { node, kind, position, tip, spans } = row;
   const { fork, typed } = chart;
+  const server = kind === 'replica' || kind === 'master' ? world.servers[node] : null;
+  const skipped = server ? skippedEntries(provenanceOf(server)) : [];
   const toCell = ({ serial, followsGap }: ChosenWrite): WriteCell => ({
     serial,
     number: log.numberOf(serial),
@@ -109,7 +113,7 @@ function describeRow(world: World, counts: WriteCounts | null, row: Row, chart: 
     // A cell is an acknowledged write, so the counts exist.
     status: (counts as WriteCounts).classifier.statusOf(serial),
     isTyped: typed.includes(serial),
-    isHeld: log.holds(position, serial),
+    isHeld: log.holds(position, serial) && !skipped.includes(serial),
     followsGap,
   });
   const wanted = [...firstUnsafe(chart.rows), ...typed.toReversed()];
@@ -121,7 +125,8 @@ function describeRow(world: World, counts: WriteCounts | null, row: Row, chart: 
     shared: chooseWrites(log, before).map(toCell),
     cells: chooseWrites(log, choiceAfterFork(log, tip, chart)).map(toCell),
     added: fork === null ? 0 : new Lineage(log, held, fork).countAcked(),
-    missing: new Lineage(log, tip, held).countAcked(),
+    missing:
+      new Lineage(log, tip, held).countAcked() + skipped.filter((one) => isAcked(log, one)).length,
     ...countUnsafe(spans),
   };
 }

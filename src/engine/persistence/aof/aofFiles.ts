@@ -19,6 +19,7 @@ import { machineProfile } from '../../server/MachineProfile.ts';
 import { log, type ServerState } from '../../server/ServerState.ts';
 import { aofOf, hostOfServer } from './AofState.ts';
 import { getAofManifestAsString, type Manifest } from './manifest.ts';
+import type { Skip } from '../../server/provenance.ts';
 
 /** The operating system's message for ENOSPC (errno 28). */
 export const NO_SPACE = 'No space left on device';
@@ -44,6 +45,7 @@ export interface RawFile {
 export interface StampAt {
   readonly end: number;
   readonly stamp: number;
+  readonly skipped?: Skip | undefined;
 }
 
 export function isRaw(shared: unknown): shared is RawFile {

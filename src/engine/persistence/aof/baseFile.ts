@@ -50,7 +50,8 @@ function writeCommands(world: World, server: ServerState, path: string, image: R
   // Record which writes the dataset contains (its position in the history used to detect lost
   // writes). Normally the commands carry that position, but an empty dataset has no commands, so it
   // is stored with the file itself.
-  const stamps = [{ end: 0, stamp: image.shared.dataset.provenance?.position ?? 0 }];
+  const { position = 0, skipped } = image.shared.dataset.provenance ?? {};
+  const stamps = [{ end: 0, stamp: position, ...(skipped && { skipped }) }];
   if (!writeFile(world, host, path, { bytes: 0, shared: { text: '', stamps } })) return false;
   openToAppend(world, host, path, new StreamEntries());
   const stamp = configBool(server, 'aof-timestamp-enabled') ? [annotation(server.unixtime)] : [];

@@ -14,7 +14,7 @@ import { exitWithLog } from '../rawRdb.ts';
 import { logHeader } from '../rdbLog.ts';
 import { hostOfServer } from './AofState.ts';
 import { aofPath, isOldStyle, isRaw } from './aofFiles.ts';
-import { beginsWithRdb, readAofFile } from './readAofFile.ts';
+import { beginsWithRdb, readAofFile, readBase } from './readAofFile.ts';
 import { NO_TEXT } from './readAofText.ts';
 import type { AofContent, OpenFile } from './Replay.ts';
 
@@ -23,7 +23,7 @@ export function partsOf(server: ServerState, { bytes }: RdbImage): number {
   return Math.ceil(bytes / configNumber(server, 'loading-process-events-interval-bytes'));
 }
 
-/** Opens a file, or returns null if its dataset is corrupt and the server has exited. */
+/** Opens a file, or returns null if the server cannot load it and has exited. */
 export function openFile(world: World, server: ServerState, name: string): OpenFile | null {
   const shared = contentOf(world, server, name);
   if (shared === null) return null;
@@ -50,8 +50,10 @@ function contentOf(world: World, server: ServerState, name: string): AofContent 
       : 'RDB base file on AOF loading';
     log(world, server, 'notice', `Reading ${part}...`);
   }
-  if (!isRaw(kept)) return { base: kept === null ? null : (value as RdbImage), text: NO_TEXT };
-  const read = readAofFile(server, name, kept.text);
+  if (kept === null) return { base: null, text: NO_TEXT };
+  const read = isRaw(kept)
+    ? readAofFile(server, name, kept.text)
+    : readBase(server, name, value as RdbImage);
   if (read.ok) return read.value;
   exitWithLog(world, server, read.error);
   return null;

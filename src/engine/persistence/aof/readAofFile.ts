@@ -5,12 +5,16 @@
  * Source: redis 7.0.15, aof.c, loadSingleAppendOnlyFile.
  */
 import { fail, ok, type Result } from '../../../base/Result.ts';
+import { rulesOf } from '../../server/profile.ts';
 import type { ServerState } from '../../server/ServerState.ts';
-import { NO_RDB, readRdbFile } from '../readRdbFile.ts';
-import { unreadable } from './damage.ts';
-import { readAofText } from './readAofText.ts';
+import type { RdbImage } from '../PersistenceState.ts';
+import { readRdbFile } from '../readRdbFile.ts';
+import { formatOf, notLoadedLine, snapshotRefusal, WRONG_SIGNATURE } from '../snapshotVersions.ts';
+import { malformed, unreadable } from './damage.ts';
+import { NO_TEXT, readAofText } from './readAofText.ts';
 import type { AofContent } from './Replay.ts';
 import { hasRdbSignature } from '../../keyspace/rdbVersions.ts';
+import { readerOf } from '../../server/snapshotReader.ts';
 
 export function beginsWithRdb(text: string): boolean {
   return hasRdbSignature(text);
@@ -25,8 +29,25 @@ export function readAofFile(
   if (!beginsWithRdb(text)) return ok({ base: null, text: readAofText(text) });
   const read = readRdbFile(server, text);
   if (read.ok) return ok({ base: read.value, text: readAofText(text.slice(read.value.bytes)) });
-  const lines = read.error;
+  const [first = '', last] = read.error;
   return fail(
-    lines.at(-1) === NO_RDB ? [...lines.slice(0, -1), ...unreadable(server, name)] : lines,
+    last === notLoadedLine(rulesOf(server)) ? baseError(server, name, first) : read.error,
   );
+}
+
+/** Returns the base, or the log lines of a server that cannot load a base of this version. */
+export function readBase(
+  server: ServerState,
+  name: string,
+  base: RdbImage,
+): Result<AofContent, string[]> {
+  const refusal = snapshotRefusal(readerOf(server), formatOf(base.shared));
+  return refusal === null
+    ? ok({ base, text: NO_TEXT })
+    : fail(baseError(server, name, refusal.line));
+}
+
+/** A server takes a base with an unknown signature for a list of commands. */
+function baseError(server: ServerState, name: string, reason: string): string[] {
+  return reason === WRONG_SIGNATURE ? [malformed(name)] : [reason, ...unreadable(server, name)];
 }

@@ -7,9 +7,9 @@
 import type { World } from '../../kernel/World.ts';
 import type { Call } from '../../server/CommandSpec.ts';
 import type { Command } from '../../server/Command.ts';
-import { countError } from '../../server/countError.ts';
-import { commandOf } from '../../server/dispatch.ts';
+import { commandOf, noteError } from '../../server/dispatch.ts';
 import { beginUnit, endCommand, recordEffects } from '../../server/propagation.ts';
+import { panicIfConfigured } from '../../server/propagationError.ts';
 import { isError } from '../../server/Reply.ts';
 import type { ServerState } from '../../server/ServerState.ts';
 import { queueMultiCommand } from '../../server/transaction.ts';
@@ -21,7 +21,7 @@ import type { OpenFile, Replay } from './Replay.ts';
 /**
  * Executes one command that was read from the AOF.
  *
- * @returns false if the command is unknown and the server has exited
+ * @returns false if the server has exited, for example because the command is unknown
  */
 export function runLoaded(
   world: World,
@@ -42,12 +42,15 @@ export function runLoaded(
     if (client.multi !== null && found.name !== 'exec') queueMultiCommand(client, found, command);
     else {
       const call: Call = { world, server, client, command, argv };
+      const errors = server.stats.unexpectedErrorReplies;
       beginUnit(argv);
       client.lastCommand = found.name;
       const reply = found.run(call);
-      if (isError(reply)) countError(server, client, reply);
+      if (isError(reply)) noteError(call, reply);
       recordEffects(call, false);
       endCommand(call, found);
+      if (server.stats.unexpectedErrorReplies > errors) panicIfConfigured(world, server, client);
+      if (world.servers[server.process] !== server) return false;
     }
     file.validUpTo = file.at + command.bytes;
   }

@@ -17,6 +17,7 @@ import { fileText } from './aofText.ts';
 import { cutShort, malformed, NOT_THE_LAST } from './damage.ts';
 import type { OpenFile, Replay } from './Replay.ts';
 import { fileProvenance, overwriteWithBytes } from '../fileProvenance.ts';
+import { NO_PROVENANCE } from '../../server/provenance.ts';
 
 /**
  * Handles the end of an AOF file that is being loaded.
@@ -57,8 +58,9 @@ export function endFile(
  */
 function takeFilePosition(world: World, server: ServerState, name: string): void {
   const inode = diskOf(world, hostOfServer(world, server)).names.get(aofPath(server, name));
-  const position = inode === undefined ? 0 : fileProvenance(inode).position;
+  const { position, skipped } = inode === undefined ? NO_PROVENANCE : fileProvenance(inode);
   if (position !== 0) server.provenance.position = position;
+  if (skipped) server.provenance.skipped ??= { shared: skipped };
 }
 
 function refuse(world: World, server: ServerState, lines: readonly string[]): false {

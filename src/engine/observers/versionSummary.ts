@@ -1,0 +1,130 @@
+/** Finds the risks of a deployment whose nodes run different servers. Has no side effects. */
+import { holdsData } from '../../protocol/deployment.ts';
+import { profileNamed } from '../../protocol/servers/profiles.ts';
+import type {
+  Rollback,
+  UnreadableFile,
+  VersionRisk,
+  VersionSummary,
+} from '../../protocol/servers/VersionSummary.ts';
+import { isMisread } from '../cluster/foreignPeers.ts';
+import { diskOf, pathOf } from '../disk/Disk.ts';
+import { firstServerOf, hasOtherServers, serverOf } from '../kernel/Installation.ts';
+import type { Process } from '../kernel/Process.ts';
+import type { World } from '../kernel/World.ts';
+import type { RdbContent } from '../persistence/PersistenceState.ts';
+import { formatOf, snapshotRefusal } from '../persistence/snapshotVersions.ts';
+import { flushesFirst, forecastSync } from '../replication/syncVersions.ts';
+import { configOf } from '../server/configFile.ts';
+import { rulesOf } from '../server/profile.ts';
+import type { ServerState } from '../server/ServerState.ts';
+import { readerOf } from '../server/snapshotReader.ts';
+import { acceptedDirectivesOf, configurationRefusal } from '../setup/foreignConfig.ts';
+import { everyNode, masterNodeOf } from '../topology/identity.ts';
+
+const BY_SEVERITY: readonly VersionRisk['id'][] = [
+  'emptiedReplicas',
+  'skippedWrites',
+  'invalidAddresses',
+  'syncWillEmpty',
+  'syncWillFail',
+  'cannotStart',
+];
+
+type NodeRisk = Pick<VersionRisk, 'id' | 'file'>;
+
+/** @returns undefined while every node has always run the server of the setup */
+export function versionSummary(world: World): VersionSummary | undefined {
+  if (!hasOtherServers(world)) return undefined;
+  const servers = everyNode(world).map((node) => serverOf(world, node));
+  const found = new Map<string, VersionRisk & { readonly nodes: number[] }>();
+  for (const node of everyNode(world))
+    for (const risk of risksOf(world, node)) {
+      const master = masterNodeOf(world, node);
+      const key = `${risk.id} ${risk.file} ${servers[node]} ${risk.id.startsWith('sync') && servers[master]}`;
+      if (found.get(key)?.nodes.push(node) === undefined)
+        found.set(key, { ...risk, nodes: [node], master });
+    }
+  const rank = ({ id }: VersionRisk): number => BY_SEVERITY.indexOf(id);
+  const risks = [...found.values()].toSorted((a, b) => rank(a) - rank(b));
+  return { servers, risks, rollback: rollbackOf(world) };
+}
+
+function risksOf(world: World, node: number): readonly NodeRisk[] {
+  const server = world.servers[node] ?? null;
+  const hasBadAddresses = server !== null && misreadsPeers(server);
+  const file = hasBadAddresses ? 'nodesConf' : unreadableFile(world, node);
+  const ids =
+    server !== null && holdsData(server) ? [dataRisk(server), syncRisk(world, server)] : [];
+  return [
+    ...ids.filter((id) => id !== null).map((id) => ({ id })),
+    ...(hasBadAddresses ? [{ id: 'invalidAddresses' as const }] : []),
+    ...(file === null ? [] : [{ id: 'cannotStart' as const, file }]),
+  ];
+}
+
+function misreadsPeers(server: ServerState): boolean {
+  return [...(server.cluster?.foreignPeers.keys() ?? [])].some((peer) => isMisread(server, peer));
+}
+
+function dataRisk({ isReplica, replication, provenance }: ServerState): VersionRisk['id'] | null {
+  if (isReplica && replication.rejection === 'emptied') return 'emptiedReplicas';
+  return provenance.skipped === null ? null : 'skippedWrites';
+}
+
+function syncRisk(world: World, server: ServerState): VersionRisk['id'] | null {
+  const master = server.isReplica ? world.servers[masterNodeOf(world, server.process)] : null;
+  if (!master || server.replication.rejection === 'emptied') return null;
+  const forecast = forecastSync(master, readerOf(server));
+  if (forecast === null) return null;
+  const empties = forecast.refusal !== null && flushesFirst(server, forecast.refusal);
+  return empties ? 'syncWillEmpty' : 'syncWillFail';
+}
+
+/** The file that would keep a node from starting. The commands in an AOF are not examined. */
+function unreadableFile(world: World, node: number): UnreadableFile | null {
+  const process = world.processes[node] as Process;
+  const refusal = world.servers[node] ? null : configurationRefusal(world, process);
+  if (refusal !== null) return refusal.file;
+  const config = {
+    ...configOf(world, process, acceptedDirectivesOf(world, process)),
+    ...world.installations?.get(node)?.directives,
+  };
+  const { rules } = profileNamed(serverOf(world, node));
+  const running = world.servers[node];
+  const isRelaxed = config['rdb-version-check'] === 'relaxed';
+  const reader = running ? readerOf(running) : { rules, isRelaxed };
+  const loaded =
+    config['appendonly'] === 'yes'
+      ? `${config['appenddirname'] ?? 'appendonlydir'}/`
+      : (config['dbfilename'] ?? 'dump.rdb');
+  for (const [path, { cached }] of diskOf(world, process.host).names) {
+    const content = cached.shared as Partial<RdbContent> | null;
+    if (!path.startsWith(pathOf(node, loaded)) || content?.dataset === undefined) continue;
+    if (snapshotRefusal(reader, formatOf(content as RdbContent)) !== null) return 'data';
+  }
+  return null;
+}
+
+function rollbackOf(world: World): Rollback | null {
+  const isUpgraded = (node: number): boolean =>
+    holdsData(world.processes[node]) && serverOf(world, node) !== firstServerOf(world, node);
+  const upgraded = everyNode(world).filter(isUpgraded);
+  if (upgraded[0] === undefined) return null;
+  const to = firstServerOf(world, upgraded[0]);
+  const { rules } = profileNamed(to);
+  const covered = new Set<number>();
+  for (const one of world.servers)
+    if (one && holdsData(one) && rulesOf(one) === rules && isCurrent(one))
+      covered.add(masterNodeOf(world, one.process));
+  const blockedBy = upgraded.filter((node) => {
+    const master = world.servers[node];
+    if (!master || master.isReplica || covered.has(node)) return false;
+    return forecastSync(master, { rules, isRelaxed: false }) !== null;
+  });
+  return { to, blockedBy };
+}
+
+function isCurrent({ replication, provenance }: ServerState): boolean {
+  return replication.link === 'connected' && provenance.skipped === null;
+}
