@@ -38,6 +38,7 @@ const SLOW_UNIT_TESTS = [
   'test/engine/persistence/rdbFile.test.ts',
   'test/engine/scripting/hostile.test.ts',
   'test/engine/server/activity.test.ts',
+  'test/engine/versions/rollingUpgrades.test.ts',
   'test/fidelity/',
   'test/lessons/large.test.ts',
   'test/lessons/LessonPlayer.test.ts',

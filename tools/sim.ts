@@ -17,6 +17,7 @@
  * - `--writes` compares the engine's record of lost writes with a test application's own record.
  * - `--availability` compares the availability observer with new clients that try every shard.
  * - `--supervised` adds a supervisor, its faults and rollouts to `--writes` or `--availability`.
+ * - `--versions` makes nodes change their server in either of those checks.
  * - `--remedies` checks that the recommended remedy for a random incident loses no more writes than
  *   doing nothing or undoing the incident.
  *
@@ -41,6 +42,7 @@ import { readOptions, type OptionSpec } from '../src/cli/arguments.mjs';
 import { checkWords, drawHeadlineRun, type WordsResult } from './sentences/checkWords.ts';
 import { WordsTally } from './sentences/WordsTally.ts';
 import { withNewerFeatures } from './simulation/withNewerFeatures.ts';
+import type { Extras } from './simulation/withVersions.ts';
 import { checkWrites, type WritesResult } from './writes/checkWrites.ts';
 import { WritesTally } from './writes/WritesTally.ts';
 import { checkRemedy, type RemedyCheck } from './remedies/checkRemedy.ts';
@@ -70,6 +72,7 @@ const SPECS: Readonly<Record<string, OptionSpec>> = {
   remedies: { kind: 'flag' },
   availability: { kind: 'flag' },
   supervised: { kind: 'flag' },
+  versions: { kind: 'flag' },
 };
 const SEEDS = 100;
 
@@ -96,10 +99,9 @@ const NAMES: readonly Sort[] = [
 ];
 
 /** The options that decide which run a seed stands for. */
-interface Kind {
+interface Kind extends Extras {
   readonly sort: Sort;
   readonly server: ServerName | undefined;
-  readonly isSupervised: boolean;
 }
 
 interface Share {
@@ -114,9 +116,13 @@ function main(words: readonly string[]): void {
   const seed = options['seed'];
   const sort = NAMES.find((name) => options[name] === true) ?? 'operated';
   const server = options['server'] as ServerName | undefined;
-  const kind = { sort, server, isSupervised: options['supervised'] === true };
-  if (kind.isSupervised && sort !== 'writes' && sort !== 'availability') {
-    console.error('--supervised needs --writes or --availability');
+  const [isSupervised, changesVersions] = [
+    options['supervised'] === true,
+    options['versions'] === true,
+  ];
+  const kind = { sort, server, isSupervised, changesVersions };
+  if ((isSupervised || changesVersions) && sort !== 'writes' && sort !== 'availability') {
+    console.error('--supervised and --versions need --writes or --availability');
     process.exitCode = 2;
     return;
   }
@@ -149,11 +155,12 @@ function main(words: readonly string[]): void {
 
 type Result = SwarmResult | WordsResult | WritesResult | RemedyCheck | AvailabilityResult;
 
-function tallyOf({ sort, server, isSupervised }: Kind): Tally<Result> {
+function tallyOf({ sort, server, isSupervised, changesVersions }: Kind): Tally<Result> {
   const flags =
     (sort === 'operated' ? '' : ` --${sort}`) +
     (server ? ` --server ${server}` : '') +
-    (isSupervised ? ' --supervised' : '');
+    (isSupervised ? ' --supervised' : '') +
+    (changesVersions ? ' --versions' : '');
   if (sort === 'availability') return new AvailabilityTally(flags);
   if (sort === 'words') return new WordsTally(flags);
   if (sort === 'remedies') return new RemediesTally(flags);
@@ -182,11 +189,11 @@ function printOneRun(seed: number, kind: Kind): void {
 }
 
 /** The setup and inputs of a seed, or null if its kind of run chooses its inputs as it goes. */
-function swarmOf({ sort, server, isSupervised }: Kind, seed: number): Swarm | null {
+function swarmOf({ sort, server, ...extras }: Kind, seed: number): Swarm | null {
   if (sort === 'disks' || sort === 'writes' || sort === 'remedies') return null;
   if (sort === 'words') return drawHeadlineRun(seed, server);
   return sort === 'availability'
-    ? drawAvailabilityRun(seed, server, isSupervised)
+    ? drawAvailabilityRun(seed, server, extras)
     : drawSort(sort, seed, server);
 }
 
@@ -201,13 +208,13 @@ function drawSort(sort: keyof typeof SORTS, seed: number, server: ServerName | u
 
 function runOne(
   seed: number,
-  { sort, server, isSupervised }: Kind,
+  { sort, server, ...extras }: Kind,
   log?: (line: string) => void,
 ): Result {
-  if (sort === 'availability') return checkAvailability(seed, server, isSupervised);
+  if (sort === 'availability') return checkAvailability(seed, server, extras);
   if (sort === 'words') return checkWords(seed, { server });
   if (sort === 'remedies') return checkRemedy(seed, server, log);
-  if (sort === 'writes') return checkWrites(seed, log, server, isSupervised);
+  if (sort === 'writes') return checkWrites(seed, log, server, extras);
   return sort === 'disks'
     ? runDisks(seed, log, server)
     : runDrawn(drawSort(sort, seed, server), log);

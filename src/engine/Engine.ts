@@ -28,6 +28,7 @@ import type { RunSetup } from '../protocol/RunSetup.ts';
 import type { RecoverySummary } from '../protocol/RecoverySummary.ts';
 import type { LedgerSummary, RunSummary } from '../protocol/Summary.ts';
 import type { SupervisorActivity, SupervisorView } from '../protocol/supervisor/SupervisorView.ts';
+import type { VersionSummary } from '../protocol/servers/VersionSummary.ts';
 import type { TraceEvent } from '../protocol/Trace.ts';
 import type { TracePast } from '../protocol/TracePast.ts';
 import type { NodeIndex, WorldInput } from '../protocol/WorldInput.ts';
@@ -167,6 +168,7 @@ export interface Observers {
   serviceStatusOf(world: EngineWorld): ServiceStatus;
   supervisorActivity(world: EngineWorld): SupervisorActivity;
   supervisorView(world: EngineWorld): SupervisorView | undefined;
+  versionSummary(world: EngineWorld): VersionSummary | undefined;
   summarizeRecovery(world: EngineWorld, past: TracePast): RecoverySummary;
   /** The longest round-trip time between two nodes, in ms. */
   longestAnswerMs(world: EngineWorld): number;

@@ -35,6 +35,7 @@ import {
   estimateWorldSize,
   supervisorActivity,
   supervisorView,
+  versionSummary,
 } from './index.ts';
 import { ENGINE_VERSION } from '../protocol/RunSetup.ts';
 import type { Engine } from './Engine.ts';
@@ -71,6 +72,7 @@ export const engineApi: Engine = {
     serviceStatusOf,
     supervisorActivity,
     supervisorView,
+    versionSummary,
     summarizeRecovery,
     longestAnswerMs,
     initialOf,

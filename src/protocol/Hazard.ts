@@ -1,4 +1,5 @@
 /** States in which a deployment may serve every request, but its data or its clients are not safe. */
+import type { VersionSummary } from './servers/VersionSummary.ts';
 import type { NodeIndex } from './WorldInput.ts';
 
 export interface Hazard {
@@ -27,4 +28,6 @@ export interface HazardSummary {
   readonly hazards?: readonly Hazard[];
   /** The replica with the most replication lag. Absent if none lags by a second. */
   readonly lagging?: LaggingReplica;
+  /** Absent while every node has always run the server of the setup. */
+  readonly versions?: VersionSummary;
 }

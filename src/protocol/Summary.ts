@@ -28,7 +28,6 @@ import type { LiveSettings } from './LiveSettings.ts';
 import type { OpenSlot, OperatorView, AtomicMigrationView } from './SlotMigration.ts';
 import type { SupervisorView } from './supervisor/SupervisorView.ts';
 import type { SlotOwnership } from './SlotOwnership.ts';
-import type { VersionSummary } from './servers/VersionSummary.ts';
 
 export interface NodeSummary {
   readonly index: NodeIndex;
@@ -353,8 +352,6 @@ export interface BusTraffic {
 }
 
 export interface RunSummary extends HazardSummary {
-  /** Absent while every node has always run the server of the setup. */
-  readonly versions?: VersionSummary;
   readonly nowUs: number;
   readonly nodes: readonly NodeSummary[];
   readonly shards: readonly ShardSummary[];

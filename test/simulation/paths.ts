@@ -5,7 +5,8 @@
  * Each seed runs with all fast paths and with none. If the results differ, each path is tested
  * alone to find the faulty one. `--each` always tests each path alone, `--path idleSteps` tests
  * only that path, and `--from 5000` sets the first seed. `--seed 17` runs one seed and shows where
- * the states first differ. `--server valkey-9.1` selects another server.
+ * the states first differ. `--server valkey-9.1` selects another server, and with `--versions` the
+ * nodes change their servers.
  */
 import { readOptions, type OptionSpec } from '../../src/cli/arguments.mjs';
 import {
@@ -15,9 +16,9 @@ import {
   type Difference,
 } from '../support/paths/comparePaths.ts';
 import { bareState, FAST_PATHS, type FastPath } from '../support/paths/fastPaths.ts';
-import { drawMixedRun } from '../support/paths/mixedRun.ts';
+import { drawMixedRun, type ServerChoice } from '../support/paths/mixedRun.ts';
 import { stateDifferences } from '../support/paths/stateDifferences.ts';
-import { SERVER_NAMES, type ServerName } from '../../src/protocol/servers/serverNames.ts';
+import { SERVER_NAMES } from '../../src/protocol/servers/serverNames.ts';
 import '../../src/engine/lua.ts';
 
 const SPECS: Readonly<Record<string, OptionSpec>> = {
@@ -25,6 +26,7 @@ const SPECS: Readonly<Record<string, OptionSpec>> = {
   from: { kind: 'number', min: 0, max: 4e9 },
   seed: { kind: 'number', min: 0, max: 4e9 },
   server: { kind: 'text', values: SERVER_NAMES },
+  versions: { kind: 'flag' },
   each: { kind: 'flag' },
   path: { kind: 'text', values: FAST_PATHS },
 };
@@ -37,8 +39,8 @@ function main(words: readonly string[]): void {
   const from = Number(single ?? options['from'] ?? 1);
   const seeds = single === undefined ? Number(options['seeds'] ?? SEEDS) : 1;
   const wanted = FAST_PATHS.filter((path) => path === (options['path'] ?? path));
-  const server = options['server'] as ServerName | undefined;
-  const flag = server === undefined ? '' : ` --server ${server}`;
+  const server = options['versions'] === true ? 'versions' : (options['server'] as ServerChoice);
+  const flag = server === 'versions' ? ' --versions' : server ? ` --server ${server}` : '';
   let failed = 0;
   for (let seed = from; seed < from + seeds; seed++) {
     const found = differencesOf(seed, wanted, options['each'] === true, server);
@@ -56,7 +58,7 @@ function differencesOf(
   seed: number,
   paths: readonly FastPath[],
   isEach: boolean,
-  server?: ServerName,
+  server?: ServerChoice,
 ): Difference[] {
   const straight = looksOf(drawMixedRun(seed, server), new Set());
   const whole = firstDifference(seed, paths, straight, server);
@@ -65,7 +67,7 @@ function differencesOf(
   return whole === null || alone.length > 0 ? alone : [whole];
 }
 
-function explain(seed: number, { atUs, off }: Difference, server?: ServerName): void {
+function explain(seed: number, { atUs, off }: Difference, server?: ServerChoice): void {
   const [short, long] = [[], off].map((paths) =>
     bareState(travel(drawMixedRun(seed, server), new Set(paths), atUs, () => undefined)),
   );

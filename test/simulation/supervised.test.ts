@@ -15,12 +15,12 @@ test.each([
   [1, 'an ordinary run'],
   [80, 'replicas that return as masters before any Sentinel has seen them'],
 ])('the stored data agrees with the status of each write, seed %i: %s', (seed) => {
-  expect(checkWrites(seed, undefined, undefined, true).disagreements).toEqual([]);
+  expect(checkWrites(seed, undefined, undefined, { isSupervised: true }).disagreements).toEqual([]);
 });
 
 // In seeds 1074 and 1570, the master changes while a client tries it.
 test.each([...SEEDS, 1_074, 1_570])('new clients confirm the availability, seed %i', (seed) => {
-  const { moments } = checkAvailability(seed, undefined, true);
+  const { moments } = checkAvailability(seed, undefined, { isSupervised: true });
 
   expect(moments.flatMap(({ findings }) => findings)).toEqual([]);
   expect(moments.flatMap(({ confirmed }) => confirmed)).not.toEqual([]);

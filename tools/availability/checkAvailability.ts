@@ -9,6 +9,7 @@ import type { ServerName } from '../../src/protocol/servers/serverNames.ts';
 import { checkPresent } from '../sentences/presentChecks.ts';
 import { Scene } from '../sentences/Scene.ts';
 import { haltSwarm, type Halt } from '../simulation/haltSwarm.ts';
+import type { Extras } from '../simulation/withVersions.ts';
 import { drawAvailabilityRun, drawCheckedMoments } from './drawAvailabilityRun.ts';
 import { probeShards, type Probe } from './probeShards.ts';
 
@@ -30,9 +31,9 @@ export interface AvailabilityResult {
 export function checkAvailability(
   seed: number,
   server?: ServerName,
-  isSupervised = false,
+  extras: Extras = {},
 ): AvailabilityResult {
-  const swarm = drawAvailabilityRun(seed, server, isSupervised);
+  const swarm = drawAvailabilityRun(seed, server, extras);
   const { setup } = swarm;
   const moments: MomentCheck[] = [];
   for (const halt of haltSwarm(swarm, drawCheckedMoments(swarm)))

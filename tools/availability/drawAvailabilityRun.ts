@@ -19,6 +19,7 @@ import { onServer } from '../simulation/onServer.ts';
 import { below, chance, pick, type RandomSource } from '../simulation/RandomSource.ts';
 import { withNewerFeatures } from '../simulation/withNewerFeatures.ts';
 import { withSupervisor } from '../simulation/withSupervisor.ts';
+import { withVersions, type Extras } from '../simulation/withVersions.ts';
 
 /** Their number is not a multiple of the number of servers, so that every pair occurs. */
 const GENERATORS: readonly ((seed: number, server?: ServerName) => Swarm)[] = [
@@ -72,12 +73,13 @@ const RANDOM_MOMENTS = 7;
 export function drawAvailabilityRun(
   seed: number,
   wanted?: ServerName,
-  isSupervised = false,
+  { isSupervised, changesVersions }: Extras = {},
 ): Swarm {
   const server = wanted ?? SERVER_NAMES[seed % SERVER_NAMES.length];
   const draw = GENERATORS[seed % GENERATORS.length] ?? drawOperated;
   const plain = withNewerFeatures(onServer(draw(seed, server), server));
-  const drawn = isSupervised ? withSupervisor(plain) : plain;
+  const watched = isSupervised ? withSupervisor(plain) : plain;
+  const drawn = changesVersions ? withVersions(watched) : watched;
   const random = randomSourceOf(drawn, 'availability');
   const swarm = chance(random, 10) ? withPasswords(drawn) : drawn;
   const workload = { ...swarm.setup.workload, ...pick(random, WORKLOADS) };

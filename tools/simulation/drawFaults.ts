@@ -14,12 +14,12 @@ import type { Swarm } from './drawSwarm.ts';
  */
 const FIRST_CONSOLE = 500;
 
-export function randomSourceOf({ seed }: Swarm, name: string): RandomSource {
+export function randomSourceOf({ seed }: Pick<Swarm, 'seed'>, name: string): RandomSource {
   const streams = createRandomStreams(seed);
   return { streams, stream: randomStream(streams, name) };
 }
 
-export function adding(swarm: Swarm, more: readonly TimedInput[]): Swarm {
+export function adding<R extends Pick<Swarm, 'inputs'>>(swarm: R, more: readonly TimedInput[]): R {
   return { ...swarm, inputs: [...swarm.inputs, ...more].toSorted((a, b) => a.atUs - b.atUs) };
 }
 

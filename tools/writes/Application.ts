@@ -6,7 +6,7 @@ import { writeOf } from '../../src/engine/keyspace/workloadValues.ts';
 import type { LiveWorld } from '../../src/host/live/LiveWorld.ts';
 import { below, chance, pick, type RandomSource } from '../simulation/RandomSource.ts';
 import type { ExternalClients, Reply } from './ExternalClients.ts';
-import { JOBS, type JobCommand, type Step } from './jobs.ts';
+import { JOBS, NEWER_JOBS, type Job, type JobCommand, type Step } from './jobs.ts';
 
 /**
  * An acknowledged write. It has no `argv` if it came from the built-in simulated clients instead of
@@ -26,9 +26,16 @@ export class Application {
   private readonly live: LiveWorld;
   private readonly clients: ExternalClients;
   private readonly open: Step[][] = [];
+  private readonly kinds: readonly Job[];
   private jobs = 0;
 
-  constructor(random: RandomSource, live: LiveWorld, clients: ExternalClients) {
+  constructor(
+    random: RandomSource,
+    live: LiveWorld,
+    clients: ExternalClients,
+    usesNewerCommands: boolean,
+  ) {
+    this.kinds = usesNewerCommands ? [...JOBS, ...NEWER_JOBS, ...NEWER_JOBS] : JOBS;
     this.random = random;
     this.live = live;
     this.clients = clients;
@@ -42,7 +49,7 @@ export class Application {
     const { random, open } = this;
     if (open.length === 0 || chance(random, 50)) {
       const name = `{${pick(random, TAGS)}}${++this.jobs}`;
-      open.push([...pick(random, JOBS)(`${name}a`, `${name}b`)]);
+      open.push([...pick(random, this.kinds)(`${name}a`, `${name}b`)]);
     }
     const at = below(random, open.length);
     const step = open[at]?.shift();

@@ -1,21 +1,26 @@
 /** Injects random faults and operator actions into a deployment, and repairs it at the end. */
 import type { LiveWorld } from '../../src/host/live/LiveWorld.ts';
-import { profileNamed } from '../../src/protocol/servers/profiles.ts';
+import { serverOf } from '../../src/engine/kernel/Installation.ts';
+import type { World } from '../../src/engine/index.ts';
+import { profileNamed, type Rules } from '../../src/protocol/servers/profiles.ts';
 import type { WorldInput } from '../../src/protocol/WorldInput.ts';
 import { chance, pick, type RandomSource } from '../simulation/RandomSource.ts';
 import { drawSupervisorFault } from '../simulation/withSupervisor.ts';
+import { drawUpgrade, upgraded } from '../simulation/withVersions.ts';
 import { TAGS } from './Application.ts';
 import type { Deployment } from './drawDeployment.ts';
 import type { ExternalClients } from './ExternalClients.ts';
 import { keySlot } from '../../src/engine/keyspace/keySlot.ts';
 
 const RECOVERY_MS = 12_000;
+const LOAD_MS = 100;
 
 export class Operator {
   private readonly random: RandomSource;
   private readonly live: LiveWorld;
   private readonly clients: ExternalClients;
   private readonly deployment: Deployment;
+  private readonly changesVersions: boolean;
   /** The remaining steps of the migration in progress. */
   private migration: (() => void)[] = [];
   /** The keys that MIGRATE has sent to a node while it was paused. */
@@ -26,7 +31,9 @@ export class Operator {
     live: LiveWorld,
     clients: ExternalClients,
     deployment: Deployment,
+    changesVersions: boolean,
   ) {
+    this.changesVersions = changesVersions;
     this.random = random;
     this.live = live;
     this.clients = clients;
@@ -40,7 +47,7 @@ export class Operator {
   injectFault(): void {
     const { random, live } = this;
     if (live.setup.supervision !== undefined && chance(random, 40))
-      return void live.give(drawSupervisorFault(random, live.setup));
+      return this.give(drawSupervisorFault(random, live.setup));
     const all = [...live.ports().keys()];
     const node = pick(random, chance(random, 85) ? this.deployment.servers : all);
     const others = all.filter((one) => one !== node && chance(random, 85));
@@ -56,7 +63,12 @@ export class Operator {
       { type: 'link.cut', from: [node], to: others, ways: 'both', clients: false },
       { type: 'link.heal', fault: 'all' },
     ];
-    live.give(pick(random, faults));
+    const isUpgrade = this.changesVersions && chance(random, 25);
+    this.give(isUpgrade ? drawUpgrade(random, node) : pick(random, faults));
+  }
+
+  private give(input: WorldInput): void {
+    this.live.give(this.changesVersions ? upgraded(this.random, input) : input);
   }
 
   operate(): void {
@@ -85,6 +97,7 @@ export class Operator {
       if (live.nodes()[node]?.state === 'dead')
         live.give({ type: 'node.restart', node, files: 'kept' });
     }
+    if (this.changesVersions) this.startUnreadable();
     clients.wait(RECOVERY_MS);
     while (this.migration.length > 0) this.migration.shift()?.();
     const isStandalone = this.deployment.mode === 'standalone';
@@ -94,6 +107,15 @@ export class Operator {
       if (isStandalone) this.followOneMaster();
       clients.wait(RECOVERY_MS);
     } while (isStandalone && this.hasRivalMasters());
+  }
+
+  /** Deletes the data of half of the nodes that could not start. */
+  private startUnreadable(): void {
+    const { live, clients, random } = this;
+    clients.wait(LOAD_MS);
+    for (const { index: node, state } of live.nodes())
+      if (state === 'dead' && chance(random, 50))
+        live.give({ type: 'node.restart', node, files: 'dataLost', config: 'repaired' });
   }
 
   /** Lets the pods that are being replaced start again, so that the repair finds them running. */
@@ -126,7 +148,8 @@ export class Operator {
     const { processes } = this.deployment.setup;
     for (const shard of new Set(processes.map((one) => one.shard))) {
       const nodes = this.deployment.servers.filter((node) => processes[node]?.shard === shard);
-      const master = pick(this.random, nodes);
+      const started = nodes.filter((node) => this.live.nodes()[node]?.state !== 'dead');
+      const master = pick(this.random, started.length > 0 ? started : nodes);
       const address = ['127.0.0.1', String(this.live.ports()[master])];
       for (const node of nodes)
         this.clients.ask(node, ['REPLICAOF', ...(node === master ? ['NO', 'ONE'] : address)]);
@@ -158,13 +181,14 @@ export class Operator {
     if (this.deployment.mode !== 'cluster') return [moveKeys(3)];
     const [from, to] = [source, target].map((node) => clients.ask(node, ['CLUSTER', 'MYID'])[0]);
     if (typeof from !== 'string' || typeof to !== 'string') return [];
-    const { rules } = profileNamed(this.deployment.setup.server);
+    const rulesOf = (node: number): Rules =>
+      profileNamed(serverOf(this.live.world as World, node)).rules;
     const range = [String(keySlot(tag)), String(keySlot(tag))];
-    if (rules.sourceStartsMigration && chance(random, 60)) {
+    if (rulesOf(source).sourceStartsMigration && chance(random, 60)) {
       const argv = ['CLUSTER', 'MIGRATESLOTS', 'SLOTSRANGE', ...range, 'NODE', to];
       return [(): void => void clients.ask(source, argv)];
     }
-    if (rules.targetStartsMigration && chance(random, 60))
+    if (rulesOf(target).targetStartsMigration && chance(random, 60))
       return [(): void => void clients.ask(target, ['CLUSTER', 'MIGRATION', 'IMPORT', ...range])];
     const setSlot = (node: number, state: string, id: string) => (): void =>
       void clients.ask(node, ['CLUSTER', 'SETSLOT', String(keySlot(tag)), state, id]);

@@ -24,6 +24,7 @@ import { Operator } from './Operator.ts';
 import type { ServerName } from '../../src/protocol/servers/serverNames.ts';
 import { onServer } from '../simulation/onServer.ts';
 import { supervised } from '../simulation/withSupervisor.ts';
+import { withOwnServers, type Extras } from '../simulation/withVersions.ts';
 
 export interface WritesResult {
   readonly seed: number;
@@ -45,17 +46,19 @@ export function checkWrites(
   seed: number,
   log?: (line: string) => void,
   server?: ServerName,
-  isSupervised = false,
+  { isSupervised, changesVersions = false }: Extras = {},
 ): WritesResult {
   const streams = createRandomStreams(seed);
   const random: RandomSource = { streams, stream: randomStream(streams, 'writes') };
   const plain = onServer(drawDeployment(random, seed), server);
-  const deployment = isSupervised ? { ...plain, setup: supervised(random, plain.setup) } : plain;
+  const watched = isSupervised ? supervised(random, plain.setup) : plain.setup;
+  const setup = changesVersions ? withOwnServers(random, watched) : watched;
+  const deployment = { ...plain, setup };
   const live = new LiveWorld(liveEngineApi, deployment.setup);
   live.nameWrites();
   const clients = new ExternalClients(live, deployment.password);
-  const application = new Application(random, live, clients);
-  const operator = new Operator(random, live, clients, deployment);
+  const application = new Application(random, live, clients, changesVersions);
+  const operator = new Operator(random, live, clients, deployment, changesVersions);
   const ledger = writeObserver.current;
   observeWrites({
     ...ledger,
@@ -144,7 +147,9 @@ function compareCounts(
 
 function logInputs(live: LiveWorld, log: (line: string) => void): void {
   const { processes, config, network, workload, supervision } = live.setup;
-  const machines = processes.map(({ name, host }) => `${name}@${host}`).join(' ');
+  const machines = processes
+    .map(({ name, host, server = '' }) => `${name}@${host}${server && `:${server}`}`)
+    .join(' ');
   log(
     JSON.stringify({
       machines,

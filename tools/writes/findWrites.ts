@@ -4,9 +4,11 @@
  */
 import type { World } from '../../src/engine/index.ts';
 import { copyWorld, createTraceSink, giveInput, runEvents } from '../../src/engine/index.ts';
+import { hasOtherServers } from '../../src/engine/kernel/Installation.ts';
 import type { ServerState } from '../../src/engine/server/ServerState.ts';
 import { supervisionOf } from '../../src/formats/setup/supervisionOf.ts';
 import type { LiveWorld } from '../../src/host/live/LiveWorld.ts';
+import { SERVER_NAMES } from '../../src/protocol/servers/serverNames.ts';
 import type { RecordedWrite } from './Application.ts';
 import type { Deployment } from './drawDeployment.ts';
 import type { ExternalClients } from './ExternalClients.ts';
@@ -51,16 +53,22 @@ export function allDataSets(
         giveInput(copy, { type: turn.includes(node) ? 'node.resume' : 'node.pause', node });
     }),
   );
+  // A file that its own node cannot read may still be loaded by another server.
+  const readers = hasOtherServers(world)
+    ? SERVER_NAMES.map((server) => ({ server, config: 'repaired' as const }))
+    : [{}];
+  const starts = readers.flatMap((reader) =>
+    ['yes', 'no'].map((appendonly) => ({ ...reader, directives: `--appendonly ${appendonly}` })),
+  );
   const loaded = turns.flatMap((turn) =>
-    ['yes', 'no'].flatMap((appendonly) =>
+    starts.flatMap((start) =>
       inIsolation(world, (copy) => {
         // Set the power state directly. Powering on a machine would start its processes, which
         // might immediately rewrite a file.
         for (const host of copy.hosts) host.isUp = true;
         for (const node of copy.processes.keys()) giveInput(copy, { type: 'node.kill', node });
-        const directives = `--appendonly ${appendonly}`;
         for (const node of turn)
-          giveInput(copy, { type: 'node.restart', node, files: 'kept', directives });
+          giveInput(copy, { type: 'node.restart', node, files: 'kept', ...start });
       }),
     ),
   );

@@ -107,3 +107,26 @@ export const JOBS: readonly Job[] = [
       command(`XREADGROUP GROUP g c STREAMS ${a} >`, [inGroup(a, 1)]),
     ),
 ];
+
+function replaceable(key: string): readonly [first: JobCommand, second: JobCommand] {
+  return [
+    command(`SET ${key} first`, [equals(key, 'first'), equals(key, 'second')]),
+    command(`SET ${key} second IFEQ first`, [equals(key, 'second')]),
+  ];
+}
+
+function expiringField(key: string): JobCommand {
+  return command(`HSETEX ${key} EX 100000 FIELDS 1 f x`, [exists(key)]);
+}
+
+/** Jobs with commands that a replica of another version may skip. */
+export const NEWER_JOBS: readonly Job[] = [
+  (a) => [{ commands: replaceable(a) }],
+  (a) => steps(expiringField(a)),
+  (a, b) => [{ commands: [set(a), expiringField(b)], isTransaction: true }],
+  (a, b) => {
+    const [first, second] = replaceable(a);
+    return [...steps(first), { commands: [set(b), second], isTransaction: true }];
+  },
+  (a) => steps(command(`SET ${a} first IFNE other`, [equals(a, 'first')])),
+];

@@ -14,7 +14,6 @@ import { writeData, writeLines } from './unsafeWrites.ts';
 import type { ControlCommand } from './ControlCommand.ts';
 import { statusText } from './statusText.ts';
 import { whoHasIt } from '../../protocol/servers/ServerHint.ts';
-import { DEFAULT_SERVER } from '../../protocol/servers/serverNames.ts';
 
 const WRITES_SHOWN = 20;
 
@@ -53,9 +52,9 @@ function unsettledLine(world: LiveWorld): string {
 }
 
 /** Lists the rejected commands, options and directives that another server would have accepted. */
-function hintParts({ sink, setup }: LiveWorld): readonly string[] {
-  const own = setup.server ?? DEFAULT_SERVER;
-  const lines = [...sink.hints.values()].map(
+function hintParts(world: LiveWorld): readonly string[] {
+  const own = [...new Set(world.nodes().map(({ server }) => server))].join(' or ');
+  const lines = [...world.sink.hints.values()].map(
     ({ subject, servers }) => `${own} rejected ${subject}; ${whoHasIt(servers)}`,
   );
   const title = 'features of other servers (choose one with the server option or --server)';

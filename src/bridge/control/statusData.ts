@@ -59,6 +59,7 @@ function nodeInfo(world: LiveWorld, node: NodeStatus, restarts: number): NodeInf
     ...addressOf(world, node.index),
     name,
     state,
+    server: node.server,
     role,
     slots,
     keys,

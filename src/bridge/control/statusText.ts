@@ -5,6 +5,7 @@
 import type { CopyStatus, NodeStatus } from '../../host/live/LiveEngine.ts';
 import type { LiveWorld } from '../../host/live/LiveWorld.ts';
 import { nodesBySite } from '../../formats/setup/sites.ts';
+import { DEFAULT_SERVER } from '../../protocol/servers/serverNames.ts';
 import type { LinkFault, NodeFault } from '../../protocol/WorldInput.ts';
 import { beliefText } from './beliefText.ts';
 import { listedNodes } from './statusData.ts';
@@ -22,8 +23,13 @@ export function statusText(world: LiveWorld): string {
   const beliefsOf = ({ index }: NodeStatus): readonly string[] =>
     sentinels.filter(({ node }) => node === index).map((view) => `  ${beliefText(view, names)}`);
   const [containers, rollout] = [containersOf(world), rolloutData(world)];
+  const isMixed = statuses.some(({ server }) => server !== (world.setup.server ?? DEFAULT_SERVER));
   const lineOf = (node: NodeStatus): string =>
-    [nodeLine(node), ...containerWords(containers[node.index], world.nowUs)].join(' ');
+    [
+      nodeLine(node),
+      ...(isMixed ? [node.server] : []),
+      ...containerWords(containers[node.index], world.nowUs),
+    ].join(' ');
   const lines = [
     `time ${(world.nowUs / 1_000_000).toFixed(3)} s, seed ${world.setup.seed}`,
     ...listedNodes(world).flatMap((node) => [lineOf(node), ...beliefsOf(node)]),

@@ -21,6 +21,7 @@ import {
   restartWords,
   rolloutWords,
   sideOf,
+  upgradeWords,
 } from './commandArguments.ts';
 
 const CHANGES_ADDRESSES = /^(?:RESTART|RESET|ADD-NODE|ADD-SENTINEL|REMOVE-NODE)$/i;
@@ -242,8 +243,8 @@ export class TestWorld implements Api.World {
     await this.control('WAIT-ROLLOUT', ...given(options.withinMs).map(inMs));
   }
 
-  async rollout(options: Api.RolloutOptions = {}): Promise<void> {
-    await this.control('ROLLOUT', ...rolloutWords(options));
+  async rollout(options: Api.UpgradeOptions = {}): Promise<void> {
+    await this.control('ROLLOUT', ...upgradeWords(options));
     await this.control('WAIT-ROLLOUT', ...given(options.withinMs).map(inMs));
   }
 

@@ -1,5 +1,6 @@
 /** Converts the arguments of the library's methods to control-command arguments. */
 import { DAY_MS } from '../../base/timeUnits.ts';
+import { SERVER_NAMES } from '../../protocol/servers/serverNames.ts';
 import { callerName } from '../callerName.ts';
 import { checkOptions, directivesIn, isSet } from './checkOptions.ts';
 import type {
@@ -13,6 +14,7 @@ import type {
   RestartOptions,
   RolloutOptions,
   Side,
+  UpgradeOptions,
 } from './slotscope.d.ts';
 
 type Word = string | number | Uint8Array;
@@ -83,17 +85,38 @@ export function sideOf(side: Side): string {
 }
 
 export function restartWords(nodes: Nodes, options: RestartOptions): readonly Word[] {
-  checkOptions(options, ['withoutFiles', 'port', 'config']);
-  const { withoutFiles, port, config } = options;
+  checkOptions(options, ['server', 'withoutFiles', 'withoutData', 'repair', 'port', 'config']);
+  const { server, withoutFiles, withoutData, repair, port, config } = options;
   const ports = portsOf(nodes);
   if (port !== undefined && ports.includes(','))
     throw new TypeError('slotscope: only one node can restart on a given port');
   return [
     ports,
+    ...(server === undefined ? [] : ['AS', serverWord(server)]),
+    ...(withoutData === true ? ['WITHOUT-DATA'] : []),
     ...(withoutFiles === true ? ['WITHOUT-FILES'] : []),
+    ...(repair === true ? ['REPAIRED'] : []),
     ...(port === undefined ? [] : ['AT', port]),
-    ...Object.entries(directivesIn(config)).flatMap(([name, value]) => [`--${name}`, value]),
+    ...directiveWords(config),
   ];
+}
+
+export function upgradeWords(options: UpgradeOptions): readonly Word[] {
+  checkOptions(options, ['server', 'config', 'failover', 'withinMs']);
+  const { server, config, ...rollout } = options;
+  if (server === undefined && config !== undefined)
+    throw new TypeError('slotscope: a rollout takes config only together with server');
+  const target = server === undefined ? [] : ['TO', serverWord(server)];
+  return [...target, ...rolloutWords(rollout), ...directiveWords(config)];
+}
+
+function serverWord(server: unknown): string {
+  if (typeof server === 'string' && /^[\w.:-]+$/.test(server)) return server;
+  throw new TypeError(`slotscope: server must be one of ${SERVER_NAMES.join(', ')}`);
+}
+
+function directiveWords(config: RestartOptions['config']): readonly Word[] {
+  return Object.entries(directivesIn(config)).flatMap(([name, value]) => [`--${name}`, value]);
 }
 
 const DISK_WORDS = { slowMs: 'SLOW', tearBytes: 'TEAR', corrupt: 'CORRUPT' };

@@ -139,6 +139,15 @@ export type ClientRef =
 
 export interface RestartOptions {
   /**
+   * Restarts the node as this server, which it also runs after later restarts. If that server
+   * cannot read the node's files, the node exits, and its log says why.
+   */
+  readonly server?: ServerName | undefined;
+  /** Deletes the snapshot and the AOF first, and keeps nodes.conf and the configuration. */
+  readonly withoutData?: boolean | undefined;
+  /** Removes whatever the node's server cannot read from its configuration and its nodes.conf. */
+  readonly repair?: boolean | undefined;
+  /**
    * Deletes the node's files first, so it starts with no data and, in a cluster, with a new node
    * ID.
    */
@@ -206,6 +215,13 @@ export interface RolloutOptions {
   readonly failover?: boolean | undefined;
   /** The simulated time within which each pod must stop, and then become ready. Default: 600000. */
   readonly withinMs?: number | undefined;
+}
+
+export interface UpgradeOptions extends RolloutOptions {
+  /** The server that the new pods run. By default, each node keeps its server. */
+  readonly server?: ServerName | undefined;
+  /** Directives that are installed together with `server`, and apply to every later start. */
+  readonly config?: RestartOptions['config'];
 }
 
 export interface UntilOptions {

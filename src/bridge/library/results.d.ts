@@ -1,4 +1,5 @@
 /** The values that the library's functions return. */
+import type { ServerName } from './options.js';
 
 /** A node's address, in the forms that ioredis (`host`, `port`) and node-redis (`url`) accept. */
 export interface Address {
@@ -61,6 +62,8 @@ export interface NodeInfo extends Address {
   name: string;
   /** State of the process. `off` means that its host is powered off. */
   state: 'up' | 'paused' | 'dead' | 'off';
+  /** The server that the node runs, or will run at its next start. */
+  server: ServerName;
   /** The role that the node itself reports, or `unknown` while it is dead. */
   role: 'master' | 'replica' | 'sentinel' | 'unknown';
   /** Port of the master that this node replicates from, or null. */

@@ -16,6 +16,7 @@ import type {
   SentinelOptions,
   ServerOptions,
   Side,
+  UpgradeOptions,
   UntilOptions,
 } from './options.js';
 import type { Address, LostWrite, Reply, Status } from './results.js';
@@ -215,7 +216,7 @@ export interface World extends AsyncDisposable {
    * the last pod is ready. If the rollout is stuck, it rejects with the nodes that are not ready,
    * and the rollout keeps waiting for them.
    */
-  rollout(options?: RolloutOptions): Promise<void>;
+  rollout(options?: UpgradeOptions): Promise<void>;
   /**
    * Sends one Redis command to a node on a new connection, logged in with the world's password. It
    * follows no redirection, and rejects if the reply is an error.

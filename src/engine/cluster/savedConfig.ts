@@ -19,6 +19,7 @@ import type { World } from '../kernel/World.ts';
 import { serverMs } from '../server/clock.ts';
 import { exitFatally } from '../server/fatalExit.ts';
 import { machineProfile } from '../server/MachineProfile.ts';
+import { rulesOf } from '../server/profile.ts';
 import { log, type ServerState } from '../server/ServerState.ts';
 import { NO_ADDRESS } from './addresses.ts';
 import {
@@ -40,7 +41,7 @@ import { isMisread } from './foreignPeers.ts';
 import { addNode } from './handshake.ts';
 import { updateOwnAddress } from './nodeAddress.ts';
 import { nodeAddReplica } from './roles.ts';
-import { inventShardIds, recordShardId, shardIdOf } from './shardIds.ts';
+import { recordShardId, shardIdOf } from './shardIds.ts';
 import { slotSetOf } from './slots.ts';
 import { EMPTY_SET, hasSlot, spanOf } from './slotSets.ts';
 
@@ -249,4 +250,14 @@ function loadNode(world: World, server: ServerState, node: SavedNode): void {
   if ((node.flags & NodeFlag.fail) !== 0)
     cluster.failTimeMs.set(node.column, serverMs(world, server));
   refreshGossipEligibility(bus, cell);
+}
+
+/** Gives a random ID to each shard that has none in nodes.conf, because Redis 7.0 wrote the line. */
+function inventShardIds(world: World, server: ServerState, nodes: readonly SavedNode[]): void {
+  if (!rulesOf(server).shardIds || nodes.every(({ shardId }) => shardId !== '')) return;
+  for (const { column, master, shardId } of nodes)
+    if (master === NONE && shardId === '')
+      recordShardId(world, server, column, nextHex(world.random, server.random, 40));
+  for (const { column, master } of nodes)
+    if (master !== NONE) recordShardId(world, server, column, shardIdOf(world, server, master));
 }

@@ -4,13 +4,11 @@
  *
  * Source: valkey 9.1, cluster_legacy.c, updateShardId. Rule NB1 in cluster/SPEC.md.
  */
-import { nextHex } from '../../base/random.ts';
 import type { World } from '../kernel/World.ts';
 import { rulesOf } from '../server/profile.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { firstCellOf, NONE } from './BusTable.ts';
 import { clusterOf } from './ClusterState.ts';
-import type { SavedNode } from './savedConfig.ts';
 
 /** The shard of a node in this server's view, or an empty string if the server has no shard IDs. */
 export function shardIdOf(world: World, server: ServerState, column: number): string {
@@ -46,18 +44,4 @@ export function updateShardId(world: World, server: ServerState, column: number,
     for (const other of known)
       if (slaveOf[base + other] === column) recordShardId(world, server, other, id);
   todo.saveConfig = true;
-}
-
-/** Gives a random ID to each shard that has none in nodes.conf, because Redis 7.0 wrote the line. */
-export function inventShardIds(
-  world: World,
-  server: ServerState,
-  nodes: readonly SavedNode[],
-): void {
-  if (!rulesOf(server).shardIds || nodes.every(({ shardId }) => shardId !== '')) return;
-  for (const { column, master, shardId } of nodes)
-    if (master === NONE && shardId === '')
-      recordShardId(world, server, column, nextHex(world.random, server.random, 40));
-  for (const { column, master } of nodes)
-    if (master !== NONE) recordShardId(world, server, column, shardIdOf(world, server, master));
 }

@@ -8,6 +8,7 @@
  */
 import { must } from '../../base/assert.ts';
 import { nameAt, type ProcessKind } from '../../protocol/deployment.ts';
+import type { UnreadableFile } from '../../protocol/servers/VersionSummary.ts';
 import { EventKind } from './EventKind.ts';
 import { afterFailure } from './failure.ts';
 import type { World } from './World.ts';
@@ -21,6 +22,8 @@ export interface Process {
   state: 'running' | 'paused' | 'dead';
   /** Whether the process last ended by itself, as opposed to being killed. */
   hasExited: boolean;
+  /** The file for which the process exited at its last start, if its server could not read it. */
+  unreadable?: UnreadableFile | undefined;
   /** Counts starts of the process. Events from an earlier incarnation are ignored. */
   incarnation: number;
   busyUntilUs: number;

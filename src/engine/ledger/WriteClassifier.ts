@@ -59,10 +59,8 @@ export class WriteClassifier {
    */
   statusOf(serial: number): WriteStatus {
     let status = this.statusOfKey(serial);
-    for (let next = serial + 1; this.log.kind(next) === EntryKind.moreKeys; next++) {
-      const more = this.statusOfKey(next);
-      if (status === 'safe' || more === 'lost') status = more;
-    }
+    for (let next = serial + 1; this.log.kind(next) === EntryKind.moreKeys; next++)
+      status = worse(status, this.statusOfKey(next));
     return status;
   }
 
@@ -79,16 +77,20 @@ export class WriteClassifier {
   }
 
   private statusOfKey(serial: number): WriteStatus {
-    // A master that lacks a write migrates the key without it.
-    const isLeftOut = this.log.has(serial, EntryFlag.leftOut);
-    const route = isLeftOut ? null : this.moves.routeOf(serial);
+    const route = this.moves.routeOf(serial);
+    // A master that lacks a write migrates the key without it, so the route alone proves nothing.
+    if (route !== null && this.log.has(serial, EntryFlag.leftOut))
+      return worse(this.statusOfRoute(serial, route), this.statusByCopies(serial));
     if (route !== null) return this.statusOfRoute(serial, route);
-    if (isLeftOut || this.incomplete.some((copy) => hasSkipped(this.log, copy, serial)))
-      return this.statusByCopies(serial);
+    if (this.incomplete.length > 0 && this.isSkipped(serial)) return this.statusByCopies(serial);
     const history = this.log.historyOf(serial);
     if (serial <= this.safeUpTo(this.ownerOf(serial), history)) return 'safe';
     if (this.serving.importers.size > 0 && this.isHeldByImporter(serial)) return 'safe';
     return serial <= this.heldUpTo(history) ? 'atRisk' : 'lost';
+  }
+
+  private isSkipped(serial: number): boolean {
+    return this.incomplete.some((copy) => hasSkipped(this.log, copy, serial));
   }
 
   private statusByCopies(serial: number): WriteStatus {
@@ -175,4 +177,8 @@ export class WriteClassifier {
   private hasStay(copy: DataCopy, { since, ends }: Stay): boolean {
     return this.holds(copy, since) && !ends.some((end) => this.holds(copy, end));
   }
+}
+
+function worse(one: WriteStatus, other: WriteStatus): WriteStatus {
+  return one === 'safe' || other === 'lost' ? other : one;
 }

@@ -4,9 +4,11 @@
  */
 import { WRITE_LOSS_REASONS, type WriteLossReason } from '../../protocol/Writes.ts';
 import type { World } from '../kernel/World.ts';
+import { provenanceOf } from '../server/provenance.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import type { ExecutedWrite, RoleTerm } from './roleTerms.ts';
 import { isMasterToSentinels, sentinelLossReason } from './sentinelLossReason.ts';
+import { hasSkipped } from './skippedWrites.ts';
 import type { WriteClassifier } from './WriteClassifier.ts';
 import { EntryFlag, EntryKind } from './WriteLog.ts';
 import type { Stay } from './KeyMoves.ts';
@@ -30,7 +32,6 @@ export function explainLoss(
   const code = log.reasonCode(serial);
   const recorded = code === 0 ? undefined : WRITE_LOSS_REASONS[code - 1];
   if (recorded !== undefined) return { reason: recorded, isFinal: true };
-  if (log.has(serial, EntryFlag.leftOut)) return { reason: 'skippedByReplica', isFinal: true };
   const hasEnd = (one: Stay | undefined, kind: number): boolean =>
     one?.ends.some((end) => log.kind(end) === kind) === true;
   // A copy that a failed import made never served the write, so it does not explain the loss.
@@ -45,6 +46,9 @@ export function explainLoss(
   const write = executedWrite(world, serial, stay?.since ?? serial);
   const writer = log.history(log.historyOf(write.serial)).process;
   const master = classifier.serving.masterOf(log.slot(serial), writer);
+  const isSkipped = master !== null && hasSkipped(log, provenanceOf(master), serial);
+  if (isSkipped || log.has(serial, EntryFlag.leftOut))
+    return { reason: 'skippedByReplica', isFinal: true };
   if (master !== null) return { reason: reasonWithMaster(world, write, master), isFinal: true };
   const restarted = world.servers.find((one) => one && heldAtExit(world, one.process, write));
   if (restarted && !restarted.isLoading) return { reason: restartReason(restarted), isFinal: true };

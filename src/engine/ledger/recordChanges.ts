@@ -16,7 +16,7 @@ import { describeCommand, describeWorkloadWrite } from './describeWrites.ts';
 import { keyId, NO_KEY } from './keyIds.ts';
 import { watchForLosses } from './reportLosses.ts';
 import { isPartitioned, nowMs } from './roleTerms.ts';
-import { onAppliedAfterSkip, onSkipped } from './skippedWrites.ts';
+import { noteMaster, onAppliedAfterSkip, onSkipped } from './skippedWrites.ts';
 import { forgetAllKeys, forgetKey, noteWorkloadWrite } from './staleReads.ts';
 import { EntryFlag, EntryKind } from './WriteLog.ts';
 
@@ -193,6 +193,7 @@ function append(
   const { provenance, isReplica } = server;
   // The local writes of a writable replica are not replicated, so they get their own history in the
   // write log, separate from its master's entries.
+  if (provenance.history === 0) noteMaster(world, server);
   provenance.history ||= addHistory(world, server, isReplica ? 0 : provenance.position);
   const serial = world.ledger.log.append(provenance.history, kind, bits, key, detail);
   if (isReplica) setLocalPosition(world, server, serial);

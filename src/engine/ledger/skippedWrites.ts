@@ -3,10 +3,9 @@
  * replica skips a command that it rejects, for example because its version does not have the command.
  */
 import type { World } from '../kernel/World.ts';
-import { AOF_CLIENT_ID } from '../server/Client.ts';
 import type { Command } from '../server/Command.ts';
 import type { Call } from '../server/CommandSpec.ts';
-import type { Provenance, Skip } from '../server/provenance.ts';
+import { oldestFirst, type Provenance, type Skip } from '../server/provenance.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { keyId } from './keyIds.ts';
 import { EntryFlag, EntryKind, type WriteLog } from './WriteLog.ts';
@@ -20,10 +19,8 @@ const missingByList = new WeakMap<Skip, Missing>();
 function missingIn(list: Skip): Missing {
   const known = missingByList.get(list);
   if (known !== undefined) return known;
-  const items: Skip[] = [];
-  for (let item: Skip | undefined = list; item !== undefined; item = item.earlier) items.push(item);
   const missing: Missing = new Map();
-  for (const item of items.toReversed()) apply(missing, item);
+  for (const item of oldestFirst(list)) apply(missing, item);
   missingByList.set(list, missing);
   return missing;
 }
@@ -41,6 +38,12 @@ function extend({ provenance }: ServerState, serial: number, key: number): void 
   apply(missing, shared);
   missingByList.set(shared, missing);
   provenance.skipped = missing.size === 0 ? null : { shared };
+}
+
+function skip(server: ServerState, serial: number, key: number): void {
+  const { provenance, aof } = server;
+  if (aof?.replay) provenance.skippedInAof = [...provenance.skippedInAof, serial];
+  extend(server, serial, key);
 }
 
 export function hasSkipped(log: WriteLog, { skipped }: Provenance, serial: number): boolean {
@@ -61,7 +64,6 @@ export function onSkipped({ world, server, client, command, argv }: Call): void 
     skipUnit(world, server, command.stamp, () => true);
   } else if (client.multi !== null)
     provenance.failedKeys = [...(provenance.failedKeys ?? []), keyId(client.db, argv[1] ?? '')];
-  if (client.id === AOF_CLIENT_ID) noteMaster(world, server);
 }
 
 export function onAppliedAfterSkip(
@@ -110,7 +112,7 @@ function skipUnit(
   const held = log.heldUpTo(provenance.position, history);
   for (let serial = stamp; serial > held && log.historyOf(serial) === history; serial--)
     if (log.kind(serial) <= EntryKind.moreKeys && hasFailed(log.key(serial)))
-      extend(server, serial, log.key(serial));
+      skip(server, serial, log.key(serial));
   provenance.position = stamp;
   provenance.failedKeys = null;
 }

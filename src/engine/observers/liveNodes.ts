@@ -16,6 +16,8 @@ import { clientType } from '../server/clientLine.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { ownCell } from '../topology/identity.ts';
 import { replicationLag } from './replicationLag.ts';
+import type { ServerName } from '../../protocol/servers/serverNames.ts';
+import { serverOf } from '../kernel/Installation.ts';
 
 /** The status of a replica's link to its master. */
 export interface CopyStatus {
@@ -32,6 +34,8 @@ export interface NodeStatus {
   readonly name: string;
   readonly port: number;
   readonly state: NodeState;
+  /** The server that the node runs, or will run at its next start. */
+  readonly server: ServerName;
   /** The role that the node itself reports. It is unknown for a dead node. */
   readonly role: 'master' | 'replica' | 'sentinel' | 'unknown';
   /** Port of the node's master, or -1 if it has none. */
@@ -113,10 +117,16 @@ const UNKNOWN = {
 
 function statusOf(world: World, index: number, server: ServerState | null): NodeStatus {
   const { name = '', port = 0 } = world.processes[index] ?? {};
-  const state = nodeState(world, index);
+  const identity = {
+    index,
+    name,
+    port,
+    state: nodeState(world, index),
+    server: serverOf(world, index),
+  };
   if (server === null) {
     const counts = { slots: 0, keys: 0, clients: 0 };
-    return { index, name, port, state, ...UNKNOWN, ...counts };
+    return { ...identity, ...UNKNOWN, ...counts };
   }
   const { replication, cluster } = server;
   const cell = cluster === null ? -1 : ownCell(world, index);
@@ -124,10 +134,7 @@ function statusOf(world: World, index: number, server: ServerState | null): Node
     (client) => clientType(client) === 'normal' || clientType(client) === 'pubsub',
   );
   return {
-    index,
-    name,
-    port,
-    state,
+    ...identity,
     role: isSentinel(server) ? 'sentinel' : server.isReplica ? 'replica' : 'master',
     masterPort: isSentinel(server) || replication.masterHost === null ? -1 : replication.masterPort,
     slots: cell < 0 ? 0 : (world.bus.numSlots[cell] as number),

@@ -19,7 +19,6 @@ import { configOf } from '../server/configFile.ts';
 import { rulesOf } from '../server/profile.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { readerOf } from '../server/snapshotReader.ts';
-import { acceptedDirectivesOf, configurationRefusal } from '../setup/foreignConfig.ts';
 import { everyNode, masterNodeOf } from '../topology/identity.ts';
 
 const BY_SEVERITY: readonly VersionRisk['id'][] = [
@@ -53,7 +52,7 @@ export function versionSummary(world: World): VersionSummary | undefined {
 function risksOf(world: World, node: number): readonly NodeRisk[] {
   const server = world.servers[node] ?? null;
   const hasBadAddresses = server !== null && misreadsPeers(server);
-  const file = hasBadAddresses ? 'nodesConf' : unreadableFile(world, node);
+  const file = unreadableFile(world, node);
   const ids =
     server !== null && holdsData(server) ? [dataRisk(server), syncRisk(world, server)] : [];
   return [
@@ -81,19 +80,22 @@ function syncRisk(world: World, server: ServerState): VersionRisk['id'] | null {
   return empties ? 'syncWillEmpty' : 'syncWillFail';
 }
 
-/** The file that would keep a node from starting. The commands in an AOF are not examined. */
+/** The file that would keep a node from starting. The commands in an AOF count only after a failure. */
 function unreadableFile(world: World, node: number): UnreadableFile | null {
   const process = world.processes[node] as Process;
-  const refusal = world.servers[node] ? null : configurationRefusal(world, process);
-  if (refusal !== null) return refusal.file;
+  if (process.unreadable !== undefined) return process.unreadable;
+  const { rules } = profileNamed(serverOf(world, node));
+  const server = world.servers[node];
+  const hasBadAddress = server
+    ? misreadsPeers(server)
+    : world.nodesConf[node]?.shared?.nodes.some((one) => one.isMisread) === true;
+  if (hasBadAddress && rules.shardIds) return 'nodesConf';
+  const { setup, processes } = world.shared;
   const config = {
-    ...configOf(world, process, acceptedDirectivesOf(world, process)),
+    ...configOf(world, process, { ...setup.config, ...processes[node]?.config }),
     ...world.installations?.get(node)?.directives,
   };
-  const { rules } = profileNamed(serverOf(world, node));
-  const running = world.servers[node];
-  const isRelaxed = config['rdb-version-check'] === 'relaxed';
-  const reader = running ? readerOf(running) : { rules, isRelaxed };
+  const reader = { rules, isRelaxed: config['rdb-version-check'] === 'relaxed' };
   const loaded =
     config['appendonly'] === 'yes'
       ? `${config['appenddirname'] ?? 'appendonlydir'}/`
@@ -113,18 +115,22 @@ function rollbackOf(world: World): Rollback | null {
   if (upgraded[0] === undefined) return null;
   const to = firstServerOf(world, upgraded[0]);
   const { rules } = profileNamed(to);
-  const covered = new Set<number>();
-  for (const one of world.servers)
-    if (one && holdsData(one) && rulesOf(one) === rules && isCurrent(one))
-      covered.add(masterNodeOf(world, one.process));
-  const blockedBy = upgraded.filter((node) => {
-    const master = world.servers[node];
-    if (!master || master.isReplica || covered.has(node)) return false;
-    return forecastSync(master, { rules, isRelaxed: false }) !== null;
-  });
+  const masterOf = ({ isReplica, process }: ServerState): number =>
+    isReplica ? masterNodeOf(world, process) : process;
+  const running = world.servers.filter((one): one is ServerState => one !== null && holdsData(one));
+  const covered = new Set(
+    running.filter((one) => rulesOf(one) === rules && isCurrent(one)).map(masterOf),
+  );
+  const blocked = running.filter((one) => forecastSync(one, { rules, isRelaxed: false }) !== null);
+  const blockedBy = [...new Set(blocked.map(masterOf))].filter(
+    (master) => upgraded.includes(master) && !covered.has(master),
+  );
   return { to, blockedBy };
 }
 
+/** Whether a replica has all its master's data, or can get the rest by a partial resync. */
 function isCurrent({ replication, provenance }: ServerState): boolean {
-  return replication.link === 'connected' && provenance.skipped === null;
+  const { link, cachedMaster, needsFullSync } = replication;
+  const hasHistory = link === 'connected' || (cachedMaster !== null && !needsFullSync);
+  return hasHistory && provenance.skipped === null;
 }

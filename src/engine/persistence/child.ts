@@ -67,6 +67,7 @@ export function forkRdbChild(
   };
   persistence.child = child;
   noteChild(server, true);
+  if (target === 'aof') server.provenance.skippedInAof = [];
   if (target === 'disk') {
     stats.saves++;
     persistence.lastBgsaveTryUnix = server.unixtime;

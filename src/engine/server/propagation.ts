@@ -12,6 +12,7 @@ import { asCommand, withStamp, type Command } from './Command.ts';
 import type { Call, CommandSpec } from './CommandSpec.ts';
 import { kit, kitOf } from './kit.ts';
 import type { ServerState } from './ServerState.ts';
+import { missingInAof } from './provenance.ts';
 import { rulesOf } from './profile.ts';
 
 /**
@@ -169,7 +170,7 @@ function feedAsIs(world: World, server: ServerState, db: number, command: Comman
 
 function append(world: World, server: ServerState, db: number, command: Command): void {
   if (!server.keepsAof) return;
-  const skipped = command.stamp ? server.provenance.skipped?.shared : undefined;
+  const skipped = command.stamp ? missingInAof(server) : undefined;
   const { bytes, stamp = 0 } = command;
   file.append?.(
     world,

@@ -40,6 +40,8 @@ export interface ServerProvenance {
   position: number;
   localPositions: readonly number[];
   skipped: { readonly shared: Skip } | null;
+  /** The entries that were skipped while the AOF was loaded, and that the file therefore still has. */
+  skippedInAof: readonly number[];
   /** The keys of the commands that have failed in the master's transaction that is running. */
   failedKeys: readonly number[] | null;
   /**
@@ -62,6 +64,7 @@ export function createProvenance(): ServerProvenance {
     position: 0,
     localPositions: [],
     skipped: null,
+    skippedInAof: [],
     failedKeys: null,
     history: 0,
     replacements: 0,
@@ -81,6 +84,30 @@ export function replaceProvenance({ provenance }: HasProvenance, source: Provena
   provenance.position = source.position;
   provenance.localPositions = source.localPositions;
   provenance.skipped = source.skipped ? { shared: source.skipped } : null;
+  provenance.skippedInAof = [];
   provenance.history = 0;
   provenance.replacements++;
+}
+
+const aofLists = new WeakMap<Skip, Skip | undefined>();
+
+/** The skipped writes that the server's AOF lacks too. */
+export function missingInAof({
+  provenance: { skipped, skippedInAof },
+}: HasProvenance): Skip | undefined {
+  if (skipped === null || skippedInAof.length === 0) return skipped?.shared;
+  if (!aofLists.has(skipped.shared)) {
+    const isInAof = new Set(skippedInAof);
+    let list: Skip | undefined;
+    for (const { serial, key } of oldestFirst(skipped.shared))
+      if (!isInAof.has(serial)) list = { serial, key, earlier: list };
+    aofLists.set(skipped.shared, list);
+  }
+  return aofLists.get(skipped.shared);
+}
+
+export function oldestFirst(list: Skip): readonly Skip[] {
+  const items: Skip[] = [];
+  for (let item: Skip | undefined = list; item !== undefined; item = item.earlier) items.push(item);
+  return items.toReversed();
 }

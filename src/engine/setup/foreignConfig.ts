@@ -2,7 +2,6 @@
  * Configuration files that were written for or by another server. Rules MV5 and MV6 in
  * persistence/SPEC.md.
  */
-import { redact } from '../../formats/redact.ts';
 import type { NodeKind } from '../../protocol/deployment.ts';
 import type { Directives } from '../../protocol/Directives.ts';
 import { profileNamed, type ServerProfile } from '../../protocol/servers/profiles.ts';
@@ -18,7 +17,7 @@ import { isSentinelDirective } from '../sentinel/directiveName.ts';
 import { amendSavedConfig, configOf } from '../server/configFile.ts';
 import { directivesOf } from './directives.ts';
 
-export interface StartRefusal {
+interface StartRefusal {
   readonly file: UnreadableFile;
   /** The lines that the server logs before it exits. */
   readonly lines: readonly string[];
@@ -32,8 +31,9 @@ export function configurationRefusal(world: World, process: Process): StartRefus
   for (const [name, value] of Object.entries(directives)) {
     const reason = whyRejected(profile, process, name, value);
     if (reason === null) continue;
+    const shown = /pass|auth/.test(name) ? '***' : value.replaceAll(/(?<=^| )[#>]\S+/g, '***');
     const title = `*** FATAL CONFIG FILE ERROR (${profile.product} ${profile.version}) ***`;
-    return { file: 'config', lines: [title, `>>> '${redact(`${name} ${value}`)}'`, reason] };
+    return { file: 'config', lines: [title, `>>> '${name} ${shown}'`, reason] };
   }
   const misread = world.nodesConf[process.index]?.shared?.nodes.find((one) => one.isMisread);
   // Redis 7.0 does not parse the fields after a node's hostname.

@@ -23,6 +23,7 @@ export function start(
   if (world.supervisor?.containers[process.index]?.hasLostFiles === true)
     loseNodesConf(world, process);
   const refusal = configurationRefusal(world, process);
+  if (refusal !== null || process.unreadable) process.unreadable = refusal?.file;
   if (refusal !== null) return failToStart(world, process, refusal.lines);
   const config = acceptedDirectivesOf(world, process);
   const given = { ...world.installations?.get(process.index)?.directives, ...once };

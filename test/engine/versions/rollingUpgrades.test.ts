@@ -44,7 +44,8 @@ describe.each(NEWER_SERVERS)('a cluster from Redis 7.0 to %s', (server) => {
     expect(run.masters).toContain('A/1');
     expect(run.keys('A/1')).toBeLessThan(keys / 10);
     expect(run.writes.atRisk).toBeGreaterThanOrEqual(keys);
-    run.do('restart A').wait(10);
+    // The snapshot that A/1 rejected, and the one that A saved, are the last copies.
+    run.do('restart A').wait(10).do('A, A/1> SAVE').wait(1);
     expect(run.writes.lostByReason).toEqual({ rejectedSnapshot: run.writes.lost });
     expect(run.writes.lost).toBeGreaterThanOrEqual(keys);
   });
@@ -92,10 +93,11 @@ describe('a cluster from Redis 8.8 to Valkey', () => {
   });
 
   test('strict masters exit, and the cluster stays down', () => {
-    const run = start();
-    for (const name of MASTERS)
-      run.do(`shut down ${name}`).wait(0.5).do(`restart ${name} as valkey-9.1`);
-    run.wait(30);
+    const run = start()
+      .do('shut down A, B, C')
+      .wait(2)
+      .do('restart A, B, C as valkey-9.1')
+      .wait(30);
 
     expect(MASTERS.filter((name) => run.isUp(name))).toEqual([]);
     expect(run.sandbox.summarize().availability.writes).toHaveLength(3);
@@ -176,8 +178,10 @@ describe.each(NEWER_SERVERS)('Sentinel from Redis 7.0 to %s', (server) => {
   );
 
   test('only a sentinel.conf that Valkey has rewritten needs a repair', () => {
-    const run = start().replace(['S1'], `as ${server}`).replace(['S1'], 'as redis-7.0');
+    const run = start().replace(['S1'], `as ${server}`);
 
+    run.ask('S1', 'SENTINEL FLUSHCONFIG');
+    run.replace(['S1'], 'as redis-7.0');
     expect(run.isUp('S1')).toBe(server === 'redis-8.8');
     run.replace(['S1'], 'with repaired config');
     expect(run.ask('S1', 'SENTINEL CKQUORUM mymaster')).toMatch(/^OK 3 usable/);

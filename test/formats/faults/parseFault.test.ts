@@ -141,7 +141,13 @@ test.each(FORMS.flatMap(([inputs, ...forms]) => forms.map((form) => [form, input
 );
 
 test('every phrase gives a valid input of its type', () => {
-  const values: Readonly<Record<string, string>> = { node: 'A', a: 'A', b: 'B,C', message: 'vote' };
+  const values: Readonly<Record<string, string>> = {
+    node: 'A',
+    a: 'A',
+    b: 'B,C',
+    message: 'vote',
+    server: 'redis-8.8',
+  };
 
   const types = PHRASES.map(({ text }) =>
     inLesson(text.replaceAll(/\{(\w+)\}/g, (_, part: string) => values[part] ?? '20')).map(

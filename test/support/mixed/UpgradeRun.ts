@@ -2,7 +2,7 @@ import type { VersionRisk } from '../../../src/protocol/servers/VersionSummary.t
 import { SupervisedRun } from '../supervisedRun.ts';
 
 /** The settings of the rolling upgrades that were recorded on real servers. */
-const RECORDED = 'rate 150; reads 0; repl-diskless-sync-delay 0';
+const RECORDED = 'rate 30; reads 0; repl-diskless-sync-delay 0';
 
 export class UpgradeRun extends SupervisedRun {
   constructor(settings = '') {

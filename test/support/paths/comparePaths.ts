@@ -12,8 +12,7 @@ import {
 } from '../../../src/engine/index.ts';
 import type { Host } from '../../../src/engine/kernel/Host.ts';
 import { allPathsOn, bareState, switchOff, type FastPath } from './fastPaths.ts';
-import { drawMixedRun, type MixedRun } from './mixedRun.ts';
-import type { ServerName } from '../../../src/protocol/servers/serverNames.ts';
+import { drawMixedRun, type MixedRun, type ServerChoice } from './mixedRun.ts';
 
 const LOOK_US = 1_000_000;
 /** More events than this between two snapshots indicate an endless loop. */
@@ -91,7 +90,7 @@ export function firstDifference(
   seed: number,
   off: readonly FastPath[],
   straight: readonly Look[],
-  server?: ServerName,
+  server?: ServerChoice,
 ): Difference | null {
   const long = looksOf(drawMixedRun(seed, server), new Set(off));
   const parts = ['state', 'replies', 'shown'] as const;

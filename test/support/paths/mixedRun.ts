@@ -9,6 +9,7 @@ import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
 import type { ReplayCommand, RunSetup, WorkloadSetup } from '../../../src/protocol/RunSetup.ts';
 import type { TimedInput, WorldInput } from '../../../src/protocol/WorldInput.ts';
 import { drawSwarm } from '../../../tools/simulation/drawSwarm.ts';
+import { withVersions } from '../../../tools/simulation/withVersions.ts';
 import { countSetup } from '../../../src/formats/setup/countSetup.ts';
 import { Draw } from '../../conformance/Draw.ts';
 import { FAMILIES } from '../../conformance/families.ts';
@@ -29,7 +30,17 @@ const STORM_US = 3 * S;
 const FAULTS_END_US = 9 * S;
 const END_US = 12 * S;
 
-export function drawMixedRun(seed: number, server?: ServerName): MixedRun {
+/** `versions` stands for a run whose nodes change their server. */
+export type ServerChoice = ServerName | 'versions' | undefined;
+
+export function drawMixedRun(seed: number, server?: ServerChoice): MixedRun {
+  if (server !== 'versions') return drawOnServer(seed, server);
+  const run = drawOnServer(seed, undefined);
+  const { setup, inputs } = withVersions({ ...run, seed, faultsEndUs: FAULTS_END_US });
+  return { ...run, setup, inputs };
+}
+
+function drawOnServer(seed: number, server: ServerName | undefined): MixedRun {
   const swarm = drawSwarm(seed);
   const draw = new Draw(seed);
   const mixed = expandSetup(mixSetup(draw, countSetup(swarm.setup)));

@@ -4,6 +4,7 @@
  *
  * Source: redis 7.0.15, aof.c, loadSingleAppendOnlyFile, createAOFClient.
  */
+import type { Process } from '../../kernel/Process.ts';
 import type { World } from '../../kernel/World.ts';
 import type { Call } from '../../server/CommandSpec.ts';
 import type { Command } from '../../server/Command.ts';
@@ -35,6 +36,7 @@ export function runLoaded(
   if (argv[0]?.startsWith(ANNOTATION) !== true) {
     const found = commandOf(server, argv);
     if ('error' in found) {
+      (world.processes[server.process] as Process).unreadable = 'data';
       exitWithLog(world, server, [unknownWord(argv[0] ?? '', file.name)]);
       return false;
     }
