@@ -23,7 +23,8 @@ test.each([1, 2, 3])('new clients confirm the availability, seed %i', (seed) => 
   expect(moments.flatMap(({ confirmed }) => confirmed)).not.toEqual([]);
 });
 
-test.each([1, 2, 3])('without any fast path a run is the same, seed %i', (seed) => {
+// In seed 17, a replica resumes its master's stream in the middle of a command.
+test.each([1, 2, 17])('without any fast path a run is the same, seed %i', (seed) => {
   const fast = looksOf(drawMixedRun(seed, 'versions'), new Set());
 
   expect(firstDifference(seed, FAST_PATHS, fast, 'versions')).toBeNull();

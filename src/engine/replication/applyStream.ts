@@ -12,9 +12,11 @@ import { dropFirst, READ_BYTES } from '../server/clients.ts';
 import type { Command } from '../server/Command.ts';
 import { runCommand } from '../server/dispatch.ts';
 import { machineProfile } from '../server/MachineProfile.ts';
-import { serverNowUs, type ServerState } from '../server/ServerState.ts';
+import { wordsOf } from '../server/profile.ts';
+import { log, serverNowUs, type ServerState } from '../server/ServerState.ts';
+import { discardCachedMaster, loseMaster } from './cachedMaster.ts';
 import { appendToStream } from './feed.ts';
-import type { LinkPayload } from './wire.ts';
+import type { LinkPayload, StreamPayload } from './wire.ts';
 import { panicIfConfigured } from '../server/propagationError.ts';
 
 /** Reads once from the master's socket and executes the commands. */
@@ -24,6 +26,7 @@ export function readStream(world: World, server: ServerState): void {
   if (master === null) return;
   server.cpuUs += machineProfile(server.machine).readUs;
   reading = master;
+  isTorn = false;
   const bytes = readSegments(world, replication.socket, READ_BYTES, takeCommands);
   replication.readOffset += bytes;
   replication.masterIoUnix = server.unixtime;
@@ -31,7 +34,20 @@ export function readStream(world: World, server: ServerState): void {
   server.stats.netInputBytes += bytes;
   server.stats.replInputBytes += bytes;
   master.lastInteractionUs = serverNowUs(server);
-  executeQueue(world, server, master);
+  if (isTorn) dropCorruptStream(world, server);
+  else executeQueue(world, server, master);
+}
+
+/**
+ * The stream began in the middle of a command, because the replica's offset had diverged from its
+ * master's. Source: networking.c, processInlineBuffer.
+ */
+function dropCorruptStream(world: World, server: ServerState): void {
+  const { master } = wordsOf(server);
+  const text = `WARNING: Receiving inline protocol from ${master}, ${master} stream corruption? Closing the ${master} connection and discarding the cached ${master}.`;
+  log(world, server, 'warning', text);
+  loseMaster(world, server, 'protocol error');
+  discardCachedMaster(world, server);
 }
 
 /**
@@ -39,11 +55,13 @@ export function readStream(world: World, server: ServerState): void {
  * event, so it is not part of the simulation state.
  */
 let reading: Client | null = null;
+let isTorn = false;
 
 function takeCommands(payload: unknown): void {
   if (!('commands' in (payload as LinkPayload))) return;
   const { queue } = reading as Client;
-  const { commands } = payload as { commands: readonly Command[] };
+  const { commands, fromSeq } = payload as StreamPayload;
+  if (fromSeq < 0) isTorn = true;
   for (let i = 0; i < commands.length; i++) queue.push(commands[i] as Command);
 }
 
