@@ -46,7 +46,13 @@ export function versionSummary(world: World): VersionSummary | undefined {
     }
   const rank = ({ id }: VersionRisk): number => BY_SEVERITY.indexOf(id);
   const risks = [...found.values()].toSorted((a, b) => rank(a) - rank(b));
-  return { servers, risks, rollback: rollbackOf(world) };
+  const promotedEmpty = everyNode(world).filter((node) => isPromotedEmpty(world.servers[node]));
+  return { servers, risks, promotedEmpty, rollback: rollbackOf(world) };
+}
+
+function isPromotedEmpty(server: ServerState | null | undefined): boolean {
+  if (!server || !holdsData(server)) return false;
+  return !server.isReplica && server.replication.rejection === 'emptied';
 }
 
 function risksOf(world: World, node: number): readonly NodeRisk[] {

@@ -37,6 +37,8 @@ export interface VersionSummary {
   readonly servers: readonly ServerName[];
   /** The risks, most serious first. */
   readonly risks: readonly VersionRisk[];
+  /** The running masters that were promoted after a failed full sync had emptied them. */
+  readonly promotedEmpty: readonly NodeIndex[];
   /** Null unless a data node has changed its server since its first start. */
   readonly rollback: Rollback | null;
 }
