@@ -158,9 +158,27 @@ export const chinese: Translated<typeof english> = {
   logSlowFsync: '磁盘过慢，未能及时对 AOF 执行 fsync。',
   logSlowFsync_fix: '请使用更快的磁盘，或考虑 no-appendfsync-on-rewrite yes。',
   logAofDamaged: '服务器无法加载 AOF。',
-  logAofDamaged_fix: '请先备份该文件，再用 redis-check-aof --fix 修复。',
+  logAofDamaged_fix:
+    '如果该文件由其他服务器版本（如 Valkey 9）写入，请用该版本启动。否则请先备份该文件，再用 redis-check-aof --fix 修复。',
   logRdbVersion: '服务器无法读取版本为 {{detail}} 的 RDB 格式。',
   logRdbVersion_fix: '请升级到写入该数据的版本。应先升级副本，再升级主节点。',
+  logRdbForeignType: '此服务器版本无法读取版本 {{detail}} 的 RDB 文件中的某种数据类型。',
+  logRdbForeignType_fix:
+    '请运行写入该数据的服务器。即使设置了 rdb-version-check relaxed，Valkey 也无法加载 Redis 8 的 Stream 和哈希字段 TTL。',
+  logRdbSignature: 'RDB 文件来自其他服务器版本（如 Valkey 9），或已损坏。',
+  logRdbSignature_fix: '如果文件以 VALKEY 开头，请用 Valkey 启动；否则请从备份恢复。',
+  logRdbUnwritable: '主节点无法以 RDB 版本 {{detail}} 写出数据，而另一版本的副本需要该格式。',
+  logRdbUnwritable_fix: '请让副本运行与主节点相同的服务器版本。在此之前，全量同步都会失败。',
+  logAofCommand: 'AOF 中含有此服务器版本不认识的命令 {{detail}}。',
+  logAofCommand_fix: '请用写入该文件的服务器版本启动，并保持相同的模块和命令重命名。',
+  logNodesConfAddress: 'nodes.conf 含有无效地址：Valkey 会为运行 Redis 8 的节点记录这种地址。',
+  logNodesConfAddress_fix:
+    '请从 nodes.conf 中删除 client-ipv4 字段，不要在同一集群中混用这两种服务器。',
+  logSkippedWrite: '副本拒绝了其服务器版本不支持的复制命令，因此缺少该写入。',
+  logSkippedWrite_fix:
+    '请让副本运行与主节点相同的服务器版本，并强制全量同步。在此之前不要提升该副本。',
+  logValkeyConfig: '配置文件被 Valkey 重写过，此服务器版本不接受其中的 ACL 规则 alldbs。',
+  logValkeyConfig_fix: '请从 user 配置行中删除 alldbs，或改用 Valkey 启动。',
   logOutOfMemory: '服务器内存耗尽并退出。',
   logOutOfMemory_fix: '请将 maxmemory 设为明显低于机器的内存。',
   logCrash: '服务器崩溃了。',

@@ -184,10 +184,38 @@ export const english = {
   logSlowFsync: 'The disk was too slow to fsync the append-only file in time.',
   logSlowFsync_fix: 'Use a faster disk, or consider no-appendfsync-on-rewrite yes.',
   logAofDamaged: 'The server could not load its append-only file.',
-  logAofDamaged_fix: 'Back up the file, then repair it with redis-check-aof --fix.',
+  logAofDamaged_fix:
+    'If another server version wrote the file, such as Valkey 9, start that version. Otherwise back up the file, then repair it with redis-check-aof --fix.',
   logRdbVersion: 'The server cannot read RDB format version {{detail}}.',
   logRdbVersion_fix:
     'Upgrade this server to the version that wrote the data. Upgrade replicas before their master.',
+  logRdbForeignType:
+    'The server version cannot read a data type in an RDB file of version {{detail}}.',
+  logRdbForeignType_fix:
+    'Run the server that wrote the data. Even with rdb-version-check relaxed, Valkey cannot load the streams and hash field TTLs of Redis 8.',
+  logRdbSignature:
+    'The RDB file is from another server version, such as Valkey 9, or it is damaged.',
+  logRdbSignature_fix:
+    'If the file begins with VALKEY, start Valkey with it. Otherwise restore it from a backup.',
+  logRdbUnwritable:
+    'The master cannot write its data in RDB version {{detail}}, which a replica with another server version needs.',
+  logRdbUnwritable_fix:
+    'Run the master’s server version on the replica. Until then, every full sync fails.',
+  logAofCommand:
+    'The append-only file has the command {{detail}}, which this server version does not know.',
+  logAofCommand_fix:
+    'Start the server version that wrote the file, with the same modules and renamed commands.',
+  logNodesConfAddress:
+    'nodes.conf has an invalid address, which Valkey stores for a node that runs Redis 8.',
+  logNodesConfAddress_fix:
+    'Remove the client-ipv4 fields from nodes.conf, and do not run both servers in one cluster.',
+  logSkippedWrite:
+    'The replica rejected a replicated command that its server version does not support, so it lacks that write.',
+  logSkippedWrite_fix:
+    'Run the master’s server version on the replica, and force a full sync. Do not promote the replica before that.',
+  logValkeyConfig:
+    'The configuration file was rewritten by Valkey, and this server version rejects its ACL rule alldbs.',
+  logValkeyConfig_fix: 'Remove alldbs from the user lines, or start Valkey.',
   logOutOfMemory: 'The server ran out of memory and exited.',
   logOutOfMemory_fix: 'Set maxmemory well below the machine’s memory.',
   logCrash: 'The server crashed.',

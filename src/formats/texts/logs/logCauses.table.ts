@@ -20,6 +20,9 @@ const SYNCED =
 const SAVED =
   /Background saving terminated with success|DB saved on disk|AOF write error looks solved/;
 const STARTED = /ready to accept connections/i;
+/** A partial resync works between all versions, so it does not show that a snapshot is readable. */
+const SYNCED_FULLY = /sync: Finished with success|Synchronization with \w+ \S+ succeeded/i;
+const LOADED = /sync: Finished with success|DB loaded from/i;
 const ELECTED = /Failover election won|Cluster state changed: ok/;
 
 const error = (code: string, message: RegExp, recovery?: RegExp): LogCause => ({
@@ -35,6 +38,12 @@ const warning = (code: string, message: RegExp): LogCause => ({
 });
 
 export const LOG_CAUSES: readonly LogCause[] = [
+  // These lines quote an error or a directive, which a later row could match too.
+  error(
+    'logSkippedWrite',
+    /This (?:replica|slave) (?:is|panicked) sending an error to its (?:master|primary).*(?:unknown command|syntax error|unknown subcommand)/i,
+  ),
+  error('logValkeyConfig', />>> 'user .* alldbs\b/, STARTED),
   error(
     'logReplicaBuffer',
     /(?:flags=\w*S|cmd=p?sync\b).* overcoming of output buffer limits/,
@@ -83,7 +92,16 @@ export const LOG_CAUSES: readonly LogCause[] = [
     /Bad file format reading the append only file|Unexpected end of file reading the append only/,
     STARTED,
   ),
-  error('logRdbVersion', /Can't handle RDB format version (\d+)/, SYNCED),
+  error('logRdbVersion', /Can't handle RDB format version (\d+)/, LOADED),
+  error(
+    'logRdbForeignType',
+    /Can't handle foreign type or opcode \d+ in RDB with version (\d+)/,
+    LOADED,
+  ),
+  error('logRdbSignature', /Wrong signature trying to load DB from file/, LOADED),
+  error('logRdbUnwritable', /Can't store key .* in RDB version (\d+)/, SYNCED_FULLY),
+  error('logAofCommand', /Unknown command '([\w.]{1,32})' reading the append only file/, STARTED),
+  error('logNodesConfAddress', /corrupted cluster config file .*client-ipv4=[0-9a-f]{40}/, STARTED),
   error('logOutOfMemory', /Out Of Memory allocating/),
   error('logCrash', /(?:Redis|Valkey) \S+ crashed by signal: (\d+)|=== ASSERTION FAILED/i),
   error('logPortInUse', /Address (?:already )?in use/, STARTED),
