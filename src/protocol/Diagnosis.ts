@@ -4,6 +4,7 @@
  * holds only identifiers and numbers, which the UI turns into text.
  */
 import type { ExternalClientCause } from './causes/causes.table.ts';
+import type { ServerName } from './servers/serverNames.ts';
 import type { TraceEvent } from './Trace.ts';
 import type { NodeIndex, WorldInput } from './WorldInput.ts';
 
@@ -89,6 +90,8 @@ export type CauseFactor =
         | 'restart';
     }
   /** Clients use a hard-coded address. */
+  /** Nodes run another server than that of the setup. `nodes` is empty if only a rollout changed it. */
+  | { readonly kind: 'version'; readonly server: ServerName; readonly nodes: readonly NodeIndex[] }
   | { readonly kind: 'fixedAddress' }
   | { readonly kind: 'setting'; readonly name: string; readonly value: string }
   /** The nodes are configured inconsistently: some have these directives and others lack them. */
@@ -124,6 +127,13 @@ export interface Cause {
 export type Remedy =
   | { readonly kind: 'wait' }
   | { readonly kind: 'restart'; readonly nodes: readonly NodeIndex[] }
+  | {
+      readonly kind: 'restartAs';
+      readonly nodes: readonly NodeIndex[];
+      readonly server: ServerName;
+      readonly deletesData: boolean;
+      readonly repairsConfig: boolean;
+    }
   /** Ends a fault: resumes a node, frees a disk or heals the network. */
   | { readonly kind: 'undo'; readonly input: WorldInput }
   | { readonly kind: 'healLinks' }

@@ -38,6 +38,7 @@ import {
   type Cast,
 } from './headline/headlineWords.ts';
 import { describeRestart, describeRollout } from './headline/supervisorWords.ts';
+import { describeVersionFix, describeVersionWarning } from './headline/versionWords.ts';
 import {
   describeExposed,
   describeHazard,
@@ -126,7 +127,7 @@ function explainHeadline(
     ...explainFailover(headline, cast, t),
     ...summary.causes
       .filter(({ id }) => !isWaiting || id !== 'slotsUncovered')
-      .map((cause) => explainCause(cause, cast, t)),
+      .map((cause) => explainCause(cause, headline, cast, t)),
   ];
   const hasError = known.some(({ severity }) => severity === 'error');
   return {
@@ -178,6 +179,9 @@ function explainWarnings(headline: Headline, cast: Cast, t: T): readonly Explain
         t(`headline.fix_${hazard.id}`, names),
       );
     }),
+    ...headline.versionWarnings.map((one) =>
+      warning(one.id, describeVersionWarning(one, cast, t), describeVersionFix(one, cast, t)),
+    ),
     ...exposed.map((one) =>
       warning(
         one.id,
@@ -216,13 +220,22 @@ const WARNINGS: ReadonlySet<ActiveCause['stops']> = new Set([
   'handover',
 ]);
 
-function explainCause(cause: ActiveCause, { nameOf }: Cast, t: T): ExplainedCause {
+function explainCause(
+  cause: ActiveCause,
+  { versionWarnings }: Headline,
+  { nameOf }: Cast,
+  t: T,
+): ExplainedCause {
+  const isOfVersions =
+    cause.id === 'wrongAddress' && versionWarnings.some(({ id }) => id === 'invalidAddresses');
   return {
     code: cause.id,
     severity: WARNINGS.has(cause.stops) ? 'warning' : 'error',
     title: formatCause(cause, nameOf, t),
     detail: '',
-    fix: adviceFor(t, cause.id, factsOfCause(cause, nameOf)),
+    fix: isOfVersions
+      ? t('headline.fix_invalidAddresses')
+      : adviceFor(t, cause.id, factsOfCause(cause, nameOf)),
   };
 }
 

@@ -8,7 +8,8 @@ import type { WhatIfRun } from './WhatIfRun.ts';
 /**
  * The kinds of root cause, from most to least informative:
  *
- * `shortTimeout` is a timeout that is too short for the nodes' response time. `actionOption` is the way an
+ * `shortTimeout` is a timeout that is too short for the nodes' response time. `version` is a
+ * change of a node's server. `actionOption` is the way an
  * action was performed, such as restarting a node without its files. `setting` is a configuration
  * value. `action` is an unusual user action. `loss` is a machine failure. `missingPart` is a missing node or
  * safeguard.
@@ -17,6 +18,7 @@ import type { WhatIfRun } from './WhatIfRun.ts';
  */
 export const CAUSE_PRIORITY = [
   'shortTimeout',
+  'version',
   'actionOption',
   'setting',
   'action',

@@ -4,6 +4,7 @@ import type { ServiceStatus } from '../../engine/index.ts';
 import { hasSlots, holdsData } from '../../protocol/deployment.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 import type { SentinelView } from '../../protocol/sentinel/SentinelView.ts';
+import { nodesAtRisk } from '../../protocol/servers/nodesAtRisk.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import { infoNumber } from './infoNumber.ts';
@@ -62,15 +63,22 @@ export function detachedReplicas(service: ServiceStatus): readonly NodeIndex[] {
   return unlinkedReplicas.filter((node) => (states[follows[node] ?? -1] ?? 'up') === 'up');
 }
 
-/** Sorts running replicas by their data: those with keys first, then by replication offset. */
+/**
+ * Sorts running replicas by their data: those with keys first, then by replication offset. An empty
+ * replica that cannot load its master's snapshot is left out, because promoting it loses the shard.
+ */
 export function newestFirst(
   replicas: readonly NodeIndex[],
-  { observers, world }: Scene,
+  { observers, world, summary }: Scene,
 ): readonly NodeIndex[] {
   const rated = replicas.map((node) => {
     const { text } = observers.inspectNode(world, node, 'info');
     const hasKeys = /^db\d+:keys=/m.test(text);
     return { node, offset: hasKeys ? infoNumber(text, 'master_repl_offset') : -1 };
   });
-  return rated.toSorted((a, b) => b.offset - a.offset).map(({ node }) => node);
+  const atRisk = nodesAtRisk(summary.versions);
+  return rated
+    .filter(({ node, offset }) => offset >= 0 || !atRisk.includes(node))
+    .toSorted((a, b) => b.offset - a.offset)
+    .map(({ node }) => node);
 }

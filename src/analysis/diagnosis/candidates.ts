@@ -13,6 +13,7 @@ import { userActionsIn } from './userActions.ts';
 import { missingParts } from './missingParts.ts';
 import { settingCandidates } from './settingCandidates.ts';
 import { supervisionCandidates } from './supervisionCandidates.ts';
+import { versionCandidates } from './versionCandidates.ts';
 import type { Observers } from '../../engine/Engine.ts';
 import type { WhatIfRun } from './WhatIfRun.ts';
 
@@ -49,6 +50,7 @@ export function candidatesOf(
     ...actionCandidates(run),
     ...directiveCandidates(run),
     ...optionCandidates(run),
+    ...versionCandidates(run),
     ...supervisionCandidates(run),
     ...settingCandidates(run, measure, answerMs, observers),
     ...missingParts(run),
@@ -184,7 +186,7 @@ function optionCandidates({ setup, inputs }: WhatIfRun): readonly Candidate[] {
   const restarts = inputs.flatMap(({ atUs, input }) =>
     input.type === 'node.restart' ? [{ atUs, input }] : [],
   );
-  const emptied = restarts.filter(({ input }) => input.files === 'lost');
+  const emptied = restarts.filter(({ input }) => input.files !== 'kept');
   const moved = restarts.filter(({ input }) => input.address === 'new');
   const manners: Candidate[] = [];
   const add = (

@@ -43,7 +43,8 @@ export function* findCause(engine: Engine, file: CauseSearch): Steps<Cause | nul
   const present = all
     .filter(({ priority }) => priority !== 'missingPart')
     .toSorted((a, b) => b.fromUs - a.fromUs)
-    .slice(0, file.trials);
+    // An upgrade has many later steps, which must not use up the simulations.
+    .filter(({ priority }, at) => at < file.trials || priority === 'version');
   const needless: Candidate[] = [];
   for (const one of present) {
     const without = yield* measureWithout(engine, file, [...needless, one]);
@@ -53,7 +54,7 @@ export function* findCause(engine: Engine, file: CauseSearch): Steps<Cause | nul
   const chain = core.toReversed().map(({ element }) => element);
   for (const priority of CAUSE_PRIORITY.slice(0, CAUSE_PRIORITY.indexOf('loss'))) {
     const found = core.filter((one) => one.priority === priority);
-    const isSingle = priority === 'shortTimeout' || priority === 'actionOption';
+    const isSingle = priority !== 'setting' && priority !== 'action';
     const named = found.slice(0, isSingle ? 1 : NAMED_MAX);
     if (named.length > 0) return { named: named.map(({ element }) => element), chain };
   }

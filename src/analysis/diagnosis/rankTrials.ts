@@ -11,6 +11,7 @@ import type { Trial } from './tryRemedy.ts';
 const EFFORT_S: Readonly<Record<Exclude<Remedy['kind'], 'sequence'>, number>> = {
   wait: -3,
   restart: 0,
+  restartAs: 0,
   set: 0,
   command: 0,
   alike: 0,

@@ -13,6 +13,7 @@ import { reattachReplicas, replicationRemedies } from './replicationRemedies.ts'
 import { revertOf, type OperatorChange } from './revertOf.ts';
 import type { Scene } from './Scene.ts';
 import { directivesOf, settingInstead } from './settingCandidates.ts';
+import { versionRemedies } from './versionRemedies.ts';
 
 /** What the diagnosis has found so far. */
 export interface Findings {
@@ -66,6 +67,8 @@ function remediesFor(
   switch (element.kind) {
     case 'shortTimeout':
       return longerTimeouts(element, scene);
+    case 'version':
+      return versionRemedies(scene);
     case 'unlike':
       return [alignDirectives(element.names, scene)];
     case 'setting':

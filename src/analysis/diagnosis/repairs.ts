@@ -2,13 +2,15 @@
 import type { NodeState } from '../../protocol/faults/FaultRow.ts';
 import { FAULT_ROWS } from '../../protocol/faults/faults.table.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
+import { nodesAtRisk } from '../../protocol/servers/nodesAtRisk.ts';
 import type { NodeIndex, WorldInput } from '../../protocol/WorldInput.ts';
 import { FEW, type Proposal } from './Proposal.ts';
 import type { Scene } from './Scene.ts';
+import { versionRemedies } from './versionRemedies.ts';
 
-/** Proposes undoing each active fault. */
+/** Proposes undoing each active fault, and ending the risks of mixed versions. */
 export function repairsOf(scene: Scene): readonly Proposal[] {
-  return [...restarts(scene), ...undos(scene)];
+  return [...versionRemedies(scene), ...restarts(scene), ...undos(scene)];
 }
 
 /**
@@ -31,7 +33,9 @@ export function restart(nodes: readonly NodeIndex[]): Proposal {
   };
 }
 
-function restarts({ dead }: Scene): readonly Proposal[] {
+function restarts(scene: Scene): readonly Proposal[] {
+  const unstartable = nodesAtRisk(scene.summary.versions, 'cannotStart');
+  const dead = scene.dead.filter((node) => !unstartable.includes(node));
   const together = dead.length > 1 ? [restart(dead)] : [];
   return [...together, ...(dead.length <= FEW ? dead.map((node) => restart([node])) : [])];
 }

@@ -1,6 +1,7 @@
 /** Applies a remedy, simulates the next 30 seconds, and checks whether the symptom ended. */
 import { SECOND_US } from '../../base/timeUnits.ts';
 import { OBSERVATION_US, type Symptom, type RemedyResult } from '../../protocol/Diagnosis.ts';
+import { nodesAtRisk } from '../../protocol/servers/nodesAtRisk.ts';
 import { stateKeyOf } from './IdleSkipper.ts';
 import { hasReplica } from './measureImpact.ts';
 import type { Proposal } from './Proposal.ts';
@@ -59,7 +60,11 @@ export function* tryRemedy(incident: Incident, proposal: Proposal): Steps<Trial>
     ...future,
     ...steps,
     remedy,
-    helps: isServed && refusal === '' && isEnded(incident, watched, recovered, settledUs),
+    helps:
+      isServed &&
+      refusal === '' &&
+      !failsByVersion(at, proposal, watched) &&
+      isEnded(incident, watched, recovered, settledUs),
     keepsData: future.newlyLost + future.newlyAtRisk + keysLost === 0 && isHarmless,
     ...(addsMaster && { addsMaster }),
     keysLost,
@@ -69,6 +74,19 @@ export function* tryRemedy(incident: Incident, proposal: Proposal): Steps<Trial>
   };
   const detached = detachedReplicas(engine.observers.serviceStatusOf(world)).length;
   return { result, detached, stateKey: stateKeyOf(engine, world), eventCount: watched.eventCount };
+}
+
+/** Whether an emptied replica was promoted, or a node is still at risk after a change of server. */
+function failsByVersion(at: Snapshot, { remedy }: Proposal, { world }: Observation): boolean {
+  const { observers } = at.engine;
+  const { versions } = observers.summarize(world, []);
+  if (versions === undefined) return false;
+  const before = observers.summarize(at.world, []).versions?.promotedEmpty ?? [];
+  if (versions.promotedEmpty.some((node) => !before.includes(node))) return true;
+  if (remedy.kind !== 'restartAs') return false;
+  const { states } = observers.serviceStatusOf(world);
+  const atRisk = nodesAtRisk(versions);
+  return remedy.nodes.some((node) => states[node] === 'dead' || atRisk.includes(node));
 }
 
 /**

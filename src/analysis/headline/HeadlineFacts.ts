@@ -27,6 +27,7 @@ export interface HeadlineFacts {
     | 'lagging'
     | 'streams'
     | 'supervisor'
+    | 'versions'
   >;
   readonly nodes: readonly HeadlineNode[];
   readonly selected: NodeIndex | null;

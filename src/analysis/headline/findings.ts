@@ -105,7 +105,8 @@ export function trialOf(
   { trials, repairs }: Diagnosis,
 ): RemedyResult | undefined {
   return [...repairs, ...trials].find(
-    ({ inputs, secondStep }) =>
+    ({ remedy, inputs, secondStep }) =>
+      remedy.kind !== 'restartAs' &&
       secondStep === undefined &&
       inputs.length === Math.max(1, nodes.length) &&
       inputs.every(
@@ -132,14 +133,17 @@ const REPAIR_KINDS: ReadonlySet<Remedy['kind']> = new Set(['restart', 'undo', 'h
  * none of them, its own best repair takes their place.
  */
 export function testedOffers(
-  { offers, hazards }: Pick<Headline, 'offers' | 'hazards'>,
+  { offers, hazards, versionWarnings }: Pick<Headline, 'offers' | 'hazards' | 'versionWarnings'>,
   diagnosis: Diagnosis | null,
 ): TestedOffers {
   const proposed = offers.filter(isRepair);
   if (diagnosis === null) return { best: null, repairs: [], pending: proposed };
   const isNeeded = needsRemedy(diagnosis) || (isLasting(diagnosis) && hazards.length > 0);
   const recommended = isNeeded ? recommendedRemedy(diagnosis) : null;
-  const best = recommended?.remedy.kind === 'wait' ? null : recommended;
+  const best =
+    recommended === null || recommended.remedy.kind === 'wait'
+      ? versionFix(versionWarnings, diagnosis)
+      : recommended;
   const all = proposed.map((offer) => ({
     offer,
     trial: trialOf(offer.action, offer.node < 0 ? [] : [offer.node], diagnosis),
@@ -157,6 +161,17 @@ export function testedOffers(
         : tested.filter(({ trial }) => trial !== best),
     pending: isComplete ? [] : untested,
   };
+}
+
+/** Returns the best restart that ended a version warning without loss, if its nodes still have one. */
+function versionFix(
+  warnings: Headline['versionWarnings'],
+  { trials, repairs }: Diagnosis,
+): RemedyResult | null {
+  const isWarned = (node: NodeIndex): boolean => warnings.some(({ nodes }) => nodes.includes(node));
+  const isFix = ({ remedy, helps, keepsData }: RemedyResult): boolean =>
+    helps && keepsData && remedy.kind === 'restartAs' && remedy.nodes.some(isWarned);
+  return [...trials, ...repairs].find(isFix) ?? null;
 }
 
 /** Returns the worst single failure that leaves slots unserved, or null if none is known. */

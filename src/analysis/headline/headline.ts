@@ -6,6 +6,7 @@
  */
 import type { Outage } from '../../protocol/Availability.ts';
 import type { Hazard, LaggingReplica } from '../../protocol/Hazard.ts';
+import type { ServerName } from '../../protocol/servers/serverNames.ts';
 import type { ExposedMaster } from '../../protocol/Summary.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import { failoverToReport } from './currentFailover.ts';
@@ -21,6 +22,7 @@ import type { RestartNote } from './restartNotes.ts';
 import type { RolloutReport } from './rolloutReport.ts';
 import type { Suggestion } from './suggestions.ts';
 import { chooseTopic, type HeadlineTopic } from './topics.ts';
+import { versionWarnings, type VersionWarning } from './versionWarnings.ts';
 import { withSupervisor } from './withSupervisor.ts';
 
 export interface Headline extends HeadlineTopic, PastOutage {
@@ -34,6 +36,9 @@ export interface Headline extends HeadlineTopic, PastOutage {
   readonly lost: number;
   readonly atRisk: number;
   readonly hazards: readonly Hazard[];
+  readonly versionWarnings: readonly VersionWarning[];
+  /** The earlier server to which a rollback is no longer possible, or null. */
+  readonly noRollbackTo: ServerName | null;
   readonly exposed: readonly ExposedMaster[];
   /** The nodes that are down or paused, apart from those that the topic or the downtime names. */
   readonly alsoOut: readonly NodeIndex[];
@@ -60,6 +65,8 @@ export const NO_HEADLINE: Headline = {
   lost: 0,
   atRisk: 0,
   hazards: [],
+  versionWarnings: [],
+  noRollbackTo: null,
   exposed: [],
   alsoOut: [],
   lagging: null,
@@ -71,7 +78,11 @@ export const NO_HEADLINE: Headline = {
 
 export function chooseHeadline(facts: HeadlineFacts): Headline {
   const { summary, nodes } = facts;
-  const present = { ...NO_HEADLINE, ...presentOf(summary) };
+  const present = {
+    ...NO_HEADLINE,
+    ...presentOf(summary),
+    versionWarnings: versionWarnings(facts),
+  };
   const step = summary.failovers.length === 0 ? nextFormStep(facts) : null;
   if (step !== null) return { ...present, exposed: [], ...formingHeadline(step, facts) };
   const last = failoverToReport(summary.failovers, nodes);
@@ -87,6 +98,7 @@ export function chooseHeadline(facts: HeadlineFacts): Headline {
 
 function presentOf(summary: HeadlineFacts['summary']): Partial<Headline> {
   const { availability, ledger, hazards = [], lagging = null } = summary;
+  const rollback = summary.versions?.rollback;
   return {
     outage: ongoingOutage(availability),
     downtime: downtimeOf(summary),
@@ -94,6 +106,7 @@ function presentOf(summary: HeadlineFacts['summary']): Partial<Headline> {
     lost: ledger.lost,
     atRisk: ledger.atRisk,
     hazards,
+    noRollbackTo: rollback?.blockedBy.length ? rollback.to : null,
     exposed: exposedMasters(summary),
     lagging,
     fullSync: longFullSync(summary),

@@ -1,11 +1,13 @@
 /** Chooses the actions that the headline suggests. */
 import { ProcessState } from '../../protocol/Frame.ts';
+import { nodesAtRisk } from '../../protocol/servers/nodesAtRisk.ts';
 import type { FailoverPhases } from '../../protocol/Summary.ts';
 import { ongoingOutage } from './downtime.ts';
 import { migrationTopic } from './moveHeadline.ts';
 import { bringBack, type Suggestion } from './suggestions.ts';
 import type { HeadlineFacts } from './HeadlineFacts.ts';
 import { isMasterUp, isOut, isUp, type HeadlineNode } from './headlineNodes.ts';
+import { hasUnsafeState } from './toneOf.ts';
 
 /**
  * Suggests the next fault to inject or undo. Commands and settings are not suggested here; they
@@ -28,7 +30,13 @@ export function suggestionsOf(
   if (isViewWrong(facts)) return why;
   const missing = missingOf(facts, failover);
   const next = repair(facts, failover) ?? (isTroubled(facts) ? null : nextFault(facts));
-  return [...why, ...[missing, next].filter((offer) => offer !== null)];
+  const offers = [missing, next].filter((offer) => offer !== null);
+  return [...why, ...offers.filter((offer) => !isFutileRestart(offer, facts))];
+}
+
+/** A node that cannot read its files exits again. The diagnosis looks for a restart that works. */
+function isFutileRestart({ action, node }: Suggestion, { summary }: HeadlineFacts): boolean {
+  return action === 'restart' && nodesAtRisk(summary.versions, 'cannotStart').includes(node);
 }
 
 /**
@@ -46,7 +54,7 @@ function isViewWrong({ summary }: HeadlineFacts): boolean {
 function isTroubled({ summary }: HeadlineFacts): boolean {
   return (
     ongoingOutage(summary.availability) !== null ||
-    summary.hazards !== undefined ||
+    hasUnsafeState(summary) ||
     summary.causes.some(
       ({ id, stops }) => stops === 'program' || stops === 'redirect' || id === 'filesGone',
     )

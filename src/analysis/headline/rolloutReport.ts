@@ -9,7 +9,7 @@ import { isOut } from './headlineNodes.ts';
 
 export interface RolloutReport extends Pick<
   RolloutView,
-  'kind' | 'state' | 'failsOver' | 'failedHandover' | 'startedAtUs'
+  'kind' | 'server' | 'state' | 'failsOver' | 'failedHandover' | 'startedAtUs'
 > {
   /** Outside containers, a rollout restarts nodes in place. */
   readonly unit: 'pods' | 'nodes';
@@ -57,6 +57,7 @@ export function reportRollout(facts: HeadlineFacts): RolloutReport | null {
   };
   return {
     kind,
+    ...(rollout.server !== undefined && { server: rollout.server }),
     state,
     failsOver,
     failedHandover,

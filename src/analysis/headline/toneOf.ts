@@ -1,15 +1,22 @@
 import type { RunSummary } from '../../protocol/Summary.ts';
 import { isFullyAvailable } from './downtime.ts';
+import { hasVersionRisks } from './versionWarnings.ts';
 
 export type Tone = 'lost' | 'risk' | 'neutral' | 'safe';
+
+export function hasUnsafeState(summary: Pick<RunSummary, 'hazards' | 'versions'>): boolean {
+  return summary.hazards !== undefined || hasVersionRisks(summary);
+}
 
 /**
  * Returns the tone of the status line below the headline. It is `safe` only if every acknowledged
  * write is safe, every shard is available and there is no unsafe state.
  */
-export function toneOf(summary: Pick<RunSummary, 'ledger' | 'availability' | 'hazards'>): Tone {
-  const { ledger, availability, hazards } = summary;
+export function toneOf(
+  summary: Pick<RunSummary, 'ledger' | 'availability' | 'hazards' | 'versions'>,
+): Tone {
+  const { ledger, availability } = summary;
   if (ledger.lost > 0) return 'lost';
   if (ledger.atRisk > 0) return 'risk';
-  return isFullyAvailable(availability) && hazards === undefined ? 'safe' : 'neutral';
+  return isFullyAvailable(availability) && !hasUnsafeState(summary) ? 'safe' : 'neutral';
 }

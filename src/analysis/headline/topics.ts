@@ -1,5 +1,6 @@
 /** Chooses the event or the problem that the headline describes after the present state. */
 import { ProcessState } from '../../protocol/Frame.ts';
+import { nodesAtRisk } from '../../protocol/servers/nodesAtRisk.ts';
 import type { ActiveCause, FailoverPhases, Merger } from '../../protocol/Summary.ts';
 import type { LinkFault, NodeIndex } from '../../protocol/WorldInput.ts';
 import { isFullyAvailable } from './downtime.ts';
@@ -15,6 +16,7 @@ import {
   replicaOf,
 } from './headlineNodes.ts';
 import { migrationTopic, type SlotMove } from './moveHeadline.ts';
+import { hasUnsafeState } from './toneOf.ts';
 
 export interface HeadlineTopic {
   readonly code: HeadlineCode | null;
@@ -88,7 +90,7 @@ function aboutFailover(facts: HeadlineFacts, failover: FailoverPhases | null): T
   if (node >= 0) return { node, code: hasLostSlots ? 'slotsLost' : 'slotless' };
   const isWhole =
     facts.nodes.every(({ state }) => isUp(state)) && facts.summary.faults.length === 0;
-  const isSafe = isFullyAvailable(availability) && facts.summary.hazards === undefined;
+  const isSafe = isFullyAvailable(availability) && !hasUnsafeState(facts.summary);
   return facts.wasBroken && isWhole && isSafe ? { code: 'whole' } : {};
 }
 
@@ -135,7 +137,10 @@ function nodeDownTopic(facts: HeadlineFacts, last: FailoverPhases | null): Topic
     return activeCauseTopic(facts, last) ?? { node, code: 'replicaGone' };
   }
   if (isCluster) return saturation(facts) ?? { node, code: 'slotlessDown' };
-  if (replicaOf(nodes, node) < 0) return { node, code: 'serverDown' };
+  // The other topics suggest promoting a replica, or say that it has never synced.
+  const emptied = nodesAtRisk(summary.versions, 'emptiedReplicas');
+  if (replicaOf(nodes, node) < 0 || emptied.some((one) => nodes[one]?.master === node))
+    return { node, code: 'serverDown' };
   return {
     node,
     code: syncedReplicaOf(nodes, node) < 0 ? 'downWithoutReplica' : 'downWithReplica',

@@ -14,3 +14,8 @@ export const SERVER_LABELS: Readonly<Record<ServerName, string>> = {
   'redis-8.8': 'Redis 8.8',
   'valkey-9.1': 'Valkey 9.1',
 };
+
+/** Whether `reader` starts from every file that `writer` can write. All read those of Redis 7.0. */
+export function readsFilesOf(reader: ServerName, writer: ServerName): boolean {
+  return reader === writer || writer === 'redis-7.0';
+}

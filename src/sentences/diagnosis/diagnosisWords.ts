@@ -11,7 +11,8 @@ import type {
   Remedy,
   RemedyResult,
 } from '../../protocol/Diagnosis.ts';
-import { FAULT_ROWS, type FaultType } from '../../protocol/faults/faults.table.ts';
+import { FAULT_ROWS, type FaultInput, type FaultType } from '../../protocol/faults/faults.table.ts';
+import { SERVER_LABELS } from '../../protocol/servers/serverNames.ts';
 import type { NodeIndex, WorldInput } from '../../protocol/WorldInput.ts';
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import { quoteArgument, splitWords } from '../../base/splitWords.ts';
@@ -77,6 +78,11 @@ export function describeFactor(element: CauseFactor, nameOf: NameOf, t: T): stri
       return t('diagnosis.withDirectives', {
         node: nameOf(element.node),
         directives: redact(element.directives),
+      });
+    case 'version':
+      return t(element.nodes.length === 0 ? 'diagnosis.versionOfRollout' : 'diagnosis.version', {
+        nodes: describeNodes(element.nodes, nameOf, t),
+        server: SERVER_LABELS[element.server],
       });
     case 'supervision':
       return t(`diagnosis.supervision_${element.what}`);
@@ -147,15 +153,23 @@ function describeAction({ atUs, inputs }: ActionFactor, nameOf: NameOf, t: T): s
     return t('diagnosis.timeoutSet', { amount: formatDuration(last.timeoutMs * 1_000) });
   if (last?.type === 'replication.delay')
     return t('diagnosis.replicationDelay', { amount: formatDuration(last.delayUs) });
+  if (first.type === 'rollout.start' && first.server !== undefined)
+    return t('diagnosis.upgrade', { server: SERVER_LABELS[first.server] });
   const row = FAULT_ROWS[first.type as FaultType];
   if (row === undefined) return t('diagnosis.otherAction', { time: formatClock(atUs) });
   const faultName = row.trace.slice('fault.'.length) as 'kill';
-  return t(`fault.event_${faultName}`, { ...factsOf(first, nameOf, t), node: names });
+  return t(`fault.event_${faultName}`, { ...factsOf(first, nameOf, t), node: names }).trimEnd();
 }
 
 /** Returns the names and numbers to interpolate into a fault's text. */
 function factsOf(input: WorldInput, nameOf: NameOf, t: T): Readonly<Record<string, string>> {
-  const facts: Record<string, string> = { files: '', address: '', directives: '' };
+  const facts: Record<string, string> = {
+    files: '',
+    address: '',
+    directives: '',
+    server: '',
+    config: '',
+  };
   for (const [name, value] of Object.entries(input)) {
     if (Array.isArray(value)) facts[name] = describeNodes(value as readonly NodeIndex[], nameOf, t);
     else if (name === 'message') facts[name] = String(value);
@@ -169,6 +183,13 @@ export function describeRemedy(remedy: Remedy, nameOf: NameOf, t: T): string {
     case 'restart':
     case 'reattach':
       return t(`diagnosis.${remedy.kind}`, { nodes: describeNodes(remedy.nodes, nameOf, t) });
+    case 'restartAs':
+      return t('diagnosis.restartAs', {
+        nodes: describeNodes(remedy.nodes, nameOf, t),
+        server: SERVER_LABELS[remedy.server],
+        data: remedy.deletesData ? t('diagnosis.withoutData') : '',
+        config: remedy.repairsConfig ? t('diagnosis.withRepair') : '',
+      });
     case 'alike':
       return t('diagnosis.alike', { names: remedy.names.join(', ') });
     case 'promote':
@@ -222,10 +243,16 @@ function describeInput(input: WorldInput, nameOf: NameOf, t: T): string {
     case 'workload.set':
       return t('diagnosis.askForAddress');
     case 'node.restart':
-      return t('diagnosis.restart', { nodes: nameOf(input.node) });
+      return describeRemedy(remedyOfRestart(input), nameOf, t);
     default:
       return describeUndo(input, nameOf, t);
   }
+}
+
+function remedyOfRestart({ node, server, files, config }: FaultInput<'node.restart'>): Remedy {
+  if (server === undefined) return { kind: 'restart', nodes: [node] };
+  const options = { deletesData: files === 'dataLost', repairsConfig: config === 'repaired' };
+  return { kind: 'restartAs', nodes: [node], server, ...options };
 }
 
 function describeUndo(input: WorldInput, nameOf: NameOf, t: T): string {

@@ -17,6 +17,7 @@ import type { Cast } from './Cast.ts';
 import { describeDowntime, describePastOutage, describeReason } from './downtimeWords.ts';
 import { formatNames } from './formatNames.ts';
 import { describeRestart, describeRollout, describeRolloutOutages } from './supervisorWords.ts';
+import { describeRollback, describeVersionWarning } from './versionWords.ts';
 import {
   describeExposed,
   describeFullSync,
@@ -65,8 +66,9 @@ const UNREPLACED: ReadonlySet<Headline['code']> = new Set([
   'downWithoutReplica',
 ]);
 
-/** The headline has room for this many notes about restarts. EXPLAIN lists every problem. */
+/** The headline has room for this many notes about restarts and versions. EXPLAIN lists every problem. */
 const RESTART_NOTES_MAX = 2;
+const VERSION_WARNINGS_MAX = 2;
 
 /**
  * Returns the whole headline: what clients cannot do now and why, the writes that are lost or at
@@ -74,7 +76,8 @@ const RESTART_NOTES_MAX = 2;
  */
 export function formatHeadline(headline: Headline, cast: Cast, t: T, story?: Story): string {
   const { downtime, failover, code, hazards, exposed, lagging, rollout, restarts } = headline;
-  const topic = story?.text ?? formatTopic(headline, cast, t);
+  const warnings = headline.versionWarnings.slice(0, VERSION_WARNINGS_MAX);
+  const topic = story?.text ?? (repeatsWarning(headline) ? '' : formatTopic(headline, cast, t));
   const isFailingOver = failover !== null && failover.waitingFor !== null;
   const isFailing = downtime !== null && downtime.kind !== 'starting';
   const explainsOutage =
@@ -82,7 +85,7 @@ export function formatHeadline(headline: Headline, cast: Cast, t: T, story?: Sto
   const statesRivals = story === undefined && OF_RIVALS.has(code);
   const unsafeWrites = describeUnsafeWrites(headline, t);
   // The event that made writes unsafe follows them, unless a hazard is more urgent.
-  const explainsWrites = unsafeWrites !== '' && hazards.length === 0;
+  const explainsWrites = unsafeWrites !== '' && hazards.length + warnings.length === 0;
   const place = explainsOutage ? 'outage' : statesRivals || explainsWrites ? 'hazards' : 'end';
   const topicAt = (wanted: typeof place): string => (place === wanted ? topic : '');
   // During an outage or a failover, the status line below the headline has the lesser warnings.
@@ -101,6 +104,7 @@ export function formatHeadline(headline: Headline, cast: Cast, t: T, story?: Sto
     ...hazards
       .filter(({ id }) => id !== 'rivalMasters' || !statesRivals)
       .map((hazard) => describeHazard(hazard, cast, t)),
+    ...warnings.map((warning) => describeVersionWarning(warning, cast, t)),
     ...(rollout === null ? [] : describeRollout(rollout, cast, t)),
     ...restarts.slice(0, RESTART_NOTES_MAX).map((note) => describeRestart(note, cast, t)),
     firstExposed === undefined ? '' : describeExposed(firstExposed, cast, t),
@@ -110,8 +114,20 @@ export function formatHeadline(headline: Headline, cast: Cast, t: T, story?: Sto
     ofFullSync ? describeFullSync(headline, cast, t) : '',
     ...describePastOutage(headline, cast, t),
     isCalm ? describeRolloutOutages(headline, cast, t) : '',
+    isCalm && warnings.length < VERSION_WARNINGS_MAX ? describeRollback(headline, t) : '',
   ];
   return joinSentences(sentences);
+}
+
+/** Whether a version warning describes the topic's problem, and does so more precisely. */
+function repeatsWarning({ code, node, cause, versionWarnings }: Headline): boolean {
+  return versionWarnings.slice(0, VERSION_WARNINGS_MAX).some(({ id, nodes }) => {
+    if (id === 'invalidAddresses') return code === 'misdirected';
+    if (id === 'emptiedReplicas')
+      return code === 'outOfSync' && cause?.nodes.every((one) => nodes.includes(one));
+    const isReplicaDown = code === 'replicaDown' || code === 'replicaGone';
+    return id === 'cannotStart' && isReplicaDown && nodes.includes(node);
+  });
 }
 
 /** Joins the sentences that are not empty, each of them once. Chinese has no space between them. */

@@ -4,6 +4,7 @@ import type { RestartNote } from '../../analysis/headline/restartNotes.ts';
 import type { RolloutReport } from '../../analysis/headline/rolloutReport.ts';
 import { formatCountdown, formatDuration } from '../../charts/time/formatTime.ts';
 import type { T } from '../../i18n/translate.ts';
+import { SERVER_LABELS } from '../../protocol/servers/serverNames.ts';
 import type { Cast } from './Cast.ts';
 import { formatNames } from './formatNames.ts';
 
@@ -13,7 +14,10 @@ export function describeRollout(rollout: RolloutReport, cast: Cast, t: T): reado
   const { kind, state, unit, done, total, awaited, stalledUs, failedHandover, stoppedNow } =
     rollout;
   const progress = t(`headline.rollout_${state === 'replaced' ? 'done' : state}`, {
-    rollout: t(`headline.rolloutKind_${kind}`),
+    rollout:
+      rollout.server === undefined
+        ? t(`headline.rolloutKind_${kind}`)
+        : t('headline.rolloutKind_upgrade', { server: SERVER_LABELS[rollout.server] }),
     progress: t(`headline.progress_${unit}`, {
       count: total,
       done,
@@ -32,10 +36,11 @@ export function describeRollout(rollout: RolloutReport, cast: Cast, t: T): reado
 
 /** Sums up the outages of a rollout. It claims that there was none only if nothing is wrong now. */
 export function describeRolloutOutages(headline: Headline, cast: Cast, t: T): string {
-  const { rollout, downtime, lost, atRisk, hazards, restarts } = headline;
+  const { rollout, downtime, lost, atRisk, hazards, restarts, versionWarnings } = headline;
   if (rollout === null || rollout.outages === null) return '';
   const { count, totalUs, stoppedMasters } = rollout.outages;
-  const isCalm = downtime === null && lost + atRisk + hazards.length + restarts.length === 0;
+  const warnings = hazards.length + restarts.length + versionWarnings.length;
+  const isCalm = downtime === null && lost + atRisk + warnings === 0;
   if (count === 0) return isCalm && rollout.state === 'done' ? t('headline.noOutage') : '';
   const what = t(`headline.${cast.judgedBy ?? 'writes'}`);
   const outages = t('headline.rolloutOutages', { what, count, length: formatDuration(totalUs) });

@@ -5,6 +5,7 @@
 import { ongoingOutage } from '../../analysis/headline/downtime.ts';
 import { isLasting } from '../../analysis/headline/findings.ts';
 import { isOut } from '../../analysis/headline/headlineNodes.ts';
+import { hasUnsafeState } from '../../analysis/headline/toneOf.ts';
 import type { Diagnosis } from '../../protocol/Diagnosis.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 import { isLessonOpen, lessonStore } from '../lesson/lesson.ts';
@@ -142,8 +143,8 @@ function hasNewLiveCause({ isLive, summary }: RunState): boolean {
  * Returns a fingerprint of the symptoms. A run that was found healthy is not diagnosed again until
  * the fingerprint changes.
  */
-function symptomsKeyOf({ causes, ledger, clients, failovers }: RunSummary): string {
-  const ids = causes.map(({ id }) => id);
+function symptomsKeyOf({ causes, ledger, clients, failovers, versions }: RunSummary): string {
+  const ids = [...causes, ...(versions?.risks ?? [])].map(({ id }) => id);
   return [...ids, ledger.lost, clients.errors, failovers.length].join();
 }
 
@@ -161,7 +162,7 @@ function hasSymptoms(summary: RunSummary): boolean {
   const { errorsPerSecond, okPerSecond, shardOk } = clients;
   return (
     ongoingOutage(summary.availability) !== null ||
-    summary.hazards !== undefined ||
+    hasUnsafeState(summary) ||
     // The headline offers to bring a node back only after the diagnosis has tested that.
     factsOfNow().some(({ state }) => isOut(state)) ||
     (clients.clients > 0 && okPerSecond === 0) ||

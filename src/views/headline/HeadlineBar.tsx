@@ -122,8 +122,9 @@ function HeadlineSentence() {
   const offers = isSlow ? [] : headline.offers.filter(({ action }) => action !== 'why');
   const isAcute = useRun(({ diagnosis }) => needsRemedy(diagnosis));
   const hasRisk = useRun(({ resilience }) => warningOf(resilience) !== null);
-  const isWarned = hasRisk && intro !== null && headline.hazards.length + headline.lost === 0;
-  const hasRepairs = !isSlow && (offers.some(isRepair) || headline.hazards.length > 0);
+  const isUnsafe = headline.hazards.length + headline.versionWarnings.length > 0;
+  const isWarned = hasRisk && intro !== null && !isUnsafe && headline.lost === 0;
+  const hasRepairs = !isSlow && (offers.some(isRepair) || isUnsafe);
   const plainOffers = offers.filter((offer) => !isRepair(offer));
   useAim(isWarned || isAcute ? [] : plainOffers);
   const rolloutButtons = headline.rollout && <RolloutButtons rollout={headline.rollout} />;

@@ -7,6 +7,7 @@ import { useT, type T } from '../../i18n/useT.ts';
 import type { RemedyResult } from '../../protocol/Diagnosis.ts';
 import { describeRemedy } from '../../sentences/diagnosis/diagnosisWords.ts';
 import { formatSuggestion } from '../../sentences/headline/headlineWords.ts';
+import { describeVersionFix } from '../../sentences/headline/versionWords.ts';
 import { setHealOffered } from '../../store/headline/healOffer.ts';
 import { isLessonOpen, useLesson } from '../../store/lesson/lesson.ts';
 import { canRunWhatIfs } from '../../store/link/requestWhatIfs.ts';
@@ -18,7 +19,7 @@ import styles from './HeadlineBar.module.css';
 import { SuggestionButton, useAim } from './SuggestionButton.tsx';
 
 interface RepairsProps {
-  readonly headline: Pick<Headline, 'offers' | 'hazards'>;
+  readonly headline: Pick<Headline, 'offers' | 'hazards' | 'versionWarnings'>;
 }
 
 /**
@@ -102,13 +103,19 @@ function BestRemedy({ trial }: { readonly trial: RemedyResult }) {
   );
 }
 
-/** Says that a repair is waiting for its test, or that it did no harm but was not enough. */
+/**
+ * Says that a repair is waiting for its test, or that it did no harm but was not enough. If a version
+ * warning has no tested remedy, it gives that warning's advice.
+ */
 export function RepairNote({ headline }: RepairsProps) {
   const t = useT();
   const diagnosis = useRun((run) => run.diagnosis);
   const isInLesson = useLesson(isLessonOpen);
   const willBeTested = useRun(canRunWhatIfs) && !isInLesson;
-  const { repairs, pending } = testedOffers(headline, diagnosis);
+  const { best, repairs, pending } = testedOffers(headline, diagnosis);
+  const [warning] = headline.versionWarnings;
+  if (warning !== undefined && best === null && !isInLesson)
+    return <span>{describeVersionFix(warning, { nameOf }, t)}</span>;
   const [last, waiting] = [repairs.at(-1), pending.at(-1)];
   if (waiting !== undefined && willBeTested) {
     const action = formatSuggestion(waiting, 0, { nameOf }, t);
