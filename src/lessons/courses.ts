@@ -18,6 +18,7 @@ import { MYTHS_LESSON } from './myths/myths.ts';
 import { ADDRESS } from './operating/address.ts';
 import { ROLLOUT } from './operating/rollout.ts';
 import { SWITCH_OVER } from './operating/switchOver.ts';
+import { UPGRADE } from './operating/upgrade.ts';
 import { OWN_COURSES } from './ownCourses.ts';
 import { HURRY } from './persistence/hurry.ts';
 import { LOG } from './persistence/log.ts';
@@ -62,7 +63,7 @@ export const COURSES: readonly Course[] = [
   {
     name: 'operating',
     title: { en: 'Operations and clients', zh: '运维与客户端' },
-    lessons: [SWITCH_OVER, ROLLOUT, ADDRESS],
+    lessons: [SWITCH_OVER, ROLLOUT, UPGRADE, ADDRESS],
   },
   {
     name: 'servers',

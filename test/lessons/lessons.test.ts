@@ -40,6 +40,7 @@ const TRUE: Readonly<Record<string, string>> = {
   'snapshot/1': 'nothing',
   'switch/1': 'that second’s writes',
   'rollout/1': 'once for each master',
+  'upgrade/1': 'it ends up empty',
   'address/1': 'the failed node’s address',
   'same-failure/3': 'at once',
   'same-failure/7': 'A/1 keeps it',
