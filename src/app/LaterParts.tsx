@@ -8,6 +8,9 @@ import { PANELS } from './panels.ts';
 const PartitionDialog = lazyDialog('partition', () =>
   import('../views/faults/PartitionDialog.tsx').then((part) => part.PartitionDialog),
 );
+const UpgradeDialog = lazyDialog('upgrade', () =>
+  import('../views/faults/UpgradeDialog.tsx').then((part) => part.UpgradeDialog),
+);
 const SetupDialog = lazyDialog('setup', () =>
   import('../views/setup/SetupDialog.tsx').then((part) => part.SetupDialog),
 );
@@ -57,6 +60,9 @@ export function LaterParts({ isNarrow }: { readonly isNarrow: boolean }) {
     <>
       <OverlayBoundary dialog="partition">
         <PartitionDialog />
+      </OverlayBoundary>
+      <OverlayBoundary dialog="upgrade">
+        <UpgradeDialog />
       </OverlayBoundary>
       <OverlayBoundary dialog="setup">
         <SetupDialog />

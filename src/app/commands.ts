@@ -107,6 +107,7 @@ function faultCommands(t: T): readonly Command[] {
     ...joinCommands(t),
     { name: t('faults.wall'), keys: 'D', run: () => setDrawingPartition(true) },
     { name: `${t('faults.partitionNetwork')}…`, run: () => openDialog('partition') },
+    { name: `${t('faults.upgrade')}…`, run: () => openDialog('upgrade') },
   ];
 }
 

@@ -5,6 +5,7 @@
  * Payloads are typed as `unknown`, because the worker cannot rely on the page sending the declared
  * type.
  */
+import { SERVER_NAMES } from '../protocol/servers/serverNames.ts';
 import { assert } from '../base/assert.ts';
 import { fail, ok, type Result } from '../base/Result.ts';
 import { whenResolved } from '../base/whenResolved.ts';
@@ -120,8 +121,10 @@ export const HANDLERS: { readonly [K in RequestName]: Handler<K> } = {
     onPreview(run, context, payload, reply),
   ),
   'operator.dryRun': withRun(onDryRun),
-  'console.commands': ({ engine, session }, _payload, reply) =>
-    reply(ok(engine.observers.commandHelp(session?.run.setup.server))),
+  'console.commands': ({ engine, session }, payload, reply) => {
+    const server = SERVER_NAMES.find((name) => name === payload) ?? session?.run.setup.server;
+    reply(ok(engine.observers.commandHelp(server)));
+  },
   'config.read': (context, payload, reply) => reply(readConfig(context.engine.observers, payload)),
   'workload.set': withRun((session, _context, payload, reply) => {
     const input: WorldInput = { type: 'workload.set', workload: payload as never };

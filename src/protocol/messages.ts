@@ -4,6 +4,7 @@
  * One typed map pairs each request with its response, and events are one-way. Messages are plain
  * data. A failed request returns `{ok: false, error}`; exceptions never cross the boundary.
  */
+import type { ServerName } from './servers/serverNames.ts';
 import type { CaptureRequests } from './Capture.ts';
 import type { Diagnosis } from './Diagnosis.ts';
 import type { Claim } from './claims/Claim.ts';
@@ -241,7 +242,8 @@ export interface Requests extends CaptureRequests {
   /** Dry-runs a line such as `redis-cli --cluster reshard …` without affecting the run. */
   'operator.dryRun': [{ readonly node: NodeIndex; readonly argv: readonly string[] }, DryRunResult];
   /** Names of commands and their syntax, for completion in the console. */
-  'console.commands': [null, readonly CommandHelp[]];
+  /** The commands of the given server or, for null, of the run's server. */
+  'console.commands': [ServerName | null, readonly CommandHelp[]];
   /** Returns the effect of each redis.conf directive, in order, without changing anything. */
   'config.read': [
     readonly { readonly name: string; readonly value: string }[],

@@ -26,6 +26,7 @@ export const DIALOGS = [
   'help',
   'palette',
   'partition',
+  'upgrade',
   'accuracy',
   'runs',
   'compare',

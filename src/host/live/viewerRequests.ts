@@ -3,6 +3,7 @@
  * page sends the same requests as it would to its Web Worker, but not all of them are supported
  * here.
  */
+import { SERVER_NAMES } from '../../protocol/servers/serverNames.ts';
 import { fail, ok, type Result } from '../../base/Result.ts';
 import { whenResolved, type Awaitable } from '../../base/whenResolved.ts';
 import type {
@@ -134,8 +135,10 @@ const HANDLERS: { readonly [K in RequestName]?: Handler<K> } = {
   },
   'config.read': (viewer, payload, reply) =>
     reply(readConfig(viewer.live.engine.observers, payload)),
-  'console.commands': (viewer, _payload, reply) =>
-    reply(ok(viewer.live.engine.observers.commandHelp(viewer.live.setup.server))),
+  'console.commands': (viewer, payload, reply) => {
+    const server = SERVER_NAMES.find((name) => name === payload) ?? viewer.live.setup.server;
+    reply(ok(viewer.live.engine.observers.commandHelp(server)));
+  },
 };
 
 /** Returns the number of nodes at the time shown on the page. */

@@ -234,7 +234,7 @@ export const CHINESE_FAULTS: FaultWords = {
     offers: { drain: { name: '排空（drain）', signal: '逐个替换该节点所在机器上的 Pod' } },
   },
   'rollout.start': {
-    event: '滚动重启开始{{server}}{{directives}}',
+    event: '滚动重启开始',
     mark: '滚动重启',
     offers: {
       rollout: { name: '滚动重启', signal: '逐个重启节点，每个节点就绪后再重启下一个' },

@@ -103,7 +103,7 @@ export const SUPERVISOR_FAULTS = {
       directives: { is: 'directives', isOptional: true },
     },
     trace: 'fault.rollout',
-    event: 'a rolling restart begins{{server}}{{directives}}',
+    event: 'a rolling restart begins',
     mark: 'rolling restart',
     offers: {
       rollout: {

@@ -4,6 +4,7 @@ import { formatClock } from '../../charts/time/formatTime.ts';
 import { download } from '../../files/download.ts';
 import type { T } from '../../i18n/useT.ts';
 import { notify } from '../../store/notices.ts';
+import { serversInUse } from '../../store/nodeServers.ts';
 import { runStore } from '../../store/run.ts';
 import { serverVersion } from '../../formats/settings/serverFacts.ts';
 
@@ -39,7 +40,7 @@ export async function saveChartAs(saved: SavedChart, form: ChartForm, t: T): Pro
       caption ??
       t('picture.ofRun', {
         title,
-        server: serverVersion(setup?.server),
+        server: serversInUse(runStore.getState()).map(serverVersion).join(' / '),
         seed,
         at: formatClock(transport.nowUs),
       });

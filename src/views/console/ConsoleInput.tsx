@@ -11,6 +11,7 @@ import {
   submitConsoleLine,
   type LineRefusal,
 } from '../../store/console/submitConsoleLine.ts';
+import { serverOfNode } from '../../store/nodeServers.ts';
 import { useRun } from '../../store/run.ts';
 import { isPast } from '../../store/time/toNow.ts';
 import { toBytes } from '../../formats/toBytes.ts';
@@ -29,7 +30,7 @@ export function ConsoleInput() {
   const node = useConsole((log) => log.node);
   const card = useRun((run) => run.summary?.nodes[node]);
   const isBack = useRun(isPast);
-  const commands = useCommands();
+  const commands = useCommands(node);
   const keys = useLineKeys(line, setLine, commands);
   const prompt = `${card?.ip ?? '?'}:${card?.port ?? '?'}> `;
 
@@ -88,23 +89,21 @@ function isInterrupt({ ctrlKey, key, currentTarget }: KeyboardEvent<HTMLInputEle
   return ctrlKey && key.toLowerCase() === 'c' && !isCopying;
 }
 
-/**
- * Returns the table of Redis commands used for completion. It is fetched only once, because it
- * never changes.
- */
-function useCommands(): readonly CommandHelp[] {
+/** Returns the commands of a node's server, for completion. */
+function useCommands(node: number): readonly CommandHelp[] {
   const [commands, setCommands] = useState<readonly CommandHelp[]>([]);
   const generation = useRun((run) => run.generation);
+  const server = useRun((run) => serverOfNode(run, node));
   useEffect(() => {
     if (generation === 0) return undefined;
     let isStale = false;
-    void askHost('console.commands', null).then((answer) => {
+    void askHost('console.commands', server).then((answer) => {
       if (answer.ok && !isStale) setCommands(answer.value);
     });
     return () => {
       isStale = true;
     };
-  }, [generation]);
+  }, [generation, server]);
   return commands;
 }
 

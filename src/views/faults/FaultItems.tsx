@@ -1,4 +1,5 @@
 /** The items of the fault menus. They are rendered only while their menu is open. */
+import { ArrowUpDown } from 'lucide-react';
 import { byShard } from '../../charts/byShard.ts';
 import { useT, type T } from '../../i18n/useT.ts';
 import type { FaultAction } from '../../protocol/faults/faults.table.ts';
@@ -22,6 +23,7 @@ const SiteItems = lazyComponent(() => import('./SiteItems.tsx').then((part) => p
  */
 const LISTED_MAX = 9;
 const LISTED_OF_MANY = 4;
+const ICON_STYLE = { verticalAlign: -2, marginRight: 8 };
 const OWN_MENUS: ReadonlySet<FaultAction> = new Set(['kill', 'isolate']);
 
 /** Menu items to kill the selected nodes or another running node. */
@@ -88,7 +90,7 @@ export function PartitionItems() {
 
 /**
  * Items of the More menu: the faults on the selected nodes that have no menu of their own,
- * faults on whole sites, and rollouts.
+ * faults on whole sites, rollouts and upgrades.
  */
 export function MoreItems() {
   const t = useT();
@@ -102,6 +104,10 @@ export function MoreItems() {
   return (
     <>
       {rollout.map(item)}
+      <DropItem onSelect={() => openDialog('upgrade')}>
+        <ArrowUpDown size={14} aria-hidden style={ICON_STYLE} />
+        {t('faults.upgrade')}…
+      </DropItem>
       <DropRule />
       {hasSites && <SiteItems />}
       <DropHead>{t('faults.on', { name: describeNodes(t, group) })}</DropHead>
@@ -130,7 +136,7 @@ function FaultItem({ action, title }: { readonly action: FaultAction; readonly t
       onSelect={() => void runFault(action, group)}
     >
       <span title={plan.canAct ? t(`fault.signal_${action}`) : undefined}>
-        <Icon size={14} aria-hidden style={{ verticalAlign: -2, marginRight: 8 }} />
+        <Icon size={14} aria-hidden style={ICON_STYLE} />
         {title}
       </span>
     </DropItem>

@@ -14,7 +14,7 @@ import type { Panel } from '../panels/Panel.ts';
 import styles from './HelpDialog.module.css';
 import { KeyList } from './KeyList.tsx';
 import { MarkSample, type MarkName } from './MarkSample.tsx';
-import { serverOfRun } from '../../store/chosenServer.ts';
+import { serversInUse } from '../../store/nodeServers.ts';
 import { serverVersion } from '../../formats/settings/serverFacts.ts';
 
 const MARKS: readonly MarkName[] = [
@@ -40,13 +40,13 @@ const WORDS = ['slot', 'gossip', 'pfail', 'fail', 'epoch', 'offset', 'acked'] as
 export function HelpDialog({ panels }: { readonly panels: readonly Panel[] }) {
   const t = useT();
   const isOpen = useLayout((layout) => layout.dialog === 'help');
-  const server = useRun(serverOfRun);
+  const server = useRun((run) => serversInUse(run).map(serverVersion).join(' / '));
   return (
     <Modal
       open={isOpen}
       onClose={() => openDialog(null)}
       title={t('help.title')}
-      intro={t('help.what', { server: serverVersion(server) })}
+      intro={t('help.what', { server })}
       closeLabel={t('app.close')}
       width={780}
     >

@@ -1,8 +1,10 @@
 import { Eye, EyeOff, SquareTerminal } from 'lucide-react';
 import { useT } from '../../i18n/useT.ts';
 import { isSentinel, holdsData } from '../../protocol/deployment.ts';
+import { SERVER_LABELS } from '../../protocol/servers/serverNames.ts';
 import { ACTUAL_STATE, showViewOf, useLayout } from '../../store/layout.ts';
 import { roleOf, shapeOf, useFactsOf } from '../../store/nodeFacts.ts';
+import { shownServer } from '../../store/nodeServers.ts';
 import { openConsole } from '../../store/console/openConsole.ts';
 import { isClusterRun, useRun } from '../../store/run.ts';
 import { IconButton } from '../../ui/IconButton.tsx';
@@ -26,6 +28,7 @@ export function InspectorHead({
   const isCluster = useRun(isClusterRun);
   const facts = useFactsOf(node);
   const isNodeView = useLayout((layout) => layout.seenBy === node);
+  const server = useRun((run) => shownServer(run, node));
   if (!card) return null;
   const mark = markOf(card.shard);
   return (
@@ -39,6 +42,7 @@ export function InspectorHead({
       />
       <h2 className={styles.name}>{card.name}</h2>
       <span className={styles.role}>{t(`stage.${roleOf(facts)}`)}</span>
+      {server !== null && <span className={styles.role}>{SERVER_LABELS[server]}</span>}
       {groupSize > 1 && (
         <span className={styles.role} title={t('inspector.groupText')}>
           {t('inspector.groupTitle', { count: groupSize })}

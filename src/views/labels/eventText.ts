@@ -116,9 +116,17 @@ export function eventText(
   if (event.kind === 'client.failing' && !event.facts['error']) {
     return translateKey(t, 'timeline.clientUnanswered', params);
   }
+  const server = labelOfServer(event);
+  if (event.kind === 'fault.rollout' && server !== undefined)
+    return t('timeline.upgradeBegins', { ...params, server });
   if (event.facts['by'] === 'supervisor') return supervisorText(event, params, t);
   if (isFaultKind(event.kind)) return translateKey(t, faultKey(event.kind, 'event'), params);
   return translateKey(t, eventKey(event.kind), params);
+}
+
+/** Returns the name of the server that an event installs, if it installs one. */
+function labelOfServer({ facts }: TraceEvent): string | undefined {
+  return SERVER_LABELS[facts['server'] as ServerName];
 }
 
 /** Describes a signal or a start. Without a supervisor, only a rollout or a stop has these. */
@@ -184,6 +192,12 @@ function reasonOf({ facts }: TraceEvent, params: Params, t: T): string {
 export function faultLabel(event: TraceEvent, nameOf: (node: number) => string, t: T): string {
   if (event.facts['by'] === 'supervisor') return eventText(event, nameOf, String, t);
   const node = event.facts['from'] === undefined ? nameOf(event.node) : smallerSide(event, nameOf);
+  const server = labelOfServer(event);
+  if (server !== undefined)
+    return t(event.kind === 'fault.rollout' ? 'timeline.markUpgrade' : 'timeline.markRestartAs', {
+      node,
+      server,
+    });
   return translateKey(t, faultKey(event.kind, 'mark'), { node }).trim();
 }
 

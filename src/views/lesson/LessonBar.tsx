@@ -21,7 +21,7 @@ import styles from './LessonBar.module.css';
 import { listenForClicker } from './listenForClicker.ts';
 import { MainButton } from './MainButton.tsx';
 import { formatMetric, useLanguage, useLocalized } from '../labels/useLocalized.ts';
-import { serverOfRun } from '../../store/chosenServer.ts';
+import { commonServer } from '../../store/nodeServers.ts';
 import { useRun } from '../../store/run.ts';
 import { DEFAULT_SERVER, SERVER_LABELS } from '../../protocol/servers/serverNames.ts';
 
@@ -84,7 +84,7 @@ function Head({ state }: { readonly state: LessonState }) {
   const isPresenting = useLayout((layout) => layout.isPresenting);
   const { lesson, at } = state;
   const place = coursePositionOf(lesson);
-  const server = useRun(serverOfRun);
+  const server = useRun(commonServer);
   return (
     <header className={styles.head}>
       {place !== null && (
@@ -97,7 +97,9 @@ function Head({ state }: { readonly state: LessonState }) {
         </span>
       )}
       <h1 className={styles.title}>{localize(lesson.title)}</h1>
-      {server !== DEFAULT_SERVER && <span className={styles.server}>{SERVER_LABELS[server]}</span>}
+      {server !== null && server !== DEFAULT_SERVER && (
+        <span className={styles.server}>{SERVER_LABELS[server]}</span>
+      )}
       <Steps state={state} />
       <span className={styles.space} />
       {at > 0 && (

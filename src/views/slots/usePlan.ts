@@ -5,6 +5,7 @@ import type { SlotTransfer } from '../../protocol/SlotMigration.ts';
 import { isRunningMaster, useNodeFacts, type NodeFacts } from '../../store/nodeFacts.ts';
 import { moveSlotsLine, rebalanceLine, reshardLine } from '../../store/console/operatorLines.ts';
 import { useRun } from '../../store/run.ts';
+import { useAtomicStart } from '../../store/useAtomicStart.ts';
 import { useSlotChoice, type SlotChoice } from './slotChoice.ts';
 import { useSlotTables, type SlotTable } from './slotTable.ts';
 import { useDryRun } from './useDryRun.ts';
@@ -27,7 +28,8 @@ export interface Plan {
 
 /** Returns the migration plan for the selected slots, or null while nothing is selected. */
 export function usePlan(): Plan | null {
-  const choice = useSlotChoice((state) => state);
+  const chosen = useSlotChoice((state) => state);
+  const choice = useAtomicStart() === null ? { ...chosen, isAtomic: false } : chosen;
   const table = useSlotTables((tables) => tables.now);
   const cards = useRun((run) => run.summary?.nodes);
   const facts = useNodeFacts();

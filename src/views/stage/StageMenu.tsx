@@ -9,7 +9,7 @@ import type { FaultAction } from '../../protocol/faults/faults.table.ts';
 import { LINK_ACTIONS, linkFault, FAULT_ACTION_SPECS } from '../../store/faultActions.ts';
 import { manualFailoverOf } from '../../store/headline/manualFailover.ts';
 import { typeAt } from '../../store/console/submitConsoleLine.ts';
-import { showViewOf } from '../../store/layout.ts';
+import { openDialog, showViewOf } from '../../store/layout.ts';
 import { menuFaults } from '../../store/menuFaults.ts';
 import { useNodeFacts } from '../../store/nodeFacts.ts';
 import { openConsole } from '../../store/console/openConsole.ts';
@@ -104,6 +104,7 @@ function NodeItems({ group, endsOf }: Ends & { readonly group: readonly number[]
         {group.length === 1 ? cards[first]?.name : t('stage.group', { count: group.length })}
       </PointHead>
       {common.map(item)}
+      <PointItem onSelect={() => openDialog('upgrade')}>{t('faults.upgrade')}…</PointItem>
       <PointSub title={t('faults.rare')}>{rare.map(item)}</PointSub>
       <LinksTo group={group} endsOf={endsOf} />
       {group.length === 1 && <HandOverItem node={first} />}

@@ -1,8 +1,10 @@
 import type { T } from '../../i18n/useT.ts';
 import { ReplLink } from '../../protocol/Frame.ts';
+import { SERVER_LABELS } from '../../protocol/servers/serverNames.ts';
 import type { NodeSummary } from '../../protocol/Summary.ts';
 import { isClusterRun, runStore, type RunState } from '../../store/run.ts';
 import { roleOf, type NodeFacts } from '../../store/nodeFacts.ts';
+import { shownServer } from '../../store/nodeServers.ts';
 import { sentinelStateOf } from '../../store/headline/sentinelState.ts';
 import { stateText } from '../labels/stateText.ts';
 
@@ -17,11 +19,13 @@ export function describeNode(
   const name = cards[index]?.name ?? String(index);
   if (!fact) return name;
   const master = cards[fact.master]?.name;
+  const server = shownServer(run, index);
+  const version = server === null ? [] : [SERVER_LABELS[server]];
   if (fact.isSentinel) {
     const opinion = sentinelStateOf(run, index);
     const says =
       opinion === null ? [] : [t(`sentinels.${opinion.verdict}`, { name: opinion.master })];
-    return [name, t('stage.sentinel'), stateText(t, fact), ...says].join(', ');
+    return [name, t('stage.sentinel'), stateText(t, fact), ...says, ...version].join(', ');
   }
   const role = fact.isMaster
     ? t(`stage.${roleOf(fact)}`)
@@ -40,6 +44,6 @@ export function describeNode(
       : '',
     !fact.isMaster && fact.replLink !== ReplLink.connected ? t('stage.noLink') : '',
   ];
-  const parts = [name, role, fact.isMaster ? slots : '', stateText(t, fact), ...flags];
+  const parts = [name, role, fact.isMaster ? slots : '', stateText(t, fact), ...flags, ...version];
   return parts.filter(Boolean).join(', ');
 }

@@ -32,6 +32,7 @@ export function drawLabels(scene: Scene): void {
     if (layout.detail === 'full')
       drawFacts(scene, place, extraLabels?.get(place.index) ?? [factsOf(scene, place.index)]);
   }
+  laterMarks.now()?.drawVersions(scene);
   drawClientsLabel(scene);
   scene.context.globalAlpha = 1;
 }

@@ -25,6 +25,8 @@ import { voteLabels } from './voteLabels.ts';
 import { watchLabels, type Labels } from './watchLabels.ts';
 
 export { nodesBeyondPartition } from './drawPartitionPreview.ts';
+
+export { drawVersions } from './drawVersions.ts';
 export { drawMessages, isSwinging };
 
 export function drawBeneathAll(scene: Scene): void {

@@ -53,17 +53,17 @@ export function Timeline({ look = 'full', canCollapse = false }: TimelineProps) 
         />
       </section>
     );
-  const { mode, episode, episodes, rollouts, newestUs } = data;
+  const { mode, episode, episodes, rollouts, rolloutKind, newestUs } = data;
   const isFull = look === 'full';
   return (
     <Chart
       testId="failover-timeline"
-      title={t(mode === 'rollout' ? 'failover.titleRollout' : 'failover.title')}
+      title={t(mode === 'rollout' ? `failover.title_${rolloutKind}` : 'failover.title')}
       note={isFull ? <Note text={data.note} /> : data.note}
       controls={
         isFull && (
           <TimelineControls
-            {...{ mode, episode, episodes, rollouts, newestUs }}
+            {...{ mode, episode, episodes, rollouts, rolloutKind, newestUs }}
             plot={plot}
             canCollapse={canCollapse}
           />

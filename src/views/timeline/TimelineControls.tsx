@@ -26,7 +26,10 @@ const MOVES = [
   { word: 'panRight', keys: 'D', move: () => panBy(0.3) },
 ] as const;
 
-type Ranges = Pick<TimelineData, 'mode' | 'episode' | 'episodes' | 'rollouts' | 'newestUs'>;
+type Ranges = Pick<
+  TimelineData,
+  'mode' | 'episode' | 'episodes' | 'rollouts' | 'rolloutKind' | 'newestUs'
+>;
 
 interface ControlsProps extends Ranges {
   readonly plot: RefObject<Element | null>;
@@ -50,7 +53,7 @@ function Controls({ plot, canCollapse, ...data }: ControlsProps) {
     live: false,
   };
   const modes = MODES.filter((mode) => !isMissing[mode]).map((mode) => ({
-    label: t(`failover.mode_${mode}`),
+    label: t(`failover.mode_${mode === 'rollout' ? data.rolloutKind : mode}`),
     isChosen: mode === data.mode && !isFixed && !(mode === 'live' && isBack),
     select: () => chooseRange(mode, mode === 'failover' ? episodeToShow(data) : null),
   }));

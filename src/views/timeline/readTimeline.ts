@@ -9,6 +9,7 @@ import type { AxisTick } from '../../charts/time/placeTicks.ts';
 import { spanUs, type TimeView } from '../../charts/time/TimeView.ts';
 import type { TimelineModel } from '../../charts/timeline/TimelineModel.ts';
 import type { T } from '../../i18n/useT.ts';
+import { SERVER_LABELS } from '../../protocol/servers/serverNames.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 import { knownSeconds } from '../../store/clientSeconds.ts';
 import { nameOf } from '../../store/nodeNames.ts';
@@ -71,6 +72,8 @@ export interface TimelineData extends Framing, TimelineRows {
   readonly episodes: readonly string[];
   /** The keys of the parts of all rollouts, in chronological order. */
   readonly rollouts: readonly string[];
+  /** The kind of the framed rollout or, if none is framed, of the last one. */
+  readonly rolloutKind: 'rollout' | 'upgrade';
   /** The key of the failover that the details describe, even if the range does not frame it. */
   readonly detailed: string | null;
   readonly note: string;
@@ -128,6 +131,7 @@ export function readTimeline(summary: RunSummary, options: TimelineOptions): Tim
     framed,
     episodes: episodes.map(episodeKey),
     rollouts: parts.map(({ key }) => key),
+    rolloutKind: (part ?? parts.at(-1))?.rollout.server === undefined ? 'rollout' : 'upgrade',
     detailed: chosen === undefined ? null : episodeKey(chosen),
     ...(part ? captionsOfPart(t, part) : captionsOf(facts, framed, episodes)),
     phaseTracks: episode === null || look === 'strip' ? [] : phaseTracksOf(facts, episode),
@@ -151,7 +155,11 @@ function captionsOf(
 }
 
 function captionsOfPart(t: T, part: RolloutPart): Captions {
-  const label = t('failover.start_rollout');
+  const { server } = part.rollout;
+  const label =
+    server === undefined
+      ? t('failover.start_rollout')
+      : t('failover.start_upgrade', { server: SERVER_LABELS[server] });
   return {
     note: rolloutNote(t, part),
     marks: [{ value: part.rollout.startedAtUs, label, look: 'event' }],

@@ -6,18 +6,20 @@ import {
   type ServerName,
 } from '../../protocol/servers/serverNames.ts';
 import { serverOfRun } from '../../store/chosenServer.ts';
+import { commonServer } from '../../store/nodeServers.ts';
 import { notify } from '../../store/notices.ts';
 import { useRun } from '../../store/run.ts';
 import { Button } from '../../ui/Button.tsx';
 import { DropItem, DropMenu } from '../../ui/DropMenu.tsx';
 import styles from './TopBar.module.css';
 
-/** Shows which server the run simulates, and replays the run on another one. */
+/** Shows which server the nodes run now, and replays the run from its start on another one. */
 export function ServerMenu() {
   const t = useT();
   const server = useRun(serverOfRun);
   const isLive = useRun((run) => run.isLive);
-  const label = SERVER_LABELS[server];
+  const current = useRun(commonServer);
+  const label = current === null ? t('topbar.serverMixed') : SERVER_LABELS[current];
   if (isLive)
     return (
       <Button look="quiet" className={styles.server} whyNot={t('topbar.serverOfBridge')}>
@@ -36,7 +38,7 @@ export function ServerMenu() {
       align="start"
       className={styles.server}
       label={`${t('topbar.server')}: ${label}`}
-      head={t('topbar.serverWhy')}
+      head={t(current === server ? 'topbar.serverWhy' : 'topbar.serverAtStart')}
       trigger={trigger}
     >
       {SERVER_NAMES.map((one) => (

@@ -8,6 +8,8 @@ export const chinese: Translated<typeof english> = {
   scenario: '场景',
   server: '服务器',
   serverWhy: '用相同的故障在以下服务器上重放',
+  serverAtStart: '用相同的故障重放，起始服务器为',
+  serverMixed: '混合版本',
   serverOfBridge: '服务器由桥接程序的 --server 参数指定。',
   serverAnd: ' 和 ',
   aboutDefault: '以上描述针对 Redis 7.0，{{server}} 的行为可能不同。',

@@ -5,6 +5,8 @@ export const english = {
   scenario: 'Scenario',
   server: 'Server',
   serverWhy: 'Replay this run with the same faults on',
+  serverAtStart: 'Replay this run with the same faults, starting on',
+  serverMixed: 'Mixed versions',
   serverOfBridge: 'The bridge’s --server flag selects the server.',
   serverAnd: ' and ',
   aboutDefault: 'This description applies to Redis 7.0; {{server}} may behave differently.',

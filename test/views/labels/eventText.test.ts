@@ -25,6 +25,18 @@ function event(kind: TraceKind, node: number, facts: TraceEvent['facts'] = {}): 
 }
 
 describe('events in words', () => {
+  test('a change of server is named, and a rollout with one is an upgrade', () => {
+    const server = 'valkey-9.1';
+    const upgrade = event('fault.rollout', -1, { server, failsOver: 1 });
+    const restart = event('fault.restart', 0, { server, files: 'dataLost', config: 'repaired' });
+
+    expect([upgrade, restart].map((one) => sentenceOf(one))).toEqual([
+      'a rolling upgrade to Valkey 9.1 begins',
+      'A is restarted as Valkey 9.1 without its data files and with a repaired configuration',
+    ]);
+    expect(faultLabel(upgrade, nameOf, translatorFor('en'))).toBe('upgrade to Valkey 9.1');
+  });
+
   test('a crash names the command, if there was one', () => {
     const facts = { error: 'too deep', command: 'KEYS *?' };
 
