@@ -24,6 +24,7 @@ const SUITES = {
 const SLOW_UNIT_TESTS = [
   'test/analysis/diagnosis/',
   'test/analysis/experiments/',
+  'test/analysis/headline/versionHeadline.test.ts',
   'test/analysis/resilience/fixes.test.ts',
   'test/analysis/resilience/restarts.test.ts',
   'test/cli/checkAllReports.test.ts',

@@ -89,9 +89,9 @@ export type CauseFactor =
         | 'volume'
         | 'restart';
     }
-  /** Clients use a hard-coded address. */
   /** Nodes run another server than that of the setup. `nodes` is empty if only a rollout changed it. */
   | { readonly kind: 'version'; readonly server: ServerName; readonly nodes: readonly NodeIndex[] }
+  /** Clients use a hard-coded address. */
   | { readonly kind: 'fixedAddress' }
   | { readonly kind: 'setting'; readonly name: string; readonly value: string }
   /** The nodes are configured inconsistently: some have these directives and others lack them. */

@@ -241,8 +241,7 @@ export interface Requests extends CaptureRequests {
   'inspect.slot': [{ readonly key: string; readonly seenBy: NodeIndex }, SlotAnswer];
   /** Dry-runs a line such as `redis-cli --cluster reshard …` without affecting the run. */
   'operator.dryRun': [{ readonly node: NodeIndex; readonly argv: readonly string[] }, DryRunResult];
-  /** Names of commands and their syntax, for completion in the console. */
-  /** The commands of the given server or, for null, of the run's server. */
+  /** The commands of a server, or for null of the run's server, for completion in the console. */
   'console.commands': [ServerName | null, readonly CommandHelp[]];
   /** Returns the effect of each redis.conf directive, in order, without changing anything. */
   'config.read': [

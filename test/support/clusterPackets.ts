@@ -66,6 +66,7 @@ export function packet(
       flags,
       address,
       shardId: made.heading.shardId,
+      profile: made.heading.profile,
       forgotten: made.heading.forgotten,
     },
   };

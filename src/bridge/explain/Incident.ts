@@ -8,6 +8,7 @@ import { situationOf, type Situation } from '../../analysis/headline/Situation.t
 import { isUp } from '../../analysis/headline/headlineNodes.ts';
 import { tooLargeToTry } from '../../analysis/tooLargeToTry.ts';
 import type { LiveWorld } from '../../host/live/LiveWorld.ts';
+import { hasUnsafeState } from '../../analysis/headline/toneOf.ts';
 
 export interface Incident {
   readonly situation: Situation;
@@ -50,10 +51,10 @@ export function withoutCheckpoint(incident: Incident): Incident {
 
 /** Saturation alone needs no search, because what-if simulations do not include real clients. */
 function needsSearch(live: LiveWorld, { summary, nodes }: Situation): boolean {
-  const { causes, faults, nodeFaults, openSlots, ledger, hazards, availability } = summary;
+  const { causes, faults, nodeFaults, openSlots, ledger, availability } = summary;
   const isSaturated = causes.some(({ stops }) => stops === 'responsiveness');
   return (
-    hazards !== undefined ||
+    hasUnsafeState(summary) ||
     (ongoingOutage(availability) !== null && !isSaturated) ||
     causes.some(({ stops }) => stops !== 'responsiveness') ||
     faults.length + nodeFaults.length + openSlots.length + ledger.lost + ledger.atRisk > 0 ||

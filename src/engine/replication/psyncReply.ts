@@ -113,6 +113,7 @@ function onContinue(world: World, server: ServerState, newId: string): void {
   }
   replication.cachedMaster = null;
   replication.needsFullSync = false;
+  replication.rejection = null;
   createMasterClient(world, server, id, cached.offset, cached.db);
   ensureBacklog(server);
   logSync(world, server, `${wordsOf(server).Master} accepted a Partial Resynchronization.`);

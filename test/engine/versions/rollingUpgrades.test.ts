@@ -79,7 +79,7 @@ describe('a cluster from Redis 8.8 to Valkey', () => {
   const unavailableS = (run: UpgradeRun): number => {
     const outages = run.sandbox
       .summarize()
-      .availability.outages.filter(({ reason }) => reason !== null);
+      .availability.outages.filter(({ phases }) => phases.some(({ node }) => node >= 0));
     return Math.round(Math.max(0, ...outages.map(({ fromUs, toUs }) => toUs - fromUs)) / 1e6);
   };
 
