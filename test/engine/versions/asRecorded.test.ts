@@ -1,6 +1,6 @@
 /** `test/conformance/replication/mixedVersions.test.ts` records the same experiments on real servers. */
 import { readFileSync } from 'node:fs';
-import { describe, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { EXPERIMENTS, type Experiment } from '../../support/mixed/experiments.ts';
 import { SimulatedLab } from '../../support/mixed/SimulatedLab.ts';
 
@@ -9,21 +9,22 @@ const RECORDED = JSON.parse(readFileSync('test/fidelity/mixed.json', 'utf8')) as
   string[]
 >;
 
-function compare(experiments: readonly Experiment[]): void {
-  test.each(experiments.map((one) => [one.name, one] as const))(
-    '%s',
-    async (name, { isCluster = false, run }) => {
-      expect(await run(new SimulatedLab(isCluster))).toEqual(RECORDED[name]);
-    },
-  );
-}
+const TOPICS: Readonly<Record<keyof typeof EXPERIMENTS, string>> = {
+  files: '[MV1] [MV2] [MV3] data files',
+  migrations: '[MV4] MIGRATE',
+  configs: '[MV5] rewritten configuration files',
+  addresses: '[MV6] [NB11] Valkey beside Redis 8.8',
+  fullSyncs: '[MV7] [MV8] [MV9] full syncs',
+  newerWrites: '[MV10] [MV11] the replication stream',
+  panics: '[MV12] errors in the stream',
+  extensions: '[NB12] unknown extensions',
+  atomicMigrations: '[AM13] atomic migrations',
+};
 
-describe('[MV1] [MV2] [MV3] data files', () => compare(EXPERIMENTS.files));
-describe('[MV4] MIGRATE', () => compare(EXPERIMENTS.migrations));
-describe('[MV5] rewritten configuration files', () => compare(EXPERIMENTS.configs));
-describe('[MV6] [NB11] Valkey beside Redis 8.8', () => compare(EXPERIMENTS.addresses));
-describe('[MV7] [MV8] [MV9] full syncs', () => compare(EXPERIMENTS.fullSyncs));
-describe('[MV10] [MV11] the replication stream', () => compare(EXPERIMENTS.newerWrites));
-describe('[MV12] errors in the stream', () => compare(EXPERIMENTS.panics));
-describe('[NB12] unknown extensions', () => compare(EXPERIMENTS.extensions));
-describe('[AM13] atomic migrations', () => compare(EXPERIMENTS.atomicMigrations));
+const CASES = Object.entries<readonly Experiment[]>(EXPERIMENTS).flatMap(([topic, all]) =>
+  all.map((one) => [TOPICS[topic as keyof typeof TOPICS], one.name, one] as const),
+);
+
+test.each(CASES)('%s: %s', async (_, name, { isCluster = false, run }) => {
+  expect(await run(new SimulatedLab(isCluster))).toEqual(RECORDED[name]);
+});
