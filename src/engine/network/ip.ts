@@ -1,6 +1,6 @@
 /** Validates IP addresses. Source: inet_pton, which accepts neither names nor leading zeros. */
 export function isIp(text: string): boolean {
-  return isIpV4(text) || isIpV6(text);
+  return text.includes(':') ? isIpV6(text) : isIpV4(text);
 }
 
 const IP_V4 = /^(?:(?:25[0-5]|2[0-4]\d|1\d\d|[1-9]?\d)(?:\.(?!$)|$)){4}$/;
