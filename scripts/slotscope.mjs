@@ -4,6 +4,7 @@
  * exposes simulated nodes to real Redis clients, checks a deployment, or runs an experiment.
  */
 import { readFileSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { endWithNpm } from './endWithNpm.mjs';
 import { ROOT, run } from './run.mjs';
@@ -19,6 +20,12 @@ slotscope merge FILE…       combine the results of try --shard from several ma
 slotscope --version
 `;
 
+/**
+ * V8 spends as much CPU time on compiling the engine as a small check spends on simulating. Its four
+ * compiler threads would take most of a small machine, so one core is kept for the simulation.
+ */
+const CHECK_FLAGS = [`--v8-pool-size=${Math.min(4, Math.max(1, availableParallelism() - 1))}`];
+
 endWithNpm();
 const [word, ...rest] = process.argv.slice(2);
 if (word === 'bridge') {
@@ -27,7 +34,8 @@ if (word === 'bridge') {
   const env = { SLOTSCOPE_COMMAND: 'npx slotscope bridge' };
   process.exitCode = await run(process.execPath, [...program, ...rest], { tied: true, cwd, env });
 } else if (word === 'try' || word === 'merge' || word === 'check') {
-  const program = [join(ROOT, `.build/node/package/${word}.cjs`), ...rest];
+  const flags = word === 'check' ? CHECK_FLAGS : [];
+  const program = [...flags, join(ROOT, `.build/node/package/${word}.cjs`), ...rest];
   process.exitCode = await run(process.execPath, program, { tied: true, cwd: process.cwd() });
 } else if (word === '--help' || word === '-h') {
   console.log(HELP);

@@ -1,5 +1,6 @@
 /** A twin that has reached the state in its sources, and is ready for what-if simulations. */
 import type { BlockList } from 'node:net';
+import { isDeepStrictEqual } from 'node:util';
 import { playRun, type Snapshot, type WhatIfRun } from '../../analysis/diagnosis/WhatIfRun.ts';
 import { countSurvivors } from '../../analysis/resilience/countSurvivors.ts';
 import type { Loss } from '../../analysis/resilience/failureDomains.ts';
@@ -34,13 +35,19 @@ export class OpenTwin {
   /** Null if the twin is too large for what-if simulations. */
   readonly present: Settled | null;
   readonly layout: Layout;
+  /** The failures that have been simulated. */
+  readonly results: DomainFailureResult[];
 
-  constructor(twin: Twin) {
+  /** @param earlier its simulations are reused if it has the same run, as after an edit of a placement rule */
+  constructor(twin: Twin, earlier?: OpenTwin) {
     this.twin = twin;
     this.run = { setup: twin.setup, inputs: twin.inputs };
-    this.opened = finish(playRun(engineApi, this.run, twin.atUs)).end;
+    const isSame = earlier?.twin.atUs === twin.atUs && isDeepStrictEqual(earlier.run, this.run);
+    const same = isSame ? earlier : undefined;
+    this.results = same?.results ?? [];
+    this.opened = same?.opened ?? finish(playRun(engineApi, this.run, twin.atUs)).end;
     const isSmall = tooLargeToTry(twin.setup.processes.length) === null;
-    this.present = isSmall ? finish(settleFrom(this.opened, this.run)) : null;
+    this.present = isSmall ? (same?.present ?? finish(settleFrom(this.opened, this.run))) : null;
     this.layout = layoutOf(engineApi, twin.setup, (this.present?.at ?? this.opened).world);
   }
 
@@ -71,12 +78,20 @@ export class OpenTwin {
 
   /** Returns null if the twin is too large. */
   simulate(loss: Loss): DomainFailureResult | null {
+    const known = this.results.find(({ place, inputs }) =>
+      isDeepStrictEqual([place, inputs], [loss.place, loss.inputs]),
+    );
+    if (known !== undefined) return known;
     return this.present && finish(simulateLoss(this.present, this.count(loss))).result;
   }
 }
 
 /** @returns null if the texts describe no deployment */
-export function openTwin(gathered: Gathered, { server, sites }: TwinSettings): OpenTwin | null {
+export function openTwin(
+  gathered: Gathered,
+  { server, sites }: TwinSettings,
+  earlier?: OpenTwin,
+): OpenTwin | null {
   const origin = server && ({ servers: [server], insteadOf: null, isInferred: false } as const);
   const twin = twinOf(origin ? { ...gathered, origin } : gathered);
   if (twin === null) return null;
@@ -85,10 +100,6 @@ export function openTwin(gathered: Gathered, { server, sites }: TwinSettings): O
   if (!checked.ok)
     throw new InputError(`the deployment cannot be simulated: ${checked.error.text}`);
   const assumptions = twin.assumptions.filter(({ code }) => !sites || code !== 'assumeNetwork');
-  return new OpenTwin({
-    ...twin,
-    setup: checked.value.setup,
-    inputs: checked.value.inputs,
-    assumptions,
-  });
+  const { setup: valid, inputs } = checked.value;
+  return new OpenTwin({ ...twin, setup: valid, inputs, assumptions }, earlier);
 }

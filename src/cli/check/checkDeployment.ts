@@ -80,7 +80,7 @@ export async function checkDeployment(
   const deployed = read !== null && open.twin.labels.length > 0 ? new Deployed(read, open) : null;
   const editing = deployed && {
     deployed,
-    fixer: new FileFixer(deployed, files, (again) => openTwin(gatherWith(again), settings)),
+    fixer: new FileFixer(deployed, files, (again) => openTwin(gatherWith(again), settings, open)),
   };
   const stated = await statedFindings(gathered, site, sources, editing, t);
   const { verdict, findings, ...results } = await simulate(open, site, editing, settings);
@@ -112,6 +112,7 @@ async function simulate(
   }
   const finishRestarts = beginRestarts(open, restartTester);
   const tested = testTwin(open, t, onProgress);
+  open.results.push(...tested.report.risks);
   const check = new TwinCheck(open, tested, site, editing, t);
   const failures = check.failures.filter(({ isSinglePoint }) => isSinglePoint || !isBroken);
   const verdict = isBroken && failures.length === 0 ? NOT_AS_WRITTEN : check.verdict;
