@@ -32,6 +32,7 @@ VALKEYCLI_AUTH. To log in as a user with that password, write redis://USER:@HOST
   --timeout S       seconds to wait for a connection or a reply (default ${TIMEOUT_S})
   --sites SUBNETS   one subnet for each site, such as 10.0.1.0/24,10.0.2.0/24
   --server NAME     simulate ${SERVER_NAMES.join(', ')} (default: as in the sources)
+  --upgrade-to NAME rehearse an upgrade to one of those servers, and print a tested runbook
   --page URL        the page that the link opens (default: the one that \`npx slotscope\` serves)
   --cacert FILE, --cert FILE, --key FILE, --insecure    TLS options, as in redis-cli
 
@@ -56,6 +57,7 @@ const SPECS = {
   timeout: { kind: 'number', min: 0.1, max: 600 },
   sites: { kind: 'text' },
   server: { kind: 'text', values: SERVER_NAMES },
+  'upgrade-to': { kind: 'text' },
   page: { kind: 'text' },
   cacert: { kind: 'text' },
   cert: { kind: 'text' },

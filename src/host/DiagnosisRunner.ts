@@ -1,14 +1,15 @@
 /**
- * Processes `run.diagnose` and `run.resilience` requests in time slices, and posts partial results as
- * they become available.
+ * Processes `run.diagnose`, `run.resilience` and `run.upgrade` requests in time slices, and posts
+ * partial results as they become available.
  */
 import { fail, ok } from '../base/Result.ts';
 import type { Answer, DiagnosisRequest, ToPage } from '../protocol/messages.ts';
+import { DEFAULT_SERVER, type ServerName } from '../protocol/servers/serverNames.ts';
 import { tooLargeToTry } from '../analysis/tooLargeToTry.ts';
 import type { Engine } from '../engine/Engine.ts';
 import type { HostPort } from './HostPort.ts';
 import { diagnose } from '../analysis/diagnosis/diagnose.ts';
-import { analyzeSingleFailures } from '../analysis/resilience/singleFailures.ts';
+import { analyzeSingleFailures, analyzeUpgradeAt } from '../analysis/resilience/singleFailures.ts';
 import type { WhatIfRun } from '../analysis/diagnosis/WhatIfRun.ts';
 import type { Steps } from '../analysis/Sandbox.ts';
 import { runInSlices } from './runInSlices.ts';
@@ -32,23 +33,33 @@ export class DiagnosisRunner {
     this.sliceMs = sliceMs;
   }
 
+  /** @param to the server of `run.upgrade` */
   begin(
     name: DiagnosisRequest,
     run: WhatIfRun,
     atUs: number,
     reply: (answer: Answer<null>) => void,
+    to: ServerName = DEFAULT_SERVER,
   ): void {
     const refusal = tooLargeToTry(run.setup.processes.length);
     if (refusal !== null) return reply(fail(refusal));
     const post = (message: ToPage): void => this.port.post(message, []);
-    const steps =
-      name === 'run.diagnose'
-        ? diagnose(this.engine, run, atUs, (payload) =>
-            post({ kind: 'event', name: 'diagnosis', payload }),
-          )
-        : analyzeSingleFailures(this.engine, run, atUs, (payload) =>
-            post({ kind: 'event', name: 'resilience', payload }),
-          );
+    const { engine } = this;
+    const analyses: Readonly<Record<DiagnosisRequest, () => Steps<void>>> = {
+      'run.diagnose': () =>
+        diagnose(engine, run, atUs, (payload) =>
+          post({ kind: 'event', name: 'diagnosis', payload }),
+        ),
+      'run.resilience': () =>
+        analyzeSingleFailures(engine, run, atUs, (payload) =>
+          post({ kind: 'event', name: 'resilience', payload }),
+        ),
+      'run.upgrade': () =>
+        analyzeUpgradeAt(engine, run, atUs, to, (payload) =>
+          post({ kind: 'event', name: 'upgrade', payload }),
+        ),
+    };
+    const steps = analyses[name]();
     this.latest.set(name, steps);
     const isWanted = (): boolean => this.latest.get(name) === steps;
     runInSlices(answering(steps), { port: this.port, sliceMs: this.sliceMs, isWanted }, reply);

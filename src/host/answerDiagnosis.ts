@@ -4,6 +4,7 @@
  * is answered for the open run, without simulations.
  */
 import { checkHistory } from '../formats/validation/checkHistory.ts';
+import { SERVER_NAMES } from '../protocol/servers/serverNames.ts';
 import type { AnswerDiagnosis, HostContext } from './HostContext.ts';
 import { postCount } from './postCount.ts';
 import { DiagnosisRunner } from './DiagnosisRunner.ts';
@@ -21,5 +22,6 @@ export const answerDiagnosis: AnswerDiagnosis = (name, context, payload, reply) 
   const { momentUs, ...run } = checked.value;
   const runner = runners.get(context) ?? new DiagnosisRunner(engine, port, SLICE_MS);
   runners.set(context, runner);
-  runner.begin(name, run, momentUs, reply);
+  const to = SERVER_NAMES.find((server) => server === (payload as { to?: unknown }).to);
+  runner.begin(name, run, momentUs, reply, to);
 };

@@ -52,6 +52,7 @@ export const HANDLERS: { readonly [K in RequestName]: Handler<K> } = {
   'run.measure': (context, payload, reply) => reply(measureRuns(context.engine, payload)),
   'run.diagnose': withDiagnosis('run.diagnose'),
   'run.resilience': withDiagnosis('run.resilience'),
+  'run.upgrade': withDiagnosis('run.upgrade'),
   'run.ahead': withRun(onLookAhead),
   'run.again': withRun(onAgain),
   'run.free': withRun((session, _context, _payload, reply) => {

@@ -21,6 +21,8 @@ import type { NodeIndex, TimedInput, WorldInput } from './WorldInput.ts';
 import type { LagSnapshot } from './LagSnapshot.ts';
 import type { ServerHint } from './servers/ServerHint.ts';
 import type { DirectiveVerdict } from './Directives.ts';
+import type { ServerName } from './servers/serverNames.ts';
+import type { UpgradeReport } from './UpgradeReport.ts';
 
 export const PROTOCOL_VERSION = 1;
 
@@ -200,6 +202,8 @@ export interface Requests extends CaptureRequests {
    * events.
    */
   'run.resilience': [RunPosition | null, null];
+  /** Rehearses an upgrade of every node, and sends the result as an `upgrade` event. */
+  'run.upgrade': [RunPosition & { readonly to: ServerName }, null];
   /** Executes a `RunPlan` and returns the metrics of its runs. Blocks the worker meanwhile. */
   'run.measure': [RunPlan, readonly RunMetrics[]];
   /**
@@ -359,6 +363,7 @@ export interface HostEvents {
   branches: readonly BranchSummary[];
   diagnosis: Diagnosis;
   resilience: ResilienceReport;
+  upgrade: UpgradeReport;
   'console.reply': ConsoleReply;
   /** An English message explaining why something could not be displayed. The run continues. */
   problem: { readonly text: string };
@@ -388,7 +393,7 @@ export type ToPage =
       };
     }[EventName];
 
-export type DiagnosisRequest = 'run.diagnose' | 'run.resilience';
+export type DiagnosisRequest = 'run.diagnose' | 'run.resilience' | 'run.upgrade';
 
 /** A command as the console completes it and hints at its arguments. */
 export interface CommandHelp {

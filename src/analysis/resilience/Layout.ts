@@ -83,6 +83,14 @@ export function layoutOf({ observers }: Engine, setup: RunSetup, world: EngineWo
   };
 }
 
+/** Whether every node is running and in sync, and no fault is active. */
+export function isWhole(layout: Layout): boolean {
+  const { deadSentinels, shards } = layout;
+  return (
+    layout.isSteady && deadSentinels.length === 0 && shards.every(({ dead }) => dead.length === 0)
+  );
+}
+
 function slotsOf({ slots }: RunSummary, { masters }: ServiceStatus, master: NodeIndex): number {
   if (slots === undefined) return Math.round(SLOT_COUNT / masters.length);
   const own = slots.ranges.filter(({ owner }) => owner === master);

@@ -9,6 +9,8 @@ import type {
 } from '../../protocol/ResilienceReport.ts';
 import type { RestartReport } from '../../protocol/RestartReport.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
+import type { ServerName } from '../../protocol/servers/serverNames.ts';
+import type { UpgradeReport } from '../../protocol/UpgradeReport.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import type { Engine, EngineWorld } from '../../engine/Engine.ts';
 import { runBudget } from '../diagnosis/runBudget.ts';
@@ -21,6 +23,7 @@ import { layoutOf, type Layout } from './Layout.ts';
 import { analyzeRestarts } from './restarts/analyzeRestarts.ts';
 import { listRestarts } from './restarts/listRestarts.ts';
 import { observationsUs, settle, simulateLoss, type Settled } from './simulateLoss.ts';
+import { analyzeUpgrade } from './upgrade/analyzeUpgrade.ts';
 
 /** @param report called with the partial result after each update */
 export function* analyzeSingleFailures(
@@ -29,8 +32,7 @@ export function* analyzeSingleFailures(
   askedUs: number,
   report: (known: ResilienceReport) => void,
 ): Steps<void> {
-  const past = { ...whole, inputs: whole.inputs.filter(({ atUs }) => atUs <= askedUs) };
-  const run = withWrites(past, askedUs);
+  const run = pastWithWrites(whole, askedUs);
   const present = yield* settle(engine, run, askedUs);
   if (listRestarts(run.setup, layoutOf(engine, run.setup, present.at.world)).length === 0)
     return yield* analyzeSettled(run, present, report);
@@ -44,8 +46,21 @@ export function* analyzeSingleFailures(
   if (failures?.isServed) yield* analyzeRestarts(run, present.at, reportWith);
 }
 
+/** Rehearses an upgrade from the state that a run has at `askedUs`. */
+export function* analyzeUpgradeAt(
+  engine: Engine,
+  whole: WhatIfRun,
+  askedUs: number,
+  to: ServerName,
+  report: (known: UpgradeReport) => void,
+): Steps<void> {
+  const run = pastWithWrites(whole, askedUs);
+  report(yield* analyzeUpgrade(run, (yield* settle(engine, run, askedUs)).at, to));
+}
+
 /** The check is about writes, so it adds some to a workload that would be judged by reads. */
-function withWrites(run: WhatIfRun, atUs: number): WhatIfRun {
+function pastWithWrites(whole: WhatIfRun, atUs: number): WhatIfRun {
+  const run = { ...whole, inputs: whole.inputs.filter((one) => one.atUs <= atUs) };
   const workload = finalWorkload(run);
   if (workload.readPercent < 100 || workload.clients === 0) return run;
   const input = { type: 'workload.set', workload: { ...workload, readPercent: 50 } } as const;

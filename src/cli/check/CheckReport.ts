@@ -5,6 +5,13 @@ import type { FailureDomain } from '../../protocol/ResilienceReport.ts';
 import type { RestartResult } from '../../protocol/RestartReport.ts';
 import type { SlotRange } from '../../protocol/RunSetup.ts';
 import type { ServerName } from '../../protocol/servers/serverNames.ts';
+import type {
+  UpgradeAction,
+  UpgradeCrash,
+  UpgradeMethod,
+  UpgradeReport,
+  UpgradeStep,
+} from '../../protocol/UpgradeReport.ts';
 import type { ExplainedCause, ExplainedRemedy } from '../../sentences/explainWords.ts';
 
 export interface CheckReport {
@@ -25,6 +32,8 @@ export interface CheckReport {
   readonly failures: readonly Failure[];
   /** The simulated restarts of the deployments that have a supervisor. */
   readonly restarts: readonly TestedRestart[];
+  /** The rehearsal of each deployment's upgrade. The list is empty without `--upgrade-to`. */
+  readonly upgrades: readonly CheckedUpgrade[];
   /** The verdict of the worst deployment, or null if there is none. */
   readonly verdict: string | null;
   /** Observations that need no action, and the files that were skipped. */
@@ -72,6 +81,10 @@ export interface NodeFacts {
   readonly role: 'master' | 'replica' | 'sentinel';
   readonly slots: readonly SlotRange[];
   readonly isDown: boolean;
+  /** The release that the sources state, such as `Redis 7.2.4`, or null. */
+  readonly version: string | null;
+  /** The server that the node runs in the twin. */
+  readonly server: ServerName;
 }
 
 /** The effect of losing one node, machine or site. */
@@ -99,4 +112,45 @@ export interface TestedRestart extends Pick<RestartResult, 'kind' | 'verdict'> {
   readonly downtimeSeconds: number | null;
   readonly lostWrites: number | null;
   readonly writesAtRisk: number | null;
+}
+
+export interface CheckedUpgrade extends Pick<UpgradeReport, 'to' | 'verdict'> {
+  readonly deployment: string;
+  readonly summary: string;
+  /** The reason why each method that was tried first has failed. */
+  readonly obstacles: readonly string[];
+  /** The fields from here to `caveats` are null or empty unless the verdict is `passed`. */
+  readonly method: UpgradeMethod | null;
+  readonly steps: readonly RunbookStep[];
+  readonly downtimeSeconds: number | null;
+  readonly lostWrites: number | null;
+  /** The number of the last step after which a rollback is known to work, or 0 if there is none. */
+  readonly lastRollbackStep: number | null;
+  readonly rollback: string;
+  readonly caveats: readonly string[];
+  /** The upgrade that the supervisor performs when only the image is changed, if it was simulated. */
+  readonly rollout: (Pick<RestartResult, 'verdict'> & { readonly summary: string }) | null;
+}
+
+export interface RunbookStep extends Pick<UpgradeStep, 'kind' | 'canRollBack'> {
+  readonly title: string;
+  /** The actions as they are printed. */
+  readonly lines: readonly string[];
+  readonly actions: readonly RunbookAction[];
+  readonly downtimeSeconds: number;
+  readonly crashes: readonly RunbookCrash[];
+}
+
+export interface RunbookAction extends Pick<UpgradeAction, 'type'> {
+  /** The names in the user's files, or else the addresses. Only a restart can have several. */
+  readonly nodes: readonly string[];
+  readonly argv?: readonly string[];
+  readonly until?: Extract<UpgradeAction, { type: 'wait' }>['until'];
+}
+
+export interface RunbookCrash
+  extends
+    Pick<UpgradeCrash, 'moment'>,
+    Pick<Failure, 'downtimeSeconds' | 'lostWrites' | 'writesAtRisk'> {
+  readonly summary: string;
 }

@@ -93,7 +93,7 @@ export function openTwin(
   earlier?: OpenTwin,
 ): OpenTwin | null {
   const origin = server && ({ servers: [server], insteadOf: null, isInferred: false } as const);
-  const twin = twinOf(origin ? { ...gathered, origin } : gathered);
+  const twin = twinOf(origin ? { ...gathered, origin } : gathered, undefined, server !== undefined);
   if (twin === null) return null;
   const setup = withoutPasswords(sites ? inSubnets(twin.setup, sites) : twin.setup);
   const checked = checkHistory(engineApi, { ...twin, setup }, 'atUs');

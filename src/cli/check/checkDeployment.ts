@@ -9,9 +9,11 @@ import { baseName } from '../../formats/shell/paths.ts';
 import { gather, NOTHING, type Gathered } from '../../formats/texts/gather.ts';
 import { problemsOf, type Problem } from '../../formats/texts/problemsOf.ts';
 import type { T } from '../../i18n/translate.ts';
+import type { ServerName } from '../../protocol/servers/serverNames.ts';
 import { describeRestartVerdict } from '../../sentences/safety/restartWords.ts';
 import { describeFact } from '../../sentences/texts/textWords.ts';
-import type { CheckedDeployment, CheckReport, Finding } from './CheckReport.ts';
+import type { CheckedDeployment, CheckedUpgrade, CheckReport, Finding } from './CheckReport.ts';
+import { checkUpgrade } from './checkUpgrade.ts';
 import { Deployed } from './Deployed.ts';
 import { deploymentFacts } from './deploymentFacts.ts';
 import { FileFixer } from './FileFixer.ts';
@@ -29,6 +31,8 @@ export interface CheckSettings extends TwinSettings {
   readonly page: string;
   /** The longest outage that passes, or null. */
   readonly outageUsMax: number | null;
+  /** The server of `--upgrade-to`. */
+  readonly upgradeTo?: ServerName;
   readonly onProgress: (text: string) => void;
   readonly restartTester?: RestartTester | undefined;
   readonly t: T;
@@ -39,6 +43,7 @@ export interface Checked extends Pick<
   'findings' | 'remedies' | 'failures' | 'restarts'
 > {
   readonly deployment: CheckedDeployment | null;
+  readonly upgrade?: CheckedUpgrade | undefined;
   readonly notes?: readonly string[];
 }
 
@@ -84,14 +89,13 @@ export async function checkDeployment(
   };
   const stated = await statedFindings(gathered, site, sources, editing, t);
   const { verdict, findings, ...results } = await simulate(open, site, editing, settings);
-  const assumptions = [
-    ...assumptionsOf(open, sources, settings),
-    ...restartAssumptions(open, results.restarts),
-  ];
+  const { upgrade, findings: ofUpgrade = [] } = checkUpgrade(open, site, deployed, settings) ?? {};
+  const assumptions = assumptionsOf(open, sources, results.restarts, settings);
   const link = linkOf(open, settings.page);
   return {
     deployment: { name, ...deploymentFacts(open.twin), assumptions, verdict, link },
-    findings: [...stated, ...guesses(open, site, t), ...findings],
+    findings: [...stated, ...guesses(open, site, t), ...findings, ...ofUpgrade],
+    upgrade,
     notes: legendOf(open, findings),
     ...results,
   };
@@ -199,16 +203,18 @@ function guesses({ twin }: OpenTwin, site: Site, t: T): readonly Finding[] {
 }
 
 function assumptionsOf(
-  { twin }: OpenTwin,
+  open: OpenTwin,
   sources: Sources,
+  restarts: Checked['restarts'],
   { sites, t }: CheckSettings,
 ): readonly string[] {
   return [
     ...sources.assumptions,
-    ...twin.assumptions.map((fact) => describeFact(t, fact)),
+    ...open.twin.assumptions.map((fact) => describeFact(t, fact)),
     ...(sites
       ? [`The round trip between sites is assumed to be ${DEFAULT_SITE_LATENCY_US / 500} ms.`]
       : []),
+    ...restartAssumptions(open, restarts),
   ];
 }
 

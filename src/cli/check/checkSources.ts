@@ -13,6 +13,7 @@ import {
   isUnknown,
   type Acceptance,
 } from './findings.ts';
+import { InputError } from './InputError.ts';
 import type { Files } from './readSources.ts';
 import { Sources } from './Sources.ts';
 
@@ -35,6 +36,8 @@ export async function checkSources(
   const general = files.facts
     .filter(({ severity }) => severity !== undefined)
     .map((fact) => findingOfFact(fact, { deployment: null, file: '', line: 1 }, t));
+  if (settings.upgradeTo !== undefined && deployments.length === 0)
+    throw new InputError('--upgrade-to needs a deployment, and the sources describe none.');
   const found = [...results.flatMap(({ findings }) => findings), ...general];
   const all = (deployments.length + found.length === 0 ? [nothingTested(sources)] : found).toSorted(
     (a, b) => rankOf(a) - rankOf(b),
@@ -64,6 +67,7 @@ export async function checkSources(
     remedies: results.flatMap(({ remedies }) => remedies),
     failures: results.flatMap(({ failures }) => failures),
     restarts: results.flatMap(({ restarts }) => restarts),
+    upgrades: results.flatMap(({ upgrade }) => upgrade ?? []),
     verdict: worst?.verdict ?? null,
     notes: [...new Set([...notesOf(results, sources, files, t), ...unused.map(unusedNote)])],
     link: deployments[0]?.link ?? null,

@@ -1,6 +1,7 @@
 /** Describes a twin as the sources give it, before anything happens in the simulation. */
 import { redact, REDACTED } from '../../formats/redact.ts';
 import type { TwinRun } from '../../formats/texts/twin/TwinRun.ts';
+import { releaseText } from '../../formats/texts/versions/NodeRelease.ts';
 import { hasSlots, isSentinel } from '../../protocol/deployment.ts';
 import type { Directives } from '../../protocol/Directives.ts';
 import type { ProcessSetup, RunSetup } from '../../protocol/RunSetup.ts';
@@ -9,12 +10,24 @@ import type { DeploymentFacts, NodeFacts } from './CheckReport.ts';
 import { formatAddress } from './ServerAddress.ts';
 import { holdsPassword } from './withoutPasswords.ts';
 
-export function deploymentFacts({ setup, inputs, places, labels }: TwinRun): DeploymentFacts {
+export function deploymentFacts({
+  setup,
+  inputs,
+  places,
+  labels,
+  releases,
+}: TwinRun): DeploymentFacts {
   const { processes, hosts, network, server = DEFAULT_SERVER } = setup;
   const addresses = new Map(places.map(([address, name]) => [name, address]));
   const down = new Set(inputs.map(({ input }) => (input.type === 'node.kill' ? input.node : -1)));
+  const upgraded = new Map(
+    inputs.flatMap(({ input }) =>
+      input.type === 'node.restart' ? [[input.node, input.server]] : [],
+    ),
+  );
   const nodes = processes.map((process, node): NodeFacts => {
     const { name, host, port } = process;
+    const release = releases[node];
     const machine = hosts[host]?.ip ?? '';
     return {
       name,
@@ -24,6 +37,8 @@ export function deploymentFacts({ setup, inputs, places, labels }: TwinRun): Dep
       site: network.sites ? (network.sites.ofHost[host] ?? 0) + 1 : null,
       ...roleOf(process),
       isDown: down.has(node),
+      version: release ? releaseText(release) : null,
+      server: upgraded.get(node) ?? process.server ?? server,
     };
   });
   const mode = hasSlots(setup)

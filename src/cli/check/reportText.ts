@@ -8,6 +8,7 @@ import type { ExplainedRemedy } from '../../sentences/explainWords.ts';
 import { textTable } from '../textTable.ts';
 import type {
   CheckedDeployment,
+  CheckedUpgrade,
   CheckReport,
   Failure,
   Finding,
@@ -42,6 +43,7 @@ export function reportText(report: CheckReport, isVerbose = false): string {
     ...(isVerbose
       ? [...findings.map(findingLines), ...details]
       : [...firstFindings(findings), summaryLines(report)]),
+    ...report.upgrades.flatMap(upgradeSections),
     wrapped(lastLine(report), ''),
   ];
   return sections
@@ -117,7 +119,9 @@ function deploymentSections(
   return [
     [
       heading(deployment),
-      ...shortened(nodes, (shown) => tableLines(shown.map(nodeRow))),
+      ...shortened(nodes, (shown) =>
+        tableLines(shown.map((node) => nodeRow(node, isMixed(nodes)))),
+      ),
       ...(directives.length === 0 ? [] : wrapped(`Settings: ${directives.join(', ')}`, '  ')),
     ],
     section('Single failures', shortened(own, failureLines)),
@@ -131,6 +135,21 @@ function deploymentSections(
     wrapped(verdict, ''),
     section('Assumptions', assumptions.flatMap(listItem)),
     link === null ? [] : ['To explore the twin, run `npx slotscope` and open:', link],
+  ];
+}
+
+function upgradeSections(upgrade: CheckedUpgrade): readonly (readonly string[])[] {
+  const { deployment, summary, obstacles, steps, rollback, caveats, rollout } = upgrade;
+  return [
+    [...wrapped(`${deployment}: ${summary}`, ''), ...obstacles.flatMap(listItem)],
+    ...steps.map(({ title, lines, crashes }, at) => [
+      ...wrapped(title, `${at + 1}. `),
+      ...lines.map((line) => `     ${line}`),
+      ...crashes.flatMap((crash) => wrapped(crash.summary, '   ')),
+    ]),
+    wrapped(rollback, ''),
+    caveats.flatMap((caveat) => wrapped(caveat, '')),
+    wrapped(rollout?.summary ?? '', ''),
   ];
 }
 
@@ -160,12 +179,25 @@ function heading({ name, mode, server, nodes }: CheckedDeployment): string {
     ...(mode === 'sentinel' ? [counted(having('sentinel'), 'Sentinel')] : []),
     counted(new Set(nodes.map(({ machine }) => machine)).size, 'machine'),
   ];
-  return `${name}: ${SERVER_LABELS[server]} ${MODES[mode]}, ${sizes.join(', ')}`;
+  const versions = isMixed(nodes)
+    ? [...new Set(nodes.flatMap(seriesIn))].join(' + ')
+    : SERVER_LABELS[server];
+  return `${name}: ${versions} ${MODES[mode]}, ${sizes.join(', ')}`;
 }
 
-function nodeRow({ name, role, address, machine, site, slots, isDown }: NodeFacts): string[] {
+function seriesIn({ version }: NodeFacts): readonly string[] {
+  return version === null ? [] : [version.split('.').slice(0, 2).join('.')];
+}
+
+function isMixed(nodes: readonly NodeFacts[]): boolean {
+  return new Set(nodes.flatMap(seriesIn)).size > 1;
+}
+
+function nodeRow(node: NodeFacts, showsVersion: boolean): string[] {
+  const { name, role, address, machine, site, slots, isDown, version } = node;
   const ranges = slots.slice(0, RANGES_MAX).map((range) => [...new Set(range)].join('-'));
   const details = [
+    ...(showsVersion ? [version ?? 'unknown version'] : []),
     ...(address.includes(machine) ? [] : [`machine ${machine}`]),
     ...(site === null ? [] : [`site ${site}`]),
     ...(ranges.length === 0 ? [] : [`slots ${ranges.join(' ')}${slots[RANGES_MAX] ? ' …' : ''}`]),

@@ -1,6 +1,7 @@
 /** Reads every source of a command line, and checks the deployments that they describe. */
 import { OWN_PAGE } from '../../formats/runs/link.ts';
-import { SERVER_NAMES } from '../../protocol/servers/serverNames.ts';
+import { nearestServer } from '../../formats/settings/nearestServer.ts';
+import { SERVER_NAMES, type ServerName } from '../../protocol/servers/serverNames.ts';
 import { nodeEnglish } from '../../sentences/nodeEnglish.ts';
 import { english as safety } from '../../sentences/safety/english.ts';
 import { english as texts } from '../../sentences/texts/english.ts';
@@ -32,6 +33,7 @@ export async function runCheck(
   const t = nodeEnglish({ safety, texts });
   const sites = options['sites'] === undefined ? null : parseSites(String(options['sites']));
   const server = SERVER_NAMES.find((name) => name === options['server']);
+  const upgradeTo = parseTarget(options['upgrade-to']);
   const outageUsMax =
     options['max-outage'] === undefined ? null : parseOutage(String(options['max-outage']));
   const listOf = (flag: string) =>
@@ -69,8 +71,18 @@ export async function runCheck(
     t,
     ...(server && { server }),
     ...(sites && { sites }),
+    ...(upgradeTo && { upgradeTo }),
   };
   return checkSources(sources, files, listOf('ignore') ?? [], settings);
+}
+
+/** The nearest simulated server will not do, because it may have another RDB format. */
+function parseTarget(text: Options[string] | undefined): ServerName | undefined {
+  if (text === undefined) return undefined;
+  const found = nearestServer(String(text));
+  if (found !== null && (found.insteadOf === null || !/\d/.test(found.insteadOf)))
+    return found.name;
+  throw new InputError(`--upgrade-to must be one of ${SERVER_NAMES.join(', ')}, not '${text}'.`);
 }
 
 /** A number without a unit is in seconds. */

@@ -9,6 +9,7 @@ import type { TextOrigin } from './originOf.ts';
 import type { Address } from './topology/Address.ts';
 import type { Counts } from './topology/Counts.ts';
 import type { KnownSentinel, ServerGroup } from './topology/ServerGroup.ts';
+import type { NodeRelease } from './versions/NodeRelease.ts';
 
 export type KindName =
   | 'clusterNodes'
@@ -51,6 +52,8 @@ export interface Findings {
   readonly assumptions?: readonly Fact[];
   /** The server that the text comes from, if the text reveals it. */
   readonly origin?: TextOrigin;
+  /** The releases of the data servers whose INFO the text has. */
+  readonly releases?: readonly NodeRelease[];
   /** Other observations about the pasted text, which the UI shows as sentences. */
   readonly facts?: readonly Fact[];
   /** Commands to replay, verbatim. */

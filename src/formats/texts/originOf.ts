@@ -5,6 +5,7 @@ import { SERVER_NAMES, type ServerName } from '../../protocol/servers/serverName
 import { nearestServer, type NearestServer } from '../settings/nearestServer.ts';
 import type { InputText } from './InputText.ts';
 import type { ConfFile } from './readRedisConf.ts';
+import { releaseOfImage } from './versions/NodeRelease.ts';
 
 export interface TextOrigin {
   /** The profiles that match the text. */
@@ -57,11 +58,9 @@ export function originOf(text: InputText, confs: readonly ConfFile[]): TextOrigi
 
 /** Returns the server in a container image. An image without a version has the latest release. */
 export function originOfImage(image: string): TextOrigin {
-  const [, version] =
-    new RegExp(String.raw`:v?${VERSION}[^:/]*$`).exec(image.split('@')[0] ?? '') ?? [];
-  const product = /valkey/i.test(image) ? 'Valkey' : 'Redis';
+  const { product, version } = releaseOfImage(image);
   const latest = { name: serversOf(product)[0], insteadOf: null };
-  const found = version === undefined ? null : nearestServer(`${product} ${version}`);
+  const found = version === '' ? null : nearestServer(`${product} ${version}`);
   return originOfNearest(found ?? latest, found === null);
 }
 

@@ -12,11 +12,14 @@ export interface Problem extends Fact {
 
 /** These facts all say that a replica is not in sync. The most informative one comes first. */
 const UNSYNCED = [
+  'versionSyncFails',
   'infoReplicaDown',
   'infoReplicaNever',
   'infoSyncing',
   'replyLinkDown',
   'infoUnlisted',
+  'infoLinkDown',
+  'infoLinkNever',
 ];
 
 /** Returns the facts that have a severity, errors first. */
@@ -45,6 +48,8 @@ function oneForEachReplica(problems: readonly Problem[]): readonly Problem[] {
     .toSorted((a, b) => rankOf(a) - rankOf(b));
   return problems.flatMap((problem): Problem[] => {
     if (rankOf(problem) < 0) return [problem];
+    // A pasted INFO reply does not name its replica.
+    if (problem.subject === undefined) return reports[0]?.code === UNSYNCED[0] ? [] : [problem];
     const same = reports.filter(({ subject }) => subject === problem.subject);
     const isError = same.some(({ severity }) => severity === 'error');
     return same[0] === problem ? [{ ...problem, severity: isError ? 'error' : 'warning' }] : [];

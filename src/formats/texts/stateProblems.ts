@@ -7,6 +7,7 @@ import { addressOf, addressText } from './topology/Address.ts';
 import type { TopologyPart } from './topology/TopologyPart.ts';
 import { Members } from './twin/Members.ts';
 import { planOf } from './twin/planOf.ts';
+import { versionProblems } from './versions/versionProblems.ts';
 
 export interface SourceFacts {
   readonly source: string;
@@ -20,8 +21,10 @@ export function stateProblems(gathered: Gathered): readonly SourceFacts[] {
   const { parts } = gathered;
   const list = parts.findLast(({ kind }) => /^cluster(?:Nodes|Check|Slots)$/.test(kind));
   const info = parts.findLast(({ kind }) => kind === 'info');
-  const layout = (list ?? info) && planOf(gathered, DEFAULT_SERVER)?.layout;
-  if (!layout) return [];
+  const source = (info ?? parts.findLast(({ kind }) => kind === 'deployment') ?? list)?.source;
+  const plan = source === undefined ? null : planOf(gathered, DEFAULT_SERVER);
+  if (plan === null) return [];
+  const { layout } = plan;
   const members = new Members(layout, parts);
   const unlisted = members.all.flatMap(({ server, master, ...own }) => {
     if (server.linkFault !== 'unlisted') return [];
@@ -37,6 +40,10 @@ export function stateProblems(gathered: Gathered): readonly SourceFacts[] {
     { source: list?.source ?? '', facts: nodes.filter(isFailed).map(failedNode) },
     ...openSlots(nodes, parts),
     ...unlisted,
+    ...versionProblems(plan, parts).map((one) => {
+      const own = parts.find((part) => part.source === one.params['replica']);
+      return { source: own?.source ?? source ?? '', facts: [one] };
+    }),
   ];
 }
 

@@ -118,6 +118,84 @@ export const english = {
   remedy_tolerantProbes:
     'Remove the startup probe, and let the liveness probe accept any reply to PING.',
   restartFixTested: 'Tested in the simulation: the same restart then does no harm.',
+  upgradeTitle: 'Rehearse an upgrade to',
+  upgradeHow: 'Choose a server to get a tested runbook, with the cost of a crash at each step.',
+  upgradeTrying: 'Testing the upgrade in what-if simulations.',
+  upgrade_passed: 'The upgrade to {{server}} worked in the simulation with this runbook.',
+  upgradeNoLoss: 'No acknowledged write is lost.',
+  upgrade_unsafe:
+    'No order of restarts in place is safe for a move to {{server}}. Copy the data to a new deployment through a client instead.',
+  upgrade_failed:
+    'The recommended order for an upgrade to {{server}} is not safe in this deployment.',
+  upgrade_unneeded: 'Every node already runs {{server}}.',
+  upgrade_untested:
+    'The upgrade to {{server}} was not tested. The test needs a deployment that is small enough to simulate and has no errors or faults, with every node running and in sync.',
+  step_replicas: 'Upgrade the replicas to {{server}}, one at a time.',
+  step_failover: 'Fail over each master to an upgraded replica.',
+  stepPaused:
+    'Run these commands from a script, because writes are paused meanwhile, and the pause must not expire.',
+  step_masters: 'Upgrade the original masters, one at a time.',
+  step_sentinels: 'Upgrade the Sentinels, one at a time.',
+  manner_process: 'Stop each with SIGTERM, and start it with the new program.',
+  manner_kubernetes: 'With the update strategy OnDelete and the new image, delete each pod.',
+  manner_docker: 'Recreate each container with the new image.',
+  method_keepFiles: 'Keep its files.',
+  method_relaxed: 'Keep its files, and add rdb-version-check relaxed.',
+  method_withoutData:
+    'Before it starts, delete its RDB and AOF files, and remove whatever the new server rejects from its configuration.',
+  converged_cluster:
+    'Continue {{seconds}} s after it shows cluster_state:ok and, as a replica, master_link_status:up.',
+  converged_sentinel:
+    'Continue {{seconds}} s after SENTINEL CKQUORUM succeeds and each upgraded replica shows master_link_status:up.',
+  converged_replication: 'Continue {{seconds}} s after each replica shows master_link_status:up.',
+  action_restart: 'restart {{nodes}}',
+  wait_caughtUp: 'wait until the replicas have the master_repl_offset of {{node}}',
+  wait_switched:
+    'wait until SENTINEL GET-MASTER-ADDR-BY-NAME gives the new master on every Sentinel',
+  wait_demoted: 'wait until {{node}} shows role:slave',
+  wait_converged: 'wait until the upgraded replicas are in sync, and {{seconds}} s more',
+  crash_during: 'If master {{master}} crashes during a restart: {{effect}}',
+  crash_after: 'If master {{master}} crashes after this step: {{effect}}',
+  crashUnserved: 'No failover happens, so writes fail until an operator acts.',
+  crashStranded: '{{nodes}} must then be upgraded to {{server}} to sync again.',
+  rollbackWorks:
+    'A rollback works until step {{step}} is complete, and was tested after each step up to that one.',
+  rollbackHow:
+    'Restart the upgraded nodes with the old server, in the same order. Delete their RDB and AOF files first, and remove whatever the old server rejects from their configuration.',
+  rollbackNeedsReplica:
+    'If the failovers are done, first fail back to each original master, which must show master_link_status:up.',
+  rollbackPriority:
+    'To make the Sentinels choose it, set replica-priority 0 on the other replicas 11 s before, and restore it afterwards.',
+  rollbackFails: 'A rollback fails after step {{step}}, so take a backup before that step.',
+  rollbackUnknown:
+    'Whether a rollback works after step {{step}} is unknown, so take a backup before that step.',
+  caveatData:
+    'The simulated dataset is small and has only strings. Loading and syncing real data takes longer. Use no newer commands until the last step, because an older replica skips them, and hash field TTLs or streams can prevent a rollback.',
+  caveat_relaxed:
+    'This runbook works only if the real data has no streams and no hash fields with a TTL, which Valkey cannot load from Redis 8.',
+  caveat_withoutData:
+    'This runbook works only if the real data has no hash fields with a TTL, which Valkey cannot send to Redis.',
+  caveatShortened:
+    'The deployment is large, so the steps were simulated for only one shard of each size.',
+  ownRollout: 'If only the image is changed, Kubernetes replaces the pods in its own order.',
+  ownRecreation: 'If only the image is changed, Compose recreates all containers together.',
+  ownRolloutCrash:
+    'The worst moment for a master to crash is after {{node}} is replaced: {{effect}}',
+  tried_keepFiles: 'With the existing files:',
+  tried_relaxed: 'With rdb-version-check relaxed:',
+  tried_withoutData: 'With the data files deleted:',
+  risk_data: '{{nodes}} cannot load the existing data files, and so cannot start.',
+  risk_config: '{{nodes}} cannot start, because {{server}} rejects the configuration file.',
+  risk_nodesConf: '{{nodes}} cannot start, because {{server}} rejects nodes.conf.',
+  risk_sync: '{{nodes}} cannot load the master’s snapshot, so every full sync fails.',
+  risk_addresses:
+    'While Valkey runs beside Redis 8.8, clients get invalid addresses for the Redis nodes from {{nodes}}.',
+  obstacle_unserved: 'Writes do not resume.',
+  obstacle_crashLoop: 'The supervisor keeps restarting {{nodes}}.',
+  obstacle_splitBrain: '{{nodes}} end up as masters of the same keys.',
+  obstacle_notRejoined: '{{nodes}} did not rejoin the deployment.',
+  obstacle_stuck: 'The failover of {{nodes}} does not finish.',
+  obstacleUnfinished: 'The supervisor does not finish the restart.',
   fixHarmless: 'Tested: the same failure then interrupts no writes.',
   fixTested: 'Tested: writes then resume {{length}} after the same failure.',
   fixUntested: 'This fix was not simulated.',

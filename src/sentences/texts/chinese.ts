@@ -65,6 +65,32 @@ export const chinese: Translated<typeof english> = {
     '主节点宕机时，集群不会提升该副本；哨兵则可能提升它，从而丢失主节点的数据。',
   infoReplicaNever_fix:
     '请在副本的日志中查找原因。常见原因有主节点不可达、masterauth 错误和全量同步失败。',
+  versionSyncFails:
+    '副本 {{replica}} 无法同步：{{version}} 无法加载其主节点（{{masterVersion}}）的快照。',
+  versionSyncFails_detail:
+    '副本会无限重试。Redis 副本会先清空自己的数据，之后仍可能被提升为主节点。',
+  versionSyncFails_fix: '请将该副本升级到 {{masterVersion}}。',
+  versionNextSync:
+    '副本 {{replica}} 的下一次全量同步将会失败：{{version}} 无法加载其主节点（{{masterVersion}}）的快照。',
+  versionNextSync_detail:
+    '复制链路目前正常，只是因为部分重同步可以跨版本进行。Redis 副本在拒绝快照之前会先清空数据，之后仍可能被提升为主节点。',
+  versionNextSync_fix: '请将该副本升级到 {{masterVersion}}。',
+  versionAfterFailover:
+    '副本 {{replica}} 运行 {{version}}，其主节点运行 {{masterVersion}}。故障转移后，原主节点可能无法加载新主节点的快照。',
+  versionAfterFailover_fix: '请完成升级，使所有服务器运行同一版本。',
+  versionAddresses:
+    '{{valkey}} 与 {{redis}} 在同一集群中运行，因此 Valkey 节点向客户端返回的 Redis 节点地址无效。',
+  versionAddresses_detail: 'Valkey 节点写出的 nodes.conf 还会导致其无法重启。',
+  versionAddresses_fix: '请让所有节点运行同一产品，并在重启每个 Valkey 节点之前修复其 nodes.conf。',
+  unknownVersionAddresses:
+    '{{valkey}} 与 {{redis}} 在同一集群中运行，该组合未经测试。与 Redis 8.8 混用时，Valkey 9.1 会向客户端返回无效地址。',
+  unknownVersionAddresses_fix: '请在 Valkey 节点上检查 CLUSTER SLOTS 中的主机地址。',
+  unknownVersionSync:
+    '无法确定副本 {{replica}}（{{version}}）能否加载其主节点（{{masterVersion}}）的快照。',
+  unknownVersionSync_detail: '这取决于确切的版本，以及数据中是否有 Stream 或带 TTL 的哈希字段。',
+  unknownVersionSync_fix: '请将该副本升级到 {{masterVersion}}。',
+  unknownVersion: '各服务器运行的版本不同（{{versions}}），且部分服务器的版本未知。',
+  unknownVersion_fix: '请提供每台服务器的 INFO，或使用 slotscope check --discover。',
   infoUnlisted: '副本 {{address}} 没有连接到主节点。',
   infoUnlisted_detail: '主节点的 INFO 中没有列出该副本。',
   infoUnlisted_fix: '请检查该副本是否在运行，并在其日志中查找原因。',

@@ -74,6 +74,36 @@ export const english = {
     'If the master fails, a cluster does not promote this replica. Sentinel may promote it, and the master’s data is then lost.',
   infoReplicaNever_fix:
     'Check the replica’s log for the cause. Common causes are an unreachable master, a wrong masterauth and a failing full sync.',
+  versionSyncFails:
+    'The replica {{replica}} cannot sync, because {{version}} cannot load the snapshots of its master, which runs {{masterVersion}}.',
+  versionSyncFails_detail:
+    'The replica retries for ever. A Redis replica flushes its data first, and may still be promoted.',
+  versionSyncFails_fix: 'Upgrade the replica to {{masterVersion}}.',
+  versionNextSync:
+    'The next full sync of the replica {{replica}} will fail, because {{version}} cannot load the snapshots of its master, which runs {{masterVersion}}.',
+  versionNextSync_detail:
+    'Its link is up only because a partial resync works between versions. A Redis replica flushes its data before it rejects the snapshot, and may still be promoted.',
+  versionNextSync_fix: 'Upgrade the replica to {{masterVersion}}.',
+  versionAfterFailover:
+    'The replica {{replica}} runs {{version}}, and its master runs {{masterVersion}}. After a failover, the old master may be unable to load the snapshots of the new one.',
+  versionAfterFailover_fix: 'Finish the upgrade, so that all servers run the same version.',
+  versionAddresses:
+    '{{valkey}} runs beside {{redis}} in one cluster, so the Valkey nodes give clients invalid addresses for the Redis nodes.',
+  versionAddresses_detail:
+    'The Valkey nodes also write a nodes.conf from which they cannot restart.',
+  versionAddresses_fix:
+    'Run one product on all nodes, and repair each Valkey node’s nodes.conf before you restart it.',
+  unknownVersionAddresses:
+    '{{valkey}} runs beside {{redis}} in one cluster, which was not tested. Beside Redis 8.8, Valkey 9.1 gives clients invalid addresses.',
+  unknownVersionAddresses_fix: 'Check the hosts in CLUSTER SLOTS on a Valkey node.',
+  unknownVersionSync:
+    'It is not known whether the replica {{replica}}, which runs {{version}}, can load the snapshots of its master, which runs {{masterVersion}}.',
+  unknownVersionSync_detail:
+    'That depends on the exact releases, and on whether the data has streams or hash fields with a TTL.',
+  unknownVersionSync_fix: 'Upgrade the replica to {{masterVersion}}.',
+  unknownVersion:
+    'The servers run different versions ({{versions}}), and the version of some of them is not known.',
+  unknownVersion_fix: 'Provide the INFO of every server, or use slotscope check --discover.',
   infoUnlisted: 'The replica {{address}} is not connected to its master.',
   infoUnlisted_detail: 'The master’s INFO does not list it.',
   infoUnlisted_fix: 'Check that the replica is running, and check its log for the cause.',

@@ -6,7 +6,7 @@ import type { Answer } from '../../protocol/messages.ts';
 import { tooLargeToTry } from '../../analysis/tooLargeToTry.ts';
 import { inputsOfBranch, runStore } from '../run.ts';
 import { askInBackground } from './backgroundHost.ts';
-import { findingListeners, type Finding, type FindingListeners } from './findings.ts';
+import { findingListeners, type FindingListeners } from './findings.ts';
 import { askHost } from './link.ts';
 
 const REQUESTS = { diagnosis: 'run.diagnose', resilience: 'run.resilience' } as const;
@@ -17,12 +17,12 @@ export function canRunWhatIfs(): boolean {
 }
 
 /** @param listener receives partial results as they arrive */
-export function requestWhatIfs<K extends Finding>(
+export function requestWhatIfs<K extends keyof typeof REQUESTS>(
   finding: K,
   listener: FindingListeners[K],
 ): Promise<Answer<null>> {
   const { setup, isLive, transport } = runStore.getState();
-  const name: (typeof REQUESTS)[Finding] = REQUESTS[finding];
+  const name: (typeof REQUESTS)[keyof typeof REQUESTS] = REQUESTS[finding];
   findingListeners[finding] = listener;
   // The open run's worker checks the resilience of a large run, because that needs no copy of it.
   const isCounted = finding === 'resilience' && !canRunWhatIfs();

@@ -18,6 +18,7 @@ import {
 } from '../../sentences/safety/resilienceWords.ts';
 import { describeRestartVerdict } from '../../sentences/safety/restartWords.ts';
 import { Restarts } from './Restarts.tsx';
+import { Upgrade } from './Upgrade.tsx';
 import styles from '../whatIf/Tried.module.css';
 import { WhatIfColumn, TriedNote, TriedTitle } from '../whatIf/WhatIfColumn.tsx';
 import { WhatIfRows, type WhatIfRow } from '../whatIf/WhatIfRows.tsx';
@@ -43,6 +44,7 @@ export function Safety() {
       {toTry > 0 && <Losses report={report} />}
       {counted.length > 0 && <Counted failures={counted} />}
       {restarts && restarts.results.length > 0 && <Restarts results={restarts.results} />}
+      {toTry > 0 && <Upgrade />}
     </WhatIfColumn>
   );
 }

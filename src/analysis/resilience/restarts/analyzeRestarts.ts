@@ -6,7 +6,7 @@ import type {
 } from '../../../protocol/RestartReport.ts';
 import type { Snapshot, WhatIfRun } from '../../diagnosis/WhatIfRun.ts';
 import type { Steps } from '../../Sandbox.ts';
-import { layoutOf } from '../Layout.ts';
+import { isWhole, layoutOf } from '../Layout.ts';
 import { findRestartFix } from './findRestartFix.ts';
 import { listRestarts } from './listRestarts.ts';
 import { simulateRestart, warmUp } from './simulateRestart.ts';
@@ -24,12 +24,8 @@ export function* analyzeRestarts(
 ): Steps<RestartReport> {
   const before = yield* warmUp(run, settled);
   const layout = layoutOf(before.engine, run.setup, before.world);
-  const isWhole =
-    layout.isSteady &&
-    layout.deadSentinels.length === 0 &&
-    layout.shards.every(({ dead }) => dead.length === 0);
   let results: readonly RestartResult[] = [];
-  for (const restart of isWhole ? listRestarts(run.setup, layout) : []) {
+  for (const restart of isWhole(layout) ? listRestarts(run.setup, layout) : []) {
     report({ results, isComplete: false });
     results = [...results, yield* simulateRestart(run.setup, before, restart)];
   }

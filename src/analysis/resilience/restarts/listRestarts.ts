@@ -7,7 +7,7 @@ import type { NodeIndex } from '../../../protocol/WorldInput.ts';
 import type { Layout } from '../Layout.ts';
 
 /** A rollout of more pods than this replaces only those of one shard. */
-const ROLLOUT_PODS_MAX = 12;
+export const ROLLOUT_PODS_MAX = 12;
 /** A shortened rollout replaces the master and this many of its replicas. */
 const SHORT_ROLLOUT_REPLICAS = 2;
 
@@ -58,7 +58,7 @@ function oneOfEachKind(setup: RunSetup, nodes: readonly NodeIndex[]): readonly N
 }
 
 /** Returns the node, followed by the others in its pod. */
-function podOf({ processes }: RunSetup, node: NodeIndex): readonly NodeIndex[] {
+export function podOf({ processes }: RunSetup, node: NodeIndex): readonly NodeIndex[] {
   const { pod } = processes[node] ?? {};
   const isBeside = (other: NodeIndex): boolean => other !== node && processes[other]?.pod === pod;
   return [node, ...(pod === undefined ? [] : [...processes.keys()].filter(isBeside))];

@@ -68,7 +68,7 @@ export function* simulateRestart(
   const [earlier, writes] = [observers.countWrites(before.world), observers.countWrites(world)];
   const lostBy = (reason: string): number =>
     (writes.lostByReason[reason] ?? 0) - (earlier.lostByReason[reason] ?? 0);
-  const [lost, atRisk] = [writes.lost - earlier.lost, Math.max(0, writes.atRisk - earlier.atRisk)];
+  const { lost, atRisk, outageUs } = costSince(before, sandbox);
   const evidence: Evidence = {
     harms: isFinished ? harms : [],
     losesWrites: lost > lostBy('asyncReplication') || (isFinished && atRisk > 0),
@@ -82,7 +82,6 @@ export function* simulateRestart(
   // A script that was not understood may prevent the harm, but it cannot bring back missing files.
   const isCertain = guessed.length === 0 || (found === files && !guessed.includes('files'));
   const cause = isCertain ? found : null;
-  const outages = observers.availability(world).outages.filter(({ toUs }) => toUs > before.nowUs);
   const isKnown = isApplied && isFinished && guessed.length === 0;
   return {
     ...restart,
@@ -92,9 +91,22 @@ export function* simulateRestart(
     guessed,
     lost,
     atRisk,
-    outageUs: lengthUs(longestOutage(outages)),
+    outageUs,
     watchedUs: sandbox.nowUs - before.nowUs,
     fix: [],
+  };
+}
+
+export function costSince(
+  before: Snapshot,
+  { engine: { observers }, world }: Snapshot,
+): Pick<RestartResult, 'lost' | 'atRisk' | 'outageUs'> {
+  const [earlier, writes] = [observers.countWrites(before.world), observers.countWrites(world)];
+  const outages = observers.availability(world).outages.filter(({ toUs }) => toUs > before.nowUs);
+  return {
+    lost: writes.lost - earlier.lost,
+    atRisk: Math.max(0, writes.atRisk - earlier.atRisk),
+    outageUs: lengthUs(longestOutage(outages)),
   };
 }
 
@@ -144,7 +156,7 @@ function* observe(setup: RunSetup, before: Snapshot, sandbox: Sandbox): Steps<Ob
 }
 
 /** The longest time for which a supervisor may do nothing, although it has not finished. */
-function longestWaitUs(setup: RunSetup): number {
+export function longestWaitUs(setup: RunSetup): number {
   const waitsMs = [...setup.processes.keys()].map((node) => {
     const options = optionsOf(setup, node);
     const probesMs = PROBE_KINDS.map((kind) => {

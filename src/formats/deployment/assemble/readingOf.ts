@@ -14,6 +14,7 @@ import type {
   KnownServer,
   ServerGroup,
 } from '../../texts/topology/ServerGroup.ts';
+import { releaseOfImage } from '../../texts/versions/NodeRelease.ts';
 import { toBytes } from '../../toBytes.ts';
 import type { Line } from '../Workload.ts';
 import { membersIn, serversIn, workloadsIn, type Deployment } from './Deployment.ts';
@@ -26,6 +27,7 @@ import { startupProblems } from './startupProblems.ts';
 import { lifecycleFacts, supervisedMembers } from './supervisedMembers.ts';
 
 const NAMES_MAX = 3;
+const IMAGE = /redis|valkey/;
 
 type Confs = ReadonlyMap<Member, ConfFile>;
 type KnownOf = (member: Member) => KnownServer & Required<Deployed> & Pick<ConfFile, 'config'>;
@@ -44,7 +46,7 @@ export async function readingOf(
     const own = Object.entries(confs.get(member)?.config ?? {}).filter(
       ([name]) => !(name in shared.config),
     );
-    const { label, port, pod } = member;
+    const { label, port, pod, process } = member;
     return {
       host: pod.name.replace(/:\d+$/, ''),
       port,
@@ -53,10 +55,11 @@ export async function readingOf(
       config: Object.fromEntries(own),
       confSource: label,
       supervised: supervised.get(member) ?? {},
+      ...(IMAGE.test(process.image) && { release: releaseOfImage(process.image) }),
     };
   };
   const watching = sentinelConf(sentinels.flatMap(({ member }) => confs.get(member) ?? []));
-  const image = servers.map(({ process }) => process.image).find((one) => /redis|valkey/.test(one));
+  const image = servers.map(({ process }) => process.image).find((one) => IMAGE.test(one));
   const facts = distinct([
     ...workloadsIn(deployment).flatMap((workload) => workload.facts),
     ...deployment.facts,
@@ -177,7 +180,7 @@ function sentinelsOf(
 ): readonly KnownSentinel[] {
   const first = sentinels[0] && confs.get(sentinels[0].member);
   return sentinels.map(({ member, masters }, index) => {
-    const { host, port, label, machine, supervised } = knownOf(member);
+    const { host, port, label, machine, supervised, release } = knownOf(member);
     const conf = confs.get(member);
     const watches = [...masters.keys()].map(toBytes);
     return {
@@ -187,6 +190,7 @@ function sentinelsOf(
       machine,
       supervised,
       watches,
+      ...(release && { release }),
       // A Sentinel whose files state an ID keeps it in a new pod.
       ...(lineOf(chosen.get(member) ?? [], 'sentinel myid') && { id: idOf(index) }),
       ...(conf !== first && conf?.sentinels && { file: conf.sentinels }),
@@ -209,7 +213,7 @@ function nodesOf({ shards, spares }: Deployment, knownOf: KnownOf): readonly Nod
     ...spares.map((spare) => [spare, null] as const),
   ];
   return roles.map(([member, master], index) => {
-    const { label, machine, config, supervised } = knownOf(member);
+    const { label, machine, config, supervised, release } = knownOf(member);
     const ports = machines.get(machine) ?? new Set<number>();
     let port = member.port ?? 6_379;
     while (ports.has(port)) port++;
@@ -219,7 +223,15 @@ function nodesOf({ shards, spares }: Deployment, knownOf: KnownOf): readonly Nod
       master,
       index,
     );
-    return { ...node, slots: slots.slice(index, index + 1), label, machine, config, supervised };
+    return {
+      ...node,
+      slots: slots.slice(index, index + 1),
+      label,
+      machine,
+      config,
+      supervised,
+      ...(release && { release }),
+    };
   });
 }
 

@@ -9,6 +9,7 @@ import { mergeCounts, type Counts } from '../topology/Counts.ts';
 import { padded, type KnownServer, type ServerGroup } from '../topology/ServerGroup.ts';
 import { infoFacts } from './infoFacts.ts';
 import { entriesOf, isOnline, replicasIn, serversInInfo, type InfoFields } from './InfoFields.ts';
+import { releaseInInfo } from '../versions/NodeRelease.ts';
 
 /** INFO fields that mirror a directive. */
 const DIRECTIVES: ReadonlyMap<string, string> = new Map([
@@ -46,7 +47,11 @@ export async function readInfo(
       ...monitors.map(({ group }) => group),
       ...servers.flatMap((one) => groupOf(one, isSingle)),
     ],
-    sentinels: isSingle && servers.length === 0 ? [{ ...NO_ADDRESS, isSelf: true }] : [],
+    sentinels:
+      isSingle && servers.length === 0
+        ? [{ ...NO_ADDRESS, isSelf: true, ...releaseOf(all[0]) }]
+        : [],
+    releases: servers.flatMap((one) => releaseInInfo(one) ?? []),
     facts: all.flatMap((fields) => infoFacts(fields, counts.mode === 'cluster')),
     assumptions: [
       ...monitors.map(({ name, quorum }) => fact('assumeQuorum', { name, quorum })),
@@ -54,6 +59,11 @@ export async function readInfo(
     ],
     ...streamOf(servers[0] ?? new Map()),
   };
+}
+
+function releaseOf(fields: InfoFields | undefined): Pick<KnownServer, 'release'> {
+  const release = fields && releaseInInfo(fields);
+  return release === undefined ? {} : { release };
 }
 
 function isOfSentinel(fields: InfoFields): boolean {
@@ -96,6 +106,7 @@ function groupOf(fields: InfoFields, isSelf: boolean): readonly ServerGroup[] {
     ...(runId !== undefined && { runId }),
     ...(/^\d{1,9}$/.test(priority) && { config: { 'replica-priority': priority } }),
     ...(fields.get('master_link_status') === 'down' && { linkFault: 'unsynced' }),
+    ...releaseOf(fields),
     isSelf,
   };
   const listed = replicasIn(fields).map((one): KnownServer => ({

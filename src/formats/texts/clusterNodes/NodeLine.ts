@@ -6,6 +6,7 @@
 import type { Directives } from '../../../protocol/Directives.ts';
 import type { SlotRange } from '../../../protocol/RunSetup.ts';
 import type { Deployed, LinkFault } from '../topology/ServerGroup.ts';
+import type { NodeRelease } from '../versions/NodeRelease.ts';
 
 /** A migrating or importing slot, with the ID of the other node. */
 export interface OpenSlot {
@@ -37,6 +38,7 @@ export interface NodeLine extends Deployed {
   /** The 1-based number of the node's line in the text. */
   readonly line?: number;
   readonly linkFault?: LinkFault;
+  readonly release?: NodeRelease;
 }
 
 /** The 1-based number and the text of a line that could not be parsed. */

@@ -4,6 +4,7 @@ import { NODES_MAX } from '../../../protocol/limits.ts';
 import type { ProcessSetup } from '../../../protocol/RunSetup.ts';
 import type { SentinelFile } from '../sentinelConf/SentinelFile.ts';
 import { NO_ADDRESS, type Address } from './Address.ts';
+import type { NodeRelease } from '../versions/NodeRelease.ts';
 
 /**
  * A fault in the replication of a running server.
@@ -27,6 +28,7 @@ export interface Deployed {
 }
 
 export interface KnownServer extends Address, Deployed {
+  readonly release?: NodeRelease;
   /** Directives that are known to apply to this server. */
   readonly config?: Directives;
   /** Servers with different run IDs or configuration files are distinct, whatever their address. */
@@ -50,6 +52,7 @@ export interface ServerGroup {
 }
 
 export interface KnownSentinel extends Address, Deployed {
+  readonly release?: NodeRelease;
   /** The Sentinel's own file, if it differs from that of the others. */
   readonly file?: SentinelFile;
   readonly id?: string;

@@ -8,6 +8,7 @@ import { addressInDirective, isLoopback, type Address } from './Address.ts';
 import type { Counts } from './Counts.ts';
 import { listeningAddress } from './listeningAddress.ts';
 import type { KnownSentinel, ServerGroup } from './ServerGroup.ts';
+import type { NodeRelease } from '../versions/NodeRelease.ts';
 
 export interface TopologyPart {
   readonly source: string;
@@ -20,6 +21,7 @@ export interface TopologyPart {
   readonly address?: Address;
   readonly ownLines?: readonly NodeLine[];
   readonly hasStaleLogin?: boolean;
+  readonly releases?: readonly NodeRelease[];
 }
 
 /** @param self the address of the server that wrote the text */
@@ -52,6 +54,7 @@ export function partOf(source: string, reading: TextReading, self: Address): Top
     address: self,
     ...(ownLines && { ownLines }),
     ...(hasStaleLogin && { hasStaleLogin }),
+    ...(reading.releases && { releases: reading.releases }),
   };
 }
 

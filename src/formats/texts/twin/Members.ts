@@ -137,7 +137,7 @@ export function serversOf({
 /** Changes the fields that servers have with and without Cluster. */
 export function mapServers(
   layout: Layout,
-  change: (server: LayoutServer) => Pick<KnownServer, 'config' | 'linkFault'>,
+  change: (server: LayoutServer) => Pick<KnownServer, 'config' | 'linkFault' | 'release'>,
 ): Layout {
   const changed = <Server extends LayoutServer>(one: Server): Server => ({
     ...one,

@@ -1,5 +1,6 @@
 import type { RunSetup } from '../../../protocol/RunSetup.ts';
 import type { TimedInput } from '../../../protocol/WorldInput.ts';
+import type { NodeRelease } from '../versions/NodeRelease.ts';
 
 export interface TwinRun {
   readonly setup: RunSetup;
@@ -11,4 +12,6 @@ export interface TwinRun {
   readonly places: readonly (readonly [address: string, node: string])[];
   /** The name of each node in the deployment files. The list is empty unless they list every node. */
   readonly labels: readonly string[];
+  /** The release of each node, as far as the texts state it. */
+  readonly releases: readonly (NodeRelease | undefined)[];
 }

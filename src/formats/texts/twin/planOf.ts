@@ -19,6 +19,7 @@ import { planAccess } from './planAccess.ts';
 import { planGroups, type GroupPlan } from './planGroups.ts';
 import { planSettings, type Settings } from './planSettings.ts';
 import { planState, withBoundMasters } from './planState.ts';
+import { withReleases } from '../versions/withReleases.ts';
 
 export interface Plan extends Settings {
   /** Whether the texts contain only settings that fit any mode. */
@@ -58,7 +59,7 @@ export function planOf(given: Gathered, current: ServerName): Plan | null {
     ...readersAssumptions(gathered),
   );
   const server = chooseServer(gathered, current, assumed);
-  const planned = planSettings(gathered, layout, assumed);
+  const planned = planSettings(gathered, withReleases(layout, parts), assumed);
   return {
     ...planState(
       planAccess(planned, watched?.kind === 'conf' || isDeployed(layout), assumed),

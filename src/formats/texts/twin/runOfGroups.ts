@@ -68,6 +68,7 @@ export function runOfGroups(counted: CountedSetup, layout: Layout): TwinRun {
     places: nodes.flatMap(({ known: { host, port }, process }) =>
       host === null ? [] : [[port === null ? host : `${host}:${port}`, process.name] as const],
     ),
+    releases: nodes.map(({ known }) => known.release),
     labels: labels.length === nodes.length ? labels : [],
   };
 }

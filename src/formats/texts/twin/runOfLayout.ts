@@ -7,9 +7,11 @@ import { runOfNodes, SETTLED_US } from '../clusterNodes/runOfNodes.ts';
 import type { Layout } from './Layout.ts';
 import { runOfGroups } from './runOfGroups.ts';
 import type { TwinRun } from './TwinRun.ts';
+import { withOwnServers } from '../versions/withOwnServers.ts';
 
-export function runOfLayout(counted: CountedSetup, layout: Layout): TwinRun {
-  const run = buildRun(counted, layout);
+export function runOfLayout(counted: CountedSetup, layout: Layout, isOneServer = false): TwinRun {
+  const built = buildRun(counted, layout);
+  const run = isOneServer ? built : withOwnServers(built);
   return { ...run, setup: withSharedSupervision(run.setup) };
 }
 
@@ -27,14 +29,17 @@ function buildRun(counted: CountedSetup, layout: Layout): TwinRun {
   if (mode !== 'cluster') return runOfGroups(counted, layout);
   if (nodes === null) {
     const atUs = counted.settled ? SETTLED_US : 0;
-    return { setup: expandSetup(counted), inputs: [], atUs, places: [], labels: [] };
+    return { setup: expandSetup(counted), inputs: [], atUs, places: [], labels: [], releases: [] };
   }
   const run = runOfNodes(nodes, counted, counted.config, counted.settled ? 'settled' : 'cold');
   const byId = new Map(nodes.map((node) => [node.id, node]));
-  const named = run.setup.processes.flatMap(({ name, files }) => {
-    const id = typeof files?.nodesConf === 'object' ? files.nodesConf.id : undefined;
-    const label = byId.get(id ?? '')?.label;
+  const lines = run.setup.processes.map(({ files }) =>
+    typeof files?.nodesConf === 'object' ? byId.get(files.nodesConf.id ?? '') : undefined,
+  );
+  const named = run.setup.processes.flatMap(({ name }, node) => {
+    const label = lines[node]?.label;
     return label === undefined ? [] : [[label, name] as const];
   });
-  return { ...run, places: named, labels: named.map(([label]) => label) };
+  const releases = lines.map((line) => line?.release);
+  return { ...run, places: named, labels: named.map(([label]) => label), releases };
 }

@@ -1,0 +1,178 @@
+/** Carries out the actions of a runbook in a copy of a deployment, as an operator would. */
+import { SECOND_US } from '../../../base/timeUnits.ts';
+import { hasPods } from '../../../formats/setup/supervisionOf.ts';
+import type { Harm } from '../../../protocol/RestartReport.ts';
+import type { RunSetup } from '../../../protocol/RunSetup.ts';
+import type { ServerName } from '../../../protocol/servers/serverNames.ts';
+import type { VersionRisk } from '../../../protocol/servers/VersionSummary.ts';
+import {
+  CONVERGED_MS,
+  NEW_MASTER,
+  type UpgradeAction,
+  type UpgradeMethod,
+  type UpgradeObstacle,
+} from '../../../protocol/UpgradeReport.ts';
+import type { NodeIndex, WorldInput } from '../../../protocol/WorldInput.ts';
+import { infoNumber } from '../../diagnosis/infoNumber.ts';
+import type { Snapshot } from '../../diagnosis/WhatIfRun.ts';
+import type { Sandbox, Steps } from '../../Sandbox.ts';
+import { harmsIn, membersIn } from '../restarts/harmsIn.ts';
+import { optionsOf } from '../restarts/listRestarts.ts';
+import { longestWaitUs } from '../restarts/simulateRestart.ts';
+import { observationsUs } from '../simulateLoss.ts';
+import { replaceOnDelete, risksIn } from './versionRisks.ts';
+
+/** The time for which an operator leaves a process down. */
+const DOWN_US = SECOND_US;
+const POLL_US = 100_000;
+const SLOW_POLL_US = 500_000;
+const COMMAND_POLL_US = 10_000;
+const RELAXED = { directives: '--rdb-version-check relaxed' } as const;
+
+export type Problem = Pick<UpgradeObstacle, 'risk' | 'harms' | 'error'>;
+
+export interface Goal {
+  readonly serverOf: (node: NodeIndex) => ServerName;
+  readonly method: UpgradeMethod;
+}
+
+/** Called while a restarted node is down, with the inputs that start it again. */
+export type OnDown = (starts: readonly WorldInput[]) => Steps<void>;
+
+export class Rehearsal {
+  readonly sandbox: Sandbox;
+  readonly restarted = new Set<NodeIndex>();
+  readonly #setup: RunSetup;
+  readonly #before: Snapshot;
+  readonly #goal: Goal;
+  readonly #members: ReadonlySet<NodeIndex>;
+  readonly #patienceUs: number;
+  #newMaster: readonly string[] = [];
+
+  constructor(setup: RunSetup, before: Snapshot, goal: Goal) {
+    this.sandbox = before.fork();
+    this.#setup = setup;
+    this.#before = before;
+    this.#goal = goal;
+    this.#members = membersIn(setup, before);
+    this.#patienceUs = 2 * longestWaitUs(setup) + observationsUs(before)[0];
+  }
+
+  /** Returns null if the action has worked. */
+  *take(action: UpgradeAction, onDown?: OnDown): Steps<Problem | null> {
+    if (action.type === 'restart') return yield* this.#restart(action.nodes, onDown);
+    if (action.type === 'command') return yield* this.#send(action.node, action.argv);
+    const { node, until } = action;
+    if (until === 'converged') return yield* this.#converge();
+    const isDone = (): boolean =>
+      until === 'caughtUp' ? this.#isCaughtUp(node) : this.#isSwitched(node);
+    yield* this.sandbox.runUntil(isDone, POLL_US, this.#patienceUs);
+    return isDone() ? null : { risk: null, harms: [{ kind: 'stuck', nodes: [node] }], error: '' };
+  }
+
+  *#restart(nodes: readonly NodeIndex[], onDown?: OnDown): Steps<null> {
+    const { sandbox } = this;
+    const { serverOf, method } = this.#goal;
+    const [first = 0] = nodes;
+    const optionsFor = (node: NodeIndex) => ({
+      server: serverOf(node),
+      ...(method === 'relaxed' && this.#setup.processes[node]?.kind !== 'sentinel' && RELAXED),
+    });
+    const isInPod = hasPods(optionsOf(this.#setup, first).supervisor) && method !== 'withoutData';
+    const stops: readonly WorldInput[] = isInPod
+      ? [
+          ...replaceOnDelete({ server: serverOf(first), ...(method === 'relaxed' && RELAXED) }),
+          { type: 'pod.delete', node: first },
+        ]
+      : nodes.map((node) => ({ type: 'node.stop', node }));
+    const files =
+      method === 'withoutData'
+        ? ({ files: 'dataLost', config: 'repaired' } as const)
+        : ({ files: 'kept' } as const);
+    const starts = (isInPod ? [] : nodes).map((node): WorldInput => ({
+      type: 'node.restart',
+      node,
+      ...files,
+      ...optionsFor(node),
+    }));
+    for (const input of stops) sandbox.apply(input);
+    const isDown = (): boolean => nodes.every((node) => this.#service.states[node] !== 'up');
+    yield* sandbox.runUntil(isDown, POLL_US, this.#patienceUs);
+    if (onDown !== undefined) yield* onDown(starts);
+    yield* sandbox.runTo(sandbox.nowUs + DOWN_US);
+    for (const input of starts) sandbox.apply(input);
+    for (const node of nodes) this.restarted.add(node);
+    return null;
+  }
+
+  *#send(node: NodeIndex, template: readonly string[]): Steps<Problem | null> {
+    const { sandbox } = this;
+    const argv = template.map(
+      (word) => this.#newMaster[NEW_MASTER.findIndex((one) => one === word)] ?? word,
+    );
+    sandbox.takeReplies();
+    // Each command gets a new console, because an earlier connection may have been closed.
+    sandbox.apply({
+      type: 'console.command',
+      console: sandbox.eventCount,
+      node,
+      argv,
+      follow: false,
+    });
+    yield* sandbox.runUntil(() => !sandbox.hasPendingCommands, COMMAND_POLL_US, this.#patienceUs);
+    const failed = sandbox.takeReplies().find(({ kind }) => kind !== 'reply');
+    return failed
+      ? { risk: null, harms: [], error: `${template.join(' ')}: ${failed.text}` }
+      : null;
+  }
+
+  *#converge(): Steps<Problem | null> {
+    const { sandbox } = this;
+    const endUs = sandbox.nowUs + this.#patienceUs;
+    for (let troubleAtUs = sandbox.nowUs; sandbox.nowUs - troubleAtUs < CONVERGED_MS * 1_000;) {
+      yield* sandbox.runTo(sandbox.nowUs + SLOW_POLL_US);
+      const risks = risksIn(sandbox);
+      const risk = risks.find(
+        ({ id, nodes }) =>
+          id === 'invalidAddresses' || nodes.some((one) => this.restarted.has(one)),
+      );
+      if (risk !== undefined) return { risk, harms: [], error: '' };
+      const harms = this.#harms(risks);
+      const { isAtWork } = sandbox.engine.observers.supervisorActivity(sandbox.world);
+      if (harms.length === 0 && !isAtWork) continue;
+      troubleAtUs = sandbox.nowUs;
+      if (troubleAtUs > endUs) return { risk: null, harms, error: '' };
+    }
+    return null;
+  }
+
+  /** An old master that needs a full sync from a newer one can rejoin only after its own restart. */
+  #harms(risks: readonly VersionRisk[]): readonly Harm[] {
+    const waiting = risks.flatMap(({ nodes }) => nodes);
+    const members = new Set([...this.#members].filter((node) => !waiting.includes(node)));
+    return harmsIn(this.#setup, this.#before, members, this.sandbox);
+  }
+
+  #isCaughtUp(master: NodeIndex): boolean {
+    const { engine, world } = this.sandbox;
+    const offsetOf = (node: NodeIndex): number =>
+      infoNumber(engine.observers.inspectNode(world, node, 'info').text, 'master_repl_offset');
+    const { follows } = this.#service;
+    return follows.every((one, node) => one !== master || offsetOf(node) >= offsetOf(master));
+  }
+
+  /** Also notes the address that the Sentinels now report. */
+  #isSwitched(master: NodeIndex): boolean {
+    const { engine, world } = this.sandbox;
+    const { sentinels, nodes } = engine.observers.summarize(world, []);
+    const views = sentinels.filter((view) => nodes[view.master]?.shard === nodes[master]?.shard);
+    if (views[0] === undefined) return !this.#service.masters.includes(master);
+    const { ip = '', port = 0 } = nodes[views[0].address] ?? {};
+    this.#newMaster = [ip, String(port)];
+    return views.every(({ address }) => address !== master);
+  }
+
+  get #service() {
+    return this.sandbox.engine.observers.serviceStatusOf(this.sandbox.world);
+  }
+}

@@ -1,0 +1,56 @@
+/** Kills a master in the middle of an upgrade, and measures the cost. */
+import { SECOND_US } from '../../../base/timeUnits.ts';
+import { CONVERGED_MS, type UpgradeCrash } from '../../../protocol/UpgradeReport.ts';
+import type { NodeIndex, WorldInput } from '../../../protocol/WorldInput.ts';
+import type { Snapshot } from '../../diagnosis/WhatIfRun.ts';
+import { isFullyServed } from '../../outcome.ts';
+import type { Steps } from '../../Sandbox.ts';
+import { costSince } from '../restarts/simulateRestart.ts';
+import { observationsUs } from '../simulateLoss.ts';
+import { risksIn } from './versionRisks.ts';
+
+/** The time that a restarted master gets to become a replica and to attempt a sync. */
+const REJOIN_US = 30 * SECOND_US;
+
+/**
+ * A master that no supervisor restarts is restarted with its files once it has been replaced.
+ *
+ * @param starts the inputs that finish a restart which is in progress
+ */
+export function* simulateCrash(
+  before: Snapshot,
+  master: NodeIndex,
+  starts: readonly WorldInput[] = [],
+): Steps<Omit<UpgradeCrash, 'moment'>> {
+  const sandbox = before.fork();
+  const { observers } = sandbox.engine;
+  const { world } = sandbox;
+  const isServed = (): boolean => isFullyServed(observers.availability(world));
+  const isIdle = (): boolean => !observers.supervisorActivity(world).isAtWork;
+  for (const input of [{ type: 'node.kill', node: master } as const, ...starts])
+    sandbox.apply(input);
+  yield* sandbox.runTo(sandbox.nowUs + SECOND_US);
+  yield* sandbox.runUntil(() => isServed() && isIdle(), SECOND_US, observationsUs(before)[1]);
+  const strandedNodes = (): readonly NodeIndex[] =>
+    risksIn(sandbox)
+      .filter(({ id }) => id === 'emptiedReplicas' || id === 'cannotStart' || id === 'syncWillFail')
+      .flatMap(({ nodes }) => nodes)
+      .filter((node) => !isMember(node));
+  const isMember = (node: NodeIndex): boolean => {
+    const { states, unlinkedReplicas } = observers.serviceStatusOf(world);
+    return states[node] === 'up' && !unlinkedReplicas.includes(node);
+  };
+  if (isServed()) {
+    if (observers.serviceStatusOf(world).states[master] !== 'up')
+      sandbox.apply({ type: 'node.restart', node: master, files: 'kept' });
+    yield* sandbox.runTo(sandbox.nowUs + CONVERGED_MS * 1_000);
+    const shards = observers.serviceStatusOf(before.world).masters.length;
+    const hasRejoined = (): boolean => {
+      const { masters, unlinkedReplicas } = observers.serviceStatusOf(world);
+      return masters.length <= shards && unlinkedReplicas.length === 0 && isServed();
+    };
+    yield* sandbox.runUntil(hasRejoined, SECOND_US, REJOIN_US);
+  }
+  const stranded = isServed() ? [...new Set(strandedNodes())] : [];
+  return { master, isServed: isServed(), stranded, ...costSince(before, sandbox) };
+}

@@ -1,0 +1,11 @@
+import { analyzeUpgrade } from '../../src/analysis/resilience/upgrade/analyzeUpgrade.ts';
+import { finish } from '../../src/analysis/Sandbox.ts';
+import type { ServerName } from '../../src/protocol/servers/serverNames.ts';
+import type { UpgradeReport } from '../../src/protocol/UpgradeReport.ts';
+import { SupervisedRun } from './supervisedRun.ts';
+
+/** Rehearses the upgrade of the deployment that the settings describe. */
+export function rehearsed(settings: string, to: ServerName): UpgradeReport {
+  const { setup, sandbox } = new SupervisedRun(`rate 20; ${settings}`);
+  return finish(analyzeUpgrade({ setup, inputs: [] }, sandbox, to));
+}
