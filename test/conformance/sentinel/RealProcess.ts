@@ -9,7 +9,7 @@ import { DEFAULT_SERVER, type ServerName } from '../../../src/protocol/servers/s
 import { serverProgram } from '../serverPrograms.ts';
 
 export class RealProcess {
-  readonly #program: string;
+  #program: string;
   readonly #file: string;
   readonly #args: readonly string[];
   #process: ChildProcess | null = null;
@@ -31,8 +31,13 @@ export class RealProcess {
     this.#args = kind === 'sentinel' ? [file, '--sentinel'] : [file];
   }
 
-  /** Resolves when the server is ready. Rejects with its output if it exits instead. */
-  start(): Promise<void> {
+  /**
+   * Resolves when the server is ready. Rejects with its output if it exits instead.
+   *
+   * @param server the server that the process runs from now on
+   */
+  start(server?: ServerName): Promise<void> {
+    if (server !== undefined) this.#program = serverProgram(server);
     const process = spawn(this.#program, this.#args, { stdio: ['ignore', 'pipe', 'pipe'] });
     this.#process = process;
     return new Promise((resolve, reject) => {

@@ -52,3 +52,10 @@ export async function announcedPort(sentinel: Client): Promise<number | undefine
   const reply = await sentinel.ask('SENTINEL', 'GET-MASTER-ADDR-BY-NAME', 'mymaster');
   return Array.isArray(reply) ? Number(reply[1]) : undefined;
 }
+
+/** Sends a command that must succeed. */
+export async function order(client: Client, ...argv: Parameters<Client['ask']>): Promise<unknown> {
+  const reply = await client.ask(...argv);
+  if (reply instanceof Error) throw new Error(`${argv[0]} on ${client.port}: ${reply.message}`);
+  return reply;
+}

@@ -17,6 +17,8 @@ const WAIT_MS = 90_000;
 /** The ports of a process that is down look free, so each block is given out only once. */
 const usedPorts = new Set<number>();
 
+type Deployment = Pick<RestartCase, 'mode' | 'server' | 'directives' | 'timeoutMs'>;
+
 export interface RealNode {
   readonly name: string;
   readonly isSentinel: boolean;
@@ -34,14 +36,14 @@ export class RealDeployment {
   readonly isCluster: boolean;
   readonly #folder = mkdtempSync(join(tmpdir(), 'slotscope-restarts-'));
 
-  static async create(one: RestartCase): Promise<RealDeployment> {
+  static async create(one: Deployment): Promise<RealDeployment> {
     const firstPort = await freePorts(NAMES[one.mode].length);
     if (usedPorts.has(firstPort)) return RealDeployment.create(one);
     usedPorts.add(firstPort);
     return new RealDeployment(one, firstPort);
   }
 
-  private constructor(one: RestartCase, firstPort: number) {
+  private constructor(one: Deployment, firstPort: number) {
     this.isCluster = one.mode === 'cluster';
     this.nodes = NAMES[one.mode].map((name, at) => {
       const isSentinel = name.startsWith('S');
@@ -115,7 +117,7 @@ export class RealDeployment {
   }
 }
 
-function serverLines(one: RestartCase, name: string, firstPort: number): readonly string[] {
+function serverLines(one: Deployment, name: string, firstPort: number): readonly string[] {
   const lines = [...one.directives, 'repl-diskless-sync-delay 0'];
   if (name === PREFERRED.node) lines.push(`replica-priority ${PREFERRED.priority}`);
   if (one.mode === 'cluster')
@@ -123,7 +125,7 @@ function serverLines(one: RestartCase, name: string, firstPort: number): readonl
   return name === 'A' ? lines : [...lines, `replicaof 127.0.0.1 ${firstPort}`];
 }
 
-function sentinelLines({ timeoutMs }: RestartCase, firstPort: number): readonly string[] {
+function sentinelLines({ timeoutMs }: Deployment, firstPort: number): readonly string[] {
   return [
     `sentinel monitor mymaster 127.0.0.1 ${firstPort} 2`,
     `sentinel down-after-milliseconds mymaster ${timeoutMs}`,

@@ -11,7 +11,7 @@ import {
   type RestartCase,
   type RestartResult,
 } from './cases.ts';
-import { announcedPort, type Client } from './Client.ts';
+import { announcedPort, order } from './Client.ts';
 import { RealDeployment, until, type RealNode } from './RealDeployment.ts';
 import { Writer } from './Writer.ts';
 
@@ -56,13 +56,6 @@ async function inspect(
   }
   const gapMs = Math.max(...writers.map(({ longestGapMs }) => longestGapMs));
   return { keys, losesWrites, outageS: Math.round(gapMs / 10) / 100 };
-}
-
-/** Sends a command that must succeed. */
-async function order(client: Client, ...argv: Parameters<Client['ask']>): Promise<unknown> {
-  const reply = await client.ask(...argv);
-  if (reply instanceof Error) throw new Error(`${argv[0]} on ${client.port}: ${reply.message}`);
-  return reply;
 }
 
 function crash({ nodes }: RealDeployment, { downMs }: RestartCase): Promise<void> {

@@ -1,0 +1,28 @@
+/** Compares the runbooks with the results that `npm run upgrades -- --write` took from real servers. */
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import {
+  actionText,
+  UPGRADE_CASES,
+  UPGRADE_RECORDINGS,
+  upgradeDifferences,
+  type RecordedUpgrade,
+} from '../../../tools/fidelity/restarts/upgradeCases.ts';
+import { rehearsed } from '../../support/rehearsed.ts';
+
+const recordings: Record<string, RecordedUpgrade> = JSON.parse(
+  readFileSync(UPGRADE_RECORDINGS, 'utf8'),
+);
+
+test.for(UPGRADE_CASES)('the runbook for $name is the one that worked on real servers', (one) => {
+  const { name, mode, timeoutMs, directives, to } = one;
+  const timeout = mode === 'cluster' ? 'cluster-node-timeout' : 'down-after-milliseconds';
+  const settings = [`mode ${mode}`, `${timeout} ${timeoutMs}`, ...directives].join('; ');
+
+  const { steps, lost, outageUs } = rehearsed(settings, to).runbook!;
+
+  const actions = steps.flatMap((step) => step.actions.map(actionText));
+  const predicted = { actions, lostWrites: lost, outageS: outageUs / 1e6 };
+  expect(upgradeDifferences(recordings[name]!, predicted)).toEqual([]);
+  expect(steps.map(({ canRollBack }) => canRollBack).slice(0, 3)).toEqual([true, true, false]);
+});

@@ -1,0 +1,56 @@
+/**
+ * `npm run upgrades` follows the runbooks of `slotscope check --upgrade-to` on real servers, and
+ * compares the results with their predictions. docs/performance.md describes the method.
+ *
+ * `--only valkey` selects the cases whose names contain the text, and `--write` stores the results.
+ */
+import { execFileSync } from 'node:child_process';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { readOptions } from '../src/cli/arguments.mjs';
+import { SERVER_NAMES } from '../src/protocol/servers/serverNames.ts';
+import { missingServer } from '../test/conformance/serverPrograms.ts';
+import { followRunbook } from './fidelity/restarts/followRunbook.ts';
+import {
+  UPGRADE_CASES,
+  UPGRADE_RECORDINGS,
+  upgradeDifferences,
+  type RecordedUpgrade,
+} from './fidelity/restarts/upgradeCases.ts';
+
+const BUNDLE = "await (await import('./scripts/bundleNode.mjs')).bundlePackage()";
+
+const options = readOptions(process.argv.slice(2), {
+  only: { kind: 'text' },
+  write: { kind: 'flag' },
+});
+const chosen = UPGRADE_CASES.filter(({ name }) => name.includes(String(options['only'] ?? '')));
+const problems = [
+  ...SERVER_NAMES.map(missingServer).filter(Boolean),
+  ...(chosen.length === 0 ? [`No case has "${options['only']}" in its name.`] : []),
+];
+if (problems.length > 0) {
+  console.error(problems.join('\n'));
+  process.exit(2);
+}
+
+execFileSync(process.execPath, ['--input-type=module', '--eval', BUNDLE]);
+const results: Record<string, RecordedUpgrade> = existsSync(UPGRADE_RECORDINGS)
+  ? JSON.parse(readFileSync(UPGRADE_RECORDINGS, 'utf8'))
+  : {};
+for (const one of chosen) {
+  const real = (results[one.name] = await followRunbook(one));
+  const found = upgradeDifferences(real, { ...real, ...real.predicted });
+  const lines = [
+    `${found.length === 0 ? '+' : 'X'} ${one.name}, ending on ${real.versions.join(', ')}`,
+    `${real.lostWrites} of ${real.acknowledged} writes lost, predicted ${real.predicted.lostWrites}`,
+    `longest outage ${real.outageS} s, predicted ${real.predicted.outageS} s`,
+  ];
+  console.log([...lines, ...found].join('\n    '));
+  if (found.length > 0) process.exitCode = 1;
+}
+if (options['write'] === true) {
+  const lines = Object.entries(results).map(
+    ([name, result]) => `  ${JSON.stringify(name)}: ${JSON.stringify(result)}`,
+  );
+  writeFileSync(UPGRADE_RECORDINGS, `{\n${lines.join(',\n')}\n}\n`);
+}
