@@ -21,7 +21,6 @@ import type { NodeIndex, TimedInput, WorldInput } from './WorldInput.ts';
 import type { LagSnapshot } from './LagSnapshot.ts';
 import type { ServerHint } from './servers/ServerHint.ts';
 import type { DirectiveVerdict } from './Directives.ts';
-import type { ServerName } from './servers/serverNames.ts';
 import type { UpgradeReport } from './UpgradeReport.ts';
 
 export const PROTOCOL_VERSION = 1;
@@ -197,13 +196,10 @@ export interface Requests extends CaptureRequests {
    * clients, the payload is null and the current state is diagnosed.
    */
   'run.diagnose': [RunPosition | null, null];
-  /**
-   * Like `run.diagnose`, but tests the loss of each node, machine and site, and streams `resilience`
-   * events.
-   */
+  /** Like `run.diagnose`, but runs the resilience check and streams `resilience` events. */
   'run.resilience': [RunPosition | null, null];
   /** Rehearses an upgrade of every node, and sends the result as an `upgrade` event. */
-  'run.upgrade': [RunPosition & { readonly to: ServerName }, null];
+  'run.upgrade': [RunPosition & Pick<UpgradeReport, 'to'>, null];
   /** Executes a `RunPlan` and returns the metrics of its runs. Blocks the worker meanwhile. */
   'run.measure': [RunPlan, readonly RunMetrics[]];
   /**

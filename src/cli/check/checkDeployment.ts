@@ -9,16 +9,15 @@ import { baseName } from '../../formats/shell/paths.ts';
 import { gather, NOTHING, type Gathered } from '../../formats/texts/gather.ts';
 import { problemsOf, type Problem } from '../../formats/texts/problemsOf.ts';
 import type { T } from '../../i18n/translate.ts';
-import type { ServerName } from '../../protocol/servers/serverNames.ts';
 import { describeRestartVerdict } from '../../sentences/safety/restartWords.ts';
 import { describeFact } from '../../sentences/texts/textWords.ts';
 import type { CheckedDeployment, CheckedUpgrade, CheckReport, Finding } from './CheckReport.ts';
-import { checkUpgrade } from './checkUpgrade.ts';
+import { checkUpgrade, type UpgradeOptions } from './checkUpgrade.ts';
 import { Deployed } from './Deployed.ts';
 import { deploymentFacts } from './deploymentFacts.ts';
 import { FileFixer } from './FileFixer.ts';
 import { findingOf, findingOfFact, ruleOf, type Site } from './findings.ts';
-import { openTwin, type OpenTwin, type TwinSettings } from './OpenTwin.ts';
+import { openTwin, type OpenTwin } from './OpenTwin.ts';
 import type { Files } from './readSources.ts';
 import { RestartCheck } from './RestartCheck.ts';
 import { listNames, type Sources } from './Sources.ts';
@@ -26,16 +25,10 @@ import { beginRestarts, type RestartTester } from './testRestarts.ts';
 import { testTwin } from './testTwin.ts';
 import { TwinCheck, type Editing } from './TwinCheck.ts';
 
-export interface CheckSettings extends TwinSettings {
+export interface CheckSettings extends UpgradeOptions {
   /** The URL of the page that the link opens. */
   readonly page: string;
-  /** The longest outage that passes, or null. */
-  readonly outageUsMax: number | null;
-  /** The server of `--upgrade-to`. */
-  readonly upgradeTo?: ServerName;
-  readonly onProgress: (text: string) => void;
   readonly restartTester?: RestartTester | undefined;
-  readonly t: T;
 }
 
 export interface Checked extends Pick<

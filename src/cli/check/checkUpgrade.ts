@@ -8,6 +8,7 @@ import {
   releaseOfServer,
   releaseText,
 } from '../../formats/texts/versions/NodeRelease.ts';
+import type { T } from '../../i18n/translate.ts';
 import { holdsData } from '../../protocol/deployment.ts';
 import {
   DEFAULT_SERVER,
@@ -17,13 +18,21 @@ import {
 import type { UpgradeReport, UpgradeStep } from '../../protocol/UpgradeReport.ts';
 import { formatOutage } from '../../sentences/safety/resilienceWords.ts';
 import { lastRollbackStep, UpgradeWords } from '../../sentences/safety/UpgradeWords.ts';
-import type { CheckSettings } from './checkDeployment.ts';
 import type { CheckedUpgrade, Finding, RunbookStep } from './CheckReport.ts';
 import type { Deployed } from './Deployed.ts';
 import { deploymentFacts } from './deploymentFacts.ts';
 import { findingOf, type Site, type Words } from './findings.ts';
-import type { OpenTwin } from './OpenTwin.ts';
+import type { OpenTwin, TwinSettings } from './OpenTwin.ts';
 import { listNames } from './Sources.ts';
+
+export interface UpgradeOptions extends TwinSettings {
+  /** The server of `--upgrade-to`. */
+  readonly upgradeTo?: ServerName;
+  /** The longest outage that passes, or null. */
+  readonly outageUsMax: number | null;
+  readonly onProgress: (text: string) => void;
+  readonly t: T;
+}
 
 interface UpgradeSettings {
   readonly to: ServerName;
@@ -41,7 +50,7 @@ export function checkUpgrade(
   open: OpenTwin,
   site: Site & { readonly deployment: string },
   deployed: Deployed | null,
-  { upgradeTo: to, server, outageUsMax, onProgress, t }: CheckSettings,
+  { upgradeTo: to, server, outageUsMax, onProgress, t }: UpgradeOptions,
 ): { readonly upgrade: CheckedUpgrade; readonly findings: readonly Finding[] } | null {
   if (to === undefined) return null;
   onProgress('Rehearsing the upgrade');

@@ -160,7 +160,7 @@ export const chinese: Translated<typeof english> = {
   risk_sync: '{{nodes}} 无法加载主节点的快照，因此每次全量同步都会失败。',
   risk_addresses: 'Valkey 与 Redis 8.8 混用期间，{{nodes}} 向客户端返回的 Redis 节点地址无效。',
   obstacle_unserved: '写入没有恢复。',
-  obstacle_crashLoop: '进程管理器不断重启 {{nodes}}。',
+  obstacle_crashLoop: '进程管理器反复重启 {{nodes}}。',
   obstacle_splitBrain: '{{nodes}} 最终成为同一批键的主节点。',
   obstacle_notRejoined: '{{nodes}} 没有重新加入部署。',
   obstacle_stuck: '{{nodes}} 的故障转移没有完成。',

@@ -1,6 +1,7 @@
 /** Carries out the actions of a runbook in a copy of a deployment, as an operator would. */
 import { SECOND_US } from '../../../base/timeUnits.ts';
 import { hasPods } from '../../../formats/setup/supervisionOf.ts';
+import { holdsData } from '../../../protocol/deployment.ts';
 import type { Harm } from '../../../protocol/RestartReport.ts';
 import type { RunSetup } from '../../../protocol/RunSetup.ts';
 import type { ServerName } from '../../../protocol/servers/serverNames.ts';
@@ -76,7 +77,7 @@ export class Rehearsal {
     const [first = 0] = nodes;
     const optionsFor = (node: NodeIndex) => ({
       server: serverOf(node),
-      ...(method === 'relaxed' && this.#setup.processes[node]?.kind !== 'sentinel' && RELAXED),
+      ...(method === 'relaxed' && holdsData(this.#setup.processes[node]) && RELAXED),
     });
     const isInPod = hasPods(optionsOf(this.#setup, first).supervisor) && method !== 'withoutData';
     const stops: readonly WorldInput[] = isInPod
@@ -102,6 +103,10 @@ export class Rehearsal {
     yield* sandbox.runTo(sandbox.nowUs + DOWN_US);
     for (const input of starts) sandbox.apply(input);
     for (const node of nodes) this.restarted.add(node);
+    // The directives of a restart apply only once, whereas an operator adds them to the file.
+    for (const input of starts)
+      if (input.type === 'node.restart' && input.directives !== undefined)
+        yield* this.#send(input.node, ['CONFIG', 'REWRITE']);
     return null;
   }
 
