@@ -77,7 +77,7 @@ export function checkUpgrade(
   };
   const found = [
     ...verdictFindings(upgrade, settings),
-    ...rolloutFindings(report, upgrade),
+    ...rolloutFindings(open, report, upgrade),
     ...versionFindings(open, settings),
   ];
   return {
@@ -174,16 +174,21 @@ function verdictFindings(upgrade: CheckedUpgrade, { outageUsMax }: UpgradeSettin
   return found;
 }
 
-function rolloutFindings({ rollout }: UpgradeReport, upgrade: CheckedUpgrade): Found {
-  if (rollout === null || upgrade.verdict !== 'passed') return [];
-  const { result, risk, worstCrash } = rollout;
+function rolloutFindings(
+  open: OpenTwin,
+  { rollout }: UpgradeReport,
+  upgrade: CheckedUpgrade,
+): Found {
+  const hasRollout = rollout !== null || open.restarts.some(({ kind }) => kind === 'rollout');
+  if (!hasRollout || upgrade.verdict !== 'passed') return [];
+  const { result, risk, worstCrash } = rollout ?? {};
   const about = { detail: upgrade.rollout?.summary ?? '', fix: 'Follow the runbook instead.' };
   const of = (code: string, severity: Words['severity'], title: string): Found => [
     [code, { severity, title, ...about }],
   ];
-  if (result.verdict === 'failed')
+  if (result?.verdict === 'failed')
     return of('upgradeRollout', 'error', 'An upgrade that only changes the image does harm.');
-  if (result.verdict === 'unknown')
+  if (result?.verdict !== 'passed')
     return of(
       'unknownUpgradeRollout',
       'warning',
