@@ -39,7 +39,7 @@ import { queryCommands } from './queryCommands.ts';
 import { handleManualFailover } from './manualFailover.ts';
 import { TIMEOUT_MS } from './manualState.ts';
 import { redirectGate } from './redirect.ts';
-import { redirectBlockedClients } from './redirectBlocked.ts';
+import { redirectAtDemotion, redirectBlockedClients } from './redirectBlocked.ts';
 import { noteOrphans } from './replicaMigration.ts';
 import { releaseAllLinks } from './socketless/close.ts';
 import { onHeartbeatRowReady } from './socketless/receiveHeartbeatRow.ts';
@@ -329,6 +329,7 @@ export const clusterExtension: ServerExtension = {
     },
     { at: CronOrder.cluster, step: clusterCron },
   ],
+  onRoleChanged: redirectAtDemotion,
   roles: [SocketRole.busOut, SocketRole.busIn],
   onSocket: onBusSocket,
   onSocketlessHeartbeat: onHeartbeatRowReady,

@@ -10,9 +10,10 @@
 import { keysWaitedFor } from '../database/blockedOnKeys.ts';
 import { keySlot } from '../keyspace/keySlot.ts';
 import type { World } from '../kernel/World.ts';
-import { unblockClient } from '../server/blocked.ts';
+import { blockedClients, isWaitingToRead, unblockClient } from '../server/blocked.ts';
 import type { Client } from '../server/Client.ts';
 import { hzOf } from '../server/hz.ts';
+import { rulesOf } from '../server/profile.ts';
 import { error, type ErrorReply } from '../server/Reply.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { NONE } from './BusTable.ts';
@@ -34,11 +35,23 @@ export function redirectBlockedClients(world: World, server: ServerState): void 
   const looks = Math.max(CLIENTS_CHECKED_MIN, Math.floor(size / hzOf(server)));
   const turns = Math.ceil(size / looks);
   let at = 0;
-  for (const client of server.clients.values()) {
-    if (at++ % turns !== server.cronLoops % turns) continue;
-    const refusal = whyNotServed(world, server, client);
-    if (refusal !== null) unblockClient(server, client, refusal);
-  }
+  for (const client of server.clients.values())
+    if (at++ % turns === server.cronLoops % turns) redirect(world, server, client);
+}
+
+/**
+ * Redirects the blocked clients of a master that has become a replica (rule RD13). Source: valkey
+ * 9.1, blocked.c, disconnectOrRedirectAllBlockedClients.
+ */
+export function redirectAtDemotion(world: World, server: ServerState): void {
+  if (server.cluster === null || !server.isReplica) return;
+  if (!rulesOf(server).redirectsBlockedAtDemotion) return;
+  for (const client of blockedClients(server)) redirect(world, server, client);
+}
+
+function redirect(world: World, server: ServerState, client: Client): void {
+  const refusal = whyNotServed(world, server, client);
+  if (refusal !== null) unblockClient(server, client, refusal);
 }
 
 /**
@@ -56,7 +69,6 @@ function whyNotServed(world: World, server: ServerState, client: Client): ErrorR
   if (owner === cluster.myself || cluster.importingFrom.has(slot)) return null;
   if (owner === NONE) return UNBOUND;
   // A replica may serve XREAD for keys in its master's slots.
-  const isReading = client.readOnly && client.blocked?.call?.name === 'xread';
-  if (isReading && owner === masterOf(world, server, cluster.myself)) return null;
+  if (isWaitingToRead(client) && owner === masterOf(world, server, cluster.myself)) return null;
   return error(`MOVED ${slot} ${endpoint(world, server, owner)}`);
 }

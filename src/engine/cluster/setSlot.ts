@@ -1,7 +1,7 @@
 /**
  * CLUSTER SETSLOT, which opens, closes and reassigns one slot on one node. Source: redis 7.0.15,
- * cluster.c, clusterCommand; valkey 9.1.2, cluster_legacy.c, clusterCommandSetSlot. Rules CC2, CC3
- * and SL23 in cluster/SPEC.md.
+ * cluster.c, clusterCommand; valkey 9.1.2, cluster_legacy.c, clusterCommandSetSlot. Rules CC2, CC3,
+ * SL23 and SL24 in cluster/SPEC.md.
  */
 import { countKeysInSlot } from '../database/slotKeys.ts';
 import { emit } from '../kernel/trace.ts';
@@ -162,7 +162,8 @@ function assignSlot(world: World, server: ServerState, slot: number, column: num
   if (column !== master || !importingFrom.delete(slot) || column !== myself) return;
   if (bumpConfigEpochWithoutConsensus(world, server))
     logEvent(world, server, `configEpoch updated after importing slot ${slot}`);
-  broadcastPong(world, server, 'all');
+  if (rulesOf(server).defersImportPong) todo.broadcast = true;
+  else broadcastPong(world, server, 'all');
 }
 
 /**

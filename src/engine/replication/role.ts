@@ -6,10 +6,11 @@
 import { writableConfig } from '../server/config.ts';
 import { emit } from '../kernel/trace.ts';
 import type { World } from '../kernel/World.ts';
-import { blockedClients, unblockClient } from '../server/blocked.ts';
+import { blockedClients, isWaitingToRead, unblockClient } from '../server/blocked.ts';
 import { closeClient } from '../server/clients.ts';
 import { Errors } from '../server/errors.ts';
 import { kitOf } from '../server/kit.ts';
+import { rulesOf } from '../server/profile.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { cacheMasterUsingMyself, discardCachedMaster } from './cachedMaster.ts';
 import { shiftReplicationId } from './identity.ts';
@@ -97,10 +98,13 @@ export function tracePromotion(world: World, server: ServerState, isByHand = tru
 
 /**
  * Unblocks and closes the clients that were blocked on this server while it was a master (rule RP15
- * in replication/SPEC.md).
+ * in replication/SPEC.md), unless the cluster redirects them (rule RD13 in cluster/SPEC.md).
  */
 function unblockAll(server: ServerState): void {
+  const { redirectsBlockedAtDemotion } = rulesOf(server);
+  if (redirectsBlockedAtDemotion && server.cluster !== null) return;
   for (const client of blockedClients(server)) {
+    if (redirectsBlockedAtDemotion && isWaitingToRead(client)) continue;
     unblockClient(server, client, Errors.unblockedByRole);
     client.closeAfterReply = true;
   }

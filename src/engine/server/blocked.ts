@@ -157,6 +157,11 @@ export function blockedClients(server: ServerState, kind?: string): Client[] {
   return found;
 }
 
+/** Whether a client in READONLY mode waits in XREAD, which a replica can serve. */
+export function isWaitingToRead(client: Client): boolean {
+  return client.readOnly && client.blocked?.call?.name === 'xread';
+}
+
 /** Sends the timeout reply to a client whose deadline has passed. Also used by CLIENT UNBLOCK. */
 export function timeOut(world: World, server: ServerState, client: Client): void {
   const kind = client.blocked?.kind ?? '';

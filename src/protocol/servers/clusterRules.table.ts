@@ -33,6 +33,8 @@ export const CLUSTER_RULES = {
   reconnectBackoff: { valkey: '9.0' },
   /** A node is marked FAIL as soon as another node ID answers at its address (DT4). */
   failsReplacedNodes: { valkey: '8.1' },
+  /** A demoted master redirects its blocked clients, and leaves the others waiting (RD13). */
+  redirectsBlockedAtDemotion: { valkey: '9.0' },
   /** Every node has a shard ID, which replicas take from their master (NB1, NB2). */
   shardIds: { redis: '7.2..7.4', valkey: '7.2..8.0' },
   /** CLUSTER SHARDS prints the shard IDs, and every reset starts a new shard (NB1). */
@@ -45,6 +47,8 @@ export const CLUSTER_RULES = {
   replicateNoOne: { valkey: '9.0' },
   /** A node whose role, master or config epoch changes sends a PONG to all nodes (NB5). */
   announcesChanges: { redis: '8.0.3..8.6', valkey: '8.1' },
+  /** The PONG after an import waits for the cluster's next step before the loop sleeps (SL24). */
+  defersImportPong: { valkey: '8.1..9.1' },
   /** Heartbeats spread CLUSTER FORGET (NB6). */
   spreadsForget: { redis: '7.2', valkey: '7.2' },
   /** Heartbeats carry a secret with which nodes authenticate to each other (NB7). */
