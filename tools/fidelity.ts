@@ -9,7 +9,7 @@
  */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { comparedFile } from './fidelity/comparedFile.ts';
+import { comparedFile, RUNS } from './fidelity/comparedFile.ts';
 import { largeClusterLines, simulateLargeCluster } from './fidelity/large/compareLarge.ts';
 import type { LargeRecord } from './fidelity/large/LargeRecord.ts';
 import {
@@ -62,10 +62,7 @@ import '../src/engine/lua.ts';
 
 const RECORDED = 'test/fidelity/recorded';
 const LARGE_CLUSTERS = 'test/fidelity/large.jsonl';
-const RUNS = 200;
 const COMPARISON = 'src/views/accuracy/comparison.json';
-/** Number of simulated runs shown on the page, each as a dot. */
-const SHOWN_RUNS = 40;
 /** The numbers of masters and replicas that the Sentinels monitored in the recorded experiments. */
 const WATCHED = { masters: 1, replicas: 2 };
 
@@ -274,7 +271,7 @@ function chosenRecordings({ only = '', server }: Options): ServerRecording[] {
  */
 function writeComparison(options: Options): number {
   let all = JSON.parse(readFileSync(COMPARISON, 'utf8')) as ComparedExperiment[];
-  const runs = numberOf(options, 'runs', SHOWN_RUNS);
+  const runs = options['runs'] as number | undefined;
   const save = (name: string, own: readonly ComparedExperiment[]): void => {
     const [before, after] = [
       all.filter((one) => one.file < name),

@@ -12,6 +12,7 @@
 import { randomBytes } from 'node:crypto';
 import { availableParallelism, loadavg } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { formedNodesConf } from './formedNodesConf.mjs';
 import { sentBy, startServers } from './realServers.mjs';
 
 /** @typedef {Awaited<ReturnType<typeof startServers>>} Servers */
@@ -32,15 +33,8 @@ const ids = Array.from({ length: N }, () => randomBytes(20).toString('hex'));
 
 /** @param {number} self @param {number[]} ports */
 function nodesConfOf(self, ports) {
-  const lines = ports.map((port, node) => {
-    const shard = node % masters;
-    const [first, next = 0] = [shard, shard + 1].map((at) => Math.round((at * 16_384) / masters));
-    const role = node < masters ? 'master -' : `slave ${ids[shard]}`;
-    const slots = node < masters ? ` ${first}-${next - 1}` : '';
-    const flags = `${node === self ? 'myself,' : ''}${role}`;
-    return `${ids[node]} 127.0.0.1:${port}@${port + 10_000} ${flags} 0 0 ${shard + 1} connected${slots}\n`;
-  });
-  return `${lines.join('')}vars currentEpoch ${masters} lastVoteEpoch 0\n`;
+  const nodes = ports.map((port, node) => ({ id: ids[node] ?? '', ip: '127.0.0.1', port }));
+  return formedNodesConf(nodes, masters, self);
 }
 
 /**

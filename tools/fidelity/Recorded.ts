@@ -13,6 +13,8 @@ export interface RecordedRun {
   readonly phases: Phases;
   /** The longest stall of the recording harness, in ms. */
   readonly lagMax?: number;
+  /** The machine's one-minute load average at the end of the run. */
+  readonly load1?: number;
   /** In stale-master runs, how long the master was paused, in multiples of the node timeout. */
   readonly factor?: number;
   /**

@@ -56,8 +56,29 @@ const MESSAGES = [
   'ping_sent',
 ];
 
+/** The number of simulated runs of each experiment in `npm run fidelity`. */
+export const RUNS = 200;
+/** The page shows at most this many simulated runs of a metric, each as a dot. */
+export const SHOWN_RUNS = 40;
+/**
+ * The page's verdicts on these experiments use as many runs as the command line. They are quick to
+ * simulate, and the median of 40 runs would vary by as much as the tolerance.
+ */
+const WIDELY_SPREAD: readonly ScenarioName[] = [
+  'kill',
+  'drop',
+  'stop',
+  'ranks',
+  'meet',
+  'repl-wipe',
+];
+
 /** @param runs the number of simulated runs per experiment; slow experiments get fewer */
-export function comparedFile(name: string, file: RecordedFile, runs: number): ComparedExperiment[] {
+export function comparedFile(
+  name: string,
+  file: RecordedFile,
+  runs?: number,
+): ComparedExperiment[] {
   if (name.startsWith('h_failover')) return [onlyRecorded(name, file)];
   const counted = countedRuns(name, file);
   const groups = groupsOf(name, file, counted);
@@ -68,7 +89,8 @@ export function comparedFile(name: string, file: RecordedFile, runs: number): Co
     .map((stalled) => ({ ...stalled, runs: [] }));
   return [...groups, ...emptied].map((group) => {
     const stalled = stalledGroups.find((one) => one.name === group.name)?.runs ?? [];
-    const { verdicts } = compareGroup(group, runs);
+    const usual = WIDELY_SPREAD.includes(group.options.scenario) ? RUNS : SHOWN_RUNS;
+    const { verdicts } = compareGroup(group, runs ?? usual);
     return {
       file: name,
       scenario: group.options.scenario,
@@ -113,8 +135,17 @@ export function figureOf(verdict: Verdict, stalled: readonly RecordedRun[]): Com
     allowed: rounded(verdict.allowed),
     recorded: kept(verdict.recorded),
     stalled: kept(valuesOf(stalled, verdict.phase)),
-    simulated: kept(verdict.simulated),
+    simulated: thinned(kept(verdict.simulated)),
   };
+}
+
+/** Picks evenly spaced values from each half of a sorted sample, which keeps its range and median. */
+export function thinned(sorted: readonly number[]): readonly number[] {
+  if (sorted.length <= SHOWN_RUNS) return sorted;
+  const [last, half] = [sorted.length - 1, SHOWN_RUNS / 2];
+  const step = Math.floor(last / 2) / (half - 1);
+  const lower = Array.from({ length: half }, (_, at) => Math.round(at * step));
+  return [...lower, ...lower.toReversed().map((at) => last - at)].map((at) => sorted[at] as number);
 }
 
 /** Rounds to about three significant digits, but never coarser than an integer. */

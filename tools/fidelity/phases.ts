@@ -156,6 +156,10 @@ const READINGS: Readonly<Record<string, Reading>> = {
   last_ack_by_old: 'client',
   convert_to_slave_after_heal: 'log',
   old_is_replica_after_heal: 'poll',
+  // Measurements of the experiments that were recorded on several servers.
+  d_fail_to_promoted: 'log',
+  promoted_last: 'log',
+  caught_up: 'poll',
 };
 
 export function readingOf(phase: string): Reading {

@@ -9,6 +9,8 @@ import { DEFAULT_SERVER, type ServerName } from '../../../src/protocol/servers/s
 import { serverProgram } from '../serverPrograms.ts';
 
 export class RealProcess {
+  /** The log of the process since it was last started. */
+  output = '';
   #program: string;
   readonly #file: string;
   readonly #args: readonly string[];
@@ -41,15 +43,15 @@ export class RealProcess {
     const process = spawn(this.#program, this.#args, { stdio: ['ignore', 'pipe', 'pipe'] });
     this.#process = process;
     return new Promise((resolve, reject) => {
-      let output = '';
+      this.output = '';
       const listen = (data: Buffer): void => {
-        output += data.toString();
-        if (/Ready to accept connections|Sentinel ID is/.test(output)) resolve();
+        this.output += data.toString();
+        if (/Ready to accept connections|Sentinel ID is/.test(this.output)) resolve();
       };
       process.once('error', reject);
       process.stdout.on('data', listen);
       process.stderr.on('data', listen);
-      process.once('close', () => reject(new Error(output)));
+      process.once('close', () => reject(new Error(this.output)));
     });
   }
 

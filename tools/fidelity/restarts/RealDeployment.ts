@@ -138,7 +138,7 @@ async function knowsCluster(client: Client): Promise<boolean> {
   return isOk && table.match(/slave /g)?.length === 3 && !/fail|handshake/.test(table);
 }
 
-async function knowsMaster(sentinel: Client, port: number | undefined): Promise<boolean> {
+export async function knowsMaster(sentinel: Client, port: number | undefined): Promise<boolean> {
   const { master0 = '' } = await sentinel.fields('INFO', 'sentinel');
   const isWhole = /status=ok,.*slaves=2,sentinels=3/.test(master0);
   return isWhole && (await announcedPort(sentinel)) === port;

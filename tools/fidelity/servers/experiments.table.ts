@@ -2,12 +2,11 @@
  * The experiments that were recorded on Redis 7.0.15, Redis 8.8.0 and Valkey 9.1.0 alike, by the
  * name of their recording in `test/fidelity/servers`.
  *
- * The recording machine was heavily loaded. Times that timers decide are judged. Durations of
- * reshards, counts of redirections and writes, and the rate of split votes are only shown.
+ * Each has a simulated trial (`run`) and the same steps on real servers (`record`).
  */
 import type { ComparedExperiment } from '../../../src/protocol/Comparison.ts';
 import { runMinorityTrial } from '../boundTrials.ts';
-import { runFailoverTrial, type FailoverOptions } from '../failoverTrial.ts';
+import { runFailoverTrial } from '../failoverTrial.ts';
 import { runManualTrial } from '../operate/manualTrial.ts';
 import type { Phases } from '../Recorded.ts';
 import { runCutTrial } from '../replicate/cutTrial.ts';
@@ -24,6 +23,23 @@ import {
   type MigrationKind,
 } from './migrationTrials.ts';
 import {
+  recordBackAndForth,
+  recordFailover,
+  recordManual,
+  recordManyKilled,
+  recordMinority,
+  recordNewId,
+  recordShutdown,
+} from './real/clusterRuns.ts';
+import { recordLoadedReshard, recordMigrationCrash } from './real/migrationRuns.ts';
+import {
+  recordCut,
+  recordLoadedSync,
+  recordOrderedFailover,
+  recordSentinelKill,
+} from './real/replicationRuns.ts';
+import type { Testbed } from './real/Testbed.ts';
+import {
   runLoadedSyncTrial,
   runOrderedFailoverTrial,
   WATCHED,
@@ -33,23 +49,23 @@ import { SIX_NODES, type ServerTrial } from './ServerTrial.ts';
 
 export interface ServerExperiment extends Pick<ComparedExperiment, 'scenario' | 'settings'> {
   readonly run: (trial: ServerTrial) => Phases;
-  /** Times in ms whose medians must agree. */
+  readonly record: (bed: Testbed) => Promise<Phases>;
+  /** Times in ms, and counts of elections, whose medians must agree. */
   readonly times?: readonly string[];
   /** Results that must be the same, such as a number of keys, or 1 for yes and 0 for no. */
   readonly outcomes?: readonly string[];
-  /** Values that depend on the recording machine's load. */
+  /** Values that depend on the recording machine's speed. */
   readonly shown?: readonly string[];
   /** The greatest number of simulated runs, for a slow experiment. */
   readonly runsMax?: number;
 }
 
-const AFTER_FAIL = ['d_fail_to_promoted', 'other_slots_gap'];
-
 function failover(
-  fault: FailoverOptions['fault'],
+  fault: 'kill' | 'drop',
   replicas: number,
   nodeTimeoutMs: number,
 ): ServerExperiment {
+  const afterFail = fault === 'kill' ? ['d_fail_to_promoted', 'other_slots_gap'] : [];
   return {
     scenario: replicas > 1 ? 'ranks' : fault,
     settings: { nodeTimeoutMs },
@@ -66,15 +82,21 @@ function failover(
       const rest = promoted === null || failed === null ? null : promoted - failed;
       return { ...phases, d_fail_to_promoted: rest };
     },
-    times: ['fail_first', 'promoted', ...(fault === 'kill' && replicas === 1 ? AFTER_FAIL : [])],
-    shown: replicas > 1 ? ['elections'] : [],
+    record: (bed) => recordFailover(bed, fault, replicas, nodeTimeoutMs),
+    times: ['fail_first', 'promoted', ...(replicas > 1 ? ['elections'] : afterFail)],
+    ...(nodeTimeoutMs > 2_000 && { runsMax: 100 }),
   };
 }
 
 function shutdown(config: Record<string, string>): ServerExperiment {
-  const run = (trial: ServerTrial): Phases => runShutdownTrial(trial, config);
-  const settings = { nodeTimeoutMs: 2_000, ...config };
-  return { scenario: 'shutdown', settings, run, times: ['promoted'], outcomes: ['is_lossless'] };
+  return {
+    scenario: 'shutdown',
+    settings: { nodeTimeoutMs: 2_000, ...config },
+    run: (trial) => runShutdownTrial(trial, config),
+    record: (bed) => recordShutdown(bed, config),
+    times: ['promoted'],
+    outcomes: ['is_lossless'],
+  };
 }
 
 function manual(mode: 'plain' | 'FORCE'): ServerExperiment {
@@ -85,9 +107,10 @@ function manual(mode: 'plain' | 'FORCE'): ServerExperiment {
   // Whether FORCE loses a write varies by chance: some real runs in `e_manual_nt1000` lost none.
   const metrics =
     mode === 'plain'
-      ? { shown: ['client_gap'], outcomes: ['is_lossless'] }
-      : { shown: ['promoted', 'lost_acked'] };
-  return { scenario: 'manual', settings: { mode }, run, ...metrics };
+      ? { times: ['client_gap'], outcomes: ['is_lossless'] }
+      : { times: ['promoted'], shown: ['lost_acked'] };
+  const record = (bed: Testbed): Promise<Phases> => recordManual(bed, mode);
+  return { scenario: 'manual', settings: { mode }, run, record, ...metrics };
 }
 
 function reshard(kind: MigrationKind): ServerExperiment {
@@ -95,6 +118,7 @@ function reshard(kind: MigrationKind): ServerExperiment {
     scenario: 'reshard',
     settings: { kind, slots: 100, keysPerSlot: 100 },
     run: (trial) => runLoadedReshardTrial(trial, kind),
+    record: (bed) => recordLoadedReshard(bed, kind),
     outcomes: ['is_without_ask'],
     shown: ['duration', 'ASK', 'TRYAGAIN', 'lat_max'],
     runsMax: 8,
@@ -106,6 +130,7 @@ function crash(kind: MigrationKind, victim: 'source' | 'target'): ServerExperime
     scenario: 'migration-crash',
     settings: { kind, victim },
     run: (trial) => runMigrationCrashTrial(trial, kind, victim),
+    record: (bed) => recordMigrationCrash(bed, kind, victim),
     outcomes: ['keys_read', 'keys_nil', 'nodes_down'],
     runsMax: 12,
   };
@@ -120,9 +145,9 @@ function sync(load: SyncLoad, config: Record<string, string> = {}): ServerExperi
     scenario: 'loaded-sync',
     settings: { megabytesPerSecond: load.megabytesPerSecond, ...config },
     run: (trial) => runLoadedSyncTrial(trial, { ...load, config }),
+    record: (bed) => recordLoadedSync(bed, { ...load, config }),
     outcomes: ['is_synced'],
-    // The snapshot sleeps after each key, and the load lengthened both those sleeps and the loading.
-    shown: ['caught_up'],
+    times: ['caught_up'],
     runsMax: 12,
   };
 }
@@ -132,11 +157,11 @@ function ordered(option: '' | 'COORDINATED'): ServerExperiment {
     scenario: 'sentinel-ordered',
     settings: { isCoordinated: option !== '' },
     run: (trial) => runOrderedFailoverTrial(trial, option),
-    // A coordinated failover pauses the old master as soon as the Sentinels have voted.
-    times: option === '' ? ['last_ack_by_old'] : [],
+    record: (bed) => recordOrderedFailover(bed, option),
+    times: ['last_ack_by_old'],
     outcomes: ['is_lossless'],
-    shown: option === '' ? ['lost_acked'] : ['last_ack_by_old'],
-    runsMax: 8,
+    shown: option === '' ? ['lost_acked'] : [],
+    runsMax: 40,
   };
 }
 
@@ -155,8 +180,9 @@ export const SERVER_EXPERIMENTS: Readonly<Record<string, ServerExperiment>> = {
     scenario: 'minority',
     settings: { nodeTimeoutMs: 2_000 },
     run: (trial) => runMinorityTrial({ ...SIX_NODES, ...trial, minReplicas: 0 }),
+    record: recordMinority,
     times: ['promoted', 'first_refusal'],
-    runsMax: 24,
+    runsMax: 100,
   },
   e_manual_nt2000: manual('plain'),
   e_force_nt2000: manual('FORCE'),
@@ -164,6 +190,7 @@ export const SERVER_EXPERIMENTS: Readonly<Record<string, ServerExperiment>> = {
     scenario: 'back-and-forth',
     settings: { nodeTimeoutMs: 5_000 },
     run: runBackAndForthTrial,
+    record: recordBackAndForth,
     outcomes: ['is_done_thrice'],
   },
   f_reshard_classic_100x100: reshard('classic'),
@@ -175,6 +202,7 @@ export const SERVER_EXPERIMENTS: Readonly<Record<string, ServerExperiment>> = {
       is_partial:
         runCutTrial({ ...trial, cutMs: 8_000, cut: 'reset' }, STEADY_WRITES)['partial'] ?? null,
     }),
+    record: (bed) => recordCut(bed, 8_000, STEADY_WRITES.valueBytes),
     outcomes: ['is_partial'],
     runsMax: 12,
   },
@@ -182,7 +210,9 @@ export const SERVER_EXPERIMENTS: Readonly<Record<string, ServerExperiment>> = {
     scenario: 'sentinel-kill',
     settings: { downAfterMs: 1_000 },
     run: (trial) => runSentinelFailover({ ...WATCHED, ...trial, fault: 'kill' }).phases,
+    record: recordSentinelKill,
     times: ['write_ok', 'old_master_reattached_after_restart'],
+    runsMax: 100,
   },
   j_sentinel_manual_da1000: ordered(''),
   j_sentinel_coordinated_da1000: ordered('COORDINATED'),
@@ -190,6 +220,7 @@ export const SERVER_EXPERIMENTS: Readonly<Record<string, ServerExperiment>> = {
     scenario: 'new-id',
     settings: { nodeTimeoutMs: 3_000 },
     run: runNewIdTrial,
+    record: recordNewId,
     times: ['promoted'],
     outcomes: ['is_promoted', 'is_lossless'],
   },
@@ -197,8 +228,8 @@ export const SERVER_EXPERIMENTS: Readonly<Record<string, ServerExperiment>> = {
     scenario: 'many-killed',
     settings: { nodeTimeoutMs: 2_000 },
     run: runManyKilledTrial,
-    times: ['promoted_last'],
-    shown: ['elections'],
+    record: recordManyKilled,
+    times: ['promoted_last', 'elections'],
   },
   m_crash_classic_source_nt1000: crash('classic', 'source'),
   m_crash_classic_target_nt1000: crash('classic', 'target'),

@@ -10,6 +10,7 @@ import {
   stopMixedClients,
 } from '../../../src/engine/index.ts';
 import { profileNamed } from '../../../src/protocol/servers/profiles.ts';
+import type { ServerName } from '../../../src/protocol/servers/serverNames.ts';
 import { addressOf, idOf, runOperator } from '../../simulation/runOperator.ts';
 import type { Phases } from '../Recorded.ts';
 import { advance, pollUntil, type Trial } from '../trialWorld.ts';
@@ -17,7 +18,10 @@ import { ask, eventsOf, kill, warmCluster, type ServerTrial } from './ServerTria
 
 export type MigrationKind = 'classic' | 'atomic';
 
-const [SOURCE, TARGET, WITNESS] = [0, 1, 2];
+/** A command line, and the node to send it to. */
+type Order = [node: number, line: string];
+
+export const [SOURCE, TARGET, WITNESS] = [0, 1, 2];
 
 function fill({ world }: Trial, slot: number, count: number): string[] {
   const { prepare, run } = directClient(world, SOURCE);
@@ -26,15 +30,25 @@ function fill({ world }: Trial, slot: number, count: number): string[] {
   return keys;
 }
 
-function startAtomic(trial: Trial, { server }: ServerTrial, first: number, last: number): void {
-  const target = idOf(trial.world, TARGET);
-  if (profileNamed(server).rules.sourceStartsMigration)
-    ask(trial, SOURCE, `CLUSTER MIGRATESLOTS SLOTSRANGE ${first} ${last} NODE ${target}`);
-  else ask(trial, TARGET, `CLUSTER MIGRATION IMPORT ${first} ${last}`);
+export function atomicCommand(
+  server: ServerName,
+  targetId: string,
+  first: number,
+  last: number,
+): Order {
+  return profileNamed(server).rules.sourceStartsMigration
+    ? [SOURCE, `CLUSTER MIGRATESLOTS SLOTSRANGE ${first} ${last} NODE ${targetId}`]
+    : [TARGET, `CLUSTER MIGRATION IMPORT ${first} ${last}`];
 }
 
-const SLOTS = 100;
-const KEYS_PER_SLOT = 100;
+export const SLOTS = 100;
+export const KEYS_PER_SLOT = 100;
+
+/** The arguments of `redis-cli --cluster` for the classic migration. */
+export function reshardLine(address: string, sourceId: string, targetId: string): string {
+  const nodes = `--cluster-from ${sourceId} --cluster-to ${targetId}`;
+  return `reshard ${address} ${nodes} --cluster-slots ${SLOTS} --cluster-yes`;
+}
 
 /** 100 slots of 100 keys move while four clients use exactly those slots. */
 export function runLoadedReshardTrial(run: ServerTrial, kind: MigrationKind): Phases {
@@ -45,10 +59,10 @@ export function runLoadedReshardTrial(run: ServerTrial, kind: MigrationKind): Ph
   const load = { clients: 4, thinkUs: 3_000, slots: SLOTS, refresh: 'slot' } as const;
   startMixedClients(world, { ...load, keysPerSlot: KEYS_PER_SLOT, valueBytes: 100 }, owners);
   const fromUs = world.nowUs;
-  if (kind === 'atomic') startAtomic(trial, run, 0, SLOTS - 1);
+  if (kind === 'atomic')
+    ask(trial, ...atomicCommand(run.server, idOf(world, TARGET), 0, SLOTS - 1));
   else {
-    const nodes = `--cluster-from ${idOf(world, SOURCE)} --cluster-to ${idOf(world, TARGET)}`;
-    const line = `reshard ${addressOf(world, SOURCE)} ${nodes} --cluster-slots ${SLOTS} --cluster-yes`;
+    const line = reshardLine(addressOf(world, SOURCE), idOf(world, SOURCE), idOf(world, TARGET));
     runOperator(world, line, {
       console: 0,
       limitUs: 120 * S,
@@ -69,15 +83,24 @@ export function runLoadedReshardTrial(run: ServerTrial, kind: MigrationKind): Ph
   };
 }
 
-const SLOT = 100;
-const KEYS = 200;
+export const SLOT = 100;
+export const KEYS = 200;
+/** The snapshot of an atomic migration is slowed, so that the crash interrupts it. */
+export const SLOW_SNAPSHOT = { 'rdb-key-save-delay': '5000' };
 
-function moveHalf(trial: Trial, keys: readonly string[]): void {
-  const { world } = trial;
-  ask(trial, TARGET, `CLUSTER SETSLOT ${SLOT} IMPORTING ${idOf(world, SOURCE)}`);
-  ask(trial, SOURCE, `CLUSTER SETSLOT ${SLOT} MIGRATING ${idOf(world, TARGET)}`);
-  const to = addressOf(world, TARGET).replace(':', ' ');
-  ask(trial, SOURCE, `MIGRATE ${to}  0 5000 KEYS ${keys.slice(0, KEYS / 2).join(' ')}`);
+/** The commands that begin a classic migration and move half of the keys. */
+export function halfMoveCommands(
+  sourceId: string,
+  targetId: string,
+  targetAddress: string,
+  keys: readonly string[],
+): Order[] {
+  const to = targetAddress.replace(':', ' ');
+  return [
+    [TARGET, `CLUSTER SETSLOT ${SLOT} IMPORTING ${sourceId}`],
+    [SOURCE, `CLUSTER SETSLOT ${SLOT} MIGRATING ${targetId}`],
+    [SOURCE, `MIGRATE ${to}  0 5000 KEYS ${keys.slice(0, KEYS / 2).join(' ')}`],
+  ];
 }
 
 /** The source or the target is killed while one slot moves. All keys are read 3 s after the failover. */
@@ -86,14 +109,17 @@ export function runMigrationCrashTrial(
   kind: MigrationKind,
   victim: 'source' | 'target',
 ): Phases {
-  // The snapshot of an atomic migration is slowed, so that the crash interrupts it.
-  const config = kind === 'atomic' ? { 'rdb-key-save-delay': '5000' } : {};
+  const config = kind === 'atomic' ? SLOW_SNAPSHOT : {};
   const trial = warmCluster({ ...run, nodeTimeoutMs: 1_000, config });
   const { world } = trial;
   const keys = fill(trial, SLOT, KEYS);
   advance(world, S / 2);
-  if (kind === 'classic') moveHalf(trial, keys);
-  else startAtomic(trial, run, SLOT, SLOT);
+  const [sourceId, targetId] = [idOf(world, SOURCE), idOf(world, TARGET)];
+  const commands =
+    kind === 'atomic'
+      ? [atomicCommand(run.server, targetId, SLOT, SLOT)]
+      : halfMoveCommands(sourceId, targetId, addressOf(world, TARGET), keys);
+  for (const command of commands) ask(trial, ...command);
   advance(world, 300_000);
   kill(world, victim === 'source' ? SOURCE : TARGET);
   pollUntil(world, world.nowUs + 20 * S, () => eventsOf(trial, 'failover.won').length > 0);

@@ -19,9 +19,13 @@ import { createDeployment, MASTER, VICTIM } from '../sentinel/deployment.ts';
 import { advance, pollUntil } from '../trialWorld.ts';
 import { ask, type ServerTrial } from './ServerTrial.ts';
 
-const MB = 2 ** 20;
-const VALUE_BYTES = 100_000;
-const KEYS = 100;
+export const MB = 2 ** 20;
+export const VALUE_BYTES = 100_000;
+export const KEYS = 100;
+export const SMALL_BUFFERS = {
+  'client-output-buffer-limit': 'replica 16mb 0 0',
+  'repl-backlog-size': '1mb',
+};
 
 export interface SyncLoad {
   readonly megabytesPerSecond: number;
@@ -32,11 +36,7 @@ export interface SyncLoad {
 
 /** A full sync with a slow snapshot, under writes that exceed a replica buffer limit of 16 MB. */
 export function runLoadedSyncTrial(run: ServerTrial, load: SyncLoad): Phases {
-  const config = {
-    'client-output-buffer-limit': 'replica 16mb 0 0',
-    'repl-backlog-size': '1mb',
-    ...load.config,
-  };
+  const config = { ...SMALL_BUFFERS, ...load.config };
   const trial = createStandaloneTrial({ ...run, masters: 1, replicas: 1, config });
   const { world } = trial;
   giveInput(world, { type: 'node.kill', node: 1 });
