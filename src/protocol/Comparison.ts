@@ -32,9 +32,10 @@ export interface ComparedMetric {
   readonly recorded: readonly number[];
   /**
    * Values from real runs during which the recording machine stalled. They are displayed, but
-   * excluded from the comparison.
+   * excluded from the comparison. The field is absent if there are none.
    */
-  readonly stalled: readonly number[];
+  readonly stalled?: readonly number[];
+  /** At most 40 simulated values, which have the same range and median as all of them. */
   readonly simulated: readonly number[];
 }
 

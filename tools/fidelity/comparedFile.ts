@@ -122,19 +122,20 @@ function settingsOf({ options }: RecordedGroup): ComparedExperiment['settings'] 
   return Object.fromEntries(given.filter(([, value]) => value !== false && value !== 0));
 }
 
-export function isRecorded({ recorded, stalled }: ComparedMetric): boolean {
+export function isRecorded({ recorded, stalled = [] }: ComparedMetric): boolean {
   return recorded.length + stalled.length > 0;
 }
 
 export function figureOf(verdict: Verdict, stalled: readonly RecordedRun[]): ComparedMetric {
   const kept = (values: readonly number[]): number[] => values.map(rounded).sort((a, b) => a - b);
+  const excluded = kept(valuesOf(stalled, verdict.phase));
   return {
     name: verdict.phase,
     agreement: verdict.agreement,
     difference: rounded(verdict.difference),
     allowed: rounded(verdict.allowed),
     recorded: kept(verdict.recorded),
-    stalled: kept(valuesOf(stalled, verdict.phase)),
+    ...(excluded.length > 0 && { stalled: excluded }),
     simulated: thinned(kept(verdict.simulated)),
   };
 }

@@ -60,7 +60,7 @@ function Plot({ figure }: { readonly figure: ComparedMetric }) {
   const t = useT();
   const box = useRef<HTMLDivElement>(null);
   const { width } = useSize(box);
-  const { name, recorded, stalled, simulated } = figure;
+  const { name, recorded, stalled = [], simulated } = figure;
   const all = [...recorded, ...stalled, ...simulated];
   const from = Math.min(...all) < 0 ? -axisTop(all.map((value) => -value)) : 0;
   const to = axisTop(all);

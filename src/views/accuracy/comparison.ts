@@ -52,7 +52,7 @@ const SOURCES = ['recorded', 'stalled', 'simulated'] as const;
 export function dotRows({ file, figures }: ComparedExperiment): Rows {
   const rows = figures.flatMap((figure) =>
     SOURCES.flatMap((source) =>
-      figure[source].map((value) => [
+      (figure[source] ?? []).map((value) => [
         file,
         figure.name,
         figure.agreement,

@@ -11,7 +11,7 @@ export const english = {
   simulated: 'simulated',
   stalled: 'real run, excluded because the test host stalled',
   median: 'median',
-  rule: 'A simulated median matches if it is within 5 % of the real median, or within its 99 % confidence interval. Below 200 ms, the tolerance is 3 ms for times read from a log and 20 ms for polled times. The tolerance ignores the sampling error of the simulated median (at most 40 runs here), so some metrics differ by chance. Times are measured from the fault unless stated otherwise.',
+  rule: 'A simulated median matches if it is within 5 % of the real median, or within its 99 % confidence interval. Below 200 ms, the tolerance is 3 ms for times read from a log and 20 ms for polled times. The tolerance ignores the sampling error of the simulated median, so some metrics differ by chance. That median comes from up to 200 runs, of which at most 40 are shown. Times are measured from the fault unless stated otherwise.',
   repeat: 'To repeat these experiments with your own seeds and values:',
   differs: 'Not matching',
   uncertain: 'Uncertain',
@@ -23,7 +23,7 @@ export const english = {
   all: 'Experiments on Redis 7.0',
   servers: 'The same experiments on Redis 7.0, Redis 8.8 and Valkey 9.1',
   serversNote:
-    'These runs were recorded on a heavily loaded machine, so times below 200 ms and the durations of reshards and full syncs are shown but not compared. A yes-or-no result is shown as 1 or 0. It matches if the real and simulated values are equal, regardless of the number of runs.',
+    'The durations of reshards and the counts of redirections and lost writes depend on the test host’s speed, so they are shown but not compared. A yes-or-no result is shown as 1 or 0. It matches if the real and simulated values are equal, regardless of the number of runs.',
   figures_one: '{{count}} metric',
   figures_other: '{{count}} metrics',
   runs_one: '{{count}} real run',

@@ -3,13 +3,14 @@
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { comparedFile } from '../../../tools/fidelity/comparedFile.ts';
+import { comparedFile, thinned } from '../../../tools/fidelity/comparedFile.ts';
 import { compareGroup, countedRuns, groupsOf } from '../../../tools/fidelity/fidelity.ts';
 import type { RecordedFile } from '../../../tools/fidelity/Recorded.ts';
 import {
   comparedRecording,
   serverRecordings,
 } from '../../../tools/fidelity/servers/compareServers.ts';
+import { median } from '../../../tools/fidelity/stats.ts';
 import type { ComparedExperiment } from '../../../src/protocol/Comparison.ts';
 import { dotRows, withOnly } from '../../../src/views/accuracy/comparison.ts';
 import { english } from '../../../src/views/accuracy/english.ts';
@@ -34,10 +35,10 @@ test('every run of every recording is there', () => {
   expect(ALL.filter(({ figures }) => figures.length === 0)).toEqual([]);
 });
 
-test.each(['a_kill_3m1r_nt1000', 'j_sentinel_stop_3s2r_da1000'])(
+test.each(['g_migration_nt2000', 'j_sentinel_stop_3s2r_da1000'])(
   'the dots and verdicts of %s are those of today’s engine',
   (name) => {
-    expect(shownOf(name)).toEqual(comparedFile(name, recorded(name), 40));
+    expect(shownOf(name)).toEqual(comparedFile(name, recorded(name)));
   },
 );
 
@@ -52,14 +53,14 @@ test('every recording of several servers is there, and every yes-or-no outcome m
   }
 });
 
-test.each(['a_kill_3m1r_nt2000', 'm_crash_classic_source_nt1000'])(
+test.each(['k_new_id_nt3000', 'm_crash_classic_source_nt1000'])(
   'the dots and verdicts of %s on Valkey are those of today’s engine',
   (key) => {
     const name = `servers/valkey-9.1/${key}`;
     const recordings = serverRecordings().filter((one) => one.name === name);
 
     expect(shownOf(name)).toHaveLength(1);
-    expect(shownOf(name)).toEqual(recordings.map((one) => comparedRecording(one, 40)));
+    expect(shownOf(name)).toEqual(recordings.map((one) => comparedRecording(one)));
   },
 );
 
@@ -75,7 +76,7 @@ test('a median of fewer than 8 recordings is labelled so, and no other is', () =
 });
 
 test('the page shows the verdicts of the command line', () => {
-  const name = 'a_stop_3m1r_nt2000';
+  const name = 'e_takeover_majority_dead_nt2000';
   const file = recorded(name);
   const printed = groupsOf(name, file, countedRuns(name, file))
     .flatMap((group) => compareGroup(group, 40).verdicts)
@@ -85,6 +86,21 @@ test('the page shows the verdicts of the command line', () => {
 
   expect(printed).toEqual(expect.arrayContaining(shown.map((one) => [one.name, one.agreement])));
 });
+
+test.each([40, 41, 100, 200])(
+  'the 40 dots of %i runs have the range and the median of all',
+  (length) => {
+    const runs = Array.from({ length }, (_, at) => at ** 2);
+    const dots = thinned(runs);
+
+    expect([dots.length, dots[0], median(dots), dots.at(-1)]).toEqual([
+      40,
+      0,
+      median(runs),
+      runs.at(-1),
+    ]);
+  },
+);
 
 test('a recording that is far from the simulation does not agree', () => {
   const name = 'a_stop_3m1r_nt2000';

@@ -1,8 +1,10 @@
 /** Cluster experiments in which the servers differ: shutdowns, new node IDs and many failures. */
+import { SLOT_COUNT } from '../../../src/base/slotCount.ts';
 import { SECOND_US as S } from '../../../src/base/timeUnits.ts';
 import {
   addPacedWriter,
   giveInput,
+  keyOfSlot,
   nodeStatuses,
   writeHeld,
   writerOutcomes,
@@ -45,8 +47,12 @@ export function runShutdownTrial(run: ServerTrial, config: Record<string, string
 /** Four of nine masters are killed at the same moment. */
 export function runManyKilledTrial(run: ServerTrial): Phases {
   const trial = warmCluster({ ...run, masters: 9 });
-  const faultUs = trial.world.nowUs;
   const victims = [0, 1, 2, 3];
+  // The real replicas had received a PING. With an offset of 0, Valkey would delay their elections.
+  for (const node of victims)
+    ask(trial, node, `SET ${keyOfSlot(Math.round(((node + 0.5) * SLOT_COUNT) / 9), 0)} 1`);
+  advance(trial.world, FAULT_PHASE_US);
+  const faultUs = trial.world.nowUs;
   for (const node of victims) kill(trial.world, node);
   const last = promotedMs(trial, faultUs, 30 * S, victims.length);
   return { promoted_last: last, elections: eventsOf(trial, 'failover.started').length };

@@ -84,7 +84,7 @@ function failover(
     },
     record: (bed) => recordFailover(bed, fault, replicas, nodeTimeoutMs),
     times: ['fail_first', 'promoted', ...(replicas > 1 ? ['elections'] : afterFail)],
-    ...(nodeTimeoutMs > 2_000 && { runsMax: 100 }),
+    ...(nodeTimeoutMs > 2_000 && { runsMax: replicas > 1 ? 40 : 100 }),
   };
 }
 
@@ -110,7 +110,7 @@ function manual(mode: 'plain' | 'FORCE'): ServerExperiment {
       ? { times: ['client_gap'], outcomes: ['is_lossless'] }
       : { times: ['promoted'], shown: ['lost_acked'] };
   const record = (bed: Testbed): Promise<Phases> => recordManual(bed, mode);
-  return { scenario: 'manual', settings: { mode }, run, record, ...metrics };
+  return { scenario: 'manual', settings: { mode }, run, record, ...metrics, runsMax: 40 };
 }
 
 function reshard(kind: MigrationKind): ServerExperiment {
@@ -182,7 +182,7 @@ export const SERVER_EXPERIMENTS: Readonly<Record<string, ServerExperiment>> = {
     run: (trial) => runMinorityTrial({ ...SIX_NODES, ...trial, minReplicas: 0 }),
     record: recordMinority,
     times: ['promoted', 'first_refusal'],
-    runsMax: 100,
+    runsMax: 40,
   },
   e_manual_nt2000: manual('plain'),
   e_force_nt2000: manual('FORCE'),
@@ -212,7 +212,7 @@ export const SERVER_EXPERIMENTS: Readonly<Record<string, ServerExperiment>> = {
     run: (trial) => runSentinelFailover({ ...WATCHED, ...trial, fault: 'kill' }).phases,
     record: recordSentinelKill,
     times: ['write_ok', 'old_master_reattached_after_restart'],
-    runsMax: 100,
+    runsMax: 40,
   },
   j_sentinel_manual_da1000: ordered(''),
   j_sentinel_coordinated_da1000: ordered('COORDINATED'),
@@ -230,6 +230,7 @@ export const SERVER_EXPERIMENTS: Readonly<Record<string, ServerExperiment>> = {
     run: runManyKilledTrial,
     record: recordManyKilled,
     times: ['promoted_last', 'elections'],
+    runsMax: 40,
   },
   m_crash_classic_source_nt1000: crash('classic', 'source'),
   m_crash_classic_target_nt1000: crash('classic', 'target'),

@@ -32,18 +32,21 @@ export async function startMaster(
 }
 
 export async function recordCut(bed: Testbed, cutMs: number, valueBytes: number): Promise<Phases> {
+  const periodMs = 5;
   await startMaster(bed, 1);
   await bed.node(REPLICA).process.start();
   await until('the replica did not sync', 100, () => bed.isLinked(REPLICA));
-  new PacedWriter(bed, { ...TO_MASTER, valueBytes, keys: 1_000 });
+  const { acks } = new PacedWriter(bed, { ...TO_MASTER, periodMs, valueBytes, keys: 1_000 });
   await sleep(3_000);
   await bed.order(MASTER, 'CONFIG SET maxclients 1');
   await bed.order(MASTER, 'CLIENT KILL TYPE replica');
+  const before = acks.length;
   await sleep(cutMs);
-  const healMs = Date.now();
+  if (acks.length - before < (0.8 * cutMs) / periodMs) throw new Error('the writer was too slow');
   await bed.order(MASTER, 'CONFIG SET maxclients 1000');
   await until('the replica did not resync', 100, () => bed.isLinked(REPLICA));
-  return { is_partial: Number(bed.logged(/Full resync from/, healMs).length === 0) };
+  const stats = await bed.node(MASTER).client.fields('INFO', 'stats');
+  return { is_partial: Number(stats['sync_full'] === '1') };
 }
 
 export async function recordLoadedSync(bed: Testbed, load: SyncLoad): Promise<Phases> {
