@@ -1,6 +1,6 @@
 /** Reads every source of a command line, and checks the deployments that they describe. */
 import { OWN_PAGE } from '../../formats/runs/link.ts';
-import { nearestServer } from '../../formats/settings/nearestServer.ts';
+import { exactServer } from '../../formats/settings/nearestServer.ts';
 import { SERVER_NAMES, type ServerName } from '../../protocol/servers/serverNames.ts';
 import { nodeEnglish } from '../../sentences/nodeEnglish.ts';
 import { english as safety } from '../../sentences/safety/english.ts';
@@ -79,9 +79,8 @@ export async function runCheck(
 /** The nearest simulated server will not do, because it may have another RDB format. */
 function parseTarget(text: Options[string] | undefined): ServerName | undefined {
   if (text === undefined) return undefined;
-  const found = nearestServer(String(text));
-  if (found !== null && (found.insteadOf === null || !/\d/.test(found.insteadOf)))
-    return found.name;
+  const server = exactServer(String(text));
+  if (server !== null) return server;
   throw new InputError(`--upgrade-to must be one of ${SERVER_NAMES.join(', ')}, not '${text}'.`);
 }
 

@@ -47,9 +47,15 @@ export function readServer(text: string): NearestServer {
  * RDB format than the version that was asked for. @throws InputError
  */
 export function readExactServer(text: string): ServerName {
+  const server = exactServer(text);
+  if (server === null) throw notAServer(text);
+  return server;
+}
+
+/** Returns null if the text names no server, or a version that is not simulated. */
+export function exactServer(text: string): ServerName | null {
   const found = nearestServer(text);
-  if (found === null || (found.insteadOf !== null && /\d/.test(text))) throw notAServer(text);
-  return found.name;
+  return found === null || (found.insteadOf !== null && /\d/.test(text)) ? null : found.name;
 }
 
 function notAServer(text: string): InputError {

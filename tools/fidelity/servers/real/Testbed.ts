@@ -10,7 +10,7 @@ import { must } from '../../../../src/base/assert.ts';
 import type { ServerName } from '../../../../src/protocol/servers/serverNames.ts';
 import { RealProcess } from '../../../../test/conformance/sentinel/RealProcess.ts';
 import { formedNodesConf } from '../../../../test/fidelity/formedNodesConf.mjs';
-import { Client } from '../../restarts/Client.ts';
+import { Client, order } from '../../restarts/Client.ts';
 import { until } from '../../restarts/RealDeployment.ts';
 import { SIX_NODES } from '../ServerTrial.ts';
 import { setDropRules } from './namespace.ts';
@@ -124,11 +124,9 @@ export class Testbed {
   }
 
   /** Sends a command that must succeed. */
-  async order(index: number, line: string): Promise<unknown> {
+  order(index: number, line: string): Promise<unknown> {
     const [name = '', ...args] = line.split(' ');
-    const reply = await this.node(index).client.ask(name, ...args);
-    if (reply instanceof Error) throw new Error(`${name} on node ${index}: ${reply.message}`);
-    return reply;
+    return order(this.node(index).client, name, ...args);
   }
 
   /** @returns the time of the signal */
