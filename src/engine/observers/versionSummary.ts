@@ -98,7 +98,12 @@ function unreadableFile(world: World, node: number): UnreadableFile | null {
   if (hasBadAddress && rules.shardIds) return 'nodesConf';
   const { setup, processes } = world.shared;
   const config = {
-    ...configOf(world, process, { ...setup.config, ...processes[node]?.config }),
+    ...configOf(
+      world,
+      process,
+      { ...setup.config, ...processes[node]?.config },
+      serverOf(world, node),
+    ),
     ...world.installations?.get(node)?.directives,
   };
   const reader = { rules, isRelaxed: config['rdb-version-check'] === 'relaxed' };

@@ -9,7 +9,6 @@ import { isSentinel } from '../../protocol/deployment.ts';
 import type { Directives } from '../../protocol/Directives.ts';
 import type { ServerName } from '../../protocol/servers/serverNames.ts';
 import { diskOf, pathOf, readFile, syncDirectory, syncFile, writeFile } from '../disk/Disk.ts';
-import { serverOf } from '../kernel/Installation.ts';
 import type { Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
 import { findConfig } from './config.ts';
@@ -37,10 +36,12 @@ function rewrittenFile(world: World, { host, index }: Process): RewrittenFile | 
  *
  * @param first the initial configuration, whose lines a rewrite always keeps
  */
-function savedConfig(world: World, process: Process, first: Directives): Directives {
-  const file = rewrittenFile(world, process);
-  if (file === null || file.writtenBy === serverOf(world, process.index))
-    return file?.directives ?? {};
+function savedConfig(
+  file: RewrittenFile | null,
+  first: Directives,
+  reader: ServerName,
+): Directives {
+  if (file === null || file.writtenBy === reader) return file?.directives ?? {};
   const { configs } = tablesNamed(file.writtenBy);
   const isWritten = ([name, value]: readonly [string, string]): boolean =>
     name in first || findConfig(configs, name)?.initial !== value;
@@ -102,8 +103,13 @@ function fileBytes(server: ServerState): number {
  * come back. For the same reason, a Sentinel uses only its rewritten file, which holds its entire
  * state.
  */
-export function configOf(world: World, process: Process, first: Directives): Directives {
-  const saved = savedConfig(world, process, first);
+export function configOf(
+  world: World,
+  process: Process,
+  first: Directives,
+  reader: ServerName,
+): Directives {
+  const saved = savedConfig(rewrittenFile(world, process), first, reader);
   if (Object.keys(saved).length === 0) return first;
   if (isSentinel(process)) return saved;
   const kept = Object.entries(first).filter(([name]) => !name.startsWith('user '));

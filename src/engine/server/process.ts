@@ -122,7 +122,7 @@ function createServer(world: World, process: Process, options: StartOptions): Se
     pauseKind: 'none',
     log: [...loggedBefore(world, process.index)],
   } as unknown as ServerState);
-  applyConfig(server, configOf(world, process, options.config));
+  applyConfig(server, configOf(world, process, options.config, profileNamed(options.server).name));
   if (options.given !== undefined) applyConfig(server, options.given);
   server.renamed = readRenamed(server.fileLines, options.server);
   server.tickMs = Math.floor(1000 / hzOf(server));

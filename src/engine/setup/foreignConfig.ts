@@ -27,7 +27,7 @@ interface StartRefusal {
 export function configurationRefusal(world: World, process: Process): StartRefusal | null {
   if (!hasOtherServers(world)) return null;
   const profile = profileNamed(serverOf(world, process.index));
-  const directives = configOf(world, process, acceptedDirectivesOf(world, process));
+  const directives = configOf(world, process, acceptedDirectivesOf(world, process), profile.name);
   for (const [name, value] of Object.entries(directives)) {
     const reason = whyRejected(profile, process, name, value);
     if (reason === null) continue;

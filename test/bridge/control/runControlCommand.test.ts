@@ -187,7 +187,10 @@ test.each([
   ],
   ['CUT 7000,7001,7002,7003,7004,7005 *', 'ERR no node is left on the other side'],
   ['LATENCY 5 * 7001', "ERR '*' (all others) can only be the second group"],
-  ['ROLLOUT NOW', 'ERR usage: ROLLOUT [WITH FAILOVER|PAUSE|RESUME]'],
+  [
+    'ROLLOUT NOW',
+    'ERR usage: ROLLOUT [WITH FAILOVER|TO server|TO server WITH FAILOVER|PAUSE|RESUME]',
+  ],
   ['ROLLOUT PAUSE', 'ERR no rollout is in progress'],
   ['DRAIN', 'ERR usage: DRAIN port [WITH FAILOVER]'],
   ['STOP', 'ERR usage: STOP port'],
@@ -197,7 +200,7 @@ test.each([
   ['POWERON 7000', 'ERR node 7000 is up; its host is already powered on'],
   [
     'RESTART 7000 SLOWLY',
-    "ERR unknown RESTART option 'SLOWLY'; valid options: WITHOUT-FILES, AT port",
+    "ERR unknown RESTART option 'SLOWLY'; valid options: AS server, WITHOUT-FILES, WITHOUT-DATA, REPAIRED, AT port",
   ],
   ['CUT 7000 7000', 'ERR a node cannot be on both sides of a network fault'],
   ['CUT * 7000', "ERR '*' (all others) can only be the second group"],
@@ -228,8 +231,10 @@ test('the handshake commands of redis-cli and client libraries are answered', ()
   expect(control.order('COMMANDS')).toEqual(control.order('HELP'));
   expect(control.order('HELP')).toContainEqual({
     simple:
-      'RESTART port [WITHOUT-FILES] [AT port] [--directive value ...] - restart the node, with its files or as a ' +
-      'new empty node; AT moves it to another port permanently; directives apply to this start only',
+      'RESTART port [AS server] [WITHOUT-FILES] [WITHOUT-DATA] [REPAIRED] [AT port] [--directive value ...] - ' +
+      'restart the node, with its files or as a new empty node; AS changes its server and AT its port permanently; ' +
+      'WITHOUT-DATA keeps only its configuration and nodes.conf, and REPAIRED fixes those for its server; ' +
+      'directives apply to this start only',
   });
   expect(control.order('HELP')).toContainEqual({
     simple: 'DISK port SLOW ms - add this delay to each fsync',

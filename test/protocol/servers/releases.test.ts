@@ -38,8 +38,8 @@ test('the simulated servers keep their rules and commands', () => {
   expect(tables).toMatchInlineSnapshot(`
     [
       "redis-7.0: rules 0 4f53cda18c2b, commands 366 b9feda898b49",
-      "redis-8.8: rules 74 c683639e2766, commands 432 b49a23cece3a",
-      "valkey-9.1: rules 104 5c3573892180, commands 399 1497c624107f",
+      "redis-8.8: rules 75 ef48567fad01, commands 432 b49a23cece3a",
+      "valkey-9.1: rules 109 29a2ce673891, commands 399 1497c624107f",
     ]
   `);
 });
@@ -119,7 +119,7 @@ describe('a server that is not simulated', () => {
   test('fails with the rules that its release has only in part', () => {
     expect(() => rulesInRelease(redis('7.2.4'))).toThrow(
       'Redis 7.2.4 cannot be simulated. The tables do not say whether it has: shardIds, ' +
-        'propagatesLostKeys, rejectsOverflowingArguments, clientDetails, connectionInfo, ' +
+        'propagatesLostKeys, loadErrorsReferToLog, rejectsOverflowingArguments, clientDetails, connectionInfo, ' +
         'sharedDirectives.',
     );
   });

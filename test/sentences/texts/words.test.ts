@@ -10,14 +10,15 @@ import { engineChecks } from '../../../src/files/engineChecks.ts';
 const PROBLEM = /problemAt\(\s*'(?:error|warning)',\s*'(\w+)'/g;
 /** An expression chooses these codes, so they are recognized by their names. */
 const CHOSEN =
-  /'(sentinelReadOnly|sentinelWithoutFile|containerEnds|scriptSyntax|unknownScript|wrongHost|unknown(?:Host|Folder|Hook|Probe|Start))'/g;
+  /'(sentinelReadOnly|sentinelWithoutFile|containerEnds|scriptSyntax|unknownScript|wrongHost|unknown(?:Host|Folder|Hook|Probe|Start|Version\w*))'/g;
 
 /** The parsers refer to messages by key, as plain strings. */
 test('every message key that a parser uses has a string, and no string is unused', () => {
   const sources = listFiles(['src/formats/texts', 'src/formats/deployment', 'src/cli/check'])
     .map(readText)
     .join('\n');
-  const prefixed = /'((?:info|log|abort|slow|assume|conf|file|reply|refuse|note)[A-Z]\w*)'/g;
+  const prefixed =
+    /'((?:info|log|abort|slow|assume|conf|file|reply|refuse|note|version)[A-Z]\w*)'/g;
   const named = [prefixed, PROBLEM, CHOSEN].flatMap((code) => [...sources.matchAll(code)]);
   const written = Object.keys(english).map((key) => key.replace(/_(?:one|other|fix|detail)$/, ''));
 
