@@ -44,16 +44,16 @@ test('text is compressed with an encoding that the browser accepts', async () =>
   expect(brotli.body.length).toBeLessThan(TEXT.length / 10);
 });
 
-test.each(['packed.js', 'packed.css'])('%s is served from its gzip copy alone', async (name) => {
+test.each(['packed.js', 'packed.css'])('%s is served from its Brotli copy alone', async (name) => {
   writeFileSync(join(folder, name), TEXT);
   compressAssets(folder);
   rmSync(join(folder, name));
   const server = await startStaticServer({ folder });
   const url = `${server.url}${name}`;
-  const [gzip, plain] = [await get(url, 'gzip, deflate, br'), await get(url, 'identity')];
+  const [brotli, plain] = [await get(url, 'gzip, deflate, br'), await get(url, 'gzip')];
   await server.close();
 
-  expect([gzip.encoding, plain.encoding]).toEqual(['gzip', undefined]);
-  expect(gunzipSync(gzip.body).toString()).toBe(TEXT);
+  expect([brotli.encoding, plain.encoding]).toEqual(['br', undefined]);
+  expect(brotliDecompressSync(brotli.body).toString()).toBe(TEXT);
   expect(plain.body.toString()).toBe(TEXT);
 });

@@ -5,17 +5,17 @@
 import { createReadStream, statSync } from 'node:fs';
 import { extname, join, normalize, sep } from 'node:path';
 import { pipeline } from 'node:stream';
-import { constants, createBrotliCompress, createGunzip, createGzip } from 'node:zlib';
+import { constants, createBrotliCompress, createBrotliDecompress, createGzip } from 'node:zlib';
 
 /**
- * `isGzipped` means that `path` is a gzip copy of the file, which is how the npm package stores the
- * page's scripts and style sheets.
+ * `isCompressed` means that `path` is a Brotli copy of the file, which is how the npm package
+ * stores the page's scripts and style sheets.
  *
- * @typedef {{ path: string, size: number, type: string, isGzipped: boolean }} StaticFile
+ * @typedef {{ path: string, size: number, type: string, isCompressed: boolean }} StaticFile
  */
 
-/** Matches the files that the npm package stores only as gzip copies. */
-export const GZIPPED = /\.(?:js|css)$/;
+/** Matches the files that the npm package stores only as Brotli copies. */
+export const COMPRESSED = /\.(?:js|css)$/;
 
 /** The content types of the files in a build. Any other file is served as binary data. */
 const TYPES = /** @type {Record<string, string>} */ ({
@@ -43,10 +43,10 @@ export function findFile(folder, path) {
   const wanted = join(root, path.endsWith('/') || path === '' ? `${path}index.html` : path);
   if (!wanted.startsWith(root)) return undefined;
   const type = TYPES[extname(wanted)] ?? 'application/octet-stream';
-  for (const stored of GZIPPED.test(wanted) ? [wanted, `${wanted}.gz`] : [wanted]) {
+  for (const stored of COMPRESSED.test(wanted) ? [wanted, `${wanted}.br`] : [wanted]) {
     const stats = statSync(stored, { throwIfNoEntry: false });
     if (stats?.isFile())
-      return { path: stored, size: stats.size, type, isGzipped: stored !== wanted };
+      return { path: stored, size: stats.size, type, isCompressed: stored !== wanted };
   }
   return undefined;
 }
@@ -86,12 +86,11 @@ export function sendFile(file, request, response) {
  * @param {string} accepted the request's Accept-Encoding header
  * @returns {{ encoding?: string, convert?: () => import('node:stream').Transform }}
  */
-function transferOf({ type, isGzipped }, accepted) {
-  const takesGzip = /\bgzip\b/.test(accepted);
-  if (isGzipped) return takesGzip ? { encoding: 'gzip' } : { convert: createGunzip };
+function transferOf({ type, isCompressed }, accepted) {
+  const takesBrotli = /\bbr\b/.test(accepted);
+  if (isCompressed) return takesBrotli ? { encoding: 'br' } : { convert: createBrotliDecompress };
   if (!/^(text|application)\//.test(type)) return {};
   const params = { [constants.BROTLI_PARAM_QUALITY]: 5 };
-  if (/\bbr\b/.test(accepted))
-    return { encoding: 'br', convert: () => createBrotliCompress({ params }) };
-  return takesGzip ? { encoding: 'gzip', convert: createGzip } : {};
+  if (takesBrotli) return { encoding: 'br', convert: () => createBrotliCompress({ params }) };
+  return /\bgzip\b/.test(accepted) ? { encoding: 'gzip', convert: createGzip } : {};
 }
