@@ -47,7 +47,7 @@ for (const [name, prefix, kbMax] of [
 ] as const)
   test(`${name} stays within its limit`, () => {
     const [file = '', ...others] = readdirSync(join(DIST, 'assets')).filter(
-      (one) => one.startsWith(prefix) && !/\.(?:map|gz)$/.test(one),
+      (one) => one.startsWith(prefix) && !/\.(?:map|br)$/.test(one),
     );
 
     expect(others).toEqual([]);
