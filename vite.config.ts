@@ -12,7 +12,7 @@ import { loadCourse } from './scripts/ownCourse.mjs';
 import { packedComparison } from './scripts/packedComparison.mjs';
 import { runPictures } from './scripts/runPictures.mjs';
 import { teachingPage } from './scripts/teachingPage.mjs';
-import { LESSONS } from './src/lessons/courses.ts';
+import { EXERCISES } from './src/lessons/courses.ts';
 import { thumbnailRuns } from './src/scenarios/picturedRuns.ts';
 
 const course = await loadCourse();
@@ -29,7 +29,7 @@ export default defineConfig({
     earlyScript(),
     runPictures(thumbnailRuns()),
     course.plugin,
-    lessonPages([...course.lessons, ...LESSONS]),
+    lessonPages([...course.lessons, ...EXERCISES]),
     teachingPage(),
     offlineFiles(),
   ],

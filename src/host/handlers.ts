@@ -33,7 +33,7 @@ import { readConfig } from './readConfig.ts';
 import { describe } from './describeRun.ts';
 import { openFile, openLink, writeFile, writeLink } from './sharing.ts';
 import { onCapture, onPreview } from './messageHandlers.ts';
-import { onDryRun, onLookAhead, onTryRun } from './previewHandlers.ts';
+import { onDryRun, onLookAhead, onRunFacts, onTryRun } from './previewHandlers.ts';
 
 type Handler<K extends RequestName> = (
   context: HostContext,
@@ -49,6 +49,7 @@ export const HANDLERS: { readonly [K in RequestName]: Handler<K> } = {
     onRestore(context, { ...session.tree, setup }, reply);
   }),
   'run.try': onTryRun,
+  'run.facts': onRunFacts,
   'run.measure': (context, payload, reply) => reply(measureRuns(context.engine, payload)),
   'run.diagnose': withDiagnosis('run.diagnose'),
   'run.resilience': withDiagnosis('run.resilience'),

@@ -13,6 +13,7 @@ import { Checker } from '../formats/validation/Checker.ts';
 import { checkHistory, type History } from '../formats/validation/checkHistory.ts';
 import { checkInput } from '../formats/validation/checkInput.ts';
 import type { Claim } from '../protocol/claims/Claim.ts';
+import type { RunFacts } from '../protocol/claims/RunFacts.ts';
 import { isOperatorLine } from '../protocol/isOperatorLine.ts';
 import { RUN_US_MAX } from '../protocol/limits.ts';
 import type { Lookahead, Answer, RequestError } from '../protocol/messages.ts';
@@ -50,6 +51,34 @@ function* summarizeRun(engine: Engine, history: History): Steps<Answer<RunSummar
   sandbox.schedule(history.inputs);
   yield* sandbox.runTo(history.momentUs);
   return ok(sandbox.summarize());
+}
+
+/** Simulates a separate run from its start, and replies with the facts that conditions need. */
+export function onRunFacts(
+  { engine, port }: HostContext,
+  payload: unknown,
+  reply: Reply<'run.facts'>,
+): void {
+  const checked = checkHistory(engine, payload, 'atUs');
+  if (!checked.ok) return reply(checked);
+  const check = new Checker();
+  const { sinceUs } = check.record(payload, 'payload');
+  const fromUs = check.whole(sinceUs, 'sinceUs', 0, checked.value.momentUs);
+  const refusal = check.error ?? tooLargeToTry(checked.value.setup.processes.length);
+  if (refusal !== null) return reply(fail(refusal));
+  runInSlices(factsOfRun(engine, checked.value, fromUs), { port, sliceMs: SLICE_MS }, reply);
+}
+
+function* factsOfRun(engine: Engine, history: History, sinceUs: number): Steps<Answer<RunFacts>> {
+  const { setup, inputs, momentUs } = history;
+  const sandbox = Sandbox.ofSetup(engine, setup);
+  sandbox.schedule(inputs);
+  if (sinceUs > 0) yield* sandbox.runTo(sinceUs - 1);
+  const { traceSeq } = sandbox.world;
+  sandbox.takeReplies();
+  yield* sandbox.runTo(momentUs);
+  const [events, replies] = [sandbox.eventsFrom(traceSeq), sandbox.takeReplies()];
+  return ok({ setup, summary: sandbox.summarize(), sinceUs, events, replies });
 }
 
 /**

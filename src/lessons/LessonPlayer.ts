@@ -5,7 +5,6 @@
  */
 import type { LocalizedText } from '../protocol/LocalizedText.ts';
 import type { Lookahead } from '../protocol/messages.ts';
-import { isTrue } from '../analysis/claims/evaluateClaim.ts';
 import { realTimeSegment, planSlowSegments, shortened } from './slowSegments.ts';
 import type { LessonAction, Lesson, Step } from '../formats/lessons/Lesson.ts';
 import {
@@ -13,6 +12,7 @@ import {
   canRepeat,
   failedOverSince,
   isAsked,
+  meetsGoal,
   needsPrediction,
   offersChoice,
   nextStepIndex,
@@ -309,7 +309,7 @@ export class LessonPlayer {
 
   /** Whether the lesson's goal condition is currently met. */
   holds(): boolean {
-    return this.state !== null && isTrue(this.state.lesson.goal, this.state.facts);
+    return this.state !== null && meetsGoal(this.state);
   }
 
   private async pass(plays: boolean): Promise<void> {

@@ -122,6 +122,10 @@ export function isAtEnd(state: LessonState): boolean {
   return nextStepIndex(state) === lesson.steps.length && phase === 'told' && first === null;
 }
 
+export function meetsGoal({ lesson, facts }: Pick<LessonState, 'lesson' | 'facts'>): boolean {
+  return lesson.goal !== undefined && isTrue(lesson.goal, facts);
+}
+
 /** Whether the learner's last attempt failed to reach the lesson's goal. */
 export function hasFailed({ tries }: LessonState): boolean {
   return tries.at(-1)?.isSolved === false;

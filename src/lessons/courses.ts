@@ -1,4 +1,5 @@
 /** All lessons, in display order. */
+import { CHALLENGE_COURSES } from './challenges/challengeCourses.ts';
 import { DELAY } from './cluster/delay.ts';
 import { MOVING } from './cluster/moving.ts';
 import { RANKS } from './cluster/ranks.ts';
@@ -76,9 +77,13 @@ export const COURSES: readonly Course[] = [
     lessons: [TICKETS, PAYMENT, ONE_KEY, LIBRARY],
   },
   { name: 'myths', title: { en: 'Myths', zh: '常见误解' }, lessons: [MYTHS_LESSON] },
+  ...CHALLENGE_COURSES,
 ];
 
-export const LESSONS: readonly Lesson[] = COURSES.flatMap(({ lessons }) => lessons);
+/** The lessons and the challenges. */
+export const EXERCISES: readonly Lesson[] = COURSES.flatMap(({ lessons }) => lessons);
+export const LESSONS = EXERCISES.filter(({ challenge }) => challenge === undefined);
+export const CHALLENGES = EXERCISES.filter(({ challenge }) => challenge !== undefined);
 
 /** Returns a lesson's course and its 1-based position there, or null for a user-supplied lesson. */
 export function coursePositionOf(lesson: Lesson): { course: Course; at: number } | null {
@@ -91,7 +96,7 @@ export function coursePositionOf(lesson: Lesson): { course: Course; at: number }
  * returned too.
  */
 export function lessonAfter(name: string): { lesson: Lesson; begins: Course | null } | null {
-  const lesson = LESSONS[LESSONS.findIndex((one) => one.name === name) + 1];
+  const lesson = EXERCISES[EXERCISES.findIndex((one) => one.name === name) + 1];
   if (lesson === undefined) return null;
   return { lesson, begins: COURSES.find(({ lessons }) => lessons[0] === lesson) ?? null };
 }

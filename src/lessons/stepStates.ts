@@ -1,9 +1,8 @@
 /** Helpers that build a lesson's state when a step is reached. */
-import { isTrue } from '../analysis/claims/evaluateClaim.ts';
 import type { RunFacts } from '../protocol/claims/RunFacts.ts';
 import type { Lookahead } from '../protocol/messages.ts';
 import type { LessonAction } from '../formats/lessons/Lesson.ts';
-import { nextStepIndex, type LessonState, type Attempt } from './LessonState.ts';
+import { meetsGoal, nextStepIndex, type LessonState, type Attempt } from './LessonState.ts';
 
 /** The state of a lesson before the learner has done anything. */
 export const UNTOUCHED = {
@@ -47,5 +46,5 @@ export function aheadOf({ summary, events }: RunFacts, nowUs: number): Lookahead
 export function evaluateLastAttempt({ tries, lesson, at, facts }: LessonState): readonly Attempt[] {
   const last = tries.at(-1);
   if (last === undefined || at < lesson.steps.length - 1) return tries;
-  return [...tries.slice(0, -1), { ...last, isSolved: isTrue(lesson.goal, facts) }];
+  return [...tries.slice(0, -1), { ...last, isSolved: meetsGoal({ lesson, facts }) }];
 }

@@ -7,7 +7,7 @@ import type { ClusterFailover, FailoverPhases } from '../../protocol/Summary.ts'
 import type { TraceEvent, TraceKind } from '../../protocol/Trace.ts';
 import type { RunFacts } from '../../protocol/claims/RunFacts.ts';
 import type { ClaimMetricName } from '../../protocol/claims/metricNames.table.ts';
-import { outageDuringUs, recoveryUs } from '../outcome.ts';
+import { lengthUs, outageDuringUs, outcomeOf, recoveryUs } from '../outcome.ts';
 import { changedDefault } from '../../formats/settings/serverFacts.ts';
 
 export interface ClaimMetric {
@@ -150,6 +150,38 @@ export const CLAIM_METRICS = {
   atRisk: { unit: 'count', read: ({ summary }) => summary.ledger.atRisk },
   lost: { unit: 'count', read: ({ summary }) => summary.ledger.lost },
   acked: { unit: 'count', read: ({ summary }) => summary.ledger.acked },
+  /** Number of shards that would reject a write now, or whose clients are in an outage. */
+  unavailable: {
+    unit: 'count',
+    read: ({ summary: { availability } }) => {
+      const ongoing = availability.outages.filter(({ isOver }) => !isOver);
+      return new Set([...availability.writes, ...ongoing].map(({ shard }) => shard)).size;
+    },
+  },
+  /** The longest outage that was in progress when the lesson opened, or that began later. */
+  downtime: {
+    unit: 'us',
+    read: ({ summary, sinceUs }) => lengthUs(outcomeOf(summary, sinceUs).outage),
+  },
+  /** Number of failovers since the lesson opened that replaced a master that was still alive. */
+  unnecessary: {
+    unit: 'count',
+    read: ({ summary, sinceUs }) => outcomeOf(summary, sinceUs).unnecessaryFailovers.length,
+  },
+  /** Number of connected replicas that have finished their sync. */
+  online: {
+    unit: 'count',
+    read: ({ summary }) =>
+      summary.streams.flatMap(({ replicas }) => replicas).filter(({ sentByte }) => sentByte >= 0)
+        .length,
+  },
+  /** Number of running masters that could not be failed over if they went down now. */
+  exposed: {
+    unit: 'count',
+    read: ({ summary }) => new Set(summary.exposed.flatMap(({ masters }) => masters)).size,
+  },
+  /** Number of unsafe states, such as two masters for the same keys (see `Hazard.ts`). */
+  hazards: { unit: 'count', read: ({ summary }) => summary.hazards?.length ?? 0 },
 } as const satisfies Readonly<Record<ClaimMetricName, ClaimMetric>>;
 
 const SIZES: Readonly<Record<string, number>> = {

@@ -7,6 +7,7 @@ import type { CountedSetup, SentinelCounts } from '../../protocol/CountedSetup.t
 import type { Claim } from '../../protocol/claims/Claim.ts';
 import type { LocalizedText } from '../../protocol/LocalizedText.ts';
 import type { SupervisionSettingName } from '../settings/supervisionValues.ts';
+import type { Challenge } from './Challenge.ts';
 
 /**
  * The lesson's deployment, as overrides of the default cluster setup. Each setting of the
@@ -158,14 +159,16 @@ export interface Lesson {
   readonly knows?: LocalizedText;
   /**
    * The lesson's goal: a condition that holds at the end if the learner chose the actions marked
-   * `solves`.
+   * `solves`. Every lesson has one, except a challenge, which lists its own goals.
    */
-  readonly goal: Claim;
+  readonly goal?: Claim;
   /**
    * The outcome if the learner takes no action: a condition that must become true within 30
    * simulated seconds.
    */
-  readonly idle: Claim;
+  readonly idle?: Claim;
+  /** Makes the lesson a challenge. It then has one step, whose text states the task. */
+  readonly challenge?: Challenge;
 }
 
 export interface Course {

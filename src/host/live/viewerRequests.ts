@@ -72,6 +72,7 @@ const HANDLERS: { readonly [K in RequestName]?: Handler<K> } = {
   'run.restore': refuse(NO_OPEN),
   'run.changeSetup': refuse(NO_OPEN),
   'run.try': refuse(NO_OPEN),
+  'run.facts': refuse(NO_OPEN),
   'run.measure': refuse(NO_OPEN),
   'run.upgrade': refuse(NO_OPEN),
   'run.diagnose': (viewer, _payload, reply) => viewer.beginTrials('run.diagnose', reply),

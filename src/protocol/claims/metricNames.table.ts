@@ -35,6 +35,12 @@ export const CLAIM_METRIC_NAMES = [
   'atRisk',
   'lost',
   'acked',
+  'unavailable',
+  'downtime',
+  'unnecessary',
+  'online',
+  'exposed',
+  'hazards',
 ] as const;
 
 export type ClaimMetricName = (typeof CLAIM_METRIC_NAMES)[number];

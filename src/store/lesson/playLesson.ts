@@ -4,7 +4,7 @@
  * remaining requests are ignored.
  */
 import type { SlowSegment } from '../../lessons/slowSegments.ts';
-import { lessonAfter, LESSONS } from '../../lessons/courses.ts';
+import { lessonAfter, EXERCISES } from '../../lessons/courses.ts';
 import { doneByHand } from '../../lessons/doneByHand.ts';
 import type { LessonAction, Lesson } from '../../formats/lessons/Lesson.ts';
 import type { LessonHost } from '../../lessons/LessonHost.ts';
@@ -94,14 +94,14 @@ function showTyped(input: WorldInput): void {
 }
 
 export function hasLesson(name: string): boolean {
-  return LESSONS.some((one) => one.name === name);
+  return EXERCISES.some((one) => one.name === name);
 }
 
 /**
  * @returns whether the lesson is now shown: it exists, and nothing else was opened in the meantime
  */
 export async function openAddress({ name, step, seed }: LessonAddress): Promise<boolean> {
-  const lesson = LESSONS.find((one) => one.name === name);
+  const lesson = EXERCISES.find((one) => one.name === name);
   if (lesson === undefined) return false;
   const { left } = lessonStore.getState();
   const isLeft =
@@ -114,7 +114,7 @@ export async function openAddress({ name, step, seed }: LessonAddress): Promise<
 
 /** @returns whether the lesson is now shown, as for `openAddress` */
 export async function openLesson(name: string): Promise<boolean> {
-  const lesson = LESSONS.find((one) => one.name === name);
+  const lesson = EXERCISES.find((one) => one.name === name);
   return lesson !== undefined && playLesson(lesson);
 }
 
@@ -332,7 +332,7 @@ function show(mine: LessonSession, state: LessonState): void {
   // After a replay at real speed, keep the phases of the failover (such as detection and vote) on
   // screen, so that the user can compare their durations.
   const isMeasured = isSameStep && isReplaying(slowMotionStore.getState());
-  const isUserSupplied = !LESSONS.includes(state.lesson);
+  const isUserSupplied = !EXERCISES.includes(state.lesson);
   lessonStore.setState({ state, isUserSupplied, actions: [], own: null, isComing: false });
   mine.onShown(true);
   if (state.phase === 'told' && !isMeasured)

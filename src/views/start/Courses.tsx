@@ -1,6 +1,6 @@
 import { Check, Play } from 'lucide-react';
 import { useT } from '../../i18n/useT.ts';
-import { COURSES, LESSONS } from '../../lessons/courses.ts';
+import { COURSES, EXERCISES } from '../../lessons/courses.ts';
 import type { Course, Lesson } from '../../formats/lessons/Lesson.ts';
 import { LESSON_SEED } from '../../store/lesson/lesson.ts';
 import { lessonProgress, type LessonProgress } from '../../store/lesson/lessonsDone.ts';
@@ -29,14 +29,14 @@ export function Courses() {
   const t = useT();
   const localize = useLocalized();
   const progress = lessonProgress();
-  const next = nextOf(LESSONS, progress);
-  const done = LESSONS.filter(({ name }) => progress.done.includes(name)).length;
+  const next = nextOf(EXERCISES, progress);
+  const done = EXERCISES.filter(({ name }) => progress.done.includes(name)).length;
   const isNew = done === 0 && progress.begun === null;
   return (
     <section aria-label={t('start.learn')}>
       <header className={styles.heading}>
         <h3>{t('start.learn')}</h3>
-        <span className={styles.small}>{t('start.done', { done, of: LESSONS.length })}</span>
+        <span className={styles.small}>{t('start.done', { done, of: EXERCISES.length })}</span>
         {next !== undefined && (
           <Button
             look="strong"

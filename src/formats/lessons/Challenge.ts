@@ -1,0 +1,76 @@
+/**
+ * The data format of a challenge: the part of a lesson file that states a goal for the learner to
+ * reach freely. See docs/reference/challenge-files.md.
+ */
+import type { Claim } from '../../protocol/claims/Claim.ts';
+import type { LocalizedText } from '../../protocol/LocalizedText.ts';
+import type { TimedInput } from '../../protocol/WorldInput.ts';
+import type { MetricName } from '../questions/metrics.ts';
+
+export const LEVELS = ['break', 'fix', 'design'] as const;
+
+export type Challenge = ActionChallenge | DesignChallenge;
+
+interface Common {
+  /** The number of actions, or of changed settings, in a short solution. */
+  readonly par: number;
+  /** The hints, which the learner requests one at a time. */
+  readonly hints: readonly LocalizedText[];
+}
+
+/** A challenge that the learner solves with faults and commands in one run. */
+export interface ActionChallenge extends Common {
+  /** In a `fix` challenge, the page hides the lesson's script, which causes the incident. */
+  readonly level: 'break' | 'fix';
+  /** Fault types such as `node.kill`, and the first words of commands such as `CONFIG SET`. */
+  readonly allows: readonly string[];
+  readonly goals: readonly ActionGoal[];
+  /** Timed faults and commands that test the solution. The times count from the check. */
+  readonly tests?: readonly string[];
+  /** How long the run continues after the check before the goals are evaluated. */
+  readonly settlesS?: number;
+}
+
+export interface ActionGoal {
+  readonly text: LocalizedText;
+  readonly isTrue: Claim;
+}
+
+/** A challenge that the learner solves by choosing settings, which are tested over many seeds. */
+export interface DesignChallenge extends Common {
+  readonly level: 'design';
+  /** Settings that apply to every design. */
+  readonly settings?: string;
+  readonly decisions: readonly Decision[];
+  readonly goals: readonly DesignGoal[];
+  readonly seeds?: number;
+}
+
+export interface Decision {
+  readonly text: LocalizedText;
+  /** The alternative settings. The deployment starts with the first one. */
+  readonly options: readonly string[];
+}
+
+/** A limit on a metric of *Many runs*, which must hold with every seed under the given faults. */
+export interface DesignGoal {
+  readonly text: LocalizedText;
+  readonly faults: readonly string[];
+  readonly metric: MetricName;
+  readonly atMost: number;
+}
+
+/** Everything that is needed, besides the challenge and the seed, to replay a learner's attempt. */
+export type Solution = Actions | Design;
+
+export interface Actions {
+  /** The learner's faults and commands, in time order. */
+  readonly inputs: readonly TimedInput[];
+  /** The simulated time at which the learner asked for the check. */
+  readonly checkedAtUs: number;
+}
+
+export interface Design {
+  /** The index of the chosen option of each decision. */
+  readonly options: readonly number[];
+}

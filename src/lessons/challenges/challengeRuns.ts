@@ -1,0 +1,82 @@
+/** Builds the runs of a challenge: the learner's own run, and the experiment that tests a design. */
+import { SECOND_US } from '../../base/timeUnits.ts';
+import { NodeDirectory } from '../../formats/faults/NodeDirectory.ts';
+import { readScript } from '../../formats/faults/readFaults.ts';
+import type {
+  ActionChallenge,
+  Actions,
+  Design,
+  DesignChallenge,
+  DesignGoal,
+} from '../../formats/lessons/Challenge.ts';
+import type { Lesson } from '../../formats/lessons/Lesson.ts';
+import { setupOf } from '../../formats/lessons/setupOf.ts';
+import type { Question } from '../../formats/questions/Question.ts';
+import type { RunPosition } from '../../protocol/messages.ts';
+
+/** Long enough for a failover with a short timeout, or for a replica to start a full sync. */
+const SETTLES_S = 10;
+const SEEDS = 20;
+
+export function opensAtUs({ opensAtS }: Lesson): number {
+  return Math.round(opensAtS * SECOND_US);
+}
+
+export function settlesS(challenge: ActionChallenge): number {
+  return challenge.settlesS ?? SETTLES_S;
+}
+
+/**
+ * Returns the run on which the learner's actions are judged: the lesson's script, the actions and
+ * the challenge's tests, up to the time at which the goals are evaluated.
+ */
+export function checkedRun(
+  lesson: Lesson,
+  challenge: ActionChallenge,
+  seed: number,
+  { inputs, checkedAtUs }: Actions,
+): RunPosition {
+  const setup = setupOf(lesson, {}, seed);
+  const script = readScript(lesson.script ?? [], new NodeDirectory(setup));
+  const earlier = script.map(({ input }) => input);
+  const tests = readScript(challenge.tests ?? [], NodeDirectory.after(setup, earlier)).map(
+    ({ atUs, input }) => ({ atUs: checkedAtUs + atUs, input }),
+  );
+  const atUs = checkedAtUs + Math.round(settlesS(challenge) * SECOND_US);
+  return { setup, inputs: [...script, ...inputs, ...tests], atUs };
+}
+
+export function firstDesign({ decisions }: DesignChallenge): Design {
+  return { options: decisions.map(() => 0) };
+}
+
+/**
+ * Returns the experiment that tests a design. Its seeds are the same for every learner, so a design
+ * has one verdict. Goals with the same faults share their runs.
+ */
+export function designQuestion(
+  lesson: Lesson,
+  challenge: DesignChallenge,
+  { options }: Design,
+): Question {
+  const { decisions, goals, settings = '', seeds = SEEDS } = challenge;
+  const lists = [...new Set(goals.map(faultsOf))];
+  const cases = lists.map((list) => {
+    const own = goals.filter((goal) => faultsOf(goal) === list);
+    const figures = [...new Set(own.map(({ metric }) => metric))];
+    return { name: '', faults: own[0]?.faults ?? [], figures };
+  });
+  const must = goals.map((goal) => ({
+    figure: goal.metric,
+    atMost: goal.atMost,
+    percent: 100,
+    case: lists.indexOf(faultsOf(goal)),
+  }));
+  const choices = [decisions.map((one, at) => one.options[options[at] ?? 0]).join('; ')];
+  const setup = setupOf(lesson);
+  return { setup, given: settings, choices, cases, must, seeds, firstSeed: 1, worst: 0 };
+}
+
+function faultsOf({ faults }: DesignGoal): string {
+  return faults.join('\n');
+}

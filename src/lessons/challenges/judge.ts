@@ -1,0 +1,133 @@
+/**
+ * Judges a solution by simulating it from the start. The learner's page and the class table both
+ * use this, so they reach the same verdict.
+ */
+import { isTrue } from '../../analysis/claims/evaluateClaim.ts';
+import { ManyRuns } from '../../analysis/experiments/ManyRuns.ts';
+import {
+  checkRequirements,
+  type RequirementResult,
+} from '../../analysis/experiments/requirements.ts';
+import { STOPPED, type Workers } from '../../analysis/experiments/Workers.ts';
+import { fail, ok } from '../../base/Result.ts';
+import { SECOND_US } from '../../base/timeUnits.ts';
+import type {
+  ActionChallenge,
+  Actions,
+  Design,
+  DesignChallenge,
+  Solution,
+} from '../../formats/lessons/Challenge.ts';
+import type { Lesson } from '../../formats/lessons/Lesson.ts';
+import type { RunFacts } from '../../protocol/claims/RunFacts.ts';
+import type { Answer, RequestError } from '../../protocol/messages.ts';
+import type { LessonHost } from '../LessonHost.ts';
+import { countActions, isAllowed } from './allowedActions.ts';
+import { checkedRun, designQuestion, opensAtUs } from './challengeRuns.ts';
+
+/** The simulated time that a learner has, which bounds the cost of replaying a solution. */
+export const PLAYING_S_MAX = 600;
+
+/** Simulation workers. No request of the judge depends on a worker's open run. */
+export interface Judges {
+  readonly count: number;
+  readonly ask: LessonHost['ask'];
+}
+
+export type Verdict = {
+  readonly isSolved: boolean;
+  /** Whether each of the challenge's goals is met. */
+  readonly goals: readonly boolean[];
+  /** The number of actions or changed settings, to compare with the par. */
+  readonly actions: number;
+} & ({ readonly facts: RunFacts } | { readonly many: ManyRuns });
+
+export interface JudgeOptions {
+  /** Ends the test of a design at the first run that misses a goal. Other goals then count as missed. */
+  readonly stopsAtFailure?: boolean;
+  readonly onProgress?: (done: number) => void;
+}
+
+const REFUSALS = {
+  otherChallenge: 'The solution does not belong to this challenge.',
+  notAllowed: 'The solution contains an action that the challenge does not allow.',
+  beforeStart: 'The solution contains an action from before the challenge begins.',
+  afterCheck: 'The solution contains an action from after its check.',
+  outOfTime: `The solution took more than ${PLAYING_S_MAX} simulated seconds.`,
+} as const;
+
+function refuse(code: keyof typeof REFUSALS): Answer<never> {
+  return fail({ code, text: REFUSALS[code] });
+}
+
+/** @returns an error if the solution breaks the challenge's rules, or if a worker failed */
+export async function judge(
+  lesson: Lesson,
+  seed: number,
+  solution: Solution,
+  judges: Judges,
+  options: JudgeOptions = {},
+): Promise<Answer<Verdict>> {
+  const { challenge } = lesson;
+  if (challenge?.level === 'design')
+    return 'options' in solution
+      ? judgeDesign(lesson, challenge, solution, judges, options)
+      : refuse('otherChallenge');
+  if (challenge === undefined || 'options' in solution) return refuse('otherChallenge');
+  return judgeActions(lesson, challenge, seed, solution, judges);
+}
+
+async function judgeActions(
+  lesson: Lesson,
+  challenge: ActionChallenge,
+  seed: number,
+  solution: Actions,
+  judges: Judges,
+): Promise<Answer<Verdict>> {
+  const { inputs, checkedAtUs } = solution;
+  const sinceUs = opensAtUs(lesson);
+  if (!inputs.every(({ input }) => isAllowed(challenge.allows, input))) return refuse('notAllowed');
+  if (checkedAtUs < sinceUs || inputs.some(({ atUs }) => atUs < sinceUs))
+    return refuse('beforeStart');
+  if (inputs.some(({ atUs }) => atUs > checkedAtUs)) return refuse('afterCheck');
+  if (checkedAtUs > sinceUs + PLAYING_S_MAX * SECOND_US) return refuse('outOfTime');
+  const run = checkedRun(lesson, challenge, seed, solution);
+  const answer = await judges.ask('run.facts', { ...run, sinceUs });
+  if (!answer.ok) return answer;
+  const facts = answer.value;
+  const goals = challenge.goals.map((goal) => isTrue(goal.isTrue, facts));
+  return ok({ isSolved: goals.every(Boolean), goals, actions: countActions(inputs), facts });
+}
+
+async function judgeDesign(
+  lesson: Lesson,
+  challenge: DesignChallenge,
+  design: Design,
+  judges: Judges,
+  { stopsAtFailure = false, onProgress }: JudgeOptions,
+): Promise<Answer<Verdict>> {
+  const { options } = design;
+  const isOffered = challenge.decisions.every((one, at) => (options[at] ?? -1) in one.options);
+  if (!isOffered || options.length !== challenge.decisions.length) return refuse('notAllowed');
+  const read = ManyRuns.of(designQuestion(lesson, challenge, design));
+  if (!read.ok) return read;
+  const many = read.value;
+  let hasStopped = false;
+  const workers: Workers = {
+    count: judges.count,
+    measure: async (plan) => (hasStopped ? fail(STOPPED) : judges.ask('run.measure', plan)),
+  };
+  const failure: RequestError | null = await many.play(workers, () => {
+    hasStopped ||= stopsAtFailure && resultsOf(many).some((one) => one.within < one.spread.runs);
+    onProgress?.(many.done);
+  });
+  if (failure !== null && !hasStopped) return fail(failure);
+  const goals = resultsOf(many).map(({ holds }) => holds && !hasStopped);
+  const actions = options.filter((option) => option > 0).length;
+  return ok({ isSolved: goals.every(Boolean), goals, actions, many });
+}
+
+/** Returns the result of each goal of a design. */
+export function resultsOf(many: ManyRuns): readonly RequirementResult[] {
+  return checkRequirements(many).judged[0] ?? [];
+}

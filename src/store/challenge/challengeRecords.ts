@@ -1,0 +1,49 @@
+/** Stores the learner's work on each challenge in this browser, so that it can be handed in. */
+import { isRecord } from '../../base/isRecord.ts';
+import type { Solution } from '../../formats/lessons/Challenge.ts';
+import { recall, remember } from '../remembered.ts';
+
+export interface ChallengeRecord {
+  /** The shortest solution that met the goal, or else the last one that was checked. */
+  readonly solution: Solution | null;
+  /** The number of actions in `solution` if it met the goal, and otherwise null. */
+  readonly solvedIn: number | null;
+  readonly checks: number;
+  readonly hintsShown: number;
+}
+
+const UNTRIED: ChallengeRecord = { solution: null, solvedIn: null, checks: 0, hintsShown: 0 };
+
+/** The stored solution is not validated here, because the judge validates every solution. */
+export function challengeRecord(name: string, seed: number): ChallengeRecord {
+  const stored = recall(keyOf(name, seed));
+  if (!isRecord(stored)) return UNTRIED;
+  const { solution, solvedIn, checks, hintsShown } = stored;
+  return {
+    solution: isRecord(solution) ? (solution as unknown as Solution) : null,
+    solvedIn: typeof solvedIn === 'number' ? solvedIn : null,
+    checks: typeof checks === 'number' ? checks : 0,
+    hintsShown: typeof hintsShown === 'number' ? hintsShown : 0,
+  };
+}
+
+/** @param solvedIn the number of actions, or null if the solution missed the goal */
+export function recordCheck(
+  name: string,
+  seed: number,
+  solution: Solution,
+  solvedIn: number | null,
+): void {
+  const known = challengeRecord(name, seed);
+  const isBest = (solvedIn ?? Infinity) <= (known.solvedIn ?? Infinity);
+  const checked = { ...known, checks: known.checks + 1, ...(isBest && { solution, solvedIn }) };
+  remember(keyOf(name, seed), checked);
+}
+
+export function recordHints(name: string, seed: number, hintsShown: number): void {
+  remember(keyOf(name, seed), { ...challengeRecord(name, seed), hintsShown });
+}
+
+function keyOf(name: string, seed: number): string {
+  return `challenge.${name}.${seed}`;
+}

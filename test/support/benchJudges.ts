@@ -1,0 +1,9 @@
+import { engineApi } from '../../src/engine/engineApi.ts';
+import type { Judges } from '../../src/lessons/challenges/judge.ts';
+import { HostBench } from './hostBench.ts';
+
+/** One simulation host in this thread, for judging the solutions of challenges. */
+export function benchJudges(): Judges {
+  const bench = new HostBench(engineApi);
+  return { count: 1, ask: async (name, payload) => bench.ask(name, payload) };
+}
