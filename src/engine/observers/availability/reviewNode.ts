@@ -107,11 +107,16 @@ function setClaims(record: NodeRecord, claims: readonly number[]): number {
   return Changed.service | Changed.claims;
 }
 
-/** A number that is 0 without open slots, and that changes when one opens, closes or gets another target. */
-function checksumOfOpenSlots({ migratingTo, importingFrom }: ClusterState): number {
-  if (migratingTo.size === 0) return importingFrom.size;
+/**
+ * A number that is 0 without open slots. It changes when a slot opens, closes or gets another target,
+ * and when an importing slot gains or loses its owner.
+ */
+function checksumOfOpenSlots({ migratingTo, importingFrom, owner }: ClusterState): number {
+  if (migratingTo.size + importingFrom.size === 0) return 0;
   const [target = 0] = migratingTo.values();
-  return importingFrom.size + 31 * migratingTo.size + 1_021 * target;
+  let unowned = 0;
+  for (const slot of importingFrom.keys()) if (owner[slot] === NONE) unowned++;
+  return importingFrom.size + 31 * migratingTo.size + 1_021 * target + 7 * unowned;
 }
 
 function reviewAddress(

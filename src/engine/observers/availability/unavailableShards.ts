@@ -129,9 +129,10 @@ function redirectsInVain(world: World, node: number, slot: number, refusals: Ref
   const column = clusterAt(world, node)?.migratingTo.get(slot);
   if (column === undefined) return false;
   const target = processOf(world, column);
-  const isImporting =
-    columnAt(world, target) === column && clusterAt(world, target)?.importingFrom.has(slot);
-  return isImporting !== true || refusals(target) !== null || misdirects(world, node, target);
+  const view = columnAt(world, target) === column ? clusterAt(world, target) : null;
+  // A node rejects a slot that has no owner in its view, even while it imports that slot.
+  const isImporting = view?.importingFrom.has(slot) === true && view.owner[slot] !== NONE;
+  return !isImporting || refusals(target) !== null || misdirects(world, node, target);
 }
 
 /**

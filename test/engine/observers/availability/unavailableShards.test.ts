@@ -176,3 +176,20 @@ test('a slot that migrates to a node that does not import it cannot get new keys
   expect(run.reads).toEqual(run.writes);
   expectConfirmed(run);
 });
+
+test('a node that imports a slot does not serve it while the slot has no owner in its view', () => {
+  const setup = withLoad(cluster({ 'cluster-require-full-coverage': 'no' }), IDLE);
+  const [source, target] = play(setup, 1).sandbox.summarize().nodes;
+  const opening = [
+    at(6, typed(1, `CLUSTER SETSLOT 5 IMPORTING ${source?.id}`)),
+    at(6.1, typed(0, `CLUSTER SETSLOT 5 MIGRATING ${target?.id}`)),
+  ];
+  // DELSLOTS leaves the importing mark, and an importing node ignores other nodes' claims.
+  const unassigned = at(6.5, typed(1, 'CLUSTER DELSLOTS 5'));
+
+  expect(play(setup, 8, ...opening).writes).toEqual([]);
+  const run = play(setup, 8, ...opening, unassigned);
+
+  expect(run.writes).toEqual([{ shard: 0, reason: 'stuckMigration', node: 0, slots: 1 }]);
+  expectConfirmed(run);
+});
