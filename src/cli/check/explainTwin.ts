@@ -9,6 +9,14 @@ import { unsyncedProcesses } from '../../formats/texts/twin/linkFaults.ts';
 import type { T } from '../../i18n/translate.ts';
 import type { Diagnosis } from '../../protocol/Diagnosis.ts';
 import { explainCopy, type Explanation } from '../../sentences/explainWords.ts';
+import type { VersionRisk } from '../../protocol/servers/VersionSummary.ts';
+
+/** The risks that `versionProblems.ts` already reports from the servers' real versions. */
+const STATED_RISKS: ReadonlySet<VersionRisk['id']> = new Set([
+  'syncWillEmpty',
+  'syncWillFail',
+  'invalidAddresses',
+]);
 
 /**
  * Searches for the cause of the twin's current problem. There is no search while the twin keeps a
@@ -43,7 +51,14 @@ export function explainTwin(
     return others.length === 0 && cause.nodes.length > 0 ? [] : [{ ...cause, nodes: others }];
   });
   const cards = summary.nodes.map((card, node) => ({ ...card, name: labels[node] ?? card.name }));
-  const situation = { summary: { ...summary, causes, nodes: cards }, nodes };
+  const versions = summary.versions && {
+    ...summary.versions,
+    risks: summary.versions.risks.filter(({ id }) => !STATED_RISKS.has(id)),
+  };
+  const situation = {
+    summary: { ...summary, causes, nodes: cards, ...(versions && { versions }) },
+    nodes,
+  };
   const explained = explainCopy(situation, diagnosis, t);
   // Each open slot already has a finding, so only the tested remedies are kept.
   return diagnosis?.symptom?.kind === 'open'
