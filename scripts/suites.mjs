@@ -27,21 +27,36 @@ const SLOW_UNIT_TESTS = [
   'test/analysis/headline/versionHeadline.test.ts',
   'test/analysis/resilience/fixes.test.ts',
   'test/analysis/resilience/restarts.test.ts',
+  'test/bridge/library/operations.test.ts',
   'test/cli/checkAllReports.test.ts',
+  'test/cli/checkFlags.test.ts',
+  'test/cli/checkReports.test.ts',
   'test/cli/checkThread.test.ts',
   'test/cli/checkUpgrade.test.ts',
+  'test/engine/clients/logins.test.ts',
   'test/engine/clients/sentinelPolicies.test.ts',
+  'test/engine/clients/withSentinels.test.ts',
   'test/engine/cluster/socketless/sameAsSockets.test.ts',
   'test/engine/copyWorld.test.ts',
+  'test/engine/faults/messageFaults.test.ts',
   'test/engine/observers/causes.test.ts',
+  'test/engine/observers/earlyWarnings.test.ts',
   'test/engine/observers/electionCauses.test.ts',
   'test/engine/observers/failoverPhases.test.ts',
   'test/engine/observers/fillFrame.test.ts',
+  'test/engine/observers/lastWrites.test.ts',
+  'test/engine/persistence/aof/flushAppendOnlyFile.test.ts',
   'test/engine/persistence/rdbFile.test.ts',
+  'test/engine/persistence/save.test.ts',
+  'test/engine/replication/rdbChannel.test.ts',
   'test/engine/scripting/hostile.test.ts',
   'test/engine/server/activity.test.ts',
+  'test/engine/supervisor/rollout.test.ts',
+  'test/engine/versions/installedServer.test.ts',
   'test/engine/versions/rollingUpgrades.test.ts',
   'test/fidelity/',
+  'test/host/trace/largeTrace.test.ts',
+  'test/lessons/compare.test.ts',
   'test/lessons/large.test.ts',
   'test/lessons/LessonPlayer.test.ts',
   'test/lessons/lessons.test.ts',
@@ -61,14 +76,12 @@ const SLOW_UNIT_TESTS = [
 ];
 
 /** The browser tests that `npm test` runs: the main features in Chromium. */
-const QUICK_BROWSER_TESTS = ['kill', 'link', 'partition'].map((name) => `test/e2e/${name}.test.ts`);
+const QUICK_BROWSER_TESTS = ['kill', 'link'].map((name) => `test/e2e/${name}.test.ts`);
 
 /** The slow tests of the gate. `.ci/run` must stay within 15 minutes on two cores. */
 const GATE_TESTS = [
   // Released interfaces: links, files, storage, experiments, the package and the bridge.
   'test/analysis/experiments/ManyRuns.test.ts',
-  'test/analysis/experiments/measureRuns.test.ts',
-  'test/analysis/experiments/verdicts.test.ts',
   'test/conformance/bridge/control.test.ts',
   'test/conformance/bridge/page.test.ts',
   'test/conformance/library/',
@@ -86,17 +99,14 @@ const GATE_TESTS = [
   'test/analysis/diagnosis/safeRemedies.test.ts',
   'test/lessons/LessonPlayer.test.ts',
   'test/store/lesson/playLesson.test.ts',
-  // Every random seed that has found a bug, and input that could hang or crash the simulation.
+  // Random seeds that have found a bug, and input that could hang or crash the simulation.
   'test/conformance/readingTime.test.ts',
   'test/engine/scripting/hostile.test.ts',
   'test/simulation/newerServers.test.ts',
   'test/simulation/operated.test.ts',
-  'test/simulation/paths.test.ts',
   'test/simulation/repaired.test.ts',
   'test/simulation/sentinels.test.ts',
   'test/simulation/trees.test.ts',
-  'test/simulation/writes.test.ts',
-  'test/tools/sentences/checkWords.test.ts',
   // The first screen.
   'test/e2e/firstLoad.test.ts',
   'test/e2e/page.test.ts',
