@@ -2,7 +2,7 @@ import { Tooltip } from 'radix-ui';
 import { useEffect } from 'react';
 import { useT } from '../i18n/useT.ts';
 import { EMBEDDING } from '../store/embedding.ts';
-import { isLessonOpen, useLesson } from '../store/lesson/lesson.ts';
+import { challengeOf, hasLessonLayout, useLesson } from '../store/lesson/lesson.ts';
 import { useRun } from '../store/run.ts';
 import { fetchLazyParts, lazyComponent } from '../ui/lazy.tsx';
 import { useIsNarrow } from '../ui/useMedia.ts';
@@ -40,22 +40,23 @@ const ScenarioLine = lazyComponent(() =>
 export function App({ onRestart }: { readonly onRestart: () => void }) {
   const t = useT();
   const phase = useRun((run) => run.phase);
-  const isInLesson = useLesson(isLessonOpen);
+  const isInLesson = useLesson(hasLessonLayout);
+  const isInChallenge = useLesson(challengeOf) !== undefined;
   const isNarrow = useIsNarrow();
   useEffect(() => listenForKeys(), []);
   useEffect(() => listenForDrops(), []);
   // A lesson needs some lazy-loaded components for its first paint, so fetch them while the
   // lesson's run is being simulated.
   useEffect(() => {
-    if (isInLesson) fetchLazyParts();
-  }, [isInLesson]);
+    if (isInLesson || isInChallenge) fetchLazyParts();
+  }, [isInLesson, isInChallenge]);
   return (
     <Tooltip.Provider delayDuration={400} skipDelayDuration={200}>
       <a className={styles.skip} href="#main" onClick={focusStage}>
         {t('app.skip')}
       </a>
       <div className={styles.page}>
-        {!isInLesson && !EMBEDDING && (
+        {!isInLesson && (!EMBEDDING || isInChallenge) && (
           <Boundary>
             <TopBar
               line={
@@ -103,8 +104,9 @@ export function App({ onRestart }: { readonly onRestart: () => void }) {
  * Renders the open run. A lesson uses the whole page. An embedded page is wrapped in `EmbedFrame`.
  */
 function Running({ isNarrow }: { readonly isNarrow: boolean }) {
-  const isInLesson = useLesson(isLessonOpen);
-  if (EMBEDDING !== null)
+  const isInLesson = useLesson(hasLessonLayout);
+  const isInChallenge = useLesson(challengeOf) !== undefined;
+  if (EMBEDDING !== null && !isInChallenge)
     return <EmbedFrame>{isInLesson ? <LessonLayout /> : <EmbeddedRun />}</EmbedFrame>;
   if (isInLesson) return <LessonLayout />;
   return isNarrow ? <PhoneLayout /> : <DesktopLayout />;

@@ -3,7 +3,6 @@ import { useT } from '../i18n/useT.ts';
 import { showCentreTab, useLayout } from '../store/layout.ts';
 import { TabPanes } from '../ui/TabPanes.tsx';
 import { FaultPalette } from '../views/faults/FaultPalette.tsx';
-import { HeadlineBar } from '../views/headline/HeadlineBar.tsx';
 import type { PanelName } from '../views/panels/Panel.ts';
 import { Boundary } from './Boundary.tsx';
 import styles from './DesktopLayout.module.css';
@@ -12,6 +11,7 @@ import { Columns } from './Docks.tsx';
 import { asTab } from './PanelPane.tsx';
 import { CENTRE_PANELS } from './panels.ts';
 import { useIsShown } from './shownPanels.ts';
+import { StatusBar } from './StatusBar.tsx';
 
 /** Returns the name of the selected view. One that does not apply to the run gives way to the Overview. */
 export function useCentreTab(): PanelName {
@@ -54,7 +54,7 @@ export function Centre() {
       extra={<DockButtons />}
       top={
         <Boundary>
-          <HeadlineBar />
+          <StatusBar />
         </Boundary>
       }
       around={around}

@@ -9,7 +9,6 @@ import { panel as overview } from '../views/overview/panel.tsx';
 import type { Panel } from '../views/panels/Panel.ts';
 import { Topology } from '../views/stage/Topology.tsx';
 import { ActionsSlot } from '../views/headline/HeadlineRow.tsx';
-import { HeadlineBar } from '../views/headline/HeadlineBar.tsx';
 import { WhatIfGroup } from '../views/topbar/WhatIfMenu.tsx';
 import { Timeline } from '../views/timeline/panel.tsx';
 import { Boundary } from './Boundary.tsx';
@@ -17,6 +16,7 @@ import { PanelPane } from './PanelPane.tsx';
 import { PANELS } from './panels.ts';
 import styles from './PhoneLayout.module.css';
 import { useIsShown } from './shownPanels.ts';
+import { StatusBar } from './StatusBar.tsx';
 
 /**
  * The phone layout. It is a single column with the headline, then the Overview's four charts or
@@ -32,7 +32,7 @@ export function PhoneLayout() {
     <div className={styles.phone}>
       <ActionsSlot value={slot}>
         <Boundary>
-          <HeadlineBar />
+          <StatusBar />
         </Boundary>
       </ActionsSlot>
       {shown === overview ? (

@@ -23,6 +23,7 @@ import { clearSelection, selectNode } from './selection.ts';
 import { resetConsole } from './console/consoleLog.ts';
 import { showViewOf, ACTUAL_STATE } from './layout.ts';
 import { newVisitId, saveVisit } from './visits.ts';
+import { breaksRules } from './challenge/rules.ts';
 
 /** Requests that start or stop playback. */
 const PLAYBACK_REQUESTS: ReadonlySet<RequestName> = new Set([
@@ -75,6 +76,7 @@ function notifyRefusal({ code, params = {}, text }: RequestError): void {
 
 /** @returns false if the input was rejected */
 export async function giveInput(input: WorldInput): Promise<boolean> {
+  if (breaksRules([input])) return false;
   cursorStore.setState({ atUs: null });
   return noteGiven(await requestOrNotify('input.give', input), [input]);
 }
@@ -87,6 +89,7 @@ export async function giveInput(input: WorldInput): Promise<boolean> {
 export async function giveTogether(inputs: readonly WorldInput[]): Promise<boolean> {
   const [first] = inputs;
   if (first !== undefined && inputs.length === 1) return giveInput(first);
+  if (breaksRules(inputs)) return false;
   cursorStore.setState({ atUs: null });
   return noteGiven(await requestOrNotify('input.giveAll', inputs), inputs);
 }
@@ -102,6 +105,7 @@ function noteGiven(
 
 /** @returns false if the workload was rejected */
 export async function setWorkload(workload: WorkloadSetup): Promise<boolean> {
+  if (breaksRules([{ type: 'workload.set', workload }])) return false;
   const answer = await requestOrNotify('workload.set', workload);
   if (answer.ok && answer.value.branched) notify('branched', 'info');
   if (answer.ok) recordUserAction({ type: 'workload.set', workload });

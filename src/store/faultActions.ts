@@ -65,7 +65,8 @@ export type WhyNot =
   | 'noPod'
   | 'noRollout'
   | 'rolloutNotPaused'
-  | 'nothingToHeal';
+  | 'nothingToHeal'
+  | 'notAllowed';
 
 export interface FaultContext {
   readonly group: readonly NodeIndex[];
@@ -74,6 +75,8 @@ export interface FaultContext {
   readonly faults: readonly LinkFault[];
   readonly nodeFaults: readonly NodeFault[];
   readonly supervisor?: SupervisorView | undefined;
+  /** The actions that the open challenge allows. Absent if every action is allowed. */
+  readonly allows?: readonly string[] | undefined;
 }
 
 export type FaultPlan =
@@ -81,6 +84,7 @@ export type FaultPlan =
   | { readonly canAct: false; readonly whyNot: WhyNot };
 
 export function decideFault(action: FaultAction, context: FaultContext): FaultPlan {
+  if (!isAllowedIn(action, context)) return no('notAllowed');
   if (action === 'heal') return heal(context.faults);
   if (ROLLOUT_ACTIONS.includes(action)) return decideRollout(action, context);
   const { states, supervisor } = context;
@@ -109,6 +113,10 @@ function decideRollout(action: FaultAction, { supervisor }: FaultContext): Fault
   return yes([input(action, {})]);
 }
 
+function isAllowedIn(action: FaultAction, { allows }: FaultContext): boolean {
+  return allows?.includes(FAULT_ACTION_SPECS[action].type) ?? true;
+}
+
 function isUndoing(action: FaultAction): boolean {
   return FAULT_ROWS[FAULT_ACTION_SPECS[action].type].undoneBy === undefined;
 }
@@ -131,6 +139,7 @@ export function actionOfKey(keys: string, context: FaultContext): FaultAction {
  */
 export function isWorthShowing(action: FaultAction, context: FaultContext): boolean {
   const { keys, toolbar } = FAULT_ACTION_SPECS[action];
+  if (!isAllowedIn(action, context)) return false;
   if (keys !== undefined && actionOfKey(keys, context) !== action) return false;
   return toolbar !== undefined || !isUndoing(action) || decideFault(action, context).canAct;
 }

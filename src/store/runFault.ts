@@ -14,6 +14,7 @@ import { notify } from './notices.ts';
 import { readFacts } from './nodeFacts.ts';
 import { runStore } from './run.ts';
 import { targetsOf, selectionStore } from './selection.ts';
+import { allowedNow } from './challenge/rules.ts';
 
 /** Returns the current state of the nodes that a fault would affect. */
 export function faultContext(
@@ -31,7 +32,7 @@ export function faultContext(
       ? readFacts(frame, node).state
       : ProcessState.up,
   );
-  return { group, states, faults, nodeFaults, supervisor };
+  return { group, states, faults, nodeFaults, supervisor, allows: allowedNow() };
 }
 
 /** Returns the fault context for the nodes that a keyboard shortcut currently targets. */

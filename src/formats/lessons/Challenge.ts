@@ -8,6 +8,8 @@ import type { TimedInput } from '../../protocol/WorldInput.ts';
 import type { MetricName } from '../questions/metrics.ts';
 
 export const LEVELS = ['break', 'fix', 'design'] as const;
+/** Long enough for a failover with a short timeout, or for a replica to start a full sync. */
+export const DEFAULT_SETTLES_S = 10;
 
 export type Challenge = ActionChallenge | DesignChallenge;
 

@@ -10,12 +10,17 @@ export type RawObject = Readonly<Record<string, unknown>>;
  * comment.
  */
 const FIELDS = {
-  lesson: 'version name title world script opensAtS steps knows goal idle',
+  lesson: 'version name title world script opensAtS steps knows goal idle challenge',
   world: `kind server masters replicas emptyNodes unjoined settled sites sentinels config workload network ${Object.values(SUPERVISION_SETTINGS).join(' ')}`,
   step: 'text orElse waits waitsS quickly joins prediction reveals actions task again world look compare',
   prediction: 'question options',
   option: 'text isTrue',
   action: 'text commands script world solves',
+  challenge: 'level par hints goals allows tests settlesS',
+  goal: 'text isTrue',
+  design: 'level par hints goals decisions settings seeds',
+  decision: 'text options',
+  requirement: 'text faults metric atMost',
   text: 'en zh',
 } as const;
 

@@ -1,5 +1,4 @@
 /** Parses and validates a user-written lesson. Each error names its position in the lesson. */
-import { readClaim } from './readClaim.ts';
 import { MASTERS_MAX, NODES_MAX } from '../../protocol/limits.ts';
 import { SITES_MAX } from '../setup/sites.ts';
 import type { Lesson, LessonWorld } from './Lesson.ts';
@@ -14,8 +13,6 @@ import { reading } from '../InputError.ts';
 import { parseRelaxedJson } from '../relaxedJson.ts';
 import { modeNamed } from '../settings/defaults.ts';
 import { directivesIn, supervisionIn, setupOf } from './setupOf.ts';
-import { CLAIM_METRIC_NAMES } from '../../protocol/claims/metricNames.table.ts';
-import { placeholdersIn, REPLY } from './placeholders.ts';
 import {
   LessonError,
   list,
@@ -30,6 +27,8 @@ import { LESSON_VERSION, migrateLesson } from './migrateLesson.ts';
 import { nearestServer } from '../settings/nearestServer.ts';
 import { DEFAULT_SERVER, SERVER_NAMES } from '../../protocol/servers/serverNames.ts';
 import { readSettings } from '../settings/readSettings.ts';
+import { claim, parsed, readLocalizedText, readStepText } from './lessonValues.ts';
+import { readChallenge } from './readChallenge.ts';
 
 type Names = readonly string[];
 
@@ -86,22 +85,6 @@ export function readLesson(text: string): Lesson | string {
   }
 }
 
-/**
- * Runs a parser that is shared with experiments, and prefixes its error with the position in the
- * lesson.
- */
-function parsed<T>(position: string, read: () => T): T {
-  const result = reading(read);
-  if (result.ok) return result.value;
-  const { text, params } = result.error;
-  const line = params?.['inLine'];
-  const cause = text
-    .replace(`In "${line}": `, '')
-    .replace(/^[A-Z](?=[a-z ])/, (first) => first.toLowerCase())
-    .replace(/\.$/, '');
-  throw new LessonError(`${position}: ${cause}${line === undefined ? '' : ` (in "${line}")`}`);
-}
-
 function readWhole(given: RawObject): Lesson {
   const { version = 1 } = given;
   if (version !== 1 && version !== LESSON_VERSION)
@@ -132,7 +115,7 @@ function readWhole(given: RawObject): Lesson {
   // Track the current deployment, because a step can switch to another one, and node names in later
   // steps are resolved against it.
   let here = world;
-  return {
+  const lesson = {
     ...whole,
     ...knows,
     steps: steps.map((step, at) => {
@@ -141,6 +124,10 @@ function readWhole(given: RawObject): Lesson {
       if (own !== undefined) here = { ...world, ...readWorld(own, `${place}, world`) };
       return readStep(step, place, { world: here, added }, allNames());
     }),
+  };
+  if (given['challenge'] !== undefined) return readChallenge(given, lesson, allNames());
+  return {
+    ...lesson,
     goal: claim(given['goal'], 'goal', allNames()),
     idle: claim(given['idle'] ?? { all: [given['goal']] }, 'idle', allNames()),
   };
@@ -292,31 +279,6 @@ function namesOf(world: LessonWorld): Names {
       `world: there can be at most ${NODES_MAX} nodes, not ${masters * (1 + replicas)}`,
     );
   return setupOf({ name: '', world }).processes.map(({ name }) => name);
-}
-
-/** Reads localized text. A single string is used for both languages. */
-function readLocalizedText(value: unknown, place: string) {
-  const { en, zh = en } = typeof value === 'string' ? { en: value } : part(value, place, 'text');
-  if (typeof en !== 'string' || typeof zh !== 'string')
-    throw new LessonError(`${place} must be a string, or {"en": …, "zh": …}`);
-  return { en, zh };
-}
-
-/** Reads a step's text, the only place where metric placeholders are allowed. */
-function readStepText(value: unknown, place: string) {
-  const { en, zh } = readLocalizedText(value, place);
-  const unknown = placeholdersIn(en + zh).find(
-    (name) => name !== REPLY && !CLAIM_METRIC_NAMES.some((known) => known === name),
-  );
-  if (unknown === undefined) return { en, zh };
-  const known = [REPLY, ...CLAIM_METRIC_NAMES].map((name) => `{${name}}`);
-  throw new LessonError(`${place}: ${unknownWordError('metric', `{${unknown}}`, known)}`);
-}
-
-function claim(value: unknown, place: string, allNames: Names) {
-  const read = readClaim(value, allNames);
-  if (typeof read === 'string') throw new LessonError(`${place}: ${read}`);
-  return read;
 }
 
 /**

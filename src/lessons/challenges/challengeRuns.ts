@@ -2,20 +2,19 @@
 import { SECOND_US } from '../../base/timeUnits.ts';
 import { NodeDirectory } from '../../formats/faults/NodeDirectory.ts';
 import { readScript } from '../../formats/faults/readFaults.ts';
-import type {
-  ActionChallenge,
-  Actions,
-  Design,
-  DesignChallenge,
-  DesignGoal,
+import {
+  DEFAULT_SETTLES_S,
+  type ActionChallenge,
+  type Actions,
+  type Design,
+  type DesignChallenge,
+  type DesignGoal,
 } from '../../formats/lessons/Challenge.ts';
 import type { Lesson } from '../../formats/lessons/Lesson.ts';
 import { setupOf } from '../../formats/lessons/setupOf.ts';
 import type { Question } from '../../formats/questions/Question.ts';
 import type { RunPosition } from '../../protocol/messages.ts';
 
-/** Long enough for a failover with a short timeout, or for a replica to start a full sync. */
-const SETTLES_S = 10;
 const SEEDS = 20;
 
 export function opensAtUs({ opensAtS }: Lesson): number {
@@ -23,7 +22,7 @@ export function opensAtUs({ opensAtS }: Lesson): number {
 }
 
 export function settlesS(challenge: ActionChallenge): number {
-  return challenge.settlesS ?? SETTLES_S;
+  return challenge.settlesS ?? DEFAULT_SETTLES_S;
 }
 
 /**
@@ -44,6 +43,15 @@ export function checkedRun(
   );
   const atUs = checkedAtUs + Math.round(settlesS(challenge) * SECOND_US);
   return { setup, inputs: [...script, ...inputs, ...tests], atUs };
+}
+
+export function isDesignOf({ decisions }: DesignChallenge, { options }: Design): boolean {
+  const isOffered = decisions.every((one, at) => one.options[options[at] ?? -1] !== undefined);
+  return isOffered && options.length === decisions.length;
+}
+
+export function countChanges({ options }: Design): number {
+  return options.filter((option) => option > 0).length;
 }
 
 export function firstDesign({ decisions }: DesignChallenge): Design {

@@ -23,7 +23,13 @@ import type { RunFacts } from '../../protocol/claims/RunFacts.ts';
 import type { Answer, RequestError } from '../../protocol/messages.ts';
 import type { LessonHost } from '../LessonHost.ts';
 import { countActions, isAllowed } from './allowedActions.ts';
-import { checkedRun, designQuestion, opensAtUs } from './challengeRuns.ts';
+import {
+  checkedRun,
+  countChanges,
+  designQuestion,
+  isDesignOf,
+  opensAtUs,
+} from './challengeRuns.ts';
 
 /** The simulated time that a learner has, which bounds the cost of replaying a solution. */
 export const PLAYING_S_MAX = 600;
@@ -106,9 +112,7 @@ async function judgeDesign(
   judges: Judges,
   { stopsAtFailure = false, onProgress }: JudgeOptions,
 ): Promise<Answer<Verdict>> {
-  const { options } = design;
-  const isOffered = challenge.decisions.every((one, at) => (options[at] ?? -1) in one.options);
-  if (!isOffered || options.length !== challenge.decisions.length) return refuse('notAllowed');
+  if (!isDesignOf(challenge, design)) return refuse('notAllowed');
   const read = ManyRuns.of(designQuestion(lesson, challenge, design));
   if (!read.ok) return read;
   const many = read.value;
@@ -123,7 +127,7 @@ async function judgeDesign(
   });
   if (failure !== null && !hasStopped) return fail(failure);
   const goals = resultsOf(many).map(({ holds }) => holds && !hasStopped);
-  const actions = options.filter((option) => option > 0).length;
+  const actions = countChanges(design);
   return ok({ isSolved: goals.every(Boolean), goals, actions, many });
 }
 

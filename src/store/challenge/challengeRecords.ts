@@ -10,20 +10,29 @@ export interface ChallengeRecord {
   readonly solvedIn: number | null;
   readonly checks: number;
   readonly hintsShown: number;
+  /** The attempt in progress, which a reload restores. */
+  readonly draft: Solution | null;
 }
 
-const UNTRIED: ChallengeRecord = { solution: null, solvedIn: null, checks: 0, hintsShown: 0 };
+const UNTRIED: ChallengeRecord = {
+  solution: null,
+  solvedIn: null,
+  checks: 0,
+  hintsShown: 0,
+  draft: null,
+};
 
 /** The stored solution is not validated here, because the judge validates every solution. */
 export function challengeRecord(name: string, seed: number): ChallengeRecord {
   const stored = recall(keyOf(name, seed));
   if (!isRecord(stored)) return UNTRIED;
-  const { solution, solvedIn, checks, hintsShown } = stored;
+  const { solution, solvedIn, checks, hintsShown, draft } = stored;
   return {
     solution: isRecord(solution) ? (solution as unknown as Solution) : null,
     solvedIn: typeof solvedIn === 'number' ? solvedIn : null,
     checks: typeof checks === 'number' ? checks : 0,
     hintsShown: typeof hintsShown === 'number' ? hintsShown : 0,
+    draft: isRecord(draft) ? (draft as unknown as Solution) : null,
   };
 }
 
@@ -40,8 +49,12 @@ export function recordCheck(
   remember(keyOf(name, seed), checked);
 }
 
-export function recordHints(name: string, seed: number, hintsShown: number): void {
-  remember(keyOf(name, seed), { ...challengeRecord(name, seed), hintsShown });
+export function recordProgress(
+  name: string,
+  seed: number,
+  progress: Partial<Pick<ChallengeRecord, 'hintsShown' | 'draft'>>,
+): void {
+  remember(keyOf(name, seed), { ...challengeRecord(name, seed), ...progress });
 }
 
 function keyOf(name: string, seed: number): string {

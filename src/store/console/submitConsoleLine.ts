@@ -59,10 +59,14 @@ async function runArguments(argv: readonly string[]): Promise<LineRefusal | null
 
 /** Sends a command. As in redis-cli, a leading number repeats it. */
 async function send(argv: readonly string[]): Promise<LineRefusal | null> {
-  const { node, isFollowing, underWay } = consoleStore.getState();
+  const { node, isFollowing: follow, underWay } = consoleStore.getState();
+  const give = async (words: readonly string[]): Promise<void> => {
+    const input = { type: 'console.command', console: 0, node, argv: words, follow } as const;
+    if (!(await giveInput(input))) setPendingCommand(underWay);
+  };
   if (underWay === 'program' || isOperatorLine(argv)) {
     setPendingCommand('program');
-    await giveInput({ type: 'console.command', console: 0, node, argv, follow: isFollowing });
+    await give(argv);
     return null;
   }
   const isRepeated = argv.length > 1 && /^[1-9]\d*$/.test(argv[0] ?? '');
@@ -70,14 +74,7 @@ async function send(argv: readonly string[]): Promise<LineRefusal | null> {
   if (times > REPEATS_MAX) return 'tooManyRepeats';
   const command = isRepeated ? argv.slice(1) : argv;
   setPendingCommand(LISTENING.includes(command[0]?.toLowerCase() ?? '') ? 'messages' : 'answer');
-  for (let i = 0; i < times; i++)
-    await giveInput({
-      type: 'console.command',
-      console: 0,
-      node,
-      argv: command,
-      follow: isFollowing,
-    });
+  for (let i = 0; i < times; i++) await give(command);
   return null;
 }
 

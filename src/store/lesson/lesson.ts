@@ -8,6 +8,7 @@ import type { Lesson } from '../../formats/lessons/Lesson.ts';
 import type { SuspendedLesson } from '../../lessons/LessonPlayer.ts';
 import type { LessonState } from '../../lessons/LessonState.ts';
 import type { WorldInput } from '../../protocol/WorldInput.ts';
+import type { Challenge } from '../../formats/lessons/Challenge.ts';
 
 /** A fixed seed, so that all learners who take the same actions see the same numbers. */
 export const LESSON_SEED = 42;
@@ -57,10 +58,21 @@ export function isLessonOpen({ state, isComing }: OpenLesson): boolean {
   return state !== null || isComing;
 }
 
+/** Returns the rules of the challenge that is open or being opened, if there is one. */
+export function challengeOf({ state, coming, isComing }: OpenLesson): Challenge | undefined {
+  return (isComing ? coming : state)?.lesson.challenge;
+}
+
+/** Whether a lesson with steps is open. A challenge is played on the ordinary page instead. */
+export function hasLessonLayout(open: OpenLesson): boolean {
+  return isLessonOpen(open) && challengeOf(open) === undefined;
+}
+
 /**
  * Records an action that the user took manually. The lesson's own actions are not recorded here.
  */
 export function recordUserAction(input: WorldInput): void {
-  if (lessonStore.getState().state === null) return;
+  const { state } = lessonStore.getState();
+  if (state === null || state.lesson.challenge !== undefined) return;
   lessonStore.setState(({ actions }) => ({ actions: [...actions, input] }));
 }

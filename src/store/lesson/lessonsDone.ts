@@ -40,7 +40,11 @@ export function markBegun(name: string, step: number): void {
 export function markFinished({ name, steps }: Lesson): void {
   const asks = steps.slice(0, -1).some(({ prediction, actions }) => prediction ?? actions);
   if (asks && !recallNames('lessonsAttempted').includes(name)) return;
-  const { done } = lessonProgress();
   remember('lessonBegun', null);
+  markDone(name);
+}
+
+export function markDone(name: string): void {
+  const { done } = lessonProgress();
   if (!done.includes(name)) remember('lessonsDone', [...done, name]);
 }

@@ -78,7 +78,8 @@ function hostOf(isOver: () => boolean, changed: LessonHost['changed']): LessonHo
   };
 }
 
-function takeRun(run: RunOpened): void {
+/** Shows a run that the open lesson has requested, without closing the lesson. */
+export function takeRun(run: RunOpened): void {
   isOpening = true;
   applyOpenedRun(run);
   isOpening = false;
@@ -335,6 +336,7 @@ function show(mine: LessonSession, state: LessonState): void {
   const isUserSupplied = !EXERCISES.includes(state.lesson);
   lessonStore.setState({ state, isUserSupplied, actions: [], own: null, isComing: false });
   mine.onShown(true);
+  if (state.lesson.challenge !== undefined) return;
   if (state.phase === 'told' && !isMeasured)
     slowMotionStore.setState({ segments: [IDLE_SEGMENT], keyFrames: [] });
   const isFinished = isAtEnd(state) && !hasFailed(state);

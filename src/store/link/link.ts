@@ -17,6 +17,7 @@ import { withCards } from './withCards.ts';
 import { WorkerLink, type EventSink, type WorkerPort } from './WorkerLink.ts';
 import { readNodeFacts } from '../nodeFacts.ts';
 import { applyPassedLag } from '../passedLag.ts';
+import { withoutHiddenCauses } from '../challenge/rules.ts';
 
 const OPENING_REQUESTS: ReadonlySet<RequestName> = new Set([
   'run.open',
@@ -100,7 +101,7 @@ const SINK: EventSink = {
   'transport.state': applyTransport,
   frame: ({ buffer }) => frames.receive(buffer),
   summary: (update) => {
-    const summary = withCards(update);
+    const summary = withoutHiddenCauses(withCards(update));
     const previous = runStore.getState().summary;
     readNodeFacts(frames.latest, frames.serial);
     runStore.setState({ summary: previous ? shareUnchanged(previous, summary) : summary });

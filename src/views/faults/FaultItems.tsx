@@ -97,22 +97,27 @@ export function MoreItems() {
   const group = useSelection((selection) => selection.group);
   const hasSites = useRun((run) => run.setup?.network.sites !== undefined);
   useNodeFacts();
-  const { common, rare, rollout } = menuFaults(faultContext());
+  const context = faultContext();
+  const { common, rare, rollout } = menuFaults(context);
   const item = (action: FaultAction) => (
     <FaultItem key={action} action={action} title={t(`fault.name_${action}`)} />
   );
   return (
     <>
       {rollout.map(item)}
-      <DropItem onSelect={() => openDialog('upgrade')}>
-        <ArrowUpDown size={14} aria-hidden style={ICON_STYLE} />
-        {t('faults.upgrade')}…
-      </DropItem>
-      <DropRule />
+      {context.allows === undefined && (
+        <>
+          <DropItem onSelect={() => openDialog('upgrade')}>
+            <ArrowUpDown size={14} aria-hidden style={ICON_STYLE} />
+            {t('faults.upgrade')}…
+          </DropItem>
+          <DropRule />
+        </>
+      )}
       {hasSites && <SiteItems />}
       <DropHead>{t('faults.on', { name: describeNodes(t, group) })}</DropHead>
       {common.filter((action) => !OWN_MENUS.has(action)).map(item)}
-      <DropSub title={t('faults.rare')}>{rare.map(item)}</DropSub>
+      {rare.length > 0 && <DropSub title={t('faults.rare')}>{rare.map(item)}</DropSub>}
     </>
   );
 }

@@ -5,6 +5,7 @@ import { TopologyKey } from '../stage/TopologyKey.tsx';
 import { useIsLargeCluster } from '../large/useIsLargeCluster.ts';
 import { Sliders, StateCharts } from './charts.ts';
 import styles from './Overview.module.css';
+import { challengeOf, useLesson } from '../../store/lesson/lesson.ts';
 
 /**
  * The default view: the topology with its legend, fault buttons and sliders, next to the charts of
@@ -12,6 +13,7 @@ import styles from './Overview.module.css';
  */
 export function Overview() {
   const [isNarrow, isLarge] = [useIsNarrow(), useIsLargeCluster()];
+  const isInChallenge = useLesson(challengeOf) !== undefined;
   return (
     <div className={styles.overview}>
       <div className={styles.left}>
@@ -21,7 +23,7 @@ export function Overview() {
         {!isLarge && <TopologyKey />}
         <div className={styles.foot}>
           {!isNarrow && <FaultPalette />}
-          <Sliders />
+          {!isInChallenge && <Sliders />}
         </div>
       </div>
       <div className={styles.charts}>

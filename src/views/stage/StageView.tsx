@@ -5,7 +5,7 @@ import type { StageShard } from '../../charts/stage/stageLayout.ts';
 import { useT } from '../../i18n/useT.ts';
 import { isSentinel } from '../../protocol/deployment.ts';
 import { useLayout } from '../../store/layout.ts';
-import { isLessonOpen, useLesson } from '../../store/lesson/lesson.ts';
+import { hasLessonLayout, useLesson } from '../../store/lesson/lesson.ts';
 import { useRun, type RunState } from '../../store/run.ts';
 import { subscribeToSections } from '../../store/link/subscriptions.ts';
 import { useSize } from '../../ui/useSize.ts';
@@ -30,7 +30,7 @@ export function StageView() {
   const isDrawingPartition = useLayout((layout) => layout.isDrawingPartition);
   const [target, setTarget] = useState<MenuTarget>({ fault: null, link: null });
   const isPresenting = useLayout((state) => state.isPresenting);
-  const isLesson = useLesson(isLessonOpen);
+  const isLesson = useLesson(hasLessonLayout);
   const layout = useMemo(() => {
     const typical = layoutWithSentinels(...parseShape(shape), width, height);
     if (isPresenting) return forPresentation(typical);

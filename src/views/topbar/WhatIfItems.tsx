@@ -6,28 +6,31 @@ import { openDialog } from '../../store/layout.ts';
 import { useRun } from '../../store/run.ts';
 import { useManyRuns } from '../../store/runs/manyRuns.ts';
 import { DropItem } from '../../ui/DropMenu.tsx';
+import { hidesCause } from '../../store/challenge/rules.ts';
+import { useLesson } from '../../store/lesson/lesson.ts';
 
 /** The menu items that open Compare, Many runs and the Resilience check. */
 export function WhatIfItems() {
   const t = useT();
   const isLive = useRun((run) => run.isLive);
+  const hidden = useLesson(hidesCause) ? t('notices.challengeHidesCause') : null;
   return (
     <>
       <DropItem
         description={t('help.whatIf_compare')}
-        whyNot={isLive ? t('topbar.compareLive') : null}
+        whyNot={isLive ? t('topbar.compareLive') : hidden}
         onSelect={() => compareOpenRun()}
       >
         {t('topbar.compare')}
       </DropItem>
       <DropItem
         description={t('help.whatIf_runs')}
-        whyNot={isLive ? t('live.noOpen') : null}
+        whyNot={isLive ? t('live.noOpen') : hidden}
         onSelect={() => openDialog('runs')}
       >
         {t('runs.title')} <ExperimentProgress />
       </DropItem>
-      <DropItem description={t('help.whatIf_safety')} onSelect={showSafety}>
+      <DropItem description={t('help.whatIf_safety')} whyNot={hidden} onSelect={showSafety}>
         {t('app.resilience')}
       </DropItem>
     </>

@@ -1,0 +1,50 @@
+/** Reads the texts and conditions of a lesson file. Each error names its position in the lesson. */
+import { unknownWordError } from '../../base/nearestWord.ts';
+import type { Claim } from '../../protocol/claims/Claim.ts';
+import { CLAIM_METRIC_NAMES } from '../../protocol/claims/metricNames.table.ts';
+import type { LocalizedText } from '../../protocol/LocalizedText.ts';
+import { reading } from '../InputError.ts';
+import { LessonError, part } from './lessonFields.ts';
+import { placeholdersIn, REPLY } from './placeholders.ts';
+import { readClaim } from './readClaim.ts';
+
+/**
+ * Runs a parser that is shared with experiments, and prefixes its error with the position in the
+ * lesson.
+ */
+export function parsed<T>(position: string, read: () => T): T {
+  const result = reading(read);
+  if (result.ok) return result.value;
+  const { text, params } = result.error;
+  const line = params?.['inLine'];
+  const cause = text
+    .replace(`In "${line}": `, '')
+    .replace(/^[A-Z](?=[a-z ])/, (first) => first.toLowerCase())
+    .replace(/\.$/, '');
+  throw new LessonError(`${position}: ${cause}${line === undefined ? '' : ` (in "${line}")`}`);
+}
+
+/** Reads localized text. A single string is used for both languages. */
+export function readLocalizedText(value: unknown, place: string): LocalizedText {
+  const { en, zh = en } = typeof value === 'string' ? { en: value } : part(value, place, 'text');
+  if (typeof en !== 'string' || typeof zh !== 'string')
+    throw new LessonError(`${place} must be a string, or {"en": …, "zh": …}`);
+  return { en, zh };
+}
+
+/** Reads a text that may contain metric placeholders, such as a step's. */
+export function readStepText(value: unknown, place: string): LocalizedText {
+  const { en, zh } = readLocalizedText(value, place);
+  const unknown = placeholdersIn(en + zh).find(
+    (name) => name !== REPLY && !CLAIM_METRIC_NAMES.some((known) => known === name),
+  );
+  if (unknown === undefined) return { en, zh };
+  const known = [REPLY, ...CLAIM_METRIC_NAMES].map((name) => `{${name}}`);
+  throw new LessonError(`${place}: ${unknownWordError('metric', `{${unknown}}`, known)}`);
+}
+
+export function claim(value: unknown, place: string, allNames: readonly string[]): Claim {
+  const read = readClaim(value, allNames);
+  if (typeof read === 'string') throw new LessonError(`${place}: ${read}`);
+  return read;
+}

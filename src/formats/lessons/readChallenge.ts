@@ -1,0 +1,142 @@
+/** Validates the `challenge` field of a lesson file. */
+import { SECOND_US } from '../../base/timeUnits.ts';
+import { FAULT_TYPES } from '../../protocol/faults/faults.table.ts';
+import type { RunSetup } from '../../protocol/RunSetup.ts';
+import { NodeDirectory } from '../faults/NodeDirectory.ts';
+import { readFaults, readScript } from '../faults/readFaults.ts';
+import { METRIC_NAMES, type MetricName } from '../questions/metrics.ts';
+import { readSettings } from '../settings/readSettings.ts';
+import {
+  DEFAULT_SETTLES_S,
+  LEVELS,
+  type ActionChallenge,
+  type Challenge,
+  type Decision,
+  type DesignChallenge,
+  type DesignGoal,
+} from './Challenge.ts';
+import type { Lesson } from './Lesson.ts';
+import { LessonError, list, oneOf, part, record, type RawObject } from './lessonFields.ts';
+import { claim, parsed, readLocalizedText, readStepText } from './lessonValues.ts';
+import { setupOf } from './setupOf.ts';
+
+/** The limit on the goals, hints, decisions and options, all of which must fit on one screen. */
+const ITEMS_MAX = 12;
+const SEEDS_MAX = 200;
+const SETTLES_S_MAX = 600;
+
+/**
+ * @param given the fields of the whole file
+ * @param lesson the fields that every lesson has, already validated
+ * @param names the nodes to which a condition may refer
+ */
+export function readChallenge(given: RawObject, lesson: Lesson, names: readonly string[]): Lesson {
+  const [step, ...others] = lesson.steps;
+  if (others.length > 0 || step?.prediction || step?.actions || step?.waits || step?.again)
+    throw new LessonError(
+      'a challenge needs exactly one step, which has only the text of its task',
+    );
+  if (given['goal'] !== undefined || given['idle'] !== undefined)
+    throw new LessonError('a challenge has no goal or idle field; list its goals under challenge');
+  const { level = '' } = record(given['challenge'], 'challenge');
+  oneOf(level, 'challenge', 'level', LEVELS);
+  if (level === 'design') return { ...lesson, challenge: readDesign(given['challenge'], lesson) };
+  if (given['knows'] !== undefined) readStepText(given['knows'], 'knows');
+  return { ...lesson, challenge: readActions(given['challenge'], lesson, names) };
+}
+
+function readCommon(given: RawObject): Pick<Challenge, 'par' | 'hints'> {
+  return {
+    par: whole(given['par'], 'challenge, par', 1, 1_000),
+    hints: items(given['hints'] ?? [], 'challenge, hints', 0).map((one, at) =>
+      readLocalizedText(one, `challenge, hint ${at + 1}`),
+    ),
+  };
+}
+
+function readActions(value: unknown, lesson: Lesson, names: readonly string[]): ActionChallenge {
+  const given = part(value, 'challenge', 'challenge');
+  const directory = new NodeDirectory(setupOf(lesson));
+  const script = readScript(lesson.script ?? [], directory);
+  if (script.some(({ atUs }) => atUs >= lesson.opensAtS * SECOND_US))
+    throw new LessonError('script: in a challenge, every line must come before opensAtS');
+  const place = 'challenge, settlesS';
+  const settlesS = whole(given['settlesS'] ?? DEFAULT_SETTLES_S, place, 1, SETTLES_S_MAX);
+  const tests = list(given['tests'] ?? [], 'challenge, tests').map(String);
+  const testInputs = parsed('challenge, tests', () => readScript(tests, directory));
+  if (testInputs.some(({ atUs }) => atUs >= settlesS * SECOND_US))
+    throw new LessonError(`challenge, tests: every line must come before settlesS (${settlesS})`);
+  const goals = items(given['goals'], 'challenge, goals').map((one, at) => {
+    const name = `challenge, goal ${at + 1}`;
+    const { text, isTrue } = part(one, name, 'goal');
+    return { text: readLocalizedText(text, name), isTrue: claim(isTrue, `${name}, isTrue`, names) };
+  });
+  const level = given['level'] as ActionChallenge['level'];
+  const allows = list(given['allows'], 'challenge, allows').map(readAllowed);
+  if (allows.length === 0) throw new LessonError('challenge, allows must list at least one action');
+  return { level, ...readCommon(given), allows, goals, tests, settlesS };
+}
+
+/** A command's first words are upper-case, except for those of a tool such as redis-cli. */
+function readAllowed(value: unknown): string {
+  const isCommand = typeof value === 'string' && /^(?:[A-Z][A-Z_-]*|redis-cli)(?: |$)/.test(value);
+  if (!isCommand) oneOf(value ?? '', 'challenge, allows', 'fault', FAULT_TYPES);
+  return String(value).trim().replaceAll(/\s+/g, ' ');
+}
+
+function readDesign(value: unknown, lesson: Lesson): DesignChallenge {
+  const given = part(value, 'challenge', 'design');
+  if (lesson.script?.length)
+    throw new LessonError('script: a design challenge has none; give each goal its faults');
+  const { settings = '' } = given;
+  if (typeof settings !== 'string') throw new LessonError('challenge, settings must be a string');
+  const decisions = items(given['decisions'], 'challenge, decisions').map(readDecision);
+  const base = setupOf(lesson);
+  parsed('challenge, settings', () => readSettings(base, settings));
+  // Each option is tried together with the first option of every other decision.
+  const setups = decisions.flatMap(({ options }, at) =>
+    options.map((option) => {
+      const chosen = decisions.map((one, other) => (other === at ? option : one.options[0]));
+      const read = (): RunSetup => readSettings(base, settings, chosen.join('; ')).setup;
+      return parsed(`challenge, decision ${at + 1}`, read);
+    }),
+  );
+  const goals = items(given['goals'], 'challenge, goals').map((one, at) =>
+    readRequirement(one, `challenge, goal ${at + 1}`, setups),
+  );
+  const seeds = given['seeds'] !== undefined && {
+    seeds: whole(given['seeds'], 'challenge, seeds', 1, SEEDS_MAX),
+  };
+  return { level: 'design', ...readCommon(given), settings, decisions, goals, ...seeds };
+}
+
+function readDecision(value: unknown, at: number): Decision {
+  const place = `challenge, decision ${at + 1}`;
+  const given = part(value, place, 'decision');
+  const options = items(given['options'], `${place}, options`, 2);
+  if (!options.every((one) => typeof one === 'string'))
+    throw new LessonError(`${place}: each option must be settings such as "replicas 2"`);
+  return { text: readLocalizedText(given['text'], place), options };
+}
+
+function readRequirement(value: unknown, place: string, setups: readonly RunSetup[]): DesignGoal {
+  const { text, faults: lines, metric = '', atMost } = part(value, place, 'requirement');
+  const faults = list(lines, `${place}, faults`).map(String);
+  for (const setup of setups) parsed(`${place}, faults`, () => readFaults(faults, setup));
+  oneOf(metric, place, 'metric', METRIC_NAMES);
+  if (typeof atMost !== 'number' || !(atMost >= 0))
+    throw new LessonError(`${place}: atMost must be a number of at least 0`);
+  return { text: readLocalizedText(text, place), faults, metric: metric as MetricName, atMost };
+}
+
+function items(value: unknown, place: string, least = 1): readonly unknown[] {
+  const all = list(value, place);
+  if (all.length >= least && all.length <= ITEMS_MAX) return all;
+  throw new LessonError(`${place} must have ${least} to ${ITEMS_MAX} entries`);
+}
+
+function whole(value: unknown, place: string, least: number, most: number): number {
+  if (typeof value === 'number' && Number.isInteger(value) && value >= least && value <= most)
+    return value;
+  throw new LessonError(`${place} must be a whole number from ${least} to ${most}`);
+}

@@ -1,0 +1,70 @@
+/** Selects what a challenge's debrief tells about the learner's own run, in time order. */
+import type { Outage } from '../../protocol/Availability.ts';
+import type { RunFacts } from '../../protocol/claims/RunFacts.ts';
+import type { FailoverPhases } from '../../protocol/Summary.ts';
+import type { TraceEvent } from '../../protocol/Trace.ts';
+import type { ConsoleCommand, TimedInput } from '../../protocol/WorldInput.ts';
+import { isInspection } from './allowedActions.ts';
+
+export type ChronicleEntry = { readonly atUs: number } & (
+  | { readonly command: ConsoleCommand }
+  | { readonly event: TraceEvent }
+  | { readonly failover: FailoverPhases }
+  /** The shards whose outages begin and end together, with one of those outages. */
+  | { readonly outage: Outage; readonly shards: readonly number[] }
+  | { readonly isCheck: true }
+);
+
+/** Besides faults, these events change where the data is. */
+const KINDS: ReadonlySet<TraceEvent['kind']> = new Set([
+  'repl.fullresync',
+  'repl.continue',
+  'write.lost',
+  'node.crashed',
+]);
+
+/** Outages that begin and end within this time of each other are told as one. */
+const TOGETHER_US = 1_000_000;
+
+/** @param inputs the learner's inputs */
+export function chronicleOf(
+  { summary, events, sinceUs }: RunFacts,
+  inputs: readonly TimedInput[],
+  checkedAtUs: number,
+): readonly ChronicleEntry[] {
+  const commands = inputs.flatMap(({ atUs, input }) =>
+    input.type === 'console.command' && !isInspection(input) ? [{ atUs, command: input }] : [],
+  );
+  const told = events.filter(({ kind }) => kind.startsWith('fault.') || KINDS.has(kind));
+  const failovers = summary.failovers.filter(
+    ({ outcome, wonAtUs }) => outcome === 'won' && wonAtUs >= sinceUs,
+  );
+  const outages = summary.availability.outages.filter(({ toUs }) => toUs >= sinceUs);
+  return [
+    ...commands,
+    ...told.map((event) => ({ atUs: event.atUs, event })),
+    ...failovers.map((failover) => ({ atUs: failover.wonAtUs, failover })),
+    ...joinOutages(outages),
+    { atUs: checkedAtUs, isCheck: true } as const,
+  ].toSorted((a, b) => a.atUs - b.atUs);
+}
+
+function joinOutages(outages: readonly Outage[]): readonly ChronicleEntry[] {
+  const joined: { atUs: number; outage: Outage; shards: number[] }[] = [];
+  for (const outage of outages) {
+    const same = joined.find((one) => areTogether(one.outage, outage));
+    if (same === undefined) joined.push({ atUs: outage.fromUs, outage, shards: [outage.shard] });
+    else same.shards.push(outage.shard);
+  }
+  return joined;
+}
+
+function areTogether(one: Outage, other: Outage): boolean {
+  return (
+    one.shard !== other.shard &&
+    one.isOver === other.isOver &&
+    one.phases.at(-1)?.reason === other.phases.at(-1)?.reason &&
+    Math.abs(one.fromUs - other.fromUs) < TOGETHER_US &&
+    Math.abs(one.toUs - other.toUs) < TOGETHER_US
+  );
+}

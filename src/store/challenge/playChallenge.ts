@@ -1,0 +1,222 @@
+/**
+ * The learner's attempt at the open challenge. The lesson player opens the challenge's run, and the
+ * learner then acts on it through the ordinary page.
+ */
+import { useStore } from 'zustand';
+import { createStore } from 'zustand/vanilla';
+import type { ReplayableRun } from '../../analysis/experiments/ManyRuns.ts';
+import { readChoices } from '../../analysis/experiments/planRuns.ts';
+import type { Actions, Design, Solution } from '../../formats/lessons/Challenge.ts';
+import type { Lesson } from '../../formats/lessons/Lesson.ts';
+import {
+  checkedRun,
+  designQuestion,
+  firstDesign,
+  isDesignOf,
+  opensAtUs,
+} from '../../lessons/challenges/challengeRuns.ts';
+import { judge, type Verdict } from '../../lessons/challenges/judge.ts';
+import type { LessonState } from '../../lessons/LessonState.ts';
+import type { Answer, RunPosition } from '../../protocol/messages.ts';
+import type { TimedInput } from '../../protocol/WorldInput.ts';
+import { openRun, requestOrNotify } from '../actions.ts';
+import { lessonStore } from '../lesson/lesson.ts';
+import { markDone } from '../lesson/lessonsDone.ts';
+import { closeLesson, takeRun } from '../lesson/playLesson.ts';
+import { askHost, isReplacingRun } from '../link/link.ts';
+import { historyKeyOf, inputsOfBranch, runStore } from '../run.ts';
+import { opensAtUs as beforeFaultUs } from '../runs/manyRuns.ts';
+import { WorkerPool } from '../runs/WorkerPool.ts';
+import { selectNode } from '../selection.ts';
+import { challengeRecord, recordCheck, recordProgress } from './challengeRecords.ts';
+
+export interface Checked {
+  readonly solution: Solution;
+  readonly verdict: Answer<Verdict>;
+}
+
+export interface Attempt {
+  readonly hintsShown: number;
+  /** The chosen options in a design challenge. */
+  readonly design: Design;
+  /** The number of finished runs while a check is in progress, and otherwise null. */
+  readonly checking: number | null;
+  /** The last check, until the learner changes the solution. */
+  readonly checked: Checked | null;
+  readonly isDebriefOpen: boolean;
+  /** Whether the page shows one of the runs that tested the design. */
+  readonly showsTestRun: boolean;
+}
+
+const UNCHECKED = { checking: null, checked: null, isDebriefOpen: false } as const;
+
+export const attemptStore = createStore<Attempt>()(() => ({
+  ...UNCHECKED,
+  hintsShown: 0,
+  design: { options: [] },
+  showsTestRun: false,
+}));
+
+export function useAttempt<T>(select: (attempt: Attempt) => T): T {
+  return useStore(attemptStore, select);
+}
+
+/** The workers of the check in progress. */
+let pool: WorkerPool | null = null;
+/** The challenge that the attempt belongs to. It is null while the attempt is being restored. */
+let open: LessonState | null = null;
+
+function discardCheck(): void {
+  pool?.close();
+  pool = null;
+  attemptStore.setState(UNCHECKED);
+}
+
+/** Restores the attempt that the learner last made, as after a reload. */
+async function begin(state: LessonState): Promise<void> {
+  const { lesson, seed } = state;
+  const { hintsShown, draft } = challengeRecord(lesson.name, seed);
+  attemptStore.setState({ hintsShown, showsTestRun: false });
+  const { challenge } = lesson;
+  if (challenge?.level === 'design') {
+    const isKnown = draft !== null && 'options' in draft && Array.isArray(draft.options);
+    open = state;
+    return chooseDesign(isKnown && isDesignOf(challenge, draft) ? draft : firstDesign(challenge));
+  }
+  if (draft !== null && 'inputs' in draft && Array.isArray(draft.inputs))
+    await showActions(state, draft);
+  selectNode(0);
+  if (lessonStore.getState().state === state) open = state;
+}
+
+async function show(position: RunPosition): Promise<void> {
+  const { state } = lessonStore.getState();
+  const answer = await askHost('run.open', position);
+  if (!answer.ok || lessonStore.getState().state !== state) return;
+  takeRun(answer.value);
+  selectNode(0);
+}
+
+async function showActions({ lesson, seed }: LessonState, actions: Actions): Promise<void> {
+  const { challenge } = lesson;
+  if (challenge === undefined || challenge.level === 'design') return;
+  const run = checkedRun(lesson, { ...challenge, tests: [] }, seed, actions);
+  await show({ ...run, atUs: actions.checkedAtUs });
+}
+
+/** Returns the inputs that the learner has given. A challenge's script ends before it opens. */
+export function ownInputs(
+  lesson: Lesson,
+  inputs: readonly TimedInput[],
+  nowUs: number,
+): readonly TimedInput[] {
+  return inputs.filter(({ atUs }) => atUs >= opensAtUs(lesson) && atUs <= nowUs);
+}
+
+export async function chooseDesign(design: Design): Promise<void> {
+  if (open?.lesson.challenge?.level !== 'design') return;
+  const { lesson, seed } = open;
+  const read = readChoices(designQuestion(lesson, open.lesson.challenge, design));
+  discardCheck();
+  attemptStore.setState({ design, showsTestRun: false });
+  recordProgress(lesson.name, seed, { draft: design });
+  // The check reports a design whose settings contradict each other.
+  const [chosen] = read.ok ? read.value : [];
+  if (chosen) await show({ setup: { ...chosen.setup, seed }, inputs: [], atUs: opensAtUs(lesson) });
+}
+
+export async function restartChallenge(): Promise<void> {
+  if (open === null) return;
+  const { lesson, seed } = open;
+  if (lesson.challenge?.level === 'design') return chooseDesign(firstDesign(lesson.challenge));
+  discardCheck();
+  await showActions(open, { inputs: [], checkedAtUs: opensAtUs(lesson) });
+  recordProgress(lesson.name, seed, { draft: null });
+}
+
+export function showNextHint(): void {
+  if (open === null) return;
+  const count = open.lesson.challenge?.hints.length ?? 0;
+  const hintsShown = Math.min(count, attemptStore.getState().hintsShown + 1);
+  attemptStore.setState({ hintsShown });
+  recordProgress(open.lesson.name, open.seed, { hintsShown });
+}
+
+async function currentSolution(lesson: Lesson): Promise<Solution | null> {
+  await requestOrNotify('transport.pause', null);
+  if (lesson.challenge?.level === 'design') return attemptStore.getState().design;
+  const now = await requestOrNotify('run.ahead', { waits: [], withinUs: 0 });
+  if (!now.ok) return null;
+  const checkedAtUs = Math.max(opensAtUs(lesson), now.value.nowUs);
+  return { inputs: ownInputs(lesson, now.value.inputs, now.value.nowUs), checkedAtUs };
+}
+
+/** Judges the learner's solution in background workers, and opens the debrief. */
+export async function checkSolution(): Promise<void> {
+  if (open === null || pool !== null) return;
+  const { lesson, seed } = open;
+  // The open run is paused during the check, so the workers can use every core.
+  const own = (pool = new WorkerPool(() => 0));
+  attemptStore.setState({ checking: 0, checked: null });
+  const solution = await currentSolution(lesson);
+  if (solution === null) return discardCheck();
+  const judges = { count: own.count, ask: own.ask.bind(own) };
+  const verdict = await judge(lesson, seed, solution, judges, {
+    onProgress: (checking) => pool === own && attemptStore.setState({ checking }),
+  });
+  if (pool !== own) return;
+  discardCheck();
+  if (verdict.ok) {
+    const { isSolved, actions } = verdict.value;
+    recordCheck(lesson.name, seed, solution, isSolved ? actions : null);
+    if (isSolved) markDone(lesson.name);
+  }
+  attemptStore.setState({ checked: { solution, verdict }, isDebriefOpen: true });
+}
+
+export function setDebriefOpen(isDebriefOpen: boolean): void {
+  attemptStore.setState({ isDebriefOpen });
+}
+
+/** Plays one of the runs that tested the design, from just before its first fault. */
+export async function playTestRun(run: ReplayableRun): Promise<void> {
+  attemptStore.setState({ isDebriefOpen: false, showsTestRun: true });
+  await show({ setup: run.setup, inputs: run.inputs, atUs: beforeFaultUs(run) });
+  await requestOrNotify('transport.play', null);
+}
+
+/** Leaves the challenge, and replays the checked run with the page's headline and diagnosis. */
+export async function replaySolution(actions: Actions): Promise<void> {
+  const challenge = open?.lesson.challenge;
+  if (open === null || challenge === undefined || challenge.level === 'design') return;
+  const { setup, inputs } = checkedRun(open.lesson, challenge, open.seed, actions);
+  const fromUs = opensAtUs(open.lesson);
+  closeLesson();
+  await openRun(setup, inputs, fromUs);
+}
+
+/** The lesson state that `follow` has last seen. */
+let seen: LessonState | null = null;
+
+function follow(): void {
+  const { state, isComing } = lessonStore.getState();
+  const shown = isComing || state?.lesson.challenge === undefined ? null : state;
+  if (shown === seen) return;
+  [seen, open] = [shown, null];
+  discardCheck();
+  if (shown !== null) void begin(shown);
+}
+
+// The challenge may have been opened before this module was loaded.
+follow();
+lessonStore.subscribe(follow);
+
+runStore.subscribe((run, previous) => {
+  if (open === null || open.lesson.challenge?.level === 'design') return;
+  if (isReplacingRun() || historyKeyOf(run) === historyKeyOf(previous)) return;
+  const inputs = ownInputs(open.lesson, inputsOfBranch(), Infinity);
+  const checkedAtUs = inputs.at(-1)?.atUs;
+  if (pool === null) discardCheck();
+  if (checkedAtUs !== undefined)
+    recordProgress(open.lesson.name, open.seed, { draft: { inputs, checkedAtUs } });
+});

@@ -1,0 +1,36 @@
+import type { DesignChallenge } from '../../formats/lessons/Challenge.ts';
+import { useT } from '../../i18n/useT.ts';
+import { countChanges } from '../../lessons/challenges/challengeRuns.ts';
+import { describeChoice } from '../../sentences/runs/describeQuestion.ts';
+import { chooseDesign, useAttempt } from '../../store/challenge/playChallenge.ts';
+import { useLocalized } from '../labels/useLocalized.ts';
+import styles from './Challenge.module.css';
+
+/** A select box for each decision of a design challenge. */
+export function Decisions({ challenge }: { readonly challenge: DesignChallenge }) {
+  const t = useT();
+  const localize = useLocalized();
+  const design = useAttempt((attempt) => attempt.design);
+  const choose = (at: number, option: number): void =>
+    void chooseDesign({ options: design.options.with(at, option) });
+  return (
+    <div className={styles.decisions}>
+      {challenge.decisions.map(({ text, options }, at) => (
+        <label key={text.en}>
+          {localize(text)}
+          <select
+            value={design.options[at] ?? 0}
+            onChange={({ target }) => choose(at, target.selectedIndex)}
+          >
+            {options.map((settings, option) => (
+              <option key={settings} value={option}>
+                {describeChoice(t, settings)}
+              </option>
+            ))}
+          </select>
+        </label>
+      ))}
+      <b>{t('challenge.changes', { used: countChanges(design), par: challenge.par })}</b>
+    </div>
+  );
+}

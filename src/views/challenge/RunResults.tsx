@@ -1,0 +1,86 @@
+import { outcomeOf } from '../../analysis/outcome.ts';
+import { formatDuration } from '../../charts/time/formatTime.ts';
+import { formatInteger } from '../../charts/formatQuantity.ts';
+import type { ActionChallenge, Actions } from '../../formats/lessons/Challenge.ts';
+import { redact } from '../../formats/redact.ts';
+import { useT, type T } from '../../i18n/useT.ts';
+import { chronicleOf, type ChronicleEntry } from '../../lessons/challenges/chronicle.ts';
+import type { RunFacts } from '../../protocol/claims/RunFacts.ts';
+import { eventText } from '../labels/eventText.ts';
+import { reasonLabel } from '../labels/serviceWords.ts';
+import styles from './Challenge.module.css';
+import { Goals } from './Goals.tsx';
+
+/** A longer list keeps only the first occurrence of each sentence, such as a repeated full sync. */
+const REPEATS_FROM = 16;
+
+interface RunResultsProps {
+  readonly challenge: ActionChallenge;
+  readonly solution: Actions;
+  readonly facts: RunFacts;
+  /** The lines that caused the incident, if they may be shown. */
+  readonly script: readonly string[];
+}
+
+/** Shows the goals that the learner's run met, and tells what happened in that run. */
+export function RunResults({ challenge, solution, facts, script }: RunResultsProps) {
+  const t = useT();
+  const { acked, lost, atRisk } = outcomeOf(facts.summary);
+  const lines = chronicleOf(facts, solution.inputs, solution.checkedAtUs).map((entry, at) => ({
+    at,
+    entry,
+    text: describeEntry(t, entry, facts),
+  }));
+  const shown = lines.filter(
+    ({ at, text }) =>
+      lines.length < REPEATS_FROM || lines.findIndex((one) => one.text === text) === at,
+  );
+  return (
+    <>
+      <Goals challenge={challenge} />
+      {script.length > 0 && (
+        <>
+          <h3>{t('challenge.script')}</h3>
+          <pre>{script.map((line) => redact(line)).join('\n')}</pre>
+        </>
+      )}
+      <h3>{t('challenge.yourRun')}</h3>
+      <ol className={styles.chronicle}>
+        {shown.map(({ at, entry, text }) => (
+          <li key={at}>
+            <span>{formatDuration(entry.atUs)}</span> {text}
+          </li>
+        ))}
+        <li>
+          <span>{formatDuration(facts.summary.nowUs)}</span>{' '}
+          {t('challenge.atTheEnd', {
+            acked: formatInteger(acked),
+            lost: formatInteger(lost),
+            atRisk: formatInteger(atRisk),
+          })}
+        </li>
+      </ol>
+    </>
+  );
+}
+
+function describeEntry(t: T, entry: ChronicleEntry, { summary }: RunFacts): string {
+  const nameOf = (node: number): string => summary.nodes[node]?.name ?? '?';
+  const letterOf = (shard: number): string => summary.shards[shard]?.letter ?? '?';
+  if ('isCheck' in entry) return t('challenge.checkedHere');
+  if ('event' in entry) return eventText(entry.event, nameOf, letterOf, t);
+  if ('command' in entry) {
+    const { node, argv } = entry.command;
+    return t('challenge.sent', { command: redact(argv.join(' ')), node: nameOf(node) });
+  }
+  if ('failover' in entry) {
+    const { winner, master } = entry.failover;
+    return t('challenge.promoted', { winner: nameOf(winner), master: nameOf(master) });
+  }
+  const { phases, fromUs, toUs, isOver } = entry.outage;
+  return t(isOver ? 'challenge.outage' : 'challenge.outageOngoing', {
+    shards: entry.shards.map(letterOf).toSorted().join(t('runs.comma')),
+    length: formatDuration(toUs - fromUs),
+    reasons: [...new Set(phases.map((phase) => reasonLabel(t, phase)))].join(' → '),
+  });
+}

@@ -1,0 +1,81 @@
+import { expect, test } from 'vitest';
+import { NodeDirectory } from '../../../src/formats/faults/NodeDirectory.ts';
+import { readScript } from '../../../src/formats/faults/readFaults.ts';
+import type { Solution } from '../../../src/formats/lessons/Challenge.ts';
+import type { Lesson } from '../../../src/formats/lessons/Lesson.ts';
+import { setupOf } from '../../../src/formats/lessons/setupOf.ts';
+import { isAllowed, isInspection } from '../../../src/lessons/challenges/allowedActions.ts';
+import { chronicleOf } from '../../../src/lessons/challenges/chronicle.ts';
+import { judge } from '../../../src/lessons/challenges/judge.ts';
+import { benchJudges } from '../../support/benchJudges.ts';
+import { DESIGN_TEXT, FIX_TEXT, lessonIn } from '../../support/documentedChallenges.ts';
+
+const FIX = lessonIn(FIX_TEXT);
+const DESIGN = lessonIn(DESIGN_TEXT.replace('"par": 1', '"par": 1, "seeds": 2'));
+const REPAIR = '11 B> CONFIG SET min-replicas-to-write 0';
+
+function actions(lines: readonly string[], checkedAtS = 12) {
+  const inputs = readScript(lines, new NodeDirectory(setupOf(FIX)));
+  return { inputs, checkedAtUs: checkedAtS * 1e6 };
+}
+
+async function verdictOf(lesson: Lesson, solution: Solution, stopsAtFailure = false) {
+  const answer = await judge(lesson, 7, solution, benchJudges(), { stopsAtFailure });
+  if (!answer.ok) throw new Error(answer.error.code);
+  return answer.value;
+}
+
+test('a repair meets the goals, and commands that only read are not counted', async () => {
+  const verdict = await verdictOf(FIX, actions(['10.5 B> config get min*', REPAIR]));
+
+  expect(verdict).toMatchObject({ isSolved: true, goals: [true, true], actions: 1 });
+  expect(await verdictOf(FIX, actions([]))).toMatchObject({ goals: [false, true], actions: 0 });
+});
+
+test('the tests of a challenge run after the check', async () => {
+  const tested = lessonIn(FIX_TEXT.replace('"par": 1', '"par": 1, "tests": ["1 kill C, C/1"]'));
+
+  expect((await verdictOf(tested, actions([REPAIR]))).goals[0]).toBe(false);
+});
+
+test.each([
+  ['notAllowed', FIX, actions(['11 kill B'])],
+  ['notAllowed', FIX, actions(['11 B> FLUSHALL'])],
+  ['beforeStart', FIX, actions(['9 B> CONFIG SET min-replicas-to-write 0'])],
+  ['afterCheck', FIX, actions([REPAIR], 10)],
+  ['outOfTime', FIX, actions([REPAIR], 611)],
+  ['otherChallenge', FIX, { options: [1] }],
+  ['otherChallenge', DESIGN, actions([])],
+  ['notAllowed', DESIGN, { options: [3] }],
+  ['notAllowed', DESIGN, { options: [1, 0] }],
+])('a solution that breaks the rules is refused: %s (%#)', async (code, lesson, solution) => {
+  await expect(verdictOf(lesson, solution)).rejects.toThrow(code);
+});
+
+test('a design must meet every goal, whether or not the test stops at a failure', async () => {
+  expect(await verdictOf(DESIGN, { options: [1] })).toMatchObject({ isSolved: true, actions: 1 });
+  expect((await verdictOf(DESIGN, { options: [2] })).goals).toEqual([true, false]);
+  expect((await verdictOf(DESIGN, { options: [2] }, true)).isSolved).toBe(false);
+});
+
+test('an allowed command matches by its first words, in any case and under its older name', () => {
+  const typed = (line: string) => actions([`11 A> ${line}`]).inputs[0]!.input;
+  const allows = ['CONFIG SET', 'REPLICAOF', 'redis-cli --cluster fix'];
+  const allowed = ['config set a b', 'SLAVEOF NO ONE', 'valkey-cli -a x --cluster fix 10.0.0.1:1'];
+  const forbidden = ['CONFIG REWRITE', 'SET config set', 'redis-cli --cluster call h:1 FLUSHALL'];
+
+  expect(allowed.filter((line) => !isAllowed(allows, typed(line)))).toEqual([]);
+  expect(forbidden.filter((line) => isAllowed(allows, typed(line)))).toEqual([]);
+  expect(allowed.filter((line) => isInspection(typed(line)))).toEqual([]);
+});
+
+test('the debrief tells the incident, the repair and the check in order', async () => {
+  const solution = actions(['10.5 B> INFO', REPAIR]);
+  const verdict = await verdictOf(FIX, solution);
+
+  expect('facts' in verdict && chronicleOf(verdict.facts, solution.inputs, 12e6)).toMatchObject([
+    { shards: [1], outage: { isOver: true } },
+    { atUs: 11e6, command: { node: 1 } },
+    { atUs: 12e6, isCheck: true },
+  ]);
+});
