@@ -1,0 +1,123 @@
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { giveInput, openRun } from '../../../src/store/actions.ts';
+import { challengeRecord } from '../../../src/store/challenge/challengeRecords.ts';
+import {
+  attemptStore,
+  checkSolution,
+  chooseDesign,
+  restartChallenge,
+  showNextHint,
+} from '../../../src/store/challenge/playChallenge.ts';
+import { consoleStore } from '../../../src/store/console/consoleLog.ts';
+import { typeAt } from '../../../src/store/console/submitConsoleLine.ts';
+import { lessonProgress } from '../../../src/store/lesson/lessonsDone.ts';
+import { leaveLesson, playLesson } from '../../../src/store/lesson/playLesson.ts';
+import { provideBackgroundHost } from '../../../src/store/link/backgroundHost.ts';
+import { askHost } from '../../../src/store/link/link.ts';
+import { noticeStore } from '../../../src/store/notices.ts';
+import { inputsOfBranch, runStore } from '../../../src/store/run.ts';
+import { planFault } from '../../../src/store/runFault.ts';
+import { DEFAULT_SETUP } from '../../../src/scenarios/defaultSetup.ts';
+import { DESIGN_TEXT, FIX_TEXT, lessonIn } from '../../support/documentedChallenges.ts';
+import { QuickHost } from '../../support/quickHost.ts';
+
+const FIX = lessonIn(FIX_TEXT);
+const B = 1;
+const REPAIR = 'CONFIG SET min-replicas-to-write 0';
+const hosts: QuickHost[] = [];
+
+beforeEach(async () => {
+  const stored = new Map<string, string>();
+  vi.stubGlobal('localStorage', {
+    getItem: (key: string) => stored.get(key) ?? null,
+    setItem: (key: string, value: string) => stored.set(key, value),
+  });
+  vi.stubGlobal('navigator', { hardwareConcurrency: 1 });
+  hosts.push(await QuickHost.connect());
+  provideBackgroundHost(() => {
+    hosts.push(QuickHost.start());
+    return hosts.at(-1)!;
+  });
+});
+afterEach(() => {
+  leaveLesson();
+  for (const host of hosts.splice(0)) host.terminate();
+  provideBackgroundHost(() => expect.unreachable());
+  vi.unstubAllGlobals();
+});
+
+const isSolved = (): boolean | undefined => {
+  const verdict = attemptStore.getState().checked?.verdict;
+  return verdict?.ok ? verdict.value.isSolved : undefined;
+};
+
+test('a challenge counts as done only after a check that succeeds', async () => {
+  await playLesson(FIX);
+  await checkSolution();
+
+  expect([isSolved(), lessonProgress().done]).toEqual([false, []]);
+  await typeAt(B, REPAIR);
+  await expect.poll(isSolved).toBeUndefined();
+  await checkSolution();
+
+  expect([isSolved(), lessonProgress().done]).toEqual([true, [FIX.name]]);
+  expect(challengeRecord(FIX.name, 42)).toMatchObject({ checks: 2, solvedIn: 1 });
+});
+
+test('forbidden actions, and actions before the start, are refused with a reason', async () => {
+  await playLesson(FIX);
+  const refusals = [];
+
+  await giveInput({ type: 'node.kill', node: B });
+  refusals.push(noticeStore.getState().latest?.code);
+  await typeAt(B, 'FLUSHALL');
+  refusals.push(noticeStore.getState().latest?.code);
+  await askHost('transport.seek', { atUs: 5_000_000 });
+  await expect.poll(() => runStore.getState().transport.nowUs).toBe(5_000_000);
+  await typeAt(B, REPAIR);
+  refusals.push(noticeStore.getState().latest?.code);
+
+  expect(refusals).toEqual(['whyNot_notAllowed', 'challengeCommand', 'challengeTooEarly']);
+  expect(inputsOfBranch()).toHaveLength(1);
+  expect(consoleStore.getState().underWay).toBe('nothing');
+  expect(planFault('kill', [B])).toEqual({ canAct: false, whyNot: 'notAllowed' });
+});
+
+test('the cause of an incident is hidden until the learner leaves the challenge', async () => {
+  const causesAt = async (atUs: number) => {
+    await askHost('transport.seek', { atUs });
+    await expect.poll(() => runStore.getState().summary?.nowUs).toBe(atUs);
+    return runStore.getState().summary?.causes;
+  };
+  await playLesson(FIX);
+
+  expect(await causesAt(11_000_000)).toEqual([]);
+  leaveLesson();
+  expect(await causesAt(10_500_000)).toHaveLength(1);
+});
+
+test('the attempt and the hints are restored on return, until the learner starts over', async () => {
+  await playLesson(FIX);
+  await typeAt(B, REPAIR);
+  showNextHint();
+  await expect.poll(() => challengeRecord(FIX.name, 42).draft).not.toBeNull();
+  await openRun(DEFAULT_SETUP, [{ atUs: 20_000_000, input: { type: 'node.kill', node: 0 } }]);
+  await askHost('transport.pause', null);
+
+  await playLesson(FIX);
+
+  await expect
+    .poll(() => inputsOfBranch().map(({ input }) => input.type))
+    .toEqual(['console.command', 'console.command']);
+  expect(attemptStore.getState().hintsShown).toBe(1);
+  await restartChallenge();
+  expect([inputsOfBranch().length, challengeRecord(FIX.name, 42).draft]).toEqual([1, null]);
+});
+
+test('the page shows the deployment that the learner has designed', async () => {
+  await playLesson(lessonIn(DESIGN_TEXT));
+
+  await chooseDesign({ options: [2] });
+
+  expect(runStore.getState().setup?.config['cluster-node-timeout']).toBe('200');
+});
