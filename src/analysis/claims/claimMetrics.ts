@@ -168,12 +168,15 @@ export const CLAIM_METRICS = {
     unit: 'count',
     read: ({ summary, sinceUs }) => outcomeOf(summary, sinceUs).unnecessaryFailovers.length,
   },
-  /** Number of connected replicas that have finished their sync. */
+  /** Number of replicas that are in sync. Only those of the first forty masters are counted. */
   online: {
     unit: 'count',
-    read: ({ summary }) =>
-      summary.streams.flatMap(({ replicas }) => replicas).filter(({ sentByte }) => sentByte >= 0)
-        .length,
+    read: ({ summary }) => {
+      const synced = summary.streams.flatMap(({ replicas }) =>
+        replicas.filter((one) => one.isInSync),
+      );
+      return new Set(synced.map(({ node }) => node)).size;
+    },
   },
   /** Number of running masters that could not be failed over if they went down now. */
   exposed: {

@@ -1,6 +1,7 @@
 /**
  * The position of replicas in their masters' replication streams, for the UI. Has no side effects.
  */
+import { SECOND_US } from '../../base/timeUnits.ts';
 import { holdsData } from '../../protocol/deployment.ts';
 import type {
   StreamReplicaView,
@@ -18,7 +19,9 @@ import type { Client } from '../server/Client.ts';
 import { configNumber } from '../server/config.ts';
 import { outputLimit } from '../server/outputLimits.ts';
 import type { ServerState } from '../server/ServerState.ts';
+import { canTalk, isAlive, masterNodeOf } from '../topology/identity.ts';
 import { readTrace } from './readTrace.ts';
+import { replicationLag } from './replicationLag.ts';
 
 /**
  * Maximum number of masters whose replication streams are listed. A user would not look at more,
@@ -111,6 +114,7 @@ function followerView(
     node,
     sentByte: isFed ? replica.nextOffset - 1 : -1,
     ackedByte: replica.ackOffset,
+    isInSync: isFed && isInSync(world, process, node),
     outputBytes:
       backlog === null || replica.nextSeq < 0 || replica.nextOffset > replication.masterReplOffset
         ? 0
@@ -123,6 +127,15 @@ function followerView(
         }
       : null,
   };
+}
+
+function isInSync(world: World, master: number, node: number): boolean {
+  const server = world.servers[node];
+  if (server?.replication.link !== 'connected' || masterNodeOf(world, node) !== master)
+    return false;
+  const isConnected =
+    isAlive(world, master) && isAlive(world, node) && canTalk(world, master, node);
+  return isConnected && replicationLag(world, server).us < SECOND_US;
 }
 
 /** Describes the replica's buffer, for a full sync over two connections. */

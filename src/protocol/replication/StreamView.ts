@@ -32,6 +32,11 @@ export interface StreamReplicaView {
   readonly sentByte: number;
   /** Offset of the last byte that the replica acknowledged. */
   readonly ackedByte: number;
+  /**
+   * Whether the replica has loaded its data, can exchange messages with this master, and lags by
+   * less than a second. A master keeps listing an unreachable replica until `repl-timeout` expires.
+   */
+  readonly isInSync: boolean;
   /** Size of the replica's output buffer on the master. */
   readonly outputBytes: number;
   readonly verdict: SyncVerdict | null;

@@ -94,7 +94,7 @@ export const english = {
   metric_unavailable: 'The number of shards in an outage',
   metric_downtime: 'The longest outage',
   metric_unnecessary: 'The number of unnecessary failovers',
-  metric_online: 'The number of online replicas',
+  metric_online: 'The number of replicas in sync',
   metric_exposed: 'The number of masters that cannot fail over',
   metric_hazards: 'The number of unsafe states',
   timeoutCosts: 'Timeout trade-off',

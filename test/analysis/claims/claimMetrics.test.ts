@@ -1,0 +1,59 @@
+/** Checks the metrics that the goals of challenges use, in simulated runs. */
+import { expect, test } from 'vitest';
+import { CLAIM_METRICS } from '../../../src/analysis/claims/claimMetrics.ts';
+import { SECOND_US } from '../../../src/base/timeUnits.ts';
+import { engineApi } from '../../../src/engine/engineApi.ts';
+import { NodeDirectory } from '../../../src/formats/faults/NodeDirectory.ts';
+import { readScript } from '../../../src/formats/faults/readFaults.ts';
+import { setupOf } from '../../../src/formats/lessons/setupOf.ts';
+import type { ClaimMetricName } from '../../../src/protocol/claims/metricNames.table.ts';
+import { HostBench } from '../../support/hostBench.ts';
+
+const OPENS_S = 15;
+const ENDS_S = 25;
+const NAMES = ['unavailable', 'unnecessary', 'online', 'exposed', 'hazards'] as const;
+
+/** Runs a cluster of three masters with one replica each, and returns a reader of its metrics. */
+async function metricsAfter(
+  lines: readonly string[],
+): Promise<(name: ClaimMetricName) => number | null> {
+  const setup = setupOf({ name: 'metrics', world: { workload: { ratePerSecond: 30 } } });
+  const answer = await new HostBench(engineApi).ask('run.facts', {
+    setup,
+    inputs: readScript(lines, new NodeDirectory(setup)),
+    atUs: ENDS_S * SECOND_US,
+    sinceUs: OPENS_S * SECOND_US,
+  });
+  if (!answer.ok) throw new Error(answer.error.text);
+  return (name) => CLAIM_METRICS[name].read(answer.value);
+}
+
+test.each([
+  [[], {}],
+  [['16 kill A/1'], { online: 2, exposed: 1 }],
+  [['16 pause A/1'], { online: 2, exposed: 1 }],
+  [['16 cut A from A/1'], { online: 2 }],
+  [['16 delay replication to A/1 by 5 s'], { online: 2 }],
+  [['16 kill A'], { online: 2, exposed: 1 }],
+  [['16 pause A'], { online: 2, exposed: 1, unnecessary: 1 }],
+  [['16 isolate A'], { online: 2, exposed: 2, unnecessary: 1, hazards: 1 }],
+  [['16 A/1> CLUSTER FAILOVER'], {}],
+  [['6 pause A for 6 s'], {}],
+  [['16 kill A, A/1'], { unavailable: 3, online: 2, exposed: 2 }],
+])('the metrics after %j differ from those of a healthy cluster by %j', async (lines, changes) => {
+  const read = await metricsAfter(lines);
+  const healthy = { unavailable: 0, unnecessary: 0, online: 3, exposed: 0, hazards: 0 };
+  expect(Object.fromEntries(NAMES.map((name) => [name, read(name)]))).toEqual({
+    ...healthy,
+    ...changes,
+  });
+});
+
+test.each([
+  ['an outage that ended before the lesson opened', ['6 pause A for 1 s'], 0],
+  ['the longest of two outages', ['16 pause A for 0.5 s', '20 pause B for 1 s'], 1],
+  ['an outage that began before the lesson opened and continues', ['10 kill A, A/1'], 15],
+])('downtime with %s', async (_, lines, seconds) => {
+  const read = await metricsAfter(lines);
+  expect((read('downtime') ?? NaN) / SECOND_US).toBeCloseTo(seconds, 1);
+});
