@@ -1,9 +1,10 @@
 import type { Lesson } from '../../../formats/lessons/Lesson.ts';
+import { WRITES } from '../commonParts.ts';
 
 export const STOP_THE_CLUSTER: Lesson = {
   name: 'stop-the-cluster',
   title: { en: 'Stop the cluster', zh: '让集群停止服务' },
-  world: {},
+  world: { workload: WRITES },
   opensAtS: 8,
   steps: [
     {
@@ -19,7 +20,10 @@ export const STOP_THE_CLUSTER: Lesson = {
     allows: ['node.kill', 'node.pause'],
     goals: [
       {
-        text: { en: 'All three shards reject writes', zh: '三个分片都拒绝写入' },
+        text: {
+          en: 'All three shards reject writes 10 s after the check begins',
+          zh: '检查开始 10 秒后，三个分片都拒绝写入',
+        },
         isTrue: { figure: 'unavailable', atLeast: 3 },
       },
     ],
@@ -28,10 +32,18 @@ export const STOP_THE_CLUSTER: Lesson = {
         en: 'A failover needs a replica to promote, and the votes of a majority of the masters.',
         zh: '故障转移需要一个可提升的副本，以及多数主节点的投票。',
       },
+      {
+        en: 'By default, the whole cluster rejects writes as soon as one shard has no master.',
+        zh: '默认情况下，只要有一个分片没有主节点，整个集群就会拒绝写入。',
+      },
+      {
+        en: 'Kill the master A and its replica A/1.',
+        zh: '终止主节点 A 和它的副本 A/1。',
+      },
     ],
   },
   knows: {
-    en: 'Two faults are enough: a master with its only replica, or two of the three masters.',
-    zh: '两个故障就够了：一个主节点和它唯一的副本，或者三个主节点中的两个。',
+    en: 'Two faults are enough: a master with its only replica, or two of the three masters at once. With cluster-require-full-coverage yes, one shard without a master stops all the others.',
+    zh: '两个故障就够了：一个主节点和它唯一的副本，或者三个主节点中的两个同时故障。在 cluster-require-full-coverage yes 下，一个分片没有主节点，其他分片也会停止服务。',
   },
 };

@@ -1,0 +1,41 @@
+/** The workload, the goals and the allowed actions that several built-in challenges share. */
+import type { ActionGoal } from '../../formats/lessons/Challenge.ts';
+import type { LessonWorld } from '../../formats/lessons/Lesson.ts';
+
+/** The workload is light, because a class table replays every student's run. */
+export const WRITES: NonNullable<LessonWorld['workload']> = {
+  clients: 2,
+  ratePerSecond: 30,
+  readPercent: 0,
+  keySpace: 1_000,
+};
+
+/** Every incident allows the same actions, so that the list does not reveal its cause. */
+export const REPAIRS: readonly string[] = [
+  'node.kill',
+  'node.shutdown',
+  'node.restart',
+  'CONFIG',
+  'REPLICAOF',
+  'CLIENT',
+  'SAVE',
+  'BGSAVE',
+  'CLUSTER',
+  'SENTINEL',
+  'redis-cli --cluster fix',
+];
+
+export const ACCEPTS_WRITES: ActionGoal = {
+  text: { en: 'Clients can write to every key', zh: '客户端可以写入所有键' },
+  isTrue: { figure: 'unavailable', atMost: 0 },
+};
+
+export const LOSES_NOTHING: ActionGoal = {
+  text: { en: 'No acknowledged write is lost or at risk', zh: '没有已确认的写入丢失或面临风险' },
+  isTrue: {
+    all: [
+      { figure: 'lost', atMost: 0 },
+      { figure: 'atRisk', atMost: 0 },
+    ],
+  },
+};

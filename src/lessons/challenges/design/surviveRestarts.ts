@@ -1,0 +1,109 @@
+import type { Lesson } from '../../../formats/lessons/Lesson.ts';
+import { WRITES } from '../commonParts.ts';
+
+export const SURVIVE_RESTARTS: Lesson = {
+  name: 'survive-restarts',
+  title: { en: 'Survive automatic restarts', zh: '承受自动重启' },
+  world: {
+    kind: 'replication',
+    replicas: 1,
+    supervisor: 'kubernetes',
+    'grace-period': '5 s',
+    workload: { ...WRITES, clients: 1, ratePerSecond: 10 },
+  },
+  opensAtS: 8,
+  steps: [
+    {
+      text: {
+        en: 'Kubernetes runs A and its replica. There is no failover, so A recovers only by restarting. Choose the persistence, the volume and the liveness probe.',
+        zh: 'A 和它的副本运行在 Kubernetes 上。这里没有故障转移，所以 A 只能靠重启恢复。请选择持久化方式、存储卷和存活探针。',
+      },
+    },
+  ],
+  challenge: {
+    level: 'design',
+    par: 3,
+    seeds: 10,
+    decisions: [
+      {
+        text: { en: 'Persistence', zh: '持久化' },
+        options: [
+          'save ""',
+          'save 60 1',
+          'appendonly yes; appendfsync everysec',
+          'appendonly yes; appendfsync always',
+        ],
+      },
+      {
+        text: { en: 'Volume for the data files', zh: '数据文件的存储卷' },
+        options: ['volume ephemeral', 'volume persistent'],
+      },
+      {
+        text: { en: 'Liveness probe', zh: '存活探针' },
+        options: [
+          'liveness none',
+          'liveness ping every 10 s failures 3',
+          'liveness ping every 3 s failures 3',
+          'liveness ping every 2 s failures 3',
+          'liveness ping every 1 s failures 1',
+        ],
+      },
+    ],
+    goals: [
+      {
+        text: {
+          en: 'If A crashes, and its pod is deleted 10 s later, no write is lost',
+          zh: 'A 宕机且其 Pod 在 10 秒后被删除时，没有写入丢失',
+        },
+        faults: ['0 kill A', '10 delete pod A'],
+        metric: 'lost',
+        atMost: 0,
+      },
+      {
+        text: {
+          en: 'If each fsync takes 20 ms longer, the p99 latency is at most 5 ms',
+          zh: '每次 fsync 多花 20 毫秒时，p99 延迟最多为 5 毫秒',
+        },
+        faults: ['0 DISK A SLOW 20'],
+        metric: 'slowest',
+        atMost: 5,
+      },
+      {
+        text: {
+          en: 'If A freezes permanently, the outage lasts at most 20 s',
+          zh: 'A 永久冻结时，中断最多持续 20 秒',
+        },
+        faults: ['0 pause A'],
+        metric: 'outage',
+        atMost: 20,
+      },
+      {
+        text: {
+          en: 'If A freezes for 4 s, the outage lasts at most 4.5 s',
+          zh: 'A 冻结 4 秒时，中断最多持续 4.5 秒',
+        },
+        faults: ['0 pause A for 4 s'],
+        metric: 'outage',
+        atMost: 4.5,
+      },
+    ],
+    hints: [
+      {
+        en: 'A crash loses the writes since the last snapshot. Deleting a pod also deletes its ephemeral volume.',
+        zh: '宕机会丢失上次快照之后的写入。删除 Pod 还会删除它的临时存储卷。',
+      },
+      {
+        en: 'An append-only file survives a process crash without an fsync for each write. The probe must tolerate a short freeze, and still detect a long one soon.',
+        zh: '即使不为每次写入执行 fsync，AOF 也能在进程崩溃后保留下来。探针既要容忍短暂的冻结，又要尽快发现长时间的冻结。',
+      },
+      {
+        en: 'Choose appendfsync everysec, volume persistent, and a ping every 3 s with 3 failures.',
+        zh: '请选择 appendfsync everysec、volume persistent，以及每 3 秒一次、允许失败 3 次的 ping。',
+      },
+    ],
+  },
+  knows: {
+    en: 'An append-only file on a persistent volume survives both a process crash and a new pod, although appendfsync everysec can lose the last writes in a power failure. A liveness probe is a failure detection timeout: if it is too strict, it turns a short freeze into a restart.',
+    zh: '持久存储卷上的 AOF 在进程崩溃和更换 Pod 后都能保留，不过 appendfsync everysec 在断电时可能丢失最后的写入。存活探针也是一种故障检测超时：如果过于严格，短暂的冻结就会变成一次重启。',
+  },
+};

@@ -1,0 +1,95 @@
+import type { Lesson } from '../../../formats/lessons/Lesson.ts';
+import { WRITES } from '../commonParts.ts';
+
+const UPGRADE = ['0 rolling upgrade to redis-8.8'];
+
+export const UPGRADE_SAFELY: Lesson = {
+  name: 'upgrade-safely',
+  title: { en: 'Upgrade without losing a write', zh: '升级且不丢失写入' },
+  world: {
+    kind: 'sentinel',
+    replicas: 1,
+    sentinels: { downAfterMs: 5_000 },
+    supervisor: 'kubernetes',
+    volume: 'ephemeral',
+    'pod-start': '2 s',
+    config: { 'repl-diskless-sync-delay': '5', 'min-replicas-max-lag': '2' },
+    workload: { ...WRITES, clients: 1, ratePerSecond: 10 },
+  },
+  opensAtS: 8,
+  steps: [
+    {
+      text: {
+        en: 'Kubernetes will upgrade these pods to Redis 8.8 one at a time, and each new pod starts empty. Design a deployment that stays writable, and that also limits the loss in a network partition.',
+        zh: 'Kubernetes 将逐个把这些 Pod 升级到 Redis 8.8，每个新 Pod 启动时都是空的。请设计一个既保持可写、又能限制网络分区时写入丢失量的部署。',
+      },
+    },
+  ],
+  challenge: {
+    level: 'design',
+    par: 4,
+    seeds: 8,
+    decisions: [
+      {
+        text: { en: 'Number of replicas', zh: '副本数量' },
+        options: ['replicas 1', 'replicas 2', 'replicas 3'],
+      },
+      {
+        text: { en: 'Replicas required for a write', zh: '写入所需的副本数量' },
+        options: [0, 1, 2].map((count) => `min-replicas-to-write ${count}`),
+      },
+      {
+        text: { en: 'Hook before a pod stops', zh: 'Pod 停止前的钩子' },
+        options: ['pre-stop none', 'pre-stop failover', 'pre-stop failover-without-pause'],
+      },
+      {
+        text: { en: 'Readiness probe', zh: '就绪探针' },
+        options: ['readiness ping every 1 s', 'readiness sync every 1 s'],
+      },
+    ],
+    goals: [
+      {
+        text: { en: 'The rolling upgrade loses no write', zh: '滚动升级没有丢失写入' },
+        faults: UPGRADE,
+        metric: 'lost',
+        atMost: 0,
+      },
+      {
+        text: {
+          en: 'During the upgrade, each outage lasts at most 2.5 s',
+          zh: '升级期间，每次中断最多持续 2.5 秒',
+        },
+        faults: UPGRADE,
+        metric: 'outage',
+        atMost: 2.5,
+      },
+      {
+        text: {
+          en: 'If A is partitioned for 15 s, at most 40 writes (4 s of traffic) are lost',
+          zh: 'A 被分区 15 秒时，最多丢失 40 次写入（4 秒的流量）',
+        },
+        faults: ['0 isolate A', '15 heal'],
+        metric: 'lost',
+        atMost: 40,
+      },
+    ],
+    hints: [
+      {
+        en: 'A new pod answers PING before it has synced. The master should hand over its role before it stops, and accept no writes during that failover.',
+        zh: '新 Pod 在完成同步之前就会响应 PING。主节点应在停止前交出角色，并且在这次故障转移期间不接受写入。',
+      },
+      {
+        en: 'Only min-replicas-to-write limits the loss in the partition. The master must still have that many replicas while one pod is being replaced.',
+        zh: '只有 min-replicas-to-write 能限制分区时的丢失量。在一个 Pod 被替换期间，主节点仍须有这么多副本。',
+      },
+      {
+        en: 'Choose replicas 2, min-replicas-to-write 1, pre-stop failover and readiness sync.',
+        zh: '请选择 replicas 2、min-replicas-to-write 1、pre-stop failover 和 readiness sync。',
+      },
+    ],
+  },
+  knows: {
+    en: 'A safe rollout waits until each new pod has synced, and pauses writes while the master hands over its role. min-replicas-to-write limits the loss in a partition, but needs a spare replica, because a rollout always takes one away.',
+    zh: '安全的滚动更新会等待每个新 Pod 完成同步，并在主节点交出角色期间暂停写入。min-replicas-to-write 能限制分区时的丢失量，但需要一个备用副本，因为滚动更新总会占用一个。',
+  },
+};

@@ -1,0 +1,69 @@
+import type { Lesson } from '../../../formats/lessons/Lesson.ts';
+import { ACCEPTS_WRITES, LOSES_NOTHING, REPAIRS, WRITES } from '../commonParts.ts';
+
+export const MASTER_STAYS_DOWN: Lesson = {
+  name: 'master-stays-down',
+  title: { en: 'The master is down', zh: '主节点宕机了' },
+  world: {
+    kind: 'sentinel',
+    sentinels: { failoverTimeoutMs: 5_000 },
+    config: { save: '', 'replica-priority': '0' },
+    workload: WRITES,
+  },
+  script: [
+    '7 delay replication to A/1 by 10 s',
+    // The pause lets A/2 receive every acknowledged write before the crash, whatever the seed.
+    '11 A> CLIENT PAUSE 1000 WRITE',
+    '11.5 kill A',
+    '12 restore replication to A/1',
+  ],
+  opensAtS: 20,
+  steps: [
+    {
+      text: {
+        en: 'A has crashed. Both replicas and all three Sentinels are running, but no failover has happened. Restore service without losing data, and make sure that the next failover works.',
+        zh: 'A 已宕机。两个副本和三个 Sentinel 都在运行，但没有发生故障转移。请在不丢失数据的前提下恢复服务，并确保下一次故障转移能够成功。',
+      },
+    },
+  ],
+  challenge: {
+    level: 'fix',
+    par: 2,
+    allows: REPAIRS,
+    settlesS: 30,
+    goals: [
+      ACCEPTS_WRITES,
+      LOSES_NOTHING,
+      {
+        text: {
+          en: 'A replica is in sync, and the Sentinels could promote a replica',
+          zh: '有副本保持同步，且 Sentinel 有可提升的副本',
+        },
+        isTrue: {
+          all: [
+            { figure: 'online', atLeast: 1 },
+            { figure: 'exposed', atMost: 0 },
+          ],
+        },
+      },
+    ],
+    hints: [
+      {
+        en: 'Read the Sentinels’ logs to see why each failover is aborted. Before you restart A, consider that it has no data files.',
+        zh: '阅读 Sentinel 的日志，看看每次故障转移为什么中止。重启 A 之前请注意，它没有数据文件。',
+      },
+      {
+        en: 'Run INFO replication on both replicas. Compare slave_priority and slave_repl_offset.',
+        zh: '在两个副本上运行 INFO replication，比较 slave_priority 和 slave_repl_offset。',
+      },
+      {
+        en: 'Only A/2 has every write. Run CONFIG SET replica-priority 100 on A/2, wait for its promotion, and then do the same on A/1.',
+        zh: '只有 A/2 拥有全部写入。请在 A/2 上运行 CONFIG SET replica-priority 100，等它被提升后，再对 A/1 执行同样的操作。',
+      },
+    ],
+  },
+  knows: {
+    en: 'Both replicas had replica-priority 0, which forbids Sentinel to promote them. A/1 was also missing the last writes, and A had no persistence. Compare the replication offsets before you choose a new master.',
+    zh: '两个副本的 replica-priority 都是 0，这会禁止 Sentinel 提升它们。此外，A/1 缺少最后的写入，A 也没有持久化。选择新主节点之前，请先比较复制偏移量。',
+  },
+};

@@ -1,0 +1,71 @@
+import type { Lesson } from '../../../formats/lessons/Lesson.ts';
+import { ACCEPTS_WRITES, LOSES_NOTHING, REPAIRS, WRITES } from '../commonParts.ts';
+
+export const REPLICA_STAYS_EMPTY: Lesson = {
+  name: 'replica-stays-empty',
+  title: { en: 'The new replica stays empty', zh: '新副本一直是空的' },
+  world: {
+    kind: 'replication',
+    replicas: 1,
+    config: {
+      save: '',
+      // The delay gives this small dataset the 4 s snapshot of a large one.
+      'rdb-key-save-delay': '2000',
+      'enable-debug-command': 'yes',
+      'repl-backlog-size': '16kb',
+      'client-output-buffer-limit': 'replica 64kb 0 0',
+    },
+    workload: { ...WRITES, keySpace: 10, valueBytes: 4_000 },
+  },
+  script: ['3 kill A/1', '4 A> DEBUG POPULATE 2000 item 100', '10 restart A/1 without files'],
+  opensAtS: 20,
+  steps: [
+    {
+      text: {
+        en: 'A/1 was replaced with a new server, and it still has no keys. A holds the only copy of the data. Find the cause, and get A/1 in sync without losing data.',
+        zh: 'A/1 被换成了一台新服务器，但至今没有任何键。数据只存在于 A 上。请找出原因，在不丢失数据的前提下让 A/1 完成同步。',
+      },
+    },
+  ],
+  challenge: {
+    level: 'fix',
+    par: 1,
+    allows: REPAIRS,
+    settlesS: 20,
+    goals: [
+      ACCEPTS_WRITES,
+      LOSES_NOTHING,
+      // The number of keys is checked because evicted keys do not count as lost writes.
+      {
+        text: {
+          en: 'A/1 has loaded all 2010 keys, and replication is in sync',
+          zh: 'A/1 已加载全部 2010 个键，且复制保持同步',
+        },
+        isTrue: {
+          all: [
+            { event: 'repl.loaded', node: 'A/1', facts: { keys: 2_010 } },
+            { figure: 'online', atLeast: 1 },
+          ],
+        },
+      },
+    ],
+    hints: [
+      {
+        en: 'Play for a few seconds, and read the logs of both servers. Which one closes the connection?',
+        zh: '运行几秒，然后阅读两台服务器的日志。是哪一台关闭了连接？',
+      },
+      {
+        en: 'During a full sync, A keeps new writes in the replica’s output buffer. Run CONFIG GET client-output-buffer-limit on A.',
+        zh: '全量同步期间，A 把新的写入保存在副本的输出缓冲区中。请在 A 上运行 CONFIG GET client-output-buffer-limit。',
+      },
+      {
+        en: 'Run CONFIG SET client-output-buffer-limit "replica 256mb 64mb 60" on A.',
+        zh: '请在 A 上运行 CONFIG SET client-output-buffer-limit "replica 256mb 64mb 60"。',
+      },
+    ],
+  },
+  knows: {
+    en: 'The writes during each full sync exceeded the replica’s output buffer limit, so A closed the connection and the sync started again. The buffer must hold all the writes that arrive while the snapshot is transferred and loaded.',
+    zh: '每次全量同步期间的写入都超过了副本的输出缓冲区上限，于是 A 关闭连接，同步重新开始。缓冲区必须能容纳快照传输和加载期间到达的全部写入。',
+  },
+};

@@ -1,0 +1,54 @@
+import type { Lesson } from '../../../formats/lessons/Lesson.ts';
+import { ACCEPTS_WRITES, LOSES_NOTHING, REPAIRS, WRITES } from '../commonParts.ts';
+
+export const WRITES_REJECTED: Lesson = {
+  name: 'writes-rejected',
+  title: { en: 'Every write fails', zh: '所有写入都失败' },
+  world: {
+    kind: 'replication',
+    replicas: 1,
+    config: { save: '', 'min-replicas-to-write': '1' },
+    workload: WRITES,
+  },
+  script: ['6 A/1> CONFIG SET masterauth retired', '7 A> CLIENT KILL TYPE replica'],
+  opensAtS: 12,
+  steps: [
+    {
+      text: {
+        en: 'Both servers are running, but every write has failed for the last few seconds. Find the cause, and restore service without losing data.',
+        zh: '两台服务器都在运行，但最近几秒的写入全部失败。请找出原因，在不丢失数据的前提下恢复服务。',
+      },
+    },
+  ],
+  challenge: {
+    level: 'fix',
+    par: 1,
+    allows: REPAIRS,
+    goals: [
+      ACCEPTS_WRITES,
+      LOSES_NOTHING,
+      {
+        text: { en: 'The master has a replica that is in sync', zh: '主节点有一个保持同步的副本' },
+        isTrue: { figure: 'online', atLeast: 1 },
+      },
+    ],
+    hints: [
+      {
+        en: 'Send SET x 1 to A and read the error. Then run INFO replication on both servers.',
+        zh: '向 A 发送 SET x 1 并阅读错误信息，然后在两台服务器上运行 INFO replication。',
+      },
+      {
+        en: 'A rejects writes because no replica is connected. The log of A/1 says why its handshake fails.',
+        zh: 'A 拒绝写入，是因为没有副本连接。A/1 的日志说明了握手失败的原因。',
+      },
+      {
+        en: 'A/1 sends a password, but A does not have one. Run CONFIG SET masterauth "" on A/1.',
+        zh: 'A/1 发送了密码，但 A 没有设置密码。请在 A/1 上运行 CONFIG SET masterauth ""。',
+      },
+    ],
+  },
+  knows: {
+    en: 'A/1 had an obsolete masterauth, so it could not reconnect, and min-replicas-to-write made A reject writes. NOREPLICAS is a symptom: lowering that setting restores writes, but leaves the data on one server.',
+    zh: 'A/1 的 masterauth 已经过时，所以无法重连，min-replicas-to-write 随即让 A 拒绝写入。NOREPLICAS 只是症状：调低这个设置可以恢复写入，但数据仍只在一台服务器上。',
+  },
+};

@@ -1,0 +1,196 @@
+/** Solutions of the built-in challenges, and plausible attempts that fail. */
+
+/** An attempt, and the indices of the goals that it misses. */
+type Failure<Attempt> = readonly [attempt: Attempt, missed: readonly number[]];
+
+interface Attempts<Attempt> {
+  /** The first solution needs exactly the par. */
+  readonly pass: readonly [Attempt, Attempt, ...Attempt[]];
+  readonly fail: readonly [Failure<Attempt>, Failure<Attempt>, ...Failure<Attempt>[]];
+}
+
+const MONITOR_A2 = [1, 2, 3].flatMap((n) => [
+  `${2 * n} S${n}> SENTINEL REMOVE mymaster`,
+  `${2 * n + 1} S${n}> SENTINEL MONITOR mymaster 10.0.0.3 7002 2`,
+]);
+const PROMOTE_A2 = [
+  '0 A/2> REPLICAOF NO ONE',
+  '0.5 A/1> REPLICAOF 10.0.0.3 7002',
+  '1 A/1> CONFIG SET replica-priority 100',
+];
+
+/** Each attempt is a list of faults, whose times count from the opening. The check follows the last one. */
+export const ACTIONS: Readonly<Record<string, Attempts<readonly string[]>>> = {
+  'stop-the-cluster': {
+    pass: [
+      ['0 kill A', '5 kill A/1'],
+      ['0 pause A', '0 pause B'],
+    ],
+    fail: [
+      [['0 kill A'], [0]],
+      [['0 kill A', '10 kill B'], [0]],
+      [['0 kill A/1, B/1, C/1'], [0]],
+    ],
+  },
+  'lose-a-write': {
+    pass: [
+      ['0 isolate A', '10 heal'],
+      ['0 delay replication to A/1 by 2 s', '3 A/1> CLUSTER FAILOVER TAKEOVER'],
+    ],
+    fail: [
+      [['0 isolate A'], [0]],
+      [['0 A/1> CLUSTER FAILOVER'], [0]],
+      [['0 isolate A', '10 heal', '20 pause B, C'], [1]],
+    ],
+  },
+  'wipe-the-replicas': {
+    pass: [
+      ['0 kill A', '3 restart A'],
+      ['0 pause S1, S2', '1 kill A', '15 restart A'],
+    ],
+    fail: [
+      [['0 kill A', '12 restart A'], [0]],
+      [['0 kill A, A/1, A/2', '1 restart A, A/1, A/2 without files'], [1]],
+    ],
+  },
+  'defeat-min-replicas': {
+    pass: [['0 cut A, A/1, S1 from all'], ['0 isolate S1', '2 cut A, A/2 from all']],
+    fail: [
+      [['0 isolate A'], [1]],
+      [['0 cut A, A/1 from all'], [1]],
+      [['0 cut A, A/1, S1, S2 from all'], [0, 1]],
+    ],
+  },
+  'writes-rejected': {
+    pass: [['0 A/1> CONFIG SET masterauth ""'], ['0 kill A/1', '1 restart A/1']],
+    fail: [
+      [['0 A> CONFIG SET min-replicas-to-write 0'], [2]],
+      [['0 kill A', '1 restart A', '2 A/1> CONFIG SET masterauth ""'], [1]],
+      [['0 A/1> REPLICAOF NO ONE'], [0, 2]],
+    ],
+  },
+  'one-shard-fails': {
+    pass: [['0 B> CLUSTER ADDSLOTSRANGE 6000 6999'], ['0 B/1> CLUSTER FAILOVER']],
+    fail: [
+      [['0 B> CONFIG SET cluster-require-full-coverage no'], [0, 1]],
+      [
+        ['0 kill B', '0.5 restart B'],
+        [0, 1],
+      ],
+      [['0 kill B'], [2]],
+      [
+        [
+          '0 A> CLUSTER DELSLOTSRANGE 6000 6999',
+          '1 A> CLUSTER ADDSLOTSRANGE 6000 6999',
+          '2 A> CLUSTER BUMPEPOCH',
+        ],
+        [1],
+      ],
+    ],
+  },
+  'replica-stays-empty': {
+    pass: [
+      ['0 A> CONFIG SET client-output-buffer-limit "replica 256mb 64mb 60"'],
+      ['0 A> CLIENT PAUSE 12000 WRITE'],
+    ],
+    fail: [
+      [['0 kill A/1', '1 restart A/1'], [2]],
+      [['0 A/1> CONFIG SET client-output-buffer-limit "replica 256mb 64mb 60"'], [2]],
+      [
+        ['0 kill A', '1 restart A'],
+        [1, 2],
+      ],
+      // Evicting the keys makes the snapshot short enough for the sync to finish.
+      [
+        ['0 A> CONFIG SET maxmemory 1 maxmemory-policy allkeys-lru', '5 A> CONFIG SET maxmemory 0'],
+        [2],
+      ],
+    ],
+  },
+  'master-stays-down': {
+    pass: [
+      ['0 A/2> CONFIG SET replica-priority 100', '15 A/1> CONFIG SET replica-priority 100'],
+      [...PROMOTE_A2, ...MONITOR_A2],
+    ],
+    fail: [
+      [['0 A/1> CONFIG SET replica-priority 100', '15 A/2> CONFIG SET replica-priority 100'], [1]],
+      [['0 restart A'], [1, 2]],
+      [['0 A/2> CONFIG SET replica-priority 100'], [2]],
+      [
+        [...PROMOTE_A2, '2 kill S1, S2, S3'],
+        [0, 2],
+      ],
+    ],
+  },
+};
+
+/** Each attempt lists the options that differ from the starting design. */
+export const DESIGNS: Readonly<Record<string, Attempts<readonly string[]>>> = {
+  'tune-the-sentinels': {
+    pass: [
+      ['down-after-milliseconds 5000', 'quorum 2'],
+      ['down-after-milliseconds 4000', 'quorum 2'],
+    ],
+    fail: [
+      [['down-after-milliseconds 1000', 'quorum 2'], [1]],
+      [['down-after-milliseconds 5000', 'quorum 3'], [0]],
+    ],
+  },
+  'survive-a-site': {
+    pass: [
+      ['B in site 2', 'C in site 3', 'C/1 in site 1'],
+      ['B in site 2', 'C in site 3', 'C/1 in site 2'],
+    ],
+    fail: [
+      [['B in site 2', 'C in site 3'], [2]],
+      [['B in site 2', 'C in site 2'], [1]],
+    ],
+  },
+  'survive-restarts': {
+    pass: [
+      [
+        'appendonly yes; appendfsync everysec',
+        'volume persistent',
+        'liveness ping every 3 s failures 3',
+      ],
+      [
+        'appendonly yes; appendfsync everysec',
+        'volume persistent',
+        'liveness ping every 2 s failures 3',
+      ],
+    ],
+    fail: [
+      [
+        ['save 60 1', 'volume persistent', 'liveness ping every 10 s failures 3'],
+        [0, 2],
+      ],
+      [
+        [
+          'appendonly yes; appendfsync always',
+          'volume persistent',
+          'liveness ping every 1 s failures 1',
+        ],
+        [1, 3],
+      ],
+    ],
+  },
+  'upgrade-safely': {
+    pass: [
+      ['replicas 2', 'min-replicas-to-write 1', 'pre-stop failover', 'readiness sync every 1 s'],
+      ['replicas 3', 'min-replicas-to-write 2', 'pre-stop failover', 'readiness sync every 1 s'],
+    ],
+    fail: [
+      [['pre-stop failover', 'readiness sync every 1 s'], [2]],
+      [['min-replicas-to-write 1', 'pre-stop failover', 'readiness sync every 1 s'], [1]],
+      [
+        [
+          'replicas 2',
+          'min-replicas-to-write 1',
+          'pre-stop failover-without-pause',
+          'readiness sync every 1 s',
+        ],
+        [0, 1],
+      ],
+    ],
+  },
+};

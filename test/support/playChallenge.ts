@@ -1,0 +1,70 @@
+/** Judges attempts at a challenge that are written as text. */
+import { SECOND_US } from '../../src/base/timeUnits.ts';
+import { NodeDirectory } from '../../src/formats/faults/NodeDirectory.ts';
+import { readScript } from '../../src/formats/faults/readFaults.ts';
+import type { Solution } from '../../src/formats/lessons/Challenge.ts';
+import type { Lesson } from '../../src/formats/lessons/Lesson.ts';
+import { setupOf } from '../../src/formats/lessons/setupOf.ts';
+import { opensAtUs } from '../../src/lessons/challenges/challengeRuns.ts';
+import { judge, type Verdict } from '../../src/lessons/challenges/judge.ts';
+import { CHALLENGES } from '../../src/lessons/courses.ts';
+import { benchJudges } from './benchJudges.ts';
+
+const JUDGES = benchJudges();
+
+export function challengeNamed(name: string): Lesson {
+  const lesson = CHALLENGES.find((one) => one.name === name);
+  if (lesson === undefined) throw new Error(`There is no challenge named ${name}.`);
+  return lesson;
+}
+
+/**
+ * Plays fault lines, and checks the solution after the last one.
+ *
+ * @param delayS how long the learner waits after the opening. The times of the lines count from then.
+ */
+export function playActions(
+  lesson: Lesson,
+  lines: readonly string[],
+  { seed = 42, delayS = 0 } = {},
+): Promise<Verdict> {
+  const fromUs = opensAtUs(lesson) + delayS * SECOND_US;
+  const inputs = readScript(lines, new NodeDirectory(setupOf(lesson, {}, seed))).map(
+    ({ atUs, input }) => ({ atUs: fromUs + atUs, input }),
+  );
+  return verdictOf(lesson, seed, { inputs, checkedAtUs: inputs.at(-1)?.atUs ?? fromUs });
+}
+
+/**
+ * @param changes the options that differ from the starting design
+ * @param seeds replaces the challenge's number of seeds
+ */
+export function playDesign(
+  lesson: Lesson,
+  changes: readonly string[],
+  seeds?: number,
+): Promise<Verdict> {
+  const { challenge } = lesson;
+  if (challenge?.level !== 'design') throw new Error(`${lesson.name} is not a design challenge.`);
+  const options = challenge.decisions.map((one) =>
+    Math.max(
+      0,
+      one.options.findIndex((option) => changes.includes(option)),
+    ),
+  );
+  if (options.filter((option) => option > 0).length !== changes.length)
+    throw new Error(`${lesson.name} does not offer all of these changes: ${changes.join(', ')}`);
+  const tested = seeds === undefined ? lesson : { ...lesson, challenge: { ...challenge, seeds } };
+  return verdictOf(tested, 1, { options });
+}
+
+/** Returns the indices of the goals that an attempt missed. */
+export function missedGoals({ goals }: Verdict): readonly number[] {
+  return goals.flatMap((isMet, at) => (isMet ? [] : [at]));
+}
+
+async function verdictOf(lesson: Lesson, seed: number, solution: Solution): Promise<Verdict> {
+  const answer = await judge(lesson, seed, solution, JUDGES);
+  if (!answer.ok) throw new Error(answer.error.text);
+  return answer.value;
+}
