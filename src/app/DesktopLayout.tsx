@@ -9,6 +9,8 @@ import { Centre, useCentreTab } from './Centre.tsx';
 import styles from './DesktopLayout.module.css';
 import { WithCover } from './Docks.tsx';
 import { panelStorage } from './panelStorage.ts';
+import { challengeOf, useLesson } from '../store/lesson/lesson.ts';
+import { useMedia } from '../ui/useMedia.ts';
 
 /** The timeline's share of the height in percent, by default and after the user has added a track. */
 const TIMELINE_SHARE = 35;
@@ -17,12 +19,15 @@ const TRACKS_SHARE = 50;
 /**
  * The desktop layout, with the selected view above the timeline. Outside the Overview the timeline
  * is a strip, unless the user expands it or a covering panel draws its what-if simulations on it.
+ * In a short window, a challenge's bar needs that room on the Overview too.
  */
 export function DesktopLayout() {
   const isPresenting = useLayout((layout) => layout.isPresenting);
   const isExpanded = useLayout((layout) => layout.isTimelineExpanded);
   const isCovered = useLayout((layout) => layout.cover !== null);
-  const canCollapse = useCentreTab() !== 'overview' && !isCovered;
+  const isShort = useMedia('(max-height: 800px)');
+  const isCrowded = useLesson(challengeOf) !== undefined && isShort;
+  const canCollapse = (useCentreTab() !== 'overview' || isCrowded) && !isCovered;
   const isStrip = canCollapse && !isExpanded;
   useEffect(
     () => (isPresenting ? undefined : onNodeClick(() => setDockOpen('nodes', true))),

@@ -210,6 +210,8 @@ export function applyOpenedRun(opened: RunOpened, visitId = newVisitId()): void 
     phase: 'running',
     setup: opened.setup,
     summary: bidiIsolateNames(opened.summary),
+    // The clock update that was just dropped may have been the new run's first.
+    transport: { ...state.transport, nowUs: opened.nowUs },
     sharedNote: opened.shared ?? null,
     sharedTitle: null,
     // Clear the error of any link that failed to open earlier, because it is no longer relevant.

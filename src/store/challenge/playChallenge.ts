@@ -29,6 +29,7 @@ import { opensAtUs as beforeFaultUs } from '../runs/manyRuns.ts';
 import { WorkerPool } from '../runs/WorkerPool.ts';
 import { selectNode } from '../selection.ts';
 import { challengeRecord, recordCheck, recordProgress } from './challengeRecords.ts';
+import { consoleStore } from '../console/consoleLog.ts';
 
 export interface Checked {
   readonly solution: Solution;
@@ -219,4 +220,15 @@ runStore.subscribe((run, previous) => {
   if (pool === null) discardCheck();
   if (checkedAtUs !== undefined)
     recordProgress(open.lesson.name, open.seed, { draft: { inputs, checkedAtUs } });
+});
+
+/** Enough simulated time for a running node to answer a command. */
+const ANSWER_US = 20_000;
+
+// A challenge is often paused while the learner investigates, and a paused node would not reply.
+runStore.subscribe(({ branches, transport }, previous) => {
+  if (open === null || branches === previous.branches || transport.playing) return;
+  const last = inputsOfBranch().at(-1);
+  if (last?.input.type === 'console.command' && consoleStore.getState().underWay === 'answer')
+    void askHost('transport.runUntil', { kind: 'time', atUs: last.atUs + ANSWER_US });
 });

@@ -50,7 +50,10 @@ function Measured({
       {t('challenge.metIn', { within, runs: spread.runs })}{' '}
       {METRICS[figure].unit !== 'runs' &&
         (Number.isFinite(spread.most)
-          ? t('challenge.worst', { value: formatWithUnit(t, figure, spread.most) })
+          ? t('challenge.worst', {
+              metric: t(`runs.figure_${figure}`),
+              value: formatWithUnit(t, figure, spread.most),
+            })
           : t('challenge.neverBack'))}{' '}
       {atRiskRuns > 0 && t('challenge.atRiskRuns', { runs: atRiskRuns })}{' '}
       {run !== null && (

@@ -40,7 +40,7 @@ export const chinese: Translated<typeof english> = {
   checkedHere: '你请求检查，模拟继续进行',
   atTheEnd: '评估各项目标。{{acked}} 次已确认的写入中，{{lost}} 次丢失，{{atRisk}} 次有丢失风险',
   metIn: '{{runs}} 次模拟中有 {{within}} 次达成。',
-  worst: '最差结果：{{value}}。',
+  worst: '最差一次的{{metric}}：{{value}}。',
   neverBack: '在最差的一次模拟中，客户端始终没有恢复。',
   atRiskRuns: '结束时仍有写入存在丢失风险的模拟：{{runs}} 次。',
   playWorst: '播放最差的一次',

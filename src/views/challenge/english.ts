@@ -38,7 +38,7 @@ export const english = {
   atTheEnd:
     'The goals are evaluated. Of {{acked}} acknowledged writes, {{lost}} are lost and {{atRisk}} are at risk',
   metIn: 'Met in {{within}} of {{runs}} runs.',
-  worst: 'Worst result: {{value}}.',
+  worst: '{{metric}} in the worst run: {{value}}.',
   neverBack: 'In the worst run, the clients never recovered.',
   atRiskRuns: 'Runs that ended with writes at risk: {{runs}}.',
   playWorst: 'Play the worst run',

@@ -64,6 +64,15 @@ test('a challenge counts as done only after a check that succeeds', async () => 
   expect(challengeRecord(FIX.name, 42)).toMatchObject({ checks: 2, solvedIn: 1 });
 });
 
+test('a command gets its reply although the challenge is paused', async () => {
+  await playLesson(FIX);
+
+  await typeAt(B, 'PING');
+
+  await expect.poll(() => consoleStore.getState().entries.at(-1)?.text).toMatch(/PONG/);
+  await expect.poll(() => runStore.getState().transport.playing).toBe(false);
+});
+
 test('forbidden actions, and actions before the start, are refused with a reason', async () => {
   await playLesson(FIX);
   const refusals = [];

@@ -71,7 +71,9 @@ function Cells({ row, cells, part, activeId }: CellsProps) {
             data-held={cell.isHeld}
             data-typed={cell.isTyped || undefined}
           >
-            {cellLabel(cell.number)}
+            <span style={{ ['--digits' as string]: cellLabel(cell.number).length }}>
+              {cellLabel(cell.number)}
+            </span>
           </span>
         </Fragment>
       ))}
