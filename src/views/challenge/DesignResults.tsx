@@ -5,7 +5,7 @@ import { METRICS } from '../../formats/questions/metrics.ts';
 import { useT } from '../../i18n/useT.ts';
 import { resultsOf } from '../../lessons/challenges/judge.ts';
 import { describeInvalid } from '../../sentences/runs/describeAnswer.ts';
-import { formatWithUnit } from '../../sentences/runs/describeQuestion.ts';
+import { formatValue } from '../../sentences/runs/describeQuestion.ts';
 import { playTestRun } from '../../store/challenge/playChallenge.ts';
 import { Button } from '../../ui/Button.tsx';
 import styles from './Challenge.module.css';
@@ -52,7 +52,7 @@ function Measured({
         (Number.isFinite(spread.most)
           ? t('challenge.worst', {
               metric: t(`runs.figure_${figure}`),
-              value: formatWithUnit(t, figure, spread.most),
+              value: formatValue(t, figure, spread.most),
             })
           : t('challenge.neverBack'))}{' '}
       {atRiskRuns > 0 && t('challenge.atRiskRuns', { runs: atRiskRuns })}{' '}
