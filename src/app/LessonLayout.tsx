@@ -1,5 +1,7 @@
+import { useT } from '../i18n/useT.ts';
 import { useLayout } from '../store/layout.ts';
 import { useLesson } from '../store/lesson/lesson.ts';
+import { useWithheld } from '../store/lesson/useWithheld.ts';
 import { EndCard } from '../views/lesson/EndCard.tsx';
 import { Invitation } from '../views/lesson/Invitation.tsx';
 import { LessonBar } from '../views/lesson/LessonBar.tsx';
@@ -22,11 +24,16 @@ import { useNodeFacts } from '../store/nodeFacts.ts';
  * the step's panel beside it.
  */
 export function LessonLayout() {
+  const t = useT();
+  const withheld = useWithheld();
   const isPresenting = useLayout((layout) => layout.isPresenting);
   const isDark = useLesson((lesson) => lesson.isDark);
   const look = useLesson(({ state }) => state?.lesson.steps[state.at]?.look);
   const hasReplicas = useNodeFacts().some(({ isMaster, isSentinel }) => !isMaster && !isSentinel);
   const panel = PANELS.find(({ name }) => name === look);
+  // The Persistence panel consists of forecasts: the writes that a kill or a power cut would lose.
+  const isPanelHidden =
+    look === 'disk' ? withheld !== 'nothing' : withheld === 'charts' && look !== 'console';
   return (
     <div className={styles.lesson} data-room={isPresenting || undefined}>
       <Boundary>
@@ -68,7 +75,11 @@ export function LessonLayout() {
         )}
         {panel !== undefined && (
           <aside className={styles.side}>
-            <PanelPane panel={panel} />
+            {isPanelHidden ? (
+              <p className={styles.withheld}>{t('lesson.withheld')}</p>
+            ) : (
+              <PanelPane panel={panel} />
+            )}
           </aside>
         )}
       </div>

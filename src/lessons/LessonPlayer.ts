@@ -21,7 +21,7 @@ import {
 import { LessonRun, type LessonPosition } from './LessonRun.ts';
 import type { LessonHost } from './LessonHost.ts';
 import { segmentsTo, lookFor, REPEAT_S } from './nextStep.ts';
-import { missedAt, correctOptionsAt } from './secondRound.ts';
+import { missedAt, correctOptionsAt, roundAfterGoingTo } from './secondRound.ts';
 import { aheadOf, isOpening, evaluateLastAttempt, stepAfter, UNTOUCHED } from './stepStates.ts';
 
 const TRIES_MAX = 3;
@@ -130,8 +130,10 @@ export class LessonPlayer {
     const isThere = await this.world.goTo(previous.place);
     if (lastRequestId !== this.lastRequestId) return;
     if (!isThere) return this.giveUp();
-    this.places.length = at;
-    const { predictions, missed, correctOptions, round } = state;
+    const round = roundAfterGoingTo(state, at);
+    // A round keeps the later steps, so that the learner can return to the lesson's task afterwards.
+    if (round === null) this.places.length = at;
+    const { predictions, missed, correctOptions } = state;
     // Discard any attempt at the lesson's task that was interrupted before its result was known.
     const tries = state.tries.filter(({ isSolved }) => isSolved !== null);
     const others = at === state.at ? state.others : [];

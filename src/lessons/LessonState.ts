@@ -78,8 +78,10 @@ export function isQuestionOpen({ lesson, at, predictions, phase, first }: Asking
 }
 
 /** Whether the lesson is waiting for the learner. */
-export function isAsked(state: Asking): boolean {
-  const isToAct = state.lesson.steps[state.at]?.actions !== undefined;
+export function isAsked(state: Asking & Pick<LessonState, 'round'>): boolean {
+  const { actions, reveals } = state.lesson.steps[state.at] ?? {};
+  // A repeated question ends with its answer, so the actions that would follow are not offered.
+  const isToAct = actions !== undefined && !(reveals === true && state.round !== null);
   return state.phase === 'told' && state.first === null && (needsPrediction(state) || isToAct);
 }
 

@@ -6,6 +6,8 @@ import type { Lesson, Option } from '../formats/lessons/Lesson.ts';
 import type { LocalizedText } from '../protocol/LocalizedText.ts';
 import {
   predictionBefore,
+  hasFailed,
+  isAtEnd,
   offersChoice,
   ownAnswer,
   correctOptionOf,
@@ -77,17 +79,29 @@ export function reviewPredictions({
     .toSorted((a, b) => a.place - b.place);
 }
 
+/**
+ * Returns the second round that applies after the learner has gone to a step. A round is over once
+ * the learner has answered all its questions and leaves its last step.
+ */
+export function roundAfterGoingTo(state: LessonState, at: number): LessonState['round'] {
+  const { round, predictions } = state;
+  const isAnswered = round?.every((place) => predictions[place] !== undefined) === true;
+  return isAnswered && isAtEnd(state) && at !== state.at ? null : round;
+}
+
 /** Whether the lesson has a step with several actions to try. */
 export function hasPuzzle({ steps }: Lesson): boolean {
   return steps.some(offersChoice);
 }
 
 /**
- * Whether to offer to repeat the prediction questions that the learner answered incorrectly. This
- * requires the questions to be independent of each other. It is not offered in a lesson in which
- * the learner chooses between actions, because such a lesson offers another attempt instead.
+ * Whether to offer to repeat the prediction questions that the learner answered incorrectly. The
+ * player rewinds to the first of them and jumps to each of the others, so the others must restart
+ * the run. A learner who failed the lesson's task is offered that task again first.
  */
-export function canAskAgain({ lesson, missed }: LessonState): boolean {
-  const isApart = missed.every((place) => lesson.steps[place]?.again !== undefined);
-  return !hasPuzzle(lesson) && isApart && missed.length > 0;
+export function canAskAgain(state: LessonState): boolean {
+  const { lesson, missed } = state;
+  const later = missed.toSorted((a, b) => a - b).slice(1);
+  const isApart = later.every((place) => lesson.steps[place]?.again !== undefined);
+  return missed.length > 0 && isApart && !hasFailed(state);
 }

@@ -59,11 +59,12 @@ test.describe('on a phone', () => {
       'border-color',
     );
     await bar.getByRole('button', { name: '隔离 A' }).tap();
-    await expect(bar).toContainText('对每次写入都返回 OK');
+    await expect(bar).toContainText('请观察 A 如何处理');
     await expectAccessible(page);
     await advanceUntil(bar, '你的预测：立即拒绝。结果：先接受一阵。', () =>
       bar.getByRole('button', { name: /^(跳过|下一步)/ }).tap({ timeout: 600 }),
     );
+    await expect(bar).toContainText(/错误.*网络分区不会发出通知/);
 
     await bar.getByRole('button', { name: '其他种子' }).tap();
     await expect(bar).toContainText(/结果相同：先接受一阵。 用时 [\d.]+ s，第一次 [\d.]+ s。/);
@@ -93,11 +94,21 @@ test('a beginner types commands until the goal is reached, and sees their answer
   await expect(bar).toContainText('“Oslo”');
 
   await openLesson(page, 'one-server/5');
+  // The charts give no advice before the answer is revealed.
+  const advice = page.getByText(/No automatic failover|REPLICAOF/i);
+  await expect(page.getByTestId('slot-ownership')).toBeVisible();
+  await expect(advice).toHaveCount(0);
+  await expect(page.getByTestId('replication-lag')).toBeHidden();
   await bar.getByRole('button', { name: 'yes, automatically' }).click();
+  await bar.getByRole('button', { name: 'Kill A' }).click();
+  await expect(page.getByTestId('replication-lag')).toContainText('Master down');
+  await expect(advice).toHaveCount(0);
+  await advanceUntil(bar, 'A replica only keeps a copy.');
+  await expect(advice.first()).toBeVisible();
   const card = page.getByRole('complementary', { name: 'What you learned' });
   await advanceUntil(page.locator('body'), 'Your predictions');
   await expect(card).toContainText(
-    /Your predictions.*yes, automatically Result: no\..*A replica keeps/,
+    /Your predictions.*Wrong yes, automatically Result: no\.A replica only keeps.*A replica keeps/,
   );
   await expectAccessible(page);
 });

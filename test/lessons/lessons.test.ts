@@ -10,59 +10,10 @@ import { LENGTH_MAX } from '../../src/lessons/reading.ts';
 import { formatStep } from '../../src/lessons/formatStep.ts';
 import { isTrue } from '../../src/analysis/claims/evaluateClaim.ts';
 import type { LocalizedText } from '../../src/protocol/LocalizedText.ts';
+import { ANSWERS } from '../support/lessonAnswers.ts';
 import { LessonBench } from '../support/LessonBench.ts';
 import { SMALL_LESSONS } from '../support/smallLessons.ts';
 import { placeholdersIn } from '../../src/formats/lessons/placeholders.ts';
-
-/** The correct answer to each prediction, by lesson and step. */
-const TRUE: Readonly<Record<string, string>> = {
-  'one-server/5': 'no',
-  'anybody/1': 'no',
-  'anybody/3': 'yes',
-  'anybody/5': 'no',
-  'delay/1': 'after 0.5 s or more',
-  'takeover/1': 'the other masters',
-  'patience/1': 'it is replaced',
-  'how-many/1': 'none',
-  'cut-off/1': 'accepted for a while',
-  'plain/3': 'neither',
-  'newcomer/1': 'slower replies',
-  'returner/1': 'all the data',
-  'last-writes/1': 'no',
-  'witness/1': 'nothing',
-  'quorum/1': 'no',
-  'slots/1': 'redirect to B',
-  'strangers/1': 'yes',
-  'ranks/1': 'A/1',
-  'split-vote/2': 'neither',
-  'moving/1': 'none',
-  'hurry/1': 'all its data',
-  'snapshot/1': 'nothing',
-  'switch/1': 'that second’s writes',
-  'rollout/1': 'once for each master',
-  'upgrade/1': 'it ends up empty',
-  'address/1': 'the failed node’s address',
-  'same-failure/3': 'at once',
-  'same-failure/7': 'A/1 keeps it',
-  'atomic-migration/5': 'D tries again',
-  'tickets/1': 'possible',
-  'payment/1': '“We will let you know.”',
-  'one-key/1': 'the same',
-  'library/1': 'writes are rejected',
-  'log/1': 'a power failure',
-  'myths/2': 'false',
-  'myths/4': 'false',
-  'myths/6': 'false',
-  'myths/8': 'false',
-  'myths/10': 'false',
-  'myths/12': 'false',
-  'myths/14': 'false',
-  'myths/16': 'false',
-  'myths/19': 'false',
-  'myths/21': 'true',
-  'myths/23': 'true',
-  'myths/25': 'true',
-};
 
 /**
  * Lessons whose clients run at full speed get a shorter idle time, because one simulated second
@@ -104,7 +55,9 @@ describe.each(SMALL_LESSONS.map((lesson) => [lesson.name, lesson] as const))(
         const comeTrue = prediction.options.filter(
           ({ isTrue: claim }) => reveal && isTrue(claim, reveal.facts),
         );
-        expect(comeTrue.map(({ text }) => text.en)).toEqual([TRUE[`${lesson.name}/${at + 1}`]]);
+        expect(comeTrue.map(({ text }) => text.en)).toEqual([
+          ANSWERS[`${lesson.name}/${at + 1}`]?.[0],
+        ]);
       }
     }, 120_000);
   },

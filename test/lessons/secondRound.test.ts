@@ -1,7 +1,16 @@
 /** The second round repeats only the questions that were answered incorrectly. */
 import { expect, test } from 'vitest';
 import type { Lesson, Step } from '../../src/formats/lessons/Lesson.ts';
-import { isAtEnd, needsPrediction } from '../../src/lessons/LessonState.ts';
+import {
+  isAsked,
+  isAtEnd,
+  needsPrediction,
+  retryStepOf,
+  type LessonState,
+} from '../../src/lessons/LessonState.ts';
+import { HOW_MANY } from '../../src/lessons/failover/howMany.ts';
+import { LESSONS } from '../../src/lessons/courses.ts';
+import { QUORUM } from '../../src/lessons/sentinel/quorum.ts';
 import { canAskAgain } from '../../src/lessons/secondRound.ts';
 import { LessonBench } from '../support/LessonBench.ts';
 
@@ -65,3 +74,38 @@ test('a show of hands does not count as incorrect', async () => {
   await answer(bench, [-1, -1, -1]);
   expect(bench.player.state?.missed).toEqual([]);
 });
+
+test('every built-in lesson can repeat all of its questions', () => {
+  const cannot = LESSONS.filter((lesson) => {
+    const missed = lesson.steps.flatMap(({ prediction }, at) => (prediction ? [at] : []));
+    return !canAskAgain({ lesson, missed, tries: [] } as unknown as LessonState);
+  });
+  expect(cannot.map(({ name }) => name)).toEqual([]);
+});
+
+test.each([
+  [HOW_MANY, 1, 0],
+  [QUORUM, 0, 1],
+])(
+  'a repeated question ends with its answer, and the lesson can be replayed: %#',
+  async (lesson, wrong, right) => {
+    const { player } = new LessonBench();
+    const play = async (option: number): Promise<LessonState> => {
+      for (let state = player.state; state !== null; state = player.state) {
+        if (isAtEnd(state) && !isAsked(state)) return state;
+        const action = player.step?.actions?.find(({ solves }) => solves);
+        if (needsPrediction(state)) await player.predict(option);
+        else await (isAsked(state) && action ? player.act(action) : player.next());
+      }
+      throw new Error('the lesson is not open');
+    };
+    await player.open(lesson, 0, 42);
+    expect(canAskAgain(await play(wrong))).toBe(true);
+
+    await player.askAgain();
+    expect(await play(right)).toMatchObject({ at: 2, missed: [] });
+
+    await player.goTo(retryStepOf(lesson));
+    expect(await play(right)).toMatchObject({ at: lesson.steps.length - 1, round: null });
+  },
+);

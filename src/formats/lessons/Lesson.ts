@@ -59,6 +59,11 @@ export interface Option {
    * the lesson's author never hard-codes the right answer.
    */
   readonly isTrue: Claim;
+  /**
+   * The explanation for a learner who chose this answer, shown only if the answer is wrong. It says
+   * why the belief behind the answer fails.
+   */
+  readonly feedback?: LocalizedText;
 }
 
 /** An action offered to the learner. The simulation is paused until the action is taken. */

@@ -14,7 +14,7 @@ const FIELDS = {
   world: `kind server masters replicas emptyNodes unjoined settled sites sentinels config workload network ${Object.values(SUPERVISION_SETTINGS).join(' ')}`,
   step: 'text orElse waits waitsS quickly joins prediction reveals actions task again world look compare',
   prediction: 'question options',
-  option: 'text isTrue',
+  option: 'text isTrue feedback',
   action: 'text commands script world solves',
   challenge: 'level par hints goals allows tests settlesS',
   goal: 'text isTrue',

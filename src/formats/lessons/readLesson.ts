@@ -243,7 +243,11 @@ function readPrediction(value: unknown, place: string, field: string, allNames: 
     const name = `${place}, option ${at + 1}`;
     const option = part(one, name, 'option');
     const isTrue = claim(option['isTrue'], `${name}, isTrue`, allNames);
-    return { text: readLocalizedText(option['text'], name), isTrue };
+    const feedback =
+      option['feedback'] === undefined
+        ? {}
+        : { feedback: readLocalizedText(option['feedback'], `${name}, feedback`) };
+    return { text: readLocalizedText(option['text'], name), isTrue, ...feedback };
   });
   const questionPlace = `${place}, ${spelling(value, 'question')}`;
   return { question: readLocalizedText(prediction['question'], questionPlace), options };

@@ -3,8 +3,8 @@ import type { Lesson } from '../../formats/lessons/Lesson.ts';
 export const DELAY: Lesson = {
   name: 'delay',
   title: {
-    en: 'Why does a replica delay its election?',
-    zh: '副本为什么要等一会儿才发起选举？',
+    en: 'When does a replica start its election?',
+    zh: '副本何时发起选举？',
   },
   world: { replicas: 2 },
   opensAtS: 8,
@@ -17,7 +17,14 @@ export const DELAY: Lesson = {
       prediction: {
         question: { en: 'When do they ask for votes?', zh: '它们何时请求投票？' },
         options: [
-          { text: { en: 'at once', zh: '立刻' }, isTrue: { figure: 'delay', atMost: 499_999 } },
+          {
+            text: { en: 'at once', zh: '立刻' },
+            isTrue: { figure: 'delay', atMost: 499_999 },
+            feedback: {
+              en: 'Asking at once could waste the election, because a master refuses its vote until it has marked A as FAIL itself.',
+              zh: '立刻请求可能白白浪费一次选举：主节点自己把 A 标记为 FAIL 之前，会拒绝投票。',
+            },
+          },
           {
             text: { en: 'after 0.5 s or more', zh: '至少 0.5 秒之后' },
             isTrue: { figure: 'delay', atLeast: 500_000 },
@@ -30,8 +37,8 @@ export const DELAY: Lesson = {
       waits: { event: 'node.fail' },
       quickly: true,
       text: {
-        en: 'The FAIL message has been sent. A master does not vote until it has received it.',
-        zh: 'FAIL 消息刚刚发出。还没收到它的主节点不会投票。',
+        en: 'A majority of masters agree, and the FAIL message is on its way to every node.',
+        zh: '多数主节点达成一致，FAIL 消息正发往每个节点。',
       },
     },
     {
@@ -39,7 +46,7 @@ export const DELAY: Lesson = {
       reveals: true,
       text: {
         en: 'The election delay is 500 ms for FAIL to spread, plus up to 500 ms at random: {delay}.',
-        zh: '所以副本先等 500 毫秒，再随机多等至多 500 毫秒，共 {delay}。',
+        zh: '等 500 毫秒让 FAIL 传开，再随机等至多 500 毫秒： {delay}。',
       },
     },
     {

@@ -35,12 +35,16 @@ export const FORMING_A_CLUSTER: Lesson = {
         },
         options: [
           {
-            text: { en: 'no', zh: '不会' },
-            isTrue: { not: MET },
-          },
-          {
             text: { en: 'yes', zh: '会' },
             isTrue: MET,
+          },
+          {
+            text: { en: 'no', zh: '不会' },
+            isTrue: { not: MET },
+            feedback: {
+              en: 'You do not need to introduce every pair. Each heartbeat lists other nodes, so B and C learn of each other through A.',
+              zh: '不必让每一对节点都握手。每次心跳都带有其他节点的信息，B 和 C 通过 A 就能得知彼此。',
+            },
           },
         ],
       },
@@ -61,16 +65,16 @@ export const FORMING_A_CLUSTER: Lesson = {
     {
       waits: { event: 'node.met' },
       text: {
-        en: 'A tells each node about a few other nodes. This is called gossip.',
-        zh: 'A 把其他几个节点的信息告诉每个节点。这就是 gossip 协议。',
+        en: 'A shakes hands with each node, and they start to exchange heartbeats.',
+        zh: 'A 与各节点握手，随后开始互发心跳。',
       },
     },
     {
       waits: MET,
       reveals: true,
       text: {
-        en: 'After {elapsed}, B and C have discovered each other through gossip.',
-        zh: '{elapsed} 后，B 和 C 通过 gossip 发现了彼此。',
+        en: 'After {elapsed}, B and C know each other: heartbeats name other nodes. This is gossip.',
+        zh: '{elapsed} 后 B 和 C 发现了彼此：心跳会介绍其他节点，即 gossip。',
       },
       actions: [
         {

@@ -31,8 +31,15 @@ export const MOVING: Lesson = {
           zh: '迁移槽时，客户端的命令会失败吗？',
         },
         options: [
-          { text: { en: 'some', zh: '部分失败' }, isTrue: { event: 'client.failing' } },
           { text: { en: 'none', zh: '都不会失败' }, isTrue: { not: { event: 'client.failing' } } },
+          {
+            text: { en: 'some', zh: '部分失败' },
+            isTrue: { event: 'client.failing' },
+            feedback: {
+              en: 'A command on a single key always finds it: MOVED or ASK names the right node, and the client retries there.',
+              zh: '单键命令总能找到它的键：MOVED 或 ASK 会指出正确的节点，客户端到那里重试即可。',
+            },
+          },
         ],
       },
       actions: [REBALANCE],

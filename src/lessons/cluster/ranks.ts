@@ -17,8 +17,15 @@ export const RANKS: Lesson = {
       prediction: {
         question: { en: 'Which one takes over?', zh: '哪个副本会接替 A？' },
         options: [
-          { text: { en: 'A/2', zh: 'A/2' }, isTrue: { event: 'failover.won', node: 'A/2' } },
           { text: { en: 'A/1', zh: 'A/1' }, isTrue: { event: 'failover.won', node: 'A/1' } },
+          {
+            text: { en: 'A/2', zh: 'A/2' },
+            isTrue: { event: 'failover.won', node: 'A/2' },
+            feedback: {
+              en: 'Only Sentinel reads replica-priority. In a cluster, the replica with the highest replication offset asks for votes first.',
+              zh: '只有哨兵才读取 replica-priority。在集群里，复制偏移量最大的副本先请求投票。',
+            },
+          },
         ],
       },
       actions: [{ text: { en: 'Kill A', zh: '终止 A' }, commands: ['kill A'], solves: true }],
@@ -26,16 +33,16 @@ export const RANKS: Lesson = {
     {
       waits: { event: 'failover.scheduled', node: 'A/2' },
       text: {
-        en: 'A/2 knows that another replica has newer data, so it waits 1 s longer to ask for votes.',
-        zh: 'A/2 知道另一个副本的数据较新，所以多等 1 秒再请求投票。',
+        en: 'Each replica compares replication offsets with the other, and schedules its election.',
+        zh: '各副本互相比较复制偏移量，然后安排自己的选举。',
       },
     },
     {
       waits: { event: 'failover.won' },
       reveals: true,
       text: {
-        en: 'A/1 is elected. Cluster ignores replica-priority; only Sentinel uses it.',
-        zh: 'A/1 当选。集群不考虑副本优先级，只有哨兵才考虑。',
+        en: 'A/1 is elected. A/2 had older data, so it waited 1 s longer despite its priority.',
+        zh: 'A/1 当选。A/2 数据较旧，即使优先级最高，也要多等 1 秒。',
       },
     },
     {

@@ -15,12 +15,26 @@ export const SLOTS: Lesson = {
       prediction: {
         question: { en: 'What does A do?', zh: 'A 会怎么做？' },
         options: [
-          { text: { en: 'fetch it', zh: '代为读取' }, isTrue: { reply: 'A', like: '"' } },
+          {
+            text: { en: 'fetch it', zh: '代为读取' },
+            isTrue: { reply: 'A', like: '"' },
+            feedback: {
+              en: 'A cluster node is not a proxy. It tells the client which node owns the slot, and the client sends the command there.',
+              zh: '集群节点不是代理。它只告诉客户端槽属于哪个节点，由客户端自己把命令发过去。',
+            },
+          },
           {
             text: { en: 'redirect to B', zh: '重定向到 B' },
             isTrue: { reply: 'A', like: 'MOVED' },
           },
-          { text: { en: 'return nil', zh: '返回 nil' }, isTrue: { reply: 'A', like: 'nil' } },
+          {
+            text: { en: 'return nil', zh: '返回 nil' },
+            isTrue: { reply: 'A', like: 'nil' },
+            feedback: {
+              en: 'nil would mean that the key does not exist. A cannot know that, because it stores only the keys in its own slots.',
+              zh: 'nil 表示键不存在。A 只保存自己槽里的键，无法知道这个键是否存在。',
+            },
+          },
         ],
       },
       actions: [

@@ -1,8 +1,13 @@
 import type { Lesson } from '../../formats/lessons/Lesson.ts';
 
+const ONE_VOTE_EACH = {
+  en: 'Each master votes for the first request that reaches it, and then refuses the other replica. B and C chose differently.',
+  zh: '每个主节点把票投给最先到达的请求，随后拒绝另一个副本。B 和 C 选了不同的副本。',
+};
+
 export const SPLIT_VOTE: Lesson = {
   name: 'split-vote',
-  title: { en: 'Can one late message split the vote?', zh: '一条迟到的消息会导致选票分裂吗？' },
+  title: { en: 'What if one vote request is late?', zh: '一条投票请求迟到会怎样？' },
   world: { replicas: 2 },
   opensAtS: 8,
   steps: [
@@ -24,8 +29,16 @@ export const SPLIT_VOTE: Lesson = {
       prediction: {
         question: { en: 'Which one gets both votes?', zh: '哪个副本能得到两票？' },
         options: [
-          { text: { en: 'A/1', zh: 'A/1' }, isTrue: { event: 'failover.won', node: 'A/1' } },
-          { text: { en: 'A/2', zh: 'A/2' }, isTrue: { event: 'failover.won', node: 'A/2' } },
+          {
+            text: { en: 'A/1', zh: 'A/1' },
+            isTrue: { event: 'failover.won', node: 'A/1' },
+            feedback: ONE_VOTE_EACH,
+          },
+          {
+            text: { en: 'A/2', zh: 'A/2' },
+            isTrue: { event: 'failover.won', node: 'A/2' },
+            feedback: ONE_VOTE_EACH,
+          },
           { text: { en: 'neither', zh: '都不能' }, isTrue: { not: { event: 'failover.won' } } },
         ],
       },

@@ -20,6 +20,10 @@ export const CUT_OFF: Lesson = {
           {
             text: { en: 'rejected at once', zh: '立即拒绝' },
             isTrue: { figure: 'unreplicated', atMost: 0 },
+            feedback: {
+              en: 'A partition sends no signal, and A does not wait for its replica. A notices only when the node timeout expires.',
+              zh: '网络分区不会发出通知，A 也不等待副本确认。节点超时之后，A 才会察觉。',
+            },
           },
           {
             text: { en: 'accepted for a while', zh: '先接受一阵' },
@@ -28,6 +32,10 @@ export const CUT_OFF: Lesson = {
           {
             text: { en: 'forwarded to A/1', zh: '转发给 A/1' },
             isTrue: { event: 'client.redirected', node: 'A' },
+            feedback: {
+              en: 'Redis nodes never forward a client’s command to another node, and A cannot reach A/1 anyway.',
+              zh: 'Redis 节点从不把客户端的命令转发给其他节点，何况 A 也连不上 A/1。',
+            },
           },
         ],
       },
@@ -41,16 +49,16 @@ export const CUT_OFF: Lesson = {
     },
     {
       text: {
-        en: 'Until A detects the partition, it replies OK to every write. No replica receives them.',
-        zh: 'A 发现网络分区之前，对每次写入都返回 OK，但副本收不到。',
+        en: 'A is partitioned, and its clients keep sending writes. Watch what A does with them.',
+        zh: 'A 被隔离了，客户端仍在发送写入。请观察 A 如何处理。',
       },
     },
     {
       waits: { event: 'cluster.state', node: 'A', facts: { state: 'fail' } },
       reveals: true,
       text: {
-        en: 'After {elapsed}, A detects the partition. From now on, A rejects commands.',
-        zh: '{elapsed} 后 A 发现了网络分区。从现在起，A 拒绝命令。',
+        en: 'A replied OK for {elapsed}, until it detected the partition. Now A rejects commands.',
+        zh: 'A 继续返回 OK，{elapsed} 后才发现网络分区。现在 A 拒绝命令。',
       },
     },
     {
@@ -124,14 +132,14 @@ export const CUT_OFF: Lesson = {
         zh: '尽管 A 返回了 OK，客户端仍有 {lost} 次写入丢失。',
       },
       orElse: {
-        en: 'No writes are lost: A required two replicas, had only one, and rejected every write.',
-        zh: '没有写入丢失：A 要求两个副本，却只有一个，所以拒绝了所有写入。',
+        en: 'No writes are lost, but A has one replica: it would reject all writes with no partition.',
+        zh: '没有写入丢失。但 A 只有一个副本，即使没有分区，也将无法写入。',
       },
     },
   ],
   knows: {
-    en: 'A partitioned master accepts writes until it detects the partition. After a failover, those writes are lost.',
-    zh: '被隔离的主节点在发现网络分区之前仍接受写入。一旦发生故障转移，这些写入就会丢失。',
+    en: 'A partitioned master accepts writes that a failover then discards. The usual setting, min-replicas-to-write 1 with min-replicas-max-lag 10, limits the loss to about 10 s.',
+    zh: '被隔离的主节点仍接受写入，故障转移后这些写入会丢失。通常配置 min-replicas-to-write 1 和 min-replicas-max-lag 10，可把损失限制在约 10 秒。',
   },
   goal: {
     all: [

@@ -19,12 +19,23 @@ export const HOW_MANY: Lesson = {
           zh: '之后还有多少数据可用？',
         },
         options: [
-          { text: { en: 'all of it', zh: '全部' }, isTrue: { figure: 'served', atLeast: 3 } },
+          { text: { en: 'none', zh: '全都不可用' }, isTrue: { figure: 'served', atMost: 0 } },
           {
             text: { en: 'a third', zh: '三分之一' },
             isTrue: { figure: 'served', atLeast: 1, atMost: 1 },
+            feedback: {
+              en: 'C is healthy, but it cannot tell two crashes from being on the minority side of a partition, so it stops serving.',
+              zh: 'C 本身正常，但它分不清是两个节点宕机，还是自己处于分区的少数一侧，所以停止服务。',
+            },
           },
-          { text: { en: 'none', zh: '全都不可用' }, isTrue: { figure: 'served', atMost: 0 } },
+          {
+            text: { en: 'all of it', zh: '全部' },
+            isTrue: { figure: 'served', atLeast: 3 },
+            feedback: {
+              en: 'Having a replica is not enough. Each replica needs the votes of two of the three masters, and only C can vote.',
+              zh: '光有副本还不够：副本需要三个主节点中两个的选票，而现在只有 C 能投票。',
+            },
+          },
         ],
       },
       actions: [{ text: { en: 'Kill A and B', zh: '终止 A 和 B' }, commands: BOTH, solves: true }],
@@ -32,16 +43,16 @@ export const HOW_MANY: Lesson = {
     {
       waits: { event: 'node.pfail', times: 8 },
       text: {
-        en: 'Four nodes suspect A and B, but only masters vote, and one of three is not a majority.',
-        zh: '四个节点怀疑 A 和 B，但能投票的三个主节点只剩一个，没有过半。',
+        en: 'Four nodes suspect A and B (PFAIL). C is the only master that is still running.',
+        zh: '四个节点怀疑 A 和 B（PFAIL）。还在运行的主节点只剩 C。',
       },
     },
     {
       waits: { figure: 'served', atMost: 0 },
       reveals: true,
       text: {
-        en: 'Without a majority, C rejects commands for its own keys too.',
-        zh: 'C 连不上多数主节点，因此 C 拒绝命令，即使访问的是它自己的键。',
+        en: 'One master of three is no majority: no election, and C rejects commands for its keys too.',
+        zh: '三个主节点只剩一个，无法选举；C 拒绝命令，即使访问的是它自己的键。',
       },
     },
     {

@@ -37,12 +37,16 @@ export const NODE_TIMEOUT: Lesson = {
         question: { en: 'What happens to A?', zh: 'A 会怎样？' },
         options: [
           {
-            text: { en: 'it stays master', zh: '仍是主节点' },
-            isTrue: { figure: 'replaced', atMost: 0 },
-          },
-          {
             text: { en: 'it is replaced', zh: '被副本接替' },
             isTrue: { figure: 'replaced', atLeast: 1 },
+          },
+          {
+            text: { en: 'it stays master', zh: '仍是主节点' },
+            isTrue: { figure: 'replaced', atMost: 0 },
+            feedback: {
+              en: 'The other nodes cannot see that A is only busy. A freeze that outlasts the timeout looks exactly like a crash.',
+              zh: '其他节点无法知道 A 只是繁忙。卡顿一旦超过超时时间，看起来就和宕机一样。',
+            },
           },
         ],
       },

@@ -74,6 +74,10 @@ export const ONE_SERVER: Lesson = {
           {
             text: { en: 'yes, automatically', zh: '会，自动接替' },
             isTrue: { event: 'role.master' },
+            feedback: {
+              en: 'A replica only keeps a copy. Promoting it is the job of Cluster, Sentinel or an operator, and none of them is here.',
+              zh: '副本只负责保存数据。提升副本要靠集群、哨兵或运维人员，而这里都没有。',
+            },
           },
           { text: { en: 'no', zh: '不会' }, isTrue: { not: { event: 'role.master' } } },
         ],

@@ -16,6 +16,8 @@ interface Case {
   readonly kill: LocalizedText;
   readonly commands: readonly string[];
   readonly after: LocalizedText;
+  /** The feedback on the wrong answer. */
+  readonly feedback: { readonly yes: LocalizedText } | { readonly no: LocalizedText };
 }
 
 const FIRST_WORLD: LessonWorld = { masters: 2, replicas: 3 };
@@ -34,6 +36,12 @@ const CASES: readonly Case[] = [
       en: 'Seven nodes are up, but only masters vote. One master out of two is not a majority.',
       zh: '七个节点还在运行，但只有主节点能投票。两个主节点只剩一个，没有过半。',
     },
+    feedback: {
+      yes: {
+        en: 'More replicas add candidates, not voters. The election needs the votes of both masters, and one of them is down.',
+        zh: '副本再多，也只是候选者，不能投票。选举需要两个主节点都投票，而其中一个已宕机。',
+      },
+    },
   },
   {
     world: { masters: 3, replicas: 1 },
@@ -46,6 +54,12 @@ const CASES: readonly Case[] = [
     after: {
       en: 'A/1 is elected: two of three masters can vote, and replicas never vote.',
       zh: 'A/1 当选：三个主节点中有两个能投票，副本本来就不投票。',
+    },
+    feedback: {
+      no: {
+        en: 'The majority is counted among masters, not among all nodes. Losing B/1 and C/1 takes no vote away.',
+        zh: '多数只按主节点计算，不按全部节点计算。B/1 和 C/1 宕机不会减少选票。',
+      },
     },
   },
   {
@@ -61,13 +75,27 @@ const CASES: readonly Case[] = [
       en: 'Half is not a majority. Failed masters still count, so three of the four must agree.',
       zh: '一半不算多数：宕机的主节点也计入总数，四个中要有三个同意。',
     },
+    feedback: {
+      yes: {
+        en: 'The majority does not shrink when masters fail. If half were enough, both sides of a partition could elect a master.',
+        zh: '主节点宕机后，所需票数不会减少。如果一半就够，分区的两侧就都能选出主节点。',
+      },
+    },
   },
 ];
 
-function stepsOf({ world, script, text, kill, commands, after }: Case): readonly Step[] {
+function stepsOf({ world, script, text, kill, commands, after, feedback }: Case): readonly Step[] {
   const options = [
-    { text: { en: 'yes', zh: '有' }, isTrue: ELECTED },
-    { text: { en: 'no', zh: '没有' }, isTrue: { not: ELECTED } },
+    {
+      text: { en: 'yes', zh: '有' },
+      isTrue: ELECTED,
+      ...('yes' in feedback && { feedback: feedback.yes }),
+    },
+    {
+      text: { en: 'no', zh: '没有' },
+      isTrue: { not: ELECTED },
+      ...('no' in feedback && { feedback: feedback.no }),
+    },
   ];
   return [
     {

@@ -17,8 +17,22 @@ export const TAKEOVER: Lesson = {
           zh: 'A 宕机后，谁把 A/1 提升为主节点？',
         },
         options: [
-          { text: { en: 'A/1 itself', zh: 'A/1 自己' }, isTrue: { figure: 'votes', atMost: 0 } },
-          { text: { en: 'its clients', zh: '客户端' }, isTrue: { event: 'failover.ordered' } },
+          {
+            text: { en: 'A/1 itself', zh: 'A/1 自己' },
+            isTrue: { figure: 'votes', atMost: 0 },
+            feedback: {
+              en: 'A/1 starts the election but cannot decide it. If it promoted itself whenever it lost contact, there could be two masters.',
+              zh: 'A/1 发起选举，但不能决定结果。如果它一失联就自行提升，就可能出现两个主节点。',
+            },
+          },
+          {
+            text: { en: 'the clients that use A', zh: '访问 A 的客户端' },
+            isTrue: { event: 'failover.ordered' },
+            feedback: {
+              en: 'Clients take no part in a failover. They only learn the result afterwards, when they refresh their slot map.',
+              zh: '客户端不参与故障转移，只是事后刷新槽位映射时才得知结果。',
+            },
+          },
           {
             text: { en: 'the other masters', zh: '其他主节点' },
             isTrue: { figure: 'votes', atLeast: 2 },

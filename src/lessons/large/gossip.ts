@@ -35,10 +35,18 @@ export const GOSSIP: Lesson = {
           {
             text: { en: 'about as many', zh: '大致一样' },
             isTrue: { figure: 'heartbeats', atMost: TWICE },
+            feedback: {
+              en: 'Heartbeats have no fixed rate. A node pings every peer that it has not heard about for half the timeout.',
+              zh: '心跳没有固定的频率。超时过半仍没有某个节点的消息，就要向它发送 PING。',
+            },
           },
           {
             text: { en: 'about three times', zh: '大约三倍' },
             isTrue: { figure: 'heartbeats', atLeast: TWICE + 1, atMost: FOURFOLD },
+            feedback: {
+              en: 'The rate is not simply proportional. With a shorter timeout, gossip also arrives too late to save most of the pings.',
+              zh: '心跳量不是简单地按比例增长：超时变短后，gossip 来不及传到，大多数 PING 就省不掉了。',
+            },
           },
           {
             text: { en: 'over four times', zh: '超过四倍' },
@@ -95,10 +103,18 @@ export const GOSSIP: Lesson = {
           {
             text: { en: 'in about a second', zh: '大约一秒' },
             isTrue: { figure: 'sinceFail', atLeast: 100_000, atMost: 3_000_000 },
+            feedback: {
+              en: 'FAIL does not wait for the next heartbeat. The first node that decides sends it directly to every other node.',
+              zh: 'FAIL 不等下一次心跳：最先作出判定的节点会把它直接发给其他所有节点。',
+            },
           },
           {
             text: { en: 'in many seconds', zh: '好几秒' },
             isTrue: { figure: 'sinceFail', atLeast: 3_000_001 },
+            feedback: {
+              en: 'Suspicion (PFAIL) spreads slowly by gossip, but FAIL is broadcast to every node at once.',
+              zh: '怀疑（PFAIL）靠 gossip 缓慢传播，而 FAIL 是同时广播给所有节点的。',
+            },
           },
         ],
       },

@@ -29,10 +29,18 @@ export const RACK: Lesson = {
           {
             text: { en: 'in under a minute', zh: '一分钟以内' },
             isTrue: { figure: 'elapsed', atMost: 59_999_999 },
+            feedback: {
+              en: 'The failovers are not independent. Replicas that ask in the same epoch compete for votes, and the losers must wait.',
+              zh: '各分片的故障转移并非互不影响：在同一纪元拉票的副本会争夺选票，落选者只能等待重试。',
+            },
           },
           {
             text: { en: 'in over a minute', zh: '一分钟以上' },
             isTrue: { figure: 'elapsed', atLeast: 60_000_000 },
+            feedback: {
+              en: 'That is the usual result. With this seed, no elections collided, so no replica had to wait for a retry.',
+              zh: '通常确实如此。但在这个种子下，选举没有冲突，也就没有副本需要等待重试。',
+            },
           },
         ],
       },
@@ -83,8 +91,8 @@ export const RACK: Lesson = {
     },
     {
       text: {
-        en: 'A replica that loses must wait four node timeouts to retry: a minute at the default 15 s.',
-        zh: '落选的副本要等四倍节点超时才能重试。超时默认 15 秒，即要等一分钟。',
+        en: 'A replica that loses an election retries by itself. Watch how long that takes.',
+        zh: '落选的副本会自动重试。请观察这需要多久。',
       },
     },
     {
@@ -93,8 +101,8 @@ export const RACK: Lesson = {
       quickly: true,
       reveals: true,
       text: {
-        en: 'After {elapsed}, all 40 have failed over and the cluster is up, with no manual action.',
-        zh: '{elapsed} 后，40 个分片都完成故障转移并恢复，无需人工干预。',
+        en: 'After {elapsed}, all 40 have failed over. A replica that loses retries after four timeouts.',
+        zh: '{elapsed} 后，40 个分片都已恢复。落选的副本要等四倍节点超时才重试。',
       },
       orElse: {
         en: 'After {elapsed}, only {replaced} failed over. The rest are too stale and need a manual failover.',

@@ -18,6 +18,8 @@ interface Myth {
   /** The condition under which the myth is true. */
   readonly isTrue: Claim;
   readonly after: LocalizedText;
+  /** The feedback on the wrong answer. */
+  readonly feedback: { readonly true: LocalizedText } | { readonly false: LocalizedText };
 }
 
 const MYTHS: readonly Myth[] = [
@@ -35,6 +37,12 @@ const MYTHS: readonly Myth[] = [
       en: 'A only redirects, and the client must ask the owner: {reply}.',
       zh: 'A 只返回重定向，客户端要自己去访问：{reply}。',
     },
+    feedback: {
+      true: {
+        en: 'A proxy in front of Redis can forward requests, but a cluster node never does. The client follows the redirect itself.',
+        zh: 'Redis 前面的代理可以转发请求，但集群节点从不转发，要由客户端自己跟随重定向。',
+      },
+    },
   },
   {
     claim: { en: '“A node has about 800 slots.”', zh: '“每个节点大约有 800 个槽。”' },
@@ -46,21 +54,33 @@ const MYTHS: readonly Myth[] = [
       en: 'There are 16384 slots, {share} per master here. It takes 20 masters to get about 800 each.',
       zh: '16384 个槽，每个主节点 {share} 个；20 个主节点才约 800。',
     },
+    feedback: {
+      true: {
+        en: 'The total is fixed, not the share. A master’s share depends on how many masters divide the slots.',
+        zh: '固定的是槽的总数，不是每个节点的份额。份额取决于有多少个主节点来分。',
+      },
+    },
   },
   {
     claim: {
-      en: '“A replica accepts writes when its master cannot.”',
-      zh: '“主节点不可用时，副本会接受写入。”',
+      en: '“A replica rejects writes even if its master is down.”',
+      zh: '“即使主节点宕机，副本也拒绝写入。”',
     },
     world: { kind: 'plain' },
     commands: ['kill A', 'A/1> SET user:1 x'],
     waits: { reply: 'A/1', like: ' ' },
     waitsS: 1,
-    isTrue: { reply: 'A/1', like: 'OK' },
+    isTrue: { reply: 'A/1', like: 'READONLY' },
     look: 'console',
     after: {
       en: 'A is down, and A/1 still rejects the write: READONLY.',
       zh: 'A 已宕机，A/1 仍然拒绝写入：READONLY。',
+    },
+    feedback: {
+      false: {
+        en: 'Losing its master does not change a replica’s role. It stays read-only until it is promoted.',
+        zh: '失去主节点不会改变副本的角色。被提升之前，它一直是只读的。',
+      },
     },
   },
   {
@@ -77,6 +97,12 @@ const MYTHS: readonly Myth[] = [
       en: 'A has been down for 20 s, and no replica has taken over. An operator must promote one.',
       zh: 'A 已宕机 20 秒，没有副本接替：必须手动提升。',
     },
+    feedback: {
+      true: {
+        en: 'Replication only copies data. Detecting a failure and choosing a new master take Sentinel or Cluster.',
+        zh: '主从复制只负责复制数据。检测故障、选出新的主节点，要靠哨兵或集群。',
+      },
+    },
   },
   {
     claim: { en: '“Replicas run a full sync periodically.”', zh: '“副本会定期全量同步。”' },
@@ -89,17 +115,29 @@ const MYTHS: readonly Myth[] = [
       en: 'No full sync ran in 40 s. Replicas run one at startup, then receive each write.',
       zh: '40 秒内没有全量同步。副本只在启动时全量同步，之后只接收新写入。',
     },
+    feedback: {
+      true: {
+        en: 'Snapshots on disk are periodic, but replication is a continuous stream. A full sync runs only when a replica cannot resume it.',
+        zh: '磁盘快照是定期保存的，复制却是连续的数据流。只有副本无法续传时，才会全量同步。',
+      },
+    },
   },
   {
-    claim: { en: '“Cluster elects by priority.”', zh: '“集群按优先级选举主节点。”' },
+    claim: { en: '“Cluster ignores replica priority.”', zh: '“集群会忽略副本优先级。”' },
     world: { replicas: 2 },
     script: ['7 A/2> CONFIG SET replica-priority 1', '8 cut A from A/2', '9.5 kill A'],
     waits: { event: 'failover.won' },
     waitsS: 20,
-    isTrue: { event: 'failover.won', node: 'A/2' },
+    isTrue: { event: 'failover.won', node: 'A/1' },
     after: {
       en: 'A/1 is elected because its data is newer. The better priority of A/2 does not count.',
       zh: 'A/1 当选，因为它的数据较新。A/2 的优先级更高，但不起作用。',
+    },
+    feedback: {
+      false: {
+        en: 'replica-priority exists on every node, but only Sentinel reads it. Cluster ranks replicas by replication offset.',
+        zh: '每个节点都有 replica-priority，但只有哨兵读取它。集群按复制偏移量给副本排名。',
+      },
     },
   },
   {
@@ -113,6 +151,12 @@ const MYTHS: readonly Myth[] = [
     after: {
       en: 'Only S1 marks A as down, so no failover starts. Here, two Sentinels must agree.',
       zh: '只有 S1 判定 A 下线，没有故障转移：这里需要两个哨兵同意。',
+    },
+    feedback: {
+      true: {
+        en: 'One leader runs the failover, but only after a quorum has agreed that the master is down and a majority has elected it.',
+        zh: '故障转移确实由一个领导者执行，但要先有法定人数的哨兵判定下线，再由多数哨兵选出它。',
+      },
     },
   },
   {
@@ -143,6 +187,12 @@ const MYTHS: readonly Myth[] = [
       en: 'The leader finished the failover alone. Sentinels vote on a leader, not on its actions.',
       zh: '领导者独自完成了故障转移：其他哨兵只选举领导者，不对其操作投票。',
     },
+    feedback: {
+      true: {
+        en: 'Only the leader election resembles Raft. Sentinels have no replicated log, so the leader’s steps need no approval.',
+        zh: '只有领导者选举与 Raft 相似。哨兵没有复制日志，领导者的操作不需要批准。',
+      },
+    },
   },
   {
     claim: { en: '“With a replica, no write is ever lost.”', zh: '“有副本就不会丢写入。”' },
@@ -155,6 +205,12 @@ const MYTHS: readonly Myth[] = [
     after: {
       en: '{lost} writes are lost: A replied OK before its replica received them.',
       zh: '{lost} 次写入丢失：副本收到之前，A 就返回了 OK。',
+    },
+    feedback: {
+      true: {
+        en: 'A replica protects only the writes that have reached it, and the master does not wait for that before it replies.',
+        zh: '副本只能保护已经收到的写入，而主节点回复之前并不等待副本。',
+      },
     },
   },
   {
@@ -170,11 +226,17 @@ const MYTHS: readonly Myth[] = [
       en: 'True. A came back empty, and A/1 replicates from A: {lost} writes are lost.',
       zh: '确实：A 重启后没有数据，A/1 又从 A 复制，{lost} 次写入丢失。',
     },
+    feedback: {
+      false: {
+        en: 'A replica does not check whether its own data is better. It follows its master, even one that comes back empty.',
+        zh: '副本不会判断自己的数据是否更完整，它总是跟随主节点，哪怕主节点重启后是空的。',
+      },
+    },
   },
   {
     claim: {
-      en: '“Redis may reject writes when memory is full.”',
-      zh: '“内存满了，Redis 可能拒绝写入。”',
+      en: '“By default, a full server evicts old keys.”',
+      zh: '“内存满了，默认会淘汰旧键。”',
     },
     world: {
       masters: 1,
@@ -184,10 +246,16 @@ const MYTHS: readonly Myth[] = [
     },
     waits: { event: 'client.failing' },
     waitsS: 20,
-    isTrue: { event: 'client.failing', facts: { error: 'OOM' } },
+    isTrue: { not: { event: 'client.failing', facts: { error: 'OOM' } } },
     after: {
-      en: 'True. By default, Redis rejects writes and evicts nothing.',
-      zh: '确实：Redis 默认拒绝写入，不淘汰任何键。',
+      en: 'By default, Redis rejects writes and evicts nothing.',
+      zh: 'Redis 默认拒绝写入，不淘汰任何键。',
+    },
+    feedback: {
+      true: {
+        en: 'Caches are often configured to evict keys, but the default maxmemory-policy is noeviction.',
+        zh: '用作缓存时常会配置淘汰策略，但 maxmemory-policy 默认是 noeviction。',
+      },
     },
   },
   {
@@ -200,6 +268,12 @@ const MYTHS: readonly Myth[] = [
     after: {
       en: 'True. Any node redirects the client to the key’s owner.',
       zh: '确实：任意节点都会把客户端重定向到键所在的节点。',
+    },
+    feedback: {
+      false: {
+        en: 'The client does not have to know the owner. Every node has the whole slot map, and its redirect names the right node.',
+        zh: '客户端不必事先知道键在哪里。每个节点都有完整的槽位映射，重定向会指出正确的节点。',
+      },
     },
   },
 ];
@@ -215,10 +289,19 @@ function stepsOf({
   waitsS,
   isTrue,
   after,
+  feedback,
 }: Myth): readonly Step[] {
   const options = [
-    { text: { en: 'true', zh: '对' }, isTrue },
-    { text: { en: 'false', zh: '错' }, isTrue: { not: isTrue } },
+    {
+      text: { en: 'true', zh: '对' },
+      isTrue,
+      ...('true' in feedback && { feedback: feedback.true }),
+    },
+    {
+      text: { en: 'false', zh: '错' },
+      isTrue: { not: isTrue },
+      ...('false' in feedback && { feedback: feedback.false }),
+    },
   ];
   const actions = commands && [
     { text: { en: 'Try it', zh: '试一试' }, commands, solves: true as const },

@@ -16,12 +16,26 @@ export const ADDRESS: Lesson = {
       prediction: {
         question: { en: 'What does A answer?', zh: 'A 会返回什么？' },
         options: [
-          { text: { en: 'the value', zh: '键的值' }, isTrue: { reply: 'A', like: '"' } },
           {
             text: { en: 'the failed node’s address', zh: '宕机节点的地址' },
             isTrue: { reply: 'A', like: 'MOVED 10778 10.0.0.2' },
           },
-          { text: { en: 'nothing', zh: '没有回复' }, isTrue: { not: { reply: 'A', like: ' ' } } },
+          {
+            text: { en: 'the value', zh: '键的值' },
+            isTrue: { reply: 'A', like: '"' },
+            feedback: {
+              en: 'A has no copy of B’s keys, and it does not fetch them from B/1. It can only name the slot’s owner.',
+              zh: 'A 没有 B 的键，也不会去 B/1 读取，只能指出槽属于哪个节点。',
+            },
+          },
+          {
+            text: { en: 'nothing until the failover ends', zh: '故障转移结束前没有回复' },
+            isTrue: { not: { reply: 'A', like: ' ' } },
+            feedback: {
+              en: 'A does not contact B or wait for it. It answers at once from its own slot map, which still lists B.',
+              zh: 'A 不会联系或等待 B，而是按自己的槽位映射立即回复，映射里记的仍是 B。',
+            },
+          },
         ],
       },
       actions: [

@@ -22,16 +22,27 @@ export const ROLLOUT: Lesson = {
           zh: '每个主节点都有副本。写入会失败吗？',
         },
         options: [
-          { text: { en: 'never', zh: '完全不会' }, isTrue: { not: { event: 'client.failing' } } },
           {
-            text: { en: 'once for each master', zh: '每个主节点一次' },
-            isTrue: {
-              all: [{ event: 'client.failing' }, { figure: 'replaced', atLeast: 3, atMost: 3 }],
+            text: { en: 'never', zh: '完全不会' },
+            isTrue: { not: { event: 'client.failing' } },
+            feedback: {
+              en: 'In Redis, a replica does not take over just because its master shuts down. The cluster first waits for the node timeout.',
+              zh: '在 Redis 中，主节点关闭并不会让副本立即接替，集群要先等到节点超时。',
             },
           },
           {
             text: { en: 'once for each pod', zh: '每个 Pod 一次' },
             isTrue: { figure: 'replaced', atLeast: 6 },
+            feedback: {
+              en: 'Clients write only to masters, so restarting a replica interrupts no write.',
+              zh: '客户端只向主节点写入，所以重启副本不会中断写入。',
+            },
+          },
+          {
+            text: { en: 'once for each master', zh: '每个主节点一次' },
+            isTrue: {
+              all: [{ event: 'client.failing' }, { figure: 'replaced', atLeast: 3, atMost: 3 }],
+            },
           },
         ],
       },

@@ -14,12 +14,26 @@ export const SWITCH_OVER: Lesson = {
       prediction: {
         question: { en: 'No node fails. What is lost?', zh: '没有节点故障，会丢失什么？' },
         options: [
-          { text: { en: 'nothing', zh: '什么也不丢' }, isTrue: { figure: 'lost', atMost: 0 } },
+          {
+            text: { en: 'nothing', zh: '什么也不丢' },
+            isTrue: { figure: 'lost', atMost: 0 },
+            feedback: {
+              en: 'Writes can be lost without a failure. A/1 stopped replicating when it was promoted, while A kept acknowledging writes.',
+              zh: '没有故障也会丢失写入：A/1 被提升后就停止了复制，而 A 还在确认写入。',
+            },
+          },
           {
             text: { en: 'that second’s writes', zh: '那一秒的写入' },
             isTrue: { figure: 'lost', atLeast: 1, atMost: 400 },
           },
-          { text: { en: 'everything', zh: '全部' }, isTrue: { figure: 'lost', atLeast: 401 } },
+          {
+            text: { en: 'everything that A stored', zh: 'A 保存的全部数据' },
+            isTrue: { figure: 'lost', atLeast: 401 },
+            feedback: {
+              en: 'REPLICAOF NO ONE keeps the replica’s data. Only the writes that A accepted after the promotion are missing.',
+              zh: 'REPLICAOF NO ONE 会保留副本的数据，缺少的只是提升之后 A 接受的写入。',
+            },
+          },
         ],
       },
       actions: [

@@ -28,11 +28,19 @@ export const UPGRADE: Lesson = {
           {
             text: { en: 'it stays in sync', zh: '保持同步' },
             isTrue: { not: rejectsSnapshot('A/1') },
+            feedback: {
+              en: 'A newer replica can follow an older master, but not the reverse: Redis 7.0 cannot read a snapshot from Redis 8.8.',
+              zh: '新版副本可以跟随旧版主节点，反过来则不行：Redis 7.0 读不了 Redis 8.8 的快照。',
+            },
           },
           { text: { en: 'it ends up empty', zh: '数据被清空' }, isTrue: rejectsSnapshot('A/1') },
           {
             text: { en: 'it exits', zh: '进程退出' },
             isTrue: { event: 'node.exited', node: 'A/1' },
+            feedback: {
+              en: 'An unreadable snapshot fails the sync, not the process. A/1 keeps running and retrying, so the problem is easy to miss.',
+              zh: '快照无法读取，只会让同步失败，进程不会退出。A/1 仍在运行并反复重试，问题很容易被忽略。',
+            },
           },
         ],
       },

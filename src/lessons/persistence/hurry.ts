@@ -15,10 +15,21 @@ export const HURRY: Lesson = {
       prediction: {
         question: { en: 'If it restarts now, what is lost?', zh: '现在重启，会丢失什么？' },
         options: [
-          { text: { en: 'nothing', zh: '什么也不丢' }, isTrue: { figure: 'lost', atMost: 0 } },
+          {
+            text: { en: 'nothing', zh: '什么也不丢' },
+            isTrue: { figure: 'lost', atMost: 0 },
+            feedback: {
+              en: 'The replica’s copy is no protection here. A replica always follows its master, even one that comes back empty.',
+              zh: '副本里的数据在这里起不到保护作用：副本总是跟随主节点，哪怕主节点重启后是空的。',
+            },
+          },
           {
             text: { en: 'its last second', zh: '最后一秒' },
             isTrue: { figure: 'lost', atLeast: 1, atMost: 99 },
+            feedback: {
+              en: 'Losing about a second is typical with an append-only file. A had saved no data to disk, so it restarted empty.',
+              zh: '开启 AOF 时，通常只丢失约一秒的写入。但 A 没有把数据存盘，重启后是空的。',
+            },
           },
           {
             text: { en: 'all its data', zh: '它的全部数据' },
@@ -30,23 +41,23 @@ export const HURRY: Lesson = {
     },
     {
       text: {
-        en: 'No node noticed the crash. A is still the master, but its memory is empty.',
-        zh: '没有节点发现这次宕机。A 仍是主节点，内存却是空的。',
+        en: 'No node noticed the crash, so A is still the master.',
+        zh: '没有节点发现这次宕机，所以 A 仍是主节点。',
       },
     },
     {
       waits: { event: 'repl.fullresync', node: 'A/1' },
       text: {
-        en: 'A/1 had all the data, but a full sync from its empty master erases it.',
-        zh: 'A/1 本来有全部数据，但与空的主节点全量同步后，也被清空。',
+        en: 'A/1 has reconnected to its master, and A starts a full sync.',
+        zh: 'A/1 重新连上了主节点，A 开始全量同步。',
       },
     },
     {
       waits: { figure: 'lost', atLeast: 1 },
       reveals: true,
       text: {
-        en: '{lost} writes are lost, because A came back before A/1 could take over.',
-        zh: '{lost} 次写入丢失：A 重启后，A/1 就没有机会接替了。',
+        en: '{lost} writes are lost: A came back empty before a failover, and the full sync erased A/1.',
+        zh: '{lost} 次写入丢失：A 重启后是空的，全量同步又清空了 A/1。',
       },
     },
     {

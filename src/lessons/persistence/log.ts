@@ -13,7 +13,6 @@ export const LOG: Lesson = {
   opensAtS: 8,
   steps: [
     {
-      look: 'disk',
       text: {
         en: 'Each write goes to the append-only file (AOF), flushed to disk once a second.',
         zh: '每次写入都追加到 AOF 文件，每秒落盘一次。',
@@ -21,9 +20,23 @@ export const LOG: Lesson = {
       prediction: {
         question: { en: 'Which loses more?', zh: '哪种情况丢得更多？' },
         options: [
-          { text: { en: 'kill -9', zh: 'kill -9' }, isTrue: { figure: 'lost', atMost: -1 } },
+          {
+            text: { en: 'kill -9', zh: 'kill -9' },
+            isTrue: { figure: 'lost', atMost: -1 },
+            feedback: {
+              en: 'kill -9 gives Redis no time to flush, but Redis had already passed each write to the kernel, which keeps running.',
+              zh: 'kill -9 确实不给 Redis 落盘的时间，但每次写入都已交给内核，而内核仍在运行。',
+            },
+          },
           { text: { en: 'a power failure', zh: '断电' }, isTrue: { figure: 'lost', atLeast: 1 } },
-          { text: { en: 'both the same', zh: '一样多' }, isTrue: { figure: 'lost', atMost: 0 } },
+          {
+            text: { en: 'both lose the same', zh: '丢得一样多' },
+            isTrue: { figure: 'lost', atMost: 0 },
+            feedback: {
+              en: 'A write reaches the kernel’s page cache before the disk. That cache survives a killed process, but not a power failure.',
+              zh: '写入先进入内核的页缓存，之后才落盘。进程被终止时缓存还在，断电时则保不住。',
+            },
+          },
         ],
       },
       actions: [
@@ -38,7 +51,6 @@ export const LOG: Lesson = {
     {
       // Wait long enough after the last flush to disk that some writes have not been flushed yet.
       waits: { all: [{ event: 'client.recovered' }, { figure: 'elapsed', atLeast: 3_500_000 }] },
-      look: 'disk',
       text: {
         en: 'No writes are lost: only the process ended, and the kernel still had its writes.',
         zh: '没有写入丢失：终止的只是进程，数据还在内核缓存里。',

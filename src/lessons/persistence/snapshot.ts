@@ -19,12 +19,23 @@ export const SNAPSHOT: Lesson = {
       prediction: {
         question: { en: 'Which writes survive?', zh: '哪些写入能保留下来？' },
         options: [
-          { text: { en: 'everything', zh: '全部' }, isTrue: { figure: 'lost', atMost: 0 } },
+          { text: { en: 'nothing', zh: '全都不能' }, isTrue: { figure: 'lost', atLeast: 401 } },
           {
             text: { en: 'all but the last second', zh: '除最后一秒外的全部' },
             isTrue: { figure: 'lost', atLeast: 1, atMost: 400 },
+            feedback: {
+              en: 'That is what appendfsync everysec gives you, but only with the append-only file, which is off by default.',
+              zh: '那是 appendfsync everysec 的效果，但前提是开启 AOF，而 AOF 默认是关闭的。',
+            },
           },
-          { text: { en: 'nothing', zh: '全都不能' }, isTrue: { figure: 'lost', atLeast: 401 } },
+          {
+            text: { en: 'everything', zh: '全部' },
+            isTrue: { figure: 'lost', atMost: 0 },
+            feedback: {
+              en: 'OK means only that the write is in memory. By default, the append-only file is off, and no snapshot was due yet.',
+              zh: 'OK 只代表写入已进入内存。AOF 默认关闭，而且还没到保存快照的时间。',
+            },
+          },
         ],
       },
       actions: [

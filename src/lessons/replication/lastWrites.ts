@@ -16,35 +16,42 @@ export const LAST_WRITES: Lesson = {
       },
       prediction: {
         question: {
-          en: 'Does the replica have every acknowledged write?',
-          zh: '已确认的写入，副本都有吗？',
+          en: 'If A crashes, can an acknowledged write be lost?',
+          zh: 'A 宕机后，已确认的写入会丢失吗？',
         },
         options: [
-          { text: { en: 'yes', zh: '都有' }, isTrue: { figure: 'lost', atMost: 0 } },
-          { text: { en: 'no', zh: '不都有' }, isTrue: { figure: 'lost', atLeast: 1 } },
+          { text: { en: 'yes', zh: '会' }, isTrue: { figure: 'lost', atLeast: 1 } },
+          {
+            text: { en: 'no', zh: '不会' },
+            isTrue: { figure: 'lost', atMost: 0 },
+            feedback: {
+              en: 'A does not wait for its replica before it replies OK, so the writes that were still on their way are lost with A.',
+              zh: 'A 返回 OK 之前不等待副本，所以还在路上的写入会随 A 一起丢失。',
+            },
+          },
         ],
       },
       actions: [{ text: { en: 'Kill A', zh: '终止 A' }, commands: ['kill A'], solves: true }],
     },
     {
       text: {
-        en: 'A is down. Its replica had not caught up yet: this gap is called replication lag.',
-        zh: 'A 已宕机，而副本还没追上 A。这个差距叫复制延迟。',
+        en: 'A is down. The other masters will detect the failure and hold an election.',
+        zh: 'A 已宕机。其他主节点将发现故障并进行选举。',
       },
     },
     {
       waits: { event: 'failover.won' },
       text: {
-        en: 'A/1 is elected, with only the data it had received.',
-        zh: 'A/1 当选，但它只有此前已收到的数据。',
+        en: 'A/1 is elected. Compare its data with the writes that A acknowledged.',
+        zh: 'A/1 当选。请对比它的数据和 A 确认过的写入。',
       },
     },
     {
       waits: { figure: 'lost', atLeast: 1 },
       reveals: true,
       text: {
-        en: '{lost} acknowledged writes are lost: A replies OK first and replicates afterwards.',
-        zh: '{lost} 次已确认的写入丢失：A 先返回 OK，之后才复制。',
+        en: '{lost} acknowledged writes are lost: A/1 was behind A. This gap is called replication lag.',
+        zh: '{lost} 次已确认的写入丢失：A/1 落后于 A，这个差距叫复制延迟。',
       },
     },
     {

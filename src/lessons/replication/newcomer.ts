@@ -2,7 +2,7 @@ import type { Lesson } from '../../formats/lessons/Lesson.ts';
 
 export const NEWCOMER: Lesson = {
   name: 'newcomer',
-  title: { en: 'What does a new replica cost?', zh: '新增副本有什么代价？' },
+  title: { en: 'How does a new replica get its data?', zh: '新副本如何获得数据？' },
   world: {
     kind: 'plain',
     replicas: 1,
@@ -20,7 +20,14 @@ export const NEWCOMER: Lesson = {
       prediction: {
         question: { en: 'What do A’s clients notice?', zh: 'A 的客户端会受什么影响？' },
         options: [
-          { text: { en: 'nothing', zh: '没有影响' }, isTrue: { figure: 'rate', atLeast: 250 } },
+          {
+            text: { en: 'nothing', zh: '没有影响' },
+            isTrue: { figure: 'rate', atLeast: 250 },
+            feedback: {
+              en: 'A child process sends the snapshot, so A is not blocked. But the snapshot and the replies share one network link.',
+              zh: '快照由子进程发送，A 不会被阻塞，但快照和给客户端的回复共用同一条链路。',
+            },
+          },
           {
             text: { en: 'slower replies', zh: '响应变慢' },
             isTrue: { figure: 'rate', atMost: 249 },
@@ -28,6 +35,10 @@ export const NEWCOMER: Lesson = {
           {
             text: { en: 'errors', zh: '命令报错' },
             isTrue: { event: 'client.failing', facts: { error: 'LOADING' } },
+            feedback: {
+              en: 'Only the replica answers LOADING while it loads the data. A keeps serving, because a child process sends the snapshot.',
+              zh: '只有副本在加载数据时才返回 LOADING。快照由子进程发送，A 照常服务。',
+            },
           },
         ],
       },

@@ -1,5 +1,10 @@
 import type { Lesson } from '../../formats/lessons/Lesson.ts';
 
+const NO_ELECTION = {
+  en: 'Elections belong to Cluster and Sentinel. A plain replica has the data, but it only keeps trying to reconnect to A.',
+  zh: '选举是集群和哨兵才有的功能。普通副本虽然有数据，却只会反复尝试重连 A。',
+};
+
 export const PLAIN: Lesson = {
   name: 'plain',
   title: { en: 'Who replaces a master without Cluster?', zh: '不用集群，谁来接替主节点？' },
@@ -36,8 +41,16 @@ export const PLAIN: Lesson = {
       prediction: {
         question: { en: 'Which replica is elected?', zh: '哪个副本会当选？' },
         options: [
-          { text: { en: 'A/1', zh: 'A/1' }, isTrue: { event: 'role.master', node: 'A/1' } },
-          { text: { en: 'A/2', zh: 'A/2' }, isTrue: { event: 'role.master', node: 'A/2' } },
+          {
+            text: { en: 'A/1', zh: 'A/1' },
+            isTrue: { event: 'role.master', node: 'A/1' },
+            feedback: NO_ELECTION,
+          },
+          {
+            text: { en: 'A/2', zh: 'A/2' },
+            isTrue: { event: 'role.master', node: 'A/2' },
+            feedback: NO_ELECTION,
+          },
           { text: { en: 'neither', zh: '都不会' }, isTrue: { not: { event: 'role.master' } } },
         ],
       },

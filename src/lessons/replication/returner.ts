@@ -22,6 +22,10 @@ export const RETURNER: Lesson = {
           {
             text: { en: 'the missed writes', zh: '缺失的写入' },
             isTrue: { event: 'repl.continue' },
+            feedback: {
+              en: 'A can resend only the writes that are still in its backlog. This backlog is too small for five seconds of writes.',
+              zh: 'A 只能补发还在积压缓冲区里的写入，而这个缓冲区装不下五秒的写入。',
+            },
           },
         ],
       },

@@ -2,7 +2,7 @@ import type { Lesson } from '../../formats/lessons/Lesson.ts';
 
 export const QUORUM: Lesson = {
   name: 'quorum',
-  title: { en: 'Is a quorum a majority?', zh: '法定人数就是多数吗？' },
+  title: { en: 'What does Sentinel’s quorum decide?', zh: '哨兵的法定人数决定什么？' },
   world: { kind: 'watched', sentinels: { quorum: 1, failoverTimeoutMs: 5_000 } },
   script: ['8 kill S1, S2'],
   opensAtS: 12,
@@ -19,6 +19,10 @@ export const QUORUM: Lesson = {
           {
             text: { en: 'yes', zh: '会' },
             isTrue: { event: 'sentinel.event', facts: { event: '+elected-leader' } },
+            feedback: {
+              en: 'The quorum only decides that A is down. A leader needs a majority of all known Sentinels, including those that are down.',
+              zh: '法定人数只用于判定 A 下线。选出领导者需要所有已知哨兵的多数票，宕机的哨兵也计入总数。',
+            },
           },
           {
             text: { en: 'no', zh: '不会' },

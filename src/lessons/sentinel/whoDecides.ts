@@ -16,16 +16,24 @@ export const WHO_DECIDES: Lesson = {
         question: { en: 'Only S1 cannot reach A. What happens?', zh: '只有 S1 连不上 A，会怎样？' },
         options: [
           {
-            text: { en: 'a failover', zh: '故障转移' },
-            isTrue: { event: 'sentinel.event', facts: { event: '+switch-master' } },
-          },
-          {
             text: { en: 'nothing', zh: '没有变化' },
             isTrue: { not: { event: 'sentinel.event', facts: { event: '+odown' } } },
           },
           {
+            text: { en: 'a failover', zh: '故障转移' },
+            isTrue: { event: 'sentinel.event', facts: { event: '+switch-master' } },
+            feedback: {
+              en: 'One Sentinel cannot tell a failed master from a broken link of its own. S2 and S3 still reach A, so they do not agree.',
+              zh: '单个哨兵分不清是主节点故障，还是自己的链路断了。S2 和 S3 仍能连上 A，所以不同意。',
+            },
+          },
+          {
             text: { en: 'A stops', zh: 'A 停止服务' },
             isTrue: { event: 'client.failing' },
+            feedback: {
+              en: 'Sentinels only monitor A, and requests do not pass through them. A keeps serving whatever S1 concludes.',
+              zh: '哨兵只负责监控，请求并不经由哨兵。不管 S1 如何判断，A 都照常服务。',
+            },
           },
         ],
       },
@@ -40,8 +48,8 @@ export const WHO_DECIDES: Lesson = {
     {
       waits: { event: 'sentinel.event', facts: { event: '+sdown' } },
       text: {
-        en: 'S1 gets no reply from A and marks it as subjectively down (SDOWN). This is only S1’s view.',
-        zh: 'S1 收不到回复，把 A 标记为主观下线（SDOWN）。这只是 S1 的判断。',
+        en: 'S1 gets no reply, marks A as subjectively down (SDOWN), and asks the other Sentinels.',
+        zh: 'S1 收不到回复，把 A 标记为主观下线（SDOWN），并询问其他哨兵。',
       },
     },
     {

@@ -79,12 +79,16 @@ export const ATOMIC_MIGRATION: Lesson = {
         question: { en: 'What if B crashes now?', zh: '如果此时 B 宕机呢？' },
         options: [
           {
-            text: { en: 'a slot stays open', zh: '有槽卡在迁移中' },
-            isTrue: { figure: 'open', atLeast: 1 },
-          },
-          {
             text: { en: 'D tries again', zh: 'D 自动重试' },
             isTrue: { event: 'migration.started', node: 'B/1' },
+          },
+          {
+            text: { en: 'a slot stays open', zh: '有槽卡在迁移中' },
+            isTrue: { figure: 'open', atLeast: 1 },
+            feedback: {
+              en: 'That happens in classic resharding, which moves keys one by one. Here the source keeps every key until the handover.',
+              zh: '那是传统迁移的问题，因为它逐个迁移键。原子迁移在交接之前，所有键都留在源节点。',
+            },
           },
         ],
       },
@@ -94,8 +98,8 @@ export const ATOMIC_MIGRATION: Lesson = {
       waits: { event: 'migration.failed' },
       look: 'slots',
       text: {
-        en: 'The import failed. No slot is open, because no slot has changed its owner yet.',
-        zh: '导入失败。槽的归属还没有变，所以没有槽卡在迁移中。',
+        en: 'The connection to B has closed, so this attempt to import the slots has failed.',
+        zh: '与 B 的连接已断开，这次导入失败了。',
       },
     },
     {
@@ -104,8 +108,8 @@ export const ATOMIC_MIGRATION: Lesson = {
       reveals: true,
       look: 'slots',
       text: {
-        en: 'B/1 is elected, and D imports the range from it without any help from an operator.',
-        zh: 'B/1 当选，D 自动改从它导入这段槽，无需人工介入。',
+        en: 'B/1 is elected. No slot is open, and D imports the range from B/1 without an operator.',
+        zh: 'B/1 当选。没有槽卡在迁移中，D 自动改从 B/1 导入，无需人工介入。',
       },
     },
     {

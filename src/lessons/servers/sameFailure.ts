@@ -53,6 +53,10 @@ export const SAME_FAILURE: Lesson = {
           {
             text: { en: 'after 0.5 s or more', zh: '至少 0.5 秒之后' },
             isTrue: { figure: 'delay', atLeast: 500_000 },
+            feedback: {
+              en: 'That is how Redis behaves. In Valkey 9.1, a replica that knows that it ranks first does not wait for the others.',
+              zh: '那是 Redis 的行为。在 Valkey 9.1 中，确定自己排名第一的副本不必等待其他副本。',
+            },
           },
         ],
       },
@@ -95,7 +99,14 @@ export const SAME_FAILURE: Lesson = {
       prediction: {
         question: { en: 'What happens to the data of A?', zh: 'A 的数据会怎样？' },
         options: [
-          { text: { en: 'it is lost', zh: '丢失' }, isTrue: { figure: 'lost', atLeast: 1 } },
+          {
+            text: { en: 'it is lost', zh: '丢失' },
+            isTrue: { figure: 'lost', atLeast: 1 },
+            feedback: {
+              en: 'That happened on Redis. Valkey treats a new node ID at A’s address as a failure, without waiting for the node timeout.',
+              zh: '那是 Redis 上的结果。Valkey 发现 A 的地址上出现新的节点 ID，就判定故障，不等节点超时。',
+            },
+          },
           {
             text: { en: 'A/1 keeps it', zh: '由 A/1 保住' },
             isTrue: { figure: 'lost', atMost: 0 },

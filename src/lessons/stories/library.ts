@@ -28,14 +28,25 @@ export const LIBRARY: Lesson = {
         question: { en: 'What happens when memory is full?', zh: '内存满了会怎样？' },
         options: [
           {
-            text: { en: 'keys are evicted', zh: '淘汰旧键' },
+            text: { en: 'old keys are evicted', zh: '淘汰旧键' },
             isTrue: { not: { event: 'client.failing' } },
+            feedback: {
+              en: 'Redis evicts keys only if you choose an eviction policy. The default maxmemory-policy is noeviction.',
+              zh: '只有选择了淘汰策略，Redis 才会淘汰键。maxmemory-policy 默认是 noeviction。',
+            },
           },
           {
             text: { en: 'writes are rejected', zh: '拒绝写入' },
             isTrue: { event: 'client.failing', facts: { error: 'OOM' } },
           },
-          { text: { en: 'it crashes', zh: '崩溃' }, isTrue: { event: 'node.exited' } },
+          {
+            text: { en: 'it crashes', zh: '崩溃' },
+            isTrue: { event: 'node.exited' },
+            feedback: {
+              en: 'Redis checks maxmemory before each write. At the limit, it returns an error and keeps serving reads.',
+              zh: 'Redis 在每次写入前检查 maxmemory。达到上限时，它返回错误，读取照常进行。',
+            },
+          },
         ],
       },
     },

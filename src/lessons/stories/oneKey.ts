@@ -24,11 +24,15 @@ export const ONE_KEY: Lesson = {
           zh: '如果把三个主节点换成六个呢？',
         },
         options: [
+          { text: { en: 'the same', zh: '一样' }, isTrue: { figure: 'rate', atMost: 149_999 } },
           {
             text: { en: 'twice as many', zh: '多一倍' },
             isTrue: { figure: 'rate', atLeast: 150_000 },
+            feedback: {
+              en: 'More masters spread different keys. One key is in one slot, so all its commands still go to one master.',
+              zh: '增加主节点只能分散不同的键。一个键只在一个槽里，它的命令仍然全部发往同一个主节点。',
+            },
           },
-          { text: { en: 'the same', zh: '一样' }, isTrue: { figure: 'rate', atMost: 149_999 } },
         ],
       },
       actions: [

@@ -16,7 +16,14 @@ export const PAYMENT: Lesson = {
       prediction: {
         question: { en: 'What do you tell the customer?', zh: '你怎么告诉顾客？' },
         options: [
-          { text: { en: '“Paid.”', zh: '“已付款。”' }, isTrue: { reply: 'A/1', like: 'paid' } },
+          {
+            text: { en: '“Your payment has arrived.”', zh: '“已收到付款。”' },
+            isTrue: { reply: 'A/1', like: 'paid' },
+            feedback: {
+              en: 'OK means only that A has the write. No replica confirmed it, so a failover could discard it, and this one did.',
+              zh: 'OK 只代表 A 已执行写入。没有副本确认过它，故障转移就可能丢弃它，这次正是如此。',
+            },
+          },
           {
             text: { en: '“We will let you know.”', zh: '“稍后通知。”' },
             isTrue: { reply: 'A/1', like: 'open' },
@@ -40,8 +47,8 @@ export const PAYMENT: Lesson = {
       joins: true,
       look: 'console',
       text: {
-        en: 'A/1 is elected, but it never received the payment.',
-        zh: 'A/1 当选，但它没有收到这笔付款的记录。',
+        en: 'The other masters cannot reach A, so A/1 is elected.',
+        zh: '其他主节点连不上 A，于是 A/1 当选。',
       },
       actions: [
         { text: { en: 'Heal the network', zh: '修复网络' }, commands: ['heal'], solves: true },

@@ -28,6 +28,15 @@ export const TICKETS: Lesson = {
         question: { en: 'Can both sides sell ticket 5?', zh: '两侧都能卖出第 5 张票吗？' },
         options: [
           {
+            text: { en: 'possible', zh: '可能' },
+            isTrue: {
+              all: [
+                { reply: 'A', like: '4' },
+                { reply: 'A/1', like: '4' },
+              ],
+            },
+          },
+          {
             text: { en: 'impossible', zh: '不可能' },
             isTrue: {
               not: {
@@ -37,14 +46,9 @@ export const TICKETS: Lesson = {
                 ],
               },
             },
-          },
-          {
-            text: { en: 'possible', zh: '可能' },
-            isTrue: {
-              all: [
-                { reply: 'A', like: '4' },
-                { reply: 'A/1', like: '4' },
-              ],
+            feedback: {
+              en: 'DECR is atomic only on one master. A/1 never received A’s sale, so it started from the same stock.',
+              zh: 'DECR 的原子性只在单个主节点上成立。A/1 没有收到 A 的那笔交易，所以从同样的库存开始扣减。',
             },
           },
         ],
@@ -119,8 +123,8 @@ export const TICKETS: Lesson = {
     },
   ],
   knows: {
-    en: 'A failover can lose an acknowledged write, so the same item can be sold again.',
-    zh: '故障转移可能丢失已确认的写入，同一件商品因此可能被重复卖出。',
+    en: 'A failover can lose an acknowledged sale. Requiring more replicas than a master has prevents that only by rejecting every write; the usual setting is min-replicas-to-write 1 with min-replicas-max-lag.',
+    zh: '故障转移可能丢失已确认的交易。要求的副本数超过实际数量，等于拒绝所有写入；通常的配置是 min-replicas-to-write 1 配合 min-replicas-max-lag。',
   },
   goal: ONCE,
   idle: { not: { reply: 'A', like: '4' } },

@@ -4,6 +4,7 @@ import { reviewPredictions } from '../../lessons/secondRound.ts';
 import { useLesson } from '../../store/lesson/lesson.ts';
 import { useLocalized } from '../labels/useLocalized.ts';
 import styles from './SideCard.module.css';
+import { Verdict } from './Verdict.tsx';
 
 /**
  * The card at the end of a lesson. It shows the learner's predictions next to the actual results,
@@ -25,13 +26,16 @@ export function EndCard() {
       {answers.length > 0 && <h2>{t('lesson.beforeYouSaid')}</h2>}
       {answers.map(({ place, about, predicted, correct }) => (
         <p key={place} className={styles.answer}>
-          {localize(about)}{' '}
+          {localize(about)} <Verdict isCorrect={predicted === correct} />{' '}
           {predicted === correct ? (
-            <b>{localize(predicted.text)} ✓</b>
+            <b>{localize(predicted.text)}</b>
           ) : (
             <>
               <s>{localize(predicted.text)}</s>{' '}
               <b>{t('lesson.itWas', { result: localize(correct.text) })}</b>
+              {predicted.feedback && (
+                <span className={styles.feedback}>{localize(predicted.feedback)}</span>
+              )}
             </>
           )}
         </p>

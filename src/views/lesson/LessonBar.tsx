@@ -20,6 +20,7 @@ import { Asked } from './Asked.tsx';
 import styles from './LessonBar.module.css';
 import { listenForClicker } from './listenForClicker.ts';
 import { MainButton } from './MainButton.tsx';
+import { Feedback } from './PredictionResult.tsx';
 import { formatMetric, useLanguage, useLocalized } from '../labels/useLocalized.ts';
 import { commonServer } from '../../store/nodeServers.ts';
 import { useRun } from '../../store/run.ts';
@@ -47,6 +48,7 @@ export function LessonBar({ headline }: { readonly headline: ReactNode }) {
         <>
           <Sentence state={state} />
           <Asked state={state} />
+          <Feedback state={state} />
         </>
       )}
       <MainButton state={state} />

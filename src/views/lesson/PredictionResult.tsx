@@ -5,12 +5,10 @@ import { formatStep } from '../../lessons/formatStep.ts';
 import type { RunFacts } from '../../protocol/claims/RunFacts.ts';
 import styles from './LessonBar.module.css';
 import { formatMetric, useLocalized } from '../labels/useLocalized.ts';
+import { Verdict } from './Verdict.tsx';
 import { placeholdersIn, REPLY } from '../../formats/lessons/placeholders.ts';
 
-/**
- * Shows the learner's prediction next to the actual result. It gives no score and does not colour a
- * wrong answer.
- */
+/** Shows whether the learner's prediction was correct, next to the actual result. */
 export function PredictionResult({ state }: { readonly state: LessonState }) {
   const t = useT();
   const localize = useLocalized();
@@ -20,10 +18,11 @@ export function PredictionResult({ state }: { readonly state: LessonState }) {
   const option = correctOptionOf(state, facts);
   if (option === undefined) return null;
   const correct = localize(option.text);
-  const key = own === option ? 'lesson.youWereRight' : 'lesson.youSaid';
+  const key = own === option ? 'lesson.expected' : 'lesson.youSaid';
   const metric = differingMetric(lesson.steps[at], facts, others);
   return (
     <p className={styles.quiet}>
+      {own !== undefined && <Verdict isCorrect={own === option} />}{' '}
       {own === undefined
         ? t('lesson.itWas', { result: correct })
         : t(key, { said: localize(own.text), result: correct })}{' '}
@@ -33,6 +32,17 @@ export function PredictionResult({ state }: { readonly state: LessonState }) {
           others: metric.others,
         })}
     </p>
+  );
+}
+
+/** Explains the learner's wrong answer, at the step that reveals the result. */
+export function Feedback({ state }: { readonly state: LessonState }) {
+  const localize = useLocalized();
+  const { lesson, at, facts, first } = state;
+  const own = lesson.steps[at]?.reveals === true && first === null ? ownAnswer(state) : undefined;
+  const isWrong = own !== undefined && own !== (correctOptionOf(state, facts) ?? own);
+  return (
+    <output className={styles.feedback}>{isWrong && own.feedback && localize(own.feedback)}</output>
   );
 }
 

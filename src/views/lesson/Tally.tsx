@@ -18,7 +18,9 @@ export function Tally() {
   return (
     <ol className={styles.tally} aria-label={t('lesson.tally')}>
       {claims.map((place) => {
-        const verdict = verdicts[place];
+        // A statement that is being asked again loses its verdict until it has been answered.
+        const isOpen = state.round?.includes(place) && state.predictions[place] === undefined;
+        const verdict = isOpen ? undefined : verdicts[place];
         const text = localize(state.lesson.steps[place]?.text ?? { en: '', zh: '' });
         return (
           <li key={place}>

@@ -1,6 +1,7 @@
 import { syncedReplicaOf, isMasterUp, isOut } from '../../analysis/headline/headlineNodes.ts';
 import { useT, type T } from '../../i18n/useT.ts';
 import { typeAt } from '../../store/console/submitConsoleLine.ts';
+import { useWithheld } from '../../store/lesson/useWithheld.ts';
 import { useNodeFacts, type NodeFacts } from '../../store/nodeFacts.ts';
 import { useNameOf } from '../../store/nodeNames.ts';
 import { useRun } from '../../store/run.ts';
@@ -19,6 +20,7 @@ const CARDS_MAX = 4;
 export function CurrentMaster() {
   const [t, nameOf] = [useT(), useNameOf()];
   const nodes = useNodeFacts();
+  const canAdvise = useWithheld() === 'nothing';
   const cards = useRun((run) => run.summary?.nodes) ?? [];
   const hasMaster = (shard: number | undefined): boolean =>
     nodes.some((one, node) => isMasterUp(one) && cards[node]?.shard === shard);
@@ -34,19 +36,21 @@ export function CurrentMaster() {
     <Chart
       testId="slot-ownership"
       title={t('overview.roles')}
-      note={t('overview.noAutomaticFailover')}
+      note={canAdvise && t('overview.noAutomaticFailover')}
       isAlarming={failed >= 0}
     >
       <RoleCards cards={shown.map((node) => cardOf(t, node, nodes[node] as NodeFacts, nameOf))} />
-      <p className={styles.promote}>
-        {successor < 0 ? (
-          t('overview.howToPromote', { command: PROMOTE })
-        ) : (
-          <Button onClick={() => void typeAt(successor, PROMOTE)}>
-            {t('overview.promote', { name: nameOf(successor), command: PROMOTE })}
-          </Button>
-        )}
-      </p>
+      {canAdvise && (
+        <p className={styles.promote}>
+          {successor < 0 ? (
+            t('overview.howToPromote', { command: PROMOTE })
+          ) : (
+            <Button onClick={() => void typeAt(successor, PROMOTE)}>
+              {t('overview.promote', { name: nameOf(successor), command: PROMOTE })}
+            </Button>
+          )}
+        </p>
+      )}
     </Chart>
   );
 }

@@ -3,6 +3,7 @@ import { useEffect, useRef, type RefObject } from 'react';
 import { lagPaths, lagScaleUs, type LagPaths } from '../../charts/replication/lagPaths.ts';
 import { useT } from '../../i18n/useT.ts';
 import { LAG_SPAN_US, LAG_STEP_US } from '../../protocol/LagSnapshot.ts';
+import { useWithheld } from '../../store/lesson/useWithheld.ts';
 import { onTick } from '../../store/link/frameLoop.ts';
 import { frames } from '../../store/link/link.ts';
 import { useNameOf } from '../../store/nodeNames.ts';
@@ -32,11 +33,12 @@ export function ReplicationLag({
 }) {
   const t = useT();
   const { rows, omitted, hasReplicas } = lag;
+  const canForecast = useWithheld() === 'nothing';
   const note = !hasReplicas
     ? t('overview.lagNoReplicas')
     : omitted > 0
       ? t('overview.lagWorst', { all: rows.length + omitted, shown: rows.length })
-      : t('overview.lagNote');
+      : canForecast && t('overview.lagNote');
   return (
     <Chart
       testId="replication-lag"
@@ -82,6 +84,7 @@ function Rows({
 function Row({ row, canSlow }: { readonly row: ShownRow; readonly canSlow: boolean }) {
   const t = useT();
   const nameOf = useNameOf();
+  const canForecast = useWithheld() === 'nothing';
   const { replica, isSlowed } = row;
   const name = replica < 0 ? t('overview.shard', { letter: row.letter }) : nameOf(replica);
   const readWrites = (): string => t('overview.lagWrites', { count: shownLag(replica, 'writes') });
@@ -97,7 +100,9 @@ function Row({ row, canSlow }: { readonly row: ShownRow; readonly canSlow: boole
       // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- a fieldset cannot be a subgrid
       role="group"
       aria-label={name}
-      onPointerMove={({ currentTarget }) => (currentTarget.title = hasLag(row) ? tooltip() : '')}
+      onPointerMove={({ currentTarget }) =>
+        (currentTarget.title = canForecast && hasLag(row) ? tooltip() : '')
+      }
     >
       <span className={styles.name} style={hueOfShard(row.shard)}>
         {name}
@@ -115,7 +120,7 @@ function Row({ row, canSlow }: { readonly row: ShownRow; readonly canSlow: boole
         {hasLag(row) && (
           <span>
             <Live className={styles.time} read={() => formatShortTime(shownLag(replica, 'us'))} />
-            <Live read={readWrites} />
+            {canForecast && <Live read={readWrites} />}
           </span>
         )}
       </span>

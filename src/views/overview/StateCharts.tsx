@@ -1,6 +1,7 @@
 import { isSentinel } from '../../protocol/deployment.ts';
 import { isClusterRun, useRun } from '../../store/run.ts';
 import { isLessonOpen, useLesson } from '../../store/lesson/lesson.ts';
+import { useWithheld } from '../../store/lesson/useWithheld.ts';
 import { useSummarized } from '../runData/useSummarized.ts';
 import styles from '../chart/Chart.module.css';
 import { CurrentMaster } from './CurrentMaster.tsx';
@@ -20,12 +21,13 @@ export function StateCharts() {
   const lag = useSummarized(readLag);
   const generation = useRun((run) => run.generation);
   const isInLesson = useLesson(isLessonOpen);
+  const isAsking = useWithheld() === 'charts';
   const Ownership = isCluster ? SlotOwnership : hasSentinels ? SentinelMasters : CurrentMaster;
   return (
     <div className={styles.column}>
       <Ownership />
-      {lag !== null && <ReplicationLag lag={lag} canSlow={!isInLesson} />}
-      {lag?.hasReplicas === true && <LastWritesChart key={generation} />}
+      {!isAsking && lag !== null && <ReplicationLag lag={lag} canSlow={!isInLesson} />}
+      {!isAsking && lag?.hasReplicas === true && <LastWritesChart key={generation} />}
     </div>
   );
 }

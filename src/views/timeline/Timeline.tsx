@@ -4,6 +4,7 @@ import { useStore } from 'zustand';
 import { formatDuration } from '../../charts/time/formatTime.ts';
 import { useT } from '../../i18n/useT.ts';
 import { setTimelineExpanded, useLayout } from '../../store/layout.ts';
+import { useWithheld } from '../../store/lesson/useWithheld.ts';
 import { useRun } from '../../store/run.ts';
 import { futureStore } from '../../store/time/future.ts';
 import { isPast } from '../../store/time/toNow.ts';
@@ -37,7 +38,11 @@ export function Timeline({ look = 'full', canCollapse = false }: TimelineProps) 
   const data = useTimeline(look);
   const tracks = useLayout((layout) => layout.tracks);
   const plot = useRef<HTMLDivElement>(null);
+  const withheld = useWithheld();
   if (data === null || (look === 'lesson' && data.framed === null)) return null;
+  // A blocked phase says in advance that the failover will not happen, and what to do about it.
+  const isBlocked = data.phaseTracks.some(({ state }) => state === 'blocked');
+  if (withheld === 'charts' || (withheld === 'advice' && isBlocked)) return null;
   if (look === 'strip')
     return (
       <section
