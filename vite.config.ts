@@ -12,7 +12,7 @@ import { loadCourse } from './scripts/ownCourse.mjs';
 import { packedComparison } from './scripts/packedComparison.mjs';
 import { runPictures } from './scripts/runPictures.mjs';
 import { teachingPage } from './scripts/teachingPage.mjs';
-import { EXERCISES } from './src/lessons/courses.ts';
+import { withOwnCourses } from './src/lessons/courses.ts';
 import { thumbnailRuns } from './src/scenarios/picturedRuns.ts';
 
 const course = await loadCourse();
@@ -29,7 +29,7 @@ export default defineConfig({
     earlyScript(),
     runPictures(thumbnailRuns()),
     course.plugin,
-    lessonPages([...course.lessons, ...EXERCISES]),
+    lessonPages(withOwnCourses(course.courses).exercises),
     teachingPage(),
     offlineFiles(),
   ],

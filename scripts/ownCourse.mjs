@@ -21,11 +21,16 @@ export async function loadCourse() {
   const course = await readCourse(folder);
   const played = typeof course === 'string' ? course : await playedRunsOf(course);
   if (typeof course !== 'string' && typeof played !== 'string')
-    return { lessons: course.lessons, plugin: ownCourse(course, played) };
+    return { courses: coursesOf(course), plugin: ownCourse(course, played) };
   console.error(
     `The course in ${folder} cannot be built. ${typeof played === 'string' ? played : ''}`,
   );
   return process.exit(1);
+}
+
+/** @param {CourseFiles} course */
+function coursesOf({ title, lessons }) {
+  return lessons.length === 0 ? [] : [{ name: 'own', title, lessons }];
 }
 
 /**
@@ -33,8 +38,8 @@ export async function loadCourse() {
  * @param {readonly PlayedRun[]} played the result of each run in the course
  * @returns {import('vite').Plugin}
  */
-function ownCourse({ title, lessons, runs }, played) {
-  const courses = lessons.length === 0 ? [] : [{ name: 'own', title, lessons }];
+function ownCourse(course, played) {
+  const { runs } = course;
   const cards = runs.map(({ file }, at) => {
     const card = { name: RUN + at, title: titleOfRun(file), ...played[at] };
     return `{ ...${JSON.stringify(card)}, load: () => import('${RUN}${at}') }`;
@@ -47,7 +52,7 @@ function ownCourse({ title, lessons, runs }, played) {
       filter: { id: /\/src\/(lessons\/ownCourses|app\/ownRuns)\.ts$|course-run-\d+$/ },
       handler(id) {
         if (id.endsWith('/ownCourses.ts'))
-          return `export const OWN_COURSES = ${JSON.stringify(courses)};`;
+          return `export const OWN_COURSES = ${JSON.stringify(coursesOf(course))};`;
         if (id.endsWith('/ownRuns.ts')) return `export const OWN_RUNS = [${cards.join(', ')}];`;
         return `export const text = ${JSON.stringify(runs[Number(id.split(RUN)[1])]?.text)};`;
       },

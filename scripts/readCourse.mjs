@@ -6,7 +6,6 @@ import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { decodeText, hasInvalidUtf8 } from '../src/formats/decodeText.ts';
 import { isLessonText, readJsonFile } from '../src/formats/jsonFile.ts';
-import { LESSONS } from '../src/lessons/courses.ts';
 import { readLesson } from '../src/formats/lessons/readLesson.ts';
 import { setupsOf } from '../src/formats/lessons/setupOf.ts';
 
@@ -15,7 +14,8 @@ import { setupsOf } from '../src/formats/lessons/setupOf.ts';
 /** @typedef {{ title: { en: string, zh: string }, lessons: readonly Lesson[] } & CourseJob} CourseFiles */
 
 /**
- * Reads the files in name order. A missing folder counts as empty.
+ * Reads the files in name order. A missing folder counts as empty. A lesson may have the name of a
+ * built-in one, which it then replaces.
  *
  * @param {string} folder
  * @returns {Promise<CourseFiles | string>} the course, or the first error message
@@ -38,7 +38,7 @@ export async function readCourse(folder) {
     if (hasInvalidUtf8(text)) return `${file}: the file is not valid UTF-8; save it as UTF-8`;
     const lesson = readLesson(text);
     if (typeof lesson === 'string') return `${file}: ${lesson}`;
-    if ([...LESSONS, ...lessons].some(({ name }) => name === lesson.name))
+    if (lessons.some(({ name }) => name === lesson.name))
       return `${file}: a lesson named "${lesson.name}" already exists; choose another name`;
     lessons.push(lesson);
     for (const [place, setup] of setupsOf(lesson)) worlds.push([`${file}: ${place}`, setup]);

@@ -8,6 +8,7 @@ import { DEFAULT_SETUP } from '../scenarios/defaultSetup.ts';
 import { SCENARIO_GROUPS } from '../scenarios/scenarioGroups.ts';
 import pictureLines from '../scenarios/pictures.jsonl?raw';
 import type { Choice } from '../scenarios/Scenario.ts';
+import { TAUGHT_BY } from '../scenarios/taughtBy.ts';
 import { openScenario } from '../store/chosenServer.ts';
 import { notify } from '../store/notices.ts';
 import { scenarioTitle } from '../views/labels/scenarioTitle.ts';
@@ -25,8 +26,7 @@ const THUMBNAILS = pictureLines
  */
 const FIRST = [
   ['three', 'noReplicas', 'watched', 'ten'],
-  ['masterDies', 'minority', 'noMajority', 'powerAndFsync'],
-  ['restartsEmpty', 'majorityLost', 'newerData', 'shortFreeze'],
+  ['grow', 'askTheCopies', 'majorityLost', 'newerData'],
 ].flat();
 
 /** Returns the scenarios with their titles in the current language. */
@@ -43,6 +43,7 @@ export function builtInRuns(): readonly BuiltInRun[] {
           kind: group === 'toBreak' ? group : modeOf(setup),
           group,
           about,
+          lesson: Object.keys(TAUGHT_BY).find((lesson) => TAUGHT_BY[lesson]?.includes(name)),
           picture: THUMBNAILS.find((picture) => picture.name === name) ?? null,
           nodes: setup.processes,
           runs: [setting, ...choices.map(ownWordsOf)],
@@ -62,7 +63,15 @@ function offerOwn({ load, ...card }: OwnRun): BuiltInRun {
       ({ text }) => openRunFile(new File([text], card.title)),
       () => notify('problem', 'bad', { text: card.title }),
     );
-  return { ...card, kind: 'course', group: '', about: undefined, runs: [], open };
+  return {
+    ...card,
+    kind: 'course',
+    group: '',
+    about: undefined,
+    lesson: undefined,
+    runs: [],
+    open,
+  };
 }
 
 /**

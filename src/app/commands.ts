@@ -167,8 +167,8 @@ function pageCommands(t: T): readonly Command[] {
     },
     ...(canOpenStart()
       ? [
-          { name: t('topbar.scenarios'), keys: 'G', run: () => openStart('scenarios') },
-          { name: t('topbar.lessons'), run: () => openStart('lessons') },
+          { name: t('topbar.lessons'), keys: 'G', run: () => openStart('lessons') },
+          { name: t('topbar.scenarios'), run: () => openStart('scenarios') },
         ]
       : []),
     { name: t('topbar.custom'), run: () => openDialog('setup') },

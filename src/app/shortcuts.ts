@@ -26,7 +26,6 @@ import { CENTRE_PANELS } from './panels.ts';
 import { isShown } from './shownPanels.ts';
 import { listenForSpace } from './spaceKey.ts';
 import { showConsole } from '../store/console/openConsole.ts';
-import { isLessonOpen, lessonStore } from '../store/lesson/lesson.ts';
 
 /** @returns a function that removes the listeners */
 export function listenForKeys(): () => void {
@@ -105,8 +104,7 @@ const FAULT_LETTERS = Object.fromEntries(
 const LETTERS: Readonly<Record<string, () => void>> = {
   ...FAULT_LETTERS,
   d: () => setDrawingPartition(!layoutStore.getState().isDrawingPartition),
-  g: () =>
-    canOpenStart() && openStart(isLessonOpen(lessonStore.getState()) ? 'lessons' : 'scenarios'),
+  g: () => canOpenStart() && openStart('lessons'),
   z: () => setPresenting(!layoutStore.getState().isPresenting),
   '.': () => step(false),
   ',': () => step(true),

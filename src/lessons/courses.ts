@@ -1,4 +1,4 @@
-/** All lessons, in display order. */
+/** The learning path: all lessons and challenges, in the order in which a learner meets them. */
 import { CHALLENGE_COURSES } from './challenges/challengeCourses.ts';
 import { DELAY } from './cluster/delay.ts';
 import { MOVING } from './cluster/moving.ts';
@@ -37,66 +37,123 @@ import { TICKETS } from './stories/tickets.ts';
 import { SAME_FAILURE } from './servers/sameFailure.ts';
 import { ATOMIC_MIGRATION } from './servers/atomicMigration.ts';
 
-export const COURSES: readonly Course[] = [
-  ...OWN_COURSES,
+const challenges = (level: string): readonly Course[] =>
+  CHALLENGE_COURSES.filter(({ name }) => name === level);
+
+/** Each level of challenges follows the lessons that it needs. */
+const BUILT_IN: readonly Course[] = [
   {
     name: 'failover',
-    title: { en: 'How Redis fails over', zh: 'Redis 故障转移原理' },
-    lessons: [ONE_SERVER, TAKEOVER, NODE_TIMEOUT, HOW_MANY, CUT_OFF, REPLICA_TAKEOVER],
+    title: { en: 'Replicas and failover', zh: '副本与故障转移' },
+    lessons: [ONE_SERVER, TAKEOVER, NODE_TIMEOUT, HOW_MANY],
   },
   {
     name: 'replication',
-    title: { en: 'Replication', zh: '主从复制' },
-    lessons: [PLAIN, NEWCOMER, RETURNER, LAST_WRITES],
+    title: { en: 'Replication and lost writes', zh: '主从复制与写入丢失' },
+    lessons: [NEWCOMER, RETURNER, LAST_WRITES, CUT_OFF],
   },
-  { name: 'sentinel', title: { en: 'Sentinel', zh: '哨兵' }, lessons: [WHO_DECIDES, QUORUM] },
-  {
-    name: 'cluster',
-    title: { en: 'Cluster', zh: '集群' },
-    lessons: [SLOTS, FORMING_A_CLUSTER, DELAY, RANKS, SPLIT_VOTE, MOVING],
-  },
-  { name: 'large', title: { en: 'Large clusters', zh: '大集群' }, lessons: [GOSSIP, RACK] },
   {
     name: 'persistence',
     title: { en: 'Persistence', zh: '持久化' },
-    lessons: [HURRY, SNAPSHOT, LOG],
+    lessons: [SNAPSHOT, LOG, HURRY],
   },
+  { name: 'sentinel', title: { en: 'Sentinel', zh: '哨兵' }, lessons: [WHO_DECIDES, QUORUM] },
+  ...challenges('break'),
+  {
+    name: 'cluster',
+    title: { en: 'Inside a cluster', zh: '集群内部' },
+    lessons: [SLOTS, FORMING_A_CLUSTER, RANKS, MOVING],
+  },
+  ...challenges('fix'),
   {
     name: 'operating',
-    title: { en: 'Operations and clients', zh: '运维与客户端' },
-    lessons: [SWITCH_OVER, ROLLOUT, UPGRADE, ADDRESS],
+    title: { en: 'Restarts and upgrades', zh: '重启与升级' },
+    lessons: [SWITCH_OVER, ROLLOUT, UPGRADE],
+  },
+  ...challenges('design'),
+  {
+    name: 'myths',
+    title: { en: 'Myths', zh: '常见误解' },
+    lessons: [MYTHS_LESSON],
+    isOptional: true,
+  },
+  {
+    name: 'stories',
+    title: { en: 'Hot keys and memory', zh: '热点键与内存' },
+    lessons: [ONE_KEY, LIBRARY],
+    isOptional: true,
+  },
+  {
+    name: 'large',
+    title: { en: 'Elections and large clusters', zh: '选举与大集群' },
+    lessons: [SPLIT_VOTE, GOSSIP, RACK],
+    isOptional: true,
   },
   {
     name: 'servers',
     title: { en: 'Redis and Valkey', zh: 'Redis 与 Valkey' },
     lessons: [SAME_FAILURE, ATOMIC_MIGRATION],
+    isOptional: true,
   },
-  {
-    name: 'stories',
-    title: { en: 'Case studies', zh: '案例' },
-    lessons: [TICKETS, PAYMENT, ONE_KEY, LIBRARY],
-  },
-  { name: 'myths', title: { en: 'Myths', zh: '常见误解' }, lessons: [MYTHS_LESSON] },
-  ...CHALLENGE_COURSES,
 ];
 
-/** The lessons and the challenges. */
-export const EXERCISES: readonly Lesson[] = COURSES.flatMap(({ lessons }) => lessons);
+/**
+ * The lessons that repeat the point of a lesson on the path, each with that lesson. They are not on
+ * the path, but they keep their addresses and the search finds them.
+ */
+const REPEATS: ReadonlyMap<Lesson, Lesson> = new Map([
+  [PLAIN, ONE_SERVER],
+  [DELAY, TAKEOVER],
+  [REPLICA_TAKEOVER, HOW_MANY],
+  [PAYMENT, LAST_WRITES],
+  [TICKETS, CUT_OFF],
+  [ADDRESS, SLOTS],
+]);
+
+/** Puts a lecturer's courses first. Their lessons replace the built-in ones of the same names. */
+export function withOwnCourses(own: readonly Course[]) {
+  const names = own.flatMap(({ lessons }) => lessons.map(({ name }) => name));
+  const isKept = ({ name }: Lesson): boolean => !names.includes(name);
+  const courses: readonly Course[] = [
+    ...own,
+    ...BUILT_IN.map((course) => ({ ...course, lessons: course.lessons.filter(isKept) })),
+  ].filter(({ lessons }) => lessons.length > 0);
+  const path = courses.flatMap(({ lessons }) => lessons);
+  return { courses, path, exercises: [...path, ...[...REPEATS.keys()].filter(isKept)] };
+}
+
+const { courses, path, exercises } = withOwnCourses(OWN_COURSES);
+
+export const COURSES = courses;
+/** The lessons and the challenges, including those that are not on the path. */
+export const EXERCISES: readonly Lesson[] = exercises;
 export const LESSONS = EXERCISES.filter(({ challenge }) => challenge === undefined);
 export const CHALLENGES = EXERCISES.filter(({ challenge }) => challenge !== undefined);
 
-/** Returns a lesson's course and its 1-based position there, or null for a user-supplied lesson. */
+/** Returns a lesson's course and its 1-based position there, or null if it is not on the path. */
 export function coursePositionOf(lesson: Lesson): { course: Course; at: number } | null {
   const course = COURSES.find(({ lessons }) => lessons.includes(lesson));
   return course === undefined ? null : { course, at: course.lessons.indexOf(lesson) + 1 };
 }
 
+/** Returns the name under which a lesson is on the path: its own, or that of the one it repeats. */
+function nameOnPath(name: string): string {
+  const lesson = EXERCISES.find((one) => one.name === name);
+  return (lesson && REPEATS.get(lesson)?.name) ?? name;
+}
+
+/** Returns a course's lessons, each followed by the lessons that repeat it. */
+export function withRepeats({ lessons }: Course): readonly Lesson[] {
+  return lessons.flatMap(({ name }) => EXERCISES.filter((one) => nameOnPath(one.name) === name));
+}
+
 /**
- * Returns the lesson that follows the named one. If that lesson starts a new course, the course is
- * returned too.
+ * Returns the lesson that follows the named one on the path. If that lesson starts a new course, the
+ * course is returned too.
  */
 export function lessonAfter(name: string): { lesson: Lesson; begins: Course | null } | null {
-  const lesson = EXERCISES[EXERCISES.findIndex((one) => one.name === name) + 1];
+  const own = nameOnPath(name);
+  const lesson = path[path.findIndex((one) => one.name === own) + 1];
   if (lesson === undefined) return null;
   return { lesson, begins: COURSES.find(({ lessons }) => lessons[0] === lesson) ?? null };
 }

@@ -88,7 +88,7 @@ export const layoutStore = createStore<LayoutState>()(() => ({
   sheetTab: 'overview',
   ...recallTimeline(),
   openDocks: recallSome('openDocks', DOCKS),
-  startPart: 'scenarios',
+  startPart: 'lessons',
   seenBy: ACTUAL_STATE,
   cover: null,
   dialog: null,

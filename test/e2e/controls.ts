@@ -102,9 +102,10 @@ export async function openSheet(page: Page): Promise<Locator> {
   return sheet;
 }
 
-/** Opens a built-in scenario from its card. */
+/** Searches for a built-in scenario, and opens it from its card. */
 export async function chooseRun(page: Page, name: string): Promise<void> {
   const sheet = await openSheet(page);
+  await sheet.getByRole('searchbox').fill(name);
   await sheet.getByRole('region', { name: 'Scenarios' }).getByRole('button', { name }).click();
   await expect(page.getByTestId('run-name')).toContainText(name);
 }

@@ -39,7 +39,7 @@ test("a course's lessons and runs are listed first, with links, thumbnails and t
     await page.goto(server.url);
     const sheet = await openSheet(page);
     const first = sheet.getByRole('listitem').first();
-    await sheet.getByRole('button', { name: 'Lessons', exact: true }).click();
+    await sheet.getByRole('button', { name: 'Learn', exact: true }).click();
     await expect(first).toContainText(/Databases II.*What is <Redis>\?/);
     await sheet.getByRole('button', { name: 'Scenarios', exact: true }).click();
     await expect(first).toContainText('The night B died');
@@ -51,7 +51,7 @@ test("a course's lessons and runs are listed first, with links, thumbnails and t
     await expect(page).toHaveURL(/fork\/#week-one$/);
 
     await page.keyboard.press('g');
-    await sheet.getByRole('button', { name: 'Lessons', exact: true }).click();
+    await sheet.getByRole('button', { name: 'Learn', exact: true }).click();
     const opened = page.context().waitForEvent('page');
     await sheet.getByRole('link', { name: 'Teaching plans' }).click();
     const plans = await opened;

@@ -52,7 +52,7 @@ test('by keys alone: a run is found while the cluster runs on, then a lesson, wh
   await openPage(page, 'cut-off/2');
   await expect(page.getByText(secondStep?.text.en as string)).toBeVisible();
   await page.goto('./');
-  await page.getByRole('button', { name: 'Lessons', exact: true }).click();
+  await page.getByRole('button', { name: 'Learn', exact: true }).click();
   await expect(sheet).toContainText(like('start.done', { done: 0, of: /\d+/ }));
   await sheet.getByRole('button', { name: t('start.goOn', { title: CUT_OFF.title.en }) }).click();
   await expect(page.getByText(secondStep?.text.en as string)).toBeVisible();
@@ -115,6 +115,12 @@ for (const [width, height, colorScheme, locale] of [
       await openPage(page);
       await page.keyboard.press('g');
       const sheet = page.getByRole('dialog');
+      await expect(sheet.locator('[aria-current=step]')).toContainText(
+        /What is a replica|什么是副本/,
+      );
+      await expect(sheet.getByRole('button', { expanded: true })).toHaveCount(1);
+      expect(await flawsIn(page)).toEqual([]);
+      await sheet.getByRole('button', { name: /^(Scenarios|场景)$/ }).click();
       await sheet.getByRole('button', { name: /^50 / }).scrollIntoViewIfNeeded();
       await expect(sheet.getByRole('button', { name: /^(Back|返回)/ })).toBeInViewport({
         ratio: 1,

@@ -1,7 +1,7 @@
 /** Checks that lessons, scenarios and all other strings of the page agree in both languages. */
 import { expect, test } from 'vitest';
 import { english, loadChinese } from '../../src/app/words.ts';
-import { COURSES } from '../../src/lessons/courses.ts';
+import { COURSES, withRepeats } from '../../src/lessons/courses.ts';
 import { SCENARIO_GROUPS } from '../../src/scenarios/scenarioGroups.ts';
 import { differences, pairsIn, sharedBy, type Pair } from '../support/sameMeaning.ts';
 
@@ -9,9 +9,9 @@ type Tables = Readonly<Record<string, Readonly<Record<string, string>>>>;
 const EN: Tables = english;
 const ZH: Tables = await loadChinese();
 
-const LESSONS = COURSES.flatMap(({ name, title, lessons }) => [
-  ...pairsIn(title, name),
-  ...lessons.flatMap((lesson) => pairsIn(lesson, lesson.name)),
+const LESSONS = COURSES.flatMap((course) => [
+  ...pairsIn(course.title, course.name),
+  ...withRepeats(course).flatMap((lesson) => pairsIn(lesson, lesson.name)),
 ]);
 const PAGE: readonly Pair[] = Object.entries(EN).flatMap(([part, texts]) =>
   Object.entries(texts).flatMap(([key, en]) => {

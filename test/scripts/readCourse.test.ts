@@ -5,7 +5,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
 import { readCourse, titleOfRun } from '../../scripts/readCourse.mjs';
 import { playCourse } from '../../tools/build/playCourse.ts';
-import { LESSONS } from '../../src/lessons/courses.ts';
+import { EXERCISES, withOwnCourses } from '../../src/lessons/courses.ts';
 
 const lesson = (name: string, more = {}): string =>
   JSON.stringify({
@@ -41,7 +41,6 @@ test('files are read as users save them, in the order of their names', async () 
 });
 
 test.each([
-  [{ 'a.json': lesson('takeover') }, 'a.json: a lesson named "takeover" already exists'],
   [
     { 'a.json': lesson('ours'), 'b.json': lesson('ours') },
     'b.json: a lesson named "ours" already exists',
@@ -61,6 +60,21 @@ test.each([
 
   expect(typeof course === 'string' ? course : playCourse(course)).toMatch(expected);
 });
+
+test.each(['takeover', 'tickets', 'myths', 'stop-the-cluster'])(
+  'a lesson named %s comes first, and replaces the built-in one',
+  async (name) => {
+    const course = await read({ 'a.json': lesson(name) });
+    if (typeof course === 'string') throw new Error(course);
+
+    const { courses, exercises } = withOwnCourses([{ ...course, name: 'own' }]);
+
+    expect(exercises.filter((one) => one.name === name)).toEqual(course.lessons);
+    expect(exercises).toHaveLength(EXERCISES.length);
+    expect(courses[0]?.lessons).toEqual(course.lessons);
+    expect(courses.filter(({ lessons }) => lessons.length === 0)).toEqual([]);
+  },
+);
 
 test('a run is named after its file', () => {
   expect(['01 Checkout.json', 'slotscope-three-42.json', '3 masters.json'].map(titleOfRun)).toEqual(
@@ -88,7 +102,7 @@ test('the teaching plans name existing lessons, and their minutes leave no gap e
     Number(to),
   ]);
 
-  expect(LESSONS.map(({ name }) => name)).toEqual(expect.arrayContaining(named));
+  expect(EXERCISES.map(({ name }) => name)).toEqual(expect.arrayContaining(named));
   expect(spans.filter(([from], at) => from !== (spans[at - 1]?.[1] ?? 0))).toEqual([[50, 55]]);
   expect(spans.at(-1)?.[1]).toBe(90);
 });

@@ -6,7 +6,7 @@ const ONE_CLIENT = { clients: 1, ratePerSecond: 20 } as const;
 
 export const ONE_SERVER: Lesson = {
   name: 'one-server',
-  title: { en: 'Why is one server not enough?', zh: '为什么一台服务器不够？' },
+  title: { en: 'What is a replica?', zh: '什么是副本？' },
   world: { kind: 'plain', replicas: 0, workload: NO_CLIENTS },
   opensAtS: 5,
   steps: [

@@ -18,6 +18,8 @@ export interface BuiltInRun {
   /** The run's group. Its title is the UI string `topbar.group_<group>`. */
   readonly group: string;
   readonly about: LocalizedText | undefined;
+  /** The name of the lesson that teaches the same point. If it is set, only a search lists the run. */
+  readonly lesson: string | undefined;
   /**
    * The thumbnail of the run's timeline. Null if the run has no scripted faults or commands, in
    * which case a thumbnail of its nodes is shown instead.

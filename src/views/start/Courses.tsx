@@ -1,12 +1,15 @@
-import { Check, Play } from 'lucide-react';
+import { Check, ChevronDown, ChevronRight, Play } from 'lucide-react';
+import { useState } from 'react';
 import { useT } from '../../i18n/useT.ts';
-import { COURSES, EXERCISES } from '../../lessons/courses.ts';
+import { COURSES } from '../../lessons/courses.ts';
 import type { Course, Lesson } from '../../formats/lessons/Lesson.ts';
 import { LESSON_SEED } from '../../store/lesson/lesson.ts';
 import { lessonProgress, type LessonProgress } from '../../store/lesson/lessonsDone.ts';
 import { openAddress } from '../../store/lesson/playLesson.ts';
 import { Button } from '../../ui/Button.tsx';
 import { useLocalized } from '../labels/useLocalized.ts';
+import path from './Courses.module.css';
+import { listedIn, nextOf } from './learningPath.ts';
 import { leaveFor } from './leaveFor.ts';
 import styles from './StartSheet.module.css';
 
@@ -16,88 +19,107 @@ function begin({ name }: Lesson, { begun }: LessonProgress): void {
   void leaveFor(() => openAddress({ name, step, seed: LESSON_SEED, language: null }));
 }
 
-/** Returns the lesson in progress, or else the first unfinished one. */
-function nextOf(lessons: readonly Lesson[], { done, begun }: LessonProgress): Lesson | undefined {
-  return (
-    lessons.find(({ name }) => name === begun?.name) ??
-    lessons.find(({ name }) => !done.includes(name))
-  );
-}
-
-/** Lists each course with its progress and its lessons. */
+/** The learning path. Only the course with the next step is open at first. */
 export function Courses() {
   const t = useT();
   const localize = useLocalized();
   const progress = lessonProgress();
-  const next = nextOf(EXERCISES, progress);
-  const done = EXERCISES.filter(({ name }) => progress.done.includes(name)).length;
-  const isNew = done === 0 && progress.begun === null;
+  const next = nextOf(progress);
+  const required = COURSES.filter(({ isOptional }) => !isOptional);
+  const optional = COURSES.filter(({ isOptional }) => isOptional);
+  const steps = required.flatMap((course) => listedIn(course, progress));
+  const done = steps.filter(({ name }) => progress.done.includes(name)).length;
+  const isNew = progress.done.length === 0 && progress.begun === null;
+  const stageOf = (course: Course) => (
+    <Stage key={course.name} course={course} progress={progress} next={next} />
+  );
   return (
-    <section aria-label={t('start.learn')}>
-      <header className={styles.heading}>
-        <h3>{t('start.learn')}</h3>
-        <span className={styles.small}>{t('start.done', { done, of: EXERCISES.length })}</span>
-        {next !== undefined && (
-          <Button
-            look="strong"
-            className={styles.next}
-            data-walk
-            onClick={() => begin(next, progress)}
-          >
-            <Play size={14} aria-hidden />
-            {t(isNew ? 'start.begin' : 'start.goOn', { title: localize(next.title) })}
-          </Button>
-        )}
-        <a className={styles.plans} href="teaching.html" hrefLang="en" target="_blank">
-          {t('start.plans')}
-        </a>
-      </header>
-      <ul className={styles.courses}>
-        {COURSES.map((course) => (
-          <CourseCard key={course.name} course={course} progress={progress} />
-        ))}
-      </ul>
+    <section className={path.learn} aria-label={t('start.lessons')}>
+      <div>
+        <header className={styles.heading}>
+          <h3 className="visually-hidden">{t('start.lessons')}</h3>
+          {next !== undefined && (
+            <Button
+              look="strong"
+              className={styles.next}
+              data-walk
+              onClick={() => begin(next, progress)}
+            >
+              <Play size={14} aria-hidden />
+              {t(isNew ? 'start.begin' : 'start.goOn', { title: localize(next.title) })}
+            </Button>
+          )}
+          <span className={styles.note}>{t('start.done', { done, of: steps.length })}</span>
+        </header>
+        <ol className={path.numbered}>{required.map(stageOf)}</ol>
+      </div>
+      <div>
+        <header className={styles.heading}>
+          <h3>{t('start.optional')}</h3>
+        </header>
+        <ul>{optional.map(stageOf)}</ul>
+        <ForLecturers />
+      </div>
     </section>
   );
 }
 
-interface CourseCardProps {
-  readonly course: Course;
-  readonly progress: LessonProgress;
+function ForLecturers() {
+  const t = useT();
+  return (
+    <>
+      <header className={styles.heading}>
+        <h3>{t('start.lecturers')}</h3>
+      </header>
+      <div className={styles.buttons}>
+        <a className={styles.plans} href="teaching.html" hrefLang="en" target="_blank">
+          {t('start.plans')}
+        </a>
+      </div>
+    </>
+  );
 }
 
-function CourseCard({ course: { title, lessons }, progress }: CourseCardProps) {
+interface StageProps {
+  readonly course: Course;
+  readonly progress: LessonProgress;
+  readonly next: Lesson | undefined;
+}
+
+/** One course of the path: its title and progress, which unfold to its lessons. */
+function Stage({ course, progress, next }: StageProps) {
   const t = useT();
   const localize = useLocalized();
+  const lessons = listedIn(course, progress);
+  const isCurrent = lessons.some((lesson) => lesson === next);
+  const [isOpen, setOpen] = useState(isCurrent);
   const isDone = ({ name }: Lesson): boolean => progress.done.includes(name);
+  const done = lessons.filter(isDone).length;
+  const Chevron = isOpen ? ChevronDown : ChevronRight;
   return (
-    <li className={styles.course}>
-      <div className={styles.courseName}>
-        <b>{localize(title)}</b>
-        <span className={styles.small}>
-          {t('start.some', { done: lessons.filter(isDone).length, of: lessons.length })}
-        </span>
-      </div>
-      <div className={styles.segments} aria-hidden>
-        {lessons.map((lesson) => (
-          <i
+    <li className={path.stage} data-current={isCurrent} data-done={done === lessons.length}>
+      <button type="button" aria-expanded={isOpen} data-walk onClick={() => setOpen(!isOpen)}>
+        <b>{localize(course.title)}</b>{' '}
+        {lessons.every(({ challenge }) => challenge) && (
+          <span className={path.tag}>{t('start.challenges')}</span>
+        )}{' '}
+        <span className={path.count}>{t('start.some', { done, of: lessons.length })}</span>
+        <Chevron size={16} aria-hidden />
+      </button>
+      {isOpen &&
+        lessons.map((lesson) => (
+          <button
             key={lesson.name}
-            data-done={isDone(lesson) || undefined}
-            data-begun={lesson.name === progress.begun?.name || undefined}
-          />
+            type="button"
+            className={path.lesson}
+            aria-current={lesson === next ? 'step' : undefined}
+            data-walk
+            onClick={() => begin(lesson, progress)}
+          >
+            {localize(lesson.title)} {isDone(lesson) && <Done />}{' '}
+            {lesson === next && <span className={path.tag}>{t('start.next')}</span>}
+          </button>
         ))}
-      </div>
-      {lessons.map((lesson) => (
-        <button
-          key={lesson.name}
-          type="button"
-          className={styles.lesson}
-          data-walk
-          onClick={() => begin(lesson, progress)}
-        >
-          {localize(lesson.title)} {isDone(lesson) && <Done />}
-        </button>
-      ))}
     </li>
   );
 }
@@ -127,9 +149,9 @@ export function FoundLessons({ found }: { readonly found: readonly FoundLesson[]
   const progress = lessonProgress();
   if (found.length === 0) return null;
   return (
-    <section aria-label={t('start.learn')}>
+    <section aria-label={t('start.lessons')}>
       <header className={styles.heading}>
-        <h3>{t('start.learn')}</h3>
+        <h3>{t('start.lessons')}</h3>
       </header>
       <ul className={styles.cards}>
         {found.map(({ lesson, course }) => (

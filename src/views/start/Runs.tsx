@@ -19,7 +19,9 @@ interface RunsProps {
 export function Runs({ runs, isSearching }: RunsProps) {
   const t = useT();
   const [chosen, setChosen] = useState<RunKind | 'all'>('all');
-  const ofKind = (kind: typeof chosen) => runs.filter((run) => kind === 'all' || run.kind === kind);
+  const listed = runs.filter(({ lesson }) => isSearching || lesson === undefined);
+  const ofKind = (kind: typeof chosen) =>
+    listed.filter((run) => kind === 'all' || run.kind === kind);
   const kinds = (['all', ...RUN_KINDS] as const).filter((kind) => ofKind(kind).length > 0);
   if (runs.length === 0) return null;
   return (

@@ -1,7 +1,7 @@
 import { Search } from 'lucide-react';
 import { useEffect, useMemo, useState } from 'react';
 import { useT } from '../../i18n/useT.ts';
-import { COURSES } from '../../lessons/courses.ts';
+import { COURSES, withRepeats } from '../../lessons/courses.ts';
 import { changeSavedRuns, followOtherTabs } from '../../store/saved/savedRuns.ts';
 import { layoutStore, openDialog, openStart, useLayout } from '../../store/layout.ts';
 import { isLessonOpen, useLesson } from '../../store/lesson/lesson.ts';
@@ -30,13 +30,13 @@ interface StartSheetProps {
 /**
  * The sections of the start dialog. On a wide screen, the last two are shown beside the scenarios.
  */
-const PARTS = ['scenarios', 'lessons', 'yours', 'bring'] as const;
+const PARTS = ['lessons', 'scenarios', 'yours', 'bring'] as const;
 type Part = (typeof PARTS)[number];
 
 const close = (): void => openDialog(null);
 
 /**
- * The start dialog: lessons, scenarios, the user's runs and import options, shown over the running
+ * The start dialog: the learning path, scenarios, the user's runs and import options, shown over the running
  * cluster.
  */
 export function StartSheet({ offered, isNarrow }: StartSheetProps) {
@@ -145,17 +145,21 @@ function useVisit(): void {
 
 function useFound(query: string, offered: StartSheetProps['offered']) {
   const t = useT();
-  const all = useMemo(
-    () => ({
+  const all = useMemo(() => {
+    const runs = offered();
+    return {
       bring: { title: t('start.bring'), topic: t('start.bringWords'), text: t('start.bringKinds') },
       decide: { title: t('start.decide'), topic: t('start.decideWords'), text: '' },
-      runs: offered().map((run) => ({ run, words: findableRun(run) })),
+      runs: runs.map((run) => ({ run, words: findableRun(run) })),
       lessons: COURSES.flatMap((course) =>
-        course.lessons.map((lesson) => ({ lesson, course, words: findableLesson(lesson, course) })),
+        withRepeats(course).map((lesson) => ({
+          lesson,
+          course,
+          words: findableLesson(lesson, course, runs),
+        })),
       ),
-    }),
-    [offered, t],
-  );
+    };
+  }, [offered, t]);
   return {
     lessons: search(query, all.lessons, ({ words }) => words),
     runs: search(query, all.runs, ({ words }) => words).map(({ run }) => run),

@@ -8,12 +8,15 @@ export const english = {
   runsOn: 'Your cluster is still open below.',
   back: 'Back',
   taller: 'Expand the panel',
-  learn: 'Learn',
-  done: '{{done}} of {{of}} lessons done',
+  done: '{{done}} of {{of}} steps done',
   some: '{{done}} of {{of}}',
   isDone: 'done',
   begin: 'Start: {{title}}',
   goOn: 'Continue: {{title}}',
+  next: 'Next',
+  challenges: 'Challenges',
+  optional: 'Optional topics',
+  lecturers: 'For lecturers',
   plans: 'Teaching plans',
   kind_all: 'All',
   kind_course: 'This course',
@@ -70,7 +73,7 @@ export const english = {
   decideWords: 'many runs, decide, choose, best timeout, statistics',
   private: 'No data leaves your browser.',
   scenarios: 'Scenarios',
-  lessons: 'Lessons',
+  lessons: 'Learn',
 } as const;
 
 declare module '../../i18n/translate.ts' {

@@ -8,14 +8,20 @@ import type { Course, Lesson } from '../../formats/lessons/Lesson.ts';
 import type { BuiltInRun } from './BuiltInRun.ts';
 import type { Findable } from './search.ts';
 
-export function findableLesson(lesson: Lesson, course: Course): Findable {
+/** A lesson is also found by the words of the scenarios that teach the same point. */
+export function findableLesson(
+  lesson: Lesson,
+  course: Course,
+  runs: readonly BuiltInRun[],
+): Findable {
   const { title, name, world, script, steps } = lesson;
   const sentences = steps.flatMap(({ text, orElse }) => [text.en, orElse?.en ?? '']);
   const isOnLoss = sentences.some((sentence) => sentence.includes('{lost}'));
+  const scenarios = runs.filter((run) => run.lesson === name).map(findableRun);
   return {
     title: `${title.en} ${title.zh}`,
     topic: `${name} ${course.title.en} ${course.title.zh} ${isOnLoss ? LOST_WRITES : ''}`,
-    text: wordsIn([world, script, steps]),
+    text: wordsIn([world, script, steps, scenarios]),
   };
 }
 

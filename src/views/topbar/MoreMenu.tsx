@@ -44,8 +44,8 @@ function RunItems({ isNarrow }: { readonly isNarrow: boolean }) {
     <>
       {isNarrow && (
         <>
-          <DropItem onSelect={() => openStart('scenarios')}>{t('topbar.scenarios')}</DropItem>
           <DropItem onSelect={() => openStart('lessons')}>{t('topbar.lessons')}</DropItem>
+          <DropItem onSelect={() => openStart('scenarios')}>{t('topbar.scenarios')}</DropItem>
           <DropItem onSelect={() => openDialog('share')}>{t('topbar.share')}</DropItem>
           {hasBranches && <BranchItems />}
         </>

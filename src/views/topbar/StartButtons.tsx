@@ -9,7 +9,7 @@ import { ServerMenu } from './ServerMenu.tsx';
 
 /**
  * A button with the open scenario's name that opens the scenario list, the server menu, and a
- * button for the lessons.
+ * button for the learning path.
  */
 export function StartButtons() {
   const t = useT();
@@ -36,7 +36,6 @@ export function StartButtons() {
       <Button
         className={styles.scenario}
         aria-label={`${t('topbar.scenarios')}: ${name}`}
-        aria-keyshortcuts="G"
         title={name}
         {...toggles('scenarios')}
       >
@@ -44,7 +43,7 @@ export function StartButtons() {
         <ChevronDown size={14} aria-hidden />
       </Button>
       <ServerMenu />
-      <Button look="quiet" {...toggles('lessons')}>
+      <Button look="quiet" aria-keyshortcuts="G" {...toggles('lessons')}>
         <BookOpen size={16} aria-hidden />
         <span className={styles.word}>{t('topbar.lessons')}</span>
       </Button>

@@ -131,7 +131,7 @@ export const chinese: Translated<typeof english> = {
   help: '帮助与快捷键',
   more: '更多',
   scenarios: '场景',
-  lessons: '课程',
+  lessons: '学习',
   newSeed: '换一个种子重新开始',
   whatIf: '假设分析',
   compare: '对比',

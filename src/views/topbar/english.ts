@@ -132,7 +132,7 @@ export const english = {
   help: 'Help and shortcuts',
   more: 'More',
   scenarios: 'Scenarios',
-  lessons: 'Lessons',
+  lessons: 'Learn',
   newSeed: 'Restart with a new seed',
   whatIf: 'What if…',
   compare: 'Compare',

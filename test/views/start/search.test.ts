@@ -3,20 +3,23 @@ import { expect, test } from 'vitest';
 import { isBuiltInRun, builtInRuns } from '../../../src/app/builtInRuns.ts';
 import { english } from '../../../src/app/words.ts';
 import { addStrings } from '../../../src/i18n/translate.ts';
-import { COURSES } from '../../../src/lessons/courses.ts';
+import { COURSES, withRepeats } from '../../../src/lessons/courses.ts';
 import { FIRST_RUN } from '../../../src/scenarios/firstRun.ts';
 import { SCENARIO_GROUPS } from '../../../src/scenarios/scenarioGroups.ts';
+import { TAUGHT_BY } from '../../../src/scenarios/taughtBy.ts';
 import { findableLesson, findableRun } from '../../../src/views/start/findable.ts';
 import { formatWhen } from '../../../src/views/start/formatWhen.ts';
 import { search } from '../../../src/views/start/search.ts';
 
 addStrings('en', english);
 const RUNS = builtInRuns();
-const LESSONS = COURSES.flatMap((course) => course.lessons.map((lesson) => ({ lesson, course })));
+const LESSONS = COURSES.flatMap((course) =>
+  withRepeats(course).map((lesson) => ({ lesson, course })),
+);
 
 const runsFor = (query: string) => search(query, RUNS, findableRun).map(({ name }) => name);
 const lessonsFor = (query: string) =>
-  search(query, LESSONS, (one) => findableLesson(one.lesson, one.course)).map(
+  search(query, LESSONS, (one) => findableLesson(one.lesson, one.course, RUNS)).map(
     ({ lesson }) => lesson.name,
   );
 
@@ -41,6 +44,20 @@ test('an error name matches runs that produced that error, not text that merely 
   expect(runsFor('MOVED')).toContain('hotSlot');
   expect(runsFor('moved')).toContain('sourceDies');
   expect(runsFor('MOVED')).not.toContain('sourceDies');
+});
+
+test.each(Object.entries(TAUGHT_BY))(
+  'the titles of its scenarios find the lesson %s',
+  (lesson, names) => {
+    const titles = RUNS.filter(({ name }) => names.includes(name)).map(({ title }) => title);
+
+    expect(titles).toHaveLength(names.length);
+    for (const title of titles) expect(lessonsFor(title)).toContain(lesson);
+  },
+);
+
+test('a lesson that is not on the path is found', () => {
+  expect(lessonsFor('ticket')).toEqual(['tickets']);
 });
 
 test('the name of a file or a setting is one word', () => {
