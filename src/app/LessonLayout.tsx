@@ -67,7 +67,7 @@ export function LessonLayout() {
           <EndCard />
         </Boundary>
         {look === undefined && hasReplicas && (
-          <div className={styles.charts}>
+          <div className={styles.charts} data-withheld={withheld}>
             <Boundary>
               <StateCharts />
             </Boundary>

@@ -18,10 +18,11 @@ import {
   nextStepIndex,
   type LessonState,
 } from './LessonState.ts';
+import { keptProgress } from './keptProgress.ts';
 import { LessonRun, type LessonPosition } from './LessonRun.ts';
 import type { LessonHost } from './LessonHost.ts';
 import { segmentsTo, lookFor, REPEAT_S } from './nextStep.ts';
-import { missedAt, correctOptionsAt, roundAfterGoingTo } from './secondRound.ts';
+import { missedAt, correctOptionsAt } from './secondRound.ts';
 import { aheadOf, isOpening, evaluateLastAttempt, stepAfter, UNTOUCHED } from './stepStates.ts';
 
 const TRIES_MAX = 3;
@@ -130,17 +131,10 @@ export class LessonPlayer {
     const isThere = await this.world.goTo(previous.place);
     if (lastRequestId !== this.lastRequestId) return;
     if (!isThere) return this.giveUp();
-    const round = roundAfterGoingTo(state, at);
-    // A round keeps the later steps, so that the learner can return to the lesson's task afterwards.
-    if (round === null) this.places.length = at;
-    const { predictions, missed, correctOptions } = state;
-    // Discard any attempt at the lesson's task that was interrupted before its result was known.
-    const tries = state.tries.filter(({ isSolved }) => isSolved !== null);
-    const others = at === state.at ? state.others : [];
-    await this.showStep(
-      { ...previous.state, predictions, tries, missed, correctOptions, round, others },
-      true,
-    );
+    const kept = keptProgress(state, at);
+    // A second round keeps the later steps, so that the learner can return to the lesson's task.
+    if (kept.round === null) this.places.length = at;
+    await this.showStep({ ...previous.state, ...kept }, true);
   }
 
   /** Repeats the prediction questions that the learner answered incorrectly. */

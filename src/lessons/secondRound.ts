@@ -7,7 +7,6 @@ import type { LocalizedText } from '../protocol/LocalizedText.ts';
 import {
   predictionBefore,
   hasFailed,
-  isAtEnd,
   offersChoice,
   ownAnswer,
   correctOptionOf,
@@ -77,16 +76,6 @@ export function reviewPredictions({
     .toSorted((a, b) => Number(a.predicted === a.correct) - Number(b.predicted === b.correct))
     .slice(0, REVIEWED_MAX)
     .toSorted((a, b) => a.place - b.place);
-}
-
-/**
- * Returns the second round that applies after the learner has gone to a step. A round is over once
- * the learner has answered all its questions and leaves its last step.
- */
-export function roundAfterGoingTo(state: LessonState, at: number): LessonState['round'] {
-  const { round, predictions } = state;
-  const isAnswered = round?.every((place) => predictions[place] !== undefined) === true;
-  return isAnswered && isAtEnd(state) && at !== state.at ? null : round;
 }
 
 /** Whether the lesson has a step with several actions to try. */

@@ -103,6 +103,6 @@ test('the teaching plans name existing lessons, and their minutes leave no gap e
   ]);
 
   expect(EXERCISES.map(({ name }) => name)).toEqual(expect.arrayContaining(named));
-  expect(spans.filter(([from], at) => from !== (spans[at - 1]?.[1] ?? 0))).toEqual([[50, 55]]);
+  expect(spans.filter(([from], at) => from !== (spans[at - 1]?.[1] ?? 0))).toEqual([[50, 57]]);
   expect(spans.at(-1)?.[1]).toBe(90);
 });

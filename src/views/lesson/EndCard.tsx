@@ -34,7 +34,9 @@ export function EndCard() {
               <s>{localize(predicted.text)}</s>{' '}
               <b>{t('lesson.itWas', { result: localize(correct.text) })}</b>
               {predicted.feedback && (
-                <span className={styles.feedback}>{localize(predicted.feedback)}</span>
+                <span className={styles.feedback} data-feedback>
+                  {localize(predicted.feedback)}
+                </span>
               )}
             </>
           )}

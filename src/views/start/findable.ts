@@ -19,9 +19,10 @@ export function findableLesson(
   const isOnLoss = sentences.some((sentence) => sentence.includes('{lost}'));
   const scenarios = runs.filter((run) => run.lesson === name).map(findableRun);
   return {
-    title: `${title.en} ${title.zh}`,
+    title: [title.en, title.zh, ...scenarios.map((one) => one.title)].join(' '),
     topic: `${name} ${course.title.en} ${course.title.zh} ${isOnLoss ? LOST_WRITES : ''}`,
-    text: wordsIn([world, script, steps, scenarios]),
+    // A challenge's deployment and script would reveal the cause of its incident.
+    text: wordsIn(lesson.challenge ? steps : [world, script, steps, scenarios]),
   };
 }
 
