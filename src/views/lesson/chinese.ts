@@ -97,7 +97,7 @@ export const chinese: Translated<typeof english> = {
   metric_acked: '已确认的写入数',
   metric_unavailable: '服务中断的分片数',
   metric_downtime: '最长中断时长',
-  metric_unnecessary: '误切换次数',
+  metric_unnecessary: '误切换的次数',
   metric_online: '保持同步的副本数',
   metric_exposed: '无法故障转移的主节点数',
   metric_hazards: '不安全状态数',
