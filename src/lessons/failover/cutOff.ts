@@ -132,8 +132,8 @@ export const CUT_OFF: Lesson = {
         zh: '尽管 A 返回了 OK，客户端仍有 {lost} 次写入丢失。',
       },
       orElse: {
-        en: 'No writes are lost, but A has one replica: it would reject all writes with no partition.',
-        zh: '没有写入丢失。但 A 只有一个副本，即使没有分区，也将无法写入。',
+        en: 'No writes are lost. The cost: with one replica, all writes fail even without a partition.',
+        zh: '没有写入丢失。代价：只有一个副本时，即使没有分区，所有写入也都会失败。',
       },
     },
   ],
