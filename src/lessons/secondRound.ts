@@ -6,6 +6,7 @@ import type { Lesson, Option } from '../formats/lessons/Lesson.ts';
 import type { LocalizedText } from '../protocol/LocalizedText.ts';
 import {
   predictionBefore,
+  hasFailed,
   offersChoice,
   ownAnswer,
   correctOptionOf,
@@ -83,11 +84,13 @@ export function hasPuzzle({ steps }: Lesson): boolean {
 }
 
 /**
- * Whether to offer to repeat the prediction questions that the learner answered incorrectly. This
- * requires the questions to be independent of each other. It is not offered in a lesson in which
- * the learner chooses between actions, because such a lesson offers another attempt instead.
+ * Whether to offer to repeat the prediction questions that the learner answered incorrectly. The
+ * player rewinds to the first of them and jumps to each of the others, so the others must restart
+ * the run. A learner who failed the lesson's task is offered that task again first.
  */
-export function canAskAgain({ lesson, missed }: LessonState): boolean {
-  const isApart = missed.every((place) => lesson.steps[place]?.again !== undefined);
-  return !hasPuzzle(lesson) && isApart && missed.length > 0;
+export function canAskAgain(state: LessonState): boolean {
+  const { lesson, missed } = state;
+  const later = missed.toSorted((a, b) => a - b).slice(1);
+  const isApart = later.every((place) => lesson.steps[place]?.again !== undefined);
+  return missed.length > 0 && isApart && !hasFailed(state);
 }

@@ -6,7 +6,7 @@ const ONE_CLIENT = { clients: 1, ratePerSecond: 20 } as const;
 
 export const ONE_SERVER: Lesson = {
   name: 'one-server',
-  title: { en: 'Why is one server not enough?', zh: '为什么一台服务器不够？' },
+  title: { en: 'What is a replica?', zh: '什么是副本？' },
   world: { kind: 'plain', replicas: 0, workload: NO_CLIENTS },
   opensAtS: 5,
   steps: [
@@ -74,6 +74,10 @@ export const ONE_SERVER: Lesson = {
           {
             text: { en: 'yes, automatically', zh: '会，自动接替' },
             isTrue: { event: 'role.master' },
+            feedback: {
+              en: 'A replica only keeps a copy. Promoting it is the job of Cluster, Sentinel or an operator, and none of them is here.',
+              zh: '副本只负责保存数据。提升副本要靠集群、哨兵或运维人员，而这里都没有。',
+            },
           },
           { text: { en: 'no', zh: '不会' }, isTrue: { not: { event: 'role.master' } } },
         ],
