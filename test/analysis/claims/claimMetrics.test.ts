@@ -14,11 +14,11 @@ const ENDS_S = 25;
 const NAMES = ['unavailable', 'unnecessary', 'online', 'exposed', 'hazards'] as const;
 
 /** Runs a cluster of three masters with one replica each, and returns a reader of its metrics. */
-async function metricsAfter(
+function metricsAfter(
   lines: readonly string[],
-): Promise<(name: ClaimMetricName) => number | null> {
+): (name: ClaimMetricName) => number | null {
   const setup = setupOf({ name: 'metrics', world: { workload: { ratePerSecond: 30 } } });
-  const answer = await new HostBench(engineApi).ask('run.facts', {
+  const answer = new HostBench(engineApi).ask('run.facts', {
     setup,
     inputs: readScript(lines, new NodeDirectory(setup)),
     atUs: ENDS_S * SECOND_US,
@@ -40,8 +40,8 @@ test.each([
   [['16 A/1> CLUSTER FAILOVER'], {}],
   [['6 pause A for 6 s'], {}],
   [['16 kill A, A/1'], { unavailable: 3, online: 2, exposed: 2 }],
-])('the metrics after %j differ from those of a healthy cluster by %j', async (lines, changes) => {
-  const read = await metricsAfter(lines);
+])('the metrics after %j differ from those of a healthy cluster by %j', (lines, changes) => {
+  const read = metricsAfter(lines);
   const healthy = { unavailable: 0, unnecessary: 0, online: 3, exposed: 0, hazards: 0 };
   expect(Object.fromEntries(NAMES.map((name) => [name, read(name)]))).toEqual({
     ...healthy,
@@ -53,7 +53,7 @@ test.each([
   ['an outage that ended before the lesson opened', ['6 pause A for 1 s'], 0],
   ['the longest of two outages', ['16 pause A for 0.5 s', '20 pause B for 1 s'], 1],
   ['an outage that began before the lesson opened and continues', ['10 kill A, A/1'], 15],
-])('downtime with %s', async (_, lines, seconds) => {
-  const read = await metricsAfter(lines);
+])('downtime with %s', (_, lines, seconds) => {
+  const read = metricsAfter(lines);
   expect((read('downtime') ?? NaN) / SECOND_US).toBeCloseTo(seconds, 1);
 });

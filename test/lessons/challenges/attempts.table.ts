@@ -54,10 +54,9 @@ export const ACTIONS: Readonly<Record<string, Attempts<readonly string[]>>> = {
     ],
   },
   'defeat-min-replicas': {
-    pass: [['0 cut A, A/1, S1 from all'], ['0 isolate S1', '2 cut A, A/2 from all']],
+    pass: [['0 cut A, A/1 from all'], ['0 cut S2, S3, A/3 from all']],
     fail: [
       [['0 isolate A'], [1]],
-      [['0 cut A, A/1 from all'], [1]],
       [['0 cut A, A/1, S1, S2 from all'], [0, 1]],
     ],
   },
@@ -180,8 +179,8 @@ export const DESIGNS: Readonly<Record<string, Attempts<readonly string[]>>> = {
       ['replicas 3', 'min-replicas-to-write 2', 'pre-stop failover', 'readiness sync every 1 s'],
     ],
     fail: [
-      [['pre-stop failover', 'readiness sync every 1 s'], [2]],
-      [['min-replicas-to-write 1', 'pre-stop failover', 'readiness sync every 1 s'], [1]],
+      [['replicas 2', 'pre-stop failover', 'readiness sync every 1 s'], [2]],
+      [['replicas 2', 'min-replicas-to-write 1', 'readiness sync every 1 s'], [0, 1]],
       [
         [
           'replicas 2',

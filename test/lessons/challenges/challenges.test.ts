@@ -22,7 +22,7 @@ describe.each(Object.entries(ACTIONS))('%s', (name, { pass, fail }) => {
   test.each([...pass.entries()])('solution %i passes: %j', async (at, lines) => {
     const verdict = await playActions(lesson, lines);
     expect(missedGoals(verdict)).toEqual([]);
-    if (at === 0) expect(verdict.actions).toBe(lesson.challenge?.par);
+    expect(at > 0 || verdict.actions === lesson.challenge?.par, 'the par').toBe(true);
   });
 
   test.each(fail)('%j misses the goals %j', async (lines, missed) => {
@@ -40,7 +40,7 @@ describe.each(Object.entries(DESIGNS))('%s', (name, { pass, fail }) => {
   test.each([...pass.entries()])('design %i passes: %j', async (at, changes) => {
     const verdict = await playDesign(lesson, changes, FEW_SEEDS);
     expect(missedGoals(verdict)).toEqual([]);
-    if (at === 0) expect(verdict.actions).toBe(lesson.challenge?.par);
+    expect(at > 0 || verdict.actions === lesson.challenge?.par, 'the par').toBe(true);
   });
 
   test.each(fail)('%j misses the goals %j', async (changes, missed) => {

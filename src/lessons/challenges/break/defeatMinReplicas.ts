@@ -9,14 +9,14 @@ export const DEFEAT_MIN_REPLICAS: Lesson = {
     replicas: 3,
     sentinels: { failoverTimeoutMs: 5_000 },
     config: { 'min-replicas-to-write': '1', 'min-replicas-max-lag': '2' },
-    workload: WRITES,
+    workload: { ...WRITES, fixedAddress: true },
   },
   opensAtS: 8,
   steps: [
     {
       text: {
-        en: 'With min-replicas-to-write 1, an isolated master stops accepting writes within seconds. Partition the network so that clients keep writing to a master that the Sentinels have replaced.',
-        zh: '在 min-replicas-to-write 1 下，被隔离的主节点几秒内就会停止接受写入。请制造网络分区，让客户端持续写入一个已被 Sentinel 替换的主节点。',
+        en: 'The clients always write to A. With min-replicas-to-write 1, A rejects writes soon after it is isolated. Create a lasting partition in which A keeps accepting writes after the Sentinels have replaced it.',
+        zh: '客户端始终向 A 写入。在 min-replicas-to-write 1 下，A 被隔离后很快就会拒绝写入。请制造一个持续的网络分区，让 A 在被 Sentinel 替换之后仍然接受写入。',
       },
     },
   ],
@@ -43,16 +43,16 @@ export const DEFEAT_MIN_REPLICAS: Lesson = {
     ],
     hints: [
       {
-        en: 'A keeps accepting writes while it can reach one replica. A failover needs two Sentinels and another replica.',
-        zh: '只要还能连通一个副本，A 就会继续接受写入。故障转移需要两个 Sentinel 和另一个副本。',
+        en: 'A keeps accepting writes while it can reach one replica.',
+        zh: '只要还能连通一个副本，A 就会继续接受写入。',
       },
       {
-        en: 'The clients ask S1 for the master’s address. They leave A as soon as S1 learns of the failover.',
-        zh: '客户端向 S1 查询主节点的地址。S1 一得知故障转移，客户端就会离开 A。',
+        en: 'The other side of the partition needs two Sentinels, and a replica that they can promote.',
+        zh: '分区的另一侧需要两个 Sentinel，以及一个可供它们提升的副本。',
       },
       {
-        en: 'Select A, A/1 and S1, and isolate them together. Leave the partition in place.',
-        zh: '选中 A、A/1 和 S1，把它们一起隔离，并保持这个分区。',
+        en: 'Select A and A/1, and isolate them together. Leave the partition in place.',
+        zh: '选中 A 和 A/1，把它们一起隔离，并保持这个分区。',
       },
     ],
   },
