@@ -14,9 +14,7 @@ const ENDS_S = 25;
 const NAMES = ['unavailable', 'unnecessary', 'online', 'exposed', 'hazards'] as const;
 
 /** Runs a cluster of three masters with one replica each, and returns a reader of its metrics. */
-function metricsAfter(
-  lines: readonly string[],
-): (name: ClaimMetricName) => number | null {
+function metricsAfter(lines: readonly string[]): (name: ClaimMetricName) => number | null {
   const setup = setupOf({ name: 'metrics', world: { workload: { ratePerSecond: 30 } } });
   const answer = new HostBench(engineApi).ask('run.facts', {
     setup,

@@ -180,7 +180,10 @@ export const DESIGNS: Readonly<Record<string, Attempts<readonly string[]>>> = {
     ],
     fail: [
       [['replicas 2', 'pre-stop failover', 'readiness sync every 1 s'], [2]],
-      [['replicas 2', 'min-replicas-to-write 1', 'readiness sync every 1 s'], [0, 1]],
+      [
+        ['replicas 2', 'min-replicas-to-write 1', 'readiness sync every 1 s'],
+        [0, 1],
+      ],
       [
         [
           'replicas 2',

@@ -38,14 +38,14 @@ export const SURVIVE_A_SITE: Lesson = {
       },
     ],
     goals: [1, 2, 3].map((site): DesignGoal => ({
-        text: {
-          en: `If site ${site} loses power, the outage lasts at most 10 s`,
-          zh: `站点 ${site} 断电时，中断最多持续 10 秒`,
-        },
-        faults: [`0 lose site ${site}`],
-        metric: 'outage',
-        atMost: 10,
-      })),
+      text: {
+        en: `If site ${site} loses power, the outage lasts at most 10 s`,
+        zh: `站点 ${site} 断电时，中断最多持续 10 秒`,
+      },
+      faults: [`0 lose site ${site}`],
+      metric: 'outage',
+      atMost: 10,
+    })),
     hints: [
       {
         en: 'A failover needs the votes of two of the three masters. Replicas do not vote.',
