@@ -56,6 +56,8 @@ const SLOW_UNIT_TESTS = [
   'test/engine/versions/rollingUpgrades.test.ts',
   'test/fidelity/',
   'test/host/trace/largeTrace.test.ts',
+  'test/lessons/challenges/challenges.test.ts',
+  'test/lessons/challenges/seeds.test.ts',
   'test/lessons/compare.test.ts',
   'test/lessons/large.test.ts',
   'test/lessons/LessonPlayer.test.ts',
@@ -97,6 +99,7 @@ const GATE_TESTS = [
   'test/simulation/determinism.test.ts',
   // Safe advice, and the lesson player.
   'test/analysis/diagnosis/safeRemedies.test.ts',
+  'test/lessons/challenges/challenges.test.ts',
   'test/lessons/LessonPlayer.test.ts',
   'test/store/lesson/playLesson.test.ts',
   // Random seeds that have found a bug, and input that could hang or crash the simulation.

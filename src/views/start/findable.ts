@@ -25,8 +25,7 @@ export function findableLesson(
   return {
     title: [title.en, title.zh, ...scenarios.map((one) => one.title)].join(' '),
     topic: `${name} ${course.title.en} ${course.title.zh} ${isOnLoss ? LOST_WRITES : ''}`,
-    // A challenge's deployment and script would reveal the cause of its incident.
-    text: wordsIn(lesson.challenge ? steps : [world, script, steps, scenarios]),
+    text: wordsIn([world, script, steps, scenarios]),
   };
 }
 

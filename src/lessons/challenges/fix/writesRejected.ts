@@ -34,8 +34,8 @@ export const WRITES_REJECTED: Lesson = {
     ],
     hints: [
       {
-        en: 'Send SET x 1 to A and read the error. Then run INFO replication on both servers.',
-        zh: '向 A 发送 SET x 1 并阅读错误信息，然后在两台服务器上运行 INFO replication。',
+        en: 'The timeline shows the error that the clients get. Run INFO replication on both servers.',
+        zh: '时间线显示了客户端收到的错误。请在两台服务器上运行 INFO replication。',
       },
       {
         en: 'A rejects writes because no replica is connected. The log of A/1 says why its handshake fails.',
