@@ -81,12 +81,19 @@ export class WriteClassifier {
     // A master that lacks a write migrates the key without it, so the route alone proves nothing.
     if (route !== null && this.log.has(serial, EntryFlag.leftOut))
       return worse(this.statusOfRoute(serial, route), this.statusByCopies(serial));
-    if (route !== null) return this.statusOfRoute(serial, route);
+    if (route !== null) return this.statusOfRoute(serial, this.upToSkippedArrival(route));
     if (this.incomplete.length > 0 && this.isSkipped(serial)) return this.statusByCopies(serial);
     const history = this.log.historyOf(serial);
     if (serial <= this.safeUpTo(this.ownerOf(serial), history)) return 'safe';
     if (this.serving.importers.size > 0 && this.isHeldByImporter(serial)) return 'safe';
     return serial <= this.heldUpTo(history) ? 'atRisk' : 'lost';
+  }
+
+  /** A master that lacks a migrated key may later give up its slot, or migrate a newer key. */
+  private upToSkippedArrival(route: Route): Route {
+    const skipped = route.stays.find(({ since }) => this.log.has(since, EntryFlag.leftOut));
+    if (skipped === undefined) return route;
+    return { stays: route.stays.filter(({ since }) => since <= skipped.since), isReleased: false };
   }
 
   private isSkipped(serial: number): boolean {
@@ -101,18 +108,28 @@ export class WriteClassifier {
 
   private statusOfRoute(serial: number, { stays, isReleased }: Route): WriteStatus {
     const owner = this.ownerOf(serial);
-    const hasWrite = (copy: DataCopy): boolean => stays.some((stay) => this.hasStay(copy, stay));
+    const hasWrite = (copy: DataCopy): boolean =>
+      stays.some((stay) => this.hasStay(copy, stay)) && !this.hasSkippedImport(copy, stays);
     if (isReleased || this.copiesServing(owner).some(hasWrite)) return 'safe';
     if (this.importerCopies(serial).some(hasWrite)) return 'safe';
     // When a master loses a slot and deletes its keys, its replicas and files still have those
     // keys. They can never serve them again, so those copies do not count.
     const canRecover = (copy: DataCopy, stay: Stay): boolean =>
       copy.process === owner || !stay.ends.some((end) => isSlotDeletion(this.log.kind(end)));
-    const isHeld = this.copies.some((copy) =>
-      stays.some((stay) => canRecover(copy, stay) && this.hasStay(copy, stay)),
+    const isHeld = this.copies.some(
+      (copy) =>
+        stays.some((stay) => canRecover(copy, stay) && this.hasStay(copy, stay)) &&
+        !this.hasSkippedImport(copy, stays),
     );
     const isUnread = (send: number): boolean => this.unread.has(send);
     return isHeld || stays.some(({ unrestored }) => unrestored.some(isUnread)) ? 'atRisk' : 'lost';
+  }
+
+  /** The end of an atomic import stands for all keys of the slot, except for those skipped. */
+  private hasSkippedImport(copy: DataCopy, stays: readonly Stay[]): boolean {
+    const isSkipped = ({ since }: Stay): boolean =>
+      this.log.kind(since) === EntryKind.importKey && hasSkipped(this.log, copy, since);
+    return copy.skipped !== undefined && stays.some(isSkipped);
   }
 
   private ownerOf(serial: number): number {

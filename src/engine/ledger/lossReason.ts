@@ -46,8 +46,10 @@ export function explainLoss(
   const write = executedWrite(world, serial, stay?.since ?? serial);
   const writer = log.history(log.historyOf(write.serial)).process;
   const master = classifier.serving.masterOf(log.slot(serial), writer);
-  const isSkipped = master !== null && hasSkipped(log, provenanceOf(master), serial);
-  if (isSkipped || log.has(serial, EntryFlag.leftOut))
+  const isSkipped = (entry: number): boolean =>
+    log.has(entry, EntryFlag.leftOut) ||
+    (master !== null && hasSkipped(log, provenanceOf(master), entry));
+  if (isSkipped(serial) || stays.some(({ since }) => isSkipped(since)))
     return { reason: 'skippedByReplica', isFinal: true };
   if (master !== null) return { reason: reasonWithMaster(world, write, master), isFinal: true };
   const restarted = world.servers.find((one) => one && heldAtExit(world, one.process, write));

@@ -100,6 +100,15 @@ function adoptFromFile(server: ServerState, { skipped }: Command): void {
         extend(server, serial, key);
 }
 
+/** A migrated key arrives in a RESTORE, whose payload an older replica rejects. */
+const BRINGS_DATA: ReadonlySet<number> = new Set([
+  EntryKind.write,
+  EntryKind.moreKeys,
+  EntryKind.restore,
+  EntryKind.restoreOver,
+  EntryKind.importKey,
+]);
+
 /** Skips entries of the command or transaction whose last entry is `stamp`. */
 function skipUnit(
   { ledger: { log } }: World,
@@ -111,7 +120,7 @@ function skipUnit(
   const history = log.historyOf(stamp);
   const held = log.heldUpTo(provenance.position, history);
   for (let serial = stamp; serial > held && log.historyOf(serial) === history; serial--)
-    if (log.kind(serial) <= EntryKind.moreKeys && hasFailed(log.key(serial)))
+    if (BRINGS_DATA.has(log.kind(serial)) && hasFailed(log.key(serial)))
       skip(server, serial, log.key(serial));
   provenance.position = stamp;
   provenance.failedKeys = null;

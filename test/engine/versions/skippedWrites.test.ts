@@ -75,3 +75,29 @@ describe('a write that a replica has skipped', () => {
     expect([run.ask('A', 'GET k'), run.writes.lost + run.writes.atRisk]).toEqual(['"1"', 1]);
   });
 });
+
+describe.each(['', ' atomically'])(
+  'a key that migrates%s to a master with an older replica',
+  (how) => {
+    /** The key `b` is in slot 3300, which moves from A to B. B/1 cannot restore it. */
+    function migrated(): UpgradeRun {
+      const run = new UpgradeRun('cluster-node-timeout 1000; reads 100');
+      run.replace(['A/1', 'C/1', 'A', 'B', 'C'], 'as redis-8.8').wait(5);
+      run.ask('A', 'SADD b 1');
+      return run.do(`move slots 3300 to B${how}`).wait(3);
+    }
+
+    test('is lost when that replica replaces the master, even after the slot moves on', () => {
+      const run = migrated();
+      expect([run.ask('B', 'SCARD b'), run.writes.lost]).toEqual(['(integer) 1', 0]);
+
+      run.do('kill B').wait(5).do('restart B without files').wait(1);
+
+      expect(run.ask('B/1', 'SCARD b')).toBe('(integer) 0');
+      expect(run.writes.safe).toBe(0);
+      const id = run.ask('C', 'CLUSTER MYID').replaceAll('"', '');
+      for (const name of ['C', 'B/1', 'A']) run.ask(name, `CLUSTER SETSLOT 3300 NODE ${id}`);
+      expect(run.wait(2).writes.safe).toBe(0);
+    });
+  },
+);
