@@ -10,6 +10,7 @@ import type { Result } from '../base/Result.ts';
 import type { FrameClock } from '../protocol/Frame.ts';
 import type { Availability } from '../protocol/Availability.ts';
 import type { Failure, Recording, ServiceStatus } from './index.ts';
+import type { CommandHelp } from '../protocol/CommandHelp.ts';
 import type {
   ClientSecond,
   ConsoleReply,
@@ -19,7 +20,6 @@ import type {
   SlotAnswer,
   ViewSubscription,
   RequestError,
-  CommandHelp,
 } from '../protocol/messages.ts';
 import type { CaptureQuery } from '../protocol/Capture.ts';
 import type { LastWrites } from '../protocol/LastWrites.ts';

@@ -8,6 +8,7 @@ import type { ServerName } from './servers/serverNames.ts';
 import type { CaptureRequests } from './Capture.ts';
 import type { Diagnosis } from './Diagnosis.ts';
 import type { Claim } from './claims/Claim.ts';
+import type { CommandHelp } from './CommandHelp.ts';
 import type { RunFacts } from './claims/RunFacts.ts';
 import type { RunMetrics, RunPlan } from './Measuring.ts';
 import type { SharedNote } from './RunOutcome.ts';
@@ -393,10 +394,3 @@ export type ToPage =
     }[EventName];
 
 export type DiagnosisRequest = 'run.diagnose' | 'run.resilience' | 'run.upgrade';
-
-/** A command as the console completes it and hints at its arguments. */
-export interface CommandHelp {
-  readonly name: string;
-  readonly syntax: string;
-  readonly summary: string;
-}

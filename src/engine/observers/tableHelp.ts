@@ -4,7 +4,7 @@
  */
 import type { NodeKind } from '../../protocol/deployment.ts';
 import { nearestWord } from '../../base/nearestWord.ts';
-import type { CommandHelp } from '../../protocol/messages.ts';
+import type { CommandHelp } from '../../protocol/CommandHelp.ts';
 import { userRefusal } from '../acl/configuredUsers.ts';
 import { isSentinelDirective } from '../sentinel/directiveName.ts';
 import { directiveError } from '../sentinel/directiveError.ts';

@@ -2,7 +2,7 @@
  * Tab completion and the grey syntax hint of the console, based on the list of commands that the
  * simulation worker reports.
  */
-import type { CommandHelp } from '../../protocol/messages.ts';
+import type { CommandHelp } from '../../protocol/CommandHelp.ts';
 
 /**
  * Returns the command names that start with the typed text, ignoring case. The results are in upper

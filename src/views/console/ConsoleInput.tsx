@@ -1,7 +1,7 @@
 import { COMMAND_BYTES_MAX } from '../../protocol/limits.ts';
 import { useEffect, useRef, useState, type KeyboardEvent } from 'react';
 import { useT } from '../../i18n/useT.ts';
-import type { CommandHelp } from '../../protocol/messages.ts';
+import type { CommandHelp } from '../../protocol/CommandHelp.ts';
 import { completionsOf, hintFor } from '../../store/console/completeCommand.ts';
 import { useConsole } from '../../store/console/consoleLog.ts';
 import { interruptConsole } from '../../store/console/interruptConsole.ts';

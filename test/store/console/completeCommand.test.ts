@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { CommandHelp } from '../../../src/protocol/messages.ts';
+import type { CommandHelp } from '../../../src/protocol/CommandHelp.ts';
 import { completionsOf, hintFor } from '../../../src/store/console/completeCommand.ts';
 
 const COMMANDS: readonly CommandHelp[] = [
