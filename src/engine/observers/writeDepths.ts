@@ -13,8 +13,6 @@ import type { World } from '../kernel/World.ts';
 import type { AofState } from '../persistence/aof/AofState.ts';
 import { aofPath } from '../persistence/aof/aofFiles.ts';
 import type { RdbContent } from '../persistence/PersistenceState.ts';
-import { findEntry, nextSeqOf } from '../replication/backlog.ts';
-import { replicationOffset } from '../replication/role.ts';
 import type { Command } from '../server/Command.ts';
 import { configText } from '../server/config.ts';
 import type { ServerState } from '../server/ServerState.ts';
@@ -58,13 +56,12 @@ export function writeDepths(world: World, node: number): (readonly number[])[] {
   return inOrder.flatMap(({ index }) => {
     const server = world.servers[index] ?? null;
     if (server === null || !holdsData(server)) return [];
-    return [rowOf(world, server, world.servers[master] ?? null)];
+    return [rowOf(world, server)];
   });
 }
 
-function rowOf(world: World, server: ServerState, master: ServerState | null): readonly number[] {
-  const lagUs = replicationLag(world, server).us;
-  const missing = master === null || master === server ? 0 : missingWrites(master, server);
+function rowOf(world: World, server: ServerState): readonly number[] {
+  const { us: lagUs, writes: missing } = replicationLag(world, server);
   const executedUs = world.nowUs - lagUs;
   const { aof } = server;
   const depth = aof?.state === 'on' ? aofDepth(world, server, aof) : dumpDepth(world, server);
@@ -82,15 +79,6 @@ function rowOf(world: World, server: ServerState, master: ServerState | null): r
     POLICIES.indexOf(configText(server, 'appendfsync')),
     ...depth.syncsUs.map((us) => us - lagUs),
   ];
-}
-
-/** Number of writes in the master's stream that this server has not executed. */
-function missingWrites(master: ServerState, server: ServerState): number {
-  const { backlog } = master.replication;
-  const offset = replicationOffset(server);
-  if (backlog === null || offset >= replicationOffset(master)) return 0;
-  const { seq } = findEntry(backlog, offset + 1);
-  return writesFrom(backlog.entries, seq - backlog.firstSeq, nextSeqOf(backlog) - backlog.firstSeq);
 }
 
 function writesFrom(entries: StreamEntries, from: number, to: number): number {

@@ -4,6 +4,7 @@ import { diskOf } from '../../../src/engine/disk/Disk.ts';
 import { writeDepths } from '../../../src/engine/observers/writeDepths.ts';
 import { DEPTH_FIELDS } from '../../../src/protocol/depthFields.ts';
 import { strangers, type TestCluster } from '../../support/cluster.ts';
+import { SupervisedRun } from '../../support/supervisedRun.ts';
 
 const alone = (config: Record<string, string> = {}): TestCluster =>
   strangers(1, { config: { 'cluster-enabled': 'no', save: '', ...config } });
@@ -48,4 +49,16 @@ test('without an append-only file the last dump is all that is left', () => {
   expect(depthOf(c)).toMatchObject({ afterStop: 1, afterKill: 1, afterPowerCut: 1 });
   c.node('A').ask('CONFIG', 'SET', 'save', '3600 1');
   expect(depthOf(c).afterStop).toBe(0);
+});
+
+test('a replica that has never synced lacks every write, not only those in the backlog', () => {
+  const run = new SupervisedRun('mode replication; replicas 1; repl-backlog-size 16kb; save ""');
+  run.ask('A', 'CONFIG SET requirepass secret');
+  run.do('kill A/1').do('restart A/1 without files').wait(1);
+  const { acked } = run.sandbox.summarize().ledger;
+
+  const [, replica = []] = writeDepths(run.world, 0);
+
+  expect(acked).toBeGreaterThan(500);
+  expect(replica[DEPTH_FIELDS.indexOf('afterPowerCut')]).toBe(acked);
 });
