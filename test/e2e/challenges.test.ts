@@ -50,7 +50,7 @@ test('Fix it: the cause is shown only after the repair', async ({ page }) => {
   await type(page, 'CLUSTER ADDSLOTSRANGE 6000 6999');
   await expect(replies(page)).toContainText('OK');
 
-  await expect(await check(page, 'solved')).toContainText('7 B> CLUSTER DELSLOTSRANGE 6000 6999');
+  await expect(await check(page, 'solved')).toContainText('with CLUSTER DELSLOTSRANGE');
 });
 
 test('Design it: the worst run plays inside the challenge', async ({ page }) => {

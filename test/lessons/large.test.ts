@@ -23,7 +23,7 @@ async function play(lesson: Lesson) {
   const factsAt = (step: number) => stopAt(step)?.facts as RunFacts;
 
   expect(new Set(stops.map(({ place }) => place)).size).toBe(lesson.steps.length);
-  expect(isTrue(lesson.goal, factsAt(lesson.steps.length))).toBe(true);
+  expect(isTrue(lesson.goal!, factsAt(lesson.steps.length))).toBe(true);
   expect(stops.flatMap(contradictions)).toEqual([]);
   for (const stop of stops) {
     expect(claimsOf(stop, 'zh')).toEqual(claimsOf(stop, 'en'));

@@ -44,7 +44,7 @@ describe.each(SMALL_LESSONS.map((lesson) => [lesson.name, lesson] as const))(
       const { states } = bench;
 
       expect(states.map(({ at }) => at)).toEqual(lesson.steps.map((_step, at) => at));
-      expect(isTrue(lesson.goal, end.facts)).toBe(true);
+      expect(isTrue(lesson.goal!, end.facts)).toBe(true);
       for (const state of states)
         for (const language of ['en', 'zh'] as const)
           expect(textOf(state, language)).not.toMatch(/–|NaN/);
@@ -75,7 +75,7 @@ describe.each(LESSONS.map((lesson) => [lesson.name, lesson] as const))(
       });
       const { facts } = player.state as LessonState;
 
-      expect(isTrue(lesson.idle, { ...facts, summary, events, replies })).toBe(true);
+      expect(isTrue(lesson.idle!, { ...facts, summary, events, replies })).toBe(true);
     }, 120_000);
 
     test('its sentences fit into the bar, in both languages', () => {

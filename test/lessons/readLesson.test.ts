@@ -44,7 +44,7 @@ test('the lesson in the manual can be opened and solved', async () => {
   const lesson = readLesson(/```json\n(.*?)```/s.exec(manual)?.[1] ?? '');
   if (typeof lesson === 'string') throw new Error(lesson);
   const end = await new LessonBench().solve(lesson);
-  expect(isTrue(lesson.goal, end.facts)).toBe(true);
+  expect(isTrue(lesson.goal!, end.facts)).toBe(true);
 });
 
 /** A lesson whose second step waits for `claim`. */

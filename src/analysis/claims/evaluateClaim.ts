@@ -6,6 +6,7 @@ import type { TraceEvent } from '../../protocol/Trace.ts';
 import type { Claim } from '../../protocol/claims/Claim.ts';
 import { CLAIM_METRICS } from './claimMetrics.ts';
 import type { RunFacts } from '../../protocol/claims/RunFacts.ts';
+import type { ClaimMetricName } from '../../protocol/claims/metricNames.table.ts';
 
 type EventClaim = Extract<Claim, { readonly event: unknown }>;
 
@@ -60,6 +61,14 @@ export function couldMatch(event: TraceEvent, { event: kind, facts = {} }: Event
 
 function nameOf({ summary }: RunFacts, node: number): string | undefined {
   return summary.nodes[node]?.name;
+}
+
+/** Returns the metrics whose bounds make a condition false. */
+export function missedMetrics(claim: Claim, facts: RunFacts): readonly ClaimMetricName[] {
+  if (isTrue(claim, facts)) return [];
+  if ('figure' in claim) return [claim.figure];
+  const parts = 'all' in claim ? claim.all : 'any' in claim ? claim.any : [];
+  return [...new Set(parts.flatMap((one) => missedMetrics(one, facts)))];
 }
 
 /** Whether a condition's value can change between trace events, in which case it must be polled. */

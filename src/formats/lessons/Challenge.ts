@@ -52,6 +52,8 @@ export interface Decision {
   readonly text: LocalizedText;
   /** The alternative settings. The deployment starts with the first one. */
   readonly options: readonly string[];
+  /** A label for each option. By default, an option is labelled with its settings. */
+  readonly labels?: readonly LocalizedText[];
 }
 
 /** A limit on a metric of *Many runs*, which must hold with every seed under the given faults. */

@@ -19,7 +19,7 @@ const FIELDS = {
   challenge: 'level par hints goals allows tests settlesS',
   goal: 'text isTrue',
   design: 'level par hints goals decisions settings seeds',
-  decision: 'text options',
+  decision: 'text options labels',
   requirement: 'text faults metric atMost',
   text: 'en zh',
 } as const;

@@ -116,7 +116,12 @@ function readDecision(value: unknown, at: number): Decision {
   const options = items(given['options'], `${place}, options`, 2);
   if (!options.every((one) => typeof one === 'string'))
     throw new LessonError(`${place}: each option must be settings such as "replicas 2"`);
-  return { text: readLocalizedText(given['text'], place), options };
+  const text = readLocalizedText(given['text'], place);
+  if (given['labels'] === undefined) return { text, options };
+  const labels = list(given['labels'], `${place}, labels`);
+  if (labels.length !== options.length)
+    throw new LessonError(`${place}: labels must have one text for each option`);
+  return { text, options, labels: labels.map((one) => readLocalizedText(one, `${place}, labels`)) };
 }
 
 function readRequirement(value: unknown, place: string, setups: readonly RunSetup[]): DesignGoal {

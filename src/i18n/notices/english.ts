@@ -76,8 +76,7 @@ export const english = {
   whyNot_everyone:
     'All nodes are selected, so no node would be on the other side of the partition.',
   whyNot_notAllowed: 'This challenge does not allow that action.',
-  challengeCommand: 'This challenge does not allow the command {{command}}.',
-  challengeTooEarly: 'The challenge begins at {{seconds}} s, so you cannot act before that time.',
+  whyNot_tooEarly: 'You have rewound to before the challenge begins. Play past its start to act.',
   challengeHidesCause: 'This is unavailable during the challenge, because it would show the cause.',
   whyNot_noPod: 'The node has no pod. Choose Kubernetes or Docker as the supervisor in the setup.',
   whyNot_noRollout: 'No rollout is running.',

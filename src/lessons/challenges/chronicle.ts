@@ -1,5 +1,5 @@
 /** Selects what a challenge's debrief tells about the learner's own run, in time order. */
-import type { Outage } from '../../protocol/Availability.ts';
+import { STALL_US, type Outage } from '../../protocol/Availability.ts';
 import type { RunFacts } from '../../protocol/claims/RunFacts.ts';
 import type { FailoverPhases } from '../../protocol/Summary.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
@@ -39,7 +39,9 @@ export function chronicleOf(
   const failovers = summary.failovers.filter(
     ({ outcome, wonAtUs }) => outcome === 'won' && wonAtUs >= sinceUs,
   );
-  const outages = summary.availability.outages.filter(({ toUs }) => toUs >= sinceUs);
+  const outages = summary.availability.outages.filter(
+    ({ fromUs, toUs, isOver }) => toUs >= sinceUs && (!isOver || toUs - fromUs >= STALL_US),
+  );
   return [
     ...commands,
     ...told.map((event) => ({ atUs: event.atUs, event })),

@@ -31,7 +31,10 @@ export const ACCEPTS_WRITES: ActionGoal = {
 };
 
 export const LOSES_NOTHING: ActionGoal = {
-  text: { en: 'No acknowledged write is lost or at risk', zh: '没有已确认的写入丢失或面临风险' },
+  text: {
+    en: 'No acknowledged write is missing on its master',
+    zh: '主节点上没有缺少任何已确认的写入',
+  },
   isTrue: {
     all: [
       { figure: 'lost', atMost: 0 },

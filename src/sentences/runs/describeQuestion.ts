@@ -120,7 +120,7 @@ export function describeCase(
 }
 
 /** Formats a value without its unit. */
-export function formatValue(t: T, figure: MetricName, value: number): string {
+function formatValue(t: T, figure: MetricName, value: number): string {
   if (!Number.isFinite(value)) return t('runs.never');
   const { unit } = METRICS[figure];
   if (value === 0 || value >= 100 || (unit !== 's' && unit !== 'ms')) return formatInteger(value);

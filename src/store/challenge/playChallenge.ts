@@ -29,7 +29,8 @@ import { opensAtUs as beforeFaultUs } from '../runs/manyRuns.ts';
 import { WorkerPool } from '../runs/WorkerPool.ts';
 import { selectNode } from '../selection.ts';
 import { challengeRecord, recordCheck, recordProgress } from './challengeRecords.ts';
-import { consoleStore } from '../console/consoleLog.ts';
+import { consoleStore, type PendingCommand } from '../console/consoleLog.ts';
+import { SECOND_US } from '../../base/timeUnits.ts';
 
 export interface Checked {
   readonly solution: Solution;
@@ -186,14 +187,14 @@ export async function playTestRun(run: ReplayableRun): Promise<void> {
   await requestOrNotify('transport.play', null);
 }
 
-/** Leaves the challenge, and replays the checked run with the page's headline and diagnosis. */
+/** Leaves the challenge, and replays the checked run from its first fault with the page's headline and diagnosis. */
 export async function replaySolution(actions: Actions): Promise<void> {
   const challenge = open?.lesson.challenge;
   if (open === null || challenge === undefined || challenge.level === 'design') return;
   const { setup, inputs } = checkedRun(open.lesson, challenge, open.seed, actions);
-  const fromUs = opensAtUs(open.lesson);
+  const fromUs = Math.min(opensAtUs(open.lesson), inputs[0]?.atUs ?? Infinity) - SECOND_US;
   closeLesson();
-  await openRun(setup, inputs, fromUs);
+  await openRun(setup, inputs, Math.max(0, fromUs));
 }
 
 /** The lesson state that `follow` has last seen. */
@@ -222,13 +223,21 @@ runStore.subscribe((run, previous) => {
     recordProgress(open.lesson.name, open.seed, { draft: { inputs, checkedAtUs } });
 });
 
-/** Enough simulated time for a running node to answer a command. */
-const ANSWER_US = 20_000;
+/** Enough simulated time for a node to answer, and for `redis-cli --cluster` to print or prompt. */
+const REPLY_US: Partial<Record<PendingCommand, number>> = { answer: 20_000, program: SECOND_US };
 
 // A challenge is often paused while the learner investigates, and a paused node would not reply.
 runStore.subscribe(({ branches, transport }, previous) => {
   if (open === null || branches === previous.branches || transport.playing) return;
   const last = inputsOfBranch().at(-1);
-  if (last?.input.type === 'console.command' && consoleStore.getState().underWay === 'answer')
-    void askHost('transport.runUntil', { kind: 'time', atUs: last.atUs + ANSWER_US });
+  const replyUs = REPLY_US[consoleStore.getState().underWay];
+  if (last?.input.type === 'console.command' && replyUs !== undefined)
+    void askHost('transport.runUntil', { kind: 'time', atUs: last.atUs + replyUs });
+});
+
+// Rewinding past an action undoes that action, so the last verdict no longer applies.
+runStore.subscribe(({ transport }) => {
+  const solution = attemptStore.getState().checked?.solution;
+  const lastUs = solution && 'inputs' in solution ? solution.inputs.at(-1)?.atUs : undefined;
+  if (lastUs !== undefined && transport.nowUs < lastUs) discardCheck();
 });

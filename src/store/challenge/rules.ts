@@ -13,26 +13,27 @@ export function allowedNow(): readonly string[] | undefined {
   return challenge?.level === 'design' ? undefined : challenge?.allows;
 }
 
-/** Whether the open challenge forbids one of the inputs now. If so, a notice gives the reason. */
-export function breaksRules(inputs: readonly WorldInput[]): boolean {
+/** Returns why the open challenge forbids one of the inputs now, or null if it allows them all. */
+export function brokenRule(inputs: readonly WorldInput[]): 'notAllowed' | 'tooEarly' | null {
   const allows = allowedNow();
-  if (allows === undefined) return false;
-  const seconds = lessonStore.getState().state?.lesson.opensAtS ?? 0;
-  const forbidden = inputs.find((input) => !isAllowed(allows, input));
-  if (forbidden?.type === 'console.command')
-    notify('challengeCommand', 'info', { command: forbidden.argv[0] ?? '' });
-  else if (forbidden !== undefined) notify('whyNot_notAllowed');
-  else if (runStore.getState().transport.nowUs < Math.round(seconds * SECOND_US))
-    notify('challengeTooEarly', 'info', { seconds });
-  else return false;
-  return true;
+  if (allows === undefined) return null;
+  if (!inputs.every((input) => isAllowed(allows, input))) return 'notAllowed';
+  const opensAtUs = Math.round((lessonStore.getState().state?.lesson.opensAtS ?? 0) * SECOND_US);
+  return runStore.getState().transport.nowUs < opensAtUs ? 'tooEarly' : null;
 }
 
-export function hidesCause(open: OpenLesson): boolean {
+/** Whether the open challenge forbids one of the inputs now. If so, a notice gives the reason. */
+export function breaksRules(inputs: readonly WorldInput[]): boolean {
+  const rule = brokenRule(inputs);
+  if (rule !== null) notify(`whyNot_${rule}`);
+  return rule !== null;
+}
+
+export function hidesCause(open: OpenLesson = lessonStore.getState()): boolean {
   return challengeOf(open)?.level === 'fix';
 }
 
 /** Removes the engine's explanations of current problems, if the learner has to find them. */
 export function withoutHiddenCauses(summary: RunSummary): RunSummary {
-  return hidesCause(lessonStore.getState()) ? { ...summary, causes: [], exposed: [] } : summary;
+  return hidesCause() ? { ...summary, causes: [], exposed: [] } : summary;
 }

@@ -16,12 +16,18 @@ import { COMMAND_BYTES_MAX } from '../../protocol/limits.ts';
 import { runStore } from '../run.ts';
 import { splitWords } from '../../base/splitWords.ts';
 import { toBytes } from '../../formats/toBytes.ts';
+import { brokenRule } from '../challenge/rules.ts';
 
 const REPEATS_MAX = 100;
 /** Commands that stream messages until they are interrupted. */
 const LISTENING = ['monitor', 'subscribe', 'psubscribe', 'ssubscribe'];
 
-export type LineRefusal = 'tooLong' | 'noSuchEndpoint' | 'tooManyRepeats';
+export type LineRefusal =
+  | 'tooLong'
+  | 'noSuchEndpoint'
+  | 'tooManyRepeats'
+  | 'notAllowed'
+  | 'tooEarly';
 
 export function isTooLong(line: string): boolean {
   return toBytes(line).length > COMMAND_BYTES_MAX;
@@ -60,21 +66,17 @@ async function runArguments(argv: readonly string[]): Promise<LineRefusal | null
 /** Sends a command. As in redis-cli, a leading number repeats it. */
 async function send(argv: readonly string[]): Promise<LineRefusal | null> {
   const { node, isFollowing: follow, underWay } = consoleStore.getState();
-  const give = async (words: readonly string[]): Promise<void> => {
-    const input = { type: 'console.command', console: 0, node, argv: words, follow } as const;
-    if (!(await giveInput(input))) setPendingCommand(underWay);
-  };
-  if (underWay === 'program' || isOperatorLine(argv)) {
-    setPendingCommand('program');
-    await give(argv);
-    return null;
-  }
-  const isRepeated = argv.length > 1 && /^[1-9]\d*$/.test(argv[0] ?? '');
+  const isProgram = underWay === 'program' || isOperatorLine(argv);
+  const isRepeated = !isProgram && argv.length > 1 && /^[1-9]\d*$/.test(argv[0] ?? '');
   const times = isRepeated ? Number(argv[0]) : 1;
   if (times > REPEATS_MAX) return 'tooManyRepeats';
   const command = isRepeated ? argv.slice(1) : argv;
-  setPendingCommand(LISTENING.includes(command[0]?.toLowerCase() ?? '') ? 'messages' : 'answer');
-  for (let i = 0; i < times; i++) await give(command);
+  const input = { type: 'console.command', console: 0, node, argv: command, follow } as const;
+  const rule = brokenRule([input]);
+  if (rule !== null) return rule;
+  const isListening = LISTENING.includes(command[0]?.toLowerCase() ?? '');
+  setPendingCommand(isProgram ? 'program' : isListening ? 'messages' : 'answer');
+  for (let i = 0; i < times; i++) await giveInput(input);
   return null;
 }
 

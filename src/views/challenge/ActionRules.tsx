@@ -19,20 +19,19 @@ export function ActionRules({ lesson, challenge }: ActionRulesProps) {
   const count = useRun(({ transport }) =>
     countActions(ownInputs(lesson, inputsOfBranch(), transport.nowUs)),
   );
-  const isPaused = useRun(({ transport }) => !transport.playing);
   const actions = challenge.allows.map((one) => nameOf(t, one)).join(t('runs.comma'));
   return (
     <p className={styles.rules}>
       <b>{t('challenge.actions', { used: count, par: challenge.par })}</b>{' '}
       {t('challenge.allowed', { actions })}{' '}
-      {t('challenge.settles', { seconds: settlesS(challenge) })}{' '}
-      <b data-hidden={!isPaused || undefined}>{t('challenge.paused')}</b>
+      {t('challenge.settles', { seconds: settlesS(challenge) })}
     </p>
   );
 }
 
 /** Names a fault as its menu item does. A command keeps its own name. */
 function nameOf(t: T, allowed: string): string {
+  if (allowed === 'node.pause') return t('challenge.pauseNode');
   if (allowed === 'link.cut') return t('faults.partitionShort');
   const action = FAULT_ACTIONS.find((one) => FAULT_ACTION_SPECS[one].type === allowed);
   return action === undefined ? allowed : t(`fault.name_${action}`);

@@ -1,5 +1,5 @@
-import { Lightbulb, RotateCcw, X } from 'lucide-react';
-import type { ReactNode } from 'react';
+import { ChevronDown, ChevronUp, Lightbulb, RotateCcw, X } from 'lucide-react';
+import { useState, type ReactNode } from 'react';
 import type { Challenge } from '../../formats/lessons/Challenge.ts';
 import type { Lesson } from '../../formats/lessons/Lesson.ts';
 import { runCount } from '../../formats/questions/Question.ts';
@@ -33,6 +33,8 @@ export function ChallengeBar({ headline }: { readonly headline: ReactNode }) {
   const localize = useLocalized();
   const lesson = useLesson(({ state, isComing }) => (isComing ? undefined : state?.lesson));
   const showsTestRun = useAttempt((attempt) => attempt.showsTestRun);
+  const [foldedName, setFoldedName] = useState<string | null>(null);
+  const isFolded = foldedName === lesson?.name;
   const challenge = lesson?.challenge;
   if (lesson === undefined || challenge === undefined) return null;
   return (
@@ -43,13 +45,17 @@ export function ChallengeBar({ headline }: { readonly headline: ReactNode }) {
             <span>{t(`challenge.level_${challenge.level}`)}</span> {localize(lesson.title)}
           </h2>
           <Buttons lesson={lesson} challenge={challenge} />
+          <IconButton
+            label={t(isFolded ? 'challenge.unfold' : 'challenge.fold')}
+            icon={isFolded ? <ChevronDown size={16} /> : <ChevronUp size={16} />}
+            onClick={() => setFoldedName(isFolded ? null : lesson.name)}
+          />
+          <IconButton label={t('challenge.leave')} icon={<X size={16} />} onClick={leaveLesson} />
         </header>
+        <Hints challenge={challenge} isFolded={isFolded} />
         {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it may scroll */}
-        <div className={styles.body} tabIndex={0}>
-          <Hints challenge={challenge} />
-          {!showsTestRun && (
-            <p className={styles.task}>{lesson.steps.map(({ text }) => localize(text))}</p>
-          )}
+        <div className={styles.body} tabIndex={0} hidden={isFolded}>
+          <p className={styles.task}>{lesson.steps.map(({ text }) => localize(text))}</p>
           <Goals challenge={challenge} />
           {challenge.level === 'design' ? (
             <Decisions challenge={challenge} />
@@ -99,17 +105,24 @@ function Buttons({
       <Button look="strong" aria-busy={checking !== null} onClick={() => void checkSolution()}>
         {checking === null ? t(isDesign ? 'challenge.test' : 'challenge.check') : progress}
       </Button>
-      <IconButton label={t('challenge.leave')} icon={<X size={16} />} onClick={leaveLesson} />
     </div>
   );
 }
 
-/** The hints that the learner has requested, with the newest first. */
-function Hints({ challenge }: { readonly challenge: Challenge }) {
+/** The hints that the learner has requested, with the newest first. A folded bar keeps only that one. */
+function Hints({
+  challenge,
+  isFolded,
+}: {
+  readonly challenge: Challenge;
+  readonly isFolded: boolean;
+}) {
   const t = useT();
   const localize = useLocalized();
   const count = useAttempt(({ hintsShown }) => hintsShown);
-  const shown = [...challenge.hints.slice(0, count).entries()].toReversed();
+  const shown = [...challenge.hints.slice(0, count).entries()]
+    .slice(isFolded ? -1 : 0)
+    .toReversed();
   return (
     <div className={styles.hints} aria-live="polite">
       {shown.map(([at, hint]) => (

@@ -49,11 +49,7 @@ export function Debrief({ lesson, challenge }: DebriefProps) {
               <DesignResults challenge={challenge} many={verdict.value.many} />
             )}
             {'facts' in verdict.value && 'inputs' in solution && challenge.level !== 'design' && (
-              <RunResults
-                {...{ challenge, solution }}
-                facts={verdict.value.facts}
-                script={isSolved ? (lesson.script ?? []) : []}
-              />
+              <RunResults {...{ challenge, solution }} facts={verdict.value.facts} />
             )}
           </>
         ) : (

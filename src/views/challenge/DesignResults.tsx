@@ -2,10 +2,10 @@ import type { ManyRuns, PlayedRun } from '../../analysis/experiments/ManyRuns.ts
 import type { RequirementResult } from '../../analysis/experiments/requirements.ts';
 import type { Challenge } from '../../formats/lessons/Challenge.ts';
 import { METRICS } from '../../formats/questions/metrics.ts';
-import { useT } from '../../i18n/useT.ts';
+import { useT, type T } from '../../i18n/useT.ts';
 import { resultsOf } from '../../lessons/challenges/judge.ts';
 import { describeInvalid } from '../../sentences/runs/describeAnswer.ts';
-import { formatValue } from '../../sentences/runs/describeQuestion.ts';
+import { formatWithUnit } from '../../sentences/runs/describeQuestion.ts';
 import { playTestRun } from '../../store/challenge/playChallenge.ts';
 import { Button } from '../../ui/Button.tsx';
 import styles from './Challenge.module.css';
@@ -47,18 +47,19 @@ function Measured({
   const run = many.runOf(0, result.case, worst.seed);
   return (
     <p className={styles.measured}>
-      {t('challenge.metIn', { within, runs: spread.runs })}{' '}
-      {METRICS[figure].unit !== 'runs' &&
-        (Number.isFinite(spread.most)
-          ? t('challenge.worst', {
-              metric: t(`runs.figure_${figure}`),
-              value: formatValue(t, figure, spread.most),
-            })
-          : t('challenge.neverBack'))}{' '}
+      {t('challenge.metIn', { within, runs: spread.runs })} {describeWorst(t, result)}{' '}
       {atRiskRuns > 0 && t('challenge.atRiskRuns', { runs: atRiskRuns })}{' '}
       {run !== null && (
         <Button onClick={() => void playTestRun(run)}>{t('challenge.playWorst')}</Button>
       )}
     </p>
   );
+}
+
+function describeWorst(t: T, { figure, spread }: RequirementResult): string {
+  if (figure === 'replaced') return t('challenge.worst_replaced', { runs: spread.some });
+  if (!Number.isFinite(spread.most)) return t('challenge.neverBack');
+  const value = formatWithUnit(t, figure, spread.most);
+  const isNamed = figure === 'outage' || figure === 'lost';
+  return t(isNamed ? `challenge.worst_${figure}` : 'challenge.worst', { value });
 }

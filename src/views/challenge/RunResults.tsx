@@ -10,6 +10,13 @@ import { eventText } from '../labels/eventText.ts';
 import { reasonLabel } from '../labels/serviceWords.ts';
 import styles from './Challenge.module.css';
 import { Goals } from './Goals.tsx';
+import { missedMetrics } from '../../analysis/claims/evaluateClaim.ts';
+import { quoteCommandArgument } from '../../formats/faults/commandLine.ts';
+import { countActions } from '../../lessons/challenges/allowedActions.ts';
+import { formatStep } from '../../lessons/formatStep.ts';
+import { capitalized } from '../../sentences/runs/describeSettings.ts';
+import { inputsOfBranch } from '../../store/run.ts';
+import { formatMetric } from '../labels/useLocalized.ts';
 
 /** A longer list keeps only the first occurrence of each sentence, such as a repeated full sync. */
 const REPEATS_FROM = 16;
@@ -18,12 +25,10 @@ interface RunResultsProps {
   readonly challenge: ActionChallenge;
   readonly solution: Actions;
   readonly facts: RunFacts;
-  /** The lines that caused the incident, if they may be shown. */
-  readonly script: readonly string[];
 }
 
 /** Shows the goals that the learner's run met, and tells what happened in that run. */
-export function RunResults({ challenge, solution, facts, script }: RunResultsProps) {
+export function RunResults({ challenge, solution, facts }: RunResultsProps) {
   const t = useT();
   const { acked, lost, atRisk } = outcomeOf(facts.summary);
   const lines = chronicleOf(facts, solution.inputs, solution.checkedAtUs).map((entry, at) => ({
@@ -35,15 +40,20 @@ export function RunResults({ challenge, solution, facts, script }: RunResultsPro
     ({ at, text }) =>
       lines.length < REPEATS_FROM || lines.findIndex((one) => one.text === text) === at,
   );
+  const later = countActions(inputsOfBranch().filter(({ atUs }) => atUs > solution.checkedAtUs));
+  const missed = (at: number) =>
+    missedMetrics(challenge.goals[at]?.isTrue ?? { all: [] }, facts).map((name) => (
+      <p key={name} className={styles.measured}>
+        {t('challenge.measured', {
+          metric: t(`lesson.metric_${name}`),
+          value: formatStep({ en: `{${name}}`, zh: '' }, 'en', facts, formatMetric),
+        })}
+      </p>
+    ));
   return (
     <>
-      <Goals challenge={challenge} />
-      {script.length > 0 && (
-        <>
-          <h3>{t('challenge.script')}</h3>
-          <pre>{script.map((line) => redact(line)).join('\n')}</pre>
-        </>
-      )}
+      <Goals challenge={challenge} details={missed} />
+      {later > 0 && <p>{t('challenge.ignored', { later })}</p>}
       <h3>{t('challenge.yourRun')}</h3>
       <ol className={styles.chronicle}>
         {shown.map(({ at, entry, text }) => (
@@ -60,6 +70,7 @@ export function RunResults({ challenge, solution, facts, script }: RunResultsPro
           })}
         </li>
       </ol>
+      {atRisk > 0 && <p className={styles.measured}>{t('challenge.atRisk')}</p>}
     </>
   );
 }
@@ -68,10 +79,13 @@ function describeEntry(t: T, entry: ChronicleEntry, { summary }: RunFacts): stri
   const nameOf = (node: number): string => summary.nodes[node]?.name ?? '?';
   const letterOf = (shard: number): string => summary.shards[shard]?.letter ?? '?';
   if ('isCheck' in entry) return t('challenge.checkedHere');
-  if ('event' in entry) return eventText(entry.event, nameOf, letterOf, t);
+  if ('event' in entry) return capitalized(eventText(entry.event, nameOf, letterOf, t));
   if ('command' in entry) {
     const { node, argv } = entry.command;
-    return t('challenge.sent', { command: redact(argv.join(' ')), node: nameOf(node) });
+    return t('challenge.sent', {
+      command: redact(argv.map(quoteCommandArgument).join(' ')),
+      node: nameOf(node),
+    });
   }
   if ('failover' in entry) {
     const { winner, master } = entry.failover;
@@ -79,6 +93,7 @@ function describeEntry(t: T, entry: ChronicleEntry, { summary }: RunFacts): stri
   }
   const { phases, fromUs, toUs, isOver } = entry.outage;
   return t(isOver ? 'challenge.outage' : 'challenge.outageOngoing', {
+    count: entry.shards.length,
     shards: entry.shards.map(letterOf).toSorted().join(t('runs.comma')),
     length: formatDuration(toUs - fromUs),
     reasons: [...new Set(phases.map((phase) => reasonLabel(t, phase)))].join(' → '),

@@ -5,6 +5,7 @@ import { useConsole } from '../../store/console/consoleLog.ts';
 import { isClusterRun, useRun } from '../../store/run.ts';
 import styles from './ConsoleLog.module.css';
 import { listServers } from '../labels/listServers.ts';
+import { allowedNow } from '../../store/challenge/rules.ts';
 
 /** The commands and their replies, in a live region that screen readers announce. */
 export function ConsoleLog() {
@@ -26,7 +27,11 @@ export function ConsoleLog() {
     <div ref={element} className={styles.log} role="log" aria-label={t('console.log')} tabIndex={0}>
       {entries.length === 0 && (
         <p className={styles.welcome}>
-          {isCluster ? t('console.welcome', { endpoint }) : t('console.welcomeAlone')}
+          {allowedNow() !== undefined
+            ? t('console.welcomeChallenge')
+            : isCluster
+              ? t('console.welcome', { endpoint })
+              : t('console.welcomeAlone')}
         </p>
       )}
       {(entries[0]?.id ?? 1) > 1 && <p className={styles.welcome}>{t('console.dropped')}</p>}

@@ -14,6 +14,9 @@ export const chinese: Translated<typeof english> = {
   tooLong:
     '未发送：该行有 {{bytes}} 字节，而一次模拟的操作记录最多容纳 {{max}} 字节。内容仍保留在输入框中。',
   noSuchEndpoint: '无法连接：集群中没有该地址的节点。',
+  tooEarly: '你已回退到挑战开始之前。请播放到挑战开始之后再操作。',
+  notAllowed: '本挑战不允许使用这条命令。',
+  welcomeChallenge: '可在任意节点上运行 redis-cli。试试 INFO replication。Tab 补全，↑ 查看历史。',
   tooManyRepeats: '一条命令最多重复 100 次。',
   log: '回复',
   hint: '{{servers}} 支持 {{subject}}，可以在顶栏切换服务器。',

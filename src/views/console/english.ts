@@ -11,6 +11,10 @@ export const english = {
   tooLong:
     'The line was not sent because it is {{bytes}} bytes long and a run can record at most {{max}}. It is still in the input field.',
   noSuchEndpoint: 'Could not connect: no node in this cluster has that address.',
+  tooEarly: 'You have rewound to before the challenge begins. Play past its start to act.',
+  notAllowed: 'This challenge does not allow that command.',
+  welcomeChallenge:
+    'Run redis-cli on any node. Try INFO replication. Tab completes; ↑ shows history.',
   tooManyRepeats: 'A command can be repeated at most 100 times.',
   log: 'Replies',
   hint: '{{subject}} is available in {{servers}}. You can switch the server in the top bar.',

@@ -116,6 +116,7 @@ export const chinese: Translated<typeof english> = {
   block_noMajority: '需要 {{need}} 个主节点同意，目前只有 {{have}} 个。请恢复主节点',
   block_apart: '{{master}} 的副本都无法连通多数主节点',
   block_noReplica: '{{master}} 没有可提升的副本',
+  block_hidden: '原因见日志',
   block_ineligible: '没有可以提升的副本（{{reason}}）',
   block_alone: '没有其他运行中的节点能发现 {{master}} 的故障',
   node: '节点 {{name}}',

@@ -117,6 +117,7 @@ export const english = {
   block_noMajority: '{{need}} masters must agree, and only {{have}} can. Bring a master back',
   block_apart: 'no replica of {{master}} can reach a majority of the masters',
   block_noReplica: '{{master}} has no running replica to promote',
+  block_hidden: 'the logs give the reason',
   block_ineligible: 'no replica can be promoted ({{reason}})',
   block_alone: 'no other node is running to notice the failure of {{master}}',
   node: 'Node {{name}}',

@@ -10,6 +10,7 @@ import {
   describeTimeout,
   formatTimeout,
 } from '../../sentences/headline/failoverWords.ts';
+import { hidesCause } from '../../store/challenge/rules.ts';
 
 type NameOf = (node: number) => string;
 
@@ -192,6 +193,7 @@ function explainSentinels(
 
 function describeBlocker(t: T, failover: FailoverPhases, nameOf: NameOf): string {
   const { waitingFor } = failover;
+  if (hidesCause()) return t('failover.block_hidden');
   const about = { master: nameOf(failover.master), have: waitingFor?.have, need: waitingFor?.need };
   const kind = waitingFor?.kind;
   const isPlain =

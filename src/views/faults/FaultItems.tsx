@@ -68,6 +68,8 @@ export function KillItems() {
 export function PartitionItems() {
   const t = useT();
   const group = useSelection((selection) => selection.group);
+  const isAllowed = faultContext().allows?.includes('link.cut') ?? true;
+  const whyNot = isAllowed ? null : t('notices.whyNot_notAllowed');
   const draw = (): void => {
     showCentreTab('overview');
     setDrawingPartition(true);
@@ -78,10 +80,12 @@ export function PartitionItems() {
         action="isolate"
         title={t('faults.isolateNamed', { name: describeNodes(t, group) })}
       />
-      <DropItem keys="D" leadsTo="main" onSelect={draw}>
+      <DropItem keys="D" leadsTo="main" whyNot={whyNot} onSelect={draw}>
         {t('faults.wall')}
       </DropItem>
-      <DropItem onSelect={() => openDialog('partition')}>{t('faults.partition')}</DropItem>
+      <DropItem whyNot={whyNot} onSelect={() => openDialog('partition')}>
+        {t('faults.partition')}
+      </DropItem>
       {planFault('heal').canAct && <DropRule />}
       {planFault('heal').canAct && <FaultItem action="heal" title={t('headline.offerHeal')} />}
     </>

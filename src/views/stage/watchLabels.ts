@@ -11,6 +11,7 @@ import type { ReplicaView, SentinelView } from '../../protocol/sentinel/Sentinel
 import { countdownLabel, sentinelCountdown } from './countdowns.ts';
 import { field, type Label, type Scene } from './Scene.ts';
 import { goneIn, watchOf } from './watch.ts';
+import { hidesCause } from '../../store/challenge/rules.ts';
 
 export type Labels = ReadonlyMap<number, readonly Label[]>;
 
@@ -31,7 +32,7 @@ export function watchLabels(scene: Scene): Labels {
     );
     const { replicas, promoted } = leader ?? view;
     for (const replica of replicas)
-      if (promoted < 0 || promoted === replica.node)
+      if ((promoted < 0 && !hidesCause()) || promoted === replica.node)
         labels.set(replica.node, [eligibilityLabel(scene, promoted, replica)]);
   }
   return labels;

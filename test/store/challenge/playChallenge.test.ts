@@ -9,7 +9,7 @@ import {
   showNextHint,
 } from '../../../src/store/challenge/playChallenge.ts';
 import { consoleStore } from '../../../src/store/console/consoleLog.ts';
-import { typeAt } from '../../../src/store/console/submitConsoleLine.ts';
+import { submitConsoleLine, typeAt } from '../../../src/store/console/submitConsoleLine.ts';
 import { lessonProgress } from '../../../src/store/lesson/lessonsDone.ts';
 import { leaveLesson, playLesson } from '../../../src/store/lesson/playLesson.ts';
 import { provideBackgroundHost } from '../../../src/store/link/backgroundHost.ts';
@@ -79,14 +79,12 @@ test('forbidden actions, and actions before the start, are refused with a reason
 
   await giveInput({ type: 'node.kill', node: B });
   refusals.push(noticeStore.getState().latest?.code);
-  await typeAt(B, 'FLUSHALL');
-  refusals.push(noticeStore.getState().latest?.code);
+  refusals.push(await submitConsoleLine('FLUSHALL', '> '));
   await askHost('transport.seek', { atUs: 5_000_000 });
   await expect.poll(() => runStore.getState().transport.nowUs).toBe(5_000_000);
-  await typeAt(B, REPAIR);
-  refusals.push(noticeStore.getState().latest?.code);
+  refusals.push(await submitConsoleLine(REPAIR, '> '));
 
-  expect(refusals).toEqual(['whyNot_notAllowed', 'challengeCommand', 'challengeTooEarly']);
+  expect(refusals).toEqual(['whyNot_notAllowed', 'notAllowed', 'tooEarly']);
   expect(inputsOfBranch()).toHaveLength(1);
   expect(consoleStore.getState().underWay).toBe('nothing');
   expect(planFault('kill', [B])).toEqual({ canAct: false, whyNot: 'notAllowed' });

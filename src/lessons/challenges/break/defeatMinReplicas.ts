@@ -43,12 +43,12 @@ export const DEFEAT_MIN_REPLICAS: Lesson = {
     ],
     hints: [
       {
-        en: 'A keeps accepting writes while it can reach one replica.',
-        zh: '只要还能连通一个副本，A 就会继续接受写入。',
+        en: 'What exactly does min-replicas-to-write count?',
+        zh: 'min-replicas-to-write 统计的究竟是什么？',
       },
       {
-        en: 'The other side of the partition needs two Sentinels, and a replica that they can promote.',
-        zh: '分区的另一侧需要两个 Sentinel，以及一个可供它们提升的副本。',
+        en: 'A needs one replica on its side of the partition. The other side needs two Sentinels, and a replica that they can promote.',
+        zh: 'A 所在的一侧需要一个副本。分区的另一侧需要两个 Sentinel，以及一个可供它们提升的副本。',
       },
       {
         en: 'Select A and A/1, and isolate them together. Leave the partition in place.',

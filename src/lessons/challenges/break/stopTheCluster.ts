@@ -43,7 +43,7 @@ export const STOP_THE_CLUSTER: Lesson = {
     ],
   },
   knows: {
-    en: 'Two faults are enough: a master with its only replica, or two of the three masters at once. With cluster-require-full-coverage yes, one shard without a master stops all the others.',
-    zh: '两个故障就够了：一个主节点和它唯一的副本，或者三个主节点中的两个同时故障。在 cluster-require-full-coverage yes 下，一个分片没有主节点，其他分片也会停止服务。',
+    en: 'Two faults are enough. If a master and its only replica fail, cluster-require-full-coverage yes makes the other shards stop too. If two of the three masters fail at once, no replica can be elected, and the last master stops because it has lost the majority.',
+    zh: '两个故障就够了。如果一个主节点和它唯一的副本都故障，cluster-require-full-coverage yes 会让其他分片也停止服务。如果三个主节点中的两个同时故障，副本都无法当选，剩下的主节点也因失去多数而停止服务。',
   },
 };

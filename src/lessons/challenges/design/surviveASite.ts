@@ -8,14 +8,14 @@ function inSites(node: string, sites: readonly number[]): readonly string[] {
 
 export const SURVIVE_A_SITE: Lesson = {
   name: 'survive-a-site',
-  title: { en: 'Survive the loss of a site', zh: '承受一个站点的故障' },
+  title: { en: 'Survive the loss of a site', zh: '承受一个机房的故障' },
   world: { sites: 3, workload: { ...WRITES, clients: 1, ratePerSecond: 2 } },
   opensAtS: 8,
   steps: [
     {
       text: {
         en: 'A runs in site 1, A/1 in site 2 and B/1 in site 3. Place the other nodes so that the cluster recovers from a power failure in any site.',
-        zh: 'A 位于站点 1，A/1 位于站点 2，B/1 位于站点 3。请放置其余节点，使任何一个站点断电后集群都能恢复。',
+        zh: 'A 位于 1 号机房，A/1 位于 2 号机房，B/1 位于 3 号机房。请放置其余节点，使任何一个机房断电后集群都能恢复。',
       },
     },
   ],
@@ -25,22 +25,22 @@ export const SURVIVE_A_SITE: Lesson = {
     settings: 'A in site 1; A/1 in site 2; B/1 in site 3',
     decisions: [
       {
-        text: { en: 'Site of the master B', zh: '主节点 B 的站点' },
+        text: { en: 'Site of the master B', zh: '主节点 B 的机房' },
         options: inSites('B', [1, 2, 3]),
       },
       {
-        text: { en: 'Site of the master C', zh: '主节点 C 的站点' },
+        text: { en: 'Site of the master C', zh: '主节点 C 的机房' },
         options: inSites('C', [1, 2, 3]),
       },
       {
-        text: { en: 'Site of the replica C/1', zh: '副本 C/1 的站点' },
+        text: { en: 'Site of the replica C/1', zh: '副本 C/1 的机房' },
         options: inSites('C/1', [3, 2, 1]),
       },
     ],
     goals: [1, 2, 3].map((site): DesignGoal => ({
       text: {
         en: `If site ${site} loses power, the outage lasts at most 10 s`,
-        zh: `站点 ${site} 断电时，中断最多持续 10 秒`,
+        zh: `${site} 号机房断电时，中断最多持续 10 秒`,
       },
       faults: [`0 lose site ${site}`],
       metric: 'outage',
@@ -53,16 +53,16 @@ export const SURVIVE_A_SITE: Lesson = {
       },
       {
         en: 'Give each master its own site, and keep each replica out of its master’s site.',
-        zh: '让每个主节点独占一个站点，并把每个副本放在其主节点所在站点之外。',
+        zh: '让每个主节点独占一个机房，并把每个副本放在其主节点所在机房之外。',
       },
       {
         en: 'Choose B in site 2, C in site 3 and C/1 in site 1.',
-        zh: '请把 B 放在站点 2，C 放在站点 3，C/1 放在站点 1。',
+        zh: '请把 B 放在 2 号机房，C 放在 3 号机房，C/1 放在 1 号机房。',
       },
     ],
   },
   knows: {
     en: 'A cluster survives the loss of a site only if a majority of its masters and one node of every shard are elsewhere. That takes at least three sites. After a failover, check the placement again, because the masters have moved.',
-    zh: '只有多数主节点以及每个分片的至少一个节点位于别处，集群才能承受一个站点的故障。这至少需要三个站点。故障转移之后请重新检查布局，因为主节点的位置变了。',
+    zh: '只有多数主节点以及每个分片的至少一个节点位于别处，集群才能承受一个机房的故障。这至少需要三个机房。故障转移之后请重新检查布局，因为主节点的位置变了。',
   },
 };

@@ -1,6 +1,14 @@
 import type { Lesson } from '../../../formats/lessons/Lesson.ts';
 import { WRITES } from '../commonParts.ts';
 
+/** The period of each liveness probe in seconds, and its failure threshold. */
+const PROBES = [
+  [10, 3],
+  [3, 3],
+  [2, 3],
+  [1, 1],
+] as const;
+
 export const SURVIVE_RESTARTS: Lesson = {
   name: 'survive-restarts',
   title: { en: 'Survive automatic restarts', zh: '承受自动重启' },
@@ -42,10 +50,16 @@ export const SURVIVE_RESTARTS: Lesson = {
         text: { en: 'Liveness probe', zh: '存活探针' },
         options: [
           'liveness none',
-          'liveness ping every 10 s failures 3',
-          'liveness ping every 3 s failures 3',
-          'liveness ping every 2 s failures 3',
-          'liveness ping every 1 s failures 1',
+          ...PROBES.map(
+            ([every, failures]) => `liveness ping every ${every} s failures ${failures}`,
+          ),
+        ],
+        labels: [
+          { en: 'None', zh: '无' },
+          ...PROBES.map(([every, failures]) => ({
+            en: `PING every ${every} s; restart at failure ${failures}`,
+            zh: `每 ${every} 秒 PING 一次，第 ${failures} 次失败时重启`,
+          })),
         ],
       },
     ],
@@ -97,7 +111,7 @@ export const SURVIVE_RESTARTS: Lesson = {
         zh: '即使不为每次写入执行 fsync，AOF 也能在进程崩溃后保留下来。探针既要容忍短暂的冻结，又要尽快发现长时间的冻结。',
       },
       {
-        en: 'Choose appendfsync everysec, volume persistent, and a ping every 3 s with 3 failures.',
+        en: 'Choose appendfsync everysec, volume persistent, and a PING every 3 s with a restart at failure 3.',
         zh: '请选择 appendfsync everysec、volume persistent，以及每 3 秒一次、允许失败 3 次的 ping。',
       },
     ],

@@ -20,8 +20,8 @@ export const UPGRADE_SAFELY: Lesson = {
   steps: [
     {
       text: {
-        en: 'Kubernetes will upgrade these pods to Redis 8.8 one at a time, and each new pod starts empty. Design a deployment that stays writable, and that also limits the loss in a network partition.',
-        zh: 'Kubernetes 将逐个把这些 Pod 升级到 Redis 8.8，每个新 Pod 启动时都是空的。请设计一个既保持可写、又能限制网络分区时写入丢失量的部署。',
+        en: 'Kubernetes will upgrade these pods to Redis 8.8 one at a time, and each new pod starts empty. Design a deployment that stays writable, and that also limits the loss in a network partition. min-replicas-max-lag is 2.',
+        zh: 'Kubernetes 将逐个把这些 Pod 升级到 Redis 8.8，每个新 Pod 启动时都是空的。请设计一个既保持可写、又能限制网络分区时写入丢失量的部署。min-replicas-max-lag 为 2。',
       },
     },
   ],
@@ -41,10 +41,19 @@ export const UPGRADE_SAFELY: Lesson = {
       {
         text: { en: 'Hook before a pod stops', zh: 'Pod 停止前的钩子' },
         options: ['pre-stop none', 'pre-stop failover', 'pre-stop failover-without-pause'],
+        labels: [
+          { en: 'No failover', zh: '不做故障转移' },
+          { en: 'Pause writes, then fail over', zh: '先暂停写入，再故障转移' },
+          { en: 'Fail over without pausing', zh: '故障转移，不暂停写入' },
+        ],
       },
       {
         text: { en: 'Readiness probe', zh: '就绪探针' },
         options: ['readiness ping every 1 s', 'readiness sync every 1 s'],
+        labels: [
+          { en: 'Answers PING', zh: '响应 PING' },
+          { en: 'Is in sync', zh: '已完成同步' },
+        ],
       },
     ],
     goals: [
@@ -83,8 +92,8 @@ export const UPGRADE_SAFELY: Lesson = {
         zh: '只有 min-replicas-to-write 能限制分区时的丢失量。在一个 Pod 被替换期间，主节点仍须有这么多副本。',
       },
       {
-        en: 'Choose replicas 2, min-replicas-to-write 1, pre-stop failover and readiness sync.',
-        zh: '请选择 replicas 2、min-replicas-to-write 1、pre-stop failover 和 readiness sync。',
+        en: 'Choose 2 replicas and min-replicas-to-write 1. Pause writes before the failover, and wait until each pod is in sync.',
+        zh: '请选择 2 个副本和 min-replicas-to-write 1。故障转移之前先暂停写入，并等待每个 Pod 完成同步。',
       },
     ],
   },
