@@ -6,7 +6,7 @@ import { engineApi } from '../engine/engineApi.ts';
 import { Host } from '../host/Host.ts';
 import type { ToPage } from '../protocol/messages.ts';
 import { createCheckpointFile, removeAbandonedFiles } from './checkpointFiles.ts';
-import { streamCodec } from './codec.ts';
+import { streamCodec } from '../formats/runs/streamCodec.ts';
 import { soon } from './soon.ts';
 
 const host = new Host(

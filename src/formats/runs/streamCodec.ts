@@ -1,5 +1,5 @@
 /** Raw deflate using the browser's compression streams. */
-import type { Codec } from '../formats/runs/Codec.ts';
+import type { Codec } from './Codec.ts';
 
 /** Bytes in a non-shared buffer, because streams do not accept views on shared buffers. */
 type Bytes = Uint8Array<ArrayBuffer>;

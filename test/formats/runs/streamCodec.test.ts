@@ -1,6 +1,6 @@
 import { deflateRawSync, inflateRawSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
-import { streamCodec } from '../../src/worker/codec.ts';
+import { streamCodec } from '../../../src/formats/runs/streamCodec.ts';
 
 const bytes = (text: string): Uint8Array => new TextEncoder().encode(text);
 const deflate = (input: Uint8Array): Promise<Uint8Array> =>
