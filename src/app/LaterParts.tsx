@@ -32,6 +32,15 @@ const RunsPage = lazyDialog('runs', () =>
   import('../views/runs/RunsPage.tsx').then((part) => part.RunsPage),
 );
 const Compare = lazyDialog('compare', () => import('./Compare.tsx').then((part) => part.Compare));
+const AssignmentForm = lazyDialog('assignmentForm', () =>
+  import('../views/homework/AssignmentForm.tsx').then((part) => part.AssignmentForm),
+);
+const AssignmentPage = lazyDialog('assignment', () =>
+  import('../views/homework/AssignmentPage.tsx').then((part) => part.AssignmentPage),
+);
+const ClassPage = lazyDialog('classTable', () =>
+  import('../views/homework/ClassPage.tsx').then((part) => part.ClassPage),
+);
 const FidelityDialog = lazyDialog('accuracy', () =>
   import('../views/accuracy/FidelityDialog.tsx').then((part) => part.FidelityDialog),
 );
@@ -81,6 +90,15 @@ export function LaterParts({ isNarrow }: { readonly isNarrow: boolean }) {
       </OverlayBoundary>
       <OverlayBoundary dialog="compare">
         <Compare />
+      </OverlayBoundary>
+      <OverlayBoundary dialog="assignmentForm">
+        <AssignmentForm />
+      </OverlayBoundary>
+      <OverlayBoundary dialog="assignment">
+        <AssignmentPage />
+      </OverlayBoundary>
+      <OverlayBoundary dialog="classTable">
+        <ClassPage />
       </OverlayBoundary>
       <OverlayBoundary dialog="accuracy">
         <FidelityDialog />

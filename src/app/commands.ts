@@ -18,6 +18,12 @@ import {
   setPresenting,
   showCentreTab,
 } from '../store/layout.ts';
+import {
+  hasAssignment,
+  openAssignmentForm,
+  openClassTable,
+  openOwnAssignment,
+} from '../store/homework/openHomework.ts';
 import { planFault, runFault } from '../store/runFault.ts';
 import { SITE_ACTIONS, sitesOfRun } from '../store/sites.ts';
 import { isClusterRun, runStore } from '../store/run.ts';
@@ -151,6 +157,14 @@ function nodeCommands(t: T): readonly Command[] {
   return cards.flatMap((card) => (hasBeliefs ? [select(card), look(card)] : [select(card)]));
 }
 
+function homeworkCommands(t: T): readonly Command[] {
+  return [
+    ...(hasAssignment() ? [{ name: t('homework.mine'), run: openOwnAssignment }] : []),
+    { name: t('homework.make'), run: openAssignmentForm },
+    { name: t('homework.classTable'), run: openClassTable },
+  ];
+}
+
 function pageCommands(t: T): readonly Command[] {
   const { language } = settingsStore.getState();
   return [
@@ -169,6 +183,7 @@ function pageCommands(t: T): readonly Command[] {
       ? [
           { name: t('topbar.lessons'), keys: 'G', run: () => openStart('lessons') },
           { name: t('topbar.scenarios'), run: () => openStart('scenarios') },
+          ...homeworkCommands(t),
         ]
       : []),
     { name: t('topbar.custom'), run: () => openDialog('setup') },

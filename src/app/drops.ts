@@ -33,7 +33,11 @@ function onPaste(event: ClipboardEvent): void {
   if (data === null || event.defaultPrevented || isTypedInto(target)) return;
   const text = data.getData('text/plain');
   const pasted = text.trim() === '' ? [] : [new File([text], 'pasted.txt')];
-  const files = data.files.length > 0 ? [...data.files] : pasted;
+  // A spreadsheet puts a picture of the copied cells on the clipboard, beside their text.
+  const others = [...data.files].filter(
+    ({ type }) => pasted.length === 0 || !type.startsWith('image/'),
+  );
+  const files = others.length > 0 ? others : pasted;
   if (files.length === 0) return;
   event.preventDefault();
   void take(files);

@@ -1,8 +1,10 @@
 /**
- * Handles files dropped or pasted on the page: runs, lessons, and texts that describe a deployment.
+ * Handles files dropped or pasted on the page: runs, lessons, students' results, and texts that
+ * describe a deployment.
  */
 import { REPLAY_BYTES_MAX } from '../protocol/limits.ts';
 import { withoutBinaries } from './binaryFiles.ts';
+import { takeResultFiles } from './resultFiles.ts';
 import { importTexts, readImportedText } from './importedTexts.ts';
 import { isJsonFile } from '../formats/jsonFile.ts';
 import { notifyTooLarge } from '../store/notices.ts';
@@ -24,7 +26,9 @@ async function isServerJson(file: Blob): Promise<boolean> {
  */
 export async function dropFiles(files: readonly File[]): Promise<void> {
   const texts: File[] = [];
-  for (const file of await withoutBinaries(files)) {
+  const readable = await withoutBinaries(files);
+  if (await takeResultFiles(readable)) return;
+  for (const file of readable) {
     if ((await isJsonFile(file)) && !(await isServerJson(file))) await openJson(file);
     else if (file.size > REPLAY_BYTES_MAX)
       notifyTooLarge('fileTooLarge', file.name, file.size, REPLAY_BYTES_MAX);

@@ -7,13 +7,12 @@ import type { LocalizedText } from '../protocol/LocalizedText.ts';
 import type { Lookahead } from '../protocol/messages.ts';
 import { realTimeSegment, planSlowSegments, shortened } from './slowSegments.ts';
 import type { LessonAction, Lesson, Step } from '../formats/lessons/Lesson.ts';
+import { NO_MOVES, type Moves } from '../formats/lessons/Moves.ts';
 import {
-  predictionBefore,
   canRepeat,
   failedOverSince,
   isAsked,
   meetsGoal,
-  needsPrediction,
   offersChoice,
   nextStepIndex,
   type LessonState,
@@ -21,9 +20,10 @@ import {
 import { keptProgress } from './keptProgress.ts';
 import { LessonRun, type LessonPosition } from './LessonRun.ts';
 import type { LessonHost } from './LessonHost.ts';
+import { exampleAction } from './moves.ts';
 import { segmentsTo, lookFor, REPEAT_S } from './nextStep.ts';
-import { missedAt, correctOptionsAt } from './secondRound.ts';
-import { aheadOf, isOpening, evaluateLastAttempt, stepAfter, UNTOUCHED } from './stepStates.ts';
+import { secondRoundOf } from './secondRound.ts';
+import { aheadOf, evaluated, isOpening, redoneSteps, stepAfter, UNTOUCHED } from './stepStates.ts';
 
 const TRIES_MAX = 3;
 const OWN_WAY: LocalizedText = { en: 'your own way', zh: '你自己的办法' };
@@ -52,15 +52,16 @@ export class LessonPlayer {
     this.world = new LessonRun(host);
   }
 
-  /** @param at index of the first step to show; earlier steps are treated as solved */
-  async open(lesson: Lesson, at: number, seed: number): Promise<void> {
+  /** @param at index of the first step to show; earlier steps repeat `moves`, or else are solved */
+  async open(lesson: Lesson, at: number, seed: number, moves = NO_MOVES): Promise<void> {
     this.backgroundPlayer?.close();
     this.places = [];
     const facts = await this.world.open(lesson, seed, lesson.script ?? [], {});
     if (facts === null) return;
     await this.showStep({ ...UNTOUCHED, lesson, seed, facts }, at === 0);
     const last = Math.min(at, lesson.steps.length - 1);
-    for (let step = 1; step <= last; step++) await this.pass(step === last);
+    for (let step = 1; step <= last && this.state?.at === step - 1; step++)
+      await this.pass(step === last, moves);
   }
 
   /**
@@ -139,14 +140,10 @@ export class LessonPlayer {
 
   /** Repeats the prediction questions that the learner answered incorrectly. */
   async askAgain(): Promise<void> {
-    const { state } = this;
-    const round = state?.missed.toSorted((a, b) => a - b) ?? [];
-    const [first] = round;
-    if (state === null || first === undefined) return;
-    const predictions = Object.fromEntries(
-      Object.entries(state.predictions).filter(([place]) => !round.includes(Number(place))),
-    );
-    this.state = { ...state, predictions, round };
+    const state = this.state && secondRoundOf(this.state);
+    const first = state?.round?.[0];
+    if (first === undefined) return;
+    this.state = state;
     await this.goTo(first);
   }
 
@@ -213,11 +210,7 @@ export class LessonPlayer {
     { lesson, at, actions }: LessonState,
     seed: number,
   ): Promise<number> {
-    const asked = predictionBefore(lesson, at);
-    const from = Math.max(
-      0,
-      lesson.steps.findLastIndex(({ again }, place) => place <= asked && again !== undefined),
-    );
+    const { from, asked, isReopened } = redoneSteps({ lesson, at, actions });
     const script = lesson.steps[from]?.again ?? lesson.script ?? [];
     const changes = places[from]?.place.changes ?? {};
     const facts = await this.world.open(lesson, seed, script, changes);
@@ -225,9 +218,6 @@ export class LessonPlayer {
     const openedUs = this.world.nowUs;
     await this.showStep({ ...UNTOUCHED, lesson, seed, facts, at: from, actions }, false);
     for (let step = from; step < at; step++) await this.pass(false);
-    const isReopened = lesson.steps
-      .slice(asked, at)
-      .some(({ again }, place) => (place > 0 && again) || isOpening(actions[asked + place]));
     return isReopened ? openedUs : (this.places[asked]?.place.atUs ?? openedUs);
   }
 
@@ -308,13 +298,21 @@ export class LessonPlayer {
     return this.state !== null && meetsGoal(this.state);
   }
 
-  private async pass(plays: boolean): Promise<void> {
+  private async pass(plays: boolean, { predictions, choices }: Moves = NO_MOVES): Promise<void> {
     const { step, state } = this;
     if (step === undefined || state === null) return;
-    if (needsPrediction(state))
-      this.set({ ...state, predictions: { ...state.predictions, [state.at]: -1 } });
-    const typical = step.actions?.find(({ solves }) => solves) ?? step.actions?.[0];
-    const action = state.actions[state.at] ?? typical;
+    // A skipped question stays open, so that a learner who goes back can answer it.
+    const option = predictions[state.at];
+    if (option !== undefined) await this.predict(option, false);
+    const choice = choices[state.at];
+    if (typeof choice === 'object') {
+      for (const input of choice) await this.host.ask('input.give', input);
+      this.note(OWN_WAY);
+      return this.goOn(false, plays);
+    }
+    const chosen = step.actions?.[choice ?? -1];
+    if (chosen !== undefined) this.note(chosen.text);
+    const action = chosen ?? state.actions[state.at] ?? exampleAction(step);
     if (action !== undefined) await this.act(action, true, plays);
     else await this.goOn(false, plays);
   }
@@ -330,12 +328,7 @@ export class LessonPlayer {
   private async showStep(state: LessonState, plays: boolean): Promise<void> {
     this.places[state.at] = { state, place: this.world.place };
     this.ahead = null;
-    this.set({
-      ...state,
-      missed: missedAt(state),
-      correctOptions: correctOptionsAt(state),
-      tries: evaluateLastAttempt(state),
-    });
+    this.set(evaluated(state));
     if (plays) await this.setOut(state);
   }
 

@@ -2,7 +2,7 @@
  * The second round of a lesson, which repeats only the prediction questions that were answered
  * incorrectly.
  */
-import type { Lesson, Option } from '../formats/lessons/Lesson.ts';
+import type { Lesson, Option, Step } from '../formats/lessons/Lesson.ts';
 import type { LocalizedText } from '../protocol/LocalizedText.ts';
 import {
   predictionBefore,
@@ -38,15 +38,26 @@ export function correctOptionsAt(state: LessonState): LessonState['correctOption
     : { ...correctOptions, [predictionBefore(lesson, at)]: correct };
 }
 
+/** Returns the state in which the incorrectly answered questions are open again. */
+export function secondRoundOf(state: LessonState): LessonState {
+  const round = state.missed.toSorted((a, b) => a - b);
+  const predictions = Object.fromEntries(
+    Object.entries(state.predictions).filter(([place]) => !round.includes(Number(place))),
+  );
+  return { ...state, predictions, round };
+}
+
 export interface ResolvedPrediction {
   readonly place: number;
-  /**
-   * The label of this prediction in the end-of-lesson review. It is normally the question. If all
-   * of the lesson's questions are identical, the step's text is used instead.
-   */
   readonly about: LocalizedText;
   readonly predicted: Option;
   readonly correct: Option;
+}
+
+/** Returns a step's question or, if another step asks the same question, the step's text. */
+export function labelOfPrediction({ steps }: Lesson, { prediction, text }: Step): LocalizedText {
+  const same = steps.filter((step) => step.prediction?.question.en === prediction?.question.en);
+  return prediction === undefined || same.length > 1 ? text : prediction.question;
 }
 
 /** Maximum number of predictions in the end-of-lesson review. */
@@ -61,16 +72,14 @@ export function reviewPredictions({
   predictions,
   correctOptions,
 }: LessonState): readonly ResolvedPrediction[] {
-  const questions = lesson.steps.flatMap(({ prediction }) => prediction?.question.en ?? []);
-  const all = lesson.steps.flatMap(({ prediction, text }, place) => {
+  const all = lesson.steps.flatMap((step, place) => {
+    const { prediction } = step;
     const [predicted, correct] = [
       prediction?.options[predictions[place] ?? -1],
       correctOptions[place],
     ];
     if (prediction === undefined || predicted === undefined || correct === undefined) return [];
-    const isOwn =
-      questions.indexOf(prediction.question.en) === questions.lastIndexOf(prediction.question.en);
-    return [{ place, about: isOwn ? prediction.question : text, predicted, correct }];
+    return [{ place, about: labelOfPrediction(lesson, step), predicted, correct }];
   });
   return all
     .toSorted((a, b) => Number(a.predicted === a.correct) - Number(b.predicted === b.correct))

@@ -30,9 +30,12 @@ export const DIALOGS = [
   'accuracy',
   'runs',
   'compare',
+  'assignmentForm',
+  'assignment',
+  'classTable',
 ] as const;
 /** The dialogs that fill the window. Each has an address and an entry in the browser's history. */
-export const OVERLAYS = ['runs', 'compare'] as const;
+export const OVERLAYS = ['runs', 'compare', 'assignment', 'classTable'] as const;
 /** The docked panels, which are initially closed. `nodes` is the node list with the inspector. */
 const DOCKS = ['nodes', 'console'] as const;
 

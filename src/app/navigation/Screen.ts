@@ -1,4 +1,5 @@
 /** Describes what the page shows, as plain data that a browser history entry can hold. */
+import { CLASS_TABLE_LINK } from '../../store/homework/openHomework.ts';
 import { OVERLAYS } from '../../store/layout.ts';
 import { readLessonAddress } from '../../store/lesson/lessonAddress.ts';
 
@@ -19,7 +20,7 @@ export interface View {
 export interface Screen {
   /** The run or lesson. */
   readonly content: View;
-  /** Compare or *Many runs*, if one of them hides the content. */
+  /** The full-window dialog, such as Compare or *Many runs*, that hides the content. */
   readonly overlay: View | null;
 }
 
@@ -54,6 +55,10 @@ export function readEntry(address: string, state: unknown): Destination {
 export function readAddress(link: string): Destination {
   if (/^vs\d+\./.test(link)) return { content: null, overlay: { kind: 'compare', id: '', link } };
   if (link.startsWith('ask.')) return { content: null, overlay: { kind: 'runs', id: '', link } };
+  if (/^hw\d+\./.test(link))
+    return { content: null, overlay: { kind: 'assignment', id: '', link } };
+  if (link === CLASS_TABLE_LINK)
+    return { content: null, overlay: { kind: 'classTable', id: '', link } };
   const name = readLessonAddress(link)?.name;
   const kind = name === undefined ? 'run' : 'lesson';
   return { content: { kind, id: name ?? '', link }, overlay: null };

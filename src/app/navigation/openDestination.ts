@@ -5,6 +5,7 @@ import { DEFAULT_SETUP } from '../../scenarios/defaultSetup.ts';
 import { applyOpenedRun } from '../../store/actions.ts';
 import { openScenario } from '../../store/chosenServer.ts';
 import { compareStore } from '../../store/compare/compare.ts';
+import { openClassTable } from '../../store/homework/openHomework.ts';
 import { layoutStore, openDialog } from '../../store/layout.ts';
 import { isLessonOpen, lessonStore } from '../../store/lesson/lesson.ts';
 import { readLessonAddress, type LessonAddress } from '../../store/lesson/lessonAddress.ts';
@@ -79,6 +80,11 @@ async function openView({ kind, id, link: known }: View): Promise<boolean> {
       if (link !== '')
         return (await import('../../files/sharedQuestions.ts')).openQuestionLink(link);
       openDialog('runs');
+      return true;
+    case 'assignment':
+      return (await import('../../store/homework/assignment.ts')).openAssignmentLink(link);
+    case 'classTable':
+      openClassTable();
       return true;
     default:
       return unreachable(kind);

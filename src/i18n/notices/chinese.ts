@@ -40,6 +40,9 @@ export const chinese: Translated<typeof english> = {
   'error.commandWords': '一条命令最多 {{max}} 个参数（含命令名），这条有 {{given}} 个。',
   'error.commandBytes': '一条命令最多 64 KiB，这条有 {{given}} 字节。',
   confTooLong: '该文件有 {{given}} 个配置项，超过上限 {{max}}，因此全部未应用。',
+  fileNoResult: '在 {{names}} 中没有找到结果。每份结果都包含 SLOTSCOPE-RESULT 字样。',
+  fileResultsTooLarge: '{{name}} 的大小为 {{size}} MB。结果文件最大为 {{max}} MB。',
+  fileTooManyResults: '班级表最多容纳 {{max}} 份结果，因此没有添加这些结果。',
   fileTooLarge: '{{name}} 的大小为 {{size}} MB。命令文件和配置文件最大为 {{max}} MB。',
   nodesAssumed:
     '节点列表不含配置，因此按 {{server}} 的默认配置（{{name}} {{value}}）模拟，每个地址对应一台机器。粘贴 redis.conf 可更改配置。',

@@ -44,6 +44,10 @@ export const english = {
   'error.commandBytes': 'A command is limited to 64 KiB, but this one is {{given}} bytes long.',
   confTooLong:
     'This file has {{given}} directives, more than the limit of {{max}}, so none of them were applied.',
+  fileNoResult: 'No result was found in {{names}}. A result contains the word SLOTSCOPE-RESULT.',
+  fileResultsTooLarge: '{{name}} is {{size}} MB. Files with results are limited to {{max}} MB.',
+  fileTooManyResults:
+    'The class table is limited to {{max}} results, so these results were not added.',
   fileTooLarge:
     '{{name}} is {{size}} MB. Command and configuration files are limited to {{max}} MB.',
   nodesAssumed:

@@ -23,23 +23,16 @@ function recallNames(key: string): readonly string[] {
   return Array.isArray(names) ? names.filter((one) => typeof one === 'string') : [];
 }
 
-/** Records that the learner has answered a question or taken an action in a lesson. */
-export function markAttempted(name: string): void {
-  const names = recallNames('lessonsAttempted');
-  if (!names.includes(name)) remember('lessonsAttempted', [...names, name]);
+/** Whether an earlier release, which stored no answers, recorded that the learner played a lesson. */
+export function wasAttemptedEarlier({ name }: Lesson): boolean {
+  return recallNames('lessonsAttempted').includes(name);
 }
 
 export function markBegun(name: string, step: number): void {
   remember('lessonBegun', { name, step });
 }
 
-/**
- * Records that the learner has continued to the last step. The lesson counts as done only if the
- * learner has answered or acted in it, possibly on an earlier visit, or if it asks for neither.
- */
-export function markFinished({ name, steps }: Lesson): void {
-  const asks = steps.slice(0, -1).some(({ prediction, actions }) => prediction ?? actions);
-  if (asks && !recallNames('lessonsAttempted').includes(name)) return;
+export function markFinished({ name }: Lesson): void {
   remember('lessonBegun', null);
   markDone(name);
 }

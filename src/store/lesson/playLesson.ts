@@ -7,7 +7,7 @@ import type { SlowSegment } from '../../lessons/slowSegments.ts';
 import { lessonAfter, EXERCISES } from '../../lessons/courses.ts';
 import { doneByHand } from '../../lessons/doneByHand.ts';
 import type { LessonAction, Lesson } from '../../formats/lessons/Lesson.ts';
-import type { LessonHost } from '../../lessons/LessonHost.ts';
+import { UNSURE, type Choice } from '../../formats/lessons/Moves.ts';
 import { LessonPlayer } from '../../lessons/LessonPlayer.ts';
 import {
   canRepeat,
@@ -18,21 +18,28 @@ import {
   retryStepOf,
   type LessonState,
 } from '../../lessons/LessonState.ts';
+import { exampleAction } from '../../lessons/moves.ts';
 import { numberOfStep, indexOfStep } from '../../lessons/stepNumbers.ts';
-import type { RunOpened, RequestError } from '../../protocol/messages.ts';
-import type { WorldInput } from '../../protocol/WorldInput.ts';
-import { applyOpenedRun, randomSeed } from '../actions.ts';
-import { appendEntry } from '../console/consoleLog.ts';
+import { randomSeed } from '../actions.ts';
+import { assignmentOf, nextAssigned, showAssignment } from '../homework/assignment.ts';
 import { layoutStore } from '../layout.ts';
 import { LESSON_SEED, lessonStore } from './lesson.ts';
 import type { LessonAddress } from './lessonAddress.ts';
-import { markAttempted, markBegun, markFinished } from './lessonsDone.ts';
+import {
+  lessonRecord,
+  recordAnswer,
+  recordChoice,
+  recordEnd,
+  recordStep,
+} from './lessonRecords.ts';
+import { markBegun, markFinished, wasAttemptedEarlier } from './lessonsDone.ts';
 import { playOtherRuns } from './otherRuns.ts';
+import { hostOf, isOpeningRun } from './pageHost.ts';
 import { askHost } from '../link/link.ts';
 import { notify } from '../notices.ts';
 import { runStore } from '../run.ts';
 import { selectNode, selectionStore } from '../selection.ts';
-import { endSegmentPlayback, playSegments, nextStill } from '../time/playSegments.ts';
+import { endSegmentPlayback, nextStill } from '../time/playSegments.ts';
 import { isReplaying, slowMotionStore } from '../time/slowMotion.ts';
 import { newVisitId, saveOpenVisit } from '../visits.ts';
 import { workingStore } from './working.ts';
@@ -50,49 +57,6 @@ interface LessonSession {
 }
 
 let session: LessonSession | null = null;
-/**
- * Whether the lesson itself is currently opening a run, in which case that run must not close the
- * lesson.
- */
-let isOpening = false;
-
-const LEFT: RequestError = { code: 'lessonLeft', text: 'The lesson was closed.' };
-
-function hostOf(isOver: () => boolean, changed: LessonHost['changed']): LessonHost {
-  return {
-    ask: async (name, payload) => {
-      if (isOver()) return { ok: false, error: LEFT };
-      if (name === 'input.give') showTyped(payload as WorldInput);
-      const answer = await askHost(name, payload);
-      if (name === 'run.open' && !answer.ok && answer.error.code !== 'crashed')
-        notify('lessonBad', 'bad', { why: answer.error.text });
-      return answer;
-    },
-    opened: takeRun,
-    play: async (beats) => {
-      if (!isOver()) await playSegments(beats);
-    },
-    changed: (state) => {
-      if (!isOver()) changed(state);
-    },
-  };
-}
-
-/** Shows a run that the open lesson has requested, without closing the lesson. */
-export function takeRun(run: RunOpened): void {
-  isOpening = true;
-  applyOpenedRun(run);
-  isOpening = false;
-  // Start with no selection, so that no node is emphasised before something happens to it.
-  selectNode(null);
-}
-
-/** Shows a command from the lesson in the console, as if the user had typed it. */
-function showTyped(input: WorldInput): void {
-  if (input.type !== 'console.command') return;
-  const card = runStore.getState().summary?.nodes[input.node];
-  appendEntry('prompt', input.argv.join(' '), card && `${card.ip}:${card.port}> `);
-}
 
 export function hasLesson(name: string): boolean {
   return EXERCISES.some((one) => one.name === name);
@@ -119,10 +83,16 @@ export async function openLesson(name: string): Promise<boolean> {
   return lesson !== undefined && playLesson(lesson);
 }
 
+/** Opens a lesson at a step, and restores the answers and actions that led the learner there. */
 export function playLesson(lesson: Lesson, at = 0, seed = LESSON_SEED): Promise<boolean> {
   const shownFrom = Math.min(at, lesson.steps.length - 1);
   const coming = { lesson, at: shownFrom };
-  return begin(coming, shownFrom, (player) => player.open(lesson, at, seed));
+  const record = lessonRecord({ lesson, seed });
+  const answer = record.at === shownFrom && record.isAnswered ? record.predictions[at] : undefined;
+  return begin(coming, shownFrom, async (player) => {
+    await player.open(lesson, at, seed, record);
+    if (answer !== undefined && player.state?.at === at) await player.predict(answer);
+  });
 }
 
 /** Resumes the lesson at the step where the user left it, with the earlier answers and actions. */
@@ -198,7 +168,7 @@ export function leaveLesson(): void {
 
 /** Closes the lesson when another run is opened. */
 runStore.subscribe(({ generation }, previous) => {
-  if (generation !== previous.generation && !isOpening && session !== null) closeLesson();
+  if (generation !== previous.generation && !isOpeningRun() && session !== null) closeLesson();
 });
 
 /**
@@ -206,7 +176,7 @@ runStore.subscribe(({ generation }, previous) => {
  * skips the current playback, goes to the next step, or performs the current step's action.
  */
 export async function goOn(): Promise<void> {
-  const { state, own, isComing } = lessonStore.getState();
+  const { state, own, actions, isComing } = lessonStore.getState();
   if (state === null || isComing || nextStill()) return;
   if (own === 'aside') return goToStep(state.at);
   // Ignore a double press while the first one is being handled.
@@ -214,12 +184,11 @@ export async function goOn(): Promise<void> {
   if (isAtEnd(state) && !isAsked(state)) return endLesson(state);
   // In presentation mode the audience votes at this point, so the question stays on screen until
   // the next key press.
-  if (needsPrediction(state))
-    return attempt((player) => player.predict(-1, !layoutStore.getState().isPresenting));
+  if (needsPrediction(state)) return predict(UNSURE, !layoutStore.getState().isPresenting);
   if (!isAsked(state)) return busy((player) => player.next());
-  if (own === 'try') return attempt((player) => player.goOwnWay());
-  const actions = state.lesson.steps[state.at]?.actions ?? [];
-  const action = actions.find(({ solves }) => solves) ?? actions[0];
+  if (own === 'try') return attempt(actions, (player) => player.goOwnWay());
+  const step = state.lesson.steps[state.at];
+  const action = step && exampleAction(step);
   if (action !== undefined) await performLessonAction(action);
 }
 
@@ -229,8 +198,20 @@ export async function goOn(): Promise<void> {
  */
 async function endLesson(state: LessonState): Promise<void> {
   if (hasFailed(state)) return goToStep(retryStepOf(state.lesson));
-  const next = lessonAfter(state.lesson.name);
-  if (next !== null) await openLesson(next.lesson.name);
+  await openNext(state);
+}
+
+/** Opens the next exercise of the student's assignment, or else the next built-in exercise. */
+export async function openNext({
+  lesson,
+  seed,
+}: Pick<LessonState, 'lesson' | 'seed'>): Promise<void> {
+  const assignment = assignmentOf(lesson, seed);
+  const assigned = assignment && nextAssigned(assignment, lesson);
+  const next = lessonAfter(lesson.name);
+  if (assigned !== null) await playLesson(assigned.lesson, assigned.at, assigned.seed);
+  else if (assignment !== null) showAssignment(assignment);
+  else if (next !== null) await playLesson(next.lesson);
 }
 
 /**
@@ -274,13 +255,19 @@ export async function goToStep(at: number): Promise<void> {
 }
 
 export async function chooseOption(option: number): Promise<void> {
-  if (!isActing()) await attempt((player) => player.predict(option));
+  if (!isActing()) await predict(option, true);
+}
+
+function predict(option: number, leaves: boolean): Promise<void> {
+  const { state } = lessonStore.getState();
+  if (state !== null) recordAnswer(state, option);
+  return busy((player) => player.predict(option, leaves));
 }
 
 export async function performLessonAction(action: LessonAction): Promise<void> {
   if (isActing()) return;
   const { own, state } = lessonStore.getState();
-  await attempt(async (player) => {
+  await attempt(indexOf(action), async (player) => {
     // Undo the user's own actions first, so that the choice applies to the state in which it was
     // offered.
     if (own !== null && state !== null) await player.goTo(state.at);
@@ -288,10 +275,15 @@ export async function performLessonAction(action: LessonAction): Promise<void> {
   });
 }
 
-/** Like `busy`, for an answer or an action of the learner. */
-function attempt(work: (player: LessonPlayer) => Promise<void>): Promise<void> {
+/** Returns the index of one of the current step's actions. */
+function indexOf(action: LessonAction): number {
+  return session?.player.step?.actions?.indexOf(action) ?? -1;
+}
+
+/** Like `busy`, for an action of the learner. */
+function attempt(choice: Choice, work: (player: LessonPlayer) => Promise<void>): Promise<void> {
   const { state } = lessonStore.getState();
-  if (state !== null) markAttempted(state.lesson.name);
+  if (state !== null) recordChoice(state, choice);
   return busy(work);
 }
 
@@ -335,13 +327,16 @@ function show(mine: LessonSession, state: LessonState): void {
   const isMeasured = isSameStep && isReplaying(slowMotionStore.getState());
   const isUserSupplied = !EXERCISES.includes(state.lesson);
   lessonStore.setState({ state, isUserSupplied, actions: [], own: null, isComing: false });
+  recordStep(state);
   mine.onShown(true);
   if (state.lesson.challenge !== undefined) return;
   if (state.phase === 'told' && !isMeasured)
     slowMotionStore.setState({ segments: [IDLE_SEGMENT], keyFrames: [] });
   const isFinished = isAtEnd(state) && !hasFailed(state);
   // An address can open the last step, but only the learner can finish the lesson.
-  if (isFinished && !isComing && !isSameStep) markFinished(state.lesson);
+  const hasArrived = isFinished && !isComing && !isSameStep;
+  if (hasArrived && (recordEnd(state) || wasAttemptedEarlier(state.lesson)))
+    markFinished(state.lesson);
   if (!isFinished && !isUserSupplied)
     markBegun(state.lesson.name, numberOfStep(state.lesson, state.at));
 }
@@ -357,9 +352,10 @@ lessonStore.subscribe(({ actions, state, own }, previous) => {
   const offered = isAsked(state) ? (state.lesson.steps[state.at]?.actions ?? []) : [];
   const isTyped = actions.every(({ type }) => type === 'console.command');
   if (offered.length > 0 && isTyped && state.lesson.steps[state.at]?.task !== undefined)
-    return void (isActing() || attempt((player) => player.tryTyped()));
+    return void (isActing() || attempt(0, (player) => player.tryTyped()));
   const done = doneByHand(offered, actions, state.facts.setup, state.facts.summary.nodes);
-  if (done !== null && done !== 'begun') void attempt((player) => player.actDone(done));
+  if (done !== null && done !== 'begun')
+    void attempt(indexOf(done), (player) => player.actDone(done));
   else if (done === 'begun' || offered.length > 1) lessonStore.setState({ own: 'try' });
   else pauseForExperiment();
 });

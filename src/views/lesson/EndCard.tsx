@@ -2,6 +2,7 @@ import { useT } from '../../i18n/useT.ts';
 import { hasFailed, isAtEnd } from '../../lessons/LessonState.ts';
 import { reviewPredictions } from '../../lessons/secondRound.ts';
 import { useLesson } from '../../store/lesson/lesson.ts';
+import { HandInButton } from '../handIn/HandInButton.tsx';
 import { useLocalized } from '../labels/useLocalized.ts';
 import styles from './SideCard.module.css';
 import { Verdict } from './Verdict.tsx';
@@ -19,7 +20,6 @@ export function EndCard() {
   if (state === null || !isAtEnd(state) || hasFailed(state)) return null;
   const { knows } = state.lesson;
   const answers = reviewPredictions(state);
-  if (knows === undefined && answers.length === 0) return null;
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it may scroll
     <aside className={styles.card} aria-label={t('lesson.nowYouKnow')} tabIndex={0}>
@@ -48,6 +48,9 @@ export function EndCard() {
           <p className={styles.knows}>{localize(knows)}</p>
         </>
       )}
+      <div className={styles.handIn}>
+        <HandInButton lesson={state.lesson} />
+      </div>
     </aside>
   );
 }

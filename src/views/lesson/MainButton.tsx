@@ -1,6 +1,5 @@
 import { isLargeCluster } from '../../charts/large/isLargeCluster.ts';
 import { useT } from '../../i18n/useT.ts';
-import { lessonAfter } from '../../lessons/courses.ts';
 import {
   hasFailed,
   isAsked,
@@ -12,10 +11,11 @@ import {
 import { canAskAgain, hasPuzzle } from '../../lessons/secondRound.ts';
 import { useLayout } from '../../store/layout.ts';
 import { useLesson } from '../../store/lesson/lesson.ts';
-import { askMissed, goOn, goToStep, openLesson } from '../../store/lesson/playLesson.ts';
+import { askMissed, goOn, goToStep, openNext } from '../../store/lesson/playLesson.ts';
 import { useIsWorking } from '../../store/lesson/working.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Kbd } from '../../ui/Kbd.tsx';
+import { useNextExercise } from '../handIn/useNextExercise.ts';
 import styles from './LessonBar.module.css';
 import { useLocalized } from '../labels/useLocalized.ts';
 
@@ -90,14 +90,10 @@ function ToLesson({ at }: { readonly at: number }) {
  */
 function AtTheEnd({ state }: { readonly state: LessonState }) {
   const t = useT();
-  const localize = useLocalized();
   const { lesson } = state;
   const isFailed = hasFailed(state);
   const canAsk = canAskAgain(state);
-  const next = lessonAfter(lesson.name);
-  const onwards = next?.begins
-    ? t('lesson.nextCourse', { title: localize(next.begins.title) })
-    : t('lesson.nextLesson');
+  const next = useNextExercise(state);
   return (
     <>
       <Button
@@ -112,10 +108,10 @@ function AtTheEnd({ state }: { readonly state: LessonState }) {
         <Button
           look={isFailed ? 'plain' : 'strong'}
           className={styles.button}
-          title={localize(next.lesson.title)}
-          onClick={() => void openLesson(next.lesson.name)}
+          title={next.title}
+          onClick={() => void openNext(state)}
         >
-          {onwards}
+          {next.label}
           {!isFailed && <Kbd keys="PgDn" />}
         </Button>
       )}

@@ -3,6 +3,12 @@ import { useState } from 'react';
 import { useT } from '../../i18n/useT.ts';
 import { COURSES } from '../../lessons/courses.ts';
 import type { Course, Lesson } from '../../formats/lessons/Lesson.ts';
+import {
+  hasAssignment,
+  openAssignmentForm,
+  openClassTable,
+  openOwnAssignment,
+} from '../../store/homework/openHomework.ts';
 import { LESSON_SEED } from '../../store/lesson/lesson.ts';
 import { lessonProgress, type LessonProgress } from '../../store/lesson/lessonsDone.ts';
 import { openAddress } from '../../store/lesson/playLesson.ts';
@@ -49,6 +55,7 @@ export function Courses() {
               {t(isNew ? 'start.begin' : 'start.goOn', { title: localize(next.title) })}
             </Button>
           )}
+          {hasAssignment() && <Button onClick={openOwnAssignment}>{t('homework.mine')}</Button>}
           <span className={styles.note}>{t('start.done', { done, of: steps.length })}</span>
         </header>
         <ol className={path.numbered}>{required.map(stageOf)}</ol>
@@ -72,6 +79,8 @@ function ForLecturers() {
         <h3>{t('start.lecturers')}</h3>
       </header>
       <div className={styles.buttons}>
+        <Button onClick={openAssignmentForm}>{t('homework.make')}</Button>
+        <Button onClick={openClassTable}>{t('homework.classTable')}</Button>
         <a className={styles.plans} href="teaching.html" hrefLang="en" target="_blank">
           {t('start.plans')}
         </a>

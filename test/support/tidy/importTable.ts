@@ -148,6 +148,7 @@ const FORBIDDEN_ENGINE_IMPORTS: Readonly<Record<string, readonly string[]>> = {
 const SHARED_VIEW_PARTS: ReadonlySet<string | undefined> = new Set([
   'chart',
   'controls',
+  'handIn',
   'labels',
   'large',
   'panels',

@@ -1,0 +1,25 @@
+import { fnv1a } from '../../base/fnv.ts';
+import { isRecord } from '../../base/isRecord.ts';
+import type { Lesson } from './Lesson.ts';
+
+/** These fields affect neither a lesson's run nor which answers are correct. */
+const PRESENTATION = new Set(['version', 'look', 'quickly', 'joins', 'compare', 'hints', 'par']);
+
+const known = new WeakMap<Lesson, string>();
+
+/**
+ * Returns a checksum of everything that decides how work on a lesson is judged. Texts, notes and
+ * the order of fields are left out, so that correcting a sentence keeps earlier work valid.
+ */
+export function contentIdOf(lesson: Lesson): string {
+  const id = known.get(lesson) ?? fnv1a(JSON.stringify(lesson, keepRules)).toString(36);
+  known.set(lesson, id);
+  return id;
+}
+
+function keepRules(key: string, value: unknown): unknown {
+  if (key.startsWith('_') || PRESENTATION.has(key)) return undefined;
+  if (!isRecord(value)) return value;
+  if ('en' in value) return undefined;
+  return Object.fromEntries(Object.entries(value).toSorted(([a], [b]) => (a < b ? -1 : 1)));
+}

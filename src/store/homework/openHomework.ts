@@ -1,0 +1,32 @@
+/** Opens the dialogs for homework. This module is small, so that any part of the page can import it. */
+import { openDialog, setDialogLink } from '../layout.ts';
+import { recallText, remember } from '../remembered.ts';
+
+export const CLASS_TABLE_LINK = 'class-table';
+
+export function openAssignmentForm(): void {
+  openDialog('assignmentForm');
+}
+
+export function openClassTable(): void {
+  openDialog('classTable');
+  setDialogLink('classTable', CLASS_TABLE_LINK);
+}
+
+/** Returns the link of the assignment that the student is working on, or an empty string. */
+export function ownAssignmentLink(): string {
+  return recallText('assignment', '');
+}
+
+export function setOwnAssignmentLink(link: string): void {
+  remember('assignment', link);
+}
+
+export function hasAssignment(): boolean {
+  return ownAssignmentLink() !== '';
+}
+
+/** Opens the student's assignment through its address, which also loads the code that shows it. */
+export function openOwnAssignment(): void {
+  location.hash = ownAssignmentLink();
+}

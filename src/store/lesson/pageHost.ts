@@ -1,0 +1,59 @@
+/** Lets the lesson player control the page's run. */
+import type { LessonHost } from '../../lessons/LessonHost.ts';
+import type { RunOpened, RequestError } from '../../protocol/messages.ts';
+import type { WorldInput } from '../../protocol/WorldInput.ts';
+import { applyOpenedRun } from '../actions.ts';
+import { appendEntry } from '../console/consoleLog.ts';
+import { askHost } from '../link/link.ts';
+import { notify } from '../notices.ts';
+import { runStore } from '../run.ts';
+import { selectNode } from '../selection.ts';
+import { playSegments } from '../time/playSegments.ts';
+
+/**
+ * Whether the lesson itself is currently opening a run, in which case that run must not close the
+ * lesson.
+ */
+let isOpening = false;
+
+export function isOpeningRun(): boolean {
+  return isOpening;
+}
+
+const LEFT: RequestError = { code: 'lessonLeft', text: 'The lesson was closed.' };
+
+export function hostOf(isOver: () => boolean, changed: LessonHost['changed']): LessonHost {
+  return {
+    ask: async (name, payload) => {
+      if (isOver()) return { ok: false, error: LEFT };
+      if (name === 'input.give') showTyped(payload as WorldInput);
+      const answer = await askHost(name, payload);
+      if (name === 'run.open' && !answer.ok && answer.error.code !== 'crashed')
+        notify('lessonBad', 'bad', { why: answer.error.text });
+      return answer;
+    },
+    opened: takeRun,
+    play: async (beats) => {
+      if (!isOver()) await playSegments(beats);
+    },
+    changed: (state) => {
+      if (!isOver()) changed(state);
+    },
+  };
+}
+
+/** Shows a run that the open lesson has requested, without closing the lesson. */
+export function takeRun(run: RunOpened): void {
+  isOpening = true;
+  applyOpenedRun(run);
+  isOpening = false;
+  // Start with no selection, so that no node is emphasised before something happens to it.
+  selectNode(null);
+}
+
+/** Shows a command from the lesson in the console, as if the user had typed it. */
+function showTyped(input: WorldInput): void {
+  if (input.type !== 'console.command') return;
+  const card = runStore.getState().summary?.nodes[input.node];
+  appendEntry('prompt', input.argv.join(' '), card && `${card.ip}:${card.port}> `);
+}

@@ -1,0 +1,30 @@
+export const english = {
+  copy: 'Copy my result',
+  title: 'Hand in your result',
+  name: 'Your name',
+  nameHint: 'Type the name or student number by which your lecturer knows you.',
+  saveName: 'Continue',
+  correctName: 'Correct my name',
+  changeName: 'Change the name',
+  otherStudent: 'Start as another student',
+  otherStudentHint:
+    'Correcting your name keeps your work. Starting as another student deletes this browser’s answers to the assignment’s lessons.',
+  scope: 'Exercises in the result',
+  onlyThis: 'This exercise',
+  wholeCourse: 'The course “{{title}}”',
+  contents:
+    'Solved: {{solved}} of {{of}}. The result contains your name, your first answers and your actions. Send it to your lecturer; this page sends nothing.',
+  ofAssignment: 'This result covers your whole assignment.',
+  noStorage:
+    'This browser does not let the page store data, so your work cannot be recorded. Allow site data, or use another browser.',
+  text: 'Your result',
+  download: 'Download as a file',
+  next: 'Next exercise',
+  toAssignment: 'Back to the assignment',
+} as const;
+
+declare module '../../i18n/translate.ts' {
+  interface PageWords {
+    readonly handIn: typeof english;
+  }
+}
