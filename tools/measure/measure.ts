@@ -8,6 +8,7 @@ import { compareCheckpoints } from './compareCheckpoints.ts';
 import { compareHistories } from './compareHistories.ts';
 import { compareScenario } from './compareScenario.ts';
 import { Harness } from './Harness.ts';
+import { measureClassTable } from './measureClassTable.ts';
 import { measureCompare } from './measureCompare.ts';
 import { measureLargeCluster } from './measureLargeCluster.ts';
 import { measureDrawing } from './measureDrawing.ts';
@@ -29,6 +30,7 @@ const MEASUREMENTS: readonly (readonly [usage: string, subject: string, run: Mea
   ['runs REVISION [SEEDS]', 'the CPU time of an experiment', compareScenario('runs', 100)],
   ['first-load [VISITS] [REVISION]', 'the times of a first visit', measureFirstLoad],
   ['first-answer', 'the time until Many runs has an answer', measureFirstAnswer],
+  ['class-table [STUDENTS]', "the time to replay a class's results", measureClassTable],
   ['reactions', 'the time from a key press to its effect', measureReactions],
   ['frames [NODES…]', 'the time between frames during a failover', measureFrames],
   ['compare', 'the time between frames in Compare', measureCompare],

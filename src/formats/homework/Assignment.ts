@@ -20,8 +20,11 @@ const FORMAT = 1;
 /** The longest title, name of a student or name of an exercise. */
 export const NAME_CHARS_MAX = 100;
 export const EXERCISES_MAX = 200;
-/** Every built-in challenge is tested to be solvable with the seeds from 1 to this number. */
-const CHALLENGE_SEEDS = 100;
+/** The seeds that students get. Every built-in challenge is tested to be solvable with each. */
+export const CHALLENGE_SEEDS: readonly number[] = Array.from(
+  { length: 100 },
+  (_, at) => Math.imul(at + 1, 0x9e_37_79_b1) >>> 0,
+);
 
 /** Returns the URL fragment of an assignment, which also identifies it. */
 export function writeAssignmentLink({ title, exercises }: Assignment): string {
@@ -73,5 +76,5 @@ export function assignedSeed(assignment: Assignment, student: string, lesson: Le
   if (lesson.challenge === undefined) return DEFAULT_SETUP.seed;
   const { title, exercises } = assignment;
   const key = JSON.stringify([normalizeName(student), lesson.name, title, exercises]);
-  return (fnv1a(key) % CHALLENGE_SEEDS) + 1;
+  return CHALLENGE_SEEDS[fnv1a(key) % CHALLENGE_SEEDS.length] ?? 0;
 }

@@ -46,7 +46,7 @@ export interface LessonWork extends Common {
 }
 
 export interface ChallengeWork extends Common {
-  /** The solution, or null if the student has only asked for hints. */
+  /** The solution, or null if the student has not checked one. */
   readonly solution: Solution | null;
   readonly checks: number;
   readonly hints: number;

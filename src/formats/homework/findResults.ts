@@ -83,7 +83,7 @@ function looksBinary(bytes: Uint8Array): boolean {
 function unescaped(text: string): string {
   return text
     .replaceAll(/=[ \t]{0,80}\r?\n/g, '')
-    .replaceAll(/(?:=[0-9A-F]{2}){1,900}/g, (run) =>
+    .replaceAll(/(?:=[0-9A-F]{2})+/g, (run) =>
       decodeText(Uint8Array.from(run.slice(1).split('='), (hex) => parseInt(hex, 16))),
     )
     .replaceAll(/\\[nrt]|_x00[0-9A-F]{2}_/g, ' ')

@@ -191,13 +191,13 @@ function notesOn(one: Valid): readonly Remark[] {
 }
 
 /** Matches the characters that appear when a program reads a text in the wrong encoding. */
-const GARBLED = /[?\u0080-\u00ff\ufffd\udc80-\udcff]/u;
+const GARBLED = /[?\u0080-\u00ff\ufffd\udc80-\udcff]/gu;
 
 function isOtherName(label: string, name: string): boolean {
   const [given, own] = [label, name].map((one) =>
     normalizeName(one).replaceAll(/[^\p{L}\p{N}]/gu, ''),
   );
-  const isGarbled = GARBLED.test(label) && /[^ -~]/.test(name);
+  const isGarbled = /[^ -~]/.test(name) && label.match(GARBLED)?.some((one) => !name.includes(one));
   return given !== '' && given !== own && !isGarbled;
 }
 

@@ -25,9 +25,9 @@ export interface Scope {
 export function workOn({ lesson, seed }: Exercise): Work | null {
   const common = { exercise: lesson.name, content: contentIdOf(lesson), seed };
   if (lesson.challenge !== undefined) {
-    const { solution, solvedIn, checks, hintsShown: hints } = challengeRecord(lesson.name, seed);
-    if (solution === null && hints === 0) return null;
-    return { ...common, claimsSolved: solvedIn !== null, solution, checks, hints };
+    const { solution, solvedIn, checks, hintsShown, draft } = challengeRecord(lesson.name, seed);
+    if (solution === null && draft === null && hintsShown === 0) return null;
+    return { ...common, claimsSolved: solvedIn !== null, solution, checks, hints: hintsShown };
   }
   const { firstAnswers, revealedWith, solution, choices } = lessonRecord({ lesson, seed });
   const answers = Object.entries(firstAnswers).map(([step, option]) => {

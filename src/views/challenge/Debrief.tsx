@@ -2,7 +2,6 @@ import type { Challenge } from '../../formats/lessons/Challenge.ts';
 import type { Lesson } from '../../formats/lessons/Lesson.ts';
 import { translateCode, useT } from '../../i18n/useT.ts';
 import { PLAYING_S_MAX, type Verdict } from '../../lessons/challenges/judge.ts';
-import { lessonAfter } from '../../lessons/courses.ts';
 import { formatStep } from '../../lessons/formatStep.ts';
 import {
   replaySolution,
@@ -11,11 +10,14 @@ import {
   useAttempt,
   type Checked,
 } from '../../store/challenge/playChallenge.ts';
-import { openLesson } from '../../store/lesson/playLesson.ts';
+import { LESSON_SEED, useLesson } from '../../store/lesson/lesson.ts';
+import { openNext } from '../../store/lesson/playLesson.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Modal } from '../../ui/Modal.tsx';
+import { HandInButton } from '../handIn/HandInButton.tsx';
+import { useNextExercise } from '../handIn/useNextExercise.ts';
 import { describeInputError } from '../labels/describeInputError.ts';
-import { formatMetric, useLanguage, useLocalized } from '../labels/useLocalized.ts';
+import { formatMetric, useLanguage } from '../labels/useLocalized.ts';
 import styles from './Challenge.module.css';
 import { DesignResults } from './DesignResults.tsx';
 import { RunResults } from './RunResults.tsx';
@@ -95,24 +97,25 @@ function Takeaway({ lesson, challenge, verdict }: DebriefProps & { readonly verd
 
 function NextSteps({ lesson, checked }: { readonly lesson: Lesson; readonly checked: Checked }) {
   const t = useT();
-  const localize = useLocalized();
+  const seed = useLesson(({ state }) => state?.seed ?? LESSON_SEED);
   const { solution, verdict } = checked;
   const isSolved = verdict.ok && verdict.value.isSolved;
-  const next = isSolved ? lessonAfter(lesson.name)?.lesson : undefined;
+  const next = useNextExercise({ lesson, seed });
   return (
     <div className={styles.next}>
       <Button onClick={() => void restartChallenge()}>{t('challenge.restart')}</Button>
       {isSolved && 'inputs' in solution && (
         <Button onClick={() => void replaySolution(solution)}>{t('challenge.replay')}</Button>
       )}
+      {verdict.ok && <HandInButton lesson={lesson} />}
       {!isSolved && (
         <Button look="strong" onClick={() => setDebriefOpen(false)}>
           {t('challenge.goOn')}
         </Button>
       )}
-      {next !== undefined && (
-        <Button look="strong" onClick={() => void openLesson(next.name)}>
-          {t('lesson.nextCourse', { title: localize(next.title) })}
+      {isSolved && next !== null && (
+        <Button look="strong" onClick={() => void openNext({ lesson, seed })}>
+          {next.title === undefined ? next.label : t('lesson.nextCourse', { title: next.title })}
         </Button>
       )}
     </div>

@@ -22,10 +22,14 @@ export function OwnResult({ scope, takesFocus }: OwnResultProps) {
   const [text, setText] = useState('');
   // The text is prepared in advance, because Safari allows copying only during the click.
   useEffect(() => void writeResult(result).then(setText), [result]);
-  const solved = result.works.filter(({ claimsSolved }) => claimsSolved).length;
+  const solved = result.works.flatMap((work) => (work.claimsSolved ? work.exercise : []));
+  const hasOpenLesson = scope.exercises.some(
+    ({ lesson }) => !lesson.challenge && !solved.includes(lesson.name),
+  );
   return (
     <div className={styles.stack}>
-      <p>{t('handIn.contents', { solved, of: scope.exercises.length })}</p>
+      <p>{t('handIn.contents', { solved: solved.length, of: scope.exercises.length })}</p>
+      {hasOpenLesson && <p className={styles.quiet}>{t('handIn.unfinished')}</p>}
       <div className={styles.buttons}>
         <Button
           look={takesFocus ? 'strong' : 'plain'}

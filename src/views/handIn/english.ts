@@ -14,6 +14,8 @@ export const english = {
   wholeCourse: 'The course “{{title}}”',
   contents:
     'Solved: {{solved}} of {{of}}. The result contains your name, your first answers and your actions. Send it to your lecturer; this page sends nothing.',
+  unfinished:
+    'A lesson is solved when you have answered or acted at each of its steps, and have reached its goal.',
   ofAssignment: 'This result covers your whole assignment.',
   noStorage:
     'This browser does not let the page store data, so your work cannot be recorded. Allow site data, or use another browser.',

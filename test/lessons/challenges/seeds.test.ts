@@ -1,5 +1,6 @@
 /** Shows that the verdicts of the built-in challenges do not depend on a lucky seed or on haste. */
 import { describe, expect, test } from 'vitest';
+import { CHALLENGE_SEEDS as SEEDS } from '../../../src/formats/homework/Assignment.ts';
 import { PLAYING_S_MAX } from '../../../src/lessons/challenges/judge.ts';
 import {
   challengeNamed,
@@ -9,8 +10,6 @@ import {
 } from '../../support/playChallenge.ts';
 import { ACTIONS, DESIGNS } from './attempts.table.ts';
 
-/** An assignment derives seeds from names, so these are spread over all 32-bit numbers. */
-const SEEDS = Array.from({ length: 100 }, (_, at) => Math.imul(at + 1, 0x9e_37_79_b1) >>> 0);
 const SLOW = { timeout: 300_000 };
 /** This delay leaves enough time for the longest solution. */
 const LATE_S = PLAYING_S_MAX - 20;

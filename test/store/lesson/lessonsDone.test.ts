@@ -4,6 +4,7 @@ import { exampleOf, isAtEnd, type LessonState } from '../../../src/lessons/Lesso
 import { lessonStore } from '../../../src/store/lesson/lesson.ts';
 import { lessonProgress } from '../../../src/store/lesson/lessonsDone.ts';
 import { goBack, goOn, leaveLesson, playLesson } from '../../../src/store/lesson/playLesson.ts';
+import { stubStorage } from '../../support/homework.ts';
 import { QuickHost } from '../../support/quickHost.ts';
 
 const text = (en: string) => ({ en, zh: en });
@@ -24,11 +25,7 @@ const LESSON: Lesson = {
 
 let host: QuickHost;
 beforeEach(async () => {
-  const stored = new Map<string, string>();
-  vi.stubGlobal('localStorage', {
-    getItem: (key: string) => stored.get(key) ?? null,
-    setItem: (key: string, value: string) => stored.set(key, value),
-  });
+  stubStorage();
   host = await QuickHost.connect();
 });
 afterEach(() => {

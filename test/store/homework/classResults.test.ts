@@ -1,0 +1,50 @@
+import { afterEach, expect, test, vi } from 'vitest';
+import { dropFiles } from '../../../src/files/droppedFile.ts';
+import { writeResult } from '../../../src/formats/homework/resultText.ts';
+import { contentIdOf } from '../../../src/formats/lessons/contentIdOf.ts';
+import { classStore, clearClassTable } from '../../../src/store/homework/classResults.ts';
+import { layoutStore, openDialog } from '../../../src/store/layout.ts';
+import { provideBackgroundHost } from '../../../src/store/link/backgroundHost.ts';
+import { noticeStore } from '../../../src/store/notices.ts';
+import { lessonIn } from '../../support/documentedChallenges.ts';
+import { QUIZ, resultOf } from '../../support/homework.ts';
+import { QuickHost } from '../../support/quickHost.ts';
+
+const LESSON_TEXT = JSON.stringify({ version: 2, ...QUIZ });
+
+afterEach(() => {
+  clearClassTable();
+  openDialog(null);
+});
+
+async function fileOf(name: string, choice: number): Promise<File> {
+  const common = { exercise: 'quiz', content: contentIdOf(lessonIn(LESSON_TEXT)), seed: 42 };
+  const moves = { answers: { 0: { option: 0, choices: {} } }, choices: { 1: choice } };
+  const works = [{ ...common, claimsSolved: false, ...moves }];
+  return new File([await writeResult(resultOf(name, { works }))], `${name}.txt`);
+}
+
+const statuses = () =>
+  classStore.getState().table.rows.map(({ cells }) => cells.get('quiz')?.status);
+
+test("dropped results open the table, and are replayed once the lecturer's file is there", async () => {
+  provideBackgroundHost(() => QuickHost.start());
+  await dropFiles([await fileOf('Ada', 1)]);
+  expect([layoutStore.getState().dialog, statuses()]).toEqual(['classTable', ['unknown']]);
+
+  await dropFiles([new File([LESSON_TEXT], 'quiz.json'), await fileOf('Bob', 0)]);
+  await vi.waitUntil(() => !statuses().includes('waiting'), { interval: 1, timeout: 20_000 });
+  expect(statuses()).toEqual(['solved', 'unsolved']);
+});
+
+test('the open table names a file that has no result, and a file that is too large', async () => {
+  openDialog('classTable');
+  await dropFiles([new File(['port 7000'], 'redis.conf')]);
+  expect(noticeStore.getState().latest).toMatchObject({ code: 'fileNoResult' });
+
+  await dropFiles([new File(['x'.repeat(16 * 2 ** 20 + 1)], 'mail.mbox')]);
+  expect(noticeStore.getState().latest).toMatchObject({
+    code: 'fileResultsTooLarge',
+    params: { max: 16 },
+  });
+});
