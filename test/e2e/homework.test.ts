@@ -22,7 +22,7 @@ const button = (within: Page | Locator, key: Parameters<typeof likeChinese>[0]):
   within.getByRole('button', { name: likeChinese(key) });
 
 /** Presses Tab until the control has the focus, and then presses a key. */
-async function useByKeyboard(control: Locator, key = 'Enter'): Promise<void> {
+async function operate(control: Locator, key = 'Enter'): Promise<void> {
   const { keyboard } = control.page();
   const isFocused = (): Promise<boolean> =>
     control.evaluate((one) => one === document.activeElement);
@@ -55,15 +55,15 @@ const copied = (page: Page): Promise<string> => page.evaluate(() => navigator.cl
 async function makeAssignment(page: Page): Promise<string> {
   await runCommand(page, '布置作业');
   for (const { title } of [SLOTS, STOP_THE_CLUSTER])
-    await useByKeyboard(page.getByRole('checkbox', { name: title.zh }), 'Space');
+    await operate(page.getByRole('checkbox', { name: title.zh }), 'Space');
   await expectAccessible(page);
-  await useByKeyboard(button(page, 'runs.copyLink'));
+  await operate(button(page, 'runs.copyLink'));
   await expect.poll(() => copied(page)).toContain('#hw1.');
   return copied(page);
 }
 
 async function playLesson(page: Page): Promise<void> {
-  await useByKeyboard(button(page, 'homework.start'));
+  await operate(button(page, 'homework.start'));
   await expect(page).toHaveURL(/#slots$/);
   const option = page.getByRole('button', { name: WRONG, exact: true });
   await pressUntil(page, 'PageDown', option);
@@ -85,8 +85,8 @@ async function solveChallenge(page: Page): Promise<void> {
     await page.keyboard.press('k');
     await expect(bar).toContainText(likeChinese('challenge.actions', { used: count + 1 }));
   }
-  await useByKeyboard(button(bar, 'challenge.check'));
-  await useByKeyboard(button(page, 'handIn.toAssignment'));
+  await operate(button(bar, 'challenge.check'));
+  await operate(button(page, 'handIn.toAssignment'));
 }
 
 test('an assignment works offline, on a phone, by keyboard and in Chinese', async ({
@@ -110,7 +110,7 @@ test('an assignment works offline, on a phone, by keyboard and in Chinese', asyn
   await expect(handIn.getByRole('textbox')).toHaveValue(/SLOTSCOPE/);
   await expect(page).toHaveURL(link);
   await expectAccessible(page);
-  await useByKeyboard(button(handIn, 'handIn.copy'));
+  await operate(button(handIn, 'handIn.copy'));
   await expect.poll(() => copied(page)).toContain(NAME.slice(1));
 
   await page.keyboard.press('Control+v');
@@ -122,12 +122,12 @@ test('an assignment works offline, on a phone, by keyboard and in Chinese', asyn
   await expect(table).toContainText(likeChinese('homework.reason_duplicate'));
   await expectAccessible(page);
   const download = page.waitForEvent('download');
-  await useByKeyboard(button(page, 'homework.exportCsv'));
+  await operate(button(page, 'homework.exportCsv'));
   expect(readFileSync(await (await download).path(), 'utf8')).toContain(
     `\r\n'${NAME},2,solved,0,1,solved,2,`,
   );
 
-  await useByKeyboard(row.getByRole('button').last());
+  await operate(row.getByRole('button').last());
   await expect(table).toBeHidden();
   await expect(page).toHaveURL(/#s2\./);
   await page.goBack();

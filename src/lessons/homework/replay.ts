@@ -4,7 +4,7 @@ import type { Solution } from '../../formats/lessons/Challenge.ts';
 import { contentIdOf } from '../../formats/lessons/contentIdOf.ts';
 import type { Lesson } from '../../formats/lessons/Lesson.ts';
 import type { Choices } from '../../formats/lessons/Moves.ts';
-import type { Answer, RequestError, RunPosition } from '../../protocol/messages.ts';
+import type { Answer, RequestError, Requests, RunPosition } from '../../protocol/messages.ts';
 import { checkedRun, opensAtUs } from '../challenges/challengeRuns.ts';
 import { judge } from '../challenges/judge.ts';
 import type { LessonHost } from '../LessonHost.ts';
@@ -57,12 +57,12 @@ async function replayLesson(
 ): Promise<Answer<Replay>> {
   const failures: RequestError[] = [];
   const player = new LessonPlayer({
-    ask: async (name, payload) => {
+    ask: withLazySeeks(async (name, payload) => {
       const answer = await ask(name, payload);
       // A rejected action is part of the student's run, and not a failure of the replay.
       if (!answer.ok && name !== 'input.give') failures.push(answer.error);
       return answer;
-    },
+    }),
     opened: () => {},
     play: async () => {},
     changed: () => {},
@@ -83,4 +83,19 @@ async function replayLesson(
     correct: Object.fromEntries(correct),
     run: { setup: place.setup, inputs: place.inputs, atUs: place.opensAtUs },
   });
+}
+
+/**
+ * Delays each seek until another request needs it. The player simulates ahead to each step and then
+ * seeks there, so this saves the second simulation of the last step, which is often the longest.
+ */
+function withLazySeeks(ask: LessonHost['ask']): LessonHost['ask'] {
+  let seek: Requests['transport.seek'][0] | null = null;
+  return async (name, payload) => {
+    const due = seek;
+    seek = name === 'transport.seek' ? (payload as Requests['transport.seek'][0]) : null;
+    if (seek !== null) return ok(null as never);
+    if (due !== null) await ask('transport.seek', due);
+    return ask(name, payload);
+  };
 }

@@ -334,7 +334,8 @@ function show(mine: LessonSession, state: LessonState): void {
     slowMotionStore.setState({ segments: [IDLE_SEGMENT], keyFrames: [] });
   const isFinished = isAtEnd(state) && !hasFailed(state);
   // An address can open the last step, but only the learner can finish the lesson.
-  const hasArrived = isFinished && !isComing && !isSameStep;
+  const isLast = state.at === state.lesson.steps.length - 1;
+  const hasArrived = isFinished && isLast && !isComing && !isSameStep;
   if (hasArrived && (recordEnd(state) || wasAttemptedEarlier(state.lesson)))
     markFinished(state.lesson);
   if (!isFinished && !isUserSupplied)

@@ -1,4 +1,4 @@
-import { afterEach, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { dropFiles } from '../../../src/files/droppedFile.ts';
 import { writeResult } from '../../../src/formats/homework/resultText.ts';
 import { contentIdOf } from '../../../src/formats/lessons/contentIdOf.ts';
@@ -12,9 +12,11 @@ import { QuickHost } from '../../support/quickHost.ts';
 
 const LESSON_TEXT = JSON.stringify({ version: 2, ...QUIZ });
 
+beforeEach(() => void vi.stubGlobal('navigator', { hardwareConcurrency: 2 }));
 afterEach(() => {
   clearClassTable();
   openDialog(null);
+  vi.unstubAllGlobals();
 });
 
 async function fileOf(name: string, choice: number): Promise<File> {
