@@ -62,20 +62,8 @@ async function makeAssignment(page: Page): Promise<string> {
   return copied(page);
 }
 
-async function playLesson(page: Page): Promise<void> {
-  await operate(button(page, 'homework.start'));
-  await expect(page).toHaveURL(/#slots$/);
-  const option = page.getByRole('button', { name: WRONG, exact: true });
-  await pressUntil(page, 'PageDown', option);
-  await page.keyboard.press('1');
-  await expect(option).toBeHidden();
-  await page.reload();
-  await pressUntil(page, 'PageDown', button(page, 'handIn.next'));
-  await expect(page.locator('aside s')).toHaveText(WRONG);
-  await page.keyboard.press('PageDown');
-}
-
 async function solveChallenge(page: Page): Promise<void> {
+  await operate(button(page, 'homework.start'));
   await expect(page).toHaveURL(/#stop-the-cluster\?seed=\d+$/);
   const bar = page.getByTestId('challenge');
   await expect(bar).toBeVisible();
@@ -86,7 +74,19 @@ async function solveChallenge(page: Page): Promise<void> {
     await expect(bar).toContainText(likeChinese('challenge.actions', { used: count + 1 }));
   }
   await operate(button(bar, 'challenge.check'));
-  await operate(button(page, 'handIn.toAssignment'));
+  await operate(page.getByRole('button', { name: SLOTS.title.zh }));
+}
+
+async function playLesson(page: Page): Promise<void> {
+  await expect(page).toHaveURL(/#slots$/);
+  const option = page.getByRole('button', { name: WRONG, exact: true });
+  await pressUntil(page, 'PageDown', option);
+  await page.keyboard.press('1');
+  await expect(option).toBeHidden();
+  await page.reload();
+  await pressUntil(page, 'PageDown', button(page, 'handIn.toAssignment'));
+  await expect(page.locator('aside s')).toHaveText(WRONG);
+  await page.keyboard.press('PageDown');
 }
 
 test('an assignment works offline, on a phone, by keyboard and in Chinese', async ({
@@ -103,8 +103,8 @@ test('an assignment works offline, on a phone, by keyboard and in Chinese', asyn
   await expect(page.getByRole('textbox', { name: likeChinese('handIn.name') })).toBeFocused();
   await page.keyboard.insertText(NAME);
   await page.keyboard.press('Enter');
-  await playLesson(page);
   await solveChallenge(page);
+  await playLesson(page);
   const handIn = page.getByTestId('hand-in');
   await expect(handIn).toContainText(likeChinese('handIn.contents', { solved: 2, of: 2 }));
   await expect(handIn.getByRole('textbox')).toHaveValue(/SLOTSCOPE/);
@@ -124,10 +124,10 @@ test('an assignment works offline, on a phone, by keyboard and in Chinese', asyn
   const download = page.waitForEvent('download');
   await operate(button(page, 'homework.exportCsv'));
   expect(readFileSync(await (await download).path(), 'utf8')).toContain(
-    `\r\n'${NAME},2,solved,0,1,solved,2,`,
+    `\r\n'${NAME},2,solved,2,2,1,0,`,
   );
 
-  await operate(row.getByRole('button').last());
+  await operate(row.getByRole('button').first());
   await expect(table).toBeHidden();
   await expect(page).toHaveURL(/#s2\./);
   await page.goBack();

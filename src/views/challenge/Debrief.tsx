@@ -10,6 +10,7 @@ import {
   useAttempt,
   type Checked,
 } from '../../store/challenge/playChallenge.ts';
+import { useLayout } from '../../store/layout.ts';
 import { LESSON_SEED, useLesson } from '../../store/lesson/lesson.ts';
 import { openNext } from '../../store/lesson/playLesson.ts';
 import { Button } from '../../ui/Button.tsx';
@@ -31,7 +32,9 @@ interface DebriefProps {
 export function Debrief({ lesson, challenge }: DebriefProps) {
   const t = useT();
   const checked = useAttempt((attempt) => (attempt.isDebriefOpen ? attempt.checked : null));
-  if (checked === null) return null;
+  // The debrief would cover an assignment or the class table, which it can open.
+  const isCovered = useLayout(({ dialog }) => dialog !== null);
+  if (checked === null || isCovered) return null;
   const { solution, verdict } = checked;
   const isSolved = verdict.ok && verdict.value.isSolved;
   const unsolved = verdict.ok ? 'challenge.unsolved' : 'challenge.unchecked';

@@ -4,6 +4,7 @@ import { useT } from '../../i18n/useT.ts';
 import { coursePositionOf } from '../../lessons/courses.ts';
 import { assignmentOf, scopeOf } from '../../store/homework/assignment.ts';
 import { workOn, type Exercise } from '../../store/homework/ownWork.ts';
+import { useLayout } from '../../store/layout.ts';
 import { LESSON_SEED, useLesson } from '../../store/lesson/lesson.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Modal } from '../../ui/Modal.tsx';
@@ -17,13 +18,15 @@ export function HandInButton({ lesson }: { readonly lesson: Lesson }) {
   const t = useT();
   const seed = useLesson(({ state }) => state?.seed ?? LESSON_SEED);
   const [isOpen, setOpen] = useState(false);
+  // Pasting the copied result opens the class table, which this dialog would cover.
+  const isCovered = useLayout(({ dialog }) => dialog !== null);
   return (
     <>
       <Button aria-haspopup="dialog" onClick={() => setOpen(true)}>
         {t('handIn.copy')}…
       </Button>
       <Modal
-        open={isOpen}
+        open={isOpen && !isCovered}
         onClose={() => setOpen(false)}
         title={t('handIn.title')}
         closeLabel={t('app.close')}
