@@ -2,6 +2,8 @@
 import { isRecord } from '../../base/isRecord.ts';
 import type { Solution } from '../../formats/lessons/Challenge.ts';
 import { recall, remember } from '../remembered.ts';
+import { contentIdOf } from '../../formats/lessons/contentIdOf.ts';
+import type { Lesson } from '../../formats/lessons/Lesson.ts';
 
 export interface ChallengeRecord {
   /** The shortest solution that met the goal, or else the last one that was checked. */
@@ -23,8 +25,8 @@ const UNTRIED: ChallengeRecord = {
 };
 
 /** The stored solution is not validated here, because the judge validates every solution. */
-export function challengeRecord(name: string, seed: number): ChallengeRecord {
-  const stored = recall(keyOf(name, seed));
+export function challengeRecord(lesson: Lesson, seed: number): ChallengeRecord {
+  const stored = recall(keyOf(lesson, seed));
   if (!isRecord(stored)) return UNTRIED;
   const { solution, solvedIn, checks, hintsShown, draft } = stored;
   return {
@@ -38,25 +40,30 @@ export function challengeRecord(name: string, seed: number): ChallengeRecord {
 
 /** @param solvedIn the number of actions, or null if the solution missed the goal */
 export function recordCheck(
-  name: string,
+  lesson: Lesson,
   seed: number,
   solution: Solution,
   solvedIn: number | null,
 ): void {
-  const known = challengeRecord(name, seed);
+  const known = challengeRecord(lesson, seed);
   const isBest = (solvedIn ?? Infinity) <= (known.solvedIn ?? Infinity);
   const checked = { ...known, checks: known.checks + 1, ...(isBest && { solution, solvedIn }) };
-  remember(keyOf(name, seed), checked);
+  remember(keyOf(lesson, seed), checked);
 }
 
 export function recordProgress(
-  name: string,
+  lesson: Lesson,
   seed: number,
   progress: Partial<Pick<ChallengeRecord, 'hintsShown' | 'draft'>>,
 ): void {
-  remember(keyOf(name, seed), { ...challengeRecord(name, seed), ...progress });
+  remember(keyOf(lesson, seed), { ...challengeRecord(lesson, seed), ...progress });
 }
 
-function keyOf(name: string, seed: number): string {
-  return `challenge.${name}.${seed}`;
+export function forgetChallenge(lesson: Lesson, seed: number): void {
+  remember(keyOf(lesson, seed), null);
+}
+
+/** The key includes the content, because a solution may not solve an edited challenge. */
+function keyOf(lesson: Lesson, seed: number): string {
+  return `challenge.${lesson.name}.${contentIdOf(lesson)}.${seed}`;
 }

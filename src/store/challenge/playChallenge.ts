@@ -78,7 +78,7 @@ function discardCheck(): void {
 /** Restores the attempt that the learner last made, as after a reload. */
 async function begin(state: LessonState): Promise<void> {
   const { lesson, seed } = state;
-  const { hintsShown, draft } = challengeRecord(lesson.name, seed);
+  const { hintsShown, draft } = challengeRecord(lesson, seed);
   attemptStore.setState({ hintsShown, showsTestRun: false });
   const { challenge } = lesson;
   if (challenge?.level === 'design') {
@@ -122,7 +122,7 @@ export async function chooseDesign(design: Design): Promise<void> {
   const read = readChoices(designQuestion(lesson, open.lesson.challenge, design));
   discardCheck();
   attemptStore.setState({ design, showsTestRun: false });
-  recordProgress(lesson.name, seed, { draft: design });
+  recordProgress(lesson, seed, { draft: design });
   // The check reports a design whose settings contradict each other.
   const [chosen] = read.ok ? read.value : [];
   if (chosen) await show({ setup: { ...chosen.setup, seed }, inputs: [], atUs: opensAtUs(lesson) });
@@ -134,7 +134,7 @@ export async function restartChallenge(): Promise<void> {
   if (lesson.challenge?.level === 'design') return chooseDesign(firstDesign(lesson.challenge));
   discardCheck();
   await showActions(open, { inputs: [], checkedAtUs: opensAtUs(lesson) });
-  recordProgress(lesson.name, seed, { draft: null });
+  recordProgress(lesson, seed, { draft: null });
 }
 
 export function showNextHint(): void {
@@ -142,7 +142,7 @@ export function showNextHint(): void {
   const count = open.lesson.challenge?.hints.length ?? 0;
   const hintsShown = Math.min(count, attemptStore.getState().hintsShown + 1);
   attemptStore.setState({ hintsShown });
-  recordProgress(open.lesson.name, open.seed, { hintsShown });
+  recordProgress(open.lesson, open.seed, { hintsShown });
 }
 
 async function currentSolution(lesson: Lesson): Promise<Solution | null> {
@@ -171,7 +171,7 @@ export async function checkSolution(): Promise<void> {
   discardCheck();
   if (verdict.ok) {
     const { isSolved, actions } = verdict.value;
-    recordCheck(lesson.name, seed, solution, isSolved ? actions : null);
+    recordCheck(lesson, seed, solution, isSolved ? actions : null);
     if (isSolved) markDone(lesson.name);
   }
   attemptStore.setState({ checked: { solution, verdict }, isDebriefOpen: true });
@@ -221,7 +221,7 @@ runStore.subscribe((run, previous) => {
   const checkedAtUs = inputs.at(-1)?.atUs;
   if (pool === null) discardCheck();
   if (checkedAtUs !== undefined)
-    recordProgress(open.lesson.name, open.seed, { draft: { inputs, checkedAtUs } });
+    recordProgress(open.lesson, open.seed, { draft: { inputs, checkedAtUs } });
 });
 
 /** Enough simulated time for a node to answer, and for `redis-cli --cluster` to print or prompt. */

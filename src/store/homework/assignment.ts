@@ -15,6 +15,7 @@ import { runStore } from '../run.ts';
 import { ownAssignmentLink, setOwnAssignmentLink } from './openHomework.ts';
 import { workOn, type Exercise, type Scope } from './ownWork.ts';
 import { studentStore } from './student.ts';
+import { forgetChallenge } from '../challenge/challengeRecords.ts';
 
 export interface AssignedExercise extends Exercise {
   readonly status: 'notStarted' | 'started' | 'solved';
@@ -92,9 +93,12 @@ export function nextAssigned(assignment: Assignment, after?: Lesson): AssignedEx
   return exercises.slice(from).find(({ status }) => status !== 'solved') ?? null;
 }
 
-/** Deletes the work that another student would inherit. Challenges are stored by seed, and stay. */
+/** Deletes the work that another student would inherit. */
 export function forgetAssignment(assignment: Assignment): void {
-  for (const exercise of scopeOf(assignment).exercises) forgetLesson(exercise);
+  for (const exercise of scopeOf(assignment).exercises) {
+    forgetLesson(exercise);
+    forgetChallenge(exercise.lesson, exercise.seed);
+  }
   remember(seedNameKey(assignment), null);
 }
 

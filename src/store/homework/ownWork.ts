@@ -25,7 +25,7 @@ export interface Scope {
 export function workOn({ lesson, seed }: Exercise): Work | null {
   const common = { exercise: lesson.name, content: contentIdOf(lesson), seed };
   if (lesson.challenge !== undefined) {
-    const { solution, solvedIn, checks, hintsShown, draft } = challengeRecord(lesson.name, seed);
+    const { solution, solvedIn, checks, hintsShown, draft } = challengeRecord(lesson, seed);
     if (solution === null && draft === null && hintsShown === 0) return null;
     return { ...common, claimsSolved: solvedIn !== null, solution, checks, hints: hintsShown };
   }

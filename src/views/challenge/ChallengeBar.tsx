@@ -22,6 +22,7 @@ import styles from './Challenge.module.css';
 import { Debrief } from './Debrief.tsx';
 import { Decisions } from './Decisions.tsx';
 import { Goals } from './Goals.tsx';
+import { challengeRecord } from '../../store/challenge/challengeRecords.ts';
 
 /**
  * The bar above the Overview during a challenge: the task, its goals and rules, and the hints.
@@ -42,7 +43,8 @@ export function ChallengeBar({ headline }: { readonly headline: ReactNode }) {
       <section className={styles.bar} aria-label={t('challenge.label')} data-testid="challenge">
         <header className={styles.head}>
           <h2>
-            <span>{t(`challenge.level_${challenge.level}`)}</span> {localize(lesson.title)}
+            <span>{t(`challenge.level_${challenge.level}`)}</span> {localize(lesson.title)}{' '}
+            <Solved lesson={lesson} />
           </h2>
           <Buttons lesson={lesson} challenge={challenge} />
           <IconButton
@@ -68,6 +70,14 @@ export function ChallengeBar({ headline }: { readonly headline: ReactNode }) {
       {showsTestRun && headline}
     </>
   );
+}
+
+/** Marks a challenge that the learner has solved, in this attempt or in an earlier one. */
+function Solved({ lesson }: { readonly lesson: Lesson }) {
+  const t = useT();
+  const seed = useLesson(({ state }) => state?.seed ?? 0);
+  const isSolved = useAttempt(() => challengeRecord(lesson, seed).solvedIn !== null);
+  return isSolved && <small>{t('challenge.solvedEarlier')}</small>;
 }
 
 function Buttons({

@@ -21,6 +21,7 @@ export const chinese: Translated<typeof english> = {
   leave: '离开挑战',
   allowed: '允许的操作：{{actions}}。只读命令不计次数。',
   solved: '挑战成功',
+  solvedEarlier: '已完成',
   unsolved: '尚未达成目标',
   unchecked: '无法检查这个解法',
   overPar: '还有更简短的解法。',

@@ -18,6 +18,7 @@ export const english = {
   leave: 'Leave the challenge',
   allowed: 'Allowed: {{actions}}. Commands that only read are free.',
   solved: 'Solved',
+  solvedEarlier: 'Done',
   unsolved: 'Not solved yet',
   unchecked: 'The solution could not be checked',
   overPar: 'A shorter solution exists.',

@@ -11,7 +11,7 @@ export const chinese: Translated<typeof english> = {
   changeName: '修改姓名',
   otherStudent: '以另一名学生的身份开始',
   otherStudentHint:
-    '更正姓名会保留你的进度。以另一名学生的身份开始，会删除此浏览器中本作业各课的答案。',
+    '更正姓名会保留你的进度。以另一名学生的身份开始，会删除此浏览器中保存的本作业进度。',
   scope: '结果包含的练习',
   onlyThis: '本练习',
   wholeCourse: '整个课程“{{title}}”',

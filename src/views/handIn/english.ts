@@ -8,7 +8,7 @@ export const english = {
   changeName: 'Change the name',
   otherStudent: 'Start as another student',
   otherStudentHint:
-    'Correcting your name keeps your work. Starting as another student deletes this browser’s answers to the assignment’s lessons.',
+    'Correcting your name keeps your work. Starting as another student deletes the work on this assignment that this browser has stored.',
   scope: 'Exercises in the result',
   onlyThis: 'This exercise',
   wholeCourse: 'The course “{{title}}”',

@@ -41,7 +41,7 @@ export const chinese: Translated<typeof english> = {
   status_unsolved: '未完成',
   status_refused: '已拒绝',
   status_unknown: '未评判',
-  actions: '操作 {{actions}} 次，标准 {{par}} 次',
+  actions: '操作 {{actions}} 次，参考解法 {{par}} 次',
   answers: '首次答对 {{correct}} 题，共 {{of}} 题',
   openRun: '打开这名学生的模拟',
   wrongAnswers: '最常见的错误答案',

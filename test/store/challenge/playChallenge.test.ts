@@ -20,6 +20,7 @@ import { planFault } from '../../../src/store/runFault.ts';
 import { DEFAULT_SETUP } from '../../../src/scenarios/defaultSetup.ts';
 import { DESIGN_TEXT, FIX_TEXT, lessonIn } from '../../support/documentedChallenges.ts';
 import { QuickHost } from '../../support/quickHost.ts';
+import { stubStorage } from '../../support/homework.ts';
 
 const FIX = lessonIn(FIX_TEXT);
 const B = 1;
@@ -27,11 +28,7 @@ const REPAIR = 'CONFIG SET min-replicas-to-write 0';
 const hosts: QuickHost[] = [];
 
 beforeEach(async () => {
-  const stored = new Map<string, string>();
-  vi.stubGlobal('localStorage', {
-    getItem: (key: string) => stored.get(key) ?? null,
-    setItem: (key: string, value: string) => stored.set(key, value),
-  });
+  stubStorage();
   vi.stubGlobal('navigator', { hardwareConcurrency: 1 });
   hosts.push(await QuickHost.connect());
   provideBackgroundHost(() => {
@@ -61,7 +58,8 @@ test('a challenge counts as done only after a check that succeeds', async () => 
   await checkSolution();
 
   expect([isSolved(), lessonProgress().done]).toEqual([true, [FIX.name]]);
-  expect(challengeRecord(FIX.name, 42)).toMatchObject({ checks: 2, solvedIn: 1 });
+  expect(challengeRecord(FIX, 42)).toMatchObject({ checks: 2, solvedIn: 1 });
+  expect(challengeRecord({ ...FIX, opensAtS: 11 }, 42).solvedIn).toBeNull();
 });
 
 test('a command gets its reply although the challenge is paused', async () => {
@@ -107,7 +105,7 @@ test('the attempt and the hints are restored on return, until the learner starts
   await playLesson(FIX);
   await typeAt(B, REPAIR);
   showNextHint();
-  await expect.poll(() => challengeRecord(FIX.name, 42).draft).not.toBeNull();
+  await expect.poll(() => challengeRecord(FIX, 42).draft).not.toBeNull();
   await openRun(DEFAULT_SETUP, [{ atUs: 20_000_000, input: { type: 'node.kill', node: 0 } }]);
   await askHost('transport.pause', null);
 
@@ -118,7 +116,7 @@ test('the attempt and the hints are restored on return, until the learner starts
     .toEqual(['console.command', 'console.command']);
   expect(attemptStore.getState().hintsShown).toBe(1);
   await restartChallenge();
-  expect([inputsOfBranch().length, challengeRecord(FIX.name, 42).draft]).toEqual([1, null]);
+  expect([inputsOfBranch().length, challengeRecord(FIX, 42).draft]).toEqual([1, null]);
 });
 
 test('the page shows the deployment that the learner has designed', async () => {

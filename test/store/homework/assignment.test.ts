@@ -22,7 +22,7 @@ const statuses = (): readonly string[] => scopeOf(ASSIGNMENT).exercises.map(({ s
 
 function work(): void {
   recordAnswer({ lesson: TAKEOVER, seed: 42, at: 0 } as LessonState, 1);
-  recordCheck('stop-the-cluster', seedNow(), { inputs: [], checkedAtUs: 0 }, 2);
+  recordCheck(STOP_THE_CLUSTER, seedNow(), { inputs: [], checkedAtUs: 0 }, 2);
 }
 
 beforeEach(() => {
