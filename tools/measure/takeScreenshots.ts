@@ -57,7 +57,7 @@ export async function takeScreenshots(harness: Harness): Promise<void> {
     await page.waitForTimeout(800);
     // The npm package has both pictures, and WebP is much smaller than PNG. Playwright does not offer it.
     const session = await page.context().newCDPSession(page);
-    const { data } = await session.send('Page.captureScreenshot', { format: 'webp', quality: 92 });
+    const { data } = await session.send('Page.captureScreenshot', { format: 'webp', quality: 80 });
     writeFileSync(join(ROOT, path), data, 'base64');
     console.log(path);
     await page.close();

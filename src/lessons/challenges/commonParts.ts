@@ -32,8 +32,8 @@ export const ACCEPTS_WRITES: ActionGoal = {
 
 export const LOSES_NOTHING: ActionGoal = {
   text: {
-    en: 'No acknowledged write is missing on its master',
-    zh: '主节点上没有缺少任何已确认的写入',
+    en: 'The master or its successor has every acknowledged write',
+    zh: '主节点或其继任者拥有全部已确认的写入',
   },
   isTrue: {
     all: [
