@@ -41,9 +41,10 @@ function longest(language: Language): readonly object[] {
   const steps = LESSONS.flatMap((lesson) => lesson.steps);
   const variants = steps.flatMap((step) => (step.orElse ? [step, { text: step.orElse }] : [step]));
   const kinds = [
-    variants.filter(({ prediction, actions }) => !prediction && !actions),
     variants.flatMap(({ text, prediction }) => (prediction ? [{ text, prediction }] : [])),
     variants.flatMap(({ text, actions }) => (actions ? [{ text, actions }] : [])),
+    // A lesson ends with such a step, beside the buttons that repeat it or open the next one.
+    variants.filter(({ prediction, actions }) => !prediction && !actions),
   ];
   return kinds.flatMap((kind) =>
     kind
