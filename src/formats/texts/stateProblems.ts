@@ -38,6 +38,7 @@ export function stateProblems(gathered: Gathered): readonly SourceFacts[] {
   const nodes = list === undefined ? [] : (layout.nodes ?? []);
   return [
     { source: list?.source ?? '', facts: nodes.filter(isFailed).map(failedNode) },
+    { source: list?.source ?? '', facts: replicasWithoutMaster(nodes) },
     ...openSlots(nodes, parts),
     ...unlisted,
     ...versionProblems(plan, parts).map((one) => {
@@ -62,6 +63,16 @@ function failedNode(node: NodeLine): Fact {
   const code = node.flags.has('noaddr') ? 'infoNoAddress' : failing;
   const params = { address, id: node.id };
   return about(fact(code, params, hasSlots ? 'error' : 'warning'), address, node.line);
+}
+
+function replicasWithoutMaster(nodes: readonly NodeLine[]): readonly Fact[] {
+  const ids = new Set(nodes.map(({ id }) => id));
+  return nodes
+    .filter((node) => node.flags.has('slave') && !ids.has(node.master ?? '') && !isDown(node))
+    .map((node) => {
+      const address = nameOf(node);
+      return about(fact('infoUnknownMaster', { address }, 'warning'), address, node.line);
+    });
 }
 
 /** Returns one fact for each open slot, at the latest line that shows one of its marks. */

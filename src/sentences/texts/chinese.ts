@@ -103,6 +103,10 @@ export const chinese: Translated<typeof english> = {
   infoNodeFailing: '节点 {{address}} 已被标记为故障。',
   infoNodeFailing_detail: '它没有持有哈希槽。',
   infoNodeFailing_fix: '请重启该节点；如果它已永久下线，请在其他所有节点上执行 CLUSTER FORGET。',
+  infoUnknownMaster: '{{address}} 是副本，但节点列表中没有它的主节点。',
+  infoUnknownMaster_detail:
+    '列表可能不完整，也可能该节点几秒前才成为副本。它按没有哈希槽的主节点模拟，因此它所在的分片少一个副本。',
+  infoUnknownMaster_fix: '请同时提供 {{address}} 上 CLUSTER NODES 的输出。',
   infoNoAddress: '集群没有节点 {{id}} 的地址（noaddr）。',
   infoNoAddress_detail:
     '通常是因为该地址上现在是另一个 ID 的节点，例如节点在丢失 nodes.conf 后重启。',

@@ -119,6 +119,10 @@ export const english = {
   infoNodeFailing_detail: 'It owns no slots.',
   infoNodeFailing_fix:
     'Restart it, or run CLUSTER FORGET on every other node if it has been removed permanently.',
+  infoUnknownMaster: '{{address}} is a replica, but the node list does not show its master.',
+  infoUnknownMaster_detail:
+    'The list may be incomplete, or the node may have become a replica a few seconds ago. It is simulated as a master without slots, so its shard has one replica less.',
+  infoUnknownMaster_fix: 'Also provide the output of CLUSTER NODES from {{address}}.',
   infoNoAddress: 'The cluster has no address for the node {{id}} (noaddr).',
   infoNoAddress_detail:
     'This usually means that a node with another ID now answers at its address, for example after a restart without nodes.conf.',

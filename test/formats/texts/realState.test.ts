@@ -16,6 +16,7 @@ async function read(texts: Readonly<Record<string, string>>) {
       ({ severity, code, subject = '-', line = '-' }) => `${severity} ${code} ${subject} ${line}`,
     ),
     addresses: processes.map(({ host, port }) => `${hosts[host]?.ip}:${port}`),
+    names: processes.map(({ name }) => name),
     valuesOf: (name: string) => processes.map((one) => one.config?.[name] ?? config[name]),
     unsynced: twin && unsyncedProcesses(twin.setup).map((node) => processes[node]?.name),
     commands: twin?.inputs.flatMap(({ input }) =>
@@ -69,6 +70,33 @@ test('a node without an address is named by its ID', async () => {
   expect((await read({ nodes })).problems).toEqual([
     `warning infoNoAddress ${LINES[3]?.slice(0, 8)} 4`,
   ]);
+});
+
+describe('a node whose master the other nodes have not learned yet', () => {
+  const WHOLE = ['A', 'B', 'C', 'A/1', 'B/1', 'C/1'];
+  const APART = ['A', 'B', 'C', 'D', 'B/1', 'C/1'];
+
+  test.each(['slave -', 'master -', `slave ${B}`])(
+    'follows the master in its own line, although the list says "%s"',
+    async (role) => {
+      const list = NODES.replace(`slave ${A}`, role);
+
+      expect(await read({ own: seenBy(3), list })).toMatchObject({ names: WHOLE, problems: [] });
+    },
+  );
+
+  test('is no replica if it says that it is an empty master', async () => {
+    const own = seenBy(3).replace(`slave ${A}`, 'master -');
+
+    expect((await read({ own, list: NODES })).names).toEqual(APART);
+  });
+
+  test.each(['-', 'f'.repeat(40)])('is reported if its master is only given as %s', async (id) => {
+    expect(await read({ list: NODES.replace(`slave ${A}`, `slave ${id}`) })).toMatchObject({
+      names: APART,
+      problems: ['warning infoUnknownMaster 10.0.0.4:7003 4'],
+    });
+  });
 });
 
 describe('a replica that is not in sync', () => {

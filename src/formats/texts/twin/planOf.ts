@@ -8,6 +8,7 @@ import { SERVER_LABELS, type ServerName } from '../../../protocol/servers/server
 import { storedName } from '../../settings/directives.ts';
 import { nodesOfFiles } from '../clusterNodes/nodesOfFiles.ts';
 import { NODE_TIMEOUT_MS } from '../clusterNodes/runOfNodes.ts';
+import { withOwnMasters } from '../clusterNodes/withOwnMasters.ts';
 import { configOfAll, type Gathered } from '../gather.ts';
 import { proposedServer } from '../originOf.ts';
 import type { ConfDirective } from '../readRedisConf.ts';
@@ -95,7 +96,10 @@ function chooseMode(
     assumed.push(fact('assumeLastDeployment', { source: last.source }));
   const counts = mergeCounts(parts.map((part) => part.counts));
   const isUnlisted = isCluster && given.nodes === null && Object.keys(counts).length === 1;
-  const nodes = isUnlisted ? nodesOfFiles(given.settings, assumed) : given.nodes;
+  const ownLines = parts.flatMap((part) => part.ownLines ?? []);
+  const nodes = isUnlisted
+    ? nodesOfFiles(given.settings, assumed)
+    : given.nodes && withOwnMasters(given.nodes, ownLines);
   const gathered = { ...given, parts, nodes };
   if (counts.mode !== undefined) return { gathered, counts, mode: counts.mode };
   const hasGroups = parts.some(({ groups }) => groups.length > 0);
