@@ -107,9 +107,11 @@ const GATE_TESTS = [
   'test/engine/scripting/hostile.test.ts',
   'test/simulation/newerServers.test.ts',
   'test/simulation/operated.test.ts',
+  'test/simulation/paths.test.ts',
   'test/simulation/repaired.test.ts',
   'test/simulation/sentinels.test.ts',
   'test/simulation/trees.test.ts',
+  'test/tools/sentences/checkWords.test.ts',
   // The first screen.
   'test/e2e/firstLoad.test.ts',
   'test/e2e/page.test.ts',

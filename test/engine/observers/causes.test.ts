@@ -117,6 +117,19 @@ const SITUATIONS: Partial<Record<CauseId, () => ObservedRun>> = {
     const run = plain().to(3_000).give({ type: 'disk.fill', node: 1 }).kill(1).to(3_500);
     return run.give({ type: 'node.restart', node: 1, files: 'lost' }).to(8_000);
   },
+  snapshotUnwritable: () => {
+    const run = plain({}, { server: 'valkey-9.1' }).to(3_000);
+    run.type(0, 'HSETEX cart EX 1000 FIELDS 1 item x').to(3_500);
+    return run
+      .give({ type: 'node.restart', node: 1, files: 'lost', server: 'redis-8.8' })
+      .to(8_000);
+  },
+  snapshotUnreadable: () => {
+    const run = plain({}, { server: 'redis-8.8' }).to(3_000);
+    return run
+      .give({ type: 'node.restart', node: 1, files: 'lost', server: 'redis-7.0' })
+      .to(8_000);
+  },
   outputOverflow: () => {
     const limits = {
       'client-output-buffer-limit': 'slave 1000000 0 0',
