@@ -12,6 +12,9 @@ const VERSIONS = { changesVersions: true };
 test.each([
   [4, 'a command that is skipped while an AOF is loaded stays in that file'],
   [16, 'the only node with a skipped write loses its slot'],
+  [30_652, 'a replica rejects a migrated list, and then finds nothing to move from it'],
+  [30_674, 'the target of an atomic migration loses power, but an old replica has a file'],
+  [30_687, 'only Valkey can read a file, whose slot has moved since'],
 ])('the stored data agrees with the status of each write, seed %i: %s', (seed) => {
   expect(checkWrites(seed, undefined, undefined, VERSIONS).disagreements).toEqual([]);
 });

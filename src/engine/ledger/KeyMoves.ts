@@ -172,7 +172,7 @@ export class KeyMoves {
   }
 }
 
-function isImport(kind: number): boolean {
+export function isImport(kind: number): boolean {
   return kind >= EntryKind.importKey && kind <= EntryKind.importWrite;
 }
 

@@ -12,7 +12,14 @@
 import type { WriteStatus } from '../../protocol/Writes.ts';
 import type { World } from '../kernel/World.ts';
 import { dataCopies, unreadRestores, type DataCopy } from './dataCopies.ts';
-import { keyMovesOf, isSlotDeletion, type KeyMoves, type Route, type Stay } from './KeyMoves.ts';
+import {
+  keyMovesOf,
+  isImport,
+  isSlotDeletion,
+  type KeyMoves,
+  type Route,
+  type Stay,
+} from './KeyMoves.ts';
 import { ServingNodes } from './ServingNodes.ts';
 import { hasSkipped } from './skippedWrites.ts';
 import { EntryFlag, EntryKind, type WriteLog } from './WriteLog.ts';
@@ -81,7 +88,7 @@ export class WriteClassifier {
     // A master that lacks a write migrates the key without it, so the route alone proves nothing.
     if (route !== null && this.log.has(serial, EntryFlag.leftOut))
       return worse(this.statusOfRoute(serial, route), this.statusByCopies(serial));
-    if (route !== null) return this.statusOfRoute(serial, this.upToSkippedArrival(route));
+    if (route !== null) return this.statusOfRoute(serial, this.withoutSkippedMoves(route));
     if (this.incomplete.length > 0 && this.isSkipped(serial)) return this.statusByCopies(serial);
     const history = this.log.historyOf(serial);
     if (serial <= this.safeUpTo(this.ownerOf(serial), history)) return 'safe';
@@ -89,11 +96,21 @@ export class WriteClassifier {
     return serial <= this.heldUpTo(history) ? 'atRisk' : 'lost';
   }
 
-  /** A master that lacks a migrated key may later give up its slot, or migrate a newer key. */
-  private upToSkippedArrival(route: Route): Route {
-    const skipped = route.stays.find(({ since }) => this.log.has(since, EntryFlag.leftOut));
+  /**
+   * A master that lacks a migrated key may later give up its slot, or migrate a newer key. So the
+   * route continues only from the master that did receive the key.
+   */
+  private withoutSkippedMoves(route: Route): Route {
+    const { log } = this;
+    const skipped = route.stays.find(({ since }) => log.has(since, EntryFlag.leftOut));
     if (skipped === undefined) return route;
-    return { stays: route.stays.filter(({ since }) => since <= skipped.since), isReleased: false };
+    const holders = new Set([log.historyOf(skipped.since)]);
+    const stays = route.stays.filter(({ since }) => {
+      if (since <= skipped.since) return true;
+      const origin = log.kind(since) === EntryKind.rename ? since : log.detail(since);
+      return holders.has(log.historyOf(origin)) && holders.add(log.historyOf(since));
+    });
+    return { stays, isReleased: false };
   }
 
   private isSkipped(serial: number): boolean {
@@ -108,27 +125,43 @@ export class WriteClassifier {
 
   private statusOfRoute(serial: number, { stays, isReleased }: Route): WriteStatus {
     const owner = this.ownerOf(serial);
-    const hasWrite = (copy: DataCopy): boolean =>
-      stays.some((stay) => this.hasStay(copy, stay)) && !this.hasSkippedImport(copy, stays);
+    const hasWriteAt = (copy: DataCopy, stay: Stay): boolean =>
+      this.hasStay(copy, stay) && !this.hasSkippedArrival(copy, stay, stays);
+    const hasWrite = (copy: DataCopy): boolean => stays.some((stay) => hasWriteAt(copy, stay));
     if (isReleased || this.copiesServing(owner).some(hasWrite)) return 'safe';
     if (this.importerCopies(serial).some(hasWrite)) return 'safe';
-    // When a master loses a slot and deletes its keys, its replicas and files still have those
-    // keys. They can never serve them again, so those copies do not count.
     const canRecover = (copy: DataCopy, stay: Stay): boolean =>
-      copy.process === owner || !stay.ends.some((end) => isSlotDeletion(this.log.kind(end)));
-    const isHeld = this.copies.some(
-      (copy) =>
-        stays.some((stay) => canRecover(copy, stay) && this.hasStay(copy, stay)) &&
-        !this.hasSkippedImport(copy, stays),
+      copy.process === owner || !stay.ends.some((end) => this.isDiscarded(end, stay, stays));
+    const isHeld = this.copies.some((copy) =>
+      stays.some((stay) => canRecover(copy, stay) && hasWriteAt(copy, stay)),
     );
     const isUnread = (send: number): boolean => this.unread.has(send);
     return isHeld || stays.some(({ unrestored }) => unrestored.some(isUnread)) ? 'atRisk' : 'lost';
   }
 
-  /** The end of an atomic import stands for all keys of the slot, except for those skipped. */
-  private hasSkippedImport(copy: DataCopy, stays: readonly Stay[]): boolean {
+  /**
+   * When a master loses a slot and deletes keys that it has not migrated, its replicas and files may
+   * still have them. They can never serve them again, so those copies do not count.
+   */
+  private isDiscarded(end: number, stay: Stay, stays: readonly Stay[]): boolean {
+    const { log } = this;
+    const isExport = ({ since, ends }: Stay): boolean =>
+      since > stay.since &&
+      isImport(log.kind(since)) &&
+      !ends.some((one) => log.kind(one) === EntryKind.abandon);
+    return log.kind(end) === EntryKind.trim ? !stays.some(isExport) : isSlotDeletion(log.kind(end));
+  }
+
+  /**
+   * The end of an atomic import stands for all keys of the slot, except for those skipped. And a
+   * rename cannot move a key that never arrived.
+   */
+  private hasSkippedArrival(copy: DataCopy, stay: Stay, stays: readonly Stay[]): boolean {
+    const { log } = this;
+    const isRenamed = log.kind(stay.since) === EntryKind.rename;
     const isSkipped = ({ since }: Stay): boolean =>
-      this.log.kind(since) === EntryKind.importKey && hasSkipped(this.log, copy, since);
+      (log.kind(since) === EntryKind.importKey || (isRenamed && since < stay.since)) &&
+      hasSkipped(log, copy, since);
     return copy.skipped !== undefined && stays.some(isSkipped);
   }
 

@@ -73,10 +73,11 @@ export function onAppliedAfterSkip(
   command: Command,
 ): void {
   const { stamp = 0 } = command;
-  const { position, failedKeys } = server.provenance;
   // A failed command has moved the position already.
-  if (stamp === position) return;
+  if (stamp === server.provenance.position) return;
   adoptFromFile(server, command);
+  noteCopiedGap(server, db, command.argv);
+  const { failedKeys } = server.provenance;
   if (stamp !== 0 && failedKeys !== null)
     skipUnit(world, server, stamp, (key) => failedKeys.includes(key));
   for (const id of replacedKeys(server, db, command.argv)) {
@@ -85,6 +86,27 @@ export function onAppliedAfterSkip(
     if (first !== undefined && !world.ledger.log.has(first, EntryFlag.leftOut))
       extend(server, 0, id);
   }
+}
+
+const READS_FIRST_KEY = /^(?:rename(?:nx)?|move|copy|lmove|rpoplpush|smove|sort|georadius\w*)$/;
+const READS_LATER_KEYS = /^(?:bitop|pfmerge|(?!restore)\w+store)$/;
+
+/** A command that copies from a key with a skipped write succeeds, but with a wrong result. */
+function noteCopiedGap(
+  { provenance }: ServerState,
+  db: number,
+  [name = '', ...words]: readonly string[],
+): void {
+  const command = name.toLowerCase();
+  const readsFirst = READS_FIRST_KEY.test(command);
+  if (!readsFirst && !READS_LATER_KEYS.test(command)) return;
+  const { skipped, failedKeys } = provenance;
+  const ids = words.map((word) => keyId(db, word));
+  const hasGap = (id: number): boolean =>
+    failedKeys?.includes(id) === true || (skipped !== null && missingIn(skipped.shared).has(id));
+  if (!(readsFirst ? ids.slice(0, 1) : ids.slice(1)).some(hasGap)) return;
+  const moved = command === 'move' ? [keyId(Number(words[1]), words[0] ?? '')] : [];
+  provenance.failedKeys = [...(failedKeys ?? []), ...ids, ...moved];
 }
 
 function adoptFromFile(server: ServerState, { skipped }: Command): void {
