@@ -93,7 +93,7 @@ function Remembered({ state }: { readonly state: LessonState }) {
     return `${localize(text)}: ${t(isSolved === null ? 'lesson.trying' : verdict)}`;
   });
   return (
-    <p className={styles.quiet}>
+    <p className={styles.quiet} data-attempts>
       {t('lesson.tries')}: {results.join(' · ')}
     </p>
   );
