@@ -105,6 +105,7 @@ describe('the suites', () => {
 
     expect(files.filter((file) => isInSuite(file, 'slow'))).toEqual([
       'test/conformance/bridge/sentinel.test.ts',
+      'test/e2e/link.test.ts',
       'test/e2e/browsers.test.ts',
       'test/e2e/package.test.ts',
     ]);
