@@ -85,7 +85,10 @@ test.each([
   ['[]', 'the lesson must be an object in braces'],
   [{ ...SMALL, name: 'My lesson' }, /^name must consist of lowercase letters/],
   [{ ...SMALL, opensAtS: '5' }, /^opensAtS must be a number/],
-  [{ ...SMALL, steps: [{ text: 7 }] }, 'step 1, text must be an object in braces'],
+  [{ ...SMALL, steps: [{ text: 7 }] }, 'step 1, text must be a string, or'],
+  [{ ...SMALL, title: null }, /^title must be a string, or/],
+  [{ ...SMALL, title: undefined }, /^title is missing$/],
+  [{ ...SMALL, version: '2' }, /^version must be a number without quotes/],
   [{ ...SMALL, steps: [{ text: '{mood}' }] }, /^step 1, text: there is no metric \{mood\}/],
   [
     { ...SMALL, script: ['8 kill Q'] },

@@ -1,4 +1,5 @@
 /** Checks the names and shapes of a lesson file's fields, and translates their aliases. */
+import { isRecord } from '../../base/isRecord.ts';
 import { nearestWord, unknownWordError } from '../../base/nearestWord.ts';
 import { SUPERVISION_SETTINGS } from '../settings/supervisionValues.ts';
 import { LESSON_ALIASES } from './lessonAliases.ts';
@@ -28,8 +29,7 @@ const FIELDS = {
 export class LessonError extends Error {}
 
 export function record(value: unknown, place: string): RawObject {
-  if (typeof value === 'object' && value !== null && !Array.isArray(value))
-    return value as RawObject;
+  if (isRecord(value)) return value;
   throw new LessonError(`${place} must be an object in braces`);
 }
 

@@ -1,4 +1,5 @@
 /** Reads the texts and conditions of a lesson file. Each error names its position in the lesson. */
+import { isRecord } from '../../base/isRecord.ts';
 import { unknownWordError } from '../../base/nearestWord.ts';
 import type { Claim } from '../../protocol/claims/Claim.ts';
 import { CLAIM_METRIC_NAMES } from '../../protocol/claims/metricNames.table.ts';
@@ -26,7 +27,8 @@ export function parsed<T>(position: string, read: () => T): T {
 
 /** Reads localized text. A single string is used for both languages. */
 export function readLocalizedText(value: unknown, place: string): LocalizedText {
-  const { en, zh = en } = typeof value === 'string' ? { en: value } : part(value, place, 'text');
+  if (value === undefined) throw new LessonError(`${place} is missing`);
+  const { en, zh = en } = isRecord(value) ? part(value, place, 'text') : { en: value };
   if (typeof en !== 'string' || typeof zh !== 'string')
     throw new LessonError(`${place} must be a string, or {"en": …, "zh": …}`);
   return { en, zh };

@@ -87,6 +87,8 @@ export function readLesson(text: string): Lesson | string {
 
 function readWhole(given: RawObject): Lesson {
   const { version = 1 } = given;
+  if (typeof version !== 'number')
+    throw new LessonError(`version must be a number without quotes, such as ${LESSON_VERSION}`);
   if (version !== 1 && version !== LESSON_VERSION)
     throw new LessonError(
       `version must be 1 or ${LESSON_VERSION}; a higher version needs a newer release of Slotscope`,
