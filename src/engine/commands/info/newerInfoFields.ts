@@ -21,17 +21,17 @@ import type { ServerState } from '../../server/ServerState.ts';
 type Rewrite = (line: string, server: ServerState, world: World) => readonly string[];
 
 // oxfmt-ignore
-const REWRITES: readonly (readonly [field: string, Rule, Rewrite])[] = [
-  ['redis_version', 'forkIdentity', (_line, server) => forkVersionLines(server)],
-  ['redis_mode', 'forkIdentity', (line, server) => [posesAsRedis(server) ? line : `server_mode:${modeOf(server)}`]],
-  ['atomicvar_api', 'forkIdentity', () => []],
-  ['configured_hz', 'valkeyDirectives', (line, server) => [line, `clients_hz:${hzOf(server)}`]],
-  ['io_threads_active', 'connectionInfo', (line, server, world) => [line, ...addressLines(world, server)]],
-  ['tracking_clients', 'connectionInfo', (line, server) => [line, ...clientCountLines(server)]],
-  ['clients_in_timeout_table', 'connectionInfo', (line, server, world) => [line, ...keyCountLines(server), ...pauseLines(world, server)]],
-  ['io_threaded_writes_processed', 'connectionInfo', (line, server) => [line, ...disconnectionLines(server)]],
-  ['reply_buffer_expands', 'connectionInfo', (line, server) => [line, ...denialLines(server)]],
-];
+const REWRITES = new Map<string, readonly [Rule, Rewrite]>([
+  ['redis_version', ['forkIdentity', (_line, server) => forkVersionLines(server)]],
+  ['redis_mode', ['forkIdentity', (line, server) => [posesAsRedis(server) ? line : `server_mode:${modeOf(server)}`]]],
+  ['atomicvar_api', ['forkIdentity', () => []]],
+  ['configured_hz', ['valkeyDirectives', (line, server) => [line, `clients_hz:${hzOf(server)}`]]],
+  ['io_threads_active', ['connectionInfo', (line, server, world) => [line, ...addressLines(world, server)]]],
+  ['tracking_clients', ['connectionInfo', (line, server) => [line, ...clientCountLines(server)]]],
+  ['clients_in_timeout_table', ['connectionInfo', (line, server, world) => [line, ...keyCountLines(server), ...pauseLines(world, server)]]],
+  ['io_threaded_writes_processed', ['connectionInfo', (line, server) => [line, ...disconnectionLines(server)]]],
+  ['reply_buffer_expands', ['connectionInfo', (line, server) => [line, ...denialLines(server)]]],
+]);
 
 /** Adapts the lines of an INFO section to the server's profile. */
 export function withNewerFields(
@@ -41,12 +41,14 @@ export function withNewerFields(
 ): readonly string[] {
   const rules = rulesOf(server);
   if (!rules.connectionInfo) return lines;
-  const rewrites = new Map(
-    REWRITES.flatMap(([field, rule, rewrite]) => (rules[rule] ? [[field, rewrite]] : [])),
-  );
-  return lines.flatMap(
-    (line) => rewrites.get(line.slice(0, line.indexOf(':')))?.(line, server, world) ?? line,
-  );
+  // Sentinels and probes ask for INFO so often that `flatMap` is measurably slower than this loop.
+  const adapted: string[] = [];
+  for (const line of lines) {
+    const row = REWRITES.get(line.slice(0, line.indexOf(':')));
+    if (row !== undefined && rules[row[0]]) adapted.push(...row[1](line, server, world));
+    else adapted.push(line);
+  }
+  return adapted;
 }
 
 function forkVersionLines(server: ServerState): readonly string[] {
