@@ -8,6 +8,7 @@
 import type { Observers } from '../engine/Engine.ts';
 import { EVENTS_PER_CLOCK_CHECK, chainJobs, type Job } from './Job.ts';
 import type { Run } from './Run.ts';
+import type { RunPosition } from './RunPosition.ts';
 import { seekToEvent } from './seekJob.ts';
 
 export type StepBy = 'event' | 'message' | 'tick';
@@ -29,14 +30,13 @@ export function stepForward(run: Run, observers: Observers, by: StepBy): Job {
     : approach(run, observers);
 }
 
-/** Advances until the next message is about to arrive. */
-function approach(run: Run, observers: Observers): Job {
-  const quietUs = run.nowUs + QUIET_US;
+/** Advances until the next message is about to arrive, but not beyond `limitUs`. */
+function approach(run: Run, observers: Observers, limitUs = run.nowUs + QUIET_US): Job {
   return {
     work() {
       for (let i = 0; i < EVENTS_PER_CLOCK_CHECK; i++) {
         const beforeArrivalUs = Math.min(
-          quietUs,
+          limitUs,
           observers.nextArrivalUs(run.cursor.world) - BEFORE_ARRIVAL_US,
         );
         if (beforeArrivalUs <= run.nowUs || run.advance(beforeArrivalUs, 1)) return true;
@@ -76,7 +76,7 @@ class BackJob implements Job {
   private readonly untilUs: number;
   private from = 0;
   private end: number;
-  private found = -1;
+  private found: RunPosition | null = null;
   private landing: Job | null = null;
 
   constructor(run: Run, observers: Observers, by: StepBy, events: number, untilUs: number) {
@@ -96,15 +96,17 @@ class BackJob implements Job {
         return false;
       }
       this.run.advance(this.untilUs, 1);
-      if (isStep(this.run, this.observers, this.by)) this.found = this.run.cursor.moment.events;
+      if (isStep(this.run, this.observers, this.by)) this.found = this.run.cursor.moment;
     }
     return false;
   }
 
-  private landBefore(step: number): Job {
+  private landBefore(step: RunPosition): Job {
     const { run, observers, by, untilUs } = this;
-    const before = seekToEvent(run, step - 1, untilUs);
-    return by === 'message' ? chainJobs(before, () => approach(run, observers)) : before;
+    const before = seekToEvent(run, step.events - 1, untilUs);
+    // A packet on a closed connection is never about to arrive, so the approach needs a limit.
+    const limitUs = step.nowUs - BEFORE_ARRIVAL_US;
+    return by === 'message' ? chainJobs(before, () => approach(run, observers, limitUs)) : before;
   }
 
   /**
@@ -117,7 +119,7 @@ class BackJob implements Job {
   }
 
   private closeInterval(): void {
-    if (this.found > 0) this.landing = this.landBefore(this.found);
+    if (this.found !== null) this.landing = this.landBefore(this.found);
     else if (this.from === 0) this.landing = seekToEvent(this.run, 0, this.untilUs);
     else {
       this.end = this.from;
