@@ -63,6 +63,7 @@ export type WhyNot =
   | 'notInForce'
   | 'everyone'
   | 'noPod'
+  | 'notReplica'
   | 'noRollout'
   | 'rolloutNotPaused'
   | 'nothingToHeal'
@@ -72,6 +73,8 @@ export interface FaultContext {
   readonly group: readonly NodeIndex[];
   /** The `ProcessState` of every node. */
   readonly states: readonly number[];
+  /** The masters and the Sentinels, to which no replication stream is sent. */
+  readonly notReplicas?: readonly NodeIndex[];
   readonly faults: readonly LinkFault[];
   readonly nodeFaults: readonly NodeFault[];
   readonly supervisor?: SupervisorView | undefined;
@@ -87,12 +90,16 @@ export function decideFault(action: FaultAction, context: FaultContext): FaultPl
   if (!isAllowedIn(action, context)) return no('notAllowed');
   if (action === 'heal') return heal(context.faults);
   if (ROLLOUT_ACTIONS.includes(action)) return decideRollout(action, context);
-  const { states, supervisor } = context;
+  const { states, supervisor, notReplicas = [] } = context;
   if (context.group.length === 0) return no('nothingSelected');
   const isInPod = (node: NodeIndex): boolean =>
     hasPods(supervisor?.containers[node]?.supervisor ?? 'none');
-  const group = action === 'deletePod' ? context.group.filter(isInPod) : context.group;
-  if (group.length === 0) return no('noPod');
+  const group = context.group.filter((node) =>
+    action === 'slowReplica'
+      ? !notReplicas.includes(node)
+      : action !== 'deletePod' || isInPod(node),
+  );
+  if (group.length === 0) return no(action === 'slowReplica' ? 'notReplica' : 'noPod');
   const { type, needs = FAULT_ROWS[type].needs } = FAULT_ACTION_SPECS[action];
   if (needs === undefined) {
     const others = states.map((_, node) => node).filter((node) => !group.includes(node));

@@ -27,12 +27,14 @@ export function faultContext(
     supervisor,
   } = runStore.getState().summary ?? {};
   const frame = frames.latest?.nodes;
-  const states = nodes.map((_, node) =>
+  const facts = nodes.map((_, node) =>
     frame !== undefined && (node + 1) * NodeField.size <= frame.length
-      ? readFacts(frame, node).state
-      : ProcessState.up,
+      ? readFacts(frame, node)
+      : null,
   );
-  return { group, states, faults, nodeFaults, supervisor, allows: allowedNow() };
+  const states = facts.map((one) => one?.state ?? ProcessState.up);
+  const notReplicas = facts.flatMap((one, node) => (one?.isMaster || one?.isSentinel ? node : []));
+  return { group, states, notReplicas, faults, nodeFaults, supervisor, allows: allowedNow() };
 }
 
 /** Returns the fault context for the nodes that a keyboard shortcut currently targets. */

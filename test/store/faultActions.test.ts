@@ -23,6 +23,13 @@ describe('decideFault', () => {
     expect(plan).toEqual({ canAct: true, inputs: [{ type: 'node.kill', node: 1 }] });
   });
 
+  test('only a replica can be slowed', () => {
+    const slow = (group: number[]) =>
+      decideFault('slowReplica', context({ group, notReplicas: [0] }));
+    expect(slow([0])).toEqual({ canAct: false, whyNot: 'notReplica' });
+    expect(slow([0, 1])).toMatchObject({ canAct: true, inputs: [{ node: 1 }] });
+  });
+
   test('a node that has not started yet can be started, like one that is down', () => {
     const plan = decideFault('restart', context({ states: [starting] }));
     expect(plan).toEqual({
