@@ -30,7 +30,7 @@ export function CommandUnderWay() {
   if (!isPlaying)
     return (
       <output className={styles.note}>
-        {t('console.still')}
+        {t(underWay === 'program' ? 'console.stillWorking' : 'console.still')}
         <Button onClick={togglePlaying}>{t('topbar.play')}</Button>
       </output>
     );

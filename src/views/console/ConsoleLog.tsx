@@ -38,7 +38,8 @@ export function ConsoleLog() {
       {entries.map((entry) => (
         <pre key={entry.id} className={styles.entry} data-kind={entry.kind}>
           {entry.kind === 'prompt' && <span className={styles.prompt}>{entry.prompt}</span>}
-          {bidiIsolate(entry.text)}
+          {/* INFO ends with a carriage return, which a terminal does not show. */}
+          {bidiIsolate(entry.text.replace(/\r$/, ''))}
           {entry.hint && (
             <span className={styles.hint}>
               {t('console.hint', {

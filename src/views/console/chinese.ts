@@ -25,6 +25,7 @@ export const chinese: Translated<typeof english> = {
   listening: '收到的消息会实时显示。',
   working: '命令正在执行或等待输入。现在停止，操作将无法完成。',
   interrupt: '停止',
+  stillWorking: '模拟已暂停。如果命令在等待输入，请回答；否则请继续运行。',
   still: '模拟已暂停。继续运行后才会收到回复。',
   past: '你正在回看。下一条命令会产生新的分支。',
 };

@@ -24,6 +24,7 @@ export const english = {
   working:
     'The command is running or waiting for input. Stopping it now leaves its work unfinished.',
   interrupt: 'Stop',
+  stillWorking: 'The run is paused. Answer the command if it asks a question, or resume the run.',
   still: 'The run is paused. The reply will arrive when you resume it.',
   past: 'You are viewing the past. The next command starts a new branch.',
 } as const;

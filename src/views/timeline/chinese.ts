@@ -124,7 +124,7 @@ export const chinese: Translated<typeof english> = {
   replFailed: '{{node}} 无法与 {{master}} 同步：{{reason}}',
   replPsyncSent: '{{node}} 请求 {{master}} 从偏移量 {{offset}} 继续（PSYNC）',
   replContinue: '{{master}} 通过部分重同步向 {{node}} 补发 {{bytes}} 字节（+CONTINUE）',
-  replFullresync: '{{master}} 开始对 {{node}} 全量同步：{{reason}}（FULLRESYNC）',
+  replFullresync: '{{node}} 开始从 {{master}} 全量同步：{{reason}}（FULLRESYNC）',
   replSaveStarted: '{{node}} fork 子进程生成快照',
   replSaveEnded: '{{node}} 的快照已完成',
   nodeFilesGiven: '{{node}} 使用从真实服务器导入的文件启动（{{bytes}} 字节）',

@@ -130,7 +130,7 @@ export const english = {
   replFailed: '{{node}} fails to sync with {{master}}: {{reason}}',
   replPsyncSent: '{{node}} asks {{master}} to resume at offset {{offset}} (PSYNC)',
   replContinue: '{{master}} sends {{node}} {{bytes}} bytes in a partial resync (+CONTINUE)',
-  replFullresync: '{{master}} starts a full sync of {{node}}: {{reason}} (FULLRESYNC)',
+  replFullresync: '{{node}} starts a full sync from {{master}}: {{reason}} (FULLRESYNC)',
   replSaveStarted: '{{node}} forks a child process for a snapshot',
   replSaveEnded: '{{node}} has finished its snapshot',
   nodeFilesGiven: '{{node}} starts from files imported from a real server ({{bytes}} bytes)',
