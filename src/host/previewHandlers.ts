@@ -13,7 +13,7 @@ import { Checker } from '../formats/validation/Checker.ts';
 import { checkHistory, type History } from '../formats/validation/checkHistory.ts';
 import { checkInput } from '../formats/validation/checkInput.ts';
 import type { Claim } from '../protocol/claims/Claim.ts';
-import type { RunFacts } from '../protocol/claims/RunFacts.ts';
+import type { FinalFacts } from '../protocol/claims/RunFacts.ts';
 import { isOperatorLine } from '../protocol/isOperatorLine.ts';
 import { RUN_US_MAX } from '../protocol/limits.ts';
 import type { Lookahead, Answer, RequestError } from '../protocol/messages.ts';
@@ -69,7 +69,7 @@ export function onRunFacts(
   runInSlices(factsOfRun(engine, checked.value, fromUs), { port, sliceMs: SLICE_MS }, reply);
 }
 
-function* factsOfRun(engine: Engine, history: History, sinceUs: number): Steps<Answer<RunFacts>> {
+function* factsOfRun(engine: Engine, history: History, sinceUs: number): Steps<Answer<FinalFacts>> {
   const { setup, inputs, momentUs } = history;
   const sandbox = Sandbox.ofSetup(engine, setup);
   sandbox.schedule(inputs);
@@ -78,7 +78,8 @@ function* factsOfRun(engine: Engine, history: History, sinceUs: number): Steps<A
   sandbox.takeReplies();
   yield* sandbox.runTo(momentUs);
   const [events, replies] = [sandbox.eventsFrom(traceSeq), sandbox.takeReplies()];
-  return ok({ setup, summary: sandbox.summarize(), sinceUs, events, replies });
+  const { masters } = engine.observers.serviceStatusOf(sandbox.world);
+  return ok({ setup, summary: sandbox.summarize(), sinceUs, events, replies, masters });
 }
 
 /**

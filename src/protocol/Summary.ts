@@ -5,7 +5,7 @@
 import type { ExternalClientGroup } from './ExternalClients.ts';
 import type { ClientsSummary } from './ClientsSummary.ts';
 import type { LinkFault, NodeFault, NodeIndex } from './WorldInput.ts';
-import type { UnsafeGroup, UnsafeTimes } from './Writes.ts';
+import type { LedgerSummary, UnsafeGroup, UnsafeTimes } from './Writes.ts';
 import type {
   FailoverCause,
   PredictableCause,
@@ -334,16 +334,6 @@ export interface ExposedMaster {
   readonly ageUs: number;
 }
 
-/** Every acknowledged write is safe, at risk or lost; `engine/ledger/WriteClassifier.ts` has the definitions. */
-export interface LedgerSummary {
-  readonly acked: number;
-  readonly safe: number;
-  readonly atRisk: number;
-  readonly lost: number;
-  readonly staleReads: number;
-  readonly lostByReason: Readonly<Record<string, number>>;
-}
-
 export interface BusTraffic {
   /** Total PINGs and PONGs sent, counted for each node since its last start. */
   readonly heartbeats: number;
@@ -378,6 +368,8 @@ export interface RunSummary extends HazardSummary {
   readonly unsafeTimes: UnsafeTimes;
   /** Number of acknowledged writes that are at risk or have been unreplicated for over a second. */
   readonly unreplicated: number;
+  /** Number of keys that the nodes have evicted, which are not lost writes. Absent if it is 0. */
+  readonly evictedKeys?: number;
   /** Present only in the summaries that are sent to the page. */
   readonly lastWrites?: LastWrites;
   readonly settings: LiveSettings;

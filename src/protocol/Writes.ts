@@ -3,6 +3,16 @@ import type { NodeIndex } from './WorldInput.ts';
 
 export type WriteStatus = 'safe' | 'atRisk' | 'lost';
 
+/** The numbers of acknowledged writes, each of which is safe, at risk or lost. */
+export interface LedgerSummary {
+  readonly acked: number;
+  readonly safe: number;
+  readonly atRisk: number;
+  readonly lost: number;
+  readonly staleReads: number;
+  readonly lostByReason: Readonly<Record<string, number>>;
+}
+
 export const WRITE_LOSS_REASONS = [
   'asyncReplication', // The master died before the write reached the promoted replica.
   'minorityMaster', // The write was accepted on the minority side of a partition.

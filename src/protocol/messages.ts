@@ -9,7 +9,7 @@ import type { CaptureRequests } from './Capture.ts';
 import type { Diagnosis } from './Diagnosis.ts';
 import type { Claim } from './claims/Claim.ts';
 import type { CommandHelp } from './CommandHelp.ts';
-import type { RunFacts } from './claims/RunFacts.ts';
+import type { FinalFacts } from './claims/RunFacts.ts';
 import type { RunMetrics, RunPlan } from './Measuring.ts';
 import type { SharedNote } from './RunOutcome.ts';
 import type { QueueViews } from './QueueView.ts';
@@ -193,7 +193,7 @@ export interface Requests extends CaptureRequests {
     RunSummary,
   ];
   /** Like `run.try`, and also returns the events and console replies since `sinceUs`. */
-  'run.facts': [RunPosition & { readonly sinceUs: number }, RunFacts];
+  'run.facts': [RunPosition & { readonly sinceUs: number }, FinalFacts];
   /**
    * Diagnoses a run at a given time, and streams partial results as `diagnosis` events. It takes a
    * second or more, so it should be sent to an otherwise idle worker. For a simulation with real

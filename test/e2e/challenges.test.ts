@@ -44,9 +44,11 @@ test('Fix it: the cause is shown only after the repair', async ({ page }) => {
   await page.keyboard.press('Escape');
 
   await page.keyboard.press('/');
+  await expect(replies(page)).toHaveText(t('console.welcomeChallenge'));
   await type(page, 'connect 10.0.0.2 7001');
   await type(page, 'CLUSTER INFO');
   await expect(replies(page)).toContainText('cluster_state:fail');
+  await expect(replies(page)).not.toContainText('u000d');
   await type(page, 'CLUSTER ADDSLOTSRANGE 6000 6999');
   await expect(replies(page)).toContainText('OK');
 

@@ -13,7 +13,8 @@ import {
 import { ownCell } from '../../src/engine/topology/identity.ts';
 import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
 import type { SentinelEvent } from '../../src/protocol/sentinel/events.table.ts';
-import type { LedgerSummary, RunSummary } from '../../src/protocol/Summary.ts';
+import type { RunSummary } from '../../src/protocol/Summary.ts';
+import type { LedgerSummary } from '../../src/protocol/Writes.ts';
 import type { Scenario } from '../../src/scenarios/Scenario.ts';
 
 /**

@@ -17,7 +17,7 @@ import {
   type Finding,
   type World,
 } from '../../src/engine/index.ts';
-import type { LedgerSummary } from '../../src/protocol/Summary.ts';
+import type { LedgerSummary } from '../../src/protocol/Writes.ts';
 import { isSentinel } from '../../src/protocol/deployment.ts';
 import { drawSwarm, type Swarm } from './drawSwarm.ts';
 import { repairSlots, withIds } from './repairSlots.ts';

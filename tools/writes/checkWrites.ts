@@ -12,7 +12,7 @@ import { engineApi } from '../../src/engine/engineApi.ts';
 import { liveEngineApi } from '../../src/host/live/liveEngineApi.ts';
 import { LiveWorld } from '../../src/host/live/LiveWorld.ts';
 import { Run } from '../../src/host/Run.ts';
-import type { LedgerSummary } from '../../src/protocol/Summary.ts';
+import type { LedgerSummary } from '../../src/protocol/Writes.ts';
 import type { TimedInput } from '../../src/protocol/WorldInput.ts';
 import { below, chance, pick, type RandomSource } from '../simulation/RandomSource.ts';
 import { Application } from './Application.ts';

@@ -149,6 +149,8 @@ export const CLAIM_METRICS = {
   unreplicated: { unit: 'count', read: ({ summary }) => summary.unreplicated },
   atRisk: { unit: 'count', read: ({ summary }) => summary.ledger.atRisk },
   lost: { unit: 'count', read: ({ summary }) => summary.ledger.lost },
+  /** Number of keys that the nodes have evicted. */
+  evicted: { unit: 'count', read: ({ summary }) => summary.evictedKeys ?? 0 },
   acked: { unit: 'count', read: ({ summary }) => summary.ledger.acked },
   /** Number of shards that would reject a write now, or whose clients are in an outage. */
   unavailable: {

@@ -10,7 +10,7 @@ import type { Impact } from './measureImpact.ts';
 import { isFullyServed, lengthUs, longestOutage } from '../outcome.ts';
 import { Sandbox, type Steps } from '../Sandbox.ts';
 import type { Snapshot } from './WhatIfRun.ts';
-import type { LedgerSummary } from '../../protocol/Summary.ts';
+import type { LedgerSummary } from '../../protocol/Writes.ts';
 import { runAhead } from './IdleSkipper.ts';
 
 /**

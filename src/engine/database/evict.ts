@@ -59,6 +59,16 @@ declare module '../server/ServerState.ts' {
   }
 }
 
+declare module '../kernel/World.ts' {
+  interface World {
+    /**
+     * The number of keys that all nodes have evicted, or absent if it is 0. Unlike `evicted_keys`
+     * in INFO, it survives restarts and CONFIG RESETSTAT.
+     */
+    evictedKeys?: number;
+  }
+}
+
 /**
  * `enough`: memory is within the limit. `underWay`: eviction will continue. `failed`: there is
  * nothing left to evict.
@@ -245,6 +255,7 @@ function evict(world: World, server: ServerState, { db, key }: Choice): number {
   if (isLazy && entry !== undefined) noteLazyFree(server, entry.value);
   dbDelete(server, db, key);
   server.stats.evictedKeys++;
+  world.evictedKeys = (world.evictedKeys ?? 0) + 1;
   signalModifiedKey(server, db, key);
   notifyKeyspaceEvent(world, server, NotifyClass.evicted, 'evicted', db.index, key);
   propagateNow(world, server, db.index, [isLazy ? 'UNLINK' : 'DEL', key]);

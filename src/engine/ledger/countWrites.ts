@@ -4,8 +4,7 @@
  * a count examines only those writes and the ones that were not safe before. The cache is not part
  * of the simulation state.
  */
-import type { LedgerSummary } from '../../protocol/Summary.ts';
-import type { UnsafeWrite, WriteLossReason } from '../../protocol/Writes.ts';
+import type { LedgerSummary, UnsafeWrite, WriteLossReason } from '../../protocol/Writes.ts';
 import type { World } from '../kernel/World.ts';
 import type { DataCopy } from './dataCopies.ts';
 import { addCounts, countLost, emptyCounts, type LossCounts } from './LossCounts.ts';

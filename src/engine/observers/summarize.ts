@@ -108,6 +108,7 @@ export function summarize(
     unsafeGroups: unsafeGroups(world, writes),
     unsafeTimes: unsafeTimes(world, writes),
     unreplicated: countUnreplicated(world, writes),
+    ...(world.evictedKeys !== undefined && { evictedKeys: world.evictedKeys }),
     settings: liveSettings(world),
     clients: summarizeClients(world),
     availability: availabilityOf(world),

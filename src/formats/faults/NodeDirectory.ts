@@ -15,6 +15,7 @@ export interface NodeEntry {
 
 const ALL = /^(?:all|\*|others)$/i;
 const SITE = /^site[ -]?(\d+)$/i;
+const MASTER = /^master of (\S+)$/i;
 
 export class NodeDirectory {
   readonly setup: RunSetup;
@@ -25,6 +26,8 @@ export class NodeDirectory {
    */
   isLatencyChanged = false;
   hasLinkFault = false;
+  /** The nodes to which `master of A` can refer. Empty if the roles at that time are unknown. */
+  masters: readonly number[] = [];
 
   /**
    * @param current the names and ports in a running simulation, which may differ from those in its
@@ -109,8 +112,16 @@ export class NodeDirectory {
     const [, site] = SITE.exec(name) ?? [];
     const inSite = site === undefined ? [] : (this.sites[Number(site) - 1] ?? []);
     if (inSite.length > 0 && (exact.length === 0 || name.includes(' '))) return inSite;
+    const [, member] = MASTER.exec(name) ?? [];
+    if (member !== undefined) return this.masterOf(member);
     const found = exact.length > 0 ? exact : this.resembling(name);
     return found.length === 1 ? found : null;
+  }
+
+  private masterOf(member: string): readonly number[] | null {
+    const shard = this.nodes[this.find(member)?.[0] ?? -1]?.shard;
+    const found = this.masters.filter((node) => this.nodes[node]?.shard === shard);
+    return found.length > 0 ? found : null;
   }
 
   private resembling(name: string): readonly number[] {

@@ -25,7 +25,7 @@ export const DURATION = `${NUMBER} ?${TIME_UNIT}`;
 /** A server as it is typed: `valkey-9.1`, `Redis 8.8`, or any word, which then gets a specific error. */
 export const SERVER = String.raw`(?:redis|valkey) v?\d\S*|\S+`;
 
-const NAME = String.raw`(?:site \d+|[^\s,]+)`;
+const NAME = String.raw`(?:site \d+|master of [^\s,]+|[^\s,]+)`;
 const GROUP = `${NAME}(?:(?:,? and |, ?)${NAME})*`;
 /** A placeholder, with the unit that follows it in the text. */
 const PLACEHOLDER = /\{\w+\}(?: ms| %)?/g;

@@ -1,6 +1,6 @@
 /**
  * The data format of a challenge: the part of a lesson file that states a goal for the learner to
- * reach freely. See docs/reference/challenge-files.md.
+ * reach freely. See docs/challenges.md.
  */
 import type { Claim } from '../../protocol/claims/Claim.ts';
 import type { LocalizedText } from '../../protocol/LocalizedText.ts';
@@ -27,14 +27,17 @@ export interface ActionChallenge extends Common {
   /** Fault types such as `node.kill`, and the first words of commands such as `CONFIG SET`. */
   readonly allows: readonly string[];
   readonly goals: readonly ActionGoal[];
-  /** Timed faults and commands that test the solution. The times count from the check. */
-  readonly tests?: readonly string[];
   /** How long the run continues after the check before the goals are evaluated. */
   readonly settlesS?: number;
 }
 
 export interface ActionGoal {
   readonly text: LocalizedText;
+  /**
+   * Timed faults and commands that test the solution, in a run of their own. They begin when the
+   * other goals are evaluated, and `isTrue` is evaluated `settlesS` later.
+   */
+  readonly faults?: readonly string[];
   readonly isTrue: Claim;
 }
 

@@ -10,6 +10,7 @@ import {
   DEFAULT_SETTLES_S,
   LEVELS,
   type ActionChallenge,
+  type ActionGoal,
   type Challenge,
   type Decision,
   type DesignChallenge,
@@ -56,25 +57,33 @@ function readCommon(given: RawObject): Pick<Challenge, 'par' | 'hints'> {
 
 function readActions(value: unknown, lesson: Lesson, names: readonly string[]): ActionChallenge {
   const given = part(value, 'challenge', 'challenge');
-  const directory = new NodeDirectory(setupOf(lesson));
-  const script = readScript(lesson.script ?? [], directory);
+  const setup = setupOf(lesson);
+  const script = readScript(lesson.script ?? [], new NodeDirectory(setup));
   if (script.some(({ atUs }) => atUs >= lesson.opensAtS * SECOND_US))
     throw new LessonError('script: in a challenge, every line must come before opensAtS');
   const place = 'challenge, settlesS';
   const settlesS = whole(given['settlesS'] ?? DEFAULT_SETTLES_S, place, 1, SETTLES_S_MAX);
-  const tests = list(given['tests'] ?? [], 'challenge, tests').map(String);
-  const testInputs = parsed('challenge, tests', () => readScript(tests, directory));
-  if (testInputs.some(({ atUs }) => atUs >= settlesS * SECOND_US))
-    throw new LessonError(`challenge, tests: every line must come before settlesS (${settlesS})`);
-  const goals = items(given['goals'], 'challenge, goals').map((one, at) => {
+  const earlier = script.map(({ input }) => input);
+  const goals = items(given['goals'], 'challenge, goals').map((one, at): ActionGoal => {
     const name = `challenge, goal ${at + 1}`;
-    const { text, isTrue } = part(one, name, 'goal');
-    return { text: readLocalizedText(text, name), isTrue: claim(isTrue, `${name}, isTrue`, names) };
+    const { text, faults: lines = [], isTrue } = part(one, name, 'goal');
+    const faults = list(lines, `${name}, faults`).map(String);
+    const directory = NodeDirectory.after(setup, earlier);
+    // The masters are not known until a solution is checked, so any node may be one.
+    directory.masters = [...directory.nodes.keys()];
+    const inputs = parsed(`${name}, faults`, () => readScript(faults, directory));
+    if (inputs.some(({ atUs }) => atUs >= settlesS * SECOND_US))
+      throw new LessonError(`${name}, faults: every line must come before settlesS (${settlesS})`);
+    return {
+      text: readLocalizedText(text, name),
+      ...(faults.length > 0 && { faults }),
+      isTrue: claim(isTrue, `${name}, isTrue`, names),
+    };
   });
   const level = given['level'] as ActionChallenge['level'];
   const allows = list(given['allows'], 'challenge, allows').map(readAllowed);
   if (allows.length === 0) throw new LessonError('challenge, allows must list at least one action');
-  return { level, ...readCommon(given), allows, goals, tests, settlesS };
+  return { level, ...readCommon(given), allows, goals, settlesS };
 }
 
 /** A command's first words are upper-case, except for those of a tool such as redis-cli. */

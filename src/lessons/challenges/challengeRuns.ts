@@ -2,6 +2,7 @@
 import { SECOND_US } from '../../base/timeUnits.ts';
 import { NodeDirectory } from '../../formats/faults/NodeDirectory.ts';
 import { readScript } from '../../formats/faults/readFaults.ts';
+import { reading } from '../../formats/InputError.ts';
 import {
   DEFAULT_SETTLES_S,
   type ActionChallenge,
@@ -14,6 +15,7 @@ import type { Lesson } from '../../formats/lessons/Lesson.ts';
 import { setupOf } from '../../formats/lessons/setupOf.ts';
 import type { Question } from '../../formats/questions/Question.ts';
 import type { RunPosition } from '../../protocol/messages.ts';
+import type { NodeIndex } from '../../protocol/WorldInput.ts';
 
 const SEEDS = 20;
 
@@ -26,8 +28,8 @@ export function settlesS(challenge: ActionChallenge): number {
 }
 
 /**
- * Returns the run on which the learner's actions are judged: the lesson's script, the actions and
- * the challenge's tests, up to the time at which the goals are evaluated.
+ * Returns the run on which the learner's actions are judged: the lesson's script and the actions,
+ * up to the time at which the goals are evaluated.
  */
 export function checkedRun(
   lesson: Lesson,
@@ -37,12 +39,35 @@ export function checkedRun(
 ): RunPosition {
   const setup = setupOf(lesson, {}, seed);
   const script = readScript(lesson.script ?? [], new NodeDirectory(setup));
-  const earlier = script.map(({ input }) => input);
-  const tests = readScript(challenge.tests ?? [], NodeDirectory.after(setup, earlier)).map(
-    ({ atUs, input }) => ({ atUs: checkedAtUs + atUs, input }),
+  const atUs = checkedAtUs + settlesUs(challenge);
+  return { setup, inputs: [...script, ...inputs], atUs };
+}
+
+/**
+ * Continues a checked run with the faults of a goal.
+ *
+ * @param masters the running masters at the end of the checked run
+ * @returns null if a fault refers to the master of a shard that has none
+ */
+export function testedRun(
+  { setup, inputs, atUs }: RunPosition,
+  challenge: ActionChallenge,
+  faults: readonly string[],
+  masters: readonly NodeIndex[],
+): RunPosition | null {
+  const directory = NodeDirectory.after(
+    setup,
+    inputs.map(({ input }) => input),
   );
-  const atUs = checkedAtUs + Math.round(settlesS(challenge) * SECOND_US);
-  return { setup, inputs: [...script, ...inputs, ...tests], atUs };
+  directory.masters = masters;
+  const read = reading(() => readScript(faults, directory));
+  if (!read.ok) return null;
+  const later = read.value.map((one) => ({ ...one, atUs: atUs + one.atUs }));
+  return { setup, inputs: [...inputs, ...later], atUs: atUs + settlesUs(challenge) };
+}
+
+function settlesUs(challenge: ActionChallenge): number {
+  return Math.round(settlesS(challenge) * SECOND_US);
 }
 
 export function isDesignOf({ decisions }: DesignChallenge, { options }: Design): boolean {

@@ -18,12 +18,13 @@ export type ChronicleEntry = { readonly atUs: number } & (
 /** Besides faults, these events change where the data is. */
 const KINDS: ReadonlySet<TraceEvent['kind']> = new Set([
   'repl.fullresync',
+  'repl.loaded',
   'repl.continue',
   'write.lost',
   'node.crashed',
 ]);
 
-/** Outages that begin and end within this time of each other are told as one. */
+/** Related outages or promotions within this time of each other are told as one. */
 const TOGETHER_US = 1_000_000;
 
 /** @param inputs the learner's inputs */
@@ -35,9 +36,18 @@ export function chronicleOf(
   const commands = inputs.flatMap(({ atUs, input }) =>
     input.type === 'console.command' && !isInspection(input) ? [{ atUs, command: input }] : [],
   );
-  const told = events.filter(({ kind }) => kind.startsWith('fault.') || KINDS.has(kind));
   const failovers = summary.failovers.filter(
     ({ outcome, wonAtUs }) => outcome === 'won' && wonAtUs >= sinceUs,
+  );
+  // A promotion by hand, such as REPLICAOF NO ONE, is not one of the failovers.
+  const isOtherPromotion = ({ kind, node, atUs }: TraceEvent): boolean =>
+    kind === 'role.master' &&
+    !failovers.some(
+      ({ winner, faultAtUs, wonAtUs }) =>
+        winner === node && atUs >= faultAtUs && atUs <= wonAtUs + TOGETHER_US,
+    );
+  const told = events.filter(
+    (event) => event.kind.startsWith('fault.') || KINDS.has(event.kind) || isOtherPromotion(event),
   );
   const outages = summary.availability.outages.filter(
     ({ fromUs, toUs, isOver }) => toUs >= sinceUs && (!isOver || toUs - fromUs >= STALL_US),

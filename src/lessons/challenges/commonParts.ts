@@ -39,6 +39,12 @@ export const LOSES_NOTHING: ActionGoal = {
     all: [
       { figure: 'lost', atMost: 0 },
       { figure: 'atRisk', atMost: 0 },
+      { figure: 'evicted', atMost: 0 },
     ],
   },
+};
+
+export const HAS_SYNCED_REPLICA: ActionGoal = {
+  text: { en: 'The master has a replica that is in sync', zh: '主节点有一个保持同步的副本' },
+  isTrue: { figure: 'online', atLeast: 1 },
 };

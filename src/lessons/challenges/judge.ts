@@ -29,6 +29,7 @@ import {
   designQuestion,
   isDesignOf,
   opensAtUs,
+  testedRun,
 } from './challengeRuns.ts';
 
 /** The simulated time that a learner has, which bounds the cost of replaying a solution. */
@@ -46,10 +47,16 @@ export type Verdict = {
   readonly goals: readonly boolean[];
   /** The number of actions or changed settings, to compare with the par. */
   readonly actions: number;
-} & ({ readonly facts: RunFacts } | { readonly many: ManyRuns });
+} & (CheckedFacts | { readonly many: ManyRuns });
+
+export interface CheckedFacts {
+  readonly facts: RunFacts;
+  /** The facts by which each goal was judged, or null if the goal's faults were not applied. */
+  readonly goalFacts: readonly (RunFacts | null)[];
+}
 
 export interface JudgeOptions {
-  /** Ends the test of a design at the first run that misses a goal. Other goals then count as missed. */
+  /** Starts no further run once a goal is missed. The untested goals then count as missed. */
   readonly stopsAtFailure?: boolean;
   readonly onProgress?: (done: number) => void;
 }
@@ -80,7 +87,7 @@ export async function judge(
       ? judgeDesign(lesson, challenge, solution, judges, options)
       : refuse('otherChallenge');
   if (challenge === undefined || 'options' in solution) return refuse('otherChallenge');
-  return judgeActions(lesson, challenge, seed, solution, judges);
+  return judgeActions(lesson, challenge, seed, solution, judges, options);
 }
 
 async function judgeActions(
@@ -89,6 +96,7 @@ async function judgeActions(
   seed: number,
   solution: Actions,
   judges: Judges,
+  { stopsAtFailure = false }: JudgeOptions,
 ): Promise<Answer<Verdict>> {
   const { inputs, checkedAtUs } = solution;
   const sinceUs = opensAtUs(lesson);
@@ -101,8 +109,21 @@ async function judgeActions(
   const answer = await judges.ask('run.facts', { ...run, sinceUs });
   if (!answer.ok) return answer;
   const facts = answer.value;
-  const goals = challenge.goals.map((goal) => isTrue(goal.isTrue, facts));
-  return ok({ isSolved: goals.every(Boolean), goals, actions: countActions(inputs), facts });
+  const hasStopped =
+    stopsAtFailure && challenge.goals.some((goal) => !goal.faults && !isTrue(goal.isTrue, facts));
+  const goalFacts: (RunFacts | null)[] = [];
+  for (const { faults } of challenge.goals) {
+    const tested = faults && !hasStopped && testedRun(run, challenge, faults, facts.masters);
+    const later = tested ? await judges.ask('run.facts', { ...tested, sinceUs: run.atUs }) : null;
+    if (later?.ok === false) return later;
+    goalFacts.push(faults ? (later?.value ?? null) : facts);
+  }
+  const goals = challenge.goals.map((goal, at) => {
+    const own = goalFacts[at] ?? null;
+    return own !== null && isTrue(goal.isTrue, own);
+  });
+  const actions = countActions(inputs);
+  return ok({ isSolved: goals.every(Boolean), goals, actions, facts, goalFacts });
 }
 
 async function judgeDesign(

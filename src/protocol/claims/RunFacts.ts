@@ -17,3 +17,9 @@ export interface RunFacts {
   /** The replies that the consoles received. */
   readonly replies: readonly { readonly node: NodeIndex; readonly text: string }[];
 }
+
+/** The facts at the end of a run that was simulated only to be judged. */
+export interface FinalFacts extends RunFacts {
+  /** The running masters. */
+  readonly masters: readonly NodeIndex[];
+}

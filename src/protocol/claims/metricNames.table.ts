@@ -34,6 +34,7 @@ export const CLAIM_METRIC_NAMES = [
   'unreplicated',
   'atRisk',
   'lost',
+  'evicted',
   'acked',
   'unavailable',
   'downtime',

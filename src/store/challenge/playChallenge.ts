@@ -30,7 +30,7 @@ import { opensAtUs as beforeFaultUs } from '../runs/manyRuns.ts';
 import { WorkerPool } from '../runs/WorkerPool.ts';
 import { selectNode } from '../selection.ts';
 import { challengeRecord, recordCheck, recordProgress } from './challengeRecords.ts';
-import { consoleStore, type PendingCommand } from '../console/consoleLog.ts';
+import { clearConsole, consoleStore, type PendingCommand } from '../console/consoleLog.ts';
 import { SECOND_US } from '../../base/timeUnits.ts';
 
 export interface Checked {
@@ -88,6 +88,8 @@ async function begin(state: LessonState): Promise<void> {
   }
   if (draft !== null && 'inputs' in draft && Array.isArray(draft.inputs))
     await showActions(state, draft);
+  // The console has the replies to the script's commands, which the learner did not send.
+  clearConsole();
   selectNode(0);
   if (lessonStore.getState().state === state) open = state;
 }
@@ -103,7 +105,7 @@ async function show(position: RunPosition): Promise<void> {
 async function showActions({ lesson, seed }: LessonState, actions: Actions): Promise<void> {
   const { challenge } = lesson;
   if (challenge === undefined || challenge.level === 'design') return;
-  const run = checkedRun(lesson, { ...challenge, tests: [] }, seed, actions);
+  const run = checkedRun(lesson, challenge, seed, actions);
   await show({ ...run, atUs: actions.checkedAtUs });
 }
 

@@ -54,7 +54,7 @@ export function Debrief({ lesson, challenge }: DebriefProps) {
               <DesignResults challenge={challenge} many={verdict.value.many} />
             )}
             {'facts' in verdict.value && 'inputs' in solution && challenge.level !== 'design' && (
-              <RunResults {...{ challenge, solution }} facts={verdict.value.facts} />
+              <RunResults {...{ challenge, solution }} {...verdict.value} />
             )}
           </>
         ) : (

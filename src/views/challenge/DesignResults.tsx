@@ -23,10 +23,10 @@ export function DesignResults({ challenge, many }: DesignResultsProps) {
   const details = (at: number) => results[at] && <Measured many={many} result={results[at]} />;
   return (
     <>
-      <Goals challenge={challenge} details={details} />
       {describeInvalid(t, { many, search: null }).map((sentence) => (
         <p key={sentence}>{sentence}</p>
       ))}
+      <Goals challenge={challenge} details={details} />
     </>
   );
 }
@@ -39,7 +39,7 @@ function Measured({
   readonly result: RequirementResult;
 }) {
   const t = useT();
-  const { figure, within, spread, atRiskRuns } = result;
+  const { figure, within, spread, atRiskRuns, holds } = result;
   // A goal on lost writes is also missed by writes at risk.
   const harmOf = ({ figures }: PlayedRun): number =>
     METRICS[figure].of(figures) + (figure === 'lost' ? figures.atRisk : 0);
@@ -47,7 +47,9 @@ function Measured({
   const run = many.runOf(0, result.case, worst.seed);
   return (
     <p className={styles.measured}>
-      {t('challenge.metIn', { within, runs: spread.runs })} {describeWorst(t, result)}{' '}
+      {!holds && within === spread.runs
+        ? t('challenge.invalidRuns')
+        : `${t('challenge.metIn', { within, runs: spread.runs })} ${describeWorst(t, result)}`}{' '}
       {atRiskRuns > 0 && t('challenge.atRiskRuns', { runs: atRiskRuns })}{' '}
       {run !== null && (
         <Button onClick={() => void playTestRun(run)}>{t('challenge.playWorst')}</Button>

@@ -1,3 +1,4 @@
+import type { ReactNode } from 'react';
 import { outcomeOf } from '../../analysis/outcome.ts';
 import { formatDuration } from '../../charts/time/formatTime.ts';
 import { formatInteger } from '../../charts/formatQuantity.ts';
@@ -5,7 +6,10 @@ import type { ActionChallenge, Actions } from '../../formats/lessons/Challenge.t
 import { redact } from '../../formats/redact.ts';
 import { useT, type T } from '../../i18n/useT.ts';
 import { chronicleOf, type ChronicleEntry } from '../../lessons/challenges/chronicle.ts';
+import type { CheckedFacts } from '../../lessons/challenges/judge.ts';
+import type { Claim } from '../../protocol/claims/Claim.ts';
 import type { RunFacts } from '../../protocol/claims/RunFacts.ts';
+import type { RunSummary } from '../../protocol/Summary.ts';
 import { eventText } from '../labels/eventText.ts';
 import { reasonLabel } from '../labels/serviceWords.ts';
 import styles from './Challenge.module.css';
@@ -21,14 +25,13 @@ import { formatMetric } from '../labels/useLocalized.ts';
 /** A longer list keeps only the first occurrence of each sentence, such as a repeated full sync. */
 const REPEATS_FROM = 16;
 
-interface RunResultsProps {
+interface RunResultsProps extends CheckedFacts {
   readonly challenge: ActionChallenge;
   readonly solution: Actions;
-  readonly facts: RunFacts;
 }
 
 /** Shows the goals that the learner's run met, and tells what happened in that run. */
-export function RunResults({ challenge, solution, facts }: RunResultsProps) {
+export function RunResults({ challenge, solution, facts, goalFacts }: RunResultsProps) {
   const t = useT();
   const { acked, lost, atRisk } = outcomeOf(facts.summary);
   const lines = chronicleOf(facts, solution.inputs, solution.checkedAtUs).map((entry, at) => ({
@@ -42,14 +45,7 @@ export function RunResults({ challenge, solution, facts }: RunResultsProps) {
   );
   const later = countActions(inputsOfBranch().filter(({ atUs }) => atUs > solution.checkedAtUs));
   const missed = (at: number) =>
-    missedMetrics(challenge.goals[at]?.isTrue ?? { all: [] }, facts).map((name) => (
-      <p key={name} className={styles.measured}>
-        {t('challenge.measured', {
-          metric: t(`lesson.metric_${name}`),
-          value: formatStep({ en: `{${name}}`, zh: '' }, 'en', facts, formatMetric),
-        })}
-      </p>
-    ));
+    describeMissed(t, challenge.goals[at]?.isTrue ?? { all: [] }, goalFacts[at] ?? null).map(note);
   return (
     <>
       <Goals challenge={challenge} details={missed} />
@@ -70,8 +66,37 @@ export function RunResults({ challenge, solution, facts }: RunResultsProps) {
           })}
         </li>
       </ol>
-      {atRisk > 0 && <p className={styles.measured}>{t('challenge.atRisk')}</p>}
+      {notesOn(t, facts.summary).map(note)}
     </>
+  );
+}
+
+function note(text: string): ReactNode {
+  return (
+    <p key={text} className={styles.measured}>
+      {text}
+    </p>
+  );
+}
+
+/** Explains the parts of the final state that the totals do not. */
+function notesOn(t: T, { ledger, evictedKeys = 0, availability, clients }: RunSummary): string[] {
+  const areClientsServed = clients.okPerSecond > 0 && clients.errorsPerSecond === 0;
+  const needsPassword = availability.writes.some(({ reason }) => reason === 'noAuth');
+  return [
+    ...(ledger.atRisk > 0 ? [t('challenge.atRisk')] : []),
+    ...(evictedKeys > 0 ? [t('challenge.evicted', { keys: formatInteger(evictedKeys) })] : []),
+    ...(areClientsServed && needsPassword ? [t('challenge.newClients')] : []),
+  ];
+}
+
+function describeMissed(t: T, goal: Claim, facts: RunFacts | null): readonly string[] {
+  if (facts === null) return [t('challenge.noMaster')];
+  return missedMetrics(goal, facts).map((name) =>
+    t('challenge.measured', {
+      metric: t(`lesson.metric_${name}`),
+      value: formatStep({ en: `{${name}}`, zh: '' }, 'en', facts, formatMetric),
+    }),
   );
 }
 

@@ -41,12 +41,17 @@ export const english = {
   actions: 'Your actions: {{used}} (par, a short solution: {{par}}).',
   changes: 'Changed settings: {{used}} (par, a short solution: {{par}}).',
   settles:
-    'Press Play to let time pass, or click the time ruler to rewind. The check itself simulates {{seconds}} s more.',
-  atPar: 'Your solution is just as short.',
+    'Press Play to let time pass, or click the time ruler to rewind. The check itself simulates at least {{seconds}} s more.',
+  atPar: 'You have reached the par.',
   measured: '{{metric}} is {{value}}.',
   ignored: 'You have rewound the run, so this check ignores later actions: {{later}}.',
   atRisk:
-    'A write at risk is missing on the current master. It still exists elsewhere, for example on a replaced master, so it is not lost yet.',
+    'A write is at risk if the master that serves its key does not have it, or if no master serves that key. The write still exists on a node or in a file, so it is not lost yet.',
+  evicted: 'Keys evicted because of maxmemory: {{keys}}. Their data is gone too.',
+  newClients:
+    'The open connections still work, but a client that reconnects gets NOAUTH. This counts as an outage.',
+  noMaster: 'This goal could not be tested, because the shard has no running master.',
+  invalidRuns: 'The test of this design is not valid, so this goal counts as missed.',
   outage_one: 'An outage of {{length}} begins in shard {{shards}}: {{reasons}}',
   outage_other: 'An outage of {{length}} begins in shards {{shards}}: {{reasons}}',
   outageOngoing_one: 'An outage begins in shard {{shards}}, and does not end: {{reasons}}',

@@ -13,6 +13,7 @@ export function Ledger() {
   const lost = useRun((run) => run.summary?.ledger.lost ?? 0);
   const atRisk = useRun((run) => run.summary?.ledger.atRisk ?? 0);
   const staleReads = useRun((run) => run.summary?.ledger.staleReads ?? 0);
+  const evicted = useRun((run) => run.summary?.evictedKeys ?? 0);
   const reasons = useRun((run) => JSON.stringify(run.summary?.ledger.lostByReason ?? {}));
   const rows = [
     { word: t('clients.ledgerAcked'), hint: t('clients.hintAcked'), value: acked },
@@ -39,6 +40,9 @@ export function Ledger() {
         <p className={styles.none}>{t('clients.noneLost')}</p>
       ) : (
         <Losses byReason={JSON.parse(reasons) as Record<string, number>} />
+      )}
+      {evicted > 0 && (
+        <p className={styles.none}>{t('clients.evicted', { keys: formatInteger(evicted) })}</p>
       )}
     </section>
   );

@@ -98,6 +98,8 @@ export const english = {
   hintStale: 'a read returned an older value than one acknowledged before the read began',
   lostWhy: 'Why they were lost',
   noneLost: 'No acknowledged writes have been lost so far.',
+  evicted:
+    'Keys evicted because of maxmemory: {{keys}}. Their data is gone, although the counts above treat an eviction as an intended deletion.',
   seeOnTimeline: 'Show on the timeline',
   again: 'The same run with other settings',
   judgedAt:

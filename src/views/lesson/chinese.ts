@@ -94,6 +94,7 @@ export const chinese: Translated<typeof english> = {
   metric_unreplicated: '未复制的写入数',
   metric_atRisk: '有丢失风险的写入数',
   metric_lost: '丢失的写入数',
+  metric_evicted: '被淘汰的键的数量',
   metric_acked: '已确认的写入数',
   metric_unavailable: '服务中断的分片数',
   metric_downtime: '最长中断时长',

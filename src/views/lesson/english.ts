@@ -92,6 +92,7 @@ export const english = {
   metric_unreplicated: 'The number of unreplicated writes',
   metric_atRisk: 'The number of writes at risk',
   metric_lost: 'The number of lost writes',
+  metric_evicted: 'The number of evicted keys',
   metric_acked: 'The number of acknowledged writes',
   metric_unavailable: 'The number of shards in an outage',
   metric_downtime: 'The longest outage',

@@ -47,6 +47,16 @@ test.each([
   });
 });
 
+test('evicted keys are not lost writes, and stay counted after their node has restarted', () => {
+  const evict = ['16 A> CONFIG SET maxmemory 1 maxmemory-policy allkeys-random'];
+  const read = metricsAfter([...evict, '17 A> CONFIG RESETSTAT', '18 kill A', '22 restart A']);
+
+  expect(read('evicted')).toBeGreaterThan(0);
+  expect(read('evicted')).toBe(metricsAfter(evict)('evicted'));
+  expect(metricsAfter(evict)('lost')).toBe(0);
+  expect(metricsAfter([])('evicted')).toBe(0);
+});
+
 test.each([
   ['an outage that ended before the lesson opened', ['6 pause A for 1 s'], 0],
   ['the longest of two outages', ['16 pause A for 0.5 s', '20 pause B for 1 s'], 1],

@@ -2,7 +2,7 @@
 import { describe, expect, test, vi } from 'vitest';
 import { summarizeLedger } from '../../../src/engine/ledger/countWrites.ts';
 import type { World } from '../../../src/engine/index.ts';
-import type { LedgerSummary } from '../../../src/protocol/Summary.ts';
+import type { LedgerSummary } from '../../../src/protocol/Writes.ts';
 import { runWorld } from '../../support/engine/runWorld.ts';
 import { LiveBench } from '../../support/liveWorld.ts';
 

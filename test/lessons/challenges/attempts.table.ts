@@ -18,6 +18,16 @@ const PROMOTE_A2 = [
   '0.5 A/1> REPLICAOF 10.0.0.3 7002',
   '1 A/1> CONFIG SET replica-priority 100',
 ];
+const PRIORITIES = [
+  '0 A/2> CONFIG SET replica-priority 100',
+  '15 A/1> CONFIG SET replica-priority 100',
+];
+const EVICT_ALL = [
+  '0 A> CONFIG SET maxmemory 1 maxmemory-policy allkeys-lru',
+  '5 A> CONFIG SET maxmemory 0',
+];
+const onSentinels = (atS: number, setting: string) =>
+  [1, 2, 3].map((n) => `${atS + n} S${n}> SENTINEL SET mymaster ${setting}`);
 
 /** Each attempt is a list of faults, whose times count from the opening. The check follows the last one. */
 export const ACTIONS: Readonly<Record<string, Attempts<readonly string[]>>> = {
@@ -66,6 +76,7 @@ export const ACTIONS: Readonly<Record<string, Attempts<readonly string[]>>> = {
       [['0 A> CONFIG SET min-replicas-to-write 0'], [2]],
       [['0 kill A', '1 restart A', '2 A/1> CONFIG SET masterauth ""'], [1]],
       [['0 A/1> REPLICAOF NO ONE'], [0, 2]],
+      [['0 A/1> CONFIG SET masterauth ""', ...EVICT_ALL], [1]],
     ],
   },
   'one-shard-fails': {
@@ -100,24 +111,26 @@ export const ACTIONS: Readonly<Record<string, Attempts<readonly string[]>>> = {
         [1, 2],
       ],
       // Evicting the keys makes the snapshot short enough for the sync to finish.
-      [
-        ['0 A> CONFIG SET maxmemory 1 maxmemory-policy allkeys-lru', '5 A> CONFIG SET maxmemory 0'],
-        [2],
-      ],
+      [EVICT_ALL, [1, 2]],
     ],
   },
   'master-stays-down': {
     pass: [
-      ['0 A/2> CONFIG SET replica-priority 100', '15 A/1> CONFIG SET replica-priority 100'],
-      [...PROMOTE_A2, ...MONITOR_A2],
+      PRIORITIES,
+      [...PROMOTE_A2, ...MONITOR_A2, ...onSentinels(8, 'down-after-milliseconds 2000')],
     ],
     fail: [
       [['0 A/1> CONFIG SET replica-priority 100', '15 A/2> CONFIG SET replica-priority 100'], [1]],
-      [['0 restart A'], [1, 2]],
-      [['0 A/2> CONFIG SET replica-priority 100'], [2]],
+      [['0 restart A'], [1, 3]],
+      // SENTINEL MONITOR starts with a down-after-milliseconds of 30 s.
+      [[...PROMOTE_A2, ...MONITOR_A2], [3]],
+      [['0 A/2> CONFIG SET replica-priority 100'], [3]],
+      [[...PRIORITIES, ...onSentinels(15, 'down-after-milliseconds 86400000')], [3]],
+      [[...PRIORITIES, ...onSentinels(15, 'down-after-milliseconds 20000')], [3]],
+      [[...PRIORITIES, ...onSentinels(15, 'rename-command SLAVEOF UNKNOWN')], [3]],
       [
         [...PROMOTE_A2, '2 kill S1, S2, S3'],
-        [0, 2],
+        [0, 3],
       ],
     ],
   },

@@ -32,10 +32,36 @@ test('a repair meets the goals, and commands that only read are not counted', as
   expect(await verdictOf(FIX, actions([]))).toMatchObject({ goals: [false, true], actions: 0 });
 });
 
-test('the tests of a challenge run after the check', async () => {
-  const tested = lessonIn(FIX_TEXT.replace('"par": 1', '"par": 1, "tests": ["1 kill C, C/1"]'));
+function withFaults(...faults: string[]): Lesson {
+  const goal = '"text": "Every shard accepts writes",';
+  return lessonIn(FIX_TEXT.replace(goal, `${goal} "faults": ${JSON.stringify(faults)},`));
+}
 
-  expect((await verdictOf(tested, actions([REPAIR]))).goals[0]).toBe(false);
+test('the faults of a goal affect only that goal', async () => {
+  const verdict = await verdictOf(withFaults('1 kill C, C/1'), actions([REPAIR]));
+
+  expect(verdict.goals).toEqual([false, true]);
+});
+
+test.each([
+  [[], 'C'],
+  [['11 C/1> CLUSTER FAILOVER'], 'C/1'],
+])('"master of C" is the master that the actions %j leave: %s', async (lines, name) => {
+  const verdict = await verdictOf(withFaults('0 kill master of C'), actions([REPAIR, ...lines]));
+  const facts = 'facts' in verdict ? verdict.goalFacts[0] : null;
+  const killed = facts?.events.filter(({ kind }) => kind === 'fault.kill');
+
+  expect(killed?.map(({ node }) => facts?.summary.nodes[node]?.name)).toEqual([name]);
+  expect(verdict.isSolved).toBe(true);
+});
+
+test('a goal is missed if its fault needs a master that does not exist', async () => {
+  const lesson = { ...withFaults('0 kill master of C'), script: ['6 kill C, C/1'] };
+
+  expect(await verdictOf(lesson, actions([]))).toMatchObject({
+    goals: [false, expect.anything()],
+    goalFacts: [null, expect.anything()],
+  });
 });
 
 test.each([
@@ -78,4 +104,19 @@ test('the debrief tells the incident, the repair and the check in order', async 
     { atUs: 11e6, command: { node: 1 } },
     { atUs: 12e6, isCheck: true },
   ]);
+});
+
+test.each([
+  ['a failover', '11 A/1> CLUSTER FAILOVER'],
+  ['a takeover', '11 A/1> CLUSTER FAILOVER TAKEOVER'],
+])('the debrief tells the promotion in %s once', async (_, line) => {
+  const solution = actions([line]);
+  const verdict = await verdictOf(FIX, solution);
+  const entries = 'facts' in verdict ? chronicleOf(verdict.facts, solution.inputs, 12e6) : [];
+
+  expect(
+    entries.filter(
+      (one) => 'failover' in one || ('event' in one && one.event.kind === 'role.master'),
+    ),
+  ).toHaveLength(1);
 });

@@ -20,6 +20,9 @@ test.each([FIX_TEXT, DESIGN_TEXT])('a challenge that was read can be read again 
 });
 
 const goal = { text: 'x', faults: ['0 kill A'], metric: 'outage', atMost: 5 };
+const testedBy = (line: string) => ({
+  goals: [{ text: 'x', faults: [line], isTrue: { metric: 'lost', atMost: 0 } }],
+});
 
 test.each([
   [changed(FIX_TEXT, { level: 'fixx' }), /no level fixx, did you mean fix/],
@@ -27,8 +30,9 @@ test.each([
   [changed(FIX_TEXT, { goals: [] }), /goals must have 1 to 12 entries/],
   [changed(FIX_TEXT, { allows: [] }), /allows must list at least one/],
   [changed(FIX_TEXT, { allows: ['node.kil'] }), /did you mean node\.kill/],
-  [changed(FIX_TEXT, { tests: ['10 kill A'] }), /before settlesS \(10\)/],
-  [changed(FIX_TEXT, { tests: ['0 kill Z'] }), /tests: there is no node named Z/],
+  [changed(FIX_TEXT, testedBy('10 kill A')), /before settlesS \(10\)/],
+  [changed(FIX_TEXT, testedBy('0 kill Z')), /goal 1, faults: there is no node named Z/],
+  [changed(FIX_TEXT, testedBy('0 kill master of Z')), /there is no node named master of Z/],
   [changed(FIX_TEXT, { decisions: [] }), /field decisions/],
   [changed(FIX_TEXT, {}, { script: ['10 kill A'] }), /must come before opensAtS/],
   [changed(FIX_TEXT, {}, { steps: [{ text: 'a' }, { text: 'b' }] }), /exactly one step/],

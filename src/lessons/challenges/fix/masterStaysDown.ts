@@ -1,5 +1,12 @@
+import { SECOND_US } from '../../../base/timeUnits.ts';
 import type { Lesson } from '../../../formats/lessons/Lesson.ts';
-import { ACCEPTS_WRITES, LOSES_NOTHING, REPAIRS, WRITES } from '../commonParts.ts';
+import {
+  ACCEPTS_WRITES,
+  HAS_SYNCED_REPLICA,
+  LOSES_NOTHING,
+  REPAIRS,
+  WRITES,
+} from '../commonParts.ts';
 
 export const MASTER_STAYS_DOWN: Lesson = {
   name: 'master-stays-down',
@@ -34,17 +41,14 @@ export const MASTER_STAYS_DOWN: Lesson = {
     goals: [
       ACCEPTS_WRITES,
       LOSES_NOTHING,
+      HAS_SYNCED_REPLICA,
       {
         text: {
-          en: 'A replica is in sync, and the Sentinels could promote a replica',
-          zh: '有副本保持同步，且 Sentinel 有可提升的副本',
+          en: 'If the new master crashes, clients can write again within 15 s',
+          zh: '如果新的主节点崩溃，客户端能在 15 秒内恢复写入',
         },
-        isTrue: {
-          all: [
-            { figure: 'online', atLeast: 1 },
-            { figure: 'exposed', atMost: 0 },
-          ],
-        },
+        faults: ['0 kill master of A'],
+        isTrue: { all: [ACCEPTS_WRITES.isTrue, { figure: 'downtime', atMost: 15 * SECOND_US }] },
       },
     ],
     hints: [

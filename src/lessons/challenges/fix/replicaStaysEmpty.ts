@@ -35,7 +35,7 @@ export const REPLICA_STAYS_EMPTY: Lesson = {
     goals: [
       ACCEPTS_WRITES,
       LOSES_NOTHING,
-      // The number of keys is checked because evicted keys do not count as lost writes.
+      // The number of keys is checked because DEBUG POPULATE is not an acknowledged write.
       {
         text: {
           en: 'A/1 has loaded all 2010 keys, and replication is in sync',

@@ -1,5 +1,11 @@
 import type { Lesson } from '../../../formats/lessons/Lesson.ts';
-import { ACCEPTS_WRITES, LOSES_NOTHING, REPAIRS, WRITES } from '../commonParts.ts';
+import {
+  ACCEPTS_WRITES,
+  HAS_SYNCED_REPLICA,
+  LOSES_NOTHING,
+  REPAIRS,
+  WRITES,
+} from '../commonParts.ts';
 
 export const WRITES_REJECTED: Lesson = {
   name: 'writes-rejected',
@@ -24,14 +30,7 @@ export const WRITES_REJECTED: Lesson = {
     level: 'fix',
     par: 1,
     allows: REPAIRS,
-    goals: [
-      ACCEPTS_WRITES,
-      LOSES_NOTHING,
-      {
-        text: { en: 'The master has a replica that is in sync', zh: '主节点有一个保持同步的副本' },
-        isTrue: { figure: 'online', atLeast: 1 },
-      },
-    ],
+    goals: [ACCEPTS_WRITES, LOSES_NOTHING, HAS_SYNCED_REPLICA],
     hints: [
       {
         en: 'The timeline shows the error that the clients get. Run INFO replication on both servers.',
