@@ -6,6 +6,7 @@ export interface Hazard {
   readonly id:
     | 'rivalMasters' // `nodes` are running masters of one shard, or claim the same slots.
     | 'wipedReplicas' // `nodes` replaced their data with that of `master`, which restarted empty.
+    | 'rejectedWrites' // `nodes` have rejected writes from `master`, although they run the same server.
     | 'followsOldMaster' // `nodes` replicate from `master`, which is down and has been replaced.
     | 'noSentinelReachable'; // None of the Sentinels in `nodes` would answer a client.
   readonly nodes: readonly NodeIndex[];

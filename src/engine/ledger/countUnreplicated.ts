@@ -1,11 +1,13 @@
 /**
  * Counts the acknowledged writes that depend on a single master: the writes that are already at
- * risk, and the writes that the master's replicas have not received after more than a second. The
+ * risk, and the writes that the master's replicas still lack after more than a second. The
  * interactive lessons use this count to show the risk before a failover loses the writes.
  */
 import type { World } from '../kernel/World.ts';
+import { provenanceOf, type Provenance } from '../server/provenance.ts';
 import { countIfAny } from './countWrites.ts';
 import { nowMs } from './roleTerms.ts';
+import { hasSkipped, lacksWritesOfMaster } from './skippedWrites.ts';
 import { EntryFlag, EntryKind } from './WriteLog.ts';
 
 /** The maximum replication lag of a healthy replica. */
@@ -22,12 +24,18 @@ export function countUnreplicated(world: World, counts = countIfAny(world)): num
   const { classifier, total } = counts;
   const replicated = replicatedUpTo(world);
   const first = Math.max(Math.min(...replicated.values()) + 1, log.end - ENTRIES_MAX);
+  const skipping = world.servers.flatMap((server) =>
+    server?.isReplica && lacksWritesOfMaster(world, server) ? [provenanceOf(server)] : [],
+  );
   const lagging = new Set<number>();
   let count = total.atRisk;
   for (let serial = first; serial < log.end; serial++) {
     const history = log.historyOf(serial);
     if (serial <= (replicated.get(history) ?? Infinity)) continue;
     if (log.kind(serial) !== EntryKind.write || !log.has(serial, EntryFlag.acked)) continue;
+    const isHeld = (copy: Provenance): boolean =>
+      serial <= log.heldUpTo(copy.position, history) && !hasSkipped(log, copy, serial);
+    if (skipping.some(isHeld)) continue;
     if (nowMs(world) - log.detail(serial) > LAG_MS) lagging.add(history);
     if (lagging.has(history) && classifier.statusOf(serial) === 'safe') count++;
   }
@@ -37,16 +45,17 @@ export function countUnreplicated(world: World, counts = countIfAny(world)): num
 /**
  * For each master that has had a replica, finds the newest of its write log entries that another
  * server also holds. The result is keyed by the ID of the master's current history (its consecutive
- * log entries).
+ * log entries). A replica that has skipped writes is left out, because its data has gaps.
  */
-function replicatedUpTo({ servers, ledger }: World): ReadonlyMap<number, number> {
+function replicatedUpTo(world: World): ReadonlyMap<number, number> {
+  const { servers, ledger } = world;
   const { log } = ledger;
   const newest = new Map<number, number>();
   const running = servers.filter((server) => server !== null);
   for (const { isReplica, provenance, stats } of running)
     if (!isReplica && provenance.history !== 0 && stats.syncFull + stats.syncPartialOk > 0)
       newest.set(provenance.history, 0);
-  for (const { process, provenance } of running) {
+  for (const { process, provenance } of running.filter((one) => !lacksWritesOfMaster(world, one))) {
     const history = log.historyOf(provenance.position);
     const known = newest.get(history);
     if (known !== undefined && log.history(history).process !== process)

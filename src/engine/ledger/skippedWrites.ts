@@ -56,6 +56,14 @@ export function skippedEntries({ skipped }: Provenance): readonly number[] {
   return skipped === undefined ? [] : [...missingIn(skipped).values()].flat();
 }
 
+/** Whether a replica has skipped a write that its master has. */
+export function lacksWritesOfMaster({ ledger }: World, { provenance }: ServerState): boolean {
+  if (provenance.skipped === null) return false;
+  for (const serials of missingIn(provenance.skipped.shared).values())
+    if (serials.some((serial) => !ledger.log.has(serial, EntryFlag.leftOut))) return true;
+  return false;
+}
+
 /** A command inside a transaction has no stamp, so its key is noted until EXEC. */
 export function onSkipped({ world, server, client, command, argv }: Call): void {
   const { provenance } = server;

@@ -5,7 +5,9 @@ import type { Hazard, HazardSummary, LaggingReplica } from '../../protocol/Hazar
 import type { SlotOwnership } from '../../protocol/SlotOwnership.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import { currentShardOf } from '../clients/AvailabilityState.ts';
+import { hasOtherServers } from '../kernel/Installation.ts';
 import type { World } from '../kernel/World.ts';
+import { lacksWritesOfMaster } from '../ledger/skippedWrites.ts';
 import { lastMasterOf } from '../replication/lastMaster.ts';
 import { processOf } from '../replication/masterProcess.ts';
 import { replicaOf } from '../replication/ReplicaOfUs.ts';
@@ -26,6 +28,8 @@ export function hazardsOf(world: World, slots: SlotOwnership | undefined): Hazar
   const hazards = [
     slots === undefined ? rivalsInShard(world, masters) : rivalsForSlots(slots),
     wipedReplicas(world, masters),
+    // With mixed servers, `versionSummary` reports these replicas.
+    hasOtherServers(world) ? null : rejectingReplicas(world, servers),
     // A Cluster replica follows the new master as soon as it learns of the failover.
     slots === undefined ? followersOfOldMaster(world, servers, masters) : null,
     unreachableSentinels(world),
@@ -83,6 +87,15 @@ export function hasRestartedEmpty(world: World, server: ServerState): boolean {
     server.aof?.hasLoaded !== true &&
     replication.secondReplOffset < 0
   );
+}
+
+function rejectingReplicas(world: World, servers: readonly NodeIndex[]): Hazard | null {
+  const nodes = servers.filter((node) => {
+    const server = world.servers[node];
+    return server?.isReplica === true && lacksWritesOfMaster(world, server);
+  });
+  const [first] = nodes;
+  return first === undefined ? null : hazard('rejectedWrites', nodes, masterNodeOf(world, first));
 }
 
 function followersOfOldMaster(

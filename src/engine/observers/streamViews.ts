@@ -11,6 +11,7 @@ import type {
 import type { TraceEvent, TraceKind } from '../../protocol/Trace.ts';
 import type { TracePast } from '../../protocol/TracePast.ts';
 import type { World } from '../kernel/World.ts';
+import { lacksWritesOfMaster } from '../ledger/skippedWrites.ts';
 import { outputBytes } from '../replication/backlog.ts';
 import { bufferLimitBytes } from '../replication/mainChannel.ts';
 import { processOf } from '../replication/masterProcess.ts';
@@ -129,13 +130,24 @@ function followerView(
   };
 }
 
-function isInSync(world: World, master: number, node: number): boolean {
+/** @param below the replicas that replicate from `node` in a chain, which may be a cycle */
+function isInSync(
+  world: World,
+  master: number,
+  node: number,
+  below: readonly number[] = [],
+): boolean {
   const server = world.servers[node];
   if (server?.replication.link !== 'connected' || masterNodeOf(world, node) !== master)
     return false;
   const isConnected =
     isAlive(world, master) && isAlive(world, node) && canTalk(world, master, node);
-  return isConnected && replicationLag(world, server).us < SECOND_US;
+  if (!isConnected || replicationLag(world, server).us >= SECOND_US) return false;
+  if (lacksWritesOfMaster(world, server) || below.includes(master)) return false;
+  return (
+    world.servers[master]?.isReplica !== true ||
+    isInSync(world, masterNodeOf(world, master), master, [...below, node])
+  );
 }
 
 /** Describes the replica's buffer, for a full sync over two connections. */

@@ -33,8 +33,9 @@ export interface StreamReplicaView {
   /** Offset of the last byte that the replica acknowledged. */
   readonly ackedByte: number;
   /**
-   * Whether the replica has loaded its data, can exchange messages with this master, and lags by
-   * less than a second. A master keeps listing an unreachable replica until `repl-timeout` expires.
+   * Whether the replica has loaded its data, can exchange messages with this master, lags by less
+   * than a second, and has rejected no write. In a chain, every replica above it must be in sync
+   * too. A master keeps listing an unreachable replica until `repl-timeout` expires.
    */
   readonly isInSync: boolean;
   /** Size of the replica's output buffer on the master. */

@@ -1,5 +1,6 @@
 import type { english } from './english.ts';
 import type { Translated } from '../../i18n/Translated.ts';
+import { versionChinese } from './versionChinese.ts';
 
 export const chinese: Translated<typeof english> = {
   label: '当前状况',
@@ -182,46 +183,18 @@ export const chinese: Translated<typeof english> = {
   dataBoth_other: '{{lost}} 次已确认的写入丢失了，另有 {{atRisk}} 次有丢失风险。',
   hazard_rivalMasters: '脑裂：{{names}} 同时以主节点身份负责同一批键。',
   hazard_wipedReplicas_other: '{{master}} 重启后没有数据，{{names}} 与它全量同步后被清空。',
+  hazard_rejectedWrites_other: '{{names}} 拒绝了复制过来的写入。故障转移到该副本会丢失这些写入。',
   hazard_followsOldMaster_other:
     '{{names}} 仍从旧主节点 {{master}} 复制，而不是从 {{successor}} 复制。',
   hazard_noSentinelReachable: '客户端连不上任何哨兵，无法查询主节点。',
   fix_rivalMasters:
     '保留持有数据的主节点，把其他主节点改为它的副本。只存在于其他主节点上的写入会丢失。',
   fix_wipedReplicas: '为 {{master}} 启用持久化，或者在提升副本之前不要以主节点身份重启它。',
+  fix_rejectedWrites: '排除副本日志中显示的错误，然后删除其数据文件并重启，以强制全量同步。',
   fix_followsOldMaster: '在 {{master}} 恢复之前，用 REPLICAOF 让副本改从 {{successor}} 复制。',
   fix_noSentinelReachable: '重启一个哨兵，或者恢复客户端与哨兵之间的网络。',
   exposedAlone_other: '{{names}} 没有副本，无法故障转移。',
-  version_promotedEmpty_other:
-    '{{names}} 因全量同步失败被清空，随后在没有数据的情况下被提升为主节点。',
-  version_cannotStart_other: '{{names}} 无法启动：{{server}} 无法读取其{{file}}。',
-  version_willNotRestart_other: '{{names}} 停止后将无法再启动：{{server}} 无法读取其{{file}}。',
-  version_emptiedReplicas_other:
-    '{{names}} 已被清空，但仍可能被提升。{{server}} 先清空了数据，随后拒绝了主节点的快照。',
-  version_missingWrites_other: '{{names}} 缺少部分写入，因为另一版本的副本曾拒绝这些写入。',
-  version_skippedWrites_other:
-    '{{names}} 跳过了其版本不支持的写入。故障转移到该副本会丢失这些写入。',
-  version_invalidAddresses_other: '{{names}}（{{server}}）向客户端返回的 Redis 8.8 节点地址无效。',
-  version_syncWillEmpty_other:
-    '下一次全量同步会清空 {{names}}：{{server}} 无法加载 {{masterServer}} 的快照。',
-  version_syncWillFail:
-    '{{names}} 的全量同步都会失败：{{server}} 无法加载来自 {{masterServer}} 的这些数据。',
-  file_data: '数据文件',
-  file_nodesConf: '集群配置文件 nodes.conf',
-  file_config: '配置文件',
-  noRollback: '已无法回滚到 {{server}}。',
-  fixRestart: '将 {{names}} 重启为 {{masterServer}}，不要提升未同步的副本。',
-  fixRestartEmpty:
-    '在主节点运行期间，删除 {{names}} 的数据文件并重启为 {{masterServer}}，以强制全量同步。',
-  fixRestartRepaired:
-    '在主节点运行期间，删除 {{names}} 的数据文件、修复配置，并重启为 {{masterServer}}。',
-  fixFile_data:
-    '用写入这些文件的服务器版本启动 {{names}}。只有运行中的主节点持有相同数据时才可删除这些文件。',
-  fixFile_nodesConf: '在节点停止时，从 nodes.conf 中删除 client-ipv4 字段。',
-  fixFile_config: '从配置文件中删除 {{server}} 不接受的配置行和 ACL 规则。',
-  fix_promotedEmpty:
-    '用旧主节点的文件或备份恢复该分片。请先复制这些文件：旧主节点重新加入时，全量同步会覆盖它们。',
-  fix_missingWrites: '待所有节点都运行支持这些写入的版本后，由应用重新写入。',
-  fix_invalidAddresses: '不要在同一集群中混用 Valkey 和 Redis 8.8：请完成迁移或回滚。',
+  ...versionChinese,
   exposed: '{{names}} 目前无法故障转移：{{reason}}。',
   exposedReplica: '{{names}} 目前无法故障转移。{{node}} 无法被提升：{{reason}}。',
   noVote_other: '{{names}} 没有槽，因此没有投票权。',

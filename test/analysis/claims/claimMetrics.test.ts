@@ -5,6 +5,7 @@ import { SECOND_US } from '../../../src/base/timeUnits.ts';
 import { engineApi } from '../../../src/engine/engineApi.ts';
 import { NodeDirectory } from '../../../src/formats/faults/NodeDirectory.ts';
 import { readScript } from '../../../src/formats/faults/readFaults.ts';
+import type { LessonWorld } from '../../../src/formats/lessons/Lesson.ts';
 import { setupOf } from '../../../src/formats/lessons/setupOf.ts';
 import type { ClaimMetricName } from '../../../src/protocol/claims/metricNames.table.ts';
 import { HostBench } from '../../support/hostBench.ts';
@@ -12,10 +13,14 @@ import { HostBench } from '../../support/hostBench.ts';
 const OPENS_S = 15;
 const ENDS_S = 25;
 const NAMES = ['unavailable', 'unnecessary', 'online', 'exposed', 'hazards'] as const;
+const REJECT_WRITES = '16 A/1> CONFIG SET maxmemory 1 replica-ignore-maxmemory no';
 
-/** Runs a cluster of three masters with one replica each, and returns a reader of its metrics. */
-function metricsAfter(lines: readonly string[]): (name: ClaimMetricName) => number | null {
-  const setup = setupOf({ name: 'metrics', world: { workload: { ratePerSecond: 30 } } });
+/** Runs a deployment, by default a cluster of three masters with one replica each, and returns a reader of its metrics. */
+function metricsAfter(
+  lines: readonly string[],
+  world: LessonWorld = {},
+): (name: ClaimMetricName) => number | null {
+  const setup = setupOf({ name: 'metrics', world: { ...world, workload: { ratePerSecond: 30 } } });
   const answer = new HostBench(engineApi).ask('run.facts', {
     setup,
     inputs: readScript(lines, new NodeDirectory(setup)),
@@ -36,6 +41,8 @@ test.each([
   [['16 pause A'], { online: 2, exposed: 1, unnecessary: 1 }],
   [['16 isolate A'], { online: 2, exposed: 2, unnecessary: 1, hazards: 1 }],
   [['16 A/1> CLUSTER FAILOVER'], {}],
+  [[REJECT_WRITES], { online: 2, hazards: 1 }],
+  [[REJECT_WRITES, '18 kill A/1', '19 restart A/1'], {}],
   [['6 pause A for 6 s'], {}],
   [['16 kill A, A/1'], { unavailable: 3, online: 2, exposed: 2 }],
 ])('the metrics after %j differ from those of a healthy cluster by %j', (lines, changes) => {
@@ -45,6 +52,25 @@ test.each([
     ...healthy,
     ...changes,
   });
+});
+
+test.each([
+  ['a chain', ['16 A/2> REPLICAOF 10.0.0.2 7001'], 2],
+  ['a chain without a master', ['16 A/2> REPLICAOF 10.0.0.2 7001', '20 kill A'], 0],
+  ['a cycle', ['16 A> REPLICAOF 10.0.0.2 7001'], 0],
+])('replicas are in sync only with a master, in %s', (_, lines, online) => {
+  expect(metricsAfter(lines, { kind: 'replication', replicas: 2 })('online')).toBe(online);
+});
+
+test('the writes that the only replica has rejected are unreplicated', () => {
+  const world = { kind: 'replication', replicas: 1 } as const;
+  const lines = [REJECT_WRITES, '18 A/1> CONFIG SET maxmemory 0'];
+  const takeOver = ['24.9 kill A', '24.95 A/1> REPLICAOF NO ONE'];
+  const lost = metricsAfter([...lines, ...takeOver], world)('lost');
+
+  expect(lost).toBeGreaterThan(0);
+  expect(metricsAfter(lines, world)('unreplicated')).toBe(lost);
+  expect(metricsAfter(lines, { ...world, replicas: 2 })('unreplicated')).toBe(0);
 });
 
 test('evicted keys are not lost writes, and stay counted after their node has restarted', () => {

@@ -170,6 +170,17 @@ describe('an unsafe state', () => {
     expect(toneOf(run.summary)).not.toBe('safe');
   });
 
+  test('is a replica that has rejected writes, even after the error has ended', () => {
+    const run = new ObservedRun(PLAIN).to(8_000);
+    run.type(1, 'CONFIG SET maxmemory 1 replica-ignore-maxmemory no');
+    run.to(9_000).type(1, 'CONFIG SET maxmemory 0');
+    const warning = 'A/1 has rejected replicated writes. A failover to it would lose them.';
+
+    expect(textOf(run.to(10_000))).toContain(warning);
+    expect(warningsOf(run)).toEqual([warning]);
+    expect(toneOf(run.summary)).not.toBe('safe');
+  });
+
   test('is not reported for a master that restarts with its data', () => {
     const config = { ...PLAIN.config, appendonly: 'yes', appendfsync: 'always' };
     const run = new ObservedRun({ ...PLAIN, config }).to(3_000).kill(0);
