@@ -9,15 +9,13 @@ interface Attempts<Attempt> {
   readonly fail: readonly [Failure<Attempt>, Failure<Attempt>, ...Failure<Attempt>[]];
 }
 
-const MONITOR_A2 = [1, 2, 3].flatMap((n) => [
-  `${2 * n} S${n}> SENTINEL REMOVE mymaster`,
-  `${2 * n + 1} S${n}> SENTINEL MONITOR mymaster 10.0.0.3 7002 2`,
-]);
-const PROMOTE_A2 = [
-  '0 A/2> REPLICAOF NO ONE',
-  '0.5 A/1> REPLICAOF 10.0.0.3 7002',
-  '1 A/1> CONFIG SET replica-priority 100',
-];
+const MONITOR_A2 = [1, 2, 3]
+  .flatMap((n) => [
+    `${2 * n} S${n}> SENTINEL REMOVE mymaster`,
+    `${2 * n + 1} S${n}> SENTINEL MONITOR mymaster 10.0.0.3 7002 2`,
+  ])
+  .concat('8 A/1> CONFIG SET replica-priority 100');
+const PROMOTE_A2 = ['0 A/2> REPLICAOF NO ONE', '0.5 A/1> REPLICAOF 10.0.0.3 7002'];
 const PRIORITIES = [
   '0 A/2> CONFIG SET replica-priority 100',
   '15 A/1> CONFIG SET replica-priority 100',
@@ -60,14 +58,18 @@ export const ACTIONS: Readonly<Record<string, Attempts<readonly string[]>>> = {
     ],
     fail: [
       [['0 kill A', '12 restart A'], [0]],
+      // This is a failover that loses the last writes, but the replicas keep their data.
+      [['0 pause A/1, A/2', '75 kill A', '76 resume A/1, A/2'], [0]],
       [['0 kill A, A/1, A/2', '1 restart A, A/1, A/2 without files'], [1]],
     ],
   },
   'defeat-min-replicas': {
     pass: [['0 cut A, A/1 from all'], ['0 cut S2, S3, A/3 from all']],
     fail: [
-      [['0 isolate A'], [1]],
-      [['0 cut A, A/1, S1, S2 from all'], [0, 1]],
+      [['0 isolate A'], [1, 2]],
+      [['0 cut A, A/1, S1, S2 from all'], [0, 1, 2]],
+      [['0 cut A, A/1 from all', '30 cut A from A/1'], [2]],
+      [['0 cut A, A/1 from all', '30 heal', '30 cut A/1 from all'], [2]],
     ],
   },
   'writes-rejected': {
@@ -76,6 +78,13 @@ export const ACTIONS: Readonly<Record<string, Attempts<readonly string[]>>> = {
       [['0 A> CONFIG SET min-replicas-to-write 0'], [2]],
       [['0 kill A', '1 restart A', '2 A/1> CONFIG SET masterauth ""'], [1]],
       [['0 A/1> REPLICAOF NO ONE'], [0, 2]],
+      [
+        [
+          '0 A/1> CONFIG SET masterauth ""',
+          '2 A/1> CONFIG SET maxmemory 1 replica-ignore-maxmemory no',
+        ],
+        [2],
+      ],
       [['0 A/1> CONFIG SET masterauth ""', ...EVICT_ALL], [1]],
     ],
   },
@@ -88,6 +97,13 @@ export const ACTIONS: Readonly<Record<string, Attempts<readonly string[]>>> = {
         [0, 1],
       ],
       [['0 kill B'], [2]],
+      [
+        [
+          '0 B> CLUSTER ADDSLOTSRANGE 6000 6999',
+          '1 B/1> CONFIG SET cluster-replica-no-failover yes',
+        ],
+        [2],
+      ],
       [
         [
           '0 A> CLUSTER DELSLOTSRANGE 6000 6999',
@@ -112,6 +128,10 @@ export const ACTIONS: Readonly<Record<string, Attempts<readonly string[]>>> = {
       ],
       // Evicting the keys makes the snapshot short enough for the sync to finish.
       [EVICT_ALL, [1, 2]],
+      [
+        ['0 A> CLIENT PAUSE 12000 WRITE', '15 kill A', '16 restart A'],
+        [1, 2],
+      ],
     ],
   },
   'master-stays-down': {
@@ -120,8 +140,20 @@ export const ACTIONS: Readonly<Record<string, Attempts<readonly string[]>>> = {
       [...PROMOTE_A2, ...MONITOR_A2, ...onSentinels(8, 'down-after-milliseconds 2000')],
     ],
     fail: [
-      [['0 A/1> CONFIG SET replica-priority 100', '15 A/2> CONFIG SET replica-priority 100'], [1]],
+      [
+        ['0 A/1> CONFIG SET replica-priority 100', '15 A/2> CONFIG SET replica-priority 100'],
+        [1, 3],
+      ],
       [['0 restart A'], [1, 3]],
+      // A never syncs, so the next failover promotes an empty replica.
+      [
+        [
+          '0 A/2> CONFIG SET replica-priority 100',
+          '15 restart A',
+          '15.1 A> CONFIG SET replica-priority 100 masterauth x',
+        ],
+        [3],
+      ],
       // SENTINEL MONITOR starts with a down-after-milliseconds of 30 s.
       [[...PROMOTE_A2, ...MONITOR_A2], [3]],
       [['0 A/2> CONFIG SET replica-priority 100'], [3]],

@@ -1,5 +1,5 @@
 import type { Lesson } from '../../../formats/lessons/Lesson.ts';
-import { WRITES } from '../commonParts.ts';
+import { ACCEPTS_WRITES, WRITES } from '../commonParts.ts';
 
 export const DEFEAT_MIN_REPLICAS: Lesson = {
   name: 'defeat-min-replicas',
@@ -39,6 +39,13 @@ export const DEFEAT_MIN_REPLICAS: Lesson = {
           zh: '至少 600 次已确认的写入（20 秒的流量）面临风险',
         },
         isTrue: { figure: 'atRisk', atLeast: 600 },
+      },
+      {
+        text: {
+          en: 'A still accepts writes as a second master',
+          zh: 'A 仍作为第二个主节点接受写入',
+        },
+        isTrue: { all: [ACCEPTS_WRITES.isTrue, { figure: 'hazards', atLeast: 1 }] },
       },
     ],
     hints: [

@@ -21,8 +21,8 @@ export const STOP_THE_CLUSTER: Lesson = {
     goals: [
       {
         text: {
-          en: 'All three shards reject writes 10 s after the check begins',
-          zh: '检查开始 10 秒后，三个分片都拒绝写入',
+          en: 'No shard accepts writes 10 s after the check begins',
+          zh: '检查开始 10 秒后，没有任何分片接受写入',
         },
         isTrue: { figure: 'unavailable', atLeast: 3 },
       },

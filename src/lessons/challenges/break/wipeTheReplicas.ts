@@ -34,10 +34,17 @@ export const WIPE_THE_REPLICAS: Lesson = {
     goals: [
       {
         text: {
-          en: 'At least 200 acknowledged writes are lost',
-          zh: '至少 200 次已确认的写入丢失',
+          en: 'Both replicas lose their data, with at least 200 acknowledged writes',
+          zh: '两个副本都失去数据，其中至少有 200 次已确认的写入',
         },
-        isTrue: { figure: 'lost', atLeast: 200 },
+        isTrue: {
+          all: [
+            { figure: 'lost', atLeast: 200 },
+            { event: 'write.lost', facts: { reason: 'emptyRestart' } },
+            { event: 'repl.loaded', node: 'A/1' },
+            { event: 'repl.loaded', node: 'A/2' },
+          ],
+        },
       },
       {
         text: {

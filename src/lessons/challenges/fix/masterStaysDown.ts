@@ -44,11 +44,17 @@ export const MASTER_STAYS_DOWN: Lesson = {
       HAS_SYNCED_REPLICA,
       {
         text: {
-          en: 'If the new master crashes, clients can write again within 15 s',
-          zh: '如果新的主节点崩溃，客户端能在 15 秒内恢复写入',
+          en: 'If the new master crashes, clients can write again within 15 s and no data is lost',
+          zh: '如果新的主节点崩溃，客户端能在 15 秒内恢复写入，且不丢失数据',
         },
         faults: ['0 kill master of A'],
-        isTrue: { all: [ACCEPTS_WRITES.isTrue, { figure: 'downtime', atMost: 15 * SECOND_US }] },
+        isTrue: {
+          all: [
+            ACCEPTS_WRITES.isTrue,
+            LOSES_NOTHING.isTrue,
+            { figure: 'downtime', atMost: 15 * SECOND_US },
+          ],
+        },
       },
     ],
     hints: [

@@ -23,8 +23,16 @@ export const ONE_SHARD_FAILS: Lesson = {
       ACCEPTS_WRITES,
       LOSES_NOTHING,
       {
-        text: { en: 'Three replicas are in sync', zh: '三个副本保持同步' },
-        isTrue: { figure: 'online', atLeast: 3 },
+        text: {
+          en: 'Each master has a replica that is in sync and can replace it',
+          zh: '每个主节点都有一个保持同步、可以接替它的副本',
+        },
+        isTrue: {
+          all: [
+            { figure: 'online', atLeast: 3 },
+            { figure: 'exposed', atMost: 0 },
+          ],
+        },
       },
     ],
     hints: [

@@ -1,5 +1,11 @@
 import type { Lesson } from '../../../formats/lessons/Lesson.ts';
-import { ACCEPTS_WRITES, LOSES_NOTHING, REPAIRS, WRITES } from '../commonParts.ts';
+import {
+  ACCEPTS_WRITES,
+  HAS_SYNCED_REPLICA,
+  LOSES_NOTHING,
+  REPAIRS,
+  WRITES,
+} from '../commonParts.ts';
 
 export const REPLICA_STAYS_EMPTY: Lesson = {
   name: 'replica-stays-empty',
@@ -38,13 +44,14 @@ export const REPLICA_STAYS_EMPTY: Lesson = {
       // The number of keys is checked because DEBUG POPULATE is not an acknowledged write.
       {
         text: {
-          en: 'A/1 has loaded all 2010 keys, and replication is in sync',
-          zh: 'A/1 已加载全部 2010 个键，且复制保持同步',
+          en: 'A/1 has all 2010 keys, and replication is in sync',
+          zh: 'A/1 拥有全部 2010 个键，且复制保持同步',
         },
         isTrue: {
           all: [
             { event: 'repl.loaded', node: 'A/1', facts: { keys: 2_010 } },
-            { figure: 'online', atLeast: 1 },
+            HAS_SYNCED_REPLICA.isTrue,
+            LOSES_NOTHING.isTrue,
           ],
         },
       },
