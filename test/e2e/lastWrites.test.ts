@@ -86,9 +86,9 @@ test('one drag is one input, and a link restores all three sliders', async ({ pa
 test('a cell shows its command, and selecting it rewinds to its acknowledgement', async ({
   page,
 }) => {
-  await openCluster(page);
-  await slider(page, 'Replication delay').fill('8');
-  await playFor(page, 0.5);
+  const input = { type: 'replication.delay', delayUs: 2_000_000 } as const;
+  await openPage(page, linkTo({ scenario: 'three', inputs: [{ atUs: 4_000_000, input }] }, 4.5));
+  await expect(slider(page, 'Replication delay')).toHaveAttribute('aria-valuetext', '2 s');
   const first = writesOf(page).getByRole('option').first();
   const label = (await first.getAttribute('aria-label')) ?? '';
   await first.hover();
@@ -98,7 +98,7 @@ test('a cell shows its command, and selecting it rewinds to its acknowledgement'
 
   const newest = writesOf(page).getByRole('group').first().getByRole('option').last();
   await expect(newest).toHaveAttribute('aria-label', label);
-  expect(await clockOf(page)).toBeLessThan(4);
+  await expect.poll(() => clockOf(page)).toBeLessThan(4);
   await expect(slider(page, 'Replication delay')).toHaveAttribute('aria-valuetext', '0 ms');
 });
 
