@@ -86,20 +86,32 @@ export type FaultPlan =
   | { readonly canAct: true; readonly inputs: readonly WorldInput[] }
   | { readonly canAct: false; readonly whyNot: WhyNot };
 
+interface Target {
+  readonly fits: (node: NodeIndex, context: FaultContext) => boolean;
+  readonly whyNot: WhyNot;
+}
+
+/** The actions that apply to only one kind of node. */
+const TARGETS: Partial<Record<FaultAction, Target>> = {
+  deletePod: {
+    fits: (node, { supervisor }) => hasPods(supervisor?.containers[node]?.supervisor ?? 'none'),
+    whyNot: 'noPod',
+  },
+  slowReplica: {
+    fits: (node, { notReplicas = [] }) => !notReplicas.includes(node),
+    whyNot: 'notReplica',
+  },
+};
+
 export function decideFault(action: FaultAction, context: FaultContext): FaultPlan {
   if (!isAllowedIn(action, context)) return no('notAllowed');
   if (action === 'heal') return heal(context.faults);
   if (ROLLOUT_ACTIONS.includes(action)) return decideRollout(action, context);
-  const { states, supervisor, notReplicas = [] } = context;
+  const { states } = context;
   if (context.group.length === 0) return no('nothingSelected');
-  const isInPod = (node: NodeIndex): boolean =>
-    hasPods(supervisor?.containers[node]?.supervisor ?? 'none');
-  const group = context.group.filter((node) =>
-    action === 'slowReplica'
-      ? !notReplicas.includes(node)
-      : action !== 'deletePod' || isInPod(node),
-  );
-  if (group.length === 0) return no(action === 'slowReplica' ? 'notReplica' : 'noPod');
+  const target = TARGETS[action];
+  const group = context.group.filter((node) => target?.fits(node, context) ?? true);
+  if (target !== undefined && group.length === 0) return no(target.whyNot);
   const { type, needs = FAULT_ROWS[type].needs } = FAULT_ACTION_SPECS[action];
   if (needs === undefined) {
     const others = states.map((_, node) => node).filter((node) => !group.includes(node));

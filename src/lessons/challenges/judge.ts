@@ -20,7 +20,7 @@ import type {
 } from '../../formats/lessons/Challenge.ts';
 import type { Lesson } from '../../formats/lessons/Lesson.ts';
 import type { RunFacts } from '../../protocol/claims/RunFacts.ts';
-import type { Answer, RequestError } from '../../protocol/messages.ts';
+import type { Answer, RequestError, RunPosition } from '../../protocol/messages.ts';
 import type { LessonHost } from '../LessonHost.ts';
 import { countActions, isAllowed } from './allowedActions.ts';
 import {
@@ -113,10 +113,13 @@ async function judgeActions(
     stopsAtFailure && challenge.goals.some((goal) => !goal.faults && !isTrue(goal.isTrue, facts));
   const goalFacts: (RunFacts | null)[] = [];
   for (const { faults } of challenge.goals) {
-    const tested = faults && !hasStopped && testedRun(run, challenge, faults, facts.masters);
-    const later = tested ? await judges.ask('run.facts', { ...tested, sinceUs: run.atUs }) : null;
-    if (later?.ok === false) return later;
-    goalFacts.push(faults ? (later?.value ?? null) : facts);
+    if (faults === undefined) goalFacts.push(facts);
+    else if (hasStopped) goalFacts.push(null);
+    else {
+      const tested = await testGoal(testedRun(run, challenge, faults, facts.masters), run, judges);
+      if (!tested.ok) return tested;
+      goalFacts.push(tested.value);
+    }
   }
   const goals = challenge.goals.map((goal, at) => {
     const own = goalFacts[at] ?? null;
@@ -124,6 +127,19 @@ async function judgeActions(
   });
   const actions = countActions(inputs);
   return ok({ isSolved: goals.every(Boolean), goals, actions, facts, goalFacts });
+}
+
+/**
+ * @param tested the continuation of `checked` with a goal's faults
+ * @returns null if the faults could not be applied
+ */
+async function testGoal(
+  tested: RunPosition | null,
+  checked: RunPosition,
+  judges: Judges,
+): Promise<Answer<RunFacts | null>> {
+  if (tested === null) return ok(null);
+  return judges.ask('run.facts', { ...tested, sinceUs: checked.atUs });
 }
 
 async function judgeDesign(

@@ -85,7 +85,7 @@ function notesOn(t: T, { ledger, evictedKeys = 0, availability, clients }: RunSu
   const needsPassword = availability.writes.some(({ reason }) => reason === 'noAuth');
   return [
     ...(ledger.atRisk > 0 ? [t('challenge.atRisk')] : []),
-    ...(evictedKeys > 0 ? [t('challenge.evicted', { keys: formatInteger(evictedKeys) })] : []),
+    ...(evictedKeys > 0 ? [t('clients.evicted', { keys: formatInteger(evictedKeys) })] : []),
     ...(areClientsServed && needsPassword ? [t('challenge.newClients')] : []),
   ];
 }

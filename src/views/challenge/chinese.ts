@@ -48,7 +48,6 @@ export const chinese: Translated<typeof english> = {
   ignored: '你回退了模拟，本次检查忽略了之后的 {{later}} 次操作。',
   atRisk:
     '如果负责某个键的主节点上没有这次写入，或者没有主节点负责这个键，这次写入就有丢失风险。它仍存在于某个节点或文件中，所以还不算丢失。',
-  evicted: '因 maxmemory 被淘汰的键：{{keys}} 个。这些数据已不存在，但淘汰不计入丢失的写入。',
   newClients: '已建立的连接仍然可用，但重新连接的客户端会收到 NOAUTH。这也算作服务中断。',
   noMaster: '该分片没有运行中的主节点，因此无法测试这项目标。',
   invalidRuns: '这个设计的测试无效，因此这项目标算作未达成。',

@@ -47,8 +47,6 @@ export const english = {
   ignored: 'You have rewound the run, so this check ignores later actions: {{later}}.',
   atRisk:
     'A write is at risk if the master that serves its key does not have it, or if no master serves that key. The write still exists on a node or in a file, so it is not lost yet.',
-  evicted:
-    'Keys evicted because of maxmemory: {{keys}}. Their data is gone, although an eviction is not counted as a lost write.',
   newClients:
     'The open connections still work, but a client that reconnects gets NOAUTH. This counts as an outage.',
   noMaster: 'This goal could not be tested, because the shard has no running master.',

@@ -91,8 +91,7 @@ export const chinese: Translated<typeof english> = {
   hintStale: '读到的值比读取开始前已确认的值更旧',
   lostWhy: '丢失原因',
   noneLost: '目前没有丢失任何已确认的写入。',
-  evicted:
-    '因 maxmemory 被淘汰的键：{{keys}} 个。这些数据已不存在，但上面的计数把淘汰视为有意的删除。',
+  evicted: '因 maxmemory 被淘汰的键：{{keys}} 个。这些数据已不存在，但淘汰不计入丢失的写入。',
   seeOnTimeline: '在时间线上显示',
   again: '换用其他设置重新模拟',
   judgedAt: '每次模拟中，各项操作的发生时刻都相同。结果统计于 {{at}}；选择一行可打开对应的模拟。',

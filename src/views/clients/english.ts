@@ -99,7 +99,7 @@ export const english = {
   lostWhy: 'Why they were lost',
   noneLost: 'No acknowledged writes have been lost so far.',
   evicted:
-    'Keys evicted because of maxmemory: {{keys}}. Their data is gone, although the counts above treat an eviction as an intended deletion.',
+    'Keys evicted because of maxmemory: {{keys}}. Their data is gone, although an eviction is not counted as a lost write.',
   seeOnTimeline: 'Show on the timeline',
   again: 'The same run with other settings',
   judgedAt:
