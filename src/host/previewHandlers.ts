@@ -79,7 +79,9 @@ function* factsOfRun(engine: Engine, history: History, sinceUs: number): Steps<A
   yield* sandbox.runTo(momentUs);
   const [events, replies] = [sandbox.eventsFrom(traceSeq), sandbox.takeReplies()];
   const { masters } = engine.observers.serviceStatusOf(sandbox.world);
-  return ok({ setup, summary: sandbox.summarize(), sinceUs, events, replies, masters });
+  const rejectedInputs = sandbox.refusals().map(({ input }) => input);
+  const summary = sandbox.summarize();
+  return ok({ setup, summary, sinceUs, events, replies, masters, rejectedInputs });
 }
 
 /**

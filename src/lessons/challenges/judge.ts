@@ -139,7 +139,11 @@ async function testGoal(
   judges: Judges,
 ): Promise<Answer<RunFacts | null>> {
   if (tested === null) return ok(null);
-  return judges.ask('run.facts', { ...tested, sinceUs: checked.atUs });
+  const answer = await judges.ask('run.facts', { ...tested, sinceUs: checked.atUs });
+  // A goal may expect a command to fail, and can check its reply.
+  const isOwnFault = (at: number): boolean =>
+    at >= checked.inputs.length && tested.inputs[at]?.input.type !== 'console.command';
+  return answer.ok && answer.value.rejectedInputs.some(isOwnFault) ? ok(null) : answer;
 }
 
 async function judgeDesign(

@@ -22,4 +22,6 @@ export interface RunFacts {
 export interface FinalFacts extends RunFacts {
   /** The running masters. */
   readonly masters: readonly NodeIndex[];
+  /** The indices of the run's inputs that had no effect. */
+  readonly rejectedInputs: readonly number[];
 }

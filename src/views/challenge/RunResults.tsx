@@ -91,7 +91,7 @@ function notesOn(t: T, { ledger, evictedKeys = 0, availability, clients }: RunSu
 }
 
 function describeMissed(t: T, goal: Claim, facts: RunFacts | null): readonly string[] {
-  if (facts === null) return [t('challenge.noMaster')];
+  if (facts === null) return [t('challenge.untested')];
   return missedMetrics(goal, facts).map((name) =>
     t('challenge.measured', {
       metric: t(`lesson.metric_${name}`),

@@ -49,7 +49,7 @@ export const chinese: Translated<typeof english> = {
   atRisk:
     '如果负责某个键的主节点上没有这次写入，或者没有主节点负责这个键，这次写入就有丢失风险。它仍存在于某个节点或文件中，所以还不算丢失。',
   newClients: '已建立的连接仍然可用，但重新连接的客户端会收到 NOAUTH。这也算作服务中断。',
-  noMaster: '该分片没有运行中的主节点，因此无法测试这项目标。',
+  untested: '无法测试这项目标，因为无法注入它的故障。例如，主节点可能已经宕机。',
   invalidRuns: '这个设计的测试无效，因此这项目标算作未达成。',
   outage_other: '分片 {{shards}} 的服务中断 {{length}}：{{reasons}}',
   outageOngoing_other: '分片 {{shards}} 的服务中断，且没有恢复：{{reasons}}',

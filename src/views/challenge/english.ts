@@ -49,7 +49,8 @@ export const english = {
     'A write is at risk if the master that serves its key does not have it, or if no master serves that key. The write still exists on a node or in a file, so it is not lost yet.',
   newClients:
     'The open connections still work, but a client that reconnects gets NOAUTH. This counts as an outage.',
-  noMaster: 'This goal could not be tested, because the shard has no running master.',
+  untested:
+    'This goal could not be tested, because its fault could not be applied. For example, the master may be down already.',
   invalidRuns: 'The test of this design is not valid, so this goal counts as missed.',
   outage_one: 'An outage of {{length}} begins in shard {{shards}}: {{reasons}}',
   outage_other: 'An outage of {{length}} begins in shards {{shards}}: {{reasons}}',

@@ -55,6 +55,16 @@ test.each([
   expect(verdict.isSolved).toBe(true);
 });
 
+test.each([
+  ['0 kill C/1', false],
+  ['0 kill A/1', true],
+  ['0 A/1> NOSUCHCOMMAND', true],
+])('after C/1 has been killed, a goal that is tested with "%s" is met: %s', async (line, isMet) => {
+  const lesson = { ...withFaults(line), script: ['6 kill C/1'] };
+
+  expect((await verdictOf(lesson, actions(['11 B> CONFIG SET no-such 1']))).goals[0]).toBe(isMet);
+});
+
 test('a goal is missed if its fault needs a master that does not exist', async () => {
   const lesson = { ...withFaults('0 kill master of C'), script: ['6 kill C, C/1'] };
 
