@@ -5,8 +5,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, type Page } from '@playwright/test';
-import { engineApi } from '../../src/engine/engineApi.ts';
-import type { TraceEvent } from '../../src/protocol/Trace.ts';
 import {
   chooseRun,
   clockOf,
@@ -18,58 +16,17 @@ import {
   pause,
   playButton,
   rowOf,
-  seedOf,
   share,
   speedUp,
   waitForClock,
 } from '../e2e/controls.ts';
 import { test } from '../e2e/fixtures.ts';
 import { readDatabase } from '../e2e/savedRuns.ts';
-import { HostBench } from '../support/hostBench.ts';
-import { runOf } from '../support/pairs/pairBench.ts';
-import { historyOf } from './history.ts';
 import { keep } from './keep.ts';
 import { scrubBackUntil } from './releasedControls.ts';
-import { shownLesson, shownRun, shownSettings } from './shown.ts';
+import { keepLink, openWith, releasedHistory, storageOf } from './releasedPage.ts';
+import { shownLesson, shownSettings } from './shown.ts';
 import { nameOfRelease } from './siteSetup.ts';
-
-/** Opens the default cluster with these faults. The released page then writes its own link. */
-async function openWith(page: Page, server: string, faults: string[], atS: number): Promise<void> {
-  const bench = new HostBench(engineApi);
-  bench.get('run.open', { ...runOf(faults, `server ${server}`), atUs: atS * 1e6 });
-  await openPage(page, bench.get('run.link', null));
-  await expect.poll(() => clockOf(page)).toBe(atS);
-}
-
-/** Runs in the page. Opens a link in a new worker of the release, and returns the run's trace. */
-function traceOf([url, link]: readonly [string, string]): Promise<TraceEvent[]> {
-  const worker = new Worker(url, { type: 'module' });
-  let events: TraceEvent[] = [];
-  let [publishedUs, endUs] = [0, Infinity];
-  worker.postMessage({ id: 1, name: 'run.openLink', payload: { link } });
-  return new Promise((resolve) => {
-    worker.onmessage = ({ data: { id, answer, name, payload } }) => {
-      if (name === 'trace') events = [...(payload.reset ? [] : events), ...payload.events];
-      if (name === 'summary') publishedUs = payload.nowUs;
-      if (id === 1) endUs = answer.value.nowUs;
-      // The worker publishes the trace before the summary of the same moment.
-      if (publishedUs === endUs) resolve(events);
-    };
-  });
-}
-
-async function releasedHistory(page: Page, link: string): Promise<readonly string[]> {
-  const url = page.workers()[0]?.url() ?? '';
-  const history = historyOf(await page.evaluate(traceOf, [url, link] as const));
-  expect(history).not.toEqual([]);
-  return history;
-}
-
-async function keepLink(page: Page, name: string): Promise<void> {
-  const run = await shownRun(page);
-  const facts = { ...run.facts, seed: await seedOf(page) };
-  keep(`links/${name}.json`, { ...run, facts, history: await releasedHistory(page, run.link) });
-}
 
 const RUNS: Readonly<Record<string, [server: string, faults: string[]]>> = {
   redis70LostVote: ['redis-7.0', ['3 kill A', '3 lose next vote from B to A/1']],
@@ -82,12 +39,12 @@ const RUNS: Readonly<Record<string, [server: string, faults: string[]]>> = {
 
 for (const [name, [server, faults]] of Object.entries(RUNS))
   test(name, async ({ page }) => {
-    await openWith(page, server, faults, 16);
+    await openWith(page, `server ${server}`, faults, 16);
     await keepLink(page, name);
   });
 
 test('valkey91Branch', async ({ page }) => {
-  await openWith(page, 'valkey-9.1', ['3 kill A', '8 kill C'], 9);
+  await openWith(page, 'server valkey-9.1', ['3 kill A', '8 kill C'], 9);
   await scrubBackUntil(page, () =>
     expect(rowOf(page, 'C')).not.toContainText('killed', { timeout: 1_000 }),
   );
@@ -102,7 +59,7 @@ test('valkey91Branch', async ({ page }) => {
 test('compare', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  await openWith(page, 'redis-7.0', ['5 kill A'], 12);
+  await openWith(page, 'server redis-7.0', ['5 kill A'], 12);
   await page.getByRole('button', { name: 'Compare', exact: true }).click();
   await page.getByTestId('compare-outcome').waitFor();
   await page.keyboard.press('End');
@@ -133,9 +90,6 @@ test('lesson', async ({ page }) => {
   const text = readFileSync(join(import.meta.dirname, nameOfRelease(), 'lesson.json'), 'utf8');
   keep('lesson.shown.txt', `${await shownLesson(page, text)}\n`);
 });
-
-const storageOf = (page: Page): Promise<Record<string, string>> =>
-  page.evaluate(() => Object.fromEntries(Object.entries(localStorage)));
 
 async function chooseServer(page: Page, name: string): Promise<void> {
   const menu = page.getByRole('button', { name: /^Server:/ });

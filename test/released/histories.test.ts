@@ -43,3 +43,15 @@ test.each([0, 1] as const)('side %i of a Compare link gives the recorded history
   expect(setup).toEqual(alone.setup);
   expect(historyIn(bench)).toEqual(history);
 });
+
+test.each([
+  ['mixedRedisVersions', 'redis-8.8'],
+  ['mixedRedisAndValkey', 'valkey-9.1'],
+])('the link %s opens in the middle of an upgrade to %s', (file, server) => {
+  const link = KEPT_RUNS.find(({ name }) => name === `962a6d75/links/${file}`)?.link ?? '';
+
+  const { summary, shared } = newBench().get('run.openLink', { link });
+
+  expect(shared?.engineVersion).toBe(5);
+  expect(new Set(summary.versions?.servers)).toEqual(new Set(['redis-7.0', server]));
+});

@@ -9,7 +9,8 @@
  * what that page displayed, and are never edited.
  *
  * The page's controls differ between releases, so name the collectors on the command line:
- * `collectServers collectCommands` for 21bfdf26 and later, and the other three for earlier releases.
+ * `collectRollouts collectHomework` for 962a6d75, `collectServers collectCommands` for 21bfdf26, and
+ * the other three for earlier releases.
  */
 import { defineConfig } from '@playwright/test';
 import base from '../../playwright.config.ts';

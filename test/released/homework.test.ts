@@ -1,0 +1,93 @@
+/** Challenge files, an assignment link, a result and stored work of release 962a6d75 still open. */
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { csvOf } from '../../src/base/csv.ts';
+import { readAssignmentLink, type Assignment } from '../../src/formats/homework/Assignment.ts';
+import { findResults } from '../../src/formats/homework/findResults.ts';
+import { readResult } from '../../src/formats/homework/resultText.ts';
+import { contentIdOf } from '../../src/formats/lessons/contentIdOf.ts';
+import type { Lesson } from '../../src/formats/lessons/Lesson.ts';
+import { EXERCISES } from '../../src/lessons/courses.ts';
+import { classRows } from '../../src/lessons/homework/classRows.ts';
+import { buildClassTable, type Submission } from '../../src/lessons/homework/classTable.ts';
+import { keyOf, replay, type Attempt, type Replay } from '../../src/lessons/homework/replay.ts';
+import type { Answer } from '../../src/protocol/messages.ts';
+import { scopeOf } from '../../src/store/homework/assignment.ts';
+import { ownAssignmentLink } from '../../src/store/homework/openHomework.ts';
+import { ownResult } from '../../src/store/homework/ownWork.ts';
+import { setStudentName } from '../../src/store/homework/student.ts';
+import { recallText } from '../../src/store/remembered.ts';
+import { benchJudges } from '../support/benchJudges.ts';
+import { lessonIn } from '../support/documentedChallenges.ts';
+import { stubStorage } from '../support/homework.ts';
+import { readKept } from './keptRuns.ts';
+
+interface KeptHomework {
+  readonly link: string;
+  /** The text that the student handed in. */
+  readonly result: string;
+  /** The student's localStorage at that moment. */
+  readonly storage: Readonly<Record<string, string>>;
+  /** The export of the class table that contains this result. */
+  readonly csv: string;
+}
+
+const KEPT: KeptHomework = JSON.parse(readKept('962a6d75/homework.json'));
+const CONTENT_IDS: Record<string, string> = JSON.parse(readKept('962a6d75/contentIds.json'));
+const ASSIGNMENT: Assignment = {
+  title: 'Week 3 第三周',
+  exercises: ['stop-the-cluster', 'slots', 'one-shard-fails', 'tune-the-sentinels'],
+};
+
+async function keptSubmission(): Promise<Submission> {
+  const [found] = findResults(KEPT.result);
+  if (found === undefined) throw new Error('The text contains no result.');
+  return { source: 'mail', label: found.label, read: await readResult(found) };
+}
+
+// The content ID covers the setup and the goals. Another ID would invalidate the students' results.
+test.each(Object.entries(CONTENT_IDS))('a challenge file opens completely: %s', (name, id) => {
+  const text = readKept(`962a6d75/challenges/${name}.json`);
+  const { level, par, hints } = (JSON.parse(text) as Required<Lesson>).challenge;
+
+  const lesson = lessonIn(text);
+
+  expect(lesson).toMatchObject({ name, challenge: { level, par } });
+  expect(lesson.challenge?.hints).toHaveLength(hints.length);
+  expect(contentIdOf(lesson)).toBe(id);
+});
+
+test('an assignment link opens with its title and all its exercises', () => {
+  expect(readAssignmentLink(KEPT.link)).toEqual({ ok: true, value: ASSIGNMENT });
+});
+
+test("a student's result gives the same class table", async () => {
+  const submissions = [await keptSubmission()];
+  const { ask } = benchJudges();
+  const attempts: Attempt[] = [];
+  buildClassTable(submissions, EXERCISES, (attempt) => void attempts.push(attempt));
+  const replays = new Map<string, Answer<Replay>>();
+  for (const attempt of attempts) replays.set(keyOf(attempt), await replay(attempt, ask));
+
+  const table = buildClassTable(submissions, EXERCISES, (attempt) => replays.get(keyOf(attempt)));
+
+  expect(csvOf(classRows(table))).toBe(KEPT.csv);
+});
+
+test('stored work gives the result that the released page handed in', async () => {
+  const { read } = await keptSubmission();
+  stubStorage();
+  onTestFinished(() => {
+    setStudentName('');
+    vi.unstubAllGlobals();
+  });
+  for (const [key, value] of Object.entries(KEPT.storage)) localStorage.setItem(key, value);
+  setStudentName(recallText('studentName', ''));
+
+  const result = ownResult(scopeOf(ASSIGNMENT));
+
+  expect(ownAssignmentLink()).toBe(KEPT.link);
+  expect(read).toEqual({
+    ok: true,
+    value: { ...result, copiedAtS: expect.any(Number), engineVersion: 5 },
+  });
+});

@@ -1,0 +1,57 @@
+/** Reads links, histories and browser storage from the page of release 21bfdf26 or later. */
+import { expect, type Page } from '@playwright/test';
+import { engineApi } from '../../src/engine/engineApi.ts';
+import type { TraceEvent } from '../../src/protocol/Trace.ts';
+import { clockOf, openPage, seedOf } from '../e2e/controls.ts';
+import { HostBench } from '../support/hostBench.ts';
+import { runOf } from '../support/pairs/pairBench.ts';
+import { historyOf } from './history.ts';
+import { keep } from './keep.ts';
+import { shownRun } from './shown.ts';
+
+/** Opens the default cluster with these settings and faults. The released page then writes its own link. */
+export async function openWith(
+  page: Page,
+  settings: string,
+  faults: string[],
+  atS: number,
+): Promise<void> {
+  const bench = new HostBench(engineApi);
+  bench.get('run.open', { ...runOf(faults, settings), atUs: atS * 1e6 });
+  await openPage(page, bench.get('run.link', null));
+  await expect.poll(() => clockOf(page)).toBe(atS);
+}
+
+/** Runs in the page. Opens a link in a new worker of the release, and returns the run's trace. */
+function traceOf([url, link]: readonly [string, string]): Promise<TraceEvent[]> {
+  const worker = new Worker(url, { type: 'module' });
+  let events: TraceEvent[] = [];
+  let [publishedUs, endUs] = [0, Infinity];
+  worker.postMessage({ id: 1, name: 'run.openLink', payload: { link } });
+  return new Promise((resolve) => {
+    worker.onmessage = ({ data: { id, answer, name, payload } }) => {
+      if (name === 'trace') events = [...(payload.reset ? [] : events), ...payload.events];
+      if (name === 'summary') publishedUs = payload.nowUs;
+      if (id === 1) endUs = answer.value.nowUs;
+      // The worker publishes the trace before the summary of the same moment.
+      if (publishedUs === endUs) resolve(events);
+    };
+  });
+}
+
+export async function releasedHistory(page: Page, link: string): Promise<readonly string[]> {
+  const url = page.workers()[0]?.url() ?? '';
+  const history = historyOf(await page.evaluate(traceOf, [url, link] as const));
+  expect(history).not.toEqual([]);
+  return history;
+}
+
+export async function keepLink(page: Page, name: string): Promise<void> {
+  const run = await shownRun(page);
+  const facts = { ...run.facts, seed: await seedOf(page) };
+  keep(`links/${name}.json`, { ...run, facts, history: await releasedHistory(page, run.link) });
+}
+
+export function storageOf(page: Page): Promise<Record<string, string>> {
+  return page.evaluate(() => Object.fromEntries(Object.entries(localStorage)));
+}
