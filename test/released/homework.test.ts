@@ -5,7 +5,6 @@ import { readAssignmentLink, type Assignment } from '../../src/formats/homework/
 import { findResults } from '../../src/formats/homework/findResults.ts';
 import { readResult } from '../../src/formats/homework/resultText.ts';
 import { contentIdOf } from '../../src/formats/lessons/contentIdOf.ts';
-import type { Lesson } from '../../src/formats/lessons/Lesson.ts';
 import { EXERCISES } from '../../src/lessons/courses.ts';
 import { classRows } from '../../src/lessons/homework/classRows.ts';
 import { buildClassTable, type Submission } from '../../src/lessons/homework/classTable.ts';
@@ -47,7 +46,7 @@ async function keptSubmission(): Promise<Submission> {
 // The content ID covers the setup and the goals. Another ID would invalidate the students' results.
 test.each(Object.entries(CONTENT_IDS))('a challenge file opens completely: %s', (name, id) => {
   const text = readKept(`962a6d75/challenges/${name}.json`);
-  const { level, par, hints } = (JSON.parse(text) as Required<Lesson>).challenge;
+  const { level, par, hints = [] } = JSON.parse(text).challenge;
 
   const lesson = lessonIn(text);
 
