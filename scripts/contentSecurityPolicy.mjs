@@ -3,13 +3,14 @@
  * headers.
  *
  * `style-src 'unsafe-inline'` lets overlays set the positions of elements, and `ws://127.0.0.1:*`
- * allows the WebSocket connection to a local bridge server. Only the build adds the policy, because
+ * allows the WebSocket connection to a local bridge server. An exported chart embeds its fonts as `data:` URLs. Only the build adds the policy, because
  * the development server needs inline scripts and its own socket.
  */
 const POLICY = [
   "default-src 'self'",
   "script-src 'self'",
   "style-src 'self' 'unsafe-inline'",
+  "font-src 'self' data:",
   "img-src 'self' data: blob:",
   "connect-src 'self' ws://127.0.0.1:*",
   "base-uri 'none'",

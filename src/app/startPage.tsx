@@ -15,6 +15,7 @@ import { runStore } from '../store/run.ts';
 import { settingsStore } from '../store/settings.ts';
 import { sendSubscription } from '../store/link/subscriptions.ts';
 import type { WorkerPort } from '../store/link/WorkerLink.ts';
+import { loadFonts } from '../ui/fonts.ts';
 import { prefetchLazyParts } from '../ui/lazy.tsx';
 import { App } from './App.tsx';
 import { applyAppearance } from './applyAppearance.ts';
@@ -34,6 +35,7 @@ import { PANELS } from './panels.ts';
 export async function startPage(makePort: () => WorkerPort, isLive = false): Promise<void> {
   runStore.setState({ isLive });
   applyAppearance();
+  loadFonts();
   await initLanguage(settingsStore.getState().language);
   const root = document.getElementById('root');
   if (!root) return;

@@ -51,7 +51,7 @@ export function palette(): Palette {
   return cached;
 }
 
-/** Invalidates the cached palette after the theme or the system preference has changed. */
+/** Invalidates the cached palette after the theme has changed or a font has loaded. */
 export function refreshPalette(): void {
   cached = null;
   for (const listener of listeners) listener();

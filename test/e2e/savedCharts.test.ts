@@ -34,7 +34,7 @@ function shareUnlike(page: Page, saved: Buffer, shown: Buffer): Promise<number> 
       // The saved image has twice the pixel density, a margin and a caption, and is cropped to the
       // drawn content.
       const width = Math.min(screen.width, file.width / 2 - 24) >> 2;
-      const height = Math.min(screen.height, file.height / 2 - 47) >> 2;
+      const height = Math.min(screen.height, file.height / 2 - 48) >> 2;
       const blocks = (image: ImageBitmap, margin: number, density: number): Uint8ClampedArray => {
         const context = new OffscreenCanvas(width, height).getContext('2d');
         if (context === null) throw new Error('no canvas');
@@ -139,6 +139,7 @@ test('every chart is exported as displayed, together with its data', async ({ pa
         await page.getByRole('tab', { name: tab, exact: true }).first().click();
       const svg = (await save(page, title, 'SVG')).toString();
       expect(svg).toContain(text);
+      expect(svg.match(/@font-face{font-family:Inter;[^}]+data:font\/woff2/g)).toHaveLength(2);
       expect(svg).toMatch(/simulated by Slotscope · seed \d+/);
       // A renderer other than a browser can read the file too.
       expect(new Resvg(svg, { font: { loadSystemFonts: false } }).width).toBeGreaterThan(300);

@@ -1,6 +1,7 @@
 /** Exports part of the page as a standalone image, with a margin and a caption. */
 import { palette } from '../palette.ts';
 import { elementAsSvg, backgroundOf } from './elementAsSvg.ts';
+import { embeddedFonts } from './embeddedFonts.ts';
 import { Definitions, escaped, short, tag } from './markup.ts';
 import { paint, scratchContext } from './paint.ts';
 
@@ -12,9 +13,10 @@ export interface Picture {
 }
 
 const MARGIN_PX = 12;
-const CAPTION_PX = 11;
+const CAPTION_PX = 12;
 
 export async function pictureOf(element: Element, caption: string): Promise<Picture> {
+  const fonts = await embeddedFonts();
   const box = element.getBoundingClientRect();
   const { sans, colour } = palette();
   const paper = paint('fill', backgroundOf(element));
@@ -22,7 +24,7 @@ export async function pictureOf(element: Element, caption: string): Promise<Pict
   const inner = elementAsSvg(element, definitions);
   const shown = (marginPx: number): string => {
     const transform = `translate(${short(marginPx - box.x)} ${short(marginPx - box.y)})`;
-    return definitions.markup + tag('g', { transform }, inner);
+    return fonts + definitions.markup + tag('g', { transform }, inner);
   };
   const used = await usedSize(framed(Math.ceil(box.width), Math.ceil(box.height), [shown(0)]));
   const ruler = scratchContext(1, 1);

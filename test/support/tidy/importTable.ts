@@ -66,6 +66,7 @@ const IMPORT_TABLE: Readonly<Record<string, FolderRule>> = {
       'sonner',
       'lucide-react',
       'react-resizable-panels',
+      '@fontsource/inter',
     ],
   },
   views: {

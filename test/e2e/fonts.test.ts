@@ -1,0 +1,64 @@
+/** The page serves its own font, and does not wait for it. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, type Page } from '@playwright/test';
+import { DIST } from '../../scripts/buildPage.mjs';
+import { clockOf, openCluster } from './controls.ts';
+import { test } from './fixtures.ts';
+import { linkTo } from './linkTo.ts';
+
+function loadedFonts(page: Page): Promise<string[]> {
+  return page.evaluate(() =>
+    [...document.fonts]
+      .filter(({ status }) => status === 'loaded')
+      .map(({ family, weight }) => `${family} ${weight}`),
+  );
+}
+
+test('text is set in Inter, whose digits all have the same width', async ({ page }) => {
+  await openCluster(page);
+  await expect.poll(() => loadedFonts(page)).toEqual(['Inter 400', 'Inter 600']);
+
+  const [ones, zeros, proportionalOnes] = await page.evaluate(() =>
+    [
+      ['1111', ''],
+      ['0000', ''],
+      ['1111', 'normal'],
+    ].map(([text = '', variant = '']) => {
+      const span = document.body.appendChild(document.createElement('span'));
+      span.textContent = text;
+      span.style.fontVariantNumeric = variant;
+      return span.getBoundingClientRect().width;
+    }),
+  );
+  expect(ones).toBe(zeros);
+  expect(proportionalOnes).toBeLessThan(ones ?? 0);
+});
+
+test('the page opens before its font has loaded, and then repaints its canvases', async ({
+  page,
+}) => {
+  let release = (): void => {};
+  const released = new Promise<void>((resolve) => (release = resolve));
+  await page.route('**/*.woff2', (route) => released.then(() => route.continue()));
+  // The browser's load event waits for fonts, although the page does not.
+  await page.goto(`./#${linkTo({ scenario: 'three' }, 4)}`, { waitUntil: 'commit' });
+  await expect.poll(() => clockOf(page)).toBe(4);
+  await page.getByRole('tab', { name: 'Slots' }).click();
+  const canvas = page.getByRole('region', { name: 'Slots' }).locator('canvas').first();
+  const pixels = () => canvas.evaluate((one: HTMLCanvasElement) => one.toDataURL());
+  // An empty canvas compresses to far less than this.
+  await expect.poll(async () => (await pixels()).length).toBeGreaterThan(20_000);
+  const before = await pixels();
+  expect(await loadedFonts(page)).toEqual([]);
+
+  release();
+  await expect.poll(pixels).not.toBe(before);
+});
+
+test('the font’s licence is among the licences of the build', () => {
+  const licences = readFileSync(join(DIST, 'licenses.md'), 'utf8');
+
+  expect(licences).toContain('## @fontsource/inter');
+  expect(licences).toContain('SIL OPEN FONT LICENSE');
+});
