@@ -132,6 +132,7 @@ const GATE_TESTS = [
   'test/tools/sentences/checkWords.test.ts',
   // The first screen.
   'test/e2e/firstLoad.test.ts',
+  'test/e2e/layout.test.ts',
   'test/e2e/page.test.ts',
   'test/e2e/readmePicture.test.ts',
 ];

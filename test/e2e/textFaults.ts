@@ -1,94 +1,68 @@
-/** Finds text that is clipped, or drawn over other text. */
+/** Finds text that is cut off, too small, or drawn over other text or an arrow. */
 import type { Page } from '@playwright/test';
+import { contains, intersection, overlap } from './layout/boxes.ts';
+import { measurePage } from './layout/measurePage.ts';
+import type { Arrow, Box, Line, MeasuredPage } from './layout/readPage.ts';
 
-/** The parts of the first screen that are laid out by the browser. The topology is a canvas. */
-const PARTS = [
-  'header',
-  '[data-testid="headline"]',
-  '[data-testid="slot-ownership"]',
-  '[data-testid="replication-lag"]',
-  '[data-testid="failover-timeline"]',
-].join();
+const QUOTED_CHARS_MAX = 60;
+/** Allows for rounding in a font size that is computed from `em` units or a transform. */
+const SIZE_SLACK_PX = 0.05;
 
-interface Box {
-  readonly left: number;
-  readonly right: number;
-  readonly top: number;
-  readonly bottom: number;
-}
-
-interface Line extends Box {
-  readonly text: string;
-  /** The index of the page part that contains this line of text. */
-  readonly part: number;
-  /** The visible area that remains after clipping by the element's ancestors. */
-  readonly clip: Box;
-}
-
-/** A line's box includes the font's leading, which may touch a neighbour. */
-const SLACK = { x: 1, y: 4 };
-
+/** Finds the text of the whole page that is cut off or covered. */
 export async function textFaultsOf(page: Page): Promise<readonly string[]> {
-  const lines = await page.evaluate(readLines, PARTS);
-  const clipped = lines.filter((line) => !isInside(line, line.clip));
-  const pairs = lines.flatMap((line, at) =>
-    lines
+  return textFaultsIn(await measurePage(page));
+}
+
+export function textFaultsIn({ lines, arrows }: MeasuredPage): readonly string[] {
+  const faults = lines.flatMap((line, at) => [
+    ...cutsOf(line),
+    ...lines
       .slice(at + 1)
-      .filter((other) => other.part === line.part && overlap(line, other))
-      .map((other) => `“${line.text}” overlaps “${other.text}”`),
-  );
-  return [...clipped.map(({ text }) => `“${text}” is clipped`), ...pairs];
+      .filter((other) => linesOverlap(line, other))
+      .map((other) => `${quoted(line)} overlaps ${quoted(other)}`),
+    ...arrows
+      .filter((arrow) => !line.isArrowLabel && crosses(arrow, line))
+      .map(({ name }) => `the arrow “${name}” crosses ${quoted(line)}`),
+  ]);
+  return [...new Set(faults)];
 }
 
-function isInside(box: Box, clip: Box): boolean {
-  return (
-    box.left >= clip.left - SLACK.x &&
-    box.right <= clip.right + SLACK.x &&
-    box.top >= clip.top - SLACK.y &&
-    box.bottom <= clip.bottom + SLACK.y
-  );
+export function smallTextIn({ lines }: MeasuredPage, minPx: number): readonly string[] {
+  const examples = new Map<string, Line>();
+  for (const line of lines.toReversed())
+    if (line.sizePx < minPx - SIZE_SLACK_PX)
+      examples.set(`${line.part} has text of ${line.sizePx.toFixed(1)} px`, line);
+  return [...examples].map(([fault, line]) => `${fault}, below ${minPx} px: ${textOf(line)}`);
 }
 
-function overlap(a: Box, b: Box): boolean {
-  return (
-    Math.min(a.right, b.right) - Math.max(a.left, b.left) > SLACK.x &&
-    Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > SLACK.y
-  );
+function cutsOf(line: Line): readonly string[] {
+  const { box, reachable, card, frame } = line;
+  if (!contains(reachable, box)) return [`${quoted(line)} is cut off`];
+  if (card !== null && !contains(card, box)) return [`${quoted(line)} runs out of its card`];
+  // A label may stand beside the bar that it names, but must not cross the bar's edge.
+  const isOnEdge = frame !== null && overlap(frame, box) && !contains(frame, box);
+  return isOnEdge ? [`${quoted(line)} runs out of its box`] : [];
 }
 
-/** Runs in the page. Text for screen readers only is left out, and so is text that scrolling brings into view. */
-function readLines(parts: string): Line[] {
-  const clipOf = (element: Element | null, canScroll: boolean): Box => {
-    if (element === null) return { left: 0, right: innerWidth, top: -1e9, bottom: 1e9 };
-    const { overflowX, overflowY } = getComputedStyle(element);
-    const scrolls = canScroll || overflowY === 'auto';
-    const outer = clipOf(element.parentElement, scrolls);
-    const own = element.getBoundingClientRect();
-    const x = overflowX === 'visible' ? outer : own;
-    const y = overflowY === 'visible' || scrolls ? outer : own;
-    return {
-      left: Math.max(x.left, outer.left),
-      right: Math.min(x.right, outer.right),
-      top: Math.max(y.top, outer.top),
-      bottom: Math.min(y.bottom, outer.bottom),
-    };
-  };
-  return [...document.querySelectorAll(parts)].flatMap((root, part) => {
-    const lines: Line[] = [];
-    const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
-    for (let node = walker.nextNode(); node !== null; node = walker.nextNode()) {
-      const text = node.textContent?.trim() ?? '';
-      const parent = node.parentElement;
-      if (text === '' || !parent?.checkVisibility({ visibilityProperty: true })) continue;
-      const clip = clipOf(parent, false);
-      // The scenario's name may be shortened; its button has the full name.
-      if (clip.right - clip.left <= 1 || parent.matches('[data-testid="run-name"]')) continue;
-      const range = document.createRange();
-      range.selectNodeContents(node);
-      for (const { left, right, top, bottom } of range.getClientRects())
-        // A label with no room has a font size of 0.
-        if (right > left) lines.push({ text, part, clip, left, right, top, bottom });
-    }
-    return lines;
-  });
+/** Returns the part of a line that can meet an element of the given scroller. */
+function exposedBox({ box, visible, reachable, scroller }: Line, otherScroller: number): Box {
+  return intersection(box, scroller === otherScroller ? reachable : visible);
+}
+
+function linesOverlap(a: Line, b: Line): boolean {
+  return overlap(a.box, b.box) && overlap(exposedBox(a, b.scroller), exposedBox(b, a.scroller));
+}
+
+function crosses({ points, scroller, visible, reachable }: Arrow, line: Line): boolean {
+  const drawn = scroller === line.scroller ? reachable : visible;
+  const { left, right, top, bottom } = intersection(exposedBox(line, scroller), drawn);
+  return points.some(([x, y]) => x > left && x < right && y > top && y < bottom);
+}
+
+function textOf({ text }: Line): string {
+  return `“${text.length > QUOTED_CHARS_MAX ? `${text.slice(0, QUOTED_CHARS_MAX)}…` : text}”`;
+}
+
+function quoted(line: Line): string {
+  return `${textOf(line)} (${line.part})`;
 }

@@ -1,0 +1,83 @@
+/** The rules that the page's layout must meet on each screen. */
+import { smallTextIn, textFaultsIn } from '../textFaults.ts';
+import { contains, overlap } from './boxes.ts';
+import type { MeasuredPage, Part } from './readPage.ts';
+
+export interface Screen {
+  readonly name: string;
+  readonly size: { readonly width: number; readonly height: number };
+  readonly kind: 'desktop' | 'presenting' | 'phone';
+}
+
+export interface Deployment {
+  /** The names of the nodes, by their index. */
+  readonly nodes: readonly string[];
+  readonly shards: number;
+}
+
+export const DESKTOP: Screen = {
+  name: '1440x900',
+  size: { width: 1440, height: 900 },
+  kind: 'desktop',
+};
+export const SCREENS: readonly Screen[] = [
+  DESKTOP,
+  { name: '1280x720', size: { width: 1280, height: 720 }, kind: 'desktop' },
+  { name: '1280x720-presenting', size: { width: 1280, height: 720 }, kind: 'presenting' },
+  { name: '390x844', size: { width: 390, height: 844 }, kind: 'phone' },
+];
+
+const TYPE_MIN_PX: Readonly<Record<Screen['kind'], number>> = {
+  desktop: 12,
+  presenting: 18,
+  phone: 12,
+};
+/** A deployment of at most this size must be shown as cards on every screen. */
+const ALWAYS_CARDS = { nodes: 9, shards: 3 };
+
+export function layoutFaultsIn(
+  page: MeasuredPage,
+  { kind }: Screen,
+  deployment: Deployment,
+): readonly string[] {
+  return [
+    ...formFaultsIn(page, deployment),
+    ...cardFaultsIn(page, deployment, kind === 'phone' ? 'reachable' : 'visible'),
+    ...(kind === 'phone' || isInside(page.timeline, 'visible')
+      ? []
+      : ['the timeline is out of view']),
+    ...textFaultsIn(page),
+    ...smallTextIn(page, TYPE_MIN_PX[kind]),
+  ];
+}
+
+function formFaultsIn({ form, cards }: MeasuredPage, { nodes, shards }: Deployment): string[] {
+  if (form === 'ring' || form === 'large') {
+    const isSmall = nodes.length <= ALWAYS_CARDS.nodes && shards <= ALWAYS_CARDS.shards;
+    return isSmall ? [`${nodes.length} nodes in ${shards} shards have the form “${form}”`] : [];
+  }
+  if (form !== 'cards') return ['the page has no picture'];
+  return nodes.flatMap((name, index) => {
+    const count = cards.filter((card) => card.name === String(index)).length;
+    return count === 1 ? [] : [`${name} has ${count} cards`];
+  });
+}
+
+function cardFaultsIn(
+  { cards }: MeasuredPage,
+  { nodes }: Deployment,
+  area: 'visible' | 'reachable',
+): readonly string[] {
+  const nameOf = ({ name }: Part): string => `the card of ${nodes[Number(name)] ?? name}`;
+  return cards.flatMap((card, at) => [
+    ...(isInside(card, area) ? [] : [`${nameOf(card)} is out of view`]),
+    ...cards
+      .slice(at + 1)
+      .filter((other) => overlap(card.box, other.box))
+      .map((other) => `${nameOf(card)} overlaps ${nameOf(other)}`),
+  ]);
+}
+
+function isInside(part: Part | null, area: 'visible' | 'reachable'): boolean {
+  return part !== null && contains(part[area], part.box);
+}

@@ -1,0 +1,94 @@
+/** The paused runs that the layout test opens. */
+import { SECOND_US } from '../../../src/base/timeUnits.ts';
+import { engineApi } from '../../../src/engine/engineApi.ts';
+import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
+import type { RunSetup } from '../../../src/protocol/RunSetup.ts';
+import type { TimedInput } from '../../../src/protocol/WorldInput.ts';
+import type { Scenario } from '../../../src/scenarios/Scenario.ts';
+import { SCENARIO_GROUPS } from '../../../src/scenarios/scenarioGroups.ts';
+import { HostBench } from '../../support/hostBench.ts';
+import { runOf } from '../../support/pairs/pairBench.ts';
+import type { Deployment } from './layoutFaults.ts';
+import { randomScript, type Script } from './randomScript.ts';
+
+export interface State {
+  /** A scenario's name, the name of a hand-written state, or the seed of a random state. */
+  readonly name: string;
+  /** The settings and faults of a state that is not a scenario. */
+  readonly description: string;
+  readonly setup: RunSetup;
+  readonly inputs: readonly TimedInput[];
+  readonly atUs: number;
+}
+
+const RANDOM_STATES = 100;
+/** With the default timeouts, a failover is running or has just ended this long after its fault. */
+const AFTER_FAULT_US = 3 * SECOND_US;
+const KILL_A: TimedInput = { atUs: 4 * SECOND_US, input: { type: 'node.kill', node: 0 } };
+
+const WRITTEN: Readonly<Record<string, Script>> = {
+  mixedPartition: {
+    settings: 'masters 3; replicas 2',
+    faults: ['4 cut A, A/1, B/1, C/2 from A/2, B, B/2, C, C/1'],
+    atS: 10,
+  },
+  mixedPartitionAndKill: {
+    settings: 'masters 3; replicas 2',
+    faults: ['4 cut A, A/1, B/1, C/2 from A/2, B, B/2, C, C/1', '8 kill C', '9 pause B/1'],
+    atS: 11.5,
+  },
+  splitBrain: {
+    settings: 'mode sentinel',
+    faults: ['4 cut A, S1 from A/1, A/2, S2, S3'],
+    atS: 12,
+  },
+};
+
+/** Each listed scenario shortly after its first fault. In a scenario without faults, A is killed. */
+export function scenarioStates(): readonly State[] {
+  return SCENARIO_GROUPS.flatMap(({ scenarios }) => scenarios).flatMap(stateOfScenario);
+}
+
+export function scriptedStates(): readonly State[] {
+  const seeds = Array.from({ length: RANDOM_STATES }, (_, at) => at + 1);
+  return [
+    ...Object.entries(WRITTEN).map(([name, script]) => stateOfScript(name, script)),
+    ...seeds.map((seed) => stateOfScript(String(seed), randomScript(seed), seed)),
+  ];
+}
+
+/** @param selection names, seeds and ranges of seeds, such as `three,17,20-29`. Empty selects all. */
+export function isSelected({ name }: State, selection: string): boolean {
+  return selection.split(',').some((word) => {
+    const [, from, to] = /^(\d+)-(\d+)$/.exec(word) ?? [];
+    return selection === '' || word === name || (+name >= Number(from) && +name <= Number(to));
+  });
+}
+
+/** Simulates a state, to get its link and its nodes. */
+export function simulate({ setup, inputs, atUs }: State): Deployment & { readonly link: string } {
+  const bench = new HostBench(engineApi);
+  bench.returnsFrames = false;
+  const { nodes, shards } = bench.get('run.open', { setup, inputs, atUs }).summary;
+  return {
+    link: bench.get('run.link', null),
+    nodes: nodes.map(({ name }) => name),
+    shards: shards.length,
+  };
+}
+
+function stateOfScenario({ name, choices: [choice] }: Scenario, index: number): readonly State[] {
+  if (choice === undefined) return [];
+  const setup = 'processes' in choice.setup ? choice.setup : expandSetup(choice.setup);
+  const [first = KILL_A, ...others] = choice.inputs;
+  const inputs = [first, ...others];
+  const fault = inputs.find(({ input }) => !/^(console|workload|process)\./.test(input.type));
+  // The test knows from the clock that a state has opened, so each scenario gets its own millisecond.
+  const atUs = (fault ?? first).atUs + AFTER_FAULT_US + index * 1_000;
+  return [{ name, description: '', setup, inputs, atUs }];
+}
+
+function stateOfScript(name: string, { settings, faults, atS }: Script, seed?: number): State {
+  const description = `${settings} | ${faults.join(' | ')} | paused at ${atS} s`;
+  return { name, description, ...runOf(faults, settings, seed), atUs: Math.round(atS * SECOND_US) };
+}
