@@ -6,6 +6,7 @@ import { challengeOf, hasLessonLayout, useLesson } from '../store/lesson/lesson.
 import { useRun } from '../store/run.ts';
 import { fetchLazyParts, lazyComponent } from '../ui/lazy.tsx';
 import { useIsNarrow } from '../ui/useMedia.ts';
+import { useIsPresenting } from '../views/runData/useIsPresenting.ts';
 import { TopBar } from '../views/topbar/TopBar.tsx';
 import styles from './App.module.css';
 import { Boundary, OverlayBoundary } from './Boundary.tsx';
@@ -43,6 +44,11 @@ export function App({ onRestart }: { readonly onRestart: () => void }) {
   const isInLesson = useLesson(hasLessonLayout);
   const isInChallenge = useLesson(challengeOf) !== undefined;
   const isNarrow = useIsNarrow();
+  const isPresenting = useIsPresenting();
+  const hasTopBar = !isInLesson && !isPresenting && (!EMBEDDING || isInChallenge);
+  useEffect(() => {
+    document.documentElement.toggleAttribute('data-presenting', isPresenting);
+  }, [isPresenting]);
   useEffect(() => listenForKeys(), []);
   useEffect(() => listenForDrops(), []);
   // A lesson needs some lazy-loaded components for its first paint, so fetch them while the
@@ -56,7 +62,7 @@ export function App({ onRestart }: { readonly onRestart: () => void }) {
         {t('app.skip')}
       </a>
       <div className={styles.page}>
-        {!isInLesson && (!EMBEDDING || isInChallenge) && (
+        {hasTopBar && (
           <Boundary>
             <TopBar
               line={

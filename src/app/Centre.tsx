@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import { useT } from '../i18n/useT.ts';
 import { showCentreTab, useLayout } from '../store/layout.ts';
+import { lazyComponent } from '../ui/lazy.tsx';
 import { TabPanes } from '../ui/TabPanes.tsx';
 import { FaultPalette } from '../views/faults/FaultPalette.tsx';
 import type { PanelName } from '../views/panels/Panel.ts';
@@ -12,6 +13,10 @@ import { asTab } from './PanelPane.tsx';
 import { CENTRE_PANELS } from './panels.ts';
 import { useIsShown } from './shownPanels.ts';
 import { StatusBar } from './StatusBar.tsx';
+
+const PresenterControls = lazyComponent(() =>
+  import('./PresenterControls.tsx').then((part) => part.PresenterControls),
+);
 
 /** Returns the name of the selected view. One that does not apply to the run gives way to the Overview. */
 export function useCentreTab(): PanelName {
@@ -32,11 +37,12 @@ export function Centre() {
   const isThere = useIsShown();
   const panes = CENTRE_PANELS.flatMap(({ panel }) => (isThere(panel) ? [asTab(panel, t)] : []));
   const tab = useCentreTab();
+  const isPresenting = useLayout((layout) => layout.isPresenting);
   const around = (pane: ReactNode): ReactNode => (
     <Columns>
       {pane}
       {/* Omit the fault toolbar on the Overview, which has its own toolbar below the topology. */}
-      {tab !== 'overview' && (
+      {tab !== 'overview' && !isPresenting && (
         <div className={styles.faults}>
           <Boundary>
             <FaultPalette />
@@ -53,9 +59,18 @@ export function Centre() {
       panes={panes}
       extra={<DockButtons />}
       top={
-        <Boundary>
-          <StatusBar />
-        </Boundary>
+        <div className={styles.status}>
+          <div>
+            <Boundary>
+              <StatusBar />
+            </Boundary>
+          </div>
+          {isPresenting && (
+            <Boundary>
+              <PresenterControls panes={panes} tab={tab} />
+            </Boundary>
+          )}
+        </div>
       }
       around={around}
     />

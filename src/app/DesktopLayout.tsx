@@ -1,9 +1,10 @@
-import { useEffect, useRef, type ReactNode } from 'react';
+import { useEffect, useRef, useState, type ReactNode } from 'react';
 import { Group, Panel, Separator, useDefaultLayout, usePanelRef } from 'react-resizable-panels';
 import { useT } from '../i18n/useT.ts';
 import { setDockOpen, useLayout } from '../store/layout.ts';
 import { onNodeClick } from '../store/selection.ts';
 import { Timeline } from '../views/timeline/panel.tsx';
+import { defaultHeightPx, wantedHeightPx } from '../views/timeline/timelineHeight.ts';
 import { Boundary } from './Boundary.tsx';
 import { Centre, useCentreTab } from './Centre.tsx';
 import styles from './DesktopLayout.module.css';
@@ -11,10 +12,6 @@ import { WithCover } from './Docks.tsx';
 import { panelStorage } from './panelStorage.ts';
 import { challengeOf, useLesson } from '../store/lesson/lesson.ts';
 import { useMedia } from '../ui/useMedia.ts';
-
-/** The timeline's share of the height in percent, by default and after the user has added a track. */
-const TIMELINE_SHARE = 35;
-const TRACKS_SHARE = 50;
 
 /**
  * The desktop layout, with the selected view above the timeline. Outside the Overview the timeline
@@ -25,17 +22,23 @@ export function DesktopLayout() {
   const isPresenting = useLayout((layout) => layout.isPresenting);
   const isExpanded = useLayout((layout) => layout.isTimelineExpanded);
   const isCovered = useLayout((layout) => layout.cover !== null);
-  const isShort = useMedia('(max-height: 800px)');
+  const isShort = useIsShort();
   const isCrowded = useLesson(challengeOf) !== undefined && isShort;
-  const canCollapse = (useCentreTab() !== 'overview' || isCrowded) && !isCovered;
+  const canCollapse = (useCentreTab() !== 'overview' || isCrowded || isPresenting) && !isCovered;
   const isStrip = canCollapse && !isExpanded;
+  const [rolloutRows, setRolloutRows] = useState(0);
+  const strip = isPresenting ? 'presented' : 'strip';
   useEffect(
     () => (isPresenting ? undefined : onNodeClick(() => setDockOpen('nodes', true))),
     [isPresenting],
   );
   const timeline = (
     <Boundary>
-      <Timeline look={isStrip ? 'strip' : 'full'} canCollapse={canCollapse} />
+      <Timeline
+        look={isStrip ? strip : 'full'}
+        canCollapse={canCollapse}
+        onRolloutRows={setRolloutRows}
+      />
     </Boundary>
   );
   return (
@@ -47,7 +50,7 @@ export function DesktopLayout() {
         </div>
       ) : (
         <div className={styles.centre}>
-          <Rows>{!isStrip && timeline}</Rows>
+          <Rows rolloutRows={rolloutRows}>{!isStrip && timeline}</Rows>
           {isStrip && timeline}
         </div>
       )}
@@ -55,15 +58,31 @@ export function DesktopLayout() {
   );
 }
 
+function useIsShort(): boolean {
+  return useMedia('(max-height: 800px)');
+}
+
+interface RowsProps {
+  readonly rolloutRows: number;
+  readonly children: ReactNode;
+}
+
 /** The selected view above the timeline, if any. Double-clicking the separator resets its position. */
-function Rows({ children }: { readonly children: ReactNode }) {
+function Rows({ rolloutRows, children }: RowsProps) {
   const t = useT();
   const rows = useDefaultLayout({
-    id: children ? 'rows' : 'rows-alone',
+    // The sizes that earlier releases stored as `rows` were chosen for a much taller timeline.
+    id: children ? 'timeline' : 'rows-alone',
     storage: panelStorage,
     onlySaveAfterUserInteractions: true,
   });
-  const lower = useRoomForTracks();
+  const [isShort, tracks] = [useIsShort(), useLayout((layout) => layout.tracks)];
+  const isCovered = useLayout((layout) => layout.cover !== null);
+  const heightPx = wantedHeightPx(
+    { isShort, tracks, rolloutRows, hasWhatIfs: isCovered },
+    innerHeight,
+  );
+  const lower = useWantedHeight(heightPx);
   return (
     <Group {...rows} orientation="vertical" className={styles.columns}>
       <Panel id="upper" minSize={240}>
@@ -74,8 +93,9 @@ function Rows({ children }: { readonly children: ReactNode }) {
         <Panel
           id="lower"
           panelRef={lower}
-          defaultSize={`${TIMELINE_SHARE}%`}
-          minSize={224}
+          defaultSize={heightPx}
+          minSize={defaultHeightPx(isShort)}
+          groupResizeBehavior="preserve-pixel-size"
           collapsible
         >
           {children}
@@ -85,17 +105,18 @@ function Rows({ children }: { readonly children: ReactNode }) {
   );
 }
 
-/** Enlarges the timeline when the user adds rows to it, and shrinks it after the last has gone. */
-function useRoomForTracks(): ReturnType<typeof usePanelRef> {
+/** Resizes the timeline when it needs another height. A height that the user chose is never reduced. */
+function useWantedHeight(heightPx: number): ReturnType<typeof usePanelRef> {
   const lower = usePanelRef();
-  const count = useLayout(({ tracks }) => tracks.filter((track) => track !== 'details').length);
-  const before = useRef(count);
+  const before = useRef(heightPx);
   useEffect(() => {
-    const share = Math.round(lower.current?.getSize().asPercentage ?? 0);
-    if (count > before.current && share < TRACKS_SHARE) lower.current?.resize(`${TRACKS_SHARE}%`);
-    if (count === 0 && share === TRACKS_SHARE && before.current > 0)
-      lower.current?.resize(`${TIMELINE_SHARE}%`);
-    before.current = count;
-  }, [lower, count]);
+    const previousPx = before.current;
+    before.current = heightPx;
+    if (heightPx === previousPx || lower.current === null) return;
+    const { inPixels } = lower.current.getSize();
+    const isUntouched = inPixels > 0 && inPixels < previousPx + 2;
+    if (isUntouched || (heightPx > previousPx && inPixels < heightPx))
+      lower.current.resize(heightPx);
+  }, [lower, heightPx]);
   return lower;
 }

@@ -5,7 +5,9 @@
 import { clearSpot, coveredArea, type Rect } from '../ui/clearSpot.ts';
 
 const CONTROLS =
-  'button, a[href], input, select, textarea, summary, [role="slider"], [role^="menuitem"]';
+  'button, a[href], input, select, textarea, summary, [role="slider"], [role^="menuitem"], [data-testid="node-card"]';
+/** A presentation has no free space, and its cards matter more than its timeline. */
+const COVERABLE = '[data-room] [data-testid="failover-timeline"] *';
 const CHARTS = 'canvas, svg';
 /** Controls can appear after a notice, such as the actions that the headline offers for a fault. */
 const CHECK_MS = 250;
@@ -25,7 +27,7 @@ export function placeNotices(toaster: HTMLElement, move: (spot: Rect) => void): 
     const tallest = Math.max(...notices.map((one) => one.offsetHeight));
     const height = tallest + NOTICE_GAP_PX * (notices.length - 1);
     const page = [...document.querySelectorAll('[role="dialog"]')].at(-1) ?? document.body;
-    const controls = rectsOf(page.querySelectorAll(CONTROLS));
+    const controls = rectsOf(page.querySelectorAll(`:is(${CONTROLS}):not(${COVERABLE})`));
     if (spot !== null && coveredArea({ ...spot, width, height }, controls) === 0) return;
     const size = { width: innerWidth, height: innerHeight };
     const [texts, charts] = [textsOf(page), rectsOf(page.querySelectorAll(CHARTS))];

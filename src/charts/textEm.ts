@@ -1,12 +1,26 @@
-/** Average width of a Latin character in DejaVu Sans, the widest of the common system fonts. */
-const REGULAR_EM = 0.63;
-const BOLD_EM = 0.71;
+/** Upper bounds on the widths of Inter's characters in em, in the regular and the bold weight. */
+const WIDTHS: readonly (readonly [characters: string, regular: number, bold: number])[] = [
+  [' ,.:;Iijl', 0.29, 0.29],
+  ["!'’·/()[]ftr", 0.38, 0.4],
+  ['aksvxyz–', 0.56, 0.59],
+  ['bcdeghnopquµEFJL', 0.62, 0.64],
+  ['0123456789+-<=>#BPRSTZ', 0.66, 0.68],
+  ['ACDGHKNOQUVXY', 0.76, 0.78],
+  ['mwM', 0.9, 0.92],
+];
+/** The width of any other character, such as a Chinese one. */
+const WIDE_EM = 1.02;
+const BY_CHARACTER = new Map(
+  WIDTHS.flatMap(([characters, ...widths]) =>
+    characters.split('').map((one) => [one, widths] as const),
+  ),
+);
 
 /**
  * Returns an upper bound on a label's width in em, for deciding whether it fits before it is drawn.
  */
 export function textEm(text: string, isBold = false): number {
-  const wide = text.match(/[\u2e80-\uffff]/g)?.length ?? 0;
-  const capitals = text.match(/[A-Z]/g)?.length ?? 0;
-  return wide + (text.length - wide + capitals * 0.12) * (isBold ? BOLD_EM : REGULAR_EM);
+  let sum = 0;
+  for (const character of text) sum += BY_CHARACTER.get(character)?.[isBold ? 1 : 0] ?? WIDE_EM;
+  return sum;
 }

@@ -40,7 +40,17 @@ export const OVERLAYS = ['runs', 'compare', 'assignment', 'classTable'] as const
 const DOCKS = ['nodes', 'console'] as const;
 
 /** The tracks and panes that the user can add to the timeline. */
-export const TRACKS = ['nodes', 'lag', 'fullSyncs', 'migrations', 'events', 'details'] as const;
+export const TRACKS = [
+  'phases',
+  'roles',
+  'requests',
+  'nodes',
+  'lag',
+  'fullSyncs',
+  'migrations',
+  'events',
+  'details',
+] as const;
 
 /** The tracks that stand for each of the two panels that earlier releases had in the `lanes` dock. */
 const TRACKS_OF_PANELS: Readonly<Record<string, readonly TrackName[]>> = {
@@ -65,7 +75,7 @@ export interface LayoutState {
   readonly sheetTab: string;
   readonly openDocks: readonly DockName[];
   readonly tracks: readonly TrackName[];
-  /** Whether the timeline keeps its full height outside the Overview. */
+  /** Whether the timeline keeps its full height outside the Overview and while presenting. */
   readonly isTimelineExpanded: boolean;
   /** The section that the start dialog shows: scenarios or lessons. */
   readonly startPart: StartPart;
@@ -189,8 +199,10 @@ export function showViewOf(seenBy: NodeIndex): void {
   layoutStore.setState({ seenBy });
 }
 
+/** A presentation always begins with the timeline as a strip. */
 export function setPresenting(isPresenting: boolean): void {
-  layoutStore.setState({ isPresenting });
+  const isTimelineExpanded = !isPresenting && recallTimeline().isTimelineExpanded;
+  layoutStore.setState({ isPresenting, isTimelineExpanded });
 }
 
 export function openDialog(dialog: DialogName | null): void {

@@ -119,6 +119,8 @@ export const chinese: Translated<typeof english> = {
   replacedLive:
     '{{winner}} 已接替 {{master}} 成为主节点。故障发生 {{first}} 后，它确认了第一次写入。',
   replay: '回放故障转移',
+  more: '展开',
+  less: '收起',
   cancel: '取消',
   price: '{{action}}（{{result}}）',
   writesLost_zero: '没有写入丢失',

@@ -151,6 +151,8 @@ export const english = {
   replacedLive:
     '{{winner}} replaced {{master}} as master. It acknowledged its first write {{first}} after the fault.',
   replay: 'Replay failover',
+  more: 'Show more',
+  less: 'Show less',
   cancel: 'Cancel',
   price: '{{action}} ({{result}})',
   writesLost_zero: 'No writes lost',

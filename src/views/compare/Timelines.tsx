@@ -1,14 +1,14 @@
 import { useCallback, type CSSProperties } from 'react';
-import type { Episode } from '../../charts/failover/Episode.ts';
 import type { AxisScale } from '../../charts/time/placeTicks.ts';
 import { timeTicks } from '../../charts/time/timeTicks.ts';
 import { spanUs, type TimeView } from '../../charts/time/TimeView.ts';
-import { useT } from '../../i18n/useT.ts';
+import { useT, type T } from '../../i18n/useT.ts';
 import { nameAt } from '../../protocol/deployment.ts';
 import { Chart } from '../chart/Chart.tsx';
 import { fullSyncRows } from '../failover/fullSyncRows.ts';
 import { networkRows, nodeRows } from '../failover/laneRows.ts';
-import { phaseName } from '../failover/phaseWords.ts';
+import { drawnPhases, PhaseLane } from '../failover/PhaseLane.tsx';
+import { phaseRows, phaseTracks, type PhaseRow } from '../failover/phaseRows.ts';
 import rows from '../failover/Rows.module.css';
 import { Lane, period } from '../failover/Rows.tsx';
 import { requestRows } from '../failover/requestRows.ts';
@@ -27,11 +27,7 @@ export function Timelines({ sides, view }: Compared) {
   const t = useT();
   const scale = useCallback((widthEm: number) => scaleOf(view, widthEm), [view]);
   const legend = new Map(
-    sides
-      .flatMap(({ episodes }) => episodes)
-      .flatMap((episode) =>
-        drawnPhases(episode).map((one) => [phaseName(t, one, episode), one.name] as const),
-      ),
+    sides.flatMap((side) => drawnPhases(phasesOf(t, side))).map(({ title, name }) => [title, name]),
   );
   return (
     <Chart testId="compare-timelines" title={t('failover.title')} note={t('compare.oneAxis')}>
@@ -45,7 +41,7 @@ export function Timelines({ sides, view }: Compared) {
       <p className={styles.legend}>
         {[...legend].map(([title, name]) => (
           <span key={title}>
-            <i className={`${rows.hue} ${styles.phase}`} data-phase={name} /> {title}
+            <i className={`${rows.hue} ${styles.phase}`} data-hue={name} /> {title}
           </span>
         ))}
       </p>
@@ -65,9 +61,12 @@ function scaleOf(view: TimeView, widthEm: number): AxisScale {
   };
 }
 
-/** Sentinel reconfigures the other replicas in parallel, so that phase does not fit in one row. */
-function drawnPhases({ phases }: Episode): Episode['phases'] {
-  return phases.filter(({ name, startUs }) => startUs >= 0 && name !== 'reconfigure');
+/** Returns the phases of a run's failovers, or of one master's. */
+function phasesOf(t: T, { episodes, summary }: Side, master?: number): readonly PhaseRow[] {
+  const nameOf = (node: number): string => nameAt(summary.nodes, node);
+  return episodes
+    .filter((one) => master === undefined || one.master === master)
+    .flatMap((one) => phaseTracks(t, one, phaseRows(t, one, summary.nowUs, nameOf), nameOf));
 }
 
 interface SideRowsProps {
@@ -99,21 +98,15 @@ function SideRows({ side, number, axis }: SideRowsProps) {
       </span>
       <ul aria-label={t('compare.run', { number })}>
         {[...new Set(episodes.map(({ master }) => master))].map((master) => (
-          <li key={master} className={rows.row}>
-            <span className={rows.title}>
-              {t('compare.phasesOf', { name: nameAt(summary.nodes, master) })}
-            </span>
-            <span className={rows.plot} data-lane>
-              {episodes
-                .filter((one) => one.master === master)
-                .map((one) => (
-                  <Phases key={one.startUs} episode={one} />
-                ))}
-            </span>
-          </li>
+          <PhaseLane
+            key={master}
+            title={t('compare.phasesOf', { name: nameAt(summary.nodes, master) })}
+            phases={phasesOf(t, side, master)}
+            readRange={() => [view, view.toUs]}
+          />
         ))}
         {lanes.map((row) => (
-          <Lane key={row.title} row={row} isFirst={false} />
+          <Lane key={row.title} row={row} />
         ))}
         {side.outcome.lost > 0 && <Losses side={side} />}
       </ul>
@@ -135,16 +128,4 @@ function Losses({ side }: Pick<SideRowsProps, 'side'>) {
       </span>
     </li>
   );
-}
-
-function Phases({ episode }: { readonly episode: Episode }) {
-  return drawnPhases(episode).map(({ name, state, startUs, endUs }) => (
-    <i
-      key={name}
-      className={`${rows.span} ${rows.hue} ${styles.phase}`}
-      data-phase={name}
-      data-unfinished={state !== 'done' || undefined}
-      style={period(startUs, endUs)}
-    />
-  ));
 }

@@ -9,7 +9,7 @@ import type { LaneRow, LaneSpan } from './laneRows.ts';
 import styles from './Rows.module.css';
 
 /** The padding around a label inside its bar. */
-const PADDING_EM = 1.2;
+const PADDING_EM = 0.9;
 
 export function period(fromUs: number, toUs: number): CSSProperties {
   const isOpen = toUs < 0 || toUs === Infinity;
@@ -26,7 +26,6 @@ export function barId({ title }: LaneRow, { look, fromUs }: LaneSpan): string {
 
 interface LaneProps {
   readonly row: LaneRow;
-  readonly isFirst: boolean;
   /** Whether the row's node is selected or under the pointer. */
   readonly emphasis?: 'selected' | 'hovered' | undefined;
   /** The `barId` of the selected bar. */
@@ -37,7 +36,7 @@ interface LaneProps {
   readonly children?: ReactNode;
 }
 
-export function Lane({ row, isFirst, emphasis, selected, value, children }: LaneProps) {
+export function Lane({ row, emphasis, selected, value, children }: LaneProps) {
   const bars = (spans: readonly LaneSpan[]): ReactNode =>
     spans.map((span) => {
       const id = barId(row, span);
@@ -46,7 +45,6 @@ export function Lane({ row, isFirst, emphasis, selected, value, children }: Lane
   return (
     <li
       className={styles.row}
-      data-first={isFirst || undefined}
       data-row-node={row.node}
       data-emphasis={emphasis}
       data-future={row.future && ''}

@@ -1,5 +1,6 @@
 /** The timeline's rows that show when the shards accepted writes, and which of those are unsafe. */
 import { longestOutage, outagesOf } from '../../analysis/outcome.ts';
+import { groupShards } from '../../charts/failover/groupShards.ts';
 import { isIn, marksIn, spansIn, thinned, unionIn } from '../../charts/failover/laneSpans.ts';
 import {
   overlaid,
@@ -21,7 +22,7 @@ const LENGTH_STEP_US = 500_000;
 
 /**
  * Returns the write rows. The first is for the shard of the displayed failover, or else the shard
- * with the longest outage, and the second combines all other shards.
+ * with the longest outage. The other shards share a row only if they were in the same states.
  */
 export function requestRows(facts: LaneFacts): readonly LaneRow[] {
   const { summary, view, episode } = facts;
@@ -33,19 +34,29 @@ export function requestRows(facts: LaneFacts): readonly LaneRow[] {
   const successor = episode?.isReplaced ? nodes[episode.successor] : undefined;
   const own = new Set([shard?.index ?? -1, successor?.shard ?? -1]);
   const others = [...summary.availability.startupEndUs.keys()].filter((one) => !own.has(one));
-  if (shard === undefined || others.length === 0)
+  const groups = groupShards(summary, others, view);
+  if (groups.length + (shard === undefined ? 0 : 1) <= 1)
     return [allShardsRow(facts), ...externalRows(facts)];
+  const isOnlyLarge = groups.filter(({ length }) => length > LETTERS_MAX).length === 1;
   return [
-    { title: titleOf(facts, [shard.index]), spans: spansOf(facts, own, 'length') },
-    { title: titleOf(facts, others), spans: spansOf(facts, new Set(others), 'reason') },
+    ...(shard
+      ? [{ title: titleOf(facts, [shard.index]), spans: spansOf(facts, own, 'length') }]
+      : []),
     ...externalRows(facts),
+    ...groups.map((group) => ({
+      title: titleOf(facts, group, isOnlyLarge),
+      spans: spansOf(facts, new Set(group), 'reason'),
+    })),
   ];
 }
 
+/** Returns one row for all shards. If they were in different states, its title says that it shows the worst. */
 export function allShardsRow(facts: LaneFacts): LaneRow {
-  const { t, summary } = facts;
+  const { t, summary, view } = facts;
+  const isMixed =
+    groupShards(summary, [...summary.availability.startupEndUs.keys()], view).length > 1;
   return {
-    title: t(`failover.all_${summary.availability.judgedBy}`),
+    title: t(`failover.${isMixed ? 'worst' : 'all'}_${summary.availability.judgedBy}`),
     spans: spansOf(facts, new Set(summary.shards.keys()), 'length'),
   };
 }
@@ -66,12 +77,18 @@ export function shardRow(
   return { title: titleOf(facts, [lane.shard]), spans: [...spans, ...pauses] };
 }
 
-function titleOf({ t, summary, isNarrow }: LaneFacts, indices: readonly number[]): string {
+/** @param isRest whether no other row has too many shards to name them all */
+function titleOf(
+  { t, summary, isNarrow }: LaneFacts,
+  indices: readonly number[],
+  isRest = false,
+): string {
   const letters = indices.map((index) => summary.shards[index]?.letter ?? '');
-  const shards =
-    letters.length > (isNarrow ? 1 : LETTERS_MAX)
-      ? t('failover.otherShards')
-      : t('failover.shards', { count: letters.length, letters: joinNames(t, letters) });
+  const many = isRest
+    ? t('failover.otherShards')
+    : t('failover.shardAndMore', { letter: letters[0], more: letters.length - 1 });
+  const few = t('failover.shards', { count: letters.length, letters: joinNames(t, letters) });
+  const shards = letters.length > LETTERS_MAX ? many : few;
   return t(`failover.${isNarrow ? 'toShort' : 'to'}_${summary.availability.judgedBy}`, { shards });
 }
 

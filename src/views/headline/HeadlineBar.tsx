@@ -1,4 +1,5 @@
 import { Play } from 'lucide-react';
+import { useContext } from 'react';
 import { translateCode, useT } from '../../i18n/useT.ts';
 import { useNameOf } from '../../store/nodeNames.ts';
 import { togglePlaying } from '../../store/actions.ts';
@@ -18,11 +19,12 @@ import { useMedia } from '../../ui/useMedia.ts';
 import { lazyComponent } from '../../ui/lazy.tsx';
 import { Kbd } from '../../ui/Kbd.tsx';
 import { useLasts } from '../../ui/useLasts.ts';
+import { useIsPresenting } from '../runData/useIsPresenting.ts';
 import { BySize } from '../large/BySize.tsx';
 import { SuggestionButton, useAim } from './SuggestionButton.tsx';
 import styles from './HeadlineBar.module.css';
 import { upcomingFault, useHeadline, type PageHeadline } from './useHeadline.ts';
-import { HeadlineRow } from './HeadlineRow.tsx';
+import { ActionsSlot, HeadlineRow } from './HeadlineRow.tsx';
 import { replayFailover } from '../../store/time/replayFailover.ts';
 import type { FailoverPhases } from '../../protocol/Summary.ts';
 import { headlineText } from './headlineText.ts';
@@ -66,6 +68,7 @@ export function HeadlineBar() {
       aria-label={t('headline.label')}
       tabIndex={-1}
       data-testid="headline"
+      data-has-actions={useContext(ActionsSlot) === null || undefined}
     >
       {isDrawingPartition && (
         <HeadlineRow text={`${t('stage.drawHint')} ${isTouched ? '' : t('stage.drawEnd')}`.trim()}>
@@ -116,7 +119,7 @@ function HeadlineSentence() {
     useRun((run) => run.setup?.scenario === 'three') &&
     headline.isUntouched &&
     headline.code === null;
-  const isLeft = useLeftLesson();
+  const [isLeft, isPresenting] = [useLeftLesson(), useIsPresenting()];
   const intro = useIntro(headline);
   const isUpcoming = useRun((run) => upcomingFault(run) !== null);
   const offers = isSlow ? [] : headline.offers.filter(({ action }) => action !== 'why');
@@ -150,7 +153,7 @@ function HeadlineSentence() {
       {!isSlow && EARLY_WARNINGS.has(headline.code) && (
         <Button onClick={showTimelineDetails}>{t('headline.advice')}</Button>
       )}
-      {(isFirst || isLeft) && <LearnOffer />}
+      {((isFirst && !isPresenting) || isLeft) && <LearnOffer />}
       {rolloutButtons ??
         (!isSlow && headline.failover?.outcome === 'won' && (
           <Replay failover={headline.failover} />
@@ -205,7 +208,9 @@ const STILL_MS = 400;
 function ContinueButton() {
   const t = useT();
   const isStill = useRun(({ isLive, transport }) => !isLive && !transport.playing);
-  if (!useLasts(isStill, STILL_MS)) return null;
+  // A presentation has its own Play button beside the headline.
+  const isPresenting = useIsPresenting();
+  if (!useLasts(isStill, STILL_MS) || isPresenting) return null;
   return (
     <Button onClick={togglePlaying}>
       {t('topbar.play')}

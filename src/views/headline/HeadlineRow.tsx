@@ -1,9 +1,21 @@
-import { createContext, useContext, useEffect, useRef, useState, type ReactNode } from 'react';
+import {
+  createContext,
+  useContext,
+  useEffect,
+  useLayoutEffect,
+  useRef,
+  useState,
+  type ReactNode,
+} from 'react';
 import { createPortal } from 'react-dom';
-import { textEm } from '../../charts/textEm.ts';
+import { useT } from '../../i18n/useT.ts';
 import { onTick } from '../../store/link/frameLoop.ts';
+import { useIsPresenting } from '../runData/useIsPresenting.ts';
 import { RunStatus } from './RunStatus.tsx';
 import styles from './HeadlineBar.module.css';
+import { useDisclosure } from './useDisclosure.ts';
+import { useFittedHeadline } from './useFittedHeadline.ts';
+import { writeSentences } from './writeSentences.ts';
 
 /**
  * On a phone, the headline's buttons are rendered into this element at the bottom of the screen.
@@ -22,7 +34,7 @@ export interface HeadlineText {
 }
 
 interface HeadlineRowProps extends HeadlineText {
-  /** The result of a what-if simulation, shown beside the run's status line. */
+  /** The result of a what-if simulation, shown after the supporting sentences. */
   readonly note?: ReactNode;
   /**
    * The buttons, with the primary button last. They are right-aligned, so adding a button on the
@@ -32,37 +44,47 @@ interface HeadlineRowProps extends HeadlineText {
 }
 
 /**
- * Headline widths, in em, above which a smaller font is used so that the text fits on two lines.
- */
-const LONG_EM = 52;
-const VERY_LONG_EM = 90;
-
-/**
- * The status headline. It shows the run's current outcome in bold, followed by details. Data loss
- * and failover risks appear below it, and suggested actions beside it.
+ * The status headline: the first sentence in large type, and below it the supporting sentences that
+ * fit. The suggested actions and the run's status are beside it. More shows whatever does not fit,
+ * over the view below, so the bar's height never changes.
  */
 export function HeadlineRow({ text, running, note, children }: HeadlineRowProps) {
+  const t = useT();
   const slot = useContext(ActionsSlot);
-  const widthEm = textEm(text);
-  const length = widthEm > VERY_LONG_EM ? 'veryLong' : widthEm > LONG_EM ? 'long' : 'short';
-  const actions = <div className={styles.actions}>{children}</div>;
-  return (
-    <>
-      <div className={styles.words}>
-        <p className={styles.text} aria-live={running ? 'off' : 'polite'} data-length={length}>
-          <Sentences key={running ? 'running' : 'still'} text={text} read={running?.read} />
-        </p>
-        <Announcement text={running ? text : ''} stage={running?.stage ?? ''} />
-        <RunStatus>{note}</RunStatus>
-      </div>
-      {slot === null ? actions : createPortal(actions, slot)}
-    </>
+  // A presentation has the run's status among its controls.
+  const isPresenting = useIsPresenting();
+  const row = useRef<HTMLDivElement>(null);
+  const [isOpen, toggle] = useDisclosure(row);
+  useFittedHeadline(row, isOpen);
+  const actions = (
+    <div className={styles.actions} data-part="actions">
+      {children}
+    </div>
   );
-}
-
-function splitLead(text: string): readonly [lead: string, rest: string] {
-  const [, lead = text, rest = ''] = /^(.*?(?:\. |。))(.+)$/s.exec(text) ?? [];
-  return [lead, rest];
+  return (
+    <div ref={row} className={styles.row} data-open={isOpen || undefined}>
+      <div className={styles.words} data-part="words">
+        <div>
+          <Sentences text={text} read={running?.read} />
+          <span className={styles.note} data-part="note">
+            {note}
+          </span>{' '}
+          <button
+            type="button"
+            className={styles.more}
+            data-part="more"
+            aria-expanded={isOpen}
+            onClick={toggle}
+          >
+            {t(isOpen ? 'headline.less' : 'headline.more')}
+          </button>
+        </div>
+      </div>
+      <Announcement text={running ? text : ''} stage={running?.stage ?? ''} />
+      {!isPresenting && <RunStatus />}
+      {slot === null ? actions : createPortal(actions, slot)}
+    </div>
+  );
 }
 
 /** Minimum interval between two updates of the measurements, so that the digits stay readable. */
@@ -75,37 +97,19 @@ interface SentencesProps {
 
 /** The headline's text. The latest measurements are written directly to the DOM, bypassing React. */
 function Sentences({ text, read }: SentencesProps) {
-  const [bold, plain] = [useRef<HTMLElement>(null), useRef<HTMLElement>(null)];
+  const element = useRef<HTMLParagraphElement>(null);
+  useLayoutEffect(() => writeSentences(element.current, read?.() ?? text), [text, read]);
   useEffect(() => {
     if (read === undefined) return undefined;
     let lastMs = -Infinity;
     return onTick((timeMs) => {
       if (timeMs - lastMs < REDRAW_MS) return;
       lastMs = timeMs;
-      const [lead, rest] = splitLead(read());
-      write(bold.current, lead);
-      write(plain.current, rest);
+      writeSentences(element.current, read());
     });
-  }, [read, bold, plain]);
-  const [lead, rest] = splitLead(text);
+  }, [read]);
   return (
-    <>
-      <b ref={bold}>{lead}</b>
-      <span ref={plain}>{read === undefined ? withWholeDurations(rest) : rest}</span>
-    </>
-  );
-}
-
-/** Prevents a line break between a duration and its unit. */
-function withWholeDurations(text: string): ReactNode {
-  return text.split(/(\d[\d.]* m?s\b)/).map((part, at) =>
-    at % 2 === 0 ? (
-      part
-    ) : (
-      <span key={at} className={styles.duration}>
-        {part}
-      </span>
-    ),
+    <p ref={element} className={styles.text} data-part="text" aria-live={read ? 'off' : 'polite'} />
   );
 }
 

@@ -119,7 +119,7 @@ export function RepairNote({ headline }: RepairsProps) {
   const [last, waiting] = [repairs.at(-1), pending.at(-1)];
   if (waiting !== undefined && willBeTested) {
     const action = formatSuggestion(waiting, 0, { nameOf }, t);
-    return <span>{t('headline.awaitingTest', { action })}</span>;
+    return <span data-pending>{t('headline.awaitingTest', { action })}</span>;
   }
   const result = last?.trial.keepsData === true ? describeDrawback(last.trial, t) : null;
   if (last === undefined || result === null) return null;

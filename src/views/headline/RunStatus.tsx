@@ -1,5 +1,4 @@
 import { Check, CircleAlert, CircleDashed, TriangleAlert } from 'lucide-react';
-import type { ReactNode } from 'react';
 import { exposedMasters } from '../../analysis/headline/exposedMasters.ts';
 import { toneOf } from '../../analysis/headline/toneOf.ts';
 import { formatCount, formatInteger } from '../../charts/formatQuantity.ts';
@@ -16,14 +15,13 @@ import styles from './RunStatus.module.css';
 const SIZE = '1.1em';
 
 /**
- * The status line below the headline, which reports lost writes and any remaining failover risk.
+ * The status line below the headline's buttons, which reports lost writes and any remaining failover risk.
  */
-export function RunStatus({ children }: { readonly children: ReactNode }) {
+export function RunStatus() {
   return (
-    <div className={styles.status}>
+    <div className={styles.status} data-part="status">
       <Writes />
       <Risk />
-      {children}
     </div>
   );
 }

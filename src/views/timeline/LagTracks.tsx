@@ -19,10 +19,10 @@ const FINE_SPAN_MAX_US = 120_000_000;
 
 /** The replication lag, as a time, of each node that has been a replica. */
 export function LagTracks({ nodes }: { readonly nodes: readonly number[] }) {
-  return nodes.map((node, at) => <LagTrack key={node} node={node} isFirst={at === 0} />);
+  return nodes.map((node) => <LagTrack key={node} node={node} />);
 }
 
-function LagTrack({ node, isFirst }: { readonly node: number; readonly isFirst: boolean }) {
+function LagTrack({ node }: { readonly node: number }) {
   const t = useT();
   const name = useNameOf()(node);
   const topUs = useRef(SCALE_MIN_US);
@@ -34,7 +34,7 @@ function LagTrack({ node, isFirst }: { readonly node: number; readonly isFirst: 
   return (
     <SeriesTrack
       row={{ title: t('timeline.lagOf', { name }), spans: [] }}
-      isFirst={isFirst}
+
       stamp={() => frames.serial}
       draw={(surface, view) => {
         const isCoarse = spanUs(view) > FINE_SPAN_MAX_US;

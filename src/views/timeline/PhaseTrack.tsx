@@ -13,7 +13,7 @@ import { useSelectedBar } from './followCauses.ts';
 import type { PhaseTrackRow, TimelineData } from './readTimeline.ts';
 
 /** The size of an explanation's text, and the space that it needs around it. */
-const TEXT_EM = 0.92;
+const TEXT_EM = 1;
 const GAPS_EM = 1;
 
 interface PhaseTrackProps {
@@ -50,7 +50,10 @@ export function PhaseTrack({ row, data, widthEm }: PhaseTrackProps) {
         )}
         {startUs >= 0 && (
           <i
-            className={styles.bar}
+            className={`${styles.bar} ${styles.hue}`}
+            style={period(startUs, endUs)}
+            data-hue={name}
+            data-state={state}
             data-bar={name}
             data-tip={explanation}
             data-seq={seq}

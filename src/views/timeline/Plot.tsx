@@ -49,8 +49,9 @@ export function Plot({ data, look, plot }: PlotProps) {
   const scale = useCallback((axisEm: number) => scaleOf(t, data, axisEm), [t, data]);
   const drawing = (
     <div ref={plot} className={styles.plot}>
-      <div ref={area} className={styles.area} />
-      <TimeAxis className={styles.axis} scale={scale} isLive hasGrid />
+      <div ref={area} className={styles.area}>
+        <TimeAxis className={styles.axis} scale={scale} isLive hasGrid />
+      </div>
       <Tracks data={data} look={look} widthEm={widthEm} />
     </div>
   );

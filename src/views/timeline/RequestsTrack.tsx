@@ -13,8 +13,8 @@ export function RequestsTrack({ drops }: { readonly drops: readonly LaneSpan[] }
   const t = useT();
   return (
     <SeriesTrack
-      row={{ title: t('timeline.requests'), spans: drops }}
-      isFirst={false}
+      row={{ title: t('timeline.track_requests'), spans: drops }}
+
       stamp={() => `${knownSeconds().at(-1)?.second}/${knownSeconds().at(-1)?.ok}`}
       draw={(surface, view) =>
         drawSamples(surface, view, SUCCESSES, { colour: surface.palette.colour['ink-2'], least: 1 })

@@ -15,7 +15,6 @@ const STEPS_MAX = 7_200;
 
 interface SeriesTrackProps {
   readonly row: LaneRow;
-  readonly isFirst: boolean;
   /** Returns a value that changes whenever the series does. */
   readonly stamp: () => unknown;
   readonly draw: (surface: Surface, view: TimeView) => void;
@@ -27,15 +26,7 @@ interface SeriesTrackProps {
 }
 
 /** A track that draws a quantity over time on a canvas. */
-export function SeriesTrack({
-  row,
-  isFirst,
-  stamp,
-  draw,
-  valueAt,
-  describe,
-  children,
-}: SeriesTrackProps) {
+export function SeriesTrack({ row, stamp, draw, valueAt, describe, children }: SeriesTrackProps) {
   const value = <LiveText subscribe={onTick} read={() => valueAt(runClock().cursorUs)} />;
   const onPointerMove = ({ currentTarget, clientX }: PointerEvent<HTMLElement>): void => {
     const { left, width } = currentTarget.getBoundingClientRect();
@@ -49,7 +40,7 @@ export function SeriesTrack({
     return `${fromUs}/${toUs}/${Math.min(toUs, knownUs())}/${String(stamp())}/${row.title}`;
   };
   return (
-    <Lane row={row} isFirst={isFirst} value={value}>
+    <Lane row={row} value={value}>
       <div className={styles.series} onPointerMoveCapture={onPointerMove}>
         <LiveCanvas
           subscribe={onFrame}

@@ -35,7 +35,7 @@ export function SiteTracks() {
     <SeriesTrack
       key={title}
       row={{ title, spans: [] }}
-      isFirst={band === 0}
+
       stamp={() => `${largeClusterHistory()?.version}/${changes}`}
       draw={(surface, view) => drawBand(surface, view, band)}
       valueAt={(atUs) => read(atUs, (moment) => String(bandCount(moment, band)))}

@@ -1,5 +1,5 @@
 import { ChevronUp, GitBranch } from 'lucide-react';
-import { useRef, type KeyboardEvent } from 'react';
+import { useEffect, useRef, type KeyboardEvent, type RefObject } from 'react';
 import { useStore } from 'zustand';
 import { formatDuration } from '../../charts/time/formatTime.ts';
 import { useT } from '../../i18n/useT.ts';
@@ -11,9 +11,8 @@ import { isPast } from '../../store/time/toNow.ts';
 import { IconButton } from '../../ui/IconButton.tsx';
 import { lazyComponent } from '../../ui/lazy.tsx';
 import { useIsNarrow } from '../../ui/useMedia.ts';
-import { Chart } from '../chart/Chart.tsx';
 import { Plot } from './Plot.tsx';
-import type { TimelineLook } from './readTimeline.ts';
+import type { TimelineData, TimelineLook } from './readTimeline.ts';
 import styles from './Timeline.module.css';
 import { Legend, RolloutLegend, TimelineControls } from './TimelineControls.tsx';
 import { onTimelineKey } from './timelineKeys.ts';
@@ -26,6 +25,8 @@ interface TimelineProps {
   readonly look?: TimelineLook;
   /** Whether the user can collapse the timeline to a strip. */
   readonly canCollapse?: boolean;
+  /** Receives the number of rows while a rollout is shown, and 0 otherwise. */
+  readonly onRolloutRows?: (count: number) => void;
 }
 
 /**
@@ -33,60 +34,76 @@ interface TimelineProps {
  * until a fault occurs, then shows the failover from the fault to the end of its consequences. It
  * frames a rollout as a whole.
  */
-export function Timeline({ look = 'full', canCollapse = false }: TimelineProps) {
-  const [t, isNarrow] = [useT(), useIsNarrow()];
+export function Timeline({ look = 'full', canCollapse = false, onRolloutRows }: TimelineProps) {
+  const t = useT();
   const data = useTimeline(look);
-  const tracks = useLayout((layout) => layout.tracks);
   const plot = useRef<HTMLDivElement>(null);
   const withheld = useWithheld();
+  const rolloutRows = data?.mode === 'rollout' ? data.nodes.length + data.requests.length : 0;
+  useEffect(() => onRolloutRows?.(rolloutRows), [onRolloutRows, rolloutRows]);
   if (data === null || (look === 'lesson' && data.framed === null)) return null;
   // A blocked phase says in advance that the failover will not happen, and what to do about it.
   const isBlocked = data.phaseTracks.some(({ state }) => state === 'blocked');
   if (withheld === 'charts' || (withheld === 'advice' && isBlocked)) return null;
-  if (look === 'strip')
-    return (
-      <section
-        className={styles.strip}
-        data-testid="failover-timeline"
-        aria-label={t('failover.title')}
-      >
-        <Plot data={data} look={look} plot={plot} />
+  if (look === 'full' || look === 'lesson')
+    return <TitledTimeline {...{ data, look, plot, canCollapse }} />;
+  return (
+    <section
+      className={look === 'strip' ? styles.strip : styles.timeline}
+      data-look={look}
+      data-testid="failover-timeline"
+      aria-label={t('failover.title')}
+    >
+      <Plot data={data} look={look} plot={plot} />
+      {look === 'strip' && (
         <IconButton
           icon={<ChevronUp size={16} />}
           label={t('timeline.expand')}
           onClick={() => setTimelineExpanded(true)}
         />
-      </section>
-    );
+      )}
+    </section>
+  );
+}
+
+interface TitledTimelineProps {
+  readonly data: TimelineData;
+  readonly look: 'full' | 'lesson';
+  readonly plot: RefObject<HTMLDivElement | null>;
+  readonly canCollapse: boolean;
+}
+
+function TitledTimeline({ data, look, plot, canCollapse }: TitledTimelineProps) {
+  const [t, isNarrow, isFull] = [useT(), useIsNarrow(), look === 'full'];
+  const added = useLayout((layout) => layout.tracks);
+  const tracks = isFull ? added : [];
   const { mode, episode, episodes, rollouts, rolloutKind, newestUs } = data;
-  const isFull = look === 'full';
+  const title = t(mode === 'rollout' ? `failover.title_${rolloutKind}` : 'failover.title');
   return (
-    <Chart
-      testId="failover-timeline"
-      title={t(mode === 'rollout' ? `failover.title_${rolloutKind}` : 'failover.title')}
-      note={isFull ? <Note text={data.note} /> : data.note}
-      controls={
-        isFull && (
-          <TimelineControls
-            {...{ mode, episode, episodes, rollouts, rolloutKind, newestUs }}
-            plot={plot}
-            canCollapse={canCollapse}
-          />
-        )
-      }
+    <section
+      className={styles.timeline}
+      data-testid="failover-timeline"
+      data-look={look}
+      data-tracks={tracks.length > 0 || undefined}
+      data-rollout={mode === 'rollout' || undefined}
+      aria-label={title}
     >
-      <div
-        className={styles.body}
-        data-look={look}
-        data-rollout={mode === 'rollout' ? tracks.length : undefined}
-      >
+      <header className={styles.head}>
+        <h2>{title}</h2> <p>{isFull ? <Note text={data.note} /> : data.note}</p>
+        {isFull && (
+          <TimelineControls
+            {...{ mode, episode, episodes, rollouts, rolloutKind, newestUs, plot, canCollapse }}
+          />
+        )}
+      </header>
+      <div className={styles.body}>
         <Plot data={data} look={look} plot={plot} />
-        {isFull && tracks.includes('events') && (
+        {tracks.includes('events') && (
           <div role="presentation" className={styles.side} onKeyDown={onListKey}>
             <EventList />
           </div>
         )}
-        {isFull && tracks.includes('details') && (
+        {tracks.includes('details') && (
           <div className={styles.side}>
             <Details data={data} />
           </div>
@@ -98,7 +115,7 @@ export function Timeline({ look = 'full', canCollapse = false }: TimelineProps) 
         />
       )}
       {isFull && isNarrow && <Legend />}
-    </Chart>
+    </section>
   );
 }
 

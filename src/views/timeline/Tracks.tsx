@@ -1,17 +1,21 @@
 import { memo, useEffect, useRef, type ReactNode } from 'react';
+import type { TimeView } from '../../charts/time/TimeView.ts';
 import { useT } from '../../i18n/useT.ts';
 import { useLayout } from '../../store/layout.ts';
 import { useSelection } from '../../store/selection.ts';
 import { lazyComponent } from '../../ui/lazy.tsx';
 import { scrollRowIntoView } from '../../ui/useFollowedRow.ts';
 import type { LaneRow } from '../failover/laneRows.ts';
+import { PhaseLane } from '../failover/PhaseLane.tsx';
 import { Lane } from '../failover/Rows.tsx';
 import { useIsLargeCluster } from '../large/useIsLargeCluster.ts';
+import { currentView, knownUs } from './camera.ts';
 import { useSelectedBar } from './followCauses.ts';
 import { PhaseTrack } from './PhaseTrack.tsx';
 import type { TimelineData, TimelineLook } from './readTimeline.ts';
 import { RequestsTrack } from './RequestsTrack.tsx';
 import styles from './Timeline.module.css';
+import { useRowsBelow } from './useRowsBelow.ts';
 
 const LagTracks = lazyComponent(() => import('./LagTracks.tsx').then((part) => part.LagTracks));
 const SiteTracks = lazyComponent(() => import('./SiteTracks.tsx').then((part) => part.SiteTracks));
@@ -30,6 +34,7 @@ export function Tracks({ data, look, widthEm }: TracksProps) {
   const tracks = useLayout((layout) => layout.tracks);
   const [isLarge, isFull] = [useIsLargeCluster(), look === 'full'];
   const node = useSelection((selection) => selection.node);
+  const below = useRowsBelow(list);
   const hasFuture = data.requests.some(({ future }) => future !== undefined);
   useEffect(() => scrollTo(list.current, `[data-row-node="${node}"]`), [node]);
   useEffect(() => {
@@ -37,24 +42,51 @@ export function Tracks({ data, look, widthEm }: TracksProps) {
       scrollTo(list.current, '[data-future]:not([data-row-node])');
   }, [hasFuture, data.nodes.length]);
   return (
-    <ul
-      ref={list}
-      className={styles.rows}
-      aria-label={t('timeline.tracks')}
-      // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it may scroll and holds no control
-      tabIndex={isFull ? 0 : undefined}
-    >
-      {data.phaseTracks.map((row) => (
-        <PhaseTrack key={row.name} row={row} data={data} widthEm={widthEm} />
-      ))}
-      {group(data.nodes)}
-      {group(data.requests)}
-      {data.drops !== null && <RequestsTrack drops={data.drops} />}
-      {isFull && isLarge && tracks.includes('nodes') && <SiteTracks />}
-      {isFull && tracks.includes('lag') && <LagTracks nodes={data.replicas} />}
-      {group(data.added)}
-    </ul>
+    <>
+      {below > 0 && (
+        <span className={styles.below} aria-hidden>
+          {t('timeline.rowsBelow', { count: below })}
+        </span>
+      )}
+      <ul
+        ref={list}
+        className={styles.rows}
+        aria-label={t('timeline.tracks')}
+        // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it may scroll and holds no control
+        tabIndex={isFull || below > 0 ? 0 : undefined}
+      >
+        {isFull && tracks.includes('phases')
+          ? data.phaseTracks.map((row) => (
+              <PhaseTrack key={row.name} row={row} data={data} widthEm={widthEm} />
+            ))
+          : look !== 'strip' && <Phases data={data} />}
+        {group(data.nodes)}
+        {group(data.requests)}
+        {data.drops !== null && <RequestsTrack drops={data.drops} />}
+        {isFull && isLarge && tracks.includes('nodes') && <SiteTracks />}
+        {isFull && tracks.includes('lag') && <LagTracks nodes={data.replicas} />}
+        {group(data.added)}
+      </ul>
+    </>
   );
+}
+
+/** The phases in one row. Before the first failover the row is empty, unless other rows need its place. */
+function Phases({ data }: { readonly data: TimelineData }) {
+  const [t, selected] = [useT(), useSelectedBar()];
+  const { phaseTracks, episodes, nodes, requests, mode } = data;
+  const title = t('failover.phases');
+  if (phaseTracks.length > 0)
+    return (
+      <PhaseLane title={title} phases={phaseTracks} readRange={readRange} selected={selected} />
+    );
+  if (episodes.length > 0 || mode === 'rollout' || nodes.length + requests.length > 2) return null;
+  const labels = [t('failover.noFailover')];
+  return <Lane row={{ title, spans: [{ fromUs: 0, toUs: Infinity, look: 'note', labels }] }} />;
+}
+
+function readRange(): readonly [TimeView, number] {
+  return [currentView(), knownUs()];
 }
 
 function scrollTo(list: HTMLElement | null, selector: string): void {
@@ -63,17 +95,17 @@ function scrollTo(list: HTMLElement | null, selector: string): void {
 }
 
 function group(rows: readonly LaneRow[]): ReactNode {
-  return rows.map((row, at) => <Track key={`${at} ${row.title}`} row={row} isFirst={at === 0} />);
+  return rows.map((row, at) => <Track key={`${at} ${row.title}`} row={row} />);
 }
 
 /** A row keeps its identity while it is unchanged, so most tracks skip most renders. */
 const Track = memo(OneTrack);
 
-function OneTrack({ row, isFirst }: { readonly row: LaneRow; readonly isFirst: boolean }) {
+function OneTrack({ row }: { readonly row: LaneRow }) {
   const selected = useSelectedBar();
   const hasNodes = useLayout((layout) => layout.tracks.includes('nodes'));
   const emphasis = useSelection(({ node, hoverNode }) =>
     hasNodes && row.node === node ? 'selected' : row.node === hoverNode ? 'hovered' : undefined,
   );
-  return <Lane row={row} isFirst={isFirst} emphasis={emphasis} selected={selected} />;
+  return <Lane row={row} emphasis={emphasis} selected={selected} />;
 }

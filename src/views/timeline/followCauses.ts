@@ -6,7 +6,7 @@ import { subjectOf } from '../../charts/history/EventSums.ts';
 import { indexAtTime, nextOnPath } from '../../charts/timeline/traceChain.ts';
 import { eventSeverity, Severity } from '../../charts/timeline/eventSeverity.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
-import { showTrack } from '../../store/layout.ts';
+import { layoutStore, showTrack } from '../../store/layout.ts';
 import { runStore } from '../../store/run.ts';
 import { runClock } from '../../store/time/runClock.ts';
 import { seek } from '../../store/time/seek.ts';
@@ -26,14 +26,15 @@ export function useSelectedBar(): string | null {
 }
 
 /**
- * Selects a bar and opens its details.
+ * Selects a bar and opens its details, for which a presentation's strip has no room.
  *
  * @param seq the event that began or ended the bar, whose causes the details list
  */
 export function selectBar(id: string | null, seq = -1): void {
   barStore.setState(id);
   selectEvent(traceStore.getState().list.bySeq(seq)?.seq ?? null);
-  if (id !== null) showTrack('details', true);
+  const { isPresenting, isTimelineExpanded } = layoutStore.getState();
+  if (id !== null && (!isPresenting || isTimelineExpanded)) showTrack('details', true);
 }
 
 export function chooseEvent(event: TraceEvent): void {

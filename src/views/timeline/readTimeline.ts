@@ -12,6 +12,7 @@ import type { T } from '../../i18n/useT.ts';
 import { SERVER_LABELS } from '../../protocol/servers/serverNames.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 import { knownSeconds } from '../../store/clientSeconds.ts';
+import type { TrackName } from '../../store/layout.ts';
 import { nameOf } from '../../store/nodeNames.ts';
 import { traceStore } from '../../store/trace.ts';
 import { fullSyncNote, fullSyncRows } from '../failover/fullSyncRows.ts';
@@ -41,9 +42,9 @@ import { resolveChoice } from './resolveChoice.ts';
 
 /**
  * A `lesson` shows only the failover's phases and their effect on writes, without controls. A `strip`
- * is one row with the writes to all shards.
+ * is one row with the writes to all shards. A `presented` timeline has only the default rows.
  */
-export type TimelineLook = 'full' | 'lesson' | 'strip';
+export type TimelineLook = 'full' | 'lesson' | 'strip' | 'presented';
 
 export interface Framed {
   /** The start of the first phase or of the rollout, from which the axis counts. */
@@ -92,12 +93,16 @@ export interface TimelineOptions {
   readonly isPlaying?: boolean;
   readonly look?: TimelineLook;
   readonly zoom?: Zoom | null;
+  /** The tracks that the user has added. */
+  readonly tracks?: readonly TrackName[];
   /** Adds the optional tracks to the default rows. */
   readonly add?: (rows: TimelineRows, facts: LaneFacts) => TimelineRows;
 }
 
 /** A small window shows this many rows. If a rollout would have more, its shards share one row. */
 const ROLLOUT_ROWS_MAX = 9;
+/** The default timeline has room for this many rows, including the phases. */
+const DEFAULT_ROWS = 3;
 const MARKS_MAX = 12;
 /** A loss gets its own mark if it follows the failover by this fraction of the visible range. */
 const APART = 0.1;
@@ -106,6 +111,7 @@ const memoize = memoizeLast<readonly Episode[]>();
 
 export function readTimeline(summary: RunSummary, options: TimelineOptions): TimelineData | null {
   const { t, isNarrow, cursorUs, isPlaying = false, look = 'full', zoom = null } = options;
+  const tracks = look === 'full' ? (options.tracks ?? []) : [];
   const episodes = episodesOf(summary);
   const parts = rolloutParts(summary.supervisor?.rollouts ?? []);
   const { choice, newestUs, part } = resolveChoice(options.choice, episodes, parts, cursorUs);
@@ -122,8 +128,8 @@ export function readTimeline(summary: RunSummary, options: TimelineOptions): Tim
   const view = visible === framed?.view ? visible : rowsRange(visible);
   const trace = traceStore.getState().list;
   const facts = { t, summary, model, view, episode, isNarrow, isPlaying, trace };
-  const rows = part ? rolloutRows(facts, part, episodes, look) : defaultRows(facts, look);
-  const hasDrops = look === 'full' && summary.clients.ok > 0 && part === null;
+  const rows = part ? rolloutRows(facts, part, episodes, look) : defaultRows(facts, look, tracks);
+  const hasDrops = tracks.includes('requests') && summary.clients.ok > 0 && part === null;
   return {
     mode,
     episode: part?.key ?? (episode && episodeKey(episode)),
@@ -177,10 +183,18 @@ function rolloutRows(
   episodes: readonly Episode[],
   look: TimelineLook,
 ): TimelineRows {
-  const nodes = look === 'strip' ? [] : [...rolloutNodeRows(facts, part), ...networkRows(facts)];
+  const all = look === 'strip' ? [] : [...rolloutNodeRows(facts, part), ...networkRows(facts)];
+  const nodes = look === 'presented' ? latestSteps(facts, part) : all;
   const hasRoom = look === 'full' && nodes.length + facts.summary.shards.length <= ROLLOUT_ROWS_MAX;
   const requests = rolloutWriteRows(facts, episodes, !hasRoom);
   return { nodes, requests, added: [], replicas: [] };
+}
+
+/** Returns the rows of the nodes that a rollout has reached last, as many as fit above the writes. */
+function latestSteps(facts: LaneFacts, part: RolloutPart): readonly LaneRow[] {
+  const begun = part.steps.flatMap(({ nodes, beganAtUs }) => (beganAtUs < 0 ? [] : nodes));
+  const end = Math.max(DEFAULT_ROWS - 1, begun.length);
+  return rolloutNodeRows(facts, part).slice(end - (DEFAULT_ROWS - 1), end);
 }
 
 function episodesOf(summary: RunSummary): readonly Episode[] {
@@ -211,12 +225,20 @@ function preferredEpisode(
   return leadingEpisode(own, cursorUs) ?? leadingEpisode(all, cursorUs);
 }
 
-function defaultRows(facts: LaneFacts, look: TimelineLook): TimelineRows {
+function defaultRows(
+  facts: LaneFacts,
+  look: TimelineLook,
+  tracks: readonly TrackName[],
+): TimelineRows {
   const none = { nodes: [], added: [], replicas: [] };
   if (look === 'strip') return { ...none, requests: [allShardsRow(facts)] };
   if (look === 'lesson') return { ...none, requests: requestRows(facts).slice(0, 1) };
-  const nodes = [...nodeRows(facts), ...networkRows(facts), ...fullSyncRows(facts)];
-  return { ...none, nodes, requests: requestRows(facts) };
+  const [requests, causes] = [requestRows(facts), [...networkRows(facts), ...fullSyncRows(facts)]];
+  if (tracks.includes('roles') || tracks.includes('nodes'))
+    return { ...none, requests, nodes: [...nodeRows(facts), ...causes] };
+  // Network faults and full syncs take the rows that the phases and the writes leave free.
+  const free = DEFAULT_ROWS - requests.length - (facts.episode === null ? 0 : 1);
+  return { ...none, requests, nodes: causes.slice(0, Math.max(0, free)) };
 }
 
 function phaseTracksOf(

@@ -39,11 +39,12 @@ export function useTimeline(look: TimelineLook): TimelineData | null {
         return readTimeline(latestSummary(summary), {
           t,
           choice,
-          isNarrow,
+          isNarrow: isNarrow || look === 'presented',
           cursorUs: summary.nowUs,
           isPlaying,
           look,
           zoom,
+          tracks,
           ...(add && {
             add: (rows, facts) => add(rows, facts, { tracks, words, focus, event, future }),
           }),

@@ -1,6 +1,7 @@
 import { ChevronDown } from 'lucide-react';
 import { useT, type T } from '../../i18n/useT.ts';
 import { setSpeed } from '../../store/actions.ts';
+import { useLayout } from '../../store/layout.ts';
 import { useRun } from '../../store/run.ts';
 import { isSlowerThanRealTime } from '../../store/time/isSlowerThanRealTime.ts';
 import { DropHead, DropItem, DropMenu, DropRule } from '../../ui/DropMenu.tsx';
@@ -16,6 +17,7 @@ import styles from './TopBar.module.css';
 export function SpeedMenu() {
   const t = useT();
   const isNarrow = useIsNarrow();
+  const isPresenting = useLayout((layout) => layout.isPresenting);
   const isLive = useRun((run) => run.isLive);
   // Hide the speed during slow motion, because it changes constantly and the headline already shows
   // it.
@@ -49,7 +51,7 @@ export function SpeedMenu() {
         </DropItem>
       ))}
       <DropRule />
-      <StepItems hasBack={isNarrow} />
+      <StepItems hasBack={isNarrow || isPresenting} />
     </DropMenu>
   );
 }

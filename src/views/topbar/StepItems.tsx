@@ -14,7 +14,7 @@ import { DropHead, DropItem, DropRule, DropSub } from '../../ui/DropMenu.tsx';
 /**
  * The speed menu's items for stepping, running until an event, and slow motion.
  *
- * @param hasBack whether to include a step back item, for phones, whose top bar has no step buttons
+ * @param hasBack whether to include a step back item, for phones and presentations, which have no such button
  */
 export function StepItems({ hasBack }: { readonly hasBack: boolean }) {
   const t = useT();

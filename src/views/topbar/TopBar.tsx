@@ -1,8 +1,5 @@
 import type { ReactNode } from 'react';
 import { useT } from '../../i18n/useT.ts';
-import { setPresenting, useLayout } from '../../store/layout.ts';
-import { Button } from '../../ui/Button.tsx';
-import { Kbd } from '../../ui/Kbd.tsx';
 import { BranchMenu } from './BranchMenu.tsx';
 import { Clock } from './Clock.tsx';
 import { MoreMenu } from './MoreMenu.tsx';
@@ -12,7 +9,6 @@ import { StartButtons } from './StartButtons.tsx';
 import styles from './TopBar.module.css';
 import { Transport } from './Transport.tsx';
 import { ServerMenu } from './ServerMenu.tsx';
-import { WhatIfMenu } from './WhatIfMenu.tsx';
 
 interface TopBarProps {
   /** The description of the open scenario, shown below the rest of the bar. */
@@ -26,35 +22,22 @@ interface TopBarProps {
  */
 export function TopBar({ line, isNarrow }: TopBarProps) {
   const t = useT();
-  const isPresenting = useLayout((layout) => layout.isPresenting) && !isNarrow;
-  const isFull = !isPresenting && !isNarrow;
   return (
-    <header
-      className={styles.bar}
-      aria-label={t('topbar.label')}
-      data-room={isPresenting || undefined}
-    >
+    <header className={styles.bar} aria-label={t('topbar.label')}>
       <div className={styles.line}>
         <div className={styles.side}>
           <h1 className={styles.brand}>Slotscope</h1>
-          {isFull ? <StartButtons /> : <ServerMenu />}
+          {isNarrow ? <ServerMenu /> : <StartButtons />}
         </div>
         <div className={styles.playback}>
-          <Transport isNarrow={isNarrow} />
+          <Transport steps={isNarrow ? 'none' : 'both'} />
           <Clock />
           <SpeedMenu />
         </div>
         <div className={styles.side} data-end>
-          {isFull && <BranchMenu />}
-          {isFull && <PageButtons />}
-          {isPresenting && <WhatIfMenu />}
-          {isPresenting ? (
-            <Button look="quiet" onClick={() => setPresenting(false)}>
-              {t('topbar.presentEnd')} <Kbd keys="Esc" />
-            </Button>
-          ) : (
-            <MoreMenu isNarrow={isNarrow} />
-          )}
+          {!isNarrow && <BranchMenu />}
+          {!isNarrow && <PageButtons />}
+          <MoreMenu isNarrow={isNarrow} />
         </div>
       </div>
       {line}

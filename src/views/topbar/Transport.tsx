@@ -8,7 +8,7 @@ import { IconButton } from '../../ui/IconButton.tsx';
 import styles from './Transport.module.css';
 
 /** The playback controls: back, play or pause, and forward. The speed menu sets the step unit. */
-export function Transport({ isNarrow }: { readonly isNarrow: boolean }) {
+export function Transport({ steps }: { readonly steps: 'both' | 'forward' | 'none' }) {
   const t = useT();
   const isPlaying = useRun((run) => run.transport.playing);
   const isAtLiveEnd = useRun((run) => run.isLive && !isPast(run));
@@ -22,15 +22,17 @@ export function Transport({ isNarrow }: { readonly isNarrow: boolean }) {
       onClick={togglePlaying}
     />
   );
-  if (isNarrow) return play;
+  if (steps === 'none') return play;
   return (
     <div className={styles.transport}>
-      <IconButton
-        label={`${t('topbar.stepBack')} (${t(`topbar.by_${unit}`)})`}
-        keys=","
-        icon={<StepBack size={16} />}
-        onClick={() => step(true)}
-      />
+      {steps === 'both' && (
+        <IconButton
+          label={`${t('topbar.stepBack')} (${t(`topbar.by_${unit}`)})`}
+          keys=","
+          icon={<StepBack size={16} />}
+          onClick={() => step(true)}
+        />
+      )}
       {play}
       <IconButton
         label={`${t('topbar.step')} (${t(`topbar.by_${unit}`)})`}

@@ -121,6 +121,7 @@ export const chinese: Translated<typeof english> = {
   branchWhy: '回退后再执行操作会产生新分支，原来的分支保留在此列表中。',
   share: '分享本次模拟',
   present: '演示模式',
+  presenterMenu: '演示控制',
   presentEnd: '退出演示',
   palette: '命令面板',
   language: 'English',

@@ -122,6 +122,7 @@ export const english = {
     'If you rewind and then act, the run continues on a new branch. The original branch stays in this list.',
   share: 'Share this run',
   present: 'Presentation mode',
+  presenterMenu: 'Presentation controls',
   presentEnd: 'Exit presentation',
   palette: 'Commands',
   language: '中文',

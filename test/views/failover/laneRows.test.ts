@@ -1,6 +1,7 @@
 /** Tests the rows below the phases of the failover timeline, and the time range that shows them. */
 import { beforeAll, expect, test } from 'vitest';
 import { STANDALONE_SETUP } from '../../../src/scenarios/watched.ts';
+import { AUTOMATIC } from '../../../src/views/timeline/camera.ts';
 import { ObservedRun, type ObservedOptions } from '../../support/observedRun.ts';
 import { partition, timelineOf, type ShownTimeline } from '../../support/overviewOf.ts';
 import { GUARDED } from '../../support/sentinelSetup.ts';
@@ -33,7 +34,9 @@ test('the range grows to include a later heal and the loss of writes', () => {
     .to(12_000);
   expect(looksOf(timelineOf(run), 0)).toEqual(['served', 'atRisk', 'failing', 'served']);
 
-  const timeline = timelineOf(run.give({ type: 'link.heal', fault: 'all' }).to(25_000));
+  const timeline = timelineOf(run.give({ type: 'link.heal', fault: 'all' }).to(25_000), AUTOMATIC, {
+    tracks: ['roles'],
+  });
   const lostUs = run.sink.events.find(({ kind }) => kind === 'write.lost')?.atUs ?? Infinity;
   expect(looksOf(timeline, 0)?.slice(-5)).toEqual(['served', 'lost', 'failing', 'served', 'loss']);
   expect(timeline.framed?.view.toUs).toBeGreaterThan(lostUs);

@@ -48,7 +48,7 @@ test('a rollout has a row for each node in its order, and each outage leads to i
     run.summary.availability.outages.at(-1)?.toUs ?? Infinity,
   );
   expect(outage?.episode).toBe(episodes[0]);
-  expect([failover.mode, failover.nodes[0]?.title]).toEqual(['failover', 'Node C']);
+  expect([failover.mode, failover.requests[0]?.title]).toEqual(['failover', 'Writes to shard C']);
   // A later failover is framed by itself.
   expect(timelineOf(run.give({ type: 'node.stop', node: 3 }).to(52_000)).mode).toBe('failover');
 });

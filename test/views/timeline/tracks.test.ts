@@ -20,6 +20,7 @@ function rowsWith(run: ObservedRun, ...tracks: readonly TrackName[]): ReadonlyMa
   const words = { nameOf: String, textOf: String, sumOf: String, faultLabel: String };
   const additions = { tracks, words, focus: null, event: null, future: null };
   const { nodes, requests, added } = timelineOf(run, AUTOMATIC, {
+    tracks,
     add: (rows, facts) => withAddedRows(rows, facts, additions),
   });
   return new Map([...nodes, ...requests, ...added].map((row) => [row.title, row]));
@@ -30,14 +31,14 @@ test('a partition shows the old master, the network and the writes that are at r
     .to(3_000)
     .give(partition([A]))
     .to(8_000);
-  const rows = rowsWith(run);
+  const rows = rowsWith(run, 'roles');
 
   expect([...rows.keys()]).toEqual([
     'Node A',
     'Node A/1',
     'Network',
     'Writes to shard A',
-    'Writes to shards B and C',
+    'Writes to B and C',
   ]);
   expect(labelsOf(rows.get('Node A'))).toEqual([
     'master',
@@ -50,6 +51,27 @@ test('a partition shows the old master, the network and the writes that are at r
     expect.stringMatching(/^unavailable for /),
     'accepted by A/1',
   ]);
+});
+
+test('by default, a failover has only rows for writes, and no request rate', () => {
+  const run = new ObservedRun().to(3_000).kill(A).to(8_000);
+
+  expect([...rowsWith(run).keys()]).toEqual(['Writes to shard A', 'Writes to B and C']);
+  expect(timelineOf(run).drops).toBeNull();
+  expect(timelineOf(run, AUTOMATIC, { tracks: ['requests'] }).drops).not.toBeNull();
+});
+
+test('shards in different states have their own rows, and the failing ones come first', () => {
+  const run = new ObservedRun().to(3_000).kill(2).to(3_500).kill(A).to(4_000);
+  const rows = rowsWith(run);
+
+  expect([...rows].map(([title, { spans }]) => [title, spans.at(-1)?.look])).toEqual([
+    ['Writes to shard A', 'failing'],
+    ['Writes to shard C', 'failing'],
+    ['Writes to shard B', 'served'],
+  ]);
+  const [strip] = timelineOf(run, AUTOMATIC, { look: 'strip' }).requests;
+  expect(strip?.title).toBe('Writes, worst shard');
 });
 
 test('the election track covers the delay and the vote', () => {

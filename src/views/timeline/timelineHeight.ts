@@ -1,0 +1,45 @@
+/** The timeline's height on a desktop. It does not depend on failovers, so they move nothing. */
+import type { TrackName } from '../../store/layout.ts';
+
+interface Needs {
+  /** Whether the window is at most 800 px high. */
+  readonly isShort: boolean;
+  readonly tracks: readonly TrackName[];
+  /** The number of rows of the rollout that is shown, or 0. */
+  readonly rolloutRows: number;
+  /** Whether a panel is open that draws its what-if simulations on the timeline. */
+  readonly hasWhatIfs: boolean;
+}
+
+/** The height of a row once tracks are added. */
+const ROW_PX = 20.5;
+/** The number of rows that each track typically needs. */
+const TRACK_ROWS: Readonly<Record<TrackName, number>> = {
+  phases: 3,
+  roles: 4,
+  requests: 1,
+  nodes: 12,
+  lag: 5,
+  fullSyncs: 1,
+  migrations: 2,
+  events: 8,
+  details: 8,
+};
+const WHAT_IF_ROWS = 5;
+/** The title, the axis and the legend of a rollout. */
+const ROLLOUT_FRAME_PX = 88;
+const WINDOW_SHARE_MAX = 0.45;
+
+export function defaultHeightPx(isShort: boolean): number {
+  return isShort ? 134 : 160;
+}
+
+export function wantedHeightPx(needs: Needs, windowPx: number): number {
+  const { isShort, tracks, rolloutRows, hasWhatIfs } = needs;
+  const leastPx = defaultHeightPx(isShort);
+  const basePx = rolloutRows === 0 ? leastPx : ROLLOUT_FRAME_PX + rolloutRows * ROW_PX;
+  const rows = tracks.reduce((sum, one) => sum + TRACK_ROWS[one], hasWhatIfs ? WHAT_IF_ROWS : 0);
+  return Math.round(
+    Math.max(leastPx, Math.min(basePx + rows * ROW_PX, windowPx * WINDOW_SHARE_MAX)),
+  );
+}
