@@ -9,7 +9,6 @@ import { lessonPages } from './scripts/lessonPages.mjs';
 import { offlineFiles, SERVICE_WORKER } from './scripts/offlineFiles.mjs';
 import { openingFile } from './scripts/openingFile.mjs';
 import { loadCourse } from './scripts/ownCourse.mjs';
-import { packedComparison } from './scripts/packedComparison.mjs';
 import { runPictures } from './scripts/runPictures.mjs';
 import { teachingPage } from './scripts/teachingPage.mjs';
 import { withOwnCourses } from './src/lessons/courses.ts';
@@ -22,7 +21,6 @@ export default defineConfig({
   base: './',
   plugins: [
     mergeLicenses('licenses.md'),
-    packedComparison(),
     react(),
     contentSecurityPolicy(),
     openingFile(),

@@ -6,12 +6,10 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { ensurePageIsBuilt } from './buildPage.mjs';
 import { bundlePackage } from './bundleNode.mjs';
-import { compressAssets } from './compressAssets.mjs';
 import { ROOT } from './run.mjs';
 
 // Skip the build if the development dependencies are not installed.
 if (existsSync(join(ROOT, 'node_modules/vite'))) {
   if (!(await ensurePageIsBuilt())) process.exit(1);
-  compressAssets(join(ROOT, 'dist/assets'));
   await bundlePackage();
 }

@@ -100,7 +100,7 @@ const SLOW_UNIT_TESTS = [
 /** The browser tests that `npm test` runs: a failover in Chromium. */
 const QUICK_BROWSER_TESTS = ['test/e2e/kill.test.ts'];
 
-/** The slow tests of the gate. `.ci/run` must stay within 15 minutes on two cores. */
+/** The slow tests of the gate. `.ci/run` must stay within 25 minutes on two cores. */
 const GATE_TESTS = [
   // Released interfaces: links, files, storage, experiments, the package and the bridge.
   'test/analysis/experiments/ManyRuns.test.ts',

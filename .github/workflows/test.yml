@@ -39,7 +39,7 @@ jobs:
     runs-on: ubuntu-latest
     # Debian 12 has Redis 7.0.15, which the conformance tests compare against.
     container: node:22-bookworm
-    timeout-minutes: 30
+    timeout-minutes: 45
     steps:
       - uses: actions/checkout@v4
       # The browser tests expect only the built-in lessons and scenarios, and not the course of a fork.

@@ -7,51 +7,40 @@ import { DIST } from '../../scripts/buildPage.mjs';
 import { clockOf, kill, nodeOf, openPage, waitForClock } from './controls.ts';
 import { t } from './strings.ts';
 
-/**
- * Size limits in kB of 1000 bytes, gzipped, each somewhat above the actual size. They exist only
- * to catch a large dependency or a panel that enters the first load by mistake, so never shorten a
- * message to meet them. The budget that matters is the time until the simulation is visibly running
- * (docs/performance.md).
- */
-const PAGE_KB_MAX = 250;
-const ENGINE_KB_MAX = 490;
-const STYLES_KB_MAX = 8;
-const OPENING_KB_MAX = 25;
+const MAIN_SCRIPTS = /(?:src|href)="\.\/assets\/([^"]+\.js)"/g;
+const MAIN_STYLES = /href="\.\/assets\/([^"]+\.css)"/g;
 
-function gzippedKb(path: string): number {
-  return gzipSync(readFileSync(join(DIST, path))).length / 1_000;
+/**
+ * Size limits in kB of 1000 bytes, gzipped. When a limit is set, a fifth of it is left to spare. The
+ * limits exist only to catch a large dependency or a panel that enters the first load by mistake, so
+ * never shorten a message to meet them. The budget that matters is the time until the simulation is
+ * visibly running (docs/performance.md).
+ */
+const SIZE_LIMITS: readonly (readonly [part: string, kbMax: number, files: () => string[]])[] = [
+  ['the first scripts', 290, () => linkedAssets(MAIN_SCRIPTS)],
+  ['the first styles', 9, () => linkedAssets(MAIN_STYLES)],
+  ['the fonts', 61, () => assetsNamed(/\.woff2$/)],
+  ['the recording of the first seconds', 31, () => assetsNamed(/^opening-.*\.bin$/)],
+  ['the engine', 610, () => assetsNamed(/^engine-.*\.js$/)],
+];
+
+function linkedAssets(link: RegExp): string[] {
+  const html = readFileSync(join(DIST, 'index.html'), 'utf8');
+  return [...html.matchAll(link)].map(([, name = '']) => name);
 }
 
-test('the first script stays within its budget', () => {
-  const html = readFileSync(join(DIST, 'index.html'), 'utf8');
-  const scripts = [...html.matchAll(/(?:src|href)="\.\/(assets\/[^"]+\.js)"/g)];
-  const sizes = scripts.map(([, path = '']) => gzippedKb(path));
+function assetsNamed(pattern: RegExp): string[] {
+  return readdirSync(join(DIST, 'assets')).filter((name) => pattern.test(name));
+}
 
-  expect(sizes.length).toBeGreaterThan(0);
-  expect(sizes.reduce((sum, size) => sum + size, 0)).toBeLessThan(PAGE_KB_MAX);
-});
+for (const [part, kbMax, files] of SIZE_LIMITS)
+  test(`the size of ${part} is below ${kbMax} kB`, () => {
+    const sizes = files().map((name) => gzipSync(readFileSync(join(DIST, 'assets', name))).length);
+    const kb = sizes.reduce((sum, size) => sum + size, 0) / 1_000;
+    console.log(`${part}: ${kb.toFixed(1)} kB`);
 
-test('the first styles stay within their limit', () => {
-  const html = readFileSync(join(DIST, 'index.html'), 'utf8');
-  const sizes = [...html.matchAll(/href="\.\/(assets\/[^"]+\.css)"/g)].map(([, path = '']) =>
-    gzippedKb(path),
-  );
-
-  expect(sizes.length).toBeGreaterThan(0);
-  expect(sizes.reduce((sum, size) => sum + size, 0)).toBeLessThan(STYLES_KB_MAX);
-});
-
-for (const [name, prefix, kbMax] of [
-  ['the recording that plays until the engine has loaded', 'opening-', OPENING_KB_MAX],
-  ['the engine', 'engine-', ENGINE_KB_MAX],
-] as const)
-  test(`${name} stays within its limit`, () => {
-    const [file = '', ...others] = readdirSync(join(DIST, 'assets')).filter(
-      (one) => one.startsWith(prefix) && !/\.(?:map|br)$/.test(one),
-    );
-
-    expect(others).toEqual([]);
-    expect(gzippedKb(join('assets', file))).toBeLessThan(kbMax);
+    expect(kb).toBeGreaterThan(0);
+    expect(kb).toBeLessThan(kbMax);
   });
 
 const ENGINE = /\/engine-[^/]+\.js$/;

@@ -130,13 +130,20 @@ test('its bridge serves the page of a live world', async ({ page }) => {
   await expect(nodeOf(page, 'A/1')).toBeAttached();
 });
 
-test('it is one package of 5 MB at most', () => {
+test('it is one package of 10 MB at most', () => {
   const files = readdirSync(installed, { recursive: true, encoding: 'utf8' });
   const stats = files.map((file) => statSync(join(installed, file))).filter((one) => one.isFile());
 
   const packages = readdirSync(join(folder, 'node_modules')).filter((name) => name[0] !== '.');
   expect(packages).toEqual(['slotscope']);
-  expect(stats.reduce((sum, { size }) => sum + size, 0)).toBeLessThan(5 * 2 ** 20);
+  expect(stats.reduce((sum, { size }) => sum + size, 0)).toBeLessThan(10_000_000);
+});
+
+test('it contains the page as ordinary files, which another web server can serve', () => {
+  const filesIn = (root: string): string[] =>
+    readdirSync(join(root, 'dist'), { recursive: true, encoding: 'utf8' }).toSorted();
+
+  expect(filesIn(installed)).toEqual(filesIn('.').filter((file) => !file.endsWith('.map')));
 });
 
 /** @returns the output of a program that exited successfully */

@@ -1,59 +1,69 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { request } from 'node:http';
+import { request, type IncomingHttpHeaders } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { brotliDecompressSync, gunzipSync } from 'node:zlib';
 import { afterAll, expect, test } from 'vitest';
-import { compressAssets } from '../../scripts/compressAssets.mjs';
 import { startStaticServer } from '../../scripts/staticServer.mjs';
 
 const folder = mkdtempSync(join(tmpdir(), 'slotscope-'));
-afterAll(() => rmSync(folder, { recursive: true }));
 const TEXT = 'let a = 1;\n'.repeat(1_000);
-writeFileSync(join(folder, 'page.js'), TEXT);
+for (const name of ['page.js', 'font.woff2']) writeFileSync(join(folder, name), TEXT);
+const server = await startStaticServer({ folder });
+afterAll(async () => {
+  await server.close();
+  rmSync(folder, { recursive: true });
+});
+
+const DECODERS = { br: brotliDecompressSync, gzip: gunzipSync, identity: (body: Buffer) => body };
 
 /** Returns the raw response, which `fetch` would decompress. */
-function get(url: string, accepted: string): Promise<{ encoding: unknown; body: Buffer }> {
+function get(
+  name: string,
+  accepted: string,
+): Promise<{ headers: IncomingHttpHeaders; body: Buffer }> {
   return new Promise((resolve, reject) => {
-    request(url, { headers: { 'accept-encoding': accepted } }, (response) => {
+    request(server.url + name, { headers: { 'accept-encoding': accepted } }, (response) => {
       const pieces: Buffer[] = [];
       response.on('data', (piece: Buffer) => pieces.push(piece));
-      response.on('end', () =>
-        resolve({ encoding: response.headers['content-encoding'], body: Buffer.concat(pieces) }),
-      );
+      response.on('end', () => resolve({ headers: response.headers, body: Buffer.concat(pieces) }));
     })
       .on('error', reject)
       .end();
   });
 }
 
-test('text is compressed with an encoding that the browser accepts', async () => {
-  const server = await startStaticServer({ folder });
-  const url = `${server.url}page.js`;
-  const [brotli, gzip, plain] = [
-    await get(url, 'gzip, deflate, br'),
-    await get(url, 'gzip'),
-    await get(url, 'identity'),
-  ];
-  await server.close();
+test.each([
+  ['gzip, deflate, br, zstd', 'br'],
+  // A browser sends this header over plain HTTP.
+  ['gzip, deflate', 'gzip'],
+  ['GZIP', 'gzip'],
+  ['br;q=0, gzip', 'gzip'],
+  ['br ; q=0.5, gzip;q=0.8', 'gzip'],
+  ['*', 'br'],
+  ['br;q=0.000, *', 'gzip'],
+  ['gzip;q=0', 'identity'],
+  ['gzip;q=0.5, identity', 'identity'],
+  ['gzip;q=much', 'identity'],
+  ['*;q=0, identity', 'identity'],
+  ['zstd', 'identity'],
+  ['', 'identity'],
+] as const)(
+  'a script requested with Accept-Encoding "%s" is sent as %s',
+  async (accepted, sent) => {
+    const { headers, body } = await get('page.js', accepted);
 
-  expect([brotli.encoding, gzip.encoding, plain.encoding]).toEqual(['br', 'gzip', undefined]);
-  expect(brotliDecompressSync(brotli.body).toString()).toBe(TEXT);
-  expect(gunzipSync(gzip.body).toString()).toBe(TEXT);
-  expect(plain.body.toString()).toBe(TEXT);
-  expect(brotli.body.length).toBeLessThan(TEXT.length / 10);
-});
+    expect(headers['content-encoding'] ?? 'identity').toBe(sent);
+    expect(headers.vary).toBe('Accept-Encoding');
+    expect(DECODERS[sent](body).toString()).toBe(TEXT);
+    expect(body.length < TEXT.length / 10).toBe(sent !== 'identity');
+  },
+);
 
-test.each(['packed.js', 'packed.css'])('%s is served from its Brotli copy alone', async (name) => {
-  writeFileSync(join(folder, name), TEXT);
-  compressAssets(folder);
-  rmSync(join(folder, name));
-  const server = await startStaticServer({ folder });
-  const url = `${server.url}${name}`;
-  const [brotli, plain] = [await get(url, 'gzip, deflate, br'), await get(url, 'gzip')];
-  await server.close();
+test('a font has its content type, and is not compressed again', async () => {
+  const { headers, body } = await get('font.woff2', 'gzip, br');
 
-  expect([brotli.encoding, plain.encoding]).toEqual(['br', undefined]);
-  expect(brotliDecompressSync(brotli.body).toString()).toBe(TEXT);
-  expect(plain.body.toString()).toBe(TEXT);
+  expect(headers['content-type']).toBe('font/woff2');
+  expect(headers['content-encoding']).toBeUndefined();
+  expect(body.toString()).toBe(TEXT);
 });

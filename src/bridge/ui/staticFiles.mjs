@@ -5,17 +5,21 @@
 import { createReadStream, statSync } from 'node:fs';
 import { extname, join, normalize, sep } from 'node:path';
 import { pipeline } from 'node:stream';
-import { constants, createBrotliCompress, createBrotliDecompress, createGzip } from 'node:zlib';
+import { constants, createBrotliCompress, createGzip } from 'node:zlib';
+
+/** @typedef {{ path: string, size: number, type: string }} StaticFile */
 
 /**
- * `isCompressed` means that `path` is a Brotli copy of the file, which is how the npm package
- * stores the page's scripts and style sheets.
- *
- * @typedef {{ path: string, size: number, type: string, isCompressed: boolean }} StaticFile
+ * The content encodings in order of preference, at levels that are fast enough for a local network.
+ * Browsers accept Brotli only over HTTPS and from localhost, so other devices get gzip.
  */
+const COMPRESSORS = {
+  br: () => createBrotliCompress({ params: { [constants.BROTLI_PARAM_QUALITY]: 5 } }),
+  gzip: () => createGzip(),
+};
 
-/** Matches the files that the npm package stores only as Brotli copies. */
-export const COMPRESSED = /\.(?:js|css)$/;
+/** The other content types, such as fonts and PNG images, are already compressed. */
+const COMPRESSIBLE = /^(?:text\/|application\/|image\/svg)/;
 
 /** The content types of the files in a build. Any other file is served as binary data. */
 const TYPES = /** @type {Record<string, string>} */ ({
@@ -43,12 +47,8 @@ export function findFile(folder, path) {
   const wanted = join(root, path.endsWith('/') || path === '' ? `${path}index.html` : path);
   if (!wanted.startsWith(root)) return undefined;
   const type = TYPES[extname(wanted)] ?? 'application/octet-stream';
-  for (const stored of COMPRESSED.test(wanted) ? [wanted, `${wanted}.br`] : [wanted]) {
-    const stats = statSync(stored, { throwIfNoEntry: false });
-    if (stats?.isFile())
-      return { path: stored, size: stats.size, type, isCompressed: stored !== wanted };
-  }
-  return undefined;
+  const stats = statSync(wanted, { throwIfNoEntry: false });
+  return stats?.isFile() ? { path: wanted, size: stats.size, type } : undefined;
 }
 
 /**
@@ -56,13 +56,12 @@ export function findFile(folder, path) {
  * @param {import('node:http').IncomingMessage} request a GET or HEAD request
  * @param {import('node:http').ServerResponse} response
  */
-export function sendFile(file, request, response) {
-  const { path, size, type } = file;
-  const { encoding, convert } = transferOf(file, String(request.headers['accept-encoding'] ?? ''));
+export function sendFile({ path, size, type }, request, response) {
+  const accepted = String(request.headers['accept-encoding'] ?? '');
+  const encoding = COMPRESSIBLE.test(type) ? chooseEncoding(accepted) : undefined;
   response.writeHead(200, {
     'Content-Type': type,
-    ...(encoding && { 'Content-Encoding': encoding }),
-    ...(convert ? {} : { 'Content-Length': size }),
+    ...(encoding ? { 'Content-Encoding': encoding } : { 'Content-Length': size }),
     Vary: 'Accept-Encoding',
     // Files under assets/ can be cached indefinitely, because their names contain a hash of their
     // content.
@@ -74,23 +73,25 @@ export function sendFile(file, request, response) {
   if (request.method === 'HEAD') return void response.end();
   const bytes = createReadStream(path);
   // If the client disconnects or the file disappears, only this response ends.
-  if (convert) pipeline(bytes, convert(), response, () => {});
+  if (encoding) pipeline(bytes, COMPRESSORS[encoding](), response, () => {});
   else pipeline(bytes, response, () => {});
 }
 
 /**
- * Chooses the best compression that the browser accepts, at a level that is fast enough for a local
- * network, and the stream that converts the stored file to it.
+ * Chooses the encoding with the highest weight (RFC 9110, section 12.5.3). A weight of 0 refuses it.
  *
- * @param {StaticFile} file
  * @param {string} accepted the request's Accept-Encoding header
- * @returns {{ encoding?: string, convert?: () => import('node:stream').Transform }}
+ * @returns {keyof typeof COMPRESSORS | undefined} undefined to send the file uncompressed
  */
-function transferOf({ type, isCompressed }, accepted) {
-  const takesBrotli = /\bbr\b/.test(accepted);
-  if (isCompressed) return takesBrotli ? { encoding: 'br' } : { convert: createBrotliDecompress };
-  if (!/^(text|application)\//.test(type)) return {};
-  const params = { [constants.BROTLI_PARAM_QUALITY]: 5 };
-  if (takesBrotli) return { encoding: 'br', convert: () => createBrotliCompress({ params }) };
-  return /\bgzip\b/.test(accepted) ? { encoding: 'gzip', convert: createGzip } : {};
+function chooseEncoding(accepted) {
+  const weights = new Map(
+    accepted
+      .toLowerCase()
+      .split(',')
+      .map((entry) => [entry.split(';')[0]?.trim(), Number(/;\s*q=(.*)/.exec(entry)?.[1] ?? 1)]),
+  );
+  const weightOf = (/** @type {string} */ name) => weights.get(name) ?? weights.get('*') ?? 0;
+  return /** @type {(keyof typeof COMPRESSORS)[]} */ (Object.keys(COMPRESSORS))
+    .filter((name) => weightOf(name) > 0 && weightOf(name) >= weightOf('identity'))
+    .toSorted((a, b) => weightOf(b) - weightOf(a))[0];
 }

@@ -9,12 +9,7 @@ import { unitOf } from './fidelityWords.ts';
 export async function fetchComparison(): Promise<readonly ComparedExperiment[]> {
   const answer = await fetch(new URL('./comparison.json', import.meta.url));
   if (!answer.ok) throw new Error(`${answer.status} ${answer.url}`);
-  // The build compresses the file (scripts/packedComparison.mjs), but the development server does
-  // not.
-  const text = answer.url.endsWith('.bin')
-    ? new Response(answer.body?.pipeThrough(new DecompressionStream('gzip')))
-    : answer;
-  return (await text.json()) as ComparedExperiment[];
+  return (await answer.json()) as ComparedExperiment[];
 }
 
 /** Returns the experiments that have metrics with this verdict, keeping only those metrics. */
