@@ -109,7 +109,7 @@ for (const [group, statesOf] of Object.entries(GROUPS))
   test(`every ${group} is legible on each screen, in both languages`, async ({ page }, info) => {
     const states = statesOf().filter((state) => isSelected(state, SELECTION));
     test.skip(states.length === 0, 'SLOTSCOPE_LAYOUT selects no state of this test');
-    test.setTimeout(60_000 + states.length * 15_000);
+    test.setTimeout(300_000 + states.length * 15_000);
     const layout = new LayoutCheck(page);
 
     for (const state of states) await layout.check(state);

@@ -2,7 +2,7 @@
 import type { Page } from '@playwright/test';
 import { contains, intersection, overlap } from './layout/boxes.ts';
 import { measurePage } from './layout/measurePage.ts';
-import type { Arrow, Box, Line, MeasuredPage } from './layout/readPage.ts';
+import type { Arrow, Box, Line, MeasuredPage } from './layout/MeasuredPage.ts';
 
 const QUOTED_CHARS_MAX = 60;
 /** Allows for rounding in a font size that is computed from `em` units or a transform. */

@@ -1,5 +1,5 @@
 /** Compares boxes on the page. */
-import type { Box } from './readPage.ts';
+import type { Box } from './MeasuredPage.ts';
 
 /** Allows for rounding to pixels, and for glyphs that do not fill their em box. */
 const SLACK = { x: 1, y: 2 };

@@ -1,7 +1,7 @@
 /** The rules that the page's layout must meet on each screen. */
 import { smallTextIn, textFaultsIn } from '../textFaults.ts';
 import { contains, overlap } from './boxes.ts';
-import type { MeasuredPage, Part } from './readPage.ts';
+import type { MeasuredPage, Part } from './MeasuredPage.ts';
 
 export interface Screen {
   readonly name: string;

@@ -1,5 +1,16 @@
+import { join } from 'node:path';
 import type { Page } from '@playwright/test';
-import { readPage, type MeasuredPage } from './readPage.ts';
+import { build, type Rolldown } from 'vite';
+import type { MeasuredPage } from './MeasuredPage.ts';
+
+const lib = { entry: join(import.meta.dirname, 'readPage.ts'), name: 'reader' };
+const [{ output }] = (await build({
+  configFile: false,
+  logLevel: 'error',
+  build: { write: false, lib: { ...lib, formats: ['iife'] } },
+})) as [Rolldown.RolldownOutput];
+/** Returns JSON, because Playwright transfers a string much faster than many small objects. */
+const READ_PAGE = `(() => { ${output[0].code}; return JSON.stringify(reader.readPage()); })()`;
 
 /** The number of frames after which a page that keeps changing is measured anyway. */
 const FRAMES_MAX = 600;
@@ -7,8 +18,7 @@ const FRAMES_MAX = 600;
 /** Measures the page once it has finished its layout and has not changed for `quietFrames` frames. */
 export async function measurePage(page: Page, quietFrames = 2): Promise<MeasuredPage> {
   await page.evaluate(waitUntilQuiet, [quietFrames, FRAMES_MAX] as const);
-  // Playwright needs ten times as long to transfer the objects as to transfer their JSON.
-  return JSON.parse(await page.evaluate<string>(`JSON.stringify((${readPage.toString()})())`));
+  return JSON.parse(await page.evaluate<string>(READ_PAGE));
 }
 
 /** Runs in the page. */

@@ -26,8 +26,8 @@ const FIRST_FAULT_S = 3;
 const CLUSTERS = '3x1 3x1 3x2 3x2 3x2 3x0 3x3 3x5 4x1 4x2 5x1 5x2 6x1 6x2 7x1 8x1 9x0 9x1'.split(
   ' ',
 );
-/** With these settings, a full sync lasts for seconds. */
-const SLOW_SYNC = 'value-bytes 4000; bandwidth 8; repl-backlog-size 16384';
+/** With these settings, a restarted replica cannot continue with a partial resync. */
+const SMALL_BACKLOG = 'repl-backlog-size 16384; value-bytes 1000';
 
 const isMaster = (name: string): boolean => /^[A-Z]$/.test(name);
 const isReplica = (name: string): boolean => name.includes('/');
@@ -51,7 +51,11 @@ const threeWayPartition: Fault = ({ nodes }) => {
   return [...cut(a, [...b, ...c]), ...cut(b, c)];
 };
 
-const fullSync: Fault = (draw) => [`restart ${replicaIn(draw)}`];
+/** The delay for each key makes the sync last for many seconds. */
+const fullSync: Fault = (draw) => [
+  `${replicaIn(draw).charAt(0)}> CONFIG SET rdb-key-save-delay 100000`,
+  `restart ${replicaIn(draw)}`,
+];
 
 const chain: Fault = ({ nodes, setup }) => {
   const replicas = nodes.filter((name) => name.startsWith('A/'));
@@ -96,13 +100,13 @@ function drawDeployment(random: RandomSource): { settings: string[]; first: Faul
     mode === 'cluster' ? pick(random, CLUSTERS).split('x') : [1, 1 + below(random, 5)];
   const settings = [`mode ${mode}`, `masters ${masters}`, `replicas ${replicas}`];
   const first: Fault[] = [];
-  const add = (setting: string, fault: Fault, percent = 100): void => {
+  const add = (setting: string, fault: Fault, percent: number): void => {
     settings.push(setting);
     if (chance(random, percent)) first.push(fault);
   };
   if (mode === 'sentinel') settings.push(`sentinels ${pick(random, [3, 3, 5])}`);
+  if (chance(random, 25)) add(SMALL_BACKLOG, fullSync, 100);
   if (chance(random, 30)) first.push(mode === 'cluster' ? resharding : chain);
-  if (chance(random, 25)) add(SLOW_SYNC, fullSync);
   if (chance(random, 20))
     add(
       `sites ${pick(random, [2, 3])}`,

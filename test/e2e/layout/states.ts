@@ -24,6 +24,8 @@ export interface State {
 const RANDOM_STATES = 100;
 /** With the default timeouts, a failover is running or has just ended this long after its fault. */
 const AFTER_FAULT_US = 3 * SECOND_US;
+/** Each second after a fault takes up to ten seconds to simulate in a cluster of hundreds of nodes. */
+const LARGE = { nodesMin: 100, afterFaultUs: SECOND_US / 5 };
 const KILL_A: TimedInput = { atUs: 4 * SECOND_US, input: { type: 'node.kill', node: 0 } };
 
 const WRITTEN: Readonly<Record<string, Script>> = {
@@ -83,8 +85,9 @@ function stateOfScenario({ name, choices: [choice] }: Scenario, index: number): 
   const [first = KILL_A, ...others] = choice.inputs;
   const inputs = [first, ...others];
   const fault = inputs.find(({ input }) => !/^(console|workload|process)\./.test(input.type));
+  const afterUs = setup.processes.length >= LARGE.nodesMin ? LARGE.afterFaultUs : AFTER_FAULT_US;
   // The test knows from the clock that a state has opened, so each scenario gets its own millisecond.
-  const atUs = (fault ?? first).atUs + AFTER_FAULT_US + index * 1_000;
+  const atUs = (fault ?? first).atUs + afterUs + index * 1_000;
   return [{ name, description: '', setup, inputs, atUs }];
 }
 
