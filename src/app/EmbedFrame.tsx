@@ -6,8 +6,7 @@ import { isLessonOpen, lessonStore } from '../store/lesson/lesson.ts';
 import { EMBEDDING } from '../store/embedding.ts';
 import { Button } from '../ui/Button.tsx';
 import { HeadlineBar } from '../views/headline/HeadlineBar.tsx';
-import { Topology } from '../views/stage/Topology.tsx';
-import { StateCharts } from '../views/overview/charts.ts';
+import { RunPicture } from '../views/cards/Picture.tsx';
 import { Timeline } from '../views/timeline/panel.tsx';
 import { Boundary } from './Boundary.tsx';
 import styles from './EmbedFrame.module.css';
@@ -62,8 +61,8 @@ function pauseOutOfView(element: HTMLElement): () => void {
 }
 
 /**
- * Renders a run on an embedded page: the status headline, the topology and the panels that the
- * embedding page requested. Requesting the `overview` panel adds the charts.
+ * Renders a run on an embedded page: the status headline, the picture and the panels that the
+ * embedding page requested.
  */
 export function EmbeddedRun() {
   const wanted = EMBEDDING?.panels ?? [];
@@ -75,16 +74,9 @@ export function EmbeddedRun() {
       </Boundary>
       <div className={styles.stage}>
         <Boundary>
-          <Topology />
+          <RunPicture />
         </Boundary>
       </div>
-      {wanted.includes('overview') && (
-        <div className={styles.charts}>
-          <Boundary>
-            <StateCharts />
-          </Boundary>
-        </div>
-      )}
       {wanted.some((name) => WITH_TIMELINE.has(name)) && (
         <div className={styles.timeline}>
           <Boundary>

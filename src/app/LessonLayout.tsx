@@ -9,19 +9,17 @@ import { OtherRuns } from '../views/lesson/OtherRuns.tsx';
 import { Ruler } from '../views/lesson/Ruler.tsx';
 import { Tally } from '../views/lesson/Tally.tsx';
 import { TimeoutSlider } from '../views/lesson/TimeoutSlider.tsx';
-import { Topology } from '../views/stage/Topology.tsx';
-import { StateCharts } from '../views/overview/charts.ts';
+import { RunPicture } from '../views/cards/Picture.tsx';
 import { HeadlineBar } from '../views/headline/HeadlineBar.tsx';
 import { Timeline } from '../views/timeline/panel.tsx';
 import { Boundary } from './Boundary.tsx';
 import styles from './LessonLayout.module.css';
 import { PanelPane } from './PanelPane.tsx';
 import { PANELS } from './panels.ts';
-import { useNodeFacts } from '../store/nodeFacts.ts';
 
 /**
- * The page layout during a lesson: the lesson bar above the topology, with the Overview's charts or
- * the step's panel beside it.
+ * The page layout during a lesson: the lesson bar above the picture, with the step's panel beside
+ * it.
  */
 export function LessonLayout() {
   const t = useT();
@@ -29,7 +27,6 @@ export function LessonLayout() {
   const isPresenting = useLayout((layout) => layout.isPresenting);
   const isDark = useLesson((lesson) => lesson.isDark);
   const look = useLesson(({ state }) => state?.lesson.steps[state.at]?.look);
-  const hasReplicas = useNodeFacts().some(({ isMaster, isSentinel }) => !isMaster && !isSentinel);
   const panel = PANELS.find(({ name }) => name === look);
   // The Persistence panel consists of forecasts: the writes that a kill or a power cut would lose.
   const isPanelHidden =
@@ -54,7 +51,7 @@ export function LessonLayout() {
       <div className={styles.middle}>
         <div className={styles.stage}>
           <Boundary>
-            <Topology />
+            <RunPicture />
           </Boundary>
           <Boundary>
             <Invitation />
@@ -66,13 +63,6 @@ export function LessonLayout() {
         <Boundary>
           <EndCard />
         </Boundary>
-        {look === undefined && hasReplicas && (
-          <div className={styles.charts} data-withheld={withheld}>
-            <Boundary>
-              <StateCharts />
-            </Boundary>
-          </div>
-        )}
         {panel !== undefined && (
           <aside className={styles.side}>
             {isPanelHidden ? (

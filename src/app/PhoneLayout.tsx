@@ -7,7 +7,7 @@ import { DropItem, DropMenu } from '../ui/DropMenu.tsx';
 import { FaultPalette } from '../views/faults/FaultPalette.tsx';
 import { panel as overview } from '../views/overview/panel.tsx';
 import type { Panel } from '../views/panels/Panel.ts';
-import { Topology } from '../views/stage/Topology.tsx';
+import { RunPicture } from '../views/cards/Picture.tsx';
 import { ActionsSlot } from '../views/headline/HeadlineRow.tsx';
 import { WhatIfGroup } from '../views/topbar/WhatIfMenu.tsx';
 import { Timeline } from '../views/timeline/panel.tsx';
@@ -19,7 +19,7 @@ import { useIsShown } from './shownPanels.ts';
 import { StatusBar } from './StatusBar.tsx';
 
 /**
- * The phone layout. It is a single column with the headline, then the Overview's four charts or
+ * The phone layout. It is a single column with the headline, then the Overview or
  * another view. All action buttons are at the bottom.
  */
 export function PhoneLayout() {
@@ -37,7 +37,9 @@ export function PhoneLayout() {
       </ActionsSlot>
       {shown === overview ? (
         <div className={styles.overview}>
-          <PanelPane panel={overview} />
+          <div className={styles.view}>
+            <PanelPane panel={overview} />
+          </div>
           <div className={styles.timeline}>
             <Boundary>
               <Timeline />
@@ -66,9 +68,9 @@ function OtherView({ panel }: { readonly panel: Panel }) {
   return (
     <div className={styles.other}>
       {panel.isTall !== true && (
-        <div className={styles.topology}>
+        <div className={styles.picture}>
           <Boundary>
-            <Topology />
+            <RunPicture />
           </Boundary>
         </div>
       )}

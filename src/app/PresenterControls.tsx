@@ -8,7 +8,7 @@ import { Button } from '../ui/Button.tsx';
 import { Kbd } from '../ui/Kbd.tsx';
 import { FaultPalette } from '../views/faults/FaultPalette.tsx';
 import { RunStatus } from '../views/headline/RunStatus.tsx';
-import { Sliders } from '../views/overview/charts.ts';
+import { Sliders } from '../views/overview/lazySliders.ts';
 import { Clock } from '../views/topbar/Clock.tsx';
 import { SpeedMenu } from '../views/topbar/SpeedMenu.tsx';
 import { Transport } from '../views/topbar/Transport.tsx';

@@ -5,6 +5,7 @@
 import { english as app } from '../i18n/app/english.ts';
 import { english as live } from '../i18n/live/english.ts';
 import { english as notices } from '../i18n/notices/english.ts';
+import { english as cards } from '../views/cards/english.ts';
 import { english as faults } from '../views/faults/english.ts';
 import { english as shards } from '../views/shards/english.ts';
 import { english as stage } from '../views/stage/english.ts';
@@ -21,6 +22,7 @@ export const firstWords = {
   live,
   notices,
   fault,
+  cards,
   faults,
   shards,
   stage,

@@ -23,6 +23,7 @@ import type {
 } from '../protocol/messages.ts';
 import type { CaptureQuery } from '../protocol/Capture.ts';
 import type { LastWrites } from '../protocol/LastWrites.ts';
+import type { NodeData } from '../protocol/NodeData.ts';
 import type { RunOutcome } from '../protocol/RunOutcome.ts';
 import type { RunSetup } from '../protocol/RunSetup.ts';
 import type { RecoverySummary } from '../protocol/RecoverySummary.ts';
@@ -160,6 +161,8 @@ export interface Observers {
   ): Omit<DryRunResult, 'text' | 'lastsUs' | 'isOver'>;
   /** The last writes of the shard that `node` belongs to. */
   lastWrites(world: EngineWorld, node: NodeIndex): LastWrites;
+  /** What each data node holds. In a large run, only the shard of `node` is described. */
+  nodeData(world: EngineWorld, node: NodeIndex): readonly NodeData[];
   availability(world: EngineWorld): Availability;
   /** The number of slots whose outages are attributed to a shard. */
   slotCountOf(world: EngineWorld, shard: number): number;

@@ -181,7 +181,8 @@ export class Publisher {
     const { world } = this.run.cursor;
     const { streamsOf, writesOf = 0 } = this.wants;
     const summary = observers.summarize(world, this.past.read, streamsOf);
-    return { ...summary, lastWrites: observers.lastWrites(world, writesOf) };
+    const lastWrites = observers.lastWrites(world, writesOf);
+    return { ...summary, lastWrites, nodeData: observers.nodeData(world, writesOf) };
   }
 
   private publishSummary(clock: () => number, { playing, behind }: TransportState): void {

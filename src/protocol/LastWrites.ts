@@ -29,7 +29,7 @@ export interface UnsafeCounts {
   readonly lost: number;
 }
 
-/** A row shows the node's own history or, if the node is merely behind, the one that it follows. */
+/** A row shows the node's own history or, if it is a replica that is behind, the one that it follows. */
 export interface WriteRow extends UnsafeCounts {
   readonly node: NodeIndex;
   /**
@@ -50,9 +50,6 @@ export interface WriteRow extends UnsafeCounts {
 export interface LastWrites {
   readonly shard: number;
   readonly rows: readonly WriteRow[];
-  readonly isForked: boolean;
-  /** The number of the shard's nodes that have no row. */
-  readonly omittedNodes: number;
   /** The shard's unsafe writes that belong to no row. */
   readonly omitted: UnsafeCounts;
   /** The latest acknowledged write that was typed in redis-cli on any shard, or null. */

@@ -25,6 +25,7 @@ import type { Availability } from './Availability.ts';
 import type { HazardSummary } from './Hazard.ts';
 import type { LastWrites } from './LastWrites.ts';
 import type { LiveSettings } from './LiveSettings.ts';
+import type { NodeData } from './NodeData.ts';
 import type { OpenSlot, OperatorView, AtomicMigrationView } from './SlotMigration.ts';
 import type { SupervisorView } from './supervisor/SupervisorView.ts';
 import type { SlotOwnership } from './SlotOwnership.ts';
@@ -370,8 +371,9 @@ export interface RunSummary extends HazardSummary {
   readonly unreplicated: number;
   /** Number of keys that the nodes have evicted, which are not lost writes. Absent if it is 0. */
   readonly evictedKeys?: number;
-  /** Present only in the summaries that are sent to the page. */
+  /** These two are present only in the summaries that are sent to the page. */
   readonly lastWrites?: LastWrites;
+  readonly nodeData?: readonly NodeData[];
   readonly settings: LiveSettings;
   readonly availability: Availability;
   readonly clients: ClientsSummary;

@@ -19,7 +19,7 @@ import { bidiIsolateNames } from './bidiIsolateNames.ts';
 import { askHost } from './link/link.ts';
 import { endNotice, endNotices, notify } from './notices.ts';
 import { runStore } from './run.ts';
-import { clearSelection, selectNode } from './selection.ts';
+import { clearSelection } from './selection.ts';
 import { resetConsole } from './console/consoleLog.ts';
 import { showViewOf, ACTUAL_STATE } from './layout.ts';
 import { newVisitId, saveVisit } from './visits.ts';
@@ -198,11 +198,7 @@ export function applyOpenedRun(opened: RunOpened, visitId = newVisitId()): void 
   if (opened.replaced && !isLessonOpen(lessonStore.getState())) saveVisit(opened.replaced);
   dropClockStep();
   endNotices();
-  // Select the first master so that the fault buttons are usable immediately. A large cluster
-  // starts with no selection.
   clearSelection();
-  const { length } = opened.summary.nodes;
-  selectNode(length > 0 && length <= FEW_NODES_MAX ? 0 : null);
   resetConsole();
   showViewOf(ACTUAL_STATE);
   cursorStore.setState({ atUs: null, hoverAtUs: null });

@@ -123,7 +123,7 @@ for (const [group, statesOf] of Object.entries(GROUPS))
     expect(faults.length, `${shown}\n\nAll faults are in ${file}, beside the screenshots.`).toBe(0);
   });
 
-const CARD = (node: number): string => `[data-testid="node-card"][data-node="${node}"]`;
+const CARD = (node: number): string => `[data-card="${node}"]`;
 const HEADLINE = '[data-testid="headline"]';
 
 /** Runs in the page. Draws an arrow through the first line of an element's text. */

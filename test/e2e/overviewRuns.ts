@@ -17,7 +17,7 @@ export interface OverviewRun extends ScenarioRun {
   readonly moments: readonly Moment[];
 }
 
-const ALL_SERVED = like('overview.unwritable_zero', { all: 16384 });
+const ALL_SERVED = like('cards.unwritable_zero', { all: 16384 });
 
 const KILL_A: readonly TimedInput[] = [{ atUs: 14 * S, input: { type: 'node.kill', node: 0 } }];
 
@@ -59,7 +59,7 @@ export const OVERVIEW_RUNS: readonly OverviewRun[] = [
         atS: 14,
         shows: {
           headline: /at risk/,
-          'slot-ownership': like('overview.contested_other', { count: 5461 }),
+          'slot-ownership': like('cards.contested_other', { count: 5461 }),
         },
       },
       { atS: 25, shows: { headline: /\d+ writes lost/ } },
@@ -95,7 +95,7 @@ export const OVERVIEW_RUNS: readonly OverviewRun[] = [
     moments: [
       {
         atS: 13,
-        shows: { 'slot-ownership': like('overview.agreed', { master: 'A', name: 'mymaster' }) },
+        shows: { 'slot-ownership': /The Sentinels name A as the master of mymaster/ },
       },
       { atS: 16.2, shows: { 'slot-ownership': /ODOWN/ } },
       { atS: 25, shows: { 'failover-timeline': /SDOWN.*ODOWN.*leader.*promotes/s } },

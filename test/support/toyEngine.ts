@@ -161,11 +161,10 @@ export const toyEngine: Engine = {
     lastWrites: () => ({
       shard: 0,
       rows: [],
-      isForked: false,
-      omittedNodes: 0,
       omitted: { atRisk: 0, lost: 0 },
       typed: null,
     }),
+    nodeData: () => [],
     slotCountOf: () => 0,
     countLostKeys: () => 0,
     countWrites: () => emptySummary.ledger,

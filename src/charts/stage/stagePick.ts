@@ -1,35 +1,31 @@
-/**
- * Hit testing for the topology: the node under a point, the next node in a direction, and the nodes
- * inside a loop that the user draws.
- */
-import { ringWidth, type NodePosition } from './stageLayout.ts';
-
+/** Finds nodes by their positions: the next one in a direction, and those that a stroke separates. */
 export interface Point {
   readonly x: number;
   readonly y: number;
 }
 
+export interface NodePoint extends Point {
+  readonly index: number;
+}
+
 export type Direction = 'left' | 'right' | 'up' | 'down';
 
-/** Returns the node nearest to the point within a touch tolerance, or null. */
-export function pickNode(places: readonly NodePosition[], at: Point, slackPx = 4): number | null {
-  let best: number | null = null;
-  let bestPx = Infinity;
-  for (const place of places) {
-    const distance = Math.hypot(place.x - at.x, place.y - at.y);
-    if (distance > place.radius + ringWidth(place.radius) + slackPx || distance >= bestPx) continue;
-    best = place.index;
-    bestPx = distance;
-  }
-  return best;
-}
+export const DIRECTIONS: Readonly<Record<string, Direction>> = {
+  ArrowLeft: 'left',
+  ArrowRight: 'right',
+  ArrowUp: 'up',
+  ArrowDown: 'down',
+};
+
+/** A pointer movement shorter than this counts as a click rather than a drag. */
+export const DRAG_MIN_PX = 6;
 
 /**
  * Returns the nearest node in a direction. Sideways distance counts double, so that arrow keys move
  * in a straight line.
  */
 export function neighbour(
-  places: readonly NodePosition[],
+  places: readonly NodePoint[],
   from: number,
   direction: Direction,
 ): number | null {
@@ -66,7 +62,7 @@ function project(place: Point, origin: Point, direction: Direction) {
 
 /** Nodes inside a closed stroke (even-odd rule). */
 export function insideLasso(
-  places: readonly NodePosition[],
+  places: readonly NodePoint[],
   stroke: readonly Point[],
 ): readonly number[] {
   if (stroke.length < 3) return [];
@@ -81,7 +77,7 @@ const LOOP_RATIO = 1.4;
 
 /** The two groups that a drawn stroke separates: those inside and outside a loop, or on either side of a line. */
 export function sidesOfStroke(
-  places: readonly NodePosition[],
+  places: readonly NodePoint[],
   stroke: readonly Point[],
 ): ReturnType<typeof sidesOfLine> {
   const [first = { x: 0, y: 0 }] = stroke;
@@ -113,7 +109,7 @@ function isInside(at: Point, stroke: readonly Point[]): boolean {
  * Splits the nodes by the infinite line through two points. `left` is the counter-clockwise side.
  */
 export function sidesOfLine(
-  places: readonly NodePosition[],
+  places: readonly NodePoint[],
   a: Point,
   b: Point,
 ): { readonly left: readonly number[]; readonly right: readonly number[] } {

@@ -36,6 +36,12 @@ export function formatDuration(us: number): string {
   return longDuration(us);
 }
 
+/** Formats a lag or a setting without trailing zeros: `0 ms`, `< 1 ms`, `200 ms`, `2.5 s`. */
+export function formatShortTime(us: number): string {
+  if (us < 1_000) return us === 0 ? '0 ms' : '< 1 ms';
+  return formatDuration(us).replace(/\.0+(?= )|(?<=\.\d)0(?= )/, '');
+}
+
 /** Formats the time until an event, rounded up to whole seconds: `10 s`, `2 min 40 s`. */
 export function formatCountdown(us: number): string {
   const seconds = Math.max(1, Math.ceil(us / SECOND_US));

@@ -24,6 +24,8 @@ export interface SimulatedRun extends PairedRun {
   readonly rejections: readonly Rejection[];
 }
 
+const SECTIONS = { beliefs: true, packets: true, slots: false, seenBy: -1 };
+
 /** Compare draws every node, so it is limited to the runs that the Overview draws in that way. */
 export function tooLargeToCompare({ setup, inputs }: PairedRun): RequestError | null {
   const given =
@@ -49,8 +51,10 @@ export async function simulatePair(
     mapBoth(measured, async (run) => {
       const { host, setup, inputs, originUs } = run;
       const atUs = originUs + lengthUs;
-      await host.ask('view.subscribe', { beliefs: true, packets: true, slots: false, seenBy: -1 });
       const { summary } = await host.ask('run.open', { setup, inputs, atUs });
+      // The cards show the last writes of the shard that had the worst outcome.
+      const writesOf = summary.unsafeGroups[0]?.node ?? summary.failovers[0]?.master ?? 0;
+      await host.ask('view.subscribe', { ...SECTIONS, writesOf });
       // The worker sends the trace before the summary of the same time.
       await host.show(atUs);
       return { ...run, summary };

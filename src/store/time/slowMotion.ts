@@ -7,7 +7,12 @@
 import { isUserFault } from '../../base/isUserFault.ts';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import { planSlowSegments, stillOf, type SlowSegment } from '../../lessons/slowSegments.ts';
+import {
+  planSlowSegments,
+  stillOf,
+  type SlowSegment,
+  type SlowSegmentName,
+} from '../../lessons/slowSegments.ts';
 import type { Claim } from '../../protocol/claims/Claim.ts';
 import { askHost } from '../link/link.ts';
 import { recallOneOf, remember } from '../remembered.ts';
@@ -199,11 +204,20 @@ export function isReplaying({ segments }: Pick<SlowMotionState, 'segments'>): bo
 /**
  * Returns the slow-motion segment that contains the run's current time, or null if there is none.
  */
-export function currentSegment(
+function currentSegment(
   { segments }: Pick<SlowMotionState, 'segments'>,
   { transport }: Pick<RunState, 'transport'>,
 ): SlowSegment | null {
   return segments.find(({ untilUs }) => transport.nowUs < untilUs) ?? segments.at(-1) ?? null;
+}
+
+/**
+ * Returns the name of the part of the run (such as a failover phase) that is playing in slow
+ * motion, or null at normal speed.
+ */
+export function slowSegmentNow(): SlowSegmentName | null {
+  const beat = currentSegment(slowMotionStore.getState(), runStore.getState());
+  return beat === null || beat.name === 'real' ? null : beat.name;
 }
 
 /**

@@ -1,4 +1,4 @@
-/** Draws the topology of one compared run with the Overview's drawing code. */
+/** Draws the ring of one compared run. */
 import type { StageLayout } from '../../charts/stage/stageLayout.ts';
 import type { T } from '../../i18n/useT.ts';
 import { hasSlots } from '../../protocol/deployment.ts';
@@ -12,10 +12,11 @@ import { palette } from '../../ui/palette.ts';
 import { HeldLag } from '../../charts/replication/HeldLag.ts';
 import { drawStage } from '../stage/drawStage.ts';
 import { laterMarks } from '../stage/laterMarks.ts';
+import { packetsOf } from '../stage/packetsOf.ts';
 import type { Scene } from '../stage/Scene.ts';
 import { StageMotion } from '../stage/StageMotion.ts';
 import { stageWords } from '../stage/stageWords.ts';
-import { ease, packetsOf } from '../stage/useStageCanvas.ts';
+import { ease } from '../stage/useStageCanvas.ts';
 import type { Side } from './readSide.ts';
 
 const NO_INTERACTION = {

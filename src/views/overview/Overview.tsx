@@ -1,34 +1,27 @@
-import { useIsNarrow } from '../../ui/useMedia.ts';
-import { FaultPalette } from '../faults/FaultPalette.tsx';
-import { Topology } from '../stage/Topology.tsx';
-import { TopologyKey } from '../stage/TopologyKey.tsx';
-import { useIsLargeCluster } from '../large/useIsLargeCluster.ts';
-import { Sliders, StateCharts } from './charts.ts';
-import styles from './Overview.module.css';
+import { useLayout } from '../../store/layout.ts';
 import { challengeOf, useLesson } from '../../store/lesson/lesson.ts';
+import { useIsNarrow } from '../../ui/useMedia.ts';
+import { RunPicture } from '../cards/Picture.tsx';
+import { FaultPalette } from '../faults/FaultPalette.tsx';
+import { Sliders } from './lazySliders.ts';
+import styles from './Overview.module.css';
 
-/**
- * The default view: the topology with its legend, fault buttons and sliders, next to the charts of
- * slot ownership, replication lag and the last writes.
- */
+/** The default view: the picture, above the fault buttons and the sliders. */
 export function Overview() {
-  const [isNarrow, isLarge] = [useIsNarrow(), useIsLargeCluster()];
+  const isNarrow = useIsNarrow();
+  const isPresenting = useLayout((layout) => layout.isPresenting) && !isNarrow;
   const isInChallenge = useLesson(challengeOf) !== undefined;
   return (
     <div className={styles.overview}>
-      <div className={styles.left}>
-        <div className={styles.topology} data-large={isLarge || undefined}>
-          <Topology />
-        </div>
-        {!isLarge && <TopologyKey />}
+      <div className={styles.picture}>
+        <RunPicture />
+      </div>
+      {!isPresenting && !(isNarrow && isInChallenge) && (
         <div className={styles.foot}>
           {!isNarrow && <FaultPalette />}
           {!isInChallenge && <Sliders />}
         </div>
-      </div>
-      <div className={styles.charts}>
-        <StateCharts />
-      </div>
+      )}
     </div>
   );
 }

@@ -1,3 +1,4 @@
+import { formatShortTime } from '../../charts/time/formatTime.ts';
 import { useT } from '../../i18n/useT.ts';
 import { withWriteRate } from '../../formats/setup/writeRate.ts';
 import { giveInput, setWorkload } from '../../store/actions.ts';
@@ -5,7 +6,6 @@ import { presentWorkload } from '../../store/presentWorkload.ts';
 import { isClusterRun, useRun } from '../../store/run.ts';
 import { hasReplicas } from '../runData/hasReplicas.ts';
 import { useSummarized } from '../runData/useSummarized.ts';
-import { formatShortTime } from './lagWords.ts';
 import { Slider } from './Slider.tsx';
 import styles from './Sliders.module.css';
 

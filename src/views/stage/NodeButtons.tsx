@@ -1,6 +1,6 @@
 import { useRef, type KeyboardEvent } from 'react';
 import { ringWidth, type NodePosition, type StageLayout } from '../../charts/stage/stageLayout.ts';
-import { neighbour, type Direction } from '../../charts/stage/stagePick.ts';
+import { DIRECTIONS, neighbour } from '../../charts/stage/stagePick.ts';
 import { useT } from '../../i18n/useT.ts';
 import { useFactsOf } from '../../store/nodeFacts.ts';
 import { useRun } from '../../store/run.ts';
@@ -8,13 +8,6 @@ import { sentinelStateOf } from '../../store/headline/sentinelState.ts';
 import { selectNode, useSelection } from '../../store/selection.ts';
 import { describeNode } from './describeNode.ts';
 import styles from './NodeButtons.module.css';
-
-export const DIRECTIONS: Readonly<Record<string, Direction>> = {
-  ArrowLeft: 'left',
-  ArrowRight: 'right',
-  ArrowUp: 'up',
-  ArrowDown: 'down',
-};
 
 /**
  * An accessible list of the nodes, overlaid on the canvas. It is one tab stop, arrow keys move

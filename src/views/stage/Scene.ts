@@ -3,13 +3,13 @@ import type { Box } from '../../charts/stage/freeSpot.ts';
 import type { IsSlow } from '../../charts/stage/slowLinks.ts';
 import type { StageLayout } from '../../charts/stage/stageLayout.ts';
 import type { PartitionLine } from '../../charts/stage/partitionLines.ts';
-import type { Point } from '../../charts/stage/stagePick.ts';
 import type { SlowSegmentName } from '../../lessons/slowSegments.ts';
 import { NodeField, type FrameView } from '../../protocol/Frame.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 import type { LinkFault } from '../../protocol/WorldInput.ts';
 import type { SelectionState } from '../../store/selection.ts';
 import type { Palette } from '../../ui/palette.ts';
+import type { Stroke } from './gestures.ts';
 import type { StageMotion } from './StageMotion.ts';
 import type { StageWords } from './stageWords.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
@@ -62,7 +62,7 @@ export interface Scene {
   readonly hoveredFault: number | null;
   readonly hoveredLink: SelectionState['link'];
   /** The partition line or selection lasso that the user is currently drawing. */
-  readonly stroke: { readonly kind: 'wall' | 'lasso'; readonly points: readonly Point[] } | null;
+  readonly stroke: Stroke | null;
   /**
    * While the user draws a partition line, the nodes that would be cut off by it. They are drawn
    * faded.

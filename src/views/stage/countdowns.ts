@@ -1,49 +1,16 @@
 /** Shows the failure detection timeout running out on each node that is waiting for a reply. */
+import {
+  clusterCountdown,
+  sentinelCountdown,
+  type Countdown,
+} from '../../charts/stage/countdown.ts';
 import { positionOf, ringWidth } from '../../charts/stage/stageLayout.ts';
 import { nameAt } from '../../protocol/deployment.ts';
-import { FrameHeader, NodeField, ProcessState } from '../../protocol/Frame.ts';
-import type { SentinelView } from '../../protocol/sentinel/SentinelView.ts';
 import { isSeenByOther } from './pointOfView.ts';
-import { field, type Label, type Scene } from './Scene.ts';
+import type { Label, Scene } from './Scene.ts';
 import { watchOf } from './watch.ts';
 
-/** A shorter wait is not shown, because it may just be the round trip of a PING. */
-const WAIT_MIN_US = 200_000;
 const TOP = -Math.PI / 2;
-
-export interface Countdown {
-  readonly node: number;
-  /** The peer that has not replied. */
-  readonly peer: number;
-  readonly timeoutUs: number;
-  /** At 0, the node marks the peer PFAIL or SDOWN in its next cron tick. */
-  readonly leftUs: number;
-}
-
-export function clusterCountdown(scene: Pick<Scene, 'frame'>, node: number): Countdown | null {
-  const timeoutUs = field(scene, node, NodeField.awaitedTimeoutUs);
-  if (timeoutUs === 0) return null;
-  const peer = field(scene, node, NodeField.awaitedPeer);
-  return countdown(scene, { node, peer, timeoutUs }, field(scene, node, NodeField.awaitedSinceUs));
-}
-
-export function sentinelCountdown(scene: Scene, view: SentinelView): Countdown | null {
-  const { node, master: peer, silentSinceUs, downAfterMs, isSdown, tiltUntilUs } = view;
-  // A Sentinel in TILT mode marks no node as down, however long it has waited.
-  if (silentSinceUs < 0 || isSdown || tiltUntilUs >= 0) return null;
-  return countdown(scene, { node, peer, timeoutUs: downAfterMs * 1_000 }, silentSinceUs);
-}
-
-function countdown(
-  scene: Pick<Scene, 'frame'>,
-  wait: Omit<Countdown, 'leftUs'>,
-  sinceUs: number,
-): Countdown | null {
-  const waitedUs = (scene.frame.header[FrameHeader.nowUs] ?? 0) - sinceUs;
-  const isRunning = field(scene, wait.node, NodeField.state) === ProcessState.up;
-  if (!isRunning || waitedUs < Math.min(WAIT_MIN_US, wait.timeoutUs / 2)) return null;
-  return { ...wait, leftUs: Math.max(0, wait.timeoutUs - waitedUs) };
-}
 
 export function countdownLabel({ words, summary }: Scene, wait: Countdown): Label {
   const name = nameAt(summary.nodes, wait.peer, words.translate('stage.aPeer'));
@@ -57,8 +24,8 @@ export function countdownLabel({ words, summary }: Scene, wait: Countdown): Labe
 export function drawCountdowns(scene: Scene): void {
   const { context: c, layout, palette } = scene;
   const waits = scene.isCluster
-    ? layout.places.map(({ index }) => clusterCountdown(scene, index))
-    : (watchOf(scene)?.gaugeViews ?? []).map((view) => sentinelCountdown(scene, view));
+    ? layout.places.map(({ index }) => clusterCountdown(scene.frame, index))
+    : (watchOf(scene)?.gaugeViews ?? []).map((view) => sentinelCountdown(scene.frame, view));
   c.strokeStyle = palette.colour['ink-2'];
   for (const wait of waits) {
     const place = wait && !isSeenByOther(scene, wait.node) && positionOf(layout, wait.node);

@@ -3,22 +3,13 @@
  */
 import { layoutRoute, pointOnRoute, type Route } from '../../charts/stage/stageRoutes.ts';
 import { PacketField, PacketKind } from '../../protocol/Frame.ts';
-import { isHeartbeat, showsAllHeartbeats } from './heartbeats.ts';
+import { ALWAYS_NEWS, isHeartbeat, showsAllHeartbeats } from './heartbeats.ts';
 import { colourOfKind, isHollow, tracePacket } from './packetStyle.ts';
 import type { Scene } from './Scene.ts';
 
 const KINDS = 16;
 /** A broadcast to more nodes than this is drawn without its links, which would cover the nodes. */
 const LINKS_MAX = 60;
-const ALWAYS_NEWS: ReadonlySet<number> = new Set([
-  PacketKind.meet,
-  PacketKind.fail,
-  PacketKind.voteRequest,
-  PacketKind.vote,
-  PacketKind.update,
-  PacketKind.sentinelRequest,
-  PacketKind.sentinelVote,
-]);
 
 export function drawPackets(scene: Scene): void {
   const { frame, context: c, palette } = scene;

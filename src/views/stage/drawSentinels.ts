@@ -6,7 +6,7 @@ import { majorityGauge, quorumGauge } from '../../charts/stage/sentinelWatch.ts'
 import { positionOf, ringWidth, type NodePosition } from '../../charts/stage/stageLayout.ts';
 import type { VoteGauge } from '../../charts/stage/voteGauge.ts';
 import type { SentinelView } from '../../protocol/sentinel/SentinelView.ts';
-import { sentinelCountdown } from './countdowns.ts';
+import { sentinelCountdown } from '../../charts/stage/countdown.ts';
 import { drawRing } from './drawBeliefs.ts';
 import { drawGauge, notchAngle, type GaugeGeometry } from './drawGauge.ts';
 import type { Scene } from './Scene.ts';
@@ -26,7 +26,7 @@ export function drawUnansweredPings(scene: Scene): void {
   const { context: c, palette, layout } = scene;
   for (const view of watchOf(scene)?.gaugeViews ?? []) {
     const [from, to] = [positionOf(layout, view.node), positionOf(layout, view.master)];
-    if (!from || !to || (!view.isSdown && sentinelCountdown(scene, view) === null)) continue;
+    if (!from || !to || (!view.isSdown && sentinelCountdown(scene.frame, view) === null)) continue;
     const length = Math.hypot(to.x - from.x, to.y - from.y);
     const [ux, uy] = [(to.x - from.x) / length, (to.y - from.y) / length];
     const [start, stop] = [outside(from), length - outside(to)];

@@ -4,11 +4,11 @@
  */
 import { freeSpot, type Box } from '../../charts/stage/freeSpot.ts';
 import { pointOnRoute, type Route } from '../../charts/stage/stageRoutes.ts';
-import { NodeField, NodeRole, PacketField, PacketKind } from '../../protocol/Frame.ts';
-import { nameAt } from '../../protocol/deployment.ts';
+import { PacketField, PacketKind } from '../../protocol/Frame.ts';
 import { routeOf } from './drawPackets.ts';
+import { messageWords } from './messageWords.ts';
 import { colourOfKind, isHollow, tracePacket } from './packetStyle.ts';
-import { field, type Scene } from './Scene.ts';
+import type { Scene } from './Scene.ts';
 
 const SCALE = 2.2;
 const STEPS = 24;
@@ -70,54 +70,10 @@ function speakingPackets(scene: Scene): readonly SpeakingPacket[] {
   const labelled: SpeakingPacket[] = [];
   if (scene.slowSegment === null || !scene.hasSinglePackets) return labelled;
   for (let at = 0; at + PacketField.size <= packets.length; at += PacketField.size) {
-    const says = wordsOf(scene, at);
+    const says = messageWords(scene, at, scene.words.translate);
     if (says !== null) labelled.push({ at, says });
   }
   return labelled;
-}
-
-/**
- * Returns a packet's label for the failover phase that is playing in slow motion, or null if the
- * packet is not relevant to that phase.
- */
-function wordsOf(scene: Scene, at: number): string | null {
-  const read = (which: number): number => scene.frame.packets[at + which] ?? 0;
-  const { translate } = scene.words;
-  const kind = read(PacketField.kind);
-  const name = nameAt(scene.summary.nodes, read(PacketField.about), '');
-  switch (scene.slowSegment) {
-    case 'agree':
-      if (kind === PacketKind.fail)
-        return isVoter(scene, read(PacketField.to))
-          ? translate('stage.message_fail', { name })
-          : '';
-      return read(PacketField.flagged) === 1 && name !== ''
-        ? translate('stage.message_pfail', { name })
-        : null;
-    case 'vote':
-      if (kind === PacketKind.vote) return translate('stage.message_yes');
-      if (kind !== PacketKind.voteRequest) return null;
-      return isVoter(scene, read(PacketField.to)) ? translate('stage.message_ask') : '';
-    case 'elect':
-      if (kind === PacketKind.sentinelVote) return translate('stage.message_yes');
-      return kind === PacketKind.sentinelRequest ? translate('stage.message_ask') : null;
-    case 'spread': {
-      const isPropagation = kind === PacketKind.pong || kind === PacketKind.update;
-      const winner = scene.summary.failovers.at(-1)?.winner;
-      if (!isPropagation || read(PacketField.from) !== winner) return null;
-      return isVoter(scene, read(PacketField.to)) ? translate('stage.message_won') : '';
-    }
-    default:
-      return null;
-  }
-}
-
-/** Whether a node can vote, which requires it to be a master with slots. */
-function isVoter(scene: Scene, node: number): boolean {
-  return (
-    field(scene, node, NodeField.role) === NodeRole.master &&
-    field(scene, node, NodeField.slots) > 0
-  );
 }
 
 const here = { x: 0, y: 0 };

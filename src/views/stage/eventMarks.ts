@@ -6,9 +6,6 @@ import { distanceToPartitionLine, layoutPartitionLine } from '../../charts/stage
 import type { StageLayout } from '../../charts/stage/stageLayout.ts';
 import type { Point } from '../../charts/stage/stagePick.ts';
 import type { LinkFault } from '../../protocol/WorldInput.ts';
-import type { SlowSegmentName } from '../../lessons/slowSegments.ts';
-import { runStore } from '../../store/run.ts';
-import { currentSegment, slowMotionStore } from '../../store/time/slowMotion.ts';
 import { drawCountdowns } from './countdowns.ts';
 import { withSupervisorLabels } from './supervisorLabels.ts';
 import { suspectLabels } from './suspectLabels.ts';
@@ -32,15 +29,6 @@ export { drawMessages, isSwinging };
 export function drawBeneathAll(scene: Scene): void {
   drawPartitions(scene);
   drawPartitionGaps(scene);
-}
-
-/**
- * Returns the name of the part of the run (such as a failover phase) that is playing in slow
- * motion, or null at normal speed.
- */
-export function slowSegmentNow(): SlowSegmentName | null {
-  const beat = currentSegment(slowMotionStore.getState(), runStore.getState());
-  return beat === null || beat.name === 'real' ? null : beat.name;
 }
 
 /**

@@ -12,12 +12,27 @@ export interface Ends {
 }
 
 /** Whether traffic is a cluster bus PING or PONG, or part of a Sentinel's monitoring. */
-export function isHeartbeat({ summary: { nodes } }: Scene, ends: Ends, kind: number): boolean {
+export function isHeartbeat(
+  { summary: { nodes } }: Pick<Scene, 'summary'>,
+  ends: Ends,
+  kind: number,
+): boolean {
   if (kind === PacketKind.ping || kind === PacketKind.pong) return true;
   if (kind === PacketKind.sentinelRequest || kind === PacketKind.sentinelVote) return false;
   if (ends.from === CLIENT_END || ends.to === CLIENT_END) return false;
   return isSentinel(nodes[ends.from]) || isSentinel(nodes[ends.to]);
 }
+
+/** The kinds of message that always tell their receiver something new. */
+export const ALWAYS_NEWS: ReadonlySet<number> = new Set([
+  PacketKind.meet,
+  PacketKind.fail,
+  PacketKind.voteRequest,
+  PacketKind.vote,
+  PacketKind.update,
+  PacketKind.sentinelRequest,
+  PacketKind.sentinelVote,
+]);
 
 /**
  * Whether all heartbeats between two nodes are drawn. That applies to the selection, and to a

@@ -12,7 +12,8 @@ import {
   ProcessState,
 } from '../../protocol/Frame.ts';
 import { nameAt } from '../../protocol/deployment.ts';
-import { clusterCountdown, countdownLabel } from './countdowns.ts';
+import { clusterCountdown } from '../../charts/stage/countdown.ts';
+import { countdownLabel } from './countdowns.ts';
 import { describeLag } from './describeLag.ts';
 import { field, type Label, type Scene } from './Scene.ts';
 import type { Labels } from './watchLabels.ts';
@@ -50,7 +51,7 @@ function saysOf(scene: Scene, node: number, missed: readonly number[]): readonly
   const [failed, suspects] = [held(Belief.fail), held(Belief.pfail)];
   // A lagging replica keeps its lag as its label, because its arc already shows the countdown.
   const lag = describeLag(words.translate, scene.lagUsOf(node), scene.lagOf(node));
-  const wait = lag === null ? clusterCountdown(scene, node) : null;
+  const wait = lag === null ? clusterCountdown(scene.frame, node) : null;
   if (failed.length + suspects.length === 0 && wait === null) return [];
   if (failed.length > 0)
     return [

@@ -1,20 +1,19 @@
 import { useEffect, useState, type RefObject } from 'react';
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import type { StageLayout } from '../../charts/stage/stageLayout.ts';
-import { slowLinks } from '../../charts/stage/slowLinks.ts';
-import { SEEN_MS, showsSinglePackets } from '../../charts/stage/showsSinglePackets.ts';
 import { useT } from '../../i18n/useT.ts';
 import { FrameHeader, NodeField, ProcessState, type FrameView } from '../../protocol/Frame.ts';
 import { onFrame } from '../../store/link/frameLoop.ts';
 import { layoutStore } from '../../store/layout.ts';
-import { isClusterRun, runStore, type RunState } from '../../store/run.ts';
+import { isClusterRun, runStore } from '../../store/run.ts';
 import { selectionStore } from '../../store/selection.ts';
 import { isMotionReduced } from '../../store/settings.ts';
-import { slowMotionStore } from '../../store/time/slowMotion.ts';
+import { slowMotionStore, slowSegmentNow } from '../../store/time/slowMotion.ts';
 import { fitCanvas } from '../../ui/fitCanvas.ts';
 import { painters } from '../../ui/painters.ts';
 import { onPaletteChange, palette } from '../../ui/palette.ts';
 import { drawStage } from './drawStage.ts';
+import { packetsOf } from './packetsOf.ts';
 import { countSlots, isSeenByOther } from './pointOfView.ts';
 import { laterMarks } from './laterMarks.ts';
 import { field, type Scene } from './Scene.ts';
@@ -82,7 +81,7 @@ export function useStageCanvas(
           timeMs,
           isPlaying,
           written: [],
-          slowSegment: laterMarks.now()?.slowSegmentNow() ?? null,
+          slowSegment: slowSegmentNow(),
           ...packetsOf(runStore.getState(), transport.speed, isPlaying),
         };
         const isMoving = ease(scene);
@@ -106,20 +105,6 @@ export function ease(scene: Scene): boolean {
 function drawOn(canvas: HTMLCanvasElement, scene: Scene, draw = drawStage): void {
   draw(scene);
   painters.set(canvas, (context) => draw({ ...scene, context, written: [] }));
-}
-
-/** Determines which packets are visible in flight at this speed and network latency. */
-export function packetsOf(
-  { setup, summary }: Pick<RunState, 'setup' | 'summary'>,
-  speed: number,
-  isPlaying: boolean,
-) {
-  const latencyUs = Math.max(setup?.network.latencyUs ?? 0, setup?.network.clientLatencyUs ?? 0);
-  const leastUs = speed > 0 ? SEEN_MS * 1_000 * speed : Infinity;
-  return {
-    hasSinglePackets: showsSinglePackets({ speed, latencyUs, isPlaying }),
-    isSlow: slowLinks(summary?.faults ?? [], leastUs),
-  };
 }
 
 /**

@@ -1,27 +1,14 @@
 import { useCallback, useMemo, useRef, useState, type PointerEvent, type MouseEvent } from 'react';
 import type { StageLayout } from '../../charts/stage/stageLayout.ts';
 import { pickLink, type Link } from '../../charts/stage/pickLink.ts';
-import {
-  insideLasso,
-  pickNode,
-  sidesOfLine,
-  sidesOfStroke,
-  type Point,
-} from '../../charts/stage/stagePick.ts';
+import { DRAG_MIN_PX, sidesOfLine, type Point } from '../../charts/stage/stagePick.ts';
+import { pickNode } from '../../charts/stage/pickNode.ts';
 import { PacketField } from '../../protocol/Frame.ts';
 import { giveInput, giveTogether } from '../../store/actions.ts';
-import { linkFault } from '../../store/faultActions.ts';
-import { layoutStore, setDrawingPartition } from '../../store/layout.ts';
-import { notify } from '../../store/notices.ts';
-import {
-  hoverNode,
-  selectClickedNode,
-  selectGroup,
-  selectionStore,
-  selectLink,
-  selectNode,
-} from '../../store/selection.ts';
+import { layoutStore } from '../../store/layout.ts';
+import { hoverNode, selectionStore, selectLink, selectNode } from '../../store/selection.ts';
 import { pickPacket } from './drawPackets.ts';
+import { endStroke, selectClicked } from './gestures.ts';
 import { laterMarks } from './laterMarks.ts';
 import type { MenuTarget } from './StageMenu.tsx';
 import type { StageInteraction } from './StageInteraction.ts';
@@ -41,9 +28,6 @@ export interface StageTipAt {
   } | null;
   readonly link: Link | null;
 }
-
-/** A pointer movement shorter than this counts as a click rather than a drag. */
-export const DRAG_MIN_PX = 6;
 
 /**
  * Mouse and touch handling for the topology. A click selects a node, and Shift adds it to the
@@ -184,32 +168,13 @@ export function endDrag(
   interaction.draw(null);
   if (drag.fault !== null) return endOnPartitionLine(interaction, layout, drag.fault, stroke);
   if (!stroke) return click(drag.node ?? pickLink(layout, at), isAdding);
-  if (stroke.kind === 'wall') return createPartition(layout, stroke.points);
-  const inside = insideLasso(layout.places, stroke.points);
-  if (inside.length > 0) selectGroup(inside);
-  else notify('lassoEmpty');
+  endStroke(layout.places, stroke);
 }
 
 function click(target: number | Link | null, isAdding: boolean): void {
   if (target === null) return selectNode(null);
   if (typeof target !== 'number') return selectLink(target);
   selectClicked(target, isAdding);
-}
-
-function selectClicked(node: number, isAdding: boolean): void {
-  // Move the keyboard focus to the clicked node.
-  document.querySelector<HTMLElement>(`[data-node="${node}"]`)?.focus({ preventScroll: true });
-  if (!isAdding) return selectClickedNode(node);
-  const { group } = selectionStore.getState();
-  selectGroup(group.includes(node) ? group.filter((one) => one !== node) : [...group, node]);
-}
-
-function createPartition(layout: StageLayout, stroke: readonly Point[]): void {
-  const { left, right } = sidesOfStroke(layout.places, stroke);
-  if (left.length === 0 || right.length === 0) return notify('partitionIsEmpty');
-  setDrawingPartition(false);
-  const [from, to] = left.length <= right.length ? [left, right] : [right, left];
-  void giveInput(linkFault('isolate', from, to));
 }
 
 /**

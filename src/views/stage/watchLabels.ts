@@ -8,7 +8,8 @@ import { formatInteger } from '../../charts/formatQuantity.ts';
 import { NodeField, ProcessState } from '../../protocol/Frame.ts';
 import { nameAt } from '../../protocol/deployment.ts';
 import type { ReplicaView, SentinelView } from '../../protocol/sentinel/SentinelView.ts';
-import { countdownLabel, sentinelCountdown } from './countdowns.ts';
+import { sentinelCountdown } from '../../charts/stage/countdown.ts';
+import { countdownLabel } from './countdowns.ts';
 import { field, type Label, type Scene } from './Scene.ts';
 import { goneIn, watchOf } from './watch.ts';
 import { hidesCause } from '../../store/challenge/rules.ts';
@@ -56,7 +57,7 @@ function sentinelLabel(scene: Scene, view: SentinelView): Label {
       short: `${name}: SDOWN`,
       tone: 'suspect',
     };
-  const wait = sentinelCountdown(scene, view);
+  const wait = sentinelCountdown(scene.frame, view);
   if (wait !== null) return countdownLabel(scene, wait);
   return { text: translate('sentinels.up', { name }), tone: 'ink-2' };
 }

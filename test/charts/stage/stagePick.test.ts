@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
+import { pickNode } from '../../../src/charts/stage/pickNode.ts';
 import type { NodePosition } from '../../../src/charts/stage/stageLayout.ts';
 import {
   insideLasso,
   neighbour,
-  pickNode,
   sidesOfLine,
   sidesOfStroke,
 } from '../../../src/charts/stage/stagePick.ts';

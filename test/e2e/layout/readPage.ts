@@ -60,7 +60,7 @@ const arrowOf = (path: SVGPathElement): Arrow => {
 
 const partOf = (element: HTMLElement): Part => ({
   ...placementOf(element),
-  name: element.dataset['node'] ?? '',
+  name: element.dataset['card'] ?? '',
   box: boxOf(element),
 });
 

@@ -157,7 +157,12 @@ const SHARED_VIEW_PARTS: ReadonlySet<string | undefined> = new Set([
   'whatIf',
 ]);
 /** Folders of src/views that have no panel of their own, which the Overview and Compare use. */
-const OVERVIEW_PARTS: ReadonlySet<string | undefined> = new Set(['stage', 'faults', 'failover']);
+const OVERVIEW_PARTS: ReadonlySet<string | undefined> = new Set([
+  'cards',
+  'stage',
+  'faults',
+  'failover',
+]);
 /** Folders of src/views that hold the timeline's rows and its details. */
 const TIMELINE_PARTS: ReadonlySet<string | undefined> = new Set(['failover', 'phases']);
 
@@ -228,7 +233,8 @@ function checkBetweenPanels(
     (inner === 'overview' || inner === 'compare') &&
     (OVERVIEW_PARTS.has(target) || target === 'overview');
   const isOfTimeline = TIMELINE_PARTS.has(target) && (inner === 'timeline' || inner === 'phases');
-  return isOwnOrShared || isPart || isOfTimeline
+  const isDrawing = target === 'stage' && (inner === 'cards' || inner === 'beliefs');
+  return isOwnOrShared || isPart || isOfTimeline || isDrawing
     ? undefined
     : `only the app may import a panel: ${target}`;
 }

@@ -1,4 +1,4 @@
-/** Chooses the few writes of a long history that a row of the last-writes chart has room for. */
+/** Chooses the few writes of a long history that a node's card has room for. */
 import { Lineage } from '../../ledger/Lineage.ts';
 import type { WriteLog } from '../../ledger/WriteLog.ts';
 

@@ -1,6 +1,6 @@
 /**
- * Builds the data of the last-writes chart. The status of each write comes from the ledger's
- * classifier, so the chart agrees with every count of lost and at-risk writes.
+ * Lists the last writes that each node of a shard has. The status of each write comes from the
+ * ledger's classifier, so the list agrees with every count of lost and at-risk writes.
  */
 import {
   CELLS_PER_ROW,
@@ -20,9 +20,16 @@ import { EntryFlag, type WriteLog } from '../../ledger/WriteLog.ts';
 import { addSpan, type WriteSpan } from '../../ledger/WriteSpan.ts';
 import { chooseWrites, type Choice, type ChosenWrite } from './chooseWrites.ts';
 import { commandOf } from './commandOf.ts';
-import { dataShardOf, discardedHistory, nodeHistories, type History } from './shardHistories.ts';
+import {
+  dataShardOf,
+  discardedHistory,
+  followedShard,
+  forkOf,
+  nodeHistories,
+  type History,
+} from './shardHistories.ts';
 
-const ROWS_MAX = 4;
+const ROWS_MAX = 6;
 /** A smaller lag comes and goes with every write, and would keep changing the choice of rows. */
 const BEHIND_MS = 100;
 
@@ -31,24 +38,22 @@ interface Row extends History {
   readonly spans: readonly WriteSpan[];
 }
 
-/** @param node any node of the shard. A Sentinel or an unknown node stands for the first shard. */
+/** @param node any node of the shard */
 export function lastWrites(world: World, node: number): LastWrites {
   const { log, typed } = world.ledger;
-  const shard = node < world.servers.length ? Math.max(0, dataShardOf(world, node)) : 0;
+  const shard = followedShard(world, node);
   const counts = countIfAny(world);
   const spans = spansOfShard(world, counts, shard);
   const ofNodes = nodeHistories(world, shard);
   const all = withSpans(log, [...discardedHistory(world, ofNodes, spans), ...ofNodes], spans);
   const rows = chooseRows(world, all);
-  const tips = new Set(rows.map(({ tip }) => tip));
-  const fork = tips.size > 1 ? [...tips].reduce((a, b) => commonPosition(log, a, b)) : null;
   const ackedTyped = typed.map(({ serial }) => serial).filter((one) => isAcked(log, one));
   const lastTyped = ackedTyped.at(-1);
   return {
     shard,
-    rows: rows.map((row) => describeRow(world, counts, row, { rows, fork, typed: ackedTyped })),
-    isForked: fork !== null,
-    omittedNodes: ofNodes.filter((one) => !rows.some((row) => row.node === one.node)).length,
+    rows: rows.map((row) =>
+      describeRow(world, counts, row, { rows, fork: forkOf(log, row, rows), typed: ackedTyped }),
+    ),
     omitted: countUnsafe(spans.filter((span) => !rows.some((row) => row.spans.includes(span)))),
     typed: lastTyped === undefined ? null : { serial: lastTyped, node: writerOf(log, lastTyped) },
   };
@@ -94,7 +99,7 @@ function chooseRows(world: World, all: readonly Row[]): readonly Row[] {
 
 interface Chart {
   readonly rows: readonly Row[];
-  /** The newest entry that all rows have in common, or null if they show the same history. */
+  /** The entry after which the described row's history forks, or null if it does not. */
   readonly fork: number | null;
   readonly typed: readonly number[];
 }
@@ -156,7 +161,7 @@ function firstUnsafe(rows: readonly Row[]): readonly number[] {
   return rows.flatMap(({ spans }) => spans[0]?.first ?? []);
 }
 
-function countUnsafe(spans: readonly WriteSpan[]): UnsafeCounts {
+export function countUnsafe(spans: readonly WriteSpan[]): UnsafeCounts {
   const sum = (isLost: boolean): number =>
     spans.reduce((all, { reason, writes }) => all + ((reason !== null) === isLost ? writes : 0), 0);
   return { atRisk: sum(false), lost: sum(true) };

@@ -1,4 +1,4 @@
-/** Decides which history of writes each row of the last-writes chart shows. */
+/** Decides which history of writes each node of a shard shows. */
 import { holdsData } from '../../../protocol/deployment.ts';
 import type { WriteRow } from '../../../protocol/LastWrites.ts';
 import { currentShardOf } from '../../clients/AvailabilityState.ts';
@@ -21,6 +21,11 @@ export function dataShardOf(world: World, node: number): number {
   return currentShardOf(world.availability, topMasterOf(world, node));
 }
 
+/** Like `dataShardOf`, but a Sentinel or an unknown node stands for the first shard. */
+export function followedShard(world: World, node: number): number {
+  return node < world.servers.length ? Math.max(0, dataShardOf(world, node)) : 0;
+}
+
 export function nodeHistories(world: World, shard: number): readonly History[] {
   const { log } = world.ledger;
   const members = everyNode(world).filter(
@@ -31,8 +36,9 @@ export function nodeHistories(world: World, shard: number): readonly History[] {
   return members.map((node) => {
     const [kind, position] = [kindOf(world, node), positionOf(world, node)];
     const master = topMasterOf(world, node);
-    const leaders = kind === 'replica' ? [positionOf(world, master), ...tips] : tips;
-    const followed = leaders.find((tip) => kind !== 'master' && !hasOwnWrites(log, position, tip));
+    // Only a running replica is waiting for further writes.
+    const leaders = kind === 'replica' ? [positionOf(world, master), ...tips] : [];
+    const followed = leaders.find((tip) => !hasOwnWrites(log, position, tip));
     return { node, kind, position, tip: followed ?? position };
   });
 }
@@ -53,8 +59,23 @@ export function discardedHistory(
   return [{ node, kind, position: span.last, tip: span.last }];
 }
 
+/**
+ * The newest entry at which a history parts from another one, or null. Two histories fork if each
+ * has a write that the other lacks, or belongs to a running master and so can get one. Histories
+ * that have no entry in common, as after a restart without data, do not fork.
+ */
+export function forkOf(log: WriteLog, { tip }: History, all: readonly History[]): number | null {
+  const departs = (one: number, other: number): boolean =>
+    hasOwnWrites(log, one, other) || all.some((row) => row.kind === 'master' && row.tip === one);
+  const forks = all
+    .filter((other) => hasOwnWrites(log, tip, other.tip) || hasOwnWrites(log, other.tip, tip))
+    .filter((other) => departs(tip, other.tip) && departs(other.tip, tip))
+    .map((other) => commonPosition(log, tip, other.tip));
+  return Math.max(0, ...forks) || null;
+}
+
 /** Whether the dataset at `position` has an acknowledged write that the one at `other` lacks. */
-function hasOwnWrites(log: WriteLog, position: number, other: number): boolean {
+export function hasOwnWrites(log: WriteLog, position: number, other: number): boolean {
   return new Lineage(log, position, commonPosition(log, position, other)).newestAcked(1).length > 0;
 }
 

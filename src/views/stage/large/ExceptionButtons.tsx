@@ -1,11 +1,11 @@
 import type { KeyboardEvent } from 'react';
 import type { LargeView } from '../../../charts/large/camera.ts';
 import { exceptionsOf, nextException } from '../../../charts/large/exceptions.ts';
-import { neighbour } from '../../../charts/stage/stagePick.ts';
+import { DIRECTIONS, neighbour } from '../../../charts/stage/stagePick.ts';
 import { useT, type T } from '../../../i18n/useT.ts';
 import { useSelection } from '../../../store/selection.ts';
 import { useClusterStatus } from '../../large/largeClusterNow.ts';
-import { DIRECTIONS, NodeButton } from '../NodeButtons.tsx';
+import { NodeButton } from '../NodeButtons.tsx';
 import styles from '../NodeButtons.module.css';
 import { chooseNode } from './chooseNode.ts';
 import { NodeMark, type ClusterStatus } from '../../../charts/large/ClusterStatus.ts';

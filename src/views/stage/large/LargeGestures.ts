@@ -2,7 +2,7 @@ import type { MouseEvent, PointerEvent } from 'react';
 import { panBy, zoomAt, type LargeView } from '../../../charts/large/camera.ts';
 import type { LargeLayout } from '../../../charts/large/largeLayout.ts';
 import { nearestNode, tappedNode } from '../../../charts/large/exceptions.ts';
-import type { Point } from '../../../charts/stage/stagePick.ts';
+import { DRAG_MIN_PX, type Point } from '../../../charts/stage/stagePick.ts';
 import { layoutStore } from '../../../store/layout.ts';
 import {
   hoverNode,
@@ -15,7 +15,6 @@ import type { MenuTarget } from '../StageMenu.tsx';
 import type { StageInteraction } from '../StageInteraction.ts';
 import {
   continueDrag,
-  DRAG_MIN_PX,
   endDrag,
   pickFault,
   pointOf,

@@ -1,0 +1,85 @@
+/** The input and the result of laying out the card picture. */
+import type { Box } from './Box.ts';
+
+export interface StackedCard {
+  readonly node: number;
+  /** The node's master if it is in the same stack, and otherwise -1. */
+  readonly parent: number;
+  readonly depth: number;
+  /** The number of lines below the header that the card can fill. */
+  readonly lines: number;
+}
+
+export interface BandShape {
+  /** The band's cards in each column, each master before its replicas. */
+  readonly stacks: readonly (readonly StackedCard[])[];
+  /** The width of the band's heading, or 0 if the picture has no bands. */
+  readonly headingWidth: number;
+}
+
+export interface CardsShape {
+  readonly bands: readonly BandShape[];
+  /** The width of the label on the line between two bands, or 0 if no partition divides them. */
+  readonly dividerWidth: number;
+  /** Whether the last column holds the Sentinels. */
+  readonly hasSentinels: boolean;
+  /** The column that shrinks last. */
+  readonly focus: number;
+  readonly hasBar: boolean;
+  readonly hasClients: boolean;
+  /** The node whose card a phone shows in full, or -1. */
+  readonly expanded: number;
+}
+
+export interface PlacedCard extends Box {
+  readonly node: number;
+  readonly lines: number;
+}
+
+export interface PlacedBand extends Box {
+  readonly heading: Box;
+}
+
+/** The line of a network partition, as a box without height. */
+export interface Divider extends Box {
+  readonly label: Box;
+}
+
+/** The size of the picture in em, and the size of one em. */
+export interface Area {
+  readonly width: number;
+  readonly height: number;
+  readonly fontPx: number;
+}
+
+export interface CardsLayout extends Area {
+  readonly cards: readonly PlacedCard[];
+  readonly bands: readonly PlacedBand[];
+  readonly dividers: readonly Divider[];
+  readonly bar: Box | null;
+  readonly clients: Box | null;
+  /** How far from the cards a link runs when it goes around them. */
+  readonly channel: { readonly x: number; readonly y: number };
+}
+
+const HEADER_HEIGHT = 2.1;
+const LINE_HEIGHT = 1.9;
+const BODY_PADDING = 0.5;
+/** A narrower card has no room for a name and a state. */
+export const CARD_WIDTH_MIN = 6.4;
+/** The height of the buttons that a card offers, with their margins. */
+export const ACTIONS_HEIGHT = 2.5;
+
+export function cardHeight(lines: number): number {
+  return HEADER_HEIGHT + (lines > 0 ? BODY_PADDING + lines * LINE_HEIGHT : 0);
+}
+
+/** Every part that has text, which arrows and their labels must avoid. */
+export function obstaclesOf({ cards, bands, dividers, bar, clients }: CardsLayout): readonly Box[] {
+  return [
+    ...cards,
+    ...bands.map(({ heading }) => heading),
+    ...dividers.map(({ label }) => label),
+    ...[bar, clients].filter((box) => box !== null),
+  ];
+}

@@ -1,0 +1,95 @@
+/** A link's course through the picture, as a list of points. */
+import type { Point } from '../stage/stagePick.ts';
+import { boxAround, overlaps, type Box } from './Box.ts';
+
+export type Route = readonly Point[];
+
+const CURVE_STEPS = 24;
+const CORNER_STEPS = 4;
+const CORNER_RADIUS = 0.6;
+
+/** Samples the Bézier curve that has these control points. */
+export function curve(controls: Route, steps = CURVE_STEPS): Route {
+  return Array.from({ length: steps + 1 }, (_, step) => {
+    let points = controls;
+    while (points.length > 1) {
+      const outer = points;
+      points = outer.slice(1).map((to, at) => between(outer[at] as Point, to, step / steps));
+    }
+    return points[0] as Point;
+  });
+}
+
+export function withRoundCorners(corners: Route): Route {
+  return corners.flatMap((corner, at) => {
+    const [before, after] = [corners[at - 1], corners[at + 1]];
+    if (before === undefined || after === undefined) return [corner];
+    const reach = Math.min(distance(before, corner), distance(corner, after)) / 2;
+    const radius = Math.min(CORNER_RADIUS, reach);
+    const towards = (end: Point): Point => between(corner, end, radius / distance(corner, end));
+    return radius === 0 ? [] : curve([towards(before), corner, towards(after)], CORNER_STEPS);
+  });
+}
+
+export function lengthOf(route: Route): number {
+  return route.reduce((sum, point, at) => sum + distance(route[at - 1] ?? point, point), 0);
+}
+
+export interface Heading extends Point {
+  /** The direction of travel, in radians. */
+  readonly angle: number;
+}
+
+/** @param progress from 0 at the route's start to 1 at its end */
+export function pointAlong(route: Route, progress: number): Heading {
+  let left = lengthOf(route) * progress;
+  for (let at = 1; ; at++) {
+    const [from, to] = [route[at - 1] as Point, route[at] as Point];
+    const length = distance(from, to);
+    if (left < length || at === route.length - 1) {
+      const angle = Math.atan2(to.y - from.y, to.x - from.x);
+      return { ...between(from, to, length === 0 ? 0 : Math.min(1, left / length)), angle };
+    }
+    left -= length;
+  }
+}
+
+export function pathOf(route: Route): string {
+  return `M${route.map(({ x, y }) => `${x.toFixed(2)} ${y.toFixed(2)}`).join('L')}`;
+}
+
+/** The arrowhead at the end of a route. */
+export function headOf(route: Route, size: number): Route {
+  const { x, y, angle } = pointAlong(route, 1);
+  const barb = (turn: number): Point => ({
+    x: x - size * Math.cos(angle + turn),
+    y: y - size * Math.sin(angle + turn),
+  });
+  return [barb(0.6), { x, y }, barb(-0.6)];
+}
+
+const LABEL_SHIFTS = [0, 0.1, -0.1, 0.2, -0.2, 0.3, -0.3, 0.4, -0.4];
+
+/** Finds a place on a route, near `progress`, where a label touches none of the `taken` boxes. */
+export function freePlaceOn(
+  route: Route,
+  progress: number,
+  size: Pick<Box, 'width' | 'height'>,
+  taken: readonly Box[],
+  within: Pick<Box, 'width' | 'height'>,
+): Box | null {
+  const isInside = ({ x, y, width, height }: Box): boolean =>
+    x >= 0 && y >= 0 && x + width <= within.width && y + height <= within.height;
+  const places = LABEL_SHIFTS.map((shift) => progress + shift)
+    .filter((at) => at >= 0 && at <= 1)
+    .map((at) => boxAround(pointAlong(route, at), size.width, size.height));
+  return places.find((box) => isInside(box) && !taken.some((one) => overlaps(box, one))) ?? null;
+}
+
+function between(from: Point, to: Point, share: number): Point {
+  return { x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share };
+}
+
+function distance(from: Point, to: Point): number {
+  return Math.hypot(to.x - from.x, to.y - from.y);
+}

@@ -1,0 +1,72 @@
+/** Describes the data of each node: its few keys, its files and its unsafe writes. */
+import { shorten } from '../../base/shorten.ts';
+import { holdsData } from '../../protocol/deployment.ts';
+import { FEW_NODES_MAX } from '../../protocol/Frame.ts';
+import { FEW_KEYS_MAX, type NodeData, type StoredKey } from '../../protocol/NodeData.ts';
+import { decodeUtf8 } from '../clients/console.ts';
+import { pathOf } from '../disk/Disk.ts';
+import type { World } from '../kernel/World.ts';
+import { isString, textOf, typeName, type Entry } from '../keyspace/Entry.ts';
+import { countIfAny } from '../ledger/countWrites.ts';
+import { isOfRedis } from '../persistence/aof/aofText.ts';
+import { keyCount } from '../persistence/dataset.ts';
+import { fileProvenance } from '../persistence/fileProvenance.ts';
+import type { ServerState } from '../server/ServerState.ts';
+import { everyNode } from '../topology/identity.ts';
+import { countUnsafe } from './lastWrites/lastWrites.ts';
+import { dataShardOf, followedShard, hasOwnWrites } from './lastWrites/shardHistories.ts';
+
+const TEXT_CHARS_MAX = 48;
+/** Enough bytes for more than `TEXT_CHARS_MAX` characters of UTF-8. */
+const TEXT_BYTES_MAX = 4 * (TEXT_CHARS_MAX + 1);
+
+/** @param followed in a large run, a node of the only shard that is described */
+export function nodeData(world: World, followed: number): readonly NodeData[] {
+  const { log } = world.ledger;
+  const spans = countIfAny(world)?.chunks.flatMap((chunk) => chunk.spans) ?? [];
+  const only = world.servers.length > FEW_NODES_MAX ? followedShard(world, followed) : null;
+  return everyNode(world).flatMap((node) => {
+    const shard = dataShardOf(world, node);
+    if (!holdsData(world.processes[node]) || (only !== null && shard !== only)) return [];
+    const server = world.servers[node];
+    return {
+      node,
+      shard,
+      ...countUnsafe(spans.filter(({ history }) => log.history(history).process === node)),
+      keys: server ? fewKeysOf(server) : null,
+      files: server ? null : filesOf(world, node),
+    };
+  });
+}
+
+function fewKeysOf(server: ServerState): readonly StoredKey[] | null {
+  if (keyCount(server) > FEW_KEYS_MAX) return null;
+  const found: StoredKey[] = [];
+  for (const { index, keys } of server.keyspace.databases)
+    for (let chunk = 0; chunk < keys.chunkCount; chunk++)
+      for (const [key, entry] of keys.entriesOfChunk(chunk))
+        found.push({
+          key: (index > 0 ? `[${index}] ` : '') + readable(key),
+          value: valueOf(entry),
+        });
+  return found.toSorted((a, b) => (a.key < b.key ? -1 : 1));
+}
+
+function valueOf({ value }: Entry): string {
+  return isString(value) ? readable(textOf(value)) : `${typeName(value)} (${value.size})`;
+}
+
+function readable(bytes: string): string {
+  return shorten(decodeUtf8(bytes.slice(0, TEXT_BYTES_MAX)), TEXT_CHARS_MAX);
+}
+
+function filesOf({ disks, ledger, processes }: World, node: number): NodeData['files'] {
+  const positions: number[] = [];
+  disks[processes[node]?.host ?? -1]?.names.forEach((inode, path) => {
+    if (path.startsWith(pathOf(node, '')) && isOfRedis(path, inode))
+      positions.push(fileProvenance(inode).position);
+  });
+  if (positions.length === 0) return 'none';
+  const last = ledger.terms.exitPositions[node] ?? 0;
+  return positions.some((saved) => !hasOwnWrites(ledger.log, last, saved)) ? 'complete' : 'older';
+}

@@ -1,0 +1,26 @@
+/** The data that a node holds, as its card shows it. */
+import type { UnsafeCounts } from './LastWrites.ts';
+import type { NodeIndex } from './WorldInput.ts';
+
+/** A node with at most this many keys reports them with their values. */
+export const FEW_KEYS_MAX = 4;
+
+export interface StoredKey {
+  readonly key: string;
+  /** The start of a string value, or the type and size of another value, such as `list (3)`. */
+  readonly value: string;
+}
+
+/** The counts are those of the writes that this node acknowledged. */
+export interface NodeData extends UnsafeCounts {
+  readonly node: NodeIndex;
+  /** The shard whose data the node holds now, which may differ from the one that it started in. */
+  readonly shard: number;
+  /** The node's keys in order, or null if it has too many or is not running. */
+  readonly keys: readonly StoredKey[] | null;
+  /**
+   * For a node that is not running, whether its data files have all the acknowledged writes that it
+   * had when it stopped, lack some of them, or do not exist. Null for a running node.
+   */
+  readonly files: 'complete' | 'older' | 'none' | null;
+}

@@ -1,0 +1,109 @@
+import { useMemo, useState } from 'react';
+import type { CardsLayout } from '../../charts/cards/CardsLayout.ts';
+import { Router } from '../../charts/cards/Router.ts';
+import { useT } from '../../i18n/useT.ts';
+import { useLayout } from '../../store/layout.ts';
+import { NextPacket } from '../stage/NextPacket.tsx';
+import { StageMenu, type MenuTarget } from '../stage/StageMenu.tsx';
+import type { Arranged } from './arrangeCards.ts';
+import { Arrows } from './Arrows.tsx';
+import { Bands, Clients } from './Bands.tsx';
+import { Bar } from './Bar.tsx';
+import type { CardsModel } from './CardsModel.ts';
+import type { CardsSampler } from './CardsSampler.ts';
+import { GestureMarks } from './GestureMarks.tsx';
+import { Messages } from './Messages.tsx';
+import { NodeCard } from './NodeCard.tsx';
+import styles from './Picture.module.css';
+import type { PictureSource } from './PictureSource.ts';
+import { styleOf } from './styleOf.ts';
+import { menuTargetOf, useGestures } from './useGestures.ts';
+
+export interface SurfaceProps {
+  readonly source: PictureSource;
+  readonly sampler: CardsSampler;
+  readonly model: CardsModel;
+  readonly arranged: Arranged;
+  /** Set for the cards beside a drawing, which has the keyboard's list of nodes and the gestures. */
+  readonly isAside?: boolean;
+}
+
+/** The cards at their places, with the bands behind them and the arrows between them. */
+export function CardSurface({ source, sampler, model, arranged, isAside = false }: SurfaceProps) {
+  const t = useT();
+  const { layout, hasPlaceBands } = arranged;
+  const { isInteractive } = source;
+  const isMain = isInteractive && !isAside;
+  const router = useRouter(layout, model);
+  const motion = useMotion(layout);
+  const { gesture, handlers } = useGestures(layout, model.bands);
+  const isDrawing = useLayout((state) => state.isDrawingPartition) && isMain;
+  const [target, setTarget] = useState<MenuTarget>({ fault: null, link: null });
+  const places = new Map(layout.cards.map((place) => [place.node, place]));
+  const surface = (
+    <div
+      className={styles.surface}
+      style={{ fontSize: layout.fontPx, height: Math.floor(layout.height * layout.fontPx) }}
+      data-moving={motion.isMoving || undefined}
+      data-drawing={isDrawing || undefined}
+      onContextMenu={isInteractive ? (event) => setTarget(menuTargetOf(event)) : undefined}
+      {...(isMain && handlers)}
+    >
+      <Bands
+        layout={layout}
+        bands={hasPlaceBands ? model.places : model.bands}
+        names={model.names}
+        canHeal={isMain}
+      />
+      <div key={motion.key} className={styles.links}>
+        <Arrows {...{ layout, router, model }} isInteractive={isInteractive} />
+        <Messages {...{ source, layout, router, isMain }} links={model.links} />
+      </div>
+      {layout.bar && (
+        <div className={styles.placed} style={styleOf(layout.bar)}>
+          <Bar bar={model.bar} names={model.names} width={layout.bar.width} canAct={isMain} />
+        </div>
+      )}
+      {layout.clients && <Clients box={layout.clients} phrases={model.clients} />}
+      <ul aria-label={t(isMain ? 'cards.list' : 'cards.listPlain')}>
+        {model.cards.map((card) => (
+          <NodeCard
+            key={card.node}
+            {...{ card, layout, sampler, isInteractive, isMain }}
+            place={places.get(card.node)}
+            site={hasPlaceBands ? null : (model.placeNames[card.node] ?? null)}
+            offset={
+              gesture?.kind === 'drag' && gesture.nodes.includes(card.node) ? gesture.offset : null
+            }
+          />
+        ))}
+      </ul>
+      {gesture && <GestureMarks gesture={gesture} layout={layout} />}
+      {isMain && <NextPacket />}
+    </div>
+  );
+  return isInteractive ? <StageMenu target={target}>{surface}</StageMenu> : surface;
+}
+
+function useRouter(layout: CardsLayout, { links }: CardsModel): Router {
+  const trees = links.flatMap(({ kind, from, to }) => (kind === 'replication' ? [[to, from]] : []));
+  const text = JSON.stringify(trees);
+  return useMemo(
+    () => new Router(layout, new Map(JSON.parse(text) as [number, number][])),
+    [layout, text],
+  );
+}
+
+/**
+ * Cards glide to their new places if the run has changed, and jump there if the window has.
+ * `key` changes whenever a card moves.
+ */
+function useMotion(layout: CardsLayout): { readonly isMoving: boolean; readonly key: string } {
+  const key = JSON.stringify(layout.cards);
+  const size = `${Math.round(layout.width * layout.fontPx)}`;
+  const [seen, setSeen] = useState({ key, size, isMoving: false });
+  if (seen.key === key) return seen;
+  const next = { key, size, isMoving: seen.size === size };
+  setSeen(next);
+  return next;
+}

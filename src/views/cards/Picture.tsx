@@ -1,0 +1,81 @@
+import { useEffect, useMemo, useRef, useSyncExternalStore, type ReactNode } from 'react';
+import { isPhoneRoom, type Room } from '../../charts/cards/layoutCards.ts';
+import { isLargeCluster } from '../../charts/large/isLargeCluster.ts';
+import { useLayout } from '../../store/layout.ts';
+import { subscribeToSections } from '../../store/link/subscriptions.ts';
+import { useRun } from '../../store/run.ts';
+import { useSelection } from '../../store/selection.ts';
+import { lazyComponent } from '../../ui/lazy.tsx';
+import { arrangeAll, shapesOf } from './arrangeCards.ts';
+import type { CardsModel } from './CardsModel.ts';
+import { CardsSampler } from './CardsSampler.ts';
+import { CardSurface } from './CardSurface.tsx';
+import { followShard } from './followShard.ts';
+import styles from './Picture.module.css';
+import { OPEN_RUN, type PictureSource } from './PictureSource.ts';
+import { useArranged } from './useArranged.ts';
+import { useFit } from './useFit.ts';
+import { useRoom } from './useRoom.ts';
+
+const Topology = lazyComponent(() => import('../stage/Topology.tsx').then((part) => part.Topology));
+const WithDrawing = lazyComponent(() =>
+  import('./WithDrawing.tsx').then((part) => part.WithDrawing),
+);
+
+/** The picture of the open run. It fills its parent. */
+export function RunPicture() {
+  const generation = useRun((run) => run.generation);
+  const isLarge = useRun(({ summary }) => isLargeCluster(summary?.nodes.length ?? 0));
+  const isNodeView = useLayout(({ seenBy }) => seenBy >= 0);
+  useEffect(followShard, [generation]);
+  // The large-cluster view requests these only while it draws them.
+  useEffect(
+    () => (isLarge ? undefined : subscribeToSections({ beliefs: true, packets: true })),
+    [isLarge],
+  );
+  return (
+    <Picture key={generation} source={OPEN_RUN} drawing={<Topology />} isNodeView={isNodeView} />
+  );
+}
+
+interface PictureProps {
+  readonly source: PictureSource;
+  /** Shown in place of the cards if they do not fit. */
+  readonly drawing: ReactNode;
+  /** Whether the drawing shows what one node sees. The cards always show the actual state. */
+  readonly isNodeView?: boolean;
+}
+
+/** Shows the nodes as cards or, if they do not fit, as a drawing beside the cards of one shard. */
+export function Picture({ source, drawing, isNodeView = false }: PictureProps) {
+  const frame = useRef<HTMLDivElement>(null);
+  const room = useRoom(frame);
+  const sampler = useMemo(() => new CardsSampler(source), [source]);
+  const model = useSyncExternalStore(sampler.subscribe, sampler.model);
+  const arranged = useAllCards(isNodeView ? null : model, room, source);
+  const isReady = model !== null && room !== null;
+  const form = arranged ? 'cards' : isLargeCluster(model?.names.length ?? 0) ? 'large' : 'ring';
+  return (
+    <div
+      ref={frame}
+      className={styles.picture}
+      data-testid="picture"
+      data-form={isReady ? form : undefined}
+      aria-busy={!isReady}
+    >
+      {isReady && arranged && <CardSurface {...{ source, sampler, model, arranged }} />}
+      {isReady && !arranged && isNodeView && drawing}
+      {isReady && !arranged && !isNodeView && (
+        <WithDrawing {...{ source, sampler, model, room, drawing }} />
+      )}
+    </div>
+  );
+}
+
+function useAllCards(model: CardsModel | null, room: Room | null, source: PictureSource) {
+  const fit = useFit();
+  const canExpand = source.isInteractive && room !== null && isPhoneRoom(room);
+  const expanded = useSelection(({ group }) => (canExpand && group.length === 1 ? group[0] : -1));
+  const isWhole = model !== null && model.cards.length === model.names.length;
+  return useArranged(isWhole ? shapesOf(model, fit, expanded ?? -1) : null, room, arrangeAll);
+}

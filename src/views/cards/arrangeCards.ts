@@ -1,0 +1,81 @@
+/** Turns the model into shapes, and chooses the one that fits the room. */
+import type { CardsLayout, CardsShape } from '../../charts/cards/CardsLayout.ts';
+import {
+  isPhoneRoom,
+  layoutCards,
+  layoutInColumns,
+  layoutOneShard,
+  type Room,
+} from '../../charts/cards/layoutCards.ts';
+import type { Band, CardsModel } from './CardsModel.ts';
+import { isBold, longestOf, say } from './Phrase.ts';
+import type { Fit } from './useFit.ts';
+
+/** The room for the separator between two parts of a heading. */
+export const SEPARATOR_WIDTH = 1.1;
+
+export interface Shapes {
+  readonly plain: CardsShape;
+  /** The shape with a band for each site or machine, if there are any. */
+  readonly places: CardsShape | null;
+}
+
+export interface Arranged {
+  readonly layout: CardsLayout;
+  readonly hasPlaceBands: boolean;
+}
+
+/** @param expanded the node whose card a phone shows in full, or -1 */
+export function shapesOf(model: CardsModel, fit: Fit, expanded: number): Shapes {
+  const widthOf = ({ heading }: Band): number =>
+    heading.reduce(
+      (sum, one) => sum + fit.measure(longestOf(fit.t, one), isBold(one)) + SEPARATOR_WIDTH,
+      0,
+    );
+  const shapeOf = (bands: readonly Band[], dividerWidth: number): CardsShape => ({
+    bands: bands.map((band) => ({ stacks: band.stacks, headingWidth: Math.ceil(widthOf(band)) })),
+    dividerWidth,
+    hasSentinels: model.hasSentinels,
+    focus: model.focus,
+    hasBar: true,
+    hasClients: model.clients.length > 0,
+    expanded,
+  });
+  const label = fit.measure(longestOf(fit.t, say('cards.partition')), true);
+  return {
+    plain: shapeOf(model.bands, Math.ceil(label) + 3),
+    places: model.places.length > 0 ? shapeOf(model.places, 0) : null,
+  };
+}
+
+/** Returns null if the cards do not fit. Sites that do not fit as bands become badges. */
+export function arrangeAll({ plain, places }: Shapes, room: Room): Arranged | null {
+  const banded = places && !isPhoneRoom(room) ? layoutInColumns(places, room) : null;
+  const layout = banded ?? layoutCards(plain, room);
+  return layout && { layout, hasPlaceBands: banded !== null };
+}
+
+export function arrangeShard({ plain }: Shapes, room: Room): Arranged {
+  return { layout: layoutOneShard({ ...plain, hasBar: false }, room), hasPlaceBands: false };
+}
+
+/** Reduces a model to the shard whose last writes it shows. */
+export function oneShardOf(model: CardsModel): CardsModel {
+  const bands = model.bands
+    .map(({ stacks, heading }) => {
+      const stack = stacks[model.focus] ?? [];
+      return { nodes: stack.map(({ node }) => node), stacks: [stack], heading };
+    })
+    .filter(({ nodes }) => nodes.length > 0);
+  const nodes = new Set(bands.flatMap((band) => band.nodes));
+  return {
+    ...model,
+    cards: model.cards.filter(({ node }) => nodes.has(node)),
+    bands,
+    places: [],
+    hasSentinels: false,
+    focus: 0,
+    links: model.links.filter(({ from, to }) => nodes.has(from) && nodes.has(to)),
+    clients: [],
+  };
+}

@@ -1,0 +1,97 @@
+/** Decides what a card shows at its size: which lines, which badges, and in which wording. */
+import { BADGE_RANK_MAX, Rank, type Card, type CardLine } from './CardsModel.ts';
+import { fitWordings, wordingsOf, type Phrase, type Ranked, type Tone } from './Phrase.ts';
+import type { Fit } from './useFit.ts';
+
+/** These lengths are in em, and match NodeCard.module.css. */
+const NAME_SCALE = 1.2;
+const ITEM_GAP = 0.45;
+const BADGE_PADDING = 1.1;
+/** More badges than this cannot be read at a glance. */
+const BADGES_MAX = 2;
+
+/** The padding at each side of a card's content. A narrow card needs the room for its text. */
+export function paddingOf(width: number): number {
+  return width < 12 ? 0.45 : 0.8;
+}
+
+export interface Badge {
+  readonly text: string;
+  readonly tone: Tone;
+  /** Whether the badge stands for the replica's line about its lag. */
+  readonly isLag: boolean;
+}
+
+export interface FittedCard {
+  readonly name: string;
+  readonly role: string;
+  readonly badges: readonly Badge[];
+  readonly lines: readonly CardLine[];
+}
+
+/** @param site the node's site, if no band shows it */
+export function fitCard(
+  card: Card,
+  { width, lines: count }: { readonly width: number; readonly lines: number },
+  site: Phrase | null,
+  { t, measure }: Fit,
+): FittedCard {
+  const inner = width - 2 * paddingOf(width) - 0.2;
+  const lines = chooseLines(card.lines, count);
+  const others = asBadges(card.lines.filter((line) => !lines.includes(line)));
+  const place = site === null ? [] : [{ ...site, tone: 'plain' as const, rank: Rank.opinion }];
+  const wanted = [...card.badges, ...others, ...place].toSorted(byRank).slice(0, BADGES_MAX);
+  const items: readonly (Ranked & { readonly isLag?: boolean })[] = [card.role, ...wanted].toSorted(
+    byRank,
+  );
+  const name = shortenToFit(card.name, (text) => measure(text, true) * NAME_SCALE <= inner);
+  const texts = fitWordings(
+    items.map((item) => ({
+      texts: wordingsOf(t, item),
+      widthOf: (text) =>
+        ITEM_GAP + (item === card.role ? measure(text) : measure(text, true) + BADGE_PADDING),
+      isGreedy: item.tone === 'fact' || (item === card.role && card.look === 'master'),
+    })),
+    inner - measure(name, true) * NAME_SCALE,
+  );
+  const badges = items.flatMap((item, at) => {
+    const text = item === card.role ? '' : (texts[at] ?? '');
+    return text === '' ? [] : { text, tone: item.tone, isLag: item.isLag === true };
+  });
+  return { name, role: texts[items.indexOf(card.role)] ?? '', badges: badges.toReversed(), lines };
+}
+
+/** A line without room becomes a badge if it is important. An opinion does so only on its own. */
+function asBadges(lines: readonly CardLine[]): readonly (Ranked & { readonly isLag: boolean })[] {
+  const important = lines.flatMap((line) =>
+    line.kind === 'writes' || line.kind === 'keys' || line.rank > BADGE_RANK_MAX ? [] : line,
+  );
+  return important
+    .filter(({ kind }) => kind !== 'opinion' || important.every(({ rank }) => rank >= Rank.lag))
+    .map(({ phrase, rank, kind }) => ({ ...phrase, rank, isLag: kind === 'lag' }));
+}
+
+function byRank(one: { readonly rank: number }, other: { readonly rank: number }): number {
+  return one.rank - other.rank;
+}
+
+/** Keeps the most important lines in their order. Keys that do not all fit are counted instead. */
+function chooseLines(lines: readonly CardLine[], count: number): readonly CardLine[] {
+  const chosen = new Map<CardLine, CardLine>();
+  let left = count;
+  for (const line of lines.toSorted(byRank)) {
+    if (left === 0) break;
+    const isCounted = line.kind === 'keys' && line.keys.length > left;
+    chosen.set(line, isCounted ? { kind: 'text', rank: line.rank, phrase: line.phrase } : line);
+    left -= line.kind === 'keys' && !isCounted ? line.keys.length : 1;
+  }
+  return lines.flatMap((line) => chosen.get(line) ?? []);
+}
+
+/** Shortens a user's text, such as a key, until it fits. */
+export function shortenToFit(text: string, fits: (shorter: string) => boolean): string {
+  if (fits(text)) return text;
+  const characters = Array.from(text);
+  while (characters.length > 1 && !fits(`${characters.join('')}…`)) characters.pop();
+  return `${characters.join('')}…`;
+}

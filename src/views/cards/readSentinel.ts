@@ -1,0 +1,46 @@
+/** The card of a Sentinel. If it monitors several masters, the card is about the most urgent one. */
+import { majorityGauge, mostUrgentView } from '../../charts/stage/sentinelWatch.ts';
+import { canReach } from '../../charts/stage/voteGauge.ts';
+import type { SentinelView } from '../../protocol/sentinel/SentinelView.ts';
+import { Rank, type Card } from './CardsModel.ts';
+import type { Moment } from './Moment.ts';
+import { say, type Phrase } from './Phrase.ts';
+import { ranked } from './readBadges.ts';
+import { textLine } from './readData.ts';
+import { sentinelOpinion } from './readOpinion.ts';
+
+export function readSentinel(moment: Moment, node: number): Omit<Card, 'node' | 'name'> {
+  const view = mostUrgentView(moment.sentinels, node);
+  const card = { shard: -1, role: { ...say('cards.role_sentinel'), rank: Rank.warning } };
+  if (!moment.isRunning(node)) return { ...card, look: 'stopped', badges: [], lines: [] };
+  return {
+    ...card,
+    look: 'sentinel',
+    badges: ranked(Rank.election, view === undefined ? null : describeElection(moment, view)),
+    lines: [
+      textLine(Rank.warning, describeAddress(moment, view)),
+      ...(view === undefined ? [] : [sentinelOpinion(moment, view)]),
+    ],
+  };
+}
+
+/** The master whose address the Sentinel gives to clients. */
+function describeAddress(moment: Moment, view: SentinelView | undefined): Phrase {
+  if (view === undefined || view.address < 0) return say('cards.namesNone', 'warning');
+  const isOutdated = moment.sentinels.some(
+    ({ name, address, configEpoch }) =>
+      name === view.name && address !== view.address && configEpoch > view.configEpoch,
+  );
+  const about = { name: moment.nameOf(view.address), group: view.name };
+  return isOutdated
+    ? say('cards.namesOutdated', 'warning', about)
+    : say('cards.names', 'strong', about);
+}
+
+function describeElection(moment: Moment, view: SentinelView): Phrase | null {
+  if (view.step === 'none') return null;
+  if (view.step !== 'wait_start') return say('cards.leader', 'vote');
+  const canWin = canReach(majorityGauge(view, (node) => moment.hasEnded(node)));
+  const tally = { epoch: view.epoch, have: view.votes, need: view.votesNeeded };
+  return say(canWin ? 'cards.candidate' : 'cards.noMajority', 'vote', tally);
+}
