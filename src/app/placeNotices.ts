@@ -6,8 +6,8 @@ import { clearSpot, coveredArea, type Rect } from '../ui/clearSpot.ts';
 
 const CONTROLS =
   'button, a[href], input, select, textarea, summary, [role="slider"], [role^="menuitem"], [data-testid="node-card"]';
-/** A presentation has no free space, and its cards matter more than its timeline. */
-const COVERABLE = '[data-room] [data-testid="failover-timeline"] *';
+/** A presentation's notices go over its timeline, so that the audience still sees the rest. */
+const PRESENTED_TIMELINE = '[data-room] [data-testid="failover-timeline"]';
 const CHARTS = 'canvas, svg';
 /** Controls can appear after a notice, such as the actions that the headline offers for a fault. */
 const CHECK_MS = 250;
@@ -26,8 +26,13 @@ export function placeNotices(toaster: HTMLElement, move: (spot: Rect) => void): 
     const width = Math.max(...notices.map((one) => one.offsetWidth));
     const tallest = Math.max(...notices.map((one) => one.offsetHeight));
     const height = tallest + NOTICE_GAP_PX * (notices.length - 1);
+    const timeline = document.querySelector(PRESENTED_TIMELINE)?.getBoundingClientRect();
+    if (timeline !== undefined) {
+      const top = Math.min(timeline.top + NOTICE_GAP_PX, innerHeight - height);
+      return move({ left: NOTICE_GAP_PX, top, width, height });
+    }
     const page = [...document.querySelectorAll('[role="dialog"]')].at(-1) ?? document.body;
-    const controls = rectsOf(page.querySelectorAll(`:is(${CONTROLS}):not(${COVERABLE})`));
+    const controls = rectsOf(page.querySelectorAll(CONTROLS));
     if (spot !== null && coveredArea({ ...spot, width, height }, controls) === 0) return;
     const size = { width: innerWidth, height: innerHeight };
     const [texts, charts] = [textsOf(page), rectsOf(page.querySelectorAll(CHARTS))];

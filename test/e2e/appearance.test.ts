@@ -65,6 +65,7 @@ test('presentation mode shows only the cluster, with larger text, until it is tu
   await expect(consoleLine(page)).toBeHidden();
   await expect(nodeOf(page, 'A')).toBeVisible();
 
+  await page.getByRole('button', { name: t('topbar.presenterMenu') }).click();
   await page.getByRole('button', { name: 'Exit presentation' }).click();
   await expect(rowOf(page, 'A')).toBeVisible();
 });

@@ -30,16 +30,16 @@ test('Compare after a kill shows Redis beside Valkey, and Back and Forward work'
   page,
 }) => {
   await openPage(page, linkTo({ scenario: 'three', inputs: KILL.inputs }, 12));
-  await expect(page.locator('[data-phase="detect"]')).toContainText(/\d+ ms/);
-  const [detection] = /\d+ ms/.exec(await page.locator('[data-phase="detect"]').innerText()) ?? [];
+  await expect(page.locator('[data-phase="agree"]')).toContainText(/\d+ ms/);
+  const [agreement] = /\d+ ms/.exec(await page.locator('[data-phase="agree"]').innerText()) ?? [];
   await chooseWhatIf(page, 'Compare');
   await expect(headline(page)).toHaveText(/^With Valkey 9.1, the longest outage is .* shorter/);
   await expect(
     page
-      .getByRole('row', { name: /^Detection/ })
+      .getByRole('row', { name: /^Agreement/ })
       .getByRole('cell')
       .first(),
-  ).toHaveText(String(detection));
+  ).toHaveText(String(agreement));
   await page.goBack();
   await expect(page.getByTestId('compare')).toBeHidden();
   await expect.poll(() => clockOf(page)).toBe(12);

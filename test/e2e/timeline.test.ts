@@ -4,15 +4,17 @@ import { axeOf } from './axeOf.ts';
 import {
   clockOf,
   cursorOf,
-  nodeOf,
+  headlineOf,
+  openCluster,
   openPage,
+  playFast,
   rangeButton,
   timelineOf,
   toggleTrack,
 } from './controls.ts';
 import { test } from './fixtures.ts';
 import { linkTo } from './linkTo.ts';
-import { like, t } from './strings.ts';
+import { A_REPLACED, like, t } from './strings.ts';
 
 test.use({ openDocks: [] });
 
@@ -57,16 +59,24 @@ test('a bar opens its details and causes, and every track is accessible', async 
   await openHealed(page);
   const details = page.getByRole('region', { name: t('timeline.track_details') });
   const [length = 'none'] =
-    /\d+ ms/.exec(await page.locator('[data-phase="detect"]').innerText()) ?? [];
+    /\d+ ms/.exec(await page.locator('[data-phase="agree"]').innerText()) ?? [];
 
   await detectionOf(page).click();
-  await expect(details.getByRole('row', { name: /^Detection/ })).toContainText(length);
+  await expect(details.getByRole('row', { name: /^Agreement/ })).toContainText(length);
   await expect(details).toContainText(like('timeline.nodePfail', { subject: 'A' }));
   await page.locator('[data-look="lost"]').click();
   await expect(details).toContainText(like('timeline.writeLost'));
   expect(await clockOf(page)).toBe(25);
 
-  for (const track of ['nodes', 'lag', 'fullSyncs', 'migrations', 'events'] as const)
+  for (const track of [
+    'phases',
+    'requests',
+    'nodes',
+    'lag',
+    'fullSyncs',
+    'migrations',
+    'events',
+  ] as const)
     await toggleTrack(page, track);
   await expect(timelineOf(page)).toContainText(/Lag of B\/1.*Full sync of A.*Node C\/1/);
   expect((await axeOf(page).analyze()).violations).toEqual([]);
@@ -83,21 +93,67 @@ test('the timeline is a strip outside the Overview, until it is expanded', async
   await expect.poll(height).toBeLessThan(56);
 });
 
-test('on a phone, a failover puts the write rows in view, above the lag chart', async ({
+for (const [width, height, mostPx] of [
+  [1440, 900, 160],
+  [1280, 720, 135],
+  [390, 844, 200],
+] as const)
+  test(`at ${width}×${height}, a failover changes the height of neither the headline nor the timeline`, async ({
+    page,
+  }) => {
+    await page.setViewportSize({ width, height });
+    await openCluster(page);
+    await expect(timelineOf(page)).toContainText(t('failover.noFailover'));
+    const heights = (): Promise<readonly number[]> =>
+      Promise.all(
+        [timelineOf(page), headlineOf(page)].map(async (one) => (await boxOf(one)).height),
+      );
+    const before = await heights();
+    expect(before[0]).toBeLessThanOrEqual(mostPx);
+
+    await page.getByRole('button', { name: /^Kill A\b/ }).click();
+    await playFast(page);
+    await expect(headlineOf(page)).toContainText(A_REPLACED);
+    await expect(page.getByTestId('phases')).toContainText(/Detection.*Agreement.*Election/);
+    expect(await heights()).toEqual(before);
+  });
+
+test('tracks restore the phase rows, the roles and the request rate, and enlarge the timeline', async ({
   page,
 }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
+  await openHealed(page);
+  const timeline = timelineOf(page);
+  const tracks = ['phases', 'roles', 'requests'] as const;
+  const texts = [like('failover.agree_done'), 'Node A/1', t('timeline.track_requests')];
+  await expect(timeline.getByRole('listitem')).toHaveCount(3);
+
+  for (const track of tracks) await toggleTrack(page, track);
+  for (const text of texts) await expect(timeline.getByText(text)).toBeInViewport({ ratio: 1 });
+  for (const track of tracks) await toggleTrack(page, track);
+  await expect.poll(async () => (await boxOf(timeline)).height).toBeCloseTo(160, 0);
+});
+
+test('the timeline says how many rows are out of view, and scrolls to them', async ({ page }) => {
+  const inputs = [0, 1].map((node) => ({
+    atUs: (5 + node) * 1e6,
+    input: { type: 'node.kill', node } as const,
+  }));
+  await openPage(page, linkTo({ scenario: 'three', inputs }, 12));
+  const timeline = timelineOf(page);
+  await expect(timeline).toContainText(t('timeline.rowsBelow_one', { count: 1 }));
+
+  await timeline.getByText('Writes to shard A').hover();
+  await page.mouse.wheel(0, 100);
+  await expect(timeline.getByText('Writes to shard C')).toBeInViewport({ ratio: 1 });
+});
+
+test('the timeline height that an earlier release stored is ignored', async ({ page }) => {
+  await page.addInitScript(() =>
+    localStorage.setItem('slotscope.panels.rows', '{"upper":40,"lower":60}'),
+  );
   await openHealed(page);
 
-  await expect(nodeOf(page, 'B/1')).toBeInViewport({ ratio: 1 });
-  expect((await boxOf(page.locator('#stage'))).height).toBeGreaterThan(200);
-  await expect(timelineOf(page).getByText('Writes, other shards')).toBeInViewport({ ratio: 1 });
-  await expect(timelineOf(page).getByText(like('failover.agree_done'))).toBeInViewport({
-    ratio: 1,
-  });
-  expect((await boxOf(timelineOf(page))).y).toBeLessThan(
-    (await boxOf(page.getByTestId('replication-lag'))).y,
-  );
+  expect((await boxOf(timelineOf(page))).height).toBeCloseTo(160, 0);
 });
 
 test('the embed name `anatomy` shows one timeline, with its details', async ({ page }) => {

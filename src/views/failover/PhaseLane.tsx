@@ -1,4 +1,5 @@
 import { useRef, useSyncExternalStore } from 'react';
+import { SECOND_US } from '../../base/timeUnits.ts';
 import {
   Detail,
   phaseText,
@@ -11,7 +12,7 @@ import { useT, type T } from '../../i18n/useT.ts';
 import { onTick } from '../../store/link/frameLoop.ts';
 import { useWidthEm } from '../../ui/useSize.ts';
 import styles from './PhaseLane.module.css';
-import type { PhaseRow } from './phaseRows.ts';
+import { formatLength, type PhaseRow } from './phaseRows.ts';
 import rows from './Rows.module.css';
 import { period } from './Rows.tsx';
 
@@ -95,8 +96,15 @@ export function drawnPhases<Phase extends PhaseRow>(phases: readonly Phase[]): r
   return phases.filter(({ name, startUs }) => startUs >= 0 && name !== 'reconfigure');
 }
 
-function wordsOf(t: T, { title, state, startUs, endUs, explanation }: PhaseRow) {
-  const isBlocked = state === 'blocked';
-  const open = isBlocked ? `(${t('failover.isBlocked')})` : '';
-  return { name: title, length: endUs < 0 ? open : formatDuration(endUs - startUs), explanation };
+function wordsOf(t: T, phase: PhaseRow) {
+  return { name: phase.title, length: lengthOf(t, phase), explanation: phase.explanation };
+}
+
+/** A short phase has the same number of milliseconds as in the details. */
+function lengthOf(t: T, phase: PhaseRow): string {
+  const { state, startUs, endUs, originUs } = phase;
+  if (endUs < 0) return state === 'blocked' ? `(${t('failover.isBlocked')})` : '';
+  return endUs - startUs < SECOND_US
+    ? formatLength(phase, originUs)
+    : formatDuration(endUs - startUs);
 }

@@ -14,6 +14,8 @@ type NameOf = (node: number) => string;
 export interface PhaseRow extends MeasuredPhase {
   readonly title: string;
   readonly explanation: string;
+  /** The start of the failover, from which `formatLength` rounds. */
+  readonly originUs: number;
 }
 
 const FAULT_WORDS = {
@@ -38,6 +40,7 @@ export function phaseRows(
   return measurePhases(episode, nowUs).map((phase, at) => ({
     ...phase,
     title: phaseName(t, phase, episode),
+    originUs: originOf(episode),
     explanation: at < episode.phases.length ? explainPhase(t, phase, episode, nameOf) : '',
   }));
 }

@@ -10,24 +10,21 @@ import styles from '../failover/Rows.module.css';
 import { period } from '../failover/Rows.tsx';
 import { currentView, knownUs } from './camera.ts';
 import { useSelectedBar } from './followCauses.ts';
-import type { PhaseTrackRow, TimelineData } from './readTimeline.ts';
+import type { PhaseTrackRow } from './readTimeline.ts';
 
-/** The size of an explanation's text, and the space that it needs around it. */
-const TEXT_EM = 1;
+/** The space that an explanation needs around it. */
 const GAPS_EM = 1;
 
 interface PhaseTrackProps {
   readonly row: PhaseTrackRow;
-  readonly data: TimelineData;
   /** The width of the visible time range. */
   readonly widthEm: number;
 }
 
 /** One phase of the failover, with its duration and its explanation. */
-export function PhaseTrack({ row, data, widthEm }: PhaseTrackProps) {
+export function PhaseTrack({ row, widthEm }: PhaseTrackProps) {
   const t = useT();
-  const { name, state, startUs, endUs, title, explanation, expectedUs, seq } = row;
-  const originUs = data.framed?.startUs ?? 0;
+  const { name, state, startUs, endUs, title, explanation, expectedUs, seq, originUs } = row;
   const side = useSyncExternalStore(onTick, () => sideOf(row, widthEm));
   const isSelected = useSelectedBar() === name;
   const hasDetails = useLayout((layout) => layout.tracks.includes('details'));
@@ -37,7 +34,7 @@ export function PhaseTrack({ row, data, widthEm }: PhaseTrackProps) {
       <span className={styles.title}>
         <span>{title}</span>{' '}
         <span className={styles.length} data-longest={row.isLongest || undefined}>
-          <PhaseLength row={row} originUs={originUs} />
+          <PhaseLength row={row} />
         </span>
         {row.isLongest && <span className="visually-hidden"> {t('failover.longest')}</span>}
       </span>
@@ -67,9 +64,9 @@ export function PhaseTrack({ row, data, widthEm }: PhaseTrackProps) {
   );
 }
 
-function PhaseLength({ row, originUs }: { readonly row: PhaseRow; readonly originUs: number }) {
+function PhaseLength({ row }: { readonly row: PhaseRow }) {
   const t = useT();
-  const { state, startUs, endUs } = row;
+  const { state, startUs, endUs, originUs } = row;
   if (endUs >= 0) return formatLength(row, originUs);
   if (state !== 'running') return state === 'blocked' ? t('failover.isBlocked') : '–';
   const read = (): string => formatLength({ startUs, endUs: knownUs() }, originUs);
@@ -86,7 +83,7 @@ function sideOf(
   const placeOf = (atUs: number): number =>
     Math.min(widthEm, Math.max(0, timeToPx(view, atUs, widthEm)));
   const [left, right] = [placeOf(startUs), placeOf(endUs < 0 ? knownUs() : endUs)];
-  const needEm = textEm(explanation) * TEXT_EM + GAPS_EM;
+  const needEm = textEm(explanation) + GAPS_EM;
   if (widthEm - right >= needEm) return 'after';
   if (left >= needEm) return 'before';
   return widthEm - left >= needEm && right - left >= needEm / 2 ? 'over' : 'below';

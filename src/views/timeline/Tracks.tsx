@@ -56,9 +56,7 @@ export function Tracks({ data, look, widthEm }: TracksProps) {
         tabIndex={isFull || below > 0 ? 0 : undefined}
       >
         {isFull && tracks.includes('phases')
-          ? data.phaseTracks.map((row) => (
-              <PhaseTrack key={row.name} row={row} data={data} widthEm={widthEm} />
-            ))
+          ? data.phaseTracks.map((row) => <PhaseTrack key={row.name} row={row} widthEm={widthEm} />)
           : look !== 'strip' && <Phases data={data} />}
         {group(data.nodes)}
         {group(data.requests)}
