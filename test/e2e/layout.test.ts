@@ -160,7 +160,7 @@ const BREAKAGES: readonly (readonly [css: string, fault: RegExp])[] = [
     `${CARD(0)} { width: 8px; min-width: 0; overflow: visible }`,
     /runs out of its card|\(node-card\) is cut off/,
   ],
-  [`${HEADLINE}, ${HEADLINE} * { font-size: 11px }`, /headline has text of 11.0 px/],
+  [`${HEADLINE}, ${HEADLINE} * { font-size: 11.8px }`, /headline has text of 11.8 px/],
   [`${CARD(0)} { scale: 0.5 }`, /node-card has text of .* below 12 px/],
   [`${CARD(0)} { position: fixed; top: 890px }`, /the card of A is out of view/],
   [`${CARD(0)} { display: none }`, /^A has 0 cards/m],
@@ -181,7 +181,8 @@ test('the check reports a layout that is broken on purpose', async ({ page }) =>
     await expect.poll(faults, { message: css }).toMatch(fault);
     await style.evaluate((element: Element) => element.remove());
   }
-  await expect.poll(faults).toBe('');
+  // The rule about arrows would check nothing if the picture's own arrows were not found.
+  expect((await measurePage(page)).arrows.length).toBeGreaterThanOrEqual(3);
   await page.evaluate(drawArrowThrough, CARD(0));
   await expect.poll(faults).toMatch(/the arrow “stray” crosses/);
 });

@@ -93,5 +93,7 @@ function stateOfScenario({ name, choices: [choice] }: Scenario, index: number): 
 
 function stateOfScript(name: string, { settings, faults, atS }: Script, seed?: number): State {
   const description = `${settings} | ${faults.join(' | ')} | paused at ${atS} s`;
-  return { name, description, ...runOf(faults, settings, seed), atUs: Math.round(atS * SECOND_US) };
+  const { setup, inputs } = runOf(faults, settings, seed);
+  const atUs = Math.round(atS * SECOND_US);
+  return { name, description, setup: { ...setup, scenario: 'custom' }, inputs, atUs };
 }
