@@ -16,8 +16,9 @@ test.each(Object.keys(EN))('%s: every sentence exists in both languages', (panel
 });
 
 test.each(Object.keys(EN))('%s: a translation uses the same parameters', (panel) => {
+  // A string with several wordings is compared by its first, because their number may differ.
   const params = (text = '') =>
-    [...text.matchAll(/\{\{(\w+)/g)]
+    [...text.replace(/ \| .*/, '').matchAll(/\{\{(\w+)/g)]
       .map((found) => found[1] ?? '')
       .toSorted((a, b) => (a < b ? -1 : 1));
   for (const [key, text] of Object.entries(ZH[panel] ?? {}))

@@ -10,7 +10,7 @@ import {
 } from '../../src/engine/index.ts';
 import type { CountedSetup, TopologySetup } from '../../src/protocol/CountedSetup.ts';
 import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
-import type { WorkloadSetup } from '../../src/protocol/RunSetup.ts';
+import type { RunSetup, WorkloadSetup } from '../../src/protocol/RunSetup.ts';
 import type { ClusterFailover, RunSummary, SentinelFailover } from '../../src/protocol/Summary.ts';
 import type { WorldInput } from '../../src/protocol/WorldInput.ts';
 import type { ServerName } from '../../src/protocol/servers/serverNames.ts';
@@ -19,6 +19,8 @@ import { DEFAULT_SETUP } from '../../src/scenarios/defaultSetup.ts';
 export interface ObservedOptions {
   /** The setup that the other options change. The default is the default cluster. */
   readonly base?: CountedSetup;
+  /** A complete setup, to which the other options do not apply. */
+  readonly setup?: RunSetup;
   readonly seed?: number;
   readonly server?: ServerName;
   readonly topology?: Partial<TopologySetup>;
@@ -45,7 +47,7 @@ export class ObservedRun {
       config: { ...base.config, ...options.config },
       workload: { ...base.workload, ...options.workload },
     };
-    this.world = createWorld(expandSetup(setup), this.sink);
+    this.world = createWorld(options.setup ?? expandSetup(setup), this.sink);
   }
 
   /** Runs until `ms` after the start. */

@@ -13,7 +13,7 @@ import {
   type PlacedCard,
   type StackedCard,
 } from './CardsLayout.ts';
-import { lanesOf, stackBands, widestThatFits, type Arrangement } from './stackBands.ts';
+import { lanesOf, stackBands, widestThatFits, type Arrangement, type Lanes } from './stackBands.ts';
 
 const GAPS = [2.6, 1.8, 1.2, 0.8, 0.5];
 const PAIR_WIDTH_MAX = 62;
@@ -48,9 +48,8 @@ export function layoutPair(shape: CardsShape, area: Area): CardsLayout | null {
 /** Packs the shards into as few rows as necessary, or returns null if they do not fit. */
 export function layoutPacked(shape: CardsShape, area: Area): CardsLayout | null {
   const lanes = lanesOf(shape, area, false, Infinity);
-  const most = Math.floor((lanes.width + GAP_X) / (CARD_WIDTH_MIN + GAP_X));
   for (const lines of [1, 0])
-    for (let perRow = 2; perRow <= most; perRow++) {
+    for (let perRow = 2; perRow <= mostAcross(lanes); perRow++) {
       const arrangement = arrange(shape, { lanes, gapX: GAP_X }, { perRow, lines, isPacked: true });
       const layout = widestThatFits(shape, area, arrangement, GAPS);
       if (layout !== null) return layout;
@@ -62,15 +61,20 @@ export function layoutPacked(shape: CardsShape, area: Area): CardsLayout | null 
 export function layoutPhone(shape: CardsShape, area: Area): CardsLayout {
   const lanes = lanesOf(shape, area, false, Infinity);
   const longest = Math.max(...shape.bands.flatMap(({ stacks }) => stacks.map((one) => one.length)));
-  const perRow = Math.min(PHONE_CARDS_MAX, longest);
+  const most = Math.min(PHONE_CARDS_MAX, mostAcross(lanes));
+  const perRow = Math.min(most, longest);
   const apart = (lines: number): Grid => ({ perRow, lines, isPacked: false });
   const packed = (lines: number, count: number): Grid => ({ perRow: count, lines, isPacked: true });
   const across = (grid: Grid): Arrangement => arrange(shape, { lanes, gapX: GAP_X }, grid);
-  for (const grid of [...[5, 3, 2, 1].map(apart), packed(1, 2), packed(1, 3), packed(0, 2)]) {
+  for (const grid of [...[5, 3, 2, 1].map(apart), packed(1, 2), packed(1, most), packed(0, 2)]) {
     const layout = widestThatFits(shape, area, across(grid), GAPS.slice(0, -1));
     if (layout !== null) return layout;
   }
-  return stackBands(shape, area, across(longest > 1 ? apart(1) : packed(1, 3)), PHONE_GAP);
+  return stackBands(shape, area, across(longest > 1 ? apart(1) : packed(1, most)), PHONE_GAP);
+}
+
+function mostAcross({ width }: Lanes): number {
+  return Math.max(1, Math.floor((width + GAP_X) / (CARD_WIDTH_MIN + GAP_X)));
 }
 
 function arrange(shape: CardsShape, across: Omit<Arrangement, 'place'>, grid: Grid): Arrangement {

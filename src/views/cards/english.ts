@@ -44,7 +44,7 @@ export const english = {
   unreplicated_other: '{{many}} writes are not on a replica yet | {{many}} not replicated',
   files_complete: 'Its data is on its disk | Data on disk | On disk',
   files_older: 'Only older data is on its disk | Older data on disk | Old files',
-  files_none: 'Its data is gone: it saved no file | Data is gone | No data',
+  files_none: 'It has no data file, so its data is gone | Data is gone | No data',
   refuses: 'Rejects writes ({{error}}) | Rejects writes | Rejecting',
   stillClaims: 'Still claims slots {{slots}} | Claims old slots',
   noReplica: 'Has no running replica | No replica',

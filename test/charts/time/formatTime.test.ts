@@ -3,6 +3,7 @@ import {
   formatClock,
   formatDelta,
   formatDuration,
+  formatShortTime,
   formatMs,
   formatRange,
   groupDigits,
@@ -92,4 +93,17 @@ describe('ticks', () => {
 
     expect(ticks.map((tick) => tick.label)).toEqual(['00:00', '00:01', '00:02']);
   });
+});
+
+test.each([
+  [0, '0 ms'],
+  [300, '< 1 ms'],
+  [2_000, '2 ms'],
+  [200_000, '200 ms'],
+  [2_500_000, '2.5 s'],
+  [5_210_000, '5.21 s'],
+  [10_000_000, '10 s'],
+  [100_000_000, '1 min 40 s'],
+])('a lag of %i µs reads %s', (us, text) => {
+  expect(formatShortTime(us)).toBe(text);
 });

@@ -1,10 +1,7 @@
 import { beforeAll, expect, test } from 'vitest';
+import { clusterCountdown, type Countdown } from '../../../src/charts/stage/countdown.ts';
 import { NodeField } from '../../../src/protocol/Frame.ts';
-import {
-  clusterCountdown,
-  drawCountdowns,
-  type Countdown,
-} from '../../../src/views/stage/countdowns.ts';
+import { drawCountdowns } from '../../../src/views/stage/countdowns.ts';
 import { field } from '../../../src/views/stage/Scene.ts';
 import { suspectLabels } from '../../../src/views/stage/suspectLabels.ts';
 import { ObservedRun } from '../../support/observedRun.ts';
@@ -21,7 +18,7 @@ function countdownUntilPfail(run: ObservedRun): readonly Countdown[] {
   const waits: Countdown[] = [];
   for (let ms = run.world.nowUs / 1_000; ms < 20_000; ms++) {
     const scene = { frame: frameOf(run.to(ms)) };
-    const wait = clusterCountdown(scene, B);
+    const wait = clusterCountdown(scene.frame, B);
     if (field(scene, B, NodeField.pfailSeen) > 0) return wait?.peer === A ? [] : waits;
     if (wait?.peer === A) waits.push(wait);
   }

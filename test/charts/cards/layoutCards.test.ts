@@ -1,0 +1,139 @@
+/** Lays out random deployments in random rooms, and routes every pair of nodes. */
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { bottomOf, overlaps, rightOf, touches } from '../../../src/charts/cards/Box.ts';
+import {
+  CARD_WIDTH_MIN,
+  obstaclesOf,
+  type CardsShape,
+  type StackedCard,
+} from '../../../src/charts/cards/CardsLayout.ts';
+import { layoutCards, type Room } from '../../../src/charts/cards/layoutCards.ts';
+import { Router } from '../../../src/charts/cards/Router.ts';
+import { CLIENT_END } from '../../../src/protocol/Frame.ts';
+
+const PRESENTING: Room = { widthPx: 1_280, heightPx: 480, basePx: 18, leastPx: 18 };
+const DESKTOP: Room = { widthPx: 1_440, heightPx: 525, basePx: 14, leastPx: 12 };
+
+/** @param sides for each shard, the band of its master and of each replica */
+function shapeOf(sides: readonly (readonly number[])[], focus = 0): CardsShape {
+  const size = Math.max(...sides.map(({ length }) => length));
+  const stackOf = (members: readonly number[], shard: number, band: number): StackedCard[] =>
+    members.flatMap((side, at) => {
+      const isUnder = at > 0 && members[0] === band;
+      const [node, parent] = [shard * size + at, isUnder ? shard * size : -1];
+      return side === band ? { node, parent, depth: Number(isUnder), lines: 3 } : [];
+    });
+  return {
+    bands: [...new Set(sides.flat())].map((band) => ({
+      stacks: sides.map((members, shard) => stackOf(members, shard, band)),
+      headingWidth: 16,
+    })),
+    dividerWidth: 12,
+    hasSentinels: false,
+    focus,
+    hasBar: true,
+    hasClients: true,
+    expanded: -1,
+  };
+}
+
+function sidesOf(shards: number, size: number, bands: number) {
+  const members = fc.array(fc.nat(bands - 1), { minLength: size, maxLength: size });
+  return fc.array(members, { minLength: shards, maxLength: shards });
+}
+
+const SHAPES = fc
+  .tuple(
+    fc.integer({ min: 1, max: 9 }),
+    fc.integer({ min: 1, max: 6 }),
+    fc.integer({ min: 1, max: 3 }),
+  )
+  .filter(([shards, size]) => shards * size <= 18)
+  .chain((counts) => sidesOf(...counts))
+  .map((sides) => shapeOf(sides));
+const ROOMS = fc.oneof(
+  fc.constant(PRESENTING),
+  fc.record({
+    widthPx: fc.integer({ min: 320, max: 2_400 }),
+    heightPx: fc.integer({ min: 260, max: 900 }),
+    basePx: fc.constant(14),
+    leastPx: fc.constant(12),
+  }),
+);
+
+test('no two parts overlap, all are inside, and no route crosses one', () => {
+  fc.assert(
+    fc.property(SHAPES, ROOMS, (shape, room) => {
+      const layout = layoutCards(shape, room);
+      fc.pre(layout !== null);
+      if (layout === null) return;
+      const stacked = shape.bands.flatMap(({ stacks }) => stacks.flat());
+      const boxes = obstaclesOf(layout);
+      const router = new Router(layout, new Map(stacked.map(({ node, parent }) => [node, parent])));
+      const ends = [CLIENT_END, ...stacked.map(({ node }) => node)];
+      const crosses = (from: number, to: number): boolean =>
+        router
+          .route(from, to)
+          ?.some((point, at, all) =>
+            boxes.some((box) => touches(all[at - 1] ?? point, point, box, -0.06)),
+          ) ?? true;
+
+      expect(layout.cards).toHaveLength(stacked.length);
+      expect(layout.fontPx).toBeGreaterThanOrEqual(room.leastPx);
+      expect(layout.cards.filter(({ width }) => width < CARD_WIDTH_MIN - 1e-9)).toEqual([]);
+      expect(
+        boxes.filter((box, at) => boxes.slice(at + 1).some((one) => overlaps(box, one))),
+      ).toEqual([]);
+      expect(
+        boxes.filter(
+          (box) => box.x < 0 || rightOf(box) > layout.width || bottomOf(box) > layout.height,
+        ),
+      ).toEqual([]);
+      expect(ends.flatMap((from) => ends.filter((to) => from < to && crosses(from, to)))).toEqual(
+        [],
+      );
+    }),
+    { numRuns: 120, seed: 65 },
+  );
+});
+
+test('nine nodes on two sides keep their columns on a projector, however they are divided', () => {
+  fc.assert(
+    fc.property(sidesOf(3, 3, 2), (sides) => {
+      const cards = layoutCards(shapeOf(sides), PRESENTING)?.cards ?? [];
+      const columns = cards.map(
+        (card) => Math.floor(card.node / 3) - Math.floor((card.x * 18 * 3) / 1_280 + 0.1),
+      );
+
+      expect(columns).toEqual(Array.from({ length: 9 }, () => 0));
+    }),
+  );
+});
+
+test('the troubled shard is the widest and shrinks last', () => {
+  const sides = Array.from({ length: 6 }, (_, shard) => (shard % 2 === 0 ? [0, 0, 1] : [0, 1, 1]));
+  const cards = layoutCards(shapeOf(sides, 2), DESKTOP)?.cards ?? [];
+  const sum = (shard: number, field: 'lines' | 'width'): number =>
+    cards.reduce((all, card) => all + (Math.floor(card.node / 3) === shard ? card[field] : 0), 0);
+
+  expect(sum(2, 'width')).toBeGreaterThan(1.3 * sum(0, 'width'));
+  expect(sum(2, 'lines')).toBeGreaterThan(sum(1, 'lines'));
+});
+
+test('a phone has a row for each shard, and gives the selected card the whole width', () => {
+  const phone = { widthPx: 390, heightPx: 380, basePx: 14, leastPx: 12 };
+  const shape = shapeOf([
+    [0, 0],
+    [0, 0],
+    [0, 0],
+  ]);
+  const { cards = [] } = layoutCards(shape, phone) ?? {};
+  const expanded = layoutCards({ ...shape, expanded: 2 }, phone)?.cards.find(
+    ({ node }) => node === 2,
+  );
+
+  expect(new Set(cards.map(({ y }) => y)).size).toBe(3);
+  expect(expanded?.width).toBeGreaterThan(2 * (cards[2]?.width ?? 0));
+  expect(expanded?.lines).toBeGreaterThan(cards[2]?.lines ?? 0);
+});
