@@ -6,7 +6,7 @@ import { giveTogether } from '../../store/actions.ts';
 import { runStore } from '../../store/run.ts';
 import { SEPARATOR_WIDTH } from './arrangeCards.ts';
 import type { Band } from './CardsModel.ts';
-import type { Phrase } from './Phrase.ts';
+import { longestOf, type Phrase } from './Phrase.ts';
 import styles from './Picture.module.css';
 import { styleOf } from './styleOf.ts';
 import { useFit } from './useFit.ts';
@@ -26,7 +26,11 @@ export function Bands({ layout, bands, names, canHeal }: BandsProps) {
       {layout.bands.map(({ heading, ...box }, at) => (
         <div key={at} data-testid="band">
           <div className={styles.band} style={styleOf(box)} />
-          <p className={styles.heading} style={styleOf(heading)}>
+          <p
+            className={styles.heading}
+            style={styleOf(heading)}
+            title={bands[at]?.view ? longestOf(t, bands[at].view) : undefined}
+          >
             <Parts phrases={bands[at]?.heading ?? []} width={heading.width} />
             <span className="visually-hidden">
               : {bands[at]?.nodes.map((node) => names[node]).join(', ')}

@@ -65,6 +65,8 @@ export interface Band {
   readonly stacks: readonly (readonly StackedCard[])[];
   /** The band's name, followed by what it has. Empty if the picture has only this band. */
   readonly heading: readonly Phrase[];
+  /** The slot owners according to one node on this side of a partition, if they are known. */
+  readonly view: Phrase | null;
 }
 
 export interface Link {

@@ -62,9 +62,9 @@ export function arrangeShard({ plain }: Shapes, room: Room): Arranged {
 /** Reduces a model to the shard whose last writes it shows. */
 export function oneShardOf(model: CardsModel): CardsModel {
   const bands = model.bands
-    .map(({ stacks, heading }) => {
-      const stack = stacks[model.focus] ?? [];
-      return { nodes: stack.map(({ node }) => node), stacks: [stack], heading };
+    .map((band) => {
+      const stack = band.stacks[model.focus] ?? [];
+      return { ...band, nodes: stack.map(({ node }) => node), stacks: [stack] };
     })
     .filter(({ nodes }) => nodes.length > 0);
   const nodes = new Set(bands.flatMap((band) => band.nodes));

@@ -120,6 +120,7 @@ export const chinese: Translated<typeof english> = {
   mastersRunning: '{{have}}/{{all}} 个主节点在运行',
   sentinels: '{{have}}/{{all}} 个哨兵',
   sentinelsRunning: '{{have}}/{{all}} 个哨兵在运行',
+  sideView: '{{name}} 认为的槽位归属：{{owners}}',
   noClients: '没有客户端',
   dropNew: '拖到这里即可制造网络分区',
   slots: '槽位归属',

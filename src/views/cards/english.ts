@@ -134,6 +134,7 @@ export const english = {
   mastersRunning: '{{have}} of {{all}} masters running',
   sentinels: '{{have}} of {{all}} Sentinels',
   sentinelsRunning: '{{have}} of {{all}} Sentinels running',
+  sideView: 'Slot owners as {{name}} sees them: {{owners}}',
   noClients: 'no clients',
   dropNew: 'Drop here to partition the network',
   slots: 'Slot ownership',

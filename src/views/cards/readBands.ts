@@ -1,6 +1,7 @@
 /** Sorts the nodes into bands, columns and trees of replicas. */
 import type { StackedCard } from '../../charts/cards/CardsLayout.ts';
 import type { Side } from '../../charts/cards/Reachability.ts';
+import { formatSlots } from '../../charts/slots/slotSegments.ts';
 import { nodesBySite } from '../../formats/setup/sites.ts';
 import { FEW_KEYS_MAX } from '../../protocol/NodeData.ts';
 import type { Band, CardsModel } from './CardsModel.ts';
@@ -14,6 +15,8 @@ const SERVER_LINES = 3;
 const SENTINEL_LINES = 2;
 /** More sites or machines than this are badges on the cards. */
 const PLACES_MAX = 4;
+/** More slot ranges than this are too many for a tooltip. The *Slots* tab shows them. */
+const RANGES_MAX = 24;
 
 /** @param nodes all nodes, or those of one shard */
 export function readBands(moment: Moment, nodes: Side): Bands {
@@ -33,6 +36,7 @@ export function readBands(moment: Moment, nodes: Side): Bands {
       ),
     ),
     heading,
+    view: describeView(moment, members),
   });
   const isWhole = nodes.length === moment.facts.length;
   const sides = orderSides(moment, moment.network.sides(nodes));
@@ -123,6 +127,14 @@ function describeVoters(moment: Moment, members: Side): readonly Phrase[] {
   const kind = moment.isCluster ? 'masters' : 'sentinels';
   const key = have < here.length ? (`cards.${kind}Running` as const) : (`cards.${kind}` as const);
   return voters.length === 0 ? [] : [say(key, 'plain', { have, all: voters.length })];
+}
+
+function describeView(moment: Moment, members: Side): Phrase | null {
+  const view = moment.summary.slots?.sides.find(({ observer }) => members.includes(observer));
+  if (view === undefined || view.ranges.length > RANGES_MAX) return null;
+  const owners = view.ranges.map((range) => `${formatSlots(range)} ${moment.nameOf(range.owner)}`);
+  const name = moment.nameOf(view.observer);
+  return say('cards.sideView', 'plain', { name, owners: owners.join(', ') });
 }
 
 interface Place {

@@ -146,6 +146,10 @@ describe('network faults', () => {
     const model = at(12, [cut], 'replicas 2');
 
     expect(stacksOf(model)[0]).toBe('A | B/1 | C/2');
+    expect(model.bands.map(({ view }) => view && textOf(view))).toEqual([
+      'Slot owners as A sees them: 0–5460 A, 5461–10922 B, 10923–16383 C',
+      expect.stringMatching(/sees them: 0–5460 A\/\d, /),
+    ]);
     expect(saidBy(model, 'A')).toEqual(
       expect.arrayContaining(['Old master', 'Rejects writes (CLUSTERDOWN)']),
     );
