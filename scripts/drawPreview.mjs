@@ -4,11 +4,11 @@ import { join } from 'node:path';
 import { Resvg } from '@resvg/resvg-js';
 import satori from 'satori';
 import { shardMark } from '../src/charts/shardMark.ts';
-import { setupOf } from '../src/formats/lessons/setupOf.ts';
+import { castOf } from '../src/formats/lessons/castOf.ts';
 import { ROOT } from './run.mjs';
 
 /** @typedef {import('../src/formats/lessons/Lesson.ts').Lesson} Lesson */
-/** @typedef {{ name: string, shard: number, isMaster: boolean, fate: 'dies' | 'cut' | 'lives' }} Actor */
+/** @typedef {import('../src/formats/lessons/castOf.ts').Actor} Actor */
 /** @typedef {import('react').CSSProperties} Style */
 /** @typedef {{ type: string, props: { style: Style, children: Children | undefined } }} Box */
 /** @typedef {string | readonly Box[]} Children */
@@ -76,28 +76,6 @@ function box(style, children) {
     type: 'div',
     props: { style: { display: 'flex', boxSizing: 'border-box', ...style }, children },
   };
-}
-
-/**
- * Lists the nodes to draw in a lesson's preview image: each master with its replicas, then the
- * Sentinels.
- *
- * @param {Lesson} lesson
- * @returns {readonly Actor[]}
- */
-function castOf(lesson) {
-  const faults = [
-    ...(lesson.script ?? []),
-    ...(lesson.steps[0]?.actions?.[0]?.commands ?? []),
-  ].join('\n');
-  const place = (/** @type {number} */ shard) => (shard < 0 ? Infinity : shard);
-  return setupOf(lesson)
-    .processes.toSorted((a, b) => (a.shard === b.shard ? 0 : place(a.shard) - place(b.shard)))
-    .map(({ name, shard }) => {
-      const dies = new RegExp(`(kill|power off) (.*, )?${name}(,|$)`, 'm').test(faults);
-      const state = dies ? 'dies' : faults.includes(`cut ${name} from`) ? 'cut' : 'lives';
-      return { name, shard, isMaster: shard >= 0 && !name.includes('/'), fate: state };
-    });
 }
 
 /** @param {readonly Actor[]} cast @param {string} paper */

@@ -4,6 +4,7 @@ import styles from './LiveCanvas.module.css';
 import { painters, type Painter } from './painters.ts';
 import { palette } from './palette.ts';
 import type { Palette } from './palette.ts';
+import { useTextScale } from './textScale.ts';
 import { useIsSeen } from './useIsSeen.ts';
 import { useSize } from './useSize.ts';
 import type { Size } from './useSize.ts';
@@ -22,6 +23,8 @@ interface LiveCanvasProps {
    */
   readonly stamp: () => string;
   readonly draw: (surface: Surface) => void;
+  /** Set if the drawing has labels. Presentation mode then magnifies it as it enlarges text. */
+  readonly hasText?: boolean;
   readonly className?: string | undefined;
 }
 
@@ -29,14 +32,21 @@ interface LiveCanvasProps {
  * A canvas that fills its container and is redrawn in the page's animation loop only when stale. It
  * is invisible to screen readers, so the caller must provide a label and a text alternative.
  */
-export function LiveCanvas({ subscribe, stamp, draw, className }: LiveCanvasProps) {
+export function LiveCanvas({
+  subscribe,
+  stamp,
+  draw,
+  hasText = false,
+  className,
+}: LiveCanvasProps) {
   const box = useRef<HTMLDivElement>(null);
   const canvas = useRef<HTMLCanvasElement>(null);
   const size = useSize(box);
   const isSeen = useIsSeen(box);
-  const latest = useRef({ stamp, draw, size });
+  const scale = useTextScale(box);
+  const latest = useRef({ stamp, draw, size, scale: 1 });
   useEffect(() => {
-    latest.current = { stamp, draw, size };
+    latest.current = { stamp, draw, size, scale: hasText ? scale : 1 };
   });
   useEffect(() => {
     let drawn = '';
@@ -45,12 +55,22 @@ export function LiveCanvas({ subscribe, stamp, draw, className }: LiveCanvasProp
       const { width, height } = now.size;
       if (canvas.current === null || !isSeen.current || width === 0 || height === 0) return;
       const theme = palette();
-      const key = `${now.stamp()}|${width}×${height}×${devicePixelRatio}|${theme.version}`;
+      const key = `${now.stamp()}|${width}×${height}×${devicePixelRatio}×${now.scale}|${theme.version}`;
       if (key === drawn) return;
       drawn = key;
       const context = fitCanvas(canvas.current, width, height);
       if (context === null) return;
-      const paint: Painter = (on) => now.draw({ context: on, palette: theme, width, height });
+      const paint: Painter = (on) => {
+        on.save();
+        on.scale(now.scale, now.scale);
+        now.draw({
+          context: on,
+          palette: theme,
+          width: width / now.scale,
+          height: height / now.scale,
+        });
+        on.restore();
+      };
       context.clearRect(0, 0, width, height);
       paint(context);
       painters.set(canvas.current, paint);

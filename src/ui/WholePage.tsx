@@ -32,7 +32,7 @@ export function WholePage({ onClose, title, closeLabel, bar, children }: WholePa
                 {closeLabel}
               </Button>
             )}
-            <Dialog.Title className={styles.title}>{title}</Dialog.Title>
+            <Dialog.Title>{title}</Dialog.Title>
             {bar}
           </div>
           {children}

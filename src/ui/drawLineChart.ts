@@ -3,6 +3,7 @@
  * distinguished by their dash pattern.
  */
 import type { Surface } from './LiveCanvas.tsx';
+import { SMALL_TEXT_PX } from './textScale.ts';
 import { withAlpha } from './withAlpha.ts';
 
 export interface ChartLine {
@@ -31,7 +32,7 @@ export function drawLineChart(surface: Surface, chart: LineChart): void {
   const { context: c, palette, width, height } = surface;
   const plotWidth = width - chart.left - chart.right;
   const plotHeight = height - chart.top - chart.bottom;
-  c.font = `11px ${palette.sans}`;
+  c.font = `${SMALL_TEXT_PX}px ${palette.sans}`;
   drawGrid(surface, chart, plotWidth, plotHeight);
   c.save();
   c.translate(chart.left, chart.top);

@@ -6,7 +6,7 @@ import { expect, type Page } from '@playwright/test';
 import { CHROMIUM_FLAGS, findChromium } from '../../scripts/chromium.mjs';
 import { dropFile } from './controls.ts';
 import { test } from './fixtures.ts';
-import { t } from './strings.ts';
+import { like, t } from './strings.ts';
 
 const executablePath = await findChromium();
 const args = [...CHROMIUM_FLAGS, '--host-resolver-rules=MAP class.test 127.0.0.1'];
@@ -39,8 +39,18 @@ test('where phones cannot open the page or the lesson, the presentation says so'
   page,
 }) => {
   await present(page, './#takeover');
-  await expect(page.getByText(t('lesson.qrOnlyHere'))).toBeVisible();
+  const notice = page.getByText(t('lesson.qrOnlyHere'));
+  await expect(notice).toBeVisible();
   await expect(page.getByRole('figure')).toBeHidden();
+  // The notice is above the lesson bar, away from the picture, and is shown only once.
+  const bar = page.getByRole('region', { name: 'Lesson', exact: true });
+  const [above, below] = [await notice.boundingBox(), await bar.boundingBox()];
+  expect((above?.y ?? Infinity) + (above?.height ?? 0)).toBeLessThanOrEqual((below?.y ?? 0) + 1);
+  await page.evaluate(() => {
+    location.hash = 'takeover/3';
+  });
+  await expect(bar.getByRole('list', { name: like('lesson.steps', { at: 3 }) })).toBeVisible();
+  await expect(notice).toBeHidden();
   const lesson = { name: 'mine', title: 'Mine', opensAtS: 5, steps: [{ says: 'My own.' }] };
   await dropFile(page, JSON.stringify({ ...lesson, goal: { event: 'node.pfail' } }));
   await expect(page.getByText(t('lesson.qrOwnFile'))).toBeVisible();

@@ -107,9 +107,9 @@ const CHARTS: readonly Chart[] = [
     rows: /\r\nA\/1,[\d.]+,\d+,\d+\r\n/,
   },
   {
-    title: 'latency',
+    title: 'Latency',
     tab: 'Clients',
-    shown: (page) => page.getByRole('figure').filter({ hasText: 'latency' }),
+    shown: (page) => page.getByRole('figure').filter({ hasText: 'Latency' }),
     text: '>now<',
     rows: /^\uFEFFtime_s,p50_us,p99_us\r\n[\d.]+,\d+,\d+\r\n/,
   },

@@ -54,7 +54,7 @@ export function MetricRow({ figure }: { readonly figure: ComparedMetric }) {
 }
 
 const LANE_PX = 19;
-const AXIS_PX = 12;
+const AXIS_PX = 14;
 
 function Plot({ figure }: { readonly figure: ComparedMetric }) {
   const t = useT();

@@ -5,6 +5,7 @@ import { onFrame } from '../../store/link/frameLoop.ts';
 import { hoverNode, selectionStore, selectEvent, selectNode } from '../../store/selection.ts';
 import { DrawnSlider } from '../../ui/DrawnSlider.tsx';
 import { LiveCanvas } from '../../ui/LiveCanvas.tsx';
+import { pointerOnDrawing, SMALL_TEXT_PX } from '../../ui/textScale.ts';
 import styles from './BeliefMatrix.module.css';
 import { beliefTableStore, useBeliefTable } from './beliefTable.ts';
 import type { BeliefTable } from './beliefTable.ts';
@@ -34,9 +35,8 @@ export function BeliefMatrix() {
       ? t('beliefs.cellHint')
       : cellText(table, cell.row, cell.column);
   const onPointer = (event: PointerEvent<HTMLDivElement>): void => {
-    const rect = event.currentTarget.getBoundingClientRect();
-    const space = matrixSpace(rect.width, rect.height, count);
-    const found = cellAt(space, event.clientX - rect.left, event.clientY - rect.top);
+    const { x, y, width, height } = pointerOnDrawing(event.currentTarget, event);
+    const found = cellAt(matrixSpace(width, height, count), x, y);
     if (found?.row === cell?.row && found?.column === cell?.column) return;
     setCell(found);
     hoverNode(found === null ? null : (table?.order[found.column] ?? null));
@@ -68,7 +68,10 @@ export function BeliefMatrix() {
         >
           <div
             className={styles.pointer}
-            style={{ minWidth: matrixSide(count), minHeight: matrixSide(count) - 22 }}
+            style={{
+              minWidth: scaled(matrixSide(count)),
+              minHeight: scaled(matrixSide(count) - 22),
+            }}
             onPointerDown={onPointer}
             onPointerMove={onPointer}
             onPointerLeave={() => {
@@ -78,6 +81,7 @@ export function BeliefMatrix() {
             onPointerUp={() => cell !== null && open(table, cell)}
           >
             <LiveCanvas
+              hasText
               className={styles.layer}
               subscribe={onFrame}
               stamp={() => {
@@ -97,6 +101,11 @@ export function BeliefMatrix() {
       </div>
     </div>
   );
+}
+
+/** Converts a length in the drawing to a CSS length that grows with the text. */
+function scaled(px: number): string {
+  return `calc(${px / SMALL_TEXT_PX} * var(--text-small))`;
 }
 
 function open(table: BeliefTable | null, { row, column }: Cell): void {

@@ -6,6 +6,7 @@ import { isClusterRun, useRun } from '../../store/run.ts';
 import { EmptyState } from '../../ui/EmptyState.tsx';
 import { SaveChart } from '../chart/SaveChart.tsx';
 import { useIsLargeCluster } from '../large/useIsLargeCluster.ts';
+import { RingDrawing } from '../stage/RingDrawing.tsx';
 import { BeliefLegend } from './BeliefLegend.tsx';
 import { BeliefMatrix } from './BeliefMatrix.tsx';
 import { beliefRows } from './beliefRows.ts';
@@ -23,6 +24,7 @@ export function Beliefs() {
   return isLarge ? <LargeClusterViews /> : <PairByPair />;
 }
 
+/** The ring drawing beside the matrix. */
 function PairByPair() {
   const t = useT();
   const generation = useRun((run) => run.generation);
@@ -31,14 +33,16 @@ function PairByPair() {
   const chart = useRef<HTMLElement>(null);
   useEffect(() => onFrame(sampleBeliefs), []);
   useEffect(() => forgetBeliefs, [generation]);
+  if (nodeCount === 0) return <EmptyState>{t('beliefs.waiting')}</EmptyState>;
   return (
-    <section ref={chart} className={styles.beliefs} aria-label={t('beliefs.title')}>
-      {nodeCount === 0 ? (
-        <EmptyState>{t('beliefs.waiting')}</EmptyState>
-      ) : (
-        <>
+    <div className={styles.beliefs}>
+      <div className={styles.both}>
+        <div className={styles.ring}>
+          <RingDrawing />
+        </div>
+        <section ref={chart} className={styles.table} aria-label={t('beliefs.title')}>
           <div className={styles.head}>
-            <BeliefLegend />
+            <h2>{t('beliefs.whoWhom')}</h2>
             <SaveChart
               name="beliefs"
               title={t('beliefs.title')}
@@ -46,10 +50,11 @@ function PairByPair() {
               rows={() => beliefRows(nameOf)}
             />
           </div>
+          <BeliefLegend />
           <Disputes />
           <BeliefMatrix />
-        </>
-      )}
-    </section>
+        </section>
+      </div>
+    </div>
   );
 }

@@ -20,7 +20,7 @@ export function Disputes() {
   }
   return (
     <div className={styles.disputes}>
-      <h2 className={styles.title}>{t('beliefs.disagree', { count: disputes.length })}</h2>
+      <h3>{t('beliefs.disagree', { count: disputes.length })}</h3>
       <ul>
         {disputes.map(({ subject, counts }) => (
           <li key={subject}>

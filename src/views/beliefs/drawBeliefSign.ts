@@ -28,7 +28,7 @@ export function drawBeliefSign(
       c.closePath();
       return c.fill();
     case Belief.fail:
-      c.strokeStyle = colour.failed;
+      c.strokeStyle = colour.ink;
       c.lineWidth *= 1.5;
       c.moveTo(x - r, y - r);
       c.lineTo(x + r, y + r);

@@ -6,6 +6,7 @@ import { isObserving, readBelief } from '../../charts/beliefs/beliefMatrix.ts';
 import { labelledPlaces } from '../../charts/beliefs/labelledPlaces.ts';
 import { Belief } from '../../protocol/Frame.ts';
 import type { Surface } from '../../ui/LiveCanvas.tsx';
+import { SMALL_TEXT_PX } from '../../ui/textScale.ts';
 import { withAlpha } from '../../ui/withAlpha.ts';
 import type { BeliefTable } from './beliefTable.ts';
 import { drawBeliefSign } from './drawBeliefSign.ts';
@@ -14,11 +15,8 @@ import { matrixSpace } from './matrixSpace.ts';
 import type { MatrixSpace } from './matrixSpace.ts';
 
 const DOTS_MIN_PX = 14;
-/**
- * The line height of labels. Node names have no descenders, so lines of 11 px text can be this
- * close.
- */
-const LABEL_LINE_PX = 11;
+/** The line height of labels. Node names have no descenders, so the lines need no leading. */
+const LABEL_LINE_PX = SMALL_TEXT_PX;
 const LABEL_GAP_PX = 2;
 
 export interface MatrixFacts {
@@ -123,7 +121,7 @@ function drawLabels(
   const { left, top, cellPx, count } = space;
   const ranks = facts.table.order.map((node, at) => rankLabel(facts, node, at));
   const rows = labelledPlaces(ranks, Math.ceil(LABEL_LINE_PX / cellPx));
-  c.font = `11px ${palette.sans}`;
+  c.font = `${SMALL_TEXT_PX}px ${palette.sans}`;
   const widestPx = Math.max(...ranks.map((_, at) => c.measureText(facts.labelOf(at)).width));
   const columns = labelledPlaces(ranks, Math.ceil((widestPx + LABEL_GAP_PX) / cellPx));
   c.textBaseline = 'middle';
@@ -143,9 +141,9 @@ function drawLabels(
     if (columns.has(at)) c.fillText(label, x, top - 9);
     if (!isDisputed(facts.table, node)) continue;
     c.fillStyle = palette.colour.ink;
-    c.font = `600 12px ${palette.sans}`;
+    c.font = `600 ${SMALL_TEXT_PX}px ${palette.sans}`;
     c.fillText('≠', x, 11);
-    c.font = `11px ${palette.sans}`;
+    c.font = `${SMALL_TEXT_PX}px ${palette.sans}`;
   }
 }
 

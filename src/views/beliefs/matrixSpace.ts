@@ -12,7 +12,7 @@ export interface MatrixSpace {
 
 const LABEL_LEFT_PX = 56;
 const LABEL_TOP_PX = 34;
-const CELL_MAX_PX = 56;
+const CELL_MAX_PX = 80;
 const CELL_MIN_PX = 9;
 
 /**

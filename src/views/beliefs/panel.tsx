@@ -8,6 +8,7 @@ export const panel: Panel = {
   name: 'beliefs',
   tab: 'Failure detection',
   place: { at: 'centre', key: '4' },
+  isTall: true,
   isFor: isClusterRun,
   render: () => <Beliefs />,
   wants: { beliefs: true },

@@ -42,7 +42,7 @@ export function ClientChart({ name, title, lines, least, format }: ClientChartPr
   return (
     <figure ref={chart} className={styles.chart}>
       <figcaption className={styles.caption}>
-        <span className={styles.title}>{title}</span>
+        <h2>{title}</h2>
         {lines.map((line) => (
           <span key={line.label} className={styles.key}>
             <svg width="22" height="8" aria-hidden>
@@ -66,6 +66,7 @@ export function ClientChart({ name, title, lines, least, format }: ClientChartPr
         <SaveChart name={name} title={title} chart={chart} rows={() => rowsOf(lines)} />
       </figcaption>
       <LiveCanvas
+        hasText
         className={styles.canvas}
         subscribe={onFrame}
         stamp={() => String(runStore.getState().summary?.nowUs)}

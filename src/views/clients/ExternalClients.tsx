@@ -22,7 +22,7 @@ export function ExternalClients() {
     : programs.map((first) => ({ first, others: [] }));
   return (
     <section className={styles.programs} aria-label={t('clients.programs')}>
-      <h3>{t('clients.programs')}</h3>
+      <h2>{t('clients.programs')}</h2>
       <ul>
         {rows.map(({ first: group, others }) => {
           const { node, state, about } = group;

@@ -9,6 +9,7 @@ import {
 } from '../../charts/series/layoutSeries.ts';
 import { drawLineChart } from '../../ui/drawLineChart.ts';
 import type { Surface } from '../../ui/LiveCanvas.tsx';
+import { SMALL_TEXT_PX } from '../../ui/textScale.ts';
 import type { ColourName } from '../../ui/palette.ts';
 import { clientSeries } from './clientSamples.ts';
 
@@ -31,7 +32,7 @@ export interface ClientChartFacts {
   readonly startup: { readonly untilUs: number; readonly label: string };
 }
 
-const LEFT_PX = 58;
+const LEFT_PX = 62;
 const BOTTOM_PX = 18;
 const TOP_PX = 8;
 const X_PARTS = 2;
@@ -83,7 +84,7 @@ function drawBand(
   if (rightPx <= leftPx) return;
   c.fillStyle = palette.colour['paper-3'];
   c.fillRect(leftPx, TOP_PX, rightPx - leftPx, heightPx);
-  c.font = `11px ${palette.sans}`;
+  c.font = `${SMALL_TEXT_PX}px ${palette.sans}`;
   c.textAlign = 'center';
   c.textBaseline = 'top';
   c.fillStyle = palette.colour['ink-2'];

@@ -29,13 +29,7 @@ export function ServerChoice({ node }: { readonly node: number }) {
   return (
     <div className={styles.choice}>
       <span aria-hidden>{label}</span>
-      <NodeSelect
-        className={styles.select}
-        label={label}
-        cards={useServers()}
-        node={node}
-        onChoose={selectNode}
-      />
+      <NodeSelect label={label} cards={useServers()} node={node} onChoose={selectNode} />
     </div>
   );
 }

@@ -48,7 +48,7 @@ export function HelpDialog({ panels }: { readonly panels: readonly Panel[] }) {
       title={t('help.title')}
       intro={t('help.what', { server })}
       closeLabel={t('app.close')}
-      width={780}
+      width={880}
     >
       <div className={styles.columns}>
         <section>

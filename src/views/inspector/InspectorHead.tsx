@@ -40,7 +40,7 @@ export function InspectorHead({
         isSquare={isSentinel(card)}
         size={16}
       />
-      <h2 className={styles.name}>{card.name}</h2>
+      <h2>{card.name}</h2>
       <span className={styles.role}>{t(`stage.${roleOf(facts)}`)}</span>
       {server !== null && <span className={styles.role}>{SERVER_LABELS[server]}</span>}
       {groupSize > 1 && (

@@ -19,7 +19,7 @@ import head from './InspectorHead.module.css';
 import { useInspect } from './useInspect.ts';
 
 /**
- * An overview of a large Cluster, shown while no node is selected. It covers slot availability,
+ * An overview of a large Cluster, shown below the node list or while no node is selected. It covers slot availability,
  * nodes that disagree about failures, and the most important settings.
  */
 export function LargeColumn() {
@@ -31,8 +31,7 @@ export function LargeColumn() {
   return (
     <section className={styles.column} aria-label={t('inspector.whole')}>
       <header className={head.head}>
-        <h2 className={head.name}>{t('inspector.whole')}</h2>
-        <span className={head.role}>{t('inspector.nothingSelected')}</span>
+        <h2>{t('inspector.whole')}</h2>
       </header>
       {/* This element is focusable so that keyboard users can scroll it. */}
       {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex */}

@@ -62,7 +62,7 @@ export function SentinelQuestions({ view, isGone }: SentinelQuestionsProps) {
             <span className="visually-hidden">{t('sentinels.tab')}</span>
           </th>
           <td>
-            <VoteBar gauge={agreed} colour="failed" />
+            <VoteBar gauge={agreed} colour="ink" />
             <b>{t('sentinels.haveQuorum', { have: view.agreed, quorum })}</b>
             <small>{t(view.isOdown ? 'sentinels.reached' : 'sentinels.notReached')}</small>
           </td>

@@ -3,7 +3,7 @@ import styles from './VoteBar.module.css';
 
 interface VoteBarProps {
   readonly gauge: VoteGauge;
-  readonly colour: 'failed' | 'vote';
+  readonly colour: 'ink' | 'vote';
 }
 
 /** A linear version of the topology's vote gauge. The adjacent text gives the same information. */

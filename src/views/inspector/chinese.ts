@@ -92,7 +92,6 @@ export const chinese: Translated<typeof english> = {
   findLineHint: '共 {{count}} 行：名称、ID 或地址',
   linesFine: '正常',
   whole: '集群',
-  nothingSelected: '未选择节点',
   sharesHint: '每个分片的面积与其槽数成正比，颜色表示它最初所在的机房。',
   settingsOf: '{{name}} 上的配置值',
 };

@@ -96,7 +96,6 @@ export const english = {
   findLineHint: '{{count}} lines: name, ID or address',
   linesFine: 'healthy',
   whole: 'Cluster',
-  nothingSelected: 'nothing selected',
   sharesHint:
     'Each shard’s area is proportional to its slot count, and its colour shows its original site.',
   settingsOf: 'Values on {{name}}',

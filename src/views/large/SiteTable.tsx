@@ -18,7 +18,9 @@ export function SiteTable({ cluster, caption, columns, cellsOf }: SiteTableProps
   const t = useT();
   return (
     <table className={styles.sites}>
-      <caption>{caption}</caption>
+      <caption>
+        <h2>{caption}</h2>
+      </caption>
       <thead>
         <tr>
           <th scope="col">

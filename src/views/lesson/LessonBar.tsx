@@ -17,6 +17,7 @@ import { goBack, goToStep, leaveLesson } from '../../store/lesson/playLesson.ts'
 import { IconButton } from '../../ui/IconButton.tsx';
 import { Phrases } from '../../ui/Phrases.tsx';
 import { Asked } from './Asked.tsx';
+import { InvitationNotice } from './Invitation.tsx';
 import styles from './LessonBar.module.css';
 import { listenForClicker } from './listenForClicker.ts';
 import { MainButton } from './MainButton.tsx';
@@ -40,19 +41,22 @@ export function LessonBar({ headline }: { readonly headline: ReactNode }) {
   useEffect(() => listenForClicker(), []);
   if (state === null) return <Coming />;
   return (
-    <section className={styles.bar} aria-label={t('lesson.label')}>
-      <Head state={state} />
-      {isAside ? (
-        <div className={styles.headline}>{headline}</div>
-      ) : (
-        <>
-          <Sentence state={state} />
-          <Asked state={state} />
-          <Feedback state={state} />
-        </>
-      )}
-      <MainButton state={state} />
-    </section>
+    <>
+      <InvitationNotice />{' '}
+      <section className={styles.bar} aria-label={t('lesson.label')}>
+        <Head state={state} />
+        {isAside ? (
+          <div className={styles.headline}>{headline}</div>
+        ) : (
+          <>
+            <Sentence state={state} />
+            <Asked state={state} />
+            <Feedback state={state} />
+          </>
+        )}
+        <MainButton state={state} />
+      </section>
+    </>
   );
 }
 

@@ -1,5 +1,6 @@
 import { memo, useLayoutEffect, useMemo, useRef, type MouseEvent, type RefObject } from 'react';
 import { useT } from '../../i18n/useT.ts';
+import { pointerOnDrawing, useTextScale } from '../../ui/textScale.ts';
 import { useSize } from '../../ui/useSize.ts';
 import { Arrow, arrowId } from './Arrow.tsx';
 import styles from './Diagram.module.css';
@@ -21,7 +22,16 @@ export const Diagram = memo(function Diagram({ sequence, selection, zoom, pictur
   const t = useT();
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
-  const layout = useMemo(() => layoutSequence(sequence, size, zoom), [sequence, size, zoom]);
+  const scale = useTextScale(box);
+  const layout = useMemo(
+    () =>
+      layoutSequence(
+        sequence,
+        { width: Math.floor(size.width / scale), height: Math.floor(size.height / scale) },
+        zoom,
+      ),
+    [sequence, size, scale, zoom],
+  );
   const labels = useMemo(() => placeLabels(sequence, layout), [sequence, layout]);
   const { width, height, isVertical, namesPx, arrows } = layout;
   const { message: selected, causes } = selection;
@@ -29,11 +39,12 @@ export const Diagram = memo(function Diagram({ sequence, selection, zoom, pictur
     box,
     arrows.find(({ message }) => message === selected) ?? mainArrow(sequence, arrows),
     size.height,
+    scale,
   );
   useRestoredFocus(box, selected !== undefined);
-  const pick = ({ clientX, clientY }: MouseEvent): void => {
-    const { x = 0, y = 0 } = picture.current?.getBoundingClientRect() ?? {};
-    selection.select(arrowNear(layout, [clientX - x, clientY - y])?.message);
+  const pick = (event: MouseEvent): void => {
+    const { x, y } = pointerOnDrawing(picture.current ?? event.currentTarget, event);
+    selection.select(arrowNear(layout, [x, y])?.message);
   };
   const emphasisOf = ({ message }: PlacedArrow) =>
     message === selected ? 'selected' : causes.messages.includes(message) ? 'cause' : 'faint';
@@ -51,7 +62,7 @@ export const Diagram = memo(function Diagram({ sequence, selection, zoom, pictur
       onKeyDown={selection.onKeyDown}
     >
       <div ref={picture}>
-        <svg role="presentation" width={width} height={height}>
+        <svg role="presentation" {...magnified(width, height, scale)}>
           <Lifelines sequence={sequence} layout={layout} />
           <LaneNames sequence={sequence} layout={layout} />
           {arrows.map((arrow) => (
@@ -61,7 +72,7 @@ export const Diagram = memo(function Diagram({ sequence, selection, zoom, pictur
             {labels
               .filter(({ kind }) => kind === 'time')
               .map(({ x, y }) => (
-                <path key={x + y} d={isVertical ? `M64 ${y}h6` : `M${x} 19v6`} />
+                <path key={x + y} d={isVertical ? `M68 ${y}h5` : `M${x} 19v6`} />
               ))}
             {labels.map(({ text, kind, x, y }, at) => (
               <text key={at} x={x} y={y} data-kind={kind}>
@@ -74,14 +85,18 @@ export const Diagram = memo(function Diagram({ sequence, selection, zoom, pictur
       <svg
         aria-hidden
         className={styles.pinned}
-        width={isVertical ? width : namesPx}
-        height={isVertical ? namesPx : height}
+        {...magnified(isVertical ? width : namesPx, isVertical ? namesPx : height, scale)}
       >
         <LaneNames sequence={sequence} layout={layout} />
       </svg>
     </div>
   );
 });
+
+/** Returns the attributes that magnify an SVG drawing of this size. */
+function magnified(width: number, height: number, scale: number) {
+  return { viewBox: `0 0 ${width} ${height}`, width: width * scale, height: height * scale };
+}
 
 /** The end of the election, or else the latest message. Sentinel repeats its requests afterwards. */
 function mainArrow({ capture }: Sequence, arrows: readonly PlacedArrow[]): PlacedArrow | undefined {
@@ -109,9 +124,10 @@ function useScrollTo(
   box: RefObject<HTMLElement | null>,
   arrow: PlacedArrow | undefined,
   heightPx: number,
+  scale: number,
 ): void {
   const { start = [0, 0], end = start } = arrow ?? {};
-  const [x, y] = [Math.min(start[0], end[0]), Math.min(start[1], end[1])];
+  const [x, y] = [scale * Math.min(start[0], end[0]), scale * Math.min(start[1], end[1])];
   useLayoutEffect(() => {
     if (box.current === null || heightPx === 0) return;
     const { scrollLeft, scrollTop, clientWidth } = box.current;

@@ -24,7 +24,7 @@ export interface SequenceLayout extends Size {
 
 const VERTICAL_BELOW_PX = 480;
 const HORIZONTAL = {
-  namesPx: 72,
+  namesPx: 80,
   axisPx: 26,
   footPx: 24,
   lanePxMin: 22,
@@ -34,7 +34,7 @@ const HORIZONTAL = {
 };
 const VERTICAL = {
   namesPx: 26,
-  axisPx: 64,
+  axisPx: 68,
   footPx: 4,
   lanePxMin: 30,
   foldPx: 14,

@@ -2,6 +2,7 @@
 import { textEm } from '../../charts/textEm.ts';
 import { formatClock, formatDuration } from '../../charts/time/formatTime.ts';
 import type { MessageGroup } from '../../protocol/Capture.ts';
+import { SMALL_TEXT_PX } from '../../ui/textScale.ts';
 import type { PlacedArrow, Point, SequenceLayout } from './layoutSequence.ts';
 import type { Sequence } from './Sequence.ts';
 
@@ -18,8 +19,7 @@ interface Candidate extends Pick<Label, 'text' | 'kind'> {
   readonly spots: readonly Point[];
 }
 
-const FONT_PX = 11;
-const LINE_PX = 13;
+const LINE_PX = SMALL_TEXT_PX + 2;
 /** Arrows that leave a node within this distance are labelled once, as one broadcast. */
 const BROADCAST_PX = 60;
 
@@ -49,7 +49,7 @@ export function placeLabels({ notes, lanes }: Sequence, layout: SequenceLayout):
   ];
   const labels: Label[] = [];
   for (const { text, kind, spots } of candidates) {
-    const width = textEm(text, kind === 'note') * FONT_PX;
+    const width = textEm(text, kind === 'note') * SMALL_TEXT_PX;
     const leftPx = layout.isVertical ? 0 : layout.namesPx;
     const free = spots
       .map(([x, y]) => ({
@@ -106,7 +106,7 @@ function arrowLabels(
     // A label goes halfway between two lifelines, on the arrow or else beside it.
     const gaps = Math.max(1, Math.abs(toLane - fromLane));
     const shares = Array.from({ length: gaps }, (_, gap) => (gap + 0.5) / gaps);
-    const asidePx = isVertical ? LINE_PX : (textEm(label) * FONT_PX) / 2;
+    const asidePx = isVertical ? LINE_PX : (textEm(label) * SMALL_TEXT_PX) / 2;
     const spots = [0, asidePx, -asidePx].flatMap((offsetPx) =>
       shares.map((share): Point => {
         const [x, y] = [x0 + share * (x1 - x0), y0 + share * (y1 - y0)];

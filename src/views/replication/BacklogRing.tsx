@@ -81,7 +81,7 @@ export function BacklogRing({ stream, nameOf }: BacklogRingProps) {
               onClick={() => selectNode(node)}
             >
               <path d={`M${x} ${y}L${name.x} ${name.y}`} />
-              <circle cx={name.x} cy={name.y} r={13} />
+              <circle cx={name.x} cy={name.y} r={14} />
               <text x={name.x} y={name.y + 4}>
                 {nameOf(node)}
               </text>

@@ -92,6 +92,7 @@ function LagChart({ node, hue, isDead }: LagChartProps) {
   const t = useT();
   return (
     <LiveCanvas
+      hasText
       className={styles.canvas}
       subscribe={onFrame}
       stamp={() => `${Math.floor(runClock().nowUs / 100_000)}/${frames.serial > 0}/${isDead}`}

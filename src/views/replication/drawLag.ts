@@ -21,7 +21,7 @@ export interface LagChart {
   readonly now: string;
 }
 
-const LEFT_PX = 62;
+const LEFT_PX = 66;
 const BOTTOM_PX = 17;
 const TOP_PX = 7;
 /** Minimum axis range, so that an in-sync replica draws a flat line. */

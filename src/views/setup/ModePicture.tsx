@@ -42,7 +42,7 @@ function Replica({ at: [x, y], name, radius, hue = 0 }: MarkProps) {
   return (
     <g data-hue={hue}>
       <circle cx={x} cy={y} r={radius} className={styles.ring} />
-      <text x={x} y={y + 3.5} className={styles.small}>
+      <text x={x} y={y + 4}>
         {name}
       </text>
     </g>

@@ -39,7 +39,7 @@ export function AskPicture({ at, to }: { readonly at: NodeSummary; readonly to: 
         return (
           <g key={number}>
             <path d={path} className={styles.way} markerEnd="url(#ask-head)" />
-            <circle cx={middle.x} cy={middle.y} r="7" className={styles.badge} />
+            <circle cx={middle.x} cy={middle.y} r="8" className={styles.badge} />
             <text x={middle.x} y={middle.y} className={styles.number}>
               {number + 1}
             </text>

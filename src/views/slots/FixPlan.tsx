@@ -27,7 +27,7 @@ export function FixPlan({ open, all }: { readonly open: OpenSlot; readonly all: 
   return (
     <>
       <Meanwhile open={open} />
-      <h4 className={styles.title}>{t('slots.whatFixDoes')}</h4>
+      <h3>{t('slots.whatFixDoes')}</h3>
       {dryRun === null && <p className={styles.trying}>{t('slots.trying')}</p>}
       {dryRun === 'unknown' && <p className={styles.trying}>{t('slots.unforeseen')}</p>}
       {dryRun !== null && dryRun !== 'unknown' && (

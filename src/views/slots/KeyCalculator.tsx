@@ -20,18 +20,17 @@ export function KeyCalculator() {
         selectSlot(slot);
       }}
     >
-      <label className={styles.label}>
-        <span className={styles.title}>{t('slots.calculator')}</span>
-        <input
-          className={styles.input}
-          value={key}
-          placeholder={t('slots.keyHint')}
-          aria-label={t('slots.key')}
-          spellCheck={false}
-          autoComplete="off"
-          onChange={(event) => setKey(event.target.value)}
-        />
-      </label>
+      <h2>{t('slots.calculator')}</h2>
+      <input
+        className={styles.input}
+        value={key}
+        placeholder={t('slots.keyHint')}
+        aria-label={t('slots.key')}
+        spellCheck={false}
+        autoComplete="off"
+        onChange={(event) => setKey(event.target.value)}
+      />
+
       <output className={styles.result}>
         <code className={styles.parts}>
           <span>{before}</span>

@@ -30,7 +30,6 @@ export function MovePlan({ plan }: { readonly plan: Plan }) {
           <label className={styles.target}>
             <strong>{t('slots.moveTo', { count })}</strong>
             <NodeSelect
-              className={styles.select}
               label={t('slots.moveTo', { count })}
               cards={masters.flatMap((node) => nodes?.[node] ?? [])}
               node={target}

@@ -20,12 +20,12 @@ export function OpenSlotView({ moves, open }: { readonly moves: Moves; readonly 
       data-left={isLeft || undefined}
       aria-label={t('slots.openSlot', { slot: open.slot })}
     >
-      <h3 className={styles.title}>
+      <h2>
         {t('slots.openSlot', { slot: open.slot })}
         <span className={styles.state}>
           {isLeft ? t('slots.leftOpen') : t('slots.keysOnTheWay', { count })}
         </span>
-      </h3>
+      </h2>
       <SlotSides open={open} />
       {isLeft ? <FixPlan open={open} all={moves.open.length} /> : <WayOfAsk open={open} />}
       {moves.isAtWork && moves.operator !== null && <Answers moves={moves} />}

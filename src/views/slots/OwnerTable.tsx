@@ -44,7 +44,9 @@ export function OwnerTable({ plan }: { readonly plan: Plan | null }) {
   if (isLarge && inOrder.length === 0) return null;
   return (
     <table className={styles.table}>
-      <caption className={styles.caption}>{t('slots.owners')}</caption>
+      <caption className={styles.caption}>
+        <h2>{t('slots.owners')}</h2>
+      </caption>
       <thead>
         <tr>
           <th scope="col">{t('slots.columnOwner')}</th>

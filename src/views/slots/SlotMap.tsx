@@ -70,18 +70,21 @@ export function SlotMap({ plan, moves }: SlotMapProps) {
       >
         <div className={styles.pointer} {...pointer}>
           <LiveCanvas
+            hasText
             className={styles.layer}
             subscribe={onFrame}
             stamp={() => `${version}/${clusterStamp()}/${nameOf(-1)}`}
             draw={(surface) => drawTable(surface, nameOf)}
           />
           <LiveCanvas
+            hasText
             className={styles.wide}
             subscribe={onFrame}
             stamp={() => JSON.stringify(marks)}
             draw={(surface) => drawMoves(surface, marks, GAP_PX)}
           />
           <LiveCanvas
+            hasText
             className={styles.layer}
             subscribe={onFrame}
             stamp={() => `${cursorOf(marks)}/${hover.current}`}

@@ -38,12 +38,12 @@ function Side({ side }: { readonly side: SlotSide }) {
   const named = keys.slice(0, NAMED);
   return (
     <div className={styles.side}>
-      <h4 className={styles.head}>
+      <h3 className={styles.head}>
         <ShardSwatch {...mark} size={14} />
         <strong>{card?.name}</strong>
         <span className={styles.state}>{t(STATES[state])}</span>
         <strong className={styles.count}>{t('slots.keys', { count: keyCount })}</strong>
-      </h4>
+      </h3>
       <ul>
         {named.map((key) => (
           <li key={key} className={styles.key}>

@@ -26,7 +26,7 @@ export function WayOfAsk({ open }: { readonly open: OpenSlot }) {
   ] as const;
   return (
     <div className={styles.way}>
-      <h4>{t('slots.wayOfAsk')}</h4>
+      <h3>{t('slots.wayOfAsk')}</h3>
       <div className={styles.both}>
         <AskPicture at={at} to={to} />
         <ol>

@@ -6,6 +6,7 @@ import { GRID_SIDE, slotCell } from '../../charts/slots/slotGrid.ts';
 import { countSlots, type SlotSpan } from '../../charts/slots/slotSpans.ts';
 import type { ColourName } from '../../ui/palette.ts';
 import type { Surface } from '../../ui/LiveCanvas.tsx';
+import { SMALL_TEXT_PX } from '../../ui/textScale.ts';
 import { withAlpha } from '../../ui/withAlpha.ts';
 import { fillRun, mapBox, outlinePath, type MapBox } from './drawSlots.ts';
 
@@ -91,7 +92,7 @@ function drawLabel({ context: c, palette }: Surface, { cellPx }: MapBox, marks: 
   const largest = spans.toSorted((a, b) => countSlots([b]) - countSlots([a]))[0];
   if (marks.label === '' || largest === undefined) return;
   const [first, last] = [slotCell(largest.from).row, slotCell(largest.to).row + 1];
-  c.font = `600 12px ${palette.sans}`;
+  c.font = `600 ${SMALL_TEXT_PX}px ${palette.sans}`;
   const widthPx = c.measureText(marks.label).width + 12;
   const middle = ((first + last) / 2) * cellPx;
   if ((last - first) * cellPx < 22 || widthPx > GRID_SIDE * cellPx) return;

@@ -2,6 +2,7 @@
 import { GRID_SIDE, runRects } from '../../charts/slots/slotGrid.ts';
 import { rangeText, type SlotRun } from '../../charts/slots/slotRanges.ts';
 import type { Surface } from '../../ui/LiveCanvas.tsx';
+import { SMALL_TEXT_PX } from '../../ui/textScale.ts';
 
 export interface OwnerLabels {
   readonly runs: readonly SlotRun[];
@@ -10,14 +11,14 @@ export interface OwnerLabels {
   readonly marked: readonly number[];
 }
 
-const HEIGHT_PX = 17;
+const HEIGHT_PX = 18;
 const PAD_PX = 4;
 
 /** Draws the owner labels. The context's origin must be the top left corner of the map. */
 export function drawOwnerLabels(surface: Surface, labels: OwnerLabels, cellPx: number): void {
   const { context: c, palette } = surface;
   const sidePx = GRID_SIDE * cellPx;
-  c.font = `600 11px ${palette.sans}`;
+  c.font = `600 ${SMALL_TEXT_PX}px ${palette.sans}`;
   c.textAlign = 'center';
   c.textBaseline = 'middle';
   let freeFromPx = 0;

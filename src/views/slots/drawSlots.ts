@@ -8,12 +8,13 @@ import type { SlotSpan } from '../../charts/slots/slotSpans.ts';
 import { spanOutline } from '../../charts/slots/spanOutline.ts';
 import { shardMark } from '../../charts/shardMark.ts';
 import type { Surface } from '../../ui/LiveCanvas.tsx';
+import { SMALL_TEXT_PX } from '../../ui/textScale.ts';
 import { patternFill } from '../../ui/patternFill.ts';
 import { withAlpha } from '../../ui/withAlpha.ts';
 import { drawOwnerLabels } from './drawOwnerLabels.ts';
 
 /** Space to the left of the map for slot numbers. */
-const LABELS_PX = 44;
+const LABELS_PX = 46;
 const TOP_PX = 8;
 /** Number of rows between labels. */
 const LABEL_ROWS = 16;
@@ -102,7 +103,7 @@ export function drawCells(surface: Surface, chosen: number | null, hovered: numb
 }
 
 function drawRowNumbers({ context: c, palette }: Surface, { xPx, yPx, cellPx }: MapBox): void {
-  c.font = `11px ${palette.sans}`;
+  c.font = `${SMALL_TEXT_PX}px ${palette.sans}`;
   c.fillStyle = palette.colour['ink-3'];
   c.textAlign = 'right';
   c.textBaseline = 'top';
@@ -168,17 +169,13 @@ function drawDifference({ context: c, palette }: Surface, run: SlotRun, cellPx: 
 }
 
 export function fillRun(c: CanvasRenderingContext2D, run: SlotSpan, cellPx: number): void {
+  // Snap the cells' edges to device pixels, so that adjacent cells have no seam.
+  const ratio = c.getTransform().a;
+  const edge = (cells: number): number => Math.round(cells * cellPx * ratio) / ratio;
   for (const { column, row, columns, rows } of runRects(run)) {
-    const x = edge(column, cellPx);
-    const y = edge(row, cellPx);
-    c.fillRect(x, y, edge(column + columns, cellPx) - x, edge(row + rows, cellPx) - y);
+    const [x, y] = [edge(column), edge(row)];
+    c.fillRect(x, y, edge(column + columns) - x, edge(row + rows) - y);
   }
-}
-
-/** Snaps a cell's edge to the nearest device pixel, so that adjacent cells have no seam. */
-function edge(cells: number, cellPx: number): number {
-  const ratio = globalThis.devicePixelRatio || 1;
-  return Math.round(cells * cellPx * ratio) / ratio;
 }
 
 function runFill(

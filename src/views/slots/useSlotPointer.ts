@@ -2,6 +2,7 @@ import { useRef } from 'react';
 import type { PointerEvent } from 'react';
 import { GRID_SIDE, slotAtPoint, slotCell } from '../../charts/slots/slotGrid.ts';
 import { selectSlot } from '../../store/selection.ts';
+import { pointerOnDrawing } from '../../ui/textScale.ts';
 import { mapBox, type MapBox } from './drawSlots.ts';
 import { beginSpan, extendSpan, slotChoiceStore, takeEnd } from './slotChoice.ts';
 
@@ -57,16 +58,12 @@ interface PointerPosition {
   readonly nearest: number;
 }
 
-function pointerPositionOf({
-  currentTarget,
-  clientX,
-  clientY,
-}: PointerEvent<HTMLDivElement>): PointerPosition {
-  const rect = currentTarget.getBoundingClientRect();
-  const box = mapBox(rect.width, rect.height);
+function pointerPositionOf(event: PointerEvent<HTMLDivElement>): PointerPosition {
+  const pointer = pointerOnDrawing(event.currentTarget, event);
+  const box = mapBox(pointer.width, pointer.height);
   const side = box.cellPx * GRID_SIDE;
-  const x = clientX - rect.left - box.xPx;
-  const y = clientY - rect.top - box.yPx;
+  const x = pointer.x - box.xPx;
+  const y = pointer.y - box.yPx;
   const inside = (at: number): number => Math.min(side - 0.01, Math.max(0, at));
   return {
     box,

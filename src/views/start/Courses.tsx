@@ -17,6 +17,7 @@ import { useLocalized } from '../labels/useLocalized.ts';
 import path from './Courses.module.css';
 import { listedIn, nextOf } from './learningPath.ts';
 import { leaveFor } from './leaveFor.ts';
+import { LessonThumbnail } from './Pictures.tsx';
 import styles from './StartSheet.module.css';
 
 /** Opens a lesson at the step where it was left, or else at its start. */
@@ -115,20 +116,26 @@ function Stage({ course, progress, next }: StageProps) {
         <span className={path.count}>{t('start.some', { done, of: lessons.length })}</span>
         <Chevron size={16} aria-hidden />
       </button>
-      {isOpen &&
-        lessons.map((lesson) => (
-          <button
-            key={lesson.name}
-            type="button"
-            className={path.lesson}
-            aria-current={lesson === next ? 'step' : undefined}
-            data-walk
-            onClick={() => begin(lesson, progress)}
-          >
-            {localize(lesson.title)} {isDone(lesson) && <Done />}{' '}
-            {lesson === next && <span className={path.tag}>{t('start.next')}</span>}
-          </button>
-        ))}
+      {isOpen && (
+        <div className={path.lessons}>
+          {lessons.map((lesson) => (
+            <button
+              key={lesson.name}
+              type="button"
+              className={path.lesson}
+              aria-current={lesson === next ? 'step' : undefined}
+              data-walk
+              onClick={() => begin(lesson, progress)}
+            >
+              <LessonThumbnail lesson={lesson} />
+              <span>
+                {localize(lesson.title)} {isDone(lesson) && <Done />}{' '}
+                {lesson === next && <span className={path.tag}>{t('start.next')}</span>}
+              </span>
+            </button>
+          ))}
+        </div>
+      )}
     </li>
   );
 }
@@ -171,6 +178,7 @@ export function FoundLessons({ found }: { readonly found: readonly FoundLesson[]
               data-walk
               onClick={() => begin(lesson, progress)}
             >
+              <LessonThumbnail lesson={lesson} />
               <b>{localize(lesson.title)}</b>
               <span className={styles.caption}>
                 {localize(course.title)} {progress.done.includes(lesson.name) && <Done />}

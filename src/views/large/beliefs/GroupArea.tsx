@@ -25,6 +25,7 @@ export function GroupArea({ now, row, className }: GroupAreaProps) {
   const labels = row ? [] : now.bands.map((band) => describeGroup(t, now.cluster, band));
   return (
     <LiveCanvas
+      hasText
       className={className}
       subscribe={onFrame}
       stamp={() => `${now.version}/${row?.nodes[0]}/${labels.join()}`}

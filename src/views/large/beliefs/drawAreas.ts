@@ -5,10 +5,11 @@
 import type { Verdict } from '../../../charts/beliefs/groupObservers.ts';
 import { layoutAreas, type DescribedGroup } from '../../../charts/beliefs/layoutAreas.ts';
 import type { Surface } from '../../../ui/LiveCanvas.tsx';
+import { SMALL_TEXT_PX } from '../../../ui/textScale.ts';
 import { patternFill } from '../../../ui/patternFill.ts';
 
 const PATTERNS = { fail: 'hatch', pfail: 'dots', strange: 'rows' } as const;
-const LINES = { fail: 'failed', pfail: 'suspect-mark', strange: 'ink-2' } as const;
+const LINES = { fail: 'ink', pfail: 'suspect-mark', strange: 'ink-2' } as const;
 const LABELS_PX = 17;
 
 function verdictFill(
@@ -50,7 +51,7 @@ export function drawAreas(
   for (const { x } of layout.bands.slice(1)) c.fillRect(Math.round(x) - 1, top, 2, height);
   for (const { y } of layout.rows.slice(1)) c.fillRect(0, top + Math.round(y) - 1, width, 2);
   paint(true);
-  c.font = `11px ${palette.sans}`;
+  c.font = `${SMALL_TEXT_PX}px ${palette.sans}`;
   c.textBaseline = 'top';
   c.fillStyle = palette.colour['ink-2'];
   layout.bands.forEach(({ x, width: room }, at) => {
