@@ -8,7 +8,6 @@ import type { PanelName } from '../views/panels/Panel.ts';
 import { Boundary } from './Boundary.tsx';
 import styles from './DesktopLayout.module.css';
 import { DockButtons } from './DockButtons.tsx';
-import { Columns } from './Docks.tsx';
 import { asTab } from './PanelPane.tsx';
 import { CENTRE_PANELS } from './panels.ts';
 import { useIsShown } from './shownPanels.ts';
@@ -29,7 +28,7 @@ export function useCentreTab(): PanelName {
 }
 
 /**
- * The centre of the page, between the docked panels: the tabs, the status headline and the selected
+ * The centre of the page, beside the side panel: the tabs, the status headline and the selected
  * view.
  */
 export function Centre() {
@@ -39,7 +38,7 @@ export function Centre() {
   const tab = useCentreTab();
   const isPresenting = useLayout((layout) => layout.isPresenting);
   const around = (pane: ReactNode): ReactNode => (
-    <Columns>
+    <>
       {pane}
       {/* Omit the fault toolbar on the Overview, which has its own toolbar below the topology. */}
       {tab !== 'overview' && !isPresenting && (
@@ -49,7 +48,7 @@ export function Centre() {
           </Boundary>
         </div>
       )}
-    </Columns>
+    </>
   );
   return (
     <TabPanes

@@ -1,14 +1,13 @@
 import { useEffect, useRef, useState, type ReactNode } from 'react';
 import { Group, Panel, Separator, useDefaultLayout, usePanelRef } from 'react-resizable-panels';
 import { useT } from '../i18n/useT.ts';
-import { setDockOpen, useLayout } from '../store/layout.ts';
-import { onNodeClick } from '../store/selection.ts';
+import { useLayout } from '../store/layout.ts';
 import { Timeline } from '../views/timeline/panel.tsx';
 import { defaultHeightPx, wantedHeightPx } from '../views/timeline/timelineHeight.ts';
 import { Boundary } from './Boundary.tsx';
 import { Centre, useCentreTab } from './Centre.tsx';
 import styles from './DesktopLayout.module.css';
-import { WithCover } from './Docks.tsx';
+import { WithSidePanel } from './Docks.tsx';
 import { panelStorage } from './panelStorage.ts';
 import { challengeOf, useLesson } from '../store/lesson/lesson.ts';
 import { useMedia } from '../ui/useMedia.ts';
@@ -28,10 +27,6 @@ export function DesktopLayout() {
   const isStrip = canCollapse && !isExpanded;
   const [rolloutRows, setRolloutRows] = useState(0);
   const strip = isPresenting ? 'presented' : 'strip';
-  useEffect(
-    () => (isPresenting ? undefined : onNodeClick(() => setDockOpen('nodes', true))),
-    [isPresenting],
-  );
   const timeline = (
     <Boundary>
       <Timeline
@@ -42,7 +37,7 @@ export function DesktopLayout() {
     </Boundary>
   );
   return (
-    <WithCover>
+    <WithSidePanel>
       {isPresenting ? (
         <div className={styles.room} data-room data-strip={isStrip || undefined}>
           <Centre />
@@ -54,7 +49,7 @@ export function DesktopLayout() {
           {isStrip && timeline}
         </div>
       )}
-    </WithCover>
+    </WithSidePanel>
   );
 }
 

@@ -1,20 +1,23 @@
 import { PanelRight, Terminal } from 'lucide-react';
 import { useT } from '../i18n/useT.ts';
 import { showConsole } from '../store/console/openConsole.ts';
-import { coverSide, setDockOpen, useLayout } from '../store/layout.ts';
+import { coverSide, openNodePanel, setDockOpen, useLayout } from '../store/layout.ts';
 import { Button } from '../ui/Button.tsx';
 import { WhatIfMenu } from '../views/topbar/WhatIfMenu.tsx';
 import styles from './DesktopLayout.module.css';
+import { useCover } from './Docks.tsx';
+import { NODES_BUTTON_ID } from './NodePanel.tsx';
 
 /** The end of the tab bar: the What if menu, and the buttons that toggle the docked panels. */
 export function DockButtons() {
   const t = useT();
   const open = useLayout((layout) => layout.openDocks);
-  const cover = useLayout((layout) => layout.cover);
-  const hasConsole = open.includes('console') && cover === null;
-  const toggleNodes = (): void => {
+  const isCovered = useCover() !== undefined;
+  const hasConsole = open.includes('console') && !isCovered;
+  const hasNodes = open.includes('nodes') && !isCovered;
+  const showNodes = (): void => {
     coverSide(null);
-    setDockOpen('nodes', !open.includes('nodes'));
+    openNodePanel('list');
   };
   return (
     <div className={styles.dockButtons}>
@@ -28,7 +31,12 @@ export function DockButtons() {
         <Terminal size={15} aria-hidden />
         <span>redis-cli</span>
       </Button>
-      <Button look="quiet" aria-pressed={open.includes('nodes')} onClick={toggleNodes}>
+      <Button
+        look="quiet"
+        id={NODES_BUTTON_ID}
+        aria-pressed={hasNodes}
+        onClick={() => (hasNodes ? setDockOpen('nodes', false) : showNodes())}
+      >
         <PanelRight size={15} aria-hidden />
         <span>{t('shards.tab')}</span>
       </Button>

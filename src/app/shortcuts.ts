@@ -16,12 +16,13 @@ import {
 } from '../store/layout.ts';
 import { actionOfKey, FAULT_KEYS } from '../store/faultActions.ts';
 import { contextOfKey, runFault } from '../store/runFault.ts';
-import { selectNode } from '../store/selection.ts';
+import { selectionStore, selectNode } from '../store/selection.ts';
 import { canCancelSeek, cancelSeek } from '../store/time/seek.ts';
 import { step, stepBy } from '../store/time/step.ts';
 import { toNow } from '../store/time/toNow.ts';
 import { settingsStore } from '../store/settings.ts';
 import { positionOf, POSITION_MAX, speedAt } from '../views/topbar/speedScale.ts';
+import { closeNodePanel } from './NodePanel.tsx';
 import { CENTRE_PANELS } from './panels.ts';
 import { isShown } from './shownPanels.ts';
 import { listenForSpace } from './spaceKey.ts';
@@ -87,7 +88,11 @@ function escape(): void {
   else if (layoutStore.getState().isDrawingPartition) setDrawingPartition(false);
   else if (layoutStore.getState().seenBy !== ACTUAL_STATE) showViewOf(ACTUAL_STATE);
   else if (layoutStore.getState().isPresenting) setPresenting(false);
-  else selectNode(null);
+  else {
+    // A selected link has a toolbar of its own, which closes first.
+    if (selectionStore.getState().link === null) closeNodePanel();
+    selectNode(null);
+  }
 }
 
 /**

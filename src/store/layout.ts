@@ -36,8 +36,9 @@ export const DIALOGS = [
 ] as const;
 /** The dialogs that fill the window. Each has an address and an entry in the browser's history. */
 export const OVERLAYS = ['runs', 'compare', 'assignment', 'classTable'] as const;
-/** The docked panels, which are initially closed. `nodes` is the node list with the inspector. */
+/** The docked panels, which are initially closed. `nodes` is the node list or the inspector. */
 const DOCKS = ['nodes', 'console'] as const;
+const NODE_PANES = ['list', 'inspector'] as const;
 
 /** The tracks and panes that the user can add to the timeline. */
 export const TRACKS = [
@@ -60,6 +61,7 @@ const TRACKS_OF_PANELS: Readonly<Record<string, readonly TrackName[]>> = {
 
 export type DockName = (typeof DOCKS)[number];
 export type TrackName = (typeof TRACKS)[number];
+export type NodePane = (typeof NODE_PANES)[number];
 export type StartPart = 'scenarios' | 'lessons';
 export type InspectorTab = (typeof INSPECTOR_TABS)[number];
 export type DialogName = (typeof DIALOGS)[number];
@@ -74,6 +76,8 @@ export interface LayoutState {
   /** Name of the panel that is shown on a phone. */
   readonly sheetTab: string;
   readonly openDocks: readonly DockName[];
+  /** What the `nodes` dock shows. While no node is selected, it always shows the list. */
+  readonly nodePane: NodePane;
   readonly tracks: readonly TrackName[];
   /** Whether the timeline keeps its full height outside the Overview and while presenting. */
   readonly isTimelineExpanded: boolean;
@@ -101,6 +105,7 @@ export const layoutStore = createStore<LayoutState>()(() => ({
   sheetTab: 'overview',
   ...recallTimeline(),
   openDocks: recallSome('openDocks', DOCKS),
+  nodePane: recallOneOf('nodePane', NODE_PANES, 'inspector'),
   startPart: 'lessons',
   seenBy: ACTUAL_STATE,
   cover: null,
@@ -169,6 +174,12 @@ export function setDockOpen(dock: DockName, isOpen: boolean): void {
   const openDocks = DOCKS.filter((one) => (one === dock ? isOpen : previous.includes(one)));
   remember('openDocks', openDocks);
   layoutStore.setState({ openDocks });
+}
+
+export function openNodePanel(nodePane: NodePane): void {
+  remember('nodePane', nodePane);
+  layoutStore.setState({ nodePane });
+  setDockOpen('nodes', true);
 }
 
 export function openStart(startPart: StartPart): void {

@@ -53,7 +53,7 @@ export function selectNode(node: NodeIndex | null): void {
 const clickListeners = new Set<() => void>();
 
 /**
- * Selects a node that the user clicked in the topology, and notifies the listeners that show its
+ * Selects a node that the user clicked in the topology or the node list, and notifies the listeners that show its
  * details.
  */
 export function selectClickedNode(node: NodeIndex): void {

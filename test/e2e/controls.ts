@@ -172,9 +172,16 @@ export async function chooseFault(
   await expect(page.getByRole('menu')).toBeHidden();
 }
 
+/** Returns from the inspector to the node list, if the side panel is open. The node stays selected. */
+export async function leaveInspector(page: Page): Promise<void> {
+  const back = page.locator('#node-panel [data-back]');
+  if (await back.isVisible()) await back.click();
+}
+
 /** Selects a node and kills it from the menu. */
 export async function kill(page: Page, name: string): Promise<void> {
   await clickNode(page, name);
+  await leaveInspector(page);
   await chooseFault(page, /^(Kill|Faults)/, new RegExp(`^Kill ${name} `));
   await expect(nodeOf(page, name)).toContainText('killed');
 }

@@ -5,7 +5,7 @@ import {
   type Page,
   type Request,
 } from '@playwright/test';
-import type { DockName } from '../../src/store/layout.ts';
+import type { DockName, NodePane } from '../../src/store/layout.ts';
 import { discardInputAtGoal } from './advanceUntil.ts';
 
 /** React commits since the page loaded, counted where React reports them to its developer tools. */
@@ -27,7 +27,7 @@ interface Options {
 }
 
 /** Stores the settings that are not set yet. A blank page has no storage. */
-function storeDefaults(settings: Options): void {
+function storeDefaults(settings: Options & { readonly nodePane: NodePane }): void {
   if (location.protocol === 'about:') return;
   for (const [name, value] of Object.entries(settings))
     if (localStorage.getItem(`slotscope.${name}`) === null)
@@ -84,7 +84,11 @@ export const test = base.extend<{ complaints: string[] } & Options>({
       await context.addInitScript(COUNT_COMMITS);
       await context.addInitScript(limitFrameRate);
       await context.addInitScript(discardInputAtGoal);
-      await context.addInitScript(storeDefaults, { slowMotion, openDocks });
+      await context.addInitScript(storeDefaults, {
+        slowMotion,
+        openDocks,
+        nodePane: 'list' as const,
+      });
       await use(complaints);
       expect(complaints).toEqual([]);
     },

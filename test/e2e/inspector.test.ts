@@ -1,5 +1,5 @@
 import { expect } from '@playwright/test';
-import { clickNode, kill, openCluster, openRunning, replies, type } from './controls.ts';
+import { clickNode, kill, openCluster, openRunning, replies, rowOf, type } from './controls.ts';
 import { test } from './fixtures.ts';
 import { t } from './strings.ts';
 
@@ -36,6 +36,7 @@ test('the log opens at its newest line', async ({ page }) => {
 test('a dead node’s tabs say that it is dead, and show what its disk keeps', async ({ page }) => {
   await openCluster(page);
   await kill(page, 'C');
+  await rowOf(page, 'C').click();
   await page.getByRole('tab', { name: 'Cluster view' }).click();
   await expect(page.getByText(t('inspector.fileNote'))).toBeVisible();
   await expect(page.getByText(/myself,master/)).toBeVisible();

@@ -7,6 +7,7 @@ import {
   headlineOf,
   kill,
   nodeOf,
+  leaveInspector,
   openCluster,
   openPage,
   play,
@@ -34,6 +35,7 @@ test('by the context menu: PFAIL, FAIL, election, promotion, and slots with a ne
 test('by the command palette, and it comes back as a replica', async ({ page }) => {
   await openCluster(page);
   await clickNode(page, 'C');
+  await leaveInspector(page);
   await command(page, 'Kill');
   await expect(rowOf(page, 'C')).toContainText('killed');
   await runUntil(page, 'promotion');
@@ -74,6 +76,8 @@ test('the key that a button shows does what the button says, with or without a s
   await expect(headlineOf(page).getByRole('button', { name: 'Kill A K' })).toBeVisible();
   await page.keyboard.press('k');
 
+  // Escape has also closed the side panel.
+  await page.getByRole('button', { name: 'Nodes', exact: true }).click();
   await expect(rowOf(page, 'A')).toContainText('killed');
 });
 

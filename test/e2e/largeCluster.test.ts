@@ -9,6 +9,7 @@ import {
   command,
   headlineOf,
   nodeOf,
+  leaveInspector,
   openPage,
   pause,
   speedUp,
@@ -89,6 +90,7 @@ test('with a site partitioned and a master killed, the page names the shard that
   await page.mouse.wheel(0, -240);
   await expect.poll(async () => (await centreOf(page, 'C')).x).toBeGreaterThan(c.x + 100);
   await page.mouse.click(b.x, b.y);
+  await leaveInspector(page);
   await expect(detail).toContainText(t('large.detail_stuck', { name: 'B' }));
 
   // The run has been paused since the kill, so no what-if simulation has tested the restart.
@@ -117,7 +119,6 @@ test('failure detection is shown as groups of nodes, which expand to single rows
   const list = page.getByRole('navigation', { name: 'Nodes' });
   await list.getByRole('button', { name: 'Site 3 22 nodes' }).click();
   await page.keyboard.press('x');
-  await page.keyboard.press('Escape');
   const column = page.getByRole('region', { name: t('beliefs.whoWhom') });
   await expect(column).toHaveText(
     /44 nodes report:Site 3 is FAIL22 nodes report:the rest is PFAIL$/,

@@ -62,6 +62,11 @@ test('panels count by site, name the exceptions and zoom in on one shard', async
 
   await command(page, 'Select AG/1');
   await expect(replication.getByRole('rowheader', { name: /^Shard / })).toHaveText(/^Shard AG/);
+  await page
+    .getByRole('navigation', { name: 'Nodes' })
+    .getByRole('button', { name: /^AG\/1 / })
+    .first()
+    .click();
   const inspector = regionOf(page, 'Inspector');
   await inspector.getByRole('tab', { name: 'Cluster view' }).click();
   await inspector.getByRole('button', { name: '6 fail' }).click();

@@ -13,7 +13,6 @@ import {
   openRunning,
   play,
   playFast,
-  rowOf,
   timelineOf,
   toggleTrack,
   waitForClock,
@@ -92,7 +91,8 @@ test('a failover stays on the timeline, with the outage that the headline report
 test('each closed panel opens with one click, and the page remembers it', async ({ page }) => {
   await openRunning(page);
   const otherNode = timelineOf(page).getByText('Writes to shard C');
-  const parts = [rowOf(page, 'B'), consoleLine(page), otherNode];
+  const inspector = page.getByRole('region', { name: 'Inspector' });
+  const parts = [inspector, consoleLine(page), otherNode];
   for (const part of parts) await expect(part).toBeHidden();
 
   await clickNode(page, 'B');
@@ -106,7 +106,7 @@ test('each closed panel opens with one click, and the page remembers it', async 
   await toggleTrack(page, 'nodes');
   await page.reload();
   await expect(consoleLine(page)).toBeVisible();
-  await expect(rowOf(page, 'B')).toBeHidden();
+  await expect(inspector).toBeHidden();
   await expect(timelineOf(page)).toBeVisible();
   await expect(otherNode).toBeHidden();
 });

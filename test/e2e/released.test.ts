@@ -36,12 +36,16 @@ for (const { release, storage, shown } of KEPT_SETTINGS) {
   test(`the page looks as it was left in release ${release}`, async ({ page }) => {
     await page.addInitScript((kept) => {
       for (const [key, value] of Object.entries(kept)) localStorage.setItem(key, value);
+      // The fixtures store this setting, which no earlier release had.
+      localStorage.removeItem('slotscope.nodePane');
     }, storage);
     await page.goto('./');
 
     // The inspector's first tab has been renamed since the release.
     const tabs = shown.tabs.map((tab) => (tab === '概览' ? '摘要' : tab));
-    await expect.poll(() => shownSettings(page)).toEqual({ ...shown, tabs });
+    // The node list is now in the side panel, so the stored width of its column has no effect.
+    const sizes = shown.sizes.with(0, 0);
+    await expect.poll(() => shownSettings(page)).toEqual({ ...shown, tabs, sizes });
   });
 }
 

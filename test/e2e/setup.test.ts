@@ -4,6 +4,7 @@ import {
   clockOf,
   command,
   dropFile,
+  leaveInspector,
   openRunning,
   replies,
   rowOf,
@@ -153,7 +154,9 @@ test('with many nodes, the selected one scrolls into view in the shard list', as
   await openRunning(page);
   await command(page, 'Scenario: 10 masters');
   await clickNode(page, 'J');
+  await leaveInspector(page);
   await expect(rowOf(page, 'J')).toBeInViewport();
   await clickNode(page, 'A');
+  await leaveInspector(page);
   await expect(rowOf(page, 'A')).toBeInViewport();
 });

@@ -5,6 +5,7 @@ import {
   clockOf,
   cursorOf,
   kill,
+  leaveInspector,
   openCluster,
   openPaused,
   play,
@@ -76,6 +77,7 @@ test('pause holds the clock, steps move it by one event, and run-until stops at 
   await page.keyboard.press('End');
 
   await clickNode(page, 'A');
+  await leaveInspector(page);
   await page.keyboard.press('k');
   await runUntil(page, 'promotion');
   await expect(rowOf(page, 'A/1')).toContainText('master');

@@ -10,22 +10,18 @@ import {
 import { isClusterRun, useRun } from '../../store/run.ts';
 import { useSelection } from '../../store/selection.ts';
 import { EmptyState } from '../../ui/EmptyState.tsx';
-import { lazyComponent } from '../../ui/lazy.tsx';
 import { TabPanes } from '../../ui/TabPanes.tsx';
 import { useIsLargeCluster } from '../large/useIsLargeCluster.ts';
 import { ConfigTab } from './ConfigTab.tsx';
 import { InspectorHead } from './InspectorHead.tsx';
 import styles from './InspectorView.module.css';
 import { KeysTab } from './KeysTab.tsx';
+import { LargeColumn } from './lazyColumn.ts';
 import { OverviewTab } from './OverviewTab.tsx';
 import { RowsTab } from './RowsTab.tsx';
 import { SentinelBeliefs } from './SentinelBeliefs.tsx';
 import { StreamsTab } from './streams/StreamsTab.tsx';
 import { TextTab } from './TextTab.tsx';
-
-const LargeColumn = lazyComponent(() =>
-  import('./LargeColumn.tsx').then((part) => part.LargeColumn),
-);
 
 /**
  * Shows the selected node's state and its view of other nodes. Where Redis has a command for the

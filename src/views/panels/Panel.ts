@@ -63,8 +63,8 @@ export type PanelPlacement =
    * are ordered by key.
    */
   | { readonly at: 'centre'; readonly key: string }
-  /** The panel is in the navigation column on the left, which only the shard list uses. */
-  | { readonly at: 'left' }
+  /** The panel takes turns with the inspector in its place. Only the node list does so. */
+  | { readonly at: 'inspector' }
   /** The panel is shown over the right-hand panels while it is open. See `coverSide`. */
   | { readonly at: 'cover' }
   /** The panel is below the main view, which only the timeline uses. */

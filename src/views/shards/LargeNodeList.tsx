@@ -2,6 +2,7 @@ import { useState } from 'react';
 import { useT } from '../../i18n/useT.ts';
 import { isSentinel } from '../../protocol/deployment.ts';
 import { SENTINELS_MAX } from '../../protocol/limits.ts';
+import { selectNode } from '../../store/selection.ts';
 import { useLargeCluster, useClusterStatus } from '../large/largeClusterNow.ts';
 import styles from './LargeNodeList.module.css';
 import {
@@ -37,11 +38,11 @@ export function LargeNodeList() {
         onChange={(event) => setText(event.target.value)}
         onKeyDown={({ key, currentTarget }) => {
           const first =
-            currentTarget.parentElement?.querySelector<HTMLElement>('[data-found] li button');
-          if (key === 'Enter') first?.click();
+            currentTarget.parentElement?.querySelector<HTMLButtonElement>('[data-found] li button');
           // Move the focus from the search field to the first result, so that letter keys work as
           // fault shortcuts again.
           if (key === 'Enter' || key === 'ArrowDown') first?.focus();
+          if (key === 'Enter' && first) selectNode(Number(first.value));
         }}
       />
       {text.trim() !== '' && <Found cluster={cluster} text={text} />}

@@ -5,7 +5,7 @@ import { shardMark } from '../../charts/shardMark.ts';
 import { useT } from '../../i18n/useT.ts';
 import { isSentinel, nameAt } from '../../protocol/deployment.ts';
 import { shapeOf, useFactsOf } from '../../store/nodeFacts.ts';
-import { hoverNode, selectGroup, selectNode, useSelection } from '../../store/selection.ts';
+import { hoverNode, selectClickedNode, selectGroup, useSelection } from '../../store/selection.ts';
 import { ShardSwatch } from '../../ui/ShardSwatch.tsx';
 import styles from './LargeNodeList.module.css';
 import list from './ShardsView.module.css';
@@ -24,9 +24,9 @@ interface SectionProps {
 export function Section({ title, count = 0, tone, children }: SectionProps) {
   return (
     <section className={styles.section}>
-      <h2>
+      <h3>
         {title} {count > 0 && <span data-tone={tone}>{count}</span>}
-      </h2>
+      </h3>
       {children}
     </section>
   );
@@ -77,8 +77,9 @@ function Row({ cluster, node, children }: RowProps) {
       <button
         type="button"
         className={`${list.node} ${styles.row}`}
+        value={node}
         aria-pressed={isSelected}
-        onClick={() => selectNode(node)}
+        onClick={() => selectClickedNode(node)}
         onPointerEnter={() => hoverNode(node)}
         onPointerLeave={() => hoverNode(null)}
       >

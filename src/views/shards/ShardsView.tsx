@@ -19,7 +19,7 @@ import {
 } from '../../store/nodeFacts.ts';
 import { isClusterRun, useRun } from '../../store/run.ts';
 import { sentinelStateOf } from '../../store/headline/sentinelState.ts';
-import { hoverNode, selectGroup, selectNode, useSelection } from '../../store/selection.ts';
+import { hoverNode, selectClickedNode, selectGroup, useSelection } from '../../store/selection.ts';
 import { Button } from '../../ui/Button.tsx';
 import { EmptyState } from '../../ui/EmptyState.tsx';
 import { LiveText } from '../../ui/LiveText.tsx';
@@ -228,7 +228,7 @@ function NodeRow({ node }: { readonly node: number }) {
         type="button"
         className={styles.node}
         aria-pressed={isSelected}
-        onClick={() => selectNode(node)}
+        onClick={() => selectClickedNode(node)}
         onPointerEnter={() => hoverNode(node)}
         onPointerLeave={() => hoverNode(null)}
       >

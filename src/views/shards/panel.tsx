@@ -10,6 +10,6 @@ const LargeNodeList = lazyComponent(() =>
 export const panel: Panel = {
   name: 'shards',
   tab: 'Nodes',
-  place: { at: 'left' },
+  place: { at: 'inspector' },
   render: () => <BySize few={<ShardsView />} cluster={<LargeNodeList />} />,
 };
