@@ -4,7 +4,7 @@
  */
 import { writeFileSync } from 'node:fs';
 import { expect, test, type Page } from '@playwright/test';
-import { chooseMore, clockOf, openPage } from './controls.ts';
+import { clockOf, openPage } from './controls.ts';
 import {
   DESKTOP,
   layoutFaultsIn,
@@ -50,18 +50,13 @@ class LayoutCheck {
     page.on('pageerror', ({ message }) => this.faults.push(`the page threw an error: ${message}`));
   }
 
-  /** Begins and ends on the desktop screen, where the clock and the language menu are shown. */
+  /** Goes through the screens in one language, and back in the other. */
   async check(state: State): Promise<void> {
     const { link, ...deployment } = simulate(state);
     await this.#open(link, state.atUs);
     const before = this.faults.length;
     for (const screen of SCREENS) await this.#checkScreen(state, deployment, screen);
-    await this.#show(DESKTOP);
-    this.#language = this.#language === 'en' ? 'zh-CN' : 'en';
-    await chooseMore(this.#page, LANGUAGES[this.#language]);
-    await expect(this.#page.locator('html')).toHaveAttribute('lang', this.#language);
-    await this.#page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur());
-    await this.#page.mouse.move(0, 0);
+    await this.#switchLanguage();
     for (const screen of SCREENS.toReversed()) await this.#checkScreen(state, deployment, screen);
     if (this.faults.length > before)
       this.faults.splice(before, 0, `STATE ${state.name} ${state.description}`);
@@ -73,6 +68,17 @@ class LayoutCheck {
       .poll(() => clockOf(this.#page), { timeout: 120_000, intervals: [20] })
       .toBeCloseTo(atUs / 1e6, 3);
     await measurePage(this.#page, CONFIRMING_FRAMES);
+  }
+
+  /** Uses the command palette, because the page has no menu bar while it is presenting. */
+  async #switchLanguage(): Promise<void> {
+    const [page, language] = [this.#page, this.#language === 'en' ? 'zh-CN' : 'en'] as const;
+    await page.keyboard.press('Control+k');
+    await page.getByRole('dialog').getByRole('combobox').fill(LANGUAGES[language]);
+    await page.getByRole('option', { name: LANGUAGES[language], selected: true }).waitFor();
+    await page.keyboard.press('Enter');
+    await page.locator(`html[lang="${language}"]:not(:has([role="dialog"]))`).waitFor();
+    this.#language = language;
   }
 
   async #show(screen: Screen): Promise<void> {

@@ -20,11 +20,12 @@ export const DESKTOP: Screen = {
   size: { width: 1440, height: 900 },
   kind: 'desktop',
 };
+/** In this order, one resize or one key leads from each screen to the next. */
 export const SCREENS: readonly Screen[] = [
+  { name: '390x844', size: { width: 390, height: 844 }, kind: 'phone' },
   DESKTOP,
   { name: '1280x720', size: { width: 1280, height: 720 }, kind: 'desktop' },
   { name: '1280x720-presenting', size: { width: 1280, height: 720 }, kind: 'presenting' },
-  { name: '390x844', size: { width: 390, height: 844 }, kind: 'phone' },
 ];
 
 const TYPE_MIN_PX: Readonly<Record<Screen['kind'], number>> = {
