@@ -134,6 +134,8 @@ const GATE_TESTS = [
   'test/e2e/firstLoad.test.ts',
   'test/e2e/layout.test.ts',
   'test/e2e/page.test.ts',
+  'test/e2e/picture.test.ts',
+  'test/e2e/lastWrites.test.ts',
   'test/e2e/readmePicture.test.ts',
 ];
 

@@ -47,9 +47,13 @@ export async function waitForClock(page: Page, seconds: number): Promise<void> {
   await expect.poll(() => clockOf(page)).toBeGreaterThan(seconds);
 }
 
-/** A node of the topology by its name: `A`, `A/1`. */
+/** The button that selects a node, by the node's name: `A`, `A/1`. */
 export function nodeOf(page: Page, name: string): Locator {
   return page.locator('[data-node]').filter({ hasText: new RegExp(`^${name}(,|$)`) });
+}
+
+export function cardOf(page: Page, name: string): Locator {
+  return page.getByTestId('node-card').filter({ hasText: new RegExp(`^${name}[, ]`) });
 }
 
 /** A node's line in the list of shards. */
@@ -71,17 +75,15 @@ export async function centreOf(page: Page, name: string): Promise<Point> {
   return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
 }
 
-/**
- * Clicks at a node's position. The node's accessibility button passes pointer events through to the
- * canvas.
- */
+/** Clicks a card's header, or a node of the ring drawing, whose button passes the click to the canvas. */
 export async function clickNode(
   page: Page,
   name: string,
   button: 'left' | 'right' = 'left',
 ): Promise<void> {
-  const { x, y } = await centreOf(page, name);
-  await page.mouse.click(x, y, { button });
+  const [{ x, y }, card] = [await centreOf(page, name), nodeOf(page, name).locator('..')];
+  if ((await card.getAttribute('data-card')) === null) await page.mouse.click(x, y, { button });
+  else await card.click({ button, position: { x: 20, y: 12 } });
   await expect(nodeOf(page, name)).toHaveAttribute('aria-pressed', 'true');
 }
 

@@ -2,6 +2,8 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { axeOf } from './axeOf.ts';
 import {
+  cardOf,
+  clickNode,
   clockOf,
   headlineOf,
   openCluster,
@@ -22,8 +24,12 @@ function slider(page: Page, name: string): Locator {
   return page.getByRole('slider', { name });
 }
 
-function writesOf(page: Page): Locator {
-  return page.getByTestId('last-writes');
+function writesOf(page: Page, name: string): Locator {
+  return cardOf(page, name).getByTestId('last-writes');
+}
+
+function lagOf(page: Page, name: string): Locator {
+  return cardOf(page, name).getByTestId('replication-lag');
 }
 
 async function playFor(page: Page, seconds: number): Promise<void> {
@@ -34,25 +40,26 @@ async function playFor(page: Page, seconds: number): Promise<void> {
 }
 
 for (const scenario of ['three', 'watched', 'plain'])
-  test(`${scenario}: one slider and one click lose writes, and the chart shows which`, async ({
+  test(`${scenario}: one slider and one click lose writes, and the card shows which`, async ({
     page,
   }) => {
     await openPaused(page, scenario, 12);
     await slider(page, 'Replication delay').fill('5');
     await playFor(page, 1);
-    const lag = page.getByTestId('replication-lag').getByRole('group', { name: 'A/1' });
-    await expect(lag).toContainText(/[45]\d\d\sms, \d+ writes/);
-    const [, announced] = /(\d+) writes/.exec(await lag.innerText()) ?? [];
+    const lag = lagOf(page, 'A/1');
+    await expect(lag).toContainText(/Lag [45]\d\d\sms \d+ (writes )?behind/);
+    const [, announced] = /(\d+) (?:writes )?behind/.exec(await lag.innerText()) ?? [];
 
     await headlineOf(page).getByRole('button', { name: 'Kill A' }).click();
     await playFor(page, 0.5);
 
     // A write whose reply or replication was in flight at the kill changes the count by one.
-    const [, lost] = /(\d+) lost/.exec(await writesOf(page).innerText()) ?? [];
+    const [, lost] =
+      /(\d+) acknowledged writes are lost/.exec(await cardOf(page, 'A').innerText()) ?? [];
     expect(Math.abs(Number(lost) - Number(announced))).toBeLessThanOrEqual(1);
     await expect(page.getByTestId('ledger')).toContainText(`${lost} writes lost`);
-    const cell = writesOf(page)
-      .getByRole('option', { name: /lost\)$/ })
+    const cell = writesOf(page, 'A')
+      .getByTitle(/lost\)$/)
       .first();
     await expect(cell).toHaveCSS('text-decoration-line', 'line-through');
     expect((await axeOf(page).analyze()).violations).toEqual([]);
@@ -83,48 +90,63 @@ test('one drag is one input, and a link restores all three sliders', async ({ pa
   ]);
 });
 
-test('a cell shows its command, and selecting it rewinds to its acknowledgement', async ({
+test('a cell shows its command, and on the selected card it rewinds to its acknowledgement', async ({
   page,
 }) => {
   const input = { type: 'replication.delay', delayUs: 2_000_000 } as const;
   await openPage(page, linkTo({ scenario: 'three', inputs: [{ atUs: 4_000_000, input }] }, 4.5));
   await expect(slider(page, 'Replication delay')).toHaveAttribute('aria-valuetext', '2 s');
-  const first = writesOf(page).getByRole('option').first();
-  const label = (await first.getAttribute('aria-label')) ?? '';
-  await first.hover();
-  await expect(writesOf(page)).toContainText(label);
+  const cells = writesOf(page, 'A').getByRole('option');
+  const title = (await cells.first().getAttribute('title')) ?? '';
+  expect(title).toMatch(/^SET key:\d+ .* \(write \d+\)$/);
+  await cells.first().click();
+  await expect(cardOf(page, 'A')).toHaveAttribute('data-selected');
+  expect(await clockOf(page)).toBe(4.5);
 
-  await first.click();
+  await cells.first().click();
 
-  const newest = writesOf(page).getByRole('group').first().getByRole('option').last();
-  await expect(newest).toHaveAttribute('aria-label', label);
+  await expect(cells.last()).toHaveAttribute('title', title);
   await expect.poll(() => clockOf(page)).toBeLessThan(4);
   await expect(slider(page, 'Replication delay')).toHaveAttribute('aria-valuetext', '0 ms');
+});
+
+test('the keyboard chooses a write and goes to its acknowledgement', async ({ page }) => {
+  await openCluster(page);
+  await clickNode(page, 'A');
+  await page.keyboard.press('Tab');
+  const cells = writesOf(page, 'A').getByRole('option');
+  await expect(cells.last()).toHaveAttribute('aria-selected', 'true');
+  const title = (await cells.nth(1).getAttribute('title')) ?? '';
+
+  for (const key of ['Home', 'ArrowLeft', 'ArrowRight', 'Enter']) await page.keyboard.press(key);
+
+  await expect(cells.last()).toHaveAttribute('title', title);
 });
 
 test('a typed write is followed to its shard, and reaches a slowed replica late', async ({
   page,
 }) => {
   await openCluster(page);
-  const lag = page.getByTestId('replication-lag').getByRole('group', { name: 'B/1' });
-  await lag.getByRole('button', { name: 'Slow this replica' }).click();
+  await cardOf(page, 'B/1').hover();
+  await page.getByRole('button', { name: 'Slow B/1' }).click();
   await page.getByRole('button', { name: 'redis-cli' }).click();
   await type(page, 'SET user:1 Ada');
   await play(page);
 
-  const cell = writesOf(page).getByRole('group', { name: /^B\/1/ }).locator('[data-typed]');
-  await expect(cell).toHaveAttribute('aria-label', /^SET user:1 Ada .*not on B\/1/);
+  const cell = writesOf(page, 'B/1').locator('[data-typed]');
+  await expect(cell).toHaveAttribute('title', /^SET user:1 Ada .*not on B\/1/);
   await expect(cell).toHaveAttribute('data-held', 'true');
-  await lag.getByRole('button', { name: 'Slow this replica', pressed: true }).click();
-  await expect(lag).toContainText(/(0|< 1)\sms, [01] write/);
+  await cardOf(page, 'B/1').hover();
+  await page.getByRole('button', { name: 'Stop slowing B/1' }).click();
+  await expect(lagOf(page, 'B/1')).toContainText(/Lag (0|< 1)\sms/);
 });
 
 test('a paused replica keeps its growing figure', async ({ page }) => {
   const inputs = [{ atUs: 5_000_000, input: { type: 'node.pause', node: 3 } }] as const;
   await openPage(page, linkTo({ scenario: 'three', inputs }, 10));
 
-  await expect(page.getByTestId('replication-lag')).toContainText(
-    /Paused (4\.9\d|5)\ss, 2\d\d writes/,
-  );
-  await expect(page.getByTestId('replication-lag')).toContainText(/scale: 0 to 5\ss/);
+  await expect(lagOf(page, 'A/1')).toContainText(/Lag (4\.9\d|5)\ss 2\d\d (writes )?behind/);
+  const plot = lagOf(page, 'A/1').locator('[data-part]');
+  await plot.hover();
+  await expect(plot).toHaveAttribute('title', /scale of 0 to 5\ss/);
 });

@@ -1,0 +1,212 @@
+/** Acts on the card picture with the mouse, the keyboard and a finger, and watches it move. */
+import { expect, type Locator, type Page } from '@playwright/test';
+import { axeOf } from './axeOf.ts';
+import {
+  cardOf,
+  centreOf,
+  clickNode,
+  clockOf,
+  nodeOf,
+  openCluster,
+  openPage,
+  openPaused,
+  play,
+  runUntil,
+  type Point,
+} from './controls.ts';
+import { test } from './fixtures.ts';
+import { linkTo } from './linkTo.ts';
+
+test.use({ openDocks: [] });
+
+const KILL_A = [{ atUs: 4_000_000, input: { type: 'node.kill', node: 0 } }] as const;
+
+/** The headings of the bands, each followed by its nodes. */
+function bandsOf(page: Page): Locator {
+  return page.getByTestId('band');
+}
+
+async function actionsOf(page: Page, name: string): Promise<Locator> {
+  await cardOf(page, name).hover({ position: { x: 20, y: 12 } });
+  return cardOf(page, name).getByRole('toolbar').getByRole('button');
+}
+
+async function drag(page: Page, name: string, to: () => Promise<Point>): Promise<void> {
+  await cardOf(page, name).hover({ position: { x: 20, y: 12 } });
+  await page.mouse.down();
+  const { x, y } = await to();
+  await page.mouse.move(x, y, { steps: 5 });
+  await expect(page.getByText('Drop here to partition the network')).toBeVisible();
+  await page.mouse.up();
+}
+
+async function middleOf(part: Locator): Promise<Point> {
+  const { x = 0, y = 0, width = 0, height = 0 } = (await part.boundingBox()) ?? {};
+  return { x: x + width / 2, y: y + height / 2 };
+}
+
+test('a card offers the actions that apply to its node', async ({ page }) => {
+  await openCluster(page);
+  await expect(page.getByTestId('node-card')).toHaveCount(6);
+  await expect(await actionsOf(page, 'B')).toHaveText(['Kill', 'Pause', 'Isolate']);
+  expect((await axeOf(page).analyze()).violations).toEqual([]);
+
+  await cardOf(page, 'B').getByRole('button', { name: 'Pause B' }).click();
+  await expect(cardOf(page, 'B')).toContainText('paused');
+  await cardOf(page, 'B').getByRole('button', { name: 'Resume B' }).click();
+  await cardOf(page, 'B').getByRole('button', { name: 'Kill B' }).click();
+  await expect(cardOf(page, 'B')).toContainText('× killed');
+  await expect(await actionsOf(page, 'B')).toHaveText(['Restart']);
+  await cardOf(page, 'B').getByRole('button', { name: 'Restart B' }).click();
+  await expect(cardOf(page, 'B')).not.toContainText('killed');
+
+  await (await actionsOf(page, 'C')).getByText('Isolate').click();
+  await expect(bandsOf(page).first()).toHaveText(/^Minority · 1 of 3 masters: C$/);
+  await page.getByRole('button', { name: 'Network partition: heal it' }).click();
+  await expect(bandsOf(page)).toHaveCount(0);
+});
+
+test('dragging cards across the line makes a partition, changes it and heals it', async ({
+  page,
+}) => {
+  await openCluster(page);
+
+  await drag(page, 'A', () => middleOf(page.getByTestId('slot-ownership')));
+  await expect(bandsOf(page)).toHaveText([
+    /^Minority.*: A$/,
+    /^Majority.*: B, C, A\/1, B\/1, C\/1$/,
+  ]);
+  await drag(page, 'B/1', () => middleOf(bandsOf(page).first().locator('p')));
+  await expect(bandsOf(page).first()).toHaveText(/: A, B\/1$/);
+  expect((await axeOf(page).analyze()).violations).toEqual([]);
+
+  await clickNode(page, 'A');
+  await cardOf(page, 'B/1').click({ modifiers: ['Shift'], position: { x: 20, y: 12 } });
+  await drag(page, 'A', () => middleOf(bandsOf(page).last().locator('p')));
+  await expect(bandsOf(page)).toHaveCount(0);
+});
+
+test('the keyboard moves nodes across the line too, and keeps its place', async ({ page }) => {
+  await openPaused(page, 'watched', 12);
+  await nodeOf(page, 'A').focus();
+
+  await page.keyboard.press('Shift+ArrowUp');
+  await expect(bandsOf(page).first()).toHaveText(/^Minority · 0 of 3 Sentinels: A$/);
+  await expect(nodeOf(page, 'A')).toBeFocused();
+  await nodeOf(page, 'S1').focus();
+  await page.keyboard.press('Shift+ArrowUp');
+  await expect(bandsOf(page).first()).toHaveText(/^Minority · 1 of 3 Sentinels: A, S1$/);
+  await page.keyboard.press('Shift+ArrowDown');
+  await expect(bandsOf(page).first()).toHaveText(/: A$/);
+  await nodeOf(page, 'A').focus();
+  await page.keyboard.press('Shift+ArrowDown');
+  await expect(bandsOf(page)).toHaveCount(0);
+});
+
+/** Records the nodes whose cards glide. */
+async function watchGlides(page: Page): Promise<() => Promise<readonly string[]>> {
+  const glides = await page.evaluateHandle(() => {
+    const nodes = new Set<string>();
+    addEventListener('transitionrun', ({ target }) => {
+      const node = (target as HTMLElement).dataset['card'];
+      if (node !== undefined) nodes.add(node);
+    });
+    return nodes;
+  });
+  return () => glides.evaluate((nodes) => [...nodes].toSorted());
+}
+
+for (const [reducedMotion, gliding] of [
+  ['no-preference', ['0', '3']],
+  ['reduce', []],
+] as const)
+  test(`the votes reach the replica, and only it and its master move, with motion “${reducedMotion}”`, async ({
+    page,
+  }) => {
+    await page.emulateMedia({ reducedMotion });
+    await openPage(page, linkTo({ scenario: 'three', inputs: KILL_A }, 5));
+    await expect.poll(() => clockOf(page)).toBe(5);
+    const [top, other] = [await centreOf(page, 'A'), await centreOf(page, 'B/1')];
+    const glides = await watchGlides(page);
+
+    await runUntil(page, 'promotion');
+
+    await expect.poll(() => centreOf(page, 'A/1')).toEqual(top);
+    await expect(cardOf(page, 'A/1')).toContainText('New master');
+    await expect(page.locator('[data-arrow^="vote"][data-arrow$=" 3"]')).toHaveCount(2);
+    expect(await centreOf(page, 'B/1')).toEqual(other);
+    expect(await glides()).toEqual(gliding);
+  });
+
+test('requests and writes travel while the run plays', async ({ page }) => {
+  await openCluster(page);
+  await play(page);
+  const drawn = new Set<string>();
+
+  await expect
+    .poll(async () => {
+      drawn.add(
+        await page.locator('#stage').evaluate((canvas: HTMLCanvasElement) => canvas.toDataURL()),
+      );
+      return drawn.size;
+    })
+    .toBeGreaterThan(3);
+});
+
+test('the replica of a plain master that is down can be promoted from the bar', async ({
+  page,
+}) => {
+  await openPage(
+    page,
+    linkTo({ scenario: 'plain', inputs: [{ ...KILL_A[0], atUs: 12_000_000 }] }, 13),
+  );
+  await page
+    .getByTestId('slot-ownership')
+    .getByRole('button', { name: /^Promote A\/1/ })
+    .click();
+  await play(page);
+
+  await expect(cardOf(page, 'A/1')).toHaveAttribute('data-look', 'master');
+  await expect(cardOf(page, 'A')).toContainText('Replaced master');
+});
+
+test('thirty nodes are a ring, beside the cards of the shard in trouble', async ({ page }) => {
+  const inputs = [{ atUs: 4_000_000, input: { type: 'node.kill', node: 7 } }] as const;
+  await openPage(page, linkTo({ scenario: 'ten', inputs }, 5));
+
+  await expect(page.getByTestId('picture')).toHaveAttribute('data-form', 'ring');
+  await expect(page.getByTestId('node-card')).toHaveText([/^H, .*killed/, /^H\/1, /, /^H\/2, /]);
+  await expect(page.getByTestId('slot-ownership')).toContainText('Master down: H');
+});
+
+test('an embedded run has the picture, with or without the panel `overview`', async ({ page }) => {
+  for (const query of ['embed', 'embed&panels=overview']) {
+    await page.goto(`./?${query}#${linkTo({ scenario: 'three' }, 4)}`);
+
+    await expect(page.getByTestId('node-card')).toHaveCount(6);
+    await expect(page.getByTestId('slot-ownership')).toBeVisible();
+    await expect(page.getByTestId('replication-lag')).toHaveCount(3);
+    await expect(page.getByTestId('failover-timeline')).toHaveCount(query === 'embed' ? 0 : 1);
+  }
+});
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
+
+  test('a tap expands a card, whose kill moves no control', async ({ page }) => {
+    await openCluster(page);
+    const slider = page.getByRole('slider', { name: 'Write rate' });
+    const [small, place] = [await cardOf(page, 'A').boundingBox(), await slider.boundingBox()];
+
+    await cardOf(page, 'A').tap({ position: { x: 20, y: 12 } });
+    await expect
+      .poll(async () => (await cardOf(page, 'A').boundingBox())?.width)
+      .toBeGreaterThan(2 * (small?.width ?? 0));
+    await cardOf(page, 'A').getByRole('button', { name: 'Kill A' }).tap();
+    await runUntil(page, 'promotion');
+
+    await expect(cardOf(page, 'A')).toContainText('killed');
+    expect(await slider.boundingBox()).toEqual(place);
+    expect((await axeOf(page).analyze()).violations).toEqual([]);
+  });
+});
