@@ -55,21 +55,21 @@ function stepRow(facts: LaneFacts, lane: NodeLane, step: RolloutStep): LaneRow {
     look: 'ready',
     labels: [t('failover.ready')],
   };
+  const covers = [...syncs, ...(readyAtUs < 0 ? [] : [ready])];
   const supervisor = summary.supervisor?.containers[lane.node]?.supervisor ?? 'none';
   return {
     ...row,
     ...(hasPods(supervisor) && { note: t('failover.pod', { pod: String(pod) }) }),
-    spans: [
-      ...states.flatMap((span) => labelledAfter(span, readyAtUs)),
-      ...syncs,
-      ...(readyAtUs < 0 ? [] : [ready]),
-    ],
+    spans: [...states.flatMap((span) => labelledAfter(span, covers)), ...covers],
   };
 }
 
-/** Divides the span that contains a mark, so that the mark does not cover the span's label. */
-function labelledAfter(span: LaneSpan, markUs: number): readonly LaneSpan[] {
-  if (markUs <= span.fromUs || markUs >= span.toUs) return [span];
+/** Divides a span after the last bar or mark that is drawn over it, so that none covers its label. */
+function labelledAfter(span: LaneSpan, covers: readonly LaneSpan[]): readonly LaneSpan[] {
+  const over = covers.filter(({ fromUs, toUs }) => fromUs < span.toUs && toUs > span.fromUs);
+  if (over.length === 0) return [span];
+  const markUs = Math.max(...over.map(({ toUs }) => toUs));
+  if (markUs >= span.toUs) return [{ ...span, labels: [] }];
   return [
     { ...span, toUs: markUs, labels: [] },
     { ...span, fromUs: markUs },
