@@ -25,6 +25,9 @@ interface ViewsProps {
 /** A click on one of these finishes a task, so the panel closes and the audience sees the result. */
 const FINISHING = ':is(button, [role^="menuitem"]):not([aria-haspopup])';
 
+/** The panel is not a dialog, because a dialog would turn the page's keys off. */
+const NO_ROLE = { role: undefined };
+
 /** The controls of a presentation: play, step, and one button that opens all others. */
 export function PresenterControls(views: ViewsProps) {
   const t = useT();
@@ -48,8 +51,7 @@ export function PresenterControls(views: ViewsProps) {
             <Ellipsis aria-hidden />
           </Button>
         </Popover.Trigger>
-        {/* The panel is not a dialog, because a dialog would turn the page's keys off. */}
-        <Popover.Content asChild role={undefined} align="end" sideOffset={8} onClick={onClick}>
+        <Popover.Content asChild {...NO_ROLE} align="end" sideOffset={8} onClick={onClick}>
           <section className={styles.panel} aria-label={t('topbar.presenterMenu')}>
             <Panel {...views} />
           </section>

@@ -140,7 +140,7 @@ test('the timeline says how many rows are out of view, and scrolls to them', asy
   }));
   await openPage(page, linkTo({ scenario: 'three', inputs }, 12));
   const timeline = timelineOf(page);
-  await expect(timeline).toContainText(t('timeline.rowsBelow_one', { count: 1 }));
+  await expect(timeline).toContainText('1 more row');
 
   await timeline.getByText('Writes to shard A').hover();
   await page.mouse.wheel(0, 100);
