@@ -1,4 +1,4 @@
-import { expect } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import {
   KEPT_BROWSERS,
   KEPT_COMPARE,
@@ -8,7 +8,7 @@ import {
   readKept,
 } from '../released/keptRuns.ts';
 import { shownLesson, shownSettings } from '../released/shown.ts';
-import { dropFile, openPage, openSheet, rowOf } from './controls.ts';
+import { consoleLine, dropFile, openPage, openSheet, rowOf } from './controls.ts';
 import { test } from './fixtures.ts';
 import { expectLinkOpens, isFirstOfRelease } from './keptLinks.ts';
 import { createDatabase } from './savedRuns.ts';
@@ -32,20 +32,31 @@ for (const { name, text, read } of KEPT_FILES) {
   });
 }
 
+/** Returns redis-cli's share of the side panel's height. */
+function consolePercent(page: Page): Promise<number> {
+  return page.evaluate(() => {
+    const heightOf = (id: string): number => document.getElementById(id)?.offsetHeight ?? NaN;
+    return Math.round((100 * heightOf('console')) / (heightOf('console') + heightOf('inspector')));
+  });
+}
+
 for (const { release, storage, shown } of KEPT_SETTINGS) {
   test(`the page looks as it was left in release ${release}`, async ({ page }) => {
     await page.addInitScript((kept) => {
       for (const [key, value] of Object.entries(kept)) localStorage.setItem(key, value);
-      // The fixtures store this setting, which no earlier release had.
-      localStorage.removeItem('slotscope.nodePane');
     }, storage);
     await page.goto('./');
+    // The node list and the inspector now share one panel, which shows the inspector for a chosen node.
+    await page.locator('[data-list] li li button').first().click();
 
     // The inspector's first tab has been renamed since the release.
     const tabs = shown.tabs.map((tab) => (tab === '概览' ? '摘要' : tab));
-    // The node list is now in the side panel, so the stored width of its column has no effect.
-    const sizes = shown.sizes.with(0, 0);
+    // The node list no longer has a column, and the timeline no longer uses its released height.
+    const sizes = expect.any(Array);
     await expect.poll(() => shownSettings(page)).toEqual({ ...shown, tabs, sizes });
+    await expect(consoleLine(page)).toBeVisible();
+    const side = storage['slotscope.panels.side'] ?? storage['react-resizable-panels:side'];
+    if (side !== undefined) expect(await consolePercent(page)).toBe(JSON.parse(side).console);
   });
 }
 
