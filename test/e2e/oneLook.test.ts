@@ -1,6 +1,6 @@
 /** Every tab, side panel and dialog has the same margins and type scale, and all its text fits. */
 import { expect, type Locator, type Page } from '@playwright/test';
-import { clickNode, command, openPage, openPaused, openSheet } from './controls.ts';
+import { clickNode, command, openPage, openPaused } from './controls.ts';
 import { test } from './fixtures.ts';
 import { measurePage } from './layout/measurePage.ts';
 import { linkTo } from './linkTo.ts';
@@ -156,13 +156,18 @@ for (const viewport of [
     const dialog = page.getByRole('dialog');
     const faults: string[] = [];
     const measure = async (name: string): Promise<void> => {
+      // A dialog's last row may stay in view, and cover text until the user scrolls to the end.
+      await dialog.evaluate((root) => {
+        for (const element of root.querySelectorAll('*')) element.scrollTop = element.scrollHeight;
+      });
       faults.push(...(await faultsIn(dialog)).map((fault) => `${name}: ${fault}`));
       await page.keyboard.press('Escape');
       await expect(dialog).toBeHidden();
     };
     await page.keyboard.press('g');
     await measure('Learn');
-    await openSheet(page);
+    await page.keyboard.press('g');
+    await dialog.getByRole('button', { name: t('start.scenarios'), exact: true }).click();
     await measure('Scenarios');
     for (const key of ['topbar.custom', 'topbar.share', 'topbar.help', 'homework.make'] as const) {
       await command(page, t(key));

@@ -140,7 +140,7 @@ function CaseEditor({
       </label>
       <details className={styles.quiet}>
         <summary>{t('runs.settingWords')}</summary>
-        {t('runs.faultHelp')}
+        <p>{t('runs.faultHelp')}</p>
         <pre>{EXAMPLES.join('\n')}</pre>
       </details>
       <details className={styles.quiet}>

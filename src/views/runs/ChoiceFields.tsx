@@ -76,7 +76,7 @@ export function ChoiceFields({ question }: FieldsProps) {
       </label>
       <details className={styles.quiet}>
         <summary>{t('runs.settingWords')}</summary>
-        {t('runs.settingHelp')}
+        <p>{t('runs.settingHelp')}</p>
         <pre>{EXAMPLES.join('\n')}</pre>
       </details>
     </Part>
