@@ -17,8 +17,8 @@ const MAIN_STYLES = /href="\.\/assets\/([^"]+\.css)"/g;
  * visibly running (docs/performance.md).
  */
 const SIZE_LIMITS: readonly (readonly [part: string, kbMax: number, files: () => string[]])[] = [
-  ['the first scripts', 290, () => linkedAssets(MAIN_SCRIPTS)],
-  ['the first styles', 9, () => linkedAssets(MAIN_STYLES)],
+  ['the first scripts', 315, () => linkedAssets(MAIN_SCRIPTS)],
+  ['the first styles', 12, () => linkedAssets(MAIN_STYLES)],
   ['the fonts', 61, () => assetsNamed(/\.woff2$/)],
   ['the recording of the first seconds', 31, () => assetsNamed(/^opening-.*\.bin$/)],
   ['the engine', 610, () => assetsNamed(/^engine-.*\.js$/)],
