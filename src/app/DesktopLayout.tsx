@@ -66,8 +66,7 @@ interface RowsProps {
 function Rows({ rolloutRows, children }: RowsProps) {
   const t = useT();
   const rows = useDefaultLayout({
-    // The sizes that earlier releases stored as `rows` were chosen for a much taller timeline.
-    id: children ? 'timeline' : 'rows-alone',
+    id: children ? 'rows' : 'rows-alone',
     storage: panelStorage,
     onlySaveAfterUserInteractions: true,
   });

@@ -8,11 +8,11 @@ import { recall, recallForeign, remember } from '../store/remembered.ts';
  */
 const LIBRARY_PREFIX = 'react-resizable-panels:';
 
+const SIDE_PANEL_KEY = `${LIBRARY_PREFIX}columns-side`;
+
 export const panelStorage = {
   getItem(key: string): string | null {
-    // The first release stored sizes under the default keys of react-resizable-panels. Fall back to
-    // those keys until new sizes have been saved.
-    const sizes = recall(ownKey(key)) ?? recallForeign(key);
+    const sizes = recallSizes(key) ?? (key === SIDE_PANEL_KEY ? sidePanelOfColumns() : null);
     if (!areSizes(sizes)) return null;
     const entries = Object.entries(sizes).map(([name, size]) => [currentPanelName(name), size]);
     return JSON.stringify(Object.fromEntries(entries));
@@ -21,6 +21,18 @@ export const panelStorage = {
     remember(ownKey(key), JSON.parse(value));
   },
 };
+
+/** The first release stored sizes under the default keys of react-resizable-panels. */
+function recallSizes(key: string): unknown {
+  return recall(ownKey(key)) ?? recallForeign(key);
+}
+
+/** Earlier releases stored the side panel's width together with that of a node list on the left. */
+function sidePanelOfColumns(): unknown {
+  const columns = recallSizes(`${LIBRARY_PREFIX}columns`);
+  const side = areSizes(columns) ? columns['side'] : undefined;
+  return side === undefined ? null : { centre: 100 - side, side };
+}
 
 function ownKey(key: string): string {
   return key.replace(LIBRARY_PREFIX, 'panels.');

@@ -32,13 +32,25 @@ for (const { name, text, read } of KEPT_FILES) {
   });
 }
 
-/** Returns redis-cli's share of the side panel's height. */
-function consolePercent(page: Page): Promise<number> {
-  return page.evaluate(() => {
-    const heightOf = (id: string): number => document.getElementById(id)?.offsetHeight ?? NaN;
-    return Math.round((100 * heightOf('console')) / (heightOf('console') + heightOf('inspector')));
-  });
+/** Returns a panel's share, in percent, of the space that it has together with its neighbour. */
+function percentOf(page: Page, panel: string, other: string, side: 'width' | 'height') {
+  return page.evaluate(
+    ([ids, measure]) => {
+      const [own = NaN, rest = NaN] = ids.map(
+        (id) => document.getElementById(id)?.getBoundingClientRect()[measure],
+      );
+      return (100 * own) / (own + rest);
+    },
+    [[panel, other], side] as const,
+  );
 }
+
+/** The node list no longer has a column, so its stored width is the only size that has no effect. */
+const KEPT_SIZES = [
+  ['rows', 'lower', 'upper', 'height'],
+  ['columns', 'side', 'centre', 'width'],
+  ['side', 'console', 'inspector', 'height'],
+] as const;
 
 for (const { release, storage, shown } of KEPT_SETTINGS) {
   test(`the page looks as it was left in release ${release}`, async ({ page }) => {
@@ -51,12 +63,19 @@ for (const { release, storage, shown } of KEPT_SETTINGS) {
 
     // The inspector's first tab has been renamed since the release.
     const tabs = shown.tabs.map((tab) => (tab === '概览' ? '摘要' : tab));
-    // The node list no longer has a column, and the timeline no longer uses its released height.
+    // The sizes in pixels depend on the height of the bars, so the stored shares are compared below.
     const sizes = expect.any(Array);
     await expect.poll(() => shownSettings(page)).toEqual({ ...shown, tabs, sizes });
     await expect(consoleLine(page)).toBeVisible();
-    const side = storage['slotscope.panels.side'] ?? storage['react-resizable-panels:side'];
-    if (side !== undefined) expect(await consolePercent(page)).toBe(JSON.parse(side).console);
+    for (const [group, panel, other, side] of KEPT_SIZES) {
+      const kept =
+        storage[`slotscope.panels.${group}`] ?? storage[`react-resizable-panels:${group}`];
+      if (kept === undefined) continue;
+      expect(await percentOf(page, panel, other, side), group).toBeCloseTo(
+        JSON.parse(kept)[panel],
+        0,
+      );
+    }
   });
 }
 

@@ -147,15 +147,6 @@ test('the timeline says how many rows are out of view, and scrolls to them', asy
   await expect(timeline.getByText('Writes to shard C')).toBeInViewport({ ratio: 1 });
 });
 
-test('the timeline height that an earlier release stored is ignored', async ({ page }) => {
-  await page.addInitScript(() =>
-    localStorage.setItem('slotscope.panels.rows', '{"upper":40,"lower":60}'),
-  );
-  await openHealed(page);
-
-  expect((await boxOf(timelineOf(page))).height).toBeCloseTo(160, 0);
-});
-
 test('the embed name `anatomy` shows one timeline, with its details', async ({ page }) => {
   await page.goto(`./?embed&panels=overview,anatomy#${HEALED}`);
 

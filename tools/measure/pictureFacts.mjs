@@ -20,7 +20,7 @@ const CHARTS = ['slot-ownership', 'replication-lag', 'failover-timeline'];
  * @returns {Promise<readonly Part[]>}
  */
 export async function partsOf(page) {
-  for (const chart of CHARTS) await page.getByTestId(chart).waitFor();
+  for (const chart of CHARTS) await page.getByTestId(chart).first().waitFor();
   return page.evaluate(() =>
     [...document.querySelectorAll('header button, header select, [role=tab], section, nav')]
       .flatMap((element) => {

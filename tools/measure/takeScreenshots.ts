@@ -1,6 +1,6 @@
 /**
  * `npm run screenshots` delays replication in the built page, kills a master, and saves the
- * README's screenshot of the failover.
+ * README's animation of the failover. It records in real time, so run it on an idle machine.
  */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -8,7 +8,8 @@ import type { Page } from '@playwright/test';
 import { ensurePageIsBuilt } from '../../scripts/buildPage.mjs';
 import { ensureChromium } from '../../scripts/chromium.mjs';
 import { ROOT } from '../../scripts/run.mjs';
-import { IS_FAILOVER_OVER, killNode, SECONDS, waitForClock, waitUntil } from './drivePage.ts';
+import { animatedWebp, type Shot } from './animatedWebp.ts';
+import { IS_FAILOVER_OVER, SECONDS, waitForClock, waitUntil } from './drivePage.ts';
 import type { Harness } from './Harness.ts';
 import { keepParts, partsOf } from './pictureFacts.mjs';
 
@@ -20,29 +21,48 @@ const PICTURES = [
 const SETTLED_S = 7;
 /** How long the replicas lag before the kill. */
 const LAGGING_S = 3;
-/**
- * How long to keep running after the first successful write, so that the charts also show the
- * recovery.
- */
-const AFTER_S = 0.6;
+/** How long the animation runs before the kill and after the failover, and then stands still. */
+const SHOWN_MS = { before: 1_200, after: 1_800, still: 3_000 };
+const FRAME_MS = 110;
 /** The position of the replication delay slider that stands for 200 ms. */
 const DELAY_STOP = '4';
 
-/** Delays replication, kills master B, and pauses the run just after its failover. */
-async function failOver(page: Page): Promise<void> {
+async function delayReplication(page: Page): Promise<void> {
   await waitForClock(page, SETTLED_S);
-  await page.getByRole('slider', { name: 'Replication delay' }).fill(DELAY_STOP);
+  const slider = page.getByRole('slider', { name: 'Replication delay' });
+  await slider.fill(DELAY_STOP);
+  await slider.blur();
   await waitForClock(page, Number(await page.evaluate(SECONDS)) + LAGGING_S);
-  await killNode(page, 'B');
-  await waitUntil(page, IS_FAILOVER_OVER);
-  await waitForClock(page, Number(await page.evaluate(SECONDS)) + AFTER_S);
-  await page.getByRole('button', { name: 'Pause', exact: true }).click();
-  // The headline offers the restart once a what-if simulation has tested it.
-  await page.getByRole('button', { name: 'Restart B' }).waitFor();
-  // Remove the focus and the node selection, so that neither appears in the screenshot.
-  await page.getByRole('button', { name: 'Play', exact: true }).blur();
-  await page.keyboard.press('Escape');
+}
+
+/** Kills master A with the button on its card, and waits until its replica has replaced it. */
+async function failOver(page: Page): Promise<void> {
+  const card = page.getByTestId('node-card').first();
+  await card.hover({ position: { x: 20, y: 12 } });
+  await page.waitForTimeout(SHOWN_MS.before);
+  await card.getByRole('button', { name: 'Kill A' }).click();
   await page.mouse.move(0, 0);
+  await waitUntil(page, IS_FAILOVER_OVER);
+  await page.waitForTimeout(SHOWN_MS.after);
+}
+
+/** Takes screenshots while `action` runs. */
+async function record(page: Page, action: Promise<void>): Promise<readonly Shot[]> {
+  const session = await page.context().newCDPSession(page);
+  const taken: { readonly png: string; readonly atMs: number }[] = [];
+  session.on('Page.screencastFrame', ({ data: png, sessionId }) => {
+    const atMs = performance.now();
+    if (atMs - (taken.at(-1)?.atMs ?? 0) >= FRAME_MS) taken.push({ png, atMs });
+    // The last frame may arrive after the session has ended.
+    session.send('Page.screencastFrameAck', { sessionId }).catch(() => {});
+  });
+  await session.send('Page.startScreencast', { format: 'png', everyNthFrame: 2 });
+  await action;
+  await session.detach();
+  return taken.map(({ png, atMs }, at) => ({
+    png,
+    lastsMs: (taken[at + 1]?.atMs ?? atMs + SHOWN_MS.still) - atMs,
+  }));
 }
 
 export async function takeScreenshots(harness: Harness): Promise<void> {
@@ -52,14 +72,12 @@ export async function takeScreenshots(harness: Harness): Promise<void> {
     await page.addInitScript(() => localStorage.setItem('slotscope.slowMotion', '"never"'));
     await harness.openPage(2, page);
     if (colorScheme === 'light') keepParts(await partsOf(page));
-    await failOver(page);
-    // Wait for tooltips and focus rings to fade out.
-    await page.waitForTimeout(800);
-    // The npm package has both pictures, and WebP is much smaller than PNG. Playwright does not offer it.
-    const session = await page.context().newCDPSession(page);
-    const { data } = await session.send('Page.captureScreenshot', { format: 'webp', quality: 80 });
-    writeFileSync(join(ROOT, path), data, 'base64');
-    console.log(path);
+    await delayReplication(page);
+    const shots = await record(page, failOver(page));
+    await page.goto('about:blank');
+    const file = await animatedWebp(page, shots, page.viewportSize() ?? { width: 0, height: 0 });
+    writeFileSync(join(ROOT, path), file);
+    console.log(`${path}: ${shots.length} frames, ${file.length} bytes`);
     await page.close();
   }
 }

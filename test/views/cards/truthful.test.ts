@@ -105,7 +105,7 @@ test.each([
   const run = scriptedRun('mode replication; no clients', lines.toSorted(), 7);
   expect(saidBy(modelOf(run), 'A')).toContain(claim);
 
-  giveInput(run.world, { type: 'node.powerOn', node: 0 });
+  giveInput(run.world, { type: 'host.powerOn', node: 0 });
   giveInput(run.world, { type: 'node.restart', node: 0, files: 'kept' });
 
   expect(keysIn(inspectNode(run.to(9_000).world, 0, 'info').text)).toBe(keys);
