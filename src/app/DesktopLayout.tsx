@@ -105,12 +105,16 @@ function useWantedHeight(heightPx: number): ReturnType<typeof usePanelRef> {
   const before = useRef(heightPx);
   useEffect(() => {
     const previousPx = before.current;
-    before.current = heightPx;
-    if (heightPx === previousPx || lower.current === null) return;
-    const { inPixels } = lower.current.getSize();
-    const isUntouched = inPixels > 0 && inPixels < previousPx + 2;
-    if (isUntouched || (heightPx > previousPx && inPixels < heightPx))
-      lower.current.resize(heightPx);
+    if (heightPx === previousPx) return undefined;
+    // A panel that has just been added has no size until its group has rendered again.
+    const frame = requestAnimationFrame(() => {
+      before.current = heightPx;
+      const sizePx = lower.current?.getSize().inPixels ?? Infinity;
+      const isUntouched = sizePx > 0 && sizePx < previousPx + 2;
+      if (isUntouched || (heightPx > previousPx && sizePx < heightPx))
+        lower.current?.resize(heightPx);
+    });
+    return () => cancelAnimationFrame(frame);
   }, [lower, heightPx]);
   return lower;
 }
