@@ -119,6 +119,9 @@ test('failure detection is shown as groups of nodes, which expand to single rows
   const list = page.getByRole('navigation', { name: 'Nodes' });
   await list.getByRole('button', { name: 'Site 3 22 nodes' }).click();
   await page.keyboard.press('x');
+  // Escape clears the selection, and closes the side panel.
+  await page.keyboard.press('Escape');
+  await page.getByRole('button', { name: 'Nodes', exact: true }).click();
   const column = page.getByRole('region', { name: t('beliefs.whoWhom') });
   await expect(column).toHaveText(
     /44 nodes report:Site 3 is FAIL22 nodes report:the rest is PFAIL$/,

@@ -19,7 +19,7 @@ test('slots selected by dragging move to another master after a preview of the c
   const box = await map.boundingBox();
   if (box === null) throw new Error('there is no map');
   // Drag from slot 0, in the upper left corner of the slot map, slightly to the right and down.
-  await page.mouse.move(box.x + 46, box.y + 10);
+  await page.mouse.move(box.x + 46.5, box.y + 8.5);
   await page.mouse.down();
   await page.mouse.move(box.x + 60, box.y + 14, { steps: 3 });
   await page.mouse.up();

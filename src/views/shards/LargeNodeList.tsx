@@ -36,13 +36,17 @@ export function LargeNodeList() {
         placeholder={t(cluster.isCluster ? 'large.searchHint' : 'large.searchHintPlain')}
         spellCheck={false}
         onChange={(event) => setText(event.target.value)}
-        onKeyDown={({ key, currentTarget }) => {
+        onKeyDown={(event) => {
+          const { key, currentTarget } = event;
           const first =
             currentTarget.parentElement?.querySelector<HTMLButtonElement>('[data-found] li button');
           // Move the focus from the search field to the first result, so that letter keys work as
           // fault shortcuts again.
           if (key === 'Enter' || key === 'ArrowDown') first?.focus();
-          if (key === 'Enter' && first) selectNode(Number(first.value));
+          if (key !== 'Enter' || !first) return;
+          // The same key press must not also activate the result, which would open the inspector.
+          event.preventDefault();
+          selectNode(Number(first.value));
         }}
       />
       {text.trim() !== '' && <Found cluster={cluster} text={text} />}
