@@ -91,8 +91,8 @@ test('a failover stays on the timeline, with the outage that the headline report
 test('each closed panel opens with one click, and the page remembers it', async ({ page }) => {
   await openRunning(page);
   const otherNode = timelineOf(page).getByText('Writes to shard C');
-  const inspector = page.getByRole('region', { name: 'Inspector' });
-  const parts = [inspector, consoleLine(page), otherNode];
+  const nodePanel = page.locator('#node-panel');
+  const parts = [nodePanel, consoleLine(page), otherNode];
   for (const part of parts) await expect(part).toBeHidden();
 
   await clickNode(page, 'B');
@@ -106,7 +106,7 @@ test('each closed panel opens with one click, and the page remembers it', async 
   await toggleTrack(page, 'nodes');
   await page.reload();
   await expect(consoleLine(page)).toBeVisible();
-  await expect(inspector).toBeHidden();
+  await expect(nodePanel).toBeHidden();
   await expect(timelineOf(page)).toBeVisible();
   await expect(otherNode).toBeHidden();
 });
