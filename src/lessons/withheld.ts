@@ -2,8 +2,8 @@
 import { isQuestionOpen, predictionBefore, type LessonState } from './LessonState.ts';
 
 /**
- * `charts`: the question is on screen, so the page shows only the topology, the current masters and
- * the console. `advice`: the run is playing towards the answer, so the charts show what has
+ * `charts`: the question is on screen, so the page shows only roles, links, opinions and the
+ * console. `advice`: the run is playing towards the answer, so the charts show what has
  * happened, but no advice and no forecast.
  */
 export type Withheld = 'charts' | 'advice' | 'nothing';

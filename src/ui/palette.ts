@@ -6,6 +6,7 @@ const TOKENS = [
   'paper',
   'paper-2',
   'paper-3',
+  'backdrop',
   'float',
   'ink',
   'ink-2',

@@ -36,17 +36,19 @@ function findDetour(layout: StageLayout, node: number, bendShare: number): numbe
   if (!place || layout.places.length > NODES_MAX) return 0;
   // Try bending upwards first, because labels are drawn below the nodes.
   const up = place.x < layout.clients.x ? 1 : -1;
-  for (let step = 0; step <= STEPS; step++)
-    for (const side of [up, -up]) {
-      const detour = side * step * STEP;
-      if ([bendShare, -bendShare].every((bend) => isFree(layout, node, detour + bend)))
-        return detour;
-    }
+  // If no curve avoids the rings around the nodes, avoid at least their circles.
+  for (const ringShare of [1, 0])
+    for (let step = 0; step <= STEPS; step++)
+      for (const side of [up, -up]) {
+        const detour = side * step * STEP;
+        if ([bendShare, -bendShare].every((bend) => isFree(layout, node, detour + bend, ringShare)))
+          return detour;
+      }
   return 0;
 }
 
 /** Whether the curve stays inside the drawing area and avoids every node except its target. */
-function isFree(layout: StageLayout, node: number, share: number): boolean {
+function isFree(layout: StageLayout, node: number, share: number, ringShare: number): boolean {
   const { clients, places, width, height } = layout;
   const end = places[node] ?? clients;
   const [dx, dy] = [end.x - clients.x, end.y - clients.y];
@@ -57,7 +59,7 @@ function isFree(layout: StageLayout, node: number, share: number): boolean {
     const y = clients.y + dy * t + dx * aside;
     if (x < 0 || y < 0 || x > width || y > height) return false;
     for (const other of places) {
-      const reach = other.radius + ringWidth(other.radius) + AIR_PX;
+      const reach = other.radius + ringWidth(other.radius) * ringShare + AIR_PX;
       if (other.index !== node && Math.hypot(other.x - x, other.y - y) < reach) return false;
     }
   }

@@ -4,11 +4,8 @@
  */
 import { ringWidth, type StageLayout } from './stageLayout.ts';
 
-/**
- * Text scale factors for presentation mode (`room`) and for lessons. A lesson shows little other
- * text, so its labels can be larger.
- */
-export const TEXT_SCALES = { room: 1.75, lesson: 1.3 } as const;
+/** The scale factor for text in presentation mode. */
+export const PRESENTING_SCALE = 1.75;
 const LABEL_PX_MAX = 20;
 /**
  * Maximum scale factor for the node circles. They are enlarged only as far as their rings do not
@@ -16,22 +13,16 @@ const LABEL_PX_MAX = 20;
  */
 const DISCS = 1.25;
 
-export function forPresentation(
-  layout: StageLayout,
-  wordScale: number = TEXT_SCALES.room,
-): StageLayout {
+export function forPresentation(layout: StageLayout): StageLayout {
   const growth = Math.max(1, Math.min(DISCS, roomToGrow(layout)));
   return {
     ...layout,
     places: layout.places.map((place) => ({ ...place, radius: place.radius * growth })),
     labelPx: Math.max(
       layout.labelPx,
-      Math.min(LABEL_PX_MAX, Math.round(layout.labelPx * wordScale)),
+      Math.min(LABEL_PX_MAX, Math.round(layout.labelPx * PRESENTING_SCALE)),
     ),
-    // Show only one line of text below each node, because the larger font takes up the space of two
-    // lines.
-    labelLines: 1,
-    wordScale,
+    wordScale: PRESENTING_SCALE,
   };
 }
 

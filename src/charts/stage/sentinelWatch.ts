@@ -57,7 +57,7 @@ function weightOf({ isOdown, agreed }: SentinelView): number {
 }
 
 /**
- * Chooses which master a Sentinel's gauge and label describe when the Sentinel monitors several.
+ * Chooses which master a Sentinel's gauge describes when the Sentinel monitors several.
  * The order of preference is the master whose failover it started most recently, then the master in
  * the worst state, then the first master.
  */
@@ -75,29 +75,6 @@ function urgencyOf({ step, isOdown, isSdown, silentSinceUs }: SentinelView): num
   if (isOdown) return 3;
   if (isSdown) return 2;
   return silentSinceUs >= 0 ? 1 : 0;
-}
-
-/** The node whose address some Sentinels give to clients that ask for a given master name. */
-export interface Direction {
-  /** The Sentinels' name for the master. */
-  readonly name: string;
-  readonly to: number;
-  /** The Sentinels that report this node. */
-  readonly sentinels: readonly number[];
-}
-
-/**
- * Groups the Sentinels by the master address that they report, most common address first. Sentinels
- * may disagree after a failover or during a partition.
- */
-export function directionsOf(views: readonly SentinelView[]): readonly Direction[] {
-  const ways = new Map<string, Direction>();
-  for (const { name, address, node } of views) {
-    const key = `${name} ${address}`;
-    const sentinels = [...(ways.get(key)?.sentinels ?? []), node];
-    if (address >= 0) ways.set(key, { name, to: address, sentinels });
-  }
-  return [...ways.values()].toSorted((a, b) => b.sentinels.length - a.sentinels.length);
 }
 
 /**

@@ -34,15 +34,9 @@ export interface StageLayout {
    * the name. With `marks`, text appears only on hover.
    */
   readonly detail: 'full' | 'names' | 'marks';
-  /**
-   * How the shards are arranged. `row` places a single master between its clients and its replicas,
-   * below its Sentinels.
-   */
-  readonly arrangement: 'ellipse' | 'grid' | 'row';
+  readonly arrangement: 'ellipse' | 'grid';
   /** Font size of the labels below the node circles, in px. */
   readonly labelPx: number;
-  /** Number of label lines below each node circle. Defaults to one. */
-  readonly labelLines?: 1 | 2;
   /** Scale factor for names and message labels: 1 normally, more in presentation mode. */
   readonly wordScale: number;
 }
@@ -54,11 +48,9 @@ export interface StageLayout {
 const RADIUS_MAX = 38;
 const RADIUS_HALL = 70;
 const RADIUS_MIN = 3;
-/** The default label font size, and the size in px of a label with one or two lines. */
-const LABEL_PX = 11;
-const LABEL_BOXES = { 1: { width: 62, height: 21 }, 2: { width: 116, height: 35 } } as const;
-/** Minimum node radius at which the node's role and state are shown on separate lines. */
-const TWO_LINES_RADIUS = 22;
+/** The smallest font size in the drawing, and the space in px that a label of that size takes. */
+export const LABEL_PX = 12;
+const LABEL_BOX = { width: 68, height: 22 } as const;
 const MARGIN = 14;
 /** Space above the top row for the close button of a partition outline. */
 const PARTITION_MARGIN = 10;
@@ -78,7 +70,7 @@ export function positionOf(
   return (byNode ?? places)[node];
 }
 
-export function radiusMax(width: number, height: number): number {
+function radiusMax(width: number, height: number): number {
   const room = Math.floor(Math.min(width / 20, height / 12));
   return Math.max(RADIUS_MAX, Math.min(RADIUS_HALL, room));
 }
@@ -96,13 +88,9 @@ export function ringWidth(radius: number): number {
   return Math.max(3, Math.min(20, radius * 0.5));
 }
 
-export function labelLines(radius: number): 1 | 2 {
-  return radius >= TWO_LINES_RADIUS ? 2 : 1;
-}
-
-export function detailOf(radius: number): StageLayout['detail'] {
+function detailOf(radius: number): StageLayout['detail'] {
   if (radius >= 17) return 'full';
-  return radius >= 10 ? 'names' : 'marks';
+  return radius >= 11 ? 'names' : 'marks';
 }
 
 export function layoutStage(
@@ -140,7 +128,6 @@ export function layoutStage(
     detail: detailOf(chosen.radius),
     arrangement: isEllipse ? 'ellipse' : 'grid',
     labelPx: labelPx(chosen.radius),
-    labelLines: labelLines(chosen.radius),
     wordScale: 1,
   };
 }
@@ -209,16 +196,15 @@ function centreOf(places: readonly NodePosition[], groups: number) {
 }
 
 /** Returns half the width and half the height of one node's bounding box. */
-export function halfBox(radius: number) {
+function halfBox(radius: number) {
   const reach = radius + ringWidth(radius);
   const air = radius < 6 ? 1 : 3;
   const words = labelPx(radius) / LABEL_PX;
   const hasLabel = detailOf(radius) === 'full';
-  const box = LABEL_BOXES[labelLines(radius)];
   return {
-    x: Math.max(reach + air, hasLabel ? (box.width / 2) * words : 0),
+    x: Math.max(reach + air, hasLabel ? (LABEL_BOX.width / 2) * words : 0),
     up: reach + air,
-    down: reach + air + (hasLabel ? box.height * words : 0),
+    down: reach + air + (hasLabel ? LABEL_BOX.height * words : 0),
   };
 }
 

@@ -36,7 +36,7 @@ export const chinese: Translated<typeof english> = {
   partFailed: '页面的这一部分因内部错误而无法显示。',
   tryAgain: '重试',
   dismiss: '知道了',
-  skip: '跳到拓扑',
+  skip: '跳到节点',
   allNodes: '所有节点',
   closePanel: '关闭面板',
   resizeSidePanel: '调整侧边面板的宽度',

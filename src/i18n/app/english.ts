@@ -39,7 +39,7 @@ export const english = {
   partFailed: 'This part of the page failed because of an internal error.',
   tryAgain: 'Try again',
   dismiss: 'Dismiss',
-  skip: 'Skip to the topology',
+  skip: 'Skip to the nodes',
   allNodes: 'All nodes',
   closePanel: 'Close panel',
   resizeSidePanel: 'Resize side panel',

@@ -6,8 +6,8 @@ export const chinese: Translated<typeof english> = {
   svg: '矢量图，任意缩放都清晰',
   png: '位图，适合贴到聊天或工单中',
   csv: '图表数据，可用电子表格打开',
-  saveStage: '把拓扑图保存为 {{form}}',
-  noStage: '拓扑图当前未显示',
+  saveStage: '把节点图保存为 {{form}}',
+  noStage: '节点图当前未显示',
   ofRun: '{{title}} · Slotscope 模拟的 {{server}} · 种子 {{seed}}，时刻 {{at}}',
   failed: '无法保存“{{title}}”：{{why}}',
 };

@@ -3,8 +3,8 @@ export const english = {
   svg: 'vector image, sharp at any size',
   png: 'bitmap, for chats and tickets',
   csv: 'chart data, for a spreadsheet',
-  saveStage: 'Save the topology as {{form}}',
-  noStage: 'the topology is not on screen',
+  saveStage: 'Save the picture of the nodes as {{form}}',
+  noStage: 'the picture of the nodes is not on screen',
   ofRun: '{{title}} · {{server}} simulated by Slotscope · seed {{seed}}, at {{at}}',
   failed: '{{title}} could not be saved: {{why}}',
 } as const;

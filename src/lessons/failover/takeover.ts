@@ -56,15 +56,15 @@ export const TAKEOVER: Lesson = {
     {
       waits: { event: 'node.pfail' },
       text: {
-        en: 'Amber marks nodes that suspect A (PFAIL). A majority of masters must agree that it failed.',
-        zh: '橙色节点怀疑 A 故障（PFAIL）。确认故障还需多数主节点同意。',
+        en: 'A card shows if its node suspects A (PFAIL). A majority of masters must agree that it failed.',
+        zh: '卡片会显示该节点是否怀疑 A 故障（PFAIL）。确认故障还需多数主节点同意。',
       },
     },
     {
       waits: { event: 'node.fail' },
       text: {
-        en: 'Red means a majority agrees that A has failed (FAIL). A/1 waits for FAIL to spread.',
-        zh: '红色表示多数主节点认定 A 故障（FAIL）。A/1 等待消息传开。',
+        en: 'A majority now agrees that A has failed (FAIL). A/1 waits for FAIL to spread.',
+        zh: '多数主节点已认定 A 故障（FAIL）。A/1 等待消息传开。',
       },
     },
     {

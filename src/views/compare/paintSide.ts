@@ -80,6 +80,6 @@ export function paintSide(
     };
     const isMoving = ease(scene);
     drawStage(scene);
-    drawn = isMoving || later?.isSwinging() ? [] : content;
+    drawn = isMoving ? [] : content;
   });
 }

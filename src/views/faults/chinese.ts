@@ -41,5 +41,5 @@ export const chinese: Translated<typeof english> = {
   startUpgrade: '滚动升级到 {{server}}',
   isolateNamed: '隔离 {{name}}',
   selection: '选中的节点',
-  selectOthers: '要终止其他节点，请先在拓扑中选中它。',
+  selectOthers: '要终止其他节点，请先选中它。',
 };

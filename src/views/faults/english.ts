@@ -40,7 +40,7 @@ export const english = {
   startUpgrade: 'Start rolling upgrade to {{server}}',
   isolateNamed: 'Isolate {{name}}',
   selection: 'the selected node',
-  selectOthers: 'To kill another node, select it in the topology.',
+  selectOthers: 'To kill another node, select it first.',
 } as const;
 
 declare module '../../i18n/translate.ts' {

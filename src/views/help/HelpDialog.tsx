@@ -13,11 +13,12 @@ import { Modal } from '../../ui/Modal.tsx';
 import type { Panel } from '../panels/Panel.ts';
 import styles from './HelpDialog.module.css';
 import { KeyList } from './KeyList.tsx';
+import { CARD_MARKS, CardSample } from './CardSample.tsx';
 import { MarkSample, type MarkName } from './MarkSample.tsx';
 import { serversInUse } from '../../store/nodeServers.ts';
 import { serverVersion } from '../../formats/settings/serverFacts.ts';
 
-const MARKS: readonly MarkName[] = [
+const RING_MARKS: readonly MarkName[] = [
   'master',
   'replica',
   'belief',
@@ -54,7 +55,17 @@ export function HelpDialog({ panels }: { readonly panels: readonly Panel[] }) {
         <section>
           <h3 className={styles.title}>{t('help.marks')}</h3>
           <ul>
-            {MARKS.map((mark) => (
+            {CARD_MARKS.map((mark) => (
+              <li key={mark} className={styles.mark}>
+                <CardSample mark={mark} />
+                {t(`help.card_${mark}`)}
+              </li>
+            ))}
+          </ul>
+          <h3 className={styles.title}>{t('help.ringMarks')}</h3>
+          <p className={styles.quiet}>{t('help.ringWhere')}</p>
+          <ul>
+            {RING_MARKS.map((mark) => (
               <li key={mark} className={styles.mark}>
                 <MarkSample mark={mark} />
                 {t(`help.mark_${mark}`)}

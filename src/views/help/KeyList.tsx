@@ -53,6 +53,7 @@ function pageKeys(t: T, panels: readonly Panel[]): Rows {
     ['− +', t('help.key_speed')],
     [tabKeys.toSorted().join(' '), t('help.key_tabs')],
     ['← ↑ → ↓', t('help.key_node')],
+    ['Shift ↑ ↓', t('help.key_side')],
     ['Shift F10', t('help.key_menu')],
     ...faultKeys(t),
     ['D', t('help.key_wall')],

@@ -13,7 +13,7 @@ export type MarkName =
   | 'sentinel'
   | 'quorum';
 
-/** A small decorative sample of a topology symbol, for the legend. */
+/** A small decorative sample of a symbol of the ring drawing, for the legend. */
 export function MarkSample({ mark }: { readonly mark: MarkName }) {
   return (
     <svg className={styles.sample} viewBox="0 0 52 36" width={52} height={36} aria-hidden>

@@ -5,6 +5,21 @@ export const chinese: Translated<typeof english> = {
   title: '帮助',
   what: 'Slotscope 在本标签页中模拟 {{server}} 的主从复制、哨兵和集群。每个节点只能通过消息获取信息，因此故障的结果完全由协议决定。',
   marks: '图例',
+  card_master: '实色标题栏的卡片：主节点。每个分片有自己的颜色，各占一列',
+  card_replica: '浅色标题栏的卡片：副本，卡片上显示它的复制延迟',
+  card_stopped: '虚线边框的卡片：未在运行的节点',
+  card_fact: '黑色标签：其他节点无法直接得知的事实，例如已终止或已暂停',
+  card_opinion: '卡片的最后一行：该节点对其他节点的判断，例如 PFAIL 或主观下线。判断可能有误',
+  card_missing: '方格：该分片最近已确认的写入。空的虚线方格表示这条写入尚未到达该节点',
+  card_harm: '红色方格：带斜线的写入有丢失风险，带删除线的写入已丢失',
+  card_fork: '竖线：写入历史在此分叉，之后的写入只存在于其中一侧',
+  card_arrows:
+    '箭头：绿色为复制，灰色为客户端流量，紫色为选票。橙色为故障报告，或有延迟、丢包的链路。带叉号的虚线箭头表示链路不通',
+  card_partition:
+    '红色虚线：网络分区。把卡片拖过这条线可将节点移到另一侧，点击线上的标签可修复分区',
+  ringMarks: '环形图',
+  ringWhere:
+    '环形图位于“故障检测”标签页。查看单个节点的视角，或节点太多、放不下卡片时，也会显示环形图。',
   mark_master: '实心圆：主节点。弧长表示它在 16384 个槽中的占比',
   mark_replica: '圆环：副本，与主节点相连。连线上较粗的部分表示复制延迟',
   mark_belief:
@@ -50,7 +65,8 @@ export const chinese: Translated<typeof english> = {
   key_step: '步进：一条消息 / 一次 cron / 一个事件',
   key_again: '重复上一次步进，或后退一步',
   key_tabs: '切换标签页',
-  key_node: '在拓扑的节点之间移动',
+  key_node: '在节点之间移动',
+  key_side: '把节点移到网络分区的另一侧',
   key_interrupt: '中断 redis-cli 中的命令',
   key_console: '打开 redis-cli',
   key_wall: '画出分区边界',

@@ -2,6 +2,23 @@ export const english = {
   title: 'Help',
   what: 'Slotscope simulates {{server}} replication, Sentinel and Cluster in this browser tab. Each node knows only what it has learned from messages, so the outcome of a fault follows from the protocol.',
   marks: 'Legend',
+  card_master: 'Card with a solid header: a master. Each shard has a colour and a column',
+  card_replica: 'Card with a light header: a replica, with its replication lag',
+  card_stopped: 'Card with a dashed outline: a node that is not running',
+  card_fact: 'Black badge: a fact that the other nodes cannot see, such as killed or paused',
+  card_opinion:
+    'Last line of a card: this node’s opinion of its peers, such as PFAIL or SDOWN. The opinion can be wrong',
+  card_missing:
+    'Cells: the shard’s last acknowledged writes. An empty, dashed cell is a write that has not reached this node',
+  card_harm: 'Red cells: a hatched write is at risk, and a struck-out write is lost',
+  card_fork: 'Vertical bar: the histories fork here. The writes after it are on one side only',
+  card_arrows:
+    'Arrows: green is replication, grey is client traffic, and violet is a vote. Amber is a failure report, or a link with latency or packet loss. A dotted arrow with a cross carries nothing',
+  card_partition:
+    'Dashed red line: a network partition. Drag a card across the line to move the node, or click the label to heal the partition',
+  ringMarks: 'Ring drawing',
+  ringWhere:
+    'This drawing is in the Failure detection tab. It also shows one node’s view, and deployments that are too large for cards.',
   mark_master: 'Disc: a master. The arc shows its share of the 16384 slots',
   mark_replica:
     'Ring: a replica, linked to its master. The thick part of the link shows its replication lag',
@@ -55,7 +72,8 @@ export const english = {
   key_step: 'Step by one message / cron tick / event',
   key_again: 'Repeat the last step, or step back',
   key_tabs: 'Switch tabs',
-  key_node: 'Move between nodes in the topology',
+  key_node: 'Move between nodes',
+  key_side: 'Move a node across a network partition',
   key_interrupt: 'Interrupt the command in redis-cli',
   key_console: 'Open redis-cli',
   key_wall: 'Draw a partition',

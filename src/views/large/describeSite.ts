@@ -6,6 +6,8 @@ import type { LinkFault } from '../../protocol/WorldInput.ts';
 
 export interface SiteNote {
   readonly text: string;
+  /** The most important part of the text, for a narrow heading. */
+  readonly short: string;
   readonly tone: 'suspect' | 'plain';
 }
 
@@ -30,19 +32,24 @@ export function describeSiteProblem(t: T, site: SiteGroup, status: ClusterStatus
 export function describeSite(t: T, site: SiteGroup, status: ClusterStatus, now: Now): SiteNote {
   const { out = 0, cutOff = 0, masters = 0, gained = 0 } = status.sites[site.index] ?? {};
   const { length } = site.nodes;
-  if (out === length) return { text: t('large.look_out'), tone: 'suspect' };
+  if (out === length)
+    return { text: t('large.look_out'), short: t('large.look_out'), tone: 'suspect' };
   const cuts = now.faults.filter(({ kind }) => kind === 'cut');
   if (cutOff === length) {
     // The duration is shown only for a single partition, because with several the start is
     // ambiguous.
     const seconds = Math.max(0, Math.floor(now.second - (cuts[0]?.sinceUs ?? 0) / 1_000_000));
     const text = cuts.length === 1 ? t('large.cutFor', { seconds }) : t('large.cutOff');
-    return { text, tone: 'suspect' };
+    return { text, short: t('large.cutOff'), tone: 'suspect' };
   }
   const all = t('large.masters', { count: masters });
   const text = gained === 0 ? all : t('large.gained', { all, own: masters - gained, gained });
   const problem = describeSiteProblem(t, site, status);
-  return { text: problem === null ? text : `${text} · ${problem}`, tone: 'plain' };
+  return {
+    text: problem === null ? text : `${text} · ${problem}`,
+    short: problem ?? all,
+    tone: 'plain',
+  };
 }
 
 /** Returns the site that consists of exactly these nodes, or null. */

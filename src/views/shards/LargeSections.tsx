@@ -1,7 +1,7 @@
 /** The sections of a large cluster's node list. Empty sections are omitted. */
 import { nodesMarked } from '../../charts/large/exceptions.ts';
 import type { LargeCluster } from '../../charts/large/groupLargeCluster.ts';
-import { membersOf } from '../../charts/large/detailLayout.ts';
+import { membersOf } from '../../charts/large/shardMembers.ts';
 import { NodeMark, type ClusterStatus } from '../../charts/large/ClusterStatus.ts';
 import { useT } from '../../i18n/useT.ts';
 import { ElectionPhase, ProcessState } from '../../protocol/Frame.ts';

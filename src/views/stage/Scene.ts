@@ -26,8 +26,6 @@ export interface Label {
   readonly short?: string;
   readonly tone: 'ink' | 'ink-2' | 'failed' | 'vote' | 'paused' | 'suspect';
   readonly isStrong?: boolean;
-  /** Set if a label in a neutral tone takes priority over the node's role when only one fits. */
-  readonly isUrgent?: boolean;
 }
 
 export interface Scene {

@@ -1,11 +1,10 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
-import { forPresentation, TEXT_SCALES } from '../../charts/stage/forPresentation.ts';
+import { forPresentation } from '../../charts/stage/forPresentation.ts';
 import { layoutWithSentinels } from '../../charts/stage/sentinelLayout.ts';
 import type { StageShard } from '../../charts/stage/stageLayout.ts';
 import { useT } from '../../i18n/useT.ts';
 import { isSentinel } from '../../protocol/deployment.ts';
 import { useLayout } from '../../store/layout.ts';
-import { hasLessonLayout, useLesson } from '../../store/lesson/lesson.ts';
 import { useRun, type RunState } from '../../store/run.ts';
 import { subscribeToSections } from '../../store/link/subscriptions.ts';
 import { useSize } from '../../ui/useSize.ts';
@@ -17,9 +16,6 @@ import { useStageCanvas } from './useStageCanvas.ts';
 import { useStagePointer } from './useStagePointer.ts';
 import styles from './StageView.module.css';
 
-/** Up to this width, as on a phone, the topology is too narrow for the enlarged text of lessons. */
-const PHONE_PX = 600;
-
 /** The topology: a canvas, overlaid with a list of buttons for keyboard and screen reader users. */
 export function StageView() {
   const t = useT();
@@ -30,12 +26,10 @@ export function StageView() {
   const isDrawingPartition = useLayout((layout) => layout.isDrawingPartition);
   const [target, setTarget] = useState<MenuTarget>({ fault: null, link: null });
   const isPresenting = useLayout((state) => state.isPresenting);
-  const isLesson = useLesson(hasLessonLayout);
   const layout = useMemo(() => {
     const typical = layoutWithSentinels(...parseShape(shape), width, height);
-    if (isPresenting) return forPresentation(typical);
-    return isLesson && width > PHONE_PX ? forPresentation(typical, TEXT_SCALES.lesson) : typical;
-  }, [shape, width, height, isPresenting, isLesson]);
+    return isPresenting ? forPresentation(typical) : typical;
+  }, [shape, width, height, isPresenting]);
   // When the cluster is shown from one node's point of view, also request that node's table of slot
   // owners, because the arcs that show each master's slots are then drawn from it.
   const isNodeView = useLayout((state) => state.seenBy >= 0);

@@ -17,7 +17,7 @@ export function countdownLabel({ words, summary }: Scene, wait: Countdown): Labe
   const past = ((wait.timeoutUs - wait.leftUs) / 1_000_000).toFixed(1);
   const all = wait.timeoutUs / 1_000_000;
   const text = words.translate('sentinels.waits', { name, past, all });
-  return { text, short: `${name}: ${past} / ${all} s`, tone: 'ink-2', isUrgent: true };
+  return { text, short: `${name}: ${past} / ${all} s`, tone: 'ink-2' };
 }
 
 /** Draws each countdown as an arc that shrinks towards the top, outside the node's peer states. */

@@ -2,6 +2,7 @@
  * Draws one symbol that represents all the simulated clients. The symbol has a segment for each
  * shard that the clients use.
  */
+import { LABEL_PX } from '../../charts/stage/stageLayout.ts';
 import { serviceNow, type ShardService } from '../../charts/failover/serviceNow.ts';
 import { shardMark } from '../../charts/shardMark.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
@@ -26,7 +27,7 @@ export function drawClients(scene: Scene): void {
   c.lineWidth = 1;
   c.stroke();
   c.fillStyle = palette.colour.ink;
-  c.font = `600 11px ${palette.sans}`;
+  c.font = `600 ${LABEL_PX}px ${palette.sans}`;
   c.textAlign = 'center';
   c.textBaseline = 'middle';
   c.fillText(String(clients + (summary.externalConnections ?? 0)), x, y + 0.5);

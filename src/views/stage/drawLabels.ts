@@ -1,9 +1,9 @@
 /**
- * Draws each node's name inside its circle, and its role and state below, in the space that the
+ * Draws each node's name inside its circle, and its state below, in the space that the
  * layout reserves.
  */
 import { formatDuration } from '../../charts/time/formatTime.ts';
-import { ringWidth, type NodePosition } from '../../charts/stage/stageLayout.ts';
+import { LABEL_PX, ringWidth, type NodePosition } from '../../charts/stage/stageLayout.ts';
 import {
   Belief,
   ElectionPhase,
@@ -21,16 +21,15 @@ import { laterMarks } from './laterMarks.ts';
 import { clientsAlpha, field, type Label, type Scene } from './Scene.ts';
 import { describeLag } from './describeLag.ts';
 import { describeSlots } from '../../sentences/headline/slotWords.ts';
-import { withRole } from './withRole.ts';
 
 export function drawLabels(scene: Scene): void {
   const { layout } = scene;
-  const extraLabels = layout.detail === 'full' ? laterMarks.now()?.labelsNow(scene) : undefined;
+  const extraLabels = layout.detail === 'full' ? laterMarks.now()?.suspectLabels(scene) : undefined;
   for (const place of layout.places) {
     const isAsked = scene.selected.has(place.index) || scene.hovered === place.index;
     if (layout.detail !== 'marks' || isAsked) drawName(scene, place);
     if (layout.detail === 'full')
-      drawFacts(scene, place, extraLabels?.get(place.index) ?? [factsOf(scene, place.index)]);
+      drawFacts(scene, place, extraLabels?.get(place.index) ?? factsOf(scene, place.index));
   }
   laterMarks.now()?.drawVersions(scene);
   drawClientsLabel(scene);
@@ -61,7 +60,7 @@ function drawName(scene: Scene, { index, x, y, radius }: NodePosition): void {
   }
   // The node's circle is faded or contains a symbol, so a background halo keeps the name readable.
   c.lineWidth = 4;
-  c.strokeStyle = palette.colour.paper;
+  c.strokeStyle = palette.colour.backdrop;
   c.strokeText(name, x, y + size * 0.04);
   c.fillStyle = palette.colour.ink;
   c.fillText(name, x, y + size * 0.04);
@@ -70,7 +69,7 @@ function drawName(scene: Scene, { index, x, y, radius }: NodePosition): void {
 /** Returns a font size at which three characters fit inside a node's circle. */
 function namePx(radius: number, scale: number): number {
   const typical = Math.min(radius * 0.46, 16 + Math.max(0, radius - 46) * 0.35);
-  return Math.max(9, Math.min(radius * 0.56, typical * scale));
+  return Math.max(LABEL_PX, Math.min(radius * 0.56, typical * scale));
 }
 
 /** Process states for which no symbol is drawn inside the node's circle. */
@@ -88,7 +87,7 @@ function isCovered(scene: Scene, index: number): boolean {
 
 function drawFlag(scene: Scene, name: string, x: number, y: number): void {
   const { context: c, palette } = scene;
-  c.font = `600 11px ${palette.sans}`;
+  c.font = `600 ${LABEL_PX}px ${palette.sans}`;
   const width = c.measureText(name).width + 8;
   c.fillStyle = palette.colour.ink;
   c.fillRect(x - width / 2, y - 8, width, 16);
@@ -96,19 +95,13 @@ function drawFlag(scene: Scene, name: string, x: number, y: number): void {
   c.fillText(name, x, y + 0.5);
 }
 
-function drawFacts(scene: Scene, place: NodePosition, labels: readonly Label[]): void {
+function drawFacts(scene: Scene, place: NodePosition, label: Label): void {
   const { index, y, radius } = place;
   const isNamed = isCovered(scene, index) && !isSeenByOther(scene, index);
   const name = nameAt(scene.summary.nodes, index);
-  const prefix = isNamed ? `${name} · ` : '';
-  const { layout } = scene;
+  const named = isNamed ? { ...label, text: `${name} · ${label.text}`, short: name } : label;
   scene.context.globalAlpha = scene.motion.appear[index] ?? 1;
-  let top = y + radius + ringWidth(radius) + 6;
-  for (const [at, label] of withRole(scene, index, labels).entries()) {
-    const named = { ...label, text: prefix + label.text, ...(isNamed && { short: name }) };
-    drawWords(scene, place, top, at === 0 ? named : label);
-    top += layout.labelPx + 4;
-  }
+  drawWords(scene, place, y + radius + ringWidth(radius) + 6, named);
 }
 
 /** Returns the most relevant label for a node's current state. */
@@ -123,8 +116,6 @@ function factsOf(scene: Scene, index: number): Label {
   if (state === ProcessState.paused) return { text: words.paused, tone: 'paused' };
   if (state === ProcessState.loading) return { text: words.loading, tone: 'ink-2' };
   if (state === ProcessState.starting) return { text: words.starting, tone: 'ink-2' };
-  // This is the default label for a Sentinel. Once the Sentinel monitors a master, `watchLabels`
-  // supplies its label instead.
   if (read(NodeField.role) === NodeRole.sentinel) return { text: words.sentinel, tone: 'ink-2' };
   const phase = read(NodeField.election);
   if (phase === ElectionPhase.delay) {
@@ -163,7 +154,7 @@ function factsOf(scene: Scene, index: number): Label {
   if (link !== ReplLink.connected)
     return { text: words.noLink, short: words.translate('shards.noLink'), tone: 'suspect' };
   const lag = describeLag(words.translate, scene.lagUsOf(index), scene.lagOf(index));
-  return { text: lag ?? words.translate('stage.upToDate'), tone: 'ink-2', isUrgent: lag !== null };
+  return { text: lag ?? words.translate('stage.upToDate'), tone: 'ink-2' };
 }
 
 /** Returns a node's label as another node sees it, using only that observer's knowledge. */
@@ -187,13 +178,8 @@ function labelAsSeen(scene: Scene, index: number): Label {
 
 function drawClientsLabel(scene: Scene): void {
   const { context: c, palette, layout, words } = scene;
-  // In the Sentinel layout, `drawDirections` labels the clients instead.
   c.globalAlpha = 1;
-  if (
-    clientsAlpha(scene) === 0 ||
-    (scene.summary.clients.masters.length > 0 && layout.arrangement === 'row')
-  )
-    return;
+  if (clientsAlpha(scene) === 0) return;
   c.font = `${layout.labelPx}px ${palette.sans}`;
   c.fillStyle = palette.colour['ink-2'];
   const isBelow = layout.arrangement !== 'grid' && layout.clients.y < layout.height - 40;
@@ -205,7 +191,7 @@ function drawClientsLabel(scene: Scene): void {
     scene.summary.clients.clients > 0 ? words.clients : words.translate('stage.realClients');
   const width = c.measureText(text).width;
   scene.written.push({ x: isBelow ? x : x + width / 2, y, halfX: width / 2, halfY: 8 });
-  c.fillStyle = palette.colour.paper;
+  c.fillStyle = palette.colour.backdrop;
   c.fillRect(isBelow ? x - width / 2 - 2 : x - 2, y - 7, width + 4, 14);
   c.fillStyle = palette.colour['ink-2'];
   c.fillText(text, x, y);

@@ -87,6 +87,6 @@ function drawTag(scene: Scene, route: Route, progress: number, text: string): vo
   c.beginPath();
   c.roundRect(x - halfX, spot.y - halfY, halfX * 2, halfY * 2, 4);
   c.fill();
-  c.fillStyle = palette.colour.paper;
+  c.fillStyle = palette.colour.backdrop;
   c.fillText(text, x, spot.y + 0.5);
 }

@@ -14,7 +14,7 @@ export type GapScene = Pick<Scene, 'layout' | 'frame' | 'partitionLines'> & {
     Scene['context'],
     'strokeStyle' | 'lineWidth' | 'beginPath' | 'moveTo' | 'quadraticCurveTo' | 'stroke'
   >;
-  readonly palette: { readonly colour: Readonly<Record<'paper', string>> };
+  readonly palette: { readonly colour: Readonly<Record<'backdrop', string>> };
 };
 
 /**
@@ -29,7 +29,7 @@ export function drawPartitionGaps({
   palette,
 }: GapScene): void {
   if (partitionLines.length === 0) return;
-  c.strokeStyle = palette.colour.paper;
+  c.strokeStyle = palette.colour.backdrop;
   c.lineWidth = GAP_PX;
   for (let at = 0; at + FlowField.size <= frame.flows.length; at += FlowField.size) {
     const from = frame.flows[at + FlowField.from] ?? 0;

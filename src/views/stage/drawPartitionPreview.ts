@@ -70,7 +70,7 @@ function drawTag(scene: Scene, x: number, y: number, text: string): void {
   c.textBaseline = 'middle';
   const half = c.measureText(text).width / 2 + 6;
   const middle = Math.max(half, Math.min(layout.width - half, x));
-  c.fillStyle = palette.colour.paper;
+  c.fillStyle = palette.colour.backdrop;
   c.fillRect(middle - half, y - 10, half * 2, 20);
   c.fillStyle = palette.colour.selected;
   c.fillText(text, middle, y + 0.5);

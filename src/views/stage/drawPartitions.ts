@@ -38,7 +38,7 @@ function drawPartition(scene: Scene, { line, fault }: DrawnPartition): void {
 }
 
 /** Strokes the current path as a partition line. */
-export function strokeCut({ context: c, palette }: Scene, thickPx = THICK): void {
+function strokeCut({ context: c, palette }: Scene, thickPx: number): void {
   c.lineWidth = thickPx;
   c.strokeStyle = patternFill(c, 'hatch', palette.colour.paper, palette.colour['ink-2']);
   c.stroke();
@@ -105,7 +105,7 @@ function drawHandle(scene: Scene, { line, fault }: DrawnPartition): void {
     x + HANDLE_RADIUS + 4 + width > scene.layout.width - 6
       ? x - HANDLE_RADIUS - 12 - width
       : x + HANDLE_RADIUS + 4;
-  c.fillStyle = palette.colour.paper;
+  c.fillStyle = palette.colour.backdrop;
   c.fillRect(left, y - size / 2 - 2, width + 8, size + 4);
   const [from, to] = [
     Math.min(left, x - HANDLE_RADIUS),

@@ -116,7 +116,7 @@ function drawNotchWord(
   const [atX, atY] = [x + out * Math.cos(angle), y + out * Math.sin(angle)];
   const measured = c.measureText(text).width;
   if (isLeft ? atX < measured : atX + measured > layout.width) return;
-  c.fillStyle = palette.colour.paper;
+  c.fillStyle = palette.colour.backdrop;
   c.fillRect(isLeft ? atX - measured - 2 : atX - 2, atY - 8, measured + 4, 16);
   c.fillStyle = palette.colour.ink;
   c.fillText(text, atX, atY);

@@ -146,7 +146,7 @@ function drawWords(scene: Scene, { at, says }: SpeakingPacket, moving: Box[]): v
   const { x, y } = spot;
   moving.push({ x, y, halfX, halfY });
   c.globalAlpha = 0.85;
-  c.fillStyle = palette.colour.paper;
+  c.fillStyle = palette.colour.backdrop;
   c.fillRect(x - halfX, y - halfY, halfX * 2, halfY * 2);
   c.globalAlpha = 1;
   const isPropagation = scene.slowSegment === 'spread';

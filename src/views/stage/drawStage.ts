@@ -21,7 +21,7 @@ export function drawStage(scene: Scene): void {
   drawReplication(scene);
   drawChosenLink(scene, scene.hoveredLink, 0.2);
   drawChosenLink(scene, scene.link, 0.45);
-  later?.drawBeneathNodes(scene);
+  later?.drawUnansweredPings(scene);
   drawClients(scene);
   drawNodes(scene);
   drawBeliefs(scene);

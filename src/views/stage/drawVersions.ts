@@ -1,4 +1,5 @@
 /** Labels each node with its server, unless every node runs the run's own server. */
+import { LABEL_PX } from '../../charts/stage/stageLayout.ts';
 import { SERVER_LABELS } from '../../protocol/servers/serverNames.ts';
 import { serverOfRun } from '../../store/chosenServer.ts';
 import { shownServer } from '../../store/nodeServers.ts';
@@ -11,14 +12,14 @@ const PRODUCT_RADIUS_MIN = 26;
 /** The label is on the lower edge of the circle. It is inverted if the node's server has changed. */
 export function drawVersions(scene: Scene): void {
   const { context: c, palette, layout, summary } = scene;
-  if (summary.versions === undefined || layout.detail === 'marks') return;
+  if (summary.versions === undefined || layout.detail !== 'full') return;
   const run = { setup: runStore.getState().setup, summary };
   for (const { index, x, y, radius } of layout.places) {
     const server = shownServer(run, index);
     if (server === null) return;
     const label = SERVER_LABELS[server];
     const text = radius < PRODUCT_RADIUS_MIN ? label.replace(/^\S+ /, '') : label;
-    const size = Math.max(9, Math.min(layout.labelPx - 1, radius * 0.36));
+    const size = Math.max(LABEL_PX, Math.min(layout.labelPx - 1, radius * 0.36));
     const isChanged = server !== serverOfRun(run);
     const middle = y + radius - 1;
     c.globalAlpha = scene.motion.appear[index] ?? 1;

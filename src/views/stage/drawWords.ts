@@ -35,7 +35,7 @@ export function drawWords(
   if (text === '') return false;
   const half = c.measureText(text).width / 2 + 3;
   const middle = Math.max(half + EDGE_PX, Math.min(layout.width - half - EDGE_PX, at.x));
-  c.fillStyle = palette.colour.paper;
+  c.fillStyle = palette.colour.backdrop;
   c.fillRect(middle - half, top - 1, half * 2, size + 3);
   written.push({ x: middle, y: top + size / 2, halfX: half, halfY: size / 2 + 2 });
   c.fillStyle = palette.colour[label.tone];

@@ -7,10 +7,7 @@ import type { StageLayout } from '../../charts/stage/stageLayout.ts';
 import type { Point } from '../../charts/stage/stagePick.ts';
 import type { LinkFault } from '../../protocol/WorldInput.ts';
 import { drawCountdowns } from './countdowns.ts';
-import { withSupervisorLabels } from './supervisorLabels.ts';
-import { suspectLabels } from './suspectLabels.ts';
 import { drawMessageLabels, drawMessages } from './drawSlowMotion.ts';
-import { drawDirections, drawDirectionWords, isSwinging } from './drawDirections.ts';
 import { drawElection } from './drawElection.ts';
 import { drawPartitionGaps } from './drawPartitionGaps.ts';
 import { drawNextPacket } from './drawNextPacket.ts';
@@ -18,34 +15,16 @@ import { drawSentinels, drawUnansweredPings } from './drawSentinels.ts';
 import { drawHandles, drawStroke, drawPartitions, HANDLE_RADIUS } from './drawPartitions.ts';
 import { drawPartitionPreview } from './drawPartitionPreview.ts';
 import type { DrawnPartition, Scene } from './Scene.ts';
-import { voteLabels } from './voteLabels.ts';
-import { watchLabels, type Labels } from './watchLabels.ts';
 
 export { nodesBeyondPartition } from './drawPartitionPreview.ts';
 
 export { drawVersions } from './drawVersions.ts';
-export { drawMessages, isSwinging };
+export { suspectLabels } from './suspectLabels.ts';
+export { drawMessages, drawUnansweredPings };
 
 export function drawBeneathAll(scene: Scene): void {
   drawPartitions(scene);
   drawPartitionGaps(scene);
-}
-
-/**
- * Returns the labels about failure detection, elections, Sentinels and restarts that currently
- * replace the nodes' default labels.
- */
-export function labelsNow(scene: Scene): Labels {
-  const ofFailover = scene.isCluster
-    ? new Map([...suspectLabels(scene), ...voteLabels(scene)])
-    : watchLabels(scene);
-  return withSupervisorLabels(scene, ofFailover);
-}
-
-/** Draws the layers that are above the traffic flows and beneath the node symbols. */
-export function drawBeneathNodes(scene: Scene): void {
-  drawUnansweredPings(scene);
-  drawDirections(scene);
 }
 
 export function drawOnNodes(scene: Scene): void {
@@ -55,7 +34,6 @@ export function drawOnNodes(scene: Scene): void {
 }
 
 export function drawAboveAll(scene: Scene): void {
-  drawDirectionWords(scene);
   if (!scene.isReadOnly) drawHandles(scene);
   if (scene.slowSegment === null && !scene.isReadOnly) drawNextPacket(scene);
   drawMessageLabels(scene);

@@ -16,7 +16,8 @@ import { clusterCountdown } from '../../charts/stage/countdown.ts';
 import { countdownLabel } from './countdowns.ts';
 import { describeLag } from './describeLag.ts';
 import { field, type Label, type Scene } from './Scene.ts';
-import type { Labels } from './watchLabels.ts';
+
+type Labels = ReadonlyMap<number, Label>;
 
 const NONE: Labels = new Map();
 /** Maximum number of names in a label. The remaining nodes are shown as a count. */
@@ -28,21 +29,21 @@ const NAMES_MAX = 2;
  */
 export function suspectLabels(scene: Scene): Labels {
   const { frame, layout, seenBy } = scene;
-  if (seenBy >= 0 || frame.beliefs.length === 0) return NONE;
+  if (!scene.isCluster || seenBy >= 0 || frame.beliefs.length === 0) return NONE;
   const missed = layout.places.flatMap(({ index }) =>
     field(scene, index, NodeField.slots) > 0 ? [index] : [],
   );
   return new Map(
     layout.places.flatMap(({ index }) => {
-      const labels = saysOf(scene, index, missed);
-      return labels.length === 0 ? [] : [[index, labels] as const];
+      const label = saysOf(scene, index, missed);
+      return label === null ? [] : [[index, label] as const];
     }),
   );
 }
 
-function saysOf(scene: Scene, node: number, missed: readonly number[]): readonly Label[] {
+function saysOf(scene: Scene, node: number, missed: readonly number[]): Label | null {
   const isBusy = field(scene, node, NodeField.election) !== ElectionPhase.none;
-  if (field(scene, node, NodeField.state) !== ProcessState.up || isBusy) return [];
+  if (field(scene, node, NodeField.state) !== ProcessState.up || isBusy) return null;
   const { frame, nodeCount, words } = scene;
   const held = (belief: number): readonly number[] =>
     missed.filter(
@@ -52,27 +53,23 @@ function saysOf(scene: Scene, node: number, missed: readonly number[]): readonly
   // A lagging replica keeps its lag as its label, because its arc already shows the countdown.
   const lag = describeLag(words.translate, scene.lagUsOf(node), scene.lagOf(node));
   const wait = lag === null ? clusterCountdown(scene.frame, node) : null;
-  if (failed.length + suspects.length === 0 && wait === null) return [];
+  if (failed.length + suspects.length === 0 && wait === null) return null;
   if (failed.length > 0)
-    return [
-      {
-        text: words.translate('stage.saysFailed', { names: namesOf(scene, failed) }),
-        short: words.translate('stage.seesFail'),
-        tone: 'failed',
-      },
-    ];
+    return {
+      text: words.translate('stage.saysFailed', { names: namesOf(scene, failed) }),
+      short: words.translate('stage.seesFail'),
+      tone: 'failed',
+    };
   const isMaster = field(scene, node, NodeField.role) === NodeRole.master;
   // If a master sees the cluster as down, show that instead of the nodes that it suspects.
   if (isMaster && field(scene, node, NodeField.clusterOk) === 0)
-    return [{ text: words.clusterDown, short: words.translate('stage.rejects'), tone: 'failed' }];
-  if (suspects.length === 0 && wait !== null) return [countdownLabel(scene, wait)];
-  return [
-    {
-      text: words.translate('stage.suspects', { names: namesOf(scene, suspects) }),
-      short: words.translate('stage.seesPfail'),
-      tone: 'suspect',
-    },
-  ];
+    return { text: words.clusterDown, short: words.translate('stage.rejects'), tone: 'failed' };
+  if (suspects.length === 0 && wait !== null) return countdownLabel(scene, wait);
+  return {
+    text: words.translate('stage.suspects', { names: namesOf(scene, suspects) }),
+    short: words.translate('stage.seesPfail'),
+    tone: 'suspect',
+  };
 }
 
 function namesOf({ summary, words }: Scene, nodes: readonly number[]): string {

@@ -86,7 +86,7 @@ export function useStageCanvas(
         };
         const isMoving = ease(scene);
         drawOn(element, scene, painter?.draw);
-        interaction.drawn(scene, isMoving || laterMarks.now()?.isSwinging() === true);
+        interaction.drawn(scene, isMoving);
       }),
     ];
     return () => stops.forEach((stop) => stop());

@@ -4,10 +4,8 @@
  */
 import {
   sdownViews,
-  directionsOf,
   sentinelBeliefs,
   mostUrgentView,
-  type Direction,
   type IsGone,
 } from '../../charts/stage/sentinelWatch.ts';
 import { ENDED, NodeField } from '../../protocol/Frame.ts';
@@ -22,11 +20,10 @@ export interface Watch {
    */
   readonly sdownViews: readonly SentinelView[];
   /**
-   * For each running Sentinel, its view of one monitored master. The Sentinel's vote gauge and
-   * label describe that master.
+   * For each running Sentinel, its view of one monitored master. The Sentinel's vote gauge
+   * describes that master.
    */
   readonly gaugeViews: readonly SentinelView[];
-  readonly directions: readonly Direction[];
   readonly beliefs: Uint8Array;
 }
 
@@ -41,7 +38,6 @@ export function watchOf({ summary, nodeCount }: Scene): Watch | null {
     gaugeViews: [...new Set(sentinels.map(({ node }) => node))].flatMap(
       (node) => mostUrgentView(sentinels, node) ?? [],
     ),
-    directions: directionsOf(sentinels),
     beliefs: sentinelBeliefs(sentinels, nodeCount),
   };
   known.set(summary, made);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { layoutLargeCluster } from '../../../src/charts/large/largeLayout.ts';
 import { exceptionsOf, nextException, tappedNode } from '../../../src/charts/large/exceptions.ts';
-import { layoutDetail, membersOf } from '../../../src/charts/large/detailLayout.ts';
+import { membersOf } from '../../../src/charts/large/shardMembers.ts';
 import { FakeLargeCluster } from '../../support/FakeLargeCluster.ts';
 
 /**
@@ -28,19 +28,9 @@ test('a tap near a problem node selects it, and any other tap selects the dot un
   expect([tap(7), tap(299)]).toEqual([4, 299]);
 });
 
-test("the detail view shows a shard's current members, including added replicas and excluding removed ones", () => {
+test("a shard's current members include added replicas and exclude removed ones", () => {
   const made = new FakeLargeCluster({ masters: 40, replicasPerMaster: 2 });
   const { cluster, status } = made.set(made.node('B/2'), { master: 0 });
   expect(membersOf(cluster, status, made.node('B/2'))).toEqual([0, 40, 80, 81]);
   expect(membersOf(cluster, status, 1)).toEqual([1, 41]);
-});
-
-test('a narrow detail view keeps the master and the selection, and draws a partition between them', () => {
-  const cast = { members: [0, 1, 2, 3, 4, 5], selected: 5, cutOff: [0] };
-  const { places, partitionX } = layoutDetail(cast, 160, 76);
-  expect(places.map(({ index, x }) => [index, x])).toEqual([
-    [5, 40],
-    [0, 120],
-  ]);
-  expect(partitionX).toBe(80);
 });

@@ -10,8 +10,7 @@ test('presentation mode keeps node positions and enlarges the text', () => {
   const at = ({ x, y }: { readonly x: number; readonly y: number }) => [x, y];
 
   expect(room.places.map(at)).toEqual(typical.places.map(at));
-  expect([typical.labelPx, typical.labelLines]).toEqual([14, 2]);
-  expect([room.labelPx, room.labelLines]).toEqual([20, 1]);
+  expect([typical.labelPx, room.labelPx]).toEqual([14, 20]);
   expect(room.places[0]?.radius).toBeGreaterThan(typical.places[0]?.radius ?? Infinity);
 });
 

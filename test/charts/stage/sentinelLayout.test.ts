@@ -66,13 +66,6 @@ describe.each(SIZES)('in a topology view of %i × %i', (...size) => {
   });
 });
 
-test('a single master is placed between its clients and its replicas', () => {
-  const { layout } = watched(1, 2, 3, [886, 500]);
-  const [master, replica] = layout.places;
-  expect(layout.clients.x).toBeLessThan(master?.x ?? 0);
-  expect(replica?.x).toBeGreaterThan(master?.x ?? 0);
-});
-
 test('the layout is unchanged without Sentinels', () => {
   const { shards, layout } = watched(3, 1, 0, [886, 500]);
   expect(layout).toEqual(layoutStage(shards, 886, 500));

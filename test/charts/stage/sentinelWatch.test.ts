@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import {
   sdownViews,
-  directionsOf,
   majorityGauge,
   quorumGauge,
   sentinelBeliefs,
@@ -51,14 +50,6 @@ test('a Sentinel with several masters shows the gauge of its latest failover, or
   expect(mostUrgentView([well, down], S1)).toBe(down);
   expect(mostUrgentView([well, down, first, second], S1)).toBe(second);
   expect(mostUrgentView([well], S2)).toBeUndefined();
-});
-
-test('when Sentinels disagree, the majority view comes first', () => {
-  const views = [S1, S2, S3].map((node) => sentinelView({ node, address: node === S1 ? 0 : 1 }));
-  expect(directionsOf(views)).toEqual([
-    { name: 'mymaster', to: 1, sentinels: [S2, S3] },
-    { name: 'mymaster', to: 0, sentinels: [S1] },
-  ]);
 });
 
 test('a Sentinel’s ring shows its view of the master, the replicas and the other Sentinels', () => {

@@ -48,10 +48,9 @@ describe.each(SIZES)('in a topology view of %i × %i', (width, height) => {
 
   test('visible labels do not overlap', () => {
     for (const [masters, replicas] of TOPOLOGIES) {
-      const { places, detail, labelLines } = layoutStage(shards(masters, replicas), width, height);
+      const { places, detail } = layoutStage(shards(masters, replicas), width, height);
       if (detail !== 'full') continue;
-      // Where there is room for one line only, the short forms of the labels are drawn.
-      const [wide, high] = labelLines === 2 ? [116, 32] : [62, 18];
+      const [wide, high] = [68, 19];
       for (const [at, one] of places.entries())
         for (const two of places.slice(at + 1)) {
           const isBeside = Math.abs(one.x - two.x) >= wide;

@@ -65,5 +65,5 @@ test('only the nodes that wait for a reply show a countdown', () => {
   const [scene, log] = sceneOf(run.kill(A).give({ type: 'node.pause', node: 5 }).to(5_000));
   drawCountdowns(scene);
   expect(log.of('arc')).toHaveLength(4);
-  expect(suspectLabels(scene).get(B)?.[0]?.text).toMatch(/^waiting for \S+: \d\.\d of 2 s$/);
+  expect(suspectLabels(scene).get(B)?.text).toMatch(/^waiting for \S+: \d\.\d of 2 s$/);
 });

@@ -27,7 +27,7 @@ function gates(flows: readonly (readonly [number, number, number])[], isCut = tr
       ),
     } as FrameView,
     partitionLines: isCut && wall ? [{ line: wall, fault: {} as LinkFault }] : [],
-    palette: { colour: { paper: 'white' } },
+    palette: { colour: { backdrop: 'white' } },
     context: { ...pen, strokeStyle: '', lineWidth: 1, stroke: () => void strokes++ },
   };
   drawPartitionGaps(scene);

@@ -21,10 +21,8 @@ function cluster(beliefs: readonly (readonly [number, number, number])[], slots 
   return { ...scene, frame: { ...scene.frame, beliefs: cells }, isCluster: true, seenBy: -1 };
 }
 
-function labelsOf(scene: Scene): Readonly<Record<string, string | undefined>> {
-  return Object.fromEntries(
-    [...suspectLabels(scene)].map(([node, [label]]) => [node, label?.text]),
-  );
+function labelsOf(scene: Scene): Readonly<Record<string, string>> {
+  return Object.fromEntries([...suspectLabels(scene)].map(([node, label]) => [node, label.text]));
 }
 
 test('labels say which nodes have marked a node PFAIL or FAIL', () => {

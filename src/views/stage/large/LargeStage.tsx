@@ -2,7 +2,7 @@ import { useEffect, useMemo, useRef, useState } from 'react';
 import { viewOf } from '../../../charts/large/camera.ts';
 import { layoutLargeCluster } from '../../../charts/large/largeLayout.ts';
 import type { LargeCluster } from '../../../charts/large/groupLargeCluster.ts';
-import { TEXT_SCALES } from '../../../charts/stage/forPresentation.ts';
+import { PRESENTING_SCALE } from '../../../charts/stage/forPresentation.ts';
 import { useT, type T } from '../../../i18n/useT.ts';
 import { nameAt } from '../../../protocol/deployment.ts';
 import { useLayout } from '../../../store/layout.ts';
@@ -31,7 +31,7 @@ const MATES_MAX = 12;
 
 /**
  * The topology of a large cluster. The nodes are drawn as dots grouped by site, with the legend and
- * a detail view of one shard below. Each run starts zoomed out.
+ * the status of one shard below. Each run starts zoomed out.
  */
 export function LargeStage() {
   const cluster = useLargeCluster();
@@ -49,7 +49,7 @@ function LargeField({ cluster }: { readonly cluster: LargeCluster }) {
     [cluster, width, height],
   );
   const [camera, move] = useCamera(layout, field);
-  const wordScale = useLayout(({ isPresenting }) => (isPresenting ? TEXT_SCALES.room : 1));
+  const wordScale = useLayout(({ isPresenting }) => (isPresenting ? PRESENTING_SCALE : 1));
   const view = useMemo(
     () => ({ ...viewOf(layout, camera), wordScale }),
     [layout, camera, wordScale],

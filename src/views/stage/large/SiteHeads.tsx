@@ -1,9 +1,12 @@
+import { useRef } from 'react';
 import type { LargeView } from '../../../charts/large/camera.ts';
 import type { LargeCluster } from '../../../charts/large/groupLargeCluster.ts';
 import { useT } from '../../../i18n/useT.ts';
 import { useLayout } from '../../../store/layout.ts';
 import { useRun } from '../../../store/run.ts';
 import { selectGroup, useSelection } from '../../../store/selection.ts';
+import { palette } from '../../../ui/palette.ts';
+import { SMALL_TEXT_PX, useTextScale } from '../../../ui/textScale.ts';
 import { useClusterStatus } from '../../large/largeClusterNow.ts';
 import { describeSite, siteOfGroup } from '../../large/describeSite.ts';
 import { siteName } from '../../large/siteName.ts';
@@ -11,8 +14,23 @@ import styles from './LargeStage.module.css';
 
 /** Minimum visible width of a site, in px, for its name to be shown. */
 const WIDTH_MIN_PX = 24;
+/** The padding of a heading and the gap after it, at the normal text size. */
+const PADDING_PX = 13;
 
-/** Shows each site's name and status above it. A click selects all of its nodes. */
+let probe: CanvasRenderingContext2D | null = null;
+
+/** Returns the width of a heading's text at the normal text size, at most. */
+function widthOf(text: string): number {
+  probe ??= document.createElement('canvas').getContext('2d');
+  if (probe === null) return 0;
+  probe.font = `600 ${SMALL_TEXT_PX}px ${palette().sans}`;
+  // The page's digits all have the width of a zero.
+  return probe.measureText(text.replaceAll(/\d/g, '0')).width + PADDING_PX;
+}
+
+/**
+ * Shows each site's name and status above it, as far as they fit. A click selects all of its nodes.
+ */
 export function SiteHeads({
   cluster,
   view,
@@ -21,6 +39,8 @@ export function SiteHeads({
   readonly view: LargeView;
 }) {
   const t = useT();
+  const frame = useRef<HTMLDivElement>(null);
+  const scale = useTextScale(frame);
   const status = useClusterStatus();
   const chosen = useSelection(({ group }) => siteOfGroup(cluster, group));
   const isActualState = useLayout(({ seenBy }) => seenBy < 0);
@@ -29,13 +49,15 @@ export function SiteHeads({
     summary?.faults.length ? Math.floor(summary.nowUs / 1_000_000) : 0,
   );
   return (
-    <div className={styles.heads}>
+    <div ref={frame} className={styles.heads}>
       {cluster.sites.map((site) => {
         const left = Math.max(0, view.columns[site.index]?.left ?? 0);
         const width = Math.min(view.width, view.columns[site.index]?.right ?? 0) - left;
         if (width < WIDTH_MIN_PX) return null;
         const note =
           status && isActualState ? describeSite(t, site, status, { faults, second }) : null;
+        const name = siteName(t, cluster, site);
+        const fits = (text: string): boolean => widthOf(text) * scale <= width;
         return (
           <button
             key={site.index}
@@ -43,10 +65,12 @@ export function SiteHeads({
             className={styles.head}
             style={{ left, width }}
             title={t('large.selectSite')}
+            aria-label={note ? `${name} ${note.text}` : name}
             aria-pressed={chosen === site}
             onClick={() => selectGroup(site.nodes)}
           >
-            <b>{siteName(t, cluster, site)}</b> <span data-tone={note?.tone}>{note?.text}</span>
+            <b>{fits(name) && name}</b>{' '}
+            <span data-tone={note?.tone}>{note && [note.text, note.short].find(fits)}</span>
           </button>
         );
       })}

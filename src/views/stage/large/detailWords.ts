@@ -3,7 +3,7 @@
  * the fix.
  */
 import type { LargeCluster } from '../../../charts/large/groupLargeCluster.ts';
-import { shardOfNode } from '../../../charts/large/detailLayout.ts';
+import { shardOfNode } from '../../../charts/large/shardMembers.ts';
 import type { ClusterStatus } from '../../../charts/large/ClusterStatus.ts';
 import type { T } from '../../../i18n/useT.ts';
 import { nameAt } from '../../../protocol/deployment.ts';

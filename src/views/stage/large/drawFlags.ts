@@ -6,7 +6,7 @@
 import { nodesMarked } from '../../../charts/large/exceptions.ts';
 import { NodeMark } from '../../../charts/large/ClusterStatus.ts';
 import { touch, type Box } from '../../../charts/stage/freeSpot.ts';
-import type { NodePosition } from '../../../charts/stage/stageLayout.ts';
+import { LABEL_PX, type NodePosition } from '../../../charts/stage/stageLayout.ts';
 import { nameAt } from '../../../protocol/deployment.ts';
 import { ElectionPhase, NodeField } from '../../../protocol/Frame.ts';
 import type { ColourName } from '../../../ui/palette.ts';
@@ -15,7 +15,7 @@ import type { LargeScene } from './LargeScene.ts';
 
 /**
  * Maximum number of name labels (callouts) for nodes in the same state, because more would hide the
- * cluster. The node list on the left has all the names.
+ * cluster. The node list has all the names.
  */
 const STUCK_MAX = 12;
 const FEW = 3;
@@ -35,13 +35,13 @@ export function drawFlags(scene: LargeScene): void {
     const place = layout.places[node];
     return place === undefined ? [] : [{ ...place, halfX: half, halfY: half }];
   });
-  const size = Math.round(11 * layout.wordScale);
+  const size = Math.round(LABEL_PX * layout.wordScale);
   c.font = `600 ${size}px ${palette.sans}`;
   c.textAlign = 'center';
   c.textBaseline = 'middle';
   for (const { node, text, tone } of flags) {
     const place = layout.places[node];
-    const halves = { halfX: c.measureText(text).width / 2 + 4, halfY: size * 0.75 };
+    const halves = { halfX: c.measureText(text).width / 2 + 4, halfY: size * 0.68 };
     const box = place && freeBox(scene, place, halves, taken);
     if (place === undefined || box === undefined) continue;
     taken.push(box);

@@ -1,7 +1,4 @@
-/**
- * Draws nodes of a large cluster with full symbols instead of dots, when zoomed in and in the shard
- * detail view.
- */
+/** Draws nodes of a large cluster with full symbols instead of dots, when zoomed in. */
 import { ringWidth, type StageLayout } from '../../../charts/stage/stageLayout.ts';
 import {
   CLIENT_END,
@@ -138,7 +135,7 @@ export function frameFor(scene: Scene, layout: StageLayout, traffic: Traffic): F
  * removed, unless one node's point of view is shown. Labels built from that data would be
  * incomplete, because they would name only the suspected nodes that are on screen.
  */
-export function withoutMessages({ frame, seenBy }: Scene): FrameView {
+function withoutMessages({ frame, seenBy }: Scene): FrameView {
   const beliefs = seenBy < 0 ? NO_BELIEFS : frame.beliefs;
   return { ...frame, beliefs, packets: NO_ROWS, flows: NO_ROWS };
 }
