@@ -42,7 +42,8 @@ export interface PlacedBand extends Box {
 
 /** The line of a network partition, as a box without height. */
 export interface Divider extends Box {
-  readonly label: Box;
+  /** Where height is short, only the first line has a label. */
+  readonly label: Box | null;
 }
 
 /** The size of the picture in em, and the size of one em. */
@@ -79,7 +80,7 @@ export function obstaclesOf({ cards, bands, dividers, bar, clients }: CardsLayou
   return [
     ...cards,
     ...bands.map(({ heading }) => heading),
-    ...dividers.map(({ label }) => label),
+    ...dividers.flatMap(({ label }) => label ?? []),
     ...[bar, clients].filter((box) => box !== null),
   ];
 }

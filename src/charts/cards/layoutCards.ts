@@ -53,7 +53,9 @@ export function layoutInColumns(shape: CardsShape, room: Room): CardsLayout | nu
 /** Lays out the nodes of one shard below each other. The user scrolls if they do not fit. */
 export function layoutOneShard(shape: CardsShape, room: Room): CardsLayout {
   const area = areaOf(room, room.basePx);
-  return layoutColumns(shape, area) ?? layoutPhone(shape, area);
+  const packed = (): CardsLayout | null =>
+    firstFit(areasOf(room), (one) => layoutPacked(shape, one));
+  return layoutColumns(shape, area) ?? packed() ?? layoutPhone(shape, area);
 }
 
 function isPair({ bands, hasSentinels }: CardsShape, { width }: Area): boolean {

@@ -13,7 +13,15 @@ import {
   type PlacedCard,
   type StackedCard,
 } from './CardsLayout.ts';
-import { lanesOf, stackBands, widestThatFits, type Arrangement, type Lanes } from './stackBands.ts';
+import {
+  hasBands,
+  lanesOf,
+  withHeadingsBeside,
+  stackBands,
+  widestThatFits,
+  type Arrangement,
+  type Lanes,
+} from './stackBands.ts';
 
 const GAPS = [2.6, 1.8, 1.2, 0.8, 0.5];
 const PAIR_WIDTH_MAX = 62;
@@ -47,13 +55,15 @@ export function layoutPair(shape: CardsShape, area: Area): CardsLayout | null {
 
 /** Packs the shards into as few rows as necessary, or returns null if they do not fit. */
 export function layoutPacked(shape: CardsShape, area: Area): CardsLayout | null {
-  const lanes = lanesOf(shape, area, false, Infinity);
-  for (const lines of [1, 0])
-    for (let perRow = 2; perRow <= mostAcross(lanes); perRow++) {
-      const arrangement = arrange(shape, { lanes, gapX: GAP_X }, { perRow, lines, isPacked: true });
-      const layout = widestThatFits(shape, area, arrangement, GAPS);
-      if (layout !== null) return layout;
-    }
+  const wide = lanesOf(shape, area, false, Infinity);
+  for (const lanes of hasBands(shape) ? [wide, withHeadingsBeside(wide, shape)] : [wide])
+    for (const lines of [1, 0])
+      for (let perRow = 2; perRow <= mostAcross(lanes); perRow++) {
+        const grid = { perRow, lines, isPacked: true };
+        const arrangement = arrange(shape, { lanes, gapX: GAP_X }, grid);
+        const layout = widestThatFits(shape, area, arrangement, GAPS);
+        if (layout !== null) return layout;
+      }
   return null;
 }
 

@@ -13,9 +13,10 @@ import type {
 const PADDING = 0.55;
 const BAR_HEIGHT = 2.1;
 const HEADING_HEIGHT = 1.75;
+const HEADING_GAP = 1;
 const BAND_PADDING = 0.7;
 const DIVIDER_HEIGHT = 1.8;
-const SITE_GAP = 0.5;
+const BAND_GAP = 0.5;
 const CLIENTS_ABOVE = { width: 20, height: 1.8 };
 const CLIENTS_BESIDE = { width: 10.5, height: 4.6 };
 const CLIENTS_BESIDE_GAP = 3;
@@ -28,6 +29,8 @@ export interface Lanes {
   readonly width: number;
   /** The position of the clients if they stand beside the cards, or null if they are above them. */
   readonly clientsLeft: number | null;
+  /** The room for the bands' headings to the left of the cards, or 0 if they are above the cards. */
+  readonly headings: number;
 }
 
 /** @param widthMax the most that the cards can use. Narrower cards are centred. */
@@ -37,7 +40,14 @@ export function lanesOf(shape: CardsShape, area: Area, isBeside: boolean, widthM
   const side = isBeside && shape.hasClients ? CLIENTS_BESIDE.width + CLIENTS_BESIDE_GAP : 0;
   const width = Math.min(widthMax, area.width - 2 * (margin + inset) - side);
   const left = (area.width - width + side) / 2;
-  return { margin, left, width, clientsLeft: side > 0 ? left - inset - side : null };
+  return { margin, left, width, clientsLeft: side > 0 ? left - inset - side : null, headings: 0 };
+}
+
+/** Moves the bands' headings beside the cards, which saves their height. */
+export function withHeadingsBeside(lanes: Lanes, { bands }: CardsShape): Lanes {
+  const widest = Math.max(...bands.map(({ headingWidth }) => headingWidth));
+  const headings = Math.min(widest, lanes.width * 0.3) + HEADING_GAP;
+  return { ...lanes, left: lanes.left + headings, width: lanes.width - headings, headings };
 }
 
 export interface Arrangement {
@@ -90,7 +100,7 @@ export function widestThatFits(
   return null;
 }
 
-function hasBands({ bands }: CardsShape): boolean {
+export function hasBands({ bands }: CardsShape): boolean {
   return bands.length > 1;
 }
 
@@ -105,19 +115,32 @@ function placeBands(
   top: number,
 ): PlacedBands {
   const [cards, bands, dividers]: [PlacedCard[], PlacedBand[], Divider[]] = [[], [], []];
-  const [x, width] = [lanes.left - BAND_PADDING, lanes.width + 2 * BAND_PADDING];
-  const [above, below] = hasBands(shape) ? [HEADING_HEIGHT, 0.45] : [0, 0];
+  const isBeside = lanes.headings > 0;
+  const left = lanes.left - lanes.headings;
+  const [x, width] = [left - BAND_PADDING, lanes.headings + lanes.width + 2 * BAND_PADDING];
+  const [above, below] = isBeside
+    ? [0.25, 0.25]
+    : hasBands(shape)
+      ? [HEADING_HEIGHT, 0.45]
+      : [0, 0];
   let y = top;
   for (const [at, content] of contents.entries()) {
+    const hasLabel = shape.dividerWidth > 0 && (at === 1 || !isBeside);
+    const gap = at === 0 ? 0 : hasLabel ? DIVIDER_HEIGHT : BAND_GAP;
     if (at > 0 && shape.dividerWidth > 0) {
-      const middle = { x: x + width / 2, y: y + DIVIDER_HEIGHT / 2 };
-      const label = boxAround(middle, shape.dividerWidth, DIVIDER_HEIGHT - 0.2);
+      const middle = { x: x + width / 2, y: y + gap / 2 };
+      const label = hasLabel ? boxAround(middle, shape.dividerWidth, DIVIDER_HEIGHT - 0.2) : null;
       dividers.push({ x, y: middle.y, width, height: 0, label });
     }
-    if (at > 0) y += shape.dividerWidth > 0 ? DIVIDER_HEIGHT : SITE_GAP;
+    y += gap;
     const height = above + Math.max(0, ...content.map(bottomOf)) + below;
-    const headingWidth = Math.min(lanes.width, shape.bands[at]?.headingWidth ?? 0);
-    const heading = { x: lanes.left, y: y + 0.15, width: headingWidth, height: above - 0.3 };
+    const room = isBeside ? lanes.headings - HEADING_GAP : lanes.width;
+    const heading = {
+      x: left,
+      y: y + (isBeside ? 0.55 : 0.15),
+      width: Math.min(room, shape.bands[at]?.headingWidth ?? 0),
+      height: HEADING_HEIGHT - 0.3,
+    };
     if (hasBands(shape)) bands.push({ x, y, width, height, heading });
     for (const card of content) cards.push({ ...card, y: y + above + card.y });
     y += height;

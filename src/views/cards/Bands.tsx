@@ -41,14 +41,14 @@ export function Bands({ layout, bands, names, canHeal }: BandsProps) {
       {layout.dividers.map(({ label, ...line }, at) => (
         <div key={at}>
           <div className={styles.divider} style={styleOf(line)} />
-          {canHeal ? (
+          {label === null ? null : canHeal ? (
             <button
               type="button"
               className={styles.partition}
               style={styleOf(label)}
               aria-label={t('cards.healPartition')}
               title={t('cards.healPartition')}
-              onClick={() => heal(bands.slice(at, at + 2))}
+              onClick={() => heal(bands)}
             >
               {t('cards.partition')}
               <X size="1em" aria-hidden />

@@ -28,6 +28,8 @@ const TRACK_ROWS: Readonly<Record<TrackName, number>> = {
 const WHAT_IF_ROWS = 5;
 /** The title, the axis and the legend of a rollout. */
 const ROLLOUT_FRAME_PX = 88;
+/** A rollout begins without the user's choice of tracks, so it leaves most room to the picture. */
+const ROLLOUT_SHARE_MAX = 0.31;
 const WINDOW_SHARE_MAX = 0.45;
 
 export function defaultHeightPx(isShort: boolean): number {
@@ -37,7 +39,8 @@ export function defaultHeightPx(isShort: boolean): number {
 export function wantedHeightPx(needs: Needs, windowPx: number): number {
   const { isShort, tracks, rolloutRows, hasWhatIfs } = needs;
   const leastPx = defaultHeightPx(isShort);
-  const basePx = rolloutRows === 0 ? leastPx : ROLLOUT_FRAME_PX + rolloutRows * ROW_PX;
+  const rolloutPx = Math.min(ROLLOUT_FRAME_PX + rolloutRows * ROW_PX, windowPx * ROLLOUT_SHARE_MAX);
+  const basePx = rolloutRows === 0 ? leastPx : rolloutPx;
   const rows = tracks.reduce((sum, one) => sum + TRACK_ROWS[one], hasWhatIfs ? WHAT_IF_ROWS : 0);
   return Math.round(
     Math.max(leastPx, Math.min(basePx + rows * ROW_PX, windowPx * WINDOW_SHARE_MAX)),

@@ -47,7 +47,7 @@ const SHAPES = fc
   .tuple(
     fc.integer({ min: 1, max: 9 }),
     fc.integer({ min: 1, max: 6 }),
-    fc.integer({ min: 1, max: 3 }),
+    fc.integer({ min: 1, max: 5 }),
   )
   .filter(([shards, size]) => shards * size <= 18)
   .chain((counts) => sidesOf(...counts))
@@ -109,6 +109,16 @@ test('nine nodes on two sides keep their columns on a projector, however they ar
       expect(columns).toEqual(Array.from({ length: 9 }, () => 0));
     }),
   );
+});
+
+test('six nodes are cards on a projector also on five sides', () => {
+  const sides = [
+    [0, 1],
+    [2, 3],
+    [4, 4],
+  ];
+
+  expect(layoutCards(shapeOf(sides), PRESENTING)?.bands).toHaveLength(5);
 });
 
 test('the troubled shard is the widest and shrinks last', () => {

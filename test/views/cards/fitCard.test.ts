@@ -38,7 +38,7 @@ test('a card keeps its state and its loss as it shrinks, and drops the rest', ()
     'text',
   ]);
   expect(shownAt(20, 1)).toEqual(['Master', lost, '× killed', 'writes']);
-  expect(shownAt(17, 0)).toEqual(['', lost, '× killed']);
+  expect(shownAt(15, 0)).toEqual(['', lost, '× killed']);
   expect(shownAt(6.4, 0)).toEqual(['', '×']);
 });
 
