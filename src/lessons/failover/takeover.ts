@@ -56,8 +56,8 @@ export const TAKEOVER: Lesson = {
     {
       waits: { event: 'node.pfail' },
       text: {
-        en: 'A card shows if its node suspects A (PFAIL). A majority of masters must agree that it failed.',
-        zh: '卡片会显示该节点是否怀疑 A 故障（PFAIL）。确认故障还需多数主节点同意。',
+        en: 'The cards show which nodes suspect A (PFAIL). A majority of masters must agree.',
+        zh: '卡片显示哪些节点怀疑 A 故障（PFAIL）。确认故障还需多数主节点同意。',
       },
     },
     {
