@@ -87,6 +87,17 @@ export async function clickNode(
   await expect(nodeOf(page, name)).toHaveAttribute('aria-pressed', 'true');
 }
 
+/** Clicks the middle of a straight arrow, which is named by its kind and its two node numbers. */
+export async function clickArrow(
+  page: Page,
+  name: string,
+  button: 'left' | 'right' = 'left',
+): Promise<void> {
+  const box = await page.locator(`[data-arrow="${name}"]`).boundingBox();
+  if (!box) throw new Error(`there is no arrow ${name}`);
+  await page.mouse.click(box.x + box.width / 2, box.y + box.height / 2, { button });
+}
+
 /** Runs a command of the command palette. */
 export async function command(page: Page, name: string): Promise<void> {
   await page.keyboard.press('Control+k');

@@ -1,7 +1,7 @@
 /** Tests the page's controls with mouse, touch and keyboard. */
 import { expect } from '@playwright/test';
 import {
-  centreOf,
+  clickArrow,
   clickNode,
   nodeOf,
   openCluster,
@@ -44,16 +44,17 @@ test('Space pauses whatever was clicked last, Enter presses it, and nothing move
 
 test('clicking a network link offers its actions', async ({ page }) => {
   await openCluster(page);
-  const [a, b] = [await centreOf(page, 'A'), await centreOf(page, 'B')];
-  await page.mouse.click((a.x + b.x) / 2, (a.y + b.y) / 2);
-  const offer = page.getByRole('toolbar', { name: 'Link A – B' });
-  // The link's toolbar is below the topology, so it hides no node label.
-  const stage = await page.locator('canvas').first().boundingBox();
+  // The links to its peers appear when a node is selected.
+  await clickNode(page, 'C');
+  await clickArrow(page, 'peer 2 1');
+  const offer = page.getByRole('toolbar', { name: 'Link C – B' });
+  // The link's toolbar is below the picture, so it hides no card.
+  const stage = await page.getByTestId('picture').boundingBox();
   expect((await offer.boundingBox())?.y).toBeGreaterThanOrEqual(
     (stage?.y ?? 0) + (stage?.height ?? 0),
   );
   await offer.getByRole('button', { name: 'Cut it' }).click();
-  await expect(page.getByText(t('headline.linkCut', { from: 'A', to: 'B' }))).toBeVisible();
+  await expect(page.getByText(t('headline.linkCut', { from: 'C', to: 'B' }))).toBeVisible();
   await offer.getByRole('button', { name: 'Heal' }).click();
   await expect(offer.getByRole('button', { name: 'Heal' })).toBeHidden();
   await page.keyboard.press('Escape');

@@ -25,7 +25,7 @@ import { A_REPLACED, like, t } from './strings.ts';
 
 test.use({ openDocks: [] });
 
-const CHARTS = ['slot-ownership', 'replication-lag', 'failover-timeline'];
+const CHARTS = ['slot-ownership', 'node-card', 'failover-timeline'];
 const DESKTOPS = [
   { width: 1440, height: 900 },
   { width: 1280, height: 720 },
@@ -33,19 +33,22 @@ const DESKTOPS = [
 const PHONE = { width: 390, height: 844 };
 const CONTROLS_MAX = 45;
 
+/** Counts the controls besides the cards. */
 function controlsOf(page: Page): Promise<number> {
   return page
     .locator('button, a[href], input, select, textarea, summary, [role=slider], [role=separator]')
     .filter({ visible: true })
+    .and(page.locator(':not([data-testid="node-card"] *)'))
     .count();
 }
 
 async function expectChartsInView(page: Page): Promise<void> {
-  for (const chart of CHARTS) await expect(page.getByTestId(chart)).toBeInViewport({ ratio: 1 });
+  for (const chart of CHARTS)
+    await expect(page.getByTestId(chart).first()).toBeInViewport({ ratio: 1 });
 }
 
 for (const size of DESKTOPS)
-  test(`${size.width}×${size.height} has the three charts in view, and few controls`, async ({
+  test(`${size.width}×${size.height} has the picture and the timeline in view, and few controls`, async ({
     page,
   }) => {
     await page.setViewportSize(size);
@@ -57,7 +60,8 @@ for (const size of DESKTOPS)
     await play(page);
     await expect(headlineOf(page)).toContainText(A_REPLACED);
     await expectChartsInView(page);
-    await expect(page.getByTestId('last-writes')).toBeInViewport({ ratio: 1 });
+    for (const part of ['last-writes', 'replication-lag'])
+      await expect(page.getByTestId(part).first()).toBeInViewport({ ratio: 1 });
     expect(await controlsOf(page)).toBeLessThanOrEqual(CONTROLS_MAX);
   });
 
@@ -121,7 +125,7 @@ test('the causes of a loss open on the timeline', async ({ page }) => {
 async function expectLegible(page: Page, moment: string): Promise<void> {
   for (const size of [PHONE, ...DESKTOPS]) {
     await page.setViewportSize(size);
-    for (const chart of CHARTS) await expect(page.getByTestId(chart)).toBeVisible();
+    for (const chart of CHARTS) await expect(page.getByTestId(chart).first()).toBeVisible();
     const message = `${moment}, ${size.width} px wide`;
     await expect
       .configure({ soft: true })

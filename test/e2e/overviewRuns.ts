@@ -4,7 +4,7 @@ import type { TimedInput } from '../../src/protocol/WorldInput.ts';
 import type { ScenarioRun } from './linkTo.ts';
 import { joined, like } from './strings.ts';
 
-type ChartId = 'headline' | 'slot-ownership' | 'replication-lag' | 'failover-timeline';
+type ChartId = 'headline' | 'slot-ownership' | 'picture' | 'failover-timeline';
 
 interface Moment {
   readonly atS: number;
@@ -41,7 +41,7 @@ export const OVERVIEW_RUNS: readonly OverviewRun[] = [
         atS: 80,
         shows: {
           headline: like('headline.pastOutage', { what: 'Writes to slots 0–5460' }),
-          'replication-lag': /No replica|Replica down/,
+          picture: /Has no running replica/,
           'failover-timeline': /Detection.*Agreement.*Election.*Client recovery/,
         },
       },
@@ -53,7 +53,10 @@ export const OVERVIEW_RUNS: readonly OverviewRun[] = [
     moments: [
       {
         atS: 9.5,
-        shows: { headline: /A is partitioned/, 'replication-lag': /\sm?s, \d\d+ writes/ },
+        shows: {
+          headline: /A is partitioned/,
+          picture: /No link to its master \d\d+ (writes )?behind/,
+        },
       },
       {
         atS: 14,
@@ -85,7 +88,7 @@ export const OVERVIEW_RUNS: readonly OverviewRun[] = [
     choice: 1,
     moments: [
       { atS: 15, shows: { 'slot-ownership': ALL_SERVED } },
-      { atS: 19, shows: { 'slot-ownership': /of \d+ slots migrated/ } },
+      { atS: 19, shows: { picture: /\d+( of |\/)\d+ (slots|keys)/ } },
     ],
   },
   {
@@ -97,7 +100,7 @@ export const OVERVIEW_RUNS: readonly OverviewRun[] = [
         atS: 13,
         shows: { 'slot-ownership': /The Sentinels name A as the master of mymaster/ },
       },
-      { atS: 16.2, shows: { 'slot-ownership': /ODOWN/ } },
+      { atS: 16.2, shows: { picture: /ODOWN/ } },
       { atS: 25, shows: { 'failover-timeline': /SDOWN.*ODOWN.*leader.*promotes/s } },
     ],
   },
@@ -113,14 +116,14 @@ export const OVERVIEW_RUNS: readonly OverviewRun[] = [
   {
     kind: 'a full sync',
     scenario: 'slowLink',
-    moments: [{ atS: 11.5, shows: { 'replication-lag': /Full sync \d+\s%/ } }],
+    moments: [{ atS: 11.5, shows: { picture: /Full sync \d+\s%/ } }],
   },
   {
     kind: '30 nodes',
     scenario: 'ten',
     inputs: KILL_A,
     moments: [
-      { atS: 15, shows: { 'replication-lag': /Worst \d of 10 shards.*A\/1/ } },
+      { atS: 15, shows: { picture: /Master down: A.*A\/1.*No link/ } },
       { atS: 25, shows: { headline: like('headline.promoted', { master: 'A' }) } },
     ],
   },

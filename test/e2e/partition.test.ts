@@ -2,6 +2,7 @@ import { expect, type Page } from '@playwright/test';
 import {
   centreOf,
   chooseFault,
+  clickArrow,
   command,
   expectEvent,
   faultsOf,
@@ -74,9 +75,6 @@ test('a one-way partition is created and healed from the list by keyboard', asyn
   const dialog = page.getByRole('dialog', { name: 'Partition the network' });
   await expect(dialog.getByText(t('faults.none'))).toBeVisible();
   const ofB = dialog.getByRole('checkbox', { name: 'B', exact: true });
-  const ofA = dialog.getByRole('checkbox', { name: 'A', exact: true });
-  await expect(ofA).toBeChecked();
-  await ofA.press('Space');
   await ofB.press('Space');
   await dialog.getByRole('checkbox', { name: /^One-way partition/ }).press('Space');
   await dialog.getByRole('button', { name: 'Partition', exact: true }).press('Enter');
@@ -94,8 +92,7 @@ test('one link is cut where it is drawn, and slowed from the menu of its node', 
   page,
 }) => {
   await openCluster(page);
-  const [a, b] = [await centreOf(page, 'A'), await centreOf(page, 'A/1')];
-  await page.mouse.click((a.x + b.x) / 2, (a.y + b.y) / 2, { button: 'right' });
+  await clickArrow(page, 'replication 0 3', 'right');
   await expect(page.getByRole('menu')).toContainText('Link A – A/1');
   await page.getByRole('menuitem', { name: 'Cut it' }).click();
   await playFast(page);

@@ -150,6 +150,7 @@ export const chinese: Translated<typeof english> = {
   disputed: '哨兵对 {{group}} 的主节点存在分歧 | 哨兵存在分歧',
   noAutomaticFailover:
     '没有自动故障转移：要提升某个副本，请向它发送 {{command}} | 没有自动故障转移',
+  servers_other: '{{many}} 台服务器',
   promote: '提升 {{name}}：{{command}} | 提升 {{name}}',
   actions: '对 {{name}} 的操作',
   action: '{{action}} {{name}}',

@@ -167,6 +167,8 @@ export const english = {
   disputed: 'The Sentinels disagree about the master of {{group}} | The Sentinels disagree',
   noAutomaticFailover:
     'No automatic failover: to promote a replica, send it {{command}} | No automatic failover',
+  servers_one: '1 server',
+  servers_other: '{{many}} servers',
   promote: 'Promote {{name}}: {{command}} | Promote {{name}}',
   actions: 'Actions on {{name}}',
   action: '{{action}} {{name}}',

@@ -11,7 +11,7 @@ import { mostUrgentView } from '../../charts/stage/sentinelWatch.ts';
 import { ProcessState } from '../../protocol/Frame.ts';
 import type { MasterBar, SlotsBar } from './CardsModel.ts';
 import type { Moment } from './Moment.ts';
-import { say, type Phrase } from './Phrase.ts';
+import { say, sayCount, type Phrase } from './Phrase.ts';
 import { refusalOf } from './readServer.ts';
 
 export const PROMOTE = 'REPLICAOF NO ONE';
@@ -108,10 +108,12 @@ function readPlain(moment: Moment): MasterBar {
       ![node, ...moment.rivalsOf(node)].some((master) => isMasterUp(facts[master])) &&
       syncedReplicaOf(facts, node) >= 0,
   );
-  const canAdvise = run.withheld === 'nothing' && failed >= 0;
+  const canAdvise = run.withheld === 'nothing' && facts.length > 1;
   return {
     kind: 'master',
-    verdict: say('cards.noAutomaticFailover', 'quiet', { command: PROMOTE }),
-    successor: canAdvise ? syncedReplicaOf(facts, failed) : -1,
+    verdict: canAdvise
+      ? say('cards.noAutomaticFailover', 'quiet', { command: PROMOTE })
+      : sayCount('cards.servers', 'quiet', facts.length),
+    successor: canAdvise && failed >= 0 ? syncedReplicaOf(facts, failed) : -1,
   };
 }

@@ -107,8 +107,9 @@ function faultLinks(
     isCluster ||
     [a, b].some((node) => moment.factsOf(node).isSentinel) ||
     moment.factsOf(a).master === b;
-  const links = (faults.length === 0 ? [] : nodes).flatMap((from) =>
-    nodes.flatMap((to): readonly Link[] => {
+  const alive = faults.length === 0 ? [] : nodes.filter((node) => !moment.hasEnded(node));
+  const links = alive.flatMap((from) =>
+    alive.flatMap((to): readonly Link[] => {
       const here = network.faultsOn(from, to).filter((fault) => faults.includes(fault));
       if (here.length === 0 || !isConnected(from, to)) return [];
       const isCut = here.some(({ kind }) => kind === 'cut');

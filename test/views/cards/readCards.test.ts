@@ -229,6 +229,7 @@ describe('Sentinel and plain replication', () => {
     expect(at(8, [], PLAIN).bar).toMatchObject({ successor: -1 });
     expect(modelOf(run).bar).toMatchObject({ successor: 1 });
     expect(readCards({ ...momentOf(run), withheld: 'advice' }).bar).toMatchObject({
+      verdict: { key: 'cards.servers' },
       successor: -1,
     });
   });
