@@ -98,10 +98,10 @@ test('a beginner types commands until the goal is reached, and sees their answer
   const advice = page.getByText(/No automatic failover|REPLICAOF/i);
   await expect(page.getByTestId('slot-ownership')).toBeVisible();
   await expect(advice).toHaveCount(0);
-  await expect(page.getByTestId('replication-lag')).toBeHidden();
+  await expect(page.getByTestId('last-writes')).toHaveCount(0);
   await bar.getByRole('button', { name: 'yes, automatically' }).click();
   await bar.getByRole('button', { name: 'Kill A' }).click();
-  await expect(page.getByTestId('replication-lag')).toContainText('Master down');
+  await expect(page.getByTestId('last-writes').first()).toBeVisible();
   await expect(advice).toHaveCount(0);
   await advanceUntil(bar, 'A replica only keeps a copy.');
   await expect(advice.first()).toBeVisible();
