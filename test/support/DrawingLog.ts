@@ -26,6 +26,7 @@ export class DrawingLog {
     const paint = /^(fill|stroke)/.exec(name)?.[0];
     const colour = paint === undefined ? '' : ` in ${String(style[`${paint}Style`])}`;
     this.lines.push(`${name} ${args.join(' ')}${colour}`);
+    if (name === 'getTransform') return { a: 1 };
     return name === 'measureText' ? { width: String(args[0]).length * 7 } : undefined;
   }
 }
