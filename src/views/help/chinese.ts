@@ -8,7 +8,7 @@ export const chinese: Translated<typeof english> = {
   card_master: '实色标题栏的卡片：主节点。每个分片有自己的颜色，各占一列',
   card_replica: '浅色标题栏的卡片：副本，卡片上显示它的复制延迟',
   card_stopped: '虚线边框的卡片：未在运行的节点',
-  card_fact: '黑色标签：其他节点无法直接得知的事实，例如已终止或已暂停',
+  card_fact: '黑色标签（深色主题下为白色）：其他节点无法直接得知的事实，例如已终止或已暂停',
   card_opinion: '卡片的最后一行：该节点对其他节点的判断，例如 PFAIL 或主观下线。判断可能有误',
   card_missing: '方格：该分片最近已确认的写入。空的虚线方格表示这条写入尚未到达该节点',
   card_harm: '红色方格：带斜线的写入有丢失风险，带删除线的写入已丢失',

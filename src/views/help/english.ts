@@ -5,7 +5,8 @@ export const english = {
   card_master: 'Card with a solid header: a master. Each shard has a colour and a column',
   card_replica: 'Card with a light header: a replica, with its replication lag',
   card_stopped: 'Card with a dashed outline: a node that is not running',
-  card_fact: 'Black badge: a fact that the other nodes cannot see, such as killed or paused',
+  card_fact:
+    'Black badge (white in the dark theme): a fact that the other nodes cannot see, such as killed or paused',
   card_opinion:
     'Last line of a card: this node’s opinion of its peers, such as PFAIL or SDOWN. The opinion can be wrong',
   card_missing:

@@ -139,7 +139,7 @@ function factsOf(scene: Scene, index: number): Label {
         ? words.slots(slots)
         : words.noSlots;
     return read(NodeField.clusterOk) === 1
-      ? { text, tone: 'ink-2' }
+      ? { text, short: slots > 0 ? words.slots(slots) : text, tone: 'ink-2' }
       : { text: words.clusterDown, short: words.translate('stage.rejects'), tone: 'failed' };
   }
   const master = read(NodeField.master);
