@@ -40,7 +40,7 @@ export function Centre() {
   const around = (pane: ReactNode): ReactNode => (
     <>
       {pane}
-      {/* Omit the fault toolbar on the Overview, which has its own toolbar below the topology. */}
+      {/* Omit the fault toolbar on the Overview, which has its own toolbar below the picture. */}
       {tab !== 'overview' && !isPresenting && (
         <div className={styles.faults}>
           <Boundary>

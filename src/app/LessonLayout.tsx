@@ -31,6 +31,11 @@ export function LessonLayout() {
   // The Persistence panel consists of forecasts: the writes that a kill or a power cut would lose.
   const isPanelHidden =
     look === 'disk' ? withheld !== 'nothing' : withheld === 'charts' && look !== 'console';
+  const invitation = (
+    <Boundary>
+      <Invitation />
+    </Boundary>
+  );
   return (
     <div className={styles.lesson} data-room={isPresenting || undefined}>
       <Boundary>
@@ -53,10 +58,8 @@ export function LessonLayout() {
           <Boundary>
             <RunPicture />
           </Boundary>
-          <Boundary>
-            <Invitation />
-          </Boundary>
         </div>
+        {panel === undefined && invitation}
         <Boundary>
           <TimeoutSlider />
         </Boundary>
@@ -65,6 +68,7 @@ export function LessonLayout() {
         </Boundary>
         {panel !== undefined && (
           <aside className={styles.side}>
+            {invitation}
             {isPanelHidden ? (
               <p className={styles.withheld}>{t('lesson.withheld')}</p>
             ) : (

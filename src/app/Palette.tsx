@@ -15,11 +15,12 @@ function allCommands(t: T): readonly CommandRow[] {
 }
 
 /**
- * Command palette entries that export the topology diagram as an image. The diagram has no toolbar
- * that could hold an export button.
+ * Command palette entries that export the picture of the nodes as an image. The picture has no
+ * toolbar that could hold an export button.
  */
 function saveStageCommands(t: T): CommandRow[] {
-  const chart = { current: document.getElementById('stage') };
+  const canvas = document.getElementById('stage');
+  const chart = { current: canvas?.closest<HTMLElement>('[data-form]') ?? canvas };
   return (['svg', 'png'] as const).map((form) => ({
     name: t('picture.saveStage', { form: form.toUpperCase() }),
     whyNot: (chart.current?.clientWidth ?? 0) === 0 ? t('picture.noStage') : null,

@@ -3,6 +3,7 @@ import {
   centreOf,
   chooseFault,
   chooseMore,
+  clickArrow,
   clickNode,
   consoleLine,
   expectEvent,
@@ -70,9 +71,7 @@ test('presentation mode shows only the cluster, with larger text, until it is tu
   await expect(rowOf(page, 'A')).toBeVisible();
 });
 
-test('the split brain and failing client labels have space beside the topology', async ({
-  page,
-}) => {
+test('the split brain and failing client labels have space in the node list', async ({ page }) => {
   await openPaused(page, 'minority', 1);
   await expect(headlineOf(page)).toContainText(t('headline.intro_minority'));
   await runUntil(page, 'promotion');
@@ -134,7 +133,7 @@ test.describe('on a phone', () => {
     await expect(page.getByTestId('loss-answer')).toBeInViewport();
   });
 
-  test('the fault menus are in one row, and the topology keeps its size when a link is chosen', async ({
+  test('the fault menus are in one row, and the picture keeps its size when a link is chosen', async ({
     page,
   }) => {
     await openCluster(page);
@@ -143,14 +142,15 @@ test.describe('on a phone', () => {
       .evaluateAll((buttons) => buttons.map((one) => one.getBoundingClientRect().top));
     expect(new Set(tops).size).toBe(1);
 
-    const [before, next] = [await centreOf(page, 'A'), await centreOf(page, 'A/1')];
-    await page.mouse.click((before.x + next.x) / 2, (before.y + next.y) / 2);
+    const before = await centreOf(page, 'A');
+    await clickArrow(page, 'replication 0 3');
     await expect(page.getByRole('toolbar', { name: 'Link A – A/1' })).toBeVisible();
     expect(await centreOf(page, 'A')).toEqual(before);
   });
 
   test('the status line is never clipped, however long it is', async ({ page }) => {
     await openCluster(page);
+    await clickNode(page, 'A');
     await chooseFault(page, 'Partition', /^Isolate/);
     await runUntil(page, 'promotion');
     const headline = headlineOf(page);

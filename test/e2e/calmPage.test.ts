@@ -34,6 +34,7 @@ test('rare faults are in a submenu, which works by keyboard and fits on a phone'
   const submenu = page.getByRole('menuitem', { name: t('faults.rare') });
   const item = (name: string) => page.getByRole('menuitem', { name });
   await openCluster(page);
+  await clickNode(page, 'A');
   await faultsOf(page).getByRole('button', { name: 'More' }).press('Enter');
   await expect(item('Fill its disk')).toBeHidden();
   await submenu.press('ArrowRight');

@@ -71,7 +71,7 @@ export interface Point {
 /** The position of a node on the page. */
 export async function centreOf(page: Page, name: string): Promise<Point> {
   const box = await nodeOf(page, name).boundingBox();
-  if (!box) throw new Error(`${name} is not on the topology`);
+  if (!box) throw new Error(`${name} is not in the picture`);
   return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
 }
 

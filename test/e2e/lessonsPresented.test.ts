@@ -33,6 +33,10 @@ test('a QR code links to each step if others can open the page', async ({ page, 
     location.hash = 'takeover/3';
   });
   await expect(code).toContainText('#takeover/3');
+  const picture = page.getByTestId('picture');
+  await expect(picture).toHaveAttribute('data-form', 'cards');
+  const [cards, invitation] = await Promise.all([picture.boundingBox(), code.boundingBox()]);
+  expect(invitation?.x).toBeGreaterThanOrEqual((cards?.x ?? 0) + (cards?.width ?? Infinity));
 });
 
 test('where phones cannot open the page or the lesson, the presentation says so', async ({

@@ -130,7 +130,7 @@ test('every chart is exported as displayed, together with its data', async ({ pa
     page.waitForEvent('download'),
     command(page, t('picture.saveStage', { form: 'PNG' })),
   ]);
-  const drawn = await page.locator('#stage').screenshot();
+  const drawn = await page.getByTestId('picture').screenshot();
   expect(await shareUnlike(page, readFileSync(await stage.path()), drawn)).toBeLessThan(0.05);
 
   for (const { title, tab, shown, text, rows } of CHARTS) {

@@ -105,7 +105,7 @@ export interface FaultActionRow extends FaultActionText {
   readonly keys?: string;
   readonly icon: string;
   /**
-   * Shows a toolbar button below the topology, as a label or an icon. If absent, the action is only
+   * Shows a toolbar button below the picture, as a label or an icon. If absent, the action is only
    * in menus.
    */
   readonly toolbar?: 'word' | 'icon';

@@ -174,7 +174,7 @@ export const chinese: Translated<typeof english> = {
   toShort_writes: '写入{{shards}}',
   toShort_reads: '读取{{shards}}',
   shards_other: '分片 {{letters}}',
-  shardAndMore: ' {{letter}} 和另 {{more}} 个',
+  shardAndMore: ' {{letter}} + {{more}}',
   phases: '阶段',
   noFailover: '还没有故障转移',
   otherShards: '其他分片',

@@ -178,7 +178,7 @@ export const english = {
   toShort_reads: 'Reads, {{shards}}',
   shards_one: 'shard {{letters}}',
   shards_other: '{{letters}}',
-  shardAndMore: '{{letter}} and {{more}} more',
+  shardAndMore: '{{letter}} + {{more}}',
   phases: 'Phases',
   noFailover: 'No failover yet',
   otherShards: 'other shards',

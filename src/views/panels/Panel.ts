@@ -31,7 +31,7 @@ export interface Panel {
   readonly tab: string;
   readonly place: PanelPlacement;
   readonly render: () => ReactNode;
-  /** If set, the panel fills the screen on a phone instead of appearing below the topology. */
+  /** If set, the panel fills the screen on a phone instead of appearing below the picture. */
   readonly isTall?: true;
   /** Whether the panel applies to a run. Defaults to always. */
   readonly isFor?: (run: RunState) => boolean;
