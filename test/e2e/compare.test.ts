@@ -99,7 +99,7 @@ test('two branches show their own faults', async ({ page }) => {
   await expect(side(page, 2).locator('mark')).toContainText('kill B');
 });
 
-test('a suggested setting opens beside the run, and each topology shows its own lag', async ({
+test('a suggested setting opens beside the run, and each picture shows its own lag', async ({
   page,
 }) => {
   await openPaused(page, 'minority', 30);
@@ -111,17 +111,8 @@ test('a suggested setting opens beside the run, and each topology shows its own 
     .click();
   await expect(headline(page)).toHaveText(/^With cluster-node-timeout 1000, .* fewer acknowledged/);
   // The open run has no lag at this time, but run 1 has some just after the partition.
-  const labels = await side(page, 1)
-    .locator('canvas')
-    .evaluateHandle((canvas: HTMLCanvasElement) => {
-      const texts: string[] = [];
-      Object.assign(canvas.getContext('2d') ?? {}, {
-        fillText: (text: string) => texts.push(text),
-      });
-      return texts;
-    });
   await page.keyboard.press('PageDown');
-  await expect.poll(async () => (await labels.jsonValue()).join()).toMatch(/\d m?s behind/);
+  await expect(side(page, 1).getByTestId('replication-lag').first()).toContainText(/[1-9].* m?s/);
 });
 
 test('a lesson opens Compare and continues at the same step', async ({ page }) => {

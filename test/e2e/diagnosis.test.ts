@@ -3,6 +3,7 @@ import { axeOf } from './axeOf.ts';
 import {
   headlineOf,
   kill,
+  nodeOf,
   openCluster,
   openPaused,
   openRunning,
@@ -92,7 +93,7 @@ test('when the obvious remedy would lose every key, another is offered and the l
   await restart.getByRole('button', { name: /^Lose \d+ writes…/ }).click();
   const asking = page.getByRole('dialog', { name: 'This loses data' });
   await asking.getByRole('button', { name: 'Cancel' }).click();
-  await expect(rowOf(page, 'A')).toContainText('killed');
+  await expect(nodeOf(page, 'A')).toContainText('killed');
 
   await restart.getByRole('button', { name: /^Lose/ }).click();
   await asking.getByRole('button', { name: like('diagnosis.loseYes', { count: /\d+/ }) }).click();

@@ -47,7 +47,7 @@ test('clicking a network link offers its actions', async ({ page }) => {
   // The links to its peers appear when a node is selected.
   await clickNode(page, 'C');
   await clickArrow(page, 'peer 2 1');
-  const offer = page.getByRole('toolbar', { name: 'Link C – B' });
+  const offer = page.getByRole('toolbar', { name: 'Link C – B', exact: true });
   // The link's toolbar is below the picture, so it hides no card.
   const stage = await page.getByTestId('picture').boundingBox();
   expect((await offer.boundingBox())?.y).toBeGreaterThanOrEqual(

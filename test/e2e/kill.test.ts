@@ -60,10 +60,10 @@ test('by keyboard alone, from the first Tab on', async ({ page }) => {
   await page.keyboard.press('Enter');
   await page.keyboard.press('k');
 
-  await expect(rowOf(page, name)).toContainText('killed');
+  await expect(nodeOf(page, name)).toContainText('killed');
   await page.keyboard.press('=');
   await page.keyboard.press('=');
-  await expect(rowOf(page, `${name}/1`)).toContainText('master');
+  await expect(nodeOf(page, `${name}/1`)).toContainText(', master');
 });
 
 test('the key that a button shows does what the button says, with or without a selection', async ({

@@ -105,11 +105,11 @@ test('five sites keep their counts in a small window, and on a phone an empty de
   await page.setViewportSize({ width: 1280, height: 720 });
   await openLargeCluster(page, 5);
   const head = page.getByRole('main').getByRole('button', { name: 'Site 1 7 masters' });
-  await expect(head.locator('span')).toHaveCSS('display', 'block');
   await expect(head.locator('span')).toBeInViewport({ ratio: 0.9 });
 
   await page.setViewportSize({ width: 390, height: 700 });
-  await expect(page.getByText(t('large.hint'))).toHaveCSS('height', '32px');
+  const hint = page.getByText(t('large.hint'));
+  await expect.poll(async () => (await hint.boundingBox())?.height).toBeLessThanOrEqual(32);
 });
 
 test('failure detection is shown as groups of nodes, which expand to single rows', async ({

@@ -11,6 +11,8 @@ import { useFit } from './useFit.ts';
 /** With more segments than this, the healthy ones are merged, so that the others stand out. */
 const SEGMENTS_MAX = 48;
 const PADDING = 1.3;
+/** The width of the widest letter. With less room, only shards such as I and J would be named. */
+const LETTER_WIDTH = 1.05;
 
 interface BarProps<Kind = SlotsBar | MasterBar> {
   readonly bar: Kind;
@@ -22,12 +24,13 @@ interface BarProps<Kind = SlotsBar | MasterBar> {
 
 /** Slot ownership as one proportional bar. Outside Cluster, it says how the master is chosen. */
 export function Bar({ bar, children, ...rest }: BarProps) {
-  const { t } = useFit();
+  const label = useFit().t(bar.kind === 'slots' ? 'cards.slots' : 'cards.currentMaster');
   return (
     <section
       className={styles.bar}
       data-testid="slot-ownership"
-      aria-label={t(bar.kind === 'slots' ? 'cards.slots' : 'cards.currentMaster')}
+      // Compare has two bars, which must not be landmarks with the same name.
+      aria-label={rest.canAct ? label : undefined}
     >
       {bar.kind === 'slots' ? <Slots bar={bar} {...rest} /> : <Master bar={bar} {...rest} />}
       {children}
@@ -44,7 +47,8 @@ function Slots({ bar, width }: BarProps<SlotsBar>) {
         const key = segment.first === 0 ? 'cards.range' : 'cards.rangeShort';
         const range = say(key, 'plain', { slots: formatSlots(segment) });
         const room = (extentOf(segment).width * width) / 100 - PADDING;
-        const [owner, slots] = segment.isMerged ? [] : all([segment.says, range], room, 0.8);
+        const isBlank = segment.isMerged || room < LETTER_WIDTH;
+        const [owner, slots] = isBlank ? [] : all([segment.says, range], room, 0.8);
         return (
           <div
             key={segment.first}

@@ -48,7 +48,7 @@ function fit(row: HTMLElement): void {
   const isPresented = row.closest('[data-room]') !== null;
   showAll(row);
   // The main action is the last one, and the count of lost writes is the first part of the status.
-  fitAcross(part('actions'), (all) => all.slice(0, -1), isPresented);
+  fitAcross(part('actions'), (all) => widestFirst(all.slice(0, -1)), isPresented);
   fitAcross(part('status'), (all) => all.slice(1), false);
   const fits = (): boolean => {
     const heightPx = words.firstElementChild?.clientHeight ?? 0;
@@ -80,6 +80,11 @@ function fitAcross(
   if (row === null) return;
   for (const one of optional([...row.children]))
     if (hidesAll || row.scrollWidth > row.clientWidth) hide(one);
+}
+
+/** Hiding in this order keeps as many buttons as possible, above all the short "Why?". */
+function widestFirst(elements: readonly Element[]): readonly Element[] {
+  return elements.toSorted((a, b) => b.clientWidth - a.clientWidth);
 }
 
 function isWrapped(element: Element): boolean {
