@@ -19,6 +19,8 @@ const TYPE = {
 const ONLY_MEASURED = `
   body { visibility: hidden }
   [data-measured] { visibility: visible }
+  /* The sequence diagram scrolls sideways, under a copy of its node names. It has its own tests. */
+  [data-testid="sequence-diagram"] [role="listbox"] { visibility: hidden }
   [data-measured] * { content-visibility: visible !important }
 `;
 
@@ -64,6 +66,7 @@ function offsetFromMargin(part: HTMLElement): number {
 async function faultsIn(part: Locator, look: keyof typeof TYPE = 'normal'): Promise<string[]> {
   const { minPx, heading } = TYPE[look];
   await expect(part).toContainText(/\S{3}/);
+  await expect(part.locator('[aria-busy="true"]')).toHaveCount(0);
   await part.evaluate((element) => element.toggleAttribute('data-measured', true));
   const hide = await part.page().addStyleTag({ content: ONLY_MEASURED });
   const measured = await measurePage(part.page(), 4);

@@ -25,6 +25,8 @@ import { A_REPLACED, like, t } from './strings.ts';
 
 test.use({ openDocks: [] });
 
+/** The browser computes the visible share of a card at a fractional position as 0.9999998. */
+const WHOLE = 0.99999;
 const CHARTS = ['slot-ownership', 'node-card', 'failover-timeline'];
 const DESKTOPS = [
   { width: 1440, height: 900 },
@@ -44,7 +46,7 @@ function controlsOf(page: Page): Promise<number> {
 
 async function expectChartsInView(page: Page): Promise<void> {
   for (const chart of CHARTS)
-    await expect(page.getByTestId(chart).first()).toBeInViewport({ ratio: 1 });
+    await expect(page.getByTestId(chart).first()).toBeInViewport({ ratio: WHOLE });
 }
 
 for (const size of DESKTOPS)
@@ -135,7 +137,7 @@ async function expectLegible(page: Page, moment: string): Promise<void> {
   await expectChartsInView(page);
   // A run without replicas has no cells.
   for (const cells of await page.getByTestId('last-writes').getByRole('listbox').all())
-    await expect(cells).toBeInViewport({ ratio: 1 });
+    await expect(cells).toBeInViewport({ ratio: WHOLE });
 }
 
 for (const [place, run] of OVERVIEW_RUNS.entries())

@@ -37,7 +37,7 @@ const MEASUREMENTS: readonly (readonly [usage: string, subject: string, run: Mea
   ['drawing', 'the script time per frame', measureDrawing],
   ['memory [HOURS…]', 'memory use during a simulated day', measureMemory],
   ['large-cluster [MASTERS] [SEEKS]', 'speed and memory with 1000 nodes', measureLargeCluster],
-  ['screenshots', "regenerates the README's screenshots", takeScreenshots],
+  ['screenshots', "regenerates the README's animation", takeScreenshots],
 ];
 
 const PAGE_SPECS: Specs = { page: { kind: 'text' }, port: { kind: 'number', max: 65_535 } };
