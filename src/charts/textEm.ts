@@ -2,14 +2,15 @@
 const WIDTHS: readonly (readonly [characters: string, regular: number, bold: number])[] = [
   [' ,.:;Iijl', 0.29, 0.29],
   ["!'’·/()[]ftr", 0.38, 0.4],
-  ['aksvxyz–', 0.56, 0.59],
+  ['aksvxyz–?_“”', 0.56, 0.59],
   ['bcdeghnopquµEFJL', 0.62, 0.64],
-  ['0123456789+-<=>#BPRSTZ', 0.66, 0.68],
+  ['0123456789+-−×<=>#BPRSTZ', 0.66, 0.68],
   ['ACDGHKNOQUVXY', 0.76, 0.78],
   ['mwM', 0.9, 0.92],
 ];
 /** The width of any other character, such as a Chinese one. */
 const WIDE_EM = 1.02;
+const EMOJI_EM = 1.3;
 const BY_CHARACTER = new Map(
   WIDTHS.flatMap(([characters, ...widths]) =>
     characters.split('').map((one) => [one, widths] as const),
@@ -21,6 +22,11 @@ const BY_CHARACTER = new Map(
  */
 export function textEm(text: string, isBold = false): number {
   let sum = 0;
-  for (const character of text) sum += BY_CHARACTER.get(character)?.[isBold ? 1 : 0] ?? WIDE_EM;
+  for (const character of text)
+    sum += BY_CHARACTER.get(character)?.[isBold ? 1 : 0] ?? otherEm(character);
   return sum;
+}
+
+function otherEm(character: string): number {
+  return character.length > 1 ? EMOJI_EM : WIDE_EM;
 }

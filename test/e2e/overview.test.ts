@@ -63,7 +63,7 @@ for (const size of DESKTOPS)
     await expect(headlineOf(page)).toContainText(A_REPLACED);
     await expectChartsInView(page);
     for (const part of ['last-writes', 'replication-lag'])
-      await expect(page.getByTestId(part).first()).toBeInViewport({ ratio: 1 });
+      await expect(page.getByTestId(part).first()).toBeInViewport({ ratio: WHOLE });
     expect(await controlsOf(page)).toBeLessThanOrEqual(CONTROLS_MAX);
   });
 

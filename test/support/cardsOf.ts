@@ -1,6 +1,5 @@
 /** Reads what the card picture would show of a simulated run. */
 import { PreviousOwners } from '../../src/charts/slots/PreviousOwners.ts';
-import { textEm } from '../../src/charts/textEm.ts';
 import { giveInput, lastWrites, nodeData } from '../../src/engine/index.ts';
 import { translatorFor } from '../../src/i18n/translate.ts';
 import { TraceList } from '../../src/store/trace.ts';
@@ -62,7 +61,7 @@ export function randomRun(seed: number): ObservedRun {
 }
 
 export function fitIn(language = 'en'): Fit {
-  return fitWith(translatorFor(language), textEm);
+  return fitWith(translatorFor(language));
 }
 
 export function textOf(phrase: Phrase): string {

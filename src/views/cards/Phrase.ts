@@ -16,9 +16,6 @@ export interface Ranked extends Phrase {
   readonly rank: number;
 }
 
-/** Returns the width of a text in em. */
-export type Measure = (text: string, isBold?: boolean) => number;
-
 export function say(key: StringKey, tone: Tone = 'plain', params: Params = {}): Phrase {
   return { key, tone, params };
 }
