@@ -49,6 +49,7 @@ export async function startPage(makePort: () => WorkerPort, isLive = false): Pro
   // Until then, prefetching would compete with the engine for the network and the CPU.
   await askHost('branch.list', null);
   await prefetchLazyParts();
+  performance.mark('prefetched');
 }
 
 /** Renders the top bar and the loading screen, which the browser can paint before a run opens. */

@@ -2,6 +2,7 @@
 import { isTrue } from '../analysis/claims/evaluateClaim.ts';
 import type { RunFacts } from '../protocol/claims/RunFacts.ts';
 import type { LessonAction, Lesson, Option, Step } from '../formats/lessons/Lesson.ts';
+import { predictionBefore } from './predictions.ts';
 
 export interface LessonState {
   readonly lesson: Lesson;
@@ -60,21 +61,11 @@ export interface Attempt {
   readonly isSolved: boolean | null;
 }
 
-type Asking = Pick<LessonState, 'lesson' | 'at' | 'predictions' | 'phase' | 'first'>;
+export type Asking = Pick<LessonState, 'lesson' | 'at' | 'predictions' | 'phase' | 'first'>;
 
 /** Whether the step's prediction question is still unanswered. */
 export function needsPrediction({ lesson, at, predictions }: Asking): boolean {
   return lesson.steps[at]?.prediction !== undefined && predictions[at] === undefined;
-}
-
-/**
- * Whether the prediction question is on screen. It stays on screen until the run continues, so that
- * a teacher can take a show of hands and choose an answer.
- */
-export function isQuestionOpen({ lesson, at, predictions, phase, first }: Asking): boolean {
-  const { prediction, actions = [] } = lesson.steps[at] ?? {};
-  const isUnsaid = predictions[at] === undefined || (predictions[at] === -1 && actions.length < 2);
-  return prediction !== undefined && phase === 'told' && first === null && isUnsaid;
 }
 
 /** Whether the lesson is waiting for the learner. */
@@ -176,12 +167,4 @@ export function ownAnswer({
 }: Pick<LessonState, 'lesson' | 'at' | 'predictions'>): Option | undefined {
   const asked = predictionBefore(lesson, at);
   return lesson.steps[asked]?.prediction?.options[predictions[asked] ?? -1];
-}
-
-/**
- * Returns the index of the last step at or before `at` that has a prediction question, or -1 if
- * there is none.
- */
-export function predictionBefore({ steps }: Lesson, at: number): number {
-  return steps.findLastIndex(({ prediction }, place) => place <= at && prediction !== undefined);
 }

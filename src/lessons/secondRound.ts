@@ -5,13 +5,13 @@
 import type { Lesson, Option, Step } from '../formats/lessons/Lesson.ts';
 import type { LocalizedText } from '../protocol/LocalizedText.ts';
 import {
-  predictionBefore,
   hasFailed,
   offersChoice,
   ownAnswer,
   correctOptionOf,
   type LessonState,
 } from './LessonState.ts';
+import { predictionBefore } from './predictions.ts';
 
 /**
  * Returns the step indices of the incorrectly answered prediction questions, including the question

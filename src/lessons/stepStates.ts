@@ -2,13 +2,8 @@
 import type { RunFacts } from '../protocol/claims/RunFacts.ts';
 import type { Lookahead } from '../protocol/messages.ts';
 import type { LessonAction } from '../formats/lessons/Lesson.ts';
-import {
-  meetsGoal,
-  nextStepIndex,
-  predictionBefore,
-  type LessonState,
-  type Attempt,
-} from './LessonState.ts';
+import { meetsGoal, nextStepIndex, type LessonState, type Attempt } from './LessonState.ts';
+import { predictionBefore } from './predictions.ts';
 import { correctOptionsAt, missedAt } from './secondRound.ts';
 
 /** The state of a lesson before the learner has done anything. */

@@ -1,5 +1,6 @@
 /** Decides which parts of the page are hidden, so that they do not give away an open prediction. */
-import { isQuestionOpen, predictionBefore, type LessonState } from './LessonState.ts';
+import type { LessonState } from './LessonState.ts';
+import { isQuestionOpen, predictionBefore } from './predictions.ts';
 
 /**
  * `charts`: the question is on screen, so the page shows only roles, links, opinions and the

@@ -6,6 +6,8 @@ import styles from './Menu.module.css';
 import { SubmenuTitle, useInlineSubmenu } from './useInlineSubmenu.tsx';
 import { useIsNarrow } from './useMedia.ts';
 
+const RIGHT_BUTTON = 2;
+
 interface PointMenuProps {
   /** The element that the context menu belongs to. */
   readonly children: ReactNode;
@@ -23,6 +25,8 @@ export function PointMenu({ children, items }: PointMenuProps) {
           data-at-pointer
           collisionPadding={8}
           onCloseAutoFocus={giveFocus}
+          // In a narrow window the menu opens under the pointer, whose release must not choose a fault.
+          onPointerUpCapture={(event) => event.button === RIGHT_BUTTON && event.preventDefault()}
         >
           {items}
         </ContextMenu.Content>

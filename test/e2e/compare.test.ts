@@ -110,9 +110,9 @@ test('a suggested setting opens beside the run, and each picture shows its own l
     .getByRole('button', { name: t('compare.open') })
     .click();
   await expect(headline(page)).toHaveText(/^With cluster-node-timeout 1000, .* fewer acknowledged/);
-  // The open run has no lag at this time, but run 1 has some just after the partition.
+  // The open run's replica is connected at this time, but not that of run 1 after the partition.
   await page.keyboard.press('PageDown');
-  await expect(side(page, 1).getByTestId('replication-lag').first()).toContainText(/[1-9].* m?s/);
+  await expect(side(page, 1).getByTestId('replication-lag').first()).toContainText('No link');
 });
 
 test('a lesson opens Compare and continues at the same step', async ({ page }) => {

@@ -84,7 +84,9 @@ test('the key that a button shows does what the button says, with or without a s
 test('a failover costs React few commits: what moves is drawn, not rendered', async ({ page }) => {
   await openCluster(page);
   await kill(page, 'A');
-  // The count starts here, because the commits of the menu depend on the machine's load.
+  // The count starts here, because the commits of the menu and of the prefetched dialogs depend on
+  // the machine's load.
+  await page.waitForFunction(() => performance.getEntriesByName('prefetched').length > 0);
   const before = await commitsOf(page);
   await play(page);
   await expect(rowOf(page, 'A/1')).toContainText('master');

@@ -95,7 +95,7 @@ test('with a site partitioned and a master killed, the page names the shard that
 
   // The run has been paused since the kill, so no what-if simulation has tested the restart.
   await expect(headlineOf(page).getByRole('button', { name: /^Restart B/ })).toBeHidden();
-  await page.keyboard.press('r');
+  await nodeOf(page, 'B').press('r');
   await expect(list.getByRole('heading', { name: 'Needs attention', exact: true })).toBeVisible();
 });
 

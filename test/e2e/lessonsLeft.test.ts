@@ -33,8 +33,8 @@ test('leaving a lesson cancels its scripted inputs, and the user can return to t
   await expect(rowOf(page, 'A')).toContainText('killed');
   await expect(headlineOf(page)).toContainText(like('headline.noMajority', { master: 'B' }));
 
-  // Escape closes the side panel, beside which the headline has room for fewer buttons.
-  await page.keyboard.press('Escape');
+  // Beside the side panel, the headline has no room for all its buttons.
+  await page.getByRole('button', { name: t('headline.more') }).click();
   await page.getByRole('button', { name: t('lesson.toLesson') }).click();
   await expectStep(barOf(page), 3);
   await expect(nodeOf(page, 'B')).toHaveText(/up/);

@@ -44,8 +44,8 @@ test('scrubbing back and acting there makes a branch; the old future stays', asy
 
 test('a click on the axis goes to that moment, and keys go on from there', async ({ page }) => {
   await openCluster(page);
-  // Without the side panel, the axis is wide enough for a tick every 2 s.
-  await page.keyboard.press('Escape');
+  // At this width, the axis has a tick every 2 s.
+  await page.setViewportSize({ width: 2000, height: 900 });
   await rangeButton(page, 'whole').click();
   const tick = await timelineOf(page).getByText('00:02', { exact: true }).boundingBox();
   if (tick === null) throw new Error('the axis has no tick at 2 s');

@@ -8,14 +8,14 @@ import type { Page } from '@playwright/test';
 import { ensurePageIsBuilt } from '../../scripts/buildPage.mjs';
 import { ensureChromium } from '../../scripts/chromium.mjs';
 import { ROOT } from '../../scripts/run.mjs';
-import { animatedWebp, type Shot } from './animatedWebp.ts';
+import { animatedPng, type Shot } from './animatedPng.ts';
 import { IS_FAILOVER_OVER, SECONDS, waitForClock, waitUntil } from './drivePage.ts';
 import type { Harness } from './Harness.ts';
 import { keepParts, partsOf } from './pictureFacts.mjs';
 
 const PICTURES = [
-  ['light', 'docs/slotscope.webp'],
-  ['dark', 'docs/slotscope-dark.webp'],
+  ['light', 'docs/slotscope.png'],
+  ['dark', 'docs/slotscope-dark.png'],
 ] as const;
 /** Time for the replicas to sync. */
 const SETTLED_S = 7;
@@ -75,7 +75,7 @@ export async function takeScreenshots(harness: Harness): Promise<void> {
     await delayReplication(page);
     const shots = await record(page, failOver(page));
     await page.goto('about:blank');
-    const file = await animatedWebp(page, shots, page.viewportSize() ?? { width: 0, height: 0 });
+    const file = await animatedPng(page, shots);
     writeFileSync(join(ROOT, path), file);
     console.log(`${path}: ${shots.length} frames, ${file.length} bytes`);
     await page.close();

@@ -5,7 +5,8 @@
 import { isRecord } from '../../base/isRecord.ts';
 import { contentIdOf } from '../../formats/lessons/contentIdOf.ts';
 import { LATE, type Choice, type Choices, type Moves } from '../../formats/lessons/Moves.ts';
-import { predictionBefore, type LessonState } from '../../lessons/LessonState.ts';
+import type { LessonState } from '../../lessons/LessonState.ts';
+import { predictionBefore } from '../../lessons/predictions.ts';
 import { deviationsOf, firstUnplayed } from '../../lessons/moves.ts';
 import { recall, remember } from '../remembered.ts';
 

@@ -1,23 +1,23 @@
-import { useMemo, useState } from 'react';
+import { useState } from 'react';
 import type { CardsLayout } from '../../charts/cards/CardsLayout.ts';
-import { Router } from '../../charts/cards/Router.ts';
 import { useT } from '../../i18n/useT.ts';
 import { useLayout } from '../../store/layout.ts';
+import { lazyComponent } from '../../ui/lazy.tsx';
 import { NextPacket } from '../stage/NextPacket.tsx';
 import { StageMenu, type MenuTarget } from '../stage/StageMenu.tsx';
 import type { Arranged } from './arrangeCards.ts';
-import { Arrows } from './Arrows.tsx';
 import { Bands, Clients } from './Bands.tsx';
 import { Bar } from './Bar.tsx';
 import type { CardsModel } from './CardsModel.ts';
 import type { CardsSampler } from './CardsSampler.ts';
 import { GestureMarks } from './GestureMarks.tsx';
-import { Messages } from './Messages.tsx';
 import { NodeCard } from './NodeCard.tsx';
 import styles from './Picture.module.css';
 import type { PictureSource } from './PictureSource.ts';
 import { styleOf } from './styleOf.ts';
 import { menuTargetOf, useGestures } from './useGestures.ts';
+
+const Links = lazyComponent(() => import('./Links.tsx').then((part) => part.Links));
 
 export interface SurfaceProps {
   readonly source: PictureSource;
@@ -34,7 +34,6 @@ export function CardSurface({ source, sampler, model, arranged, isAside = false 
   const { layout, hasPlaceBands } = arranged;
   const { isInteractive } = source;
   const isMain = isInteractive && !isAside;
-  const router = useRouter(layout, model);
   const motion = useMotion(layout);
   const { gesture, handlers } = useGestures(layout, model.bands);
   const isDrawing = useLayout((state) => state.isDrawingPartition) && isMain;
@@ -55,10 +54,7 @@ export function CardSurface({ source, sampler, model, arranged, isAside = false 
         names={model.names}
         canHeal={isMain}
       />
-      <div key={motion.key} className={styles.links}>
-        <Arrows {...{ layout, router, model }} isInteractive={isInteractive} />
-        <Messages {...{ source, layout, router, isMain }} links={model.links} />
-      </div>
+      <Links {...{ source, model, layout, isMain }} motionKey={motion.key} />
       {layout.bar && (
         <div className={styles.placed} style={styleOf(layout.bar)}>
           <Bar bar={model.bar} names={model.names} width={layout.bar.width} canAct={isMain} />
@@ -83,15 +79,6 @@ export function CardSurface({ source, sampler, model, arranged, isAside = false 
     </div>
   );
   return isInteractive ? <StageMenu target={target}>{surface}</StageMenu> : surface;
-}
-
-function useRouter(layout: CardsLayout, { links }: CardsModel): Router {
-  const trees = links.flatMap(({ kind, from, to }) => (kind === 'replication' ? [[to, from]] : []));
-  const text = JSON.stringify(trees);
-  return useMemo(
-    () => new Router(layout, new Map(JSON.parse(text) as [number, number][])),
-    [layout, text],
-  );
 }
 
 /**

@@ -2,13 +2,12 @@ import { useT } from '../../i18n/useT.ts';
 import type { LessonAction, Prediction } from '../../formats/lessons/Lesson.ts';
 import {
   exampleOf,
-  predictionBefore,
   isAsked,
-  isQuestionOpen,
   offersChoice,
   ownAnswer,
   type LessonState,
 } from '../../lessons/LessonState.ts';
+import { predictionBefore, isQuestionOpen } from '../../lessons/predictions.ts';
 import { chooseOption, performLessonAction } from '../../store/lesson/playLesson.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Extras } from './Extras.tsx';

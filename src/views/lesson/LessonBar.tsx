@@ -42,7 +42,7 @@ export function LessonBar({ headline }: { readonly headline: ReactNode }) {
   if (state === null) return <Coming />;
   return (
     <>
-      <InvitationNotice />{' '}
+      <InvitationNotice />
       <section className={styles.bar} aria-label={t('lesson.label')}>
         <Head state={state} />
         {isAside ? (

@@ -2,7 +2,8 @@
  * The keyboard shortcuts in a lesson: the keys that presentation remotes send, and digits for
  * answers. Escape does nothing, because some remotes send it to end a slide show.
  */
-import { canRepeat, failedOverSince, isQuestionOpen } from '../../lessons/LessonState.ts';
+import { canRepeat, failedOverSince } from '../../lessons/LessonState.ts';
+import { isQuestionOpen } from '../../lessons/predictions.ts';
 import { lessonStore } from '../../store/lesson/lesson.ts';
 import {
   chooseOption,

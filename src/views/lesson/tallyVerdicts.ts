@@ -4,7 +4,8 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { Lesson } from '../../formats/lessons/Lesson.ts';
-import { predictionBefore, correctOptionOf, type LessonState } from '../../lessons/LessonState.ts';
+import { correctOptionOf, type LessonState } from '../../lessons/LessonState.ts';
+import { predictionBefore } from '../../lessons/predictions.ts';
 import { lessonStore } from '../../store/lesson/lesson.ts';
 
 type Verdict = 'true' | 'false';

@@ -26,6 +26,7 @@ async function waitUntilQuiet([quietFrames, framesMax]: readonly [number, number
   const isBusy = (): boolean =>
     document.fonts.status === 'loading' ||
     document.querySelector('[data-testid="picture"][aria-busy="true"]') !== null ||
+    document.querySelector('[data-form="cards"]:not(:has([data-links]))') !== null ||
     document
       .getAnimations()
       .some(

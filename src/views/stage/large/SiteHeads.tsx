@@ -1,11 +1,11 @@
 import { useRef } from 'react';
 import type { LargeView } from '../../../charts/large/camera.ts';
 import type { LargeCluster } from '../../../charts/large/groupLargeCluster.ts';
+import { textEm } from '../../../charts/textEm.ts';
 import { useT } from '../../../i18n/useT.ts';
 import { useLayout } from '../../../store/layout.ts';
 import { useRun } from '../../../store/run.ts';
 import { selectGroup, useSelection } from '../../../store/selection.ts';
-import { palette } from '../../../ui/palette.ts';
 import { SMALL_TEXT_PX, useTextScale } from '../../../ui/textScale.ts';
 import { useClusterStatus } from '../../large/largeClusterNow.ts';
 import { describeSite, siteOfGroup } from '../../large/describeSite.ts';
@@ -17,15 +17,9 @@ const WIDTH_MIN_PX = 24;
 /** The padding of a heading and the gap after it, at the normal text size. */
 const PADDING_PX = 13;
 
-let probe: CanvasRenderingContext2D | null = null;
-
 /** Returns the width of a heading's text at the normal text size, at most. */
 function widthOf(text: string): number {
-  probe ??= document.createElement('canvas').getContext('2d');
-  if (probe === null) return 0;
-  probe.font = `600 ${SMALL_TEXT_PX}px ${palette().sans}`;
-  // The page's digits all have the width of a zero.
-  return probe.measureText(text.replaceAll(/\d/g, '0')).width + PADDING_PX;
+  return textEm(text, true) * SMALL_TEXT_PX + PADDING_PX;
 }
 
 /**
