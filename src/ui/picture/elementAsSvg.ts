@@ -24,8 +24,10 @@ export function elementAsSvg(element: Element, definitions: Definitions): string
       ? canvasAsSvg(element, box, definitions)
       : childrenAsSvg(element, style, definitions);
   const isClipped = style.overflow !== 'visible';
-  const markup =
-    boxAsSvg(box, style) + (isClipped ? definitions.clip(tag('rect', placeOf(box)), inner) : inner);
+  const shape = tag('rect', { ...placeOf(box), rx: radiusOf(box, style.borderTopLeftRadius) });
+  const content = isClipped ? definitions.clip(shape, inner) : inner;
+  const outline = element.matches(':focus-visible') ? '' : outlineAsSvg(box, style);
+  const markup = boxAsSvg(box, style) + content + outline;
   return style.opacity === '1' ? markup : tag('g', { opacity: style.opacity }, markup);
 }
 
@@ -89,6 +91,21 @@ function boxAsSvg(box: DOMRect, style: CSSStyleDeclaration): string {
     tag('rect', { ...edges[side], ...paint('fill', style[`border${side}Color`]) }),
   );
   return back + drawn.join('');
+}
+
+function outlineAsSvg(box: DOMRect, style: CSSStyleDeclaration): string {
+  if (style.outlineStyle === 'none' || box.width === 0 || box.height === 0) return '';
+  const width = Number.parseFloat(style.outlineWidth);
+  const inset = -Number.parseFloat(style.outlineOffset) - width / 2;
+  if (2 * inset >= Math.min(box.width, box.height)) return '';
+  return tag('rect', {
+    ...placeOf(box, inset),
+    rx: radiusOf(box, style.borderTopLeftRadius) || undefined,
+    fill: 'none',
+    ...paint('stroke', style.outlineColor),
+    'stroke-width': width,
+    'stroke-dasharray': style.outlineStyle === 'solid' ? undefined : '3 2',
+  });
 }
 
 function radiusOf({ width, height }: DOMRect, radius: string): number {

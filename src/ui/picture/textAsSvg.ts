@@ -14,7 +14,8 @@ interface Line {
 
 export function textAsSvg(node: Text, style: CSSStyleDeclaration): string {
   if (node.data.trim() === '') return '';
-  const look = { ...fontOf(style), ...paint('fill', style.color) };
+  const line = style.textDecorationLine === 'line-through' ? 'line-through' : undefined;
+  const look = { ...fontOf(style), ...paint('fill', style.color), 'text-decoration': line };
   const ascent = ascentOf(style);
   const lines = linesOf(node).map(({ text, left, top, right }) => {
     const shown = style.textTransform === 'uppercase' ? text.toUpperCase() : text;
