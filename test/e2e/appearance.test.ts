@@ -142,6 +142,7 @@ test.describe('on a phone', () => {
       .evaluateAll((buttons) => buttons.map((one) => one.getBoundingClientRect().top));
     expect(new Set(tops).size).toBe(1);
 
+    await expect(page.getByText('Node C/1')).toBeAttached();
     const before = await centreOf(page, 'A');
     await clickArrow(page, 'replication 0 3');
     await expect(page.getByRole('toolbar', { name: 'Link A – A/1' })).toBeVisible();
