@@ -4,6 +4,8 @@ export const english = {
   listPlain: 'Node cards',
   role_master: 'Master',
   role_newMaster: 'New master | Master',
+  role_promoted: 'New master, not announced yet | New master | Master',
+  role_unnamed: 'Master, but the Sentinels name another | Master',
   role_oldMaster: 'Old master',
   role_replacedMaster: 'Replaced master | Was master',
   role_stoppedMaster: 'Master, still counts as 1 of {{all}} | Master',
@@ -88,7 +90,7 @@ export const english = {
   partialCut: 'some links cut | links cut | cut',
   oneWayCut: 'one-way cut | cut',
   lastWrites: 'Last writes',
-  writes_discarded: 'Discarded',
+  writes_discarded: 'Earlier data',
   writes_local: 'Only here',
   writesOf:
     'Last writes on {{name}}. The arrow keys choose a write, and Enter goes to its acknowledgement.',

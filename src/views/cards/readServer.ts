@@ -44,14 +44,19 @@ function masterRole(moment: Moment, node: number): Phrase {
   const hasEnded = moment.hasEnded(node);
   if (moment.factsOf(node).isRemoved) return say('cards.role_removed');
   const claims = !isCluster || moment.factsOf(node).slots > 0;
-  if (moment.isReplaced(node) && (hasEnded || claims))
-    return say(hasEnded ? 'cards.role_replacedMaster' : 'cards.role_oldMaster');
-  if (!claims) return say('cards.role_noSlots');
-  if (hasEnded && owners.size > 1)
-    return say('cards.role_stoppedMaster', 'plain', { all: owners.size });
   const last = summary.failovers.findLast(
     ({ outcome, master, winner }) => outcome === 'won' && (master === node || winner === node),
   );
+  if (moment.isReplaced(node) && (hasEnded || claims)) {
+    // A replica becomes a master before the Sentinels name it, and they may never do so.
+    if (moment.sentinels.some(({ promoted }) => promoted === node))
+      return say('cards.role_promoted');
+    if (summary.sentinels.length > 0 && last?.master !== node) return say('cards.role_unnamed');
+    return say(hasEnded ? 'cards.role_replacedMaster' : 'cards.role_oldMaster');
+  }
+  if (!claims) return say('cards.role_noSlots');
+  if (hasEnded && owners.size > 1)
+    return say('cards.role_stoppedMaster', 'plain', { all: owners.size });
   return say(last?.winner === node && !hasEnded ? 'cards.role_newMaster' : 'cards.role_master');
 }
 

@@ -195,6 +195,15 @@ describe('network faults', () => {
 });
 
 describe('Sentinel and plain replication', () => {
+  test('a replica that became a master is not called old before the Sentinels name it', () => {
+    const promoting = at(15.2, ['12 kill A'], SENTINEL);
+    expect(saidBy(promoting, 'A/1')[0]).toBe('New master, not announced yet');
+
+    const detached = at(13, ['12 A/2> REPLICAOF NO ONE'], SENTINEL);
+    expect(saidBy(detached, 'A/2')[0]).toBe('Master, but the Sentinels name another');
+    expect(saidBy(detached, 'A')[0]).toBe('Master');
+  });
+
   test('each Sentinel names its master, and never calls a silent one up', () => {
     expect(saidBy(at(12, [], SENTINEL), 'S1')).toEqual([
       'Sentinel',
