@@ -1,6 +1,6 @@
 /** Decides which parts of the page are hidden, so that they do not give away an open prediction. */
-import type { LessonState } from './LessonState.ts';
-import { isQuestionOpen, predictionBefore } from './predictions.ts';
+import type { Asking, LessonState } from './LessonState.ts';
+import { predictionBefore } from './predictions.ts';
 
 /**
  * `charts`: the question is on screen, so the page shows only roles, links, opinions and the
@@ -8,6 +8,16 @@ import { isQuestionOpen, predictionBefore } from './predictions.ts';
  * happened, but no advice and no forecast.
  */
 export type Withheld = 'charts' | 'advice' | 'nothing';
+
+/**
+ * Whether the prediction question is on screen. It stays on screen until the run continues, so that
+ * a teacher can take a show of hands and choose an answer.
+ */
+export function isQuestionOpen({ lesson, at, predictions, phase, first }: Asking): boolean {
+  const { prediction, actions = [] } = lesson.steps[at] ?? {};
+  const isUnsaid = predictions[at] === undefined || (predictions[at] === -1 && actions.length < 2);
+  return prediction !== undefined && phase === 'told' && first === null && isUnsaid;
+}
 
 export function withheldAt(state: LessonState): Withheld {
   if (isQuestionOpen(state)) return 'charts';

@@ -7,7 +7,8 @@ import {
   ownAnswer,
   type LessonState,
 } from '../../lessons/LessonState.ts';
-import { predictionBefore, isQuestionOpen } from '../../lessons/predictions.ts';
+import { predictionBefore } from '../../lessons/predictions.ts';
+import { isQuestionOpen } from '../../lessons/withheld.ts';
 import { chooseOption, performLessonAction } from '../../store/lesson/playLesson.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Extras } from './Extras.tsx';

@@ -3,7 +3,7 @@
  * answers. Escape does nothing, because some remotes send it to end a slide show.
  */
 import { canRepeat, failedOverSince } from '../../lessons/LessonState.ts';
-import { isQuestionOpen } from '../../lessons/predictions.ts';
+import { isQuestionOpen } from '../../lessons/withheld.ts';
 import { lessonStore } from '../../store/lesson/lesson.ts';
 import {
   chooseOption,

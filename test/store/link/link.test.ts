@@ -34,10 +34,10 @@ beforeEach(async () => {
 });
 afterEach(() => runStore.setState(runStore.getInitialState(), true));
 
-test('an opened run is in motion, with its first master selected', () => {
+test('an opened run is in motion, with no node selected', () => {
   expect(runStore.getState()).toMatchObject({ phase: 'running', engineVersion: ENGINE_VERSION });
   expect(runStore.getState().summary?.nodes).toHaveLength(6);
-  expect(selectionStore.getState()).toMatchObject({ node: 0, group: [0] });
+  expect(selectionStore.getState()).toMatchObject({ node: null, group: [] });
   expect(host.asked.map((one) => one.name)).toContain('transport.play');
 });
 
@@ -60,6 +60,7 @@ test('frames replace each other and summaries keep what they do not change', () 
 
 test('a kill goes to the host and its events come back', async () => {
   host.tick(1_000);
+  selectNode(0);
   await runFault('kill');
   expect(host.asked.at(-1)).toEqual({
     name: 'input.give',
@@ -72,6 +73,7 @@ test('a kill goes to the host and its events come back', async () => {
 
 test('an action that cannot act says why and sends nothing', async () => {
   host.tick(1_000);
+  selectNode(0);
   const before = host.asked.length;
   await runFault('resume');
   expect(host.asked).toHaveLength(before);
@@ -109,6 +111,7 @@ test('all selected nodes are killed by one request', async () => {
 
 test('before the first frame has come the selected node can be killed', async () => {
   expect(frames.latest).toBeNull();
+  selectNode(0);
   await runFault('kill');
   expect(host.asked.at(-1)).toMatchObject({ payload: { type: 'node.kill', node: 0 } });
 });
