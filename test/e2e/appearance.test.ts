@@ -142,7 +142,9 @@ test.describe('on a phone', () => {
       .evaluateAll((buttons) => buttons.map((one) => one.getBoundingClientRect().top));
     expect(new Set(tops).size).toBe(1);
 
-    await expect(page.getByText('Node C/1')).toBeAttached();
+    // The timeline's tracks and the sliders load later, and the cards then glide to their places.
+    await page.waitForFunction(() => performance.getEntriesByName('prefetched').length > 0);
+    await page.waitForFunction(() => document.getAnimations().length === 0);
     const before = await centreOf(page, 'A');
     await clickArrow(page, 'replication 0 3');
     await expect(page.getByRole('toolbar', { name: 'Link A – A/1' })).toBeVisible();
