@@ -161,7 +161,7 @@ export interface Observers {
   ): Omit<DryRunResult, 'text' | 'lastsUs' | 'isOver'>;
   /** The last writes of the shard that `node` belongs to. */
   lastWrites(world: EngineWorld, node: NodeIndex): LastWrites;
-  /** What each data node holds. In a large run, only the shard of `node` is described. */
+  /** Describes the data of each node or, in a large run, of the nodes in the shard of `node`. */
   nodeData(world: EngineWorld, node: NodeIndex): readonly NodeData[];
   availability(world: EngineWorld): Availability;
   /** The number of slots whose outages are attributed to a shard. */

@@ -76,7 +76,7 @@ export interface LayoutState {
   /** Name of the panel that is shown on a phone. */
   readonly sheetTab: string;
   readonly openDocks: readonly DockName[];
-  /** What the `nodes` dock shows. While no node is selected, it always shows the list. */
+  /** The pane of the `nodes` dock. While no node is selected, the dock always shows the list. */
   readonly nodePane: NodePane;
   readonly tracks: readonly TrackName[];
   /** Whether the timeline keeps its full height outside the Overview and while presenting. */

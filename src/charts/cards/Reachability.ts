@@ -81,7 +81,7 @@ export class Reachability {
 
   /**
    * Returns the inputs that move some nodes, with the other nodes of their machines, to another side
-   * of the partition. The list is empty if nothing would change.
+   * of the partition. Returns no inputs if the sides would stay the same.
    *
    * @param target an index into `sides`, or -1 for a new side
    */

@@ -87,7 +87,7 @@ export function CardSurface({ source, sampler, model, arranged, isAside = false 
  */
 function useMotion(layout: CardsLayout): { readonly isMoving: boolean; readonly key: string } {
   const key = JSON.stringify(layout.cards);
-  const size = `${Math.round(layout.width * layout.fontPx)}`;
+  const size = Math.round(layout.width * layout.fontPx);
   const [seen, setSeen] = useState({ key, size, isMoving: false });
   if (seen.key === key) return seen;
   const next = { key, size, isMoving: seen.size === size };

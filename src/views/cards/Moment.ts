@@ -24,7 +24,7 @@ export interface RunAtMoment {
   readonly trace: TraceList;
   /** The previous owner of each slot, or -1. */
   readonly previousOwners: ArrayLike<number>;
-  /** What an open prediction hides. */
+  /** The parts of the page that an open prediction hides. */
   readonly withheld: Withheld;
   /** Whether a challenge hides the cause of the problem. */
   readonly hidesCause: boolean;

@@ -6,6 +6,7 @@ import {
   type CSSProperties,
   type KeyboardEvent,
 } from 'react';
+import { clamp } from '../../charts/cards/Box.ts';
 import type { T } from '../../i18n/useT.ts';
 import type { WriteCell, WriteRow } from '../../protocol/LastWrites.ts';
 import { requestOrNotify } from '../../store/actions.ts';
@@ -47,7 +48,7 @@ export function WriteCells(props: WriteCellsProps) {
   useEffect(() => () => sampler.holdWrites(false), [sampler]);
   const onKeyDown = (event: KeyboardEvent): void => {
     const step = STEPS[event.key];
-    if (step !== undefined) setCursor(Math.max(0, Math.min(all.length - 1, cursor + step)));
+    if (step !== undefined) setCursor(clamp(cursor + step, 0, all.length - 1));
     else if (event.key === 'Enter') goTo(all[cursor]);
     else return;
     event.preventDefault();

@@ -2,6 +2,7 @@
 import { chooseCells, widthOfCells } from '../../charts/cards/chooseCells.ts';
 import type { WriteCell, WriteRow } from '../../protocol/LastWrites.ts';
 import { longestOf, say, sayCount, type Phrase } from './Phrase.ts';
+import { isFormer } from './readData.ts';
 import type { Fit } from './useFit.ts';
 
 /** The padding, the border and the margin of a cell. */
@@ -35,10 +36,12 @@ export function fitWrites(
 ): FittedWrites {
   const labels = [...row.shared, ...row.cells].map(({ number }) => cellLabel(number));
   const cellWidth = Math.max(...labels.map((text) => fit.measure(text, true))) + CELL_PADDING;
-  const isFormer = row.kind === 'discarded' || row.kind === 'local';
-  const title = longestOf(fit.t, say(isFormer ? `cards.writes_${row.kind}` : 'cards.lastWrites'));
+  const title = longestOf(
+    fit.t,
+    say(isFormer(row) ? `cards.writes_${row.kind}` : 'cards.lastWrites'),
+  );
   const titleWidth = fit.measure(title) + 0.5;
-  const hasLabel = width - titleWidth >= cellWidth * (isFormer ? 2 : LABELLED_CELLS);
+  const hasLabel = width - titleWidth >= cellWidth * (isFormer(row) ? 2 : LABELLED_CELLS);
   const room = width - (hasLabel ? titleWidth : 0);
   const common = { label: hasLabel ? title : '', cellWidth, isForked: row.shared.length > 0 };
   if (!common.isForked)

@@ -73,7 +73,7 @@ function stackOf(moment: Moment, members: Side): readonly StackedCard[] {
     if (!isMaster) return members.includes(master) ? 4 : 3;
     return moment.isReplaced(node) ? 2 : moment.hasEnded(node) ? 1 : 0;
   };
-  // Of two plain masters that both run, the one that began as a replica was promoted later.
+  // Outside Cluster, if two masters are running, the former replica is listed first.
   const order = (a: number, b: number): number =>
     rank(a) - rank(b) || (rank(a) === 0 && !moment.isCluster ? b - a : a - b);
   for (const node of members.toSorted(order)) add(node, -1, 0);

@@ -52,8 +52,9 @@ export function ownRowOf({ summary }: Moment, node: number): WriteRow | undefine
   return summary.lastWrites?.rows.find((row) => row.node === node && !isFormer(row));
 }
 
-function isFormer({ kind }: WriteRow): boolean {
-  return kind === 'discarded' || kind === 'local';
+/** Whether a row shows discarded or local writes, instead of the shard's history. */
+export function isFormer(row: WriteRow): row is WriteRow & { kind: 'discarded' | 'local' } {
+  return row.kind === 'discarded' || row.kind === 'local';
 }
 
 function writeLines({ summary }: Moment, node: number, listsKeys: boolean): readonly CardLine[] {

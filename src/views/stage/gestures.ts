@@ -1,4 +1,4 @@
-/** What a click on a node and a drawn stroke do, in every form of the picture. */
+/** Handles clicks on nodes and drawn strokes, in every form of the picture. */
 import {
   insideLasso,
   sidesOfStroke,
