@@ -8,6 +8,7 @@ import {
   consoleLine,
   expectEvent,
   faultsOf,
+  headlineBarOf,
   headlineOf,
   kill,
   listEvents,
@@ -123,7 +124,7 @@ test.describe('on a phone', () => {
     await openPaused(page, 'minority', 1);
     await expect(headlineOf(page)).toContainText(t('headline.intro_minority'));
     await runUntil(page, 'lost write');
-    await headlineOf(page)
+    await headlineBarOf(page)
       .getByRole('button', { name: /lost: why/ })
       .tap();
 
@@ -159,7 +160,7 @@ test.describe('on a phone', () => {
     const headline = headlineOf(page);
     await expect(headline).toContainText(like('headline.minority', { master: 'A' }));
 
-    const isInside = await headline.evaluate((line) => {
+    const isInside = await headlineBarOf(page).evaluate((line) => {
       const { top, bottom } = line.getBoundingClientRect();
       return [...line.children].every((part) => {
         const box = part.getBoundingClientRect();

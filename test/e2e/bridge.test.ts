@@ -6,7 +6,7 @@ import {
   clickNode,
   clockOf,
   expectFailover,
-  headlineOf,
+  headlineBarOf,
   kill,
   nodeOf,
   rangeButton,
@@ -163,8 +163,7 @@ test('a client that uses only one node gets advice, and one that breaks a settin
   const single = new Redis(bridge.portOf(0), '127.0.0.1');
   const asking = setInterval(() => void single.set('foo', 'x').catch(() => {}), 100);
   try {
-    const headline = headlineOf(page);
-    await headline.getByRole('button', { name: 'Why?', exact: true }).click();
+    await headlineBarOf(page).getByRole('button', { name: 'Why?', exact: true }).click();
     const diagnosis = page.getByRole('region', { name: 'Diagnosis', exact: true });
     await expect(diagnosis).toContainText(/A client in cluster mode\s*300 of 300 succeeded/);
     await diagnosis.getByRole('combobox', { name: 'Client library' }).selectOption('ioredis');
@@ -174,8 +173,10 @@ test('a client that uses only one node gets advice, and one that breaks a settin
 
     clearInterval(asking);
     await single.config('SET', 'min-replicas-to-write', '2');
-    await expect(headline).toContainText('Set min-replicas-to-write to 0');
-    await headline.getByRole('button', { name: 'Set min-replicas-to-write to 0' }).click();
+    await expect(headlineBarOf(page)).toContainText('Set min-replicas-to-write to 0');
+    await headlineBarOf(page)
+      .getByRole('button', { name: 'Set min-replicas-to-write to 0' })
+      .click();
     await expect.poll(() => single.set('b', 'x').catch(String)).toBe('OK');
   } finally {
     clearInterval(asking);

@@ -175,9 +175,14 @@ export function faultsOf(page: Page): Locator {
   return page.getByRole('toolbar', { name: 'Faults' });
 }
 
-/** The headline, with its suggested actions. */
+/** The headline's text. */
 export function headlineOf(page: Page): Locator {
-  return page.getByRole('region', { name: 'Current status' });
+  return page.getByTestId('headline');
+}
+
+/** The bar that holds the headline, its buttons and their predictions, and the run's status. */
+export function headlineBarOf(page: Page): Locator {
+  return page.getByTestId('headline-bar');
 }
 
 /** Chooses an item of one of the fault menus. */

@@ -1,6 +1,7 @@
 import { expect, type Page } from '@playwright/test';
 import { axeOf } from './axeOf.ts';
 import {
+  headlineBarOf,
   headlineOf,
   kill,
   nodeOf,
@@ -28,17 +29,17 @@ test("a setting that blocks writes is identified, and the tested remedy's button
   await openCluster(page);
   await type(page, 'CONFIG SET maxmemory 1mb');
   await play(page);
-  const headline = page.getByRole('region', { name: 'Current status' });
+  const headline = headlineOf(page);
   await expect(headline).toContainText(
     t('headline.rootCause', {
       cause: t('diagnosis.command', { line: 'CONFIG SET maxmemory 1mb', nodes: 'A' }),
     }),
   );
-  const remedy = headline.getByRole('button', { name: 'Set maxmemory to 0' });
+  const remedy = headlineBarOf(page).getByRole('button', { name: 'Set maxmemory to 0' });
   await expect(remedy).toBeVisible();
   await expect(page.getByRole('navigation', { name: 'Nodes' })).toContainText('rejects writes');
 
-  await headline.getByRole('button', { name: 'Why?' }).click();
+  await headlineBarOf(page).getByRole('button', { name: 'Why?' }).click();
   const diagnosis = page.getByRole('region', { name: 'Diagnosis', exact: true });
   const recoveries = [like('diagnosis.atOnce'), like('diagnosis.servedAfter', { seconds: 1 })];
   const atOnceOrSoon = new RegExp(recoveries.map(({ source }) => source).join('|'));
@@ -68,7 +69,7 @@ test("a setting that blocks writes is identified, and the tested remedy's button
     await expect(timeline).toContainText(`what-if: ${await second.textContent()}`);
   });
 
-  await headline.focus();
+  await headlineBarOf(page).focus();
   await page.keyboard.press('Enter');
   // The diagnosis closes, and the panels that it covered are visible again.
   await expect(diagnosis).toBeHidden();
@@ -83,12 +84,12 @@ test('when the obvious remedy would lose every key, another is offered and the l
   await expect(rowOf(page, 'A/1')).toContainText(/in sync|lag /);
   await kill(page, 'A');
   await play(page);
-  await expect(headlineOf(page).getByRole('button', { name: /^Promote A\/[12]/ })).toBeVisible();
-  await expect(headlineOf(page).getByRole('button', { name: /^Restart A/ })).toHaveText(
+  await expect(headlineBarOf(page).getByRole('button', { name: /^Promote A\/[12]/ })).toBeVisible();
+  await expect(headlineBarOf(page).getByRole('button', { name: /^Restart A/ })).toHaveText(
     /loses \d+ writes/,
   );
 
-  await headlineOf(page).getByRole('button', { name: 'Why?', exact: true }).click();
+  await headlineBarOf(page).getByRole('button', { name: 'Why?', exact: true }).click();
   const restart = page.getByRole('listitem').filter({ hasText: 'Restart A' });
   await restart.getByRole('button', { name: /^Lose \d+ writes…/ }).click();
   const asking = page.getByRole('dialog', { name: 'This loses data' });
@@ -97,7 +98,7 @@ test('when the obvious remedy would lose every key, another is offered and the l
 
   await restart.getByRole('button', { name: /^Lose/ }).click();
   await asking.getByRole('button', { name: like('diagnosis.loseYes', { count: /\d+/ }) }).click();
-  await expect(headlineOf(page).getByRole('button', { name: /writes lost: why/ })).toBeVisible();
+  await expect(headlineBarOf(page).getByRole('button', { name: /writes lost: why/ })).toBeVisible();
 });
 
 test('a pasted cluster with two masters on one machine is warned of it, and the warning comes true', async ({
@@ -126,7 +127,7 @@ test('a pasted cluster with two masters on one machine is warned of it, and the 
     }),
   );
 
-  await headline.getByRole('button', { name: 'Show all risks' }).click();
+  await headlineBarOf(page).getByRole('button', { name: 'Show all risks' }).click();
   const safety = page.getByRole('region', { name: 'Resilience check' });
   const rowWith = (text: string) => safety.getByRole('listitem').filter({ hasText: text });
   await expect(rowWith('Power off 10.0.0.23')).toContainText(
@@ -135,7 +136,7 @@ test('a pasted cluster with two masters on one machine is warned of it, and the 
   await expect(rowWith('Power off 10.0.0.24')).toContainText('no impact');
   await expectAccessible(page, 'Resilience check');
 
-  await headline.getByRole('button', { name: 'Power off 10.0.0.22' }).click();
+  await headlineBarOf(page).getByRole('button', { name: 'Power off 10.0.0.22' }).click();
   await expect(headline).toContainText(like('headline.noMajority'));
   await expect(safety).toBeHidden();
 });

@@ -1,6 +1,7 @@
 import { expect } from '@playwright/test';
 import {
   command,
+  headlineBarOf,
   headlineOf,
   openCluster,
   openPaused,
@@ -21,16 +22,20 @@ test('following the suggestions kills a master, restores it and demonstrates los
   await openCluster(page);
   const headline = headlineOf(page);
 
-  await headline.getByRole('button', { name: 'Kill A' }).click();
+  await headlineBarOf(page).getByRole('button', { name: 'Kill A' }).click();
   await playFast(page);
   await expect(headline).toContainText(A_REPLACED);
-  await headline.getByRole('button', { name: 'Restart A' }).click();
+  await headlineBarOf(page).getByRole('button', { name: 'Restart A' }).click();
   await expect(headline).toContainText(like('headline.rejoined', { winner: 'A/1' }));
-  await headline.getByRole('button', { name: 'Isolate B' }).click();
+  await headlineBarOf(page).getByRole('button', { name: 'Isolate B' }).click();
   await expect(headline).toContainText(like('headline.minority', { master: 'B' }));
-  await headline.getByRole('button', { name: /^Heal the network \(loses \d+ writes\)/ }).click();
+  await headlineBarOf(page)
+    .getByRole('button', { name: /^Heal the network \(loses \d+ writes\)/ })
+    .click();
   await page.getByRole('button', { name: like('diagnosis.loseYes', { count: /\d+/ }) }).click();
-  await headline.getByRole('button', { name: /\d+ writes lost: why\?/ }).click();
+  await headlineBarOf(page)
+    .getByRole('button', { name: /\d+ writes lost: why\?/ })
+    .click();
 
   await expect(page.getByRole('tabpanel').getByText(t('clients.lossMinorityMaster'))).toBeVisible();
 });
@@ -44,14 +49,16 @@ test('a scripted scenario plays by itself while the status line describes it', a
   await expect(headline).toContainText(t('headline.minority', { winner: 'A/1', master: 'A' }));
   // The scenario's script heals the partition itself, so the only suggested next step is to
   // continue playing.
-  await expect(headline.getByRole('button')).toHaveText([
+  await expect(headlineBarOf(page).getByRole('button')).toHaveText([
     /at risk/,
     /no replica/,
     'Replay failover',
     /^Play/,
   ]);
   await runUntil(page, 'lost write');
-  await expect(headline.getByRole('button', { name: /writes? lost: why\?/ })).toBeVisible();
+  await expect(
+    headlineBarOf(page).getByRole('button', { name: /writes? lost: why\?/ }),
+  ).toBeVisible();
 });
 
 test('three suggestions turn empty nodes into a cluster, and the console shows their commands', async ({
@@ -61,12 +68,14 @@ test('three suggestions turn empty nodes into a cluster, and the console shows t
   await command(page, 'Scenario: Separate nodes');
   const headline = headlineOf(page);
 
-  await headline.getByRole('button', { name: t('headline.offerMeet') }).click();
+  await headlineBarOf(page)
+    .getByRole('button', { name: t('headline.offerMeet') })
+    .click();
   await expect(replies(page)).toContainText('CLUSTER MEET 10.0.0.1 7000');
-  await headline.getByRole('button', { name: 'Assign slots' }).click();
-  await headline.getByRole('button', { name: 'Add replicas' }).click();
+  await headlineBarOf(page).getByRole('button', { name: 'Assign slots' }).click();
+  await headlineBarOf(page).getByRole('button', { name: 'Add replicas' }).click();
 
-  await expect(headline.getByRole('button', { name: 'Kill A' })).toBeVisible();
+  await expect(headlineBarOf(page).getByRole('button', { name: 'Kill A' })).toBeVisible();
   await expect(rowOf(page, 'C/1')).toContainText('replica');
 });
 
@@ -74,17 +83,17 @@ test('by keyboard one suggestion leads to the next', async ({ page }) => {
   await openCluster(page);
   const headline = headlineOf(page);
 
-  await headline.getByRole('button', { name: 'Kill A' }).press('Enter');
+  await headlineBarOf(page).getByRole('button', { name: 'Kill A' }).press('Enter');
   await page.keyboard.press('Space');
-  const restart = headline.getByRole('button', { name: 'Restart A' });
+  const restart = headlineBarOf(page).getByRole('button', { name: 'Restart A' });
   await expect(headline).toContainText(like('headline.pastOutage'));
   // Suggestions come and go until the cluster has converged.
   await waitForClock(page, 10);
   await page.keyboard.press('Space');
   await expect(playButton(page)).toBeVisible();
   await expect(restart).toBeVisible();
-  await expect(headline).toBeFocused();
-  const buttons = await headline.getByRole('button').allInnerTexts();
+  await expect(headlineBarOf(page)).toBeFocused();
+  const buttons = await headlineBarOf(page).getByRole('button').allInnerTexts();
   const presses = buttons.findIndex((text) => text.startsWith('Restart A')) + 1;
   for (let count = 0; count < presses; count++) await page.keyboard.press('Tab');
   await expect(restart).toBeFocused();

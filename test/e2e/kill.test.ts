@@ -4,7 +4,7 @@ import {
   clickNode,
   command,
   expectFailover,
-  headlineOf,
+  headlineBarOf,
   kill,
   nodeOf,
   leaveInspector,
@@ -70,10 +70,10 @@ test('the key that a button shows does what the button says, with or without a s
   page,
 }) => {
   await openPage(page);
-  await expect(headlineOf(page).getByRole('button', { name: 'Kill A K' })).toBeVisible();
+  await expect(headlineBarOf(page).getByRole('button', { name: 'Kill A K' })).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(nodeOf(page, 'A')).toHaveAttribute('aria-pressed', 'false');
-  await expect(headlineOf(page).getByRole('button', { name: 'Kill A K' })).toBeVisible();
+  await expect(headlineBarOf(page).getByRole('button', { name: 'Kill A K' })).toBeVisible();
   await page.keyboard.press('k');
 
   // Escape has also closed the side panel.

@@ -5,7 +5,7 @@ import {
   cardOf,
   clickNode,
   clockOf,
-  headlineOf,
+  headlineBarOf,
   openCluster,
   openPage,
   openPaused,
@@ -50,7 +50,7 @@ for (const scenario of ['three', 'watched', 'plain'])
     await expect(lag).toContainText(/Lag [45]\d\d\sms \d+ (writes )?behind/);
     const [, announced] = /(\d+) (?:writes )?behind/.exec(await lag.innerText()) ?? [];
 
-    await headlineOf(page).getByRole('button', { name: 'Kill A' }).click();
+    await headlineBarOf(page).getByRole('button', { name: 'Kill A' }).click();
     await playFor(page, 0.5);
 
     // A write whose reply or replication was in flight at the kill changes the count by one.

@@ -130,7 +130,7 @@ for (const [group, statesOf] of Object.entries(GROUPS))
   });
 
 const CARD = (node: number): string => `[data-card="${node}"]`;
-const HEADLINE = '[data-testid="headline"]';
+const HEADLINE = '[data-testid="headline-bar"]';
 
 /** Runs in the page. Draws an arrow through the first line of an element's text. */
 function drawArrowThrough(selector: string): void {

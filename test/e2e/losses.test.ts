@@ -3,7 +3,7 @@ import {
   chooseFault,
   clickNode,
   faultsOf,
-  headlineOf,
+  headlineBarOf,
   leaveInspector,
   openCluster,
   openPaused,
@@ -15,7 +15,7 @@ import { test } from './fixtures.ts';
 import { joined, like, t } from './strings.ts';
 
 function whyOf(page: Page): Locator {
-  return headlineOf(page).getByRole('button', { name: /writes? lost: why\?/ });
+  return headlineBarOf(page).getByRole('button', { name: /writes? lost: why\?/ });
 }
 
 test('a master partitioned from the other nodes but not from its clients loses acknowledged writes', async ({

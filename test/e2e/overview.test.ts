@@ -6,6 +6,7 @@ import {
   clickNode,
   clockOf,
   consoleLine,
+  headlineBarOf,
   headlineOf,
   kill,
   openCluster,
@@ -58,7 +59,7 @@ for (const size of DESKTOPS)
     await expectChartsInView(page);
     expect(await controlsOf(page)).toBeLessThanOrEqual(CONTROLS_MAX);
 
-    await headlineOf(page).getByRole('button', { name: 'Kill A' }).click();
+    await headlineBarOf(page).getByRole('button', { name: 'Kill A' }).click();
     await play(page);
     await expect(headlineOf(page)).toContainText(A_REPLACED);
     await expectChartsInView(page);

@@ -1,5 +1,5 @@
 import { expect } from '@playwright/test';
-import { clockOf, headlineOf, openPage, waitForClock } from './controls.ts';
+import { clockOf, headlineBarOf, openPage, waitForClock } from './controls.ts';
 import { test } from './fixtures.ts';
 import { t } from './strings.ts';
 
@@ -8,7 +8,7 @@ test('the page loads under a sub-path without console messages', async ({ page }
 
   await expect(page).toHaveTitle(/Slotscope/);
   await expect(page.getByText(t('headline.intro'))).toBeVisible();
-  await expect(headlineOf(page).getByRole('button', { name: /^Kill A/ })).toBeEnabled();
+  await expect(headlineBarOf(page).getByRole('button', { name: /^Kill A/ })).toBeEnabled();
 });
 
 test('the cluster runs by itself: time, messages and writes move', async ({ page }) => {

@@ -1,7 +1,7 @@
 /** Tests what a presentation shows, and that its hidden controls and text stay reachable. */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { axeOf } from './axeOf.ts';
-import { headlineOf, openCluster, openPaused, timelineOf } from './controls.ts';
+import { headlineBarOf, headlineOf, openCluster, openPaused, timelineOf } from './controls.ts';
 import { test } from './fixtures.ts';
 import { A_REPLACED, t } from './strings.ts';
 
@@ -31,7 +31,7 @@ test('a presentation leaves 480 px for the picture, before and after a failover'
   await openCluster(page);
   await present(page);
   const expectRoom = async (): Promise<void> => {
-    expect(await heightOf(headlineOf(page))).toBeLessThanOrEqual(104);
+    expect(await heightOf(headlineBarOf(page))).toBeLessThanOrEqual(104);
     expect(await heightOf(timelineOf(page))).toBeLessThanOrEqual(134);
     expect(await heightOf(page.getByRole('tabpanel'))).toBeGreaterThanOrEqual(480);
   };
@@ -70,7 +70,7 @@ test('Escape closes the controls, then the expanded headline, and only then the 
   await buttonOf(page, t('headline.more')).click();
   await expect(last).not.toHaveAttribute('data-hidden');
   await expect(last).toBeInViewport({ ratio: 1 });
-  expect(await heightOf(headlineOf(page))).toBeLessThanOrEqual(104);
+  expect(await heightOf(headlineBarOf(page))).toBeLessThanOrEqual(104);
   await page.keyboard.press('Escape');
   await expect(last).toHaveAttribute('data-hidden');
   await expect(page.getByRole('banner')).toBeHidden();

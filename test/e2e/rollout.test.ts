@@ -1,6 +1,7 @@
 import { expect } from '@playwright/test';
 import {
   chooseFault,
+  headlineBarOf,
   headlineOf,
   openCluster,
   playFast,
@@ -15,10 +16,10 @@ test('a rollout is paused and resumed, leads to its failovers, and is compared',
   const [headline, timeline] = [headlineOf(page), timelineOf(page)];
   await openCluster(page);
   await chooseFault(page, 'More faults', /^Rolling restart$/);
-  await headline.getByRole('button', { name: 'Pause the rollout' }).click();
+  await headlineBarOf(page).getByRole('button', { name: 'Pause the rollout' }).click();
   await expect(headline).toContainText('Rolling restart paused: 0 of 6 nodes are done.');
 
-  await headline.getByRole('button', { name: 'Resume the rollout' }).click();
+  await headlineBarOf(page).getByRole('button', { name: 'Resume the rollout' }).click();
   await playFast(page);
   await expect(headline).toContainText('C, B and A were stopped while they were masters', {
     timeout: 30_000,
@@ -29,6 +30,6 @@ test('a rollout is paused and resumed, leads to its failovers, and is compared',
   await expect(rangeButton(page, 'failover')).toHaveAttribute('aria-pressed', 'true');
   await expect(timeline).toContainText('Detection');
 
-  await headline.getByRole('button', { name: 'Compare with failover first' }).click();
+  await headlineBarOf(page).getByRole('button', { name: 'Compare with failover first' }).click();
   await expect(page.getByText(/^rolling restart with failover; pause/)).toBeVisible();
 });

@@ -1,7 +1,7 @@
 /** The first failover of a visit is shown in slow motion, which the user can skip. */
 import { expect } from '@playwright/test';
 import { advanceUntil } from './advanceUntil.ts';
-import { command, headlineOf, openRunning, playButton, rowOf } from './controls.ts';
+import { command, headlineBarOf, headlineOf, openRunning, playButton, rowOf } from './controls.ts';
 import { test } from './fixtures.ts';
 import { A_REPLACED, joined, like, t } from './strings.ts';
 
@@ -13,11 +13,11 @@ test('a 2 ms vote is slowed down, and a presentation remote steps through the fa
   await openRunning(page);
   await page.keyboard.press('k');
   const headline = headlineOf(page);
-  await expect(headline).toContainText(like('headline.ruler'));
+  await expect(headlineBarOf(page)).toContainText(like('headline.ruler'));
 
   // Press only once. The rest plays automatically, and another press would skip the vote.
   await page.keyboard.press('PageDown');
-  await expect(headline).toContainText(
+  await expect(headlineBarOf(page)).toContainText(
     joined(
       like('headline.votes'),
       /.*/,
@@ -26,17 +26,17 @@ test('a 2 ms vote is slowed down, and a presentation remote steps through the fa
     ),
   );
   await advanceUntil(headline, A_REPLACED);
-  await expect(headline.getByRole('button', { name: 'Next' })).toBeHidden();
+  await expect(headlineBarOf(page).getByRole('button', { name: 'Next' })).toBeHidden();
   await expect(rowOf(page, 'A/1')).toContainText('master');
 
   // The replay runs at real speed to convey the duration. Then the run continues where it was.
-  await headline.getByRole('button', { name: 'Replay failover' }).click();
+  await headlineBarOf(page).getByRole('button', { name: 'Replay failover' }).click();
   await expect(headline).toContainText(like('headline.deadUnnoticed', { master: 'A' }));
   await expect(page.getByTestId('clock')).toContainText(t('topbar.lookingBack'));
   await page.keyboard.press('PageDown');
   await expect(headline).toContainText(A_REPLACED);
   await expect(page.getByTestId('clock')).not.toContainText(t('topbar.lookingBack'));
-  await expect(headline.getByRole('button', { name: 'Replay failover' })).toBeVisible();
+  await expect(headlineBarOf(page).getByRole('button', { name: 'Replay failover' })).toBeVisible();
 });
 
 test('with reduced motion the same failover is shown as still frames', async ({ page }) => {
@@ -44,10 +44,10 @@ test('with reduced motion the same failover is shown as still frames', async ({ 
   await openRunning(page);
   await page.keyboard.press('k');
   const headline = headlineOf(page);
-  await expect(headline).toContainText(like('headline.keyFrames_other'));
+  await expect(headlineBarOf(page)).toContainText(like('headline.keyFrames_other'));
   await expect(playButton(page)).toBeVisible();
-  await headline.getByRole('button', { name: 'Next' }).click();
-  await headline.getByRole('button', { name: 'Real speed' }).click();
+  await headlineBarOf(page).getByRole('button', { name: 'Next' }).click();
+  await headlineBarOf(page).getByRole('button', { name: 'Real speed' }).click();
 
   await expect(headline).toContainText(A_REPLACED);
 });

@@ -4,6 +4,7 @@ import { axeOf } from './axeOf.ts';
 import {
   clockOf,
   cursorOf,
+  headlineBarOf,
   headlineOf,
   openCluster,
   openPage,
@@ -106,7 +107,7 @@ for (const [width, height, mostPx] of [
     await expect(timelineOf(page)).toContainText(t('failover.noFailover'));
     const heights = (): Promise<readonly number[]> =>
       Promise.all(
-        [timelineOf(page), headlineOf(page)].map(async (one) => (await boxOf(one)).height),
+        [timelineOf(page), headlineBarOf(page)].map(async (one) => (await boxOf(one)).height),
       );
     const before = await heights();
     expect(before[0]).toBeLessThanOrEqual(mostPx);

@@ -67,7 +67,7 @@ export function HeadlineBar() {
       className={styles.line}
       aria-label={t('headline.label')}
       tabIndex={-1}
-      data-testid="headline"
+      data-testid="headline-bar"
       data-has-actions={useContext(ActionsSlot) === null || undefined}
     >
       {isDrawingPartition && (

@@ -109,7 +109,13 @@ function Sentences({ text, read }: SentencesProps) {
     });
   }, [read]);
   return (
-    <p ref={element} className={styles.text} data-part="text" aria-live={read ? 'off' : 'polite'} />
+    <p
+      ref={element}
+      className={styles.text}
+      data-testid="headline"
+      data-part="text"
+      aria-live={read ? 'off' : 'polite'}
+    />
   );
 }
 
