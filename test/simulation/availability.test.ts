@@ -21,6 +21,7 @@ test.each([
   [1_901_371, 'a node that allows reads while the cluster is down redirects them'],
   [2_901_854, 'a replica redirects a migrating slot to a target that reports CLUSTERDOWN'],
   [3_901_957, 'a master has loaded its file, but has not yet run its first cron tick'],
+  [4_901_712, 'few of twenty nodes still know the correct address of a master'],
 ])('random run %i: %s', (seed) => {
   const { moments } = checkAvailability(seed);
 

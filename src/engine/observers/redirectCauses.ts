@@ -7,8 +7,21 @@
 import type { ActiveCause } from '../../protocol/Summary.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import type { World } from '../kernel/World.ts';
-import { everyNode, isVoter } from '../topology/identity.ts';
-import { listsSlotsOf, misdirects, sampledMembers } from './availability/addresses.ts';
+import { clusterAt, everyNode, isAlive, isVoter } from '../topology/identity.ts';
+import { listsSlotsOf, misdirects } from './availability/addresses.ts';
+
+/**
+ * Maximum number of nodes whose view is checked. Larger clusters are sampled, so that the cost of
+ * the check does not grow quadratically with the cluster size.
+ */
+const VIEWS_MAX = 16;
+
+/** The running cluster nodes whose view of the other nodes' addresses is checked. */
+function sampledMembers(world: World): readonly NodeIndex[] {
+  const members = everyNode(world).filter((node) => isAlive(world, node) && clusterAt(world, node));
+  const stride = Math.ceil(members.length / VIEWS_MAX);
+  return members.filter((_, at) => at % stride === 0);
+}
 
 /**
  * Lists the masters to which other nodes would redirect clients at a wrong address.

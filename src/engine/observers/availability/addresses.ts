@@ -1,25 +1,13 @@
 /** Checks the addresses that cluster nodes give to clients in CLUSTER SLOTS and in redirections. */
 import type { NodeIndex } from '../../../protocol/WorldInput.ts';
-import { cellOf } from '../../cluster/BusTable.ts';
+import { addressOf, cellOf } from '../../cluster/BusTable.ts';
 import { preferredEndpoint } from '../../cluster/describe.ts';
-import { clientAddressOf } from '../../cluster/foreignPeers.ts';
+import { clientAddressOf, isMisread } from '../../cluster/foreignPeers.ts';
 import type { World } from '../../kernel/World.ts';
 import { resolveName } from '../../network/names.ts';
+import { configText } from '../../server/config.ts';
 import type { ServerState } from '../../server/ServerState.ts';
-import { clusterAt, columnAt, everyNode, isAlive } from '../../topology/identity.ts';
-
-/**
- * Maximum number of nodes whose view is checked. Larger clusters are sampled, so that the cost of
- * the check does not grow quadratically with the cluster size.
- */
-const VIEWS_MAX = 16;
-
-/** The running cluster nodes whose view of the other nodes' addresses is checked. */
-export function sampledMembers(world: World): readonly NodeIndex[] {
-  const members = everyNode(world).filter((node) => isAlive(world, node) && clusterAt(world, node));
-  const stride = Math.ceil(members.length / VIEWS_MAX);
-  return members.filter((_, at) => at % stride === 0);
-}
+import { columnAt } from '../../topology/identity.ts';
 
 /** Whether `master` has any slots in the view of `observer`. */
 export function listsSlotsOf(world: World, observer: NodeIndex, master: NodeIndex): boolean {
@@ -36,6 +24,47 @@ export function misdirects(world: World, observer: NodeIndex, node: NodeIndex): 
   // An empty host means the host that the client queried.
   const ip = host === '' ? ipOf(world, observer) : resolveName(world, host).ip;
   return ip !== ipOf(world, node) || address.port !== world.processes[node]?.port;
+}
+
+/**
+ * Returns a function that tells whether one of the observers redirects clients to a master's real
+ * address. Observers that have the same address for the master and present it in the same way give
+ * the same answer, so a large cluster needs only a few checks for each master.
+ */
+export function masterLocator(
+  world: World,
+  observers: readonly NodeIndex[],
+): (master: NodeIndex) => boolean {
+  const { bus } = world;
+  const groups = new Map<string, NodeIndex[]>();
+  for (const observer of observers) {
+    const style = addressStyleOf(world, observer);
+    if (groups.get(style)?.push(observer) === undefined) groups.set(style, [observer]);
+  }
+  const locates = (group: readonly NodeIndex[], master: NodeIndex): boolean => {
+    const column = columnAt(world, master);
+    let wrongAddress: number | undefined;
+    for (const observer of group) {
+      const cell = cellOf(bus, observer, column);
+      if (bus.address[cell] === wrongAddress || bus.numSlots[cell] === 0) continue;
+      if (!misdirects(world, observer, master)) return true;
+      const isShared = !dependsOnObserver(world, observer, column);
+      if (isShared) wrongAddress = bus.address[cell];
+    }
+    return false;
+  };
+  return (master) => [...groups.values()].some((group) => locates(group, master));
+}
+
+function addressStyleOf(world: World, observer: NodeIndex): string {
+  return configText(world.servers[observer] as ServerState, 'cluster-preferred-endpoint-type');
+}
+
+/** Whether the address that a node gives depends on the node's own host or server version. */
+function dependsOnObserver(world: World, observer: NodeIndex, column: number): boolean {
+  const server = world.servers[observer] as ServerState;
+  const host = preferredEndpoint(server, addressOf(world.bus, observer, column));
+  return host === '' || isMisread(server, column);
 }
 
 function ipOf(world: World, node: NodeIndex): string | undefined {

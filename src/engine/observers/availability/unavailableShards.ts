@@ -16,7 +16,7 @@ import type { World } from '../../kernel/World.ts';
 import { resolveName } from '../../network/names.ts';
 import { announceAddress, getCurrentMasterAddress } from '../../sentinel/addresses.ts';
 import { clusterAt, columnAt, ownCell } from '../../topology/identity.ts';
-import { listsSlotsOf, misdirects, sampledMembers } from './addresses.ts';
+import { masterLocator, misdirects } from './addresses.ts';
 import { isAnswering } from './refusalOf.ts';
 
 /** Why each node would not serve a command, or null if it would. */
@@ -65,17 +65,17 @@ function firstRefusal(nodes: readonly number[], refusals: Refusals): Refusal | n
 
 function clusterRouter(world: World, access: Access, refusals: Refusals): Router {
   const { nodes: records, misannounced } = world.availability;
-  let members: readonly number[] | undefined;
   // While the cluster is down, a node redirects only with `cluster-allow-reads-when-down`.
   const redirects = (node: number): boolean =>
-    refusals(node) === null ||
-    (isAnswering(refusals(node)) && clusterAt(world, node)?.state === 'ok');
-  const isLocated = (node: number): boolean =>
-    !misannounced.has(node) ||
-    (members ??= sampledMembers(world)).some(
-      (other) =>
-        redirects(other) && listsSlotsOf(world, other, node) && !misdirects(world, other, node),
-    );
+    clusterAt(world, node) !== null &&
+    (refusals(node) === null ||
+      (isAnswering(refusals(node)) && clusterAt(world, node)?.state === 'ok'));
+  let locate: ((master: number) => boolean) | undefined;
+  const isLocated = (node: number): boolean => {
+    if (!misannounced.has(node)) return true;
+    locate ??= masterLocator(world, [...records.keys()].filter(redirects));
+    return locate(node);
+  };
   const routed: Refusals = (node) => refusals(node) ?? (isLocated(node) ? null : 'wrongAddress');
   const readers = readsReplicas(world, access)
     ? [...records.keys()].filter((node) => refusals(node) === null)
