@@ -40,6 +40,8 @@ export interface Segment {
 export interface Period extends OutagePhase {
   readonly shard: number;
   readonly toUs: number;
+  /** Whether a simulated command got an error reply, or its client gave up on it. */
+  readonly hasFailedCommand?: boolean;
 }
 
 export interface ShardRecord {

@@ -39,6 +39,7 @@ interface Failures {
   error: string;
   /** Whether a write failed. Successful reads then do not end the series. */
   hasFailedWrite: boolean;
+  hasFailedCommand: boolean;
   /** Time of the first success since the last failure, or -1 if there is none yet. */
   firstOkUs: number;
   /**
@@ -53,6 +54,8 @@ export interface ClientCommand {
   readonly slot: number;
   readonly startedUs: number;
   readonly isWrite: boolean;
+  /** Whether the command only lost its connection, and the client will send it again. */
+  readonly isRetried?: boolean;
 }
 
 /**
@@ -124,6 +127,7 @@ export function noteFailed(world: World, command: ClientCommand, error: string):
   open.lastFailureUs = nowUs;
   open.error = error;
   open.hasFailedWrite ||= isWrite;
+  open.hasFailedCommand ||= command.isRetried !== true;
   open.firstOkUs = -1;
   if (!isStale) return;
   if (open.firstStaleUs < 0) open.firstStaleUs = startedUs;
@@ -152,6 +156,7 @@ function seriesFor(world: World, shard: number, startedUs: number, isStale: bool
     lastFailureUs: 0,
     error: '',
     hasFailedWrite: false,
+    hasFailedCommand: false,
     firstOkUs: -1,
     firstStaleUs: -1,
     lastStaleUs: -1,
@@ -203,8 +208,9 @@ function hasSucceeded({ clients }: World, shard: number, isWrite: boolean): bool
   return ((isWrite ? lastWrite : lastOk).atUs[shard] ?? -1) >= 0;
 }
 
-function periodOf(shard: number, { fromUs, error }: Failures, toUs: number): Period {
-  return { shard, fromUs, toUs, reason: 'clientErrors', node: -1, error };
+function periodOf(shard: number, failures: Failures, toUs: number): Period {
+  const { fromUs, error, hasFailedCommand } = failures;
+  return { shard, fromUs, toUs, reason: 'clientErrors', node: -1, error, hasFailedCommand };
 }
 
 /** The ongoing period in which a command has been waiting, or null if it has not waited long. */

@@ -229,11 +229,12 @@ function onLost(world: World, op: number, endpoint: number, reason: DownReason):
   // command. Losing an established connection always counts as a full retry.
   const tries = countTry(world, op, hasLeft ? dials - (before % dials) : 1);
   const isTimeout = reason === 'timeout' || reason === 'connectTimeout';
-  noteError(world, failedCommand(world, op), isTimeout);
   const isWrite = load.isWrite[op] === 1;
   const isResent = !hasLeft || resends === 'everything' || (resends === 'reads' && !isWrite);
   const isLate = world.nowUs - (load.startedUs[op] as number) >= giveUpMs * 1000;
-  if (!isResent || isLate || tries >= lost.tries * dials) return giveUp(world, op);
+  const isRetried = isResent && !isLate && tries < lost.tries * dials;
+  noteError(world, { ...failedCommand(world, op), isRetried }, isTimeout);
+  if (!isRetried) return giveUp(world, op);
   if (tries % dials !== 0) return backOff(world, op, lost.dialPause ?? lost.pause, 1);
   if (lost.refreshes === true) requestRefresh(world, endpoint, clientOf(load, op));
   backOff(world, op, lost.pause, tries / dials);

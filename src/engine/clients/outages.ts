@@ -17,11 +17,14 @@ const PERIODS_PER_SHARD = 8;
 /** These reasons only delay a command. */
 const DELAYS: ReadonlySet<OutageReason> = new Set(['frozen', 'busy', 'clientsPaused']);
 
+/** A handover can leave a shard without a master for a round trip, which is less than this. */
+const HANDOVER_US = 1_000;
+
 /** @param periods an ongoing period ends at Infinity */
 export function joinPeriods(periods: readonly Period[], nowUs: number): readonly Outage[] {
   return runsOf(periods)
+    .filter((run) => !isShortDelay(run))
     .map((run) => outageOf(run, nowUs))
-    .filter((outage) => !isShortDelay(outage))
     .toSorted((a, b) => a.fromUs - b.fromUs || a.shard - b.shard);
 }
 
@@ -95,8 +98,11 @@ function isOfClients({ reason }: Period): boolean {
   return reason === 'clientErrors' || reason === 'slowReplies';
 }
 
-function isShortDelay({ isOver, fromUs, toUs, phases }: Outage): boolean {
-  return isOver && toUs - fromUs < STALL_US && phases.every(({ reason }) => DELAYS.has(reason));
+/** Whether the periods are over, and did no more than delay some commands briefly. */
+function isShortDelay({ fromUs, toUs, periods }: Run): boolean {
+  if (toUs - fromUs >= STALL_US || periods.some((one) => one.hasFailedCommand)) return false;
+  const refusals = periods.filter((one) => !isOfClients(one) && !DELAYS.has(one.reason));
+  return refusals.reduce((sum, one) => sum + one.toUs - one.fromUs, 0) < HANDOVER_US;
 }
 
 /** Stores a finished period. Above the limit, the shortest outages are dropped. */

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { lengthUs, longestOutage, outcomeOf } from '../../../src/analysis/outcome.ts';
+import { joinPeriods } from '../../../src/engine/clients/outages.ts';
 import { readSettings } from '../../../src/formats/settings/readSettings.ts';
 import type { Outage } from '../../../src/protocol/Availability.ts';
 import { at, cluster, plain, typed, watched } from '../../analysis/diagnosis/incidents.ts';
@@ -139,6 +140,22 @@ test('a pause that only delays commands by a few milliseconds is not an outage',
   const { outages } = play(cluster(), 9, at(6, pause(0)), at(6.05, resume(0)));
 
   expect(outages).toEqual([]);
+});
+
+test.each([
+  ['a handover of 480 µs', 0, { reason: 'notMaster', toUs: 480 }],
+  ['a lost connection whose command is sent again', 0, { reason: 'clientErrors', toUs: 19_000 }],
+  [
+    '480 µs with a failed command',
+    1,
+    { reason: 'clientErrors', toUs: 480, hasFailedCommand: true },
+  ],
+  ['44 ms in which the cluster is down', 1, { reason: 'clusterDown', toUs: 44_000 }],
+  ['a handover that has not ended', 1, { reason: 'notMaster', toUs: Infinity }],
+] as const)('%s counts as %i outages', (_, count, period) => {
+  const periods = [{ shard: 0, node: 0, error: '', fromUs: 0, ...period }];
+
+  expect(joinPeriods(periods, 50_000)).toHaveLength(count);
 });
 
 test('of thousands of outages, the longest is kept and the gap in the record is reported', () => {
