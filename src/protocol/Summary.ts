@@ -147,7 +147,10 @@ export interface SentinelFailover extends Failover {
   /** The times of the first SDOWN and the first ODOWN at any Sentinel. */
   readonly sdownAtUs: number;
   readonly odownAtUs: number;
-  /** When the failover attempt started. The times below refer to this same attempt. */
+  /**
+   * When the failover attempt started. The times below refer to this same attempt, which may have
+   * been aborted after its election.
+   */
   readonly startedAtUs: number;
   readonly electedAtUs: number;
   readonly chosenAtUs: number;

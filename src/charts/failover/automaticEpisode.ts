@@ -1,5 +1,5 @@
 /** Converts a Cluster or Sentinel failover to an `Episode` for the failover timeline. */
-import type { FailoverPhases } from '../../protocol/Summary.ts';
+import type { ClusterFailover, FailoverPhases, SentinelFailover } from '../../protocol/Summary.ts';
 import { failoverPhases, expectedTotalUs, summedPhases } from '../phases/failoverPhases.ts';
 import type { PhaseName } from '../phases/phase.ts';
 import { phaseBetween, type Episode, type EpisodePhase } from './Episode.ts';
@@ -66,25 +66,43 @@ function endOf(
  * Returns null if the failover is not blocked.
  */
 function earliestBlocked(failover: FailoverPhases): PhaseName | null {
-  const { waitingFor } = failover;
+  return failover.by === 'cluster' ? blockedInCluster(failover) : blockedUnderSentinel(failover);
+}
+
+function blockedInCluster({ waitingFor, failAtUs }: ClusterFailover): PhaseName | null {
   switch (waitingFor?.kind) {
     case 'alone':
       return 'detect';
     case 'noMajority':
-      return 'agree';
+      return failAtUs < 0 ? 'agree' : 'vote';
     case 'apart':
     case 'noReplica':
-      return 'delay';
-    case 'retry':
     case 'blocked':
-      if (failover.by === 'cluster') return 'delay';
-      if (waitingFor.block === 'noSentinel') return 'detect';
-      // After an aborted attempt, the Sentinels wait for twice the failover-timeout before the next
-      // election.
-      if (failover.aborts > 0) return 'agree';
-      return ['noReplica', 'noGoodReplica'].includes(waitingFor.block) ? 'choose' : 'agree';
+      return 'delay';
     default:
       return null;
+  }
+}
+
+function blockedUnderSentinel({ waitingFor, quorum }: SentinelFailover): PhaseName | null {
+  // An aborted attempt keeps its finished phases, so the first unfinished one is where it failed.
+  if (waitingFor?.kind === 'retry') return 'elect';
+  if (waitingFor?.kind !== 'blocked') return null;
+  switch (waitingFor.block) {
+    case 'noSentinel':
+      return 'detect';
+    case 'inTilt':
+      return 'agree';
+    case 'noAuthPass':
+    case 'noReplica':
+    case 'noGoodReplica':
+      return 'choose';
+    case 'orderRefused':
+    case 'chosenGone':
+      return 'promote';
+    default:
+      // A quorum is enough for ODOWN, but a leader also needs a majority of the Sentinels.
+      return waitingFor.have < quorum ? 'agree' : 'elect';
   }
 }
 

@@ -4,7 +4,7 @@
  */
 import type { NeedlessFailoverCause } from '../../protocol/causes/causes.table.ts';
 import type { SentinelView } from '../../protocol/sentinel/SentinelView.ts';
-import type { SentinelFailover } from '../../protocol/Summary.ts';
+import type { SentinelFailover, SentinelWait } from '../../protocol/Summary.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import type { TracePast } from '../../protocol/TracePast.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
@@ -79,7 +79,7 @@ function failoverOf(
   const { won, returned, fault } = one;
   const waitingFor = won === null && returned === null ? sentinelWait(world, one, views) : null;
   const cannot = waitingFor?.kind === 'blocked';
-  const attempt = decisiveAttemptOf(one);
+  const attempt = decisiveAttemptOf(one, waitingFor);
   const settings = settingsOf(views, attempt);
   const aborted = one.tries.filter((each) => each.aborted !== null);
   const last = aborted.at(-1);
@@ -101,7 +101,7 @@ function failoverOf(
     faultKind: fault.kind,
     command: String(fault.facts['command'] ?? ''),
     ...settings,
-    ...phaseTimesOf(one, attempt),
+    ...phaseTimesOf(one, attempt, waitingFor),
     writeOkAtUs: writeOkAtUs(world, one),
     votes: attempt?.votes ?? 0,
     agreed: one.odown === null ? 0 : num(one.odown, 'agreed'),
@@ -164,10 +164,24 @@ function flappingCauseOf(
     : null;
 }
 
-/** The failover attempt that promoted a replica or, if none did, the last attempt. */
-function decisiveAttemptOf({ tries, won }: SentinelCase): SentinelAttempt | undefined {
-  if (won === null) return tries.at(-1);
-  return tries.findLast(({ sentinel }) => sentinel === won.node);
+/**
+ * The failover attempt that promoted a replica or, if none did, the last attempt. An elected
+ * leader's attempt takes precedence over those of the Sentinels that lost the same election.
+ */
+function decisiveAttemptOf(
+  { tries, won }: SentinelCase,
+  wait: SentinelWait | null,
+): SentinelAttempt | undefined {
+  if (won !== null) return tries.findLast(({ sentinel }) => sentinel === won.node);
+  const [last, led] = [tries.at(-1), tries.findLast(({ elected }) => elected !== null)];
+  if (last === undefined || led === undefined) return last;
+  if (!led.isOver || lacksReplica(wait)) return led;
+  return last.started.atUs <= (led.aborted?.atUs ?? -1) ? led : last;
+}
+
+/** Whether the Sentinels can elect a leader, but that leader finds no replica to promote. */
+function lacksReplica(wait: SentinelWait | null): boolean {
+  return wait?.block === 'noReplica' || wait?.block === 'noGoodReplica';
 }
 
 function settingsOf(
@@ -207,18 +221,25 @@ type PhaseTimes = Pick<
 >;
 
 /**
- * The timestamps of a Sentinel failover's steps, from failure detection onwards. If the failover
- * attempt was aborted, the times of its start, leader election and replica selection are -1.
+ * The timestamps of a Sentinel failover's steps, from failure detection onwards. An aborted
+ * attempt keeps the times of the steps that it completed, so that the step at which it failed is
+ * the first unfinished one. They are -1 if something now prevents an earlier step.
  */
-function phaseTimesOf(one: SentinelCase, attempt: SentinelAttempt | undefined): PhaseTimes {
+function phaseTimesOf(
+  one: SentinelCase,
+  attempt: SentinelAttempt | undefined,
+  wait: SentinelWait | null,
+): PhaseTimes {
   const at = (event: TraceEvent | null | undefined): number => event?.atUs ?? -1;
-  const current = attempt?.aborted === null ? attempt : undefined;
+  const canElect = wait?.kind === 'retry' || wait?.block === 'noAuthPass' || lacksReplica(wait);
+  const isKept = attempt?.aborted === null || (canElect && attempt?.elected !== null);
+  const current = isKept ? attempt : undefined;
   return {
     sdownAtUs: at(one.sdown),
     odownAtUs: at(one.odown),
     startedAtUs: at(current?.started),
     electedAtUs: at(current?.elected),
-    chosenAtUs: at(current?.chosen),
+    chosenAtUs: lacksReplica(wait) ? -1 : at(current?.chosen),
     wonAtUs: at(one.won),
     reconfiguredAtUs: at(one.reconfigured),
     switchedAtUs: at(one.spread),

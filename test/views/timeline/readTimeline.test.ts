@@ -319,8 +319,15 @@ describe.each([
   [
     'the Sentinels have no replica',
     () => healthy(GUARDED).kill(1).kill(2).kill(A),
-    'elect',
+    'choose',
     'no replica can be promoted',
+  ],
+  [
+    'one Sentinel has a quorum but no majority',
+    () =>
+      healthy(GUARDED).type(3, 'SENTINEL SET mymaster quorum 1').to(3_100).kill(4).kill(5).kill(A),
+    'elect',
+    'vote',
   ],
 ])('when %s', (_, broken, name, reason) => {
   test('the blocked phase gives the reason, and no phase counts votes that do not exist', () => {
