@@ -14,6 +14,16 @@ export interface MasterPath {
   readonly isSearching: boolean;
 }
 
+/** The interval of the finest samples of successful requests. */
+export const SAMPLE_US = 100_000;
+
+/** The clients that have an unfinished command for an unavailable shard, and so send no other. */
+export interface WaitingClients {
+  readonly clients: number;
+  /** The shards that they wait for, in ascending order. */
+  readonly shards: readonly number[];
+}
+
 export interface ClientsSummary {
   readonly clients: number;
   /** The library that the clients imitate, or null for the generic client. */
@@ -44,4 +54,6 @@ export interface ClientsSummary {
    * For each shard: 1 if its last operation succeeded, 0 if it failed, -1 if there has been none.
    */
   readonly shardOk: readonly number[];
+  /** Absent if no client is waiting for an unavailable shard. */
+  readonly waiting?: WaitingClients;
 }

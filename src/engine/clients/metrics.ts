@@ -3,7 +3,7 @@
  * histogram, and each shard's last result.
  */
 import { nodeAt } from '../connections/endpoints.ts';
-import type { ClientsSummary, MasterPath } from '../../protocol/ClientsSummary.ts';
+import { SAMPLE_US, type ClientsSummary, type MasterPath } from '../../protocol/ClientsSummary.ts';
 import { emit } from '../kernel/trace.ts';
 import type { World } from '../kernel/World.ts';
 import { accessOf } from './AvailabilityState.ts';
@@ -14,10 +14,13 @@ import {
   type ClientCommand,
   type Interruptions,
 } from './interruptions.ts';
+import { waitingClients } from './waitingClients.ts';
 
 /** Client counters for one second of simulated time. */
 export interface SecondCounts {
   ok: number;
+  /** The successful operations in each `SAMPLE_US` of the second. */
+  okSamples: Uint32Array;
   errors: number;
   redirects: number;
   /** Number of operations in each latency bucket (`latencyClass`). */
@@ -62,6 +65,7 @@ declare module './ClientsState.ts' {
 
 /** Number of latency buckets: eight per power of two, from 8 µs to 2^27 µs. */
 const CLASSES = 26 * 8;
+const SAMPLES = 1_000_000 / SAMPLE_US;
 
 export function createMetrics(shards: number): Metrics {
   return {
@@ -82,7 +86,8 @@ export function createMetrics(shards: number): Metrics {
 }
 
 function emptySecond(): SecondCounts {
-  return { ok: 0, errors: 0, redirects: 0, latency: new Uint32Array(CLASSES) };
+  const okSamples = new Uint32Array(SAMPLES);
+  return { ok: 0, okSamples, errors: 0, redirects: 0, latency: new Uint32Array(CLASSES) };
 }
 
 /** The counters of the current second. */
@@ -102,6 +107,8 @@ export function noteOk(world: World, slot: number, startedUs: number, isWrite = 
   const { metrics, slotShard } = world.clients;
   const counts = currentSecond(world);
   counts.ok++;
+  const sample = Math.floor(world.nowUs / SAMPLE_US) % SAMPLES;
+  counts.okSamples[sample] = (counts.okSamples[sample] as number) + 1;
   metrics.ok++;
   const at = latencyClass(world.nowUs - startedUs);
   counts.latency[at] = (counts.latency[at] as number) + 1;
@@ -200,15 +207,26 @@ function masterPaths(world: World): readonly MasterPath[] {
   }));
 }
 
+/** The counters of the last full second, or null if no operation ended in it. */
+function lastFullSecond({ clients: { metrics }, nowUs }: World): SecondCounts | null {
+  const age = Math.floor(nowUs / 1_000_000) - metrics.second;
+  return age === 0 ? metrics.last : age === 1 ? metrics.now : null;
+}
+
+/** The successful operations in each `SAMPLE_US` of the last full second. */
+export function okSamplesOf(world: World): readonly number[] {
+  return [...(lastFullSecond(world)?.okSamples ?? new Uint32Array(SAMPLES))];
+}
+
 /**
  * Returns the client metrics for the last full second of simulated time, and the totals. Has no
  * side effects.
  */
 export function summarizeClients(world: World): ClientsSummary {
   const { metrics, load } = world.clients;
-  const second = Math.floor(world.nowUs / 1_000_000);
-  const age = second - metrics.second;
-  const full = age === 0 ? metrics.last : age === 1 ? metrics.now : null;
+  const full = lastFullSecond(world);
+  const isCurrent = metrics.second === Math.floor(world.nowUs / 1_000_000);
+  const waiting = waitingClients(world);
   return {
     clients: load.setup.clients,
     library: load.setup.library ?? null,
@@ -218,7 +236,7 @@ export function summarizeClients(world: World): ClientsSummary {
     okPerSecond: full?.ok ?? 0,
     errorsPerSecond: full?.errors ?? 0,
     redirectsPerSecond: full?.redirects ?? 0,
-    errorsLately: (full?.errors ?? 0) + (age === 0 ? metrics.now.errors : 0),
+    errorsLately: (full?.errors ?? 0) + (isCurrent ? metrics.now.errors : 0),
     ok: metrics.ok,
     errors: metrics.errors,
     moved: metrics.moved,
@@ -228,5 +246,6 @@ export function summarizeClients(world: World): ClientsSummary {
     latencyP50Us: full === null ? 0 : quantileUs(full.latency, 0.5),
     latencyP99Us: full === null ? 0 : quantileUs(full.latency, 0.99),
     shardOk: [...metrics.shardOk],
+    ...(waiting && { waiting }),
   };
 }

@@ -13,7 +13,7 @@ import { countIfAny, summarizeLedger } from '../ledger/countWrites.ts';
 import { unsafeGroups } from '../ledger/unsafeGroups.ts';
 import { unsafeTimes } from '../ledger/unsafeTimes.ts';
 import { servedSinceUs } from '../clients/interruptions.ts';
-import { summarizeClients } from '../clients/metrics.ts';
+import { okSamplesOf, summarizeClients } from '../clients/metrics.ts';
 import { linkFaults } from '../network/faults.ts';
 import type { World } from '../kernel/World.ts';
 import { atomicMigrations } from './atomicMigrations.ts';
@@ -60,6 +60,8 @@ export function clientSecond(world: World): ClientSecond {
   return {
     second: Math.floor(world.nowUs / 1_000_000),
     ok: clients.okPerSecond,
+    okSamples: okSamplesOf(world),
+    ...(clients.waiting && { waiting: clients.waiting }),
     errors: clients.errorsPerSecond,
     redirects: clients.redirectsPerSecond,
     latencyP50Us: clients.latencyP50Us,

@@ -25,7 +25,9 @@ export function RequestsTrack({ drops }: { readonly drops: readonly LaneSpan[] }
       }}
       describe={(atUs) => {
         const second = secondAt(Math.floor(atUs / SECOND_US));
-        return second ? t('timeline.requestRate', { ...second }) : t('failover.unknown');
+        return second
+          ? t('timeline.requestRate', { ok: second.ok, errors: second.errors })
+          : t('failover.unknown');
       }}
     />
   );
