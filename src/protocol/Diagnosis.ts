@@ -204,15 +204,46 @@ export interface WhatIfOutcome {
   readonly events: readonly TraceEvent[] | null;
 }
 
+/**
+ * What a remedy changes, compared with doing nothing for the same time from the same state. Every
+ * cost that is shown to a user comes from here.
+ */
+export interface Effect {
+  /** How many more acknowledged writes are lost, and how many fewer. */
+  readonly lostWrites: number;
+  readonly savedWrites: number;
+  /** How many more acknowledged writes end up at risk, and how many become safe again. */
+  readonly riskedWrites: number;
+  readonly recoveredWrites: number;
+  /** The writes that stay at risk on a master which is replaced only because of the remedy. */
+  readonly abandonedWrites: number;
+  readonly lostKeys: number;
+  readonly addsMaster: boolean;
+  /** How much longer service is unavailable, in µs. It is negative if the remedy shortens an outage. */
+  readonly downtimeUs: number;
+  /** The writes that are lost in this time with or without the remedy. */
+  readonly lostAnyway: number;
+  /** Present if another remedy avoids the loss of those writes. */
+  readonly isLossAvoidable?: true;
+  /**
+   * Null if there is no outage now. Otherwise, the time in µs until service recovers without the
+   * remedy, or -1 if it does not.
+   */
+  readonly recoveryByWaitingUs: number | null;
+}
+
+/** The figures outside `effect` describe the remedy's own simulation, whatever caused them. */
 export interface RemedyResult extends WhatIfOutcome {
   readonly remedy: Remedy;
+  readonly effect: Effect;
   /** Present if the remedy has two steps. `inputs` then holds the first step. */
   readonly secondStep?: SecondStep;
   /** Whether the remedy ended the symptom, and no node rejected any of its commands. */
   readonly helps: boolean;
   /**
    * Whether the remedy keeps all data: it destroys no write and no key, puts no write at risk, and
-   * does not replace a master whose writes are at risk.
+   * does not replace a master whose writes are at risk. A loss that waiting would also cause counts
+   * too, unless a finished search has found no way to reduce it.
    */
   readonly keepsData: boolean;
   /**
@@ -248,6 +279,8 @@ export interface ClientProbeResult {
 export interface Diagnosis {
   /** The time in the run that was diagnosed. */
   readonly atUs: number;
+  /** A fingerprint of the state at that time. The results apply only while the run has that state. */
+  readonly situationKey: string;
   /** The symptom, or null if clients are unaffected. */
   readonly symptom: Symptom | null;
   /** Time in µs from `atUs` until the symptom ends on its own, or -1 if it persists. */

@@ -22,10 +22,10 @@ import {
   describeCommands,
   describeDiagnosis,
   describeFactor,
-  describeOutcome,
   describeRemedy,
   diagnosisStory,
 } from './diagnosis/diagnosisWords.ts';
+import { describeOutcome } from './diagnosis/effectWords.ts';
 import { factsOfCause } from './diagnosis/factsOfCause.ts';
 import { obstacleOf } from './headline/failoverWords.ts';
 import { describeDowntime } from './headline/downtimeWords.ts';
@@ -272,7 +272,7 @@ function explainRemedies(diagnosis: Diagnosis, { nameOf }: Cast, t: T): readonly
       title: describeRemedy(trial.remedy, nameOf, t),
       commands: describeCommands(trial, nameOf, t),
       cost: describeOutcome(trial, t),
-      lostWrites: trial.newlyLost,
+      lostWrites: trial.effect.lostWrites,
       keepsData: trial.keepsData,
       isRecommended: trial === best,
     }));

@@ -46,7 +46,8 @@ export function checkRemedy(
   for (const { remedy, helps, newlyLost, atRisk } of reports.at(-1)?.trials ?? [])
     log(JSON.stringify({ remedy, helps, newlyLost, atRisk }));
   // The page also shows a recommendation while the search is running, so check those too.
-  const recommended = [...new Set(reports.flatMap((known) => recommendedRemedy(known) ?? []))];
+  const all = reports.flatMap((known) => recommendedRemedy(known) ?? []);
+  const recommended = [...new Map(all.map((one) => [JSON.stringify(one.remedy), one])).values()];
   const problems = recommended.length === 0 ? [] : compare(incident, recommended);
   return { seed, mode, advice: adviceOf(reports.at(-1)), problems };
 }

@@ -6,7 +6,8 @@ import type { RemedyResult } from '../../protocol/Diagnosis.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 import type { Steps } from '../Sandbox.ts';
 import { withoutRejected } from './withoutRejected.ts';
-import { distinct, type Proposal } from './Proposal.ts';
+import { losesOnlyTheUnavoidable, withAvoidableLoss } from './effectOf.ts';
+import { distinct, WAIT, type Proposal } from './Proposal.ts';
 import { rankTrials } from './rankTrials.ts';
 import {
   fallbacksOf,
@@ -42,7 +43,8 @@ export class RemedySearch {
   private readonly setup: RunSetup;
   private readonly report: (progress: SearchProgress) => void;
   private readonly budget: number;
-  private readonly trials: Trial[] = [];
+  private trials: Trial[] = [];
+  private waited: Trial | null = null;
   private toTry = 0;
   private untried = 0;
 
@@ -54,7 +56,8 @@ export class RemedySearch {
   }
 
   get progress(): SearchProgress {
-    const trials = rankTrials(this.trials).map(({ result }) => result);
+    const results = rankTrials(this.trials).map(({ result }) => result);
+    const trials = results.map((result) => withAvoidableLoss(result, results));
     return { trials, toTry: this.toTry, untried: this.untried };
   }
 
@@ -69,6 +72,12 @@ export class RemedySearch {
       (findings.symptom.kind === 'divided' && this.trials.some(({ result }) => result.helps));
     if (!this.solution() && !isFinal) yield* this.tryPairs(findings);
     yield* this.completeSolution();
+    if (!this.solution() && this.untried === 0) this.acceptUnavoidableLoss();
+  }
+
+  /** Simulates doing nothing, once. Every remedy is compared with that. */
+  *wait(): Steps<Trial> {
+    return (this.waited ??= yield* tryRemedy(this.incident, WAIT, null));
   }
 
   /** Tests single steps, as many as the budget still allows. */
@@ -84,12 +93,13 @@ export class RemedySearch {
   }
 
   private *trySingle(proposal: Proposal): Steps<Trial> {
+    const waited = yield* this.wait();
+    if (proposal.remedy.kind === 'wait') return waited;
     const { accepted, refusal } = yield* withoutRejected(this.incident.at, proposal);
-    const waited = this.waited();
     // If every command is rejected, the outcome is that of waiting.
-    if (accepted === null && waited !== undefined)
+    if (accepted === null)
       return { ...waited, result: { ...waited.result, ...proposal, helps: false, refusal } };
-    const trial = yield* tryRemedy(this.incident, accepted ?? proposal);
+    const trial = yield* tryRemedy(this.incident, accepted, waited);
     const { result } = trial;
     return result.helps || refusal === '' ? trial : { ...trial, result: { ...result, refusal } };
   }
@@ -99,12 +109,12 @@ export class RemedySearch {
    * Those that had a visible effect go first.
    */
   private *tryPairs(findings: Findings): Steps<void> {
-    const isInert = ({ stateKey }: Trial): number => Number(stateKey === this.waited()?.stateKey);
+    const waited = yield* this.wait();
+    const isInert = ({ stateKey }: Trial): number => Number(stateKey === waited.stateKey);
     const firsts = this.trials
       .filter(({ result }) => result.inputs.length > 0 && result.refusal === '')
       .toSorted((a, b) => isInert(a) - isInert(b));
-    const eventsEach = this.waited()?.eventCount ?? 0;
-    let left = Math.min(this.budget, Math.max(2, Math.floor(PAIR_EVENTS_MAX / eventsEach)));
+    let left = Math.min(this.budget, Math.max(2, Math.floor(PAIR_EVENTS_MAX / waited.eventCount)));
     for (const afterUs of WAITS_US)
       for (const { result: first } of firsts) {
         if (left === 0) return;
@@ -148,11 +158,12 @@ export class RemedySearch {
     for (const proposal of seconds) {
       const { accepted: second } = yield* withoutRejected(between, proposal);
       if (second === null) continue;
-      const trial = yield* tryRemedy(this.incident, {
+      const pair: Proposal = {
         remedy: { kind: 'sequence', first: first.remedy, second: second.remedy },
         inputs: first.inputs,
         secondStep: { afterUs: between.nowUs - this.incident.at.nowUs, inputs: second.inputs },
-      });
+      };
+      const trial = yield* tryRemedy(this.incident, pair, yield* this.wait());
       const isKept = trial.detached < detachedLimit && this.isImprovement(trial);
       if (isKept) this.trials.push(trial);
       if (isKept) this.report(this.progress);
@@ -187,8 +198,14 @@ export class RemedySearch {
     return rankTrials(this.trials).find(({ result }) => result.helps && result.keepsData);
   }
 
-  private waited(): Trial | undefined {
-    return this.trials.find(({ result }) => result.remedy.kind === 'wait');
+  /** Stops blaming the remedies for a loss that neither waiting nor any of them reduces. */
+  private acceptUnavoidableLoss(): void {
+    const all = this.trials.map(({ result }) => result);
+    this.trials = this.trials.map((trial) =>
+      losesOnlyTheUnavoidable(trial.result, all)
+        ? { ...trial, result: { ...trial.result, keepsData: true } }
+        : trial,
+    );
   }
 
   private sceneAt({ engine, world }: Snapshot): Scene {

@@ -8,19 +8,20 @@ import type { ExternalClientCause } from '../../protocol/causes/causes.table.ts'
 import type { Diagnosis, Symptom } from '../../protocol/Diagnosis.ts';
 import type { ActiveCause } from '../../protocol/Summary.ts';
 import type { Engine, EngineWorld } from '../../engine/Engine.ts';
+import { situationKeyOf } from '../headline/predictions.ts';
+import { situationOf } from '../headline/Situation.ts';
 import { runBudget } from './runBudget.ts';
 import { findCause } from './findCause.ts';
 import { amountOf, symptomsIn, measureImpact, type Impact } from './measureImpact.ts';
 import { hasLightWorkload, runAhead } from './IdleSkipper.ts';
 import { operatorChanges } from './operatorChanges.ts';
-import { WAIT } from './Proposal.ts';
 import { RemedySearch } from './RemedySearch.ts';
 import { repairsOf } from './repairs.ts';
 import { sceneOf } from './Scene.ts';
 import type { Steps } from '../Sandbox.ts';
 import { playRun, type WhatIfRun } from './WhatIfRun.ts';
 import { tryClientFixes } from './tryClientFixes.ts';
-import { tryRemedy, type Incident } from './tryRemedy.ts';
+import type { Incident } from './tryRemedy.ts';
 
 /**
  * An outage that ends within this time is treated as a normal failover and is not diagnosed
@@ -28,7 +29,7 @@ import { tryRemedy, type Incident } from './tryRemedy.ts';
  */
 const AHEAD_US = 15_000_000;
 
-const NOTHING_KNOWN: Omit<Diagnosis, 'atUs'> = {
+const NOTHING_KNOWN: Omit<Diagnosis, 'atUs' | 'situationKey'> = {
   symptom: null,
   passesAfterUs: -1,
   cause: null,
@@ -48,8 +49,12 @@ export function* diagnose(
   report: (known: Diagnosis) => void,
 ): Steps<void> {
   const run = { ...whole, inputs: whole.inputs.filter((one) => one.atUs <= atUs) };
-  const known: Diagnosis = { ...NOTHING_KNOWN, atUs };
   const { end: now, snapshots } = yield* playRun(engine, run, atUs);
+  const known: Diagnosis = {
+    ...NOTHING_KNOWN,
+    atUs,
+    situationKey: situationKeyOf(situationOf(now)),
+  };
   const measure = measureImpact(run.setup, now);
   const refused = measure.unserved > 0 ? undefined : refusedProgram(engine, now.world);
   if (refused !== undefined)
@@ -106,8 +111,8 @@ function* diagnoseTransient({ setup }: WhatIfRun, incident: Incident): Steps<Par
   const { engine, world } = incident.at;
   const [symptom = null] = symptomsIn(incident.measure);
   const passing = { ...incident, symptom };
-  const waited = symptom === null ? null : yield* tryRemedy(passing, WAIT);
   const search = new RemedySearch(passing, setup, () => {});
+  const waited = symptom === null ? null : yield* search.wait();
   yield* search.tryEach(repairsOf(sceneOf(world, setup, engine.observers)));
   const passesAfterUs = waited?.result.servedAfterUs ?? -1;
   return { symptom, passesAfterUs, repairs: search.progress.trials, isComplete: true };

@@ -2,6 +2,9 @@
 import { SECOND_US } from '../../base/timeUnits.ts';
 import { OBSERVATION_US, type Symptom, type RemedyResult } from '../../protocol/Diagnosis.ts';
 import { nodesAtRisk } from '../../protocol/servers/nodesAtRisk.ts';
+import { isHarmful } from '../headline/predictions.ts';
+import { isFullyServed } from '../outcome.ts';
+import { effectOf, type Measured } from './effectOf.ts';
 import { stateKeyOf } from './IdleSkipper.ts';
 import { hasReplica } from './measureImpact.ts';
 import type { Proposal } from './Proposal.ts';
@@ -31,6 +34,7 @@ export interface Incident extends Present {
 /** A tested remedy, with the facts that only the search needs. */
 export interface Trial {
   readonly result: RemedyResult;
+  readonly measured: Measured;
   /** Number of replicas that end up without a link to their running master. */
   readonly detached: number;
   /** A fingerprint of the final state. */
@@ -38,8 +42,13 @@ export interface Trial {
   readonly eventCount: number;
 }
 
-export function* tryRemedy(incident: Incident, proposal: Proposal): Steps<Trial> {
-  const { at, measure, maySkip } = incident;
+/** @param waited the trial of doing nothing, or null if this is that trial */
+export function* tryRemedy(
+  incident: Incident,
+  proposal: Proposal,
+  waited: Trial | null,
+): Steps<Trial> {
+  const { at, maySkip } = incident;
   const { engine } = at;
   const { remedy, inputs, secondStep } = proposal;
   const steps = secondStep === undefined ? {} : { secondStep };
@@ -47,33 +56,44 @@ export function* tryRemedy(incident: Incident, proposal: Proposal): Steps<Trial>
     maySkip,
     ...steps,
   });
-  const { future, writes, refusal, world } = watched;
-  const before = measure.writes;
-  const recovered = Math.max(0, before.lost + before.atRisk - writes.lost - writes.atRisk);
-  const isServed = future.servedAfterUs >= 0;
-  const lostKeys = isServed ? engine.observers.countLostKeys(at.world, world) : 0;
-  const keysLost = lostKeys > future.newlyLost + future.atRisk ? lostKeys : 0;
+  const { world, eventCount } = watched;
+  const measured = measureFuture(incident, watched);
+  const { abandonsWrites, ...figures } = measured;
+  const { newlyLost, newlyAtRisk, keysLost, addsMaster, recovered } = figures;
+  const hasOutage = !isFullyServed(engine.observers.availability(at.world));
+  const effect = effectOf(measured, waited?.measured ?? measured, hasOutage);
   const settledUs = at.nowUs + (secondStep?.afterUs ?? 0) + SETTLING_US;
-  const addsMaster = bringsBackRival(at, watched);
-  const isHarmless = !addsMaster && !abandonsWrites(watched);
+  const isHarmless = addsMaster !== true && !abandonsWrites && !isHarmful(effect);
   const result = {
-    ...future,
+    ...figures,
     ...steps,
     remedy,
+    effect,
     helps:
-      isServed &&
-      refusal === '' &&
+      figures.servedAfterUs >= 0 &&
+      figures.refusal === '' &&
       !failsByVersion(at, proposal, watched) &&
       isEnded(incident, watched, recovered, settledUs),
-    keepsData: future.newlyLost + future.newlyAtRisk + keysLost === 0 && isHarmless,
-    ...(addsMaster && { addsMaster }),
-    keysLost,
-    lost: writes.lost,
-    recovered,
-    refusal,
+    keepsData: newlyLost + newlyAtRisk + keysLost === 0 && isHarmless,
   };
   const detached = detachedReplicas(engine.observers.serviceStatusOf(world)).length;
-  return { result, detached, stateKey: stateKeyOf(engine, world), eventCount: watched.eventCount };
+  return { result, measured, detached, stateKey: stateKeyOf(engine, world), eventCount };
+}
+
+function measureFuture({ at, measure }: Incident, watched: Observation): Measured {
+  const { future, writes, refusal, world } = watched;
+  const before = measure.writes;
+  const isServed = future.servedAfterUs >= 0;
+  const lostKeys = isServed ? at.engine.observers.countLostKeys(at.world, world) : 0;
+  return {
+    ...future,
+    ...(bringsBackRival(at, watched) && { addsMaster: true }),
+    abandonsWrites: replacesUnsafeMaster(watched),
+    keysLost: lostKeys > future.newlyLost + future.atRisk ? lostKeys : 0,
+    lost: writes.lost,
+    recovered: Math.max(0, before.lost + before.atRisk - writes.lost - writes.atRisk),
+    refusal,
+  };
 }
 
 /** Whether an emptied replica was promoted, or a node is still at risk after a change of server. */
@@ -93,7 +113,7 @@ function failsByVersion(at: Snapshot, { remedy }: Proposal, { world }: Observati
  * Whether a master was replaced while writes are at risk. Restoring the old master could have saved
  * those writes before, but would now discard them.
  */
-function abandonsWrites({ future, events }: Observation): boolean {
+function replacesUnsafeMaster({ future, events }: Observation): boolean {
   const isReplaced = events.some(({ kind }) => kind === 'role.master' || kind === 'slots.owned');
   return future.atRisk > 0 && isReplaced;
 }

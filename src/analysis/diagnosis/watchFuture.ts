@@ -62,10 +62,13 @@ export function* watchFuture(
   const outages = unionSince(at.nowUs, later);
   const writes = engine.observers.countWrites(world);
   const events = end.eventsFrom(0);
+  // The startup is not an outage, but clients are not served before it ends.
+  const startupUs = Math.max(...availability.startupEndUs) - at.nowUs;
+  const recoveryUs = Math.max(outages.at(-1)?.[1] ?? 0, startupUs);
   const future: WhatIfOutcome = {
     inputs,
     outageUs: lengthUs(longestOutage(later)),
-    servedAfterUs: isFullyServed(availability) ? (outages.at(-1)?.[1] ?? 0) : -1,
+    servedAfterUs: isFullyServed(availability) ? recoveryUs : -1,
     outages,
     newlyLost: Math.max(0, writes.lost - measure.writes.lost),
     atRisk: writes.atRisk,

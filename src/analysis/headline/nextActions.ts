@@ -11,8 +11,8 @@ import { hasUnsafeState } from './toneOf.ts';
 
 /**
  * Suggests the next fault to inject or undo. Commands and settings are not suggested here; they
- * come from `analysis/diagnosis`. The page shows a repair only after the diagnosis has tested it
- * (`testedOffers`). Nothing is suggested during a failover, so that the user can watch it.
+ * come from `analysis/diagnosis`. Nothing is suggested during a failover, so that the user can
+ * watch it.
  */
 export function suggestionsOf(
   facts: HeadlineFacts,

@@ -269,24 +269,3 @@ export function describeProgress(done: number, toTry: number, t: T): string {
     ? t('diagnosis.trying', { done: done + 1, of: toTry })
     : t('diagnosis.tryingPairs');
 }
-
-/** Describes the cost of a remedy that helps: the time until recovery, and the effect on data. */
-export function describeOutcome(
-  { servedAfterUs, newlyLost, keysLost, recovered, lost, atRisk, addsMaster }: RemedyResult,
-  t: T,
-): string {
-  const served =
-    servedAfterUs === 0
-      ? t('diagnosis.atOnce')
-      : t('diagnosis.servedAfter', { length: formatDuration(servedAfterUs) });
-  const left = lost - newlyLost;
-  const writes = [
-    addsMaster === true ? t('diagnosis.addsMaster') : '',
-    newlyLost > 0 ? t('diagnosis.costs', { count: newlyLost }) : '',
-    keysLost > 0 ? t('diagnosis.destroysKeys', { count: keysLost }) : '',
-    recovered > 0 ? t('diagnosis.brings', { count: recovered }) : '',
-    atRisk > 0 ? t('diagnosis.thenAtRisk', { count: atRisk }) : '',
-    left > 0 ? t('diagnosis.stay', { count: left }) : '',
-  ].filter((text) => text !== '');
-  return [served, ...(writes.length > 0 ? writes : [t('diagnosis.keeps')])].join(' ');
-}

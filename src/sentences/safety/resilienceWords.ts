@@ -16,6 +16,7 @@ import type {
 } from '../../protocol/ResilienceReport.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import { describeNodes } from '../diagnosis/diagnosisWords.ts';
+import { countOf } from '../diagnosis/effectWords.ts';
 
 type NameOf = (node: NodeIndex) => string;
 
@@ -140,8 +141,8 @@ export function describeRisk(risk: DomainFailureResult, t: T): string {
 
 export function describeLostWrites(lost: number, atRisk: number, t: T): readonly string[] {
   return [
-    ...(lost > 0 ? [t('diagnosis.costs', { count: lost })] : []),
-    ...(atRisk > 0 ? [t('diagnosis.thenAtRisk', { count: atRisk })] : []),
+    ...(lost > 0 ? [t('diagnosis.costs', countOf(lost))] : []),
+    ...(atRisk > 0 ? [t('diagnosis.thenAtRisk', countOf(atRisk))] : []),
   ];
 }
 

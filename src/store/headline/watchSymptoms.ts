@@ -1,10 +1,10 @@
 /**
- * Requests a diagnosis when clients of the open run show symptoms, and again after each action or
- * after some time. The diagnosis is computed in the background while the run continues.
+ * Requests a diagnosis when clients of the open run show symptoms, and again after each action,
+ * change of state or pause. The diagnosis is computed in the background while the run continues.
  */
 import { ongoingOutage } from '../../analysis/headline/downtime.ts';
-import { isLasting } from '../../analysis/headline/findings.ts';
 import { isOut } from '../../analysis/headline/headlineNodes.ts';
+import { situationKeyOf } from '../../analysis/headline/predictions.ts';
 import { hasUnsafeState } from '../../analysis/headline/toneOf.ts';
 import type { Diagnosis } from '../../protocol/Diagnosis.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
@@ -23,10 +23,15 @@ const SETTLED_US = 2_000_000;
  * client traffic.
  */
 const LASTING_US = 1_000_000;
-/**
- * The diagnosis is repeated after this time, because the state may have changed without any action.
- */
+/** The diagnosis is repeated after this time, because its figures drift while the run plays. */
 const AGAIN_US = 10_000_000;
+/** While the run plays, a change of state repeats the diagnosis at most this often. */
+const CHANGED_US = 500_000;
+/**
+ * A change of state cancels at most this many diagnoses in a row. Otherwise none would finish while
+ * masters keep failing over.
+ */
+const CANCELLED_MAX = 2;
 /**
  * A failover, automatic or manual, counts as recent for this long, because another one may follow.
  */
@@ -49,6 +54,9 @@ interface DiagnosisRequest extends Asked {
    * including this request.
    */
   readonly causes: ReadonlySet<string>;
+  /** The number of unfinished diagnoses that were cancelled since the last one finished. */
+  readonly cancelled: number;
+  situationKey: string;
   isRunning: boolean;
 }
 
@@ -67,20 +75,17 @@ function consider(run: RunState): void {
   const { summary, setup, diagnosis, transport } = run;
   const historyKey = historyKeyOf(run);
   const { nowUs } = transport;
-  const isOfNow = asked?.historyKey === historyKey && nowUs >= asked.atUs && !isOutdated(run);
-  if (!isOfNow) {
+  if (asked?.historyKey !== historyKey || nowUs < asked.atUs) {
     asked = null;
     if (diagnosis !== null) runStore.setState({ diagnosis: null });
   }
-  // A new request cancels the running one, so during fast playback none would ever finish.
-  const isDue = asked?.isRunning === false && nowUs >= asked.atUs + AGAIN_US;
-  if (isOfNow && !isDue && !hasNewLiveCause(run)) return;
+  if (asked !== null && !isDue(asked, run) && !hasNewLiveCause(run)) return;
   if (summary === null || setup === null || isLessonOpen(lessonStore.getState())) return;
   // A bridge server's simulation can be diagnosed only in its current state, so skip the diagnosis
   // while the page shows an earlier time.
   if (run.isLive && !transport.playing) return;
   const signs = symptomsKeyOf(summary);
-  if (isOfNow && asked?.signs === signs && hasNoFindings(diagnosis)) return;
+  if (asked?.signs === signs && hasNoFindings(diagnosis)) return;
   const inputs = inputsOfBranch();
   const lastUs = inputs.at(-1)?.atUs ?? 0;
   // Wait until all inputs scheduled by a script or link have taken effect, so that the diagnosis
@@ -94,41 +99,48 @@ function consider(run: RunState): void {
   // Require the symptoms to persist, because a newly opened run has not served any requests yet.
   if (symptomPeriod?.historyKey !== historyKey || symptomPeriod.atUs > nowUs)
     symptomPeriod = { historyKey, atUs: nowUs };
-  if (nowUs - symptomPeriod.atUs < LASTING_US) return;
-  const causes = new Set([...(asked?.causes ?? []), ...summary.causes.map(({ id }) => id)]);
-  asked = { historyKey, atUs: nowUs, signs, causes, isRunning: canRunWhatIfs() };
-  if (!asked.isRunning) return;
-  const own = asked;
+  const isCertain = !transport.playing && hasActiveFault(summary);
+  if (isCertain || nowUs - symptomPeriod.atUs >= LASTING_US) request(historyKey, nowUs, summary);
+}
+
+/** Whether to replace a request for the same history. A new request cancels a running one. */
+function isDue(last: DiagnosisRequest, { summary, transport }: RunState): boolean {
+  const ageUs = transport.nowUs - last.atUs;
+  if (ageUs === 0 || summary === null) return false;
+  if (!transport.playing || (!last.isRunning && ageUs >= AGAIN_US)) return true;
+  if (ageUs < CHANGED_US || (last.isRunning && last.cancelled >= CANCELLED_MAX)) return false;
+  return last.situationKey !== situationKeyOf({ summary, nodes: factsOfNow() });
+}
+
+function request(historyKey: string, atUs: number, summary: RunSummary): void {
+  const own: DiagnosisRequest = {
+    historyKey,
+    atUs,
+    signs: symptomsKeyOf(summary),
+    causes: new Set([...(asked?.causes ?? []), ...summary.causes.map(({ id }) => id)]),
+    cancelled: asked?.isRunning === true ? asked.cancelled + 1 : 0,
+    situationKey: situationKeyOf({ summary, nodes: factsOfNow() }),
+    isRunning: canRunWhatIfs(),
+  };
+  asked = own;
+  if (!own.isRunning) return;
   const onDiagnosis = (known: Diagnosis): void => {
-    // Show partial diagnosis results as they arrive, unless the diagnosis on screen is already more
-    // complete.
+    // Show partial diagnosis results as they arrive, unless the diagnosis on screen is about the
+    // same symptom and is already more complete.
     const previous = runStore.getState().diagnosis;
     const isWorse =
       previous !== null &&
+      previous.symptom?.kind === known.symptom?.kind &&
       !known.isComplete &&
       (previous.isComplete || previous.toTry > known.toTry);
     if (asked !== own || isWorse) return;
+    own.situationKey = known.situationKey;
     if (known.isComplete) own.isRunning = false;
     runStore.setState({ diagnosis: known });
     // The run may have moved on meanwhile, and a paused run sends no further updates.
     if (known.isComplete) consider(runStore.getState());
   };
   void requestWhatIfs('diagnosis', onDiagnosis).then(() => (own.isRunning = false));
-}
-
-/**
- * Whether the diagnosis is outdated because a replica has been promoted since it was made. A
- * promotion changes the cost of undoing a fault. For example, restarting a master without its data
- * loses writes if no replica has been promoted yet, but not afterwards. The diagnosis of a
- * persistent problem is kept, because repeated failovers may be that problem.
- */
-function isOutdated({ diagnosis, summary, transport }: RunState): boolean {
-  if (diagnosis?.isComplete !== true || isLasting(diagnosis)) return false;
-  return (
-    summary?.failovers.some(
-      ({ wonAtUs }) => wonAtUs > diagnosis.atUs && wonAtUs <= transport.nowUs,
-    ) ?? false
-  );
 }
 
 /**
@@ -158,23 +170,26 @@ function hasNoFindings(diagnosis: Diagnosis | null): boolean {
  * A cheap check for possible symptoms. The diagnosis determines whether there is a real problem.
  */
 function hasSymptoms(summary: RunSummary): boolean {
-  const { clients, causes, ledger, nodeFaults, faults, failovers, handovers, nowUs } = summary;
+  const { clients, causes, ledger, failovers, handovers, nowUs } = summary;
   const { errorsPerSecond, okPerSecond, shardOk } = clients;
   return (
     ongoingOutage(summary.availability) !== null ||
     hasUnsafeState(summary) ||
-    // The headline offers to bring a node back only after the diagnosis has tested that.
-    factsOfNow().some(({ state }) => isOut(state)) ||
+    hasActiveFault(summary) ||
     (clients.clients > 0 && okPerSecond === 0) ||
     errorsPerSecond > okPerSecond * ERRORS_MAX ||
     shardOk.includes(0) ||
     // What-if simulations cannot explain saturation, and would repeat the commands that cause it.
     causes.some(({ stops }) => stops !== 'responsiveness') ||
     ledger.lost > 0 ||
-    nodeFaults.length + faults.length > 0 ||
     failovers.some(({ waitingFor, wonAtUs }) => waitingFor !== null || isRecent(wonAtUs, nowUs)) ||
     handovers.some(({ wonAtUs, orderedAtUs }) => wonAtUs < 0 && isRecent(orderedAtUs, nowUs))
   );
+}
+
+/** The diagnosis predicts the effect of undoing a fault, even if the fault has no symptom. */
+function hasActiveFault({ nodeFaults, faults }: RunSummary): boolean {
+  return nodeFaults.length + faults.length > 0 || factsOfNow().some(({ state }) => isOut(state));
 }
 
 function isRecent(atUs: number, nowUs: number): boolean {

@@ -1,13 +1,13 @@
 import { hasOnlyLossyRemedies } from '../../analysis/headline/findings.ts';
+import { isHarmful } from '../../analysis/headline/predictions.ts';
 import { useT, type T } from '../../i18n/useT.ts';
 import { OBSERVATION_US, type Diagnosis, type RemedyResult } from '../../protocol/Diagnosis.ts';
+import { applyRemedy } from '../../store/headline/applyRemedy.ts';
+import { useIsDiagnosisCurrent } from '../../store/headline/situation.ts';
 import { nameOf } from '../../store/nodeNames.ts';
-import {
-  describeCommands,
-  describeOutcome,
-  describeRemedy,
-} from '../../sentences/diagnosis/diagnosisWords.ts';
-import { RemedyButton } from '../whatIf/RemedyButton.tsx';
+import { describeCommands, describeRemedy } from '../../sentences/diagnosis/diagnosisWords.ts';
+import { describeBriefly, describeOutcome } from '../../sentences/diagnosis/effectWords.ts';
+import { RemedyButton, TestedAt } from '../whatIf/RemedyButton.tsx';
 import { TriedNote } from '../whatIf/WhatIfColumn.tsx';
 import { WhatIfRows, type WhatIfRow } from '../whatIf/WhatIfRows.tsx';
 
@@ -18,6 +18,7 @@ import { WhatIfRows, type WhatIfRow } from '../whatIf/WhatIfRows.tsx';
 export function Remedies({ diagnosis }: { readonly diagnosis: Diagnosis }) {
   const t = useT();
   const { trials } = diagnosis;
+  if (!useIsDiagnosisCurrent()) return <TriedNote>{t('diagnosis.testingAgain')}</TriedNote>;
   return (
     <>
       {hasOnlyLossyRemedies(diagnosis) && <TriedNote>{t('diagnosis.onlyLossy')}</TriedNote>}
@@ -29,39 +30,38 @@ export function Remedies({ diagnosis }: { readonly diagnosis: Diagnosis }) {
         watchedUs={OBSERVATION_US}
         progress={diagnosis}
       />
+      {trials.length > 0 && <TestedAt />}
     </>
   );
 }
 
 function helpfulRow(trial: RemedyResult, t: T): WhatIfRow {
-  const { remedy, newlyLost, atRisk, keepsData, inputs, secondStep } = trial;
+  const { remedy, effect, atRisk, keepsData, inputs, secondStep } = trial;
   const hasCommands = [...inputs, ...(secondStep?.inputs ?? [])].some((input) => 'argv' in input);
+  const name = describeRemedy(remedy, nameOf, t);
   return {
-    name: describeRemedy(remedy, nameOf, t),
+    name,
     future: trial,
     outcome: describeOutcome(trial, t),
     isBad: !keepsData || atRisk > 0,
     ...(hasCommands && { commands: describeCommands(trial, nameOf, t) }),
     action: remedy.kind !== 'wait' && (
-      <RemedyButton trial={trial}>
-        {newlyLost > 0 ? t('diagnosis.lose', { count: newlyLost }) : t('diagnosis.doIt')}
+      <RemedyButton action={name} prediction={trial} onApply={() => void applyRemedy(trial)}>
+        {t(isHarmful(effect) ? 'diagnosis.doItAsking' : 'diagnosis.doIt')}
       </RemedyButton>
     ),
   };
 }
 
 function uselessRow(trial: RemedyResult, t: T): WhatIfRow {
-  const { remedy, newlyLost, newlyAtRisk, servedAfterUs, refusal } = trial;
+  const { remedy, effect, servedAfterUs, refusal } = trial;
+  const isBad = isHarmful(effect);
   const left = t(servedAfterUs < 0 ? 'diagnosis.notServed' : 'diagnosis.noHelp');
-  const losses = [
-    ...(newlyLost > 0 ? [t('diagnosis.lostCount', { count: newlyLost })] : []),
-    ...(newlyAtRisk > 0 ? [t('diagnosis.atRiskCount', { count: newlyAtRisk })] : []),
-  ];
   return {
     name: describeRemedy(remedy, nameOf, t),
     future: trial,
-    outcome: losses.join(' · ') || left,
-    isBad: losses.length > 0,
+    outcome: isBad ? describeBriefly(trial, t) : left,
+    isBad,
     hint: refusal && t('diagnosis.refusal', { text: refusal }),
   };
 }

@@ -12,7 +12,8 @@ import {
 } from '../../store/layout.ts';
 import { isLessonOpen, useLesson } from '../../store/lesson/lesson.ts';
 import { isClusterRun, useRun } from '../../store/run.ts';
-import { isRepair, needsRemedy, warningOf } from '../../analysis/headline/findings.ts';
+import { warningOf } from '../../analysis/headline/findings.ts';
+import { isRepair } from '../../analysis/headline/repairs.ts';
 import { useSlowMotion } from '../../store/time/slowMotion.ts';
 import { Button } from '../../ui/Button.tsx';
 import { useMedia } from '../../ui/useMedia.ts';
@@ -32,12 +33,18 @@ import { serverOfRun } from '../../store/chosenServer.ts';
 import { DEFAULT_SERVER, SERVER_LABELS } from '../../protocol/servers/serverNames.ts';
 
 const LearnOffer = lazyComponent(() => import('./LearnOffer.tsx').then((part) => part.LearnOffer));
-const DiagnosedHeadline = lazyComponent(() =>
-  import('./DiagnosedHeadline.tsx').then((part) => part.DiagnosedHeadline),
+const ProposedRepairs = lazyComponent(() =>
+  import('./Repairs.tsx').then((part) => part.ProposedRepairs),
 );
-const Why = lazyComponent(() => import('./DiagnosedHeadline.tsx').then((part) => part.Why));
-const Repairs = lazyComponent(() => import('./Repairs.tsx').then((part) => part.Repairs));
-const RepairNote = lazyComponent(() => import('./Repairs.tsx').then((part) => part.RepairNote));
+const DiagnosisButtons = lazyComponent(() =>
+  import('./Repairs.tsx').then((part) => part.DiagnosisButtons),
+);
+const Predictions = lazyComponent(() =>
+  import('./Predictions.tsx').then((part) => part.Predictions),
+);
+const VersionAdvice = lazyComponent(() =>
+  import('./VersionAdvice.tsx').then((part) => part.VersionAdvice),
+);
 const RolloutButtons = lazyComponent(() =>
   import('./RolloutButtons.tsx').then((part) => part.RolloutButtons),
 );
@@ -122,48 +129,48 @@ function HeadlineSentence() {
   const [isLeft, isPresenting] = [useLeftLesson(), useIsPresenting()];
   const intro = useIntro(headline);
   const isUpcoming = useRun((run) => upcomingFault(run) !== null);
-  const offers = isSlow ? [] : headline.offers.filter(({ action }) => action !== 'why');
-  const isAcute = useRun(({ diagnosis }) => needsRemedy(diagnosis));
+  const isDiagnosed = useRun(({ diagnosis }) => diagnosis !== null);
+  const isInLesson = useLesson(isLessonOpen);
   const hasRisk = useRun(({ resilience }) => warningOf(resilience) !== null);
-  const isUnsafe = headline.hazards.length + headline.versionWarnings.length > 0;
+  const { offers, rollout, failover, hazards, versionWarnings } = headline;
+  const [versionWarning] = versionWarnings;
+  const isUnsafe = hazards.length + versionWarnings.length > 0;
   const isWarned = hasRisk && intro !== null && !isUnsafe && headline.lost === 0;
-  const hasRepairs = !isSlow && (offers.some(isRepair) || isUnsafe);
-  const plainOffers = offers.filter((offer) => !isRepair(offer));
-  useAim(isWarned || isAcute ? [] : plainOffers);
-  const rolloutButtons = headline.rollout && <RolloutButtons rollout={headline.rollout} />;
+  const hasRepairs = isDiagnosed || offers.some(({ action }) => isRepair(action));
+  const plainOffers = offers.filter(({ action }) => action !== 'why' && !isRepair(action));
+  useAim(isWarned || isSlow ? [] : plainOffers);
   if (isWarned) return <Warning />;
-  if (isAcute)
+  const text = headlineText(t, intro === null ? undefined : { text: intro });
+  if (isSlow)
     return (
-      <DiagnosedHeadline headline={{ ...headline, offers }}>
-        {isLeft && <LearnOffer />}
-        {rolloutButtons}
-      </DiagnosedHeadline>
+      <HeadlineRow {...text}>
+        <SlowMotion />
+        {rollout && <RolloutButtons rollout={rollout} />}
+      </HeadlineRow>
     );
+  const notes = (
+    <>
+      {hasRepairs && <Predictions headline={headline} />}
+      {isUpcoming && <UpcomingFault />}
+    </>
+  );
   return (
-    <HeadlineRow
-      {...headlineText(t, intro === null ? undefined : { text: intro })}
-      note={
-        <>
-          {hasRepairs && <RepairNote headline={headline} />}
-          {isUpcoming && <UpcomingFault />}
-        </>
-      }
-    >
-      {!isSlow && <Why />}
-      {!isSlow && EARLY_WARNINGS.has(headline.code) && (
-        <Button onClick={showTimelineDetails}>{t('headline.advice')}</Button>
-      )}
-      {((isFirst && !isPresenting) || isLeft) && <LearnOffer />}
-      {rolloutButtons ??
-        (!isSlow && headline.failover?.outcome === 'won' && (
-          <Replay failover={headline.failover} />
-        ))}
-      {plainOffers.length === 0 && !isSlow && <ContinueButton />}
-      {hasRepairs && <Repairs headline={headline} />}
+    <HeadlineRow {...text} notes={notes}>
       {plainOffers.map((offer) => (
         <SuggestionButton key={`${offer.action}/${offer.node}`} offer={offer} />
       ))}
-      {isSlow && <SlowMotion />}
+      {hasRepairs && <ProposedRepairs headline={headline} />}
+      {plainOffers.length === 0 && <ContinueButton />}
+      {rollout && <RolloutButtons rollout={rollout} />}
+      {!rollout && failover?.outcome === 'won' && <Replay failover={failover} />}
+      {((isFirst && !isPresenting) || isLeft) && <LearnOffer />}
+      {versionWarning && !isInLesson && <VersionAdvice warning={versionWarning} />}
+      {!versionWarning && EARLY_WARNINGS.has(headline.code) && (
+        <Button data-optional onClick={showTimelineDetails}>
+          {t('headline.advice')}
+        </Button>
+      )}
+      {isDiagnosed && <DiagnosisButtons headline={headline} />}
     </HeadlineRow>
   );
 }
@@ -178,7 +185,7 @@ function Replay({ failover }: { readonly failover: FailoverPhases }) {
   const isInLesson = useLesson(isLessonOpen);
   if (isLive || isInLesson) return null;
   return (
-    <Button className={styles.replay} onClick={() => void replayFailover(failover)}>
+    <Button data-optional className={styles.replay} onClick={() => void replayFailover(failover)}>
       <Play size={14} aria-hidden />
       {t('headline.replay')}
     </Button>
@@ -212,7 +219,7 @@ function ContinueButton() {
   const isPresenting = useIsPresenting();
   if (!useLasts(isStill, STILL_MS) || isPresenting) return null;
   return (
-    <Button onClick={togglePlaying}>
+    <Button data-optional onClick={togglePlaying}>
       {t('topbar.play')}
       <Kbd keys="Space" />
     </Button>

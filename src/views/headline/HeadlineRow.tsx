@@ -8,12 +8,10 @@ import {
   type ReactNode,
 } from 'react';
 import { createPortal } from 'react-dom';
-import { useT } from '../../i18n/useT.ts';
-import { onTick } from '../../store/link/frameLoop.ts';
+import { runStore } from '../../store/run.ts';
 import { useIsPresenting } from '../runData/useIsPresenting.ts';
 import { RunStatus } from './RunStatus.tsx';
 import styles from './HeadlineBar.module.css';
-import { useDisclosure } from './useDisclosure.ts';
 import { useFittedHeadline } from './useFittedHeadline.ts';
 import { writeSentences } from './writeSentences.ts';
 
@@ -34,78 +32,60 @@ export interface HeadlineText {
 }
 
 interface HeadlineRowProps extends HeadlineText {
-  /** The result of a what-if simulation, shown after the supporting sentences. */
-  readonly note?: ReactNode;
+  /** The predictions of the buttons and other short notes, the most important one first. */
+  readonly notes?: ReactNode;
   /**
-   * The buttons, with the primary button last. They are right-aligned, so adding a button on the
-   * left does not move the others.
+   * The buttons, with the primary button first. They are laid out from the right, so adding a button
+   * at the end does not move the others.
    */
   readonly children?: ReactNode;
 }
 
 /**
- * The status headline: the first sentence in large type, and below it the supporting sentences that
- * fit. The suggested actions and the run's status are beside it. More shows whatever does not fit,
- * over the view below, so the bar's height never changes.
+ * The status headline: the lead sentence in large type, and the supporting sentence below it. Beside
+ * it are the run's status, the buttons, and a line that is reserved for their predictions.
  */
-export function HeadlineRow({ text, running, note, children }: HeadlineRowProps) {
-  const t = useT();
+export function HeadlineRow({ text, running, notes, children }: HeadlineRowProps) {
   const slot = useContext(ActionsSlot);
   // A presentation has the run's status among its controls.
   const isPresenting = useIsPresenting();
   const row = useRef<HTMLDivElement>(null);
-  const [isOpen, toggle] = useDisclosure(row);
-  useFittedHeadline(row, isOpen);
-  const actions = (
-    <div className={styles.actions} data-part="actions">
-      {children}
+  useFittedHeadline(row);
+  const offers = (
+    <div className={styles.offers}>
+      <div className={styles.actions} data-part="actions">
+        {children}
+      </div>
+      <p className={styles.notes} data-part="notes" data-testid="predictions">
+        {notes}
+      </p>
     </div>
   );
   return (
-    <div ref={row} className={styles.row} data-open={isOpen || undefined}>
+    <div ref={row} className={styles.row}>
       <div className={styles.words} data-part="words">
-        <div>
-          <Sentences text={text} read={running?.read} />
-          <span className={styles.note} data-part="note">
-            {note}
-          </span>{' '}
-          <button
-            type="button"
-            className={styles.more}
-            data-part="more"
-            aria-expanded={isOpen}
-            onClick={toggle}
-          >
-            {t(isOpen ? 'headline.less' : 'headline.more')}
-          </button>
-        </div>
+        <Sentences text={text} read={running?.read} />
       </div>
       <Announcement text={running ? text : ''} stage={running?.stage ?? ''} />
       {!isPresenting && <RunStatus />}
-      {slot === null ? actions : createPortal(actions, slot)}
+      {slot === null ? offers : createPortal(offers, slot)}
     </div>
   );
 }
-
-/** Minimum interval between two updates of the measurements, so that the digits stay readable. */
-const REDRAW_MS = 100;
 
 interface SentencesProps {
   readonly text: string;
   readonly read: (() => string) | undefined;
 }
 
-/** The headline's text. The latest measurements are written directly to the DOM, bypassing React. */
+/** The headline's text. The measurements of each summary are written directly to the DOM. */
 function Sentences({ text, read }: SentencesProps) {
   const element = useRef<HTMLParagraphElement>(null);
   useLayoutEffect(() => writeSentences(element.current, read?.() ?? text), [text, read]);
   useEffect(() => {
     if (read === undefined) return undefined;
-    let lastMs = -Infinity;
-    return onTick((timeMs) => {
-      if (timeMs - lastMs < REDRAW_MS) return;
-      lastMs = timeMs;
-      writeSentences(element.current, read());
+    return runStore.subscribe(({ summary }, previous) => {
+      if (summary !== previous.summary) writeSentences(element.current, read());
     });
   }, [read]);
   return (

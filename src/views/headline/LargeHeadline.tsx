@@ -2,21 +2,15 @@ import type { ReactNode } from 'react';
 import { describeMassFailure, type RecoveryAction } from '../../charts/large/massFailure.ts';
 import { useT } from '../../i18n/useT.ts';
 import { frames } from '../../store/link/link.ts';
-import { canRunWhatIfs } from '../../store/link/requestWhatIfs.ts';
 import { useRun, type RunState } from '../../store/run.ts';
-import { runFault } from '../../store/runFault.ts';
 import { isFullyAvailable } from '../../analysis/headline/downtime.ts';
-import { needsRemedy, trialOf } from '../../analysis/headline/findings.ts';
-import type { Suggestion } from '../../analysis/headline/suggestions.ts';
-import { Button } from '../../ui/Button.tsx';
 import { useLargeCluster, useClusterStatus } from '../large/largeClusterNow.ts';
 import { formatRecoveryAction, formatMassFailure } from '../large/formatMassFailure.ts';
-import { RemedyButton } from '../whatIf/RemedyButton.tsx';
-import { DiagnosedHeadline } from './DiagnosedHeadline.tsx';
 import { faultsApplied, useHeadline } from './useHeadline.ts';
 import { HeadlineRow } from './HeadlineRow.tsx';
 import { headlineText } from './headlineText.ts';
-import { RepairNote, Repairs, withCost } from './Repairs.tsx';
+import { Predictions } from './Predictions.tsx';
+import { DiagnosisButtons, ProposedRepairs } from './Repairs.tsx';
 
 /**
  * The headline for a mass failure: one sentence with counts, and one button. Smaller failures use
@@ -70,12 +64,6 @@ function hasOngoingEvent({ summary }: RunState): boolean {
   );
 }
 
-/** Whether the diagnosis has found a remedy that helps. */
-function hasRemedy({ diagnosis }: RunState): boolean {
-  const [best] = diagnosis?.isComplete === true ? diagnosis.trials : [];
-  return needsRemedy(diagnosis) && best?.helps === true && best.remedy.kind !== 'wait';
-}
-
 interface SentenceProps {
   readonly text: string;
   readonly turn: string;
@@ -86,56 +74,20 @@ interface SentenceProps {
 function Sentence({ text, turn, action: wanted, label }: SentenceProps) {
   const t = useT();
   const current = useHeadline();
-  const isCured = useRun(hasRemedy);
   // Suggest no action if a scenario or shared link still has faults or commands scheduled, because
   // the action could interfere with them.
-  const action = useRun((run) => faultsApplied(run).hasMore) || isCured ? null : wanted;
-  const isOfMany = action !== null && action.nodes.length > 1;
-  const offers: readonly Suggestion[] =
-    action === null || isOfMany ? [] : [{ action: action.action, node: action.nodes[0] ?? -1 }];
-  const headline = { ...current, offers };
+  const repair = useRun((run) => faultsApplied(run).hasMore) ? null : wanted;
+  const repairs = {
+    headline: { ...current, offers: [] },
+    ...(repair && { mass: { repair, label } }),
+  };
   const own = headlineText(t, { text, namesFaults: true });
   const stage = [turn, current.outage !== null, current.lost > 0, current.hazards.length].join();
   const words = { text: own.text, running: { read: own.running?.read ?? (() => own.text), stage } };
-  if (isCured) return <DiagnosedHeadline headline={headline} words={words} />;
   return (
-    <HeadlineRow {...words} note={<RepairNote headline={headline} />}>
-      {offers.length > 0 && <Repairs headline={headline} />}
-      {isOfMany && <MassRepair action={action} label={label} />}
+    <HeadlineRow {...words} notes={<Predictions {...repairs} />}>
+      <ProposedRepairs {...repairs} />
+      <DiagnosisButtons {...repairs} />
     </HeadlineRow>
-  );
-}
-
-/**
- * Restores several nodes at once. The button waits for the diagnosis, and says so if that could not
- * test it.
- */
-function MassRepair({
-  action,
-  label,
-}: {
-  readonly action: RecoveryAction;
-  readonly label: string;
-}) {
-  const t = useT();
-  const diagnosis = useRun((run) => run.diagnosis);
-  const isTestable = useRun(canRunWhatIfs);
-  const trial = diagnosis === null ? undefined : trialOf(action.action, action.nodes, diagnosis);
-  if (trial !== undefined)
-    return (
-      <RemedyButton trial={trial} look={trial.servedAfterUs < 0 ? 'plain' : 'strong'}>
-        {withCost(label, trial, t)}
-      </RemedyButton>
-    );
-  if (isTestable && diagnosis?.isComplete !== true) return null;
-  return (
-    <Button
-      onClick={({ currentTarget }) => {
-        currentTarget.closest('section')?.focus();
-        void runFault(action.action, action.nodes);
-      }}
-    >
-      {t('headline.untested', { action: label })}
-    </Button>
   );
 }

@@ -8,7 +8,10 @@ export function LearnOffer() {
   const t = useT();
   const hasLeft = useLesson(({ left }) => left !== null);
   return (
-    <Button onClick={() => void (hasLeft ? returnToLesson() : openLesson('one-server'))}>
+    <Button
+      data-optional={!hasLeft || undefined}
+      onClick={() => void (hasLeft ? returnToLesson() : openLesson('one-server'))}
+    >
       {t(hasLeft ? 'lesson.toLesson' : 'lesson.learn')}
     </Button>
   );

@@ -1,90 +1,132 @@
-/** The headline's buttons that undo a fault or apply a remedy. Each appears once it has been tested. */
-import { useEffect, useRef } from 'react';
-import { isRepair, testedOffers } from '../../analysis/headline/findings.ts';
-import type { Headline } from '../../analysis/headline/headline.ts';
-import type { Suggestion } from '../../analysis/headline/suggestions.ts';
-import { useT, type T } from '../../i18n/useT.ts';
-import type { RemedyResult } from '../../protocol/Diagnosis.ts';
-import { describeRemedy } from '../../sentences/diagnosis/diagnosisWords.ts';
-import { formatSuggestion } from '../../sentences/headline/headlineWords.ts';
-import { describeVersionFix } from '../../sentences/headline/versionWords.ts';
+/**
+ * The headline's buttons that undo a fault or apply a remedy. A prediction may change the colour of
+ * a button, but never its label or its size.
+ */
+import { useEffect, useRef, type RefObject } from 'react';
+import { isLasting, needsRemedy } from '../../analysis/headline/findings.ts';
+import { isHarmful } from '../../analysis/headline/predictions.ts';
+import type { RemedySteps } from '../../analysis/headline/repairButtons.ts';
+import type { Repair } from '../../analysis/headline/repairs.ts';
+import { useT } from '../../i18n/useT.ts';
+import { applyRemedy } from '../../store/headline/applyRemedy.ts';
 import { setHealOffered } from '../../store/headline/healOffer.ts';
-import { isLessonOpen, useLesson } from '../../store/lesson/lesson.ts';
-import { canRunWhatIfs } from '../../store/link/requestWhatIfs.ts';
-import { nameOf } from '../../store/nodeNames.ts';
+import { coverSide } from '../../store/layout.ts';
 import { useRun } from '../../store/run.ts';
+import { runFault } from '../../store/runFault.ts';
+import { Button } from '../../ui/Button.tsx';
 import { Kbd } from '../../ui/Kbd.tsx';
 import { RemedyButton } from '../whatIf/RemedyButton.tsx';
-import styles from './HeadlineBar.module.css';
-import { SuggestionButton, useAim } from './SuggestionButton.tsx';
+import { SHORTCUTS, useAim, useIsAimed } from './SuggestionButton.tsx';
+import { useRepairButtons, type LabelledButton, type RepairsProps } from './useRepairButtons.ts';
 
-interface RepairsProps {
-  readonly headline: Pick<Headline, 'offers' | 'hazards' | 'versionWarnings'>;
-}
-
-/**
- * Shows the tested repairs, and last the recommended remedy. A repair that did harm has its cost in
- * its label and asks for confirmation. If the run is too large for what-if simulations, the label
- * says that the repair is not tested.
- */
-export function Repairs({ headline }: RepairsProps) {
-  const t = useT();
-  const diagnosis = useRun((run) => run.diagnosis);
-  const { best, repairs } = testedOffers(headline, diagnosis);
-  const untested = useRun(canRunWhatIfs) ? [] : headline.offers.filter(isRepair);
-  useAim(repairs.flatMap(({ offer, trial }) => (offer !== null && trial.keepsData ? offer : [])));
-  const trials = [best, ...repairs.map(({ trial }) => trial)];
-  const hasHeal = trials.some((trial) => trial?.remedy.kind === 'healLinks');
+/** The repairs that the headline proposes. They are offered at once, tested or not. */
+export function ProposedRepairs(props: RepairsProps) {
+  const buttons = useRepairButtons(props);
+  const hasRemedy = buttons.some(({ does, isRecommended }) => isRecommended || 'remedy' in does);
+  useAim(
+    buttons.flatMap((button) =>
+      'action' in button.does && button.does.nodes.length === 1 && !isWarned(button)
+        ? { action: button.does.action, node: button.does.nodes[0] ?? -1 }
+        : [],
+    ),
+  );
+  const hasHeal = buttons.some(({ does }) =>
+    'action' in does ? does.action === 'heal' : does.remedy.kind === 'healLinks',
+  );
   useEffect(() => {
     setHealOffered(hasHeal);
     return () => setHealOffered(false);
   }, [hasHeal]);
+  return buttons.map(
+    (button) =>
+      'action' in button.does && (
+        <ProposedRepair
+          key={`${button.does.action}/${button.does.nodes.join()}`}
+          button={button}
+          repair={button.does}
+          isPrimary={hasRemedy ? button.isRecommended : button.prediction?.helps === true}
+        />
+      ),
+  );
+}
+
+function isWarned({ prediction }: LabelledButton): boolean {
+  return prediction !== null && isHarmful(prediction.effect);
+}
+
+interface ProposedRepairProps {
+  readonly button: LabelledButton;
+  readonly repair: Repair;
+  readonly isPrimary: boolean;
+}
+
+function ProposedRepair({ button, repair: { action, nodes }, isPrimary }: ProposedRepairProps) {
+  const keys = nodes.length > 1 ? undefined : SHORTCUTS[action];
+  const isAimed = useIsAimed({ action, node: nodes[0] ?? -1 }) && !isWarned(button);
+  return (
+    <RemedyButton
+      ref={useEnter(button.isRecommended)}
+      action={button.label}
+      prediction={button.prediction}
+      aria-describedby={button.predictionId}
+      look={isPrimary ? 'strong' : 'plain'}
+      data-hides-shortcut={!isAimed || undefined}
+      onApply={() => void runFault(action, nodes.length === 0 ? undefined : nodes)}
+    >
+      {button.label}
+      {keys !== undefined && <Kbd keys={keys} />}
+    </RemedyButton>
+  );
+}
+
+/**
+ * The buttons that arrive with the diagnosis, in the order in which they arrive. They must be the
+ * last in their row, so that they move no other button.
+ */
+export function DiagnosisButtons(props: RepairsProps) {
+  const t = useT();
+  const added = useRepairButtons(props).at(-1);
+  // If writes were lost, the run's status has its own link to the reason.
+  const isExplained = useRun(
+    ({ diagnosis, summary }) =>
+      needsRemedy(diagnosis) ||
+      (isLasting(diagnosis) && diagnosis?.cause !== null && summary?.ledger.lost === 0),
+  );
   return (
     <>
-      {untested.map((offer) => (
-        <SuggestionButton key={keyOf(offer)} offer={offer} isSecondary isUntested />
-      ))}
-      {repairs.map(({ offer, trial }) =>
-        offer !== null && trial.keepsData ? (
-          <SuggestionButton
-            key={keyOf(offer)}
-            offer={offer}
-            isSecondary={best !== null || describeDrawback(trial, t) !== null}
-          />
-        ) : (
-          <RemedyButton key={keyOf(offer)} trial={trial}>
-            {withCost(labelOf(offer, trial, t), trial, t)}
-          </RemedyButton>
-        ),
+      {isExplained && <Button onClick={() => coverSide('diagnosis')}>{t('diagnosis.why')}</Button>}
+      {added !== undefined && 'remedy' in added.does && (
+        <FoundRemedy key={added.label} button={added} steps={added.does} />
       )}
-      {best !== null && <BestRemedy trial={best} />}
     </>
   );
 }
 
-function keyOf(offer: Suggestion | null): string {
-  return `${offer?.action}/${offer?.node}`;
+/** A label with more characters than this is set in smaller type, on two lines. */
+const LABEL_LENGTH_MAX = 28;
+
+function FoundRemedy({ button, steps }: { button: LabelledButton; steps: RemedySteps }) {
+  return (
+    <RemedyButton
+      ref={useEnter(true)}
+      action={button.label}
+      prediction={button.prediction}
+      aria-describedby={button.predictionId}
+      look="strong"
+      data-long={button.label.length > LABEL_LENGTH_MAX || undefined}
+      onApply={() => void applyRemedy(steps)}
+    >
+      {button.label}
+      <Kbd keys="↵" />
+    </RemedyButton>
+  );
 }
 
-function labelOf(offer: Suggestion | null, { remedy }: RemedyResult, t: T): string {
-  return offer === null
-    ? describeRemedy(remedy, nameOf, t)
-    : formatSuggestion(offer, 0, { nameOf }, t);
-}
-
-/** Adds to a remedy's label the harm that it did in its what-if simulation, if any. */
-export function withCost(remedy: string, trial: RemedyResult, t: T): string {
-  if (trial.keepsData) return remedy;
-  if (trial.newlyLost > 0) return t('diagnosis.andLose', { remedy, count: trial.newlyLost });
-  if (trial.addsMaster === true) return t('diagnosis.andSplit', { remedy });
-  return t(trial.keysLost > 0 ? 'diagnosis.andDestroy' : 'diagnosis.andRisk', { remedy });
-}
-
-function BestRemedy({ trial }: { readonly trial: RemedyResult }) {
-  const t = useT();
+/** Makes Enter press a button, unless another control has the focus. */
+function useEnter(isEnabled: boolean): RefObject<HTMLButtonElement | null> {
   const button = useRef<HTMLButtonElement>(null);
   useEffect(() => {
-    // Enter applies the remedy, unless another control has the focus.
+    if (!isEnabled) return undefined;
     const onKeyDown = (event: KeyboardEvent): void => {
       const isOurs =
         event.target === document.body || event.target === button.current?.closest('section');
@@ -94,43 +136,6 @@ function BestRemedy({ trial }: { readonly trial: RemedyResult }) {
     };
     addEventListener('keydown', onKeyDown);
     return () => removeEventListener('keydown', onKeyDown);
-  }, []);
-  return (
-    <RemedyButton ref={button} look="strong" trial={trial}>
-      {describeRemedy(trial.remedy, nameOf, t)}
-      <Kbd keys="↵" />
-    </RemedyButton>
-  );
-}
-
-/**
- * Says that a repair is waiting for its test, or that it did no harm but was not enough. If a version
- * warning has no tested remedy, it gives that warning's advice.
- */
-export function RepairNote({ headline }: RepairsProps) {
-  const t = useT();
-  const diagnosis = useRun((run) => run.diagnosis);
-  const isInLesson = useLesson(isLessonOpen);
-  const willBeTested = useRun(canRunWhatIfs) && !isInLesson;
-  const { best, repairs, pending } = testedOffers(headline, diagnosis);
-  const [warning] = headline.versionWarnings;
-  if (warning !== undefined && best === null && !isInLesson)
-    return <span>{describeVersionFix(warning, { nameOf }, t)}</span>;
-  const [last, waiting] = [repairs.at(-1), pending.at(-1)];
-  if (waiting !== undefined && willBeTested) {
-    const action = formatSuggestion(waiting, 0, { nameOf }, t);
-    return <span data-pending>{t('headline.awaitingTest', { action })}</span>;
-  }
-  const result = last?.trial.keepsData === true ? describeDrawback(last.trial, t) : null;
-  if (last === undefined || result === null) return null;
-  return (
-    <span className={styles.tested} data-lost={last.trial.atRisk > 0 || undefined}>
-      {t('headline.price', { action: labelOf(last.offer, last.trial, t), result })}
-    </span>
-  );
-}
-
-function describeDrawback({ atRisk, servedAfterUs }: RemedyResult, t: T): string | null {
-  if (servedAfterUs < 0) return t('diagnosis.provenUseless');
-  return atRisk > 0 ? t('diagnosis.provenAtRisk', { count: atRisk }) : null;
+  }, [isEnabled]);
+  return button;
 }

@@ -20,13 +20,13 @@ export function RolloutButtons({ rollout }: { readonly rollout: RolloutReport })
   if (isInLesson) return null;
   return (
     <>
-      {isComparable && (
-        <Button onClick={() => compare(startedAtUs)}>
-          {t(failsOver ? 'headline.compareWithoutFailover' : 'headline.compareWithFailover')}
-        </Button>
-      )}
       {state !== 'done' && (
         <Button onClick={() => void runFault(action)}>{t(`fault.name_${action}`)}</Button>
+      )}
+      {isComparable && (
+        <Button data-optional onClick={() => compare(startedAtUs)}>
+          {t(failsOver ? 'headline.compareWithoutFailover' : 'headline.compareWithFailover')}
+        </Button>
       )}
     </>
   );

@@ -32,12 +32,12 @@ export function SlowMotion() {
   const isReal = useSlowMotion(isReplaying);
   return (
     <>
-      <Ruler />
-      {!isReal && <Button onClick={() => void endSlowMotion()}>{t('headline.realSpeed')}</Button>}
       <Button look="strong" onClick={() => void nextSegment()}>
         {t('headline.next')}
         <Kbd keys="PgDn" />
       </Button>
+      {!isReal && <Button onClick={() => void endSlowMotion()}>{t('headline.realSpeed')}</Button>}
+      <Ruler />
     </>
   );
 }

@@ -19,9 +19,9 @@ import { nameOf } from '../../store/nodeNames.ts';
  * the node that the headline suggests. The first suggested action that has a shortcut is used.
  */
 export function useAim(offers: readonly Suggestion[]): void {
-  const aimed = offers.find(({ action, node }) => node >= 0 && KEYS[action] !== undefined);
+  const aimed = offers.find(({ action, node }) => node >= 0 && SHORTCUTS[action] !== undefined);
   const node = aimed?.node ?? -1;
-  const keys = (aimed && KEYS[aimed.action]) ?? '';
+  const keys = (aimed && SHORTCUTS[aimed.action]) ?? '';
   useEffect(() => {
     if (node < 0) return undefined;
     suggestFaultOn(node, keys);
@@ -33,32 +33,28 @@ function isFormStep(action: Suggestion['action']): action is FormStep {
   return FORM_STEPS.some((step) => step === action);
 }
 
-const KEYS: Partial<Record<Suggestion['action'], string>> = { kill: 'K', restart: 'R', heal: 'H' };
+export const SHORTCUTS: Partial<Record<Suggestion['action'], string>> = {
+  kill: 'K',
+  restart: 'R',
+  heal: 'H',
+};
 
-interface SuggestionProps {
-  readonly offer: Suggestion;
-  /** Whether another button is the primary one. */
-  readonly isSecondary?: boolean;
-  /** Whether the action is a repair that no what-if simulation could test. */
-  readonly isUntested?: boolean;
+/**
+ * Whether the action's keyboard shortcut would do the same as its button. A shortcut acts on the
+ * selected nodes.
+ */
+export function useIsAimed({ action, node }: Suggestion): boolean {
+  return useSelection((selection) => {
+    const [first, ...others] = targetsOf(selection, SHORTCUTS[action] ?? '');
+    return node < 0 || (first === node && others.length === 0);
+  });
 }
 
-export function SuggestionButton({
-  offer,
-  isSecondary = false,
-  isUntested = false,
-}: SuggestionProps) {
+export function SuggestionButton({ offer }: { readonly offer: Suggestion }) {
   const t = useT();
   const { action, node } = offer;
   const lost = useRun((run) => run.summary?.ledger.lost ?? 0);
-  const own = KEYS[action] ?? '';
-  // The keyboard shortcut acts on the selected nodes, so show it only when it would do the same as
-  // this button.
-  const isAimed = useSelection((selection) => {
-    const [first, ...others] = targetsOf(selection, own);
-    return node < 0 || (first === node && others.length === 0);
-  });
-  const keys = isAimed ? KEYS[action] : undefined;
+  const keys = useIsAimed(offer) ? SHORTCUTS[action] : undefined;
   const label = formatSuggestion(offer, lost, { nameOf }, t);
   const act = (): void => {
     if (action === 'why') showLoss();
@@ -68,7 +64,7 @@ export function SuggestionButton({
   };
   return (
     <Button
-      look={action === 'kill' || action === 'isolate' ? 'danger' : isSecondary ? 'plain' : 'strong'}
+      look={action === 'kill' || action === 'isolate' ? 'danger' : 'strong'}
       onClick={({ currentTarget }) => {
         // This button may disappear after the click, so move the focus to the enclosing section,
         // where a keyboard user can continue.
@@ -76,7 +72,7 @@ export function SuggestionButton({
         act();
       }}
     >
-      {isUntested ? t('headline.untested', { action: label }) : label}
+      {label}
       {keys !== undefined && <Kbd keys={keys} />}
     </Button>
   );

@@ -17,5 +17,5 @@ export function UpcomingFault() {
   if (next === null || isInLesson) return null;
   const { atUs, input } = next;
   const fault = describeFactor({ kind: 'action', atUs, inputs: [input] }, nameOf, t);
-  return <b>{t('headline.upcoming', { time: formatClock(atUs, 100_000), fault })}</b>;
+  return <span>{t('headline.upcoming', { time: formatClock(atUs, 100_000), fault })}</span>;
 }

@@ -19,10 +19,10 @@ export function Warning() {
   if (risk === null || report === null || report === 'asked') return null;
   return (
     <HeadlineRow text={describeWarning(risk, report.masters, nameOf, t)}>
-      <Button onClick={() => coverSide('safety')}>{t('safety.all')}</Button>
       <Button look="danger" onClick={() => void giveTogether(risk.inputs)}>
         {describeLoss(risk.place, nameOf, t)}
       </Button>
+      <Button onClick={() => coverSide('safety')}>{t('safety.all')}</Button>
     </HeadlineRow>
   );
 }

@@ -1,66 +1,80 @@
 import { useState, type ComponentProps } from 'react';
+import { isHarmful } from '../../analysis/headline/predictions.ts';
+import { formatClock } from '../../charts/time/formatTime.ts';
 import { useT } from '../../i18n/useT.ts';
-import type { RemedyResult } from '../../protocol/Diagnosis.ts';
-import { nameOf } from '../../store/nodeNames.ts';
-import { applyRemedy } from '../../store/headline/applyRemedy.ts';
+import type { Effect, RemedyResult } from '../../protocol/Diagnosis.ts';
+import { describeOutcome } from '../../sentences/diagnosis/effectWords.ts';
+import { useRun } from '../../store/run.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Modal } from '../../ui/Modal.tsx';
-import { describeOutcome, describeRemedy } from '../../sentences/diagnosis/diagnosisWords.ts';
 import styles from './Tried.module.css';
 
 interface Props extends Omit<ComponentProps<typeof Button>, 'onClick'> {
-  readonly trial: RemedyResult;
+  /** The name of the action. */
+  readonly action: string;
+  /** The action's what-if simulation, or null if it has not been tested in the present state. */
+  readonly prediction: RemedyResult | null;
+  readonly onApply: () => void;
 }
 
-/**
- * A button that applies a remedy that was tried in a what-if simulation. It first asks for
- * confirmation if, in that simulation, the remedy lost writes or left writes at risk.
- */
-export function RemedyButton({ trial, look, ...rest }: Props) {
+/** A button that applies a remedy. It first asks for confirmation if harm is predicted. */
+export function RemedyButton({ action, prediction, onApply, look = 'plain', ...rest }: Props) {
   const t = useT();
   const [isAsking, setAsking] = useState(false);
-  const isHarmful = !trial.keepsData || trial.atRisk > 0;
-  const act = (): void => {
+  const isWarned = prediction !== null && isHarmful(prediction.effect);
+  const apply = (): void => {
     setAsking(false);
-    void applyRemedy(trial);
+    onApply();
   };
+  const outcome = prediction === null ? t('diagnosis.changed') : describeOutcome(prediction, t);
   return (
     <>
       <Button
         {...rest}
-        look={isHarmful ? 'danger' : (look ?? 'plain')}
+        look={isWarned ? 'danger' : look}
         onClick={({ currentTarget }) => {
           // This button may disappear after the click, so move the focus to the enclosing section,
           // where a keyboard user can continue.
           currentTarget.closest('section')?.focus();
-          if (isHarmful) setAsking(true);
-          else act();
+          if (isWarned) setAsking(true);
+          else apply();
         }}
       />
       <Modal
         open={isAsking}
         onClose={() => setAsking(false)}
-        title={t(
-          trial.newlyLost + trial.keysLost > 0 ? 'diagnosis.loseTitle' : 'diagnosis.riskTitle',
-        )}
-        intro={t('diagnosis.outcomeOf', {
-          remedy: describeRemedy(trial.remedy, nameOf, t),
-          outcome: describeOutcome(trial, t),
-        })}
+        title={t(isWarned ? titleOf(prediction.effect) : 'diagnosis.confirmTitle')}
+        intro={t('diagnosis.outcomeOf', { remedy: action, outcome })}
         closeLabel={t('diagnosis.close')}
         width={440}
       >
+        {prediction !== null && <TestedAt />}
         <div className={styles.choice}>
           <Button data-autofocus onClick={() => setAsking(false)}>
             {t('diagnosis.loseNo')}
           </Button>
-          <Button look="danger" onClick={act}>
-            {trial.newlyLost > 0
-              ? t('diagnosis.loseYes', { count: trial.newlyLost })
-              : t('diagnosis.doIt')}
+          <Button look="danger" onClick={apply}>
+            {t('diagnosis.loseYes')}
           </Button>
         </div>
       </Modal>
     </>
+  );
+}
+
+function titleOf({ lostWrites, lostKeys }: Effect): 'diagnosis.loseTitle' | 'diagnosis.riskTitle' {
+  return lostWrites + lostKeys > 0 ? 'diagnosis.loseTitle' : 'diagnosis.riskTitle';
+}
+
+/** Says when the diagnosis's predictions were made, because their figures drift while a run plays. */
+export function TestedAt() {
+  const t = useT();
+  const atUs = useRun(({ diagnosis }) => diagnosis?.atUs ?? 0);
+  const isPast = useRun(({ transport }) => Math.floor(transport.nowUs) > atUs);
+  const at = formatClock(atUs, 100_000);
+  return (
+    <p className={styles.note}>
+      {t(isPast ? 'diagnosis.testedEarlier' : 'diagnosis.testedAt', { at })}
+    </p>
   );
 }

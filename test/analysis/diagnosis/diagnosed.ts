@@ -1,6 +1,8 @@
 /** Runs the diagnosis of an incident as the page would. */
 import { engineApi } from '../../../src/engine/engineApi.ts';
 import { diagnose } from '../../../src/analysis/diagnosis/diagnose.ts';
+import { playRun } from '../../../src/analysis/diagnosis/WhatIfRun.ts';
+import { situationOf, type Situation } from '../../../src/analysis/headline/Situation.ts';
 import { finish } from '../../../src/analysis/Sandbox.ts';
 import type { Diagnosis, Remedy } from '../../../src/protocol/Diagnosis.ts';
 import type { Incident } from './incidents.ts';
@@ -16,6 +18,11 @@ export function last(one: Incident): Diagnosis {
   const known = diagnosed(one).at(-1);
   if (known?.isComplete !== true) throw new Error('the diagnosis did not finish');
   return known;
+}
+
+/** Returns the state of the run at the time of the incident's diagnosis. */
+export function situationAt({ setup, inputs, atUs }: Incident): Situation {
+  return situationOf(finish(playRun(engineApi, { setup, inputs }, atUs)).end);
 }
 
 /** The remedies that help, best first. */

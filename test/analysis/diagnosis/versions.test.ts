@@ -1,17 +1,22 @@
 import { expect, test } from 'vitest';
-import { testedOffers } from '../../../src/analysis/headline/findings.ts';
+import { repairButtons } from '../../../src/analysis/headline/repairButtons.ts';
 import { NodeDirectory } from '../../../src/formats/faults/NodeDirectory.ts';
 import { readScript } from '../../../src/formats/faults/readFaults.ts';
 import type { Diagnosis } from '../../../src/protocol/Diagnosis.ts';
 import { supervisedSetup } from '../../support/supervisedRun.ts';
-import { helpful, last } from './diagnosed.ts';
+import type { Incident } from './incidents.ts';
+import { helpful, last, situationAt } from './diagnosed.ts';
 
 const PAIR = 'mode replication; replicas 1; repl-diskless-sync-delay 2';
 const AS_8_8 = { kind: 'restartAs', server: 'redis-8.8', deletesData: false, repairsConfig: false };
 
-function diagnosisOf(settings: string, faults: readonly string[], atS: number): Diagnosis {
+function incidentOf(settings: string, faults: readonly string[], atS: number): Incident {
   const setup = supervisedSetup(`rate 10; ${settings}`);
-  return last({ setup, inputs: readScript(faults, new NodeDirectory(setup)), atUs: atS * 1e6 });
+  return { setup, inputs: readScript(faults, new NodeDirectory(setup)), atUs: atS * 1e6 };
+}
+
+function diagnosisOf(settings: string, faults: readonly string[], atS: number): Diagnosis {
+  return last(incidentOf(settings, faults, atS));
 }
 
 test('the version is the cause of a failing sync, and upgrading the replica ends it', () => {
@@ -53,7 +58,8 @@ test('a master that cannot read its files starts as the server that wrote them',
 });
 
 test('the headline offers the upgrade of a replica before any sync has failed', () => {
-  const known = diagnosisOf(PAIR, ['5 shut down A', '6 restart A as redis-8.8'], 10);
+  const upgraded = incidentOf(PAIR, ['5 shut down A', '6 restart A as redis-8.8'], 10);
+  const [known, situation] = [last(upgraded), situationAt(upgraded)];
   const servers = {
     server: 'redis-7.0',
     masterServer: 'redis-8.8',
@@ -61,7 +67,8 @@ test('the headline offers the upgrade of a replica before any sync has failed', 
   } as const;
   const warning = { id: 'syncWillEmpty', nodes: [1], file: null, ...servers } as const;
   const offered = (versionWarnings: readonly (typeof warning)[]) =>
-    testedOffers({ offers: [], hazards: [], versionWarnings }, known).best?.remedy;
+    repairButtons({ offers: [], hazards: [], versionWarnings }, situation, known)[0]?.prediction
+      ?.remedy;
 
   expect(known.symptom).toBeNull();
   expect([offered([warning]), offered([])]).toEqual([{ ...AS_8_8, nodes: [1] }, undefined]);

@@ -1,16 +1,10 @@
 import { beforeAll, describe, expect, test } from 'vitest';
-import type {
-  Diagnosis,
-  CauseFactor,
-  Remedy,
-  RemedyResult,
-} from '../../../src/protocol/Diagnosis.ts';
+import type { Diagnosis, CauseFactor, Remedy } from '../../../src/protocol/Diagnosis.ts';
 import { translatorFor, type T } from '../../../src/i18n/translate.ts';
 import {
   describeCommands,
   describeDiagnosis,
   describeFactor,
-  describeOutcome,
   describeRemedy,
 } from '../../../src/sentences/diagnosis/diagnosisWords.ts';
 import { startWords } from '../../support/startWords.ts';
@@ -108,30 +102,4 @@ test("a remedy's commands name their nodes and the wait between its steps, and h
     'Wait 3 s',
     'B: CONFIG SET requirepass ""',
   ]);
-});
-
-test("a remedy's result lists every write that it loses, restores or leaves lost", () => {
-  const trial: RemedyResult = {
-    remedy: { kind: 'wait' },
-    inputs: [],
-    outageUs: 3_612_000,
-    servedAfterUs: 3_612_000,
-    outages: [],
-    events: null,
-    helps: true,
-    keepsData: true,
-    keysLost: 0,
-    lost: 0,
-    newlyLost: 0,
-    atRisk: 0,
-    newlyAtRisk: 0,
-    recovered: 0,
-    refusal: '',
-  };
-  expect(describeOutcome(trial, t)).toBe('Service recovers after 3.61 s. No writes are lost.');
-  expect(
-    describeOutcome({ ...trial, servedAfterUs: 0, lost: 12, newlyLost: 7, recovered: 1 }, t),
-  ).toBe(
-    'Service recovers immediately. This loses 7 acknowledged writes. This makes 1 write safe again. 5 writes stay lost.',
-  );
 });

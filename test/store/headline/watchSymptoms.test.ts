@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import { situationKeyOf } from '../../../src/analysis/headline/predictions.ts';
 import type { Diagnosis, RemedyResult } from '../../../src/protocol/Diagnosis.ts';
 import type { ToHost, ToPage } from '../../../src/protocol/messages.ts';
 import type { TimedInput } from '../../../src/protocol/WorldInput.ts';
@@ -6,10 +7,10 @@ import { provideBackgroundHost } from '../../../src/store/link/backgroundHost.ts
 import { connectHost } from '../../../src/store/link/link.ts';
 import type { WorkerPort } from '../../../src/store/link/WorkerLink.ts';
 import { lessonStore } from '../../../src/store/lesson/lesson.ts';
+import { factsOfNow } from '../../../src/store/nodeFacts.ts';
 import { runStore } from '../../../src/store/run.ts';
 import { watchSymptoms } from '../../../src/store/headline/watchSymptoms.ts';
 import { emptySummary } from '../../support/emptySummary.ts';
-import { recordedPhases } from '../../support/traceFixtures.ts';
 
 let asked: number[];
 let port: WorkerPort;
@@ -47,13 +48,18 @@ function passTo(second: number, clients = SUFFERING): void {
   const { transport } = runStore.getState();
   runStore.setState({
     summary: { ...emptySummary, clients },
-    transport: { ...transport, nowUs: second * 1_000_000 },
+    transport: { ...transport, playing: true, nowUs: second * 1_000_000 },
   });
+}
+
+function pause(): void {
+  runStore.setState({ transport: { ...runStore.getState().transport, playing: false } });
 }
 
 function publish(known: Partial<Diagnosis>): void {
   const payload = {
     atUs: 0,
+    situationKey: situationKeyOf({ summary: emptySummary, nodes: factsOfNow() }),
     symptom: null,
     trials: [],
     repairs: [],
@@ -89,15 +95,12 @@ test('a running diagnosis is not cancelled by fast playback, and is repeated whe
   expect(asked).toEqual([13_000_000, 60_000_000]);
 });
 
-test('a diagnosis from before a promotion is replaced, also if it arrives while the run is paused', () => {
+test('pausing the run repeats the diagnosis once, so that its figures are exact', () => {
   open([KILLED]);
   for (const second of [12, 13, 15]) passTo(second);
-  const failovers = [recordedPhases({ wonAtUs: 14_000_000 })];
-  runStore.setState({ summary: { ...emptySummary, clients: SUFFERING, failovers } });
+  pause();
+  publish({ isComplete: true, situationKey: 'another', repairs: [{} as RemedyResult] });
 
-  publish({ atUs: 13_000_000, isComplete: true });
-
-  expect(runStore.getState().diagnosis).toBeNull();
   expect(asked).toEqual([13_000_000, 15_000_000]);
 });
 
@@ -108,7 +111,8 @@ test("no diagnosis runs while healthy, in a lesson, in a live world's past or be
   passTo(14);
   lessonStore.setState({ isComing: false });
   open([KILLED], true);
-  passTo(15);
+  passTo(14.5);
+  pause();
   open([KILLED, { ...KILLED, atUs: 60_000_000 }]);
   passTo(16);
   expect(asked).toEqual([]);
@@ -163,36 +167,34 @@ test('each partial result of the first search is shown as it arrives', () => {
   expect(runStore.getState().diagnosis).toMatchObject({ toTry: 3, isComplete: false });
 });
 
-function promoteAt(second: number): void {
-  const { transport } = runStore.getState();
-  const failovers = [{ wonAtUs: second * 1_000_000, waitingFor: null }] as never;
+/** Changes the state of the run, by losing another write. */
+function changeAt(second: number): void {
+  const ledger = { ...emptySummary.ledger, lost: second };
   runStore.setState({
-    summary: { ...emptySummary, clients: SUFFERING, failovers },
-    transport: { ...transport, nowUs: second * 1_000_000 },
+    summary: { ...emptySummary, clients: SUFFERING, ledger },
+    transport: { ...runStore.getState().transport, nowUs: second * 1_000_000 },
   });
 }
 
-test('a promotion discards the tested cost of undoing a fault, and tests it again', () => {
-  open([KILLED]);
-  passTo(12);
-  passTo(13);
-  publish({ atUs: 13_000_000, isComplete: true });
-  promoteAt(14);
-
-  expect(runStore.getState().diagnosis).toBeNull();
-  expect(asked).toEqual([13_000_000, 14_000_000]);
-});
-
-test('a promotion does not discard the diagnosis of repeated failovers', () => {
+test('a change of state repeats the diagnosis, and keeps the root cause meanwhile', () => {
   const symptom = { kind: 'restless', amount: 3, answer: '', node: -1 } as const;
   open([KILLED]);
   passTo(12);
   passTo(13);
-  publish({ atUs: 13_000_000, symptom, passesAfterUs: -1, isComplete: true });
-  promoteAt(14);
+  publish({ symptom, isComplete: true });
+  changeAt(14);
 
   expect(runStore.getState().diagnosis?.symptom).toEqual(symptom);
-  expect(asked).toEqual([13_000_000]);
+  expect(asked).toEqual([13_000_000, 14_000_000]);
+});
+
+test('a diagnosis may finish although the state keeps changing', () => {
+  open([KILLED]);
+  passTo(12);
+  passTo(13);
+  for (const second of [14, 15, 16, 17, 18]) changeAt(second);
+
+  expect(asked).toEqual([13_000_000, 14_000_000, 15_000_000]);
 });
 
 test('a new cause in a live simulation is diagnosed at once, and a recurring one is not', () => {

@@ -1,0 +1,50 @@
+/** Compares the simulation of a remedy with that of doing nothing, and with the other remedies. */
+import type { Effect, RemedyResult } from '../../protocol/Diagnosis.ts';
+import { isHarmful } from '../headline/predictions.ts';
+
+/** The figures of one simulation. */
+export interface Measured extends Omit<RemedyResult, 'remedy' | 'effect' | 'helps' | 'keepsData'> {
+  /** Whether a master was replaced while writes are at risk. */
+  readonly abandonsWrites: boolean;
+}
+
+/** @param hasOutage whether there is an outage at the start of both simulations */
+export function effectOf(own: Measured, waited: Measured, hasOutage: boolean): Effect {
+  const lostWrites = Math.max(0, own.lost - waited.lost);
+  const riskedWrites = Math.max(0, unsafeOf(own) - unsafeOf(waited) - lostWrites);
+  const isAbandoning = own.abandonsWrites && !waited.abandonsWrites;
+  return {
+    lostWrites,
+    savedWrites: Math.max(0, waited.lost - own.lost),
+    riskedWrites,
+    recoveredWrites: Math.max(0, Math.min(own.recovered, waited.atRisk - own.atRisk)),
+    abandonedWrites: isAbandoning ? own.atRisk - riskedWrites : 0,
+    lostKeys: Math.max(0, own.keysLost - waited.keysLost),
+    addsMaster: own.addsMaster === true && waited.addsMaster !== true,
+    downtimeUs: downtimeOf(own) - downtimeOf(waited),
+    lostAnyway: Math.min(own.newlyLost, waited.newlyLost),
+    recoveryByWaitingUs: hasOutage ? waited.servedAfterUs : null,
+  };
+}
+
+function unsafeOf({ lost, atRisk }: Pick<RemedyResult, 'lost' | 'atRisk'>): number {
+  return lost + atRisk;
+}
+
+function downtimeOf({ outages }: Measured): number {
+  return outages.reduce((sum, [fromUs, toUs]) => sum + toUs - fromUs, 0);
+}
+
+/** Marks a remedy that loses no more than waiting does, if another one loses nothing. */
+export function withAvoidableLoss(own: RemedyResult, all: readonly RemedyResult[]): RemedyResult {
+  const isAvoidable =
+    own.effect.lostAnyway > 0 && all.some(({ helps, newlyLost }) => helps && newlyLost === 0);
+  return isAvoidable ? { ...own, effect: { ...own.effect, isLossAvoidable: true } } : own;
+}
+
+/** Whether a remedy does no harm of its own, and no other tested remedy keeps more of the data. */
+export function losesOnlyTheUnavoidable(own: RemedyResult, all: readonly RemedyResult[]): boolean {
+  const keepsMore = (other: RemedyResult): boolean =>
+    other.lost < own.lost || unsafeOf(other) < unsafeOf(own) || other.keysLost < own.keysLost;
+  return !isHarmful(own.effect) && own.addsMaster !== true && !all.some(keepsMore);
+}

@@ -1,0 +1,83 @@
+/** Describes what a remedy changes, compared with doing nothing. */
+import { formatInteger } from '../../charts/formatQuantity.ts';
+import { formatDuration } from '../../charts/time/formatTime.ts';
+import type { T } from '../../i18n/translate.ts';
+import { STALL_US } from '../../protocol/Availability.ts';
+import type { RemedyResult } from '../../protocol/Diagnosis.ts';
+
+/** Describes the effect of a remedy on service and on data, in whole sentences. */
+export function describeOutcome(trial: RemedyResult, t: T): string {
+  const data = describeData(trial, t);
+  const sentences = [
+    describeService(trial, t),
+    ...(data.length > 0 ? data : [t('diagnosis.keeps')]),
+  ];
+  return sentences.join(' ').replaceAll('。 ', '。').trim();
+}
+
+/** Returns an empty string if there is no outage, and the remedy causes none. */
+function describeService({ remedy, servedAfterUs, effect }: RemedyResult, t: T): string {
+  const { recoveryByWaitingUs: waitedUs, downtimeUs } = effect;
+  if (waitedUs === null) {
+    if (downtimeUs < STALL_US) return '';
+    if (servedAfterUs < 0) return t('diagnosis.causesOutage');
+    return t('diagnosis.interrupts', { length: formatDuration(downtimeUs) });
+  }
+  if (servedAfterUs < 0)
+    return t(waitedUs < 0 ? 'diagnosis.staysDown' : 'diagnosis.blocksRecovery');
+  if (servedAfterUs === 0) return t('diagnosis.atOnce');
+  const length = formatDuration(servedAfterUs);
+  if (waitedUs < 0 || remedy.kind === 'wait') return t('diagnosis.servedAfter', { length });
+  return Math.abs(servedAfterUs - waitedUs) < STALL_US
+    ? t('diagnosis.servedAnyway', { length })
+    : t('diagnosis.servedInstead', { length, waited: formatDuration(waitedUs) });
+}
+
+function describeData(
+  { remedy, effect, lost, newlyLost, atRisk }: RemedyResult,
+  t: T,
+): readonly string[] {
+  const { riskedWrites, abandonedWrites } = effect;
+  const counted = [
+    ['costs', effect.lostWrites],
+    ['destroysKeys', effect.lostKeys],
+    ['thenAtRisk', riskedWrites],
+    ['abandons', abandonedWrites],
+    ['saves', effect.savedWrites],
+    ['brings', effect.recoveredWrites],
+    ['stayAtRisk', atRisk - riskedWrites - abandonedWrites],
+    ['alreadyLost', lost - newlyLost],
+    [remedy.kind === 'wait' ? 'lostMeanwhile' : 'lostAnyway', effect.lostAnyway],
+  ] as const;
+  return [
+    ...(effect.addsMaster ? [t('diagnosis.addsMaster')] : []),
+    ...counted.flatMap(([key, count]) => (count > 0 ? t(`diagnosis.${key}`, countOf(count)) : [])),
+    ...(effect.isLossAvoidable ? [t('diagnosis.avoidable')] : []),
+  ];
+}
+
+/** Returns the most important effect of a remedy, as a phrase that follows the remedy's name. */
+export function describeBriefly(trial: RemedyResult, t: T): string {
+  const { effect, servedAfterUs } = trial;
+  const { recoveryByWaitingUs: waitedUs, downtimeUs } = effect;
+  if (effect.lostWrites > 0) return t('diagnosis.briefLoses', countOf(effect.lostWrites));
+  if (effect.lostKeys > 0) return t('diagnosis.briefDestroys', countOf(effect.lostKeys));
+  if (effect.addsMaster) return t('diagnosis.briefSplits');
+  const atRisk = effect.riskedWrites + effect.abandonedWrites;
+  if (atRisk > 0) return t('diagnosis.briefRisks', countOf(atRisk));
+  if (effect.isLossAvoidable) return t('diagnosis.briefUnsaved', countOf(effect.lostAnyway));
+  if (downtimeUs >= STALL_US)
+    return servedAfterUs < 0
+      ? t('diagnosis.briefOutage')
+      : t('diagnosis.briefDowntime', { length: formatDuration(downtimeUs) });
+  if (waitedUs !== null && servedAfterUs < 0) return t('diagnosis.briefUseless');
+  if (waitedUs !== null && downtimeUs <= -STALL_US)
+    return servedAfterUs === 0
+      ? t('diagnosis.briefAtOnce')
+      : t('diagnosis.briefRestores', { length: formatDuration(servedAfterUs) });
+  return t(trial.lost > 0 ? 'diagnosis.briefNoMore' : 'diagnosis.briefKeeps');
+}
+
+export function countOf(count: number): { readonly count: number; readonly many: string } {
+  return { count, many: formatInteger(count) };
+}

@@ -1,0 +1,33 @@
+import { useState } from 'react';
+import type { VersionWarning } from '../../analysis/headline/versionWarnings.ts';
+import { useT } from '../../i18n/useT.ts';
+import {
+  describeVersionFix,
+  describeVersionWarning,
+} from '../../sentences/headline/versionWords.ts';
+import { Button } from '../../ui/Button.tsx';
+import { Modal } from '../../ui/Modal.tsx';
+import { currentCast } from './cast.ts';
+
+/** A button that shows the advice for a problem of mixed server versions. */
+export function VersionAdvice({ warning }: { readonly warning: VersionWarning }) {
+  const t = useT();
+  const [isOpen, setOpen] = useState(false);
+  const cast = currentCast();
+  return (
+    <>
+      <Button data-optional onClick={() => setOpen(true)}>
+        {t('headline.advice')}
+      </Button>
+      <Modal
+        open={isOpen}
+        onClose={() => setOpen(false)}
+        title={t('headline.advice')}
+        intro={describeVersionWarning(warning, cast, t)}
+        closeLabel={t('diagnosis.close')}
+      >
+        <p>{describeVersionFix(warning, cast, t)}</p>
+      </Modal>
+    </>
+  );
+}

@@ -1,0 +1,42 @@
+import type { Headline } from '../../analysis/headline/headline.ts';
+import { repairButtons, type RepairButton } from '../../analysis/headline/repairButtons.ts';
+import type { Repair } from '../../analysis/headline/repairs.ts';
+import { useT } from '../../i18n/useT.ts';
+import { describeRemedy } from '../../sentences/diagnosis/diagnosisWords.ts';
+import { formatSuggestion } from '../../sentences/headline/headlineWords.ts';
+import { situationNow, useIsDiagnosisCurrent } from '../../store/headline/situation.ts';
+import { isLessonOpen, useLesson } from '../../store/lesson/lesson.ts';
+import { nameOf } from '../../store/nodeNames.ts';
+import { runStore, useRun } from '../../store/run.ts';
+
+export interface RepairsProps {
+  readonly headline: Pick<Headline, 'offers' | 'hazards' | 'versionWarnings'>;
+  /** A repair of a mass failure, which replaces the headline's own. */
+  readonly mass?: { readonly repair: Repair; readonly label: string };
+}
+
+export interface LabelledButton extends RepairButton {
+  readonly label: string;
+  /** The ID of the element that has the button's prediction. */
+  readonly predictionId: string;
+}
+
+/** Returns the open run's repair buttons. A lesson has none, because it names its own actions. */
+export function useRepairButtons({ headline, mass }: RepairsProps): readonly LabelledButton[] {
+  const t = useT();
+  const diagnosis = useRun((run) => run.diagnosis);
+  // This hook renders the buttons again when their predictions stop applying.
+  useIsDiagnosisCurrent();
+  const situation = situationNow(runStore.getState());
+  if (useLesson(isLessonOpen) || situation === null) return [];
+  const labelOf = ({ does }: RepairButton): string =>
+    'remedy' in does
+      ? describeRemedy(does.remedy, nameOf, t)
+      : (mass?.label ??
+        formatSuggestion({ action: does.action, node: does.nodes[0] ?? -1 }, 0, { nameOf }, t));
+  return repairButtons(headline, situation, diagnosis, mass && [mass.repair]).map((button, at) => ({
+    ...button,
+    label: labelOf(button),
+    predictionId: `headline-prediction-${at}`,
+  }));
+}
