@@ -26,6 +26,7 @@ import type { HazardSummary } from './Hazard.ts';
 import type { LastWrites } from './LastWrites.ts';
 import type { LiveSettings } from './LiveSettings.ts';
 import type { NodeData } from './NodeData.ts';
+import type { RecentEvents } from './RecentEvents.ts';
 import type { OpenSlot, OperatorView, AtomicMigrationView } from './SlotMigration.ts';
 import type { SupervisorView } from './supervisor/SupervisorView.ts';
 import type { SlotOwnership } from './SlotOwnership.ts';
@@ -359,6 +360,7 @@ export interface RunSummary extends HazardSummary {
   readonly handovers: readonly ManualFailover[];
   /** The most recent merge of two clusters, if any. */
   readonly mergers: readonly Merger[];
+  readonly recent: RecentEvents;
   /** Each running Sentinel's view of each master that it monitors. */
   readonly sentinels: readonly SentinelView[];
   /**

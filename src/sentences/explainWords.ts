@@ -5,12 +5,20 @@
 import { formatDuration } from '../charts/time/formatTime.ts';
 import {
   hasOnlyLossyRemedies,
-  isHeadlineFromDiagnosis,
   isLasting,
   needsRemedy,
   recommendedRemedy,
 } from '../analysis/headline/findings.ts';
-import type { RestartNote } from '../analysis/headline/restartNotes.ts';
+import { downtimeOf, isClusterDown } from '../analysis/headline/downtime.ts';
+import { reasonStatement } from '../analysis/headline/explainOutage.ts';
+import { exposedMasters } from '../analysis/headline/exposedMasters.ts';
+import type { HeadlineFacts } from '../analysis/headline/HeadlineFacts.ts';
+import { isMasterUp } from '../analysis/headline/headlineNodes.ts';
+import { otherStatements } from '../analysis/headline/otherStatements.ts';
+import { waitStatement } from '../analysis/headline/pendingFailover.ts';
+import { restartNotes, type RestartNote } from '../analysis/headline/restartNotes.ts';
+import type { RolloutReport } from '../analysis/headline/rolloutReport.ts';
+import type { Statement } from '../analysis/headline/Statement.ts';
 import type { Situation } from '../analysis/headline/Situation.ts';
 import { chooseHeadline, type Headline } from '../analysis/headline/headline.ts';
 import { faultKindIn } from '../analysis/headline/faultKindIn.ts';
@@ -23,31 +31,26 @@ import {
   describeDiagnosis,
   describeFactor,
   describeRemedy,
-  diagnosisStory,
 } from './diagnosis/diagnosisWords.ts';
 import { describeOutcome } from './diagnosis/effectWords.ts';
 import { factsOfCause } from './diagnosis/factsOfCause.ts';
 import { obstacleOf } from './headline/failoverWords.ts';
-import { describeDowntime } from './headline/downtimeWords.ts';
-import {
-  castOf,
-  formatCause,
-  formatHeadline,
-  formatReason,
-  formatTopic,
-  type Cast,
-} from './headline/headlineWords.ts';
-import { describeRestart, describeRollout } from './headline/supervisorWords.ts';
+import { describeRestart } from './headline/activityWords.ts';
+import { castOf, type Cast } from './headline/Cast.ts';
+import { formatNames } from './headline/formatNames.ts';
+import { joinSentences } from './headline/headlineWords.ts';
+import { formatStatement } from './headline/statementWords.ts';
 import { describeVersionFix, describeVersionWarning } from './headline/versionWords.ts';
 import {
   describeExposed,
   describeHazard,
   describeLag,
   factsOfExposed,
+  formatCause,
 } from './headline/warningWords.ts';
 
 export interface Explanation {
-  /** The headline. */
+  /** The headline, followed by everything else that the page shows about the present state. */
   readonly state: string;
   /** What is wrong now. The list is empty for a healthy deployment. */
   readonly causes: readonly ExplainedCause[];
@@ -84,7 +87,7 @@ export interface ExplainedRemedy {
  * @param diagnosis the finished diagnosis of the same moment, or null if none was made
  */
 export function explainWords(situation: Situation, diagnosis: Diagnosis | null, t: T): Explanation {
-  return explainHeadline(headlineOf(situation), situation, diagnosis, t);
+  return explain(situation, diagnosis, t, (statement) => statement);
 }
 
 /**
@@ -92,13 +95,51 @@ export function explainWords(situation: Situation, diagnosis: Diagnosis | null, 
  * lasted, and its resilience check reports the masters that cannot fail over.
  */
 export function explainCopy(situation: Situation, diagnosis: Diagnosis | null, t: T): Explanation {
-  const headline = { ...headlineOf(situation), outage: null, outageUs: null, exposed: [] };
-  return explainHeadline(headline, situation, diagnosis, t);
+  const summary = { ...situation.summary, exposed: [] };
+  return explain({ ...situation, summary }, diagnosis, t, (statement) =>
+    statement.kind === 'outage' ? { ...statement, lengthUs: null } : statement,
+  );
 }
 
-function headlineOf(situation: Situation): Headline {
+/** @param adjust changes a statement before it is put into words */
+function explain(
+  situation: Situation,
+  diagnosis: Diagnosis | null,
+  t: T,
+  adjust: (statement: Statement) => Statement,
+): Explanation {
   const { summary } = situation;
-  return chooseHeadline({
+  const facts = factsOf(situation);
+  const headline = chooseHeadline(facts);
+  const cast = castOf(summary);
+  // A failed master explains its uncovered slots, and the advice to assign them would be harmful.
+  const isWaiting = summary.failovers.some(({ waitingFor }) => waitingFor !== null);
+  const known = [
+    ...explainFailover(facts, headline, cast, t),
+    ...summary.causes
+      .filter(({ id }) => !isWaiting || id !== 'slotsUncovered')
+      .map((cause) => explainCause(cause, headline, cast, t)),
+  ];
+  const hasError = known.some(({ severity }) => severity === 'error');
+  const statements = [headline.lead, headline.support, ...otherStatements(facts, headline)];
+  return {
+    state: joinSentences(
+      statements.map((one) => (one ? formatStatement(adjust(one), cast, t) : '')),
+    ),
+    causes: [
+      ...(hasError ? [] : explainDowntime(facts, cast, t)),
+      ...known,
+      ...explainWarnings(facts, headline, cast, t),
+      ...explainDiagnosis(diagnosis, cast, t),
+    ],
+    remedies: diagnosis === null ? [] : explainRemedies(diagnosis, cast, t),
+    notes: notesOn(summary, diagnosis, t),
+  };
+}
+
+function factsOf(situation: Situation): HeadlineFacts {
+  const { summary } = situation;
+  return {
     ...situation,
     ...faultKindIn([], summary),
     // The page introduces a run that has had no fault. Here it gets the sentence for its state.
@@ -107,47 +148,20 @@ function headlineOf(situation: Situation): Headline {
     isScripted: false,
     selected: null,
     formation: null,
-  });
-}
-
-function explainHeadline(
-  headline: Headline,
-  { summary, nodes }: Situation,
-  diagnosis: Diagnosis | null,
-  t: T,
-): Explanation {
-  const cast = castOf(summary, nodes);
-  // A failed master explains its uncovered slots, and the advice to assign them would be harmful.
-  const isWaiting = summary.failovers.some(({ waitingFor }) => waitingFor !== null);
-  const story =
-    diagnosis !== null && isHeadlineFromDiagnosis(diagnosis, headline.code)
-      ? diagnosisStory(diagnosis, headline, cast.nameOf, t)
-      : undefined;
-  const known = [
-    ...explainFailover(headline, cast, t),
-    ...summary.causes
-      .filter(({ id }) => !isWaiting || id !== 'slotsUncovered')
-      .map((cause) => explainCause(cause, headline, cast, t)),
-  ];
-  const hasError = known.some(({ severity }) => severity === 'error');
-  return {
-    state: formatHeadline(headline, cast, t, story),
-    causes: [
-      ...(hasError ? [] : explainDowntime(headline, cast, t)),
-      ...known,
-      ...explainWarnings(headline, cast, t),
-      ...explainDiagnosis(diagnosis, cast, t),
-    ],
-    remedies: diagnosis === null ? [] : explainRemedies(diagnosis, cast, t),
-    notes: notesOn(summary, diagnosis, t),
   };
 }
 
-function explainDowntime(headline: Headline, cast: Cast, t: T): readonly ExplainedCause[] {
-  if (headline.downtime === null) return [];
-  const title = formatReason(headline, cast, t, false) || describeDowntime(headline, cast, t);
-  const severity = headline.downtime.kind === 'starting' ? 'warning' : 'error';
-  return [{ code: 'downtime', severity, title, detail: '', fix: '' }];
+function explainDowntime(facts: HeadlineFacts, cast: Cast, t: T): readonly ExplainedCause[] {
+  const downtime = downtimeOf(facts.summary);
+  if (downtime === null) return [];
+  const { kind, reason, access } = downtime;
+  const isStarting = kind === 'starting';
+  const statement: Statement =
+    isStarting && reason !== 'noOwner' ? { kind, access } : reasonStatement(facts, downtime);
+  const title = formatStatement(statement, cast, t);
+  return [
+    { code: 'downtime', severity: isStarting ? 'warning' : 'error', title, detail: '', fix: '' },
+  ];
 }
 
 /** The states of a restart that do not pass by themselves, with their codes. */
@@ -159,9 +173,16 @@ const RESTART_CODES: Partial<Record<RestartNote['state'], string>> = {
   ended: 'terminated',
 };
 
-/** Lists every unsafe state, including those for which the headline has no room. */
-function explainWarnings(headline: Headline, cast: Cast, t: T): readonly ExplainedCause[] {
-  const { hazards, exposed, lagging, restarts, rollout, lost, atRisk } = headline;
+/** Lists every unsafe state. */
+function explainWarnings(
+  facts: HeadlineFacts,
+  headline: Headline,
+  cast: Cast,
+  t: T,
+): readonly ExplainedCause[] {
+  const { hazards, rollout } = headline;
+  const { ledger, lagging } = facts.summary;
+  const { lost, atRisk } = ledger;
   const { nameOf } = cast;
   const warning = (code: string, title: string, fix: string): ExplainedCause => ({
     code,
@@ -182,31 +203,48 @@ function explainWarnings(headline: Headline, cast: Cast, t: T): readonly Explain
     ...headline.versionWarnings.map((one) =>
       warning(one.id, describeVersionWarning(one, cast, t), describeVersionFix(one, cast, t)),
     ),
-    ...exposed.map((one) =>
+    ...exposedMasters(facts.summary).map((one) =>
       warning(
         one.id,
         describeExposed(one, cast, t),
         preventionFor(t, one.id, factsOfExposed(one, nameOf)),
       ),
     ),
-    ...restarts.flatMap((note) => {
+    ...restartNotes(facts).flatMap((note) => {
       // An empty master is no problem if it never had data.
       const code =
         note.state === 'empty' && lost + atRisk === 0 ? undefined : RESTART_CODES[note.state];
       return code === undefined ? [] : warning(code, describeRestart(note, cast, t), '');
     }),
-    ...(rollout?.stalledUs
-      ? [warning('rolloutStalled', describeRollout(rollout, cast, t).filter(Boolean).join(' '), '')]
-      : []),
-    ...(lagging === null ? [] : [warning('replicationLag', describeLag(lagging, cast, t), '')]),
+    ...(rollout?.stalledUs ? [warning('rolloutStalled', describeStall(rollout, cast, t), '')] : []),
+    ...(lagging === undefined
+      ? []
+      : [warning('replicationLag', describeLag(lagging, cast, t), '')]),
   ];
 }
 
-function explainFailover(headline: Headline, cast: Cast, t: T): readonly ExplainedCause[] {
-  const { failover, areAllMastersRejecting } = headline;
+function describeStall(rollout: RolloutReport, cast: Cast, t: T): string {
+  const kinds = ['rollout', 'rolloutWait'] as const;
+  return joinSentences(kinds.map((kind) => formatStatement({ kind, rollout }, cast, t)));
+}
+
+function explainFailover(
+  facts: HeadlineFacts,
+  { failover }: Headline,
+  cast: Cast,
+  t: T,
+): readonly ExplainedCause[] {
   if (failover === null || failover.waitingFor === null) return [];
-  const topic = formatTopic(headline, cast, t);
-  const title = areAllMastersRejecting ? `${topic} ${t('headline.meanwhile')}` : topic;
+  const wait = waitStatement(facts, failover);
+  const voteless = facts.nodes.flatMap((one, node) =>
+    wait.step === 'noMajority' && isMasterUp(one) && one.slots === 0 ? node : [],
+  );
+  const about = { names: formatNames(voteless, cast.nameOf, t), count: voteless.length };
+  const title = joinSentences([
+    formatStatement(wait, cast, t),
+    voteless.length === 0 ? '' : t('headline.noVote', about),
+    isClusterDown(facts.summary.availability) ? t('headline.clusterDownShort') : '',
+  ]);
   const obstacle = obstacleOf(failover, cast.nameOf);
   const fix = obstacle === null ? '' : adviceFor(t, obstacle.id, obstacle.facts);
   return [{ code: 'failoverWaiting', severity: 'error', title, detail: '', fix }];

@@ -28,6 +28,7 @@ export const emptySummary: RunSummary = {
   exposed: [],
   handovers: [],
   mergers: [],
+  recent: { changes: [], repairedAtUs: -1, losses: [], lostEarlier: 0 },
   sentinels: [],
   streams: [],
   operators: [],

@@ -12,6 +12,10 @@ import type { ActiveCause, RunSummary } from '../../protocol/Summary.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import { longestOutage, unavailableNow } from '../outcome.ts';
 
+/**
+ * The state of the shard that has been unavailable for the longest time. A shard that is down only
+ * as a consequence (CLUSTERDOWN) is chosen only if there is no other.
+ */
 export interface Downtime {
   /**
    * `unmeasured` means that shards are unavailable, but no outage is counted, as for the writes of
@@ -19,20 +23,22 @@ export interface Downtime {
    */
   readonly kind: 'outage' | 'starting' | 'unmeasured';
   readonly access: Access;
-  /** The most specific reason, the nodes to which it applies, and the error that clients get. */
+  readonly shard: number;
+  /** The shard's outage, or null unless `kind` is `outage`. */
+  readonly outage: Outage | null;
+  /** The number of unavailable slots in the shard. It is 0 if only the clients are at fault. */
+  readonly slots: number;
+  readonly otherShards: readonly number[];
+  /** The shard's reason, all the nodes to which that applies, and the error that clients get. */
   readonly reason: OutageReason;
   readonly nodes: readonly NodeIndex[];
   readonly error: string;
-  /** The affected shards, without those that are down only as a consequence (CLUSTERDOWN). */
-  readonly shards: readonly number[];
-  /** The number of unavailable slots in those shards. It is 0 if only the clients are at fault. */
-  readonly slots: number;
   /** The setting or state behind the reason, if one is known. */
   readonly cause: ActiveCause | null;
 }
 
 type Facts = Pick<RunSummary, 'availability' | 'causes' | 'nodes'>;
-type Failing = Pick<Downtime, 'reason' | 'error' | 'slots'> &
+type Failing = Pick<Downtime, 'reason' | 'error' | 'slots' | 'outage'> &
   Pick<UnavailableShard, 'shard' | 'node'>;
 
 /** Returns the ongoing outage that began first, or null if no outage is ongoing. */
@@ -66,22 +72,25 @@ export function downtimeOf(summary: Facts): Downtime | null {
   const access = isOther ? (writes.length > 0 ? 'writes' : 'reads') : judgedBy;
   const failing = availability[access].map((one) => ({
     ...one,
+    outage: null,
     error: UNAVAILABLE_ERRORS[one.reason],
   }));
   const isStarting = availability.startupEndUs.some((endUs) => endUs < 0);
   return describe(isStarting ? 'starting' : 'unmeasured', access, failing, summary);
 }
 
-function failingIn({ isOver, shard, phases }: Outage, availability: Availability): Failing[] {
+function failingIn(outage: Outage, availability: Availability): Failing[] {
+  const { isOver, shard, phases } = outage;
   const phase = phases.at(-1);
   if (isOver || phase === undefined) return [];
-  const slots = unavailableNow(availability).find((one) => one.shard === shard)?.slots ?? 0;
-  return [{ ...phase, shard, slots }];
+  const slots = slotsIn(unavailableNow(availability).filter((one) => one.shard === shard));
+  return [{ ...phase, shard, slots, outage }];
 }
 
 /** These reasons are usually the consequence of another shard's reason. */
 const SECONDARY: readonly OutageReason[] = ['clusterDown', 'clientErrors', 'slowReplies'];
 
+/** @param all in the order in which their outages began */
 function describe(
   kind: Downtime['kind'],
   access: Access,
@@ -89,14 +98,14 @@ function describe(
   summary: Facts,
 ): Downtime {
   const rankOf = ({ reason }: Failing): number => SECONDARY.indexOf(reason);
-  const best = Math.min(...all.map(rankOf));
-  const failing = all.filter((one) => rankOf(one) === best);
-  const { reason = 'loading', error = '' } = failing[0] ?? {};
-  const alike = failing.filter((one) => one.reason === reason && one.node >= 0);
-  const nodes = [...new Set(alike.map(({ node }) => node))];
-  const shards = failing.map(({ shard }) => shard);
-  const cause = causeOf(reason, nodes, shards, summary);
-  return { kind, access, reason, nodes, error, shards, slots: slotsIn(failing), cause };
+  const [first] = all.toSorted((a, b) => rankOf(a) - rankOf(b));
+  const { reason = 'loading', error = '', shard = -1, slots = 0, outage = null } = first ?? {};
+  const alike = all.filter((one) => one.reason === reason);
+  const nodes = [...new Set(alike.flatMap(({ node }) => (node < 0 ? [] : node)))];
+  const shardsOf = (list: readonly Failing[]): number[] => list.map((one) => one.shard);
+  const otherShards = [...new Set(shardsOf(all))].filter((one) => one !== shard);
+  const cause = causeOf(reason, nodes, shardsOf(alike), summary);
+  return { kind, access, shard, outage, slots, otherShards, reason, nodes, error, cause };
 }
 
 function slotsIn(shards: readonly Pick<Failing, 'slots'>[]): number {

@@ -1,10 +1,6 @@
-/**
- * Decides which parts of the status headline (its text and its suggested actions) come from the
- * diagnosis.
- */
+/** Decides which results of the diagnosis and the resilience check the headline's buttons use. */
 import type { Diagnosis, SymptomKind, RemedyResult } from '../../protocol/Diagnosis.ts';
 import type { DomainFailure, ResilienceReport } from '../../protocol/ResilienceReport.ts';
-import type { HeadlineCode } from './HeadlineCode.ts';
 
 /**
  * Symptoms that persist until an operator acts. Lost writes and a replaced master are excluded
@@ -16,26 +12,6 @@ const ACUTE: ReadonlySet<SymptomKind> = new Set([
   'flapping',
   'abandoned',
   'divided',
-]);
-
-/** Headlines for running or blocked failovers, which already explain the outage. */
-const SELF_EXPLANATORY: ReadonlySet<HeadlineCode | null> = new Set<HeadlineCode>([
-  'noMajority',
-  'apart',
-  'noReplica',
-  'alone',
-  'neverSynced',
-  'barred',
-  'noEligibleReplica',
-  'costly',
-  'serverDown',
-  'downWithReplica',
-  'downWithoutReplica',
-  'slotlessDown',
-  'replicationCycle',
-  'sentinelsDisagree',
-  'saturated',
-  'handoverTimedOut',
 ]);
 
 /**
@@ -70,14 +46,6 @@ export function recommendedRemedy({ trials, isComplete }: Diagnosis): RemedyResu
 export function hasOnlyLossyRemedies({ trials, isComplete }: Diagnosis): boolean {
   const helpful = trials.filter(({ helps }) => helps);
   return isComplete && helpful.length > 0 && helpful.every(({ keepsData }) => !keepsData);
-}
-
-/** Whether the headline's text, and not only its suggested actions, comes from the diagnosis. */
-export function isHeadlineFromDiagnosis(
-  diagnosis: Diagnosis | null,
-  code: HeadlineCode | null,
-): boolean {
-  return needsRemedy(diagnosis) && diagnosis?.cause !== null && !SELF_EXPLANATORY.has(code);
 }
 
 /** Returns the worst single failure that leaves slots unserved, or null if none is known. */

@@ -46,15 +46,6 @@ export function syncedReplicaOf(nodes: readonly HeadlineNode[], master: NodeInde
   );
 }
 
-export function hasMajorityOfSentinels(nodes: readonly HeadlineNode[]): boolean {
-  const sentinels = nodes.filter(({ isSentinel }) => isSentinel === true);
-  return sentinels.filter(({ state }) => isUp(state)).length * 2 > sentinels.length;
+export function isPaused(node: HeadlineNode | undefined): boolean {
+  return node?.state === ProcessState.paused;
 }
-
-/** Faults that terminate a process. */
-export const FATAL_FAULTS: ReadonlySet<string> = new Set([
-  'fault.kill',
-  'fault.powerCut',
-  'node.crashed',
-  'node.exited',
-]);

@@ -6,28 +6,22 @@ import type { NodeIndex } from '../../protocol/WorldInput.ts';
 export interface LongFullSync {
   readonly node: NodeIndex;
   readonly master: NodeIndex;
-  readonly isOver: boolean;
-  /** The time from the replica's request until it was online, or until now. */
-  readonly lengthUs: number;
 }
 
-/** A full sync is left out if its snapshot is smaller than this and takes less than a second. */
+/** A full sync is left out if its snapshot is smaller than this and has taken less than a second. */
 const LARGE_BYTES = 1_000_000;
 
-/** Returns a running full sync, or else the latest one. */
+/** Returns a running full sync that is slow or large, or null if there is none. */
 export function longFullSync({
   streams,
   nowUs,
 }: Pick<RunSummary, 'streams' | 'nowUs'>): LongFullSync | null {
   const syncs = streams.flatMap(({ master, replicas }) =>
     replicas.flatMap(({ node, sync }) => {
-      if (sync === null || sync.forkedAtUs < 0) return [];
-      const isOver = sync.loadedAtUs >= 0;
-      const workEndUs = isOver ? sync.loadedAtUs : nowUs;
-      if (workEndUs - sync.forkedAtUs < SECOND_US && sync.bytes < LARGE_BYTES) return [];
-      const endUs = Math.max(workEndUs, isOver ? sync.onlineAtUs : 0);
-      return [{ endUs, found: { node, master, isOver, lengthUs: endUs - sync.askedAtUs } }];
+      if (sync === null || sync.forkedAtUs < 0 || sync.loadedAtUs >= 0) return [];
+      const isLong = nowUs - sync.forkedAtUs >= SECOND_US || sync.bytes >= LARGE_BYTES;
+      return isLong ? { node, master } : [];
     }),
   );
-  return syncs.toSorted((a, b) => b.endUs - a.endUs)[0]?.found ?? null;
+  return syncs[0] ?? null;
 }

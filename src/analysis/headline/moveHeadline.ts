@@ -1,4 +1,4 @@
-/** The headline for a slot migration that is running or was left incomplete. */
+/** The statement about a slot migration that is running or was left incomplete. */
 import type { OpenSlot, OperatorView } from '../../protocol/SlotMigration.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 
@@ -8,27 +8,27 @@ export interface SlotMove {
   readonly slot: number;
 }
 
-export interface MoveTopic {
-  readonly code: 'moving' | 'leftOpen';
+export interface MoveStatement {
+  readonly kind: 'moving' | 'leftOpen';
   readonly move: SlotMove;
 }
 
 /**
- * Returns the headline topic for a slot migration, or null if no slot is open and no migration is
+ * Returns the statement about a slot migration, or null if no slot is open and no migration is
  * running.
  */
-export function migrationTopic(
+export function migrationStatement(
   operators: readonly OperatorView[],
   openSlots: readonly OpenSlot[],
-): MoveTopic | null {
+): MoveStatement | null {
   const atWork = operators.findLast(({ state }) => state !== 'ended');
   if (atWork !== undefined) {
     const move = nextMove(atWork);
-    return move && { code: 'moving', move };
+    return move && { kind: 'moving', move };
   }
   for (const open of openSlots) {
     const move = moveOf(open);
-    if (move !== null) return { code: 'leftOpen', move };
+    if (move !== null) return { kind: 'leftOpen', move };
   }
   return null;
 }

@@ -3,7 +3,8 @@ import { ProcessState } from '../../protocol/Frame.ts';
 import { nodesAtRisk } from '../../protocol/servers/nodesAtRisk.ts';
 import type { FailoverPhases } from '../../protocol/Summary.ts';
 import { ongoingOutage } from './downtime.ts';
-import { migrationTopic } from './moveHeadline.ts';
+import { migrationStatement } from './moveHeadline.ts';
+import { reportRollout } from './rolloutReport.ts';
 import { bringBack, type Suggestion } from './suggestions.ts';
 import type { HeadlineFacts } from './HeadlineFacts.ts';
 import { isMasterUp, isOut, isUp, type HeadlineNode } from './headlineNodes.ts';
@@ -22,21 +23,28 @@ export function suggestionsOf(
     facts.summary.ledger.lost > 0 ? [{ action: 'why', node: -1 }] : [];
   const isGoingOn = failover?.outcome === 'running' && !isStuck(failover);
   if (facts.isScripted || isGoingOn) return why;
-  const move = migrationTopic(facts.summary.operators, facts.summary.openSlots);
+  const move = migrationStatement(facts.summary.operators, facts.summary.openSlots);
   // Suggest no fault during a slot migration, so that the user can watch it. For a slot that is
   // stuck in migration, suggest opening the panel that repairs it.
-  if (move?.code === 'moving') return why;
+  if (move?.kind === 'moving') return why;
   if (move !== null) return [...why, { action: 'openSlot', node: -1 }];
   if (isViewWrong(facts)) return why;
   const missing = missingOf(facts, failover);
   const next = repair(facts, failover) ?? (isTroubled(facts) ? null : nextFault(facts));
   const offers = [missing, next].filter((offer) => offer !== null);
-  return [...why, ...offers.filter((offer) => !isFutileRestart(offer, facts))];
+  return [...why, ...offers.filter((offer) => isUseful(offer, facts))];
 }
 
-/** A node that cannot read its files exits again. The diagnosis looks for a restart that works. */
-function isFutileRestart({ action, node }: Suggestion, { summary }: HeadlineFacts): boolean {
-  return action === 'restart' && nodesAtRisk(summary.versions, 'cannotStart').includes(node);
+/**
+ * A restart is useless if a supervisor is about to do it, or if the node cannot read its files and
+ * would exit again. No fault is suggested while the headline reports a rollout.
+ */
+function isUseful({ action, node }: Suggestion, facts: HeadlineFacts): boolean {
+  const { supervisor, versions } = facts.summary;
+  if (action === 'kill' || action === 'isolate') return reportRollout(facts) === null;
+  if (action !== 'restart') return true;
+  const phase = supervisor?.containers[node]?.phase ?? 'stopped';
+  return phase === 'stopped' && !nodesAtRisk(versions, 'cannotStart').includes(node);
 }
 
 /**

@@ -58,6 +58,11 @@ export function restartNotes({ summary, nodes, isCluster }: HeadlineFacts): read
   return [...notes.values()].toSorted((a, b) => STATES.indexOf(a.state) - STATES.indexOf(b.state));
 }
 
+/** Returns the most urgent note about a node, or null if there is none. */
+export function restartNoteOf(facts: HeadlineFacts, node: NodeIndex): RestartNote | null {
+  return restartNotes(facts).find(({ nodes }) => nodes.includes(node)) ?? null;
+}
+
 /** Returns why the process is being ended or, if it is not, why it last ended. */
 function reasonOf({ phase, lastEnd, lastExit, startedAtUs }: ContainerView): EndReason | null {
   if (phase !== 'terminating') return lastExit?.reason ?? null;

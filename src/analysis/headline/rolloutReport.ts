@@ -21,8 +21,8 @@ export interface RolloutReport extends Pick<
   readonly stalledUs: number | null;
   /** The outages that have ended, or null if the run's record of that time is incomplete. */
   readonly outages: RolloutOutages | null;
-  /** The masters whose stops began the ongoing outages. */
-  readonly stoppedNow: readonly NodeIndex[];
+  /** The time of the last progress. */
+  readonly progressedAtUs: number;
 }
 
 export interface RolloutOutages {
@@ -49,8 +49,8 @@ export function reportRollout(facts: HeadlineFacts): RolloutReport | null {
     return null;
   const { kind, state, failsOver, failedHandover, startedAtUs, steps, waitsFor } = rollout;
   const { containers } = supervisor;
-  const ongoing = facts.summary.availability.outages.filter(({ isOver }) => !isOver);
-  const idleUs = nowUs - Math.max(startedAtUs, ...steps.map(lastProgressUs));
+  const progressedAtUs = Math.max(startedAtUs, ...steps.map(lastProgressUs));
+  const idleUs = nowUs - progressedAtUs;
   const isAwaited = (node: NodeIndex): boolean => {
     const { phase, isReady } = containers[node] ?? {};
     return !isReady && (idleUs >= STALLED_US || phase === 'running' || phase === 'stopped');
@@ -68,7 +68,7 @@ export function reportRollout(facts: HeadlineFacts): RolloutReport | null {
     awaited: state === 'running' ? waitsFor.filter(isAwaited) : [],
     stalledUs: state === 'running' && idleUs >= STALLED_US ? idleUs : null,
     outages: outagesIn(rollout, facts.summary),
-    stoppedNow: steps.flatMap((step) => (hasCaused(step, ongoing) ? step.stoppedMaster : [])),
+    progressedAtUs,
   };
 }
 

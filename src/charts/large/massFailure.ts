@@ -6,7 +6,7 @@
 import { NodeField, ProcessState } from '../../protocol/Frame.ts';
 import { NodeFields } from './NodeFields.ts';
 import type { LargeCluster, SiteGroup } from './groupLargeCluster.ts';
-import { NodeMark, type ClusterStatus } from './ClusterStatus.ts';
+import type { ClusterStatus } from './ClusterStatus.ts';
 
 export interface RecoveryAction {
   readonly action: 'heal' | 'restart' | 'powerOn' | 'resume';
@@ -29,11 +29,6 @@ export interface MassFailure {
   readonly masters: number;
   readonly replaced: number;
   /**
-   * Number of nodes outside the failed sites that are also down or partitioned, excluding masters
-   * that need manual action.
-   */
-  readonly others: number;
-  /**
    * `waiting` is the number of shards in the whole cluster that are waiting for a failover. `stuck`
    * lists the masters that need manual action.
    */
@@ -44,8 +39,6 @@ export interface MassFailure {
    * majority, or null if a majority is reachable.
    */
   readonly minority: { readonly have: number; readonly need: number } | null;
-  /** Whether every running master rejects commands. */
-  readonly areAllMastersRejecting: boolean;
   readonly action: RecoveryAction | null;
 }
 
@@ -90,21 +83,17 @@ export function describeMassFailure(
   const lost = shards.filter((one) => one.availability === 'waits' || one.availability === 'stuck');
   const stuck = lost.filter((one) => one.availability === 'stuck').map(({ master }) => master);
   const replaced = status.replaced.filter((node) => scope.has(node)).length;
-  const isOk = (node: number): boolean =>
-    nodes.isUp(node) && nodes.slots(node) > 0 && nodes.read(node, NodeField.clusterOk) === 1;
   return {
     kind: kindOf([...scope], nodes, cutOff),
     sites,
     nodes: scope.size,
     masters: replaced + lost.filter(({ master }) => scope.has(master)).length,
     replaced,
-    others: hit.filter((node) => !scope.has(node) && marks[node] !== NodeMark.stuck).length,
     waiting: lost.length - stuck.length,
     stuck,
     minority: lost.some(({ reason }) => reason === 'noMajority')
       ? { have: status.voters, need: status.votersNeeded }
       : null,
-    areAllMastersRejecting: cluster.isCluster && !nodes.all.some(isOk),
     // Suggest no recovery action if automatic failovers will fix the problem, so that the user can
     // watch the elections.
     action:

@@ -31,6 +31,7 @@ import { ownCell } from '../topology/identity.ts';
 import { lastMerger } from './mergers.ts';
 import { programGroups } from './programGroups.ts';
 import { readTrace } from './readTrace.ts';
+import { recentEvents } from './recentEvents.ts';
 import { ClusterSnapshot } from './ClusterSnapshot.ts';
 import { openSlots } from './openSlots.ts';
 import { operatorViews } from './operatorViews.ts';
@@ -103,6 +104,7 @@ export function summarize(
     causes: ongoingCauses(world, { commandOf, sentinels, handovers, past }),
     handovers,
     mergers: lastMerger(world, past),
+    recent: recentEvents(world, past),
     exposed: exposedMasters(roll, sentinels),
     sentinels,
     streams: streamViews(world, past, streamsOf),

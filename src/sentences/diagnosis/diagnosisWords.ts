@@ -1,8 +1,6 @@
 /** Describes a diagnosis: what is wrong, why, and the result of each remedy. */
 import { formatClock, formatDuration } from '../../charts/time/formatTime.ts';
 import type { T } from '../../i18n/translate.ts';
-import type { Headline } from '../../analysis/headline/headline.ts';
-import type { Story } from '../headline/headlineWords.ts';
 import type {
   Cause,
   Diagnosis,
@@ -42,22 +40,6 @@ export function describeDiagnosis({ symptom, cause }: Diagnosis, nameOf: NameOf,
   const symptomText = describeSymptom(symptom, nameOf, t);
   if (cause === null) return t('diagnosis.unexplained', { symptom: symptomText });
   return t('diagnosis.because', { symptom: symptomText, cause: describeFactors(cause, nameOf, t) });
-}
-
-/**
- * Returns a diagnosis as the topic of a headline. If the headline reports an outage, a diagnosis of
- * that outage only adds the root cause.
- */
-export function diagnosisStory(
-  diagnosis: Diagnosis,
-  headline: Headline,
-  nameOf: NameOf,
-  t: T,
-): Story {
-  const { symptom, cause } = diagnosis;
-  if (headline.outage === null || symptom?.kind !== 'unserved' || cause === null)
-    return { text: describeDiagnosis(diagnosis, nameOf, t) };
-  return { text: t('headline.rootCause', { cause: describeFactors(cause, nameOf, t) }) };
 }
 
 function describeFactors({ named }: Cause, nameOf: NameOf, t: T): string {

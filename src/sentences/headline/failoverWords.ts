@@ -29,31 +29,6 @@ export function describeObstacle(failover: FailoverPhases, nameOf: NameOf, t: T)
   return isOfReplica ? t('headline.ineligible', { node: obstacle.facts.node, reason }) : reason;
 }
 
-export function clusterWords(failover: ClusterFailover, nameOf: NameOf, t: T) {
-  const { waitingFor, nodeTimeoutMs } = failover;
-  return {
-    candidate: nameOf(waitingFor?.candidate ?? -1),
-    timeout: formatTimeout(nodeTimeoutMs),
-    denier: nameOf(waitingFor?.denier ?? -1),
-    have: waitingFor?.have,
-    need: waitingFor?.need,
-    reason: describeObstacle(failover, nameOf, t),
-  };
-}
-
-export function watchWords(failover: SentinelFailover, nameOf: NameOf, t: T) {
-  const { waitingFor, downAfterMs, quorum, leader } = failover;
-  const { have = 0, need = quorum, candidate = -1, sentinel = leader } = waitingFor ?? {};
-  return {
-    candidate: nameOf(candidate),
-    timeout: formatTimeout(downAfterMs),
-    sentinel: nameOf(sentinel),
-    have,
-    need,
-    reason: describeObstacle(failover, nameOf, t),
-  };
-}
-
 /** Says why a manual failover timed out, or returns an empty string if it has not. */
 export function describeTimeout(handover: ManualFailover, nameOf: NameOf, t: T): string {
   const { timedOut, master, replica } = handover;

@@ -1,6 +1,6 @@
 import type { T } from '../../i18n/translate.ts';
 
-const NAMES_MAX = 3;
+export const NAMES_MAX = 3;
 
 /** Returns the names of a few nodes, as in `A, B and C`, or the number of many. */
 export function formatNames(
@@ -9,7 +9,7 @@ export function formatNames(
   t: T,
 ): string {
   if (nodes.length > NAMES_MAX) return t('headline.nodes', { count: nodes.length });
-  const names = nodes.map(nameOf);
-  const last = names.pop() ?? '';
-  return names.length === 0 ? last : t('headline.and', { first: names.join(', '), last });
+  const [first = '', second, third] = nodes.map(nameOf);
+  if (third !== undefined) return t('headline.three', { first, second, last: third });
+  return second === undefined ? first : t('headline.and', { first, last: second });
 }

@@ -7,10 +7,12 @@ export const versionChinese: Translated<typeof versionEnglish> = {
   version_cannotStart_other: '{{names}} 无法启动：{{server}} 无法读取其{{file}}。',
   version_willNotRestart_other: '{{names}} 停止后将无法再启动：{{server}} 无法读取其{{file}}。',
   version_emptiedReplicas_other:
-    '{{names}} 已被清空，但仍可能被提升。{{server}} 先清空了数据，随后拒绝了主节点的快照。',
+    '{{names}} 已被清空，但仍可能被提升：{{server}} 先清空了数据，随后拒绝了主节点的快照。',
+  version_emptiedReplicasShort: '{{names}} 因全量同步失败被清空，但仍可能被提升。',
+  version_skippedWritesShort: '故障转移到 {{names}} 会丢失 {{server}} 不支持的写入。',
   version_missingWrites_other: '{{names}} 缺少部分写入，因为另一版本的副本曾拒绝这些写入。',
   version_skippedWrites_other:
-    '{{names}} 跳过了其版本不支持的写入。故障转移到该副本会丢失这些写入。',
+    '{{names}} 跳过了其版本不支持的写入，故障转移到该副本会丢失这些写入。',
   version_invalidAddresses_other: '{{names}}（{{server}}）向客户端返回的 Redis 8.8 节点地址无效。',
   version_syncWillEmpty_other:
     '下一次全量同步会清空 {{names}}：{{server}} 无法加载 {{masterServer}} 的快照。',

@@ -12,17 +12,21 @@ export const versionEnglish = {
   version_willNotRestart_other:
     '{{names}} will not start again, because {{server}} cannot read their {{file}}.',
   version_emptiedReplicas_one:
-    '{{names}} is empty and may still be promoted. {{server}} flushed its data, and then rejected its master’s snapshot.',
+    '{{names}} is empty and may still be promoted, because {{server}} flushed its data and then rejected its master’s snapshot.',
   version_emptiedReplicas_other:
-    '{{names}} are empty and may still be promoted. {{server}} flushed their data, and then rejected their masters’ snapshots.',
+    '{{names}} are empty and may still be promoted, because {{server}} flushed their data and then rejected their masters’ snapshots.',
+  version_emptiedReplicasShort:
+    'A failed full sync has emptied {{names}}, which may still be promoted.',
+  version_skippedWritesShort:
+    'A failover to {{names}} would lose writes that {{server}} does not support.',
   version_missingWrites_one:
     '{{names}} lacks writes that a replica with another server version rejected.',
   version_missingWrites_other:
     '{{names}} lack writes that a replica with another server version rejected.',
   version_skippedWrites_one:
-    '{{names}} has skipped writes that its server version did not support. A failover to it would lose them.',
+    '{{names}} has skipped writes that its server version did not support, so a failover to it would lose them.',
   version_skippedWrites_other:
-    '{{names}} have skipped writes that their server version did not support. A failover to them would lose those writes.',
+    '{{names}} have skipped writes that their server version did not support, so a failover would lose those writes.',
   version_invalidAddresses_one:
     '{{names}} ({{server}}) gives clients invalid addresses for the Redis 8.8 nodes.',
   version_invalidAddresses_other:

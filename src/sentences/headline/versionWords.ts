@@ -1,12 +1,13 @@
 /** The sentences about mixed server versions, which the headline and EXPLAIN share. */
-import type { Headline } from '../../analysis/headline/headline.ts';
 import type { VersionWarning } from '../../analysis/headline/versionWarnings.ts';
 import type { T } from '../../i18n/translate.ts';
 import { SERVER_LABELS } from '../../protocol/servers/serverNames.ts';
 import type { Cast } from './Cast.ts';
 import { formatNames } from './formatNames.ts';
 
-function paramsOf({ nodes, server, masterServer, file }: VersionWarning, { nameOf }: Cast, t: T) {
+type Names = Pick<Cast, 'nameOf'>;
+
+function paramsOf({ nodes, server, masterServer, file }: VersionWarning, { nameOf }: Names, t: T) {
   return {
     names: formatNames(nodes, nameOf, t),
     count: nodes.length,
@@ -16,11 +17,11 @@ function paramsOf({ nodes, server, masterServer, file }: VersionWarning, { nameO
   };
 }
 
-export function describeVersionWarning(warning: VersionWarning, cast: Cast, t: T): string {
+export function describeVersionWarning(warning: VersionWarning, cast: Names, t: T): string {
   return t(`headline.version_${warning.id}`, paramsOf(warning, cast, t));
 }
 
-export function describeVersionFix(warning: VersionWarning, cast: Cast, t: T): string {
+export function describeVersionFix(warning: VersionWarning, cast: Names, t: T): string {
   const { id, file, hasForeignFiles } = warning;
   const params = paramsOf(warning, cast, t);
   if (id === 'cannotStart' || id === 'willNotRestart')
@@ -30,9 +31,4 @@ export function describeVersionFix(warning: VersionWarning, cast: Cast, t: T): s
   if (hasForeignFiles) return t('headline.fixRestartRepaired', params);
   // A partial resync would not deliver the skipped writes.
   return t(id === 'skippedWrites' ? 'headline.fixRestartEmpty' : 'headline.fixRestart', params);
-}
-
-export function describeRollback({ noRollbackTo }: Headline, t: T): string {
-  if (noRollbackTo === null) return '';
-  return t('headline.noRollback', { server: SERVER_LABELS[noRollbackTo] });
 }

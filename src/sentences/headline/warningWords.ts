@@ -1,26 +1,54 @@
-/** The warnings about data and unsafe states, which the headline and EXPLAIN share. */
-import type { Headline } from '../../analysis/headline/headline.ts';
-import { formatBytes, formatInteger } from '../../charts/formatQuantity.ts';
+/** The sentences about lasting problems and unsafe states, which the headline and EXPLAIN share. */
+import { formatBytes } from '../../charts/formatQuantity.ts';
 import { formatDuration } from '../../charts/time/formatTime.ts';
-import type { T } from '../../i18n/translate.ts';
+import { translateOptional, type T } from '../../i18n/translate.ts';
 import { CAUSE_ROWS } from '../../protocol/causes/causes.table.ts';
 import type { Hazard, LaggingReplica } from '../../protocol/Hazard.ts';
-import type { ExposedMaster } from '../../protocol/Summary.ts';
+import type { ActiveCause, ExposedMaster } from '../../protocol/Summary.ts';
 import { causeTranslator, describeCause, type CauseFacts } from '../diagnosis/describeCause.ts';
+import { factsOfCause } from '../diagnosis/factsOfCause.ts';
 import type { Cast } from './Cast.ts';
 import { formatNames } from './formatNames.ts';
 
-/** Counts the writes that are lost or at risk. It is empty if every write is safe. */
-export function describeUnsafeWrites({ lost, atRisk }: Headline, t: T): string {
-  const about = { lost: formatInteger(lost), atRisk: formatInteger(atRisk) };
-  if (lost > 0 && atRisk > 0) return t('headline.dataBoth', { ...about, count: lost });
-  if (lost > 0) return t('headline.dataLost', { ...about, count: lost });
-  return atRisk > 0 ? t('headline.dataAtRisk', { ...about, count: atRisk }) : '';
+/** The string for each kind of cause. Some have a `Many` variant for several nodes. */
+const CAUSE_KEYS = {
+  trust: 'wronglyFailed',
+  write: 'refusesWrites',
+  redirect: 'misdirected',
+  program: 'notServed',
+  sync: 'outOfSync',
+  replication: 'replicationCycle',
+  agreement: 'sentinelsDisagree',
+  responsiveness: 'saturated',
+  link: 'linkDropping',
+  busLink: 'busLinkDropping',
+  handover: 'handoverTimedOut',
+} as const;
+
+/** States a current problem and its cause in one sentence. */
+export function describeProblem(cause: ActiveCause, nameOf: Cast['nameOf'], t: T): string {
+  const { id, stops, nodes, have, need } = cause;
+  // If the response time exceeds down-after-milliseconds, a Sentinel always times out. If it is
+  // below that value, the Sentinel times out only occasionally, when it happens to be reconnecting.
+  const key = id === 'downAfterTooShort' && have <= need ? 'timeoutTooShort' : CAUSE_KEYS[stops];
+  const about = factsOfCause(cause, nameOf);
+  const reason = describeCause(causeTranslator(t), id, about);
+  const params = { ...about, count: nodes.length, reason };
+  const ofMany = nodes.length > 1 ? translateOptional(t, `headline.${key}Many`, params) : '';
+  return ofMany || t(`headline.${key}`, params);
+}
+
+/** Like `describeProblem`, but also names the operator's command that caused the problem. */
+export function formatCause(cause: ActiveCause, nameOf: Cast['nameOf'], t: T): string {
+  const sentence = describeProblem(cause, nameOf, t);
+  const { command, commandNode } = cause;
+  if (commandNode === undefined) return sentence;
+  return t('headline.byCommand', { sentence, command, node: nameOf(commandNode) });
 }
 
 export function describeHazard({ id, nodes, master, successor }: Hazard, cast: Cast, t: T): string {
   const { nameOf } = cast;
-  return t(`headline.hazard_${id}`, {
+  return t(id === 'rivalMasters' ? 'headline.splitBrain' : `headline.hazard_${id}`, {
     names: formatNames(nodes, nameOf, t),
     count: nodes.length,
     master: nameOf(master),
@@ -49,7 +77,7 @@ export function describeExposed(exposed: ExposedMaster, { nameOf }: Cast, t: T):
   const { stops } = CAUSE_ROWS[id];
   const isOfReplica = stops === 'election' || stops === 'promotion';
   const key = isOfReplica ? 'headline.exposedReplica' : 'headline.exposed';
-  return t(key, { ...about, node: facts.node, reason });
+  return t(key, { ...about, node: facts.node, master: facts.master, reason });
 }
 
 export function describeLag(lag: LaggingReplica, { nameOf }: Cast, t: T): string {
@@ -59,17 +87,4 @@ export function describeLag(lag: LaggingReplica, { nameOf }: Cast, t: T): string
     time: formatDuration(lag.us),
     bytes: formatBytes(lag.bytes),
   });
-}
-
-/** Describes a long full sync that is running or, if nothing else has happened since, has ended. */
-export function describeFullSync(headline: Headline, { nameOf }: Cast, t: T): string {
-  const { fullSync, downtime, code } = headline;
-  if (fullSync === null) return '';
-  const { node, master, isOver, lengthUs } = fullSync;
-  const about = { node: nameOf(node), master: nameOf(master), length: formatDuration(lengthUs) };
-  if (isOver)
-    return downtime === null && (code === 'whole' || code === 'rejoined')
-      ? t('headline.fullSyncOver', about)
-      : '';
-  return t('headline.fullSync', about);
 }

@@ -4,7 +4,8 @@ import { faultKindIn, isBreaking } from '../../analysis/headline/faultKindIn.ts'
 import { chooseHeadline } from '../../analysis/headline/headline.ts';
 import { useT, type T } from '../../i18n/useT.ts';
 import { hasSlots } from '../../protocol/deployment.ts';
-import { castOf, formatHeadline } from '../../sentences/headline/headlineWords.ts';
+import { castOf } from '../../sentences/headline/Cast.ts';
+import { formatHeadline } from '../../sentences/headline/headlineWords.ts';
 import type { SideMoment } from '../../store/compare/SideHost.ts';
 import { Picture } from '../cards/Picture.tsx';
 import styles from './Compare.module.css';
@@ -50,7 +51,5 @@ function statusOf(t: T, { setup, inputs }: Side, { summary, nodes }: SideMoment)
     formation: null,
     ...faultKindIn(faults, summary),
   });
-  const isUneventful =
-    headline.code === null && !headline.rollout && headline.restarts.length === 0;
-  return isUneventful ? '' : formatHeadline(headline, castOf(summary, nodes), t);
+  return formatHeadline(headline, castOf(summary), t);
 }

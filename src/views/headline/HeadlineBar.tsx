@@ -27,7 +27,7 @@ import styles from './HeadlineBar.module.css';
 import { upcomingFault, useHeadline, type PageHeadline } from './useHeadline.ts';
 import { ActionsSlot, HeadlineRow } from './HeadlineRow.tsx';
 import { replayFailover } from '../../store/time/replayFailover.ts';
-import type { FailoverPhases } from '../../protocol/Summary.ts';
+import type { ActiveCause, FailoverPhases } from '../../protocol/Summary.ts';
 import { headlineText } from './headlineText.ts';
 import { serverOfRun } from '../../store/chosenServer.ts';
 import { DEFAULT_SERVER, SERVER_LABELS } from '../../protocol/servers/serverNames.ts';
@@ -108,39 +108,40 @@ function Eyes({ node }: { readonly node: number }) {
   );
 }
 
-/** The headlines of problems for which no remedy may have been tested, because no write fails. */
-const EARLY_WARNINGS: ReadonlySet<PageHeadline['code']> = new Set([
-  'replicationCycle',
-  'sentinelsDisagree',
-  'saturated',
-  'linkDropping',
-  'busLinkDropping',
-  'handoverTimedOut',
-] as const);
+/** These problems make no write fail, so no remedy may have been tested for them. */
+const EARLY_WARNINGS: ReadonlySet<ActiveCause['stops']> = new Set([
+  'replication',
+  'agreement',
+  'responsiveness',
+  'link',
+  'busLink',
+  'handover',
+]);
+
+function hasEarlyWarning({ lead, support }: PageHeadline): boolean {
+  return [lead, support].some((one) => one?.kind === 'cause' && EARLY_WARNINGS.has(one.cause.stops));
+}
 
 function HeadlineSentence() {
   const t = useT();
   const headline = useHeadline();
   const isSlow = useSlowMotion(({ segments }) => segments.length > 0);
-  const isFirst =
-    useRun((run) => run.setup?.scenario === 'three') &&
-    headline.isUntouched &&
-    headline.code === null;
-  const [isLeft, isPresenting] = [useLeftLesson(), useIsPresenting()];
   const intro = useIntro(headline);
+  const isFirst =
+useRun((run) => run.setup?.scenario === 'three') && intro !== null;
+  const [isLeft, isPresenting] = [useLeftLesson(), useIsPresenting()];
   const isUpcoming = useRun((run) => upcomingFault(run) !== null);
   const isDiagnosed = useRun(({ diagnosis }) => diagnosis !== null);
   const isInLesson = useLesson(isLessonOpen);
   const hasRisk = useRun(({ resilience }) => warningOf(resilience) !== null);
-  const { offers, rollout, failover, hazards, versionWarnings } = headline;
+  const { offers, rollout, failover, versionWarnings } = headline;
   const [versionWarning] = versionWarnings;
-  const isUnsafe = hazards.length + versionWarnings.length > 0;
-  const isWarned = hasRisk && intro !== null && !isUnsafe && headline.lost === 0;
+  const isWarned = hasRisk && intro !== null;
   const hasRepairs = isDiagnosed || offers.some(({ action }) => isRepair(action));
   const plainOffers = offers.filter(({ action }) => action !== 'why' && !isRepair(action));
   useAim(isWarned || isSlow ? [] : plainOffers);
   if (isWarned) return <Warning />;
-  const text = headlineText(t, intro === null ? undefined : { text: intro });
+  const text = headlineText(t, intro ?? undefined);
   if (isSlow)
     return (
       <HeadlineRow {...text}>
@@ -165,7 +166,7 @@ function HeadlineSentence() {
       {!rollout && failover?.outcome === 'won' && <Replay failover={failover} />}
       {((isFirst && !isPresenting) || isLeft) && <LearnOffer />}
       {versionWarning && !isInLesson && <VersionAdvice warning={versionWarning} />}
-      {!versionWarning && EARLY_WARNINGS.has(headline.code) && (
+      {!versionWarning && hasEarlyWarning(headline) && (
         <Button data-optional onClick={showTimelineDetails}>
           {t('headline.advice')}
         </Button>
@@ -227,7 +228,7 @@ function ContinueButton() {
 }
 
 /** Returns the run's introduction, or null once something has happened. */
-function useIntro({ isUntouched, code, downtime }: PageHeadline): string | null {
+function useIntro({ isUntouched, lead }: PageHeadline): string | null {
   const t = useT();
   const isCluster = useRun(isClusterRun);
   const isWatched = useRun(({ summary }) => (summary?.sentinels.length ?? 0) > 0);
@@ -235,8 +236,7 @@ function useIntro({ isUntouched, code, downtime }: PageHeadline): string | null 
   const isLive = useRun((run) => run.isLive);
   const server = useRun(serverOfRun);
   const isScripted = useRun((run) => upcomingFault(run) !== null);
-  const isFailing = downtime !== null && downtime.kind !== 'starting';
-  if (!isUntouched || code !== null || isFailing) return null;
+  if (!isUntouched || (lead !== null && lead.kind !== 'starting')) return null;
   if (isLive) return t('headline.introLive');
   const cluster =
     server === DEFAULT_SERVER

@@ -81,8 +81,8 @@ function Sentence({ text, turn, action: wanted, label }: SentenceProps) {
     headline: { ...current, offers: [] },
     ...(repair && { mass: { repair, label } }),
   };
-  const own = headlineText(t, { text, namesFaults: true });
-  const stage = [turn, current.outage !== null, current.lost > 0, current.hazards.length].join();
+  const own = headlineText(t, text);
+  const stage = [turn, current.lead?.kind === 'outage', current.support?.kind === 'lost'].join();
   const words = { text: own.text, running: { read: own.running?.read ?? (() => own.text), stage } };
   return (
     <HeadlineRow {...words} notes={<Predictions {...repairs} />}>

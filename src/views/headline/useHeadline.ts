@@ -5,15 +5,10 @@ import { factsOfNow, useNodeFacts } from '../../store/nodeFacts.ts';
 import { pickInputs } from '../../store/pickInputs.ts';
 import { isClusterRun, runStore, useRun, type RunState } from '../../store/run.ts';
 import { selectionStore, useSelection } from '../../store/selection.ts';
-import {
-  NO_HEADLINE,
-  chooseHeadline,
-  withoutMeasurements,
-  type Headline,
-} from '../../analysis/headline/headline.ts';
+import { NO_HEADLINE, chooseHeadline, type Headline } from '../../analysis/headline/headline.ts';
 import type { HeadlineFacts } from '../../analysis/headline/HeadlineFacts.ts';
 import { isBreaking, faultKindIn } from '../../analysis/headline/faultKindIn.ts';
-import { formatHeadline } from '../../sentences/headline/headlineWords.ts';
+import { formatHeadline, withoutMeasurements } from '../../sentences/headline/headlineWords.ts';
 import { currentCast } from './cast.ts';
 
 export interface PageHeadline extends Headline {
@@ -32,12 +27,15 @@ export function useHeadline(): PageHeadline {
   useSelection((selection) => selection.node);
   useRun(({ generation }) => {
     const headline = headlineNow();
-    const { code, failover, offers, isUntouched, rollout } = headline;
-    const text = formatHeadline(withoutMeasurements(headline), currentCast(), t);
+    const { lead, failover, offers, isUntouched, rollout } = headline;
+    const text = formatHeadline(headline, currentCast(), withoutMeasurements(t));
     return JSON.stringify([
       generation,
-      code,
+      lead?.kind,
       failover?.id,
+      failover?.outcome,
+      headline.hazards.length + headline.versionWarnings.length,
+      rollout?.state,
       offers,
       isUntouched,
       rollout?.startedAtUs,

@@ -1,6 +1,6 @@
 /**
- * Describes a mass failure in one line: what is affected, how far it has recovered, and whether it
- * needs manual action.
+ * Describes a mass failure in one sentence: what is affected, and how far it has recovered or which
+ * masters need manual action.
  */
 import type {
   MassFailureAftermath,
@@ -22,16 +22,9 @@ export function formatMassFailure(
     const count = massFailure.unaware > 0 ? massFailure.unaware : massFailure.moved;
     return t(massFailure.unaware > 0 ? 'large.backUnaware' : 'large.back', { count });
   }
-  const [who, masters] = [
-    describeAffected(t, cluster, massFailure),
-    describeMasters(t, massFailure),
-  ];
-  return [
-    masters === null ? t('large.told', { who }) : t('large.massWithMasters', { who, masters }),
-    massFailure.others > 0 ? t('large.others', { count: massFailure.others }) : '',
-    describeOutcome(t, cluster, massFailure),
-    massFailure.areAllMastersRejecting ? t('large.noMasterServes') : '',
-  ].join('');
+  const who = describeAffected(t, cluster, massFailure);
+  const outcome = describeStuck(t, cluster, massFailure) ?? describeMasters(t, massFailure);
+  return t(outcome === null ? 'large.told' : 'large.massWithMasters', { who, masters: outcome });
 }
 
 function describeAffected(
@@ -46,8 +39,7 @@ function describeAffected(
 }
 
 /**
- * Describes the masters that a mass failure affected. Returns null if the rest of the headline
- * already covers them.
+ * Describes the masters that a mass failure affected. Returns null if none of them is failing over.
  */
 function describeMasters(t: T, { masters, replaced, waiting }: MassFailure): string | null {
   if (masters === 0) return t('large.noMasters');
@@ -58,8 +50,13 @@ function describeMasters(t: T, { masters, replaced, waiting }: MassFailure): str
     : t(`large.${how}`, { count: masters });
 }
 
-function describeOutcome(t: T, { cards }: LargeCluster, { stuck, minority }: MassFailure): string {
-  if (stuck.length === 0) return t('large.noHelp');
+/** Names the masters that need manual action. Returns null if there are none. */
+function describeStuck(
+  t: T,
+  { cards }: LargeCluster,
+  { stuck, minority }: MassFailure,
+): string | null {
+  if (stuck.length === 0) return null;
   const [first, second] = stuck.map((node) => nameAt(cards, node));
   const many = stuck.length > 2 ? t('large.masters', { count: stuck.length }) : null;
   const names = many ?? (second === undefined ? first : t('large.either', { first, second }));

@@ -7,7 +7,7 @@ import type { ActiveCause } from '../../protocol/Summary.ts';
 import { factsOfCause } from '../../sentences/diagnosis/factsOfCause.ts';
 import { adviceFor } from '../../sentences/diagnosis/causeAdvice.ts';
 import { describeCause, type TranslateCause } from '../../sentences/diagnosis/describeCause.ts';
-import { formatCause } from '../../sentences/headline/headlineWords.ts';
+import { formatCause } from '../../sentences/headline/warningWords.ts';
 
 /** Maximum number of additional affected nodes that the sentence lists by name. */
 const NAMED_MAX = 5;

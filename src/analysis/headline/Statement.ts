@@ -1,0 +1,236 @@
+/**
+ * Everything that the headline can say, as data. Each statement becomes exactly one sentence in
+ * `sentences/headline`, and `npm run sim -- --screen` has a check for each kind. A statement is about
+ * the present unless its comment says otherwise.
+ */
+import type { Access, OutageReason } from '../../protocol/Availability.ts';
+import type { Hazard, LaggingReplica } from '../../protocol/Hazard.ts';
+import type { ServerName } from '../../protocol/servers/serverNames.ts';
+import type {
+  ActiveCause,
+  ExposedMaster,
+  FailoverPhases,
+  Merger,
+  SentinelFailover,
+} from '../../protocol/Summary.ts';
+import type { LinkFault, NodeIndex } from '../../protocol/WorldInput.ts';
+import type { WriteLossReason } from '../../protocol/Writes.ts';
+import type { FormStep } from './formCommands.ts';
+import type { LongFullSync } from './longFullSync.ts';
+import type { MoveStatement } from './moveHeadline.ts';
+import type { RestartNote } from './restartNotes.ts';
+import type { RolloutOutages, RolloutReport } from './rolloutReport.ts';
+import type { VersionWarning } from './versionWarnings.ts';
+
+export type Statement =
+  | OutageStatement
+  | WaitStatement
+  | Explanation
+  | SplitStatement
+  | OutcomeStatement
+  | WritesStatement
+  | ActivityStatement
+  | WarningStatement;
+
+/** The commands that an outage affects. */
+export interface Affected {
+  readonly access: Access;
+  /** `all` is used if the deployment has one shard, and `slots` if only some of a shard's slots fail. */
+  readonly scope: 'all' | 'shard' | 'slots' | 'newConnections';
+  readonly shard: number;
+  readonly slots: number;
+}
+
+/** Clients cannot use a shard. */
+export type OutageStatement =
+  /** The shards have not finished their startup, which is not an outage. */
+  | { readonly kind: 'starting'; readonly access: Access }
+  | {
+      readonly kind: 'outage';
+      readonly affected: Affected;
+      /** `unavailable` is used if there are no simulated clients. */
+      readonly effect: 'failing' | 'blocked' | 'unavailable';
+      /** The length of that shard's outage, or null if the commands would fail but none is measured. */
+      readonly lengthUs: number | null;
+      /** The other shards that are in an outage or unavailable. */
+      readonly otherShards: readonly number[];
+      /** Whether no slot can be used, and at least one master replies CLUSTERDOWN. */
+      readonly isClusterDown: boolean;
+    };
+
+export type WaitStep =
+  // No node has flagged the master yet. It has ended, is paused, or does not reply for another reason.
+  | 'timeoutDown'
+  | 'timeoutPaused'
+  | 'timeoutSilent'
+  // The steps of a Cluster failover, as in `FailoverWait`.
+  | 'agreement'
+  | 'agreementBusy'
+  | 'schedule'
+  | 'delay'
+  | 'votes'
+  | 'votesRefused'
+  | 'blocked'
+  | 'neverSynced'
+  | 'noMajority'
+  | 'apart'
+  | 'noReplica'
+  | 'alone'
+  // The steps of a Sentinel failover, as in `SentinelWait`.
+  | 'quorum'
+  | 'electing'
+  | 'promoting'
+  | 'retrying'
+  | 'emptyReplica'
+  | 'barred'
+  | 'noEligibleReplica'
+  | 'wronglyDown';
+
+/** What a pending failover is waiting for. Its figures are in `failover.waitingFor`. */
+export interface WaitStatement {
+  readonly kind: 'wait';
+  readonly step: WaitStep;
+  readonly failover: FailoverPhases;
+  /** The failover's master. For `noMajority` and `noReplica`, all the masters in that state. */
+  readonly masters: readonly NodeIndex[];
+}
+
+/** Why there is an outage, if no failover is pending. */
+export type Explanation =
+  /** The reason for which `nodes` do not serve clients. `error` is the one that clients get. */
+  | {
+      readonly kind: 'reason';
+      readonly reason: OutageReason;
+      readonly nodes: readonly NodeIndex[];
+      readonly error: string;
+    }
+  /** The shard is available, but its clients have a hard-coded address. */
+  | { readonly kind: 'fixedAddress' }
+  /**
+   * A master is down or paused, and nothing fails it over automatically. Its running replicas have
+   * synced (`usable`), have not synced since they started (`unsynced`), or none can be used.
+   */
+  | {
+      readonly kind: 'needsOperator';
+      readonly master: NodeIndex;
+      readonly isPaused: boolean;
+      readonly replica: 'usable' | 'unsynced' | 'none';
+    }
+  /** `winner` has replaced `master`, but some nodes do not know it, or no client has written to it. */
+  | {
+      readonly kind: 'spreading';
+      readonly to: 'nodes' | 'clients';
+      readonly master: NodeIndex;
+      readonly winner: NodeIndex;
+    }
+  /** No node has slots, after restarts without nodes.conf. */
+  | { readonly kind: 'dissolved' }
+  /** `node` restarted without nodes.conf, and some slots have no owner. */
+  | { readonly kind: 'slotsLost'; readonly node: NodeIndex };
+
+/** Several running masters accept writes for the same keys. */
+export type SplitStatement =
+  | {
+      readonly kind: 'splitBrain';
+      /** The master with the highest epoch among the nodes or the Sentinels, or -1 if there is none. */
+      readonly master: NodeIndex;
+      readonly rivals: readonly NodeIndex[];
+      /** Whether `master` replaced the only rival in a failover. */
+      readonly isAfterFailover: boolean;
+    }
+  /** What must happen before the rivals stop being masters. `atRisk` is the run's total. */
+  | {
+      readonly kind: 'splitUntil';
+      readonly until: 'heal' | 'sentinel' | 'gossip' | 'operator';
+      readonly rivals: readonly NodeIndex[];
+      readonly atRisk: number;
+    }
+  /** A network partition affects a master that has not been replaced, and its shard is available. */
+  | { readonly kind: 'partitionedMaster'; readonly master: NodeIndex };
+
+/** The result of the latest incident. `outageUs` is the length of its outage, or null if none is reported. */
+export type OutcomeStatement =
+  /** `winner` took over from `master`, and is a running master now. */
+  | {
+      readonly kind: 'replaced';
+      readonly master: NodeIndex;
+      readonly winner: NodeIndex;
+      readonly isManual: boolean;
+      readonly outageUs: number | null;
+    }
+  /** The Sentinels failed over a master that had no fault. */
+  | { readonly kind: 'needless'; readonly failover: SentinelFailover }
+  /** `node` has been replaced and still reports itself as a master, but it rejects writes. */
+  | { readonly kind: 'oldMasterRejects'; readonly node: NodeIndex; readonly atRisk: number }
+  /** `node` was replaced as master, and is a running replica of `master` now. */
+  | { readonly kind: 'rejoined'; readonly node: NodeIndex; readonly master: NodeIndex }
+  /** `node` is a running master again, and no replica replaced it. */
+  | { readonly kind: 'returned'; readonly node: NodeIndex; readonly outageUs: number | null }
+  /** `node` was replaced, and is a running master without slots now. */
+  | { readonly kind: 'emptied'; readonly node: NodeIndex }
+  /** Every shard is available again after an outage. */
+  | { readonly kind: 'recovered'; readonly access: Access; readonly outageUs: number }
+  /** Every node is running, and there is no network fault. */
+  | { readonly kind: 'allUp' }
+  | {
+      readonly kind: 'out';
+      readonly nodes: readonly NodeIndex[];
+      /** `node` stands for a master or for mixed roles. */
+      readonly role: 'replica' | 'sentinel' | 'node';
+      readonly isPaused: boolean;
+    }
+  /** Every shard is available. */
+  | { readonly kind: 'available'; readonly shards: number }
+  | { readonly kind: 'link'; readonly fault: LinkFault }
+  | { readonly kind: 'merged'; readonly merger: Merger };
+
+/** What has happened to acknowledged writes. */
+export type WritesStatement =
+  /** `count` writes were lost since `sinceUs`, and `earlier` before it. Their sum is the run's total. */
+  | {
+      readonly kind: 'lost';
+      readonly count: number;
+      readonly earlier: number;
+      readonly sinceUs: number;
+      /** The reason for all or for most of these writes, or null if there is no such reason. */
+      readonly reason: WriteLossReason | null;
+      readonly isOnlyReason: boolean;
+      /** The run's total of writes at risk. */
+      readonly atRisk: number;
+    }
+  /** `count` is the run's total. */
+  | { readonly kind: 'atRisk'; readonly count: number }
+  /** No write is at risk, and none was lost since `sinceUs`. `earlier` is the run's total of lost writes. */
+  | { readonly kind: 'noLoss'; readonly earlier: number; readonly sinceUs: number };
+
+/** Work that an operator or a supervisor has started. */
+export type ActivityStatement =
+  /** `step` is the next step of forming a cluster. */
+  | { readonly kind: 'forming'; readonly step: FormStep }
+  | MoveStatement
+  /** The progress of a rollout. */
+  | { readonly kind: 'rollout'; readonly rollout: RolloutReport }
+  /** What keeps a rollout from continuing: its `failedHandover`, `awaited` nodes or `stalledUs`. */
+  | { readonly kind: 'rolloutWait'; readonly rollout: RolloutReport }
+  /** The outages that have ended since a rollout began. */
+  | { readonly kind: 'rolloutOutages'; readonly outages: RolloutOutages }
+  | { readonly kind: 'restart'; readonly note: RestartNote }
+  /** A full sync that is running. */
+  | { readonly kind: 'fullSync'; readonly sync: LongFullSync };
+
+/** A problem that lasts until it is repaired. Only EXPLAIN uses `exposed`, `lag` and `noRollback`. */
+export type WarningStatement =
+  | { readonly kind: 'cause'; readonly cause: ActiveCause }
+  | { readonly kind: 'hazard'; readonly hazard: Hazard }
+  | { readonly kind: 'version'; readonly warning: VersionWarning }
+  /** A running master in a cluster owns no slots. */
+  | { readonly kind: 'slotless'; readonly node: NodeIndex }
+  | { readonly kind: 'exposed'; readonly exposed: ExposedMaster }
+  | { readonly kind: 'lag'; readonly lag: LaggingReplica }
+  | { readonly kind: 'noRollback'; readonly server: ServerName };
+
+/** The headline's main sentence and the one that supports it. */
+export interface StatementPair {
+  readonly lead: Statement;
+  readonly support: Statement | null;
+}

@@ -1,0 +1,109 @@
+/** Says what a deployment is waiting for during an outage, or why the outage continues. */
+import type { OutageReason } from '../../protocol/Availability.ts';
+import { nodesAtRisk } from '../../protocol/servers/nodesAtRisk.ts';
+import type { FailoverPhases } from '../../protocol/Summary.ts';
+import type { NodeIndex } from '../../protocol/WorldInput.ts';
+import { firstWriteAtUs } from '../outcome.ts';
+import type { Downtime } from './downtime.ts';
+import type { HeadlineFacts } from './HeadlineFacts.ts';
+import { isMasterUp, isOut, isPaused, replicaOf, syncedReplicaOf } from './headlineNodes.ts';
+import { longFullSync } from './longFullSync.ts';
+import { isBlocked, pendingFailovers, waitStatement } from './pendingFailover.ts';
+import { clusterWideProblem } from './problems.ts';
+import { restartNoteOf } from './restartNotes.ts';
+import type { Statement } from './Statement.ts';
+import { versionWarnings } from './versionWarnings.ts';
+
+export function explainOutage(facts: HeadlineFacts, downtime: Downtime): Statement {
+  const failover = awaitedFailover(facts, downtime);
+  const [node = -1] = downtime.nodes;
+  const isStopped = downtime.reason === 'down' || downtime.reason === 'frozen';
+  // A timeout that is too short explains the failovers of running masters.
+  const problem = isStopped ? null : clusterWideProblem(facts);
+  if (problem !== null) return problem;
+  if (failover !== undefined && !isBlocked(failover)) return waitStatement(facts, failover);
+  return (
+    awaitedRestart(facts, node) ??
+    lostIdentity(facts, downtime) ??
+    (failover && waitStatement(facts, failover)) ??
+    (isStopped ? awaitedOperator(facts, node) : spreadingResult(facts, downtime)) ??
+    reasonStatement(facts, downtime)
+  );
+}
+
+/** A master that replies CLUSTERDOWN may be waiting for the failover of another one. */
+function awaitedFailover(
+  { summary }: HeadlineFacts,
+  { nodes, shard, reason }: Downtime,
+): FailoverPhases | undefined {
+  const pending = pendingFailovers(summary);
+  return (
+    pending.find(({ master }) => master === nodes[0]) ??
+    pending.find((one) => one.shard === shard) ??
+    (reason === 'clusterDown' ? pending[0] : undefined)
+  );
+}
+
+function awaitedRestart(facts: HeadlineFacts, node: NodeIndex): Statement | null {
+  const warning = versionWarnings(facts).find(
+    ({ id, nodes }) => id === 'cannotStart' && nodes.includes(node),
+  );
+  if (warning !== undefined) return { kind: 'version', warning };
+  const note = restartNoteOf(facts, node);
+  const isRunningAgain = ['restarted', 'empty', 'stray'].includes(note?.state ?? '');
+  return note === null || isRunningAgain ? null : { kind: 'restart', note };
+}
+
+/** A master that restarted without nodes.conf is a new node, so its old slots have no owner. */
+function lostIdentity({ summary, nodes }: HeadlineFacts, { reason }: Downtime): Statement | null {
+  const [node] = summary.causes.find(({ id }) => id === 'filesGone')?.nodes ?? [];
+  if (node === undefined || reason !== 'noOwner') return null;
+  const isDissolved = nodes.every(({ slots }) => slots === 0);
+  return isDissolved ? { kind: 'dissolved' } : { kind: 'slotsLost', node };
+}
+
+/** Without Cluster or Sentinel, only an operator can replace a master. */
+function awaitedOperator(facts: HeadlineFacts, master: NodeIndex): Statement | null {
+  const { nodes, isCluster, summary } = facts;
+  const isAutomatic = isCluster || nodes.some(({ isSentinel }) => isSentinel === true);
+  if (isAutomatic || !isOut(nodes[master]?.state ?? -1)) return null;
+  const emptied = nodesAtRisk(summary.versions, 'emptiedReplicas');
+  const hasReplica =
+    replicaOf(nodes, master) >= 0 && emptied.every((one) => nodes[one]?.master !== master);
+  const replica = syncedReplicaOf(nodes, master) < 0 ? 'unsynced' : 'usable';
+  const state = { master, isPaused: isPaused(nodes[master]) };
+  return { kind: 'needsOperator', ...state, replica: hasReplica ? replica : 'none' };
+}
+
+const OF_CLIENTS: ReadonlySet<OutageReason> = new Set(['clientErrors', 'slowReplies']);
+
+/** After a promotion, the outage lasts until the other nodes and the clients have learned of it. */
+function spreadingResult(
+  { summary, nodes, isCluster }: HeadlineFacts,
+  { outage, reason, shard }: Downtime,
+): Statement | null {
+  const failover = summary.failovers.findLast(
+    (one) =>
+      one.wonAtUs >= (outage?.fromUs ?? Infinity) &&
+      (one.shard === shard || reason === 'clusterDown'),
+  );
+  if (failover === undefined || !isMasterUp(nodes[failover.winner])) return null;
+  const about = { kind: 'spreading', master: failover.master, winner: failover.winner } as const;
+  if (reason === 'clusterDown' && failover.by === 'cluster')
+    return failover.spreadAtUs < 0 ? { ...about, to: 'nodes' } : null;
+  const looksUpMaster = isCluster || !summary.clients.hasFixedAddress;
+  const isUnused = OF_CLIENTS.has(reason) && looksUpMaster && firstWriteAtUs(failover) < 0;
+  return isUnused ? { ...about, to: 'clients' } : null;
+}
+
+/** Says why a shard is unavailable, without regard to failovers and restarts. */
+export function reasonStatement(
+  { summary, isCluster }: HeadlineFacts,
+  { reason, nodes, error, cause }: Downtime,
+): Statement {
+  if (cause !== null) return { kind: 'cause', cause };
+  const sync = reason === 'slowReplies' ? longFullSync(summary) : null;
+  if (sync !== null) return { kind: 'fullSync', sync };
+  const isMisdirected = reason === 'clientErrors' && summary.clients.hasFixedAddress && !isCluster;
+  return isMisdirected ? { kind: 'fixedAddress' } : { kind: 'reason', reason, nodes, error };
+}

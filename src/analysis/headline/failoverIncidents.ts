@@ -1,0 +1,95 @@
+/** Lists the finished failovers whose results still hold. */
+import type { FailoverPhases, ManualFailover } from '../../protocol/Summary.ts';
+import type { NodeIndex } from '../../protocol/WorldInput.ts';
+import { lengthUs, outageDuringUs, outagesOf } from '../outcome.ts';
+import type { HeadlineFacts } from './HeadlineFacts.ts';
+import { isMasterUp, isOut, isUp } from './headlineNodes.ts';
+import { changedAtUs, type Incident } from './Incident.ts';
+import { acceptsWrites } from './splitBrain.ts';
+import type { Statement } from './Statement.ts';
+import { noLossStatement } from './writesStatement.ts';
+
+type Outcome = Omit<Incident, 'sinceUs'>;
+
+export function failoverIncidents(facts: HeadlineFacts): readonly Incident[] {
+  const { failovers, handovers } = facts.summary;
+  // A node that was promoted again since its failover is no longer the old master of that failover.
+  const lastOf = new Map<NodeIndex, FailoverPhases>();
+  for (const failover of failovers)
+    lastOf.set(failover.master, failover).set(failover.winner, failover);
+  const incidents = [
+    ...failovers.flatMap((failover) => {
+      const outcome = lastOf.get(failover.master) === failover ? outcomeOf(facts, failover) : null;
+      return outcome === null ? [] : { ...outcome, sinceUs: failover.faultAtUs };
+    }),
+    ...handovers.slice(-1).flatMap((handover) => handedOver(facts, handover)),
+    ...promotionsByHand(facts),
+  ];
+  return incidents.map((one) => ({ detail: noLossStatement(facts, one.sinceUs), ...one }));
+}
+
+function outcomeOf(facts: HeadlineFacts, failover: FailoverPhases): Outcome | null {
+  if (failover.outcome === 'won') return outcomeOfPromotion(facts, failover);
+  const { master: node, faultKind, faultAtUs } = failover;
+  if (failover.outcome !== 'returned' || !isMasterUp(facts.nodes[node])) return null;
+  const outageUs = outageDuringUs(facts.summary, failover) || null;
+  const { faults, recent } = facts.summary;
+  const healedAtUs = faultKind === 'fault.cut' && faults.length === 0 ? recent.repairedAtUs : -1;
+  const atUs = Math.max(faultAtUs, changedAtUs(facts, node), healedAtUs);
+  return { lead: { kind: 'returned', node, outageUs }, atUs };
+}
+
+/** What the old master is now decides what there is to say. */
+function outcomeOfPromotion(facts: HeadlineFacts, failover: FailoverPhases): Outcome | null {
+  const { master: node, winner, wonAtUs, isForced } = failover;
+  const old = facts.nodes[node];
+  if (old === undefined) return null;
+  const isLeading = isMasterUp(facts.nodes[winner]);
+  if (failover.by === 'sentinels' && failover.needlessCause !== null && isUp(old.state))
+    return { lead: { kind: 'needless', failover }, atUs: wonAtUs, detail: null };
+  const outageUs = outageDuringUs(facts.summary, failover) || null;
+  const lead: Statement = { kind: 'replaced', master: node, winner, isManual: isForced, outageUs };
+  const replaced = isLeading ? { lead, atUs: wonAtUs } : null;
+  if (!isUp(old.state)) return replaced;
+  const atUs = Math.max(wonAtUs, changedAtUs(facts, node));
+  if (!old.isMaster) {
+    if (old.master < 0) return replaced;
+    const isHandover = isForced && !failover.hasMasterEnded && old.master === winner;
+    if (isHandover && replaced !== null) return { ...replaced, atUs };
+    return { lead: { kind: 'rejoined', node, master: old.master }, atUs };
+  }
+  // With its files, a replaced master would still claim its slots until it learned of the failover.
+  if (facts.isCluster && old.slots === 0) return { lead: { kind: 'emptied', node }, atUs };
+  if (replaced === null || acceptsWrites(facts, node)) return replaced;
+  const { atRisk } = facts.summary.ledger;
+  return { ...replaced, atUs, support: { kind: 'oldMasterRejects', node, atRisk } };
+}
+
+/** The FAILOVER command involves neither Cluster nor Sentinel, so it has no other record. */
+function handedOver(facts: HeadlineFacts, handover: ManualFailover): readonly Incident[] {
+  const { how, master, replica: winner, orderedAtUs: sinceUs, wonAtUs, timedOut } = handover;
+  const cause = facts.summary.causes.find(({ stops }) => stops === 'handover');
+  if (timedOut !== undefined && cause !== undefined)
+    return [{ lead: { kind: 'cause', cause }, atUs: timedOut.atUs, sinceUs, detail: null }];
+  if (how !== 'plain' || wonAtUs < 0 || !isMasterUp(facts.nodes[winner])) return [];
+  const lead = { kind: 'replaced', master, winner, isManual: true, outageUs: null } as const;
+  return [{ lead, atUs: wonAtUs, sinceUs }];
+}
+
+/** In plain replication, a replica that an operator has promoted replaces a master that is down. */
+function promotionsByHand(facts: HeadlineFacts): readonly Incident[] {
+  const { summary, nodes, isCluster } = facts;
+  if (isCluster || nodes.some(({ isSentinel }) => isSentinel === true)) return [];
+  return summary.shards.flatMap(({ index, nodes: members }) => {
+    const byTime = members.toSorted((a, b) => changedAtUs(facts, b) - changedAtUs(facts, a));
+    const winner = byTime.find((node) => isMasterUp(nodes[node])) ?? -1;
+    const master = byTime.find((node) => nodes[node]?.isMaster && isOut(nodes[node].state)) ?? -1;
+    const [sinceUs, atUs] = [changedAtUs(facts, master), changedAtUs(facts, winner)];
+    if (master < 0 || winner < 0 || atUs < sinceUs) return [];
+    const outage = outagesOf(summary).findLast(
+      ({ shard, fromUs, toUs }) => shard === index && fromUs <= atUs && toUs >= atUs,
+    );
+    const outageUs = lengthUs(outage ?? null) || null;
+    return { lead: { kind: 'replaced', master, winner, isManual: false, outageUs }, atUs, sinceUs };
+  });
+}

@@ -1,0 +1,86 @@
+/** Describes a deployment whose shards are all available, by the outcome of its latest incident. */
+import { SECOND_US } from '../../base/timeUnits.ts';
+import { lengthUs, longestOutage, outagesOf } from '../outcome.ts';
+import { failoverIncidents } from './failoverIncidents.ts';
+import { faultIncidents } from './faultIncidents.ts';
+import type { HeadlineFacts } from './HeadlineFacts.ts';
+import { isUp } from './headlineNodes.ts';
+import type { Incident } from './Incident.ts';
+import { longFullSync } from './longFullSync.ts';
+import { operationIncidents } from './operationIncidents.ts';
+import { activeProblem, dataWarning, slotlessMaster } from './problems.ts';
+import type { Statement, StatementPair } from './Statement.ts';
+import { hasUnsafeState } from './toneOf.ts';
+import { noLossStatement, unsafeWritesStatement } from './writesStatement.ts';
+
+/** A lasting problem has no known start, so it becomes the lead once the latest incident is this old. */
+const RECENT_US = 15 * SECOND_US;
+/** Clients can fail briefly after an incident's last step, for example when they are redirected. */
+const AFTERMATH_US = SECOND_US;
+
+export function describeLatestIncident(facts: HeadlineFacts): StatementPair | null {
+  const incident = latestIncident(facts);
+  const problem = activeProblem(facts);
+  const isRecent = incident !== null && facts.summary.nowUs - incident.atUs < RECENT_US;
+  const unsafeWrites = unsafeWritesStatement(facts, incident?.sinceUs ?? 0);
+  if (incident === null || (problem !== null && !isRecent)) {
+    const lead = problem ?? dataWarning(facts) ?? slotlessMaster(facts) ?? allUp(facts);
+    if (lead !== null) return { lead, support: unsafeWrites };
+    return unsafeWrites && { lead: unsafeWrites, support: null };
+  }
+  const { lead, support, detail } = incident;
+  const candidates = [support, unsafeWrites, problem, dataWarning(facts), detail];
+  const isNew = (one: Statement | null | undefined): boolean =>
+    Boolean(one) && one?.kind !== lead.kind;
+  return { lead, support: candidates.find(isNew) ?? null };
+}
+
+/** Of incidents with the same time, the first in the list is chosen. */
+function latestIncident(facts: HeadlineFacts): Incident | null {
+  const [latest = null] = [
+    ...operationIncidents(facts),
+    ...failoverIncidents(facts),
+    ...faultIncidents(facts),
+  ].toSorted((a, b) => b.atUs - a.atUs);
+  const atUs = latest?.atUs ?? -Infinity;
+  return laterOutage(facts, atUs) ?? laterRepair(facts, atUs) ?? latest;
+}
+
+/** An outage that ended without a failover: after a restart, a heal or a change of configuration. */
+function laterOutage(facts: HeadlineFacts, afterUs: number): Incident | null {
+  const { summary } = facts;
+  const outages = outagesOf(summary);
+  const last = outages.toSorted((a, b) => a.toUs - b.toUs).at(-1);
+  // Shards that were down together had one outage.
+  const outage = longestOutage(outages.filter(({ toUs }) => toUs >= (last?.fromUs ?? 0)));
+  if (last === undefined || outage === null) return null;
+  const { repairedAtUs } = summary.recent;
+  const isRepaired = repairedAtUs > afterUs && repairedAtUs >= outage.fromUs;
+  const isOwn = isRepaired || outage.fromUs > afterUs + AFTERMATH_US;
+  if (!isOwn || last.toUs < Math.max(afterUs, repairedAtUs)) return null;
+  const access = summary.availability.judgedBy;
+  return {
+    lead: { kind: 'recovered', access, outageUs: lengthUs(outage) },
+    atUs: last.toUs,
+    sinceUs: outage.fromUs,
+    detail: noLossStatement(facts, outage.fromUs),
+  };
+}
+
+/** The repair of the last fault, if that fault caused neither an outage nor a failover. */
+function laterRepair(facts: HeadlineFacts, afterUs: number): Incident | null {
+  const atUs = facts.summary.recent.repairedAtUs;
+  if (atUs < 0 || atUs <= afterUs || !isWhole(facts)) return null;
+  const lead = dataWarning(facts) ?? allUp(facts);
+  const sync = longFullSync(facts.summary);
+  return lead && { lead, atUs, sinceUs: atUs, detail: sync && { kind: 'fullSync', sync } };
+}
+
+function allUp(facts: HeadlineFacts): Statement | null {
+  const isSafe = facts.wasBroken && isWhole(facts) && !hasUnsafeState(facts.summary);
+  return isSafe ? { kind: 'allUp' } : null;
+}
+
+function isWhole({ nodes, summary }: HeadlineFacts): boolean {
+  return nodes.every(({ state }) => isUp(state)) && summary.faults.length === 0;
+}

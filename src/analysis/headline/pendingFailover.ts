@@ -1,0 +1,96 @@
+/** Says what a pending failover is waiting for. */
+import { ENDED } from '../../protocol/Frame.ts';
+import type {
+  ClusterFailover,
+  FailoverPhases,
+  RunSummary,
+  SentinelFailover,
+} from '../../protocol/Summary.ts';
+import { isFullyAvailable } from './downtime.ts';
+import type { HeadlineFacts } from './HeadlineFacts.ts';
+import { isMasterUp, isPaused, isUp, type HeadlineNode } from './headlineNodes.ts';
+import type { StatementPair, WaitStatement, WaitStep } from './Statement.ts';
+
+export function pendingFailovers({
+  failovers,
+}: Pick<RunSummary, 'failovers'>): readonly FailoverPhases[] {
+  return failovers.filter(({ waitingFor }) => waitingFor !== null);
+}
+
+/** Whether a pending failover will not succeed soon by itself. */
+export function isBlocked({ outcome, waitingFor }: FailoverPhases): boolean {
+  return outcome === 'noFailover' || waitingFor?.kind === 'blocked' || waitingFor?.kind === 'retry';
+}
+
+/** Describes a failover that is pending although there is no outage, as behind a network partition. */
+export function describePendingFailover(facts: HeadlineFacts): StatementPair | null {
+  const { summary, nodes } = facts;
+  const failover = pendingFailovers(summary).at(-1);
+  if (failover === undefined) return null;
+  const { master } = failover;
+  const wait = waitStatement(facts, failover);
+  const isPartitioned = summary.faults.some(
+    ({ kind, from, to }) => kind === 'cut' && (from.includes(master) || to.includes(master)),
+  );
+  return isPartitioned && isMasterUp(nodes[master]) && isFullyAvailable(summary.availability)
+    ? { lead: { kind: 'partitionedMaster', master }, support: wait }
+    : { lead: wait, support: null };
+}
+
+export function waitStatement(
+  { summary, nodes }: HeadlineFacts,
+  failover: FailoverPhases,
+): WaitStatement {
+  const stepOf = (one: FailoverPhases): WaitStep =>
+    one.by === 'cluster'
+      ? clusterStep(one, nodes[one.master])
+      : sentinelStep(one, nodes[one.master]);
+  const step = stepOf(failover);
+  const isAlike = (one: FailoverPhases): boolean =>
+    stepOf(one) === step && one.waitingFor?.have === failover.waitingFor?.have;
+  const isShared = step === 'noMajority' || step === 'noReplica';
+  const alike = isShared ? pendingFailovers(summary).filter(isAlike) : [failover];
+  return { kind: 'wait', step, failover, masters: [...new Set(alike.map(({ master }) => master))] };
+}
+
+/** The master's present state counts, because a later fault may have followed the first one. */
+function timeoutStep(master: HeadlineNode | undefined): WaitStep {
+  if (ENDED.includes(master?.state)) return 'timeoutDown';
+  return isPaused(master) ? 'timeoutPaused' : 'timeoutSilent';
+}
+
+function clusterStep(
+  { waitingFor, faultKind }: ClusterFailover,
+  master: HeadlineNode | undefined,
+): WaitStep {
+  if (waitingFor === null || waitingFor.kind === 'pfail') return timeoutStep(master);
+  const { kind, denial, syncProblem } = waitingFor;
+  if (kind === 'agreement' && faultKind === 'node.busy' && isUp(master?.state ?? -1))
+    return 'agreementBusy';
+  if (kind === 'votes' && denial !== null) return 'votesRefused';
+  return kind === 'blocked' && syncProblem !== null ? 'neverSynced' : kind;
+}
+
+function sentinelStep(
+  { waitingFor }: SentinelFailover,
+  master: HeadlineNode | undefined,
+): WaitStep {
+  if (waitingFor?.block === 'emptyReplica') return 'emptyReplica';
+  switch (waitingFor?.kind) {
+    case undefined:
+    case 'sdown':
+      return timeoutStep(master);
+    case 'odown':
+      return 'quorum';
+    case 'votes':
+      return 'electing';
+    case 'choice':
+    case 'promotion':
+      return 'promoting';
+    case 'retry':
+      return 'retrying';
+    case 'blocked':
+      if (waitingFor.block === 'noAuthPass' && isUp(master?.state ?? -1)) return 'wronglyDown';
+      return waitingFor.block === 'noGoodReplica' ? 'noEligibleReplica' : 'barred';
+  }
+}

@@ -1,0 +1,52 @@
+/** Finds the lasting problems that the headline states if there is no outage and no recent incident. */
+import type { ActiveCause } from '../../protocol/Summary.ts';
+import type { HeadlineFacts } from './HeadlineFacts.ts';
+import { isMasterUp } from './headlineNodes.ts';
+import { migrationStatement } from './moveHeadline.ts';
+import { restartNotes } from './restartNotes.ts';
+import type { Statement } from './Statement.ts';
+import { versionWarnings } from './versionWarnings.ts';
+
+const CLUSTER_WIDE: ReadonlySet<ActiveCause['stops']> = new Set([
+  'trust',
+  'replication',
+  'agreement',
+]);
+
+/** A problem such as a timeout that is too short. It precedes failovers, because it explains them. */
+export function clusterWideProblem({ summary }: HeadlineFacts): Statement | null {
+  const cause = summary.causes.find(({ stops }) => CLUSTER_WIDE.has(stops));
+  return cause === undefined ? null : { kind: 'cause', cause };
+}
+
+/** Returns a problem that affects clients or replication now, or null if there is none. */
+export function activeProblem(facts: HeadlineFacts): Statement | null {
+  const { causes, operators, openSlots } = facts.summary;
+  // Every shard is available here, so a node that rejects writes is not one that clients need.
+  const cause = causes.find(({ stops }) => stops !== 'write' && stops !== 'handover');
+  if (cause === undefined) return migrationStatement(operators, openSlots);
+  // A version warning describes the same problem more precisely.
+  const warning = versionWarnings(facts).find(({ id, nodes }) =>
+    id === 'invalidAddresses'
+      ? cause.stops === 'redirect'
+      : id === 'emptiedReplicas' && cause.nodes.every((node) => nodes.includes(node)),
+  );
+  return warning === undefined ? { kind: 'cause', cause } : { kind: 'version', warning };
+}
+
+/** Returns the most urgent state that has damaged data or is about to, or null if there is none. */
+export function dataWarning(facts: HeadlineFacts): Statement | null {
+  const hazard = facts.summary.hazards?.find(({ id }) => id !== 'rivalMasters');
+  if (hazard !== undefined) return { kind: 'hazard', hazard };
+  const [warning] = versionWarnings(facts);
+  if (warning !== undefined) return { kind: 'version', warning };
+  const note = restartNotes(facts).find(({ state }) => state === 'stray');
+  return note === undefined ? null : { kind: 'restart', note };
+}
+
+/** Reports a master that joined a running cluster and has no slots yet. */
+export function slotlessMaster({ nodes, isCluster, formation }: HeadlineFacts): Statement | null {
+  if (!isCluster || formation !== null) return null;
+  const node = nodes.findIndex((one) => isMasterUp(one) && one.slots === 0);
+  return node < 0 ? null : { kind: 'slotless', node };
+}

@@ -1,0 +1,83 @@
+/** Describes several running masters that accept writes for the same keys. */
+import type { NodeIndex } from '../../protocol/WorldInput.ts';
+import type { HeadlineFacts } from './HeadlineFacts.ts';
+import { isMasterUp, isUp } from './headlineNodes.ts';
+import { pendingFailovers, waitStatement } from './pendingFailover.ts';
+import type { Statement, StatementPair } from './Statement.ts';
+
+export function describeSplitBrain(facts: HeadlineFacts): StatementPair | null {
+  const { summary } = facts;
+  const claimants = summary.hazards?.find(({ id }) => id === 'rivalMasters')?.nodes ?? [];
+  const masters = claimants.filter((node) => acceptsWrites(facts, node));
+  if (masters.length < 2) return null;
+  const pending = pendingFailovers(summary).find((one) => masters.includes(one.master));
+  const master = pending === undefined ? currentMaster(facts, masters) : -1;
+  const rivals = masters.filter((node) => node !== master);
+  const last = summary.failovers.findLast(({ winner }) => masters.includes(winner));
+  const isAfterFailover = last?.winner === master && rivals.every((one) => one === last.master);
+  return {
+    lead: { kind: 'splitBrain', master, rivals, isAfterFailover },
+    support: pending ? waitStatement(facts, pending) : awaitedEnd(facts, master, rivals),
+  };
+}
+
+/** Whether a master would acknowledge a write from a client that reaches it. */
+export function acceptsWrites(
+  { summary, nodes, isCluster }: HeadlineFacts,
+  node: NodeIndex,
+): boolean {
+  const isRejecting = summary.causes.some(
+    ({ stops, nodes: affected }) => stops === 'write' && affected.includes(node),
+  );
+  const isClusterOk = !isCluster || nodes[node]?.isClusterOk === true;
+  return isMasterUp(nodes[node]) && isClusterOk && !isRejecting;
+}
+
+/** Returns the one of `masters` that has the highest epoch, or -1 if no configuration decides. */
+function currentMaster(facts: HeadlineFacts, masters: readonly NodeIndex[]): NodeIndex {
+  const { slots } = facts.summary;
+  if (slots !== undefined) return slots.ranges.find(({ rival }) => rival >= 0)?.owner ?? -1;
+  const [newest, ...older] = runningSentinels(facts)
+    .filter(({ address }) => masters.includes(address))
+    .toSorted((a, b) => b.configEpoch - a.configEpoch);
+  const isTied = older.some(
+    ({ address, configEpoch }) => configEpoch === newest?.configEpoch && address !== newest.address,
+  );
+  return newest === undefined || isTied ? -1 : newest.address;
+}
+
+function runningSentinels({
+  summary,
+  nodes,
+}: HeadlineFacts): HeadlineFacts['summary']['sentinels'] {
+  return summary.sentinels.filter(({ node }) => isUp(nodes[node]?.state ?? -1));
+}
+
+function awaitedEnd(
+  facts: HeadlineFacts,
+  master: NodeIndex,
+  rivals: readonly NodeIndex[],
+): Statement {
+  const { summary, isCluster } = facts;
+  const about = { kind: 'splitUntil', rivals, atRisk: summary.ledger.atRisk } as const;
+  if (isCluster) return { ...about, until: 'gossip' };
+  if (master < 0) {
+    const cause = summary.causes.find(({ stops }) => stops === 'agreement');
+    return cause === undefined ? { ...about, until: 'operator' } : { kind: 'cause', cause };
+  }
+  // Only a Sentinel that names the new master demotes the others.
+  const informed = runningSentinels(facts).filter(({ address }) => address === master);
+  const isCutOff = rivals.every((rival) => informed.every(({ node }) => isCut(facts, node, rival)));
+  const hasRelay = runningSentinels(facts).some(({ node }) =>
+    [...rivals, ...informed.map((one) => one.node)].every((other) => !isCut(facts, node, other)),
+  );
+  return { ...about, until: isCutOff && !hasRelay ? 'heal' : 'sentinel' };
+}
+
+function isCut({ summary }: HeadlineFacts, one: NodeIndex, other: NodeIndex): boolean {
+  return summary.faults.some(
+    ({ kind, from, to }) =>
+      kind === 'cut' &&
+      ((from.includes(one) && to.includes(other)) || (from.includes(other) && to.includes(one))),
+  );
+}

@@ -1,0 +1,60 @@
+/** Reads from the trace when each node last changed, and when writes were lost. */
+import type { NodeChange, RecentEvents, ReportedLoss } from '../../protocol/RecentEvents.ts';
+import type { TraceEvent, TraceKind } from '../../protocol/Trace.ts';
+import type { TracePast } from '../../protocol/TracePast.ts';
+import type { NodeIndex } from '../../protocol/WorldInput.ts';
+import type { WriteLossReason } from '../../protocol/Writes.ts';
+import type { World } from '../kernel/World.ts';
+import { num } from './activeFaults.ts';
+import { readTrace } from './readTrace.ts';
+
+/** These limits keep the summary small. The headline describes only the latest incident. */
+const CHANGES_MAX = 64;
+const LOSSES_MAX = 256;
+
+class RecentEventsReader {
+  readonly kinds = new Set<TraceKind>([
+    'fault.kill',
+    'fault.powerCut',
+    'fault.pause',
+    'fault.resume',
+    'fault.heal',
+    'node.exited',
+    'node.crashed',
+    'node.started',
+    'role.master',
+    'role.replica',
+    'write.lost',
+  ]);
+  private readonly changes = new Map<NodeIndex, NodeChange>();
+  private readonly losses: ReportedLoss[] = [];
+  private lostEarlier = 0;
+  private repairedAtUs = -1;
+
+  take(event: TraceEvent): void {
+    const { kind, node, atUs } = event;
+    if (kind === 'write.lost') return this.addLoss(event);
+    const isRestart = kind === 'node.started' && this.changes.has(node);
+    if (isRestart || kind === 'fault.resume' || kind === 'fault.heal') this.repairedAtUs = atUs;
+    // The first start of a node is not an incident.
+    if (kind === 'fault.heal' || (kind === 'node.started' && !isRestart)) return;
+    this.changes.delete(node);
+    this.changes.set(node, { node, atUs });
+  }
+
+  private addLoss(event: TraceEvent): void {
+    const reason = event.facts['reason'] as WriteLossReason;
+    this.losses.push({ atUs: event.atUs, writes: num(event, 'writes'), reason });
+    if (this.losses.length > LOSSES_MAX) this.lostEarlier += this.losses.shift()?.writes ?? 0;
+  }
+
+  result(): RecentEvents {
+    const { repairedAtUs, lostEarlier } = this;
+    const changes = [...this.changes.values()].slice(-CHANGES_MAX);
+    return { changes, repairedAtUs, losses: [...this.losses], lostEarlier };
+  }
+}
+
+export function recentEvents({ traceSeq }: World, past: TracePast): RecentEvents {
+  return readTrace(past, 'recent', traceSeq, '', () => new RecentEventsReader()).result();
+}

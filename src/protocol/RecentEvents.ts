@@ -1,0 +1,26 @@
+/** The latest changes of a run, from which the headline finds the latest incident. Times are virtual µs. */
+import type { NodeIndex } from './WorldInput.ts';
+import type { WriteLossReason } from './Writes.ts';
+
+/** The last time that a node stopped, paused, started, resumed or changed its role. */
+export interface NodeChange {
+  readonly node: NodeIndex;
+  readonly atUs: number;
+}
+
+/** Acknowledged writes that a running master was found to lack. */
+export interface ReportedLoss {
+  readonly atUs: number;
+  readonly writes: number;
+  readonly reason: WriteLossReason;
+}
+
+export interface RecentEvents {
+  /** The nodes that changed last, oldest first, with one entry for each. */
+  readonly changes: readonly NodeChange[];
+  /** The last time that a node was restarted or resumed or a network fault was healed, or -1. */
+  readonly repairedAtUs: number;
+  /** The latest losses, oldest first, and the number of writes in all earlier ones. */
+  readonly losses: readonly ReportedLoss[];
+  readonly lostEarlier: number;
+}

@@ -1,0 +1,81 @@
+/** The sentences about the work of operators and supervisors: migrations, rollouts and restarts. */
+import type { RestartNote } from '../../analysis/headline/restartNotes.ts';
+import type { RolloutOutages, RolloutReport } from '../../analysis/headline/rolloutReport.ts';
+import type { ActivityStatement } from '../../analysis/headline/Statement.ts';
+import { formatCountdown, formatDuration } from '../../charts/time/formatTime.ts';
+import type { T } from '../../i18n/translate.ts';
+import { SERVER_LABELS } from '../../protocol/servers/serverNames.ts';
+import type { Cast } from './Cast.ts';
+import { formatNames } from './formatNames.ts';
+import { withReason } from './withClause.ts';
+
+export function describeActivity(statement: ActivityStatement, cast: Cast, t: T): string {
+  const { nameOf } = cast;
+  switch (statement.kind) {
+    case 'forming':
+      return t(`headline.forming_${statement.step}`);
+    case 'moving':
+    case 'leftOpen': {
+      const { source, target, slot } = statement.move;
+      const ends = { source: nameOf(source), target: nameOf(target) };
+      return t(`headline.${statement.kind}`, { ...ends, slot });
+    }
+    case 'rollout':
+      return describeRollout(statement.rollout, t);
+    case 'rolloutWait':
+      return describeRolloutWait(statement.rollout, cast, t);
+    case 'rolloutOutages':
+      return describeRolloutOutages(statement.outages, cast, t);
+    case 'restart':
+      return describeRestart(statement.note, cast, t);
+    case 'fullSync': {
+      const { node, master } = statement.sync;
+      return t('headline.fullSync', { node: nameOf(node), master: nameOf(master) });
+    }
+  }
+}
+
+function describeRollout({ kind, server, state, unit, done, total }: RolloutReport, t: T): string {
+  return t(`headline.rollout_${state === 'replaced' ? 'done' : state}`, {
+    rollout:
+      server === undefined
+        ? t(`headline.rolloutKind_${kind}`)
+        : t('headline.rolloutKind_upgrade', { server: SERVER_LABELS[server] }),
+    done,
+    total: t(`headline.total_${unit}`, { count: total }),
+  });
+}
+
+function describeRolloutWait(rollout: RolloutReport, { nameOf }: Cast, t: T): string {
+  const { failedHandover, awaited, stalledUs } = rollout;
+  if (failedHandover >= 0) return t('headline.rolloutHalted', { name: nameOf(failedHandover) });
+  const names = formatNames(awaited, nameOf, t);
+  if (stalledUs === null) return t('headline.rolloutWaits', { names });
+  const key = awaited.length === 0 ? 'headline.rolloutStalled' : 'headline.rolloutStalledBy';
+  return t(key, { names, length: formatCountdown(stalledUs) });
+}
+
+function describeRolloutOutages(outages: RolloutOutages, { nameOf }: Cast, t: T): string {
+  const { count, totalUs, stoppedMasters } = outages;
+  if (count === 0) return t('headline.noOutage');
+  const clause = t('headline.rolloutOutages', { count, length: formatDuration(totalUs) });
+  const masters = [...new Set(stoppedMasters)];
+  const stops = { names: formatNames(masters, nameOf, t), count: masters.length };
+  return withReason(clause, masters.length === 0 ? null : t('headline.stoppedMaster', stops), t);
+}
+
+export function describeRestart(note: RestartNote, { nameOf }: Cast, t: T): string {
+  const { state, nodes, supervisor, inUs } = note;
+  const about = {
+    names: formatNames(nodes, nameOf, t),
+    count: nodes.length,
+    supervisor: t(`headline.supervisor_${supervisor}`),
+    time: formatCountdown(inUs ?? 0),
+  };
+  const reason = note.reason === null ? null : t(`headline.end_${note.reason}`, about);
+  if (state !== 'looping' || inUs === null)
+    return withReason(t(`headline.restart_${state}`, about), reason, t);
+  return reason === null
+    ? withReason(t('headline.restart_loopingUntil', about), null, t)
+    : t('headline.crashLoop', { ...about, reason });
+}

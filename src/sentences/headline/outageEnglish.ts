@@ -1,0 +1,171 @@
+/** The headline's sentences about outages, pending failovers and split brains. */
+export const outageEnglish = {
+  starting_writes: 'The nodes are starting, so some or all writes would still fail.',
+  starting_reads: 'The nodes are starting, so some or all reads would still fail.',
+  writes_all: 'writes',
+  reads_all: 'reads',
+  writes_shard: 'writes to shard {{shard}}',
+  reads_shard: 'reads from shard {{shard}}',
+  writes_slots_one: 'writes to one slot',
+  writes_slots_other: 'writes to {{count}} slots',
+  reads_slots_one: 'reads from one slot',
+  reads_slots_other: 'reads from {{count}} slots',
+  newConnections: 'requests on new connections',
+  effect_failing: '{{what}} have been failing for {{length}}',
+  effect_blocked: '{{what}} have been blocked for {{length}}',
+  effect_unavailable: '{{what}} have been unavailable for {{length}}',
+  effect_unmeasured: '{{what}} would fail now',
+  outageOfMany_one: '{{clause}}, and shard {{other}} is affected too.',
+  outageOfMany_other: '{{clause}}, and {{count}} more shards are affected too.',
+  outageOfManyShort: '{{all}} shards have an outage.',
+  clusterDown: 'The cluster is down (CLUSTERDOWN), and {{clause}}.',
+  clusterDownShort: 'The cluster is down (CLUSTERDOWN).',
+  wait_timeoutDown:
+    '{{master}} is down, and the other nodes wait {{timeout}} for a reply before they suspect it.',
+  wait_timeoutPaused:
+    '{{master}} is paused (SIGSTOP), and the other nodes wait {{timeout}} for a reply before they suspect it.',
+  wait_timeoutSilent:
+    'The other nodes wait {{timeout}} for a reply from {{master}} before they suspect it.',
+  sentinels_timeoutDown:
+    '{{master}} is down, and the Sentinels wait {{timeout}} for a reply before they react.',
+  sentinels_timeoutPaused:
+    '{{master}} is paused (SIGSTOP), and the Sentinels wait {{timeout}} for a reply before they react.',
+  sentinels_timeoutSilent:
+    'The Sentinels wait {{timeout}} for a reply from {{master}} before they mark it as down.',
+  wait_agreement:
+    '{{master}} is suspected of having failed (PFAIL), and a majority of the masters must agree.',
+  wait_agreementBusy:
+    '{{master}} is suspected (PFAIL) because {{command}} blocked it, and a majority of the masters must agree.',
+  wait_schedule:
+    '{{master}} is marked as failed (FAIL), and the cluster is waiting for a replica to start an election.',
+  wait_delay:
+    '{{master}} is marked as failed (FAIL), and {{candidate}} waits a moment before it starts an election.',
+  wait_votes:
+    '{{candidate}} is asking the masters for the votes that it needs to replace {{master}}.',
+  wait_votesRefused:
+    '{{candidate}} is waiting for votes, but {{denier}} refused because {{reason}}.',
+  wait_votesRefusedShort:
+    '{{candidate}} is waiting for votes, but {{denier}} refused to vote for it.',
+  wait_blocked: '{{candidate}} cannot replace {{master}}, because {{reason}}.',
+  wait_blockedShort: '{{candidate}} cannot start an election to replace {{master}}.',
+  wait_neverSynced: '{{candidate}} was not in sync, so it cannot replace {{master}}: {{reason}}.',
+  wait_neverSyncedShort: '{{candidate}} was not in sync, so it cannot replace {{master}}.',
+  wait_noMajority: 'No replica can replace {{names}}: a failover needs {{votes}}, and {{voters}}.',
+  votes_one: 'one vote',
+  votes_other: '{{count}} votes',
+  voters_zero: 'no master can vote',
+  voters_one: 'only one master can vote',
+  voters_other: 'only {{count}} masters can vote',
+  wait_apart:
+    '{{candidate}} cannot replace {{master}} until it can reach a majority of the masters.',
+  wait_noReplica_one:
+    '{{names}} has no running replica, so the cluster is waiting for it to come back.',
+  wait_noReplica_other:
+    '{{names}} have no running replicas, so the cluster is waiting for them to come back.',
+  wait_alone:
+    'No other node is running, so none can detect the failure of {{master}} or replace it.',
+  wait_quorum:
+    '{{sentinel}} has marked {{master}} as down (SDOWN), and a quorum of {{need}} must agree (ODOWN).',
+  wait_electing:
+    'The Sentinels have started a failover of {{master}}, and {{sentinel}} is waiting for votes to lead it.',
+  wait_promoting:
+    '{{sentinel}} leads the failover, and is promoting a replica to replace {{master}}.',
+  wait_retrying:
+    'The Sentinels must wait before they can start another failover of {{master}} (2 × failover-timeout).',
+  wait_emptyReplica:
+    'The failover of {{master}} is blocked, and forcing it would promote {{candidate}}, which has not synced since it started.',
+  wait_barred: 'The Sentinels cannot replace {{master}}: {{reason}}.',
+  wait_barredShort: 'The Sentinels cannot replace {{master}}.',
+  wait_noEligibleReplica:
+    'The Sentinels find no replica to promote: {{ineligible}} is not eligible because {{reason}}.',
+  wait_noEligibleReplicaShort:
+    'The Sentinels find no replica that is eligible to replace {{master}}.',
+  wait_wronglyDown:
+    'The Sentinels have marked {{master}} as down, although it is running: {{reason}}.',
+  wait_wronglyDownShort:
+    'The Sentinels lack a password (NOAUTH), so they cannot monitor {{master}} or replace it.',
+  down_usable:
+    '{{master}} is down, and there is no automatic failover, so an operator must restart it or promote a replica.',
+  down_unsynced:
+    '{{master}} is down and no running replica has synced with it, so an operator must restart it.',
+  down_none: '{{master}} is down and has no usable replica, so an operator must restart it.',
+  paused_usable:
+    '{{master}} is paused (SIGSTOP), and there is no automatic failover, so an operator must resume it or promote a replica.',
+  paused_unsynced:
+    '{{master}} is paused (SIGSTOP) and no running replica has synced with it, so an operator must resume it.',
+  paused_none:
+    '{{master}} is paused (SIGSTOP) and has no usable replica, so an operator must resume it.',
+  spreading_nodes:
+    '{{winner}} has replaced {{master}} as master, but some nodes have not learned that yet.',
+  spreading_clients:
+    '{{winner}} has replaced {{master}} as master, but the clients have not switched to it yet.',
+  fixedAddress:
+    'The shard has a working master, but the clients use a fixed address and do not look it up.',
+  dissolved:
+    'The nodes restarted with no persisted data, so an operator must create the cluster again.',
+  slotsLost:
+    '{{name}} has lost its slot assignments, so an operator must assign those slots again.',
+  reason_down_one: '{{names}} is down.',
+  reason_down_other: '{{names}} are down.',
+  reason_frozen_one: '{{names}} is paused (SIGSTOP).',
+  reason_frozen_other: '{{names}} are paused (SIGSTOP).',
+  reason_unreachable: 'Clients cannot reach {{names}} until the network partition heals.',
+  reason_loading_one: '{{names}} is loading its data (LOADING).',
+  reason_loading_other: '{{names}} are loading their data (LOADING).',
+  reason_busy_one: '{{names}} is busy and does not reply.',
+  reason_busy_other: '{{names}} are busy and do not reply.',
+  reason_maxClients_one: '{{names}} has reached maxclients, but existing connections stay open.',
+  reason_maxClients_other: '{{names}} have reached maxclients, but existing connections stay open.',
+  reason_protectedMode_one:
+    '{{names}} is in protected mode (DENIED), but existing connections stay open.',
+  reason_protectedMode_other:
+    '{{names}} are in protected mode (DENIED), but existing connections stay open.',
+  reason_noAuth_one: '{{names}} requires a password that the clients do not have (NOAUTH).',
+  reason_noAuth_other: '{{names}} require a password that the clients do not have (NOAUTH).',
+  reason_noPermission_one:
+    '{{names}} does not allow the clients’ ACL user to run the command (NOPERM).',
+  reason_noPermission_other:
+    '{{names}} do not allow the clients’ ACL user to run the command (NOPERM).',
+  reason_notMaster_one: '{{names}} is a replica and rejects writes (READONLY).',
+  reason_notMaster_other: '{{names}} are replicas and reject writes (READONLY).',
+  reason_masterLinkDown_one: '{{names}} has no link to its master and rejects reads (MASTERDOWN).',
+  reason_masterLinkDown_other:
+    '{{names}} have no link to their masters and reject reads (MASTERDOWN).',
+  reason_clusterDown_one:
+    '{{names}} rejects commands until it considers the cluster available again (cluster_state:ok).',
+  reason_clusterDown_other:
+    '{{names}} reject commands until they consider the cluster available again (cluster_state:ok).',
+  reason_outOfMemory_one: '{{names}} has reached maxmemory (OOM).',
+  reason_outOfMemory_other: '{{names}} have reached maxmemory (OOM).',
+  reason_diskError_one: '{{names}} cannot write to its disk (MISCONF).',
+  reason_diskError_other: '{{names}} cannot write to their disks (MISCONF).',
+  reason_tooFewReplicas_one:
+    '{{names}} has fewer in-sync replicas than min-replicas-to-write (NOREPLICAS).',
+  reason_tooFewReplicas_other:
+    '{{names}} have fewer in-sync replicas than min-replicas-to-write (NOREPLICAS).',
+  reason_clientsPaused_one: '{{names}} has paused its clients.',
+  reason_clientsPaused_other: '{{names}} have paused their clients.',
+  reason_noOwner: 'Some slots are not assigned to any master.',
+  reason_wrongAddress: 'New clients are given an address at which the master does not listen.',
+  reason_unknownMaster: 'The Sentinels do not monitor {{names}}, so new clients cannot look it up.',
+  reason_stuckMigration:
+    'A slot is migrating from {{names}} to a node that does not accept its keys (ASK).',
+  reason_slowReplies:
+    'The shard has a working master, but the clients are still waiting for replies.',
+  reason_clientErrors:
+    'The shard has a working master, but the clients’ last commands failed with {{error}}.',
+  reason_noReply:
+    'The shard has a working master, but the clients have not had a reply from it yet.',
+  splitBrain: 'Split brain: {{names}} act as masters for the same keys.',
+  splitBeside_one: 'Split brain: {{master}} is the master, but {{names}} also accepts writes.',
+  splitBeside_other: 'Split brain: {{master}} is the master, but {{names}} also accept writes.',
+  splitAfterFailover:
+    'Split brain: {{master}} replaced {{names}} as master, but {{names}} still accepts writes.',
+  until_heal_one: '{{names}} stays a master until the partition heals',
+  until_heal_other: '{{names}} stay masters until the partition heals',
+  until_sentinel_one: '{{names}} stays a master until a Sentinel demotes it',
+  until_sentinel_other: '{{names}} stay masters until a Sentinel demotes them',
+  until_gossip: '{{names}} keeps its slots until it learns of the new master',
+  until_operator: 'An operator must choose one master and demote the rest with REPLICAOF',
+  partitionedMaster: '{{master}} is behind a network partition, but it still accepts writes.',
+} as const;

@@ -1,0 +1,106 @@
+/** The sentences about an outage or a split brain, and about what the deployment is waiting for. */
+import type {
+  Affected,
+  Explanation,
+  OutageStatement,
+  SplitStatement,
+  WaitStatement,
+} from '../../analysis/headline/Statement.ts';
+import { formatDuration } from '../../charts/time/formatTime.ts';
+import type { T } from '../../i18n/translate.ts';
+import { causeTranslator, describeCause } from '../diagnosis/describeCause.ts';
+import type { Cast } from './Cast.ts';
+import { formatTimeout, obstacleOf } from './failoverWords.ts';
+import { formatNames } from './formatNames.ts';
+import { withWritesAtRisk } from './withClause.ts';
+
+export function describeOutage(statement: OutageStatement, cast: Cast, t: T): string {
+  if (statement.kind === 'starting') return t(`headline.starting_${statement.access}`);
+  const { affected, effect, lengthUs, otherShards, isClusterDown } = statement;
+  const clause = t(`headline.effect_${lengthUs === null ? 'unmeasured' : effect}`, {
+    what: describeAffected(affected, cast, t),
+    length: formatDuration(lengthUs ?? 0),
+  });
+  if (isClusterDown) return t('headline.clusterDown', { clause });
+  const count = otherShards.length;
+  return t(count === 0 ? 'headline.sentence' : 'headline.outageOfMany', {
+    clause: clause.charAt(0).toUpperCase() + clause.slice(1),
+    count,
+    all: count + 1,
+    other: cast.letterOf(otherShards[0] ?? -1),
+  });
+}
+
+function describeAffected({ access, scope, shard, slots }: Affected, cast: Cast, t: T): string {
+  if (scope === 'newConnections') return t('headline.newConnections');
+  return t(`headline.${access}_${scope}`, { shard: cast.letterOf(shard), count: slots });
+}
+
+export function describeWait({ step, failover, masters }: WaitStatement, cast: Cast, t: T): string {
+  const { nameOf } = cast;
+  const { candidate = -1, have = 0, need = 0 } = failover.waitingFor ?? {};
+  const obstacle = obstacleOf(failover, nameOf);
+  const params = {
+    master: nameOf(failover.master),
+    names: formatNames(masters, nameOf, t),
+    count: masters.length,
+    candidate: nameOf(candidate),
+    command: failover.command,
+    need,
+    votes: t('headline.votes', { count: need }),
+    voters: t('headline.voters', { count: have }),
+    ineligible: obstacle?.facts.node,
+    reason: obstacle && describeCause(causeTranslator(t), obstacle.id, obstacle.facts),
+  };
+  if (failover.by === 'cluster') {
+    const denier = nameOf(failover.waitingFor?.denier ?? -1);
+    const timeout = formatTimeout(failover.nodeTimeoutMs);
+    return t(`headline.wait_${step}`, { ...params, denier, timeout });
+  }
+  const isTimeout = step === 'timeoutDown' || step === 'timeoutPaused' || step === 'timeoutSilent';
+  if (isTimeout) {
+    const timeout = formatTimeout(failover.downAfterMs);
+    return t(`headline.sentinels_${step}`, { ...params, timeout });
+  }
+  const { sentinel = -1, ineligible = [] } = failover.waitingFor ?? {};
+  const isUnspecific = step === 'noEligibleReplica' && ineligible.length === 0;
+  const key = isUnspecific
+    ? 'headline.wait_noEligibleReplicaShort'
+    : (`headline.wait_${step}` as const);
+  return t(key, { ...params, sentinel: nameOf(sentinel) });
+}
+
+export function describeExplanation(statement: Explanation, { nameOf }: Cast, t: T): string {
+  switch (statement.kind) {
+    case 'reason': {
+      const { reason, nodes, error } = statement;
+      const key = reason === 'clientErrors' && error === '' ? 'noReply' : reason;
+      const names = formatNames(nodes, nameOf, t);
+      return t(`headline.reason_${key}`, { names, count: nodes.length, error });
+    }
+    case 'needsOperator': {
+      const { master, isPaused, replica } = statement;
+      return t(`headline.${isPaused ? 'paused' : 'down'}_${replica}`, { master: nameOf(master) });
+    }
+    case 'spreading': {
+      const { to, master, winner } = statement;
+      return t(`headline.spreading_${to}`, { master: nameOf(master), winner: nameOf(winner) });
+    }
+    case 'slotsLost':
+      return t('headline.slotsLost', { name: nameOf(statement.node) });
+    default:
+      return t(`headline.${statement.kind}`);
+  }
+}
+
+export function describeSplit(statement: SplitStatement, { nameOf }: Cast, t: T): string {
+  if (statement.kind === 'partitionedMaster')
+    return t('headline.partitionedMaster', { master: nameOf(statement.master) });
+  const { rivals } = statement;
+  const about = { names: formatNames(rivals, nameOf, t), count: rivals.length };
+  if (statement.kind === 'splitUntil')
+    return withWritesAtRisk(t(`headline.until_${statement.until}`, about), statement.atRisk, t);
+  if (statement.master < 0) return t('headline.splitBrain', about);
+  const key = statement.isAfterFailover ? 'headline.splitAfterFailover' : 'headline.splitBeside';
+  return t(key, { ...about, master: nameOf(statement.master) });
+}

@@ -1,0 +1,60 @@
+/** Turns one statement into one sentence. */
+import type { Statement } from '../../analysis/headline/Statement.ts';
+import type { T } from '../../i18n/translate.ts';
+import { SERVER_LABELS } from '../../protocol/servers/serverNames.ts';
+import type { Cast } from './Cast.ts';
+import { describeExplanation, describeOutage, describeSplit, describeWait } from './outageWords.ts';
+import { describeOutcome, describeWrites } from './outcomeWords.ts';
+import { describeActivity } from './activityWords.ts';
+import { describeVersionWarning } from './versionWords.ts';
+import { describeExposed, describeHazard, describeLag, describeProblem } from './warningWords.ts';
+
+export function formatStatement(statement: Statement, cast: Cast, t: T): string {
+  switch (statement.kind) {
+    case 'starting':
+    case 'outage':
+      return describeOutage(statement, cast, t);
+    case 'wait':
+      return describeWait(statement, cast, t);
+    case 'reason':
+    case 'fixedAddress':
+    case 'needsOperator':
+    case 'spreading':
+    case 'dissolved':
+    case 'slotsLost':
+      return describeExplanation(statement, cast, t);
+    case 'splitBrain':
+    case 'splitUntil':
+    case 'partitionedMaster':
+      return describeSplit(statement, cast, t);
+    case 'lost':
+    case 'atRisk':
+    case 'noLoss':
+      return describeWrites(statement, t);
+    case 'forming':
+    case 'moving':
+    case 'leftOpen':
+    case 'rollout':
+    case 'rolloutWait':
+    case 'rolloutOutages':
+    case 'restart':
+    case 'fullSync':
+      return describeActivity(statement, cast, t);
+    case 'cause':
+      return describeProblem(statement.cause, cast.nameOf, t);
+    case 'hazard':
+      return describeHazard(statement.hazard, cast, t);
+    case 'version':
+      return describeVersionWarning(statement.warning, cast, t);
+    case 'slotless':
+      return t('headline.slotless', { name: cast.nameOf(statement.node) });
+    case 'exposed':
+      return describeExposed(statement.exposed, cast, t);
+    case 'lag':
+      return describeLag(statement.lag, cast, t);
+    case 'noRollback':
+      return t('headline.noRollback', { server: SERVER_LABELS[statement.server] });
+    default:
+      return describeOutcome(statement, cast, t);
+  }
+}

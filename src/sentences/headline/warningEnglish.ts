@@ -1,0 +1,75 @@
+/** The headline's sentences about lasting problems, and their fixes. */
+export const warningEnglish = {
+  outOfSync: '{{node}} is not in sync with {{master}}: {{reason}}.',
+  outOfSyncShort: '{{node}} is not in sync with {{master}}.',
+  outOfSyncMany: '{{node}} is one of {{count}} replicas that are not in sync: {{reason}}.',
+  outOfSyncManyShort: '{{node}} is one of {{count}} replicas that are not in sync.',
+  refusesWrites: '{{node}} rejects writes: {{reason}}.',
+  refusesWritesShort: '{{node}} rejects writes.',
+  refusesWritesMany: '{{node}} is one of {{count}} nodes that reject writes: {{reason}}.',
+  refusesWritesManyShort: '{{node}} is one of {{count}} nodes that reject writes.',
+  misdirected: 'New clients cannot reach {{node}}: {{reason}}.',
+  misdirectedShort: 'New clients cannot reach {{node}}.',
+  misdirectedMany:
+    '{{node}} is one of {{count}} masters that new clients cannot reach: {{reason}}.',
+  misdirectedManyShort: '{{node}} is one of {{count}} masters that new clients cannot reach.',
+  saturated: '{{node}} is saturated: {{reason}}.',
+  saturatedShort: '{{node}} is saturated.',
+  saturatedMany: '{{node}} is one of {{count}} nodes that are saturated: {{reason}}.',
+  saturatedManyShort: '{{node}} is one of {{count}} nodes that are saturated.',
+  linkDropping: '{{node}} keeps losing its replication link to {{master}}: {{reason}}.',
+  linkDroppingShort: '{{node}} keeps losing its replication link to {{master}}.',
+  linkDroppingMany:
+    '{{node}} is one of {{count}} replicas that keep losing their links: {{reason}}.',
+  linkDroppingManyShort: '{{node}} is one of {{count}} replicas that keep losing their links.',
+  busLinkDropping: 'The cluster bus links of {{node}} keep dropping: {{reason}}.',
+  busLinkDroppingShort: 'The cluster bus links of {{node}} keep dropping.',
+  busLinkDroppingMany:
+    '{{node}} is one of {{count}} nodes whose cluster bus links keep dropping: {{reason}}.',
+  busLinkDroppingManyShort:
+    '{{node}} is one of {{count}} nodes whose cluster bus links keep dropping.',
+  wronglyFailed: 'Running nodes are marked as failed: {{reason}}.',
+  wronglyFailedShort: 'Running nodes are marked as failed, because the timeout is too short.',
+  timeoutTooShort: 'A running master can be marked as failed: {{reason}}.',
+  timeoutTooShortShort: 'The timeout is so short that a running master can be marked as failed.',
+  notServed: 'An application connected to {{node}} is getting errors: {{reason}}.',
+  notServedShort: 'An application connected to {{node}} is getting errors.',
+  replicationCycle: 'Replication forms a cycle: {{reason}}.',
+  replicationCycleShort: 'Replication forms a cycle.',
+  sentinelsDisagree: 'The Sentinels disagree: {{reason}}.',
+  sentinelsDisagreeShort: 'The Sentinels disagree about which node is the master.',
+  handoverTimedOut: 'The manual failover of {{master}} ({{command}}) timed out: {{reason}}.',
+  handoverTimedOutShort: 'The manual failover of {{master}} ({{command}}) timed out.',
+  byCommand: '{{sentence}} {{command}} was run on {{node}}.',
+  hazard_wipedReplicas_one:
+    '{{names}} was wiped by a full sync from {{master}}, which had restarted empty.',
+  hazard_wipedReplicas_other:
+    '{{names}} were wiped by a full sync from {{master}}, which had restarted empty.',
+  hazard_rejectedWrites_one:
+    '{{names}} has rejected replicated writes, so a failover to it would lose them.',
+  hazard_rejectedWrites_other:
+    '{{names}} have rejected replicated writes, so a failover would lose those writes.',
+  hazard_followsOldMaster_one:
+    '{{names}} still replicates from the old master {{master}}, not from {{successor}}.',
+  hazard_followsOldMaster_other:
+    '{{names}} still replicate from the old master {{master}}, not from {{successor}}.',
+  hazard_noSentinelReachable: 'Clients cannot reach any Sentinel to look up the master.',
+  exposedAlone_one: 'If {{names}} failed now, it would have no replica to take over.',
+  exposedAlone_other: 'If any of {{names}} failed now, it would have no replica to take over.',
+  exposed_one: 'If {{names}} failed now, nothing could replace it: {{reason}}.',
+  exposed_other: 'If any of {{names}} failed now, nothing could replace it: {{reason}}.',
+  exposedReplica: 'If {{master}} failed now, {{node}} could not replace it, because {{reason}}.',
+  noVote_one: '{{names}} owns no slots, so it has no vote.',
+  noVote_other: '{{names}} own no slots, so they have no vote.',
+  lag: '{{node}} is {{time}} ({{bytes}}) behind {{master}}.',
+  fix_rivalMasters:
+    'Keep the master that has the data, and make the others its replicas. Writes that only the others have are lost.',
+  fix_wipedReplicas:
+    'Enable persistence on {{master}}, or do not restart it as a master before a replica has been promoted.',
+  fix_rejectedWrites:
+    'Fix the error that the replica’s log shows, and restart the replica without its data files to force a full sync.',
+  fix_followsOldMaster:
+    'Point the replicas at {{successor}} with REPLICAOF before {{master}} comes back.',
+  fix_noSentinelReachable:
+    'Restart a Sentinel, or restore the network between the clients and the Sentinels.',
+} as const;
