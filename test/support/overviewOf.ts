@@ -1,5 +1,4 @@
 /** Puts a simulated run into the page's stores, and reads what the Overview would show of it. */
-import { chooseHeadline } from '../../src/analysis/headline/headline.ts';
 import { fillNodes } from '../../src/engine/observers/nodeFields.ts';
 import { translatorFor } from '../../src/i18n/translate.ts';
 import { NodeField } from '../../src/protocol/Frame.ts';
@@ -17,8 +16,7 @@ import {
 } from '../../src/views/timeline/readTimeline.ts';
 import { AUTOMATIC, type TimelineChoice } from '../../src/views/timeline/camera.ts';
 import { phaseRows, type PhaseRow } from '../../src/views/failover/phaseRows.ts';
-import { currentCast } from '../../src/views/headline/cast.ts';
-import { formatHeadline } from '../../src/sentences/headline/headlineWords.ts';
+import { headlineTextIn } from './headlineOf.ts';
 import type { ObservedRun } from './observedRun.ts';
 
 /**
@@ -58,19 +56,7 @@ export function timelineOf(
 
 export function headlineOf(run: ObservedRun): string {
   const [summary, nodes] = openOnPage(run);
-  const past = {
-    selected: null,
-    isScripted: false,
-    wasBroken: true,
-    wasCut: false,
-    formation: null,
-  };
-  const isCluster = summary.slots !== undefined;
-  return formatHeadline(
-    chooseHeadline({ summary, nodes, isCluster, ...past }),
-    currentCast(),
-    translatorFor('en'),
-  );
+  return headlineTextIn({ summary, nodes });
 }
 
 export function restart(node: number): WorldInput {

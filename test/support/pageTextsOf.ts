@@ -3,12 +3,11 @@ import { fillNodes } from '../../src/engine/observers/nodeFields.ts';
 import { NodeField } from '../../src/protocol/Frame.ts';
 import { currentFailover } from '../../src/analysis/headline/currentFailover.ts';
 import { readFacts } from '../../src/store/nodeFacts.ts';
-import { chooseHeadline } from '../../src/analysis/headline/headline.ts';
 import { exposedSentence } from '../../src/views/phases/exposedSentence.ts';
 import { failoverSentence } from '../../src/views/phases/failoverSentence.ts';
 import { activeCauseSentence } from '../../src/views/phases/activeCauseSentence.ts';
-import { formatHeadline } from '../../src/sentences/headline/headlineWords.ts';
 import { eventText } from '../../src/views/labels/eventText.ts';
+import { headlineTextIn } from './headlineOf.ts';
 import type { ObservedRun } from './observedRun.ts';
 import { translatorFor } from '../../src/i18n/translate.ts';
 
@@ -27,21 +26,12 @@ export function pageTextsOf({ world, summary, sink }: ObservedRun): PageTexts {
   fillNodes(world, fields);
   const nodes = Array.from({ length: count }, (_, node) => readFacts(fields, node));
   const nameOf = (node: number): string => summary.nodes[node]?.name ?? '–';
-  const isCluster = world.shared.setup.config['cluster-enabled'] === 'yes';
-  const past = {
-    selected: null,
-    isScripted: false,
-    wasBroken: true,
-    wasCut: false,
-    formation: null,
-  };
-  const headline = chooseHeadline({ summary, nodes, isCluster, ...past });
   const failover = currentFailover(summary.failovers);
   const about = { nameOf, nowUs: world.nowUs, hasClients: summary.clients.clients > 0 };
   const sentence = failover === null ? '' : failoverSentence({ failover, ...about }, t);
   const causes = summary.causes.map((cause) => activeCauseSentence(cause, nameOf, t));
   return {
-    headline: formatHeadline(headline, { nameOf }, t),
+    headline: headlineTextIn({ summary, nodes }),
     panel: [sentence, ...causes].join('\n'),
     warnings: summary.exposed.map((one) => exposedSentence(one, nameOf, t)),
     events: sink.events.map((event) => eventText(event, nameOf, nameOf, t)).join('\n'),

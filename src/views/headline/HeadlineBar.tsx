@@ -119,7 +119,9 @@ const EARLY_WARNINGS: ReadonlySet<ActiveCause['stops']> = new Set([
 ]);
 
 function hasEarlyWarning({ lead, support }: PageHeadline): boolean {
-  return [lead, support].some((one) => one?.kind === 'cause' && EARLY_WARNINGS.has(one.cause.stops));
+  return [lead, support].some(
+    (one) => one?.kind === 'cause' && EARLY_WARNINGS.has(one.cause.stops),
+  );
 }
 
 function HeadlineSentence() {
@@ -127,8 +129,7 @@ function HeadlineSentence() {
   const headline = useHeadline();
   const isSlow = useSlowMotion(({ segments }) => segments.length > 0);
   const intro = useIntro(headline);
-  const isFirst =
-useRun((run) => run.setup?.scenario === 'three') && intro !== null;
+  const isFirst = useRun((run) => run.setup?.scenario === 'three') && intro !== null;
   const [isLeft, isPresenting] = [useLeftLesson(), useIsPresenting()];
   const isUpcoming = useRun((run) => upcomingFault(run) !== null);
   const isDiagnosed = useRun(({ diagnosis }) => diagnosis !== null);

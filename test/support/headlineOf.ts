@@ -1,0 +1,17 @@
+/** The page's headline for a simulated run, without the page. */
+import { faultKindIn } from '../../src/analysis/headline/faultKindIn.ts';
+import { chooseHeadline, type Headline } from '../../src/analysis/headline/headline.ts';
+import type { Situation } from '../../src/analysis/headline/Situation.ts';
+import { translatorFor } from '../../src/i18n/translate.ts';
+import { castOf } from '../../src/sentences/headline/Cast.ts';
+import { formatHeadline } from '../../src/sentences/headline/headlineWords.ts';
+
+export function headlineIn({ summary, nodes }: Situation): Headline {
+  const page = { selected: null, isScripted: false, formation: null, wasBroken: true };
+  const isCluster = summary.slots !== undefined;
+  return chooseHeadline({ summary, nodes, isCluster, ...faultKindIn([], summary), ...page });
+}
+
+export function headlineTextIn(situation: Situation, language = 'en'): string {
+  return formatHeadline(headlineIn(situation), castOf(situation.summary), translatorFor(language));
+}
