@@ -20,12 +20,21 @@ export function failoverIncidents(facts: HeadlineFacts): readonly Incident[] {
   const incidents = [
     ...failovers.flatMap((failover) => {
       const outcome = lastOf.get(failover.master) === failover ? outcomeOf(facts, failover) : null;
-      return outcome === null ? [] : { ...outcome, sinceUs: failover.faultAtUs };
+      return outcome === null ? [] : { ...outcome, sinceUs: startOf(facts, failover, outcome) };
     }),
     ...handovers.slice(-1).flatMap((handover) => handedOver(facts, handover)),
     ...promotionsByHand(facts),
   ];
   return incidents.map((one) => ({ detail: noLossStatement(facts, one.sinceUs), ...one }));
+}
+
+/** If an old master comes back after another failover, the losses until then belong to other incidents. */
+function startOf({ summary }: HeadlineFacts, failover: FailoverPhases, { atUs }: Outcome): number {
+  const { wonAtUs, faultAtUs } = failover;
+  const isInterrupted = summary.failovers.some(
+    (other) => wonAtUs >= 0 && other.faultAtUs > wonAtUs && other.faultAtUs < atUs,
+  );
+  return isInterrupted ? atUs : faultAtUs;
 }
 
 function outcomeOf(facts: HeadlineFacts, failover: FailoverPhases): Outcome | null {
@@ -65,31 +74,45 @@ function outcomeOfPromotion(facts: HeadlineFacts, failover: FailoverPhases): Out
   return { ...replaced, atUs, support: { kind: 'oldMasterRejects', node, atRisk } };
 }
 
-/** The FAILOVER command involves neither Cluster nor Sentinel, so it has no other record. */
+/** A manual failover of a running master has no other record. */
 function handedOver(facts: HeadlineFacts, handover: ManualFailover): readonly Incident[] {
-  const { how, master, replica: winner, orderedAtUs: sinceUs, wonAtUs, timedOut } = handover;
+  const {
+    master,
+    replica: winner,
+    orderedAtUs: sinceUs,
+    wonAtUs,
+    releasedAtUs,
+    timedOut,
+  } = handover;
   const cause = facts.summary.causes.find(({ stops }) => stops === 'handover');
   if (timedOut !== undefined && cause !== undefined)
     return [{ lead: { kind: 'cause', cause }, atUs: timedOut.atUs, sinceUs, detail: null }];
-  if (how !== 'plain' || wonAtUs < 0 || !isMasterUp(facts.nodes[winner])) return [];
-  const lead = { kind: 'replaced', master, winner, isManual: true, outageUs: null } as const;
-  return [{ lead, atUs: wonAtUs, sinceUs }];
+  if (wonAtUs < 0 || !isMasterUp(facts.nodes[winner])) return [];
+  const outageUs = outageAround(facts, winner, wonAtUs);
+  const lead = { kind: 'replaced', master, winner, isManual: true, outageUs } as const;
+  return [{ lead, atUs: Math.max(wonAtUs, releasedAtUs), sinceUs }];
+}
+
+/** Returns the length of the outage that a node's shard had at the time of its promotion, if any. */
+function outageAround({ summary }: HeadlineFacts, node: NodeIndex, atUs: number): number | null {
+  const outage = outagesOf(summary).findLast(
+    ({ shard, fromUs, toUs }) =>
+      shard === summary.nodes[node]?.shard && fromUs <= atUs && toUs >= atUs,
+  );
+  return lengthUs(outage ?? null) || null;
 }
 
 /** In plain replication, a replica that an operator has promoted replaces a master that is down. */
 function promotionsByHand(facts: HeadlineFacts): readonly Incident[] {
   const { summary, nodes, isCluster } = facts;
   if (isCluster || nodes.some(({ isSentinel }) => isSentinel === true)) return [];
-  return summary.shards.flatMap(({ index, nodes: members }) => {
+  return summary.shards.flatMap(({ nodes: members }) => {
     const byTime = members.toSorted((a, b) => changedAtUs(facts, b) - changedAtUs(facts, a));
     const winner = byTime.find((node) => isMasterUp(nodes[node])) ?? -1;
     const master = byTime.find((node) => nodes[node]?.isMaster && isOut(nodes[node].state)) ?? -1;
     const [sinceUs, atUs] = [changedAtUs(facts, master), changedAtUs(facts, winner)];
     if (master < 0 || winner < 0 || atUs < sinceUs) return [];
-    const outage = outagesOf(summary).findLast(
-      ({ shard, fromUs, toUs }) => shard === index && fromUs <= atUs && toUs >= atUs,
-    );
-    const outageUs = lengthUs(outage ?? null) || null;
+    const outageUs = outageAround(facts, winner, atUs);
     return { lead: { kind: 'replaced', master, winner, isManual: false, outageUs }, atUs, sinceUs };
   });
 }

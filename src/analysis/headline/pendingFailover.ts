@@ -10,6 +10,7 @@ import { isFullyAvailable } from './downtime.ts';
 import type { HeadlineFacts } from './HeadlineFacts.ts';
 import { isMasterUp, isPaused, isUp, type HeadlineNode } from './headlineNodes.ts';
 import type { StatementPair, WaitStatement, WaitStep } from './Statement.ts';
+import { unsafeWritesStatement } from './writesStatement.ts';
 
 export function pendingFailovers({
   failovers,
@@ -34,7 +35,7 @@ export function describePendingFailover(facts: HeadlineFacts): StatementPair | n
   );
   return isPartitioned && isMasterUp(nodes[master]) && isFullyAvailable(summary.availability)
     ? { lead: { kind: 'partitionedMaster', master }, support: wait }
-    : { lead: wait, support: null };
+    : { lead: wait, support: unsafeWritesStatement(facts, failover.faultAtUs) };
 }
 
 export function waitStatement(

@@ -179,7 +179,7 @@ export const ENGLISH_CAUSES = {
     },
   },
   tooFewReplicas: {
-    why: 'min-replicas-to-write requires {{need}} in-sync replicas, but it has only {{have}}',
+    why: 'it has fewer in-sync replicas ({{have}}) than min-replicas-to-write requires ({{need}})',
     advice: {
       do: 'Restore the master’s replicas. Alternatively, set min-replicas-to-write to 0 to accept writes without them.',
       loses: 'If the master then fails, all writes that it accepted without a replica are lost.',

@@ -41,7 +41,7 @@ function describeRollout({ kind, server, state, unit, done, total }: RolloutRepo
       server === undefined
         ? t(`headline.rolloutKind_${kind}`)
         : t('headline.rolloutKind_upgrade', { server: SERVER_LABELS[server] }),
-    done,
+    count: done,
     total: t(`headline.total_${unit}`, { count: total }),
   });
 }

@@ -97,5 +97,5 @@ export const outageChinese: Translated<typeof outageEnglish> = {
   until_sentinel_other: '被哨兵降级前 {{names}} 仍是主节点',
   until_gossip: '得知新的主节点前 {{names}} 仍持有这些槽',
   until_operator: '需要手动保留一个主节点，用 REPLICAOF 将其余的降级',
-  partitionedMaster: '{{master}} 遇到了网络分区，但仍在接受写入。',
+  partitionedMaster: '{{master}} 与其他节点之间发生了网络分区，但仍在接受写入。',
 };

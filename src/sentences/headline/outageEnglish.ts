@@ -59,9 +59,9 @@ export const outageEnglish = {
   wait_apart:
     '{{candidate}} cannot replace {{master}} until it can reach a majority of the masters.',
   wait_noReplica_one:
-    '{{names}} has no running replica, so the cluster is waiting for it to come back.',
+    'No running replica can replace {{names}}, so the cluster is waiting for {{names}} to come back.',
   wait_noReplica_other:
-    '{{names}} have no running replicas, so the cluster is waiting for them to come back.',
+    'No running replica can replace {{names}}, so the cluster is waiting for them to come back.',
   wait_alone:
     'No other node is running, so none can detect the failure of {{master}} or replace it.',
   wait_quorum:
@@ -166,6 +166,6 @@ export const outageEnglish = {
   until_sentinel_one: '{{names}} stays a master until a Sentinel demotes it',
   until_sentinel_other: '{{names}} stay masters until a Sentinel demotes them',
   until_gossip: '{{names}} keeps its slots until it learns of the new master',
-  until_operator: 'An operator must choose one master and demote the rest with REPLICAOF',
-  partitionedMaster: '{{master}} is behind a network partition, but it still accepts writes.',
+  until_operator: 'An operator must use REPLICAOF to leave only one master',
+  partitionedMaster: '{{master}} is partitioned from other nodes, but it still accepts writes.',
 } as const;

@@ -20,7 +20,7 @@ export const outcomeEnglish = {
   out_sentinel: 'Sentinel {{names}} is down.',
   paused_replica: 'Replica {{names}} is paused (SIGSTOP).',
   paused_sentinel: 'Sentinel {{names}} is paused (SIGSTOP).',
-  available_one: 'The master still serves its clients.',
+  available_one: 'The master is still available.',
   available_other: 'Every shard is still available.',
   link_cut: 'A network partition separates {{from}} from {{to}}.',
   link_oneWay: 'The network drops traffic from {{from}} to {{to}}.',

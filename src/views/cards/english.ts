@@ -50,7 +50,23 @@ export const english = {
   refuses: 'Rejects writes ({{error}}) | Rejects writes | Rejecting',
   stillClaims: 'Still claims slots {{slots}} | Claims old slots',
   noReplica: 'Has no running replica | No replica',
-  rejectedWrites: 'Has rejected replicated writes | Lacks writes',
+  irreplaceable:
+    'If {{name}} failed now, nothing could replace it | Nothing could replace it | No failover',
+  irreplaceableToo:
+    'If {{name}} also failed, nothing could replace it | Nothing could replace it | No failover',
+  warning_rejectedWrites: 'Has rejected replicated writes | Lacks writes',
+  warning_wipedReplicas: 'Wiped by a full sync from {{name}} | Wiped by a full sync | Wiped',
+  warning_followsOldMaster:
+    'Still replicates from the old master {{name}} | Its master was replaced | Wrong master',
+  warning_noSentinelReachable: 'Clients cannot reach it | Unreachable',
+  warning_promotedEmpty: 'Was promoted with no data | Promoted empty',
+  warning_cannotStart:
+    'Its server version cannot read its files | Cannot read its files | Cannot start',
+  warning_emptiedReplicas: 'Emptied by a failed full sync | Emptied',
+  warning_skippedWrites: 'Lacks writes that a server version rejected | Lacks writes',
+  warning_invalidAddresses: 'Gives clients invalid addresses | Invalid addresses',
+  warning_syncWillEmpty: 'The next full sync will empty it | A full sync empties it | Sync unsafe',
+  warning_syncWillFail: 'Every full sync will fail | Full sync fails',
   importing: 'Importing slot {{slot}} | Importing',
   migrating: 'Migrating slot {{slot}} | Migrating',
   lag: 'Lag {{time}}',

@@ -22,7 +22,7 @@ export function linkOf(moment: Moment, replica: number): ReplicaLink {
 }
 
 export function replicaLines(moment: Moment, node: number): readonly CardLine[] {
-  const { summary, run } = moment;
+  const { run } = moment;
   const link = linkOf(moment, node);
   const lagUs = moment.field(node, NodeField.lagUs);
   if (link === 'connected' && run.withheld === 'charts') return [];
@@ -30,9 +30,6 @@ export function replicaLines(moment: Moment, node: number): readonly CardLine[] 
   const missing = moment.field(node, NodeField.lagWrites) || ownRowOf(moment, node)?.missing;
   const isBehind = link !== 'connected' || lagUs >= NOTICEABLE_US;
   const showsCount = isBehind && run.withheld === 'nothing';
-  const hasRejected = [...(summary.hazards ?? []), ...(summary.versions?.risks ?? [])].some(
-    ({ id, nodes }) => (id === 'rejectedWrites' || id === 'skippedWrites') && nodes.includes(node),
-  );
   return [
     {
       kind: 'lag',
@@ -40,9 +37,6 @@ export function replicaLines(moment: Moment, node: number): readonly CardLine[] 
       phrase: describeLink(moment, node, link),
       detail: showsCount && missing ? sayCount('cards.behind', 'quiet', missing) : null,
     },
-    ...(hasRejected && !run.hidesCause
-      ? [textLine(Rank.trouble, say('cards.rejectedWrites', 'warning'))]
-      : []),
   ];
 }
 
@@ -56,18 +50,12 @@ function describeLink(moment: Moment, node: number, link: ReplicaLink): Phrase {
   return say('cards.link_fullSyncAt', 'warning', { percent });
 }
 
-/** Warns about a running master that has no replica left, or writes that none has yet. */
+/** Counts the writes of a running master that none of its replicas has yet. */
 export function masterLines(moment: Moment, node: number): readonly CardLine[] {
   const replicas = moment.facts.flatMap(({ master }, replica) =>
     master === node && !moment.hasEnded(replica) ? replica : [],
   );
-  if (moment.run.withheld !== 'nothing') return [];
-  if (replicas.length === 0) {
-    const hadReplicas = moment.summary.nodeData?.some(
-      (other) => other.node !== node && other.shard === moment.shardOf(node),
-    );
-    return hadReplicas ? [textLine(Rank.warning, say('cards.noReplica', 'warning'))] : [];
-  }
+  if (moment.run.withheld !== 'nothing' || replicas.length === 0) return [];
   const least = (field: number): number =>
     Math.min(...replicas.map((replica) => moment.field(replica, field)));
   const count = least(NodeField.lagUs) < NOTICEABLE_US ? 0 : least(NodeField.lagWrites);

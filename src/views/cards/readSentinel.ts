@@ -8,6 +8,7 @@ import { say, type Phrase } from './Phrase.ts';
 import { ranked } from './readBadges.ts';
 import { textLine } from './readData.ts';
 import { sentinelOpinion } from './readOpinion.ts';
+import { warningLines } from './readWarnings.ts';
 
 export function readSentinel(moment: Moment, node: number): Omit<Card, 'node' | 'name'> {
   const view = mostUrgentView(moment.sentinels, node);
@@ -19,6 +20,7 @@ export function readSentinel(moment: Moment, node: number): Omit<Card, 'node' | 
     badges: ranked(Rank.election, view === undefined ? null : describeElection(moment, view)),
     lines: [
       textLine(Rank.warning, describeAddress(moment, view)),
+      ...warningLines(moment, node),
       ...(view === undefined ? [] : [sentinelOpinion(moment, view)]),
     ],
   };

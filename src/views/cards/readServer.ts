@@ -11,6 +11,7 @@ import { ranked } from './readBadges.ts';
 import { dataLines, textLine } from './readData.ts';
 import { clusterOpinion } from './readOpinion.ts';
 import { masterLines, replicaLines } from './readReplication.ts';
+import { warningLines } from './readWarnings.ts';
 
 export function readServer(moment: Moment, node: number): Omit<Card, 'node' | 'name'> {
   const { isMaster, isRemoved } = moment.factsOf(node);
@@ -27,6 +28,7 @@ export function readServer(moment: Moment, node: number): Omit<Card, 'node' | 'n
       ...dataLines(moment, node),
       ...(hasProcess && !isMaster ? replicaLines(moment, node) : []),
       ...(isServing ? serviceLines(moment, node) : []),
+      ...warningLines(moment, node),
       ...(isRunning ? eligibilityLines(moment, node) : []),
       ...(isRunning && moment.isCluster && !isRemoved ? [clusterOpinion(moment, node)] : []),
     ],
