@@ -1,4 +1,4 @@
-/** Decides which results of the diagnosis and the resilience check the headline's buttons use. */
+/** Decides which results of the what-if simulations the headline acts on. */
 import type { Diagnosis, SymptomKind, RemedyResult } from '../../protocol/Diagnosis.ts';
 import type { DomainFailure, ResilienceReport } from '../../protocol/ResilienceReport.ts';
 

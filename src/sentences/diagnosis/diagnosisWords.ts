@@ -15,6 +15,7 @@ import type { NodeIndex, WorldInput } from '../../protocol/WorldInput.ts';
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import { quoteArgument, splitWords } from '../../base/splitWords.ts';
 import { isSecretDirective, redact, REDACTED } from '../../formats/redact.ts';
+import { formatNames } from '../headline/formatNames.ts';
 import { describeCause } from './describeCause.ts';
 
 type NameOf = (node: NodeIndex) => string;
@@ -34,19 +35,54 @@ function describeSymptom({ kind, amount, node }: Symptom, nameOf: NameOf, t: T):
   return t(`diagnosis.${kind}`, about);
 }
 
-/** Summarizes a diagnosis in one sentence. */
+/** States the symptom and its root cause. */
 export function describeDiagnosis({ symptom, cause }: Diagnosis, nameOf: NameOf, t: T): string {
   if (symptom === null) return '';
   const symptomText = describeSymptom(symptom, nameOf, t);
   if (cause === null) return t('diagnosis.unexplained', { symptom: symptomText });
-  return t('diagnosis.because', { symptom: symptomText, cause: describeFactors(cause, nameOf, t) });
+  return respaced(
+    t('diagnosis.because', { symptom: symptomText, cause: describeFactors(cause, nameOf, t) }),
+  );
+}
+
+/**
+ * A Chinese template cannot know whether its placeholder is a name or a phrase. Latin text is set
+ * off by a space, and Chinese text is not.
+ */
+function respaced(text: string): string {
+  return text
+    .replaceAll(/(?<=\p{Script=Han}) (?=\p{Script=Han})/gu, '')
+    .replaceAll(/(?<=\p{Script=Han})(?=[A-Za-z\d])/gu, ' ');
 }
 
 function describeFactors({ named }: Cause, nameOf: NameOf, t: T): string {
-  const causes = named.map((element) => describeFactor(element, nameOf, t));
+  const causes = withFaultsMerged(named).map((element) => describeFactor(element, nameOf, t));
   const last = causes.at(-1) ?? '';
-  const others = causes.slice(0, -1).join(', ');
+  const others = causes.slice(0, -1).join(t('diagnosis.comma'));
   return others === '' ? last : t('diagnosis.and', { first: others, second: last });
+}
+
+/** The faults that stop a node. Their text is in the past tense, and may name several nodes. */
+const STOPPED = {
+  'node.kill': 'killed',
+  'node.shutdown': 'shutDown',
+  'node.pause': 'paused',
+  'host.powerCut': 'lostPower',
+} as const;
+
+function stopOf(factor: CauseFactor): (typeof STOPPED)[keyof typeof STOPPED] | undefined {
+  const type = factor.kind === 'action' ? factor.inputs[0]?.type : undefined;
+  return STOPPED[type as keyof typeof STOPPED];
+}
+
+/** Merges the factors in which the same fault stopped different nodes. */
+function withFaultsMerged(factors: readonly CauseFactor[]): readonly CauseFactor[] {
+  return factors.flatMap((factor) => {
+    if (factor.kind !== 'action' || stopOf(factor) === undefined) return factor;
+    const alike = factors.filter((other) => stopOf(other) === stopOf(factor));
+    const inputs = alike.flatMap((other) => (other.kind === 'action' ? other.inputs : []));
+    return alike[0] === factor ? { ...factor, inputs } : [];
+  });
 }
 
 export function describeFactor(element: CauseFactor, nameOf: NameOf, t: T): string {
@@ -55,7 +91,7 @@ export function describeFactor(element: CauseFactor, nameOf: NameOf, t: T): stri
       return describeAction(element, nameOf, t);
     case 'withoutFiles':
     case 'atNewAddress':
-      return t(`diagnosis.${element.kind}`, { nodes: describeNodes(element.nodes, nameOf, t) });
+      return t(`diagnosis.${element.kind}`, { nodes: formatNames(element.nodes, nameOf, t) });
     case 'withDirectives':
       return t('diagnosis.withDirectives', {
         node: nameOf(element.node),
@@ -63,7 +99,7 @@ export function describeFactor(element: CauseFactor, nameOf: NameOf, t: T): stri
       });
     case 'version':
       return t(element.nodes.length === 0 ? 'diagnosis.versionOfRollout' : 'diagnosis.version', {
-        nodes: describeNodes(element.nodes, nameOf, t),
+        nodes: formatNames(element.nodes, nameOf, t),
         server: SERVER_LABELS[element.server],
       });
     case 'supervision':
@@ -121,11 +157,19 @@ const LACKING = {
 
 type ActionFactor = Extract<CauseFactor, { readonly kind: 'action' }>;
 
-function describeAction({ atUs, inputs }: ActionFactor, nameOf: NameOf, t: T): string {
+function describeAction(factor: ActionFactor, nameOf: NameOf, t: T): string {
+  const { atUs, inputs } = factor;
   const [first] = inputs;
   if (first === undefined) return '';
-  const nodes = inputs.flatMap((input) => ('node' in input ? [input.node] : []));
-  const names = describeNodes(nodes, nameOf, t);
+  const nodes = [...new Set(inputs.flatMap((input) => ('node' in input ? [input.node] : [])))];
+  const names = formatNames(
+    nodes.toSorted((a, b) => a - b),
+    nameOf,
+    t,
+  );
+  const stop = stopOf(factor);
+  if (stop !== undefined) return t(`diagnosis.${stop}`, { nodes: names, count: nodes.length });
+  if (first.type === 'link.cut') return t('diagnosis.partitioned', factsOf(first, nameOf, t));
   if (first.type === 'console.command')
     return t('diagnosis.command', { line: shownCommand(first.argv), nodes: names });
   if (first.type === 'network.latency')
@@ -137,10 +181,23 @@ function describeAction({ atUs, inputs }: ActionFactor, nameOf: NameOf, t: T): s
     return t('diagnosis.replicationDelay', { amount: formatDuration(last.delayUs) });
   if (first.type === 'rollout.start' && first.server !== undefined)
     return t('diagnosis.upgrade', { server: SERVER_LABELS[first.server] });
-  const row = FAULT_ROWS[first.type as FaultType];
-  if (row === undefined) return t('diagnosis.otherAction', { time: formatClock(atUs) });
+  return (
+    describeFault(first, names, nameOf, t) ??
+    t('diagnosis.otherAction', { time: formatClock(atUs) })
+  );
+}
+
+/** Describes a fault on the named nodes in the present tense. Returns null for any other input. */
+export function describeFault(
+  input: WorldInput,
+  names: string,
+  nameOf: NameOf,
+  t: T,
+): string | null {
+  const row = FAULT_ROWS[input.type as FaultType];
+  if (row === undefined) return null;
   const faultName = row.trace.slice('fault.'.length) as 'kill';
-  return t(`fault.event_${faultName}`, { ...factsOf(first, nameOf, t), node: names }).trimEnd();
+  return t(`fault.event_${faultName}`, { ...factsOf(input, nameOf, t), node: names }).trimEnd();
 }
 
 /** Returns the names and numbers to interpolate into a fault's text. */
@@ -153,7 +210,7 @@ function factsOf(input: WorldInput, nameOf: NameOf, t: T): Readonly<Record<strin
     config: '',
   };
   for (const [name, value] of Object.entries(input)) {
-    if (Array.isArray(value)) facts[name] = describeNodes(value as readonly NodeIndex[], nameOf, t);
+    if (Array.isArray(value)) facts[name] = formatNames(value as readonly NodeIndex[], nameOf, t);
     else if (name === 'message') facts[name] = String(value);
     else if (name.endsWith('Us')) facts['amount'] = formatDuration(Number(value));
   }
@@ -161,13 +218,17 @@ function factsOf(input: WorldInput, nameOf: NameOf, t: T): Readonly<Record<strin
 }
 
 export function describeRemedy(remedy: Remedy, nameOf: NameOf, t: T): string {
+  return respaced(nameRemedy(remedy, nameOf, t));
+}
+
+function nameRemedy(remedy: Remedy, nameOf: NameOf, t: T): string {
   switch (remedy.kind) {
     case 'restart':
     case 'reattach':
-      return t(`diagnosis.${remedy.kind}`, { nodes: describeNodes(remedy.nodes, nameOf, t) });
+      return t(`diagnosis.${remedy.kind}`, { nodes: formatNames(remedy.nodes, nameOf, t) });
     case 'restartAs':
       return t('diagnosis.restartAs', {
-        nodes: describeNodes(remedy.nodes, nameOf, t),
+        nodes: formatNames(remedy.nodes, nameOf, t),
         server: SERVER_LABELS[remedy.server],
         data: remedy.deletesData ? t('diagnosis.withoutData') : '',
         config: remedy.repairsConfig ? t('diagnosis.withRepair') : '',
@@ -189,12 +250,12 @@ export function describeRemedy(remedy: Remedy, nameOf: NameOf, t: T): string {
     case 'revert':
       return t(remedy.kind === 'revert' ? 'diagnosis.revert' : 'diagnosis.run', {
         line: shownCommand(splitWords(remedy.line) ?? []),
-        nodes: describeNodes(remedy.nodes, nameOf, t),
+        nodes: formatNames(remedy.nodes, nameOf, t),
       });
     case 'sequence':
       return t('diagnosis.sequence', {
         first: describeRemedy(remedy.first, nameOf, t),
-        second: describeRemedy(remedy.second, nameOf, t),
+        second: describeRemedy(remedy.second, nameOf, t).replace(/^./, (one) => one.toLowerCase()),
       });
     default:
       return t(`diagnosis.${remedy.kind}`);
@@ -237,11 +298,19 @@ function remedyOfRestart({ node, server, files, config }: FaultInput<'node.resta
   return { kind: 'restartAs', nodes: [node], server, ...options };
 }
 
+const UNDOING = {
+  'replication.delay': 'diagnosis.removeDelay',
+  'node.resume': 'headline.offerResume',
+  'host.powerOn': 'headline.offerPowerOn',
+  'replica.restore': 'diagnosis.restoreReplica',
+  'disk.free': 'diagnosis.restoreDisk',
+  'clock.right': 'diagnosis.restoreClock',
+  'name.back': 'diagnosis.restoreName',
+} as const;
+
 function describeUndo(input: WorldInput, nameOf: NameOf, t: T): string {
-  if (input.type === 'replication.delay') return t('diagnosis.removeDelay');
-  const [action = 'heal'] = Object.keys(FAULT_ROWS[input.type as FaultType].offers);
-  const nodes = 'node' in input ? nameOf(input.node) : '';
-  return t('diagnosis.undo', { action: t(`fault.name_${action as 'heal'}`), nodes });
+  const key = UNDOING[input.type as keyof typeof UNDOING] ?? 'diagnosis.undo';
+  return t(key, { name: 'node' in input ? nameOf(input.node) : '' });
 }
 
 /** Describes the progress of the what-if simulations. */

@@ -66,6 +66,8 @@ let symptomPeriod: Asked | null = null;
 
 /** @returns a function that stops watching */
 export function watchSymptoms(): () => void {
+  // The page loads this module late, and a paused run sends no further updates.
+  consider(runStore.getState());
   return runStore.subscribe((run, previous) => {
     if (run.summary !== previous.summary || run.transport !== previous.transport) consider(run);
   });

@@ -1,6 +1,6 @@
 import { formatClock } from '../../charts/time/formatTime.ts';
 import { useT } from '../../i18n/useT.ts';
-import { describeFactor } from '../../sentences/diagnosis/diagnosisWords.ts';
+import { describeFactor, describeFault } from '../../sentences/diagnosis/diagnosisWords.ts';
 import { isLessonOpen, useLesson } from '../../store/lesson/lesson.ts';
 import { useNameOf } from '../../store/nodeNames.ts';
 import { useRun } from '../../store/run.ts';
@@ -16,6 +16,9 @@ export function UpcomingFault() {
   const isInLesson = useLesson(isLessonOpen);
   if (next === null || isInLesson) return null;
   const { atUs, input } = next;
-  const fault = describeFactor({ kind: 'action', atUs, inputs: [input] }, nameOf, t);
+  const name = 'node' in input ? nameOf(input.node) : '';
+  const fault =
+    describeFault(input, name, nameOf, t) ??
+    describeFactor({ kind: 'action', atUs, inputs: [input] }, nameOf, t);
   return <span>{t('headline.upcoming', { time: formatClock(atUs, 100_000), fault })}</span>;
 }

@@ -15,6 +15,7 @@ const t: T = (key, params) => translatorFor('en')(key, params);
 const nameOf = (node: number): string => 'ABC'[node] ?? '–';
 const KNOWN: Diagnosis = {
   atUs: 20_000_000,
+  situationKey: '',
   symptom: { kind: 'unserved', amount: 16_384, answer: 'CLUSTERDOWN', node: -1 },
   passesAfterUs: -1,
   cause: null,
@@ -32,11 +33,11 @@ const kill = (node: number): CauseFactor => ({
   inputs: [{ type: 'node.kill', node }],
 });
 
-test('symptom and cause form one sentence', () => {
-  expect(describeDiagnosis(KNOWN, nameOf, t)).toBe('Writes fail.');
+test('the symptom is followed by its root cause', () => {
+  expect(describeDiagnosis(KNOWN, nameOf, t)).toBe('Writes are failing.');
   const named = [kill(0), kill(1)];
   expect(describeDiagnosis({ ...KNOWN, cause: { named, chain: named } }, nameOf, t)).toBe(
-    'Writes fail: A is killed (kill -9), and B is killed (kill -9).',
+    'Writes are failing. Root cause: A and B were killed.',
   );
 });
 
@@ -58,7 +59,7 @@ describe('an element of a cause', () => {
       { ...shortTimeout, answerMs: 200 },
       'replies take 200 ms, and cluster-node-timeout is only 250',
     ],
-    [{ kind: 'withoutFiles', atUs: 0, nodes: [0, 2] }, 'A, C restarted with no persisted data'],
+    [{ kind: 'withoutFiles', atUs: 0, nodes: [0, 2] }, 'A and C restarted with no persisted data'],
     [{ kind: 'setting', name: 'save', value: '' }, 'save is empty'],
     [
       given({ ...typed, node: 1, argv: ['CLIENT', 'PAUSE', '9000'] }),
@@ -67,25 +68,25 @@ describe('an element of a cause', () => {
     [given({ type: 'disk.fill', node: 0 }), 'the disk of A is full'],
     [
       given({ type: 'link.cut', from: [0], to: [1, 2], ways: 'both', clients: false }),
-      'the network is partitioned between A and B, C',
+      'a network partition separated A from B and C',
     ],
     [
       given({ type: 'disk.slow', node: 2, addedUs: 8_000_000 }),
       'the disk of C becomes slow (8.00 s for each fsync)',
     ],
     [given({ type: 'network.latency', latencyUs: 300_000 }), 'network latency is 300 ms each way'],
-    [given({ type: 'workload.set' }), 'the change made at 00:05.000'],
+    [given({ type: 'workload.set' }), 'the change that was made at 00:05.000'],
   ])('%j', (element, expected) => {
     expect(describeFactor(element, nameOf, t)).toBe(expected);
   });
 });
 
 test.each<readonly [Remedy, string]>([
-  [{ kind: 'restart', nodes: [0, 1] }, 'Restart A, B'],
-  [{ kind: 'undo', input: { type: 'node.resume', node: 1 } }, 'Resume: B'],
+  [{ kind: 'restart', nodes: [0, 1] }, 'Restart A and B'],
+  [{ kind: 'undo', input: { type: 'node.resume', node: 1 } }, 'Resume B'],
   [{ kind: 'set', name: 'maxmemory', value: '0' }, 'Set maxmemory to 0'],
   [{ kind: 'set', name: 'requirepass', value: '' }, 'Remove requirepass'],
-  [{ kind: 'command', line: 'CLUSTER FAILOVER', nodes: [2] }, 'CLUSTER FAILOVER on C'],
+  [{ kind: 'command', line: 'CLUSTER FAILOVER', nodes: [2] }, 'Run CLUSTER FAILOVER on C'],
 ])('a remedy: %j', (remedy, expected) => {
   expect(describeRemedy(remedy, nameOf, t)).toBe(expected);
 });
