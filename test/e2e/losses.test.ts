@@ -34,11 +34,9 @@ test('a master partitioned from the other nodes but not from its clients loses a
   await expect(page.getByTestId('loss-answer')).toContainText(
     joined(
       /^/,
-      like('clients.accepted_other', {
-        node: 'B',
-        writes: /\d+/,
-        span: like('clients.spanFromTo'),
-      }),
+      like('clients.answerLost_other', { writes: /\d+/ }),
+      ' ',
+      like('clients.acceptedDuring', { node: 'B' }),
     ),
   );
   await expect(page.getByText(t('timeline.since', { fault: 'isolate B' }))).toBeVisible();

@@ -1,9 +1,10 @@
-/** One sentence about a group of writes: which node acknowledged them and when, and why they are lost or at risk. */
+/** Explains why a group of writes is lost or at risk, and which node acknowledged them and when. */
 import { formatInteger } from '../../charts/formatQuantity.ts';
 import { formatClock } from '../../charts/time/formatTime.ts';
 import type { T } from '../../i18n/useT.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import type { UnsafeGroup } from '../../protocol/Writes.ts';
+import { joinSentences } from '../labels/joinSentences.ts';
 
 type NameOf = (node: number) => string;
 
@@ -15,14 +16,20 @@ export function lossSentence(
   t: T,
 ): string {
   const goneUs = goneAtUs(group, losses);
-  const accepted = describeAccepted(group, goneUs ?? Infinity, nameOf, t);
-  const count = group.writes;
-  if (group.reason === null)
-    return t('clients.answerAtRisk', { accepted, count, why: describeRisk(group, nameOf, t) });
-  const why = t(`clients.because_${group.reason}`);
-  return goneUs === null
-    ? t('clients.answerLost', { accepted, count, why })
-    : t('clients.answerLostBy', { accepted, count, why, at: formatClock(goneUs) });
+  return joinSentences([
+    describeStatus(group, nameOf, t),
+    ...describeAccepted(group, goneUs ?? Infinity, nameOf, t),
+    ...describeRemains(group, goneUs, nameOf, t),
+  ]);
+}
+
+function describeStatus({ writes, reason, master }: UnsafeGroup, nameOf: NameOf, t: T): string {
+  const about = { count: writes, writes: formatInteger(writes) };
+  if (reason !== null)
+    return t('clients.answerLost', { ...about, why: t(`clients.because_${reason}`) });
+  return master < 0
+    ? t('clients.riskNoMaster', about)
+    : t('clients.riskMaster', { ...about, master: nameOf(master) });
 }
 
 /**
@@ -44,22 +51,29 @@ function goneAtUs(group: UnsafeGroup, losses: readonly TraceEvent[]): number | n
  * Describes which node acknowledged the writes and when. A role change after the loss is omitted,
  * because it does not explain the loss.
  */
-function describeAccepted(group: UnsafeGroup, goneUs: number, nameOf: NameOf, t: T): string {
-  const { node, writes, firstMs, lastMs, roleEnd } = group;
+function describeAccepted(
+  { node, writes, firstMs, lastMs, roleEnd }: UnsafeGroup,
+  goneUs: number,
+  nameOf: NameOf,
+  t: T,
+): readonly string[] {
   const [from, to] = [formatClock(firstMs * 1_000), formatClock(lastMs * 1_000)];
-  const accepted = t('clients.accepted', {
-    node: nameOf(node),
-    count: writes,
-    writes: formatInteger(writes),
-    span: from === to ? t('clients.spanAt', { from }) : t('clients.spanFromTo', { from, to }),
-  });
-  if (roleEnd === null || roleEnd.atMs * 1_000 > goneUs) return accepted;
-  return t(`clients.then_${roleEnd.how}`, { accepted, at: formatClock(roleEnd.atMs * 1_000) });
+  const about = { node: nameOf(node), count: writes, from, to };
+  const accepted =
+    from === to ? t('clients.acceptedAt', about) : t('clients.acceptedDuring', about);
+  if (roleEnd === null || roleEnd.atMs * 1_000 > goneUs) return [accepted];
+  const at = formatClock(roleEnd.atMs * 1_000);
+  return [accepted, t(`clients.then_${roleEnd.how}`, { ...about, at })];
 }
 
-function describeRisk({ master, holder }: UnsafeGroup, nameOf: NameOf, t: T): string {
-  const why =
-    master < 0 ? t('clients.riskNoMaster') : t('clients.riskMaster', { master: nameOf(master) });
-  if (holder === null) return why;
-  return t(`clients.riskHeld_${holder.medium}`, { why, node: nameOf(holder.node) });
+/** Says where the data of writes at risk still is, or when the loss of the others was confirmed. */
+function describeRemains(
+  { reason, holder }: UnsafeGroup,
+  goneUs: number | null,
+  nameOf: NameOf,
+  t: T,
+): readonly string[] {
+  if (reason !== null)
+    return goneUs === null ? [] : [t('clients.lossConfirmed', { at: formatClock(goneUs) })];
+  return holder ? [t(`clients.riskHeld_${holder.medium}`, { node: nameOf(holder.node) })] : [];
 }

@@ -35,14 +35,14 @@ test('the writes of a partitioned master are at risk after the failover, and los
   run.run(8);
   expect(sentencesOf(run)).toEqual([
     expect.stringMatching(
-      /^B acknowledged \d+ writes from 00:04\.\d+ to 00:0[67]\.\d+; they are at risk because the current master, B\/1, does not have that data \(it remains in the memory of B\)\.$/,
+      /^\d+ acknowledged writes are at risk because the current master, B\/1, does not have them\. B accepted them between 00:04\.\d+ and 00:0[67]\.\d+\. The data is still in B’s memory\.$/,
     ),
   ]);
   run.give({ type: 'link.heal', fault: 'all' });
   run.run(8);
   expect(sentencesOf(run)).toEqual([
     expect.stringMatching(
-      /^B acknowledged \d+ writes from 00:04\.\d+ to 00:0[67]\.\d+ and became a replica at 00:1[23]\.\d+; they were discarded by 00:1\d\.\d+ because the master was partitioned/,
+      /^\d+ acknowledged writes were lost because the master was partitioned .* B became a replica at 00:1[23]\.\d+\. The loss was confirmed at 00:1\d\.\d+\.$/,
     ),
   ]);
 });
@@ -54,9 +54,9 @@ test('a loss is explained before the shard has a new master, and gets its time a
   run.run(0.5);
   run.give({ type: 'host.powerCut', node: 0 });
   run.run(1);
-  expect(sentencesOf(run).join()).toMatch(/and stopped at 00:04\.500; they were lost because/);
+  expect(sentencesOf(run).join()).toMatch(/were lost because .* A stopped at 00:04\.500\.$/);
   run.run(7);
-  expect(sentencesOf(run).join()).toMatch(/at 00:04\.500; they were discarded by 00:0[789]\./);
+  expect(sentencesOf(run).join()).toMatch(/at 00:04\.500\. The loss was confirmed at 00:0[789]\./);
 });
 
 test('a master that restarts without its data', () => {
@@ -64,7 +64,7 @@ test('a master that restarts without its data', () => {
   run.run(5);
   run.give({ type: 'node.restart', node: 0, files: 'lost' });
   run.run(8);
-  expect(sentencesOf(run)[0]).toMatch(/^A acknowledged .* and stopped at 00:05\.000; /);
+  expect(sentencesOf(run)[0]).toMatch(/A accepted them .* A stopped at 00:05\.000\./);
 });
 
 test('with Sentinels, the writes of a replaced master that keeps running are at risk', () => {
@@ -72,7 +72,7 @@ test('with Sentinels, the writes of a replaced master that keeps running are at 
     .filter(({ name }) => name === 'splitWriters')
     .map((scenario) => new PlayedScenario(scenario, scenario.choices[0]?.label?.en ?? '', 13));
   expect(played.flatMap(sentencesOf)).toEqual([
-    expect.stringMatching(/^A acknowledged .* at risk because the current master, A\/1, does not/),
+    expect.stringMatching(/at risk because the current master, A\/1, does not .* A accepted/),
   ]);
 });
 
