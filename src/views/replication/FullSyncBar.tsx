@@ -11,6 +11,7 @@ import type {
 import { knownSeconds, onClientSeconds } from '../../store/clientSeconds.ts';
 import { useRun } from '../../store/run.ts';
 import { CostRow } from './CostRow.tsx';
+import { fullSyncWords } from './fullSyncWords.ts';
 import styles from './FullSyncBar.module.css';
 
 interface FullSyncBarProps {
@@ -27,14 +28,7 @@ export function FullSyncBar({ sync, follower, stream, name, master }: FullSyncBa
   const nowUs = useRun((run) => run.summary?.nowUs ?? 0);
   const seconds = useSyncExternalStore(onClientSeconds, knownSeconds);
   const { phases, ticks, answers, waits } = fullSyncCost(sync, nowUs, seconds);
-  const cost = {
-    master,
-    name,
-    fork: formatDuration(stream.forkUs),
-    bytes: formatBytes(sync.receivedBytes),
-    total: formatBytes(Math.max(sync.bytes, sync.receivedBytes)),
-    kept: formatBytes(follower.outputBytes),
-  };
+  const facts = { master, name, forkUs: stream.forkUs, outputBytes: follower.outputBytes };
   const beside = (worst: string, before: string | undefined): string =>
     before === undefined ? worst : t('replication.costBeside', { worst, before });
   return (
@@ -89,10 +83,7 @@ export function FullSyncBar({ sync, follower, stream, name, master }: FullSyncBa
           />
         )}
       </dl>
-      <p>
-        {t('replication.copyCost', cost)}{' '}
-        {t(sync.isDiskless ? 'replication.copyDiskless' : 'replication.copyDisk', cost)}
-      </p>
+      <p>{fullSyncWords(sync, facts, t)}</p>
       <ReplicaBuffer sync={sync} name={name} master={master} />
     </div>
   );

@@ -69,15 +69,19 @@ export const chinese: Translated<typeof english> = {
   costAnswers: '每秒响应数',
   costWaits: 'p99 延迟',
   costBeside: '{{worst}}（之前：{{before}}）',
-  copyCost:
-    'fork 使 {{master}} 阻塞了 {{fork}}。快照共 {{total}}，已发送 {{bytes}}；{{name}} 的输出缓冲区中还暂存着 {{kept}} 的新写入。',
+  copyWaiting: '{{master}} 还没有开始为 {{name}} 生成快照，因此快照大小未知。',
+  copyFork: 'fork 使 {{master}} 阻塞了 {{fork}}。',
+  copySent: '快照共 {{total}}，{{name}} 已收到 {{bytes}}。',
+  copyUnsized: '{{name}} 已收到 {{bytes}}，快照的总大小尚未确定。',
+  copyUnsent: '快照的大小尚未确定，{{name}} 还没有收到任何数据。',
+  copyKept: '新的写入暂存在 {{master}} 为 {{name}} 保留的输出缓冲区中，目前有 {{kept}}。',
   copyChannels:
     '快照通过第二条连接传输，因此 {{master}} 会同时发送新的写入，{{name}} 先将它们缓存起来，直到快照加载完毕。',
   copyBuffer: '{{name}} 的缓冲区中有 {{bytes}}。',
   copyBufferOf:
     '{{name}} 的缓冲区中有 {{bytes}}，上限为 {{limit}}。写满之后，主节点的输出缓冲区开始增长。',
-  copyDiskless: 'fork 出的子进程把快照直接写入套接字。',
-  copyDisk: 'fork 出的子进程先把快照写入磁盘。',
+  copyDiskless: '子进程把快照直接写入套接字。',
+  copyDisk: '子进程先把快照写入磁盘，然后再发送。',
   bySite: '各机房的副本',
   copy_inStep: '已同步',
   copy_behind: '延迟超过 {{seconds}} 秒',

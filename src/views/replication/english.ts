@@ -69,15 +69,20 @@ export const english = {
   costAnswers: 'replies per second',
   costWaits: 'p99 latency',
   costBeside: '{{worst}} (before: {{before}})',
-  copyCost:
-    'The fork blocked {{master}} for {{fork}}. It has sent {{bytes}} of {{total}}, and its output buffer for {{name}} holds {{kept}} of newer writes.',
+  copyWaiting:
+    '{{master}} has not started the snapshot for {{name}} yet, so its size is not known.',
+  copyFork: 'The fork blocked {{master}} for {{fork}}.',
+  copySent: '{{name}} has received {{bytes}} of {{total}}.',
+  copyUnsized: '{{name}} has received {{bytes}}; the size of the snapshot is not known yet.',
+  copyUnsent: 'The size of the snapshot is not known yet, and {{name}} has received none of it.',
+  copyKept: 'Newer writes wait in {{master}}’s output buffer for {{name}}, which holds {{kept}}.',
   copyChannels:
     'The snapshot uses a second connection, so {{master}} sends the newer writes at the same time, and {{name}} buffers them until it has loaded the snapshot.',
   copyBuffer: 'The buffer on {{name}} holds {{bytes}}.',
   copyBufferOf:
     'The buffer on {{name}} holds {{bytes}} of at most {{limit}}. When it is full, the master’s output buffer starts to fill.',
-  copyDiskless: 'The forked child process wrote the snapshot directly to the socket.',
-  copyDisk: 'The forked child process wrote the snapshot to disk first.',
+  copyDiskless: 'The child process writes the snapshot directly to the socket.',
+  copyDisk: 'The child process writes the snapshot to disk before it is sent.',
   bySite: 'Replicas, by site',
   copy_inStep: 'In sync',
   copy_behind: 'Lag over {{seconds}} s',
