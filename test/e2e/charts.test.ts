@@ -59,7 +59,7 @@ test('the failover phases appear as they happen, with an explanation', async ({ 
 
   await listEvents(page);
   const events = page.getByRole('list', { name: 'Events' });
-  await expect(events.getByRole('button', { name: /recover after/ }).last()).toBeInViewport();
+  await expect(events.getByRole('button', { name: /succeed again/ }).last()).toBeInViewport();
   await page.getByRole('searchbox', { name: 'Filter events' }).fill('is killed');
   await events.getByRole('button', { name: /B is killed/ }).click();
   await page.keyboard.press('Enter');

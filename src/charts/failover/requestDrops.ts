@@ -1,4 +1,5 @@
 /** Finds the outages during which the clients completed clearly fewer requests than before. */
+import { stalledClients } from '../../analysis/stalledClients.ts';
 import { SECOND_US } from '../../base/timeUnits.ts';
 import type { Outage } from '../../protocol/Availability.ts';
 import type { ClientSecond } from '../../protocol/messages.ts';
@@ -7,7 +8,7 @@ import type { ServiceSpan } from './serviceSpans.ts';
 
 export interface RequestDrop extends Period {
   readonly outage: Outage;
-  /** Whether a whole second passed without any reply. */
+  /** Whether the clients were waiting for the outage's shard, and so sent hardly any request. */
   readonly isStalled: boolean;
 }
 
@@ -18,6 +19,7 @@ const DROP_SHARE = 0.8;
 export function requestDrops(
   seconds: readonly ClientSecond[],
   service: readonly ServiceSpan[],
+  clients: number,
 ): readonly RequestDrop[] {
   const indexAt = (atUs: number): number =>
     Math.floor(atUs / SECOND_US) + 1 - (seconds[0]?.second ?? 0);
@@ -29,11 +31,17 @@ export function requestDrops(
       .filter(({ ok }) => ok < before.ok * DROP_SHARE);
     const [first, last] = [low[0], low.at(-1)];
     if (first === undefined || last === undefined) return [];
+    // A drop can begin or end in a second whose total is still high.
     return {
-      fromUs: (first.second - 1) * SECOND_US,
-      toUs: last.second * SECOND_US,
+      fromUs: Math.max(fromUs, (first.second - 2) * SECOND_US),
+      toUs: Math.min(toUs, (last.second + 1) * SECOND_US),
       outage,
-      isStalled: low.some(({ ok, errors }) => ok + errors === 0),
+      isStalled: low.some((second) => isStalledAt(second, clients, outage)),
     };
   });
+}
+
+function isStalledAt(second: ClientSecond, clients: number, { shard }: Outage): boolean {
+  const isWaiting = stalledClients({ ...second, clients })?.shards.includes(shard) === true;
+  return isWaiting || second.ok + second.errors === 0;
 }

@@ -473,7 +473,7 @@ export const CHINESE_CAUSES: Words = {
       loses: '使用 TAKEOVER 时，{{node}} 尚未收到的写入会丢失。',
     },
   },
-  down: { why: '该副本也已下线', advice: { do: '恢复 {{node}}。', loses: null } },
+  down: { why: '该副本已下线', advice: { do: '恢复 {{node}}。', loses: null } },
   disconnected: { why: '哨兵与该副本的连接刚刚断开' },
   silent: { why: '该副本已有 5 秒没有响应' },
   priorityZero: {

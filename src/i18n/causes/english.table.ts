@@ -493,7 +493,7 @@ export const ENGLISH_CAUSES = {
       loses: 'With TAKEOVER, writes that {{node}} has not received are lost.',
     },
   },
-  down: { why: 'it is down too', advice: { do: 'Bring {{node}} back online.', loses: null } },
+  down: { why: 'it is down', advice: { do: 'Bring {{node}} back online.', loses: null } },
   disconnected: { why: 'the connection to it has just dropped' },
   silent: { why: 'it has not responded for 5 s' },
   priorityZero: {

@@ -1,5 +1,6 @@
 /** Selects what a challenge's debrief tells about the learner's own run, in time order. */
-import { STALL_US, type Outage } from '../../protocol/Availability.ts';
+import { longestOutage, outagesOf } from '../../analysis/outcome.ts';
+import type { Outage } from '../../protocol/Availability.ts';
 import type { RunFacts } from '../../protocol/claims/RunFacts.ts';
 import type { FailoverPhases } from '../../protocol/Summary.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
@@ -10,7 +11,7 @@ export type ChronicleEntry = { readonly atUs: number } & (
   | { readonly command: ConsoleCommand }
   | { readonly event: TraceEvent }
   | { readonly failover: FailoverPhases }
-  /** The shards whose outages begin and end together, with one of those outages. */
+  /** The shards whose outages begin and end together, with the longest of those outages. */
   | { readonly outage: Outage; readonly shards: readonly number[] }
   | { readonly isCheck: true }
 );
@@ -49,9 +50,7 @@ export function chronicleOf(
   const told = events.filter(
     (event) => event.kind.startsWith('fault.') || KINDS.has(event.kind) || isOtherPromotion(event),
   );
-  const outages = summary.availability.outages.filter(
-    ({ fromUs, toUs, isOver }) => toUs >= sinceUs && (!isOver || toUs - fromUs >= STALL_US),
-  );
+  const outages = outagesOf(summary).filter(({ toUs }) => toUs >= sinceUs);
   return [
     ...commands,
     ...told.map((event) => ({ atUs: event.atUs, event })),
@@ -66,7 +65,10 @@ function joinOutages(outages: readonly Outage[]): readonly ChronicleEntry[] {
   for (const outage of outages) {
     const same = joined.find((one) => areTogether(one.outage, outage));
     if (same === undefined) joined.push({ atUs: outage.fromUs, outage, shards: [outage.shard] });
-    else same.shards.push(outage.shard);
+    else {
+      same.shards.push(outage.shard);
+      same.outage = longestOutage([same.outage, outage]) ?? outage;
+    }
   }
   return joined;
 }

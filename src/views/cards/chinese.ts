@@ -109,6 +109,7 @@ export const chinese: Translated<typeof english> = {
   rate_zero: '上一秒没有收到回复 | 没有回复',
   rate_other: '每秒 {{many}} 次回复 | {{many}}/s',
   searching: '正在查询主节点地址 | 查询中',
+  stalled: '分片 {{name}} 的写入失败，并拖住了其他请求 | 分片 {{name}} 的写入失败 | 部分写入失败',
   fail_writes: '写入失败',
   fail_reads: '读取失败',
   failAll_writes: '所有写入都失败',

@@ -127,6 +127,8 @@ export const english = {
   rate_one: '1 reply a second | 1/s',
   rate_other: '{{many}} replies a second | {{many}} replies/s | {{many}}/s',
   searching: 'looking up the master | searching',
+  stalled:
+    'writes to shard {{name}} fail and hold up other requests | writes to shard {{name}} fail | some writes fail',
   fail_writes: 'writes fail',
   fail_reads: 'reads fail',
   failAll_writes: 'all writes fail',

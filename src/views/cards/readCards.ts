@@ -1,4 +1,5 @@
 /** Builds the picture's model from one moment of a run. */
+import { stalledClients } from '../../analysis/stalledClients.ts';
 import { CARD_NODES_MAX } from '../../charts/cards/layoutCards.ts';
 import { serviceNow } from '../../charts/failover/serviceNow.ts';
 import { CLIENT_END } from '../../protocol/Frame.ts';
@@ -79,5 +80,7 @@ function describeFailure({ summary }: Moment): Phrase | null {
   const letters = failing.map((shard) => summary.shards[shard]?.letter);
   if (letters.length > 1)
     return say(`cards.failMany_${judgedBy}`, 'failed', { many: letters.length });
+  if (judgedBy === 'writes' && summary.slots && stalledClients(summary.clients) !== null)
+    return say('cards.stalled', 'failed', { name: letters[0] });
   return say(`cards.failOne_${judgedBy}`, 'failed', { name: letters[0] });
 }

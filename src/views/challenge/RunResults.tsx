@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { outcomeOf } from '../../analysis/outcome.ts';
+import { lengthUs, outcomeOf } from '../../analysis/outcome.ts';
 import { formatDuration } from '../../charts/time/formatTime.ts';
 import { formatInteger } from '../../charts/formatQuantity.ts';
 import type { ActionChallenge, Actions } from '../../formats/lessons/Challenge.ts';
@@ -11,7 +11,7 @@ import type { Claim } from '../../protocol/claims/Claim.ts';
 import type { RunFacts } from '../../protocol/claims/RunFacts.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 import { eventText } from '../labels/eventText.ts';
-import { reasonLabel } from '../labels/serviceWords.ts';
+import { reasonsOf } from '../labels/serviceWords.ts';
 import styles from './Challenge.module.css';
 import { Goals } from './Goals.tsx';
 import { missedMetrics } from '../../analysis/claims/evaluateClaim.ts';
@@ -116,11 +116,12 @@ function describeEntry(t: T, entry: ChronicleEntry, { summary }: RunFacts): stri
     const { winner, master } = entry.failover;
     return t('challenge.promoted', { winner: nameOf(winner), master: nameOf(master) });
   }
-  const { phases, fromUs, toUs, isOver } = entry.outage;
-  return t(isOver ? 'challenge.outage' : 'challenge.outageOngoing', {
+  const { outage } = entry;
+  const length = formatDuration(lengthUs(outage));
+  return t(outage.isOver ? 'challenge.outage' : 'challenge.outageOngoing', {
     count: entry.shards.length,
     shards: entry.shards.map(letterOf).toSorted().join(t('runs.comma')),
-    length: formatDuration(toUs - fromUs),
-    reasons: [...new Set(phases.map((phase) => reasonLabel(t, phase)))].join(' → '),
+    length: entry.shards.length > 1 ? t('failover.upTo', { length }) : length,
+    reasons: reasonsOf(t, outage).join(' → '),
   });
 }

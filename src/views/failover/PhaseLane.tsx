@@ -91,9 +91,18 @@ export function PhaseLane({ title, phases, readRange, selected }: PhaseLaneProps
   );
 }
 
-/** Sentinel reconfigures the other replicas in parallel, so that phase does not fit in one row. */
+/**
+ * Returns the phases that have begun, and a blocked phase that would have begun by now. Sentinel
+ * reconfigures the other replicas in parallel, so that phase does not fit in one row.
+ */
 export function drawnPhases<Phase extends PhaseRow>(phases: readonly Phase[]): readonly Phase[] {
-  return phases.filter(({ name, startUs }) => startUs >= 0 && name !== 'reconfigure');
+  return phases
+    .map((phase, at) =>
+      phase.state === 'blocked' && phase.startUs < 0
+        ? { ...phase, startUs: phases[at - 1]?.endUs ?? phase.originUs }
+        : phase,
+    )
+    .filter(({ name, startUs }) => startUs >= 0 && name !== 'reconfigure');
 }
 
 function wordsOf(t: T, phase: PhaseRow) {

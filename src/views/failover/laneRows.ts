@@ -12,6 +12,7 @@ import { spanUs, type TimeView } from '../../charts/time/TimeView.ts';
 import type { NodeLane, TimelineModel } from '../../charts/timeline/TimelineModel.ts';
 import type { T } from '../../i18n/useT.ts';
 import { nameAt } from '../../protocol/deployment.ts';
+import type { ClientSecond } from '../../protocol/messages.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 import type { TraceEvent, TraceKind } from '../../protocol/Trace.ts';
 import type { TraceList } from '../../store/trace.ts';
@@ -73,8 +74,10 @@ export interface LaneFacts {
   /** The failover that the timeline is showing, or null if there is none. */
   readonly episode: Episode | null;
   readonly isNarrow: boolean;
-  /** While the run plays, an ongoing outage's length grows in steps, so that the rows rarely render. */
-  readonly isPlaying?: boolean;
+  /** The playback position. After a rewind, it is earlier than the summary's time. */
+  readonly cursorUs?: number;
+  /** The results of the clients' requests in each second, oldest first. */
+  readonly seconds?: readonly ClientSecond[];
 }
 
 const NODES_MAX = 6;

@@ -62,6 +62,7 @@ export function phaseTracks(
   const hasBoth = delay.startUs >= 0 && vote.startUs >= 0;
   const election = {
     ...(vote.startUs < 0 ? delay : vote),
+    ...(vote.state === 'blocked' && { state: vote.state, explanation: vote.explanation }),
     ...(hasBoth && { startUs: delay.startUs, expectedUs: delay.expectedUs }),
     title: t('failover.name_election'),
   };

@@ -3,12 +3,13 @@ import type { Episode, EpisodePhase } from '../../charts/failover/Episode.ts';
 import { TICK_US } from '../../charts/phases/phase.ts';
 import type { T } from '../../i18n/useT.ts';
 import type { ClusterFailover, FailoverPhases, SentinelFailover } from '../../protocol/Summary.ts';
+import { causeTranslator, describeCause } from '../../sentences/diagnosis/describeCause.ts';
 import { PHASE_WORDS } from '../labels/phaseWords.ts';
 import { mainPhase, reasonLabel } from '../labels/serviceWords.ts';
 import {
-  describeObstacle,
   describeTimeout,
   formatTimeout,
+  obstacleOf,
 } from '../../sentences/headline/failoverWords.ts';
 import { hidesCause } from '../../store/challenge/rules.ts';
 
@@ -63,8 +64,7 @@ export function explainPhase(t: T, phase: EpisodePhase, episode: Episode, nameOf
   if (name === 'write') return explainRecovery(t, phase, episode, names);
   if (source.kind !== 'automatic') return t(`failover.manual_${name as 'vote'}`, names);
   const { failover } = source;
-  if (state === 'blocked')
-    return t('failover.blocked', { reason: describeBlocker(t, failover, nameOf) });
+  if (state === 'blocked') return describeBlocker(t, phase, failover, nameOf);
   const about = { ...names, ...timeoutOf(failover) };
   return failover.by === 'cluster'
     ? explainCluster(t, phase, failover, about)
@@ -186,12 +186,33 @@ function explainSentinels(
         have,
         need,
       });
+    case 'reconfigure':
+      return explainReconfiguration(t, phase, failover, about);
     default:
-      return t(`failover.${phase.name as 'choose' | 'promote' | 'reconfigure'}`, about);
+      return t(`failover.${phase.name as 'choose' | 'promote'}`, about);
   }
 }
 
-function describeBlocker(t: T, failover: FailoverPhases, nameOf: NameOf): string {
+function explainReconfiguration(
+  t: T,
+  { state }: EpisodePhase,
+  { instructed, following }: SentinelFailover,
+  about: About,
+): string {
+  if (state === 'running')
+    return t(
+      instructed === 0 ? 'failover.reconfigure_looking' : 'failover.reconfigure_running',
+      about,
+    );
+  return t('failover.reconfigured', { ...about, count: following });
+}
+
+function describeBlocker(
+  t: T,
+  { name }: EpisodePhase,
+  failover: FailoverPhases,
+  nameOf: NameOf,
+): string {
   const { waitingFor } = failover;
   if (hidesCause()) return t('failover.block_hidden');
   const about = { master: nameOf(failover.master), have: waitingFor?.have, need: waitingFor?.need };
@@ -199,8 +220,16 @@ function describeBlocker(t: T, failover: FailoverPhases, nameOf: NameOf): string
   const isPlain =
     kind === 'noMajority' || kind === 'apart' || kind === 'noReplica' || kind === 'alone';
   if (isPlain) return t(`failover.block_${kind}`, about);
-  const reason = describeObstacle(failover, nameOf, t);
-  return waitingFor?.block === 'noGoodReplica'
-    ? t('failover.block_ineligible', { reason })
-    : reason;
+  if (kind === 'retry')
+    return t(name === 'promote' ? 'failover.block_promotion' : 'failover.block_retry');
+  const obstacle = obstacleOf(failover, nameOf);
+  if (obstacle === null) return '';
+  const reason = describeCause(causeTranslator(t), obstacle.id, obstacle.facts);
+  const isOfReplica =
+    failover.by === 'sentinels' && failover.waitingFor?.ineligible[0] !== undefined;
+  return t(`failover.block_${isOfReplica ? 'ineligible' : failover.by}`, {
+    ...about,
+    node: obstacle.facts.node,
+    reason,
+  });
 }

@@ -1,24 +1,24 @@
 /** The timeline's rows that show when the shards accepted writes, and which of those are unsafe. */
 import { longestOutage, outagesOf } from '../../analysis/outcome.ts';
 import { groupShards } from '../../charts/failover/groupShards.ts';
-import { isIn, marksIn, spansIn, thinned, unionIn } from '../../charts/failover/laneSpans.ts';
+import { isIn, marksIn, spansIn, thinned } from '../../charts/failover/laneSpans.ts';
 import {
   overlaid,
   SERVICE_LOOKS,
   serviceSpans,
   type ServiceSpan,
 } from '../../charts/failover/serviceSpans.ts';
-import { requestDrops } from '../../charts/failover/requestDrops.ts';
-import { formatDuration, groupDigits } from '../../charts/time/formatTime.ts';
+import { formatInteger } from '../../charts/formatQuantity.ts';
+import { formatDuration } from '../../charts/time/formatTime.ts';
 import type { ShardLane } from '../../charts/timeline/TimelineModel.ts';
+import type { Outage } from '../../protocol/Availability.ts';
 import { nameAt } from '../../protocol/deployment.ts';
-import type { ClientSecond } from '../../protocol/messages.ts';
-import { mainPhase, reasonLabel, serviceLabels, type Brief } from '../labels/serviceWords.ts';
+import { outageLabels, serviceLabels, type Brief } from '../labels/serviceWords.ts';
+import { withStalls } from './dropSpans.ts';
 import { grainOf, joinNames, type LaneFacts, type LaneRow, type LaneSpan } from './laneRows.ts';
 
 /** A title with more shard letters would not fit its column. */
 const LETTERS_MAX = 2;
-const LENGTH_STEP_US = 500_000;
 
 /**
  * Returns the write rows. The first is for the shard of the displayed failover, or else the shard
@@ -45,7 +45,7 @@ export function requestRows(facts: LaneFacts): readonly LaneRow[] {
     ...externalRows(facts),
     ...groups.map((group) => ({
       title: titleOf(facts, group, isOnlyLarge),
-      spans: spansOf(facts, new Set(group), 'reason'),
+      spans: withStalls(facts, groupSpans(facts, group)),
     })),
   ];
 }
@@ -110,7 +110,7 @@ function spansOf(
       const { fromUs, toUs, look } = span;
       const labels = serviceLabels(
         t,
-        facts.isPlaying ? stepped(span) : span,
+        atCursor(span, facts.cursorUs),
         summary.availability.judgedBy,
         brief,
       );
@@ -130,11 +130,33 @@ function spansOf(
   ];
 }
 
-/** Rounds the length of an ongoing outage down to whole steps. Its first step has no length. */
-function stepped({ outage, ...span }: ServiceSpan): ServiceSpan {
-  if (outage === undefined || outage.isOver) return { ...span, ...(outage && { outage }) };
-  const toUs = outage.toUs - ((outage.toUs - outage.fromUs) % LENGTH_STEP_US);
-  return toUs > outage.fromUs ? { ...span, outage: { ...outage, toUs } } : span;
+/** After a rewind, an ongoing outage has the length that the headline gives at the cursor. */
+function atCursor({ outage, ...span }: ServiceSpan, cursorUs = Infinity): ServiceSpan {
+  const shown = outage && outageAt(outage, cursorUs);
+  return { ...span, ...(shown && { outage: shown }) };
+}
+
+/** @returns undefined for an ongoing outage that begins after the cursor */
+function outageAt(outage: Outage, cursorUs: number): Outage | undefined {
+  if (outage.isOver || outage.toUs <= cursorUs) return outage;
+  const phases = outage.phases.filter(({ fromUs }) => fromUs <= cursorUs);
+  return phases.length === 0 ? undefined : { ...outage, toUs: cursorUs, phases };
+}
+
+/** Returns the spans of shards that share a row, with outage labels that are true of each shard. */
+function groupSpans(facts: LaneFacts, group: readonly number[]): readonly LaneSpan[] {
+  const { t, summary, cursorUs = Infinity } = facts;
+  const shards = new Set(group);
+  const outages = outagesOf(summary).filter(({ shard }) => shards.has(shard));
+  return spansOf(facts, shards, 'reason').map((span) => {
+    if (span.look !== 'failing' || group.length === 1) return span;
+    const during = outages.filter(({ fromUs }) => fromUs >= span.fromUs && fromUs < span.toUs);
+    const count = new Set(during.map(({ shard }) => shard)).size;
+    if (count < group.length)
+      return { ...span, labels: [t('failover.someFailing', { count, all: group.length })] };
+    const shown = during.flatMap((outage) => outageAt(outage, cursorUs) ?? []);
+    return shown.length === 0 ? span : { ...span, labels: outageLabels(t, shown, 'reason') };
+  });
 }
 
 interface SpanContext {
@@ -164,7 +186,7 @@ function fullerLabels(
   const own = sum(groups.filter(({ shard }) => shards.has(shard)));
   // A summary lists only the largest groups.
   if (own === 0 || sum(groups) !== summary.ledger[look]) return null;
-  const writes = groupDigits(own);
+  const writes = formatInteger(own);
   return [...[what, brief].map((one) => t('failover.counted', { writes, what: one })), brief];
 }
 
@@ -180,35 +202,4 @@ function externalRows({ t, episode }: LaneFacts): readonly LaneRow[] {
   const labels = [t('failover.noWritesFor', { length }), length];
   const gap: LaneSpan = { fromUs: faultAtUs, toUs: externalWriteAtUs, look: 'failing', labels };
   return [{ title: t('failover.realClients'), spans: [gap] }];
-}
-
-/** Returns a label for each drop in successful requests, which gives the reason. */
-export function dropSpans(
-  { t, summary, view }: LaneFacts,
-  seconds: readonly ClientSecond[],
-): readonly LaneSpan[] {
-  const service = serviceSpans(summary, new Set(summary.shards.keys()));
-  const drops = requestDrops(
-    seconds,
-    service.filter((span) => isIn(span, view)),
-  );
-  return unionIn(drops, view).flatMap(({ fromUs, toUs, outage, isStalled }) => {
-    const phase = mainPhase(outage);
-    if (phase === undefined) return [];
-    const about = {
-      count: summary.clients.clients,
-      node: nameAt(summary.nodes, phase.node),
-      reason: reasonLabel(t, phase),
-    };
-    const waiting = [
-      ...(isStalled && about.count > 1 ? [t('timeline.dropStalled', about)] : []),
-      t('timeline.dropWaiting', about),
-    ];
-    const isWaiting = phase.node >= 0 && phase.error === '' && phase.reason !== 'down';
-    const labels =
-      isWaiting || (isStalled && phase.node >= 0)
-        ? waiting
-        : [t('timeline.dropFailing', about), about.reason];
-    return { fromUs, toUs, look: 'note', labels };
-  });
 }

@@ -3,7 +3,9 @@
  * localized text and node names.
  */
 import { limitIn } from '../../base/simulationLimit.ts';
+import type { StringKey } from '../../i18n/translate.ts';
 import type { T } from '../../i18n/useT.ts';
+import { formatInteger } from '../../charts/formatQuantity.ts';
 import { formatDelta, formatDuration } from '../../charts/time/formatTime.ts';
 import type { FaultTrace } from '../../protocol/faults/faults.table.ts';
 import type { CauseId } from '../../protocol/causes/causes.table.ts';
@@ -22,10 +24,6 @@ type OtherKey =
   | 'timeline.becameMaster'
   | 'timeline.nodeBusyOpen'
   | 'timeline.becameReplica'
-  | 'timeline.slotsLearned'
-  | 'timeline.slotsOwnedAnew'
-  | 'timeline.replLostAny'
-  | 'timeline.failoverPausedAny'
   | 'timeline.clientUnanswered'
   | `timeline.${SentinelEvent}`
   | 'fault.event_kill'
@@ -66,6 +64,23 @@ const CODES: Readonly<Partial<Record<TraceKind, readonly [fact: string, prefix: 
   'failover.aborted': ['reason', 'timeline.abort'],
 };
 
+/** The kinds of event that need another sentence when a field has a particular value. */
+const VARIANTS: Readonly<
+  Partial<Record<TraceKind, readonly [fact: string, value: number, key: StringKey]>>
+> = {
+  // Slots have no previous owner when a node learns of them at startup or after FLUSHSLOTS.
+  'slots.taken': ['from', -1, 'timeline.slotsLearned'],
+  'slots.owned': ['from', -1, 'timeline.slotsOwnedAnew'],
+  // The address of a master that has exited no longer maps to a node.
+  'repl.lost': ['master', -1, 'timeline.replLostAny'],
+  'repl.connecting': ['master', -1, 'timeline.replConnectingAny'],
+  'repl.failed': ['master', -1, 'timeline.replFailedAny'],
+  'repl.psyncSent': ['offset', -1, 'timeline.replPsyncFirst'],
+  'repl.continue': ['bytes', 0, 'timeline.replContinueEmpty'],
+  'failover.paused': ['replica', -1, 'timeline.failoverPausedAny'],
+  'write.lost': ['writes', 1, 'timeline.writeLostSingle'],
+};
+
 /** @param describeNodes describes one side of a link fault; defaults to listing every node by name */
 export function eventText(
   event: TraceEvent,
@@ -89,14 +104,8 @@ export function eventText(
   }
   if (event.kind === 'role.master') return translateKey(t, 'timeline.becameMaster', params);
   if (event.kind === 'role.replica') return translateKey(t, 'timeline.becameReplica', params);
-  // The slots had no previous owner, which is the case when the node learned of them at startup or
-  // after FLUSHSLOTS.
-  if (event.kind === 'slots.taken' && event.facts['from'] === -1) {
-    return translateKey(t, 'timeline.slotsLearned', params);
-  }
-  if (event.kind === 'slots.owned' && event.facts['from'] === -1) {
-    return translateKey(t, 'timeline.slotsOwnedAnew', params);
-  }
+  const variant = VARIANTS[event.kind];
+  if (variant !== undefined && event.facts[variant[0]] === variant[1]) return t(variant[2], params);
   if (event.facts['lastsUs'] === UNTIL_FREE_US)
     return translateKey(t, 'timeline.nodeBusyOpen', params);
   const limit = event.kind === 'node.crashed' ? limitIn(String(event.facts['error'])) : null;
@@ -104,14 +113,6 @@ export function eventText(
   // The process crashed in background work, not in a command.
   if (event.facts['command'] === '' && event.kind.endsWith('.crashed')) {
     return translateKey(t, `${eventKey(event.kind as PlainKind)}Alone` as EventKey, params);
-  }
-  // Omit the master's name if the master has exited, because its address then no longer maps to a
-  // node.
-  if (event.kind === 'repl.lost' && event.facts['master'] === -1) {
-    return translateKey(t, 'timeline.replLostAny', params);
-  }
-  if (event.kind === 'failover.paused' && event.facts['replica'] === -1) {
-    return translateKey(t, 'timeline.failoverPausedAny', params);
   }
   if (event.kind === 'client.failing' && !event.facts['error']) {
     return translateKey(t, 'timeline.clientUnanswered', params);
@@ -162,6 +163,7 @@ function factParams(
     // A fault's amount in µs, such as added latency or a clock offset.
     if (fact.endsWith('Us')) params['amount'] = formatDelta(Number(value));
     if (fact === 'lastsUs') params['amount'] = formatDuration(Number(value));
+    if (fact === 'writes') params[fact] = formatInteger(Number(value));
     if (fact === 'delayMs') params['delay'] = formatDuration(Number(value) * 1_000);
   }
   return params;

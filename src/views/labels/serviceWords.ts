@@ -1,4 +1,5 @@
 /** The labels of the spans that show a shard's service over time. */
+import { lengthUs, longestOutage } from '../../analysis/outcome.ts';
 import type { ServiceSpan } from '../../charts/failover/serviceSpans.ts';
 import { textEm } from '../../charts/textEm.ts';
 import { formatDuration } from '../../charts/time/formatTime.ts';
@@ -52,20 +53,37 @@ export function serviceLabels(
   if (look === 'served') return [t(`failover.served_${access}`)];
   if (look === 'starting' || look === 'unknown') return [t(`failover.${look}`)];
   if (look !== 'failing') return [t(`failover.writes_${look}`), t(`failover.${look}`)];
-  return outage === undefined ? [t('failover.failing')] : outageLabels(t, outage, brief);
+  return outage === undefined ? [t('failover.failing')] : outageLabels(t, [outage], brief);
 }
 
-function outageLabels(t: T, outage: Outage, brief: Brief): readonly string[] {
-  const length = formatDuration(outage.toUs - outage.fromUs);
-  const reason = reasonLabel(t, mainPhase(outage) as OutagePhase);
-  const all = [...new Set(outage.phases.map((phase) => reasonLabel(t, phase)))];
-  const reasons = all.length > REASONS_MAX ? reason : all.join(' → ');
+/**
+ * Returns the alternative labels of a bar that stands for one outage, or for simultaneous outages of
+ * several shards. If their lengths differ, the labels give the longest as an upper limit.
+ */
+export function outageLabels(t: T, outages: readonly Outage[], brief: Brief): readonly string[] {
+  const outage = longestOutage(outages) as Outage;
+  const longest = formatDuration(lengthUs(outage));
+  const isEqual = outages.every((one) => formatDuration(lengthUs(one)) === longest);
+  const length = isEqual ? longest : t('failover.upTo', { length: longest });
   const what = t(outage.isOver ? 'failover.failed' : 'failover.ongoing', { length });
+  const all = reasonsOf(t, outage);
+  if (outages.some((one) => reasonsOf(t, one).join() !== all.join())) return [what, length];
+  const main = reasonLabel(t, mainPhase(outage) as OutagePhase);
+  const reason =
+    all.length === 1 ? main : t(outage.isOver ? 'failover.mainly' : 'failover.atPresent', { main });
+  const reasons = all.length > REASONS_MAX ? reason : all.join(' → ');
+  // The length is that of the whole outage, so it may follow a reason only if that is the only one.
+  const hasOneReason = brief === 'reason' && all.length === 1;
   const labels = [
     t('failover.because', { what, reasons }),
     t('failover.because', { what, reasons: reason }),
-    ...(brief === 'reason' ? [`${reason} ${length}`, reason] : [what]),
+    ...(hasOneReason ? [t('failover.reasonFor', { reason, length }), reason] : [what]),
     length,
   ];
   return [...new Set(labels)].toSorted((a, b) => textEm(b, true) - textEm(a, true));
+}
+
+/** Names the different reasons for an outage, in time order. */
+export function reasonsOf(t: T, { phases }: Outage): readonly string[] {
+  return [...new Set(phases.map((phase) => reasonLabel(t, phase)))];
 }

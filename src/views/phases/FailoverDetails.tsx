@@ -11,12 +11,12 @@ import { useNodeFacts } from '../../store/nodeFacts.ts';
 import { nameOf } from '../../store/nodeNames.ts';
 import { isClusterRun, runStore, useRun } from '../../store/run.ts';
 import { useSelection } from '../../store/selection.ts';
-import { runClock } from '../../store/time/runClock.ts';
 import { lazyComponent } from '../../ui/lazy.tsx';
 import { LiveText } from '../../ui/LiveText.tsx';
 import { SaveChart } from '../chart/SaveChart.tsx';
 import { isPartOf } from '../failover/listEpisodes.ts';
 import { useIsLargeCluster } from '../large/useIsLargeCluster.ts';
+import { joinSentences } from '../labels/joinSentences.ts';
 import { activeCauseSentence } from './activeCauseSentence.ts';
 import styles from './Details.module.css';
 import { exposedSentence } from './exposedSentence.ts';
@@ -105,10 +105,10 @@ function explain(t: T, episode: Episode): string {
     id === source.failover.id && master === episode.master;
   const failover = summary?.failovers.find(isSame);
   if (summary === null || failover === undefined) return '';
-  const facts = { nameOf, nowUs: runClock().nowUs, originUs: originOf(episode) };
+  const facts = { nameOf, nowUs: summary.nowUs, originUs: originOf(episode) };
   const handover = summary.handovers.findLast((one) => isPartOf(one, failover));
   const sentence = failoverSentence({ ...recoveryFacts(summary, failover), ...facts }, t);
-  return handover === undefined ? sentence : `${sentence} ${explainHandover(t, handover)}`;
+  return joinSentences([sentence, handover === undefined ? '' : explainHandover(t, handover)]);
 }
 
 function explainHandover(t: T, handover: ManualFailover): string {
@@ -116,13 +116,11 @@ function explainHandover(t: T, handover: ManualFailover): string {
   const names = { master: nameOf(master), replica: nameOf(replica) };
   const isForced = how !== 'default' && how !== 'plain' && wonAtUs >= 0;
   const us = waitedUs(handover);
-  return [
+  return joinSentences([
     describeTimeout(handover, nameOf, t),
     isForced ? t('phases.handoverForced', { ...names, how: how.toUpperCase() }) : '',
     us >= 0 ? t('phases.handoverWaited', { ...names, time: formatDuration(us) }) : '',
-  ]
-    .join(' ')
-    .trim();
+  ]);
 }
 
 /** Explains the prerequisites of a failover, and how to trigger one. */

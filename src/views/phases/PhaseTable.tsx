@@ -10,11 +10,10 @@ import {
 } from '../../charts/failover/measurePhases.ts';
 import { formatDuration, formatRange } from '../../charts/time/formatTime.ts';
 import { useT, type T } from '../../i18n/useT.ts';
-import { onTick } from '../../store/link/frameLoop.ts';
 import { nameOf } from '../../store/nodeNames.ts';
 import { runStore, useRun, type RunState } from '../../store/run.ts';
-import { LiveText } from '../../ui/LiveText.tsx';
 import { formatLength, phaseRows, type PhaseRow } from '../failover/phaseRows.ts';
+import { RunningLength } from '../failover/RunningLength.tsx';
 import { latestSummary } from '../runData/latestSummary.ts';
 import styles from './Details.module.css';
 import { phaseHint, totalHint } from './phaseHint.ts';
@@ -47,8 +46,7 @@ export function PhaseTable({ episode, selected }: PhaseTableProps) {
   const whole = { startUs: originUs, endUs: episode.endUs };
   const lengthOf = (phase: Pick<PhaseRow, 'startUs' | 'endUs'>): ReactNode => {
     if (phase.endUs >= 0) return formatLength(phase, originUs);
-    const read = (): string => formatLength({ ...phase, endUs: latestUs() }, originUs);
-    return <LiveText subscribe={onTick} read={read} />;
+    return <RunningLength startUs={phase.startUs} originUs={originUs} />;
   };
   const cellOf = (row: PhaseRow): ReactNode => {
     if (row.state === 'blocked') return t('failover.isBlocked');

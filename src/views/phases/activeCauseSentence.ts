@@ -8,6 +8,7 @@ import { factsOfCause } from '../../sentences/diagnosis/factsOfCause.ts';
 import { adviceFor } from '../../sentences/diagnosis/causeAdvice.ts';
 import { describeCause, type TranslateCause } from '../../sentences/diagnosis/describeCause.ts';
 import { formatCause } from '../../sentences/headline/warningWords.ts';
+import { joinSentences } from '../labels/joinSentences.ts';
 
 /** Maximum number of additional affected nodes that the sentence lists by name. */
 const NAMED_MAX = 5;
@@ -32,13 +33,13 @@ export function activeCauseSentence(
   const about = factsOfCause(cause, nameOf);
   const key = KEYS[stops];
   const advice = adviceFor(translate, id, about);
-  if (key === undefined) return `${formatCause(cause, nameOf, t)} ${advice}`;
+  if (key === undefined) return joinSentences([formatCause(cause, nameOf, t), advice]);
   const opening = t(key, { ...about, reason: describeCause(translate, id, about) });
-  const names = others.slice(0, NAMED_MAX).map(nameOf).join(', ');
+  const names = others.slice(0, NAMED_MAX).map(nameOf).join(t('failover.comma'));
   const more = others.length > NAMED_MAX ? `${names}, …` : names;
   const sentence =
     others.length === 0 || stops === 'trust'
       ? opening
       : t('phases.causeMore', { sentence: opening, names: more });
-  return [sentence, advice].join(' ').trim();
+  return joinSentences([sentence, advice]);
 }

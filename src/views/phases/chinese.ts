@@ -87,30 +87,30 @@ export const chinese: Translated<typeof english> = {
   faultOther: '{{master}} 没有及时响应。',
   faultNoReply: '哨兵收不到 {{master}} 的有效响应。',
   agreed: '{{fail}} 后，{{masters}} 个主节点中有 {{reports}} 个一致认定 FAIL。',
-  agreedReplaced: '{{fail}} 后，它的地址上出现了新的节点 ID，因此它被标记为 FAIL。',
+  agreedReplaced: '{{fail}} 后，{{master}} 的地址上出现了新的节点 ID，因此它被标记为 FAIL。',
   failed: '{{masters}} 个主节点中有 {{reports}} 个已认定 {{master}} 故障（FAIL）。',
   failedReplaced: '{{master}} 的地址上出现了新的节点 ID，因此它被标记为 FAIL。',
   whyWon:
     '{{fault}}{{agreed}}{{winner}}（rank #{{rank}}）等待 {{delay}} 后获得 {{votes}} 票（需要 {{votesNeeded}} 票）。写入在 {{outage}} 后恢复。',
   whyWonCut:
-    '{{fault}}{{agreed}}{{winner}}（rank #{{rank}}）等待 {{delay}} 后获得 {{votes}} 票（需要 {{votesNeeded}} 票）。网络分区开始 {{outage}} 后，新主节点首次接受写入。',
+    '{{fault}}{{agreed}}{{winner}}（rank #{{rank}}）等待 {{delay}} 后获得 {{votes}} 票（需要 {{votesNeeded}} 票）。网络分区开始 {{outage}} 后，{{winner}} 首次接受写入。',
   whyWonWaiting:
     '{{fault}}{{agreed}}{{winner}}（rank #{{rank}}）等待 {{delay}} 后获得 {{votes}} 票（需要 {{votesNeeded}} 票）。发往该分片的请求仍然失败。',
   whyWonOrdered: '{{fault}}CLUSTER FAILOVER 将 {{winner}} 提升为主节点。',
   whyWonIdle:
     '{{fault}}{{agreed}}{{winner}}（rank #{{rank}}）等待 {{delay}} 后获得 {{votes}} 票（需要 {{votesNeeded}} 票）。',
-  whyReturned: '{{fault}}它在被接替之前就恢复了。',
+  whyReturned: '{{fault}}{{master}} 在被接替之前就恢复了。',
   whyNone: '{{fault}}没有副本被提升。',
   waitPfail:
-    '{{fault}}还没有节点将它标记为 PFAIL：无响应的时间要达到节点超时（{{timeout}}）才会标记，至少还要 {{left}}。',
+    '{{fault}}还没有节点将 {{master}} 标记为 PFAIL：无响应的时间要达到节点超时（{{timeout}}）才会标记，至少还要 {{left}}。',
   waitPfailAny:
-    '{{fault}}还没有节点将它标记为 PFAIL：无响应的时间要达到节点超时（{{timeout}}）才会标记。',
+    '{{fault}}还没有节点将 {{master}} 标记为 PFAIL：无响应的时间要达到节点超时（{{timeout}}）才会标记。',
   waitAgreement:
     '{{fault}}{{masters}} 个主节点中有 {{have}} 个已将 {{master}} 标记为 PFAIL，一个节点要收到 {{need}} 份这样的报告才会认定 FAIL。故障报告通过 gossip 传播。',
   waitNoMajority: '{{fault}}没有副本可以提升：{{reason}}。要等更多主节点恢复，故障转移才能继续。',
   waitApart: '{{fault}}网络分区恢复之前，没有副本可以提升：{{reason}}。',
   waitAlone: '{{fault}}没有其他节点在运行，因此无法检测到故障。',
-  waitNoReplica: '{{fault}}它没有可以提升的副本：在 {{master}} 恢复之前，它的槽一直不可用。',
+  waitNoReplica: '{{fault}}{{master}} 没有运行中的副本，因此没有节点能接替它。',
   waitSchedule: '{{failed}}它的副本会在下一次 cron 执行时（100 ms 内）安排选举。',
   waitScheduleAtOnce: '{{failed}}它的副本收到 FAIL 后会立即安排选举。',
   waitDelay: '{{failed}}{{candidate}}（rank #{{rank}}）还要等 {{left}} 才请求投票。',
@@ -119,19 +119,19 @@ export const chinese: Translated<typeof english> = {
   waitRefused:
     '{{candidate}} 已在纪元 {{epoch}} 请求投票，获得 {{have}}/{{need}} 票。{{denier}} 拒绝投票：{{reason}}。',
   sentinelWon:
-    '{{fault}}{{odown}} 后，{{agreed}} 个哨兵（需要 {{quorum}} 个）一致认为它已下线；{{leader}} 获得 {{votes}} 票（需要 {{votesNeeded}} 票），并将 {{winner}} 提升为主节点。',
+    '{{fault}}{{odown}} 后，{{agreed}} 个哨兵（需要 {{quorum}} 个）一致认为 {{master}} 已下线；{{leader}} 获得 {{votes}} 票（需要 {{votesNeeded}} 票），并将 {{winner}} 提升为主节点。',
   sentinelOrdered:
-    '运维人员在 {{leader}} 上执行 SENTINEL FAILOVER 来切换 {{master}}。该哨兵没有询问其他哨兵，直接将 {{winner}} 提升为主节点。',
+    '运维人员在 {{leader}} 上执行 SENTINEL FAILOVER 来切换 {{master}}。{{leader}} 没有询问其他哨兵，直接将 {{winner}} 提升为主节点。',
   sentinelHealthyMaster: '{{master}} 本身正常：{{reason}}。',
   sentinelWrites: '写入在 {{outage}} 后恢复。',
-  sentinelFirst: '网络分区开始 {{outage}} 后，新主节点首次接受写入。',
-  sentinelNoWrites: '请求仍然失败，或仍然发往 {{master}}。',
+  sentinelFirst: '网络分区开始 {{outage}} 后，{{winner}} 首次接受写入。',
+  sentinelNoWrites: '客户端尚未恢复：请求仍然失败，或仍然发往 {{master}}。',
   sentinelFollowing:
     '其他副本正在改为从 {{winner}} 复制，每次 {{parallel}} 个（parallel-syncs）：已完成 {{following}} 个。',
   waitSdown:
-    '{{fault}}还没有哨兵判定它下线：无响应的时间要达到 down-after-milliseconds（{{downAfter}}）才会判定，至少还要 {{left}}。',
+    '{{fault}}还没有哨兵判定 {{master}} 下线：无响应的时间要达到 down-after-milliseconds（{{downAfter}}）才会判定，至少还要 {{left}}。',
   waitSdownAny:
-    '{{fault}}还没有哨兵判定它下线：不响应 PING 的时间要达到 down-after-milliseconds（{{downAfter}}）才会判定。',
+    '{{fault}}还没有哨兵判定 {{master}} 下线：不响应 PING 的时间要达到 down-after-milliseconds（{{downAfter}}）才会判定。',
   waitOdown:
     '需要 {{need}} 个哨兵认为 {{master}} 下线（+sdown），目前有 {{have}} 个。它们每秒互相询问一次。',
   waitSentinelVotes:
@@ -139,10 +139,10 @@ export const chinese: Translated<typeof english> = {
   waitChoice: '{{sentinel}} 已当选为 {{master}} 故障转移的领导者，正在选择副本。',
   waitPromotion:
     '{{sentinel}} 正在将 {{candidate}} 提升为主节点（SLAVEOF NO ONE），并每秒查询一次 INFO 以确认新角色。',
-  waitRetry: '{{fault}}{{abort}}{{left}} 后再试：{{reason}}。',
-  waitBarred: '{{fault}}没有副本被提升：{{reason}}。',
-  ineligible: '{{node}}：{{reason}}。',
-  nextTry: '{{left}} 后再试。',
+  waitRetry: '下一次尝试在 {{left}} 之后：{{reason}}。',
+  waitBarred: '{{fault}}{{master}} 无法被接替：{{reason}}。',
+  ineligible: '{{node}} 不符合条件：{{reason}}。',
+  nextTry: '下一次尝试在 {{left}} 之后。',
   abortNotElected: '没有选出领导者。',
   abortNoGoodSlave: '没有可以提升的副本。',
   abortSlaveTimeout: '选定的副本没有成为主节点。',

@@ -90,32 +90,32 @@ export const english = {
   faultOther: '{{master}} did not respond in time.',
   faultNoReply: 'The Sentinels get no valid reply from {{master}}.',
   agreed: '{{reports}} of {{masters}} masters agreed on FAIL after {{fail}}.',
-  agreedReplaced: 'It was marked FAIL after {{fail}}, when a new node ID answered at its address.',
+  agreedReplaced:
+    '{{master}} was marked FAIL after {{fail}}, when a new node ID answered at its address.',
   failed: '{{reports}} of {{masters}} masters agreed that {{master}} has failed (FAIL).',
   failedReplaced: '{{master}} is marked FAIL, because a new node ID answered at its address.',
   whyWon:
     '{{fault}} {{agreed}} {{winner}} (rank #{{rank}}) waited {{delay}} and won {{votes}} votes ({{votesNeeded}} needed). Writes resumed after {{outage}}.',
   whyWonCut:
-    '{{fault}} {{agreed}} {{winner}} (rank #{{rank}}) waited {{delay}} and won {{votes}} votes ({{votesNeeded}} needed). It accepted its first write {{outage}} after the partition began.',
+    '{{fault}} {{agreed}} {{winner}} (rank #{{rank}}) waited {{delay}} and won {{votes}} votes ({{votesNeeded}} needed). {{winner}} accepted its first write {{outage}} after the partition began.',
   whyWonWaiting:
     '{{fault}} {{agreed}} {{winner}} (rank #{{rank}}) waited {{delay}} and won {{votes}} votes ({{votesNeeded}} needed). Requests to the shard still fail.',
   whyWonOrdered: '{{fault}} {{winner}} was promoted by CLUSTER FAILOVER.',
   whyWonIdle:
     '{{fault}} {{agreed}} {{winner}} (rank #{{rank}}) waited {{delay}} and won {{votes}} votes ({{votesNeeded}} needed).',
-  whyReturned: '{{fault}} It came back before a replica was promoted.',
+  whyReturned: '{{fault}} {{master}} recovered before a replica was promoted.',
   whyNone: '{{fault}} No replica was promoted.',
   waitPfail:
-    '{{fault}} No node has marked it PFAIL yet. That happens after the node timeout ({{timeout}}) passes without a reply, at least {{left}} from now.',
+    '{{fault}} No node has marked {{master}} as PFAIL yet. That happens after the node timeout ({{timeout}}) passes without a reply, at least {{left}} from now.',
   waitPfailAny:
-    '{{fault}} No node has marked it PFAIL yet. That happens after the node timeout ({{timeout}}) passes without a reply.',
+    '{{fault}} No node has marked {{master}} as PFAIL yet. That happens after the node timeout ({{timeout}}) passes without a reply.',
   waitAgreement:
-    '{{fault}} {{have}} of {{masters}} masters have marked {{master}} as PFAIL, and a node needs {{need}} such reports to mark it FAIL. Failure reports spread by gossip.',
+    '{{fault}} {{master}} is suspected (PFAIL) by {{have}} of the {{masters}} masters. It is marked FAIL once one node has received {{need}} such reports by gossip.',
   waitNoMajority:
     '{{fault}} No replica can be promoted: {{reason}}. The failover cannot proceed until more masters are back.',
   waitApart: '{{fault}} No replica can be promoted until the partition heals: {{reason}}.',
   waitAlone: '{{fault}} No other node is running to detect the failure.',
-  waitNoReplica:
-    '{{fault}} It has no replica to promote, so its slots are unavailable until {{master}} is back.',
+  waitNoReplica: '{{fault}} {{master}} has no running replica, so no node can replace it.',
   waitSchedule:
     '{{failed}} Its replica will schedule an election at its next cron tick, within 100 ms.',
   waitScheduleAtOnce: '{{failed}} Its replica will schedule an election when it receives the FAIL.',
@@ -129,30 +129,31 @@ export const english = {
     '{{candidate}} asked for votes in epoch {{epoch}} and has {{have}} of the {{need}} it needs. {{denier}} denied its vote: {{reason}}.',
   waitBlocked: '{{fault}} {{candidate}} cannot start an election: {{reason}}.',
   sentinelWon:
-    '{{fault}} After {{odown}}, {{agreed}} Sentinels agreed that it was down ({{quorum}} needed). {{leader}} won {{votes}} votes ({{votesNeeded}} needed) and promoted {{winner}}.',
+    '{{fault}} After {{odown}}, {{agreed}} Sentinels agreed that {{master}} was down ({{quorum}} needed). {{leader}} won {{votes}} votes ({{votesNeeded}} needed) and promoted {{winner}}.',
   sentinelOrdered:
-    'An operator ran SENTINEL FAILOVER on {{leader}} to replace {{master}}. It promoted {{winner}} without asking the other Sentinels.',
+    'An operator ran SENTINEL FAILOVER on {{leader}} to replace {{master}}. {{leader}} promoted {{winner}} without asking the other Sentinels.',
   sentinelHealthyMaster: '{{master}} itself was healthy: {{reason}}.',
   sentinelWrites: 'Writes resumed after {{outage}}.',
-  sentinelFirst: 'It accepted its first write {{outage}} after the partition began.',
-  sentinelNoWrites: 'Requests still fail or still go to {{master}}.',
+  sentinelFirst: '{{winner}} accepted its first write {{outage}} after the partition began.',
+  sentinelNoWrites:
+    'The clients have not recovered yet: their requests fail or still go to {{master}}.',
   sentinelFollowing:
     'The other replicas are being reconfigured to replicate from {{winner}}, {{parallel}} at a time (parallel-syncs). Completed so far: {{following}}.',
   waitSdown:
-    '{{fault}} No Sentinel has marked it as down yet. That happens after down-after-milliseconds ({{downAfter}}) passes without a reply, at least {{left}} from now.',
+    '{{fault}} No Sentinel has marked {{master}} as down yet. That happens after down-after-milliseconds ({{downAfter}}) passes without a reply, at least {{left}} from now.',
   waitSdownAny:
-    '{{fault}} No Sentinel has marked it as down yet. That happens after down-after-milliseconds ({{downAfter}}) passes without a reply to PING.',
+    '{{fault}} No Sentinel has marked {{master}} as down yet. That happens after down-after-milliseconds ({{downAfter}}) passes without a reply to PING.',
   waitOdown:
-    'So far, {{have}} of the required {{need}} Sentinels have marked {{master}} as down (+sdown). They poll each other once a second.',
+    '{{master}} is marked as down (+sdown) by {{have}} of the {{need}} Sentinels that must agree. The Sentinels poll each other once a second.',
   waitSentinelVotes:
     '{{sentinel}} is asking for votes to lead the failover of {{master}}. It has {{have}} of the {{need}} votes it needs and gives up in {{left}}.',
   waitChoice:
     '{{sentinel}} was elected to lead the failover of {{master}} and is selecting a replica.',
   waitPromotion:
     '{{sentinel}} is promoting {{candidate}} (SLAVEOF NO ONE), and checks its INFO every second to confirm the new role.',
-  waitRetry: '{{fault}} {{abort}} The next attempt is in {{left}}: {{reason}}.',
-  waitBarred: '{{fault}} No replica is promoted: {{reason}}.',
-  ineligible: '{{node}}: {{reason}}.',
+  waitRetry: 'The next attempt is in {{left}}, because {{reason}}.',
+  waitBarred: '{{fault}} {{master}} cannot be replaced: {{reason}}.',
+  ineligible: '{{node}} is not eligible: {{reason}}.',
   nextTry: 'The next attempt is in {{left}}.',
   abortNotElected: 'No leader was elected.',
   abortNoGoodSlave: 'There was no replica to promote.',
@@ -160,7 +161,7 @@ export const english = {
   handoverForced:
     '{{how}} did not wait for {{master}}, so writes that had not reached {{replica}} are lost.',
   handoverWaited: 'Writes to {{master}} were delayed by {{time}}.',
-  exposed: 'If {{master}} failed now, it could not be replaced: {{reason}}.',
+  exposed: 'If {{master}} failed now, nothing could replace it: {{reason}}.',
   exposedReplica: 'If {{master}} failed now, {{node}} could not replace it: {{reason}}.',
   causeSync: '{{node}} is not in sync with {{master}}: {{reason}}.',
   causeWrite: '{{node}} does not accept writes: {{reason}}.',

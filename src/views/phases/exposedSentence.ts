@@ -8,6 +8,7 @@ import type { ExposedMaster } from '../../protocol/Summary.ts';
 import { CAUSE_ROWS } from '../../protocol/causes/causes.table.ts';
 import { preventionFor } from '../../sentences/diagnosis/causeAdvice.ts';
 import { describeCause, type TranslateCause } from '../../sentences/diagnosis/describeCause.ts';
+import { joinSentences } from '../labels/joinSentences.ts';
 
 /** Maximum number of additional at-risk masters that the warning lists by name. */
 const NAMED_MAX = 5;
@@ -31,9 +32,9 @@ export function exposedSentence(
   const isReplicas = stops === 'election' || stops === 'promotion';
   const key = isReplicas ? 'phases.exposedReplica' : 'phases.exposed';
   const opening = t(key, { ...about, reason: describeCause(translate, id, about) });
-  const names = others.slice(0, NAMED_MAX).map(nameOf).join(', ');
+  const names = others.slice(0, NAMED_MAX).map(nameOf).join(t('failover.comma'));
   const more = others.length > NAMED_MAX ? `${names}, …` : names;
   const sentence =
     others.length === 0 ? opening : t('phases.causeMore', { sentence: opening, names: more });
-  return [sentence, preventionFor(translate, id, about)].join(' ').trim();
+  return joinSentences([sentence, preventionFor(translate, id, about)]);
 }

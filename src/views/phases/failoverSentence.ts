@@ -17,6 +17,7 @@ import {
   type Params,
   type SentenceFacts,
 } from './sentenceWords.ts';
+import { joinSentences } from '../labels/joinSentences.ts';
 import { sentinelSentence } from './sentinelSentence.ts';
 import { recoveryUs } from '../../analysis/outcome.ts';
 
@@ -117,7 +118,7 @@ function blockedSentence(wait: FailoverWait, facts: Facts, params: Params, t: T)
     );
   }
   sentences.push(adviceFor(causeTranslator(t), wait.block, about));
-  return sentences.join(' ').trim();
+  return joinSentences(sentences);
 }
 
 function causeFacts(

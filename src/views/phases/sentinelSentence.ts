@@ -8,6 +8,7 @@ import type { SentinelFailover, SentinelWait } from '../../protocol/Summary.ts';
 import { adviceFor } from '../../sentences/diagnosis/causeAdvice.ts';
 import { causeTranslator, describeCause } from '../../sentences/diagnosis/describeCause.ts';
 import { factsOfNeedlessFailover, factsOfWait } from '../../sentences/diagnosis/factsOfWait.ts';
+import { joinSentences } from '../labels/joinSentences.ts';
 import { translateKey, describeFault, type Params, type SentenceFacts } from './sentenceWords.ts';
 import { recoveryUs } from '../../analysis/outcome.ts';
 
@@ -39,7 +40,7 @@ function wonSentence({ failover, hasClients, nameOf }: Facts, params: Params, t:
   else if (hasClients) parts.push(translateKey(t, 'sentinelNoWrites', params));
   if (reconfiguredAtUs < 0 && instructed > 0)
     parts.push(translateKey(t, 'sentinelFollowing', params));
-  return parts.join(' ');
+  return joinSentences(parts);
 }
 
 function waitSentence(wait: SentinelWait, facts: Facts, shared: Params, t: T): string {
@@ -73,7 +74,10 @@ function blockedSentence(wait: SentinelWait, facts: Facts, params: Params, t: T)
   const words = causeTranslator(t);
   const about = factsOfWait(wait, failover, nameOf);
   const key = kind === 'retry' ? 'waitRetry' : 'waitBarred';
-  const parts = [translateKey(t, key, { ...params, reason: describeCause(words, block, about) })];
+  const parts = [
+    ...(kind === 'retry' ? [String(params['fault']), String(params['abort'])] : []),
+    translateKey(t, key, { ...params, reason: describeCause(words, block, about) }),
+  ];
   for (const { node, reason } of ineligible) {
     const own = { ...about, node: nameOf(node) };
     const reasonText = describeCause(words, reason, own);
@@ -85,7 +89,7 @@ function blockedSentence(wait: SentinelWait, facts: Facts, params: Params, t: T)
   parts.push(adviceFor(words, block, about));
   const isLater = block === 'noGoodReplica' && untilUs > nowUs;
   if (isLater) parts.push(translateKey(t, 'nextTry', params));
-  return parts.filter((part) => part !== '').join(' ');
+  return joinSentences(parts);
 }
 
 function sharedParams({ failover, outageUs, nameOf }: Facts, t: T): Params {

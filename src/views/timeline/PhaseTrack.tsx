@@ -4,10 +4,10 @@ import { timeToPx } from '../../charts/time/TimeView.ts';
 import { useT } from '../../i18n/useT.ts';
 import { useLayout } from '../../store/layout.ts';
 import { onTick } from '../../store/link/frameLoop.ts';
-import { LiveText } from '../../ui/LiveText.tsx';
 import { formatLength, type PhaseRow } from '../failover/phaseRows.ts';
 import styles from '../failover/Rows.module.css';
 import { period } from '../failover/Rows.tsx';
+import { RunningLength } from '../failover/RunningLength.tsx';
 import { currentView, knownUs } from './camera.ts';
 import { useSelectedBar } from './followCauses.ts';
 import type { PhaseTrackRow } from './readTimeline.ts';
@@ -69,8 +69,7 @@ function PhaseLength({ row }: { readonly row: PhaseRow }) {
   const { state, startUs, endUs, originUs } = row;
   if (endUs >= 0) return formatLength(row, originUs);
   if (state !== 'running') return state === 'blocked' ? t('failover.isBlocked') : '–';
-  const read = (): string => formatLength({ startUs, endUs: knownUs() }, originUs);
-  return <LiveText subscribe={onTick} everyMs={50} read={read} />;
+  return <RunningLength startUs={startUs} originUs={originUs} />;
 }
 
 /** Returns the first place, relative to its bar, at which a phase's explanation fits. */

@@ -136,12 +136,15 @@ function useMovingView(plot: RefObject<HTMLElement | null>, data: TimelineData):
   }, [plot, data]);
 }
 
-/** Times count from the selected event's fault or from the failover, and otherwise from the start. */
+/**
+ * Times count from the framed failover or rollout, as its marks do. Without one, they count from the
+ * selected event's fault, and otherwise from the start.
+ */
 function scaleOf(t: T, { framed, marks }: TimelineData, widthEm: number): AxisScale {
   const view = currentView();
   const { cursorUs, headUs } = runClock();
   const { hoverAtUs } = cursorStore.getState();
-  const originUs = originMoment() ?? framed?.startUs ?? null;
+  const originUs = framed?.startUs ?? originMoment();
   const stepUs = spanUs(view) < 200_000 ? 10 : 1_000;
   const timeOf = (atUs: number): string =>
     originUs === null ? formatClock(atUs, stepUs) : formatDelta(atUs - originUs, stepUs);

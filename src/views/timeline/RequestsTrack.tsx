@@ -1,12 +1,24 @@
 import { SECOND_US } from '../../base/timeUnits.ts';
 import { groupDigits } from '../../charts/time/formatTime.ts';
+import { spanUs } from '../../charts/time/TimeView.ts';
 import { useT } from '../../i18n/useT.ts';
+import { SAMPLE_US } from '../../protocol/ClientsSummary.ts';
 import type { ClientSecond } from '../../protocol/messages.ts';
 import { knownSeconds } from '../../store/clientSeconds.ts';
 import type { LaneSpan } from '../failover/laneRows.ts';
 import { drawSamples, SeriesTrack, type Samples } from './SeriesTrack.tsx';
 
-const SUCCESSES: Samples = { stepUs: SECOND_US, at: (step) => secondAt(step)?.ok ?? Number.NaN };
+const SAMPLES_PER_SECOND = SECOND_US / SAMPLE_US;
+/** A longer range shows one sample a second. */
+const FINE_SPAN_MAX_US = 30 * SECOND_US;
+
+const COARSE: Samples = { stepUs: SECOND_US, at: (step) => secondAt(step)?.ok ?? Number.NaN };
+const FINE: Samples = {
+  stepUs: SAMPLE_US,
+  at: (step) =>
+    secondAt(Math.floor(step / SAMPLES_PER_SECOND))?.okSamples?.[step % SAMPLES_PER_SECOND] ??
+    Number.NaN,
+};
 
 /** The requests per second that the simulated clients completed, with the reason for each drop. */
 export function RequestsTrack({ drops }: { readonly drops: readonly LaneSpan[] }) {
@@ -17,7 +29,10 @@ export function RequestsTrack({ drops }: { readonly drops: readonly LaneSpan[] }
 
       stamp={() => `${knownSeconds().at(-1)?.second}/${knownSeconds().at(-1)?.ok}`}
       draw={(surface, view) =>
-        drawSamples(surface, view, SUCCESSES, { colour: surface.palette.colour['ink-2'], least: 1 })
+        drawSamples(surface, view, spanUs(view) > FINE_SPAN_MAX_US ? COARSE : FINE, {
+          colour: surface.palette.colour['ink-2'],
+          least: 1,
+        })
       }
       valueAt={(atUs) => {
         const last = secondAt(Math.floor(atUs / SECOND_US) - 1);

@@ -52,7 +52,7 @@ export function withAddedRows(
   const { tracks, words, event, future } = additions;
   const focus = isLargeCluster(own.summary.nodes.length) ? additions.focus : null;
   const facts = { ...own, model: (focus === null ? null : selectedShard.read(focus)) ?? own.model };
-  const { t, model, summary } = facts;
+  const { model, summary } = facts;
   const hasNodes = tracks.includes('nodes');
   const isNew = (row: LaneRow): boolean =>
     ![...rows.nodes, ...rows.requests].some(({ title }) => title === row.title);
@@ -79,9 +79,7 @@ export function withAddedRows(
       .filter(({ role }) => role.values.subarray(0, role.count).some(isReplicaRole))
       .map(({ node }) => node),
     added: [
-      ...(event === null
-        ? []
-        : [{ title: t('timeline.selected'), spans: causeMarks(facts, event) }]),
+      ...(event === null ? [] : selectedEventRows(facts, event)),
       ...rowsOf('events', eventRows),
       ...rowsOf('fullSyncs', () => fullSyncRows(facts, true)),
       ...(summary.slots ? rowsOf('migrations', migrationRows) : []),
@@ -109,6 +107,13 @@ function withActivity(
     { ...row, spans, ...(future && { future: futureSpans(facts, future, lane) }) },
     ...(hasNodes ? flagRows(facts, lane) : []),
   ];
+}
+
+/** The row is omitted when the timeline has moved on from the event and its causes. */
+function selectedEventRows(facts: LaneFacts, event: number): readonly LaneRow[] {
+  const spans = causeMarks(facts, event);
+  const isVisible = spans.some((span) => isIn(span, facts.view));
+  return isVisible ? [{ title: facts.t('timeline.selected'), spans }] : [];
 }
 
 /** Marks an event and its causes, or only those on one node. Simultaneous events share a mark. */

@@ -15,6 +15,7 @@ import { knownSeconds } from '../../store/clientSeconds.ts';
 import type { TrackName } from '../../store/layout.ts';
 import { nameOf } from '../../store/nodeNames.ts';
 import { traceStore } from '../../store/trace.ts';
+import { dropSpans } from '../failover/dropSpans.ts';
 import { fullSyncNote, fullSyncRows } from '../failover/fullSyncRows.ts';
 import {
   networkRows,
@@ -33,7 +34,7 @@ import {
   type PhaseRow,
 } from '../failover/phaseRows.ts';
 import { timeoutOf } from '../failover/phaseWords.ts';
-import { allShardsRow, dropSpans, requestRows } from '../failover/requestRows.ts';
+import { allShardsRow, requestRows } from '../failover/requestRows.ts';
 import { rolloutNodeRows, rolloutNote, rolloutWriteRows } from '../failover/rolloutRows.ts';
 import { memoizeLast } from '../large/largeClusterNow.ts';
 import { FollowedModel } from '../runData/FollowedModel.ts';
@@ -90,7 +91,6 @@ export interface TimelineOptions {
   readonly isNarrow: boolean;
   /** The playback position. After a rewind, it is earlier than the summary's time. */
   readonly cursorUs: number;
-  readonly isPlaying?: boolean;
   readonly look?: TimelineLook;
   readonly zoom?: Zoom | null;
   /** The tracks that the user has added. */
@@ -110,7 +110,7 @@ const followed = new FollowedModel();
 const memoize = memoizeLast<readonly Episode[]>();
 
 export function readTimeline(summary: RunSummary, options: TimelineOptions): TimelineData | null {
-  const { t, isNarrow, cursorUs, isPlaying = false, look = 'full', zoom = null } = options;
+  const { t, isNarrow, cursorUs, look = 'full', zoom = null } = options;
   const tracks = look === 'full' ? (options.tracks ?? []) : [];
   const episodes = episodesOf(summary);
   const parts = rolloutParts(summary.supervisor?.rollouts ?? []);
@@ -127,7 +127,8 @@ export function readTimeline(summary: RunSummary, options: TimelineOptions): Tim
   const visible = viewOf({ mode, framed }, zoom, cursorUs, summary.nowUs);
   const view = visible === framed?.view ? visible : rowsRange(visible);
   const trace = traceStore.getState().list;
-  const facts = { t, summary, model, view, episode, isNarrow, isPlaying, trace };
+  const seconds = knownSeconds();
+  const facts = { t, summary, model, view, episode, isNarrow, cursorUs, seconds, trace };
   const rows = part ? rolloutRows(facts, part, episodes, look) : defaultRows(facts, look, tracks);
   const hasDrops = tracks.includes('requests') && summary.clients.ok > 0 && part === null;
   return {
@@ -141,7 +142,7 @@ export function readTimeline(summary: RunSummary, options: TimelineOptions): Tim
     detailed: chosen === undefined ? null : episodeKey(chosen),
     ...(part ? captionsOfPart(t, part) : captionsOf(facts, framed, episodes)),
     phaseTracks: episode === null || look === 'strip' ? [] : phaseTracksOf(facts, episode),
-    drops: hasDrops ? dropSpans(facts, knownSeconds()) : null,
+    drops: hasDrops ? dropSpans(facts) : null,
     ...(options.add?.(rows, facts) ?? rows),
   };
 }

@@ -5,7 +5,6 @@ import { spanUs } from '../../charts/time/TimeView.ts';
 import { useT } from '../../i18n/useT.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 import { useLayout } from '../../store/layout.ts';
-import { useRun } from '../../store/run.ts';
 import { useSelection } from '../../store/selection.ts';
 import { futureStore } from '../../store/time/future.ts';
 import { lazyPart } from '../../ui/lazy.tsx';
@@ -21,7 +20,6 @@ const addedRows = lazyPart(() => import('./addedRows.ts').then((part) => part.wi
 export function useTimeline(look: TimelineLook): TimelineData | null {
   const [t, isNarrow, words, zoom] = [useT(), useIsNarrow(), useRunWords(), useSteppedZoom()];
   const choice = useCamera((camera) => (look === 'lesson' ? AUTOMATIC : camera.choice));
-  const isPlaying = useRun((run) => run.transport.playing);
   const tracks = useLayout((layout) => layout.tracks);
   const focus = useSelection((selection) => selection.node);
   const event = useSelection((selection) => selection.event);
@@ -41,7 +39,6 @@ export function useTimeline(look: TimelineLook): TimelineData | null {
           choice,
           isNarrow: isNarrow || look === 'presented',
           cursorUs: summary.nowUs,
-          isPlaying,
           look,
           zoom,
           tracks,
@@ -50,7 +47,7 @@ export function useTimeline(look: TimelineLook): TimelineData | null {
           }),
         });
       },
-      [t, choice, isNarrow, isPlaying, look, zoom, focus, add, tracks, words, event, future],
+      [t, choice, isNarrow, look, zoom, focus, add, tracks, words, event, future],
     ),
   );
 }

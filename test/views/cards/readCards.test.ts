@@ -78,7 +78,10 @@ describe('a failover in a cluster', () => {
     expect(saidBy(model, 'A/1')).toContain(`${lost} writes behind`);
     expect(saidBy(model, 'C').at(-1)).toMatch(/^No reply from A for \d\.\d of 2 s$/);
     expect(linksOf(model, 'replication')[0]).toBe('A>A/1 broken');
-    expect(model.clients.map(textOf)).toEqual(['8 clients', 'writes to shard A fail']);
+    expect(model.clients.map(textOf)).toEqual([
+      '8 clients',
+      'writes to shard A fail and hold up other requests',
+    ]);
     expect(ownersOf(model)).toEqual(['A is down', 'B', 'C']);
   });
 

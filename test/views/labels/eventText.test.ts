@@ -160,7 +160,7 @@ describe('events in words', () => {
   test('distinguish slots taken from another node from slots first learned', () => {
     expect(sentenceOf(event('slots.taken', 0, { from: 2, to: 3, slots: 9 }))).toContain('from B');
     expect(sentenceOf(event('slots.taken', 0, { from: -1, to: 3, slots: 9 }))).toBe(
-      'A learns that B/1 owns 9 slots',
+      'A learns which slots B/1 owns (9 in all)',
     );
   });
 

@@ -40,7 +40,7 @@ describe('the sentence of a failover', () => {
   test("times the new master's first write when the old one may keep serving behind a partition", () => {
     const sentence = sentenceOf({ faultKind: 'fault.cut' });
     expect(sentence).toMatch(
-      /^B was partitioned\. .* It accepted its first write 3\.39 s after the partition began\.$/,
+      /^B was partitioned\. .* B\/1 accepted its first write 3\.39 s after the partition began\.$/,
     );
   });
 
@@ -64,7 +64,7 @@ describe('the sentence of a failover', () => {
     ],
     [
       { kind: 'agreement', have: 1, need: 2 },
-      /1 of 3 masters have marked B as PFAIL, and a node needs 2 such reports/,
+      /B is suspected \(PFAIL\) by 1 of the 3 masters\. .* 2 such reports/,
     ],
     [
       { kind: 'noMajority', have: 1, need: 2 },
@@ -74,7 +74,7 @@ describe('the sentence of a failover', () => {
       { kind: 'apart', have: 0, need: 2 },
       /B\/1 is partitioned from other masters and can reach only 0 of the 2 whose votes/,
     ],
-    [{ kind: 'noReplica' }, /no replica to promote/],
+    [{ kind: 'noReplica' }, /B has no running replica/],
     [{ kind: 'alone' }, /No other node is running/],
     [{ kind: 'delay', untilUs: KILLED_AT_US }, /B\/1’s election delay is over.*next cron tick/],
     [{ kind: 'schedule' }, /next cron tick/],
@@ -90,7 +90,7 @@ describe('the sentence of a failover', () => {
 
   test('handles an unknown candidate and a master that returned', () => {
     expect(sentenceOf(waiting({ kind: 'votes', candidate: -1 }))).toMatch(/^a replica asked/);
-    expect(sentenceOf({ outcome: 'returned', waitingFor: null })).toMatch(/came back/);
+    expect(sentenceOf({ outcome: 'returned', waitingFor: null })).toMatch(/B recovered before/);
     expect(sentenceOf({ outcome: 'noFailover', waitingFor: null })).toMatch(
       /No replica was promoted/,
     );

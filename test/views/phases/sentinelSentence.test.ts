@@ -31,7 +31,7 @@ function waiting(wait: Partial<SentinelWait>): Partial<SentinelFailover> {
 describe('the sentence of a failover by Sentinels', () => {
   test('explains why it happened', () => {
     expect(sentenceOf({})).toBe(
-      'A was killed. After 5.16 s, 2 Sentinels agreed that it was down (2 needed). S1 won 3 votes (2 needed) and promoted A/1. Writes resumed after 6.28 s.',
+      'A was killed. After 5.16 s, 2 Sentinels agreed that A was down (2 needed). S1 won 3 votes (2 needed) and promoted A/1. Writes resumed after 6.28 s.',
     );
     expect(sentenceOf({ isForced: true })).toMatch(
       /^An operator ran SENTINEL FAILOVER on S1 to replace A/,
@@ -49,9 +49,9 @@ describe('the sentence of a failover by Sentinels', () => {
     ] as const;
     const sentence = sentenceOf(waiting({ kind: 'blocked', block: 'noGoodReplica', ineligible }));
 
-    expect(sentence).toContain('A/1: its replica-priority is 0');
+    expect(sentence).toContain('A/1 is not eligible: its replica-priority is 0');
     expect(sentence).toContain('Run CONFIG SET replica-priority 100 on A/1.');
-    expect(sentence).toContain('A/2: it is down too.');
+    expect(sentence).toContain('A/2 is not eligible: it is down.');
   });
 
   test('states what a forced failover can lose', () => {

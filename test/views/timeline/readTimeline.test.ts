@@ -296,7 +296,7 @@ describe.each([
     'two of three masters are down',
     () => healthy().kill(A).kill(B),
     'agree',
-    '2 masters must agree, and only 1 can',
+    'needs 2 masters, and only 1 can',
   ],
   [
     'the only replica is down',
@@ -308,7 +308,7 @@ describe.each([
     'the whole shard is isolated',
     () => healthy().give(partition([A, A1])),
     'delay',
-    'no replica of A can reach a majority',
+    'No replica of A can reach a majority',
   ],
   [
     'two of three Sentinels are down',
@@ -320,7 +320,7 @@ describe.each([
     'the Sentinels have no replica',
     () => healthy(GUARDED).kill(1).kill(2).kill(A),
     'choose',
-    'no replica can be promoted',
+    'No replica can be promoted',
   ],
   [
     'one Sentinel has a quorum but no majority',
@@ -343,6 +343,30 @@ describe.each([
     ]);
     expect(framed?.endUs).toBe(-1);
   });
+});
+
+test('a promotion that timed out is the blocked phase until the next attempt', () => {
+  const run = healthy(GUARDED);
+  for (const replica of [1, 2]) run.type(replica, 'ACL SETUSER default -slaveof -replicaof');
+  for (const sentinel of [3, 4, 5])
+    run.type(sentinel, 'SENTINEL SET mymaster failover-timeout 3000');
+  const blocked = () => timelineOf(run).phases.filter(({ state }) => state === 'blocked');
+
+  run
+    .to(3_100)
+    .kill(A)
+    .until(() => run.sentinelFailover.waitingFor?.block === 'orderRefused', 9_000);
+  expect(blocked()).toMatchObject([{ name: 'promote' }]);
+  run.to(run.world.nowUs / 1_000 + 2_500);
+  expect(blocked()).toMatchObject([
+    { name: 'promote', explanation: expect.stringMatching(/^The promotion timed out/) },
+  ]);
+});
+
+test('the reconfiguration claims nothing if no other replica is running', () => {
+  const timeline = timelineOf(healthy(GUARDED).kill(2).kill(A).to(10_000));
+
+  expect(phaseOf(timeline, 'reconfigure')?.explanation).toBe('No other replica was reconfigured');
 });
 
 test('the start of a failover names only the masters that had the same fault', () => {

@@ -1,5 +1,10 @@
 /** Tests the timeline's default and added tracks, and that its details give the same figures. */
-import { beforeAll, expect, test } from 'vitest';
+import { beforeAll, expect, onTestFinished, test } from 'vitest';
+import { lengthUs, outagesOf } from '../../../src/analysis/outcome.ts';
+import { stalledClients } from '../../../src/analysis/stalledClients.ts';
+import { formatDuration } from '../../../src/charts/time/formatTime.ts';
+import { clientSecond } from '../../../src/engine/index.ts';
+import { applyClientSeconds } from '../../../src/store/clientSeconds.ts';
 import { expectedWholeUs } from '../../../src/charts/failover/measurePhases.ts';
 import type { TrackName } from '../../../src/store/layout.ts';
 import type { LaneRow } from '../../../src/views/failover/laneRows.ts';
@@ -72,6 +77,39 @@ test('shards in different states have their own rows, and the failing ones come 
   ]);
   const [strip] = timelineOf(run, AUTOMATIC, { look: 'strip' }).requests;
   expect(strip?.title).toBe('Writes, worst shard');
+});
+
+test('a shared row gives a length that is true of each of its shards', () => {
+  const run = new ObservedRun().to(3_000).kill(A).to(8_000);
+  const lengths = outagesOf(run.summary).flatMap((one) => (one.shard === A ? [] : lengthUs(one)));
+
+  expect(new Set(lengths.map(formatDuration)).size).toBe(2);
+  expect(labelsOf(rowsWith(run).get('Writes to B and C'))).toContain(
+    `unavailable for up to ${formatDuration(Math.max(...lengths))} (CLUSTERDOWN)`,
+  );
+});
+
+test('after a rewind, an ongoing outage has its length at the cursor', () => {
+  const run = new ObservedRun().to(3_000).kill(A).to(4_800);
+  const [row] = timelineOf(run, AUTOMATIC, { cursorUs: 4_250_000 }).requests;
+
+  expect(labelsOf(row)?.at(-1)).toBe('unavailable for 1.25 s so far (master down)');
+});
+
+test('the rows of healthy shards say when the clients are waiting for another shard', () => {
+  const run = new ObservedRun();
+  const secondAt = (ms: number) => clientSecond(run.to(ms).world);
+  const seconds = [secondAt(2_000), secondAt(3_000)];
+  run.kill(A);
+  seconds.push(secondAt(4_000));
+  applyClientSeconds({ seconds, reset: true });
+  onTestFinished(() => applyClientSeconds({ seconds: [], reset: true }));
+
+  expect(stalledClients(run.summary.clients)?.shards).toEqual([A]);
+  expect(seconds[2]?.okSamples?.reduce((sum, ok) => sum + ok)).toBe(seconds[2]?.ok);
+  expect(labelsOf(rowsWith(run).get('Writes to B and C'))).toContain(
+    'available, but the clients are waiting for shard A',
+  );
 });
 
 test('the election track covers the delay and the vote', () => {
