@@ -24,6 +24,14 @@ export interface WaitingClients {
   readonly shards: readonly number[];
 }
 
+/** What the timeline needs to know about one second of the workload, besides its totals. */
+export interface SecondDetails {
+  /** The successful requests in each `SAMPLE_US` of the second. */
+  readonly okSamples?: readonly number[];
+  /** The clients that were waiting for an unavailable shard at the end of the second. */
+  readonly waiting?: WaitingClients;
+}
+
 export interface ClientsSummary {
   readonly clients: number;
   /** The library that the clients imitate, or null for the generic client. */

@@ -4,7 +4,7 @@
  * One typed map pairs each request with its response, and events are one-way. Messages are plain
  * data. A failed request returns `{ok: false, error}`; exceptions never cross the boundary.
  */
-import type { WaitingClients } from './ClientsSummary.ts';
+import type { SecondDetails } from './ClientsSummary.ts';
 import type { ServerName } from './servers/serverNames.ts';
 import type { CaptureRequests } from './Capture.ts';
 import type { Diagnosis } from './Diagnosis.ts';
@@ -320,13 +320,9 @@ export interface CrashReport {
 }
 
 /** The workload's results for one simulated second, from `second - 1` to `second`. */
-export interface ClientSecond {
+export interface ClientSecond extends SecondDetails {
   readonly second: number;
   readonly ok: number;
-  /** The successful requests in each `SAMPLE_US` of the second. */
-  readonly okSamples?: readonly number[];
-  /** The clients that were waiting for an unavailable shard at the end of the second. */
-  readonly waiting?: WaitingClients;
   readonly errors: number;
   readonly redirects: number;
   readonly latencyP50Us: number;

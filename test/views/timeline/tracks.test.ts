@@ -1,7 +1,7 @@
 /** Tests the timeline's default and added tracks, and that its details give the same figures. */
 import { beforeAll, expect, onTestFinished, test } from 'vitest';
 import { lengthUs, outagesOf } from '../../../src/analysis/outcome.ts';
-import { stalledClients } from '../../../src/analysis/stalledClients.ts';
+import { stalledClients } from '../../../src/protocol/stalledClients.ts';
 import { formatDuration } from '../../../src/charts/time/formatTime.ts';
 import { clientSecond } from '../../../src/engine/index.ts';
 import { applyClientSeconds } from '../../../src/store/clientSeconds.ts';
