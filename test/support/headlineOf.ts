@@ -1,10 +1,14 @@
 /** The page's headline for a simulated run, without the page. */
 import { faultKindIn } from '../../src/analysis/headline/faultKindIn.ts';
 import { chooseHeadline, type Headline } from '../../src/analysis/headline/headline.ts';
+import { readFacts } from '../../src/analysis/headline/readFacts.ts';
 import type { Situation } from '../../src/analysis/headline/Situation.ts';
+import { fillNodes } from '../../src/engine/observers/nodeFields.ts';
+import { NodeField } from '../../src/protocol/Frame.ts';
 import { translatorFor } from '../../src/i18n/translate.ts';
 import { castOf } from '../../src/sentences/headline/Cast.ts';
 import { formatHeadline } from '../../src/sentences/headline/headlineWords.ts';
+import type { ObservedRun } from './observedRun.ts';
 
 export function headlineIn({ summary, nodes }: Situation): Headline {
   const page = { selected: null, isScripted: false, formation: null, wasBroken: true };
@@ -14,4 +18,14 @@ export function headlineIn({ summary, nodes }: Situation): Headline {
 
 export function headlineTextIn(situation: Situation, language = 'en'): string {
   return formatHeadline(headlineIn(situation), castOf(situation.summary), translatorFor(language));
+}
+
+export function situationIn({ world, summary }: ObservedRun): Situation {
+  const fields = new Float64Array(summary.nodes.length * NodeField.size);
+  fillNodes(world, fields);
+  return { summary, nodes: summary.nodes.map(({ index }) => readFacts(fields, index)) };
+}
+
+export function textOf(run: ObservedRun): string {
+  return headlineTextIn(situationIn(run));
 }

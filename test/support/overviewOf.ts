@@ -1,10 +1,8 @@
 /** Puts a simulated run into the page's stores, and reads what the Overview would show of it. */
-import { fillNodes } from '../../src/engine/observers/nodeFields.ts';
 import { translatorFor } from '../../src/i18n/translate.ts';
-import { NodeField } from '../../src/protocol/Frame.ts';
 import type { RunSummary } from '../../src/protocol/Summary.ts';
 import type { WorldInput } from '../../src/protocol/WorldInput.ts';
-import { readFacts, type NodeFacts } from '../../src/store/nodeFacts.ts';
+import type { NodeFacts } from '../../src/store/nodeFacts.ts';
 import { nameOf } from '../../src/store/nodeNames.ts';
 import { runStore } from '../../src/store/run.ts';
 import { applyTrace } from '../../src/store/trace.ts';
@@ -16,7 +14,7 @@ import {
 } from '../../src/views/timeline/readTimeline.ts';
 import { AUTOMATIC, type TimelineChoice } from '../../src/views/timeline/camera.ts';
 import { phaseRows, type PhaseRow } from '../../src/views/failover/phaseRows.ts';
-import { headlineTextIn } from './headlineOf.ts';
+import { situationIn } from './headlineOf.ts';
 import type { ObservedRun } from './observedRun.ts';
 
 /**
@@ -30,9 +28,7 @@ export function openOnPage(run: ObservedRun): readonly [RunSummary, readonly Nod
   const { world, summary, sink } = run;
   runStore.setState({ summary, setup: world.shared.setup, generation: ++generation });
   applyTrace(sink.events, true, 0);
-  const fields = new Float64Array(summary.nodes.length * NodeField.size);
-  fillNodes(world, fields);
-  return [summary, summary.nodes.map(({ index }) => readFacts(fields, index))];
+  return [summary, situationIn(run).nodes as readonly NodeFacts[]];
 }
 
 /** A timeline's tracks, with the phases that its details list. */
@@ -52,11 +48,6 @@ export function timelineOf(
     ? phaseRows(options.t, episode, summary.nowUs, nameOf).slice(0, episode.phases.length)
     : [];
   return { ...timeline, phases };
-}
-
-export function headlineOf(run: ObservedRun): string {
-  const [summary, nodes] = openOnPage(run);
-  return headlineTextIn({ summary, nodes });
 }
 
 export function restart(node: number): WorldInput {

@@ -1,13 +1,10 @@
 /** The page's current text for a run: the status line, the failover panel and the event list. */
-import { fillNodes } from '../../src/engine/observers/nodeFields.ts';
-import { NodeField } from '../../src/protocol/Frame.ts';
 import { currentFailover } from '../../src/analysis/headline/currentFailover.ts';
-import { readFacts } from '../../src/store/nodeFacts.ts';
 import { exposedSentence } from '../../src/views/phases/exposedSentence.ts';
 import { failoverSentence } from '../../src/views/phases/failoverSentence.ts';
 import { activeCauseSentence } from '../../src/views/phases/activeCauseSentence.ts';
 import { eventText } from '../../src/views/labels/eventText.ts';
-import { headlineTextIn } from './headlineOf.ts';
+import { textOf } from './headlineOf.ts';
 import type { ObservedRun } from './observedRun.ts';
 import { translatorFor } from '../../src/i18n/translate.ts';
 
@@ -19,19 +16,16 @@ export interface PageTexts {
   readonly warnings: readonly string[];
 }
 
-export function pageTextsOf({ world, summary, sink }: ObservedRun): PageTexts {
+export function pageTextsOf(run: ObservedRun): PageTexts {
+  const { world, summary, sink } = run;
   const t = translatorFor('en');
-  const count = summary.nodes.length;
-  const fields = new Float64Array(count * NodeField.size);
-  fillNodes(world, fields);
-  const nodes = Array.from({ length: count }, (_, node) => readFacts(fields, node));
   const nameOf = (node: number): string => summary.nodes[node]?.name ?? '–';
   const failover = currentFailover(summary.failovers);
   const about = { nameOf, nowUs: world.nowUs, hasClients: summary.clients.clients > 0 };
   const sentence = failover === null ? '' : failoverSentence({ failover, ...about }, t);
   const causes = summary.causes.map((cause) => activeCauseSentence(cause, nameOf, t));
   return {
-    headline: headlineTextIn({ summary, nodes }),
+    headline: textOf(run),
     panel: [sentence, ...causes].join('\n'),
     warnings: summary.exposed.map((one) => exposedSentence(one, nameOf, t)),
     events: sink.events.map((event) => eventText(event, nameOf, nameOf, t)).join('\n'),

@@ -99,11 +99,11 @@ function spreadingResult(
 /** Says why a shard is unavailable, without regard to failovers and restarts. */
 export function reasonStatement(
   { summary, isCluster }: HeadlineFacts,
-  { reason, nodes, error, cause }: Downtime,
+  { reason, nodes, error, cause, shard }: Downtime,
 ): Statement {
   if (cause !== null) return { kind: 'cause', cause };
-  const sync = reason === 'slowReplies' ? longFullSync(summary) : null;
-  if (sync !== null) return { kind: 'fullSync', sync };
+  const sync = OF_CLIENTS.has(reason) ? longFullSync(summary) : null;
+  if (sync !== null && summary.nodes[sync.master]?.shard === shard) return { kind: 'fullSync', sync };
   const isMisdirected = reason === 'clientErrors' && summary.clients.hasFixedAddress && !isCluster;
   return isMisdirected ? { kind: 'fixedAddress' } : { kind: 'reason', reason, nodes, error };
 }

@@ -71,7 +71,7 @@ function laterOutage(facts: HeadlineFacts, afterUs: number): Incident | null {
 function laterRepair(facts: HeadlineFacts, afterUs: number): Incident | null {
   const atUs = facts.summary.recent.repairedAtUs;
   if (atUs < 0 || atUs <= afterUs || !isWhole(facts)) return null;
-  const lead = dataWarning(facts) ?? allUp(facts);
+  const lead = activeProblem(facts) ?? dataWarning(facts) ?? allUp(facts);
   const sync = longFullSync(facts.summary);
   return lead && { lead, atUs, sinceUs: atUs, detail: sync && { kind: 'fullSync', sync } };
 }

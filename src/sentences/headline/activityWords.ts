@@ -41,7 +41,9 @@ function describeRollout({ kind, server, state, unit, done, total }: RolloutRepo
       server === undefined
         ? t(`headline.rolloutKind_${kind}`)
         : t('headline.rolloutKind_upgrade', { server: SERVER_LABELS[server] }),
-    count: done,
+    done,
+    // The verb is singular for "1 of 6", and for any share of a single pod.
+    count: total === 1 ? 1 : done,
     total: t(`headline.total_${unit}`, { count: total }),
   });
 }

@@ -56,13 +56,14 @@ export function obstacleOf(failover: FailoverPhases, nameOf: NameOf): Obstacle |
     : sentinelObstacle(failover, nameOf);
 }
 
-/** If no replica is eligible, only the first replica's reason is given; the panel lists them all. */
+/** If no replica is eligible, one reason is given, of a running replica if possible. The panel lists them all. */
 function sentinelObstacle(failover: SentinelFailover, nameOf: NameOf): Obstacle | null {
   const { waitingFor, needlessCause } = failover;
   if (waitingFor === null)
     return needlessCause && { id: needlessCause, facts: factsOfNeedlessFailover(failover, nameOf) };
   const facts = factsOfWait(waitingFor, failover, nameOf);
-  const [first] = waitingFor.ineligible;
+  const { ineligible } = waitingFor;
+  const first = ineligible.find(({ reason }) => reason !== 'down') ?? ineligible[0];
   if (first !== undefined)
     return { id: first.reason, facts: { ...facts, node: nameOf(first.node) } };
   return waitingFor.block === 'none' ? null : { id: waitingFor.block, facts };

@@ -16,7 +16,7 @@ export const outageChinese: Translated<typeof outageEnglish> = {
   effect_unavailable: '{{what}}已中断 {{length}}',
   effect_unmeasured: '{{what}}现在会失败',
   outageOfMany_other: '{{clause}}，另有 {{count}} 个分片也受到影响。',
-  outageOfManyShort: '{{all}} 个分片的服务中断。',
+  outageOfManyShort: '{{clause}}。',
   clusterDown: '整个集群不可用（CLUSTERDOWN），{{clause}}。',
   clusterDownShort: '整个集群不可用（CLUSTERDOWN）。',
   wait_timeoutDown: '{{master}} 已宕机，其他节点要等满 {{timeout}} 才会怀疑它故障。',

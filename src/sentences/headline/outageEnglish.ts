@@ -17,7 +17,7 @@ export const outageEnglish = {
   effect_unmeasured: '{{what}} would fail now',
   outageOfMany_one: '{{clause}}, and shard {{other}} is affected too.',
   outageOfMany_other: '{{clause}}, and {{count}} more shards are affected too.',
-  outageOfManyShort: '{{all}} shards have an outage.',
+  outageOfManyShort: '{{clause}}.',
   clusterDown: 'The cluster is down (CLUSTERDOWN), and {{clause}}.',
   clusterDownShort: 'The cluster is down (CLUSTERDOWN).',
   wait_timeoutDown:

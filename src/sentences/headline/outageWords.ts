@@ -26,7 +26,6 @@ export function describeOutage(statement: OutageStatement, cast: Cast, t: T): st
   return t(count === 0 ? 'headline.sentence' : 'headline.outageOfMany', {
     clause: clause.charAt(0).toUpperCase() + clause.slice(1),
     count,
-    all: count + 1,
     other: cast.letterOf(otherShards[0] ?? -1),
   });
 }

@@ -11,7 +11,8 @@ import { translatorFor } from '../../../src/i18n/translate.ts';
 import type { ResilienceReport } from '../../../src/protocol/ResilienceReport.ts';
 import { describeRisk } from '../../../src/sentences/safety/resilienceWords.ts';
 import type { ObservedRun } from '../../support/observedRun.ts';
-import { headlineOf, timelineOf } from '../../support/overviewOf.ts';
+import { textOf as headlineOf } from '../../support/headlineOf.ts';
+import {  timelineOf } from '../../support/overviewOf.ts';
 import { runOf, sidesOf } from '../../support/pairs/pairBench.ts';
 import { startWords } from '../../support/startWords.ts';
 
@@ -41,7 +42,7 @@ test.each([
     summary: sandbox.summarize(),
     sink: { events: sandbox.eventsFrom(0) },
   } as ObservedRun;
-  expect(headlineOf(page)).toContain(`failed for ${length}.`);
+  expect(headlineOf(page)).toContain(`an outage of ${length}.`);
   expect(JSON.stringify(timelineOf(page).requests)).toContain(`unavailable for ${length}`);
 
   const [side] = await sidesOf([run, run]);

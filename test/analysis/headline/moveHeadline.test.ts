@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { OpenSlot, OperatorView } from '../../../src/protocol/SlotMigration.ts';
-import { migrationTopic } from '../../../src/analysis/headline/moveHeadline.ts';
+import { migrationStatement } from '../../../src/analysis/headline/moveHeadline.ts';
 
 const PROGRAM: OperatorView = {
   console: 0,
@@ -25,19 +25,36 @@ const OPEN = {
 } as unknown as OpenSlot;
 
 test('reports the source and target of the next slot migration', () => {
-  expect(migrationTopic([PROGRAM], [OPEN])).toEqual({
-    code: 'moving',
+  expect(migrationStatement([PROGRAM], [OPEN])).toEqual({
+    kind: 'moving',
     move: { source: 2, target: 4, slot: 6_000 },
   });
-  expect(migrationTopic([{ ...PROGRAM, done: 20 }], [])).toBeNull();
+  expect(migrationStatement([{ ...PROGRAM, done: 20 }], [])).toBeNull();
 });
 
 test('reports the source and target of a slot that redis-cli left open', () => {
   const ended = { ...PROGRAM, state: 'ended' } as const;
 
-  expect(migrationTopic([ended], [OPEN])).toEqual({
-    code: 'leftOpen',
+  expect(migrationStatement([ended], [OPEN])).toEqual({
+    kind: 'leftOpen',
     move: { source: 2, target: 4, slot: 6_003 },
   });
-  expect(migrationTopic([ended], [])).toBeNull();
+  expect(migrationStatement([ended], [])).toBeNull();
+});
+
+test('reports the later of two jobs, at its current slot', () => {
+  const transfers = [{ first: 20, last: 29, source: 1, target: 4 }];
+
+  expect(migrationStatement([PROGRAM, { ...PROGRAM, transfers, done: 4 }], [])?.move).toEqual({
+    source: 1,
+    target: 4,
+    slot: 24,
+  });
+});
+
+test('takes the target of an open slot from the side that knows its peer', () => {
+  const sides = [{ ...SIDE, node: 2, state: 'migrating', other: -1 }, ...OPEN.sides];
+  const open = { ...OPEN, sides } as OpenSlot;
+
+  expect(migrationStatement([], [open])?.move).toEqual({ source: 2, target: 4, slot: 6_003 });
 });

@@ -1,15 +1,10 @@
 /** The headline of simulated runs that have a supervisor or a rollout. */
 import { beforeAll, describe, expect, test } from 'vitest';
-import { faultKindIn } from '../../../src/analysis/headline/faultKindIn.ts';
-import {
-  chooseHeadline,
-  withoutMeasurements,
-  type Headline,
-} from '../../../src/analysis/headline/headline.ts';
+import type { Headline } from '../../../src/analysis/headline/headline.ts';
 import { situationOf } from '../../../src/analysis/headline/Situation.ts';
 import { translatorFor } from '../../../src/i18n/translate.ts';
 import { explainWords } from '../../../src/sentences/explainWords.ts';
-import { castOf, formatHeadline } from '../../../src/sentences/headline/headlineWords.ts';
+import { headlineIn, headlineTextIn } from '../../support/headlineOf.ts';
 import { startWords } from '../../support/startWords.ts';
 import { SupervisedRun } from '../../support/supervisedRun.ts';
 
@@ -18,19 +13,16 @@ beforeAll(startWords);
 const K8S = 'rate 10; supervisor kubernetes';
 
 function headlineOf(run: SupervisedRun): Headline {
-  const { summary, nodes } = situationOf(run.sandbox);
-  const isCluster = summary.slots !== undefined;
-  const page = { selected: null, isScripted: false, formation: null };
-  return chooseHeadline({ summary, nodes, isCluster, ...page, ...faultKindIn([], summary) });
+  return headlineIn(situationOf(run.sandbox));
 }
 
-function textOf(
-  run: SupervisedRun,
-  headline = headlineOf(run),
-  language: 'en' | 'zh-CN' = 'en',
-): string {
-  const { summary, nodes } = situationOf(run.sandbox);
-  return formatHeadline(headline, castOf(summary, nodes), translatorFor(language));
+function textOf(run: SupervisedRun, language = 'en'): string {
+  return headlineTextIn(situationOf(run.sandbox), language);
+}
+
+/** The headline and the rest of the state, as EXPLAIN gives them. */
+function stateOf(run: SupervisedRun): string {
+  return explainWords(situationOf(run.sandbox), null, translatorFor('en')).state;
 }
 
 function causesOf(run: SupervisedRun): readonly string[] {
@@ -43,18 +35,17 @@ describe('a rollout', () => {
   test('has its progress, and then its outages with their cause', () => {
     const run = new SupervisedRun(K8S).do('rolling restart').wait(7);
     expect(textOf(run)).toMatch(
-      /^Rolling restart: 1 of 6 pods is done\. B\/1 starts in a new pod in \d s\./,
+      /^Rolling restart: 1 of 6 pods is done\. B\/1 will start in a new pod in \d s\./,
     );
     expect(headlineOf(run).offers).toEqual([]);
 
-    expect(textOf(run.wait(13.5))).toMatch(
-      /^Writes to .* failing .* 3 of 6 pods are done\. C was stopped while it was a master\./,
-    );
+    expect(textOf(run.wait(13.5))).toMatch(/^Writes to shard C .* failing .* C is down, and/);
+    expect(stateOf(run)).toContain('3 of 6 pods are done.');
     expect(textOf(run.finish())).toMatch(
-      /^Rolling restart finished: 6 of 6 pods are done\. Writes were unavailable 3 times, for [\d.]+ s in total, because C, B and A were stopped while they were masters\.$/,
+      /^Rolling restart finished: 6 of 6 pods are done\. There were 3 outages, lasting [\d.]+ s in total, because C, B and A were stopped while they were masters\.$/,
     );
-    expect(textOf(run, headlineOf(run), 'zh-CN')).toMatch(
-      /^滚动重启已结束：6 个 Pod 中有 6 个已完成。写入中断了 3 次/,
+    expect(textOf(run, 'zh-CN')).toMatch(
+      /^滚动重启已完成。期间服务中断了 3 次/,
     );
     expect(textOf(run.do('stop A').wait(1))).not.toContain('Rolling restart');
   });
@@ -62,8 +53,8 @@ describe('a rollout', () => {
   test('is not blamed for the outage of a master that a fault killed', () => {
     const run = new SupervisedRun('rate 10').do('rolling restart').do('pause the rollout');
 
-    expect(textOf(run.do('kill A').wait(8))).toMatch(
-      /^Rolling restart paused: 0 of 6 nodes are done\..* Writes were unavailable once, for [\d.]+ s\.$/,
+    expect(stateOf(run.do('kill A').wait(8))).toMatch(
+      /^A\/1 replaced A .* Rolling restart paused: 0 of 6 nodes are done\. There was one outage of [\d.]+ s\./,
     );
   });
 
@@ -71,7 +62,7 @@ describe('a rollout', () => {
     const run = new SupervisedRun(K8S).do('drain A/1').wait(5.5);
 
     expect(textOf(run)).toBe(
-      'Drain: 0 of 1 pod is done. The rollout waits for A/1, which is not ready.',
+      'Drain: 0 of 1 pod is done. The rollout is waiting for A/1 to become ready.',
     );
     expect(textOf(run.finish())).toBe('Drain finished: 1 of 1 pod is done. There was no outage.');
   });
@@ -79,31 +70,39 @@ describe('a rollout', () => {
   test('says that it makes no progress while a node stays unready', () => {
     const run = new SupervisedRun(`${K8S}; volume ephemeral; readiness sync`);
 
-    expect(textOf(run.do('rolling restart').wait(45))).toMatch(
-      /no progress for 4\d s\. The rollout waits for C\/1, which is not ready\./,
+    expect(stateOf(run.do('rolling restart').wait(45))).toMatch(
+      /^Rolling restart: 0 of 6 pods are done\. C\/1 restarted with no data .* The rollout has been waiting 4\d s for C\/1 to become ready\./,
     );
     expect(causesOf(run)).toContain('rolloutStalled');
   });
 
-  test('begins with its losses', () => {
+  test('ends with its losses', () => {
     const run = new SupervisedRun(`mode replication; ${K8S}; volume ephemeral`);
     const text = textOf(run.do('rolling restart').finish());
 
-    expect(text).toMatch(/^\d+ acknowledged writes were lost\..* Rolling restart finished/);
+    expect(text).toMatch(/^Rolling restart finished: .*\. \d+ acknowledged writes were lost, because/);
   });
 });
 
 describe('outside a rollout', () => {
-  test('a killed master is not said to stay down, and its countdown is not announced', () => {
+  test('a killed master is not said to stay down', () => {
     const run = new SupervisedRun(`mode replication; ${K8S}; appendonly yes`);
     run.do('kill A').wait(5).do('kill A').wait(1);
-    const announced = (): string => textOf(run, withoutMeasurements(headlineOf(run)));
-    const first = announced();
 
-    expect(textOf(run)).toMatch(/ A is down\. Kubernetes restarts A in 1[01] s\.$/);
+    expect(textOf(run)).toMatch(/^Writes .*\. Kubernetes will restart A in 1[01] s\.$/);
     expect(headlineOf(run).offers).toEqual([]);
-    run.wait(2);
-    expect(announced()).toBe(first);
+  });
+
+  test('a master that restarts empty just before its failover explains the second loss', () => {
+    const run = new SupervisedRun('rate 40; supervisor kubernetes').do('kill A').wait(13).do('kill A');
+    const first = run.wait(0.5).sandbox.summarize().ledger.lost;
+    run.sandbox.apply({ type: 'timeout.set', timeoutMs: 10_000 });
+    const more = run.wait(25).sandbox.summarize().ledger.lost - first;
+
+    expect(more).toBeGreaterThan(0);
+    expect(textOf(run)).toContain(
+      `${more} more acknowledged writes were lost, because a master restarted without that data.`,
+    );
   });
 
   test('a stopped master stays down, and can be restarted', () => {
@@ -116,12 +115,12 @@ describe('outside a rollout', () => {
   test.each([
     [
       'memory-limit 100kb',
-      'A is in a crash loop, because it exceeded its memory limit. Kubernetes restarts it in',
+      'A is in a crash loop because it exceeded its memory limit, and will restart in',
       'crashLoop',
     ],
     [
       'memory-limit 100kb; supervisor systemd',
-      'systemd has given up on A, which kept exiting, because it exceeded its memory limit.',
+      'systemd has stopped restarting A after repeated exits, because it exceeded its memory limit.',
       'startLimit',
     ],
     [
@@ -146,15 +145,15 @@ describe('outside a rollout', () => {
     const run = new SupervisedRun(`mode replication; replicas 0; ${K8S}; save ""`);
     const text = textOf(run.do('kill A').wait(5));
 
-    expect(text).toContain('A restarted as a master with no data.');
-    expect(text).not.toContain('links are up');
+    expect(text).toMatch(/writes were lost, because a master restarted without that data\.$/);
+    expect(stateOf(run)).toContain('A restarted as a master with no data.');
   });
 
   test('a deleted pod that came back as an empty node is not reported as healthy', () => {
     const run = new SupervisedRun(`${K8S}; volume ephemeral`).do('delete pod A/1').finish();
 
     expect(textOf(run)).toBe(
-      'A/1 restarted with no data or slots, and has not rejoined the cluster. A has no replica to fail over to.',
+      'A/1 restarted with no data or slots, and has not rejoined the cluster.',
     );
     expect(causesOf(run)).toContain('restartedEmpty');
   });
@@ -162,7 +161,6 @@ describe('outside a rollout', () => {
   test('a master whose files are lost is not said to have owned no slots', () => {
     const run = new SupervisedRun('rate 10; volume none').do('kill A').wait(1);
 
-    expect(textOf(run)).toContain('A is down.');
-    expect(textOf(run)).not.toContain('no key is affected');
+    expect(textOf(run)).toMatch(/^Writes to .* have been failing/);
   });
 });

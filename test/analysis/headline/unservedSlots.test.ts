@@ -1,8 +1,6 @@
 /** The status line never reports that all is well while slots are not served, even if no client has failed yet. */
 import { beforeAll, expect, test } from 'vitest';
-import { Scene } from '../../../tools/sentences/Scene.ts';
-import { checkHeadline } from '../../../tools/sentences/headlineChecks.ts';
-import { pageHeadline } from '../../../tools/sentences/presentChecks.ts';
+import { headlineIn, situationIn, textOf } from '../../support/headlineOf.ts';
 import { startWords } from '../../support/startWords.ts';
 import { ObservedRun, type ObservedOptions } from '../../support/observedRun.ts';
 
@@ -18,28 +16,19 @@ function recovered(config: ObservedOptions['config'] = {}): ObservedRun {
   return run.to(5_000).give(KILL).to(5_100).give(restart(3)).to(12_000);
 }
 
-function sceneOf({ world, sink }: ObservedRun): Scene {
-  const given = [{ atUs: 5_000_000, input: KILL }];
-  return new Scene(world.shared.setup, { world, events: sink.events, given });
-}
-
-/** The status line, after checking that slots are not served and that its claim is true. */
-function reportedOutage(run: ObservedRun): string {
-  const scene = sceneOf(run);
-  expect(scene.unserved()).toBeGreaterThan(0);
-  expect(checkHeadline(scene)).toBeNull();
-  return pageHeadline(scene);
+function kindOf(run: ObservedRun): string | undefined {
+  return headlineIn(situationIn(run)).lead?.kind;
 }
 
 test.each([
-  ['ip', 'whole'],
-  ['unknown-endpoint', 'misdirected'],
-])('redirects by %s are reported as %s', (type, code) => {
+  ['ip', 'allUp'],
+  ['unknown-endpoint', 'cause'],
+])('redirects by %s are reported as %s', (type, kind) => {
   const run = recovered({ 'cluster-preferred-endpoint-type': type });
 
   // Each node has its own host, so a client that reuses the host of its request connects to the
   // wrong node.
-  expect(sceneOf(run).headline.code).toBe(code);
+  expect(kindOf(run)).toBe(kind);
 });
 
 test.each([
@@ -47,19 +36,19 @@ test.each([
   ['cluster-announce-port 6400', 'cluster-announce-port 0'],
 ])('a master with %s is reported until it is corrected', (wrong, right) => {
   const run = recovered().type(1, `CONFIG SET ${wrong}`).to(15_000);
-  expect(reportedOutage(run)).toMatch(
+  expect(textOf(run)).toMatch(
     /^Requests on new connections .* New clients cannot reach B: /,
   );
 
   run.type(1, `CONFIG SET ${right}`).to(20_000);
-  expect(sceneOf(run).headline.code).toBe('whole');
+  expect(kindOf(run)).toBe('recovered');
 });
 
 test('masters without a hostname are reported when redirects use hostnames', () => {
   const run = recovered({ 'cluster-preferred-endpoint-type': 'hostname' });
 
-  expect(reportedOutage(run)).toMatch(
-    /^Requests on new connections .* New clients cannot reach 3 masters/,
+  expect(textOf(run)).toMatch(
+    /^Requests on new connections .* A is one of 3 masters that new clients cannot reach/,
   );
 });
 
@@ -67,18 +56,18 @@ test('unassigned slots are reported when full coverage is not required', () => {
   const run = recovered({ 'cluster-require-full-coverage': 'no' });
   for (const node of ALL) run.type(node, 'CLUSTER DELSLOTSRANGE 0 99');
 
-  expect(reportedOutage(run.to(13_000))).toMatch(
-    /^Writes to slots 0–99 have been unavailable .* Some slots are not assigned/,
+  expect(textOf(run.to(13_000))).toMatch(
+    /^Writes to 100 slots have been unavailable .* Some slots are not assigned/,
   );
 });
 
 test('a master that is back but still rejects writes is not reported as recovered', () => {
   const run = recovered().kill(0).to(12_100).give(restart(0)).to(12_500);
-  expect(reportedOutage(run)).toMatch(
-    /^Writes to slots 0–5460 have been unavailable .* A came back before/,
+  expect(textOf(run)).toMatch(
+    /^Writes to shard A have been unavailable .* A rejects commands until/,
   );
 
-  expect(pageHeadline(sceneOf(run.to(20_000)))).toMatch(
-    /A came back before .* were unavailable for/,
+  expect(textOf(run.to(20_000))).toMatch(
+    /^A came back as master after an outage of/,
   );
 });

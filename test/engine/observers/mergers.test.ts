@@ -3,9 +3,7 @@ import { beforeAll, expect, test, vi } from 'vitest';
 import { summarize, type World } from '../../../src/engine/index.ts';
 import { LiveBench } from '../../support/liveWorld.ts';
 import { startWords } from '../../support/startWords.ts';
-import { chooseHeadline } from '../../../src/analysis/headline/headline.ts';
-import { translatorFor } from '../../../src/i18n/translate.ts';
-import { formatHeadline } from '../../../src/sentences/headline/headlineWords.ts';
+import { headlineTextIn } from '../../support/headlineOf.ts';
 import { ObservedRun } from '../../support/observedRun.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
@@ -57,15 +55,9 @@ test('the page reports which cluster lost its slots to which, and why the writes
     slots: node > 2 ? 5_461 : 0,
     isClusterOk: true,
   }));
-  const past = { selected: null, isScripted: false, wasBroken: false, wasCut: false };
-  const headline = chooseHeadline({ summary, nodes, isCluster: true, formation: null, ...past });
-  expect(
-    formatHeadline(
-      headline,
-      { nameOf: (node) => summary.nodes[node]?.name ?? '' },
-      translatorFor('en'),
-    ),
-  ).toMatch(/^3 acknowledged writes were lost\. Two clusters were merged/);
+  expect(headlineTextIn({ summary, nodes })).toMatch(
+    /^CLUSTER MEET merged two clusters, .* 3 acknowledged writes were lost, because the other cluster/,
+  );
 });
 
 test("a failover and the old master's return do not count as a cluster merge", () => {

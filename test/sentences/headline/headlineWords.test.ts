@@ -1,87 +1,182 @@
-import { beforeAll, expect, test } from 'vitest';
-import { english } from '../../../src/app/words.ts';
-import type { LinkFault } from '../../../src/protocol/WorldInput.ts';
-import { NO_HEADLINE } from '../../../src/analysis/headline/headline.ts';
-import type { HeadlineCode } from '../../../src/analysis/headline/HeadlineCode.ts';
+/** Every pair of statements that the headline can show fits in two sentences and 34 words. */
+import { beforeAll, describe, expect, test } from 'vitest';
+import type { Statement, WaitStep } from '../../../src/analysis/headline/Statement.ts';
 import { translatorFor } from '../../../src/i18n/translate.ts';
-import { formatHeadline } from '../../../src/sentences/headline/headlineWords.ts';
+import { UNAVAILABLE_ERRORS, type OutageReason } from '../../../src/protocol/Availability.ts';
+import { CAUSE_IDS, CAUSE_ROWS } from '../../../src/protocol/causes/causes.table.ts';
+import type { ActiveCause, FailoverPhases } from '../../../src/protocol/Summary.ts';
+import type { LinkFault } from '../../../src/protocol/WorldInput.ts';
+import { WRITE_LOSS_REASONS } from '../../../src/protocol/Writes.ts';
+import { countWords, formatHeadline } from '../../../src/sentences/headline/headlineWords.ts';
+import { splitSentences } from '../../../src/views/headline/writeSentences.ts';
+import { startWords } from '../../support/startWords.ts';
 import {
   NO_SENTINEL_WAIT,
   NO_WAIT,
-  recordedPhases,
   recordedBySentinels,
+  recordedPhases,
 } from '../../support/traceFixtures.ts';
-import { setCurrentLanguage } from '../../../src/i18n/useT.ts';
-import { downtimeOf } from '../../../src/analysis/headline/downtime.ts';
-import { emptySummary } from '../../support/emptySummary.ts';
-import { unavailable } from '../../support/unavailable.ts';
-import { startWords } from '../../support/startWords.ts';
-
-const CODES = Object.keys(english.headline).filter(
-  (key) =>
-    !/^(intro|offer|label|nodes|meanwhile|ineligible|outOfSync|refusesWrites|misdirected|ruler|keyFrames)/.test(
-      key,
-    ),
-) as readonly HeadlineCode[];
-
-const cast = { nameOf: (node: number) => `#${node}` };
 
 beforeAll(startWords);
 
-test('the status line names the nodes involved and the duration', () => {
-  const failover = recordedPhases();
-  const headline = { ...NO_HEADLINE, code: 'replaced', failover, outageUs: 3_390_000 } as const;
+const cast = { nameOf: (node: number) => `N/${node}`, letterOf: (shard: number) => `S${shard}` };
+/** Three names make the longest list. */
+const GROUPS = [[0], [0, 1, 2]];
+const causesThatStop = (...stops: readonly string[]) =>
+  CAUSE_IDS.filter((id) => stops.includes(CAUSE_ROWS[id].stops));
 
-  expect(formatHeadline(headline, cast, translatorFor('en'))).toBe(
-    '#3 replaced #2 as master. Writes failed for 3.39 s.',
-  );
-});
+function wait(step: WaitStep, failover: FailoverPhases): readonly Statement[] {
+  return GROUPS.map((masters) => ({ kind: 'wait', step, failover, masters }));
+}
 
-test('an ongoing failover says when the whole cluster is down', () => {
-  const failover = recordedPhases({ waitingFor: { ...NO_WAIT, kind: 'schedule' } });
-  const headline = {
-    ...NO_HEADLINE,
-    code: 'failed',
-    failover,
-    areAllMastersRejecting: true,
-    downtime: downtimeOf({ ...emptySummary, availability: unavailable([2, 'down']) }),
-  } as const;
+const inCluster = (change: object = {}) =>
+  recordedPhases({ command: 'KEYS', waitingFor: { ...NO_WAIT, candidate: 1, have: 2, need: 3, ...change } });
+const bySentinels = (change: object = {}) =>
+  recordedBySentinels({ waitingFor: { ...NO_SENTINEL_WAIT, sentinel: 3, candidate: 1, ...change } });
 
-  expect(formatHeadline(headline, cast, translatorFor('en'))).toBe(
-    'Writes would fail now. #2 is down. A majority agrees that #2 has failed (FAIL). The cluster is down (CLUSTERDOWN).',
-  );
-});
+const TIMEOUTS = ['timeoutDown', 'timeoutPaused', 'timeoutSilent'] as const;
+const WAITS = [
+  ...[...TIMEOUTS, 'agreement', 'agreementBusy', 'schedule', 'delay', 'votes', 'noMajority', 'apart', 'noReplica', 'alone'].flatMap((step) => wait(step as WaitStep, inCluster())),
+  ...[...TIMEOUTS, 'quorum', 'electing', 'promoting', 'retrying', 'emptyReplica', 'noEligibleReplica'].flatMap((step) => wait(step as WaitStep, bySentinels())),
+  ...causesThatStop('election').flatMap((block) => wait('blocked', inCluster({ block }))),
+  ...causesThatStop('vote').flatMap((denial) => wait('votesRefused', inCluster({ denial }))),
+  ...causesThatStop('sync').flatMap((syncProblem) =>
+    wait('neverSynced', inCluster({ block: 'neverInSync', syncProblem })),
+  ),
+  ...causesThatStop('failover').flatMap((block) => wait('barred', bySentinels({ block }))),
+  ...causesThatStop('promotion').flatMap((reason) =>
+    wait('noEligibleReplica', bySentinels({ ineligible: [{ node: 1, reason }] })),
+  ),
+  ...wait('wronglyDown', bySentinels({ block: 'noAuthPass' })),
+];
 
-const waitingFor = {
-  ...NO_SENTINEL_WAIT,
-  kind: 'blocked',
-  block: 'noGoodReplica',
-  ineligible: [{ node: 1, reason: 'priorityZero' }],
+const PROBLEMS = causesThatStop(
+  ...'sync write trust redirect program replication agreement responsiveness link busLink handover'.split(' '),
+).flatMap((id) =>
+  GROUPS.map((nodes): Statement => {
+    const facts = { master: 4, others: [0, 1, 2], have: 9, need: 5, error: 'OOM', name: 'mymaster' };
+    const cause = { id, stops: CAUSE_ROWS[id].stops, nodes, command: 'CLUSTER FAILOVER', ...facts };
+    return { kind: 'cause', cause: cause as ActiveCause };
+  }),
+);
+
+const REASONS = [...Object.keys(UNAVAILABLE_ERRORS), 'clientErrors', 'slowReplies'].flatMap((reason) =>
+  GROUPS.map((nodes): Statement => ({ kind: 'reason', reason: reason as OutageReason, nodes, error: 'OOM' })),
+);
+
+const OPERATOR = [true, false].flatMap((isPaused) =>
+  (['usable', 'unsynced', 'none'] as const).map(
+    (replica): Statement => ({ kind: 'needsOperator', master: 0, isPaused, replica }),
+  ),
+);
+
+const WARNINGS = GROUPS.flatMap((nodes): readonly Statement[] => [
+  ...(['wipedReplicas', 'rejectedWrites', 'followsOldMaster', 'noSentinelReachable'] as const).map(
+    (id) => ({ kind: 'hazard', hazard: { id, nodes, master: 3, successor: 4 } }) as const,
+  ),
+  ...(['promotedEmpty', 'cannotStart', 'emptiedReplicas', 'missingWrites', 'skippedWrites', 'invalidAddresses', 'syncWillEmpty', 'syncWillFail', 'willNotRestart'] as const).map((id) => {
+    const servers = { server: 'redis-7.0', masterServer: 'valkey-9.1' } as const;
+    const warning = { id, nodes, ...servers, hasForeignFiles: false, file: 'config' } as const;
+    return { kind: 'version', warning } as const;
+  }),
+]);
+
+const RESTARTS = GROUPS.flatMap((nodes) =>
+  (['gaveUp', 'looping', 'stray', 'ended', 'stopping', 'due', 'newPod', 'inPlace', 'starting'] as const).flatMap((state) =>
+    ([null, 'grace'] as const).map((reason): Statement => {
+      const note = { state, nodes, reason: state === 'stray' ? null : reason, supervisor: 'kubernetes', inUs: 160e6 } as const;
+      return { kind: 'restart', note };
+    }),
+  ),
+);
+
+const LOSSES = WRITE_LOSS_REASONS.flatMap((reason) =>
+  [0, 12_345].map(
+    (atRisk): Statement => ({ kind: 'lost', count: 12_345, earlier: 1, sinceUs: 1, reason, isOnlyReason: false, atRisk }),
+  ),
+);
+
+const OUTAGES = (['shard', 'newConnections'] as const).flatMap((scope) =>
+  [[], [1], [1, 2]].flatMap((otherShards) =>
+    [true, false].map((isClusterDown): Statement => {
+      const affected = { access: 'writes', scope, shard: 0, slots: 9 } as const;
+      return { kind: 'outage', affected, effect: 'unavailable', lengthUs: 1_250_000, otherShards, isClusterDown };
+    }),
+  ),
+);
+
+const SPLITS = GROUPS.flatMap((rivals) =>
+  [-1, 4].map((master): Statement => ({ kind: 'splitBrain', master, rivals, isAfterFailover: rivals.length === 1 })),
+);
+const SPLIT_ENDS = GROUPS.flatMap((rivals) =>
+  (['heal', 'sentinel', 'gossip', 'operator'] as const).map(
+    (until): Statement => ({ kind: 'splitUntil', until, rivals, atRisk: 12_345 }),
+  ),
+);
+
+const OUTCOMES: readonly Statement[] = [
+  { kind: 'replaced', master: 0, winner: 1, isManual: true, outageUs: 3e6 },
+  { kind: 'replaced', master: 0, winner: 1, isManual: false, outageUs: 3e6 },
+  { kind: 'rejoined', node: 0, master: 1 },
+  { kind: 'returned', node: 0, outageUs: 3e6 },
+  { kind: 'emptied', node: 0 },
+  { kind: 'recovered', access: 'writes', outageUs: 3e6 },
+  { kind: 'out', nodes: [0, 1, 2], role: 'replica', isPaused: true },
+  { kind: 'link', fault: { kind: 'cut', from: [0, 1, 2], to: [3, 4, 5], ways: 'both' } as unknown as LinkFault },
+  { kind: 'moving', move: { source: 0, target: 1, slot: 7 } },
+];
+
+const PAIRS = {
+  outages: [OUTAGES, [...WAITS, ...PROBLEMS, ...REASONS, ...OPERATOR, ...RESTARTS, ...SPLITS]],
+  'split brains': [SPLITS, [...SPLIT_ENDS, ...WAITS]],
+  'partitioned masters': [[{ kind: 'partitionedMaster', master: 0 }], WAITS],
+  outcomes: [OUTCOMES, [...LOSSES, ...PROBLEMS, ...WARNINGS]],
+  problems: [[...PROBLEMS, ...WARNINGS, ...WAITS], LOSSES.slice(0, 2)],
 } as const;
 
-test.each(['en', 'zh-CN'])('every status has its sentence in %s', async (language) => {
-  setCurrentLanguage(language);
-  const failovers = [recordedPhases(), recordedBySentinels({ waitingFor })];
-  const isOpen = (text: string): boolean => text === '' || /\{\{|undefined/.test(text);
-  // Some codes apply to clusters, some to Sentinel deployments and some to both.
-  const missing = CODES.filter((code) =>
-    failovers.every((failover) => {
-      const about = code.startsWith('link') ? null : failover;
-      const move = /^(moving|leftOpen)$/.test(code) ? { source: 0, target: 4, slot: 7 } : null;
-      return isOpen(
-        formatHeadline({ ...NO_HEADLINE, code, failover: about, move }, cast, translatorFor('en')),
-      );
-    }),
-  );
+describe.each(['en', 'zh-CN'])('in %s', (language) => {
+  test.each(Object.entries(PAIRS))('both sentences of %s fit', (_, [leads, supports]) => {
+    const t = translatorFor(language);
+    const isWrong = (text: string): boolean =>
+      splitSentences(text).length !== 2 ||
+      countWords(text) > 34 ||
+      /\{\{|undefined|headline\.|cause\.| {2}| [.,]/.test(text);
+    const wrong = leads.flatMap((lead) =>
+      supports.flatMap((support) => {
+        const text = formatHeadline({ lead, support }, cast, t);
+        const wanted = formatHeadline({ lead: support, support: null }, cast, t);
+        return isWrong(text) ? `${text} + ${wanted}` : [];
+      }),
+    );
 
-  expect(missing).toEqual([]);
+    expect(wrong).toEqual([]);
+  });
 });
 
-test('a link fault names its sides, and counts a large one', async () => {
-  setCurrentLanguage('en');
-  const fault = { from: [0], to: [1, 2, 3, 4], kind: 'cut' } as unknown as LinkFault;
+test('words are counted between spaces, and Chinese characters by their average', () => {
+  expect(countWords('A/1 replaced A after 3.11 s.')).toBe(6);
+  expect(countWords('A/1 已接替 A 成为主节点。')).toBe(2 + 5);
+});
 
-  expect(
-    formatHeadline({ ...NO_HEADLINE, code: 'linkCut', fault }, cast, translatorFor('en')),
-  ).toBe('#0 and 4 nodes cannot reach each other.');
+test('the reason for an outage is kept in preference to its length', () => {
+  const [lead = null] = OUTAGES;
+  const [support = null] = wait('barred', bySentinels({ block: 'sentinelsApart', have: 1, need: 2 }));
+
+  expect(formatHeadline({ lead, support }, cast, translatorFor('en'))).toMatch(
+    /^The cluster is down \(CLUSTERDOWN\)\. The Sentinels cannot replace N\/0: the Sentinels are partitioned/,
+  );
+});
+
+test('an event from the page supports an outage, and leads otherwise', () => {
+  const t = translatorFor('en');
+  const [outage = null] = OUTAGES.slice(1);
+  const [outcome = null] = OUTCOMES;
+  const atRisk = { kind: 'atRisk', count: 2 } as const;
+
+  expect(formatHeadline({ lead: outage, support: atRisk }, cast, t, 'Site 2 is down.')).toBe(
+    'Writes to shard S0 have been unavailable for 1.25 s. Site 2 is down.',
+  );
+  expect(formatHeadline({ lead: outcome, support: atRisk }, cast, t, 'Site 2 is down.')).toBe(
+    'Site 2 is down. 2 acknowledged writes are at risk.',
+  );
 });

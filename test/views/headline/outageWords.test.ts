@@ -4,17 +4,19 @@ import { outcomeOf } from '../../../src/analysis/outcome.ts';
 import { createTraceSink, createWorld, runEvents, summarize } from '../../../src/engine/index.ts';
 import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
 import { SCENARIO_GROUPS } from '../../../src/scenarios/scenarioGroups.ts';
-import { headlineOf, timelineOf } from '../../support/overviewOf.ts';
+import { textOf as headlineOf } from '../../support/headlineOf.ts';
+import {  timelineOf } from '../../support/overviewOf.ts';
 import { startWords } from '../../support/startWords.ts';
 import { ObservedRun } from '../../support/observedRun.ts';
 
 beforeAll(startWords);
 
 test('clients that only read have failed reads, not failed writes', () => {
-  const run = new ObservedRun({ workload: { readPercent: 100 } }).to(5_000).kill(0).to(15_000);
+  const run = new ObservedRun({ workload: { readPercent: 100 } }).to(5_000).kill(0);
 
-  expect(headlineOf(run)).toMatch(
-    /A\/1 replaced A as master\. Reads from slots 0–5460 failed for 4\.00\ss\./,
+  expect(headlineOf(run.to(6_000))).toMatch(/^Reads from shard A have been failing/);
+  expect(headlineOf(run.to(15_000))).toMatch(
+    /^A\/1 replaced A as master after an outage of 4\.00\ss\./,
   );
   expect(JSON.stringify(timelineOf(run))).toContain('Reads resume');
 });

@@ -7,8 +7,9 @@ import { lengthUs, outcomeOf } from '../../../src/analysis/outcome.ts';
 import { shownMs } from '../../../src/charts/phases/failoverPhases.ts';
 import { formatDuration } from '../../../src/charts/time/formatTime.ts';
 import { STANDALONE_SETUP } from '../../../src/scenarios/watched.ts';
+import { textOf as headlineOf } from '../../support/headlineOf.ts';
 import {
-  headlineOf,
+  
   partition,
   restart,
   timelineOf,

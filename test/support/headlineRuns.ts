@@ -1,0 +1,30 @@
+/** Deployments and scenarios for the tests of the headline. */
+import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
+import { translatorFor } from '../../src/i18n/translate.ts';
+import { SCENARIO_GROUPS } from '../../src/scenarios/scenarioGroups.ts';
+import { SENTINEL_SETUP, STANDALONE_SETUP } from '../../src/scenarios/watched.ts';
+import { explainWords } from '../../src/sentences/explainWords.ts';
+import { situationIn } from './headlineOf.ts';
+import { ObservedRun } from './observedRun.ts';
+
+/** In both of these, the nodes are A, A/1 and A/2, followed by any Sentinels. */
+export const PLAIN = {
+  topology: STANDALONE_SETUP.topology,
+  config: { ...STANDALONE_SETUP.config, 'cluster-enabled': 'no' },
+};
+export const SENTINEL = { base: SENTINEL_SETUP };
+export const IDLE = { workload: { clients: 0 } };
+
+/** Plays the first variant of a built-in scenario. */
+export function scenarioRun(wanted: string, untilS: number): ObservedRun {
+  const all = SCENARIO_GROUPS.flatMap(({ scenarios }) => scenarios);
+  const { setup, inputs } = all.find(({ name }) => name === wanted)!.choices[0]!;
+  const run = new ObservedRun({ setup: 'processes' in setup ? setup : expandSetup(setup) });
+  for (const { atUs, input } of inputs) if (atUs <= untilS * 1e6) run.to(atUs / 1_000).give(input);
+  return run.to(untilS * 1_000);
+}
+
+/** The titles in the list of EXPLAIN. */
+export function titlesOf(run: ObservedRun): readonly string[] {
+  return explainWords(situationIn(run), null, translatorFor('en')).causes.map(({ title }) => title);
+}
