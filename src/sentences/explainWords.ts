@@ -241,7 +241,10 @@ function explainFailover(
   );
   const about = { names: formatNames(voteless, cast.nameOf, t), count: voteless.length };
   const title = joinSentences([
-    formatStatement(wait, cast, t),
+    // Unlike the headline, a finding has no sentence before it that reports the outage.
+    wait.step === 'noReplica'
+      ? t('headline.noReplica', { master: cast.nameOf(failover.master) })
+      : formatStatement(wait, cast, t),
     voteless.length === 0 ? '' : t('headline.noVote', about),
     isClusterDown(facts.summary.availability) ? t('headline.clusterDownShort') : '',
   ]);

@@ -70,8 +70,17 @@ function outcomeOfPromotion(facts: HeadlineFacts, failover: FailoverPhases): Out
   // With its files, a replaced master would still claim its slots until it learned of the failover.
   if (facts.isCluster && old.slots === 0) return { lead: { kind: 'emptied', node }, atUs };
   if (replaced === null || acceptsWrites(facts, node)) return replaced;
-  const { atRisk } = facts.summary.ledger;
-  return { ...replaced, atUs, support: { kind: 'oldMasterRejects', node, atRisk } };
+  return { ...replaced, atUs, support: rejectionOf(facts, node) };
+}
+
+/** A reason such as a full disk also explains the failover, unlike the cluster's own state. */
+function rejectionOf({ summary, nodes, isCluster }: HeadlineFacts, node: NodeIndex): Statement {
+  const { atRisk } = summary.ledger;
+  const cause = summary.causes.find((one) => one.stops === 'write' && one.nodes[0] === node);
+  const isClusterOk = !isCluster || nodes[node]?.isClusterOk === true;
+  return cause !== undefined && isClusterOk && atRisk === 0
+    ? { kind: 'cause', cause }
+    : { kind: 'oldMasterRejects', node, atRisk };
 }
 
 /** A manual failover of a running master has no other record. */

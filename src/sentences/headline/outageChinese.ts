@@ -78,7 +78,7 @@ export const outageChinese: Translated<typeof outageEnglish> = {
   reason_noPermission_other: '{{names}} 不允许客户端的 ACL 用户执行该命令（NOPERM）。',
   reason_notMaster_other: '{{names}} 是副本，因此拒绝写入（READONLY）。',
   reason_masterLinkDown_other: '{{names}} 与主节点的连接已断开，因此拒绝读取（MASTERDOWN）。',
-  reason_clusterDown_other: '{{names}} 要等到认定集群恢复可用（cluster_state:ok）才会接受命令。',
+  reason_clusterDown_other: '在认定集群恢复可用（cluster_state:ok）之前，{{names}} 会拒绝命令。',
   reason_outOfMemory_other: '{{names}} 已达到 maxmemory 上限（OOM）。',
   reason_diskError_other: '{{names}} 无法写入磁盘（MISCONF）。',
   reason_tooFewReplicas_other: '{{names}} 已同步的副本数少于 min-replicas-to-write（NOREPLICAS）。',
@@ -98,4 +98,5 @@ export const outageChinese: Translated<typeof outageEnglish> = {
   until_gossip: '得知新的主节点前 {{names}} 仍持有这些槽',
   until_operator: '需要手动保留一个主节点，用 REPLICAOF 将其余的降级',
   partitionedMaster: '{{master}} 与其他节点之间发生了网络分区，但仍在接受写入。',
+  noReplica: '{{master}} 没有可以接替它的副本。它的键无法访问。',
 };

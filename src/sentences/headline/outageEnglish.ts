@@ -168,4 +168,5 @@ export const outageEnglish = {
   until_gossip: '{{names}} keeps its slots until it learns of the new master',
   until_operator: 'An operator must use REPLICAOF to leave only one master',
   partitionedMaster: '{{master}} is partitioned from other nodes, but it still accepts writes.',
+  noReplica: '{{master}} has no replica that could replace it. Its keys are unavailable.',
 } as const;

@@ -7,7 +7,7 @@ export const supervisorChinese: Translated<typeof supervisorEnglish> = {
   rolloutKind_drain: '排空（drain）',
   rollout_running_other: '{{rollout}}进行中，{{total}}中已完成 {{done}} 个。',
   rollout_paused_other: '{{rollout}}已暂停，{{total}}中已完成 {{done}} 个。',
-  rollout_done_other: '{{rollout}}已完成。',
+  rollout_done_other: '{{rollout}}已结束，{{total}}中已完成 {{done}} 个。',
   total_pods_other: '{{count}} 个 Pod ',
   total_nodes_other: '{{count}} 个节点',
   rolloutHalted: '{{name}} 未能把主节点角色交给副本。',
@@ -38,4 +38,5 @@ export const supervisorChinese: Translated<typeof supervisorEnglish> = {
   restart_inPlace_other: '{{names}} 将在 {{time}} 内重新启动',
   restart_loopingUntil_other: '{{names}} 陷入崩溃循环，将在 {{time}} 内再次重启',
   crashLoop_other: '{{names}} 因{{reason}}陷入崩溃循环，将在 {{time}} 内再次重启。',
+  crashLoopShort_other: '{{names}} 因{{reason}}陷入崩溃循环。',
 };

@@ -61,4 +61,6 @@ export const supervisorEnglish = {
   crashLoop_one: '{{names}} is in a crash loop because {{reason}}, and will restart in {{time}}.',
   crashLoop_other:
     '{{names}} are in a crash loop because {{reason}}, and will restart within {{time}}.',
+  crashLoopShort_one: '{{names}} is in a crash loop because {{reason}}.',
+  crashLoopShort_other: '{{names}} are in a crash loop because {{reason}}.',
 } as const;

@@ -84,7 +84,7 @@ export const chinese: Translated<typeof english> = {
   keyNext: '在异常节点之间切换',
   keyNeighbour: '移到该方向的相邻节点',
   told: '{{who}}。',
-  massWithMasters: '{{who}}，{{masters}}。',
+  massWithMasters: '{{who}}；{{masters}}。',
   site_down: '{{first}} 已宕机',
   site_cut: '{{first}} 已被隔离',
   site_both: '{{first}} 部分宕机、部分被隔离',

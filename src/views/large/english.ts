@@ -86,7 +86,7 @@ export const english = {
   keyNext: 'Move between nodes that have problems',
   keyNeighbour: 'Move to the neighbour in that direction',
   told: '{{who}}.',
-  massWithMasters: '{{who}}, and {{masters}}.',
+  massWithMasters: '{{who}}; {{masters}}.',
   site_down: '{{first}} is down',
   site_cut: '{{first}} is partitioned',
   site_both: '{{first}} is partly down and partly partitioned',

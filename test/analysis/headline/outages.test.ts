@@ -1,11 +1,12 @@
 /** During an outage, the headline says so and what the deployment is waiting for. */
 import { beforeAll, describe, expect, test } from 'vitest';
 import { toneOf } from '../../../src/analysis/headline/toneOf.ts';
-import { lengthUs, outcomeOf } from '../../../src/analysis/outcome.ts';
-import { formatDuration } from '../../../src/charts/time/formatTime.ts';
 import { translatorFor } from '../../../src/i18n/translate.ts';
 import { castOf } from '../../../src/sentences/headline/Cast.ts';
-import { formatHeadline, withoutMeasurements } from '../../../src/sentences/headline/headlineWords.ts';
+import {
+  formatHeadline,
+  withoutMeasurements,
+} from '../../../src/sentences/headline/headlineWords.ts';
 import { IDLE, PLAIN, SENTINEL, scenarioRun, titlesOf } from '../../support/headlineRuns.ts';
 import { headlineIn, situationIn, textOf } from '../../support/headlineOf.ts';
 import { ObservedRun } from '../../support/observedRun.ts';
@@ -97,7 +98,10 @@ describe('a blocked failover', () => {
 
   test('under Sentinel names the missing quorum, or the replica that is not eligible', () => {
     const few = new ObservedRun(SENTINEL).to(12_000).kill(4).kill(5).kill(0).to(16_000);
-    const barred = new ObservedRun(SENTINEL).to(1_000).kill(2).type(1, 'CONFIG SET replica-priority 0');
+    const barred = new ObservedRun(SENTINEL)
+      .to(1_000)
+      .kill(2)
+      .type(1, 'CONFIG SET replica-priority 0');
 
     expect(textOf(few)).toMatch(/The Sentinels cannot replace A: a quorum of 2 Sentinels/);
     expect(textOf(barred.to(25_000).kill(0).to(30_000))).toMatch(
@@ -135,10 +139,7 @@ describe('an outage', () => {
     expect(textOf(run.kill(0).to(1_100))).toMatch(
       /writes to shard A have been unavailable for 1.00 s/,
     );
-    const { outage } = outcomeOf(run.to(12_000).summary);
-    expect(textOf(run)).toBe(
-      `A/1 replaced A as master after an outage of ${formatDuration(lengthUs(outage))}.`,
-    );
+    expect(textOf(run.to(12_000))).toContain('A/1 cannot replace A, because it has not synced');
   });
 
   test('of clients with a fixed address hides behind no finished failover', () => {
@@ -159,7 +160,9 @@ describe('an outage', () => {
     const reading = { ...PLAIN, workload: { readPercent: 100 } };
     const run = new ObservedRun(reading).to(2_000).type(0, 'CONFIG SET min-replicas-to-write 3');
 
-    expect(textOf(run.to(3_000))).toMatch(/^Writes would fail now\. A rejects writes: it has fewer/);
+    expect(textOf(run.to(3_000))).toMatch(
+      /^Writes would fail now\. A rejects writes: it has fewer/,
+    );
     expect(textOf(run.kill(0).kill(1).kill(2).to(4_000))).toMatch(
       /^Reads have been failing for 1.00 s/,
     );

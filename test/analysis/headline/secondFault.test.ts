@@ -42,12 +42,19 @@ describe('the outcome of a failover', () => {
     expect(textOf(run)).toMatch(/^B\/1 replaced B as master/);
     expect(textOf(run)).toContain(`. ${second} more acknowledged writes were lost, ${why}`);
 
-    run.give({ ...DELAY, delayUs: 0 }).to(23_000).kill(2).to(30_000);
+    run
+      .give({ ...DELAY, delayUs: 0 })
+      .to(23_000)
+      .kill(2)
+      .to(30_000);
     expect(textOf(run)).toMatch(/^C\/1 replaced C as master .*\. No further writes were lost\.$/);
   });
 
   test('behind a partition has the writes at risk, and their loss after the heal', () => {
-    const run = new ObservedRun().to(5_000).give(partition([0])).to(11_000);
+    const run = new ObservedRun()
+      .to(5_000)
+      .give(partition([0]))
+      .to(11_000);
     const { atRisk } = run.summary.ledger;
     expect(textOf(run)).toMatch(/^A\/1 replaced A as master/);
     expect(textOf(run)).toContain(
@@ -69,7 +76,7 @@ describe('the outcome of a failover', () => {
     const run = new ObservedRun().to(5_000).kill(0).to(12_000);
 
     expect(textOf(run.give({ type: 'node.restart', node: 0, files: 'lost' }).to(14_000))).toMatch(
-      /^The old master A is running again, but as a new node with no slots\./,
+      /^The old master A came back as a new node with no slots\./,
     );
   });
 

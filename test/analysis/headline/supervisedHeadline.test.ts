@@ -45,7 +45,7 @@ describe('a rollout', () => {
       /^Rolling restart finished: 6 of 6 pods are done\. There were 3 outages, lasting [\d.]+ s in total, because C, B and A were stopped while they were masters\.$/,
     );
     expect(textOf(run, 'zh-CN')).toMatch(
-      /^滚动重启已完成。期间服务中断了 3 次/,
+      /^滚动重启已结束，6 个 Pod 中已完成 6 个。期间服务中断了 3 次/,
     );
     expect(textOf(run.do('stop A').wait(1))).not.toContain('Rolling restart');
   });
@@ -80,7 +80,9 @@ describe('a rollout', () => {
     const run = new SupervisedRun(`mode replication; ${K8S}; volume ephemeral`);
     const text = textOf(run.do('rolling restart').finish());
 
-    expect(text).toMatch(/^Rolling restart finished: .*\. \d+ acknowledged writes were lost, because/);
+    expect(text).toMatch(
+      /^Rolling restart finished: .*\. \d+ acknowledged writes were lost, because/,
+    );
   });
 });
 
@@ -94,7 +96,10 @@ describe('outside a rollout', () => {
   });
 
   test('a master that restarts empty just before its failover explains the second loss', () => {
-    const run = new SupervisedRun('rate 40; supervisor kubernetes').do('kill A').wait(13).do('kill A');
+    const run = new SupervisedRun('rate 40; supervisor kubernetes')
+      .do('kill A')
+      .wait(13)
+      .do('kill A');
     const first = run.wait(0.5).sandbox.summarize().ledger.lost;
     run.sandbox.apply({ type: 'timeout.set', timeoutMs: 10_000 });
     const more = run.wait(25).sandbox.summarize().ledger.lost - first;

@@ -50,10 +50,10 @@ test('a partitioned site is described by counts, and healing is suggested once a
   const made = cluster();
   made.cut(made.site(3));
   expect(sentenceOf(made)).toBe(
-    'Site 3 is partitioned; none of the 20 affected masters has failed over yet. No manual action is needed so far.',
+    'Site 3 is partitioned; none of the 20 affected masters has failed over yet.',
   );
   expect(sentenceOf(replace(cluster().cut(made.site(3)), 3, 20))).toBe(
-    'Site 3 is partitioned; all 20 affected masters have failed over. No manual action is needed so far. [Heal the network]',
+    'Site 3 is partitioned; all 20 affected masters have failed over. [Heal the network]',
   );
 });
 
@@ -63,14 +63,14 @@ test('a master that cannot fail over is named, and the button targets it', () =>
   const massFailure = describeMassFailure(made.cluster, made.status, made.fields);
   expect(massFailure).toMatchObject({ action: { action: 'restart', nodes: [1] } });
   expect(sentenceOf(made)).toContain(
-    'Site 3 is partitioned; 8 of the 20 affected masters have failed over. No replica can replace B. [Restart 1 node]',
+    'Site 3 is partitioned; no replica can replace B. [Restart 1 node]',
   );
   expect(sentenceOf(made, 'zh')).toContain(
     '机房 3 已被隔离；受影响的 20 个主节点中已有 8 个完成故障转移。没有副本能接替 B。',
   );
 });
 
-test('without a majority it reports how many masters are missing and that the cluster is down', () => {
+test('without a majority it reports how many masters are missing', () => {
   const made = cluster();
   made.kill(...made.site(2), ...made.site(3));
   for (const node of made.site(1)) made.set(node, { clusterOk: 0 });
@@ -84,14 +84,14 @@ test('a site without power is brought back as a whole, without others that were 
   const made = cluster();
   for (const node of made.site(1)) made.set(node, { state: ProcessState.powerCut });
   expect(sentenceOf(replace(made, 1, 20).kill(made.node('B/1')))).toBe(
-    'Site 1 is down; all 20 affected masters have failed over. One more node is unavailable. ' +
+    'Site 1 is down; all 20 affected masters have failed over. ' +
       'No manual action is needed so far. [Restore Site 1]',
   );
 });
 
 test('nodes from several sites are counted, and at most two are named', () => {
   expect(sentenceOf(cluster(0).kill(60, 61, 62))).toBe(
-    '3 nodes are down; no masters are affected. No manual action is needed so far. [Restart 3 nodes]',
+    '3 nodes are down; no masters are affected. [Restart 3 nodes]',
   );
   expect(sentenceOf(cluster(0).kill(0, 1, 60, 61))).toBe(
     '4 nodes are down. No replica can replace A or B. [Restart 2 nodes]',
@@ -106,5 +106,5 @@ test('when all are back it says what has changed', () => {
   expect(sentenceOf(made)).toContain('5 masters do not know yet that they were replaced');
   for (const node of made.site(3).slice(0, 5))
     made.set(node, { role: NodeRole.replica, master: node + 60, slots: 0 });
-  expect(sentenceOf(made)).toContain('5 shards now have a different master than at the start');
+  expect(sentenceOf(made)).toContain('5 shards have a different master than at the start');
 });

@@ -8,13 +8,7 @@ import { shownMs } from '../../../src/charts/phases/failoverPhases.ts';
 import { formatDuration } from '../../../src/charts/time/formatTime.ts';
 import { STANDALONE_SETUP } from '../../../src/scenarios/watched.ts';
 import { textOf as headlineOf } from '../../support/headlineOf.ts';
-import {
-  
-  partition,
-  restart,
-  timelineOf,
-  type ShownTimeline,
-} from '../../support/overviewOf.ts';
+import { partition, restart, timelineOf, type ShownTimeline } from '../../support/overviewOf.ts';
 import { startWords } from '../../support/startWords.ts';
 import { pageTextsOf } from '../../support/pageTextsOf.ts';
 import { ObservedRun, type ObservedOptions } from '../../support/observedRun.ts';
@@ -69,7 +63,7 @@ describe('in a cluster', () => {
     const timeline = timelineOf(run);
     const { startUs = 0, endUs = 0 } = phaseOf(timeline, 'delay') ?? {};
 
-    expect(headlineOf(run)).toContain(`Writes to slots 0–5460 failed for ${outage}.`);
+    expect(headlineOf(run)).toContain(`after an outage of ${outage}.`);
     expect(statesOf(timeline)).toEqual([
       'detect done',
       'agree done',
@@ -215,7 +209,7 @@ describe('in a cluster', () => {
 
     expect(headline).not.toMatch(/elect|vote/);
     expect(headline).toContain('101 ms');
-    expect(headline).toContain('CLUSTER FAILOVER promoted A/1. It now owns A’s slots.');
+    expect(headline).toContain('A/1 replaced A in a manual failover');
     expect(panel).toContain('A/1 was promoted by CLUSTER FAILOVER.');
   });
 
@@ -252,7 +246,7 @@ describe('with Sentinel', () => {
     const outage = expectPhasesToBeOutage(run);
     const { phases, note } = timelineOf(run);
 
-    expect(headlineOf(run)).toContain(`Writes failed for ${outage}.`);
+    expect(headlineOf(run)).toContain(`after an outage of ${outage}.`);
     expect(phases.map(({ name }) => name).join(' ')).toBe(
       'detect agree elect choose promote write reconfigure',
     );
