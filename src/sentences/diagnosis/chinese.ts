@@ -139,7 +139,7 @@ export const chinese: Translated<typeof english> = {
   testedEarlier:
     '这些数字验证于 {{at}}，以不采取任何措施为对照，此后可能已有变化。暂停模拟即可更新。',
   changed: '上次验证之后部署状态已经改变，原来的结果不再适用。',
-  testingAgain: '部署状态已经改变，正在重新验证补救措施。如果状态不断变化，请暂停模拟。',
+  testingAgain: '部署状态已经改变，正在重新验证补救措施。如果状态持续变化，请暂停模拟。',
   searching: '正在寻找补救措施…',
   noneKeeps: '验证过的措施都不能保住全部数据',
   noneHelps: '验证过的措施都没有效果',
@@ -155,7 +155,7 @@ export const chinese: Translated<typeof english> = {
   untried_other: '还有 {{count}} 项没有验证：节点较多时，每次模拟都很耗时。',
   copyWith: '推演：{{what}}',
   writesEach: '各 {{count}} 次写入',
-  askAsNow: '保持不变：全部发往 {{node}}',
+  askAsNow: '继续把请求发往 {{node}}',
   askFollowing: '改用集群模式的客户端',
   askOther: '改为发给 {{node}}',
   answered: '{{sent}} 次中有 {{answered}} 次成功。',

@@ -13,7 +13,7 @@ export const supervisorChinese: Translated<typeof supervisorEnglish> = {
   rolloutHalted: '{{name}} 未能把主节点角色交给副本。',
   rolloutWaits: '正在等待 {{names}} 就绪。',
   rolloutStalled: '已有 {{length}} 没有进展。',
-  rolloutStalledBy: '{{names}} 迟迟未就绪，已等待 {{length}}。',
+  rolloutStalledBy: '正在等待 {{names}} 就绪，已经等了 {{length}}。',
   rolloutOutages_other: '期间服务中断了 {{count}} 次，共 {{length}}',
   noOutage: '期间服务没有中断。',
   stoppedMaster_other: '{{names}} 被停止时仍是主节点',
