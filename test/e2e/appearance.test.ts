@@ -158,7 +158,7 @@ test.describe('on a phone', () => {
     await chooseFault(page, 'Partition', /^Isolate/);
     await runUntil(page, 'promotion');
     const headline = headlineOf(page);
-    await expect(headline).toContainText(like('headline.minority', { master: 'A' }));
+    await expect(headline).toContainText(t('headline.oldMasterRejects', { name: 'A' }));
 
     const isInside = await headlineBarOf(page).evaluate((line) => {
       const { top, bottom } = line.getBoundingClientRect();

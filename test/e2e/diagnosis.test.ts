@@ -30,11 +30,7 @@ test("a setting that blocks writes is identified, and the tested remedy's button
   await type(page, 'CONFIG SET maxmemory 1mb');
   await play(page);
   const headline = headlineOf(page);
-  await expect(headline).toContainText(
-    t('headline.rootCause', {
-      cause: t('diagnosis.command', { line: 'CONFIG SET maxmemory 1mb', nodes: 'A' }),
-    }),
-  );
+  await expect(headline).toContainText('A rejects writes: it has reached maxmemory');
   const remedy = headlineBarOf(page).getByRole('button', { name: 'Set maxmemory to 0' });
   await expect(remedy).toBeVisible();
   await expect(page.getByRole('navigation', { name: 'Nodes' })).toContainText('rejects writes');
@@ -137,6 +133,6 @@ test('a pasted cluster with two masters on one machine is warned of it, and the 
   await expectAccessible(page, 'Resilience check');
 
   await headlineBarOf(page).getByRole('button', { name: 'Power off 10.0.0.22' }).click();
-  await expect(headline).toContainText(like('headline.noMajority'));
+  await expect(headline).toContainText(like('headline.wait_noMajority'));
   await expect(safety).toBeHidden();
 });

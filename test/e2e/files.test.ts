@@ -119,7 +119,9 @@ test('CLUSTER NODES output opens as that cluster, and the page explains why a ma
   await dropFile(page, nodes.join('\n'));
 
   await expect(page.locator('[data-node]')).toHaveCount(2);
-  await expect(headlineOf(page)).toContainText(t('headline.noReplica', { master: 'B' }));
+  await expect(headlineOf(page)).toContainText(
+    t('headline.wait_noReplica', { names: 'B', count: 1 }),
+  );
   await type(page, 'CLUSTER MYID');
   await expect(replies(page)).toContainText(id('a'));
   await dropFile(page, nodes.join('\n').replace(' 2 ', ' x '));

@@ -26,9 +26,9 @@ test('following the suggestions kills a master, restores it and demonstrates los
   await playFast(page);
   await expect(headline).toContainText(A_REPLACED);
   await headlineBarOf(page).getByRole('button', { name: 'Restart A' }).click();
-  await expect(headline).toContainText(like('headline.rejoined', { winner: 'A/1' }));
+  await expect(headline).toContainText(t('headline.rejoined', { name: 'A', master: 'A/1' }));
   await headlineBarOf(page).getByRole('button', { name: 'Isolate B' }).click();
-  await expect(headline).toContainText(like('headline.minority', { master: 'B' }));
+  await expect(headline).toContainText(t('headline.oldMasterRejects', { name: 'B' }));
   await headlineBarOf(page)
     .getByRole('button', { name: /^Heal the network \(loses \d+ writes\)/ })
     .click();
@@ -46,7 +46,7 @@ test('a scripted scenario plays by itself while the status line describes it', a
 
   await expect(headline).toContainText(t('headline.intro_minority'));
   await runUntil(page, 'promotion');
-  await expect(headline).toContainText(t('headline.minority', { winner: 'A/1', master: 'A' }));
+  await expect(headline).toContainText(t('headline.oldMasterRejects', { name: 'A' }));
   // The scenario's script heals the partition itself, so the only suggested next step is to
   // continue playing.
   await expect(headlineBarOf(page).getByRole('button')).toHaveText([
@@ -86,7 +86,7 @@ test('by keyboard one suggestion leads to the next', async ({ page }) => {
   await headlineBarOf(page).getByRole('button', { name: 'Kill A' }).press('Enter');
   await page.keyboard.press('Space');
   const restart = headlineBarOf(page).getByRole('button', { name: 'Restart A' });
-  await expect(headline).toContainText(like('headline.pastOutage'));
+  await expect(headline).toContainText(like('headline.replacedAfter'));
   // Suggestions come and go until the cluster has converged.
   await waitForClock(page, 10);
   await page.keyboard.press('Space');

@@ -54,7 +54,7 @@ test('clicking a network link offers its actions', async ({ page }) => {
     (stage?.y ?? 0) + (stage?.height ?? 0),
   );
   await offer.getByRole('button', { name: 'Cut it' }).click();
-  await expect(page.getByText(t('headline.linkCut', { from: 'C', to: 'B' }))).toBeVisible();
+  await expect(page.getByText(t('headline.link_cut', { from: 'C', to: 'B' }))).toBeVisible();
   await offer.getByRole('button', { name: 'Heal' }).click();
   await expect(offer.getByRole('button', { name: 'Heal' })).toBeHidden();
   await page.keyboard.press('Escape');

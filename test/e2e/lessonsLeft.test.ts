@@ -31,7 +31,7 @@ test('leaving a lesson cancels its scripted inputs, and the user can return to t
   // The lesson would have started A again at 15.5 s.
   await waitForClock(page, 18);
   await expect(rowOf(page, 'A')).toContainText('killed');
-  await expect(headlineOf(page)).toContainText(like('headline.noMajority', { master: 'B' }));
+  await expect(headlineOf(page)).toContainText(like('headline.wait_noMajority', { names: 'B' }));
 
   // Beside the side panel, the headline has no room for all its buttons.
   await page.getByRole('button', { name: t('headline.more') }).click();
@@ -47,7 +47,7 @@ test('the page answers what happens if two nodes fail, and one key returns to th
   await expectStep(barOf(page), 3);
   await nodeOf(page, 'B').focus();
   await page.keyboard.press('k');
-  await expect(barOf(page)).toContainText(like('headline.noMajority', { master: 'B' }));
+  await expect(barOf(page)).toContainText(like('headline.wait_noMajority', { names: 'B' }));
   await expect(barOf(page).getByRole('button', { name: t('lesson.toLesson') })).toBeVisible();
   await page.keyboard.press('PageDown');
   await expectStep(barOf(page), 3);

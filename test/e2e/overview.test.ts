@@ -78,7 +78,7 @@ test('a failover stays on the timeline, with the outage that the headline report
 
   const timeline = page.getByTestId('failover-timeline');
   const [, outage = 'none'] =
-    /failed for ([\d.]+\ss)/.exec(await headlineOf(page).innerText()) ?? [];
+    /an outage of ([\d.]+\ss)/.exec(await headlineOf(page).innerText()) ?? [];
   await expect(timeline).toContainText('marked PFAIL');
   await expect(timeline).toContainText(`unavailable for ${outage}`);
   await expect(timeline).toContainText(

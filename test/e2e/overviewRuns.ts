@@ -40,7 +40,7 @@ export const OVERVIEW_RUNS: readonly OverviewRun[] = [
       {
         atS: 80,
         shows: {
-          headline: like('headline.pastOutage', { what: 'Writes to slots 0–5460' }),
+          headline: like('headline.replacedAfter', { master: 'A' }),
           picture: /Has no running replica/,
           'failover-timeline': /Detection.*Agreement.*Election.*Client recovery/,
         },
@@ -122,7 +122,7 @@ export const OVERVIEW_RUNS: readonly OverviewRun[] = [
     inputs: KILL_A,
     moments: [
       { atS: 15, shows: { picture: /Master down: A.*A\/1.*No link/ } },
-      { atS: 25, shows: { headline: like('headline.promoted', { master: 'A' }) } },
+      { atS: 25, shows: { headline: like('headline.replacedAfter', { master: 'A' }) } },
     ],
   },
   {

@@ -19,7 +19,7 @@ test('a 2 ms vote is slowed down, and a presentation remote steps through the fa
   await page.keyboard.press('PageDown');
   await expect(headlineBarOf(page)).toContainText(
     joined(
-      like('headline.votes'),
+      like('headline.wait_votes'),
       /.*/,
       `${t('headline.slow')} `,
       like('headline.ruler', { time: /\d+ µs/ }),
@@ -31,7 +31,7 @@ test('a 2 ms vote is slowed down, and a presentation remote steps through the fa
 
   // The replay runs at real speed to convey the duration. Then the run continues where it was.
   await headlineBarOf(page).getByRole('button', { name: 'Replay failover' }).click();
-  await expect(headline).toContainText(like('headline.deadUnnoticed', { master: 'A' }));
+  await expect(headline).toContainText(like('headline.wait_timeoutDown', { master: 'A' }));
   await expect(page.getByTestId('clock')).toContainText(t('topbar.lookingBack'));
   await page.keyboard.press('PageDown');
   await expect(headline).toContainText(A_REPLACED);

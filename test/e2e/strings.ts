@@ -37,7 +37,7 @@ addStrings('en', ENGLISH);
 export const t = translatorFor('en');
 
 /** The sentence with which every headline about a completed failover of A begins. */
-export const A_REPLACED = t('headline.promoted', { winner: 'A/1', master: 'A' });
+export const A_REPLACED = 'A/1 replaced A as master';
 
 /**
  * Returns a pattern that matches an English string in any of its plural forms, unless the key names

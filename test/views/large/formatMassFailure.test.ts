@@ -65,9 +65,7 @@ test('a master that cannot fail over is named, and the button targets it', () =>
   expect(sentenceOf(made)).toContain(
     'Site 3 is partitioned; no replica can replace B. [Restart 1 node]',
   );
-  expect(sentenceOf(made, 'zh')).toContain(
-    '机房 3 已被隔离；受影响的 20 个主节点中已有 8 个完成故障转移。没有副本能接替 B。',
-  );
+  expect(sentenceOf(made, 'zh')).toContain('机房 3 已被隔离；没有副本能接替 B。');
 });
 
 test('without a majority it reports how many masters are missing', () => {
@@ -75,8 +73,7 @@ test('without a majority it reports how many masters are missing', () => {
   made.kill(...made.site(2), ...made.site(3));
   for (const node of made.site(1)) made.set(node, { clusterOk: 0 });
   expect(sentenceOf(made)).toBe(
-    'Site 2 and Site 3 are down. No replica can replace 40 masters: a failover needs 31 votes, but only 20 can vote. ' +
-      'The cluster is down. [Restart 40 nodes]',
+    'Site 2 and Site 3 are down; no replica can replace 40 masters: only 20 of the 31 required voters are available. [Restart 40 nodes]',
   );
 });
 
@@ -84,8 +81,7 @@ test('a site without power is brought back as a whole, without others that were 
   const made = cluster();
   for (const node of made.site(1)) made.set(node, { state: ProcessState.powerCut });
   expect(sentenceOf(replace(made, 1, 20).kill(made.node('B/1')))).toBe(
-    'Site 1 is down; all 20 affected masters have failed over. ' +
-      'No manual action is needed so far. [Restore Site 1]',
+    'Site 1 is down; all 20 affected masters have failed over. [Restore Site 1]',
   );
 });
 
@@ -94,10 +90,10 @@ test('nodes from several sites are counted, and at most two are named', () => {
     '3 nodes are down; no masters are affected. [Restart 3 nodes]',
   );
   expect(sentenceOf(cluster(0).kill(0, 1, 60, 61))).toBe(
-    '4 nodes are down. No replica can replace A or B. [Restart 2 nodes]',
+    '4 nodes are down; no replica can replace A or B. [Restart 2 nodes]',
   );
   expect(sentenceOf(cluster(0).cut([0, 60]))).toBe(
-    '2 nodes are partitioned. No replica can replace A. [Heal the network]',
+    '2 nodes are partitioned; no replica can replace A. [Heal the network]',
   );
 });
 
