@@ -103,7 +103,8 @@ export function reasonStatement(
 ): Statement {
   if (cause !== null) return { kind: 'cause', cause };
   const sync = OF_CLIENTS.has(reason) ? longFullSync(summary) : null;
-  if (sync !== null && summary.nodes[sync.master]?.shard === shard) return { kind: 'fullSync', sync };
+  if (sync !== null && summary.nodes[sync.master]?.shard === shard)
+    return { kind: 'fullSync', sync };
   const isMisdirected = reason === 'clientErrors' && summary.clients.hasFixedAddress && !isCluster;
   return isMisdirected ? { kind: 'fixedAddress' } : { kind: 'reason', reason, nodes, error };
 }

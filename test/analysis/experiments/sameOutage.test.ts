@@ -12,7 +12,7 @@ import type { ResilienceReport } from '../../../src/protocol/ResilienceReport.ts
 import { describeRisk } from '../../../src/sentences/safety/resilienceWords.ts';
 import type { ObservedRun } from '../../support/observedRun.ts';
 import { textOf as headlineOf } from '../../support/headlineOf.ts';
-import {  timelineOf } from '../../support/overviewOf.ts';
+import { timelineOf } from '../../support/overviewOf.ts';
 import { runOf, sidesOf } from '../../support/pairs/pairBench.ts';
 import { startWords } from '../../support/startWords.ts';
 

@@ -36,9 +36,7 @@ test.each([
   ['cluster-announce-port 6400', 'cluster-announce-port 0'],
 ])('a master with %s is reported until it is corrected', (wrong, right) => {
   const run = recovered().type(1, `CONFIG SET ${wrong}`).to(15_000);
-  expect(textOf(run)).toMatch(
-    /^Requests on new connections .* New clients cannot reach B: /,
-  );
+  expect(textOf(run)).toMatch(/^Requests on new connections .* New clients cannot reach B: /);
 
   run.type(1, `CONFIG SET ${right}`).to(20_000);
   expect(kindOf(run)).toBe('recovered');
@@ -67,7 +65,5 @@ test('a master that is back but still rejects writes is not reported as recovere
     /^Writes to shard A have been unavailable .* A rejects commands until/,
   );
 
-  expect(textOf(run.to(20_000))).toMatch(
-    /^A came back as master after an outage of/,
-  );
+  expect(textOf(run.to(20_000))).toMatch(/^A came back as master after an outage of/);
 });

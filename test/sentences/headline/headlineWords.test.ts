@@ -30,14 +30,38 @@ function wait(step: WaitStep, failover: FailoverPhases): readonly Statement[] {
 }
 
 const inCluster = (change: object = {}) =>
-  recordedPhases({ command: 'KEYS', waitingFor: { ...NO_WAIT, candidate: 1, have: 2, need: 3, ...change } });
+  recordedPhases({
+    command: 'KEYS',
+    waitingFor: { ...NO_WAIT, candidate: 1, have: 2, need: 3, ...change },
+  });
 const bySentinels = (change: object = {}) =>
-  recordedBySentinels({ waitingFor: { ...NO_SENTINEL_WAIT, sentinel: 3, candidate: 1, ...change } });
+  recordedBySentinels({
+    waitingFor: { ...NO_SENTINEL_WAIT, sentinel: 3, candidate: 1, ...change },
+  });
 
 const TIMEOUTS = ['timeoutDown', 'timeoutPaused', 'timeoutSilent'] as const;
 const WAITS = [
-  ...[...TIMEOUTS, 'agreement', 'agreementBusy', 'schedule', 'delay', 'votes', 'noMajority', 'apart', 'noReplica', 'alone'].flatMap((step) => wait(step as WaitStep, inCluster())),
-  ...[...TIMEOUTS, 'quorum', 'electing', 'promoting', 'retrying', 'emptyReplica', 'noEligibleReplica'].flatMap((step) => wait(step as WaitStep, bySentinels())),
+  ...[
+    ...TIMEOUTS,
+    'agreement',
+    'agreementBusy',
+    'schedule',
+    'delay',
+    'votes',
+    'noMajority',
+    'apart',
+    'noReplica',
+    'alone',
+  ].flatMap((step) => wait(step as WaitStep, inCluster())),
+  ...[
+    ...TIMEOUTS,
+    'quorum',
+    'electing',
+    'promoting',
+    'retrying',
+    'emptyReplica',
+    'noEligibleReplica',
+  ].flatMap((step) => wait(step as WaitStep, bySentinels())),
   ...causesThatStop('election').flatMap((block) => wait('blocked', inCluster({ block }))),
   ...causesThatStop('vote').flatMap((denial) => wait('votesRefused', inCluster({ denial }))),
   ...causesThatStop('sync').flatMap((syncProblem) =>
@@ -51,30 +75,60 @@ const WAITS = [
 ];
 
 const PROBLEMS = causesThatStop(
-  ...'sync write trust redirect program replication agreement responsiveness link busLink handover'.split(' '),
+  ...'sync write trust redirect program replication agreement responsiveness link busLink handover'.split(
+    ' ',
+  ),
 ).flatMap((id) =>
   GROUPS.map((nodes): Statement => {
-    const facts = { master: 4, others: [0, 1, 2], have: 9, need: 5, error: 'OOM', name: 'mymaster' };
+    const facts = {
+      master: 4,
+      others: [0, 1, 2],
+      have: 9,
+      need: 5,
+      error: 'OOM',
+      name: 'mymaster',
+    };
     const cause = { id, stops: CAUSE_ROWS[id].stops, nodes, command: 'CLUSTER FAILOVER', ...facts };
     return { kind: 'cause', cause: cause as ActiveCause };
   }),
 );
 
-const REASONS = [...Object.keys(UNAVAILABLE_ERRORS), 'clientErrors', 'slowReplies'].flatMap((reason) =>
-  GROUPS.map((nodes): Statement => ({ kind: 'reason', reason: reason as OutageReason, nodes, error: 'OOM' })),
+const REASONS = [...Object.keys(UNAVAILABLE_ERRORS), 'clientErrors', 'slowReplies'].flatMap(
+  (reason) =>
+    GROUPS.map((nodes): Statement => ({
+      kind: 'reason',
+      reason: reason as OutageReason,
+      nodes,
+      error: 'OOM',
+    })),
 );
 
 const OPERATOR = [true, false].flatMap((isPaused) =>
-  (['usable', 'unsynced', 'none'] as const).map(
-    (replica): Statement => ({ kind: 'needsOperator', master: 0, isPaused, replica }),
-  ),
+  (['usable', 'unsynced', 'none'] as const).map((replica): Statement => ({
+    kind: 'needsOperator',
+    master: 0,
+    isPaused,
+    replica,
+  })),
 );
 
 const WARNINGS = GROUPS.flatMap((nodes): readonly Statement[] => [
   ...(['wipedReplicas', 'rejectedWrites', 'followsOldMaster', 'noSentinelReachable'] as const).map(
     (id) => ({ kind: 'hazard', hazard: { id, nodes, master: 3, successor: 4 } }) as const,
   ),
-  ...(['promotedEmpty', 'cannotStart', 'emptiedReplicas', 'missingWrites', 'skippedWrites', 'invalidAddresses', 'syncWillEmpty', 'syncWillFail', 'willNotRestart'] as const).map((id) => {
+  ...(
+    [
+      'promotedEmpty',
+      'cannotStart',
+      'emptiedReplicas',
+      'missingWrites',
+      'skippedWrites',
+      'invalidAddresses',
+      'syncWillEmpty',
+      'syncWillFail',
+      'willNotRestart',
+    ] as const
+  ).map((id) => {
     const servers = { server: 'redis-7.0', masterServer: 'valkey-9.1' } as const;
     const warning = { id, nodes, ...servers, hasForeignFiles: false, file: 'config' } as const;
     return { kind: 'version', warning } as const;
@@ -82,36 +136,75 @@ const WARNINGS = GROUPS.flatMap((nodes): readonly Statement[] => [
 ]);
 
 const RESTARTS = GROUPS.flatMap((nodes) =>
-  (['gaveUp', 'looping', 'stray', 'ended', 'stopping', 'due', 'newPod', 'inPlace', 'starting'] as const).flatMap((state) =>
+  (
+    [
+      'gaveUp',
+      'looping',
+      'stray',
+      'ended',
+      'stopping',
+      'due',
+      'newPod',
+      'inPlace',
+      'starting',
+    ] as const
+  ).flatMap((state) =>
     ([null, 'grace'] as const).map((reason): Statement => {
-      const note = { state, nodes, reason: state === 'stray' ? null : reason, supervisor: 'kubernetes', inUs: 160e6 } as const;
+      const note = {
+        state,
+        nodes,
+        reason: state === 'stray' ? null : reason,
+        supervisor: 'kubernetes',
+        inUs: 160e6,
+      } as const;
       return { kind: 'restart', note };
     }),
   ),
 );
 
 const LOSSES = WRITE_LOSS_REASONS.flatMap((reason) =>
-  [0, 12_345].map(
-    (atRisk): Statement => ({ kind: 'lost', count: 12_345, earlier: 1, sinceUs: 1, reason, isOnlyReason: false, atRisk }),
-  ),
+  [0, 12_345].map((atRisk): Statement => ({
+    kind: 'lost',
+    count: 12_345,
+    earlier: 1,
+    sinceUs: 1,
+    reason,
+    isOnlyReason: false,
+    atRisk,
+  })),
 );
 
 const OUTAGES = (['shard', 'newConnections'] as const).flatMap((scope) =>
   [[], [1], [1, 2]].flatMap((otherShards) =>
     [true, false].map((isClusterDown): Statement => {
       const affected = { access: 'writes', scope, shard: 0, slots: 9 } as const;
-      return { kind: 'outage', affected, effect: 'unavailable', lengthUs: 1_250_000, otherShards, isClusterDown };
+      return {
+        kind: 'outage',
+        affected,
+        effect: 'unavailable',
+        lengthUs: 1_250_000,
+        otherShards,
+        isClusterDown,
+      };
     }),
   ),
 );
 
 const SPLITS = GROUPS.flatMap((rivals) =>
-  [-1, 4].map((master): Statement => ({ kind: 'splitBrain', master, rivals, isAfterFailover: rivals.length === 1 })),
+  [-1, 4].map((master): Statement => ({
+    kind: 'splitBrain',
+    master,
+    rivals,
+    isAfterFailover: rivals.length === 1,
+  })),
 );
 const SPLIT_ENDS = GROUPS.flatMap((rivals) =>
-  (['heal', 'sentinel', 'gossip', 'operator'] as const).map(
-    (until): Statement => ({ kind: 'splitUntil', until, rivals, atRisk: 12_345 }),
-  ),
+  (['heal', 'sentinel', 'gossip', 'operator'] as const).map((until): Statement => ({
+    kind: 'splitUntil',
+    until,
+    rivals,
+    atRisk: 12_345,
+  })),
 );
 
 const OUTCOMES: readonly Statement[] = [
@@ -122,7 +215,10 @@ const OUTCOMES: readonly Statement[] = [
   { kind: 'emptied', node: 0 },
   { kind: 'recovered', access: 'writes', outageUs: 3e6 },
   { kind: 'out', nodes: [0, 1, 2], role: 'replica', isPaused: true },
-  { kind: 'link', fault: { kind: 'cut', from: [0, 1, 2], to: [3, 4, 5], ways: 'both' } as unknown as LinkFault },
+  {
+    kind: 'link',
+    fault: { kind: 'cut', from: [0, 1, 2], to: [3, 4, 5], ways: 'both' } as unknown as LinkFault,
+  },
   { kind: 'moving', move: { source: 0, target: 1, slot: 7 } },
 ];
 
@@ -160,7 +256,10 @@ test('words are counted between spaces, and Chinese characters by their average'
 
 test('the reason for an outage is kept in preference to its length', () => {
   const [lead = null] = OUTAGES;
-  const [support = null] = wait('barred', bySentinels({ block: 'sentinelsApart', have: 1, need: 2 }));
+  const [support = null] = wait(
+    'barred',
+    bySentinels({ block: 'sentinelsApart', have: 1, need: 2 }),
+  );
 
   expect(formatHeadline({ lead, support }, cast, translatorFor('en'))).toMatch(
     /^The cluster is down \(CLUSTERDOWN\)\. The Sentinels cannot replace N\/0: the Sentinels are partitioned/,

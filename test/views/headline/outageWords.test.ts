@@ -5,7 +5,7 @@ import { createTraceSink, createWorld, runEvents, summarize } from '../../../src
 import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
 import { SCENARIO_GROUPS } from '../../../src/scenarios/scenarioGroups.ts';
 import { textOf as headlineOf } from '../../support/headlineOf.ts';
-import {  timelineOf } from '../../support/overviewOf.ts';
+import { timelineOf } from '../../support/overviewOf.ts';
 import { startWords } from '../../support/startWords.ts';
 import { ObservedRun } from '../../support/observedRun.ts';
 
