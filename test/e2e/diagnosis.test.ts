@@ -39,6 +39,7 @@ test("a setting that blocks writes is identified, and the tested remedy's button
   const diagnosis = page.getByRole('region', { name: 'Diagnosis', exact: true });
   const recoveries = [like('diagnosis.atOnce'), like('diagnosis.servedAfter', { seconds: 1 })];
   const atOnceOrSoon = new RegExp(recoveries.map(({ source }) => source).join('|'));
+  await expect(diagnosis).toContainText('Root cause: CONFIG SET maxmemory 1mb was run on A.');
   await expect(diagnosis).toContainText(t('diagnosis.answer', { answer: 'OOM' }));
   await expect(diagnosis).toContainText(
     joined('Set maxmemory to 0', /.*/, atOnceOrSoon, ` ${t('diagnosis.keeps')}`),
@@ -81,19 +82,19 @@ test('when the obvious remedy would lose every key, another is offered and the l
   await kill(page, 'A');
   await play(page);
   await expect(headlineBarOf(page).getByRole('button', { name: /^Promote A\/[12]/ })).toBeVisible();
-  await expect(headlineBarOf(page).getByRole('button', { name: /^Restart A/ })).toHaveText(
-    /loses \d+ writes/,
-  );
+  await expect(
+    headlineBarOf(page).getByRole('button', { name: /^Restart A/ }),
+  ).toHaveAccessibleDescription(/loses \d+ writes/);
 
   await headlineBarOf(page).getByRole('button', { name: 'Why?', exact: true }).click();
   const restart = page.getByRole('listitem').filter({ hasText: 'Restart A' });
-  await restart.getByRole('button', { name: /^Lose \d+ writes…/ }).click();
+  await restart.getByRole('button', { name: t('diagnosis.doItAsking') }).click();
   const asking = page.getByRole('dialog', { name: 'This loses data' });
   await asking.getByRole('button', { name: 'Cancel' }).click();
   await expect(nodeOf(page, 'A')).toContainText('killed');
 
-  await restart.getByRole('button', { name: /^Lose/ }).click();
-  await asking.getByRole('button', { name: like('diagnosis.loseYes', { count: /\d+/ }) }).click();
+  await restart.getByRole('button', { name: t('diagnosis.doItAsking') }).click();
+  await asking.getByRole('button', { name: t('diagnosis.loseYes') }).click();
   await expect(headlineBarOf(page).getByRole('button', { name: /writes lost: why/ })).toBeVisible();
 });
 

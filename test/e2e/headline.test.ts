@@ -29,10 +29,10 @@ test('following the suggestions kills a master, restores it and demonstrates los
   await expect(headline).toContainText(t('headline.rejoined', { name: 'A', master: 'A/1' }));
   await headlineBarOf(page).getByRole('button', { name: 'Isolate B' }).click();
   await expect(headline).toContainText(t('headline.oldMasterRejects', { name: 'B' }));
-  await headlineBarOf(page)
-    .getByRole('button', { name: /^Heal the network \(loses \d+ writes\)/ })
-    .click();
-  await page.getByRole('button', { name: like('diagnosis.loseYes', { count: /\d+/ }) }).click();
+  const heal = headlineBarOf(page).getByRole('button', { name: 'Heal the network' });
+  await expect(heal).toHaveAccessibleDescription(/loses \d+ writes/);
+  await heal.click();
+  await page.getByRole('button', { name: t('diagnosis.loseYes') }).click();
   await headlineBarOf(page)
     .getByRole('button', { name: /\d+ writes lost: why\?/ })
     .click();
@@ -51,9 +51,8 @@ test('a scripted scenario plays by itself while the status line describes it', a
   // continue playing.
   await expect(headlineBarOf(page).getByRole('button')).toHaveText([
     /at risk/,
-    /no replica/,
-    'Replay failover',
     /^Play/,
+    'Replay failover',
   ]);
   await runUntil(page, 'lost write');
   await expect(

@@ -33,8 +33,6 @@ test('leaving a lesson cancels its scripted inputs, and the user can return to t
   await expect(rowOf(page, 'A')).toContainText('killed');
   await expect(headlineOf(page)).toContainText(like('headline.wait_noMajority', { names: 'B' }));
 
-  // Beside the side panel, the headline has no room for all its buttons.
-  await page.getByRole('button', { name: t('headline.more') }).click();
   await page.getByRole('button', { name: t('lesson.toLesson') }).click();
   await expectStep(barOf(page), 3);
   await expect(nodeOf(page, 'B')).toHaveText(/up/);

@@ -55,24 +55,14 @@ test('a presentation leaves 480 px for the picture, before and after a failover'
   expect((await axeOf(page).analyze()).violations).toEqual([]);
 });
 
-test('Escape closes the controls, then the expanded headline, and only then the presentation', async ({
-  page,
-}) => {
+test('Escape closes the controls, and only then the presentation', async ({ page }) => {
   await openPaused(page, 'minority', 14);
   await present(page);
-  const last = headlineOf(page).getByText(/^The whole cluster was down/);
-  await expect(last).toHaveAttribute('data-hidden');
 
   await buttonOf(page, t('topbar.presenterMenu')).click();
   await expect(panelOf(page)).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(panelOf(page)).toBeHidden();
-  await buttonOf(page, t('headline.more')).click();
-  await expect(last).not.toHaveAttribute('data-hidden');
-  await expect(last).toBeInViewport({ ratio: 1 });
-  expect(await heightOf(headlineBarOf(page))).toBeLessThanOrEqual(104);
-  await page.keyboard.press('Escape');
-  await expect(last).toHaveAttribute('data-hidden');
   await expect(page.getByRole('banner')).toBeHidden();
   await page.keyboard.press('Escape');
   await expect(page.getByRole('banner')).toBeVisible();

@@ -9,6 +9,7 @@ import {
   timelineOf,
 } from './controls.ts';
 import { test } from './fixtures.ts';
+import { t } from './strings.ts';
 
 test('a rollout is paused and resumed, leads to its failovers, and is compared', async ({
   page,
@@ -30,6 +31,8 @@ test('a rollout is paused and resumed, leads to its failovers, and is compared',
   await expect(rangeButton(page, 'failover')).toHaveAttribute('aria-pressed', 'true');
   await expect(timeline).toContainText('Detection');
 
-  await headlineBarOf(page).getByRole('button', { name: 'Compare with failover first' }).click();
+  await headlineBarOf(page)
+    .getByRole('button', { name: t('headline.compareWithFailover') })
+    .click();
   await expect(page.getByText(/^rolling restart with failover; pause/)).toBeVisible();
 });
