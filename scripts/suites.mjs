@@ -92,7 +92,8 @@ const SLOW_UNIT_TESTS = [
   'test/tools/fidelity/restarts.test.ts',
   'test/tools/fidelity/upgrades.test.ts',
   'test/tools/remedies/checkRemedy.test.ts',
-  'test/tools/sentences/',
+  'test/tools/screen/checkScreen.test.ts',
+  'test/tools/sentences/checkWords.test.ts',
   'test/views/accuracy/comparison.test.ts',
   'test/views/compare/describeOutcome.test.ts',
 ];
@@ -130,6 +131,9 @@ const GATE_TESTS = [
   'test/simulation/sentinels.test.ts',
   'test/simulation/trees.test.ts',
   'test/tools/sentences/checkWords.test.ts',
+  // The independent checks of the page, of lost writes and of availability.
+  'test/simulation/independentChecks.test.ts',
+  'test/tools/screen/checkScreen.test.ts',
   // The first screen.
   'test/e2e/firstLoad.test.ts',
   'test/e2e/layout.test.ts',

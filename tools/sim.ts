@@ -14,6 +14,8 @@
  * - `--settled` uses steady-state clusters of every size, and `--hundreds` only those of 100 to 300
  *   nodes.
  * - `--words` checks that the page's status headlines are true in random runs.
+ * - `--screen` compares the headline, cards, timeline and buttons with the servers' own answers.
+ *   `--sentences FILE` also writes the distinct sentences of those runs to a file.
  * - `--writes` compares the engine's record of lost writes with a test application's own record.
  * - `--availability` compares the availability observer with new clients that try every shard.
  * - `--supervised` adds a supervisor, its faults and rollouts to `--writes` or `--availability`.
@@ -50,6 +52,9 @@ import { RemediesTally } from './remedies/RemediesTally.ts';
 import { AvailabilityTally } from './availability/AvailabilityTally.ts';
 import { checkAvailability, type AvailabilityResult } from './availability/checkAvailability.ts';
 import { drawAvailabilityRun } from './availability/drawAvailabilityRun.ts';
+import { checkScreen, type ScreenResult } from './screen/checkScreen.ts';
+import { ScreenTally } from './screen/ScreenTally.ts';
+import { startWords } from '../test/support/startWords.ts';
 import '../src/engine/lua.ts';
 
 const SPECS: Readonly<Record<string, OptionSpec>> = {
@@ -68,6 +73,8 @@ const SPECS: Readonly<Record<string, OptionSpec>> = {
   hundreds: { kind: 'flag' },
   disks: { kind: 'flag' },
   words: { kind: 'flag' },
+  screen: { kind: 'flag' },
+  sentences: { kind: 'text' },
   writes: { kind: 'flag' },
   remedies: { kind: 'flag' },
   availability: { kind: 'flag' },
@@ -88,20 +95,15 @@ const SORTS = {
   settled: (seed: number): Swarm => drawSettled(seed),
   hundreds: (seed: number): Swarm => drawSettled(seed, 'hundreds'),
 };
-type Sort = keyof typeof SORTS | 'disks' | 'words' | 'writes' | 'remedies' | 'availability';
-const NAMES: readonly Sort[] = [
-  ...(Object.keys(SORTS) as (keyof typeof SORTS)[]),
-  'disks',
-  'words',
-  'writes',
-  'remedies',
-  'availability',
-];
+const CHECKS = ['disks', 'words', 'screen', 'writes', 'remedies', 'availability'] as const;
+type Sort = keyof typeof SORTS | (typeof CHECKS)[number];
+const NAMES: readonly Sort[] = [...(Object.keys(SORTS) as (keyof typeof SORTS)[]), ...CHECKS];
 
 /** The options that decide which run a seed stands for. */
 interface Kind extends Extras {
   readonly sort: Sort;
   readonly server: ServerName | undefined;
+  readonly sentencesFile: string | undefined;
 }
 
 interface Share {
@@ -120,9 +122,15 @@ function main(words: readonly string[]): void {
     options['supervised'] === true,
     options['versions'] === true,
   ];
-  const kind = { sort, server, isSupervised, changesVersions };
+  const sentencesFile = options['sentences'] as string | undefined;
+  const kind = { sort, server, isSupervised, changesVersions, sentencesFile };
   if ((isSupervised || changesVersions) && sort !== 'writes' && sort !== 'availability') {
     console.error('--supervised and --versions need --writes or --availability');
+    process.exitCode = 2;
+    return;
+  }
+  if (sentencesFile !== undefined && sort !== 'screen') {
+    console.error('--sentences needs --screen');
     process.exitCode = 2;
     return;
   }
@@ -153,9 +161,16 @@ function main(words: readonly string[]): void {
   }
 }
 
-type Result = SwarmResult | WordsResult | WritesResult | RemedyCheck | AvailabilityResult;
+type Result =
+  | SwarmResult
+  | WordsResult
+  | ScreenResult
+  | WritesResult
+  | RemedyCheck
+  | AvailabilityResult;
 
-function tallyOf({ sort, server, isSupervised, changesVersions }: Kind): Tally<Result> {
+function tallyOf(kind: Kind): Tally<Result> {
+  const { sort, server, isSupervised, changesVersions, sentencesFile } = kind;
   const flags =
     (sort === 'operated' ? '' : ` --${sort}`) +
     (server ? ` --server ${server}` : '') +
@@ -163,6 +178,7 @@ function tallyOf({ sort, server, isSupervised, changesVersions }: Kind): Tally<R
     (changesVersions ? ' --versions' : '');
   if (sort === 'availability') return new AvailabilityTally(flags);
   if (sort === 'words') return new WordsTally(flags);
+  if (sort === 'screen') return new ScreenTally(flags, sentencesFile);
   if (sort === 'remedies') return new RemediesTally(flags);
   return sort === 'writes' ? new WritesTally(flags) : new SwarmTally(flags);
 }
@@ -190,7 +206,8 @@ function printOneRun(seed: number, kind: Kind): void {
 
 /** The setup and inputs of a seed, or null if its kind of run chooses its inputs as it goes. */
 function swarmOf({ sort, server, ...extras }: Kind, seed: number): Swarm | null {
-  if (sort === 'disks' || sort === 'writes' || sort === 'remedies') return null;
+  if (sort === 'disks' || sort === 'screen' || sort === 'writes' || sort === 'remedies')
+    return null;
   if (sort === 'words') return drawHeadlineRun(seed, server);
   return sort === 'availability'
     ? drawAvailabilityRun(seed, server, extras)
@@ -213,6 +230,7 @@ function runOne(
 ): Result {
   if (sort === 'availability') return checkAvailability(seed, server, extras);
   if (sort === 'words') return checkWords(seed, { server });
+  if (sort === 'screen') return checkScreen(seed, { server, log });
   if (sort === 'remedies') return checkRemedy(seed, server, log);
   if (sort === 'writes') return checkWrites(seed, log, server, extras);
   return sort === 'disks'
@@ -220,5 +238,6 @@ function runOne(
     : runDrawn(drawSort(sort, seed, server), log);
 }
 
+await startWords();
 if (isMainThread) main(process.argv.slice(2));
 else runShare(workerData as Share);

@@ -47,7 +47,7 @@ test.each(RUNS)('scenario $name', ({ setup, inputs }) => {
   const moments = [...(isLarge ? [] : [500_000]), 3_000_000, ...after].toSorted((a, b) => a - b);
 
   const checks = [];
-  for (const halt of haltSwarm({ setup, inputs }, moments)) checks.push(checkMoment(setup, halt));
+  for (const halt of haltSwarm({ setup, inputs }, moments)) checks.push(checkMoment(halt));
 
   expect(checks.flatMap(({ findings }) => findings)).toEqual([]);
   expect(checks.flatMap(({ confirmed }) => confirmed)).not.toEqual([]);

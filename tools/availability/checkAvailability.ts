@@ -4,10 +4,9 @@ import { serviceSpans } from '../../src/charts/failover/serviceSpans.ts';
 import { availabilityOf, type World } from '../../src/engine/index.ts';
 import type { Availability } from '../../src/protocol/Availability.ts';
 import { hasSlots, isSentinel } from '../../src/protocol/deployment.ts';
-import type { RunSetup } from '../../src/protocol/RunSetup.ts';
 import type { ServerName } from '../../src/protocol/servers/serverNames.ts';
 import { checkPresent } from '../sentences/presentChecks.ts';
-import { Scene } from '../sentences/Scene.ts';
+import { readHeadline, type ShownHeadline } from '../screen/headline/readHeadline.ts';
 import { haltSwarm, type Halt } from '../simulation/haltSwarm.ts';
 import type { Extras } from '../simulation/withVersions.ts';
 import { drawAvailabilityRun, drawCheckedMoments } from './drawAvailabilityRun.ts';
@@ -36,13 +35,12 @@ export function checkAvailability(
   const swarm = drawAvailabilityRun(seed, server, extras);
   const { setup } = swarm;
   const moments: MomentCheck[] = [];
-  for (const halt of haltSwarm(swarm, drawCheckedMoments(swarm)))
-    moments.push(checkMoment(setup, halt));
+  for (const halt of haltSwarm(swarm, drawCheckedMoments(swarm))) moments.push(checkMoment(halt));
   const mode = setup.processes.some(isSentinel) ? 'sentinel' : 'replication';
   return { seed, kind: `${setup.server}/${hasSlots(setup) ? 'cluster' : mode}`, moments };
 }
 
-export function checkMoment(setup: RunSetup, halt: Halt): MomentCheck {
+export function checkMoment(halt: Halt): MomentCheck {
   const world = halt.world as World;
   const availability = availabilityOf(world);
   const probes = probeShards(world);
@@ -51,7 +49,7 @@ export function checkMoment(setup: RunSetup, halt: Halt): MomentCheck {
     ...differing.filter(({ hasChanged }) => !hasChanged).map(describeDisagreement),
     ...unrecorded(availability),
     ...falseHealth(
-      new Scene(setup, halt),
+      readHeadline({ world, events: halt.events, inputs: halt.given }),
       probes.filter(({ unserved, hasChanged }) => unserved > 0 && !hasChanged),
     ),
   ];
@@ -76,16 +74,16 @@ function describeDisagreement({ shard, access, predicted, unserved }: Probe): st
 }
 
 /** Lists the cases in which the headline or the timeline shows health despite a failed attempt. */
-function falseHealth(scene: Scene, failed: readonly Probe[]): readonly string[] {
-  const { summary, headline } = scene;
+function falseHealth(shown: ShownHeadline, failed: readonly Probe[]): readonly string[] {
+  const { summary, headline } = shown;
   const isGreen = ({ shard, access }: Probe): boolean =>
     access === summary.availability.judgedBy &&
     serviceSpans(summary, new Set([shard])).findLast(({ fromUs }) => fromUs <= summary.nowUs)
       ?.look === 'served';
-  const mistake = checkPresent(scene);
+  const mistake = checkPresent(shown);
   return [
     ...(mistake === null ? [] : [mistake]),
-    ...(failed.length > 0 && headline.downtime === null
+    ...(failed.length > 0 && !['outage', 'starting'].includes(headline.lead?.kind ?? '')
       ? ['a client failed, but the headline does not say so']
       : []),
     ...failed

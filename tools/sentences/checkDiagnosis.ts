@@ -1,5 +1,8 @@
 /** Checks a diagnosis by applying its advice to the run and waiting as long as it predicts. */
-import type { Scene } from './Scene.ts';
+import { serviceOf } from '../../src/analysis/diagnosis/serviceOf.ts';
+import { engineApi } from '../../src/engine/engineApi.ts';
+import { diagnosisOf } from '../screen/diagnosisOf.ts';
+import type { RecordedRun } from '../screen/evidence/RecordedRun.ts';
 
 /** Extra time that the recovery may take beyond what the diagnosis predicted. */
 const GRACE_US = 5_000_000;
@@ -8,25 +11,29 @@ const GRACE_US = 5_000_000;
  * Returns why the diagnosis is false, null if it is true, or undefined if it makes no testable
  * prediction.
  */
-export function checkDiagnosis(scene: Scene): string | null | undefined {
-  const { symptom, passesAfterUs, trials } = scene.diagnosis();
+export function checkDiagnosis(run: RecordedRun): string | null | undefined {
+  const { symptom, passesAfterUs, trials } = diagnosisOf(run);
   if (symptom === null)
-    return scene.unserved() > 0 ? `${scene.unserved()} slots are not served` : null;
+    return unservedSlots(run) > 0 ? `${unservedSlots(run)} slots are not served` : null;
   if (symptom.kind !== 'unserved') return undefined;
-  if (passesAfterUs >= 0) return leftAfter(scene.later(passesAfterUs + GRACE_US), 'waiting');
+  if (passesAfterUs >= 0) return leftAfter(run.later(passesAfterUs + GRACE_US), 'waiting');
   const [best] = trials;
   if (best?.helps !== true) return undefined;
   const { inputs, secondStep, servedAfterUs } = best;
   const after =
     secondStep === undefined
-      ? scene.later(servedAfterUs + GRACE_US, ...inputs)
-      : scene
+      ? run.later(servedAfterUs + GRACE_US, ...inputs)
+      : run
           .later(secondStep.afterUs, ...inputs)
           .later(Math.max(0, servedAfterUs - secondStep.afterUs) + GRACE_US, ...secondStep.inputs);
   return leftAfter(after, JSON.stringify(best.remedy));
 }
 
-function leftAfter(scene: Scene, remedy: string): string | null {
-  const left = scene.unserved();
+function leftAfter(run: RecordedRun, remedy: string): string | null {
+  const left = unservedSlots(run);
   return left === 0 ? null : `after ${remedy}, ${left} slots are still not served`;
+}
+
+export function unservedSlots({ world }: RecordedRun): number {
+  return serviceOf(engineApi, world).unserved;
 }

@@ -1,24 +1,31 @@
 /**
  * Pauses a random run at several points and checks the page's headline against the actual state.
  */
-import { drawMoments, haltSwarm } from '../simulation/haltSwarm.ts';
+import type { Statement } from '../../src/analysis/headline/Statement.ts';
+import type { RunSummary } from '../../src/protocol/Summary.ts';
+import { probeShards, type Probe } from '../availability/probeShards.ts';
+import { RecordedRun, SPARSE_CHECKPOINT_US } from '../screen/evidence/RecordedRun.ts';
+import { evidenceOf, kindOf, wrongStatement } from '../screen/headline/judgeStatement.ts';
+import { readHeadline, type ShownHeadline } from '../screen/headline/readHeadline.ts';
+import type { Evidence } from '../screen/headline/StatementClaim.ts';
+import type { Verdict } from '../screen/Judgement.ts';
+import { drawMoments } from '../simulation/haltSwarm.ts';
+import { withIds } from '../simulation/repairSlots.ts';
 import { withPasswords, withSlowNetwork } from '../simulation/drawFaults.ts';
 import { drawOperated } from '../simulation/drawOperated.ts';
 import { drawSentinels } from '../simulation/drawSentinels.ts';
 import { drawStrain } from '../simulation/drawStrain.ts';
 import { drawSwarm, type Swarm } from '../simulation/drawSwarm.ts';
 import { drawTrees } from '../simulation/drawTrees.ts';
-import { checkDiagnosis } from './checkDiagnosis.ts';
-import { checkHeadline } from './headlineChecks.ts';
+import { checkDiagnosis, unservedSlots } from './checkDiagnosis.ts';
 import { checkPresent, pageHeadline } from './presentChecks.ts';
-import { Scene } from './Scene.ts';
 import type { ServerName } from '../../src/protocol/servers/serverNames.ts';
 import { onServer } from '../simulation/onServer.ts';
 
 export interface WordsResult {
   readonly seed: number;
   /**
-   * The IDs of the status headlines that were checked (`checked`), and of the diagnoses that could
+   * The kinds of the statements that were checked (`checked`), and of the diagnoses that could
    * not be checked because they made no testable prediction (`unchecked`).
    */
   readonly checked: readonly string[];
@@ -35,12 +42,12 @@ export interface WrongSentence {
 
 const HALTS = 11;
 /**
- * The ID under which checks of a diagnosis are counted, next to the headline IDs. Only one
+ * The ID under which checks of a diagnosis are counted, next to the kinds of statement. Only one
  * diagnosis is checked per run, because each such check replays the run many times.
  */
 const DIAGNOSIS = 'diagnosis';
 /**
- * A headline counts as wrong only if it is still shown after this time, because state takes time to
+ * A statement counts as wrong only if it is still shown after this time, because state takes time to
  * propagate and the page updates only ten times a second.
  */
 const PROPAGATION_US = 500_000;
@@ -84,43 +91,73 @@ export function checkWords(
   const result = { seed, checked: [] as string[], unchecked: [] as string[] };
   const wrong: WrongSentence[] = [];
   let isDiagnosed = !diagnoses;
-  for (const halt of haltSwarm(swarm, drawMoments(swarm, halts))) {
-    const scene = new Scene(swarm.setup, halt);
-    const { code } = scene.headline;
-    if (!isDiagnosed && scene.unserved() > 0) {
+  for (const run of pausesOf(swarm, drawMoments(swarm, halts))) {
+    const shown = readHeadline(run);
+    const note = (code: string, why: Verdict | undefined, sentence = pageHeadline(shown)): void => {
+      if (typeof why === 'string') wrong.push({ atUs: run.nowUs, code, sentence, why });
+    };
+    if (!isDiagnosed && unservedSlots(run) > 0) {
       isDiagnosed = true;
-      const why = checkDiagnosis(scene);
+      const why = checkDiagnosis(run);
       (why === undefined ? result.unchecked : result.checked).push(DIAGNOSIS);
-      if (typeof why === 'string')
-        wrong.push({ atUs: halt.world.nowUs, code: DIAGNOSIS, sentence: 'What helps?', why });
+      note(DIAGNOSIS, why, 'What helps?');
     }
-    const hidden = checkPresent(scene);
-    if (hidden !== null)
-      wrong.push({
-        atUs: halt.world.nowUs,
-        code: 'present',
-        sentence: pageHeadline(scene),
-        why: hidden,
-      });
-    if (code === null) continue;
-    const why = checkHeadline(scene);
-    result.checked.push(code);
-    const lasting = why !== null ? stillWrong(scene) : null;
-    if (lasting !== null)
-      wrong.push({ atUs: halt.world.nowUs, code, sentence: pageHeadline(scene), why: lasting });
+    note('present', checkPresent(shown));
+    for (const statement of statementsOf(shown)) {
+      result.checked.push(kindOf(statement));
+      note(
+        kindOf(statement),
+        wrongStatement(statement, busyEvidenceOf(run, shown.summary)) && stillWrong(run, statement),
+      );
+    }
   }
   return { ...result, wrong };
 }
 
+function* pausesOf({ setup, inputs }: Swarm, moments: readonly number[]): Generator<RecordedRun> {
+  const run = new RecordedRun(setup);
+  const waiting = [...inputs];
+  for (const momentUs of moments) {
+    for (const { atUs, input } of waiting.splice(
+      0,
+      waiting.findLastIndex((one) => one.atUs <= momentUs) + 1,
+    ))
+      run.runTo(atUs, SPARSE_CHECKPOINT_US).give(withIds(run.world, input));
+    yield run.runTo(momentUs, SPARSE_CHECKPOINT_US);
+  }
+}
+
+function statementsOf({ headline }: ShownHeadline): readonly Statement[] {
+  return [headline.lead, headline.support].filter((one) => one !== null);
+}
+
 /**
- * Returns the error for a false headline if the same headline is still shown, and still false,
- * shortly afterwards.
+ * These workloads overwrite their keys, so the stored keys do not show what became of a write, and
+ * `--writes` checks the counts instead. The runs also have slow commands, passwords and open slots,
+ * which only a client with a real connection meets.
  */
-function stillWrong(scene: Scene): string | null {
-  const after = scene.later(PROPAGATION_US);
-  const isSame =
-    after.headline.code === scene.headline.code &&
-    after.headline.node === scene.headline.node &&
-    after.headline.failover?.id === scene.headline.failover?.id;
-  return isSame ? checkHeadline(after) : null;
+function busyEvidenceOf(run: RecordedRun, summary: RunSummary): Evidence {
+  const evidence = evidenceOf(run, summary);
+  let probes: readonly Probe[] | undefined;
+  const fails = (shard: number): boolean =>
+    (probes ??= probeShards(run.world)).some(
+      (one) => one.shard === shard && one.access === 'writes' && one.unserved > 0,
+    );
+  return {
+    ...evidence,
+    countWrites: (status, atUs) => ({
+      least: atUs === undefined ? summary.ledger[status] : 0,
+      most: atUs === undefined ? summary.ledger[status] : Infinity,
+    }),
+    isServed: (shard) => evidence.isServed(shard) || !fails(shard),
+    isFailing: (shard) => evidence.isFailing(shard) || fails(shard),
+  };
+}
+
+/** Returns why a false statement is false, if one of its kind is still shown and false shortly afterwards. */
+function stillWrong(run: RecordedRun, statement: Statement): Verdict {
+  const after = run.later(PROPAGATION_US);
+  const shown = readHeadline(after);
+  const same = statementsOf(shown).find((one) => kindOf(one) === kindOf(statement));
+  return same === undefined ? null : wrongStatement(same, busyEvidenceOf(after, shown.summary));
 }

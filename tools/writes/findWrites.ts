@@ -37,7 +37,7 @@ export function runningServers(world: World): readonly ServerState[] {
  */
 export function allDataSets(
   world: World,
-  { servers }: Deployment,
+  { servers }: Pick<Deployment, 'servers'>,
 ): readonly (ServerState | null)[] {
   // Nodes on one machine cannot be partitioned from each other and would change each other's data,
   // so let only one node per machine run at a time.

@@ -1,15 +1,6 @@
-/**
- * Checks that the page's sentences about random runs are true, and that the checker detects false
- * ones.
- */
+/** Checks that the headline's statements about random runs are true. */
 import { expect, test } from 'vitest';
 import { checkWords, drawHeadlineRun } from '../../../tools/sentences/checkWords.ts';
-import { checkHeadline } from '../../../tools/sentences/headlineChecks.ts';
-import { Scene } from '../../../tools/sentences/Scene.ts';
-import type { Headline } from '../../../src/analysis/headline/headline.ts';
-import { NO_HEADLINE } from '../../../src/analysis/headline/headline.ts';
-import { recordedPhases } from '../../support/traceFixtures.ts';
-import { ObservedRun } from '../../support/observedRun.ts';
 
 /** Enough seeds for two runs of each kind. */
 const SEEDS = Array.from({ length: 12 }, (_, at) => 1 + at);
@@ -84,45 +75,13 @@ test.each(SEEDS_WITH_FALSE_HEADLINES)(
   },
 );
 
-/** Checks a status line shown half a second after A is killed, before A/1 is promoted. */
-function mistakeIn(headline: Partial<Headline>): string | null | undefined {
-  const { world, sink } = new ObservedRun()
-    .to(10_000)
-    .give({ type: 'node.kill', node: 0 })
-    .to(10_500);
-  const halt = { world, events: sink.events, given: [] };
-  return checkHeadline(
-    new Scene(world.shared.setup, halt, () => ({ ...NO_HEADLINE, ...headline })),
-  );
-}
+test(
+  'the diagnosis of a cluster that is still starting predicts when it will serve',
+  { timeout: 60_000 },
+  () => {
+    const { wrong, checked } = checkWords(7_300_189);
 
-const ofA = recordedPhases({ master: 0, winner: 3 });
-
-test.each<[string, Partial<Headline>, string | null]>([
-  ['all are up', { code: 'whole' }, 'A is not up'],
-  [
-    'no replica can replace it',
-    { code: 'noMajority', failover: ofA },
-    'A/1 replaces it within 30 s',
-  ],
-  ['it was replaced', { code: 'won', failover: ofA }, 'A/1 is not a running master'],
-  ['it was suspected', { code: 'suspected', failover: ofA }, 'no node suspects the master'],
-  [
-    'it rejects writes',
-    { code: 'minority', failover: recordedPhases({ master: 0, winner: 1 }) },
-    null,
-  ],
-  [
-    'it still accepts writes',
-    { code: 'split', failover: recordedPhases({ master: 0, winner: 1 }) },
-    "A replies to a write with 'MOVED'",
-  ],
-  ['it is dead, and no node has noticed', { code: 'deadUnnoticed', failover: ofA }, null],
-  [
-    'no node serves clients',
-    { code: 'deadUnnoticed', failover: ofA, areAllMastersRejecting: true },
-    '10923 slots are served',
-  ],
-])('a claim is checked: %s', (_, headline, why) => {
-  expect(mistakeIn(headline)).toBe(why);
-});
+    expect(wrong).toEqual([]);
+    expect(checked).toContain('diagnosis');
+  },
+);

@@ -3,9 +3,10 @@ import { expect, test } from 'vitest';
 import { NO_HEADLINE } from '../../../src/analysis/headline/headline.ts';
 import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
 import { SCENARIO_GROUPS } from '../../../src/scenarios/scenarioGroups.ts';
+import type { World } from '../../../src/engine/index.ts';
 import { drawHeadlineRun } from '../../../tools/sentences/checkWords.ts';
 import { checkPresent } from '../../../tools/sentences/presentChecks.ts';
-import { Scene } from '../../../tools/sentences/Scene.ts';
+import { readHeadline } from '../../../tools/screen/headline/readHeadline.ts';
 import type { Swarm } from '../../../tools/simulation/drawSwarm.ts';
 import { drawMoments, haltSwarm } from '../../../tools/simulation/haltSwarm.ts';
 import { ObservedRun } from '../../support/observedRun.ts';
@@ -15,7 +16,9 @@ type Run = Pick<Swarm, 'setup' | 'inputs'>;
 function mistakesIn(run: Run, moments: readonly number[]): readonly string[] {
   const mistakes: string[] = [];
   for (const halt of haltSwarm(run, moments)) {
-    const mistake = checkPresent(new Scene(run.setup, halt));
+    const mistake = checkPresent(
+      readHeadline({ world: halt.world as World, events: halt.events, inputs: halt.given }),
+    );
     if (mistake !== null) mistakes.push(`${halt.world.nowUs}: ${mistake}`);
   }
   return mistakes;
@@ -56,12 +59,10 @@ test.each(RUNS)('scenario $name', ({ setup, inputs }) => {
 
 test('a headline that hides an outage is detected', () => {
   const { world, sink } = new ObservedRun().to(3_000).kill(0).to(3_500);
-  const halt = { world, events: sink.events, given: [] };
-  const { setup } = world.shared;
-  const { outage } = new Scene(setup, halt).headline;
+  const shown = readHeadline({ world, events: sink.events, inputs: [] });
 
-  expect(checkPresent(new Scene(setup, halt, () => NO_HEADLINE))).toMatch(/wrong outage/);
-  expect(
-    checkPresent(new Scene(setup, halt, () => ({ ...NO_HEADLINE, outage, code: 'whole' }))),
-  ).toMatch(/^headline: it does not begin with the unavailability/);
+  expect(checkPresent(shown)).toBeNull();
+  expect(checkPresent({ ...shown, headline: { ...NO_HEADLINE, lead: { kind: 'allUp' } } })).toMatch(
+    /^headline does not begin with the outage/,
+  );
 });

@@ -1,0 +1,13 @@
+import type { Params } from '../../../src/i18n/translate.ts';
+import type { Deployment } from '../evidence/Deployment.ts';
+import type { RecordedRun } from '../evidence/RecordedRun.ts';
+
+/** One phrase of a node's card, with the evidence for it. */
+export interface CardClaim {
+  readonly run: RecordedRun;
+  readonly now: Deployment;
+  readonly node: number;
+  readonly params: Params;
+  /** The node that the phrase's `name` refers to, or -1. */
+  readonly named: number;
+}

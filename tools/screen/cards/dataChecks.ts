@@ -1,0 +1,180 @@
+/** Checks for what a card says about its node's keys, writes, files and replication link. */
+import { formatSlots } from '../../../src/charts/slots/slotSegments.ts';
+import { copyWorld, createTraceSink, giveInput } from '../../../src/engine/index.ts';
+import type { WriteStatus } from '../../../src/protocol/Writes.ts';
+import { allDataSets } from '../../writes/findWrites.ts';
+import { overlap, parseSlots } from '../evidence/replies.ts';
+import {
+  holds,
+  type Acknowledgement,
+  type Bounds,
+  type StoredWrites,
+} from '../evidence/StoredWrites.ts';
+import {
+  differs,
+  firstOf,
+  outside,
+  parseDuration,
+  seconds,
+  unless,
+  verdictOf,
+  type Checks,
+  type Verdict,
+} from '../Judgement.ts';
+import { successorOf } from '../evidence/successorOf.ts';
+import { HAZARD_CHECKS } from '../headline/activityChecks.ts';
+import type { CardClaim } from './CardClaim.ts';
+
+/** A write is executed before its reply arrives. This covers that time and the log's rounding to ms. */
+const REPLY_US = 5_000;
+
+/** The acknowledged writes that a replica's master has, or had when it exited, and the replica lacks. */
+function missingOn({ run, now, node: replica }: CardClaim, then = now): readonly Acknowledgement[] {
+  const master = now.masterOf(replica);
+  const source = then.latest(master).world.servers[master];
+  return run.acknowledged.filter(
+    (write) => holds(source, write) && !run.writes.isOn(replica, write),
+  );
+}
+
+/** Counts some writes. Each write whose key was written twice may be missing from the list, or wrongly in it. */
+function about(some: readonly Acknowledgement[], writes: StoredWrites): Bounds {
+  const least = some.filter((write) => !writes.isOverwritten(write)).length;
+  return { least, most: least + writes.all.filter((write) => writes.isOverwritten(write)).length };
+}
+
+const countsOwn =
+  (status: WriteStatus) =>
+  ({ run: { writes }, node, params }: CardClaim): Verdict => {
+    const own = writes.all.filter((write) => write.node === node);
+    const unknown = writes.all.filter((write) => write.node < 0);
+    const bounds = {
+      ...writes.count(status, own),
+      most: writes.count(status, [...own, ...unknown]).most,
+    };
+    return outside(params['count'], bounds, `the number of its writes that are ${status}`);
+  };
+
+/** Counts the acknowledged writes that a dead node had, and those of them that its files have. */
+function onDisk({ run, now, node }: CardClaim): { had: number; saved: number } {
+  const before = now.latest(node).world.servers[node];
+  const had = run.acknowledged.filter((write) => holds(before, write));
+  const world = copyWorld(run.world, createTraceSink(false));
+  for (const other of now.all) giveInput(world, { type: 'node.kill', node: other });
+  const loaded = allDataSets(world, { servers: [node] });
+  const saved = had.filter((write) => loaded.some((server) => holds(server, write)));
+  return { had: had.length, saved: saved.length };
+}
+
+const hasFiles =
+  (isTrue: (had: number, saved: number) => boolean) =>
+  (claim: CardClaim): Verdict => {
+    const { had, saved } = onDisk(claim);
+    return unless(isTrue(had, saved), `its files have ${saved} of the ${had} writes that it had`);
+  };
+
+/** Until a replica has synced with a restarted master, it is behind the data from before the restart. */
+function isBehind(claim: CardClaim): Verdict {
+  const { run, now, node, params } = claim;
+  const earlier = now.isLinkUp(node) ? null : now.beforeLastExit(now.masterOf(node));
+  const [why, whyBefore] = [now, earlier ?? now].map((then) =>
+    outside(
+      params['count'],
+      about(missingOn(claim, then), run.writes),
+      'the number of writes that it lacks',
+    ),
+  );
+  return whyBefore === null ? null : (why ?? null);
+}
+
+function hasLag(claim: CardClaim): Verdict {
+  const { now, node, params } = claim;
+  if (!now.isLinkUp(node)) return 'INFO says that its link is down';
+  const master = now.masterOf(node);
+  const { least, most } = parseDuration(params['time']);
+  const [oldest] = missingOn(claim);
+  const ageUs = oldest === undefined ? 0 : now.nowUs - oldest.atUs;
+  if (ageUs > most + REPLY_US)
+    return `it lacks a write that was acknowledged ${seconds(ageUs)} ago`;
+  if (least <= ageUs + REPLY_US) return null;
+  // The oldest command that the replica lacks may be a PING or a write without a reply.
+  const then = claim.run.at(now.nowUs - least + REPLY_US).info(master)['master_repl_offset'];
+  return unless(
+    Number(then) > Number(now.info(node)['slave_repl_offset']),
+    'it has all that its master had written by then',
+  );
+}
+
+const isSyncing = ({ now, node }: CardClaim): Verdict =>
+  differs(1, now.info(node)['master_sync_in_progress'], 'master_sync_in_progress');
+
+function stillClaims({ now, node, params }: CardClaim): Verdict {
+  const lost = now.claims().filter(({ claimants }) => claimants.indexOf(node) > 0);
+  const shown = String(params['slots']).split(', ').map(parseSlots);
+  return firstOf(
+    shown.map((range) =>
+      unless(
+        now.claims().every((one) => !overlap(one, range) || lost.includes(one)),
+        `it has a stale claim only to ${lost.map(formatSlots).join(', ') || 'no slots'}`,
+      ),
+    ),
+  );
+}
+
+function isIrreplaceable({ run, now, node }: CardClaim): Verdict {
+  const successor = successorOf(run.later(0, { type: 'node.kill', node }), node);
+  return unless(successor < 0, `if it is killed, ${now.nameOf(successor)} replaces it`);
+}
+
+export const DATA_CHECKS: Checks<CardClaim> = {
+  'cards.keys': ({ now, node, params }) =>
+    differs(params['count'], now.keyCount(node), 'its key count'),
+  'cards.lost': countsOwn('lost'),
+  'cards.atRisk': countsOwn('atRisk'),
+  'cards.unreplicated': ({ run: { writes }, now, node, params }) => {
+    const replicas = now.replicasOf(node);
+    const own = writes.all.filter(
+      (write) => writes.isOn(node, write) && !replicas.some((one) => writes.isOn(one, write)),
+    );
+    return outside(
+      params['count'],
+      about(own, writes),
+      'the number of its writes that no replica has',
+    );
+  },
+  'cards.behind': isBehind,
+  'cards.files_complete': hasFiles((had, saved) => saved === had),
+  'cards.files_older': hasFiles((had, saved) => saved < had),
+  'cards.files_none': hasFiles((_, saved) => saved === 0),
+  'cards.refuses': ({ now, node, params }) =>
+    differs(params['error'], now.writeOwn(node), 'its reply to a write'),
+  'cards.stillClaims': stillClaims,
+  'cards.noReplica': ({ now, node }) =>
+    unless(
+      !now.replicasOf(node).some((one) => now.isRunning(one)),
+      'a running node replicates from it',
+    ),
+  'cards.irreplaceable': isIrreplaceable,
+  'cards.irreplaceableToo': isIrreplaceable,
+  ...Object.fromEntries(
+    Object.keys(HAZARD_CHECKS).map((id) => [
+      `cards.warning_${id}`,
+      ({ run, now, node, named: master }: CardClaim): Verdict => {
+        const successor =
+          now.dataNodes.findLast((one) => now.isRunning(one) && now.isMaster(one)) ?? -1;
+        return verdictOf(HAZARD_CHECKS, id, { run, now, node, master, successor });
+      },
+    ]),
+  ),
+  'cards.lag': hasLag,
+  // A connection that a partition or an exit has broken stays `up` in INFO until a timeout.
+  'cards.link_down': ({ now, node }) => {
+    const master = now.masterOf(node);
+    const isBroken = master < 0 || now.isDead(master) || !now.areConnected(master, node);
+    return unless(isBroken || !now.isLinkUp(node), 'INFO says that its link is up');
+  },
+  'cards.link_masterPaused': ({ now, node }) =>
+    differs('paused', now.stateOf(now.masterOf(node)), 'its master'),
+  'cards.link_fullSync': isSyncing,
+  'cards.link_fullSyncAt': isSyncing,
+};

@@ -1,0 +1,201 @@
+/** Checks for the parts of the picture that belong to no card: the bar, the bands and the clients. */
+import { SLOT_COUNT } from '../../../src/base/slotCount.ts';
+import { SECOND_US } from '../../../src/base/timeUnits.ts';
+import { nodesBySite } from '../../../src/formats/setup/sites.ts';
+import { votersOf } from '../evidence/elections.ts';
+import { isInterrupted } from '../evidence/isInterrupted.ts';
+import { wrongStall } from '../evidence/outages.ts';
+import { countSlots, overlap, parseSlots, type Slots } from '../evidence/replies.ts';
+import {
+  differs,
+  firstOf,
+  isLabel,
+  outside,
+  unless,
+  type Checks,
+  type Verdict,
+} from '../Judgement.ts';
+import type { CardClaim } from './CardClaim.ts';
+
+export interface PictureClaim extends Omit<CardClaim, 'node'> {
+  /** The slots of a segment of the bar. */
+  readonly slots: Slots;
+  /** The nodes of a band. */
+  readonly members: readonly number[];
+}
+
+/** Checks the owner of a segment, and whether a client can write its slots. */
+const owns =
+  (isWritable: boolean | null, more: (claim: PictureClaim) => Verdict = isLabel) =>
+  (claim: PictureClaim): Verdict => {
+    const { now, named, slots } = claim;
+    const verdicts = now
+      .claims()
+      .filter((range) => overlap(range, slots))
+      .map((range) => {
+        const [owner = -1] = range.claimants;
+        if (owner !== named) return `slot ${range.first} belongs to ${now.nameOf(owner)}`;
+        const isServed = now.writers(now.shardOfSlot(range.first), range).length > 0;
+        return unless(
+          isServed === (isWritable ?? isServed),
+          `a write ${isServed ? 'succeeds' : 'fails'}`,
+        );
+      });
+    return firstOf(verdicts) ?? more(claim);
+  };
+
+const ownerIs = (state: string) =>
+  owns(false, ({ now, named }) => differs(state, now.stateOf(named), 'its process'));
+
+const countsVoters =
+  (isRunningMeant: boolean) =>
+  ({ now, members, params }: PictureClaim): Verdict => {
+    const here = votersOf(now).filter((node) => members.includes(node));
+    const have = here.filter((node) => !isRunningMeant || now.isRunning(node)).length;
+    return differs([params['have'], params['all']], [have, votersOf(now).length], 'the count');
+  };
+
+const hasMajority =
+  (isWanted: boolean) =>
+  ({ now, members }: PictureClaim): Verdict => {
+    const { length } = votersOf(now).filter(
+      (node) => members.includes(node) && now.isRunning(node),
+    );
+    return unless(
+      length * 2 > votersOf(now).length === isWanted,
+      `it has ${length} running voters`,
+    );
+  };
+
+function namedBySentinels({ now }: PictureClaim): readonly string[] {
+  return [...new Set(now.sentinelReports().map(({ named }) => now.nameOf(named)))];
+}
+
+function failingShards({ run, now }: PictureClaim): readonly number[] {
+  return now.shards.filter((shard) => isInterrupted(run, shard, now.nowUs));
+}
+
+/** Counts the shards on which writes fail. Clients that still fail on a writable shard may count. */
+const failOn =
+  (count: (claim: PictureClaim) => number) =>
+  (claim: PictureClaim): Verdict => {
+    const least = claim.now.shards.filter((shard) => !claim.now.isWritable(shard)).length;
+    return outside(
+      count(claim),
+      { least, most: failingShards(claim).length },
+      'the number of failing shards',
+    );
+  };
+
+const failsOnOne = (claim: PictureClaim): Verdict =>
+  failOn(() => 1)(claim) ??
+  unless(
+    failingShards(claim).includes(claim.now.homeOf(claim.named)),
+    'writes to that shard succeed',
+  );
+
+function hasRate({ run, now, params }: PictureClaim): Verdict {
+  const second = Math.floor(now.nowUs / SECOND_US) - 1;
+  const writes = run.acknowledged.filter(({ atUs }) => Math.floor(atUs / SECOND_US) === second);
+  const most = now.setup.workload.readPercent > 0 ? Infinity : writes.length;
+  return outside(params['count'], { least: writes.length, most }, 'the number of replies');
+}
+
+function hasView({ now, named, params }: PictureClaim): Verdict {
+  const verdicts = String(params['owners'])
+    .split(', ')
+    .map((entry) => {
+      const [range = '', name] = entry.split(' ');
+      const owner = now
+        .clusterNodes(named)
+        .find(({ slots }) => slots.some((one) => overlap(one, parseSlots(range))));
+      return differs(
+        name,
+        owner ? now.nameOf(now.nodeWithId(owner.id)) : '?',
+        `its owner of ${range}`,
+      );
+    });
+  return firstOf(verdicts);
+}
+
+export const PICTURE_CHECKS: Checks<PictureClaim> = {
+  'cards.owner_served': owns(true),
+  'cards.owner_moved': owns(true, ({ run, now, named, params }) =>
+    unless(
+      run
+        .logged('slots.owned')
+        .some(
+          ({ node, facts }) => node === named && facts['from'] === now.nodeNamed(params['other']),
+        ),
+      'it took no slots from that node',
+    ),
+  ),
+  'cards.owner_down': ownerIs('dead'),
+  'cards.owner_paused': ownerIs('paused'),
+  'cards.owner_unassigned': owns(false),
+  'cards.owner_rejected': owns(false),
+  'cards.owner_refuses': owns(false, ({ now, named, params }) =>
+    differs(params['error'], now.writeOwn(named), 'its reply to a write'),
+  ),
+  'cards.owner_contested': owns(null, ({ now, slots, params }) =>
+    unless(
+      now
+        .latest(now.nodeNamed(params['other']))
+        .myself(now.nodeNamed(params['other']))
+        ?.slots.some((one) => overlap(one, slots)) === true,
+      'the other node does not claim them',
+    ),
+  ),
+  'cards.unwritable': ({ now, params }) =>
+    differs(params['count'], now.unwritableSlots(), 'the number of unwritable slots'),
+  'cards.noneWritable': ({ now }) =>
+    differs(SLOT_COUNT, now.unwritableSlots(), 'the number of unwritable slots'),
+  'cards.contested': ({ now, params }) =>
+    differs(
+      params['count'],
+      countSlots(
+        now
+          .claims()
+          .filter(
+            ({ claimants }) =>
+              claimants.filter((node, at) => at === 0 || !now.isDead(node)).length > 1,
+          ),
+      ),
+      'the number of slots with two claims',
+    ),
+  'cards.agreed': (claim) =>
+    differs(claim.params['name'], namedBySentinels(claim), 'the named master'),
+  'cards.disputed': (claim) => unless(namedBySentinels(claim).length > 1, 'they agree'),
+  'cards.noneNamed': (claim) => differs('', namedBySentinels(claim), 'the named master'),
+  'cards.noAutomaticFailover': ({ now }) => unless(votersOf(now).length === 0, 'there is one'),
+  'cards.side_majority': hasMajority(true),
+  'cards.side_minority': hasMajority(false),
+  'cards.side_none': hasMajority(false),
+  'cards.side_plain': isLabel,
+  'cards.site': ({ now, members, params }) =>
+    differs(members, nodesBySite(now.setup)[Number(params['number']) - 1], 'its list of nodes'),
+  'cards.masters': countsVoters(false),
+  'cards.sentinels': countsVoters(false),
+  'cards.mastersRunning': countsVoters(true),
+  'cards.sentinelsRunning': countsVoters(true),
+  'cards.noClients': ({ now, members }) =>
+    unless(
+      members.every((node) => now.isCutFromClients(node)),
+      'clients reach it',
+    ),
+  'cards.sideView': hasView,
+  'cards.clients': ({ now, params }) =>
+    differs(params['count'], now.setup.workload.clients, 'their number'),
+  'cards.rate': hasRate,
+  'cards.searching': ({ now }) =>
+    unless(
+      now.world.clients.searches.some(({ phase }) => phase !== 'none'),
+      'no client is asking',
+    ),
+  'cards.fail_writes': failOn(() => 1),
+  'cards.failAll_writes': failOn(({ now }) => now.shards.length),
+  'cards.failMany_writes': failOn(({ params }) => Number(params['many'])),
+  'cards.failOne_writes': failsOnOne,
+  'cards.stalled': (claim) =>
+    failsOnOne(claim) ?? wrongStall(claim.now, claim.now.homeOf(claim.named)),
+};

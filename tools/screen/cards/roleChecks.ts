@@ -1,0 +1,129 @@
+/** Checks for a card's role, and for the badges about its process and its faults. */
+import { SECOND_US } from '../../../src/base/timeUnits.ts';
+import type { LinkFault } from '../../../src/protocol/WorldInput.ts';
+import { lastLogged, wasPromoted } from '../evidence/elections.ts';
+import { hasFlag } from '../evidence/replies.ts';
+import { isReady, isStopping, startsAfterUs, STARTUP_SCRIPT_US } from '../evidence/supervisor.ts';
+import { differs, parseDuration, unless, type Checks, type Verdict } from '../Judgement.ts';
+import type { CardClaim } from './CardClaim.ts';
+
+const isMaster = ({ now, node }: CardClaim): Verdict =>
+  unless(now.wasMaster(node), 'ROLE does not say master');
+
+const isCurrent = (claim: CardClaim): Verdict =>
+  isMaster(claim) ??
+  unless(claim.now.isCurrentMaster(claim.node), 'another node is the current master');
+
+const isNotCurrent = (claim: CardClaim): Verdict =>
+  isMaster(claim) ?? unless(!claim.now.isCurrentMaster(claim.node), 'it is the current master');
+
+const isReplica = ({ now, node }: CardClaim): Verdict =>
+  unless(!now.wasMaster(node), 'ROLE says master');
+
+const hasState =
+  (state: 'dead' | 'paused') =>
+  ({ now, node }: CardClaim): Verdict =>
+    differs(state, now.stateOf(node), 'its process');
+
+const endedBy =
+  (...kinds: readonly string[]) =>
+  (claim: CardClaim): Verdict => {
+    const last = lastLogged(claim.run, claim.node, 'fault.kill', 'node.exited', 'node.crashed');
+    return (
+      hasState('dead')(claim) ??
+      unless(kinds.includes(last?.kind ?? ''), `its log ends with ${last?.kind}`)
+    );
+  };
+
+const hasFault =
+  (isMeant: (fault: LinkFault, claim: CardClaim) => boolean) =>
+  (claim: CardClaim): Verdict =>
+    unless(
+      claim.now.faults.some(
+        (fault) => [...fault.from, ...fault.to].includes(claim.node) && isMeant(fault, claim),
+      ),
+      'no such fault applies to it',
+    );
+
+/** The countdown is rounded up to whole seconds. */
+function restartsIn({ run, node, params }: CardClaim): Verdict {
+  const { least, most } = parseDuration(params['time']);
+  const leftUs = (least + most) / 2;
+  const afterUs = startsAfterUs(run, node, leftUs + STARTUP_SCRIPT_US);
+  return unless(
+    afterUs > leftUs - SECOND_US && afterUs <= leftUs + STARTUP_SCRIPT_US,
+    `it starts after ${afterUs / SECOND_US} s`,
+  );
+}
+
+function isNextToRestart({ run, node }: CardClaim): Verdict {
+  const ends = run
+    .later(10 * SECOND_US)
+    .logged('supervisor.ending')
+    .filter(({ atUs, facts }) => atUs > run.nowUs && facts['reason'] === 'rollout');
+  // The pod that is handing its role over now has not begun to stop yet.
+  const isNext = ends.length < 2 || ends.slice(0, 2).some((event) => event.node === node);
+  return unless(isNext, 'the rollout stops two other nodes first');
+}
+
+export const ROLE_CHECKS: Checks<CardClaim> = {
+  'cards.role_master': isCurrent,
+  'cards.role_newMaster': (claim) =>
+    isCurrent(claim) ?? unless(wasPromoted(claim.run, claim.node), 'it was never promoted'),
+  'cards.role_promoted': (claim) =>
+    isNotCurrent(claim) ??
+    unless(
+      claim.now
+        .sentinelReports()
+        .some(({ replicas }) =>
+          replicas.some((one) => one.node === claim.node && hasFlag(one.fields, 'promoted')),
+        ),
+      'no Sentinel is promoting it',
+    ),
+  'cards.role_unnamed': isNotCurrent,
+  'cards.role_oldMaster': isNotCurrent,
+  'cards.role_replacedMaster': isNotCurrent,
+  'cards.role_stoppedMaster': (claim) =>
+    hasState('dead')(claim) ??
+    isCurrent(claim) ??
+    differs(claim.params['all'], claim.now.owners().length, 'the number of masters with slots'),
+  'cards.role_noSlots': (claim) =>
+    isMaster(claim) ?? unless(!claim.now.owners().includes(claim.node), 'it owns slots'),
+  'cards.role_replica': isReplica,
+  'cards.role_replicaOf': ({ now, node, params }) =>
+    differs(params['name'], now.nameOf(now.latest(node).masterOf(node)), 'its master in ROLE'),
+  'cards.role_sentinel': ({ now, node }) => unless(now.sentinels.includes(node), 'it is a server'),
+  'cards.killed': (claim) =>
+    claim.now.hasPower(claim.node) ? endedBy('fault.kill')(claim) : 'it has no power',
+  'cards.exited': endedBy('node.exited', 'node.crashed'),
+  'cards.powerCut': ({ now, node }) => unless(!now.hasPower(node), 'it has power'),
+  'cards.paused': hasState('paused'),
+  'cards.starting': hasState('dead'),
+  'cards.loading': ({ now, node }) =>
+    differs(1, now.info(node, 'persistence')['loading'], 'loading in INFO'),
+  'cards.stopping': ({ run, node }) =>
+    unless(isStopping(run, node), 'its supervisor is not stopping it'),
+  'cards.restartsIn': (claim) => hasState('dead')(claim) ?? restartsIn(claim),
+  'cards.gaveUp': ({ run, node }) =>
+    differs(
+      'supervisor.gaveUp',
+      lastLogged(run, node, 'supervisor.gaveUp', 'fault.restart')?.kind,
+      'its last event',
+    ),
+  'cards.notReady': ({ run, node }) =>
+    unless(!isReady(run, node), 'its readiness probe has passed'),
+  'cards.nextToRestart': isNextToRestart,
+  'cards.server': ({ now, node, params }) => {
+    const { valkey_version: valkey, redis_version: redis } = now.latest(node).info(node, 'server');
+    const version = valkey ?? redis ?? '';
+    return unless(version.startsWith(String(params['version'])), `INFO says ${version}`);
+  },
+  'cards.slowed': ({ run, node }) =>
+    differs(
+      'fault.replicaSlow',
+      lastLogged(run, node, 'fault.replicaSlow', 'fault.replicaRestored')?.kind,
+      'its last fault',
+    ),
+  'cards.oneWayCut': hasFault(({ kind, ways }) => kind === 'cut' && ways === 'one'),
+  'cards.partialCut': hasFault(({ kind }) => kind === 'cut'),
+};

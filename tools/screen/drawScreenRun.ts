@@ -1,0 +1,115 @@
+/** Generates a small deployment, two to five faults, and the moments at which its page is checked. */
+import { SECOND_US } from '../../src/base/timeUnits.ts';
+import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
+import { overSites } from '../../src/formats/setup/sites.ts';
+import { withServer } from '../../src/formats/setup/withServer.ts';
+import type { TopologySetup } from '../../src/protocol/CountedSetup.ts';
+import type { Mode } from '../../src/protocol/deployment.ts';
+import { NO_WORKLOAD, type RunSetup, type WorkloadSetup } from '../../src/protocol/RunSetup.ts';
+import { SERVER_NAMES, type ServerName } from '../../src/protocol/servers/serverNames.ts';
+import { DEFAULT_SETUP } from '../../src/scenarios/defaultSetup.ts';
+import { SENTINEL_SETUP, STANDALONE_SETUP } from '../../src/scenarios/watched.ts';
+import { randomSourceOf } from '../simulation/drawFaults.ts';
+import { below, chance, pick, type RandomSource } from '../simulation/RandomSource.ts';
+
+export interface ScreenRun {
+  readonly mode: Mode;
+  readonly setup: RunSetup;
+  readonly replicationDelayUs: number;
+  /** Each fault is chosen when its time has come, so that it can aim at the master of that time. */
+  readonly faults: readonly PlannedFault[];
+  readonly pausesUs: readonly number[];
+}
+
+export interface PlannedFault {
+  readonly atUs: number;
+  /** The time at which the fault is undone, or Infinity. */
+  readonly undoAtUs: number;
+}
+
+const MODES: readonly Mode[] = ['cluster', 'cluster', 'sentinel', 'sentinel', 'replication'];
+const BASES = { cluster: DEFAULT_SETUP, sentinel: SENTINEL_SETUP, replication: STANDALONE_SETUP };
+/** By this time, the deployment serves its clients and the Sentinels know each other. */
+const READY_US = 4 * SECOND_US;
+/** The Sentinels take about 12 s to turn a master that has come back into a replica. */
+const AFTERMATH_US = 15 * SECOND_US;
+const PAUSES = 6;
+
+export function drawScreenRun(seed: number, server?: ServerName): ScreenRun {
+  const random = randomSourceOf({ seed }, 'screen');
+  const [mode, drawnServer] = [pick(random, MODES), pick(random, SERVER_NAMES)];
+  const timeoutMs = pick(random, [1_000, 1_000, 2_000]);
+  const setup = withServer(drawSetup(random, mode, seed, timeoutMs), server ?? drawnServer);
+  const failoverUs = 2_000 * timeoutMs + SECOND_US;
+  const drawGapUs = (): number => 1 + below(random, failoverUs * pick(random, [0.1, 1, 1, 2]));
+  let atUs = READY_US;
+  const faults = Array.from({ length: 2 + below(random, 4) }, (_, at) => {
+    atUs += at === 0 ? below(random, SECOND_US) : drawGapUs();
+    return { atUs, undoAtUs: chance(random, 55) ? atUs + drawGapUs() + drawGapUs() : Infinity };
+  });
+  const changesUs = faults.flatMap(Object.values).filter(Number.isFinite) as number[];
+  const lastUs = Math.max(...changesUs);
+  const pausesUs = [
+    ...Array.from({ length: PAUSES - 2 }, () => pick(random, changesUs) + drawGapUs()),
+    1 + below(random, lastUs),
+    lastUs + 1 + below(random, AFTERMATH_US),
+  ].toSorted((a, b) => a - b);
+  const replicationDelayUs = pick(random, [0, 0, 0, 200_000]);
+  return { mode, setup, replicationDelayUs, faults, pausesUs };
+}
+
+function drawSetup(random: RandomSource, mode: Mode, seed: number, timeoutMs: number): RunSetup {
+  const base = BASES[mode];
+  const setup = expandSetup({
+    ...base,
+    seed,
+    topology: { ...base.topology, ...drawTopology(random, mode, timeoutMs) },
+    config: {
+      ...base.config,
+      ...pick(random, [{}, {}, { save: '' }, { appendonly: 'yes' }]),
+      ...(chance(random, 10) && { 'min-replicas-to-write': '1', 'min-replicas-max-lag': '2' }),
+      ...(mode === 'cluster' && {
+        'cluster-node-timeout': String(timeoutMs),
+        'cluster-require-full-coverage': pick(random, ['yes', 'yes', 'no']),
+      }),
+    },
+    workload: chance(random, 10) ? NO_WORKLOAD : drawWorkload(random, base.workload),
+  });
+  const placed = overSites(setup, pick(random, [1, 1, 1, 1, 2, 3]), 5_000);
+  const supervisor = pick(random, ['kubernetes', 'docker', 'systemd'] as const);
+  return chance(random, 20) ? { ...placed, supervision: { supervisor } } : placed;
+}
+
+function drawTopology(random: RandomSource, mode: Mode, timeoutMs: number): Partial<TopologySetup> {
+  if (mode === 'cluster')
+    return pick(random, [
+      ...Array.from({ length: 5 }, () => ({ masters: 3, replicasPerMaster: 1 })),
+      { masters: 3, replicasPerMaster: 2 },
+      { masters: 3, replicasPerMaster: 0 },
+      { masters: 4, replicasPerMaster: 1 },
+    ]);
+  const replicasPerMaster = pick(random, [1, 2, 2, 2, 3]);
+  if (mode === 'replication') return { replicasPerMaster };
+  const sentinels = {
+    ...pick(random, [
+      ...Array.from({ length: 4 }, () => ({ count: 3, quorum: 2 })),
+      { count: 2, quorum: 1 },
+      { count: 5, quorum: 3 },
+    ]),
+    downAfterMs: timeoutMs + 500,
+    ...(chance(random, 60) && { failoverTimeoutMs: 4_000 }),
+    knowReplicas: true as const,
+  };
+  return { replicasPerMaster, sentinels };
+}
+
+/** With so many keys, a write is rarely overwritten, so the stored keys show what became of it. */
+function drawWorkload(random: RandomSource, base: WorkloadSetup): WorkloadSetup {
+  return {
+    ...base,
+    clients: pick(random, [2, 4]),
+    ratePerSecond: pick(random, [20, 40]),
+    readPercent: pick(random, [0, 0, 50]),
+    keySpace: 1_000_000,
+  };
+}

@@ -1,0 +1,246 @@
+/**
+ * Sends commands to the servers in a private copy of a simulation. No time passes, so all replies
+ * describe the same instant. A paused or partitioned process answers too, as it would in a debugger.
+ * Only the process table and the network's rules are read directly, as `ps` and `iptables` show them.
+ */
+import { keyOfSlot, linkFaults, type World } from '../../../src/engine/index.ts';
+import { listenerAt, wallMs } from '../../../src/engine/kernel/Host.ts';
+import { resolveName } from '../../../src/engine/network/names.ts';
+import { createClient } from '../../../src/engine/server/Client.ts';
+import { commandBytes } from '../../../src/engine/server/Command.ts';
+import { runCommand } from '../../../src/engine/server/dispatch.ts';
+import { isError, type Reply } from '../../../src/engine/server/Reply.ts';
+import { hasSlots, holdsData, isSentinel } from '../../../src/protocol/deployment.ts';
+import type { RunSetup } from '../../../src/protocol/RunSetup.ts';
+import type { LinkFault } from '../../../src/protocol/WorldInput.ts';
+import {
+  itemsOf,
+  parseClusterNodes,
+  parseInfo,
+  parsePairs,
+  textOf,
+  type Fields,
+  type ListedNode,
+} from './replies.ts';
+
+/** What one Sentinel reports about one master. Each instance has its process's index as `node`. */
+export interface SentinelReport {
+  readonly node: number;
+  /** The node in the reply to GET-MASTER-ADDR-BY-NAME. */
+  readonly named: number;
+  readonly master: Instance;
+  readonly replicas: readonly Instance[];
+  readonly peers: readonly Instance[];
+}
+
+export interface Instance {
+  readonly node: number;
+  readonly fields: Fields;
+}
+
+export class Servers {
+  readonly world: World;
+  readonly setup: RunSetup;
+  readonly nowUs: number;
+  readonly isCluster: boolean;
+  readonly all: readonly number[];
+  readonly dataNodes: readonly number[];
+  readonly sentinels: readonly number[];
+  readonly faults: readonly LinkFault[];
+  private readonly known = new Map<string, unknown>();
+
+  /** @param world a copy that is never run again, because the commands change its statistics */
+  constructor(world: World) {
+    this.world = world;
+    this.setup = world.shared.setup;
+    this.nowUs = world.nowUs;
+    this.isCluster = hasSlots(this.setup);
+    this.all = [...world.processes.keys()];
+    this.dataNodes = this.all.filter((node) => holdsData(world.processes[node]));
+    this.sentinels = this.all.filter((node) => isSentinel(world.processes[node]));
+    this.faults = linkFaults(world);
+  }
+
+  nameOf(node: number): string {
+    return this.world.processes[node]?.name ?? 'no node';
+  }
+
+  /** Returns the node that has this name, or -1. */
+  nodeNamed(name: unknown): number {
+    return this.all.findIndex((node) => this.nameOf(node) === name);
+  }
+
+  nodeAt(host = '', port = ''): number {
+    return listenerAt(this.world, resolveName(this.world, host).ip, Number(port));
+  }
+
+  hostOf(node: number): number {
+    return this.world.processes[node]?.host ?? -1;
+  }
+
+  hasPower(node: number): boolean {
+    return this.world.hosts[this.hostOf(node)]?.isUp === true;
+  }
+
+  /** The time on the node's own clock, in which it reports timestamps. */
+  clockMs(node: number): number {
+    return wallMs(this.world, this.hostOf(node), this.nowUs);
+  }
+
+  stateOf(node: number): 'running' | 'paused' | 'dead' {
+    return this.world.processes[node]?.state ?? 'dead';
+  }
+
+  isRunning(node: number): boolean {
+    return this.stateOf(node) === 'running';
+  }
+
+  isBusy(node: number): boolean {
+    return (this.world.processes[node]?.busyUntilUs ?? 0) > this.nowUs;
+  }
+
+  isDead(node: number): boolean {
+    return this.stateOf(node) === 'dead';
+  }
+
+  /** The network faults that apply to the packets from one node to another. */
+  faultsOn(sender: number, receiver: number): readonly LinkFault[] {
+    const joins = ({ from, to }: LinkFault, a: number, b: number): boolean =>
+      this.isOnHostOf(from, a) && this.isOnHostOf(to, b);
+    if (this.hostOf(sender) === this.hostOf(receiver)) return [];
+    return this.faults.filter(
+      (fault) =>
+        joins(fault, sender, receiver) || (fault.ways === 'both' && joins(fault, receiver, sender)),
+    );
+  }
+
+  drops(sender: number, receiver: number): boolean {
+    return this.faultsOn(sender, receiver).some(({ kind }) => kind === 'cut');
+  }
+
+  /** Whether packets pass in both directions, which a TCP connection needs. */
+  areConnected(a: number, b: number): boolean {
+    return !this.drops(a, b) && !this.drops(b, a);
+  }
+
+  isCutFromClients(node: number): boolean {
+    return this.faults.some(
+      ({ kind, clients, plane, from }) =>
+        kind === 'cut' && clients && plane !== 'bus' && this.isOnHostOf(from, node),
+    );
+  }
+
+  answersClients(node: number): boolean {
+    return this.isRunning(node) && !this.isCutFromClients(node);
+  }
+
+  /** Returns undefined if the node has no process, or if it blocks the client. */
+  ask(node: number, ...argv: readonly string[]): Reply | undefined {
+    const server = this.world.servers[node];
+    if (!server) return undefined;
+    // The command is the first of a new iteration of the event loop, which reads the clock.
+    Object.assign(server, { loopStartUs: this.nowUs, cpuUs: 0 });
+    // A server keeps replies only for a client that has a socket. Nothing is ever sent on it.
+    const client = createClient(0, 0, this.nowUs);
+    runCommand(this.world, server, client, { argv, bytes: commandBytes(argv) });
+    return client.output[0] as Reply | undefined;
+  }
+
+  /** The fields of one section of INFO. */
+  info(node: number, section = 'replication'): Fields {
+    return this.once(`info ${node} ${section}`, () => parseInfo(this.ask(node, 'INFO', section)));
+  }
+
+  config(node: number, name: string): string | undefined {
+    return parsePairs(this.ask(node, 'CONFIG', 'GET', name))[name];
+  }
+
+  isMaster(node: number): boolean {
+    return this.once(`role ${node}`, () => textOf(itemsOf(this.ask(node, 'ROLE'))[0]) === 'master');
+  }
+
+  /** The node that ROLE names as a replica's master, or -1. */
+  masterOf(node: number): number {
+    const [role, host, port] = itemsOf(this.ask(node, 'ROLE')).map(textOf);
+    return role === 'slave' ? this.nodeAt(host, port) : -1;
+  }
+
+  isLinkUp(node: number): boolean {
+    return this.info(node)['master_link_status'] === 'up';
+  }
+
+  keyCount(node: number): number {
+    const databases = Object.values(this.info(node, 'keyspace'));
+    return databases.reduce((sum, text) => sum + Number(/keys=(\d+)/.exec(text ?? '')?.[1]), 0);
+  }
+
+  clusterInfo(node: number): Fields {
+    return this.once(`cluster ${node}`, () => parseInfo(this.ask(node, 'CLUSTER', 'INFO')));
+  }
+
+  clusterNodes(node: number): readonly ListedNode[] {
+    return this.once(`nodes ${node}`, () =>
+      parseClusterNodes(this.ask(node, 'CLUSTER', 'NODES'), (host, port) =>
+        this.nodeAt(host, port),
+      ).map((listed) => (listed.flags.includes('myself') ? { ...listed, node } : listed)),
+    );
+  }
+
+  myself(node: number): ListedNode | undefined {
+    return this.clusterNodes(node).find(({ flags }) => flags.includes('myself'));
+  }
+
+  /** The name under which the clients ask the Sentinels for a shard's master. */
+  groupOf(shard: number): string {
+    return this.world.clients.searches.find((one) => one.shard === shard)?.name ?? '';
+  }
+
+  /** Returns null if the Sentinel has no process, or does not monitor that master. */
+  sentinel(node: number, shard = 0): SentinelReport | null {
+    const ask = (what: string): Reply | undefined =>
+      this.ask(node, 'SENTINEL', what, this.groupOf(shard));
+    const instanceOf = (reply: Reply | undefined): Instance => {
+      const fields = parsePairs(reply);
+      return { node: this.nodeAt(fields['ip'], fields['port']), fields };
+    };
+    return this.once(`sentinel ${node} ${shard}`, () => {
+      const [host, port] = itemsOf(ask('GET-MASTER-ADDR-BY-NAME')).map(textOf);
+      if (host === undefined) return null;
+      return {
+        node,
+        named: this.nodeAt(host, port),
+        master: instanceOf(ask('MASTER')),
+        replicas: itemsOf(ask('REPLICAS')).map(instanceOf),
+        peers: itemsOf(ask('SENTINELS')).map(instanceOf),
+      };
+    });
+  }
+
+  /** The reports of the running Sentinels. */
+  sentinelReports(shard = 0): readonly SentinelReport[] {
+    return this.sentinels.flatMap((node) =>
+      this.isRunning(node) ? (this.sentinel(node, shard) ?? []) : [],
+    );
+  }
+
+  /**
+   * Returns `OK`, the first word of the error, or an empty string if the write gets no reply. The
+   * key does not exist and the command has XX, so it passes every check of a write but stores nothing.
+   */
+  write(node: number, slot: number): string {
+    return this.once(`write ${node} ${slot}`, () => {
+      const reply = this.ask(node, 'SET', keyOfSlot(slot, 0), 'x', 'XX');
+      if (reply === undefined) return '';
+      return isError(reply) ? (reply.error.split(' ', 1)[0] as string) : 'OK';
+    });
+  }
+
+  protected once<T>(question: string, answer: () => T): T {
+    if (!this.known.has(question)) this.known.set(question, answer());
+    return this.known.get(question) as T;
+  }
+
+  private isOnHostOf(group: readonly number[], node: number): boolean {
+    return group.some((other) => this.hostOf(other) === this.hostOf(node));
+  }
+}

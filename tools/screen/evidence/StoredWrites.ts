@@ -1,0 +1,131 @@
+/**
+ * Finds each acknowledged write of the workload in the nodes' memory and files, and derives the
+ * statuses that the page may report for it. docs/outcomes.md defines safe, at risk and lost.
+ */
+import { keySlotOf, type World } from '../../../src/engine/index.ts';
+import { segmentOf } from '../../../src/engine/clients/AvailabilityState.ts';
+import { writeOf } from '../../../src/engine/keyspace/workloadValues.ts';
+import type { ServerState } from '../../../src/engine/server/ServerState.ts';
+import type { WriteStatus } from '../../../src/protocol/Writes.ts';
+import { allDataSets, hasTrace } from '../../writes/findWrites.ts';
+import type { Deployment } from './Deployment.ts';
+
+export interface Acknowledgement {
+  readonly atUs: number;
+  /** The sequence number in the written value. */
+  readonly write: number;
+  readonly key: number;
+  /** The master that had the write when its reply arrived, or -1 if that master had just exited. */
+  readonly node: number;
+  readonly shard: number;
+  /** The number of commands that had failed by then. */
+  readonly errors: number;
+}
+
+/** The stored keys leave some statuses open, so they bound a count instead of determining it. */
+export interface Bounds {
+  readonly least: number;
+  readonly most: number;
+}
+
+export function acknowledgement(world: World, write: number, key: number): Acknowledgement {
+  const node = world.servers.findIndex((one) => !one?.isReplica && holds(one, { write, key }));
+  const { shard } = segmentOf(world.availability.segments, keySlotOf(key));
+  return { atUs: world.nowUs, write, key, node, shard, errors: world.clients.metrics.errors };
+}
+
+/** A later write to the same key counts too, because an overwritten write is not lost. */
+export function holds(
+  server: ServerState | null | undefined,
+  { write, key }: Pick<Acknowledgement, 'write' | 'key'>,
+): boolean {
+  const isIn = (value: unknown): boolean => typeof value === 'string' && writeOf(value) >= write;
+  return hasTrace(server, { db: 0, key: `key:${key}`, isIn });
+}
+
+export class StoredWrites {
+  readonly all: readonly Acknowledgement[];
+  private readonly copyWorld: () => World;
+  private readonly repeated: ReadonlySet<number>;
+  private readonly now: Deployment;
+  private readonly statuses = new Map<Acknowledgement, readonly WriteStatus[]>();
+  private readonly serving = new Map<number, readonly number[]>();
+  private readonly lostAtUs: Map<Acknowledgement, number>;
+  private dataSets: readonly (ServerState | null)[] | null = null;
+
+  /**
+   * @param copyWorld returns a copy of the same instant that can be run, to load the files
+   * @param lostAtUs when each write was found in no memory and no file, which saves loading them again
+   */
+  constructor(
+    copyWorld: () => World,
+    now: Deployment,
+    acknowledged: readonly Acknowledgement[],
+    lostAtUs: Map<Acknowledgement, number>,
+  ) {
+    this.lostAtUs = lostAtUs;
+    const seen = new Set<number>();
+    this.repeated = new Set(
+      acknowledged.map(({ key }) => key).filter((key) => seen.size === seen.add(key).size),
+    );
+    this.copyWorld = copyWorld;
+    this.now = now;
+    this.all = acknowledged;
+  }
+
+  /** Whether a write's key was written twice, so that its value shows only one of the writes. */
+  isOverwritten({ key }: Acknowledgement): boolean {
+    return this.repeated.has(key);
+  }
+
+  isOn(node: number, write: Acknowledgement): boolean {
+    return holds(this.now.world.servers[node], write);
+  }
+
+  statusesOf(write: Acknowledgement): readonly WriteStatus[] {
+    const known = this.statuses.get(write) ?? this.classify(write);
+    this.statuses.set(write, known);
+    return known;
+  }
+
+  count(status: WriteStatus, writes = this.all): Bounds {
+    const possible = writes
+      .map((one) => this.statusesOf(one))
+      .filter((one) => one.includes(status));
+    return { least: possible.filter(({ length }) => length === 1).length, most: possible.length };
+  }
+
+  private classify(write: Acknowledgement): readonly WriteStatus[] {
+    const { now } = this;
+    const shard = now.shardOfSlot(keySlotOf(write.key));
+    if (this.isOverwritten(write)) return ['safe', 'atRisk', 'lost'];
+    if (this.servingNodes(shard).some((node) => this.isOn(node, write)))
+      // With two current masters, the servers' replies do not say which of them will be kept.
+      return now.currentMasters(shard).length > 1 ? ['safe', 'atRisk'] : ['safe'];
+    const holders = now.dataNodes.filter((node) => this.isOn(node, write));
+    // If no node claims the slot, a replica of its last owner may still be elected.
+    const isOrphan =
+      now.currentMasters(shard).length === 0 && holders.some((node) => now.isRunning(node));
+    if (holders.length > 0) return isOrphan ? ['safe', 'atRisk'] : ['atRisk'];
+    if ((this.lostAtUs.get(write) ?? Infinity) <= now.nowUs) return ['lost'];
+    this.dataSets ??= allDataSets(this.copyWorld(), { servers: now.dataNodes });
+    if (this.dataSets.some((server) => holds(server, write))) return ['atRisk'];
+    this.lostAtUs.set(write, now.nowUs);
+    return ['lost'];
+  }
+
+  /** The current masters or, in place of one that is not running, its running replicas. */
+  private servingNodes(shard: number): readonly number[] {
+    const { now } = this;
+    const standIns = (node: number, depth: number): readonly number[] =>
+      now.isRunning(node) || depth > now.all.length
+        ? [node]
+        : now.dataNodes
+            .filter((one) => now.latest(one).masterOf(one) === node)
+            .flatMap((one) => standIns(one, depth + 1));
+    const known =
+      this.serving.get(shard) ?? now.currentMasters(shard).flatMap((node) => standIns(node, 0));
+    this.serving.set(shard, known);
+    return known;
+  }
+}

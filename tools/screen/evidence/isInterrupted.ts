@@ -1,0 +1,18 @@
+import { STALL_US } from '../../../src/protocol/Availability.ts';
+import type { RecordedRun } from './RecordedRun.ts';
+
+/**
+ * Whether a shard may be in an outage at an instant. Either a new client cannot write to it, or the
+ * instant is in a gap between its acknowledgements that is long or in which a command failed.
+ */
+export function isInterrupted(run: RecordedRun, shard: number, atUs: number): boolean {
+  const own = run.acknowledged.filter((one) => one.shard === shard);
+  const [last, next] = [
+    own.findLast((one) => one.atUs < atUs),
+    own.find((one) => one.atUs >= atUs),
+  ];
+  const gapUs = (next?.atUs ?? run.nowUs) - (last?.atUs ?? 0);
+  const hasFailed = (next?.errors ?? run.world.clients.metrics.errors) > (last?.errors ?? 0);
+  const hasClients = run.world.clients.load.setup.clients > 0;
+  return (hasClients && (hasFailed || gapUs >= STALL_US)) || !run.at(atUs).isWritable(shard);
+}

@@ -1,0 +1,26 @@
+import type { Statement } from '../../../src/analysis/headline/Statement.ts';
+import type { RunSummary } from '../../../src/protocol/Summary.ts';
+import type { WriteStatus } from '../../../src/protocol/Writes.ts';
+import type { Deployment } from '../evidence/Deployment.ts';
+import type { RecordedRun } from '../evidence/RecordedRun.ts';
+import type { Bounds } from '../evidence/StoredWrites.ts';
+import type { Verdict } from '../Judgement.ts';
+
+/** What a statement of the headline is compared with. */
+export interface Evidence {
+  readonly run: RecordedRun;
+  readonly now: Deployment;
+  /** What the page reports. Its outages are confirmed separately, and are the source of all lengths. */
+  readonly summary: RunSummary;
+  /** Counts the acknowledged writes that had a status at an instant. The default is the present. */
+  readonly countWrites: (status: WriteStatus, atUs?: number) => Bounds;
+  /** Whether a new client is served by a shard now, and whether clients may be failing on it. */
+  readonly isServed: (shard: number) => boolean;
+  readonly isFailing: (shard: number) => boolean;
+}
+
+export type StatementOf<Kind extends Statement['kind']> = Statement & { readonly kind: Kind };
+
+export type StatementChecks<Kinds extends Statement['kind']> = {
+  readonly [Kind in Kinds]: (statement: StatementOf<Kind>, evidence: Evidence) => Verdict;
+};

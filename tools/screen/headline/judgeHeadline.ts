@@ -1,0 +1,104 @@
+/** Judges the headline's statements, its length, what it leaves out, its buttons and its count of writes. */
+import type { Suggestion } from '../../../src/analysis/headline/suggestions.ts';
+import { formatDuration } from '../../../src/charts/time/formatTime.ts';
+import {
+  differs,
+  outside,
+  unless,
+  verdictOf,
+  type Checks,
+  type Judgement,
+  type Verdict,
+} from '../Judgement.ts';
+import { kindOf, wrongStatement } from './judgeStatement.ts';
+import type { ShownHeadline } from './readHeadline.ts';
+import type { Evidence } from './StatementClaim.ts';
+
+const WORDS_MAX = 34;
+const SENTENCES_MAX = 2;
+
+const isRunningMaster = ({ now, node }: Evidence & Suggestion): Verdict =>
+  unless(now.isRunning(node) && now.isMaster(node), 'it is not a running master');
+
+const OFFER_CHECKS: Checks<Evidence & Suggestion> = {
+  kill: isRunningMaster,
+  isolate: isRunningMaster,
+  restart: ({ now, node }) =>
+    unless(now.isDead(node) && now.hasPower(node), 'it cannot be restarted'),
+  resume: ({ now, node }) => differs('paused', now.stateOf(node), 'it'),
+  powerOn: ({ now, node }) => unless(!now.hasPower(node), 'it has power'),
+  heal: ({ now }) => unless(now.faults.length > 0, 'there is no network fault'),
+  why: ({ summary, countWrites }) =>
+    outside(summary.ledger.lost, countWrites('lost'), 'the number of lost writes'),
+};
+
+/** @param text the headline in English */
+export function judgeHeadline(
+  { headline }: ShownHeadline,
+  text: string,
+  evidence: Evidence,
+): readonly Judgement[] {
+  const { run, now, summary, countWrites } = evidence;
+  const statements = [headline.lead, headline.support].filter((one) => one !== null);
+  const { acked, lost, atRisk } = summary.ledger;
+  const claim = `"${text}"`;
+  const kinds = statements.map(({ kind }) => kind);
+  const failing = now.shards.find((shard) => !now.isWritable(shard));
+  const [rival] = now.splitBrain();
+  const lengths = statements.flatMap((one) => ('outageUs' in one ? (one.outageUs ?? []) : []));
+  return [
+    ...statements.map((one) => ({
+      kind: `headline.${kindOf(one)}`,
+      claim,
+      why: wrongStatement(one, evidence),
+    })),
+    { kind: 'headline.length', claim, why: wrongLength(text) },
+    {
+      kind: 'headline.saysOutage',
+      claim,
+      why: unless(
+        failing === undefined ||
+          (/fail|blocked|unavailable|outage|is down \(CLUSTERDOWN/.test(text) &&
+            (kinds[0] === 'outage' || kinds[0] === 'starting')),
+        `writes to shard ${failing} fail`,
+      ),
+    },
+    {
+      kind: 'headline.saysSplitBrain',
+      claim,
+      why: unless(
+        rival === undefined || text.includes('Split brain'),
+        `${now.nameOf(rival ?? -1)} and another master accept the same writes`,
+      ),
+    },
+    {
+      kind: 'headline.rounding',
+      claim,
+      why: unless(
+        lengths.every((us) => text.includes(formatDuration(us))),
+        'the timeline rounds that length differently',
+      ),
+    },
+    {
+      kind: 'headline.writes',
+      claim: `${lost} lost, ${atRisk} at risk, ${acked} acknowledged`,
+      why:
+        differs(acked, run.acknowledged.length, 'the number of acknowledgements') ??
+        outside(lost, countWrites('lost'), 'the number of lost writes') ??
+        outside(atRisk, countWrites('atRisk'), 'the number of writes at risk'),
+    },
+    ...headline.offers.map((offer) => ({
+      kind: `button.${offer.action}`,
+      claim: now.nameOf(offer.node),
+      why: verdictOf(OFFER_CHECKS, offer.action, { ...evidence, ...offer }),
+    })),
+  ];
+}
+
+export function wrongLength(text: string): Verdict {
+  const [words, sentences] = [text.match(/\S+/g) ?? [], text.match(/[.?](?=\s|$)/g) ?? []];
+  return unless(
+    words.length <= WORDS_MAX && sentences.length <= SENTENCES_MAX,
+    `it has ${words.length} words in ${sentences.length} sentences`,
+  );
+}

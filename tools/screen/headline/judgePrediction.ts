@@ -1,0 +1,95 @@
+/** Takes a predicted action in a copy of the run, does nothing in another, and compares the two. */
+import type { Effect, RemedyResult } from '../../../src/protocol/Diagnosis.ts';
+import { OBSERVATION_US } from '../../../src/protocol/Diagnosis.ts';
+import type { WriteStatus } from '../../../src/protocol/Writes.ts';
+import { isInterrupted } from '../evidence/isInterrupted.ts';
+import { EDGE_US } from '../evidence/outages.ts';
+import type { RecordedRun } from '../evidence/RecordedRun.ts';
+import type { Bounds } from '../evidence/StoredWrites.ts';
+import { outside, seconds, unless, type Verdict } from '../Judgement.ts';
+
+export interface Prediction extends Pick<
+  RemedyResult,
+  'inputs' | 'secondStep' | 'servedAfterUs' | 'lost' | 'atRisk'
+> {
+  readonly effect: Pick<
+    Effect,
+    'lostWrites' | 'savedWrites' | 'recoveryByWaitingUs' | 'addsMaster'
+  >;
+}
+
+function act(run: RecordedRun, { inputs, secondStep }: Prediction): RecordedRun {
+  if (secondStep === undefined) return run.later(OBSERVATION_US, ...inputs);
+  return run
+    .later(secondStep.afterUs, ...inputs)
+    .later(OBSERVATION_US - secondStep.afterUs, ...secondStep.inputs);
+}
+
+/** How many more writes have a status in one run than in the other. */
+function excess(status: WriteStatus, run: RecordedRun, other: RecordedRun): Bounds {
+  const [own, others] = [run.writes.count(status), other.writes.count(status)];
+  return {
+    least: Math.max(0, own.least - others.most),
+    most: Math.max(0, own.most - others.least),
+  };
+}
+
+/** Service must return at the predicted time and last to the end, or not have returned by then. */
+function wrongRecovery(run: RecordedRun, startUs: number, afterUs: number): Verdict {
+  const isServed = (atUs: number): boolean => run.at(atUs).unwritableSlots() === 0;
+  const mayFail = (atUs: number): boolean =>
+    run.now.shards.some((shard) => isInterrupted(run, shard, atUs));
+  if (afterUs < 0) return unless(mayFail(run.nowUs), 'service recovers');
+  return (
+    unless(
+      isServed(startUs + afterUs) && isServed(run.nowUs),
+      `writes fail after ${seconds(afterUs)}`,
+    ) ??
+    unless(
+      afterUs < EDGE_US || mayFail(startUs + afterUs - EDGE_US),
+      `service recovers before ${seconds(afterUs)}`,
+    )
+  );
+}
+
+export function wrongPrediction(prediction: Prediction, run: RecordedRun): Verdict {
+  const { effect, servedAfterUs, lost, atRisk } = prediction;
+  const [acted, waited] = [act(run, prediction), run.later(OBSERVATION_US)];
+  const waitedUs = effect.recoveryByWaitingUs;
+  const ofWaiting =
+    waitedUs === null
+      ? unless(run.now.unwritableSlots() === 0, 'there is an outage')
+      : wrongRecovery(waited, run.nowUs, waitedUs);
+  return (
+    outside(
+      effect.lostWrites,
+      excess('lost', acted, waited),
+      'the number of writes that it loses',
+    ) ??
+    outside(
+      effect.savedWrites,
+      excess('lost', waited, acted),
+      'the number of writes that it saves',
+    ) ??
+    outside(lost, acted.writes.count('lost'), 'the number of lost writes after it') ??
+    outside(atRisk, acted.writes.count('atRisk'), 'the number of writes at risk after it') ??
+    unless(
+      !effect.addsMaster ||
+        acted.now.dataNodes.filter((node) => acted.now.isMaster(node)).length > 1,
+      'it adds no master',
+    ) ??
+    wrongRecovery(acted, run.nowUs, servedAfterUs) ??
+    (ofWaiting && `without it, ${ofWaiting}`)
+  );
+}
+
+/**
+ * A prediction that the page still shows at a later moment is labelled with the time of its test, so
+ * its figures may have grown. Whether the action loses writes must not have changed.
+ */
+export function wrongOldPrediction(prediction: Prediction, run: RecordedRun): Verdict {
+  const { least, most } = excess('lost', act(run, prediction), run.later(OBSERVATION_US));
+  return prediction.effect.lostWrites > 0
+    ? unless(most > 0, 'it now loses no write')
+    : unless(least === 0, `it now loses ${least} writes`);
+}

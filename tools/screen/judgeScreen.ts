@@ -1,0 +1,140 @@
+/** Reads the page of a paused run in both languages, and judges all that it shows. */
+import { isRepair } from '../../src/analysis/headline/repairs.ts';
+import { repairButtons, type RepairButton } from '../../src/analysis/headline/repairButtons.ts';
+import type { T } from '../../src/i18n/translate.ts';
+import type { Diagnosis } from '../../src/protocol/Diagnosis.ts';
+import type { RunSummary } from '../../src/protocol/Summary.ts';
+import { describeRemedy } from '../../src/sentences/diagnosis/diagnosisWords.ts';
+import { describeBriefly, describeOutcome } from '../../src/sentences/diagnosis/effectWords.ts';
+import { castOf } from '../../src/sentences/headline/Cast.ts';
+import { formatHeadline, formatSuggestion } from '../../src/sentences/headline/headlineWords.ts';
+import type { CardsModel } from '../../src/views/cards/CardsModel.ts';
+import { wordingsOf } from '../../src/views/cards/Phrase.ts';
+import { readCards } from '../../src/views/cards/readCards.ts';
+import { judgeCards, phrasesOfCard, placedPhrases } from './cards/judgeCards.ts';
+import type { RecordedRun } from './evidence/RecordedRun.ts';
+import { judgeHeadline } from './headline/judgeHeadline.ts';
+import { wrongOldPrediction, wrongPrediction } from './headline/judgePrediction.ts';
+import { evidenceOf } from './headline/judgeStatement.ts';
+import { readHeadline, type ShownHeadline } from './headline/readHeadline.ts';
+import { differs, type Judgement } from './Judgement.ts';
+import { openPage } from './openPage.ts';
+import { PhraseBook } from './PhraseBook.ts';
+import { judgeTimeline } from './timeline/judgeTimeline.ts';
+import { readShownTimeline, textsOfTimeline } from './timeline/readShownTimeline.ts';
+
+/** One text of the page, in English and in Chinese. */
+export type Sentence = readonly [part: string, english: string, chinese: string];
+
+export interface Screen {
+  readonly judgements: readonly Judgement[];
+  readonly sentences: readonly Sentence[];
+}
+
+export interface Viewing {
+  /** A node of the shard whose last writes are shown. */
+  readonly followed: number;
+  /** Whether the visitor has added the timeline's rows of the nodes' roles. */
+  readonly hasRoles: boolean;
+  /** The last diagnosis that has finished, at this moment or an earlier one. */
+  readonly diagnosis: Diagnosis | null;
+}
+
+/** Labels with fewer words than this are not sentences. */
+const SENTENCE_WORDS_MIN = 4;
+
+export function judgeScreen(run: RecordedRun, { followed, hasRoles, diagnosis }: Viewing): Screen {
+  const page = openPage(run, followed);
+  const { summary } = page;
+  const [cards, shown] = [readCards(page), readHeadline(run, summary)];
+  const buttons = repairButtons(shown.headline, shown, diagnosis);
+  const read = (book: PhraseBook) => {
+    const others = { cards: textsOfCards(cards, book.t), ...textsOfBar(shown, buttons, book.t) };
+    // The timeline is read last, because the book remembers the last key that produced each text.
+    const timeline = readShownTimeline(summary, book.t, hasRoles);
+    return {
+      book,
+      timeline,
+      texts: { ...others, timeline: timeline ? textsOfTimeline(timeline) : [] },
+    };
+  };
+  const [english, chinese] = [read(new PhraseBook('en')), read(new PhraseBook('zh-CN'))];
+  const judgements = [
+    ...judgeHeadline(shown, english.texts.headline[0] ?? '', evidenceOf(run, summary)),
+    ...buttons.flatMap((button) => judgeButton(button, run, diagnosis, english.book.t)),
+    ...judgeCards(cards, run),
+    ...judgeTotals(cards, summary),
+    ...(english.timeline ? judgeTimeline(english.timeline, summary, run, english.book) : []),
+    ...[english, chinese].map(({ book, texts }) => {
+      const claim =
+        Object.values(texts)
+          .flat()
+          .find((text) => book.flawIn(text) !== null) ?? '';
+      return { kind: 'wholeTexts', claim, why: book.flawIn(claim) };
+    }),
+  ];
+  const sentences = (['headline', 'button', 'prediction', 'timeline'] as const).flatMap((part) =>
+    english.texts[part].flatMap((text, at): Sentence[] =>
+      text.split(' ').length >= (part === 'timeline' ? SENTENCE_WORDS_MIN : 2)
+        ? [[part, text, chinese.texts[part][at] ?? '']]
+        : [],
+    ),
+  );
+  return { judgements, sentences };
+}
+
+function textsOfCards(model: CardsModel, t: T): readonly string[] {
+  const phrases = [
+    ...model.cards.flatMap(phrasesOfCard),
+    ...placedPhrases(model).map(([one]) => one),
+  ];
+  return phrases.map((phrase) => wordingsOf(t, phrase).join(' | ') || phrase.key);
+}
+
+function textsOfBar({ headline, summary }: ShownHeadline, buttons: readonly RepairButton[], t: T) {
+  const cast = castOf(summary);
+  const labelOf = ({ does }: RepairButton): string =>
+    'remedy' in does
+      ? describeRemedy(does.remedy, cast.nameOf, t)
+      : formatSuggestion({ action: does.action, node: does.nodes[0] ?? -1 }, 0, cast, t);
+  const offers = headline.offers.filter(({ action }) => !isRepair(action));
+  return {
+    headline: [formatHeadline(headline, cast, t)],
+    button: [
+      ...offers.map((offer) => formatSuggestion(offer, summary.ledger.lost, cast, t)),
+      ...buttons.map(labelOf),
+    ],
+    prediction: buttons.flatMap((button) => {
+      const { prediction } = button;
+      return prediction === null
+        ? []
+        : [`${labelOf(button)}: ${describeBriefly(prediction, t)}`, describeOutcome(prediction, t)];
+    }),
+  };
+}
+
+function judgeButton(
+  { prediction }: RepairButton,
+  run: RecordedRun,
+  diagnosis: Diagnosis | null,
+  t: T,
+): readonly Judgement[] {
+  if (prediction === null) return [];
+  const claim = `${JSON.stringify(prediction.remedy)} "${describeOutcome(prediction, t)}"`;
+  return diagnosis?.atUs === run.nowUs
+    ? [{ kind: 'prediction', claim, why: wrongPrediction(prediction, run) }]
+    : [{ kind: 'prediction.old', claim, why: wrongOldPrediction(prediction, run) }];
+}
+
+/** The cards' counts must add up to those in the headline's status line. */
+function judgeTotals({ cards }: CardsModel, { ledger }: RunSummary): readonly Judgement[] {
+  return (['lost', 'atRisk'] as const).map((status) => {
+    const own = cards.flatMap(phrasesOfCard).filter(({ key }) => key === `cards.${status}`);
+    const sum = own.reduce((all, { params }) => all + Number(params['count']), 0);
+    return {
+      kind: 'cards.totals',
+      claim: `${sum} ${status}`,
+      why: differs(sum, ledger[status], 'the headline’s count'),
+    };
+  });
+}

@@ -1,0 +1,35 @@
+/** Puts a paused run into the page's stores, with the messages that the worker would send. */
+import { PreviousOwners } from '../../src/charts/slots/PreviousOwners.ts';
+import { fillFrame, lastWrites, nodeData, summarize } from '../../src/engine/index.ts';
+import { readFrame } from '../../src/protocol/Frame.ts';
+import { runStore } from '../../src/store/run.ts';
+import { applyTrace, traceStore } from '../../src/store/trace.ts';
+import type { RunAtMoment } from '../../src/views/cards/Moment.ts';
+import type { RecordedRun } from './evidence/RecordedRun.ts';
+
+/** The views cache by this number. It starts far above those that tests use. */
+let generation = 2_000_000;
+
+/** @param followed a node of the shard whose last writes are shown */
+export function openPage({ world, events, setup }: RecordedRun, followed = 0): RunAtMoment {
+  const summary = {
+    ...summarize(world, events),
+    lastWrites: lastWrites(world, followed),
+    nodeData: nodeData(world, followed),
+  };
+  runStore.setState({ summary, setup, generation: ++generation });
+  applyTrace(events, true, 0);
+  const wants = { beliefs: true, slots: false, packets: true, seenBy: -1 };
+  const clock = { headUs: world.nowUs, pace: 1, behind: false, playing: false };
+  const previous = new PreviousOwners();
+  previous.readUntil(events, world.nowUs);
+  return {
+    setup,
+    summary,
+    frame: readFrame(fillFrame(world, wants, clock, (bytes) => new ArrayBuffer(bytes))),
+    trace: traceStore.getState().list,
+    previousOwners: previous.owners,
+    withheld: 'nothing',
+    hidesCause: false,
+  };
+}

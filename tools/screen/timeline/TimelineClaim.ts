@@ -1,0 +1,25 @@
+import type { Episode } from '../../../src/charts/failover/Episode.ts';
+import type { Params } from '../../../src/i18n/translate.ts';
+import type { RunSummary } from '../../../src/protocol/Summary.ts';
+import type { Deployment } from '../evidence/Deployment.ts';
+import type { RecordedRun } from '../evidence/RecordedRun.ts';
+import type { Verdict } from '../Judgement.ts';
+
+/** One phrase of the timeline, with its place on the chart and the evidence for it. */
+export interface TimelineClaim {
+  readonly run: RecordedRun;
+  readonly now: Deployment;
+  /** What the page reports. Its outages are confirmed separately, and are the source of all lengths. */
+  readonly summary: RunSummary;
+  readonly episode: Episode | null;
+  readonly params: Params;
+  /** The extent of the bar, phase or mark. An ongoing one ends at the present. */
+  readonly fromUs: number;
+  readonly toUs: number;
+  readonly isOngoing: boolean;
+  /** The shards or the node that the row is about. */
+  readonly shards: readonly number[];
+  readonly node: number;
+  /** Judges a value that is itself a phrase. */
+  readonly inner: (text: unknown) => Verdict;
+}

@@ -1,0 +1,163 @@
+/** Checks for the marks on the timeline's axis, and for the note beside its title. */
+import { originOf } from '../../../src/charts/failover/Episode.ts';
+import {
+  differs,
+  firstOf,
+  isLabel,
+  seconds,
+  unless,
+  wrongDuration,
+  type Checks,
+  type Verdict,
+} from '../Judgement.ts';
+import { hasTimeout } from './phaseChecks.ts';
+import type { TimelineClaim } from './TimelineClaim.ts';
+
+type Check = (claim: TimelineClaim) => Verdict;
+
+/** A command that an operator types takes this long at most to reach its node. */
+const COMMAND_US = 20_000;
+
+/** The nodes that a mark names. A mark that only counts its masters names none. */
+function namedNodes({ now, params }: TimelineClaim): readonly number[] {
+  return String(params['names'])
+    .split(', ')
+    .map((name) => now.nodeNamed(name))
+    .filter((node) => node >= 0);
+}
+
+const happened =
+  (...kinds: readonly string[]): Check =>
+  (claim) =>
+    firstOf(
+      namedNodes(claim).map((named) =>
+        unless(
+          claim.run
+            .logged(...kinds)
+            .some(({ node, atUs }) => atUs === claim.fromUs && (node === named || node < 0)),
+          `there is no ${kinds[0]} then`,
+        ),
+      ),
+    );
+
+const isCutOff: Check = (claim) => {
+  const then = claim.run.at(claim.fromUs);
+  const isCut = (node: number): boolean =>
+    then.all.some((other) => !then.areConnected(node, other));
+  return (
+    happened('fault.cut')(claim) ??
+    unless(namedNodes(claim).every(isCut), 'the partition does not affect it')
+  );
+};
+
+/** A master is unresponsive if, from then on, another node flags it or cannot reach it. */
+const isSilent: Check = (claim) => {
+  const flags = claim.run
+    .logged('node.pfail', 'node.fail', '+sdown')
+    .filter(({ atUs }) => atUs >= claim.fromUs);
+  const then = claim.run.at(claim.fromUs);
+  const isTrue = (node: number): boolean =>
+    flags.some(({ facts }) => facts['subject'] === node) ||
+    !then.isRunning(node) ||
+    then.all.some((other) => !then.areConnected(node, other));
+  return unless(namedNodes(claim).every(isTrue), 'it answers every node');
+};
+
+const beginsOutage: Check = ({ summary, fromUs }) =>
+  unless(
+    summary.availability.outages.some((outage) => outage.fromUs === fromUs),
+    'no outage begins then',
+  );
+
+const ends =
+  (check: Check): Check =>
+  (claim) => {
+    const lengthUs = claim.episode === null ? NaN : claim.fromUs - originOf(claim.episode);
+    return (
+      wrongDuration(claim.params['after'], lengthUs, 'the time since the first mark') ??
+      check(claim)
+    );
+  };
+
+const isFirstWrite: Check = ({ run, now, params, fromUs }) => {
+  const node = now.nodeNamed(params['name']);
+  const promotedUs =
+    run.logged('role.master').findLast((one) => one.node === node && one.atUs <= fromUs)?.atUs ?? 0;
+  const first = run.acknowledged.find((one) => one.node === node && one.atUs >= promotedUs);
+  // Without a workload, and for clients that had nothing to write, the mark is the first possible write.
+  const isPossible = (first?.atUs ?? Infinity) >= fromUs && run.at(fromUs).writeOwn(node) === 'OK';
+  return unless(isPossible, `its first acknowledged write is at ${seconds(first?.atUs ?? NaN)}`);
+};
+
+const isMasterThen: Check = ({ run, now, params, fromUs }) =>
+  unless(run.at(fromUs).isMaster(now.nodeNamed(params['name'])), 'ROLE does not say master then');
+
+export const wrongFullSync: Check = ({ run, now, params, node }) => {
+  const replica = params['replica'] === undefined ? node : now.nodeNamed(params['replica']);
+  const own = run
+    .logged('repl.fullresync', 'repl.loaded', 'repl.lost', 'repl.failed')
+    .filter((one) => one.node === replica);
+  return unless(
+    own.some(
+      ({ kind, facts }) =>
+        kind === 'repl.fullresync' && facts['master'] === now.nodeNamed(params['master']),
+    ),
+    'its log has no such full sync',
+  );
+};
+
+export const MARK_CHECKS: Checks<TimelineClaim> = {
+  'failover.start_killed': happened('fault.kill', 'fault.restart'),
+  'failover.start_paused': happened('fault.pause'),
+  'failover.start_powerCut': happened('fault.powerCut'),
+  'failover.start_crashed': happened('node.exited', 'node.crashed'),
+  'failover.start_partitioned': isCutOff,
+  'failover.start_silent': isSilent,
+  'failover.start_shutdown': beginsOutage,
+  'failover.start_earlier': beginsOutage,
+  'failover.start_rollout': happened('fault.rollout'),
+  'failover.start_manual': ({ run, fromUs }) =>
+    unless(
+      run
+        .logged('failover.ordered', 'failover.paused', '+try-failover')
+        .some(({ atUs }) => Math.abs(atUs - fromUs) <= COMMAND_US),
+      'no log has such an order then',
+    ),
+  'failover.lossMark': ({ run, fromUs }) =>
+    unless(
+      run.writes.count(
+        'lost',
+        run.acknowledged.filter(({ atUs }) => atUs <= fromUs),
+      ).most > 0,
+      'every earlier write is stored',
+    ),
+  'failover.end_resumed': ends(({ summary, fromUs }) =>
+    unless(
+      summary.availability.outages.some(({ toUs, isOver }) => isOver && toUs === fromUs),
+      'no outage ends then',
+    ),
+  ),
+  'failover.end_firstWrite': ends(isFirstWrite),
+  'failover.end_promoted': ends(isMasterThen),
+  'failover.end_completed': ends(isMasterThen),
+  'failover.end_ended': ends(isLabel),
+  'failover.count': ({ run, params }) =>
+    Number(params['count']) > 0
+      ? null
+      : differs(0, run.logged('failover.won', '+promoted-slave').length, 'the number of failovers'),
+  'failover.note_shard': (claim) => claim.inner(claim.params['note']),
+  'failover.note_part': (claim) => claim.inner(claim.params['note']),
+  'failover.note_timeout': hasTimeout,
+  'failover.note_default': hasTimeout,
+  'failover.note_syncing': wrongFullSync,
+  'failover.note_synced': wrongFullSync,
+  'failover.note_manual': isLabel,
+  'failover.note_unmonitored': ({ now }) =>
+    unless(!now.isCluster && now.sentinels.length === 0, 'there is one'),
+  'failover.note_rollout': isLabel,
+  'failover.note_rolloutFailover': ({ run }) =>
+    unless(
+      run.inputs.some(({ input }) => input.type === 'rollout.start' && input.failsOver),
+      'no rollout fails over',
+    ),
+};

@@ -1,0 +1,340 @@
+/** Checks for the phases of a failover, and for the sentences that explain them. */
+import type { EpisodePhase } from '../../../src/charts/failover/Episode.ts';
+import type { TraceEvent } from '../../../src/protocol/Trace.ts';
+import {
+  clusterElection,
+  majorityOf,
+  sentinelElection,
+  votersOf,
+  wasPromoted,
+} from '../evidence/elections.ts';
+import { isInterrupted } from '../evidence/isInterrupted.ts';
+import { successorOf } from '../evidence/successorOf.ts';
+import {
+  canReachMajority,
+  hasRunningReplica,
+  isAlone,
+  lacksMajority,
+  wrongTimeout,
+} from '../failoverChecks.ts';
+import {
+  differs,
+  isLabel,
+  parseDuration,
+  seconds,
+  unless,
+  type Checks,
+  type Verdict,
+} from '../Judgement.ts';
+import type { TimelineClaim } from './TimelineClaim.ts';
+
+type Check = (claim: TimelineClaim) => Verdict;
+
+/** The log events that end each phase. */
+const ENDS: Readonly<Partial<Record<EpisodePhase['name'], readonly string[]>>> = {
+  detect: ['node.pfail', 'node.fail', '+sdown', '+try-failover', 'failover.ordered'],
+  agree: ['node.fail', '+odown', '+try-failover', 'failover.ordered'],
+  delay: ['failover.started', 'failover.won'],
+  vote: ['failover.won'],
+  elect: ['+elected-leader'],
+  choose: ['+selected-slave'],
+  promote: ['+promoted-slave', 'role.master'],
+  reconfigure: ['+failover-end', '+failover-end-for-timeout', '+switch-master'],
+  operator: ['role.master', 'fault.restart', 'fault.resume', 'fault.powerOn'],
+  restart: ['role.master', 'fault.restart', 'fault.resume', 'fault.powerOn'],
+  pause: ['failover.paused'],
+};
+
+const masterOf = ({ episode }: TimelineClaim): number => episode?.master ?? -1;
+const namedIn = ({ now, params }: TimelineClaim, name: string): number =>
+  now.nodeNamed(params[name]);
+
+function loggedSinceFault(
+  { run, episode }: TimelineClaim,
+  ...kinds: readonly string[]
+): readonly TraceEvent[] {
+  return run.logged(...kinds).filter(({ atUs }) => atUs >= (episode?.startUs ?? 0));
+}
+
+/** A finished phase must end with its log event, and an unfinished one must not have had it. */
+export function wrongPhase(claim: TimelineClaim, { name, state, endUs }: EpisodePhase): Verdict {
+  const kinds = ENDS[name];
+  if (state === 'done' && kinds !== undefined)
+    return unless(
+      claim.run.logged(...kinds).some(({ atUs }) => atUs === endUs),
+      `no log has ${kinds.join(' or ')} at ${seconds(endUs)}`,
+    );
+  if (state !== 'running' && state !== 'blocked') return null;
+  const { now } = claim;
+  if (name === 'detect' || name === 'agree') {
+    // A node that had flagged the master before this fault, because it is isolated itself, does not count.
+    const flags = loggedSinceFault(claim, ...(kinds ?? [])).filter(
+      ({ facts }) => facts['subject'] === masterOf(claim),
+    );
+    const node = now
+      .nodesFlagging(masterOf(claim), name === 'detect' ? 'suspected' : 'failed')
+      .find((one) => flags.some((flag) => flag.node === one));
+    return unless(node === undefined, `${now.nameOf(node ?? -1)} has already flagged the master`);
+  }
+  // An attempt that has been given up counts until the next one begins.
+  const last = loggedSinceFault(claim, '+try-failover', '+elected-leader').at(-1);
+  if (name === 'elect' && state === 'blocked' && last?.facts['event'] === '+elected-leader')
+    return `the log of ${now.nameOf(last.node)} has +elected-leader`;
+  return null;
+}
+
+const wasLogged =
+  (kind: string, who: 'leader' | 'replica'): Check =>
+  (claim) =>
+    unless(
+      loggedSinceFault(claim, kind).some(({ node }) => node === namedIn(claim, who)),
+      `its log has no ${kind}`,
+    );
+
+const wasMarked =
+  (...kinds: readonly string[]): Check =>
+  (claim) =>
+    unless(
+      claim.run.logged(...kinds).some(({ facts }) => facts['subject'] === masterOf(claim)),
+      `no log has ${kinds[0]}`,
+    );
+
+export const hasTimeout: Check = (claim) =>
+  wrongTimeout(claim.now, masterOf(claim), claim.params['timeout']);
+
+function suspectingVoters(claim: TimelineClaim): number {
+  const { now } = claim;
+  return now
+    .nodesFlagging(masterOf(claim), 'suspected')
+    .filter((one) => votersOf(now).includes(one)).length;
+}
+
+/** A report can outlive its sender's suspicion, so the count is bounded by the voters, not by the flags. */
+const countsReports =
+  (needed: 'need' | 'quorum'): Check =>
+  (claim) => {
+    const { now, params } = claim;
+    const need = now.isCluster
+      ? majorityOf(now.owners().length)
+      : now.sentinelReports()[0]?.master.fields['quorum'];
+    const have = suspectingVoters(claim);
+    return (
+      differs(params[needed], need, 'the number needed') ??
+      unless(
+        Number(params['have']) <= have + stoppedVoters(claim),
+        `${have} running voters suspect it`,
+      )
+    );
+  };
+
+function stoppedVoters(claim: TimelineClaim): number {
+  return votersOf(claim.now).filter((one) => one !== masterOf(claim) && !claim.now.isRunning(one))
+    .length;
+}
+
+const countsVotes =
+  (who: 'leader' | 'replica'): Check =>
+  (claim) => {
+    const election = (claim.now.isCluster ? clusterElection : sentinelElection)(
+      claim.run,
+      namedIn(claim, who),
+    );
+    return differs(
+      [claim.params['have'], claim.params['need']],
+      [election?.have, election?.need],
+      'votes and votes needed',
+    );
+  };
+
+const won = wasLogged('failover.won', 'replica');
+const promoted: Check = (claim) =>
+  unless(
+    wasPromoted(claim.run, namedIn(claim, 'replica'), claim.episode?.startUs),
+    'it was not promoted',
+  );
+const elected = wasLogged('+elected-leader', 'leader');
+const unheard: Check = (claim) =>
+  differs(claim.params['suspecting'], suspectingVoters(claim), 'their number');
+
+const wasOrdered: Check = ({ run, episode }) =>
+  unless(
+    run.inputs.some(
+      ({ input, atUs }) =>
+        input.type === 'console.command' &&
+        /FAILOVER|NO,ONE/.test(input.argv.join()) &&
+        atUs <= run.nowUs,
+    ) ||
+      run
+        .logged('pod.handingOver', 'fault.rollout')
+        .some(({ atUs }) => atUs <= (episode?.startUs ?? 0)),
+    'no such command was sent',
+  );
+
+const cameBack: Check = (claim) => {
+  const then = claim.run.at(claim.toUs);
+  return unless(then.isRunning(masterOf(claim)), `it is not running at ${seconds(claim.toUs)}`);
+};
+
+function shardOf({ run, episode }: TimelineClaim): number {
+  const then = run.at((episode?.startUs ?? 0) - 1);
+  const [own] = then.slotsOwnedBy(episode?.master ?? -1);
+  return own === undefined ? then.homeOf(episode?.master ?? -1) : then.shardOfSlot(own.first);
+}
+
+const isInterruptedNow: Check = (claim) =>
+  unless(
+    isInterrupted(
+      claim.run,
+      shardOf(claim),
+      claim.isOngoing ? claim.toUs : (claim.fromUs + claim.toUs) / 2,
+    ),
+    'writes succeed',
+  );
+
+const isWritableAtEnd: Check = (claim) =>
+  unless(
+    claim.run.at(claim.toUs).isWritable(shardOf(claim)),
+    `a write fails at ${seconds(claim.toUs)}`,
+  );
+
+/** A wait with a known end, such as the one before a retry, does not claim that no failover follows. */
+const blockedBy =
+  (check: Check): Check =>
+  (claim) => {
+    const { source } = claim.episode ?? {};
+    const isTimed =
+      source?.kind === 'automatic' && (source.failover.waitingFor?.untilUs ?? -1) >= 0;
+    const why = check(claim);
+    if (why !== null || isTimed) return why;
+    const successor = successorOf(claim.run, masterOf(claim));
+    return unless(successor < 0, `${claim.now.nameOf(successor)} replaces it without any action`);
+  };
+
+const isUnmonitored: Check = ({ now }) =>
+  unless(votersOf(now).length === 0, 'the deployment has automatic failover');
+
+const hasReason: Check = (claim) => claim.inner(claim.params['reason']);
+
+export const PHASE_CHECKS: Checks<TimelineClaim> = {
+  'failover.shutdown': isInterruptedNow,
+  'failover.earlier': isInterruptedNow,
+  'failover.restart': isUnmonitored,
+  'failover.detect_running': hasTimeout,
+  'failover.detect_done': (claim) => hasTimeout(claim) ?? wasMarked('node.pfail')(claim),
+  'failover.sdown': (claim) => hasTimeout(claim) ?? wasMarked('+sdown')(claim),
+  'failover.detect_replaced': wasMarked('node.fail'),
+  'failover.agree_replaced': wasMarked('node.fail'),
+  'failover.agree_done': wasMarked('node.fail'),
+  'failover.odown_done': wasMarked('+odown'),
+  'failover.agree_running': countsReports('need'),
+  'failover.odown_running': countsReports('quorum'),
+  'failover.agree_unheard': unheard,
+  'failover.odown_unheard': unheard,
+  // These say no more than the state of their phase, which `wrongPhase` checks.
+  'failover.agree_uncounted': isLabel,
+  'failover.odown_uncounted': isLabel,
+  'failover.vote_uncounted': isLabel,
+  'failover.elect_uncounted': isLabel,
+  'failover.delay': (claim) =>
+    unless(
+      !claim.isOngoing ||
+        namedIn(claim, 'replica') < 0 ||
+        claim.now.masterOf(namedIn(claim, 'replica')) === masterOf(claim),
+      'that node is not its replica',
+    ),
+  'failover.delay_skipped': wasLogged('failover.started', 'replica'),
+  'failover.retry': wasMarked('node.fail'),
+  'failover.vote_running': countsVotes('replica'),
+  'failover.elect_running': countsVotes('leader'),
+  'failover.vote_done': won,
+  'failover.election_skipped': won,
+  'failover.election_retry': won,
+  'failover.election_waited': (claim) =>
+    won(claim) ??
+    unless(
+      loggedSinceFault(claim, 'failover.started').some(
+        ({ atUs }) =>
+          Math.abs(atUs - claim.fromUs - parseDuration(claim.params['delay']).most) <= 2_000,
+      ),
+      'no election starts after that delay',
+    ),
+  'failover.elect_done': elected,
+  'failover.electedLate': (claim) =>
+    elected(claim) ??
+    unless(loggedSinceFault(claim, '+try-failover').length > 1, 'there was only one attempt'),
+  'failover.ordered': wasOrdered,
+  'failover.choose': elected,
+  'failover.promote': (claim) =>
+    unless(
+      loggedSinceFault(claim, '+selected-slave').some(
+        ({ node, facts }) =>
+          node === namedIn(claim, 'leader') && facts['subject'] === namedIn(claim, 'replica'),
+      ),
+      'the leader did not select that replica',
+    ),
+  'failover.reconfigure_looking': elected,
+  'failover.reconfigure_running': wasLogged('+slave-reconf-sent', 'leader'),
+  'failover.reconfigured': (claim) => {
+    const done = loggedSinceFault(claim, '+slave-reconf-done').filter(
+      ({ atUs }) => atUs >= claim.fromUs && atUs <= claim.toUs,
+    );
+    return differs(
+      claim.params['count'],
+      new Set(done.map(({ facts }) => facts['subject'])).size,
+      'the number of +slave-reconf-done',
+    );
+  },
+  'failover.write_running': (claim) => isInterruptedNow(claim) ?? isWritableAtEnd(claim),
+  'failover.write_unavailable': (claim) => hasReason(claim),
+  'failover.write_oldMaster': (claim) =>
+    unless(
+      !claim.run.acknowledged.some(
+        ({ node, atUs }) => node === claim.episode?.successor && atUs > claim.fromUs,
+      ),
+      'the new master has acknowledged a write',
+    ),
+  'failover.write_atOnce': isWritableAtEnd,
+  'failover.write_done': isWritableAtEnd,
+  'failover.reconnect': isWritableAtEnd,
+  'failover.manual_pause': wasOrdered,
+  'failover.manual_offsets': wasOrdered,
+  'failover.manual_vote': wasLogged('failover.started', 'replica'),
+  'failover.manual_switch': (claim) => (claim.isOngoing ? wasOrdered(claim) : promoted(claim)),
+  'failover.operator_waiting': (claim) =>
+    isUnmonitored(claim) ?? unless(!claim.now.answersClients(masterOf(claim)), 'it answers'),
+  'failover.operator_promoted': promoted,
+  'failover.operator_returned': cameBack,
+  'failover.returned': cameBack,
+  'failover.overtaken': promoted,
+  'failover.handedOver': promoted,
+  'failover.timedOut': (claim) => wasOrdered(claim),
+  'headline.timedOut': hasReason,
+  'failover.block_cluster': blockedBy(hasReason),
+  'failover.block_sentinels': blockedBy(hasReason),
+  'failover.block_ineligible': blockedBy(hasReason),
+  'failover.block_retry': (claim) =>
+    unless(
+      claim.run.logged('+vote-for-leader', '+try-failover').length > 0,
+      'there was no attempt',
+    ),
+  'failover.block_promotion': (claim) =>
+    unless(
+      loggedSinceFault(claim, '-failover-abort-slave-timeout').length > 0,
+      'no promotion timed out',
+    ),
+  'failover.block_noMajority': blockedBy((claim) =>
+    lacksMajority(claim.now, masterOf(claim), claim.params),
+  ),
+  'failover.block_apart': blockedBy((claim) =>
+    unless(
+      !claim.now
+        .replicasOf(masterOf(claim))
+        .some((one) => canReachMajority(claim.now, one, masterOf(claim))),
+      'a replica reaches a majority',
+    ),
+  ),
+  'failover.block_noReplica': blockedBy((claim) =>
+    unless(!hasRunningReplica(claim.now, masterOf(claim)), 'it has a running replica'),
+  ),
+  'failover.block_alone': blockedBy((claim) => isAlone(claim.now, masterOf(claim))),
+};

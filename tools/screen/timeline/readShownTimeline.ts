@@ -1,0 +1,56 @@
+/** Reads the timeline of the open page, with the phases that its details list. */
+import type { Episode } from '../../../src/charts/failover/Episode.ts';
+import type { T } from '../../../src/i18n/translate.ts';
+import type { RunSummary } from '../../../src/protocol/Summary.ts';
+import { nameOf } from '../../../src/store/nodeNames.ts';
+import { phaseRows, type PhaseRow } from '../../../src/views/failover/phaseRows.ts';
+import { AUTOMATIC, rowsRange, viewOf } from '../../../src/views/timeline/camera.ts';
+import {
+  episodeOf,
+  readTimeline,
+  type TimelineData,
+} from '../../../src/views/timeline/readTimeline.ts';
+
+export interface ShownTimeline {
+  readonly data: TimelineData;
+  readonly episode: Episode | null;
+  readonly details: readonly PhaseRow[];
+  /** The period for which the rows have bars. */
+  readonly view: { readonly fromUs: number; readonly toUs: number };
+}
+
+/** @param hasRoles whether the visitor has added the rows of the nodes' roles */
+export function readShownTimeline(
+  summary: RunSummary,
+  t: T,
+  hasRoles: boolean,
+): ShownTimeline | null {
+  const { nowUs } = summary;
+  const tracks = hasRoles ? (['roles'] as const) : [];
+  const data = readTimeline(summary, {
+    t,
+    choice: AUTOMATIC,
+    isNarrow: false,
+    cursorUs: nowUs,
+    tracks,
+  });
+  if (data === null) return null;
+  const episode = episodeOf(summary, data.episode);
+  const visible = viewOf(data, null, nowUs, nowUs);
+  return {
+    data,
+    episode,
+    details: episode ? phaseRows(t, episode, nowUs, nameOf).slice(0, episode.phases.length) : [],
+    view: visible === data.framed?.view ? visible : rowsRange(visible),
+  };
+}
+
+export function textsOfTimeline({ data, details }: ShownTimeline): readonly string[] {
+  const rows = [...data.nodes, ...data.requests];
+  return [
+    data.note,
+    ...data.marks.map(({ label }) => label),
+    ...[...data.phaseTracks, ...details].flatMap(({ title, explanation }) => [title, explanation]),
+    ...rows.flatMap(({ title, spans }) => [title, ...spans.flatMap(({ labels }) => labels)]),
+  ].filter((text) => text !== '');
+}
