@@ -2,11 +2,12 @@
  * The rows of the failover timeline. CSS positions their bars from times in seconds, so that the
  * bars move without re-rendering.
  */
-import type { CSSProperties, ReactNode } from 'react';
+import { useRef, type CSSProperties, type ReactNode } from 'react';
 import { textEm } from '../../charts/textEm.ts';
 import { hueOfShard } from '../chart/hueOf.ts';
 import type { LaneRow, LaneSpan } from './laneRows.ts';
 import styles from './Rows.module.css';
+import { useRunningLabels } from './runningLabels.ts';
 
 /** The padding around a label inside its bar. */
 const PADDING_EM = 0.9;
@@ -69,10 +70,13 @@ interface SpanProps {
 
 function Span({ id, span, isSelected }: SpanProps) {
   const { fromUs, toUs, look, labels, shard = -1, seq, severity, episode } = span;
+  const bar = useRef<HTMLSpanElement>(null);
+  useRunningLabels(bar, span);
   const isMark = fromUs === toUs;
   const needs = labels.map((label) => textEm(label, true) + PADDING_EM);
   return (
     <span
+      ref={bar}
       className={isMark ? styles.mark : styles.span}
       data-look={look}
       data-bar={id}

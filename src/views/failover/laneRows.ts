@@ -16,6 +16,7 @@ import type { ClientSecond } from '../../protocol/messages.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 import type { TraceEvent, TraceKind } from '../../protocol/Trace.ts';
 import type { TraceList } from '../../store/trace.ts';
+import type { Brief } from '../labels/serviceWords.ts';
 
 /** The looks of the bars that are neither the state of a node nor the service of a shard. */
 export type BarLook =
@@ -45,6 +46,10 @@ export interface LaneSpan extends Period {
   readonly look: NodeSpan['look'] | ServiceLook | BarLook | MarkLook;
   /** Alternative labels for the span, from the longest to the shortest. The first that fits is shown. */
   readonly labels: readonly string[];
+  /** The shards whose ongoing outages the labels describe, and the preferred short label. */
+  readonly ongoing?: { readonly shards: readonly number[]; readonly brief: Brief };
+  /** Whether the digits of the labels have been replaced. `labelsAt` returns the real ones. */
+  readonly isMasked?: true;
   readonly shard?: number;
   /** The trace event that began the span. Selecting the span shows its causes. */
   readonly seq?: number;

@@ -108,16 +108,19 @@ function spansOf(
   const spans = thinned(visible, grainOf(view), ({ look }) => SERVICE_LOOKS.indexOf(look)).map(
     (span): LaneSpan => {
       const { fromUs, toUs, look } = span;
-      const labels = serviceLabels(
-        t,
-        atCursor(span, facts.cursorUs),
-        summary.availability.judgedBy,
-        brief,
-      );
+      const shown = atCursor(span, facts.cursorUs);
+      const labels = serviceLabels(t, shown, summary.availability.judgedBy, brief);
       const isOnly = look !== 'failing' && all.filter((one) => one.look === look).length === 1;
       const fuller = fullerLabels(facts, span, { shards, labels, isOnly });
       const seq = look === 'lost' ? losses.find((one) => one.fromUs >= fromUs)?.seq : undefined;
-      return { fromUs, toUs, look, labels: fuller ?? labels, ...(seq !== undefined && { seq }) };
+      return {
+        fromUs,
+        toUs,
+        look,
+        labels: fuller ?? labels,
+        ...ongoingOf(shown.outage ? [shown.outage] : [], brief),
+        ...(seq !== undefined && { seq }),
+      };
     },
   );
   return [
@@ -128,6 +131,12 @@ function spansOf(
       () => 0,
     ),
   ];
+}
+
+/** Marks the labels of these outages as running, if the longest of them is ongoing. */
+function ongoingOf(outages: readonly Outage[], brief: Brief): Pick<LaneSpan, 'ongoing'> {
+  if (longestOutage(outages)?.isOver !== false) return {};
+  return { ongoing: { shards: outages.map(({ shard }) => shard), brief } };
 }
 
 /** After a rewind, an ongoing outage has the length that the headline gives at the cursor. */
@@ -148,14 +157,16 @@ function groupSpans(facts: LaneFacts, group: readonly number[]): readonly LaneSp
   const { t, summary, cursorUs = Infinity } = facts;
   const shards = new Set(group);
   const outages = outagesOf(summary).filter(({ shard }) => shards.has(shard));
-  return spansOf(facts, shards, 'reason').map((span) => {
-    if (span.look !== 'failing' || group.length === 1) return span;
+  return spansOf(facts, shards, 'reason').map((whole) => {
+    if (whole.look !== 'failing' || group.length === 1) return whole;
+    const span = { fromUs: whole.fromUs, toUs: whole.toUs, look: whole.look };
     const during = outages.filter(({ fromUs }) => fromUs >= span.fromUs && fromUs < span.toUs);
     const count = new Set(during.map(({ shard }) => shard)).size;
     if (count < group.length)
       return { ...span, labels: [t('failover.someFailing', { count, all: group.length })] };
     const shown = during.flatMap((outage) => outageAt(outage, cursorUs) ?? []);
-    return shown.length === 0 ? span : { ...span, labels: outageLabels(t, shown, 'reason') };
+    if (shown.length === 0) return whole;
+    return { ...span, labels: outageLabels(t, shown, 'reason'), ...ongoingOf(shown, 'reason') };
   });
 }
 

@@ -7,6 +7,7 @@ import { runStore, useRun, type RunState } from '../../store/run.ts';
 import { selectEvent, useSelection } from '../../store/selection.ts';
 import { IconButton } from '../../ui/IconButton.tsx';
 import { barId } from '../failover/Rows.tsx';
+import { labelsAt } from '../failover/runningLabels.ts';
 import styles from '../phases/Details.module.css';
 import { FailoverDetails } from '../phases/FailoverDetails.tsx';
 import { latestSummary } from '../runData/latestSummary.ts';
@@ -59,8 +60,9 @@ function SelectedBar({ data, id }: { readonly data: TimelineData; readonly id: s
       .filter((span) => barId(row, span) === id)
       .map((span) => ({ title: row.title, ...span })),
   );
+  const label = useRun(({ summary }) => found && labelsAt(t, found, summary)[0]);
   if (found === undefined || found.fromUs === found.toUs) return null;
-  const { title, labels, fromUs, toUs } = found;
+  const { title, fromUs, toUs } = found;
   const times = {
     from: formatClock(fromUs),
     to: formatClock(toUs),
@@ -69,7 +71,7 @@ function SelectedBar({ data, id }: { readonly data: TimelineData; readonly id: s
   return (
     <div className={styles.part}>
       <h3>{title}</h3>
-      <p>{labels[0]}</p>
+      <p>{label}</p>
       <p className={styles.note}>
         {t(toUs === Infinity ? 'timeline.periodOpen' : 'timeline.period', times)}
       </p>

@@ -9,6 +9,7 @@ import { useSelection } from '../../store/selection.ts';
 import { futureStore } from '../../store/time/future.ts';
 import { lazyPart } from '../../ui/lazy.tsx';
 import { useIsNarrow } from '../../ui/useMedia.ts';
+import { withStableLabels } from '../failover/runningLabels.ts';
 import { keepSummary, latestSummary } from '../runData/latestSummary.ts';
 import { useSummarized } from '../runData/useSummarized.ts';
 import { AUTOMATIC, rowsRange, useCamera, type Zoom } from './camera.ts';
@@ -34,7 +35,7 @@ export function useTimeline(look: TimelineLook): TimelineData | null {
       (summary: RunSummary) => {
         // A lesson never shows future events, because it may ask the learner to predict them.
         if (look === 'lesson') keepSummary(summary);
-        return readTimeline(latestSummary(summary), {
+        const data = readTimeline(latestSummary(summary), {
           t,
           choice,
           isNarrow: isNarrow || look === 'presented',
@@ -46,6 +47,13 @@ export function useTimeline(look: TimelineLook): TimelineData | null {
             add: (rows, facts) => add(rows, facts, { tracks, words, focus, event, future }),
           }),
         });
+        if (data === null) return null;
+        const { requests, added } = data;
+        return {
+          ...data,
+          requests: requests.map(withStableLabels),
+          added: added.map(withStableLabels),
+        };
       },
       [t, choice, isNarrow, look, zoom, focus, add, tracks, words, event, future],
     ),

@@ -4,10 +4,12 @@ import { lengthUs, outagesOf } from '../../../src/analysis/outcome.ts';
 import { stalledClients } from '../../../src/protocol/stalledClients.ts';
 import { formatDuration } from '../../../src/charts/time/formatTime.ts';
 import { clientSecond } from '../../../src/engine/index.ts';
+import { translatorFor } from '../../../src/i18n/translate.ts';
 import { applyClientSeconds } from '../../../src/store/clientSeconds.ts';
 import { expectedWholeUs } from '../../../src/charts/failover/measurePhases.ts';
 import type { TrackName } from '../../../src/store/layout.ts';
 import type { LaneRow } from '../../../src/views/failover/laneRows.ts';
+import { labelsAt, withStableLabels } from '../../../src/views/failover/runningLabels.ts';
 import { phaseCsv } from '../../../src/views/phases/PhaseTable.tsx';
 import { withAddedRows } from '../../../src/views/timeline/addedRows.ts';
 import { AUTOMATIC, rowsRange } from '../../../src/views/timeline/camera.ts';
@@ -86,6 +88,17 @@ test('a shared row gives a length that is true of each of its shards', () => {
   expect(new Set(lengths.map(formatDuration)).size).toBe(2);
   expect(labelsOf(rowsWith(run).get('Writes to B and C'))).toContain(
     `unavailable for up to ${formatDuration(Math.max(...lengths))} (CLUSTERDOWN)`,
+  );
+});
+
+test('the rows stay the same while an outage goes on, and its label follows each summary', () => {
+  const run = new ObservedRun().to(3_000).kill(A);
+  const rowAt = (ms: number) => timelineOf(run.to(ms)).requests.map(withStableLabels)[0];
+  const row = rowAt(4_200);
+
+  expect(rowAt(4_370)).toEqual(row);
+  expect(row?.spans.map((span) => labelsAt(translatorFor('en'), span, run.summary)[0])).toContain(
+    'unavailable for 1.37 s so far (master down)',
   );
 });
 
