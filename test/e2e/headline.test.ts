@@ -65,7 +65,6 @@ test('three suggestions turn empty nodes into a cluster, and the console shows t
 }) => {
   await openRunning(page);
   await command(page, 'Scenario: Separate nodes');
-  const headline = headlineOf(page);
 
   await headlineBarOf(page)
     .getByRole('button', { name: t('headline.offerMeet') })

@@ -54,8 +54,10 @@ function hideUntil(elements: readonly Element[], fits: () => boolean): void {
   for (const one of elements.toReversed()) if (!fits()) one.setAttribute('data-hidden', '');
 }
 
-function fitsAcross(element: Element): boolean {
-  return element.scrollWidth <= element.clientWidth;
+/** The buttons overflow to the left, which `scrollWidth` does not measure. */
+function fitsAcross(row: Element): boolean {
+  const leftOf = (element: Element): number => element.getBoundingClientRect().left;
+  return [...row.children].every((one) => one.clientWidth === 0 || leftOf(one) > leftOf(row) - 1);
 }
 
 function isWrapped(element: Element): boolean {
