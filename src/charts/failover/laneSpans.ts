@@ -83,7 +83,8 @@ export function nodeSpans(lane: NodeLane, view: TimeView): readonly NodeSpan[] {
   for (const [at, fromUs] of times.slice(0, -1).entries()) {
     const toUs = times[at + 1] ?? Infinity;
     if (lane.role.indexAt(fromUs) < 0 || !isIn({ fromUs, toUs }, view)) continue;
-    const span = { fromUs, toUs, ...stateAt(lane, fromUs) };
+    // The edges before the visible range are incomplete, so the state is read inside it.
+    const span = { fromUs, toUs, ...stateAt(lane, Math.max(fromUs, view.fromUs)) };
     const last = spans.at(-1);
     if (last?.look !== span.look || last.shard !== span.shard) spans.push(span);
     else spans[spans.length - 1] = { ...last, toUs };

@@ -165,7 +165,7 @@ function explainSentinels(
   failover: SentinelFailover,
   about: About,
 ): string {
-  const { waitingFor, quorum, isForced, aborts } = failover;
+  const { waitingFor, quorum, isForced } = failover;
   const { have = 0, need, suspecting = 0 } = waitingFor ?? {};
   switch (phase.name) {
     case 'detect':
@@ -180,7 +180,8 @@ function explainSentinels(
       });
     case 'elect':
       if (isForced) return t('failover.ordered', about);
-      if (aborts > 0 && phase.state === 'done') return t('failover.electedLate', about);
+      if (followsFailedAttempt(failover) && phase.state === 'done')
+        return t('failover.electedLate', about);
       return t(`failover.elect_${countedTense(phase, waitingFor?.kind === 'votes')}`, {
         ...about,
         have,
@@ -191,6 +192,16 @@ function explainSentinels(
     default:
       return t(`failover.${phase.name as 'choose' | 'promote'}`, about);
   }
+}
+
+/** The aborts of a failover that has not succeeded may include that of the attempt shown. */
+function followsFailedAttempt({
+  aborts,
+  outcome,
+  startedAtUs,
+  odownAtUs,
+}: SentinelFailover): boolean {
+  return aborts > (outcome === 'won' ? 0 : 1) && startedAtUs - odownAtUs > PROMPT_US;
 }
 
 function explainReconfiguration(
@@ -220,8 +231,11 @@ function describeBlocker(
   const isPlain =
     kind === 'noMajority' || kind === 'apart' || kind === 'noReplica' || kind === 'alone';
   if (isPlain) return t(`failover.block_${kind}`, about);
+  const isTimedOut = failover.by === 'sentinels' && failover.lastAbort === 'slave-timeout';
   if (kind === 'retry')
-    return t(name === 'promote' ? 'failover.block_promotion' : 'failover.block_retry');
+    return t(
+      name === 'promote' && isTimedOut ? 'failover.block_promotion' : 'failover.block_retry',
+    );
   const obstacle = obstacleOf(failover, nameOf);
   if (obstacle === null) return '';
   const reason = describeCause(causeTranslator(t), obstacle.id, obstacle.facts);
