@@ -1,5 +1,5 @@
 /** Finds the outages during which the clients completed clearly fewer requests than before. */
-import { stalledClients } from '../../protocol/stalledClients.ts';
+import { stalledClients } from './stalledClients.ts';
 import { SECOND_US } from '../../base/timeUnits.ts';
 import type { Outage } from '../../protocol/Availability.ts';
 import type { ClientSecond } from '../../protocol/messages.ts';

@@ -1,5 +1,5 @@
 /** Builds the picture's model from one moment of a run. */
-import { stalledClients } from '../../protocol/stalledClients.ts';
+import { stalledClients } from '../../charts/failover/stalledClients.ts';
 import { CARD_NODES_MAX } from '../../charts/cards/layoutCards.ts';
 import { serviceNow } from '../../charts/failover/serviceNow.ts';
 import { CLIENT_END } from '../../protocol/Frame.ts';

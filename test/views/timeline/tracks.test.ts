@@ -1,7 +1,7 @@
 /** Tests the timeline's default and added tracks, and that its details give the same figures. */
 import { beforeAll, expect, onTestFinished, test } from 'vitest';
 import { lengthUs, outagesOf } from '../../../src/analysis/outcome.ts';
-import { stalledClients } from '../../../src/protocol/stalledClients.ts';
+import { stalledClients } from '../../../src/charts/failover/stalledClients.ts';
 import { formatDuration } from '../../../src/charts/time/formatTime.ts';
 import { clientSecond } from '../../../src/engine/index.ts';
 import { translatorFor } from '../../../src/i18n/translate.ts';

@@ -1,5 +1,5 @@
 /** Tells when one shard's outage also stops the requests to the other shards. */
-import type { ClientsSummary, WaitingClients } from './ClientsSummary.ts';
+import type { ClientsSummary, WaitingClients } from '../../protocol/ClientsSummary.ts';
 
 /** Between two retries a few clients get through, so the workload counts as stalled from this share. */
 const STALLED_SHARE = 0.75;
