@@ -13,7 +13,9 @@ import {
   layoutStore,
   showViewOf,
   openDialog,
+  openSetupAt,
   openStart,
+  SETUP_SECTIONS,
   setDrawingPartition,
   setPresenting,
   showCentreTab,
@@ -187,6 +189,10 @@ function pageCommands(t: T): readonly Command[] {
         ]
       : []),
     { name: t('topbar.custom'), run: () => openDialog('setup') },
+    ...SETUP_SECTIONS.map((section) => ({
+      name: t(`help.paletteSetup_${section}`),
+      run: () => openSetupAt(section),
+    })),
     {
       name: t('runs.title'),
       whyNot: runStore.getState().isLive ? t('live.noOpen') : null,

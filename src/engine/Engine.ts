@@ -33,7 +33,7 @@ import type { SupervisorActivity, SupervisorView } from '../protocol/supervisor/
 import type { VersionSummary } from '../protocol/servers/VersionSummary.ts';
 import type { TraceEvent } from '../protocol/Trace.ts';
 import type { TracePast } from '../protocol/TracePast.ts';
-import type { NodeIndex, WorldInput } from '../protocol/WorldInput.ts';
+import type { ConsoleCommand, NodeIndex, WorldInput } from '../protocol/WorldInput.ts';
 import type { DirectiveValidator, DirectiveVerdict } from '../protocol/Directives.ts';
 import type { ServerName } from '../protocol/servers/serverNames.ts';
 
@@ -179,6 +179,9 @@ export interface Observers {
   /** The default value of a directive, or null if there is no such directive. */
   initialOf(name: string, server?: ServerName): string | null;
   commandHelp(server?: ServerName): readonly CommandHelp[];
+  /** Whether a console command changes nothing but statistics. */
+  onlyReads(world: EngineWorld, command: ConsoleCommand): boolean;
+  isConsoleWaiting(world: EngineWorld, console: number): boolean;
   readDirective(name: string, value: string): DirectiveVerdict;
   /** Why a directive cannot have this value, or null if it can; see `DirectiveValidator`. */
   refuseConfig(...directive: Parameters<DirectiveValidator>): string | null;

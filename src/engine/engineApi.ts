@@ -2,6 +2,8 @@
 import {
   clientSecond,
   commandHelp,
+  isConsoleWaiting,
+  onlyReads,
   copyWorld,
   flattenWorld,
   countLostKeys,
@@ -79,6 +81,8 @@ export const engineApi: Engine = {
     longestAnswerMs,
     initialOf,
     commandHelp,
+    onlyReads,
+    isConsoleWaiting,
     readDirective,
     refuseConfig,
     remarkOnConfig,

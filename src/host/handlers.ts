@@ -33,7 +33,7 @@ import { readConfig } from './readConfig.ts';
 import { describe } from './describeRun.ts';
 import { openFile, openLink, writeFile, writeLink } from './sharing.ts';
 import { onCapture, onPreview } from './messageHandlers.ts';
-import { onDryRun, onLookAhead, onRunFacts, onTryRun } from './previewHandlers.ts';
+import { onConsoleRead, onDryRun, onLookAhead, onRunFacts, onTryRun } from './previewHandlers.ts';
 
 type Handler<K extends RequestName> = (
   context: HostContext,
@@ -123,6 +123,7 @@ export const HANDLERS: { readonly [K in RequestName]: Handler<K> } = {
     onPreview(run, context, payload, reply),
   ),
   'operator.dryRun': withRun(onDryRun),
+  'console.read': withRun(onConsoleRead),
   'console.commands': ({ engine, session }, payload, reply) => {
     const server = SERVER_NAMES.find((name) => name === payload) ?? session?.run.setup.server;
     reply(ok(engine.observers.commandHelp(server)));

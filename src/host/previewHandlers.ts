@@ -4,6 +4,7 @@
  */
 import { ClaimSearch } from '../analysis/preview/ClaimSearch.ts';
 import { dryRun } from '../analysis/preview/dryRun.ts';
+import { readInCopy } from '../analysis/preview/readInCopy.ts';
 import { Sandbox, type Steps } from '../analysis/Sandbox.ts';
 import { tooLargeToTry } from '../analysis/tooLargeToTry.ts';
 import { fail, ok } from '../base/Result.ts';
@@ -109,6 +110,19 @@ export function onDryRun(
   const isWanted = (): boolean => latestDryRuns.get(context) === sandbox;
   const slicing = { port: context.port, sliceMs: SLICE_MS, isWanted };
   runInSlices(dryRun(sandbox, input.value), slicing, reply);
+}
+
+export function onConsoleRead(
+  { run }: Session,
+  { engine, port }: HostContext,
+  payload: unknown,
+  reply: Reply<'console.read'>,
+): void {
+  const input = checkInput(payload, run.nodeCount);
+  if (!input.ok) return reply(input);
+  if (input.value.type !== 'console.command') return reply(ok(null));
+  const steps = readInCopy(engine, run.cursor.world, input.value);
+  runInSlices(steps, { port, sliceMs: SLICE_MS }, reply);
 }
 
 /**

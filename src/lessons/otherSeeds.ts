@@ -1,4 +1,4 @@
-/** The *Other seeds* button: replays the learner's steps through a lesson in the background, with other seeds. */
+/** The *Does this always happen?* button: replays the learner's steps through a lesson in the background, with other seeds. */
 import type { RunFacts } from '../protocol/claims/RunFacts.ts';
 import type { RequestError } from '../protocol/messages.ts';
 import type { LessonHost } from './LessonHost.ts';

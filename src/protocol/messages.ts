@@ -20,7 +20,7 @@ import type { RunSummary } from './Summary.ts';
 import type { AnswerCounts, OpenSlot, SlotTransfer } from './SlotMigration.ts';
 import type { ResilienceReport } from './ResilienceReport.ts';
 import type { TraceEvent } from './Trace.ts';
-import type { NodeIndex, TimedInput, WorldInput } from './WorldInput.ts';
+import type { ConsoleCommand, NodeIndex, TimedInput, WorldInput } from './WorldInput.ts';
 import type { LagSnapshot } from './LagSnapshot.ts';
 import type { ServerHint } from './servers/ServerHint.ts';
 import type { DirectiveVerdict } from './Directives.ts';
@@ -246,6 +246,11 @@ export interface Requests extends CaptureRequests {
   'inspect.slot': [{ readonly key: string; readonly seenBy: NodeIndex }, SlotAnswer];
   /** Dry-runs a line such as `redis-cli --cluster reshard …` without affecting the run. */
   'operator.dryRun': [{ readonly node: NodeIndex; readonly argv: readonly string[] }, DryRunResult];
+  /**
+   * Answers a command that only reads from a copy of the run, which stays unchanged. The list is empty
+   * if the node does not reply in time. The result is null if the command must be given as an input.
+   */
+  'console.read': [ConsoleCommand, readonly ConsoleReply[] | null];
   /** The commands of a server, or for null of the run's server, for completion in the console. */
   'console.commands': [ServerName | null, readonly CommandHelp[]];
   /** Returns the effect of each redis.conf directive, in order, without changing anything. */

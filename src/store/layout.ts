@@ -93,6 +93,8 @@ export interface LayoutState {
    * dialog has supplied it, and empty if the dialog's content is too long for a link.
    */
   readonly dialogLink: string | null;
+  /** The section of the setup dialog that a command has asked for, or null. */
+  readonly setupSection: (typeof SETUP_SECTIONS)[number] | null;
   /** Presentation mode: the current view fills the page, with large text. */
   readonly isPresenting: boolean;
   /** Whether dragging the mouse draws a network partition instead of selecting nodes. */
@@ -111,6 +113,7 @@ export const layoutStore = createStore<LayoutState>()(() => ({
   cover: null,
   dialog: null,
   dialogLink: null,
+  setupSection: null,
   isPresenting: false,
   isDrawingPartition: false,
 }));
@@ -217,7 +220,14 @@ export function setPresenting(isPresenting: boolean): void {
 }
 
 export function openDialog(dialog: DialogName | null): void {
-  if (dialog !== layoutStore.getState().dialog) layoutStore.setState({ dialog, dialogLink: null });
+  if (dialog !== layoutStore.getState().dialog)
+    layoutStore.setState({ dialog, dialogLink: null, setupSection: null });
+}
+
+export const SETUP_SECTIONS = ['config', 'restarts', 'network', 'workload'] as const;
+
+export function openSetupAt(setupSection: LayoutState['setupSection']): void {
+  layoutStore.setState({ dialog: 'setup', dialogLink: null, setupSection });
 }
 
 export function setDialogLink(dialog: (typeof OVERLAYS)[number], link: string | null): void {

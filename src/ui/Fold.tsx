@@ -6,13 +6,19 @@ interface FoldProps {
   /** A summary of the settings inside the section, visible while the section is collapsed. */
   readonly note?: string;
   readonly isOpen?: boolean;
+  /** Whether the user asked for this section. It is then opened and scrolled into view. */
+  readonly isWanted?: boolean;
   readonly children: ReactNode;
 }
 
 /** A collapsible section for rarely needed form fields. */
-export function Fold({ title, note, isOpen = false, children }: FoldProps) {
+export function Fold({ title, note, isOpen = false, isWanted = false, children }: FoldProps) {
   return (
-    <details className={styles.fold} open={isOpen}>
+    <details
+      ref={isWanted ? scrollIntoView : undefined}
+      className={styles.fold}
+      open={isOpen || isWanted}
+    >
       <summary>
         {title}
         {note !== undefined && <span className={styles.note}>{note}</span>}
@@ -20,4 +26,8 @@ export function Fold({ title, note, isOpen = false, children }: FoldProps) {
       {children}
     </details>
   );
+}
+
+function scrollIntoView(element: HTMLElement | null): void {
+  element?.scrollIntoView({ block: 'nearest' });
 }

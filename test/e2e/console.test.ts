@@ -72,15 +72,17 @@ test('the line is cleared before the engine answers, so the next command is not 
   await expect(replies(page)).toContainText('PONG');
 });
 
-test('a command sent while paused shows that it is waiting, and is answered after Play', async ({
-  page,
-}) => {
+test('while paused, a read is answered at once, and a write after Play', async ({ page }) => {
   await openCluster(page);
-  await type(page, 'PING');
   const note = page.getByText(t('console.still'));
+  await type(page, 'CLUSTER NODES');
+  await expect(replies(page)).toContainText('myself,master');
+  await expect(note).toBeHidden();
+
+  await type(page, 'SET hello world');
   await expect(note).toBeVisible();
   await note.getByRole('button', { name: 'Play' }).click();
-  await expect(replies(page)).toContainText('PONG');
+  await expect(replies(page)).toContainText('OK');
   await expect(note).toBeHidden();
 });
 

@@ -46,7 +46,7 @@ test('during a failover the page shows which Sentinels mark the master down and 
   const questions = page.getByRole('table').filter({ hasText: 'Is A down?' });
   await expect(questions.getByRole('row', { name: /^S2 ODOWN .* for itself$/ })).toBeVisible();
   await expect(questions).toContainText('of 3 known');
-  await page.getByRole('tab', { name: 'Cluster view' }).click();
+  await page.getByRole('tab', { name: 'Monitoring' }).click();
   await expect(page.getByText('Promotion candidates')).toBeVisible();
   await expect(page.getByText('eligible', { exact: true }).first()).toBeVisible();
 });

@@ -10,7 +10,8 @@ import type { ServerHint } from '../../protocol/servers/ServerHint.ts';
 
 export interface ConsoleEntry {
   readonly id: number;
-  readonly kind: 'prompt' | ConsoleReply['kind'] | 'note';
+  /** `silence` stands for a read that got no reply in a paused run. It has no text of its own. */
+  readonly kind: 'prompt' | ConsoleReply['kind'] | 'note' | 'silence';
   readonly prompt: string;
   readonly text: string;
   /** Names the servers that have the command that this error rejects. */
@@ -82,8 +83,7 @@ export function rememberLine(line: string): void {
  * node, as in redis-cli.
  */
 export function applyConsoleReply(reply: ConsoleReply): void {
-  if (reply.kind === 'output') appendOutput(reply.text);
-  else if (reply.kind !== 'ended') appendEntry(reply.kind, reply.text, '', reply.hint);
+  printReply(reply);
   // Output from a background job does not affect the pending foreground command.
   if (reply.console !== 0) return;
   const { isFollowing, node, underWay } = consoleStore.getState();
@@ -91,6 +91,11 @@ export function applyConsoleReply(reply: ConsoleReply): void {
     consoleStore.setState({ underWay: 'nothing' });
   if (isFollowing && reply.node >= 0 && reply.node !== node)
     consoleStore.setState({ node: reply.node });
+}
+
+export function printReply({ kind, text, hint }: ConsoleReply): void {
+  if (kind === 'output') appendOutput(text);
+  else if (kind !== 'ended') appendEntry(kind, text, '', hint);
 }
 
 /**

@@ -16,6 +16,7 @@ import { COMMAND_BYTES_MAX } from '../../protocol/limits.ts';
 import { runStore } from '../run.ts';
 import { splitWords } from '../../base/splitWords.ts';
 import { toBytes } from '../../formats/toBytes.ts';
+import { answerWhilePaused } from './answerWhilePaused.ts';
 import { brokenRule } from '../challenge/rules.ts';
 
 const REPEATS_MAX = 100;
@@ -74,6 +75,7 @@ async function send(argv: readonly string[]): Promise<LineRefusal | null> {
   const input = { type: 'console.command', console: 0, node, argv: command, follow } as const;
   const rule = brokenRule([input]);
   if (rule !== null) return rule;
+  if (underWay !== 'program' && (await answerWhilePaused(input, times))) return null;
   const isListening = LISTENING.includes(command[0]?.toLowerCase() ?? '');
   setPendingCommand(isProgram ? 'program' : isListening ? 'messages' : 'answer');
   for (let i = 0; i < times; i++) await giveInput(input);

@@ -106,8 +106,9 @@ export class Moment {
   isReplaced(node: number): boolean {
     const rivals = this.rivalsOf(node);
     if (this.isCluster) return !this.owners.has(node) && rivals.some((one) => this.owners.has(one));
+    // The node that the Sentinels name may have become a replica or stopped since.
     const [newest] = this.summary.sentinels
-      .filter(({ address }) => address === node || rivals.includes(address))
+      .filter(({ address }) => address >= 0 && this.shardOf(address) === this.shardOf(node))
       .toSorted((a, b) => b.configEpoch - a.configEpoch);
     if (newest !== undefined) return newest.address !== node;
     return this.hasEnded(node) && rivals.some((one) => this.isRunning(one));

@@ -33,8 +33,9 @@ export function clusterOpinion(moment: Moment, node: number): CardLine {
   const isOwner = (peer: number): boolean => moment.owners.has(peer);
   const wait = clusterCountdown(moment.run.frame, node);
   const flag = (key: 'seesFail' | 'suspects', tone: Tone, peers: readonly number[]): Phrase => {
-    const count = peers.length || (key === 'seesFail' ? failSeen : pfailSeen);
-    if (peers.length === 0 || count > NAMES_MAX) return sayCount(`cards.${key}Many`, tone, count);
+    const count = key === 'seesFail' ? failSeen : pfailSeen;
+    if (peers.length === 0 || peers.length > NAMES_MAX)
+      return sayCount(`cards.${key}Many`, tone, count);
     return say(`cards.${key}`, tone, { names: peers.map((one) => moment.nameOf(one)).join(', ') });
   };
   if (failed.some(isOwner)) return news(flag('seesFail', 'warning', failed.filter(isOwner)));

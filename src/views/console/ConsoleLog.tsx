@@ -40,6 +40,7 @@ export function ConsoleLog() {
           {entry.kind === 'prompt' && <span className={styles.prompt}>{entry.prompt}</span>}
           {/* INFO ends with a carriage return, which a terminal does not show. */}
           {bidiIsolate(entry.text.replace(/\r$/, ''))}
+          {entry.kind === 'silence' && t('console.silence')}
           {entry.hint && (
             <span className={styles.hint}>
               {t('console.hint', {

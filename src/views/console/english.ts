@@ -25,7 +25,9 @@ export const english = {
     'The command is running or waiting for input. Stopping it now leaves its work unfinished.',
   interrupt: 'Stop',
   stillWorking: 'The run is paused. Answer the command if it asks a question, or resume the run.',
-  still: 'The run is paused. The reply will arrive when you resume it.',
+  silence: '(No reply within 1 s. The run is paused, so the command was tried in a copy of it.)',
+  still:
+    'The run is paused. This command may change it, so its reply will arrive when you resume the run.',
   past: 'You are viewing the past. The next command starts a new branch.',
 } as const;
 

@@ -84,6 +84,11 @@ export const chinese: Translated<typeof english> = {
   paletteInput: '搜索命令',
   paletteEmpty: '没有匹配的命令。',
   paletteSelect: '选择 {{name}}',
+  paletteSetup_config: '部署设置：Redis 配置（redis.conf、持久化、超时）…',
+  paletteSetup_restarts:
+    '部署设置：重启（进程管理器、Kubernetes、Docker、systemd、存储卷、就绪探针）…',
+  paletteSetup_network: '部署设置：网络（延迟、带宽、磁盘）…',
+  paletteSetup_workload: '部署设置：负载（客户端、客户端库、速率、键）…',
   paletteShow: '显示{{name}}',
   crashTest: '触发模拟崩溃，以查看崩溃页面',
   engine: '引擎版本 {{version}}',

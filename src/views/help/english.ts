@@ -93,6 +93,11 @@ export const english = {
   paletteInput: 'Search commands',
   paletteEmpty: 'No command matches.',
   paletteSelect: 'Select {{name}}',
+  paletteSetup_config: 'Setup: Redis configuration (redis.conf, persistence, timeouts)…',
+  paletteSetup_restarts:
+    'Setup: restarts (supervisor, Kubernetes, Docker, systemd, volume, readiness probe)…',
+  paletteSetup_network: 'Setup: network (latency, bandwidth, disk)…',
+  paletteSetup_workload: 'Setup: workload (clients, library, rate, keys)…',
   paletteShow: 'Show {{name}}',
   crashTest: 'Test the crash screen by crashing the simulation',
   engine: 'Engine version {{version}}',

@@ -137,7 +137,7 @@ interface ExerciseRowProps {
   readonly onOpen: () => void;
 }
 
-function ExerciseRow({ exercise: { lesson, seed, status }, onOpen }: ExerciseRowProps) {
+function ExerciseRow({ exercise: { lesson, status }, onOpen }: ExerciseRowProps) {
   const t = useT();
   const localize = useLocalized();
   return (
@@ -145,7 +145,7 @@ function ExerciseRow({ exercise: { lesson, seed, status }, onOpen }: ExerciseRow
       <button type="button" className={styles.exercise} onClick={onOpen}>
         <span>
           <b>{localize(lesson.title)}</b>{' '}
-          <small>{t(lesson.challenge ? 'homework.challenge' : 'homework.lesson', { seed })}</small>
+          <small>{t(lesson.challenge ? 'homework.challenge' : 'homework.lesson')}</small>
         </span>{' '}
         <span className={styles.status} data-status={status}>
           {status === 'solved' && <Check size={14} aria-hidden />}

@@ -14,7 +14,7 @@ export const chinese: Translated<typeof english> = {
   start: '开始：{{title}}',
   goOn: '继续：{{title}}',
   lesson: '课程',
-  challenge: '挑战，种子 {{seed}}',
+  challenge: '挑战',
   notStarted: '未开始',
   started: '已开始',
   solved: '已完成',

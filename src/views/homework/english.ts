@@ -12,7 +12,7 @@ export const english = {
   start: 'Start: {{title}}',
   goOn: 'Continue: {{title}}',
   lesson: 'Lesson',
-  challenge: 'Challenge, seed {{seed}}',
+  challenge: 'Challenge',
   notStarted: 'Not started',
   started: 'Started',
   solved: 'Solved',

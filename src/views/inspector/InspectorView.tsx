@@ -42,6 +42,7 @@ export function InspectorView() {
     // There is no space for more tabs, so the Keys and Streams tabs are opened from the overview
     // tab.
     if (name === 'keys' || name === 'streams') return tab === name && !isWatcher;
+    if (name === 'beliefs') return isCluster || isWatcher;
     // A Sentinel has no Replication tab.
     return !isWatcher || name !== 'replication';
   });
@@ -56,8 +57,8 @@ export function InspectorView() {
           onChange={showInspectorTab}
           panes={tabs.map((name) => ({
             name,
-            label: t(`inspector.tab_${name}`),
-            render: () => renderTab(t, name, node, { isCluster, isWatcher }),
+            label: t(`inspector.tab_${name === 'beliefs' && isWatcher ? 'monitoring' : name}`),
+            render: () => renderTab(t, name, node, isWatcher),
           }))}
         />
       </div>
@@ -65,18 +66,12 @@ export function InspectorView() {
   );
 }
 
-function renderTab(
-  t: T,
-  name: InspectorTab,
-  node: number,
-  { isCluster, isWatcher }: { readonly isCluster: boolean; readonly isWatcher: boolean },
-): ReactNode {
+function renderTab(t: T, name: InspectorTab, node: number, isWatcher: boolean): ReactNode {
   switch (name) {
     case 'overview':
       return <OverviewTab node={node} />;
     case 'beliefs':
       if (isWatcher) return <SentinelBeliefs node={node} />;
-      if (!isCluster) return <EmptyState>{t('inspector.noCluster')}</EmptyState>;
       return <TextTab node={node} topic="clusterNodes" title={t('inspector.clusterNodes')} />;
     case 'keys':
       return <KeysTab node={node} />;

@@ -6,6 +6,7 @@ export const chinese: Translated<typeof english> = {
   tab_overview: '摘要',
   tab_keys: '键',
   tab_beliefs: '节点视图',
+  tab_monitoring: '监控',
   tab_replication: '同步',
   tab_streams: 'Stream',
   tab_info: 'INFO',

@@ -3,6 +3,7 @@ export const english = {
   tab_overview: 'Summary',
   tab_keys: 'Keys',
   tab_beliefs: 'Cluster view',
+  tab_monitoring: 'Monitoring',
   tab_replication: 'Sync',
   tab_streams: 'Streams',
   tab_info: 'INFO',

@@ -10,6 +10,7 @@ import type { Runbook, UpgradeReport } from '../../protocol/UpgradeReport.ts';
 import { UpgradeWords } from '../../sentences/safety/UpgradeWords.ts';
 import { requestUpgradeReport } from '../../store/headline/requestUpgradeReport.ts';
 import { nameOf } from '../../store/nodeNames.ts';
+import { commonServer } from '../../store/nodeServers.ts';
 import { useRun } from '../../store/run.ts';
 import { Button } from '../../ui/Button.tsx';
 import styles from '../whatIf/Tried.module.css';
@@ -20,6 +21,7 @@ import own from './Upgrade.module.css';
 export function Upgrade() {
   const t = useT();
   const setup = useRun((run) => (run.isLive ? null : run.setup));
+  const current = useRun(commonServer);
   const [chosen, setChosen] = useState<ServerName | null>(null);
   const [report, setReport] = useState<UpgradeReport | null>(null);
   if (setup === null) return null;
@@ -31,7 +33,7 @@ export function Upgrade() {
     <>
       <TriedTitle>{t('safety.upgradeTitle')}</TriedTitle>
       <div className={own.servers}>
-        {SERVER_NAMES.map((server) => (
+        {SERVER_NAMES.filter((server) => server !== current).map((server) => (
           <Button key={server} aria-pressed={server === chosen} onClick={() => void choose(server)}>
             {SERVER_LABELS[server]}
           </Button>

@@ -3,6 +3,7 @@ import { CLIENT_LIBRARIES, type MachineName } from '../../protocol/RunSetup.ts';
 import { discardImported } from '../../files/importedTexts.ts';
 import type { parseReplay } from '../../formats/replay/parseReplay.ts';
 import type { Gathered } from '../../formats/texts/gather.ts';
+import { useLayout } from '../../store/layout.ts';
 import { Fold } from '../../ui/Fold.tsx';
 import { LIBRARY_NAMES } from '../labels/libraryNames.ts';
 import { Choice } from './Choice.tsx';
@@ -48,6 +49,7 @@ interface SetupPartsProps extends PartProps {
 export function SetupParts(props: SetupPartsProps) {
   const { form, parsed, gathered, onChange, onReplay } = props;
   const t = useT();
+  const section = useLayout((layout) => layout.setupSection);
   const { mode, server } = form;
   const setConfig = (config: SetupForm['config']) => onChange({ config });
   return (
@@ -69,6 +71,7 @@ export function SetupParts(props: SetupPartsProps) {
         title={t('setup.config')}
         note={configNote(form, t)}
         isOpen={gathered.settings.length > 0}
+        isWanted={section === 'config'}
       >
         <ConfigFields
           {...{ mode, server }}
@@ -81,11 +84,15 @@ export function SetupParts(props: SetupPartsProps) {
         stated={form.supervision}
         onChange={(supervision) => onChange({ supervision })}
       />
-      <Fold title={t('setup.network')} note={networkNote(form, t)}>
+      <Fold title={t('setup.network')} note={networkNote(form, t)} isWanted={section === 'network'}>
         <NumberRows rows={NETWORK_ROWS} form={form} onChange={onChange} />
         <Machine form={form} onChange={onChange} />
       </Fold>
-      <Fold title={t('setup.workload')} note={workloadNote(form, t)}>
+      <Fold
+        title={t('setup.workload')}
+        note={workloadNote(form, t)}
+        isWanted={section === 'workload'}
+      >
         <Library form={form} onChange={onChange} />
         <NumberRows rows={WORKLOAD_ROWS} form={form} onChange={onChange} />
         <Check

@@ -10,6 +10,7 @@ import {
   type ProbeCheck,
   type SupervisionSetup,
 } from '../../protocol/supervisor/Supervision.ts';
+import { useLayout } from '../../store/layout.ts';
 import { Fold } from '../../ui/Fold.tsx';
 import { Choice } from './Choice.tsx';
 import styles from './SetupDialog.module.css';
@@ -27,6 +28,7 @@ interface SupervisorFieldsProps {
 /** The supervisor, the volume and the readiness probe. The run's other options are kept and listed. */
 export function SupervisorFields({ stated = {}, onChange }: SupervisorFieldsProps) {
   const t = useT();
+  const isWanted = useLayout((layout) => layout.setupSection === 'restarts');
   const { supervisor, volume, readiness } = supervisionOf({ supervision: stated });
   const check: Readiness = readiness?.check ?? 'none';
   const change = (part: SupervisionSetup): void =>
@@ -36,7 +38,11 @@ export function SupervisorFields({ stated = {}, onChange }: SupervisorFieldsProp
     .filter(([option]) => option in stated && !WITH_FIELDS.includes(option))
     .map(([, name]) => `${name} ${values[name]}`);
   return (
-    <Fold title={t('setup.restarts')} note={t(`setup.supervisor_${supervisor}`)}>
+    <Fold
+      title={t('setup.restarts')}
+      note={t(`setup.supervisor_${supervisor}`)}
+      isWanted={isWanted}
+    >
       <Choice
         label={t('setup.supervisor')}
         value={supervisor}

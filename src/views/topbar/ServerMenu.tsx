@@ -20,6 +20,9 @@ export function ServerMenu() {
   const isLive = useRun((run) => run.isLive);
   const current = useRun(commonServer);
   const label = current === null ? t('topbar.serverMixed') : SERVER_LABELS[current];
+  const isOpen = useRun((run) => run.setup !== null);
+  // The server is unknown while a saved run or a link is being opened.
+  if (!isOpen) return null;
   if (isLive)
     return (
       <Button look="quiet" className={styles.server} whyNot={t('topbar.serverOfBridge')}>

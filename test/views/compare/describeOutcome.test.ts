@@ -33,7 +33,7 @@ test.each([
     ['5 kill A'],
     '',
     'server valkey-9.1',
-    /^With Valkey 9.1, the longest outage is \S+\sm?s shorter\.$/,
+    /^With Valkey 9.1, the replica does not wait .* the longest outage is \S+\sm?s shorter\.$/,
   ],
   [
     ['5 cut A from all', '15 heal'],
@@ -117,4 +117,24 @@ test('a comparison that Many runs cannot repeat is explained by its cause', () =
   expect(describeNoQuestion(t, [KILL, runOf([], LIGHT)])).toContain('run 2 has no fault');
   expect(describeNoQuestion(t, [changed, KILL])).toContain('00:06.000 in run 1 (workload');
   expect(describeNoQuestion(t, [KILL, runOf(['6 kill A'], LIGHT)])).toContain('only in when');
+});
+
+test.each([1, 2, 3])(
+  'with seed %i, the finding about Valkey is its election rule',
+  async (seed) => {
+    const run = runOf(['5 kill A'], LIGHT, seed);
+
+    expect(await headlineOf(pairOf(run, 'server valkey-9.1'))).toMatch(
+      /^With Valkey 9\.1, the replica does not wait 500–999\sms before its election\. With this seed, the longest outage is (about the same|\S+\sm?s (shorter|longer))/,
+    );
+  },
+);
+
+test('a change of the outage that another seed could also produce is not presented as a finding', async () => {
+  const texts = await Promise.all(
+    [1, 2, 3].map((seed) => headlineOf(pairOf(runOf(['5 kill A'], LIGHT, seed), 'replicas 2'))),
+  );
+
+  for (const text of texts)
+    expect(text).toMatch(/is unchanged|is about the same|\(within the variation between seeds\)/);
 });
