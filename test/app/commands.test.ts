@@ -1,6 +1,7 @@
 import { afterEach, expect, test } from 'vitest';
 import { commands } from '../../src/app/commands.ts';
 import { english } from '../../src/app/words.ts';
+import { layoutStore } from '../../src/store/layout.ts';
 import { nodeFactsStore } from '../../src/store/nodeFacts.ts';
 import { runStore } from '../../src/store/run.ts';
 import { clearSelection, selectGroup, selectNode } from '../../src/store/selection.ts';
@@ -59,3 +60,16 @@ test('views of replicas and clients are offered only if the run has them', () =>
   runStore.setState({ summary: { ...emptySummary, ...fakeRun(3, 1), clients } });
   expect(views()).toEqual(['Show Replication', 'Show Clients']);
 });
+
+test.each(['supervisor', 'kubern'])(
+  'searching for "%s" leads to the section on restarts',
+  (word) => {
+    const [found, ...others] = commands(translatorFor('en')).filter(({ name }) =>
+      name.toLowerCase().includes(word),
+    );
+    found?.run();
+
+    expect(others).toEqual([]);
+    expect(layoutStore.getState()).toMatchObject({ dialog: 'setup', setupSection: 'restarts' });
+  },
+);

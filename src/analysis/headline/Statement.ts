@@ -125,8 +125,8 @@ export type Explanation =
     }
   /** No node has slots, after restarts without nodes.conf. */
   | { readonly kind: 'dissolved' }
-  /** `node` restarted without nodes.conf, and some slots have no owner. */
-  | { readonly kind: 'slotsLost'; readonly node: NodeIndex };
+  /** `node` restarted without nodes.conf, and some slots have no owner. A replica may still take them. */
+  | { readonly kind: 'slotsLost'; readonly node: NodeIndex; readonly hasReplica: boolean };
 
 /** Several running masters accept writes for the same keys. */
 export type SplitStatement =

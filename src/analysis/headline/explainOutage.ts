@@ -59,7 +59,14 @@ function lostIdentity({ summary, nodes }: HeadlineFacts, { reason }: Downtime): 
   const [node] = summary.causes.find(({ id }) => id === 'filesGone')?.nodes ?? [];
   if (node === undefined || reason !== 'noOwner') return null;
   const isDissolved = nodes.every(({ slots }) => slots === 0);
-  return isDissolved ? { kind: 'dissolved' } : { kind: 'slotsLost', node };
+  // A replica of the old node ID can be elected, even if it is not running now.
+  const hasReplica = nodes.some(
+    ({ isMaster }, other) =>
+      !isMaster && summary.nodes[other]?.shard === summary.nodes[node]?.shard,
+  );
+  return isDissolved && !hasReplica
+    ? { kind: 'dissolved' }
+    : { kind: 'slotsLost', node, hasReplica };
 }
 
 /** Without Cluster or Sentinel, only an operator can replace a master. */

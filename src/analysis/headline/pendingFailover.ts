@@ -73,7 +73,7 @@ function clusterStep(
 }
 
 function sentinelStep(
-  { waitingFor }: SentinelFailover,
+  { waitingFor, isForced }: SentinelFailover,
   master: HeadlineNode | undefined,
 ): WaitStep {
   if (waitingFor?.block === 'emptyReplica') return 'emptyReplica';
@@ -84,7 +84,8 @@ function sentinelStep(
     case 'odown':
       return 'quorum';
     case 'votes':
-      return 'electing';
+      // SENTINEL FAILOVER needs no votes.
+      return isForced ? 'promoting' : 'electing';
     case 'choice':
     case 'promotion':
       return 'promoting';

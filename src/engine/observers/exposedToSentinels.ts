@@ -8,7 +8,7 @@ import type { SentinelWait } from '../../protocol/Summary.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import type { World } from '../kernel/World.ts';
 import type { Exposure } from './Exposure.ts';
-import { isAlive, isMasterNode, everyNode } from '../topology/identity.ts';
+import { canTalk, isAlive, isMasterNode, everyNode } from '../topology/identity.ts';
 import { bestOf, quorumMissing, deadSentinel } from './sentinelWait.ts';
 import { ineligibleReplicas } from './ineligibleReplicas.ts';
 
@@ -60,7 +60,14 @@ function exposureOf(
   const { ineligible, hasNoCandidate } = ineligibleReplicas(world, master, view);
   if (ineligible.length === 0 && view.replicas.length === 0) return { ...about, id: 'noReplica' };
   const [first] = ineligible.toSorted((a, b) => a.node - b.node);
-  if (!hasNoCandidate || first === undefined) return null;
+  // A replica that has just come back loses its SDOWN flag with its next reply.
+  const isReturning = ineligible.some(
+    ({ node, reason }) =>
+      (reason === 'down' || reason === 'silent') &&
+      isAlive(world, node) &&
+      canTalk(world, view.node, node),
+  );
+  if (!hasNoCandidate || isReturning || first === undefined) return null;
   return { ...about, id: first.reason, node: first.node };
 }
 

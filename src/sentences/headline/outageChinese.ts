@@ -66,6 +66,7 @@ export const outageChinese: Translated<typeof outageEnglish> = {
   spreading_clients: '{{winner}} 已接替 {{master}}，但客户端还没有切换过去。',
   fixedAddress: '分片有可用的主节点，但客户端使用固定地址，不会去查询它。',
   dissolved: '节点重启时没有已持久化的数据，需要手动重建集群。',
+  slotsNotTaken: '{{name}} 丢失了槽的分配信息，也没有副本接管这些槽。',
   slotsLost: '{{name}} 丢失了槽的分配信息，需要手动重新分配这些槽。',
   reason_down_other: '{{names}} 已宕机。',
   reason_frozen_other: '{{names}} 已暂停（SIGSTOP）。',

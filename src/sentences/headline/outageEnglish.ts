@@ -103,6 +103,8 @@ export const outageEnglish = {
     'The shard has a working master, but the clients use a fixed address and do not look it up.',
   dissolved:
     'The nodes restarted with no persisted data, so an operator must create the cluster again.',
+  slotsNotTaken:
+    '{{name}} has lost its slot assignments, and no replica has taken over those slots.',
   slotsLost:
     '{{name}} has lost its slot assignments, so an operator must assign those slots again.',
   reason_down_one: '{{names}} is down.',

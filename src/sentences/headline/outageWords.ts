@@ -86,7 +86,9 @@ export function describeExplanation(statement: Explanation, { nameOf }: Cast, t:
       return t(`headline.spreading_${to}`, { master: nameOf(master), winner: nameOf(winner) });
     }
     case 'slotsLost':
-      return t('headline.slotsLost', { name: nameOf(statement.node) });
+      return t(statement.hasReplica ? 'headline.slotsNotTaken' : 'headline.slotsLost', {
+        name: nameOf(statement.node),
+      });
     default:
       return t(`headline.${statement.kind}`);
   }

@@ -41,7 +41,12 @@ function describeAddress(moment: Moment, view: SentinelView | undefined): Phrase
 
 function describeElection(moment: Moment, view: SentinelView): Phrase | null {
   if (view.step === 'none') return null;
-  if (view.step !== 'wait_start') return say('cards.leader', 'vote');
+  // SENTINEL FAILOVER makes a Sentinel the leader without votes.
+  const isForced = moment.summary.failovers.some(
+    (one) =>
+      one.by === 'sentinels' && one.isForced && one.leader === view.node && one.waitingFor !== null,
+  );
+  if (view.step !== 'wait_start' || isForced) return say('cards.leader', 'vote');
   const canWin = canReach(majorityGauge(view, (node) => moment.hasEnded(node)));
   const tally = { epoch: view.epoch, have: view.votes, need: view.votesNeeded };
   return say(canWin ? 'cards.candidate' : 'cards.noMajority', 'vote', tally);

@@ -64,7 +64,7 @@ function masterRole(moment: Moment, node: number): Phrase {
 
 function electionBadges(moment: Moment, node: number, role: Phrase): readonly Ranked[] {
   const { election, votes, votesNeeded, currentEpoch, configEpoch } = moment.factsOf(node);
-  if (election === ElectionPhase.delay) {
+  if (election === ElectionPhase.delay && moment.field(node, NodeField.isBarred) === 0) {
     const leftUs = Math.max(0, moment.field(node, NodeField.electionStartsAtUs) - moment.nowUs);
     const time = leftUs === 0 ? '0 ms' : formatDuration(leftUs);
     return ranked(Rank.election, say('cards.electionIn', 'vote', { time }));

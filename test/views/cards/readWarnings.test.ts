@@ -47,3 +47,11 @@ test('a replica warns that its next full sync from a newer server will empty it'
     /The next full sync will empty it|Emptied by a failed full sync/,
   );
 });
+
+test('a replica that has just become reachable again does not leave its master irreplaceable', () => {
+  const faults = ['12 kill A/2', '12 cut A/1 from all', '16 heal'];
+  const warning = 'If A failed now, nothing could replace it';
+
+  expect(saidBy(at(15.9, faults.slice(0, 2), 'mode sentinel'), 'A')).toContain(warning);
+  expect(saidBy(at(16.01, faults, 'mode sentinel'), 'A')).not.toContain(warning);
+});

@@ -163,17 +163,18 @@ export const OUTAGE_CHECKS: StatementChecks<Kinds> = {
   },
   dissolved: (_, { now }) =>
     unless(!now.owners().some((node) => !now.isDead(node)), 'a node has slots'),
-  slotsLost: ({ node }, { run, now }) =>
+  slotsLost: ({ node, hasReplica }, { run, now }) =>
     differs(0, now.myself(node)?.slots.length, 'the number of its slot ranges') ??
     unless(
       now.claims().some(({ claimants }) => claimants.length === 0),
       'every slot has an owner',
     ) ??
     unless(
-      run
-        .later(run.aheadUs)
-        .now.claims()
-        .some(({ claimants }) => claimants.length === 0),
+      hasReplica ||
+        run
+          .later(run.aheadUs)
+          .now.claims()
+          .some(({ claimants }) => claimants.length === 0),
       'a replica takes the slots without an operator',
     ),
   splitBrain: isSplit,
