@@ -1,6 +1,5 @@
 /** Checks for the causes that the headline and the timeline give, by their IDs in `causes.table.ts`. */
 import type { Params } from '../../src/i18n/translate.ts';
-import type { Deployment } from './evidence/Deployment.ts';
 import {
   hasSynced,
   INELIGIBLE,
@@ -14,18 +13,7 @@ import {
 import type { RecordedRun } from './evidence/RecordedRun.ts';
 import { hasFlag } from './evidence/replies.ts';
 import { differs, unless, verdictOf, type Checks, type Verdict } from './Judgement.ts';
-
-interface CauseClaim {
-  readonly run: RecordedRun;
-  readonly now: Deployment;
-  /** The affected node, such as the candidate, and its master. */
-  readonly node: number;
-  readonly master: number;
-  readonly sentinel: number;
-  readonly have: number;
-  readonly need: number;
-  readonly keys: number;
-}
+import { PROBLEM_CHECKS, type CauseClaim } from './problemChecks.ts';
 
 type Check = (claim: CauseClaim) => Verdict;
 
@@ -33,11 +21,6 @@ const replies =
   (error: string): Check =>
   ({ now, node }) =>
     differs(error, now.writeOwn(node), `the reply of ${now.nameOf(node)} to a write`);
-
-const masterIs =
-  (state: string): Check =>
-  ({ now, node }) =>
-    differs(state, now.stateOf(now.masterOf(node)), 'its master');
 
 const logged =
   (kind: string, reason: string): Check =>
@@ -96,23 +79,14 @@ const VOTE_DENIALS = [
 ];
 
 const CAUSE_CHECKS: Checks<CauseClaim> = {
-  // Why a replica is not in sync.
-  masterDown: masterIs('dead'),
-  masterSilent: masterIs('paused'),
-  masterOutOfReach: ({ now, node }) =>
-    unless(!now.areConnected(node, now.masterOf(node)), 'they are connected'),
-  masterOrphaned: ({ now, node }) =>
-    unless(
-      !now.isMaster(now.masterOf(node)) && !now.isLinkUp(now.masterOf(node)),
-      'its master has data to send',
-    ),
-  streamStalled: ({ now, node }) =>
-    unless(
-      Number(now.info(now.masterOf(node))['master_repl_offset']) >
-        Number(now.info(node)['slave_repl_offset']),
-      'it has its master’s offset',
-    ),
+  ...PROBLEM_CHECKS,
   // Why a master rejects writes.
+  passwordWanted: replies('NOAUTH'),
+  misconfigured: replies('MISCONF'),
+  aofStuck: replies('MISCONF'),
+  ownersForgotten: replies('CLUSTERDOWN'),
+  peersMoved: replies('CLUSTERDOWN'),
+  busy: ({ now, node }) => unless(now.isBusy(node), 'it is idle'),
   filesGone: ({ now, node }) =>
     differs(1, now.clusterNodes(node).length, 'the number of nodes that it knows'),
   slotsUncovered: replies('CLUSTERDOWN'),
@@ -142,10 +116,10 @@ const CAUSE_CHECKS: Checks<CauseClaim> = {
     unless(now.flagged(node, 'slave').includes(master), 'it knows that its master is one'),
   neverInSync: hasNotSynced,
   dataTooOld: logged('failover.blocked', 'dataTooOld'),
-  expired: ({ run, now, node }) =>
+  expired: ({ run, node }) =>
     unless(
-      lastLogged(run, node, 'failover.started') !== undefined && !now.isMaster(node),
-      'it has started no election',
+      lastLogged(run, node, 'failover.scheduled') !== undefined,
+      'it has scheduled no election',
     ),
   ...Object.fromEntries(VOTE_DENIALS.map((reason) => [reason, logged('failover.denied', reason)])),
   tooFewMasters: lacksVoters(({ now }) => [majorityOf(now.owners().length)]),
@@ -196,6 +170,8 @@ const CAUSE_CHECKS: Checks<CauseClaim> = {
     ]),
   ),
   // Why a manual failover timed out.
+  handoverWithoutSlots: ({ now, master }) =>
+    unless(!now.owners().includes(master), 'it owns slots'),
   handoverUnanswered: ({ run, node }) =>
     unless(lastLogged(run, node, 'failover.ordered') !== undefined, 'none was ordered'),
   handoverNotInSync: ({ run, master }) =>

@@ -28,13 +28,14 @@ import type { CardClaim } from './CardClaim.ts';
 /** A write is executed before its reply arrives. This covers that time and the log's rounding to ms. */
 const REPLY_US = 5_000;
 
-/** The acknowledged writes that a replica's master has, or had when it exited, and the replica lacks. */
-function missingOn({ run, now, node: replica }: CardClaim, then = now): readonly Acknowledgement[] {
-  const master = now.masterOf(replica);
+/** The acknowledged writes that a master has, or had when it exited, and a replica lacks. */
+function missingOn(
+  { run, now, node }: CardClaim,
+  master = now.masterOf(node),
+  then = now,
+): readonly Acknowledgement[] {
   const source = then.latest(master).world.servers[master];
-  return run.acknowledged.filter(
-    (write) => holds(source, write) && !run.writes.isOn(replica, write),
-  );
+  return run.acknowledged.filter((write) => holds(source, write) && !run.writes.isOn(node, write));
 }
 
 /** Counts some writes. Each write whose key was written twice may be missing from the list, or wrongly in it. */
@@ -73,18 +74,24 @@ const hasFiles =
     return unless(isTrue(had, saved), `its files have ${saved} of the ${had} writes that it had`);
   };
 
-/** Until a replica has synced with a restarted master, it is behind the data from before the restart. */
+/**
+ * The card does not say which master a replica is behind. If its link is down, that may also be its
+ * master before a restart, or the one that has taken over.
+ */
 function isBehind(claim: CardClaim): Verdict {
   const { run, now, node, params } = claim;
-  const earlier = now.isLinkUp(node) ? null : now.beforeLastExit(now.masterOf(node));
-  const [why, whyBefore] = [now, earlier ?? now].map((then) =>
-    outside(
-      params['count'],
-      about(missingOn(claim, then), run.writes),
-      'the number of writes that it lacks',
-    ),
+  const master = now.masterOf(node);
+  const others = (): readonly (readonly Acknowledgement[])[] => [
+    missingOn(claim, master, now.beforeLastExit(master) ?? now),
+    ...now.dataNodes.filter((one) => now.isCurrentMaster(one)).map((one) => missingOn(claim, one)),
+  ];
+  const verdicts = [
+    missingOn(claim),
+    ...(now.isLinkUp(node) && !now.isDead(master) ? [] : others()),
+  ].map((missing) =>
+    outside(params['count'], about(missing, run.writes), 'the number of writes that it lacks'),
   );
-  return whyBefore === null ? null : (why ?? null);
+  return verdicts.includes(null) ? null : firstOf(verdicts);
 }
 
 function hasLag(claim: CardClaim): Verdict {

@@ -229,10 +229,17 @@ export class Servers {
    */
   write(node: number, slot: number): string {
     return this.once(`write ${node} ${slot}`, () => {
+      if (this.rejectsLogin(node)) return 'NOAUTH';
       const reply = this.ask(node, 'SET', keyOfSlot(slot, 0), 'x', 'XX');
       if (reply === undefined) return '';
       return isError(reply) ? (reply.error.split(' ', 1)[0] as string) : 'OK';
     });
+  }
+
+  /** The clients know only the password with which the deployment started. */
+  rejectsLogin(node: number): boolean {
+    if (this.world.servers[node]?.needsLogin !== true) return false;
+    return this.config(node, 'requirepass') !== (this.setup.config['requirepass'] ?? '');
   }
 
   protected once<T>(question: string, answer: () => T): T {

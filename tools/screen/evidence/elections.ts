@@ -58,6 +58,7 @@ export function clusterElection(run: RecordedRun, node: number): Election | null
 export function sentinelElection(run: RecordedRun, node: number, shard = 0): Election | null {
   const report = run.now.sentinel(node, shard);
   if (report?.master.fields['failover-state'] !== 'wait_start') return null;
+  if (hasFlag(report.master.fields, 'force_failover')) return null;
   const id = run.now.ask(node, 'SENTINEL', 'MYID');
   const { facts } = lastLogged(run, node, '+vote-for-leader') ?? {};
   const epoch = Number(lastLogged(run, node, '+new-epoch')?.facts['text']);

@@ -68,6 +68,16 @@ const LOSS_EVENTS: Readonly<Record<WriteLossReason, readonly string[]>> = {
   unexplained: [],
 };
 
+/** Without earlier losses, the sentence gives the run's total, and says nothing about their time. */
+function wrongEarlier(earlier: number, sinceUs: number, { countWrites }: Evidence): Verdict {
+  if (earlier === 0) return null;
+  return outside(
+    earlier,
+    countWrites('lost', sinceUs - 1),
+    `the number of writes lost before ${seconds(sinceUs)}`,
+  );
+}
+
 function wrongLoss(
   { count, earlier, sinceUs, reason, atRisk }: StatementOf<'lost'>,
   evidence: Evidence,
@@ -75,11 +85,7 @@ function wrongLoss(
   const { run, countWrites } = evidence;
   return (
     outside(count + earlier, countWrites('lost'), 'the number of lost writes') ??
-    outside(
-      earlier,
-      countWrites('lost', sinceUs - 1),
-      `the number of writes lost before ${seconds(sinceUs)}`,
-    ) ??
+    wrongEarlier(earlier, sinceUs, evidence) ??
     wrongAtRisk(atRisk, evidence) ??
     unless(
       reason === null || run.logged(...LOSS_EVENTS[reason]).length > 0,
@@ -151,11 +157,5 @@ export const OUTCOME_CHECKS: StatementChecks<Kinds> = {
   noLoss: ({ earlier, sinceUs }, evidence) =>
     wrongAtRisk(0, evidence) ??
     outside(earlier, evidence.countWrites('lost'), 'the number of lost writes') ??
-    (earlier === 0
-      ? null
-      : outside(
-          earlier,
-          evidence.countWrites('lost', sinceUs - 1),
-          `the number of writes lost before ${seconds(sinceUs)}`,
-        )),
+    wrongEarlier(earlier, sinceUs, evidence),
 };

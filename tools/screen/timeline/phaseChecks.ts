@@ -77,7 +77,15 @@ export function wrongPhase(claim: TimelineClaim, { name, state, endUs }: Episode
     return unless(node === undefined, `${now.nameOf(node ?? -1)} has already flagged the master`);
   }
   // An attempt that has been given up counts until the next one begins.
-  const last = loggedSinceFault(claim, '+try-failover', '+elected-leader').at(-1);
+  // The phases are those of one side of a partition, so a Sentinel on another side does not count.
+  const { source } = claim.episode ?? {};
+  const own =
+    source?.kind === 'automatic' && source.failover.by === 'sentinels'
+      ? (source.failover.waitingFor?.sentinel ?? -1)
+      : -1;
+  const last = loggedSinceFault(claim, '+try-failover', '+elected-leader').findLast(({ node }) =>
+    now.areConnected(node, own),
+  );
   if (name === 'elect' && state === 'blocked' && last?.facts['event'] === '+elected-leader')
     return `the log of ${now.nameOf(last.node)} has +elected-leader`;
   return null;
