@@ -10,7 +10,7 @@ import { drawFault } from './drawFault.ts';
 import { drawScreenRun, type ScreenRun } from './drawScreenRun.ts';
 import { RecordedRun } from './evidence/RecordedRun.ts';
 import { seconds, type Judgement } from './Judgement.ts';
-import { judgeScreen, type Sentence } from './judgeScreen.ts';
+import { judgeScreen, type Screen, type Sentence, type Viewing } from './judgeScreen.ts';
 
 export interface ScreenResult {
   readonly seed: number;
@@ -55,7 +55,7 @@ export function checkScreen(seed: number, { server, log }: ScreenOptions = {}): 
   for (const run of pausesOf(plan, log)) {
     if (isDiagnosed && diagnosis === null && run.nowUs >= diagnosedUs && hasRepair(run))
       diagnosis = diagnosisOf(run);
-    const screen = judgeScreen(run, {
+    const screen = judgeOrFail(run, {
       followed: pick(random, run.now.dataNodes),
       hasRoles: chance(random, 30),
       diagnosis,
@@ -72,6 +72,19 @@ export function checkScreen(seed: number, { server, log }: ScreenOptions = {}): 
       if (part !== 'timeline') log?.(`${seconds(run.nowUs)}  ${part}: ${text}`);
   }
   return { seed, kind: `${setup.server ?? 'redis-7.0'}/${mode}`, checked, wrong, sentences };
+}
+
+/** An exception in the page's code or in a check fails its seed, and does not end the other seeds. */
+function judgeOrFail(run: RecordedRun, viewing: Viewing): Screen {
+  try {
+    return judgeScreen(run, viewing);
+  } catch (error) {
+    const why = error instanceof Error ? String(error.stack) : String(error);
+    return {
+      judgements: [{ kind: 'exception', claim: 'the page can be read', why }],
+      sentences: [],
+    };
+  }
 }
 
 function hasRepair({ now }: RecordedRun): boolean {

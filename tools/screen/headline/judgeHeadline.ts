@@ -16,6 +16,7 @@ import type { Evidence } from './StatementClaim.ts';
 
 const WORDS_MAX = 34;
 const SENTENCES_MAX = 2;
+const SAYS_OUTAGE = /fail|blocked|unavailable|outage|cluster is down/;
 
 const isRunningMaster = ({ now, node }: Evidence & Suggestion): Verdict =>
   unless(now.isRunning(node) && now.isMaster(node), 'it is not a running master');
@@ -38,61 +39,54 @@ export function judgeHeadline(
   text: string,
   evidence: Evidence,
 ): readonly Judgement[] {
-  const { run, now, summary, countWrites } = evidence;
+  const { now } = evidence;
   const statements = [headline.lead, headline.support].filter((one) => one !== null);
-  const { acked, lost, atRisk } = summary.ledger;
   const claim = `"${text}"`;
-  const kinds = statements.map(({ kind }) => kind);
   const failing = now.shards.find((shard) => !now.isWritable(shard));
+  const saysOutage =
+    ['outage', 'starting'].includes(headline.lead?.kind ?? '') && SAYS_OUTAGE.test(text);
   const [rival] = now.splitBrain();
   const lengths = statements.flatMap((one) => ('outageUs' in one ? (one.outageUs ?? []) : []));
+  const ofText = {
+    length: wrongLength(text),
+    saysOutage: unless(failing === undefined || saysOutage, `writes to shard ${failing} fail`),
+    saysSplitBrain: unless(
+      rival === undefined || text.includes('Split brain'),
+      `${now.nameOf(rival ?? -1)} and another master accept the same writes`,
+    ),
+    rounding: unless(
+      lengths.every((us) => text.includes(formatDuration(us))),
+      'the timeline rounds that length differently',
+    ),
+  };
   return [
     ...statements.map((one) => ({
       kind: `headline.${kindOf(one)}`,
       claim,
       why: wrongStatement(one, evidence),
     })),
-    { kind: 'headline.length', claim, why: wrongLength(text) },
-    {
-      kind: 'headline.saysOutage',
-      claim,
-      why: unless(
-        failing === undefined ||
-          (/fail|blocked|unavailable|outage|is down \(CLUSTERDOWN/.test(text) &&
-            (kinds[0] === 'outage' || kinds[0] === 'starting')),
-        `writes to shard ${failing} fail`,
-      ),
-    },
-    {
-      kind: 'headline.saysSplitBrain',
-      claim,
-      why: unless(
-        rival === undefined || text.includes('Split brain'),
-        `${now.nameOf(rival ?? -1)} and another master accept the same writes`,
-      ),
-    },
-    {
-      kind: 'headline.rounding',
-      claim,
-      why: unless(
-        lengths.every((us) => text.includes(formatDuration(us))),
-        'the timeline rounds that length differently',
-      ),
-    },
-    {
-      kind: 'headline.writes',
-      claim: `${lost} lost, ${atRisk} at risk, ${acked} acknowledged`,
-      why:
-        differs(acked, run.acknowledged.length, 'the number of acknowledgements') ??
-        outside(lost, countWrites('lost'), 'the number of lost writes') ??
-        outside(atRisk, countWrites('atRisk'), 'the number of writes at risk'),
-    },
+    ...Object.entries(ofText).map(([name, why]) => ({ kind: `headline.${name}`, claim, why })),
+    judgeCounts(evidence),
     ...headline.offers.map((offer) => ({
       kind: `button.${offer.action}`,
       claim: now.nameOf(offer.node),
       why: verdictOf(OFFER_CHECKS, offer.action, { ...evidence, ...offer }),
     })),
   ];
+}
+
+/** Judges the status line below the headline. */
+function judgeCounts({ run, summary, countWrites }: Evidence): Judgement {
+  const { acked, lost, atRisk } = summary.ledger;
+  const why =
+    differs(acked, run.acknowledged.length, 'the number of acknowledgements') ??
+    outside(lost, countWrites('lost'), 'the number of lost writes') ??
+    outside(atRisk, countWrites('atRisk'), 'the number of writes at risk');
+  return {
+    kind: 'headline.writes',
+    claim: `${lost} lost, ${atRisk} at risk, ${acked} acknowledged`,
+    why,
+  };
 }
 
 export function wrongLength(text: string): Verdict {

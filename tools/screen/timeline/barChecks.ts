@@ -3,6 +3,7 @@ import { formatDuration } from '../../../src/charts/time/formatTime.ts';
 import { UNAVAILABLE_ERRORS, type Outage } from '../../../src/protocol/Availability.ts';
 import type { WriteStatus } from '../../../src/protocol/Writes.ts';
 import type { Deployment } from '../evidence/Deployment.ts';
+import { isInterrupted } from '../evidence/isInterrupted.ts';
 import { wrongStall } from '../evidence/outages.ts';
 import {
   differs,
@@ -102,10 +103,10 @@ export const LOOK_CHECKS: Checks<BarClaim> = {
   atRisk: hasWrites('atRisk'),
   lost: hasWrites('lost'),
   loss: hasWrites('lost'),
-  starting: ({ run, fromUs }) =>
+  starting: ({ run, shards, samplesUs }) =>
     unless(
-      run.acknowledged.every(({ atUs }) => atUs >= fromUs),
-      'writes were acknowledged before',
+      samplesUs.every((atUs) => shards.some((shard) => isInterrupted(run, shard, atUs))),
+      'writes succeed',
     ),
   unknown: isLabel,
   master: throughout((then, { node }) => then.isRunning(node) && then.isMaster(node)),
@@ -266,7 +267,7 @@ export const LABEL_CHECKS: Checks<TimelineClaim> = {
       'there is none',
     ),
   'failover.cutOff': cutOff,
-  'failover.fullSyncFrom': (claim) => wrongFullSync(claim) ?? claim.inner(claim.params['length']),
+  'failover.fullSyncFrom': wrongFullSync,
   'stage.state_killed': stoppedBy('fault.kill'),
   'stage.state_powerCut': stoppedBy('fault.powerCut'),
   'stage.state_exited': stoppedBy('node.exited'),

@@ -1,7 +1,6 @@
 /** Checks for the marks on the timeline's axis, and for the note beside its title. */
 import { originOf } from '../../../src/charts/failover/Episode.ts';
 import {
-  differs,
   firstOf,
   isLabel,
   seconds,
@@ -10,6 +9,7 @@ import {
   type Checks,
   type Verdict,
 } from '../Judgement.ts';
+import type { TraceEvent } from '../../../src/protocol/Trace.ts';
 import { hasTimeout } from './phaseChecks.ts';
 import type { TimelineClaim } from './TimelineClaim.ts';
 
@@ -92,18 +92,16 @@ const isFirstWrite: Check = ({ run, now, params, fromUs }) => {
 const isMasterThen: Check = ({ run, now, params, fromUs }) =>
   unless(run.at(fromUs).isMaster(now.nodeNamed(params['name'])), 'ROLE does not say master then');
 
+/** A full sync lasts from the master's FULLRESYNC reply to a later event of the replica, or to the present. */
 export const wrongFullSync: Check = ({ run, now, params, node }) => {
   const replica = params['replica'] === undefined ? node : now.nodeNamed(params['replica']);
-  const own = run
-    .logged('repl.fullresync', 'repl.loaded', 'repl.lost', 'repl.failed')
-    .filter((one) => one.node === replica);
-  return unless(
-    own.some(
-      ({ kind, facts }) =>
-        kind === 'repl.fullresync' && facts['master'] === now.nodeNamed(params['master']),
-    ),
-    'its log has no such full sync',
-  );
+  const own = run.events.filter((event) => event.node === replica);
+  const endsUs = [...own.map(({ atUs }) => atUs), now.nowUs];
+  const isMeant = ({ kind, facts, atUs }: TraceEvent): boolean =>
+    kind === 'repl.fullresync' &&
+    facts['master'] === now.nodeNamed(params['master']) &&
+    endsUs.some((endUs) => wrongDuration(params['length'], endUs - atUs, 'its length') === null);
+  return unless(own.some(isMeant), 'its log has no full sync of that length');
 };
 
 export const MARK_CHECKS: Checks<TimelineClaim> = {
@@ -141,10 +139,11 @@ export const MARK_CHECKS: Checks<TimelineClaim> = {
   'failover.end_promoted': ends(isMasterThen),
   'failover.end_completed': ends(isMasterThen),
   'failover.end_ended': ends(isLabel),
-  'failover.count': ({ run, params }) =>
-    Number(params['count']) > 0
-      ? null
-      : differs(0, run.logged('failover.won', '+promoted-slave').length, 'the number of failovers'),
+  // The count includes the failovers that ended without a promotion, which no log lists.
+  'failover.count': ({ run, params }) => {
+    const { length } = run.logged('failover.won', '+promoted-slave');
+    return unless(Number(params['count']) >= length, `the logs have ${length} promotions`);
+  },
   'failover.note_shard': (claim) => claim.inner(claim.params['note']),
   'failover.note_part': (claim) => claim.inner(claim.params['note']),
   'failover.note_timeout': hasTimeout,
