@@ -31,7 +31,9 @@ test('leaving a lesson cancels its scripted inputs, and the user can return to t
   // The lesson would have started A again at 15.5 s.
   await waitForClock(page, 18);
   await expect(rowOf(page, 'A')).toContainText('killed');
-  await expect(headlineOf(page)).toContainText(like('headline.wait_noMajority', { names: 'B' }));
+  await expect(headlineOf(page)).toContainText(
+    like('headline.wait_noMajority', { names: 'A and B' }),
+  );
 
   await page.getByRole('button', { name: t('lesson.toLesson') }).click();
   await expectStep(barOf(page), 3);

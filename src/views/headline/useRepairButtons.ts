@@ -32,8 +32,9 @@ export function useRepairButtons({ headline, mass }: RepairsProps): readonly Lab
   const labelOf = ({ does }: RepairButton): string =>
     'remedy' in does
       ? describeRemedy(does.remedy, nameOf, t)
-      : (mass?.label ??
-        formatSuggestion({ action: does.action, node: does.nodes[0] ?? -1 }, 0, { nameOf }, t));
+      : mass && does.nodes.length > 1
+        ? mass.label
+        : formatSuggestion({ action: does.action, node: does.nodes[0] ?? -1 }, 0, { nameOf }, t);
   return repairButtons(headline, situation, diagnosis, mass && [mass.repair]).map((button, at) => ({
     ...button,
     label: labelOf(button),
