@@ -151,6 +151,12 @@ const CAUSE_CHECKS: Checks<CauseClaim> = {
     ),
   chosenGone: ({ now, node, sentinel }) =>
     unless(!now.isRunning(node) || !now.areConnected(node, sentinel), 'it responds'),
+  orderRefused: ({ run, now, node }) =>
+    unless(
+      run.logged('+selected-slave').some(({ facts }) => facts['subject'] === node) &&
+        !now.isMaster(node),
+      'it was not selected, or is a master',
+    ),
   emptyReplica: hasNotSynced,
   waitingRetry: (claim) =>
     unless(

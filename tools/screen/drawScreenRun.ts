@@ -29,6 +29,8 @@ export interface PlannedFault {
 
 const MODES: readonly Mode[] = ['cluster', 'cluster', 'sentinel', 'sentinel', 'replication'];
 const BASES = { cluster: DEFAULT_SETUP, sentinel: SENTINEL_SETUP, replication: STANDALONE_SETUP };
+/** By this time, every process has started, and can be asked. */
+const BOOTED_US = SECOND_US / 5;
 /** By this time, the deployment serves its clients and the Sentinels know each other. */
 const READY_US = 4 * SECOND_US;
 /** The Sentinels take about 12 s to turn a master that has come back into a replica. */
@@ -51,7 +53,7 @@ export function drawScreenRun(seed: number, server?: ServerName): ScreenRun {
   const lastUs = Math.max(...changesUs);
   const pausesUs = [
     ...Array.from({ length: PAUSES - 2 }, () => pick(random, changesUs) + drawGapUs()),
-    1 + below(random, lastUs),
+    Math.max(BOOTED_US, 1 + below(random, lastUs)),
     lastUs + 1 + below(random, AFTERMATH_US),
   ].toSorted((a, b) => a - b);
   const replicationDelayUs = pick(random, [0, 0, 0, 200_000]);

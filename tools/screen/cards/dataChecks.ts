@@ -21,12 +21,10 @@ import {
   type Checks,
   type Verdict,
 } from '../Judgement.ts';
+import { replyUs } from '../evidence/replyUs.ts';
 import { successorOf } from '../evidence/successorOf.ts';
 import { HAZARD_CHECKS } from '../headline/activityChecks.ts';
 import type { CardClaim } from './CardClaim.ts';
-
-/** A write is executed before its reply arrives. This covers that time and the log's rounding to ms. */
-const REPLY_US = 5_000;
 
 /** The acknowledged writes that a master has, or had when it exited, and a replica lacks. */
 function missingOn(
@@ -95,17 +93,17 @@ function isBehind(claim: CardClaim): Verdict {
 }
 
 function hasLag(claim: CardClaim): Verdict {
-  const { now, node, params } = claim;
+  const { run, now, node, params } = claim;
   if (!now.isLinkUp(node)) return 'INFO says that its link is down';
   const master = now.masterOf(node);
   const { least, most } = parseDuration(params['time']);
   const [oldest] = missingOn(claim);
   const ageUs = oldest === undefined ? 0 : now.nowUs - oldest.atUs;
-  if (ageUs > most + REPLY_US)
+  if (ageUs > most + replyUs(run))
     return `it lacks a write that was acknowledged ${seconds(ageUs)} ago`;
-  if (least <= ageUs + REPLY_US) return null;
+  if (least <= ageUs + replyUs(run)) return null;
   // The oldest command that the replica lacks may be a PING or a write without a reply.
-  const then = claim.run.at(now.nowUs - least + REPLY_US).info(master)['master_repl_offset'];
+  const then = run.at(now.nowUs - least + replyUs(run)).info(master)['master_repl_offset'];
   return unless(
     Number(then) > Number(now.info(node)['slave_repl_offset']),
     'it has all that its master had written by then',

@@ -14,8 +14,13 @@ const isCurrent = (claim: CardClaim): Verdict =>
   isMaster(claim) ??
   unless(claim.now.isCurrentMaster(claim.node), 'another node is the current master');
 
+/** Sentinels on two sides of a partition can name different masters in the same epoch. */
+const isTied = ({ now }: CardClaim): boolean =>
+  now.sentinels.length > 0 && now.currentMasters(0).length > 1;
+
 const isNotCurrent = (claim: CardClaim): Verdict =>
-  isMaster(claim) ?? unless(!claim.now.isCurrentMaster(claim.node), 'it is the current master');
+  isMaster(claim) ??
+  unless(!claim.now.isCurrentMaster(claim.node) || isTied(claim), 'it is the current master');
 
 const isReplica = ({ now, node }: CardClaim): Verdict =>
   unless(!now.wasMaster(node), 'ROLE says master');

@@ -35,6 +35,23 @@ export class Deployment extends Servers {
     return (this.isDead(node) ? this.beforeLastExit(node)?.latest(node) : null) ?? this;
   }
 
+  /**
+   * A Cluster replica that has no address for its master reports itself as a master in ROLE, but as a
+   * replica in CLUSTER NODES, which decides how it treats clients.
+   */
+  override isMaster(node: number): boolean {
+    return super.isMaster(node) && !this.isClusterReplica(node);
+  }
+
+  override masterOf(node: number): number {
+    const isUnlinked = super.isMaster(node) && this.isClusterReplica(node);
+    return isUnlinked ? this.nodeWithId(this.myself(node)?.masterId ?? '') : super.masterOf(node);
+  }
+
+  private isClusterReplica(node: number): boolean {
+    return this.isCluster && this.myself(node)?.flags.includes('slave') === true;
+  }
+
   /** Whether the node is a master, or was one when it exited. */
   wasMaster(node: number): boolean {
     return this.latest(node).isMaster(node);

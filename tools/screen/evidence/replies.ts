@@ -14,6 +14,7 @@ export interface ListedNode {
   readonly node: number;
   readonly id: string;
   readonly flags: readonly string[];
+  readonly masterId: string;
   readonly pingSentMs: number;
   readonly epoch: number;
   readonly slots: readonly Slots[];
@@ -46,12 +47,14 @@ export function parseClusterNodes(
   nodeAt: (host: string, port: string) => number,
 ): readonly ListedNode[] {
   return (textOf(reply).match(/^.+$/gm) ?? []).map((line) => {
-    const [id = '', address = '', flags = '', , pingSent, , epoch, , ...slots] = line.split(' ');
+    const [id = '', address = '', flags = '', masterId = '', pingSent, , epoch, , ...slots] =
+      line.split(' ');
     const [, host = '', port = ''] = /^(.*?):(\d+)@/.exec(address) ?? [];
     return {
       node: nodeAt(host, port),
       id,
       flags: flags.split(','),
+      masterId,
       pingSentMs: Number(pingSent),
       epoch: Number(epoch),
       slots: slots.filter((one) => /^\d/.test(one)).map(parseSlots),

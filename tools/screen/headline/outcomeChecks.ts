@@ -98,7 +98,7 @@ export const OUTCOME_CHECKS: StatementChecks<Kinds> = {
   replaced: ({ master, winner, outageUs }, evidence) =>
     wrongSuccession(winner, evidence) ??
     unless(
-      !evidence.now.isCurrentMaster(master),
+      !evidence.now.isCurrentMaster(master) || !evidence.now.isRunning(master),
       `${evidence.now.nameOf(master)} is a current master`,
     ) ??
     wrongLength(outageUs, evidence),

@@ -3,6 +3,7 @@ import { formatDuration } from '../../../src/charts/time/formatTime.ts';
 import { UNAVAILABLE_ERRORS, type Outage } from '../../../src/protocol/Availability.ts';
 import type { WriteStatus } from '../../../src/protocol/Writes.ts';
 import type { Deployment } from '../evidence/Deployment.ts';
+import { replyUs } from '../evidence/replyUs.ts';
 import { isInterrupted } from '../evidence/isInterrupted.ts';
 import { wrongStall } from '../evidence/outages.ts';
 import {
@@ -53,7 +54,7 @@ const hasWrites = (status: WriteStatus) => (claim: TimelineClaim) =>
 
 function isServed(claim: BarClaim): Verdict {
   const { run, fromUs, toUs, marginUs } = claim;
-  const own = writesOf(claim, fromUs + marginUs, toUs - marginUs);
+  const own = writesOf(claim, fromUs + marginUs + replyUs(run), toUs - marginUs);
   const hidden = outagesIn({ ...claim, fromUs: fromUs + marginUs, toUs: toUs - marginUs }).find(
     () => toUs - fromUs > 2 * marginUs,
   );
@@ -180,6 +181,19 @@ const isStalled: Check = ({ run, now, params, fromUs, toUs, isOngoing }) =>
     now.homeOf(now.nodeNamed(params['shard'])),
   );
 
+/** In a row for several shards, outages that overlap are one bar, and count as one. */
+const followsOutage: Check = ({ summary, shards, params, fromUs: endUs }) => {
+  const startUs = summary.availability.outages
+    .filter(({ shard }) => shards.includes(shard))
+    .toSorted((a, b) => b.toUs - a.toUs)
+    .reduce(
+      (earliestUs, { fromUs, toUs }) =>
+        toUs >= earliestUs ? Math.min(earliestUs, fromUs) : earliestUs,
+      endUs,
+    );
+  return wrongDuration(params['length'], endUs - startUs, 'its length');
+};
+
 const stoppedBy =
   (kind: string): Check =>
   ({ run, node, fromUs }) =>
@@ -214,8 +228,8 @@ export const LABEL_CHECKS: Checks<TimelineClaim> = {
   'failover.because': ({ params, inner }) => inner(params['what']) ?? inner(params['reasons']),
   'failover.failed': (claim) => wrongLength(claim, claim.params['length'], true),
   'failover.ongoing': (claim) => wrongLength(claim, claim.params['length'], false),
-  'failover.afterOutage': (claim) => wrongLength(claim, claim.params['length'], true),
-  'failover.after': (claim) => wrongLength(claim, claim.params['length'], true),
+  'failover.afterOutage': followsOutage,
+  'failover.after': followsOutage,
   'failover.upTo': (claim) =>
     differs(
       claim.params['length'],

@@ -2,6 +2,7 @@
 import type { EpisodePhase } from '../../../src/charts/failover/Episode.ts';
 import type { TraceEvent } from '../../../src/protocol/Trace.ts';
 import {
+  agreeing,
   clusterElection,
   majorityOf,
   sentinelElection,
@@ -117,7 +118,24 @@ function suspectingVoters(claim: TimelineClaim): number {
     .filter((one) => votersOf(now).includes(one)).length;
 }
 
-/** A report can outlive its sender's suspicion, so the count is bounded by the voters, not by the flags. */
+/** The most reports about the master that one running node has, including its own. */
+function mostReports(claim: TimelineClaim): number {
+  const { now } = claim;
+  const master = masterOf(claim);
+  const suspecting = now.nodesFlagging(master, 'suspected');
+  const countAt = (node: number): number => {
+    const id = now.clusterNodes(node).find((one) => now.nodeWithId(one.id) === master)?.id ?? '';
+    const own = suspecting.includes(node) && votersOf(now).includes(node);
+    return (Number(now.ask(node, 'CLUSTER', 'COUNT-FAILURE-REPORTS', id)) || 0) + Number(own);
+  };
+  return Math.max(
+    0,
+    ...(now.isCluster
+      ? now.dataNodes.filter((node) => now.isRunning(node)).map(countAt)
+      : now.sentinelReports().map(agreeing)),
+  );
+}
+
 const countsReports =
   (needed: 'need' | 'quorum'): Check =>
   (claim) => {
@@ -125,20 +143,14 @@ const countsReports =
     const need = now.isCluster
       ? majorityOf(now.owners().length)
       : now.sentinelReports()[0]?.master.fields['quorum'];
-    const have = suspectingVoters(claim);
     return (
       differs(params[needed], need, 'the number needed') ??
       unless(
-        Number(params['have']) <= have + stoppedVoters(claim),
-        `${have} running voters suspect it`,
+        Number(params['have']) <= mostReports(claim),
+        `no node has more than ${mostReports(claim)} reports`,
       )
     );
   };
-
-function stoppedVoters(claim: TimelineClaim): number {
-  return votersOf(claim.now).filter((one) => one !== masterOf(claim) && !claim.now.isRunning(one))
-    .length;
-}
 
 const countsVotes =
   (who: 'leader' | 'replica'): Check =>
@@ -276,7 +288,8 @@ export const PHASE_CHECKS: Checks<TimelineClaim> = {
     unless(
       loggedSinceFault(claim, '+selected-slave').some(
         ({ node, facts }) =>
-          node === namedIn(claim, 'leader') && facts['subject'] === namedIn(claim, 'replica'),
+          node === namedIn(claim, 'leader') &&
+          [-1, facts['subject']].includes(namedIn(claim, 'replica')),
       ),
       'the leader did not select that replica',
     ),
