@@ -38,7 +38,7 @@ import { obstacleOf } from './headline/failoverWords.ts';
 import { describeRestart } from './headline/activityWords.ts';
 import { castOf, type Cast } from './headline/Cast.ts';
 import { formatNames } from './headline/formatNames.ts';
-import { joinSentences } from './headline/headlineWords.ts';
+import { joinSentences } from './joinSentences.ts';
 import { formatStatement } from './headline/statementWords.ts';
 import { describeVersionFix, describeVersionWarning } from './headline/versionWords.ts';
 import {

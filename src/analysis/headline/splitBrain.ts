@@ -4,6 +4,7 @@ import type { HeadlineFacts } from './HeadlineFacts.ts';
 import { isMasterUp, isUp } from './headlineNodes.ts';
 import { pendingFailovers, waitStatement } from './pendingFailover.ts';
 import type { Statement, StatementPair } from './Statement.ts';
+import { unsafeWritesStatement } from './writesStatement.ts';
 
 export function describeSplitBrain(facts: HeadlineFacts): StatementPair | null {
   const { summary } = facts;
@@ -37,13 +38,14 @@ export function acceptsWrites(
 function currentMaster(facts: HeadlineFacts, masters: readonly NodeIndex[]): NodeIndex {
   const { slots } = facts.summary;
   if (slots !== undefined) return slots.ranges.find(({ rival }) => rival >= 0)?.owner ?? -1;
+  const shardOf = (node: NodeIndex): number | undefined => facts.summary.nodes[node]?.shard;
   const [newest, ...older] = runningSentinels(facts)
-    .filter(({ address }) => masters.includes(address))
+    .filter(({ address }) => shardOf(address) === shardOf(masters[0] ?? -1))
     .toSorted((a, b) => b.configEpoch - a.configEpoch);
   const isTied = older.some(
     ({ address, configEpoch }) => configEpoch === newest?.configEpoch && address !== newest.address,
   );
-  return newest === undefined || isTied ? -1 : newest.address;
+  return newest === undefined || isTied || !masters.includes(newest.address) ? -1 : newest.address;
 }
 
 function runningSentinels({
@@ -57,13 +59,16 @@ function awaitedEnd(
   facts: HeadlineFacts,
   master: NodeIndex,
   rivals: readonly NodeIndex[],
-): Statement {
+): Statement | null {
   const { summary, isCluster } = facts;
   const about = { kind: 'splitUntil', rivals, atRisk: summary.ledger.atRisk } as const;
   if (isCluster) return { ...about, until: 'gossip' };
   if (master < 0) {
     const cause = summary.causes.find(({ stops }) => stops === 'agreement');
-    return cause === undefined ? { ...about, until: 'operator' } : { kind: 'cause', cause };
+    if (cause !== undefined) return { kind: 'cause', cause };
+    // Which master the Sentinels will keep is not known while they name neither.
+    if (runningSentinels(facts).length > 0) return unsafeWritesStatement(facts, summary.nowUs);
+    return { ...about, until: 'operator' };
   }
   // Only a Sentinel that names the new master demotes the others.
   const informed = runningSentinels(facts).filter(({ address }) => address === master);

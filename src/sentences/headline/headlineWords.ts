@@ -3,6 +3,7 @@ import type { Headline } from '../../analysis/headline/headline.ts';
 import type { Statement } from '../../analysis/headline/Statement.ts';
 import type { Suggestion } from '../../analysis/headline/suggestions.ts';
 import { translateOptional, type T } from '../../i18n/translate.ts';
+import { joinSentences } from '../joinSentences.ts';
 import type { Cast } from './Cast.ts';
 import { formatStatement } from './statementWords.ts';
 
@@ -58,12 +59,6 @@ export function countWords(text: string): number {
   const characters = text.match(/\p{Script=Han}/gu)?.length ?? 0;
   const words = text.match(/[^\s\p{Script=Han}，。：；、（）？]+/gu)?.length ?? 0;
   return words + Math.ceil(characters / CHARACTERS_PER_WORD);
-}
-
-/** Joins the sentences that are not empty, each of them once. Chinese has no space between them. */
-export function joinSentences(sentences: readonly string[]): string {
-  const shown = [...new Set(sentences)].filter((one) => one !== '');
-  return shown.join(' ').replaceAll('。 ', '。');
 }
 
 const OFFERS = {

@@ -51,7 +51,7 @@ export const outcomeEnglish = {
   loss_replacedMaster: 'clients kept writing to the old master after it was replaced',
   loss_resumedMaster: 'clients wrote to the old master after it resumed',
   loss_isolatedRestart: 'clients wrote to the old master after it restarted',
-  loss_emptyRestart: 'a master restarted without that data',
+  loss_emptyRestart: 'the master restarted without the data',
   loss_notOnDisk: 'a master restarted from an incomplete append-only file',
   loss_notPersisted: 'no running node and no file has that data',
   loss_staleVote: 'a replica was promoted with votes from an earlier election',

@@ -68,7 +68,11 @@ export function factsOfExposed(exposed: ExposedMaster, nameOf: Cast['nameOf']): 
 }
 
 /** Says that masters could not be failed over if they went down now, and why. */
-export function describeExposed(exposed: ExposedMaster, { nameOf }: Cast, t: T): string {
+export function describeExposed(
+  exposed: ExposedMaster,
+  { nameOf }: Pick<Cast, 'nameOf'>,
+  t: T,
+): string {
   const { id, masters } = exposed;
   const about = { names: formatNames(masters, nameOf, t), count: masters.length };
   if (id === 'noReplica') return t('headline.exposedAlone', about);

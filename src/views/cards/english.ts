@@ -13,6 +13,7 @@ export const english = {
   role_replicaOf: 'Replica of {{name}} | Replica',
   role_replica: 'Replica',
   role_removed: 'Removed from the cluster | Removed',
+  role_node: 'Node',
   role_sentinel: 'Sentinel',
   killed: '× killed | ×',
   exited: '× exited | ×',
@@ -29,7 +30,7 @@ export const english = {
   epoch: 'epoch {{epoch}}',
   electionIn: 'election in {{time}} | candidate',
   candidate:
-    'candidate in epoch {{epoch}}: {{have}} of {{need}} votes | {{have}} of {{need}} votes | {{have}}/{{need}}',
+    'candidate: {{have}} of {{need}} votes | {{have}} of {{need}} votes | {{have}}/{{need}}',
   noMajority:
     'no majority: {{have}} of {{need}} votes | {{have}} of {{need}} votes | {{have}}/{{need}}',
   votedFor: 'voted for {{name}} | voted',

@@ -132,7 +132,10 @@ function describeVoters(moment: Moment, members: Side): readonly Phrase[] {
 function describeView(moment: Moment, members: Side): Phrase | null {
   const view = moment.summary.slots?.sides.find(({ observer }) => members.includes(observer));
   if (view === undefined || view.ranges.length > RANGES_MAX) return null;
-  const owners = view.ranges.map((range) => `${formatSlots(range)} ${moment.nameOf(range.owner)}`);
+  const owners = view.ranges.flatMap((range) =>
+    range.owner < 0 ? [] : `${formatSlots(range)} ${moment.nameOf(range.owner)}`,
+  );
+  if (owners.length === 0) return null;
   const name = moment.nameOf(view.observer);
   return say('cards.sideView', 'plain', { name, owners: owners.join(', ') });
 }

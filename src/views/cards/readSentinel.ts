@@ -48,6 +48,6 @@ function describeElection(moment: Moment, view: SentinelView): Phrase | null {
   );
   if (view.step !== 'wait_start' || isForced) return say('cards.leader', 'vote');
   const canWin = canReach(majorityGauge(view, (node) => moment.hasEnded(node)));
-  const tally = { epoch: view.epoch, have: view.votes, need: view.votesNeeded };
+  const tally = { have: view.votes, need: view.votesNeeded };
   return say(canWin ? 'cards.candidate' : 'cards.noMajority', 'vote', tally);
 }

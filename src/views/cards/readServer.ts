@@ -16,7 +16,7 @@ import { warningLines } from './readWarnings.ts';
 export function readServer(moment: Moment, node: number): Omit<Card, 'node' | 'name'> {
   const { isMaster, isRemoved } = moment.factsOf(node);
   const isRunning = moment.isRunning(node);
-  const role = isMaster ? masterRole(moment, node) : replicaRole(moment, node);
+  const role = roleOf(moment, node);
   const hasProcess = isRunning || moment.factsOf(node).state === ProcessState.paused;
   const isServing = isRunning && isMaster && !isRemoved;
   return {
@@ -33,6 +33,13 @@ export function readServer(moment: Moment, node: number): Omit<Card, 'node' | 'n
       ...(isRunning && moment.isCluster && !isRemoved ? [clusterOpinion(moment, node)] : []),
     ],
   };
+}
+
+function roleOf(moment: Moment, node: number): Phrase {
+  const { state, isMaster } = moment.factsOf(node);
+  // A Cluster node learns its role from nodes.conf, which it has not read before its first start.
+  if (state === ProcessState.starting && moment.isCluster) return say('cards.role_node');
+  return isMaster ? masterRole(moment, node) : replicaRole(moment, node);
 }
 
 function replicaRole(moment: Moment, node: number): Phrase {
@@ -63,13 +70,13 @@ function masterRole(moment: Moment, node: number): Phrase {
 }
 
 function electionBadges(moment: Moment, node: number, role: Phrase): readonly Ranked[] {
-  const { election, votes, votesNeeded, currentEpoch, configEpoch } = moment.factsOf(node);
+  const { election, votes, votesNeeded, configEpoch } = moment.factsOf(node);
   if (election === ElectionPhase.delay && moment.field(node, NodeField.isBarred) === 0) {
     const leftUs = Math.max(0, moment.field(node, NodeField.electionStartsAtUs) - moment.nowUs);
     const time = leftUs === 0 ? '0 ms' : formatDuration(leftUs);
     return ranked(Rank.election, say('cards.electionIn', 'vote', { time }));
   }
-  const tally = { epoch: currentEpoch, have: votes, need: votesNeeded };
+  const tally = { have: votes, need: votesNeeded };
   if (election === ElectionPhase.votes)
     return ranked(Rank.masterRole, say('cards.candidate', 'vote', tally));
   if (moment.sentinels.some(({ promoted }) => promoted === node) && !moment.factsOf(node).isMaster)

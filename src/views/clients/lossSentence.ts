@@ -4,7 +4,7 @@ import { formatClock } from '../../charts/time/formatTime.ts';
 import type { T } from '../../i18n/useT.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import type { UnsafeGroup } from '../../protocol/Writes.ts';
-import { joinSentences } from '../labels/joinSentences.ts';
+import { joinSentences } from '../../sentences/joinSentences.ts';
 
 type NameOf = (node: number) => string;
 

@@ -16,7 +16,7 @@ import { LiveText } from '../../ui/LiveText.tsx';
 import { SaveChart } from '../chart/SaveChart.tsx';
 import { isPartOf } from '../failover/listEpisodes.ts';
 import { useIsLargeCluster } from '../large/useIsLargeCluster.ts';
-import { joinSentences } from '../labels/joinSentences.ts';
+import { joinSentences } from '../../sentences/joinSentences.ts';
 import { activeCauseSentence } from './activeCauseSentence.ts';
 import styles from './Details.module.css';
 import { exposedSentence } from './exposedSentence.ts';

@@ -8,7 +8,7 @@ import { factsOfCause } from '../../sentences/diagnosis/factsOfCause.ts';
 import { adviceFor } from '../../sentences/diagnosis/causeAdvice.ts';
 import { describeCause, type TranslateCause } from '../../sentences/diagnosis/describeCause.ts';
 import { formatCause } from '../../sentences/headline/warningWords.ts';
-import { joinSentences } from '../labels/joinSentences.ts';
+import { joinSentences } from '../../sentences/joinSentences.ts';
 
 /** Maximum number of additional affected nodes that the sentence lists by name. */
 const NAMED_MAX = 5;

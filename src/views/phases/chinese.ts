@@ -148,8 +148,6 @@ export const chinese: Translated<typeof english> = {
   abortSlaveTimeout: '选定的副本没有成为主节点。',
   handoverForced: '{{how}} 不会等待 {{master}}，因此尚未复制到 {{replica}} 的写入会丢失。',
   handoverWaited: '发往 {{master}} 的写入等待了 {{time}}。',
-  exposed: '如果 {{master}} 现在宕机，没有节点能接替它：{{reason}}。',
-  exposedReplica: '如果 {{master}} 现在宕机，{{node}} 无法接替它：{{reason}}。',
   causeSync: '{{node}} 未与 {{master}} 同步：{{reason}}。',
   causeWrite: '{{node}} 不接受写入：{{reason}}。',
   causeProgram: '某个连接到 {{node}} 的应用程序出现请求失败：{{reason}}。',

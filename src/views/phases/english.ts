@@ -161,8 +161,6 @@ export const english = {
   handoverForced:
     '{{how}} did not wait for {{master}}, so writes that had not reached {{replica}} are lost.',
   handoverWaited: 'Writes to {{master}} were delayed by {{time}}.',
-  exposed: 'If {{master}} failed now, nothing could replace it: {{reason}}.',
-  exposedReplica: 'If {{master}} failed now, {{node}} could not replace it: {{reason}}.',
   causeSync: '{{node}} is not in sync with {{master}}: {{reason}}.',
   causeWrite: '{{node}} does not accept writes: {{reason}}.',
   causeProgram: 'Requests from an application connected to {{node}} are failing: {{reason}}.',

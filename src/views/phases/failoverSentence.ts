@@ -17,7 +17,7 @@ import {
   type Params,
   type SentenceFacts,
 } from './sentenceWords.ts';
-import { joinSentences } from '../labels/joinSentences.ts';
+import { joinSentences } from '../../sentences/joinSentences.ts';
 import { sentinelSentence } from './sentinelSentence.ts';
 import { recoveryUs } from '../../analysis/outcome.ts';
 

@@ -8,7 +8,7 @@ import type { SentinelFailover, SentinelWait } from '../../protocol/Summary.ts';
 import { adviceFor } from '../../sentences/diagnosis/causeAdvice.ts';
 import { causeTranslator, describeCause } from '../../sentences/diagnosis/describeCause.ts';
 import { factsOfNeedlessFailover, factsOfWait } from '../../sentences/diagnosis/factsOfWait.ts';
-import { joinSentences } from '../labels/joinSentences.ts';
+import { joinSentences } from '../../sentences/joinSentences.ts';
 import { translateKey, describeFault, type Params, type SentenceFacts } from './sentenceWords.ts';
 import { recoveryUs } from '../../analysis/outcome.ts';
 

@@ -3,7 +3,7 @@ import { formatBytes } from '../../charts/formatQuantity.ts';
 import { formatDuration } from '../../charts/time/formatTime.ts';
 import type { T } from '../../i18n/useT.ts';
 import type { FullSyncView } from '../../protocol/replication/StreamView.ts';
-import { joinSentences } from '../labels/joinSentences.ts';
+import { joinSentences } from '../../sentences/joinSentences.ts';
 
 interface FullSyncFacts {
   readonly master: string;

@@ -161,6 +161,6 @@ test('masters with the same problem share a sentence', () => {
   const run = cluster({ topology: { replicasPerMaster: 0 } });
 
   expect(pageTextsOf(run).warnings).toEqual([
-    'If A failed now, nothing could replace it: it has no replica. The same applies to B, C. Restart its replica, or add a new replica.',
+    'If A failed now, it would have no replica to take over. The same applies to B, C. Restart its replica, or add a new replica.',
   ]);
 });

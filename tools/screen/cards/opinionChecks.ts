@@ -96,12 +96,8 @@ function waits({ now, node, named, params }: CardClaim): Verdict {
 function isCandidate({ run, now, node, params }: CardClaim): Verdict {
   const election = (now.isCluster ? clusterElection : sentinelElection)(run, node);
   if (election === null) return 'it is not collecting votes';
-  const { epoch, have, need } = election;
-  return differs(
-    [params['epoch'], params['have'], params['need']],
-    [epoch, have, need],
-    'epoch, votes and votes needed',
-  );
+  const { have, need } = election;
+  return differs([params['have'], params['need']], [have, need], 'votes and votes needed');
 }
 
 function startsElection({ run, node, params }: CardClaim): Verdict {

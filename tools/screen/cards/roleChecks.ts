@@ -103,6 +103,7 @@ export const ROLE_CHECKS: Checks<CardClaim> = {
   'cards.exited': endedBy('node.exited', 'node.crashed'),
   'cards.powerCut': ({ now, node }) => unless(!now.hasPower(node), 'it has power'),
   'cards.paused': hasState('paused'),
+  'cards.role_node': hasState('dead'),
   'cards.starting': hasState('dead'),
   'cards.loading': ({ now, node }) =>
     differs(1, now.info(node, 'persistence')['loading'], 'loading in INFO'),
