@@ -39,7 +39,7 @@ test("a setting that blocks writes is identified, and the tested remedy's button
   const diagnosis = page.getByRole('region', { name: 'Diagnosis', exact: true });
   const recoveries = [like('diagnosis.atOnce'), like('diagnosis.servedAfter', { seconds: 1 })];
   const atOnceOrSoon = new RegExp(recoveries.map(({ source }) => source).join('|'));
-  await expect(diagnosis).toContainText('Root cause: CONFIG SET maxmemory 1mb was run on A.');
+  await expect(diagnosis).toContainText('writes fail: CONFIG SET maxmemory 1mb was run on A.');
   await expect(diagnosis).toContainText(t('diagnosis.answer', { answer: 'OOM' }));
   await expect(diagnosis).toContainText(
     joined('Set maxmemory to 0', /.*/, atOnceOrSoon, ` ${t('diagnosis.keeps')}`),

@@ -34,10 +34,10 @@ const kill = (node: number): CauseFactor => ({
 });
 
 test('the symptom is followed by its root cause', () => {
-  expect(describeDiagnosis(KNOWN, nameOf, t)).toBe('Writes are failing.');
+  expect(describeDiagnosis(KNOWN, nameOf, t)).toBe('Writes fail.');
   const named = [kill(0), kill(1)];
   expect(describeDiagnosis({ ...KNOWN, cause: { named, chain: named } }, nameOf, t)).toBe(
-    'Writes are failing. Root cause: A and B were killed.',
+    'Writes fail: A and B were killed.',
   );
 });
 
