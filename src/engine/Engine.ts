@@ -11,13 +11,11 @@ import type { FrameClock } from '../protocol/Frame.ts';
 import type { Availability } from '../protocol/Availability.ts';
 import type { Failure, Recording, ServiceStatus } from './index.ts';
 import type { CommandHelp } from '../protocol/CommandHelp.ts';
+import type { InspectAnswer, InspectTopic, SlotAnswer } from '../protocol/Inspection.ts';
 import type {
   ClientSecond,
   ConsoleReply,
   DryRunResult,
-  InspectAnswer,
-  InspectTopic,
-  SlotAnswer,
   ViewSubscription,
   RequestError,
 } from '../protocol/messages.ts';

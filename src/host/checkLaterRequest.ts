@@ -3,12 +3,8 @@
  * ranges and node inspection.
  */
 import { RUN_US_MAX } from '../protocol/limits.ts';
-import {
-  INSPECT_TOPICS,
-  type InspectTopic,
-  type PlaybackSegment,
-  type RunUntil,
-} from '../protocol/messages.ts';
+import { INSPECT_TOPICS, type InspectTopic } from '../protocol/Inspection.ts';
+import type { PlaybackSegment, RunUntil } from '../protocol/messages.ts';
 import type { NodeIndex } from '../protocol/WorldInput.ts';
 import type { Checker } from '../formats/validation/Checker.ts';
 import type { StepBy } from './stepJob.ts';

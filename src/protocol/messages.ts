@@ -4,6 +4,7 @@
  * One typed map pairs each request with its response, and events are one-way. Messages are plain
  * data. A failed request returns `{ok: false, error}`; exceptions never cross the boundary.
  */
+import type { InspectAnswer, InspectTopic, SlotAnswer } from './Inspection.ts';
 import type { SecondDetails } from './ClientsSummary.ts';
 import type { ServerName } from './servers/serverNames.ts';
 import type { CaptureRequests } from './Capture.ts';
@@ -13,9 +14,7 @@ import type { CommandHelp } from './CommandHelp.ts';
 import type { FinalFacts } from './claims/RunFacts.ts';
 import type { RunMetrics, RunPlan } from './Measuring.ts';
 import type { SharedNote } from './RunOutcome.ts';
-import type { QueueViews } from './QueueView.ts';
 import type { RunSetup, WorkloadSetup } from './RunSetup.ts';
-import type { ScriptViews } from './ScriptView.ts';
 import type { RunSummary } from './Summary.ts';
 import type { AnswerCounts, OpenSlot, SlotTransfer } from './SlotMigration.ts';
 import type { ResilienceReport } from './ResilienceReport.ts';
@@ -116,43 +115,6 @@ export type RunUntil =
       readonly atMostUs: number;
     }
   | { readonly kind: 'time'; readonly atUs: number };
-
-export const INSPECT_TOPICS = [
-  'overview',
-  'clusterNodes',
-  'info',
-  'config',
-  'log',
-  'replication',
-  'keys',
-  'streams',
-  'scripts',
-  'files',
-  'disk',
-] as const;
-export type InspectTopic = (typeof INSPECT_TOPICS)[number];
-
-export interface InspectAnswer {
-  readonly topic: InspectTopic;
-  /** Raw text as redis-cli would print it (CLUSTER NODES, INFO), empty for structured topics. */
-  readonly text: string;
-  /**
-   * The rows of a structured topic. A row is `[name, value]`, a log line `[atUs, level, line]`, a
-   * file `[path, bytes]`, or the columns in `DEPTH_FIELDS`.
-   */
-  readonly rows: readonly (readonly (string | number)[])[];
-  /** Present for the topic `streams` if the process is running. */
-  readonly streams?: QueueViews;
-  /** Present for the topic `scripts` if the process is running and holds data. */
-  readonly scripts?: ScriptViews;
-}
-
-export interface SlotAnswer {
-  readonly slot: number;
-  /** The slot's owner according to the request's `seenBy` node, or -1 if it is unassigned. */
-  readonly owner: NodeIndex;
-  readonly hashedPart: string;
-}
 
 /** The result of a dry run of a `redis-cli --cluster` job, assuming no other inputs. */
 export interface DryRunResult {

@@ -1,5 +1,8 @@
-/** Joins whole sentences, without empty and repeated ones. A Chinese full stop needs no space after it. */
+/**
+ * Joins whole sentences, without empty and repeated ones. Chinese needs no space after a full stop, or
+ * around a placeholder that was filled with Chinese words instead of a name.
+ */
 export function joinSentences(sentences: readonly string[]): string {
   const shown = [...new Set(sentences)].filter((sentence) => sentence !== '');
-  return shown.join(' ').replaceAll('。 ', '。');
+  return shown.join(' ').replaceAll(/(?<=。) |(?<=\p{Script=Han}) (?=\p{Script=Han})/gu, '');
 }

@@ -158,7 +158,7 @@ test.describe('on a phone', () => {
     await chooseFault(page, 'Partition', /^Isolate/);
     await runUntil(page, 'promotion');
     const headline = headlineOf(page);
-    await expect(headline).toContainText(t('headline.oldMasterRejects', { name: 'A' }));
+    await expect(headline).toContainText('A/1 has replaced A as master');
 
     const isInside = await headlineBarOf(page).evaluate((line) => {
       const { top, bottom } = line.getBoundingClientRect();

@@ -46,7 +46,7 @@ test('a scripted scenario plays by itself while the status line describes it', a
 
   await expect(headline).toContainText(t('headline.intro_minority'));
   await runUntil(page, 'promotion');
-  await expect(headline).toContainText(t('headline.oldMasterRejects', { name: 'A' }));
+  await expect(headline).toContainText('A/1 has replaced A as master');
   // The scenario's script heals the partition itself, so the only suggested next step is to
   // continue playing.
   await expect(headlineBarOf(page).getByRole('button')).toHaveText([

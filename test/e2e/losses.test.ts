@@ -2,7 +2,6 @@ import { expect, type Locator, type Page } from '@playwright/test';
 import {
   chooseFault,
   clickNode,
-  faultsOf,
   headlineBarOf,
   leaveInspector,
   openCluster,
@@ -27,7 +26,7 @@ test('a master partitioned from the other nodes but not from its clients loses a
   await chooseFault(page, 'Partition the network', /^Isolate B/);
   await runUntil(page, 'promotion');
   await expect(rowOf(page, 'B/1')).toContainText('master');
-  await faultsOf(page).getByRole('button', { name: /^Heal/ }).click();
+  await page.keyboard.press('h');
   await playFast(page);
 
   await whyOf(page).click();

@@ -37,7 +37,7 @@ export interface Downtime {
   readonly cause: ActiveCause | null;
 }
 
-type Facts = Pick<RunSummary, 'availability' | 'causes' | 'nodes'>;
+type Facts = Pick<RunSummary, 'availability' | 'causes' | 'failovers' | 'nodes'>;
 type Failing = Pick<Downtime, 'reason' | 'error' | 'slots' | 'outage'> &
   Pick<UnavailableShard, 'shard' | 'node'>;
 
@@ -97,7 +97,15 @@ function describe(
   all: readonly Failing[],
   summary: Facts,
 ): Downtime {
-  const rankOf = ({ reason }: Failing): number => SECONDARY.indexOf(reason);
+  // A shard that has just failed over stays the subject until its clients have recovered.
+  const hasFailedOver = ({ shard, outage }: Failing): boolean =>
+    summary.failovers.some(
+      (one) => one.shard === shard && one.wonAtUs >= (outage?.fromUs ?? Infinity),
+    );
+  const rankOf = (one: Failing): number => {
+    const rank = SECONDARY.indexOf(one.reason);
+    return rank < 0 ? -2 : hasFailedOver(one) ? -1 : rank;
+  };
   const [first] = all.toSorted((a, b) => rankOf(a) - rankOf(b));
   const { reason = 'loading', error = '', shard = -1, slots = 0, outage = null } = first ?? {};
   const alike = all.filter((one) => one.reason === reason);

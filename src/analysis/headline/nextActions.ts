@@ -79,12 +79,16 @@ function missingOf({ nodes }: HeadlineFacts, last: FailoverPhases | null): Sugge
 }
 
 /**
- * Suggests restoring nodes first, starting with the failed master, and then healing the network.
+ * Suggests restoring nodes first, starting with the failed master, and then healing the network. A
+ * partition that keeps two masters apart comes before both.
  */
 function repair(
   { nodes, summary }: HeadlineFacts,
   failover: FailoverPhases | null,
 ): Suggestion | null {
+  const isSplit = summary.hazards?.some(({ id }) => id === 'rivalMasters') === true;
+  if (isSplit && summary.faults.some(({ kind }) => kind === 'cut'))
+    return { action: 'heal', node: -1 };
   const isMasterOut = isOut(nodes[failover?.master ?? -1]?.state ?? ProcessState.up);
   const node = isMasterOut
     ? (failover?.master ?? -1)

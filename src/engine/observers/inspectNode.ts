@@ -6,7 +6,7 @@
  */
 import { shorten } from '../../base/shorten.ts';
 import { isSentinel } from '../../protocol/deployment.ts';
-import type { InspectAnswer, InspectTopic } from '../../protocol/messages.ts';
+import type { InspectAnswer, InspectTopic } from '../../protocol/Inspection.ts';
 import type { ScriptViews } from '../../protocol/ScriptView.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import { unreachable } from '../../base/assert.ts';

@@ -1,5 +1,5 @@
 /** Finds a key's slot and its owner in a node's view. */
-import type { SlotAnswer } from '../../protocol/messages.ts';
+import type { SlotAnswer } from '../../protocol/Inspection.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import { keySlot } from '../keyspace/keySlot.ts';
 import type { World } from '../kernel/World.ts';

@@ -4,6 +4,7 @@ import { formatDuration } from '../../charts/time/formatTime.ts';
 import type { T } from '../../i18n/translate.ts';
 import { STALL_US } from '../../protocol/Availability.ts';
 import type { RemedyResult } from '../../protocol/Diagnosis.ts';
+import { joinSentences } from '../joinSentences.ts';
 
 /** Describes the effect of a remedy on service and on data, in whole sentences. */
 export function describeOutcome(trial: RemedyResult, t: T): string {
@@ -12,7 +13,7 @@ export function describeOutcome(trial: RemedyResult, t: T): string {
     describeService(trial, t),
     ...(data.length > 0 ? data : [t('diagnosis.keeps')]),
   ];
-  return sentences.join(' ').replaceAll('。 ', '。').trim();
+  return joinSentences(sentences);
 }
 
 /** Returns an empty string if there is no outage, and the remedy causes none. */

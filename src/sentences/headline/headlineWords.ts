@@ -8,7 +8,7 @@ import type { Cast } from './Cast.ts';
 import { formatStatement } from './statementWords.ts';
 
 /** The most words that an audience can read from a projector while the run continues. */
-export const HEADLINE_WORDS_MAX = 34;
+const HEADLINE_WORDS_MAX = 34;
 /** A Chinese word has about this many characters. */
 const CHARACTERS_PER_WORD = 1.7;
 
@@ -30,7 +30,7 @@ export function formatHeadline(headline: Sentences, cast: Cast, t: T, event?: st
     const text = joinSentences([say(lead, first), say(support, second)]);
     if (countWords(text) <= HEADLINE_WORDS_MAX) return text;
   }
-  return say(lead, short);
+  return joinSentences([say(lead, short)]);
 }
 
 function withEvent(

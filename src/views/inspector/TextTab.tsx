@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import { isLargeCluster } from '../../charts/large/isLargeCluster.ts';
 import { useT } from '../../i18n/useT.ts';
-import type { InspectTopic } from '../../protocol/messages.ts';
+import type { InspectTopic } from '../../protocol/Inspection.ts';
 import { EmptyState } from '../../ui/EmptyState.tsx';
 import { ManyNodes } from './ManyNodes.tsx';
 import { TextLine } from './TextLine.tsx';

@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'react';
-import type { InspectAnswer, InspectTopic, RequestError } from '../../protocol/messages.ts';
+import type { InspectAnswer, InspectTopic } from '../../protocol/Inspection.ts';
+import type { RequestError } from '../../protocol/messages.ts';
 import { askHost } from '../../store/link/link.ts';
 
 export interface Inspected {

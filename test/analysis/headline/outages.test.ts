@@ -41,6 +41,13 @@ describe('a failover', () => {
     expect(stepsOf(run, 12_020)).toEqual(['timeoutDown', 'quorum', 'electing', 'promoting']);
   });
 
+  test('keeps its shard as the subject until the outage has ended', () => {
+    const run = new ObservedRun().to(5_000).kill(0);
+    run.until(({ failovers }) => failovers[0]?.outcome === 'won', 6_000);
+
+    expect(textOf(run)).toMatch(/rites to shard A have been .* A\/1 has replaced A as master, but/);
+  });
+
   test('says that the cluster is down only while every slot is', () => {
     const run = new ObservedRun().to(5_000).kill(0);
     const whole = /^The cluster is down \(CLUSTERDOWN\), and writes to shard A have been failing/;

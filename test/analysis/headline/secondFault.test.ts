@@ -4,7 +4,7 @@ import { toneOf } from '../../../src/analysis/headline/toneOf.ts';
 import { lengthUs, outcomeOf } from '../../../src/analysis/outcome.ts';
 import { formatInteger } from '../../../src/charts/formatQuantity.ts';
 import { formatDuration } from '../../../src/charts/time/formatTime.ts';
-import { headlineTextIn, situationIn, textOf } from '../../support/headlineOf.ts';
+import { headlineIn, headlineTextIn, situationIn, textOf } from '../../support/headlineOf.ts';
 import { IDLE, PLAIN, SENTINEL, titlesOf } from '../../support/headlineRuns.ts';
 import { ObservedRun } from '../../support/observedRun.ts';
 import { partition, restart } from '../../support/overviewOf.ts';
@@ -112,6 +112,7 @@ test('a second failover under Sentinel names the new master, and an old loss is 
     `Split brain: ${next} replaced ${old} as master, but ${old} still accepts writes. ${old} stays a master until the partition heals, and ${atRisk} acknowledged writes are at risk.`,
   );
 
+  expect(headlineIn(situationIn(run)).offers).toEqual([{ action: 'heal', node: -1 }]);
   expect(textOf(run.give(HEAL).to(33_000))).toContain('until a Sentinel demotes it');
   expect(textOf(run.to(55_000))).toContain(
     `The old master ${old} is now a replica of ${next}. ${lostIn(run)} acknowledged writes were lost`,
@@ -196,6 +197,8 @@ test('the latest of two faults is reported, and a slow link has its latency', ()
   const slow = { type: 'link.slow', from: [3], to: [0, 1, 2, 4, 5], addedUs: 100_000 } as const;
   const run = new ObservedRun().to(5_000).give(slow).to(6_000);
   expect(textOf(run)).toMatch(/^Traffic from A\/1 to 5 other nodes has 100 ms of added latency\./);
+
+  expect(headlineTextIn(situationIn(run), 'zh-CN')).toMatch(/^从 A\/1 到其他 5 个节点的网络延迟/);
 
   expect(textOf(run.give({ type: 'node.pause', node: 3 }).to(7_000))).toBe(
     'Replica A/1 is paused (SIGSTOP). Every shard is still available.',

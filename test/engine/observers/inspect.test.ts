@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { hashWorld, inspectNode, inspectSlot } from '../../../src/engine/index.ts';
-import { INSPECT_TOPICS, type InspectTopic } from '../../../src/protocol/messages.ts';
+import { INSPECT_TOPICS, type InspectTopic } from '../../../src/protocol/Inspection.ts';
 import { ObservedRun } from '../../support/observedRun.ts';
 
 const run = new ObservedRun().to(4_000).kill(0).to(9_000);

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { LiveViewer } from '../../../src/host/live/LiveViewer.ts';
 import { NodeField, readFrame, ReplLink } from '../../../src/protocol/Frame.ts';
-import { INSPECT_TOPICS, type ToPage } from '../../../src/protocol/messages.ts';
+import { INSPECT_TOPICS } from '../../../src/protocol/Inspection.ts';
+import type { ToPage } from '../../../src/protocol/messages.ts';
 import { LiveBench } from '../../support/liveWorld.ts';
 
 test('servers outside cluster mode are shown: roles, links, data, everything a panel asks for', () => {

@@ -1,0 +1,41 @@
+/** What the page can ask about one node or one key, and the answers. */
+import type { QueueViews } from './QueueView.ts';
+import type { ScriptViews } from './ScriptView.ts';
+import type { NodeIndex } from './WorldInput.ts';
+
+export const INSPECT_TOPICS = [
+  'overview',
+  'clusterNodes',
+  'info',
+  'config',
+  'log',
+  'replication',
+  'keys',
+  'streams',
+  'scripts',
+  'files',
+  'disk',
+] as const;
+export type InspectTopic = (typeof INSPECT_TOPICS)[number];
+
+export interface InspectAnswer {
+  readonly topic: InspectTopic;
+  /** Raw text as redis-cli would print it (CLUSTER NODES, INFO), empty for structured topics. */
+  readonly text: string;
+  /**
+   * The rows of a structured topic. A row is `[name, value]`, a log line `[atUs, level, line]`, a
+   * file `[path, bytes]`, or the columns in `DEPTH_FIELDS`.
+   */
+  readonly rows: readonly (readonly (string | number)[])[];
+  /** Present for the topic `streams` if the process is running. */
+  readonly streams?: QueueViews;
+  /** Present for the topic `scripts` if the process is running and holds data. */
+  readonly scripts?: ScriptViews;
+}
+
+export interface SlotAnswer {
+  readonly slot: number;
+  /** The slot's owner according to the request's `seenBy` node, or -1 if it is unassigned. */
+  readonly owner: NodeIndex;
+  readonly hashedPart: string;
+}
