@@ -11,6 +11,7 @@ import type { Claim } from '../../protocol/claims/Claim.ts';
 import type { RunFacts } from '../../protocol/claims/RunFacts.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 import { eventText } from '../labels/eventText.ts';
+import { shardNamer } from '../labels/shardNamer.ts';
 import { reasonsOf } from '../labels/serviceWords.ts';
 import styles from './Challenge.module.css';
 import { Goals } from './Goals.tsx';
@@ -102,7 +103,7 @@ function describeMissed(t: T, goal: Claim, facts: RunFacts | null): readonly str
 
 function describeEntry(t: T, entry: ChronicleEntry, { summary }: RunFacts): string {
   const nameOf = (node: number): string => summary.nodes[node]?.name ?? '?';
-  const letterOf = (shard: number): string => summary.shards[shard]?.letter ?? '?';
+  const letterOf = shardNamer(summary);
   if ('isCheck' in entry) return t('challenge.checkedHere');
   if ('event' in entry) return capitalized(eventText(entry.event, nameOf, letterOf, t));
   if ('command' in entry) {
@@ -118,10 +119,16 @@ function describeEntry(t: T, entry: ChronicleEntry, { summary }: RunFacts): stri
   }
   const { outage } = entry;
   const length = formatDuration(lengthUs(outage));
+  const reasons = reasonsOf(t, outage).join(' → ');
+  if (letterOf === null)
+    return t(outage.isOver ? 'challenge.outageUnsharded' : 'challenge.outageOngoingUnsharded', {
+      length,
+      reasons,
+    });
   return t(outage.isOver ? 'challenge.outage' : 'challenge.outageOngoing', {
     count: entry.shards.length,
     shards: entry.shards.map(letterOf).toSorted().join(t('runs.comma')),
     length: entry.shards.length > 1 ? t('failover.upTo', { length }) : length,
-    reasons: reasonsOf(t, outage).join(' → '),
+    reasons,
   });
 }

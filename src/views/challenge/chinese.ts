@@ -53,6 +53,8 @@ export const chinese: Translated<typeof english> = {
   invalidRuns: '这个设计的测试无效，因此这项目标算作未达成。',
   outage_other: '分片 {{shards}} 不可用，持续 {{length}}（{{reasons}}）',
   outageOngoing_other: '分片 {{shards}} 不可用，且没有恢复（{{reasons}}）',
+  outageUnsharded: '服务不可用，持续 {{length}}（{{reasons}}）',
+  outageOngoingUnsharded: '服务不可用，且没有恢复（{{reasons}}）',
   worst: '最差结果为 {{value}}。',
   worst_outage: '最长的中断持续了 {{value}}。',
   worst_lost: '最差的一次丢失了 {{value}} 次写入。',

@@ -56,6 +56,8 @@ export const english = {
   outage_other: 'Shards {{shards}} become unavailable for {{length}} ({{reasons}})',
   outageOngoing_one: 'Shard {{shards}} becomes unavailable and does not recover ({{reasons}})',
   outageOngoing_other: 'Shards {{shards}} become unavailable and do not recover ({{reasons}})',
+  outageUnsharded: 'The service becomes unavailable for {{length}} ({{reasons}})',
+  outageOngoingUnsharded: 'The service becomes unavailable and does not recover ({{reasons}})',
   worst: 'The worst result was {{value}}.',
   worst_outage: 'The longest outage lasted {{value}}.',
   worst_lost: 'Writes lost in the worst run: {{value}}.',

@@ -15,16 +15,23 @@ import type { EndReason } from '../../protocol/supervisor/Supervision.ts';
 import { runStore } from '../../store/run.ts';
 import { UNTIL_FREE_US, type TraceEvent, type TraceKind } from '../../protocol/Trace.ts';
 import { SERVER_LABELS, type ServerName } from '../../protocol/servers/serverNames.ts';
+import type { ShardNamer } from './shardNamer.ts';
 
 type Camel<K> = K extends `${infer A}.${infer B}` ? `${A}${Capitalize<B>}` : never;
 type PlainKind = Exclude<TraceKind, 'cluster.state' | 'role.master' | 'role.replica' | FaultTrace>;
 type EventKey = `timeline.${Camel<PlainKind>}`;
+type ShardSentence =
+  | 'clientFailing'
+  | 'clientUnanswered'
+  | 'clientRecovered'
+  | 'writeLost'
+  | 'writeLostSingle';
 type OtherKey =
   | 'timeline.addressNew'
   | 'timeline.becameMaster'
   | 'timeline.nodeBusyOpen'
   | 'timeline.becameReplica'
-  | 'timeline.clientUnanswered'
+  | `timeline.${ShardSentence}${'' | 'Unsharded'}`
   | `timeline.${SentinelEvent}`
   | 'fault.event_kill'
   | 'fault.mark_kill';
@@ -78,14 +85,16 @@ const VARIANTS: Readonly<
   'repl.psyncSent': ['offset', -1, 'timeline.replPsyncFirst'],
   'repl.continue': ['bytes', 0, 'timeline.replContinueEmpty'],
   'failover.paused': ['replica', -1, 'timeline.failoverPausedAny'],
-  'write.lost': ['writes', 1, 'timeline.writeLostSingle'],
 };
 
-/** @param describeNodes describes one side of a link fault; defaults to listing every node by name */
+/**
+ * @param letterOf null if the deployment has no shards to name (see `shardNamer`)
+ * @param describeNodes describes one side of a link fault; defaults to listing every node by name
+ */
 export function eventText(
   event: TraceEvent,
   nameOf: (node: number) => string,
-  letterOf: (shard: number) => string,
+  letterOf: ShardNamer,
   t: T,
   describeNodes = (nodes: readonly number[]): string => nodes.map(nameOf).join(', '),
 ): string {
@@ -96,7 +105,7 @@ export function eventText(
       count: 1,
     });
   if (BY_CAUSE.has(event.kind)) params['reason'] = reasonOf(event, params, t);
-  if (typeof event.facts['shard'] === 'number') params['shard'] = letterOf(event.facts['shard']);
+  if (typeof event.facts['shard'] === 'number') return shardText(event, params, letterOf, t);
   if (event.kind === 'cluster.state') {
     return t(params['state'] === 'ok' ? 'timeline.clusterStateOk' : 'timeline.clusterStateFail', {
       node: nameOf(event.node),
@@ -114,15 +123,26 @@ export function eventText(
   if (event.facts['command'] === '' && event.kind.endsWith('.crashed')) {
     return translateKey(t, `${eventKey(event.kind as PlainKind)}Alone` as EventKey, params);
   }
-  if (event.kind === 'client.failing' && !event.facts['error']) {
-    return translateKey(t, 'timeline.clientUnanswered', params);
-  }
   const server = labelOfServer(event);
   if (event.kind === 'fault.rollout' && server !== undefined)
     return t('timeline.upgradeBegins', { ...params, server });
   if (event.facts['by'] === 'supervisor') return supervisorText(event, params, t);
   if (isFaultKind(event.kind)) return translateKey(t, faultKey(event.kind, 'event'), params);
   return translateKey(t, eventKey(event.kind), params);
+}
+
+/** Describes an event about the clients or the writes of a shard. */
+function shardText(event: TraceEvent, params: Params, letterOf: ShardNamer, t: T): string {
+  const key = `timeline.${shardSentence(event)}` as const;
+  return letterOf === null
+    ? translateKey(t, `${key}Unsharded`, params)
+    : translateKey(t, key, { ...params, shard: letterOf(Number(event.facts['shard'])) });
+}
+
+function shardSentence({ kind, facts }: TraceEvent): ShardSentence {
+  if (kind === 'write.lost') return facts['writes'] === 1 ? 'writeLostSingle' : 'writeLost';
+  if (kind === 'client.recovered') return 'clientRecovered';
+  return facts['error'] ? 'clientFailing' : 'clientUnanswered';
 }
 
 /** Returns the name of the server that an event installs, if it installs one. */

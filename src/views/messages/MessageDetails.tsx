@@ -8,6 +8,7 @@ import { nameOf } from '../../store/nodeNames.ts';
 import { runStore } from '../../store/run.ts';
 import { IconButton } from '../../ui/IconButton.tsx';
 import { eventText } from '../labels/eventText.ts';
+import { shardNamer } from '../labels/shardNamer.ts';
 import type { Causes } from './causes.ts';
 import { MessageFaults } from './MessageFaults.tsx';
 import styles from './Messages.module.css';
@@ -64,8 +65,7 @@ export const MessageDetails = memo(function MessageDetails({
 
 function CauseList({ causes: { events, messages } }: { readonly causes: Causes }) {
   const t = useT();
-  const letterOf = (shard: number): string =>
-    runStore.getState().summary?.shards[shard]?.letter ?? '';
+  const letterOf = shardNamer(runStore.getState().summary);
   const rows = [
     ...events.map((event) => ({ atUs: event.atUs, text: eventText(event, nameOf, letterOf, t) })),
     ...messages.map((one) => ({

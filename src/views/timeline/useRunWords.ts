@@ -11,6 +11,7 @@ import { largeClusterNow } from '../large/largeClusterNow.ts';
 import { describeGroup } from '../large/describeGroup.ts';
 import { actionsLabel, sumText } from './largeEventText.ts';
 import { eventText, faultLabel } from '../labels/eventText.ts';
+import { hasNamedShards } from '../labels/shardNamer.ts';
 
 export interface RunWords {
   readonly nameOf: (node: number) => string;
@@ -28,12 +29,16 @@ export interface RunWords {
 export function useRunWords(): RunWords {
   const t = useT();
   const nameOf = useNameOf();
-  const letters = useRun((run) => run.summary?.shards.map((one) => one.letter).join('\n') ?? '');
+  const letters = useRun(({ summary }) =>
+    summary !== null && hasNamedShards(summary)
+      ? summary.shards.map((one) => one.letter).join('\n')
+      : null,
+  );
   const nodes = useRun((run) => run.summary?.nodes.length ?? 0);
   const cluster = useRun(() => (isLargeCluster(nodes) ? largeClusterNow() : null));
   return useMemo(() => {
-    const letterList = letters.split('\n');
-    const letterOf = (shard: number): string => letterList[shard] ?? '–';
+    const letterList = letters?.split('\n');
+    const letterOf = letterList ? (shard: number): string => letterList[shard] ?? '–' : null;
     const describeMany =
       cluster && ((group: readonly number[]) => describeGroup(t, cluster, group));
     const sentenceOf = (event: TraceEvent): string =>

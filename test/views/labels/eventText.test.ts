@@ -5,6 +5,7 @@ import {
 } from '../../../src/protocol/sentinel/events.table.ts';
 import type { TraceEvent, TraceKind } from '../../../src/protocol/Trace.ts';
 import { eventText, faultLabel } from '../../../src/views/labels/eventText.ts';
+import { shardNamer } from '../../../src/views/labels/shardNamer.ts';
 import { fakeRun, NODES, recordedFailover } from '../../support/traceFixtures.ts';
 import { translatorFor } from '../../../src/i18n/translate.ts';
 import { startWords } from '../../support/startWords.ts';
@@ -169,4 +170,26 @@ describe('events in words', () => {
       expect(sentenceOf(one, language)).not.toMatch(/\{\{|timeline\./);
     }
   });
+});
+
+test.each([
+  ['client.failing', { error: 'OOM' }, 'clients get their first error: OOM'],
+  ['client.failing', { error: '' }, 'clients stop getting replies'],
+  ['client.recovered', {}, 'requests succeed again'],
+  ['write.lost', { writes: 1, reason: 'emptyRestart' }, '1 acknowledged write is lost: '],
+  ['write.lost', { writes: 2, reason: 'emptyRestart' }, '2 acknowledged writes are lost: '],
+] as const)('%s %o names its shard only in a sharded deployment', (kind, facts, words) => {
+  const textIn = (run: Parameters<typeof shardNamer>[0], language = 'en'): string =>
+    eventText(
+      event(kind, -1, { ...facts, shard: 0 }),
+      nameOf,
+      shardNamer(run),
+      translatorFor(language),
+    );
+  const single = fakeRun(1, 1);
+
+  expect(textIn(single)).toContain(words);
+  expect(textIn(single, 'zh')).not.toMatch(/分片|timeline|\{\{/);
+  expect(textIn(fakeRun(2, 1))).toContain('shard A');
+  expect(textIn({ ...single, slots: { ranges: [], sides: [] } })).toContain('shard A');
 });
