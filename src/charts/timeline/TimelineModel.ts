@@ -7,6 +7,7 @@
  */
 import { ProcessState } from '../../protocol/Frame.ts';
 import type { NodeSummary, RunSummary } from '../../protocol/Summary.ts';
+import type { TraceEvent } from '../../protocol/Trace.ts';
 import { holdsData } from '../../protocol/deployment.ts';
 import { MarkTrack } from './MarkTrack.ts';
 import { SpanTrack } from './SpanTrack.ts';
@@ -30,6 +31,10 @@ export interface NodeLane {
   readonly forgottenBy: Set<number>;
   /** The latest role that the node reported, which `role` hides while the node is removed. */
   ownRole: number;
+  /** Whether the node's initial configuration makes it a master. */
+  readonly startsAsMaster: boolean;
+  /** The restart at which `ownRole` was inferred, or null if an event has given the role. */
+  roleInferredAt: TraceEvent | null;
   /**
    * The node's `ProcessState` over time. Only the periods in which the process is not up are
    * stored.
@@ -112,6 +117,7 @@ export interface TimelineModel {
    */
   readonly nodeCount: number;
   readonly sentinelCount: number;
+  readonly isCluster: boolean;
   readonly shards: readonly ShardLane[];
   /**
    * Markers for the injected faults. Each value is the affected node's index, or -1 for a link
@@ -171,7 +177,7 @@ export function readRole(value: number): { readonly shard: number; readonly isMa
  * @param only the nodes that get a row; defaults to all
  */
 export function createTimelineModel(
-  run: Pick<RunSummary, 'nodes' | 'shards'>,
+  run: Pick<RunSummary, 'nodes' | 'shards' | 'slots'>,
   startsUnjoined = false,
   only?: readonly number[],
 ): TimelineModel {
@@ -192,6 +198,7 @@ export function createTimelineModel(
     laneOfNode,
     nodeCount: run.nodes.length,
     sentinelCount: run.nodes.filter(isSentinelLane).length,
+    isCluster: run.slots !== undefined,
     shards: run.shards.map(({ index, letter }) => ({
       shard: index,
       letter,
@@ -229,6 +236,8 @@ function createLane({ index, name, shard }: NodeSummary, isMaster: boolean): Nod
     role,
     forgottenBy: new Set(),
     ownRole: roleValue(shard, isMaster),
+    startsAsMaster: isMaster,
+    roleInferredAt: null,
     process: new SpanTrack(),
     pfail: new SpanTrack(),
     sdown: new SpanTrack(),

@@ -13,6 +13,7 @@ import type { TraceEvent } from '../../protocol/Trace.ts';
 import { appendSentinelEvent } from './appendSentinelEvent.ts';
 import { Belief, recordFlag, numberFact, setBelief } from './beliefs.ts';
 import { eventSeverity, Severity } from './eventSeverity.ts';
+import { correctRole, inferRole } from './inferRole.ts';
 import { onForgotten, onMet, setRole } from './membership.ts';
 import { ElectionSpan, readRole, roleValue, VoteMark } from './TimelineModel.ts';
 import type { SpanTrack } from './SpanTrack.ts';
@@ -28,6 +29,9 @@ export function appendTrace(model: TimelineModel, events: readonly TraceEvent[],
     const severity = eventSeverity(event);
     if (severity > Severity.quiet) model.events.add(event.atUs, severity, event.seq);
     const lane = laneOf(model, event.node);
+    // REPLICAOF connects first, and reports the change of role in the next event.
+    if (lane && event.kind === 'repl.connecting' && events[at + 1]?.kind !== 'role.replica')
+      correctRole(lane);
     if (event.kind.startsWith('fault.')) onFault(model, event, lane);
     else onEvent(model, event, lane);
   }
@@ -51,6 +55,7 @@ function onFault(model: TimelineModel, event: TraceEvent, lane: NodeLane | undef
       if (event.facts['files'] === 'lost')
         for (let node = 0; node < model.nodeCount; node++)
           setBelief(model, event, node, event.node, Belief.fine);
+      if (lane !== undefined && event.kind !== 'fault.resume') inferRole(model, event, lane);
       return lane?.process.close(event.atUs);
     default:
       // After SIGTERM, the `node.exited` event shows when the process stops.

@@ -15,6 +15,7 @@ import {
 
 export function setRole(lane: NodeLane, { atUs, seq }: TraceEvent, role: number): void {
   lane.ownRole = role;
+  lane.roleInferredAt = null;
   if (!isRemoved(lane)) lane.role.open(atUs, role, seq);
 }
 
