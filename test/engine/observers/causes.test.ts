@@ -308,7 +308,7 @@ const SITUATIONS: Partial<Record<CauseId, () => ObservedRun>> = {
 
 /** The start of the cause's message, up to the first placeholder. */
 function wordsOf(id: CauseId): string {
-  return ENGLISH_CAUSES[id].why.replace(/^\{\{\w+\}\} /, '').split(' {{')[0] ?? '';
+  return ENGLISH_CAUSES[id].why.replace(/^\{\{\w+\}\} /, '').split(/ ?\{\{/)[0] ?? '';
 }
 
 describe('the page names', () => {
