@@ -117,6 +117,13 @@ export function firstWriteAtUs({ writeOkAtUs, externalWriteAtUs = -1 }: Failover
   return writeOkAtUs < 0 ? externalWriteAtUs : writeOkAtUs;
 }
 
+/** Like `firstWriteAtUs`, but a write that the old master acknowledged does not count. */
+export function firstWriteOnWinnerAtUs(failover: FailoverPhases): number {
+  const atUs = firstWriteAtUs(failover);
+  const { winnerWriteAtUs = atUs } = failover;
+  return atUs < 0 || winnerWriteAtUs < 0 ? -1 : Math.max(atUs, winnerWriteAtUs);
+}
+
 function isUnnecessary({ outcome, isForced, hasMasterEnded }: FailoverPhases): boolean {
   return outcome === 'won' && !isForced && !hasMasterEnded;
 }

@@ -11,7 +11,8 @@ export interface SlotRange {
 
 export interface ClaimedRange extends SlotRange {
   /**
-   * A second running master that claims the same slots with a lower epoch, or -1 if there is none.
+   * A running master that claims the same slots with a lower epoch, or -1 if there is none. The owner
+   * may be down.
    */
   readonly rival: NodeIndex;
 }
@@ -25,7 +26,7 @@ export interface SideView {
 export interface SlotOwnership {
   /**
    * The owner of each slot, according to the claim with the highest epoch. A master that is down
-   * keeps its slots until a running master claims them.
+   * keeps its slots until a master with a higher epoch claims them, or no running node lists it as an owner.
    */
   readonly ranges: readonly ClaimedRange[];
   /**

@@ -47,8 +47,8 @@ export function slotSegments(
 
 function stateOf({ owner, rival }: ClaimedRange, { isRunning, isWritable }: OwnerFacts): SlotState {
   if (owner < 0) return 'unassigned';
-  if (rival >= 0) return 'contested';
   if (!isRunning(owner)) return 'down';
+  if (rival >= 0) return 'contested';
   return isWritable(owner) ? 'served' : 'rejected';
 }
 

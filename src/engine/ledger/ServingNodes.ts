@@ -8,7 +8,7 @@ import { cellOf, NodeFlag, processOf } from '../cluster/BusTable.ts';
 import type { World } from '../kernel/World.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { clusterAt, columnAt, isAlive, masterNodeOf, shardOf } from '../topology/identity.ts';
-import { slotClaims, strongestClaims, type SlotClaim } from '../topology/slotOwners.ts';
+import { isRecognised, slotClaims, strongestClaims } from '../topology/slotOwners.ts';
 import { replacedMasters } from './replacedMasters.ts';
 import { NO_OWNER, type SlotMap } from '../topology/SlotMap.ts';
 
@@ -135,19 +135,6 @@ export class ServingNodes {
 function isServing(world: World, server: ServerState | null): server is ServerState {
   return (
     server !== null && holdsData(server) && isAlive(world, server.process) && !server.isLoading
-  );
-}
-
-/**
- * Whether a node's slot claim still counts. The claim of a node that is down counts as long as some
- * running node assigns slots to it.
- */
-function isRecognised(world: World, { node }: SlotClaim): boolean {
-  if (world.servers[node] !== null) return true;
-  const { bus } = world;
-  const column = columnAt(world, node);
-  return world.servers.some(
-    (other) => other?.cluster && (bus.numSlots[cellOf(bus, other.process, column)] as number) > 0,
   );
 }
 

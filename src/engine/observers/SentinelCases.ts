@@ -207,7 +207,9 @@ export class SentinelCases {
     this.sdowns.set(name, sdowns.set(event.node, event));
     const isMost = sdowns.size * 2 > this.sentinels.size;
     const one = this.open.get(name) ?? (isMost ? this.beginAtSdown(name, event) : undefined);
-    if (one !== undefined) one.sdown ??= [...sdowns.values()][0] ?? event;
+    if (one === undefined) return;
+    // An isolated Sentinel may have marked the master as down before this failure.
+    one.sdown ??= [...sdowns.values()].find(({ atUs }) => atUs >= one.fault.atUs) ?? event;
   }
 
   private onCleared(name: string, event: TraceEvent): void {

@@ -2,6 +2,7 @@
 import { SECOND_US } from '../../base/timeUnits.ts';
 import { holdsData, isSentinel } from '../../protocol/deployment.ts';
 import type { Hazard, HazardSummary, LaggingReplica } from '../../protocol/Hazard.ts';
+import type { SentinelView } from '../../protocol/sentinel/SentinelView.ts';
 import type { SlotOwnership } from '../../protocol/SlotOwnership.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import { currentShardOf } from '../clients/AvailabilityState.ts';
@@ -15,23 +16,31 @@ import { delayTo } from '../replication/streamDelay.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { everyNode, isAlive, isMasterNode, masterNodeOf } from '../topology/identity.ts';
 import { isAnswering, refusalOf } from './availability/refusalOf.ts';
+import { namedMaster } from './namedMaster.ts';
 import { replicationLag } from './replicationLag.ts';
 
 const NONE = -1;
 
-/** @param slots the slot owners, if the deployment is a Cluster */
-export function hazardsOf(world: World, slots: SlotOwnership | undefined): HazardSummary {
+/**
+ * @param slots the slot owners, if the deployment is a Cluster
+ * @param views the current views of the running Sentinels
+ */
+export function hazardsOf(
+  world: World,
+  slots: SlotOwnership | undefined,
+  views: readonly SentinelView[],
+): HazardSummary {
   const servers = everyNode(world).filter(
     (node) => isAlive(world, node) && holdsData(world.processes[node]),
   );
   const masters = servers.filter((node) => isMasterNode(world, node));
   const hazards = [
-    slots === undefined ? rivalsInShard(world, masters) : rivalsForSlots(slots),
+    slots === undefined ? rivalsInShard(world, masters) : rivalsForSlots(world, slots),
     wipedReplicas(world, masters),
     // With mixed servers, `versionSummary` reports these replicas.
     hasOtherServers(world) ? null : rejectingReplicas(world, servers),
     // A Cluster replica follows the new master as soon as it learns of the failover.
-    slots === undefined ? followersOfOldMaster(world, servers, masters) : null,
+    slots === undefined ? followersOfOldMaster(world, servers, masters, views) : null,
     unreachableSentinels(world),
   ].filter((found) => found !== null);
   const lagging = mostLagging(world);
@@ -42,8 +51,8 @@ function hazard(id: Hazard['id'], nodes: readonly NodeIndex[], master = NONE): H
   return { id, nodes, master, successor: NONE };
 }
 
-function rivalsForSlots({ ranges }: SlotOwnership): Hazard | null {
-  const range = ranges.find(({ rival }) => rival >= 0);
+function rivalsForSlots(world: World, { ranges }: SlotOwnership): Hazard | null {
+  const range = ranges.find(({ owner, rival }) => rival >= 0 && isAlive(world, owner));
   return range === undefined ? null : hazard('rivalMasters', [range.rival, range.owner]);
 }
 
@@ -102,13 +111,18 @@ function followersOfOldMaster(
   world: World,
   servers: readonly NodeIndex[],
   masters: readonly NodeIndex[],
+  views: readonly SentinelView[],
 ): Hazard | null {
   for (const node of servers) {
     const old = masterNodeOf(world, node);
     if (old < 0 || isAlive(world, old)) continue;
     if (!isMasterNode(world, old) || lastMasterOf(world, old) !== undefined) continue;
-    const successor = masters.find(
-      (one) => currentShardOf(world.availability, one) === currentShardOf(world.availability, old),
+    // Where Sentinels are running, a promotion counts only once they have announced it.
+    const named = namedMaster(world, views, old);
+    const successor = masters.find((one) =>
+      named === undefined
+        ? currentShardOf(world.availability, one) === currentShardOf(world.availability, old)
+        : one === named,
     );
     if (successor === undefined) continue;
     const followers = servers.filter((one) => masterNodeOf(world, one) === old);

@@ -5,13 +5,15 @@
 import type { RunOutcome } from '../../protocol/RunOutcome.ts';
 import type { World } from '../kernel/World.ts';
 import { clusterAt, isAlive, isMasterNode } from '../topology/identity.ts';
-import { globalSlotCounts } from '../topology/slotOwners.ts';
+import { globalSlotCounts, slotClaims, strongestClaims } from '../topology/slotOwners.ts';
 import { summarizeLedger } from '../ledger/countWrites.ts';
 
 export function outcomeOf(world: World): RunOutcome {
   const { acked, lost } = summarizeLedger(world);
   const masters: (readonly [number, number])[] = [];
-  for (const [node, slots] of globalSlotCounts(world).entries()) {
+  // Share links store this result, so it keeps its own rule: only running masters compete for slots.
+  const owners = strongestClaims(world, slotClaims(world), ({ node }) => isAlive(world, node));
+  for (const [node, slots] of globalSlotCounts(world, owners).entries()) {
     if (!isAlive(world, node)) continue;
     const isAloneMaster = clusterAt(world, node) === null && isMasterNode(world, node);
     if (slots > 0 || isAloneMaster) masters.push([node, slots]);

@@ -15,6 +15,7 @@ import { quoteBytes } from '../server/quoteBytes.ts';
 import { serverNowUs, type ServerState } from '../server/ServerState.ts';
 import { everyNode, isAlive, isMasterNode, isVoter } from '../topology/identity.ts';
 import { globalSlotCounts } from '../topology/slotOwners.ts';
+import { namedMaster } from './namedMaster.ts';
 
 /** A slow command, and a client's last command, remain visible for this many seconds. */
 const RECENT_S = 10;
@@ -94,13 +95,7 @@ function replacedMasters(world: World, views: readonly SentinelView[]): readonly
     const slots = globalSlotCounts(world);
     return masters.filter((node) => isVoter(world, node) && slots[node] === 0);
   }
-  const shardOf = (node: NodeIndex): number | undefined => world.shared.processes[node]?.shard;
-  const newestFirst = views.toSorted((a, b) => b.configEpoch - a.configEpoch);
-  return masters.filter(
-    (node) =>
-      (newestFirst.find(({ address }) => shardOf(address) === shardOf(node))?.address ?? node) !==
-      node,
-  );
+  return masters.filter((node) => (namedMaster(world, views, node) ?? node) !== node);
 }
 
 /** Quotes arguments as they would be typed into redis-cli. */

@@ -103,6 +103,7 @@ function failoverOf(
     ...settings,
     ...phaseTimesOf(one, attempt, waitingFor),
     writeOkAtUs: writeOkAtUs(world, one),
+    ...winnerWriteOf(world, one),
     votes: attempt?.votes ?? 0,
     agreed: one.odown === null ? 0 : num(one.odown, 'agreed'),
     instructed: one.instructed.size,
@@ -135,6 +136,16 @@ function writeOkAtUs(world: World, { recovered, won }: SentinelCase): number {
   if (recovered?.kind === 'client.recovered') return recovered.atUs;
   if (won === null || load.setup.clients === 0) return -1;
   return newMasterWriteAtUs(world, { winner, wonAtUs: won.atUs }) ?? recovered?.atUs ?? -1;
+}
+
+function winnerWriteOf(
+  world: World,
+  { won }: SentinelCase,
+): Pick<SentinelFailover, 'winnerWriteAtUs'> {
+  const { clients, readPercent } = world.clients.load.setup;
+  if (won === null || clients === 0 || readPercent === 100) return {};
+  const promotion = { winner: num(won, 'subject'), wonAtUs: won.atUs };
+  return { winnerWriteAtUs: newMasterWriteAtUs(world, promotion) ?? -1 };
 }
 
 /**
@@ -234,9 +245,12 @@ function phaseTimesOf(
   const canElect = wait?.kind === 'retry' || wait?.block === 'noAuthPass' || lacksReplica(wait);
   const isKept = attempt?.aborted === null || (canElect && attempt?.elected !== null);
   const current = isKept ? attempt : undefined;
+  // SENTINEL FAILOVER does not wait for these flags, so later ones are no steps of that attempt.
+  const forcedAtUs = current?.started.facts['forced'] === 1 ? current.started.atUs : Infinity;
+  const flaggedAt = (event: TraceEvent | null): number => (at(event) > forcedAtUs ? -1 : at(event));
   return {
-    sdownAtUs: at(one.sdown),
-    odownAtUs: at(one.odown),
+    sdownAtUs: flaggedAt(one.sdown),
+    odownAtUs: flaggedAt(one.odown),
     startedAtUs: at(current?.started),
     electedAtUs: at(current?.elected),
     chosenAtUs: lacksReplica(wait) ? -1 : at(current?.chosen),

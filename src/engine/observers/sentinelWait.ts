@@ -71,7 +71,7 @@ export function sentinelWait(
     leader === undefined
       ? missingToAll(world, one, view, there)
       : replicasMissing(world, one, leader);
-  const found = obstacle ?? ineligible ?? normalWait(world, there);
+  const found = obstacle ?? ineligible ?? normalWait(world, one, there);
   return BYPASSED_BY_MANUAL_FAILOVER.has(found.block)
     ? { ...found, ...unsyncedCandidate(world, view) }
     : found;
@@ -194,21 +194,23 @@ function replicasMissing(world: World, one: SentinelCase, view: SentinelView): S
 }
 
 /** Describes the step that a failover is waiting for when nothing is blocking it. */
-function normalWait(world: World, there: readonly SentinelView[]): SentinelWait {
+function normalWait(world: World, one: SentinelCase, there: readonly SentinelView[]): SentinelWait {
   const leader = there.find(({ step }) => step !== 'none');
   if (leader !== undefined) {
     const { node: sentinel, step, votes: have, votesNeeded: need, stepUntilUs: untilUs } = leader;
     return wait(step === 'wait_start' ? 'votes' : 'choice', { sentinel, have, need, untilUs });
   }
-  const agreeing = there.toSorted(
+  // The SDOWN of a Sentinel that missed an earlier failover is about another master.
+  const watching = there.filter(({ master }) => master === one.master);
+  const agreeing = watching.toSorted(
     (a, b) => Number(b.isSdown) - Number(a.isSdown) || b.agreed - a.agreed,
   );
   const [first] = agreeing;
   if (first === undefined || !first.isSdown)
-    return wait('sdown', { untilUs: sdownUs(world, there) });
+    return wait('sdown', { untilUs: sdownUs(world, watching) });
   const { node: sentinel, agreed: have, quorum: need } = first;
-  const ready = there.filter(({ isOdown }) => isOdown);
-  const suspecting = there.filter(({ isSdown }) => isSdown).length;
+  const ready = watching.filter(({ isOdown }) => isOdown);
+  const suspecting = watching.filter(({ isSdown }) => isSdown).length;
   if (ready.length === 0) return wait('odown', { sentinel, have, need, suspecting });
   const next = ready.toSorted((a, b) => a.nextTryUs - b.nextTryUs)[0] as SentinelView;
   const facts = { sentinel: next.node, untilUs: next.nextTryUs };

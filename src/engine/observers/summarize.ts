@@ -117,7 +117,7 @@ export function summarize(
     clients: summarizeClients(world),
     availability: availabilityOf(world),
     ...(slots !== undefined && { bus: busTraffic(world), slots }),
-    ...hazardsOf(world, slots),
+    ...hazardsOf(world, slots, sentinels),
     ...(world.outside !== null && { externalConnections: world.outside.conns.size }),
     programs: programGroups(world, sentinels, cases.list.length > 0 || isWatched),
     operators: operatorViews(world),

@@ -3,13 +3,13 @@
  * combined, global view.
  *
  * The global view collects the slots that each node claims for itself, and the highest configEpoch
- * wins. A slot that no running node claims is still shown with its last owner, even though that
- * node is dead.
+ * wins. A dead node competes like any other as long as a running node assigns slots to it. After
+ * that, it keeps only the slots that no other node claims.
  */
 import type { World } from '../kernel/World.ts';
-import { NONE, processOf } from '../cluster/BusTable.ts';
+import { cellOf, NONE, processOf } from '../cluster/BusTable.ts';
 import { rangesOfSet } from '../cluster/slotSets.ts';
-import { isAlive, nodeCountOf, ownCell } from './identity.ts';
+import { columnAt, nodeCountOf, ownCell } from './identity.ts';
 import { ownedRanges, type OwnedRange } from '../cluster/ownedRanges.ts';
 import { NO_OWNER, SlotMap } from './SlotMap.ts';
 
@@ -20,7 +20,7 @@ import { NO_OWNER, SlotMap } from './SlotMap.ts';
  */
 export function slotOwners(world: World, seenBy: number): SlotMap {
   if (seenBy < 0)
-    return strongestClaims(world, slotClaims(world), ({ node }) => isAlive(world, node));
+    return strongestClaims(world, slotClaims(world), (claim) => isRecognised(world, claim));
   const server = world.servers[seenBy];
   const ranges = server?.cluster ? ownedRanges(world, server) : [];
   return new SlotMap(
@@ -38,10 +38,10 @@ export function fillSlotOwners(world: World, seenBy: number, table: Int16Array):
     table.fill(owner, first, last + 1);
 }
 
-/** The number of slots that each process owns in the global view. */
-export function globalSlotCounts(world: World): Int32Array {
+/** The number of slots that each process owns, by default in the global view. */
+export function globalSlotCounts(world: World, owners = slotOwners(world, NONE)): Int32Array {
   const counts = new Int32Array(nodeCountOf(world));
-  for (const { first, last, owner } of slotOwners(world, NONE).ranges)
+  for (const { first, last, owner } of owners.ranges)
     if (owner !== NO_OWNER) counts[owner] = (counts[owner] as number) + last - first + 1;
   return counts;
 }
@@ -64,6 +64,19 @@ export function slotClaims(world: World): readonly SlotClaim[] {
       claims.push({ node, cell, epoch: world.bus.configEpoch[cell] as number });
   }
   return claims;
+}
+
+/**
+ * Whether a node's slot claim still counts. The claim of a node that is down counts as long as some
+ * running node assigns slots to it.
+ */
+export function isRecognised(world: World, { node }: SlotClaim): boolean {
+  if (world.servers[node] !== null) return true;
+  const { bus } = world;
+  const column = columnAt(world, node);
+  return world.servers.some(
+    (other) => other?.cluster && (bus.numSlots[cellOf(bus, other.process, column)] as number) > 0,
+  );
 }
 
 /**

@@ -28,7 +28,7 @@ export function findingsOf(
     const group = segments.filter(({ state }) => state === tone);
     if (tone === 'served' || group.length === 0) return [];
     const nodes = new Set(
-      group.flatMap(({ owner, rival }) => (rival < 0 ? owner : [rival, owner])),
+      group.flatMap(({ owner, rival }) => (tone === 'contested' ? [rival, owner] : owner)),
     );
     const about = { slots: describeSlots(t, group), names: firstNames(t, [...nodes], nameOf) };
     return [{ tone, text: t(`cards.finding_${tone}`, about) }];

@@ -30,7 +30,13 @@ export function listEpisodes({ summary, lanes, eventAt }: RunRecord): readonly E
       const { process, shard } = lanes().find(({ node }) => node === one.master) as NodeLane;
       const stop = eventAt(process.refs[process.indexAt(one.startUs)] ?? -1);
       const own = outages.filter((outage) => outage.shard === shard);
-      return withLeadIn(withRestart(one, summary), own, stop?.kind === 'node.exited');
+      // The lane does not distinguish a process that was killed from one that exited.
+      const source = stop ? ({ kind: 'unmonitored', faultKind: stop.kind } as const) : one.source;
+      return withLeadIn(
+        { ...withRestart(one, summary), source },
+        own,
+        stop?.kind === 'node.exited',
+      );
     },
   );
   return [...automatic, ...manual, ...unmonitored].toSorted((a, b) => a.startUs - b.startUs);

@@ -1,5 +1,5 @@
 /** Builds the phase rows and axis marks of the failover that the timeline shows. */
-import { firstWriteAtUs } from '../../analysis/outcome.ts';
+import { firstWriteOnWinnerAtUs } from '../../analysis/outcome.ts';
 import { shownMs } from '../../charts/phases/failoverPhases.ts';
 import { originOf, type Episode, type EpisodePhase } from '../../charts/failover/Episode.ts';
 import { measurePhases, type MeasuredPhase } from '../../charts/failover/measurePhases.ts';
@@ -149,7 +149,7 @@ function endWord(episode: Episode, access: Access) {
   // Behind a partition, the outage begins later than the failover, and so is shorter.
   const isWholeOutage = outage?.fromUs === originOf(episode);
   const isFirstWrite =
-    isReplaced && source.kind === 'automatic' && firstWriteAtUs(source.failover) === endUs;
+    isReplaced && source.kind === 'automatic' && firstWriteOnWinnerAtUs(source.failover) === endUs;
   if (isFirstWrite && !isWholeOutage) return access === 'reads' ? 'firstRead' : 'firstWrite';
   if (outage?.toUs === endUs) return access === 'reads' ? 'readsResumed' : 'resumed';
   return isReplaced ? 'promoted' : 'ended';

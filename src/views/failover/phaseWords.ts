@@ -171,6 +171,7 @@ function explainSentinels(
     case 'detect':
       return t(phase.state === 'running' ? 'failover.detect_running' : 'failover.sdown', about);
     case 'agree':
+      if (isForced && failover.odownAtUs < 0) return t('failover.ordered', about);
       if (phase.state === 'running' && suspecting > have)
         return t('failover.odown_unheard', { ...about, suspecting });
       return t(`failover.odown_${countedTense(phase, waitingFor?.kind === 'odown')}`, {

@@ -1,5 +1,5 @@
 /** Decides when a failover ended for the clients, in agreement with the run's outages. */
-import { firstWriteAtUs, longestOutage, outagesDuring } from '../../analysis/outcome.ts';
+import { firstWriteOnWinnerAtUs, longestOutage, outagesDuring } from '../../analysis/outcome.ts';
 import type { Outage } from '../../protocol/Availability.ts';
 import type { FailoverPhases, RunSummary } from '../../protocol/Summary.ts';
 
@@ -32,7 +32,7 @@ export function recoveryOf(
   }
   if (failover.outcome !== 'won') return { awaitsWrite: false, writeOkAtUs: -1, outage };
   // Without an outage, the old master served the clients until they switched to the new one.
-  const writeOkAtUs = firstWriteAtUs(failover);
+  const writeOkAtUs = firstWriteOnWinnerAtUs(failover);
   const usesOldMaster =
     masters.some(({ node }) => node === failover.master) &&
     summary.failovers.findLast(({ shard }) => shard === failover.shard) === failover;

@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
 import { at, plain, typed } from '../../analysis/diagnosis/incidents.ts';
+import { ObservedRun } from '../../support/observedRun.ts';
+import { GUARDED } from '../../support/sentinelSetup.ts';
 import { IDLE, play, withLoad } from './availability/runs.ts';
 
 test('a server that was added later is a second master once it has replicated and is promoted', () => {
@@ -12,4 +14,17 @@ test('a server that was added later is a second master once it has replicated an
   expect(play(setup, 10, add, ...promote).sandbox.summarize().hazards).toMatchObject([
     { id: 'rivalMasters', nodes: [0, 1] },
   ]);
+});
+
+test('a master that the Sentinels still name is not an old master', () => {
+  const failed = (): ObservedRun => new ObservedRun(GUARDED).to(3_000).kill(0);
+  const promoted = (run: ObservedRun) => run.type(1, 'REPLICAOF NO ONE').to(3_100).summary.hazards;
+
+  expect(promoted(failed())).toBeUndefined();
+  expect(promoted(failed().kill(3).kill(4).kill(5))).toContainEqual({
+    id: 'followsOldMaster',
+    nodes: [2],
+    master: 0,
+    successor: 1,
+  });
 });

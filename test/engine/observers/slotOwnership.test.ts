@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { outcomeOf } from '../../../src/engine/index.ts';
 import { partition } from '../../support/overviewOf.ts';
 import { ObservedRun } from '../../support/observedRun.ts';
 
@@ -34,6 +35,19 @@ test('an isolated master is the rival of its successor until the partition heals
   run.give({ type: 'link.heal', fault: 'all' }).to(12_000);
   expect(claimsOf(run)).toEqual([[0, 5460, A1, -1], ...OTHERS]);
   expect(run.summary.slots?.sides).toEqual([]);
+});
+
+test('a dead successor keeps its slots, although the isolated old master still claims them', () => {
+  const run = idle()
+    .give(partition([A]))
+    .to(9_000)
+    .kill(A1)
+    .to(9_100);
+
+  expect(claimsOf(run)).toEqual([[0, 5460, A1, A], ...OTHERS]);
+  expect(run.summary.hazards).toBeUndefined();
+  // The result that share links store counts only running masters.
+  expect(outcomeOf(run.world).masters).toContainEqual([A, 5461]);
 });
 
 test('a partition has no sides to compare if no node runs on one of them', () => {

@@ -348,3 +348,19 @@ describe('on Valkey', () => {
     );
   });
 });
+
+test('a write that the old master acknowledges is not the first write on the new master', () => {
+  const run = healthy(GUARDED).give(partition([A, 3]));
+  run.type(A, 'CONFIG SET maxmemory 1').to(9_000).type(A, 'CONFIG SET maxmemory 0');
+  // The new master never has enough replicas.
+  for (const node of [1, 2]) run.type(node, 'CONFIG SET min-replicas-to-write 3');
+
+  expect(run.to(11_000).sentinelFailover).toMatchObject({ outcome: 'won', winnerWriteAtUs: -1 });
+  expect(marksOf(timelineOf(run)).join()).not.toContain('First write');
+});
+
+test('a master without automatic failover that shuts down is not called killed', () => {
+  const run = healthy(UNMONITORED).give({ type: 'node.shutdown', node: A }).to(5_000);
+
+  expect(marksOf(timelineOf(run))).toContain('A exited');
+});
