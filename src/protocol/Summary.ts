@@ -80,15 +80,9 @@ interface Failover {
   readonly wonAtUs: number;
   /** First acknowledged client write to the shard after the fault. */
   readonly writeOkAtUs: number;
-  /**
-   * The new master's first acknowledged write, or -1 if there is none yet. Present after a Sentinel
-   * failover with simulated clients that write, because those may still write to the old master.
-   */
+  /** With Sentinel and a write workload, the new master's first acknowledged write, or -1. */
   readonly winnerWriteAtUs?: number;
-  /**
-   * In a simulation with real clients, the time of the first write that the new master
-   * acknowledged, to the millisecond.
-   */
+  /** With real clients, the new master's first acknowledged write, to the millisecond. */
   readonly externalWriteAtUs?: number;
   readonly votes: number;
   readonly votesNeeded: number;

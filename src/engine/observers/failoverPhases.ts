@@ -48,7 +48,7 @@ export function failoverPhases(
     faultKind: one.fault.kind,
     command: String(one.fault.facts['command'] ?? ''),
     nodeTimeoutMs,
-    firstPfailAtUs: (one.firstPfail ?? (isReplaced(one) ? one.fail : null))?.atUs ?? -1,
+    firstPfailAtUs: detectedAtUs(one),
     failAtUs: one.fail?.atUs ?? -1,
     scheduledAtUs: attempt?.scheduled.atUs ?? -1,
     delayMs: attempt?.delayMs ?? -1,
@@ -64,6 +64,13 @@ export function failoverPhases(
     waitingFor,
     chain: chainOf(one.fault, milestonesOf(one, attempt), bySeq),
   };
+}
+
+/** A new node ID at the master's address causes FAIL without PFAIL, which may follow elsewhere. */
+function detectedAtUs(one: FailoverCase): number {
+  const { firstPfail, fail } = one;
+  if (fail === null || !isReplaced(one)) return firstPfail?.atUs ?? -1;
+  return Math.min(fail.atUs, firstPfail?.atUs ?? Infinity);
 }
 
 function countsOf(

@@ -97,7 +97,11 @@ function unsyncedCandidate(world: World, { replicas }: SentinelView): Partial<Se
     return server ? [server] : [];
   });
   const [first] = candidates;
-  if (first === undefined || candidates.some(wasEverInSync)) return {};
+  // A promotion resets the record of the last sync, but leaves a second replication ID.
+  const isPromoted = candidates.some(
+    ({ isReplica, replication }) => !isReplica && replication.secondReplOffset >= 0,
+  );
+  if (first === undefined || isPromoted || candidates.some(wasEverInSync)) return {};
   return { block: 'emptyReplica', candidate: first.process, keys: keyCount(first) };
 }
 
