@@ -5,7 +5,7 @@ import {
   INELIGIBLE,
   isIneligible,
   lastLogged,
-  majorityOf,
+  clusterMajority,
   votersOf,
   votersReachedBy,
   votesNeeded,
@@ -122,7 +122,7 @@ const CAUSE_CHECKS: Checks<CauseClaim> = {
       'it has scheduled no election',
     ),
   ...Object.fromEntries(VOTE_DENIALS.map((reason) => [reason, logged('failover.denied', reason)])),
-  tooFewMasters: lacksVoters(({ now }) => [majorityOf(now.owners().length)]),
+  tooFewMasters: lacksVoters(({ now }) => [clusterMajority(now)]),
   mastersApart: reachesTooFew('node'),
   // Why the Sentinels do not fail a master over.
   noSentinel: (claim) => differs(0, reportsOf(claim).length, 'the number of its running Sentinels'),

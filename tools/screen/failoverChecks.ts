@@ -1,6 +1,6 @@
 /** Checks for the facts about a failover that both the headline and the timeline state. */
 import type { Deployment } from './evidence/Deployment.ts';
-import { majorityOf, votersOf, votersReachedBy } from './evidence/elections.ts';
+import { clusterMajority, votersOf, votersReachedBy } from './evidence/elections.ts';
 import { differs, unless, wrongDuration, type Verdict } from './Judgement.ts';
 
 export function wrongTimeout(now: Deployment, master: number, shown: unknown): Verdict {
@@ -30,10 +30,7 @@ function votesWithinReach(now: Deployment, replica: number, master: number): num
 }
 
 export function canReachMajority(now: Deployment, replica: number, master: number): boolean {
-  return (
-    now.isRunning(replica) &&
-    votesWithinReach(now, replica, master) >= majorityOf(votersOf(now).length)
-  );
+  return now.isRunning(replica) && votesWithinReach(now, replica, master) >= clusterMajority(now);
 }
 
 /** `have` is the number of masters that can vote, either at all or for one of the master's replicas. */
@@ -48,7 +45,7 @@ export function lacksMajority(
     ...now.replicasOf(master).map((one) => votesWithinReach(now, one, master)),
   ];
   return (
-    differs(need, majorityOf(votersOf(now).length), 'the number of votes needed') ??
+    differs(need, clusterMajority(now), 'the number of votes needed') ??
     unless(
       counts.includes(Number(have)) && Number(have) < Number(need),
       `the number of masters that can vote is ${[...new Set(counts)].join(' or ')}`,

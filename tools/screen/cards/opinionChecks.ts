@@ -4,6 +4,7 @@ import {
   agreeing,
   clusterElection,
   INELIGIBLE,
+  isForced,
   isIneligible,
   lastLogged,
   sentinelElection,
@@ -158,7 +159,10 @@ export const OPINION_CHECKS: Checks<CardClaim> = {
     )(claim),
   'cards.tilt': ({ now, node }) =>
     differs(1, now.info(node, 'sentinel')['sentinel_tilt'], 'sentinel_tilt'),
-  'cards.leader': isInState('select_slave', ...PROMOTING, ...RECONFIGURING),
+  'cards.leader': (claim) =>
+    isForced(claim.now.sentinel(claim.node))
+      ? null
+      : isInState('select_slave', ...PROMOTING, ...RECONFIGURING)(claim),
   'cards.selects': isInState('select_slave'),
   'cards.promotes': isInState(...PROMOTING),
   'cards.repoints': isInState(...RECONFIGURING),

@@ -101,6 +101,17 @@ function hasRate({ run, now, params }: PictureClaim): Verdict {
   return outside(params['count'], { least: writes.length, most }, 'the number of replies');
 }
 
+/** A paused master cannot act on its claim, so it may be counted or not. */
+function isContested({ now, params }: PictureClaim): Verdict {
+  const count = (isRival: (node: number) => boolean): number =>
+    countSlots(now.claims().filter(({ claimants }) => claimants.slice(1).some(isRival)));
+  const bounds = {
+    least: count((node) => now.isRunning(node)),
+    most: count((node) => !now.isDead(node)),
+  };
+  return outside(params['count'], bounds, 'the number of slots with two claims');
+}
+
 function hasView({ now, named, params }: PictureClaim): Verdict {
   const verdicts = String(params['owners'])
     .split(', ')
@@ -110,8 +121,8 @@ function hasView({ now, named, params }: PictureClaim): Verdict {
         .clusterNodes(named)
         .find(({ slots }) => slots.some((one) => overlap(one, parseSlots(range))));
       return differs(
-        name,
-        owner ? now.nameOf(now.nodeWithId(owner.id)) : '?',
+        now.nameOf(now.nodeNamed(name)),
+        now.nameOf(owner ? now.nodeWithId(owner.id) : -1),
         `its owner of ${range}`,
       );
     });
@@ -150,19 +161,7 @@ export const PICTURE_CHECKS: Checks<PictureClaim> = {
     differs(params['count'], now.unwritableSlots(), 'the number of unwritable slots'),
   'cards.noneWritable': ({ now }) =>
     differs(SLOT_COUNT, now.unwritableSlots(), 'the number of unwritable slots'),
-  'cards.contested': ({ now, params }) =>
-    differs(
-      params['count'],
-      countSlots(
-        now
-          .claims()
-          .filter(
-            ({ claimants }) =>
-              claimants.filter((node, at) => at === 0 || !now.isDead(node)).length > 1,
-          ),
-      ),
-      'the number of slots with two claims',
-    ),
+  'cards.contested': isContested,
   'cards.agreed': (claim) =>
     differs(claim.params['name'], namedBySentinels(claim), 'the named master'),
   'cards.disputed': (claim) => unless(namedBySentinels(claim).length > 1, 'they agree'),

@@ -39,8 +39,19 @@ export function wasPromoted(run: RecordedRun, node: number, sinceUs = 0): boolea
     .some((event) => event.atUs >= sinceUs && (event.facts['subject'] ?? event.node) === node);
 }
 
-export function majorityOf(count: number): number {
+function majorityOf(count: number): number {
   return Math.floor(count / 2) + 1;
+}
+
+/** A master that restarted without its nodes.conf still counts in the other nodes' cluster_size. */
+export function clusterMajority(now: Deployment): number {
+  const sizes = now.dataNodes.map((node) => Number(now.clusterInfo(node)['cluster_size'] ?? 0));
+  return majorityOf(Math.max(now.owners().length, ...sizes));
+}
+
+/** Whether SENTINEL FAILOVER has made a Sentinel the leader, which needs no votes. */
+export function isForced(report: SentinelReport | null): boolean {
+  return hasFlag(report?.master.fields, 'force_failover');
 }
 
 /** The election in which a Cluster replica is collecting votes, or null. */
@@ -58,7 +69,7 @@ export function clusterElection(run: RecordedRun, node: number): Election | null
 export function sentinelElection(run: RecordedRun, node: number, shard = 0): Election | null {
   const report = run.now.sentinel(node, shard);
   if (report?.master.fields['failover-state'] !== 'wait_start') return null;
-  if (hasFlag(report.master.fields, 'force_failover')) return null;
+  if (isForced(report)) return null;
   const id = run.now.ask(node, 'SENTINEL', 'MYID');
   const { facts } = lastLogged(run, node, '+vote-for-leader') ?? {};
   const epoch = Number(lastLogged(run, node, '+new-epoch')?.facts['text']);

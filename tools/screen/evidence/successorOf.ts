@@ -1,20 +1,22 @@
+import type { TraceEvent } from '../../../src/protocol/Trace.ts';
 import type { RecordedRun } from './RecordedRun.ts';
 
-/**
- * Returns the replica that takes a master's place if nothing else happens, or -1. A promotion does
- * not count after `untilUs` or after a supervisor has restarted a node, because no claim covers that.
- */
+/** A claim that something is blocked holds only until a supervisor restarts a node. */
+export function futureWithoutRestarts({ future }: RecordedRun): readonly TraceEvent[] {
+  const restart = future.findIndex(({ kind }) => kind === 'fault.restart');
+  return restart < 0 ? future : future.slice(0, restart);
+}
+
+/** Returns the replica that takes a master's place before `untilUs` if nothing else happens, or -1. */
 export function successorOf(run: RecordedRun, master: number, untilUs = Infinity): number {
   const { now } = run;
-  const events = run.future;
-  const restartUs = events.find(({ kind }) => kind === 'fault.restart')?.atUs ?? Infinity;
   const isOwn = (node: number): boolean =>
     now.sentinels.length > 0
       ? now.homeOf(node) === now.homeOf(master)
       : now.masterOf(node) === master;
-  const promotion = events.find(
+  const promotion = futureWithoutRestarts(run).find(
     ({ kind, node, facts, atUs }) =>
-      atUs < Math.min(untilUs, restartUs) &&
+      atUs < untilUs &&
       (now.isCluster
         ? kind === 'failover.won' && facts['master'] === master
         : kind === 'role.master' && isOwn(node)),

@@ -3,9 +3,9 @@ import type { WaitStatement, WaitStep } from '../../../src/analysis/headline/Sta
 import { SECOND_US } from '../../../src/base/timeUnits.ts';
 import { obstacleOf } from '../../../src/sentences/headline/failoverWords.ts';
 import { wrongCause } from '../causeChecks.ts';
-import { clusterElection, lastLogged, sentinelElection } from '../evidence/elections.ts';
+import { clusterElection, isForced, lastLogged, sentinelElection } from '../evidence/elections.ts';
 import { hasFlag } from '../evidence/replies.ts';
-import { successorOf } from '../evidence/successorOf.ts';
+import { futureWithoutRestarts, successorOf } from '../evidence/successorOf.ts';
 import {
   canReachMajority,
   hasRunningReplica,
@@ -115,7 +115,9 @@ const staysBarred: Check = ({ run, now, master, candidate, failover }) => {
 const isLeading: Check = ({ now, sentinel, shard }) => {
   const state = now.sentinel(sentinel, shard)?.master.fields['failover-state'] ?? 'none';
   return unless(
-    now.isRunning(sentinel) && state !== 'none' && state !== 'wait_start',
+    now.isRunning(sentinel) &&
+      state !== 'none' &&
+      (state !== 'wait_start' || isForced(now.sentinel(sentinel, shard))),
     `its failover-state is ${state}`,
   );
 };
@@ -126,7 +128,7 @@ const mustWait: Check = ({ run, now, shard, failover }) => {
   const hasVoted = now.sentinels.some(
     (node) => lastLogged(run, node, '+vote-for-leader', '+try-failover') !== undefined,
   );
-  const attempt = run.future.find(
+  const attempt = futureWithoutRestarts(run).find(
     ({ atUs, facts }) =>
       facts['event'] === '+elected-leader' &&
       atUs < now.nowUs + waitUs &&

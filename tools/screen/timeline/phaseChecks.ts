@@ -4,7 +4,7 @@ import type { TraceEvent } from '../../../src/protocol/Trace.ts';
 import {
   agreeing,
   clusterElection,
-  majorityOf,
+  clusterMajority,
   sentinelElection,
   votersOf,
   wasPromoted,
@@ -78,14 +78,14 @@ export function wrongPhase(claim: TimelineClaim, { name, state, endUs }: Episode
     return unless(node === undefined, `${now.nameOf(node ?? -1)} has already flagged the master`);
   }
   // An attempt that has been given up counts until the next one begins.
-  // The phases are those of one side of a partition, so a Sentinel on another side does not count.
+  // The phases are those of one side of a partition, so only its running Sentinels count.
   const { source } = claim.episode ?? {};
   const own =
     source?.kind === 'automatic' && source.failover.by === 'sentinels'
       ? (source.failover.waitingFor?.sentinel ?? -1)
       : -1;
-  const last = loggedSinceFault(claim, '+try-failover', '+elected-leader').findLast(({ node }) =>
-    now.areConnected(node, own),
+  const last = loggedSinceFault(claim, '+try-failover', '+elected-leader').findLast(
+    ({ node }) => now.isRunning(node) && now.areConnected(node, own),
   );
   if (name === 'elect' && state === 'blocked' && last?.facts['event'] === '+elected-leader')
     return `the log of ${now.nameOf(last.node)} has +elected-leader`;
@@ -141,7 +141,7 @@ const countsReports =
   (claim) => {
     const { now, params } = claim;
     const need = now.isCluster
-      ? majorityOf(now.owners().length)
+      ? clusterMajority(now)
       : now.sentinelReports()[0]?.master.fields['quorum'];
     return (
       differs(params[needed], need, 'the number needed') ??
