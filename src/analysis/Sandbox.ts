@@ -197,7 +197,7 @@ export class Sandbox {
  * Returns a trace store backed by `events`. The store appends to that array, so the caller must not
  * modify it afterwards.
  */
-export function listTrace(events: TraceEvent[]): SandboxTrace {
+function listTrace(events: TraceEvent[]): SandboxTrace {
   let past: TracePast | null = null;
   return {
     append(more) {

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { checkAvailability } from '../../tools/availability/checkAvailability.ts';
 import { checkWrites } from '../../tools/writes/checkWrites.ts';
 
-test('the counts of lost writes agree with the stored keys', { timeout: 60_000 }, () => {
+test('the counts of lost writes agree with the stored keys', () => {
   const results = [1, 2, 3, 4, 5, 6].map((seed) => checkWrites(seed));
 
   expect(results.flatMap(({ disagreements }) => disagreements)).toEqual([]);
@@ -15,7 +15,7 @@ test.each([
   [17, 'a Sentinel deployment'],
   [18, 'a replication tree'],
   [4_901_712, 'only one of 20 nodes knows the correct address of a master'],
-])('new clients confirm the availability, seed %i: %s', { timeout: 60_000 }, (seed) => {
+])('new clients confirm the availability, seed %i: %s', (seed) => {
   const { moments } = checkAvailability(seed);
 
   expect(moments.flatMap(({ findings }) => findings)).toEqual([]);

@@ -8,7 +8,8 @@ export class ScreenTally extends Tally<ScreenResult> {
   private readonly kinds = new Counts();
   private readonly checked = new Counts();
   private readonly wrong = new Counts();
-  private readonly sentences = new Set<string>();
+  /** Sentences that differ only in their figures and node names are the same sentence. */
+  private readonly sentences = new Map<string, string>();
   private readonly sentencesFile: string | undefined;
 
   /** @param sentencesFile receives the distinct sentences, one a line, with tabs between the languages */
@@ -21,7 +22,11 @@ export class ScreenTally extends Tally<ScreenResult> {
     this.kinds.add(kind);
     for (const [name, count] of Object.entries(checked)) this.checked.add(name, count);
     for (const one of wrong) this.wrong.add(one.kind);
-    for (const sentence of sentences) this.sentences.add(sentence.join('\t'));
+    for (const line of sentences.map((parts) => parts.join('\t'))) {
+      const pattern = line.replaceAll(/\b[A-Z](\/?\d)?\b|\d[\d.,]*( (µs|ms|s)\b)?/g, '#');
+      // The first in sort order is kept, so that the file does not depend on the threads' timing.
+      if (line <= (this.sentences.get(pattern) ?? line)) this.sentences.set(pattern, line);
+    }
     const firstOfKind = wrong.filter(
       (one) => wrong.find(({ kind: other }) => other === one.kind) === one,
     );
@@ -35,7 +40,7 @@ export class ScreenTally extends Tally<ScreenResult> {
     if (this.sentencesFile !== undefined)
       writeFileSync(
         this.sentencesFile,
-        [...this.sentences]
+        [...this.sentences.values()]
           .toSorted()
           .map((line) => `${line}\n`)
           .join(''),

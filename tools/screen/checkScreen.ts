@@ -96,7 +96,7 @@ function hasRepair({ now }: RecordedRun): boolean {
 }
 
 /** Plays the run, and yields it at each pause. */
-export function* pausesOf(plan: ScreenRun, log?: ScreenOptions['log']): Generator<RecordedRun> {
+function* pausesOf(plan: ScreenRun, log?: ScreenOptions['log']): Generator<RecordedRun> {
   const { mode, setup, faults, pausesUs, replicationDelayUs } = plan;
   const random = randomSourceOf(setup, 'faults');
   const run = new RecordedRun(setup, AHEAD_US);

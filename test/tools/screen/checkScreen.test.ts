@@ -1,4 +1,4 @@
-/** A few seeds of `npm run sim -- --screen`. */
+/** A few seeds of `npm run sim -- --screen`, and the seeds in which it has found a false claim. */
 import { beforeAll, expect, test } from 'vitest';
 import { checkScreen } from '../../../tools/screen/checkScreen.ts';
 import { startWords } from '../../support/startWords.ts';
@@ -6,12 +6,23 @@ import { startWords } from '../../support/startWords.ts';
 beforeAll(startWords);
 
 test.each([
-  [6, 'plain replication'],
-  [53, 'a Sentinel deployment'],
-  [64, 'a cluster'],
-])('the page says nothing false, seed %i: %s', { timeout: 60_000 }, (seed) => {
+  [11, 'an isolated node counted only the masters among the nodes that it suspected'],
+  [43, 'a replaced master was labelled as the master after its successor had died'],
+  [106, 'a master was called irreplaceable while its replica was recovering from SDOWN'],
+  [141, 'a replica with cluster-replica-no-failover counted down to an election'],
+  [142, 'an operator was asked to assign slots that a replica was about to take over'],
+  [1007, 'a range of slots without an owner had a question mark as its owner'],
+  [1060, 'a candidate was shown with the epoch of a rival’s election'],
+])('the page says nothing false, seed %i: %s', (seed) => {
   const { wrong, checked } = checkScreen(seed);
 
   expect(wrong).toEqual([]);
   expect(Object.keys(checked).length).toBeGreaterThan(30);
+});
+
+test('the predictions of a run with plain replication come true', () => {
+  const { wrong, checked } = checkScreen(169);
+
+  expect(wrong).toEqual([]);
+  expect(checked['prediction']).toBeGreaterThan(0);
 });

@@ -143,7 +143,7 @@ export class Servers {
     // A server keeps replies only for a client that has a socket. Nothing is ever sent on it.
     const client = createClient(0, 0, this.nowUs);
     runCommand(this.world, server, client, { argv, bytes: commandBytes(argv) });
-    return client.output[0] as Reply | undefined;
+    return client.output[0];
   }
 
   /** The fields of one section of INFO. */

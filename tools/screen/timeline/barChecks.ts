@@ -205,18 +205,24 @@ const stoppedBy =
 const REASONS = [...Object.keys(UNAVAILABLE_ERRORS), 'slowReplies', 'clientErrors'];
 /** These labels only name the look of their bar. */
 const LOOK_NAMES = [
-  ...[
-    'served_writes',
-    'starting',
-    'unknown',
-    'failing',
-    'writes_atRisk',
-    'writes_lost',
-    'atRisk',
-    'lost',
-  ],
-  ...['span_master', 'span_replica', 'span_sentinel', 'span_down', 'span_paused', 'span_rejecting'],
-  ...['stopped', 'fullSync', 'ready', 'pausedWrites'],
+  'served_writes',
+  'starting',
+  'unknown',
+  'failing',
+  'writes_atRisk',
+  'writes_lost',
+  'atRisk',
+  'lost',
+  'span_master',
+  'span_replica',
+  'span_sentinel',
+  'span_down',
+  'span_paused',
+  'span_rejecting',
+  'stopped',
+  'fullSync',
+  'ready',
+  'pausedWrites',
 ];
 
 export const LABEL_CHECKS: Checks<TimelineClaim> = {
