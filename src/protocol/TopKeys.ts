@@ -30,7 +30,7 @@ export interface TopKeys {
   readonly biggest: readonly BigKey[];
 }
 
-declare module './messages.ts' {
+declare module './Inspection.ts' {
   interface InspectAnswer {
     /** Present for the topic `keys` if the process is running and holds data. */
     readonly topKeys?: TopKeys;

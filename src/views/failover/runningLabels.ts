@@ -38,7 +38,7 @@ export function useRunningLabels(bar: RefObject<HTMLElement | null>, span: LaneS
     if (span.isMasked !== true || element === null) return undefined;
     const write = (): void => {
       const labels = labelsAt(t, span, runStore.getState().summary);
-      element.dataset['tip'] = labels[0];
+      element.setAttribute('data-tip', labels[0] ?? '');
       for (const [at, child] of [...element.children].entries())
         child.textContent = labels[at] ?? labels.at(-1) ?? '';
     };

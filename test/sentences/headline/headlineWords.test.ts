@@ -32,11 +32,11 @@ function wait(step: WaitStep, failover: FailoverPhases): readonly Statement[] {
 const inCluster = (change: object = {}) =>
   recordedPhases({
     command: 'KEYS',
-    waitingFor: { ...NO_WAIT, candidate: 1, have: 2, need: 3, ...change },
+    waitingFor: { ...NO_WAIT, kind: 'blocked', candidate: 1, have: 2, need: 3, ...change },
   });
 const bySentinels = (change: object = {}) =>
   recordedBySentinels({
-    waitingFor: { ...NO_SENTINEL_WAIT, sentinel: 3, candidate: 1, ...change },
+    waitingFor: { ...NO_SENTINEL_WAIT, kind: 'blocked', sentinel: 3, candidate: 1, ...change },
   });
 
 const TIMEOUTS = ['timeoutDown', 'timeoutPaused', 'timeoutSilent'] as const;

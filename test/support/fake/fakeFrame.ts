@@ -143,6 +143,7 @@ export function fakeSummary(world: FakeWorld): RunSummary {
     exposed: [],
     handovers: [],
     mergers: [],
+    recent: emptySummary.recent,
     unsafeGroups: [],
     unsafeTimes: { periods: [], completeFromUs: 0 },
     unreplicated: 0,

@@ -174,6 +174,7 @@ export class ReplayPort implements WorkerPort {
       exposed: [],
       handovers: [],
       mergers: [],
+      recent: emptySummary.recent,
       sentinels: [],
       streams: [],
       unsafeGroups: [],
