@@ -19,6 +19,8 @@ import { wasEverInSync } from '../replication/ReplicationState.ts';
 import { secondsSinceMasterInteraction } from '../replication/role.ts';
 import type { FailoverCase } from './FailoverCase.ts';
 import { clusterAt, columnAt, isAlive, virtualUs } from '../topology/identity.ts';
+import { NO_OWNER } from '../topology/SlotMap.ts';
+import { slotOwners } from '../topology/slotOwners.ts';
 import type { ClusterSnapshot } from './ClusterSnapshot.ts';
 import { syncFailureOf } from './ongoingCauses.ts';
 
@@ -140,7 +142,14 @@ export function isCleared(
 ): boolean {
   if (firstPfail === null || !isAlive(snapshot.world, master)) return false;
   const isReachable = snapshot.running.every((node) => snapshot.canTalk(master, node));
-  return isReachable && nodesFlagging(snapshot, master).length === 0;
+  if (!isReachable || nodesFlagging(snapshot, master).length > 0) return false;
+  return !hasAbandonedSlots(snapshot, master);
+}
+
+/** Whether a master came back without its slots, under a new ID, and they still have no owner. */
+function hasAbandonedSlots({ world }: ClusterSnapshot, master: NodeIndex): boolean {
+  const owners = slotOwners(world, NONE).ranges.map(({ owner }) => owner);
+  return owners.includes(NO_OWNER) && !owners.includes(master);
 }
 
 /**

@@ -40,3 +40,9 @@ test('an SDOWN that follows SENTINEL FAILOVER is not a step of that failover', (
   expect(run.sink.events.some(({ facts }) => facts['event'] === '+sdown')).toBe(true);
   expect(run.sentinelFailover).toMatchObject({ isForced: true, sdownAtUs: -1, odownAtUs: -1 });
 });
+
+test('a replica that was promoted by hand is not reported as never having synced', () => {
+  const run = healthy().kill(4).kill(5).kill(2).kill(A).type(1, 'REPLICAOF NO ONE').to(5_500);
+
+  expect(run.sentinelFailover.waitingFor).toMatchObject({ block: 'tooFewAgree' });
+});
