@@ -143,6 +143,8 @@ export const toyEngine: Engine = {
       return buffer;
     },
     nodeCount: () => 6,
+    onlyReads: () => false,
+    isConsoleWaiting: () => false,
     clientSecond: (world) => ({
       second: Math.floor(world.nowUs / 1_000_000),
       ok: toy(world).ticks[0] ?? 0,

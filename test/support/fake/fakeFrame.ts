@@ -1,5 +1,5 @@
 /** Frames and summaries of the fake world. */
-import { ALL_AVAILABLE } from '../emptySummary.ts';
+import { ALL_AVAILABLE, emptySummary } from '../emptySummary.ts';
 import {
   CLIENT_END,
   ElectionPhase,

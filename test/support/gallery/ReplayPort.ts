@@ -1,7 +1,7 @@
 /**
  * A host that replays a fixed trace over the real worker protocol, for viewing and testing charts.
  */
-import { ALL_AVAILABLE } from '../emptySummary.ts';
+import { ALL_AVAILABLE, emptySummary } from '../emptySummary.ts';
 import {
   Belief,
   BELIEF_LINKED,
