@@ -130,6 +130,16 @@ function isListedElsewhere({ now, node }: CauseClaim): Verdict {
   );
 }
 
+const hasReplied =
+  (error: string): Check =>
+  ({ now, node }) =>
+    unless(
+      Object.keys(now.latest(node).info(node, 'errorstats')).some((name) =>
+        name.startsWith(`errorstat_${error}`),
+      ),
+      'INFO counts no such error',
+    );
+
 const LOGGED_SYNC_FAILURES = [
   'masterFull',
   'turnedAway',
@@ -173,6 +183,12 @@ export const PROBLEM_CHECKS: Checks<CauseClaim> = {
       'there was no earlier failover',
     ),
   wrongAddress: isListedElsewhere,
+  notFollowing: hasReplied('MOVED'),
+  writingReplica: hasReplied('READONLY'),
+  notLoggedIn: hasReplied('NOAUTH'),
+  withoutRights: hasReplied('NOPERM'),
+  acrossSlots: hasReplied('CROSSSLOT'),
+  unheeded: hasReplied(''),
   replicationCycle: isCycle,
   differentMasters: doSentinelsDisagree,
   slowCommands: isSaturated,

@@ -149,7 +149,7 @@ export const OUTAGE_CHECKS: StatementChecks<Kinds> = {
     const { run, now } = evidence;
     const promotedUs = run.logged('role.master').findLast(({ node }) => node === winner)?.atUs ?? 0;
     const isKnown = (node: number): boolean =>
-      !now.isRunning(node) ||
+      now.isDead(node) ||
       now
         .clusterNodes(node)
         .some(({ id, slots }) => id === now.myself(winner)?.id && slots.length > 0);
