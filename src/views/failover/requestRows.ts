@@ -14,6 +14,7 @@ import type { ShardLane } from '../../charts/timeline/TimelineModel.ts';
 import type { Outage } from '../../protocol/Availability.ts';
 import { nameAt } from '../../protocol/deployment.ts';
 import { outageLabels, serviceLabels, type Brief } from '../labels/serviceWords.ts';
+import { isLossShown } from './isLossShown.ts';
 import { withStalls } from './dropSpans.ts';
 import { grainOf, joinNames, type LaneFacts, type LaneRow, type LaneSpan } from './laneRows.ts';
 
@@ -103,6 +104,7 @@ function spansOf(
   const all = overlaid([unused, ...serviceSpans(summary, shards)]);
   const losses = model.shards
     .flatMap(({ shard, lost }) => (shards.has(shard) ? marksIn(lost, view, grainOf(view)) : []))
+    .filter(({ fromUs }) => isLossShown(summary, fromUs))
     .map((mark): LaneSpan => ({ ...mark, look: 'loss', labels: [] }));
   const visible = all.filter((span) => isIn(span, view));
   const spans = thinned(visible, grainOf(view), ({ look }) => SERVICE_LOOKS.indexOf(look)).map(

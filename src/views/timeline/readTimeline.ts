@@ -15,6 +15,7 @@ import { knownSeconds } from '../../store/clientSeconds.ts';
 import type { TrackName } from '../../store/layout.ts';
 import { nameOf } from '../../store/nodeNames.ts';
 import { traceStore } from '../../store/trace.ts';
+import { isLossShown } from '../failover/isLossShown.ts';
 import { dropSpans } from '../failover/dropSpans.ts';
 import { fullSyncNote, fullSyncRows } from '../failover/fullSyncRows.ts';
 import {
@@ -312,10 +313,11 @@ function episodeMarks(
     }),
   );
   const loss: AxisTick = { value: lostUs, label: t('failover.lossMark'), look: 'event' };
+  const isApart = lostUs <= view.toUs && lostUs > episode.endUs + spanUs(view) * APART;
   return [
     ...(episode.endUs < 0 ? [] : [endMark(t, episode, summary.availability.judgedBy, nameOf)]),
     ...leadInMarks(t, episode, nameOf),
     startMark(t, episode, all, nameOf),
-    ...(lostUs <= view.toUs && lostUs > episode.endUs + spanUs(view) * APART ? [loss] : []),
+    ...(isApart && isLossShown(summary, lostUs) ? [loss] : []),
   ];
 }
