@@ -93,6 +93,7 @@ const SLOW_UNIT_TESTS = [
   'test/tools/fidelity/upgrades.test.ts',
   'test/tools/remedies/checkRemedy.test.ts',
   'test/tools/screen/checkScreen.test.ts',
+  'test/tools/screen/regressionSeeds.test.ts',
   'test/tools/sentences/checkWords.test.ts',
   'test/views/accuracy/comparison.test.ts',
   'test/views/compare/describeOutcome.test.ts',

@@ -1,0 +1,27 @@
+/** More seeds in which `npm run sim -- --screen` has found a false claim. The gate has no time for them. */
+import { beforeAll, expect, test } from 'vitest';
+import { checkScreen } from '../../../tools/screen/checkScreen.ts';
+import { startWords } from '../../support/startWords.ts';
+
+beforeAll(startWords);
+
+test.each([
+  [13, 'a node’s bar said that it rejected writes after it had begun to accept them'],
+  [15, 'a stale master was shown as the owner, because its successor had died'],
+  [22, 'a write to the old master was marked as the first write on the new one'],
+  [52, 'a promotion was said to have timed out after its leader was killed'],
+  [116, 'a node’s bar kept the role of master after a restart as a replica'],
+  [143, 'a forced failover was said to wait for votes'],
+  [152, 'a node’s bar kept the role of replica after a restart without files'],
+  [1013, 'a master that the Sentinels still named was called the old master'],
+  [1030, 'a forced failover was said to have reached the quorum'],
+  [1037, 'a split brain named as its master a node that had been replaced'],
+  [1042, 'the detection phase ended before it began'],
+  [1063, 'a master that was shut down was marked as killed'],
+  [1066, 'a Sentinel was said to have marked a master as down that it took for a replica'],
+  [2015, 'a master that lost its slots was said to have come back'],
+  [2032, 'a promoted replica was said never to have synced'],
+  [2092, 'the agreement phase ended before it began'],
+])('the page says nothing false, seed %i: %s', (seed) => {
+  expect(checkScreen(seed).wrong).toEqual([]);
+});
