@@ -102,8 +102,9 @@ export const HAZARD_CHECKS: Checks<
       'that master has no running successor',
     ) ??
     unless(
-      !now.isCurrentMaster(master) || now.sentinels.length === 0,
-      'the Sentinels still name that master',
+      now.sentinels.length === 0 ||
+        now.currentMasters(now.homeOf(master)).some((one) => one !== master),
+      'the newest configuration of the Sentinels names no other master',
     ),
   noSentinelReachable: ({ now, node }) =>
     unless(!now.answersClients(node), `${now.nameOf(node)} answers`),
