@@ -47,7 +47,7 @@ test('the page answers what happens if two nodes fail, and one key returns to th
   await expectStep(barOf(page), 3);
   await nodeOf(page, 'B').focus();
   await page.keyboard.press('k');
-  await expect(barOf(page)).toContainText(like('headline.wait_noMajority', { names: 'B' }));
+  await expect(barOf(page)).toContainText(like('headline.wait_noMajority', { names: 'A and B' }));
   await expect(barOf(page).getByRole('button', { name: t('lesson.toLesson') })).toBeVisible();
   await page.keyboard.press('PageDown');
   await expectStep(barOf(page), 3);

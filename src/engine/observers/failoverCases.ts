@@ -309,7 +309,9 @@ export class FailoverCases {
     const winner = num(event, 'to');
     this.setMaster(winner, true);
     for (const one of this.wins.get(winner) ?? []) {
-      if (one.spread !== null || num(event, 'from') !== one.master) continue;
+      // A node that first learns that the old master is a replica has no owner for its slots.
+      const from = num(event, 'from');
+      if (one.spread !== null || (from !== one.master && from >= 0)) continue;
       one.accepted.add(event.node);
       one.lastAccepted = event;
       this.noteSpread(one, event);

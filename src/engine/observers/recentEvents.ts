@@ -39,7 +39,7 @@ class RecentEventsReader {
     // The first start of a node is not an incident.
     if (kind === 'fault.heal' || (kind === 'node.started' && !isRestart)) return;
     this.changes.delete(node);
-    this.changes.set(node, { node, atUs });
+    this.changes.set(node, { node, atUs, isPromotion: kind === 'role.master' });
   }
 
   private addLoss(event: TraceEvent): void {

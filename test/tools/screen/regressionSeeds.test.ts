@@ -22,6 +22,7 @@ test.each([
   [2015, 'a master that lost its slots was said to have come back'],
   [2032, 'a promoted replica was said never to have synced'],
   [2092, 'the agreement phase ended before it began'],
+  [4024, 'a master that had only restarted was said to have replaced another'],
 ])('the page says nothing false, seed %i: %s', (seed) => {
   expect(checkScreen(seed).wrong).toEqual([]);
 });
