@@ -15,6 +15,8 @@ export interface ReportedLoss {
   readonly atUs: number;
   readonly writes: number;
   readonly reason: WriteLossReason;
+  /** The earliest time at which these writes may have been lost. */
+  readonly earliestUs: number;
 }
 
 export interface RecentEvents {
@@ -25,4 +27,6 @@ export interface RecentEvents {
   /** The latest losses, oldest first, and the number of writes in all earlier ones. */
   readonly losses: readonly ReportedLoss[];
   readonly lostEarlier: number;
+  /** The first change since all losses were last known to be reported, or -1 if there is none. */
+  readonly unsettledSinceUs: number;
 }

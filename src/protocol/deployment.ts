@@ -79,3 +79,6 @@ export function nameAt(
 ): string {
   return processes?.[number]?.name ?? fallback;
 }
+
+/** The default of `cluster-node-timeout`. */
+export const DEFAULT_NODE_TIMEOUT_MS = 15_000;

@@ -28,7 +28,7 @@ export const emptySummary: RunSummary = {
   exposed: [],
   handovers: [],
   mergers: [],
-  recent: { changes: [], repairedAtUs: -1, losses: [], lostEarlier: 0 },
+  recent: { changes: [], repairedAtUs: -1, losses: [], lostEarlier: 0, unsettledSinceUs: -1 },
   sentinels: [],
   streams: [],
   operators: [],

@@ -95,6 +95,7 @@ function spreadingResult(
       (one.shard === shard || reason === 'clusterDown'),
   );
   if (failover === undefined || !isMasterUp(nodes[failover.winner])) return null;
+  if (isCluster && nodes[failover.winner]?.slots === 0) return null;
   const about = { kind: 'spreading', master: failover.master, winner: failover.winner } as const;
   if (reason === 'clusterDown' && failover.by === 'cluster')
     return failover.spreadAtUs < 0 ? { ...about, to: 'nodes' } : null;

@@ -13,7 +13,7 @@ import { isOut } from './headlineNodes.ts';
 import { describeLatestIncident } from './latestIncident.ts';
 import { suggestionsOf } from './nextActions.ts';
 import { outageStatement } from './outageStatement.ts';
-import { describePendingFailover } from './pendingFailover.ts';
+import { describePendingFailover, pendingFailovers } from './pendingFailover.ts';
 import { clusterWideProblem } from './problems.ts';
 import { reportRollout, type RolloutReport } from './rolloutReport.ts';
 import { describeSplitBrain } from './splitBrain.ts';
@@ -69,8 +69,9 @@ function chooseStatements(facts: HeadlineFacts): StatementPair | null {
   return (
     split ??
     (problem && { lead: problem, support: null }) ??
-    describePendingFailover(facts) ??
-    (downtime === null ? describeLatestIncident(facts) : describeStartup(facts, downtime))
+    (downtime === null
+      ? (describePendingFailover(facts) ?? describeLatestIncident(facts))
+      : describeStartup(facts, downtime))
   );
 }
 
@@ -83,9 +84,10 @@ function describeOutage(
   return { lead, support: split?.lead ?? explainOutage(facts, downtime) };
 }
 
-/** Nodes without slots never finish their startup, so that case needs an explanation. */
+/** Nodes without slots never finish their startup, and a failed master can hold it up. */
 function describeStartup(facts: HeadlineFacts, downtime: Downtime): StatementPair {
-  const support = downtime.reason === 'noOwner' ? explainOutage(facts, downtime) : null;
+  const isHeldUp = downtime.reason === 'noOwner' || pendingFailovers(facts.summary).length > 0;
+  const support = isHeldUp ? explainOutage(facts, downtime) : null;
   return { lead: { kind: 'starting', access: downtime.access }, support };
 }
 

@@ -51,7 +51,8 @@ export function waitStatement(
     stepOf(one) === step && one.waitingFor?.have === failover.waitingFor?.have;
   const isShared = step === 'noMajority' || step === 'noReplica';
   const alike = isShared ? pendingFailovers(summary).filter(isAlike) : [failover];
-  return { kind: 'wait', step, failover, masters: [...new Set(alike.map(({ master }) => master))] };
+  const masters = [...new Set(alike.map(({ master }) => master))].toSorted((a, b) => a - b);
+  return { kind: 'wait', step, failover, masters };
 }
 
 /** The master's present state counts, because a later fault may have followed the first one. */

@@ -14,7 +14,8 @@ export function unsafeWritesStatement(
   const earlier = lostBefore(facts, sinceUs);
   const count = ledger.lost - earlier;
   if (count === 0) return atRisk === 0 ? null : { kind: 'atRisk', count: atRisk };
-  const [main, writes = 0] = mainReason(recent.losses.filter(({ atUs }) => atUs >= sinceUs)) ?? [];
+  const own = recent.losses.filter(({ atUs }) => atUs >= sinceUs);
+  const [main, writes = 0] = (isAmbiguous(facts, sinceUs) ? null : mainReason(own)) ?? [];
   const reason = main !== undefined && main !== 'unexplained' && writes * 2 > count ? main : null;
   return { kind: 'lost', count, earlier, sinceUs, reason, isOnlyReason: writes >= count, atRisk };
 }
@@ -26,13 +27,30 @@ export function noLossStatement(facts: HeadlineFacts, sinceUs: number): WritesSt
   return isSafe ? { kind: 'noLoss', earlier: lost, sinceUs } : null;
 }
 
-/** A loss that the trace has not reported yet counts as a new one. */
-function lostBefore({ summary }: HeadlineFacts, sinceUs: number): number {
-  const { losses, lostEarlier } = summary.recent;
-  if (sinceUs <= 0) return 0;
-  const earlier = losses.filter(({ atUs }) => atUs < sinceUs);
-  const writes = earlier.reduce((sum, loss) => sum + loss.writes, lostEarlier);
-  return Math.min(summary.ledger.lost, writes);
+/**
+ * The trace reports a loss only when a master runs without the write. If an incident begins before the
+ * earlier losses have all been reported, the later reports may belong to either incident.
+ */
+function isAmbiguous({ summary }: HeadlineFacts, sinceUs: number): boolean {
+  const { losses, unsettledSinceUs } = summary.recent;
+  if (reportedUntil(summary, sinceUs) === 0) return false;
+  const hasUnreported = reportedUntil(summary, Infinity) < summary.ledger.lost;
+  return (
+    (hasUnreported && unsettledSinceUs < sinceUs) ||
+    losses.some(({ atUs, earliestUs }) => earliestUs < sinceUs && atUs >= sinceUs)
+  );
+}
+
+/** Returns 0 if the losses cannot be told apart, so that the statement has the run's total. */
+function lostBefore(facts: HeadlineFacts, sinceUs: number): number {
+  const { summary } = facts;
+  if (sinceUs <= 0 || isAmbiguous(facts, sinceUs)) return 0;
+  return Math.min(summary.ledger.lost, reportedUntil(summary, sinceUs));
+}
+
+function reportedUntil({ recent }: HeadlineFacts['summary'], untilUs: number): number {
+  const earlier = recent.losses.filter(({ atUs }) => atUs < untilUs);
+  return earlier.reduce((sum, loss) => sum + loss.writes, recent.lostEarlier);
 }
 
 function mainReason(losses: readonly ReportedLoss[]): [WriteLossReason, number] | undefined {

@@ -54,6 +54,8 @@ export interface ShardRecord {
   startupEndUs: number;
   /** Until this time, the errors of clients that are still looking for the master extend the startup. */
   graceEndUs: number;
+  /** The reasons for which the shard has been starting. They become an outage if it takes too long. */
+  startupPhases: readonly OutagePhase[];
 }
 
 export interface AvailabilityState {
@@ -132,5 +134,12 @@ export function currentShardOf({ nodes }: AvailabilityState, node: number): numb
 }
 
 export function startedShard(): ShardRecord {
-  return { open: null, availableSinceUs: 0, unavailableSinceUs: 0, startupEndUs: 0, graceEndUs: 0 };
+  return {
+    open: null,
+    availableSinceUs: 0,
+    unavailableSinceUs: 0,
+    startupEndUs: 0,
+    graceEndUs: 0,
+    startupPhases: [],
+  };
 }

@@ -250,7 +250,8 @@ export class SentinelCases {
     if (eventName === '+elected-leader') attempt.elected = event;
     else if (eventName === '+selected-slave') onChosen(one, attempt, event);
     else if (eventName === '+promoted-slave') this.onWon(one, event);
-    else if (eventName === '+slave-reconf-sent') one.instructed.add(num(event, 'subject'));
+    else if (eventName === '+slave-reconf-sent' && event.node === one.won?.node)
+      one.instructed.add(num(event, 'subject'));
     else if (eventName === '+slave-reconf-done') one.following.add(num(event, 'subject'));
     else if (eventName === '+failover-end') one.reconfigured ??= event;
     else if (ABORTS[eventName] !== undefined) this.onAbort(one, attempt, event);

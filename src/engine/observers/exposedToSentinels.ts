@@ -4,9 +4,10 @@
  */
 import { isSentinel } from '../../protocol/deployment.ts';
 import type { SentinelView } from '../../protocol/sentinel/SentinelView.ts';
-import type { SentinelWait } from '../../protocol/Summary.ts';
+import type { IneligibleReplica, SentinelWait } from '../../protocol/Summary.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import type { World } from '../kernel/World.ts';
+import { configNumber } from '../server/config.ts';
 import type { Exposure } from './Exposure.ts';
 import { canTalk, isAlive, isMasterNode, everyNode } from '../topology/identity.ts';
 import { bestOf, quorumMissing, deadSentinel } from './sentinelWait.ts';
@@ -60,15 +61,21 @@ function exposureOf(
   const { ineligible, hasNoCandidate } = ineligibleReplicas(world, master, view);
   if (ineligible.length === 0 && view.replicas.length === 0) return { ...about, id: 'noReplica' };
   const [first] = ineligible.toSorted((a, b) => a.node - b.node);
-  // A replica that has just come back loses its SDOWN flag with its next reply.
-  const isReturning = ineligible.some(
-    ({ node, reason }) =>
-      (reason === 'down' || reason === 'silent') &&
-      isAlive(world, node) &&
-      canTalk(world, view.node, node),
-  );
+  const isReturning = ineligible.some((one) => isOutdated(world, view.node, one));
   if (!hasNoCandidate || isReturning || first === undefined) return null;
   return { ...about, id: first.reason, node: first.node };
+}
+
+/** Whether the replica's next reply will remove the Sentinel's reason for not promoting it. */
+function isOutdated(
+  world: World,
+  sentinel: NodeIndex,
+  { node, reason }: IneligibleReplica,
+): boolean {
+  const server = world.servers[node];
+  if (!server || !isAlive(world, node) || !canTalk(world, sentinel, node)) return false;
+  if (reason === 'priorityZero') return configNumber(server, 'replica-priority') > 0;
+  return reason === 'down' || reason === 'silent';
 }
 
 function consentOf({

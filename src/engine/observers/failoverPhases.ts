@@ -4,6 +4,7 @@
  */
 import type { ClusterFailover, FailoverWait } from '../../protocol/Summary.ts';
 import { profileNamed } from '../../protocol/servers/profiles.ts';
+import { DEFAULT_NODE_TIMEOUT_MS } from '../../protocol/deployment.ts';
 import { chainOf, type BySeq } from './chainOf.ts';
 import { expectedTimes } from './expectedTimes.ts';
 import { isReplaced, type Attempt, type FailoverCase } from './FailoverCase.ts';
@@ -135,7 +136,8 @@ function timeoutOfOthersMs(
     before -= count;
     if (before < 0) return timeoutMs;
   }
-  return 0;
+  // No other node has a process.
+  return Number(roll.world.shared.setup.config['cluster-node-timeout'] ?? DEFAULT_NODE_TIMEOUT_MS);
 }
 
 /** The number of other nodes that currently use each timeout. */

@@ -45,7 +45,9 @@ function concerns(list: readonly TraceEvent[], { kind, node, facts }: TraceEvent
   const first = list[0] as TraceEvent;
   if (first.kind === 'failover.paused') {
     const isOver = list.some((one) => one.kind === 'failover.aborted' || one.kind === kind);
-    return node === first.node || (kind === 'repl.promoted' && !isOver);
+    // The master becomes a replica before it asks for the promotion. An earlier one is an operator's.
+    const hasAsked = list.some((one) => one.kind === 'role.replica');
+    return node === first.node || (kind === 'repl.promoted' && hasAsked && !isOver);
   }
   if (kind === 'failover.paused') return facts['replica'] === first.node;
   return node === first.node || node === first.facts['master'];

@@ -25,33 +25,38 @@ class RecentEventsReader {
     'role.master',
     'role.replica',
     'write.lost',
+    'write.judged',
   ]);
   private readonly changes = new Map<NodeIndex, NodeChange>();
   private readonly losses: ReportedLoss[] = [];
   private lostEarlier = 0;
   private repairedAtUs = -1;
+  private unsettledSinceUs = -1;
 
   take(event: TraceEvent): void {
     const { kind, node, atUs } = event;
     if (kind === 'write.lost') return this.addLoss(event);
+    if (kind === 'write.judged') return void (this.unsettledSinceUs = -1);
     const isRestart = kind === 'node.started' && this.changes.has(node);
     if (isRestart || kind === 'fault.resume' || kind === 'fault.heal') this.repairedAtUs = atUs;
     // The first start of a node is not an incident.
     if (kind === 'fault.heal' || (kind === 'node.started' && !isRestart)) return;
+    if (this.unsettledSinceUs < 0) this.unsettledSinceUs = atUs;
     this.changes.delete(node);
     this.changes.set(node, { node, atUs, isPromotion: kind === 'role.master' });
   }
 
   private addLoss(event: TraceEvent): void {
     const reason = event.facts['reason'] as WriteLossReason;
-    this.losses.push({ atUs: event.atUs, writes: num(event, 'writes'), reason });
+    const earliestUs = this.unsettledSinceUs < 0 ? event.atUs : this.unsettledSinceUs;
+    this.losses.push({ atUs: event.atUs, writes: num(event, 'writes'), reason, earliestUs });
     if (this.losses.length > LOSSES_MAX) this.lostEarlier += this.losses.shift()?.writes ?? 0;
   }
 
   result(): RecentEvents {
-    const { repairedAtUs, lostEarlier } = this;
+    const { repairedAtUs, lostEarlier, unsettledSinceUs } = this;
     const changes = [...this.changes.values()].slice(-CHANGES_MAX);
-    return { changes, repairedAtUs, losses: [...this.losses], lostEarlier };
+    return { changes, repairedAtUs, losses: [...this.losses], lostEarlier, unsettledSinceUs };
   }
 }
 

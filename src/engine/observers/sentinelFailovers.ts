@@ -2,6 +2,7 @@
  * Sentinel failovers in the form that the UI shows: their timestamps, the failover attempt that
  * decided the outcome, and the chain of trace events that caused it.
  */
+import { countSentinels } from '../../formats/setup/sentinelProcesses.ts';
 import type { NeedlessFailoverCause } from '../../protocol/causes/causes.table.ts';
 import type { SentinelView } from '../../protocol/sentinel/SentinelView.ts';
 import type { SentinelFailover, SentinelWait } from '../../protocol/Summary.ts';
@@ -80,7 +81,7 @@ function failoverOf(
   const waitingFor = won === null && returned === null ? sentinelWait(world, one, views) : null;
   const cannot = waitingFor?.kind === 'blocked';
   const attempt = decisiveAttemptOf(one, waitingFor);
-  const settings = settingsOf(views, attempt);
+  const settings = settingsOf(world, views, attempt);
   const aborted = one.tries.filter((each) => each.aborted !== null);
   const last = aborted.at(-1);
   return {
@@ -185,6 +186,8 @@ function decisiveAttemptOf(
 ): SentinelAttempt | undefined {
   if (won !== null) return tries.findLast(({ sentinel }) => sentinel === won.node);
   const [last, led] = [tries.at(-1), tries.findLast(({ elected }) => elected !== null)];
+  if (wait?.kind === 'votes')
+    return tries.findLast(({ sentinel }) => sentinel === wait.sentinel) ?? last;
   if (last === undefined || led === undefined) return last;
   if (!led.isOver || lacksReplica(wait)) return led;
   return last.started.atUs <= (led.aborted?.atUs ?? -1) ? led : last;
@@ -196,6 +199,7 @@ function lacksReplica(wait: SentinelWait | null): boolean {
 }
 
 function settingsOf(
+  { shared }: World,
   views: readonly SentinelView[],
   attempt: SentinelAttempt | undefined,
 ): Pick<
@@ -203,11 +207,13 @@ function settingsOf(
   'downAfterMs' | 'failoverTimeoutMs' | 'parallelSyncs' | 'quorum' | 'votesNeeded'
 > {
   const view = views.find(({ node }) => node === attempt?.sentinel) ?? views[0];
+  // While no Sentinel has a process, only the setup has their settings.
+  const settings = view ?? countSentinels(shared.setup.processes).sentinels;
   return {
-    downAfterMs: view?.downAfterMs ?? -1,
+    downAfterMs: settings?.downAfterMs ?? -1,
     failoverTimeoutMs: view?.failoverTimeoutMs ?? -1,
     parallelSyncs: view?.parallelSyncs ?? 1,
-    quorum: view?.quorum ?? 0,
+    quorum: settings?.quorum ?? 0,
     votesNeeded: view === undefined ? 0 : votesNeeded(view, attempt),
   };
 }

@@ -27,7 +27,9 @@ export function replicaLines(moment: Moment, node: number): readonly CardLine[] 
   const lagUs = moment.field(node, NodeField.lagUs);
   if (link === 'connected' && run.withheld === 'charts') return [];
   // The frame has no lag for a replica whose master is down, but the last writes have.
-  const missing = moment.field(node, NodeField.lagWrites) || ownRowOf(moment, node)?.missing;
+  const missing = moment.hasEnded(moment.factsOf(node).master)
+    ? ownRowOf(moment, node)?.missing
+    : moment.field(node, NodeField.lagWrites);
   const isBehind = link !== 'connected' || lagUs >= NOTICEABLE_US;
   const showsCount = isBehind && run.withheld === 'nothing';
   return [

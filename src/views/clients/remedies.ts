@@ -8,11 +8,15 @@
  * responded for max-lag.
  */
 import type { RunSetup } from '../../protocol/RunSetup.ts';
-import { isSentinel, holdsData, hasSlots } from '../../protocol/deployment.ts';
+import {
+  DEFAULT_NODE_TIMEOUT_MS,
+  isSentinel,
+  holdsData,
+  hasSlots,
+} from '../../protocol/deployment.ts';
 import type { Change } from '../../store/headline/alternatives.ts';
 import { sentinelOptions, type SentinelOptions } from '../../analysis/headline/sentinelOptions.ts';
 
-const DEFAULT_TIMEOUT_MS = 15_000;
 /**
  * The shortest timeout to suggest. A shorter timeout would save few writes and cause unnecessary
  * failovers.
@@ -82,7 +86,7 @@ function byReplicas({ config, processes }: Setup, beside: number): readonly Chan
 }
 
 function byNodes(setup: Setup): readonly Change[] {
-  const timeoutMs = Number(setup.config['cluster-node-timeout'] ?? DEFAULT_TIMEOUT_MS);
+  const timeoutMs = Number(setup.config['cluster-node-timeout'] ?? DEFAULT_NODE_TIMEOUT_MS);
   if (!hasSlots(setup) || timeoutMs <= TIMEOUT_MIN_MS) return [];
   const shorterMs = Math.max(TIMEOUT_MIN_MS, Math.round(timeoutMs / 2));
   return [{ config: { 'cluster-node-timeout': String(shorterMs) } }];

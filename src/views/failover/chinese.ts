@@ -106,7 +106,7 @@ export const chinese: Translated<typeof english> = {
   reconfigured_other: '{{leader}} 已让另外 {{count}} 个副本改为从 {{replica}} 复制',
   manual_pause: '请求 {{master}} 暂停写入',
   manual_offsets: '{{replica}} 同步 {{master}} 的最后几次写入',
-  manual_vote: '{{replica}} 向各主节点请求投票',
+  manual_vote: '{{replica}} 需要获得多数主节点的投票',
   manual_switch: '{{replica}} 接替 {{master}}',
   operator_waiting: '{{master}} 不会自动故障转移。请重启它，或向某个副本发送 REPLICAOF NO ONE。',
   operator_promoted: '{{replica}} 被手动提升为主节点',

@@ -108,7 +108,7 @@ export const english = {
     '{{leader}} reconfigured {{count}} other replicas to replicate from {{replica}}',
   manual_pause: '{{master}} is asked to stop accepting writes',
   manual_offsets: '{{replica}} applies the last writes of {{master}}',
-  manual_vote: '{{replica}} asks the masters for their votes',
+  manual_vote: '{{replica}} needs the votes of a majority of the masters',
   manual_switch: '{{replica}} takes over from {{master}}',
   operator_waiting:
     '{{master}} has no automatic failover. Restart it, or send REPLICAOF NO ONE to a replica.',

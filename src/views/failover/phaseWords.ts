@@ -2,6 +2,7 @@
 import type { Episode, EpisodePhase } from '../../charts/failover/Episode.ts';
 import { TICK_US } from '../../charts/phases/phase.ts';
 import type { T } from '../../i18n/useT.ts';
+import { DEFAULT_NODE_TIMEOUT_MS } from '../../protocol/deployment.ts';
 import type { ClusterFailover, FailoverPhases, SentinelFailover } from '../../protocol/Summary.ts';
 import { causeTranslator, describeCause } from '../../sentences/diagnosis/describeCause.ts';
 import { PHASE_WORDS } from '../labels/phaseWords.ts';
@@ -16,7 +17,7 @@ import { hidesCause } from '../../store/challenge/rules.ts';
 type NameOf = (node: number) => string;
 
 /** Redis's defaults for cluster-node-timeout and down-after-milliseconds. */
-const DEFAULT_TIMEOUTS_MS = { cluster: 15_000, sentinels: 30_000 } as const;
+const DEFAULT_TIMEOUTS_MS = { cluster: DEFAULT_NODE_TIMEOUT_MS, sentinels: 30_000 } as const;
 const SETTINGS = { cluster: 'cluster-node-timeout', sentinels: 'down-after-milliseconds' } as const;
 /**
  * A replica normally schedules its election within one cron tick of FAIL. A longer gap than this

@@ -23,6 +23,17 @@ test.each([
   [2032, 'a promoted replica was said never to have synced'],
   [2092, 'the agreement phase ended before it began'],
   [4024, 'a master that had only restarted was said to have replaced another'],
+  [5043, 'an operator’s promotion was taken for the end of a FAILOVER command'],
+  [5059, 'writes that were lost in an earlier incident were counted in the latest one'],
+  [6_600_003, 'cluster-node-timeout was 0 s while no node was running'],
+  [6_600_057, 'a replica was behind a master that had restarted without data'],
+  [6_600_205, 'a master was called irreplaceable because of an outdated replica-priority'],
+  [6_600_248, 'a loss that was reported late was counted in the next incident'],
+  [6_600_345, 'a startup that took too long had only its last reason'],
+  [6_600_369, 'a Sentinel was said to reconfigure replicas that another leader had reconfigured'],
+  [6_601_027, 'the votes of one Sentinel were shown under the name of another'],
+  [6_601_126, 'down-after-milliseconds was negative while no Sentinel was running'],
+  [6_601_215, 'a pending failover hid that the cluster had never accepted a write'],
 ])('the page says nothing false, seed %i: %s', (seed) => {
   expect(checkScreen(seed).wrong).toEqual([]);
 });

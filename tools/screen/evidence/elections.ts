@@ -33,10 +33,14 @@ export function hasSynced(run: RecordedRun, node: number): boolean {
 }
 
 /** The Sentinels can promote a node that is still a master, which then logs no change of role. */
-export function wasPromoted(run: RecordedRun, node: number, sinceUs = 0): boolean {
+export function promotionsOf(run: RecordedRun, node: number): readonly TraceEvent[] {
   return run
     .logged('role.master', '+promoted-slave')
-    .some((event) => event.atUs >= sinceUs && (event.facts['subject'] ?? event.node) === node);
+    .filter((event) => (event.facts['subject'] ?? event.node) === node);
+}
+
+export function wasPromoted(run: RecordedRun, node: number, sinceUs = 0): boolean {
+  return promotionsOf(run, node).some(({ atUs }) => atUs >= sinceUs);
 }
 
 function majorityOf(count: number): number {

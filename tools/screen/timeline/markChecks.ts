@@ -10,6 +10,7 @@ import {
   type Verdict,
 } from '../Judgement.ts';
 import type { TraceEvent } from '../../../src/protocol/Trace.ts';
+import { promotionsOf } from '../evidence/elections.ts';
 import { hasTimeout } from './phaseChecks.ts';
 import type { TimelineClaim } from './TimelineClaim.ts';
 
@@ -81,8 +82,7 @@ const ends =
 
 const isFirstWrite: Check = ({ run, now, params, fromUs }) => {
   const node = now.nodeNamed(params['name']);
-  const promotedUs =
-    run.logged('role.master').findLast((one) => one.node === node && one.atUs <= fromUs)?.atUs ?? 0;
+  const promotedUs = promotionsOf(run, node).findLast(({ atUs }) => atUs <= fromUs)?.atUs ?? 0;
   const first = run.acknowledged.find((one) => one.node === node && one.atUs >= promotedUs);
   // Without a workload, and for clients that had nothing to write, the mark is the first possible write.
   const isPossible = (first?.atUs ?? Infinity) >= fromUs && run.at(fromUs).writeOwn(node) === 'OK';

@@ -217,13 +217,13 @@ const isWritableAtEnd: Check = (claim) =>
     `a write fails at ${seconds(claim.toUs)}`,
   );
 
-/** A wait with a known end, such as the one before a retry, does not claim that no failover follows. */
+/** A wait for a retry or for a FAIL message does not claim that no failover follows. */
 const blockedBy =
   (check: Check): Check =>
   (claim) => {
     const { source } = claim.episode ?? {};
-    const isTimed =
-      source?.kind === 'automatic' && (source.failover.waitingFor?.untilUs ?? -1) >= 0;
+    const wait = source?.kind === 'automatic' ? source.failover.waitingFor : null;
+    const isTimed = (wait?.untilUs ?? -1) >= 0 || wait?.block === 'masterNotFail';
     const why = check(claim);
     if (why !== null || isTimed) return why;
     const successor = successorOf(claim.run, masterOf(claim));
@@ -319,7 +319,7 @@ export const PHASE_CHECKS: Checks<TimelineClaim> = {
   'failover.reconnect': isWritableAtEnd,
   'failover.manual_pause': wasOrdered,
   'failover.manual_offsets': wasOrdered,
-  'failover.manual_vote': wasLogged('failover.started', 'replica'),
+  'failover.manual_vote': wasOrdered,
   'failover.manual_switch': (claim) => (claim.isOngoing ? wasOrdered(claim) : promoted(claim)),
   'failover.operator_waiting': (claim) =>
     isUnmonitored(claim) ?? unless(!claim.now.answersClients(masterOf(claim)), 'it answers'),

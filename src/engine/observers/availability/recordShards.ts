@@ -2,6 +2,7 @@
 import { SECOND_US } from '../../../base/timeUnits.ts';
 import {
   UNAVAILABLE_ERRORS,
+  type OutagePhase,
   type UnavailableReason,
   type UnavailableShard,
 } from '../../../protocol/Availability.ts';
@@ -38,8 +39,10 @@ export function recordShards(
     const record = shards[shard] as ShardRecord;
     const found = unavailable.get(shard);
     if (record.startupEndUs >= 0) recordShard(world, shard, found, atUs);
-    else if (found !== undefined && isStarting(world, found, atUs)) isAnyStarting = true;
-    else endStartup(world, record, found, atUs);
+    else if (found !== undefined && isStarting(world, found, atUs)) {
+      isAnyStarting = true;
+      noteStartupPhase(record, found, atUs);
+    } else endStartup(world, shard, found, atUs);
   }
   if (!isAnyStarting) world.availability.startupDueUs = Infinity;
 }
@@ -49,18 +52,33 @@ function isStarting(world: World, { reason, node }: UnavailableShard, atUs: numb
   return atUs < world.availability.startupDueUs && (isYetToStart || NORMAL_AT_STARTUP.has(reason));
 }
 
+function noteStartupPhase(record: ShardRecord, found: UnavailableShard, atUs: number): void {
+  if (!isSamePhase(record.startupPhases.at(-1), found))
+    record.startupPhases = [...record.startupPhases, phaseOf(found, atUs)];
+}
+
 function endStartup(
   { availability }: World,
-  record: ShardRecord,
+  shard: number,
   found: UnavailableShard | undefined,
   atUs: number,
 ): void {
+  const record = availability.shards[shard] as ShardRecord;
   const isOverdue = found !== undefined && atUs >= availability.startupDueUs;
   record.startupEndUs = isOverdue ? availability.firstClaimUs : atUs;
   record.availableSinceUs = record.startupEndUs;
   record.unavailableSinceUs = record.startupEndUs;
   if (found === undefined) record.graceEndUs = atUs + GRACE_US;
-  else openPeriod(record, found, record.startupEndUs);
+  else {
+    noteStartupPhase(record, found, atUs);
+    const phases = record.startupPhases;
+    const startOf = (at: number): number =>
+      Math.max(record.startupEndUs, at === 0 ? 0 : (phases[at]?.fromUs ?? 0));
+    for (const [at, phase] of phases.slice(0, -1).entries())
+      keepPeriod(availability, { ...phase, shard, fromUs: startOf(at), toUs: startOf(at + 1) });
+    openPeriod(record, found, startOf(phases.length - 1));
+  }
+  record.startupPhases = [];
 }
 
 function recordShard(
@@ -71,7 +89,7 @@ function recordShard(
 ): void {
   const record = availability.shards[shard] as ShardRecord;
   const { open } = record;
-  if (open?.reason === found?.reason && open?.node === found?.node) return;
+  if (isSamePhase(open ?? undefined, found)) return;
   if (open !== null) {
     keepPeriod(availability, { ...open, shard, toUs: atUs });
     record.open = null;
@@ -85,7 +103,15 @@ function recordShard(
   openPeriod(record, found, fromUs);
 }
 
-function openPeriod(record: ShardRecord, { reason, node }: UnavailableShard, fromUs: number): void {
-  record.open = { fromUs, reason, node, error: UNAVAILABLE_ERRORS[reason] };
+function isSamePhase(phase: OutagePhase | undefined, found: UnavailableShard | undefined): boolean {
+  return phase?.reason === found?.reason && phase?.node === found?.node;
+}
+
+function phaseOf({ reason, node }: UnavailableShard, fromUs: number): OutagePhase {
+  return { fromUs, reason, node, error: UNAVAILABLE_ERRORS[reason] };
+}
+
+function openPeriod(record: ShardRecord, found: UnavailableShard, fromUs: number): void {
+  record.open = phaseOf(found, fromUs);
   record.graceEndUs = 0;
 }
