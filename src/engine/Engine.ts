@@ -179,7 +179,7 @@ export interface Observers {
   commandHelp(server?: ServerName): readonly CommandHelp[];
   /** Whether a console command changes nothing but statistics. */
   onlyReads(world: EngineWorld, command: ConsoleCommand): boolean;
-  isConsoleWaiting(world: EngineWorld, console: number): boolean;
+  consoleStateOf(world: EngineWorld, console: number): ConsoleState;
   readDirective(name: string, value: string): DirectiveVerdict;
   /** Why a directive cannot have this value, or null if it can; see `DirectiveValidator`. */
   refuseConfig(...directive: Parameters<DirectiveValidator>): string | null;
@@ -188,3 +188,16 @@ export interface Observers {
   /** Estimates the memory, in bytes, that one more copy of this simulation needs. */
   weigh(world: EngineWorld): Weight;
 }
+
+/** The state of a console's connection. */
+export type ConsoleState =
+  | 'idle'
+  /** A command has no reply yet. */
+  | 'waiting'
+  /** The connection is in a transaction, has sent ASKING or tracks keys, so even a read changes it. */
+  | 'prepared'
+  /** A command that leads to `prepared` has no reply yet. */
+  | 'preparing'
+  | 'listening'
+  /** The server has closed the connection, and the console will notice that at its next command. */
+  | 'closed';

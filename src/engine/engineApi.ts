@@ -2,7 +2,7 @@
 import {
   clientSecond,
   commandHelp,
-  isConsoleWaiting,
+  consoleStateOf,
   onlyReads,
   copyWorld,
   flattenWorld,
@@ -82,7 +82,7 @@ export const engineApi: Engine = {
     initialOf,
     commandHelp,
     onlyReads,
-    isConsoleWaiting,
+    consoleStateOf,
     readDirective,
     refuseConfig,
     remarkOnConfig,

@@ -154,4 +154,4 @@ export { checkInvariants, checkConvergedInvariants } from './checkers/invariants
 export { summarizeLedger, unsafeWrites } from './ledger/countWrites.ts';
 export { supervisorActivity, supervisorView } from './observers/supervisorView.ts';
 export { versionSummary } from './observers/versionSummary.ts';
-export { isConsoleWaiting, onlyReads } from './observers/consoleReads.ts';
+export { consoleStateOf, onlyReads } from './observers/consoleReads.ts';

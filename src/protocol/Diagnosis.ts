@@ -246,6 +246,8 @@ export interface RemedyResult extends WhatIfOutcome {
    * too, unless a finished search has found no way to reduce it.
    */
   readonly keepsData: boolean;
+  /** Set if `keepsData` holds only because of that exception. */
+  readonly hasUnavoidableLoss?: true;
   /**
    * Present if the remedy brings back a master that has been replaced, and it stays a master. Such
    * a remedy does not count as keeping the data.

@@ -209,10 +209,10 @@ export interface Requests extends CaptureRequests {
   /** Dry-runs a line such as `redis-cli --cluster reshard …` without affecting the run. */
   'operator.dryRun': [{ readonly node: NodeIndex; readonly argv: readonly string[] }, DryRunResult];
   /**
-   * Answers a command that only reads from a copy of the run, which stays unchanged. The list is empty
-   * if the node does not reply in time. The result is null if the command must be given as an input.
+   * Answers a command that only reads from a copy of the run, which stays unchanged. The result is null
+   * if the command must be given as an input.
    */
-  'console.read': [ConsoleCommand, readonly ConsoleReply[] | null];
+  'console.read': [ConsoleCommand, PausedRead | null];
   /** The commands of a server, or for null of the run's server, for completion in the console. */
   'console.commands': [ServerName | null, readonly CommandHelp[]];
   /** Returns the effect of each redis.conf directive, in order, without changing anything. */
@@ -362,3 +362,11 @@ export type ToPage =
     }[EventName];
 
 export type DiagnosisRequest = 'run.diagnose' | 'run.resilience' | 'run.upgrade';
+
+/** The answer to a command that was sent in a copy of a paused run. */
+export interface PausedRead {
+  /** None if the node did not reply in time. */
+  readonly replies: readonly ConsoleReply[];
+  /** The time by which the copy advanced. */
+  readonly elapsedUs: number;
+}

@@ -314,7 +314,7 @@ function explainRemedies(diagnosis: Diagnosis, { nameOf }: Cast, t: T): readonly
       commands: describeCommands(trial, nameOf, t),
       cost: describeOutcome(trial, t),
       lostWrites: trial.effect.lostWrites,
-      keepsData: trial.keepsData,
+      keepsData: trial.keepsData && trial.hasUnavoidableLoss !== true,
       isRecommended: trial === best,
     }));
 }

@@ -52,12 +52,14 @@ test('a drawing that throws is reported once, and the other panels go on', async
   const errors: string[] = [];
   page.on('pageerror', ({ message }) => errors.push(message));
   await openPage(page);
-  await page.evaluate(() => {
-    const stage = document.querySelector('[role="tabpanel"] canvas') as HTMLCanvasElement;
-    stage.getContext = () => {
-      throw new Error('broken on purpose');
-    };
-  });
+  await page
+    .locator('[role="tabpanel"] canvas')
+    .first()
+    .evaluate((stage: HTMLCanvasElement) => {
+      stage.getContext = () => {
+        throw new Error('broken on purpose');
+      };
+    });
 
   await expect(
     page.getByText(like('notices.problem', { text: 'broken on purpose' })),

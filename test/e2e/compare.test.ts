@@ -33,7 +33,9 @@ test('Compare after a kill shows Redis beside Valkey, and Back and Forward work'
   await expect(page.locator('[data-phase="agree"]')).toContainText(/\d+ ms/);
   const [agreement] = /\d+ ms/.exec(await page.locator('[data-phase="agree"]').innerText()) ?? [];
   await chooseWhatIf(page, 'Compare');
-  await expect(headline(page)).toHaveText(/^With Valkey 9.1, the longest outage is .* shorter/);
+  await expect(headline(page)).toHaveText(
+    /^With Valkey 9.1, the replica does not wait .* the longest outage is .* shorter/,
+  );
   await expect(
     page
       .getByRole('row', { name: /^Agreement/ })

@@ -27,8 +27,8 @@ function commandOf(line: string, node = 0) {
 
 /** Returns the printed text, or null if the command must be given to the run. */
 function read(bench: HostBench, line: string, node = 0): string | null {
-  const replies = bench.get('console.read', commandOf(line, node));
-  return replies && replies.map(({ text }) => text).join('\n');
+  const answer = bench.get('console.read', commandOf(line, node));
+  return answer && answer.replies.map(({ text }) => text).join('\n');
 }
 
 function give(bench: HostBench, line: string, node = 0): void {
@@ -94,6 +94,8 @@ test('a command that changes the data, the server or the connection is left to t
     'SET a 1',
     'GETEX a',
     'TOUCH a',
+    'EVAL_RO return 0',
+    'XREAD BLOCK 0 STREAMS s $',
     'CONFIG SET hz 5',
     'SELECT 1',
     'AUTH x',
@@ -120,6 +122,44 @@ describe('the console’s connection', () => {
     give(bench, 'MULTI');
 
     expect([read(bench, 'GET a'), read(bench, 'NOSUCH')]).toEqual([null, null]);
+  });
+
+  test.each(['MULTI', 'ASKING', 'CLIENT TRACKING on'])(
+    'leaves a read after %s to the run',
+    (line) => {
+      const [bench, stalled] = [pausedAt(3), pausedAt(3)];
+      stalled.get('input.give', { type: 'node.pause', node: 0 });
+      give(bench, line);
+      give(stalled, line);
+
+      expect([read(bench, 'GET foo'), read(stalled, 'GET foo')]).toEqual([null, null]);
+    },
+  );
+
+  test('keeps its subscription', () => {
+    const bench = pausedAt(1, STANDALONE_SETUP);
+    give(bench, 'SUBSCRIBE c');
+    seek(bench, 1.1);
+
+    expect(read(bench, 'PUBSUB NUMSUB c')).toBe('1) "c"\n2) (integer) 1');
+  });
+
+  test('is replaced if a restart has closed it', () => {
+    const bench = pausedAt(1, STANDALONE_SETUP);
+    give(bench, 'SET a 1');
+    seek(bench, 1.1);
+    bench.get('input.give', { type: 'node.kill', node: 0 });
+    bench.get('input.give', { type: 'node.restart', node: 0, files: 'kept' });
+    seek(bench, 2);
+
+    expect(read(bench, 'PING')).toBe('PONG');
+  });
+
+  test('reports how long an earlier command held the read up', () => {
+    const bench = pausedAt(1, STANDALONE_SETUP);
+    give(bench, 'BLPOP list 0.5');
+
+    expect(bench.get('console.read', commandOf('PING'))?.elapsedUs).toBeGreaterThan(500_000);
   });
 
   test('is not waited for while it is blocked', () => {

@@ -144,7 +144,7 @@ export const toyEngine: Engine = {
     },
     nodeCount: () => 6,
     onlyReads: () => false,
-    isConsoleWaiting: () => false,
+    consoleStateOf: () => 'idle',
     clientSecond: (world) => ({
       second: Math.floor(world.nowUs / 1_000_000),
       ok: toy(world).ticks[0] ?? 0,

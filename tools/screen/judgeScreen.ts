@@ -108,7 +108,13 @@ function textsOfBar({ headline, summary }: ShownHeadline, buttons: readonly Repa
       const { prediction } = button;
       return prediction === null
         ? []
-        : [`${labelOf(button)}: ${describeBriefly(prediction, t)}`, describeOutcome(prediction, t)];
+        : [
+            t('diagnosis.predicted', {
+              action: labelOf(button),
+              effect: describeBriefly(prediction, t),
+            }),
+            describeOutcome(prediction, t),
+          ];
     }),
   };
 }

@@ -202,8 +202,8 @@ export class RemedySearch {
   private acceptUnavoidableLoss(): void {
     const all = this.trials.map(({ result }) => result);
     this.trials = this.trials.map((trial) =>
-      losesOnlyTheUnavoidable(trial.result, all)
-        ? { ...trial, result: { ...trial.result, keepsData: true } }
+      !trial.result.keepsData && losesOnlyTheUnavoidable(trial.result, all)
+        ? { ...trial, result: { ...trial.result, keepsData: true, hasUnavoidableLoss: true } }
         : trial,
     );
   }

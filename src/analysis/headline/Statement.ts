@@ -220,7 +220,7 @@ export type ActivityStatement =
 
 /** A problem that lasts until it is repaired. Only EXPLAIN uses `exposed`, `lag` and `noRollback`. */
 export type WarningStatement =
-  | { readonly kind: 'cause'; readonly cause: ActiveCause }
+  | { readonly kind: 'cause'; readonly cause: ActiveCause; readonly isOfOldMaster?: true }
   | { readonly kind: 'hazard'; readonly hazard: Hazard }
   | { readonly kind: 'version'; readonly warning: VersionWarning }
   /** A running master in a cluster owns no slots. */

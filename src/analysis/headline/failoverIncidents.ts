@@ -79,7 +79,7 @@ function rejectionOf({ summary, nodes, isCluster }: HeadlineFacts, node: NodeInd
   const cause = summary.causes.find((one) => one.stops === 'write' && one.nodes[0] === node);
   const isClusterOk = !isCluster || nodes[node]?.isClusterOk === true;
   return cause !== undefined && isClusterOk && atRisk === 0
-    ? { kind: 'cause', cause }
+    ? { kind: 'cause', cause, isOfOldMaster: true }
     : { kind: 'oldMasterRejects', node, atRisk };
 }
 

@@ -2,7 +2,7 @@
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import type { HeadlineFacts } from './HeadlineFacts.ts';
 import { isMasterUp, isUp } from './headlineNodes.ts';
-import { pendingFailovers, waitStatement } from './pendingFailover.ts';
+import { isBlocked, pendingFailovers, waitStatement } from './pendingFailover.ts';
 import type { Statement, StatementPair } from './Statement.ts';
 import { unsafeWritesStatement } from './writesStatement.ts';
 
@@ -11,7 +11,9 @@ export function describeSplitBrain(facts: HeadlineFacts): StatementPair | null {
   const claimants = summary.hazards?.find(({ id }) => id === 'rivalMasters')?.nodes ?? [];
   const masters = claimants.filter((node) => acceptsWrites(facts, node));
   if (masters.length < 2) return null;
-  const pending = pendingFailovers(summary).find((one) => masters.includes(one.master));
+  const pending = pendingFailovers(summary).find(
+    (one) => masters.includes(one.master) && !isBlocked(one),
+  );
   const master = pending === undefined ? currentMaster(facts, masters) : -1;
   const rivals = masters.filter((node) => node !== master);
   const last = summary.failovers.findLast(({ winner }) => masters.includes(winner));

@@ -1,9 +1,9 @@
 /** Answers a console command that only reads from a copy of the simulation, so that it leaves no trace. */
 import { ok } from '../../base/Result.ts';
 import { SECOND_US } from '../../base/timeUnits.ts';
-import type { Engine, EngineWorld } from '../../engine/Engine.ts';
+import type { ConsoleState, Engine, EngineWorld } from '../../engine/Engine.ts';
 import { isOperatorLine } from '../../protocol/isOperatorLine.ts';
-import type { Answer, ConsoleReply } from '../../protocol/messages.ts';
+import type { Answer, ConsoleReply, PausedRead } from '../../protocol/messages.ts';
 import type { ConsoleCommand } from '../../protocol/WorldInput.ts';
 import { FIRST_CONSOLE } from '../diagnosis/withoutWorkload.ts';
 import { Sandbox, type Steps } from '../Sandbox.ts';
@@ -15,30 +15,28 @@ const REPLY_US = SECOND_US;
 const TOOL_US = 10 * SECOND_US;
 
 /**
- * The command uses its console's own connection, with that connection's login and database. If an
- * earlier command blocks that connection, it uses a new one.
+ * The command uses its console's own connection, with that connection's login and database. If that
+ * connection is blocked, listening or closed, it uses a new one.
  *
- * @returns the replies, which are none if the node does not reply in time. The result is null if the
- *   command may change the simulation, as any command does inside a transaction.
+ * @returns null if the command may change the simulation, as any command does inside a transaction
  */
 export function* readInCopy(
   engine: Engine,
   world: EngineWorld,
   command: ConsoleCommand,
-): Steps<Answer<readonly ConsoleReply[] | null>> {
+): Steps<Answer<PausedRead | null>> {
   const { observers } = engine;
   if (!observers.onlyReads(world, command)) return ok(null);
   const sandbox = Sandbox.ofWorld(engine, world);
-  const isIdle = (): boolean => !observers.isConsoleWaiting(sandbox.world, command.console);
-  yield* sandbox.runUntil(isIdle, POLL_US, REPLY_US);
-  const [copy, console] = isIdle()
-    ? [sandbox, command.console]
-    : [Sandbox.ofWorld(engine, world), FIRST_CONSOLE];
+  const stateOf = (): ConsoleState => observers.consoleStateOf(sandbox.world, command.console);
+  const isSettled = (): boolean => stateOf() !== 'waiting' && stateOf() !== 'preparing';
+  yield* sandbox.runUntil(isSettled, POLL_US, REPLY_US);
+  const state = stateOf();
+  if (state === 'prepared' || state === 'preparing') return ok(null);
+  const copy = state === 'waiting' ? Sandbox.ofWorld(engine, world) : sandbox;
+  const console = state === 'idle' ? command.console : FIRST_CONSOLE;
   const replies = yield* ask(copy, { ...command, console });
-  // An error inside a transaction aborts it, so an error does not prove that there is none.
-  const hasFailed = replies.at(-1)?.kind === 'error';
-  const probe = hasFailed ? yield* ask(copy, { ...command, console, argv: ['PING'] }) : replies;
-  return ok(probe.at(-1)?.text === 'QUEUED' ? null : replies);
+  return ok({ replies, elapsedUs: copy.world.nowUs - world.nowUs });
 }
 
 function* ask(sandbox: Sandbox, command: ConsoleCommand): Steps<readonly ConsoleReply[]> {

@@ -28,9 +28,9 @@ export function formatDelta(deltaUs: number, stepUs = 1_000): string {
 /** Formats a duration to three significant digits: `735 ms`, `1.24 s`, `12.5 s`, `85 µs`. */
 export function formatDuration(us: number): string {
   const size = Math.abs(us);
-  if (size < 1_000) return `${Math.round(us)} µs`;
+  if (size < 999.5) return `${Math.round(us)} µs`;
   if (size < 10_000) return `${(us / 1_000).toFixed(1)} ms`;
-  if (size < SECOND_US) return `${Math.round(us / 1_000)} ms`;
+  if (size < 999_500) return `${Math.round(us / 1_000)} ms`;
   if (size < 10 * SECOND_US) return `${(us / SECOND_US).toFixed(2)} s`;
   if (size < 100 * SECOND_US) return `${(us / SECOND_US).toFixed(1)} s`;
   return longDuration(us);

@@ -1,8 +1,11 @@
 /** Recognizes the console commands that a paused run can answer from a copy of its state. */
 import { isOperatorLine } from '../../protocol/isOperatorLine.ts';
 import type { ConsoleCommand } from '../../protocol/WorldInput.ts';
+import { nodeAt } from '../connections/endpoints.ts';
+import type { ConsoleState } from '../Engine.ts';
 import type { World } from '../kernel/World.ts';
 import { commandOf, findCommand } from '../server/dispatch.ts';
+import { trackerOf } from '../server/tracking/trackers.ts';
 
 /**
  * The commands that report a server's state. They lack the flag `readonly`, which Redis gives only to
@@ -32,6 +35,12 @@ const STATUS_COMMANDS: ReadonlySet<string> = new Set(
   }).flatMap(([parent, names]) => names.split(' ').map((name) => `${parent} ${name}`.trim())),
 );
 
+/** These have the flag `readonly`, but set the time of a key's last access, or cache a script. */
+const WITH_SIDE_EFFECT: ReadonlySet<string> = new Set(['touch', 'eval_ro']);
+
+/** After one of these, the next read changes the connection's state. */
+const PREPARING = /^(multi|asking|client (tracking|caching))\b/i;
+
 /** The subcommands of `redis-cli --cluster` that change nothing. */
 const READING_TOOLS: ReadonlySet<string | undefined> = new Set(['check', 'info', 'help']);
 
@@ -41,14 +50,26 @@ export function onlyReads(world: World, { node, argv }: ConsoleCommand): boolean
   const server = world.servers[node];
   const spec = server ? commandOf(server, argv) : findCommand(argv);
   if ('error' in spec) return true;
-  // TOUCH has the flag `readonly`, but its purpose is to change the time of a key's last access.
-  if (spec.flags.includes('readonly')) return spec.name !== 'touch';
+  const mayBlock = spec.flags.includes('blocking') && argv.some((one) => /^block$/i.test(one));
+  if (spec.flags.includes('readonly')) return !mayBlock && !WITH_SIDE_EFFECT.has(spec.name);
   const name = spec.name.replace('|', ' ');
   if (name === 'sentinel config') return argv[2]?.toLowerCase() === 'get';
   return STATUS_COMMANDS.has(name) || name.endsWith(' help');
 }
 
-/** Whether a console has sent a command that has no reply yet. */
-export function isConsoleWaiting(world: World, console: number): boolean {
-  return world.clients.consoles.some((one) => one.console === console && one.queue.length > 0);
+export function consoleStateOf(world: World, console: number): ConsoleState {
+  const session = world.clients.consoles.find((one) => one.console === console);
+  if (session === undefined) return 'idle';
+  if (session.isListening) return 'listening';
+  if (session.queue.length > 0)
+    return session.queue.some(({ argv }) => PREPARING.test(argv.join(' ')))
+      ? 'preparing'
+      : 'waiting';
+  if (session.isClosedUnseen) return 'closed';
+  const server = world.servers[nodeAt(world, session.endpoint)];
+  const socket = world.clients.conns[session.conn]?.socket ?? -1;
+  const client = [...(server?.clients.values() ?? [])].find((one) => one.socket === (socket ^ 1));
+  if (!server || client === undefined) return 'idle';
+  const isPrepared = client.multi !== null || client.asking || Boolean(trackerOf(server, client));
+  return isPrepared ? 'prepared' : 'idle';
 }

@@ -113,7 +113,7 @@ export const CHINESE_CAUSES: Words = {
     },
   },
   streamStalled: {
-    why: '网络中断后它一直没有收到 {{master}} 的数据，而 TCP 要等很久才会重传',
+    why: '网络故障之后，到 {{master}} 的连接因 TCP 重传退避而停滞',
     advice: {
       do: '复制会在一两分钟内自行恢复。要立即重连，请在 {{node}} 上执行 CLIENT KILL TYPE master。',
       loses: null,
@@ -176,7 +176,7 @@ export const CHINESE_CAUSES: Words = {
     },
   },
   tooFewReplicas: {
-    why: 'min-replicas-to-write 要求 {{need}} 个副本保持同步，现在只有 {{have}} 个',
+    why: 'min-replicas-to-write 要求 {{need}} 个副本保持同步，当前为 {{have}} 个',
     advice: {
       do: '恢复主节点的副本。也可以将 min-replicas-to-write 设为 0，在没有副本时继续接受写入。',
       loses: '但主节点一旦宕机，没有副本期间接受的写入会全部丢失。',
@@ -187,7 +187,7 @@ export const CHINESE_CAUSES: Words = {
     why: '它的客户端已被暂停（CLIENT PAUSE）',
     advice: { do: '在 {{node}} 上执行 CLIENT UNPAUSE 即可恢复。', loses: null },
   },
-  masterNotFail: { why: '它还没有将主节点标记为 FAIL' },
+  masterNotFail: { why: '它还没有将 {{master}} 标记为 FAIL' },
   noReplicaFailover: {
     why: '它的 cluster-replica-no-failover 为 yes',
     advice: {
@@ -201,7 +201,7 @@ export const CHINESE_CAUSES: Words = {
     advice: { do: '恢复或重启 {{master}}，让它通告自己的新角色。', loses: null },
   },
   neverInSync: {
-    why: '它启动后从未与 {{master}} 同步过，只有 {{keys}} 个键',
+    why: '它还没有完成与 {{master}} 的首次同步',
     advice: {
       do: '重启 {{master}}。不要将 cluster-replica-validity-factor 设为 0。',
       loses: '否则 {{node}} 会以现有数据当选，{{master}} 的其他键会全部丢失。',
@@ -223,7 +223,7 @@ export const CHINESE_CAUSES: Words = {
   alreadyVoted: { why: '它在该纪元已投过票' },
   candidateIsMaster: { why: '候选者是主节点' },
   masterUnknown: { why: '它不知道候选者的主节点是哪个节点' },
-  masterIsUp: { why: '它认为该主节点仍然正常' },
+  masterIsUp: { why: '它没有将 {{master}} 标记为 FAIL' },
   voterStarting: { why: '它启动还不到 2 秒，可能尚未获知最新配置' },
   votedRecently: { why: '它在 2 × cluster-node-timeout 内已为该主节点的副本投过票' },
   slotEpochNewer: { why: '某个槽已属于配置纪元更大的主节点' },
@@ -253,13 +253,13 @@ export const CHINESE_CAUSES: Words = {
     beforehand: '再启动一个哨兵，或在每个哨兵上执行 SENTINEL SET {{name}} quorum {{have}}。',
   },
   tooFewVote: {
-    why: '故障转移需要已知哨兵过半（{{need}} 个）投票，目前只有 {{have}} 个能投票',
+    why: '需要 {{need}} 票（已知哨兵的多数），目前只有 {{have}} 个能投票',
     advice: BY_HAND,
     beforehand:
       '再启动一个哨兵。如果某个哨兵已永久移除，请在其余每个哨兵上执行 SENTINEL RESET {{name}}。',
   },
   sentinelsApart: {
-    why: '哨兵之间存在网络分区，{{sentinel}} 只能连通 {{have}} 个哨兵，而需要 {{need}} 个',
+    why: '需要 {{need}} 个哨兵，但网络分区中 {{sentinel}} 所在的一侧只有 {{have}} 个',
     advice: { do: '修复网络。', loses: null },
   },
   sentinelsStrange: {
@@ -276,14 +276,14 @@ export const CHINESE_CAUSES: Words = {
   },
   noGoodReplica: { why: '它的副本都不能被提升' },
   orderRefused: {
-    why: '{{node}} 已被选中，但没有执行 SLAVEOF NO ONE',
+    why: '选中的副本 {{node}} 没有执行 SLAVEOF NO ONE',
     advice: {
       do: '请允许 {{sentinel}} 执行该命令：检查 rename-command 和所用用户的 ACL 权限。',
       loses: null,
     },
   },
   chosenGone: {
-    why: '{{node}} 已被选中，但不再响应',
+    why: '选中的副本 {{node}} 不再响应',
     advice: { do: '恢复 {{node}}。', loses: null },
   },
   emptyReplica: {
@@ -473,11 +473,11 @@ export const CHINESE_CAUSES: Words = {
       loses: '使用 TAKEOVER 时，{{node}} 尚未收到的写入会丢失。',
     },
   },
-  down: { why: '该副本已下线', advice: { do: '恢复 {{node}}。', loses: null } },
+  down: { why: '它已下线', advice: { do: '恢复 {{node}}。', loses: null } },
   disconnected: { why: '哨兵与该副本的连接刚刚断开' },
   silent: { why: '该副本已有 5 秒没有响应' },
   priorityZero: {
-    why: '它的 replica-priority 为 0，即永不提升',
+    why: '它的 replica-priority 为 0',
     advice: { do: '在 {{node}} 上执行 CONFIG SET replica-priority 100。', loses: null },
   },
   oldInfo: {

@@ -114,7 +114,7 @@ export const ENGLISH_CAUSES = {
     },
   },
   streamStalled: {
-    why: 'it has received nothing from {{master}} since the network failed, and TCP waits a long time before retransmitting',
+    why: 'the connection to {{master}} is stalled by TCP retransmission backoff after a network fault',
     advice: {
       do: 'Replication resumes by itself within a minute or two. To reconnect immediately, run CLIENT KILL TYPE master on {{node}}.',
       loses: null,
@@ -190,7 +190,7 @@ export const ENGLISH_CAUSES = {
     why: 'its clients are paused (CLIENT PAUSE)',
     advice: { do: 'Run CLIENT UNPAUSE on {{node}} to resume its clients.', loses: null },
   },
-  masterNotFail: { why: 'it has not yet marked its master as FAIL' },
+  masterNotFail: { why: 'it has not yet marked {{master}} as FAIL' },
   noReplicaFailover: {
     why: 'its cluster-replica-no-failover is yes',
     advice: {
@@ -207,7 +207,7 @@ export const ENGLISH_CAUSES = {
     },
   },
   neverInSync: {
-    why: 'it has not synced with {{master}} since it started, and it holds {{keys}} keys',
+    why: 'it has not completed its first sync with {{master}}',
     advice: {
       do: 'Restart {{master}}. Do not set cluster-replica-validity-factor to 0.',
       loses:
@@ -232,7 +232,7 @@ export const ENGLISH_CAUSES = {
   alreadyVoted: { why: 'it has already voted in this epoch' },
   candidateIsMaster: { why: 'the candidate is a master' },
   masterUnknown: { why: 'it does not know the candidate’s master' },
-  masterIsUp: { why: 'it still sees the master as up' },
+  masterIsUp: { why: 'it has not marked {{master}} as FAIL' },
   voterStarting: { why: 'it started less than 2 s ago and may not know the current configuration' },
   votedRecently: {
     why: 'it voted for a replica of this master less than 2 × cluster-node-timeout ago',
@@ -268,13 +268,13 @@ export const ENGLISH_CAUSES = {
       'Start another Sentinel, or run SENTINEL SET {{name}} quorum {{have}} on each Sentinel.',
   },
   tooFewVote: {
-    why: 'a failover needs a majority of all known Sentinels, so {{need}} must vote, but only {{have}} can',
+    why: '{{need}} Sentinels (a majority) must vote for a leader, but only {{have}} can',
     advice: BY_HAND,
     beforehand:
       'Start another Sentinel. If one has been removed permanently, run SENTINEL RESET {{name}} on each of the others.',
   },
   sentinelsApart: {
-    why: 'the Sentinels are partitioned, and {{sentinel}} can reach only {{have}} of the {{need}} Sentinels that a failover needs',
+    why: '{{need}} Sentinels are needed, but {{sentinel}}’s side of the partition has only {{have}}',
     advice: { do: 'Heal the network.', loses: null },
   },
   sentinelsStrange: {
@@ -291,14 +291,14 @@ export const ENGLISH_CAUSES = {
   },
   noGoodReplica: { why: 'none of its replicas can be promoted' },
   orderRefused: {
-    why: '{{node}} was selected but does not execute SLAVEOF NO ONE',
+    why: 'the selected replica, {{node}}, does not execute SLAVEOF NO ONE',
     advice: {
       do: 'Allow {{sentinel}} to run that command. Check rename-command and the ACL permissions of its user.',
       loses: null,
     },
   },
   chosenGone: {
-    why: '{{node}} was selected but no longer responds',
+    why: 'the selected replica, {{node}}, no longer responds',
     advice: { do: 'Bring {{node}} back online.', loses: null },
   },
   emptyReplica: {
@@ -497,7 +497,7 @@ export const ENGLISH_CAUSES = {
   disconnected: { why: 'the connection to it has just dropped' },
   silent: { why: 'it has not responded for 5 s' },
   priorityZero: {
-    why: 'its replica-priority is 0, so it is never promoted',
+    why: 'its replica-priority is 0',
     advice: { do: 'Run CONFIG SET replica-priority 100 on {{node}}.', loses: null },
   },
   oldInfo: {

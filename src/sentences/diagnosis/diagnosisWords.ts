@@ -16,6 +16,7 @@ import { SLOT_COUNT } from '../../base/slotCount.ts';
 import { quoteArgument, splitWords } from '../../base/splitWords.ts';
 import { isSecretDirective, redact, REDACTED } from '../../formats/redact.ts';
 import { formatNames } from '../headline/formatNames.ts';
+import { respaced } from '../respaced.ts';
 import { describeCause } from './describeCause.ts';
 
 type NameOf = (node: NodeIndex) => string;
@@ -43,16 +44,6 @@ export function describeDiagnosis({ symptom, cause }: Diagnosis, nameOf: NameOf,
   return respaced(
     t('diagnosis.because', { symptom: symptomText, cause: describeFactors(cause, nameOf, t) }),
   );
-}
-
-/**
- * A Chinese template cannot know whether its placeholder is a name or a phrase. Latin text is set
- * off by a space, and Chinese text is not.
- */
-function respaced(text: string): string {
-  return text
-    .replaceAll(/(?<=\p{Script=Han}) (?=\p{Script=Han})/gu, '')
-    .replaceAll(/(?<=\p{Script=Han})(?=[A-Za-z\d])/gu, ' ');
 }
 
 function describeFactors({ named }: Cause, nameOf: NameOf, t: T): string {

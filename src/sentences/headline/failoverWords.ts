@@ -72,9 +72,10 @@ function sentinelObstacle(failover: SentinelFailover, nameOf: NameOf): Obstacle 
 /** If the candidate replica never synced, the reason for the failed sync is reported instead. */
 function clusterObstacle({ waitingFor, master }: ClusterFailover, nameOf: NameOf): Obstacle | null {
   if (waitingFor === null) return null;
-  const { candidate, keys, ageUs, block, denial, syncProblem } = waitingFor;
+  const { kind, candidate, keys, ageUs, block, denial, syncProblem } = waitingFor;
   const age = formatDuration(Math.max(0, ageUs));
   const facts = { node: nameOf(candidate), master: nameOf(master), keys, age, isCluster: true };
-  if (denial !== null) return { id: denial, facts };
+  // A denial is a statement about the voter, so only the sentence that names the voter can use it.
+  if (kind === 'votes' && denial !== null) return { id: denial, facts };
   return block === 'none' ? null : { id: syncProblem ?? block, facts };
 }

@@ -4,6 +4,7 @@ import type { Statement } from '../../analysis/headline/Statement.ts';
 import type { Suggestion } from '../../analysis/headline/suggestions.ts';
 import { translateOptional, type T } from '../../i18n/translate.ts';
 import { joinSentences } from '../joinSentences.ts';
+import { respaced } from '../respaced.ts';
 import type { Cast } from './Cast.ts';
 import { formatStatement } from './statementWords.ts';
 
@@ -28,7 +29,7 @@ export function formatHeadline(headline: Sentences, cast: Cast, t: T, event?: st
   if (headline.lead?.kind !== 'outage') mixed.reverse();
   for (const [first, second] of [[t, t] as const, ...mixed, [short, short] as const]) {
     const text = joinSentences([say(lead, first), say(support, second)]);
-    if (countWords(text) <= HEADLINE_WORDS_MAX) return text;
+    if (countWords(text) <= HEADLINE_WORDS_MAX) return respaced(text);
   }
   return joinSentences([say(lead, short)]);
 }

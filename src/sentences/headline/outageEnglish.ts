@@ -15,31 +15,32 @@ export const outageEnglish = {
   effect_blocked: '{{what}} have been blocked for {{length}}',
   effect_unavailable: '{{what}} have been unavailable for {{length}}',
   effect_unmeasured: '{{what}} would fail now',
-  outageOfMany_one: '{{clause}}, and shard {{other}} is affected too.',
-  outageOfMany_other: '{{clause}}, and {{count}} more shards are affected too.',
+  outageOfTwo: '{{clause}}, and shard {{other}} is affected too.',
+  outageOfTwoShort: '{{clause}}.',
+  outageOfMany: '{{clause}}, and {{count}} other shards are affected too.',
   outageOfManyShort: '{{clause}}.',
   clusterDown: 'The cluster is down (CLUSTERDOWN), and {{clause}}.',
   clusterDownShort: 'The cluster is down (CLUSTERDOWN).',
   wait_timeoutDown:
-    '{{master}} is down, and the other nodes wait {{timeout}} for a reply before they suspect it.',
+    '{{master}} is down, and the other nodes are waiting for their {{timeout}} timeout to expire.',
   wait_timeoutPaused:
-    '{{master}} is paused (SIGSTOP), and the other nodes wait {{timeout}} for a reply before they suspect it.',
+    '{{master}} is paused (SIGSTOP), and the other nodes are waiting for their {{timeout}} timeout to expire.',
   wait_timeoutSilent:
-    'The other nodes wait {{timeout}} for a reply from {{master}} before they suspect it.',
+    'The other nodes do not suspect {{master}} yet, because their {{timeout}} timeout has not expired.',
   sentinels_timeoutDown:
-    '{{master}} is down, and the Sentinels wait {{timeout}} for a reply before they react.',
+    '{{master}} is down, and the Sentinels are waiting for their {{timeout}} timeout to expire.',
   sentinels_timeoutPaused:
-    '{{master}} is paused (SIGSTOP), and the Sentinels wait {{timeout}} for a reply before they react.',
+    '{{master}} is paused (SIGSTOP), and the Sentinels are waiting for their {{timeout}} timeout to expire.',
   sentinels_timeoutSilent:
-    'The Sentinels wait {{timeout}} for a reply from {{master}} before they mark it as down.',
+    'The Sentinels have not marked {{master}} as down yet, because their {{timeout}} timeout has not expired.',
   wait_agreement:
-    '{{master}} is suspected of having failed (PFAIL), and a majority of the masters must agree.',
+    '{{master}} is suspected (PFAIL), but a majority of the masters must confirm the failure before a failover can start.',
   wait_agreementBusy:
-    '{{master}} is suspected (PFAIL) because {{command}} blocked it, and a majority of the masters must agree.',
+    '{{master}} is suspected (PFAIL) because {{command}} blocked it, but a majority of the masters must confirm the failure.',
   wait_schedule:
     '{{master}} is marked as failed (FAIL), and the cluster is waiting for a replica to start an election.',
   wait_delay:
-    '{{master}} is marked as failed (FAIL), and {{candidate}} waits a moment before it starts an election.',
+    '{{master}} is marked as failed (FAIL), and {{candidate}} will start an election shortly.',
   wait_votes:
     '{{candidate}} is asking the masters for the votes that it needs to replace {{master}}.',
   wait_votesRefused:
@@ -48,9 +49,11 @@ export const outageEnglish = {
     '{{candidate}} is waiting for votes, but {{denier}} refused to vote for it.',
   wait_blocked: '{{candidate}} cannot replace {{master}}, because {{reason}}.',
   wait_blockedShort: '{{candidate}} cannot start an election to replace {{master}}.',
-  wait_neverSynced: '{{candidate}} was not in sync, so it cannot replace {{master}}: {{reason}}.',
-  wait_neverSyncedShort: '{{candidate}} was not in sync, so it cannot replace {{master}}.',
-  wait_noMajority: 'No replica can replace {{names}}: a failover needs {{votes}}, and {{voters}}.',
+  wait_neverSynced:
+    '{{candidate}} cannot replace {{master}}, because its sync has not finished: {{reason}}.',
+  wait_neverSyncedShort:
+    '{{candidate}} cannot replace {{master}}, because its sync has not finished.',
+  wait_noMajority: '{{names}} cannot be replaced: a failover needs {{votes}}, and {{voters}}.',
   votes_one: 'one vote',
   votes_other: '{{count}} votes',
   voters_zero: 'no master can vote',
@@ -59,25 +62,26 @@ export const outageEnglish = {
   wait_apart:
     '{{candidate}} cannot replace {{master}} until it can reach a majority of the masters.',
   wait_noReplica_one:
-    'No running replica can replace {{names}}, so the cluster is waiting for {{names}} to come back.',
+    '{{names}} has no running replica, so the cluster is waiting for {{names}} to rejoin.',
   wait_noReplica_other:
-    'No running replica can replace {{names}}, so the cluster is waiting for them to come back.',
+    '{{names}} have no running replicas, so the cluster is waiting for these masters to rejoin.',
   wait_alone:
     'No other node is running, so none can detect the failure of {{master}} or replace it.',
   wait_quorum:
-    '{{sentinel}} has marked {{master}} as down (SDOWN), and a quorum of {{need}} must agree (ODOWN).',
+    '{{sentinel}} has marked {{master}} as down (SDOWN), but {{need}} Sentinels must agree (ODOWN) before a failover can start.',
   wait_electing:
-    'The Sentinels have started a failover of {{master}}, and {{sentinel}} is waiting for votes to lead it.',
+    '{{sentinel}} has started a failover of {{master}}, and needs more votes to become the leader.',
   wait_promoting:
-    '{{sentinel}} leads the failover, and is promoting a replica to replace {{master}}.',
+    '{{sentinel}} is leading the failover and promoting a replica to replace {{master}}.',
   wait_retrying:
     'The Sentinels must wait before they can start another failover of {{master}} (2 × failover-timeout).',
   wait_emptyReplica:
     'The failover of {{master}} is blocked, and forcing it would promote {{candidate}}, which has not synced since it started.',
   wait_barred: 'The Sentinels cannot replace {{master}}: {{reason}}.',
   wait_barredShort: 'The Sentinels cannot replace {{master}}.',
+  wait_unfinished: 'The Sentinels cannot finish the failover: {{reason}}.',
   wait_noEligibleReplica:
-    'The Sentinels find no replica to promote: {{ineligible}} is not eligible because {{reason}}.',
+    'The Sentinels cannot promote any replica: {{ineligible}} is ineligible because {{reason}}.',
   wait_noEligibleReplicaShort:
     'The Sentinels find no replica that is eligible to replace {{master}}.',
   wait_wronglyDown:
@@ -145,19 +149,16 @@ export const outageEnglish = {
     '{{names}} has fewer in-sync replicas than min-replicas-to-write (NOREPLICAS).',
   reason_tooFewReplicas_other:
     '{{names}} have fewer in-sync replicas than min-replicas-to-write (NOREPLICAS).',
-  reason_clientsPaused_one: '{{names}} has paused its clients.',
-  reason_clientsPaused_other: '{{names}} have paused their clients.',
+  reason_clientsPaused_one: '{{names}} has paused client writes.',
+  reason_clientsPaused_other: '{{names}} have paused client writes.',
   reason_noOwner: 'Some slots are not assigned to any master.',
   reason_wrongAddress: 'New clients are given an address at which the master does not listen.',
   reason_unknownMaster: 'The Sentinels do not monitor {{names}}, so new clients cannot look it up.',
   reason_stuckMigration:
     'A slot is migrating from {{names}} to a node that does not accept its keys (ASK).',
-  reason_slowReplies:
-    'The shard has a working master, but the clients are still waiting for replies.',
-  reason_clientErrors:
-    'The shard has a working master, but the clients’ last commands failed with {{error}}.',
-  reason_noReply:
-    'The shard has a working master, but the clients have not had a reply from it yet.',
+  reason_slowReplies: 'The master is up, but the clients are still waiting for replies.',
+  reason_clientErrors: 'The master is up, but the clients’ last commands failed with {{error}}.',
+  reason_noReply: 'The master is up, but the clients have not had a reply from it yet.',
   splitBrain: 'Split brain: {{names}} act as masters for the same keys.',
   splitBeside_one: 'Split brain: {{master}} is the master, but {{names}} also accepts writes.',
   splitBeside_other: 'Split brain: {{master}} is the master, but {{names}} also accept writes.',
@@ -168,7 +169,7 @@ export const outageEnglish = {
   until_sentinel_one: '{{names}} stays a master until a Sentinel demotes it',
   until_sentinel_other: '{{names}} stay masters until a Sentinel demotes them',
   until_gossip: '{{names}} keeps its slots until it learns of the new master',
-  until_operator: 'An operator must use REPLICAOF to leave only one master',
+  until_operator: 'An operator must keep one master and demote the rest with REPLICAOF',
   partitionedMaster: '{{master}} is partitioned from other nodes, but it still accepts writes.',
   noReplica: '{{master}} has no replica that could replace it. Its keys are unavailable.',
 } as const;

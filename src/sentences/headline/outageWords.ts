@@ -23,7 +23,8 @@ export function describeOutage(statement: OutageStatement, cast: Cast, t: T): st
   });
   if (isClusterDown) return t('headline.clusterDown', { clause });
   const count = otherShards.length;
-  return t(count === 0 ? 'headline.sentence' : 'headline.outageOfMany', {
+  const key = count === 1 ? 'headline.outageOfTwo' : 'headline.outageOfMany';
+  return t(count === 0 ? 'headline.sentence' : key, {
     clause: clause.charAt(0).toUpperCase() + clause.slice(1),
     count,
     other: cast.letterOf(otherShards[0] ?? -1),
@@ -61,7 +62,9 @@ export function describeWait({ step, failover, masters }: WaitStatement, cast: C
     const timeout = formatTimeout(failover.downAfterMs);
     return t(`headline.sentinels_${step}`, { ...params, timeout });
   }
-  const { sentinel = -1, ineligible = [] } = failover.waitingFor ?? {};
+  const { sentinel = -1, ineligible = [], block } = failover.waitingFor ?? {};
+  if (block === 'chosenGone' || block === 'orderRefused')
+    return t('headline.wait_unfinished', params);
   const isUnspecific = step === 'noEligibleReplica' && ineligible.length === 0;
   const key = isUnspecific
     ? 'headline.wait_noEligibleReplicaShort'
@@ -74,7 +77,11 @@ export function describeExplanation(statement: Explanation, { nameOf }: Cast, t:
     case 'reason': {
       const { reason, nodes, error } = statement;
       const key = reason === 'clientErrors' && error === '' ? 'noReply' : reason;
-      const names = formatNames(nodes, nameOf, t);
+      const names = formatNames(
+        nodes.toSorted((a, b) => a - b),
+        nameOf,
+        t,
+      );
       return t(`headline.reason_${key}`, { names, count: nodes.length, error });
     }
     case 'needsOperator': {

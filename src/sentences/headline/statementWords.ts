@@ -41,7 +41,7 @@ export function formatStatement(statement: Statement, cast: Cast, t: T): string 
     case 'fullSync':
       return describeActivity(statement, cast, t);
     case 'cause':
-      return describeProblem(statement.cause, cast.nameOf, t);
+      return describeProblem(statement.cause, cast.nameOf, t, statement.isOfOldMaster);
     case 'hazard':
       return describeHazard(statement.hazard, cast, t);
     case 'version':

@@ -34,7 +34,7 @@ export const supervisorChinese: Translated<typeof supervisorEnglish> = {
   restart_stray_other: '{{names}} 重启后没有数据和哈希槽，也没有重新加入集群',
   restart_starting_other: '{{names}} 的启动脚本正在查找主节点',
   restart_due_other: '{{supervisor}} 将在 {{time}} 内重启 {{names}}',
-  restart_newPod_other: '{{names}} 将在 {{time}} 内于新的 Pod 中启动',
+  restart_newPod_other: '{{names}} 将在 {{time}} 内在新 Pod 中启动',
   restart_inPlace_other: '{{names}} 将在 {{time}} 内重新启动',
   restart_loopingUntil_other: '{{names}} 陷入崩溃循环，将在 {{time}} 内再次重启',
   crashLoop_other: '{{names}} 因{{reason}}陷入崩溃循环，将在 {{time}} 内再次重启。',

@@ -25,12 +25,22 @@ const CAUSE_KEYS = {
   handover: 'handoverTimedOut',
 } as const;
 
-/** States a current problem and its cause in one sentence. */
-export function describeProblem(cause: ActiveCause, nameOf: Cast['nameOf'], t: T): string {
-  const { id, stops, nodes, have, need } = cause;
+function keyOf({ id, stops, have, need }: ActiveCause) {
   // If the response time exceeds down-after-milliseconds, a Sentinel always times out. If it is
   // below that value, the Sentinel times out only occasionally, when it happens to be reconnecting.
-  const key = id === 'downAfterTooShort' && have <= need ? 'timeoutTooShort' : CAUSE_KEYS[stops];
+  if (id === 'downAfterTooShort' && have <= need) return 'timeoutTooShort';
+  return id === 'clientsPaused' ? 'blocksWrites' : CAUSE_KEYS[stops];
+}
+
+/** States a current problem and its cause in one sentence. */
+export function describeProblem(
+  cause: ActiveCause,
+  nameOf: Cast['nameOf'],
+  t: T,
+  isOfOldMaster = false,
+): string {
+  const { id, nodes } = cause;
+  const key = isOfOldMaster ? 'oldMasterRefuses' : keyOf(cause);
   const about = factsOfCause(cause, nameOf);
   const reason = describeCause(causeTranslator(t), id, about);
   const params = { ...about, count: nodes.length, reason };

@@ -1,9 +1,13 @@
+import { formatDuration } from '../../charts/time/formatTime.ts';
 import { isAsked } from '../../lessons/LessonState.ts';
 import type { ConsoleCommand } from '../../protocol/WorldInput.ts';
 import { lessonStore } from '../lesson/lesson.ts';
 import { askHost } from '../link/link.ts';
 import { runStore } from '../run.ts';
-import { appendEntry, printReply, setConsoleNode } from './consoleLog.ts';
+import { appendEntry, consoleStore, printReply, setConsoleNode } from './consoleLog.ts';
+
+/** A reply that takes longer may describe a state that the page does not show yet. */
+const PROMPT_US = 100_000;
 
 /**
  * Prints the replies to a command that only reads, if the run is paused. They come from a copy of the
@@ -20,10 +24,13 @@ export async function answerWhilePaused(command: ConsoleCommand, times: number):
   const answer = await askHost('console.read', command);
   if (runStore.getState().generation !== generation) return true;
   if (!answer.ok || answer.value === null) return false;
-  const replies = answer.value;
+  const { replies, elapsedUs } = answer.value;
   const last = replies.at(-1);
   for (let count = 0; count < times; count++) replies.forEach(printReply);
   if (last === undefined || last.kind === 'redirect') appendEntry('silence', '');
-  if (command.follow && last !== undefined && last.node >= 0) setConsoleNode(last.node);
+  else if (elapsedUs > PROMPT_US) appendEntry('late', formatDuration(elapsedUs));
+  const isSelected = consoleStore.getState().node === command.node;
+  if (command.follow && isSelected && last !== undefined && last.node >= 0)
+    setConsoleNode(last.node);
   return true;
 }

@@ -10,8 +10,11 @@ import type { ServerHint } from '../../protocol/servers/ServerHint.ts';
 
 export interface ConsoleEntry {
   readonly id: number;
-  /** `silence` stands for a read that got no reply in a paused run. It has no text of its own. */
-  readonly kind: 'prompt' | ConsoleReply['kind'] | 'note' | 'silence';
+  /**
+   * In a paused run, `silence` stands for a read that got no reply, and has no text. `late` follows a
+   * reply that took long, and has that time as its text.
+   */
+  readonly kind: 'prompt' | ConsoleReply['kind'] | 'note' | 'silence' | 'late';
   readonly prompt: string;
   readonly text: string;
   /** Names the servers that have the command that this error rejects. */

@@ -23,6 +23,9 @@ const REPEATS_MAX = 100;
 /** Commands that stream messages until they are interrupted. */
 const LISTENING = ['monitor', 'subscribe', 'psubscribe', 'ssubscribe'];
 
+/** A read in a paused run can take longer than the next line, which must not overtake it. */
+let lastDelivery: Promise<void> = Promise.resolve();
+
 export type LineRefusal =
   | 'tooLong'
   | 'noSuchEndpoint'
@@ -75,10 +78,13 @@ async function send(argv: readonly string[]): Promise<LineRefusal | null> {
   const input = { type: 'console.command', console: 0, node, argv: command, follow } as const;
   const rule = brokenRule([input]);
   if (rule !== null) return rule;
-  if (underWay !== 'program' && (await answerWhilePaused(input, times))) return null;
-  const isListening = LISTENING.includes(command[0]?.toLowerCase() ?? '');
-  setPendingCommand(isProgram ? 'program' : isListening ? 'messages' : 'answer');
-  for (let i = 0; i < times; i++) await giveInput(input);
+  const deliver = async (): Promise<void> => {
+    if (underWay !== 'program' && (await answerWhilePaused(input, times))) return;
+    const isListening = LISTENING.includes(command[0]?.toLowerCase() ?? '');
+    setPendingCommand(isProgram ? 'program' : isListening ? 'messages' : 'answer');
+    for (let i = 0; i < times; i++) await giveInput(input);
+  };
+  await (lastDelivery = lastDelivery.then(deliver, deliver));
   return null;
 }
 

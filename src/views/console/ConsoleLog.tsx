@@ -39,7 +39,9 @@ export function ConsoleLog() {
         <pre key={entry.id} className={styles.entry} data-kind={entry.kind}>
           {entry.kind === 'prompt' && <span className={styles.prompt}>{entry.prompt}</span>}
           {/* INFO ends with a carriage return, which a terminal does not show. */}
-          {bidiIsolate(entry.text.replace(/\r$/, ''))}
+          {entry.kind === 'late'
+            ? t('console.late', { time: entry.text })
+            : bidiIsolate(entry.text.replace(/\r$/, ''))}
           {entry.kind === 'silence' && t('console.silence')}
           {entry.hint && (
             <span className={styles.hint}>

@@ -27,6 +27,7 @@ export const chinese: Translated<typeof english> = {
   interrupt: '停止',
   stillWorking: '模拟已暂停。如果命令在等待输入，请回答；否则请继续运行。',
   silence: '（1 s 内没有回复。模拟已暂停，因此这条命令是在一份拷贝中执行的。）',
+  late: '（这条回复来自一份拷贝，比暂停的时刻晚 {{time}}。）',
   still: '模拟已暂停。这条命令可能改变状态，因此继续运行后才会收到回复。',
   past: '你正在回看。下一条命令会产生新的分支。',
 };

@@ -26,6 +26,7 @@ export const english = {
   interrupt: 'Stop',
   stillWorking: 'The run is paused. Answer the command if it asks a question, or resume the run.',
   silence: '(No reply within 1 s. The run is paused, so the command was tried in a copy of it.)',
+  late: '(This reply is from a copy of the run, {{time}} after the paused moment.)',
   still:
     'The run is paused. This command may change it, so its reply will arrive when you resume the run.',
   past: 'You are viewing the past. The next command starts a new branch.',

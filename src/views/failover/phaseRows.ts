@@ -98,9 +98,8 @@ export function startMark(
 ): AxisTick {
   const { source, startUs } = episode;
   const word = startWord(source);
-  const masters = all
-    .filter((one) => one.startUs === startUs && startWord(one.source) === word)
-    .map(({ master }) => master);
+  const alike = all.filter((one) => one.startUs === startUs && startWord(one.source) === word);
+  const masters = [...new Set(alike.map(({ master }) => master))];
   const names =
     masters.length > NAMES_MAX
       ? t('failover.masters', { count: masters.length })

@@ -2,6 +2,7 @@
 import type { Episode, EpisodePhase } from '../../charts/failover/Episode.ts';
 import { TICK_US } from '../../charts/phases/phase.ts';
 import type { T } from '../../i18n/useT.ts';
+import { respaced } from '../../sentences/respaced.ts';
 import { DEFAULT_NODE_TIMEOUT_MS } from '../../protocol/deployment.ts';
 import type { ClusterFailover, FailoverPhases, SentinelFailover } from '../../protocol/Summary.ts';
 import { causeTranslator, describeCause } from '../../sentences/diagnosis/describeCause.ts';
@@ -46,11 +47,17 @@ export function timeoutOf(failover: FailoverPhases) {
  *   events
  */
 export function explainPhase(t: T, phase: EpisodePhase, episode: Episode, nameOf: NameOf): string {
+  return respaced(sentenceOf(t, phase, episode, nameOf));
+}
+
+function sentenceOf(t: T, phase: EpisodePhase, episode: Episode, nameOf: NameOf): string {
   const { name, state } = phase;
   const { source, master, successor, isReplaced } = episode;
+  // Only the sentence about a promotion does not begin with the replica.
+  const unknown = t(name === 'promote' ? 'failover.aReplica' : 'failover.oneReplica');
   const names = {
     master: nameOf(master),
-    replica: successor < 0 ? t('failover.aReplica') : nameOf(successor),
+    replica: successor < 0 ? unknown : nameOf(successor),
   };
   if (state === 'waiting' || state === 'skipped') return '';
   if (name === 'shutdown' || name === 'earlier' || name === 'restart')
@@ -147,7 +154,8 @@ function explainCluster(
   const { have = 0, need, suspecting = 0 } = waitingFor ?? {};
   if (phase.name === 'delay') {
     if (delayKind(failover) === 'retry') return t('failover.retry', about);
-    const isSkipped = phase.state === 'done' && delayKind(failover) === 'skipped';
+    const isSkipped =
+      failover.winner >= 0 && phase.state === 'done' && delayKind(failover) === 'skipped';
     return t(isSkipped ? 'failover.delay_skipped' : 'failover.delay', about);
   }
   if (isReplaced && (phase.name === 'detect' || phase.name === 'agree'))

@@ -5,6 +5,7 @@ import { textEm } from '../../charts/textEm.ts';
 import { formatDuration } from '../../charts/time/formatTime.ts';
 import type { T } from '../../i18n/useT.ts';
 import type { Access, Outage, OutagePhase } from '../../protocol/Availability.ts';
+import { respaced } from '../../sentences/respaced.ts';
 
 export type Brief = 'length' | 'reason';
 
@@ -65,7 +66,7 @@ export function outageLabels(t: T, outages: readonly Outage[], brief: Brief): re
   const longest = formatDuration(lengthUs(outage));
   const isEqual = outages.every((one) => formatDuration(lengthUs(one)) === longest);
   const length = isEqual ? longest : t('failover.upTo', { length: longest });
-  const what = t(outage.isOver ? 'failover.failed' : 'failover.ongoing', { length });
+  const what = respaced(t(outage.isOver ? 'failover.failed' : 'failover.ongoing', { length }));
   const all = reasonsOf(t, outage);
   if (outages.some((one) => reasonsOf(t, one).join() !== all.join())) return [what, length];
   const main = reasonLabel(t, mainPhase(outage) as OutagePhase);
@@ -83,7 +84,8 @@ export function outageLabels(t: T, outages: readonly Outage[], brief: Brief): re
   return [...new Set(labels)].toSorted((a, b) => textEm(b, true) - textEm(a, true));
 }
 
-/** Names the different reasons for an outage, in time order. */
-export function reasonsOf(t: T, { phases }: Outage): readonly string[] {
-  return [...new Set(phases.map((phase) => reasonLabel(t, phase)))];
+/** Names the different reasons for an outage, in time order. An ongoing one ends with its current reason. */
+export function reasonsOf(t: T, { phases, isOver }: Outage): readonly string[] {
+  const labels = phases.map((phase) => reasonLabel(t, phase));
+  return isOver ? [...new Set(labels)] : [...new Set(labels.toReversed())].toReversed();
 }

@@ -30,7 +30,7 @@ describe('a failover', () => {
     const run = new ObservedRun().to(5_000).kill(0);
 
     expect(textOf(run.to(6_200))).toBe(
-      'Writes to shard A have been failing for 1.20 s. A is down, and the other nodes wait 2 s for a reply before they suspect it.',
+      'Writes to shard A have been failing for 1.20 s. A is down, and the other nodes are waiting for their 2 s timeout to expire.',
     );
     expect(stepsOf(run, 6_220)).toEqual(['timeoutDown', 'agreement', 'schedule', 'delay']);
   });
@@ -62,7 +62,7 @@ describe('a failover', () => {
   test('describes the master by its present state, not by the first fault', () => {
     const run = new ObservedRun().to(5_000).give(partition([0]));
     expect(textOf(run.to(5_500))).toBe(
-      'A is partitioned from other nodes, but it still accepts writes. The other nodes wait 2 s for a reply from A before they suspect it.',
+      'A is partitioned from other nodes, but it still accepts writes. The other nodes do not suspect A yet, because their 2 s timeout has not expired.',
     );
 
     expect(textOf(run.give({ type: 'node.pause', node: 0 }).to(6_000))).toMatch(
@@ -88,7 +88,7 @@ describe('a blocked failover', () => {
     const run = new ObservedRun().to(5_000).kill(0).kill(1).to(15_000);
 
     expect(textOf(run)).toMatch(
-      /^The cluster is down .* No replica can replace A and B: a failover needs 2 votes, and only one master can vote\.$/,
+      /^The cluster is down .* A and B cannot be replaced: a failover needs 2 votes, and only one master can vote\.$/,
     );
   });
 
@@ -112,7 +112,7 @@ describe('a blocked failover', () => {
 
     expect(textOf(few)).toMatch(/The Sentinels cannot replace A: a quorum of 2 Sentinels/);
     expect(textOf(barred.to(25_000).kill(0).to(30_000))).toMatch(
-      /The Sentinels find no replica to promote: A\/1 is not eligible because its replica-priority is 0/,
+      /The Sentinels cannot promote any replica: A\/1 is ineligible because its replica-priority is 0/,
     );
   });
 });

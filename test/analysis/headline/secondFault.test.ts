@@ -58,7 +58,7 @@ describe('the outcome of a failover', () => {
     const { atRisk } = run.summary.ledger;
     expect(textOf(run)).toMatch(/^A\/1 replaced A as master/);
     expect(textOf(run)).toContain(
-      `A has not been demoted yet, but it rejects writes, and ${atRisk} acknowledged writes are at risk.`,
+      `A has not been demoted yet, but it rejects writes; ${atRisk} acknowledged writes are at risk.`,
     );
 
     expect(textOf(run.give(HEAL).to(16_000))).toBe(
@@ -109,7 +109,7 @@ test('a second failover under Sentinel names the new master, and an old loss is 
   const [old, next] = [first, run.sentinelFailover.winner].map((node) => `A/${node}`);
   const atRisk = formatInteger(run.summary.ledger.atRisk);
   expect(textOf(run)).toBe(
-    `Split brain: ${next} replaced ${old} as master, but ${old} still accepts writes. ${old} stays a master until the partition heals, and ${atRisk} acknowledged writes are at risk.`,
+    `Split brain: ${next} replaced ${old} as master, but ${old} still accepts writes. ${old} stays a master until the partition heals; ${atRisk} acknowledged writes are at risk.`,
   );
 
   expect(headlineIn(situationIn(run)).offers).toEqual([{ action: 'heal', node: -1 }]);

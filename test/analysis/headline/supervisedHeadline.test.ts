@@ -106,7 +106,7 @@ describe('outside a rollout', () => {
 
     expect(more).toBeGreaterThan(0);
     expect(textOf(run)).toContain(
-      `${more} more acknowledged writes were lost, because the master restarted without the data.`,
+      `${more} more acknowledged writes were lost, because a master had restarted empty.`,
     );
   });
 
@@ -150,7 +150,7 @@ describe('outside a rollout', () => {
     const run = new SupervisedRun(`mode replication; replicas 0; ${K8S}; save ""`);
     const text = textOf(run.do('kill A').wait(5));
 
-    expect(text).toMatch(/writes were lost, because the master restarted without the data\.$/);
+    expect(text).toMatch(/writes were lost, because a master had restarted empty\.$/);
     expect(stateOf(run)).toContain('A restarted as a master with no data.');
   });
 

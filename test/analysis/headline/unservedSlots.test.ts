@@ -46,7 +46,7 @@ test('masters without a hostname are reported when redirects use hostnames', () 
   const run = recovered({ 'cluster-preferred-endpoint-type': 'hostname' });
 
   expect(textOf(run)).toMatch(
-    /^Requests on new connections .* A is one of 3 masters that new clients cannot reach/,
+    /^Requests on new connections .* New clients cannot reach 3 masters, including A/,
   );
 });
 

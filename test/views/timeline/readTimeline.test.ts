@@ -225,7 +225,7 @@ describe('in a cluster', () => {
     expect(statesOf(timeline)).toEqual(['pause done', 'offsets done', 'vote done', 'switch done']);
     expect(marksOf(timeline)).toEqual([
       expect.stringMatching(/^Completed, \+/),
-      'Failover of A/1 ordered',
+      'Manual failover of A/1',
     ]);
   });
 
@@ -320,7 +320,7 @@ describe('on Valkey', () => {
     run.give({ type: 'node.restart', node: A, files: 'lost' }).to(5_000);
 
     expect(explanationsOf(run).slice(0, 2)).toEqual([
-      'A new node ID answers at the address of A',
+      'The node at the address of A has a new ID',
       'A is marked FAIL at once, without reports from other masters',
     ]);
   });
