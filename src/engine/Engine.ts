@@ -7,6 +7,7 @@
 import type { FlatState } from '../base/flatState.ts';
 import type { CopyArray } from '../base/stateCopy.ts';
 import type { Result } from '../base/Result.ts';
+import type { ConsoleState } from '../protocol/ConsoleState.ts';
 import type { FrameClock } from '../protocol/Frame.ts';
 import type { Availability } from '../protocol/Availability.ts';
 import type { Failure, Recording, ServiceStatus } from './index.ts';
@@ -188,16 +189,3 @@ export interface Observers {
   /** Estimates the memory, in bytes, that one more copy of this simulation needs. */
   weigh(world: EngineWorld): Weight;
 }
-
-/** The state of a console's connection. */
-export type ConsoleState =
-  | 'idle'
-  /** A command has no reply yet. */
-  | 'waiting'
-  /** The connection is in a transaction, has sent ASKING or tracks keys, so even a read changes it. */
-  | 'prepared'
-  /** A command that leads to `prepared` has no reply yet. */
-  | 'preparing'
-  | 'listening'
-  /** The server has closed the connection, and the console will notice that at its next command. */
-  | 'closed';

@@ -13,9 +13,10 @@ import { downtimeOf, isClusterDown } from '../analysis/headline/downtime.ts';
 import { reasonStatement } from '../analysis/headline/explainOutage.ts';
 import { exposedMasters } from '../analysis/headline/exposedMasters.ts';
 import type { HeadlineFacts } from '../analysis/headline/HeadlineFacts.ts';
-import { isMasterUp } from '../analysis/headline/headlineNodes.ts';
+import { isMasterUp, isUp } from '../analysis/headline/headlineNodes.ts';
 import { otherStatements } from '../analysis/headline/otherStatements.ts';
 import { waitStatement } from '../analysis/headline/pendingFailover.ts';
+import { clusterWideProblem } from '../analysis/headline/problems.ts';
 import { restartNotes, type RestartNote } from '../analysis/headline/restartNotes.ts';
 import type { RolloutReport } from '../analysis/headline/rolloutReport.ts';
 import type { Statement } from '../analysis/headline/Statement.ts';
@@ -122,10 +123,10 @@ function explain(
   ];
   const hasError = known.some(({ severity }) => severity === 'error');
   const statements = [headline.lead, headline.support, ...otherStatements(facts, headline)];
+  const say = (one: Statement): string =>
+    one.kind === 'cause' ? formatCause(one.cause, cast.nameOf, t) : formatStatement(one, cast, t);
   return {
-    state: joinSentences(
-      statements.map((one) => (one ? formatStatement(adjust(one), cast, t) : '')),
-    ),
+    state: joinSentences(statements.map((one) => (one ? say(adjust(one)) : ''))),
     causes: [
       ...(hasError ? [] : explainDowntime(facts, cast, t)),
       ...known,
@@ -235,6 +236,9 @@ function explainFailover(
   t: T,
 ): readonly ExplainedCause[] {
   if (failover === null || failover.waitingFor === null) return [];
+  // Such a problem explains why a running node is marked as failed, and has its own advice.
+  if (clusterWideProblem(facts) !== null && isUp(facts.nodes[failover.master]?.state ?? -1))
+    return [];
   const wait = waitStatement(facts, failover);
   const voteless = facts.nodes.flatMap((one, node) =>
     wait.step === 'noMajority' && isMasterUp(one) && one.slots === 0 ? node : [],

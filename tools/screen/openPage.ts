@@ -2,6 +2,7 @@
 import { PreviousOwners } from '../../src/charts/slots/PreviousOwners.ts';
 import { fillFrame, lastWrites, nodeData, summarize } from '../../src/engine/index.ts';
 import { readFrame } from '../../src/protocol/Frame.ts';
+import { applyClientSeconds } from '../../src/store/clientSeconds.ts';
 import { runStore } from '../../src/store/run.ts';
 import { applyTrace, traceStore } from '../../src/store/trace.ts';
 import type { RunAtMoment } from '../../src/views/cards/Moment.ts';
@@ -19,6 +20,7 @@ export function openPage({ world, events, setup }: RecordedRun, followed = 0): R
   };
   runStore.setState({ summary, setup, generation: ++generation });
   applyTrace(events, true, 0);
+  applyClientSeconds({ seconds: [], reset: true });
   const wants = { beliefs: true, slots: false, packets: true, seenBy: -1 };
   const clock = { headUs: world.nowUs, pace: 1, behind: false, playing: false };
   const previous = new PreviousOwners();

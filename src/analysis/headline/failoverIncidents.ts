@@ -5,6 +5,7 @@ import { lengthUs, outageDuringUs, outagesOf } from '../outcome.ts';
 import type { HeadlineFacts } from './HeadlineFacts.ts';
 import { isMasterUp, isOut, isUp } from './headlineNodes.ts';
 import { changedAtUs, type Incident } from './Incident.ts';
+import { failedHandover } from './problems.ts';
 import { acceptsWrites } from './splitBrain.ts';
 import type { Statement } from './Statement.ts';
 import { noLossStatement } from './writesStatement.ts';
@@ -93,9 +94,9 @@ function handedOver(facts: HeadlineFacts, handover: ManualFailover): readonly In
     releasedAtUs,
     timedOut,
   } = handover;
-  const cause = facts.summary.causes.find(({ stops }) => stops === 'handover');
-  if (timedOut !== undefined && cause !== undefined)
-    return [{ lead: { kind: 'cause', cause }, atUs: timedOut.atUs, sinceUs, detail: null }];
+  const failure = failedHandover(facts);
+  if (timedOut !== undefined && failure !== null)
+    return [{ lead: failure, atUs: timedOut.atUs, sinceUs, detail: null }];
   if (wonAtUs < 0 || !isMasterUp(facts.nodes[winner])) return [];
   const outageUs = outageAround(facts, winner, wonAtUs);
   const lead = { kind: 'replaced', master, winner, isManual: true, outageUs } as const;

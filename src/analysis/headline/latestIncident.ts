@@ -8,7 +8,7 @@ import { isUp } from './headlineNodes.ts';
 import type { Incident } from './Incident.ts';
 import { longFullSync } from './longFullSync.ts';
 import { operationIncidents } from './operationIncidents.ts';
-import { activeProblem, dataWarning, slotlessMaster } from './problems.ts';
+import { activeProblem, dataWarning, failedHandover, slotlessMaster } from './problems.ts';
 import type { Statement, StatementPair } from './Statement.ts';
 import { hasUnsafeState } from './toneOf.ts';
 import { noLossStatement, unsafeWritesStatement } from './writesStatement.ts';
@@ -56,7 +56,9 @@ function laterOutage(facts: HeadlineFacts, afterUs: number): Incident | null {
   if (last === undefined || outage === null) return null;
   const { repairedAtUs } = summary.recent;
   const isRepaired = repairedAtUs > afterUs && repairedAtUs >= outage.fromUs;
-  const isOwn = isRepaired || outage.fromUs > afterUs + AFTERMATH_US;
+  // Clients that send few commands may learn of a failover only after many seconds.
+  const isOfClients = outage.phases.every(({ reason }) => reason === 'clientErrors');
+  const isOwn = isRepaired || outage.fromUs > afterUs + (isOfClients ? RECENT_US : AFTERMATH_US);
   if (!isOwn || last.toUs < Math.max(afterUs, repairedAtUs)) return null;
   const access = summary.availability.judgedBy;
   return {
@@ -71,7 +73,7 @@ function laterOutage(facts: HeadlineFacts, afterUs: number): Incident | null {
 function laterRepair(facts: HeadlineFacts, afterUs: number): Incident | null {
   const atUs = facts.summary.recent.repairedAtUs;
   if (atUs < 0 || atUs <= afterUs || !isWhole(facts)) return null;
-  const lead = activeProblem(facts) ?? dataWarning(facts) ?? allUp(facts);
+  const lead = activeProblem(facts) ?? failedHandover(facts) ?? dataWarning(facts) ?? allUp(facts);
   const sync = longFullSync(facts.summary);
   return lead && { lead, atUs, sinceUs: atUs, detail: sync && { kind: 'fullSync', sync } };
 }

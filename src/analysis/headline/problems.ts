@@ -34,6 +34,12 @@ export function activeProblem(facts: HeadlineFacts): Statement | null {
   return warning === undefined ? { kind: 'cause', cause } : { kind: 'version', warning };
 }
 
+/** A manual failover that timed out, and after which the roles have not changed. */
+export function failedHandover({ summary }: HeadlineFacts): Statement | null {
+  const cause = summary.causes.find(({ stops }) => stops === 'handover');
+  return cause === undefined ? null : { kind: 'cause', cause };
+}
+
 /** Returns the most urgent state that has damaged data or is about to, or null if there is none. */
 export function dataWarning(facts: HeadlineFacts): Statement | null {
   const hazard = facts.summary.hazards?.find(({ id }) => id !== 'rivalMasters');

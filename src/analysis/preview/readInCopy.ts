@@ -1,7 +1,8 @@
 /** Answers a console command that only reads from a copy of the simulation, so that it leaves no trace. */
 import { ok } from '../../base/Result.ts';
 import { SECOND_US } from '../../base/timeUnits.ts';
-import type { ConsoleState, Engine, EngineWorld } from '../../engine/Engine.ts';
+import type { Engine, EngineWorld } from '../../engine/Engine.ts';
+import type { ConsoleState } from '../../protocol/ConsoleState.ts';
 import { isOperatorLine } from '../../protocol/isOperatorLine.ts';
 import type { Answer, ConsoleReply, PausedRead } from '../../protocol/messages.ts';
 import type { ConsoleCommand } from '../../protocol/WorldInput.ts';

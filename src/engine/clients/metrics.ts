@@ -2,6 +2,7 @@
  * Metrics of the workload's clients: counters for the current second and in total, a fixed latency
  * histogram, and each shard's last result.
  */
+import { withCopyLayout } from '../../base/stateCopy.ts';
 import { nodeAt } from '../connections/endpoints.ts';
 import { SAMPLE_US, type ClientsSummary, type MasterPath } from '../../protocol/ClientsSummary.ts';
 import { emit } from '../kernel/trace.ts';
@@ -87,7 +88,8 @@ export function createMetrics(shards: number): Metrics {
 
 function emptySecond(): SecondCounts {
   const okSamples = new Uint32Array(SAMPLES);
-  return { ok: 0, okSamples, errors: 0, redirects: 0, latency: new Uint32Array(CLASSES) };
+  const latency = new Uint32Array(CLASSES);
+  return withCopyLayout({ ok: 0, okSamples, errors: 0, redirects: 0, latency });
 }
 
 /** The counters of the current second. */

@@ -1,8 +1,8 @@
 /** Recognizes the console commands that a paused run can answer from a copy of its state. */
+import type { ConsoleState } from '../../protocol/ConsoleState.ts';
 import { isOperatorLine } from '../../protocol/isOperatorLine.ts';
 import type { ConsoleCommand } from '../../protocol/WorldInput.ts';
 import { nodeAt } from '../connections/endpoints.ts';
-import type { ConsoleState } from '../Engine.ts';
 import type { World } from '../kernel/World.ts';
 import { commandOf, findCommand } from '../server/dispatch.ts';
 import { trackerOf } from '../server/tracking/trackers.ts';

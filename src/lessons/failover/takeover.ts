@@ -78,8 +78,8 @@ export const TAKEOVER: Lesson = {
       waits: { event: 'failover.won' },
       reveals: true,
       text: {
-        en: 'A/1 won the election with the votes of {votes} of the 3 masters. The vote took {vote}.',
-        zh: 'A/1 获得 3 个主节点中 {votes} 个的选票，赢得了选举。投票用时 {vote}。',
+        en: 'A/1 is elected: {votes} of the 3 masters voted for it. The vote took {vote}.',
+        zh: '3 个主节点中有 {votes} 个投了票，A/1 当选，用时 {vote}。',
       },
     },
     {

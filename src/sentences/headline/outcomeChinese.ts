@@ -21,7 +21,7 @@ export const outcomeChinese: Translated<typeof outcomeEnglish> = {
   paused_replica: '副本 {{names}} 已暂停（SIGSTOP）。',
   paused_sentinel: '哨兵 {{names}} 已暂停（SIGSTOP）。',
   available_other: '服务仍然可用。',
-  link_cut: '发生了网络分区：一侧是 {{from}}，另一侧是 {{to}}。',
+  link_cut: '网络分区：一侧是 {{from}}，另一侧是 {{to}}。',
   link_oneWay: '从 {{from}} 发往 {{to}} 的流量被丢弃。',
   link_partial: '从 {{from}} 到 {{to}} 的部分连接被阻断。',
   link_slow: '从 {{from}} 到 {{to}} 的网络延迟增加了 {{amount}}。',

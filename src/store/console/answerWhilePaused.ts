@@ -1,4 +1,3 @@
-import { formatDuration } from '../../charts/time/formatTime.ts';
 import { isAsked } from '../../lessons/LessonState.ts';
 import type { ConsoleCommand } from '../../protocol/WorldInput.ts';
 import { lessonStore } from '../lesson/lesson.ts';
@@ -28,7 +27,7 @@ export async function answerWhilePaused(command: ConsoleCommand, times: number):
   const last = replies.at(-1);
   for (let count = 0; count < times; count++) replies.forEach(printReply);
   if (last === undefined || last.kind === 'redirect') appendEntry('silence', '');
-  else if (elapsedUs > PROMPT_US) appendEntry('late', formatDuration(elapsedUs));
+  else if (elapsedUs > PROMPT_US) appendEntry('late', String(elapsedUs));
   const isSelected = consoleStore.getState().node === command.node;
   if (command.follow && isSelected && last !== undefined && last.node >= 0)
     setConsoleNode(last.node);

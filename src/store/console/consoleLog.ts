@@ -12,7 +12,7 @@ export interface ConsoleEntry {
   readonly id: number;
   /**
    * In a paused run, `silence` stands for a read that got no reply, and has no text. `late` follows a
-   * reply that took long, and has that time as its text.
+   * reply that took long, and has that time in µs as its text.
    */
   readonly kind: 'prompt' | ConsoleReply['kind'] | 'note' | 'silence' | 'late';
   readonly prompt: string;

@@ -1,4 +1,5 @@
 import { useEffect, useRef } from 'react';
+import { formatDuration } from '../../charts/time/formatTime.ts';
 import { bidiIsolate } from '../../base/bidiIsolate.ts';
 import { useT } from '../../i18n/useT.ts';
 import { useConsole } from '../../store/console/consoleLog.ts';
@@ -40,7 +41,7 @@ export function ConsoleLog() {
           {entry.kind === 'prompt' && <span className={styles.prompt}>{entry.prompt}</span>}
           {/* INFO ends with a carriage return, which a terminal does not show. */}
           {entry.kind === 'late'
-            ? t('console.late', { time: entry.text })
+            ? t('console.late', { time: formatDuration(Number(entry.text)) })
             : bidiIsolate(entry.text.replace(/\r$/, ''))}
           {entry.kind === 'silence' && t('console.silence')}
           {entry.hint && (

@@ -165,7 +165,7 @@ export const chinese: Translated<typeof english> = {
   name_election: '选举',
   election_waited: '{{replica}} 等待 {{delay}}，随后赢得投票',
   election_skipped: '{{replica}} 是排名最高的副本，因此跳过选举等待并赢得投票',
-  election_retry: '{{replica}} 起初受阻，稍后赢得投票',
+  election_retry: '{{replica}} 起初无法当选，稍后赢得投票',
   span_rejecting: '拒绝写入',
   minority: '拒绝写入：无法连通多数主节点',
   nodes: '{{count}} 个节点',

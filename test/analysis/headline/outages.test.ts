@@ -146,7 +146,9 @@ describe('an outage', () => {
     expect(textOf(run.kill(0).to(1_100))).toMatch(
       /writes to shard A have been unavailable for 1.00 s/,
     );
-    expect(textOf(run.to(12_000))).toContain('A/1 cannot replace A, because it has not synced');
+    expect(textOf(run.to(12_000))).toContain(
+      'A/1 cannot replace A, because it has not completed its first sync',
+    );
   });
 
   test('of clients with a fixed address hides behind no finished failover', () => {

@@ -133,7 +133,9 @@ describe('an unsafe state', () => {
     );
 
     const split = 'Split brain: A and A/1 act as masters for the same keys.';
-    expect(textOf(run.give(restart(0)).to(12_000))).toContain(`${split} An operator must use`);
+    expect(textOf(run.give(restart(0)).to(12_000))).toContain(
+      `${split} An operator must keep one master`,
+    );
     expect(titlesOf(run)).toEqual([
       split,
       'A/2 was wiped by a full sync from A, which had restarted empty.',

@@ -34,5 +34,7 @@ test('a full disk is the cause when Sentinels replace a master that rejects writ
   expect([faultKind, outcome]).toEqual(['fault.diskFull', 'won']);
   expect((sdownAtUs - faultAtUs) / 1_000_000).toBeCloseTo(3, 0);
   expect(panel).toContain('A’s disk was full');
-  expect(headline).toMatch(/replaced A as master.*\. A rejects writes: its disk is full/);
+  expect(headline).toMatch(
+    /replaced A as master.*\. The old master A accepts no writes: its disk is full/,
+  );
 });

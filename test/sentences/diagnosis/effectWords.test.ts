@@ -58,7 +58,7 @@ const CASES: readonly (readonly [Partial<RemedyResult>, Partial<Effect>, string,
     { lost: 12, newlyLost: 7 },
     { lostWrites: 7, recoveryByWaitingUs: -1 },
     'loses 7 writes',
-    'Service recovers immediately. This loses 7 acknowledged writes. 5 writes have already been lost.',
+    'Service recovers immediately. This loses 7 acknowledged writes. 5 writes stay lost.',
   ],
   [
     { servedAfterUs: 518_000 },

@@ -63,7 +63,9 @@ const WAITS = [
     'noEligibleReplica',
   ].flatMap((step) => wait(step as WaitStep, bySentinels())),
   ...causesThatStop('election').flatMap((block) => wait('blocked', inCluster({ block }))),
-  ...causesThatStop('vote').flatMap((denial) => wait('votesRefused', inCluster({ denial }))),
+  ...causesThatStop('vote').flatMap((denial) =>
+    wait('votesRefused', inCluster({ kind: 'votes', denial })),
+  ),
   ...causesThatStop('sync').flatMap((syncProblem) =>
     wait('neverSynced', inCluster({ block: 'neverInSync', syncProblem })),
   ),
@@ -256,13 +258,10 @@ test('words are counted between spaces, and Chinese characters by their average'
 
 test('the reason for an outage is kept in preference to its length', () => {
   const [lead = null] = OUTAGES;
-  const [support = null] = wait(
-    'barred',
-    bySentinels({ block: 'sentinelsApart', have: 1, need: 2 }),
-  );
+  const [support = null] = wait('barred', bySentinels({ block: 'inTilt' }));
 
   expect(formatHeadline({ lead, support }, cast, translatorFor('en'))).toMatch(
-    /^The cluster is down \(CLUSTERDOWN\)\. The Sentinels cannot replace N\/0: the Sentinels are partitioned/,
+    /^The cluster is down \(CLUSTERDOWN\)\. The Sentinels cannot replace N\/0: .* \(TILT\)\.$/,
   );
 });
 

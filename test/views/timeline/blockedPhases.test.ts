@@ -16,7 +16,7 @@ describe.each([
     'two of three masters are down',
     () => healthy().kill(A).kill(B),
     'agree',
-    'needs 2 masters, and only 1 can',
+    'Masters that can vote: 1 (2 needed)',
   ],
   [
     'the only replica is down',

@@ -1,0 +1,12 @@
+/** The state of a console's connection. */
+export type ConsoleState =
+  | 'idle'
+  /** A command has no reply yet. */
+  | 'waiting'
+  /** The connection is in a transaction, has sent ASKING or tracks keys, so even a read changes it. */
+  | 'prepared'
+  /** A command that leads to `prepared` has no reply yet. */
+  | 'preparing'
+  | 'listening'
+  /** The server has closed the connection, and the console will notice that at its next command. */
+  | 'closed';
