@@ -132,7 +132,9 @@ function HeadlineSentence() {
   const isFirst = useRun((run) => run.setup?.scenario === 'three') && intro !== null;
   const [isLeft, isPresenting] = [useLeftLesson(), useIsPresenting()];
   const isUpcoming = useRun((run) => upcomingFault(run) !== null);
-  const isDiagnosed = useRun(({ diagnosis }) => diagnosis !== null);
+  // The steps that form a cluster are the remedy for its missing slots.
+  const isDiagnosed =
+    useRun(({ diagnosis }) => diagnosis !== null) && headline.lead?.kind !== 'forming';
   const isInLesson = useLesson(isLessonOpen);
   const hasRisk = useRun(({ resilience }) => warningOf(resilience) !== null);
   const { offers, rollout, failover, versionWarnings } = headline;

@@ -39,8 +39,11 @@ function fit(row: HTMLElement): void {
   const lead = text?.firstElementChild;
   if (!words || !text || !lead) return;
   for (const one of row.querySelectorAll('[data-hidden]')) one.removeAttribute('data-hidden');
-  if (actions)
+  if (actions) {
     hideUntil([...actions.querySelectorAll('[data-optional]')], () => fitsAcross(actions));
+    // The last buttons come from the diagnosis, whose tab has them too.
+    hideUntil([...actions.children].slice(2), () => fitsAcross(actions));
+  }
   if (notes)
     hideUntil([...notes.children].slice(1), () => notes.scrollHeight <= notes.clientHeight + 1);
   const setSize = (at: number): void => void (row.dataset['size'] = SIZES[at]);
