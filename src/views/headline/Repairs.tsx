@@ -130,7 +130,8 @@ function useEnter(isEnabled: boolean): RefObject<HTMLButtonElement | null> {
     const onKeyDown = (event: KeyboardEvent): void => {
       const isOurs =
         event.target === document.body || event.target === button.current?.closest('section');
-      if (event.key !== 'Enter' || event.repeat || !isOurs) return;
+      const isHidden = button.current?.hasAttribute('data-hidden') === true;
+      if (event.key !== 'Enter' || event.repeat || !isOurs || isHidden) return;
       event.preventDefault();
       button.current?.click();
     };

@@ -57,10 +57,14 @@ function hideUntil(elements: readonly Element[], fits: () => boolean): void {
   for (const one of elements.toReversed()) if (!fits()) one.setAttribute('data-hidden', '');
 }
 
-/** The buttons overflow to the left, which `scrollWidth` does not measure. */
+/** The buttons overflow to the left, which `scrollWidth` does not measure. A long label wraps instead. */
 function fitsAcross(row: Element): boolean {
   const leftOf = (element: Element): number => element.getBoundingClientRect().left;
-  return [...row.children].every((one) => one.clientWidth === 0 || leftOf(one) > leftOf(row) - 1);
+  const fits = (one: Element): boolean =>
+    leftOf(one) > leftOf(row) - 1 &&
+    (!one.hasAttribute('data-long') ||
+      (one.scrollHeight <= one.clientHeight && one.scrollWidth <= one.clientWidth));
+  return [...row.children].every((one) => one.clientWidth === 0 || fits(one));
 }
 
 function isWrapped(element: Element): boolean {
