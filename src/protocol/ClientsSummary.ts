@@ -24,7 +24,7 @@ export interface WaitingClients {
   readonly shards: readonly number[];
 }
 
-/** What the timeline needs to know about one second of the workload, besides its totals. */
+/** The details of one second of the workload that the timeline needs besides its totals. */
 export interface SecondDetails {
   /** The successful requests in each `SAMPLE_US` of the second. */
   readonly okSamples?: readonly number[];

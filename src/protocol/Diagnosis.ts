@@ -205,7 +205,7 @@ export interface WhatIfOutcome {
 }
 
 /**
- * What a remedy changes, compared with doing nothing for the same time from the same state. Every
+ * The effect of a remedy, compared with doing nothing for the same time from the same state. Every
  * cost that is shown to a user comes from here.
  */
 export interface Effect {

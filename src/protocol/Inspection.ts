@@ -1,4 +1,4 @@
-/** What the page can ask about one node or one key, and the answers. */
+/** The page's queries about one node or one key, and their results. */
 import type { QueueViews } from './QueueView.ts';
 import type { ScriptViews } from './ScriptView.ts';
 import type { NodeIndex } from './WorldInput.ts';

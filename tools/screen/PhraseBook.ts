@@ -10,7 +10,7 @@ export interface Phrase {
 }
 
 const MISSING = '[no value]';
-/** What a value becomes if it is absent, or if it is the name of a node that does not exist. */
+/** Matches the text of a missing value, and the name of a node that does not exist. */
 const BROKEN = /\[no value\]|undefined|NaN|Infinity|\{\{|(?:^|\s)[?–](?:[\s.,]|$)/;
 
 export class PhraseBook {

@@ -46,3 +46,13 @@ export interface HeadlineFacts {
   /** The progress of forming a cluster, or null if the run started with a formed cluster. */
   readonly formation: { readonly haveMet: boolean; readonly wantReplicas: boolean } | null;
 }
+
+/** Whether the deployment is a Cluster or has Sentinels. */
+export function hasAutomaticFailover({ isCluster, nodes }: HeadlineFacts): boolean {
+  return isCluster || nodes.some(({ isSentinel }) => isSentinel === true);
+}
+
+/** Whether a node reports cluster_state:ok, or is not part of a Cluster. */
+export function isClusterOkAt({ isCluster, nodes }: HeadlineFacts, node: number): boolean {
+  return !isCluster || nodes[node]?.isClusterOk === true;
+}

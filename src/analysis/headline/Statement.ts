@@ -86,7 +86,7 @@ export type WaitStep =
   | 'noEligibleReplica'
   | 'wronglyDown';
 
-/** What a pending failover is waiting for. Its figures are in `failover.waitingFor`. */
+/** The step at which a pending failover is waiting. Its figures are in `failover.waitingFor`. */
 export interface WaitStatement {
   readonly kind: 'wait';
   readonly step: WaitStep;
@@ -138,7 +138,7 @@ export type SplitStatement =
       /** Whether `master` replaced the only rival in a failover. */
       readonly isAfterFailover: boolean;
     }
-  /** What must happen before the rivals stop being masters. `atRisk` is the run's total. */
+  /** The event that will end the split brain. `atRisk` is the run's total. */
   | {
       readonly kind: 'splitUntil';
       readonly until: 'heal' | 'sentinel' | 'gossip' | 'operator';
@@ -184,7 +184,7 @@ export type OutcomeStatement =
   | { readonly kind: 'link'; readonly fault: LinkFault }
   | { readonly kind: 'merged'; readonly merger: Merger };
 
-/** What has happened to acknowledged writes. */
+/** The status of the acknowledged writes. */
 export type WritesStatement =
   /** `count` writes were lost since `sinceUs`, and `earlier` before it. Their sum is the run's total. */
   | {
@@ -210,7 +210,7 @@ export type ActivityStatement =
   | MoveStatement
   /** The progress of a rollout. */
   | { readonly kind: 'rollout'; readonly rollout: RolloutReport }
-  /** What keeps a rollout from continuing: its `failedHandover`, `awaited` nodes or `stalledUs`. */
+  /** The reason why a rollout is waiting: its `failedHandover`, `awaited` nodes or `stalledUs`. */
   | { readonly kind: 'rolloutWait'; readonly rollout: RolloutReport }
   /** The outages that have ended since a rollout began. */
   | { readonly kind: 'rolloutOutages'; readonly outages: RolloutOutages }

@@ -5,7 +5,7 @@ import type { FailoverPhases } from '../../protocol/Summary.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import { firstWriteAtUs } from '../outcome.ts';
 import type { Downtime } from './downtime.ts';
-import type { HeadlineFacts } from './HeadlineFacts.ts';
+import { hasAutomaticFailover, type HeadlineFacts } from './HeadlineFacts.ts';
 import { isMasterUp, isOut, isPaused, replicaOf, syncedReplicaOf } from './headlineNodes.ts';
 import { longFullSync } from './longFullSync.ts';
 import { isBlocked, pendingFailovers, waitStatement } from './pendingFailover.ts';
@@ -71,9 +71,8 @@ function lostIdentity({ summary, nodes }: HeadlineFacts, { reason }: Downtime): 
 
 /** Without Cluster or Sentinel, only an operator can replace a master. */
 function awaitedOperator(facts: HeadlineFacts, master: NodeIndex): Statement | null {
-  const { nodes, isCluster, summary } = facts;
-  const isAutomatic = isCluster || nodes.some(({ isSentinel }) => isSentinel === true);
-  if (isAutomatic || !isOut(nodes[master]?.state ?? -1)) return null;
+  const { nodes, summary } = facts;
+  if (hasAutomaticFailover(facts) || !isOut(nodes[master]?.state ?? -1)) return null;
   const emptied = nodesAtRisk(summary.versions, 'emptiedReplicas');
   const hasReplica =
     replicaOf(nodes, master) >= 0 && emptied.every((one) => nodes[one]?.master !== master);

@@ -2,7 +2,7 @@
 import type { FailoverPhases, ManualFailover } from '../../protocol/Summary.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import { lengthUs, outageDuringUs, outagesOf } from '../outcome.ts';
-import type { HeadlineFacts } from './HeadlineFacts.ts';
+import { hasAutomaticFailover, isClusterOkAt, type HeadlineFacts } from './HeadlineFacts.ts';
 import { isMasterUp, isOut, isUp } from './headlineNodes.ts';
 import { changedAtUs, type Incident } from './Incident.ts';
 import { failedHandover } from './problems.ts';
@@ -49,7 +49,7 @@ function outcomeOf(facts: HeadlineFacts, failover: FailoverPhases): Outcome | nu
   return { lead: { kind: 'returned', node, outageUs }, atUs };
 }
 
-/** What the old master is now decides what there is to say. */
+/** The outcome depends on the old master's current state and role. */
 function outcomeOfPromotion(facts: HeadlineFacts, failover: FailoverPhases): Outcome | null {
   const { master: node, winner, wonAtUs, isForced } = failover;
   const old = facts.nodes[node];
@@ -75,11 +75,11 @@ function outcomeOfPromotion(facts: HeadlineFacts, failover: FailoverPhases): Out
 }
 
 /** A reason such as a full disk also explains the failover, unlike the cluster's own state. */
-function rejectionOf({ summary, nodes, isCluster }: HeadlineFacts, node: NodeIndex): Statement {
+function rejectionOf(facts: HeadlineFacts, node: NodeIndex): Statement {
+  const { summary } = facts;
   const { atRisk } = summary.ledger;
   const cause = summary.causes.find((one) => one.stops === 'write' && one.nodes[0] === node);
-  const isClusterOk = !isCluster || nodes[node]?.isClusterOk === true;
-  return cause !== undefined && isClusterOk && atRisk === 0
+  return cause !== undefined && isClusterOkAt(facts, node) && atRisk === 0
     ? { kind: 'cause', cause, isOfOldMaster: true }
     : { kind: 'oldMasterRejects', node, atRisk };
 }
@@ -114,8 +114,8 @@ function outageAround({ summary }: HeadlineFacts, node: NodeIndex, atUs: number)
 
 /** In plain replication, a replica that an operator has promoted replaces a master that is down. */
 function promotionsByHand(facts: HeadlineFacts): readonly Incident[] {
-  const { summary, nodes, isCluster } = facts;
-  if (isCluster || nodes.some(({ isSentinel }) => isSentinel === true)) return [];
+  if (hasAutomaticFailover(facts)) return [];
+  const { summary, nodes } = facts;
   return summary.shards.flatMap(({ nodes: members }) => {
     const byTime = members.toSorted((a, b) => changedAtUs(facts, b) - changedAtUs(facts, a));
     const winner = byTime.find((node) => isMasterUp(nodes[node])) ?? -1;

@@ -35,7 +35,7 @@ export function describeLatestIncident(facts: HeadlineFacts): StatementPair | nu
   return { lead, support: candidates.find(isNew) ?? null };
 }
 
-/** Of incidents with the same time, the first in the list is chosen. */
+/** If several incidents have the same time, the first in the list is chosen. */
 function latestIncident(facts: HeadlineFacts): Incident | null {
   const [latest = null] = [
     ...operationIncidents(facts),

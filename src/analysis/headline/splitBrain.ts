@@ -1,6 +1,6 @@
 /** Describes several running masters that accept writes for the same keys. */
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
-import type { HeadlineFacts } from './HeadlineFacts.ts';
+import { isClusterOkAt, type HeadlineFacts } from './HeadlineFacts.ts';
 import { isMasterUp, isUp } from './headlineNodes.ts';
 import { isBlocked, pendingFailovers, waitStatement } from './pendingFailover.ts';
 import type { Statement, StatementPair } from './Statement.ts';
@@ -25,15 +25,11 @@ export function describeSplitBrain(facts: HeadlineFacts): StatementPair | null {
 }
 
 /** Whether a master would acknowledge a write from a client that reaches it. */
-export function acceptsWrites(
-  { summary, nodes, isCluster }: HeadlineFacts,
-  node: NodeIndex,
-): boolean {
-  const isRejecting = summary.causes.some(
+export function acceptsWrites(facts: HeadlineFacts, node: NodeIndex): boolean {
+  const isRejecting = facts.summary.causes.some(
     ({ stops, nodes: affected }) => stops === 'write' && affected.includes(node),
   );
-  const isClusterOk = !isCluster || nodes[node]?.isClusterOk === true;
-  return isMasterUp(nodes[node]) && isClusterOk && !isRejecting;
+  return isMasterUp(facts.nodes[node]) && isClusterOkAt(facts, node) && !isRejecting;
 }
 
 /** Returns the one of `masters` that has the highest epoch, or -1 if no configuration decides. */

@@ -23,7 +23,7 @@ import {
   type ListedNode,
 } from './replies.ts';
 
-/** What one Sentinel reports about one master. Each instance has its process's index as `node`. */
+/** One Sentinel's report about one master. Each instance has its process's index as `node`. */
 export interface SentinelReport {
   readonly node: number;
   /** The node in the reply to GET-MASTER-ADDR-BY-NAME. */

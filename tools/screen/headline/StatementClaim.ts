@@ -6,11 +6,11 @@ import type { RecordedRun } from '../evidence/RecordedRun.ts';
 import type { Bounds } from '../evidence/StoredWrites.ts';
 import type { Verdict } from '../Judgement.ts';
 
-/** What a statement of the headline is compared with. */
+/** The evidence against which a statement of the headline is checked. */
 export interface Evidence {
   readonly run: RecordedRun;
   readonly now: Deployment;
-  /** What the page reports. Its outages are confirmed separately, and are the source of all lengths. */
+  /** The page's summary. Its outages are confirmed separately, and are the source of all lengths. */
   readonly summary: RunSummary;
   /** Counts the acknowledged writes that had a status at an instant. The default is the present. */
   readonly countWrites: (status: WriteStatus, atUs?: number) => Bounds;

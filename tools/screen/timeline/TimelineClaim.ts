@@ -9,7 +9,7 @@ import type { Verdict } from '../Judgement.ts';
 export interface TimelineClaim {
   readonly run: RecordedRun;
   readonly now: Deployment;
-  /** What the page reports. Its outages are confirmed separately, and are the source of all lengths. */
+  /** The page's summary. Its outages are confirmed separately, and are the source of all lengths. */
   readonly summary: RunSummary;
   readonly episode: Episode | null;
   readonly params: Params;
