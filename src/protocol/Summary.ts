@@ -362,6 +362,8 @@ export interface RunSummary extends HazardSummary {
   readonly recent: RecentEvents;
   /** Each running Sentinel's view of each master that it monitors. */
   readonly sentinels: readonly SentinelView[];
+  /** The masters whose promotion only stopped processes know of. Absent if there are none. */
+  readonly unannouncedMasters?: readonly NodeIndex[];
   /**
    * The replication streams of masters that have replicas. Only the first forty are included, plus
    * those of the shard that the UI requests in `streamsOf`.

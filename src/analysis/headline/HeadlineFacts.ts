@@ -20,6 +20,7 @@ export interface HeadlineFacts {
     | 'mergers'
     | 'recent'
     | 'sentinels'
+    | 'unannouncedMasters'
     | 'shards'
     | 'nowUs'
     | 'availability'

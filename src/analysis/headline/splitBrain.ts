@@ -34,8 +34,9 @@ export function acceptsWrites(facts: HeadlineFacts, node: NodeIndex): boolean {
 
 /** Returns the one of `masters` that has the highest epoch, or -1 if no configuration decides. */
 function currentMaster(facts: HeadlineFacts, masters: readonly NodeIndex[]): NodeIndex {
-  const { slots } = facts.summary;
+  const { slots, unannouncedMasters } = facts.summary;
   if (slots !== undefined) return slots.ranges.find(({ rival }) => rival >= 0)?.owner ?? -1;
+  if (unannouncedMasters !== undefined) return -1;
   const shardOf = (node: NodeIndex): number | undefined => facts.summary.nodes[node]?.shard;
   const [newest, ...older] = runningSentinels(facts)
     .filter(({ address }) => shardOf(address) === shardOf(masters[0] ?? -1))

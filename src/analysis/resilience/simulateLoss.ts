@@ -1,6 +1,6 @@
 /** Simulates the loss of one failure domain in a copy of a deployment that is ready for it. */
 import { SECOND_US } from '../../base/timeUnits.ts';
-import { OBSERVATION_US } from '../../protocol/Diagnosis.ts';
+import { OBSERVATION_US, type WhatIfOutcome } from '../../protocol/Diagnosis.ts';
 import { FEW_NODES_MAX } from '../../protocol/Frame.ts';
 import type { DomainFailure, DomainFailureResult } from '../../protocol/ResilienceReport.ts';
 import type { Engine } from '../../engine/Engine.ts';
@@ -117,5 +117,31 @@ function* observe(
   });
   const { unserved } = serviceOf(engine, world);
   const obstacles = unserved > 0 ? counted.obstacles : [];
-  return { result: { ...counted, ...future, unserved, obstacles }, watchedUs };
+  const added = yield* lossesBeyondWaiting(present, future, watchedUs);
+  return { result: { ...counted, ...future, ...added, unserved, obstacles }, watchedUs };
+}
+
+type Losses = Pick<WhatIfOutcome, 'newlyLost' | 'newlyAtRisk'>;
+
+/** The simulations of doing nothing, by their length. */
+const waitedOutcomes = new WeakMap<Settled, Map<number, Losses>>();
+
+/** A failure is not blamed for the writes that an ongoing incident loses or endangers anyway. */
+function* lossesBeyondWaiting(present: Settled, own: Losses, watchedUs: number): Steps<Losses> {
+  const { newlyLost, newlyAtRisk } = own;
+  if (newlyLost + newlyAtRisk === 0 || !hasIncident(present)) return { newlyLost, newlyAtRisk };
+  const known = waitedOutcomes.get(present) ?? new Map<number, Losses>();
+  const { at, maySkip } = present;
+  const waited =
+    known.get(watchedUs) ??
+    (yield* watchFuture(at.engine, present, [], watchedUs, { maySkip })).future;
+  waitedOutcomes.set(present, known.set(watchedUs, waited));
+  const lost = Math.max(0, newlyLost - waited.newlyLost);
+  const unsafe = newlyLost + newlyAtRisk - waited.newlyLost - waited.newlyAtRisk;
+  return { newlyLost: lost, newlyAtRisk: Math.max(0, unsafe - lost) };
+}
+
+function hasIncident({ at, measure }: Settled): boolean {
+  const { writes, unserved, unlinkedReplicas } = measure;
+  return writes.atRisk + unserved + unlinkedReplicas.length + at.summarize().faults.length > 0;
 }

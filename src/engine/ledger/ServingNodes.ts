@@ -32,16 +32,21 @@ export class ServingNodes {
   private readonly world: World;
   private readonly hasClaims: boolean;
 
-  constructor(world: World) {
+  /** @param successors nodes to treat as current masters, although no running process does */
+  constructor(world: World, successors: readonly number[] = []) {
     this.world = world;
     const running = world.servers.filter((one): one is ServerState => isServing(world, one));
     const claims = slotClaims(world);
-    this.owners = strongestClaims(world, claims, (claim) => isRecognised(world, claim));
+    this.owners = strongestClaims(
+      world,
+      claims,
+      (claim) => successors.includes(claim.node) || isRecognised(world, claim),
+    );
     this.hasClaims = claims.length > 0;
     const claimants = new Set(claims.map(({ node }) => node));
     for (const server of running) if (server.cluster) this.addClusterNode(server, claimants);
     const standalone = running.filter(({ cluster }) => !cluster);
-    if (standalone.length > 0) this.addStandalone(standalone);
+    if (standalone.length > 0) this.addStandalone(standalone, successors);
   }
 
   ownerOf(slot: number): number {
@@ -118,12 +123,13 @@ export class ServingNodes {
     );
   }
 
-  private addStandalone(servers: readonly ServerState[]): void {
+  private addStandalone(servers: readonly ServerState[], successors: readonly number[]): void {
     const { world } = this;
     const replaced = replacedMasters(world, servers);
     for (const { process } of servers) {
       const top = topOfChain(world, process);
-      if (replaced.has(top)) continue;
+      const successor = successors.find((one) => shardOf(world, one) === shardOf(world, process));
+      if (successor === undefined ? replaced.has(top) : top !== successor) continue;
       const master = world.servers[top] ?? null;
       const hasMaster = isServing(world, master) && !master.isReplica;
       if (top === process || !hasMaster) this.anySlot.push(process);

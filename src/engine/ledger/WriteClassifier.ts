@@ -1,7 +1,8 @@
 /**
  * The single definition of a write's status:
  *
- * - *safe*: the write is held by a node that serves its key (`ServingNodes.ts`);
+ * - *safe*: the write is held by a node that serves its key (`ServingNodes.ts`), and would still
+ *   be if a promotion that only stopped processes know of took effect;
  * - *at risk*: the write is held only by a file, or by a node that is down, paused or replaced;
  * - *lost*: no process and no file holds the write.
  *
@@ -33,6 +34,8 @@ const ANY_OWNER = -2;
 export class WriteClassifier {
   readonly copies: readonly DataCopy[];
   readonly serving: ServingNodes;
+  /** Classifies as if the unannounced promotions had taken effect. Null if there are none. */
+  readonly ifAnnounced: WriteClassifier | null;
   readonly unread: ReadonlySet<number>;
   private readonly log: WriteLog;
   private readonly moves: KeyMoves;
@@ -48,13 +51,17 @@ export class WriteClassifier {
   private readonly safeLimits = new Map<number, Map<number, number>>();
   private readonly heldLimits = new Map<number, number>();
 
-  constructor(world: World) {
+  constructor(world: World, unannounced: readonly number[], serving = new ServingNodes(world)) {
     this.unread = unreadRestores(world);
     this.log = world.ledger.log;
     this.moves = keyMovesOf(this.log);
     this.copies = dataCopies(world);
     this.incomplete = this.copies.filter(({ skipped }) => skipped !== undefined);
-    this.serving = new ServingNodes(world);
+    this.serving = serving;
+    this.ifAnnounced =
+      unannounced.length === 0
+        ? null
+        : new WriteClassifier(world, [], new ServingNodes(world, unannounced));
     for (const copy of this.copies)
       if (copy.medium === 'memory') this.memories.set(copy.process, copy);
   }
@@ -84,6 +91,12 @@ export class WriteClassifier {
   }
 
   private statusOfKey(serial: number): WriteStatus {
+    const status = this.currentStatusOfKey(serial);
+    if (status !== 'safe' || this.ifAnnounced === null) return status;
+    return this.ifAnnounced.currentStatusOfKey(serial) === 'safe' ? 'safe' : 'atRisk';
+  }
+
+  private currentStatusOfKey(serial: number): WriteStatus {
     const route = this.moves.routeOf(serial);
     // A master that lacks a write migrates the key without it, so the route alone proves nothing.
     if (route !== null && this.log.has(serial, EntryFlag.leftOut))

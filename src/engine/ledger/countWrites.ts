@@ -9,6 +9,7 @@ import type { World } from '../kernel/World.ts';
 import type { DataCopy } from './dataCopies.ts';
 import { addCounts, countLost, emptyCounts, type LossCounts } from './LossCounts.ts';
 import { explainLoss } from './lossReason.ts';
+import { unannouncedMasters } from './unannouncedMasters.ts';
 import { WriteClassifier } from './WriteClassifier.ts';
 import { CHUNK_ENTRIES, EntryFlag, EntryKind, type WriteLog } from './WriteLog.ts';
 import { addSpan, type WriteSpan } from './WriteSpan.ts';
@@ -56,9 +57,10 @@ export function countIfAny(world: World): WriteCounts | null {
   return world.ledger.acked === 0 ? null : countWrites(world);
 }
 
-export function countWrites(world: World): WriteCounts {
+/** @param unannounced the masters whose promotion only stopped processes know of */
+export function countWrites(world: World, unannounced = unannouncedMasters(world)): WriteCounts {
   const { log, retired } = world.ledger;
-  const classifier = new WriteClassifier(world);
+  const classifier = new WriteClassifier(world, unannounced);
   const layout = layoutOf(world, classifier);
   const before = cache.get(log);
   const isSame =
@@ -88,7 +90,8 @@ export function countWrites(world: World): WriteCounts {
  * and why. Slot owners and the log positions of the data copies are left out, because
  * `unchangedUntil` compares those separately.
  */
-function layoutOf(world: World, { copies, serving, unread }: WriteClassifier): readonly unknown[] {
+function layoutOf(world: World, classifier: WriteClassifier): readonly unknown[] {
+  const { copies, serving, unread, ifAnnounced } = classifier;
   const facts: unknown[] = [world.ledger.terms.next];
   const add = (label: string, key: number, list: readonly number[]): void => {
     facts.push(label, key);
@@ -104,7 +107,10 @@ function layoutOf(world: World, { copies, serving, unread }: WriteClassifier): r
   serving.importers.forEach((nodes, slot) => add('importers', slot, nodes));
   add('anySlot', 0, serving.anySlot);
   add('unread', 0, [...unread]);
-  return facts;
+  if (ifAnnounced === null) return facts;
+  for (const { first, last, owner } of ifAnnounced.serving.owners.ranges)
+    facts.push(first, last, owner);
+  return [...facts, ...layoutOf(world, ifAnnounced)];
 }
 
 /**

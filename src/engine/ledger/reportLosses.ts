@@ -68,9 +68,17 @@ export function onLedgerTick(world: World): boolean {
   return true;
 }
 
+/**
+ * The trace and the simulation state go by what the running processes know. A promotion that only
+ * stopped processes know of cannot make a write lost, so it matters only to queries.
+ */
+function countForTrace(world: World): WriteCounts {
+  return countWrites(world, []);
+}
+
 function check(world: World): void {
   const { watch, acked } = world.ledger;
-  const counts = countWrites(world);
+  const counts = countForTrace(world);
   recordNewLosses(world, counts);
   const { atRisk, lost } = counts.total;
   const quietMs = nowMs(world) - watch.changedMs;
@@ -115,7 +123,7 @@ function recordNewLosses(world: World, { classifier, chunks }: WriteCounts): voi
 
 function retire(world: World): void {
   const { log, retired } = world.ledger;
-  const oldest: readonly ChunkCounts[] = countWrites(world).chunks.slice(0, RETIRED_CHUNKS);
+  const oldest: readonly ChunkCounts[] = countForTrace(world).chunks.slice(0, RETIRED_CHUNKS);
   for (const counts of oldest) {
     addCounts(retired, counts);
     log.retireOldestChunk();

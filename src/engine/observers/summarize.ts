@@ -10,6 +10,7 @@ import type { RunSummary } from '../../protocol/Summary.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import { pastOf, type TracePast } from '../../protocol/TracePast.ts';
 import { countIfAny, summarizeLedger } from '../ledger/countWrites.ts';
+import { unannouncedMasters } from '../ledger/unannouncedMasters.ts';
 import { unsafeGroups } from '../ledger/unsafeGroups.ts';
 import { unsafeTimes } from '../ledger/unsafeTimes.ts';
 import { servedSinceUs } from '../clients/interruptions.ts';
@@ -90,6 +91,7 @@ export function summarize(
   const faults = linkFaults(world);
   const slots = hasSlots(world.shared.setup) ? slotOwnership(world, faults) : undefined;
   const writes = countIfAny(world);
+  const unannounced = unannouncedMasters(world);
   const handovers = listManualFailovers(world, past);
   const supervisor = supervisorView(world);
   const versions = versionSummary(world);
@@ -107,6 +109,7 @@ export function summarize(
     recent: recentEvents(world, past),
     exposed: exposedMasters(roll, sentinels),
     sentinels,
+    ...(unannounced.length > 0 && { unannouncedMasters: unannounced }),
     streams: streamViews(world, past, streamsOf),
     ledger: summarizeLedger(world, writes),
     unsafeGroups: unsafeGroups(world, writes),

@@ -30,6 +30,11 @@ function rewrittenFile(world: World, { host, index }: Process): RewrittenFile | 
     null) as RewrittenFile | null;
 }
 
+/** Every directive that the process had at its last rewrite, or none if it never rewrote the file. */
+export function rewrittenDirectives(world: World, process: Process): Directives {
+  return rewrittenFile(world, process)?.directives ?? {};
+}
+
 /**
  * The directives from the last rewrite, or none if the file was never rewritten. A real file omits
  * the defaults of the server that wrote it, which matters when another server reads it.

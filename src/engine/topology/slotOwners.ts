@@ -70,7 +70,7 @@ export function slotClaims(world: World): readonly SlotClaim[] {
  * Whether a node's slot claim still counts. The claim of a node that is down counts as long as some
  * running node assigns slots to it.
  */
-export function isRecognised(world: World, { node }: SlotClaim): boolean {
+export function isRecognised(world: World, { node }: Pick<SlotClaim, 'node'>): boolean {
   if (world.servers[node] !== null) return true;
   const { bus } = world;
   const column = columnAt(world, node);

@@ -52,6 +52,7 @@ function masterRole(moment: Moment, node: number): Phrase {
   const { isCluster, owners, summary } = moment;
   const hasEnded = moment.hasEnded(node);
   if (moment.factsOf(node).isRemoved) return say('cards.role_removed');
+  if (isCluster && summary.unannouncedMasters?.includes(node)) return say('cards.role_master');
   const claims = !isCluster || moment.factsOf(node).slots > 0;
   const last = summary.failovers.findLast(
     ({ outcome, master, winner }) => outcome === 'won' && (master === node || winner === node),

@@ -100,3 +100,21 @@ test('a large cluster is observed until replicas that split the vote have retrie
 
   expect(reports[0]?.watchedUs).toBe(105_000_000);
 });
+
+test('a failure is not blamed for the writes that an ongoing split brain puts at risk', () => {
+  const cut = {
+    type: 'link.cut',
+    from: [0, 3],
+    to: [1, 2, 4, 5],
+    ways: 'both',
+    clients: false,
+  } as const;
+  const setup = watched(2);
+  const workload = { ...setup.workload, library: 'ioredis' } as const;
+
+  const { risks } = surveyed({ ...setup, workload }, 20, at(10, cut));
+  const ofLastSentinel = risks.find(({ place }) => place.nodes.join(',') === '5');
+
+  expect(ofLastSentinel?.atRisk).toBeGreaterThan(1_000);
+  expect(ofLastSentinel).toMatchObject({ newlyLost: 0, newlyAtRisk: 0 });
+});

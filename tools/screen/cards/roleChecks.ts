@@ -10,9 +10,15 @@ import type { CardClaim } from './CardClaim.ts';
 const isMaster = ({ now, node }: CardClaim): Verdict =>
   unless(now.wasMaster(node), 'ROLE does not say master');
 
+const isAnnounced = ({ now, node }: CardClaim): boolean =>
+  now.shards.some((shard) => now.announcedMasters(shard).includes(node));
+
 const isCurrent = (claim: CardClaim): Verdict =>
   isMaster(claim) ??
-  unless(claim.now.isCurrentMaster(claim.node), 'another node is the current master');
+  unless(
+    claim.now.isCurrentMaster(claim.node) || isAnnounced(claim),
+    'another node is the current master',
+  );
 
 /** Sentinels on two sides of a partition can name different masters in the same epoch. */
 const isTied = ({ now }: CardClaim): boolean =>
@@ -85,7 +91,7 @@ export const ROLE_CHECKS: Checks<CardClaim> = {
         ),
       'no Sentinel is promoting it',
     ),
-  'cards.role_unnamed': isNotCurrent,
+  'cards.role_unnamed': (claim) => (isAnnounced(claim) ? isNotCurrent(claim) : isMaster(claim)),
   'cards.role_oldMaster': isNotCurrent,
   'cards.role_replacedMaster': isNotCurrent,
   'cards.role_stoppedMaster': (claim) =>

@@ -8,9 +8,12 @@ import type { World } from '../../../src/engine/index.ts';
 import { countSlots, hasFlag, overlap, type Slots } from './replies.ts';
 import { Servers } from './Servers.ts';
 
-/** Slots that the same nodes claim. The claim with the highest config epoch comes first. */
+/** Slots that the same nodes claim. */
 export interface ClaimedSlots extends Slots {
+  /** By descending config epoch, but a stopped node that all others take for a replica comes last. */
   readonly claimants: readonly number[];
+  /** The claimant with the highest config epoch. */
+  readonly newest?: number | undefined;
 }
 
 /** Returns the deployment just before a node last exited or restarted, or null if it never has. */
@@ -69,9 +72,21 @@ export class Deployment extends Servers {
       return starts.slice(0, -1).map((first, at) => {
         const range = { first, last: (starts[at + 1] as number) - 1 };
         const claimants = own.filter(({ slots }) => slots.some((one) => overlap(one, range)));
-        return { ...range, claimants: claimants.map(({ node }) => node) };
+        const nodes = claimants.map(({ node }) => node);
+        const rank = (node: number): number => Number(this.isUnannounced(node));
+        return {
+          ...range,
+          claimants: nodes.toSorted((a, b) => rank(a) - rank(b)),
+          newest: nodes[0],
+        };
       });
     });
+  }
+
+  private isUnannounced(node: number): boolean {
+    const isUnaware = (one: number): boolean =>
+      this.isDead(one) || this.flagged(one, 'slave').includes(node);
+    return this.isDead(node) && this.dataNodes.every(isUnaware);
   }
 
   slotsOwnedBy(node: number): readonly Slots[] {
@@ -99,18 +114,39 @@ export class Deployment extends Servers {
    */
   currentMasters(shard: number): readonly number[] {
     if (this.isCluster)
-      return [...new Set(this.rangesOf(shard).flatMap((one) => one.claimants[0] ?? []))];
-    const reports = this.sentinels.flatMap((node) => this.latest(node).sentinel(node, shard) ?? []);
-    const epochs = reports.map(({ master }) => Number(master.fields['config-epoch']));
-    const newest = reports.filter((_, at) => epochs[at] === Math.max(...epochs));
-    if (newest.length > 0) return [...new Set(newest.map(({ named }) => named))];
+      return [...new Set(this.rangesOf(shard).flatMap((one) => one.newest ?? []))];
+    const saved = this.namedBy(this.sentinels, shard);
+    const announced = this.announcedMasters(shard);
+    const isUndone = announced.length > 0 && !saved.some((node) => this.wasMaster(node));
+    if (saved.length > 0) return isUndone ? announced : saved;
     const masters = this.serversOf(shard).filter((node) => this.wasMaster(node));
     const isAnyRunning = masters.some((node) => this.isRunning(node));
     return masters.filter((node) => !isAnyRunning || !this.isDead(node));
   }
 
+  /** The current masters, if a promotion that only stopped processes know of is left out. */
+  announcedMasters(shard: number): readonly number[] {
+    const isUp = (node: number): boolean => !this.isDead(node);
+    if (!this.isCluster) return this.namedBy(this.sentinels.filter(isUp), shard);
+    return [...new Set(this.rangesOf(shard).flatMap((one) => one.claimants[0] ?? []))];
+  }
+
+  /** The nodes that the newest configuration among these Sentinels names. */
+  private namedBy(sentinels: readonly number[], shard: number): readonly number[] {
+    const reports = sentinels.flatMap((node) => this.latest(node).sentinel(node, shard) ?? []);
+    const epochs = reports.map(({ master }) => Number(master.fields['config-epoch']));
+    const newest = reports.filter((_, at) => epochs[at] === Math.max(...epochs));
+    return [...new Set(newest.map(({ named }) => named))];
+  }
+
+  /** Whether the running processes take a node for the master, and stopped ones know of a newer one. */
+  isDisputed(shard: number): boolean {
+    const current = this.currentMasters(shard);
+    return this.announcedMasters(shard).some((node) => !current.includes(node));
+  }
+
   isCurrentMaster(node: number): boolean {
-    if (this.isCluster) return this.owners().includes(node);
+    if (this.isCluster) return this.claims().some(({ newest }) => newest === node);
     return this.wasMaster(node) && this.currentMasters(this.homeOf(node)).includes(node);
   }
 

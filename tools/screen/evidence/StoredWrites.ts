@@ -49,7 +49,7 @@ export class StoredWrites {
   private readonly repeated: ReadonlySet<number>;
   private readonly now: Deployment;
   private readonly statuses = new Map<Acknowledgement, readonly WriteStatus[]>();
-  private readonly serving = new Map<number, readonly number[]>();
+  private readonly serving = new Map<number, readonly (readonly number[])[]>();
   private readonly lostAtUs: Map<Acknowledgement, number>;
   private dataSets: readonly (ServerState | null)[] | null = null;
 
@@ -99,7 +99,9 @@ export class StoredWrites {
     const { now } = this;
     const shard = now.shardOfSlot(keySlotOf(write.key));
     if (this.isOverwritten(write)) return ['safe', 'atRisk', 'lost'];
-    if (this.servingNodes(shard).some((node) => this.isOn(node, write)))
+    const isServed = (nodes: readonly number[]): boolean =>
+      nodes.some((node) => this.isOn(node, write));
+    if (this.servingNodes(shard).every(isServed))
       // With two current masters, the servers' replies do not say which of them will be kept.
       return now.currentMasters(shard).length > 1 ? ['safe', 'atRisk'] : ['safe'];
     const holders = now.dataNodes.filter((node) => this.isOn(node, write));
@@ -114,18 +116,40 @@ export class StoredWrites {
     return ['lost'];
   }
 
-  /** The current masters or, in place of one that is not running, its running replicas. */
-  private servingNodes(shard: number): readonly number[] {
+  /** The groups of nodes that must each have a safe write. A disputed shard has two. */
+  private servingNodes(shard: number): readonly (readonly number[])[] {
     const { now } = this;
-    const standIns = (node: number, depth: number): readonly number[] =>
-      now.isRunning(node) || depth > now.all.length
-        ? [node]
-        : now.dataNodes
-            .filter((one) => now.latest(one).masterOf(one) === node)
-            .flatMap((one) => standIns(one, depth + 1));
     const known =
-      this.serving.get(shard) ?? now.currentMasters(shard).flatMap((node) => standIns(node, 0));
+      this.serving.get(shard) ??
+      [
+        now.currentMasters(shard),
+        ...(now.isDisputed(shard) ? [now.announcedMasters(shard)] : []),
+      ].map((masters) =>
+        masters
+          .filter((node) => !this.followsOtherMaster(node))
+          .flatMap((node) => this.standIns(node, 0)),
+      );
     this.serving.set(shard, known);
     return known;
+  }
+
+  /** The node or, if it is not running, its running replicas. */
+  private standIns(node: number, depth: number): readonly number[] {
+    const { now } = this;
+    if (now.isRunning(node) || depth > now.all.length) return [node];
+    return now.dataNodes
+      .filter((one) => now.latest(one).masterOf(one) === node)
+      .flatMap((one) => this.standIns(one, depth + 1));
+  }
+
+  /** The Sentinels may name a node that has restarted as a replica of the master that it replaced. */
+  private followsOtherMaster(node: number): boolean {
+    const { now } = this;
+    const chain = [node];
+    for (let at = node; !now.isDead(at) && !now.isMaster(at); chain.push(at)) {
+      at = now.masterOf(at);
+      if (at < 0 || chain.includes(at)) return false;
+    }
+    return chain.length > 1;
   }
 }

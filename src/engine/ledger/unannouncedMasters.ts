@@ -1,0 +1,73 @@
+/**
+ * Finds promotions that only stopped processes know of. Such a promotion takes effect if the process
+ * restarts and has no effect otherwise, so a write is safe only if it survives both cases.
+ */
+import { isSentinel } from '../../protocol/deployment.ts';
+import { cellOf, NodeFlag } from '../cluster/BusTable.ts';
+import type { Process } from '../kernel/Process.ts';
+import type { World } from '../kernel/World.ts';
+import { isIp } from '../network/ip.ts';
+import { nodeAt } from '../sentinel/addresses.ts';
+import { rewrittenDirectives } from '../server/configFile.ts';
+import { columnAt, ownCell } from '../topology/identity.ts';
+import { isRecognised } from '../topology/slotOwners.ts';
+
+const MONITOR = 'sentinel monitor ';
+
+interface SavedMaster {
+  readonly name: string;
+  readonly epoch: number;
+  readonly node: number;
+}
+
+export function unannouncedMasters(world: World): readonly number[] {
+  const stopped = world.processes.filter(({ index }) => world.servers[index] === null);
+  const saved = stopped.filter(isSentinel).flatMap((process) => savedMasters(world, process));
+  const newest = saved.filter(
+    ({ name, epoch, node }) =>
+      saved.every((other) => other.name !== name || other.epoch <= epoch) &&
+      isUnknownToSentinels(world, { name, epoch, node }) &&
+      wasLastMaster(world, node),
+  );
+  const winners = stopped.map(({ index }) => index).filter((node) => isUnknownWinner(world, node));
+  return [...new Set([...newest.map(({ node }) => node), ...winners])];
+}
+
+/** The masters in a stopped Sentinel's configuration file. */
+function savedMasters(world: World, sentinel: Process): readonly SavedMaster[] {
+  const directives = rewrittenDirectives(world, sentinel);
+  return Object.entries(directives).flatMap(([directive, value]) => {
+    if (!directive.startsWith(MONITOR)) return [];
+    const name = directive.slice(MONITOR.length);
+    const [hostname = '', port] = value.split(' ');
+    return {
+      name,
+      epoch: Number(directives[`sentinel config-epoch ${name}`] ?? 0),
+      node: nodeAt(world, { hostname, ip: isIp(hostname) ? hostname : '', port: Number(port) }),
+    };
+  });
+}
+
+function isUnknownToSentinels({ servers }: World, { name, epoch }: SavedMaster): boolean {
+  const records = servers.flatMap((server) => server?.sentinel?.masters ?? []);
+  return epoch > 0 && records.every((one) => one.name !== name || one.configEpoch < epoch);
+}
+
+/** Once the running Sentinels have demoted the node, it has their master's data again. */
+function wasLastMaster({ ledger }: World, node: number): boolean {
+  const terms = [...ledger.terms.known.values()];
+  return terms.findLast(({ process }) => process === node)?.isMaster === true;
+}
+
+/** Whether a stopped Cluster node owns slots, while running nodes still take it for a replica. */
+function isUnknownWinner(world: World, node: number): boolean {
+  const { bus, servers } = world;
+  const cell = ownCell(world, node);
+  if (cell < 0 || bus.numSlots[cell] === 0 || isRecognised(world, { node })) return false;
+  const column = columnAt(world, node);
+  return servers.some(
+    (other) =>
+      other?.cluster &&
+      ((bus.flags[cellOf(bus, other.process, column)] as number) & NodeFlag.slave) !== 0,
+  );
+}
