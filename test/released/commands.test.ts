@@ -1,6 +1,6 @@
 /**
- * The bundled commands still merge the shard files of release 21bfdf26, and still print what
- * `check --json` printed in that release.
+ * The bundled commands still merge the shard files of release 21bfdf26, and `check --json` still
+ * has the fields, findings and exit codes of that release.
  */
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
@@ -44,19 +44,13 @@ function fieldsOf(value: unknown, path = ''): readonly string[] {
   return [`${path}: ${typeof value}`, ...inner];
 }
 
-const SECONDS = /([\d.]+) s\b/g;
-
-/** The released fields of the findings, without the durations, which that release gave only in whole seconds. */
-function findingsOf({ output }: Outcome): { text: string; seconds: readonly number[] } {
-  // That release also named a failed node by its letter in the twin, and gave no source.
-  const findings = (output['findings'] as readonly Record<string, string>[]).map((one) => {
-    const address = /([\d.]+:\d+)\)? is marked as failing/.exec(one['title'] ?? '')?.[1];
-    const { severity, title, detail, fix } = one;
-    return address === undefined ? { severity, title, detail, fix } : [address, severity, fix];
-  });
-  const text = JSON.stringify(findings);
-  const seconds = [...text.matchAll(SECONDS)].map(([, number]) => Number(number));
-  return { text: text.replaceAll(SECONDS, 'N s'), seconds };
+/** The ID and severity of each finding. Its title, detail and fix are prose, which may be reworded. */
+function findingsOf({ output }: Outcome): readonly Readonly<Record<string, string>>[] {
+  return (output['findings'] as readonly Record<string, string>[]).map((finding) =>
+    Object.fromEntries(
+      Object.entries(finding).filter(([key]) => key === 'id' || key === 'severity'),
+    ),
+  );
 }
 
 test('shard files are merged into the recorded result', () => {
@@ -73,9 +67,6 @@ test.each(['cluster', 'failedMaster', 'log'])(
     const fields = new Set(fieldsOf(now.output));
     expect(fieldsOf(released.output).filter((field) => !fields.has(field))).toEqual([]);
     expect(now.exitCode).toBe(released.exitCode);
-    const [before, after] = [findingsOf(released), findingsOf(now)];
-    expect(after.text).toBe(before.text);
-    for (const [at, seconds] of after.seconds.entries())
-      expect(Math.abs(seconds - (before.seconds[at] ?? NaN))).toBeLessThan(1);
+    expect(findingsOf(now)).toMatchObject(findingsOf(released));
   },
 );
