@@ -18,7 +18,7 @@ test('a rollout is paused and resumed, leads to its failovers, and is compared',
   await openCluster(page);
   await chooseFault(page, 'More faults', /^Rolling restart$/);
   await headlineBarOf(page).getByRole('button', { name: 'Pause the rollout' }).click();
-  await expect(headline).toContainText('Rolling restart paused: 0 of 6 nodes are done.');
+  await expect(headline).toContainText('Rolling restart paused: 0 of 6 nodes completed.');
 
   await headlineBarOf(page).getByRole('button', { name: 'Resume the rollout' }).click();
   await playFast(page);

@@ -54,15 +54,19 @@ export type OutageStatement =
       readonly lengthUs: number | null;
       /** The other shards that are in an outage or unavailable. */
       readonly otherShards: readonly number[];
-      /** Whether no slot can be used, and at least one master replies CLUSTERDOWN. */
+      /** If true, no slot can be used, and at least one master replies CLUSTERDOWN. */
       readonly isClusterDown: boolean;
     };
 
+/** No node has flagged the master yet. It has ended, is paused, or does not reply for another reason. */
+type TimeoutStep = 'timeoutDown' | 'timeoutPaused' | 'timeoutSilent';
+
+export function isTimeoutStep(step: WaitStep): step is TimeoutStep {
+  return step === 'timeoutDown' || step === 'timeoutPaused' || step === 'timeoutSilent';
+}
+
 export type WaitStep =
-  // No node has flagged the master yet. It has ended, is paused, or does not reply for another reason.
-  | 'timeoutDown'
-  | 'timeoutPaused'
-  | 'timeoutSilent'
+  | TimeoutStep
   // The steps of a Cluster failover, as in `FailoverWait`.
   | 'agreement'
   | 'agreementBusy'
@@ -93,6 +97,8 @@ export interface WaitStatement {
   readonly failover: FailoverPhases;
   /** The failover's master. For `noMajority` and `noReplica`, all the masters in that state. */
   readonly masters: readonly NodeIndex[];
+  /** Whether the outage predates the master's failure, so that the timeout's length would mislead. */
+  readonly isOutageOlder?: boolean;
 }
 
 /** Why there is an outage, if no failover is pending. */

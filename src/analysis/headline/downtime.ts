@@ -102,17 +102,21 @@ function describe(
     summary.failovers.some(
       (one) => one.shard === shard && one.wonAtUs >= (outage?.fromUs ?? Infinity),
     );
+  // Of the shards that reply CLUSTERDOWN, one that waits for a failover is the likely cause.
+  const awaitsFailover = ({ shard, reason }: Failing): boolean =>
+    reason === 'clusterDown' &&
+    summary.failovers.some((one) => one.shard === shard && one.waitingFor !== null);
   const rankOf = (one: Failing): number => {
     const rank = SECONDARY.indexOf(one.reason);
-    return rank < 0 ? -2 : hasFailedOver(one) ? -1 : rank;
+    if (rank < 0) return -3;
+    return hasFailedOver(one) ? -2 : awaitsFailover(one) ? -1 : rank;
   };
   const [first] = all.toSorted((a, b) => rankOf(a) - rankOf(b));
   const { reason = 'loading', error = '', shard = -1, slots = 0, outage = null } = first ?? {};
   const alike = all.filter((one) => one.reason === reason);
   const nodes = [...new Set(alike.flatMap(({ node }) => (node < 0 ? [] : node)))];
-  const shardsOf = (list: readonly Failing[]): number[] => list.map((one) => one.shard);
-  const otherShards = [...new Set(shardsOf(all))].filter((one) => one !== shard);
-  const cause = causeOf(reason, nodes, shardsOf(alike), summary);
+  const otherShards = [...new Set(all.map((one) => one.shard))].filter((one) => one !== shard);
+  const cause = first === undefined ? null : causeOf(first, summary);
   return { kind, access, shard, outage, slots, otherShards, reason, nodes, error, cause };
 }
 
@@ -133,14 +137,9 @@ const CAUSES: Partial<Record<OutageReason, readonly ActiveCause['id'][]>> = {
   slowReplies: ['slowCommands', 'manyCommands'],
 };
 
-function causeOf(
-  reason: OutageReason,
-  nodes: readonly NodeIndex[],
-  shards: readonly number[],
-  summary: Facts,
-): ActiveCause | null {
-  const isAffected = (node: NodeIndex): boolean =>
-    nodes.length > 0 ? nodes.includes(node) : shards.includes(summary.nodes[node]?.shard ?? -1);
+function causeOf({ reason, node, shard }: Failing, summary: Facts): ActiveCause | null {
+  const isAffected = (one: NodeIndex): boolean =>
+    node >= 0 ? one === node : summary.nodes[one]?.shard === shard;
   const ids = CAUSES[reason] ?? [];
   return summary.causes.find((one) => ids.includes(one.id) && one.nodes.some(isAffected)) ?? null;
 }

@@ -1,10 +1,10 @@
 /** Says what a deployment is waiting for during an outage, or why the outage continues. */
-import type { OutageReason } from '../../protocol/Availability.ts';
+import { STALL_US, type OutageReason } from '../../protocol/Availability.ts';
 import { nodesAtRisk } from '../../protocol/servers/nodesAtRisk.ts';
 import type { FailoverPhases } from '../../protocol/Summary.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
-import { firstWriteAtUs } from '../outcome.ts';
-import type { Downtime } from './downtime.ts';
+import { firstWriteAtUs, lengthUs } from '../outcome.ts';
+import { isClusterDown, type Downtime } from './downtime.ts';
 import { hasAutomaticFailover, type HeadlineFacts } from './HeadlineFacts.ts';
 import { isMasterUp, isOut, isPaused, replicaOf, syncedReplicaOf } from './headlineNodes.ts';
 import { longFullSync } from './longFullSync.ts';
@@ -21,7 +21,7 @@ export function explainOutage(facts: HeadlineFacts, downtime: Downtime): Stateme
   // A timeout that is too short explains the failovers of running masters.
   const problem = isStopped ? null : clusterWideProblem(facts);
   if (problem !== null) return problem;
-  if (failover !== undefined && !isBlocked(failover)) return waitStatement(facts, failover);
+  if (failover !== undefined && !isBlocked(failover)) return waitDuring(facts, failover, downtime);
   return (
     awaitedRestart(facts, node) ??
     lostIdentity(facts, downtime) ??
@@ -31,7 +31,24 @@ export function explainOutage(facts: HeadlineFacts, downtime: Downtime): Stateme
   );
 }
 
-/** A master that replies CLUSTERDOWN may be waiting for the failover of another one. */
+/** A master that is down is flagged within two cron ticks after the timeout. */
+const DETECTION_SLACK_US = 200_000;
+
+/** An outage can be older than the timeout, as when a master shuts down slowly or fails during it. */
+function waitDuring(
+  facts: HeadlineFacts,
+  failover: FailoverPhases,
+  { outage }: Downtime,
+): Statement {
+  const wait = waitStatement(facts, failover);
+  const timeoutMs = failover.by === 'cluster' ? failover.nodeTimeoutMs : failover.downAfterMs;
+  const isOutageOlder =
+    failover.faultAtUs > (outage?.fromUs ?? Infinity) + STALL_US ||
+    (wait.step === 'timeoutDown' && lengthUs(outage) >= timeoutMs * 1_000 + DETECTION_SLACK_US);
+  return { ...wait, isOutageOlder };
+}
+
+/** Another shard's failover explains an outage only if the whole cluster is down. */
 function awaitedFailover(
   { summary }: HeadlineFacts,
   { nodes, shard, reason }: Downtime,
@@ -40,7 +57,7 @@ function awaitedFailover(
   return (
     pending.find(({ master }) => master === nodes[0]) ??
     pending.find((one) => one.shard === shard) ??
-    (reason === 'clusterDown' ? pending[0] : undefined)
+    (reason === 'clusterDown' && isClusterDown(summary.availability) ? pending[0] : undefined)
   );
 }
 

@@ -2,6 +2,7 @@
  * Chooses the headline and its suggested actions from the present state and the latest incident. The
  * result holds statements, which `sentences/headline` turns into text.
  */
+import type { OutageReason } from '../../protocol/Availability.ts';
 import type { Hazard } from '../../protocol/Hazard.ts';
 import type { FailoverPhases } from '../../protocol/Summary.ts';
 import { failoverToReport } from './currentFailover.ts';
@@ -17,7 +18,7 @@ import { describePendingFailover, pendingFailovers } from './pendingFailover.ts'
 import { clusterWideProblem } from './problems.ts';
 import { reportRollout, type RolloutReport } from './rolloutReport.ts';
 import { describeSplitBrain } from './splitBrain.ts';
-import type { Statement, StatementPair } from './Statement.ts';
+import { isTimeoutStep, type Statement, type StatementPair } from './Statement.ts';
 import type { Suggestion } from './suggestions.ts';
 import { versionWarnings, type VersionWarning } from './versionWarnings.ts';
 
@@ -44,6 +45,12 @@ export const NO_HEADLINE: Headline = {
   versionWarnings: [],
 };
 
+const OWN_LIMITS: ReadonlySet<OutageReason> = new Set([
+  'outOfMemory',
+  'diskError',
+  'tooFewReplicas',
+]);
+
 export function chooseHeadline(facts: HeadlineFacts): Headline {
   const { summary, nodes } = facts;
   const step = summary.failovers.length === 0 ? nextFormStep(facts) : null;
@@ -51,7 +58,7 @@ export function chooseHeadline(facts: HeadlineFacts): Headline {
   const failover = failoverToReport(summary.failovers, nodes);
   return {
     ...NO_HEADLINE,
-    ...chooseStatements(facts),
+    ...withoutRepeatedReason(chooseStatements(facts)),
     offers: suggestionsOf(facts, failover),
     failover,
     rollout: reportRollout(facts),
@@ -81,7 +88,22 @@ function describeOutage(
   split: StatementPair | null,
 ): StatementPair {
   const lead = outageStatement(facts, downtime);
-  return { lead, support: split?.lead ?? explainOutage(facts, downtime) };
+  const support = split?.lead ?? explainOutage(facts, downtime);
+  // Neither a master's own limit nor an undetected failure can explain CLUSTERDOWN.
+  const isUnrelated =
+    OWN_LIMITS.has(downtime.reason) || (support.kind === 'wait' && isTimeoutStep(support.step));
+  return {
+    lead: isUnrelated && lead.kind === 'outage' ? { ...lead, isClusterDown: false } : lead,
+    support,
+  };
+}
+
+/** The sentence about wiped replicas already says that their master restarted empty. */
+function withoutRepeatedReason(pair: StatementPair | null): StatementPair | null {
+  if (pair?.lead.kind !== 'hazard' || pair.support?.kind !== 'lost') return pair;
+  const { lead, support } = pair;
+  const isRepeated = lead.hazard.id === 'wipedReplicas' && support.reason === 'emptyRestart';
+  return isRepeated ? { lead, support: { ...support, reason: null } } : pair;
 }
 
 /** Nodes without slots never finish their startup, and a failed master can hold it up. */

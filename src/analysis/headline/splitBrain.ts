@@ -1,4 +1,5 @@
 /** Describes several running masters that accept writes for the same keys. */
+import type { FailoverPhases } from '../../protocol/Summary.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import { isClusterOkAt, type HeadlineFacts } from './HeadlineFacts.ts';
 import { isMasterUp, isUp } from './headlineNodes.ts';
@@ -20,8 +21,14 @@ export function describeSplitBrain(facts: HeadlineFacts): StatementPair | null {
   const isAfterFailover = last?.winner === master && rivals.every((one) => one === last.master);
   return {
     lead: { kind: 'splitBrain', master, rivals, isAfterFailover },
-    support: pending ? waitStatement(facts, pending) : awaitedEnd(facts, master, rivals),
+    support: pending ? awaitedPromotion(facts, pending) : awaitedEnd(facts, master, rivals),
   };
+}
+
+/** The steps before a promotion have no evident connection with the second master. */
+function awaitedPromotion(facts: HeadlineFacts, failover: FailoverPhases): Statement | null {
+  const wait = waitStatement(facts, failover);
+  return wait.step === 'promoting' ? wait : unsafeWritesStatement(facts, failover.faultAtUs);
 }
 
 /** Whether a master would acknowledge a write from a client that reaches it. */

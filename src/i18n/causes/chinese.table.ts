@@ -189,7 +189,7 @@ export const CHINESE_CAUSES: Words = {
   },
   masterNotFail: { why: '它还没有将 {{master}} 标记为 FAIL' },
   noReplicaFailover: {
-    why: '它的 cluster-replica-no-failover 为 yes',
+    why: '它配置了 cluster-replica-no-failover yes',
     advice: {
       do: '在 {{node}} 上执行 CONFIG SET cluster-replica-no-failover no。',
       loses: null,
@@ -218,7 +218,7 @@ export const CHINESE_CAUSES: Words = {
   },
   waitingDelay: { why: '选举等待尚未结束' },
   waitingVotes: { why: '票数不足' },
-  expired: { why: '本次选举已超时，要等到两倍的选举超时时间后才能重试' },
+  expired: { why: '本次选举已超时，需等待一段时间才能重试' },
   oldEpoch: { why: '请求中的纪元已过时' },
   alreadyVoted: { why: '它在该纪元已投过票' },
   candidateIsMaster: { why: '候选者是主节点' },
@@ -248,12 +248,12 @@ export const CHINESE_CAUSES: Words = {
   },
   inTilt: { why: '{{sentinel}} 检测到时钟跳变或进程卡顿，30 秒内不采取任何行动（TILT）' },
   tooFewAgree: {
-    why: '判定它下线需要 {{need}} 个哨兵同意（法定人数），目前只有 {{have}} 个能参与',
+    why: '法定人数为 {{need}}，但只有 {{have}} 个哨兵能确认下线',
     advice: BY_HAND,
     beforehand: '再启动一个哨兵，或在每个哨兵上执行 SENTINEL SET {{name}} quorum {{have}}。',
   },
   tooFewVote: {
-    why: '需要 {{need}} 票（已知哨兵的多数），目前只有 {{have}} 个能投票',
+    why: '选举需要 {{need}} 票（过半数），但只有 {{have}} 个哨兵能投票',
     advice: BY_HAND,
     beforehand:
       '再启动一个哨兵。如果某个哨兵已永久移除，请在其余每个哨兵上执行 SENTINEL RESET {{name}}。',
@@ -283,7 +283,7 @@ export const CHINESE_CAUSES: Words = {
     },
   },
   chosenGone: {
-    why: '选中的副本 {{node}} 不再响应',
+    why: '{{sentinel}} 选中了 {{node}}，但收不到它的响应',
     advice: { do: '恢复 {{node}}。', loses: null },
   },
   emptyReplica: {

@@ -192,7 +192,7 @@ export const ENGLISH_CAUSES = {
   },
   masterNotFail: { why: 'it has not yet marked {{master}} as FAIL' },
   noReplicaFailover: {
-    why: 'its cluster-replica-no-failover is yes',
+    why: 'it is configured with cluster-replica-no-failover yes',
     advice: {
       do: 'Run CONFIG SET cluster-replica-no-failover no on {{node}}.',
       loses: null,
@@ -226,7 +226,7 @@ export const ENGLISH_CAUSES = {
   waitingDelay: { why: 'its election delay has not elapsed yet' },
   waitingVotes: { why: 'it does not have enough votes yet' },
   expired: {
-    why: 'its election has timed out, and it can retry only after twice the election timeout',
+    why: 'its election timed out and it must wait before it retries',
   },
   oldEpoch: { why: 'the request’s epoch is out of date' },
   alreadyVoted: { why: 'it has already voted in this epoch' },
@@ -291,14 +291,14 @@ export const ENGLISH_CAUSES = {
   },
   noGoodReplica: { why: 'none of its replicas can be promoted' },
   orderRefused: {
-    why: 'the selected replica, {{node}}, does not execute SLAVEOF NO ONE',
+    why: 'the selected replica, {{node}}, has not executed SLAVEOF NO ONE',
     advice: {
       do: 'Allow {{sentinel}} to run that command. Check rename-command and the ACL permissions of its user.',
       loses: null,
     },
   },
   chosenGone: {
-    why: 'the selected replica, {{node}}, no longer responds',
+    why: '{{sentinel}} gets no reply from {{node}}, which it selected for promotion',
     advice: { do: 'Bring {{node}} back online.', loses: null },
   },
   emptyReplica: {
@@ -386,7 +386,7 @@ export const ENGLISH_CAUSES = {
     },
   },
   replicationCycle: {
-    why: 'its members ({{others}}) replicate from each other, so none of them is a master',
+    why: 'the nodes ({{others}}) replicate from each other, so none of them is a master',
     advice: {
       do: 'Run REPLICAOF NO ONE on {{node}}, which has the most complete data in the cycle.',
       loses:

@@ -39,6 +39,8 @@ function describeData(
   t: T,
 ): readonly string[] {
   const { riskedWrites, abandonedWrites } = effect;
+  const putAtRisk = riskedWrites + abandonedWrites;
+  const lostAnyway = effect.lostWrites > 0 ? 'othersLostAnyway' : 'lostAnyway';
   const counted = [
     ['costs', effect.lostWrites],
     ['destroysKeys', effect.lostKeys],
@@ -46,9 +48,9 @@ function describeData(
     ['abandons', abandonedWrites],
     ['saves', effect.savedWrites],
     ['brings', effect.recoveredWrites],
-    ['stayAtRisk', atRisk - riskedWrites - abandonedWrites],
+    [putAtRisk > 0 ? 'othersAtRisk' : 'stayAtRisk', atRisk - putAtRisk],
     ['alreadyLost', lost - newlyLost],
-    [remedy.kind === 'wait' ? 'lostMeanwhile' : 'lostAnyway', effect.lostAnyway],
+    [remedy.kind === 'wait' ? 'lostMeanwhile' : lostAnyway, effect.lostAnyway],
   ] as const;
   return [
     ...(effect.addsMaster ? [t('diagnosis.addsMaster')] : []),

@@ -35,15 +35,20 @@ export function describeActivity(statement: ActivityStatement, cast: Cast, t: T)
   }
 }
 
-function describeRollout({ kind, server, state, unit, done, total }: RolloutReport, t: T): string {
-  return t(`headline.rollout_${state === 'replaced' ? 'done' : state}`, {
+function stageOf({ state, done, total }: RolloutReport) {
+  if (state === 'running') return done === 0 ? 'begun' : 'running';
+  if (state === 'paused') return 'paused';
+  return done === total ? 'done' : 'ended';
+}
+
+function describeRollout(report: RolloutReport, t: T): string {
+  const { kind, server, unit, done, total } = report;
+  return t(`headline.rollout_${stageOf(report)}`, {
     rollout:
       server === undefined
         ? t(`headline.rolloutKind_${kind}`)
         : t('headline.rolloutKind_upgrade', { server: SERVER_LABELS[server] }),
     done,
-    // The verb is singular for "1 of 6", and for any share of a single pod.
-    count: total === 1 ? 1 : done,
     total: t(`headline.total_${unit}`, { count: total }),
   });
 }
@@ -72,7 +77,10 @@ export function describeRestart(note: RestartNote, { nameOf }: Cast, t: T): stri
     names: formatNames(nodes, nameOf, t),
     count: nodes.length,
     supervisor: t(`headline.supervisor_${supervisor}`),
-    time: formatCountdown(inUs ?? 0),
+    // Several nodes have the time of the last one.
+    when: t(nodes.length > 1 ? 'headline.withinTime' : 'headline.inTime', {
+      time: formatCountdown(inUs ?? 0),
+    }),
   };
   const reason = note.reason === null ? null : t(`headline.end_${note.reason}`, about);
   if (state !== 'looping' || inUs === null)

@@ -39,6 +39,11 @@ export function describeTimeout(handover: ManualFailover, nameOf: NameOf, t: T):
   });
 }
 
+/** Whether a failover is blocked by the replica that the leading Sentinel has selected. */
+export function isAfterSelection({ waitingFor }: FailoverPhases): boolean {
+  return waitingFor?.block === 'chosenGone' || waitingFor?.block === 'orderRefused';
+}
+
 export function formatTimeout(ms: number): string {
   return `${Number((ms / 1_000).toPrecision(3))} s`;
 }

@@ -1,7 +1,7 @@
 /** The headline's sentences about outages, pending failovers and split brains. */
 export const outageEnglish = {
-  starting_writes: 'The nodes are starting, so some or all writes would still fail.',
-  starting_reads: 'The nodes are starting, so some or all reads would still fail.',
+  starting_writes: 'The nodes are still starting, so writes may fail.',
+  starting_reads: 'The nodes are still starting, so reads may fail.',
   writes_all: 'writes',
   reads_all: 'reads',
   writes_shard: 'writes to shard {{shard}}',
@@ -10,6 +10,7 @@ export const outageEnglish = {
   writes_slots_other: 'writes to {{count}} slots',
   reads_slots_one: 'reads from one slot',
   reads_slots_other: 'reads from {{count}} slots',
+  slotsOfShard: '{{what}} of shard {{shard}}',
   newConnections: 'requests on new connections',
   effect_failing: '{{what}} have been failing for {{length}}',
   effect_blocked: '{{what}} have been blocked for {{length}}',
@@ -24,15 +25,24 @@ export const outageEnglish = {
   wait_timeoutDown:
     '{{master}} is down, and the other nodes are waiting for their {{timeout}} timeout to expire.',
   wait_timeoutPaused:
-    '{{master}} is paused (SIGSTOP), and the other nodes are waiting for their {{timeout}} timeout to expire.',
+    '{{master}} is paused (SIGSTOP), and will be suspected once a ping goes unanswered for {{timeout}}.',
   wait_timeoutSilent:
-    'The other nodes do not suspect {{master}} yet, because their {{timeout}} timeout has not expired.',
+    'The other nodes will suspect {{master}} once a ping to it goes unanswered for {{timeout}}.',
   sentinels_timeoutDown:
     '{{master}} is down, and the Sentinels are waiting for their {{timeout}} timeout to expire.',
   sentinels_timeoutPaused:
-    '{{master}} is paused (SIGSTOP), and the Sentinels are waiting for their {{timeout}} timeout to expire.',
+    '{{master}} is paused (SIGSTOP), and will be marked as down once a ping goes unanswered for {{timeout}}.',
   sentinels_timeoutSilent:
-    'The Sentinels have not marked {{master}} as down yet, because their {{timeout}} timeout has not expired.',
+    'The Sentinels will mark {{master}} as down once a ping to it goes unanswered for {{timeout}}.',
+  waitLate_timeoutDown: '{{master}} is now down, and the other nodes have not detected that yet.',
+  waitLate_timeoutPaused:
+    '{{master}} is now paused (SIGSTOP), and the other nodes have not detected that yet.',
+  waitLate_timeoutSilent: 'The other nodes have not marked {{master}} as failing (PFAIL) yet.',
+  sentinelsLate_timeoutDown:
+    '{{master}} is now down, and the Sentinels have not detected that yet.',
+  sentinelsLate_timeoutPaused:
+    '{{master}} is now paused (SIGSTOP), and the Sentinels have not marked it as down yet.',
+  sentinelsLate_timeoutSilent: 'The Sentinels have not marked {{master}} as down yet.',
   wait_agreement:
     '{{master}} is suspected (PFAIL), but a majority of the masters must confirm the failure before a failover can start.',
   wait_agreementBusy:
@@ -40,19 +50,18 @@ export const outageEnglish = {
   wait_schedule:
     '{{master}} is marked as failed (FAIL), and the cluster is waiting for a replica to start an election.',
   wait_delay:
-    '{{master}} is marked as failed (FAIL), and {{candidate}} will start an election shortly.',
-  wait_votes:
-    '{{candidate}} is asking the masters for the votes that it needs to replace {{master}}.',
+    '{{master}} is marked as failed (FAIL), and its replica {{candidate}} will start an election shortly.',
+  wait_votes: 'Replica {{candidate}} is requesting votes from the masters to replace {{master}}.',
   wait_votesRefused:
     '{{candidate}} is waiting for votes, but {{denier}} refused because {{reason}}.',
   wait_votesRefusedShort:
     '{{candidate}} is waiting for votes, but {{denier}} refused to vote for it.',
-  wait_blocked: '{{candidate}} cannot replace {{master}}, because {{reason}}.',
-  wait_blockedShort: '{{candidate}} cannot start an election to replace {{master}}.',
+  wait_blocked: 'Replica {{candidate}} cannot replace master {{master}}, because {{reason}}.',
+  wait_blockedShort: 'Replica {{candidate}} cannot start an election to replace master {{master}}.',
   wait_neverSynced:
-    '{{candidate}} cannot replace {{master}}, because its sync has not finished: {{reason}}.',
+    'Replica {{candidate}} cannot replace master {{master}}, because its sync has not finished: {{reason}}.',
   wait_neverSyncedShort:
-    '{{candidate}} cannot replace {{master}}, because its sync has not finished.',
+    'Replica {{candidate}} cannot replace master {{master}}, because its sync has not finished.',
   wait_noMajority: '{{names}} cannot be replaced: a failover needs {{votes}}, and {{voters}}.',
   votes_one: 'one vote',
   votes_other: '{{count}} votes',
@@ -60,9 +69,9 @@ export const outageEnglish = {
   voters_one: 'only one master can vote',
   voters_other: 'only {{count}} masters can vote',
   wait_apart:
-    '{{candidate}} cannot replace {{master}} until it can reach a majority of the masters.',
+    'Replica {{candidate}} cannot replace master {{master}} until it can reach a majority of the masters.',
   wait_noReplica_one:
-    '{{names}} has no running replica, so the cluster is waiting for {{names}} to rejoin.',
+    'Master {{names}} has no running replica, so the cluster is waiting for {{names}} to rejoin.',
   wait_noReplica_other:
     '{{names}} have no running replicas, so the cluster is waiting for these masters to rejoin.',
   wait_alone:
@@ -72,16 +81,16 @@ export const outageEnglish = {
   wait_electing:
     '{{sentinel}} has started a failover of {{master}}, and needs more votes to become the leader.',
   wait_promoting:
-    '{{sentinel}} is leading the failover and promoting a replica to replace {{master}}.',
+    'Sentinel {{sentinel}} is running a failover to replace {{master}} with a replica.',
   wait_retrying:
-    'The Sentinels must wait before they can start another failover of {{master}} (2 × failover-timeout).',
+    'The Sentinels must wait 2 × failover-timeout before they can retry the failover of {{master}}.',
   wait_emptyReplica:
     'The failover of {{master}} is blocked, and forcing it would promote {{candidate}}, which has not synced since it started.',
   wait_barred: 'The Sentinels cannot replace {{master}}: {{reason}}.',
   wait_barredShort: 'The Sentinels cannot replace {{master}}.',
   wait_unfinished: 'The Sentinels cannot finish the failover: {{reason}}.',
   wait_noEligibleReplica:
-    'The Sentinels cannot promote any replica: {{ineligible}} is ineligible because {{reason}}.',
+    'The Sentinels have no replica to promote: replica {{ineligible}} is ineligible because {{reason}}.',
   wait_noEligibleReplicaShort:
     'The Sentinels find no replica that is eligible to replace {{master}}.',
   wait_wronglyDown:
@@ -132,15 +141,15 @@ export const outageEnglish = {
     '{{names}} does not allow the clients’ ACL user to run the command (NOPERM).',
   reason_noPermission_other:
     '{{names}} do not allow the clients’ ACL user to run the command (NOPERM).',
-  reason_notMaster_one: '{{names}} is a replica and rejects writes (READONLY).',
-  reason_notMaster_other: '{{names}} are replicas and reject writes (READONLY).',
+  reason_notMaster_one: 'Writes go to {{names}}, which is a replica and rejects them (READONLY).',
+  reason_notMaster_other: 'Writes go to {{names}}, which are replicas and reject them (READONLY).',
   reason_masterLinkDown_one: '{{names}} has no link to its master and rejects reads (MASTERDOWN).',
   reason_masterLinkDown_other:
     '{{names}} have no link to their masters and reject reads (MASTERDOWN).',
   reason_clusterDown_one:
-    '{{names}} rejects commands until it considers the cluster available again (cluster_state:ok).',
+    '{{names}} considers the cluster down (cluster_state:fail) and rejects commands.',
   reason_clusterDown_other:
-    '{{names}} reject commands until they consider the cluster available again (cluster_state:ok).',
+    '{{names}} consider the cluster down (cluster_state:fail) and reject commands.',
   reason_outOfMemory_one: '{{names}} has reached maxmemory (OOM).',
   reason_outOfMemory_other: '{{names}} have reached maxmemory (OOM).',
   reason_diskError_one: '{{names}} cannot write to its disk (MISCONF).',
@@ -160,8 +169,10 @@ export const outageEnglish = {
   reason_clientErrors: 'The master is up, but the clients’ last commands failed with {{error}}.',
   reason_noReply: 'The master is up, but the clients have not had a reply from it yet.',
   splitBrain: 'Split brain: {{names}} act as masters for the same keys.',
-  splitBeside_one: 'Split brain: {{master}} is the master, but {{names}} also accepts writes.',
-  splitBeside_other: 'Split brain: {{master}} is the master, but {{names}} also accept writes.',
+  splitBeside_one:
+    'Split brain: {{master}} is the current master, but {{names}} also accepts writes.',
+  splitBeside_other:
+    'Split brain: {{master}} is the current master, but {{names}} also accept writes.',
   splitAfterFailover:
     'Split brain: {{master}} replaced {{names}} as master, but {{names}} still accepts writes.',
   until_heal_one: '{{names}} stays a master until the partition heals',

@@ -1,24 +1,32 @@
 /** The sentences about an outage or a split brain, and about what the deployment is waiting for. */
-import type {
-  Affected,
-  Explanation,
-  OutageStatement,
-  SplitStatement,
-  WaitStatement,
+import {
+  isTimeoutStep,
+  type Affected,
+  type Explanation,
+  type OutageStatement,
+  type SplitStatement,
+  type WaitStatement,
 } from '../../analysis/headline/Statement.ts';
 import { formatDuration } from '../../charts/time/formatTime.ts';
 import type { T } from '../../i18n/translate.ts';
 import { causeTranslator, describeCause } from '../diagnosis/describeCause.ts';
 import type { Cast } from './Cast.ts';
-import { formatTimeout, obstacleOf } from './failoverWords.ts';
+import { formatTimeout, isAfterSelection, obstacleOf } from './failoverWords.ts';
 import { formatNames } from './formatNames.ts';
 import { withWritesAtRisk } from './withClause.ts';
 
 export function describeOutage(statement: OutageStatement, cast: Cast, t: T): string {
   if (statement.kind === 'starting') return t(`headline.starting_${statement.access}`);
   const { affected, effect, lengthUs, otherShards, isClusterDown } = statement;
+  // If the cluster is down, so are all the slots of the shard.
+  const scope = isClusterDown && affected.scope === 'slots' ? 'shard' : affected.scope;
+  const what = describeAffected({ ...affected, scope }, cast, t);
+  // "Other shards" must follow the name of a shard.
+  const needsShard = scope === 'slots' && otherShards.length > 0;
   const clause = t(`headline.effect_${lengthUs === null ? 'unmeasured' : effect}`, {
-    what: describeAffected(affected, cast, t),
+    what: needsShard
+      ? t('headline.slotsOfShard', { what, shard: cast.letterOf(affected.shard) })
+      : what,
     length: formatDuration(lengthUs ?? 0),
   });
   if (isClusterDown) return t('headline.clusterDown', { clause });
@@ -36,7 +44,8 @@ function describeAffected({ access, scope, shard, slots }: Affected, cast: Cast,
   return t(`headline.${access}_${scope}`, { shard: cast.letterOf(shard), count: slots });
 }
 
-export function describeWait({ step, failover, masters }: WaitStatement, cast: Cast, t: T): string {
+export function describeWait(statement: WaitStatement, cast: Cast, t: T): string {
+  const { step, failover, masters, isOutageOlder } = statement;
   const { nameOf } = cast;
   const { candidate = -1, have = 0, need = 0 } = failover.waitingFor ?? {};
   const obstacle = obstacleOf(failover, nameOf);
@@ -52,19 +61,19 @@ export function describeWait({ step, failover, masters }: WaitStatement, cast: C
     ineligible: obstacle?.facts.node,
     reason: obstacle && describeCause(causeTranslator(t), obstacle.id, obstacle.facts),
   };
+  if (isTimeoutStep(step) && isOutageOlder === true)
+    return t(`headline.${failover.by === 'cluster' ? 'wait' : 'sentinels'}Late_${step}`, params);
   if (failover.by === 'cluster') {
     const denier = nameOf(failover.waitingFor?.denier ?? -1);
     const timeout = formatTimeout(failover.nodeTimeoutMs);
     return t(`headline.wait_${step}`, { ...params, denier, timeout });
   }
-  const isTimeout = step === 'timeoutDown' || step === 'timeoutPaused' || step === 'timeoutSilent';
-  if (isTimeout) {
+  if (isTimeoutStep(step)) {
     const timeout = formatTimeout(failover.downAfterMs);
     return t(`headline.sentinels_${step}`, { ...params, timeout });
   }
-  const { sentinel = -1, ineligible = [], block } = failover.waitingFor ?? {};
-  if (block === 'chosenGone' || block === 'orderRefused')
-    return t('headline.wait_unfinished', params);
+  const { sentinel = -1, ineligible = [] } = failover.waitingFor ?? {};
+  if (isAfterSelection(failover)) return t('headline.wait_unfinished', params);
   const isUnspecific = step === 'noEligibleReplica' && ineligible.length === 0;
   const key = isUnspecific
     ? 'headline.wait_noEligibleReplicaShort'

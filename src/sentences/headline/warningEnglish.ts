@@ -2,31 +2,39 @@
 export const warningEnglish = {
   outOfSync: '{{node}} is not in sync with {{master}}: {{reason}}.',
   outOfSyncShort: '{{node}} is not in sync with {{master}}.',
-  outOfSyncMany: '{{count}} replicas are not in sync, including {{node}}: {{reason}}.',
+  outOfSyncMany: '{{node}} is one of {{count}} replicas that are not in sync: {{reason}}.',
   outOfSyncManyShort: '{{count}} replicas are not in sync, including {{node}}.',
   refusesWrites: '{{node}} rejects writes: {{reason}}.',
   refusesWritesShort: '{{node}} rejects writes.',
-  refusesWritesMany: 'Writes are rejected by {{count}} nodes, including {{node}}: {{reason}}.',
-  refusesWritesManyShort: 'Writes are rejected by {{count}} nodes, including {{node}}.',
+  refusesWritesMany: '{{node}} is one of {{count}} nodes that reject writes: {{reason}}.',
+  refusesWritesManyShort: '{{names}} reject writes.',
+  allRefuse_outOfMemory:
+    '{{names}} have reached maxmemory and cannot evict any keys, so they reject writes.',
+  allRefuse_tooFewReplicas:
+    '{{names}} reject writes, because they have fewer in-sync replicas than min-replicas-to-write requires.',
+  allRefuse_inMinority:
+    '{{names}} reject writes, because they cannot reach a majority of the masters (cluster_state:fail).',
   blocksWrites: 'Writes to {{node}} are blocked: {{reason}}.',
   oldMasterRefuses: 'The old master {{node}} accepts no writes: {{reason}}.',
   oldMasterRefusesShort: 'The old master {{node}} accepts no writes.',
   misdirected: 'New clients cannot reach {{node}}: {{reason}}.',
   misdirectedShort: 'New clients cannot reach {{node}}.',
-  misdirectedMany: 'New clients cannot reach {{count}} masters, including {{node}}: {{reason}}.',
+  misdirectedMany:
+    '{{node}} is one of {{count}} masters that new clients cannot reach: {{reason}}.',
   misdirectedManyShort: 'New clients cannot reach {{count}} masters, including {{node}}.',
   saturated: '{{node}} is saturated: {{reason}}.',
   saturatedShort: '{{node}} is saturated.',
-  saturatedMany: '{{count}} nodes are saturated, including {{node}}: {{reason}}.',
+  saturatedMany: '{{node}} is one of {{count}} nodes that are saturated: {{reason}}.',
   saturatedManyShort: '{{count}} nodes are saturated, including {{node}}.',
   linkDropping: '{{node}} keeps losing its replication link to {{master}}: {{reason}}.',
   linkDroppingShort: '{{node}} keeps losing its replication link to {{master}}.',
-  linkDroppingMany: '{{count}} replicas keep losing their links, including {{node}}: {{reason}}.',
+  linkDroppingMany:
+    '{{node}} is one of {{count}} replicas that keep losing their links: {{reason}}.',
   linkDroppingManyShort: '{{count}} replicas keep losing their links, including {{node}}.',
   busLinkDropping: 'The cluster bus links of {{node}} keep dropping: {{reason}}.',
   busLinkDroppingShort: 'The cluster bus links of {{node}} keep dropping.',
   busLinkDroppingMany:
-    'The cluster bus links of {{count}} nodes keep dropping, including {{node}}: {{reason}}.',
+    '{{node}} is one of {{count}} nodes whose cluster bus links keep dropping: {{reason}}.',
   busLinkDroppingManyShort:
     'The cluster bus links of {{count}} nodes keep dropping, including {{node}}.',
   wronglyFailed: 'Running nodes are marked as failed: {{reason}}.',

@@ -43,9 +43,13 @@ export function describeProblem(
   const key = isOfOldMaster ? 'oldMasterRefuses' : keyOf(cause);
   const about = factsOfCause(cause, nameOf);
   const reason = describeCause(causeTranslator(t), id, about);
-  const params = { ...about, count: nodes.length, reason };
-  const ofMany = nodes.length > 1 ? translateOptional(t, `headline.${key}Many`, params) : '';
-  return ofMany || t(`headline.${key}`, params);
+  const params = { ...about, names: formatNames(nodes, nameOf, t), count: nodes.length, reason };
+  if (nodes.length < 2) return t(`headline.${key}`, params);
+  // The reason is about the first node, but the common reasons to reject writes also have a plural.
+  const ofAll = key === 'refusesWrites' && translateOptional(t, `headline.allRefuse_${id}`, params);
+  return (
+    ofAll || translateOptional(t, `headline.${key}Many`, params) || t(`headline.${key}`, params)
+  );
 }
 
 /** Like `describeProblem`, but also names the operator's command that caused the problem. */

@@ -11,6 +11,7 @@ import { mainPhase, reasonLabel } from '../labels/serviceWords.ts';
 import {
   describeTimeout,
   formatTimeout,
+  isAfterSelection,
   obstacleOf,
 } from '../../sentences/headline/failoverWords.ts';
 import { hidesCause } from '../../store/challenge/rules.ts';
@@ -249,6 +250,7 @@ function describeBlocker(
   const obstacle = obstacleOf(failover, nameOf);
   if (obstacle === null) return '';
   const reason = describeCause(causeTranslator(t), obstacle.id, obstacle.facts);
+  if (isAfterSelection(failover)) return t('failover.block_unfinished', { reason });
   const isOfReplica =
     failover.by === 'sentinels' && failover.waitingFor?.ineligible[0] !== undefined;
   return t(`failover.block_${isOfReplica ? 'ineligible' : failover.by}`, {

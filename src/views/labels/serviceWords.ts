@@ -5,7 +5,6 @@ import { textEm } from '../../charts/textEm.ts';
 import { formatDuration } from '../../charts/time/formatTime.ts';
 import type { T } from '../../i18n/useT.ts';
 import type { Access, Outage, OutagePhase } from '../../protocol/Availability.ts';
-import { respaced } from '../../sentences/respaced.ts';
 
 export type Brief = 'length' | 'reason';
 
@@ -59,14 +58,17 @@ export function serviceLabels(
 
 /**
  * Returns the alternative labels of a bar that stands for one outage, or for simultaneous outages of
- * several shards. If their lengths differ, the labels give the longest as an upper limit.
+ * several shards. If their lengths differ, the labels give the longest.
  */
 export function outageLabels(t: T, outages: readonly Outage[], brief: Brief): readonly string[] {
   const outage = longestOutage(outages) as Outage;
   const longest = formatDuration(lengthUs(outage));
   const isEqual = outages.every((one) => formatDuration(lengthUs(one)) === longest);
   const length = isEqual ? longest : t('failover.upTo', { length: longest });
-  const what = respaced(t(outage.isOver ? 'failover.failed' : 'failover.ongoing', { length }));
+  const [ended, ongoing] = isEqual
+    ? (['failover.failed', 'failover.ongoing'] as const)
+    : (['failover.longestFailed', 'failover.longestOngoing'] as const);
+  const what = t(outage.isOver ? ended : ongoing, { length: longest });
   const all = reasonsOf(t, outage);
   if (outages.some((one) => reasonsOf(t, one).join() !== all.join())) return [what, length];
   const main = reasonLabel(t, mainPhase(outage) as OutagePhase);

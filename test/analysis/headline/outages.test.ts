@@ -62,7 +62,7 @@ describe('a failover', () => {
   test('describes the master by its present state, not by the first fault', () => {
     const run = new ObservedRun().to(5_000).give(partition([0]));
     expect(textOf(run.to(5_500))).toBe(
-      'A is partitioned from other nodes, but it still accepts writes. The other nodes do not suspect A yet, because their 2 s timeout has not expired.',
+      'A is partitioned from other nodes, but it still accepts writes. The other nodes will suspect A once a ping to it goes unanswered for 2 s.',
     );
 
     expect(textOf(run.give({ type: 'node.pause', node: 0 }).to(6_000))).toMatch(
@@ -112,7 +112,7 @@ describe('a blocked failover', () => {
 
     expect(textOf(few)).toMatch(/The Sentinels cannot replace A: a quorum of 2 Sentinels/);
     expect(textOf(barred.to(25_000).kill(0).to(30_000))).toMatch(
-      /The Sentinels cannot promote any replica: A\/1 is ineligible because its replica-priority is 0/,
+      /The Sentinels have no replica to promote: replica A\/1 is ineligible because its replica-priority is 0/,
     );
   });
 });
@@ -140,14 +140,14 @@ describe('without automatic failover', () => {
 describe('an outage', () => {
   test('is reported without clients, and after a kill during the startup', () => {
     const run = new ObservedRun(IDLE).to(100);
-    expect(textOf(run)).toBe('The nodes are starting, so some or all writes would still fail.');
+    expect(textOf(run)).toBe('The nodes are still starting, so writes may fail.');
     expect(toneOf(run.summary)).toBe('neutral');
 
     expect(textOf(run.kill(0).to(1_100))).toMatch(
-      /writes to shard A have been unavailable for 1.00 s/,
+      /^Writes to shard A have been unavailable for 1.00 s/,
     );
     expect(textOf(run.to(12_000))).toContain(
-      'A/1 cannot replace A, because it has not completed its first sync',
+      'Replica A/1 cannot replace master A, because it has not completed its first sync',
     );
   });
 
@@ -189,5 +189,24 @@ describe('an outage', () => {
     for (const node of [0, 1, 2, 3, 4, 5]) run.give({ type: 'node.restart', node, files: 'lost' });
 
     expect(textOf(run.to(8_000))).toContain('an operator must create the cluster again.');
+  });
+});
+
+describe('the second sentence', () => {
+  test('names every master that rejects writes for the same reason', () => {
+    const run = new ObservedRun().to(5_000);
+    for (const master of [0, 1]) run.type(master, 'CONFIG SET min-replicas-to-write 2');
+
+    expect(textOf(run.to(6_000))).toMatch(
+      /is affected too\. A and B reject writes, because they have fewer in-sync replicas than/,
+    );
+  });
+
+  test('leaves out the timeout if the outage began before the master failed', () => {
+    const run = new ObservedRun().to(5_000).type(0, 'CONFIG SET min-replicas-to-write 2');
+
+    expect(textOf(run.to(8_000).kill(0).to(9_000))).toMatch(
+      /failing for [\d.]+ s\. A is now down, and the other nodes have not detected that yet\.$/,
+    );
   });
 });

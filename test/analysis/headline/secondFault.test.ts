@@ -40,14 +40,18 @@ describe('the outcome of a failover', () => {
     run.kill(1).to(21_000);
     const second = run.summary.ledger.lost - first;
     expect(textOf(run)).toMatch(/^B\/1 replaced B as master/);
-    expect(textOf(run)).toContain(`. ${second} more acknowledged writes were lost, ${why}`);
+    expect(textOf(run)).toContain(
+      `. ${second} acknowledged writes were lost in this incident, ${why}`,
+    );
 
     run
       .give({ ...DELAY, delayUs: 0 })
       .to(23_000)
       .kill(2)
       .to(30_000);
-    expect(textOf(run)).toMatch(/^C\/1 replaced C as master .*\. No further writes were lost\.$/);
+    expect(textOf(run)).toMatch(
+      /^C\/1 replaced C as master .*\. No acknowledged write was lost in this incident\.$/,
+    );
   });
 
   test('behind a partition has the writes at risk, and their loss after the heal', () => {
@@ -118,10 +122,10 @@ test('a second failover under Sentinel names the new master, and an old loss is 
     `The old master ${old} is now a replica of ${next}. ${lostIn(run)} acknowledged writes were lost`,
   );
   expect(textOf(run.give(restart(0)).to(56_000))).toBe(
-    `Split brain: ${next} is the master, but A also accepts writes. A stays a master until a Sentinel demotes it.`,
+    `Split brain: ${next} is the current master, but A also accepts writes. A stays a master until a Sentinel demotes it.`,
   );
   expect(textOf(run.to(75_000))).toBe(
-    `The old master A is now a replica of ${next}. No further writes were lost.`,
+    `The old master A is now a replica of ${next}. No acknowledged write was lost in this incident.`,
   );
 });
 
@@ -181,7 +185,7 @@ describe('an unsafe state', () => {
 
     expect(textOf(run)).toBe('All nodes and all network links are up.');
     expect(titlesOf(run)).toEqual([
-      'If A failed now, A/1 could not replace it, because its cluster-replica-no-failover is yes.',
+      'If A failed now, A/1 could not replace it, because it is configured with cluster-replica-no-failover yes.',
     ]);
   });
 

@@ -35,18 +35,16 @@ describe('a rollout', () => {
   test('has its progress, and then its outages with their cause', () => {
     const run = new SupervisedRun(K8S).do('rolling restart').wait(7);
     expect(textOf(run)).toMatch(
-      /^Rolling restart: 1 of 6 pods is done\. B\/1 will start in a new pod in \d s\./,
+      /^Rolling restart in progress: 1 of 6 pods completed\. B\/1 will start in a new pod in \d s\./,
     );
     expect(headlineOf(run).offers).toEqual([]);
 
-    expect(textOf(run.wait(13.5))).toMatch(/^Writes to shard C .* failing .* C is down, and/);
-    expect(stateOf(run)).toContain('3 of 6 pods are done.');
+    expect(textOf(run.wait(13.5))).toMatch(/^Writes to shard C .* failing .* C is now down, and/);
+    expect(stateOf(run)).toContain('3 of 6 pods completed.');
     expect(textOf(run.finish())).toMatch(
-      /^Rolling restart finished: 6 of 6 pods are done\. There were 3 outages, lasting [\d.]+ s in total, because C, B and A were stopped while they were masters\.$/,
+      /^Rolling restart completed for 6 pods\. There were 3 outages, lasting [\d.]+ s in total, because C, B and A were stopped while they were masters\.$/,
     );
-    expect(textOf(run, 'zh-CN')).toMatch(
-      /^滚动重启已结束，6 个 Pod 中已完成 6 个。期间服务中断了 3 次/,
-    );
+    expect(textOf(run, 'zh-CN')).toMatch(/^滚动重启已结束，6 个 Pod 全部完成。期间服务中断了 3 次/);
     expect(textOf(run.do('stop A').wait(1))).not.toContain('Rolling restart');
   });
 
@@ -54,7 +52,7 @@ describe('a rollout', () => {
     const run = new SupervisedRun('rate 10').do('rolling restart').do('pause the rollout');
 
     expect(stateOf(run.do('kill A').wait(8))).toMatch(
-      /^A\/1 replaced A .* Rolling restart paused: 0 of 6 nodes are done\. There was one outage of [\d.]+ s\./,
+      /^A\/1 replaced A .* Rolling restart paused: 0 of 6 nodes completed\. There was one outage of [\d.]+ s\./,
     );
   });
 
@@ -62,16 +60,16 @@ describe('a rollout', () => {
     const run = new SupervisedRun(K8S).do('drain A/1').wait(5.5);
 
     expect(textOf(run)).toBe(
-      'Drain: 0 of 1 pod is done. The rollout is waiting for A/1 to become ready.',
+      'Drain in progress: 1 pod to go. The rollout is waiting for A/1 to become ready.',
     );
-    expect(textOf(run.finish())).toBe('Drain finished: 1 of 1 pod is done. There was no outage.');
+    expect(textOf(run.finish())).toBe('Drain completed for 1 pod. There was no outage.');
   });
 
   test('says that it makes no progress while a node stays unready', () => {
     const run = new SupervisedRun(`${K8S}; volume ephemeral; readiness sync`);
 
     expect(stateOf(run.do('rolling restart').wait(45))).toMatch(
-      /^Rolling restart: 0 of 6 pods are done\. C\/1 restarted with no data .* The rollout has been waiting 4\d s for C\/1 to become ready\./,
+      /^Rolling restart in progress: 6 pods to go\. C\/1 restarted with no data .* The rollout has been waiting 4\d s for C\/1 to become ready\./,
     );
     expect(causesOf(run)).toContain('rolloutStalled');
   });
@@ -81,7 +79,7 @@ describe('a rollout', () => {
     const text = textOf(run.do('rolling restart').finish());
 
     expect(text).toMatch(
-      /^Rolling restart finished: .*\. \d+ acknowledged writes were lost, because/,
+      /^Rolling restart completed for .*\. \d+ acknowledged writes were lost, because/,
     );
   });
 });
@@ -106,7 +104,7 @@ describe('outside a rollout', () => {
 
     expect(more).toBeGreaterThan(0);
     expect(textOf(run)).toContain(
-      `${more} more acknowledged writes were lost, because a master had restarted empty.`,
+      `${more} acknowledged writes were lost in this incident, because a master had restarted empty.`,
     );
   });
 

@@ -46,7 +46,7 @@ test('masters without a hostname are reported when redirects use hostnames', () 
   const run = recovered({ 'cluster-preferred-endpoint-type': 'hostname' });
 
   expect(textOf(run)).toMatch(
-    /^Requests on new connections .* New clients cannot reach 3 masters, including A/,
+    /^Requests on new connections .* A is one of 3 masters that new clients cannot reach/,
   );
 });
 
@@ -62,7 +62,7 @@ test('unassigned slots are reported when full coverage is not required', () => {
 test('a master that is back but still rejects writes is not reported as recovered', () => {
   const run = recovered().kill(0).to(12_100).give(restart(0)).to(12_500);
   expect(textOf(run)).toMatch(
-    /^Writes to shard A have been unavailable .* A rejects commands until/,
+    /^Writes to shard A have been unavailable .* A considers the cluster down/,
   );
 
   expect(textOf(run.to(20_000))).toMatch(/^A came back as master after an outage of/);

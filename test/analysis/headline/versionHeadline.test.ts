@@ -101,12 +101,12 @@ test('warns about Valkey beside Redis 8.8', () => {
 
 test('a finished upgrade is healthy, but cannot be rolled back', () => {
   const run = start().do('rolling upgrade to redis-8.8 with failover').wait(8);
-  expect(explained(run).state).toMatch(/^Rolling upgrade to Redis 8\.8: 1 of 6/);
+  expect(explained(run).state).toMatch(/^Rolling upgrade to Redis 8\.8 in progress: 1 of 6/);
   expect(explained(run).state).not.toContain('rollback');
 
   expect(explained(run.finish())).toMatchObject({
     state: expect.stringMatching(
-      /^Rolling upgrade .* finished.* rollback to Redis 7\.0 is no longer/,
+      /^Rolling upgrade .* completed for.* rollback to Redis 7\.0 is no longer/,
     ),
     causes: [],
   });

@@ -80,7 +80,7 @@ describe('in a cluster', () => {
     expect(timeline.note).toBe('Shard A. cluster-node-timeout is 2 s (default 15 s)');
     expect(labelsOf(timeline, 1)).toEqual([
       'accepted',
-      expect.stringMatching(/^unavailable for .* \(CLUSTERDOWN/),
+      expect.stringMatching(/^(unavailable for|longest outage:) .* \(CLUSTERDOWN/),
       'accepted',
     ]);
   });
@@ -102,7 +102,7 @@ describe('in a cluster', () => {
     run.until(({ failovers }) => failovers[0]?.waitingFor?.suspecting === 2, 1_500);
 
     expect(phaseOf(timelineOf(run), 'agree')?.explanation).toBe(
-      '2 masters suspect A, but have not all heard from each other yet',
+      '2 masters suspect A, but not all of their reports have arrived',
     );
   });
 
@@ -225,7 +225,7 @@ describe('in a cluster', () => {
     expect(statesOf(timeline)).toEqual(['pause done', 'offsets done', 'vote done', 'switch done']);
     expect(marksOf(timeline)).toEqual([
       expect.stringMatching(/^Completed, \+/),
-      'Manual failover of A/1',
+      'Manual failover starts',
     ]);
   });
 

@@ -87,7 +87,7 @@ test('a shared row gives a length that is true of each of its shards', () => {
 
   expect(new Set(lengths.map(formatDuration)).size).toBe(2);
   expect(labelsOf(rowsWith(run).get('Writes to B and C'))).toContain(
-    `unavailable for up to ${formatDuration(Math.max(...lengths))} (CLUSTERDOWN)`,
+    `longest outage: ${formatDuration(Math.max(...lengths))} (CLUSTERDOWN)`,
   );
 });
 

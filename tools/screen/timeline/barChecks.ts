@@ -142,6 +142,13 @@ function wrongLength(claim: TimelineClaim, shown: unknown, isOver?: boolean): Ve
   return unless(lengths.includes(String(shown)), `its outages last [${lengths.join()}]`);
 }
 
+const isLongest: Check = (claim) =>
+  differs(
+    claim.params['length'],
+    formatDuration(Math.max(...outagesIn(claim).map(({ fromUs, toUs }) => toUs - fromUs))),
+    'the longest outage',
+  );
+
 const hasPhase =
   (isMeant: (reason: string, error: string) => boolean): Check =>
   (claim) =>
@@ -236,12 +243,9 @@ export const LABEL_CHECKS: Checks<TimelineClaim> = {
   'failover.ongoing': (claim) => wrongLength(claim, claim.params['length'], false),
   'failover.afterOutage': followsOutage,
   'failover.after': followsOutage,
-  'failover.upTo': (claim) =>
-    differs(
-      claim.params['length'],
-      formatDuration(Math.max(...outagesIn(claim).map(({ fromUs, toUs }) => toUs - fromUs))),
-      'the longest outage',
-    ),
+  'failover.upTo': isLongest,
+  'failover.longestFailed': isLongest,
+  'failover.longestOngoing': isLongest,
   'failover.reasonFor': (claim) =>
     claim.inner(claim.params['reason']) ?? wrongLength(claim, claim.params['length']),
   'failover.mainly': ({ params, inner }) => inner(params['main']),

@@ -332,6 +332,7 @@ export const PHASE_CHECKS: Checks<TimelineClaim> = {
   'headline.timedOut': hasReason,
   'failover.block_cluster': blockedBy(hasReason),
   'failover.block_sentinels': blockedBy(hasReason),
+  'failover.block_unfinished': blockedBy(hasReason),
   'failover.block_ineligible': blockedBy(hasReason),
   'failover.block_retry': (claim) =>
     unless(
