@@ -45,11 +45,13 @@ export const UNAVAILABLE_ERRORS = {
 
 export type UnavailableReason = keyof typeof UNAVAILABLE_ERRORS;
 
-/**
- * `clientErrors` and `slowReplies` apply while the shard is available, but the workload's commands
- * fail or wait, for example because its clients have a stale address.
- */
 export type OutageReason = UnavailableReason | 'clientErrors' | 'slowReplies';
+
+/**
+ * These reasons apply while the shard is available, but the workload's commands fail or wait, for
+ * example because its clients have a stale address.
+ */
+export const CLIENT_REASONS: readonly OutageReason[] = ['clientErrors', 'slowReplies'];
 
 export type Access = 'writes' | 'reads';
 

@@ -1,6 +1,7 @@
 /** Reads from the availability observer what clients cannot do now, and why. */
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import {
+  CLIENT_REASONS,
   UNAVAILABLE_ERRORS,
   type Access,
   type Availability,
@@ -88,7 +89,7 @@ function failingIn(outage: Outage, availability: Availability): Failing[] {
 }
 
 /** These reasons are usually the consequence of another shard's reason. */
-const SECONDARY: readonly OutageReason[] = ['clusterDown', 'clientErrors', 'slowReplies'];
+const SECONDARY: readonly OutageReason[] = ['clusterDown', ...CLIENT_REASONS];
 
 /** @param all in the order in which their outages began */
 function describe(

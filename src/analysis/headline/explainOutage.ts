@@ -1,5 +1,5 @@
 /** Says what a deployment is waiting for during an outage, or why the outage continues. */
-import { STALL_US, type OutageReason } from '../../protocol/Availability.ts';
+import { CLIENT_REASONS, STALL_US } from '../../protocol/Availability.ts';
 import { nodesAtRisk } from '../../protocol/servers/nodesAtRisk.ts';
 import type { FailoverPhases } from '../../protocol/Summary.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
@@ -98,8 +98,6 @@ function awaitedOperator(facts: HeadlineFacts, master: NodeIndex): Statement | n
   return { kind: 'needsOperator', ...state, replica: hasReplica ? replica : 'none' };
 }
 
-const OF_CLIENTS: ReadonlySet<OutageReason> = new Set(['clientErrors', 'slowReplies']);
-
 /** After a promotion, the outage lasts until the other nodes and the clients have learned of it. */
 function spreadingResult(
   { summary, nodes, isCluster }: HeadlineFacts,
@@ -116,7 +114,7 @@ function spreadingResult(
   if (reason === 'clusterDown' && failover.by === 'cluster')
     return failover.spreadAtUs < 0 ? { ...about, to: 'nodes' } : null;
   const looksUpMaster = isCluster || !summary.clients.hasFixedAddress;
-  const isUnused = OF_CLIENTS.has(reason) && looksUpMaster && firstWriteAtUs(failover) < 0;
+  const isUnused = CLIENT_REASONS.includes(reason) && looksUpMaster && firstWriteAtUs(failover) < 0;
   return isUnused ? { ...about, to: 'clients' } : null;
 }
 
@@ -126,7 +124,7 @@ export function reasonStatement(
   { reason, nodes, error, cause, shard }: Downtime,
 ): Statement {
   if (cause !== null) return { kind: 'cause', cause };
-  const sync = OF_CLIENTS.has(reason) ? longFullSync(summary) : null;
+  const sync = CLIENT_REASONS.includes(reason) ? longFullSync(summary) : null;
   if (sync !== null && summary.nodes[sync.master]?.shard === shard)
     return { kind: 'fullSync', sync };
   const isMisdirected = reason === 'clientErrors' && summary.clients.hasFixedAddress && !isCluster;

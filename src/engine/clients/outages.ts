@@ -3,6 +3,7 @@
  * into outages. This is the only definition of an outage.
  */
 import {
+  CLIENT_REASONS,
   STALL_US,
   type Outage,
   type OutagePhase,
@@ -64,7 +65,7 @@ function outageOf(run: Run, nowUs: number): Outage {
 
 /** The clients' failures explain only the time in which the shard was available. */
 function phasesOf({ periods, fromUs, toUs }: Run): readonly OutagePhase[] {
-  const ofClients = periods.filter(isOfClients);
+  const ofClients = periods.filter(({ reason }) => CLIENT_REASONS.includes(reason));
   const phases: OutagePhase[] = [];
   let coveredUs = fromUs;
   let next = 0;
@@ -81,7 +82,7 @@ function phasesOf({ periods, fromUs, toUs }: Run): readonly OutagePhase[] {
     }
   };
   for (const period of periods) {
-    if (isOfClients(period)) continue;
+    if (CLIENT_REASONS.includes(period.reason)) continue;
     coverUntil(period.fromUs);
     phases.push(phaseOf(period, period.fromUs));
     coveredUs = period.toUs;
@@ -94,14 +95,12 @@ function phaseOf({ reason, node, error }: OutagePhase, fromUs: number): OutagePh
   return { fromUs, reason, node, error };
 }
 
-function isOfClients({ reason }: Period): boolean {
-  return reason === 'clientErrors' || reason === 'slowReplies';
-}
-
 /** Whether the periods are over, and did no more than delay some commands briefly. */
 function isShortDelay({ fromUs, toUs, periods }: Run): boolean {
   if (toUs - fromUs >= STALL_US || periods.some((one) => one.hasFailedCommand)) return false;
-  const refusals = periods.filter((one) => !isOfClients(one) && !DELAYS.has(one.reason));
+  const refusals = periods.filter(
+    (one) => !CLIENT_REASONS.includes(one.reason) && !DELAYS.has(one.reason),
+  );
   return refusals.reduce((sum, one) => sum + one.toUs - one.fromUs, 0) < HANDOVER_US;
 }
 
