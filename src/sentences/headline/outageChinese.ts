@@ -59,6 +59,8 @@ export const outageChinese: Translated<typeof outageEnglish> = {
   wait_electing: '{{sentinel}} 已对 {{master}} 发起故障转移，还需要更多选票才能成为领导者。',
   wait_promoting: '哨兵 {{sentinel}} 正在执行故障转移，让一个副本接替 {{master}}。',
   wait_retrying: '哨兵要等满 2 × failover-timeout，才能再次对 {{master}} 发起故障转移。',
+  wait_oneRetrying:
+    '{{sentinel}} 要等满 2 × failover-timeout，其他哨兵也还没有对 {{master}} 发起新的故障转移。',
   wait_emptyReplica: '{{master}} 的故障转移受阻；强制执行会提升启动后从未同步过的 {{candidate}}。',
   wait_barred: '哨兵无法对 {{master}} 执行故障转移：{{reason}}。',
   wait_barredShort: '哨兵无法对 {{master}} 执行故障转移。',

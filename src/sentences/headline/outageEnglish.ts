@@ -84,6 +84,8 @@ export const outageEnglish = {
     'Sentinel {{sentinel}} is running a failover to replace {{master}} with a replica.',
   wait_retrying:
     'The Sentinels must wait 2 × failover-timeout before they can retry the failover of {{master}}.',
+  wait_oneRetrying:
+    '{{sentinel}} must wait 2 × failover-timeout, and no other Sentinel has started a new failover of {{master}} yet.',
   wait_emptyReplica:
     'The failover of {{master}} is blocked, and forcing it would promote {{candidate}}, which has not synced since it started.',
   wait_barred: 'The Sentinels cannot replace {{master}}: {{reason}}.',
