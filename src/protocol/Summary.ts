@@ -80,7 +80,7 @@ interface Failover {
   readonly wonAtUs: number;
   /** First acknowledged client write to the shard after the fault. */
   readonly writeOkAtUs: number;
-  /** With Sentinel and a write workload, the new master's first acknowledged write, or -1. */
+  /** With a write workload, the new master's first acknowledged write, or -1. */
   readonly winnerWriteAtUs?: number;
   /** With real clients, the new master's first acknowledged write, to the millisecond. */
   readonly externalWriteAtUs?: number;
@@ -194,6 +194,8 @@ export interface SentinelWait {
   readonly need: number;
   /** During `odown`, the number of Sentinels that have marked the master SDOWN. */
   readonly suspecting?: number;
+  /** During `retry`, whether `untilUs` does not hold for another Sentinel that could be elected. */
+  readonly canPeerStart?: boolean;
   readonly untilUs: number;
   /** Number of keys on the replica selected for promotion, if relevant to the wait. */
   readonly keys: number;

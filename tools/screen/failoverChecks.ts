@@ -1,6 +1,8 @@
 /** Checks for the facts about a failover that both the headline and the timeline state. */
 import type { Deployment } from './evidence/Deployment.ts';
-import { clusterMajority, votersOf, votersReachedBy } from './evidence/elections.ts';
+import { clusterMajority, lastLogged, votersOf, votersReachedBy } from './evidence/elections.ts';
+import type { RecordedRun } from './evidence/RecordedRun.ts';
+import { hasFlag } from './evidence/replies.ts';
 import { differs, unless, wrongDuration, type Verdict } from './Judgement.ts';
 
 export function wrongTimeout(now: Deployment, master: number, shown: unknown): Verdict {
@@ -50,6 +52,22 @@ export function lacksMajority(
       counts.includes(Number(have)) && Number(have) < Number(need),
       `the number of masters that can vote is ${[...new Set(counts)].join(' or ')}`,
     )
+  );
+}
+
+/** One Sentinel must be waiting after a vote or an attempt, and no Sentinel may be running a failover. */
+export function waitsAlone(run: RecordedRun, sentinel: number, shard: number): Verdict {
+  const { now } = run;
+  const last = lastLogged(run, sentinel, '+vote-for-leader', '+try-failover', 'fault.restart');
+  const timeoutMs = Number(now.sentinel(sentinel, shard)?.master.fields['failover-timeout']);
+  // Sentinel adds up to a second to the start time of an attempt.
+  const endUs = (last?.atUs ?? NaN) + (2 * timeoutMs + 1_000) * 1_000;
+  const leader = now
+    .sentinelReports(shard)
+    .find(({ master }) => hasFlag(master.fields, 'failover_in_progress'));
+  return (
+    unless(last?.kind === 'sentinel.event' && now.nowUs <= endUs, 'it is not waiting') ??
+    unless(leader === undefined, `${now.nameOf(leader?.node ?? -1)} is running a failover`)
   );
 }
 

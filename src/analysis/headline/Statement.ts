@@ -85,6 +85,7 @@ export type WaitStep =
   | 'electing'
   | 'promoting'
   | 'retrying'
+  | 'oneRetrying'
   | 'emptyReplica'
   | 'barred'
   | 'noEligibleReplica'

@@ -91,7 +91,7 @@ function sentinelStep(
     case 'promotion':
       return 'promoting';
     case 'retry':
-      return 'retrying';
+      return waitingFor.canPeerStart ? 'oneRetrying' : 'retrying';
     case 'blocked':
       if (waitingFor.block === 'noAuthPass' && isUp(master?.state ?? -1)) return 'wronglyDown';
       return waitingFor.block === 'noGoodReplica' ? 'noEligibleReplica' : 'barred';

@@ -10,6 +10,7 @@ import type { ClusterState } from '../cluster/ClusterState.ts';
 import type { World } from '../kernel/World.ts';
 import { passesBothWays } from '../network/faults.ts';
 import { clusterAt, everyNode, isAlive, isVoter, masterNodeOf } from '../topology/identity.ts';
+import { slotOwners } from '../topology/slotOwners.ts';
 
 export class ClusterSnapshot {
   readonly world: World;
@@ -35,6 +36,7 @@ export class ClusterSnapshot {
   private readonly votersOfSide = new Map<NodeIndex, number>();
   private readonly reached = new Map<NodeIndex, number>();
   private readonly talks = new Map<number, boolean>();
+  private knownOwners: ReadonlySet<NodeIndex> | undefined;
 
   constructor(world: World) {
     this.world = world;
@@ -55,6 +57,16 @@ export class ClusterSnapshot {
       if (this.followers.get(master)?.push(node) === undefined) this.followers.set(master, [node]);
     }
     for (const voter of this.voters) countUp(this.votersOfSide, this.sideOf[voter] as number);
+  }
+
+  /**
+   * The nodes that own slots, and `NO_OWNER` if a slot has none. Unlike `voters`, this leaves out a
+   * master that has not yet learned that it was replaced.
+   */
+  get owners(): ReadonlySet<NodeIndex> {
+    return (this.knownOwners ??= new Set(
+      slotOwners(this.world, -1).ranges.map((one) => one.owner),
+    ));
   }
 
   /** Whether the cluster bus works in both directions between two nodes. */

@@ -49,6 +49,8 @@ export interface FailoverCase {
   spread: TraceEvent | null;
   recovered: TraceEvent | null;
   returned: TraceEvent | null;
+  /** The latest event in which the master came back or a node cleared its flag. */
+  lastResponse: TraceEvent | null;
 }
 
 export function newCase(master: NodeIndex, fault: TraceEvent): FailoverCase {
@@ -68,6 +70,7 @@ export function newCase(master: NodeIndex, fault: TraceEvent): FailoverCase {
     spread: null,
     recovered: null,
     returned: null,
+    lastResponse: null,
   };
 }
 

@@ -36,6 +36,16 @@ export function isPartitionedFromMajority(scene: ActiveFaults, master: NodeIndex
   );
 }
 
+/** Whether a single partition separates a node both from a master and from most masters. */
+export function isIsolatedFrom(scene: ActiveFaults, node: NodeIndex, master: NodeIndex): boolean {
+  const between = [...scene.linkFaults.values()].filter(
+    (fault) => sideOf(fault, master) === 1 - sideOf(fault, node),
+  );
+  return isKeptFromMost(between, node, scene.masters.size, (fault, side) =>
+    mastersOn(scene, fault, side),
+  );
+}
+
 /**
  * Whether a single partition separates a node from more than half of the voters, which may include
  * the node itself.
@@ -138,6 +148,14 @@ function isLongEnough(fault: TraceEvent, suspicion: TraceEvent): boolean {
 export function diskBehind({ disks }: ActiveFaults, subject: NodeIndex): TraceEvent | undefined {
   const disk = disks.get(subject);
   return disk?.kind === 'fault.diskSlow' ? disk : undefined;
+}
+
+/**
+ * Records a command that blocks a node. If the command is inside a transaction, its trace event
+ * comes before that of EXEC and is the one that is kept.
+ */
+export function noteBusy(busy: Map<NodeIndex, TraceEvent>, event: TraceEvent): void {
+  if (busy.get(event.node)?.atUs !== event.atUs) busy.set(event.node, event);
 }
 
 /** Records the duration of a slow script, which is known only once it has finished. */

@@ -3,14 +3,16 @@
  * replica would start an election.
  */
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
+import { cellOf, NodeFlag } from '../cluster/BusTable.ts';
 import { ownBlock } from '../cluster/electionPreconditions.ts';
 import { quorum } from '../cluster/failure.ts';
 import type { World } from '../kernel/World.ts';
 import { keyCount } from '../persistence/dataset.ts';
 import { secondsSinceMasterInteraction } from '../replication/role.ts';
+import { configBool, configNumber } from '../server/config.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import type { Exposure } from './Exposure.ts';
-import { clusterAt, isAlive } from '../topology/identity.ts';
+import { clusterAt, columnAt, isAlive } from '../topology/identity.ts';
 import type { ClusterSnapshot } from './ClusterSnapshot.ts';
 
 const NONE = -1;
@@ -39,12 +41,32 @@ function exposureOf(
   const left = voters.size - 1;
   if (left < need && hasOrphans && voters.size >= need) return null;
   if (left < need) return { ...facts(master), id: 'tooFewMasters', have: left, need };
-  if (replicas.length === 0) return { ...facts(master), id: 'noReplica' };
   const reach = replicas.map((node) => ({ node, have: roll.votersSeenBy(node, master) }));
   const [best] = reach.toSorted((a, b) => b.have - a.have);
-  if (best !== undefined && best.have < need)
-    return { ...facts(master), id: 'mastersApart', node: best.node, have: best.have, need };
-  return noEligibleReplica(world, master, replicas);
+  if (best === undefined) return { ...facts(master), id: 'noReplica' };
+  if (best.have >= need) return noEligibleReplica(world, master, replicas);
+  if (canGetReplica(roll, master, need)) return null;
+  return { ...facts(master), id: 'mastersApart', node: best.node, have: best.have, need };
+}
+
+/** Whether replica migration can give a master a spare replica that reaches `need` voters. */
+function canGetReplica(roll: ClusterSnapshot, master: NodeIndex, need: number): boolean {
+  const { world, voters, followers } = roll;
+  const column = columnAt(world, master);
+  const canMigrate = (node: NodeIndex, siblings: readonly NodeIndex[]): boolean => {
+    const server = world.servers[node] as ServerState;
+    const working = siblings.filter((one) => roll.canTalk(node, one)).length;
+    return (
+      working > Math.max(1, configNumber(server, 'cluster-migration-barrier')) &&
+      configBool(server, 'cluster-allow-replica-migration') &&
+      ((world.bus.flags[cellOf(world.bus, node, column)] ?? 0) & NodeFlag.migrateTo) !== 0 &&
+      roll.canTalk(node, master) &&
+      roll.votersSeenBy(node, master) >= need
+    );
+  };
+  return [...followers].some(
+    ([other, replicas]) => voters.has(other) && replicas.some((node) => canMigrate(node, replicas)),
+  );
 }
 
 function facts(master: NodeIndex): Omit<Exposure, 'id'> {

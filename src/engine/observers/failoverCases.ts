@@ -10,19 +10,15 @@ import { FAULT_BY_TRACE } from '../../protocol/faults/faults.table.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import type { BySeq } from './chainOf.ts';
+import { ElectionAttempts } from './ElectionAttempts.ts';
 import { PendingPfails } from './PendingPfails.ts';
-import {
-  newAttempt,
-  newCase,
-  notePfail,
-  reviseAttempt,
-  type Attempt,
-  type FailoverCase,
-} from './FailoverCase.ts';
+import { newCase, notePfail, type FailoverCase } from './FailoverCase.ts';
 import {
   commandBehind,
+  noteBusy,
   noteFree,
   diskBehind,
+  isIsolatedFrom,
   isPartitionedFromMajority,
   linkFaultBehind,
   num,
@@ -36,17 +32,16 @@ export class FailoverCases {
   readonly list: FailoverCase[] = [];
   private readonly scene: ActiveFaults;
   private readonly pfails: PendingPfails;
+  /** The FAIL messages that arrived after the failure that they report had ended. */
+  private readonly lateFails: PendingPfails;
   /** Number of nodes that must accept the new master before a failover is complete. */
   private readonly members: number;
-  /**
-   * `wins` holds the failovers that each node has won. `attempts` holds each node's election
-   * attempts, each with the failover that it belongs to.
-   */
+  /** The failovers that each node has won. */
   private readonly wins = new Map<NodeIndex, FailoverCase[]>();
-  private readonly attempts = new Map<NodeIndex, (readonly [FailoverCase, Attempt])[]>();
   private readonly orderedUs = new Map<NodeIndex, number>();
   /** The record of each master's unfinished failover. */
   private readonly open = new Map<NodeIndex, FailoverCase>();
+  private readonly attempts = new ElectionAttempts(this.open);
 
   /**
    * @param initialMasters nodes that own slots before the first event
@@ -60,6 +55,7 @@ export class FailoverCases {
     newcomers: Iterable<NodeIndex> = [],
   ) {
     this.pfails = new PendingPfails(shardOf.length, bySeq);
+    this.lateFails = new PendingPfails(shardOf.length, bySeq);
     this.members = shardOf.filter((shard) => shard >= 0).length;
     this.scene = {
       shardOf,
@@ -98,8 +94,7 @@ export class FailoverCases {
         this.scene.down.delete(event.node);
         return;
       case 'node.busy':
-        this.onBusy(event);
-        return;
+        return noteBusy(this.scene.busy, event);
       case 'node.free':
         return noteFree(this.scene.busy, event);
       case 'role.master':
@@ -140,9 +135,9 @@ export class FailoverCases {
       case 'failover.rescheduled':
       case 'failover.started':
       case 'failover.voteCounted':
-        return this.onAttempt(event);
+        return this.attempts.onProgress(event);
       case 'failover.denied':
-        return this.onDenied(event);
+        return this.attempts.onDenied(event);
       case 'failover.ordered':
         return this.onOrdered(event);
       case 'failover.won':
@@ -194,21 +189,23 @@ export class FailoverCases {
         this.endUnnoticed(master, event);
   }
 
-  /** Closes the failover record of a master that returned before any node marked it PFAIL. */
+  /**
+   * Closes the failover record of a master that returned before any node marked it PFAIL. The flag
+   * of an isolated node does not count, because it cannot lead to a FAIL.
+   */
   private endUnnoticed(master: NodeIndex, event: TraceEvent): void {
     const one = this.open.get(master);
-    if (one === undefined || one.firstPfail !== null || one.fail !== null) return;
-    one.returned = event;
-    this.open.delete(master);
+    if (one === undefined) return;
+    if (event.node === master || one.lastResponse === null) one.lastResponse = event;
+    const isUnnoticed = [...one.suspecting].every((node) =>
+      isIsolatedFrom(this.scene, node, master),
+    );
+    if (one.fail === null && isUnnoticed) this.endReturned(one, event);
   }
 
-  /**
-   * Records a command that blocks a node. If the command is inside a transaction, its trace event
-   * comes before that of EXEC and is the one that is kept.
-   */
-  private onBusy(event: TraceEvent): void {
-    const { busy } = this.scene;
-    if (busy.get(event.node)?.atUs !== event.atUs) busy.set(event.node, event);
+  private endReturned(one: FailoverCase, event: TraceEvent): void {
+    one.returned = event;
+    this.open.delete(one.master);
   }
 
   private onPfail(event: TraceEvent): void {
@@ -225,6 +222,9 @@ export class FailoverCases {
   private onFail(event: TraceEvent): void {
     const subject = num(event, 'subject');
     if (!this.scene.masters.has(subject)) return;
+    // A node that was paused or partitioned may read a FAIL message long after it was sent.
+    if (event.facts['via'] === 'message' && !this.open.get(subject)?.fail)
+      return this.lateFails.add(subject, event);
     const one =
       this.open.get(subject) ??
       this.reopenReplaced(subject, event) ??
@@ -240,46 +240,39 @@ export class FailoverCases {
   private onCleared(event: TraceEvent): void {
     const subject = num(event, 'subject');
     this.pfails.clear(subject, event.node);
+    this.lateFails.clear(subject, event.node);
     this.onPfailCleared(subject, event);
   }
 
   private onPfailCleared(master: NodeIndex, event: TraceEvent): void {
     const one = this.open.get(master);
     if (one === undefined || !one.suspecting.delete(event.node)) return;
-    if (one.suspecting.size > 0 || one.won !== null || this.scene.down.has(master)) return;
-    one.returned = event;
-    this.open.delete(master);
+    if (one.won !== null || this.scene.down.has(master)) return;
+    one.lastResponse = event;
+    const isHarmless = (node: NodeIndex): boolean =>
+      one.fail === null && (this.scene.down.has(node) || isIsolatedFrom(this.scene, node, master));
+    for (const node of one.suspecting) if (!isHarmless(node)) return;
+    this.endReturned(one, event);
+  }
+
+  /** A late FAIL message continues or starts a failover only if a replica acts on it. */
+  private takeLateFails(master: NodeIndex): void {
+    const fails = this.lateFails.take(master);
+    const [first] = fails;
+    if (first === undefined || !this.scene.masters.has(master)) return;
+    const last = this.list.findLast((each) => each.master === master);
+    const one =
+      this.open.get(master) ??
+      (last?.fail ? this.reopen(master, last.fault) : null) ??
+      this.begin(master, first);
+    for (const { node } of fails) one.suspecting.add(node);
+    one.fail ??= first;
   }
 
   private onScheduled(event: TraceEvent): void {
+    this.takeLateFails(num(event, 'master'));
     const one = this.open.get(num(event, 'master'));
-    if (one === undefined) return;
-    const attempt = newAttempt(event);
-    one.attempts.push(attempt);
-    this.attempts.set(event.node, [...(this.attempts.get(event.node) ?? []), [one, attempt]]);
-  }
-
-  private onAttempt(event: TraceEvent): void {
-    const attempt = this.attemptOf(event.node);
-    if (attempt === undefined) return;
-    if (event.kind === 'failover.rankRaised' || event.kind === 'failover.rescheduled')
-      return reviseAttempt(attempt, event);
-    if (event.kind === 'failover.started') attempt.started = event;
-    else attempt.votes = num(event, 'votes');
-    attempt.votesNeeded = num(event, 'needed');
-  }
-
-  private onDenied(event: TraceEvent): void {
-    const attempt = this.attemptOf(num(event, 'candidate'));
-    if (attempt !== undefined) attempt.denial = event;
-  }
-
-  private attemptOf(candidate: NodeIndex): Attempt | undefined {
-    // Take the latest attempt, because the candidate may also have an earlier attempt for another
-    // master that has not been replaced yet.
-    return this.attempts
-      .get(candidate)
-      ?.findLast(([one]) => this.open.get(one.master) === one)?.[1];
+    if (one !== undefined) this.attempts.add(one, event);
   }
 
   /**

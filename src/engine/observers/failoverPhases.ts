@@ -13,6 +13,7 @@ import { num, outSinceUs } from './activeFaults.ts';
 import type { ClusterSnapshot } from './ClusterSnapshot.ts';
 import { shardOf } from '../topology/identity.ts';
 import { hasMasterEnded } from './hasMasterEnded.ts';
+import { recoveredAtUs, winnerWriteOf } from './newMasterWrite.ts';
 import { serverOf } from '../kernel/Installation.ts';
 
 /** Obstacles to a failover that waiting does not resolve. */
@@ -35,6 +36,7 @@ export function failoverPhases(
   const attempt = attemptOf(one);
   const { rules } = profileNamed(serverOf(roll.world, attempt?.candidate ?? one.master));
   const nodeTimeoutMs = timeoutOfOthersMs(roll, one);
+  const winnerWrite = winnerWriteOf(roll.world, one.won?.node ?? -1, one.won?.atUs ?? -1);
   return {
     by: 'cluster',
     id: one.id,
@@ -57,20 +59,20 @@ export function failoverPhases(
     startedAtUs: attempt?.started?.atUs ?? -1,
     wonAtUs: one.won?.atUs ?? -1,
     spreadAtUs: one.spread?.atUs ?? -1,
-    writeOkAtUs: one.recovered?.atUs ?? -1,
+    writeOkAtUs: one.recovered ? recoveredAtUs(one.recovered, winnerWrite) : -1,
+    ...winnerWrite,
     ...countsOf(roll, one, attempt),
     votingMasters: votingMastersOf(roll, one),
     isReplaced: isReplaced(one),
     expected: expectedTimes(rules, nodeTimeoutMs, isReplaced(one), attempt),
     waitingFor,
-    chain: chainOf(one.fault, milestonesOf(one, attempt), bySeq),
+    chain: chainOf(one.fault, milestonesOf(one, attempt, isBack), bySeq),
   };
 }
 
-/** A new node ID at the master's address causes FAIL without PFAIL, which may follow elsewhere. */
-function detectedAtUs(one: FailoverCase): number {
-  const { firstPfail, fail } = one;
-  if (fail === null || !isReplaced(one)) return firstPfail?.atUs ?? -1;
+/** A new node ID at the master's address or a late FAIL message causes FAIL without PFAIL. */
+function detectedAtUs({ firstPfail, fail }: FailoverCase): number {
+  if (fail === null) return firstPfail?.atUs ?? -1;
   return Math.min(fail.atUs, firstPfail?.atUs ?? Infinity);
 }
 
@@ -115,8 +117,9 @@ function attemptOf({ attempts, won }: FailoverCase): Attempt | undefined {
   return attempts.toSorted((a, b) => startsUs(a) - startsUs(b))[0];
 }
 
-function milestonesOf(one: FailoverCase, attempt: Attempt | undefined) {
-  const { fault, firstPfail, fail, won, lastAccepted, returned, recovered } = one;
+function milestonesOf(one: FailoverCase, attempt: Attempt | undefined, isBack: boolean) {
+  const { fault, firstPfail, fail, won, lastAccepted, recovered } = one;
+  const returned = one.returned ?? (isBack ? one.lastResponse : null);
   const tried = [attempt?.scheduled, attempt?.started];
   return [fault, firstPfail, fail, ...tried, won, lastAccepted, returned, recovered];
 }

@@ -11,7 +11,8 @@ import type { TraceEvent } from '../../protocol/Trace.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import { authTimeoutMs } from '../cluster/election.ts';
 import { electionBlock } from '../cluster/electionPreconditions.ts';
-import { quorum } from '../cluster/failure.ts';
+import { quorum, VALIDITY_TIMEOUTS } from '../cluster/failure.ts';
+import { wallMs } from '../kernel/Host.ts';
 import type { World } from '../kernel/World.ts';
 import { configNumber } from '../server/config.ts';
 import type { ServerState } from '../server/ServerState.ts';
@@ -20,7 +21,6 @@ import { secondsSinceMasterInteraction } from '../replication/role.ts';
 import type { FailoverCase } from './FailoverCase.ts';
 import { clusterAt, columnAt, isAlive, virtualUs } from '../topology/identity.ts';
 import { NO_OWNER } from '../topology/SlotMap.ts';
-import { slotOwners } from '../topology/slotOwners.ts';
 import type { ClusterSnapshot } from './ClusterSnapshot.ts';
 import { syncFailureOf } from './ongoingCauses.ts';
 
@@ -147,9 +147,8 @@ export function isCleared(
 }
 
 /** Whether a master came back without its slots, under a new ID, and they still have no owner. */
-function hasAbandonedSlots({ world }: ClusterSnapshot, master: NodeIndex): boolean {
-  const owners = slotOwners(world, NONE).ranges.map(({ owner }) => owner);
-  return owners.includes(NO_OWNER) && !owners.includes(master);
+function hasAbandonedSlots({ owners }: ClusterSnapshot, master: NodeIndex): boolean {
+  return owners.has(NO_OWNER) && !owners.has(master);
 }
 
 /**
@@ -161,28 +160,45 @@ function detection(snapshot: ClusterSnapshot, one: FailoverCase, need: number): 
   if (flagging.length === 0) return wait('pfail', { untilUs: firstPfailUs(snapshot, one.master) });
   // A node acts on failure reports only if it has marked the master PFAIL itself.
   const have = mostReports(snapshot, flagging, one.master);
-  const suspecting = flagging.filter((node) => snapshot.voters.has(node)).length;
+  const suspecting = flagging.filter((node) => snapshot.owners.has(node)).length;
   return wait('agreement', { have, need, suspecting });
 }
 
 /**
- * The highest count of failure reports about the master that any of these nodes has, including the
- * node's own vote.
+ * The highest count of valid failure reports about the master that any of these nodes has,
+ * including the node's own vote.
  */
 export function mostReports(
-  { world, clusters, voters }: ClusterSnapshot,
+  snapshot: ClusterSnapshot,
   nodes: Iterable<NodeIndex>,
   master: NodeIndex,
 ): number {
+  const { world, clusters, voters } = snapshot;
   const column = columnAt(world, master);
   let most = 0;
   for (const node of nodes) {
     const cluster = clusters[node];
     if (!cluster) continue;
-    const reports = cluster.reportLog?.counts[column] ?? cluster.failReports.get(column)?.size ?? 0;
-    if (reports >= most) most = reports + (voters.has(node) ? 1 : 0);
+    // Counting the valid reports is slow in a large cluster, so the stored ones are counted first.
+    const stored = cluster.reportLog?.counts[column] ?? cluster.failReports.get(column)?.size ?? 0;
+    const own = Number(voters.has(node) && snapshot.owners.has(node));
+    if (stored + own > most)
+      most = Math.max(most, validReports(world, node, cluster, column) + own);
   }
   return most;
+}
+
+/** Counts like CLUSTER COUNT-FAILURE-REPORTS, but does not delete the expired reports. */
+function validReports(
+  world: World,
+  node: NodeIndex,
+  { reportLog, failReports, nodeTimeoutMs }: ClusterState,
+  column: number,
+): number {
+  const nowMs = wallMs(world, world.processes[node]?.host ?? NONE, world.nowUs);
+  const oldestMs = nowMs - nodeTimeoutMs * VALIDITY_TIMEOUTS;
+  if (reportLog !== null) return reportLog.countSince(column, oldestMs);
+  return [...(failReports.get(column)?.values() ?? [])].filter((atMs) => atMs >= oldestMs).length;
 }
 
 /** The earliest time at which some node's timeout for the master can expire. */

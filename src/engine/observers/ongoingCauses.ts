@@ -211,6 +211,8 @@ function isReplicaWrittenTo(world: World, node: NodeIndex): boolean {
 
 function masterNow(world: World, server: ServerState, command: string | undefined): MasterState {
   const cluster = server.cluster === null ? 'ok' : whyDown(world, server);
+  // A Cluster node that has just started replies CLUSTERDOWN before it makes any other check.
+  const isUp = server.cluster === null || server.cluster.state === 'ok';
   return {
     hasLostNodesConf: server.cluster !== null && hasLostItsIdentity(world, server),
     isReplica: server.isReplica && configBool(server, 'replica-read-only'),
@@ -220,10 +222,10 @@ function masterNow(world: World, server: ServerState, command: string | undefine
     cluster,
     hasForgottenOwners: cluster === 'uncovered' && hasForgottenOwners(world, server),
     havePeersMoved: cluster === 'minority' && havePeersMoved(world, server),
-    isOutOfMemory: isOutOfMemory(server),
-    isMisconfigured: isMisconfigured(server),
-    isAofStuck: isAofStuck(server),
-    lacksReplicas: lacksGoodReplicas(server),
-    isPaused: isPaused(server),
+    isOutOfMemory: isUp && isOutOfMemory(server),
+    isMisconfigured: isUp && isMisconfigured(server),
+    isAofStuck: isUp && isAofStuck(server),
+    lacksReplicas: isUp && lacksGoodReplicas(server),
+    isPaused: isUp && isPaused(server),
   };
 }

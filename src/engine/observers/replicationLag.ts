@@ -66,8 +66,9 @@ function oldestUnreadUs(world: World, server: ServerState): number {
   const arrivesUs = net.times[sender * SOCKET_TIMES + Time.lastArrivalUs] as number;
   const sentUs = net.times[sender * SOCKET_TIMES + Time.lastSentUs] as number;
   // Estimate the send time of the next segment to arrive: segments arrive in order, so it was sent
-  // about one network latency ago.
-  return arrivesUs > world.nowUs ? world.nowUs - (arrivesUs - sentUs) : sentUs;
+  // about one network latency ago. If none is in flight, the master has not sent the missing
+  // commands yet, and the network says nothing about their age.
+  return arrivesUs > world.nowUs ? world.nowUs - (arrivesUs - sentUs) : world.nowUs;
 }
 
 function lastReceivedUs(world: World, server: ServerState): number {

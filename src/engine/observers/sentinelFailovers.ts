@@ -13,7 +13,7 @@ import { nodeAt } from '../connections/endpoints.ts';
 import type { World } from '../kernel/World.ts';
 import { chainOf, type BySeq } from './chainOf.ts';
 import { GRADUAL_FAULTS, num } from './activeFaults.ts';
-import { newMasterWriteAtUs } from './newMasterWrite.ts';
+import { newMasterWriteAtUs, recoveredAtUs, winnerWriteOf } from './newMasterWrite.ts';
 import { readTrace } from './readTrace.ts';
 import { abortOf, type SentinelCase, type SentinelAttempt } from './SentinelCase.ts';
 import { SentinelCases } from './SentinelCases.ts';
@@ -84,6 +84,7 @@ function failoverOf(
   const settings = settingsOf(world, views, attempt);
   const aborted = one.tries.filter((each) => each.aborted !== null);
   const last = aborted.at(-1);
+  const winner = won === null ? -1 : num(won, 'subject');
   return {
     by: 'sentinels',
     id: fault.seq,
@@ -91,7 +92,7 @@ function failoverOf(
     master: one.master,
     shard: shardOf(world, one.master),
     hasMasterEnded: hasMasterEnded(world, one.master, one, settings.downAfterMs),
-    winner: won === null ? -1 : num(won, 'subject'),
+    winner,
     epoch: attempt === undefined ? -1 : num(attempt.started, 'epoch'),
     outcome: won ? 'won' : returned ? 'returned' : cannot ? 'noFailover' : 'running',
     isForced: attempt?.started.facts['forced'] === 1,
@@ -104,7 +105,7 @@ function failoverOf(
     ...settings,
     ...phaseTimesOf(one, attempt, waitingFor),
     writeOkAtUs: writeOkAtUs(world, one),
-    ...winnerWriteOf(world, one),
+    ...winnerWriteOf(world, winner, won?.atUs ?? -1),
     votes: attempt?.votes ?? 0,
     agreed: one.odown === null ? 0 : num(one.odown, 'agreed'),
     instructed: one.instructed.size,
@@ -134,19 +135,10 @@ function writeOkAtUs(world: World, { recovered, won }: SentinelCase): number {
   const isKnown =
     asksSentinels || cache.groups.some(({ master }) => nodeAt(world, master) === winner);
   if (!isKnown) return -1;
-  if (recovered?.kind === 'client.recovered') return recovered.atUs;
+  if (recovered?.kind === 'client.recovered')
+    return recoveredAtUs(recovered, winnerWriteOf(world, winner, won?.atUs ?? -1));
   if (won === null || load.setup.clients === 0) return -1;
   return newMasterWriteAtUs(world, { winner, wonAtUs: won.atUs }) ?? recovered?.atUs ?? -1;
-}
-
-function winnerWriteOf(
-  world: World,
-  { won }: SentinelCase,
-): Pick<SentinelFailover, 'winnerWriteAtUs'> {
-  const { clients, readPercent } = world.clients.load.setup;
-  if (won === null || clients === 0 || readPercent === 100) return {};
-  const promotion = { winner: num(won, 'subject'), wonAtUs: won.atUs };
-  return { winnerWriteAtUs: newMasterWriteAtUs(world, promotion) ?? -1 };
 }
 
 /**

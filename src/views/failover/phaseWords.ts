@@ -3,6 +3,7 @@ import type { Episode, EpisodePhase } from '../../charts/failover/Episode.ts';
 import { TICK_US } from '../../charts/phases/phase.ts';
 import type { T } from '../../i18n/useT.ts';
 import { respaced } from '../../sentences/respaced.ts';
+import { CLIENT_REASONS } from '../../protocol/Availability.ts';
 import { DEFAULT_NODE_TIMEOUT_MS } from '../../protocol/deployment.ts';
 import type { ClusterFailover, FailoverPhases, SentinelFailover } from '../../protocol/Summary.ts';
 import { causeTranslator, describeCause } from '../../sentences/diagnosis/describeCause.ts';
@@ -139,8 +140,7 @@ function explainRecovery(t: T, phase: EpisodePhase, episode: Episode, names: Abo
     return t(isDone ? 'failover.write_done' : 'failover.write_oldMaster', names);
   }
   const about = { ...names, reason: reasonLabel(t, cause) };
-  if (cause.reason !== 'clientErrors' && cause.reason !== 'slowReplies')
-    return t('failover.write_unavailable', about);
+  if (!CLIENT_REASONS.includes(cause.reason)) return t('failover.write_unavailable', about);
   if (!isDone) return t('failover.write_running', about);
   return t(isReplaced ? 'failover.write_done' : 'failover.reconnect', about);
 }
@@ -243,6 +243,11 @@ function describeBlocker(
     kind === 'noMajority' || kind === 'apart' || kind === 'noReplica' || kind === 'alone';
   if (isPlain) return t(`failover.block_${kind}`, about);
   const isTimedOut = failover.by === 'sentinels' && failover.lastAbort === 'slave-timeout';
+  if (failover.by === 'sentinels' && failover.waitingFor?.canPeerStart)
+    return t('headline.wait_oneRetrying', {
+      ...about,
+      sentinel: nameOf(failover.waitingFor.sentinel),
+    });
   if (kind === 'retry')
     return t(
       name === 'promote' && isTimedOut ? 'failover.block_promotion' : 'failover.block_retry',

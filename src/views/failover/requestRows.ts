@@ -1,4 +1,5 @@
 /** The timeline's rows that show when the shards accepted writes, and which of those are unsafe. */
+import type { Episode } from '../../charts/failover/Episode.ts';
 import { longestOutage, outagesOf } from '../../analysis/outcome.ts';
 import { groupShards } from '../../charts/failover/groupShards.ts';
 import { isIn, marksIn, spansIn, thinned } from '../../charts/failover/laneSpans.ts';
@@ -189,7 +190,9 @@ function fullerLabels(
   if (look === 'served' && episode?.isReplaced && shards.size === 1) {
     const isAfter = fromUs === episode.outage?.toUs && shards.has(episode.outage.shard);
     const node = nameAt(summary.nodes, episode.successor);
-    return isAfter ? [t('failover.acceptedBy', { what, node }), what] : null;
+    return isAfter && !mayBeOldMaster(episode, fromUs)
+      ? [t('failover.acceptedBy', { what, node }), what]
+      : null;
   }
   if ((look !== 'atRisk' && look !== 'lost') || !isOnly) return null;
   const groups = summary.unsafeGroups.filter(
@@ -201,6 +204,13 @@ function fullerLabels(
   if (own === 0 || sum(groups) !== summary.ledger[look]) return null;
   const writes = formatInteger(own);
   return [...[what, brief].map((one) => t('failover.counted', { writes, what: one })), brief];
+}
+
+/** Whether an outage may have ended because the old master, which is still up, accepted writes again. */
+function mayBeOldMaster({ source }: Episode, endUs: number): boolean {
+  if (source.kind !== 'automatic' || source.failover.hasMasterEnded) return false;
+  const { winnerWriteAtUs = endUs } = source.failover;
+  return winnerWriteAtUs < 0 || winnerWriteAtUs > endUs;
 }
 
 /**

@@ -76,7 +76,9 @@ function blockedSentence(wait: SentinelWait, facts: Facts, params: Params, t: T)
   const key = kind === 'retry' ? 'waitRetry' : 'waitBarred';
   const parts = [
     ...(kind === 'retry' ? [String(params['fault']), String(params['abort'])] : []),
-    translateKey(t, key, { ...params, reason: describeCause(words, block, about) }),
+    wait.canPeerStart
+      ? t('headline.wait_oneRetrying', params)
+      : translateKey(t, key, { ...params, reason: describeCause(words, block, about) }),
   ];
   for (const { node, reason } of ineligible) {
     const own = { ...about, node: nameOf(node) };

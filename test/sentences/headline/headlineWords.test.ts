@@ -59,6 +59,7 @@ const WAITS = [
     'electing',
     'promoting',
     'retrying',
+    'oneRetrying',
     'emptyReplica',
     'noEligibleReplica',
   ].flatMap((step) => wait(step as WaitStep, bySentinels())),

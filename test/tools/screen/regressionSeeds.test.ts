@@ -36,6 +36,22 @@ test.each([
   [6_601_027, 'the votes of one Sentinel were shown under the name of another'],
   [6_601_126, 'down-after-milliseconds was negative while no Sentinel was running'],
   [6_601_215, 'a pending failover hid that the cluster had never accepted a write'],
+  [6_600_316, 'the lag of a replica was counted from the last packet on a dead connection'],
+  [6_600_550, 'a master that replied CLUSTERDOWN was said to lack replicas'],
+  [6_600_673, 'a master was called irreplaceable although a replica could migrate to it'],
+  [6_601_077, 'the end of a later outage was marked as the first write on the new master'],
+  [6_601_185, 'a FAIL message that a resumed node read late started a failover'],
+  [6_601_282, 'a paused master was said to be back at the time of its first PFAIL'],
+  [6_601_599, 'a replaced master was counted among the masters that suspected another'],
+  [6_601_842, 'a successful read was marked as the first write on the new master'],
+  [6_601_878, 'all Sentinels were said to wait for a retry, although one had restarted'],
+  [6_601_932, 'the PFAIL of an isolated node kept a failover pending for ever'],
+  [6_601_964, 'a killed master was said to be back before it had restarted'],
+  [6_601_987, 'expired failure reports were counted'],
+  [6_700_009, 'an outage that the old master had ended was credited to the new one'],
+  [6_700_078, 'the lag of a replica was counted from its full sync'],
+  [6_800_047, 'a master that had come back was said to wait for a failover'],
+  [6_800_158, 'a FAIL message about a replica started a failover after its promotion'],
 ])('the page says nothing false, seed %i: %s', (seed) => {
   expect(checkScreen(seed).wrong).toEqual([]);
 });

@@ -11,6 +11,7 @@ import {
   hasRunningReplica,
   isAlone,
   lacksMajority,
+  waitsAlone,
   wrongTimeout,
 } from '../failoverChecks.ts';
 import { differs, firstOf, unless, type Verdict } from '../Judgement.ts';
@@ -181,6 +182,7 @@ const CHECKS: Readonly<Record<WaitStep, Check>> = {
   electing: isCollectingVotes,
   promoting: isLeading,
   retrying: mustWait,
+  oneRetrying: ({ run, sentinel, shard }) => waitsAlone(run, sentinel, shard),
   emptyReplica: all(hasObstacle, isNeverReplaced),
   barred: all(hasObstacle, isNeverReplaced),
   noEligibleReplica: all(hasObstacle, isNeverReplaced),

@@ -16,6 +16,7 @@ import {
   hasRunningReplica,
   isAlone,
   lacksMajority,
+  waitsAlone,
   wrongTimeout,
 } from '../failoverChecks.ts';
 import {
@@ -339,6 +340,8 @@ export const PHASE_CHECKS: Checks<TimelineClaim> = {
       claim.run.logged('+vote-for-leader', '+try-failover').length > 0,
       'there was no attempt',
     ),
+  'headline.wait_oneRetrying': (claim) =>
+    waitsAlone(claim.run, namedIn(claim, 'sentinel'), claim.now.homeOf(masterOf(claim))),
   'failover.block_promotion': (claim) =>
     unless(
       loggedSinceFault(claim, '-failover-abort-slave-timeout').length > 0,
