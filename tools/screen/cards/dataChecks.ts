@@ -56,7 +56,7 @@ const countsOwn =
 
 /** Counts the acknowledged writes that a dead node had, and those of them that its files have. */
 function onDisk({ run, now, node }: CardClaim): { had: number; saved: number } {
-  const before = now.latest(node).world.servers[node];
+  const before = run.lastServer(node);
   const had = run.acknowledged.filter((write) => holds(before, write));
   const world = copyWorld(run.world, createTraceSink(false));
   for (const other of now.all) giveInput(world, { type: 'node.kill', node: other });

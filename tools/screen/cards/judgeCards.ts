@@ -118,7 +118,7 @@ function judgeCard(card: Card, run: RecordedRun): readonly Judgement[] {
 }
 
 function judgeRow({ node, kind, shared, cells }: WriteRow, run: RecordedRun): Verdict {
-  const server = run.now.latest(node).world.servers[node];
+  const server = run.lastServer(node);
   const judgeCell = ({ command, status, isHeld }: WriteCell): Verdict => {
     const [, key, value = ''] = /^SET key:(\d+) (\w+)/.exec(command) ?? [];
     const write = run.acknowledged.find(

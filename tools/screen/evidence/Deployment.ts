@@ -47,8 +47,10 @@ export class Deployment extends Servers {
   }
 
   override masterOf(node: number): number {
-    const isUnlinked = super.isMaster(node) && this.isClusterReplica(node);
-    return isUnlinked ? this.nodeWithId(this.myself(node)?.masterId ?? '') : super.masterOf(node);
+    const master = super.masterOf(node);
+    // ROLE names no node if the replica has no address for its master.
+    const isUnlinked = master < 0 && this.isClusterReplica(node);
+    return isUnlinked ? this.nodeWithId(this.myself(node)?.masterId ?? '') : master;
   }
 
   private isClusterReplica(node: number): boolean {

@@ -13,6 +13,7 @@ import {
   type TraceSink,
   type World,
 } from '../../../src/engine/index.ts';
+import type { ServerState } from '../../../src/engine/server/ServerState.ts';
 import type { RunSetup } from '../../../src/protocol/RunSetup.ts';
 import type { TraceEvent } from '../../../src/protocol/Trace.ts';
 import type { TimedInput, WorldInput } from '../../../src/protocol/WorldInput.ts';
@@ -165,6 +166,19 @@ export class RecordedRun {
     return this.events.filter(({ kind, facts }) =>
       kinds.includes(kind === 'sentinel.event' ? String(facts['event']) : kind),
     );
+  }
+
+  /**
+   * A node's server now or, if it is dead, when it exited. A server can apply commands in the same
+   * iteration of its event loop in which it shuts down.
+   */
+  lastServer(node: number): ServerState | null {
+    const last = this.now.latest(node);
+    if (last === this.now) return last.world.servers[node] ?? null;
+    const world = this.worldAt(last.nowUs);
+    const server = world.servers[node] ?? null;
+    advance(world, last.nowUs + 1);
+    return server;
   }
 
   private worldAt(atUs: number): World {

@@ -114,7 +114,10 @@ export function isIneligible(report: SentinelReport, node: number, reason: strin
     disconnected: hasFlag(fields, 'disconnected'),
     silent: Number(fields['last-ok-ping-reply']) > 5_000,
     priorityZero: fields['slave-priority'] === '0',
-    oldInfo: Number(fields['info-refresh']) > 5_000 || fields['info-refresh'] === '0',
+    // info-refresh is 0 both just after a reply to INFO and before the first one, which has the run ID.
+    oldInfo:
+      Number(fields['info-refresh']) > 5_000 ||
+      (fields['info-refresh'] === '0' && !fields['runid']),
     longWithoutMaster:
       Number(fields['master-link-down-time']) > Number(downMs) + 10 * Number(afterMs),
   };

@@ -1,7 +1,8 @@
 /** Checks for the statements about outages, their explanations, and split brains. */
 import { SLOT_COUNT } from '../../../src/base/slotCount.ts';
-import { hasSynced, wasPromoted } from '../evidence/elections.ts';
+import { hasSynced, lastLogged, wasPromoted } from '../evidence/elections.ts';
 import { wrongReason } from '../evidence/outages.ts';
+import type { RecordedRun } from '../evidence/RecordedRun.ts';
 import { countSlots } from '../evidence/replies.ts';
 import { successorOf } from '../evidence/successorOf.ts';
 import { differs, firstOf, seconds, unless, type Verdict } from '../Judgement.ts';
@@ -56,6 +57,18 @@ function wrongOutage(statement: StatementOf<'outage'>, evidence: Evidence): Verd
   );
 }
 
+/** Whether an operator's REPLICAOF NO ONE is still on its way to a node. */
+function isPromotionOrdered(run: RecordedRun, node: number): boolean {
+  const promotedUs = lastLogged(run, node, 'role.master')?.atUs ?? -1;
+  return run.inputs.some(
+    ({ input, atUs }) =>
+      atUs > promotedUs &&
+      input.type === 'console.command' &&
+      input.node === node &&
+      input.argv.join(' ') === 'REPLICAOF NO ONE',
+  );
+}
+
 function needsOperator(
   { master, isPaused, replica }: StatementOf<'needsOperator'>,
   { run, now }: Evidence,
@@ -67,10 +80,14 @@ function needsOperator(
       ? 'unsynced'
       : 'none';
   const returns = run.later(run.aheadUs).now.isRunning(master);
+  const successor = successorOf(run, master);
   return (
     differs(isPaused ? 'paused' : 'dead', now.stateOf(master), now.nameOf(master)) ??
     differs(replica, actual, 'its best replica') ??
-    unless(successorOf(run, master) < 0 && !returns, 'service returns without an operator')
+    unless(
+      (successor < 0 || isPromotionOrdered(run, successor)) && !returns,
+      'service returns without an operator',
+    )
   );
 }
 
