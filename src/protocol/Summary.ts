@@ -184,11 +184,9 @@ export interface SentinelWait {
   readonly block: FailoverCause | 'none';
   /** The Sentinel that is closest to completing the failover, or -1. */
   readonly sentinel: NodeIndex;
-  /**
-   * `candidate` is the replica selected for promotion. `missing` is an unavailable node whose
-   * return would help the failover. Each is -1 if there is none.
-   */
+  /** The replica selected for promotion, or -1. */
   readonly candidate: NodeIndex;
+  /** An unavailable node whose return would help the failover, or -1. */
   readonly missing: NodeIndex;
   readonly have: number;
   readonly need: number;
