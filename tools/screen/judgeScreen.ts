@@ -73,14 +73,24 @@ export function judgeScreen(run: RecordedRun, { followed, hasRoles, diagnosis }:
       return { kind: 'wholeTexts', claim, why: book.flawIn(claim) };
     }),
   ];
+  // Each language sorts the labels of a bar by their width, so the timeline's texts are paired by key.
+  const [ownKeys = [], otherKeys = []] = [english, chinese].map(({ book, texts }) =>
+    texts.timeline.map((text) => book.phraseOf(text).key),
+  );
+  const placeInChinese = (at: number): number =>
+    placesOf(otherKeys, ownKeys[at])[placesOf(ownKeys, ownKeys[at]).indexOf(at)] ?? at;
   const sentences = (['headline', 'button', 'prediction', 'timeline'] as const).flatMap((part) =>
     english.texts[part].flatMap((text, at): Sentence[] =>
       text.split(' ').length >= (part === 'timeline' ? SENTENCE_WORDS_MIN : 2)
-        ? [[part, text, chinese.texts[part][at] ?? '']]
+        ? [[part, text, chinese.texts[part][part === 'timeline' ? placeInChinese(at) : at] ?? '']]
         : [],
     ),
   );
   return { judgements, sentences };
+}
+
+function placesOf(keys: readonly string[], wanted: string | undefined): readonly number[] {
+  return keys.flatMap((key, at) => (key === wanted ? at : []));
 }
 
 function textsOfCards(model: CardsModel, t: T): readonly string[] {
