@@ -7,7 +7,7 @@ import { lookup } from 'node:dns/promises';
 import { isIP } from 'node:net';
 import { fileURLToPath } from 'node:url';
 import { liveEngineApi } from '../host/live/liveEngineApi.ts';
-import { hasExcessiveGossip } from '../base/hasExcessiveGossip.ts';
+import { hasExcessiveGossip } from '../protocol/hasExcessiveGossip.ts';
 import { isLoopback } from './access.ts';
 import { beginWorld, type WorldSession } from './beginWorld.ts';
 import { BridgeServer } from './BridgeServer.ts';

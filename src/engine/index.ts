@@ -4,14 +4,14 @@ import type { ServerName } from '../protocol/servers/serverNames.ts';
 import { assembleEngine } from './assemble.ts';
 import type { TraceSink } from './kernel/TraceSink.ts';
 import type { World } from './kernel/World.ts';
-import { readDirective as readOne } from './observers/readDirective.ts';
+import { readDirective as readOne } from './observers/inspector/readDirective.ts';
 import {
   commandHelp as tableHelp,
   configRefusal,
   configRemark,
   initialOf as initial,
   isMonitored as isShown,
-} from './observers/tableHelp.ts';
+} from './observers/inspector/tableHelp.ts';
 
 export { copyWorld, flattenWorld } from './copyWorld.ts';
 export { createWorld } from './createWorld.ts';
@@ -41,9 +41,9 @@ export {
   seesDistinctEpochs,
 } from './observers/clusterViews.ts';
 
-export { longestAnswerMs } from './observers/roundTripTimes.ts';
+export { longestAnswerMs } from './observers/causes/roundTripTimes.ts';
 export { busTraffic } from './observers/busTraffic.ts';
-export { fillFrame } from './observers/fillFrame.ts';
+export { fillFrame } from './observers/frame/fillFrame.ts';
 export {
   attachSink,
   countAcked,
@@ -62,8 +62,8 @@ export {
 } from './observers/liveNodes.ts';
 export { linkFaults } from './network/faults.ts';
 export { nodeCountOf as nodeCount } from './topology/identity.ts';
-export { inspectNode } from './observers/inspectNode.ts';
-export { inspectSlot } from './observers/inspectSlot.ts';
+export { inspectNode } from './observers/inspector/inspectNode.ts';
+export { inspectSlot } from './observers/inspector/inspectSlot.ts';
 export { dryRunOutcome } from './observers/dryRunOutcome.ts';
 export { lastWrites } from './observers/lastWrites/lastWrites.ts';
 export { nodeData } from './observers/nodeData.ts';
@@ -74,7 +74,7 @@ export { serviceStatusOf, type ServiceStatus } from './observers/service.ts';
 export { sentinelViews } from './observers/sentinelViews.ts';
 export { clientSecond, summarize, summarizeRecovery } from './observers/summarize.ts';
 export { wasStep } from './observers/lastStep.ts';
-export { nextArrivalUs } from './observers/packets.ts';
+export { nextArrivalUs } from './observers/frame/packets.ts';
 export { largestSide } from './observers/settled/Side.ts';
 export { isHandingOver, whyUnsettled } from './observers/settled/whyUnsettled.ts';
 export { estimateWorldSize } from './observers/weigh.ts';
@@ -154,4 +154,4 @@ export { checkInvariants, checkConvergedInvariants } from './checkers/invariants
 export { summarizeLedger, unsafeWrites } from './ledger/countWrites.ts';
 export { supervisorActivity, supervisorView } from './observers/supervisorView.ts';
 export { versionSummary } from './observers/versionSummary.ts';
-export { consoleStateOf, onlyReads } from './observers/consoleReads.ts';
+export { consoleStateOf, onlyReads } from './observers/inspector/consoleReads.ts';

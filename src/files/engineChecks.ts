@@ -1,7 +1,7 @@
 /**
  * Lets the import parsers validate directives and commands by querying the engine in the worker.
  */
-import type { ServerKnowledge } from '../formats/texts/ServerKnowledge.ts';
+import type { ServerKnowledge } from '../twin/texts/ServerKnowledge.ts';
 import { CONFIG_LINES_MAX } from '../protocol/limits.ts';
 import { askHost } from '../store/link/link.ts';
 import { notify } from '../store/notices.ts';

@@ -1,7 +1,7 @@
 /** Reads the imported files that deploy servers, with the same code as `slotscope check`. */
-import type { DeploymentFiles, ReadFile } from '../formats/deployment/readDeployments.ts';
-import { gather, withoutSource, type Gathered } from '../formats/texts/gather.ts';
-import type { TextReading } from '../formats/texts/TextReading.ts';
+import type { DeploymentFiles, ReadFile } from '../twin/deployment/readDeployments.ts';
+import { gather, withoutSource, type Gathered } from '../twin/texts/gather.ts';
+import type { TextReading } from '../twin/texts/TextReading.ts';
 import { engineChecks } from './engineChecks.ts';
 
 export interface ImportedDeployments extends DeploymentFiles {
@@ -30,8 +30,8 @@ export async function readImportedFiles(files: readonly ReadFile[]): Promise<Imp
     readings.length === 0 || readings.some(isDeploymentFile);
   if (!files.some(mayDeploy)) return { ...NO_DEPLOYMENTS, files };
   const [{ readDeployments }, { Refusal }] = await Promise.all([
-    import('../formats/deployment/readDeployments.ts'),
-    import('../formats/deployment/Refusal.ts'),
+    import('../twin/deployment/readDeployments.ts'),
+    import('../twin/deployment/Refusal.ts'),
   ]);
   try {
     return { ...(await readDeployments(files, engineChecks)), files, chosen: 0 };

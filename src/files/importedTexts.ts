@@ -14,14 +14,9 @@ import {
   withoutSource,
   withoutTopology,
   type Gathered,
-} from '../formats/texts/gather.ts';
-import {
-  readCommands,
-  readDirectives,
-  readTexts,
-  readUnmarked,
-} from '../formats/texts/readTexts.ts';
-import type { TextReading } from '../formats/texts/TextReading.ts';
+} from '../twin/texts/gather.ts';
+import { readCommands, readDirectives, readTexts, readUnmarked } from '../twin/texts/readTexts.ts';
+import type { TextReading } from '../twin/texts/TextReading.ts';
 import { engineChecks } from './engineChecks.ts';
 import {
   isDeploymentFile,
@@ -158,7 +153,7 @@ function importedBefore(texts: readonly ImportedText[]): Imported {
 
 async function openNodes(gathered: Gathered): Promise<boolean> {
   const open = runStore.getState().setup;
-  const { twinOf } = await import('../formats/texts/twinOf.ts');
+  const { twinOf } = await import('../twin/plan/twinOf.ts');
   const twin = open && twinOf(gathered, open);
   if (twin === null) return false;
   const { setup, inputs, atUs, assumptions } = twin;

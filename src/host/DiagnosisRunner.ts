@@ -10,7 +10,7 @@ import type { Engine } from '../engine/Engine.ts';
 import type { HostPort } from './HostPort.ts';
 import { diagnose } from '../analysis/diagnosis/diagnose.ts';
 import { analyzeSingleFailures, analyzeUpgradeAt } from '../analysis/resilience/singleFailures.ts';
-import type { WhatIfRun } from '../analysis/diagnosis/WhatIfRun.ts';
+import type { WhatIfRun } from '../analysis/WhatIfRun.ts';
 import type { Steps } from '../analysis/Sandbox.ts';
 import { runInSlices } from './runInSlices.ts';
 

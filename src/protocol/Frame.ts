@@ -6,7 +6,7 @@
  * header. All values are in virtual µs, bytes or counts. Indices are node indices (see
  * `NodeSummary`).
  */
-import type { Beliefs } from '../base/Beliefs.ts';
+import type { Beliefs } from './Beliefs.ts';
 import { SLOT_COUNT } from '../base/slotCount.ts';
 
 export const FRAME_VERSION = 1;

@@ -7,7 +7,7 @@ import { bundlePackage } from '../../scripts/bundleNode.mjs';
 import type { CheckReport, Finding } from '../../src/cli/check/CheckReport.ts';
 import { reportText } from '../../src/cli/check/reportText.ts';
 import { runCheck } from '../../src/cli/check/runCheck.ts';
-import { diffOf } from '../../src/formats/deployment/Change.ts';
+import { diffOf } from '../../src/twin/deployment/Change.ts';
 import { folderOf } from '../support/folderOf.ts';
 
 /** The package has to be bundled again if the sources have changed. */

@@ -6,10 +6,10 @@ import type { DeploymentFacts } from '../../src/cli/check/CheckReport.ts';
 import { deploymentFacts } from '../../src/cli/check/deploymentFacts.ts';
 import { readSources } from '../../src/cli/check/readSources.ts';
 import { Sources } from '../../src/cli/check/Sources.ts';
-import { gather, NOTHING } from '../../src/formats/texts/gather.ts';
-import { problemsOf } from '../../src/formats/texts/problemsOf.ts';
-import type { Fact } from '../../src/formats/texts/TextReading.ts';
-import { twinOf } from '../../src/formats/texts/twinOf.ts';
+import { gather, NOTHING } from '../../src/twin/texts/gather.ts';
+import { problemsOf } from '../../src/twin/texts/problemsOf.ts';
+import type { Fact } from '../../src/twin/texts/TextReading.ts';
+import { twinOf } from '../../src/twin/plan/twinOf.ts';
 import { nodeEnglish } from '../../src/sentences/nodeEnglish.ts';
 import { english as texts } from '../../src/sentences/texts/english.ts';
 import {

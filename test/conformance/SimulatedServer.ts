@@ -13,7 +13,7 @@ import { NO_EXPIRE, typeName } from '../../src/engine/keyspace/Entry.ts';
 import { rdbFilePieces } from '../../src/engine/persistence/rdbFile.ts';
 import { captureRdb } from '../../src/engine/persistence/rdbImage.ts';
 import { giveInput } from '../../src/engine/inputs.ts';
-import { savedFiles } from '../../src/engine/observers/savedFiles.ts';
+import { savedFiles } from '../../src/engine/observers/inspector/savedFiles.ts';
 import type { UploadedFile } from '../../src/protocol/WorldInput.ts';
 import { setOutput } from '../../src/engine/server/buffers.ts';
 import { createClient, type Client } from '../../src/engine/server/Client.ts';

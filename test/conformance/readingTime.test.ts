@@ -1,7 +1,7 @@
 /** This test depends on the real clock, so it belongs to the stage whose files run one at a time. */
 import { beforeEach, expect, test } from 'vitest';
 import { engineChecks } from '../../src/files/engineChecks.ts';
-import { readTexts } from '../../src/formats/texts/readTexts.ts';
+import { readTexts } from '../../src/twin/texts/readTexts.ts';
 import { connectReadingHost } from '../support/readingHost.ts';
 
 beforeEach(connectReadingHost);

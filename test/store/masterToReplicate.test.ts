@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { fillNodes } from '../../src/engine/observers/nodeFields.ts';
+import { fillNodes } from '../../src/engine/observers/frame/nodeFields.ts';
 import { NodeField } from '../../src/protocol/Frame.ts';
 import { newServer } from '../../src/formats/setup/newProcess.ts';
 import { masterToReplicate } from '../../src/store/masterToReplicate.ts';

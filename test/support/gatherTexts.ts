@@ -1,8 +1,8 @@
 import { ENGINE_KNOWLEDGE } from '../../src/cli/check/engineKnowledge.ts';
-import { looseReadings } from '../../src/formats/deployment/looseReadings.ts';
-import { readDeployments, type ReadFile } from '../../src/formats/deployment/readDeployments.ts';
-import { gather, NOTHING, type Gathered } from '../../src/formats/texts/gather.ts';
-import { readTexts } from '../../src/formats/texts/readTexts.ts';
+import { looseReadings } from '../../src/twin/deployment/looseReadings.ts';
+import { readDeployments, type ReadFile } from '../../src/twin/deployment/readDeployments.ts';
+import { gather, NOTHING, type Gathered } from '../../src/twin/texts/gather.ts';
+import { readTexts } from '../../src/twin/texts/readTexts.ts';
 
 type Texts = Readonly<Record<string, string>>;
 

@@ -3,7 +3,7 @@ import { faultKindIn } from '../../src/analysis/headline/faultKindIn.ts';
 import { chooseHeadline, type Headline } from '../../src/analysis/headline/headline.ts';
 import { readFacts } from '../../src/analysis/headline/readFacts.ts';
 import type { Situation } from '../../src/analysis/headline/Situation.ts';
-import { fillNodes } from '../../src/engine/observers/nodeFields.ts';
+import { fillNodes } from '../../src/engine/observers/frame/nodeFields.ts';
 import { NodeField } from '../../src/protocol/Frame.ts';
 import { translatorFor } from '../../src/i18n/translate.ts';
 import { castOf } from '../../src/sentences/headline/Cast.ts';

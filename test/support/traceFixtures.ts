@@ -3,7 +3,7 @@
  * failover phases. The times were recorded on Redis 7.0.15 (3 masters, 1 replica each, node-timeout
  * 2000, SIGKILL of the second master).
  */
-import { expectedTimes } from '../../src/engine/observers/expectedTimes.ts';
+import { expectedTimes } from '../../src/engine/observers/failover/expectedTimes.ts';
 import { profileNamed } from '../../src/protocol/servers/profiles.ts';
 import type { ClusterFailover, RunSummary, SentinelFailover } from '../../src/protocol/Summary.ts';
 import type { TraceEvent, TraceKind } from '../../src/protocol/Trace.ts';

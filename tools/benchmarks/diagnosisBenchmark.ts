@@ -5,7 +5,7 @@
 import { engineApi } from '../../src/engine/engineApi.ts';
 import { diagnose } from '../../src/analysis/diagnosis/diagnose.ts';
 import { finish } from '../../src/analysis/Sandbox.ts';
-import type { WhatIfRun } from '../../src/analysis/diagnosis/WhatIfRun.ts';
+import type { WhatIfRun } from '../../src/analysis/WhatIfRun.ts';
 import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
 import { DEFAULT_SETUP } from '../../src/scenarios/defaultSetup.ts';
 import { SCENARIO_GROUPS } from '../../src/scenarios/scenarioGroups.ts';

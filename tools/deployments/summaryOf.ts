@@ -3,17 +3,14 @@ import { ENGINE_KNOWLEDGE } from '../../src/cli/check/engineKnowledge.ts';
 import { readPath, readReferenced } from '../../src/cli/check/readFiles.ts';
 import { findConfig } from '../../src/engine/server/config.ts';
 import { tablesNamed } from '../../src/engine/server/tables.ts';
-import { membersIn } from '../../src/formats/deployment/assemble/Deployment.ts';
-import { crowdOf } from '../../src/formats/deployment/assemble/machines.ts';
-import {
-  readDeployments,
-  type ReadDeployment,
-} from '../../src/formats/deployment/readDeployments.ts';
-import { Refusal } from '../../src/formats/deployment/Refusal.ts';
+import { membersIn } from '../../src/twin/deployment/assemble/Deployment.ts';
+import { crowdOf } from '../../src/twin/deployment/assemble/machines.ts';
+import { readDeployments, type ReadDeployment } from '../../src/twin/deployment/readDeployments.ts';
+import { Refusal } from '../../src/twin/deployment/Refusal.ts';
 import { supervisionOf } from '../../src/formats/setup/supervisionOf.ts';
-import { gather, NOTHING } from '../../src/formats/texts/gather.ts';
-import type { Fact } from '../../src/formats/texts/TextReading.ts';
-import { twinOf } from '../../src/formats/texts/twinOf.ts';
+import { gather, NOTHING } from '../../src/twin/texts/gather.ts';
+import type { Fact } from '../../src/twin/texts/TextReading.ts';
+import { twinOf } from '../../src/twin/plan/twinOf.ts';
 import { DEFAULT_SERVER } from '../../src/protocol/servers/serverNames.ts';
 import type { Supervision } from '../../src/protocol/supervisor/Supervision.ts';
 

@@ -1,5 +1,5 @@
 /** Checks a diagnosis by applying its advice to the run and waiting as long as it predicts. */
-import { serviceOf } from '../../src/analysis/diagnosis/serviceOf.ts';
+import { serviceOf } from '../../src/analysis/serviceOf.ts';
 import { engineApi } from '../../src/engine/engineApi.ts';
 import { diagnosisOf } from '../screen/diagnosisOf.ts';
 import type { RecordedRun } from '../screen/evidence/RecordedRun.ts';

@@ -3,7 +3,7 @@
  * prevent the symptom.
  */
 import type { CauseFactor } from '../../protocol/Diagnosis.ts';
-import type { WhatIfRun } from './WhatIfRun.ts';
+import type { WhatIfRun } from '../WhatIfRun.ts';
 
 /**
  * The kinds of root cause, from most to least informative:

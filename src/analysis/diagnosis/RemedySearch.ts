@@ -19,7 +19,7 @@ import {
 import { runBudget } from './runBudget.ts';
 import { sceneOf, type Scene } from './Scene.ts';
 import { tryRemedy, type Incident, type Trial } from './tryRemedy.ts';
-import type { Snapshot } from './WhatIfRun.ts';
+import type { Snapshot } from '../WhatIfRun.ts';
 
 /**
  * The waits between two steps. The shorter one is enough for gossip and for a partial resync. The

@@ -7,7 +7,7 @@ import { holdsData, isSentinel } from '../../protocol/deployment.ts';
 import { FAULT_ROWS, type FaultType } from '../../protocol/faults/faults.table.ts';
 import { withoutFixedAddress } from '../../protocol/RunSetup.ts';
 import type { NodeIndex, TimedInput, WorldInput } from '../../protocol/WorldInput.ts';
-import { startsAsReplica, type Impact } from './measureImpact.ts';
+import { startsAsReplica, type Impact } from '../measureImpact.ts';
 import type { Candidate, CausePriority } from './Candidate.ts';
 import { userActionsIn } from './userActions.ts';
 import { missingParts } from './missingParts.ts';
@@ -15,7 +15,7 @@ import { settingCandidates } from './settingCandidates.ts';
 import { supervisionCandidates } from './supervisionCandidates.ts';
 import { versionCandidates } from './versionCandidates.ts';
 import type { Observers } from '../../engine/Engine.ts';
-import type { WhatIfRun } from './WhatIfRun.ts';
+import type { WhatIfRun } from '../WhatIfRun.ts';
 
 /** Input types for ordinary failures, which can happen to any machine. */
 const LOSSES: ReadonlySet<string> = new Set([

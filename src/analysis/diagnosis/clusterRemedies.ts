@@ -3,7 +3,7 @@ import { evenSlots } from '../../formats/setup/evenSlots.ts';
 import type { Symptom } from '../../protocol/Diagnosis.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import { consoleCommand } from './consoleCommands.ts';
-import { startsAsReplica } from './measureImpact.ts';
+import { startsAsReplica } from '../measureImpact.ts';
 import { FEW, runOn, setEverywhere, type Proposal } from './Proposal.ts';
 import { addressOf, detachedReplicas, newestFirst, type Scene } from './Scene.ts';
 

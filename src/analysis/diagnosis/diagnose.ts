@@ -12,14 +12,14 @@ import { situationKeyOf } from '../headline/predictions.ts';
 import { situationOf } from '../headline/Situation.ts';
 import { runBudget } from './runBudget.ts';
 import { findCause } from './findCause.ts';
-import { amountOf, symptomsIn, measureImpact, type Impact } from './measureImpact.ts';
-import { hasLightWorkload, runAhead } from './IdleSkipper.ts';
+import { amountOf, symptomsIn, measureImpact, type Impact } from '../measureImpact.ts';
+import { hasLightWorkload, runAhead } from '../IdleSkipper.ts';
 import { operatorChanges } from './operatorChanges.ts';
 import { RemedySearch } from './RemedySearch.ts';
 import { repairsOf } from './repairs.ts';
 import { sceneOf } from './Scene.ts';
 import type { Steps } from '../Sandbox.ts';
-import { playRun, type WhatIfRun } from './WhatIfRun.ts';
+import { playRun, type WhatIfRun } from '../WhatIfRun.ts';
 import { tryClientFixes } from './tryClientFixes.ts';
 import type { Incident } from './tryRemedy.ts';
 

@@ -8,10 +8,10 @@ import type { Cause, Symptom } from '../../protocol/Diagnosis.ts';
 import type { Engine } from '../../engine/Engine.ts';
 import { CAUSE_PRIORITY, type Candidate } from './Candidate.ts';
 import { candidatesOf, exceedsFaultTolerance } from './candidates.ts';
-import { hasLightWorkload, runAhead } from './IdleSkipper.ts';
-import { amountOf, measureImpact, type Impact } from './measureImpact.ts';
+import { hasLightWorkload, runAhead } from '../IdleSkipper.ts';
+import { amountOf, measureImpact, type Impact } from '../measureImpact.ts';
 import type { Steps } from '../Sandbox.ts';
-import { playRun, resumeRun, type Played, type WhatIfRun } from './WhatIfRun.ts';
+import { playRun, resumeRun, type Played, type WhatIfRun } from '../WhatIfRun.ts';
 
 /**
  * A symptom counts as gone if its magnitude (such as the number of lost writes) falls below this

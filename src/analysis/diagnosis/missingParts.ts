@@ -14,7 +14,7 @@ import {
 } from '../growSetup.ts';
 import type { Candidate } from './Candidate.ts';
 import { withSetting } from './settingCandidates.ts';
-import type { WhatIfRun } from './WhatIfRun.ts';
+import type { WhatIfRun } from '../WhatIfRun.ts';
 
 /** Protective settings that Redis does not enable by default, most useful first. */
 const PROTECTIONS: readonly (readonly [name: string, value: string])[] = [

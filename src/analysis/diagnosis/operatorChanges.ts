@@ -8,7 +8,7 @@ import { FIRST_CONSOLE, withoutWorkload } from './withoutWorkload.ts';
 import { isRevertible, type OperatorChange } from './revertOf.ts';
 import { sceneOf } from './Scene.ts';
 import { userActionsIn } from './userActions.ts';
-import { playRun, resumeRun, type Snapshot, type WhatIfRun } from './WhatIfRun.ts';
+import { playRun, resumeRun, type Snapshot, type WhatIfRun } from '../WhatIfRun.ts';
 
 /** Only this many of the latest different commands are considered. */
 const CHANGES_MAX = 12;

@@ -8,8 +8,8 @@ import type { ProcessSetup, RunSetup } from '../../protocol/RunSetup.ts';
 import { countSentinels } from '../../formats/setup/sentinelProcesses.ts';
 import type { Observers } from '../../engine/Engine.ts';
 import type { Candidate, CausePriority } from './Candidate.ts';
-import type { Impact } from './measureImpact.ts';
-import type { WhatIfRun } from './WhatIfRun.ts';
+import type { Impact } from '../measureImpact.ts';
+import type { WhatIfRun } from '../WhatIfRun.ts';
 import { DOWN_AFTER, ALL_PERMISSIONS, USER } from './consoleCommands.ts';
 
 /** Directives that define a node's identity and its master. */

@@ -5,7 +5,7 @@ import type { CauseFactor } from '../../protocol/Diagnosis.ts';
 import type { Supervision, SupervisionSetup } from '../../protocol/supervisor/Supervision.ts';
 import type { TimedInput } from '../../protocol/WorldInput.ts';
 import type { Candidate } from './Candidate.ts';
-import type { WhatIfRun } from './WhatIfRun.ts';
+import type { WhatIfRun } from '../WhatIfRun.ts';
 
 type What = Extract<CauseFactor, { readonly kind: 'supervision' }>['what'];
 

@@ -5,13 +5,13 @@ import { nodesAtRisk } from '../../protocol/servers/nodesAtRisk.ts';
 import { isHarmful } from '../headline/predictions.ts';
 import { isFullyServed } from '../outcome.ts';
 import { effectOf, type Measured } from './effectOf.ts';
-import { stateKeyOf } from './IdleSkipper.ts';
-import { hasReplica } from './measureImpact.ts';
+import { stateKeyOf } from '../IdleSkipper.ts';
+import { hasReplica } from '../measureImpact.ts';
 import type { Proposal } from './Proposal.ts';
 import { detachedReplicas } from './Scene.ts';
 import type { Steps } from '../Sandbox.ts';
-import type { Snapshot } from './WhatIfRun.ts';
-import { watchFuture, type Present, type Observation } from './watchFuture.ts';
+import type { Snapshot } from '../WhatIfRun.ts';
+import { watchFuture, type Present, type Observation } from '../watchFuture.ts';
 
 /** The fraction of lost writes that a remedy must recover to count as helping. */
 const RECOVERED_FRACTION_MIN = 0.1;

@@ -2,7 +2,7 @@
 import { SERVER_NAMES, type ServerName } from '../../protocol/servers/serverNames.ts';
 import type { TimedInput, WorldInput } from '../../protocol/WorldInput.ts';
 import type { Candidate } from './Candidate.ts';
-import type { WhatIfRun } from './WhatIfRun.ts';
+import type { WhatIfRun } from '../WhatIfRun.ts';
 
 /** Each candidate keeps the restarts and rollouts, but never installs its server. */
 export function versionCandidates({ setup, inputs }: WhatIfRun): readonly Candidate[] {

@@ -4,7 +4,7 @@ import type { WorldInput } from '../../protocol/WorldInput.ts';
 import type { Steps } from '../Sandbox.ts';
 import { withoutWorkload } from './withoutWorkload.ts';
 import type { Proposal } from './Proposal.ts';
-import type { Snapshot } from './WhatIfRun.ts';
+import type { Snapshot } from '../WhatIfRun.ts';
 
 const POLL_US = 10_000;
 /** If the replies take longer than this, the what-if simulation of the remedy checks them. */

@@ -5,7 +5,7 @@ import { hasSlots, holdsData, isSentinel } from '../../protocol/deployment.ts';
 import type { Change } from '../../protocol/ResilienceReport.ts';
 import type { ProcessSetup, RunSetup } from '../../protocol/RunSetup.ts';
 import type { NodeIndex, WorldInput } from '../../protocol/WorldInput.ts';
-import type { WhatIfRun } from '../diagnosis/WhatIfRun.ts';
+import type { WhatIfRun } from '../WhatIfRun.ts';
 import { withSentinelLogin } from '../experiments/withSentinelLogin.ts';
 import {
   canGrow,

@@ -1,7 +1,7 @@
 /** Finds a fix for a single point of failure, and tests it against the same failure. */
 import type { DomainFailure, Fix } from '../../protocol/ResilienceReport.ts';
 import type { Engine } from '../../engine/Engine.ts';
-import type { WhatIfRun } from '../diagnosis/WhatIfRun.ts';
+import type { WhatIfRun } from '../WhatIfRun.ts';
 import type { Steps } from '../Sandbox.ts';
 import { applyChanges } from './applyChanges.ts';
 import { countSurvivors } from './countSurvivors.ts';

@@ -4,12 +4,12 @@ import { OBSERVATION_US, type WhatIfOutcome } from '../../protocol/Diagnosis.ts'
 import { FEW_NODES_MAX } from '../../protocol/Frame.ts';
 import type { DomainFailure, DomainFailureResult } from '../../protocol/ResilienceReport.ts';
 import type { Engine } from '../../engine/Engine.ts';
-import { hasLightWorkload } from '../diagnosis/IdleSkipper.ts';
-import { measureImpact } from '../diagnosis/measureImpact.ts';
-import { serviceOf } from '../diagnosis/serviceOf.ts';
+import { hasLightWorkload } from '../IdleSkipper.ts';
+import { measureImpact } from '../measureImpact.ts';
+import { serviceOf } from '../serviceOf.ts';
 import { configOf } from '../diagnosis/Scene.ts';
-import { watchFuture, type Present } from '../diagnosis/watchFuture.ts';
-import { playRun, resumeRun, type Snapshot, type WhatIfRun } from '../diagnosis/WhatIfRun.ts';
+import { watchFuture, type Present } from '../watchFuture.ts';
+import { playRun, resumeRun, type Snapshot, type WhatIfRun } from '../WhatIfRun.ts';
 import type { Steps } from '../Sandbox.ts';
 
 /**

@@ -2,7 +2,7 @@
  * What EXPLAIN needs to know about a live simulation at one moment. Capturing it is quick and only
  * reads. The search then works on copies, while the simulation continues.
  */
-import type { WhatIfRun } from '../../analysis/diagnosis/WhatIfRun.ts';
+import type { WhatIfRun } from '../../analysis/WhatIfRun.ts';
 import { ongoingOutage } from '../../analysis/headline/downtime.ts';
 import { situationOf, type Situation } from '../../analysis/headline/Situation.ts';
 import { isUp } from '../../analysis/headline/headlineNodes.ts';

@@ -1,6 +1,6 @@
 /** Searches for an incident's cause and remedies between the iterations of the bridge's loop. */
 import { diagnose } from '../../analysis/diagnosis/diagnose.ts';
-import { playRun, type WhatIfRun } from '../../analysis/diagnosis/WhatIfRun.ts';
+import { playRun, type WhatIfRun } from '../../analysis/WhatIfRun.ts';
 import type { Steps } from '../../analysis/Sandbox.ts';
 import { ok } from '../../base/Result.ts';
 import { whenResolved, type Awaitable } from '../../base/whenResolved.ts';

@@ -5,7 +5,7 @@
  * A subject is disputed if one running observer has marked it FAIL or PFAIL and another has not.
  * Unknown and handshake states do not count as disagreement.
  */
-import { beliefAt, type Beliefs } from '../../base/Beliefs.ts';
+import { beliefAt, type Beliefs } from '../../protocol/Beliefs.ts';
 import {
   Belief,
   BELIEF_LINKED,

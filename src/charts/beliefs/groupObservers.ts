@@ -3,8 +3,8 @@
  * set the same failure flags on the same nodes. While gossip is spreading, nearly every node has a
  * different view, so nodes are then grouped by location instead, with a count for each flag.
  */
-import { differencesOf } from '../../base/beliefLists.ts';
-import { beliefAt, CELL_BITS, type Beliefs } from '../../base/Beliefs.ts';
+import { differencesOf } from '../../protocol/beliefLists.ts';
+import { beliefAt, CELL_BITS, type Beliefs } from '../../protocol/Beliefs.ts';
 import { Belief, BELIEF_MASK } from '../../protocol/Frame.ts';
 
 /**

@@ -3,7 +3,7 @@
  * node's view of that peer (healthy, PFAIL or FAIL). A peer has the same angle on every ring, so as
  * failure detection spreads, the same tick changes on one ring after another.
  */
-import { beliefAt, type Beliefs } from '../../base/Beliefs.ts';
+import { beliefAt, type Beliefs } from '../../protocol/Beliefs.ts';
 import { Belief, BELIEF_LINKED, BELIEF_MASK } from '../../protocol/Frame.ts';
 
 export interface BeliefTick {

@@ -5,7 +5,7 @@
  * PFAIL and FAIL flags are counted separately for each flagged node. The flags set by a killed node
  * are cleared, but those set by a paused node remain, as they do in the paused process.
  */
-import { isUserFault } from '../../base/isUserFault.ts';
+import { isUserFault } from '../../protocol/isUserFault.ts';
 import { nodesOf } from '../../base/nodesOf.ts';
 import { FAULT_BY_TRACE, FAULT_ROWS } from '../../protocol/faults/faults.table.ts';
 import { ProcessState } from '../../protocol/Frame.ts';

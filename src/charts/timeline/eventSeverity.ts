@@ -1,5 +1,5 @@
 /** Ranks events by their importance in a whole run, for the events track and the event list. */
-import { isUserFault } from '../../base/isUserFault.ts';
+import { isUserFault } from '../../protocol/isUserFault.ts';
 import type { SentinelEvent } from '../../protocol/sentinel/events.table.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
 

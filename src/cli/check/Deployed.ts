@@ -1,10 +1,10 @@
 /** A deployment that files create, with its twin. */
 import type { Loss } from '../../analysis/resilience/failureDomains.ts';
-import { membersIn } from '../../formats/deployment/assemble/Deployment.ts';
-import { crowdOf } from '../../formats/deployment/assemble/machines.ts';
-import type { Member } from '../../formats/deployment/assemble/Member.ts';
-import type { ReadDeployment } from '../../formats/deployment/readDeployments.ts';
-import type { Topology } from '../../formats/deployment/Workload.ts';
+import { membersIn } from '../../twin/deployment/assemble/Deployment.ts';
+import { crowdOf } from '../../twin/deployment/assemble/machines.ts';
+import type { Member } from '../../twin/deployment/assemble/Member.ts';
+import type { ReadDeployment } from '../../twin/deployment/readDeployments.ts';
+import type { Topology } from '../../twin/deployment/Workload.ts';
 import type { DomainFailure } from '../../protocol/ResilienceReport.ts';
 import type { OpenTwin } from './OpenTwin.ts';
 

@@ -2,16 +2,16 @@
 import { majorityOf } from '../../analysis/resilience/countSurvivors.ts';
 import { VOTERS_MIN } from '../../analysis/resilience/proposeFixes.ts';
 import { isHarmless } from '../../analysis/resilience/restarts/findRestartFix.ts';
-import { sizeOf } from '../../formats/deployment/assemble/Deployment.ts';
+import { sizeOf } from '../../twin/deployment/assemble/Deployment.ts';
 import {
   applyEdits,
   diffOf,
   joinAll,
   joinChanges,
   type Change,
-} from '../../formats/deployment/Change.ts';
-import type { ReadDeployment } from '../../formats/deployment/readDeployments.ts';
-import { Refusal } from '../../formats/deployment/Refusal.ts';
+} from '../../twin/deployment/Change.ts';
+import type { ReadDeployment } from '../../twin/deployment/readDeployments.ts';
+import { Refusal } from '../../twin/deployment/Refusal.ts';
 import {
   enableAof,
   persistVolumes,
@@ -20,9 +20,9 @@ import {
   setDirective,
   setFailureTimeout,
   spread,
-} from '../../formats/deployment/repairs.ts';
-import type { Topology } from '../../formats/deployment/Workload.ts';
-import type { Fact } from '../../formats/texts/TextReading.ts';
+} from '../../twin/deployment/repairs.ts';
+import type { Topology } from '../../twin/deployment/Workload.ts';
+import type { Fact } from '../../twin/texts/TextReading.ts';
 import type { DomainFailure, Obstacle } from '../../protocol/ResilienceReport.ts';
 import type { RestartRemedy, RestartResult } from '../../protocol/RestartReport.ts';
 import { formatOutage } from '../../sentences/safety/resilienceWords.ts';

@@ -1,7 +1,7 @@
 /** A twin that has reached the state in its sources, and is ready for what-if simulations. */
 import type { BlockList } from 'node:net';
 import { isDeepStrictEqual } from 'node:util';
-import { playRun, type Snapshot, type WhatIfRun } from '../../analysis/diagnosis/WhatIfRun.ts';
+import { playRun, type Snapshot, type WhatIfRun } from '../../analysis/WhatIfRun.ts';
 import { countSurvivors } from '../../analysis/resilience/countSurvivors.ts';
 import type { Loss } from '../../analysis/resilience/failureDomains.ts';
 import { layoutOf, type Layout } from '../../analysis/resilience/Layout.ts';
@@ -11,8 +11,8 @@ import { settleFrom, simulateLoss, type Settled } from '../../analysis/resilienc
 import { finish } from '../../analysis/Sandbox.ts';
 import { tooLargeToTry } from '../../analysis/tooLargeToTry.ts';
 import { engineApi } from '../../engine/engineApi.ts';
-import type { Gathered } from '../../formats/texts/gather.ts';
-import { twinOf, type Twin } from '../../formats/texts/twinOf.ts';
+import type { Gathered } from '../../twin/texts/gather.ts';
+import { twinOf, type Twin } from '../../twin/plan/twinOf.ts';
 import { checkHistory } from '../../formats/validation/checkHistory.ts';
 import { nameAt } from '../../protocol/deployment.ts';
 import type { DomainFailure, DomainFailureResult } from '../../protocol/ResilienceReport.ts';

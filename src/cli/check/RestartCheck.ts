@@ -4,8 +4,8 @@ import { REMEDIES } from '../../analysis/resilience/restarts/findRestartFix.ts';
 import { missingFiles } from '../../analysis/resilience/restarts/restartCause.ts';
 import { must } from '../../base/assert.ts';
 import { SECOND_US } from '../../base/timeUnits.ts';
-import { lineOf, type Member } from '../../formats/deployment/assemble/Member.ts';
-import type { Place } from '../../formats/shell/Origins.ts';
+import { lineOf, type Member } from '../../twin/deployment/assemble/Member.ts';
+import type { Place } from '../../twin/shell/Origins.ts';
 import type { T } from '../../i18n/translate.ts';
 import type {
   FailedRestart,

@@ -1,6 +1,6 @@
 /** Collects what the files and servers on the command line say about the deployments. */
-import { gather, NOTHING, type Gathered } from '../../formats/texts/gather.ts';
-import type { TextReading } from '../../formats/texts/TextReading.ts';
+import { gather, NOTHING, type Gathered } from '../../twin/texts/gather.ts';
+import type { TextReading } from '../../twin/texts/TextReading.ts';
 
 export class Sources {
   /** The texts and replies, which together describe at most one deployment. */

@@ -1,9 +1,9 @@
 /** Checks one deployment, and turns the results into its findings and its table of failures. */
 import { untestedFix } from '../../analysis/resilience/findFix.ts';
 import { SECOND_US } from '../../base/timeUnits.ts';
-import { machineOf } from '../../formats/deployment/assemble/machines.ts';
-import { lineOf } from '../../formats/deployment/assemble/Member.ts';
-import type { Place } from '../../formats/shell/Origins.ts';
+import { machineOf } from '../../twin/deployment/assemble/machines.ts';
+import { lineOf } from '../../twin/deployment/assemble/Member.ts';
+import type { Place } from '../../twin/shell/Origins.ts';
 import type { T } from '../../i18n/translate.ts';
 import type { FailureDomain, Fix } from '../../protocol/ResilienceReport.ts';
 import { describeNodes } from '../../sentences/diagnosis/diagnosisWords.ts';

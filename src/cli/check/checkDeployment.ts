@@ -1,13 +1,13 @@
 /** Builds the twin of one deployment, tests it, and collects its part of the report. */
 import { deflateRawSync } from 'node:zlib';
 import { engineApi } from '../../engine/engineApi.ts';
-import type { ReadDeployment } from '../../formats/deployment/readDeployments.ts';
+import type { ReadDeployment } from '../../twin/deployment/readDeployments.ts';
 import { encodeLink, linkOnPage } from '../../formats/runs/link.ts';
 import { DEFAULT_SITE_LATENCY_US } from '../../formats/setup/sites.ts';
 import { supervisionOf } from '../../formats/setup/supervisionOf.ts';
-import { baseName } from '../../formats/shell/paths.ts';
-import { gather, NOTHING, type Gathered } from '../../formats/texts/gather.ts';
-import { problemsOf, type Problem } from '../../formats/texts/problemsOf.ts';
+import { baseName } from '../../twin/shell/paths.ts';
+import { gather, NOTHING, type Gathered } from '../../twin/texts/gather.ts';
+import { problemsOf, type Problem } from '../../twin/texts/problemsOf.ts';
 import type { T } from '../../i18n/translate.ts';
 import { describeRestartVerdict } from '../../sentences/safety/restartWords.ts';
 import { describeFact } from '../../sentences/texts/textWords.ts';

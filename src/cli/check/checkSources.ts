@@ -1,6 +1,6 @@
 /** Checks each deployment that the sources describe, and assembles the report. */
-import { membersIn } from '../../formats/deployment/assemble/Deployment.ts';
-import type { Gathered } from '../../formats/texts/gather.ts';
+import { membersIn } from '../../twin/deployment/assemble/Deployment.ts';
+import type { Gathered } from '../../twin/texts/gather.ts';
 import type { T } from '../../i18n/translate.ts';
 import { describeFact, describeKind } from '../../sentences/texts/textWords.ts';
 import { checkDeployment, type Checked, type CheckSettings } from './checkDeployment.ts';

@@ -2,12 +2,12 @@
 import { analyzeUpgrade } from '../../analysis/resilience/upgrade/analyzeUpgrade.ts';
 import { finish } from '../../analysis/Sandbox.ts';
 import { SECOND_US } from '../../base/timeUnits.ts';
-import { fullSyncBetween } from '../../formats/texts/versions/fullSyncBetween.ts';
+import { fullSyncBetween } from '../../twin/texts/versions/fullSyncBetween.ts';
 import {
   isApproximated,
   releaseOfServer,
   releaseText,
-} from '../../formats/texts/versions/NodeRelease.ts';
+} from '../../twin/texts/versions/NodeRelease.ts';
 import type { T } from '../../i18n/translate.ts';
 import { holdsData } from '../../protocol/deployment.ts';
 import {

@@ -1,7 +1,7 @@
 /** Describes a twin as the sources give it, before anything happens in the simulation. */
 import { redact, REDACTED } from '../../formats/redact.ts';
-import type { TwinRun } from '../../formats/texts/twin/TwinRun.ts';
-import { releaseText } from '../../formats/texts/versions/NodeRelease.ts';
+import type { TwinRun } from '../../twin/plan/TwinRun.ts';
+import { releaseText } from '../../twin/texts/versions/NodeRelease.ts';
 import { hasSlots, isSentinel } from '../../protocol/deployment.ts';
 import type { Directives } from '../../protocol/Directives.ts';
 import type { ProcessSetup, RunSetup } from '../../protocol/RunSetup.ts';

@@ -1,5 +1,5 @@
 import { engineApi } from '../../engine/engineApi.ts';
-import type { ServerKnowledge } from '../../formats/texts/ServerKnowledge.ts';
+import type { ServerKnowledge } from '../../twin/texts/ServerKnowledge.ts';
 import { readConfig } from '../../host/readConfig.ts';
 import { CONFIG_LINES_MAX } from '../../protocol/limits.ts';
 import { InputError } from './InputError.ts';

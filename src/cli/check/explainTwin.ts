@@ -1,11 +1,11 @@
 /** Explains the current state of a twin, without the problems that the sources already state. */
 import { diagnose } from '../../analysis/diagnosis/diagnose.ts';
-import type { Present } from '../../analysis/diagnosis/watchFuture.ts';
-import type { WhatIfRun } from '../../analysis/diagnosis/WhatIfRun.ts';
+import type { Present } from '../../analysis/watchFuture.ts';
+import type { WhatIfRun } from '../../analysis/WhatIfRun.ts';
 import { situationOf } from '../../analysis/headline/Situation.ts';
 import { finish } from '../../analysis/Sandbox.ts';
 import { engineApi } from '../../engine/engineApi.ts';
-import { unsyncedProcesses } from '../../formats/texts/twin/linkFaults.ts';
+import { unsyncedProcesses } from '../../twin/plan/linkFaults.ts';
 import type { T } from '../../i18n/translate.ts';
 import type { Diagnosis } from '../../protocol/Diagnosis.ts';
 import { explainCopy, type Explanation } from '../../sentences/explainWords.ts';

@@ -1,5 +1,5 @@
 /** Gives findings their IDs and places, and decides which of them the user has accepted. */
-import type { Fact } from '../../formats/texts/TextReading.ts';
+import type { Fact } from '../../twin/texts/TextReading.ts';
 import type { T } from '../../i18n/translate.ts';
 import { describeAdvice, describeDetail, describeFact } from '../../sentences/texts/textWords.ts';
 import type { Finding } from './CheckReport.ts';

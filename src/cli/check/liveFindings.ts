@@ -1,6 +1,6 @@
 /** Finds the problems that only a comparison of running servers shows. */
-import { about, fact, type Fact } from '../../formats/texts/TextReading.ts';
-import { isIp } from '../../formats/texts/topology/Address.ts';
+import { about, fact, type Fact } from '../../twin/texts/TextReading.ts';
+import { isIp } from '../../twin/texts/topology/Address.ts';
 import type { ServerReplies } from './readServer.ts';
 import { formatAddress } from './ServerAddress.ts';
 import { listNames, type Sources } from './Sources.ts';

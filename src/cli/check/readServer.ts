@@ -1,9 +1,9 @@
 /** Queries one live server or Sentinel, and reads its replies like pasted texts. */
 import { quoteArgument } from '../../base/splitWords.ts';
 import { storedName } from '../../formats/settings/directives.ts';
-import { serversInInfo, type InfoFields } from '../../formats/texts/answers/InfoFields.ts';
-import { readDirectives, readTexts } from '../../formats/texts/readTexts.ts';
-import type { TextReading } from '../../formats/texts/TextReading.ts';
+import { serversInInfo, type InfoFields } from '../../twin/texts/answers/InfoFields.ts';
+import { readDirectives, readTexts } from '../../twin/texts/readTexts.ts';
+import type { TextReading } from '../../twin/texts/TextReading.ts';
 import { Connection, type ConnectionSettings } from './Connection.ts';
 import { ENGINE_KNOWLEDGE } from './engineKnowledge.ts';
 import { InputError } from './InputError.ts';

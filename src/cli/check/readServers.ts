@@ -1,6 +1,6 @@
 /** Reads the servers on the command line and, with `--discover`, the nodes that they list. */
 import { isIP } from 'node:net';
-import { membersOf } from '../../formats/texts/topology/ServerGroup.ts';
+import { membersOf } from '../../twin/texts/topology/ServerGroup.ts';
 import { NODES_MAX } from '../../protocol/limits.ts';
 import type { ConnectionSettings } from './Connection.ts';
 import { InputError } from './InputError.ts';

@@ -3,12 +3,12 @@ import {
   readDeployments,
   type DeploymentFiles,
   type ReadFile,
-} from '../../formats/deployment/readDeployments.ts';
-import { Refusal } from '../../formats/deployment/Refusal.ts';
-import type { ProjectOptions } from '../../formats/deployment/Project.ts';
-import { looseReadings } from '../../formats/deployment/looseReadings.ts';
-import { joinPath, pathInside } from '../../formats/shell/paths.ts';
-import type { Fact } from '../../formats/texts/TextReading.ts';
+} from '../../twin/deployment/readDeployments.ts';
+import { Refusal } from '../../twin/deployment/Refusal.ts';
+import type { ProjectOptions } from '../../twin/deployment/Project.ts';
+import { looseReadings } from '../../twin/deployment/looseReadings.ts';
+import { joinPath, pathInside } from '../../twin/shell/paths.ts';
+import type { Fact } from '../../twin/texts/TextReading.ts';
 import type { T } from '../../i18n/translate.ts';
 import { describeAdvice, describeFact } from '../../sentences/texts/textWords.ts';
 import { ENGINE_KNOWLEDGE } from './engineKnowledge.ts';

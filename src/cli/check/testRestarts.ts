@@ -1,5 +1,5 @@
 /** Simulates the restarts of a twin, in a worker thread if the twin is large. */
-import type { WhatIfRun } from '../../analysis/diagnosis/WhatIfRun.ts';
+import type { WhatIfRun } from '../../analysis/WhatIfRun.ts';
 import { analyzeRestarts } from '../../analysis/resilience/restarts/analyzeRestarts.ts';
 import { settle } from '../../analysis/resilience/simulateLoss.ts';
 import { finish } from '../../analysis/Sandbox.ts';

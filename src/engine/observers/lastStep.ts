@@ -2,7 +2,7 @@
 import { SOCKET_FIELDS, SocketField } from '../network/Network.ts';
 import { EventKind } from '../kernel/EventKind.ts';
 import type { World } from '../kernel/World.ts';
-import { isBetweenNodes } from './packets.ts';
+import { isBetweenNodes } from './frame/packets.ts';
 
 /**
  * Whether the most recent event delivered a message between nodes or made a server run its cron,

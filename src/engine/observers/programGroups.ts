@@ -15,7 +15,7 @@ import { quoteBytes } from '../server/quoteBytes.ts';
 import { serverNowUs, type ServerState } from '../server/ServerState.ts';
 import { everyNode, isAlive, isMasterNode, isVoter } from '../topology/identity.ts';
 import { globalSlotCounts } from '../topology/slotOwners.ts';
-import { namedMaster } from './namedMaster.ts';
+import { namedMaster } from './failover/namedMaster.ts';
 
 /** A slow command, and a client's last command, remain visible for this many seconds. */
 const RECENT_S = 10;

@@ -5,7 +5,7 @@ import type { TracePast } from '../../protocol/TracePast.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import type { WriteLossReason } from '../../protocol/Writes.ts';
 import type { World } from '../kernel/World.ts';
-import { num } from './activeFaults.ts';
+import { num } from './causes/activeFaults.ts';
 import { readTrace } from './readTrace.ts';
 
 /** These limits keep the summary small. The headline describes only the latest incident. */

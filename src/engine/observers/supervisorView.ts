@@ -7,7 +7,7 @@ import type {
 } from '../../protocol/supervisor/SupervisorView.ts';
 import { openRollout, type Container, type Rollout } from '../kernel/SupervisorState.ts';
 import type { World } from '../kernel/World.ts';
-import { hasRestartedEmpty } from './hazards.ts';
+import { hasRestartedEmpty } from './causes/hazards.ts';
 
 /** @returns undefined in a run that has had neither a supervisor nor a rollout */
 export function supervisorView(world: World): SupervisorView | undefined {

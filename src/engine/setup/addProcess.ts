@@ -15,7 +15,7 @@ import { listenerAt } from '../kernel/Host.ts';
 import { createProcess } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
 import { addHostLink } from '../network/Network.ts';
-import { configRefusal } from '../observers/tableHelp.ts';
+import { configRefusal } from '../observers/inspector/tableHelp.ts';
 
 /** Validates the whole input, then creates the process, which starts immediately. */
 export function addProcess(world: World, input: ProcessAddInput): Result<null, RequestError> {

@@ -12,7 +12,7 @@ import { busSecretOf } from '../cluster/foreignPeers.ts';
 import { hasOtherServers, install, serverOf } from '../kernel/Installation.ts';
 import type { Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
-import { lineRefusal, NO_SUCH_DIRECTIVE } from '../observers/tableHelp.ts';
+import { lineRefusal, NO_SUCH_DIRECTIVE } from '../observers/inspector/tableHelp.ts';
 import { isSentinelDirective } from '../sentinel/directiveName.ts';
 import { amendSavedConfig, configOf } from '../server/configFile.ts';
 import { directivesOf } from './directives.ts';

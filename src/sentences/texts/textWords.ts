@@ -1,6 +1,6 @@
 /** Turns what the readers found in a text into sentences, for the page and the command line. */
-import type { TextFeedback } from '../../formats/texts/gather.ts';
-import type { Fact, KindName } from '../../formats/texts/TextReading.ts';
+import type { TextFeedback } from '../../twin/texts/gather.ts';
+import type { Fact, KindName } from '../../twin/texts/TextReading.ts';
 import { translateOptional, type Params, type T } from '../../i18n/translate.ts';
 
 /** States an observation, an assumption or a problem. */

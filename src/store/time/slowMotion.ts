@@ -4,7 +4,7 @@
  * default this applies only to the first failover after the page loads; the user can turn it on or
  * off permanently.
  */
-import { isUserFault } from '../../base/isUserFault.ts';
+import { isUserFault } from '../../protocol/isUserFault.ts';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import {

@@ -1,5 +1,5 @@
-import { differencesOf } from '../../base/beliefLists.ts';
-import { CELL_BITS, type Beliefs } from '../../base/Beliefs.ts';
+import { differencesOf } from '../../protocol/beliefLists.ts';
+import { CELL_BITS, type Beliefs } from '../../protocol/Beliefs.ts';
 import type { Cell, Rows } from '../../base/csv.ts';
 import { isObserving, readBelief } from '../../charts/beliefs/beliefMatrix.ts';
 import { Belief } from '../../protocol/Frame.ts';

@@ -2,7 +2,7 @@
  * The latest failure detection matrix and the nodes that are in dispute. It is copied from the
  * simulation's state snapshot whenever the matrix changes.
  */
-import type { Beliefs } from '../../base/Beliefs.ts';
+import type { Beliefs } from '../../protocol/Beliefs.ts';
 import { createStore } from 'zustand/vanilla';
 import { useStore } from 'zustand';
 import { countBeliefs, isDisputed, matrixOrder } from '../../charts/beliefs/beliefMatrix.ts';

@@ -1,5 +1,5 @@
 /** The last line of a card, which is what that node believes about the others. */
-import { beliefAt } from '../../base/Beliefs.ts';
+import { beliefAt } from '../../protocol/Beliefs.ts';
 import {
   clusterCountdown,
   sentinelCountdown,

@@ -1,5 +1,5 @@
 import { useT } from '../../i18n/useT.ts';
-import type { ConfDirective, ConfFile } from '../../formats/texts/readRedisConf.ts';
+import type { ConfDirective, ConfFile } from '../../twin/texts/readRedisConf.ts';
 import { storedName } from '../../formats/settings/directives.ts';
 import styles from './SetupDialog.module.css';
 import type { ServerName } from '../../protocol/servers/serverNames.ts';

@@ -1,6 +1,6 @@
 import { useT } from '../../i18n/useT.ts';
 import { importFieldText } from '../../files/importedTexts.ts';
-import { differencesOf, type NamedConf } from '../../formats/texts/gather.ts';
+import { differencesOf, type NamedConf } from '../../twin/texts/gather.ts';
 import type { Mode } from '../../protocol/deployment.ts';
 import { NumberField } from '../../ui/NumberField.tsx';
 import { ConfVerdict } from './ConfVerdict.tsx';

@@ -1,8 +1,8 @@
 import { discardImported } from '../../files/importedTexts.ts';
-import type { Gathered } from '../../formats/texts/gather.ts';
-import { usesHostnames } from '../../formats/texts/twin/Layout.ts';
-import { planOf } from '../../formats/texts/twin/planOf.ts';
-import { runAssumptions } from '../../formats/texts/twin/runAssumptions.ts';
+import type { Gathered } from '../../twin/texts/gather.ts';
+import { usesHostnames } from '../../twin/plan/Layout.ts';
+import { planOf } from '../../twin/plan/planOf.ts';
+import { runAssumptions } from '../../twin/plan/runAssumptions.ts';
 import { useT, type T } from '../../i18n/useT.ts';
 import { Button } from '../../ui/Button.tsx';
 import { ConfVerdict } from './ConfVerdict.tsx';

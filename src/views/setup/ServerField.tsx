@@ -1,4 +1,4 @@
-import type { TextOrigin } from '../../formats/texts/originOf.ts';
+import type { TextOrigin } from '../../twin/texts/originOf.ts';
 import { useT, type T } from '../../i18n/useT.ts';
 import {
   SERVER_LABELS,

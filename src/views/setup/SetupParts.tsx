@@ -2,7 +2,7 @@ import { useT, type T } from '../../i18n/useT.ts';
 import { CLIENT_LIBRARIES, type MachineName } from '../../protocol/RunSetup.ts';
 import { discardImported } from '../../files/importedTexts.ts';
 import type { parseReplay } from '../../formats/replay/parseReplay.ts';
-import type { Gathered } from '../../formats/texts/gather.ts';
+import type { Gathered } from '../../twin/texts/gather.ts';
 import { useLayout } from '../../store/layout.ts';
 import { Fold } from '../../ui/Fold.tsx';
 import { LIBRARY_NAMES } from '../labels/libraryNames.ts';

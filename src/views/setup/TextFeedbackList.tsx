@@ -1,5 +1,5 @@
 import { useT } from '../../i18n/useT.ts';
-import type { TextFeedback } from '../../formats/texts/gather.ts';
+import type { TextFeedback } from '../../twin/texts/gather.ts';
 import styles from './SetupDialog.module.css';
 import { describeFeedback } from '../../sentences/texts/textWords.ts';
 

@@ -13,10 +13,10 @@ import type { CountedSetup, SentinelCounts, TopologySetup } from '../../protocol
 import type { RunSetup, SitesSetup } from '../../protocol/RunSetup.ts';
 import { DEFAULT_SITE_LATENCY_US } from '../../formats/setup/sites.ts';
 import { inSites, siteCount } from '../../store/sites.ts';
-import { configInMode } from '../../formats/texts/twin/configInMode.ts';
-import { MONITOR_DEFAULTS, monitorsOf, type Layout } from '../../formats/texts/twin/Layout.ts';
-import { runOfLayout } from '../../formats/texts/twin/runOfLayout.ts';
-import type { TwinRun } from '../../formats/texts/twin/TwinRun.ts';
+import { configInMode } from '../../twin/plan/configInMode.ts';
+import { MONITOR_DEFAULTS, monitorsOf, type Layout } from '../../twin/plan/Layout.ts';
+import { runOfLayout } from '../../twin/plan/runOfLayout.ts';
+import type { TwinRun } from '../../twin/plan/TwinRun.ts';
 import type { Mode } from '../../protocol/deployment.ts';
 import type { SupervisionSetup } from '../../protocol/supervisor/Supervision.ts';
 import { defaultsOn } from './configRows.ts';

@@ -2,7 +2,7 @@
  * Finds a form's errors and the limitations of its deployment, which are both shown before the run
  * starts.
  */
-import { hasExcessiveGossip } from '../../base/hasExcessiveGossip.ts';
+import { hasExcessiveGossip } from '../../protocol/hasExcessiveGossip.ts';
 import { NODES_MAX } from '../../protocol/limits.ts';
 import { isNumberIn } from '../../ui/isNumberIn.ts';
 import { configRows, type Directive } from './configRows.ts';

@@ -2,8 +2,8 @@
  * Updates the form when the imported configuration or command output changes, keeping what the user
  * has typed in the meantime.
  */
-import type { Gathered } from '../../formats/texts/gather.ts';
-import { planOf, type Plan } from '../../formats/texts/twin/planOf.ts';
+import type { Gathered } from '../../twin/texts/gather.ts';
+import { planOf, type Plan } from '../../twin/plan/planOf.ts';
 import { defaultsOn } from './configRows.ts';
 import { formOnServer, numbersOf, type SetupForm } from './setupForm.ts';
 

@@ -2,7 +2,7 @@
  * Creates a share link that opens the run at a chosen time. This requires seeking to that time, so
  * the previous playback position is restored afterwards.
  */
-import { isUserFault } from '../../base/isUserFault.ts';
+import { isUserFault } from '../../protocol/isUserFault.ts';
 import type { RequestError } from '../../protocol/messages.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import { requestOrNotify } from '../../store/actions.ts';

@@ -2,7 +2,7 @@
  * Draws the ring around each node, in which each tick shows that node's view of one peer. PFAIL and
  * FAIL ticks differ not only in colour but also in length, width and distance from the node.
  */
-import type { Beliefs } from '../../base/Beliefs.ts';
+import type { Beliefs } from '../../protocol/Beliefs.ts';
 import {
   layoutBeliefRing,
   tickSpan,

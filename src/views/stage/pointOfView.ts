@@ -2,7 +2,7 @@
  * Helpers for drawing the topology as one node sees it. That node's flags determine how the other
  * nodes are drawn.
  */
-import { beliefAt } from '../../base/Beliefs.ts';
+import { beliefAt } from '../../protocol/Beliefs.ts';
 import { Belief, BELIEF_MASK, FEW_NODES_MAX, NodeField } from '../../protocol/Frame.ts';
 import { field, shardOf, type Scene } from './Scene.ts';
 import { isOut } from '../../analysis/headline/headlineNodes.ts';

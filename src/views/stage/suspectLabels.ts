@@ -2,7 +2,7 @@
  * Labels each cluster node with the peers that it has marked PFAIL or FAIL, or is waiting for. The
  * rings around the node show the same information graphically.
  */
-import { beliefAt } from '../../base/Beliefs.ts';
+import { beliefAt } from '../../protocol/Beliefs.ts';
 import {
   Belief,
   BELIEF_MASK,

@@ -2,7 +2,7 @@
  * Describes a large cluster's events briefly. The sides of a partition are named by site,
  * simultaneous user actions are combined, and similar events from many nodes are aggregated.
  */
-import { isUserFault } from '../../base/isUserFault.ts';
+import { isUserFault } from '../../protocol/isUserFault.ts';
 import type { LargeCluster } from '../../charts/large/groupLargeCluster.ts';
 import type { EventSum } from '../../charts/history/EventSums.ts';
 import { formatDuration } from '../../charts/time/formatTime.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { measureImpact } from '../../../src/analysis/diagnosis/measureImpact.ts';
-import { watchFuture } from '../../../src/analysis/diagnosis/watchFuture.ts';
-import { playRun } from '../../../src/analysis/diagnosis/WhatIfRun.ts';
+import { measureImpact } from '../../../src/analysis/measureImpact.ts';
+import { watchFuture } from '../../../src/analysis/watchFuture.ts';
+import { playRun } from '../../../src/analysis/WhatIfRun.ts';
 import { finish } from '../../../src/analysis/Sandbox.ts';
 import { engineApi } from '../../../src/engine/engineApi.ts';
 import type { RunSetup } from '../../../src/protocol/RunSetup.ts';

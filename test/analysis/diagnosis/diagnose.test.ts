@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { playRun } from '../../../src/analysis/diagnosis/WhatIfRun.ts';
+import { playRun } from '../../../src/analysis/WhatIfRun.ts';
 import { finish } from '../../../src/analysis/Sandbox.ts';
 import { engineApi } from '../../../src/engine/engineApi.ts';
 import type { Diagnosis } from '../../../src/protocol/Diagnosis.ts';

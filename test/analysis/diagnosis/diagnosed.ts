@@ -1,7 +1,7 @@
 /** Runs the diagnosis of an incident as the page would. */
 import { engineApi } from '../../../src/engine/engineApi.ts';
 import { diagnose } from '../../../src/analysis/diagnosis/diagnose.ts';
-import { playRun } from '../../../src/analysis/diagnosis/WhatIfRun.ts';
+import { playRun } from '../../../src/analysis/WhatIfRun.ts';
 import { situationOf, type Situation } from '../../../src/analysis/headline/Situation.ts';
 import { finish } from '../../../src/analysis/Sandbox.ts';
 import type { Diagnosis, Remedy } from '../../../src/protocol/Diagnosis.ts';

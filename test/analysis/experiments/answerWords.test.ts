@@ -3,7 +3,7 @@
  */
 import { expect, test } from 'vitest';
 import { assembleEngine } from '../../../src/engine/assemble.ts';
-import { readDirective } from '../../../src/engine/observers/readDirective.ts';
+import { readDirective } from '../../../src/engine/observers/inspector/readDirective.ts';
 import { tablesNamed } from '../../../src/engine/server/tables.ts';
 import { addStrings, translatorFor } from '../../../src/i18n/translate.ts';
 import { directivesOf } from '../../../src/formats/settings/directivesOf.ts';

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { groupLargeCluster } from '../../../src/charts/large/groupLargeCluster.ts';
 import { NodeMark, type ClusterStatus } from '../../../src/charts/large/ClusterStatus.ts';
 import { clusterStatusOf } from '../../../src/charts/large/clusterStatusOf.ts';
-import { fillNodes } from '../../../src/engine/observers/nodeFields.ts';
+import { fillNodes } from '../../../src/engine/observers/frame/nodeFields.ts';
 import { ElectionPhase, NodeField } from '../../../src/protocol/Frame.ts';
 import { FakeLargeCluster } from '../../support/FakeLargeCluster.ts';
 import { ObservedRun } from '../../support/observedRun.ts';

@@ -4,7 +4,7 @@ import { nodeSpans } from '../../../src/charts/failover/laneSpans.ts';
 import type { TimeView } from '../../../src/charts/time/TimeView.ts';
 import { appendTrace } from '../../../src/charts/timeline/appendTrace.ts';
 import { createTimelineModel } from '../../../src/charts/timeline/TimelineModel.ts';
-import { fillNodes } from '../../../src/engine/observers/nodeFields.ts';
+import { fillNodes } from '../../../src/engine/observers/frame/nodeFields.ts';
 import { NodeField } from '../../../src/protocol/Frame.ts';
 import { SERVER_NAMES } from '../../../src/protocol/servers/serverNames.ts';
 import { delNodeLine } from '../../../src/store/console/operatorLines.ts';

@@ -6,7 +6,7 @@ import { giveInput } from '../../../src/engine/inputs.ts';
 import { runEvents } from '../../../src/engine/kernel/dispatch.ts';
 import { createTraceSink } from '../../../src/engine/kernel/TraceSink.ts';
 import type { World } from '../../../src/engine/kernel/World.ts';
-import { savedText } from '../../../src/engine/observers/savedNodesText.ts';
+import { savedText } from '../../../src/engine/observers/inspector/savedNodesText.ts';
 import { captureConfig } from '../../../src/engine/cluster/savedConfig.ts';
 import { markActive } from '../../../src/engine/server/activity.ts';
 import { createClient } from '../../../src/engine/server/Client.ts';

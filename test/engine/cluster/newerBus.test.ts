@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { MessageType } from '../../../src/engine/cluster/message.ts';
 import { buildHeartbeat } from '../../../src/engine/cluster/send.ts';
-import { savedNodesText } from '../../../src/engine/observers/savedNodesText.ts';
+import { savedNodesText } from '../../../src/engine/observers/inspector/savedNodesText.ts';
 import type { ServerName } from '../../../src/protocol/servers/serverNames.ts';
 import { healthyCluster, type ClusterOptions } from '../../support/cluster.ts';
 import type { TestNode } from '../../support/clusterNode.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { NodeFlag, NEAR, Near } from '../../../src/engine/cluster/BusTable.ts';
 import { captureConfig } from '../../../src/engine/cluster/savedConfig.ts';
-import { savedNodesText } from '../../../src/engine/observers/savedNodesText.ts';
+import { savedNodesText } from '../../../src/engine/observers/inspector/savedNodesText.ts';
 import { cluster, healthyCluster, SEEDS, strangers } from '../../support/cluster.ts';
 import { cellOf, deliver, packet } from '../../support/clusterPackets.ts';
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { crc64 } from '../../../src/base/crc64.ts';
 import { giveInput } from '../../../src/engine/inputs.ts';
-import { savedFiles } from '../../../src/engine/observers/savedFiles.ts';
+import { savedFiles } from '../../../src/engine/observers/inspector/savedFiles.ts';
 import type { UploadedFile } from '../../../src/protocol/WorldInput.ts';
 import { strangers, type TestCluster } from '../../support/cluster.ts';
 

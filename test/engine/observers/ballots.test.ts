@@ -1,7 +1,7 @@
 /** Votes in flight between Sentinels must be distinguished from their other requests. */
 import { expect, test } from 'vitest';
 import { fillFrame, runEvents } from '../../../src/engine/index.ts';
-import { ballotKind } from '../../../src/engine/observers/ballots.ts';
+import { ballotKind } from '../../../src/engine/observers/frame/ballots.ts';
 import { PacketField, PacketKind, readFrame } from '../../../src/protocol/Frame.ts';
 import { SENTINEL_SETUP } from '../../../src/scenarios/watched.ts';
 import { ObservedRun } from '../../support/observedRun.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { differencesIn, differencesOf, packBeliefs } from '../../../src/base/beliefLists.ts';
-import { beliefAt, TRUSTED, type Beliefs } from '../../../src/base/Beliefs.ts';
+import { differencesIn, differencesOf, packBeliefs } from '../../../src/protocol/beliefLists.ts';
+import { beliefAt, TRUSTED, type Beliefs } from '../../../src/protocol/Beliefs.ts';
 import { markPfail } from '../../../src/engine/cluster/failure.ts';
 import {
   createTraceSink,
@@ -10,7 +10,7 @@ import {
   runEvents,
   type World,
 } from '../../../src/engine/index.ts';
-import { fillBeliefs } from '../../../src/engine/observers/beliefs.ts';
+import { fillBeliefs } from '../../../src/engine/observers/frame/beliefs.ts';
 import { columnAt } from '../../../src/engine/topology/identity.ts';
 import type { ServerState } from '../../../src/engine/server/ServerState.ts';
 import { largeSetup } from '../../../tools/benchmarks/largeHostBenchmark.ts';

@@ -1,6 +1,6 @@
 /** Tests the classification of failovers with hand-written trace events. */
 import { expect, test } from 'vitest';
-import { FailoverCases } from '../../../src/engine/observers/failoverCases.ts';
+import { FailoverCases } from '../../../src/engine/observers/failover/failoverCases.ts';
 import type { TraceEvent } from '../../../src/protocol/Trace.ts';
 
 const [A, B, B1] = [0, 1, 3];

@@ -3,8 +3,8 @@
  * page.
  */
 import { describe, expect, test } from 'vitest';
-import { FailoverCases } from '../../../src/engine/observers/failoverCases.ts';
-import { sinceUs } from '../../../src/engine/observers/activeFaults.ts';
+import { FailoverCases } from '../../../src/engine/observers/failover/failoverCases.ts';
+import { sinceUs } from '../../../src/engine/observers/causes/activeFaults.ts';
 import { formCommands } from '../../../src/analysis/headline/formCommands.ts';
 import { TraceWriter } from '../../support/traceFixtures.ts';
 import { ObservedRun } from '../../support/observedRun.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { hashState } from '../../../src/base/stateCopy.ts';
-import { queueViews } from '../../../src/engine/observers/queueViews.ts';
+import { queueViews } from '../../../src/engine/observers/inspector/queueViews.ts';
 import { streamServer } from '../../support/streamServer.ts';
 
 test("a group lists each consumer's pending entries and their age, without changing state", () => {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { listsExtension } from '../../../src/engine/commands/lists/listsExtension.ts';
 import { inspectNode } from '../../../src/engine/index.ts';
-import { topKeys } from '../../../src/engine/observers/topKeys.ts';
+import { topKeys } from '../../../src/engine/observers/inspector/topKeys.ts';
 import { oneServer } from '../../support/oneServer.ts';
 import { ObservedRun } from '../../support/observedRun.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { InputText } from '../../../src/formats/texts/InputText.ts';
-import { KINDS } from '../../../src/formats/texts/kinds.ts';
+import { InputText } from '../../../src/twin/texts/InputText.ts';
+import { KINDS } from '../../../src/twin/texts/kinds.ts';
 import { english } from '../../../src/sentences/texts/english.ts';
 import { connectReadingHost } from '../../support/readingHost.ts';
 import { listFiles, readText } from '../../support/tidy/SourceFile.ts';
@@ -14,7 +14,7 @@ const CHOSEN =
 
 /** The parsers refer to messages by key, as plain strings. */
 test('every message key that a parser uses has a string, and no string is unused', () => {
-  const sources = listFiles(['src/formats/texts', 'src/formats/deployment', 'src/cli/check'])
+  const sources = listFiles(['src/twin/texts', 'src/twin/deployment', 'src/cli/check'])
     .map(readText)
     .join('\n');
   const prefixed =

@@ -21,8 +21,13 @@ const IMPORT_TABLE: Readonly<Record<string, FolderRule>> = {
   'formats/setup': { folders: ['base', 'protocol'], packages: [] },
   engine: { folders: ['base', 'protocol', 'formats/setup'], packages: [] },
   scenarios: { folders: ['base', 'protocol', 'formats/setup'], packages: [] },
-  formats: { folders: ['base', 'protocol', 'scenarios'], packages: ['yaml', 'unbash'] },
+  formats: { folders: ['base', 'protocol', 'scenarios'], packages: [] },
   analysis: { folders: ['base', 'protocol', 'engine', 'scenarios', 'formats'], packages: [] },
+  // This folder reads deployments, and judges their simulated twins.
+  twin: {
+    folders: ['base', 'protocol', 'engine', 'scenarios', 'formats', 'analysis'],
+    packages: ['yaml', 'unbash'],
+  },
   // This folder has the lesson data and the player. The page and the tests supply the host.
   lessons: { folders: ['base', 'protocol', 'scenarios', 'formats', 'analysis'], packages: [] },
   host: {
@@ -32,7 +37,7 @@ const IMPORT_TABLE: Readonly<Record<string, FolderRule>> = {
   worker: { folders: ['host', 'protocol', 'scenarios', 'engine', 'formats'], packages: [] },
   // This folder turns results into text, for the page and for Node. It formats numbers with `charts`.
   sentences: {
-    folders: ['base', 'formats', 'analysis', 'charts', 'i18n'],
+    folders: ['base', 'formats', 'analysis', 'twin', 'charts', 'i18n'],
     vocabulary: ['protocol'],
     packages: [],
   },
@@ -43,14 +48,27 @@ const IMPORT_TABLE: Readonly<Record<string, FolderRule>> = {
   },
   // `check` and `try` print their answers with the same sentences as the page.
   cli: {
-    folders: ['base', 'protocol', 'engine', 'formats', 'analysis', 'host', 'i18n', 'sentences'],
+    folders: [
+      'base',
+      'protocol',
+      'engine',
+      'formats',
+      'analysis',
+      'twin',
+      'host',
+      'i18n',
+      'sentences',
+    ],
     packages: [NODE, 'ioredis'],
   },
   store: {
     folders: ['base', 'protocol', 'formats', 'analysis', 'lessons'],
     packages: ['zustand'],
   },
-  files: { folders: ['base', 'protocol', 'formats', 'lessons', 'store'], packages: ['zustand'] },
+  files: {
+    folders: ['base', 'protocol', 'formats', 'twin', 'lessons', 'store'],
+    packages: ['zustand'],
+  },
   charts: {
     folders: ['base'],
     vocabulary: ['protocol'],
@@ -74,6 +92,7 @@ const IMPORT_TABLE: Readonly<Record<string, FolderRule>> = {
       'base',
       'formats',
       'analysis',
+      'twin',
       'lessons',
       'store',
       'files',
@@ -167,10 +186,11 @@ const OVERVIEW_PARTS: ReadonlySet<string | undefined> = new Set([
 const TIMELINE_PARTS: ReadonlySet<string | undefined> = new Set(['failover', 'phases']);
 
 /**
- * A module of widely used queries on plain data. Although it exports functions, it may be imported
+ * Modules of widely used queries on plain data. Although they export functions, they may be imported
  * wherever types and constants may.
  */
-const QUESTIONS = 'src/protocol/deployment.ts';
+const QUESTIONS =
+  /^src\/protocol\/(deployment|Beliefs|beliefLists|isUserFault|hasExcessiveGossip)\.ts$/;
 /** The only module of `i18n` that imports React. */
 const TRANSLATION_HOOK = 'src/i18n/useT.ts';
 /** The parser of command lines, which the bridge shares with the other programs. */
@@ -198,7 +218,7 @@ export function checkImport(path: string, fact: ImportFact): string | undefined 
     rule.folders.some((folder) => to === folder || to.startsWith(`${folder}/`)) ||
     to.startsWith(`${from}/`) ||
     (from === 'bridge' && target === ARGUMENTS) ||
-    ((fact.isVocabulary || target === QUESTIONS) && rule.vocabulary?.includes(to) === true);
+    ((fact.isVocabulary || QUESTIONS.test(target)) && rule.vocabulary?.includes(to) === true);
   if (!isAllowed)
     return `${from} may not import ${to}${rule.vocabulary?.includes(to) ? ' functions' : ''}`;
   if (to === 'engine' && !ENGINE_ENTRIES.test(target))

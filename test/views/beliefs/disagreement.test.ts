@@ -1,6 +1,6 @@
 import { beforeAll, expect, test } from 'vitest';
-import { differencesOf, packBeliefs } from '../../../src/base/beliefLists.ts';
-import { TRUSTED } from '../../../src/base/Beliefs.ts';
+import { differencesOf, packBeliefs } from '../../../src/protocol/beliefLists.ts';
+import { TRUSTED } from '../../../src/protocol/Beliefs.ts';
 import { layoutAreas } from '../../../src/charts/beliefs/layoutAreas.ts';
 import { addStrings, translatorFor } from '../../../src/i18n/translate.ts';
 import { Belief } from '../../../src/protocol/Frame.ts';

@@ -17,7 +17,7 @@ import {
   type SetupForm,
 } from '../../../src/views/setup/setupForm.ts';
 import { withTexts } from '../../../src/views/setup/withTexts.ts';
-import { NOTHING } from '../../../src/formats/texts/gather.ts';
+import { NOTHING } from '../../../src/twin/texts/gather.ts';
 import { gatherTexts } from '../../support/gatherTexts.ts';
 import { findProblems, votesOf, warningsOf } from '../../../src/views/setup/setupProblems.ts';
 import type { NumberName } from '../../../src/views/setup/setupRows.ts';

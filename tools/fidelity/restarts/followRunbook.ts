@@ -7,7 +7,7 @@ import type {
   CheckReport,
   RunbookAction,
 } from '../../../src/cli/check/CheckReport.ts';
-import { releaseInInfo, releaseText } from '../../../src/formats/texts/versions/NodeRelease.ts';
+import { releaseInInfo, releaseText } from '../../../src/twin/texts/versions/NodeRelease.ts';
 import { CONVERGED_MS, NEW_MASTER } from '../../../src/protocol/UpgradeReport.ts';
 import { LEAD_MS } from './cases.ts';
 import { announcedPort, order } from './Client.ts';

@@ -4,7 +4,7 @@ import { chooseHeadline, type Headline } from '../../../src/analysis/headline/he
 import { readFacts } from '../../../src/analysis/headline/readFacts.ts';
 import type { Situation } from '../../../src/analysis/headline/Situation.ts';
 import { summarize, type World } from '../../../src/engine/index.ts';
-import { fillNodes } from '../../../src/engine/observers/nodeFields.ts';
+import { fillNodes } from '../../../src/engine/observers/frame/nodeFields.ts';
 import { NodeField } from '../../../src/protocol/Frame.ts';
 import type { TraceEvent } from '../../../src/protocol/Trace.ts';
 import type { TimedInput } from '../../../src/protocol/WorldInput.ts';

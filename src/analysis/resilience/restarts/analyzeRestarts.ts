@@ -4,7 +4,7 @@ import type {
   RestartReport,
   RestartResult,
 } from '../../../protocol/RestartReport.ts';
-import type { Snapshot, WhatIfRun } from '../../diagnosis/WhatIfRun.ts';
+import type { Snapshot, WhatIfRun } from '../../WhatIfRun.ts';
 import type { Steps } from '../../Sandbox.ts';
 import { isWhole, layoutOf } from '../Layout.ts';
 import { findRestartFix } from './findRestartFix.ts';

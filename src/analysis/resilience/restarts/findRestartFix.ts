@@ -9,7 +9,7 @@ import type {
   RestartResult,
 } from '../../../protocol/RestartReport.ts';
 import type { RunSetup } from '../../../protocol/RunSetup.ts';
-import type { WhatIfRun } from '../../diagnosis/WhatIfRun.ts';
+import type { WhatIfRun } from '../../WhatIfRun.ts';
 import type { Steps } from '../../Sandbox.ts';
 import { settle } from '../simulateLoss.ts';
 import { optionsOf } from './listRestarts.ts';

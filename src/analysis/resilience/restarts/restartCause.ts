@@ -4,7 +4,7 @@ import type { Harm, Restart, RestartCause } from '../../../protocol/RestartRepor
 import type { RunSetup } from '../../../protocol/RunSetup.ts';
 import type { NodeIndex } from '../../../protocol/WorldInput.ts';
 import { configOf } from '../../diagnosis/Scene.ts';
-import type { Snapshot } from '../../diagnosis/WhatIfRun.ts';
+import type { Snapshot } from '../../WhatIfRun.ts';
 import { optionsOf } from './listRestarts.ts';
 
 /** If there are several harms, the first in this list is the cause of the others. */

@@ -15,7 +15,7 @@ import {
 } from '../../../protocol/UpgradeReport.ts';
 import type { NodeIndex, WorldInput } from '../../../protocol/WorldInput.ts';
 import { infoNumber } from '../../diagnosis/infoNumber.ts';
-import type { Snapshot } from '../../diagnosis/WhatIfRun.ts';
+import type { Snapshot } from '../../WhatIfRun.ts';
 import type { Sandbox, Steps } from '../../Sandbox.ts';
 import { harmsIn, membersIn } from '../restarts/harmsIn.ts';
 import { optionsOf } from '../restarts/listRestarts.ts';

@@ -12,7 +12,7 @@ import type {
   UpgradeStep,
 } from '../../../protocol/UpgradeReport.ts';
 import type { NodeIndex } from '../../../protocol/WorldInput.ts';
-import type { Snapshot, WhatIfRun } from '../../diagnosis/WhatIfRun.ts';
+import type { Snapshot, WhatIfRun } from '../../WhatIfRun.ts';
 import { isFullyServed } from '../../outcome.ts';
 import type { Steps } from '../../Sandbox.ts';
 import { isWhole, layoutOf } from '../Layout.ts';

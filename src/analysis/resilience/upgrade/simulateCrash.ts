@@ -2,7 +2,7 @@
 import { SECOND_US } from '../../../base/timeUnits.ts';
 import { CONVERGED_MS, type UpgradeCrash } from '../../../protocol/UpgradeReport.ts';
 import type { NodeIndex, WorldInput } from '../../../protocol/WorldInput.ts';
-import type { Snapshot } from '../../diagnosis/WhatIfRun.ts';
+import type { Snapshot } from '../../WhatIfRun.ts';
 import { isFullyServed } from '../../outcome.ts';
 import type { Steps } from '../../Sandbox.ts';
 import { costSince } from '../restarts/simulateRestart.ts';

@@ -6,7 +6,7 @@ import type { ServerName } from '../../../protocol/servers/serverNames.ts';
 import type { VersionRisk } from '../../../protocol/servers/VersionSummary.ts';
 import type { OwnRollout } from '../../../protocol/UpgradeReport.ts';
 import type { NodeIndex, WorldInput } from '../../../protocol/WorldInput.ts';
-import type { Snapshot } from '../../diagnosis/WhatIfRun.ts';
+import type { Snapshot } from '../../WhatIfRun.ts';
 import type { Steps } from '../../Sandbox.ts';
 import { optionsOf, podOf, ROLLOUT_PODS_MAX } from '../restarts/listRestarts.ts';
 import { simulateRestart } from '../restarts/simulateRestart.ts';

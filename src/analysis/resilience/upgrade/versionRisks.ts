@@ -2,7 +2,7 @@
 import type { FaultInput } from '../../../protocol/faults/faults.table.ts';
 import type { VersionRisk } from '../../../protocol/servers/VersionSummary.ts';
 import type { WorldInput } from '../../../protocol/WorldInput.ts';
-import type { Snapshot } from '../../diagnosis/WhatIfRun.ts';
+import type { Snapshot } from '../../WhatIfRun.ts';
 
 export function risksIn({ engine, world }: Snapshot): readonly VersionRisk[] {
   return engine.observers.versionSummary(world)?.risks ?? [];

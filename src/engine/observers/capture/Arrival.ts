@@ -13,7 +13,7 @@ import type { World } from '../../kernel/World.ts';
 import { isReachable, planeOf } from '../../network/faults.ts';
 import { NONE } from '../../network/Network.ts';
 import { generationOf, isOpen, peerHost } from '../../network/sockets.ts';
-import { endOf } from '../packets.ts';
+import { endOf } from '../frame/packets.ts';
 
 export interface Arrival {
   readonly from: number;

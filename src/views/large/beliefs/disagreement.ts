@@ -6,7 +6,7 @@
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import type { Beliefs } from '../../../base/Beliefs.ts';
+import type { Beliefs } from '../../../protocol/Beliefs.ts';
 import { isObserving } from '../../../charts/beliefs/beliefMatrix.ts';
 import { groupObservers, type ObserverGroup } from '../../../charts/beliefs/groupObservers.ts';
 import { orderBands, type DescribedGroup } from '../../../charts/beliefs/layoutAreas.ts';

@@ -10,8 +10,8 @@ import {
   HeartbeatStage,
 } from '../../../../src/engine/cluster/socketless/HeartbeatRows.ts';
 import { copyWorld, hashWorld, runEvents, type World } from '../../../../src/engine/index.ts';
-import { flowsOfLastSecond } from '../../../../src/engine/observers/flows.ts';
-import { nextArrivalUs, packetsInFlight } from '../../../../src/engine/observers/packets.ts';
+import { flowsOfLastSecond } from '../../../../src/engine/observers/frame/flows.ts';
+import { nextArrivalUs, packetsInFlight } from '../../../../src/engine/observers/frame/packets.ts';
 import type { WorldInput } from '../../../../src/protocol/WorldInput.ts';
 import {
   give,

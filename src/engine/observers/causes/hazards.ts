@@ -1,0 +1,157 @@
+/** Finds the unsafe states of a deployment, and its most lagging replica. Has no side effects. */
+import { SECOND_US } from '../../../base/timeUnits.ts';
+import { holdsData, isSentinel } from '../../../protocol/deployment.ts';
+import type { Hazard, HazardSummary, LaggingReplica } from '../../../protocol/Hazard.ts';
+import type { SentinelView } from '../../../protocol/sentinel/SentinelView.ts';
+import type { SlotOwnership } from '../../../protocol/SlotOwnership.ts';
+import type { NodeIndex } from '../../../protocol/WorldInput.ts';
+import { currentShardOf } from '../../clients/AvailabilityState.ts';
+import { hasOtherServers } from '../../kernel/Installation.ts';
+import type { World } from '../../kernel/World.ts';
+import { lacksWritesOfMaster } from '../../ledger/skippedWrites.ts';
+import { lastMasterOf } from '../../replication/lastMaster.ts';
+import { processOf } from '../../replication/masterProcess.ts';
+import { replicaOf } from '../../replication/ReplicaOfUs.ts';
+import { delayTo } from '../../replication/streamDelay.ts';
+import type { ServerState } from '../../server/ServerState.ts';
+import { everyNode, isAlive, isMasterNode, masterNodeOf } from '../../topology/identity.ts';
+import { isAnswering, refusalOf } from '../availability/refusalOf.ts';
+import { namedMaster } from '../failover/namedMaster.ts';
+import { replicationLag } from '../replicationLag.ts';
+
+const NONE = -1;
+
+/**
+ * @param slots the slot owners, if the deployment is a Cluster
+ * @param views the current views of the running Sentinels
+ */
+export function hazardsOf(
+  world: World,
+  slots: SlotOwnership | undefined,
+  views: readonly SentinelView[],
+): HazardSummary {
+  const servers = everyNode(world).filter(
+    (node) => isAlive(world, node) && holdsData(world.processes[node]),
+  );
+  const masters = servers.filter((node) => isMasterNode(world, node));
+  const hazards = [
+    slots === undefined ? rivalsInShard(world, masters) : rivalsForSlots(world, slots),
+    wipedReplicas(world, masters),
+    // With mixed servers, `versionSummary` reports these replicas.
+    hasOtherServers(world) ? null : rejectingReplicas(world, servers),
+    // A Cluster replica follows the new master as soon as it learns of the failover.
+    slots === undefined ? followersOfOldMaster(world, servers, masters, views) : null,
+    unreachableSentinels(world),
+  ].filter((found) => found !== null);
+  const lagging = mostLagging(world);
+  return { ...(hazards.length > 0 && { hazards }), ...(lagging !== null && { lagging }) };
+}
+
+function hazard(id: Hazard['id'], nodes: readonly NodeIndex[], master = NONE): Hazard {
+  return { id, nodes, master, successor: NONE };
+}
+
+function rivalsForSlots(world: World, { ranges }: SlotOwnership): Hazard | null {
+  const range = ranges.find(({ owner, rival }) => rival >= 0 && isAlive(world, owner));
+  return range === undefined ? null : hazard('rivalMasters', [range.rival, range.owner]);
+}
+
+function rivalsInShard(world: World, masters: readonly NodeIndex[]): Hazard | null {
+  const byShard = new Map<number, NodeIndex[]>();
+  for (const node of masters) {
+    const shard = currentShardOf(world.availability, node);
+    if (byShard.get(shard)?.push(node) === undefined) byShard.set(shard, [node]);
+  }
+  const rivals = [...byShard.values()].find((nodes) => nodes.length > 1);
+  return rivals === undefined ? null : hazard('rivalMasters', rivals);
+}
+
+function wipedReplicas(world: World, masters: readonly NodeIndex[]): Hazard | null {
+  for (const master of masters) {
+    const server = world.servers[master] as ServerState;
+    if (!hasRestartedEmpty(world, server)) continue;
+    const wiped = server.replication.replicas.flatMap((client) => {
+      const { verdict } = replicaOf(client);
+      // A replica without any replication history asks for the first byte, or for none.
+      const hadHistory = verdict?.fullReason === 'otherId' && verdict.askedByte > 1;
+      const node = hadHistory && client.outside === null ? processOf(world, client) : NONE;
+      return world.servers[node]?.replication.link === 'connected' ? [node] : [];
+    });
+    if (wiped.length > 0)
+      return hazard(
+        'wipedReplicas',
+        wiped.toSorted((a, b) => a - b),
+        master,
+      );
+  }
+  return null;
+}
+
+/** A promoted replica is excluded by its second replication ID, because it got its data by a sync. */
+export function hasRestartedEmpty(world: World, server: ServerState): boolean {
+  const { process, persistence, replication } = server;
+  return (
+    (world.processes[process]?.incarnation ?? 0) > 1 &&
+    persistence.lastLoadKeys === 0 &&
+    server.aof?.hasLoaded !== true &&
+    replication.secondReplOffset < 0
+  );
+}
+
+function rejectingReplicas(world: World, servers: readonly NodeIndex[]): Hazard | null {
+  const nodes = servers.filter((node) => {
+    const server = world.servers[node];
+    return server?.isReplica === true && lacksWritesOfMaster(world, server);
+  });
+  const [first] = nodes;
+  return first === undefined ? null : hazard('rejectedWrites', nodes, masterNodeOf(world, first));
+}
+
+function followersOfOldMaster(
+  world: World,
+  servers: readonly NodeIndex[],
+  masters: readonly NodeIndex[],
+  views: readonly SentinelView[],
+): Hazard | null {
+  for (const node of servers) {
+    const old = masterNodeOf(world, node);
+    if (old < 0 || isAlive(world, old)) continue;
+    if (!isMasterNode(world, old) || lastMasterOf(world, old) !== undefined) continue;
+    // Where Sentinels are running, a promotion counts only once they have announced it.
+    const named = namedMaster(world, views, old);
+    const successor = masters.find((one) =>
+      named === undefined
+        ? currentShardOf(world.availability, one) === currentShardOf(world.availability, old)
+        : one === named,
+    );
+    if (successor === undefined) continue;
+    const followers = servers.filter((one) => masterNodeOf(world, one) === old);
+    return { ...hazard('followsOldMaster', followers, old), successor };
+  }
+  return null;
+}
+
+function unreachableSentinels(world: World): Hazard | null {
+  const sentinels = everyNode(world).filter((node) => isSentinel(world.processes[node]));
+  const mayAnswer = (node: NodeIndex): boolean =>
+    world.processes[node]?.incarnation === 0 ||
+    isAnswering(refusalOf(world, node, 'reads', world.nowUs));
+  return sentinels.length === 0 || sentinels.some(mayAnswer)
+    ? null
+    : hazard('noSentinelReachable', sentinels);
+}
+
+/** Only connected replicas count. `ongoingCauses` explains why the others are out of sync. */
+function mostLagging(world: World): LaggingReplica | null {
+  let worst: LaggingReplica | null = null;
+  for (const server of world.servers) {
+    if (!server?.isReplica || server.replication.link !== 'connected') continue;
+    const { bytes, us } = replicationLag(world, server);
+    // With an injected delay of exactly a second, the lag crosses that limit with every write.
+    const isLagging = us >= SECOND_US || (us > 0 && delayTo(world, server.process) >= SECOND_US);
+    if (!isLagging || us < (worst?.us ?? 0)) continue;
+    const master = masterNodeOf(world, server.process);
+    if (isAlive(world, master)) worst = { node: server.process, master, bytes, us };
+  }
+  return worst;
+}

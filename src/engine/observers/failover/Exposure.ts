@@ -1,0 +1,8 @@
+import type { ExposedMaster } from '../../../protocol/Summary.ts';
+import type { NodeIndex } from '../../../protocol/WorldInput.ts';
+
+/**
+ * The reason why a running master could not be failed over if it failed now, with the values that
+ * the UI needs to explain it.
+ */
+export type Exposure = Omit<ExposedMaster, 'masters'> & { readonly master: NodeIndex };

@@ -1,0 +1,27 @@
+/**
+ * Finds running masters that could not be replaced if they failed now. It checks in advance for the
+ * conditions that would block a failover, and ignores those that are about to resolve themselves.
+ */
+import type { ExposedMaster } from '../../../protocol/Summary.ts';
+import { isSentinel } from '../../../protocol/deployment.ts';
+import type { SentinelView } from '../../../protocol/sentinel/SentinelView.ts';
+import type { NodeIndex } from '../../../protocol/WorldInput.ts';
+import { exposedInCluster } from './exposedInCluster.ts';
+import { exposedToSentinels } from './exposedToSentinels.ts';
+import type { ClusterSnapshot } from '../ClusterSnapshot.ts';
+
+export function exposedMasters(
+  roll: ClusterSnapshot,
+  sentinels: readonly SentinelView[],
+): readonly ExposedMaster[] {
+  const { world } = roll;
+  const isWatched = world.processes.some(isSentinel);
+  const all = isWatched ? exposedToSentinels(world, sentinels) : exposedInCluster(roll);
+  const byReason = new Map<string, ExposedMaster & { readonly masters: NodeIndex[] }>();
+  for (const { master, ...exposure } of all) {
+    const known = byReason.get(exposure.id);
+    if (known === undefined) byReason.set(exposure.id, { ...exposure, masters: [master] });
+    else known.masters.push(master);
+  }
+  return [...byReason.values()];
+}

@@ -1,0 +1,92 @@
+/**
+ * Finds monitored masters that the Sentinels could not replace, because too few Sentinels are
+ * available or no replica can be promoted.
+ */
+import { isSentinel } from '../../../protocol/deployment.ts';
+import type { SentinelView } from '../../../protocol/sentinel/SentinelView.ts';
+import type { IneligibleReplica, SentinelWait } from '../../../protocol/Summary.ts';
+import type { NodeIndex } from '../../../protocol/WorldInput.ts';
+import type { World } from '../../kernel/World.ts';
+import { configNumber } from '../../server/config.ts';
+import type { Exposure } from './Exposure.ts';
+import { canTalk, isAlive, isMasterNode, everyNode } from '../../topology/identity.ts';
+import { bestOf, quorumMissing, deadSentinel } from './sentinelWait.ts';
+import { ineligibleReplicas } from './ineligibleReplicas.ts';
+
+const NONE = -1;
+
+export function exposedToSentinels(
+  world: World,
+  views: readonly SentinelView[],
+): readonly Exposure[] {
+  const there = views.filter(({ node }) => isAlive(world, node));
+  if (there.length === 0) return withoutSentinels(world);
+  const names = [...new Set(there.map(({ name }) => name))];
+  return names.flatMap((name) => {
+    const own = there.filter((view) => view.name === name);
+    const isQuiet = own.every(({ step, isSdown }) => step === 'none' && !isSdown);
+    const master = own[0]?.master ?? NONE;
+    return isQuiet && isAlive(world, master) ? (exposureOf(world, master, own) ?? []) : [];
+  });
+}
+
+/**
+ * Lists the running masters when all Sentinels are down, in which case none of them can be failed
+ * over.
+ */
+function withoutSentinels(world: World): readonly Exposure[] {
+  const all = everyNode(world);
+  const node = deadSentinel(world);
+  return all
+    .filter(
+      (one) => isAlive(world, one) && !isSentinel(world.processes[one]) && isMasterNode(world, one),
+    )
+    .map((master) => ({ ...facts(master, NONE, ''), id: 'noSentinel', node }));
+}
+
+function exposureOf(
+  world: World,
+  master: NodeIndex,
+  there: readonly SentinelView[],
+): Exposure | null {
+  const best = bestOf(world, there);
+  if (best === undefined) return null;
+  const { view } = best;
+  const about = facts(master, view.node, view.name);
+  const obstacle = quorumMissing(world, there, best);
+  // Ignore the case in which the Sentinels have not discovered each other yet. They do so within
+  // seconds as long as the master is reachable.
+  if (obstacle !== null && obstacle.block !== 'sentinelsStrange')
+    return { ...about, ...consentOf(obstacle) };
+  const { ineligible, hasNoCandidate } = ineligibleReplicas(world, master, view);
+  if (ineligible.length === 0 && view.replicas.length === 0) return { ...about, id: 'noReplica' };
+  const [first] = ineligible.toSorted((a, b) => a.node - b.node);
+  const isReturning = ineligible.some((one) => isOutdated(world, view.node, one));
+  if (!hasNoCandidate || isReturning || first === undefined) return null;
+  return { ...about, id: first.reason, node: first.node };
+}
+
+/** Whether the replica's next reply will remove the Sentinel's reason for not promoting it. */
+function isOutdated(
+  world: World,
+  sentinel: NodeIndex,
+  { node, reason }: IneligibleReplica,
+): boolean {
+  const server = world.servers[node];
+  if (!server || !isAlive(world, node) || !canTalk(world, sentinel, node)) return false;
+  if (reason === 'priorityZero') return configNumber(server, 'replica-priority') > 0;
+  return reason === 'down' || reason === 'silent';
+}
+
+function consentOf({
+  block,
+  missing,
+  have,
+  need,
+}: SentinelWait): Pick<Exposure, 'id' | 'node' | 'have' | 'need'> {
+  return { id: block === 'none' ? 'noSentinel' : block, node: missing, have, need };
+}
+
+function facts(master: NodeIndex, sentinel: NodeIndex, name: string): Omit<Exposure, 'id'> {
+  return { master, node: NONE, sentinel, name, have: 0, need: 0, keys: 0, ageUs: NONE };
+}

@@ -1,0 +1,47 @@
+/**
+ * Explains why the replicas of a failed master cannot be promoted. It lists the Sentinel's reason
+ * for each known replica, and the replicas that the Sentinel has not discovered.
+ */
+import type { SentinelView } from '../../../protocol/sentinel/SentinelView.ts';
+import type { IneligibleReplica } from '../../../protocol/Summary.ts';
+import type { PromotionCause } from '../../../protocol/causes/causes.table.ts';
+import type { NodeIndex } from '../../../protocol/WorldInput.ts';
+import type { World } from '../../kernel/World.ts';
+import { isAlive, masterNodeOf, everyNode } from '../../topology/identity.ts';
+
+/**
+ * Reasons for not promoting a replica that may go away with the replica's next reply. The Sentinel
+ * queries the replica every second, and accepts replies that are up to five seconds old.
+ */
+const TRANSIENT_CAUSES: ReadonlySet<PromotionCause> = new Set(['disconnected', 'oldInfo']);
+
+export interface Ineligibility {
+  readonly ineligible: readonly IneligibleReplica[];
+  /** Whether no replica remains that could be promoted soon. */
+  readonly hasNoCandidate: boolean;
+}
+
+export function ineligibleReplicas(
+  world: World,
+  master: NodeIndex,
+  view: SentinelView,
+): Ineligibility {
+  const known = view.replicas.flatMap(({ node, ineligible: reason }) =>
+    reason === null ? [] : [{ node, reason }],
+  );
+  const strangers = followersOf(world, master)
+    .filter((node) => view.replicas.every((replica) => replica.node !== node))
+    .map((node) => ({ node, reason: 'notKnown' as const }));
+  const ineligible = [...known, ...strangers];
+  const hasNoCandidate =
+    known.length === view.replicas.length &&
+    ineligible.length > 0 &&
+    !known.some(({ reason }) => TRANSIENT_CAUSES.has(reason));
+  return { ineligible, hasNoCandidate };
+}
+
+/** Running processes that are configured to replicate from this master. */
+function followersOf(world: World, master: NodeIndex): readonly NodeIndex[] {
+  const all = everyNode(world);
+  return all.filter((node) => isAlive(world, node) && masterNodeOf(world, node) === master);
+}

@@ -1,0 +1,204 @@
+/** Chooses the configuration of each member of a deployment, and reports what is unknown about it. */
+import { quoteArgument } from '../../../base/splitWords.ts';
+import { currentName } from '../../../formats/settings/directives.ts';
+import { hasUnknown, type Unknowns } from '../../shell/Unknowns.ts';
+import { OWN_OPTIONS } from '../../../formats/settings/sentinelDirective.ts';
+import { fact, type Fact } from '../../texts/TextReading.ts';
+import { ANY_HOST } from '../../texts/topology/Address.ts';
+import { problemAt } from '../Refusal.ts';
+import type { Line } from '../Workload.ts';
+import { membersIn, type Deployment, type Sentinel } from './Deployment.ts';
+import {
+  isGap,
+  isServer,
+  monitoredName,
+  monitorsIn,
+  replicaofIn,
+  wordsOf,
+  type Member,
+} from './Member.ts';
+
+/** The directives that decide whether and when a failover happens, and what it loses. */
+const RELEVANT =
+  /^(?:cluster-(?:enabled|node-timeout|require|replica|migration|allow)|min-replicas|replica-priority|repl-|append(?:only|fsync)|save|maxmemory$|sentinel (?:down-after|failover-timeout|parallel-syncs))/;
+/** The twin gives each node its own address and identity. */
+const OWN =
+  /^(?:port|tls-port|bind|replicaof|cluster-port|.*announce-(?:ip|.*port|hostname)|cluster-preferred-endpoint-type|sentinel (?:myid|monitor|known-.*|.*-epoch|.*-script))$/;
+const ARGUMENTS: readonly (readonly [names: RegExp, count: number])[] = [
+  [/^sentinel monitor$/, 4],
+  [/^replicaof$/, 2],
+  [/^(?:tls-|cluster-)?port$|announce-(?:ip|.*port|hostname)$|endpoint-type$/, 1],
+];
+const LOGIN =
+  /^(?:requirepass|(?:master|primary)(?:auth|user)|user|aclfile|sentinel (?:auth|sentinel)-(?:pass|user))$/;
+const PASSWORD = /(?:pass|auth)$/;
+const ASSUMED_QUORUM = 2;
+
+export function nameOf(line: Line): string {
+  const [first = '', second = ''] = line.text.toLowerCase().split(/\s+/, 2);
+  return first === 'sentinel' ? `${first} ${second}` : currentName(first);
+}
+
+/** The twin does not get a line about a node's own address, so the server's verdict on it is repeated here. */
+function isMalformed(line: Line): boolean {
+  const name = nameOf(line);
+  const words = wordsOf(line).slice(name.split(' ').length);
+  const wanted = ARGUMENTS.find(([names]) => names.test(name))?.[1];
+  if (wanted === undefined || words.length > wanted) return wanted !== undefined;
+  const port = name.endsWith('port') ? words[0] : name === 'replicaof' ? words[1] : words[2];
+  const isNoOne = name === 'replicaof' && replicaofIn([line]) === undefined;
+  return (
+    !hasUnknown(line.text) && (words.length < wanted || (!/^\d+$/.test(port ?? '0') && !isNoOne))
+  );
+}
+
+export class Settings {
+  readonly facts: Fact[] = [];
+  /** Each member's lines as its files give them. */
+  readonly chosen = new Map<Member, readonly Line[]>();
+  readonly #deployment: Deployment;
+  readonly #unknowns: Unknowns;
+  /** The password that stands for the unknown ones, or null if logins are left out. */
+  readonly #password: string | null;
+
+  constructor(deployment: Deployment, unknowns: Unknowns) {
+    this.#deployment = deployment;
+    this.#unknowns = unknowns;
+    const replicas = new Set(
+      deployment.isCluster ? [] : deployment.shards.flatMap((shard) => shard.replicas),
+    );
+    for (const member of membersIn(deployment))
+      this.chosen.set(member, this.#choose(member, replicas.has(member)));
+    this.#password = this.#choosePassword();
+  }
+
+  /** Returns the lines of a member that the twin can use. */
+  known(member: Member): readonly Line[] {
+    const sentinel = this.#deployment.sentinels.find((one) => one.member === member);
+    const lines = (this.chosen.get(member) ?? []).flatMap((line) =>
+      this.#usable(member, line, sentinel),
+    );
+    return sentinel === undefined ? lines : [...this.#monitors(sentinel), ...lines];
+  }
+
+  /** Returns the configuration that fits a member's role and has the fewest unknowns. */
+  #choose(member: Member, isReplica: boolean): readonly Line[] {
+    const fitting = member.variants.filter(
+      (lines) => (replicaofIn(lines) !== undefined) === isReplica,
+    );
+    const unknownsIn = (lines: readonly Line[]): number =>
+      lines.filter(
+        (line) =>
+          isGap(line) ||
+          isMalformed(line) ||
+          (hasUnknown(line.text) && RELEVANT.test(nameOf(line))),
+      ).length;
+    const openMonitors = (lines: readonly Line[]): number =>
+      monitorsIn(lines).filter(({ text }) => hasUnknown(text)).length;
+    const [best = [], ...others] = (fitting.length > 0 ? fitting : member.variants).toSorted(
+      (a, b) => unknownsIn(a) - unknownsIn(b) || openMonitors(a) - openMonitors(b),
+    );
+    const relevant = (lines: readonly Line[]) =>
+      lines.filter((line) => RELEVANT.test(nameOf(line)) && !hasUnknown(line.text));
+    const lacking = (a: readonly Line[], b: readonly Line[]) =>
+      relevant(a).filter(({ text }) => !b.some((one) => one.text === text));
+    const { name } = member.workload;
+    for (const other of others.filter((lines) => !lines.some(isGap)))
+      for (const line of [...lacking(best, other), ...lacking(other, best)].slice(0, 1))
+        this.facts.push(
+          problemAt('warning', 'unknownCondition', `${name}/${nameOf(line)}`, line.at, {
+            name,
+            directive: nameOf(line),
+          }),
+        );
+    return best;
+  }
+
+  /** Unknown passwords are assumed to match. If that is not enough to decide each login, none is simulated. */
+  #choosePassword(): string | null {
+    const all = [...this.chosen].flatMap(([member, lines]) =>
+      lines.map((line) => ({ member, line, name: nameOf(line) })),
+    );
+    const logins = all.filter(({ name }) => LOGIN.test(name));
+    const passwords = logins.filter(
+      ({ name, member }) =>
+        PASSWORD.test(name) && (isServer(member) || name === 'sentinel auth-pass'),
+    );
+    const literal = new Set(
+      passwords.map(({ line }) => wordsOf(line).at(-1) ?? '').filter((word) => !hasUnknown(word)),
+    );
+    const unknown = logins.filter(({ line }) => hasUnknown(line.text));
+    const isOpen =
+      all.some(({ line, name }) => isGap(line) || name === 'aclfile') ||
+      unknown.some(({ name }) => !PASSWORD.test(name)) ||
+      (unknown.length > 0 && (literal.size > 1 || logins.some(({ name }) => name === 'user')));
+    if (logins.length > 0 && (isOpen || unknown.length > 0))
+      this.facts.push(fact(isOpen ? 'assumeNoPasswords' : 'assumeSamePassword'));
+    return isOpen ? null : ([...literal][0] ?? 'placeholder');
+  }
+
+  #usable({ workload }: Member, line: Line, sentinel: Sentinel | undefined): readonly Line[] {
+    const name = nameOf(line);
+    const isLogin = LOGIN.test(name);
+    if (isMalformed(line))
+      this.facts.push(
+        problemAt('error', 'confRefused', name, line.at, {
+          name,
+          line: line.at.line,
+          reason: 'wrong arguments',
+        }),
+      );
+    if (
+      OWN.test(name) ||
+      (isLogin && this.#password === null) ||
+      (sentinel === undefined && name.startsWith('sentinel '))
+    )
+      return [];
+    if (!hasUnknown(line.text)) return [line];
+    const words = wordsOf(line).map((word, at, { length }) => {
+      if (!hasUnknown(word)) return word;
+      if (isLogin && at === length - 1) return this.#password ?? '';
+      const isName =
+        at === 2 && sentinel !== undefined && !OWN_OPTIONS.has(name.slice('sentinel '.length));
+      return isName ? ([...sentinel.masters.keys()][0] ?? word) : word;
+    });
+    const text = words.map(quoteArgument).join(' ');
+    if (!hasUnknown(text)) return [{ ...line, text }];
+    const params = { name: workload.name, source: this.#unknowns.nameIn(text) };
+    if (isGap(line))
+      this.facts.push(problemAt('warning', 'unknownConf', workload.name, line.at, params));
+    else if (RELEVANT.test(name))
+      this.facts.push(
+        problemAt('warning', 'unknownValue', `${workload.name}/${name}`, line.at, {
+          ...params,
+          directive: name,
+        }),
+      );
+    return [];
+  }
+
+  /** The twin gives each master an address of its own. */
+  #monitors({ member, masters }: Sentinel): readonly Line[] {
+    const stated = monitorsIn(this.chosen.get(member) ?? []);
+    const { name: workload } = member.workload;
+    return [...masters.keys()].map((name) => {
+      const line = stated.findLast((one) => monitoredName(one) === name);
+      const quorum = (line && wordsOf(line).slice(4).at(-1)) ?? '';
+      const isStated = /^\d+$/.test(quorum);
+      const params = {
+        name: workload,
+        directive: 'quorum',
+        source: this.#unknowns.nameIn(quorum) || quorum,
+      };
+      if (line !== undefined && !isStated && !isMalformed(line))
+        this.facts.push(
+          problemAt('warning', 'unknownValue', `${workload}/quorum`, line.at, params),
+        );
+      return {
+        at: member.process.at,
+        ...line,
+        text: `sentinel monitor ${quoteArgument(name)} ${ANY_HOST} 6379 ${isStated ? quorum : ASSUMED_QUORUM}`,
+      };
+    });
+  }
+}

@@ -1,0 +1,247 @@
+/** Describes a deployment in the form from which every twin is built. */
+import { evenSlots } from '../../../formats/setup/evenSlots.ts';
+import { hostIp } from '../../../formats/setup/expandSetup.ts';
+import { nodeAt, type NodeLine } from '../../texts/clusterNodes/NodeLine.ts';
+import { confProblems } from '../../texts/confProblems.ts';
+import { originOfImage } from '../../texts/originOf.ts';
+import { readConfLines } from '../../texts/readConf.ts';
+import type { ConfFile } from '../../texts/readRedisConf.ts';
+import type { ServerKnowledge } from '../../texts/ServerKnowledge.ts';
+import { fact, type Fact, type TextReading } from '../../texts/TextReading.ts';
+import type {
+  Deployed,
+  KnownSentinel,
+  KnownServer,
+  ServerGroup,
+} from '../../texts/topology/ServerGroup.ts';
+import { releaseOfImage } from '../../texts/versions/NodeRelease.ts';
+import { toBytes } from '../../../formats/toBytes.ts';
+import type { Line } from '../Workload.ts';
+import { membersIn, serversIn, workloadsIn, type Deployment } from './Deployment.ts';
+import { linkProblems } from './linkProblems.ts';
+import { machineOf } from './machines.ts';
+import { lineOf, type Chosen, type Member } from './Member.ts';
+import type { Settings } from './Settings.ts';
+import { sharedFiles } from './sharedFiles.ts';
+import { startupProblems } from './startupProblems.ts';
+import { lifecycleFacts, supervisedMembers } from './supervisedMembers.ts';
+
+const NAMES_MAX = 3;
+const IMAGE = /redis|valkey/;
+
+type Confs = ReadonlyMap<Member, ConfFile>;
+type KnownOf = (member: Member) => KnownServer & Required<Deployed> & Pick<ConfFile, 'config'>;
+
+export async function readingOf(
+  deployment: Deployment,
+  settings: Settings,
+  knowledge: ServerKnowledge,
+): Promise<TextReading> {
+  const { isCluster, sentinels } = deployment;
+  const { confs, rejected } = await readConfs(deployment, settings, knowledge);
+  const servers = serversIn(deployment);
+  const shared = sharedConf(servers.map((one) => confs.get(one) as ConfFile));
+  const supervised = supervisedMembers(deployment, settings.chosen);
+  const knownOf: KnownOf = (member) => {
+    const own = Object.entries(confs.get(member)?.config ?? {}).filter(
+      ([name]) => !(name in shared.config),
+    );
+    const { label, port, pod, process } = member;
+    return {
+      host: pod.name.replace(/:\d+$/, ''),
+      port,
+      label,
+      machine: machineOf(member),
+      config: Object.fromEntries(own),
+      confSource: label,
+      supervised: supervised.get(member) ?? {},
+      ...(IMAGE.test(process.image) && { release: releaseOfImage(process.image) }),
+    };
+  };
+  const watching = sentinelConf(sentinels.flatMap(({ member }) => confs.get(member) ?? []));
+  const image = servers.map(({ process }) => process.image).find((one) => IMAGE.test(one));
+  const facts = distinct([
+    ...workloadsIn(deployment).flatMap((workload) => workload.facts),
+    ...deployment.facts,
+    ...settings.facts,
+    ...rejected,
+    ...startupProblems(deployment, settings.chosen),
+    ...linkProblems(deployment, settings.chosen),
+    ...sharedFiles(deployment, settings.chosen),
+    ...lifecycleFacts(deployment, settings.chosen),
+    ...placementFacts(deployment),
+  ]);
+  return {
+    kind: 'deployment',
+    confs: [shared, ...watching],
+    counts: { mode: isCluster ? 'cluster' : sentinels.length > 0 ? 'sentinel' : 'replication' },
+    ...(isCluster
+      ? { nodes: nodesOf(deployment, knownOf), groups: [] }
+      : { groups: groupsOf(deployment, knownOf) }),
+    sentinels: sentinelsOf(deployment, confs, settings.chosen, knownOf),
+    ...(image !== undefined && { origin: originOfImage(image) }),
+    facts: facts.filter(({ severity }) => severity !== undefined),
+    assumptions: facts.filter(({ severity }) => severity === undefined),
+  };
+}
+
+/** One cause gives one finding, which names all the services that have it. */
+function distinct(facts: readonly Fact[]): readonly Fact[] {
+  const found = new Map<string, { readonly first: Fact; readonly names: Set<unknown> }>();
+  for (const one of facts) {
+    const { name, ...others } = one.params;
+    const isOfLine = one.code === 'unknownKey' || one.code.startsWith('conf');
+    const key = JSON.stringify([one.code, others, ...(isOfLine ? [one.file, one.line] : [])]);
+    const known = found.get(key) ?? { first: one, names: new Set() };
+    found.set(key, { ...known, names: known.names.add(name) });
+  }
+  return [...found.values()].map(({ first, names }) => {
+    const others =
+      [...names].slice(1, NAMES_MAX + 1).join(', ') + (names.size > NAMES_MAX + 1 ? ', …' : '');
+    return others === '' ? first : { ...first, params: { ...first.params, others } };
+  });
+}
+
+/** Members with the same lines are read once. Each line is numbered by its position, which leads back to its place. */
+async function readConfs(
+  deployment: Deployment,
+  settings: Settings,
+  knowledge: ServerKnowledge,
+): Promise<{ confs: Confs; rejected: readonly Fact[] }> {
+  const byText = new Map<string, ConfFile>();
+  const confs = new Map<Member, ConfFile>();
+  const rejected: Fact[] = [];
+  for (const member of membersIn(deployment)) {
+    const lines = settings.known(member);
+    const key = lines.map(({ text }) => text).join('\n');
+    if (!byText.has(key)) {
+      const conf = await readConfLines(
+        lines.map(({ text }, at) => ({ text, line: at + 1 })),
+        knowledge,
+      );
+      rejected.push(...confProblems(conf).map((problem) => placed(problem, lines)));
+      byText.set(key, {
+        ...conf,
+        directives: conf.directives.filter(({ kind }) => kind !== 'wrong' && kind !== 'unknown'),
+      });
+    }
+    confs.set(member, byText.get(key) as ConfFile);
+  }
+  return { confs, rejected };
+}
+
+function placed(problem: Fact, lines: readonly Line[]): Fact {
+  const at = lines[(problem.line ?? 0) - 1]?.at;
+  return at === undefined
+    ? problem
+    : { ...problem, ...at, params: { ...problem.params, line: at.line } };
+}
+
+function sharedConf(all: readonly ConfFile[]): ConfFile {
+  const confs = [...new Set(all)];
+  const common = Object.entries(confs[0]?.config ?? {}).filter(([name, value]) =>
+    confs.every(({ config }) => config[name] === value),
+  );
+  return {
+    config: Object.fromEntries(common),
+    own: {},
+    directives: confs.flatMap(({ directives }) => directives),
+    sentinels: null,
+  };
+}
+
+/** Returns the first Sentinel's file, with the masters that only the others monitor. */
+function sentinelConf(confs: readonly ConfFile[]): readonly ConfFile[] {
+  const [first] = confs;
+  const all = confs.flatMap(({ sentinels }) => sentinels?.masters ?? []);
+  const masters = all.filter((one, at) => all.findIndex(({ name }) => name === one.name) === at);
+  return first?.sentinels ? [{ ...first, sentinels: { ...first.sentinels, masters } }] : [];
+}
+
+/** A master that Sentinels monitor under two names is in two groups. */
+function groupsOf({ shards, sentinels }: Deployment, knownOf: KnownOf): readonly ServerGroup[] {
+  return shards.flatMap(({ master, replicas, isAbsent }) => {
+    const isUnknown = isAbsent === true && replicas.length === 0;
+    const group = { master: knownOf(master), replicas: isUnknown ? null : replicas.map(knownOf) };
+    const names = new Set(
+      sentinels.flatMap(({ masters }) =>
+        [...masters].flatMap(([name, one]) => (one === master ? [toBytes(name)] : [])),
+      ),
+    );
+    return names.size === 0 ? [group] : [...names].map((name) => ({ ...group, name }));
+  });
+}
+
+function sentinelsOf(
+  { sentinels }: Deployment,
+  confs: Confs,
+  chosen: Chosen,
+  knownOf: KnownOf,
+): readonly KnownSentinel[] {
+  const first = sentinels[0] && confs.get(sentinels[0].member);
+  return sentinels.map(({ member, masters }, index) => {
+    const { host, port, label, machine, supervised, release } = knownOf(member);
+    const conf = confs.get(member);
+    const watches = [...masters.keys()].map(toBytes);
+    return {
+      host,
+      port,
+      label,
+      machine,
+      supervised,
+      watches,
+      ...(release && { release }),
+      // A Sentinel whose files state an ID keeps it in a new pod.
+      ...(lineOf(chosen.get(member) ?? [], 'sentinel myid') && { id: idOf(index) }),
+      ...(conf !== first && conf?.sentinels && { file: conf.sentinels }),
+    };
+  });
+}
+
+function idOf(index: number): string {
+  return (index + 1).toString(16).padStart(40, '0');
+}
+
+function nodesOf({ shards, spares }: Deployment, knownOf: KnownOf): readonly NodeLine[] {
+  const slots = evenSlots(shards.length);
+  const machines = new Map<string, Set<number>>();
+  const roles = [
+    ...shards.map(({ master }) => [master, null] as const),
+    ...shards.flatMap(({ replicas }, shard) =>
+      replicas.map((replica) => [replica, idOf(shard)] as const),
+    ),
+    ...spares.map((spare) => [spare, null] as const),
+  ];
+  return roles.map(([member, master], index) => {
+    const { label, machine, config, supervised, release } = knownOf(member);
+    const ports = machines.get(machine) ?? new Set<number>();
+    let port = member.port ?? 6_379;
+    while (ports.has(port)) port++;
+    machines.set(machine, ports.add(port));
+    const node = nodeAt(
+      { id: idOf(index), ip: hostIp([...machines.keys()].indexOf(machine)), port },
+      master,
+      index,
+    );
+    return {
+      ...node,
+      slots: slots.slice(index, index + 1),
+      label,
+      machine,
+      config,
+      supervised,
+      ...(release && { release }),
+    };
+  });
+}
+
+function placementFacts(deployment: Deployment): readonly Fact[] {
+  const machines = membersIn(deployment).map(machineOf);
+  const hasZones = workloadsIn(deployment).some(({ placement }) => placement.hasZones);
+  const checks = [
+    ['assumeOneHost', machines.some((machine) => /^(?:docker|host):/.test(machine))],
+    ['assumePods', machines.some((machine) => machine.startsWith('pod:'))],
+    ['assumeNoZones', !hasZones && new Set(machines).size > 1],
+  ] as const;
+  return checks.flatMap(([code, applies]) => (applies && machines.length > 1 ? [fact(code)] : []));
+}

@@ -1,0 +1,127 @@
+/** Finds the faults of a deployment that its twin cannot show, because the twin always starts. */
+import { BYTE_UNITS, parseInteger } from '../../../formats/quantities.ts';
+import { hostOfIp } from '../../shell/programs.ts';
+import { hasUnknown } from '../../shell/Unknowns.ts';
+import { fact, type Fact } from '../../texts/TextReading.ts';
+import { isIp, isLoopback } from '../../texts/topology/Address.ts';
+import { versionOf } from '../container/images.ts';
+import { problemAt } from '../Refusal.ts';
+import type { Line } from '../Workload.ts';
+import { membersIn, type Deployment } from './Deployment.ts';
+import {
+  isGap,
+  isServer,
+  lineOf,
+  monitorsIn,
+  valueOf,
+  wordsOf,
+  type Chosen,
+  type Member,
+} from './Member.ts';
+
+/** Sentinel has rejected hostnames without `resolve-hostnames` since this version. */
+const RESOLVING_FROM = 6.2;
+
+export function startupProblems(deployment: Deployment, chosen: Chosen): readonly Fact[] {
+  const members = membersIn(deployment);
+  const isSpread = members.some(({ pod }) => pod !== members[0]?.pod && !pod.hasHostNetwork);
+  return [
+    ...members.flatMap((member) => {
+      const lines = chosen.get(member) ?? [];
+      return [
+        ...(isServer(member) ? memoryProblems(member, lines) : hostnameProblems(member, lines)),
+        ...(isSpread && !lines.some(isGap) ? listenerProblems(member, lines) : []),
+      ];
+    }),
+    ...smallReplicas(deployment, chosen),
+    ...independentPods(deployment),
+  ];
+}
+
+function hostnameProblems(
+  { workload: { name }, process }: Member,
+  lines: readonly Line[],
+): readonly Fact[] {
+  const isAllowed = valueOf(lines, 'sentinel resolve-hostnames')?.toLowerCase() ?? 'no';
+  if (isAllowed !== 'no' || versionOf(process.image) < RESOLVING_FROM || lines.some(isGap))
+    return [];
+  return monitorsIn(lines).flatMap((line) => {
+    const host = wordsOf(line)[3] ?? '';
+    return isIp(host) || hostOfIp(host) !== host || hasUnknown(host)
+      ? []
+      : [problemAt('error', 'sentinelHostname', name, line.at, { name, host })];
+  });
+}
+
+/** Before Redis 7, `bind` switches protected mode off. */
+function listenerProblems(
+  { workload: { name }, process }: Member,
+  lines: readonly Line[],
+): readonly Fact[] {
+  const [bind, mode] = [lineOf(lines, 'bind'), lineOf(lines, 'protected-mode')];
+  const addresses =
+    bind &&
+    wordsOf(bind)
+      .slice(1)
+      .flatMap((word) => word.split(' '));
+  if (bind && addresses?.every((one) => isLoopback(one.replace(/^-/, ''))))
+    return [problemAt('error', 'bindsLoopback', name, bind.at, { name })];
+  const hasLogin =
+    Boolean(valueOf(lines, 'requirepass')) || lineOf(lines, 'aclfile|user') !== undefined;
+  const isProtected =
+    /yes/i.test(mode?.text ?? '') &&
+    !hasLogin &&
+    (bind === undefined || versionOf(process.image) >= 7);
+  return mode && isProtected ? [problemAt('error', 'protectedMode', name, mode.at, { name })] : [];
+}
+
+function maxmemoryOf(lines: readonly Line[]): number {
+  return parseInteger(valueOf(lines, 'maxmemory') ?? '0', BYTE_UNITS) || 0;
+}
+
+function mebibytes(bytes: number): number {
+  return Math.round(bytes / 2 ** 20);
+}
+
+function memoryProblems(
+  { workload: { name }, process: { memoryLimit } }: Member,
+  lines: readonly Line[],
+): readonly Fact[] {
+  const [line, bytes] = [lineOf(lines, 'maxmemory'), maxmemoryOf(lines)];
+  if (memoryLimit === undefined) return [];
+  const params = { name, key: memoryLimit.key.path, limit: mebibytes(memoryLimit.bytes) };
+  if (line === undefined || bytes < memoryLimit.bytes) return [fact('assumeFitsLimit', params)];
+  return [
+    problemAt('warning', 'memoryLimit', name, line.at, { ...params, maxmemory: mebibytes(bytes) }),
+  ];
+}
+
+/** A replica ignores its own maxmemory, so it must be able to hold whatever its master holds. */
+function smallReplicas({ shards }: Deployment, chosen: Chosen): readonly Fact[] {
+  return shards.flatMap(({ master, replicas }) => {
+    const most = Math.min(
+      maxmemoryOf(chosen.get(master) ?? []) || Infinity,
+      master.process.memoryLimit?.bytes ?? Infinity,
+    );
+    return replicas.flatMap(({ workload: { name }, process: { memoryLimit: limit } }) => {
+      if (limit === undefined || limit.bytes >= most || most === Infinity) return [];
+      const params = {
+        name,
+        key: limit.key.path,
+        limit: mebibytes(limit.bytes),
+        master: mebibytes(most),
+      };
+      return [problemAt('warning', 'replicaMemoryLimit', name, limit.key.at, params)];
+    });
+  });
+}
+
+function independentPods({ isCluster, shards }: Deployment): readonly Fact[] {
+  const masters = isCluster ? [] : shards.map(({ master }) => master);
+  return [...new Set(masters.map(({ workload }) => workload))].flatMap(({ name, at, pods }) => {
+    const servers = pods.filter((pod) => masters.some((master) => master.pod === pod)).length;
+    return servers > 1
+      ? [problemAt('warning', 'independentPods', name, at, { name, servers })]
+      : [];
+  });
+}

@@ -1,0 +1,103 @@
+/** Reads a probe. A command is classified by the states of a server in which it passes. */
+import { isSentinel } from '../../../protocol/deployment.ts';
+import {
+  PROBE_FAILURES_MAX,
+  SUPERVISION_MS_MAX,
+  type Probe,
+  type ProbeCheck,
+  type ProbeKind,
+} from '../../../protocol/supervisor/Supervision.ts';
+import { probeOf } from '../../../formats/setup/supervisionOf.ts';
+import { unknownResult } from '../../shell/runCommand.ts';
+import type { Program } from '../../shell/Shell.ts';
+import type { Lifecycle } from '../Workload.ts';
+import type { Tree } from '../yaml/Tree.ts';
+import { execute, type Target } from './execute.ts';
+import { answer, CLIENT, requestOf, type ServerState } from './mockClient.ts';
+
+export const PROBE_HANDLERS = ['exec', 'tcpSocket', 'httpGet', 'grpc'] as const;
+
+/** The first state in which a command fails decides its check. */
+const CHECKS: readonly (readonly [failsIn: ServerState, ProbeCheck])[] = [
+  ['unlinked', 'sync'],
+  ['syncing', 'not-syncing'],
+  ['clusterDown', 'cluster'],
+  ['loading', 'ping'],
+  ['down', 'reply'],
+];
+/** These programs find the process or its port, whatever the server would reply. */
+const FINDS_PROCESS = /^(?:nc|pgrep|pidof)$/;
+
+export function secondsAt(key: Tree): number | undefined {
+  const seconds = key.count();
+  return seconds === undefined ? undefined : Math.min(SUPERVISION_MS_MAX, seconds * 1_000);
+}
+
+/** Applies the timing that a probe states. Apart from the delay, 0 means the default of Kubernetes. */
+export function withTiming(probe: Probe, key: Tree): Probe {
+  const usual = probeOf(probe.check);
+  const failures = key.ignore('successThreshold termination*').get('failureThreshold').count();
+  return {
+    check: probe.check,
+    initialDelayMs: secondsAt(key.get('initialDelaySeconds')) ?? probe.initialDelayMs,
+    periodMs: (secondsAt(key.get('periodSeconds')) ?? probe.periodMs) || usual.periodMs,
+    timeoutMs: (secondsAt(key.get('timeoutSeconds')) ?? probe.timeoutMs) || usual.timeoutMs,
+    failures: Math.min(PROBE_FAILURES_MAX, failures ?? probe.failures) || usual.failures,
+  };
+}
+
+/** A probe that is not understood is simulated as one that accepts any reply. */
+export function readProbe(kind: ProbeKind, key: Tree, target: Target): Lifecycle {
+  if (key.isEmpty) return { options: { [kind]: null } };
+  const others = new Set<string>();
+  const check = key.ignore(PROBE_HANDLERS.join(' ')).has('tcpSocket')
+    ? checkOfSocket(key.get('tcpSocket.port'), target)
+    : checkOfCommand(key.get('exec.command'), target, others);
+  return {
+    options: { [kind]: withTiming(probeOf(check ?? 'reply'), key) },
+    guesses: check === null ? [{ part: kind, at: key.at }] : [],
+    probesOthers: others.size > 0,
+  };
+}
+
+/** A port's name is defined in the container's manifest, or else by the chart. */
+function checkOfSocket({ peek }: Tree, { container, port }: Target): ProbeCheck | null {
+  const named = container.spec?.get('ports').items.find((one) => one.get('name').peek === peek);
+  const number = Number(named?.get('containerPort').peek ?? peek);
+  return Number.isNaN(number) || number === (port ?? number) ? 'port' : null;
+}
+
+/** @param others receives the commands that the probe sends to other servers */
+function checkOfCommand(command: Tree, target: Target, others: Set<string>): ProbeCheck | null {
+  const passes = (state: ServerState): boolean | null => {
+    const runs = execute(command, target, () => [
+      (name, usual) => programIn(state, name, target, others) ?? usual,
+      null,
+    ]);
+    const results = new Set(runs.map((run) => (run.isUnread ? null : run.isSuccess)));
+    return results.size === 1 ? ([...results][0] ?? null) : null;
+  };
+  if (command.isEmpty || passes('master') !== true) return null;
+  if (isSentinel(target)) return 'ping';
+  const results = CHECKS.map(([state]) => passes(state));
+  if (passes('replica') !== true || results.includes(null)) return null;
+  return CHECKS[results.indexOf(false)]?.[1] ?? 'port';
+}
+
+/** Any other server is taken to be a healthy master. */
+function programIn(
+  state: ServerState,
+  name: string,
+  target: Target,
+  others: Set<string>,
+): Program | undefined {
+  if (FINDS_PROCESS.test(name)) return () => Number(state === 'down');
+  if (!CLIENT.test(name)) return undefined;
+  return (call) => {
+    const { command, isLocal, port } = requestOf(call);
+    const isOtherPort = port !== null && port !== (target.port ?? port);
+    if (isLocal === null || (isLocal && isOtherPort)) return unknownResult(call);
+    if (!isLocal) others.add(command);
+    return answer(call, isLocal ? state : 'master');
+  };
+}

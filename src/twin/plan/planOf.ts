@@ -1,0 +1,169 @@
+/**
+ * Decides what the twin of a deployment looks like. Whatever the texts leave open gets a default,
+ * and each default is listed as an assumption.
+ */
+import type { TopologySetup } from '../../protocol/CountedSetup.ts';
+import type { Mode } from '../../protocol/deployment.ts';
+import { SERVER_LABELS, type ServerName } from '../../protocol/servers/serverNames.ts';
+import { storedName } from '../../formats/settings/directives.ts';
+import { nodesOfFiles } from '../texts/clusterNodes/nodesOfFiles.ts';
+import { NODE_TIMEOUT_MS } from '../texts/clusterNodes/runOfNodes.ts';
+import { withOwnMasters } from '../texts/clusterNodes/withOwnMasters.ts';
+import { configOfAll, type Gathered } from '../texts/gather.ts';
+import { proposedServer } from '../texts/originOf.ts';
+import type { ConfDirective } from '../texts/readRedisConf.ts';
+import { fact, type Fact } from '../texts/TextReading.ts';
+import { mergeCounts, type Counts } from '../texts/topology/Counts.ts';
+import { isDeployed, type Layout } from './Layout.ts';
+import { placementAssumptions } from './placement.ts';
+import { planAccess } from './planAccess.ts';
+import { planGroups, type GroupPlan } from './planGroups.ts';
+import { planSettings, type Settings } from './planSettings.ts';
+import { planState, withBoundMasters } from './planState.ts';
+import { withReleases } from '../texts/versions/withReleases.ts';
+
+export interface Plan extends Settings {
+  /** Whether the texts contain only settings that fit any mode. */
+  readonly isModeOpen: boolean;
+  readonly server: ServerName;
+  readonly topology: TopologySetup;
+  readonly assumptions: readonly Fact[];
+}
+
+/** The smallest cluster that can fail over, and the smallest that `redis-cli --cluster` creates. */
+const CLUSTER_MASTERS = 3;
+
+/**
+ * @param current the server to keep if the texts do not name one
+ * @returns null if the texts describe no deployment
+ */
+export function planOf(given: Gathered, current: ServerName): Plan | null {
+  if (!describesDeployment(given)) return null;
+  const assumed: Fact[] = [];
+  const { gathered, counts, mode } = chooseMode(given, assumed);
+  const { watched, parts } = gathered;
+  const nodes = mode === 'cluster' ? gathered.nodes : null;
+  const { topology, ...servers } =
+    mode === 'cluster'
+      ? planCluster(gathered, assumed)
+      : planGroups(gathered, { ...counts, mode }, assumed);
+  const layout: Layout = {
+    ...servers,
+    groups: withBoundMasters(servers.groups, gathered),
+    mode,
+    nodes,
+    sentinelConfig: watched?.conf.sentinels?.own ?? {},
+    replicaConfig: {},
+  };
+  assumed.push(
+    ...placementAssumptions(layout, topology.sentinels?.count ?? 0),
+    ...readersAssumptions(gathered),
+  );
+  const server = chooseServer(gathered, current, assumed);
+  const planned = planSettings(gathered, withReleases(layout, parts), assumed);
+  return {
+    ...planState(
+      planAccess(planned, watched?.kind === 'conf' || isDeployed(layout), assumed),
+      gathered,
+      assumed,
+    ),
+    isModeOpen: parts.every((part) => Object.keys(part.counts).length + part.groups.length === 0),
+    server,
+    topology,
+    assumptions: [...new Map(assumed.map((one) => [JSON.stringify(one), one])).values()],
+  };
+}
+
+export function describesDeployment({ parts, settings }: Gathered): boolean {
+  const isAccepted = ({ kind }: ConfDirective) => kind !== 'unknown' && kind !== 'wrong';
+  return (
+    parts.some(({ counts, groups }) => Object.keys(counts).length + groups.length > 0) ||
+    settings.some(({ conf }) => conf.directives.some(isAccepted))
+  );
+}
+
+/** If some texts describe a cluster and others rule it out, the last of them decides. */
+function chooseMode(
+  given: Gathered,
+  assumed: Fact[],
+): { readonly gathered: Gathered; readonly counts: Counts; readonly mode: Mode } {
+  const last = given.parts.findLast(({ counts }) => counts.mode !== undefined);
+  const isCluster = last?.counts.mode === 'cluster';
+  const parts = given.parts.filter(
+    ({ counts: { mode } }) => mode === undefined || (mode === 'cluster') === isCluster,
+  );
+  if (last !== undefined && parts.length < given.parts.length)
+    assumed.push(fact('assumeLastDeployment', { source: last.source }));
+  const counts = mergeCounts(parts.map((part) => part.counts));
+  const isUnlisted = isCluster && given.nodes === null && Object.keys(counts).length === 1;
+  const ownLines = parts.flatMap((part) => part.ownLines ?? []);
+  const nodes = isUnlisted
+    ? nodesOfFiles(given.settings, assumed)
+    : given.nodes && withOwnMasters(given.nodes, ownLines);
+  const gathered = { ...given, parts, nodes };
+  if (counts.mode !== undefined) return { gathered, counts, mode: counts.mode };
+  const hasGroups = parts.some(({ groups }) => groups.length > 0);
+  const names = Object.keys(configOfAll(given.settings));
+  const mode =
+    !hasGroups && names.some((name) => name.startsWith('cluster-')) ? 'cluster' : 'replication';
+  assumed.push(fact(mode === 'cluster' ? 'assumeCluster' : 'assumeNoFailover'));
+  return { gathered, counts, mode };
+}
+
+function planCluster({ nodes, settings }: Gathered, assumed: Fact[]): GroupPlan {
+  if (configOfAll(settings)['cluster-node-timeout'] === undefined)
+    assumed.push(fact('assumeDefault', { name: 'cluster-node-timeout', value: NODE_TIMEOUT_MS }));
+  const listed = nodes?.filter(({ master }) => master === null).length ?? 0;
+  if (nodes === null)
+    assumed.push(fact('assumeClusterSize', { masters: CLUSTER_MASTERS, count: 1 }));
+  const [masters, replicasPerMaster] =
+    nodes === null ? [CLUSTER_MASTERS, 1] : [listed, Number(listed < nodes.length)];
+  const topology = { masters, replicasPerMaster, emptyNodes: 0, start: 'formed' } as const;
+  return { topology, groups: [], sentinels: [] };
+}
+
+/** A quorum that one text had to assume no longer matters if a better text is used instead. */
+function readersAssumptions({ parts, watched }: Gathered): readonly Fact[] {
+  return parts.flatMap(({ source, kind, assumptions }) => {
+    const isUsed = watched?.source === source && watched.kind === kind;
+    return assumptions.filter(({ code }) => isUsed || code !== 'assumeQuorum');
+  });
+}
+
+function chooseServer(gathered: Gathered, current: ServerName, assumed: Fact[]): ServerName {
+  const { origin } = gathered;
+  const name = origin === null ? current : proposedServer(origin, current);
+  const server = SERVER_LABELS[name];
+  if (origin === null || origin.isInferred) assumed.push(fact('assumeServer', { server }));
+  else if (origin.insteadOf !== null)
+    assumed.push(fact('assumeNearestServer', { given: origin.insteadOf, server }));
+  const unknown = directivesOf(gathered).filter(
+    ({ kind, isQuotable }) => kind === 'unknown' && isQuotable,
+  );
+  const names = [...unknown.map((one) => one.name), ...lackingDirectives(gathered, name)];
+  if (names.length > 0) assumed.push(fact('assumeIgnored', { server, names: listed(names) }));
+  return name;
+}
+
+const NAMES_LISTED = 8;
+
+function listed(names: readonly string[]): string {
+  const distinct = [...new Set(names)];
+  return [
+    ...distinct.slice(0, NAMES_LISTED),
+    ...(distinct.length > NAMES_LISTED ? ['…'] : []),
+  ].join(', ');
+}
+
+function directivesOf({ settings, watched }: Gathered): readonly ConfDirective[] {
+  return [...settings, ...(watched === null ? [] : [watched])].flatMap(
+    ({ conf }) => conf.directives,
+  );
+}
+
+/** Returns the directives that only other servers accept. */
+export function lackingDirectives(gathered: Gathered, server: ServerName): readonly string[] {
+  return directivesOf(gathered).flatMap(({ name, servers }) =>
+    servers?.includes(server) === false && storedName(name) === name ? [name] : [],
+  );
+}

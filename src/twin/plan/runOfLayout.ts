@@ -1,0 +1,45 @@
+/** Builds the run for a layout. The page's form and `twinOf` both end here. */
+import type { CountedSetup } from '../../protocol/CountedSetup.ts';
+import type { RunSetup } from '../../protocol/RunSetup.ts';
+import { withSupervisionOptions } from '../../formats/settings/withSupervision.ts';
+import { expandSetup } from '../../formats/setup/expandSetup.ts';
+import { runOfNodes, SETTLED_US } from '../texts/clusterNodes/runOfNodes.ts';
+import type { Layout } from './Layout.ts';
+import { runOfGroups } from './runOfGroups.ts';
+import type { TwinRun } from './TwinRun.ts';
+import { withOwnServers } from '../texts/versions/withOwnServers.ts';
+
+export function runOfLayout(counted: CountedSetup, layout: Layout, isOneServer = false): TwinRun {
+  const built = buildRun(counted, layout);
+  const run = isOneServer ? built : withOwnServers(built);
+  return { ...run, setup: withSharedSupervision(run.setup) };
+}
+
+/** States the options that all processes have only once. A node that is added later then has them too. */
+function withSharedSupervision(setup: RunSetup): RunSetup {
+  const all = setup.processes.map(({ supervision = {} }) => new Map(Object.entries(supervision)));
+  const shared = [...(all[0] ?? [])].filter(([name, value]) =>
+    all.every((one) => JSON.stringify(one.get(name)) === JSON.stringify(value)),
+  );
+  return shared.length === 0 ? setup : withSupervisionOptions(setup, Object.fromEntries(shared));
+}
+
+function buildRun(counted: CountedSetup, layout: Layout): TwinRun {
+  const { mode, nodes } = layout;
+  if (mode !== 'cluster') return runOfGroups(counted, layout);
+  if (nodes === null) {
+    const atUs = counted.settled ? SETTLED_US : 0;
+    return { setup: expandSetup(counted), inputs: [], atUs, places: [], labels: [], releases: [] };
+  }
+  const run = runOfNodes(nodes, counted, counted.config, counted.settled ? 'settled' : 'cold');
+  const byId = new Map(nodes.map((node) => [node.id, node]));
+  const lines = run.setup.processes.map(({ files }) =>
+    typeof files?.nodesConf === 'object' ? byId.get(files.nodesConf.id ?? '') : undefined,
+  );
+  const named = run.setup.processes.flatMap(({ name }, node) => {
+    const label = lines[node]?.label;
+    return label === undefined ? [] : [[label, name] as const];
+  });
+  const releases = lines.map((line) => line?.release);
+  return { ...run, places: named, labels: named.map(([label]) => label), releases };
+}

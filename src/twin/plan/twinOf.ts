@@ -1,0 +1,92 @@
+/** Builds the simulated twin of the deployment that the gathered texts describe. */
+import { DEFAULT_SETUP } from '../../scenarios/defaultSetup.ts';
+import type { CountedSetup } from '../../protocol/CountedSetup.ts';
+import { holdsData } from '../../protocol/deployment.ts';
+import type { RunSetup } from '../../protocol/RunSetup.ts';
+import {
+  DEFAULT_SERVER,
+  SERVER_LABELS,
+  type ServerName,
+} from '../../protocol/servers/serverNames.ts';
+import { withServer } from '../../formats/setup/withServer.ts';
+import type { Gathered } from '../texts/gather.ts';
+import { fact, type Fact } from '../texts/TextReading.ts';
+import { configInMode } from './configInMode.ts';
+import { lackingDirectives, planOf, type Plan } from './planOf.ts';
+import { without } from './planSettings.ts';
+import { runAssumptions } from './runAssumptions.ts';
+import { runOfLayout } from './runOfLayout.ts';
+import type { TwinRun } from './TwinRun.ts';
+import {
+  isApproximated,
+  releaseText,
+  seriesOf,
+  simulatedAs,
+} from '../texts/versions/NodeRelease.ts';
+
+export interface Twin extends TwinRun {
+  readonly assumptions: readonly Fact[];
+}
+
+/**
+ * A text from a live server should have a source that starts with the server's address, such as
+ * `10.0.0.1:6379 INFO`, because INFO and Sentinel replies do not contain that address.
+ *
+ * @param like supplies the seed, network, machine profile and workload, and the server if the texts
+ *   name none
+ * @param isOneServer whether every node runs the common server, whatever its own release is
+ * @returns null if the texts describe no deployment
+ */
+export function twinOf(gathered: Gathered, like?: RunSetup, isOneServer = false): Twin | null {
+  const plan = planOf(gathered, like?.server ?? DEFAULT_SERVER);
+  if (plan === null) return null;
+  const run = runOfLayout(countedOf(plan, like ?? DEFAULT_SETUP), plan.layout, isOneServer);
+  return {
+    ...run,
+    setup: withAcceptedDirectives(run.setup, gathered, plan.server),
+    assumptions: [...plan.assumptions, ...approximations(run), ...runAssumptions(run.setup)],
+  };
+}
+
+/** A shared directive that only some of the servers have is given to those alone. */
+function withAcceptedDirectives(setup: RunSetup, gathered: Gathered, common: ServerName): RunSetup {
+  const servers = new Set([common, ...setup.processes.flatMap(({ server }) => server ?? [])]);
+  const lacking = new Map([...servers].map((one) => [one, lackingDirectives(gathered, one)]));
+  const config = without(setup.config, [...lacking.values()].flat());
+  const unshared = without(setup.config, Object.keys(config));
+  const processes = setup.processes.map((process) => {
+    const all = { ...(holdsData(process) && unshared), ...process.config };
+    const own = without(all, lacking.get(process.server ?? common) ?? []);
+    return process.config || Object.keys(own).length > 0 ? { ...process, config: own } : process;
+  });
+  return { ...setup, config, processes };
+}
+
+/** The plan names only the approximation of the deployment's common server. */
+function approximations({ releases }: TwinRun): readonly Fact[] {
+  const all = new Map(releases.flatMap((one) => (one ? [[seriesOf(one), one] as const] : [])));
+  return [...(all.size > 1 ? all.values() : [])].filter(isApproximated).map((release) =>
+    fact('assumeNearestServer', {
+      given: releaseText(release),
+      server: SERVER_LABELS[simulatedAs(release)],
+    }),
+  );
+}
+
+function countedOf(plan: Plan, like: RunSetup | CountedSetup): CountedSetup {
+  const { engineVersion, seed, machine, workload } = like;
+  const { sites: _ofOtherHosts, ...network } = like.network;
+  const { mode } = plan.layout;
+  const counted: CountedSetup = {
+    engineVersion,
+    seed,
+    scenario: 'custom',
+    topology: plan.topology,
+    config: configInMode(plan.config, mode),
+    network,
+    machine,
+    workload,
+    ...(mode === 'cluster' && { settled: true }),
+  };
+  return withServer(counted, plan.server);
+}

@@ -1,0 +1,45 @@
+/**
+ * Reads the reply to SLOWLOG GET.
+ *
+ * Source: redis 7.0.15, slowlog.c, slowlogCommand. The fields are ID, time, µs, arguments, client
+ * address and client name.
+ */
+import { redact } from '../../../formats/redact.ts';
+import type { InputText } from '../InputText.ts';
+import type { Reply } from '../replies.ts';
+import type { Fact, Findings } from '../TextReading.ts';
+
+/** Maximum number of slow commands to list. */
+const SHOWN_MAX = 10;
+const TEXT_CHARS = 120;
+/** `redact` recognizes a command by the prompt before it. */
+const PROMPT_CHARS = 'A> '.length;
+
+interface SlowCommand {
+  readonly us: number;
+  readonly text: string;
+}
+
+export function readSlowlog({ replies }: InputText): Findings | null {
+  const slow = replies
+    .flat()
+    .flatMap((entry) => commandOf(entry) ?? [])
+    .toSorted((a, b) => b.us - a.us);
+  if (slow.length === 0) return null;
+  const shown = slow.slice(0, SHOWN_MAX).map(({ us, text }): Fact => {
+    const params = { ms: (us / 1_000).toFixed(us < 10_000 ? 1 : 0), command: text };
+    return { code: 'slowCommand', params };
+  });
+  return { facts: [{ code: 'slowCount', params: { count: slow.length } }, ...shown] };
+}
+
+function commandOf(entry: Reply): SlowCommand | null {
+  if (typeof entry === 'string') return null;
+  const [id, at, us, argv] = entry;
+  const isEntry = [id, at, us].every((one) => typeof one === 'string' && /^\d+$/.test(one));
+  if (!isEntry || typeof argv !== 'object' || argv.length === 0) return null;
+  return {
+    us: Number(us),
+    text: redact(`A> ${argv.map(String).join(' ')}`).slice(PROMPT_CHARS, PROMPT_CHARS + TEXT_CHARS),
+  };
+}

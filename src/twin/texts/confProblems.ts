@@ -1,0 +1,45 @@
+/** Reports the lines of a configuration file with which a real server does not start. */
+import { isSecretDirective } from '../../formats/redact.ts';
+import type { ConfDirective, ConfFile } from './readRedisConf.ts';
+import { about, fact, type Fact } from './TextReading.ts';
+
+/** Real servers accept these directives. The simulated ones lack them, or they are deprecated or hidden. */
+const NOT_SIMULATED: ReadonlySet<string> = new Set(
+  `include loadmodule aclfile sentinel list-max-ziplist-entries list-max-ziplist-value
+  lua-replicate-commands gopher-enabled io-threads-do-reads dynamic-hz events-per-io-thread
+  cluster-slot-migration-sync-buffer-drain-timeout debug-context enable-debug-assert
+  min-io-threads-avoid-copy-reply min-string-size-avoid-copy-reply
+  min-string-size-avoid-copy-reply-threaded`.split(/\s+/),
+);
+/** Matches `module.option`, and the options of the modules that Redis 8 includes. */
+const OF_MODULE = /^(?:search|json|ts|bf|cf|vset)-|\.\w/;
+
+function isAccepted({ name, isQuotable }: ConfDirective): boolean {
+  return isQuotable === true && (NOT_SIMULATED.has(name) || OF_MODULE.test(name));
+}
+
+export function confProblems({ directives, isReply }: ConfFile): readonly Fact[] {
+  // A module may define any directive, and an included file may load a module.
+  const mayHaveModule = directives.some(({ name }) => name === 'loadmodule' || name === 'include');
+  return directives.flatMap((one) => {
+    if (one.kind === 'wrong') return [refused(one)];
+    if (one.kind !== 'unknown' || isReply || isAccepted(one)) return [];
+    return [unknown(one, mayHaveModule && !isSecretDirective(one.name) ? 'warning' : 'error')];
+  });
+}
+
+function refused({ name: whole, line, reason = '' }: ConfDirective): Fact {
+  // The name of a malformed Sentinel directive includes its arguments, and the server's message may
+  // quote them.
+  const name = whole.split(' ').slice(0, 2).join(' ');
+  const found = isSecretDirective(name)
+    ? fact('confRefusedSecret', { line, name }, 'error')
+    : fact('confRefused', { line, name, reason }, 'error');
+  return about(found, name, line);
+}
+
+function unknown({ name, line, isQuotable }: ConfDirective, severity: Fact['severity']): Fact {
+  return isQuotable
+    ? about(fact('confUnknown', { line, name }, severity), name, line)
+    : about(fact('confUnknownLine', { line }, severity), undefined, line);
+}

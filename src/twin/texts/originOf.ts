@@ -1,0 +1,74 @@
+/** Finds out which server a pasted text comes from, so that the page can propose its profile. */
+import { profileNamed } from '../../protocol/servers/profiles.ts';
+import { serversOf } from '../../protocol/servers/releases.ts';
+import { SERVER_NAMES, type ServerName } from '../../protocol/servers/serverNames.ts';
+import { nearestServer, type NearestServer } from '../../formats/settings/nearestServer.ts';
+import type { InputText } from './InputText.ts';
+import type { ConfFile } from './readRedisConf.ts';
+import { releaseOfImage } from './versions/NodeRelease.ts';
+
+export interface TextOrigin {
+  /** The profiles that match the text. */
+  readonly servers: readonly [ServerName, ...ServerName[]];
+  /** The version that the text names, if no profile simulates exactly that version. */
+  readonly insteadOf: string | null;
+  /** Whether the text names no version, so that the profile follows from other evidence. */
+  readonly isInferred: boolean;
+}
+
+const VERSION = String.raw`(\d+(?:\.\d+){0,2})`;
+
+/**
+ * The places in which a text names its server, most reliable first: INFO, the start-up log and
+ * `--version`, a container image, and a program's name. Valkey comes first, because its INFO also
+ * has a `redis_version`.
+ */
+const NAMED: readonly (readonly [product: string, RegExp])[] = [
+  ['Valkey', new RegExp(String.raw`\b(?:valkey_version:|Valkey (?:version|server v)=)${VERSION}`)],
+  ['Redis', new RegExp(String.raw`\b(?:redis_version:|Redis (?:version|server v)=)${VERSION}`)],
+  ['Valkey', new RegExp(String.raw`\bimage:.*\bvalkey[\w-]*:v?${VERSION}`)],
+  ['Redis', new RegExp(String.raw`\bimage:.*\bredis(?:-cluster|-sentinel)?:v?${VERSION}`)],
+  [
+    'Valkey',
+    /\bimage:.*\bvalkey\b|\bvalkey-(?:server|sentinel)\b|^\s*server_mode:|\bpid=\d+ role=|^\{"pid":\d+,"role"/,
+  ],
+];
+
+/** nodes.conf has had shard IDs since Redis 7.2. */
+const SHARD_ID = /,shard-id=[0-9a-f]{40}\b/;
+const WITH_SHARD_IDS = SERVER_NAMES.filter((server) => profileNamed(server).rules.shardIds);
+
+/** Returns null if the text could come from any of the servers. */
+export function originOf(text: InputText, confs: readonly ConfFile[]): TextOrigin | null {
+  for (const [product, pattern] of NAMED) {
+    const match = pattern.exec(text.lines.find((line) => pattern.test(line)) ?? '');
+    const found = match && nearestServer(`${product} ${match[1] ?? ''}`);
+    if (found) return originOfNearest(found, match[1] === undefined);
+  }
+  const directives = confs.flatMap((conf) => conf.directives);
+  const possible = text.has(SHARD_ID) ? WITH_SHARD_IDS : SERVER_NAMES;
+  const [first, ...others] = possible.filter((server) =>
+    directives.every(({ servers }) => servers?.includes(server) ?? true),
+  );
+  const isAny = others.length + 1 === SERVER_NAMES.length;
+  return first === undefined || isAny
+    ? null
+    : { servers: [first, ...others], insteadOf: null, isInferred: true };
+}
+
+/** Returns the server in a container image. An image without a version has the latest release. */
+export function originOfImage(image: string): TextOrigin {
+  const { product, version } = releaseOfImage(image);
+  const latest = { name: serversOf(product)[0], insteadOf: null };
+  const found = version === '' ? null : nearestServer(`${product} ${version}`);
+  return originOfNearest(found ?? latest, found === null);
+}
+
+function originOfNearest({ name, insteadOf }: NearestServer, isInferred: boolean): TextOrigin {
+  return { servers: [name], insteadOf: isInferred ? null : insteadOf, isInferred };
+}
+
+/** Keeps the current server if the text may come from it. */
+export function proposedServer({ servers }: TextOrigin, current: ServerName): ServerName {
+  return servers.includes(current) ? current : servers[0];
+}

@@ -1,0 +1,111 @@
+/** Extracts information about a deployment from any kind of pasted text. */
+import { hasInvalidUtf8 } from '../../formats/decodeText.ts';
+import { formatOfCommands } from '../../formats/replay/CommandReader.ts';
+import { describedFiles } from './describedFiles.ts';
+import { InputText } from './InputText.ts';
+import { KINDS } from './kinds.ts';
+import { readConfLines } from './readConf.ts';
+import { queriedAddress, splitSession } from './splitSession.ts';
+import { textsIn } from './textsIn.ts';
+import type { TextReading } from './TextReading.ts';
+import type { ServerKnowledge } from './ServerKnowledge.ts';
+import { originOf } from './originOf.ts';
+
+/** Number of lines to sample. */
+const LINES_SEEN = 100;
+
+/**
+ * Reads every text in the input. A pasted support ticket may contain several fenced code blocks,
+ * and unrecognized text around them is skipped.
+ *
+ * @returns an empty list if nothing is recognized, in which case the input may still be a list of
+ *   commands to replay
+ */
+export async function readTexts(
+  given: string,
+  knowledge: ServerKnowledge,
+): Promise<readonly TextReading[]> {
+  const texts = textsIn(given).flatMap(describedFiles).flatMap(splitSession);
+  const readings: TextReading[] = [];
+  for (const text of texts) {
+    const found = await readText(text, knowledge);
+    const address = queriedAddress(text);
+    if (found !== null) readings.push(address === null ? found : { ...found, address });
+  }
+  // A reply that describes nothing is worth mentioning only if there is nothing else.
+  const useful = readings.filter(({ kind }) => kind !== 'answer');
+  return useful.length > 0 ? withJoinedFiles(useful) : readings;
+}
+
+/** The files in one input become one reading, because a later reading would replace an earlier one. */
+function withJoinedFiles(readings: readonly TextReading[]): readonly TextReading[] {
+  const files = readings.filter(({ kind, address }) => kind === 'conf' && address === undefined);
+  if (files.length < 2) return readings;
+  const confs = files.flatMap((file) => file.confs ?? []);
+  const joined: TextReading = Object.assign({}, ...files, { confs });
+  return [...readings.filter((one) => !files.includes(one)), joined];
+}
+
+/** Reads an unrecognized text as commands to replay. */
+export function readCommands(given: string): TextReading {
+  const texts = textsIn(given);
+  const [only] = texts;
+  const isOne = only !== undefined && texts.length === 1;
+  return { kind: 'traffic', traffic: isOne ? only.lines.join('\n') : given };
+}
+
+/** Reads a text as a configuration file, reporting for each line whether its directive is known. */
+export async function readDirectives(
+  given: string,
+  knowledge: ServerKnowledge,
+): Promise<TextReading> {
+  const lines = textsIn(given).flatMap(({ sourceLines }) => sourceLines);
+  const confs = [await readConfLines(lines, knowledge)];
+  return withOrigin({ kind: 'conf', confs }, new InputText([]));
+}
+
+export async function readUnmarked(
+  given: string,
+  knowledge: ServerKnowledge,
+): Promise<TextReading> {
+  const reading = readCommands(given);
+  return (await isTraffic(reading.traffic ?? '', knowledge)) ? reading : { kind: 'unknown' };
+}
+
+/**
+ * Parses a text with the first parser in `KINDS` that accepts it. Returns null if no parser does.
+ */
+async function readText(text: InputText, knowledge: ServerKnowledge): Promise<TextReading | null> {
+  for (const { name, isLike, read } of KINDS) {
+    const found = isLike(text) ? await read(text, knowledge) : null;
+    if (found !== null) return withOrigin({ kind: name, ...found }, text);
+  }
+  return null;
+}
+
+function withOrigin(reading: TextReading, text: InputText): TextReading {
+  // Commands to replay may contain any text as data.
+  const origin =
+    reading.kind === 'traffic' ? null : (reading.origin ?? originOf(text, reading.confs ?? []));
+  return origin === null ? reading : { ...reading, origin };
+}
+
+/**
+ * Decides whether a pasted text that matches no known format may be a list of commands to replay.
+ * If not, the UI reports the text as unrecognized.
+ */
+async function isTraffic(text: string, knowledge: ServerKnowledge): Promise<boolean> {
+  // Treat text with invalid characters as commands, so that the replay parser gets it and reports
+  // which lines are bad.
+  if (hasInvalidUtf8(text) || text.includes('\0')) return true;
+  const lines = text.split(/[\r\n]+/).filter((line) => !/^\s*(?:#|$)/.test(line));
+  const seen = lines.slice(0, LINES_SEEN);
+  if (seen.length === 0 || formatOfCommands(seen) !== 'commands') return true;
+  const names = await knowledge.commandNames();
+  const isCommand = (line: string): boolean => {
+    const name = /^\s*["']?([\w.-]+)/.exec(line)?.[1]?.toLowerCase() ?? '';
+    // Also accept names with a dot, such as `JSON.SET`, as module commands.
+    return names.has(name) || /^\w+\.\w+$/.test(name);
+  };
+  return seen.filter(isCommand).length * 2 >= seen.length;
+}

@@ -1,0 +1,98 @@
+/** Reports the problems that a node list shows, or that only several replies together show. */
+import { DEFAULT_SERVER } from '../../protocol/servers/serverNames.ts';
+import { isDown, type NodeLine } from './clusterNodes/NodeLine.ts';
+import type { Gathered } from './gather.ts';
+import { about, fact, type Fact } from './TextReading.ts';
+import { addressOf, addressText } from './topology/Address.ts';
+import type { TopologyPart } from './topology/TopologyPart.ts';
+import { Members } from '../plan/Members.ts';
+import { planOf } from '../plan/planOf.ts';
+import { versionProblems } from './versions/versionProblems.ts';
+
+export interface SourceFacts {
+  readonly source: string;
+  readonly facts: readonly Fact[];
+}
+
+/** The length to which Redis's documentation abbreviates node IDs. */
+const ID_CHARS = 8;
+
+export function stateProblems(gathered: Gathered): readonly SourceFacts[] {
+  const { parts } = gathered;
+  const list = parts.findLast(({ kind }) => /^cluster(?:Nodes|Check|Slots)$/.test(kind));
+  const info = parts.findLast(({ kind }) => kind === 'info');
+  const source = (info ?? parts.findLast(({ kind }) => kind === 'deployment') ?? list)?.source;
+  const plan = source === undefined ? null : planOf(gathered, DEFAULT_SERVER);
+  if (plan === null) return [];
+  const { layout } = plan;
+  const members = new Members(layout, parts);
+  const unlisted = members.all.flatMap(({ server, master, ...own }) => {
+    if (server.linkFault !== 'unlisted') return [];
+    const address = addressText(own) ?? '';
+    const part = parts.findLast(
+      (one) => one.kind === 'info' && members.queried(one)?.server === master,
+    );
+    const facts = [about(fact('infoUnlisted', { address }, 'error'), address)];
+    return [{ source: part?.source ?? '', facts }];
+  });
+  const nodes = list === undefined ? [] : (layout.nodes ?? []);
+  return [
+    { source: list?.source ?? '', facts: nodes.filter(isFailed).map(failedNode) },
+    { source: list?.source ?? '', facts: replicasWithoutMaster(nodes) },
+    ...openSlots(nodes, parts),
+    ...unlisted,
+    ...versionProblems(plan, parts).map((one) => {
+      const own = parts.find((part) => part.source === one.params['replica']);
+      return { source: own?.source ?? source ?? '', facts: [one] };
+    }),
+  ];
+}
+
+function isFailed(node: NodeLine): boolean {
+  return isDown(node) && !node.flags.has('handshake');
+}
+
+function nameOf({ id, ip, port }: NodeLine): string {
+  return addressText(addressOf(ip, String(port))) ?? id.slice(0, ID_CHARS);
+}
+
+/** The twin may replace a failed master although the real cluster has not. */
+function failedNode(node: NodeLine): Fact {
+  const [address, hasSlots] = [nameOf(node), node.slots.length > 0];
+  const failing = hasSlots ? 'infoMasterFailing' : 'infoNodeFailing';
+  const code = node.flags.has('noaddr') ? 'infoNoAddress' : failing;
+  const params = { address, id: node.id };
+  return about(fact(code, params, hasSlots ? 'error' : 'warning'), address, node.line);
+}
+
+function replicasWithoutMaster(nodes: readonly NodeLine[]): readonly Fact[] {
+  const ids = new Set(nodes.map(({ id }) => id));
+  return nodes
+    .filter((node) => node.flags.has('slave') && !ids.has(node.master ?? '') && !isDown(node))
+    .map((node) => {
+      const address = nameOf(node);
+      return about(fact('infoUnknownMaster', { address }, 'warning'), address, node.line);
+    });
+}
+
+/** Returns one fact for each open slot, at the latest line that shows one of its marks. */
+function openSlots(
+  nodes: readonly NodeLine[],
+  parts: readonly TopologyPart[],
+): readonly SourceFacts[] {
+  const names = new Map(nodes.map((node) => [node.id, nameOf(node)]));
+  const current = new Map(nodes.map(({ id, open }) => [id, open]));
+  const found = new Map<number, SourceFacts>();
+  for (const { source, ownLines = [] } of parts)
+    for (const { id, line, open } of ownLines)
+      for (const { slot, way } of open) {
+        const mark = current.get(id)?.find((one) => one.slot === slot && one.way === way);
+        if (mark === undefined) continue;
+        const [address = '', peer = '?'] = [names.get(id), names.get(mark.peer)];
+        const [from, to] = way === 'migrating' ? [address, peer] : [peer, address];
+        const params = { slot: String(slot), from, to, address };
+        const facts = [about(fact('infoOpenSlot', params, 'error'), String(slot), line)];
+        found.set(slot, { source, facts });
+      }
+  return [...found].toSorted(([a], [b]) => a - b).map(([, one]) => one);
+}

@@ -1,0 +1,76 @@
+/** Reports the risks of a deployment whose nodes run different releases. */
+import { about, fact, type Fact } from '../TextReading.ts';
+import { addressText } from '../topology/Address.ts';
+import type { TopologyPart } from '../topology/TopologyPart.ts';
+import { isDeployed, type Layout } from '../../plan/Layout.ts';
+import { isUnsynced } from '../../plan/linkFaults.ts';
+import { Members, type LayoutServer, type Member } from '../../plan/Members.ts';
+import type { Settings } from '../../plan/planSettings.ts';
+import { fullSyncBetween, type SyncResult } from './fullSyncBetween.ts';
+import { isApproximated, releaseText, seriesOf, type NodeRelease } from './NodeRelease.ts';
+
+export function versionProblems(plan: Settings, parts: readonly TopologyPart[]): readonly Fact[] {
+  const { all } = new Members(plan.layout, parts);
+  const known = all.flatMap(({ server }) => server.release ?? []);
+  const stated = parts.flatMap(({ releases = [] }) => releases);
+  const series = [...new Set([...known, ...stated].map(seriesOf))];
+  if (series.length < 2) return [];
+  const versions = series.join(', ');
+  const isOpen = all.length === 0 || all.some(({ server, isDown }) => !server.release && !isDown);
+  const ofLinks = all.flatMap((member) => linkProblem(member, all, plan) ?? []);
+  // Each failing sync keeps its own fact, which replaces the other reports of that replica.
+  const isFirst = (one: Fact): boolean =>
+    one.code === 'versionSyncFails' || ofLinks.find(({ code }) => code === one.code) === one;
+  return [
+    ...ofLinks.filter(isFirst).map((first) => withOthers(first, ofLinks)),
+    ...busProblems(plan.layout, [...known, ...stated]),
+    ...(isOpen ? [fact('unknownVersion', { versions }, 'warning')] : []),
+  ];
+}
+
+function linkProblem(member: Member, all: readonly Member[], plan: Settings): Fact | null {
+  const master = all.find(({ server }) => server === member.master);
+  const [own, masters] = [member.server.release, master?.server.release];
+  if (master === undefined || own === undefined || masters === undefined) return null;
+  const syncTo = (server: LayoutServer, from: NodeRelease, to: NodeRelease): SyncResult => {
+    const config = { ...plan.config, ...server.config };
+    return fullSyncBetween(from, to, config['rdb-version-check'] === 'relaxed');
+  };
+  const replica = nameOf(member);
+  const params = { replica, version: releaseText(own), masterVersion: releaseText(masters) };
+  const now = syncTo(member.server, masters, own);
+  if (now === 'fails' && (isUnsynced(member.server) || isDeployed(plan.layout)))
+    return about(fact('versionSyncFails', params, 'error'), replica);
+  if (now === 'fails') return fact('versionNextSync', params, 'warning');
+  if (now === 'unknown') return fact('unknownVersionSync', params, 'warning');
+  const afterFailover = syncTo(master.server, own, masters);
+  return afterFailover === 'works' ? null : fact('versionAfterFailover', params, 'warning');
+}
+
+function nameOf(member: Member): string {
+  const { server, port } = member;
+  return server.label ?? addressText(member) ?? `?:${port ?? '?'}`;
+}
+
+const OTHERS_MAX = 3;
+
+function withOthers(first: Fact, all: readonly Fact[]): Fact {
+  const names = all
+    .filter((one) => one.code === first.code && one !== first && one.subject === undefined)
+    .map(({ params }) => params['replica']);
+  const others = names.slice(0, OTHERS_MAX).join(', ') + (names.length > OTHERS_MAX ? ', …' : '');
+  return others === '' ? first : { ...first, params: { ...first.params, others } };
+}
+
+/** The invalid addresses were seen between Valkey 9.1 and Redis 8.8. Redis 7 does not cause them. */
+function busProblems({ mode }: Layout, releases: readonly NodeRelease[]): readonly Fact[] {
+  const valkey = releases.find(({ product }) => product === 'Valkey');
+  const redis = releases.find(
+    ({ product, version }) => product === 'Redis' && !/^[1-7]\b/.test(version),
+  );
+  if (mode !== 'cluster' || valkey === undefined || redis === undefined) return [];
+  const params = { valkey: releaseText(valkey), redis: releaseText(redis) };
+  return isApproximated(valkey) || isApproximated(redis)
+    ? [fact('unknownVersionAddresses', params, 'warning')]
+    : [fact('versionAddresses', params, 'error')];
+}

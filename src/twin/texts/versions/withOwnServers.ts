@@ -1,0 +1,82 @@
+/** Gives each node of a twin the simulated server that is nearest to its own release. */
+import { SECOND_US } from '../../../base/timeUnits.ts';
+import { hasSlots } from '../../../protocol/deployment.ts';
+import { DEFAULT_SERVER, type ServerName } from '../../../protocol/servers/serverNames.ts';
+import type { TimedInput } from '../../../protocol/WorldInput.ts';
+import { unsyncedProcesses } from '../../plan/linkFaults.ts';
+import type { TwinRun } from '../../plan/TwinRun.ts';
+import { fullSyncBetween } from './fullSyncBetween.ts';
+import { releaseOfServer, simulatedAs } from './NodeRelease.ts';
+
+/** The times of a master's upgrade, counted from when its replicas are in sync. */
+const RESTART_US = 200_000;
+const CONFIGURE_US = 400_000;
+const UPGRADED_US = 2 * SECOND_US;
+
+export function withOwnServers(run: TwinRun): TwinRun {
+  const { setup, releases, inputs, atUs } = run;
+  const common = setup.server ?? DEFAULT_SERVER;
+  if (new Set(releases.flatMap((one) => (one ? simulatedAs(one) : []))).size < 2) return run;
+  const servers = setup.processes.map((_, node) => {
+    const release = releases[node];
+    return release ? simulatedAs(release) : common;
+  });
+  const upgraded = mastersUpgradedFirst(run, servers);
+  const processes = setup.processes.map((process, node) => {
+    const server = upgraded.includes(node) ? DEFAULT_SERVER : (servers[node] ?? common);
+    return server === common ? process : { ...process, server };
+  });
+  const syncedUs = inputs[0]?.atUs ?? atUs;
+  const upgrades = upgraded
+    .flatMap((node) => upgradeInputs(run, node, servers[node] ?? common, syncedUs))
+    .toSorted((a, b) => a.atUs - b.atUs);
+  const delayUs = upgrades.length === 0 ? 0 : UPGRADED_US;
+  const later = inputs.map((one) => ({ ...one, atUs: one.atUs + delayUs }));
+  return {
+    ...run,
+    setup: { ...setup, processes },
+    inputs: [...upgrades, ...later],
+    atUs: atUs + delayUs,
+  };
+}
+
+/**
+ * A running replica may be linked to a master whose snapshots it cannot load. Without Cluster, the
+ * twin starts with a full sync, so such a master starts as the oldest server and is then upgraded.
+ */
+function mastersUpgradedFirst(
+  { setup, labels }: TwinRun,
+  servers: readonly ServerName[],
+): number[] {
+  if (hasSlots(setup) || labels.length > 0) return [];
+  const unsynced = unsyncedProcesses(setup);
+  const masters = setup.processes.flatMap(({ shard, config }, node) => {
+    if (config?.['replicaof'] === undefined || unsynced.includes(node)) return [];
+    const master = setup.processes.findIndex((one) => one.shard === shard);
+    const [from, to] = [master, node].map((one) => releaseOfServer(servers[one] ?? DEFAULT_SERVER));
+    return from && to && fullSyncBetween(from, to) === 'fails' ? [master] : [];
+  });
+  return [...new Set(masters)];
+}
+
+/** Only a restart from a snapshot lets the replicas resync partially. */
+function upgradeInputs(
+  { setup }: TwinRun,
+  node: number,
+  server: ServerName,
+  syncedUs: number,
+): readonly TimedInput[] {
+  const { appendonly = 'no' } = { ...setup.config, ...setup.processes[node]?.config };
+  const command = (afterUs: number, ...argv: string[]): TimedInput => ({
+    atUs: syncedUs + afterUs,
+    input: { type: 'console.command', console: 0, node, argv, follow: false },
+  });
+  return [
+    command(0, 'SHUTDOWN', 'SAVE'),
+    {
+      atUs: syncedUs + RESTART_US,
+      input: { type: 'node.restart', node, files: 'kept', server, directives: '--appendonly no' },
+    },
+    command(CONFIGURE_US, 'CONFIG', 'SET', 'appendonly', appendonly),
+  ];
+}
