@@ -114,7 +114,8 @@ function spreadingResult(
   if (reason === 'clusterDown' && failover.by === 'cluster')
     return failover.spreadAtUs < 0 ? { ...about, to: 'nodes' } : null;
   const looksUpMaster = isCluster || !summary.clients.hasFixedAddress;
-  const isUnused = CLIENT_REASONS.includes(reason) && looksUpMaster && firstWriteAtUs(failover) < 0;
+  const hasWritten = firstWriteAtUs(failover) >= 0 || (failover.winnerWriteAtUs ?? -1) >= 0;
+  const isUnused = CLIENT_REASONS.includes(reason) && looksUpMaster && !hasWritten;
   return isUnused ? { ...about, to: 'clients' } : null;
 }
 

@@ -126,7 +126,7 @@ export const chinese: Translated<typeof english> = {
   briefUnsaved_other: '无法保住 {{many}} 次写入',
   briefOutage: '会导致服务持续中断',
   briefDowntime: '服务会多中断 {{length}}',
-  briefUseless: '不能恢复服务',
+  briefUseless: '服务仍不可用',
   briefAtOnce: '服务立即恢复',
   briefRestores: '服务在 {{length}} 后恢复',
   briefKeeps: '不会丢失写入',

@@ -37,7 +37,8 @@ export const outageEnglish = {
   waitLate_timeoutDown: '{{master}} is now down, and the other nodes have not detected that yet.',
   waitLate_timeoutPaused:
     '{{master}} is now paused (SIGSTOP), and the other nodes have not detected that yet.',
-  waitLate_timeoutSilent: 'The other nodes have not marked {{master}} as failing (PFAIL) yet.',
+  waitLate_timeoutSilent:
+    'The other nodes have not marked {{master}} as possibly failing (PFAIL) yet.',
   sentinelsLate_timeoutDown:
     '{{master}} is now down, and the Sentinels have not detected that yet.',
   sentinelsLate_timeoutPaused:
@@ -62,7 +63,8 @@ export const outageEnglish = {
     'Replica {{candidate}} cannot replace master {{master}}, because its sync has not finished: {{reason}}.',
   wait_neverSyncedShort:
     'Replica {{candidate}} cannot replace master {{master}}, because its sync has not finished.',
-  wait_noMajority: '{{names}} cannot be replaced: a failover needs {{votes}}, and {{voters}}.',
+  wait_noMajority:
+    'No replica can be elected to replace {{names}}: that needs {{votes}}, and {{voters}}.',
   votes_one: 'one vote',
   votes_other: '{{count}} votes',
   voters_zero: 'no master can vote',

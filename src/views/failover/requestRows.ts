@@ -203,14 +203,17 @@ function fullerLabels(
   // A summary lists only the largest groups.
   if (own === 0 || sum(groups) !== summary.ledger[look]) return null;
   const writes = formatInteger(own);
-  return [...[what, brief].map((one) => t('failover.counted', { writes, what: one })), brief];
+  const long = [what, brief].map((one) =>
+    t('failover.countedWrites', { count: own, writes, what: one }),
+  );
+  return [...long, t('failover.counted', { writes, what: brief }), brief];
 }
 
-/** Whether an outage may have ended because the old master, which is still up, accepted writes again. */
+/** Whether an outage may have ended because a node other than the new master accepted writes again. */
 function mayBeOldMaster({ source }: Episode, endUs: number): boolean {
-  if (source.kind !== 'automatic' || source.failover.hasMasterEnded) return false;
-  const { winnerWriteAtUs = endUs } = source.failover;
-  return winnerWriteAtUs < 0 || winnerWriteAtUs > endUs;
+  if (source.kind !== 'automatic') return false;
+  const { winnerWriteAtUs = endUs, hasMasterEnded } = source.failover;
+  return winnerWriteAtUs < 0 || (!hasMasterEnded && winnerWriteAtUs > endUs);
 }
 
 /**

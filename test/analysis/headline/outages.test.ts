@@ -88,7 +88,7 @@ describe('a blocked failover', () => {
     const run = new ObservedRun().to(5_000).kill(0).kill(1).to(15_000);
 
     expect(textOf(run)).toMatch(
-      /^The cluster is down .* A and B cannot be replaced: a failover needs 2 votes, and only one master can vote\.$/,
+      /^The cluster is down .* No replica can be elected to replace A and B: that needs 2 votes, and only one master can vote\.$/,
     );
   });
 

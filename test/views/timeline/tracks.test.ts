@@ -54,7 +54,7 @@ test('a partition shows the old master, the network and the writes that are at r
   expect(labelsOf(rows.get('Network'))).toEqual(['A is partitioned from the other nodes']);
   expect(labelsOf(rows.get('Writes to shard A'))).toEqual([
     'accepted',
-    `${run.summary.ledger.atRisk} acknowledged, now at risk`,
+    `${run.summary.ledger.atRisk} writes acknowledged, now at risk`,
     expect.stringMatching(/^unavailable for /),
     'accepted by A/1',
   ]);

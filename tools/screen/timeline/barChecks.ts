@@ -232,6 +232,15 @@ const LOOK_NAMES = [
   'pausedWrites',
 ];
 
+function wrongCount(claim: TimelineClaim): Verdict {
+  const status = /lost/.test(String(claim.params['what'])) ? 'lost' : 'atRisk';
+  return outside(
+    claim.params['writes'],
+    claim.run.writes.count(status, writesOf(claim)),
+    'their number',
+  );
+}
+
 export const LABEL_CHECKS: Checks<TimelineClaim> = {
   ...Object.fromEntries(LOOK_NAMES.map((name) => [`failover.${name}`, isLabel])),
   ...Object.fromEntries(
@@ -258,14 +267,8 @@ export const LABEL_CHECKS: Checks<TimelineClaim> = {
     ),
   'failover.stalled': isStalled,
   'failover.stalledShort': isStalled,
-  'failover.counted': (claim) => {
-    const status = /lost/.test(String(claim.params['what'])) ? 'lost' : 'atRisk';
-    return outside(
-      claim.params['writes'],
-      claim.run.writes.count(status, writesOf(claim)),
-      'their number',
-    );
-  },
+  'failover.counted': wrongCount,
+  'failover.countedWrites': wrongCount,
   'failover.acceptedBy': ({ run, now, params, shards, fromUs }) => {
     const then = run.at(fromUs);
     const writers = shards.flatMap((shard) =>
