@@ -22,9 +22,10 @@ export const outageChinese: Translated<typeof outageEnglish> = {
   outageOfManyShort: '{{clause}}。',
   clusterDown: '整个集群不可用（CLUSTERDOWN），{{clause}}。',
   clusterDownShort: '整个集群不可用（CLUSTERDOWN）。',
-  wait_timeoutDown: '{{master}} 已宕机，其他节点要等满 {{timeout}} 才会怀疑它故障。',
-  wait_timeoutPaused: '{{master}} 已暂停（SIGSTOP），ping 超过 {{timeout}} 无响应才会被怀疑故障。',
-  wait_timeoutSilent: 'ping 超过 {{timeout}} 无响应，其他节点才会怀疑 {{master}} 故障。',
+  wait_timeoutDown: '{{master}} 已宕机，其他节点正在等待 {{timeout}} 超时。',
+  wait_timeoutPaused:
+    '{{master}} 已暂停（SIGSTOP），超过 {{timeout}} 未响应 ping 就会被标记为 PFAIL。',
+  wait_timeoutSilent: '{{master}} 超过 {{timeout}} 未响应 ping，就会被标记为 PFAIL。',
   sentinels_timeoutDown: '{{master}} 已宕机，哨兵要等满 {{timeout}} 才会判定它下线。',
   sentinels_timeoutPaused:
     '{{master}} 已暂停（SIGSTOP），ping 超过 {{timeout}} 无响应，哨兵才会判定它下线。',

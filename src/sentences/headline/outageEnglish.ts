@@ -25,9 +25,9 @@ export const outageEnglish = {
   wait_timeoutDown:
     '{{master}} is down, and the other nodes are waiting for their {{timeout}} timeout to expire.',
   wait_timeoutPaused:
-    '{{master}} is paused (SIGSTOP), and will be suspected once a ping goes unanswered for {{timeout}}.',
+    '{{master}} is paused (SIGSTOP), and will be marked PFAIL once a ping goes unanswered for {{timeout}}.',
   wait_timeoutSilent:
-    'The other nodes will suspect {{master}} once a ping to it goes unanswered for {{timeout}}.',
+    'The other nodes will mark {{master}} as PFAIL once a ping goes unanswered for {{timeout}}.',
   sentinels_timeoutDown:
     '{{master}} is down, and the Sentinels are waiting for their {{timeout}} timeout to expire.',
   sentinels_timeoutPaused:
@@ -63,8 +63,7 @@ export const outageEnglish = {
     'Replica {{candidate}} cannot replace master {{master}}, because its sync has not finished: {{reason}}.',
   wait_neverSyncedShort:
     'Replica {{candidate}} cannot replace master {{master}}, because its sync has not finished.',
-  wait_noMajority:
-    'No replica can be elected to replace {{names}}: that needs {{votes}}, and {{voters}}.',
+  wait_noMajority: '{{names}} cannot fail over: an election needs {{votes}}, and {{voters}}.',
   votes_one: 'one vote',
   votes_other: '{{count}} votes',
   voters_zero: 'no master can vote',

@@ -10,7 +10,7 @@ export const english = {
   note_manual: 'Manual failover',
   note_unmonitored: 'Plain replication has no automatic failover',
   note_rollout: 'One node at a time; each must be ready before the next stops',
-  note_rolloutFailover: 'One node at a time; a master first fails over to a replica',
+  note_rolloutFailover: 'Nodes restart in turn, and each master fails over first',
   note_part: 'Steps {{first}} to {{last}} of {{all}}. {{note}}',
   title_upgrade: 'Upgrade timeline',
   mode_upgrade: 'This upgrade',
@@ -107,7 +107,7 @@ export const english = {
   reconfigured_one: '{{leader}} reconfigured 1 other replica to replicate from {{replica}}',
   reconfigured_other:
     '{{leader}} reconfigured {{count}} other replicas to replicate from {{replica}}',
-  manual_pause: '{{master}} is asked to stop accepting writes',
+  manual_pause: '{{master}} receives the request to pause writes',
   manual_offsets: '{{replica}} catches up with master {{master}}',
   manual_vote: '{{replica}} needs the votes of a majority of the masters',
   manual_switch: '{{replica}} replaces {{master}} as master',

@@ -62,7 +62,7 @@ describe('a failover', () => {
   test('describes the master by its present state, not by the first fault', () => {
     const run = new ObservedRun().to(5_000).give(partition([0]));
     expect(textOf(run.to(5_500))).toBe(
-      'A is partitioned from other nodes, but it still accepts writes. The other nodes will suspect A once a ping to it goes unanswered for 2 s.',
+      'A is partitioned from other nodes, but it still accepts writes. The other nodes will mark A as PFAIL once a ping goes unanswered for 2 s.',
     );
 
     expect(textOf(run.give({ type: 'node.pause', node: 0 }).to(6_000))).toMatch(
@@ -88,7 +88,7 @@ describe('a blocked failover', () => {
     const run = new ObservedRun().to(5_000).kill(0).kill(1).to(15_000);
 
     expect(textOf(run)).toMatch(
-      /^The cluster is down .* No replica can be elected to replace A and B: that needs 2 votes, and only one master can vote\.$/,
+      /^The cluster is down .* A and B cannot fail over: an election needs 2 votes, and only one master can vote\.$/,
     );
   });
 

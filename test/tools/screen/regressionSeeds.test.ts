@@ -29,10 +29,7 @@ test.each([
   [6_600_057, 'a replica was behind a master that had restarted without data'],
   [6_600_084, 'writes were called safe although a stopped Sentinel knew of a newer master'],
   [6_700_124, 'writes were called safe although a stopped node had won an election'],
-  [
-    6_920_124,
-    'the clients were said not to have switched to a master that had acknowledged writes',
-  ],
+  [6_930_104, 'a replica that had just restarted was said to block a failover because it was down'],
   [6_600_205, 'a master was called irreplaceable because of an outdated replica-priority'],
   [6_600_248, 'a loss that was reported late was counted in the next incident'],
   [6_600_345, 'a startup that took too long had only its last reason'],

@@ -164,7 +164,11 @@ export const OUTAGE_CHECKS: StatementChecks<Kinds> = {
   needsOperator,
   spreading: ({ to, winner }, evidence) => {
     const { run, now } = evidence;
-    const promotedUs = run.logged('role.master').findLast(({ node }) => node === winner)?.atUs ?? 0;
+    // The Sentinels can promote an old master that they have not demoted yet.
+    const promotedUs =
+      run
+        .logged('role.master', '+promoted-slave')
+        .findLast(({ kind, node }) => kind !== 'role.master' || node === winner)?.atUs ?? 0;
     const isKnown = (node: number): boolean =>
       now.isDead(node) ||
       now

@@ -4,12 +4,11 @@
  */
 import { isSentinel } from '../../../protocol/deployment.ts';
 import type { SentinelView } from '../../../protocol/sentinel/SentinelView.ts';
-import type { IneligibleReplica, SentinelWait } from '../../../protocol/Summary.ts';
+import type { SentinelWait } from '../../../protocol/Summary.ts';
 import type { NodeIndex } from '../../../protocol/WorldInput.ts';
 import type { World } from '../../kernel/World.ts';
-import { configNumber } from '../../server/config.ts';
 import type { Exposure } from './Exposure.ts';
-import { canTalk, isAlive, isMasterNode, everyNode } from '../../topology/identity.ts';
+import { isAlive, isMasterNode, everyNode } from '../../topology/identity.ts';
 import { bestOf, quorumMissing, deadSentinel } from './sentinelWait.ts';
 import { ineligibleReplicas } from './ineligibleReplicas.ts';
 
@@ -61,21 +60,8 @@ function exposureOf(
   const { ineligible, hasNoCandidate } = ineligibleReplicas(world, master, view);
   if (ineligible.length === 0 && view.replicas.length === 0) return { ...about, id: 'noReplica' };
   const [first] = ineligible.toSorted((a, b) => a.node - b.node);
-  const isReturning = ineligible.some((one) => isOutdated(world, view.node, one));
-  if (!hasNoCandidate || isReturning || first === undefined) return null;
+  if (!hasNoCandidate || first === undefined) return null;
   return { ...about, id: first.reason, node: first.node };
-}
-
-/** Whether the replica's next reply will remove the Sentinel's reason for not promoting it. */
-function isOutdated(
-  world: World,
-  sentinel: NodeIndex,
-  { node, reason }: IneligibleReplica,
-): boolean {
-  const server = world.servers[node];
-  if (!server || !isAlive(world, node) || !canTalk(world, sentinel, node)) return false;
-  if (reason === 'priorityZero') return configNumber(server, 'replica-priority') > 0;
-  return reason === 'down' || reason === 'silent';
 }
 
 function consentOf({

@@ -7,7 +7,8 @@ import type { IneligibleReplica } from '../../../protocol/Summary.ts';
 import type { PromotionCause } from '../../../protocol/causes/causes.table.ts';
 import type { NodeIndex } from '../../../protocol/WorldInput.ts';
 import type { World } from '../../kernel/World.ts';
-import { isAlive, masterNodeOf, everyNode } from '../../topology/identity.ts';
+import { configNumber } from '../../server/config.ts';
+import { canTalk, isAlive, masterNodeOf, everyNode } from '../../topology/identity.ts';
 
 /**
  * Reasons for not promoting a replica that may go away with the replica's next reply. The Sentinel
@@ -36,8 +37,20 @@ export function ineligibleReplicas(
   const hasNoCandidate =
     known.length === view.replicas.length &&
     ineligible.length > 0 &&
-    !known.some(({ reason }) => TRANSIENT_CAUSES.has(reason));
+    !known.some((one) => TRANSIENT_CAUSES.has(one.reason) || isOutdated(world, view.node, one));
   return { ineligible, hasNoCandidate };
+}
+
+/** Whether the replica's next reply will remove the Sentinel's reason for not promoting it. */
+function isOutdated(
+  world: World,
+  sentinel: NodeIndex,
+  { node, reason }: IneligibleReplica,
+): boolean {
+  const server = world.servers[node];
+  if (!server || !isAlive(world, node) || !canTalk(world, sentinel, node)) return false;
+  if (reason === 'priorityZero') return configNumber(server, 'replica-priority') > 0;
+  return reason === 'down' || reason === 'silent';
 }
 
 /** Running processes that are configured to replicate from this master. */
