@@ -11,7 +11,7 @@ import { InputError } from './check/InputError.ts';
 import { failedSarif, reportSarif } from './check/reportSarif.ts';
 import { reportText } from './check/reportText.ts';
 import { runCheck, TIMEOUT_S } from './check/runCheck.ts';
-import { testRestarts, type RestartJob } from './check/testRestarts.ts';
+import { testRestarts, type RestartJob } from '../twin/check/testRestarts.ts';
 import { endWithParent, showProgress } from './terminal.ts';
 import { serveJobs, ThreadPool } from './ThreadPool.ts';
 
@@ -85,7 +85,7 @@ async function main(words: readonly string[]): Promise<number> {
       showProgress(''),
     );
     if (format === 'json' || format === 'sarif')
-      printJson(format === 'json' ? report : reportSarif(report));
+      printJson(format === 'json' ? { ...report, mainNotes: undefined } : reportSarif(report));
     else console.log(reportText(report, options['verbose'] === true));
     const failing = FAILING[String(options['fail-on'] ?? 'error')] ?? [];
     return Number(report.findings.some(({ severity }) => failing.includes(severity)));

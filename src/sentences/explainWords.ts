@@ -2,30 +2,22 @@
  * Puts a deployment's state, its causes and the tested remedies into words, for output outside the
  * page. The sentences are those of the page's headline and Diagnosis view.
  */
+import { unreachable } from '../base/assert.ts';
 import { formatDuration } from '../charts/time/formatTime.ts';
 import {
-  hasOnlyLossyRemedies,
-  isLasting,
-  needsRemedy,
-  recommendedRemedy,
-} from '../analysis/headline/findings.ts';
-import { downtimeOf, isClusterDown } from '../analysis/headline/downtime.ts';
-import { reasonStatement } from '../analysis/headline/explainOutage.ts';
-import { exposedMasters } from '../analysis/headline/exposedMasters.ts';
-import type { HeadlineFacts } from '../analysis/headline/HeadlineFacts.ts';
-import { isMasterUp, isUp } from '../analysis/headline/headlineNodes.ts';
+  currentProblems,
+  factsOfSituation,
+  type CurrentProblem,
+} from '../analysis/headline/currentProblems.ts';
+import { hasOnlyLossyRemedies, recommendedRemedy } from '../analysis/headline/findings.ts';
 import { otherStatements } from '../analysis/headline/otherStatements.ts';
-import { waitStatement } from '../analysis/headline/pendingFailover.ts';
-import { clusterWideProblem } from '../analysis/headline/problems.ts';
-import { restartNotes, type RestartNote } from '../analysis/headline/restartNotes.ts';
 import type { RolloutReport } from '../analysis/headline/rolloutReport.ts';
 import type { Statement } from '../analysis/headline/Statement.ts';
 import type { Situation } from '../analysis/headline/Situation.ts';
-import { chooseHeadline, type Headline } from '../analysis/headline/headline.ts';
-import { faultKindIn } from '../analysis/headline/faultKindIn.ts';
+import { chooseHeadline } from '../analysis/headline/headline.ts';
 import type { T } from '../i18n/translate.ts';
 import type { Diagnosis } from '../protocol/Diagnosis.ts';
-import type { ActiveCause, RunSummary } from '../protocol/Summary.ts';
+import type { RunSummary } from '../protocol/Summary.ts';
 import { adviceFor, preventionFor } from './diagnosis/causeAdvice.ts';
 import {
   describeCommands,
@@ -61,16 +53,14 @@ export interface Explanation {
   readonly notes: readonly string[];
 }
 
-export interface ExplainedCause {
-  /** Names the kind of problem, and does not depend on the wording. */
-  readonly code: string;
-  /** `error` if clients are affected now or the problem needs an operator, otherwise `warning`. */
-  readonly severity: 'error' | 'warning';
+export interface ProblemWords {
   readonly title: string;
   /** `detail` and `fix` are empty if there is nothing to add. */
   readonly detail: string;
   readonly fix: string;
 }
+
+export interface ExplainedCause extends ProblemWords, Pick<CurrentProblem, 'code' | 'severity'> {}
 
 export interface ExplainedRemedy {
   readonly title: string;
@@ -88,140 +78,72 @@ export interface ExplainedRemedy {
  * @param diagnosis the finished diagnosis of the same moment, or null if none was made
  */
 export function explainWords(situation: Situation, diagnosis: Diagnosis | null, t: T): Explanation {
-  return explain(situation, diagnosis, t, (statement) => statement);
-}
-
-/**
- * Explains a simulated copy of a real deployment. The copy does not know how long an outage has
- * lasted, and its resilience check reports the masters that cannot fail over.
- */
-export function explainCopy(situation: Situation, diagnosis: Diagnosis | null, t: T): Explanation {
-  const summary = { ...situation.summary, exposed: [] };
-  return explain({ ...situation, summary }, diagnosis, t, (statement) =>
-    statement.kind === 'outage' ? { ...statement, lengthUs: null } : statement,
-  );
-}
-
-/** @param adjust changes a statement before it is put into words */
-function explain(
-  situation: Situation,
-  diagnosis: Diagnosis | null,
-  t: T,
-  adjust: (statement: Statement) => Statement,
-): Explanation {
-  const { summary } = situation;
-  const facts = factsOf(situation);
-  const headline = chooseHeadline(facts);
-  const cast = castOf(summary);
-  // A failed master explains its uncovered slots, and the advice to assign them would be harmful.
-  const isWaiting = summary.failovers.some(({ waitingFor }) => waitingFor !== null);
-  const known = [
-    ...explainFailover(facts, headline, cast, t),
-    ...summary.causes
-      .filter(({ id }) => !isWaiting || id !== 'slotsUncovered')
-      .map((cause) => explainCause(cause, headline, cast, t)),
-  ];
-  const hasError = known.some(({ severity }) => severity === 'error');
-  const statements = [headline.lead, headline.support, ...otherStatements(facts, headline)];
-  const say = (one: Statement): string =>
-    one.kind === 'cause' ? formatCause(one.cause, cast.nameOf, t) : formatStatement(one, cast, t);
+  const cast = castOf(situation.summary);
   return {
-    state: joinSentences(statements.map((one) => (one ? say(adjust(one)) : ''))),
-    causes: [
-      ...(hasError ? [] : explainDowntime(facts, cast, t)),
-      ...known,
-      ...explainWarnings(facts, headline, cast, t),
-      ...explainDiagnosis(diagnosis, cast, t),
-    ],
+    state: describeState(situation, cast, t),
+    causes: currentProblems(situation, diagnosis).map((problem) => ({
+      code: problem.code,
+      severity: problem.severity,
+      ...describeCurrentProblem(problem, cast, t),
+    })),
     remedies: diagnosis === null ? [] : explainRemedies(diagnosis, cast, t),
-    notes: notesOn(summary, diagnosis, t),
+    notes: notesOn(situation.summary, diagnosis, t),
   };
 }
 
-function factsOf(situation: Situation): HeadlineFacts {
-  const { summary } = situation;
-  return {
-    ...situation,
-    ...faultKindIn([], summary),
-    // The page introduces a run that has had no fault. Here it gets the sentence for its state.
-    wasBroken: true,
-    isCluster: summary.slots !== undefined,
-    isScripted: false,
-    selected: null,
-    formation: null,
+/** @param isTwin true for the twin of a real deployment, which does not know how long an outage has lasted */
+export function describeState(situation: Situation, cast: Cast, t: T, isTwin = false): string {
+  const facts = factsOfSituation(situation);
+  const headline = chooseHeadline(facts);
+  const statements = [headline.lead, headline.support, ...otherStatements(facts, headline)];
+  const say = (one: Statement): string => {
+    if (one.kind === 'cause') return formatCause(one.cause, cast.nameOf, t);
+    const shown = isTwin && one.kind === 'outage' ? { ...one, lengthUs: null } : one;
+    return formatStatement(shown, cast, t);
   };
+  return joinSentences(statements.map((one) => (one ? say(one) : '')));
 }
 
-function explainDowntime(facts: HeadlineFacts, cast: Cast, t: T): readonly ExplainedCause[] {
-  const downtime = downtimeOf(facts.summary);
-  if (downtime === null) return [];
-  const { kind, reason, access } = downtime;
-  const isStarting = kind === 'starting';
-  const statement: Statement =
-    isStarting && reason !== 'noOwner' ? { kind, access } : reasonStatement(facts, downtime);
-  const title = formatStatement(statement, cast, t);
-  return [
-    { code: 'downtime', severity: isStarting ? 'warning' : 'error', title, detail: '', fix: '' },
-  ];
-}
-
-/** The states of a restart that do not pass by themselves, with their codes. */
-const RESTART_CODES: Partial<Record<RestartNote['state'], string>> = {
-  gaveUp: 'startLimit',
-  looping: 'crashLoop',
-  empty: 'restartedEmpty',
-  stray: 'restartedEmpty',
-  ended: 'terminated',
-};
-
-/** Lists every unsafe state. */
-function explainWarnings(
-  facts: HeadlineFacts,
-  headline: Headline,
-  cast: Cast,
-  t: T,
-): readonly ExplainedCause[] {
-  const { hazards, rollout } = headline;
-  const { ledger, lagging } = facts.summary;
-  const { lost, atRisk } = ledger;
+export function describeCurrentProblem(problem: CurrentProblem, cast: Cast, t: T): ProblemWords {
   const { nameOf } = cast;
-  const warning = (code: string, title: string, fix: string): ExplainedCause => ({
-    code,
-    severity: 'warning',
-    title,
-    detail: '',
-    fix,
-  });
-  return [
-    ...hazards.map((hazard) => {
+  const words = (title: string, fix = ''): ProblemWords => ({ title, detail: '', fix });
+  switch (problem.kind) {
+    case 'downtime':
+      return words(formatStatement(problem.statement, cast, t));
+    case 'failover':
+      return describeWaitingFailover(problem, cast, t);
+    case 'cause': {
+      const { cause, isOfVersions } = problem;
+      const fix = isOfVersions
+        ? t('headline.fix_invalidAddresses')
+        : adviceFor(t, cause.id, factsOfCause(cause, nameOf));
+      return words(formatCause(cause, nameOf, t), fix);
+    }
+    case 'hazard': {
+      const { hazard } = problem;
       const names = { master: nameOf(hazard.master), successor: nameOf(hazard.successor) };
-      return warning(
-        hazard.id,
-        describeHazard(hazard, cast, t),
-        t(`headline.fix_${hazard.id}`, names),
-      );
-    }),
-    ...headline.versionWarnings.map((one) =>
-      warning(one.id, describeVersionWarning(one, cast, t), describeVersionFix(one, cast, t)),
-    ),
-    ...exposedMasters(facts.summary).map((one) =>
-      warning(
-        one.id,
-        describeExposed(one, cast, t),
-        preventionFor(t, one.id, factsOfExposed(one, nameOf)),
-      ),
-    ),
-    ...restartNotes(facts).flatMap((note) => {
-      // An empty master is no problem if it never had data.
-      const code =
-        note.state === 'empty' && lost + atRisk === 0 ? undefined : RESTART_CODES[note.state];
-      return code === undefined ? [] : warning(code, describeRestart(note, cast, t), '');
-    }),
-    ...(rollout?.stalledUs ? [warning('rolloutStalled', describeStall(rollout, cast, t), '')] : []),
-    ...(lagging === undefined
-      ? []
-      : [warning('replicationLag', describeLag(lagging, cast, t), '')]),
-  ];
+      return words(describeHazard(hazard, cast, t), t(`headline.fix_${hazard.id}`, names));
+    }
+    case 'version': {
+      const { warning } = problem;
+      return words(describeVersionWarning(warning, cast, t), describeVersionFix(warning, cast, t));
+    }
+    case 'exposed': {
+      const { exposed } = problem;
+      const fix = preventionFor(t, exposed.id, factsOfExposed(exposed, nameOf));
+      return words(describeExposed(exposed, cast, t), fix);
+    }
+    case 'restart':
+      return words(describeRestart(problem.note, cast, t));
+    case 'rollout':
+      return words(describeStall(problem.rollout, cast, t));
+    case 'lag':
+      return words(describeLag(problem.lagging, cast, t));
+    case 'diagnosis':
+      return describeLastingSymptom(problem.diagnosis, cast, t);
+    default:
+      return unreachable(problem);
+  }
 }
 
 function describeStall(rollout: RolloutReport, cast: Cast, t: T): string {
@@ -229,20 +151,11 @@ function describeStall(rollout: RolloutReport, cast: Cast, t: T): string {
   return joinSentences(kinds.map((kind) => formatStatement({ kind, rollout }, cast, t)));
 }
 
-function explainFailover(
-  facts: HeadlineFacts,
-  { failover }: Headline,
+function describeWaitingFailover(
+  { failover, wait, voteless, isClusterDown }: Extract<CurrentProblem, { kind: 'failover' }>,
   cast: Cast,
   t: T,
-): readonly ExplainedCause[] {
-  if (failover === null || failover.waitingFor === null) return [];
-  // Such a problem explains why a running node is marked as failed, and has its own advice.
-  if (clusterWideProblem(facts) !== null && isUp(facts.nodes[failover.master]?.state ?? -1))
-    return [];
-  const wait = waitStatement(facts, failover);
-  const voteless = facts.nodes.flatMap((one, node) =>
-    wait.step === 'noMajority' && isMasterUp(one) && one.slots === 0 ? node : [],
-  );
+): ProblemWords {
   const about = { names: formatNames(voteless, cast.nameOf, t), count: voteless.length };
   const title = joinSentences([
     // Unlike the headline, a finding has no sentence before it that reports the outage.
@@ -250,66 +163,32 @@ function explainFailover(
       ? t('headline.noReplica', { master: cast.nameOf(failover.master) })
       : formatStatement(wait, cast, t),
     voteless.length === 0 ? '' : t('headline.noVote', about),
-    isClusterDown(facts.summary.availability) ? t('headline.clusterDownShort') : '',
+    isClusterDown ? t('headline.clusterDownShort') : '',
   ]);
   const obstacle = obstacleOf(failover, cast.nameOf);
   const fix = obstacle === null ? '' : adviceFor(t, obstacle.id, obstacle.facts);
-  return [{ code: 'failoverWaiting', severity: 'error', title, detail: '', fix }];
+  return { title, detail: '', fix };
 }
 
-/** These problems leave every key available. */
-const WARNINGS: ReadonlySet<ActiveCause['stops']> = new Set([
-  'sync',
-  'link',
-  'busLink',
-  'handover',
-]);
-
-function explainCause(
-  cause: ActiveCause,
-  { versionWarnings }: Headline,
-  { nameOf }: Cast,
-  t: T,
-): ExplainedCause {
-  const isOfVersions =
-    cause.id === 'wrongAddress' && versionWarnings.some(({ id }) => id === 'invalidAddresses');
-  return {
-    code: cause.id,
-    severity: WARNINGS.has(cause.stops) ? 'warning' : 'error',
-    title: formatCause(cause, nameOf, t),
-    detail: '',
-    fix: isOfVersions
-      ? t('headline.fix_invalidAddresses')
-      : adviceFor(t, cause.id, factsOfCause(cause, nameOf)),
-  };
-}
-
-function explainDiagnosis(
-  diagnosis: Diagnosis | null,
-  { nameOf }: Cast,
-  t: T,
-): readonly ExplainedCause[] {
-  if (diagnosis === null || !isLasting(diagnosis)) return [];
+function describeLastingSymptom(diagnosis: Diagnosis, { nameOf }: Cast, t: T): ProblemWords {
   const { chain = [], named = [] } = diagnosis.cause ?? {};
   const factors = chain.map((factor) => describeFactor(factor, nameOf, t));
   const best = recommendedRemedy(diagnosis);
   const remedy = best && describeRemedy(best.remedy, nameOf, t);
-  return [
-    {
-      code: 'diagnosis',
-      severity: needsRemedy(diagnosis) ? 'error' : 'warning',
-      title: describeDiagnosis(diagnosis, nameOf, t),
-      detail: chain.length > named.length ? `${t('diagnosis.chain')}: ${factors.join('; ')}.` : '',
-      fix:
-        best === null
-          ? ''
-          : t('diagnosis.outcomeOf', { remedy, outcome: describeOutcome(best, t) }),
-    },
-  ];
+  return {
+    title: describeDiagnosis(diagnosis, nameOf, t),
+    detail: chain.length > named.length ? `${t('diagnosis.chain')}: ${factors.join('; ')}.` : '',
+    fix:
+      best === null ? '' : t('diagnosis.outcomeOf', { remedy, outcome: describeOutcome(best, t) }),
+  };
 }
 
 /** Without a lasting symptom, the remedies are the repairs of the active faults. */
-function explainRemedies(diagnosis: Diagnosis, { nameOf }: Cast, t: T): readonly ExplainedRemedy[] {
+export function explainRemedies(
+  diagnosis: Diagnosis,
+  { nameOf }: Cast,
+  t: T,
+): readonly ExplainedRemedy[] {
   const best = recommendedRemedy(diagnosis);
   return [...diagnosis.trials, ...diagnosis.repairs]
     .filter(({ helps }) => helps)

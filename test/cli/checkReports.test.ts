@@ -5,7 +5,7 @@ import { escapeHidden } from '../../src/base/bidiIsolate.ts';
 import type { DeploymentFacts } from '../../src/cli/check/CheckReport.ts';
 import { deploymentFacts } from '../../src/cli/check/deploymentFacts.ts';
 import { readSources } from '../../src/cli/check/readSources.ts';
-import { Sources } from '../../src/cli/check/Sources.ts';
+import { Sources } from '../../src/twin/check/Sources.ts';
 import { gather, NOTHING } from '../../src/twin/texts/gather.ts';
 import { problemsOf } from '../../src/twin/texts/problemsOf.ts';
 import type { Fact } from '../../src/twin/texts/TextReading.ts';

@@ -1,4 +1,4 @@
-/** The result of `slotscope check`. `--json` prints it as it is. */
+/** The result of `slotscope check`. `--json` prints it, apart from `mainNotes`. */
 import type { Mode } from '../../protocol/deployment.ts';
 import type { Directives } from '../../protocol/Directives.ts';
 import type { FailureDomain } from '../../protocol/ResilienceReport.ts';
@@ -38,6 +38,8 @@ export interface CheckReport {
   readonly verdict: string | null;
   /** Observations that need no action, and the files that were skipped. */
   readonly notes: readonly string[];
+  /** The notes that the short text report shows. */
+  readonly mainNotes: readonly string[];
   /** The link of the first deployment. */
   readonly link: string | null;
 }

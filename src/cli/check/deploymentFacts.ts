@@ -8,7 +8,7 @@ import type { ProcessSetup, RunSetup } from '../../protocol/RunSetup.ts';
 import { DEFAULT_SERVER } from '../../protocol/servers/serverNames.ts';
 import type { DeploymentFacts, NodeFacts } from './CheckReport.ts';
 import { formatAddress } from './ServerAddress.ts';
-import { holdsPassword } from './withoutPasswords.ts';
+import { holdsPassword } from '../../twin/check/withoutPasswords.ts';
 
 export function deploymentFacts({
   setup,

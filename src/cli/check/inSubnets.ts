@@ -1,7 +1,6 @@
 /** Assigns machines to sites by their IP addresses, for `--sites`. */
 import { BlockList, isIP } from 'node:net';
-import { DEFAULT_SITE_LATENCY_US, SITES_MAX } from '../../formats/setup/sites.ts';
-import type { RunSetup } from '../../protocol/RunSetup.ts';
+import { SITES_MAX } from '../../formats/setup/sites.ts';
 import { InputError } from './InputError.ts';
 
 /** @param text the sites, separated by commas. Each has subnets or addresses, separated by `+` */
@@ -22,14 +21,11 @@ export function parseSites(text: string): readonly BlockList[] {
   });
 }
 
-export function inSubnets(setup: RunSetup, sites: readonly BlockList[]): RunSetup {
-  const ofHost = setup.hosts.map(({ ip }) => {
-    const site = sites.findIndex((list) => list.check(ip, familyOf(ip)));
-    if (site < 0) throw new InputError(`the machine ${ip} is in none of the subnets of --sites.`);
-    return site;
-  });
-  const network = { ...setup.network, sites: { ofHost, latencyUs: DEFAULT_SITE_LATENCY_US } };
-  return { ...setup, network };
+/** Returns the index of the site that contains an address. */
+export function siteIn(sites: readonly BlockList[], ip: string): number {
+  const site = sites.findIndex((list) => list.check(ip, familyOf(ip)));
+  if (site < 0) throw new InputError(`the machine ${ip} is in none of the subnets of --sites.`);
+  return site;
 }
 
 function familyOf(ip: string): 'ipv4' | 'ipv6' {

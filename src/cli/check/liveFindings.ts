@@ -3,7 +3,7 @@ import { about, fact, type Fact } from '../../twin/texts/TextReading.ts';
 import { isIp } from '../../twin/texts/topology/Address.ts';
 import type { ServerReplies } from './readServer.ts';
 import { formatAddress } from './ServerAddress.ts';
-import { listNames, type Sources } from './Sources.ts';
+import { listNames, type Sources } from '../../twin/check/Sources.ts';
 
 export function addLiveFindings(all: readonly ServerReplies[], sources: Sources): void {
   for (const [source, found] of sentinelFacts(all))

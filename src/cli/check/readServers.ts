@@ -1,5 +1,6 @@
 /** Reads the servers on the command line and, with `--discover`, the nodes that they list. */
 import { isIP } from 'node:net';
+import { fact } from '../../twin/texts/TextReading.ts';
 import { membersOf } from '../../twin/texts/topology/ServerGroup.ts';
 import { NODES_MAX } from '../../protocol/limits.ts';
 import type { ConnectionSettings } from './Connection.ts';
@@ -7,7 +8,7 @@ import { InputError } from './InputError.ts';
 import { addLiveFindings } from './liveFindings.ts';
 import { readServer, type ServerReplies } from './readServer.ts';
 import { formatAddress, type ServerAddress } from './ServerAddress.ts';
-import { listNames, type Sources } from './Sources.ts';
+import { listNames, type Sources } from '../../twin/check/Sources.ts';
 
 export interface LiveSettings extends ConnectionSettings {
   readonly discovers: boolean;
@@ -65,8 +66,8 @@ async function discover(
     }
   }
   if (failures.length > 0)
-    sources.assumptions.add(
-      `The nodes that could not be read (${failures.length}) are assumed to be as the others describe them. ${failures[0]}`,
+    sources.assumptions.push(
+      fact('assumeUnreadNodes', { count: failures.length, error: failures[0] ?? '' }),
     );
   return found;
 }
@@ -98,20 +99,11 @@ function assumeSettings(
 ): void {
   const refused = all.filter(({ config }) => config === null);
   const known = gathered.settings.filter(({ kind }) => kind !== 'info');
-  const fallback =
-    known.length === 0
-      ? 'default settings are assumed. Pass a redis.conf with the real ones'
-      : `the settings from ${listNames([...new Set(known.map(({ source }) => source))])} are used`;
-  if (refused.length > 0)
-    assumptions.add(
-      `CONFIG GET was refused by ${namesOf(refused)}, so ${fallback}. A managed service may also fail over by its own means, which is not simulated.`,
-    );
-  if (all.some(({ isSentinel }) => !isSentinel))
-    assumptions.add('Passwords, ACL users and TLS are left out of the twin.');
-  if (!discovers)
-    assumptions.add(
-      `Only ${namesOf(all)} was queried, so the other nodes are assumed to be as it describes them, with the same settings and no replication problems or open slots of their own. Use --discover to read every node.`,
-    );
+  const sources = listNames([...new Set(known.map(({ source }) => source))]);
+  const fallback = known.length === 0 ? 'assumeConfigDefaults' : 'assumeConfigFrom';
+  if (refused.length > 0) assumptions.push(fact(fallback, { names: namesOf(refused), sources }));
+  if (all.some(({ isSentinel }) => !isSentinel)) assumptions.push(fact('assumeNoLogins'));
+  if (!discovers) assumptions.push(fact('assumeOthersAsDescribed', { names: namesOf(all) }));
 }
 
 /** A server shows how many Sentinels monitor it, but not their addresses or settings. */
@@ -121,13 +113,9 @@ function assumeSentinels(all: readonly ServerReplies[], sources: Sources): void 
     sources.add('PUBSUB NUMSUB', [
       { kind: 'sentinelAnswer', counts: { mode: 'sentinel', sentinels } },
     ]);
-    sources.assumptions.add(
-      `The subscribers of __sentinel__:hello (${sentinels}) are assumed to be Sentinels. Pass the address of a Sentinel to check their real settings.`,
-    );
+    sources.assumptions.push(fact('assumeSubscribers', { count: sentinels }));
   } else if (all.some((one) => one.sentinels === null))
-    sources.assumptions.add(
-      'PUBSUB NUMSUB was refused, so no Sentinels are assumed. If there are any, pass the address of one.',
-    );
+    sources.assumptions.push(fact('assumeNoSentinels'));
 }
 
 function namesOf(servers: readonly ServerReplies[]): string {

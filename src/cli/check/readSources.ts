@@ -8,22 +8,16 @@ import { Refusal } from '../../twin/deployment/Refusal.ts';
 import type { ProjectOptions } from '../../twin/deployment/Project.ts';
 import { looseReadings } from '../../twin/deployment/looseReadings.ts';
 import { joinPath, pathInside } from '../../twin/shell/paths.ts';
-import type { Fact } from '../../twin/texts/TextReading.ts';
+import { fact, type Fact } from '../../twin/texts/TextReading.ts';
 import type { T } from '../../i18n/translate.ts';
 import { describeAdvice, describeFact } from '../../sentences/texts/textWords.ts';
 import { ENGINE_KNOWLEDGE } from './engineKnowledge.ts';
 import { InputError } from './InputError.ts';
 import { readPath, readReferenced } from './readFiles.ts';
-import { listNames, type Sources } from './Sources.ts';
+import { listNames, type Files, type Sources } from '../../twin/check/Sources.ts';
 
 const EXPECTED =
   'Provide a server’s address, CLUSTER NODES or INFO output, a redis.conf, a sentinel.conf, a Compose, Kubernetes or Helm file, or a log';
-
-export interface Files extends DeploymentFiles {
-  readonly all: readonly ReadFile[];
-  /** Reads the deployments again, with the given texts in place of their files. */
-  readonly readAgain: (edited: ReadonlyMap<string, string>) => Promise<DeploymentFiles>;
-}
 
 /** Adds the plain texts to `sources`, and returns the deployments that the other files create. */
 export async function readSources(
@@ -66,23 +60,18 @@ export async function readSources(
   for (const [name, readings] of loose) sources.add(name, readings);
   const texts = [...loose].flatMap(([name, { length }]) => (length > 0 ? [name] : []));
   if (texts.length > 1)
-    sources.assumptions.add(
-      `These files are assumed to describe one deployment: ${listNames(texts)}.`,
-    );
+    sources.assumptions.push(fact('assumeOneDeployment', { names: listNames(texts) }));
   const unused = [
     ...skipped,
     ...all.filter((file) => !isUnderstood(file)).map(({ name }) => name),
   ].filter((name) => !read.used.has(name));
-  if (unused.length > 0)
-    sources.notes.push(
-      `These files were skipped, because they are too large, were not recognized or belong to no deployment: ${listNames(unused)}.`,
-    );
+  if (unused.length > 0) sources.notes.push(fact('noteSkipped', { names: listNames(unused) }));
   return { ...read, all, readAgain };
 }
 
 function reasonsText(facts: readonly Fact[], t: T): string {
-  const sentences = facts.flatMap((fact) =>
-    [describeFact(t, fact), describeAdvice(t, fact) ?? []].flat(),
+  const sentences = facts.flatMap((one) =>
+    [describeFact(t, one), describeAdvice(t, one) ?? []].flat(),
   );
   return [...new Set(sentences)].slice(0, 6).join(' ');
 }

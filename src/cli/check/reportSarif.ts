@@ -2,7 +2,6 @@
 import { isAbsolute, relative } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { CheckReport, Finding } from './CheckReport.ts';
-import { ruleOf } from './findings.ts';
 
 const SCHEMA =
   'https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json';
@@ -30,6 +29,10 @@ export function reportSarif({ findings, accepted, isComplete, deployments }: Che
 export function failedSarif(message: string): object {
   const toolExecutionNotifications = [{ level: 'error', message: { text: message } }];
   return logOf([], { invocations: [{ executionSuccessful: false, toolExecutionNotifications }] });
+}
+
+function ruleOf({ id }: Finding): string {
+  return id.split('/')[0] ?? id;
 }
 
 function logOf(rules: readonly string[], run: object): object {

@@ -68,7 +68,8 @@ function firstFindings(findings: readonly Finding[]): readonly (readonly string[
   ];
 }
 
-function summaryLines({ deployments, assumptions, notes }: CheckReport): readonly string[] {
+function summaryLines(report: CheckReport): readonly string[] {
+  const { deployments, assumptions, notes, mainNotes } = report;
   if (deployments.length === 0)
     return notes.slice(0, ROWS_MAX).flatMap((note) => wrapped(note, ''));
   const more = deployments.length - DEPLOYMENTS_MAX;
@@ -79,10 +80,7 @@ function summaryLines({ deployments, assumptions, notes }: CheckReport): readonl
   return [
     ...deployments.slice(0, DEPLOYMENTS_MAX).map(heading),
     ...(more > 0 ? [`… and ${counted(more, 'more deployment')}.`] : []),
-    ...notes
-      .filter((note) => !/starts no server|were skipped/.test(note))
-      .slice(0, NOTES_MAX)
-      .flatMap((note) => wrapped(`Note: ${note}`, '')),
+    ...mainNotes.slice(0, NOTES_MAX).flatMap((note) => wrapped(`Note: ${note}`, '')),
     ...wrapped(
       `--verbose lists the nodes, the tested failures, ${rest.join(', ')} and a link to the twin.`,
       '',

@@ -2,18 +2,20 @@
 import { OWN_PAGE } from '../../formats/runs/link.ts';
 import { exactServer } from '../../formats/settings/nearestServer.ts';
 import { SERVER_NAMES, type ServerName } from '../../protocol/servers/serverNames.ts';
-import { nodeEnglish } from '../../sentences/nodeEnglish.ts';
-import { english as safety } from '../../sentences/safety/english.ts';
-import { english as texts } from '../../sentences/texts/english.ts';
+import { checkEnglish } from '../../sentences/check/checkEnglish.ts';
+import { describeFact } from '../../sentences/texts/textWords.ts';
+import { Refusal } from '../../twin/deployment/Refusal.ts';
+import type { Fact } from '../../twin/texts/TextReading.ts';
 import type { Options } from '../arguments.mjs';
 import type { CheckReport } from './CheckReport.ts';
-import { checkSources } from './checkSources.ts';
+import { checkSources } from '../../twin/check/checkSources.ts';
 import { InputError } from './InputError.ts';
-import { parseSites } from './inSubnets.ts';
+import { parseSites, siteIn } from './inSubnets.ts';
 import { readSources } from './readSources.ts';
+import { reportOf } from './reportOf.ts';
 import { isAddress, parseAddress } from './ServerAddress.ts';
-import { Sources } from './Sources.ts';
-import type { RestartTester } from './testRestarts.ts';
+import { Sources } from '../../twin/check/Sources.ts';
+import type { RestartTester } from '../../twin/check/testRestarts.ts';
 import { tlsOptions } from './tlsOptions.ts';
 
 export const TIMEOUT_S = 5;
@@ -30,24 +32,18 @@ export async function runCheck(
   onProgress: (text: string) => void = () => {},
   restartTester?: RestartTester,
 ): Promise<CheckReport> {
-  const t = nodeEnglish({ safety, texts });
+  const t = checkEnglish();
   const sites = options['sites'] === undefined ? null : parseSites(String(options['sites']));
   const server = SERVER_NAMES.find((name) => name === options['server']);
   const upgradeTo = parseTarget(options['upgrade-to']);
   const outageUsMax =
     options['max-outage'] === undefined ? null : parseOutage(String(options['max-outage']));
-  const listOf = (flag: string) =>
-    options[flag] === undefined
-      ? undefined
-      : String(options[flag])
-          .split(/[\s,]+/)
-          .filter(Boolean);
   const words = [...new Set(given)];
   const addresses = words.filter(isAddress).map((text) => parseAddress(text));
   const sources = new Sources();
   const files = await readSources(
     words.filter((word) => !isAddress(word)),
-    listOf('profile'),
+    listOf(options['profile']),
     sources,
     t,
   );
@@ -62,18 +58,29 @@ export async function runCheck(
       sources,
     );
   }
-  const page = String(options['page'] ?? OWN_PAGE);
   const settings = {
-    page,
     outageUsMax,
-    onProgress,
+    onProgress: (step: Fact) => onProgress(describeFact(t, step)),
     restartTester,
-    t,
     ...(server && { server }),
-    ...(sites && { sites }),
+    ...(sites && { siteOf: (ip: string) => siteIn(sites, ip) }),
     ...(upgradeTo && { upgradeTo }),
   };
-  return checkSources(sources, files, listOf('ignore') ?? [], settings);
+  const result = await checkSources(
+    sources,
+    files,
+    listOf(options['ignore']) ?? [],
+    settings,
+  ).catch((thrown: unknown) => {
+    throw thrown instanceof Refusal ? new InputError(describeFact(t, thrown.fact)) : thrown;
+  });
+  if (upgradeTo !== undefined && result.deployments.length === 0)
+    throw new InputError('--upgrade-to needs a deployment, and the sources describe none.');
+  return reportOf(result, String(options['page'] ?? OWN_PAGE), t);
+}
+
+function listOf(text: Options[string] | undefined): readonly string[] | undefined {
+  return text === undefined ? undefined : (String(text).match(/[^\s,]+/g) ?? []);
 }
 
 /** The nearest simulated server will not do, because it may have another RDB format. */

@@ -2,6 +2,7 @@
  * Formats the results of the resilience check, which simulates the loss of each node, machine and
  * site in turn. Each result says what fails and what the effect is.
  */
+import { singlePointsOfFailure } from '../../analysis/resilience/singlePointsOfFailure.ts';
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import { bidiIsolate } from '../../base/bidiIsolate.ts';
 import { formatDuration } from '../../charts/time/formatTime.ts';
@@ -85,16 +86,6 @@ export function describeVerdict(report: ResilienceReport, nameOf: NameOf, t: T):
   if (risks.some(({ servedAfterUs }) => servedAfterUs < 0)) return t('safety.notAllBack');
   const longestUs = Math.max(...risks.map(({ outageUs }) => outageUs));
   return t('safety.safe', { count: risks.length, length: formatOutage(longestUs) });
-}
-
-/** The failures after which writes do not resume, worst first. */
-export function singlePointsOfFailure({
-  risks,
-  counted,
-}: ResilienceReport): readonly (DomainFailure | DomainFailureResult)[] {
-  return [...risks, ...counted]
-    .filter(({ unserved }) => unserved > 0)
-    .toSorted((a, b) => b.unserved - a.unserved);
 }
 
 /** Says why writes do not resume. Each kind of obstacle gets one sentence. */

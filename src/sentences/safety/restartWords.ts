@@ -38,12 +38,6 @@ export function describeRestartEffect(result: RestartResult, nameOf: NameOf, t: 
   ].join(' ');
 }
 
-/** Returns the node that the sentence about a restart's cause names. */
-export function subjectOf({ nodes, harms, cause }: RestartResult): NodeIndex {
-  const kind = cause === 'restartLoop' ? 'crashLoop' : cause === 'rolloutStuck' ? 'stuck' : null;
-  return harms.find((harm) => harm.kind === kind)?.nodes[0] ?? nodes[0] ?? 0;
-}
-
 export function describeRestartCause(cause: RestartCause, name: string, t: T): string {
   return t(`safety.cause_${cause}`, { name });
 }

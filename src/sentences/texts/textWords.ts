@@ -39,6 +39,8 @@ function placeOf({ file, line, params }: Fact): string {
   return file === undefined || 'file' in params ? '' : `${file}:${line}: `;
 }
 
+/** The facts that only `slotscope check` finds have a table of their own. */
 function lookUp(t: T, name: string, params: Params): string | null {
-  return translateOptional(t, `texts.${name}`, params) || null;
+  const inTable = (table: string): string => translateOptional(t, `${table}.${name}`, params);
+  return inTable('texts') || inTable('check') || null;
 }

@@ -1,3 +1,4 @@
+import { subjectOf } from '../../analysis/resilience/restarts/subjectOf.ts';
 import { useT, type T } from '../../i18n/useT.ts';
 import type { RestartResult } from '../../protocol/RestartReport.ts';
 import {
@@ -5,7 +6,6 @@ import {
   describeRestart,
   describeRestartCause,
   describeRestartEffect,
-  subjectOf,
 } from '../../sentences/safety/restartWords.ts';
 import { giveTogether } from '../../store/actions.ts';
 import { nameOf } from '../../store/nodeNames.ts';

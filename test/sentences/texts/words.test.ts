@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { InputText } from '../../../src/twin/texts/InputText.ts';
 import { KINDS } from '../../../src/twin/texts/kinds.ts';
+import { english as check } from '../../../src/sentences/check/checkStrings.ts';
 import { english } from '../../../src/sentences/texts/english.ts';
 import { connectReadingHost } from '../../support/readingHost.ts';
 import { listFiles, readText } from '../../support/tidy/SourceFile.ts';
@@ -14,15 +15,17 @@ const CHOSEN =
 
 /** The parsers refer to messages by key, as plain strings. */
 test('every message key that a parser uses has a string, and no string is unused', () => {
-  const sources = listFiles(['src/twin/texts', 'src/twin/deployment', 'src/cli/check'])
+  const sources = listFiles(['src/twin', 'src/cli/check'])
+    .filter((path) => path.endsWith('.ts') && !path.startsWith('src/twin/shell/'))
     .map(readText)
     .join('\n');
   const prefixed =
     /'((?:info|log|abort|slow|assume|conf|file|reply|refuse|note|version)[A-Z]\w*)'/g;
   const named = [prefixed, PROBLEM, CHOSEN].flatMap((code) => [...sources.matchAll(code)]);
   const written = Object.keys(english).map((key) => key.replace(/_(?:one|other|fix|detail)$/, ''));
+  const codes = named.map(([, code = '']) => code).filter((code) => !(code in check));
 
-  expect(new Set(named.map(([, code]) => code))).toEqual(
+  expect(new Set(codes)).toEqual(
     new Set(written.filter((key) => !/^(?:is_|seen(?:Too)?$)/.test(key))),
   );
 });

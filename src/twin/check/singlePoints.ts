@@ -1,6 +1,5 @@
-/** Sorts the single points of failure by their cause, and describes each cause. */
-import { SLOT_COUNT } from '../../base/slotCount.ts';
-import type { T } from '../../i18n/translate.ts';
+/** Sorts the single points of failure by their cause. */
+import { singlePointsOfFailure } from '../../analysis/resilience/singlePointsOfFailure.ts';
 import type {
   Change,
   DomainFailure,
@@ -8,19 +7,11 @@ import type {
   Fix,
   ResilienceReport,
 } from '../../protocol/ResilienceReport.ts';
-import { describeNodes } from '../../sentences/diagnosis/diagnosisWords.ts';
-import {
-  describeObstacles,
-  describeRisk,
-  describeWarning,
-  singlePointsOfFailure,
-} from '../../sentences/safety/resilienceWords.ts';
-import type { Words } from './findings.ts';
 
 type AnyFailure = DomainFailure | DomainFailureResult;
-type NameOf = (node: number) => string;
 
-export interface Cause {
+/** The failures that stop writes for one reason. */
+export interface SinglePoint {
   /** The kind of finding, such as `noReplica` or `oneMachine`. */
   readonly code: string;
   /** Whether each failure hits one node or one pod, so that no placement could avoid it. */
@@ -34,17 +25,17 @@ function kindsOf({ obstacles }: DomainFailure): readonly string[] {
 }
 
 /** A machine or a site is no further cause if one of its nodes stops writes for the same reasons. */
-export function causesOf(
+export function singlePointsOf(
   report: ResilienceReport,
   isSingle: (failure: DomainFailure) => boolean,
-): readonly Cause[] {
+): readonly SinglePoint[] {
   const all = singlePointsOfFailure(report);
   const explains = (inner: DomainFailure, outer: DomainFailure): boolean =>
     inner.place.nodes.length < outer.place.nodes.length &&
     inner.place.nodes.every((node) => outer.place.nodes.includes(node)) &&
     (isSingle(outer) ||
       (isSingle(inner) && kindsOf(outer).every((kind) => kindsOf(inner).includes(kind))));
-  const causes = new Map<string, Cause>();
+  const causes = new Map<string, SinglePoint>();
   for (const failure of all.filter((outer) => !all.some((inner) => explains(inner, outer)))) {
     const { kind, name } = failure.place;
     const code = isSingle(failure)
@@ -61,41 +52,6 @@ export function causesOf(
     });
   }
   return [...causes.values()];
-}
-
-/** @param machine the name to use for the failed machine */
-export function describeCause(
-  { isSingle, failures }: Cause,
-  masters: number,
-  nameOf: NameOf,
-  t: T,
-  machine?: string,
-): Words {
-  const [worst] = failures;
-  // A pod is named by its first node.
-  const inOrder = failures.toSorted((a, b) => (a.place.nodes[0] ?? 0) - (b.place.nodes[0] ?? 0));
-  const nodes = inOrder.flatMap(({ place }) => place.nodes.slice(0, 1));
-  const place = isSingle
-    ? ({ ...worst.place, kind: 'node', nodes } as const)
-    : { ...worst.place, name: machine ?? worst.place.name };
-  const outcome = worst.unserved < SLOT_COUNT ? 'writes to its keys fail' : t('safety.thenAllFail');
-  return {
-    severity: 'error',
-    title:
-      failures.length === 1
-        ? describeWarning({ ...worst, place }, masters, nameOf, t)
-        : `Each of ${describeNodes(nodes, nameOf, t)} is a single point of failure. If one fails, ${outcome}.`,
-    detail: describeEffect(
-      { ...worst, obstacles: inOrder.flatMap(({ obstacles }) => obstacles) },
-      nameOf,
-      t,
-    ),
-  };
-}
-
-export function describeEffect(failure: AnyFailure, nameOf: NameOf, t: T): string {
-  const effect = 'newlyLost' in failure ? describeRisk(failure, t) : `${t('safety.byCount')}.`;
-  return `${describeObstacles(failure, nameOf, t)} ${effect}`.trim();
 }
 
 /** Joins the fixes of failures with one cause. Each was tested against its own failure, and the longest outage counts. */

@@ -1,15 +1,22 @@
-/** Explains the current state of a twin, without the problems that the sources already state. */
+/** Finds the current problems of a twin, without the problems that the sources already state. */
 import { diagnose } from '../../analysis/diagnosis/diagnose.ts';
 import type { Present } from '../../analysis/watchFuture.ts';
 import type { WhatIfRun } from '../../analysis/WhatIfRun.ts';
-import { situationOf } from '../../analysis/headline/Situation.ts';
+import { currentProblems, type CurrentProblem } from '../../analysis/headline/currentProblems.ts';
+import { situationOf, type Situation } from '../../analysis/headline/Situation.ts';
 import { finish } from '../../analysis/Sandbox.ts';
 import { engineApi } from '../../engine/engineApi.ts';
-import { unsyncedProcesses } from '../../twin/plan/linkFaults.ts';
-import type { T } from '../../i18n/translate.ts';
+import { unsyncedProcesses } from '../plan/linkFaults.ts';
 import type { Diagnosis } from '../../protocol/Diagnosis.ts';
-import { explainCopy, type Explanation } from '../../sentences/explainWords.ts';
 import type { VersionRisk } from '../../protocol/servers/VersionSummary.ts';
+import { fact, type Fact } from '../texts/TextReading.ts';
+
+export interface TwinState {
+  readonly situation: Situation;
+  /** The search for the cause and the remedies of a current problem, if there was one. */
+  readonly diagnosis: Diagnosis | null;
+  readonly problems: readonly CurrentProblem[];
+}
 
 /** The risks that `versionProblems.ts` already reports from the servers' real versions. */
 const STATED_RISKS: ReadonlySet<VersionRisk['id']> = new Set([
@@ -25,12 +32,12 @@ const STATED_RISKS: ReadonlySet<VersionRisk['id']> = new Set([
 export function diagnoseTwin(
   run: WhatIfRun,
   { at, measure }: Present,
-  onProgress: (text: string) => void,
+  onProgress: (step: Fact) => void,
 ): Diagnosis | null {
   const { unserved, unlinkedReplicas, openSlots } = measure;
   const hasProblem = unserved + unlinkedReplicas.length + openSlots.length > 0;
   if (!hasProblem || unsyncedProcesses(run.setup).length > 0) return null;
-  onProgress('Looking for the cause of the current problem');
+  onProgress(fact('progressDiagnosis'));
   let diagnosis: Diagnosis | null = null;
   finish(diagnose(engineApi, run, at.nowUs, (known) => (diagnosis = known)));
   return diagnosis;
@@ -42,8 +49,7 @@ export function explainTwin(
   labels: readonly string[],
   at: Present['at'],
   diagnosis: Diagnosis | null,
-  t: T,
-): Explanation {
+): TwinState {
   const { summary, nodes } = situationOf(at);
   const unsynced = unsyncedProcesses(setup);
   const causes = summary.causes.flatMap((cause) => {
@@ -55,13 +61,38 @@ export function explainTwin(
     ...summary.versions,
     risks: summary.versions.risks.filter(({ id }) => !STATED_RISKS.has(id)),
   };
+  // The resilience check reports the masters that cannot fail over.
   const situation = {
-    summary: { ...summary, causes, nodes: cards, ...(versions && { versions }) },
+    summary: { ...summary, causes, exposed: [], nodes: cards, ...(versions && { versions }) },
     nodes,
   };
-  const explained = explainCopy(situation, diagnosis, t);
   // Each open slot already has a finding, so only the tested remedies are kept.
-  return diagnosis?.symptom?.kind === 'open'
-    ? { ...explained, causes: explainCopy(situation, null, t).causes }
-    : explained;
+  const problems = currentProblems(
+    situation,
+    diagnosis?.symptom?.kind === 'open' ? null : diagnosis,
+  );
+  return { situation, diagnosis, problems };
+}
+
+/** The directive that each cause of a current problem asks the user to change. */
+const CAUSE_DIRECTIVES: Readonly<Record<string, string>> = {
+  tooFewReplicas: 'min-replicas-to-write',
+  noMasterauth: 'masterauth',
+  wrongMasterauth: 'masterauth',
+  needlessMasterauth: 'masterauth',
+  noAuthPass: 'auth-pass',
+  turnedAway: 'protected-mode',
+};
+
+/** Returns the directive whose line in the user's files is the place of a problem, if there is one. */
+export function directiveOf(problem: CurrentProblem): string | undefined {
+  if (problem.kind === 'downtime') {
+    const { statement } = problem;
+    return statement.kind === 'reason' ? CAUSE_DIRECTIVES[statement.reason] : undefined;
+  }
+  if (problem.kind !== 'diagnosis') return CAUSE_DIRECTIVES[problem.code];
+  const names = (problem.diagnosis.cause?.named ?? []).flatMap((factor) =>
+    'names' in factor ? factor.names : 'name' in factor ? factor.name : [],
+  );
+  return names[0];
 }

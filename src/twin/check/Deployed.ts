@@ -1,11 +1,12 @@
 /** A deployment that files create, with its twin. */
 import type { Loss } from '../../analysis/resilience/failureDomains.ts';
-import { membersIn } from '../../twin/deployment/assemble/Deployment.ts';
-import { crowdOf } from '../../twin/deployment/assemble/machines.ts';
-import type { Member } from '../../twin/deployment/assemble/Member.ts';
-import type { ReadDeployment } from '../../twin/deployment/readDeployments.ts';
-import type { Topology } from '../../twin/deployment/Workload.ts';
+import { membersIn } from '../deployment/assemble/Deployment.ts';
+import { crowdOf } from '../deployment/assemble/machines.ts';
+import type { Member } from '../deployment/assemble/Member.ts';
+import type { ReadDeployment } from '../deployment/readDeployments.ts';
+import type { Topology } from '../deployment/Workload.ts';
 import type { DomainFailure } from '../../protocol/ResilienceReport.ts';
+import type { Fact } from '../texts/TextReading.ts';
 import type { OpenTwin } from './OpenTwin.ts';
 
 /** The failures of this many shards are enough to find the worst placement, because the others are like them. */
@@ -24,9 +25,14 @@ export class Deployed {
     this.members = open.twin.labels.flatMap((label) => byLabel.get(label) ?? []);
   }
 
+  /** The problems that were found by reading the files. */
+  get problems(): readonly Fact[] {
+    return this.read.reading.facts ?? [];
+  }
+
   /** Whether the files have an error that the twin, which always starts, does not show. */
   get isBroken(): boolean {
-    return (this.read.reading.facts ?? []).some(({ severity }) => severity === 'error');
+    return this.problems.some(({ severity }) => severity === 'error');
   }
 
   /** Whether a failure hits only one pod, so that no placement could avoid it. */

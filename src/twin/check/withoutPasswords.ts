@@ -2,7 +2,7 @@
  * Replaces the passwords in a setup, because its link is printed. Equal passwords get the same
  * placeholder, so every login succeeds or fails as it did before.
  */
-import { createHash } from 'node:crypto';
+import { sha256 } from '../../base/sha256.ts';
 import { quoteArgument, splitWords } from '../../base/splitWords.ts';
 import { isSecretDirective } from '../../formats/redact.ts';
 import type { Directives } from '../../protocol/Directives.ts';
@@ -51,7 +51,7 @@ class Placeholders {
   }
 
   #ofPassword(password: string): string {
-    return this.#ofHash(createHash('sha256').update(password, 'latin1').digest('hex'));
+    return this.#ofHash(sha256(password));
   }
 
   #ofHash(hash: string): string {

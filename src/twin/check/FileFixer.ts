@@ -2,16 +2,10 @@
 import { majorityOf } from '../../analysis/resilience/countSurvivors.ts';
 import { VOTERS_MIN } from '../../analysis/resilience/proposeFixes.ts';
 import { isHarmless } from '../../analysis/resilience/restarts/findRestartFix.ts';
-import { sizeOf } from '../../twin/deployment/assemble/Deployment.ts';
-import {
-  applyEdits,
-  diffOf,
-  joinAll,
-  joinChanges,
-  type Change,
-} from '../../twin/deployment/Change.ts';
-import type { ReadDeployment } from '../../twin/deployment/readDeployments.ts';
-import { Refusal } from '../../twin/deployment/Refusal.ts';
+import { sizeOf } from '../deployment/assemble/Deployment.ts';
+import { applyEdits, diffOf, joinAll, joinChanges, type Change } from '../deployment/Change.ts';
+import type { ReadDeployment } from '../deployment/readDeployments.ts';
+import { Refusal } from '../deployment/Refusal.ts';
 import {
   enableAof,
   persistVolumes,
@@ -20,29 +14,25 @@ import {
   setDirective,
   setFailureTimeout,
   spread,
-} from '../../twin/deployment/repairs.ts';
-import type { Topology } from '../../twin/deployment/Workload.ts';
-import type { Fact } from '../../twin/texts/TextReading.ts';
+} from '../deployment/repairs.ts';
+import type { Topology } from '../deployment/Workload.ts';
+import { fact, type Fact } from '../texts/TextReading.ts';
 import type { DomainFailure, Obstacle } from '../../protocol/ResilienceReport.ts';
 import type { RestartRemedy, RestartResult } from '../../protocol/RestartReport.ts';
-import { formatOutage } from '../../sentences/safety/resilienceWords.ts';
-import type { Finding } from './CheckReport.ts';
 import { Deployed } from './Deployed.ts';
 import type { OpenTwin } from './OpenTwin.ts';
-import type { Files } from './readSources.ts';
+import type { Files } from './Sources.ts';
+import type { TestedFix } from './TestedFix.ts';
 
-export type TestedFix = Pick<Finding, 'fix' | 'diff'>;
-
-/** Returns the next edit, or null if none is known, or a sentence with the result once the goal is reached. */
-type Goal = (now: Deployed) => Change | null | string;
+/** Returns the next edit, or null if none is known, or the result once the goal is reached. */
+type Goal = (now: Deployed) => Change | Fact | null;
 
 /** An edit may uncover another obstacle, as Sentinels do that have no replica to promote. */
 const EDITS_MAX = 3;
 /** A failover takes up to this much longer than the timeout. A cluster needs up to one more timeout to agree. */
 const ELECTION_MS = 3_000;
 const TIMEOUT_MS_MIN = 1_000;
-const IS_GONE = 'the edited files no longer have this problem';
-const OTHER_ERRORS = `${IS_GONE}, but their other errors remain`;
+const OTHER_ERRORS = fact('testedOtherErrors');
 
 const RESTART_EDITS: Partial<Record<RestartRemedy, (read: ReadDeployment) => Change | null>> = {
   appendOnly: enableAof,
@@ -66,10 +56,7 @@ export class FileFixer {
       const obstacles = now.weakPods().flatMap((failure) => failure.obstacles);
       if (obstacles.length > 0) return remove(now.read, obstacles);
       const isShared = now.open.layout.losses.some((loss) => now.open.count(loss).unserved > 0);
-      return survival(
-        now,
-        `the loss of a master${isShared ? ', but not after the loss of their shared machine' : ''}`,
-      );
+      return survival(now, isShared ? 'testedMasterOnly' : 'testedMaster');
     });
   }
 
@@ -78,24 +65,24 @@ export class FileFixer {
     return this.#reach((now) => {
       const { replicas } = sizeOf(now.read.deployment);
       return now.open.isServing
-        ? 'the edited files then accept writes'
+        ? fact('testedAcceptsWrites')
         : setDirective(now.read, 'min-replicas-to-write', Math.max(0, replicas - 1));
     });
   }
 
   forPlacement(topology: Topology): Promise<TestedFix | null> {
-    const failure = `the loss of a ${topology}, in the worst placement that is still allowed`;
+    const code = topology === 'zone' ? 'testedZone' : 'testedMachine';
     return this.#reach((now) =>
-      now.worstPlacement(topology) ? spread(now.read, topology) : survival(now, failure),
+      now.worstPlacement(topology) ? spread(now.read, topology) : survival(now, code),
     );
   }
 
-  forFact(fact: Fact): Promise<TestedFix | null> {
+  forFact(problem: Fact): Promise<TestedFix | null> {
     return this.#reach((now) => {
-      const same = now.read.reading.facts?.find(({ code }) => code === fact.code);
+      const same = now.problems.find(({ code }) => code === problem.code);
       if (same !== undefined) return repairOf(now.read, same);
       if (now.isBroken) return OTHER_ERRORS;
-      return now.open.isServing ? `${IS_GONE}, and accept writes` : null;
+      return now.open.isServing ? fact('testedProblemGone') : null;
     });
   }
 
@@ -108,7 +95,7 @@ export class FileFixer {
         return timeoutMs < TIMEOUT_MS_MIN ? null : setFailureTimeout(now.read, timeoutMs);
       const result = now.open.simulate({ place, inputs });
       return result?.unserved === 0 && result.outageUs <= limitUs
-        ? resumption(result.outageUs, 'the same failure')
+        ? fact('testedSameFailure', { outageUs: result.outageUs })
         : null;
     });
   }
@@ -120,7 +107,7 @@ export class FileFixer {
       if (now === this.#start) return joinAll(edits);
       const result = now.open.restart(failed);
       if (result === null || !isHarmless(result)) return null;
-      return now.isBroken ? OTHER_ERRORS : 'the same restart then does no harm';
+      return now.isBroken ? OTHER_ERRORS : fact('testedRestart');
     });
   }
 
@@ -130,8 +117,8 @@ export class FileFixer {
     let now: Deployed | null = this.#start;
     for (let edits = 0; now !== null; edits++) {
       const step = goal(now);
-      if (typeof step === 'string')
-        return edits === 0 ? null : this.#describe(settings, edited, step);
+      if (step !== null && 'code' in step)
+        return edits === 0 ? null : this.#fixOf(settings, edited, step);
       if (step === null || edits === EDITS_MAX) return null;
       settings.push(...step.settings);
       for (const file of new Set(step.edits.map((edit) => edit.file)))
@@ -160,44 +147,31 @@ export class FileFixer {
         again.deployments[this.#files.deployments.indexOf(before)])
       : undefined;
     const isOld = ({ code }: Fact): boolean =>
-      before.reading.facts?.some((fact) => fact.code === code) === true;
+      before.reading.facts?.some((one) => one.code === code) === true;
     const open = read?.reading.facts?.every(isOld) ? this.#open(read) : null;
     return read === undefined || open === null ? null : new Deployed(read, open);
   }
 
-  #describe(
+  #fixOf(
     settings: readonly string[],
     edited: ReadonlyMap<string, string>,
-    result: string,
+    result: Fact,
   ): TestedFix {
-    // A later value of a key replaces the earlier one.
-    const last = new Map(settings.map((setting) => [setting.replace(/:? \S+$/, ''), setting]));
-    const steps = ['Set', 'Add'].flatMap((verb) => {
-      const own = [...last.values()].filter((one) => /[ =]/.test(one) === (verb === 'Set'));
-      return own.length === 0 ? [] : `${verb} ${new Intl.ListFormat('en-GB').format(own)}.`;
-    });
     const diffs = [...edited].map(([file, text]) =>
       diffOf(file, this.#start.read.texts.get(file) ?? '', text),
     );
-    return {
-      fix: `${steps.join(' ')} Tested: ${result}.`,
-      diff: diffs.join('\n'),
-    };
+    return { settings, result, facts: [], diff: diffs.join('\n') };
   }
 }
 
-function resumption(outageUs: number, failure: string): string {
-  return `writes then resume ${formatOutage(outageUs)} after ${failure}`;
-}
-
 /** Simulates the loss of the first master's pod, or returns null if writes do not resume. */
-function survival(now: Deployed, failure: string): string | null {
+function survival(now: Deployed, code: string): Fact | null {
   const loss = now.open.layout.losses.find(
     (one) => one.place.masters.length > 0 && now.isOnePod(one),
   );
   const result = loss && now.open.isServing ? now.open.simulate(loss) : null;
   if (result?.unserved !== 0 || result.servedAfterUs < 0) return null;
-  return now.isBroken ? OTHER_ERRORS : resumption(result.outageUs, failure);
+  return now.isBroken ? OTHER_ERRORS : fact(code, { outageUs: result.outageUs });
 }
 
 function remove(read: ReadDeployment, obstacles: readonly Obstacle[]): Change | null {

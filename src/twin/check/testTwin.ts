@@ -3,14 +3,13 @@ import { analyzeSettled, countSingleFailures } from '../../analysis/resilience/s
 import { finish } from '../../analysis/Sandbox.ts';
 import { must } from '../../base/assert.ts';
 import { engineApi } from '../../engine/engineApi.ts';
-import type { T } from '../../i18n/translate.ts';
 import type { ResilienceReport } from '../../protocol/ResilienceReport.ts';
-import type { Explanation } from '../../sentences/explainWords.ts';
-import { diagnoseTwin, explainTwin } from './explainTwin.ts';
+import { fact, type Fact } from '../texts/TextReading.ts';
+import { diagnoseTwin, explainTwin, type TwinState } from './explainTwin.ts';
 import type { OpenTwin } from './OpenTwin.ts';
 
 export interface Tested {
-  readonly now: Explanation;
+  readonly now: TwinState;
   readonly report: ResilienceReport;
 }
 
@@ -20,24 +19,25 @@ export interface Tested {
  */
 export function testTwin(
   { twin, run, opened, present }: OpenTwin,
-  t: T,
-  onProgress: (text: string) => void,
+  onProgress: (step: Fact) => void,
 ): Tested {
   const explain = explainTwin.bind(null, run, twin.labels, present?.at ?? opened);
-  const plain = explain(null, t);
+  const plain = explain(null);
   if (present === null)
     return { now: plain, report: countSingleFailures(engineApi, run.setup, opened.world) };
   const isRunning = twin.labels.length === 0;
   const diagnosis =
-    isRunning || plain.causes.length === 0 ? diagnoseTwin(run, present, onProgress) : null;
+    isRunning || plain.problems.length === 0 ? diagnoseTwin(run, present, onProgress) : null;
   let report: ResilienceReport | null = null;
   const onReport = (known: ResilienceReport): void => {
     const { risks, toTry, isComplete } = (report = known);
-    onProgress(isComplete ? 'Testing fixes' : `Testing failure ${risks.length + 1} of ${toTry}`);
+    onProgress(
+      fact(isComplete ? 'progressFixes' : 'progressFailure', { at: risks.length + 1, toTry }),
+    );
   };
   finish(analyzeSettled(run, present, onReport, isRunning));
   return {
-    now: diagnosis === null ? plain : explain(diagnosis, t),
+    now: diagnosis === null ? plain : explain(diagnosis),
     report: must<ResilienceReport>(report, 'the resilience check reports at least once'),
   };
 }

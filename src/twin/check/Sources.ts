@@ -1,6 +1,14 @@
 /** Collects what the files and servers on the command line say about the deployments. */
-import { gather, NOTHING, type Gathered } from '../../twin/texts/gather.ts';
-import type { TextReading } from '../../twin/texts/TextReading.ts';
+import type { DeploymentFiles, ReadFile } from '../deployment/readDeployments.ts';
+import { gather, NOTHING, type Gathered } from '../texts/gather.ts';
+import type { Fact, TextReading } from '../texts/TextReading.ts';
+
+/** The files of a check, with the deployments that they create. */
+export interface Files extends DeploymentFiles {
+  readonly all: readonly ReadFile[];
+  /** Reads the deployments again, with the given texts in place of their files. */
+  readonly readAgain: (edited: ReadonlyMap<string, string>) => Promise<DeploymentFiles>;
+}
 
 export class Sources {
   /** The texts and replies, which together describe at most one deployment. */
@@ -8,8 +16,8 @@ export class Sources {
   readonly texts: (readonly [source: string, reading: TextReading])[] = [];
   /** The addresses of the servers that were queried. */
   readonly servers = new Set<string>();
-  readonly assumptions = new Set<string>();
-  readonly notes: string[] = [];
+  readonly assumptions: Fact[] = [];
+  readonly notes: Fact[] = [];
 
   /** @param source a file's name, or a server's `host:port` */
   add(source: string, readings: readonly TextReading[]): void {
@@ -22,7 +30,8 @@ export class Sources {
 
 const NAMES_MAX = 5;
 
+/** Lists names as a parameter of a fact. */
 export function listNames(names: readonly string[]): string {
-  const more = names.length > NAMES_MAX ? ` and ${names.length - NAMES_MAX} more` : '';
+  const more = names.length > NAMES_MAX ? `, … (${names.length})` : '';
   return `${names.slice(0, NAMES_MAX).join(', ')}${more}`;
 }

@@ -1,6 +1,4 @@
 /** A twin that has reached the state in its sources, and is ready for what-if simulations. */
-import type { BlockList } from 'node:net';
-import { isDeepStrictEqual } from 'node:util';
 import { playRun, type Snapshot, type WhatIfRun } from '../../analysis/WhatIfRun.ts';
 import { countSurvivors } from '../../analysis/resilience/countSurvivors.ts';
 import type { Loss } from '../../analysis/resilience/failureDomains.ts';
@@ -11,21 +9,23 @@ import { settleFrom, simulateLoss, type Settled } from '../../analysis/resilienc
 import { finish } from '../../analysis/Sandbox.ts';
 import { tooLargeToTry } from '../../analysis/tooLargeToTry.ts';
 import { engineApi } from '../../engine/engineApi.ts';
-import type { Gathered } from '../../twin/texts/gather.ts';
-import { twinOf, type Twin } from '../../twin/plan/twinOf.ts';
+import type { Gathered } from '../texts/gather.ts';
+import { twinOf, type Twin } from '../plan/twinOf.ts';
+import { DEFAULT_SITE_LATENCY_US } from '../../formats/setup/sites.ts';
 import { checkHistory } from '../../formats/validation/checkHistory.ts';
 import { nameAt } from '../../protocol/deployment.ts';
 import type { DomainFailure, DomainFailureResult } from '../../protocol/ResilienceReport.ts';
 import type { Restart, RestartResult } from '../../protocol/RestartReport.ts';
+import type { RunSetup } from '../../protocol/RunSetup.ts';
 import type { ServerName } from '../../protocol/servers/serverNames.ts';
-import { InputError } from './InputError.ts';
-import { inSubnets } from './inSubnets.ts';
+import { Refusal } from '../deployment/Refusal.ts';
 import { withoutPasswords } from './withoutPasswords.ts';
 
 export interface TwinSettings {
   /** Overrides the server that the sources name. */
   readonly server?: ServerName;
-  readonly sites?: readonly BlockList[];
+  /** Returns the index of a machine's site. */
+  readonly siteOf?: (ip: string) => number;
 }
 
 export class OpenTwin {
@@ -42,7 +42,7 @@ export class OpenTwin {
   constructor(twin: Twin, earlier?: OpenTwin) {
     this.twin = twin;
     this.run = { setup: twin.setup, inputs: twin.inputs };
-    const isSame = earlier?.twin.atUs === twin.atUs && isDeepStrictEqual(earlier.run, this.run);
+    const isSame = earlier?.twin.atUs === twin.atUs && isSameData(earlier.run, this.run);
     const same = isSame ? earlier : undefined;
     this.results = same?.results ?? [];
     this.opened = same?.opened ?? finish(playRun(engineApi, this.run, twin.atUs)).end;
@@ -79,27 +79,45 @@ export class OpenTwin {
   /** Returns null if the twin is too large. */
   simulate(loss: Loss): DomainFailureResult | null {
     const known = this.results.find(({ place, inputs }) =>
-      isDeepStrictEqual([place, inputs], [loss.place, loss.inputs]),
+      isSameData([place, inputs], [loss.place, loss.inputs]),
     );
     if (known !== undefined) return known;
     return this.present && finish(simulateLoss(this.present, this.count(loss))).result;
   }
 }
 
-/** @returns null if the texts describe no deployment */
+/**
+ * @returns null if the texts describe no deployment
+ * @throws a Refusal if the engine cannot run the twin
+ */
 export function openTwin(
   gathered: Gathered,
-  { server, sites }: TwinSettings,
+  { server, siteOf }: TwinSettings,
   earlier?: OpenTwin,
 ): OpenTwin | null {
   const origin = server && ({ servers: [server], insteadOf: null, isInferred: false } as const);
   const twin = twinOf(origin ? { ...gathered, origin } : gathered, undefined, server !== undefined);
   if (twin === null) return null;
-  const setup = withoutPasswords(sites ? inSubnets(twin.setup, sites) : twin.setup);
+  const setup = withoutPasswords(siteOf ? inSites(twin.setup, siteOf) : twin.setup);
   const checked = checkHistory(engineApi, { ...twin, setup }, 'atUs');
   if (!checked.ok)
-    throw new InputError(`the deployment cannot be simulated: ${checked.error.text}`);
-  const assumptions = twin.assumptions.filter(({ code }) => !sites || code !== 'assumeNetwork');
+    throw new Refusal(
+      'cannotSimulate',
+      { file: gathered.parts[0]?.source ?? '', line: 1 },
+      { reason: checked.error.text },
+    );
+  const assumptions = twin.assumptions.filter(({ code }) => !siteOf || code !== 'assumeNetwork');
   const { setup: valid, inputs } = checked.value;
   return new OpenTwin({ ...twin, setup: valid, inputs, assumptions }, earlier);
+}
+
+function inSites(setup: RunSetup, siteOf: (ip: string) => number): RunSetup {
+  const ofHost = setup.hosts.map(({ ip }) => siteOf(ip));
+  const network = { ...setup.network, sites: { ofHost, latencyUs: DEFAULT_SITE_LATENCY_US } };
+  return { ...setup, network };
+}
+
+/** Equal values that the same code has built also have their keys in the same order. */
+function isSameData(a: unknown, b: unknown): boolean {
+  return JSON.stringify(a) === JSON.stringify(b);
 }

@@ -1,0 +1,171 @@
+/** Turns the result of a check into the report that all three formats print. */
+import { deflateRawSync } from 'node:zlib';
+import { must } from '../../base/assert.ts';
+import { SECOND_US } from '../../base/timeUnits.ts';
+import { engineApi } from '../../engine/engineApi.ts';
+import { encodeLink, linkOnPage } from '../../formats/runs/link.ts';
+import type { T } from '../../i18n/translate.ts';
+import { DeploymentWords } from '../../sentences/check/DeploymentWords.ts';
+import { describeStated, describeTestedFix } from '../../sentences/check/findingWords.ts';
+import { describeFact, describeKind } from '../../sentences/texts/textWords.ts';
+import type { CheckResult, DeploymentResult } from '../../twin/check/CheckResult.ts';
+import { idOf } from '../../twin/check/findings.ts';
+import type { OpenTwin } from '../../twin/check/OpenTwin.ts';
+import { isServed } from '../../twin/check/RestartCheck.ts';
+import type { TwinFinding } from '../../twin/check/TwinFinding.ts';
+import { fact, type Fact } from '../../twin/texts/TextReading.ts';
+import type {
+  CheckedDeployment,
+  CheckReport,
+  Failure,
+  Finding,
+  TestedRestart,
+} from './CheckReport.ts';
+import { deploymentFacts } from './deploymentFacts.ts';
+import { upgradeReportOf } from './upgradeReportOf.ts';
+
+/** Only `--verbose` prints these notes about a deployment. */
+const MINOR_NOTES: ReadonlySet<string> = new Set(['noteNotServer', 'noteSkipped']);
+
+/** @param page the URL of the page that the links open */
+export function reportOf(result: CheckResult, page: string, t: T): CheckReport {
+  const all = result.deployments.map((one) => [one, new DeploymentWords(one, t)] as const);
+  const describe = (finding: TwinFinding): Finding =>
+    describeFinding(finding, all.find(([one]) => one.findings.includes(finding))?.[1], t);
+  const [findings, accepted] = [result.findings.map(describe), result.accepted.map(describe)];
+  // The legend is made now, so that it lists only the nodes that the findings name.
+  const legends = all.flatMap(([, words]) => words.legend() ?? []);
+  const deployments = all.map(([one, words]) => describeDeployment(one, words, page, t));
+  const unlinked = deployments.flatMap(({ name, link }) =>
+    link === null ? [fact('noteNoLink', { name })] : [],
+  );
+  const notesOf = (facts: readonly Fact[]): readonly string[] => [
+    ...new Set([
+      ...legends,
+      ...[...facts, ...unlinked].map((one) => describeFact(t, one)),
+      ...describeObservations(result, t),
+    ]),
+  ];
+  const worst = result.deployments.findIndex((one) =>
+    one.findings.some(({ severity }) => severity === 'error'),
+  );
+  return {
+    deployment: deployments[0] ?? null,
+    deployments,
+    assumptions: [...new Set(deployments.flatMap(({ assumptions }) => assumptions))],
+    findings,
+    accepted,
+    isComplete: result.isComplete,
+    remedies: all.flatMap(([, words]) => words.remedies()),
+    failures: all.flatMap(([one, words]) => failuresOf(one, words)),
+    restarts: all.flatMap(([one, words]) => restartsOf(one, words)),
+    upgrades: result.deployments.flatMap((one) => upgradeReportOf(one, t) ?? []),
+    verdict: deployments[Math.max(0, worst)]?.verdict ?? null,
+    notes: notesOf(result.notes),
+    link: deployments[0]?.link ?? null,
+    mainNotes: notesOf(result.notes.filter(({ code }) => !MINOR_NOTES.has(code))),
+  };
+}
+
+/** @param words undefined if the finding belongs to no deployment */
+function describeFinding(finding: TwinFinding, words: DeploymentWords | undefined, t: T): Finding {
+  const { severity, evidence, tested, deployment, file, line } = finding;
+  const { title, detail, fix } =
+    evidence.kind === 'fact'
+      ? describeStated(evidence, t)
+      : must(words, 'a simulated finding belongs to a deployment').finding(evidence);
+  return {
+    id: idOf(finding),
+    severity,
+    title,
+    detail,
+    fix: tested ? describeTestedFix(tested, t) : fix,
+    diff: tested?.diff ?? '',
+    deployment,
+    file,
+    line,
+  };
+}
+
+function describeDeployment(
+  { name, open, assumptions }: DeploymentResult,
+  words: DeploymentWords,
+  page: string,
+  t: T,
+): CheckedDeployment {
+  return {
+    name,
+    ...deploymentFacts(open.twin),
+    assumptions: [...new Set(assumptions.map((one) => describeFact(t, one)))],
+    verdict: words.verdict(),
+    link: linkOf(open, page),
+  };
+}
+
+function describeObservations({ observations }: CheckResult, t: T): readonly string[] {
+  return observations.flatMap(({ kind, facts }) =>
+    [describeKind(t, kind) ?? [], facts.map((one) => describeFact(t, one))].flat(),
+  );
+}
+
+function namesOf({ twin }: OpenTwin, nodes: readonly number[]): readonly string[] {
+  return nodes.map((node) => twin.setup.processes[node]?.name ?? '');
+}
+
+/** The twin always starts, so it must not report a failover for files that have an error. */
+function failuresOf(deployment: DeploymentResult, words: DeploymentWords): readonly Failure[] {
+  const { risks = [], counted = [] } = deployment.tested?.report ?? {};
+  return [...risks, ...counted]
+    .filter(({ unserved }) => unserved > 0 || !deployment.isBroken)
+    .toSorted((a, b) => b.unserved - a.unserved)
+    .map((failure) => {
+      const { place, unserved } = failure;
+      const risk = risks.find((one) => one === failure);
+      const isBack = risk !== undefined && unserved === 0 && risk.servedAfterUs >= 0;
+      return {
+        deployment: deployment.name,
+        kind: place.kind,
+        title: words.failureTitle(place),
+        nodes: namesOf(deployment.open, place.nodes),
+        isSinglePoint: unserved > 0,
+        isSimulated: risk !== undefined,
+        downtimeSeconds: isBack ? risk.outageUs / SECOND_US : null,
+        lostWrites: risk?.newlyLost ?? null,
+        writesAtRisk: risk?.newlyAtRisk ?? null,
+      };
+    });
+}
+
+function restartsOf(
+  { name, open, restarts }: DeploymentResult,
+  words: DeploymentWords,
+): readonly TestedRestart[] {
+  return (restarts?.results ?? []).map((result) => {
+    const { kind, verdict, nodes, outageUs, lost, atRisk } = result;
+    const isKnown = verdict !== 'unknown';
+    return {
+      deployment: name,
+      kind,
+      title: words.restartTitle(result),
+      nodes: namesOf(open, nodes),
+      verdict,
+      downtimeSeconds: isKnown && isServed(result) ? outageUs / SECOND_US : null,
+      lostWrites: isKnown ? lost : null,
+      writesAtRisk: isKnown ? atRisk : null,
+    };
+  });
+}
+
+function linkOf(
+  { twin: { setup, inputs, atUs }, opened: { world } }: OpenTwin,
+  page: string,
+): string | null {
+  const state = { hash: engineApi.hashWorld(world), outcome: engineApi.observers.outcome(world) };
+  let link: string | null = null;
+  encodeLink(
+    { engineVersion: engineApi.version, setup, inputs, atUs, ...state },
+    { deflate: (bytes, done) => done(deflateRawSync(bytes)) },
+    (made) => (link = made.ok ? linkOnPage(page, made.value) : null),
+  );
+  return link;
+}

@@ -1,0 +1,52 @@
+/** Puts the verdict and the findings of a rehearsed upgrade into words. */
+import { must } from '../../base/assert.ts';
+import type { T } from '../../i18n/translate.ts';
+import { SERVER_LABELS } from '../../protocol/servers/serverNames.ts';
+import type { DeploymentResult } from '../../twin/check/CheckResult.ts';
+import type { UpgradeResult } from '../../twin/check/checkUpgrade.ts';
+import type { Evidence } from '../../twin/check/TwinFinding.ts';
+import { releaseText } from '../../twin/texts/versions/NodeRelease.ts';
+import type { ProblemWords } from '../explainWords.ts';
+import { formatOutage } from '../safety/resilienceWords.ts';
+import { UpgradeWords } from '../safety/UpgradeWords.ts';
+import { describeFact } from '../texts/textWords.ts';
+import { paragraphOf, wordsOf } from './findingWords.ts';
+
+export function upgradeWordsOf(
+  { report, nodeNames }: UpgradeResult,
+  { open }: DeploymentResult,
+  t: T,
+): UpgradeWords {
+  return new UpgradeWords(report, open.run.setup, (node) => nodeNames[node] ?? '', t);
+}
+
+export function describeUpgradeVerdict(
+  { report, downgradeFrom }: UpgradeResult,
+  words: UpgradeWords,
+  t: T,
+): string {
+  if (downgradeFrom === null) return words.verdict;
+  const release = releaseText(downgradeFrom);
+  return t('check.downgrade', { server: SERVER_LABELS[report.to], release });
+}
+
+export function describeUpgradeFinding(
+  evidence: Extract<Evidence, { kind: `upgrade${string}` | 'slowUpgrade' }>,
+  deployment: DeploymentResult,
+  t: T,
+): ProblemWords {
+  const upgrade = must(deployment.upgrade, 'a finding about an upgrade has its rehearsal');
+  const { report, runbook } = upgrade;
+  const words = upgradeWordsOf(upgrade, deployment, t);
+  if (evidence.kind === 'slowUpgrade') {
+    const [outage, limit] = [evidence.outageUs, evidence.limitUs].map(formatOutage);
+    return wordsOf(t('check.slowUpgrade', { outage, limit }));
+  }
+  if (evidence.kind === 'upgradeRollout') {
+    const detail = report.rollout ? words.rollout(report.rollout) : '';
+    return wordsOf(describeFact(t, evidence.fact), detail, t('check.followRunbook'));
+  }
+  if (evidence.kind === 'upgradeCaveat')
+    return wordsOf((runbook && words.caveats(runbook)[0]) ?? '');
+  return wordsOf(describeUpgradeVerdict(upgrade, words, t), paragraphOf(words.obstacles));
+}

@@ -1,0 +1,39 @@
+/** The result of a check as data, from which each output format is printed. */
+import type { RestartReport } from '../../protocol/RestartReport.ts';
+import type { Fact, KindName } from '../texts/TextReading.ts';
+import type { UpgradeResult } from './checkUpgrade.ts';
+import type { OpenTwin } from './OpenTwin.ts';
+import type { SinglePoint } from './singlePoints.ts';
+import type { Tested } from './testTwin.ts';
+import type { TwinFinding } from './TwinFinding.ts';
+
+export interface CheckResult {
+  readonly deployments: readonly DeploymentResult[];
+  /** Errors come before warnings. */
+  readonly findings: readonly TwinFinding[];
+  readonly accepted: readonly TwinFinding[];
+  /** False if a part of the input was not understood or had to be guessed. */
+  readonly isComplete: boolean;
+  readonly notes: readonly Fact[];
+  /** What was found in texts that describe no deployment, apart from their problems. */
+  readonly observations: readonly { readonly kind: KindName; readonly facts: readonly Fact[] }[];
+}
+
+export interface DeploymentResult {
+  readonly name: string;
+  readonly open: OpenTwin;
+  /** The machine of each node, as `machineOf` names it. The list is empty without deployment files. */
+  readonly machines: readonly string[];
+  /** Whether the files have an error that the twin, which always starts, does not show. */
+  readonly isBroken: boolean;
+  /** Null if those errors stop the twin too, so that no failure was tested. */
+  readonly tested: Tested | null;
+  readonly singlePoints: readonly SinglePoint[];
+  /** Null if no restart was simulated. */
+  readonly restarts: RestartReport | null;
+  /** Null unless an upgrade was requested. */
+  readonly upgrade: UpgradeResult | null;
+  readonly assumptions: readonly Fact[];
+  /** All findings of the deployment, including the accepted ones. */
+  readonly findings: readonly TwinFinding[];
+}

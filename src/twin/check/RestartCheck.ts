@@ -1,0 +1,125 @@
+/** Turns the simulated restarts of one deployment into its findings. */
+import { firstOfEachCause } from '../../analysis/resilience/restarts/analyzeRestarts.ts';
+import { REMEDIES } from '../../analysis/resilience/restarts/findRestartFix.ts';
+import { missingFiles } from '../../analysis/resilience/restarts/restartCause.ts';
+import { subjectOf } from '../../analysis/resilience/restarts/subjectOf.ts';
+import { must } from '../../base/assert.ts';
+import { lineOf, type Member } from '../deployment/assemble/Member.ts';
+import type { Place } from '../shell/Origins.ts';
+import type {
+  FailedRestart,
+  Restart,
+  RestartCause,
+  RestartResult,
+} from '../../protocol/RestartReport.ts';
+import { findingOf } from './findings.ts';
+import type { Editing } from './TwinCheck.ts';
+import type { Evidence, Severity, TwinFinding } from './TwinFinding.ts';
+
+export class RestartCheck {
+  readonly #results: readonly RestartResult[];
+  readonly #editing: Editing;
+
+  /** @param results empty if the twin is too large, or is not in a state to be restarted */
+  constructor(results: readonly RestartResult[], editing: Editing) {
+    this.#results = results;
+    this.#editing = editing;
+  }
+
+  /** @param limitUs the longest outage that passes, or null */
+  async findings(limitUs: number | null): Promise<readonly TwinFinding[]> {
+    if (this.#results.length === 0) return this.#unsimulated();
+    const found: TwinFinding[] = [];
+    for (const result of firstOfEachCause(this.#results)) found.push(await this.#harmful(result));
+    return [...found, ...this.#slow(limitUs), ...this.#unfinished()];
+  }
+
+  async #harmful(result: FailedRestart): Promise<TwinFinding> {
+    const finding = this.#ofCause(result.cause, result, subjectOf(result), result);
+    return { ...finding, tested: await this.#editing.fixer.forRestart(result) };
+  }
+
+  /** A master that empties its replicas after a crash is an error. Every other cause is a warning. */
+  #ofCause(
+    cause: RestartCause,
+    { kind }: Restart,
+    node: number,
+    result: RestartResult | null,
+  ): TwinFinding {
+    const { members, read } = this.#editing.deployed;
+    const member = must(members[node], 'each node of the twin has a member');
+    const workload = member.workload.name;
+    const isError = cause === 'noPersistence' && kind === 'crash' && this.#hasReplicas(node);
+    const site = { deployment: read.deployment.name, ...this.#placeOf(cause, member) };
+    const others = this.#results.filter((one) => one !== result && one.cause === cause).length;
+    const evidence = { kind: 'harmfulRestart', cause, workload, result, others } as const;
+    return {
+      ...findingOf(cause, isError ? 'error' : 'warning', site, evidence),
+      subject: workload,
+    };
+  }
+
+  #hasReplicas(node: number): boolean {
+    const { shards } = this.#editing.deployed.open.layout;
+    return shards.some(({ master, replicas }) => master === node && replicas.length > 0);
+  }
+
+  #placeOf(cause: RestartCause, member: Member): Place {
+    const { process, workload } = member;
+    const lines = this.#editing.deployed.read.chosen.get(member) ?? [];
+    const [remedy] = REMEDIES[cause];
+    if (remedy === 'volume') return process.storage?.at ?? workload.at;
+    const line =
+      remedy === 'appendOnly' ? (lineOf(lines, 'appendonly') ?? lineOf(lines, 'save')) : undefined;
+    return line?.at ?? process.at;
+  }
+
+  /** Without a simulation, the settings still show which master may empty its replicas or leave its cluster. */
+  #unsimulated(): readonly TwinFinding[] {
+    const { run, opened, restarts, layout } = this.#editing.deployed.open;
+    const firsts = new Map<RestartCause, Restart>();
+    for (const restart of restarts.filter(({ isContainer }) => !isContainer)) {
+      const [node = 0] = restart.nodes;
+      const isGuessed = run.setup.processes[node]?.guessed?.includes('files');
+      const matters = !isGuessed && (layout.isCluster || this.#hasReplicas(node));
+      const cause = matters ? missingFiles(run.setup, opened, restart) : null;
+      if (cause !== null && cause !== 'oldSnapshot' && !firsts.has(cause))
+        firsts.set(cause, restart);
+    }
+    return [...firsts].map(([cause, restart]) =>
+      this.#ofCause(cause, restart, restart.nodes[0] ?? 0, null),
+    );
+  }
+
+  #slow(limitUs: number | null): readonly TwinFinding[] {
+    const [worst] = this.#results
+      .filter((one) => one.verdict !== 'unknown' && isServed(one))
+      .toSorted((a, b) => b.outageUs - a.outageUs);
+    if (limitUs === null || worst === undefined || worst.outageUs <= limitUs) return [];
+    return this.#ofDeployment('maxOutage', 'error', {
+      kind: 'slowRestart',
+      result: worst,
+      limitUs,
+    });
+  }
+
+  /** A part of the files that was not understood already has a finding of its own. */
+  #unfinished(): readonly TwinFinding[] {
+    const first = this.#results.find(
+      (one) => one.verdict === 'unknown' && one.guessed.length === 0,
+    );
+    if (first === undefined) return [];
+    const evidence = { kind: 'unfinishedRestart', result: first } as const;
+    return this.#ofDeployment('unknownRestart', 'warning', evidence);
+  }
+
+  #ofDeployment(code: string, severity: Severity, evidence: Evidence): readonly TwinFinding[] {
+    const { name, at } = this.#editing.deployed.read.deployment;
+    return [findingOf(code, severity, { deployment: name, ...at }, evidence)];
+  }
+}
+
+/** Whether writes resume after a restart. */
+export function isServed({ harms }: RestartResult): boolean {
+  return harms.every(({ kind }) => kind !== 'unserved');
+}

@@ -1,0 +1,13 @@
+import type { Fact } from '../texts/TextReading.ts';
+
+/** An edit of the user's files that was applied to a copy, read again and simulated. */
+export interface TestedFix {
+  /** The keys and directives that are set, as in `Change`. A later value of a key replaces an earlier one. */
+  readonly settings: readonly string[];
+  /** What the simulation of the edited files showed. The parameter `outageUs` is printed as `{{outage}}`. */
+  readonly result: Fact;
+  /** Further statements about the edit. Each is printed as a sentence after the result. */
+  readonly facts: readonly Fact[];
+  /** The edit as a unified diff. */
+  readonly diff: string;
+}

@@ -1,0 +1,175 @@
+/** Builds the twin of one deployment, tests it, and collects its findings and assumptions. */
+import { DEFAULT_SITE_LATENCY_US } from '../../formats/setup/sites.ts';
+import { supervisionOf } from '../../formats/setup/supervisionOf.ts';
+import type { RestartResult } from '../../protocol/RestartReport.ts';
+import { machineOf } from '../deployment/assemble/machines.ts';
+import type { ReadDeployment } from '../deployment/readDeployments.ts';
+import { baseName } from '../shell/paths.ts';
+import { gather, NOTHING, type Gathered } from '../texts/gather.ts';
+import { problemsOf, type Problem } from '../texts/problemsOf.ts';
+import { fact, type Fact } from '../texts/TextReading.ts';
+import type { DeploymentResult } from './CheckResult.ts';
+import { checkUpgrade, type UpgradeOptions } from './checkUpgrade.ts';
+import { Deployed } from './Deployed.ts';
+import { FileFixer } from './FileFixer.ts';
+import { findingOf, findingOfFact } from './findings.ts';
+import { openTwin, type OpenTwin } from './OpenTwin.ts';
+import { RestartCheck } from './RestartCheck.ts';
+import type { Files, Sources } from './Sources.ts';
+import { beginRestarts, type RestartTester } from './testRestarts.ts';
+import { testTwin } from './testTwin.ts';
+import { TwinCheck, type Editing } from './TwinCheck.ts';
+import type { DeploymentSite, FindingSite, TwinFinding } from './TwinFinding.ts';
+
+export interface CheckSettings extends UpgradeOptions {
+  readonly restartTester?: RestartTester | undefined;
+}
+
+export interface Checked {
+  /** Null if the texts describe no deployment. */
+  readonly deployment: DeploymentResult | null;
+  readonly findings: readonly TwinFinding[];
+}
+
+type Simulated = Pick<DeploymentResult, 'tested' | 'singlePoints' | 'restarts' | 'findings'>;
+
+/** These assumptions decide the verdict, so they are reported as warnings. */
+const GUESSES = /^assume(?:ClusterSize|Replicas|Sentinels|Quorum)$/;
+/** These findings hold even if the files have an error, because they concern missing nodes, placement or storage. */
+const STRUCTURAL = /^(?:one|shared|no)[A-Z]/;
+
+/**
+ * @param read the deployment that files create, or null for the one that the plain texts describe
+ * @param sources the plain texts and the servers that belong to the deployment
+ */
+export async function checkDeployment(
+  read: ReadDeployment | null,
+  sources: Sources,
+  files: Files,
+  settings: CheckSettings,
+): Promise<Checked> {
+  const gatherWith = (own: ReadDeployment | null): Gathered =>
+    sources.texts.reduce(
+      (all, [source, reading]) => gather(all, source, reading),
+      own ? gather(NOTHING, own.deployment.at.file, own.reading) : NOTHING,
+    );
+  const gathered = gatherWith(read);
+  settings.onProgress(fact('progressTwin'));
+  const open = openTwin(gathered, settings);
+  const source =
+    (gathered.parts.find(({ kind }) => kind !== 'conf') ?? gathered.parts[0])?.source ?? '';
+  const name = read?.deployment.name ?? baseName(source);
+  const site = { deployment: name, ...(read?.deployment.at ?? placeOf(source, sources)) };
+  if (open === null)
+    return { deployment: null, findings: await statedFindings(gathered, null, sources, null) };
+  const deployed = read !== null && open.twin.labels.length > 0 ? new Deployed(read, open) : null;
+  const editing = deployed && {
+    deployed,
+    fixer: new FileFixer(deployed, files, (again) => openTwin(gatherWith(again), settings, open)),
+  };
+  const stated = await statedFindings(gathered, name, sources, editing);
+  const simulated = await simulate(open, site, editing, settings);
+  const { upgrade = null, findings: ofUpgrade = [] } =
+    checkUpgrade(open, site, deployed, settings) ?? {};
+  const findings = [...stated, ...guesses(open, site), ...simulated.findings, ...ofUpgrade];
+  const deployment = {
+    ...simulated,
+    name,
+    open,
+    machines: deployed?.members.map(machineOf) ?? [],
+    isBroken: deployed?.isBroken === true,
+    upgrade,
+    assumptions: [
+      ...sources.assumptions,
+      ...open.twin.assumptions,
+      ...(settings.siteOf ? [fact('assumeSites', { rtt: DEFAULT_SITE_LATENCY_US / 500 })] : []),
+      ...restartAssumptions(open, simulated.restarts?.results ?? []),
+    ],
+    findings,
+  };
+  return { deployment, findings };
+}
+
+/** The twin always starts, so it must not report a passed restart for files that have an error. */
+async function simulate(
+  open: OpenTwin,
+  site: DeploymentSite,
+  editing: Editing | null,
+  { onProgress, outageUsMax, restartTester }: CheckSettings,
+): Promise<Simulated> {
+  const isBroken = editing?.deployed.isBroken === true;
+  // If those errors stop the twin too, every simulated finding would have the same cause.
+  if (isBroken && !open.isServing) {
+    const findings = await new RestartCheck([], editing).findings(null);
+    return { tested: null, singlePoints: [], restarts: null, findings };
+  }
+  const finishRestarts = beginRestarts(open, restartTester);
+  const tested = testTwin(open, onProgress);
+  open.results.push(...tested.report.risks);
+  const check = new TwinCheck(open, tested, site, editing);
+  const ofFailures = await check.findings(outageUsMax);
+  if (finishRestarts !== null) onProgress(fact('progressRestarts'));
+  const report = await finishRestarts?.();
+  const { results = [] } = report ?? {};
+  const limitUs = ofFailures.some(({ code }) => code === 'maxOutage') ? null : outageUsMax;
+  const ofRestarts = editing ? await new RestartCheck(results, editing).findings(limitUs) : [];
+  const reliable = results.filter(({ verdict }) => !isBroken || verdict === 'failed');
+  return {
+    tested,
+    singlePoints: check.singlePoints,
+    restarts: report ? { ...report, results: reliable } : null,
+    findings: [...ofFailures, ...ofRestarts].filter(
+      ({ code }) => !isBroken || STRUCTURAL.test(code),
+    ),
+  };
+}
+
+function placeOf(source: string, { servers }: Sources): Omit<FindingSite, 'deployment'> {
+  return { file: source, line: servers.has(source) ? null : 1 };
+}
+
+/** The same problem in several sources, such as a cluster that is down, is reported once. */
+async function statedFindings(
+  gathered: Gathered,
+  deployment: string | null,
+  sources: Sources,
+  editing: Editing | null,
+): Promise<readonly TwinFinding[]> {
+  const merged = new Map<string, [Problem, ...Problem[]]>();
+  for (const problem of problemsOf(gathered)) {
+    const { code, params, file, line } = problem;
+    const key = JSON.stringify([code, params, file, file && line]);
+    const known = merged.get(key);
+    merged.set(key, known ? [...known, problem] : [problem]);
+  }
+  const findings: TwinFinding[] = [];
+  for (const same of merged.values()) {
+    const [problem] = same;
+    const own = placeOf(problem.source, sources);
+    const finding = findingOfFact(problem, { deployment, ...own });
+    const all = problem.file === undefined ? new Set(same.map(({ source }) => source)) : [];
+    findings.push({
+      ...finding,
+      line: own.line === null ? null : finding.line,
+      evidence: { kind: 'fact', fact: problem, sources: [...all] },
+      tested: await editing?.fixer.forFact(problem),
+    });
+  }
+  return findings;
+}
+
+function guesses({ twin }: OpenTwin, site: DeploymentSite): readonly TwinFinding[] {
+  const facts = twin.assumptions.filter(({ code }) => GUESSES.test(code));
+  const evidence = { kind: 'guesses', facts, advice: fact('adviceCounts') } as const;
+  return facts.length === 0 ? [] : [findingOf('unknownCount', 'warning', site, evidence)];
+}
+
+function restartAssumptions({ run }: OpenTwin, results: readonly RestartResult[]): readonly Fact[] {
+  if (results.length === 0) return [fact('assumeStaysDown')];
+  const { podStartMs } = supervisionOf(run.setup, run.setup.processes[0]);
+  return [
+    fact('assumeSmallDataset', { seconds: podStartMs / 1_000 }),
+    fact('assumeScriptLogins'),
+    ...(results.some(({ kind }) => kind === 'rollout') ? [fact('assumeRollout')] : []),
+  ];
+}
