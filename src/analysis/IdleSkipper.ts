@@ -140,16 +140,19 @@ class IdleSkipper {
  * Advances a sandbox. Returns the sandbox, or an idle copy of it, at `untilUs`.
  *
  * @param lastInputUs the time of the last input, which may still be scheduled
+ * @param isSettled is asked after each simulated second, and ends the simulation early
  */
 export function* runAhead(
   sandbox: Sandbox,
   untilUs: number,
   maySkip: boolean,
   lastInputUs = sandbox.nowUs - SECOND_US,
+  isSettled?: (sandbox: Sandbox) => boolean,
 ): Steps<Sandbox> {
   const skipper = maySkip ? new IdleSkipper(sandbox, lastInputUs) : null;
   while (sandbox.nowUs < untilUs) {
     yield* sandbox.runTo(Math.min(untilUs, sandbox.nowUs + SECOND_US));
+    if (isSettled?.(sandbox) === true) break;
     const idle = skipper === null ? null : yield* skipper.skipTo(untilUs);
     if (idle !== null) return idle;
   }

@@ -42,6 +42,8 @@ export interface WatchOptions {
   readonly secondStep?: SecondStep;
   /** Whether to use an `IdleSkipper`. It requires `hasLightWorkload`. */
   readonly maySkip?: boolean;
+  /** Ends the observation early. */
+  readonly isSettled?: ((sandbox: Sandbox) => boolean) | undefined;
 }
 
 export function* watchFuture(
@@ -49,13 +51,13 @@ export function* watchFuture(
   { at, measure }: Present,
   inputs: readonly WorldInput[],
   forUs: number,
-  { secondStep, maySkip = false }: WatchOptions = {},
+  { secondStep, maySkip = false, isSettled }: WatchOptions = {},
 ): Steps<Observation> {
   const sandbox = Sandbox.ofWorld(engine, at.world);
   for (const input of inputs) sandbox.apply(input);
   const lastUs = at.nowUs + (secondStep?.afterUs ?? 0);
   sandbox.schedule((secondStep?.inputs ?? []).map((input) => ({ atUs: lastUs, input })));
-  const end = yield* runAhead(sandbox, at.nowUs + forUs, maySkip, lastUs);
+  const end = yield* runAhead(sandbox, at.nowUs + forUs, maySkip, lastUs, isSettled);
   const { world } = end;
   const availability = engine.observers.availability(world);
   const later = availability.outages.filter(({ toUs }) => toUs > at.nowUs);

@@ -9,7 +9,9 @@ import { measureImpact } from '../measureImpact.ts';
 import { serviceOf } from '../serviceOf.ts';
 import { configOf } from '../diagnosis/Scene.ts';
 import { watchFuture, type Present } from '../watchFuture.ts';
-import { playRun, resumeRun, type Snapshot, type WhatIfRun } from '../WhatIfRun.ts';
+import { finalWorkload, playRun, resumeRun, type Snapshot, type WhatIfRun } from '../WhatIfRun.ts';
+import { harmsIn } from './harmsIn.ts';
+import { SettleWatch } from './SettleWatch.ts';
 import type { Steps } from '../Sandbox.ts';
 
 /**
@@ -26,9 +28,15 @@ const OBSERVATION_US_MAX = 600 * SECOND_US;
  */
 const SECOND_ELECTION_TIMEOUTS = 7;
 
+/** Below this many commands a second, the clients cost less than an attempt to skip them. */
+const SKIPPED_RATE_MIN = 100;
+
 export interface Settled extends Present {
   /** Whether the simulated failures may use an `IdleSkipper`. */
   readonly maySkip: boolean;
+  readonly run: WhatIfRun;
+  /** Whether a simulated failure may end once it has settled. The page draws the whole observation. */
+  readonly mayEndEarly?: boolean;
 }
 
 export function* settle(engine: Engine, run: WhatIfRun, fromUs: number): Steps<Settled> {
@@ -36,12 +44,13 @@ export function* settle(engine: Engine, run: WhatIfRun, fromUs: number): Steps<S
 }
 
 export function* settleFrom(from: Snapshot, run: WhatIfRun): Steps<Settled> {
-  const maySkip = hasLightWorkload(run);
+  const maySkip = hasLightWorkload(run) && finalWorkload(run).ratePerSecond > SKIPPED_RATE_MIN;
   for (let at = from; ;) {
     const measure = measureImpact(run.setup, at);
-    const isSettled =
-      measure.unserved === 0 && measure.unlinkedReplicas.length === 0 && isDiscovered(at);
-    if (isSettled || at.nowUs >= from.nowUs + SETTLING_US) return { at, measure, maySkip };
+    const { states } = at.engine.observers.serviceStatusOf(at.world);
+    const running = new Set([...states.keys()].filter((node) => states[node] === 'up'));
+    const isSettled = harmsIn(run.setup, at, running, at).length === 0 && isDiscovered(at);
+    if (isSettled || at.nowUs >= from.nowUs + SETTLING_US) return { at, measure, maySkip, run };
     at = yield* resumeRun(at, run, at.nowUs + SETTLING_STEP_US);
   }
 }
@@ -94,13 +103,32 @@ export interface SimulatedLoss {
  */
 export function* simulateLoss(present: Settled, counted: DomainFailure): Steps<SimulatedLoss> {
   const [first, second] = observationsUs(present.at);
-  // Outside Cluster, the timeouts matter only if a master is lost or too few replicas remain.
-  const isMinor =
-    counted.independentMasters !== undefined &&
-    counted.place.masters.length + counted.unserved === 0;
+  const isMinor = isMinorLoss(counted);
   const short = yield* observe(present, counted, isMinor ? OBSERVATION_US : first);
   const mayRetry = short.result.unserved > 0 && counted.unserved === 0 && second > first;
   return mayRetry ? yield* observe(present, counted, second) : short;
+}
+
+/** Outside Cluster, the timeouts matter only if a master is lost or too few replicas remain. */
+function isMinorLoss({ independentMasters, place, unserved }: DomainFailure): boolean {
+  return independentMasters !== undefined && place.masters.length + unserved === 0;
+}
+
+/**
+ * The loss of a master stops writes at once, so it is over when the rest has settled. Any other loss
+ * can take effect later, when a Cluster notices it, or a master misses a replica that it needs.
+ */
+function watchOf({ at, run }: Settled, counted: DomainFailure): SettleWatch | null {
+  const { observers } = at.engine;
+  const needsReplicas = observers
+    .serviceStatusOf(at.world)
+    .masters.some(
+      (node) =>
+        Number(configOf(node, { observers, world: at.world }).get('min-replicas-to-write')) > 0,
+    );
+  const isImmediate = counted.place.masters.length > 0 || isMinorLoss(counted);
+  if (!isImmediate || needsReplicas || counted.unserved > 0 || !hasLightWorkload(run)) return null;
+  return new SettleWatch(run.setup, at, (node) => counted.place.nodes.includes(node));
 }
 
 function* observe(
@@ -112,8 +140,11 @@ function* observe(
     at: { engine },
     maySkip,
   } = present;
+  const watch =
+    present.mayEndEarly === true && !hasIncident(present) ? watchOf(present, counted) : null;
   const { future, world } = yield* watchFuture(engine, present, counted.inputs, watchedUs, {
     maySkip,
+    isSettled: watch?.isSettled.bind(watch),
   });
   const { unserved } = serviceOf(engine, world);
   const obstacles = unserved > 0 ? counted.obstacles : [];

@@ -42,5 +42,17 @@ export function addressNamed(world: World, name: string): string {
 
 function processNamed({ processes }: World, name: string): Process | undefined {
   const wanted = name.toLowerCase();
-  return processes.find((process) => hostnameOf(process.name) === wanted);
+  return processes.find((process) => knownHostnameOf(process.name) === wanted);
+}
+
+/** Sentinels resolve names for every hello message. A name depends only on the node's own. */
+const hostnames = new Map<string, string>();
+const HOSTNAMES_MAX = 4_096;
+
+function knownHostnameOf(node: string): string {
+  const known = hostnames.get(node);
+  if (known !== undefined) return known;
+  const hostname = hostnameOf(node);
+  if (hostnames.size < HOSTNAMES_MAX) hostnames.set(node, hostname);
+  return hostname;
 }

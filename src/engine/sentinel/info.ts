@@ -18,6 +18,9 @@ import {
   type Sentinel,
 } from './SentinelState.ts';
 
+/** The lines that a Sentinel uses, which are a tenth of a reply to INFO. */
+const READ_FIELDS = /\n(role|run_id|master_\w+|slave\w+|replica_announced):([^\r]*)/g;
+
 /**
  * Updates a node's record from its INFO reply.
  *
@@ -27,10 +30,7 @@ export function readInfo(me: Sentinel, node: Node, text: string): RoleReported |
   node.info = text;
   node.masterLinkDownMs = 0;
   let role: RoleReported | null = null;
-  for (const line of text.split('\r\n')) {
-    const colon = line.indexOf(':');
-    const value = line.slice(colon + 1);
-    const field = line.slice(0, colon);
+  for (const [, field = '', value = ''] of text.matchAll(READ_FIELDS)) {
     if (field === 'role') role = value === 'master' ? 'master' : 'slave';
     else if (field === 'run_id') readRunId(me, node, value);
     else if (field === 'master_link_down_since_seconds')

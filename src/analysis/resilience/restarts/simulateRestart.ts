@@ -8,17 +8,13 @@ import { finalWorkload, type Snapshot, type WhatIfRun } from '../../WhatIfRun.ts
 import { lengthUs, longestOutage } from '../../outcome.ts';
 import type { Sandbox, Steps } from '../../Sandbox.ts';
 import { observationsUs } from '../simulateLoss.ts';
-import { harmsIn, membersIn } from './harmsIn.ts';
+import { SettleWatch } from '../SettleWatch.ts';
 import { optionsOf } from './listRestarts.ts';
 import { causeOf, missingFiles, type Evidence } from './restartCause.ts';
 
 /** The longest wait for the first pods to become ready, and the longest observation of a restart. */
 const WARM_UP_US_MAX = 600 * SECOND_US;
 const OBSERVATION_US_MAX = 1_800 * SECOND_US;
-/** A deployment has converged once nothing has been wrong for this long. */
-const CONVERGED_US = 3 * SECOND_US;
-/** While the supervisor is at work, the harms are listed only this often. */
-const REVIEW_US = 10 * SECOND_US;
 /** This rate is enough to show a lost write, and keeps a long rollout cheap to simulate. */
 const COMMANDS_PER_MASTER = 20;
 
@@ -126,33 +122,18 @@ interface Observation {
  * Failing writes also get the time for a second failover.
  */
 function* observe(setup: RunSetup, before: Snapshot, sandbox: Sandbox): Steps<Observation> {
-  const {
-    engine: { observers },
-    world,
-  } = sandbox;
-  const members = membersIn(setup, before);
+  const watch = new SettleWatch(setup, before);
   const [firstUs, secondUs] = observationsUs(before);
   const supervisorUs = longestWaitUs(setup);
-  const isIdle = (): boolean => !observers.supervisorActivity(world).isAtWork;
-  let troubleAtUs = sandbox.nowUs;
-  while (sandbox.nowUs < before.nowUs + OBSERVATION_US_MAX) {
-    yield* sandbox.runTo(sandbox.nowUs + SECOND_US);
-    const wasAtWork = !isIdle();
-    yield* sandbox.runUntil(isIdle, SECOND_US, REVIEW_US);
-    const { actedAtUs } = observers.supervisorActivity(world);
-    const harms = harmsIn(setup, before, members, sandbox);
-    const has = (kind: Harm['kind']): boolean => harms.some((harm) => harm.kind === kind);
-    if (wasAtWork || harms.length > 0) troubleAtUs = sandbox.nowUs;
-    const patienceUs = supervisorUs + (has('unserved') ? secondUs : firstUs);
+  const isHarmFinal = (): boolean => {
+    const { actedAtUs } = sandbox.engine.observers.supervisorActivity(sandbox.world);
+    const patienceUs = supervisorUs + (watch.has('unserved') ? secondUs : firstUs);
     const isOverdue = sandbox.nowUs - Math.max(actedAtUs, before.nowUs) > patienceUs;
-    if (
-      has('crashLoop') ||
-      (isOverdue && harms.length > 0) ||
-      sandbox.nowUs - troubleAtUs >= CONVERGED_US
-    )
-      return { harms, isFinished: true };
-  }
-  return { harms: [], isFinished: false };
+    return watch.has('crashLoop') || (isOverdue && watch.harms.length > 0);
+  };
+  const isOver = (): boolean => isHarmFinal() || sandbox.nowUs >= before.nowUs + OBSERVATION_US_MAX;
+  const isFinished = (yield* watch.runUntilSettled(sandbox, isOver)) || isHarmFinal();
+  return { harms: watch.harms, isFinished };
 }
 
 /** The longest time for which a supervisor may do nothing, although it has not finished. */

@@ -2,12 +2,10 @@
 import { SECOND_US } from '../../../base/timeUnits.ts';
 import { hasPods } from '../../../formats/setup/supervisionOf.ts';
 import { holdsData } from '../../../protocol/deployment.ts';
-import type { Harm } from '../../../protocol/RestartReport.ts';
 import type { RunSetup } from '../../../protocol/RunSetup.ts';
 import type { ServerName } from '../../../protocol/servers/serverNames.ts';
 import type { VersionRisk } from '../../../protocol/servers/VersionSummary.ts';
 import {
-  CONVERGED_MS,
   NEW_MASTER,
   type UpgradeAction,
   type UpgradeMethod,
@@ -17,7 +15,7 @@ import type { NodeIndex, WorldInput } from '../../../protocol/WorldInput.ts';
 import { infoNumber } from '../../diagnosis/infoNumber.ts';
 import type { Snapshot } from '../../WhatIfRun.ts';
 import type { Sandbox, Steps } from '../../Sandbox.ts';
-import { harmsIn, membersIn } from '../restarts/harmsIn.ts';
+import { SettleWatch } from '../SettleWatch.ts';
 import { optionsOf } from '../restarts/listRestarts.ts';
 import { longestWaitUs } from '../restarts/simulateRestart.ts';
 import { observationsUs } from '../simulateLoss.ts';
@@ -26,7 +24,6 @@ import { replaceOnDelete, risksIn } from './versionRisks.ts';
 /** The time for which an operator leaves a process down. */
 const DOWN_US = SECOND_US;
 const POLL_US = 100_000;
-const SLOW_POLL_US = 500_000;
 const COMMAND_POLL_US = 10_000;
 const RELAXED = { directives: '--rdb-version-check relaxed' } as const;
 
@@ -46,7 +43,6 @@ export class Rehearsal {
   readonly #setup: RunSetup;
   readonly #before: Snapshot;
   readonly #goal: Goal;
-  readonly #members: ReadonlySet<NodeIndex>;
   readonly #patienceUs: number;
   #newMaster: readonly string[] = [];
 
@@ -55,7 +51,6 @@ export class Rehearsal {
     this.#setup = setup;
     this.#before = before;
     this.#goal = goal;
-    this.#members = membersIn(setup, before);
     this.#patienceUs = 2 * longestWaitUs(setup) + observationsUs(before)[0];
   }
 
@@ -134,28 +129,21 @@ export class Rehearsal {
   *#converge(): Steps<Problem | null> {
     const { sandbox } = this;
     const endUs = sandbox.nowUs + this.#patienceUs;
-    for (let troubleAtUs = sandbox.nowUs; sandbox.nowUs - troubleAtUs < CONVERGED_MS * 1_000;) {
-      yield* sandbox.runTo(sandbox.nowUs + SLOW_POLL_US);
-      const risks = risksIn(sandbox);
-      const risk = risks.find(
-        ({ id, nodes }) =>
-          id === 'invalidAddresses' || nodes.some((one) => this.restarted.has(one)),
-      );
-      if (risk !== undefined) return { risk, harms: [], error: '' };
-      const harms = this.#harms(risks);
-      const { isAtWork } = sandbox.engine.observers.supervisorActivity(sandbox.world);
-      if (harms.length === 0 && !isAtWork) continue;
-      troubleAtUs = sandbox.nowUs;
-      if (troubleAtUs > endUs) return { risk: null, harms, error: '' };
-    }
-    return null;
+    // An old master that needs a full sync from a newer one can rejoin only after its own restart.
+    const watch = new SettleWatch(this.#setup, this.#before, (node) =>
+      risksIn(sandbox).some(({ nodes }) => nodes.includes(node)),
+    );
+    const isOver = (): boolean => this.#riskOfRestarted() !== null || sandbox.nowUs > endUs;
+    const isSettled = yield* watch.runUntilSettled(sandbox, isOver);
+    const risk = this.#riskOfRestarted();
+    if (risk !== null) return { risk, harms: [], error: '' };
+    return isSettled ? null : { risk: null, harms: watch.harms, error: '' };
   }
 
-  /** An old master that needs a full sync from a newer one can rejoin only after its own restart. */
-  #harms(risks: readonly VersionRisk[]): readonly Harm[] {
-    const waiting = risks.flatMap(({ nodes }) => nodes);
-    const members = new Set([...this.#members].filter((node) => !waiting.includes(node)));
-    return harmsIn(this.#setup, this.#before, members, this.sandbox);
+  #riskOfRestarted(): VersionRisk | null {
+    const isOwn = ({ id, nodes }: VersionRisk): boolean =>
+      id === 'invalidAddresses' || nodes.some((one) => this.restarted.has(one));
+    return risksIn(this.sandbox).find(isOwn) ?? null;
   }
 
   #isCaughtUp(master: NodeIndex): boolean {

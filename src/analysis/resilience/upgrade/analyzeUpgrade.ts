@@ -123,7 +123,10 @@ function* rehearse(
     const crash = function* (moment: UpgradeCrash['moment'], ...[starts]: Parameters<OnDown>) {
       const master = masterNear(setup, sandbox, step);
       if (master !== undefined && !crashes.some((one) => one.moment === moment))
-        crashes.push({ moment, ...(yield* simulateCrash(sandbox, master, starts)) });
+        crashes.push({
+          moment,
+          ...(yield* simulateCrash({ setup, whole: before }, sandbox, master, starts)),
+        });
     };
     for (const action of step.actions) {
       const problem = yield* rehearsal.take(action, (starts) => crash('during', starts));

@@ -1,11 +1,13 @@
 /** Kills a master in the middle of an upgrade, and measures the cost. */
 import { SECOND_US } from '../../../base/timeUnits.ts';
-import { CONVERGED_MS, type UpgradeCrash } from '../../../protocol/UpgradeReport.ts';
+import type { RunSetup } from '../../../protocol/RunSetup.ts';
+import type { UpgradeCrash } from '../../../protocol/UpgradeReport.ts';
 import type { NodeIndex, WorldInput } from '../../../protocol/WorldInput.ts';
 import type { Snapshot } from '../../WhatIfRun.ts';
 import { isFullyServed } from '../../outcome.ts';
 import type { Steps } from '../../Sandbox.ts';
 import { costSince } from '../restarts/simulateRestart.ts';
+import { SettleWatch } from '../SettleWatch.ts';
 import { observationsUs } from '../simulateLoss.ts';
 import { risksIn } from './versionRisks.ts';
 
@@ -15,9 +17,11 @@ const REJOIN_US = 30 * SECOND_US;
 /**
  * A master that no supervisor restarts is restarted with its files once it has been replaced.
  *
+ * @param whole the deployment before the upgrade, with all its nodes
  * @param starts the inputs that finish a restart which is in progress
  */
 export function* simulateCrash(
+  { setup, whole }: { readonly setup: RunSetup; readonly whole: Snapshot },
   before: Snapshot,
   master: NodeIndex,
   starts: readonly WorldInput[] = [],
@@ -26,11 +30,16 @@ export function* simulateCrash(
   const { observers } = sandbox.engine;
   const { world } = sandbox;
   const isServed = (): boolean => isFullyServed(observers.availability(world));
-  const isIdle = (): boolean => !observers.supervisorActivity(world).isAtWork;
   for (const input of [{ type: 'node.kill', node: master } as const, ...starts])
     sandbox.apply(input);
-  yield* sandbox.runTo(sandbox.nowUs + SECOND_US);
-  yield* sandbox.runUntil(() => isServed() && isIdle(), SECOND_US, observationsUs(before)[1]);
+  const settleWithin = (forUs: number, isExcused?: () => boolean): Steps<boolean> => {
+    const endUs = sandbox.nowUs + forUs;
+    return new SettleWatch(setup, whole, isExcused).runUntilSettled(
+      sandbox,
+      () => sandbox.nowUs >= endUs,
+    );
+  };
+  yield* settleWithin(observationsUs(before)[1], () => true);
   const strandedNodes = (): readonly NodeIndex[] =>
     risksIn(sandbox)
       .filter(({ id }) => id === 'emptiedReplicas' || id === 'cannotStart' || id === 'syncWillFail')
@@ -43,13 +52,7 @@ export function* simulateCrash(
   if (isServed()) {
     if (observers.serviceStatusOf(world).states[master] !== 'up')
       sandbox.apply({ type: 'node.restart', node: master, files: 'kept' });
-    yield* sandbox.runTo(sandbox.nowUs + CONVERGED_MS * 1_000);
-    const shards = observers.serviceStatusOf(before.world).masters.length;
-    const hasRejoined = (): boolean => {
-      const { masters, unlinkedReplicas } = observers.serviceStatusOf(world);
-      return masters.length <= shards && unlinkedReplicas.length === 0 && isServed();
-    };
-    yield* sandbox.runUntil(hasRejoined, SECOND_US, REJOIN_US);
+    yield* settleWithin(REJOIN_US);
   }
   const stranded = isServed() ? [...new Set(strandedNodes())] : [];
   return { master, isServed: isServed(), stranded, ...costSince(before, sandbox) };

@@ -1,11 +1,11 @@
 /** Compares the roles in a deployment with those that it had before a restart. */
-import type { ServiceStatus } from '../../../engine/index.ts';
-import { hasSlots, isSentinel } from '../../../protocol/deployment.ts';
-import type { Harm } from '../../../protocol/RestartReport.ts';
-import type { RunSetup } from '../../../protocol/RunSetup.ts';
-import type { NodeIndex } from '../../../protocol/WorldInput.ts';
-import { isFullyServed } from '../../outcome.ts';
-import type { Sandbox } from '../../Sandbox.ts';
+import type { ServiceStatus } from '../../engine/index.ts';
+import { hasSlots, isSentinel } from '../../protocol/deployment.ts';
+import type { Harm } from '../../protocol/RestartReport.ts';
+import type { RunSetup } from '../../protocol/RunSetup.ts';
+import type { NodeIndex } from '../../protocol/WorldInput.ts';
+import { isFullyServed } from '../outcome.ts';
+import type { Sandbox } from '../Sandbox.ts';
 
 /** A container that its supervisor has restarted this often is in a crash loop. */
 const CRASH_LOOP_RESTARTS = 3;
