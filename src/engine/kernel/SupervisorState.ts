@@ -51,6 +51,12 @@ export interface Container {
   /** Whether the process was restarted, and its liveness probe has not passed since. */
   awaitsLiveness: boolean;
   isReady: boolean;
+  /** The time from which a ready container no longer holds up a rollout. */
+  availableAtUs: number;
+  /** Whether the container has been ready since its pod was created. */
+  wasReady: boolean;
+  /** The number of consecutive successes of the readiness probe. */
+  successes: number;
   /** The number of consecutive failures of each probe. */
   failures: Record<ProbeKind, number>;
   lastEnd: ContainerView['lastEnd'];

@@ -41,7 +41,8 @@ const SYSTEMD = { restartUs: 100_000, burst: 5, intervalUs: 10 * SECOND_US };
  * @returns the time until its restart, or null if the supervisor gives up
  */
 export function nextRestartUs(world: World, container: Container): number | null {
-  const { supervisor } = container.options;
+  const { supervisor, restartDelayMs } = container.options;
+  if (restartDelayMs > 0) return restartDelayMs * 1_000;
   switch (supervisor) {
     case 'kubernetes': {
       const noticeUs = nextBelow(world.random, randomStream(world.random, 'supervisor'), RELIST_US);

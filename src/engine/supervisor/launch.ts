@@ -19,7 +19,7 @@ export function scheduleStart(world: World, container: Container, afterUs: numbe
 
 export function onStartDue(world: World, container: Container): void {
   const process = processOf(world, container);
-  const { startRole } = container.options;
+  const { startRole, startRetryMs } = container.options;
   if (!container.needsRole || startRole === 'configured' || hasSlots(world.shared.setup))
     return launch(world, container, {});
   const names = masterNamesOf(world, process);
@@ -37,6 +37,7 @@ export function onStartDue(world: World, container: Container): void {
       sentinels: sentinelsFor(world, container),
       names,
       forcesFailover: startRole === 'sentinel-failover',
+      retryMs: startRetryMs,
     },
   });
 }

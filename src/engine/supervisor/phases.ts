@@ -32,6 +32,7 @@ export function enterPhase(world: World, container: Container, phase: ContainerP
   container.isReady = false;
   container.isInHook = false;
   container.awaitsServer = false;
+  container.successes = 0;
   container.failures = { startup: 0, liveness: 0, readiness: 0 };
   cancelTasks(world, container.node);
 }
@@ -50,11 +51,20 @@ export function memberOf(world: World, process: Process): Member {
   return { host: ip, port: process.port, hosts: [ip, hostnameOf(process.name)] };
 }
 
-/** The running Sentinels, as a Service lists them. The one in the container's own pod is first. */
-export function sentinelsFor(world: World, { node, pod }: Container): readonly Address[] {
+/**
+ * The running Sentinels, as a Service lists them. The one in the container's own pod is first.
+ *
+ * @param onlyOwn whether those of other pods are left out
+ */
+export function sentinelsFor(
+  world: World,
+  { node, pod }: Container,
+  onlyOwn = false,
+): readonly Address[] {
   const isOwn = ({ index }: Process): number => Number(containerOf(world, index).pod === pod);
   return world.processes
     .filter((one) => isSentinel(one) && one.index !== node && one.state !== 'dead')
+    .filter((one) => !onlyOwn || isOwn(one) === 1)
     .toSorted((a, b) => isOwn(b) - isOwn(a))
     .map((one) => memberOf(world, one));
 }

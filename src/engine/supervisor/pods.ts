@@ -48,6 +48,7 @@ export function replaceIfEnded(world: World, pod: number): void {
     container.needsRole ||= !isSentinel(processOf(world, container));
     container.afterExit = 'restart';
     container.podCreatedUs = world.nowUs;
+    container.wasReady = false;
     container.restarts = 0;
     container.lastExit = null;
     container.backOffUs = -1;

@@ -20,6 +20,7 @@ export function beginProbes(world: World, container: Container, isEstablished: b
   const { options } = container;
   container.hasPassedStartup = isEstablished || options.startup === null;
   container.isReady = isEstablished;
+  container.wasReady ||= isEstablished;
   if (container.hasPassedStartup && options.readiness === null) setReady(world, container, true);
   for (const kind of PROBE_KINDS) {
     const probe = options[kind];
@@ -49,7 +50,9 @@ export function onProbeDue(world: World, container: Container, kind: ProbeKind):
   if ((kind !== 'startup' && !hasPassedStartup) || hasTask(world, node, kind)) return;
   const process = processOf(world, container);
   const target = { hasData: holdsData(process), isInCluster: hasSlots(world.shared.setup) };
-  startTask(world, node, { is: kind, with: { probe, self: memberOf(world, process), ...target } });
+  const check = (container.wasReady ? probe.laterCheck : undefined) ?? probe.check;
+  const job = { probe: { ...probe, check }, self: memberOf(world, process), ...target };
+  startTask(world, node, { is: kind, with: job });
 }
 
 export function onProbeResult(
@@ -60,6 +63,10 @@ export function onProbeResult(
 ): void {
   const { options, failures } = container;
   failures[kind] = hasPassed ? 0 : failures[kind] + 1;
+  if (kind === 'readiness') {
+    container.successes = hasPassed ? container.successes + 1 : 0;
+    if (hasPassed && container.successes < (options.readiness?.successes ?? 1)) return;
+  }
   if (!hasPassed && failures[kind] < (options[kind]?.failures ?? 0)) return;
   if (kind === 'readiness') return setReady(world, container, hasPassed);
   if (!hasPassed) {
@@ -74,6 +81,8 @@ export function onProbeResult(
 function setReady(world: World, container: Container, isReady: boolean): void {
   if (container.isReady === isReady) return;
   container.isReady = isReady;
+  container.wasReady ||= isReady;
+  container.availableAtUs = world.nowUs + container.options.minReadyMs * 1_000;
   world.cause = emit(world, container.node, isReady ? 'pod.ready' : 'pod.notReady');
 }
 

@@ -19,7 +19,7 @@ import type { HandOverResult } from './scripts/handOver.ts';
 import { hasTask, startTask, supervisorOf } from './tasks.ts';
 import { handOverJob, type Manner } from './terminate.ts';
 
-/** The interval at which a rollout checks whether the deployment has converged. */
+/** The interval at which a rollout checks whether the deployment has converged or is available. */
 const POLL_US = 100_000;
 const ROLLOUTS_MAX = 20;
 /** A slot that is left in migration on purpose must not hold a rollout up. */
@@ -117,9 +117,13 @@ function isClear(world: World, rollout: Rollout): boolean {
     rollout.waitsFor = [];
     return whyNodesUnsettled(world, EVERY_SLOT) === null;
   }
-  const unready = supervisorOf(world).containers.filter(({ isReady }) => !isReady);
+  const { containers } = supervisorOf(world);
+  const unready = containers.filter(({ isReady }) => !isReady);
   rollout.waitsFor = unready.map(({ node }) => node);
-  return unready.length === 0;
+  if (unready.length > 0) return false;
+  const isEarly = containers.some(({ availableAtUs }) => availableAtUs > world.nowUs);
+  if (isEarly) scheduleRollout(world, POLL_US);
+  return !isEarly;
 }
 
 function finishIfReady(world: World, rollout: Rollout, step: Step): boolean {

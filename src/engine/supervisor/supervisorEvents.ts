@@ -65,7 +65,7 @@ function deliver(world: World, task: Task, answer: Answer): void {
   if (container.stamp !== stamp) return;
   world.cause = container.cause;
   if (job.is === 'findMasters') launch(world, container, ended.result as Record<string, string>);
-  else if (job.is === 'preStop') endHook(world, container);
+  else if (job.is === 'preStop' || job.is === 'awaitFailover') endHook(world, container);
   else if (job.is === 'handOver') onHandOverResult(world, node, ended.result as HandOverResult);
   else onProbeResult(world, container, job.is, ended.result as boolean);
   if (container.isReady !== isReady) advanceRollout(world);

@@ -27,7 +27,12 @@ import { addressNamed } from '../network/names.ts';
 import type { Answer } from '../operator/Program.ts';
 import { asCommand } from '../server/Command.ts';
 import { findMasters, type FindMastersJob } from './scripts/findMasters.ts';
-import { handOver, type HandOverJob } from './scripts/handOver.ts';
+import {
+  awaitFailover,
+  handOver,
+  type AwaitFailoverJob,
+  type HandOverJob,
+} from './scripts/handOver.ts';
 import { runProbe, type ProbeJob } from './scripts/probe.ts';
 import { reconcile, type ReconcileJob } from './scripts/reconcile.ts';
 import type { Script, ScriptStep } from './scripts/Script.ts';
@@ -36,6 +41,7 @@ import type { Script, ScriptStep } from './scripts/Script.ts';
 export type Job =
   | { readonly is: ProbeKind; readonly with: ProbeJob }
   | { readonly is: 'preStop' | 'handOver'; readonly with: HandOverJob }
+  | { readonly is: 'awaitFailover'; readonly with: AwaitFailoverJob }
   | { readonly is: 'findMasters'; readonly with: FindMastersJob }
   | { readonly is: 'reconcile'; readonly with: ReconcileJob };
 
@@ -145,6 +151,8 @@ function begin(job: Job): Script<unknown> {
     case 'preStop':
     case 'handOver':
       return handOver(job.with);
+    case 'awaitFailover':
+      return awaitFailover(job.with);
     case 'findMasters':
       return findMasters(job.with);
     case 'reconcile':

@@ -4,12 +4,17 @@
  */
 import { SECOND_US } from '../../base/timeUnits.ts';
 import { hasSlots, isSentinel } from '../../protocol/deployment.ts';
-import type { EndReason, PreStopHook } from '../../protocol/supervisor/Supervision.ts';
+import type {
+  EndReason,
+  PreStopHook,
+  SupervisionSetup,
+} from '../../protocol/supervisor/Supervision.ts';
 import type { Container } from '../kernel/SupervisorState.ts';
 import { emit } from '../kernel/trace.ts';
 import type { World } from '../kernel/World.ts';
 import { onSigterm } from '../replication/shutdown.ts';
 import { killServer } from '../server/process.ts';
+import { masterNamesOf } from './masterNames.ts';
 import { containersOf, enterPhase, memberOf, processOf, sentinelsFor, setTimer } from './phases.ts';
 import type { HandOverJob } from './scripts/handOver.ts';
 import { noteSigterm } from './servingMaster.ts';
@@ -39,12 +44,23 @@ export function terminate(
   if (manner === 'none' || graceUs === 0) return endHook(world, container);
   if (isSentinel(processOf(world, container))) {
     container.awaitsServer = true;
+    if (container.options.preStopUntil === 'announced') return beginAwaitFailover(world, container);
     // The pod's server may begin its own hook later in this event.
     return setTimer(world, container, 'signal', world.nowUs);
   }
-  const job = handOverJob(world, container, manner);
+  const job = handOverJob(world, container, manner, container.options);
   if (job === null) endHook(world, container);
   else startTask(world, container.node, { is: 'preStop', with: job });
+}
+
+function beginAwaitFailover(world: World, container: Container): void {
+  const process = processOf(world, container);
+  const servers = containersOf(world, container.pod)
+    .map((one) => processOf(world, one))
+    .filter((one) => !isSentinel(one))
+    .map((one) => memberOf(world, one));
+  const job = { sentinel: memberOf(world, process), names: masterNamesOf(world, process), servers };
+  startTask(world, container.node, { is: 'awaitFailover', with: job });
 }
 
 /** @returns null if the process is no master, or if nothing could fail it over */
@@ -52,14 +68,15 @@ export function handOverJob(
   world: World,
   container: Container,
   hook: HandOverJob['hook'],
+  { preStopSentinel, preStopUntil = 'auto' }: SupervisionSetup = {},
 ): HandOverJob | null {
   const process = processOf(world, container);
-  const sentinels = sentinelsFor(world, container);
+  const sentinels = sentinelsFor(world, container, preStopSentinel === 'own');
   const canFailOver = hasSlots(world.shared.setup) || sentinels.length > 0;
   if (!canFailOver || isSentinel(process) || world.servers[process.index]?.isReplica !== false)
     return null;
   world.cause = emit(world, container.node, 'pod.handingOver');
-  return { hook, self: memberOf(world, process), sentinels };
+  return { hook, until: preStopUntil, self: memberOf(world, process), sentinels };
 }
 
 /** Called when the hook's commands have ended. */

@@ -10,7 +10,7 @@ import { durationUs } from '../faults/parseFault.ts';
 import { probeOf } from '../setup/supervisionOf.ts';
 import { integerOf, MILLISECONDS, oneOf, type Setting } from './Setting.ts';
 
-const OPTION = /,? (every|timeout|failures|after) /;
+const OPTION = /,? (every|timeout|failures|after|successes|then) /;
 /** The phrases that the page and the manual use for the two usual checks. */
 const PHRASES: readonly (readonly [RegExp, string])[] = [
   [/^answers ping$/, 'ping'],
@@ -25,13 +25,15 @@ export function readProbe(setting: Setting): Probe | null {
   if (check === 'none') return null;
   let probe = probeOf(check);
   for (let at = 0; at < options.length; at += 2)
-    probe = { ...probe, ...readOption(setting.name, options[at] ?? '', options[at + 1] ?? '') };
+    probe = { ...probe, ...readOption(setting, options[at] ?? '', options[at + 1] ?? '') };
   return probe;
 }
 
-function readOption(probe: string, option: string, value: string): Partial<Probe> {
-  const given = { name: `${probe} ${option}`, value };
+function readOption(probe: Setting, option: string, value: string): Partial<Probe> {
+  const given = { ...probe, name: `${probe.name} ${option}`, value };
   if (option === 'failures') return { failures: integerOf(given, 1, PROBE_FAILURES_MAX) };
+  if (option === 'successes') return { successes: integerOf(given, 1, PROBE_FAILURES_MAX) };
+  if (option === 'then') return { laterCheck: oneOf(given, PROBE_CHECKS) };
   if (option === 'every') return { periodMs: millisecondsOf(given, PROBE_PERIOD_MS_MIN) };
   if (option === 'timeout') return { timeoutMs: millisecondsOf(given, 1) };
   return { initialDelayMs: millisecondsOf(given, 0) };

@@ -6,17 +6,22 @@ import { probeOf } from '../setup/supervisionOf.ts';
 export const SUPERVISION_SETTINGS = {
   supervisor: 'supervisor',
   restart: 'restart-policy',
+  restartDelayMs: 'restart-delay',
   volume: 'volume',
   configVolume: 'config-volume',
   address: 'pod-address',
   startRole: 'start-role',
+  startRetryMs: 'start-retry',
   podStartMs: 'pod-start',
   gracePeriodMs: 'grace-period',
   preStop: 'pre-stop',
+  preStopSentinel: 'pre-stop-sentinel',
+  preStopUntil: 'pre-stop-until',
   preStopSleepMs: 'pre-stop-sleep',
   startup: 'startup-probe',
   liveness: 'liveness',
   readiness: 'readiness',
+  minReadyMs: 'min-ready',
   memoryLimitBytes: 'memory-limit',
   reconcileMs: 'operator-interval',
 } as const satisfies Readonly<Record<keyof Supervision, string>>;
@@ -35,7 +40,8 @@ export function supervisionValues(options: Supervision): Readonly<Record<string,
   );
 }
 
-function probeText({ check, periodMs, timeoutMs, failures, initialDelayMs }: Probe): string {
+function probeText(probe: Probe): string {
+  const { check, periodMs, timeoutMs, failures, initialDelayMs, successes, laterCheck } = probe;
   const usual = probeOf(check);
   return [
     check,
@@ -43,6 +49,8 @@ function probeText({ check, periodMs, timeoutMs, failures, initialDelayMs }: Pro
     ...(timeoutMs === usual.timeoutMs ? [] : ['timeout', durationText(timeoutMs)]),
     ...(failures === usual.failures ? [] : ['failures', failures]),
     ...(initialDelayMs === usual.initialDelayMs ? [] : ['after', durationText(initialDelayMs)]),
+    ...(successes === undefined ? [] : ['successes', successes]),
+    ...(laterCheck === undefined ? [] : ['then', laterCheck]),
   ].join(' ');
 }
 

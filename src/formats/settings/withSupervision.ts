@@ -4,6 +4,8 @@
  */
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 import {
+  HOOK_ENDS,
+  HOOK_SENTINELS,
   MEMORY_LIMIT_BYTES_MAX,
   POD_ADDRESSES,
   PRE_STOP_HOOKS,
@@ -35,6 +37,11 @@ const READERS: Readonly<Record<SupervisionSettingName, Reader>> = {
   'pod-start': (setting) => ({ podStartMs: millisecondsOf(setting) }),
   'grace-period': (setting) => ({ gracePeriodMs: millisecondsOf(setting) }),
   'pre-stop': (setting) => ({ preStop: oneOf(setting, PRE_STOP_HOOKS) }),
+  'pre-stop-sentinel': (setting) => ({ preStopSentinel: oneOf(setting, HOOK_SENTINELS) }),
+  'pre-stop-until': (setting) => ({ preStopUntil: oneOf(setting, HOOK_ENDS) }),
+  'restart-delay': (setting) => ({ restartDelayMs: millisecondsOf(setting) }),
+  'start-retry': (setting) => ({ startRetryMs: millisecondsOf(setting) }),
+  'min-ready': (setting) => ({ minReadyMs: millisecondsOf(setting) }),
   'pre-stop-sleep': (setting) => ({ preStopSleepMs: millisecondsOf(setting) }),
   'operator-interval': (setting) => ({ reconcileMs: millisecondsOf(setting) }),
   'startup-probe': (setting) => ({ startup: readProbe(setting) }),

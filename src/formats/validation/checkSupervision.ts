@@ -1,6 +1,8 @@
 /** Validates the supervision options of a setup or of one process. An absent option stays absent. */
 import {
   GUESSED_PARTS,
+  HOOK_ENDS,
+  HOOK_SENTINELS,
   MEMORY_LIMIT_BYTES_MAX,
   POD_ADDRESSES,
   PRE_STOP_HOOKS,
@@ -35,6 +37,12 @@ const probe: Reader<Probe | null> = (check, value, name) => {
     periodMs: whole('periodMs', PROBE_PERIOD_MS_MIN),
     timeoutMs: whole('timeoutMs', 1),
     failures: whole('failures', 1, PROBE_FAILURES_MAX),
+    ...(given['successes'] !== undefined && {
+      successes: whole('successes', 1, PROBE_FAILURES_MAX),
+    }),
+    ...(given['laterCheck'] !== undefined && {
+      laterCheck: check.choice(given['laterCheck'], `${name}.laterCheck`, PROBE_CHECKS),
+    }),
   };
 };
 
@@ -53,7 +61,12 @@ const READERS: { readonly [Name in keyof Supervision]: Reader<Supervision[Name]>
   podStartMs: duration,
   gracePeriodMs: duration,
   preStop: choiceOf(PRE_STOP_HOOKS),
+  preStopSentinel: choiceOf(HOOK_SENTINELS),
+  preStopUntil: choiceOf(HOOK_ENDS),
   preStopSleepMs: duration,
+  restartDelayMs: duration,
+  startRetryMs: duration,
+  minReadyMs: duration,
   reconcileMs: duration,
   startup: probe,
   liveness: probe,

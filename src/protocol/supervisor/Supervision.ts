@@ -36,6 +36,10 @@ export interface Probe {
   readonly timeoutMs: number;
   /** The number of consecutive failures after which the probe counts as failed. */
   readonly failures: number;
+  /** The number of consecutive successes after which a container is ready. If absent, it is 1. */
+  readonly successes?: number;
+  /** The check that replaces `check` once the pod has been ready. */
+  readonly laterCheck?: ProbeCheck;
 }
 
 export const PROBE_KINDS = ['startup', 'liveness', 'readiness'] as const;
@@ -53,6 +57,19 @@ export const PRE_STOP_HOOKS = [
   'failover-without-wait',
 ] as const;
 export type PreStopHook = (typeof PRE_STOP_HOOKS)[number];
+
+/** Whether a hook sends SENTINEL FAILOVER to any running Sentinel, or only to the one in its pod. */
+export const HOOK_SENTINELS = ['any', 'own'] as const;
+
+/**
+ * The event at which a failover hook under Sentinel ends:
+ * - `auto`: as `PRE_STOP_HOOKS` describes. A Sentinel's hook waits for that of the server in its pod;
+ * - `requested`: SENTINEL FAILOVER was sent;
+ * - `announced`: the Sentinel names another master. A Sentinel's hook waits for this, too;
+ * - `demoted`: the server has become a replica.
+ */
+export const HOOK_ENDS = ['auto', 'requested', 'announced', 'demoted'] as const;
+export type HookEnd = (typeof HOOK_ENDS)[number];
 
 /**
  * How a server outside Cluster chooses its role when its configuration file is created anew:
@@ -82,17 +99,23 @@ export const POD_ADDRESSES = ['hostname', 'ip', 'fixed'] as const;
 export interface Supervision {
   readonly supervisor: SupervisorName;
   readonly restart: (typeof RESTART_POLICIES)[number];
+  /** A fixed delay before each restart, as in Swarm, or 0 for the supervisor's own back-off. */
+  readonly restartDelayMs: number;
   /** The volume of the data files and nodes.conf. */
   readonly volume: Volume;
   /** The volume of the configuration file, or null if it is kept with the data. */
   readonly configVolume: Volume | null;
   readonly address: (typeof POD_ADDRESSES)[number];
   readonly startRole: StartRole;
+  /** The time for which a start-up script retries PING on the master that the Sentinels name. */
+  readonly startRetryMs: number;
   /** The time from the end of a deleted pod to the start of its successor's processes. */
   readonly podStartMs: number;
   /** The time from the start of the preStop hook to SIGKILL. */
   readonly gracePeriodMs: number;
   readonly preStop: PreStopHook;
+  readonly preStopSentinel: (typeof HOOK_SENTINELS)[number];
+  readonly preStopUntil: HookEnd;
   /** A wait between the preStop hook's commands and SIGTERM. */
   readonly preStopSleepMs: number;
   /** Until this probe has passed once, the other two do not run. If it fails, the process restarts. */
@@ -100,6 +123,8 @@ export interface Supervision {
   readonly liveness: Probe | null;
   /** Without this probe, a container is ready as soon as it has started. */
   readonly readiness: Probe | null;
+  /** The time for which a pod must have been ready before a rollout stops the next one. */
+  readonly minReadyMs: number;
   /** The resident memory above which the kernel kills the process, or 0 for no limit. */
   readonly memoryLimitBytes: number;
   /** The interval at which an operator repairs roles and membership, or 0 for no operator. */
@@ -111,9 +136,9 @@ export type SupervisionSetup = Partial<Supervision>;
 
 /**
  * The parts of an imported deployment that may not have been understood. `files` stands for the
- * server's persistence and its data directory.
+ * server's persistence and its data directory, and `operator` for the repairs of a Kubernetes operator.
  */
-export const GUESSED_PARTS = [...PROBE_KINDS, 'preStop', 'startRole', 'files'] as const;
+export const GUESSED_PARTS = [...PROBE_KINDS, 'preStop', 'startRole', 'files', 'operator'] as const;
 export type GuessedPart = (typeof GUESSED_PARTS)[number];
 
 /** The longest duration of any option, in ms. */

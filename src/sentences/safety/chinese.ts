@@ -74,6 +74,7 @@ export const chinese: Translated<typeof english> = {
   harm_notRejoined: '{{length}} 后，{{nodes}} 仍未重新加入部署。',
   harm_stuck: '滚动更新仍在等待 {{nodes}} 就绪。',
   restartUnfinished: '{{length}} 后部署仍未收敛，因此结果未知。',
+  restartUntested: '没有模拟 Kubernetes Operator，因此未测试这种重启。',
   restartGuessed: '结果取决于无法理解的探针、钩子、脚本或设置，因此未知。',
   cause_noPersistence:
     '{{name}} 没有启用持久化。如果主节点在故障转移之前重启，它会以空数据集启动，副本也会随之同步为空。',

@@ -91,6 +91,7 @@ export const english = {
   harm_stuck: 'The rollout is still waiting for {{nodes}} to become ready.',
   restartUnfinished:
     'The result is unknown, because the deployment had not converged after {{length}}.',
+  restartUntested: 'This restart was not tested, because the Kubernetes operator is not simulated.',
   restartGuessed:
     'The result is unknown, because it depends on a probe, a hook, a script or a setting that was not understood.',
   cause_noPersistence:

@@ -25,6 +25,7 @@ export function describeRestart(restart: Restart, nameOf: NameOf, t: T): string 
 export function describeRestartEffect(result: RestartResult, nameOf: NameOf, t: T): string {
   const { verdict, harms, guessed, lost, atRisk, outageUs, watchedUs } = result;
   const length = formatDuration(watchedUs);
+  if (guessed.includes('operator')) return t('safety.restartUntested');
   if (verdict === 'unknown')
     return guessed.length > 0
       ? t('safety.restartGuessed')

@@ -97,7 +97,11 @@ function withRemedy(setup: RunSetup, remedy: RestartRemedy): RunSetup {
         ...(!isAddressed && { address: 'hostname' }),
       });
     case 'failoverHook':
-      return withSupervisionOptions(setup, { preStop: 'failover', preStopSleepMs: 0 });
+      return withSupervisionOptions(setup, {
+        preStop: 'failover',
+        preStopUntil: 'auto',
+        preStopSleepMs: 0,
+      });
     case 'syncReadiness':
       return withSupervisionOptions(setup, { readiness: probeOf('sync') });
     case 'tolerantProbes':

@@ -27,6 +27,18 @@ const UNUSED: Readonly<Record<Restart['kind'], readonly GuessedPart[]>> = {
   rollout: [],
 };
 
+/** An operator decides the roles after a restart, so a simulation without it would show nothing. */
+const UNTESTED = {
+  verdict: 'unknown',
+  cause: null,
+  harms: [],
+  lost: 0,
+  atRisk: 0,
+  outageUs: 0,
+  watchedUs: 0,
+  fix: [],
+} as const;
+
 /** Returns the deployment once its pods are ready. A workload that stresses nothing is reduced. */
 export function* warmUp(run: WhatIfRun, from: Snapshot): Steps<Snapshot> {
   const sandbox = from.fork();
@@ -54,6 +66,8 @@ export function* simulateRestart(
   before: Snapshot,
   restart: Restart,
 ): Steps<RestartResult> {
+  const guessed = guessedIn(setup, restart);
+  if (guessed.includes('operator')) return { ...restart, ...UNTESTED, guessed };
   const sandbox = before.fork();
   const {
     engine: { observers },
@@ -73,7 +87,6 @@ export function* simulateRestart(
     ),
   };
   const files = missingFiles(setup, before, restart);
-  const guessed = guessedIn(setup, restart);
   const found = causeOf(evidence, files);
   // A script that was not understood may prevent the harm, but it cannot bring back missing files.
   const isCertain = guessed.length === 0 || (found === files && !guessed.includes('files'));
@@ -141,11 +154,13 @@ export function longestWaitUs(setup: RunSetup): number {
   const waitsMs = [...setup.processes.keys()].map((node) => {
     const options = optionsOf(setup, node);
     const probesMs = PROBE_KINDS.map((kind) => {
-      const { initialDelayMs = 0, periodMs = 0, failures = 0 } = options[kind] ?? {};
-      return initialDelayMs + periodMs * (kind === 'readiness' ? 2 : failures + 1);
+      const { initialDelayMs = 0, periodMs = 0, failures = 0, successes = 1 } = options[kind] ?? {};
+      return initialDelayMs + periodMs * (kind === 'readiness' ? successes + 1 : failures + 1);
     });
-    const { gracePeriodMs, podStartMs, reconcileMs } = options;
-    return Math.max(gracePeriodMs, podStartMs, ...probesMs) + 2 * reconcileMs;
+    const { gracePeriodMs, podStartMs, reconcileMs, restartDelayMs, startRetryMs, minReadyMs } =
+      options;
+    const startMs = Math.max(podStartMs, restartDelayMs) + startRetryMs;
+    return Math.max(gracePeriodMs, startMs, ...probesMs) + minReadyMs + 2 * reconcileMs;
   });
   return Math.max(...waitsMs) * 1_000;
 }

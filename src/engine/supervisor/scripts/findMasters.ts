@@ -1,5 +1,5 @@
 /** The start-up script that asks the Sentinels for the master. Rule SU9 in supervisor/SPEC.md. */
-import { isFine } from '../../operator/Program.ts';
+import { errorIn, isFine } from '../../operator/Program.ts';
 import {
   ask,
   isAt,
@@ -17,10 +17,13 @@ export interface FindMastersJob {
   readonly names: readonly string[];
   /** Whether a server that the Sentinels still name as the master has them replace it first. */
   readonly forcesFailover: boolean;
+  /** The time for which the script retries PING on the master, or 0 if it sends none. */
+  readonly retryMs: number;
 }
 
 /** The time that the script gives a failover that it has requested. */
 const FAILOVER_WAIT_MS = 10_000;
+const PINGS = 3;
 
 /**
  * @returns `host port` for each name that a Sentinel knows, or an empty string where the process
@@ -40,10 +43,32 @@ function* findMaster(job: FindMastersJob, name: string): Script<Address | null> 
   for (const sentinel of job.sentinels) {
     const master = yield* masterAccordingTo(sentinel, name);
     if (master === null) continue;
+    if (job.retryMs > 0) return yield* reachableMaster(job, sentinel, name, master);
     if (!job.forcesFailover || !isAt(job.self, master)) return master;
     if (!isFine(yield* ask(sentinel, 'SENTINEL', 'FAILOVER', name))) return master;
     yield* sleep(FAILOVER_WAIT_MS);
     return (yield* masterAccordingTo(sentinel, name)) ?? master;
   }
   return null;
+}
+
+/** After the last failed PING, the script requests a failover even if one has just ended. */
+function* reachableMaster(
+  { retryMs, forcesFailover }: FindMastersJob,
+  sentinel: Address,
+  name: string,
+  first: Address,
+): Script<Address | null> {
+  let master = first;
+  for (let ping = 0; ping < PINGS; ping++) {
+    if (isFine(yield* ask(master, 'PING'))) return master;
+    yield* sleep(Math.round(retryMs / PINGS));
+    master = (yield* masterAccordingTo(sentinel, name)) ?? master;
+  }
+  if (forcesFailover) {
+    const reply = yield* ask(sentinel, 'SENTINEL', 'FAILOVER', name);
+    if (errorIn(reply)?.startsWith('NOGOODSLAVE')) return null;
+  }
+  yield* sleep(FAILOVER_WAIT_MS);
+  return (yield* masterAccordingTo(sentinel, name)) ?? master;
 }

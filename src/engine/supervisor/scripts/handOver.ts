@@ -1,5 +1,5 @@
 /** The preStop hook that hands a master's role to a replica. Rule SU11 in supervisor/SPEC.md. */
-import type { PreStopHook } from '../../../protocol/supervisor/Supervision.ts';
+import type { HookEnd, PreStopHook } from '../../../protocol/supervisor/Supervision.ts';
 import { errorIn, isFine, listIn } from '../../operator/Program.ts';
 import { preferReplica } from './preferReplica.ts';
 import {
@@ -18,6 +18,7 @@ import {
 
 export interface HandOverJob {
   readonly hook: Exclude<PreStopHook, 'none'>;
+  readonly until: HookEnd;
   readonly self: Member;
   /** Empty in a cluster. */
   readonly sentinels: readonly Address[];
@@ -33,6 +34,8 @@ const POLL_MS = 200;
 const CLUSTER_WAIT_MS = 6_000;
 /** The wait for the Sentinels, and the longest pause of writes. It fits the default grace period. */
 const SENTINEL_WAIT_MS = 20_000;
+/** The wait until the Sentinels have turned the former master into a replica. */
+const DEMOTION_WAIT_MS = 30_000;
 
 export function* handOver(job: HandOverJob): Script<HandOverResult> {
   const info = yield* replicationOf(job.self);
@@ -55,9 +58,11 @@ function bestReplica(info: Fields): Address | undefined {
 function* inCluster({ hook, self }: HandOverJob, successor: Address): Script<HandOverResult> {
   if (!isFine(yield* ask(successor, 'CLUSTER', 'FAILOVER'))) return 'failed';
   if (hook === 'failover-without-wait') return 'done';
-  return yield* awaitHandOver(CLUSTER_WAIT_MS, function* () {
-    return (yield* replicationOf(self)).get('role') === 'slave';
-  });
+  return yield* awaitHandOver(CLUSTER_WAIT_MS, () => isReplica(self));
+}
+
+function* isReplica(server: Address): Script<boolean> {
+  return (yield* replicationOf(server)).get('role') === 'slave';
 }
 
 function* withSentinels(job: HandOverJob): Script<HandOverResult> {
@@ -75,18 +80,37 @@ function* withSentinels(job: HandOverJob): Script<HandOverResult> {
 }
 
 function* throughSentinel(
-  { hook, self }: HandOverJob,
+  { hook, until, self }: HandOverJob,
   sentinel: Address,
   name: string,
 ): Script<HandOverResult> {
   if (hook === 'failover') yield* ask(self, 'CLIENT', 'PAUSE', String(SENTINEL_WAIT_MS), 'WRITE');
   const reply = yield* ask(sentinel, 'SENTINEL', 'FAILOVER', name);
   if (!isFine(reply) && errorIn(reply)?.startsWith('INPROG') !== true) return 'failed';
-  if (hook === 'failover-without-wait') return 'done';
+  if (hook === 'failover-without-wait' || until === 'requested') return 'done';
+  if (until === 'demoted') return yield* awaitHandOver(DEMOTION_WAIT_MS, () => isReplica(self));
   return yield* awaitHandOver(SENTINEL_WAIT_MS, function* () {
     const master = yield* masterAccordingTo(sentinel, name);
     return master !== null && !isAt(self, master);
   });
+}
+
+export interface AwaitFailoverJob {
+  readonly sentinel: Address;
+  readonly names: readonly string[];
+  /** The servers in the Sentinel's pod. */
+  readonly servers: readonly Member[];
+}
+
+/** The hook of a Sentinel, which ends when that Sentinel names no master in its own pod. */
+export function* awaitFailover({ sentinel, names, servers }: AwaitFailoverJob): Script<void> {
+  const isElsewhere = function* (name: string): Script<boolean> {
+    const master = yield* masterAccordingTo(sentinel, name);
+    return master !== null && !servers.some((server) => isAt(server, master));
+  };
+  for (const name of names)
+    if (!(yield* isElsewhere(name)))
+      yield* awaitHandOver(SENTINEL_WAIT_MS, () => isElsewhere(name));
 }
 
 function* awaitHandOver(forMs: number, isDone: () => Script<boolean>): Script<HandOverResult> {

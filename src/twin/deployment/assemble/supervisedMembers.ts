@@ -18,6 +18,7 @@ const CODES: Readonly<Record<GuessedPart, string>> = {
   preStop: 'unknownHook',
   startRole: 'unknownStart',
   files: 'unknownFolder',
+  operator: 'unknownRestart',
 };
 
 export function supervisedMembers(
