@@ -1,5 +1,6 @@
 /** Reads the imported files that deploy servers, with the same code as `slotscope check`. */
 import type { DeploymentFiles, ReadFile } from '../twin/deployment/readDeployments.ts';
+import { Secrets } from '../twin/secrets/Secrets.ts';
 import { gather, withoutSource, type Gathered } from '../twin/texts/gather.ts';
 import type { TextReading } from '../twin/texts/TextReading.ts';
 import { engineChecks } from './engineChecks.ts';
@@ -9,6 +10,7 @@ export interface ImportedDeployments extends DeploymentFiles {
   readonly files: readonly ReadFile[];
   /** The index of the deployment that the form shows. */
   readonly chosen: number;
+  readonly secrets: Secrets;
 }
 
 export const NO_DEPLOYMENTS: ImportedDeployments = {
@@ -18,6 +20,7 @@ export const NO_DEPLOYMENTS: ImportedDeployments = {
   facts: [],
   used: new Set(),
   chosen: 0,
+  secrets: new Secrets(),
 };
 
 export function isDeploymentFile({ kind }: TextReading): boolean {
@@ -28,16 +31,23 @@ export function isDeploymentFile({ kind }: TextReading): boolean {
 export async function readImportedFiles(files: readonly ReadFile[]): Promise<ImportedDeployments> {
   const mayDeploy = ({ readings }: ReadFile): boolean =>
     readings.length === 0 || readings.some(isDeploymentFile);
-  if (!files.some(mayDeploy)) return { ...NO_DEPLOYMENTS, files };
+  const secrets = new Secrets();
+  for (const { text, name } of files) secrets.read(text, name);
+  if (!files.some(mayDeploy)) return { ...NO_DEPLOYMENTS, files, secrets };
   const [{ readDeployments }, { Refusal }] = await Promise.all([
     import('../twin/deployment/readDeployments.ts'),
     import('../twin/deployment/Refusal.ts'),
   ]);
   try {
-    return { ...(await readDeployments(files, engineChecks)), files, chosen: 0 };
+    return {
+      ...(await readDeployments(files, engineChecks, { secrets })),
+      files,
+      chosen: 0,
+      secrets,
+    };
   } catch (thrown) {
     if (!(thrown instanceof Refusal)) throw thrown;
-    return { ...NO_DEPLOYMENTS, facts: [thrown.fact] };
+    return { ...NO_DEPLOYMENTS, facts: [thrown.fact], secrets };
   }
 }
 

@@ -15,6 +15,7 @@ import {
   withoutTopology,
   type Gathered,
 } from '../twin/texts/gather.ts';
+import { maskGathered } from '../twin/secrets/maskGathered.ts';
 import { readCommands, readDirectives, readTexts, readUnmarked } from '../twin/texts/readTexts.ts';
 import type { TextReading } from '../twin/texts/TextReading.ts';
 import { engineChecks } from './engineChecks.ts';
@@ -65,7 +66,11 @@ export function useGathered(): Gathered {
 }
 
 function combined({ plain, deployments }: Imported): Omit<ImportedTexts, 'isShown' | 'generation'> {
-  return { plain, deployments, gathered: withDeployment(plain, deployments) };
+  return {
+    plain,
+    deployments,
+    gathered: maskGathered(withDeployment(plain, deployments), deployments.secrets),
+  };
 }
 
 export function useDeployments(): ImportedDeployments {
@@ -96,7 +101,7 @@ export async function readImportedText(
   source: string,
   text: string,
 ): Promise<readonly ImportedText[]> {
-  const readings = await readTexts(text, engineChecks);
+  const readings = await readTexts(text, engineChecks, source);
   const all = readings.length > 0 ? readings : [await readUnmarked(text, engineChecks)];
   return all.map((one) => ({ ...one, source, text }));
 }

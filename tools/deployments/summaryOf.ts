@@ -1,5 +1,6 @@
 /** Reduces the twins of some files to the facts that must not depend on the form of the files. */
 import { ENGINE_KNOWLEDGE } from '../../src/cli/check/engineKnowledge.ts';
+import { InputFolders } from '../../src/cli/check/InputFolders.ts';
 import { readPath, readReferenced } from '../../src/cli/check/readFiles.ts';
 import { findConfig } from '../../src/engine/server/config.ts';
 import { tablesNamed } from '../../src/engine/server/tables.ts';
@@ -24,10 +25,11 @@ export async function summaryOf(
   paths: readonly string[],
   profiles?: readonly string[],
 ): Promise<Summary> {
-  const files = (await Promise.all(paths.map((path) => readPath(path, [])))).flat();
+  const folders = new InputFolders(paths);
+  const files = (await Promise.all(paths.map((path) => readPath(path, folders, [])))).flat();
   try {
     const { deployments, facts } = await readDeployments(files, ENGINE_KNOWLEDGE, {
-      open: readReferenced,
+      open: (path) => readReferenced(path, folders),
       ...(profiles && { profiles }),
     });
     const all = deployments

@@ -10,9 +10,11 @@ import type { KindName } from '../../twin/texts/TextReading.ts';
 import { REPLAY_BYTES_MAX } from '../../protocol/limits.ts';
 import { hidePasswords } from '../arguments.mjs';
 import { ENGINE_KNOWLEDGE } from './engineKnowledge.ts';
+import { isStream, type InputFolders } from './InputFolders.ts';
 import { InputError } from './InputError.ts';
 
 const FILES_MAX = 1_000;
+const FOLDER_BYTES_MAX = 4 * REPLAY_BYTES_MAX;
 /** In a folder, documents and source code are skipped, because they often quote other deployments. */
 const READABLE =
   /^[^.]+$|\.(?:conf|cfg|ya?ml|json|txt|out|sh|tf|tfvars|j2|bicep|service|log(?:\.\d+)?)$/i;
@@ -31,9 +33,18 @@ const BINARIES: Readonly<Record<BinaryKind, string>> = {
 };
 const USELESS: ReadonlySet<KindName> = new Set(['traffic', 'answer']);
 
-/** @param skipped receives the files of a folder that are not text, too large or not of a readable type */
-export async function readPath(path: string, skipped: string[]): Promise<readonly ReadFile[]> {
-  if (path !== '-' && isFolder(path)) return readFolder(path, skipped);
+/** @param skipped receives the files of a folder that are not text, too large, not of a readable type or links to the outside */
+export async function readPath(
+  path: string,
+  folders: InputFolders,
+  skipped: string[],
+): Promise<readonly ReadFile[]> {
+  const isTree = path !== '-' && isFolder(path);
+  if (!isStream(path) && !folders.has(path))
+    throw new InputError(
+      `${path} is a link to a place outside the given folders and their repository, or is one of Git’s own files. To read the target of a link, give its real path.`,
+    );
+  if (isTree) return readFolder(path, folders, skipped);
   const name = path === '-' ? 'standard input' : withSlashes(path);
   const read = await readStream(name, path === '-' ? process.stdin : createReadStream(path));
   if (typeof read === 'string') throw new InputError(`${name} is ${read}.`);
@@ -41,7 +52,8 @@ export async function readPath(path: string, skipped: string[]): Promise<readonl
 }
 
 /** Reads a file that a deployment file refers to, such as `.env` or a mounted redis.conf. */
-export function readReferenced(path: string): string | null {
+export function readReferenced(path: string, folders: InputFolders): string | null {
+  if (!folders.has(path)) return null;
   try {
     const stats = statSync(path);
     return stats.isFile() && stats.size <= REPLAY_BYTES_MAX ? decodeText(readFileSync(path)) : null;
@@ -72,16 +84,25 @@ function reasonOf(thrown: unknown): string {
   return /^[A-Z]+: ([^,]+)/.exec(message)?.[1] ?? message;
 }
 
-async function readFolder(folder: string, skipped: string[]): Promise<readonly ReadFile[]> {
+async function readFolder(
+  folder: string,
+  folders: InputFolders,
+  skipped: string[],
+): Promise<readonly ReadFile[]> {
   const files: ReadFile[] = [];
   const all = filesIn(folder, []);
+  let characters = 0;
   for (const { name, path, isFile } of all) {
     const read =
-      isFile && READABLE.test(name)
+      isFile && READABLE.test(name) && folders.has(path)
         ? await readStream(withSlashes(path), createReadStream(path))
         : '';
     if (typeof read === 'string') skipped.push(withSlashes(path));
     else files.push({ ...read, isFound: true });
+    if (typeof read !== 'string' && (characters += read.text.length) > FOLDER_BYTES_MAX)
+      throw new InputError(
+        `${path} brings the folder to more than ${FOLDER_BYTES_MAX / 2 ** 20} MB of text. Name the files instead.`,
+      );
   }
   const data = all.find(({ name }) => DATA_FILE.test(name));
   if (files.length === 0 && data !== undefined) throw new InputError(`${data.path} is ${DATA}.`);
@@ -132,7 +153,7 @@ async function readStream(name: string, stream: Readable): Promise<ReadFile | st
     return `larger than ${REPLAY_BYTES_MAX / 2 ** 20} MB. For a log, pass its end, for example with tail`;
   const text = decodeText(bytes);
   if (text.trim() === '') return 'empty';
-  const readings = await readTexts(text, ENGINE_KNOWLEDGE);
+  const readings = await readTexts(text, ENGINE_KNOWLEDGE, name);
   const bad = readings.find(({ badLine }) => badLine !== undefined)?.badLine;
   if (bad !== undefined)
     throw new InputError(`line ${bad.line} of ${name} is not valid CLUSTER NODES output.`);

@@ -12,6 +12,7 @@ import { fact, type Fact } from '../../twin/texts/TextReading.ts';
 import type { T } from '../../i18n/translate.ts';
 import { describeAdvice, describeFact } from '../../sentences/texts/textWords.ts';
 import { ENGINE_KNOWLEDGE } from './engineKnowledge.ts';
+import { InputFolders } from './InputFolders.ts';
 import { InputError } from './InputError.ts';
 import { readPath, readReferenced } from './readFiles.ts';
 import { listNames, type Files, type Sources } from '../../twin/check/Sources.ts';
@@ -26,16 +27,24 @@ export async function readSources(
   sources: Sources,
   t: T,
 ): Promise<Files> {
+  const { secrets } = sources;
+  const folders = new InputFolders(paths);
   const skipped: string[] = [];
   const byPath = new Map<string, readonly ReadFile[]>();
-  for (const path of paths) byPath.set(path, await readPath(path, skipped));
+  for (const path of paths) byPath.set(path, await readPath(path, folders, skipped));
   const all = [
     ...new Map([...byPath.values()].flat().map((file) => [joinPath('', file.name), file])).values(),
   ];
-  const readAgain = (edited: ReadonlyMap<string, string>): Promise<DeploymentFiles> => {
+  const readAgain = async (edited: ReadonlyMap<string, string>): Promise<DeploymentFiles> => {
     const files = all.map((file) => ({ ...file, text: edited.get(file.name) ?? file.text }));
-    const open = (path: string): string | null => edited.get(path) ?? readReferenced(path);
-    return readDeployments(files, ENGINE_KNOWLEDGE, { open, ...(profiles && { profiles }) });
+    const outside: Fact[] = [];
+    const open = (name: string): string | null => {
+      if (!folders.has(name)) outside.push(fact('noteOutside', { name }));
+      return edited.get(name) ?? readReferenced(name, folders);
+    };
+    const options = { open, secrets, ...(profiles && { profiles }) };
+    const read = await readDeployments(files, ENGINE_KNOWLEDGE, options);
+    return { ...read, facts: [...read.facts, ...outside] };
   };
   const read = await readAgain(new Map()).catch((thrown: unknown) => {
     throw thrown instanceof Refusal ? new InputError(describeFact(t, thrown.fact)) : thrown;

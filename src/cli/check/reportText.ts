@@ -48,8 +48,15 @@ export function reportText(report: CheckReport, isVerbose = false): string {
   ];
   return sections
     .filter(({ length }) => length > 0)
-    .map((lines) => lines.map(bidiIsolate).join('\n'))
+    .map((lines) => lines.map(printedLine).join('\n'))
     .join('\n\n');
+}
+
+/** A name must not start a line of its own, or one that a CI service takes for a command, such as `::error::`. */
+function printedLine(line: string): string {
+  return bidiIsolate(line.replaceAll(/[\r\n]+/g, ' '))
+    .replace(/^(\s*):(?=:)/, String.raw`$1\u003a`)
+    .replaceAll(/#(?=#(?:vso)?\[)/g, String.raw`\u0023`);
 }
 
 function firstFindings(findings: readonly Finding[]): readonly (readonly string[])[] {

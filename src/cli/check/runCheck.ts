@@ -11,6 +11,7 @@ import type { CheckReport } from './CheckReport.ts';
 import { checkSources } from '../../twin/check/checkSources.ts';
 import { InputError } from './InputError.ts';
 import { parseSites, siteIn } from './inSubnets.ts';
+import { maskError, maskReport } from './maskOutput.ts';
 import { readSources } from './readSources.ts';
 import { reportOf } from './reportOf.ts';
 import { isAddress, parseAddress } from './ServerAddress.ts';
@@ -32,6 +33,22 @@ export async function runCheck(
   onProgress: (text: string) => void = () => {},
   restartTester?: RestartTester,
 ): Promise<CheckReport> {
+  const sources = new Sources();
+  try {
+    const report = await checkUnmasked(given, options, sources, onProgress, restartTester);
+    return maskReport(report, sources.secrets);
+  } catch (thrown) {
+    throw maskError(thrown, sources.secrets);
+  }
+}
+
+async function checkUnmasked(
+  given: readonly string[],
+  options: Options,
+  sources: Sources,
+  onProgress: (text: string) => void,
+  restartTester: RestartTester | undefined,
+): Promise<CheckReport> {
   const t = checkEnglish();
   const sites = options['sites'] === undefined ? null : parseSites(String(options['sites']));
   const server = SERVER_NAMES.find((name) => name === options['server']);
@@ -40,7 +57,7 @@ export async function runCheck(
     options['max-outage'] === undefined ? null : parseOutage(String(options['max-outage']));
   const words = [...new Set(given)];
   const addresses = words.filter(isAddress).map((text) => parseAddress(text));
-  const sources = new Sources();
+  for (const { password } of addresses) sources.secrets.add(password);
   const files = await readSources(
     words.filter((word) => !isAddress(word)),
     listOf(options['profile']),

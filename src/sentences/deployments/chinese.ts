@@ -17,6 +17,14 @@ export const chinese: Translated<typeof english> = {
   refuseReference: '{{file}} 的第 {{line}} 行引用了 {{name}}，但找不到它，或存在循环引用。',
   refuseTooManyNodes:
     '{{file}} 的第 {{line}} 行部署了 {{nodes}} 个节点，但最多只能模拟 {{max}} 个。',
+  refuseWork:
+    '读取这些文件所需的步骤过多，已在 {{file}} 第 {{line}} 行停止。请减少一次检查的文件数，或检查正在运行的服务器。',
+  refuseMemory:
+    '读取这些文件所需的内存过多，已在 {{file}} 第 {{line}} 行停止。文件过大，或其中的别名、变量、include 展开后过大。',
+  refuseDepth: '{{file}} 第 {{line}} 行的嵌套层级过深。',
+  noteOutside: '{{name}} 不在给定的目录及其仓库内，因此没有打开，按未提供处理。',
+  urlAsHost: '{{name}} 的 {{directive}} 在应填主机名的位置填了 URL，因此无法连接。',
+  urlAsHost_fix: '请只填写主机名。密码应写在 masterauth 或 sentinel auth-pass 中。',
   unknownKey: '无法理解键 {{key}}，因此没有检查它的作用。',
   unknownKey_fix: '请检查它的拼写、缩进和取值。对于 chart，可以改为检查 helm template 的输出。',
   unknownConf: '{{name}} 的配置不完整，因为 {{source}} 未知。',

@@ -17,6 +17,16 @@ export const english = {
     'Line {{line}} of {{file}} refers to {{name}}, which was not found or refers back to it.',
   refuseTooManyNodes:
     'Line {{line}} of {{file}} deploys {{nodes}} nodes, but at most {{max}} can be simulated.',
+  refuseWork:
+    'Reading the files takes too many steps, and was stopped at line {{line}} of {{file}}. Check fewer files at once, or check the running servers.',
+  refuseMemory:
+    'Reading the files takes too much memory, and was stopped at line {{line}} of {{file}}. The file is too large, or its aliases, variables or includes expand too far.',
+  refuseDepth: 'Line {{line}} of {{file}} is nested too deeply.',
+  noteOutside:
+    '{{name}} is outside the given folders and their repository, so it was not opened and counts as not provided.',
+  urlAsHost: '{{directive}} of {{name}} has a URL in place of a host name, so it cannot connect.',
+  urlAsHost_fix:
+    'Give only the host name. The password belongs in masterauth or sentinel auth-pass.',
   unknownKey: 'The key {{key}} is not understood, so its effect was not checked.',
   unknownKey_fix:
     'Check its spelling, its indentation and its value. For a chart, check the output of helm template instead.',

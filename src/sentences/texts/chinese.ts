@@ -37,6 +37,8 @@ export const chinese: Translated<typeof english> = {
   logReplicasDown: '根据此日志，以下副本已下线：{{replicas}}。',
   confRefused: '服务器拒绝第 {{line}} 行的 {{name}}（{{reason}}）。',
   confRefused_fix: '请更正或删除该行。配置中有无效指令时，服务器无法启动。',
+  unknownSize: '该配置的指令超过 {{max}} 条，因此没有读取。',
+  unknownSize_fix: '请提供较短的文件，例如去掉其中的 ACL 用户。',
   confRefusedSecret: '服务器拒绝第 {{line}} 行的 {{name}}。',
   confRefusedSecret_fix: '请检查参数的个数和引号。',
   confUnknown: '第 {{line}} 行设置的 {{name}} 不是 Redis 或 Valkey 的指令。',

@@ -43,6 +43,8 @@ export const english = {
   logReplicasDown: 'According to this log, these replicas are down: {{replicas}}.',
   confRefused: 'The server rejects {{name}} in line {{line}} ({{reason}}).',
   confRefused_fix: 'Correct or remove the line. A server does not start with an invalid directive.',
+  unknownSize: 'The configuration has more than {{max}} directives, so it was not read.',
+  unknownSize_fix: 'Provide a shorter file, for example without its ACL users.',
   confRefusedSecret: 'The server rejects {{name}} in line {{line}}.',
   confRefusedSecret_fix: 'Check the number of arguments and their quotes.',
   confUnknown: 'Line {{line}} sets {{name}}, which is not a directive of Redis or Valkey.',

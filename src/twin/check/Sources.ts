@@ -1,5 +1,6 @@
 /** Collects what the files and servers on the command line say about the deployments. */
 import type { DeploymentFiles, ReadFile } from '../deployment/readDeployments.ts';
+import { Secrets } from '../secrets/Secrets.ts';
 import { gather, NOTHING, type Gathered } from '../texts/gather.ts';
 import type { Fact, TextReading } from '../texts/TextReading.ts';
 
@@ -18,12 +19,17 @@ export class Sources {
   readonly servers = new Set<string>();
   readonly assumptions: Fact[] = [];
   readonly notes: Fact[] = [];
+  readonly secrets = new Secrets();
 
   /** @param source a file's name, or a server's `host:port` */
   add(source: string, readings: readonly TextReading[]): void {
     for (const reading of readings) {
       this.gathered = gather(this.gathered, source, reading);
       this.texts.push([source, reading]);
+      for (const [name, value] of (reading.confs ?? []).flatMap(({ config }) =>
+        Object.entries(config),
+      ))
+        this.secrets.read(`${name} ${value}`);
     }
   }
 }

@@ -1,5 +1,6 @@
 /** A fix, as edits of the user's files. */
 import { REDACTED } from '../../formats/redact.ts';
+import { hideSpans } from '../secrets/secretSpans.ts';
 
 /** Replaces the text between two offsets of a cleaned file. */
 export interface TextEdit {
@@ -74,7 +75,9 @@ function commonEnds(a: readonly string[], b: readonly string[]): readonly [numbe
 
 /** Returns a unified diff without context lines and without passwords. */
 export function diffOf(file: string, before: string, after: string): string {
-  const lines = hunksOf(before.split('\n'), after.split('\n'), 0, 0).flatMap((hunk) => {
+  // A password may be on another line than its option, so the whole file is searched.
+  const [old = [], edited = []] = [before, after].map((text) => hideSpans(text).split('\n'));
+  const lines = hunksOf(old, edited, 0, 0).flatMap((hunk) => {
     const range = (start: number, { length }: readonly string[]) =>
       `${start + Number(length > 0)},${length}`;
     return [

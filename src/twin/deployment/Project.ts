@@ -5,6 +5,8 @@ import type { Place, PlacedText } from '../shell/Origins.ts';
 import { baseName, folderOf, joinPath } from '../shell/paths.ts';
 import { Unknowns } from '../shell/Unknowns.ts';
 import { isRedisConf } from '../texts/isRedisConf.ts';
+import { Secrets } from '../secrets/Secrets.ts';
+import { Budget } from './Budget.ts';
 import type { Fact } from '../texts/TextReading.ts';
 import { problemAt, Refusal } from './Refusal.ts';
 import type { Tree } from './yaml/Tree.ts';
@@ -21,6 +23,8 @@ export interface ProjectOptions {
   readonly open?: (path: string) => string | null;
   /** The active profiles of Compose. */
   readonly profiles?: readonly string[];
+  /** Receives the passwords in the files. */
+  readonly secrets?: Secrets;
 }
 
 /** Matches a relevant key that one level of indentation too many has moved into an irrelevant block. */
@@ -30,9 +34,13 @@ const MISPLACED =
 /** A DaemonSet or a global service runs on each machine, and no file says how many there are. */
 export const ASSUMED_MACHINES = 3;
 
+const FILE_STEPS = 200;
+
 export class Project {
   readonly files: readonly SourceFile[];
   readonly options: ProjectOptions;
+  readonly secrets: Secrets;
+  readonly budget = new Budget();
   readonly unknowns = new Unknowns();
   readonly scripts = new Map<string, ParsedScript>();
   /** Notes and problems that belong to no single deployment. */
@@ -46,6 +54,8 @@ export class Project {
   constructor(files: readonly SourceFile[], options: ProjectOptions) {
     this.files = files;
     this.options = options;
+    this.secrets = options.secrets ?? new Secrets();
+    for (const { text, name } of files) this.secrets.read(text, name);
   }
 
   /** Opens a file by a path relative to the file that names it. An absolute path is on another machine. */
@@ -56,6 +66,9 @@ export class Project {
       const given = this.files.find((file) => joinPath('', file.name) === name);
       const text = (given?.text ?? this.options.open?.(name))?.replaceAll('\r\n', '\n');
       const file = given?.name ?? name;
+      this.budget.spend(FILE_STEPS + (text?.length ?? 0) / 4);
+      this.budget.hold(8 * (text?.length ?? 0));
+      if (text !== undefined) this.secrets.read(text, file);
       if (text !== undefined && !this.used.has(file)) this.used.set(file, text);
       this.#opened.set(name, text === undefined ? null : { text, at: { file, line: 1 } });
     }

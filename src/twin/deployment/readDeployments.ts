@@ -3,6 +3,8 @@
  * into workloads, and sorts the workloads into deployments. The page and `slotscope check` both
  * start here.
  */
+import { isStackOverflow } from '../../base/isStackOverflow.ts';
+import { markDocument } from '../secrets/markDocument.ts';
 import { baseName } from '../shell/paths.ts';
 import { hasUnknown } from '../shell/Unknowns.ts';
 import { isRedisConf } from '../texts/isRedisConf.ts';
@@ -61,13 +63,23 @@ export interface DeploymentFiles {
 
 const MAY_MATTER = /redis|valkey|sentinel|(?:^|\/)(?:values|(?:docker-)?compose)[^/]*\n/i;
 
-/** @throws a Refusal if a file has a syntax error, or needs a tool that is not reimplemented here */
+/** @throws a Refusal if a file has a syntax error, exceeds the budget, or needs a tool that is not reimplemented here */
 export async function readDeployments(
   files: readonly ReadFile[],
   knowledge: ServerKnowledge,
   options: ProjectOptions = {},
 ): Promise<DeploymentFiles> {
   const project = new Project(files, options);
+  return readProject(files, project, knowledge).catch((thrown: unknown) => {
+    throw isStackOverflow(thrown) ? new Refusal('refuseDepth', project.budget.at) : thrown;
+  });
+}
+
+async function readProject(
+  files: readonly ReadFile[],
+  project: Project,
+  knowledge: ServerKnowledge,
+): Promise<DeploymentFiles> {
   const parsed = files
     .filter((file) => toolOf(file) === null)
     .flatMap((file) => documentsOf(file, project));
@@ -84,6 +96,8 @@ export async function readDeployments(
   // A single command may run on any number of machines, so it provides only settings.
   const isSingle = scripts.workloads.flatMap(membersOf).length === 1;
   const { workloads, calls } = joinResolved(isSingle ? [deployed] : [deployed, scripts]);
+  for (const { variants } of workloads.flatMap(membersOf))
+    for (const { text } of variants.flat()) project.secrets.read(text);
   project.facts.push(...otherTools(files, workloads.length > 0));
   const creations = calls.some(createsCluster) ? [] : files.flatMap(clusterCommandsIn);
   const deployments: ReadDeployment[] = [];
@@ -144,13 +158,14 @@ function documentsOf(file: ReadFile, project: Project): readonly Tree[] {
       : (cleanYaml(text) ?? (isNamed && !isOther ? text : null));
   if (cleaned === null) return [];
   try {
-    const template = /^[^#\n]*\{\{-? *(?:\.Values\.|include ")/m.exec(cleaned);
+    const template = /^[^#\n]*\{\{-? {0,9}(?:\.Values\.|include ")/m.exec(cleaned);
     if (template !== null && /^kind: *(?:StatefulSet|Deployment|Redis|Valkey)/m.test(cleaned))
       throw new Refusal('refuseTemplate', {
         file: name,
         line: cleaned.slice(0, template.index).split('\n').length,
       });
-    const documents = parseYaml(name, cleaned);
+    const documents = parseYaml(name, cleaned, project.budget);
+    for (const document of documents) markDocument(document, project.secrets);
     project.used.set(name, cleaned);
     return documents;
   } catch (thrown) {

@@ -6,12 +6,43 @@
 const ODD = /[\u00A0\u2000-\u200B\u202F\u2060\u3000\uFEFF“”„‟‘’‚‛]/;
 const ODDS = new RegExp(ODD, 'g');
 
-/** Replaces non-breaking spaces and typographic quotes with their ASCII forms. */
-export function plainCharacters(text: string): string {
+const NAMES: Readonly<Record<string, string>> = {
+  '\u00A0': 'NO-BREAK SPACE',
+  '\u200B': 'ZERO WIDTH SPACE',
+  '“': 'LEFT DOUBLE QUOTATION MARK',
+  '”': 'RIGHT DOUBLE QUOTATION MARK',
+  '‘': 'LEFT SINGLE QUOTATION MARK',
+  '’': 'RIGHT SINGLE QUOTATION MARK',
+};
+
+/**
+ * Replaces non-breaking spaces and typographic quotes with their ASCII forms.
+ *
+ * @param verbatim matches the lines that a server reads as they are, and that must not be repaired
+ */
+export function plainCharacters(text: string, verbatim?: RegExp): string {
   if (!ODD.test(text)) return text;
   return eachLine(text, (line) =>
-    ODD.test(line) ? outsideQuotes(line, (part) => part.replaceAll(ODDS, plainOf)) : line,
+    ODD.test(line) && !verbatim?.test(line)
+      ? outsideQuotes(line, (part) => part.replaceAll(ODDS, plainOf))
+      : line,
   );
+}
+
+/** Names the first such character in a line, as in `U+00A0 NO-BREAK SPACE`, or returns null. */
+export function oddCharacterIn(line: string): string | null {
+  const [odd] = ODD.exec(line) ?? [];
+  if (odd === undefined) return null;
+  const code = odd.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0');
+  return `U+${code} ${NAMES[odd] ?? ''}`.trim();
+}
+
+/** Unlike `trim`, a server removes only ASCII white space from a line. */
+export function trimLine(line: string): string {
+  if (!ODD.test(line)) return line.trim();
+  const characters = line.split('');
+  const end = characters.findLastIndex((one) => !' \t\r\n'.includes(one));
+  return line.slice(line.search(/[^ \t\r\n]/), end + 1);
 }
 
 function plainOf(odd: string): string {

@@ -32,9 +32,10 @@ function refused({ name: whole, line, reason = '' }: ConfDirective): Fact {
   // The name of a malformed Sentinel directive includes its arguments, and the server's message may
   // quote them.
   const name = whole.split(' ').slice(0, 2).join(' ');
-  const found = isSecretDirective(name)
-    ? fact('confRefusedSecret', { line, name }, 'error')
-    : fact('confRefused', { line, name, reason }, 'error');
+  const found =
+    isSecretDirective(name) && !reason.startsWith('U+')
+      ? fact('confRefusedSecret', { line, name }, 'error')
+      : fact('confRefused', { line, name, reason }, 'error');
   return about(found, name, line);
 }
 

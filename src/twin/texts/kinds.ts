@@ -19,6 +19,7 @@ export interface TextKind {
   readonly read: (text: InputText, knowledge: ServerKnowledge) => Promise<Findings | null>;
 }
 
+const DIRECTIVES_MAX = 5_000;
 const CHECKED_NODE = /^\s*[MS]: [0-9a-f]{40} /;
 const INFO_LINE =
   /^\s*(?:(?:redis|valkey)_version|role|master_replid|used_memory|connected_clients|sentinel_masters|master0|rdb_last_bgsave_status):\S/;
@@ -82,7 +83,12 @@ export const KINDS: readonly TextKind[] = [
   {
     name: 'conf',
     isLike: ({ lines }) => holdsConf(lines),
-    read: async (text, knowledge) => ({ confs: [await readConf(text, knowledge)] }),
+    read: async (text, knowledge) => {
+      const line = text.sourceLines.filter((one) => hasContent(one.text))[DIRECTIVES_MAX]?.line;
+      return line === undefined
+        ? { confs: [await readConf(text, knowledge)] }
+        : { facts: [{ ...fact('unknownSize', { max: DIRECTIVES_MAX }, 'warning'), line }] };
+    },
   },
   {
     name: 'info',

@@ -2,9 +2,11 @@
  * Reads a redis.conf, a sentinel.conf or a CONFIG GET reply. A line that starts with `sentinel`
  * identifies a sentinel.conf.
  */
+import { splitWords } from '../../base/splitWords.ts';
+import { oddCharacterIn } from './characters.ts';
 import { confOfAnswer } from './configAnswer.ts';
 import type { InputText, SourceLine } from './InputText.ts';
-import { readRedisConf, type ConfFile } from './readRedisConf.ts';
+import { readRedisConf, type ConfDirective, type ConfFile } from './readRedisConf.ts';
 import { isSentinelLine } from './sentinelConf/fileLines.ts';
 import { readSentinelConf } from './sentinelConf/readSentinelConf.ts';
 import type { ServerKnowledge } from './ServerKnowledge.ts';
@@ -20,11 +22,39 @@ export async function readConf(
 }
 
 /** Reads directives from any source, keeping their line numbers in the original input. */
-export function readConfLines(
+export async function readConfLines(
   lines: readonly SourceLine[],
   knowledge: ServerKnowledge,
 ): Promise<ConfFile> {
-  return lines.some(isSentinelLine)
-    ? readSentinelConf(lines, knowledge)
-    : readRedisConf(lines, knowledge);
+  const read = lines.some(isSentinelLine) ? readSentinelConf : readRedisConf;
+  const conf = await read(lines, knowledge);
+  if (!conf.directives.some(isRejected)) return conf;
+  const texts = new Map(lines.map(({ line, text }) => [line, text]));
+  const quoted = linesInQuotes(lines);
+  const directives = conf.directives.map((one): ConfDirective => {
+    if (!isRejected(one)) return one;
+    if (quoted.has(one.line) && one.kind === 'unknown') return { ...one, isQuotable: false };
+    const text = texts.get(one.line) ?? '';
+    const reason = oddCharacterIn(text);
+    const name = /^\s*([a-z][a-z-]*)\s/.exec(text)?.[1];
+    return reason === null || name === undefined
+      ? one
+      : { name, kind: 'wrong', reason, line: one.line };
+  });
+  return { ...conf, directives };
+}
+
+function isRejected({ kind }: ConfDirective): boolean {
+  return kind === 'wrong' || kind === 'unknown';
+}
+
+/** Returns the lines after an unclosed quotation, up to its end. They may be the rest of a password. */
+function linesInQuotes(lines: readonly SourceLine[]): ReadonlySet<number> {
+  const inside = new Set<number>();
+  let isOpen = false;
+  for (const { line, text } of lines) {
+    if (isOpen) inside.add(line);
+    if (!/^\s*#/.test(text) && splitWords(text) === null) isOpen = !isOpen;
+  }
+  return inside;
 }

@@ -3,6 +3,7 @@
  * treated.
  */
 import type { DirectiveVerdict } from '../../protocol/Directives.ts';
+import { trimLine } from './characters.ts';
 import type { SourceLine } from './InputText.ts';
 import { isPromptLine } from './isPromptLine.ts';
 import type { SentinelFile } from './sentinelConf/SentinelFile.ts';
@@ -76,8 +77,8 @@ function isMalformed({ name, value, count }: ConfLine): boolean {
 function judge(line: ConfLine, verdict: DirectiveVerdict): Omit<ConfDirective, 'line'> {
   const { name, value, count } = line;
   const isName = /^[a-z][\w.-]*$/.test(name);
-  if (verdict.kind === 'unknown' && (value !== null || !isName))
-    return { ...verdict, isQuotable: isName && count > 0 };
+  if (verdict.kind === 'unknown')
+    return { ...verdict, isQuotable: isName && count > 0 && value !== null };
   if (!isMalformed(line) || (verdict.kind === 'wrong' && value !== null)) return verdict;
   return { name, kind: 'wrong', reason: value === null ? QUOTES : ARGUMENTS };
 }
@@ -85,7 +86,7 @@ function judge(line: ConfLine, verdict: DirectiveVerdict): Omit<ConfDirective, '
 function joinLines(source: readonly SourceLine[]): readonly ConfLine[] {
   const found = new Map<string, ConfLine>();
   for (const { line, text } of source) {
-    const trimmed = text.trim();
+    const trimmed = trimLine(text);
     if (/^(?:#|$)/.test(trimmed) || isPromptLine(trimmed)) continue;
     const words = splitWords(toBytes(trimmed));
     const { name, value } =

@@ -18,14 +18,17 @@ const LINES_SEEN = 100;
  * Reads every text in the input. A pasted support ticket may contain several fenced code blocks,
  * and unrecognized text around them is skipped.
  *
+ * @param name the name of the file. A server reads a `.conf` file as it is, so its characters are not repaired.
  * @returns an empty list if nothing is recognized, in which case the input may still be a list of
  *   commands to replay
  */
 export async function readTexts(
   given: string,
   knowledge: ServerKnowledge,
+  name = '',
 ): Promise<readonly TextReading[]> {
-  const texts = textsIn(given).flatMap(describedFiles).flatMap(splitSession);
+  const verbatim = name.endsWith('.conf') ? /^\s*[^#\s]/ : undefined;
+  const texts = textsIn(given, verbatim).flatMap(describedFiles).flatMap(splitSession);
   const readings: TextReading[] = [];
   for (const text of texts) {
     const found = await readText(text, knowledge);

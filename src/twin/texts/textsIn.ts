@@ -12,10 +12,14 @@ import { stripLinePrefixes } from './stripLinePrefixes.ts';
 const NOISE =
   /^(?:Default(?:ed|ing) container |Unable to use a TTY|Warning: Using a password with '-a'|If you don't see a command prompt)/;
 
-/** Splits pasted input into texts to parse. Each fenced code block becomes a separate text. */
-export function textsIn(given: string): readonly InputText[] {
+/**
+ * Splits pasted input into texts to parse. Each fenced code block becomes a separate text.
+ *
+ * @param verbatim matches the lines whose characters are kept
+ */
+export function textsIn(given: string, verbatim?: RegExp): readonly InputText[] {
   const plain = unescapeHtml(stripColours(given.replace(/^\uFEFF/, '')));
-  const lines = plainCharacters(unescapeLine(plain)).split(/\r\n|\n|\r/);
+  const lines = plainCharacters(unescapeLine(plain), verbatim).split(/\r\n|\n|\r/);
   const texts: InputText[] = [];
   let block: string[] = [];
   let from = 1;

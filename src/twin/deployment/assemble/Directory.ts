@@ -11,7 +11,14 @@ export interface Target {
   readonly port: number | null;
 }
 
-export function targetOf(host = '', port = ''): Target {
+/** Returns the host of a URL or of `user:password@host`, and a plain host unchanged. */
+export function hostOfUrl(text: string): string {
+  const rest = text.replace(/^.*(?:@|:\/\/)/s, '');
+  return rest === text ? text : rest.replace(/(?::\d*)?(?:[/?].*)?$/s, '');
+}
+
+export function targetOf(given = '', port = ''): Target {
+  const host = hostOfUrl(given);
   return { host: hostOfIp(host).toLowerCase(), port: /^\d+$/.test(port) ? Number(port) : null };
 }
 

@@ -8,6 +8,7 @@ import { ANY_HOST } from '../../texts/topology/Address.ts';
 import { problemAt } from '../Refusal.ts';
 import type { Line } from '../Workload.ts';
 import { membersIn, type Deployment, type Sentinel } from './Deployment.ts';
+import { hostOfUrl } from './Directory.ts';
 import {
   isGap,
   isServer,
@@ -146,6 +147,14 @@ export class Settings {
           name,
           line: line.at.line,
           reason: 'wrong arguments',
+        }),
+      );
+    const host = wordsOf(line)[name === 'replicaof' ? 1 : 3] ?? '';
+    if (/^(?:replicaof|sentinel monitor)$/.test(name) && hostOfUrl(host) !== host)
+      this.facts.push(
+        problemAt('error', 'urlAsHost', workload.name, line.at, {
+          name: workload.name,
+          directive: name,
         }),
       );
     if (

@@ -40,8 +40,7 @@ export class ComposeFile {
     this.#project = project;
     this.#layers = layers.map(({ at }) => at.file);
     const dotenv = project.open(layers[0]?.at.file ?? '', '.env');
-    this.variables =
-      dotenv === null ? new Map() : variablesIn(dotenv, (name) => this.unknown(name));
+    this.variables = dotenv === null ? new Map() : variablesIn(dotenv, project);
     this.root = layers.map((layer) => this.#loaded(layer, this.variables, 0)).reduce(merge);
   }
 
@@ -101,25 +100,29 @@ export class ComposeFile {
       : [joinPath(folder, '.env')];
     const own = names
       .flatMap((name) => this.#project.open(this.baseOf(item), name) ?? [])
-      .flatMap((file) => [...variablesIn(file, (name) => this.unknown(name), outer)]);
+      .flatMap((file) => [...variablesIn(file, this.#project, outer)]);
     const variables = new Map([...own, ...outer]);
     return paths.map((path) => this.#loaded(this.#open(path, depth), variables, depth + 1));
   }
 
   #interpolated(tree: Tree, variables: Variables): Tree {
+    const { budget, secrets } = this.#project;
     return mapStrings(tree, (text, at) => {
+      budget.spend(4 + text.length / 16, at);
       const lookUp = (name: string): string | undefined => {
-        if (!variables.has(name)) this.unset.push({ name, ...at });
+        if (!variables.has(name) && !secrets.hasVariable(name)) this.unset.push({ name, ...at });
         return variables.get(name)?.value;
       };
-      return interpolate(text, lookUp, (name) => this.unknown(name));
+      const value = interpolate(text, lookUp, (name) => this.unknown(name), budget);
+      if (value !== text) secrets.read(value);
+      return value;
     });
   }
 
   #open(path: Tree, depth: number): Tree {
     const file =
       depth < DEPTH_MAX ? this.#project.open(this.baseOf(path), path.text() ?? '') : null;
-    const [root] = file === null ? [] : parseYaml(file.at.file, file.text);
+    const [root] = file === null ? [] : parseYaml(file.at.file, file.text, this.#project.budget);
     if (root === undefined) throw new Refusal('refuseReference', path.at, { name: path.peek });
     return root;
   }

@@ -11,7 +11,8 @@ import { listOf, servicesOf, withMapOf, type ComposeFile } from './ComposeFile.t
 import { readDockerfile, stockImage, type BuiltImage } from './dockerfile.ts';
 import { variablesIn } from './variables.ts';
 
-const WORD = /(?:"(?:\\.|[^"\\])*"|'[^']*'|`[^`]*`|\$\([^)]*\)|\\.|[^\s"'\\;&|<>])+|[;&|<>]/gs;
+const WORD =
+  /(?:"(?:\\.|[^"\\])*"|'[^']*'|`[^`]*`|\$\([^)]{0,999}\)|\\.|[^\s"'\\;&|<>])+|[;&|<>]/gs;
 const ESCAPES: Readonly<Record<string, string>> = { n: '\n', t: '\t' };
 
 export function containerOfService(
@@ -66,7 +67,7 @@ function imageOfService(service: Tree, compose: ComposeFile, project: Project): 
       : inline.placedText();
   if (file === null) return imageBeside(named, project) ?? named;
   const args = variablesOf(withMapOf(build.ignore(), 'args').get('args'), compose);
-  return readDockerfile(file, args, (source) =>
+  return readDockerfile(file, args, project.budget, (source) =>
     hostVolume(compose.baseOf(build), joinPath(context, source), project),
   );
 }
@@ -82,7 +83,9 @@ function imageBeside({ image }: BuiltImage, project: Project): BuiltImage | unde
       : project.open(only.name, 'Dockerfile');
   return file === null
     ? undefined
-    : readDockerfile(file, new Map(), (source) => hostVolume(file.at.file, source, project));
+    : readDockerfile(file, new Map(), project.budget, (source) =>
+        hostVolume(file.at.file, source, project),
+      );
 }
 
 function unescaped(text: string): string {
@@ -98,12 +101,14 @@ function wordsOf(command: Tree): readonly PlacedText[] {
   const whole = command.placedText();
   const words = [...whole.text.matchAll(WORD)];
   const end = words.findIndex(({ index }) => /^(?:[;&|<>]|\d+>)/.test(whole.text.slice(index)));
+  let [lines, counted] = [0, 0];
   return words.slice(0, end < 0 ? undefined : end).map((word) => {
     const text = word[0].replaceAll(
       /"((?:\\.|[^"\\])*)"|'([^']*)'|\\./gs,
       (part, double?: string, single?: string) => single ?? unescaped(double ?? part),
     );
-    const lines = whole.isPacked ? 0 : whole.text.slice(0, word.index).split('\n').length - 1;
+    if (!whole.isPacked) lines += whole.text.slice(counted, word.index).split('\n').length - 1;
+    counted = word.index;
     return { ...whole, text, at: { ...whole.at, line: whole.at.line + lines } };
   });
 }
@@ -128,9 +133,7 @@ function filesOfVariables(
     const path = item.isMap ? item.ignore('required format').get('path') : item;
     const file = path.read((text) => project.open(compose.baseOf(item), text) ?? undefined);
     if (item.get('required').flag() === false) item.ignore();
-    return file === undefined
-      ? []
-      : [...variablesIn(file, (name) => compose.unknown(name), compose.variables)];
+    return file === undefined ? [] : [...variablesIn(file, project, compose.variables)];
   });
 }
 
@@ -195,6 +198,8 @@ function grantedFiles(
       const file = content.isEmpty
         ? project.open(compose.baseOf(definition), definition.get('file').peek || '/')
         : content.placedText();
+      if (kind === 'secrets' && file?.text.trim().includes('\n') === false)
+        project.secrets.add(file.text);
       const volume = {
         name: definition.get('file').peek || name,
         contents: 'missing',

@@ -2,6 +2,7 @@
 import { emptyVolume, type Volume } from '../../shell/Files.ts';
 import type { Place, PlacedText } from '../../shell/Origins.ts';
 import { baseName, joinPath } from '../../shell/paths.ts';
+import type { Budget } from '../Budget.ts';
 import type { BuildStep, Variable } from '../container/Container.ts';
 import { commandOfImage, imageOf } from '../container/images.ts';
 import { interpolate } from './variables.ts';
@@ -26,6 +27,7 @@ export function stockImage(image: string, at: Place): BuiltImage {
 export function readDockerfile(
   file: PlacedText,
   args: ReadonlyMap<string, Variable>,
+  budget: Budget,
   volumeAt: (path: string) => Volume,
 ): BuiltImage {
   let built = stockImage('', file.at);
@@ -34,7 +36,8 @@ export function readDockerfile(
   for (const { name, rest, at } of instructionsOf(file)) {
     const lookUp = (one: string) =>
       built.environment.get(one)?.value ?? args.get(one)?.value ?? defaults.get(one);
-    const expanded = interpolate(rest, lookUp, () => '');
+    budget.spend(20 + rest.length / 4, at);
+    const expanded = interpolate(rest, lookUp, () => '', budget);
     const words = expanded.split(/\s+/).filter((word) => !word.startsWith('--'));
     if (name === 'FROM')
       stages.set(
@@ -73,7 +76,7 @@ function setEntrypoint(
   { text }: PlacedText,
 ): void {
   built.entrypoint = words;
-  if (!/^\s*CMD\s/im.test(text)) built.command = [];
+  if (!/^[ \t]*CMD\s/im.test(text)) built.command = [];
 }
 
 function instructionsOf({
@@ -83,7 +86,7 @@ function instructionsOf({
   const found: { name: string; rest: string; at: Place }[] = [];
   for (const [index, line] of text.split('\n').entries()) {
     const last = found.at(-1);
-    const [, name = '', rest = ''] = /^\s*(\w+)\s+(.*?)\s*$/.exec(line) ?? [];
+    const [, name = '', rest = ''] = /^(\w+)\s+(.*)$/s.exec(line.trim()) ?? [];
     if (/^\s*(?:#|$)/.test(line)) continue;
     if (last?.rest.endsWith('\\')) last.rest = last.rest.slice(0, -1) + line.trimEnd();
     else found.push({ name: name.toUpperCase(), rest, at: { ...at, line: index + 1 } });
@@ -95,7 +98,7 @@ function pairsIn(text: string): readonly (readonly [string, string])[] {
   const unquoted = (value: string): string => value.replace(/^(["'])(.*)\1$/, '$2');
   const [, name, value = ''] = /^(\w+)\s+(.*)$/.exec(text) ?? [];
   if (name !== undefined) return [[name, unquoted(value)]];
-  return [...text.matchAll(/(\w+)=("[^"]*"|'[^']*'|\S*)/g)].map(([, key = '', one = '']) => [
+  return [...text.matchAll(/\b(\w+)=("[^"]*"|'[^']*'|\S*)/g)].map(([, key = '', one = '']) => [
     key,
     unquoted(one),
   ]);

@@ -1,45 +1,67 @@
 /** Compose's `.env` files and its interpolation. Source: the Compose specification, "Interpolation". */
 import type { PlacedText } from '../../shell/Origins.ts';
+import type { Budget } from '../Budget.ts';
 import type { Variable } from '../container/Container.ts';
+import type { Project } from '../Project.ts';
+import { Refusal } from '../Refusal.ts';
 
 /** Returns the value of a variable, or undefined if it is not set. */
 export type LookUp = (name: string) => string | undefined;
 
-const ASSIGNMENT =
-  /^\s*(?:export\s+)?([\w.-]+)\s*[=:]\s*(?:"((?:\\.|[^"\\])*)"|'([^']*)'|(.*?))\s*(?:\s#.*)?$/;
+const ASSIGNMENT = /^(?:export\s+)?([\w.-]+)\s*[=:](.*)$/;
+const QUOTED = /^(?:"((?:\\.|[^"\\])*)"|'([^']*)')(?:\s+#.*)?$/;
+const DEPTH_MAX = 32;
 
 /** @param outer the variables that the file may use, which take precedence over its own */
 export function variablesIn(
-  { text, at }: PlacedText,
-  unset: (name: string) => string,
+  { text, at: start }: PlacedText,
+  { budget, secrets, unknowns }: Project,
   outer: ReadonlyMap<string, Variable> = new Map(),
 ): ReadonlyMap<string, Variable> {
   const variables = new Map<string, Variable>();
+  const lookUp: LookUp = (name) => (outer.get(name) ?? variables.get(name))?.value;
   for (const [index, line] of text.split('\n').entries()) {
-    const [, name, double, single, bare = ''] = ASSIGNMENT.exec(line) ?? [];
+    const at = { ...start, line: index + 1 };
+    budget.spend(4 + line.length / 16, at);
+    const [, name, rest = ''] = ASSIGNMENT.exec(line.trim()) ?? [];
     if (name === undefined) continue;
-    const given = double?.replaceAll(/\\(["\\])/g, '$1') ?? bare;
-    const value =
-      single ??
-      interpolate(given, (other) => (outer.get(other) ?? variables.get(other))?.value, unset);
-    variables.set(name, { value, at: { ...at, line: index + 1 } });
+    const [, double, single] = QUOTED.exec(rest.trim()) ?? [];
+    const given = double?.replaceAll(/\\(["\\])/g, '$1') ?? rest.trim().replace(/\s#.*/, '').trim();
+    const value = single ?? interpolate(given, lookUp, (one) => unknowns.value(`$${one}`), budget);
+    if (/pass(?:word|wd)?$/i.test(name)) secrets.add(value);
+    budget.hold(200);
+    variables.set(name, { value, at });
   }
   return variables;
 }
 
-/** @param unset returns the text for a variable that has neither a value nor a default */
-export function interpolate(text: string, lookUp: LookUp, unset: (name: string) => string): string {
+/**
+ * @param unset returns the text for a variable that has neither a value nor a default
+ * @param budget its last place is that of the text
+ */
+export function interpolate(
+  text: string,
+  lookUp: LookUp,
+  unset: (name: string) => string,
+  budget: Budget,
+  depth = 0,
+): string {
+  if (depth > DEPTH_MAX) throw new Refusal('refuseDepth', budget.at);
   let result = '';
-  for (let rest = text; rest !== '';) {
+  for (let rest = text; rest !== ''; budget.spend(4)) {
     const found = /\$(?:\$|([A-Za-z_]\w*)|\{([A-Za-z_]\w*)(:?[-?+])?)/.exec(rest);
     if (found === null) return result + rest;
     const [whole, bare, braced, operator = ''] = found;
     const start = found.index + whole.length;
     const end = braced === undefined ? start : closingBrace(rest, start);
     const name = bare ?? braced;
-    const operand = (): string => interpolate(rest.slice(start, end), lookUp, unset);
+    const operand = (): string =>
+      interpolate(rest.slice(start, end), lookUp, unset, budget, depth + 1);
     result += rest.slice(0, found.index);
-    result += name === undefined ? '$' : (valueOf(lookUp(name), operator, operand) ?? unset(name));
+    result +=
+      name === undefined
+        ? '$'
+        : budget.expand(valueOf(lookUp(name), operator, operand) ?? unset(name));
     rest = rest.slice(braced === undefined ? end : end + 1);
   }
   return result;

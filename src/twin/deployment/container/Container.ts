@@ -67,10 +67,12 @@ export function memoryLimitOf(key: Tree, base: 1000 | 1024): MemoryLimit | undef
 }
 
 /** Kubernetes replaces `$(NAME)` if the container has that variable, and `$$` by `$`. */
-export function expanded(text: string, environment: ReadonlyMap<string, Variable>): string {
-  return text.replaceAll(/\$\$|\$\((\w+)\)/g, (whole, name?: string) =>
-    name === undefined ? '$' : (environment.get(name)?.value ?? whole),
-  );
+export function expanded(key: Tree, environment: ReadonlyMap<string, Variable>): string {
+  return key.peek.replaceAll(/\$\$|\$\((\w+)\)/g, (whole, name?: string) => {
+    const value = name === undefined ? '$' : environment.get(name)?.value;
+    if (name !== undefined) key.parts.budget?.expand(value ?? '', key.at);
+    return value ?? whole;
+  });
 }
 
 /** Returns the volume that holds a path, or undefined if it is not known. */

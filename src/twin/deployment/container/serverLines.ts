@@ -6,6 +6,7 @@ import { quoteArgument } from '../../../base/splitWords.ts';
 import type { Place, PlacedText } from '../../shell/Origins.ts';
 import { baseName, folderOf, joinPath } from '../../shell/paths.ts';
 import type { Call, Shell } from '../../shell/Shell.ts';
+import { trimLine } from '../../texts/characters.ts';
 import type { Line } from '../Workload.ts';
 import type { Launch } from './Container.ts';
 
@@ -76,7 +77,7 @@ export function linesIn({ text, at, isPacked }: PlacedText): readonly Line[] {
   return text
     .split('\n')
     .map((line, index) => ({
-      text: line.trim(),
+      text: trimLine(line),
       at: { ...at, line: at.line + (isPacked ? 0 : index) },
     }))
     .filter((line) => !/^(?:#|$)/.test(line.text));
@@ -86,7 +87,7 @@ function linesOfText({ machine }: Shell, text: string, at: Place): readonly Line
   return text
     .split('\n')
     .filter((line) => !/^\s*(?:#|$)/.test(line))
-    .map((line) => ({ text: line.trim(), at: machine.origins.placeOf(line) ?? at }));
+    .map((line) => ({ text: trimLine(line), at: machine.origins.placeOf(line) ?? at }));
 }
 
 function withIncludes(shell: Shell, lines: readonly Line[], depth: number): readonly Line[] {

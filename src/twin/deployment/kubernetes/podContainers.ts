@@ -87,7 +87,7 @@ function containerOf(
   const wordsAt = (path: string) =>
     tree
       .get(path)
-      .items.map((item) => ({ ...item.placedText(), text: expanded(item.peek, environment) }));
+      .items.map((item) => ({ ...item.placedText(), text: expanded(item, environment) }));
   const [entrypoint = [], own = []] = commandOfImage(imageOf(image)).map((words) =>
     words.map((text) => ({ text, at: tree.get('image').at })),
   );
@@ -210,7 +210,7 @@ function environmentOf(container: Tree, pod: PodContext): ReadonlyMap<string, Va
     const key = item.get('value');
     const value = item.has('valueFrom')
       ? referencedValue(item.get('valueFrom'), pod)
-      : expanded(key.peek, variables);
+      : expanded(key, variables);
     variables.set(item.get('name').peek, { value, at: item.at, ...(key.isPresent && { key }) });
   }
   return variables;

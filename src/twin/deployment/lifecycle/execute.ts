@@ -28,7 +28,7 @@ export function execute<Log>(
 ): readonly (Executed & { readonly log: Log })[] {
   const argv = command.items.map((item) => ({
     ...item.placedText(),
-    text: expanded(item.peek, container.environment),
+    text: expanded(item, container.environment),
   }));
   return explorePaths((ask) => {
     const [programs, log] = prepare();

@@ -56,7 +56,9 @@ function installationsOf(
   const spec = resource.get('spec');
   const file = (path: Tree): Tree | Fact => {
     const text = project.open(path.at.file, path.peek) ?? project.sameName(path.peek);
-    return (text && parseYaml(text.at.file, text.text)[0]) ?? missing(path, path.peek);
+    return (
+      (text && parseYaml(text.at.file, text.text, path.parts.budget)[0]) ?? missing(path, path.peek)
+    );
   };
   const set = (list: Tree) =>
     list.items.map((one) => parameter(one.get('name').peek, one.get('value')));

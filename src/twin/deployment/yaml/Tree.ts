@@ -4,6 +4,7 @@
  */
 import type { Place, PlacedText } from '../../shell/Origins.ts';
 import { globSource } from '../../shell/patterns.ts';
+import type { Budget } from '../Budget.ts';
 
 /** The position of a value in the text of its file, as offsets. */
 export interface Syntax {
@@ -25,6 +26,8 @@ export interface TreeParts {
   readonly at: Place;
   /** Absent if the value cannot be edited. */
   readonly syntax?: Syntax | undefined;
+  /** The budget of the input, which also pays for YAML that a string holds. */
+  readonly budget?: Budget;
   /** Compose's `!reset` or `!override`. */
   readonly tag?: string | undefined;
   /** The line of an earlier key with the same name and another value, which this one replaces. */

@@ -6,6 +6,8 @@ import { textsIn } from '../../texts/textsIn.ts';
 const HEADER =
   /^(?:(?:USER-SUPPLIED|COMPUTED) VALUES:\s*$|(?:NAME|NAMESPACE|LAST DEPLOYED|STATUS|REVISION|DESCRIPTION|TEST SUITE|Pulled|Digest|WARNING|Warning): |(?:HOOKS|MANIFEST):\s*$|WARN\[|time="|level=|[WEI]\d{4} |\w+\.go:\d+: )/;
 const FIRST_LINE = /^\s*(?:(?:- +)?["']?[\w./-]+["']?\s?:(?:\s|$)|\{|\[\s*(?:\{|$))/;
+/** Matches a directive in an embedded configuration file, which a server reads as it is. */
+const DIRECTIVE = /^ +[a-z][a-z-]+\s[^:]*$/;
 const FENCE = '```';
 const MASK = '\0\0\0';
 
@@ -14,7 +16,7 @@ export function cleanYaml(given: string): string | null {
   // A fence within a string of the file does not end the file.
   const isOwn = /^(?:apiVersion|services):/m.test(given.split(FENCE)[0] ?? '');
   const lines: string[] = [];
-  for (const block of textsIn(isOwn ? given.replaceAll(FENCE, MASK) : given)) {
+  for (const block of textsIn(isOwn ? given.replaceAll(FENCE, MASK) : given, DIRECTIVE)) {
     const end = block.lines.findIndex((line) => line.trimEnd() === 'NOTES:');
     const own = block.lines.slice(0, end < 0 ? undefined : end).map(withoutNoise);
     if (!isYaml(own.filter((line) => !/^\s*(?:#|---|%YAML|$)/.test(line)))) continue;

@@ -1,12 +1,16 @@
 /** Parses YAML or JSON strictly, into trees that know their places. */
 import { isAlias, isMap, isScalar, isSeq, LineCounter, parseAllDocuments, visit } from 'yaml';
-import type { Document, ParsedNode, Scalar, YAMLMap } from 'yaml';
+import type { Document, ParsedNode, Scalar, YAMLError, YAMLMap } from 'yaml';
 import type { Place } from '../../shell/Origins.ts';
+import { Budget } from '../Budget.ts';
 import { Refusal } from '../Refusal.ts';
 import { pathTo, Tree, type Syntax, type TreeParts } from './Tree.ts';
 
-/** Anchors may multiply a file's values up to this number, which stops an exponential expansion. */
-const VALUES_MAX = 2_000_000;
+/** The measured memory of one token while it is parsed, and of one value with the copies that readers make. */
+const TOKEN_BYTES = 400;
+const VALUE_BYTES = 500;
+/** A value costs more each time that an alias repeats it, so that a small file cannot use the whole budget. */
+const ALIAS_FACTOR = 4;
 const DEPTH_MAX = 100;
 const STYLES: Readonly<Record<string, Syntax['style']>> = {
   PLAIN: 'plain',
@@ -14,9 +18,9 @@ const STYLES: Readonly<Record<string, Syntax['style']>> = {
   BLOCK_FOLDED: 'folded',
 };
 
-/** @throws a Refusal for a syntax error or a template */
-export function parseYaml(file: string, source: string): readonly Tree[] {
-  return new Parser({ file, line: 1 }, source, 0, source).documents();
+/** @throws a Refusal for a syntax error, a template, or more values than the budget allows */
+export function parseYaml(file: string, source: string, budget = new Budget()): readonly Tree[] {
+  return new Parser({ file, line: 1 }, source, 0, source, budget).documents();
 }
 
 /**
@@ -25,18 +29,18 @@ export function parseYaml(file: string, source: string): readonly Tree[] {
  */
 export function parseEmbedded(tree: Tree): Tree {
   if (tree.peek === '') return tree;
-  const { syntax } = tree.parts;
+  const { syntax, budget = new Budget() } = tree.parts;
   const { text, at } = tree.placedText();
   const start = syntax?.style === 'literal' ? syntax.source.indexOf('\n', syntax.from) + 1 : 0;
   const parser =
     syntax === undefined || start === 0
-      ? new Parser(at, masked(text), 0, null)
-      : new Parser(at, masked(syntax.source.slice(start, syntax.to)), start, syntax.source);
+      ? new Parser(at, masked(text), 0, null, budget)
+      : new Parser(at, masked(syntax.source.slice(start, syntax.to)), start, syntax.source, budget);
   return parser.documents()[0] ?? tree.with({ content: null });
 }
 
 function masked(text: string): string {
-  return text.replaceAll(/\{\{.*?\}\}/g, ({ length }) => '\uEBFF'.repeat(length));
+  return text.replaceAll(/\{\{.{0,999}?\}\}/g, ({ length }) => '\uEBFF'.repeat(length));
 }
 
 class Parser {
@@ -46,17 +50,36 @@ class Parser {
   readonly #source: string | null;
   readonly #lines = new LineCounter();
   readonly #anchored = new Map<ParsedNode, ParsedNode | undefined>();
-  #values = 0;
+  readonly #budget: Budget;
+  #heldBytes = 0;
+  /** The place of the outermost alias that is being expanded. */
+  #alias: Place | null = null;
 
   /** @param source the whole file, in which `text` begins at `offset`. Null if it is not there as it is. */
-  constructor(start: Place, text: string, offset: number, source: string | null) {
+  constructor(start: Place, text: string, offset: number, source: string | null, budget: Budget) {
+    this.#budget = budget;
     this.#start = start;
     this.#text = text;
     this.#offset = offset;
     this.#source = source;
   }
 
+  /** A file that is refused returns its memory, because a folder's other files may still be read. */
   documents(): readonly Tree[] {
+    const parserBytes = TOKEN_BYTES * this.#text.replaceAll(/[^\n,:[{]+/g, '').length;
+    this.#budget.hold(parserBytes, this.#start);
+    try {
+      this.#budget.spend(200 + this.#text.length / 2);
+      return this.#parsed();
+    } catch (thrown) {
+      this.#budget.hold(-this.#heldBytes);
+      throw thrown;
+    } finally {
+      this.#budget.hold(-parserBytes);
+    }
+  }
+
+  #parsed(): readonly Tree[] {
     const options = {
       schema: 'failsafe',
       uniqueKeys: false,
@@ -66,8 +89,9 @@ class Parser {
     const documents = parseAllDocuments(this.#text, { ...options, lineCounter: this.#lines });
     return documents.flatMap((document) => {
       const [error] = document.errors;
-      // The end of a message may quote the file, and thus a password.
-      if (error) throw this.#refusal(error.pos[0], error.message.split(/: ["'[{]|\n/)[0] ?? '');
+      if (error?.code === 'RESOURCE_EXHAUSTION')
+        throw new Refusal('refuseDepth', this.#placeOf(error.pos[0]));
+      if (error) throw this.#refusal(error.pos[0], reasonOf(error));
       this.#resolveAliases(document);
       const tree = this.#treeOf(document.contents, '', 0);
       return tree.children.length > 0 ? [tree] : [];
@@ -99,9 +123,13 @@ class Parser {
     const node = isAlias(given) ? this.#anchored.get(given) : given;
     const [from = (key?.to ?? 0) - this.#offset + 1, to = from] = given?.range ?? [];
     if (node === undefined) throw this.#refusal(from, 'The alias has no anchor');
-    if (++this.#values > VALUES_MAX || depth > DEPTH_MAX)
-      throw this.#refusal(from, 'The values are nested too deeply, or the anchors expand too far');
     const at = this.#placeOf(key === undefined ? from : key.from - this.#offset);
+    if (depth > DEPTH_MAX) throw new Refusal('refuseDepth', at);
+    const outer = this.#alias;
+    if (isAlias(given)) this.#alias ??= at;
+    this.#hold(path.length + (isScalar(node) ? String(node.value).length : 0), at);
+    const content = this.#contentOf(node, path, depth + 1);
+    this.#alias = outer;
     const style =
       isScalar(node) || node === null
         ? (STYLES[node?.type ?? 'PLAIN'] ?? 'quoted')
@@ -114,12 +142,20 @@ class Parser {
         ? undefined
         : { source, style, from: from + offset, to: to + offset, ...(key && { key }) };
     return new Tree({
-      content: this.#contentOf(node, path, depth + 1),
+      content,
+      budget: this.#budget,
       path,
       at,
       syntax,
       tag: node?.tag,
     });
+  }
+
+  #hold(characters: number, at: Place): void {
+    const bytes = (VALUE_BYTES + 2 * characters) * (this.#alias === null ? 1 : ALIAS_FACTOR);
+    this.#budget.hold(bytes, this.#alias ?? at);
+    this.#heldBytes += bytes;
+    this.#budget.spend(4);
   }
 
   #contentOf(node: ParsedNode | null, path: string, depth: number): TreeParts['content'] {
@@ -146,6 +182,13 @@ class Parser {
     }
     return new Map([...merged, ...own]);
   }
+}
+
+/** Returns the parser's message without the source that it quotes, which may be a password. */
+function reasonOf({ code, message }: YAMLError): string {
+  if (code === 'BAD_DQ_ESCAPE') return 'Invalid escape sequence';
+  if (/DIRECTIVE|TAG/.test(code)) return 'Invalid tag or directive';
+  return message.split(/: |\n| "/)[0] ?? '';
 }
 
 function after(earlier: Tree | undefined, tree: Tree): Tree {

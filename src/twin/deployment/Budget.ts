@@ -1,0 +1,38 @@
+/** The work and the memory that reading one input may take. All readers of the input share it. */
+import type { Place } from '../shell/Origins.ts';
+import { Refusal } from './Refusal.ts';
+
+/** A step takes about half a microsecond. A cluster of 1,024 pods with a start-up script needs a third of these. */
+const STEPS_MAX = 16_000_000;
+/** Leaves room for the simulation in a heap of 512 MB. */
+const BYTES_MAX = 200 * 2 ** 20;
+
+export class Budget {
+  /** The place that was read last. */
+  at: Place = { file: '', line: 1 };
+  #steps = 0;
+  #bytes = 0;
+
+  /** @throws a Refusal if the steps are used up */
+  spend(steps: number, at: Place = this.at): void {
+    this.at = at;
+    if ((this.#steps += steps) > STEPS_MAX) throw new Refusal('refuseWork', at);
+  }
+
+  /**
+   * Accounts for memory before it is allocated. A negative amount returns it.
+   *
+   * @throws a Refusal if the memory is used up
+   */
+  hold(bytes: number, at: Place = this.at): void {
+    this.at = at;
+    if (this.#bytes + bytes > BYTES_MAX) throw new Refusal('refuseMemory', at);
+    this.#bytes += bytes;
+  }
+
+  /** Accounts for a text that a variable or an alias inserts. Every later stage reads it again. */
+  expand(text: string, at: Place = this.at): string {
+    this.hold(64 * text.length, at);
+    return text;
+  }
+}
