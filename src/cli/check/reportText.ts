@@ -147,11 +147,13 @@ function upgradeSections(upgrade: CheckedUpgrade): readonly (readonly string[])[
   const { deployment, summary, obstacles, steps, rollback, caveats, rollout } = upgrade;
   return [
     [...wrapped(`${deployment}: ${summary}`, ''), ...obstacles.flatMap(listItem)],
+    wrapped(upgrade.preparation.join(' '), ''),
     ...steps.map(({ title, lines, crashes }, at) => [
       ...wrapped(title, `${at + 1}. `),
       ...lines.map((line) => `     ${line}`),
       ...crashes.flatMap((crash) => wrapped(crash.summary, '   ')),
     ]),
+    wrapped(upgrade.completion.join(' '), ''),
     wrapped(rollback, ''),
     caveats.flatMap((caveat) => wrapped(caveat, '')),
     wrapped(rollout?.summary ?? '', ''),

@@ -9,6 +9,7 @@ import {
 import { lastRollbackStep, type UpgradeWords } from '../../sentences/safety/UpgradeWords.ts';
 import type { DeploymentResult } from '../../twin/check/CheckResult.ts';
 import type { UpgradeResult } from '../../twin/check/checkUpgrade.ts';
+import { describeFact } from '../../sentences/texts/textWords.ts';
 import type { CheckedUpgrade, RunbookStep } from './CheckReport.ts';
 
 /** Returns null without `--upgrade-to`. */
@@ -25,6 +26,8 @@ export function upgradeReportOf(deployment: DeploymentResult, t: T): CheckedUpgr
     summary: describeUpgradeVerdict(upgrade, words, t),
     obstacles: words.obstacles,
     method: runbook?.method ?? null,
+    preparation: upgrade.tool?.before.map((fact) => describeFact(t, fact)) ?? [],
+    completion: upgrade.tool?.after.map((fact) => describeFact(t, fact)) ?? [],
     steps: runbook?.steps.map((one) => stepOf(upgrade, one, words.step(one, runbook), words)) ?? [],
     downtimeSeconds: runbook && runbook.outageUs / SECOND_US,
     lostWrites: runbook && runbook.lost + runbook.atRisk,

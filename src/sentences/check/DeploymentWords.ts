@@ -1,5 +1,4 @@
 /** Puts the results of one checked deployment into words. */
-import { REMEDIES } from '../../analysis/resilience/restarts/findRestartFix.ts';
 import { must, unreachable } from '../../base/assert.ts';
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import type { T } from '../../i18n/translate.ts';
@@ -212,17 +211,18 @@ export class DeploymentWords {
     return `${this.restartTitle(result)}: ${describeRestartEffect(result, this.#nameOf, this.#t)}`;
   }
 
-  #harmfulRestart({ cause, workload, result, others: count }: Of<'harmfulRestart'>): ProblemWords {
+  #harmfulRestart(evidence: Of<'harmfulRestart'>): ProblemWords {
+    const { cause, workload, result, others: count, advice } = evidence;
     const t = this.#t;
     const title = describeRestartCause(cause, workload, t);
-    if (result === null) {
-      const advice = `${describeRemedies(REMEDIES[cause], t)} ${t('safety.fixUntested')}`;
-      return wordsOf(title, t('check.fromSettings'), advice);
-    }
+    const proof = t(result === null ? 'safety.fixUntested' : 'safety.restartFixTested');
+    const fix = paragraphOf([
+      ...(advice.remedies.length === 0 ? [] : [describeRemedies(advice.remedies, t), proof]),
+      ...advice.facts.map((fact) => describeFact(t, fact)),
+    ]);
+    if (result === null) return wordsOf(title, t('check.fromSettings'), fix);
     const others = count > 0 ? t('check.otherRestarts', { count }) : '';
-    const tested = `${describeRemedies(result.fix, t)} ${t('safety.restartFixTested')}`;
-    const detail = paragraphOf([this.#restartEffect(result), others]);
-    return wordsOf(title, detail, result.fix.length === 0 ? '' : tested);
+    return wordsOf(title, paragraphOf([this.#restartEffect(result), others]), fix);
   }
 }
 

@@ -89,6 +89,64 @@ export const english = {
     'Tested: the edited files no longer have this problem, but their other errors remain.',
   testedRestart: 'Tested: the same restart then does no harm.',
 
+  effectReplaced:
+    'On a running deployment, this deletes {{removed}} with its pods and Services, and creates {{added}} with new, empty volumes. Back up the data first, migrate it, and give the clients the new host names.',
+  effectUnusedKeys: 'Your settings under {{keys}} then no longer apply.',
+  effectNewReplicas:
+    'On a running deployment, this adds {{names}}, and each new replica needs a full sync.',
+  effectNewSentinels: 'On a running deployment, this adds {{names}}.',
+  effectNewNodes:
+    'On a running cluster, this adds {{names}}, which do not join by themselves. Join them with redis-cli --cluster add-node, and move slots to a new master with --cluster rebalance.',
+  effectNewNodesByKey:
+    'On a running cluster, this adds {{names}}, which join only if you also set the keys under {{key}}. That was not tested.',
+  effectNewNodesByOperator:
+    'On a running cluster, this adds {{names}}. The operator must join them and move slots, which was not tested.',
+  effectRestarts: 'The change takes effect through a restart of {{names}}.',
+  effectEmpty:
+    'A restarted master loses its data and empties any replicas, so back up the data first.',
+  effectEmptyInTurn:
+    'A restarted server starts empty. Restart one at a time, wait for its full sync, and fail over a master before you restart it.',
+  effectAof:
+    'First run CONFIG SET appendonly yes on each running server, and wait for the rewrite. A server that starts with appendonly yes and no AOF can ignore its snapshot and start empty.',
+  effectNewClaims:
+    'Kubernetes rejects a new volume claim on an existing StatefulSet, so first delete the StatefulSet with --cascade=orphan.',
+  effectNewVolume:
+    'The new volume is empty, so back up the data first, or replace one server at a time and fail over a master before you replace it.',
+  effectPending:
+    'A pod that the rule cannot place stays Pending, so check that you have enough machines.',
+  effectSentinelFile:
+    'A Sentinel that keeps its rewritten configuration file ignores the change, and needs SENTINEL SET.',
+  effectAskSentinels:
+    'Clients must ask the Sentinels for the master, because a fixed address does not follow a failover.',
+  effectSameRestart:
+    'Applying this restarts the running servers with their present scripts, so fail over a master before it is restarted.',
+  adviceOverride: 'With {{product}}, supply your own script through {{keys}}.',
+  adviceOwnScript:
+    'The harm comes from a script that the chart or operator ({{product}}) provides, and no setting is known to replace it. Fail over a master before a planned restart, or accept this finding.',
+  adviceOtherProduct:
+    '{{product}} has no automatic failover. Move to a chart or resource with Sentinel or Cluster, which means new pods, volumes and host names, and a migration of the data.',
+
+  toolServersOnly:
+    'This runbook covers only the servers. If a tool manages them, keep it from restarting or reverting them meanwhile.',
+  toolOwnOrder:
+    'This runbook covers only the servers. No setting of {{product}} is known that leaves the order of the restarts to you.',
+  toolOtherChart:
+    'This runbook covers only the servers, and cannot be followed by changing the image of {{product}}.',
+  unknownUpgradeChart:
+    'The scripts of {{product}} do not start {{server}}, so this upgrade is a move to another chart.',
+  unknownUpgradeChart_fix:
+    'Install the other chart as a new release, migrate the data, and give the clients its host names. That was not rehearsed.',
+  toolHelm: 'Before step 1, set {{strategy}} to OnDelete, and image.tag to a tag of {{server}}.',
+  toolHelmNull: 'Also set {{key}} to null.',
+  toolHelmApply:
+    'Apply these values with helm upgrade or, if Flux or Argo CD manages the release, in its source. No pod restarts yet.',
+  toolManifests:
+    'Before step 1, set spec.updateStrategy.type to OnDelete and the image to {{server}} in {{names}}, and apply the files. Only a StatefulSet has that strategy; for a Deployment, change the image when its turn comes.',
+  toolKubectl: 'Restart a pod with kubectl delete pod NAME, and send a command with kubectl exec.',
+  toolRestoreStrategy: 'After the last step, restore the update strategy, which restarts no pod.',
+  toolCompose:
+    'To restart a service, change its image to {{server}} and run docker compose up -d --no-deps SERVICE. Send a command with docker compose exec.',
+
   assumeOneDeployment: 'These files are assumed to describe one deployment: {{names}}.',
   assumeSites: 'The round trip between sites is assumed to be {{rtt}} ms.',
   assumeStaysDown:

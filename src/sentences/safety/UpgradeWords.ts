@@ -58,8 +58,9 @@ export class UpgradeWords {
     if (kind === 'failover')
       return hasSlots(this.#setup) ? title : `${title} ${t('safety.stepPaused')}`;
     const setup = this.#setup;
-    const { supervisor } = supervisionOf(setup, setup.processes[nodes[0] ?? 0]);
+    const { supervisor, volume } = supervisionOf(setup, setup.processes[nodes[0] ?? 0]);
     const manner = supervisor === 'kubernetes' || supervisor === 'docker' ? supervisor : 'process';
+    const files = manner === 'process' || volume === 'persistent' ? 'method' : 'methodNoVolume';
     const check = hasSlots(setup)
       ? 'cluster'
       : setup.processes.some(isSentinel)
@@ -68,7 +69,7 @@ export class UpgradeWords {
     return [
       title,
       t(`safety.manner_${manner}`),
-      ...(kind === 'sentinels' && method === 'relaxed' ? [] : [t(`safety.method_${method}`)]),
+      ...(kind === 'sentinels' && method === 'relaxed' ? [] : [t(`safety.${files}_${method}`)]),
       t(`safety.converged_${check}`, { seconds: CONVERGED_MS / 1_000 }),
     ].join(' ');
   }

@@ -134,12 +134,16 @@ export const english = {
   step_replicas: 'Upgrade the replicas to {{server}}, one at a time.',
   step_failover: 'Fail over each master to an upgraded replica.',
   stepPaused:
-    'Run these commands from a script, because writes are paused meanwhile, and the pause must not expire.',
+    'Writes are paused meanwhile, so prepare all commands beforehand, and finish before the pause expires.',
   step_masters: 'Upgrade the original masters, one at a time.',
   step_sentinels: 'Upgrade the Sentinels, one at a time.',
   manner_process: 'Stop each with SIGTERM, and start it with the new program.',
   manner_kubernetes: 'With the update strategy OnDelete and the new image, delete each pod.',
   manner_docker: 'Recreate each container with the new image.',
+  methodNoVolume_keepFiles: 'Without a persistent volume, it starts without its files.',
+  methodNoVolume_relaxed:
+    'Add rdb-version-check relaxed. Without a persistent volume, it starts without its files.',
+  methodNoVolume_withoutData: 'Remove whatever the new server rejects from its configuration.',
   method_keepFiles: 'Keep its files.',
   method_relaxed: 'Keep its files, and add rdb-version-check relaxed.',
   method_withoutData:

@@ -1,9 +1,9 @@
 /** Tests a fix as an edit of the user's files: it applies the edit, reads the files again, and simulates them. */
 import { majorityOf } from '../../analysis/resilience/countSurvivors.ts';
 import { VOTERS_MIN } from '../../analysis/resilience/proposeFixes.ts';
-import { isHarmless } from '../../analysis/resilience/restarts/findRestartFix.ts';
+import { isHarmless, REMEDIES } from '../../analysis/resilience/restarts/findRestartFix.ts';
 import { sizeOf } from '../deployment/assemble/Deployment.ts';
-import { applyEdits, diffOf, joinAll, joinChanges, type Change } from '../deployment/Change.ts';
+import { applyEdits, diffOf, joinChanges, type Change } from '../deployment/Change.ts';
 import type { ReadDeployment } from '../deployment/readDeployments.ts';
 import { Refusal } from '../deployment/Refusal.ts';
 import {
@@ -20,6 +20,7 @@ import { fact, type Fact } from '../texts/TextReading.ts';
 import type { DomainFailure, Obstacle } from '../../protocol/ResilienceReport.ts';
 import type { RestartRemedy, RestartResult } from '../../protocol/RestartReport.ts';
 import { Deployed } from './Deployed.ts';
+import { effectsOfEdit } from './effectsOfEdit.ts';
 import type { OpenTwin } from './OpenTwin.ts';
 import type { Files } from './Sources.ts';
 import type { TestedFix } from './TestedFix.ts';
@@ -100,14 +101,14 @@ export class FileFixer {
     });
   }
 
-  /** Turns the remedies that worked in the twin into edits, if each of them is one. */
+  /** Adds a missing AOF or volume. The edit for one cause may uncover the other. */
   forRestart(failed: RestartResult): Promise<TestedFix | null> {
-    const edits = failed.fix.map((remedy) => RESTART_EDITS[remedy]?.(this.#start.read) ?? null);
     return this.#reach((now) => {
-      if (now === this.#start) return joinAll(edits);
-      const result = now.open.restart(failed);
-      if (result === null || !isHarmless(result)) return null;
-      return now.isBroken ? OTHER_ERRORS : fact('testedRestart');
+      const result = now === this.#start ? failed : now.open.restart(failed);
+      if (result !== null && isHarmless(result))
+        return now.isBroken ? OTHER_ERRORS : fact('testedRestart');
+      const [remedy] = result?.cause ? REMEDIES[result.cause] : [];
+      return (remedy && RESTART_EDITS[remedy]?.(now.read)) ?? null;
     });
   }
 
@@ -118,7 +119,7 @@ export class FileFixer {
     for (let edits = 0; now !== null; edits++) {
       const step = goal(now);
       if (step !== null && 'code' in step)
-        return edits === 0 ? null : this.#fixOf(settings, edited, step);
+        return edits === 0 ? null : this.#fixOf(settings, edited, step, now);
       if (step === null || edits === EDITS_MAX) return null;
       settings.push(...step.settings);
       for (const file of new Set(step.edits.map((edit) => edit.file)))
@@ -156,11 +157,17 @@ export class FileFixer {
     settings: readonly string[],
     edited: ReadonlyMap<string, string>,
     result: Fact,
+    { read }: Deployed,
   ): TestedFix {
     const diffs = [...edited].map(([file, text]) =>
       diffOf(file, this.#start.read.texts.get(file) ?? '', text),
     );
-    return { settings, result, facts: [], diff: diffs.join('\n') };
+    return {
+      settings,
+      result,
+      facts: effectsOfEdit(this.#start.read, read),
+      diff: diffs.join('\n'),
+    };
   }
 }
 

@@ -3,6 +3,7 @@ import { playRun, type Snapshot, type WhatIfRun } from '../../analysis/WhatIfRun
 import { countSurvivors } from '../../analysis/resilience/countSurvivors.ts';
 import type { Loss } from '../../analysis/resilience/failureDomains.ts';
 import { layoutOf, type Layout } from '../../analysis/resilience/Layout.ts';
+import { findRestartFix } from '../../analysis/resilience/restarts/findRestartFix.ts';
 import { listRestarts } from '../../analysis/resilience/restarts/listRestarts.ts';
 import { simulateRestart, warmUp } from '../../analysis/resilience/restarts/simulateRestart.ts';
 import { settleFrom, simulateLoss, type Settled } from '../../analysis/resilience/simulateLoss.ts';
@@ -15,7 +16,7 @@ import { DEFAULT_SITE_LATENCY_US } from '../../formats/setup/sites.ts';
 import { checkHistory } from '../../formats/validation/checkHistory.ts';
 import { nameAt } from '../../protocol/deployment.ts';
 import type { DomainFailure, DomainFailureResult } from '../../protocol/ResilienceReport.ts';
-import type { Restart, RestartResult } from '../../protocol/RestartReport.ts';
+import type { Restart, RestartRemedy, RestartResult } from '../../protocol/RestartReport.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 import type { ServerName } from '../../protocol/servers/serverNames.ts';
 import { Refusal } from '../deployment/Refusal.ts';
@@ -47,7 +48,9 @@ export class OpenTwin {
     this.results = same?.results ?? [];
     this.opened = same?.opened ?? finish(playRun(engineApi, this.run, twin.atUs)).end;
     const isSmall = tooLargeToTry(twin.setup.processes.length) === null;
-    this.present = isSmall ? (same?.present ?? finish(settleFrom(this.opened, this.run))) : null;
+    this.present = isSmall
+      ? (same?.present ?? { ...finish(settleFrom(this.opened, this.run)), mayEndEarly: true })
+      : null;
     this.layout = layoutOf(engineApi, twin.setup, (this.present?.at ?? this.opened).world);
   }
 
@@ -74,6 +77,11 @@ export class OpenTwin {
   restart(restart: Restart): RestartResult | null {
     const before = this.present && finish(warmUp(this.run, this.present.at));
     return before && finish(simulateRestart(this.run.setup, before, restart));
+  }
+
+  /** Returns the changes of the twin with which a restart that has failed passes. */
+  restartFix(failed: RestartResult): readonly RestartRemedy[] {
+    return finish(findRestartFix(engineApi, this.run, this.present?.at.nowUs ?? 0, failed));
   }
 
   /** Returns null if the twin is too large. */

@@ -13,6 +13,7 @@ import type {
   RestartResult,
 } from '../../protocol/RestartReport.ts';
 import { findingOf } from './findings.ts';
+import { restartAdvice } from './restartAdvice.ts';
 import type { Editing } from './TwinCheck.ts';
 import type { Evidence, Severity, TwinFinding } from './TwinFinding.ts';
 
@@ -35,8 +36,10 @@ export class RestartCheck {
   }
 
   async #harmful(result: FailedRestart): Promise<TwinFinding> {
-    const finding = this.#ofCause(result.cause, result, subjectOf(result), result);
-    return { ...finding, tested: await this.#editing.fixer.forRestart(result) };
+    const { fixer, deployed } = this.#editing;
+    const tested = await fixer.forRestart(result);
+    const remedies = tested === null ? deployed.open.restartFix(result) : [];
+    return { ...this.#ofCause(result.cause, result, subjectOf(result), result, remedies), tested };
   }
 
   /** A master that empties its replicas after a crash is an error. Every other cause is a warning. */
@@ -45,6 +48,7 @@ export class RestartCheck {
     { kind }: Restart,
     node: number,
     result: RestartResult | null,
+    remedies = REMEDIES[cause],
   ): TwinFinding {
     const { members, read } = this.#editing.deployed;
     const member = must(members[node], 'each node of the twin has a member');
@@ -52,7 +56,8 @@ export class RestartCheck {
     const isError = cause === 'noPersistence' && kind === 'crash' && this.#hasReplicas(node);
     const site = { deployment: read.deployment.name, ...this.#placeOf(cause, member) };
     const others = this.#results.filter((one) => one !== result && one.cause === cause).length;
-    const evidence = { kind: 'harmfulRestart', cause, workload, result, others } as const;
+    const advice = restartAdvice(remedies, member.workload);
+    const evidence = { kind: 'harmfulRestart', cause, workload, result, others, advice } as const;
     return {
       ...findingOf(cause, isError ? 'error' : 'warning', site, evidence),
       subject: workload,

@@ -110,7 +110,10 @@ export class TwinCheck {
     if (isSingle) {
       const explained = code === 'singlePoint' ? { ...evidence, ...this.#reasons() } : evidence;
       const tested = await this.#editing.fixer.forPods();
-      return { ...this.#finding(code, 'error', explained, at), tested };
+      const { product, resize } = member?.workload ?? {};
+      const isFixedSize = product !== undefined && resize === undefined && code === 'noFailover';
+      const advice = isFixedSize ? fact('adviceOtherProduct', { product }) : undefined;
+      return { ...this.#finding(code, 'error', { ...explained, advice }, at), tested };
     }
     const machine = member === undefined || place.kind === 'site' ? place.name : machineOf(member);
     const isUnnamed = /^(?:docker|host):/.test(machine);

@@ -4,6 +4,7 @@ import type { DomainFailure, DomainFailureResult, Fix } from '../../protocol/Res
 import type { RestartCause, RestartResult } from '../../protocol/RestartReport.ts';
 import type { Topology } from '../deployment/Workload.ts';
 import type { Fact } from '../texts/TextReading.ts';
+import type { RestartAdvice } from './restartAdvice.ts';
 import type { SinglePoint } from './singlePoints.ts';
 import type { TestedFix } from './TestedFix.ts';
 
@@ -69,6 +70,7 @@ export type Evidence =
       readonly result: RestartResult | null;
       /** The number of further restarts with this cause. */
       readonly others: number;
+      readonly advice: RestartAdvice;
     }
   | { readonly kind: 'slowRestart'; readonly result: RestartResult; readonly limitUs: number }
   | { readonly kind: 'unfinishedRestart'; readonly result: RestartResult }

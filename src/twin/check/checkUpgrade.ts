@@ -2,8 +2,13 @@
 import { analyzeUpgrade } from '../../analysis/resilience/upgrade/analyzeUpgrade.ts';
 import { finish } from '../../analysis/Sandbox.ts';
 import { holdsData } from '../../protocol/deployment.ts';
-import { DEFAULT_SERVER, type ServerName } from '../../protocol/servers/serverNames.ts';
+import {
+  DEFAULT_SERVER,
+  SERVER_LABELS,
+  type ServerName,
+} from '../../protocol/servers/serverNames.ts';
 import type { Runbook, UpgradeReport } from '../../protocol/UpgradeReport.ts';
+import { workloadsIn } from '../deployment/assemble/Deployment.ts';
 import { fact, type Fact } from '../texts/TextReading.ts';
 import { addressText } from '../texts/topology/Address.ts';
 import { fullSyncBetween } from '../texts/versions/fullSyncBetween.ts';
@@ -16,6 +21,7 @@ import {
 import type { Deployed } from './Deployed.ts';
 import { findingOf, findingOfFact } from './findings.ts';
 import type { OpenTwin, TwinSettings } from './OpenTwin.ts';
+import { needsOtherChart, toolSteps, type ToolSteps } from './runbookTool.ts';
 import { listNames } from './Sources.ts';
 import type { DeploymentSite, Severity, TwinFinding } from './TwinFinding.ts';
 
@@ -36,6 +42,8 @@ export interface UpgradeResult {
   readonly downgradeFrom: NodeRelease | null;
   /** The name of each node in the user's files, or else its address. */
   readonly nodeNames: readonly string[];
+  /** Null without a runbook. */
+  readonly tool: ToolSteps | null;
 }
 
 interface UpgradeSettings {
@@ -59,16 +67,29 @@ export function checkUpgrade(
   const settings = { to, outageUsMax, isTestable: !deployed?.isBroken, isOverridden: !!server };
   const report = rehearse(open, settings);
   const downgradeFrom = downgradeOf(open, settings, report);
+  const runbook = downgradeFrom === null ? report.runbook : null;
+  const workloads = deployed === null ? [] : workloadsIn(deployed.read.deployment);
   const upgrade: UpgradeResult = {
     report,
     verdict: downgradeFrom === null ? report.verdict : 'failed',
-    runbook: downgradeFrom === null ? report.runbook : null,
+    runbook,
+    tool: runbook && toolSteps(workloads, to, runbook),
     downgradeFrom,
     nodeNames: operatorNames(open),
   };
   const findings = [
     ...verdictFindings(upgrade, settings, site),
-    ...rolloutFindings(open, upgrade, site),
+    ...(needsOtherChart(workloads, to)
+      ? [
+          findingOfFact(
+            fact('unknownUpgradeChart', {
+              product: workloads[0]?.product ?? '',
+              server: SERVER_LABELS[to],
+            }),
+            site,
+          ),
+        ]
+      : rolloutFindings(open, upgrade, site)),
     ...versionFacts(open, settings).map((one) => ({
       ...findingOfFact(one, site),
       code: 'unknownUpgradeVersion',

@@ -1,5 +1,5 @@
 /** Simulates the restarts of a twin, in a worker thread if the twin is large. */
-import type { WhatIfRun } from '../../analysis/WhatIfRun.ts';
+import type { Snapshot, WhatIfRun } from '../../analysis/WhatIfRun.ts';
 import { analyzeRestarts } from '../../analysis/resilience/restarts/analyzeRestarts.ts';
 import { settle } from '../../analysis/resilience/simulateLoss.ts';
 import { finish } from '../../analysis/Sandbox.ts';
@@ -18,7 +18,12 @@ export interface RestartJob {
 export type RestartTester = (job: RestartJob) => Promise<RestartReport>;
 
 export function testRestarts({ run, atUs }: RestartJob): RestartReport {
-  return finish(analyzeRestarts(run, finish(settle(engineApi, run, atUs)).at));
+  return withoutFixes(run, finish(settle(engineApi, run, atUs)).at);
+}
+
+/** An edit of the files is tried first, and makes most searches for a fix of the twin unnecessary. */
+function withoutFixes(run: WhatIfRun, settled: Snapshot): RestartReport {
+  return finish(analyzeRestarts(run, settled, undefined, false));
 }
 
 /**
@@ -31,7 +36,7 @@ export function beginRestarts(
 ): (() => Promise<RestartReport>) | null {
   if (present === null || !isServing || restarts.length === 0) return null;
   if (inThread === undefined || run.setup.processes.length < THREAD_NODES_MIN)
-    return async () => finish(analyzeRestarts(run, present.at));
+    return async () => withoutFixes(run, present.at);
   const report = inThread({ run, atUs: twin.atUs });
   // An error of the thread is thrown when the result is awaited, and must not end the process earlier.
   report.catch(() => {});

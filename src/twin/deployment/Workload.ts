@@ -149,6 +149,8 @@ export interface Workload {
   readonly scope: string;
   /** The Helm release or the operator's resource. Its workloads form one deployment. */
   readonly release?: string | undefined;
+  /** The chart or the operator that creates the pods, such as `bitnami/redis`. */
+  readonly product?: string;
   readonly pods: readonly Pod[];
   readonly placement: Placement;
   /** Problems, and assumptions, which have no severity. */

@@ -1,4 +1,5 @@
 /** Builds the simulated twin of the deployment that the gathered texts describe. */
+import { lightened } from '../../analysis/resilience/lightened.ts';
 import { DEFAULT_SETUP } from '../../scenarios/defaultSetup.ts';
 import type { CountedSetup } from '../../protocol/CountedSetup.ts';
 import { holdsData } from '../../protocol/deployment.ts';
@@ -33,19 +34,27 @@ export interface Twin extends TwinRun {
  * `10.0.0.1:6379 INFO`, because INFO and Sentinel replies do not contain that address.
  *
  * @param like supplies the seed, network, machine profile and workload, and the server if the texts
- *   name none
+ *   name none. Without it, the twin gets a light workload.
  * @param isOneServer whether every node runs the common server, whatever its own release is
  * @returns null if the texts describe no deployment
  */
 export function twinOf(gathered: Gathered, like?: RunSetup, isOneServer = false): Twin | null {
   const plan = planOf(gathered, like?.server ?? DEFAULT_SERVER);
   if (plan === null) return null;
-  const run = runOfLayout(countedOf(plan, like ?? DEFAULT_SETUP), plan.layout, isOneServer);
+  const run = runOfLayout(
+    countedOf(plan, like ?? withLightWorkload(plan)),
+    plan.layout,
+    isOneServer,
+  );
   return {
     ...run,
     setup: withAcceptedDirectives(run.setup, gathered, plan.server),
     assumptions: [...plan.assumptions, ...approximations(run), ...runAssumptions(run.setup)],
   };
+}
+
+function withLightWorkload({ topology }: Plan): CountedSetup {
+  return { ...DEFAULT_SETUP, workload: lightened(DEFAULT_SETUP.workload, topology.masters) };
 }
 
 /** A shared directive that only some of the servers have is given to those alone. */

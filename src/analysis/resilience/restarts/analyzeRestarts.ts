@@ -21,6 +21,7 @@ export function* analyzeRestarts(
   run: WhatIfRun,
   settled: Snapshot,
   report: (known: RestartReport) => void = () => {},
+  findsFixes = true,
 ): Steps<RestartReport> {
   const before = yield* warmUp(run, settled);
   const layout = layoutOf(before.engine, run.setup, before.world);
@@ -29,7 +30,7 @@ export function* analyzeRestarts(
     report({ results, isComplete: false });
     results = [...results, yield* simulateRestart(run.setup, before, restart)];
   }
-  for (const first of firstOfEachCause(results)) {
+  for (const first of findsFixes ? firstOfEachCause(results) : []) {
     report({ results, isComplete: true });
     const fix = yield* findRestartFix(before.engine, run, settled.nowUs, first);
     results = results.map((one) => (one === first ? { ...one, fix } : one));

@@ -8,6 +8,7 @@ import { finalWorkload, type Snapshot, type WhatIfRun } from '../../WhatIfRun.ts
 import { lengthUs, longestOutage } from '../../outcome.ts';
 import type { Sandbox, Steps } from '../../Sandbox.ts';
 import { observationsUs } from '../simulateLoss.ts';
+import { lightened } from '../lightened.ts';
 import { SettleWatch } from '../SettleWatch.ts';
 import { optionsOf } from './listRestarts.ts';
 import { causeOf, missingFiles, type Evidence } from './restartCause.ts';
@@ -15,8 +16,6 @@ import { causeOf, missingFiles, type Evidence } from './restartCause.ts';
 /** The longest wait for the first pods to become ready, and the longest observation of a restart. */
 const WARM_UP_US_MAX = 600 * SECOND_US;
 const OBSERVATION_US_MAX = 1_800 * SECOND_US;
-/** This rate is enough to show a lost write, and keeps a long rollout cheap to simulate. */
-const COMMANDS_PER_MASTER = 20;
 
 /** The parts of a pod that each kind of restart does not use. */
 const UNUSED: Readonly<Record<Restart['kind'], readonly GuessedPart[]>> = {
@@ -47,9 +46,9 @@ export function* warmUp(run: WhatIfRun, from: Snapshot): Steps<Snapshot> {
     world,
   } = sandbox;
   const workload = finalWorkload(run);
-  const rate = COMMANDS_PER_MASTER * observers.serviceStatusOf(world).masters.length;
-  if (hasLightWorkload(run) && workload.ratePerSecond > rate)
-    sandbox.apply({ type: 'workload.set', workload: { ...workload, ratePerSecond: rate } });
+  const light = lightened(workload, observers.serviceStatusOf(world).masters.length);
+  if (hasLightWorkload(run) && light !== workload)
+    sandbox.apply({ type: 'workload.set', workload: light });
   const isReady = (): boolean =>
     !observers.supervisorActivity(world).isAtWork &&
     (observers.supervisorView(world)?.containers ?? []).every(

@@ -219,6 +219,7 @@ export class Product {
           at,
           scope,
           release: name,
+          product,
           pods,
           placement,
           facts,

@@ -1,0 +1,120 @@
+/**
+ * Says what an edit of the files does to a deployment that is already running. The test of a fix starts
+ * the edited files afresh, so it shows nothing of this. The effects follow from comparing the two readings.
+ */
+import { membersIn, serversIn, workloadsIn } from '../deployment/assemble/Deployment.ts';
+import { isServer, lineOf, valueOf, type Member } from '../deployment/assemble/Member.ts';
+import type { Editable } from '../deployment/repairs.ts';
+import type { Workload } from '../deployment/Workload.ts';
+import { hasUnknown } from '../shell/Unknowns.ts';
+import { fact, type Fact } from '../texts/TextReading.ts';
+import { PRODUCT_KEYS } from './productKeys.table.ts';
+import { listNames } from './Sources.ts';
+
+/** The same server or Sentinel in the files as they are, and in the edited ones. */
+type Pair = readonly [old: Member, edited: Member];
+
+export function effectsOfEdit(before: Editable, after: Editable): readonly Fact[] {
+  const edited = new Map(membersIn(after.deployment).map((one) => [one.label, one]));
+  const pairs = membersIn(before.deployment).flatMap((old): Pair[] => {
+    const same = edited.get(old.label);
+    return same === undefined ? [] : [[old, same]];
+  });
+  const hasNewSentinels =
+    before.deployment.sentinels.length === 0 && after.deployment.sentinels.length > 0;
+  return [
+    ...(replacement(before, after) ?? growth(before, after)),
+    ...restarts(before, after, pairs),
+    ...(hasNewSentinels ? [fact('effectAskSentinels')] : []),
+  ];
+}
+
+/** Returns null if every workload with servers remains. */
+function replacement(before: Editable, after: Editable): readonly Fact[] | null {
+  const holders = [...new Set(serversIn(before.deployment).map(({ workload }) => workload))];
+  const removed = missingFrom(holders, workloadsIn(after.deployment));
+  if (removed.length === 0) return null;
+  const added = missingFrom(workloadsIn(after.deployment), workloadsIn(before.deployment));
+  const keys = unusedKeys(after).filter((key) => !unusedKeys(before).includes(key));
+  return [
+    fact('effectReplaced', { removed: listNames(removed), added: listNames(added) }),
+    ...(keys.length === 0 ? [] : [fact('effectUnusedKeys', { keys: listNames(keys) })]),
+  ];
+}
+
+function missingFrom(own: readonly Workload[], others: readonly Workload[]): readonly string[] {
+  return own.map(({ name }) => name).filter((name) => !others.some((one) => one.name === name));
+}
+
+function unusedKeys({ deployment }: Editable): readonly string[] {
+  const facts = workloadsIn(deployment).flatMap((workload) => workload.facts);
+  const unused = facts.filter(({ code }) => code === 'assumeUnusedKey');
+  return [...new Set(unused.map(({ params }) => String(params['key'])))];
+}
+
+function growth(before: Editable, after: Editable): readonly Fact[] {
+  const known = new Set(membersIn(before.deployment).map(({ pod }) => pod.name));
+  const added = membersIn(after.deployment).filter(({ pod }) => !known.has(pod.name));
+  if (added.length === 0) return [];
+  const names = podNames(added);
+  const { product } = added[0]?.workload ?? {};
+  const key = PRODUCT_KEYS[product ?? '']?.addNodes;
+  if (!after.deployment.isCluster)
+    return [fact(added.some(isServer) ? 'effectNewReplicas' : 'effectNewSentinels', { names })];
+  if (key !== undefined) return [fact('effectNewNodesByKey', { names, key })];
+  return [fact(product === undefined ? 'effectNewNodes' : 'effectNewNodesByOperator', { names })];
+}
+
+function restarts(before: Editable, after: Editable, pairs: readonly Pair[]): readonly Fact[] {
+  const hasAof = ({ chosen }: Editable, member: Member): boolean =>
+    valueOf(chosen.get(member) ?? [], 'appendonly')?.toLowerCase() === 'yes';
+  const reconfigured = pairs.filter(([old, now]) => linesOf(before, old) !== linesOf(after, now));
+  const moved = pairs.filter(([old, now]) => rulesOf(old) !== rulesOf(now));
+  const mounted = pairs.filter(([old, now]) => !isPersistent(old) && isPersistent(now));
+  const restarted = [...reconfigured, ...moved, ...mounted].map(([old]) => old);
+  if (restarted.length === 0) return [];
+  const getsAof = pairs.some(([old, now]) => !hasAof(before, old) && hasAof(after, now));
+  const keepsData = (member: Member): boolean =>
+    isPersistent(member) && (getsAof || hasAof(before, member) || hasSaveRules(before, member));
+  const emptied = restarted.filter((one) => isServer(one) && !keepsData(one));
+  const isInPods = mounted.some(([{ pod }]) => pod.networks === undefined);
+  return [
+    fact('effectRestarts', { names: podNames(restarted) }),
+    ...(emptied.length > 0 ? [fact(emptyingOf(before))] : []),
+    ...(getsAof && restarted.some(isPersistent) ? [fact('effectAof')] : []),
+    ...(isInPods ? [fact('effectNewClaims')] : []),
+    ...(moved.length > 0 ? [fact('effectPending')] : []),
+    ...(reconfigured.some(([old]) => !isServer(old)) ? [fact('effectSentinelFile')] : []),
+  ];
+}
+
+function emptyingOf({ deployment: { shards, sentinels, isCluster } }: Editable): string {
+  const canFailOver =
+    (isCluster || sentinels.length > 0) && shards.every(({ replicas }) => replicas.length > 0);
+  return canFailOver ? 'effectEmptyInTurn' : 'effectEmpty';
+}
+
+/** An unknown value gets another placeholder in each reading, so only its line's directive counts. */
+function linesOf({ chosen }: Editable, member: Member): string {
+  const lines = chosen.get(member) ?? [];
+  return lines
+    .map(({ text }) => (hasUnknown(text) ? text.replace(/[^ -~]/g, '') : text))
+    .join('\n');
+}
+
+function rulesOf({ workload }: Member): string {
+  return workload.placement.rules.map(({ topology }) => topology).join();
+}
+
+function isPersistent({ process }: Member): boolean {
+  return process.storage?.volume === 'persistent';
+}
+
+function hasSaveRules({ chosen }: Editable, member: Member): boolean {
+  const line = lineOf(chosen.get(member) ?? [], 'save');
+  return line === undefined || /\d/.test(line.text);
+}
+
+function podNames(members: readonly Member[]): string {
+  return listNames([...new Set(members.map(({ pod }) => pod.name))].toSorted());
+}
