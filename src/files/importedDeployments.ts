@@ -1,7 +1,7 @@
 /** Reads the imported files that deploy servers, with the same code as `slotscope check`. */
 import type { DeploymentFiles, ReadFile } from '../twin/deployment/readDeployments.ts';
 import { Secrets } from '../twin/secrets/Secrets.ts';
-import { gather, withoutSource, type Gathered } from '../twin/texts/gather.ts';
+import { gather, withoutSource, withPlan, type Gathered } from '../twin/texts/gather.ts';
 import type { TextReading } from '../twin/texts/TextReading.ts';
 import { engineChecks } from './engineChecks.ts';
 
@@ -67,12 +67,5 @@ export function withDeployment(plain: Gathered, imported: ImportedDeployments): 
     return facts.length === 0
       ? rest
       : gather(rest, facts[0]?.file ?? '', { kind: 'refused', facts });
-  // The output of CLUSTER NODES shows the real nodes, so it takes precedence.
-  const { nodes, ...reading } = read.reading;
-  const all = {
-    ...reading,
-    ...(nodes && rest.nodes === null && { nodes }),
-    facts: [...(reading.facts ?? []), ...facts],
-  };
-  return gather(rest, read.deployment.at.file, all);
+  return withPlan(rest, { ...read.plan, problems: [...read.plan.problems, ...facts] });
 }

@@ -34,7 +34,7 @@ export type Obstacle =
     };
 
 /** One change to a deployment. Added and moved nodes get a machine of their own. */
-export type Change =
+export type TopologyChange =
   | { readonly kind: 'move' | 'restart' | 'failover'; readonly nodes: readonly NodeIndex[] }
   /** Adds one replica for each entry of `nodes`, which lists masters. */
   | { readonly kind: 'addReplicas'; readonly nodes: readonly NodeIndex[] }
@@ -46,7 +46,7 @@ export type Change =
     };
 
 export interface Fix {
-  readonly changes: readonly Change[];
+  readonly changes: readonly TopologyChange[];
   /**
    * The longest outage when the same failure hit the changed deployment, or null if the fix was not
    * simulated.

@@ -4,7 +4,7 @@ import { readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { bundlePackage } from '../../scripts/bundleNode.mjs';
-import type { CheckReport, Finding } from '../../src/cli/check/CheckReport.ts';
+import type { CheckReport, ReportedFinding } from '../../src/cli/check/CheckReport.ts';
 import { reportText } from '../../src/cli/check/reportText.ts';
 import { runCheck } from '../../src/cli/check/runCheck.ts';
 import { diffOf } from '../../src/twin/deployment/Change.ts';
@@ -28,7 +28,7 @@ function rejecting(name: string, more = ''): string {
 
 const TWO_SERVERS = `services:\n${rejecting('orders')}${rejecting('carts')}`;
 
-function idsOf(findings: readonly Finding[]): readonly string[] {
+function idsOf(findings: readonly ReportedFinding[]): readonly string[] {
   return findings.map(({ id }) => id);
 }
 

@@ -6,7 +6,7 @@ import type { DeploymentFacts } from '../../src/cli/check/CheckReport.ts';
 import { deploymentFacts } from '../../src/cli/check/deploymentFacts.ts';
 import { readSources } from '../../src/cli/check/readSources.ts';
 import { Sources } from '../../src/twin/check/Sources.ts';
-import { gather, NOTHING } from '../../src/twin/texts/gather.ts';
+import { NOTHING, withPlan } from '../../src/twin/texts/gather.ts';
 import { problemsOf } from '../../src/twin/texts/problemsOf.ts';
 import type { Fact } from '../../src/twin/texts/TextReading.ts';
 import { twinOf } from '../../src/twin/plan/twinOf.ts';
@@ -41,9 +41,9 @@ async function modelOf(input: string): Promise<Outcome> {
   const sources = new Sources();
   const { deployments, facts } = await readSources([pathOf(input)], undefined, sources, t);
   const all = [
-    ...deployments.map(({ deployment: { name, at }, reading }) => ({
+    ...deployments.map(({ deployment: { name }, plan }) => ({
       name,
-      gathered: gather(NOTHING, at.file, reading),
+      gathered: withPlan(NOTHING, plan),
     })),
     ...(sources.texts.length > 0 ? [{ name: 'plain texts', gathered: sources.gathered }] : []),
   ].map(({ name, gathered }) => {

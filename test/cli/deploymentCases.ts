@@ -5,7 +5,11 @@
 import { readFileSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 import { escapeHidden } from '../../src/base/bidiIsolate.ts';
-import type { CheckReport, DeploymentFacts, Finding } from '../../src/cli/check/CheckReport.ts';
+import type {
+  CheckReport,
+  DeploymentFacts,
+  ReportedFinding,
+} from '../../src/cli/check/CheckReport.ts';
 import { InputError } from '../../src/cli/check/InputError.ts';
 import { reportText } from '../../src/cli/check/reportText.ts';
 import { runCheck } from '../../src/cli/check/runCheck.ts';
@@ -119,10 +123,10 @@ function unwanted(pattern: string | undefined, text: string): readonly string[] 
   return pattern && new RegExp(pattern, 'i').test(text) ? [`/${pattern}/ is present`] : [];
 }
 
-function errorsOf({ findings }: CheckReport): readonly Finding[] {
+function errorsOf({ findings }: CheckReport): readonly ReportedFinding[] {
   return findings.filter(({ severity }) => severity === 'error');
 }
 
-function wordsOf(findings: readonly Finding[]): string {
+function wordsOf(findings: readonly ReportedFinding[]): string {
   return findings.flatMap(({ title, detail, fix }) => [title, detail, fix]).join('\n');
 }

@@ -66,7 +66,7 @@ async function hostsIn(path: string): Promise<string> {
     new Sources(),
     checkEnglish(),
   );
-  return JSON.stringify([deployments.map(({ reading }) => reading), facts]);
+  return JSON.stringify([deployments.map(({ plan }) => plan), facts]);
 }
 
 function composeWith(file: string): string {

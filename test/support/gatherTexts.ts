@@ -1,7 +1,7 @@
 import { ENGINE_KNOWLEDGE } from '../../src/cli/check/engineKnowledge.ts';
 import { looseReadings } from '../../src/twin/deployment/looseReadings.ts';
 import { readDeployments, type ReadFile } from '../../src/twin/deployment/readDeployments.ts';
-import { gather, NOTHING, type Gathered } from '../../src/twin/texts/gather.ts';
+import { gather, NOTHING, withPlan, type Gathered } from '../../src/twin/texts/gather.ts';
 import { readTexts } from '../../src/twin/texts/readTexts.ts';
 
 type Texts = Readonly<Record<string, string>>;
@@ -19,7 +19,7 @@ export async function gatherTexts(texts: Texts): Promise<Gathered> {
   const read = await readAsFiles(texts);
   const [first, second] = read.deployments;
   if (second !== undefined) throw new Error('the texts describe several deployments');
-  let all = first ? gather(NOTHING, first.deployment.at.file, first.reading) : NOTHING;
+  let all = first ? withPlan(NOTHING, first.plan) : NOTHING;
   for (const file of read.files)
     for (const reading of looseReadings(file, read)) all = gather(all, file.name, reading);
   return all;

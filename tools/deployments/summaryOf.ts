@@ -9,7 +9,7 @@ import { crowdOf } from '../../src/twin/deployment/assemble/machines.ts';
 import { readDeployments, type ReadDeployment } from '../../src/twin/deployment/readDeployments.ts';
 import { Refusal } from '../../src/twin/deployment/Refusal.ts';
 import { supervisionOf } from '../../src/formats/setup/supervisionOf.ts';
-import { gather, NOTHING } from '../../src/twin/texts/gather.ts';
+import { NOTHING, withPlan } from '../../src/twin/texts/gather.ts';
 import type { Fact } from '../../src/twin/texts/TextReading.ts';
 import { twinOf } from '../../src/twin/plan/twinOf.ts';
 import { DEFAULT_SERVER } from '../../src/protocol/servers/serverNames.ts';
@@ -36,7 +36,7 @@ export async function summaryOf(
       .map(entriesOf)
       .toSorted((a, b) => b.length - a.length || String(a).localeCompare(String(b)));
     return new Map([
-      ...findingsIn([...facts, ...deployments.flatMap(({ reading }) => reading.facts ?? [])]),
+      ...findingsIn([...facts, ...deployments.flatMap(({ plan }) => plan.problems)]),
       ...all.flatMap((entries, at) =>
         entries.map(([key, value]): Entry => [`${at + 1} ${key}`, value]),
       ),
@@ -68,8 +68,8 @@ function findingsIn(facts: readonly Fact[]): readonly Entry[] {
 }
 
 /** The nodes are sorted by their descriptions, because Compose prints its services in another order. */
-function entriesOf({ deployment, reading }: ReadDeployment): readonly Entry[] {
-  const twin = twinOf(gather(NOTHING, deployment.at.file, reading));
+function entriesOf({ deployment, plan }: ReadDeployment): readonly Entry[] {
+  const twin = twinOf(withPlan(NOTHING, plan));
   if (twin === null) return [['mode', 'no twin']];
   const { processes, config, server = DEFAULT_SERVER } = twin.setup;
   const isStated = ([name, value]: Entry): boolean =>
@@ -77,7 +77,7 @@ function entriesOf({ deployment, reading }: ReadDeployment): readonly Entry[] {
   const members = membersIn(deployment);
   const nodes = processes.map((node, at): readonly Entry[] => {
     const directives = Object.entries({ ...config, ...node.config }).filter(isStated);
-    const member = members.find(({ label }) => label === twin.labels[at]);
+    const member = members[twin.members[at] ?? -1];
     return [
       [
         'role',
@@ -94,7 +94,7 @@ function entriesOf({ deployment, reading }: ReadDeployment): readonly Entry[] {
     members.map((first) => crowdOf(deployment, topology, [first]).length).join(),
   ]);
   return [
-    ['mode', `${reading.counts?.mode} on ${server}`],
+    ['mode', `${plan.mode} on ${server}`],
     ...crowds,
     ...nodes
       .toSorted((a, b) => String(a).localeCompare(String(b)))

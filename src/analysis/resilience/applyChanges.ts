@@ -2,7 +2,7 @@
 import { mastersNamed } from '../../formats/setup/mastersNamed.ts';
 import { overSites } from '../../formats/setup/sites.ts';
 import { hasSlots, holdsData, isSentinel } from '../../protocol/deployment.ts';
-import type { Change } from '../../protocol/ResilienceReport.ts';
+import type { TopologyChange } from '../../protocol/ResilienceReport.ts';
 import type { ProcessSetup, RunSetup } from '../../protocol/RunSetup.ts';
 import type { NodeIndex, WorldInput } from '../../protocol/WorldInput.ts';
 import type { WhatIfRun } from '../WhatIfRun.ts';
@@ -26,7 +26,7 @@ const NEW_SENTINEL = { port: 26_379, quorum: 2, downAfterMs: 5_000 };
  */
 export function applyChanges(
   run: WhatIfRun,
-  changes: readonly Change[],
+  changes: readonly TopologyChange[],
   atUs: number,
 ): WhatIfRun | null {
   if (!canGrow(run) && changes.some((change) => inputsOf(change).length === 0)) return null;
@@ -35,7 +35,7 @@ export function applyChanges(
   return { ...run, setup, inputs: [...run.inputs, ...added] };
 }
 
-function inputsOf(change: Change): readonly WorldInput[] {
+function inputsOf(change: TopologyChange): readonly WorldInput[] {
   if (change.kind === 'restart')
     return change.nodes.map((node) => ({ type: 'node.restart', node, files: 'kept' }));
   if (change.kind !== 'command' && change.kind !== 'failover') return [];
@@ -49,7 +49,7 @@ function inputsOf(change: Change): readonly WorldInput[] {
   }));
 }
 
-function changeSetup(setup: RunSetup, change: Change): RunSetup {
+function changeSetup(setup: RunSetup, change: TopologyChange): RunSetup {
   switch (change.kind) {
     case 'move':
       return change.nodes.reduce(withNodeMoved, setup);

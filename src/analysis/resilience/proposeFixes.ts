@@ -1,6 +1,6 @@
 /** Proposes the changes that remove the obstacles of a single point of failure. */
 import type {
-  Change,
+  TopologyChange,
   DomainFailure,
   FailureDomain,
   Obstacle,
@@ -13,14 +13,18 @@ import type { Layout, Shard } from './Layout.ts';
 export const VOTERS_MIN = 3;
 
 /** @returns alternative lists of changes, least effort first */
-export function proposeFixes(layout: Layout, failure: DomainFailure): readonly Change[][] {
+export function proposeFixes(layout: Layout, failure: DomainFailure): readonly TopologyChange[][] {
   const { place, obstacles } = failure;
   if (obstacles.length === 0) return [];
   const changes = obstacles.flatMap((obstacle) => changesFor(layout, place, obstacle));
   return [...manualFailovers(layout, failure), combine(layout, place, changes)];
 }
 
-function changesFor(layout: Layout, place: FailureDomain, obstacle: Obstacle): readonly Change[] {
+function changesFor(
+  layout: Layout,
+  place: FailureDomain,
+  obstacle: Obstacle,
+): readonly TopologyChange[] {
   if (obstacle.kind === 'noMajority') {
     const added = Math.max(0, VOTERS_MIN - layout.shards.length);
     const missing = majorityOf(layout.shards.length + added) - obstacle.have - added;
@@ -44,7 +48,10 @@ function changesFor(layout: Layout, place: FailureDomain, obstacle: Obstacle): r
   }
 }
 
-function promotableReplica({ master, replicas, dead }: Shard, place: FailureDomain): Change {
+function promotableReplica(
+  { master, replicas, dead }: Shard,
+  place: FailureDomain,
+): TopologyChange {
   const banned = replicas.find(({ node }) => !place.nodes.includes(node));
   if (banned?.ban)
     return { kind: 'command', nodes: [banned.node], argv: ['CONFIG', 'SET', ...banned.ban] };
@@ -54,7 +61,11 @@ function promotableReplica({ master, replicas, dead }: Shard, place: FailureDoma
   return { kind: 'addReplicas', nodes: [master] };
 }
 
-function moreSentinels(layout: Layout, shard: Shard, place: FailureDomain): readonly Change[] {
+function moreSentinels(
+  layout: Layout,
+  shard: Shard,
+  place: FailureDomain,
+): readonly TopologyChange[] {
   const { deadSentinels } = layout;
   const { name = '', quorum = 1, known = 1 } = shard.sentinels[0] ?? {};
   const nodes = shard.sentinels.map(({ node }) => node);
@@ -74,7 +85,10 @@ function moreSentinels(layout: Layout, shard: Shard, place: FailureDomain): read
 }
 
 /** If one machine or site has most of the masters, replicas elsewhere can take over some of them. */
-function manualFailovers({ shards }: Layout, { place, obstacles }: DomainFailure): Change[][] {
+function manualFailovers(
+  { shards }: Layout,
+  { place, obstacles }: DomainFailure,
+): TopologyChange[][] {
   const [only] = obstacles;
   if (obstacles.length > 1 || only?.kind !== 'noMajority' || shards.length < VOTERS_MIN) return [];
   const nodes = shards
@@ -85,8 +99,12 @@ function manualFailovers({ shards }: Layout, { place, obstacles }: DomainFailure
 }
 
 /** Merges changes of the same kind, and drops those that have nothing to do. */
-function combine(layout: Layout, place: FailureDomain, changes: readonly Change[]): Change[] {
-  const merged = new Map<string, Change>();
+function combine(
+  layout: Layout,
+  place: FailureDomain,
+  changes: readonly TopologyChange[],
+): TopologyChange[] {
+  const merged = new Map<string, TopologyChange>();
   for (const change of changes) {
     if (('count' in change ? change.count : change.nodes.length) === 0) continue;
     const key = change.kind === 'command' ? change.argv.join(' ') : change.kind;
@@ -104,7 +122,10 @@ function combine(layout: Layout, place: FailureDomain, changes: readonly Change[
   return [...merged.values()];
 }
 
-function joined<T extends Change & { nodes: readonly NodeIndex[] }>(first: T, second: T): T {
+function joined<T extends TopologyChange & { nodes: readonly NodeIndex[] }>(
+  first: T,
+  second: T,
+): T {
   const nodes = [...first.nodes, ...second.nodes];
   return { ...first, nodes: first.kind === 'addReplicas' ? nodes : [...new Set(nodes)] };
 }

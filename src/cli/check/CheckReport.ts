@@ -21,9 +21,9 @@ export interface CheckReport {
   /** The assumptions of all deployments. */
   readonly assumptions: readonly string[];
   /** Errors come before warnings. */
-  readonly findings: readonly Finding[];
+  readonly findings: readonly ReportedFinding[];
   /** The findings that `--ignore` or a comment has accepted. */
-  readonly accepted: readonly Finding[];
+  readonly accepted: readonly ReportedFinding[];
   /** False if a part of the input was not understood or had to be guessed. */
   readonly isComplete: boolean;
   /** The tested remedies for what is wrong now, best first. */
@@ -44,7 +44,7 @@ export interface CheckReport {
   readonly link: string | null;
 }
 
-export interface Finding extends Omit<ExplainedCause, 'code'> {
+export interface ReportedFinding extends Omit<ExplainedCause, 'code'> {
   /** The kind of finding and its subject, such as `no-failover/cache`. */
   readonly id: string;
   /** The name of the deployment, or null if the finding belongs to none. */
@@ -67,6 +67,9 @@ export interface CheckedDeployment extends DeploymentFacts {
 
 export interface DeploymentFacts {
   readonly mode: Mode;
+  /** The versions that the sources or `--server` state, such as `Redis 7.2`. */
+  readonly versions: readonly string[];
+  /** The server that the twin runs. */
   readonly server: ServerName;
   readonly settings: Directives;
   readonly nodes: readonly NodeFacts[];

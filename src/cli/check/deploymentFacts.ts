@@ -1,6 +1,6 @@
 /** Describes a twin as the sources give it, before anything happens in the simulation. */
 import { redact, REDACTED } from '../../formats/redact.ts';
-import type { TwinRun } from '../../twin/plan/TwinRun.ts';
+import type { Twin } from '../../twin/plan/twinOf.ts';
 import { releaseText } from '../../twin/texts/versions/NodeRelease.ts';
 import { hasSlots, isSentinel } from '../../protocol/deployment.ts';
 import type { Directives } from '../../protocol/Directives.ts';
@@ -16,7 +16,8 @@ export function deploymentFacts({
   places,
   labels,
   releases,
-}: TwinRun): DeploymentFacts {
+  versions,
+}: Twin): DeploymentFacts {
   const { processes, hosts, network, server = DEFAULT_SERVER } = setup;
   const addresses = new Map(places.map(([address, name]) => [name, address]));
   const down = new Set(inputs.map(({ input }) => (input.type === 'node.kill' ? input.node : -1)));
@@ -46,7 +47,7 @@ export function deploymentFacts({
     : processes.some(isSentinel)
       ? 'sentinel'
       : 'replication';
-  return { mode, server, settings: settingsOf(setup), nodes };
+  return { mode, versions, server, settings: settingsOf(setup), nodes };
 }
 
 function roleOf(process: ProcessSetup): Pick<NodeFacts, 'role' | 'slots'> {

@@ -18,7 +18,7 @@ import type {
   CheckedDeployment,
   CheckReport,
   Failure,
-  Finding,
+  ReportedFinding,
   TestedRestart,
 } from './CheckReport.ts';
 import { deploymentFacts } from './deploymentFacts.ts';
@@ -30,7 +30,7 @@ const MINOR_NOTES: ReadonlySet<string> = new Set(['noteNotServer', 'noteSkipped'
 /** @param page the URL of the page that the links open */
 export function reportOf(result: CheckResult, page: string, t: T): CheckReport {
   const all = result.deployments.map((one) => [one, new DeploymentWords(one, t)] as const);
-  const describe = (finding: TwinFinding): Finding =>
+  const describe = (finding: TwinFinding): ReportedFinding =>
     describeFinding(finding, all.find(([one]) => one.findings.includes(finding))?.[1], t);
   const [findings, accepted] = [result.findings.map(describe), result.accepted.map(describe)];
   // The legend is made now, so that it lists only the nodes that the findings name.
@@ -68,7 +68,11 @@ export function reportOf(result: CheckResult, page: string, t: T): CheckReport {
 }
 
 /** @param words undefined if the finding belongs to no deployment */
-function describeFinding(finding: TwinFinding, words: DeploymentWords | undefined, t: T): Finding {
+function describeFinding(
+  finding: TwinFinding,
+  words: DeploymentWords | undefined,
+  t: T,
+): ReportedFinding {
   const { severity, evidence, tested, deployment, file, line } = finding;
   const { title, detail, fix } =
     evidence.kind === 'fact'

@@ -1,7 +1,7 @@
 /** Formats the report as SARIF 2.1.0, which code scanning services show at the lines of the files. */
 import { isAbsolute, relative } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { CheckReport, Finding } from './CheckReport.ts';
+import type { CheckReport, ReportedFinding } from './CheckReport.ts';
 
 const SCHEMA =
   'https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json';
@@ -31,7 +31,7 @@ export function failedSarif(message: string): object {
   return logOf([], { invocations: [{ executionSuccessful: false, toolExecutionNotifications }] });
 }
 
-function ruleOf({ id }: Finding): string {
+function ruleOf({ id }: ReportedFinding): string {
   return id.split('/')[0] ?? id;
 }
 
@@ -41,7 +41,7 @@ function logOf(rules: readonly string[], run: object): object {
 }
 
 /** SARIF reserves braces for placeholders, and brackets for links. */
-function messageOf({ title, detail, fix, diff }: Finding): string {
+function messageOf({ title, detail, fix, diff }: ReportedFinding): string {
   const text = [`${title} ${detail}`.trim(), fix && `Fix: ${fix}`, diff]
     .filter((part) => part !== '')
     .join('\n');
@@ -49,7 +49,7 @@ function messageOf({ title, detail, fix, diff }: Finding): string {
 }
 
 /** A path is relative to the working directory if it is inside it. A running server has no file. */
-function locationOf({ file, line }: Finding): object {
+function locationOf({ file, line }: ReportedFinding): object {
   if (line === null) return { logicalLocations: [{ name: file }] };
   const path = relative('.', file);
   const uri =

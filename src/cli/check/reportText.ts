@@ -11,7 +11,7 @@ import type {
   CheckedUpgrade,
   CheckReport,
   Failure,
-  Finding,
+  ReportedFinding,
   NodeFacts,
   TestedRestart,
 } from './CheckReport.ts';
@@ -59,7 +59,7 @@ function printedLine(line: string): string {
     .replaceAll(/#(?=#(?:vso)?\[)/g, String.raw`\u0023`);
 }
 
-function firstFindings(findings: readonly Finding[]): readonly (readonly string[])[] {
+function firstFindings(findings: readonly ReportedFinding[]): readonly (readonly string[])[] {
   let room = FINDING_LINES_MAX;
   const whole = findings
     .map(findingLines)
@@ -85,7 +85,7 @@ function summaryLines(report: CheckReport): readonly string[] {
     ...(notes.length > 0 ? [counted(notes.length, 'note')] : []),
   ];
   return [
-    ...deployments.slice(0, DEPLOYMENTS_MAX).map(heading),
+    ...deployments.slice(0, DEPLOYMENTS_MAX).map((one) => heading(one, report)),
     ...(more > 0 ? [`… and ${counted(more, 'more deployment')}.`] : []),
     ...mainNotes.slice(0, NOTES_MAX).flatMap((note) => wrapped(`Note: ${note}`, '')),
     ...wrapped(
@@ -98,7 +98,7 @@ function summaryLines(report: CheckReport): readonly string[] {
 /** The verdict is given only if nothing in the report contradicts it. */
 function lastLine(report: CheckReport): string {
   const { findings, accepted, isComplete, deployments, restarts, verdict } = report;
-  const countOf = (severity: Finding['severity']): string =>
+  const countOf = (severity: ReportedFinding['severity']): string =>
     counted(findings.filter((one) => one.severity === severity).length, severity);
   const counts = [
     countOf('error'),
@@ -114,8 +114,9 @@ function lastLine(report: CheckReport): string {
 
 function deploymentSections(
   deployment: CheckedDeployment,
-  { failures, restarts }: CheckReport,
+  report: CheckReport,
 ): readonly (readonly string[])[] {
+  const { failures, restarts } = report;
   const { name, settings, nodes, assumptions, verdict, link } = deployment;
   const directives = Object.entries(settings).map(
     ([directive, value]) => `${directive} ${value || '""'}`,
@@ -123,9 +124,9 @@ function deploymentSections(
   const own = failures.filter((failure) => failure.deployment === name);
   return [
     [
-      heading(deployment),
+      heading(deployment, report),
       ...shortened(nodes, (shown) =>
-        tableLines(shown.map((node) => nodeRow(node, isMixed(nodes)))),
+        tableLines(shown.map((node) => nodeRow(node, deployment.versions.length > 1))),
       ),
       ...(directives.length === 0 ? [] : wrapped(`Settings: ${directives.join(', ')}`, '  ')),
     ],
@@ -178,7 +179,11 @@ function counted(count: number, noun: string): string {
   return `${count} ${noun}${count === 1 ? '' : 's'}`;
 }
 
-function heading({ name, mode, server, nodes }: CheckedDeployment): string {
+/** The findings that say that the twin has nodes which the sources do not show. */
+const GUESSED_NODES = /^unknown-(?:count|master|replicas|roles)\//;
+
+function heading(deployment: CheckedDeployment, { findings, accepted }: CheckReport): string {
+  const { name, mode, versions, server, nodes } = deployment;
   const having = (role: NodeFacts['role']) => nodes.filter((node) => node.role === role).length;
   const sizes = [
     counted(having('master'), 'master'),
@@ -186,18 +191,11 @@ function heading({ name, mode, server, nodes }: CheckedDeployment): string {
     ...(mode === 'sentinel' ? [counted(having('sentinel'), 'Sentinel')] : []),
     counted(new Set(nodes.map(({ machine }) => machine)).size, 'machine'),
   ];
-  const versions = isMixed(nodes)
-    ? [...new Set(nodes.flatMap(seriesIn))].join(' + ')
-    : SERVER_LABELS[server];
-  return `${name}: ${versions} ${MODES[mode]}, ${sizes.join(', ')}`;
-}
-
-function seriesIn({ version }: NodeFacts): readonly string[] {
-  return version === null ? [] : [version.split('.').slice(0, 2).join('.')];
-}
-
-function isMixed(nodes: readonly NodeFacts[]): boolean {
-  return new Set(nodes.flatMap(seriesIn)).size > 1;
+  const isGuessed = [...findings, ...accepted].some(
+    (one) => one.deployment === name && GUESSED_NODES.test(one.id),
+  );
+  const version = versions.join(' + ') || `${SERVER_LABELS[server]} (assumed)`;
+  return `${name}: ${version} ${MODES[mode]}, ${sizes.join(', ')}${isGuessed ? ' (partly assumed)' : ''}`;
 }
 
 function nodeRow(node: NodeFacts, showsVersion: boolean): string[] {
@@ -217,15 +215,15 @@ function listItem(sentence: string): readonly string[] {
   return wrapped(sentence, '  - ');
 }
 
-function placeOf({ file, line }: Finding): string {
+function placeOf({ file, line }: ReportedFinding): string {
   return line === null ? file : `${file}:${line}`;
 }
 
-function briefLine(finding: Finding): string {
+function briefLine(finding: ReportedFinding): string {
   return `  ${finding.severity}: ${finding.id} at ${placeOf(finding)}`;
 }
 
-function findingLines(finding: Finding): readonly string[] {
+function findingLines(finding: ReportedFinding): readonly string[] {
   const { severity, title, id, detail, fix, diff } = finding;
   // The diff needs no second heading, and no first one if it is about the finding's own file.
   const edits = diff

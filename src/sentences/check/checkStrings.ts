@@ -16,6 +16,8 @@ export const english = {
   unknownDeployment: 'The sources describe no deployment, so no failure was tested.',
   unknownDeployment_fix:
     'Also provide the address of a server, the output of CLUSTER NODES, or the deployment files.',
+  adviceNodeList:
+    'The roles are chosen when the cluster is created, so provide the address of a node or the output of CLUSTER NODES.',
   adviceCounts:
     'Provide the address of a server or a Sentinel, the output of CLUSTER NODES, or the file of each node.',
 

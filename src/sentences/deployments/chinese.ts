@@ -105,6 +105,9 @@ export const chinese: Translated<typeof english> = {
   sentinelNames:
     '{{name}} 把主节点称为 {{own}}，而 {{first}} 称之为 {{usual}}，因此它们不会一起投票。',
   sentinelNames_fix: '请在每一行 sentinel monitor 中使用同一个名称。',
+  sentinelSameId:
+    '{{count}} 个 Sentinel 使用了相同的 ID（sentinel myid {{id}}），因此它们会互相忽略，投票时只算一个。',
+  sentinelSameId_fix: '请从每个文件中删除 sentinel myid 这一行。Sentinel 首次启动时会自行生成 ID。',
   scriptSyntax: '{{name}} 运行的脚本（{{script}}）有语法错误。',
   scriptSyntax_fix: '请用 sh -n 检查它。',
   noInstances: '{{name}} 的 replicas 为 0，不会运行服务器，因此没有检查。',

@@ -129,6 +129,10 @@ export const english = {
   sentinelNames:
     '{{name}} calls the master {{own}}, but {{first}} calls it {{usual}}, so they do not vote together.',
   sentinelNames_fix: 'Use one name in every sentinel monitor line.',
+  sentinelSameId:
+    '{{count}} Sentinels have the same ID (sentinel myid {{id}}), so they ignore each other and count as one in a vote.',
+  sentinelSameId_fix:
+    'Remove the sentinel myid line from each file. A Sentinel generates its own ID at its first start.',
   scriptSyntax: 'The script that {{name}} runs ({{script}}) has a syntax error.',
   scriptSyntax_fix: 'Check it with sh -n.',
   noInstances: '{{name}} has 0 replicas, so it runs no server and was not checked.',

@@ -8,7 +8,7 @@ import { bidiIsolate } from '../../base/bidiIsolate.ts';
 import { formatDuration } from '../../charts/time/formatTime.ts';
 import type { T } from '../../i18n/translate.ts';
 import type {
-  Change,
+  TopologyChange,
   DomainFailure,
   DomainFailureResult,
   FailureDomain,
@@ -116,7 +116,7 @@ export function describeFix({ changes, outageUs }: Fix, nameOf: NameOf, t: T): s
   return [...changes.map((change) => describeChange(change, nameOf, t)), result].join(' ');
 }
 
-function describeChange(change: Change, nameOf: NameOf, t: T): string {
+function describeChange(change: TopologyChange, nameOf: NameOf, t: T): string {
   if ('count' in change) return t(`safety.${change.kind}`, { count: change.count });
   return t(`safety.${change.kind}`, {
     count: change.nodes.length,

@@ -93,6 +93,11 @@ export const chinese: Translated<typeof english> = {
   unknownVersionSync_fix: '请将该副本升级到 {{masterVersion}}。',
   unknownVersion: '各服务器运行的版本不同（{{versions}}），且部分服务器的版本未知。',
   unknownVersion_fix: '请提供每台服务器的 INFO，或使用 slotscope check --discover。',
+  infoSeveralMasters: '有 {{count}} 个主节点回复了 INFO（{{names}}），可能发生了脑裂。',
+  infoSeveralMasters_detail:
+    '它们都接受写入，模拟时各自带有自己的副本。它们也可能是各自独立的服务器，或同一集群中的节点。',
+  infoSeveralMasters_fix:
+    '如果它们本应保存相同的键，请选定要保留其数据的主节点，备份其余节点，再把它们设为该主节点的副本。否则请分别检查每个部署，或提供 CLUSTER NODES 的输出。',
   infoUnlisted: '副本 {{address}} 没有连接到主节点。',
   infoUnlisted_detail: '主节点的 INFO 中没有列出该副本。',
   infoUnlisted_fix: '请检查该副本是否在运行，并在其日志中查找原因。',
@@ -249,11 +254,15 @@ export const chinese: Translated<typeof english> = {
   logConfNotSaved_fix: '请确保 sentinel.conf 及其所在目录可写。',
   assumeServer: '未给出服务器版本，因此模拟 {{server}}。',
   assumeNearestServer: '{{given}} 按最接近的受支持版本 {{server}} 模拟。',
+  assumeOneServer:
+    '与 {{versions}} 最接近的受支持版本之间无法同步，因此所有节点都按 {{server}} 模拟。真实版本能否同步，根据它们的 RDB 格式判断。',
   assumeIgnored: '模拟的 {{server}} 没有以下指令，已将其忽略：{{names}}。',
   assumeLastDeployment: '各来源关于 Cluster 的设置互相矛盾，以 {{source}} 为准。',
   assumeCluster: '设置了集群指令，因此假定 cluster-enabled yes。',
   assumeNoFailover: '未发现 Cluster 或哨兵，因此假定没有自动故障转移。',
   assumeClusterSize: '未给出节点数，假定有 {{masters}} 个主节点（每个主节点 {{count}} 个副本）。',
+  assumeClusterFiles:
+    '这 {{servers}} 个节点的文件没有说明角色和所在机器，因此假定有 {{masters}} 个主节点（每个主节点 {{count}} 个副本）。',
   assumeClusterRoles:
     '{{servers}} 台服务器按 {{masters}} 个主节点模拟（每个主节点 {{count}} 个副本）。',
   assumeReplicas: '未列出副本，假定每个主节点有 {{count}} 个副本。',

@@ -106,6 +106,11 @@ export const english = {
   unknownVersion:
     'The servers run different versions ({{versions}}), and the version of some of them is not known.',
   unknownVersion_fix: 'Provide the INFO of every server, or use slotscope check --discover.',
+  infoSeveralMasters: '{{count}} masters answered INFO ({{names}}), which may be a split brain.',
+  infoSeveralMasters_detail:
+    'Each of them accepts writes, and is simulated with its own replicas. They may also be independent servers, or nodes of a cluster.',
+  infoSeveralMasters_fix:
+    'If they should hold the same keys, choose the master whose data you want to keep, back up the others, and make them its replicas. Otherwise check each deployment separately, or provide the output of CLUSTER NODES.',
   infoUnlisted: 'The replica {{address}} is not connected to its master.',
   infoUnlisted_detail: 'The master’s INFO does not list it.',
   infoUnlisted_fix: 'Check that the replica is running, and check its log for the cause.',
@@ -299,6 +304,8 @@ export const english = {
   logConfNotSaved_fix: 'Make sentinel.conf and its directory writable.',
   assumeServer: 'The server version is not given, so {{server}} is simulated.',
   assumeNearestServer: '{{given}} is simulated as {{server}}, the nearest supported version.',
+  assumeOneServer:
+    'All nodes are simulated as {{server}}, because the nearest supported versions of {{versions}} could not sync with each other. Whether the real versions can sync is decided from their RDB formats.',
   assumeIgnored:
     'These directives are left out, because the simulated {{server}} does not have them: {{names}}.',
   assumeLastDeployment:
@@ -307,6 +314,8 @@ export const english = {
   assumeNoFailover: 'Neither Cluster nor Sentinel was found, so no automatic failover is assumed.',
   assumeClusterSize:
     'The number of nodes is not given, so {{masters}} masters are assumed (replicas per master: {{count}}).',
+  assumeClusterFiles:
+    'The files of the {{servers}} nodes state neither their roles nor their machines, so {{masters}} masters are assumed (replicas per master: {{count}}).',
   assumeClusterRoles:
     'The {{servers}} servers are simulated as {{masters}} masters (replicas per master: {{count}}).',
   assumeReplicas:

@@ -19,15 +19,15 @@ export class Deployed {
   readonly members: readonly Member[];
 
   constructor(read: ReadDeployment, open: OpenTwin) {
-    const byLabel = new Map(membersIn(read.deployment).map((member) => [member.label, member]));
+    const all = membersIn(read.deployment);
     this.read = read;
     this.open = open;
-    this.members = open.twin.labels.flatMap((label) => byLabel.get(label) ?? []);
+    this.members = open.twin.members.flatMap((index) => all[index] ?? []);
   }
 
   /** The problems that were found by reading the files. */
   get problems(): readonly Fact[] {
-    return this.read.reading.facts ?? [];
+    return this.read.plan.problems;
   }
 
   /** Whether the files have an error that the twin, which always starts, does not show. */

@@ -148,8 +148,8 @@ export class FileFixer {
         again.deployments[this.#files.deployments.indexOf(before)])
       : undefined;
     const isOld = ({ code }: Fact): boolean =>
-      before.reading.facts?.some((one) => one.code === code) === true;
-    const open = read?.reading.facts?.every(isOld) ? this.#open(read) : null;
+      before.plan.problems.some((one) => one.code === code) === true;
+    const open = read?.plan.problems.every(isOld) ? this.#open(read) : null;
     return read === undefined || open === null ? null : new Deployed(read, open);
   }
 

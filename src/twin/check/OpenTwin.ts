@@ -111,7 +111,7 @@ export function openTwin(
   if (!checked.ok)
     throw new Refusal(
       'cannotSimulate',
-      { file: gathered.parts[0]?.source ?? '', line: 1 },
+      { file: (gathered.deployed ?? gathered.parts[0])?.source ?? '', line: 1 },
       { reason: checked.error.text },
     );
   const assumptions = twin.assumptions.filter(({ code }) => !siteOf || code !== 'assumeNetwork');

@@ -5,7 +5,7 @@ import type { RestartResult } from '../../protocol/RestartReport.ts';
 import { machineOf } from '../deployment/assemble/machines.ts';
 import type { ReadDeployment } from '../deployment/readDeployments.ts';
 import { baseName } from '../shell/paths.ts';
-import { gather, NOTHING, type Gathered } from '../texts/gather.ts';
+import { gather, NOTHING, withPlan, type Gathered } from '../texts/gather.ts';
 import { problemsOf, type Problem } from '../texts/problemsOf.ts';
 import { fact, type Fact } from '../texts/TextReading.ts';
 import type { DeploymentResult } from './CheckResult.ts';
@@ -34,7 +34,7 @@ export interface Checked {
 type Simulated = Pick<DeploymentResult, 'tested' | 'singlePoints' | 'restarts' | 'findings'>;
 
 /** These assumptions decide the verdict, so they are reported as warnings. */
-const GUESSES = /^assume(?:ClusterSize|Replicas|Sentinels|Quorum)$/;
+const GUESSES = /^assume(?:ClusterSize|ClusterFiles|Replicas|Sentinels|Quorum)$/;
 /** These findings hold even if the files have an error, because they concern missing nodes, placement or storage. */
 const STRUCTURAL = /^(?:one|shared|no)[A-Z]/;
 
@@ -51,7 +51,7 @@ export async function checkDeployment(
   const gatherWith = (own: ReadDeployment | null): Gathered =>
     sources.texts.reduce(
       (all, [source, reading]) => gather(all, source, reading),
-      own ? gather(NOTHING, own.deployment.at.file, own.reading) : NOTHING,
+      own ? withPlan(NOTHING, own.plan) : NOTHING,
     );
   const gathered = gatherWith(read);
   settings.onProgress(fact('progressTwin'));
@@ -62,7 +62,7 @@ export async function checkDeployment(
   const site = { deployment: name, ...(read?.deployment.at ?? placeOf(source, sources)) };
   if (open === null)
     return { deployment: null, findings: await statedFindings(gathered, null, sources, null) };
-  const deployed = read !== null && open.twin.labels.length > 0 ? new Deployed(read, open) : null;
+  const deployed = read !== null && open.twin.members.length > 0 ? new Deployed(read, open) : null;
   const editing = deployed && {
     deployed,
     fixer: new FileFixer(deployed, files, (again) => openTwin(gatherWith(again), settings, open)),
@@ -160,7 +160,9 @@ async function statedFindings(
 
 function guesses({ twin }: OpenTwin, site: DeploymentSite): readonly TwinFinding[] {
   const facts = twin.assumptions.filter(({ code }) => GUESSES.test(code));
-  const evidence = { kind: 'guesses', facts, advice: fact('adviceCounts') } as const;
+  const hasFiles = facts.some(({ code }) => code === 'assumeClusterFiles');
+  const advice = fact(hasFiles ? 'adviceNodeList' : 'adviceCounts');
+  const evidence = { kind: 'guesses', facts, advice } as const;
   return facts.length === 0 ? [] : [findingOf('unknownCount', 'warning', site, evidence)];
 }
 

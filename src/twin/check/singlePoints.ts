@@ -1,7 +1,7 @@
 /** Sorts the single points of failure by their cause. */
 import { singlePointsOfFailure } from '../../analysis/resilience/singlePointsOfFailure.ts';
 import type {
-  Change,
+  TopologyChange,
   DomainFailure,
   DomainFailureResult,
   Fix,
@@ -56,7 +56,7 @@ export function singlePointsOf(
 
 /** Joins the fixes of failures with one cause. Each was tested against its own failure, and the longest outage counts. */
 export function joinedFix(fixes: readonly (Fix | null)[]): Fix | null {
-  const changes = new Map<string, Change>();
+  const changes = new Map<string, TopologyChange>();
   for (const change of fixes.flatMap((fix) => fix?.changes ?? [])) {
     const key = change.kind === 'command' ? change.argv.join(' ') : change.kind;
     const known = changes.get(key);

@@ -5,6 +5,7 @@
  */
 import { isStackOverflow } from '../../base/isStackOverflow.ts';
 import { markDocument } from '../secrets/markDocument.ts';
+import type { DeploymentPlan } from '../plan/DeploymentPlan.ts';
 import { baseName } from '../shell/paths.ts';
 import { hasUnknown } from '../shell/Unknowns.ts';
 import { isRedisConf } from '../texts/isRedisConf.ts';
@@ -14,7 +15,7 @@ import type { Fact, TextReading } from '../texts/TextReading.ts';
 import { createsCluster } from './assemble/clusters.ts';
 import { deploymentsOf } from './assemble/deploymentsOf.ts';
 import { membersOf } from './assemble/Member.ts';
-import { readingOf } from './assemble/readingOf.ts';
+import { planDeployment } from './assemble/planDeployment.ts';
 import { Settings } from './assemble/Settings.ts';
 import { isCompose } from './compose/ComposeFile.ts';
 import { composeStacks } from './compose/composeStacks.ts';
@@ -48,7 +49,7 @@ export interface ReadFile extends SourceFile {
 }
 
 export interface ReadDeployment extends Editable {
-  readonly reading: TextReading;
+  readonly plan: DeploymentPlan;
 }
 
 export interface DeploymentFiles {
@@ -106,8 +107,8 @@ async function readProject(
     files.map(({ name }) => name),
   )) {
     const settings = new Settings(deployment, project.unknowns);
-    const reading = await readingOf(deployment, settings, knowledge);
-    deployments.push({ deployment, reading, chosen: settings.chosen, texts: project.used });
+    const plan = await planDeployment(deployment, settings, knowledge);
+    deployments.push({ deployment, plan, chosen: settings.chosen, texts: project.used });
   }
   const isOnlySettings =
     deployments.length === 0 && project.facts.every(({ severity }) => !severity);

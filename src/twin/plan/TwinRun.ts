@@ -1,5 +1,6 @@
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 import type { TimedInput } from '../../protocol/WorldInput.ts';
+import type { KnownServer } from '../texts/topology/ServerGroup.ts';
 import type { NodeRelease } from '../texts/versions/NodeRelease.ts';
 
 export interface TwinRun {
@@ -12,6 +13,19 @@ export interface TwinRun {
   readonly places: readonly (readonly [address: string, node: string])[];
   /** The name of each node in the deployment files. The list is empty unless they list every node. */
   readonly labels: readonly string[];
+  /** The index of each node among the members of its `Deployment`. The list is empty if `labels` is. */
+  readonly members: readonly number[];
   /** The release of each node, as far as the texts state it. */
   readonly releases: readonly (NodeRelease | undefined)[];
+}
+
+export function identitiesOf(
+  nodes: readonly Pick<KnownServer, 'label' | 'member' | 'release'>[],
+): Pick<TwinRun, 'labels' | 'members' | 'releases'> {
+  const deployed = nodes.every(({ member }) => member !== undefined) ? nodes : [];
+  return {
+    labels: deployed.flatMap(({ label }) => label ?? []),
+    members: deployed.flatMap(({ member }) => member ?? []),
+    releases: nodes.map(({ release }) => release),
+  };
 }

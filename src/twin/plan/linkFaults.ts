@@ -1,7 +1,7 @@
 /** Reproduces the replication faults of real servers in their twin. */
 import type { Directives } from '../../protocol/Directives.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
-import type { WorldInput } from '../../protocol/WorldInput.ts';
+import type { TimedInput, WorldInput } from '../../protocol/WorldInput.ts';
 import type { KnownServer } from '../texts/topology/ServerGroup.ts';
 
 type Server = Pick<KnownServer, 'linkFault'>;
@@ -33,5 +33,12 @@ export function staleLoginInputs(servers: readonly Server[]): readonly WorldInpu
     linkFault === 'staleLogin'
       ? [{ type: 'console.command', console: 0, node, argv, follow: false }]
       : [],
+  );
+}
+
+/** A settled cluster starts with all links up, so each replica that is not in sync is restarted. */
+export function disconnections(servers: readonly Server[]): readonly TimedInput[] {
+  return servers.flatMap((server, node): TimedInput[] =>
+    isUnsynced(server) ? [{ atUs: 0, input: { type: 'node.restart', node, files: 'kept' } }] : [],
   );
 }

@@ -2,9 +2,9 @@
 import { fact, type Fact } from '../texts/TextReading.ts';
 import { isIp, isLoopback, type Address } from '../texts/topology/Address.ts';
 import { membersOf } from '../texts/topology/ServerGroup.ts';
-import { isDeployed, type Layout } from './Layout.ts';
+import { isDeployed, type TwinLayout } from './TwinLayout.ts';
 
-export function hostsOf({ groups, sentinels, nodes }: Layout): readonly (string | null)[] {
+export function hostsOf({ groups, sentinels, nodes }: TwinLayout): readonly (string | null)[] {
   if (nodes !== null) return nodes.map(({ ip }) => ip || null);
   return [...groups.flatMap(membersOf), ...sentinels].map(({ host }) => host);
 }
@@ -13,7 +13,7 @@ export function hostsOf({ groups, sentinels, nodes }: Layout): readonly (string 
  * Returns the loopback address if all known addresses are loopback addresses. The other nodes must
  * then run on the same machine, because they could not connect otherwise.
  */
-export function loopbackHostOf(layout: Layout): string | null {
+export function loopbackHostOf(layout: TwinLayout): string | null {
   const known = hostsOf(layout).filter((host) => host !== null);
   return known.every(isLoopback) ? (known[0] ?? null) : null;
 }
@@ -22,7 +22,7 @@ export function loopbackHostOf(layout: Layout): string | null {
  * Whether the Sentinels share machines with the servers. If all Sentinels with a known address do,
  * the others probably do too.
  */
-export function hasSentinelsBesideServers({ groups, sentinels }: Layout): boolean {
+export function hasSentinelsBesideServers({ groups, sentinels }: TwinLayout): boolean {
   const servers = groups.flatMap(membersOf);
   const isBeside = ({ host }: Address) => servers.some((server) => server.host === host);
   const known = sentinels.filter(({ host }) => host !== null);
@@ -30,7 +30,7 @@ export function hasSentinelsBesideServers({ groups, sentinels }: Layout): boolea
 }
 
 /** @param sentinels the number of Sentinels in the twin */
-export function placementAssumptions(layout: Layout, sentinels: number): readonly Fact[] {
+export function placementAssumptions(layout: TwinLayout, sentinels: number): readonly Fact[] {
   if (isDeployed(layout)) return [];
   const known = hostsOf(layout).filter((host) => host !== null);
   if (known.length === 0) return [fact('assumeOwnMachines')];

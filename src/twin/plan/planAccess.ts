@@ -5,12 +5,16 @@
  */
 import type { Directives } from '../../protocol/Directives.ts';
 import { fact, type Fact } from '../texts/TextReading.ts';
-import { isDeployed, optionKey, type Monitor } from './Layout.ts';
-import { mapServers, serversOf } from './Members.ts';
-import { without, type Settings } from './planSettings.ts';
+import { isDeployed, optionKey, type Monitor } from './TwinLayout.ts';
+import { mapServers, serversOf } from './LayoutMembers.ts';
+import { without, type PlannedSettings } from './planSettings.ts';
 
 /** @param hasSentinelConf whether the Sentinels' options come from a complete sentinel.conf */
-export function planAccess(given: Settings, hasSentinelConf: boolean, assumed: Fact[]): Settings {
+export function planAccess(
+  given: PlannedSettings,
+  hasSentinelConf: boolean,
+  assumed: Fact[],
+): PlannedSettings {
   const open = withoutProtectedMode(given, assumed);
   const known = withKnownUsers(open, assumed);
   // A deployment file shows both sides of each login.
@@ -25,12 +29,15 @@ export function planAccess(given: Settings, hasSentinelConf: boolean, assumed: F
   return { ...complete, layout: { ...complete.layout, groups } };
 }
 
-function configsOf({ config, layout }: Settings): readonly Directives[] {
+function configsOf({ config, layout }: PlannedSettings): readonly Directives[] {
   const servers = serversOf(layout);
   return servers.length === 0 ? [config] : servers.map((one) => ({ ...config, ...one.config }));
 }
 
-function withoutEverywhere({ config, layout }: Settings, names: readonly string[]): Settings {
+function withoutEverywhere(
+  { config, layout }: PlannedSettings,
+  names: readonly string[],
+): PlannedSettings {
   return {
     config: without(config, names),
     layout: {
@@ -41,7 +48,7 @@ function withoutEverywhere({ config, layout }: Settings, names: readonly string[
 }
 
 /** The simulated clients run on another machine, so protected mode would reject them. */
-function withoutProtectedMode(settings: Settings, assumed: Fact[]): Settings {
+function withoutProtectedMode(settings: PlannedSettings, assumed: Fact[]): PlannedSettings {
   const isBlocking = (config: Directives) =>
     config['protected-mode'] === 'yes' && !config['requirepass'];
   if (![...configsOf(settings), settings.layout.sentinelConfig].some(isBlocking)) return settings;
@@ -53,7 +60,7 @@ function isUndefinedUser(user: string | undefined, config: Directives): boolean 
   return Boolean(user) && user !== 'default' && config[`user ${user}`] === undefined;
 }
 
-function withKnownUsers(settings: Settings, assumed: Fact[]): Settings {
+function withKnownUsers(settings: PlannedSettings, assumed: Fact[]): PlannedSettings {
   if (!configsOf(settings).some((one) => isUndefinedUser(one['masteruser'], one))) return settings;
   assumed.push(fact('assumeAclUser', { name: 'masteruser' }));
   const { config, layout } = withoutEverywhere(settings, ['masteruser', 'masterauth']);
@@ -61,7 +68,7 @@ function withKnownUsers(settings: Settings, assumed: Fact[]): Settings {
   return { config: { ...config, ...(masterauth && { masterauth }) }, layout };
 }
 
-function withRequirepass(settings: Settings, assumed: Fact[]): Settings {
+function withRequirepass(settings: PlannedSettings, assumed: Fact[]): PlannedSettings {
   const configs = configsOf(settings);
   const requirepass = configs.find((config) => config['masterauth'])?.['masterauth'];
   const hasLogin = (config: Directives) =>
@@ -77,13 +84,15 @@ function withRequirepass(settings: Settings, assumed: Fact[]): Settings {
  * A master's configuration needs no `masterauth`, so it says nothing about that of its replicas.
  * The nodes of a cluster share one configuration, and a missing `masterauth` is a real fault there.
  */
-function withMasterauth(settings: Settings, assumed: Fact[]): Settings {
+function withMasterauth(settings: PlannedSettings, assumed: Fact[]): PlannedSettings {
   const { config, layout } = settings;
   const masterauth = config['requirepass'];
-  const isUnknown = layout.groups.some(
-    ({ replicas }) =>
-      replicas?.some((one) => !one.confSource && !one.config?.['masterauth']) ?? true,
-  );
+  const isUnknown =
+    layout.mode !== 'cluster' &&
+    layout.groups.some(
+      ({ replicas }) =>
+        replicas?.some((one) => !one.confSource && !one.config?.['masterauth']) ?? true,
+    );
   if (!masterauth || config['masterauth'] || !isUnknown) return settings;
   assumed.push(fact('assumeMasterauth'));
   return { config, layout: { ...layout, replicaConfig: { masterauth } } };

@@ -13,25 +13,31 @@ import {
   type ServerGroup,
 } from '../texts/topology/ServerGroup.ts';
 import type { TopologyPart } from '../texts/topology/TopologyPart.ts';
-import { MONITOR_DEFAULTS, monitorsOf, optionKey, type Layout, type Monitor } from './Layout.ts';
+import {
+  MONITOR_DEFAULTS,
+  monitorsOf,
+  optionKey,
+  type TwinLayout,
+  type Monitor,
+} from './TwinLayout.ts';
 
 /** The smallest deployments that Redis's documentation describes. */
 const ASSUMED_REPLICAS = { replication: 1, sentinel: 2 } as const;
 const ASSUMED_SENTINELS = 3;
 
-export interface GroupPlan extends Pick<Layout, 'groups' | 'sentinels'> {
+export interface GroupPlan extends Pick<TwinLayout, 'groups' | 'sentinels'> {
   readonly topology: TopologySetup;
 }
 
 /** Appends what it has to assume to `assumed`. */
 export function planGroups(
-  { parts: given, watched }: Gathered,
+  { deployed, parts: given, watched }: Gathered,
   counts: Counts & { readonly mode: Exclude<Mode, 'cluster'> },
   assumed: Fact[],
 ): GroupPlan {
   const parts = withoutTunnels(given);
   const monitors = counts.mode === 'sentinel' ? (watched?.conf.sentinels?.masters ?? []) : [];
-  const known = knownGroups(parts);
+  const known = deployed?.groups ?? knownGroups(parts);
   const open = padded([], Math.max(1, monitors.length));
   const groups = known.length > 0 ? known : open.map((master) => ({ master, replicas: null }));
   const topology = {
@@ -42,7 +48,9 @@ export function planGroups(
     mode: 'standalone',
   } as const;
   if (counts.mode !== 'sentinel') return { groups, sentinels: [], topology };
-  const { sentinels, count } = knownSentinels(parts, assumed);
+  const { sentinels, count } = deployed?.sentinels.length
+    ? { sentinels: deployed.sentinels, count: deployed.sentinels.length }
+    : knownSentinels(parts, assumed);
   const monitored = withMonitors(groups, monitors, count, assumed);
   const options = optionsOf(monitorsOf({ groups: monitored }), assumed);
   return {
@@ -72,21 +80,12 @@ function withoutTunnels(parts: readonly TopologyPart[]): readonly TopologyPart[]
   }));
 }
 
-/**
- * A file that deploys the servers lists all of them, so it is used alone. Otherwise the texts are
- * merged, and the replies of running servers override files and logs, which may be out of date.
- */
+/** The replies of running servers override files and logs, which may be out of date. */
 function knownGroups(parts: readonly TopologyPart[]): readonly ServerGroup[] {
-  const deployed = deployedPart(parts);
-  if (deployed !== undefined) return deployed.groups;
   const isLive = ({ kind }: TopologyPart) => Number(kind === 'info' || kind === 'sentinelAnswer');
   return mergeGroups(
     parts.toSorted((a, b) => isLive(a) - isLive(b)).flatMap((part) => part.groups),
   );
-}
-
-function deployedPart(parts: readonly TopologyPart[]): TopologyPart | undefined {
-  return parts.findLast(({ kind, groups }) => kind === 'deployment' && groups.length > 0);
 }
 
 function countReplicas(
@@ -105,8 +104,6 @@ function knownSentinels(
   parts: readonly TopologyPart[],
   assumed: Fact[],
 ): { readonly sentinels: readonly KnownSentinel[]; readonly count: number } {
-  const deployed = deployedPart(parts)?.sentinels ?? [];
-  if (deployed.length > 0) return { sentinels: deployed, count: deployed.length };
   const files = parts.filter((part) => part.kind === 'conf' && part.counts.mode === 'sentinel');
   const stated = Math.max(
     files.length > 1 ? files.length : 0,
@@ -131,7 +128,7 @@ function withMonitors(
   given: readonly Monitor[],
   sentinels: number,
   assumed: Fact[],
-): Layout['groups'] {
+): TwinLayout['groups'] {
   const quorum = Math.floor(sentinels / 2) + 1;
   const isAlone = ({ replicas }: ServerGroup) => Number(replicas?.length === 0);
   const unnamed = groups

@@ -6,23 +6,24 @@ import type { TopologySetup } from '../../protocol/CountedSetup.ts';
 import type { Mode } from '../../protocol/deployment.ts';
 import { SERVER_LABELS, type ServerName } from '../../protocol/servers/serverNames.ts';
 import { storedName } from '../../formats/settings/directives.ts';
-import { nodesOfFiles } from '../texts/clusterNodes/nodesOfFiles.ts';
-import { NODE_TIMEOUT_MS } from '../texts/clusterNodes/runOfNodes.ts';
+import { NODE_TIMEOUT_MS } from './runOfNodes.ts';
 import { withOwnMasters } from '../texts/clusterNodes/withOwnMasters.ts';
 import { configOfAll, type Gathered } from '../texts/gather.ts';
 import { proposedServer } from '../texts/originOf.ts';
 import type { ConfDirective } from '../texts/readRedisConf.ts';
 import { fact, type Fact } from '../texts/TextReading.ts';
-import { mergeCounts, type Counts } from '../texts/topology/Counts.ts';
-import { isDeployed, type Layout } from './Layout.ts';
+import { fitsMode, mergeCounts, type Counts } from '../texts/topology/Counts.ts';
+import { membersOf } from '../texts/topology/ServerGroup.ts';
+import { isDeployed, type TwinLayout } from './TwinLayout.ts';
 import { placementAssumptions } from './placement.ts';
 import { planAccess } from './planAccess.ts';
 import { planGroups, type GroupPlan } from './planGroups.ts';
-import { planSettings, type Settings } from './planSettings.ts';
+import { planSettings, type PlannedSettings } from './planSettings.ts';
+import { shardsOfFiles } from './shardsOfFiles.ts';
 import { planState, withBoundMasters } from './planState.ts';
 import { withReleases } from '../texts/versions/withReleases.ts';
 
-export interface Plan extends Settings {
+export interface Plan extends PlannedSettings {
   /** Whether the texts contain only settings that fit any mode. */
   readonly isModeOpen: boolean;
   readonly server: ServerName;
@@ -41,15 +42,15 @@ export function planOf(given: Gathered, current: ServerName): Plan | null {
   if (!describesDeployment(given)) return null;
   const assumed: Fact[] = [];
   const { gathered, counts, mode } = chooseMode(given, assumed);
-  const { watched, parts } = gathered;
+  const { deployed, watched, parts } = gathered;
   const nodes = mode === 'cluster' ? gathered.nodes : null;
   const { topology, ...servers } =
     mode === 'cluster'
       ? planCluster(gathered, assumed)
       : planGroups(gathered, { ...counts, mode }, assumed);
-  const layout: Layout = {
+  const layout: TwinLayout = {
     ...servers,
-    groups: withBoundMasters(servers.groups, gathered),
+    groups: withBoundMasters({ mode, groups: servers.groups }, gathered),
     mode,
     nodes,
     sentinelConfig: watched?.conf.sentinels?.own ?? {},
@@ -67,16 +68,19 @@ export function planOf(given: Gathered, current: ServerName): Plan | null {
       gathered,
       assumed,
     ),
-    isModeOpen: parts.every((part) => Object.keys(part.counts).length + part.groups.length === 0),
+    isModeOpen:
+      deployed === null &&
+      parts.every((part) => Object.keys(part.counts).length + part.groups.length === 0),
     server,
     topology,
     assumptions: [...new Map(assumed.map((one) => [JSON.stringify(one), one])).values()],
   };
 }
 
-export function describesDeployment({ parts, settings }: Gathered): boolean {
+export function describesDeployment({ deployed, parts, settings }: Gathered): boolean {
   const isAccepted = ({ kind }: ConfDirective) => kind !== 'unknown' && kind !== 'wrong';
   return (
+    deployed !== null ||
     parts.some(({ counts, groups }) => Object.keys(counts).length + groups.length > 0) ||
     settings.some(({ conf }) => conf.directives.some(isAccepted))
   );
@@ -87,20 +91,23 @@ function chooseMode(
   given: Gathered,
   assumed: Fact[],
 ): { readonly gathered: Gathered; readonly counts: Counts; readonly mode: Mode } {
-  const last = given.parts.findLast(({ counts }) => counts.mode !== undefined);
-  const isCluster = last?.counts.mode === 'cluster';
-  const parts = given.parts.filter(
-    ({ counts: { mode } }) => mode === undefined || (mode === 'cluster') === isCluster,
-  );
-  if (last !== undefined && parts.length < given.parts.length)
+  const ofFiles = given.deployed && { ...given.deployed, counts: { mode: given.deployed.mode } };
+  const claims = [...(ofFiles ? [ofFiles] : []), ...given.parts];
+  const last = claims.findLast(({ counts }) => counts.mode !== undefined);
+  const fits = (one: { readonly counts: Counts }): boolean =>
+    fitsMode(one.counts, last?.counts.mode);
+  if (last !== undefined && !claims.every(fits))
     assumed.push(fact('assumeLastDeployment', { source: last.source }));
-  const counts = mergeCounts(parts.map((part) => part.counts));
-  const isUnlisted = isCluster && given.nodes === null && Object.keys(counts).length === 1;
+  const counts = mergeCounts(claims.filter(fits).map((one) => one.counts));
+  const parts = given.parts.filter(fits);
   const ownLines = parts.flatMap((part) => part.ownLines ?? []);
-  const nodes = isUnlisted
-    ? nodesOfFiles(given.settings, assumed)
-    : given.nodes && withOwnMasters(given.nodes, ownLines);
-  const gathered = { ...given, parts, nodes };
+  const nodes = given.nodes && withOwnMasters(given.nodes, ownLines);
+  const gathered = {
+    ...given,
+    deployed: ofFiles && fits(ofFiles) ? given.deployed : null,
+    parts,
+    nodes,
+  };
   if (counts.mode !== undefined) return { gathered, counts, mode: counts.mode };
   const hasGroups = parts.some(({ groups }) => groups.length > 0);
   const names = Object.keys(configOfAll(given.settings));
@@ -110,24 +117,29 @@ function chooseMode(
   return { gathered, counts, mode };
 }
 
-function planCluster({ nodes, settings }: Gathered, assumed: Fact[]): GroupPlan {
+/** A node list shows the real nodes, so it takes precedence over files. */
+function planCluster({ deployed, nodes, settings }: Gathered, assumed: Fact[]): GroupPlan {
+  const groups = nodes === null ? (deployed?.groups ?? shardsOfFiles(settings, assumed)) : [];
   if (configOfAll(settings)['cluster-node-timeout'] === undefined)
     assumed.push(fact('assumeDefault', { name: 'cluster-node-timeout', value: NODE_TIMEOUT_MS }));
-  const listed = nodes?.filter(({ master }) => master === null).length ?? 0;
-  if (nodes === null)
-    assumed.push(fact('assumeClusterSize', { masters: CLUSTER_MASTERS, count: 1 }));
-  const [masters, replicasPerMaster] =
-    nodes === null ? [CLUSTER_MASTERS, 1] : [listed, Number(listed < nodes.length)];
+  const listed = nodes?.filter(({ master }) => master === null).length ?? groups.length;
+  const all = nodes?.length ?? groups.flatMap(membersOf).length;
+  const isCounted = nodes === null && groups.length === 0;
+  if (isCounted) assumed.push(fact('assumeClusterSize', { masters: CLUSTER_MASTERS, count: 1 }));
+  const [masters, replicasPerMaster] = isCounted
+    ? [CLUSTER_MASTERS, 1]
+    : [listed, Number(listed < all)];
   const topology = { masters, replicasPerMaster, emptyNodes: 0, start: 'formed' } as const;
-  return { topology, groups: [], sentinels: [] };
+  return { topology, groups, sentinels: [] };
 }
 
 /** A quorum that one text had to assume no longer matters if a better text is used instead. */
-function readersAssumptions({ parts, watched }: Gathered): readonly Fact[] {
-  return parts.flatMap(({ source, kind, assumptions }) => {
+function readersAssumptions({ deployed, parts, watched }: Gathered): readonly Fact[] {
+  const ofTexts = parts.flatMap(({ source, kind, assumptions }) => {
     const isUsed = watched?.source === source && watched.kind === kind;
     return assumptions.filter(({ code }) => isUsed || code !== 'assumeQuorum');
   });
+  return [...(deployed?.assumptions ?? []), ...ofTexts];
 }
 
 function chooseServer(gathered: Gathered, current: ServerName, assumed: Fact[]): ServerName {

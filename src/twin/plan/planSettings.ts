@@ -4,12 +4,12 @@ import { DIRECTIVES_MAX } from '../../protocol/limits.ts';
 import { configOfAll, differencesOf, type Gathered, type NamedConf } from '../texts/gather.ts';
 import { fact, type Fact } from '../texts/TextReading.ts';
 import { membersOf } from '../texts/topology/ServerGroup.ts';
-import type { Layout } from './Layout.ts';
-import { mapServers, Members, serversOf, type LayoutServer } from './Members.ts';
+import type { TwinLayout } from './TwinLayout.ts';
+import { mapServers, LayoutMembers, serversOf, type LayoutServer } from './LayoutMembers.ts';
 
-export interface Settings {
+export interface PlannedSettings {
   readonly config: Directives;
-  readonly layout: Layout;
+  readonly layout: TwinLayout;
 }
 
 /** A CONFIG GET reply with at least this many directives is taken to be complete. */
@@ -17,10 +17,10 @@ const COMPLETE_FROM = 100;
 
 export function planSettings(
   { settings, parts }: Pick<Gathered, 'settings' | 'parts'>,
-  given: Layout,
+  given: TwinLayout,
   assumed: Fact[],
-): Settings {
-  const owners = new Members(given, parts).ownersOf(settings);
+): PlannedSettings {
+  const owners = new LayoutMembers(given, parts).ownersOf(settings);
   const own = new Map(serversOf(given).map((server): [LayoutServer, NamedConf[]] => [server, []]));
   for (const [conf, { server }] of owners) own.get(server)?.push(conf);
   const layout = mapServers(given, (server) => ({
@@ -43,7 +43,7 @@ export function planSettings(
   const differing = differencesOf(settings).filter((name) => name in config && isOpen(name));
   if (differing.length > 0) assumed.push(fact('assumeLastValue', { names: differing.join(', ') }));
   if (Object.keys(all).length < COMPLETE_FROM) assumed.push(fact('assumeDefaultSettings'));
-  const differences = (server: LayoutServer): Pick<Settings, 'config'> => {
+  const differences = (server: LayoutServer): Pick<PlannedSettings, 'config'> => {
     const kept = Object.entries(without(server.config ?? {}, ['cluster-enabled'])).filter(
       ([name, value]) =>
         config[name] !== value && (name in config || !(name in all) || individual.includes(name)),
@@ -75,7 +75,10 @@ function omittedDirectives(
  * Returns the directives that must not spread from one server to the others, because that would
  * keep every replica from being promoted.
  */
-function individualDirectives(settings: readonly NamedConf[], layout: Layout): readonly string[] {
+function individualDirectives(
+  settings: readonly NamedConf[],
+  layout: TwinLayout,
+): readonly string[] {
   const servers = layout.groups.flatMap(membersOf);
   const isFlagged = layout.nodes?.some(({ flags }) => flags.has('nofailover')) === true;
   const isMixed = (name: string): boolean => {

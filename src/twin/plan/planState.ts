@@ -5,17 +5,23 @@ import { fact, type Fact } from '../texts/TextReading.ts';
 import { addressText, isIp } from '../texts/topology/Address.ts';
 import { membersOf, type KnownServer, type LinkFault } from '../texts/topology/ServerGroup.ts';
 import type { TopologyPart } from '../texts/topology/TopologyPart.ts';
-import type { Layout } from './Layout.ts';
+import type { TwinLayout } from './TwinLayout.ts';
 import { isUnsynced, UNSYNCED_LOGIN } from './linkFaults.ts';
-import { fileAddress, mapServers, Members, type LayoutServer, type Member } from './Members.ts';
-import type { Settings } from './planSettings.ts';
+import {
+  fileAddress,
+  mapServers,
+  LayoutMembers,
+  type LayoutServer,
+  type LayoutMember,
+} from './LayoutMembers.ts';
+import type { PlannedSettings } from './planSettings.ts';
 
 /** Gives a master that is known only by its port or hostname the IP address in its own file. */
 export function withBoundMasters(
-  groups: Layout['groups'],
+  { mode, groups }: Pick<TwinLayout, 'mode' | 'groups'>,
   { settings, parts }: Gathered,
-): Layout['groups'] {
-  const owners = [...new Members({ groups, nodes: null }, parts).ownersOf(settings)];
+): TwinLayout['groups'] {
+  const owners = [...new LayoutMembers({ mode, groups, nodes: null }, parts).ownersOf(settings)];
   return groups.map((group) => {
     const { master } = group;
     const hosts = owners.flatMap(([conf, { server }]) =>
@@ -27,12 +33,12 @@ export function withBoundMasters(
 }
 
 export function planState(
-  { config, layout: given }: Settings,
+  { config, layout: given }: PlannedSettings,
   { parts }: Gathered,
   assumed: Fact[],
-): Settings {
+): PlannedSettings {
   const marked = withOpenSlots(given, parts, assumed);
-  const members = new Members(marked, parts);
+  const members = new LayoutMembers(marked, parts);
   const faults = linkFaultsOf(members, parts);
   const layout = mapServers(marked, (server) => {
     const linkFault = faults.get(server);
@@ -51,7 +57,11 @@ export function planState(
   return { config, layout };
 }
 
-function withOpenSlots(layout: Layout, parts: readonly TopologyPart[], assumed: Fact[]): Layout {
+function withOpenSlots(
+  layout: TwinLayout,
+  parts: readonly TopologyPart[],
+  assumed: Fact[],
+): TwinLayout {
   if (layout.nodes === null) return layout;
   const reports = parts.map(({ ownLines = [] }) => ownLines);
   const reported = withReportedMarks(layout.nodes, reports);
@@ -64,7 +74,7 @@ function withOpenSlots(layout: Layout, parts: readonly TopologyPart[], assumed: 
 }
 
 function linkFaultsOf(
-  members: Members,
+  members: LayoutMembers,
   parts: readonly TopologyPart[],
 ): ReadonlyMap<LayoutServer, LinkFault> {
   const unsynced = parts.flatMap((part) =>
@@ -76,8 +86,9 @@ function linkFaultsOf(
   const stale = parts.flatMap((part) => (part.hasStaleLogin && members.queried(part)) || []);
   const running = new Set(members.all.flatMap(({ server, isDown }) => (isDown ? [] : [server])));
   // The links to a master that is down are down too, but its replicas still have their data.
-  const hasMaster = ({ master }: Member): boolean => master !== undefined && running.has(master);
-  const entries = (fault: LinkFault, found: readonly Member[]) =>
+  const hasMaster = ({ master }: LayoutMember): boolean =>
+    master !== undefined && running.has(master);
+  const entries = (fault: LinkFault, found: readonly LayoutMember[]) =>
     found.flatMap(({ server, isDown }) => (isDown ? [] : [[server, fault] as const]));
   const merged = members.all.filter(({ server }) => isUnsynced(server));
   return new Map([
@@ -88,7 +99,10 @@ function linkFaultsOf(
 }
 
 /** Returns the replicas that the latest INFO of their master does not list. */
-function unlistedReplicas(members: Members, parts: readonly TopologyPart[]): readonly Member[] {
+function unlistedReplicas(
+  members: LayoutMembers,
+  parts: readonly TopologyPart[],
+): readonly LayoutMember[] {
   const lists = new Map<LayoutServer | undefined, readonly KnownServer[]>();
   for (const part of parts)
     for (const { master, replicas } of part.kind === 'info' ? part.groups : [])

@@ -5,7 +5,7 @@ import type { Directives } from '../../protocol/Directives.ts';
 import type { ProcessSetup } from '../../protocol/RunSetup.ts';
 import { shardLetter } from '../../formats/setup/expandSetup.ts';
 import { hostnameOf } from '../../formats/setup/hostnameOf.ts';
-import { SETTLED_US } from '../texts/clusterNodes/runOfNodes.ts';
+import { SETTLED_US } from './runOfNodes.ts';
 import { isIp, isSameAddress } from '../texts/topology/Address.ts';
 import { padded, type KnownSentinel, type KnownServer } from '../texts/topology/ServerGroup.ts';
 import {
@@ -13,13 +13,13 @@ import {
   monitorsOf,
   optionKey,
   usesHostnames,
-  type Layout,
+  type TwinLayout,
   type Monitor,
-} from './Layout.ts';
+} from './TwinLayout.ts';
 import { staleLoginInputs } from './linkFaults.ts';
 import { Machines } from './Machines.ts';
 import { hasSentinelsBesideServers, hostsOf, loopbackHostOf } from './placement.ts';
-import type { TwinRun } from './TwinRun.ts';
+import { identitiesOf, type TwinRun } from './TwinRun.ts';
 
 const SERVER_PORT = 6_379;
 const SENTINEL_PORT = 26_379;
@@ -42,7 +42,7 @@ interface Monitored {
  * @param counted supplies the settings, the numbers of replicas and Sentinels if the layout has
  *   none, and the Sentinels' options if they monitor a single master
  */
-export function runOfGroups(counted: CountedSetup, layout: Layout): TwinRun {
+export function runOfGroups(counted: CountedSetup, layout: TwinLayout): TwinRun {
   const { topology, live: _live, settled: _settled, ...common } = counted;
   const builder = new GroupBuilder(layout);
   const monitored = builder.addServers(topology.replicasPerMaster);
@@ -51,7 +51,6 @@ export function runOfGroups(counted: CountedSetup, layout: Layout): TwinRun {
   const delayS = Number(common.config['repl-diskless-sync-delay'] ?? SYNC_DELAY_S);
   const syncedUs = SETTLED_US + delayS * 1_000_000;
   const down = nodes.flatMap(({ known }, node) => (known.isDown ? [node] : []));
-  const labels = nodes.flatMap(({ known }) => known.label ?? []);
   const noticeUs = down.length === 0 ? 0 : (topology.sentinels?.downAfterMs ?? 0) * 1_000;
   return {
     setup: {
@@ -68,8 +67,7 @@ export function runOfGroups(counted: CountedSetup, layout: Layout): TwinRun {
     places: nodes.flatMap(({ known: { host, port }, process }) =>
       host === null ? [] : [[port === null ? host : `${host}:${port}`, process.name] as const],
     ),
-    releases: nodes.map(({ known }) => known.release),
-    labels: labels.length === nodes.length ? labels : [],
+    ...identitiesOf(nodes.map(({ known }) => known)),
   };
 }
 
@@ -77,10 +75,10 @@ class GroupBuilder {
   readonly nodes: Node[] = [];
   readonly machines: Machines;
   shards = 0;
-  readonly #layout: Layout;
+  readonly #layout: TwinLayout;
   readonly #loopback: string | null;
 
-  constructor(layout: Layout) {
+  constructor(layout: TwinLayout) {
     this.#layout = layout;
     this.#loopback = loopbackHostOf(layout);
     this.machines = new Machines(hostsOf(layout));
@@ -135,9 +133,9 @@ class GroupBuilder {
 
   /** Sentinels may monitor one server under several names. */
   #find(server: KnownServer): Node | undefined {
-    const { label } = server;
+    const { member } = server;
     return this.nodes.find(({ known }) =>
-      label ? known.label === label : isSameAddress(known, server),
+      member === undefined ? isSameAddress(known, server) : known.member === member,
     );
   }
 

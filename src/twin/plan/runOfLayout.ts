@@ -3,13 +3,18 @@ import type { CountedSetup } from '../../protocol/CountedSetup.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 import { withSupervisionOptions } from '../../formats/settings/withSupervision.ts';
 import { expandSetup } from '../../formats/setup/expandSetup.ts';
-import { runOfNodes, SETTLED_US } from '../texts/clusterNodes/runOfNodes.ts';
-import type { Layout } from './Layout.ts';
+import { runOfNodes, SETTLED_US } from './runOfNodes.ts';
+import type { TwinLayout } from './TwinLayout.ts';
 import { runOfGroups } from './runOfGroups.ts';
-import type { TwinRun } from './TwinRun.ts';
-import { withOwnServers } from '../texts/versions/withOwnServers.ts';
+import { runOfShards } from './runOfShards.ts';
+import { identitiesOf, type TwinRun } from './TwinRun.ts';
+import { withOwnServers } from './withOwnServers.ts';
 
-export function runOfLayout(counted: CountedSetup, layout: Layout, isOneServer = false): TwinRun {
+export function runOfLayout(
+  counted: CountedSetup,
+  layout: TwinLayout,
+  isOneServer = false,
+): TwinRun {
   const built = buildRun(counted, layout);
   const run = isOneServer ? built : withOwnServers(built);
   return { ...run, setup: withSharedSupervision(run.setup) };
@@ -24,22 +29,18 @@ function withSharedSupervision(setup: RunSetup): RunSetup {
   return shared.length === 0 ? setup : withSupervisionOptions(setup, Object.fromEntries(shared));
 }
 
-function buildRun(counted: CountedSetup, layout: Layout): TwinRun {
+function buildRun(counted: CountedSetup, layout: TwinLayout): TwinRun {
   const { mode, nodes } = layout;
   if (mode !== 'cluster') return runOfGroups(counted, layout);
+  if (layout.groups.length > 0) return runOfShards(counted, layout);
   if (nodes === null) {
     const atUs = counted.settled ? SETTLED_US : 0;
-    return { setup: expandSetup(counted), inputs: [], atUs, places: [], labels: [], releases: [] };
+    return { setup: expandSetup(counted), inputs: [], atUs, places: [], ...identitiesOf([]) };
   }
   const run = runOfNodes(nodes, counted, counted.config, counted.settled ? 'settled' : 'cold');
   const byId = new Map(nodes.map((node) => [node.id, node]));
   const lines = run.setup.processes.map(({ files }) =>
     typeof files?.nodesConf === 'object' ? byId.get(files.nodesConf.id ?? '') : undefined,
   );
-  const named = run.setup.processes.flatMap(({ name }, node) => {
-    const label = lines[node]?.label;
-    return label === undefined ? [] : [[label, name] as const];
-  });
-  const releases = lines.map((line) => line?.release);
-  return { ...run, places: named, labels: named.map(([label]) => label), releases };
+  return { ...run, places: [], ...identitiesOf(lines.map((line) => line ?? {})) };
 }

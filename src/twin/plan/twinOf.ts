@@ -11,21 +11,19 @@ import {
 } from '../../protocol/servers/serverNames.ts';
 import { withServer } from '../../formats/setup/withServer.ts';
 import type { Gathered } from '../texts/gather.ts';
-import { fact, type Fact } from '../texts/TextReading.ts';
+import type { Fact } from '../texts/TextReading.ts';
 import { configInMode } from './configInMode.ts';
 import { lackingDirectives, planOf, type Plan } from './planOf.ts';
 import { without } from './planSettings.ts';
 import { runAssumptions } from './runAssumptions.ts';
 import { runOfLayout } from './runOfLayout.ts';
 import type { TwinRun } from './TwinRun.ts';
-import {
-  isApproximated,
-  releaseText,
-  seriesOf,
-  simulatedAs,
-} from '../texts/versions/NodeRelease.ts';
+import { withVersionAssumptions } from './withVersionAssumptions.ts';
+import { seriesOf } from '../texts/versions/NodeRelease.ts';
 
 export interface Twin extends TwinRun {
+  /** The versions that the sources or the user state, such as `Redis 7.2`. They may be only approximated. */
+  readonly versions: readonly string[];
   readonly assumptions: readonly Fact[];
 }
 
@@ -49,7 +47,11 @@ export function twinOf(gathered: Gathered, like?: RunSetup, isOneServer = false)
   return {
     ...run,
     setup: withAcceptedDirectives(run.setup, gathered, plan.server),
-    assumptions: [...plan.assumptions, ...approximations(run), ...runAssumptions(run.setup)],
+    versions: versionsOf(run, gathered, isOneServer),
+    assumptions: [
+      ...(isOneServer ? plan.assumptions : withVersionAssumptions(plan.assumptions, run)),
+      ...runAssumptions(run.setup),
+    ],
   };
 }
 
@@ -71,15 +73,16 @@ function withAcceptedDirectives(setup: RunSetup, gathered: Gathered, common: Ser
   return { ...setup, config, processes };
 }
 
-/** The plan names only the approximation of the deployment's common server. */
-function approximations({ releases }: TwinRun): readonly Fact[] {
-  const all = new Map(releases.flatMap((one) => (one ? [[seriesOf(one), one] as const] : [])));
-  return [...(all.size > 1 ? all.values() : [])].filter(isApproximated).map((release) =>
-    fact('assumeNearestServer', {
-      given: releaseText(release),
-      server: SERVER_LABELS[simulatedAs(release)],
-    }),
-  );
+function versionsOf(
+  { releases }: TwinRun,
+  { origin }: Gathered,
+  isOneServer: boolean,
+): readonly string[] {
+  const stated = isOneServer ? [] : releases.flatMap((one) => one ?? []);
+  const series = [...new Set(stated.map(seriesOf))];
+  if (series.length > 1 || stated.some(({ version }) => version !== '')) return series;
+  if (origin === null || origin.isInferred) return [];
+  return [origin.insteadOf?.replace(/(\.\d+)\.\d+$/, '$1') ?? SERVER_LABELS[origin.servers[0]]];
 }
 
 function countedOf(plan: Plan, like: RunSetup | CountedSetup): CountedSetup {

@@ -33,7 +33,7 @@ export type KindName =
  * The data extracted from a pasted text. The UI uses it to open a cluster, set up a new run or
  * replay commands. If the text supports none of these, the UI suggests what to paste instead.
  */
-export interface Findings {
+export interface TextContent {
   readonly nodes?: readonly NodeLine[];
   /** The lines in which nodes describe themselves. A node lists only its own open slots. */
   readonly ownLines?: readonly NodeLine[];
@@ -60,7 +60,7 @@ export interface Findings {
   readonly traffic?: string;
 }
 
-export interface TextReading extends Findings {
+export interface TextReading extends TextContent {
   readonly kind: KindName;
   /** The address that a prompt or a redis-cli command line in the text shows. */
   readonly address?: Address;

@@ -2,16 +2,20 @@
  * Merges all the texts about one deployment, such as a sentinel.conf and a redis.conf, in any
  * order.
  */
+import type { DeploymentPlan } from '../plan/DeploymentPlan.ts';
 import { withServerNamed } from './answers/withServerNamed.ts';
 import type { NodeLine } from './clusterNodes/NodeLine.ts';
 import { withOffsets, type ReportedOffset } from './clusterNodes/withOffsets.ts';
 import type { ConfFile } from './readRedisConf.ts';
-import type { Fact, KindName, TextReading } from './TextReading.ts';
+import { fact, type Fact, type KindName, type TextReading } from './TextReading.ts';
 import type { TextOrigin } from './originOf.ts';
 import { leadingAddress, NO_ADDRESS, type Address } from './topology/Address.ts';
+import { fitsMode } from './topology/Counts.ts';
 import { partOf, type TopologyPart } from './topology/TopologyPart.ts';
 
 export interface Gathered {
+  /** The deployment that files create. The texts add settings to it, and only a node list replaces its nodes. */
+  readonly deployed: DeploymentPlan | null;
   /** The servers' settings. Where files differ, the last one wins. */
   readonly settings: readonly NamedConf[];
   /** The Sentinel configuration, which lists the monitored masters. */
@@ -54,6 +58,7 @@ export interface TextFeedback extends FromText {
 }
 
 export const NOTHING: Gathered = {
+  deployed: null,
   settings: [],
   watched: null,
   sentinelConfs: [],
@@ -75,22 +80,13 @@ const ADDING: ReadonlySet<KindName> = new Set(['info', 'sentinelAnswer']);
 export function gather(before: Gathered, source: string, reading: TextReading): Gathered {
   const { kind, confs = [], traffic } = reading;
   const address = reading.address ?? leadingAddress(source) ?? NO_ADDRESS;
-  const named = confs.map((conf): NamedConf => ({ source, kind, address, conf }));
-  const settings = named.filter(({ conf }) => conf.sentinels === null);
-  const watching = named.filter(({ conf }) => conf.sentinels !== null);
   const isOther = (one: FromText): boolean => one.source !== source || one.kind !== kind;
   const part = partOf(source, reading, address);
   const hasPart =
     confs.length + Object.keys(part.counts).length + part.groups.length > 0 ||
     reading.hasStaleLogin === true;
   return {
-    settings:
-      settings.length === 0 ? before.settings : [...before.settings.filter(isOther), ...settings],
-    watched: watching.reduce(betterOf, before.watched),
-    sentinelConfs:
-      watching.length === 0
-        ? before.sentinelConfs
-        : [...before.sentinelConfs.filter(isOther), ...watching],
+    ...withConfs(before, { source, kind, address }, confs),
     nodes: nodesAfter(before, reading),
     stream: reading.stream ?? before.stream,
     parts: hasPart
@@ -99,6 +95,42 @@ export function gather(before: Gathered, source: string, reading: TextReading): 
     origin: originAfter(before.origin, reading.origin),
     traffic: traffic === undefined ? before.traffic : { source, text: traffic },
     feedback: feedbackAfter(before.feedback, source, withServerNamed(reading, address), hasPart),
+  };
+}
+
+/** Adds the deployment that files create. It replaces the earlier texts that contradict its use of Cluster. */
+export function withPlan(before: Gathered, plan: DeploymentPlan): Gathered {
+  const { source, confs, origin, problems: facts } = plan;
+  const kind = 'deployment';
+  const parts = before.parts.filter(({ counts }) => fitsMode(counts, plan.mode));
+  const replaced =
+    parts.length < before.parts.length ? [fact('assumeLastDeployment', { source })] : [];
+  return {
+    ...withConfs(before, { source, kind, address: NO_ADDRESS }, confs),
+    deployed: { ...plan, assumptions: [...replaced, ...plan.assumptions] },
+    parts,
+    origin: originAfter(before.origin, origin),
+    feedback: feedbackAfter(before.feedback, source, { kind, facts }, true),
+  };
+}
+
+function withConfs(
+  before: Gathered,
+  from: Omit<NamedConf, 'conf'>,
+  confs: readonly ConfFile[],
+): Gathered {
+  const named = confs.map((conf): NamedConf => ({ ...from, conf }));
+  const watching = named.filter(({ conf }) => conf.sentinels !== null);
+  const settings = named.filter(({ conf }) => conf.sentinels === null);
+  const isOther = ({ source, kind }: FromText): boolean =>
+    source !== from.source || kind !== from.kind;
+  const joined = (old: readonly NamedConf[], added: readonly NamedConf[]): readonly NamedConf[] =>
+    added.length === 0 ? old : [...old.filter(isOther), ...added];
+  return {
+    ...before,
+    settings: joined(before.settings, settings),
+    watched: watching.reduce(betterOf, before.watched),
+    sentinelConfs: joined(before.sentinelConfs, watching),
   };
 }
 
@@ -159,6 +191,7 @@ export function withoutSource(before: Gathered, source: string): Gathered {
       : items;
   return {
     ...before,
+    deployed: before.deployed?.source === source ? null : before.deployed,
     settings: kept(before.settings),
     sentinelConfs: kept(before.sentinelConfs),
     parts: kept(before.parts),
@@ -170,7 +203,7 @@ export function withoutSource(before: Gathered, source: string): Gathered {
 
 /** Removes the nodes, addresses and counts, and keeps the servers' settings. */
 export function withoutTopology(before: Gathered): Gathered {
-  return { ...before, nodes: null, watched: null, sentinelConfs: [], parts: [] };
+  return { ...before, deployed: null, nodes: null, watched: null, sentinelConfs: [], parts: [] };
 }
 
 /** Merges the settings of all files. */

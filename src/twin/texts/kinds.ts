@@ -8,7 +8,7 @@ import type { InputText } from './InputText.ts';
 import { isPromptLine } from './isPromptLine.ts';
 import { isDefinitelyTraffic } from './isDefinitelyTraffic.ts';
 import { readConf } from './readConf.ts';
-import { fact, type Findings, type KindName } from './TextReading.ts';
+import { fact, type TextContent, type KindName } from './TextReading.ts';
 import type { ServerKnowledge } from './ServerKnowledge.ts';
 
 export interface TextKind {
@@ -16,7 +16,7 @@ export interface TextKind {
   /** A cheap test for whether the text may be of this kind. It makes one pass over the lines. */
   readonly isLike: (text: InputText) => boolean;
   /** Parses the text. Returns null if it turns out not to be of this kind. */
-  readonly read: (text: InputText, knowledge: ServerKnowledge) => Promise<Findings | null>;
+  readonly read: (text: InputText, knowledge: ServerKnowledge) => Promise<TextContent | null>;
 }
 
 const DIRECTIVES_MAX = 5_000;

@@ -1,8 +1,9 @@
 /** Lists what the gathered texts show to be wrong: causes in logs, INFO values and bad directives. */
 import { confProblems } from './confProblems.ts';
-import type { Gathered } from './gather.ts';
-import { stateProblems } from './stateProblems.ts';
-import type { Fact } from './TextReading.ts';
+import type { Gathered, NamedConf } from './gather.ts';
+import { stateProblems, type SourceFacts } from './stateProblems.ts';
+import { about, fact, type Fact } from './TextReading.ts';
+import { addressText } from './topology/Address.ts';
 
 export interface Problem extends Fact {
   readonly severity: NonNullable<Fact['severity']>;
@@ -29,15 +30,37 @@ export function problemsOf(gathered: Gathered): readonly Problem[] {
   const texts = [
     ...feedback,
     ...confs.map(({ source, conf }) => ({ source, facts: confProblems(conf) })),
+    ...sharedSentinelIds(sentinelConfs),
     ...stateProblems(gathered),
   ];
   const all = texts.flatMap(({ source, facts }) =>
-    facts.flatMap(({ severity, ...fact }) => (severity ? [{ ...fact, severity, source }] : [])),
+    facts.flatMap(({ severity, ...found }) => (severity ? [{ ...found, severity, source }] : [])),
   );
   const problems = oneForEachReplica(all);
   return ['error', 'warning'].flatMap((wanted) =>
     problems.filter(({ severity }) => severity === wanted),
   );
+}
+
+/** Two files with one address are copies of the same Sentinel's file. */
+function sharedSentinelIds(confs: readonly NamedConf[]): readonly SourceFacts[] {
+  const stated = confs.flatMap(({ kind, source, conf }) => {
+    const { id, address } = conf.sentinels ?? {};
+    const line = conf.directives.find(({ name }) => name.startsWith('sentinel myid'))?.line;
+    return kind === 'conf' && id && address
+      ? [{ id, source, line, owner: addressText(address) ?? conf }]
+      : [];
+  });
+  return stated.flatMap((one) => {
+    const same = stated.filter(({ id }) => id === one.id);
+    const count = new Set(same.map(({ owner }) => owner)).size;
+    const found = about(
+      fact('sentinelSameId', { count, id: one.id }, 'error'),
+      undefined,
+      one.line,
+    );
+    return count > 1 && same[0] === one ? [{ source: one.source, facts: [found] }] : [];
+  });
 }
 
 /** A replica, its master and each Sentinel may all report the same broken link. */

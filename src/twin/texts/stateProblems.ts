@@ -4,8 +4,10 @@ import { isDown, type NodeLine } from './clusterNodes/NodeLine.ts';
 import type { Gathered } from './gather.ts';
 import { about, fact, type Fact } from './TextReading.ts';
 import { addressOf, addressText } from './topology/Address.ts';
+import { membersOf } from './topology/ServerGroup.ts';
 import type { TopologyPart } from './topology/TopologyPart.ts';
-import { Members } from '../plan/Members.ts';
+import { LayoutMembers } from '../plan/LayoutMembers.ts';
+import type { TwinLayout } from '../plan/TwinLayout.ts';
 import { planOf } from '../plan/planOf.ts';
 import { versionProblems } from './versions/versionProblems.ts';
 
@@ -18,14 +20,14 @@ export interface SourceFacts {
 const ID_CHARS = 8;
 
 export function stateProblems(gathered: Gathered): readonly SourceFacts[] {
-  const { parts } = gathered;
+  const { deployed, parts } = gathered;
   const list = parts.findLast(({ kind }) => /^cluster(?:Nodes|Check|Slots)$/.test(kind));
   const info = parts.findLast(({ kind }) => kind === 'info');
-  const source = (info ?? parts.findLast(({ kind }) => kind === 'deployment') ?? list)?.source;
+  const source = (info ?? deployed ?? list)?.source;
   const plan = source === undefined ? null : planOf(gathered, DEFAULT_SERVER);
   if (plan === null) return [];
   const { layout } = plan;
-  const members = new Members(layout, parts);
+  const members = new LayoutMembers(layout, parts);
   const unlisted = members.all.flatMap(({ server, master, ...own }) => {
     if (server.linkFault !== 'unlisted') return [];
     const address = addressText(own) ?? '';
@@ -41,11 +43,39 @@ export function stateProblems(gathered: Gathered): readonly SourceFacts[] {
     { source: list?.source ?? '', facts: replicasWithoutMaster(nodes) },
     ...openSlots(nodes, parts),
     ...unlisted,
+    ...rivalMasters(layout, parts),
     ...versionProblems(plan, parts).map((one) => {
       const own = parts.find((part) => part.source === one.params['replica']);
       return { source: own?.source ?? source ?? '', facts: [one] };
     }),
   ];
+}
+
+/** Reports servers that all answer as masters, unless Sentinels monitor them under different names. */
+function rivalMasters(
+  { mode, groups }: TwinLayout,
+  parts: readonly TopologyPart[],
+): readonly SourceFacts[] {
+  const masters = (mode === 'cluster' ? [] : groups).flatMap((group) =>
+    membersOf(group).flatMap((server) => {
+      const { masterId } = server;
+      const { source } =
+        parts.findLast((part) => part.groups.some(({ master }) => master.masterId === masterId)) ??
+        {};
+      return masterId === undefined || source === undefined
+        ? []
+        : [{ name: group.name, source, label: addressText(server) ?? source }];
+    }),
+  );
+  return [...new Set(masters.map(({ name }) => name))].flatMap((name) => {
+    const rivals = masters.filter((one) => one.name === name);
+    const names = [...new Set(rivals.map(({ label }) => label))].join(', ');
+    const found = about(
+      fact('infoSeveralMasters', { count: rivals.length, names }, 'warning'),
+      name,
+    );
+    return rivals.slice(1, 2).map(({ source }) => ({ source, facts: [found] }));
+  });
 }
 
 function isFailed(node: NodeLine): boolean {

@@ -1,8 +1,10 @@
 import { discardImported } from '../../files/importedTexts.ts';
 import type { Gathered } from '../../twin/texts/gather.ts';
-import { usesHostnames } from '../../twin/plan/Layout.ts';
+import { usesHostnames } from '../../twin/plan/TwinLayout.ts';
 import { planOf } from '../../twin/plan/planOf.ts';
 import { runAssumptions } from '../../twin/plan/runAssumptions.ts';
+import type { TwinRun } from '../../twin/plan/TwinRun.ts';
+import { withVersionAssumptions } from '../../twin/plan/withVersionAssumptions.ts';
 import { useT, type T } from '../../i18n/useT.ts';
 import { Button } from '../../ui/Button.tsx';
 import { ConfVerdict } from './ConfVerdict.tsx';
@@ -27,10 +29,12 @@ export function ImportedDeployment({ form, gathered }: ImportedDeploymentProps) 
   const hasNoMaster = watched?.conf.sentinels?.masters.length === 0;
   if (layout === null && !hasNoMaster) return null;
   const isValid = layout !== null && findProblems(form).length === 0;
-  const addresses = isValid ? addressesOf(form, t) : [];
+  const twin = isValid ? twinRunOf(form) : null;
+  const addresses = twin ? addressesOf(form, twin, t) : [];
+  const planned = layout === null ? [] : (planOf(gathered, form.server)?.assumptions ?? []);
   const more = addresses.length - ADDRESSES_SHOWN;
   const assumptions = [
-    ...(layout === null ? [] : (planOf(gathered, form.server)?.assumptions ?? [])),
+    ...(twin ? withVersionAssumptions(planned, twin) : planned),
     ...(isValid ? runAssumptions(runOf(form)) : []),
   ].map((fact) => describeFact(t, fact));
   return (
@@ -60,8 +64,7 @@ export function ImportedDeployment({ form, gathered }: ImportedDeploymentProps) 
   );
 }
 
-function addressesOf(form: SetupForm, t: T): readonly string[] {
-  const places = twinRunOf(form)?.places ?? [];
+function addressesOf(form: SetupForm, { places }: TwinRun, t: T): readonly string[] {
   if (places.length > 0)
     return places.map(([address, node]) => t('setup.filePlace', { address, node }));
   return form.layout?.nodes?.map(({ ip, port }) => `${ip}:${port}`) ?? [];

@@ -14,7 +14,7 @@ import type { RunSetup, SitesSetup } from '../../protocol/RunSetup.ts';
 import { DEFAULT_SITE_LATENCY_US } from '../../formats/setup/sites.ts';
 import { inSites, siteCount } from '../../store/sites.ts';
 import { configInMode } from '../../twin/plan/configInMode.ts';
-import { MONITOR_DEFAULTS, monitorsOf, type Layout } from '../../twin/plan/Layout.ts';
+import { MONITOR_DEFAULTS, monitorsOf, type TwinLayout } from '../../twin/plan/TwinLayout.ts';
 import { runOfLayout } from '../../twin/plan/runOfLayout.ts';
 import type { TwinRun } from '../../twin/plan/TwinRun.ts';
 import type { Mode } from '../../protocol/deployment.ts';
@@ -32,7 +32,7 @@ export interface SetupForm {
   /** Whether the Sentinels know the replicas from the start. */
   readonly knowReplicas: boolean;
   /** The nodes that imported texts describe, which take precedence over the form's node counts. */
-  readonly layout: Layout | null;
+  readonly layout: TwinLayout | null;
   /** The assignment of nodes to sites in the run whose settings the form was initialized with. */
   readonly sites: SitesSetup | null;
   readonly numbers: Readonly<Record<NumberName, string>>;
@@ -251,7 +251,7 @@ export function twinRunOf(form: SetupForm): TwinRun | null {
 }
 
 /** The imported nodes are ignored while another mode is chosen. */
-export function layoutOf({ mode, layout }: SetupForm): Layout | null {
+export function layoutOf({ mode, layout }: SetupForm): TwinLayout | null {
   return layout?.mode === mode ? layout : null;
 }
 
@@ -260,7 +260,8 @@ export function rowsOf(form: SetupForm): readonly NumberRow[] {
   const rows = topologyRows(form.mode, form.hasShards);
   const layout = layoutOf(form);
   if (layout === null) return rows;
-  if (layout.mode === 'cluster') return layout.nodes === null ? rows : [];
+  if (layout.mode === 'cluster')
+    return layout.nodes === null && layout.groups.length === 0 ? rows : [];
   return rows.filter(({ name }) => {
     if (name === 'copies') return layout.groups.some(({ replicas }) => replicas === null);
     return name === 'sentinels' ? layout.sentinels.length < 2 : monitorsOf(layout).length === 1;

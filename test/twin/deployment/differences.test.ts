@@ -16,10 +16,10 @@ async function read(given: Texts | string, referenced: Texts = {}) {
   const [only, ...others] = deployments;
   if (only === undefined || others.length > 0)
     throw new Error(`${deployments.length} deployments were read`);
-  const { deployment, reading, chosen } = only;
+  const { deployment, plan, chosen } = only;
   return {
     deployment,
-    codes: reading.facts?.map(({ code }) => code),
+    codes: plan.problems.map(({ code }) => code),
     lines: [...chosen.values()].flat().map(({ text }) => text),
   };
 }

@@ -5,7 +5,7 @@ import { parse, stringify } from 'yaml';
 import { membersIn } from '../../../src/twin/deployment/assemble/Deployment.ts';
 import { crowdOf, machineOf } from '../../../src/twin/deployment/assemble/machines.ts';
 import { Refusal } from '../../../src/twin/deployment/Refusal.ts';
-import { gather, NOTHING } from '../../../src/twin/texts/gather.ts';
+import { NOTHING, withPlan } from '../../../src/twin/texts/gather.ts';
 import { problemsOf } from '../../../src/twin/texts/problemsOf.ts';
 import type { Fact } from '../../../src/twin/texts/TextReading.ts';
 import { twinOf } from '../../../src/twin/plan/twinOf.ts';
@@ -87,8 +87,8 @@ function editsOf(source: string): fc.Arbitrary<Edit> {
 async function resultOf(text: string) {
   const read = await readAsFiles({ 'file.yaml': text });
   const facts: Fact[] = [...read.facts];
-  const twins = read.deployments.map(({ deployment, reading }) => {
-    const gathered = gather(NOTHING, 'file.yaml', reading);
+  const twins = read.deployments.map(({ deployment, plan }) => {
+    const gathered = withPlan(NOTHING, plan);
     const { setup, assumptions = [] } = twinOf(gathered) ?? {};
     const members = membersIn(deployment);
     const crowds = (['machine', 'zone'] as const).map((topology) =>

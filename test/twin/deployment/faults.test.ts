@@ -9,7 +9,7 @@ import { readDeployments } from '../../../src/twin/deployment/readDeployments.ts
 async function read(texts: Readonly<Record<string, string>>) {
   const files = Object.entries(texts).map(([name, text]) => ({ name, text, readings: [] }));
   const { deployments, facts } = await readDeployments(files, ENGINE_KNOWLEDGE, {});
-  const all = [...facts, ...deployments.flatMap(({ reading }) => reading.facts ?? [])];
+  const all = [...facts, ...deployments.flatMap(({ plan }) => plan.problems)];
   const codes = [...new Set(all.flatMap(({ code, severity }) => (severity ? [code] : [])))];
   return { codes, deployment: deployments[0]!.deployment };
 }

@@ -6,7 +6,7 @@ import { gatherTexts, readAsFiles } from '../../support/gatherTexts.ts';
 /** Summarizes a file: its kind, its settings, its Sentinels' masters and the size of its twin. */
 async function summaryOf(text: string) {
   const { files, deployments, settings } = await readAsFiles({ text });
-  const { confs = [] } = deployments[0]?.reading ?? settings.get('text') ?? {};
+  const { confs = [] } = deployments[0]?.plan ?? settings.get('text') ?? {};
   const twin = twinOf(await gatherTexts({ text }));
   const { mode, nodes = [] } = twin ? deploymentFacts(twin) : {};
   const sentinels = nodes.filter(({ role }) => role === 'sentinel').length;

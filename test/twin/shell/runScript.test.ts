@@ -96,7 +96,7 @@ test('a container whose script never starts its server is not passed in silence'
     'compose.yml': `services:\n  cache: { image: redis, command: ${command} }\n`,
   });
 
-  const all = [...facts, ...deployments.flatMap(({ reading }) => reading.facts ?? [])];
+  const all = [...facts, ...deployments.flatMap(({ plan }) => plan.problems)];
   expect(all).toContainEqual(
     expect.objectContaining({ code: expect.stringMatching(/^unknown/), severity: 'warning' }),
   );

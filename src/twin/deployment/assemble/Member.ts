@@ -50,6 +50,11 @@ export function monitoredName(line: Line | undefined): string {
   return name === undefined || hasUnknown(name) ? 'mymaster' : name;
 }
 
+/** Whether the value of `sentinel myid` is an actual ID, and not one that a chart or a script computes. */
+export function isSentinelId(value: string): boolean {
+  return /^[\da-z]{40}$/i.test(value);
+}
+
 /** Whether a part of the configuration is missing, such as a file that was not provided. */
 export function isGap({ text }: Line): boolean {
   return hasUnknown(text.split(/\s/)[0] ?? '');

@@ -10,6 +10,7 @@ import type { Line } from '../Workload.ts';
 import { membersIn, type Deployment } from './Deployment.ts';
 import {
   isGap,
+  isSentinelId,
   isServer,
   lineOf,
   monitorsIn,
@@ -35,6 +36,7 @@ export function startupProblems(deployment: Deployment, chosen: Chosen): readonl
     }),
     ...smallReplicas(deployment, chosen),
     ...independentPods(deployment),
+    ...sharedSentinelIds(deployment, chosen),
   ];
 }
 
@@ -122,6 +124,21 @@ function independentPods({ isCluster, shards }: Deployment): readonly Fact[] {
     const servers = pods.filter((pod) => masters.some((master) => master.pod === pod)).length;
     return servers > 1
       ? [problemAt('warning', 'independentPods', name, at, { name, servers })]
+      : [];
+  });
+}
+
+function sharedSentinelIds({ sentinels }: Deployment, chosen: Chosen): readonly Fact[] {
+  const stated = sentinels.flatMap(({ member }) => {
+    const line = lineOf(chosen.get(member) ?? [], 'sentinel myid');
+    const id = line && wordsOf(line)[2];
+    return line && id && isSentinelId(id) ? [{ member, id, at: line.at }] : [];
+  });
+  return stated.flatMap((one) => {
+    const same = stated.filter(({ id }) => id === one.id);
+    const params = { count: same.length, id: one.id };
+    return same.length > 1 && same[0] === one
+      ? [problemAt('error', 'sentinelSameId', one.member.workload.name, one.at, params)]
       : [];
   });
 }

@@ -3,7 +3,7 @@ import { readOffset } from '../clusterNodes/withOffsets.ts';
 import type { InputText } from '../InputText.ts';
 import { readGeneratedConf } from '../sentinelConf/readGeneratedConf.ts';
 import type { ServerKnowledge } from '../ServerKnowledge.ts';
-import { fact, type Findings } from '../TextReading.ts';
+import { fact, type TextContent } from '../TextReading.ts';
 import { addressOf, NO_ADDRESS } from '../topology/Address.ts';
 import { mergeCounts, type Counts } from '../topology/Counts.ts';
 import { padded, type KnownServer, type ServerGroup } from '../topology/ServerGroup.ts';
@@ -29,7 +29,7 @@ const SWITCHES: ReadonlyMap<string, string> = new Map([
 export async function readInfo(
   { lines, from }: InputText,
   knowledge: ServerKnowledge,
-): Promise<Findings> {
+): Promise<TextContent> {
   const all = serversInInfo(lines, from);
   const counts = mergeCounts(all.map(countsOf));
   const servers = all.filter((fields) => !isOfSentinel(fields));
@@ -79,7 +79,7 @@ function isChained(fields: InfoFields): boolean {
 }
 
 /** A replica's INFO gives its master's address and the replication offset. */
-function streamOf(fields: InfoFields): Pick<Findings, 'stream'> {
+function streamOf(fields: InfoFields): Pick<TextContent, 'stream'> {
   const { offset } = readOffset(fields.get('master_repl_offset'));
   if (offset === undefined) return {};
   const ip = fields.get('master_host') ?? null;
@@ -115,7 +115,9 @@ function groupOf(fields: InfoFields, isSelf: boolean): readonly ServerGroup[] {
   }));
   const replicas =
     listed.length > 0 ? listed : padded([], Number(fields.get('connected_slaves') ?? 0));
-  if (role === 'master' || role === 'primary') return [{ master: self, replicas }];
+  // Without an ID, only an equal reply is known to come from the same master.
+  const masterId = fields.get('master_replid') ?? runId ?? [...fields.values()].join();
+  if (role === 'master' || role === 'primary') return [{ master: { ...self, masterId }, replicas }];
   const master = addressOf(fields.get('master_host'), fields.get('master_port'));
   return [{ master, replicas: [self, ...replicas], isPartial: true }];
 }

@@ -7,7 +7,7 @@ import type { InputText } from '../InputText.ts';
 import { recordsOf, replyValues, type ReplyRecord } from '../replyValues.ts';
 import { readGeneratedConf } from '../sentinelConf/readGeneratedConf.ts';
 import type { ServerKnowledge } from '../ServerKnowledge.ts';
-import { about, fact, type Fact, type Findings } from '../TextReading.ts';
+import { about, fact, type Fact, type TextContent } from '../TextReading.ts';
 import { addressOf, addressText, NO_ADDRESS, type Address } from '../topology/Address.ts';
 import {
   padded,
@@ -29,7 +29,7 @@ const ID = /^[0-9a-f]{40}$/;
 export async function readSentinelReplies(
   text: InputText,
   knowledge: ServerKnowledge,
-): Promise<Findings | null> {
+): Promise<TextContent | null> {
   const instances = recordsOf(replyValues(text.lines), KEYS).filter(
     (one) => addressIn(one).port !== null,
   );

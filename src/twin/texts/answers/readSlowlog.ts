@@ -7,7 +7,7 @@
 import { redact } from '../../../formats/redact.ts';
 import type { InputText } from '../InputText.ts';
 import type { Reply } from '../replies.ts';
-import type { Fact, Findings } from '../TextReading.ts';
+import type { Fact, TextContent } from '../TextReading.ts';
 
 /** Maximum number of slow commands to list. */
 const SHOWN_MAX = 10;
@@ -20,7 +20,7 @@ interface SlowCommand {
   readonly text: string;
 }
 
-export function readSlowlog({ replies }: InputText): Findings | null {
+export function readSlowlog({ replies }: InputText): TextContent | null {
   const slow = replies
     .flat()
     .flatMap((entry) => commandOf(entry) ?? [])

@@ -5,7 +5,7 @@
  */
 import type { Directives } from '../../../protocol/Directives.ts';
 import type { SlotRange } from '../../../protocol/RunSetup.ts';
-import type { Deployed, LinkFault } from '../topology/ServerGroup.ts';
+import type { LinkFault } from '../topology/ServerGroup.ts';
 import type { NodeRelease } from '../versions/NodeRelease.ts';
 
 /** A migrating or importing slot, with the ID of the other node. */
@@ -16,7 +16,7 @@ export interface OpenSlot {
   readonly peer: string;
 }
 
-export interface NodeLine extends Deployed {
+export interface NodeLine {
   readonly id: string;
   /** The node's IP address, or an empty string if the queried node did not know it. */
   readonly ip: string;

@@ -6,7 +6,7 @@
  */
 import type { SlotRange } from '../../../protocol/RunSetup.ts';
 import type { InputText, SourceLine } from '../InputText.ts';
-import type { Findings } from '../TextReading.ts';
+import type { TextContent } from '../TextReading.ts';
 import { nodeAt, type NodeLine } from './NodeLine.ts';
 
 const HEAD = /^\s*[MS]: ([0-9a-f]{40}) \[?([^\s\]]*)\]?:(\d{1,5})\s*$/;
@@ -19,7 +19,7 @@ export function readCheck({
   lines,
   from,
   sourceLines,
-}: InputText): Pick<Findings, 'nodes' | 'ownLines'> | null {
+}: InputText): Pick<TextContent, 'nodes' | 'ownLines'> | null {
   const nodes = new Map<string, NodeLine>();
   let id = '';
   for (const [at, line] of lines.entries()) {

@@ -9,7 +9,7 @@ import { SLOT_COUNT } from '../../../base/slotCount.ts';
 import { PORT_MAX } from '../../../protocol/limits.ts';
 import type { SlotRange } from '../../../protocol/RunSetup.ts';
 import type { InputText } from '../InputText.ts';
-import type { Findings } from '../TextReading.ts';
+import type { TextContent } from '../TextReading.ts';
 import { bareNodeLine, type NodeLine, type OpenSlot } from './NodeLine.ts';
 
 const FLAGS = /^(?:myself|master|slave|fail\??|handshake|noaddr|nofailover|noflags)$/;
@@ -22,7 +22,7 @@ const BEGINNING = /^[0-9a-f]{40}\s+\S*:\d/;
 const REST =
   /^(?:(?:-|\d+(?:-\d+)?|(?:dis)?connected|[0-9a-f]{40}|\[\d+-[<>]-[0-9a-f]{40}\]|(?:myself,)?(?:master|slave)\S*)(?:\s+|$))+$/;
 
-export function readNodes(text: InputText): Pick<Findings, 'nodes' | 'ownLines' | 'badLine'> {
+export function readNodes(text: InputText): Pick<TextContent, 'nodes' | 'ownLines' | 'badLine'> {
   const ownLines: NodeLine[] = [];
   const nodes = new Map<string, NodeLine>();
   for (const { line, words } of recordsIn(text)) {

@@ -7,7 +7,7 @@ import { SLOT_COUNT } from '../../../base/slotCount.ts';
 import type { SlotRange } from '../../../protocol/RunSetup.ts';
 import type { InputText } from '../InputText.ts';
 import { recordsOf, replyValues, type ReplyRecord } from '../replyValues.ts';
-import type { Findings } from '../TextReading.ts';
+import type { TextContent } from '../TextReading.ts';
 import { addressOf, isIp } from '../topology/Address.ts';
 import { nodeAt, type NodeLine } from './NodeLine.ts';
 import { readOffset } from './withOffsets.ts';
@@ -36,7 +36,7 @@ interface ShardNode extends Pick<NodeLine, 'id' | 'ip' | 'port' | 'offset'> {
   readonly isDown: boolean;
 }
 
-export function readSlots({ lines }: InputText): Pick<Findings, 'nodes'> | null {
+export function readSlots({ lines }: InputText): Pick<TextContent, 'nodes'> | null {
   const values = replyValues(lines);
   const shards = values.includes('nodes') ? shardsIn(values) : rangesIn(values);
   const nodes = new Map<string, NodeLine>();

@@ -6,7 +6,7 @@
  */
 import type { InputText } from '../InputText.ts';
 import { readGeneratedConf } from '../sentinelConf/readGeneratedConf.ts';
-import type { Fact, Findings } from '../TextReading.ts';
+import type { Fact, TextContent } from '../TextReading.ts';
 import { causesInLog } from './causesInLog.ts';
 import { LoggedMaster } from './LoggedMaster.ts';
 import type { ServerKnowledge } from '../ServerKnowledge.ts';
@@ -29,7 +29,7 @@ const ABORTS: Readonly<Record<string, string>> = {
 export async function readSentinelLog(
   { logEntries }: InputText,
   knowledge: ServerKnowledge,
-): Promise<Findings | null> {
+): Promise<TextContent | null> {
   const masters = new Map<string, LoggedMaster>();
   const masterOf = (name: string): LoggedMaster => {
     const master = masters.get(name) ?? new LoggedMaster(name);

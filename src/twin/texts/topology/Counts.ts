@@ -13,3 +13,8 @@ export function mergeCounts(all: readonly Counts[]): Counts {
     return { ...before, ...next, ...(hasSentinels && { mode: 'sentinel' }) };
   }, {});
 }
+
+/** Whether a text agrees with a mode on whether Cluster is enabled. */
+export function fitsMode({ mode }: Counts, other: Mode | undefined): boolean {
+  return mode === undefined || (mode === 'cluster') === (other === 'cluster');
+}

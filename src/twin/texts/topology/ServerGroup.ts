@@ -1,4 +1,4 @@
-/** The servers and Sentinels of a deployment without Cluster, as far as a text reveals them. */
+/** The servers and Sentinels of a deployment, as far as a text or a deployment file reveals them. */
 import type { Directives } from '../../../protocol/Directives.ts';
 import { NODES_MAX } from '../../../protocol/limits.ts';
 import type { ProcessSetup } from '../../../protocol/RunSetup.ts';
@@ -18,7 +18,9 @@ export type LinkFault = 'unsynced' | 'unlisted' | 'staleLogin';
 export type Supervised = Pick<ProcessSetup, 'pod' | 'supervision' | 'guessed'>;
 
 /** A node that a deployment file creates. */
-export interface Deployed {
+export interface DeployedNode {
+  /** The node's index among the members of its `Deployment`. */
+  readonly member?: number;
   /** The name of its pod or service. */
   readonly label?: string;
   /** Nodes with the same value share a machine. */
@@ -27,13 +29,15 @@ export interface Deployed {
   readonly supervised?: Supervised;
 }
 
-export interface KnownServer extends Address, Deployed {
+export interface KnownServer extends Address, DeployedNode {
   readonly release?: NodeRelease;
   /** Directives that are known to apply to this server. */
   readonly config?: Directives;
   /** Servers with different run IDs or configuration files are distinct, whatever their address. */
   readonly runId?: string;
   readonly confSource?: string;
+  /** Identifies a master that has answered INFO. It is the replication ID, if the reply has one. */
+  readonly masterId?: string;
   /** Whether this server wrote the text. A server does not report its own IP address. */
   readonly isSelf?: boolean;
   readonly isDown?: boolean;
@@ -49,13 +53,17 @@ export interface ServerGroup {
   readonly replicas: readonly KnownServer[] | null;
   /** Whether the master may have more replicas than the text mentions. */
   readonly isPartial?: boolean;
+  /** Whether this master of a cluster owns no slots. */
+  readonly isSpare?: boolean;
 }
 
-export interface KnownSentinel extends Address, Deployed {
+export interface KnownSentinel extends Address, DeployedNode {
   readonly release?: NodeRelease;
   /** The Sentinel's own file, if it differs from that of the others. */
   readonly file?: SentinelFile;
   readonly id?: string;
+  /** The source of its own file. Sentinels with different files are distinct, whatever their IDs. */
+  readonly confSource?: string;
   /** The names of the masters that it monitors. If absent, it monitors all of them. */
   readonly watches?: readonly string[];
   readonly isSelf?: boolean;

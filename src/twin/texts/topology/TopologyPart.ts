@@ -33,7 +33,9 @@ export function partOf(source: string, reading: TextReading, self: Address): Top
     ...(file?.masters.map((master) => groupOfMaster(master, kind)) ?? []),
     ...(kind === 'conf' ? confs.flatMap((conf) => groupOfReplica(source, conf)) : []),
   ];
-  const sentinels = reading.sentinels ?? (file === null ? [] : sentinelsOfFile(file));
+  const sentinels =
+    reading.sentinels ??
+    (file === null ? [] : sentinelsOfFile(file, kind === 'conf' ? source : null));
   const located = <Known extends Address & { readonly isSelf?: boolean }>(one: Known): Known =>
     one.isSelf ? { ...one, host: one.host ?? self.host, port: one.port ?? self.port } : one;
   return {
@@ -103,11 +105,19 @@ function groupOfMaster({ name, address, replicas }: FileMaster, kind: KindName):
 }
 
 /** Returns the Sentinel that wrote the file, followed by its peers. */
-function sentinelsOfFile({ id, address, masters }: SentinelFile): readonly KnownSentinel[] {
+function sentinelsOfFile(
+  { id, address, masters }: SentinelFile,
+  confSource: string | null,
+): readonly KnownSentinel[] {
   const peers = new Map(masters.flatMap((master) => master.peers.map((one) => [one.id, one])));
   const monitored = masters.map((master) => addressInDirective(master.address));
   return [
-    { ...besideLocal(address, monitored), ...(id !== null && { id }), isSelf: true },
+    {
+      ...besideLocal(address, monitored),
+      ...(id !== null && { id }),
+      ...(confSource !== null && { confSource }),
+      isSelf: true,
+    },
     ...[...peers.values()].map((peer) => ({
       ...addressInDirective(peer.address),
       id: peer.id,

@@ -92,7 +92,10 @@ function isPlausible(a: KnownServer, b: KnownServer): boolean {
 /** Whether nothing contradicts that the two are one server. A hostname may stand for any IP. */
 function mayBeSame(a: KnownServer, b: KnownServer): boolean {
   const isOtherHost = differ(a.host, b.host) && isIp(a.host ?? '') === isIp(b.host ?? '');
-  const isOtherServer = differ(a.runId, b.runId) || differ(a.confSource, b.confSource);
+  const isOtherServer =
+    differ(a.runId, b.runId) ||
+    differ(a.confSource, b.confSource) ||
+    differ(a.masterId, b.masterId);
   return isSame(a, b) || !(isOtherHost || isOtherServer || differ(a.port, b.port));
 }
 
@@ -101,12 +104,14 @@ function differ<Value>(a: Value | null | undefined, b: Value | null | undefined)
   return (a ?? b) !== (b ?? a);
 }
 
-/** Sentinels are the same if they have the same ID or address. */
+/** Sentinels are the same if they have the same address, or the same ID without having different files. */
 export function mergeSentinels(sentinels: readonly KnownSentinel[]): readonly KnownSentinel[] {
   const merged: KnownSentinel[] = [];
   for (const next of sentinels) {
     const same = merged.find(
-      (one) => isSameAddress(one, next) || (one.id !== undefined && one.id === next.id),
+      (one) =>
+        isSameAddress(one, next) ||
+        (one.id !== undefined && one.id === next.id && !differ(one.confSource, next.confSource)),
     );
     if (same === undefined) merged.push(next);
     else merged[merged.indexOf(same)] = combineSentinels(same, next);

@@ -2,15 +2,18 @@
 import { about, fact, type Fact } from '../TextReading.ts';
 import { addressText } from '../topology/Address.ts';
 import type { TopologyPart } from '../topology/TopologyPart.ts';
-import { isDeployed, type Layout } from '../../plan/Layout.ts';
+import { isDeployed, type TwinLayout } from '../../plan/TwinLayout.ts';
 import { isUnsynced } from '../../plan/linkFaults.ts';
-import { Members, type LayoutServer, type Member } from '../../plan/Members.ts';
-import type { Settings } from '../../plan/planSettings.ts';
+import { LayoutMembers, type LayoutServer, type LayoutMember } from '../../plan/LayoutMembers.ts';
+import type { PlannedSettings } from '../../plan/planSettings.ts';
 import { fullSyncBetween, type SyncResult } from './fullSyncBetween.ts';
 import { isApproximated, releaseText, seriesOf, type NodeRelease } from './NodeRelease.ts';
 
-export function versionProblems(plan: Settings, parts: readonly TopologyPart[]): readonly Fact[] {
-  const { all } = new Members(plan.layout, parts);
+export function versionProblems(
+  plan: PlannedSettings,
+  parts: readonly TopologyPart[],
+): readonly Fact[] {
+  const { all } = new LayoutMembers(plan.layout, parts);
   const known = all.flatMap(({ server }) => server.release ?? []);
   const stated = parts.flatMap(({ releases = [] }) => releases);
   const series = [...new Set([...known, ...stated].map(seriesOf))];
@@ -28,7 +31,11 @@ export function versionProblems(plan: Settings, parts: readonly TopologyPart[]):
   ];
 }
 
-function linkProblem(member: Member, all: readonly Member[], plan: Settings): Fact | null {
+function linkProblem(
+  member: LayoutMember,
+  all: readonly LayoutMember[],
+  plan: PlannedSettings,
+): Fact | null {
   const master = all.find(({ server }) => server === member.master);
   const [own, masters] = [member.server.release, master?.server.release];
   if (master === undefined || own === undefined || masters === undefined) return null;
@@ -47,9 +54,9 @@ function linkProblem(member: Member, all: readonly Member[], plan: Settings): Fa
   return afterFailover === 'works' ? null : fact('versionAfterFailover', params, 'warning');
 }
 
-function nameOf(member: Member): string {
-  const { server, port } = member;
-  return server.label ?? addressText(member) ?? `?:${port ?? '?'}`;
+function nameOf(member: LayoutMember): string {
+  const { label, port } = member;
+  return label ?? addressText(member) ?? `?:${port ?? '?'}`;
 }
 
 const OTHERS_MAX = 3;
@@ -63,7 +70,7 @@ function withOthers(first: Fact, all: readonly Fact[]): Fact {
 }
 
 /** The invalid addresses were seen between Valkey 9.1 and Redis 8.8. Redis 7 does not cause them. */
-function busProblems({ mode }: Layout, releases: readonly NodeRelease[]): readonly Fact[] {
+function busProblems({ mode }: TwinLayout, releases: readonly NodeRelease[]): readonly Fact[] {
   const valkey = releases.find(({ product }) => product === 'Valkey');
   const redis = releases.find(
     ({ product, version }) => product === 'Redis' && !/^[1-7]\b/.test(version),

@@ -2,13 +2,13 @@
 import { addressText } from '../topology/Address.ts';
 import { membersOf, type KnownServer, type ServerGroup } from '../topology/ServerGroup.ts';
 import type { TopologyPart } from '../topology/TopologyPart.ts';
-import type { Layout } from '../../plan/Layout.ts';
-import { mapServers, Members, type Member } from '../../plan/Members.ts';
+import type { TwinLayout } from '../../plan/TwinLayout.ts';
+import { mapServers, LayoutMembers, type LayoutMember } from '../../plan/LayoutMembers.ts';
 
 /** Without Cluster, the servers keep their releases when their groups are merged. */
-export function withReleases(layout: Layout, parts: readonly TopologyPart[]): Layout {
-  if (layout.nodes === null) return layout;
-  const members = new Members(layout, parts);
+export function withReleases(layout: TwinLayout, parts: readonly TopologyPart[]): TwinLayout {
+  if (layout.mode !== 'cluster') return layout;
+  const members = new LayoutMembers(layout, parts);
   const stated = parts.flatMap((part) =>
     part.groups.flatMap((group) =>
       membersOf(group).flatMap((one) => {
@@ -26,7 +26,11 @@ export function withReleases(layout: Layout, parts: readonly TopologyPart[]): La
 }
 
 /** INFO has no IP address of its own server, but it has the port, and the master or the replicas. */
-function onlyMatch(members: Members, group: ServerGroup, one: KnownServer): Member | undefined {
+function onlyMatch(
+  members: LayoutMembers,
+  group: ServerGroup,
+  one: KnownServer,
+): LayoutMember | undefined {
   const isMaster = one === group.master;
   const replica = group.replicas?.find((other) => addressText(other) !== null);
   const master = isMaster

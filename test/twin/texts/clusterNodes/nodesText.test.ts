@@ -4,7 +4,7 @@ import { giveInput, runEvents } from '../../../../src/engine/index.ts';
 import { expandSetup } from '../../../../src/formats/setup/expandSetup.ts';
 import { DEFAULT_SETUP } from '../../../../src/scenarios/defaultSetup.ts';
 import { readNodes } from '../../../../src/twin/texts/clusterNodes/readNodes.ts';
-import { runOfNodes } from '../../../../src/twin/texts/clusterNodes/runOfNodes.ts';
+import { runOfNodes } from '../../../../src/twin/plan/runOfNodes.ts';
 import { isRedisConf } from '../../../../src/twin/texts/isRedisConf.ts';
 import { KINDS } from '../../../../src/twin/texts/kinds.ts';
 import { textsIn } from '../../../../src/twin/texts/textsIn.ts';

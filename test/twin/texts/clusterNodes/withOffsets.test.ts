@@ -1,5 +1,5 @@
 import { beforeEach, expect, test } from 'vitest';
-import { runOfNodes } from '../../../../src/twin/texts/clusterNodes/runOfNodes.ts';
+import { runOfNodes } from '../../../../src/twin/plan/runOfNodes.ts';
 import { gather, NOTHING } from '../../../../src/twin/texts/gather.ts';
 import { readTexts } from '../../../../src/twin/texts/readTexts.ts';
 import { checkSetup } from '../../../../src/formats/validation/checkSetup.ts';

@@ -1,12 +1,17 @@
 /** Gives each node of a twin the simulated server that is nearest to its own release. */
-import { SECOND_US } from '../../../base/timeUnits.ts';
-import { hasSlots } from '../../../protocol/deployment.ts';
-import { DEFAULT_SERVER, type ServerName } from '../../../protocol/servers/serverNames.ts';
-import type { TimedInput } from '../../../protocol/WorldInput.ts';
-import { unsyncedProcesses } from '../../plan/linkFaults.ts';
-import type { TwinRun } from '../../plan/TwinRun.ts';
-import { fullSyncBetween } from './fullSyncBetween.ts';
-import { releaseOfServer, simulatedAs } from './NodeRelease.ts';
+import { SECOND_US } from '../../base/timeUnits.ts';
+import { hasSlots, holdsData } from '../../protocol/deployment.ts';
+import { DEFAULT_SERVER, type ServerName } from '../../protocol/servers/serverNames.ts';
+import type { TimedInput } from '../../protocol/WorldInput.ts';
+import { unsyncedProcesses } from './linkFaults.ts';
+import type { TwinRun } from './TwinRun.ts';
+import { fullSyncBetween } from '../texts/versions/fullSyncBetween.ts';
+import {
+  isApproximated,
+  releaseOfServer,
+  seriesOf,
+  simulatedAs,
+} from '../texts/versions/NodeRelease.ts';
 
 /** The times of a master's upgrade, counted from when its replicas are in sync. */
 const RESTART_US = 200_000;
@@ -17,9 +22,10 @@ export function withOwnServers(run: TwinRun): TwinRun {
   const { setup, releases, inputs, atUs } = run;
   const common = setup.server ?? DEFAULT_SERVER;
   if (new Set(releases.flatMap((one) => (one ? simulatedAs(one) : []))).size < 2) return run;
+  const shared = sharedServerOf(run);
   const servers = setup.processes.map((_, node) => {
     const release = releases[node];
-    return release ? simulatedAs(release) : common;
+    return shared ?? (release ? simulatedAs(release) : common);
   });
   const upgraded = mastersUpgradedFirst(run, servers);
   const processes = setup.processes.map((process, node) => {
@@ -38,6 +44,32 @@ export function withOwnServers(run: TwinRun): TwinRun {
     inputs: [...upgrades, ...later],
     atUs: atUs + delayUs,
   };
+}
+
+/**
+ * The nearest servers of two compatible releases may be incompatible, as those of Redis 7.2 and
+ * Valkey 8 are. All nodes then run one server, so that the twin shows no sync failure of its own.
+ *
+ * @returns that server, or null if each node can run its nearest one
+ */
+export function sharedServerOf({ setup, releases }: TwinRun): ServerName | null {
+  const stated = releases.flatMap((one, node) =>
+    one && holdsData(setup.processes[node]) ? [one] : [],
+  );
+  const all = [...new Map(stated.map((one) => [seriesOf(one), one])).values()];
+  const isMisleading = all.some((master) =>
+    all.some(
+      (replica) =>
+        fullSyncBetween(master, replica) !== 'fails' &&
+        fullSyncBetween(
+          releaseOfServer(simulatedAs(master)),
+          releaseOfServer(simulatedAs(replica)),
+        ) === 'fails',
+    ),
+  );
+  if (!isMisleading) return null;
+  const exact = all.find((one) => !isApproximated(one));
+  return exact ? simulatedAs(exact) : (setup.server ?? DEFAULT_SERVER);
 }
 
 /**

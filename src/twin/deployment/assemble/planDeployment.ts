@@ -1,15 +1,13 @@
-/** Describes a deployment in the form from which every twin is built. */
-import { evenSlots } from '../../../formats/setup/evenSlots.ts';
-import { hostIp } from '../../../formats/setup/expandSetup.ts';
-import { nodeAt, type NodeLine } from '../../texts/clusterNodes/NodeLine.ts';
+/** Plans the twin of a deployment, and reports the problems that its files have. */
+import type { DeploymentPlan } from '../../plan/DeploymentPlan.ts';
 import { confProblems } from '../../texts/confProblems.ts';
 import { originOfImage } from '../../texts/originOf.ts';
 import { readConfLines } from '../../texts/readConf.ts';
 import type { ConfFile } from '../../texts/readRedisConf.ts';
 import type { ServerKnowledge } from '../../texts/ServerKnowledge.ts';
-import { fact, type Fact, type TextReading } from '../../texts/TextReading.ts';
+import { fact, type Fact } from '../../texts/TextReading.ts';
 import type {
-  Deployed,
+  DeployedNode,
   KnownSentinel,
   KnownServer,
   ServerGroup,
@@ -20,7 +18,7 @@ import type { Line } from '../Workload.ts';
 import { membersIn, serversIn, workloadsIn, type Deployment } from './Deployment.ts';
 import { linkProblems } from './linkProblems.ts';
 import { machineOf } from './machines.ts';
-import { lineOf, type Chosen, type Member } from './Member.ts';
+import { isSentinelId, valueOf, type Chosen, type Member } from './Member.ts';
 import type { Settings } from './Settings.ts';
 import { sharedFiles } from './sharedFiles.ts';
 import { startupProblems } from './startupProblems.ts';
@@ -30,18 +28,19 @@ const NAMES_MAX = 3;
 const IMAGE = /redis|valkey/;
 
 type Confs = ReadonlyMap<Member, ConfFile>;
-type KnownOf = (member: Member) => KnownServer & Required<Deployed> & Pick<ConfFile, 'config'>;
+type KnownOf = (member: Member) => KnownServer & Required<DeployedNode> & Pick<ConfFile, 'config'>;
 
-export async function readingOf(
+export async function planDeployment(
   deployment: Deployment,
   settings: Settings,
   knowledge: ServerKnowledge,
-): Promise<TextReading> {
+): Promise<DeploymentPlan> {
   const { isCluster, sentinels } = deployment;
   const { confs, rejected } = await readConfs(deployment, settings, knowledge);
   const servers = serversIn(deployment);
   const shared = sharedConf(servers.map((one) => confs.get(one) as ConfFile));
   const supervised = supervisedMembers(deployment, settings.chosen);
+  const indices = new Map(membersIn(deployment).map((member, index) => [member, index]));
   const knownOf: KnownOf = (member) => {
     const own = Object.entries(confs.get(member)?.config ?? {}).filter(
       ([name]) => !(name in shared.config),
@@ -50,6 +49,7 @@ export async function readingOf(
     return {
       host: pod.name.replace(/:\d+$/, ''),
       port,
+      member: indices.get(member) as number,
       label,
       machine: machineOf(member),
       config: Object.fromEntries(own),
@@ -72,15 +72,13 @@ export async function readingOf(
     ...placementFacts(deployment),
   ]);
   return {
-    kind: 'deployment',
+    source: deployment.at.file,
+    mode: isCluster ? 'cluster' : sentinels.length > 0 ? 'sentinel' : 'replication',
     confs: [shared, ...watching],
-    counts: { mode: isCluster ? 'cluster' : sentinels.length > 0 ? 'sentinel' : 'replication' },
-    ...(isCluster
-      ? { nodes: nodesOf(deployment, knownOf), groups: [] }
-      : { groups: groupsOf(deployment, knownOf) }),
+    groups: groupsOf(deployment, knownOf),
     sentinels: sentinelsOf(deployment, confs, settings.chosen, knownOf),
     ...(image !== undefined && { origin: originOfImage(image) }),
-    facts: facts.filter(({ severity }) => severity !== undefined),
+    problems: facts.filter(({ severity }) => severity !== undefined),
     assumptions: facts.filter(({ severity }) => severity === undefined),
   };
 }
@@ -159,8 +157,11 @@ function sentinelConf(confs: readonly ConfFile[]): readonly ConfFile[] {
 }
 
 /** A master that Sentinels monitor under two names is in two groups. */
-function groupsOf({ shards, sentinels }: Deployment, knownOf: KnownOf): readonly ServerGroup[] {
-  return shards.flatMap(({ master, replicas, isAbsent }) => {
+function groupsOf(
+  { shards, spares, sentinels }: Deployment,
+  knownOf: KnownOf,
+): readonly ServerGroup[] {
+  const groups = shards.flatMap(({ master, replicas, isAbsent }) => {
     const isUnknown = isAbsent === true && replicas.length === 0;
     const group = { master: knownOf(master), replicas: isUnknown ? null : replicas.map(knownOf) };
     const names = new Set(
@@ -170,6 +171,10 @@ function groupsOf({ shards, sentinels }: Deployment, knownOf: KnownOf): readonly
     );
     return names.size === 0 ? [group] : [...names].map((name) => ({ ...group, name }));
   });
+  return [
+    ...groups,
+    ...spares.map((one) => ({ master: knownOf(one), replicas: [], isSpare: true })),
+  ];
 }
 
 function sentinelsOf(
@@ -180,59 +185,21 @@ function sentinelsOf(
 ): readonly KnownSentinel[] {
   const first = sentinels[0] && confs.get(sentinels[0].member);
   return sentinels.map(({ member, masters }, index) => {
-    const { host, port, label, machine, supervised, release } = knownOf(member);
+    const { config: _ofServers, confSource: _label, ...known } = knownOf(member);
     const conf = confs.get(member);
-    const watches = [...masters.keys()].map(toBytes);
+    const stated = valueOf(chosen.get(member) ?? [], 'sentinel myid');
     return {
-      host,
-      port,
-      label,
-      machine,
-      supervised,
-      watches,
-      ...(release && { release }),
-      // A Sentinel whose files state an ID keeps it in a new pod.
-      ...(lineOf(chosen.get(member) ?? [], 'sentinel myid') && { id: idOf(index) }),
+      ...known,
+      watches: [...masters.keys()].map(toBytes),
+      ...(stated !== undefined && { id: sentinelIdOf(stated, index) }),
       ...(conf !== first && conf?.sentinels && { file: conf.sentinels }),
     };
   });
 }
 
-function idOf(index: number): string {
-  return (index + 1).toString(16).padStart(40, '0');
-}
-
-function nodesOf({ shards, spares }: Deployment, knownOf: KnownOf): readonly NodeLine[] {
-  const slots = evenSlots(shards.length);
-  const machines = new Map<string, Set<number>>();
-  const roles = [
-    ...shards.map(({ master }) => [master, null] as const),
-    ...shards.flatMap(({ replicas }, shard) =>
-      replicas.map((replica) => [replica, idOf(shard)] as const),
-    ),
-    ...spares.map((spare) => [spare, null] as const),
-  ];
-  return roles.map(([member, master], index) => {
-    const { label, machine, config, supervised, release } = knownOf(member);
-    const ports = machines.get(machine) ?? new Set<number>();
-    let port = member.port ?? 6_379;
-    while (ports.has(port)) port++;
-    machines.set(machine, ports.add(port));
-    const node = nodeAt(
-      { id: idOf(index), ip: hostIp([...machines.keys()].indexOf(machine)), port },
-      master,
-      index,
-    );
-    return {
-      ...node,
-      slots: slots.slice(index, index + 1),
-      label,
-      machine,
-      config,
-      supervised,
-      ...(release && { release }),
-    };
-  });
+/** A Sentinel whose files state an ID keeps it in a new pod. An ID that a script computes is assumed to be unique. */
+function sentinelIdOf(stated: string, index: number): string {
+  return isSentinelId(stated) ? stated : (index + 1).toString(16).padStart(40, '0');
 }
 
 function placementFacts(deployment: Deployment): readonly Fact[] {

@@ -5,11 +5,11 @@ import type { NodeLine } from '../texts/clusterNodes/NodeLine.ts';
 import type { FileMaster } from '../texts/sentinelConf/SentinelFile.ts';
 import type { KnownSentinel, ServerGroup } from '../texts/topology/ServerGroup.ts';
 
-export interface Layout {
+export interface TwinLayout {
   readonly mode: Mode;
-  /** The nodes of a cluster, or null if only their number is known. */
+  /** The nodes of a cluster, or null if no text lists them. */
   readonly nodes: readonly NodeLine[] | null;
-  /** The masters and replicas of a deployment without Cluster. */
+  /** The masters and their replicas. The list is empty if `nodes` or counts describe a cluster. */
   readonly groups: readonly MonitoredGroup[];
   readonly sentinels: readonly KnownSentinel[];
   /** Directives that every Sentinel has about itself. */
@@ -36,16 +36,16 @@ export function optionKey({ name }: Pick<Monitor, 'name'>, option: string): stri
   return `sentinel ${option} ${name}`;
 }
 
-export function monitorsOf({ groups }: Pick<Layout, 'groups'>): readonly Monitor[] {
+export function monitorsOf({ groups }: Pick<TwinLayout, 'groups'>): readonly Monitor[] {
   return groups.flatMap(({ monitor }) => monitor ?? []);
 }
 
 /** Whether a deployment file lists the nodes, and thus all their settings and their machines. */
-export function isDeployed({ nodes, groups }: Pick<Layout, 'nodes' | 'groups'>): boolean {
-  return (nodes?.[0] ?? groups[0]?.master)?.machine !== undefined;
+export function isDeployed({ groups }: Pick<TwinLayout, 'groups'>): boolean {
+  return groups[0]?.master.member !== undefined;
 }
 
 /** Whether the Sentinels refer to a server by its hostname. */
-export function usesHostnames({ sentinelConfig }: Pick<Layout, 'sentinelConfig'>): boolean {
+export function usesHostnames({ sentinelConfig }: Pick<TwinLayout, 'sentinelConfig'>): boolean {
   return sentinelConfig['sentinel resolve-hostnames']?.toLowerCase() === 'yes';
 }

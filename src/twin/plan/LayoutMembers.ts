@@ -12,32 +12,36 @@ import {
 import { listeningAddress } from '../texts/topology/listeningAddress.ts';
 import { membersOf, type KnownServer } from '../texts/topology/ServerGroup.ts';
 import { masterOf, type TopologyPart } from '../texts/topology/TopologyPart.ts';
-import type { Layout } from './Layout.ts';
+import type { TwinLayout } from './TwinLayout.ts';
 
 export type LayoutServer = KnownServer | NodeLine;
 
 /** A data server of a layout, in a form that is the same with and without Cluster. */
-export interface Member extends Address {
+export interface LayoutMember extends Address {
   readonly server: LayoutServer;
   /** The node ID in a cluster, and otherwise the run ID. */
   readonly id: string | undefined;
   readonly master: LayoutServer | undefined;
   readonly isDown: boolean;
   readonly confSource?: string | undefined;
+  readonly label?: string | undefined;
 }
 
 type Origin = Pick<TopologyPart, 'source' | 'address'>;
 
 const DEFAULT_PORT = 6_379;
 
-export class Members {
-  readonly all: readonly Member[];
+export class LayoutMembers {
+  readonly all: readonly LayoutMember[];
   readonly #isCluster: boolean;
   readonly #bySource = new Map<string, TopologyPart[]>();
 
-  constructor(layout: Pick<Layout, 'groups' | 'nodes'>, parts: readonly TopologyPart[]) {
+  constructor(
+    layout: Pick<TwinLayout, 'mode' | 'groups' | 'nodes'>,
+    parts: readonly TopologyPart[],
+  ) {
     const byId = new Map(layout.nodes?.map((node) => [node.id, node]));
-    this.#isCluster = layout.nodes !== null;
+    this.#isCluster = layout.mode === 'cluster';
     this.all = [
       ...(layout.nodes ?? []).map((server) => ({
         ...addressOf(server.ip, String(server.port)),
@@ -61,20 +65,20 @@ export class Members {
   }
 
   /** Finds a server by the ID that it reported, because the queried address may be a tunnel or a hostname. */
-  queried({ source, address = NO_ADDRESS }: Origin): Member | undefined {
+  queried({ source, address = NO_ADDRESS }: Origin): LayoutMember | undefined {
     const ids = (this.#bySource.get(source) ?? [])
       .filter((part) => isSameAddress(part.address ?? NO_ADDRESS, address))
       .flatMap(reportedIds);
     return this.all.find(({ id }) => id !== undefined && ids.includes(id)) ?? this.at(address);
   }
 
-  at(address: Address): Member | undefined {
+  at(address: Address): LayoutMember | undefined {
     return this.all.find((member) => isSameAddress(member, address));
   }
 
   /** Returns the server of each redis.conf, CONFIG GET reply and INFO reply that belongs to one. */
-  ownersOf(settings: readonly NamedConf[]): ReadonlyMap<NamedConf, Member> {
-    const owners = new Map<NamedConf, Member>();
+  ownersOf(settings: readonly NamedConf[]): ReadonlyMap<NamedConf, LayoutMember> {
+    const owners = new Map<NamedConf, LayoutMember>();
     for (const one of settings) {
       const owner =
         one.kind === 'conf' ? this.#ownerOf(one) : one.kind === 'info' && this.queried(one);
@@ -91,16 +95,16 @@ export class Members {
     return owners;
   }
 
-  #ownerOf(one: NamedConf): Member | undefined {
+  #ownerOf(one: NamedConf): LayoutMember | undefined {
     const address = fileAddress(one);
-    const isReplica = masterOf(one.conf) !== null;
+    const isOwnFile = this.#isCluster || masterOf(one.conf) !== null;
     // One source may contain the files of several replicas.
-    const own = this.all.filter(({ confSource }) => isReplica && confSource === one.source);
+    const own = this.all.filter(({ confSource }) => isOwnFile && confSource === one.source);
     return this.queried(one) ?? (own.length === 1 ? own[0] : this.at(address));
   }
 
   /** Without Cluster, a file that has no `replicaof` is taken to be a master's. */
-  #onPort({ host, port }: Address): Member | undefined {
+  #onPort({ host, port }: Address): LayoutMember | undefined {
     const isDefinite = (one: string | null) => one !== null && isIp(one) && !isLoopback(one);
     const [only, other] = this.all.filter(
       (member) =>
@@ -130,15 +134,15 @@ export function fileAddress({ conf }: NamedConf): Address {
 export function serversOf({
   groups,
   nodes,
-}: Pick<Layout, 'groups' | 'nodes'>): readonly LayoutServer[] {
+}: Pick<TwinLayout, 'groups' | 'nodes'>): readonly LayoutServer[] {
   return [...(nodes ?? []), ...groups.flatMap(membersOf)];
 }
 
 /** Changes the fields that servers have with and without Cluster. */
 export function mapServers(
-  layout: Layout,
+  layout: TwinLayout,
   change: (server: LayoutServer) => Pick<KnownServer, 'config' | 'linkFault' | 'release'>,
-): Layout {
+): TwinLayout {
   const changed = <Server extends LayoutServer>(one: Server): Server => ({
     ...one,
     ...change(one),

@@ -3,14 +3,14 @@
  * epoch and slots. Failed nodes are killed once the replicas have synced, open slots are reopened,
  * and nodes that were in a handshake are sent a new MEET.
  */
-import type { RunPosition } from '../../../protocol/messages.ts';
-import type { ProcessSetup, RunSetup } from '../../../protocol/RunSetup.ts';
-import type { CountedSetup } from '../../../protocol/CountedSetup.ts';
-import { expandSetup, shardLetter } from '../../../formats/setup/expandSetup.ts';
-import type { TimedInput, WorldInput } from '../../../protocol/WorldInput.ts';
-import { isIp, LOOPBACK } from '../topology/Address.ts';
-import { isUnsynced, staleLoginInputs } from '../../plan/linkFaults.ts';
-import { isDown, type NodeLine } from './NodeLine.ts';
+import type { RunPosition } from '../../protocol/messages.ts';
+import type { ProcessSetup, RunSetup } from '../../protocol/RunSetup.ts';
+import type { CountedSetup } from '../../protocol/CountedSetup.ts';
+import { expandSetup, shardLetter } from '../../formats/setup/expandSetup.ts';
+import type { WorldInput } from '../../protocol/WorldInput.ts';
+import { isIp, LOOPBACK } from '../texts/topology/Address.ts';
+import { disconnections, staleLoginInputs } from './linkFaults.ts';
+import { isDown, type NodeLine } from '../texts/clusterNodes/NodeLine.ts';
 
 /**
  * Redis's default cluster-node-timeout, and the default offset of the cluster bus port from the
@@ -33,11 +33,10 @@ export function runOfNodes(
   knownConfig: RunSetup['config'] = {},
   start: 'settled' | 'cold' = 'settled',
 ): RunPosition {
-  const defaults = start === 'cold' ? COLD_CONFIG : CONFIG;
-  const config = { ...defaults, ...knownConfig, 'cluster-enabled': 'yes' };
+  const common = clusterSetupOf(like, knownConfig, start);
   // One node timeout after the failed nodes are killed, which is just before the other nodes detect
   // the failure. The simulation opens at this time if any node is down.
-  const nearlyNoticedUs = SETTLED_US + Number(config['cluster-node-timeout']) * 1_000;
+  const nearlyNoticedUs = SETTLED_US + Number(common.config['cluster-node-timeout']) * 1_000;
   const known = lines.filter(({ flags }) => !flags.has('handshake'));
   const byId = new Map(known.map((one) => [one.id, one]));
   const isReplica = (one: NodeLine): boolean => masterOf(byId, one) !== null;
@@ -59,12 +58,11 @@ export function runOfNodes(
     const role = master === null ? offsetOf(one) : { replicaOf: shard };
     return {
       kind: 'server',
-      name: nameOf(shard, place),
+      name: nodeNameOf(shard, place),
       shard,
       host: hosts.get(ip) as number,
       port,
       ...(Object.keys(config).length === 0 ? {} : { config }),
-      ...one.supervised,
       files: { nodesConf: { ...memberOf(one), ...role } },
     };
   });
@@ -72,13 +70,10 @@ export function runOfNodes(
   const isAnyDead = inputs.some(({ type }) => type === 'node.kill');
   return {
     setup: {
-      ...commonOf(like),
-      scenario: 'custom',
-      config,
+      ...common,
       hosts: ips.map((ip) => ({ ip })),
       processes,
       shards: masters.length,
-      ...(start === 'settled' && { settled: true }),
     },
     inputs: [
       ...(start === 'settled' ? disconnections(members) : []),
@@ -92,10 +87,22 @@ export function runOfNodes(
  * Copies the general settings of another setup. It omits the assignment of hosts to sites and the
  * `settled` start option, which do not apply to the imported nodes.
  */
-function commonOf(like: RunSetup | CountedSetup): RunSetup {
+export function clusterSetupOf(
+  like: RunSetup | CountedSetup,
+  knownConfig: RunSetup['config'],
+  start: 'settled' | 'cold',
+): RunSetup {
   const { settled: _start, ...common } = 'topology' in like ? expandSetup(like) : like;
   const { sites: _places, ...network } = common.network;
-  return { ...common, network };
+  const defaults = start === 'cold' ? COLD_CONFIG : CONFIG;
+  const config = { ...defaults, ...knownConfig, 'cluster-enabled': 'yes' };
+  return {
+    ...common,
+    network,
+    scenario: 'custom',
+    config,
+    ...(start === 'settled' && { settled: true }),
+  };
 }
 
 const CONFIG = { 'cluster-node-timeout': String(NODE_TIMEOUT_MS) };
@@ -124,7 +131,7 @@ function byFirstSlot(a: NodeLine, b: NodeLine): number {
   return first(a) === first(b) ? 0 : first(a) - first(b);
 }
 
-function nameOf(shard: number, place: number): string {
+export function nodeNameOf(shard: number, place: number): string {
   return place === 0 ? shardLetter(shard) : `${shardLetter(shard)}/${place}`;
 }
 
@@ -180,13 +187,6 @@ function memberOf({ id, epoch, slots }: NodeLine) {
  */
 function offsetOf({ offset = 0 }: NodeLine): { readonly offset?: number } {
   return offset === 0 ? {} : { offset };
-}
-
-/** A settled cluster starts with all links up, so each replica that is not in sync is restarted. */
-function disconnections(members: readonly NodeLine[]): readonly TimedInput[] {
-  return members.flatMap((member, node): TimedInput[] =>
-    isUnsynced(member) ? [{ atUs: 0, input: { type: 'node.restart', node, files: 'kept' } }] : [],
-  );
 }
 
 /**
