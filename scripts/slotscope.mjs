@@ -8,7 +8,6 @@ import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { endWithNpm } from './endWithNpm.mjs';
 import { ROOT, run } from './run.mjs';
-import { readServeOptions, servePage } from './servePage.mjs';
 
 const HELP = `slotscope                   serve the page on this machine and print its address
 slotscope --port 8080       use this port, or the next free one (default 4173)
@@ -23,8 +22,9 @@ slotscope --version
 /**
  * V8 spends as much CPU time on compiling the engine as a small check spends on simulating. Its four
  * compiler threads would take most of a small machine, so one core is kept for the simulation.
+ * Without inlining, the optimized code is ready sooner, which gains more than inlining does.
  */
-const CHECK_FLAGS = [`--v8-pool-size=${Math.min(4, Math.max(1, availableParallelism() - 1))}`];
+const CHECK_FLAGS = [`--v8-pool-size=${Math.min(4, Math.max(1, availableParallelism() - 1))}`, '--no-turbo-inlining', `--require=${join(ROOT, 'scripts/codeCache.cjs')}`];
 
 endWithNpm();
 const [word, ...rest] = process.argv.slice(2);
@@ -42,6 +42,7 @@ if (word === 'bridge') {
 } else if (word === '--version' || word === '-v') {
   console.log(JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8')).version);
 } else {
+  const { readServeOptions, servePage } = await import('./servePage.mjs');
   const options = readServeOptions(process.argv.slice(2));
   if (typeof options === 'string') {
     console.error(`slotscope: ${options}\n\n${HELP}`);

@@ -165,6 +165,7 @@ export interface Observers {
   availability(world: EngineWorld): Availability;
   /** The number of slots whose outages are attributed to a shard. */
   slotCountOf(world: EngineWorld, shard: number): number;
+  sentinelViews(world: EngineWorld): RunSummary['sentinels'];
   countWrites(world: EngineWorld): LedgerSummary;
   /** Counts the keys that no acknowledged write created, and that `after` has lost since `before`. */
   countLostKeys(before: EngineWorld, after: EngineWorld): number;

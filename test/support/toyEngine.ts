@@ -167,6 +167,7 @@ export const toyEngine: Engine = {
       typed: null,
     }),
     nodeData: () => [],
+    sentinelViews: () => [],
     slotCountOf: () => 0,
     countLostKeys: () => 0,
     countWrites: () => emptySummary.ledger,

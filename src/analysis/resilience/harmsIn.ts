@@ -16,8 +16,7 @@ export function membersIn(
   { engine: { observers }, world }: Sandbox,
 ): ReadonlySet<NodeIndex> {
   const { masters, follows, states, unlinkedReplicas } = observers.serviceStatusOf(world);
-  const hasSentinels = setup.processes.some(isSentinel);
-  const views = hasSentinels ? observers.summarize(world, []).sentinels : [];
+  const views = observers.sentinelViews(world);
   const isMember = (node: NodeIndex): boolean =>
     isSentinel(setup.processes[node])
       ? views.every((view) => view.node !== node || masters.includes(view.address))

@@ -58,7 +58,7 @@ export function* settleFrom(from: Snapshot, run: WhatIfRun): Steps<Settled> {
 /** Whether each Sentinel knows its master's replicas and the other Sentinels of that master. */
 function isDiscovered({ engine, world }: Snapshot): boolean {
   const { follows } = engine.observers.serviceStatusOf(world);
-  const { sentinels } = engine.observers.summarize(world, []);
+  const sentinels = engine.observers.sentinelViews(world);
   return sentinels.every(
     ({ master, replicas, known }) =>
       replicas.length >= follows.filter((one) => one === master).length &&
@@ -73,7 +73,7 @@ function isDiscovered({ engine, world }: Snapshot): boolean {
  */
 export function observationsUs({ engine, world }: Snapshot): readonly [number, number] {
   const { observers } = engine;
-  const { sentinels } = observers.summarize(world, []);
+  const sentinels = observers.sentinelViews(world);
   const [master = 0] = observers.serviceStatusOf(world).masters;
   const config = configOf(master, { observers, world });
   const timeoutMs =

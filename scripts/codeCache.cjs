@@ -1,0 +1,42 @@
+/**
+ * Keeps V8's bytecode for the package's bundles beside them, because compiling the engine takes a third of
+ * a small check. The first run writes the cache, if it may write there. V8 rejects the cache of another
+ * version of Node. Node's own `enableCompileCache` needs version 22.
+ */
+const { readFileSync, renameSync, writeFileSync } = require('node:fs');
+const { createRequire, wrap } = require('node:module');
+const { dirname } = require('node:path');
+const { Script } = require('node:vm');
+const { isMainThread } = require('node:worker_threads');
+
+/** @param {string} file */
+function readCache(file) {
+  try {
+    return readFileSync(file);
+  } catch {
+    return undefined;
+  }
+}
+
+/** The file is renamed into place, because V8 does not notice a partial one. @param {string} file @param {Script} script */
+function writeCache(file, script) {
+  try {
+    writeFileSync(`${file}.${process.pid}`, script.createCachedData());
+    renameSync(`${file}.${process.pid}`, file);
+  } catch {
+    // A read-only installation works without the cache.
+  }
+}
+
+// oxlint-disable-next-line typescript/no-deprecated -- Node 20 has no other hook for CommonJS
+require.extensions['.cjs'] = (module, filename) => {
+  const source = readFileSync(filename, 'utf8');
+  const file = `${filename}.cache`;
+  const cachedData = readCache(file);
+  const script = new Script(wrap(source), { filename, cachedData });
+  // At the exit, the cache also gets the functions that were compiled on their first call.
+  if (isMainThread && (cachedData === undefined || script.cachedDataRejected))
+    process.once('exit', (code) => code !== 2 && writeCache(file, script));
+  const own = [module.exports, createRequire(filename), module, filename, dirname(filename)];
+  script.runInThisContext().apply(module.exports, own);
+};
