@@ -1,5 +1,6 @@
 /** Simulates the loss of one failure domain in a copy of a deployment that is ready for it. */
 import { SECOND_US } from '../../base/timeUnits.ts';
+import { hasSlots, isSentinel } from '../../protocol/deployment.ts';
 import { OBSERVATION_US, type WhatIfOutcome } from '../../protocol/Diagnosis.ts';
 import { FEW_NODES_MAX } from '../../protocol/Frame.ts';
 import type { DomainFailure, DomainFailureResult } from '../../protocol/ResilienceReport.ts';
@@ -28,6 +29,8 @@ const OBSERVATION_US_MAX = 600 * SECOND_US;
  */
 const SECOND_ELECTION_TIMEOUTS = 7;
 
+/** Without Sentinel or Cluster, nothing can replace a lost master, however long it is observed. */
+const WITHOUT_FAILOVER_US = 3 * SECOND_US;
 /** Below this many commands a second, the clients cost less than an attempt to skip them. */
 const SKIPPED_RATE_MIN = 100;
 
@@ -104,6 +107,10 @@ export interface SimulatedLoss {
 export function* simulateLoss(present: Settled, counted: DomainFailure): Steps<SimulatedLoss> {
   const [first, second] = observationsUs(present.at);
   const isMinor = isMinorLoss(counted);
+  const { processes } = present.run.setup;
+  const hasFailover = hasSlots(present.run.setup) || processes.some(isSentinel);
+  if (present.mayEndEarly === true && !hasFailover && counted.place.masters.length > 0)
+    return yield* observe(present, counted, WITHOUT_FAILOVER_US);
   const short = yield* observe(present, counted, isMinor ? OBSERVATION_US : first);
   const mayRetry = short.result.unserved > 0 && counted.unserved === 0 && second > first;
   return mayRetry ? yield* observe(present, counted, second) : short;

@@ -2,8 +2,8 @@
 import { majorityOf } from '../../analysis/resilience/countSurvivors.ts';
 import { VOTERS_MIN } from '../../analysis/resilience/proposeFixes.ts';
 import { isHarmless, REMEDIES } from '../../analysis/resilience/restarts/findRestartFix.ts';
-import { sizeOf } from '../deployment/assemble/Deployment.ts';
-import { applyEdits, diffOf, joinChanges, type Change } from '../deployment/Change.ts';
+import { serversIn, sizeOf } from '../deployment/assemble/Deployment.ts';
+import { applyEdits, diffOf, joinAll, joinChanges, type Change } from '../deployment/Change.ts';
 import type { ReadDeployment } from '../deployment/readDeployments.ts';
 import { Refusal } from '../deployment/Refusal.ts';
 import {
@@ -11,6 +11,7 @@ import {
   persistVolumes,
   repairOf,
   resize,
+  savesData,
   setDirective,
   setFailureTimeout,
   spread,
@@ -37,7 +38,8 @@ const OTHER_ERRORS = fact('testedOtherErrors');
 
 const RESTART_EDITS: Partial<Record<RestartRemedy, (read: ReadDeployment) => Change | null>> = {
   appendOnly: enableAof,
-  volume: persistVolumes,
+  // A volume is of no use to a server that saves nothing to it.
+  volume: (read) => joinAll([persistVolumes(read), ...(savesNothing(read) ? [enableAof(read)] : [])]),
 };
 
 export class FileFixer {
@@ -169,6 +171,10 @@ export class FileFixer {
       diff: diffs.join('\n'),
     };
   }
+}
+
+function savesNothing(read: ReadDeployment): boolean {
+  return !serversIn(read.deployment).some((server) => savesData(read, server));
 }
 
 /** Simulates the loss of the first master's pod, or returns null if writes do not resume. */

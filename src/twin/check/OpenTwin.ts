@@ -7,7 +7,7 @@ import { findRestartFix } from '../../analysis/resilience/restarts/findRestartFi
 import { listRestarts } from '../../analysis/resilience/restarts/listRestarts.ts';
 import { simulateRestart, warmUp } from '../../analysis/resilience/restarts/simulateRestart.ts';
 import { settleFrom, simulateLoss, type Settled } from '../../analysis/resilience/simulateLoss.ts';
-import { finish } from '../../analysis/Sandbox.ts';
+import { finish, type Steps } from '../../analysis/Sandbox.ts';
 import { tooLargeToTry } from '../../analysis/tooLargeToTry.ts';
 import { engineApi } from '../../engine/engineApi.ts';
 import type { Gathered } from '../texts/gather.ts';
@@ -49,7 +49,7 @@ export class OpenTwin {
     this.opened = same?.opened ?? finish(playRun(engineApi, this.run, twin.atUs)).end;
     const isSmall = tooLargeToTry(twin.setup.processes.length) === null;
     this.present = isSmall
-      ? (same?.present ?? { ...finish(settleFrom(this.opened, this.run)), mayEndEarly: true })
+      ? (same?.present ?? finish(readyState(this.run, this.opened)))
       : null;
     this.layout = layoutOf(engineApi, twin.setup, (this.present?.at ?? this.opened).world);
   }
@@ -117,6 +117,16 @@ export function openTwin(
   const assumptions = twin.assumptions.filter(({ code }) => !siteOf || code !== 'assumeNetwork');
   const { setup: valid, inputs } = checked.value;
   return new OpenTwin({ ...twin, setup: valid, inputs, assumptions }, earlier);
+}
+
+/** All simulations start once the pods are ready, so that they do not each have to wait for that. */
+function* readyState(run: WhatIfRun, opened: Snapshot): Steps<Settled> {
+  const settled = yield* settleFrom(opened, run);
+  const { unserved, unlinkedReplicas } = settled.measure;
+  const { isAtWork } = engineApi.observers.supervisorActivity(settled.at.world);
+  const isStarting = isAtWork && unserved + unlinkedReplicas.length === 0;
+  const ready = isStarting ? yield* settleFrom(yield* warmUp(run, settled.at), run) : settled;
+  return { ...ready, mayEndEarly: true };
 }
 
 function inSites(setup: RunSetup, siteOf: (ip: string) => number): RunSetup {

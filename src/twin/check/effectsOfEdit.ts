@@ -3,8 +3,8 @@
  * the edited files afresh, so it shows nothing of this. The effects follow from comparing the two readings.
  */
 import { membersIn, serversIn, workloadsIn } from '../deployment/assemble/Deployment.ts';
-import { isServer, lineOf, valueOf, type Member } from '../deployment/assemble/Member.ts';
-import type { Editable } from '../deployment/repairs.ts';
+import { isServer, type Member } from '../deployment/assemble/Member.ts';
+import { hasAof, savesData, type Editable } from '../deployment/repairs.ts';
 import type { Workload } from '../deployment/Workload.ts';
 import { hasUnknown } from '../shell/Unknowns.ts';
 import { fact, type Fact } from '../texts/TextReading.ts';
@@ -66,8 +66,6 @@ function growth(before: Editable, after: Editable): readonly Fact[] {
 }
 
 function restarts(before: Editable, after: Editable, pairs: readonly Pair[]): readonly Fact[] {
-  const hasAof = ({ chosen }: Editable, member: Member): boolean =>
-    valueOf(chosen.get(member) ?? [], 'appendonly')?.toLowerCase() === 'yes';
   const reconfigured = pairs.filter(([old, now]) => linesOf(before, old) !== linesOf(after, now));
   const moved = pairs.filter(([old, now]) => rulesOf(old) !== rulesOf(now));
   const mounted = pairs.filter(([old, now]) => !isPersistent(old) && isPersistent(now));
@@ -75,7 +73,7 @@ function restarts(before: Editable, after: Editable, pairs: readonly Pair[]): re
   if (restarted.length === 0) return [];
   const getsAof = pairs.some(([old, now]) => !hasAof(before, old) && hasAof(after, now));
   const keepsData = (member: Member): boolean =>
-    isPersistent(member) && (getsAof || hasAof(before, member) || hasSaveRules(before, member));
+    isPersistent(member) && (getsAof || savesData(before, member));
   const emptied = restarted.filter((one) => isServer(one) && !keepsData(one));
   const isInPods = mounted.some(([{ pod }]) => pod.networks === undefined);
   return [
@@ -94,7 +92,7 @@ function emptyingOf({ deployment: { shards, sentinels, isCluster } }: Editable):
   return canFailOver ? 'effectEmptyInTurn' : 'effectEmpty';
 }
 
-/** An unknown value gets another placeholder in each reading, so only its line's directive counts. */
+/** An unknown value may get another placeholder in each reading, so placeholders are left out. */
 function linesOf({ chosen }: Editable, member: Member): string {
   const lines = chosen.get(member) ?? [];
   return lines
@@ -108,11 +106,6 @@ function rulesOf({ workload }: Member): string {
 
 function isPersistent({ process }: Member): boolean {
   return process.storage?.volume === 'persistent';
-}
-
-function hasSaveRules({ chosen }: Editable, member: Member): boolean {
-  const line = lineOf(chosen.get(member) ?? [], 'save');
-  return line === undefined || /\d/.test(line.text);
 }
 
 function podNames(members: readonly Member[]): string {

@@ -9,7 +9,7 @@ import {
   workloadsIn,
   type Deployment,
 } from './assemble/Deployment.ts';
-import { lineOf, monitorsIn, wordsOf, type Chosen, type Member } from './assemble/Member.ts';
+import { lineOf, monitorsIn, valueOf, wordsOf, type Chosen, type Member } from './assemble/Member.ts';
 import { nameOf } from './assemble/Settings.ts';
 import { joinAll, joinChanges, type Change } from './Change.ts';
 import type { Line, Size, Topology } from './Workload.ts';
@@ -190,6 +190,16 @@ export function enableAof(editable: Editable): Change | null {
     return insertBefore(editable, anchor, text) ?? insertOption(editable, anchor, text);
   });
   return joinAll(changes);
+}
+
+export function hasAof({ chosen }: Editable, server: Member): boolean {
+  return valueOf(chosen.get(server) ?? [], 'appendonly')?.toLowerCase() === 'yes';
+}
+
+/** Whether a server writes an AOF or snapshots. It has save rules by default. */
+export function savesData(editable: Editable, server: Member): boolean {
+  const save = lineOf(editable.chosen.get(server) ?? [], 'save');
+  return hasAof(editable, server) || save === undefined || /\d/.test(save.text);
 }
 
 /** Gives every server a persistent volume. */
