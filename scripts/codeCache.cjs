@@ -7,7 +7,6 @@ const { readFileSync, renameSync, writeFileSync } = require('node:fs');
 const { createRequire, wrap } = require('node:module');
 const { dirname } = require('node:path');
 const { Script } = require('node:vm');
-const { isMainThread } = require('node:worker_threads');
 
 /** @param {string} file */
 function readCache(file) {
@@ -18,7 +17,12 @@ function readCache(file) {
   }
 }
 
-/** The file is renamed into place, because V8 does not notice a partial one. @param {string} file @param {Script} script */
+/**
+ * The file is renamed into place, because V8 does not notice a partial one.
+ *
+ * @param {string} file
+ * @param {Script} script
+ */
 function writeCache(file, script) {
   try {
     writeFileSync(`${file}.${process.pid}`, script.createCachedData());
@@ -28,15 +32,21 @@ function writeCache(file, script) {
   }
 }
 
+/** @type {Map<string, Script>} */
+const uncached = new Map();
+
+// At the exit, the cache also gets the functions that were compiled on their first call.
+process.once('exit', (code) => {
+  if (code !== 2) for (const [file, script] of uncached) writeCache(file, script);
+});
+
 // oxlint-disable-next-line typescript/no-deprecated -- Node 20 has no other hook for CommonJS
 require.extensions['.cjs'] = (module, filename) => {
   const source = readFileSync(filename, 'utf8');
   const file = `${filename}.cache`;
   const cachedData = readCache(file);
   const script = new Script(wrap(source), { filename, cachedData });
-  // At the exit, the cache also gets the functions that were compiled on their first call.
-  if (isMainThread && (cachedData === undefined || script.cachedDataRejected))
-    process.once('exit', (code) => code !== 2 && writeCache(file, script));
+  if (cachedData === undefined || script.cachedDataRejected) uncached.set(file, script);
   const own = [module.exports, createRequire(filename), module, filename, dirname(filename)];
   script.runInThisContext().apply(module.exports, own);
 };

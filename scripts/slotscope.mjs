@@ -4,8 +4,9 @@
  * exposes simulated nodes to real Redis clients, checks a deployment, or runs an experiment.
  */
 import { readFileSync } from 'node:fs';
-import { availableParallelism } from 'node:os';
+import { createRequire } from 'node:module';
 import { join } from 'node:path';
+import { setFlagsFromString } from 'node:v8';
 import { endWithNpm } from './endWithNpm.mjs';
 import { ROOT, run } from './run.mjs';
 
@@ -19,13 +20,6 @@ slotscope merge FILE…       combine the results of try --shard from several ma
 slotscope --version
 `;
 
-/**
- * V8 spends as much CPU time on compiling the engine as a small check spends on simulating. Its four
- * compiler threads would take most of a small machine, so one core is kept for the simulation.
- * Without inlining, the optimized code is ready sooner, which gains more than inlining does.
- */
-const CHECK_FLAGS = [`--v8-pool-size=${Math.min(4, Math.max(1, availableParallelism() - 1))}`, '--no-turbo-inlining', `--require=${join(ROOT, 'scripts/codeCache.cjs')}`];
-
 endWithNpm();
 const [word, ...rest] = process.argv.slice(2);
 if (word === 'bridge') {
@@ -33,9 +27,17 @@ if (word === 'bridge') {
   const cwd = process.cwd();
   const env = { SLOTSCOPE_COMMAND: 'npx slotscope bridge' };
   process.exitCode = await run(process.execPath, [...program, ...rest], { tied: true, cwd, env });
-} else if (word === 'try' || word === 'merge' || word === 'check') {
-  const flags = word === 'check' ? CHECK_FLAGS : [];
-  const program = [...flags, join(ROOT, `.build/node/package/${word}.cjs`), ...rest];
+} else if (word === 'check') {
+  // V8 spends as much CPU time on optimizing the engine as a check spends on simulating. Without
+  // inlining, the optimized code is ready sooner, which gains more than inlining does.
+  setFlagsFromString('--no-turbo-inlining');
+  // A check is short, so it runs in this process instead of waiting for a second one to start.
+  process.argv.splice(2, 1);
+  const require = createRequire(import.meta.url);
+  require('./codeCache.cjs');
+  require(join(ROOT, '.build/node/package/check.cjs'));
+} else if (word === 'try' || word === 'merge') {
+  const program = [join(ROOT, `.build/node/package/${word}.cjs`), ...rest];
   process.exitCode = await run(process.execPath, program, { tied: true, cwd: process.cwd() });
 } else if (word === '--help' || word === '-h') {
   console.log(HELP);
