@@ -92,7 +92,7 @@ export const english = {
   testedRestart: 'Tested: the same restart then does no harm.',
 
   effectReplaced:
-    'On a running deployment, this deletes {{removed}} with its pods and Services, and creates {{added}} with new, empty volumes. Back up the data first, migrate it, and give the clients the new host names.',
+    'On a running deployment, this deletes {{removed}} and creates {{added}} with new, empty volumes and other Services. Back up the data first, migrate it, and give the clients the new host names.',
   effectUnusedKeys: 'Your settings under {{keys}} then no longer apply.',
   effectNewReplicas:
     'On a running deployment, this adds {{names}}, and each new replica needs a full sync.',

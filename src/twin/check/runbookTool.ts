@@ -27,7 +27,7 @@ export function toolSteps(
   if (needsOtherChart(workloads, to)) return only('toolOtherChart');
   // The other methods change or delete files in the volumes, for which no tool has a setting.
   if (method !== 'keepFiles') return only('toolServersOnly');
-  const { strategy, rollingOnly } = PRODUCT_KEYS[product ?? ''] ?? {};
+  const { strategy, rollingOnly } = PRODUCT_KEYS[product] ?? {};
   if (strategy !== undefined)
     return {
       before: [
@@ -38,7 +38,7 @@ export function toolSteps(
       ],
       after: [fact('toolRestoreStrategy')],
     };
-  if (product !== undefined) return only('toolOwnOrder');
+  if (product !== '') return only('toolOwnOrder');
   const names = listNames(workloads.map(({ name }) => name));
   if (isUnder(workloads, 'kubernetes'))
     return {
