@@ -39,7 +39,8 @@ const OTHER_ERRORS = fact('testedOtherErrors');
 const RESTART_EDITS: Partial<Record<RestartRemedy, (read: ReadDeployment) => Change | null>> = {
   appendOnly: enableAof,
   // A volume is of no use to a server that saves nothing to it.
-  volume: (read) => joinAll([persistVolumes(read), ...(savesNothing(read) ? [enableAof(read)] : [])]),
+  volume: (read) =>
+    joinAll([persistVolumes(read), ...(savesNothing(read) ? [enableAof(read)] : [])]),
 };
 
 export class FileFixer {

@@ -48,9 +48,7 @@ export class OpenTwin {
     this.results = same?.results ?? [];
     this.opened = same?.opened ?? finish(playRun(engineApi, this.run, twin.atUs)).end;
     const isSmall = tooLargeToTry(twin.setup.processes.length) === null;
-    this.present = isSmall
-      ? (same?.present ?? finish(readyState(this.run, this.opened)))
-      : null;
+    this.present = isSmall ? (same?.present ?? finish(readyState(this.run, this.opened))) : null;
     this.layout = layoutOf(engineApi, twin.setup, (this.present?.at ?? this.opened).world);
   }
 

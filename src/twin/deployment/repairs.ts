@@ -9,7 +9,14 @@ import {
   workloadsIn,
   type Deployment,
 } from './assemble/Deployment.ts';
-import { lineOf, monitorsIn, valueOf, wordsOf, type Chosen, type Member } from './assemble/Member.ts';
+import {
+  lineOf,
+  monitorsIn,
+  valueOf,
+  wordsOf,
+  type Chosen,
+  type Member,
+} from './assemble/Member.ts';
 import { nameOf } from './assemble/Settings.ts';
 import { joinAll, joinChanges, type Change } from './Change.ts';
 import type { Line, Size, Topology } from './Workload.ts';
