@@ -119,6 +119,9 @@ const GATE_TESTS = [
   'test/e2e/determinism.test.ts',
   'test/fidelity/transcripts.test.ts',
   'test/simulation/determinism.test.ts',
+  // The verdicts of `slotscope check`: restarts, placement, outages, upgrades, purposes and reports.
+  'test/cli/checkGate.test.ts',
+  'test/cli/checkReports.test.ts',
   // Safe advice, and the lesson player.
   'test/analysis/diagnosis/safeRemedies.test.ts',
   'test/lessons/challenges/challenges.test.ts',

@@ -7,10 +7,12 @@ import { bidiIsolate, escapeHidden } from '../base/bidiIsolate.ts';
 import type { RestartReport } from '../protocol/RestartReport.ts';
 import { SERVER_NAMES } from '../protocol/servers/serverNames.ts';
 import { hidePasswords, readCommandLine } from './arguments.mjs';
+import { exitCodeOf, FAIL_LEVELS } from './check/exitCodeOf.ts';
 import { InputError } from './check/InputError.ts';
 import { failedSarif, reportSarif } from './check/reportSarif.ts';
 import { reportText } from './check/reportText.ts';
 import { runCheck, TIMEOUT_S } from './check/runCheck.ts';
+import { PURPOSES } from '../twin/check/purposes.ts';
 import { testRestarts, type RestartJob } from '../twin/check/testRestarts.ts';
 import { endWithParent, showProgress } from './terminal.ts';
 import { serveJobs, ThreadPool } from './ThreadPool.ts';
@@ -25,9 +27,12 @@ VALKEYCLI_AUTH. To log in as a user with that password, write redis://USER:@HOST
   --verbose         also print the nodes, the tested failures, the assumptions and a link
   --format NAME     text (default), json or sarif; --json is short for --format json
   --ignore ID       accept a finding, or all of a kind; a comment \`# slotscope-ignore ID\` in the file does the same
+  --purpose NAME    cache accepts a loss of data, development also accepts single points of failure, and durable
+                    makes a loss of data an error; a comment \`# slotscope-purpose NAME\` does the same
   --max-outage T    fail if writes stop for longer than this, such as 10s
   --profile NAME    activate a Compose profile
-  --fail-on LEVEL   the lowest severity that gives exit code 1: error (default), warning or never
+  --fail-on LEVEL   what gives exit code 1: error (default), incomplete (errors and whatever was not understood;
+                    recommended for CI), warning or never
   --discover        also connect to the nodes that a server lists, with the same password
   --timeout S       seconds to wait for a connection or a reply (default ${TIMEOUT_S})
   --sites SUBNETS   one subnet for each site, such as 10.0.1.0/24,10.0.2.0/24
@@ -36,23 +41,17 @@ VALKEYCLI_AUTH. To log in as a user with that password, write redis://USER:@HOST
   --page URL        the page that the link opens (default: the one that \`npx slotscope\` serves)
   --cacert FILE, --cert FILE, --key FILE, --insecure    TLS options, as in redis-cli
 
-The exit code is 0 if there is no finding at or above --fail-on, 1 if there is one, and 2 if a source is not understood.`;
-
-/** The severities that each value of `--fail-on` fails on. */
-const FAILING: Readonly<Record<string, readonly string[]>> = {
-  error: ['error'],
-  warning: ['error', 'warning'],
-  never: [],
-};
+The exit code is 1 if a finding matches --fail-on, 2 if a source cannot be read, and otherwise 0.`;
 
 const SPECS = {
   json: { kind: 'flag' },
   format: { kind: 'text', values: ['text', 'json', 'sarif'] },
   verbose: { kind: 'flag', short: 'v' },
   ignore: { kind: 'text' },
+  purpose: { kind: 'text', values: PURPOSES },
   'max-outage': { kind: 'text' },
   profile: { kind: 'text' },
-  'fail-on': { kind: 'text', values: Object.keys(FAILING) },
+  'fail-on': { kind: 'text', values: FAIL_LEVELS },
   discover: { kind: 'flag' },
   timeout: { kind: 'number', min: 0.1, max: 600 },
   sites: { kind: 'text' },
@@ -87,8 +86,7 @@ async function main(words: readonly string[]): Promise<number> {
     if (format === 'json' || format === 'sarif')
       printJson(format === 'json' ? { ...report, mainNotes: undefined } : reportSarif(report));
     else console.log(reportText(report, options['verbose'] === true));
-    const failing = FAILING[String(options['fail-on'] ?? 'error')] ?? [];
-    return Number(report.findings.some(({ severity }) => failing.includes(severity)));
+    return exitCodeOf(report, options['fail-on']?.toString());
   } catch (thrown) {
     // Any other error also ends with code 2, because code 1 would report a finding.
     const error = hidePasswords(

@@ -52,7 +52,7 @@ test('a site that has a master and its replica is a single point of failure', as
   expect(report.findings).toHaveLength(3);
   expect(report.findings[0]).toMatchObject({
     severity: 'error',
-    title: expect.stringMatching(/^(.), \1\/1 all run on site \d\./),
+    title: expect.stringMatching(/^(.) and \1\/1 run on site \d\./),
     fix: expect.stringContaining('Tested: writes then resume'),
   });
   await expect(runCheck([fileOf(SPREAD)], { sites: '10.0.0.0/24,10.0.1.0/24' })).rejects.toThrow(
@@ -77,7 +77,7 @@ test('above 200 nodes, a machine with a whole shard is found by counting', async
   const { findings, failures } = await runCheck([fileOf(nodes)], {});
 
   expect(findings.map(({ title }) => title)).toEqual([
-    'A, A/1 all run on 10.0.0.1. If it fails, all writes fail.',
+    'A and A/1 run on 10.0.0.1. If it fails, all writes fail.',
   ]);
   expect(failures.filter((one) => !one.isSimulated)).toHaveLength(203);
 });

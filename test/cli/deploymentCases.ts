@@ -35,7 +35,7 @@ export const FOLDER = join(import.meta.dirname, 'deployments');
 export const ANSWERS: Readonly<Record<string, Answer>> = JSON.parse(
   readFileSync(join(FOLDER, 'expected.json'), 'utf8'),
 );
-/** The quick suite simulates these inputs, and the slow suite all others. */
+/** The gate simulates these inputs, and the nightly suite all others. */
 export const QUICK_INPUTS = [
   'compose-dotenv',
   'fix-names-helm-key.yaml',

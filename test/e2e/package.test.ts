@@ -110,7 +110,7 @@ test('it checks a deployment, and the link opens the twin', async ({ page }) => 
     stderr: expect.stringContaining('the connection was refused'),
   });
   await page.goto((JSON.parse(stdout) as { link: string }).link);
-  await expect(page.getByText(/all run on 10\.0\.0\.\d/).first()).toBeVisible();
+  await expect(page.getByText(/ run on 10\.0\.0\.\d/).first()).toBeVisible();
 });
 
 test('it serves the page', async ({ page }) => {

@@ -13,6 +13,7 @@ import type {
   UpgradeStep,
 } from '../../protocol/UpgradeReport.ts';
 import type { ExplainedCause, ExplainedRemedy } from '../../sentences/explainWords.ts';
+import type { Purpose } from '../../twin/check/purposes.ts';
 
 export interface CheckReport {
   /** The first of `deployments`, or null if the sources describe none, as a log does. */
@@ -20,10 +21,10 @@ export interface CheckReport {
   readonly deployments: readonly CheckedDeployment[];
   /** The assumptions of all deployments. */
   readonly assumptions: readonly string[];
-  /** Errors come before warnings. */
+  /** Errors come before warnings, and then the worse harm comes first. */
   readonly findings: readonly ReportedFinding[];
-  /** The findings that `--ignore` or a comment has accepted. */
-  readonly accepted: readonly ReportedFinding[];
+  /** The findings that `--ignore`, a comment or a purpose has accepted. */
+  readonly accepted: readonly AcceptedFinding[];
   /** False if a part of the input was not understood or had to be guessed. */
   readonly isComplete: boolean;
   /** The tested remedies for what is wrong now, best first. */
@@ -56,8 +57,13 @@ export interface ReportedFinding extends Omit<ExplainedCause, 'code'> {
   readonly diff: string;
 }
 
+export interface AcceptedFinding extends ReportedFinding {
+  readonly reason: string;
+}
+
 export interface CheckedDeployment extends DeploymentFacts {
   readonly name: string;
+  readonly purpose: Purpose | null;
   readonly assumptions: readonly string[];
   /** The result of the resilience check in one sentence, and that of the restarts in another. */
   readonly verdict: string;

@@ -32,7 +32,11 @@ export function reportOf(result: CheckResult, page: string, t: T): CheckReport {
   const all = result.deployments.map((one) => [one, new DeploymentWords(one, t)] as const);
   const describe = (finding: TwinFinding): ReportedFinding =>
     describeFinding(finding, all.find(([one]) => one.findings.includes(finding))?.[1], t);
-  const [findings, accepted] = [result.findings.map(describe), result.accepted.map(describe)];
+  const findings = result.findings.map(describe);
+  const accepted = result.accepted.map(({ finding, reason }) => ({
+    ...describe(finding),
+    reason: describeFact(t, reason),
+  }));
   // The legend is made now, so that it lists only the nodes that the findings name.
   const legends = all.flatMap(([, words]) => words.legend() ?? []);
   const deployments = all.map(([one, words]) => describeDeployment(one, words, page, t));
@@ -92,13 +96,14 @@ function describeFinding(
 }
 
 function describeDeployment(
-  { name, open, assumptions }: DeploymentResult,
+  { name, purpose, open, assumptions }: DeploymentResult,
   words: DeploymentWords,
   page: string,
   t: T,
 ): CheckedDeployment {
   return {
     name,
+    purpose,
     ...deploymentFacts(open.twin),
     assumptions: [...new Set(assumptions.map((one) => describeFact(t, one)))],
     verdict: words.verdict(),

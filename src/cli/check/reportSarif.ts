@@ -16,7 +16,7 @@ export function reportSarif({ findings, accepted, isComplete, deployments }: Che
     message: { text: messageOf(finding) },
     locations: [locationOf(finding)],
     partialFingerprints: { 'slotscope/v1': finding.id },
-    suppressions: accepted.includes(finding) ? [{ kind: 'external' }] : [],
+    suppressions: 'reason' in finding ? [{ kind: 'external', justification: finding.reason }] : [],
   }));
   const properties = {
     isComplete,

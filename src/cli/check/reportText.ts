@@ -7,6 +7,7 @@ import { SERVER_LABELS } from '../../protocol/servers/serverNames.ts';
 import type { ExplainedRemedy } from '../../sentences/explainWords.ts';
 import { textTable } from '../textTable.ts';
 import type {
+  AcceptedFinding,
   CheckedDeployment,
   CheckedUpgrade,
   CheckReport,
@@ -28,21 +29,26 @@ const MODES: Readonly<Record<Mode, string>> = {
 /** The findings of the short report get this many lines, so that the whole report fits on a screen. */
 const FINDING_LINES_MAX = 24;
 const BRIEF_FINDINGS_MAX = 4;
+const SIMULATED_WRITES = '(the writes are those of the assumed workload)';
 const DEPLOYMENTS_MAX = 3;
 const NOTES_MAX = 2;
 
 export function reportText(report: CheckReport, isVerbose = false): string {
   const { deployments, findings, accepted, remedies, notes } = report;
   const details = [
-    section('Accepted findings', accepted.map(briefLine)),
+    acceptedSection(accepted),
     section('Tested remedies, best first', remedies.flatMap(remedyLines)),
     ...deployments.flatMap((one) => deploymentSections(one, report)),
     section('Notes', notes.flatMap(listItem)),
   ];
   const sections = [
     ...(isVerbose
-      ? [...findings.map(findingLines), ...details]
-      : [...firstFindings(findings), summaryLines(report)]),
+      ? [...findings.map((one) => [...findingLines(one), ...diffLines(one)]), ...details]
+      : [
+          ...firstFindings(findings),
+          acceptedSection(accepted, BRIEF_FINDINGS_MAX),
+          summaryLines(report),
+        ]),
     ...report.upgrades.flatMap(upgradeSections),
     wrapped(lastLine(report), ''),
   ];
@@ -59,11 +65,21 @@ function printedLine(line: string): string {
     .replaceAll(/#(?=#(?:vso)?\[)/g, String.raw`\u0023`);
 }
 
+/** The diffs get only the lines that the findings leave, apart from the first finding's. */
 function firstFindings(findings: readonly ReportedFinding[]): readonly (readonly string[])[] {
-  let room = FINDING_LINES_MAX;
-  const whole = findings
-    .map(findingLines)
-    .filter((lines, at) => (room -= lines.length + 1) >= 0 || at === 0);
+  const linesOf = (list: readonly ReportedFinding[]): number =>
+    list.reduce((sum, one) => sum + findingLines(one).length + 1, 0);
+  const shown = findings
+    .slice(0, FINDING_LINES_MAX)
+    .filter((_, at) => at === 0 || linesOf(findings.slice(0, at + 1)) <= FINDING_LINES_MAX);
+  let room = FINDING_LINES_MAX - linesOf(shown);
+  const whole = shown.map((finding, at) => {
+    const diff = diffLines(finding);
+    const fits = at === 0 || diff.length <= Math.max(1, room);
+    const added = fits ? diff : ['    --verbose shows the diff.'];
+    room -= added.length;
+    return [...findingLines(finding), ...added];
+  });
   const rest = findings.slice(whole.length);
   const more = rest.length - BRIEF_FINDINGS_MAX;
   return [
@@ -130,9 +146,9 @@ function deploymentSections(
       ),
       ...(directives.length === 0 ? [] : wrapped(`Settings: ${directives.join(', ')}`, '  ')),
     ],
-    section('Single failures', shortened(own, failureLines)),
+    section(`Single failures ${SIMULATED_WRITES}`, shortened(own, failureLines)),
     section(
-      'Restarts',
+      `Restarts ${SIMULATED_WRITES}`,
       shortened(
         restarts.filter((one) => one.deployment === name),
         restartLines,
@@ -224,23 +240,29 @@ function briefLine(finding: ReportedFinding): string {
 }
 
 function findingLines(finding: ReportedFinding): readonly string[] {
-  const { severity, title, id, detail, fix, diff } = finding;
-  // The diff needs no second heading, and no first one if it is about the finding's own file.
-  const edits = diff
-    .split('\n')
-    .filter(
-      (line) =>
-        line !== '' &&
-        !line.startsWith('+++ ') &&
-        (line !== `--- ${finding.file}` || !diff.startsWith(line)),
-    );
+  const { severity, title, id, detail, fix } = finding;
   return [
     ...wrapped(`${severity}: ${title}`, ''),
     `  ${placeOf(finding)}  ${id}`,
     ...wrapped(detail, '  '),
     ...(fix === '' ? [] : wrapped(`Fix: ${fix}`, '  ')),
-    ...edits.map((line) => `    ${line}`),
   ];
+}
+
+/** The diff needs no second heading, and no first one if it is about the finding's own file. */
+function diffLines({ diff, file }: ReportedFinding): readonly string[] {
+  const isNeeded = (line: string): boolean =>
+    line !== '' && !line.startsWith('+++ ') && (line !== `--- ${file}` || !diff.startsWith(line));
+  return diff
+    .split('\n')
+    .filter(isNeeded)
+    .map((line) => `    ${line}`);
+}
+
+function acceptedSection(accepted: readonly AcceptedFinding[], max = Infinity): readonly string[] {
+  const lines = accepted.slice(0, max).flatMap(({ id, reason }) => listItem(`${id}: ${reason}`));
+  const more = accepted.length - max;
+  return section('Accepted findings', more > 0 ? [...lines, `  … and ${more} more.`] : lines);
 }
 
 function remedyLines(remedy: ExplainedRemedy, at: number): readonly string[] {

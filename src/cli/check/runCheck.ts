@@ -9,6 +9,7 @@ import type { Fact } from '../../twin/texts/TextReading.ts';
 import type { Options } from '../arguments.mjs';
 import type { CheckReport } from './CheckReport.ts';
 import { checkSources } from '../../twin/check/checkSources.ts';
+import { PURPOSES } from '../../twin/check/purposes.ts';
 import { InputError } from './InputError.ts';
 import { parseSites, siteIn } from './inSubnets.ts';
 import { maskError, maskReport } from './maskOutput.ts';
@@ -83,12 +84,11 @@ async function checkUnmasked(
     ...(sites && { siteOf: (ip: string) => siteIn(sites, ip) }),
     ...(upgradeTo && { upgradeTo }),
   };
-  const result = await checkSources(
-    sources,
-    files,
-    listOf(options['ignore']) ?? [],
-    settings,
-  ).catch((thrown: unknown) => {
+  const intent = {
+    ignored: listOf(options['ignore']) ?? [],
+    purpose: PURPOSES.find((name) => name === options['purpose']) ?? null,
+  };
+  const result = await checkSources(sources, files, intent, settings).catch((thrown: unknown) => {
     throw thrown instanceof Refusal ? new InputError(describeFact(t, thrown.fact)) : thrown;
   });
   if (upgradeTo !== undefined && result.deployments.length === 0)

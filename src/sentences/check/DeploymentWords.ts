@@ -12,7 +12,6 @@ import type { DeploymentResult } from '../../twin/check/CheckResult.ts';
 import type { SinglePoint } from '../../twin/check/singlePoints.ts';
 import { listNames } from '../../twin/check/Sources.ts';
 import type { Evidence, SinglePointEvidence } from '../../twin/check/TwinFinding.ts';
-import { describeNodes } from '../diagnosis/diagnosisWords.ts';
 import {
   describeCurrentProblem,
   describeState,
@@ -29,6 +28,7 @@ import {
   describeVerdict,
   describeWarning,
   formatOutage,
+  listNodes,
 } from '../safety/resilienceWords.ts';
 import {
   describeRemedies,
@@ -159,7 +159,7 @@ export class DeploymentWords {
     const nodes = inNodeOrder(failures).flatMap(({ place }) => place.nodes.slice(0, 1));
     if (failures.length > 1)
       return t('check.eachSinglePoint', {
-        nodes: describeNodes(nodes, this.#nameOf, t),
+        nodes: listNodes(nodes, this.#nameOf, t),
         outcome: t(worst.unserved < SLOT_COUNT ? 'check.thenItsKeys' : 'safety.thenAllFail'),
       });
     const place = isSingle
@@ -191,7 +191,7 @@ export class DeploymentWords {
 
   #placement({ topology, pods, key, failure }: Of<'placement'>): ProblemWords {
     const t = this.#t;
-    const about = { nodes: describeNodes(pods, this.#nameOf, t), key };
+    const about = { nodes: listNodes(pods, this.#nameOf, t), key };
     const hasKey = topology === 'machine' && key !== null;
     const title = t(hasKey ? 'check.sharedByKey' : `check.shared_${topology}`, about);
     return wordsOf(title, this.#effect(failure), t(`check.spread_${topology}`));

@@ -173,6 +173,22 @@ export const english = {
   assumeNoSentinels:
     'PUBSUB NUMSUB was refused, so no Sentinels are assumed. If there are any, pass the address of one.',
 
+  acceptedByFlag: 'It is accepted by --ignore {{id}}.',
+  acceptedByComment: 'It is accepted by the comment at {{file}}:{{line}}.',
+  acceptedCache: 'A cache may lose its data.',
+  acceptedRestart: 'A development setup may lose its data or need a repair after a restart.',
+  acceptedDevelopment: 'A development setup may stop when a server or a machine fails.',
+  notePurpose:
+    'If you state what the deployment is for, --purpose {{purposes}} changes this result.',
+  unknownPurpose:
+    'The purpose “{{value}}” in this comment is not understood, so it was not applied.',
+  unknownPurpose_fix:
+    'Write cache, development or durable. In a file with several deployments, add a slash and the name of one, as in cache/sessions.',
+  unknownDurability:
+    'The purpose is durable, but no restart was simulated, so it is not known whether the data survives one.',
+  unknownDurability_fix:
+    'Check the Compose, Kubernetes or Helm files that deploy the servers. If there are none, confirm that every server has appendonly yes and a persistent disk, and accept this finding.',
+
   noteSkipped:
     'These files were skipped, because they are too large, were not recognized or belong to no deployment: {{names}}.',
   noteUnusedId: 'The ID {{id}} accepts no finding.',

@@ -52,7 +52,7 @@ export const english = {
   unknownRoles: 'The role of {{name}} is not known, so it is simulated as a replica of {{master}}.',
   unknownRoles_fix: 'Provide its configuration, or check the running servers.',
   unknownHost:
-    '{{name}} refers to {{host}}, which no server in the files has. It is assumed to be {{master}}.',
+    '{{name}} refers to {{host}}, but no server in the files has that name or address. It is assumed to mean {{master}}.',
   unknownHost_fix: 'Provide the file that defines this name or address.',
   unknownMaster: '{{name}} refers to {{master}}, which the files do not deploy.',
   unknownMaster_fix: 'Provide the files that deploy the master and its replicas.',
@@ -67,18 +67,19 @@ export const english = {
   unknownPart_fix:
     'Check the rendered manifests, the output of kubectl get all -o yaml, or the running servers.',
   unknownProbe:
-    'The {{part}} probe of {{name}} is not understood, so no restart that depends on it can pass.',
+    'The {{part}} probe of {{name}} is not understood, so the result of each restart that depends on it is unknown.',
   unknownProbe_fix:
     'Provide the script that it runs. A probe is understood if it opens the server’s port, or sends PING, ROLE, INFO or CLUSTER INFO.',
   unknownHook:
-    'The preStop hook of {{name}} is not understood, so no restart that runs it can pass.',
+    'The preStop hook of {{name}} is not understood, so the result of each restart that runs it is unknown.',
   unknownHook_fix:
     'Provide the script that it runs. A hook is understood if it only sleeps, saves, pauses clients or requests a failover.',
   unknownStart:
-    'The way in which the start-up script of {{name}} chooses a role is not understood, so no restart can pass.',
+    'It is not understood how the start-up script of {{name}} chooses a role, so the results of restarts are unknown.',
   unknownStart_fix:
     'Test restarts on a real deployment. A script is understood if it sets a fixed role, or asks the Sentinels for the master.',
-  unknownFolder: 'The data directory of {{name}} is not known, so no restart can pass.',
+  unknownFolder:
+    'The data directory of {{name}} is not known, so the results of restarts are unknown.',
   unknownFolder_fix: 'Provide the value of dir, for example in a .env file or a ConfigMap.',
   wrongHost: '{{name}} refers to {{host}}, but no server in the files has that name or address.',
   wrongHost_fix: 'Replace it by {{master}}, or by another name of that server.',
@@ -135,7 +136,7 @@ export const english = {
     'Remove the sentinel myid line from each file. A Sentinel generates its own ID at its first start.',
   scriptSyntax: 'The script that {{name}} runs ({{script}}) has a syntax error.',
   scriptSyntax_fix: 'Check it with sh -n.',
-  noInstances: '{{name}} has 0 replicas, so it runs no server and was not checked.',
+  noInstances: '{{name}} is scaled to 0 instances, so it runs no server and was not checked.',
   noInstances_fix:
     'If it is scaled up by other means, check the output of kubectl get pods -o yaml.',
   unknownDuplicate:

@@ -11,7 +11,7 @@ export const english = {
     'Writes resume within {{length}} after each of the {{count}} failures that were tested.',
   warnNode: '{{place}} is a single point of failure. If it fails, {{outcome}}.',
   warnMasters: '{{some}} of {{all}} masters run on {{place}}. If it fails, {{outcome}}.',
-  warnTogether: '{{nodes}} all run on {{place}}. If it fails, {{outcome}}.',
+  warnTogether: '{{nodes}} run on {{place}}. If it fails, {{outcome}}.',
   thenAllFail: 'all writes fail',
   thenSome: 'writes to {{part}} fail',
   slots_one: '{{count}} slot',
@@ -44,7 +44,7 @@ export const english = {
   moreLikeIt_other: '{{count}} more failures also stop writes.',
   noMajority: 'An election needs the votes of {{need}} of the masters, and {{have}} would remain.',
   noFailover: 'No Sentinel monitors {{masters}}, so there is no automatic failover.',
-  noReplica: 'No replica of {{masters}} would remain that may be promoted.',
+  noReplica: '{{masters}} would have no replica that can be promoted.',
   fewSentinels:
     'A failover of {{masters}} needs {{need}} of the Sentinels for the quorum and a majority, and {{have}} would remain.',
   fewReplicas:
@@ -74,8 +74,8 @@ export const english = {
   restartsPassed_other:
     'The {{count}} restarts that were tested interrupt writes for at most {{length}}, and do no other harm.',
   restartsFailed:
-    'Restarts that lose data or from which the deployment does not recover: {{some}} of {{all}}.',
-  restartsUnknown: 'Restarts whose result is unknown: {{some}} of {{all}}.',
+    'In {{some}} of {{all}} tested restarts, data is lost or the deployment does not recover.',
+  restartsUnknown: 'The result of {{some}} of {{all}} tested restarts is unknown.',
   pod: 'pod',
   container: 'container',
   restart_crash: 'Crash and restart master {{nodes}}',

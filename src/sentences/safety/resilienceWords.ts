@@ -18,11 +18,17 @@ import type {
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import { describeNodes } from '../diagnosis/diagnosisWords.ts';
 import { countOf } from '../diagnosis/effectWords.ts';
+import { formatNames, NAMES_MAX } from '../headline/formatNames.ts';
 
 type NameOf = (node: NodeIndex) => string;
 
 export function formatOutage(us: number): string {
   return us === 0 ? '0 s' : formatDuration(us);
+}
+
+/** Lists nodes within a sentence, as in `A and A/1`. */
+export function listNodes(nodes: readonly NodeIndex[], nameOf: NameOf, t: T): string {
+  return (nodes.length > NAMES_MAX ? describeNodes : formatNames)(nodes, nameOf, t);
 }
 
 function describeDomain({ kind, name, nodes }: FailureDomain, nameOf: NameOf, t: T): string {
@@ -68,7 +74,7 @@ export function describeWarning(
   if (place.kind === 'node') return t('safety.warnNode', about);
   if (place.masters.length > 1)
     return t('safety.warnMasters', { ...about, some: place.masters.length, all: masters });
-  return t('safety.warnTogether', { ...about, nodes: describeNodes(place.nodes, nameOf, t) });
+  return t('safety.warnTogether', { ...about, nodes: listNodes(place.nodes, nameOf, t) });
 }
 
 /**
@@ -99,7 +105,7 @@ export function describeObstacles({ obstacles }: DomainFailure, nameOf: NameOf, 
     );
     return t(`safety.${first.kind}`, {
       ...first,
-      masters: describeNodes([...new Set(masters)], nameOf, t),
+      masters: listNodes([...new Set(masters)], nameOf, t),
     });
   });
   return sentences.join(' ');

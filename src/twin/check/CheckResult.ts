@@ -3,15 +3,16 @@ import type { RestartReport } from '../../protocol/RestartReport.ts';
 import type { Fact, KindName } from '../texts/TextReading.ts';
 import type { UpgradeResult } from './checkUpgrade.ts';
 import type { OpenTwin } from './OpenTwin.ts';
+import type { Purpose } from './purposes.ts';
 import type { SinglePoint } from './singlePoints.ts';
 import type { Tested } from './testTwin.ts';
-import type { TwinFinding } from './TwinFinding.ts';
+import type { DeploymentSite, TwinFinding } from './TwinFinding.ts';
 
 export interface CheckResult {
   readonly deployments: readonly DeploymentResult[];
-  /** Errors come before warnings. */
+  /** The findings that have not been accepted, worst first. */
   readonly findings: readonly TwinFinding[];
-  readonly accepted: readonly TwinFinding[];
+  readonly accepted: readonly { readonly finding: TwinFinding; readonly reason: Fact }[];
   /** False if a part of the input was not understood or had to be guessed. */
   readonly isComplete: boolean;
   readonly notes: readonly Fact[];
@@ -21,6 +22,8 @@ export interface CheckResult {
 
 export interface DeploymentResult {
   readonly name: string;
+  readonly site: DeploymentSite;
+  readonly purpose: Purpose | null;
   readonly open: OpenTwin;
   /** The machine of each node, as `machineOf` names it. The list is empty without deployment files. */
   readonly machines: readonly string[];

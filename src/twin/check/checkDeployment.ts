@@ -75,6 +75,8 @@ export async function checkDeployment(
   const deployment = {
     ...simulated,
     name,
+    site,
+    purpose: null,
     open,
     machines: deployed?.members.map(machineOf) ?? [],
     isBroken: deployed?.isBroken === true,

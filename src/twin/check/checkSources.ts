@@ -1,58 +1,60 @@
 /** Checks each deployment that the sources describe, and decides which findings are accepted. */
-import { membersIn } from '../deployment/assemble/Deployment.ts';
 import { fact, type Fact } from '../texts/TextReading.ts';
+import { byHarm } from './byHarm.ts';
 import { checkDeployment, type Checked, type CheckSettings } from './checkDeployment.ts';
-import type { CheckResult } from './CheckResult.ts';
-import { acceptancesIn, accepts, findingOfFact, isUnknown, type Acceptance } from './findings.ts';
+import type { CheckResult, DeploymentResult } from './CheckResult.ts';
+import { Comments } from './Comments.ts';
+import { findingOfFact, isAcceptedBy, isUnknown } from './findings.ts';
+import { purposeHint, reasonToAccept, withPurpose, type Purpose } from './purposes.ts';
 import { Sources, type Files } from './Sources.ts';
 import type { TwinFinding } from './TwinFinding.ts';
 
-/**
- * @param ignored the IDs that `--ignore` accepts
- * @throws a Refusal if a deployment cannot be simulated
- */
+/** What the user accepts on the command line. */
+export interface Intent {
+  /** The IDs of `--ignore`. */
+  readonly ignored: readonly string[];
+  /** It applies to every deployment, in place of the purposes that comments state. */
+  readonly purpose: Purpose | null;
+}
+
+/** @throws a Refusal if a deployment cannot be simulated */
 export async function checkSources(
   sources: Sources,
   files: Files,
-  ignored: readonly string[],
+  { ignored, purpose }: Intent,
   settings: CheckSettings,
 ): Promise<CheckResult> {
-  // Plain texts and servers add to a single deployment. Beside several, they describe one of their own.
-  const isJoined = files.deployments.length === 1;
-  const results: Checked[] = [];
-  for (const read of files.deployments)
-    results.push(await checkDeployment(read, isJoined ? sources : new Sources(), files, settings));
-  if (!isJoined && sources.texts.length > 0)
-    results.push(await checkDeployment(null, sources, files, settings));
-  const deployments = results.flatMap(({ deployment }) => deployment ?? []);
-  const general = files.facts
-    .filter(isProblem)
-    .map((one) => findingOfFact(one, { deployment: null, file: '', line: 1 }));
-  const found = [...results.flatMap(({ findings }) => findings), ...general];
-  const all = (deployments.length + found.length === 0 ? [nothingTested(sources)] : found).toSorted(
-    (a, b) => rankOf(a) - rankOf(b),
+  const results = await checkEach(sources, files, settings);
+  const comments = new Comments(files);
+  const deployments = results.flatMap(({ deployment }) =>
+    deployment ? withPurpose(deployment, purpose ?? comments.purposeOf(deployment.name)) : [],
   );
-  const acceptances = [...ignored.map((id) => ({ id })), ...commentsOf(files)];
-  const isAccepting = ({ id, file }: Acceptance, finding: TwinFinding): boolean => {
-    // In a file with several deployments, a kind alone would also accept the findings of the others.
-    const isShared =
-      files.deployments.filter(({ deployment }) => deployment.at.file === file).length > 1;
-    return (
-      (id.includes('/') || !isShared) &&
-      accepts({ id, ...(file && { file }) }, finding, filesOf(finding, files))
-    );
-  };
-  const accepted = all.filter((finding) => acceptances.some((one) => isAccepting(one, finding)));
-  const unused = acceptances.filter((one) => !all.some((finding) => isAccepting(one, finding)));
+  const names = deployments.map(({ name }) => name);
+  const general = [
+    ...files.facts.filter(isProblem),
+    ...(purpose === null && names.length > 0 ? comments.unusedPurposes(names) : []),
+  ];
+  const found = [
+    ...deployments.flatMap(({ findings }) => findings),
+    ...results.flatMap(({ deployment, findings }) => (deployment ? [] : findings)),
+    ...general.map((one) => findingOfFact(one, { deployment: null, file: '', line: 1 })),
+  ];
+  const all = names.length + found.length === 0 ? [nothingTested(sources)] : found.toSorted(byHarm);
+  const accepted = all.flatMap((finding) => {
+    const reason = reasonOf(finding, ignored, comments, deployments);
+    return reason === null ? [] : [{ finding, reason }];
+  });
+  const findings = all.filter((one) => !accepted.some(({ finding }) => finding === one));
   return {
     deployments,
-    findings: all.filter((finding) => !accepted.includes(finding)),
+    findings,
     accepted,
     isComplete: !all.some(isUnknown),
     notes: [
+      ...purposeHint(deployments, findings),
       ...sources.notes,
       ...files.facts.filter((one) => !isProblem(one)),
-      ...unused.map(({ id }) => fact(id.includes('/') ? 'noteUnusedId' : 'noteUnusedKind', { id })),
+      ...unusedIds(all, ignored, comments),
     ],
     observations: (deployments.length === 0 ? sources.gathered.feedback : []).map(
       ({ kind, facts }) => ({ kind, facts: facts.filter((one) => !isProblem(one)) }),
@@ -60,33 +62,56 @@ export async function checkSources(
   };
 }
 
-function isProblem({ severity }: Fact): boolean {
-  return severity !== undefined;
+async function checkEach(
+  sources: Sources,
+  files: Files,
+  settings: CheckSettings,
+): Promise<readonly Checked[]> {
+  // Plain texts and servers add to a single deployment. Beside several, they describe one of their own.
+  const isJoined = files.deployments.length === 1;
+  const results: Checked[] = [];
+  for (const read of files.deployments)
+    results.push(await checkDeployment(read, isJoined ? sources : new Sources(), files, settings));
+  if (!isJoined && sources.texts.length > 0)
+    results.push(await checkDeployment(null, sources, files, settings));
+  return results;
 }
 
-function rankOf({ severity }: TwinFinding): number {
-  return severity === 'error' ? 0 : 1;
+/** Returns the reason why a finding is accepted, or null if it is not. */
+function reasonOf(
+  finding: TwinFinding,
+  ignored: readonly string[],
+  comments: Comments,
+  deployments: readonly DeploymentResult[],
+): Fact | null {
+  const id = ignored.find((one) => isAcceptedBy(one, finding));
+  if (id !== undefined) return fact('acceptedByFlag', { id });
+  const comment = comments.ignores.find((one) => comments.accepts(one, finding));
+  if (comment !== undefined) return fact('acceptedByComment', { ...comment });
+  const own = deployments.find(({ findings }) => findings.includes(finding));
+  return own ? reasonToAccept(own.purpose, finding, own) : null;
+}
+
+function unusedIds(
+  all: readonly TwinFinding[],
+  ignored: readonly string[],
+  comments: Comments,
+): readonly Fact[] {
+  const ids = [
+    ...ignored.filter((id) => !all.some((finding) => isAcceptedBy(id, finding))),
+    ...comments.ignores
+      .filter((one) => !all.some((finding) => comments.accepts(one, finding)))
+      .map(({ value }) => value),
+  ];
+  return ids.map((id) => fact(id.includes('/') ? 'noteUnusedId' : 'noteUnusedKind', { id }));
+}
+
+function isProblem({ severity }: Fact): boolean {
+  return severity !== undefined;
 }
 
 /** A text that shows no problem is no evidence that the deployment survives a failure. */
 function nothingTested({ texts }: Sources): TwinFinding {
   const site = { deployment: null, file: texts[0]?.[0] ?? '', line: 1 };
   return findingOfFact(fact('unknownDeployment', {}, 'warning'), site);
-}
-
-function commentsOf({ all, deployments }: Files): readonly Acceptance[] {
-  const texts = new Map([
-    ...(deployments[0]?.texts ?? []),
-    ...all.map(({ name, text }) => [name, text] as const),
-  ]);
-  return [...texts].flatMap(([file, text]) => acceptancesIn(file, text));
-}
-
-function filesOf(
-  { deployment: name }: TwinFinding,
-  { deployments, all }: Files,
-): readonly string[] {
-  const read = deployments.find(({ deployment }) => deployment.name === name);
-  if (read === undefined || deployments.length === 1) return all.map((file) => file.name);
-  return membersIn(read.deployment).flatMap(({ workload }) => [workload.at.file, workload.scope]);
 }

@@ -1,4 +1,4 @@
-/** Gives findings their IDs and places, and decides which of them the user has accepted. */
+/** Gives findings their IDs and places, and matches them with the IDs that the user accepts. */
 import type { Fact } from '../texts/TextReading.ts';
 import type { Evidence, FindingSite, Severity, TwinFinding } from './TwinFinding.ts';
 
@@ -29,26 +29,7 @@ export function isUnknown({ code }: TwinFinding): boolean {
   return /^unknown[A-Z]/.test(code);
 }
 
-/** An ID that the user has accepted. A comment accepts only the findings of its own file's deployments. */
-export interface Acceptance {
-  readonly id: string;
-  readonly file?: string;
-}
-
-const COMMENT = /#\s*slotscope[\s:-]+ignore[\s:]+([^\s,]+(?:\s*,\s*[^\s,]+)*)/g;
-
-export function acceptancesIn(file: string, text: string): readonly Acceptance[] {
-  return [...text.matchAll(COMMENT)].flatMap(([, ids = '']) =>
-    ids.split(/\s*,\s*/).map((id) => ({ id, file })),
-  );
-}
-
-/** An ID also accepts the findings whose IDs continue it after a slash. @param files the files of the finding's deployment */
-export function accepts(
-  { id, file }: Acceptance,
-  finding: TwinFinding,
-  files: readonly string[],
-): boolean {
-  const isHere = file === undefined || file === finding.file || files.includes(file);
-  return isHere && `${idOf(finding)}/`.startsWith(`${id}/`);
+/** An ID also accepts the findings whose IDs continue it after a slash. */
+export function isAcceptedBy(id: string, finding: TwinFinding): boolean {
+  return `${idOf(finding)}/`.startsWith(`${id}/`);
 }

@@ -58,7 +58,7 @@ export const chinese: Translated<typeof english> = {
   reason_malformed: '被修改：数据不是有效的结果，或解压后超过 1 MB。',
   reason_newer: '这份结果来自更新版本的 Slotscope。请更新本页面后再读取。',
   reason_otherAssignment: '这份结果属于另一份作业。',
-  reason_wrongSeed: '被修改：种子与该姓名和作业不符。',
+  reason_wrongSeed: '被修改：种子与为该学生和作业生成的种子不符。',
   reason_duplicate: '重复：表中已有这些内容。',
   reason_replaced: '同名的较新结果取代了这些内容。同名的学生应在姓名后加上学号。',
   reason_otherChallenge: '被修改：解法不属于这项练习。',

@@ -58,7 +58,8 @@ export const english = {
   reason_malformed: 'Altered: the data is not a valid result, or expands to more than 1 MB.',
   reason_newer: 'A newer version of Slotscope made this result. Update this page to read it.',
   reason_otherAssignment: 'The result belongs to another assignment.',
-  reason_wrongSeed: 'Altered: a seed does not belong to this name and assignment.',
+  reason_wrongSeed:
+    'Altered: a seed does not match the one generated for this student and assignment.',
   reason_duplicate: 'Duplicate: the table already has this work.',
   reason_replaced:
     'A later result with the same name replaces this work. Students who share a name should add their student numbers.',

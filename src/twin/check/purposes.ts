@@ -1,0 +1,82 @@
+/** Decides which findings a deployment's purpose accepts, and which it makes errors. */
+import { fact, type Fact } from '../texts/TextReading.ts';
+import { losesData } from './byHarm.ts';
+import type { DeploymentResult } from './CheckResult.ts';
+import { findingOfFact } from './findings.ts';
+import type { TwinFinding } from './TwinFinding.ts';
+
+/** From the strictest to the most lenient. */
+export const PURPOSES = ['durable', 'cache', 'development'] as const;
+export type Purpose = (typeof PURPOSES)[number];
+
+export function withPurpose(
+  deployment: DeploymentResult,
+  purpose: Purpose | null,
+): DeploymentResult {
+  if (purpose !== 'durable') return { ...deployment, purpose };
+  const findings = deployment.findings.map((one): TwinFinding =>
+    losesData(one) ? { ...one, severity: 'error' } : one,
+  );
+  // Only a restart shows whether the data survives, so a check without one must not pass as complete.
+  const isUntested = !deployment.restarts?.results.length && !deployment.isBroken;
+  const untested = findingOfFact(fact('unknownDurability', {}, 'warning'), deployment.site);
+  return { ...deployment, purpose, findings: isUntested ? [...findings, untested] : findings };
+}
+
+/** Returns the reason why a purpose accepts a finding, or null if it does not. */
+export function reasonToAccept(
+  purpose: Purpose | null,
+  finding: TwinFinding,
+  deployment: DeploymentResult,
+): Fact | null {
+  if (purpose === 'cache') return isOnlyLoss(finding, deployment) ? fact('acceptedCache') : null;
+  if (purpose !== 'development') return null;
+  const { code, evidence } = finding;
+  if (evidence.kind === 'harmfulRestart')
+    return evidence.cause === 'restartLoop' ? null : fact('acceptedRestart');
+  // A missing replica is no longer a matter of size if the replica exists and cannot sync.
+  const isWorking = deployment.open.present === null || deployment.open.isServing;
+  // The code `singlePoint` means that enough nodes remain, and that the failover itself is broken.
+  const isSmall = evidence.kind === 'singlePoint' && code !== 'singlePoint' && isWorking;
+  return isSmall || evidence.kind === 'placement' || REDUNDANCY.has(code)
+    ? fact('acceptedDevelopment')
+    : null;
+}
+
+/** The further findings that only ask for more redundancy. */
+const REDUNDANCY: ReadonlySet<string> = new Set(['quorumOfAll']);
+
+/** Whether the deployment recovers from every restart with this cause, apart from its data. */
+function isOnlyLoss(finding: TwinFinding, { restarts }: DeploymentResult): boolean {
+  const { evidence } = finding;
+  if (evidence.kind !== 'harmfulRestart' || !losesData(finding)) return false;
+  // Only a simulation shows whether a node that has lost its nodes.conf rejoins its cluster.
+  if (evidence.result === null) return evidence.cause !== 'noVolume';
+  const results = restarts?.results.filter(({ cause }) => cause === evidence.cause) ?? [];
+  return results.every(({ harms }) => harms.length === 0);
+}
+
+/**
+ * Returns a note about `--purpose`, if a purpose would accept an error or change a finding about data.
+ *
+ * @param open the findings that have not been accepted
+ */
+export function purposeHint(
+  deployments: readonly DeploymentResult[],
+  open: readonly TwinFinding[],
+): readonly Fact[] {
+  const unstated = deployments.filter(({ purpose }) => purpose === null);
+  const changes = (purpose: Purpose, finding: TwinFinding, one: DeploymentResult): boolean =>
+    purpose === 'durable'
+      ? losesData(finding) && finding.severity !== 'error'
+      : reasonToAccept(purpose, finding, one) !== null &&
+        (finding.severity === 'error' || losesData(finding));
+  const purposes = PURPOSES.filter((purpose) =>
+    unstated.some((one) =>
+      one.findings.some((finding) => open.includes(finding) && changes(purpose, finding, one)),
+    ),
+  );
+  return purposes.length === 0
+    ? []
+    : [fact('notePurpose', { purposes: purposes.toReversed().join('|') })];
+}
