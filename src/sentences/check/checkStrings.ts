@@ -24,7 +24,7 @@ export const english = {
   dockerHost: 'the Docker host',
   oneHost: 'one machine',
   machineOfPod: 'the machine of {{pod}}',
-  eachSinglePoint: 'Each of {{nodes}} is a single point of failure. If one fails, {{outcome}}.',
+  eachSinglePoint: '{{nodes}} are each a single point of failure. If one fails, {{outcome}}.',
   thenItsKeys: 'writes to its keys fail',
   adviceOneHost:
     'Run the servers on separate machines, with Swarm, Kubernetes or a Compose file for each machine. If one machine is intended, accept this finding.',
@@ -179,7 +179,7 @@ export const english = {
   acceptedRestart: 'A development setup may lose its data or need a repair after a restart.',
   acceptedDevelopment: 'A development setup may stop when a server or a machine fails.',
   notePurpose:
-    'If you state what the deployment is for, --purpose {{purposes}} changes this result.',
+    'The deployment has no stated purpose. Passing --purpose {{purposes}} would change this result.',
   unknownPurpose:
     'The purpose “{{value}}” in this comment is not understood, so it was not applied.',
   unknownPurpose_fix:

@@ -38,6 +38,6 @@ const NAMES_MAX = 5;
 
 /** Lists names as a parameter of a fact. */
 export function listNames(names: readonly string[]): string {
-  const more = names.length > NAMES_MAX ? `, … (${names.length})` : '';
+  const more = names.length > NAMES_MAX ? `, … (+${names.length - NAMES_MAX})` : '';
   return `${names.slice(0, NAMES_MAX).join(', ')}${more}`;
 }
