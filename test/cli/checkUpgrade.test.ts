@@ -76,7 +76,7 @@ test('a master that loses its data in a restart has no runbook', async () => {
   const { upgrades } = await runCheck([folder], { 'upgrade-to': 'valkey' });
 
   expect(upgrades).toMatchObject([{ verdict: 'failed', rollout: { verdict: 'failed' } }]);
-  expect(upgrades[0]?.obstacles.join()).toMatch(/loses \d+ acknowledged writes/);
+  expect(upgrades[0]?.obstacles.join()).toMatch(/loses acknowledged writes \(\d+ /);
 });
 
 test.for(['redis-8.2', 'memcached', ''])('the target "%s" is refused', async (to) => {
