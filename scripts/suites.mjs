@@ -89,6 +89,7 @@ const SLOW_UNIT_TESTS = [
   'test/simulation/',
   'test/store/lesson/playLesson.test.ts',
   'test/store/removeNode.test.ts',
+  'test/tools/fidelity/charts.test.ts',
   'test/tools/fidelity/restarts.test.ts',
   'test/tools/fidelity/upgrades.test.ts',
   'test/tools/remedies/checkRemedy.test.ts',
@@ -118,6 +119,7 @@ const GATE_TESTS = [
   'test/conformance/realServer.test.ts',
   'test/e2e/determinism.test.ts',
   'test/fidelity/transcripts.test.ts',
+  'test/tools/fidelity/charts.test.ts',
   'test/simulation/determinism.test.ts',
   // The verdicts of `slotscope check`: restarts, placement, outages, upgrades, purposes and reports.
   'test/cli/checkGate.test.ts',

@@ -30,6 +30,7 @@ VALKEYCLI_AUTH. To log in as a user with that password, write redis://USER:@HOST
   --purpose NAME    cache accepts a loss of data, development also accepts single points of failure, and durable
                     makes a loss of data an error; a comment \`# slotscope-purpose NAME\` does the same
   --max-outage T    fail if writes stop for longer than this, such as 10s
+  --chart NAME      the chart of the values files, such as bitnami/redis or redis-ha@4.39.0
   --profile NAME    activate a Compose profile
   --fail-on LEVEL   what gives exit code 1: error (default), incomplete (errors and whatever was not understood;
                     recommended for CI), warning or never
@@ -50,6 +51,7 @@ const SPECS = {
   ignore: { kind: 'text' },
   purpose: { kind: 'text', values: PURPOSES },
   'max-outage': { kind: 'text' },
+  chart: { kind: 'text' },
   profile: { kind: 'text' },
   'fail-on': { kind: 'text', values: FAIL_LEVELS },
   discover: { kind: 'flag' },

@@ -104,11 +104,16 @@ function entriesOf({ deployment, plan }: ReadDeployment): readonly Entry[] {
   ];
 }
 
-/** Bitnami's charts add a second to the timeout that their probes' scripts apply. */
+/**
+ * Bitnami's charts add a second to the timeout that their probes' scripts apply. A rendered probe is
+ * classified by its first run only.
+ */
 function supervisionEntries(options: Supervision): readonly Entry[] {
   return Object.entries(options).map(([name, value]) => [
     name,
-    JSON.stringify(value, (key, one: unknown) => (key === 'timeoutMs' ? undefined : one)),
+    JSON.stringify(value, (key, one: unknown) =>
+      key === 'timeoutMs' || key === 'laterCheck' ? undefined : one,
+    ),
   ]);
 }
 

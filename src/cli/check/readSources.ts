@@ -4,6 +4,7 @@ import {
   type DeploymentFiles,
   type ReadFile,
 } from '../../twin/deployment/readDeployments.ts';
+import { CHART_OPTIONS } from '../../twin/deployment/products/charts.ts';
 import { Refusal } from '../../twin/deployment/Refusal.ts';
 import type { ProjectOptions } from '../../twin/deployment/Project.ts';
 import { looseReadings } from '../../twin/deployment/looseReadings.ts';
@@ -26,6 +27,7 @@ export async function readSources(
   profiles: ProjectOptions['profiles'],
   sources: Sources,
   t: T,
+  chart?: string,
 ): Promise<Files> {
   const { secrets } = sources;
   const folders = new InputFolders(paths);
@@ -42,7 +44,7 @@ export async function readSources(
       if (!folders.has(name)) outside.push(fact('noteOutside', { name }));
       return edited.get(name) ?? readReferenced(name, folders);
     };
-    const options = { open, secrets, ...(profiles && { profiles }) };
+    const options = { open, secrets, ...(profiles && { profiles }), ...(chart && { chart }) };
     const read = await readDeployments(files, ENGINE_KNOWLEDGE, options);
     return { ...read, facts: [...read.facts, ...outside] };
   };
@@ -62,9 +64,9 @@ export async function readSources(
     const reasons = read.facts.filter(
       ({ file = '' }) => only?.name === file || pathInside(joinPath('', path), file) !== null,
     );
-    throw new InputError(
-      `${start}. ${reasons.length === 0 ? `${EXPECTED}.` : reasonsText(reasons, t)}`,
-    );
+    const yaml = files.find(({ name }) => /\.ya?ml$/i.test(name));
+    const expected = yaml === undefined ? `${EXPECTED}.` : `${EXPECTED}. ${chartAdvice(yaml.name)}`;
+    throw new InputError(`${start}. ${reasons.length === 0 ? expected : reasonsText(reasons, t)}`);
   }
   for (const [name, readings] of loose) sources.add(name, readings);
   const texts = [...loose].flatMap(([name, { length }]) => (length > 0 ? [name] : []));
@@ -76,6 +78,11 @@ export async function readSources(
   ].filter((name) => !read.used.has(name));
   if (unused.length > 0) sources.notes.push(fact('noteSkipped', { names: listNames(unused) }));
   return { ...read, all, readAgain };
+}
+
+function chartAdvice(file: string): string {
+  const names = Object.keys(CHART_OPTIONS).join(', ');
+  return `If ${file} has Helm values, their chart was not recognized. Name it with --chart (${names}), or for any other chart run: helm template CHART -f ${file} | slotscope check -`;
 }
 
 function reasonsText(facts: readonly Fact[], t: T): string {

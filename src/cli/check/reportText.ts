@@ -124,8 +124,10 @@ function lastLine(report: CheckReport): string {
   if (!isComplete)
     return `${counts}. The check is incomplete, because a part of the input was not understood or had to be guessed.`;
   const isClean = findings.length + accepted.length === 0 && deployments.length === 1;
-  const untested = restarts.length === 0 ? ' Automatic restarts were not tested.' : '';
-  return isClean ? `${counts}. ${verdict}${untested}` : `${counts}.`;
+  const isUntested =
+    restarts.some((one) => one.verdict === 'unknown') || (isClean && restarts.length === 0);
+  const untested = isUntested ? ' Automatic restarts were not tested.' : '';
+  return `${counts}.${isClean ? ` ${verdict}` : ''}${untested}`;
 }
 
 function deploymentSections(

@@ -64,6 +64,7 @@ async function checkUnmasked(
     listOf(options['profile']),
     sources,
     t,
+    options['chart']?.toString(),
   );
   if (addresses.length > 0) {
     // The client library is loaded only if it is needed.

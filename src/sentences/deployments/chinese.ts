@@ -6,7 +6,9 @@ export const chinese: Translated<typeof english> = {
   refuseTemplate:
     '{{file}} 的第 {{line}} 行含有模板表达式。请先渲染模板，例如：helm template CHART | slotscope check -',
   refuseChart:
-    '{{file}} 是 Helm chart 的模板，这里不会渲染模板。请运行：helm template {{folder}} | slotscope check -',
+    '{{file}} 是 Helm chart 的模板，这里不会渲染模板。如果缺少依赖，请先用 helm dependency build 获取，然后运行：helm template {{folder}} | slotscope check -',
+  refuseChartName:
+    '--chart 必须是以下 chart 之一，而 {{name}} 不是：{{names}}。对于其他 chart，请运行：helm template CHART -f VALUES | slotscope check -',
   refuseKustomize:
     '{{file}} 的第 {{line}} 行含有 {{key}}，只有 kustomize 能应用它。请运行：kubectl kustomize {{folder}} | slotscope check -',
   refuseTerraform:
@@ -27,6 +29,28 @@ export const chinese: Translated<typeof english> = {
   urlAsHost_fix: '请只填写主机名。密码应写在 masterauth 或 sentinel auth-pass 中。',
   unknownKey: '无法理解键 {{key}}，因此没有检查它的作用。',
   unknownKey_fix: '请检查它的拼写、缩进和取值。对于 chart，可以改为检查 helm template 的输出。',
+  ignoredKey: '键 {{key}} 不起作用，因为 {{product}} 会忽略它。',
+  ignoredKey_fix: '请删除该键，或在 chart 的 values.yaml 中查找它现在的名称。',
+  misplacedKey: '键 {{key}} 不起作用，因为 {{product}} 会忽略它。',
+  misplacedKey_fix: '是否应为 {{meant}}？',
+  unknownChart: '这些 values 只是根据键名被识别为 {{product}} 的配置，而其中一些键不属于该 chart。',
+  unknownChart_fix:
+    '如果 chart 识别正确，请用 --chart {{product}} 确认；否则请检查 helm template 的输出。',
+  unknownChartVersion: '没有为 {{product}} {{version}} 的重启建模，因此重启测试不会判为通过。',
+  unknownChartVersion_detail: '模拟的探针、钩子和启动脚本来自以下版本：{{versions}}。',
+  unknownChartVersion_fix: '请使用上述版本的 chart，或在真实部署上测试重启。',
+  unknownOperator:
+    '{{name}} 的服务器重启后可能丢失部分或全部数据。其他节点能否保住数据取决于 Kubernetes Operator，而由它执行的重启未经测试。',
+  unknownOperator_fix:
+    '请为每台服务器配置持久卷并设置 appendonly yes，或使用真实的 Operator 测试崩溃和滚动更新。',
+  unknownTakeover:
+    '如果 {{name}} 的某个主节点发生故障，其余主节点无法构成多数来选举副本。此时只有 Kubernetes Operator 能提升副本，而这一点未经测试。',
+  unknownTakeover_fix: '请使用至少三个分片，或使用真实的 Operator 测试故障转移。',
+  unknownTemplate: 'Helm 模板 {{name}} 未经渲染，因此没有检查它部署的内容。',
+  unknownTemplate_fix: '请运行：helm template {{folder}} | slotscope check -',
+  oneProxy:
+    '{{name}} 只运行一个 HAProxy Pod，这是单点故障。该 Pod 宕机期间，它的客户端无法访问任何服务器。',
+  oneProxy_fix: '请将 {{key}} 设为 2 或更大。这只会增加代理 Pod，不会重启任何服务器。',
   unknownConf: '{{name}} 的配置不完整，因为 {{source}} 未知。',
   unknownConf_fix: '请提供该文件或资源，或检查正在运行的服务器。',
   unknownScript: '{{name}} 会运行 {{script}}，但该脚本未提供或无法求值。',
@@ -151,12 +175,20 @@ export const chinese: Translated<typeof english> = {
   assumeVariableDefaults: '以下变量不在任何 .env 文件中，假定它们不会覆盖默认值：{{names}}。',
   assumeProduct: '该文件按 {{product}} 的配置读取。',
   assumeProductDefaults: '假定使用 {{product}} 的以下默认值：{{values}}。',
-  assumeLifecycle: '假定 {{product}} 的探针、钩子和启动脚本与以下版本相同：{{version}}。',
+  assumeLifecycle:
+    '{{product}} {{version}} 的探针、钩子和启动脚本按以下版本的行为模拟：{{versions}}。',
+  assumeChartVersion:
+    '文件没有固定 {{product}} 的确切版本，因此重启测试假定使用以下版本之一：{{versions}}。',
+  assumeOtherSentinel:
+    '假定新 Pod 能连接到其他 Pod 中的 Sentinel。如果没有就绪探针，Service 可能把查询发回新 Pod 自身，该 Pod 随后会作为第二个主节点启动，并可能丢失少量写入。',
+  assumeHookRace:
+    '假定客户端会跟随 Sentinel 切换主节点。删除主节点的 Pod 时，如果该 Pod 中的 Sentinel 先退出，其他客户端可能被阻塞约 20 秒。',
+  assumeRedisHaScripts:
+    '如果 Sentinel 没有 preStop 钩子，它会在主节点的钩子完成故障转移之前退出。假定 split-brain-fix 边车容器会让每次删除 Pod 都推迟一个完整的检查间隔。没有模拟它的修复操作，真实的主节点 Pod 可能比模拟结果晚约 70 秒重新加入。',
   assumeOtherServerUp: '{{name}} 的探针还会查询另一台服务器；假定该服务器在重启期间也能响应。',
-  assumeSwarmRestart: '假定 Swarm 与 Docker 一样在 100 ms 后重启任务，尽管它默认等待 5 s。',
   assumeUnusedKey: '使用这些 values 时，chart 不会用到 {{key}}。',
   assumeNoSentinelChart: '该 chart 不能部署哨兵，因此自动故障转移需要换用其他 chart。',
-  assumeNoOperator: '假定 Kubernetes Operator 只修复重新启动的 Pod，在主节点宕机期间不会提升副本。',
+  assumeNoOperator: '没有模拟 Kubernetes Operator，因此未测试由它执行的重启、修复和故障转移。',
   assumeReplicasAttached:
     '假定副本已连接到主节点，尽管该 Kubernetes Operator 的某些版本会把它们启动为独立的主节点。',
 };

@@ -4,7 +4,9 @@ export const english = {
   refuseTemplate:
     'Line {{line}} of {{file}} has a template expression. Render the template first, for example with: helm template CHART | slotscope check -',
   refuseChart:
-    '{{file}} is a template of a Helm chart, and templates are not rendered here. Run: helm template {{folder}} | slotscope check -',
+    '{{file}} is a template of a Helm chart, and templates are not rendered here. Fetch any missing dependencies with helm dependency build, and then run: helm template {{folder}} | slotscope check -',
+  refuseChartName:
+    '--chart must name one of these charts, and {{name}} does not: {{names}}. For any other chart, run: helm template CHART -f VALUES | slotscope check -',
   refuseKustomize:
     'Line {{line}} of {{file}} has {{key}}, which only kustomize can apply. Run: kubectl kustomize {{folder}} | slotscope check -',
   refuseTerraform:
@@ -30,6 +32,33 @@ export const english = {
   unknownKey: 'The key {{key}} is not understood, so its effect was not checked.',
   unknownKey_fix:
     'Check its spelling, its indentation and its value. For a chart, check the output of helm template instead.',
+  ignoredKey: 'The key {{key}} has no effect, because {{product}} ignores it.',
+  ignoredKey_fix: 'Remove the key, or look up its present name in the chart’s values.yaml.',
+  misplacedKey: 'The key {{key}} has no effect, because {{product}} ignores it.',
+  misplacedKey_fix: 'Did you mean {{meant}}?',
+  unknownChart:
+    'The values were recognized as those of {{product}} only by their keys, and some keys do not belong to that chart.',
+  unknownChart_fix:
+    'If the chart is right, confirm it with --chart {{product}}. Otherwise check the output of helm template.',
+  unknownChartVersion:
+    'The restarts of {{product}} {{version}} are not modelled, so no restart can pass.',
+  unknownChartVersion_detail:
+    'The simulated probes, hooks and start-up scripts are those of these versions: {{versions}}.',
+  unknownChartVersion_fix:
+    'Use one of those versions of the chart, or test restarts on a real deployment.',
+  unknownOperator:
+    'A restarted server of {{name}} can return without some or all of its data. Whether the other nodes keep theirs depends on the Kubernetes operator, whose restarts were not tested.',
+  unknownOperator_fix:
+    'Give each server a persistent volume and appendonly yes, or test a crash and a rollout with the real operator.',
+  unknownTakeover:
+    'If a master of {{name}} fails, the other masters have no majority to elect a replica. Only the Kubernetes operator can then promote one, which was not tested.',
+  unknownTakeover_fix: 'Use at least three shards, or test a failover with the real operator.',
+  unknownTemplate:
+    'The Helm template {{name}} was not rendered, so what it deploys was not checked.',
+  unknownTemplate_fix: 'Run: helm template {{folder}} | slotscope check -',
+  oneProxy:
+    '{{name}} runs one HAProxy pod, which is a single point of failure. While it is down, its clients cannot reach any server.',
+  oneProxy_fix: 'Set {{key}} to 2 or more. This adds proxy pods, and restarts no server.',
   unknownConf: 'The configuration of {{name}} is incomplete, because {{source}} is not known.',
   unknownConf_fix: 'Provide that file or resource, or check the running servers.',
   unknownScript: '{{name}} runs {{script}}, which was not provided or could not be evaluated.',
@@ -186,16 +215,22 @@ export const english = {
   assumeProduct: 'The file is read as the settings of {{product}}.',
   assumeProductDefaults: 'These defaults of {{product}} are assumed: {{values}}.',
   assumeLifecycle:
-    'The probes, hooks and start-up scripts of {{product}} are assumed to be those of this version: {{version}}.',
+    'The probes, hooks and start-up scripts of {{product}} {{version}} are simulated as described for these versions: {{versions}}.',
+  assumeChartVersion:
+    'The files pin no exact version of {{product}}, so the restart verdicts assume one of these versions: {{versions}}.',
+  assumeOtherSentinel:
+    'A new pod is assumed to reach the Sentinel of another pod. Without a readiness probe, the Service can send its query to the new pod itself, which then starts as a second master and may lose a few writes.',
+  assumeHookRace:
+    'Clients are assumed to follow the Sentinels. Any other client can be blocked for about 20 s when the master’s pod is deleted, if the Sentinel in that pod exits first.',
+  assumeRedisHaScripts:
+    'Unless the Sentinel has a preStop hook, it exits before the master’s hook can complete a failover. The sidecar split-brain-fix is assumed to delay each deletion of a pod by its whole interval. Its repairs are not simulated, and a real master’s pod may rejoin about 70 s later than in the twin.',
   assumeOtherServerUp:
     'A probe of {{name}} also queries another server, which is assumed to answer even while it restarts.',
-  assumeSwarmRestart:
-    'Swarm is assumed to restart a task after 100 ms, as Docker does, although it waits 5 s by default.',
   assumeUnusedKey: 'With these values, the chart does not use {{key}}.',
   assumeNoSentinelChart:
     'This chart cannot deploy Sentinels, so automatic failover requires another chart.',
   assumeNoOperator:
-    'The Kubernetes operator is assumed to repair only pods that return. It promotes no replica while a master is down.',
+    'The Kubernetes operator is not simulated, so its restarts, repairs and failovers were not tested.',
   assumeReplicasAttached:
     'The replicas are assumed to be attached to a master, although some versions of this Kubernetes operator start them as independent masters.',
 } as const;

@@ -32,7 +32,7 @@ export class RestartCheck {
     if (this.#results.length === 0) return this.#unsimulated();
     const found: TwinFinding[] = [];
     for (const result of firstOfEachCause(this.#results)) found.push(await this.#harmful(result));
-    return [...found, ...this.#slow(limitUs), ...this.#unfinished()];
+    return [...found, ...this.#slow(limitUs), ...this.#unfinished(limitUs)];
   }
 
   async #harmful(result: FailedRestart): Promise<TwinFinding> {
@@ -85,7 +85,9 @@ export class RestartCheck {
     const firsts = new Map<RestartCause, Restart>();
     for (const restart of restarts.filter(({ isContainer }) => !isContainer)) {
       const [node = 0] = restart.nodes;
-      const isGuessed = run.setup.processes[node]?.guessed?.includes('files');
+      const isGuessed = run.setup.processes[node]?.guessed?.some(
+        (part) => part === 'files' || part === 'operator',
+      );
       const matters = !isGuessed && (layout.isCluster || this.#hasReplicas(node));
       const cause = matters ? missingFiles(run.setup, opened, restart) : null;
       if (cause !== null && cause !== 'oldSnapshot' && !firsts.has(cause))
@@ -108,10 +110,12 @@ export class RestartCheck {
     });
   }
 
-  /** A part of the files that was not understood already has a finding of its own. */
-  #unfinished(): readonly TwinFinding[] {
+  /** A part of the files that was not understood already has a finding of its own. An operator's restarts may have none, but a limit for their outage needs a result. */
+  #unfinished(limitUs: number | null): readonly TwinFinding[] {
     const first = this.#results.find(
-      (one) => one.verdict === 'unknown' && one.guessed.length === 0,
+      ({ verdict, guessed }) =>
+        verdict === 'unknown' &&
+        (guessed.length === 0 || (limitUs !== null && guessed.includes('operator'))),
     );
     if (first === undefined) return [];
     const evidence = { kind: 'unfinishedRestart', result: first } as const;

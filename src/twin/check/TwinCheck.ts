@@ -107,6 +107,12 @@ export class TwinCheck {
     }
     const member = this.#editing.deployed.members[place.nodes[0] ?? 0];
     const { at, placement } = member?.workload ?? {};
+    // The operator does not need a majority, but it is not simulated.
+    const lacksOnlyMajority = failures.every(
+      (one) => one.obstacles.length > 0 && one.obstacles.every(({ kind }) => kind === 'noMajority'),
+    );
+    if (isSingle && lacksOnlyMajority && member?.process.takesOver)
+      return findingOfFact(fact('unknownTakeover', { name: deployment }), { ...this.#site, ...at });
     if (isSingle) {
       const explained = code === 'singlePoint' ? { ...evidence, ...this.#reasons() } : evidence;
       const tested = await this.#editing.fixer.forPods();

@@ -170,6 +170,7 @@ function guesses({ twin }: OpenTwin, site: DeploymentSite): readonly TwinFinding
 
 function restartAssumptions({ run }: OpenTwin, results: readonly RestartResult[]): readonly Fact[] {
   if (results.length === 0) return [fact('assumeStaysDown')];
+  if (results.every(({ guessed }) => guessed.includes('operator'))) return [];
   const { podStartMs } = supervisionOf(run.setup, run.setup.processes[0]);
   return [
     fact('assumeSmallDataset', { seconds: podStartMs / 1_000 }),

@@ -25,6 +25,8 @@ export interface ProjectOptions {
   readonly profiles?: readonly string[];
   /** Receives the passwords in the files. */
   readonly secrets?: Secrets;
+  /** The chart that the values files belong to, as `NAME` or `NAME@VERSION`. */
+  readonly chart?: string;
 }
 
 /** Matches a relevant key that one level of indentation too many has moved into an irrelevant block. */

@@ -31,6 +31,8 @@ export interface Process {
   readonly storage?: Storage | undefined;
   /** The key of a chart that would set `appendonly`. */
   readonly aofKey?: Tree | undefined;
+  /** Whether an operator sends CLUSTER FAILOVER TAKEOVER if the masters have no majority. */
+  readonly takesOver?: boolean | undefined;
   /** Absent if the files do not say what supervises the process. */
   readonly lifecycle?: Lifecycle | undefined;
 }

@@ -86,20 +86,3 @@ export function unlistedFiles(document: Tree, files: readonly SourceFile[]): rea
     .map(({ name }) => name)
     .filter((name) => !listed.some((one) => joinPath('', one) === joinPath('', name)));
 }
-
-/** Returns the folder of the Helm chart that a file is a template of, or null. */
-export function chartOfTemplate({ name }: SourceFile, files: readonly SourceFile[]): string | null {
-  const folder = /^(.*?)(?:^|\/)templates\//.exec(name)?.[1];
-  return files.some(
-    (file) => folderOf(file.name) === folder && baseName(file.name) === 'Chart.yaml',
-  )
-    ? (folder ?? null)
-    : null;
-}
-
-/** Whether a template creates servers, and does not merely refer to them. */
-export function deploysServers(template: string): boolean {
-  return /(?:redis|valkey)-(?:server|sentinel)|image:.*(?:redis|valkey)|kind: *(?:Redis|Valkey)|containerPort:.*(?:6379|redis|valkey)/i.test(
-    template,
-  );
-}

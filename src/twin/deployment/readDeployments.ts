@@ -21,16 +21,10 @@ import { isCompose } from './compose/ComposeFile.ts';
 import { composeStacks } from './compose/composeStacks.ts';
 import { readCompose } from './compose/readCompose.ts';
 import { linesIn } from './container/serverLines.ts';
+import { templateFacts, templatesIn } from './helmTemplates.ts';
 import { readManifests } from './kubernetes/readManifests.ts';
 import { kindOf, Resources } from './kubernetes/Resources.ts';
-import {
-  chartOfTemplate,
-  unlistedFiles,
-  deploysServers,
-  isKustomization,
-  otherTools,
-  toolOf,
-} from './otherTools.ts';
+import { unlistedFiles, isKustomization, otherTools, toolOf } from './otherTools.ts';
 import { isOperatorResource, readProducts } from './products/readProducts.ts';
 import { releasesOfResource } from './products/gitOps.ts';
 import { releasesOfValues } from './products/releases.ts';
@@ -81,8 +75,9 @@ async function readProject(
   project: Project,
   knowledge: ServerKnowledge,
 ): Promise<DeploymentFiles> {
+  const templates = templatesIn(files);
   const parsed = files
-    .filter((file) => toolOf(file) === null)
+    .filter((file) => toolOf(file) === null && !templates.skipped.has(file.name))
     .flatMap((file) => documentsOf(file, project));
   const unlisted = parsed.filter(isKustomization).flatMap((one) => unlistedFiles(one, files));
   const documents = parsed.filter(({ at }) => !unlisted.includes(at.file));
@@ -99,6 +94,7 @@ async function readProject(
   const { workloads, calls } = joinResolved(isSingle ? [deployed] : [deployed, scripts]);
   for (const { variants } of workloads.flatMap(membersOf))
     for (const { text } of variants.flat()) project.secrets.read(text);
+  project.facts.push(...templateFacts(templates, workloads.length > 0));
   project.facts.push(...otherTools(files, workloads.length > 0));
   const creations = calls.some(createsCluster) ? [] : files.flatMap(clusterCommandsIn);
   const deployments: ReadDeployment[] = [];
@@ -149,22 +145,11 @@ function usedFiles(documents: readonly Tree[], { used, layers }: Project): reado
 function documentsOf(file: ReadFile, project: Project): readonly Tree[] {
   const { name, text, readings, isFound } = file;
   const isNamed = /\.ya?ml$/i.test(name);
-  const chart = chartOfTemplate(file, project.files);
-  if (chart !== null && deploysServers(text))
-    throw new Refusal('refuseChart', { file: name, line: 1 }, { folder: chart || '.' });
   const isOther = readings.length > 0 && !readings.some(({ kind }) => kind === 'deployment');
   const cleaned =
-    chart !== null || (isOther && !isNamed)
-      ? null
-      : (cleanYaml(text) ?? (isNamed && !isOther ? text : null));
+    isOther && !isNamed ? null : (cleanYaml(text) ?? (isNamed && !isOther ? text : null));
   if (cleaned === null) return [];
   try {
-    const template = /^[^#\n]*\{\{-? {0,9}(?:\.Values\.|include ")/m.exec(cleaned);
-    if (template !== null && /^kind: *(?:StatefulSet|Deployment|Redis|Valkey)/m.test(cleaned))
-      throw new Refusal('refuseTemplate', {
-        file: name,
-        line: cleaned.slice(0, template.index).split('\n').length,
-      });
     const documents = parseYaml(name, cleaned, project.budget);
     for (const document of documents) markDocument(document, project.secrets);
     project.used.set(name, cleaned);

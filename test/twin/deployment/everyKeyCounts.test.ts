@@ -97,7 +97,7 @@ async function resultOf(text: string) {
     facts.push(...problemsOf(gathered), ...assumptions);
     return { setup, crowds, machines: members.map(machineOf) };
   });
-  const known = facts.filter(({ code }) => code !== 'unknownKey');
+  const known = facts.filter(({ code }) => !/^(?:unknown|ignored|misplaced)Key$/.test(code));
   return {
     twins,
     problems: facts.filter(({ severity }) => severity !== undefined).map(({ code }) => code),
@@ -112,7 +112,7 @@ async function resultOf(text: string) {
 test.each(Object.entries(VALID_FILES))('no relevant key is passed over: %s', async (_, source) => {
   const before = await resultOf(stringify(valuesOf(source), OPTIONS));
   expect(before.twins).toMatchObject([{ setup: expect.anything() }]);
-  expect(before.problems.filter((code) => code.startsWith('unknown'))).toEqual([]);
+  expect(before.problems.filter((code) => /^unknown(?!Operator)/.test(code))).toEqual([]);
 
   const property = fc.asyncProperty(editsOf(source), async ({ key, text }) => {
     const after = await resultOf(text).catch((thrown: unknown) => {

@@ -90,6 +90,19 @@ describe('a preStop hook', () => {
     expect({ ...first, codes }).toMatchObject({ preStop, preStopSleepMs, codes: [] });
   });
 
+  test.each([
+    [`${FAILOVER}; ${WAIT}`, 'own', 'demoted'],
+    [
+      `redis-cli client pause 9000; ${FAILOVER.replace('-p', '-h sentinels -p')}`,
+      'any',
+      'requested',
+    ],
+  ])('%s asks the Sentinel %s, and ends at %s', async (script, preStopSentinel, preStopUntil) => {
+    const { first } = await read(statefulSet({ lifecycle: { preStop: exec(script) } }));
+
+    expect(first).toMatchObject({ preStopSentinel, preStopUntil });
+  });
+
   test.each(['/hooks/stop.sh', 'kubectl label pod db-0 role-', 'redis-cli flushall'])(
     '%s is not understood',
     async (script) => {
@@ -141,6 +154,22 @@ describe('a pod', () => {
     );
 
     expect([first.startRole, first.guessed]).toEqual([startRole, guessed]);
+  });
+
+  test('has the waits of its controller and of its readiness probe', async () => {
+    const readinessProbe = { tcpSocket: { port: 6379 }, successThreshold: 3 };
+    const { first } = await read(statefulSet({ readinessProbe }, {}, { minReadySeconds: 30 }));
+
+    expect(first).toMatchObject({ minReadyMs: 30_000, readiness: { successes: 3 } });
+  });
+
+  test('retries the master for as long as its script sleeps before it requests a failover', async () => {
+    const script = `m=$(redis-cli -h s sentinel get-master-addr-by-name m)
+      redis-cli -h $m ping || { sleep 7; redis-cli -h s sentinel failover m; sleep 10; }
+      exec redis-server`;
+    const { first } = await read(statefulSet({ command: ['sh', '-c', script] }));
+
+    expect(first).toMatchObject({ startRole: 'sentinel-failover', startRetryMs: 7_000 });
   });
 
   test('has its grace period and its memory limit', async () => {

@@ -4,9 +4,11 @@ import { WRITER } from './cases.ts';
 
 export class Client {
   readonly port: number;
+  readonly host: string;
   #redis: Redis | null = null;
 
-  constructor(port: number) {
+  constructor(port: number, host = '127.0.0.1') {
+    this.host = host;
     this.port = port;
   }
 
@@ -34,7 +36,7 @@ export class Client {
   }
 
   #connect(): Redis {
-    const redis = new Redis(this.port, '127.0.0.1', {
+    const redis = new Redis(this.port, this.host, {
       commandTimeout: WRITER.timeoutMs,
       disconnectTimeout: 0,
       retryStrategy: () => null,

@@ -108,9 +108,12 @@ export function* awaitFailover({ sentinel, names, servers }: AwaitFailoverJob): 
     const master = yield* masterAccordingTo(sentinel, name);
     return master !== null && !servers.some((server) => isAt(server, master));
   };
-  for (const name of names)
-    if (!(yield* isElsewhere(name)))
-      yield* awaitHandOver(SENTINEL_WAIT_MS, () => isElsewhere(name));
+  for (const name of names) {
+    if (yield* isElsewhere(name)) continue;
+    yield* awaitHandOver(SENTINEL_WAIT_MS, () => isElsewhere(name));
+    // The real hook polls only once a second, which almost always lets the Sentinel tell the others first.
+    yield* sleep(POLL_MS);
+  }
 }
 
 function* awaitHandOver(forMs: number, isDone: () => Script<boolean>): Script<HandOverResult> {

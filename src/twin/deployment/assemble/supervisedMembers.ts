@@ -18,7 +18,7 @@ const CODES: Readonly<Record<GuessedPart, string>> = {
   preStop: 'unknownHook',
   startRole: 'unknownStart',
   files: 'unknownFolder',
-  operator: 'unknownRestart',
+  operator: 'unknownOperator',
 };
 
 export function supervisedMembers(
@@ -44,7 +44,7 @@ export function supervisedMembers(
 }
 
 export function lifecycleFacts(deployment: Deployment, chosen: Chosen): readonly Fact[] {
-  return membersIn(deployment).flatMap((member) => {
+  const facts = membersIn(deployment).flatMap((member) => {
     const { name } = member.workload;
     const unknown = guessesOf(member, chosen).flatMap(({ part, at }) => {
       const isProbe = CODES[part] === 'unknownProbe';
@@ -55,6 +55,25 @@ export function lifecycleFacts(deployment: Deployment, chosen: Chosen): readonly
       ? [...unknown, fact('assumeOtherServerUp', { name })]
       : unknown;
   });
+  return [...facts, ...operatorFacts(deployment, chosen)];
+}
+
+/**
+ * A server with an append-only file on a persistent volume returns with its data, whatever its
+ * operator does. Any other server may replace the data of its replicas, unless the operator prevents it.
+ */
+function operatorFacts(deployment: Deployment, chosen: Chosen): readonly Fact[] {
+  const servers = membersIn(deployment).filter(isServer);
+  const exposed = servers.find((member) => {
+    const { lifecycle, storage } = member.process;
+    const hasAof = valueOf(chosen.get(member) ?? [], 'appendonly')?.toLowerCase() === 'yes';
+    const isOperated = lifecycle?.guesses?.some(({ part }) => part === 'operator');
+    return isOperated && !(hasAof && storage?.volume === 'persistent');
+  });
+  if (exposed === undefined || servers.length < 2) return [];
+  const { process, workload } = exposed;
+  const { name } = workload;
+  return [problemAt('warning', CODES.operator, name, process.storage?.at ?? process.at, { name })];
 }
 
 /** A rollout begins with the last pod, so it replaces the pods that have only a Sentinel at its end. */

@@ -21,7 +21,7 @@ const IRRELEVANT = `x-* annotations attach blkio_config cap_* cgroup* cpu* crede
   expose extends extra_hosts external_links gpus group_add healthcheck init ipc isolation label* links logging log_* mac_address
   mem_reservation mem_swappiness memswap_limit oom_* pid pids_limit platform privileged profiles pull_* read_only runtime
   security_opt shm_size stdin_open stop_signal storage_opt sysctls tmpfs tty ulimits user userns_mode uts networks ports
-  deploy.labels deploy.restart_policy.delay deploy.restart_policy.max_attempts deploy.restart_policy.window
+  deploy.labels deploy.restart_policy.max_attempts deploy.restart_policy.window
   deploy.*_config deploy.endpoint_mode deploy.resources.reservations
   deploy.resources.limits.cpus deploy.resources.limits.pids`;
 
@@ -112,7 +112,6 @@ function readService(name: string, service: Tree, stack: Stack): Resolved {
     facts: [
       ...facts,
       ...(isGlobal ? [guessedCount(name, service, copies)] : []),
-      ...(isSwarm ? [fact('assumeSwarmRestart')] : []),
       ...unsetVariables(service, compose),
       ...unknownKeys(name, service.ignore(IRRELEVANT)),
     ],

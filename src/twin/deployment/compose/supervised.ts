@@ -14,11 +14,14 @@ const POLICIES: readonly (readonly [RegExp, Supervision['restart']])[] = [
   [/^on-failure(?::\d+)?$/, 'on-failure'],
   [/^(?:no|none|false)$/, 'never'],
 ];
+const SWARM_DELAY_MS = 5_000;
 const UNITS_MS: Readonly<Record<string, number>> = { us: 1e-3, ms: 1, s: 1e3, m: 6e4, h: 3.6e6 };
 
 /** Compose restarts a container with its files, whereas Swarm replaces it by a new one. */
 export function supervised(container: Container, service: Tree, isSwarm: boolean): Container {
   const gracePeriodMs = service.get('stop_grace_period').read(durationMs);
+  // Only Swarm uses the delay.
+  const delayMs = service.get('deploy.restart_policy.delay').read(durationMs) ?? SWARM_DELAY_MS;
   const own: Storage = {
     at: service.at,
     volume: isSwarm ? 'none' : 'ephemeral',
@@ -35,6 +38,7 @@ export function supervised(container: Container, service: Tree, isSwarm: boolean
     supervision: {
       supervisor: 'docker',
       restart: restartOf(service, isSwarm),
+      ...(isSwarm && { restartDelayMs: Math.max(1, delayMs) }),
       ...(gracePeriodMs !== undefined && { gracePeriodMs }),
     },
   };

@@ -16,6 +16,8 @@ import { launchOf, linesOfFile } from './serverLines.ts';
 export interface Outcome {
   readonly launches: Launch[];
   readonly calls: Omit<ClientCall, 'isCertain'>[];
+  /** The seconds of each `sleep`, with the number of calls before it. */
+  readonly sleeps: { readonly seconds: number; readonly calls: number }[];
   /** The scripts that were not provided or could not be evaluated. */
   readonly unread: { readonly name: string; readonly at: Place; readonly isInvalid: boolean }[];
   /** Whether the main process has ended after starting a server as a daemon. */
@@ -87,7 +89,7 @@ function storageOf({ project: { unknowns }, substitute }: PodStart): Storage {
 }
 
 function noOutcome(): Outcome {
-  return { launches: [], calls: [], unread: [], hasEnded: false };
+  return { launches: [], calls: [], sleeps: [], unread: [], hasEnded: false };
 }
 
 function runInitContainers(
@@ -201,6 +203,7 @@ class Run {
     if (/^(?:redis|valkey)-(?:server|sentinel)$/.test(name)) return (call) => this.#start(call, []);
     if (/^(?:redis|valkey)-(?:cli|trib(?:\.rb|\.py)?)$/.test(name))
       return (call) => this.#send(call);
+    if (name === 'sleep') return (call) => this.#sleep(call);
     if (name === 'ruby') return (call) => runArguments(call.shell, call.args, call);
     if (name === 'docker-entrypoint.sh' && (family === 'official' || !path.includes('/')))
       return officialEntrypoint;
@@ -235,6 +238,12 @@ class Run {
       { ...call, args },
       hasFile ? linesOfFile(shell, '/redis-stack.conf', shell.at) : [],
     );
+  }
+
+  #sleep(call: Call): ReturnType<Program> {
+    const { sleeps, calls } = this.outcome;
+    sleeps.push({ seconds: Number.parseFloat(call.args[0] ?? '') || 0, calls: calls.length });
+    return commonProgram('sleep')?.(call) ?? 0;
   }
 
   #send(call: Call): ReturnType<Program> {

@@ -3,9 +3,19 @@ import { NODES_MAX } from '../../../protocol/limits.ts';
 import type { Fact } from '../../texts/TextReading.ts';
 import { imageOf } from '../container/images.ts';
 import { leftOut, startPod, type StartedPod } from '../container/startPod.ts';
+import { secondsAt } from '../lifecycle/readProbe.ts';
+import { delayedPodStartMs, isSplitBrainFix } from '../lifecycle/splitBrainFix.ts';
 import { ASSUMED_MACHINES, checkedCount, unknownKeys, type Project } from '../Project.ts';
+import { unexaminedChart } from '../products/renderedChart.ts';
 import { problemAt } from '../Refusal.ts';
-import { joinResolved, type Placement, type Pod, type Resolved } from '../Workload.ts';
+import {
+  joinLifecycles,
+  joinResolved,
+  type Placement,
+  type Pod,
+  type Process,
+  type Resolved,
+} from '../Workload.ts';
 import type { Tree } from '../yaml/Tree.ts';
 import { podContainers } from './podContainers.ts';
 import { podPlacement } from './podPlacement.ts';
@@ -17,7 +27,7 @@ const CONTROLLERS =
 const NO_SERVERS =
   /Job$|^(?:ControllerRevision|CustomResourceDefinition|Application.*|Helm.*|Kustomization|Image.*|Workflow.*|Task|)$/;
 const IRRELEVANT = `apiVersion kind metadata status spec.selector spec.serviceName spec.podManagementPolicy spec.*trategy
-  spec.revisionHistoryLimit spec.minReadySeconds spec.progressDeadlineSeconds spec.persistentVolumeClaimRetentionPolicy
+  spec.revisionHistoryLimit spec.progressDeadlineSeconds spec.persistentVolumeClaimRetentionPolicy
   spec.triggers spec.template.metadata`;
 const IRRELEVANT_IN_POD = `activeDeadlineSeconds automountServiceAccountToken dns* enableServiceLinks ephemeralContainers hostAliases hostIPC
   hostPID hostUsers imagePullSecrets os overhead preemptionPolicy priority* readinessGates resourceClaims runtimeClassName
@@ -180,6 +190,7 @@ function readWorkload(
     const [container] = podContainers({ ...first, resources, project }).containers;
     if (container !== undefined && kindOf(owner) !== 'Job')
       project.facts.push(...leftOut({ ...container, name }, false));
+    project.facts.push(...proxyFacts(name, first));
     return { workloads: [], calls: pilot.calls };
   }
   const count = owner.get('spec.replicas');
@@ -235,12 +246,39 @@ function podOf(
       nameOf(owner),
     ].filter((one) => one !== ''),
     labels,
-    processes,
+    processes: processes.map((one) => inPod(one, name, owner, spec)),
     machine,
     namespace: namespaceOf(owner),
     hasHostNetwork: spec.get('hostNetwork').flag() === true,
     hasOwnService: own.some((one) => isOwnService(one, owner)),
   };
+}
+
+/** Adds what the controller, the pod's other containers and the chart's version mean for a restart. */
+function inPod(process: Process, name: string, owner: Tree, spec: Tree): Process {
+  const minReadyMs = secondsAt(owner.get('spec.minReadySeconds'));
+  if (process.lifecycle === undefined) return process;
+  const options = {
+    ...(minReadyMs !== undefined && { minReadyMs }),
+    ...(spec.get('containers').items.some(isSplitBrainFix) && {
+      podStartMs: delayedPodStartMs(spec.get('terminationGracePeriodSeconds')),
+    }),
+  };
+  const guesses = unexaminedChart(name, owner, spec) ? [{ part: 'startRole' } as const] : [];
+  return { ...process, lifecycle: joinLifecycles([process.lifecycle, { options, guesses }]) };
+}
+
+/** The clients of a proxy cannot reach the servers behind it while its only pod is down. */
+function proxyFacts(name: string, { owner, spec }: Instance): readonly Fact[] {
+  const count = owner.get('spec.replicas');
+  const isProxy = spec
+    .get('containers')
+    .items.some((one) => /(?:^|\/)haproxy(?:[:@]|$)/.test(one.get('image').peek));
+  const isSingle =
+    /^(?:Deployment|StatefulSet)$/.test(kindOf(owner)) && (count.isEmpty || count.peek === '1');
+  return isProxy && isSingle && /redis|valkey/i.test(name)
+    ? [problemAt('error', 'oneProxy', name, count.at, { name, key: count.path })]
+    : [];
 }
 
 /** @param service a Service that selects the pod */
@@ -274,7 +312,7 @@ function factsOf(
   instances: readonly Instance[],
   resources: Resources,
 ): readonly Fact[] {
-  const [{ owner, running }] = instances as [Instance];
+  const [{ owner, spec, running }] = instances as [Instance];
   const scalers = [
     ...resources.ofKind('HorizontalPodAutoscaler', owner),
     ...resources.ofKind('ScaledObject', owner),
@@ -303,6 +341,7 @@ function factsOf(
         ]
       : []),
     ...stopped,
+    ...[unexaminedChart(name, owner, spec) ?? []].flat(),
     ...[...new Set(instances.map((one) => one.owner))].flatMap((one) =>
       unknownKeys(name, one.ignore(IRRELEVANT)),
     ),

@@ -1,6 +1,10 @@
 /** Finds how the only process of a container is probed and stopped, and what it does when it returns. */
 import { isSentinel } from '../../../protocol/deployment.ts';
-import { PROBE_KINDS, type Volume } from '../../../protocol/supervisor/Supervision.ts';
+import {
+  PROBE_KINDS,
+  SUPERVISION_MS_MAX,
+  type Volume,
+} from '../../../protocol/supervisor/Supervision.ts';
 import { monitorsIn, portOf, replicaofIn } from '../assemble/Member.ts';
 import { storageAt, type Container } from '../container/Container.ts';
 import { imageOf } from '../container/images.ts';
@@ -77,7 +81,9 @@ function startOf(process: Process, outcomes: readonly Outcome[]): Lifecycle {
   if (sends(/^get-(?:master|primary)-addr-by-name$/)) {
     // Such a script requests a failover if the master that the Sentinels name does not answer.
     const replacesMaster = !isSentinel(process) && sends(/^failover$/) && sends(/^ping$/);
-    return { options: { startRole: replacesMaster ? 'sentinel-failover' : 'sentinel' }, guesses };
+    const startRetryMs = Math.min(SUPERVISION_MS_MAX, Math.max(0, ...outcomes.map(retryMsOf)));
+    const startRole = replacesMaster ? 'sentinel-failover' : 'sentinel';
+    return { options: { startRole, ...(startRetryMs > 0 && { startRetryMs }) }, guesses };
   }
   const masters = variants.map((lines) =>
     isSentinel(process) ? monitorsIn(lines)[0]?.text.split(/\s+/)[3] : replicaofIn(lines)?.text,
@@ -88,4 +94,13 @@ function startOf(process: Process, outcomes: readonly Outcome[]): Lifecycle {
     options: { startRole: 'configured' },
     guesses: !isUnread && (isSearched || sends(REPAIR)) ? [{ part: 'startRole', at }] : guesses,
   };
+}
+
+/** The time that a script sleeps between its first PING and its request for a failover. */
+function retryMsOf({ calls, sleeps }: Outcome): number {
+  const [ping = -1, failover = -1] = ['ping', 'failover'].map((word) =>
+    calls.findIndex(({ args }) => args.some((arg) => arg.toLowerCase() === word)),
+  );
+  const between = sleeps.filter((one) => ping >= 0 && one.calls > ping && one.calls <= failover);
+  return Math.round(between.reduce((sum, { seconds }) => sum + seconds, 0) * 1_000);
 }

@@ -1,6 +1,10 @@
 /** Reads a preStop hook. A command is classified by what it does when its server is a master. */
 import { isSentinel } from '../../../protocol/deployment.ts';
-import { SUPERVISION_MS_MAX, type PreStopHook } from '../../../protocol/supervisor/Supervision.ts';
+import {
+  SUPERVISION_MS_MAX,
+  type HookEnd,
+  type PreStopHook,
+} from '../../../protocol/supervisor/Supervision.ts';
 import type { Programs } from '../container/runContainer.ts';
 import type { Lifecycle } from '../Workload.ts';
 import type { Tree } from '../yaml/Tree.ts';
@@ -14,19 +18,26 @@ type Step = string | number | null;
 const FAILOVER = /^(?:sentinel|cluster) failover/;
 const QUERY =
   /^(?:ping|role|info|cluster (?:info|nodes|myid|replicas|slaves)|sentinel (?:get-|master))/;
+const ASKS_SENTINEL = /^sentinel (?:get-|master)/;
 /** SIGTERM makes a server save and exit too, so the simulation leaves these commands out. */
 const OTHER = /^(?:client pause|(?:bg|last|acl )?save|shutdown)/;
 
 /** A hook that is not understood is simulated as no hook. */
 export function readHook(key: Tree, target: Target): Lifecycle {
-  const hook = (preStop: PreStopHook, preStopSleepMs = 0): Lifecycle => ({
-    options: { preStop, preStopSleepMs },
-  });
+  const hosts = new Set<boolean | null>();
+  const hook = (
+    preStop: PreStopHook,
+    preStopSleepMs = 0,
+    preStopUntil: HookEnd = 'auto',
+  ): Lifecycle => {
+    const preStopSentinel = hosts.size === 1 && hosts.has(true) ? 'own' : 'any';
+    return { options: { preStop, preStopSleepMs, preStopSentinel, preStopUntil } };
+  };
   if (key.ignore().isEmpty) return hook('none');
   if (key.has('sleep')) return hook('none', secondsAt(key.get('sleep.seconds')));
   const runs = execute(key.get('exec.command'), target, () => {
     const steps: Step[] = [];
-    return [recording(steps), steps];
+    return [recording(steps, hosts), steps];
   });
   const paths = runs.map(({ log }) => log);
   const isKnown = (step: Step): boolean =>
@@ -34,12 +45,22 @@ export function readHook(key: Tree, target: Target): Lifecycle {
   if (!key.has('exec') || runs.some(({ isUnread }) => isUnread) || !paths.flat().every(isKnown))
     return { ...hook('none'), guesses: [{ part: 'preStop', at: key.at }] };
   // A Sentinel's hook that queries anything keeps the Sentinel running during the failover.
-  if (isSentinel(target) && paths.flat().some(is(QUERY))) return hook('failover');
+  if (isSentinel(target) && paths.flat().some(is(QUERY)))
+    return hook('failover', 0, paths.flat().some(is(ASKS_SENTINEL)) ? 'announced' : 'auto');
   const steps = paths.find((path) => path.some(is(FAILOVER)));
   if (steps === undefined) return hook('none', sleepMsIn(paths[0] ?? []));
   const later = steps.slice(steps.findIndex(is(FAILOVER)));
-  if (!later.some(is(QUERY))) return hook('failover-without-wait', sleepMsIn(later));
-  return hook(steps.some(is(/^(?:client pause|cluster)/)) ? 'failover' : 'failover-without-pause');
+  const isPaused = steps.some(is(/^client pause/));
+  if (steps.some(is(/^cluster failover/)))
+    return later.some(is(QUERY))
+      ? hook('failover')
+      : hook('failover-without-wait', sleepMsIn(later));
+  if (!later.some(is(QUERY)))
+    return isPaused
+      ? hook('failover', sleepMsIn(later), 'requested')
+      : hook('failover-without-wait', sleepMsIn(later));
+  const until = later.some(is(ASKS_SENTINEL)) ? 'auto' : 'demoted';
+  return hook(isPaused ? 'failover' : 'failover-without-pause', 0, until);
 }
 
 function is(pattern: RegExp): (step: Step) => boolean {
@@ -51,8 +72,12 @@ function sleepMsIn(steps: readonly Step[]): number {
   return Math.min(SUPERVISION_MS_MAX, Math.round(seconds * 1_000));
 }
 
-/** The server is a master until the hook has requested a failover. */
-function recording(steps: Step[]): Programs {
+/**
+ * The server is a master until the hook has requested a failover.
+ *
+ * @param hosts receives, for each SENTINEL FAILOVER, whether it goes to the hook's own pod
+ */
+function recording(steps: Step[], hosts: Set<boolean | null>): Programs {
   return (name, usual) => {
     if (usual === undefined) steps.push(null);
     if (name === 'sleep')
@@ -63,6 +88,7 @@ function recording(steps: Step[]): Programs {
     if (!CLIENT.test(name)) return usual;
     return (call) => {
       const { command, isLocal } = requestOf(call);
+      if (command.startsWith('sentinel failover')) hosts.add(isLocal);
       // A master rejects CLUSTER FAILOVER, which must be sent to its replica.
       if (!isLocal || !command.startsWith('cluster failover')) steps.push(command);
       return answer(call, steps.some(is(FAILOVER)) ? 'replica' : 'master');

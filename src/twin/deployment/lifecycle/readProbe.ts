@@ -36,9 +36,12 @@ export function secondsAt(key: Tree): number | undefined {
 /** Applies the timing that a probe states. Apart from the delay, 0 means the default of Kubernetes. */
 export function withTiming(probe: Probe, key: Tree): Probe {
   const usual = probeOf(probe.check);
-  const failures = key.ignore('successThreshold termination*').get('failureThreshold').count();
+  const failures = key.ignore('termination*').get('failureThreshold').count();
+  const { successes: own = 1, ...rest } = probe;
+  const successes = Math.min(PROBE_FAILURES_MAX, key.get('successThreshold').count() ?? own);
   return {
-    check: probe.check,
+    ...rest,
+    ...(successes > 1 && { successes }),
     initialDelayMs: secondsAt(key.get('initialDelaySeconds')) ?? probe.initialDelayMs,
     periodMs: (secondsAt(key.get('periodSeconds')) ?? probe.periodMs) || usual.periodMs,
     timeoutMs: (secondsAt(key.get('timeoutSeconds')) ?? probe.timeoutMs) || usual.timeoutMs,

@@ -16,6 +16,15 @@ import type {
   Workload,
 } from '../Workload.ts';
 import type { Tree } from '../yaml/Tree.ts';
+import type { ChartRow } from './charts.table.ts';
+import {
+  isBefore,
+  matchOf,
+  rangesText,
+  type ChartVersion,
+  type VersionRanges,
+} from './chartVersion.ts';
+import { ignoredKeys } from './ignoredKeys.ts';
 
 /** One installation of a chart, or one resource of an operator. */
 export interface Release {
@@ -29,8 +38,19 @@ export interface Release {
   readonly resources: Resources;
   /** The name of a subchart, which replaces the chart's name in the labels of its pods. */
   readonly alias?: string | undefined;
-  /** The chart's major version, if the files state it. */
-  readonly version?: number | undefined;
+  /** Absent if the files pin no version of the chart. */
+  readonly version?: ChartVersion | undefined;
+  /** Whether the files or an option name the chart, so that it was not recognized by its keys alone. */
+  readonly isNamed?: boolean;
+}
+
+/** A chart, as one release uses it. */
+export interface ChartUse {
+  readonly row: ChartRow;
+  /** The top-level blocks of the values that are in use. */
+  readonly blocks: readonly string[];
+  /** The versions that have the described scripts, if they are fewer than those of the row. */
+  readonly versions?: VersionRanges;
 }
 
 export type Labels = readonly (readonly [string, string | null])[];
@@ -54,10 +74,22 @@ export class Product {
   readonly facts: Fact[] = [];
   readonly label: string;
   readonly #defaults = new Set<string>();
+  readonly #chart: ChartUse | undefined;
 
-  constructor(label: string, release: Release) {
+  /** @param chart absent for an operator */
+  constructor(label: string, release: Release, chart?: ChartUse) {
     this.label = label;
     this.release = release;
+    this.#chart = chart;
+  }
+
+  /** Whether the chart's scripts are those that `lifecycles.table.ts` describes. */
+  get isExamined(): boolean {
+    return matchOf(this.release.version, this.#versions) !== 'outside';
+  }
+
+  get #versions(): VersionRanges {
+    return this.#chart?.versions ?? this.#chart?.row.versions ?? [];
   }
 
   /** The password stands for any that the product generates or takes from a Secret. */
@@ -169,7 +201,10 @@ export class Product {
   /** Reads an image that is given as `repository` and `tag`. */
   image(key: Tree, fallback: 'redis' | 'valkey'): string {
     const name = /valkey/.test(key.ignore().get('repository').peek) ? 'valkey' : fallback;
-    return `${name}:${key.get('tag').peek || 'latest'}`;
+    const { version } = this.release;
+    const tags = name === fallback ? Object.entries(this.#chart?.row.tags ?? {}) : [];
+    const own = tags.findLast(([first]) => version?.allowed && !isBefore(version, first))?.[1];
+    return `${name}:${key.get('tag').peek || (own ?? 'latest')}`;
   }
 
   process(
@@ -201,6 +236,7 @@ export class Product {
       fact('assumeProduct', { product }),
       ...(defaults === '' ? [] : [fact('assumeProductDefaults', { product, values: defaults })]),
       ...this.facts,
+      ...this.#chartFacts(),
       ...unknownKeys(name, values),
     ];
     const workloads = sets
@@ -228,6 +264,23 @@ export class Product {
         };
       });
     return { workloads, calls: [] };
+  }
+
+  #chartFacts(): readonly Fact[] {
+    if (this.#chart === undefined) return [];
+    const { name, version } = this.release;
+    const params = {
+      product: this.label,
+      version: version?.text ?? '',
+      versions: rangesText(this.#versions),
+    };
+    const match = matchOf(version, this.#versions);
+    return [
+      version !== undefined && match === 'outside'
+        ? problemAt('warning', 'unknownChartVersion', name, version.at, params)
+        : fact(match === 'inside' ? 'assumeLifecycle' : 'assumeChartVersion', params),
+      ...ignoredKeys(this.label, this.release, this.#chart.row, this.#chart.blocks),
+    ];
   }
 
   #nameOf(suffix: string): string {

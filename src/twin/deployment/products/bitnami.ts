@@ -1,5 +1,6 @@
 /** Bitnami's redis and valkey charts. Source: their templates, at versions 23.1.1 and 4.0.2. */
 import { holdsData } from '../../../protocol/deployment.ts';
+import { fact } from '../../texts/TextReading.ts';
 import type { Line, Process, Resolved, Size } from '../Workload.ts';
 import { setKeys, type Setting } from '../yaml/setKeys.ts';
 import type { Tree } from '../yaml/Tree.ts';
@@ -10,6 +11,8 @@ import {
   bitnamiPlacement,
   IRRELEVANT,
 } from './bitnamiPods.ts';
+import { CHARTS, WITH_SENTINEL } from './charts.table.ts';
+import { chartVersionOf, isBefore } from './chartVersion.ts';
 import { LIFECYCLES, type LifecycleRow } from './lifecycles.table.ts';
 import { claimUnlessOff, withLifecycle } from './productLifecycle.ts';
 import { ignoreIfOff, isLeftOn, isRemoved, Product, type PodSet, type Release } from './Product.ts';
@@ -36,7 +39,7 @@ function keysOf({ values, version }: Release, chart: Keys['chart']): Keys {
     values.has('cluster.slaveCount', 'cluster.enabled', 'slave') &&
     !values.has('architecture', 'replica');
   const master = chart === 'redis' ? 'master' : 'primary';
-  return chart === 'redis' && (version === undefined ? hasOldKeys : version < 14)
+  return chart === 'redis' && (version?.allowed ? isBefore(version, '14') : hasOldKeys)
     ? {
         chart,
         master,
@@ -60,13 +63,17 @@ function keysOf({ values, version }: Release, chart: Keys['chart']): Keys {
 export function bitnami(release: Release, chart: Keys['chart']): Resolved {
   const { values } = release;
   const keys = keysOf(release, chart);
-  const product = new Product(`bitnami/${chart}`, release);
   const isOld = keys.replica === 'slave';
   const architecture = values.get(isOld ? 'cluster.enabled' : 'architecture');
   const isStandalone = isOld
     ? architecture.flag() === false
     : architecture.oneOf('standalone', 'replication') === 'standalone';
   const hasSentinel = values.get('sentinel.enabled').flag() === true && !isStandalone;
+  const product = new Product(`bitnami/${chart}`, isOld ? withOldVersion(release) : release, {
+    row: CHARTS[chart],
+    blocks: [...(hasSentinel ? ['replica', 'sentinel'] : [keys.master, 'replica']), 'auth'],
+    ...(hasSentinel && { versions: WITH_SENTINEL[chart] }),
+  });
   const countKey = values.get(keys.replicaCount);
   const count = isStandalone ? 0 : product.count(countKey, isOld ? 2 : 3, 1);
   if (!isOld) checkSwitches(product, isStandalone, hasSentinel);
@@ -99,6 +106,11 @@ export function bitnami(release: Release, chart: Keys['chart']): Resolved {
     ]);
   };
   return product.finish(sets, resize);
+}
+
+/** Values with the old keys work only with an old chart, even if they pin no version. */
+function withOldVersion(release: Release): Release {
+  return { ...release, version: release.version ?? chartVersionOf('<14', release.values.at) };
 }
 
 /** The chart refuses Sentinel without replication, and its templates fail on some null switches. */
@@ -146,7 +158,7 @@ function podSet(
   const { release } = product;
   const image = product.image(release.values.get('image'), keys.chart);
   const hasPresets =
-    keys.replica !== 'slave' && (keys.chart === 'valkey' || (release.version ?? Infinity) >= 19);
+    keys.replica !== 'slave' && (keys.chart === 'valkey' || !isBefore(release.version, '19'));
   const server = supervise({
     ...product.process('server', image, lines, bitnamiMemory(product, block, hasPresets)),
     storage: claimUnlessOff(block.get('persistence.enabled')),
@@ -166,7 +178,10 @@ function masters(product: Product, keys: Keys): PodSet {
   const count = block.get(keys.chart === 'redis' ? 'count' : 'replicaCount').count() ?? 1;
   const at = values.get(values.has('sentinel.enabled') ? 'sentinel.enabled' : 'architecture').at;
   const supervise = (server: Process): Process =>
-    withLifecycle(product, server, LIFECYCLES.bitnamiMaster, bitnamiKeys(block));
+    withLifecycle(product, server, LIFECYCLES.bitnamiMaster, {
+      ...bitnamiKeys(block),
+      minReady: block.get('minReadySeconds'),
+    });
   return {
     ...podSet(product, keys, block, keys.master, serverLines(product, keys, block), supervise),
     count,
@@ -184,6 +199,7 @@ function replicas(product: Product, keys: Keys, count: number): PodSet {
   const supervise = (server: Process): Process =>
     withLifecycle(product, server, LIFECYCLES.bitnamiReplica, {
       ...bitnamiKeys(block),
+      minReady: block.get('minReadySeconds'),
       own: { options: {}, probesOthers: true },
     });
   return {
@@ -199,21 +215,21 @@ function inNode(product: Product, keys: Keys, process: Process): Process {
   const { values } = product.release;
   const sentinel = values.get('sentinel');
   const isServer = holdsData(process);
-  const { version, options } = isServer ? LIFECYCLES.bitnamiNode : LIFECYCLES.bitnamiSentinel;
+  const { options } = isServer ? LIFECYCLES.bitnamiNode : LIFECYCLES.bitnamiSentinel;
   const checksSync = sentinel.get('replicaSyncCheck').flag() && keys.chart === 'redis';
   const waits = isLeftOn(sentinel.get(`${keys.chart}ShutdownWaitFailover`));
   const row: LifecycleRow = {
-    version,
     options: {
       ...options,
       ...(!isLeftOn(values.get('useHostnames')) && { address: 'ip' }),
       ...(isServer && checksSync && { readiness: { ...options.readiness, check: 'sync' } }),
-      ...(isServer && !waits && { preStop: 'failover-without-wait' }),
+      ...(isServer && !waits && { preStopUntil: 'requested' }),
     },
   };
   return withLifecycle(product, process, row, {
     ...bitnamiKeys(isServer ? values.get(keys.replica) : sentinel),
     grace: sentinel.get('terminationGracePeriodSeconds'),
+    minReady: values.get(keys.replica).get('minReadySeconds'),
   });
 }
 
@@ -224,6 +240,7 @@ function nodes(product: Product, keys: Keys, count: number): PodSet {
     values.get(keys.replica),
     values.get('sentinel').ignore(IRRELEVANT_FOR_SENTINEL),
   ];
+  product.facts.push(fact('assumeHookRace'));
   const name = sentinel.get(`${keys.master}Set`).text() ?? `my${keys.master}`;
   const set = podSet(
     product,
@@ -261,6 +278,11 @@ function nodes(product: Product, keys: Keys, count: number): PodSet {
     keys,
     product.process('sentinel', servers[0]?.image ?? '', lines, bitnamiMemory(product, sentinel)),
   );
+  const probes = [...servers, monitor].flatMap(({ lifecycle }) => [
+    lifecycle?.options.startup,
+    lifecycle?.options.readiness,
+  ]);
+  if (!probes.some(Boolean)) product.facts.push(fact('assumeOtherSentinel'));
   const processes = (ordinal: number) => [
     ...servers.map((one) => product.inRole(one, 'node', ordinal)),
     monitor,

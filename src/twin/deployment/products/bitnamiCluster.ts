@@ -9,6 +9,7 @@ import {
   bitnamiPlacement,
   IRRELEVANT,
 } from './bitnamiPods.ts';
+import { CHARTS } from './charts.table.ts';
 import { LIFECYCLES } from './lifecycles.table.ts';
 import { claimUnlessOff, withLifecycle } from './productLifecycle.ts';
 import { helmText, ignoreIfOff, isLeftOn, isRemoved, Product, type Release } from './Product.ts';
@@ -34,7 +35,10 @@ function appendonlyOf(key: Tree, name: 'redis' | 'valkey'): string {
 
 export function bitnamiCluster(release: Release, name: 'redis' | 'valkey'): Resolved {
   const { values } = release;
-  const product = new Product(`bitnami/${name}-cluster`, release);
+  const product = new Product(`bitnami/${name}-cluster`, release, {
+    row: CHARTS[`${name}-cluster`],
+    blocks: [name, 'cluster'],
+  });
   const block = values.get(name);
   const [nodesKey, replicasKey] = [values.get('cluster.nodes'), values.get('cluster.replicas')];
   const [count, replicas] = [product.count(nodesKey, 6), product.count(replicasKey, 1)];

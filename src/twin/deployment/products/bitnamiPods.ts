@@ -20,7 +20,7 @@ export const IRRELEVANT = `enabled global kubeVersion apiVersions *Override comm
   kubectl sysctl* useExternalDNS *ecurityContext service persistence existingSecret* password
   persistentVolumeClaimRetentionPolicy usePasswordFile*`;
 const IRRELEVANT_IN_POD = `revisionHistoryLimit enableServiceLinks containerPorts schedulerName
-  *ecurityContext updateStrategy minReadySeconds priorityClassName podManagementPolicy hostAliases
+  *ecurityContext updateStrategy priorityClassName podManagementPolicy hostAliases
   automountServiceAccountToken *nnotations shareProcessNamespace tolerations dns* lifecycleHooks
   extraVolume* sidecars initContainers persistence persistentVolumeClaimRetentionPolicy service
   terminationGracePeriodSeconds serviceAccount pdb hostNetwork port statefulset resources.requests

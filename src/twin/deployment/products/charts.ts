@@ -2,6 +2,7 @@
  * Recognizes the supported Helm charts. A values file does not name its chart, so the chart is
  * recognized by keys that the others lack, unless a resource or a Chart.yaml names it.
  */
+import { Refusal } from '../Refusal.ts';
 import type { Resolved } from '../Workload.ts';
 import type { Tree } from '../yaml/Tree.ts';
 import { bitnami } from './bitnami.ts';
@@ -25,6 +26,38 @@ const OPSTREE_CHARTS: Readonly<Record<string, OpstreeKind>> = {
   'redis-replication': 'RedisReplication',
   'redis-sentinel': 'RedisSentinel',
 };
+
+/** The names that `--chart` takes, which are those of Helm's usual repositories. */
+export const CHART_OPTIONS: Readonly<Record<string, Chart>> = {
+  'bitnami/redis': 'redis',
+  'bitnami/valkey': 'valkey',
+  'bitnami/redis-cluster': 'redis-cluster',
+  'bitnami/valkey-cluster': 'valkey-cluster',
+  'dandydeveloper/redis-ha': 'redis-ha',
+  'valkey/valkey': 'valkey-helm',
+  ...Object.fromEntries(
+    Object.entries(OPSTREE_CHARTS).map(([name, kind]) => [`ot-helm/${name}`, kind]),
+  ),
+};
+
+export interface ChartOption {
+  readonly chart: Chart;
+  readonly version: string;
+}
+
+/**
+ * Reads `NAME` or `NAME@VERSION`. The repository may be left out if only one has such a chart.
+ *
+ * @throws a Refusal if the name is unknown or ambiguous
+ */
+export function chartOfOption(option: string): ChartOption {
+  const [name = '', version = ''] = option.split('@');
+  const names = Object.keys(CHART_OPTIONS);
+  const [only = '', other] = names.filter((one) => one === name || one.endsWith(`/${name}`));
+  const chart = CHART_OPTIONS[only];
+  if (chart !== undefined && other === undefined) return { chart, version };
+  throw new Refusal('refuseChartName', { file: '', line: 0 }, { name, names: names.join(', ') });
+}
 
 /** @param hint the names around the values, such as that of the file or the subchart */
 export function chartOfValues(values: Tree, hint: string): Chart | null {
@@ -50,6 +83,7 @@ export function chartOfValues(values: Tree, hint: string): Chart | null {
       'hardAntiAffinity redis.masterGroupName ro_replicas sentinel.config.down-after-milliseconds',
     ) ||
     (has('replicas haproxy') && has('sentinel.quorum sentinel.config redis.config')) ||
+    (has('redisPassword') && has('persistentVolume') && has('replicas')) ||
     (/redis-ha/.test(names) && has('replicas haproxy persistentVolume enabled'));
   const isBitnami =
     has(

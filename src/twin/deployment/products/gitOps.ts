@@ -117,7 +117,10 @@ function fluxRelease(resource: Tree, resources: Resources): Installation {
       ? (url ?? reference.get('name'))
       : chart.get(chart.has('chart') ? 'chart' : 'name'),
     repository: url?.peek ?? reference.get('name').peek + chart.get('repository').peek,
-    version: source?.has('spec.ref.tag') ? source.get('spec.ref.tag') : chart.get('version'),
+    version:
+      ['tag', 'semver', 'digest', 'commit']
+        .map((key) => source?.get('spec.ref').get(key))
+        .find((one) => one?.isPresent) ?? chart.get('version'),
     layers: [
       ...spec.get('valuesFrom').items.flatMap((one) => valuesFrom(one, resource, resources)),
       spec.get('values'),

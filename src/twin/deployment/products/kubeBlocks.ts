@@ -4,8 +4,7 @@ import { podPlacement, skewRule, topologyAt } from '../kubernetes/podPlacement.t
 import type { Placement, Resolved } from '../Workload.ts';
 import { setKeys } from '../yaml/setKeys.ts';
 import type { Tree } from '../yaml/Tree.ts';
-import { LIFECYCLES } from './lifecycles.table.ts';
-import { withLifecycle } from './productLifecycle.ts';
+import { underOperator } from './productLifecycle.ts';
 import { claimIfStated, memoryAt, operatorProduct, shardedCluster } from './operators.ts';
 import type { PodSet, Product, Release } from './Product.ts';
 
@@ -58,8 +57,6 @@ export function kubeBlocks(release: Release): Resolved | null {
       countsMaster: true,
       placement: placementOf(values, block),
       storage: claimIfStated(block.get('volumeClaimTemplates')),
-      lifecycle: LIFECYCLES.kubeBlocksCluster,
-      block,
     };
     return shardedCluster(
       product,
@@ -85,7 +82,6 @@ function replication(product: Product, image: string, block: Tree, sentinel?: Tr
     ],
     placement: placementOf(values, one),
   });
-  const row = image.startsWith('valkey') ? LIFECYCLES.kubeBlocksValkey : LIFECYCLES.kubeBlocksRedis;
   const process = product.process(
     'server',
     image,
@@ -93,18 +89,13 @@ function replication(product: Product, image: string, block: Tree, sentinel?: Tr
     memoryAt(block),
   );
   const server = {
-    ...withLifecycle(product, process, row, { block }),
+    ...underOperator(process),
     storage: claimIfStated(block.get('volumeClaimTemplates')),
   };
   const servers = setOf(block, 1);
   const master = ipOfHost(product.podName(servers.suffix, 0));
   const lines = product.fixed(`sentinel monitor mymaster ${master} 6379 2`, ...SENTINEL_DEFAULTS);
-  const monitor = withLifecycle(
-    product,
-    product.process('sentinel', image, lines),
-    LIFECYCLES.kubeBlocksSentinel,
-    { block: sentinel ?? block },
-  );
+  const monitor = underOperator(product.process('sentinel', image, lines));
   const sets = [
     { ...servers, processes: (at: number) => [product.inRole(server, servers.suffix, at)] },
     ...(sentinel

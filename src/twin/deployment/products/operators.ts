@@ -1,22 +1,12 @@
 /** The resources of the Spotahome, valkey.io and Hyperspike operators. The defaults are those in their sources. */
-import { holdsData } from '../../../protocol/deployment.ts';
 import { ipOfHost } from '../../shell/programs.ts';
 import { fact } from '../../texts/TextReading.ts';
 import { memoryLimitOf } from '../container/Container.ts';
 import { podPlacement, SHARD_APART, skewRule } from '../kubernetes/podPlacement.ts';
-import type {
-  Line,
-  MemoryLimit,
-  Placement,
-  Process,
-  Resolved,
-  Size,
-  Storage,
-} from '../Workload.ts';
+import type { Line, MemoryLimit, Placement, Resolved, Size, Storage } from '../Workload.ts';
 import { setKeys } from '../yaml/setKeys.ts';
 import type { Tree } from '../yaml/Tree.ts';
-import { LIFECYCLES, type LifecycleRow } from './lifecycles.table.ts';
-import { withLifecycle } from './productLifecycle.ts';
+import { underOperator } from './productLifecycle.ts';
 import { labelsAt, Product, type PodSet, type Release } from './Product.ts';
 
 const IRRELEVANT = `*ecurityContext *Probe disablePodDisruptionBudget podDisruptionBudget dnsPolicy
@@ -43,17 +33,6 @@ export function memoryAt(block: Tree): MemoryLimit | undefined {
 /** Returns the volume of a resource that has an emptyDir unless a key requests a claim. */
 export function claimIfStated(key: Tree): Storage {
   return { at: key.at, volume: key.isEmpty ? 'ephemeral' : 'persistent' };
-}
-
-/** The scripts in these ConfigMaps replace the operator's hook and add a startup probe. */
-function spotahomePod(product: Product, process: Process, block: Tree): Process {
-  const scripts = [
-    ['preStop', block.get('shutdownConfigMap')],
-    ['startup', block.get('startupConfigMap')],
-  ] as const;
-  const guesses = scripts.flatMap(([part, { isEmpty, at }]) => (isEmpty ? [] : [{ part, at }]));
-  const row = holdsData(process) ? LIFECYCLES.spotahomeServer : LIFECYCLES.spotahomeSentinel;
-  return withLifecycle(product, process, row, { block, own: { options: {}, guesses } });
 }
 
 /** The operator applies `customConfig` with CONFIG SET, which replaces the default `save`. */
@@ -83,7 +62,7 @@ export function spotahome(release: Release): Resolved {
     ...overridden(product.fixed('save 900 1 300 10'), product.lines(redis.get('customConfig'))),
   ];
   const server = {
-    ...spotahomePod(product, product.process('server', image, lines, memoryAt(redis)), redis),
+    ...underOperator(product.process('server', image, lines, memoryAt(redis))),
     storage: claimIfStated(redis.get('storage.persistentVolumeClaim')),
   };
   const setOf = (block: Tree, component: string): Omit<PodSet, 'processes'> => ({
@@ -100,10 +79,8 @@ export function spotahome(release: Release): Resolved {
     placement: podPlacement(block),
   });
   const [servers, sentinels] = [setOf(redis, 'redis'), setOf(sentinel, 'sentinel')];
-  const monitor = spotahomePod(
-    product,
+  const monitor = underOperator(
     product.process('sentinel', image, spotahomeMonitor(product, sentinel, sentinels)),
-    sentinel,
   );
   return product.finish(
     [
@@ -155,9 +132,7 @@ interface Shards {
   readonly placement: Placement;
   readonly storage: Storage;
   readonly aofKey?: Tree;
-  readonly lifecycle: LifecycleRow;
-  /** The block with the settings of the pods. */
-  readonly block: Tree;
+  readonly takesOver?: boolean;
 }
 
 export function shardedCluster(
@@ -176,9 +151,10 @@ export function shardedCluster(
     limit,
   );
   const node = {
-    ...withLifecycle(product, server, keys.lifecycle, keys),
+    ...underOperator(server),
     storage: keys.storage,
     aofKey: keys.aofKey,
+    takesOver: keys.takesOver,
   };
   const set: PodSet = {
     suffix: '',
@@ -250,8 +226,7 @@ export function valkeyOperator(release: Release): Resolved {
     placement,
     storage: claimIfStated(values.get('persistence')),
     aofKey: values.get('config.appendonly'),
-    lifecycle: LIFECYCLES.valkeyOperator,
-    block: values,
+    takesOver: values.get('persistence').isEmpty,
   });
 }
 
@@ -269,7 +244,5 @@ export function hyperspike(release: Release): Resolved {
     replicas: values.get('replicas'),
     placement,
     storage: { at: values.at, volume: 'persistent' },
-    lifecycle: LIFECYCLES.hyperspike,
-    block: values,
   });
 }

@@ -11,8 +11,7 @@ import { problemAt } from '../Refusal.ts';
 import type { Line, Process, Resolved, Size, Storage } from '../Workload.ts';
 import { setKeys, type Setting } from '../yaml/setKeys.ts';
 import type { Tree } from '../yaml/Tree.ts';
-import { LIFECYCLES } from './lifecycles.table.ts';
-import { withLifecycle } from './productLifecycle.ts';
+import { underOperator } from './productLifecycle.ts';
 import { ignoreOtherVariables, isLeftOn, Product, type PodSet, type Release } from './Product.ts';
 
 export const OPSTREE_KINDS = [
@@ -178,10 +177,7 @@ class Opstree {
       product.setting(`sentinel parallel-syncs ${name}`, config.get('parallelSyncs'), 1),
       ...(isPartial ? [] : this.additional(config.get('additionalSentinelConfig'))),
     ];
-    const process = product.process('sentinel', this.image, lines);
-    const block = isEmbedded ? config : this.values;
-    const row = isChart && !isEmbedded ? 'opstreeSentinelChart' : 'opstreeSentinel';
-    return withLifecycle(product, process, LIFECYCLES[row], { block });
+    return underOperator(product.process('sentinel', this.image, lines));
   }
 }
 
@@ -199,10 +195,7 @@ export function opstree(
   const isOn = kind !== 'Redis' && (!isChart || block.get('enabled').flag() === true);
   const size = isOn ? (block.get('size').count() ?? (isChart ? 3 : 0)) : 0;
   const server = {
-    ...withLifecycle(own.product, own.server([], own.hasStorage), LIFECYCLES.opstreeReplication, {
-      block: own.main,
-      own: { options: size === 0 ? { preStop: 'none' } : {} },
-    }),
+    ...underOperator(own.server([], own.hasStorage)),
     storage: own.storage(false),
   };
   const key = own.main.get('clusterSize');
@@ -291,7 +284,7 @@ function cluster(own: Opstree): Resolved {
       block,
     );
     const node = {
-      ...withLifecycle(product, server, LIFECYCLES.opstreeCluster, { block }),
+      ...underOperator(server),
       storage: own.storage(true),
     };
     const set = own.podSet(

@@ -1,10 +1,9 @@
-/** Applies the values of a chart or an operator's resource to its row of `lifecycles.table.ts`. */
+/** Applies the values of a chart to its row of `lifecycles.table.ts`. */
 import {
   PROBE_KINDS,
   type ProbeKind,
   type SupervisionSetup,
 } from '../../../protocol/supervisor/Supervision.ts';
-import { fact } from '../../texts/TextReading.ts';
 import { portOf } from '../assemble/Member.ts';
 import type { Target } from '../lifecycle/execute.ts';
 import { readHook } from '../lifecycle/readHook.ts';
@@ -37,6 +36,8 @@ export interface LifecycleKeys {
   readonly grace?: Tree;
   /** The key of a preStop hook that replaces the product's own. */
   readonly hook?: Tree | undefined;
+  /** The key with `minReadySeconds`, if the chart has one. */
+  readonly minReady?: Tree;
   /** The options that other values decide. */
   readonly own?: Lifecycle;
 }
@@ -45,19 +46,28 @@ export function withLifecycle(
   product: Product,
   process: Process,
   row: LifecycleRow,
-  { block, grace = block.get('terminationGracePeriodSeconds'), hook, own }: LifecycleKeys,
+  { block, grace = block.get('terminationGracePeriodSeconds'), hook, minReady, own }: LifecycleKeys,
 ): Process {
   const target = targetOf(product, process);
   const gracePeriodMs = secondsAt(grace);
-  product.facts.push(fact('assumeLifecycle', { product: product.label, version: row.version }));
+  const minReadyMs = minReady && secondsAt(minReady);
   const lifecycle = joinLifecycles([
     { options: { ...PLAIN_POD, ...row.options } },
     { options: gracePeriodMs === undefined ? {} : { gracePeriodMs } },
+    { options: minReadyMs ? { minReadyMs } : {} },
+    // `Product` reports the version.
+    { options: {}, guesses: product.isExamined ? [] : [{ part: 'startRole' }] },
     ...(own ? [own] : []),
     ...PROBE_KINDS.map((kind) => probeOfValues(kind, row, block, target)),
     ...(hook ? [readHook(hook, target)] : []),
   ]);
   return { ...process, lifecycle };
+}
+
+/** No operator's repairs were compared with a real one, so the restarts of its pods are not tested. */
+export function underOperator(process: Process): Process {
+  const options = { ...PLAIN_POD, readiness: null };
+  return { ...process, lifecycle: { options, guesses: [{ part: 'operator' }] } };
 }
 
 /** Returns the volume of a chart that has a claim unless a key turns it off. */

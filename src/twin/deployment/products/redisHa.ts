@@ -1,11 +1,14 @@
 /** DandyDeveloper's redis-ha chart. Source: its templates, at version 4.39.0. */
 import { ipOfHost } from '../../shell/programs.ts';
+import { fact, type Fact } from '../../texts/TextReading.ts';
 import { memoryLimitOf } from '../container/Container.ts';
 import { podPlacement, skewRule, topologyAt } from '../kubernetes/podPlacement.ts';
+import { delayedPodStartMs } from '../lifecycle/splitBrainFix.ts';
 import { problemAt } from '../Refusal.ts';
 import type { Line, Placement, Process, Resolved, Size, SpreadRule, Storage } from '../Workload.ts';
 import { setKeys } from '../yaml/setKeys.ts';
 import type { Tree } from '../yaml/Tree.ts';
+import { CHARTS } from './charts.table.ts';
 import { LIFECYCLES } from './lifecycles.table.ts';
 import { claimUnlessOff, withLifecycle } from './productLifecycle.ts';
 import { isLeftOn, isRemoved, labelsAt, Product, type Labels, type Release } from './Product.ts';
@@ -16,7 +19,7 @@ const IRRELEVANT = `enabled global *Override imagePullSecrets podManagementPolic
   authKey persistentVolume init hostPath emptyDir tls restore prometheusRule extra* networkPolicy
   splitBrainDetection podAnnotations podSecurityPolicy`;
 const IRRELEVANT_IN_CONTAINER = `port bind tls* authClients auth password existingSecret authKey
-  envFrom minReadySeconds terminationGracePeriodSeconds lifecycle *nnotations updateStrategy
+  envFrom terminationGracePeriodSeconds lifecycle *nnotations updateStrategy
   extraVolumeMounts resources.requests resources.limits.cpu resources.limits.*-*`;
 const CONTAINERS = {
   server: ['redis', LIFECYCLES.redisHaServer],
@@ -42,7 +45,13 @@ const SENTINEL_DEFAULTS = {
 
 export function redisHa(release: Release): Resolved {
   const values = release.values.ignore(IRRELEVANT);
-  const product = new Product('dandydeveloper/redis-ha', release);
+  const product = new Product('dandydeveloper/redis-ha', release, {
+    row: CHARTS['redis-ha'],
+    blocks: ['redis', 'sentinel'],
+  });
+  product.facts.push(fact('assumeRedisHaScripts'));
+  // An error of the workload would mean that its servers cannot start.
+  release.project.facts.push(...proxyFacts(release));
   const redis = values.get('redis').ignore(IRRELEVANT_IN_CONTAINER);
   const countKey = values.get('replicas');
   const count = product.count(countKey, 3, 1);
@@ -53,13 +62,17 @@ export function redisHa(release: Release): Resolved {
     ...product.entries(redis.get('config'), SERVER_DEFAULTS),
     ...(hasLogin ? product.login : []),
   ];
+  const grace = redis.get('terminationGracePeriodSeconds');
+  const podStartMs = delayedPodStartMs(grace, values.get('splitBrainDetection.interval'));
   const containerOf = (kind: Process['kind'], own: readonly Line[]): Process => {
     const [key, row] = CONTAINERS[kind];
     const block = values.get(key);
     const limit = memoryLimitOf(block.get('resources.limits.memory'), 1_000);
     return withLifecycle(product, product.process(kind, image, own, limit), row, {
       block,
-      grace: redis.get('terminationGracePeriodSeconds'),
+      grace,
+      minReady: redis.get('minReadySeconds'),
+      own: { options: { podStartMs } },
       hook: hookOf(block.get('lifecycle')),
     });
   };
@@ -95,6 +108,15 @@ export function redisHa(release: Release): Resolved {
   return product.finish([set], (size: Size) =>
     setKeys([[countKey, Math.max(count, size.replicas + 1, size.sentinels)]]),
   );
+}
+
+/** With HAProxy, the clients reach the master only through its pods. */
+function proxyFacts({ name, values }: Release): readonly Fact[] {
+  const count = values.get('haproxy.replicas');
+  const isSingle =
+    values.get('haproxy.enabled').flag() && (isRemoved(count) || count.count() === 1);
+  const params = { name: `${name}-haproxy`, key: count.path };
+  return isSingle ? [problemAt('error', 'oneProxy', params.name, count.at, params)] : [];
 }
 
 /** Returns the key of a hook that differs from the chart's, or that removes it. */

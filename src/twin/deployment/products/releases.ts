@@ -5,7 +5,15 @@ import type { Project } from '../Project.ts';
 import { problemAt } from '../Refusal.ts';
 import { layerFacts, stacksOf, type Layer } from '../stacks.ts';
 import { mapStrings, mergeTrees, type Tree } from '../yaml/Tree.ts';
-import { chartNamed, chartOfValues, NAMES_SERVER, type Chart } from './charts.ts';
+import {
+  chartNamed,
+  chartOfOption,
+  chartOfValues,
+  NAMES_SERVER,
+  type Chart,
+  type ChartOption,
+} from './charts.ts';
+import { chartVersionOf } from './chartVersion.ts';
 import type { Release } from './Product.ts';
 
 type Installed = Omit<Release, 'project' | 'resources'>;
@@ -45,13 +53,26 @@ export function releasesOfValues(
   charts: readonly Tree[],
   project: Project,
 ): readonly ChartRelease[] {
-  const find = (values: Tree, facts: Fact[]): readonly ChartRelease[] => {
+  const named =
+    project.options.chart === undefined ? undefined : chartOfOption(project.options.chart);
+  const find = (values: Tree, facts: Fact[], option?: ChartOption): readonly ChartRelease[] => {
     const { file } = values.at;
     const chart = charts.findLast(({ at }) => pathInside(folderOf(at.file), file) !== null);
     const hint = `${baseName(folderOf(file))} ${baseName(file)}`;
-    return releasesIn(values, hint, { owner: values, scope: file, chart, facts }, 0);
+    const around = { owner: values, scope: file, chart, facts };
+    return option === undefined
+      ? releasesIn(values, hint, around, 0)
+      : releasesOfOption(values, hint, around, option);
   };
-  const found = new Map(files.map(({ tree }) => [tree, find(mapStrings(tree, String), [])]));
+  // A folder may hold any other YAML, which the option must not turn into a release.
+  const isValues = ({ tree, isOrdered }: Omit<Layer, 'isFragment'>): boolean =>
+    isOrdered || /values/i.test(baseName(tree.at.file));
+  const found = new Map(
+    files.map((one) => [
+      one.tree,
+      find(mapStrings(one.tree, String), [], isValues(one) ? named : undefined),
+    ]),
+  );
   const isNear = ({ at }: Tree): boolean =>
     [...found].some(
       ([other, { length }]) => length > 0 && pathInside(folderOf(other.at.file), at.file) !== null,
@@ -60,11 +81,7 @@ export function releasesOfValues(
   const layers = files
     .map((one) => ({ ...one, isFragment: found.get(one.tree)?.length === 0 }))
     .filter(
-      (one) =>
-        !one.isFragment ||
-        one.isOrdered ||
-        /values/i.test(baseName(one.tree.at.file)) ||
-        (isNear(one.tree) && sharesKey(one.tree, found)),
+      (one) => !one.isFragment || isValues(one) || (isNear(one.tree) && sharesKey(one.tree, found)),
     );
   const kindOf = ({ tree }: Layer): string => kindOfLayer(tree, found);
   const kinds = new Set(layers.map(kindOf).filter((kind) => kind !== ''));
@@ -78,11 +95,32 @@ export function releasesOfValues(
   return stacks.flatMap((stack) => {
     const layered = layerFacts(stack);
     for (const { at } of stack) project.layers.add(at.file);
-    return find(mergedValues(stack, stack[0] as Tree), project.facts).map((release) => ({
+    return find(mergedValues(stack, stack[0] as Tree), project.facts, named).map((release) => ({
       ...release,
       facts: layered,
     }));
   });
+}
+
+/** The option names the chart of the whole file, unless the file has that chart as a subchart. */
+function releasesOfOption(
+  values: Tree,
+  hint: string,
+  around: Surroundings,
+  { chart, version: constraint }: ChartOption,
+): readonly ChartRelease[] {
+  const version = chartVersionOf(constraint, values.at);
+  const facts: Fact[] = [];
+  const found = releasesIn(mapStrings(values, String), hint, { ...around, facts }, 0);
+  if (!found.some((one) => one.alias !== undefined && (one.chart === chart || one.isNamed))) {
+    const { owner, scope } = around;
+    const name = nameOfValues(values, chart);
+    return [{ chart, name, values, owner, scope, version, isNamed: true, facts: [] }];
+  }
+  around.facts.push(...facts);
+  return found.map((one) =>
+    one.chart === chart ? { ...one, version: version ?? one.version, isNamed: true } : one,
+  );
 }
 
 /** `sentinel.enabled` suggests Bitnami's chart, but OT-Container-Kit's redis-replication has that key too. */
@@ -124,10 +162,14 @@ function releasesIn(
   const chart = declared.length > 0 ? null : chartOfValues(values, hint);
   const alias = depth === 0 ? undefined : hint;
   if (values.get('enabled').flag() === false) return [];
-  if (chart !== null)
-    return [
-      { chart, name: alias ?? nameOfValues(values, chart), alias, values, owner, scope, facts: [] },
-    ];
+  if (chart !== null) {
+    // The values may lie in a copy of the chart itself.
+    const isCopy = depth === 0 && around.chart?.get('name').peek === chart.replace('-helm', '');
+    const key = isCopy && around.chart?.has('appVersion') ? around.chart.get('version') : undefined;
+    const version = key && chartVersionOf(key.peek, key.at);
+    const name = alias ?? nameOfValues(values, chart);
+    return [{ chart, name, alias, values, owner, scope, version, facts: [] }];
+  }
   const named = declared.flatMap((one) => {
     const name = keyOf(one);
     const reference = {
@@ -179,9 +221,17 @@ export function namedRelease(
 ): readonly ChartRelease[] {
   const chart = chartNamed(name.peek, repository, release.values);
   if (chart === null) return releasesIn(release.values, name.peek, { ...release, facts }, 0);
-  const major = /^[~^v]?(\d+)/.exec(version.peek)?.[1];
+  const tag = /:([^:/]+)$/.exec(name.peek)?.[1] ?? '';
   if (chart !== 'other')
-    return [{ ...release, chart, version: Number(major) || undefined, facts: [] }];
+    return [
+      {
+        ...release,
+        chart,
+        version: chartVersionOf(version.peek || tag, version.at),
+        isNamed: true,
+        facts: [],
+      },
+    ];
   const source = `${repository}/${name.peek}`.replace(/^.*@|^\//, '');
   facts.push(problemAt('warning', 'unknownPart', release.name, name.at, { name: source }));
   return [];

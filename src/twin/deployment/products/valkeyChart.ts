@@ -5,6 +5,7 @@ import { podPlacement } from '../kubernetes/podPlacement.ts';
 import type { Line, Process, Resolved, Storage } from '../Workload.ts';
 import { setKeys } from '../yaml/setKeys.ts';
 import type { Tree } from '../yaml/Tree.ts';
+import { CHARTS } from './charts.table.ts';
 import { LIFECYCLES } from './lifecycles.table.ts';
 import { withLifecycle } from './productLifecycle.ts';
 import { labelsAt, Product, type Labels, type Release } from './Product.ts';
@@ -17,7 +18,7 @@ const IRRELEVANT = `enabled global imagePullSecrets *Override clusterDomain serv
 
 export function valkeyChart(release: Release): Resolved {
   const values = release.values.ignore(IRRELEVANT);
-  const product = new Product('valkey/valkey', release);
+  const product = new Product('valkey/valkey', release, { row: CHARTS['valkey-helm'], blocks: [] });
   const replica = values.get('replica');
   const isReplicated = replica.get('enabled').flag() === true;
   if (!isReplicated) replica.ignore('replicas disklessSync minReplicas*');

@@ -1,0 +1,46 @@
+/** Finds the values that a chart ignores, and the key that the user probably meant. */
+import { nearestWord } from '../../../base/nearestWord.ts';
+import type { Fact } from '../../texts/TextReading.ts';
+import { problemAt } from '../Refusal.ts';
+import { pathTo, type Tree } from '../yaml/Tree.ts';
+import type { ChartRow } from './charts.table.ts';
+import { matchOf } from './chartVersion.ts';
+import type { Release } from './Product.ts';
+
+/**
+ * Marks the keys that it reports as read. If the chart was only recognized by its keys, a key that
+ * it lacks may belong to a similar chart, so the check stays incomplete.
+ *
+ * @param blocks the top-level blocks that the chart uses with these values
+ */
+export function ignoredKeys(
+  product: string,
+  { name, values, version, isNamed }: Release,
+  { keys, versions }: ChartRow,
+  blocks: readonly string[],
+): readonly Fact[] {
+  if (keys === undefined || matchOf(version, versions) === 'outside') return [];
+  const unread = new Set(values.unread());
+  const keysOf = (block: string): readonly string[] => keys[block]?.split(/\s+/) ?? [];
+  const pathOf = (block: string, key: string): string => pathTo(values.path, pathTo(block, key));
+  const meantBy = (block: string, key: string): string => {
+    const homes = (block === '' ? blocks : ['']).filter((one) => keysOf(one).includes(key));
+    const nearest = nearestWord(key, keysOf(block));
+    if (homes.length > 0) return homes.map((home) => pathOf(home, key)).join(', ');
+    return nearest === null ? '' : pathOf(block, nearest);
+  };
+  const facts = ['', ...blocks].flatMap((block) => {
+    const parent: Tree = block === '' ? values : values.child(block);
+    return parent.entries.flatMap(([key, tree]) => {
+      if (!unread.has(tree) || keysOf(block).includes(key)) return [];
+      const meant = meantBy(block, key);
+      if (meant === '' && !isNamed) return [];
+      const { path, at } = tree.ignore();
+      const code = meant === '' ? 'ignoredKey' : 'misplacedKey';
+      return [problemAt('warning', code, `${name}/${path}`, at, { key: path, product, meant })];
+    });
+  });
+  return isNamed || facts.length === 0
+    ? facts
+    : [...facts, problemAt('warning', 'unknownChart', name, values.at, { product })];
+}
