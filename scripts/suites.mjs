@@ -67,7 +67,6 @@ const SLOW_UNIT_TESTS = [
   'test/engine/versions/rollingUpgrades.test.ts',
   'test/fidelity/',
   'test/twin/deployment/everyKeyCounts.test.ts',
-  'test/twin/shell/runScript.test.ts',
   'test/host/heavyRun.test.ts',
   'test/host/live/deepCommands.test.ts',
   'test/host/live/wideCommands.test.ts',

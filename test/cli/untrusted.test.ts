@@ -41,6 +41,7 @@ test.each([
   ['no-break-space.conf', /appendonly in line 3 \(U\+00A0 NO-BREAK SPACE/],
   ['curly-quotes.conf', /appendonly in line 3 \(U\+201C/],
   ['yaml-aliases.yml', /too much memory.* line \d+ of .*yaml-aliases\.yml/],
+  ['include-self', /redis\.conf:\d+ +unknown-include\/cache/],
   ['env-doubling', /too much memory.* line \d+ of .*\.env/],
 ])('the output about %s names the cause and its line', async (input, expected) => {
   expect(await outputOf(input)).toMatch(expected);

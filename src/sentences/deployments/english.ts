@@ -63,6 +63,30 @@ export const english = {
   unknownConf_fix: 'Provide that file or resource, or check the running servers.',
   unknownScript: '{{name}} runs {{script}}, which was not provided or could not be evaluated.',
   unknownScript_fix: 'Provide the script, or check the running servers.',
+  unknownCommand: 'A script of {{name}} uses {{script}} in a way that is not understood.',
+  unknownCommand_fix:
+    'Check the running servers, or provide the configuration that the script generates.',
+  unknownWrapper:
+    '{{name}} passes a server to {{script}}, which is not understood, so that server was not checked.',
+  unknownWrapper_fix:
+    'Check a copy of the file that starts the server directly, or check the running server.',
+  unknownServer:
+    '{{name}} has a Redis or Valkey image, but starts no server in a known way, so it was not checked.',
+  unknownServer_fix:
+    'If it runs a server, check a copy of the file that starts the server directly, or check the running server.',
+  unknownLoop:
+    'A script of {{name}} waits or loops without end, so the commands after this line were not checked.',
+  unknownLoop_fix: 'Start the server before this line, or end the loop.',
+  unknownSteps:
+    'A script of {{name}} takes too many steps or too much memory, so its evaluation was stopped.',
+  unknownSteps_fix:
+    'Check the running servers, or provide the configuration that the script generates.',
+  unknownDepth:
+    'A script of {{name}} recurses or is nested too deeply, so its evaluation was stopped.',
+  unknownDepth_fix: 'Check whether a function or a script calls itself.',
+  unknownInclude:
+    'The configuration of {{name}} includes {{script}} from within that file, so the server cannot finish reading it.',
+  unknownInclude_fix: 'Remove this include line.',
   unknownValue:
     '{{directive}} of {{name}} depends on {{source}}, which is not known, so the default is assumed.',
   unknownValue_fix: 'Provide the value, for example in a .env file or a ConfigMap.',
@@ -106,7 +130,7 @@ export const english = {
   unknownStart:
     'It is not understood how the start-up script of {{name}} chooses a role, so the results of restarts are unknown.',
   unknownStart_fix:
-    'Test restarts on a real deployment. A script is understood if it sets a fixed role, or asks the Sentinels for the master.',
+    'Test restarts on a real deployment. A script is understood if it gives the master’s host name without resolving it, or asks the Sentinels for the master.',
   unknownFolder:
     'The data directory of {{name}} is not known, so the results of restarts are unknown.',
   unknownFolder_fix: 'Provide the value of dir, for example in a .env file or a ConfigMap.',

@@ -22,6 +22,8 @@ export function maskGathered(gathered: Gathered, secrets: Secrets): Gathered {
       ? named
       : { ...named, conf: { ...named.conf, directives } };
   };
+  const maskNames = <Data>(data: Data): Data =>
+    mapTexts(data, (text, key) => (SHOWN_IN_PARTS.has(key) ? mask(text) : text));
   const settings = gathered.settings.map(maskConf);
   return {
     ...gathered,
@@ -29,7 +31,8 @@ export function maskGathered(gathered: Gathered, secrets: Secrets): Gathered {
       ? gathered.settings
       : settings,
     watched: gathered.watched && maskConf(gathered.watched),
-    parts: mapTexts(gathered.parts, (text, key) => (SHOWN_IN_PARTS.has(key) ? mask(text) : text)),
+    parts: maskNames(gathered.parts),
+    deployed: maskNames(gathered.deployed),
     feedback: gathered.feedback.map((one) => ({
       ...one,
       facts: one.facts.map((fact) => ({

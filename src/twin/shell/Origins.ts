@@ -21,7 +21,7 @@ export class Origins {
   readonly #written = new Map<string, Place>();
 
   add(text: PlacedText): void {
-    this.#texts.add(text);
+    if (text.text !== '') this.#texts.add(text);
   }
 
   /** Records the place of each line whose origin is not known yet. */

@@ -8,6 +8,7 @@ const VALUES = 0xe000;
 const OUTPUTS = 0xec00;
 /** The number of characters in each of the two ranges. Further unknowns reuse them. */
 const RANGE = 0xc00;
+const NAME_MAX = 400;
 const UNKNOWN = /[\uE000-\uF7FF]/;
 const OUTPUT = /[\uEC00-\uF7FF]/;
 
@@ -17,7 +18,7 @@ export class Unknowns {
 
   /** Returns a value that is known not to be empty, such as a password in a Secret. */
   value(name: string): string {
-    return this.#characterOf(VALUES, name, name);
+    return this.#characterOf(VALUES, name, digestOf(name));
   }
 
   /**
@@ -26,7 +27,7 @@ export class Unknowns {
    * @param identity tells two outputs of one program apart. It is never shown.
    */
   output(name: string, identity = ''): string {
-    return this.#characterOf(OUTPUTS, name, `${name}\n${identity}`);
+    return this.#characterOf(OUTPUTS, name, digestOf(`${name}\n${identity}`));
   }
 
   /** Names the first unknown in a text. */
@@ -39,7 +40,7 @@ export class Unknowns {
     if (known !== undefined) return known;
     const character = String.fromCharCode(first + (this.#characters.size % RANGE));
     this.#characters.set(identity, character);
-    this.#names.set(character, name);
+    this.#names.set(character, name.length > NAME_MAX ? `${name.slice(0, NAME_MAX)}…` : name);
     return character;
   }
 }
@@ -56,5 +57,13 @@ export function mayBeEmpty(text: string): boolean {
   return /^[\uEC00-\uF7FF]*$/.test(text);
 }
 
-/** A longer value, list or file is replaced by an unknown, so that a loop cannot exhaust the memory. */
-export const TEXT_MAX = 2 ** 20;
+/** Shortens a text that only serves to tell two things apart, so that keeping it costs little memory. */
+export function digestOf(text: string): string {
+  if (text.length <= 40) return text;
+  let [a, b] = [0, 0];
+  for (let at = 0; at < text.length; at++) {
+    a = Math.imul(a ^ text.charCodeAt(at), 0x01000193);
+    b = (Math.imul(b, 31) + text.charCodeAt(at)) | 0;
+  }
+  return `${text.length} ${a} ${b}`;
+}

@@ -6,16 +6,19 @@
 export function explorePaths<Result>(
   run: (ask: (question: string) => boolean) => Result,
   runsMax: number,
+  isLast: (result: Result) => boolean = () => false,
 ): readonly Result[] {
   const seen = new Set<string>();
   const paths: (readonly string[])[] = [[]];
   const results: Result[] = [];
   for (const affirmed of paths) {
-    if (results.length === runsMax) break;
+    if (results.slice(-1).some(isLast)) break;
     results.push(
       run((question) => {
-        if (!seen.has(question)) paths.push([...affirmed, question]);
-        seen.add(question);
+        if (!seen.has(question) && paths.length < runsMax) {
+          paths.push([...affirmed, question]);
+          seen.add(question);
+        }
         return affirmed.includes(question);
       }),
     );

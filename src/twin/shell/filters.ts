@@ -1,138 +1,189 @@
-/** The programs that select parts of their input. An unknown output stays unknown. */
-import { posixRegExp, withClasses } from './patterns.ts';
-import { unknownResult } from './runCommand.ts';
+/** The programs that select parts of their input. Any other option, or an unknown input, gives an unknown output. */
+import { contentOf, statusOf } from './filePrograms.ts';
+import { optionOf, withOptions, type Options } from './options.ts';
+import { Pattern } from './Pattern.ts';
+import { escapeRegExp, withClasses } from './patterns.ts';
+import { failure, unknownResult } from './results.ts';
 import type { Call, Program } from './Shell.ts';
+import type { Steps } from './Steps.ts';
 import { hasUnknown, hasUnknownOutput } from './Unknowns.ts';
 
-interface Options {
-  readonly flags: string;
-  readonly values: ReadonlyMap<string, string>;
-  readonly operands: readonly string[];
-}
+/** Returns the output, with the exit status if it is not 0. Null means that it is not known. */
+type Select = (text: string, options: Options, steps: Steps) => readonly [string, number?] | null;
 
-/** @param valued the letters of the options that take a value */
-function optionsOf(args: readonly string[], valued: string): Options {
-  const [values, operands, rest] = [new Map<string, string>(), [] as string[], [...args]];
-  let flags = '';
-  for (let arg = rest.shift(); arg !== undefined; arg = rest.shift()) {
-    const letter = arg.charAt(1);
-    if (!/^-\w/.test(arg)) operands.push(arg);
-    else if (/\d/.test(letter)) values.set('n', arg.slice(1));
-    else if (valued.includes(letter)) values.set(letter, arg.slice(2) || (rest.shift() ?? ''));
-    else flags += arg.slice(1);
-  }
-  return { flags, values, operands };
-}
-
-/** Returns null if the options are not supported. */
-type Select = (lines: readonly string[], options: Options) => readonly string[] | null;
-
-/** @param leading the number of operands before the names of files */
-function filter(valued: string, leading: number, select: Select): Program {
-  return (call: Call) => {
+/** @param leading the number of operands before the name of a file */
+function filter(supported: string, leading: number, select: Select): Program {
+  return withOptions(supported, unknownResult, (call, options) => {
     const { shell, args, input } = call;
-    const options = optionsOf(args, valued);
-    const paths = options.operands.slice(leading).map((path) => shell.pathOf(path));
-    const read = (path: string): string =>
-      shell.machine.files.has(path) === false ? '' : shell.machine.files.read(path);
-    const text = paths.length > 0 ? paths.map(read).join('') : input.text;
+    const { files, steps } = shell.machine;
+    const [file = '-', other] = options.operands.slice(options.given.has('e') ? 0 : leading);
+    const isGrep = call.name.endsWith('grep');
+    if (
+      isGrep &&
+      file !== '-' &&
+      !other &&
+      !options.given.has('c') &&
+      files.isAbsent(shell.pathOf(file))
+    )
+      return options.given.has('s') ? 2 : failure(call, 2);
+    const text = contentOf(call, file);
+    steps.spend(text.length / 8);
     const isKnown =
+      other === undefined &&
       !hasUnknownOutput(text) &&
       !args.some(hasUnknown) &&
-      !(text.trim().length === 1 && hasUnknown(text) && call.name === 'grep');
-    const lines = text === '' ? [] : text.replace(/\n$/, '').split('\n');
-    const selected = isKnown ? select(lines, options) : null;
-    if (selected === null) return unknownResult({ ...call, input: { text } });
-    if (!options.flags.includes('q')) call.write(selected.map((line) => `${line}\n`).join(''));
-    const isNone = options.flags.includes('c') ? selected[0] === '0' : selected.length === 0;
-    return Number(call.name.endsWith('grep') && isNone);
-  };
-}
-
-function grep(isExtended: boolean): Program {
-  return filter('m', 1, (lines, { flags, operands: [source = ''] }) => {
-    const pattern = posixRegExp(
-      source,
-      isExtended || /[EP]/.test(flags),
-      flags.includes('i') ? 'i' : '',
-    );
-    if (pattern === null || /[^EPFceioqsv]/.test(flags)) return null;
-    const has = (line: string): boolean =>
-      flags.includes('F') ? line.includes(source) : pattern.test(line);
-    const found = lines.filter((line) => has(line) !== flags.includes('v'));
-    if (flags.includes('c')) return [String(found.length)];
-    return flags.includes('o') ? found.map((line) => pattern.exec(line)?.[0] ?? '') : found;
+      statusOf(call, [file]) === 0;
+    const [output, status = 0] = (isKnown ? select(text, options, steps) : null) ?? [];
+    // A program that stops early may leave a part of its input to the next one.
+    if (file === '-' && text !== '' && /head$|awk$|grep$/.test(call.name))
+      input.text = `${shell.unknown(call.name)}\n`;
+    if (output === undefined) return unknownResult({ ...call, input: { text } });
+    call.write(output);
+    return status;
   });
 }
 
-const cut: Select = (lines, { values }) => {
+export function linesOf(text: string): readonly string[] {
+  return text === '' ? [] : text.replace(/\n$/, '').split('\n');
+}
+
+function joined(lines: readonly string[]): string {
+  return lines.map((line) => `${line}\n`).join('');
+}
+
+function grep(syntax: string): Program {
+  const supported = 'E F P c i o q|quiet s v w x e= m=';
+  return filter(supported, 1, (text, options, steps) => {
+    const has = (flag: string): boolean => options.given.has(flag) || flag === syntax;
+    const sources = options.given.get('e') ?? options.operands.slice(0, 1);
+    const patterns = sources.map((source) => patternOf(source, has, steps));
+    const [max, [pattern]] = [optionOf(options, 'm') ?? '999999999', patterns];
+    const isUnclear =
+      (has('o') && (patterns.length > 1 || has('v') || has('w'))) ||
+      ['E', 'F', 'P'].filter(has).length > 1;
+    // In a line that starts with a directive, an unknown value is taken not to match.
+    const isOpen = hasUnknown(text) && (has('o') || /^\S*[\uE000-\uF7FF]/m.test(text));
+    if (!pattern || patterns.includes(null) || !/^[1-9]\d*$/.test(max) || isUnclear || isOpen)
+      return null;
+    const found = linesOf(text)
+      .filter((line) => patterns.some((one) => one?.test(line)) !== has('v'))
+      .slice(0, Number(max));
+    const parts = (line: string): readonly string[] =>
+      [...pattern.matches(line)].flatMap(({ groups: [whole] }) => whole || []);
+    const lines = has('c') ? [String(found.length)] : has('o') ? found.flatMap(parts) : found;
+    return [has('q') ? '' : joined(lines), Number(found.length === 0)];
+  });
+}
+
+function patternOf(given: string, has: (flag: string) => boolean, steps: Steps): Pattern | null {
+  if (given.includes('\n') || (has('w') && !/^\w(?:[\w .:-]*\w)?$/.test(given))) return null;
+  const isExtended = has('E') || has('F') || has('P');
+  const source = has('F') ? escapeRegExp(given) : given;
+  if ((has('x') && /[|^$]/.test(source)) || (has('w') && source.includes('.') && has('x')))
+    return null;
+  const whole = has('x') ? `^${source}$` : has('w') ? String.raw`\b${source}\b` : source;
+  return has('P')
+    ? Pattern.perl(whole, steps, has('i'))
+    : Pattern.posix(whole, steps, isExtended, has('i'));
+}
+
+const cut: Select = (text, options) => {
+  const [fields, characters, delimiter] = ['f', 'c', 'd'].map((name) => optionOf(options, name));
   const [, from, dash, to] =
-    /^(\d+)(-?)(\d*)$/.exec(values.get('f') ?? values.get('c') ?? '') ?? [];
-  const separator = values.has('f') ? (values.get('d') ?? '\t') : '';
-  if (from === undefined) return null;
-  const end = dash ? Number(to) || Infinity : Number(from);
-  return lines.map((line) =>
+    /^([1-9]\d*)(?:(-)([1-9]\d*)?)?$/.exec(fields ?? characters ?? '') ?? [];
+  const separator = fields === undefined ? '' : (delimiter ?? '\t');
+  const end = dash ? Number(to ?? Infinity) : Number(from);
+  const isValid =
+    fields === undefined ? delimiter === undefined : !characters && /^.$/.test(separator);
+  if (from === undefined || end < Number(from) || !isValid || /[^\0-\x7F]/.test(text)) return null;
+  const part = (line: string): string =>
     line.includes(separator)
       ? line
           .split(separator)
           .slice(Number(from) - 1, end)
           .join(separator)
-      : line,
-  );
+      : line;
+  return [joined(linesOf(text).map(part))];
 };
 
-const awk: Select = (lines, { values, operands: [program = ''] }) => {
-  const [, source = '', field] =
-    /^\s*(?:\/(.*)\/)?\s*\{\s*print\s+\$(\d+|NF)[\s;]*(?:exit[\s;]*)?\}\s*$/.exec(program) ?? [];
-  const pattern = posixRegExp(source, true);
-  if (field === undefined || pattern === null) return null;
-  return lines
-    .filter((line) => pattern.test(line))
-    .map(
-      (line) =>
-        [line, ...line.trim().split(values.get('F') ?? /\s+/)].at(
-          field === 'NF' ? -1 : Number(field),
-        ) ?? '',
-    );
+const AWK = /^(?:\/((?:\\.|[^/\\])+)\/ ?)?\{ ?print \$(\d{1,3}|NF) ?(?:; ?(exit ?;? ?)?)?\}$/;
+
+const awk: Select = (text, options, steps) => {
+  const program = (options.operands[0] ?? '').trim().replaceAll(/\s+(?![^/]{0,200}\/)/g, ' ');
+  const [, source = '', field, exit] = AWK.exec(program) ?? [];
+  const pattern = Pattern.posix(source, steps, true);
+  const separator = optionOf(options, 'F') ?? ' ';
+  const isPlain = /^[^\\t]$/.test(separator) && !/\\\w|\{/.test(source);
+  // An unknown value counts as one word, but may contain any other separator.
+  const isOpen = hasUnknown(text) && (separator !== ' ' || source !== '');
+  if (field === undefined || pattern === null || !isPlain || isOpen) return null;
+  const lines = linesOf(text).filter((line) => pattern.test(line));
+  const fieldOf = (line: string): string => {
+    const all = separator === ' ' ? (line.match(/[^ \t]+/g) ?? []) : line.split(separator);
+    return [line].concat(all).at(field === 'NF' ? -1 : Number(field)) ?? '';
+  };
+  return [joined(lines.slice(0, exit ? 1 : undefined).map(fieldOf))];
 };
 
-const tr: Select = (lines, { flags, operands }) => {
-  const [from = '', to = ''] = operands.map(charactersOf);
-  if (/[^d]/.test(flags)) return null;
-  const changed = lines.join('\n').replaceAll(/./gs, (one) => {
-    const at = from.indexOf(one);
-    return at < 0 ? one : to.charAt(Math.min(at, to.length - 1));
+const tr: Select = (text, { given, operands }, steps) => {
+  const [from, to] = operands.map(charactersOf);
+  const isValid = operands.length === (given.has('d') ? 1 : 2) && (given.has('d') || Boolean(to));
+  if (!isValid || from === undefined || from === null) return null;
+  steps.spend((text.length * (16 + from.length)) / 64);
+  const changed = text.replaceAll(/./gs, (one) => {
+    const at = from.lastIndexOf(one);
+    return at < 0 ? one : (to?.charAt(Math.min(at, to.length - 1)) ?? '');
   });
-  return changed.split('\n');
+  return [changed];
 };
 
-function charactersOf(set: string): string {
-  return withClasses(set)
-    .replaceAll(
-      /\\([nrts])/g,
-      (_, code: string) => ({ n: '\n', r: '\r', t: '\t' })[code] ?? ' \t\r\n',
-    )
-    .replaceAll(/(\w)-(\w)/g, (_, from: string, to: string) => {
-      const length = to.charCodeAt(0) - from.charCodeAt(0) + 1;
-      return Array.from({ length }, (_one, at) =>
-        String.fromCharCode(from.charCodeAt(0) + at),
-      ).join('');
+/** Supports ranges, classes and the escapes `\n`, `\r` and `\t`. */
+function charactersOf(set: string): string | null {
+  const plain = withClasses(set).replaceAll(
+    /\\([nrt])/g,
+    (_, code: string) => ({ n: '\n', r: '\r' })[code] ?? '\t',
+  );
+  if (plain.length > 200 || /\\|\[(?:[:=]|.\*)|[^\0-\x7F]/.test(plain)) return null;
+  let isValid = true;
+  const all = plain.replaceAll(/(.)-(.)/gs, (_, from: string, to: string) => {
+    const length = to.charCodeAt(0) - from.charCodeAt(0) + 1;
+    isValid &&= length > 0;
+    return String.fromCharCode(...Array.from({ length }, (_one, at) => from.charCodeAt(0) + at));
+  });
+  return isValid ? all : null;
+}
+
+/** @param choose returns null for a sign that is not supported */
+function lineRange(
+  choose: (lines: readonly string[], count: number, sign: string) => readonly string[] | null,
+): Program {
+  const program = filter('n|lines=', 0, (text, options) => {
+    const [, sign = '', count] = /^([-+]?)(\d+)$/.exec(optionOf(options, 'n') ?? '10') ?? [];
+    const lines =
+      count === undefined
+        ? null
+        : choose(text.match(/[^\n]*\n|[^\n]+/g) ?? [], Number(count), sign);
+    return lines && [lines.join('')];
+  });
+  return (call: Call) =>
+    program({
+      ...call,
+      args: call.args.map((arg, at) => (at === 0 ? arg.replace(/^-(?=\d+$)/, '-n') : arg)),
     });
 }
 
-function countOf({ values }: Options): number {
-  return Number(values.get('n') ?? 10);
-}
-
 export const FILTERS: Readonly<Record<string, Program>> = {
-  grep: grep(false),
-  egrep: grep(true),
-  cut: filter('dfc', 0, cut),
-  awk: filter('F', 1, awk),
-  tr: filter('', 2, tr),
-  head: filter('n', 0, (lines, options) =>
-    options.flags ? null : lines.slice(0, countOf(options)),
+  grep: grep(''),
+  egrep: grep('E'),
+  fgrep: grep('F'),
+  cut: filter('d|delimiter= f|fields= c=', 0, cut),
+  awk: filter('+F=', 1, awk),
+  tr: filter('+d', 2, tr),
+  head: lineRange((lines, count, sign) => (sign === '' ? lines.slice(0, count) : null)),
+  tail: lineRange((lines, count, sign) =>
+    lines.slice(Math.max(0, sign === '+' ? count - 1 : lines.length - count)),
   ),
-  tail: filter('n', 0, (lines, options) => (options.flags ? null : lines.slice(-countOf(options)))),
-  rev: filter('', 0, (lines) => lines.map((line) => line.split('').toReversed().join(''))),
+  rev: filter('', 0, (text) => [
+    text.replaceAll(/[^\n]+/g, (line) => Array.from(line).toReversed().join('')),
+  ]),
 };

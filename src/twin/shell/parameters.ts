@@ -1,95 +1,164 @@
 /** Expands `$name` and `${name…}`. Source: the Bash manual, "Shell Parameter Expansion". */
-import type { ParameterExpansionPart, ParameterOperation } from 'unbash';
+import type { ParameterExpansionPart, ParameterOperation, Word } from 'unbash';
+import { calculateText } from './calculate.ts';
+import { Pattern } from './Pattern.ts';
 import type { Shell, Words } from './Shell.ts';
-import { hasUnknown, hasUnknownOutput, mayBeEmpty } from './Unknowns.ts';
+import { hasUnknown, mayBeEmpty } from './Unknowns.ts';
 
-/** Returns undefined if the parameter is not set. */
-export function valuesOf(shell: Shell, name: string): readonly string[] | undefined {
-  const positional = shell.parameters.slice(1);
-  if (name === '@') return positional;
-  if (name === '*') return [positional.join(' ')];
-  if (name === '#') return [String(positional.length)];
-  if (name === '?')
-    return [shell.isSuccess(shell.status) ? '0' : String(Number(shell.status) || 1)];
-  if (/^(?:[$!]|RANDOM)$/.test(name)) return [shell.machine.unknowns.value(`$${name}`)];
-  const value = /^\d+$/.test(name) ? shell.parameters[Number(name)] : shell.get(name);
-  return value === undefined ? undefined : [value];
-}
+type Operation<Type> = Extract<ParameterOperation, { type: Type }>;
+
+const ALL = /^[@*]$/;
+const NOT_ASCII = /[^\0-\x7F]/;
 
 export function isEmpty(shell: Shell, text: string): boolean {
   return text === '' || (mayBeEmpty(text) && shell.ask(`empty ${text}`));
 }
 
-export function expandParameter(words: Words, part: ParameterExpansionPart): readonly string[] {
+export function plainParameter(shell: Shell, name: string): readonly string[] {
+  return scalarOf(shell, name) ?? unset(shell, name);
+}
+
+function scalarOf(shell: Shell, name: string): readonly string[] | undefined {
+  const values = shell.valuesOf(name);
+  return ALL.test(name) ? values : values?.length ? values.slice(0, 1) : undefined;
+}
+
+/** With `set -u`, the script exits, unless the image defines the variable. */
+function unset(shell: Shell, name: string): readonly string[] {
+  if (shell.options.has('nounset') && shell.ask(`${name} is unset`)) shell.leave('exit', 1);
+  return [''];
+}
+
+/** Returns the values, or the word that takes their place. */
+export function expandParameter(
+  words: Words,
+  part: ParameterExpansionPart,
+): readonly string[] | Word {
   const { shell } = words;
-  const { prefix, operation } = part;
-  if (prefix === '!' && part.index)
-    return (shell.variables.get(part.parameter) ?? []).map((_, at) => String(at));
-  const name = prefix === '!' ? (valuesOf(shell, part.parameter)?.[0] ?? '') : part.parameter;
+  const { prefix, operation, parameter } = part;
   const index = part.index && words.text(part.index);
-  const values = index === undefined ? valuesOf(shell, name) : elementsOf(shell, name, index);
+  const name = prefix === '!' && !index ? (shell.valuesOf(parameter)?.[0] ?? '') : parameter;
+  const isList = ALL.test(index ?? name);
+  if (!/^(?:\w+|[@*#?$!-])$/.test(name) || /^(?:Names|Unknown)$/.test(operation?.type ?? ''))
+    return refused(shell, part);
+  const values = index === undefined ? scalarOf(shell, name) : elementsOf(words, name, index);
+  if (prefix === '!' && index) {
+    const list = shell.listIn(values ?? []);
+    if (!isList || operation) return refused(shell, part);
+    return list === undefined ? (values ?? []).map((_, at) => String(at)) : [list];
+  }
+  if (operation?.type === 'Default') return withDefault(words, operation, name, values, part);
+  const all = values ?? (isList ? [] : unset(shell, name));
   if (prefix === '#') {
-    const length = index === '@' ? values?.length : values?.[0]?.length;
-    const isKnown = !(values ?? []).some(hasUnknown);
-    return [isKnown ? String(length ?? 0) : shell.machine.unknowns.value(`$${name}`)];
+    if (isList) return [shell.countOf(all)];
+    const [text = ''] = all;
+    return [NOT_ASCII.test(text) ? shell.machine.unknowns.value(`$${name}`) : String(text.length)];
   }
-  if (operation?.type === 'Default') {
-    const { operator, operand } = operation;
-    const isSet = values !== undefined && !(operator[0] === ':' && isEmpty(shell, values.join('')));
-    if (operator.endsWith('+')) return [isSet ? words.text(operand) : ''];
-    if (isSet) return values;
-    if (operator.endsWith('?')) shell.jump = 'exit';
-    if (operator.endsWith('=')) shell.variables.set(name, [words.text(operand)]);
-    return [words.text(operand)];
+  if (operation === undefined || values === undefined) return all;
+  if (operation.type === 'Slice' && isList) {
+    const items = index === undefined ? shell.parameters : all;
+    const range =
+      shell.listIn(items) === undefined && rangeOf(words, operation, items.length, true);
+    return range ? items.slice(...range) : [shell.unknown(`$${name}`, part.text + items.join())];
   }
-  const all = values ?? (index === '@' ? [] : ['']);
-  if (operation?.type === 'Slice' && (index === '@' || name === '@'))
-    return sliceOf(words, operation, name === '@' ? shell.parameters : all);
-  return operation === undefined ? all : all.map((value) => transform(words, operation, value));
+  return all.map(
+    (value) =>
+      transform(words, operation, shell.machine.steps.text(value)) ??
+      shell.unknown(shell.machine.unknowns.nameIn(value) || `$${name}`, part.text + value),
+  );
 }
 
-function elementsOf(shell: Shell, name: string, index: string): readonly string[] | undefined {
-  const all = shell.variables.get(name);
-  if (all === undefined || index === '@') return all;
-  if (index === '*') return [all.join(' ')];
-  // An unknown output may consist of any number of elements.
-  const value = all.at(Number(shell.get(index) ?? index)) ?? all.find(hasUnknownOutput);
-  return value === undefined ? undefined : [value];
+function refused(shell: Shell, { text }: ParameterExpansionPart): readonly string[] {
+  shell.report('unsupported', '${…}');
+  return [shell.unknown('a parameter expansion', text)];
 }
 
-function transform(words: Words, operation: ParameterOperation, value: string): string {
-  const { unknowns } = words.shell.machine;
-  const unknown = (): string => unknowns.output(unknowns.nameIn(value), `${operation.pos}${value}`);
-  if (operation.type === 'Replace') {
-    const { operator, pattern, replacement } = operation;
-    const source = `${operator === '/#' ? '^' : ''}${words.pattern(pattern)}${operator === '/%' ? '$' : ''}`;
-    return value.replace(new RegExp(source, operator === '//' ? 'g' : ''), () =>
-      words.text(replacement),
+function withDefault(
+  words: Words,
+  { operator, operand }: Operation<'Default'>,
+  name: string,
+  values: readonly string[] | undefined,
+  part: ParameterExpansionPart,
+): readonly string[] | Word {
+  const { shell } = words;
+  const isSet = !!values?.length && !(operator[0] === ':' && isEmpty(shell, values.join(' ')));
+  if (operator.endsWith('+'))
+    return isSet ? operand : ALL.test(part.index?.text ?? name) ? (values ?? []) : [''];
+  if (isSet) return values;
+  if (operator.endsWith('-')) return operand;
+  if (operator.endsWith('?')) shell.leave('exit', 1);
+  else if (part.index || !/^[A-Za-z_]/.test(name)) return refused(shell, part);
+  else shell.set(name, [words.text(operand), ...(shell.variables.get(name)?.slice(1) ?? [])]);
+  return [shell.get(name) ?? ''];
+}
+
+function elementsOf(words: Words, name: string, index: string): readonly string[] | undefined {
+  const { shell } = words;
+  const all = shell.valuesOf(name);
+  if (all === undefined || ALL.test(index)) return all;
+  const at = shell.attributes.get(name) === 'opaque' ? null : calculateText(words, index);
+  return at === null ? [shell.unknown(`$${name}`, index + all.join())] : shell.elementOf(all, at);
+}
+
+/** Returns null if the result is not known. */
+function transform(words: Words, operation: ParameterOperation, value: string): string | null {
+  if (operation.type === 'Replace') return replaced(words, operation, value);
+  if (operation.type === 'CaseModification' && !operation.operand?.text) {
+    const end = operation.operator.length === 2 ? value.length : 1;
+    const head = value.slice(0, end);
+    return (
+      (operation.operator[0] === '^' ? head.toUpperCase() : head.toLowerCase()) + value.slice(end)
     );
   }
-  if (operation.type === 'CaseModification' && operation.operator.length === 2)
-    return operation.operator[0] === '^' ? value.toUpperCase() : value.toLowerCase();
-  if (hasUnknown(value)) return unknown();
-  if (operation.type === 'Remove')
-    return without(value, operation.operator, new RegExp(`^${words.pattern(operation.operand)}$`));
-  return operation.type === 'Slice'
-    ? sliceOf(words, operation, value.split('')).join('')
-    : unknown();
+  if (hasUnknown(value)) return null;
+  if (operation.type === 'Remove') return without(words, operation, value);
+  if (operation.type !== 'Slice' || NOT_ASCII.test(value)) return null;
+  const range = rangeOf(words, operation, value.length, false);
+  return range && value.slice(...range);
 }
 
-function sliceOf(
+function replaced(
   words: Words,
-  { offset, length }: Extract<ParameterOperation, { type: 'Slice' }>,
-  items: readonly string[],
-): readonly string[] {
-  const numberOf = (text: string): number =>
-    Number(words.shell.get(text) ?? text.replaceAll(/[()]/g, ''));
-  const rest = items.slice(numberOf(words.text(offset)));
-  return length ? rest.slice(0, numberOf(words.text(length))) : rest;
+  { operator, pattern: word, replacement }: Operation<'Replace'>,
+  value: string,
+): string | null {
+  const [glob, text] = [words.pattern(word), words.text(replacement)];
+  if (glob === '' && /^\/+$/.test(operator)) return value;
+  const [start, end] = [operator === '/#' ? '^' : '', operator === '/%' ? '$' : ''];
+  const hasWildcard = /[*?[]/.test(glob.replaceAll(/\\./gs, ''));
+  if (hasUnknown(glob) || (hasUnknown(value) && hasWildcard)) return null;
+  const pattern = Pattern.glob(glob, words.shell.machine.steps, start, end);
+  // Since Bash 5.2, `&` stands for the match.
+  if (pattern === null || (/[&\\]/.test(text) && pattern.test(value))) return null;
+  return pattern.replace(value, operator === '//', () => text);
+}
+
+function rangeOf(
+  words: Words,
+  { offset, length }: Operation<'Slice'>,
+  size: number,
+  isList: boolean,
+): readonly [from: number, to: number] | null {
+  const start = calculateText(words, words.text(offset).trim());
+  const count = length ? calculateText(words, words.text(length).trim()) : size;
+  if (start === null || count === null) return null;
+  const from = start < 0 ? size + start : start;
+  if (from < 0 || from > size) return [0, 0];
+  if (count >= 0) return [from, from + count];
+  if (!isList && size + count >= from) return [from, size + count];
+  words.shell.report('unsupported', '${…}');
+  return null;
 }
 
 /** Removes the shortest or the longest matching prefix (`#`, `##`) or suffix (`%`, `%%`). */
-function without(value: string, operator: string, pattern: RegExp): string {
+function without(
+  words: Words,
+  { operator, operand }: Operation<'Remove'>,
+  value: string,
+): string | null {
+  const glob = words.pattern(operand);
+  const pattern = hasUnknown(glob) ? null : Pattern.glob(glob, words.shell.machine.steps);
+  if (pattern === null) return null;
   for (let step = 0; step <= value.length; step++) {
     const length = operator.length === 2 ? value.length - step : step;
     const cut = operator[0] === '#' ? length : value.length - length;

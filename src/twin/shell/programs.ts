@@ -1,18 +1,24 @@
-/** The common programs of a container that print text or change files. */
-import { BUILTINS, succeeding } from './builtins.ts';
+/** The programs that are modelled. docs/deployment-files.md lists them. */
+import { BUILTINS, locate } from './builtins.ts';
 import { OPERATORS } from './calculate.ts';
 import { sequence } from './expand.ts';
+import { FILE_PROGRAMS } from './filePrograms.ts';
 import { FILTERS } from './filters.ts';
+import { neverEnd } from './loops.ts';
 import { baseName, folderOf } from './paths.ts';
-import { unknownResult } from './runCommand.ts';
+import { echo, print, printf } from './printing.ts';
+import { consume, succeeding, unknownResult } from './results.ts';
 import { sed } from './sed.ts';
 import type { Call, Program, Status } from './Shell.ts';
-import { hasUnknown, TEXT_MAX } from './Unknowns.ts';
+import { hasUnknown } from './Unknowns.ts';
+import { WRAPPERS } from './wrappers.ts';
 
-/** These programs succeed, and their effects do not matter for a server's configuration. */
-const HARMLESS =
-  /^(?::|true|sleep|mkdir|chmod|chown|chgrp|umask|ulimit|sysctl|trap|wait|sync|dos2unix|shopt)$/;
-const READING = /^(?:ls|stat|wc|diff|cmp|md5sum|sha\d+sum|sort|find|date)$/;
+/** These programs are taken to succeed, and their effects do not matter for a server's configuration. */
+const SILENT = /^(?::|true|chmod|chown|chgrp|wait|sync|dos2unix)$/;
+const SETTING = /^(?:umask|ulimit|sysctl)$/;
+/** These programs have an unknown result, but change no file and start no server. */
+const READING = /^(?:ls|stat|wc|diff|cmp|md5sum|sha\d+sum|date|id|type|ps|base64|uniq)$/;
+const INTEGER = /^(?:0|-?[1-9]\d{0,14})$/;
 const ADDRESS_SUFFIX = '.ip.invalid';
 
 /** Stands for the IP address of a host, in a form that still shows which host it is. */
@@ -25,163 +31,103 @@ export function hostOfIp(text: string): string {
   return text.endsWith(ADDRESS_SUFFIX) ? text.slice(0, -ADDRESS_SUFFIX.length) : text;
 }
 
-function operandsOf({ args }: Call): readonly string[] {
-  return args.filter((arg) => !/^-./.test(arg));
-}
-
-function print({ shell, write }: Call, text: string): Status {
-  if (text.includes(' ')) shell.machine.origins.note(text, shell.at);
-  write(text);
-  return 0;
-}
-
-/** Returns a program that prints one line, or an unknown output if `lineOf` returns null. */
-function printing(lineOf: (operands: readonly string[], call: Call) => string | null): Program {
+/** Returns a program that prints lines, or an unknown output if `linesOf` returns null. */
+function printing(
+  linesOf: (args: readonly string[], call: Call) => readonly string[] | null,
+): Program {
   return (call) => {
-    const line = call.args.some(hasUnknown) ? null : lineOf(operandsOf(call), call);
-    return line === null ? unknownResult(call) : print(call, `${line}\n`);
+    const lines = call.args.some(hasUnknown) ? null : linesOf(call.args, call);
+    return lines === null
+      ? unknownResult(call)
+      : print(call, lines.map((one) => `${one}\n`).join(''));
   };
 }
 
-function unescaped(text: string): string {
-  return text.replaceAll(/\\([nt\\"])/g, (_, code: string) => ({ n: '\n', t: '\t' })[code] ?? code);
-}
-
-/** Like dash's echo, this one expands `\n` without `-e`, which scripts for Debian images rely on. */
-function echo(call: Call): Status {
-  const options = /^-[en]+$/.exec(call.args[0] ?? '')?.[0] ?? '';
-  const text = call.args.slice(options === '' ? 0 : 1).join(' ');
-  const expanded = options.includes('e') ? unescaped(text) : text.replaceAll(String.raw`\n`, '\n');
-  return print(call, options.includes('n') ? expanded : `${expanded}\n`);
-}
-
-function printf(call: Call): Status {
-  const [format = '', ...values] = call.args.slice(Number(call.args[0] === '--'));
-  let text = '';
-  for (let left = Infinity; values.length < left && (left === Infinity || values.length > 0);) {
-    left = values.length;
-    text += unescaped(format).replaceAll(
-      /%([-0]?)(\d*)[\d.]*([sdbq%])/g,
-      (_, flag: string, width: string, kind: string) => {
-        const given = kind === '%' ? kind : (values.shift() ?? '');
-        const [value, length] = [
-          kind === 'b' ? unescaped(given) : given,
-          Math.min(+width, TEXT_MAX),
-        ];
-        return flag === '-' ? value.padEnd(length) : value.padStart(length, flag || ' ');
-      },
-    );
-  }
-  return print(call, text);
-}
-
-function cat(call: Call): Status {
-  const { shell, input, write } = call;
-  const paths = operandsOf(call).map((path) => shell.pathOf(path));
-  const read = (path: string): string =>
-    /^\/(?:etc|proc\/sys\/kernel)\/hostname$/.test(path)
-      ? `${shell.get('HOSTNAME')}\n`
-      : shell.machine.files.read(path);
-  write(paths.length === 0 ? input.text : paths.map(read).join(''));
-  return 0;
-}
-
-function copy(call: Call): Status {
-  const { shell, name } = call;
-  const { files } = shell.machine;
-  const operands = operandsOf(call).filter((operand) => !/^\d+$/.test(operand));
-  const last = operands.at(-1) ?? '';
-  const target = shell.pathOf(last);
-  const sources = operands.slice(0, -1).map((path) => shell.pathOf(path));
-  const all = sources.flatMap((path) => (files.isFolder(path) ? files.list(path) : [path]));
-  const isToFolder =
-    all.length > 1 ||
-    /[/.]$/.test(last) ||
-    files.isFolder(target) ||
-    (!baseName(target).includes('.') && all.every((path) => baseName(path).includes('.')));
-  const isKept = call.args.some((arg) => /^-[a-z]*n/.test(arg));
-  const copied = all.map((path) => {
-    const to = isToFolder ? `${target}/${baseName(path)}` : target;
-    const isCopied = (isKept && files.find(to) !== null) || files.write(to, files.read(path));
-    if (name === 'mv') files.write(path, null);
-    return isCopied;
-  });
-  return Number(copied.includes(false));
-}
-
-function tee(call: Call): Status {
-  const { shell, args, input, write } = call;
-  const { files } = shell.machine;
-  for (const path of operandsOf(call).map((one) => shell.pathOf(one)))
-    files.write(path, (args.includes('-a') ? (files.find(path) ?? '') : '') + input.text);
-  write(input.text);
-  return 0;
-}
-
-function envsubst({ shell, args: [only], input, write }: Call): Status {
-  const { origins } = shell.machine;
-  const lines = input.text.split('\n').map((line) => {
-    const changed = line.replaceAll(
-      /\$(?:\{(\w+)\}|(\w+))/g,
-      (whole, braced?: string, bare?: string) => {
-        const name = braced ?? bare ?? '';
-        if (only !== undefined && !only.includes(name)) return whole;
-        return shell.exported.has(name) ? (shell.get(name) ?? '') : '';
-      },
-    );
-    if (changed !== line) origins.note(changed, origins.placeOf(line));
-    return changed;
-  });
+function envsubst(call: Call): Status {
+  const { shell, args, write } = call;
+  const { origins, steps } = shell.machine;
+  const variable = /\$(?:\{([A-Za-z_]\w*)\}|([A-Za-z_]\w*))/g;
+  if (args.length > 1 || args[0]?.startsWith('-')) return unknownResult(call);
+  const listed = new Set(args[0]?.match(variable)?.map((one) => one.replaceAll(/\W/g, '')));
+  const lines = consume(call)
+    .split('\n')
+    .map((line) => {
+      const changed = steps.text(line).replaceAll(variable, (whole) => {
+        const name = whole.replaceAll(/\W/g, '');
+        if (args.length > 0 && !listed.has(name)) return whole;
+        return steps.text(shell.exported.has(name) ? (shell.get(name) ?? '') : '');
+      });
+      if (changed !== line) origins.note(changed, origins.placeOf(line));
+      return changed;
+    });
   write(lines.join('\n'));
   return 0;
 }
 
-function onEachFile(change: (text: string | null) => string | null): Program {
-  return succeeding((call) => {
-    const { files } = call.shell.machine;
-    for (const path of operandsOf(call).map((one) => call.shell.pathOf(one)))
-      files.write(path, change(files.find(path)));
-  });
+function expr(call: Call): Status {
+  const [a = '', operator = '', b = '', more] = call.args;
+  const isListed = more === undefined && /^(?:[-+*/%<>]|[<>!]=)$/.test(operator);
+  const result = Number(OPERATORS.get(operator)?.(Number(a), Number(b)));
+  if (!isListed || !INTEGER.test(a) || !INTEGER.test(b) || !Number.isSafeInteger(result))
+    return unknownResult(call);
+  print(call, `${result}\n`);
+  return Number(result === 0);
 }
 
+const seq = printing((args, { shell }) => {
+  const [from = 1, step = 1] = args.slice(0, -1).map(Number);
+  return args.length > 0 && args.length < 4 && step !== 0 && args.every((arg) => INTEGER.test(arg))
+    ? sequence(shell, from, step, Number(args.at(-1)))
+    : null;
+});
+
+const hostname = printing((args, { shell }) => {
+  const [name = '', option = args.join(' ')] = [shell.get('HOSTNAME')];
+  if (/^(?:-f|--fqdn)$/.test(option)) return [`${name}.service.default.svc.cluster.local`];
+  if (/^(?:-i|-I|--ip-address)$/.test(option)) return [ipOfHost(name)];
+  return option === '' ? [name] : /^(?:-s|--short)$/.test(option) ? name.split('.', 1) : null;
+});
+
+const getent = printing(([database = '', host, more]) => {
+  if (host === undefined || more !== undefined) return null;
+  const address = ipOfHost(host);
+  if (database === 'hosts') return [`${address} ${host}`];
+  return /^ahosts(?:v4)?$/.test(database)
+    ? [`${address} STREAM ${host}`, `${address} DGRAM`, `${address} RAW`]
+    : null;
+});
+
+const dig = printing((args) => {
+  const [host = '', more] = args.filter((arg) => !/^(?:\+short|\+search|A)$/.test(arg));
+  return args.includes('+short') && more === undefined ? [ipOfHost(host)] : null;
+});
+
+/** Matches a path that is no option, and has no slash at its end or beside another. */
+const PLAIN_PATH = /^(?!-|.*\/\/).*[^/]$/s;
+
 const PROGRAMS: ReadonlyMap<string, Program> = new Map(
-  Object.entries({
+  Object.entries<Program>({
     ...BUILTINS,
+    ...WRAPPERS,
     ...FILTERS,
+    ...FILE_PROGRAMS,
     echo,
     printf,
-    cat,
     sed,
-    tee,
     envsubst,
-    cp: copy,
-    mv: copy,
-    ln: copy,
-    rm: onEachFile(() => null),
-    touch: onEachFile((text) => text ?? ''),
-    basename: printing(([path = '', suffix]) => (suffix === undefined ? baseName(path) : null)),
-    dirname: printing(([path = '']) => folderOf(path) || '.'),
-    pwd: printing((_, { shell }) => shell.folder),
-    seq: printing(([from, to, more]) =>
-      more === undefined
-        ? sequence(to === undefined ? 1 : Number(from), Number(to ?? from)).join('\n')
-        : null,
+    expr,
+    seq,
+    hostname,
+    getent,
+    dig,
+    which: (call) => locate(call, call.args.join(' ')),
+    sleep: (call) => (/^inf/.test(call.args[0] ?? '') ? neverEnd(call.shell, call) : 0),
+    pwd: printing((_, { shell }) => [shell.folder]),
+    basename: printing(([path = '', suffix]) =>
+      suffix === undefined && PLAIN_PATH.test(path) ? [baseName(path)] : null,
     ),
-    expr: printing((_, { args: [a, operator = '', b, more] }) =>
-      more === undefined && operator in OPERATORS
-        ? String(Number(OPERATORS[operator]?.(Number(a), Number(b))))
-        : null,
-    ),
-    hostname: printing((_, { shell, args }) => {
-      const name = shell.get('HOSTNAME') ?? '';
-      if (/^(?:-f|--fqdn)$/.test(args[0] ?? '')) return `${name}.service.default.svc.cluster.local`;
-      return /^-i$/i.test(args[0] ?? '') ? ipOfHost(name) : name;
-    }),
-    getent: printing(([, host = '']) => `${ipOfHost(host)} ${host}`),
-    dig: printing((operands) =>
-      operands.includes('+short')
-        ? ipOfHost(operands.find((one) => !one.startsWith('+')) ?? '')
-        : null,
+    dirname: printing(([path = '', more]) =>
+      more === undefined && PLAIN_PATH.test(path) ? [folderOf(path) || '.'] : null,
     ),
   }),
 );
@@ -189,6 +135,7 @@ const PROGRAMS: ReadonlyMap<string, Program> = new Map(
 /** Finds a program by its name or its path. */
 export function commonProgram(path: string): Program | undefined {
   const name = baseName(path);
-  if (HARMLESS.test(name)) return () => 0;
+  if (SILENT.test(name)) return () => 0;
+  if (SETTING.test(name)) return succeeding(unknownResult);
   return READING.test(name) ? unknownResult : PROGRAMS.get(name);
 }

@@ -1,167 +1,146 @@
 /** Runs one simple command: its assignments, and a function, a program or a script. */
-import { parse, type Assignment, type Command } from 'unbash';
+import { parse, type Command } from 'unbash';
+import { isStackOverflow } from '../../base/isStackOverflow.ts';
+import { DECLARATION, declare, prepare } from './assignments.ts';
 import { Expander } from './expand.ts';
 import { baseName } from './paths.ts';
 import { withRedirects } from './redirects.ts';
+import { runUnknown, unknownResult } from './results.ts';
 import type { Call, Shell, Status, Streams } from './Shell.ts';
-import { hasUnknown, TEXT_MAX } from './Unknowns.ts';
+import { ScriptLimit } from './Steps.ts';
+import { hasUnknown } from './Unknowns.ts';
 
-/** These limits end a script that loops or recurses without end. */
-const STEPS_MAX = 100_000;
-const DEPTH_MAX = 30;
-const ELEMENTS_MAX = 4_096;
-const DECLARATIONS = /^(?:export|local|declare|readonly|typeset)$/;
 const SEARCH_PATH = ['/usr/local/bin', '/usr/bin', '/bin'];
+const COMMAND_STEPS = 10;
+
+/** Runs the first command of a container. A script that exceeds a limit is stopped and reported. */
+export function runLimited(shell: Shell, argv: readonly string[], streams: Streams): Status {
+  const { progress } = shell.machine;
+  Object.assign(progress, { isBlocked: false, shell });
+  try {
+    return runArguments(shell, argv, streams);
+  } catch (thrown) {
+    if (!(thrown instanceof ScriptLimit) && !isStackOverflow(thrown)) throw thrown;
+    (progress.shell ?? shell).report(thrown instanceof ScriptLimit ? thrown.limit : 'depth', '');
+    return 1;
+  }
+}
 
 export function runCommand(shell: Shell, command: Command, streams: Streams): Status {
-  const words = new Expander(shell);
+  const words = new Expander(shell, streams);
   const assignments = command.prefix.filter((one) => one.type === 'Assignment');
   const { name, args, redirects } = command;
   if (name === undefined) {
     // The status of an assignment is that of its last substitution. `$(< file)` prints the file.
-    const isSubstituted = assignments.some(({ text }) => /\$\(|`/.test(text));
-    for (const assignment of assignments) assign(words, assignment);
+    for (const assignment of assignments) prepare(words, assignment)();
     return withRedirects(words, redirects, streams, ({ input, write }) => {
-      if (input !== streams.input) write(input.text);
-      return isSubstituted ? shell.status : 0;
+      if (input !== streams.input && assignments.length === 0) write(input.text);
+      return words.status ?? 0;
     });
   }
-  if (DECLARATIONS.test(name.value)) return declare(words, name.value, args);
+  if (DECLARATION.test(name.value))
+    return withRedirects(words, redirects, streams, () => declare(words, name.value, args));
   const argv = [name, ...args].flatMap((word) =>
-    word.type === 'Word' ? words.fields(word) : word.text,
+    word.type === 'Word' ? words.fields(word) : shell.unknown(word.name, word.text),
   );
-  const before = assignments.map((one) => [one.name, shell.variables.get(one.name)] as const);
-  for (const assignment of assignments) shell.exported.add(assign(words, assignment));
-  const status = withRedirects(words, redirects, streams, (inner) =>
-    runArguments(shell, argv, inner),
-  );
-  restore(shell, before);
-  return status;
-}
-
-function assign(words: Expander, { name, value, append, index }: Assignment): string {
-  const { variables, machine } = words.shell;
-  const old = variables.get(name) ?? [];
-  if (value.type === 'ArrayValue') {
-    const all = (append ? old : []).concat(value.elements.flatMap((one) => words.fields(one)));
-    const isLong = all.length > ELEMENTS_MAX || all.join('').length > TEXT_MAX;
-    variables.set(name, isLong ? [machine.unknowns.output(name)] : all);
-  } else {
-    const subscript = words.text(index);
-    const at = Math.min(old.length, Number(words.shell.get(subscript) ?? subscript) || 0);
-    const text = (append ? (old[at] ?? '') : '') + words.text(value);
-    variables.set(
-      name,
-      old.toSpliced(at, 1, text.length > TEXT_MAX ? machine.unknowns.value(name) : text),
-    );
-  }
-  return name;
-}
-
-function declare(words: Expander, keyword: string, args: Command['args']): Status {
-  const { shell } = words;
-  for (const arg of args) {
-    const texts = arg.type === 'Word' ? words.fields(arg) : [arg.name];
-    for (const [, name = '', value] of texts.map((text) => /^(\w+)(?:=(.*))?$/s.exec(text) ?? [])) {
-      if (keyword === 'local' && !shell.hidden.has(name))
-        shell.hidden.set(name, shell.variables.get(name));
-      if (keyword === 'export') shell.exported.add(name);
-      if (value !== undefined) shell.variables.set(name, [value]);
+  if (shell.isStopped) return 1;
+  // Some programs refuse to read the file that they append to.
+  const isAppended = (path: string): boolean =>
+    redirects.some((one) => one.operator === '>>' && one.target?.value === path);
+  if (/^(?:cat|grep)$/.test(name.value) && argv.some(isAppended))
+    shell.report('unsupported', name.value);
+  return withRedirects(words, redirects, streams, (inner) => {
+    if (argv.join() === 'exec') return keepRedirects(shell, streams, inner);
+    const before = assignments.map((one) => [one.name, shell.save(one.name)] as const);
+    for (const assignment of assignments) {
+      prepare(words, assignment)();
+      shell.exported.add(assignment.name);
     }
-    if (arg.type === 'Assignment') assign(words, arg);
-  }
+    const status = runArguments(shell, argv, inner);
+    for (const saved of argv.length > 0 ? before : []) shell.restore(...saved);
+    return argv.length > 0 ? status : (words.status ?? 0);
+  });
+}
+
+/** After `exec > file`, the old and the new destination of the output both have unknown content. */
+function keepRedirects(shell: Shell, outer: Streams, inner: Streams): Status {
+  outer.input.text = inner.input.text;
+  const changed = [
+    ...(inner.write === outer.write ? [] : [outer.write, inner.write]),
+    ...(inner.writeError === outer.writeError ? [] : [inner.writeError]),
+  ];
+  for (const write of changed) write?.(`${shell.unknown('exec')}\n`);
   return 0;
 }
 
-function restore(
-  { variables }: Shell,
-  values: Iterable<readonly [string, readonly string[] | undefined]>,
-): void {
-  for (const [name, value] of values)
-    if (value === undefined) variables.delete(name);
-    else variables.set(name, value);
-}
-
 export function runArguments(shell: Shell, argv: readonly string[], streams: Streams): Status {
-  const { machine } = shell;
+  const { steps, progress } = shell.machine;
   const [name, ...args] = argv;
   if (name === undefined || shell.isStopped) return 0;
-  if (++machine.steps > STEPS_MAX || shell.depth > DEPTH_MAX) {
-    machine.onUnread(baseName(shell.parameters[0] ?? ''), shell.at);
-    machine.isBlocked = true;
-    return 1;
-  }
+  steps.spend(COMMAND_STEPS + args.length);
+  progress.commands++;
   const call = { ...streams, name, args, shell };
-  shell.depth++;
-  const status = shell.functions.has(name) ? runFunction(call) : runProgram(call);
-  shell.depth--;
-  return status;
+  return shell.nested(() => (shell.functions.has(name) ? runFunction(call) : runProgram(call)));
 }
 
 function runFunction({ shell, name, args, ...streams }: Call): Status {
-  const { parameters, hidden, source, offset } = shell;
+  const { parameters, hidden, source, offset, loops, canReturn } = shell;
   const { body, source: own } = shell.functions.get(name) ?? {};
-  Object.assign(shell, { parameters: [parameters[0], ...args], hidden: new Map(), source: own });
+  Object.assign(shell, {
+    parameters: [parameters[0]].concat(args),
+    hidden: new Map(),
+    source: own,
+  });
+  Object.assign(shell, { loops: 0, canReturn: true });
   const status = body === undefined ? 0 : shell.machine.run(shell, body, streams);
-  restore(shell, shell.hidden);
-  Object.assign(shell, { parameters, hidden, source, offset });
+  for (const saved of shell.hidden ?? []) shell.restore(...saved);
+  Object.assign(shell, { parameters, hidden, source, offset, loops, canReturn });
   if (shell.jump === 'return') shell.jump = null;
   return status;
 }
 
-function runProgram(call: Call): Status {
+export function runProgram(call: Call): Status {
   const { shell, name, args } = call;
-  const { files, programOf, onUnread } = shell.machine;
+  const { files, programOf, unknowns } = shell.machine;
   const paths = name.includes('/')
     ? [shell.pathOf(name)]
     : SEARCH_PATH.map((bin) => `${bin}/${name}`);
   const script = paths.find((path) => files.find(path) !== null);
-  if (script !== undefined) return runFile(shell.child([name, ...args]), script, call);
+  if (script !== undefined) return runFile(shell.child([name, ...args]), script, call, true);
   const program = programOf(name);
   if (program !== undefined) return program(call);
-  if (hasUnknown(name)) onUnread(shell.machine.unknowns.nameIn(name), shell.at);
+  if (hasUnknown(name)) shell.report('missing', unknowns.nameIn(name));
   else if (/\.sh$|\//.test(name) && !/^(?:\/usr)?\/s?bin\/[^.]+$/.test(name))
-    return runFile(shell.child([name, ...args]), name, call);
+    return runFile(shell.child([name, ...args]), name, call, true);
   return runUnknown(call);
 }
 
-export function runFile(shell: Shell, path: string, streams: Streams): Status {
-  const { files, unknowns, onUnread } = shell.machine;
+/** @param isExecuted whether the file's first line chooses the shell */
+export function runFile(shell: Shell, path: string, call: Call, isExecuted = false): Status {
+  const { files, unknowns } = shell.machine;
   const text = files.read(shell.pathOf(path));
   const isMissing = text.trim().length === 1 && hasUnknown(text);
-  if (/^#!.*sh +-[a-z]*e/.test(text)) shell.exitsOnError = true;
-  if (!isMissing && !/^#!(?!.*sh\b)/.test(text))
-    return runScript(shell, text, baseName(path), streams);
-  onUnread(isMissing ? unknowns.nameIn(text) : path, shell.at);
-  return `${path} fails`;
+  const [shebang = ''] = /^#!.{0,200}/.exec(text) ?? [];
+  if (isExecuted && /sh +-[a-z]*e/.test(shebang)) shell.options.add('errexit');
+  if (isExecuted && shebang !== '') shell.isBash = shebang.includes('bash');
+  if (!isMissing && /^$|sh\b/.test(shebang)) return runScript(shell, text, baseName(path), call);
+  shell.report('missing', isMissing ? unknowns.nameIn(text) : path);
+  return unknownResult(call);
 }
 
 /** @param name names the script if it has a syntax error */
 export function runScript(shell: Shell, source: string, name: string, streams: Streams): Status {
-  const { scripts, onUnread, run } = shell.machine;
+  const { scripts, steps, run } = shell.machine;
+  // The parsed script is kept, so the price also covers its memory.
+  steps.spend(source.length / (name === 'eval' ? 0.25 : 8));
   const script = scripts.get(source) ?? parse(source);
-  scripts.set(source, script);
-  if (script.errors?.length) onUnread(name, shell.at, name !== 'eval' && !hasUnknown(source));
+  if (name !== 'eval') scripts.set(source, script);
+  const [error] = script.errors ?? [];
+  if (/depth|nest/i.test(error?.message ?? '')) throw new ScriptLimit('depth');
+  if (error) shell.report(name === 'eval' || hasUnknown(source) ? 'missing' : 'syntax', name);
   const { source: outer, offset, caller } = shell;
   Object.assign(shell, { caller: shell.at, source, offset: 0 });
   const status = run(shell, script, streams);
   Object.assign(shell, { source: outer, offset, caller });
   return status;
-}
-
-/** Prints an unknown output, and fails or succeeds. */
-export function unknownResult({ shell, name, args, input, write }: Call): Status {
-  const identity = [name, ...args, input.text].join(' ');
-  write(`${shell.machine.unknowns.output(baseName(name), identity)}\n`);
-  return `${identity} fails`;
-}
-
-/** A program that is not modelled may have changed each configuration file that it was given. */
-export function runUnknown(call: Call): Status {
-  const { files, unknowns } = call.shell.machine;
-  for (const path of call.args.map((arg) => call.shell.pathOf(arg))) {
-    const text = path.endsWith('.conf') ? files.find(path) : null;
-    if (text !== null) files.write(path, `${text}\n${unknowns.output(baseName(call.name))}\n`);
-  }
-  return unknownResult(call);
 }

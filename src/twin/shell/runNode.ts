@@ -1,25 +1,29 @@
 /** Evaluates the statements of a shell script. */
-import type { AndOr, Case, CommandNode, CompoundList } from 'unbash';
+import type { AndOr, Case, CompoundList, Pipeline } from 'unbash';
 import { calculate } from './calculate.ts';
 import { matches, testExpression } from './conditions.ts';
 import { Expander } from './expand.ts';
+import { runLoop } from './loops.ts';
 import { withRedirects } from './redirects.ts';
-import { runArguments, runCommand } from './runCommand.ts';
+import { runCommand } from './runCommand.ts';
 import type { Runnable, Shell, Status, Streams } from './Shell.ts';
 
-/** The most iterations of a loop whose conditions are known, and of one that depends on an unknown. */
-const ITERATIONS_MAX = 1_024;
-const UNKNOWN_ITERATIONS_MAX = 2;
 const CAN_FAIL = /^(?:\w*Command|Pipeline|Subshell)$/;
+
+export function runNode(shell: Shell, node: Runnable, streams: Streams): Status {
+  shell.machine.steps.spend(2);
+  const status = evaluate(shell, node, streams);
+  return shell.jump === 'exit' || shell.jump === 'return' ? shell.jumpStatus : status;
+}
 
 function runList(shell: Shell, list: Pick<CompoundList, 'commands'>, streams: Streams): Status {
   let status: Status = 0;
   for (const { command, background, pos } of list.commands) {
     if (shell.isStopped) break;
     shell.offset = pos;
-    status = shell.status = background
-      ? runNode(shell.subshell(), command, { ...streams, isBackground: true })
-      : runOrExit(shell, command, streams);
+    shell.machine.progress.shell = shell;
+    if (background) runNode(shell.subshell(), command, { ...streams, isBackground: true });
+    status = shell.status = background ? 0 : runOrExit(shell, command, streams);
   }
   return status;
 }
@@ -28,8 +32,10 @@ function runList(shell: Shell, list: Pick<CompoundList, 'commands'>, streams: St
 function runOrExit(shell: Shell, node: Runnable, streams: Streams): Status {
   const status = runNode(shell, node, streams);
   const { type } = node.type === 'Redirected' ? node.command : node;
-  const hasFailed = typeof status === 'number' && status !== 0 && CAN_FAIL.test(type);
-  if (hasFailed && shell.exitsOnError && !shell.isInCondition) shell.jump ??= 'exit';
+  if (shell.options.has('errexit') && !shell.isInCondition && !shell.jump && CAN_FAIL.test(type)) {
+    if (typeof status === 'string') shell.machine.progress.assumesSuccess = true;
+    else if (status !== 0) shell.leave('exit', status);
+  }
   return status;
 }
 
@@ -41,7 +47,9 @@ function runCondition(shell: Shell, node: Runnable, streams: Streams): Status {
   return status;
 }
 
-export function runNode(shell: Shell, node: Runnable, streams: Streams): Status {
+function evaluate(shell: Shell, node: Runnable, streams: Streams): Status {
+  const passes = (condition: Runnable): boolean =>
+    shell.isSuccess(runCondition(shell, condition, streams));
   switch (node.type) {
     case 'Script':
     case 'CompoundList':
@@ -49,15 +57,18 @@ export function runNode(shell: Shell, node: Runnable, streams: Streams): Status 
     case 'AndOr':
       return runAndOr(shell, node, streams);
     case 'Pipeline':
-      return runPipeline(shell, node.commands, streams);
+      return runPipeline(shell, node, streams);
     case 'Time':
       return node.command ? runNode(shell, node.command, streams) : 0;
     case 'Negation':
-      return Number(shell.isSuccess(node.command ? runCondition(shell, node.command, streams) : 0));
+      // Two negations cancel each other, and keep the exact status.
+      if (node.command?.type === 'Negation' && node.command.command)
+        return runNode(shell, node.command.command, streams);
+      return Number(node.command ? passes(node.command) : true);
     case 'Command':
       return runCommand(shell, node, streams);
     case 'Redirected':
-      return withRedirects(new Expander(shell), node.redirects, streams, (inner) =>
+      return withRedirects(new Expander(shell, streams), node.redirects, streams, (inner) =>
         runNode(shell, node.command, inner),
       );
     case 'Function':
@@ -66,28 +77,26 @@ export function runNode(shell: Shell, node: Runnable, streams: Streams): Status 
     case 'BraceGroup':
       return runList(shell, node.body, streams);
     case 'Subshell':
-      return runList(shell.subshell(), node.body, streams);
+      return runNode(shell.subshell(), node.body, streams);
     case 'If': {
-      const branch = shell.isSuccess(runCondition(shell, node.clause, streams))
-        ? node.then
-        : node.else;
+      const branch = passes(node.clause) ? node.then : node.else;
       return branch && !shell.isStopped ? runNode(shell, branch, streams) : 0;
     }
     case 'Case':
       return runCase(shell, node, streams);
     case 'TestCommand':
-      return Number(!testExpression(new Expander(shell), node.expression));
+      return Number(!testExpression(new Expander(shell, streams), node.expression));
     case 'ArithmeticCommand': {
-      const value = calculate(new Expander(shell), node.expression);
+      const value = calculate(new Expander(shell, streams), node.expression);
       return value === null ? `${node.body} is 0` : Number(value === 0);
     }
     case 'For':
     case 'ArithmeticFor':
     case 'While':
-      return runLoop(shell, node.body, nextOf(shell, node, streams), streams);
+      return runLoop(shell, node, streams, () => node.type === 'While' && passes(node.clause));
     case 'Select':
     case 'Coproc':
-      shell.machine.onUnread(node.type.toLowerCase(), shell.at);
+      shell.report('unsupported', node.type.toLowerCase());
       return 0;
   }
 }
@@ -104,69 +113,33 @@ function runAndOr(shell: Shell, { commands, operators }: AndOr, streams: Streams
   return status;
 }
 
-function runPipeline(shell: Shell, commands: readonly CommandNode[], streams: Streams): Status {
+function runPipeline(shell: Shell, { commands, operators }: Pipeline, streams: Streams): Status {
   let { input } = streams;
   let status: Status = 0;
   for (const [at, command] of commands.entries()) {
     const output = { text: '' };
-    const write = (text: string): void => void (output.text += text);
-    const own = { ...streams, input, ...(at < commands.length - 1 && { write }) };
-    status = runNode(shell.subshell(), command, own);
+    const write = (text: string): void => void (output.text += shell.machine.steps.text(text));
+    const own = runNode(shell.subshell(), command, {
+      ...streams,
+      input,
+      ...(at < commands.length - 1 && { write }),
+      ...(operators[at] === '|&' && { writeError: write }),
+    });
+    if (own !== 0 || !shell.options.has('pipefail')) status = own;
     input = output;
   }
   return status;
 }
 
 function runCase(shell: Shell, { word, items }: Case, streams: Streams): Status {
-  const words = new Expander(shell);
+  const words = new Expander(shell, streams);
   const text = words.text(word);
-  const item = items.find(({ pattern }) =>
-    pattern.some((one) => matches(shell, text, words.pattern(one))),
-  );
-  return item === undefined ? 0 : runList(shell, item.body, streams);
-}
-
-type Loop = Extract<CommandNode, { type: 'For' | 'ArithmeticFor' | 'While' }>;
-
-/** Returns a function that prepares an iteration, and says whether it takes place. */
-function nextOf(shell: Shell, loop: Loop, streams: Streams): (iteration: number) => boolean {
-  const words = new Expander(shell);
-  if (loop.type === 'For') {
-    const values =
-      loop.wordlist?.flatMap((word) => words.fields(word)) ?? shell.parameters.slice(1);
-    return (at) =>
-      at < values.length && !!shell.variables.set(loop.name.value, values.slice(at, at + 1));
-  }
-  if (loop.type === 'ArithmeticFor')
-    return (at) => {
-      calculate(words, at === 0 ? loop.initialize : loop.update);
-      return (calculate(words, loop.test) ?? Number(at === 0)) !== 0;
-    };
-  const { asked } = shell.machine;
-  let before = '';
-  return (at) => {
-    const state = JSON.stringify([...shell.variables, shell.parameters, streams.input.text.length]);
-    const isRepeating = state === before;
-    before = state;
-    if (at >= UNKNOWN_ITERATIONS_MAX && (isRepeating || shell.machine.asked > asked)) return false;
-    return shell.isSuccess(runCondition(shell, loop.clause, streams)) === (loop.kind === 'while');
-  };
-}
-
-function runLoop(
-  shell: Shell,
-  body: CompoundList,
-  next: (iteration: number) => boolean,
-  streams: Streams,
-): Status {
-  let status: Status = 0;
-  for (let at = 0; at < ITERATIONS_MAX && !shell.isStopped && next(at); at++) {
-    // Each iteration counts as a step, so that nested loops without a command also end.
-    runArguments(shell, [':'], streams);
+  let [status, fallsThrough]: [Status, boolean] = [0, false];
+  for (const { pattern, body, terminator = ';;' } of items) {
+    if (!fallsThrough && !pattern.some((one) => matches(shell, text, words.pattern(one)))) continue;
     status = runList(shell, body, streams);
-    const { jump } = shell;
-    if ((jump === 'break' || jump === 'continue') && --shell.loopsToLeave <= 0) shell.jump = null;
-    if (jump === 'break') break;
+    if (terminator === ';;' || shell.isStopped) break;
+    fallsThrough = terminator === ';&';
   }
   return status;
 }

@@ -11,7 +11,7 @@ import { engineChecks } from '../../../src/files/engineChecks.ts';
 const PROBLEM = /problemAt\(\s*'(?:error|warning)',\s*'(\w+)'/g;
 /** An expression chooses these codes, so they are recognized by their names. */
 const CHOSEN =
-  /'(sentinelReadOnly|sentinelWithoutFile|containerEnds|scriptSyntax|unknownScript|wrongHost|(?:ignored|misplaced)Key|unknown(?:Operator|Takeover|Size|Host|Folder|Hook|Probe|Start|Version\w*))'/g;
+  /'(sentinelReadOnly|sentinelWithoutFile|containerEnds|scriptSyntax|unknownScript|wrongHost|(?:ignored|misplaced)Key|unknown(?:Operator|Takeover|Size|Command|Wrapper|Loop|Steps|Depth|Include|Host|Folder|Hook|Probe|Start|Version\w*))'/g;
 
 /** The parsers refer to messages by key, as plain strings. */
 test('every message key that a parser uses has a string, and no string is unused', () => {

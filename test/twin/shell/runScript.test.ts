@@ -1,110 +1,92 @@
 /** The evaluator of start-up scripts must print the same as the real bash, and must always end. */
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterAll, describe, expect, test } from 'vitest';
-import { emptyVolume, Files } from '../../../src/twin/shell/Files.ts';
-import { Origins } from '../../../src/twin/shell/Origins.ts';
-import { commonProgram } from '../../../src/twin/shell/programs.ts';
-import { runScript } from '../../../src/twin/shell/runCommand.ts';
-import { runNode } from '../../../src/twin/shell/runNode.ts';
-import { Shell, type Machine } from '../../../src/twin/shell/Shell.ts';
-import { hasUnknown, Unknowns } from '../../../src/twin/shell/Unknowns.ts';
+import { describe, expect, test } from 'vitest';
+import { compareWithBash } from '../../../tools/shell/compareWithBash.ts';
+import { evaluateScript } from '../../../tools/shell/evaluateScript.ts';
+import { generateScript } from '../../../tools/shell/generateScript.ts';
 import { readAsFiles } from '../../support/gatherTexts.ts';
 import { SCRIPTS, UNSUPPORTED } from './scripts.ts';
 
-const ENVIRONMENT = { HOSTNAME: 'cache-node-12', EMPTY: '' };
-const ROOT = mkdtempSync(join(tmpdir(), 'slotscope-shell-'));
-afterAll(() => rmSync(ROOT, { recursive: true }));
+/** Other systems have an older bash, or other implementations of sed and grep. */
+const HAS_GNU_TOOLS = process.platform === 'linux' && !spawnSync('bash', ['-c', ':']).error;
 
-function evaluate(script: string): { output: string; unread: readonly string[] } {
-  const [origins, unknowns] = [new Origins(), new Unknowns()];
-  const storage = { written: new Map(), origins, unknowns, substitute: () => null };
-  const unread: string[] = [];
-  const machine: Machine = {
-    files: new Files(emptyVolume('/'), storage),
-    origins,
-    unknowns,
-    scripts: new Map(),
-    run: runNode,
-    programOf: commonProgram,
-    ask: () => false,
-    onUnread: (name) => void unread.push(name),
-    asked: 0,
-    steps: 0,
-    isBlocked: false,
-  };
-  const shell = new Shell(machine, Object.entries(ENVIRONMENT), '/data', { file: 'sh', line: 1 });
-  let output = '';
-  runScript(shell, script, 'sh', { input: { text: '' }, write: (text) => void (output += text) });
-  return { output, unread };
-}
-
-function runBash(script: string) {
-  return spawnSync('bash', ['--norc', '-c', script], {
-    cwd: mkdtempSync(join(ROOT, 'case-')),
-    env: { ...ENVIRONMENT, PATH: process.env['PATH'], LC_ALL: 'C' },
-    stdio: ['ignore', 'pipe', 'pipe'],
-    encoding: 'utf8',
-  });
-}
-
-describe.skipIf(runBash(':').error)('the output equals that of bash', () => {
+describe.skipIf(!HAS_GNU_TOOLS)('the output equals that of bash', () => {
   test.each(Object.entries(SCRIPTS))('%s', (_, script) => {
-    const { stdout, stderr } = runBash(script);
+    expect(compareWithBash([script])).toEqual({ known: 1, differences: [] });
+  });
 
-    expect([stdout === '', stderr]).toEqual([false, '']);
-    expect(evaluate(script)).toEqual({ output: stdout, unread: [] });
+  test('for 300 generated scripts, of which most are not unknown', () => {
+    const scripts = Array.from({ length: 300 }, (_, seed) => generateScript(seed));
+    const { known, differences } = compareWithBash(scripts);
+
+    expect(differences).toEqual([]);
+    expect(known).toBeGreaterThan(150);
   });
 });
 
 test.each(UNSUPPORTED)('the output is marked as unknown: %s', (script) => {
-  expect(hasUnknown(evaluate(script).output)).toBe(true);
+  expect(evaluateScript(script).isKnown).toBe(false);
 });
 
 test.each([
-  'while true; do echo waiting; done',
-  'until false; do :; done',
-  'while [ 1 ]; do while [ 1 ]; do while [ 1 ]; do :; done; done; done',
-  'while [[ 1 ]]; do while [[ 1 ]]; do while [[ 1 ]]; do x=1; done; done; done',
-  'for ((i = 0; i < 1; )); do :; done',
+  ['endless', 'while true; do echo waiting; done'],
+  ['endless', 'while [[ 1 ]]; do while [[ 1 ]]; do x=1; done; done'],
+  ['endless', 'for ((i = 0; i < 1; )); do :; done'],
+  ['steps', 'x=a; while [ 1 ]; do x=$x$x; done'],
+  ['steps', 'x=(a); while [ 1 ]; do x=("${x[@]}" "${x[@]}"); done'],
+  ['steps', 'set -- a b; for i in $(seq 1 64); do set -- "$@" "$@"; done'],
+  ['steps', 'echo a > f; for i in {1..40}; do sed -i "s/a/aaaa/g" f; done'],
+  ['steps', 'for i in {1..999999999}; do :; done'],
+  ['steps', 'for i in $(seq 1 999999999); do :; done'],
+  ['steps', `echo ${'{a,b}'.repeat(40)}`],
+  ['depth', 'f() { f; f; }; f'],
+  ['depth', 'f() { echo $(f); }; f'],
+  ['depth', 'x=\'eval "$x"\'; eval "$x"'],
+  ['depth', 'echo ". ./self.sh" > self.sh; . ./self.sh'],
+  ['depth', 'echo "sh self.sh" > self.sh; sh self.sh'],
+])('a script is stopped with the cause %s: %s', (cause, script) => {
+  expect(evaluateScript(script).unread).toEqual([cause]);
+});
+
+test.each([
   'until redis-cli ping; do sleep 1; done',
-  'x=a; while [ 1 ]; do x=$x$x; done',
-  'for i in {1..999999999}; do :; done',
-  'for i in $(seq 1 999999999); do :; done',
-])('an endless loop ends: %s', (script) => {
-  const { output, unread } = evaluate(`${script}; echo end`);
+  'while [ ! -f /shared/ready ]; do sleep 1; done',
+  '(while true; do sleep 1; done) &\n:',
+  `[[ ${'a'.repeat(80)}_ =~ ^([a-z0-9]+[-.]?)+$ ]]`,
+  `case ${'a'.repeat(200)} in ${'*a'.repeat(12)}*b) echo match;; esac`,
+])('the script continues after %s', (script) => {
+  const { output, unread } = evaluateScript(`{ ${script}; } > /dev/null; echo end`);
 
-  expect(output.endsWith('end\n') || unread.length > 0).toBe(true);
+  expect({ output, unread }).toEqual({ output: 'end\n', unread: [] });
 });
 
-test.each([
-  'f() { f; }; f',
-  'f() { f; f; }; f',
-  'f() { echo $(f); }; f',
-  'x=\'eval "$x"\'; eval "$x"',
-  'echo ". ./self.sh" > self.sh; . ./self.sh',
-  'echo "sh self.sh" > self.sh; sh self.sh',
-])('endless recursion ends, and the script is reported as not evaluated: %s', (script) => {
-  expect(evaluate(script).unread).not.toEqual([]);
-});
-
-test('a container whose script never starts its server is not passed in silence', async () => {
-  const command = JSON.stringify(['sh', '-c', 'f() { f; }; f; redis-server']);
+async function readScript(script: string) {
+  const command = JSON.stringify(['bash', '-c', script.replaceAll('$', '$$$$')]);
   const { deployments, facts } = await readAsFiles({
     'compose.yml': `services:\n  cache: { image: redis, command: ${command} }\n`,
   });
-
   const all = [...facts, ...deployments.flatMap(({ plan }) => plan.problems)];
-  expect(all).toContainEqual(
-    expect.objectContaining({ code: expect.stringMatching(/^unknown/), severity: 'warning' }),
-  );
+  return {
+    servers: deployments.length,
+    codes: all.filter((one) => one.severity).map(({ code }) => code),
+  };
+}
+
+test.each([
+  ['f() { f; }; f; redis-server', 'unknownDepth'],
+  [`x=$(${'('.repeat(20_000)}1${')'.repeat(20_000)}); redis-server`, 'unknownDepth'],
+  ['while true; do :; done; redis-server', 'unknownLoop'],
+  ['exec numactl --interleave=all redis-server', 'unknownWrapper'],
+  ['exec supervisord', 'unknownServer'],
+])('a container that starts no known server is reported, case %#', async (script, code) => {
+  expect(await readScript(script)).toEqual({ servers: 0, codes: [code] });
 });
 
 test.each([
-  'x=(a); while [ 1 ]; do x=("${x[@]}" "${x[@]}"); done; echo "${x[@]}"',
-  'echo a > f; for i in {1..40}; do cat f f > g; cp g f; done; cat f',
-])('a value that doubles in a loop becomes unknown: %s', (script) => {
-  expect(hasUnknown(evaluate(script).output)).toBe(true);
+  'exec timeout 24h redis-server',
+  'exec setpriv --reuid redis --regid redis --clear-groups redis-server',
+  'sudo -u redis redis-server',
+  'redis-server & while true; do sleep 1; done',
+])('the server is found in %s', async (script) => {
+  expect(await readScript(script)).toEqual({ servers: 1, codes: [] });
 });

@@ -53,6 +53,9 @@ export const SCRIPTS: Readonly<Record<string, string>> = {
   'subshells and exports': `a=1; (a=2); export b=3; c=4; echo $a; d=5 sh -c 'echo "$b|$c|$d"'; echo "[$d]"; unset b; echo "[$b]"`,
   'source and eval': `echo 'a=1' > f; . ./f; eval "b=\\$a$a"; echo $a $b`,
   exit: 'echo a; f() { exit 0; }; f; echo b',
+  'powers and shifts': 'echo $((60 * 10**3)) $((1 << 30)) $((1 > 0 ? 2 : 3)) $((010 + 10#08))',
+  'parts of the input': `seq 4 | tail -n +2; seq 12 | grep -m1 1; echo 1.2.3 | grep -oE '[0-9]+'`,
+  'empty files and folders': 'touch e; [ -s e ]; echo $?; mkdir -p d; [ -d d ]; echo $?',
   'array indices': 'a=(x y z); i=2; a[1]=q; echo "${a[@]}" ${a[i]} ${a[$i]} ${a[-1]}',
   'the field separator': `a=x,y,,z; IFS=,; printf '[%s]' $a`,
   'array slices': 'a=(x y z); echo "${a[@]:1}" "${a[@]:0:2}"',
@@ -76,12 +79,14 @@ export const SCRIPTS: Readonly<Record<string, string>> = {
 
 /** The evaluator does not implement these features, and must say that it does not know the output. */
 export const UNSUPPORTED: readonly string[] = [
-  'echo $((1 > 0 ? 2 : 3))',
-  'echo ${HOSTNAME^}',
+  'declare -A m; m[a]=1; m[b]=2; echo ${m[a]}',
+  'exec > f; echo a',
+  'let n=1; echo $n',
+  'set -- $(date); echo $2',
+  'date | sed -n s/x/y/p',
   'echo a-b-c | cut -d- -f1,3',
   "echo a b | awk '{print $2, $1}'",
   'echo a | grep -n a',
-  'seq 0 2 4',
   'basename /a/b.conf .conf',
   'date +%s',
 ];

@@ -81,7 +81,9 @@ function readService(name: string, service: Tree, stack: Stack): Resolved {
     0,
   );
   const sent = calls.map((call) => ({ ...call, from: copies === 1 ? name : `${name}-1` }));
-  if (processes.length === 0) noteOther(container, service, project);
+  const problems = facts.filter(({ severity }) => severity !== undefined);
+  if (processes.length === 0 && problems.length > 0) project.facts.push(...problems);
+  else if (processes.length === 0) noteOther(container, service, project);
   if (processes.length === 0 || copies === 0)
     return { workloads: [], calls: copies === 0 ? [] : sent };
   const pods = Array.from({ length: checkedCount(copies, count.at) }, (_, at): Pod => ({

@@ -3,7 +3,7 @@
  * environment variables into directives.
  */
 import { quoteArgument } from '../../../base/splitWords.ts';
-import { succeeding } from '../../shell/builtins.ts';
+import { succeeding } from '../../shell/results.ts';
 import { runArguments } from '../../shell/runCommand.ts';
 import type { Call, Program } from '../../shell/Shell.ts';
 import { hasUnknown } from '../../shell/Unknowns.ts';

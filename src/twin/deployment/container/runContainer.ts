@@ -1,11 +1,14 @@
 /** Evaluates the start of a container once, to see which servers it starts and with which settings. */
 import { emptyVolume, Files, type Storage } from '../../shell/Files.ts';
+import { Progress, type Machine, type Unread } from '../../shell/Machine.ts';
 import { Origins, type Place, type PlacedText } from '../../shell/Origins.ts';
 import { baseName } from '../../shell/paths.ts';
 import { commonProgram } from '../../shell/programs.ts';
-import { runArguments, unknownResult } from '../../shell/runCommand.ts';
+import { unknownResult } from '../../shell/results.ts';
+import { runArguments, runLimited } from '../../shell/runCommand.ts';
 import { runNode } from '../../shell/runNode.ts';
-import { Shell, type Call, type Machine, type Program, type Status } from '../../shell/Shell.ts';
+import { Shell, type Call, type Program, type Status } from '../../shell/Shell.ts';
+import { Steps } from '../../shell/Steps.ts';
 import type { Project } from '../Project.ts';
 import type { ClientCall, Line } from '../Workload.ts';
 import { bitnamiProgram, isBitnamiLibrary } from './bitnamiImage.ts';
@@ -19,7 +22,9 @@ export interface Outcome {
   /** The seconds of each `sleep`, with the number of calls before it. */
   readonly sleeps: { readonly seconds: number; readonly calls: number }[];
   /** The scripts that were not provided or could not be evaluated. */
-  readonly unread: { readonly name: string; readonly at: Place; readonly isInvalid: boolean }[];
+  readonly unread: Unread[];
+  /** The programs that ran, but are not modelled. */
+  readonly unmodelled: Set<string>;
   /** Whether the main process has ended after starting a server as a daemon. */
   hasEnded: boolean;
 }
@@ -32,13 +37,23 @@ export interface PodStart {
   readonly substitute: Storage['substitute'];
 }
 
-const SILENT = { input: { text: '' }, write: () => {} };
+const UNREAD_MAX = 8;
+/** The steps that a run takes apart from its commands, and the memory of a line or an argument that is kept. */
+const RUN_STEPS = 100;
+const LINE_BYTES = 120;
+
+/** Whether a script has exceeded a limit, so that running it again is of no use. */
+export function isStopped({ unread }: Pick<Outcome, 'unread'>): boolean {
+  return unread.some(({ cause }) => cause === 'steps' || cause === 'depth');
+}
 
 /** The result of a probe or a hook. */
 export interface Executed {
   readonly isSuccess: boolean;
   /** Whether it ran a script that was not provided or could not be evaluated. */
   readonly isUnread: boolean;
+  /** Whether it waits for ever. */
+  readonly isEndless: boolean;
 }
 
 /** Replaces some of a container's programs. It receives the one that would run otherwise. */
@@ -64,7 +79,7 @@ export function restartContainer(
   const run = firstStart(container, pod, storage, () => false);
   const path = run.outcome.launches.splice(0)[0]?.file?.path;
   if (path === undefined) return undefined;
-  run.files.write(path, `${run.files.read(path)}\n${line}\n`);
+  run.files.write(path, `${run.files.find(path) ?? pod.substitute(path)?.text ?? ''}\n${line}\n`);
   if (isNewPod) runInitContainers(pod, storage, () => false, run.outcome);
   run.start();
   return run.outcome.launches[0];
@@ -81,7 +96,13 @@ export function execIn(
   const run = new Run(container, pod, storageOf(pod), ask, noOutcome(), programs);
   const status = run.run(argv);
   const isSuccess = typeof status === 'number' ? status === 0 : !ask(status);
-  return { isSuccess, isUnread: run.outcome.unread.length > 0 };
+  const causes = run.outcome.unread.map(({ cause }) => cause);
+  const isEndless = causes.includes('endless');
+  return {
+    isSuccess: isSuccess && !isEndless,
+    isUnread: causes.some((one) => one !== 'endless'),
+    isEndless,
+  };
 }
 
 function storageOf({ project: { unknowns }, substitute }: PodStart): Storage {
@@ -89,7 +110,7 @@ function storageOf({ project: { unknowns }, substitute }: PodStart): Storage {
 }
 
 function noOutcome(): Outcome {
-  return { launches: [], calls: [], sleeps: [], unread: [], hasEnded: false };
+  return { launches: [], calls: [], sleeps: [], unread: [], unmodelled: new Set(), hasEnded: false };
 }
 
 function runInitContainers(
@@ -99,7 +120,7 @@ function runInitContainers(
   outcome: Outcome,
 ): void {
   for (const one of pod.before)
-    new Run(one, pod, storage, ask, { ...outcome, launches: [] }).start();
+    new Run(one, pod, storage, ask, { ...outcome, launches: [], unmodelled: new Set() }).start();
 }
 
 function firstStart(
@@ -141,8 +162,11 @@ class Run {
       fileAt: (path: string) =>
         isBitnamiLibrary(`/${path}`) ? { text: '', at: container.at } : null,
     };
+    const steps = new Steps();
     this.#machine = {
-      files: new Files(root, storage),
+      files: new Files(root, storage, steps),
+      steps,
+      hasDash: !/alpine|busybox/.test(container.image),
       origins: storage.origins,
       unknowns: storage.unknowns,
       scripts: pod.project.scripts,
@@ -150,11 +174,8 @@ class Run {
       programOf: (name) => programs(baseName(name), this.#programOf(name)),
       // An image exists only if every step of its build has succeeded.
       ask: (question) => !this.#isBuilding && ask(question),
-      onUnread: (name, at, isInvalid = false) =>
-        void (this.#isBuilding || outcome.unread.push({ name, at, isInvalid })),
-      asked: 0,
-      steps: 0,
-      isBlocked: false,
+      onUnread: (unread) => this.#report(unread),
+      progress: new Progress(),
     };
     this.#build();
   }
@@ -166,26 +187,48 @@ class Run {
   start(): void {
     const { argv, hook } = this.#container;
     this.run(argv);
-    this.outcome.hasEnded = this.#daemonStep === this.#machine.steps;
+    this.outcome.hasEnded = this.#daemonStep === this.#machine.progress.commands;
     if (hook !== undefined) this.run(hook);
   }
 
   run(words: readonly PlacedText[]): Status {
     const { folder, at } = this.#container;
     for (const word of words) this.#machine.origins.add(word);
-    this.#machine.isBlocked = false;
-    return runArguments(
-      this.#shell(folder, words.at(-1)?.at ?? at),
+    return this.#evaluate(
       words.map(({ text }) => text),
-      SILENT,
+      folder,
+      words.at(-1)?.at ?? at,
     );
+  }
+
+  #evaluate(argv: readonly string[], folder: string, at: Place): Status {
+    const { files, steps } = this.#machine;
+    const shell = this.#shell(folder, at);
+    files.assumeFolder(folder);
+    const status = runLimited(shell, argv, { input: { text: '' }, write: () => {} });
+    this.#pod.project.budget.spend(RUN_STEPS + shell.variables.size + steps.take(), at);
+    return status;
+  }
+
+  /** An endless loop does no harm after the server has started, or in a sidecar among the init containers. */
+  #report(found: Unread): void {
+    const { unread, launches } = this.outcome;
+    const isSidecar = this.#container.spec?.has('restartPolicy') === true;
+    if (found.cause === 'endless' && (launches.length > 0 || isSidecar)) return;
+    const isLimit = isStopped({ unread: [found] });
+    if (isLimit || (!this.#isBuilding && unread.length < UNREAD_MAX)) unread.push(found);
+  }
+
+  #keep(texts: readonly string[], at: Place): void {
+    const bytes = texts.reduce((sum, { length }) => sum + LINE_BYTES + length, 0);
+    this.#pod.project.budget.hold(bytes, at);
   }
 
   #build(): void {
     const { build = [], mounts } = this.#container;
     for (const step of build)
       if ('copy' in step) this.files.mount(step.copy);
-      else runArguments(this.#shell(step.folder, step.at), step.run, SILENT);
+      else this.#evaluate(step.run, step.folder, step.at);
     this.#isBuilding = false;
     for (const mount of mounts) this.files.mount(mount);
   }
@@ -214,7 +257,9 @@ class Run {
     const own = isBitnami
       ? bitnamiProgram(path, folder, this.#container, this.#start.bind(this))
       : undefined;
-    return own ?? commonProgram(path);
+    const program = own ?? commonProgram(path);
+    if (program === undefined && !this.#isBuilding) this.outcome.unmodelled.add(name);
+    return program;
   }
 
   #start(call: Call, generated: readonly Line[]): number {
@@ -223,9 +268,13 @@ class Run {
     const isDaemon = /yes/i.test(
       launch.lines.findLast(({ text }) => /^daemonize /i.test(text))?.text ?? '',
     );
+    this.#keep(
+      launch.lines.map(({ text }) => text),
+      launch.at,
+    );
     this.outcome.launches.push(launch);
-    if (isDaemon) this.#daemonStep = this.#machine.steps;
-    this.#machine.isBlocked = !isDaemon && !call.isBackground;
+    if (isDaemon) this.#daemonStep = this.#machine.progress.commands;
+    this.#machine.progress.isBlocked = !isDaemon && !call.isBackground;
     return 0;
   }
 
@@ -248,6 +297,7 @@ class Run {
 
   #send(call: Call): ReturnType<Program> {
     const args = call.name.includes('-trib') ? ['--cluster', ...call.args] : call.args;
+    this.#keep(args, call.shell.at);
     if (!this.#isBuilding)
       this.outcome.calls.push({ args, at: call.shell.at, from: this.#pod.hostname });
     return unknownResult(call);

@@ -10,8 +10,6 @@ import { trimLine } from '../../texts/characters.ts';
 import type { Line } from '../Workload.ts';
 import type { Launch } from './Container.ts';
 
-const INCLUDES_MAX = 8;
-
 /** @param generated the lines of a file that the image writes, which come before the options */
 export function launchOf(
   { name, args, shell, input }: Call,
@@ -30,7 +28,9 @@ export function launchOf(
     ...options.filter(({ text }) => text !== 'sentinel'),
   ];
   const isSentinel = name.endsWith('-sentinel') || args.includes('--sentinel');
-  const all = withIncludes(shell, lines, 0);
+  const all = withIncludes(shell, lines, path === null ? [] : [path]);
+  // Later stages compare the lines with each other.
+  shell.machine.steps.spend(all.length ** 2 / 50);
   const pathOf = (name: string): string =>
     all
       .findLast(({ text }) => text.startsWith(`${name} `))
@@ -84,21 +84,36 @@ export function linesIn({ text, at, isPacked }: PlacedText): readonly Line[] {
 }
 
 function linesOfText({ machine }: Shell, text: string, at: Place): readonly Line[] {
+  machine.steps.spend(text.length / 32);
   return text
     .split('\n')
     .filter((line) => !/^\s*(?:#|$)/.test(line))
-    .map((line) => ({ text: trimLine(line), at: machine.origins.placeOf(line) ?? at }));
+    .map((line) => {
+      machine.steps.spend(4);
+      return { text: trimLine(line), at: machine.origins.placeOf(line) ?? at };
+    });
 }
 
-function withIncludes(shell: Shell, lines: readonly Line[], depth: number): readonly Line[] {
+/** @param outer the files that are being read */
+function withIncludes(
+  shell: Shell,
+  lines: readonly Line[],
+  outer: readonly string[],
+): readonly Line[] {
   return lines.flatMap((line) => {
     const given = /^include\s+["']?([^"']+)/i.exec(line.text)?.[1];
-    if (given === undefined || depth === INCLUDES_MAX) return line;
+    if (given === undefined) return line;
     const path = shell.pathOf(given);
     const ending = baseName(path).split('*').at(-1) ?? '';
     const paths = path.includes('*')
       ? shell.machine.files.list(folderOf(path)).filter((one) => one.endsWith(ending))
       : [path];
-    return paths.flatMap((one) => withIncludes(shell, linesOfFile(shell, one, line.at), depth + 1));
+    return paths.flatMap((one) => {
+      shell.machine.steps.spend(10 + outer.length);
+      if (!outer.includes(one))
+        return withIncludes(shell, linesOfFile(shell, one, line.at), [...outer, one]);
+      shell.machine.onUnread({ cause: 'cycle', name: one, at: line.at });
+      return [];
+    });
   });
 }

@@ -8,7 +8,8 @@ import type { ClientCall, Process } from '../Workload.ts';
 import { unknownVariables } from './bitnamiImage.ts';
 import { storageAt, type Container, type Launch } from './Container.ts';
 import { imageOf } from './images.ts';
-import { runContainer, type Outcome, type PodStart } from './runContainer.ts';
+import { scriptProblems, unstartedProblems } from './scriptProblems.ts';
+import { isStopped, runContainer, type Outcome, type PodStart } from './runContainer.ts';
 
 export interface StartedPod {
   readonly processes: readonly Process[];
@@ -47,20 +48,25 @@ export function startPod(
   };
   const runs = containers.map((container) => ({
     container,
-    outcomes: explorePaths((ask) => runContainer(container, { ...pod, substitute }, ask), runsMax),
+    outcomes: explorePaths(
+      (ask) => runContainer(container, { ...pod, substitute }, ask),
+      runsMax,
+      isStopped,
+    ),
   }));
   const started = runs.flatMap((run) =>
     supervised(processesOf(run.container, run.outcomes), run, pod),
   );
+  const guessedIn = new Set<Container>();
   const guessed = runs.flatMap((run) => {
     const { container, outcomes } = run;
     const process = outcomes.some(({ launches }) => launches.length > 0)
       ? null
-      : guessedProcess(container, outcomes, pod);
+      : guessedProcess(container, containers, outcomes, pod);
     // Beside a known server, a container with the same image is a sidecar.
-    return process === null || started.some(({ kind }) => kind === process.kind)
-      ? []
-      : supervised([process], run, pod);
+    if (process === null || started.some(({ kind }) => kind === process.kind)) return [];
+    guessedIn.add(container);
+    return supervised([process], run, pod);
   });
   const serving = runs.filter(({ outcomes }) =>
     outcomes.some(({ launches }) => launches.length > 0),
@@ -77,6 +83,20 @@ export function startPod(
     facts: [
       ...assumed.values(),
       ...serving.flatMap(({ container, outcomes }) => factsOf(workload, container, outcomes)),
+      ...runs
+        .filter((run) => !serving.includes(run) && !guessedIn.has(run.container))
+        .flatMap(({ container, outcomes }) => {
+          const name = containers.length > 1 ? `${workload}/${container.name}` : workload;
+          const isClient = [workload, container.name].some((one) => CLIENT_NAME.test(one));
+          const role = isClient
+            ? 'client'
+            : processes.length > 0
+              ? 'sidecar'
+              : SERVER_NAME.test(container.name)
+                ? 'server'
+                : 'other';
+          return unstartedProblems(name, container, outcomes, role);
+        }),
       // A sidecar with an unknown image may be the server's Sentinel.
       ...containers
         .filter(
@@ -155,16 +175,25 @@ function processesOf(
 /** A server's image with a script that was not provided probably starts a server, with unknown settings. */
 function guessedProcess(
   container: Container,
+  containers: readonly Container[],
   outcomes: readonly Outcome[],
   { project }: PodStart,
 ): Process | null {
   const { name, image, at, argv, memoryLimit } = container;
   const { family, variant } = imageOf(image);
-  const script = argv.length === 0 ? { name: image, at } : outcomes[0]?.unread[0];
+  const script =
+    argv.length === 0
+      ? { name: image, at }
+      : outcomes[0]?.unread.find(({ cause }) => cause === 'missing' || cause === 'syntax');
   if (family === 'other' || script === undefined || (argv.length > 0 && CLIENT_NAME.test(name)))
     return null;
-  const kind =
-    variant === 'sentinel' || /sentinel/i.test(`${name} ${script.name}`) ? 'sentinel' : 'server';
+  // One image may run both a server and a Sentinel, so a container's own name counts for more than the image's.
+  const isBesideSentinel = containers.some(
+    (one) => one.image === image && /sentinel/i.test(one.name),
+  );
+  const isServer = isBesideSentinel || /server|master|primary|slave|replica/i.test(name);
+  const isNamed = /sentinel/i.test(argv.length === 0 ? name : `${name} ${script.name}`);
+  const kind = isNamed || (!isServer && /sentinel/i.test(image)) ? 'sentinel' : 'server';
   const lines = [
     project.unknowns.value(script.name),
     ...(variant === 'cluster' ? ['cluster-enabled yes'] : []),
@@ -224,15 +253,10 @@ function factsOf(
     ...(mode && isModeIgnored
       ? [problemAt('warning', 'fileEnvironmentIgnored', name, mode.at, { name })]
       : []),
-    ...serving.flatMap(({ unread }) =>
-      unread.map((script) =>
-        problemAt(
-          script.isInvalid ? 'error' : 'warning',
-          script.isInvalid ? 'scriptSyntax' : 'unknownScript',
-          name,
-          script.at,
-          { name, script: script.name },
-        ),
+    ...scriptProblems(
+      name,
+      outcomes.flatMap(({ unread, launches: own }) =>
+        unread.filter(({ cause }) => own.length > 0 || cause !== 'endless'),
       ),
     ),
     ...unknownVariables(container).map(([key, { at: place }]) =>

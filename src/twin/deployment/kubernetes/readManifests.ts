@@ -188,8 +188,11 @@ function readWorkload(
   const pilot = start(name, first, 0, resources, project);
   if (pilot.processes.length === 0 || kindOf(owner) === 'Job') {
     const [container] = podContainers({ ...first, resources, project }).containers;
+    const problems = pilot.facts.filter(({ severity }) => severity !== undefined);
     if (container !== undefined && kindOf(owner) !== 'Job')
-      project.facts.push(...leftOut({ ...container, name }, false));
+      project.facts.push(
+        ...(problems.length > 0 ? problems : leftOut({ ...container, name }, false)),
+      );
     project.facts.push(...proxyFacts(name, first));
     return { workloads: [], calls: pilot.calls };
   }

@@ -5,7 +5,8 @@ import {
   SUPERVISION_MS_MAX,
   type Volume,
 } from '../../../protocol/supervisor/Supervision.ts';
-import { monitorsIn, portOf, replicaofIn } from '../assemble/Member.ts';
+import { hostOfIp } from '../../shell/programs.ts';
+import { monitorsIn, portOf, replicaofIn, wordsOf } from '../assemble/Member.ts';
 import { storageAt, type Container } from '../container/Container.ts';
 import { imageOf } from '../container/images.ts';
 import { restartContainer, type Outcome, type PodStart } from '../container/runContainer.ts';
@@ -33,7 +34,7 @@ export function containerLifecycle(
   if (supervision === undefined) return undefined;
   return joinLifecycles([
     { options: { ...supervision, configVolume: configVolumeOf(process, container, pod) } },
-    startOf(process, outcomes),
+    startOf(process, container, outcomes),
     ...(spec
       ? [probesAndHook(spec, { container, pod, kind: process.kind, port: portOf(process) })]
       : []),
@@ -70,7 +71,7 @@ function configVolumeOf(process: Process, container: Container, pod: PodStart): 
   return volume === 'persistent' && volumeAfter(true) === 'none' ? 'ephemeral' : volume;
 }
 
-function startOf(process: Process, outcomes: readonly Outcome[]): Lifecycle {
+function startOf(process: Process, container: Container, outcomes: readonly Outcome[]): Lifecycle {
   const { variants, at } = process;
   const words = outcomes.flatMap(({ calls }) => calls.flatMap(({ args }) => args));
   const sends = (pattern: RegExp): boolean => words.some((one) => pattern.test(one.toLowerCase()));
@@ -92,7 +93,10 @@ function startOf(process: Process, outcomes: readonly Outcome[]): Lifecycle {
   const isSearched = words.length > 0 && new Set(masters).size > 1;
   return {
     options: { startRole: 'configured' },
-    guesses: !isUnread && (isSearched || sends(REPAIR)) ? [{ part: 'startRole', at }] : guesses,
+    guesses:
+      !isUnread && (isSearched || sends(REPAIR) || followsPodAddress(process, container))
+        ? [{ part: 'startRole', at }]
+        : guesses,
   };
 }
 
@@ -103,4 +107,21 @@ function retryMsOf({ calls, sleeps }: Outcome): number {
   );
   const between = sleeps.filter((one) => ping >= 0 && one.calls > ping && one.calls <= failover);
   return Math.round(between.reduce((sum, { seconds }) => sum + seconds, 0) * 1_000);
+}
+
+/**
+ * Whether a script resolves the master's name once. In Kubernetes, the address may be that of a pod,
+ * which its replacement does not have. A Service's own variable is known to hold a stable address.
+ */
+function followsPodAddress(process: Process, { supervision, environment }: Container): boolean {
+  const stable = [...environment].flatMap(([name, { value }]) =>
+    name.endsWith('_SERVICE_HOST') ? value : [],
+  );
+  const words = process.variants
+    .flatMap((lines) => (isSentinel(process) ? monitorsIn(lines) : (replicaofIn(lines) ?? [])))
+    .flatMap(wordsOf);
+  return (
+    supervision?.supervisor === 'kubernetes' &&
+    words.some((word) => hostOfIp(word) !== word && !stable.includes(word))
+  );
 }

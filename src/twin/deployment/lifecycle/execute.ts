@@ -30,8 +30,12 @@ export function execute<Log>(
     ...item.placedText(),
     text: expanded(item, container.environment),
   }));
-  return explorePaths((ask) => {
-    const [programs, log] = prepare();
-    return { ...execIn(container, pod, ask, argv, programs), log };
-  }, RUNS_MAX);
+  return explorePaths(
+    (ask) => {
+      const [programs, log] = prepare();
+      return { ...execIn(container, pod, ask, argv, programs), log };
+    },
+    RUNS_MAX,
+    ({ isUnread }) => isUnread,
+  );
 }

@@ -1,6 +1,6 @@
 /** A redis-cli that answers a probe or a hook as a server in a given state would. */
 import { ipOfHost } from '../../shell/programs.ts';
-import { unknownResult } from '../../shell/runCommand.ts';
+import { unknownResult } from '../../shell/results.ts';
 import type { Call, Status } from '../../shell/Shell.ts';
 import { hasUnknown } from '../../shell/Unknowns.ts';
 

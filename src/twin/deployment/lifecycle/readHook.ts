@@ -42,7 +42,11 @@ export function readHook(key: Tree, target: Target): Lifecycle {
   const paths = runs.map(({ log }) => log);
   const isKnown = (step: Step): boolean =>
     typeof step === 'number' || [FAILOVER, QUERY, OTHER].some((known) => is(known)(step));
-  if (!key.has('exec') || runs.some(({ isUnread }) => isUnread) || !paths.flat().every(isKnown))
+  // A loop that queries a server may end in a state that the mock client does not reach.
+  const isOpen = runs.some(
+    ({ isUnread, isEndless, log }) => isUnread || (isEndless && !log.some(is(QUERY))),
+  );
+  if (!key.has('exec') || isOpen || !paths.flat().every(isKnown))
     return { ...hook('none'), guesses: [{ part: 'preStop', at: key.at }] };
   // A Sentinel's hook that queries anything keeps the Sentinel running during the failover.
   if (isSentinel(target) && paths.flat().some(is(QUERY)))

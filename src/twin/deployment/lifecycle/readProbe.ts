@@ -8,7 +8,7 @@ import {
   type ProbeKind,
 } from '../../../protocol/supervisor/Supervision.ts';
 import { probeOf } from '../../../formats/setup/supervisionOf.ts';
-import { unknownResult } from '../../shell/runCommand.ts';
+import { unknownResult } from '../../shell/results.ts';
 import type { Program } from '../../shell/Shell.ts';
 import type { Lifecycle } from '../Workload.ts';
 import type { Tree } from '../yaml/Tree.ts';

@@ -1,0 +1,60 @@
+/** Reports what the evaluation of a container's start has left open. */
+import type { Cause, Unread } from '../../shell/Machine.ts';
+import type { Fact } from '../../texts/TextReading.ts';
+import { problemAt } from '../Refusal.ts';
+import type { Container } from './Container.ts';
+import { imageOf } from './images.ts';
+import type { Outcome } from './runContainer.ts';
+
+const CODES: Readonly<Record<Cause, string>> = {
+  missing: 'unknownScript',
+  syntax: 'scriptSyntax',
+  unsupported: 'unknownCommand',
+  wrapper: 'unknownWrapper',
+  endless: 'unknownLoop',
+  steps: 'unknownSteps',
+  depth: 'unknownDepth',
+  cycle: 'unknownInclude',
+};
+const SERVER = /(?:redis|valkey)-(?:server|sentinel)(?![\w.:-])/;
+
+export function scriptProblems(name: string, unread: readonly Unread[]): readonly Fact[] {
+  const first = new Map(unread.toReversed().map((one) => [`${one.cause} ${one.name}`, one]));
+  return [...first.values()].map(({ cause, at, name: script }) =>
+    problemAt(cause === 'syntax' ? 'error' : 'warning', CODES[cause], name, at, { name, script }),
+  );
+}
+
+/**
+ * A container that starts no known server passes only if it has another image, is a client, or is a
+ * sidecar whose programs are all modelled.
+ *
+ * @param role what the container's name and the other containers of its pod suggest
+ */
+export function unstartedProblems(
+  name: string,
+  { image, argv, at }: Container,
+  outcomes: readonly Outcome[],
+  role: 'server' | 'client' | 'sidecar' | 'other',
+): readonly Fact[] {
+  const unread = outcomes.flatMap((one) => one.unread);
+  const programs = outcomes.flatMap(({ unmodelled }) => [...unmodelled]);
+  const isClient =
+    outcomes.some(({ calls }) => calls.length > 0) ||
+    programs.some((one) => /^(?:redis|valkey)-(?:benchmark|check)/.test(one));
+  const isUnexplained =
+    role === 'sidecar'
+      ? programs.length > 0 && !isClient
+      : role !== 'client' && (!isClient || (role === 'server' && programs.length > 0));
+  const isSuspect = imageOf(image).family !== 'other' && isUnexplained;
+  const namesServer = argv.some(({ text }) => SERVER.test(text));
+  const isRelevant = ({ cause }: Unread): boolean =>
+    cause === 'wrapper' ||
+    isSuspect ||
+    (namesServer && role !== 'client' && role !== 'sidecar') ||
+    (isClient && cause !== 'endless' && cause !== 'missing');
+  const problems = scriptProblems(name, unread.filter(isRelevant));
+  return problems.length === 0 && isSuspect && argv.length > 0
+    ? [problemAt('warning', 'unknownServer', name, at, { name })]
+    : problems;
+}

@@ -1,0 +1,50 @@
+/** Returns everything that the command and the page's import would show for some files. */
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { InputError } from '../../src/cli/check/InputError.ts';
+import { maskError } from '../../src/cli/check/maskOutput.ts';
+import { readSources } from '../../src/cli/check/readSources.ts';
+import { reportSarif } from '../../src/cli/check/reportSarif.ts';
+import { reportText } from '../../src/cli/check/reportText.ts';
+import { runCheck } from '../../src/cli/check/runCheck.ts';
+import { checkEnglish } from '../../src/sentences/check/checkEnglish.ts';
+import { Sources } from '../../src/twin/check/Sources.ts';
+import { maskGathered } from '../../src/twin/secrets/maskGathered.ts';
+import { gather, withPlan } from '../../src/twin/texts/gather.ts';
+import type { Input } from './generateInput.ts';
+
+const NODES_MAX = 6;
+
+/**
+ * @param isChecked whether a small deployment is also simulated, which takes far longer than reading it
+ * @throws any error that the command would print with a stack trace
+ */
+export async function outputsOf(input: Input, isChecked: boolean): Promise<string> {
+  const folder = mkdtempSync(join(tmpdir(), 'slotscope-fuzz-'));
+  const sources = new Sources();
+  try {
+    for (const [name, text] of Object.entries(input)) writeFileSync(join(folder, name), text);
+    const { deployments, facts } = await readSources([folder], undefined, sources, checkEnglish());
+    const all = deployments.reduce(
+      (before, { plan }) => withPlan(before, plan),
+      gather(sources.gathered, '', { kind: 'refused', facts }),
+    );
+    const { feedback, settings, watched, parts, deployed } = maskGathered(all, sources.secrets);
+    const directives = [...settings, watched].map((one) => one?.conf.directives);
+    const shown = JSON.stringify([
+      feedback,
+      directives,
+      [...parts, deployed].map((one) => one?.assumptions),
+    ]);
+    const nodes = deployments.flatMap(({ chosen }) => [...chosen.keys()]).length;
+    if (!isChecked || nodes > NODES_MAX) return shown;
+    const report = await runCheck([folder], {});
+    return shown + reportText(report, true) + JSON.stringify([report, reportSarif(report)]);
+  } catch (thrown) {
+    if (thrown instanceof InputError) return String(maskError(thrown, sources.secrets));
+    throw thrown;
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
+}

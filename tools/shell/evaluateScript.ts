@@ -1,0 +1,45 @@
+/** Evaluates a script with the simulated shell, in an empty folder. */
+import { emptyVolume, Files } from '../../src/twin/shell/Files.ts';
+import { Progress, type Cause, type Machine } from '../../src/twin/shell/Machine.ts';
+import { Origins } from '../../src/twin/shell/Origins.ts';
+import { commonProgram } from '../../src/twin/shell/programs.ts';
+import { runLimited } from '../../src/twin/shell/runCommand.ts';
+import { runNode } from '../../src/twin/shell/runNode.ts';
+import { Shell } from '../../src/twin/shell/Shell.ts';
+import { Steps } from '../../src/twin/shell/Steps.ts';
+import { hasUnknown, Unknowns } from '../../src/twin/shell/Unknowns.ts';
+
+export const ENVIRONMENT = { HOSTNAME: 'cache-node-12', EMPTY: '' };
+
+export interface Evaluated {
+  readonly output: string;
+  readonly unread: readonly Cause[];
+  /** False if the output has an unknown, depends on a question, or a part of the script was not evaluated. */
+  readonly isKnown: boolean;
+}
+
+export function evaluateScript(script: string): Evaluated {
+  const [origins, unknowns, steps] = [new Origins(), new Unknowns(), new Steps()];
+  const storage = { written: new Map(), origins, unknowns, substitute: () => null };
+  const unread: Cause[] = [];
+  const machine: Machine = {
+    files: new Files(emptyVolume('/'), storage, steps),
+    origins,
+    unknowns,
+    steps,
+    scripts: new Map(),
+    hasDash: true,
+    run: runNode,
+    programOf: commonProgram,
+    ask: () => false,
+    onUnread: ({ cause }) => void unread.push(cause),
+    progress: new Progress(),
+  };
+  const shell = new Shell(machine, Object.entries(ENVIRONMENT), '/data', { file: 'sh', line: 1 });
+  let output = '';
+  const write = (text: string): void => void (output += text);
+  runLimited(shell, ['bash', '-c', script], { input: { text: '' }, write });
+  const { asked, assumesSuccess } = machine.progress;
+  const isKnown = !hasUnknown(output) && unread.length + asked === 0 && !assumesSuccess;
+  return { output, unread, isKnown };
+}
