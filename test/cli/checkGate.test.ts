@@ -158,3 +158,47 @@ test('a long diff does not displace the next finding', async () => {
   expect(report.findings.map(({ title }) => text.includes(title))).toEqual([true, true]);
   expect(text.match(/\+line/g)).toHaveLength(30);
 });
+
+describe('a deployment of an operator', () => {
+  const failover = (redis: string): string => `apiVersion: databases.spotahome.com/v1
+kind: RedisFailover
+metadata: { name: jobs }
+spec: { redis: { ${redis} } }`;
+  const KEEPS_DATA = failover(
+    'customConfig: [appendonly yes], storage: { persistentVolumeClaim: { spec: a } }',
+  );
+  const unknownsOf = ({ findings }: CheckReport): readonly string[] =>
+    kindsOf(findings).filter((kind) => kind.includes('unknown-'));
+
+  test('that keeps its data passes, and its report says that restarts were not tested', async () => {
+    const report = await check(KEEPS_DATA);
+
+    expect(exitCodeOf(report, 'incomplete')).toBe(0);
+    expect(new Set(report.restarts.map(({ verdict }) => verdict))).toEqual(new Set(['unknown']));
+    expect(reportText(report)).toMatch(/restarts were not tested\.$/);
+  });
+
+  test('is incomplete if its purpose or a limit needs a restart verdict', async () => {
+    const report = await check(KEEPS_DATA, { purpose: 'durable', 'max-outage': '5m' });
+
+    expect(unknownsOf(report)).toEqual(['warning unknown-restart', 'warning unknown-durability']);
+  });
+
+  test('that has no volume is complete enough only for a purpose that may lose data', async () => {
+    const report = await check(failover('replicas: 3'), { purpose: 'cache' });
+
+    expect([unknownsOf(report), kindsOf(report.accepted)]).toEqual([
+      [],
+      ['warning unknown-operator'],
+    ]);
+  });
+});
+
+test('values that fit no chart are refused with advice that makes them readable', async () => {
+  await expect(check('auth: { enabled: false }')).rejects.toThrow(
+    /--chart .*valkey\/valkey.*helm template/,
+  );
+  const { deployments } = await check('auth: { enabled: false }', { chart: 'valkey/valkey' });
+
+  expect(deployments).toHaveLength(1);
+});

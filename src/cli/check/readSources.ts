@@ -82,7 +82,7 @@ export async function readSources(
 
 function chartAdvice(file: string): string {
   const names = Object.keys(CHART_OPTIONS).join(', ');
-  return `If ${file} has Helm values, their chart was not recognized. Name it with --chart (${names}), or for any other chart run: helm template CHART -f ${file} | slotscope check -`;
+  return `If ${file} has Helm values, their chart was not recognized. Give that file with --chart and one of these names: ${names}. For any other chart, run: helm template CHART -f ${file} | slotscope check -`;
 }
 
 function reasonsText(facts: readonly Fact[], t: T): string {

@@ -187,7 +187,7 @@ export const english = {
   unknownDurability:
     'The purpose is durable, but no restart was simulated, so it is not known whether the data survives one.',
   unknownDurability_fix:
-    'Check the Compose, Kubernetes or Helm files that deploy the servers. If there are none, confirm that every server has appendonly yes and a persistent disk, and accept this finding.',
+    'Check the Compose, Kubernetes or Helm files that deploy the servers. If there are none, or if an operator restarts the pods, confirm that every server has appendonly yes and a persistent disk, and accept this finding.',
 
   noteSkipped:
     'These files were skipped, because they are too large, were not recognized or belong to no deployment: {{names}}.',

@@ -29,7 +29,8 @@ export class RestartCheck {
 
   /** @param limitUs the longest outage that passes, or null */
   async findings(limitUs: number | null): Promise<readonly TwinFinding[]> {
-    if (this.#results.length === 0) return this.#unsimulated();
+    if (this.#results.every(isUntested))
+      return [...this.#unsimulated(), ...this.#unfinished(limitUs)];
     const found: TwinFinding[] = [];
     for (const result of firstOfEachCause(this.#results)) found.push(await this.#harmful(result));
     return [...found, ...this.#slow(limitUs), ...this.#unfinished(limitUs)];
@@ -85,13 +86,14 @@ export class RestartCheck {
     const firsts = new Map<RestartCause, Restart>();
     for (const restart of restarts.filter(({ isContainer }) => !isContainer)) {
       const [node = 0] = restart.nodes;
-      const isGuessed = run.setup.processes[node]?.guessed?.some(
-        (part) => part === 'files' || part === 'operator',
-      );
-      const matters = !isGuessed && (layout.isCluster || this.#hasReplicas(node));
+      const { guessed = [] } = run.setup.processes[node] ?? {};
+      const matters = !guessed.includes('files') && (layout.isCluster || this.#hasReplicas(node));
       const cause = matters ? missingFiles(run.setup, opened, restart) : null;
-      if (cause !== null && cause !== 'oldSnapshot' && !firsts.has(cause))
-        firsts.set(cause, restart);
+      // An operator may protect the replicas of an empty master, but it cannot keep a node's ID.
+      const isCertain = guessed.includes('operator')
+        ? cause === 'noVolume'
+        : cause !== 'oldSnapshot';
+      if (cause !== null && isCertain && !firsts.has(cause)) firsts.set(cause, restart);
     }
     return [...firsts].map(([cause, restart]) =>
       this.#ofCause(cause, restart, restart.nodes[0] ?? 0, null),
@@ -113,9 +115,9 @@ export class RestartCheck {
   /** A part of the files that was not understood already has a finding of its own. An operator's restarts may have none, but a limit for their outage needs a result. */
   #unfinished(limitUs: number | null): readonly TwinFinding[] {
     const first = this.#results.find(
-      ({ verdict, guessed }) =>
-        verdict === 'unknown' &&
-        (guessed.length === 0 || (limitUs !== null && guessed.includes('operator'))),
+      (one) =>
+        one.verdict === 'unknown' &&
+        (isUntested(one) ? limitUs !== null : one.guessed.length === 0),
     );
     if (first === undefined) return [];
     const evidence = { kind: 'unfinishedRestart', result: first } as const;
@@ -126,6 +128,11 @@ export class RestartCheck {
     const { name, at } = this.#editing.deployed.read.deployment;
     return [findingOf(code, severity, { deployment: name, ...at }, evidence)];
   }
+}
+
+/** Whether a restart was not simulated, because an operator carries it out. */
+export function isUntested({ guessed }: RestartResult): boolean {
+  return guessed.includes('operator');
 }
 
 /** Whether writes resume after a restart. */

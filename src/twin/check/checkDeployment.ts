@@ -14,7 +14,7 @@ import { Deployed } from './Deployed.ts';
 import { FileFixer } from './FileFixer.ts';
 import { findingOf, findingOfFact } from './findings.ts';
 import { openTwin, type OpenTwin } from './OpenTwin.ts';
-import { RestartCheck } from './RestartCheck.ts';
+import { isUntested, RestartCheck } from './RestartCheck.ts';
 import type { Files, Sources } from './Sources.ts';
 import { beginRestarts, type RestartTester } from './testRestarts.ts';
 import { testTwin } from './testTwin.ts';
@@ -170,7 +170,7 @@ function guesses({ twin }: OpenTwin, site: DeploymentSite): readonly TwinFinding
 
 function restartAssumptions({ run }: OpenTwin, results: readonly RestartResult[]): readonly Fact[] {
   if (results.length === 0) return [fact('assumeStaysDown')];
-  if (results.every(({ guessed }) => guessed.includes('operator'))) return [];
+  if (results.every(isUntested)) return [];
   const { podStartMs } = supervisionOf(run.setup, run.setup.processes[0]);
   return [
     fact('assumeSmallDataset', { seconds: podStartMs / 1_000 }),

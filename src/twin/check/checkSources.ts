@@ -88,7 +88,9 @@ function reasonOf(
   if (id !== undefined) return fact('acceptedByFlag', { id });
   const comment = comments.ignores.find((one) => comments.accepts(one, finding));
   if (comment !== undefined) return fact('acceptedByComment', { ...comment });
-  const own = deployments.find(({ findings }) => findings.includes(finding));
+  const own = deployments.find(
+    ({ findings }) => deployments.length === 1 || findings.includes(finding),
+  );
   return own ? reasonToAccept(own.purpose, finding, own) : null;
 }
 

@@ -1,6 +1,6 @@
 /**
  * The keys that advice and runbooks name for a chart or an operator. A product without a row gets
- * advice that names no key. Source: the products' templates, at the versions in `lifecycles.table.ts`.
+ * advice that names no key. Source: the products' templates, at the versions in `charts.table.ts`.
  */
 import type { RestartRemedy } from '../../protocol/RestartReport.ts';
 
@@ -49,5 +49,4 @@ export const PRODUCT_KEYS: Readonly<Record<string, ProductKeys>> = {
     strategy: 'redis.updateStrategy.type',
     overrides: { failoverHook: 'redis.lifecycle' },
   },
-  'Spotahome RedisFailover': { overrides: { failoverHook: 'spec.redis.shutdownConfigMap' } },
 };

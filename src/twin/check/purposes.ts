@@ -3,6 +3,7 @@ import { fact, type Fact } from '../texts/TextReading.ts';
 import { losesData } from './byHarm.ts';
 import type { DeploymentResult } from './CheckResult.ts';
 import { findingOfFact } from './findings.ts';
+import { isUntested } from './RestartCheck.ts';
 import type { TwinFinding } from './TwinFinding.ts';
 
 /** From the strictest to the most lenient. */
@@ -18,9 +19,9 @@ export function withPurpose(
     losesData(one) ? { ...one, severity: 'error' } : one,
   );
   // Only a restart shows whether the data survives, so a check without one must not pass as complete.
-  const isUntested = !deployment.restarts?.results.length && !deployment.isBroken;
+  const isOpen = (deployment.restarts?.results ?? []).every(isUntested) && !deployment.isBroken;
   const untested = findingOfFact(fact('unknownDurability', {}, 'warning'), deployment.site);
-  return { ...deployment, purpose, findings: isUntested ? [...findings, untested] : findings };
+  return { ...deployment, purpose, findings: isOpen ? [...findings, untested] : findings };
 }
 
 /** Returns the reason why a purpose accepts a finding, or null if it does not. */
@@ -32,6 +33,7 @@ export function reasonToAccept(
   if (purpose === 'cache') return isOnlyLoss(finding, deployment) ? fact('acceptedCache') : null;
   if (purpose !== 'development') return null;
   const { code, evidence } = finding;
+  if (code === 'unknownOperator') return fact('acceptedRestart');
   if (evidence.kind === 'harmfulRestart')
     return evidence.cause === 'restartLoop' ? null : fact('acceptedRestart');
   // A missing replica is no longer a matter of size if the replica exists and cannot sync.
@@ -43,12 +45,14 @@ export function reasonToAccept(
     : null;
 }
 
-/** The further findings that only ask for more redundancy. */
-const REDUNDANCY: ReadonlySet<string> = new Set(['quorumOfAll']);
+/** The further findings that only concern redundancy. */
+const REDUNDANCY: ReadonlySet<string> = new Set(['quorumOfAll', 'oneProxy', 'unknownTakeover']);
 
 /** Whether the deployment recovers from every restart with this cause, apart from its data. */
 function isOnlyLoss(finding: TwinFinding, { restarts }: DeploymentResult): boolean {
-  const { evidence } = finding;
+  const { code, evidence } = finding;
+  // If a cluster node may also lose its nodes.conf, `noVolume` reports that.
+  if (code === 'unknownOperator') return true;
   if (evidence.kind !== 'harmfulRestart' || !losesData(finding)) return false;
   // Only a simulation shows whether a node that has lost its nodes.conf rejoins its cluster.
   if (evidence.result === null) return evidence.cause !== 'noVolume';

@@ -78,15 +78,15 @@ test.each([
 });
 
 test('a remedy that changes a script of a product names its key, or is not given', () => {
-  const spotahome = restartAdvice(['failoverHook'], { product: 'Spotahome RedisFailover' });
-  const kubeBlocks = restartAdvice(['failoverHook'], { product: 'KubeBlocks' });
+  const redisHa = restartAdvice(['failoverHook'], { product: 'dandydeveloper/redis-ha' });
+  const valkey = restartAdvice(['failoverHook'], { product: 'valkey/valkey' });
 
-  expect(describeFact(t, spotahome.facts[0]!)).toContain('spec.redis.shutdownConfigMap');
-  expect([kubeBlocks.remedies, codesOf(kubeBlocks.facts)]).toEqual([[], ['adviceOwnScript']]);
+  expect(describeFact(t, redisHa.facts[0]!)).toContain('redis.lifecycle');
+  expect([valkey.remedies, codesOf(valkey.facts)]).toEqual([[], ['adviceOwnScript']]);
   expect(restartAdvice(['failoverHook'], {}).remedies).toEqual(['failoverHook']);
-  expect(codesOf(restartAdvice(['volume', 'appendOnly'], { product: 'KubeBlocks' }).facts)).toEqual(
-    ['effectNewVolume', 'effectAof'],
-  );
+  expect(
+    codesOf(restartAdvice(['volume', 'appendOnly'], { product: 'valkey/valkey' }).facts),
+  ).toEqual(['effectNewVolume', 'effectAof']);
 });
 
 test.each([

@@ -4,8 +4,14 @@ import type { Fact } from '../../texts/TextReading.ts';
 import { problemAt } from '../Refusal.ts';
 import { pathTo, type Tree } from '../yaml/Tree.ts';
 import type { ChartRow } from './charts.table.ts';
-import { matchOf } from './chartVersion.ts';
-import type { Release } from './Product.ts';
+import { matchOf, type ChartVersion } from './chartVersion.ts';
+
+interface ReleaseValues {
+  readonly name: string;
+  readonly values: Tree;
+  readonly version?: ChartVersion | undefined;
+  readonly isNamed?: boolean;
+}
 
 /**
  * Marks the keys that it reports as read. If the chart was only recognized by its keys, a key that
@@ -15,7 +21,7 @@ import type { Release } from './Product.ts';
  */
 export function ignoredKeys(
   product: string,
-  { name, values, version, isNamed }: Release,
+  { name, values, version, isNamed }: ReleaseValues,
   { keys, versions }: ChartRow,
   blocks: readonly string[],
 ): readonly Fact[] {

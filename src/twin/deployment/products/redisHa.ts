@@ -62,26 +62,12 @@ export function redisHa(release: Release): Resolved {
     ...product.entries(redis.get('config'), SERVER_DEFAULTS),
     ...(hasLogin ? product.login : []),
   ];
-  const grace = redis.get('terminationGracePeriodSeconds');
-  const podStartMs = delayedPodStartMs(grace, values.get('splitBrainDetection.interval'));
-  const containerOf = (kind: Process['kind'], own: readonly Line[]): Process => {
-    const [key, row] = CONTAINERS[kind];
-    const block = values.get(key);
-    const limit = memoryLimitOf(block.get('resources.limits.memory'), 1_000);
-    return withLifecycle(product, product.process(kind, image, own, limit), row, {
-      block,
-      grace,
-      minReady: redis.get('minReadySeconds'),
-      own: { options: { podStartMs } },
-      hook: hookOf(block.get('lifecycle')),
-    });
-  };
   const server = {
-    ...containerOf('server', lines),
+    ...containerOf(product, 'server', image, lines),
     storage: storageOf(values),
     aofKey: redis.get('config.appendonly'),
   };
-  const sentinel = containerOf('sentinel', sentinelLines(product, hasLogin));
+  const sentinel = containerOf(product, 'sentinel', image, sentinelLines(product, hasLogin));
   const readOnly = values.get('ro_replicas');
   const never = {
     ...server,
@@ -108,6 +94,26 @@ export function redisHa(release: Release): Resolved {
   return product.finish([set], (size: Size) =>
     setKeys([[countKey, Math.max(count, size.replicas + 1, size.sentinels)]]),
   );
+}
+
+function containerOf(
+  product: Product,
+  kind: Process['kind'],
+  image: string,
+  lines: readonly Line[],
+): Process {
+  const { values } = product.release;
+  const [key, row] = CONTAINERS[kind];
+  const [block, grace] = [values.get(key), values.get('redis.terminationGracePeriodSeconds')];
+  const limit = memoryLimitOf(block.get('resources.limits.memory'), 1_000);
+  const podStartMs = delayedPodStartMs(grace, values.get('splitBrainDetection.interval'));
+  return withLifecycle(product, product.process(kind, image, lines, limit), row, {
+    block,
+    grace,
+    minReady: values.get('redis.minReadySeconds'),
+    own: { options: { podStartMs } },
+    hook: hookOf(block.get('lifecycle')),
+  });
 }
 
 /** With HAProxy, the clients reach the master only through its pods. */

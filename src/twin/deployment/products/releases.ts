@@ -66,7 +66,7 @@ export function releasesOfValues(
   };
   // A folder may hold any other YAML, which the option must not turn into a release.
   const isValues = ({ tree, isOrdered }: Omit<Layer, 'isFragment'>): boolean =>
-    isOrdered || /values/i.test(baseName(tree.at.file));
+    isOrdered || files.length === 1 || /values/i.test(baseName(tree.at.file));
   const found = new Map(
     files.map((one) => [
       one.tree,
