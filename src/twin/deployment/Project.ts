@@ -96,7 +96,7 @@ export class Project {
     const isLike = ({ text, isFound }: SourceFile): boolean =>
       !isFound &&
       isRedisConf(text.split('\n')) &&
-      /^\s*sentinel /m.test(text) === path.includes('sentinel');
+      /^[ \t]*sentinel /m.test(text) === path.includes('sentinel');
     if (!/\.(?:conf|sh)$/.test(path)) return null;
     return (
       this.sameName(path) ?? this.#only(path.endsWith('.conf') ? this.files.filter(isLike) : [])

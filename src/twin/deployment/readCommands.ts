@@ -105,7 +105,7 @@ function processOf(isCalledSentinel: boolean, rest: string, at: Place, project: 
   // A word processor may have turned the `--` of an option into a dash.
   const plain = rest
     .replaceAll(/(^|\s)[\u2013\u2014](?=\w)/g, '$1--')
-    .replaceAll(/\$\{?\w+\}?|\$\(.*?\)/g, (name) => unknowns.value(name));
+    .replaceAll(/\$\{?\w+\}?|\$\(.{0,999}?\)/g, (name) => unknowns.value(name));
   const [first = '--', ...others] = (splitWords(plain) ?? plain.trim().split(/\s+/)).filter(
     (word) => word !== '&',
   );

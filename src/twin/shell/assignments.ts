@@ -26,7 +26,8 @@ export function prepare(words: Words, { name, value, append, index }: Assignment
     const all = old();
     shell.machine.steps.spend(all.length / 16);
     // An array with gaps is not modelled.
-    if (at === null || at < 0 || at > all.length) makeOpaque(shell, name);
+    if (at === null || at < 0 || at > all.length || (at > 0 && shell.listIn(all.slice(0, at + 1))))
+      makeOpaque(shell, name);
     else shell.set(name, all.toSpliced(at, 1, (append ? (all[at] ?? '') : '') + text));
   };
 }

@@ -133,6 +133,9 @@ export function runScript(shell: Shell, source: string, name: string, streams: S
   const { scripts, steps, run } = shell.machine;
   // The parsed script is kept, so the price also covers its memory.
   steps.spend(source.length / (name === 'eval' ? 0.25 : 8));
+  // The parser searches the rest of a word again for each brace that it opens.
+  for (const [word] of source.matchAll(/(?<!\S)\S{200,}/g))
+    steps.spend((word.length * (word.split('{').length - 1)) / 16);
   const script = scripts.get(source) ?? parse(source);
   if (name !== 'eval') scripts.set(source, script);
   const [error] = script.errors ?? [];

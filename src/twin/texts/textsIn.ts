@@ -8,6 +8,8 @@ import { plainCharacters, unescapeHtml, unescapeLine } from './characters.ts';
 import { InputText } from './InputText.ts';
 import { stripLinePrefixes } from './stripLinePrefixes.ts';
 
+/** Matches a run of spaces that is cut to this length, because many patterns take quadratic time on it. */
+const LONG_SPACE = /([^\S\r\n]{256})[^\S\r\n]+/g;
 /** Notices that tools print before the requested output. */
 const NOISE =
   /^(?:Default(?:ed|ing) container |Unable to use a TTY|Warning: Using a password with '-a'|If you don't see a command prompt)/;
@@ -19,7 +21,9 @@ const NOISE =
  */
 export function textsIn(given: string, verbatim?: RegExp): readonly InputText[] {
   const plain = unescapeHtml(stripColours(given.replace(/^\uFEFF/, '')));
-  const lines = plainCharacters(unescapeLine(plain), verbatim).split(/\r\n|\n|\r/);
+  const lines = plainCharacters(unescapeLine(plain), verbatim)
+    .replaceAll(LONG_SPACE, '$1')
+    .split(/\r\n|\n|\r/);
   const texts: InputText[] = [];
   let block: string[] = [];
   let from = 1;
