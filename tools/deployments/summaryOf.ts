@@ -18,8 +18,8 @@ import type { Supervision } from '../../src/protocol/supervisor/Supervision.ts';
 type Entry = readonly [string, string];
 type Summary = ReadonlyMap<string, string>;
 
-/** These directives name files, or decide only what the log looks like. */
-const COSMETIC = /^(?:dir|pidfile|aclfile|always-show-logo)$/;
+/** These directives name files or a Sentinel, or decide only what the log looks like. */
+const COSMETIC = /^(?:dir|pidfile|aclfile|always-show-logo|sentinel myid)$/;
 
 export async function summaryOf(
   paths: readonly string[],

@@ -223,6 +223,8 @@ function inNode(product: Product, keys: Keys, process: Process): Process {
       ...options,
       ...(!isLeftOn(values.get('useHostnames')) && { address: 'ip' }),
       ...(isServer && checksSync && { readiness: { ...options.readiness, check: 'sync' } }),
+      // The hook of the valkey chart asks the Service.
+      ...(keys.chart === 'valkey' && { preStopSentinel: 'any' }),
       ...(isServer && !waits && { preStopUntil: 'requested' }),
     },
   };
