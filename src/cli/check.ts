@@ -12,7 +12,7 @@ import { InputError } from './check/InputError.ts';
 import { failedSarif, reportSarif } from './check/reportSarif.ts';
 import { reportText } from './check/reportText.ts';
 import { runCheck, TIMEOUT_S } from './check/runCheck.ts';
-import { PURPOSES } from '../twin/check/purposes.ts';
+import { PURPOSES } from '../twin/check/Purpose.ts';
 import { testRestarts, type RestartJob } from '../twin/check/testRestarts.ts';
 import { endWithParent, showProgress } from './terminal.ts';
 import { serveJobs, ThreadPool } from './ThreadPool.ts';

@@ -13,7 +13,7 @@ import type {
   UpgradeStep,
 } from '../../protocol/UpgradeReport.ts';
 import type { ExplainedCause, ExplainedRemedy } from '../../sentences/explainWords.ts';
-import type { Purpose } from '../../twin/check/purposes.ts';
+import type { Purpose } from '../../twin/check/Purpose.ts';
 
 export interface CheckReport {
   /** The first of `deployments`, or null if the sources describe none, as a log does. */

@@ -9,7 +9,7 @@ import type { Fact } from '../../twin/texts/TextReading.ts';
 import type { Options } from '../arguments.mjs';
 import type { CheckReport } from './CheckReport.ts';
 import { checkSources } from '../../twin/check/checkSources.ts';
-import { PURPOSES } from '../../twin/check/purposes.ts';
+import { PURPOSES } from '../../twin/check/Purpose.ts';
 import { InputError } from './InputError.ts';
 import { parseSites, siteIn } from './inSubnets.ts';
 import { maskError, maskReport } from './maskOutput.ts';

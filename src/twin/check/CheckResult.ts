@@ -3,7 +3,7 @@ import type { RestartReport } from '../../protocol/RestartReport.ts';
 import type { Fact, KindName } from '../texts/TextReading.ts';
 import type { UpgradeResult } from './checkUpgrade.ts';
 import type { OpenTwin } from './OpenTwin.ts';
-import type { Purpose } from './purposes.ts';
+import type { Purpose } from './Purpose.ts';
 import type { SinglePoint } from './singlePoints.ts';
 import type { Tested } from './testTwin.ts';
 import type { DeploymentSite, TwinFinding } from './TwinFinding.ts';

@@ -3,7 +3,7 @@ import { membersIn } from '../deployment/assemble/Deployment.ts';
 import { problemAt } from '../deployment/Refusal.ts';
 import type { Fact } from '../texts/TextReading.ts';
 import { isAcceptedBy } from './findings.ts';
-import { PURPOSES, type Purpose } from './purposes.ts';
+import { PURPOSES, type Purpose } from './Purpose.ts';
 import type { Files } from './Sources.ts';
 import type { TwinFinding } from './TwinFinding.ts';
 

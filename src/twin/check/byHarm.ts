@@ -36,10 +36,10 @@ export function byHarm(a: TwinFinding, b: TwinFinding): number {
 }
 
 function harmOf(finding: TwinFinding): (typeof HARMS)[number] {
-  const { severity, evidence } = finding;
+  const { code, severity, evidence } = finding;
   if (isUnknown(finding)) return 'unknown';
   if (losesData(finding)) return 'dataLoss';
-  if (OUTAGES.has(evidence.kind)) return 'outage';
+  if (OUTAGES.has(evidence.kind) || code === 'oneProxy') return 'outage';
   if (evidence.kind === 'placement') return 'placement';
   return severity === 'error' ? 'failing' : 'risk';
 }

@@ -5,7 +5,8 @@ import { checkDeployment, type Checked, type CheckSettings } from './checkDeploy
 import type { CheckResult, DeploymentResult } from './CheckResult.ts';
 import { Comments } from './Comments.ts';
 import { findingOfFact, isAcceptedBy, isUnknown } from './findings.ts';
-import { purposeHint, reasonToAccept, withPurpose, type Purpose } from './purposes.ts';
+import type { Purpose } from './Purpose.ts';
+import { purposeHint, reasonToAccept, withPurpose } from './purposes.ts';
 import { Sources, type Files } from './Sources.ts';
 import type { TwinFinding } from './TwinFinding.ts';
 

@@ -4,11 +4,8 @@ import { losesData } from './byHarm.ts';
 import type { DeploymentResult } from './CheckResult.ts';
 import { findingOfFact } from './findings.ts';
 import { isUntested } from './RestartCheck.ts';
+import { PURPOSES, type Purpose } from './Purpose.ts';
 import type { TwinFinding } from './TwinFinding.ts';
-
-/** From the strictest to the most lenient. */
-export const PURPOSES = ['durable', 'cache', 'development'] as const;
-export type Purpose = (typeof PURPOSES)[number];
 
 export function withPurpose(
   deployment: DeploymentResult,

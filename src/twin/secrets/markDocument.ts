@@ -1,4 +1,5 @@
 /** Marks the passwords that only the structure of a YAML document shows. */
+import { fromBase64 } from '../../formats/fromBase64.ts';
 import type { Tree } from '../deployment/yaml/Tree.ts';
 import type { Secrets } from './Secrets.ts';
 
@@ -8,19 +9,11 @@ export function markDocument(tree: Tree, secrets: Secrets): void {
   if (tree.has('kind') && tree.child('kind').peek === 'Secret')
     for (const [block, { entries }] of tree.entries)
       for (const [key, { peek }] of /^(?:data|stringData)$/.test(block) ? entries : []) {
-        const text = block === 'data' ? decoded(peek) : peek;
+        const text = block === 'data' ? (fromBase64(peek) ?? '') : peek;
         if (/\.(?:conf|sh|acl|ya?ml)$/.test(key) || text.trim().includes('\n')) secrets.read(text);
         else for (const one of [text, peek]) secrets.add(one);
       }
   for (const [key, { peek }] of tree.entries)
     if (SECRET_KEY.test(key) && !/^\$|^\{\{/.test(peek)) secrets.add(peek);
   for (const child of tree.children) markDocument(child, secrets);
-}
-
-function decoded(base64: string): string {
-  try {
-    return atob(base64);
-  } catch {
-    return '';
-  }
 }

@@ -50,7 +50,7 @@ const CASES: readonly (readonly [string, RunSetup, RegExp, TimedInput[]?])[] = [
   [
     'a master with its replica on one machine',
     placed(cluster(), { 3: 0 }),
-    /No replica of A .* Move A\/1 to a machine of its own\. Tested/,
+    /A would have no replica .* Move A\/1 to a machine of its own\. Tested/,
   ],
   [
     'three machines, where a manual failover would only move the majority',

@@ -91,7 +91,7 @@ test.each([
 
     const { setup, codes } = await read(Object.fromEntries(files));
 
-    expect(setup.processes.map(({ port }) => port).toSorted()).toEqual(ports);
+    expect(setup.processes.map(({ port }) => port).toSorted((a, b) => a - b)).toEqual(ports);
     expect([setup.hosts.length, codes.includes('assumeClusterFiles')]).toEqual([hosts, hosts > 1]);
   },
 );

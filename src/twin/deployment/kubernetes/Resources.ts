@@ -1,4 +1,5 @@
 /** The Kubernetes resources of all manifests, and the references between them. */
+import { fromBase64 } from '../../../formats/fromBase64.ts';
 import { emptyVolume, type Volume } from '../../shell/Files.ts';
 import type { PlacedText } from '../../shell/Origins.ts';
 import { baseName } from '../../shell/paths.ts';
@@ -110,9 +111,6 @@ function itemsOf(document: Tree): readonly Tree[] {
 }
 
 function decoded(value: Tree): PlacedText | null {
-  try {
-    return { text: atob(value.peek), at: value.at, isPacked: true };
-  } catch {
-    return null;
-  }
+  const text = fromBase64(value.peek);
+  return text === null ? null : { text, at: value.at, isPacked: true };
 }
