@@ -32,8 +32,7 @@ export class Deployed {
 
   /** Whether the files have an error that the twin, which always starts, does not show. */
   get isBroken(): boolean {
-    // The servers behind a single proxy work as they are written.
-    return this.problems.some(({ code, severity }) => severity === 'error' && code !== 'oneProxy');
+    return this.problems.some(({ severity }) => severity === 'error');
   }
 
   /** Whether a failure hits only one pod, so that no placement could avoid it. */

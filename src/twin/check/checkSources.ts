@@ -89,10 +89,11 @@ function reasonOf(
   if (id !== undefined) return fact('acceptedByFlag', { id });
   const comment = comments.ignores.find((one) => comments.accepts(one, finding));
   if (comment !== undefined) return fact('acceptedByComment', { ...comment });
-  const own = deployments.find(
-    ({ findings }) => deployments.length === 1 || findings.includes(finding),
-  );
-  return own ? reasonToAccept(own.purpose, finding, own) : null;
+  // A finding that belongs to no single deployment, such as a proxy's, must be acceptable to all.
+  const reasons = deployments
+    .filter(({ findings }) => finding.deployment === null || findings.includes(finding))
+    .map((own) => reasonToAccept(own.purpose, finding, own));
+  return reasons.includes(null) ? null : (reasons[0] ?? null);
 }
 
 function unusedIds(
