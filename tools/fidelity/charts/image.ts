@@ -66,11 +66,13 @@ export function createImage(folder: string): readonly string[] {
       ' ',
     ),
     ...system.flatMap((path) => ['--ro-bind-try', path, path]),
-    ...['--ro-bind', dirname(dirname(serverProgram(SERVER))), '/server'],
+    '--ro-bind',
+    dirname(dirname(serverProgram(SERVER))),
+    '/server',
     ...'--proc /proc --dev /dev --dir /tmp --dir /opt/bitnami/redis/etc --dir /opt/bitnami/redis-sentinel/etc'.split(
       ' ',
     ),
-    ...['--setenv', 'PATH', '/image:/usr/bin:/bin'],
+    ...'--setenv PATH /image:/usr/bin:/bin'.split(' '),
     ...own,
   ];
 }
