@@ -1,11 +1,11 @@
 /** Evaluates a script with the simulated shell, in an empty folder. */
 import { emptyVolume, Files } from '../../src/twin/shell/Files.ts';
-import { Progress, type Cause, type Machine } from '../../src/twin/shell/Machine.ts';
+import { Progress, type Cause } from '../../src/twin/shell/Progress.ts';
 import { Origins } from '../../src/twin/shell/Origins.ts';
 import { commonProgram } from '../../src/twin/shell/programs.ts';
 import { runLimited } from '../../src/twin/shell/runCommand.ts';
 import { runNode } from '../../src/twin/shell/runNode.ts';
-import { Shell } from '../../src/twin/shell/Shell.ts';
+import { Shell, type Machine } from '../../src/twin/shell/Shell.ts';
 import { Steps } from '../../src/twin/shell/Steps.ts';
 import { hasUnknown, Unknowns } from '../../src/twin/shell/Unknowns.ts';
 

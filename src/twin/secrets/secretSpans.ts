@@ -45,7 +45,7 @@ const NO_SECRET =
   /^\\?["']?(?:\$+(?:\{\w+(?:\}|:?\?)|\(|[A-Z_][A-Z\d_]*(?!\w)|\d(?!\w))|\{\{|--[a-z]|(?:true|false|yes|no|null|[|>][-+]?|\/\S*\.conf)?["']?$|\s)/;
 
 /** Returns the positions of the passwords in a text, in order and without overlaps. */
-export function secretSpans(text: string): readonly Span[] {
+function secretSpans(text: string): readonly Span[] {
   return joinSpans(secretsIn(text));
 }
 

@@ -3,11 +3,12 @@
  * function that acts on a simulated file system, and any other program has an unknown result.
  */
 import type { AndOr, CompoundList, ParsedScript, PipelineNode, Word } from 'unbash';
-import type { Cause, Machine } from './Machine.ts';
-import type { Place } from './Origins.ts';
+import type { Files } from './Files.ts';
+import type { Origins, Place } from './Origins.ts';
 import { joinPath } from './paths.ts';
-import { ScriptLimit } from './Steps.ts';
-import { digestOf, hasUnknownOutput } from './Unknowns.ts';
+import type { Cause, Progress, Unread } from './Progress.ts';
+import { ScriptLimit, type Steps } from './Steps.ts';
+import { digestOf, hasUnknownOutput, type Unknowns } from './Unknowns.ts';
 
 /** An exit status, or a question whose answer is yes if the command failed. */
 export type Status = number | string;
@@ -39,6 +40,24 @@ export interface Words {
   /** Expands a word to a pattern, in which a backslash precedes each quoted special character. */
   pattern(word: Word): string;
   fields(word: Word): readonly string[];
+}
+
+/** The parts of a container that all its shells share. */
+export interface Machine {
+  readonly files: Files;
+  readonly origins: Origins;
+  readonly unknowns: Unknowns;
+  readonly steps: Steps;
+  readonly scripts: Map<string, ParsedScript>;
+  /** Whether `sh` is dash, whose `echo` expands escapes without `-e`. */
+  readonly hasDash: boolean;
+  /** Statements, words and commands contain each other, so each reaches the others through this. */
+  readonly run: (shell: Shell, node: Runnable, streams: Streams) => Status;
+  readonly programOf: (name: string) => Program | undefined;
+  /** Decides a condition that depends on an unknown. The same question gets the same answer. */
+  readonly ask: (question: string) => boolean;
+  readonly onUnread: (unread: Unread) => void;
+  readonly progress: Progress;
 }
 
 export type Option = 'errexit' | 'nounset' | 'pipefail' | 'noglob' | 'allexport';

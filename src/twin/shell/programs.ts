@@ -121,7 +121,7 @@ const PROGRAMS: ReadonlyMap<string, Program> = new Map(
     getent,
     dig,
     which: (call) => locate(call, call.args.join(' ')),
-    sleep: (call) => (/^inf/.test(call.args[0] ?? '') ? neverEnd(call.shell, call) : 0),
+    sleep: (call) => (call.args[0]?.startsWith('inf') ? neverEnd(call.shell, call) : 0),
     pwd: printing((_, { shell }) => [shell.folder]),
     basename: printing(([path = '', suffix]) =>
       suffix === undefined && PLAIN_PATH.test(path) ? [baseName(path)] : null,

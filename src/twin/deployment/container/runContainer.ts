@@ -1,13 +1,13 @@
 /** Evaluates the start of a container once, to see which servers it starts and with which settings. */
 import { emptyVolume, Files, type Storage } from '../../shell/Files.ts';
-import { Progress, type Machine, type Unread } from '../../shell/Machine.ts';
+import { Progress, type Unread } from '../../shell/Progress.ts';
 import { Origins, type Place, type PlacedText } from '../../shell/Origins.ts';
 import { baseName } from '../../shell/paths.ts';
 import { commonProgram } from '../../shell/programs.ts';
 import { unknownResult } from '../../shell/results.ts';
 import { runArguments, runLimited } from '../../shell/runCommand.ts';
 import { runNode } from '../../shell/runNode.ts';
-import { Shell, type Call, type Program, type Status } from '../../shell/Shell.ts';
+import { Shell, type Call, type Machine, type Program, type Status } from '../../shell/Shell.ts';
 import { Steps } from '../../shell/Steps.ts';
 import type { Project } from '../Project.ts';
 import type { ClientCall, Line } from '../Workload.ts';
@@ -110,7 +110,14 @@ function storageOf({ project: { unknowns }, substitute }: PodStart): Storage {
 }
 
 function noOutcome(): Outcome {
-  return { launches: [], calls: [], sleeps: [], unread: [], unmodelled: new Set(), hasEnded: false };
+  return {
+    launches: [],
+    calls: [],
+    sleeps: [],
+    unread: [],
+    unmodelled: new Set(),
+    hasEnded: false,
+  };
 }
 
 function runInitContainers(

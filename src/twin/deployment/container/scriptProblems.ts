@@ -1,5 +1,5 @@
 /** Reports what the evaluation of a container's start has left open. */
-import type { Cause, Unread } from '../../shell/Machine.ts';
+import type { Cause, Unread } from '../../shell/Progress.ts';
 import type { Fact } from '../../texts/TextReading.ts';
 import { problemAt } from '../Refusal.ts';
 import type { Container } from './Container.ts';

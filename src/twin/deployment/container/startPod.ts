@@ -37,15 +37,7 @@ export function startPod(
 ): StartedPod {
   const runsMax = ordinal < PODS_EXPLORED ? RUNS_MAX : LATER_RUNS_MAX;
   const assumed = new Map<string, Fact>();
-  const substitute: PodStart['substitute'] = (path) => {
-    const found = pod.substitute(path);
-    if (found !== null)
-      assumed.set(
-        path,
-        fact('assumeNamesake', { path, source: `${found.at.file}:${found.at.line}` }),
-      );
-    return found;
-  };
+  const substitute = recording(pod.substitute, assumed);
   const runs = containers.map((container) => ({
     container,
     outcomes: explorePaths(
@@ -85,27 +77,55 @@ export function startPod(
       ...serving.flatMap(({ container, outcomes }) => factsOf(workload, container, outcomes)),
       ...runs
         .filter((run) => !serving.includes(run) && !guessedIn.has(run.container))
-        .flatMap(({ container, outcomes }) => {
-          const name = containers.length > 1 ? `${workload}/${container.name}` : workload;
-          const isClient = [workload, container.name].some((one) => CLIENT_NAME.test(one));
-          const role = isClient
-            ? 'client'
-            : processes.length > 0
-              ? 'sidecar'
-              : SERVER_NAME.test(container.name)
-                ? 'server'
-                : 'other';
-          return unstartedProblems(name, container, outcomes, role);
-        }),
-      // A sidecar with an unknown image may be the server's Sentinel.
-      ...containers
-        .filter(
-          ({ image }) => processes.length > 0 && !processes.some((one) => one.image === image),
-        )
-        .flatMap((container) => leftOut(container, false))
-        .filter(({ severity }) => severity !== undefined),
+        .flatMap((run) => problemsOfIdle(workload, run, containers.length, processes.length)),
+      ...unknownSidecars(containers, processes),
     ],
   };
+}
+
+/** @param assumed receives an assumption for each file that stands for a missing one */
+function recording(
+  substitute: PodStart['substitute'],
+  assumed: Map<string, Fact>,
+): PodStart['substitute'] {
+  return (path) => {
+    const found = substitute(path);
+    if (found !== null)
+      assumed.set(
+        path,
+        fact('assumeNamesake', { path, source: `${found.at.file}:${found.at.line}` }),
+      );
+    return found;
+  };
+}
+
+/** A sidecar with an unknown image may be the server's Sentinel. */
+function unknownSidecars(
+  containers: readonly Container[],
+  processes: readonly Process[],
+): readonly Fact[] {
+  return containers
+    .filter(({ image }) => processes.length > 0 && !processes.some((one) => one.image === image))
+    .flatMap((container) => leftOut(container, false))
+    .filter(({ severity }) => severity !== undefined);
+}
+
+/** Reports a container that starts no server. The two counts are those of its pod. */
+function problemsOfIdle(
+  workload: string,
+  { container, outcomes }: { readonly container: Container; readonly outcomes: readonly Outcome[] },
+  containers: number,
+  processes: number,
+): readonly Fact[] {
+  const name = containers > 1 ? `${workload}/${container.name}` : workload;
+  const isClient = [workload, container.name].some((one) => CLIENT_NAME.test(one));
+  const own = SERVER_NAME.test(container.name) ? 'server' : 'other';
+  return unstartedProblems(
+    name,
+    container,
+    outcomes,
+    isClient ? 'client' : processes > 0 ? 'sidecar' : own,
+  );
 }
 
 /**

@@ -1,10 +1,5 @@
-/** The parts of a container that all its shells share, and the limits of one evaluation. */
-import type { ParsedScript } from 'unbash';
-import type { Files } from './Files.ts';
-import type { Origins, Place } from './Origins.ts';
-import type { Program, Runnable, Shell, Status, Streams } from './Shell.ts';
-import type { Steps } from './Steps.ts';
-import type { Unknowns } from './Unknowns.ts';
+/** How far the evaluation of a container's scripts has come, and what it has left open. */
+import type { Place } from './Origins.ts';
 
 /**
  * Why a script was not evaluated completely.
@@ -32,26 +27,9 @@ export interface Unread {
   readonly at: Place;
 }
 
-export interface Machine {
-  readonly files: Files;
-  readonly origins: Origins;
-  readonly unknowns: Unknowns;
-  readonly steps: Steps;
-  readonly scripts: Map<string, ParsedScript>;
-  /** Whether `sh` is dash, whose `echo` expands escapes without `-e`. */
-  readonly hasDash: boolean;
-  /** Statements, words and commands contain each other, so each reaches the others through this. */
-  readonly run: (shell: Shell, node: Runnable, streams: Streams) => Status;
-  readonly programOf: (name: string) => Program | undefined;
-  /** Decides a condition that depends on an unknown. The same question gets the same answer. */
-  readonly ask: (question: string) => boolean;
-  readonly onUnread: (unread: Unread) => void;
-  readonly progress: Progress;
-}
-
 export class Progress {
   /** The shell whose command is running. */
-  shell: Shell | null = null;
+  shell: { report(cause: Cause, name: string): void } | null = null;
   commands = 0;
   /** The number of questions so far, by which a loop notices that it depends on an unknown. */
   asked = 0;
