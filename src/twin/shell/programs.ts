@@ -1,4 +1,4 @@
-/** The programs that are modelled. docs/deployment-files.md lists them. */
+/** The programs that are modelled. docs/reference/untrusted-input.md lists them. */
 import { BUILTINS, locate } from './builtins.ts';
 import { OPERATORS } from './calculate.ts';
 import { sequence } from './expand.ts';
