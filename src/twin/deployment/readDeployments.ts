@@ -92,6 +92,8 @@ async function readProject(
   // A single command may run on any number of machines, so it provides only settings.
   const isSingle = scripts.workloads.flatMap(membersOf).length === 1;
   const { workloads, calls } = joinResolved(isSingle ? [deployed] : [deployed, scripts]);
+  // Sorting the workloads into deployments compares each with every other.
+  project.budget.spend(10 * workloads.length ** 2, workloads.at(-1)?.at);
   for (const { variants } of workloads.flatMap(membersOf))
     for (const { text } of variants.flat()) project.secrets.read(text);
   project.facts.push(...templateFacts(templates, workloads.length > 0));

@@ -17,6 +17,9 @@ export function testArguments(shell: Shell, args: readonly string[]): boolean | 
   const [first = '', second = '', third = ''] = args;
   shell.machine.steps.spend(args.length);
   if (args.length < 2) return !isEmpty(shell, first);
+  // Two equal lists of words need not be a valid comparison.
+  if (first === third && shell.listIn([first]) !== undefined)
+    return shell.ask(`test ${args.join(' ')}`);
   if (args.length === 3 && BINARY.test(second)) return binary(shell, first, second, third);
   if (args.length === 2 && UNARY.test(first)) return unary(shell, first, second);
   const joiner = ['-o', '-a'].find((one) => args.slice(1, -1).includes(one));

@@ -35,3 +35,9 @@ test('a Sentinel that monitors the resolved address of a pod is not understood',
 
   expect(plan?.problems.map(({ code }) => code)).toContain('unknownStart');
 });
+
+test('a script with thousands of servers is refused with its line', async () => {
+  const reading = readAsFiles({ 'start.sh': 'redis-server --port 7000\n'.repeat(2_000) });
+
+  await expect(reading).rejects.toMatchObject({ fact: { code: 'refuseWork', line: 2_000 } });
+});
