@@ -2,7 +2,7 @@
 import type { Place } from '../shell/Origins.ts';
 import { Refusal } from './Refusal.ts';
 
-/** A step takes about half a microsecond. A cluster of 1,024 pods with a start-up script needs a third of these. */
+/** These steps take several seconds, and are enough for 1,024 pods with a start-up script. */
 const STEPS_MAX = 16_000_000;
 /** Leaves room for the simulation in a heap of 512 MB. */
 const BYTES_MAX = 200 * 2 ** 20;

@@ -136,6 +136,8 @@ export function runScript(shell: Shell, source: string, name: string, streams: S
   // The parser searches the rest of a word again for each brace that it opens.
   for (const [word] of source.matchAll(/(?<!\S)\S{200,}/g))
     steps.spend((word.length * (word.split('{').length - 1)) / 16);
+  // It also copies a command's list of redirections for each one that it adds.
+  steps.spend((source.match(/[<>]+/g)?.length ?? 0) ** 2 / 100);
   const script = scripts.get(source) ?? parse(source);
   if (name !== 'eval') scripts.set(source, script);
   const [error] = script.errors ?? [];

@@ -41,3 +41,13 @@ test('a script with thousands of servers is refused with its line', async () => 
 
   await expect(reading).rejects.toMatchObject({ fact: { code: 'refuseWork', line: 2_000 } });
 });
+
+test('a command with thousands of redirections is not given to the parser', async () => {
+  const script = `echo ${'<a '.repeat(20_000)}; redis-server`;
+  const compose = `services:\n  cache:\n    image: redis:7.0\n    command: [sh, -c, '${script}']\n`;
+
+  const { facts, deployments } = await readAsFiles({ 'compose.yml': compose });
+
+  const problems = [...facts, ...deployments.flatMap(({ plan }) => plan.problems)];
+  expect(problems.map(({ code }) => code)).toContain('unknownSteps');
+});

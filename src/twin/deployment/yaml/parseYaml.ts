@@ -6,7 +6,7 @@ import { Budget } from '../Budget.ts';
 import { Refusal } from '../Refusal.ts';
 import { pathTo, Tree, type Syntax, type TreeParts } from './Tree.ts';
 
-/** The measured memory of one token while it is parsed, and of one value with the copies that readers make. */
+/** The estimated memory of one token while it is parsed, and of one value with the copies that readers make. */
 const TOKEN_BYTES = 400;
 const VALUE_BYTES = 500;
 /** A value costs more each time that an alias repeats it, so that a small file cannot use the whole budget. */
