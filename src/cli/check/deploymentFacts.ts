@@ -1,5 +1,6 @@
 /** Describes a twin as the sources give it, before anything happens in the simulation. */
 import { redact, REDACTED } from '../../formats/redact.ts';
+import { hostnameOf } from '../../formats/setup/hostnameOf.ts';
 import type { Twin } from '../../twin/plan/twinOf.ts';
 import { releaseText } from '../../twin/texts/versions/NodeRelease.ts';
 import { hasSlots, isSentinel } from '../../protocol/deployment.ts';
@@ -47,7 +48,7 @@ export function deploymentFacts({
     : processes.some(isSentinel)
       ? 'sentinel'
       : 'replication';
-  return { mode, versions, server, settings: settingsOf(setup), nodes };
+  return { mode, versions, server, settings: settingsOf(setup, nodes), nodes };
 }
 
 function roleOf(process: ProcessSetup): Pick<NodeFacts, 'role' | 'slots'> {
@@ -59,13 +60,33 @@ function roleOf(process: ProcessSetup): Pick<NodeFacts, 'role' | 'slots'> {
 }
 
 /** The directives that all servers share, and the first Sentinel's options. */
-function settingsOf({ config, processes }: RunSetup): Directives {
+function settingsOf({ config, processes }: RunSetup, nodes: readonly NodeFacts[]): Directives {
   const options = Object.entries(processes.find(isSentinel)?.config ?? {}).filter(
     ([name]) => !/^sentinel (?:known-|myid)/.test(name),
   );
   return Object.fromEntries(
-    [...Object.entries(config), ...options].map(([name, value]) => [name, shown(name, value)]),
+    [...Object.entries(config), ...options].map(([name, value]) => [
+      name,
+      name.startsWith('sentinel monitor')
+        ? withSourceAddress(value, processes, nodes)
+        : shown(name, value),
+    ]),
   );
+}
+
+/** Replaces the twin's own address of a monitored master by the one that the report gives that node. */
+function withSourceAddress(
+  value: string,
+  processes: RunSetup['processes'],
+  nodes: readonly NodeFacts[],
+): string {
+  const [host, port, ...rest] = value.split(' ');
+  const master = nodes.find(
+    ({ name, machine }, node) =>
+      (machine === host || hostnameOf(name) === host) && String(processes[node]?.port) === port,
+  );
+  const [, ownHost, ownPort = port] = /^\[?(.+?)\]?(?::(\d+))?$/.exec(master?.address ?? '') ?? [];
+  return ownHost === undefined ? value : [ownHost, ownPort, ...rest].join(' ');
 }
 
 function shown(name: string, value: string): string {

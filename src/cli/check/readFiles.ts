@@ -31,13 +31,14 @@ const BINARIES: Readonly<Record<BinaryKind, string>> = {
   document: 'a picture or a document. Save its content as plain text',
   binary: 'not a text file',
 };
+const TOO_LARGE = `larger than ${REPLAY_BYTES_MAX / 2 ** 20} MB. For a log, pass its end, for example with tail`;
 const USELESS: ReadonlySet<KindName> = new Set(['traffic', 'answer']);
 
-/** @param skipped receives the files of a folder that are not text, too large, not of a readable type or links to the outside */
+/** @param skipped receives each file of a folder that is not read, with the code of the note that says why */
 export async function readPath(
   path: string,
   folders: InputFolders,
-  skipped: string[],
+  skipped: Map<string, string>,
 ): Promise<readonly ReadFile[]> {
   const isTree = path !== '-' && isFolder(path);
   if (!isStream(path) && !folders.has(path))
@@ -87,17 +88,22 @@ function reasonOf(thrown: unknown): string {
 async function readFolder(
   folder: string,
   folders: InputFolders,
-  skipped: string[],
+  skipped: Map<string, string>,
 ): Promise<readonly ReadFile[]> {
   const files: ReadFile[] = [];
   const all = filesIn(folder, []);
   let characters = 0;
   for (const { name, path, isFile } of all) {
-    const read =
-      isFile && READABLE.test(name) && folders.has(path)
-        ? await readStream(withSlashes(path), createReadStream(path))
-        : '';
-    if (typeof read === 'string') skipped.push(withSlashes(path));
+    if (!isFile || !READABLE.test(name) || !folders.has(path)) {
+      skipped.set(withSlashes(path), READABLE.test(name) ? 'noteSkippedLink' : 'noteSkippedType');
+      continue;
+    }
+    const read = await readStream(withSlashes(path), createReadStream(path));
+    if (typeof read === 'string')
+      skipped.set(
+        withSlashes(path),
+        read === TOO_LARGE ? 'noteSkippedLarge' : 'noteSkippedContent',
+      );
     else files.push({ ...read, isFound: true });
     if (typeof read !== 'string' && (characters += read.text.length) > FOLDER_BYTES_MAX)
       throw new InputError(
@@ -149,8 +155,7 @@ async function readStream(name: string, stream: Readable): Promise<ReadFile | st
   });
   const binary = await binaryKind(new Blob([bytes]));
   if (binary !== null) return BINARIES[binary];
-  if (bytes.length > REPLAY_BYTES_MAX)
-    return `larger than ${REPLAY_BYTES_MAX / 2 ** 20} MB. For a log, pass its end, for example with tail`;
+  if (bytes.length > REPLAY_BYTES_MAX) return TOO_LARGE;
   const text = decodeText(bytes);
   if (text.trim() === '') return 'empty';
   const readings = await readTexts(text, ENGINE_KNOWLEDGE, name);

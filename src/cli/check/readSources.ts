@@ -8,7 +8,7 @@ import { CHART_OPTIONS } from '../../twin/deployment/products/charts.ts';
 import { Refusal } from '../../twin/deployment/Refusal.ts';
 import type { ProjectOptions } from '../../twin/deployment/Project.ts';
 import { looseReadings } from '../../twin/deployment/looseReadings.ts';
-import { joinPath, pathInside } from '../../twin/shell/paths.ts';
+import { baseName, folderOf, joinPath, pathInside } from '../../twin/shell/paths.ts';
 import { fact, type Fact } from '../../twin/texts/TextReading.ts';
 import type { T } from '../../i18n/translate.ts';
 import { describeAdvice, describeFact } from '../../sentences/texts/textWords.ts';
@@ -21,6 +21,9 @@ import { listNames, type Files, type Sources } from '../../twin/check/Sources.ts
 const EXPECTED =
   'Provide a server’s address, CLUSTER NODES or INFO output, a redis.conf, a sentinel.conf, a Compose, Kubernetes or Helm file, or a log';
 
+/** A manifest, a kustomization, a helmfile or a list. */
+const NOT_VALUES = /^(?:apiVersion:|releases:|- )/m;
+
 /** Adds the plain texts to `sources`, and returns the deployments that the other files create. */
 export async function readSources(
   paths: readonly string[],
@@ -31,7 +34,7 @@ export async function readSources(
 ): Promise<Files> {
   const { secrets } = sources;
   const folders = new InputFolders(paths);
-  const skipped: string[] = [];
+  const skipped = new Map<string, string>();
   const byPath = new Map<string, readonly ReadFile[]>();
   for (const path of paths) byPath.set(path, await readPath(path, folders, skipped));
   const all = [
@@ -64,23 +67,35 @@ export async function readSources(
     const reasons = read.facts.filter(
       ({ file = '' }) => only?.name === file || pathInside(joinPath('', path), file) !== null,
     );
-    const yaml = files.find(({ name }) => /\.ya?ml$/i.test(name));
-    const expected = yaml === undefined ? `${EXPECTED}.` : `${EXPECTED}. ${chartAdvice(yaml.name)}`;
-    throw new InputError(`${start}. ${reasons.length === 0 ? expected : reasonsText(reasons, t)}`);
+    const expected = `${EXPECTED}. ${chartAdvice(files)}`.trim();
+    // These reasons name what was recognized, which the usual first sentence would contradict.
+    const isNamed = reasons.some(({ code }) => /^unknown(?:Release|ApiVersion)$/.test(code));
+    const first = isNamed ? `nothing in ${only?.name ?? path} could be checked` : start;
+    throw new InputError(`${first}. ${reasons.length === 0 ? expected : reasonsText(reasons, t)}`);
   }
   for (const [name, readings] of loose) sources.add(name, readings);
   const texts = [...loose].flatMap(([name, { length }]) => (length > 0 ? [name] : []));
   if (texts.length > 1)
     sources.assumptions.push(fact('assumeOneDeployment', { names: listNames(texts) }));
-  const unused = [
-    ...skipped,
-    ...all.filter((file) => !isUnderstood(file)).map(({ name }) => name),
-  ].filter((name) => !read.used.has(name));
-  if (unused.length > 0) sources.notes.push(fact('noteSkipped', { names: listNames(unused) }));
+  for (const file of all) if (!isUnderstood(file)) skipped.set(file.name, 'noteSkipped');
+  const unused = [...skipped].filter(([name]) => !read.used.has(name));
+  for (const code of new Set(unused.map(([, reason]) => reason))) {
+    const names = unused.flatMap(([name, reason]) => (reason === code ? [name] : []));
+    sources.notes.push(fact(code, { names: listNames(names) }));
+  }
   return { ...read, all, readAgain };
 }
 
-function chartAdvice(file: string): string {
+/** Returns an empty string if no file is a chart or can be its values. */
+function chartAdvice(files: readonly ReadFile[]): string {
+  const chart = files.find(({ name }) => baseName(name) === 'Chart.yaml');
+  if (chart !== undefined)
+    return `To check this chart, fetch its dependencies with helm dependency build, and then run: helm template ${folderOf(chart.name) || '.'} | slotscope check -`;
+  const possible = files
+    .filter(({ name, text }) => /\.ya?ml$/i.test(name) && !NOT_VALUES.test(text))
+    .map(({ name }) => name);
+  const file = possible.find((name) => /values/i.test(baseName(name))) ?? possible[0];
+  if (file === undefined) return '';
   const names = Object.keys(CHART_OPTIONS).join(', ');
   return `If ${file} has Helm values, their chart was not recognized. Give that file with --chart and one of these names: ${names}. For any other chart, run: helm template CHART -f ${file} | slotscope check -`;
 }

@@ -25,7 +25,7 @@ import { deploymentFacts } from './deploymentFacts.ts';
 import { upgradeReportOf } from './upgradeReportOf.ts';
 
 /** Only `--verbose` prints these notes about a deployment. */
-const MINOR_NOTES: ReadonlySet<string> = new Set(['noteNotServer', 'noteSkipped']);
+const MINOR_NOTES = /^note(?:NotServer|Skipped)/;
 
 /** @param page the URL of the page that the links open */
 export function reportOf(result: CheckResult, page: string, t: T): CheckReport {
@@ -67,7 +67,7 @@ export function reportOf(result: CheckResult, page: string, t: T): CheckReport {
     verdict: deployments[Math.max(0, worst)]?.verdict ?? null,
     notes: notesOf(result.notes),
     link: deployments[0]?.link ?? null,
-    mainNotes: notesOf(result.notes.filter(({ code }) => !MINOR_NOTES.has(code))),
+    mainNotes: notesOf(result.notes.filter(({ code }) => !MINOR_NOTES.test(code))),
   };
 }
 

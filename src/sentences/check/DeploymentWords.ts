@@ -6,9 +6,12 @@ import type {
   DomainFailure,
   DomainFailureResult,
   FailureDomain,
+  Fix,
+  Obstacle,
 } from '../../protocol/ResilienceReport.ts';
 import type { Restart, RestartResult } from '../../protocol/RestartReport.ts';
 import type { DeploymentResult } from '../../twin/check/CheckResult.ts';
+import { directiveOf } from '../../twin/check/explainTwin.ts';
 import type { SinglePoint } from '../../twin/check/singlePoints.ts';
 import { listNames } from '../../twin/check/Sources.ts';
 import type { Evidence, SinglePointEvidence } from '../../twin/check/TwinFinding.ts';
@@ -137,9 +140,30 @@ export class DeploymentWords {
   }
 
   #current({ problem }: Of<'current'>): ProblemWords {
-    if (problem !== null) return describeCurrentProblem(problem, this.#cast, this.#t);
+    if (problem !== null) return this.#problem(problem);
     const { now } = must(this.#result.tested, 'a twin with a current problem was tested');
     return wordsOf(describeState(now.situation, this.#cast, this.#t, true));
+  }
+
+  #problem(problem: NonNullable<Of<'current'>['problem']>): ProblemWords {
+    const words = describeCurrentProblem(problem, this.#cast, this.#t);
+    const directive = this.#isFromFiles ? directiveOf(problem) : undefined;
+    if (directive === undefined || words.fix === '') return words;
+    return { ...words, fix: paragraphOf([words.fix, this.#t('check.alsoInFiles', { directive })]) };
+  }
+
+  get #isFromFiles(): boolean {
+    return this.#result.machines.length > 0;
+  }
+
+  /** Deployment files can undo a command at the next start, so their own change comes first. */
+  #fix(fix: Fix): string {
+    const edits = fix.changes.flatMap((change) =>
+      this.#isFromFiles && change.kind === 'command'
+        ? this.#t('check.setInFiles', { directive: change.argv.at(-2), value: change.argv.at(-1) })
+        : [],
+    );
+    return paragraphOf([...edits, describeFix(fix, this.#nameOf, this.#t)]);
   }
 
   /** The twin's addresses are in none of the files, so a machine has the name that the files give it. */
@@ -172,13 +196,13 @@ export class DeploymentWords {
   #singlePoint({ point, fix, advice, problems = [], reason }: SinglePointEvidence): ProblemWords {
     const t = this.#t;
     const obstacles = inNodeOrder(point.failures).flatMap((one) => one.obstacles);
-    const reasons = problems.map((one) => describeCurrentProblem(one, this.#cast, t));
+    const reasons = problems.map((one) => this.#problem(one));
     const detail = paragraphOf([
       ...reasons.map(({ title }) => title),
       reason && describeFact(t, reason),
       this.#effect({ ...point.failures[0], obstacles }),
     ]);
-    const own = advice ? describeFact(t, advice) : fix && describeFix(fix, this.#nameOf, t);
+    const own = advice ? describeFact(t, advice) : fix && this.#fix(fix);
     const forReason = reasons[0]?.fix ?? (reason && describeAdvice(t, reason));
     return wordsOf(this.#singlePointTitle(point), detail, own ?? forReason ?? '');
   }
@@ -186,7 +210,25 @@ export class DeploymentWords {
   #effect(failure: DomainFailure | DomainFailureResult): string {
     const t = this.#t;
     const effect = 'newlyLost' in failure ? describeRisk(failure, t) : `${t('safety.byCount')}.`;
-    return paragraphOf([describeObstacles(failure, this.#nameOf, t), effect]);
+    const [quorum] = failure.obstacles.flatMap((one) => this.#unreachableQuorum(one) ?? []);
+    const obstacles = failure.obstacles.filter((one) => this.#unreachableQuorum(one) === null);
+    return paragraphOf([
+      quorum,
+      describeObstacles({ ...failure, obstacles }, this.#nameOf, t),
+      effect,
+    ]);
+  }
+
+  /** Returns null unless the quorum exceeds the number of all Sentinels. */
+  #unreachableQuorum(obstacle: Obstacle): string | null {
+    if (obstacle.kind !== 'fewSentinels') return null;
+    const { master } = obstacle;
+    const { sentinels = [] } =
+      this.#result.open.layout.shards.find((one) => one.master === master) ?? {};
+    const [first] = sentinels;
+    if (first === undefined || sentinels.some(({ quorum, known }) => quorum <= known)) return null;
+    const { quorum, known: count } = first;
+    return this.#t('check.quorumTooHigh', { quorum, count, master: this.#nameOf(master) });
   }
 
   #placement({ topology, pods, key, failure }: Of<'placement'>): ProblemWords {

@@ -27,15 +27,15 @@ export const english = {
   eachSinglePoint: '{{nodes}} are each a single point of failure. If one fails, {{outcome}}.',
   thenItsKeys: 'writes to its keys fail',
   adviceOneHost:
-    'Run the servers on separate machines, with Swarm, Kubernetes or a Compose file for each machine. If one machine is intended, accept this finding.',
+    'Run the servers on separate machines, with Swarm, Kubernetes or a Compose file for each machine. If one machine is intended, pass --purpose development, or accept this finding by its ID.',
   advicePinned:
     'Do not pin the instances to one machine, and add a required rule that keeps them apart.',
   renamedCommand: 'rename-command at {{file}}:{{line}} hides a command that Sentinel uses.',
   renamedCommand_fix: 'Remove that line, or add a matching sentinel rename-command.',
-  shared_machine: '{{nodes}} may all run on one machine. If it fails, writes stop.',
-  shared_zone: '{{nodes}} may all run in one zone. If it fails, writes stop.',
+  shared_machine: '{{nodes}} may all run on one machine. If that machine fails, writes stop.',
+  shared_zone: '{{nodes}} may all run in one zone. If that zone fails, writes stop.',
   sharedByKey:
-    '{{nodes}} may all run on one machine, because {{key}} does not require them to be apart. If it fails, writes stop.',
+    '{{nodes}} may all run on one machine, because {{key}} does not require them to be apart. If that machine fails, writes stop.',
   spread_machine:
     'Add a required rule that keeps the instances on different machines, and check that it selects them.',
   spread_zone:
@@ -48,13 +48,22 @@ export const english = {
   quorumOfAll:
     'The quorum is {{quorum}} of {{known}} Sentinels, so there is no failover while any Sentinel is down.',
   quorumOfAll_fix: 'Run at least 3 Sentinels, and set the quorum to a majority of them.',
+  quorumTooHigh_one:
+    'The quorum is {{quorum}}, but only {{count}} Sentinel monitors {{master}}, so a failover can never start.',
+  quorumTooHigh_other:
+    'The quorum is {{quorum}}, but only {{count}} Sentinels monitor {{master}}, so a failover can never start.',
+  setInFiles:
+    'Set {{directive}} to {{value}} in the files, or in the values from which they are rendered. The following command changes only the running deployment, and a restart can undo it.',
+  alsoInFiles:
+    'Change {{directive}} in the files too, because a restart can undo a change that was made with a command.',
   otherFailures_one: 'The same happens after {{count}} other failure.',
   otherFailures_other: 'The same happens after {{count}} other failures.',
   unknownFailures: 'Some failures ({{count}}) have no verdict.',
   unknownFailures_detail:
     'The deployment is too large to simulate each failure, and counting its nodes is not reliable while a node is down, a replica is syncing or a slot has no owner.',
 
-  otherRestarts: 'Other restarts with this cause: {{count}}.',
+  otherRestarts_one: '{{count}} other tested restart fails for the same reason.',
+  otherRestarts_other: '{{count}} other tested restarts fail for the same reason.',
   fromSettings: 'This follows from the settings, and was not simulated.',
   slowRestart:
     'A restart stops writes for {{outage}}, which is longer than --max-outage ({{limit}}).',
@@ -79,16 +88,17 @@ export const english = {
   add: 'Add {{settings}}.',
   testedMaster: 'Tested: writes then resume {{outage}} after the loss of a master.',
   testedMasterOnly:
-    'Tested: writes then resume {{outage}} after the loss of a master, but not after the loss of their shared machine.',
+    'Tested: writes then resume {{outage}} after the loss of a master, but not after the loss of the machine that the nodes share.',
   testedMachine:
     'Tested: writes then resume {{outage}} after the loss of a machine, in the worst placement that is still allowed.',
   testedZone:
     'Tested: writes then resume {{outage}} after the loss of a zone, in the worst placement that is still allowed.',
   testedSameFailure: 'Tested: writes then resume {{outage}} after the same failure.',
-  testedAcceptsWrites: 'Tested: the edited files then accept writes.',
-  testedProblemGone: 'Tested: the edited files no longer have this problem, and accept writes.',
+  testedAcceptsWrites: 'Tested: the deployment then accepts writes.',
+  testedProblemGone:
+    'Tested: this edit removes the problem, and the deployment then accepts writes.',
   testedOtherErrors:
-    'Tested: the edited files no longer have this problem, but their other errors remain.',
+    'Tested: this edit removes the problem, but the other errors in the files remain.',
   testedRestart: 'Tested: the same restart then does no harm.',
 
   effectReplaced:
@@ -189,8 +199,14 @@ export const english = {
   unknownDurability_fix:
     'Check the Compose, Kubernetes or Helm files that deploy the servers. If there are none, or if an operator restarts the pods, confirm that every server has appendonly yes and a persistent disk, and accept this finding.',
 
-  noteSkipped:
-    'These files were skipped, because they are too large, were not recognized or belong to no deployment: {{names}}.',
+  noteSkipped: 'These files were skipped, because no checked deployment uses them: {{names}}.',
+  noteSkippedType:
+    'These files were skipped, because their extensions are not those of configuration files: {{names}}.',
+  noteSkippedLarge: 'These files were skipped, because they are too large: {{names}}.',
+  noteSkippedContent:
+    'These files were skipped, because they are empty or are not text: {{names}}.',
+  noteSkippedLink:
+    'These links were skipped, because they are broken or lead outside the given folders: {{names}}.',
   noteUnusedId: 'The ID {{id}} accepts no finding.',
   noteUnusedKind:
     'The ID {{id}} accepts no finding. In a file with several deployments, a comment needs a whole ID.',

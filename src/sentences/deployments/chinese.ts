@@ -36,9 +36,10 @@ export const chinese: Translated<typeof english> = {
   unknownChart: '这些 values 只是根据键名被识别为 {{product}} 的配置，而其中一些键不属于该 chart。',
   unknownChart_fix:
     '如果 chart 识别正确，请用 --chart {{product}} 确认；否则请检查 helm template 的输出。',
-  unknownChartVersion: '没有为 {{product}} {{version}} 的重启建模，因此重启测试不会判为通过。',
+  unknownChartVersion:
+    '{{product}} {{version}} 的探针、钩子和启动脚本未经核对，因此无法确认其重启是否安全。',
   unknownChartVersion_detail: '模拟的探针、钩子和启动脚本来自以下版本：{{versions}}。',
-  unknownChartVersion_fix: '请使用上述版本的 chart，或在真实部署上测试重启。',
+  unknownChartVersion_fix: '请在真实部署上测试崩溃和滚动重启，然后接受此问题。',
   unknownOperator:
     '{{name}} 的服务器重启后可能丢失部分或全部数据。其他节点能否保住数据取决于 Kubernetes Operator，而由它执行的重启未经测试。',
   unknownOperator_fix:
@@ -53,6 +54,8 @@ export const chinese: Translated<typeof english> = {
   oneProxy_fix: '请将 {{key}} 设为 2 或更大。这只会增加代理 Pod，不会重启任何服务器。',
   unknownConf: '{{name}} 的配置不完整，因为 {{source}} 未知。',
   unknownConf_fix: '请提供该文件或资源，或检查正在运行的服务器。',
+  unknownConf_image: '{{name}} 的配置不完整，因为镜像 {{source}} 的内容未知。',
+  unknownConf_fix_image: '请提供用于构建该镜像的文件，或检查正在运行的服务器。',
   unknownScript: '{{name}} 会运行 {{script}}，但该脚本未提供或无法求值。',
   unknownScript_fix: '请提供该脚本，或检查正在运行的服务器。',
   unknownCommand: '{{name}} 的脚本使用了 {{script}}，但无法理解这种用法。',
@@ -93,6 +96,13 @@ export const chinese: Translated<typeof english> = {
   unknownImage_fix: '如果它运行服务器，请提供构建该镜像的文件，或检查正在运行的服务器。',
   unknownPart: '{{name}} 似乎部署了 Redis 或 Valkey，但无法理解它的格式、chart 或 Operator。',
   unknownPart_fix: '请检查渲染后的清单、kubectl get all -o yaml 的输出，或正在运行的服务器。',
+  unknownRelease:
+    'Release {{name}} 使用了 Redis 或 Valkey 镜像，但其 chart（{{chart}}）不受支持，因此未作检查。',
+  unknownRelease_fix:
+    '请渲染该 chart 并检查结果。先替换命令中的大写单词（例如把 CHART 换成 chart 的路径或引用），再运行：{{command}}',
+  unknownApiVersion:
+    '{{kind}} {{name}} 使用 {{version}}，因此未作检查。目前只支持以下 API 版本：{{versions}}。',
+  unknownApiVersion_fix: '请检查 kubectl get all -o yaml 的输出，或正在运行的服务器。',
   unknownProbe: '无法理解 {{name}} 的 {{part}} 探针，因此依赖该探针的重启测试结果未知。',
   unknownProbe_fix:
     '请提供探针运行的脚本。能够理解的探针包括：连接服务器端口，或发送 PING、ROLE、INFO、CLUSTER INFO。',
@@ -159,7 +169,7 @@ export const chinese: Translated<typeof english> = {
   clusterTooSmall:
     '无法创建集群：{{servers}} 个节点、每个主节点 {{replicas}} 个副本，只能得到 {{masters}} 个主节点，而 redis-cli 要求 3 个。',
   clusterTooSmall_fix: '请增加节点，或减少副本数。',
-  sharedVolume: '{{name}} 与 {{first}} 会写入共享卷 {{volume}} 中的同一批文件。',
+  sharedVolume: '{{first}} 与 {{name}} 会写入共享卷 {{volume}} 中的同一批文件。',
   sharedVolume_fix: '请为每台服务器提供独立的卷或目录。',
   podNotRunning: 'Pod {{name}} 处于 {{phase}} 阶段。',
   podNotRunning_fix: 'kubectl describe pod {{name}} 会给出原因。',
@@ -189,6 +199,8 @@ export const chinese: Translated<typeof english> = {
   assumeSamePassword: '假定来自 Secret 或变量的密码彼此一致。',
   assumeVariableDefaults: '以下变量不在任何 .env 文件中，假定它们不会覆盖默认值：{{names}}。',
   assumeProduct: '该文件按 {{product}} 的配置读取。',
+  assumePodNames:
+    '报告中工作负载和 Pod 的名称由 {{name}} 推出。由于设置了 {{key}}，实际名称可能不同。',
   assumeProductDefaults: '假定使用 {{product}} 的以下默认值：{{values}}。',
   assumeLifecycle:
     '{{product}} {{version}} 的探针、钩子和启动脚本按以下版本的行为模拟：{{versions}}。',

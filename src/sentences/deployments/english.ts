@@ -41,11 +41,11 @@ export const english = {
   unknownChart_fix:
     'If the chart is right, confirm it with --chart {{product}}. Otherwise check the output of helm template.',
   unknownChartVersion:
-    'The restarts of {{product}} {{version}} are not modelled, so no restart can pass.',
+    'The probes, hooks and start-up scripts of {{product}} {{version}} were not examined, so the check cannot confirm that its restarts are safe.',
   unknownChartVersion_detail:
     'The simulated probes, hooks and start-up scripts are those of these versions: {{versions}}.',
   unknownChartVersion_fix:
-    'Use one of those versions of the chart, or test restarts on a real deployment.',
+    'Test a crash and a rolling restart on a real deployment, and then accept this finding.',
   unknownOperator:
     'A restarted server of {{name}} can return without some or all of its data. Whether the other nodes keep theirs depends on the Kubernetes operator, whose restarts were not tested.',
   unknownOperator_fix:
@@ -61,6 +61,9 @@ export const english = {
   oneProxy_fix: 'Set {{key}} to 2 or more. This adds proxy pods, and restarts no server.',
   unknownConf: 'The configuration of {{name}} is incomplete, because {{source}} is not known.',
   unknownConf_fix: 'Provide that file or resource, or check the running servers.',
+  unknownConf_image:
+    'The configuration of {{name}} is incomplete, because the contents of the image {{source}} are not known.',
+  unknownConf_fix_image: 'Provide the files that build the image, or check the running servers.',
   unknownScript: '{{name}} runs {{script}}, which was not provided or could not be evaluated.',
   unknownScript_fix: 'Provide the script, or check the running servers.',
   unknownCommand: 'A script of {{name}} uses {{script}} in a way that is not understood.',
@@ -119,6 +122,13 @@ export const english = {
     '{{name}} seems to deploy Redis or Valkey, but its form, chart or operator is not understood.',
   unknownPart_fix:
     'Check the rendered manifests, the output of kubectl get all -o yaml, or the running servers.',
+  unknownRelease:
+    'The release {{name}} has a Redis or Valkey image, but its chart ({{chart}}) is not supported, so it was not checked.',
+  unknownRelease_fix:
+    'Render the chart and check the result. Replace any word in capitals, such as CHART for the chart’s path or reference, and run: {{command}}',
+  unknownApiVersion:
+    'The {{kind}} {{name}} was not checked, because it uses {{version}}. Only these API versions are understood: {{versions}}.',
+  unknownApiVersion_fix: 'Check the output of kubectl get all -o yaml, or the running servers.',
   unknownProbe:
     'The {{part}} probe of {{name}} is not understood, so the result of each restart that depends on it is unknown.',
   unknownProbe_fix:
@@ -202,7 +212,7 @@ export const english = {
   clusterTooSmall:
     'The cluster cannot be created: {{servers}} nodes with {{replicas}} replicas per master give {{masters}} masters, and redis-cli requires 3.',
   clusterTooSmall_fix: 'Add nodes, or create fewer replicas.',
-  sharedVolume: '{{name}} and {{first}} write the same files in the shared volume {{volume}}.',
+  sharedVolume: '{{first}} and {{name}} write the same files in the shared volume {{volume}}.',
   sharedVolume_fix: 'Give each server a volume or a directory of its own.',
   podNotRunning: 'The pod {{name}} is in the phase {{phase}}.',
   podNotRunning_fix: 'kubectl describe pod {{name}} states the reason.',
@@ -237,6 +247,8 @@ export const english = {
   assumeVariableDefaults:
     'These variables are in no .env file, and are assumed not to override a default: {{names}}.',
   assumeProduct: 'The file is read as the settings of {{product}}.',
+  assumePodNames:
+    'The report derives the names of workloads and pods from {{name}}. Their real names may differ, because {{key}} is set.',
   assumeProductDefaults: 'These defaults of {{product}} are assumed: {{values}}.',
   assumeLifecycle:
     'The probes, hooks and start-up scripts of {{product}} {{version}} are simulated as described for these versions: {{versions}}.',

@@ -39,8 +39,12 @@ function placeOf({ file, line, params }: Fact): string {
   return file === undefined || 'file' in params ? '' : `${file}:${line}: `;
 }
 
-/** The facts that only `slotscope check` finds have a table of their own. */
+/**
+ * The facts that only `slotscope check` finds have a table of their own. The parameter `variant`
+ * selects another sentence for the same kind of finding.
+ */
 function lookUp(t: T, name: string, params: Params): string | null {
-  const inTable = (table: string): string => translateOptional(t, `${table}.${name}`, params);
+  const key = params['variant'] ? `${name}_${params['variant']}` : name;
+  const inTable = (table: string): string => translateOptional(t, `${table}.${key}`, params);
   return inTable('texts') || inTable('check') || null;
 }

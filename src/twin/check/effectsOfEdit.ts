@@ -75,12 +75,14 @@ function restarts(before: Editable, after: Editable, pairs: readonly Pair[]): re
   const keepsData = (member: Member): boolean =>
     isPersistent(member) && (getsAof || savesData(before, member));
   const emptied = restarted.filter((one) => isServer(one) && !keepsData(one));
-  const isInPods = mounted.some(([{ pod }]) => pod.networks === undefined);
+  const isInStatefulSet = mounted.some(
+    ([{ pod, workload }]) => pod.networks === undefined && !workload.isDeployment,
+  );
   return [
     fact('effectRestarts', { names: podNames(restarted) }),
     ...(emptied.length > 0 ? [fact(emptyingOf(before))] : []),
     ...(getsAof && restarted.some(isPersistent) ? [fact('effectAof')] : []),
-    ...(isInPods ? [fact('effectNewClaims')] : []),
+    ...(isInStatefulSet ? [fact('effectNewClaims')] : []),
     ...(moved.length > 0 ? [fact('effectPending')] : []),
     ...(reconfigured.some(([old]) => !isServer(old)) ? [fact('effectSentinelFile')] : []),
   ];

@@ -30,7 +30,7 @@ export function reasonToAccept(
   if (purpose === 'cache') return isOnlyLoss(finding, deployment) ? fact('acceptedCache') : null;
   if (purpose !== 'development') return null;
   const { code, evidence } = finding;
-  if (code === 'unknownOperator') return fact('acceptedRestart');
+  if (code === 'unknownOperator' || code === 'unknownChartVersion') return fact('acceptedRestart');
   if (evidence.kind === 'harmfulRestart')
     return evidence.cause === 'restartLoop' ? null : fact('acceptedRestart');
   // A missing replica is no longer a matter of size if the replica exists and cannot sync.
@@ -74,7 +74,10 @@ export function purposeHint(
         (finding.severity === 'error' || losesData(finding));
   const purposes = PURPOSES.filter((purpose) =>
     unstated.some((one) =>
-      one.findings.some((finding) => open.includes(finding) && changes(purpose, finding, one)),
+      open
+        // A proxy belongs to no single deployment.
+        .filter((finding) => finding.deployment === null || one.findings.includes(finding))
+        .some((finding) => changes(purpose, finding, one)),
     ),
   );
   return purposes.length === 0

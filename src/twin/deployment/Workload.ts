@@ -161,6 +161,8 @@ export interface Workload {
   readonly knowsAllHosts?: boolean;
   /** Whether a rollout replaces these pods before those of the deployment's other workloads. */
   readonly rollsFirst?: boolean | undefined;
+  /** Whether a chart creates a Deployment, and not a StatefulSet. */
+  readonly isDeployment?: boolean | undefined;
   /** The key that holds the number of pods. */
   readonly count?: Tree;
   /** Returns the edit that gives the deployment another size, if more than `count` has to change. */

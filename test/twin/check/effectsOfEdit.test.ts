@@ -55,6 +55,12 @@ test.each([
     ['effectRestarts', 'effectEmptyInTurn', 'effectNewClaims'],
   ],
   [
+    'a volume can be added to the Deployment of the Valkey chart',
+    'valkeyLogLevel: notice\n',
+    'valkeyLogLevel: notice\ndataStorage: {enabled: true, requestedSize: 1Gi}\n',
+    ['effectRestarts', 'effectEmpty'],
+  ],
+  [
     'a required rule can leave a pod pending',
     SENTINEL,
     `${SENTINEL}replica: {podAntiAffinityPreset: hard}\n`,

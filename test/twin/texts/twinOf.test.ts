@@ -35,7 +35,7 @@ async function twinOfTexts(texts: Readonly<Record<string, string>>) {
 
 const id = (letter: string): string => letter.repeat(40);
 const resource = (apiVersion: string, kind: string, spec: string) =>
-  `apiVersion: ${apiVersion}/v1\nkind: ${kind}\nspec: ${spec}\n`;
+  `apiVersion: ${apiVersion.includes('/') ? apiVersion : `${apiVersion}/v1`}\nkind: ${kind}\nspec: ${spec}\n`;
 const pods = (replicas: number, containers: string) =>
   resource(
     'apps',
@@ -46,7 +46,7 @@ const SIDECARS =
   '{ name: watch, image: valkey/valkey, command: [valkey-sentinel, /s.conf] }, { image: redis_exporter }';
 const START =
   'case $HOSTNAME in *-0) valkey-server;; *) valkey-server --replicaof cache-0 6379;; esac';
-const OPSTREE = 'redis.redis.opstreelabs.in';
+const OPSTREE = 'redis.redis.opstreelabs.in/v1beta2';
 
 // The size is the mode and the numbers of masters, servers, Sentinels and machines.
 test.each([
@@ -68,7 +68,10 @@ test.each([
     'plain 1 2 3 5',
     `${resource(OPSTREE, 'RedisReplication', '{ clusterSize: 2 }')}---\n${resource(OPSTREE, 'RedisSentinel', '{ clusterSize: 3 }')}`,
   ],
-  ['cluster 5 10 0 10', resource('valkey.io', 'ValkeyCluster', '{ shards: 5, replicas: 1 }')],
+  [
+    'cluster 5 10 0 10',
+    resource('valkey.io/v1alpha1', 'ValkeyCluster', '{ shards: 5, replicas: 1 }'),
+  ],
   [
     'cluster 3 6 0 6',
     resource(

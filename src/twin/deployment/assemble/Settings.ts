@@ -174,8 +174,13 @@ export class Settings {
     const text = words.map(quoteArgument).join(' ');
     if (!hasUnknown(text)) return [{ ...line, text }];
     const params = { name: workload.name, source: this.#unknowns.nameIn(text) };
+    const variant = workload.pods[0]?.processes.some(({ image }) => image === params.source)
+      ? 'image'
+      : '';
     if (isGap(line))
-      this.facts.push(problemAt('warning', 'unknownConf', workload.name, line.at, params));
+      this.facts.push(
+        problemAt('warning', 'unknownConf', workload.name, line.at, { ...params, variant }),
+      );
     else if (RELEVANT.test(name))
       this.facts.push(
         problemAt('warning', 'unknownValue', `${workload.name}/${name}`, line.at, {

@@ -23,7 +23,7 @@ export function sharedFiles(deployment: Deployment, chosen: Chosen): readonly Fa
       ? []
       : [
           problemAt('warning', 'sharedVolume', first.workload.name, at, {
-            name: server.workload.name,
+            name: server.label,
             first: first.label,
             volume: shared,
           }),

@@ -30,6 +30,8 @@ interface Stack {
   readonly compose: ComposeFile;
   readonly services: readonly (readonly [string, Tree])[];
   readonly isSwarm: boolean;
+  /** Whether the files have the first format, which has neither `deploy` nor a shared network. */
+  readonly isVersion1: boolean;
   readonly file: string;
 }
 
@@ -42,7 +44,15 @@ export function readCompose(layers: readonly Tree[], project: Project): Resolved
       compose.root,
       services.map(([, service]) => service),
     );
-  const stack = { project, compose, services, isSwarm, file: layers.at(-1)?.at.file ?? '' };
+  const isVersion1 = layers.some((layer) => servicesOf(layer) === layer);
+  const stack = {
+    project,
+    compose,
+    services,
+    isSwarm,
+    isVersion1,
+    file: layers.at(-1)?.at.file ?? '',
+  };
   const layered = layerFacts(layers);
   const { workloads, calls } = joinResolved(
     services.map(([name, service]) => readService(name, service, stack)),
@@ -63,7 +73,7 @@ function isStackDeployed(layers: readonly Tree[], { files }: Project): boolean {
 }
 
 function readService(name: string, service: Tree, stack: Stack): Resolved {
-  const { project, compose, isSwarm, file } = stack;
+  const { project, compose, isSwarm, isVersion1, file } = stack;
   const container = supervised(
     containerOfService(name, service, compose, project),
     service,
@@ -107,10 +117,10 @@ function readService(name: string, service: Tree, stack: Stack): Resolved {
     pods,
     placement,
     // A service with a fixed name or port cannot be scaled.
-    ...((count.isPresent || !service.has('ports', 'container_name')) && { count }),
+    ...((count.isPresent || !(isVersion1 || service.has('ports', 'container_name'))) && { count }),
     knowsAllHosts: !hasOutsideHosts(service, compose),
     resize: (size: Size, now: Size) =>
-      now.sentinels === 0 ? addSentinels(name, container, stack, size, now) : null,
+      now.sentinels === 0 && !isVersion1 ? addSentinels(name, container, stack, size, now) : null,
     facts: [
       ...facts,
       ...(isGlobal ? [guessedCount(name, service, copies)] : []),

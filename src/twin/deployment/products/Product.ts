@@ -64,6 +64,7 @@ export interface PodSet {
   readonly placement: Placement;
   readonly processes: (ordinal: number) => readonly Process[];
   readonly rollsFirst?: boolean;
+  readonly isDeployment?: boolean;
   readonly shardOf?: (ordinal: number) => number;
 }
 
@@ -249,7 +250,7 @@ export class Product {
           processes: set.processes(ordinal),
           ...(set.shardOf && { shard: set.shardOf(ordinal) }),
         }));
-        const { at, placement, rollsFirst } = set;
+        const { at, placement, rollsFirst, isDeployment } = set;
         return {
           name: this.#nameOf(set.suffix),
           at,
@@ -260,6 +261,7 @@ export class Product {
           placement,
           facts,
           rollsFirst,
+          isDeployment,
           ...(resize && { resize }),
         };
       });
@@ -268,7 +270,10 @@ export class Product {
 
   #chartFacts(): readonly Fact[] {
     if (this.#chart === undefined) return [];
-    const { name, version } = this.release;
+    const { name, version, values } = this.release;
+    const override = [values.get('fullnameOverride'), values.get('nameOverride')].find(
+      ({ peek }) => peek !== '',
+    );
     const params = {
       product: this.label,
       version: version?.text ?? '',
@@ -279,6 +284,9 @@ export class Product {
       version !== undefined && match === 'outside'
         ? problemAt('warning', 'unknownChartVersion', name, version.at, params)
         : fact(match === 'inside' ? 'assumeLifecycle' : 'assumeChartVersion', params),
+      ...(override && override.peek !== name
+        ? [fact('assumePodNames', { name, key: override.path })]
+        : []),
       ...ignoredKeys(this.label, this.release, this.#chart.row, this.#chart.blocks),
     ];
   }

@@ -168,6 +168,7 @@ function podSet(
     suffix: component,
     labels,
     placement: bitnamiPlacement(block),
+    isDeployment: component !== 'node' && block.get('kind').peek === 'Deployment',
     processes: () => [server],
   };
 }

@@ -11,12 +11,23 @@ import { opstree, OPSTREE_KINDS } from './opstree.ts';
 import type { Release } from './Product.ts';
 import type { ChartRelease } from './releases.ts';
 
-/** Each row matches `group/kind`. */
-const OPERATORS: readonly (readonly [RegExp, (release: Release) => Resolved | null])[] = [
-  [/\/RedisFailover$/, spotahome],
-  [/^valkey\.io\/ValkeyCluster$/, valkeyOperator],
-  [/^hyperspike\.io\/Valkey$/, hyperspike],
-  [/kubeblocks\.io\/Cluster$/, kubeBlocks],
+type Reader = (release: Release, replications: readonly string[]) => Resolved | null;
+
+/** Each row has a pattern for `group/kind`, the API versions whose schemas were examined, and their reader. */
+const OPERATORS: readonly (readonly [RegExp, readonly string[], Reader])[] = [
+  [/\/RedisFailover$/, ['databases.spotahome.com/v1'], spotahome],
+  [/^valkey\.io\/ValkeyCluster$/, ['valkey.io/v1alpha1'], valkeyOperator],
+  [/^hyperspike\.io\/Valkey$/, ['hyperspike.io/v1'], hyperspike],
+  [
+    /kubeblocks\.io\/Cluster$/,
+    ['apps.kubeblocks.io/v1alpha1', 'apps.kubeblocks.io/v1'],
+    kubeBlocks,
+  ],
+  ...OPSTREE_KINDS.map((kind): readonly [RegExp, readonly string[], Reader] => [
+    new RegExp(String.raw`opstreelabs\.in/${kind}$`),
+    ['redis.redis.opstreelabs.in/v1beta2'],
+    (release, replications) => opstree(release, kind, false, replications),
+  ]),
 ];
 
 export function readProducts(
@@ -46,15 +57,18 @@ export function readProducts(
       resources,
       project,
     };
-    const kind = OPSTREE_KINDS.find((one) => type.endsWith(`opstreelabs.in/${one}`));
-    const read = OPERATORS.find(([pattern]) => pattern.test(type))?.[1];
-    if (kind === undefined && read === undefined)
+    const [, examined = [], read] = OPERATORS.find(([pattern]) => pattern.test(type)) ?? [];
+    if (read === undefined)
       project.facts.push(
         problemAt('warning', 'unknownPart', name, owner.at, { name: `${type} ${name}` }),
       );
-    return (
-      (kind === undefined ? read?.(release) : opstree(release, kind, false, replications)) ?? []
-    );
+    const found = read?.(release, replications) ?? null;
+    const { peek: version, at } = owner.get('apiVersion');
+    // A fragment may state no version.
+    if (found === null || version === '' || examined.includes(version)) return found ?? [];
+    const params = { kind: kindOf(owner), name, version, versions: examined.join(', ') };
+    project.facts.push(problemAt('warning', 'unknownApiVersion', name, at, params));
+    return [];
   });
   return joinResolved([...charts, ...operators]);
 }

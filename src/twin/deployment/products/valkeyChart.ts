@@ -62,6 +62,7 @@ export function valkeyChart(release: Release): Resolved {
     count: isReplicated ? 1 + product.count(replica.get('replicas'), 2, 0) : 1,
     at: replica.get('enabled').at,
     labels,
+    isDeployment: !isReplicated,
     placement: podPlacement(values),
     processes: (ordinal: number) => [product.inRole(ordinal === 0 ? master : other, '', ordinal)],
   };
