@@ -73,7 +73,7 @@ test('only a file that can be values is proposed as values', async () => {
 
 test.each([
   ['storage.spotahome.com/v1alpha2', 'RedisFailover'],
-  ['redis.redis.opstreelabs.in/v1beta1', 'RedisCluster'],
+  ['redis.redis.opstreelabs.in/v1alpha1', 'RedisCluster'],
   ['valkey.io/v2', 'ValkeyCluster'],
 ])('%s is not read with the schema of another version', async (version, kind) => {
   await expect(check({ 'db.yaml': resource(kind, '  size: 3', version) })).rejects.toThrow(

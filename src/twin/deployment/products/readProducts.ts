@@ -25,7 +25,7 @@ const OPERATORS: readonly (readonly [RegExp, readonly string[], Reader])[] = [
   ],
   ...OPSTREE_KINDS.map((kind): readonly [RegExp, readonly string[], Reader] => [
     new RegExp(String.raw`opstreelabs\.in/${kind}$`),
-    ['redis.redis.opstreelabs.in/v1beta2'],
+    ['redis.redis.opstreelabs.in/v1beta1', 'redis.redis.opstreelabs.in/v1beta2'],
     (release, replications) => opstree(release, kind, false, replications),
   ]),
 ];
