@@ -25,6 +25,9 @@ const MODES: Readonly<Record<Mode, string>> = {
   sentinel: 'with Sentinel',
   replication: 'without automatic failover',
 };
+/** Outside a deployment, these findings concern a container that may run a Sentinel. */
+const UNREAD_CONTAINER =
+  /^(?:script-syntax|unknown-(?:command|script|wrapper|server|image|loop|steps|depth))\b/;
 
 /** The findings of the short report get this many lines, so that the whole report fits on a screen. */
 const FINDING_LINES_MAX = 24;
@@ -212,8 +215,12 @@ function heading(deployment: CheckedDeployment, { findings, accepted }: CheckRep
   const isGuessed = [...findings, ...accepted].some(
     (one) => one.deployment === name && GUESSED_NODES.test(one.id),
   );
+  const mayLackNodes = [...findings, ...accepted].some(
+    (one) => one.deployment === null && UNREAD_CONTAINER.test(one.id),
+  );
+  const kind = mayLackNodes && mode === 'replication' ? 'with no known Sentinel' : MODES[mode];
   const version = versions.join(' + ') || `${SERVER_LABELS[server]} (assumed)`;
-  return `${name}: ${version} ${MODES[mode]}, ${sizes.join(', ')}${isGuessed ? ' (partly assumed)' : ''}`;
+  return `${name}: ${version} ${kind}, ${sizes.join(', ')}${isGuessed ? ' (partly assumed)' : ''}`;
 }
 
 function nodeRow(node: NodeFacts, showsVersion: boolean): string[] {

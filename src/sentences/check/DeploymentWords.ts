@@ -81,6 +81,7 @@ export class DeploymentWords {
     if (tested === null || (isBroken && first === undefined)) return this.#t('check.notAsWritten');
     return paragraphOf([
       first ? this.#singlePointTitle(first) : describeVerdict(tested.report, this.#nameOf, this.#t),
+      first && this.#caveat(),
       restarts && !isBroken ? describeRestartVerdict(restarts, this.#t) : '',
     ]);
   }
@@ -176,16 +177,31 @@ export class DeploymentWords {
     return this.#t(type === 'docker' ? 'check.dockerHost' : 'check.oneHost');
   }
 
+  /** The twin's clients use only the masters that Sentinels monitor, so their failed writes say nothing about the other masters. */
+  #hitsOneOfMasters({ place }: DomainFailure): boolean {
+    const { isCluster, shards } = this.#result.open.layout;
+    return !isCluster && place.masters.length > 0 && place.masters.length < shards.length;
+  }
+
+  /** A container that was not understood may run the replica or the Sentinel that seems to be missing. */
+  #caveat(): string | undefined {
+    const found = this.#result.assumptions.find(({ code }) => code === 'assumeNoOtherNodes');
+    return found && describeFact(this.#t, found);
+  }
+
   #singlePointTitle({ isSingle, failures }: SinglePoint): string {
     const t = this.#t;
     const [worst] = failures;
     // A pod is named by its first node.
     const nodes = inNodeOrder(failures).flatMap(({ place }) => place.nodes.slice(0, 1));
+    const isPart = worst.unserved < SLOT_COUNT || this.#hitsOneOfMasters(worst);
     if (failures.length > 1)
       return t('check.eachSinglePoint', {
         nodes: listNodes(nodes, this.#nameOf, t),
-        outcome: t(worst.unserved < SLOT_COUNT ? 'check.thenItsKeys' : 'safety.thenAllFail'),
+        outcome: t(isPart ? 'check.thenItsKeys' : 'safety.thenAllFail'),
       });
+    if (isSingle && worst.unserved >= SLOT_COUNT && isPart)
+      return t('check.oneOfMasters', { node: listNodes(nodes, this.#nameOf, t) });
     const place = isSingle
       ? ({ ...worst.place, kind: 'node', nodes } as const)
       : { ...worst.place, name: this.#machineName(worst.place) };
@@ -197,10 +213,13 @@ export class DeploymentWords {
     const t = this.#t;
     const obstacles = inNodeOrder(point.failures).flatMap((one) => one.obstacles);
     const reasons = problems.map((one) => this.#problem(one));
+    const failure = { ...point.failures[0], obstacles };
+    const isOverstated = failure.unserved >= SLOT_COUNT && this.#hitsOneOfMasters(failure);
     const detail = paragraphOf([
+      this.#caveat(),
       ...reasons.map(({ title }) => title),
       reason && describeFact(t, reason),
-      this.#effect({ ...point.failures[0], obstacles }),
+      isOverstated ? describeObstacles(failure, this.#nameOf, t) : this.#effect(failure),
     ]);
     const own = advice ? describeFact(t, advice) : fix && this.#fix(fix);
     const forReason = reasons[0]?.fix ?? (reason && describeAdvice(t, reason));

@@ -26,6 +26,11 @@ export const english = {
   machineOfPod: 'the machine of {{pod}}',
   eachSinglePoint: '{{nodes}} are each a single point of failure. If one fails, {{outcome}}.',
   thenItsKeys: 'writes to its keys fail',
+  oneOfMasters: '{{node}} is a single point of failure. If it fails, writes to its keys fail.',
+  assumeNoOtherNodes:
+    'The result assumes that no replica or Sentinel runs in {{names}}, which was not understood.',
+  adviceIndependent:
+    'If these pods are meant to hold the same data, start all but one with replicaof, and let three Sentinels monitor the master. This fix was not simulated.',
   adviceOneHost:
     'Run the servers on separate machines, with Swarm, Kubernetes or a Compose file for each machine. If one machine is intended, pass --purpose development, or accept this finding by its ID.',
   advicePinned:

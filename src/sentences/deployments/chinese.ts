@@ -112,6 +112,23 @@ export const chinese: Translated<typeof english> = {
   unknownStart: '无法理解 {{name}} 的启动脚本如何选择角色，因此重启测试结果未知。',
   unknownStart_fix:
     '请在真实部署上测试重启。能够理解的脚本包括：直接使用主节点的主机名而不先解析它，或向 Sentinel 查询主节点。',
+  unknownRestartExit:
+    '一旦存在上次运行留下的文件（如 nodes.conf 或 dump.rdb），{{name}} 的启动脚本就不会启动服务器。重启很可能陷入崩溃循环，因此所有重启测试都不会通过。',
+  unknownRestartExit_fix:
+    '请检查脚本中处理已有文件的分支，并定义它需要的变量，然后重启一个副本进行验证。',
+  unknownRestartFiles:
+    '{{name}} 的启动脚本会删除服务器写入的文件（如 nodes.conf 或 dump.rdb）。模拟不包含这一行为，因此重启测试结果未知。',
+  unknownRestartFiles_fix: '除非确实希望服务器每次启动都丢弃数据或身份，否则请保留这些文件。',
+  unknownRestartScript:
+    '存在上次运行留下的文件时，{{name}} 的启动脚本行为会不同。模拟不包含这一差异，因此重启测试结果未知。',
+  unknownRestartScript_fix: '请在真实部署上测试重启。',
+  unknownOwnReplica:
+    '{{name}} 的启动脚本会跟随 Sentinel 给出的主节点，但未发现它检查该地址是否是自己。在故障转移之前重启的主节点可能成为自己的副本，因此重启测试结果未知。',
+  unknownOwnReplica_fix:
+    '请把 Sentinel 的回答与 Pod 自己的地址比较，相同时不要设置 replicaof。仅当服务器重启后仍保留数据时才这样做。',
+  noMasterUser:
+    '{{name}} 没有设置 {{directive}}，而主节点已禁用 default 用户，因此无法登录主节点。',
+  noMasterUser_fix: '请把 {{directive}} 和 {{password}} 设为一个已启用的 ACL 用户的名称和密码。',
   unknownFolder: '{{name}} 的数据目录未知，因此重启测试结果未知。',
   unknownFolder_fix: '请提供 dir 的值，例如通过 .env 文件或 ConfigMap。',
   wrongHost: '{{name}} 引用了 {{host}}，但文件中没有服务器使用该名称或地址。',
@@ -180,7 +197,8 @@ export const chinese: Translated<typeof english> = {
     '{{key}} 把 {{name}} 的内存限制为 {{limit}} MiB，但其主节点可能保存 {{master}} MiB 的数据。',
   replicaMemoryLimit_fix: '请给副本与主节点同样多的内存。',
   independentPods: '{{name}} 的 {{servers}} 个实例是互不相关的服务器，各自保存不同的键。',
-  independentPods_fix: '请只运行一个实例，或配置复制或集群。',
+  independentPods_fix:
+    '如果它们应保存相同的数据，请为除一个以外的所有实例设置 replicaof。否则请只运行一个实例，或配置集群。',
   fileEnvironmentIgnored:
     '{{name}} 设置了 REDIS_REPLICATION_MODE，但它在这里不起作用，因此会以主节点身份启动。',
   fileEnvironmentIgnored_fix:
@@ -190,7 +208,9 @@ export const chinese: Translated<typeof english> = {
     '{{name}} 的 profile 未启用，因此没有包含在内。如需包含，请传入 --profile {{profile}}。',
   assumeLayers: '这些文件按以下顺序应用：{{files}}。',
   assumeNamesake: '{{path}} 不在所提供的任何卷中，因此假定它就是 {{source}} 处的同名文件。',
-  assumeFirstStart: '启动脚本按首次启动、卷为空的情形求值。',
+  assumeFirstStart: '角色和设置取自启动脚本在首次启动、卷为空时的选择。',
+  assumeMasterVariable: '{{source}} 的值未知，假定它是主节点的地址。',
+  assumeMachineAddress: '假定 {{host}} 是 {{master}} 发布端口所在机器的地址。',
   assumeOneHost: 'Compose 文件中的容器或脚本启动的进程都运行在同一台机器上。',
   assumePods: '模拟中每个 Pod 独占一台机器。slotscope check 还会测试文件所允许的最差调度结果。',
   assumeNoZones: '文件没有提到可用区，因此不测试可用区故障。',

@@ -141,6 +141,25 @@ export const english = {
     'It is not understood how the start-up script of {{name}} chooses a role, so the results of restarts are unknown.',
   unknownStart_fix:
     'Test restarts on a real deployment. A script is understood if it gives the master’s host name without resolving it, or asks the Sentinels for the master.',
+  unknownRestartExit:
+    'The start-up script of {{name}} starts no server once the files of an earlier run exist, such as nodes.conf or dump.rdb. A restart probably ends in a crash loop, so no restart passes.',
+  unknownRestartExit_fix:
+    'Check the branch of the script that handles existing files, and define the variables that it needs. Then restart one replica to test it.',
+  unknownRestartFiles:
+    'The start-up script of {{name}} removes files that the server has written, such as nodes.conf or dump.rdb. This is not simulated, so the results of restarts are unknown.',
+  unknownRestartFiles_fix:
+    'Keep these files, unless the server is meant to lose its data or its identity at each start.',
+  unknownRestartScript:
+    'The start-up script of {{name}} behaves differently once the files of an earlier run exist. This is not simulated, so the results of restarts are unknown.',
+  unknownRestartScript_fix: 'Test restarts on a real deployment.',
+  unknownOwnReplica:
+    'The start-up script of {{name}} follows the master that the Sentinels name, and no check for its own address was found. A master that restarts before a failover may become a replica of itself, so the results of restarts are unknown.',
+  unknownOwnReplica_fix:
+    'Compare the answer of the Sentinels with the pod’s own address, and leave out replicaof if they are equal. Do so only if the server keeps its data across restarts.',
+  noMasterUser:
+    '{{name}} has no {{directive}}, so it cannot log in to its master, whose default user is off.',
+  noMasterUser_fix:
+    'Set {{directive}} and {{password}} to the name and password of an enabled ACL user.',
   unknownFolder:
     'The data directory of {{name}} is not known, so the results of restarts are unknown.',
   unknownFolder_fix: 'Provide the value of dir, for example in a .env file or a ConfigMap.',
@@ -224,7 +243,8 @@ export const english = {
   replicaMemoryLimit_fix: 'Give the replicas as much memory as their master.',
   independentPods:
     'The {{servers}} instances of {{name}} are unrelated servers, so each has different keys.',
-  independentPods_fix: 'Run one instance, or set up replication or Cluster.',
+  independentPods_fix:
+    'If they are meant to hold the same data, start all but one with replicaof. Otherwise run one instance, or set up Cluster.',
   fileEnvironmentIgnored:
     '{{name}} sets REDIS_REPLICATION_MODE, which has no effect here, so it starts as a master.',
   fileEnvironmentIgnored_fix:
@@ -235,7 +255,12 @@ export const english = {
   assumeLayers: 'These files are applied in this order: {{files}}.',
   assumeNamesake:
     '{{path}} is in no given volume, so it is assumed to be the file of that name at {{source}}.',
-  assumeFirstStart: 'Start-up scripts are evaluated for the first start, with empty volumes.',
+  assumeFirstStart:
+    'The roles and settings are those that the start-up scripts choose at the first start, with empty volumes.',
+  assumeMasterVariable:
+    'The value of {{source}} is not known, and is assumed to be the master’s address.',
+  assumeMachineAddress:
+    '{{host}} is assumed to be the address of the machine on which {{master}} publishes its port.',
   assumeOneHost:
     'The containers of a Compose file, or the processes of a script, run on one machine.',
   assumePods:

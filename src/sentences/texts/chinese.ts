@@ -43,6 +43,8 @@ export const chinese: Translated<typeof english> = {
   confRefusedSecret_fix: '请检查参数的个数和引号。',
   confUnknown: '第 {{line}} 行设置的 {{name}} 不是 Redis 或 Valkey 的指令。',
   confUnknown_fix: '请更正拼写或删除该行。除非某个模块定义了该指令，否则服务器无法启动。',
+  unknownIncludedFile: '第 {{line}} 行包含的 {{path}} 未被读取，因此其中的设置未知。',
+  unknownIncludedFile_fix: '请一并提供该文件，或检查正在运行的服务器。',
   confUnknownLine: '第 {{line}} 行不是 Redis 或 Valkey 的指令。',
   confUnknownLine_detail: '该行可能含有密码，因此不在此显示。',
   confUnknownLine_fix: '请把指令和它的值写在同一行并用空格分隔，或删除该行，否则服务器无法启动。',
@@ -256,7 +258,7 @@ export const chinese: Translated<typeof english> = {
   assumeNearestServer: '{{given}} 按最接近的受支持版本 {{server}} 模拟。',
   assumeOneServer:
     '与 {{versions}} 最接近的受支持版本之间无法同步，因此所有节点都按 {{server}} 模拟。真实版本能否同步，根据它们的 RDB 格式判断。',
-  assumeIgnored: '模拟的 {{server}} 没有以下指令，已将其忽略：{{names}}。',
+  assumeIgnored: '{{server}} 的模拟不支持以下指令，已将其忽略：{{names}}。',
   assumeLastDeployment: '各来源关于 Cluster 的设置互相矛盾，以 {{source}} 为准。',
   assumeCluster: '设置了集群指令，因此假定 cluster-enabled yes。',
   assumeNoFailover: '未发现 Cluster 或哨兵，因此假定没有自动故障转移。',

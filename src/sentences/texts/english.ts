@@ -50,6 +50,9 @@ export const english = {
   confUnknown: 'Line {{line}} sets {{name}}, which is not a directive of Redis or Valkey.',
   confUnknown_fix:
     'Correct the spelling, or remove the line. A server does not start with an unknown directive, unless a module defines it.',
+  unknownIncludedFile:
+    'Line {{line}} includes {{path}}, which was not read, so its settings are unknown.',
+  unknownIncludedFile_fix: 'Provide that file too, or check the running server.',
   confUnknownLine: 'Line {{line}} is not a directive of Redis or Valkey.',
   confUnknownLine_detail: 'The line is not quoted here, because it may contain a password.',
   confUnknownLine_fix:
@@ -307,7 +310,7 @@ export const english = {
   assumeOneServer:
     'All nodes are simulated as {{server}}, because the nearest supported versions of {{versions}} could not sync with each other. Whether the real versions can sync is decided from their RDB formats.',
   assumeIgnored:
-    'These directives are left out, because the simulated {{server}} does not have them: {{names}}.',
+    'These directives are left out, because the simulation of {{server}} does not support them: {{names}}.',
   assumeLastDeployment:
     'The sources disagree on whether Cluster is enabled, so the setting from {{source}} is used.',
   assumeCluster: 'Cluster directives are set, so cluster-enabled yes is assumed.',

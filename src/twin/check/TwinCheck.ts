@@ -1,5 +1,6 @@
 /** Turns the simulated failures of one deployment into its findings. */
 import { untestedFix } from '../../analysis/resilience/findFix.ts';
+import { holdsData } from '../../protocol/deployment.ts';
 import { machineOf } from '../deployment/assemble/machines.ts';
 import { lineOf } from '../deployment/assemble/Member.ts';
 import type { Place } from '../shell/Origins.ts';
@@ -113,6 +114,15 @@ export class TwinCheck {
     );
     if (isSingle && lacksOnlyMajority && member?.process.takesOver)
       return findingOfFact(fact('unknownTakeover', { name: deployment }), { ...this.#site, ...at });
+    const isIndependent = this.#editing.deployed.problems.some(
+      (one) => one.code === 'independentPods' && one.subject === member?.workload.name,
+    );
+    const isCrowded = (member?.pod.processes.filter(holdsData).length ?? 0) > 1;
+    // More replicas or Sentinels would not help pods that only lack replicaof, or servers in one container.
+    if (isSingle && (isIndependent || (code !== 'singlePoint' && isCrowded))) {
+      const advice = fact(isIndependent ? 'adviceIndependent' : 'adviceOneHost');
+      return this.#finding(code, 'error', { ...evidence, fix: null, advice }, at);
+    }
     if (isSingle) {
       const explained = code === 'singlePoint' ? { ...evidence, ...this.#reasons() } : evidence;
       const tested = await this.#editing.fixer.forPods();

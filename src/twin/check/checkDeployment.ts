@@ -15,7 +15,7 @@ import { FileFixer } from './FileFixer.ts';
 import { findingOf, findingOfFact } from './findings.ts';
 import { openTwin, type OpenTwin } from './OpenTwin.ts';
 import { isUntested, RestartCheck } from './RestartCheck.ts';
-import type { Files, Sources } from './Sources.ts';
+import { listNames, type Files, type Sources } from './Sources.ts';
 import { beginRestarts, type RestartTester } from './testRestarts.ts';
 import { testTwin } from './testTwin.ts';
 import { TwinCheck, type Editing } from './TwinCheck.ts';
@@ -36,7 +36,9 @@ type Simulated = Pick<DeploymentResult, 'tested' | 'singlePoints' | 'restarts' |
 /** These assumptions decide the verdict, so they are reported as warnings. */
 const GUESSES = /^assume(?:ClusterSize|ClusterFiles|Replicas|Sentinels|Quorum)$/;
 /** These findings hold even if the files have an error, because they concern missing nodes, placement or storage. */
-const STRUCTURAL = /^(?:one|shared|no)[A-Z]/;
+const STRUCTURAL = /^(?:one|shared|no|old)[A-Z]/;
+/** Outside a deployment, these problems concern a container that may run a server or a Sentinel. */
+const UNREAD = /^(?:scriptSyntax|unknown(?:Command|Script|Wrapper|Server|Image|Loop|Steps|Depth))$/;
 
 /**
  * @param read the deployment that files create, or null for the one that the plain texts describe
@@ -82,6 +84,7 @@ export async function checkDeployment(
     isBroken: deployed?.isBroken === true,
     upgrade,
     assumptions: [
+      ...unreadContainers(files),
       ...sources.assumptions,
       ...open.twin.assumptions,
       ...(settings.siteOf ? [fact('assumeSites', { rtt: DEFAULT_SITE_LATENCY_US / 500 })] : []),
@@ -115,7 +118,7 @@ async function simulate(
   const { results = [] } = report ?? {};
   const limitUs = ofFailures.some(({ code }) => code === 'maxOutage') ? null : outageUsMax;
   const ofRestarts = editing ? await new RestartCheck(results, editing).findings(limitUs) : [];
-  const reliable = results.filter(({ verdict }) => !isBroken || verdict === 'failed');
+  const reliable = results.filter(({ cause }) => !isBroken || STRUCTURAL.test(cause ?? ''));
   return {
     tested,
     singlePoints: check.singlePoints,
@@ -124,6 +127,11 @@ async function simulate(
       ({ code }) => !isBroken || STRUCTURAL.test(code),
     ),
   };
+}
+
+function unreadContainers({ facts }: Files): readonly Fact[] {
+  const names = new Set(facts.flatMap(({ code, subject }) => (UNREAD.test(code) && subject) || []));
+  return names.size === 0 ? [] : [fact('assumeNoOtherNodes', { names: listNames([...names]) })];
 }
 
 function placeOf(source: string, { servers }: Sources): Omit<FindingSite, 'deployment'> {

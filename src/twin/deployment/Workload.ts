@@ -51,6 +51,8 @@ export interface Guess {
   readonly part: GuessedPart;
   /** Absent if another finding already reports the cause. */
   readonly at?: Place;
+  /** The code of the finding, if it is not the usual one for the part. */
+  readonly code?: string;
 }
 
 /** A later option replaces an earlier one. */
@@ -140,6 +142,8 @@ export interface ClientCall {
   readonly at: Place;
   /** The pod that sends the command, unless that pod runs no server. */
   readonly from?: string;
+  /** The Kubernetes namespace or the Compose project of that pod. */
+  readonly scope?: string;
   /** Whether every path through the script sends it. */
   readonly isCertain: boolean;
 }

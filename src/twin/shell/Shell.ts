@@ -55,7 +55,7 @@ export interface Machine {
   readonly run: (shell: Shell, node: Runnable, streams: Streams) => Status;
   readonly programOf: (name: string) => Program | undefined;
   /** Decides a condition that depends on an unknown. The same question gets the same answer. */
-  readonly ask: (question: string) => boolean;
+  readonly ask: (question: string, fullText?: string) => boolean;
   readonly onUnread: (unread: Unread) => void;
   readonly progress: Progress;
 }
@@ -200,7 +200,7 @@ export class Shell {
 
   ask(question: string): boolean {
     this.machine.progress.asked++;
-    return this.machine.ask(digestOf(this.machine.steps.text(question)));
+    return this.machine.ask(digestOf(this.machine.steps.text(question)), question);
   }
 
   /** Runs a function, a program or a script one level deeper. */

@@ -46,7 +46,9 @@ function set(call: Call): Status {
 
 function startShell(call: Call): Status {
   const { shell, name } = call;
-  const args = call.args.filter((arg) => !/^--(?:norc|noprofile|login)$/.test(arg));
+  // Without operands, a shell reads its script from the input even without `-s`.
+  const given = call.args.join() === '-s' ? [] : call.args;
+  const args = given.filter((arg) => !/^--(?:norc|noprofile|login)$/.test(arg));
   const child = Object.assign(shell.child([name]), { isBash: name.endsWith('bash') });
   const rest = setOptions(child, args, 'c');
   if (rest === null) return unsupported(call);

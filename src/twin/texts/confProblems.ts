@@ -1,4 +1,4 @@
-/** Reports the lines of a configuration file with which a real server does not start. */
+/** Reports the lines of a configuration file with which a real server does not start, or whose file is missing. */
 import { isSecretDirective } from '../../formats/redact.ts';
 import type { ConfDirective, ConfFile } from './readRedisConf.ts';
 import { about, fact, type Fact } from './TextReading.ts';
@@ -18,7 +18,20 @@ function isAccepted({ name, isQuotable }: ConfDirective): boolean {
   return isQuotable === true && (NOT_SIMULATED.has(name) || OF_MODULE.test(name));
 }
 
-export function confProblems({ directives, isReply }: ConfFile): readonly Fact[] {
+/** @param others the paths of the other configuration files that were provided */
+export function confProblems(conf: ConfFile, others: readonly string[] = []): readonly Fact[] {
+  const missing = (conf.isReply ? [] : (conf.includes ?? [])).filter(
+    ({ name }) => !others.some((path) => path.split(/[/\\]/).at(-1) === name),
+  );
+  return [
+    ...rejectedLines(conf),
+    ...missing.map(({ line, name }) =>
+      about(fact('unknownIncludedFile', { line, path: name }, 'warning'), name, line),
+    ),
+  ];
+}
+
+function rejectedLines({ directives, isReply }: ConfFile): readonly Fact[] {
   // A module may define any directive, and an included file may load a module.
   const mayHaveModule = directives.some(({ name }) => name === 'loadmodule' || name === 'include');
   return directives.flatMap((one) => {

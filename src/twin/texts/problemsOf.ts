@@ -29,7 +29,13 @@ export function problemsOf(gathered: Gathered): readonly Problem[] {
   const confs = [...settings, ...sentinelConfs];
   const texts = [
     ...feedback,
-    ...confs.map(({ source, conf }) => ({ source, facts: confProblems(conf) })),
+    ...confs.map(({ source, conf }) => ({
+      source,
+      facts: confProblems(
+        conf,
+        confs.map((one) => one.source).filter((one) => one !== source),
+      ),
+    })),
     ...sharedSentinelIds(sentinelConfs),
     ...stateProblems(gathered),
   ];

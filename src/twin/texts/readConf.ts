@@ -27,7 +27,11 @@ export async function readConfLines(
   knowledge: ServerKnowledge,
 ): Promise<ConfFile> {
   const read = lines.some(isSentinelLine) ? readSentinelConf : readRedisConf;
-  const conf = await read(lines, knowledge);
+  const includes = lines.flatMap(({ line, text }) => {
+    const path = /^\s*include\s+["']?([^"']*[^"'\s])/i.exec(text)?.[1];
+    return path === undefined ? [] : [{ line, name: path.split(/[/\\]/).at(-1) ?? '' }];
+  });
+  const conf = { ...(await read(lines, knowledge)), ...(includes.length > 0 && { includes }) };
   if (!conf.directives.some(isRejected)) return conf;
   const texts = new Map(lines.map(({ line, text }) => [line, text]));
   const quoted = linesInQuotes(lines);

@@ -24,6 +24,8 @@ export interface ConfFile {
   readonly sentinels: SentinelFile | null;
   /** Whether the directives come from a running server, and not from a file. */
   readonly isReply?: boolean;
+  /** The `include` lines, with the names of their files. */
+  readonly includes?: readonly { readonly line: number; readonly name: string }[];
 }
 
 export interface ConfDirective extends DirectiveVerdict {

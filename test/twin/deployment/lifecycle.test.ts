@@ -148,12 +148,41 @@ describe('a pod', () => {
     ['redis-cli -h s -p 26379 sentinel get-master-addr-by-name m', 'sentinel', undefined],
     ['redis-cli -h db info replication', 'configured', ['startRole']],
   ])('that finds its master with %s starts as %s', async (query, startRole, guessed) => {
-    const script = `m=$(${query}); [ -z "$m" ] && exec redis-server; exec redis-server --replicaof $m 6379`;
+    const script = `m=$(${query}); [ "$m" = "$(hostname -f)" ] && exec redis-server; exec redis-server --replicaof $m 6379`;
     const { first } = await read(
       statefulSet({ command: ['sh', '-c', script] }, {}, { replicas: 2 }),
     );
 
     expect([first.startRole, first.guessed]).toEqual([startRole, guessed]);
+  });
+
+  test.each([
+    ['[ -f /data/nodes.conf ] && [ -z "$POD_IP" ] && exit 1', ['unknownRestartExit']],
+    ['rm -f /data/nodes.conf', ['unknownRestartFiles']],
+    ['[ -f /data/dump.rdb ] && set -- --appendonly yes', ['unknownRestartScript']],
+    [
+      '[ -f /data/nodes.conf ] && sed -i "/myself/ s/[0-9.]*:/$(hostname -i):/" /data/nodes.conf',
+      [],
+    ],
+    ['[ -f /tmp/started ] && exit 1; touch /tmp/started', []],
+  ])('whose script runs %s has the problems %j at a restart', async (step, expected) => {
+    const command = ['sh', '-c', `${step}; exec redis-server --cluster-enabled yes "$@"`];
+    const { all, codes } = await read(
+      statefulSet({ command, ...MOUNT }, {}, { ...CLAIM, replicas: 6 }),
+    );
+
+    expect(codes.filter((code) => code.startsWith('unknownRestart'))).toEqual(expected);
+    expect(all.filter(({ guessed }) => guessed)).toHaveLength(6 * expected.length);
+  });
+
+  test('that follows the Sentinels without looking for its own address is not understood', async () => {
+    const script = `m=$(redis-cli -h s sentinel get-master-addr-by-name m)
+      [ -z "$m" ] && exec redis-server; exec redis-server --replicaof $m 6379`;
+    const { first, codes } = await read(
+      statefulSet({ command: ['sh', '-c', script] }, {}, { replicas: 2 }),
+    );
+
+    expect([first.guessed, codes]).toEqual([['startRole'], ['unknownOwnReplica']]);
   });
 
   test('has the waits of its controller and of its readiness probe', async () => {

@@ -3,7 +3,7 @@ import { hostOfIp } from '../../shell/programs.ts';
 import { hasUnknown } from '../../shell/Unknowns.ts';
 import { isIp, isLoopback } from '../../texts/topology/Address.ts';
 import { nearest } from '../Project.ts';
-import type { Line } from '../Workload.ts';
+import type { ClientCall, Line } from '../Workload.ts';
 import { valueOf, wordsOf, type Member } from './Member.ts';
 
 export interface Target {
@@ -56,12 +56,15 @@ export class Directory {
   /**
    * A name may stand for several pods, as that of a Service does.
    *
-   * @param from the member that uses the address, or the file that contains it
+   * @param from the member that uses the address, or the command that contains it
    */
-  find({ host, port }: Target, from: Member | string): readonly Member[] {
-    const own = typeof from === 'string' ? undefined : from;
+  find({ host, port }: Target, from: Member | ClientCall): readonly Member[] {
+    const own = 'pod' in from ? from : this.#senderOf(from);
+    const { scope, at } = 'pod' in from ? from.workload : (own?.workload ?? from);
     const isOwn = isOwnHost(host);
-    const named = isOwn ? this.#members.filter(({ pod }) => pod === own?.pod) : this.#named(host);
+    const named = isOwn
+      ? this.#members.filter(({ pod }) => pod === own?.pod)
+      : this.#visible(host, scope);
     const listening = named.filter((one) => one.port === port);
     const isOnHost = own === undefined || own.pod.hasHostNetwork === true;
     const mayBeMachine = isOwn
@@ -72,9 +75,37 @@ export class Directory {
     const found =
       [listening, published].find(({ length }) => length > 0) ??
       (isOwn ? named.filter((one) => one.port === null) : named);
-    const inScope = found.filter(({ workload }) => workload.scope === own?.workload.scope);
-    const file = typeof from === 'string' ? from : from.workload.at.file;
-    return nearest(file, inScope.length > 0 ? inScope : found, ({ workload }) => workload.at.file);
+    const inScope = found.filter(({ workload }) => workload.scope === scope);
+    return nearest(
+      at.file,
+      inScope.length > 0 ? inScope : found,
+      ({ workload }) => workload.at.file,
+    );
+  }
+
+  /** Whether an IP address belongs to no member, so that it can only be that of a machine. */
+  isMachineAddress(host: string): boolean {
+    return isIp(host) && !isOwnHost(host) && !this.#byName.has(host);
+  }
+
+  #senderOf({ from, scope, at }: ClientCall): Member | undefined {
+    return this.#members.find(
+      ({ pod, workload }) =>
+        pod.name === from &&
+        (scope === undefined ? workload.at.file === at.file : workload.scope === scope),
+    );
+  }
+
+  /** A name leads into another Kubernetes namespace only if it contains that namespace. */
+  #visible(host: string, scope: string | undefined): readonly Member[] {
+    const labels = host.split('.');
+    const named = this.#named(host);
+    const stated = named.filter(
+      ({ pod }) => pod.namespace && pod.namespace === labels[pod.name === labels[0] ? 2 : 1],
+    );
+    if (stated.length > 0) return stated;
+    const isLocal = Boolean(scope) && !isIp(host) && labels.length <= 2;
+    return named.filter(({ pod }) => !isLocal || !pod.namespace || pod.namespace === scope);
   }
 
   /** Kubernetes appends a domain to a name. A pod's own name takes precedence over that of a Service. */

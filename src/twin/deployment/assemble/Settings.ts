@@ -1,7 +1,7 @@
 /** Chooses the configuration of each member of a deployment, and reports what is unknown about it. */
 import { quoteArgument } from '../../../base/splitWords.ts';
 import { currentName } from '../../../formats/settings/directives.ts';
-import { hasUnknown, type Unknowns } from '../../shell/Unknowns.ts';
+import { hasUnknown, hasUnknownOutput, type Unknowns } from '../../shell/Unknowns.ts';
 import { OWN_OPTIONS } from '../../../formats/settings/sentinelDirective.ts';
 import { fact, type Fact } from '../../texts/TextReading.ts';
 import { ANY_HOST } from '../../texts/topology/Address.ts';
@@ -38,6 +38,10 @@ const ASSUMED_QUORUM = 2;
 export function nameOf(line: Line): string {
   const [first = '', second = ''] = line.text.toLowerCase().split(/\s+/, 2);
   return first === 'sentinel' ? `${first} ${second}` : currentName(first);
+}
+
+export function isRelevant(line: Line): boolean {
+  return RELEVANT.test(nameOf(line));
 }
 
 /** The twin does not get a line about a node's own address, so the server's verdict on it is repeated here. */
@@ -89,10 +93,7 @@ export class Settings {
     );
     const unknownsIn = (lines: readonly Line[]): number =>
       lines.filter(
-        (line) =>
-          isGap(line) ||
-          isMalformed(line) ||
-          (hasUnknown(line.text) && RELEVANT.test(nameOf(line))),
+        (line) => isGap(line) || isMalformed(line) || (hasUnknown(line.text) && isRelevant(line)),
       ).length;
     const openMonitors = (lines: readonly Line[]): number =>
       monitorsIn(lines).filter(({ text }) => hasUnknown(text)).length;
@@ -100,7 +101,7 @@ export class Settings {
       (a, b) => unknownsIn(a) - unknownsIn(b) || openMonitors(a) - openMonitors(b),
     );
     const relevant = (lines: readonly Line[]) =>
-      lines.filter((line) => RELEVANT.test(nameOf(line)) && !hasUnknown(line.text));
+      lines.filter((line) => isRelevant(line) && !hasUnknown(line.text));
     const lacking = (a: readonly Line[], b: readonly Line[]) =>
       relevant(a).filter(({ text }) => !b.some((one) => one.text === text));
     const { name } = member.workload;
@@ -150,7 +151,10 @@ export class Settings {
         }),
       );
     const host = wordsOf(line)[name === 'replicaof' ? 1 : 3] ?? '';
-    if (/^(?:replicaof|sentinel monitor)$/.test(name) && hostOfUrl(host) !== host)
+    const namesMaster = /^(?:replicaof|sentinel monitor)$/.test(name);
+    if (namesMaster && host.length === 1 && hasUnknown(host) && !hasUnknownOutput(host))
+      this.facts.push(fact('assumeMasterVariable', { source: this.#unknowns.nameIn(host) }));
+    if (namesMaster && hostOfUrl(host) !== host)
       this.facts.push(
         problemAt('error', 'urlAsHost', workload.name, line.at, {
           name: workload.name,

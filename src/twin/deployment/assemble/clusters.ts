@@ -34,9 +34,7 @@ export function clustersOf(
   calls: readonly ClientCall[],
 ): readonly Roles[] {
   const directory = new Directory(members);
-  const creations = calls
-    .filter(createsCluster)
-    .map((call) => creationOf(call, directory, members));
+  const creations = calls.filter(createsCluster).map((call) => creationOf(call, directory));
   const owners = new Map<Member | string, Creation>();
   for (const creation of creations)
     for (const node of creation.nodes ?? []) {
@@ -73,20 +71,18 @@ function familyOf({ workload: { name, at, scope, release, pods } }: Member): str
   ].join('\n');
 }
 
-function creationOf(call: ClientCall, directory: Directory, members: readonly Member[]): Creation {
-  const { args, from, at } = call;
+function creationOf(call: ClientCall, directory: Directory): Creation {
+  const { from: _sender, ...fromMachine } = call;
+  const { args } = call;
   const option = args.findIndex((arg) => /^--(?:cluster-)?replicas$/.test(arg));
   const addresses = args.filter(
     (arg, index) => /^[^-].*:[^:]+$/.test(arg) && !/^-[au]$/.test(args[index - 1] ?? ''),
   );
-  const sender =
-    members.find(({ pod, workload }) => pod.name === from && workload.at.file === at.file) ??
-    at.file;
   const nodes = new Set<Member>();
   for (const address of addresses) {
     const cut = address.lastIndexOf(':');
     const target = targetOf(address.slice(0, cut), address.slice(cut + 1));
-    const found = [...directory.find(target, sender), ...directory.find(target, at.file)].find(
+    const found = [...directory.find(target, call), ...directory.find(target, fromMachine)].find(
       (one) => !nodes.has(one),
     );
     if (found !== undefined) nodes.add(found);

@@ -71,15 +71,15 @@ function named(roles: Roles): Deployment {
 function withCalls(members: readonly Member[], calls: readonly ClientCall[]): readonly Member[] {
   const directory = new Directory(members);
   const changed = new Map<Member, Member['variants']>();
-  for (const { args, at, from, isCertain } of calls) {
+  for (const call of calls) {
+    const { args, at, isCertain } = call;
     const start = args.findIndex((arg) => /^(?:replicaof|slaveof|sentinel|config)$/i.test(arg));
     const text = start < 0 ? null : directiveOf(args.slice(start));
     const optionOf = (flag: string): string | undefined =>
       args.slice(0, start).includes(flag) ? args[args.indexOf(flag) + 1] : undefined;
     const host = optionOf('-h') ?? 'localhost';
     if (text === null || hasUnknown(host)) continue;
-    const sender = members.find(({ pod }) => pod.name === from);
-    const found = directory.find(targetOf(host, optionOf('-p') ?? '6379'), sender ?? at.file);
+    const found = directory.find(targetOf(host, optionOf('-p') ?? '6379'), call);
     const target = found.find((one) => isServer(one) !== text.startsWith('sentinel'));
     if (target === undefined) continue;
     const before = changed.get(target) ?? target.variants;

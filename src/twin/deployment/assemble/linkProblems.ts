@@ -13,6 +13,7 @@ import {
   monitorsIn,
   replicaofIn,
   valueOf,
+  wordsOf,
   type Chosen,
   type Member,
 } from './Member.ts';
@@ -53,7 +54,9 @@ export function linkProblems(deployment: Deployment, chosen: Chosen): readonly F
     ({ from, master }) =>
       !absent.includes(master.label) && ![...from.lines, ...master.lines].some(isGap),
   );
-  const errors = links.flatMap((link) => addressProblem(link) ?? loginProblem(link) ?? []);
+  const errors = links.flatMap(
+    (link) => addressProblem(link) ?? userProblem(link) ?? loginProblem(link) ?? [],
+  );
   const failingOver =
     isCluster || sentinels.length > 0 ? shards.filter(({ replicas }) => replicas.length > 0) : [];
   return [
@@ -97,6 +100,19 @@ function addressProblem({ from, master, line }: Link): Fact | undefined {
         own: String(master.port),
       })
     : undefined;
+}
+
+/** A replica or a Sentinel that is given no user name logs in as the default user. */
+function userProblem({ from, master }: Link): Fact | undefined {
+  const user = lineOf(master.lines, 'user\\s+default');
+  const state = user && wordsOf(user).findLast((word) => /^(?:on|off)$/i.test(word));
+  const own = lineOf(from.lines, isServer(from) ? 'masteruser|primaryuser' : 'sentinel auth-user');
+  if (user === undefined || state?.toLowerCase() !== 'off' || own !== undefined) return undefined;
+  const { name } = from.workload;
+  const [directive, password] = isServer(from)
+    ? ['masteruser', 'masterauth']
+    : ['auth-user', 'auth-pass'];
+  return problemAt('error', 'noMasterUser', name, user.at, { name, directive, password });
 }
 
 /** With ACL users, the twin decides whether a login works. */

@@ -1,6 +1,6 @@
 /** Decides which server replicates from which, and which master each Sentinel monitors. */
 import { hasUnknown } from '../../shell/Unknowns.ts';
-import type { Fact } from '../../texts/TextReading.ts';
+import { fact, type Fact } from '../../texts/TextReading.ts';
 import { isIp } from '../../texts/topology/Address.ts';
 import { nearest } from '../Project.ts';
 import { problemAt } from '../Refusal.ts';
@@ -90,6 +90,12 @@ class Replication {
     return this.#directory.find(addressIn(line), from);
   }
 
+  #assumeMachine(from: Member, line: Line | undefined, { label: master }: Member): void {
+    const host = line && addressIn(line).host;
+    if (host !== undefined && this.#directory.isMachineAddress(host))
+      this.#report(from, fact('assumeMachineAddress', { host, master }));
+  }
+
   /** Places a server whose configuration shows its role. A name for several pods means the first that may be a master. */
   #placeStated(server: Member): boolean {
     const lines = server.variants.flatMap((variant) => replicaofIn(variant) ?? []);
@@ -101,6 +107,7 @@ class Replication {
     if (mayLead(server)) this.#open.add(server);
     if (target === undefined || target === server) return false;
     this.#upstream.set(server, target);
+    this.#assumeMachine(server, lines[0], target);
     return true;
   }
 
@@ -222,6 +229,7 @@ class Replication {
         found ?? beside ?? this.#likelyMaster(member, own[0]) ?? this.#absentMaster(member, own[0]);
       const master = masters.get(server) ?? server;
       const stated = own.every((line) => !hasUnknown(addressIn(line).host)) ? own[0] : undefined;
+      if (found !== undefined) this.#assumeMachine(member, stated, found);
       if (found === undefined && stated !== undefined && !this.#absent.has(master))
         this.#report(member, guess(member, stated, master));
       if (

@@ -46,10 +46,10 @@ export function supervisedMembers(
 export function lifecycleFacts(deployment: Deployment, chosen: Chosen): readonly Fact[] {
   const facts = membersIn(deployment).flatMap((member) => {
     const { name } = member.workload;
-    const unknown = guessesOf(member, chosen).flatMap(({ part, at }) => {
-      const isProbe = CODES[part] === 'unknownProbe';
+    const unknown = guessesOf(member, chosen).flatMap(({ part, at, code = CODES[part] }) => {
+      const isProbe = code === 'unknownProbe';
       const subject = isProbe ? `${name}/${part}` : name;
-      return at ? [problemAt('warning', CODES[part], subject, at, { name, part })] : [];
+      return at ? [problemAt('warning', code, subject, at, { name, part })] : [];
     });
     return member.process.lifecycle?.probesOthers
       ? [...unknown, fact('assumeOtherServerUp', { name })]

@@ -59,11 +59,13 @@ function imageOfService(service: Tree, compose: ComposeFile, project: Project): 
   const build = (service.has('build') ? service : (builder ?? service)).get('build');
   const context = build.peek || build.get('context').peek || '.';
   const inline = build.get('dockerfile_inline');
-  const path = joinPath(context, build.get('dockerfile').peek || 'Dockerfile');
+  const given = build.get('dockerfile').peek || 'Dockerfile';
+  const open = (name: string) => project.open(compose.baseOf(build), joinPath(context, name));
   const file = build.isEmpty
     ? null
     : inline.isEmpty
-      ? project.open(compose.baseOf(build), path)
+      ? // Docker also accepts the default name in lower case.
+        (open(given) ?? open(given.replace(/(?<=^|\/)Dockerfile$/, 'dockerfile')))
       : inline.placedText();
   if (file === null) return imageBeside(named, project) ?? named;
   const args = variablesOf(withMapOf(build.ignore(), 'args').get('args'), compose);

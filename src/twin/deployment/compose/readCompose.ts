@@ -90,7 +90,11 @@ function readService(name: string, service: Tree, stack: Stack): Resolved {
     { project, hostname, before: [], substitute },
     0,
   );
-  const sent = calls.map((call) => ({ ...call, from: copies === 1 ? name : `${name}-1` }));
+  const sent = calls.map((call) => ({
+    ...call,
+    from: copies === 1 ? name : `${name}-1`,
+    scope: file,
+  }));
   const problems = facts.filter(({ severity }) => severity !== undefined);
   if (processes.length === 0 && problems.length > 0) project.facts.push(...problems);
   else if (processes.length === 0) noteOther(container, service, project);

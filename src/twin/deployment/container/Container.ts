@@ -47,6 +47,8 @@ export interface Launch {
   readonly lines: readonly Line[];
   /** The folder with nodes.conf in a cluster, and otherwise that with the data. */
   readonly folder: string;
+  /** The files that a server writes while it runs. */
+  readonly written: readonly string[];
   /** The configuration file on the command line, if there is one. */
   readonly file?: { readonly path: string; readonly isReadOnly: boolean };
 }

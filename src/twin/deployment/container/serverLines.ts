@@ -31,16 +31,27 @@ export function launchOf(
   const all = withIncludes(shell, lines, path === null ? [] : [path]);
   // Later stages compare the lines with each other.
   shell.machine.steps.spend(all.length ** 2 / 50);
-  const pathOf = (name: string): string =>
+  const pathOf = (name: string, otherwise = '.'): string =>
     all
       .findLast(({ text }) => text.startsWith(`${name} `))
       ?.text.slice(name.length)
-      .replaceAll(/[\s"']/g, '') ?? '.';
+      .replaceAll(/[\s"']/g, '') ?? otherwise;
+  const isOn = (name: string): boolean => pathOf(name).toLowerCase() === 'yes';
+  const aof = pathOf('appendfilename', 'appendonly.aof');
+  const written = [
+    pathOf('dbfilename', 'dump.rdb'),
+    // Redis 7 has moved the append-only file into a folder.
+    ...(isOn('appendonly')
+      ? [aof, `${pathOf('appenddirname', 'appendonlydir')}/${aof}.manifest`]
+      : []),
+    ...(isOn('cluster-enabled') ? [pathOf('cluster-config-file', 'nodes.conf')] : []),
+  ];
   return {
     kind: isSentinel ? 'sentinel' : 'server',
     at,
     lines: all,
     folder: joinPath(shell.pathOf(pathOf('dir')), folderOf(pathOf('cluster-config-file'))),
+    written: isSentinel ? [] : written.map((one) => joinPath(shell.pathOf(pathOf('dir')), one)),
     ...(path !== null && { file: { path, isReadOnly: shell.machine.files.isReadOnly(path) } }),
   };
 }

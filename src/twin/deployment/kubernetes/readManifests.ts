@@ -173,7 +173,8 @@ function start(
     .get('containers')
     .items.filter((_, at) => !pod.processes.some(({ image }) => image === containers[at]?.image));
   for (const container of [...others, ...spec.get('initContainers').items]) container.ignore();
-  return { ...pod, calls: pod.calls.map((call) => ({ ...call, from: name })) };
+  const scope = namespaceOf(owner);
+  return { ...pod, calls: pod.calls.map((call) => ({ ...call, from: name, scope })) };
 }
 
 function readWorkload(

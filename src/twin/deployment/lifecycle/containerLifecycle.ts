@@ -13,6 +13,7 @@ import { restartContainer, type Outcome, type PodStart } from '../container/runC
 import { joinLifecycles, type Lifecycle, type Process } from '../Workload.ts';
 import type { Tree } from '../yaml/Tree.ts';
 import type { Target } from './execute.ts';
+import { asksSentinel, mayFollowItself, restartProblem } from './laterStarts.ts';
 import { readHook } from './readHook.ts';
 import { readProbe } from './readProbe.ts';
 
@@ -23,6 +24,9 @@ const REPAIR = /^(?:meet|add-node|replicate|forget|fix|reset|replicaof|slaveof)$
 
 /** The pods of a workload share their probes and their hook, which are evaluated only once. */
 const EVALUATED = new WeakMap<Tree, Lifecycle>();
+/** The restarts of a workload's first pods, which may be a master and a replica, stand for those of the others. */
+const RESTARTED = new WeakMap<Tree, readonly Lifecycle[]>();
+const PODS_RESTARTED = 2;
 
 export function containerLifecycle(
   process: Process,
@@ -32,13 +36,36 @@ export function containerLifecycle(
 ): Lifecycle | undefined {
   const { supervision, spec } = container;
   if (supervision === undefined) return undefined;
+  const start = startOf(process, container, outcomes);
   return joinLifecycles([
     { options: { ...supervision, configVolume: configVolumeOf(process, container, pod) } },
-    startOf(process, container, outcomes),
+    start,
+    ...(start.guesses?.length ? [] : [laterStartOf(process, container, pod, outcomes, start)]),
     ...(spec
       ? [probesAndHook(spec, { container, pod, kind: process.kind, port: portOf(process) })]
       : []),
   ]);
+}
+
+function laterStartOf(
+  process: Process,
+  container: Container,
+  pod: PodStart,
+  outcomes: readonly Outcome[],
+  { options: { startRole } }: Lifecycle,
+): Lifecycle {
+  const { spec } = container;
+  const earlier = (spec && RESTARTED.get(spec)) ?? [];
+  const shared = earlier[PODS_RESTARTED - 1];
+  if (shared !== undefined) return shared;
+  const code =
+    startRole === 'sentinel' && !isSentinel(process) && mayFollowItself(pod, outcomes)
+      ? 'unknownOwnReplica'
+      : restartProblem(container, pod, outcomes);
+  const guesses = code === null ? [] : [{ part: 'startRole', at: process.at, code } as const];
+  const lifecycle = { options: {}, guesses };
+  if (spec) RESTARTED.set(spec, [...earlier, lifecycle]);
+  return lifecycle;
 }
 
 function probesAndHook(spec: Tree, target: Target): Lifecycle {
@@ -79,7 +106,7 @@ function startOf(process: Process, container: Container, outcomes: readonly Outc
   const serving = outcomes.filter(({ launches }) => launches.length > 0);
   const isUnread = serving.length === 0 || serving.some(({ unread }) => unread.length > 0);
   const guesses = isUnread ? [{ part: 'startRole' } as const] : [];
-  if (sends(/^get-(?:master|primary)-addr-by-name$/)) {
+  if (outcomes.some(asksSentinel)) {
     // Such a script requests a failover if the master that the Sentinels name does not answer.
     const replacesMaster = !isSentinel(process) && sends(/^failover$/) && sends(/^ping$/);
     const startRetryMs = Math.min(SUPERVISION_MS_MAX, Math.max(0, ...outcomes.map(retryMsOf)));
