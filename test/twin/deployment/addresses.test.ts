@@ -73,3 +73,12 @@ test.each([
 
   expect(problemsOf(gathered).map(({ code }) => code)).toEqual(codes);
 });
+
+test('a server that is told to follow itself is not the replica of another pod', async () => {
+  const script = 'redis-server & redis-cli -h db-0.db replicaof db-0.db 6379; wait';
+  const { deployments } = await readAsFiles({ 'db.yaml': statefulSet('a', script) });
+  const { deployment, plan } = deployments[0]!;
+
+  expect(deployment.shards.map(({ replicas }) => replicas.length)).toEqual([0, 0]);
+  expect(plan.problems.map(({ code }) => code)).toContain('ownReplica');
+});

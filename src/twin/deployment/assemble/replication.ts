@@ -120,7 +120,11 @@ class Replication {
       line !== undefined &&
       (mayLead(server) || lines.some((one) => hasUnknown(addressIn(one).host)));
     const isOwnReplica = line !== undefined && this.#find(line, server).includes(server);
-    const sibling = this.#roots.find((root) => root.workload === server.workload);
+    // A server that names only itself follows no other pod of its workload.
+    const namesOnlyItself = isOwnReplica && !isDynamic && this.#find(line, server).length === 1;
+    const sibling = this.#roots.find(
+      (root) => !namesOnlyItself && root.workload === server.workload,
+    );
     const master =
       sibling ??
       (isLeading || (isOwnReplica && pods.length > 1)
