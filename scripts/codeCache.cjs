@@ -5,7 +5,7 @@
  */
 const { readFileSync, renameSync, writeFileSync } = require('node:fs');
 const { createRequire, wrap } = require('node:module');
-const { dirname } = require('node:path');
+const path = require('node:path');
 const { Script } = require('node:vm');
 
 /** @param {string} file */
@@ -47,6 +47,6 @@ require.extensions['.cjs'] = (module, filename) => {
   const cachedData = readCache(file);
   const script = new Script(wrap(source), { filename, cachedData });
   if (cachedData === undefined || script.cachedDataRejected) uncached.set(file, script);
-  const own = [module.exports, createRequire(filename), module, filename, dirname(filename)];
+  const own = [module.exports, createRequire(filename), module, filename, path.dirname(filename)];
   script.runInThisContext().apply(module.exports, own);
 };

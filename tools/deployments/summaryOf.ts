@@ -26,7 +26,7 @@ export async function summaryOf(
   profiles?: readonly string[],
 ): Promise<Summary> {
   const folders = new InputFolders(paths);
-  const files = (await Promise.all(paths.map((path) => readPath(path, folders, [])))).flat();
+  const files = (await Promise.all(paths.map((path) => readPath(path, folders, new Map())))).flat();
   try {
     const { deployments, facts } = await readDeployments(files, ENGINE_KNOWLEDGE, {
       open: (path) => readReferenced(path, folders),

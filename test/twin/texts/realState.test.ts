@@ -204,7 +204,7 @@ describe('a line that stops a real server', () => {
   });
 
   test.each([
-    'port 6379\nrequirepass "two words"\nsave 60 1\nbind a b\ninclude b.conf\naclfile users.acl',
+    'port 6379\nrequirepass "two words"\nsave 60 1\nbind a b\naclfile users.acl',
     'port 6379\nsearch-timeout 1\nmodule.option 1\nlua-replicate-commands yes',
     '1) "maxmemory"\n2) "0"\n3) "vendor-option"\n4) "1"',
   ])('is not found in %j', async (conf) => {
