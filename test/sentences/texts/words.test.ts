@@ -11,7 +11,7 @@ import { engineChecks } from '../../../src/files/engineChecks.ts';
 const PROBLEM = /problemAt\(\s*'(?:error|warning)',\s*'(\w+)'/g;
 /** An expression chooses these codes, so they are recognized by their names. */
 const CHOSEN =
-  /'(sentinelReadOnly|sentinelWithoutFile|containerEnds|scriptSyntax|unknownScript|wrongHost|(?:ignored|misplaced)Key|unknown(?:Operator|Takeover|Size|Command|Wrapper|Loop|Steps|Depth|Include|Host|Folder|Hook|Probe|Start|Version\w*))'/g;
+  /'(sentinelReadOnly|sentinelWithoutFile|containerEnds|scriptSyntax|unknownScript|wrongHost|(?:ignored|misplaced)Key|unknown(?:Operator|Takeover|Size|Command|Wrapper|Loop|Steps|Depth|Include|Host|Folder|Hook|Probe|Start|IncludedFile|OwnReplica|Restart(?:Exit|Files|Script)|Version\w*))'/g;
 
 /** The parsers refer to messages by key, as plain strings. */
 test('every message key that a parser uses has a string, and no string is unused', () => {
@@ -22,7 +22,9 @@ test('every message key that a parser uses has a string, and no string is unused
   const prefixed =
     /'((?:info|log|abort|slow|assume|conf|file|reply|refuse|note|version)[A-Z]\w*)'/g;
   const named = [prefixed, PROBLEM, CHOSEN].flatMap((code) => [...sources.matchAll(code)]);
-  const written = Object.keys(english).map((key) => key.replace(/_(?:one|other|fix|detail)$/, ''));
+  const written = Object.keys(english).map((key) =>
+    key.replace(/(?:_(?:one|other|fix|detail|image))+$/, ''),
+  );
   const codes = named.map(([, code = '']) => code).filter((code) => !(code in check));
 
   expect(new Set(codes)).toEqual(

@@ -72,6 +72,15 @@ function isStackDeployed(layers: readonly Tree[], { files }: Project): boolean {
   return layers.some(({ at }) => names.has(baseName(at.file)));
 }
 
+function networkOf(service: Tree): Pick<Pod, 'hasHostNetwork' | 'published' | 'networks'> {
+  const modes = [service.get('network_mode').text(), service.get('net').text()];
+  return {
+    hasHostNetwork: modes.some((mode) => mode && mode !== 'bridge'),
+    published: publishedPorts(service.get('ports')),
+    networks: networksOf(service),
+  };
+}
+
 function readService(name: string, service: Tree, stack: Stack): Resolved {
   const { project, compose, isSwarm, isVersion1, file } = stack;
   const container = supervised(
@@ -106,11 +115,7 @@ function readService(name: string, service: Tree, stack: Stack): Resolved {
     labels: new Map([['service', name]]),
     processes,
     machine: isSwarm ? undefined : `docker:${file}`,
-    hasHostNetwork: [service.get('network_mode').text(), service.get('net').text()].some(
-      (mode) => mode && mode !== 'bridge',
-    ),
-    published: publishedPorts(service.get('ports')),
-    networks: networksOf(service),
+    ...networkOf(service),
   }));
   const placement = isSwarm ? swarmPlacement(name, service) : NO_RULES;
   service.get('deploy.mode').oneOf('replicated');
