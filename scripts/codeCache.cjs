@@ -18,7 +18,7 @@ function readCache(file) {
 }
 
 /**
- * The file is renamed into place, because V8 does not notice a partial one.
+ * The file is renamed into place, so that no other check reads a partial one.
  *
  * @param {string} file
  * @param {Script} script

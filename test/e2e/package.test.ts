@@ -2,7 +2,7 @@
  * Tests the package as `npm pack` creates it, installed in an empty folder. It must work without
  * any further build or download.
  */
-import { spawn, type ChildProcess } from 'node:child_process';
+import { execFileSync, spawn, type ChildProcess } from 'node:child_process';
 import {
   cpSync,
   existsSync,
@@ -30,6 +30,8 @@ const installed = join(folder, 'node_modules/slotscope');
 /** A sample user project, with the examples as its tests and this repository's client libraries. */
 const project = join(folder, 'project');
 const started: ChildProcess[] = [];
+/** The size of the files as they are shipped, before a check has cached its compiled code beside them. */
+let installedBytes = Infinity;
 
 /** On Windows `npm` is a batch file, which cannot be started without a shell. */
 function npm(args: readonly string[]): Promise<unknown> {
@@ -45,6 +47,9 @@ test.beforeAll(async () => {
   const [packed = ''] = readdirSync(folder);
   const args = ['install', '--offline', '--prefix', folder, join(folder, packed)];
   await npm(args);
+  installedBytes = readdirSync(installed, { recursive: true, encoding: 'utf8' })
+    .map((file) => statSync(join(installed, file)))
+    .reduce((sum, one) => sum + (one.isFile() ? one.size : 0), 0);
   cpSync(join(installed, 'examples'), project, { recursive: true });
   mkdirSync(join(project, 'node_modules'));
   for (const name of ['ioredis', 'redis', 'vitest', '@types'])
@@ -130,13 +135,25 @@ test('its bridge serves the page of a live world', async ({ page }) => {
   await expect(nodeOf(page, 'A/1')).toBeAttached();
 });
 
-test('it is one package of 10 MB at most', () => {
-  const files = readdirSync(installed, { recursive: true, encoding: 'utf8' });
-  const stats = files.map((file) => statSync(join(installed, file))).filter((one) => one.isFile());
+test('its check caches the compiled code, and gives the same report with a damaged cache', () => {
+  const cache = join(installed, '.build/node/package/check.cjs.cache');
+  const file = join(folder, 'compose.yml');
+  writeFileSync(file, 'services:\n  cache:\n    image: redis:7.0\n');
+  const command = [join(installed, 'scripts/slotscope.mjs'), 'check', file, '--fail-on', 'never'];
+  const check = (): string => execFileSync(process.execPath, command, { encoding: 'utf8' });
 
+  const [first, cached] = [check(), check()];
+  writeFileSync(cache, readFileSync(cache).subarray(0, 1_000));
+
+  expect(first).toContain('no-failover/cache');
+  expect([cached, check()]).toEqual([first, first]);
+  expect(statSync(cache).size).toBeGreaterThan(1_000);
+});
+
+test('it is one package of 10 MB at most', () => {
   const packages = readdirSync(join(folder, 'node_modules')).filter((name) => name[0] !== '.');
   expect(packages).toEqual(['slotscope']);
-  expect(stats.reduce((sum, { size }) => sum + size, 0)).toBeLessThan(10_000_000);
+  expect(installedBytes).toBeLessThan(10_000_000);
 });
 
 test('it contains the page as ordinary files, which another web server can serve', () => {
