@@ -32,6 +32,9 @@ export interface Editable {
 /** A value may be some lines below the place of its directive, as in a list of arguments. */
 const LINES_SEARCHED = 30;
 
+/** An edit searches for the old value with a pattern, whose size is limited. */
+const EDITED_LENGTH_MAX = 1_000;
+
 const AOF_ANCHORS = 'save|dir|port|protected-mode|cluster-enabled|replicaof|requirepass';
 
 /** Changes the last word of each line that sets a directive. @param names a pattern for the directive */
@@ -51,6 +54,7 @@ export function setDirective(
 function setValue({ texts }: Editable, line: Line, value: string | number): Change | null {
   if (line.key?.path.endsWith('ro_replicas')) return setKeys([[line.key, '']]);
   if (line.key !== undefined) return setKeys([[line.key, value]]);
+  if (line.text.length > EDITED_LENGTH_MAX) return null;
   const words = wordsOf(line);
   const option = words[Number(words[0] === 'sentinel')] ?? '';
   const old = escapeRegExp(words.at(-1) ?? '');
@@ -65,7 +69,7 @@ function setValue({ texts }: Editable, line: Line, value: string | number): Chan
     pattern.exec(area) ??
     new RegExp(String.raw`(?<=^[^\n]*[=: ]["']?)${old}(?=["']?(?:\n|$))`).exec(area);
   if (found === null) return null;
-  const defined = inDotenv(texts, /^\$\{?(\w+)/.exec(found[0])?.[1], value);
+  const defined = inDotenv(texts, /^\$\{?(\w{1,200})/.exec(found[0])?.[1], value);
   if (defined !== null) return defined;
   const edit = {
     file: line.at.file,

@@ -12,6 +12,8 @@ import { hasUnknown } from './Unknowns.ts';
 
 const SEARCH_PATH = ['/usr/local/bin', '/usr/bin', '/bin'];
 const COMMAND_STEPS = 10;
+/** The parser reads the inside of each parenthesis again. */
+const NESTING_MAX = 100;
 
 /** Runs the first command of a container. A script that exceeds a limit is stopped and reported. */
 export function runLimited(shell: Shell, argv: readonly string[], streams: Streams): Status {
@@ -138,6 +140,7 @@ export function runScript(shell: Shell, source: string, name: string, streams: S
     steps.spend((word.length * (word.split('{').length - 1)) / 16);
   // It also copies a command's list of redirections for each one that it adds.
   steps.spend((source.match(/[<>]+/g)?.length ?? 0) ** 2 / 100);
+  if (nestingOf(source) > NESTING_MAX) throw new ScriptLimit('depth');
   const script = scripts.get(source) ?? parse(source);
   if (name !== 'eval') scripts.set(source, script);
   const [error] = script.errors ?? [];
@@ -148,4 +151,13 @@ export function runScript(shell: Shell, source: string, name: string, streams: S
   const status = run(shell, script, streams);
   Object.assign(shell, { source: outer, offset, caller });
   return status;
+}
+
+function nestingOf(source: string): number {
+  let [depth, deepest] = [0, 0];
+  for (const [sign] of source.matchAll(/[()]/g)) {
+    depth = Math.max(0, depth + (sign === '(' ? 1 : -1));
+    deepest = Math.max(deepest, depth);
+  }
+  return deepest;
 }

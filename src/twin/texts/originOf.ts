@@ -26,11 +26,11 @@ const VERSION = String.raw`(\d+(?:\.\d+){0,2})`;
 const NAMED: readonly (readonly [product: string, RegExp])[] = [
   ['Valkey', new RegExp(String.raw`\b(?:valkey_version:|Valkey (?:version|server v)=)${VERSION}`)],
   ['Redis', new RegExp(String.raw`\b(?:redis_version:|Redis (?:version|server v)=)${VERSION}`)],
-  ['Valkey', new RegExp(String.raw`\bimage:.*\bvalkey[\w-]*:v?${VERSION}`)],
-  ['Redis', new RegExp(String.raw`\bimage:.*\bredis(?:-cluster|-sentinel)?:v?${VERSION}`)],
+  ['Valkey', new RegExp(String.raw`\bimage:.{0,300}\bvalkey[\w-]*:v?${VERSION}`)],
+  ['Redis', new RegExp(String.raw`\bimage:.{0,300}\bredis(?:-cluster|-sentinel)?:v?${VERSION}`)],
   [
     'Valkey',
-    /\bimage:.*\bvalkey\b|\bvalkey-(?:server|sentinel)\b|^\s*server_mode:|\bpid=\d+ role=|^\{"pid":\d+,"role"/,
+    /\bimage:.{0,300}\bvalkey\b|\bvalkey-(?:server|sentinel)\b|^\s*server_mode:|\bpid=\d+ role=|^\{"pid":\d+,"role"/,
   ],
 ];
 

@@ -51,3 +51,13 @@ test('a command with thousands of redirections is not given to the parser', asyn
   const problems = [...facts, ...deployments.flatMap(({ plan }) => plan.problems)];
   expect(problems.map(({ code }) => code)).toContain('unknownSteps');
 });
+
+test('deeply nested arithmetic is not given to the parser', async () => {
+  const script = `a=${'$(( '.repeat(5_000)}; redis-server`.replaceAll('$', '$$$$');
+  const compose = `services:\n  cache:\n    image: redis:7.0\n    command: [sh, -c, '${script}']\n`;
+
+  const { facts, deployments } = await readAsFiles({ 'compose.yml': compose });
+
+  const problems = [...facts, ...deployments.flatMap(({ plan }) => plan.problems)];
+  expect(problems.map(({ code }) => code)).toContain('unknownDepth');
+});

@@ -67,6 +67,8 @@ export function releasesOfValues(
   // A folder may hold any other YAML, which the option must not turn into a release.
   const isValues = ({ tree, isOrdered }: Omit<Layer, 'isFragment'>): boolean =>
     isOrdered || files.length === 1 || /values/i.test(baseName(tree.at.file));
+  // Sorting the documents into layers compares each with every other.
+  project.budget.spend(2 * files.length ** 2, files.at(-1)?.tree.at);
   const found = new Map(
     files.map((one) => [
       one.tree,
