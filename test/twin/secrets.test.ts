@@ -60,3 +60,14 @@ test('the page lists the directives of a file without its passwords, which the r
   expect(JSON.stringify(conf.directives)).not.toMatch(/"redis"|zq7|wrapped/i);
   expect(conf.config['requirepass']).toBe('redis');
 });
+
+test('the page does not list the password of a misspelt Sentinel option', async () => {
+  const conf = 'sentinel monitor m 127.0.0.1 6379 2\nsentinel sentinel-pas Hunter2xyz\n';
+
+  const { watched } = maskGathered(await gatherTexts({ 'sentinel.conf': conf }), new Secrets());
+
+  expect(watched?.conf.directives.at(-1)).toMatchObject({
+    name: 'sentinel sentinel-pas',
+    kind: 'wrong',
+  });
+});

@@ -15,6 +15,9 @@ export function maskGathered(gathered: Gathered, secrets: Secrets): Gathered {
     const { directives: before } = named.conf;
     const directives = before.map((one) => {
       if (one.kind === 'unknown' && !one.isQuotable) return { ...one, name: REDACTED };
+      // The name of a rejected Sentinel line has its arguments, and a misspelt option may set a password.
+      if (one.kind === 'wrong' && one.name.startsWith('sentinel '))
+        return masked({ ...one, name: one.name.split(' ', 2).join(' ') });
       const hasPassword = isSecretDirective(one.name) && !/^(?:"")?$/.test(one.value ?? '');
       return masked(hasPassword ? { ...one, value: REDACTED } : one);
     });

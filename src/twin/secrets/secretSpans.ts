@@ -34,7 +34,7 @@ const RULES: readonly (readonly [before: RegExp, value: RegExp])[] = (
     [String.raw`(?:"auth" |> auth )(?:\S{1,99} (?=\S))?`, WORD],
     [String.raw`:\/\/(?:[^\s:@/]{0,99}:)?`, LOGIN],
     [
-      String.raw`[<>#!](?![\s>&/])(?<=[ "'].)(?<=(?:setuser|\buser \S{1,99}(?: .{0,200})? o(?:n|ff))\b.{0,400})`,
+      String.raw`[<>#!](?![\s>&/])(?<=[ "'].)(?<=(?:setuser|user \S{1,99}(?: .{0,200})? o(?:n|ff))\b.{0,400})`,
       /\S+/y,
     ],
   ] as const
