@@ -126,7 +126,8 @@ function copies(
   const target = words.at(-1) ?? '';
   const sources = words.slice(0, -1);
   return sources.map((source) => {
-    const volume = volumeAt(source.replace(/[^/]*\*[^/]*$/, ''));
+    const start = source.lastIndexOf('/') + 1;
+    const volume = volumeAt(source.includes('*', start) ? source.slice(0, start) : source);
     const isFile = volume.fileAt('') !== null || (/\.\w+$/.test(source) && !source.includes('*'));
     const isToFolder =
       sources.length > 1 || /[/.]$|(?:^|\/)(?:bin|etc|data|tmp|redis|opt)$/.test(target);
