@@ -3,8 +3,8 @@
  * the edited files afresh, so it shows nothing of this. The effects follow from comparing the two readings.
  */
 import { membersIn, serversIn, workloadsIn } from '../deployment/assemble/Deployment.ts';
-import { isServer, type Member } from '../deployment/assemble/Member.ts';
-import { hasAof, savesData, type Editable } from '../deployment/repairs.ts';
+import { hasAof, isServer, type Member } from '../deployment/assemble/Member.ts';
+import { savesData, type Editable } from '../deployment/repairs.ts';
 import type { Workload } from '../deployment/Workload.ts';
 import { hasUnknown } from '../shell/Unknowns.ts';
 import { fact, type Fact } from '../texts/TextReading.ts';
@@ -71,7 +71,9 @@ function restarts(before: Editable, after: Editable, pairs: readonly Pair[]): re
   const mounted = pairs.filter(([old, now]) => !isPersistent(old) && isPersistent(now));
   const restarted = [...reconfigured, ...moved, ...mounted].map(([old]) => old);
   if (restarted.length === 0) return [];
-  const getsAof = pairs.some(([old, now]) => !hasAof(before, old) && hasAof(after, now));
+  const getsAof = pairs.some(
+    ([old, now]) => !hasAof(before.chosen, old) && hasAof(after.chosen, now),
+  );
   const keepsData = (member: Member): boolean =>
     isPersistent(member) && (getsAof || savesData(before, member));
   const emptied = restarted.filter((one) => isServer(one) && !keepsData(one));

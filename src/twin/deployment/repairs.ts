@@ -10,9 +10,9 @@ import {
   type Deployment,
 } from './assemble/Deployment.ts';
 import {
+  hasAof,
   lineOf,
   monitorsIn,
-  valueOf,
   wordsOf,
   type Chosen,
   type Member,
@@ -203,14 +203,10 @@ export function enableAof(editable: Editable): Change | null {
   return joinAll(changes);
 }
 
-export function hasAof({ chosen }: Editable, server: Member): boolean {
-  return valueOf(chosen.get(server) ?? [], 'appendonly')?.toLowerCase() === 'yes';
-}
-
 /** Whether a server writes an AOF or snapshots. It has save rules by default. */
 export function savesData(editable: Editable, server: Member): boolean {
   const save = lineOf(editable.chosen.get(server) ?? [], 'save');
-  return hasAof(editable, server) || save === undefined || /\d/.test(save.text);
+  return hasAof(editable.chosen, server) || save === undefined || /\d/.test(save.text);
 }
 
 /** Gives every server a persistent volume. */

@@ -35,6 +35,10 @@ export function valueOf(lines: readonly Line[], names: string): string | undefin
   return line && wordsOf(line).at(-1);
 }
 
+export function hasAof(chosen: Chosen, server: Member): boolean {
+  return valueOf(chosen.get(server) ?? [], 'appendonly')?.toLowerCase() === 'yes';
+}
+
 export function replicaofIn(lines: readonly Line[]): Line | undefined {
   const line = lineOf(lines, 'replicaof|slaveof');
   return line && /\sno\s+one$/i.test(line.text) ? undefined : line;

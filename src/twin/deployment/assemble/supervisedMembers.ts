@@ -9,7 +9,7 @@ import type { Supervised } from '../../texts/topology/ServerGroup.ts';
 import { problemAt } from '../Refusal.ts';
 import type { Guess, Pod, Workload } from '../Workload.ts';
 import { membersIn, workloadsIn, type Deployment } from './Deployment.ts';
-import { isGap, isServer, valueOf, type Chosen, type Member } from './Member.ts';
+import { hasAof, isGap, isServer, valueOf, type Chosen, type Member } from './Member.ts';
 
 const CODES: Readonly<Record<GuessedPart, string>> = {
   startup: 'unknownProbe',
@@ -66,9 +66,8 @@ function operatorFacts(deployment: Deployment, chosen: Chosen): readonly Fact[] 
   const servers = membersIn(deployment).filter(isServer);
   const exposed = servers.find((member) => {
     const { lifecycle, storage } = member.process;
-    const hasAof = valueOf(chosen.get(member) ?? [], 'appendonly')?.toLowerCase() === 'yes';
     const isOperated = lifecycle?.guesses?.some(({ part }) => part === 'operator');
-    return isOperated && !(hasAof && storage?.volume === 'persistent');
+    return isOperated && !(hasAof(chosen, member) && storage?.volume === 'persistent');
   });
   if (exposed === undefined || servers.length < 2) return [];
   const { process, workload } = exposed;
