@@ -15,7 +15,7 @@ import { harmsIn, membersIn } from './harmsIn.ts';
 const REVIEW_US = 10 * SECOND_US;
 
 export class SettleWatch {
-  /** What was wrong at the last review. */
+  /** The problems that the last review found. */
   harms: readonly Harm[] = [];
   readonly #setup: RunSetup;
   readonly #before: Snapshot;

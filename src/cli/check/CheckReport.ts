@@ -132,7 +132,7 @@ export interface CheckedUpgrade extends Pick<UpgradeReport, 'to' | 'verdict'> {
   readonly obstacles: readonly string[];
   /** The fields from here to `caveats` are null or empty unless the verdict is `passed`. */
   readonly method: UpgradeMethod | null;
-  /** What to do with the tool that manages the servers, before the first step and after the last. */
+  /** Instructions for the tool that manages the servers, before the first step and after the last. */
   readonly preparation: readonly string[];
   readonly completion: readonly string[];
   readonly steps: readonly RunbookStep[];

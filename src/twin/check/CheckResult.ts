@@ -16,7 +16,7 @@ export interface CheckResult {
   /** False if a part of the input was not understood or had to be guessed. */
   readonly isComplete: boolean;
   readonly notes: readonly Fact[];
-  /** What was found in texts that describe no deployment, apart from their problems. */
+  /** The facts, other than problems, from texts that describe no deployment. */
   readonly observations: readonly { readonly kind: KindName; readonly facts: readonly Fact[] }[];
 }
 

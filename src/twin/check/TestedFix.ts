@@ -4,7 +4,7 @@ import type { Fact } from '../texts/TextReading.ts';
 export interface TestedFix {
   /** The keys and directives that are set, as in `Change`. A later value of a key replaces an earlier one. */
   readonly settings: readonly string[];
-  /** What the simulation of the edited files showed. The parameter `outageUs` is printed as `{{outage}}`. */
+  /** The result of simulating the edited files. The parameter `outageUs` is printed as `{{outage}}`. */
   readonly result: Fact;
   /** Further statements about the edit. Each is printed as a sentence after the result. */
   readonly facts: readonly Fact[];

@@ -10,7 +10,7 @@ import { purposeHint, reasonToAccept, withPurpose } from './purposes.ts';
 import { Sources, type Files } from './Sources.ts';
 import type { TwinFinding } from './TwinFinding.ts';
 
-/** What the user accepts on the command line. */
+/** The ignored findings and the purpose that the user gives on the command line. */
 export interface Intent {
   /** The IDs of `--ignore`. */
   readonly ignored: readonly string[];

@@ -7,7 +7,7 @@ import { PRODUCT_KEYS } from './productKeys.table.ts';
 import { listNames } from './Sources.ts';
 
 export interface ToolSteps {
-  /** What to do before the runbook's first step, and after its last. */
+  /** The instructions to follow before the runbook's first step, and after its last. */
   readonly before: readonly Fact[];
   readonly after: readonly Fact[];
 }

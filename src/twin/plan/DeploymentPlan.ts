@@ -16,7 +16,7 @@ export interface DeploymentPlan {
   readonly confs: readonly ConfFile[];
   /** The server in the images, if they name one. */
   readonly origin?: TextOrigin;
-  /** What is wrong with the files, and what was not understood in them. */
+  /** The errors in the files, and the parts that could not be interpreted. */
   readonly problems: readonly Fact[];
   readonly assumptions: readonly Fact[];
 }

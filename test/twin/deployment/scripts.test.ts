@@ -1,4 +1,4 @@
-/** What a start-up script or an image leaves open must not be filled in. */
+/** A value that a start-up script or an image does not determine must stay unknown. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';

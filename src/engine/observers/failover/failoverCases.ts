@@ -191,7 +191,7 @@ export class FailoverCases {
 
   /**
    * Closes the failover record of a master that returned before any node marked it PFAIL. The flag
-   * of an isolated node does not count, because it cannot lead to a FAIL.
+   * of an isolated node does not count, because it cannot cause the master to be marked FAIL.
    */
   private endUnnoticed(master: NodeIndex, event: TraceEvent): void {
     const one = this.open.get(master);
