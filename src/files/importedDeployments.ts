@@ -1,5 +1,6 @@
 /** Reads the imported files that deploy servers, with the same code as `slotscope check`. */
 import type { DeploymentFiles, ReadFile } from '../twin/deployment/readDeployments.ts';
+import { Refusal } from '../twin/deployment/Refusal.ts';
 import { Secrets } from '../twin/secrets/Secrets.ts';
 import { gather, withoutSource, withPlan, type Gathered } from '../twin/texts/gather.ts';
 import type { TextReading } from '../twin/texts/TextReading.ts';
@@ -34,10 +35,7 @@ export async function readImportedFiles(files: readonly ReadFile[]): Promise<Imp
   const secrets = new Secrets();
   for (const { text, name } of files) secrets.read(text, name);
   if (!files.some(mayDeploy)) return { ...NO_DEPLOYMENTS, files, secrets };
-  const [{ readDeployments }, { Refusal }] = await Promise.all([
-    import('../twin/deployment/readDeployments.ts'),
-    import('../twin/deployment/Refusal.ts'),
-  ]);
+  const { readDeployments } = await import('../twin/deployment/readDeployments.ts');
   try {
     return {
       ...(await readDeployments(files, engineChecks, { secrets })),

@@ -103,7 +103,16 @@ export async function readImportedText(
 ): Promise<readonly ImportedText[]> {
   const readings = await readTexts(text, engineChecks, source);
   const all = readings.length > 0 ? readings : [await readUnmarked(text, engineChecks)];
-  return all.map((one) => ({ ...one, source, text }));
+  return withSource(all, source, text);
+}
+
+/** A refused text is dropped, so that no other reader spends time on it. */
+function withSource(
+  readings: readonly TextReading[],
+  source: string,
+  text: string,
+): readonly ImportedText[] {
+  return readings.map((one) => ({ ...one, source, ...(one.kind !== 'refused' && { text }) }));
 }
 
 /** Adds texts to the earlier ones. A text that only looks like a deployment file is read as any unknown text. */
@@ -204,7 +213,7 @@ let lastTyped = 0;
 export async function importFieldText(field: TextField, text: string): Promise<void> {
   lastTyped += 1;
   const serial = lastTyped;
-  const readings = text.trim() === '' ? [] : await readTexts(text, engineChecks);
+  const readings = text.trim() === '' ? [] : await readTexts(text, engineChecks, field);
   const all =
     readings.length > 0 || text.trim() === ''
       ? readings
@@ -216,7 +225,7 @@ export async function importFieldText(field: TextField, text: string): Promise<v
   importedTextsStore.setState(({ plain }) =>
     combined({ plain: withoutSource(plain, field), deployments }),
   );
-  if (all.length > 0) await importTexts(all.map((one) => ({ ...one, source: field, text })));
+  if (all.length > 0) await importTexts(withSource(all, field, text));
 }
 
 /** Discards the imported nodes and counts, or the imported traffic. */

@@ -10,7 +10,7 @@ export const REDACTED = '***';
  * Matches the names of directives that hold a password. The pattern is deliberately loose, because
  * error messages quote misspelled directives, whose values are still passwords.
  */
-const SECRET_NAME = String.raw`(?:req[\w-]*pas\w*|(?:master|primary)[-_]?(?:a\w+|user)|(?:[\w-]+[-_])?pass(?:word|wd)?)`;
+const SECRET_NAME = String.raw`(?:req[\w-]{0,40}pas\w*|(?:master|primary)[-_]?(?:a\w+|user)|(?:[\w-]+[-_])?pass(?:word|wd)?)`;
 const SECRET_DIRECTIVE = new RegExp(
   `(?:^| )${SECRET_NAME}(?: |$)|^(?:user|rename-command)\\b`,
   'i',
@@ -45,6 +45,9 @@ const RULES = {
     /( )(?<=(?:^ ?user|setuser) \S+(?: [^,]*)? )(?!(?:on|off|no(?:pass|commands)|(?:reset|all|clear)[a-z]*|[a-z-]*sanitize-payload)(?:[ ,)]|$))([a-z\d]\S*)/gi,
 } as const;
 
+/** The rules take quadratic time in the worst case, so the rest of a longer line is hidden unread. */
+const LINE_CHARS_MAX = 8_192;
+
 type Span = readonly [from: number, to: number];
 
 /**
@@ -63,11 +66,17 @@ export function isSecretDirective(name: string): boolean {
  */
 export function redact(text: string, passwords?: readonly string[]): string {
   if (passwords !== undefined) return passwords.reduce(hideEverywhere, text);
-  return text.replaceAll(/[^\r\n]+/g, (line) => {
-    const parts = partsOf(line);
-    const hidden = parts.map((part) => spansIn(part).reduceRight(hideSpan, part));
-    return hidden.every((part, at) => part === parts[at]) ? line : hidden.join(';');
-  });
+  return text.replaceAll(/[^\r\n]+/g, redactLine);
+}
+
+function redactLine(line: string): string {
+  if (line.length > LINE_CHARS_MAX) {
+    const wholeWords = line.slice(0, line.lastIndexOf(' ', LINE_CHARS_MAX - 1) + 1);
+    return redactLine(wholeWords) + REDACTED;
+  }
+  const parts = partsOf(line);
+  const hidden = parts.map((part) => spansIn(part).reduceRight(hideSpan, part));
+  return hidden.every((part, at) => part === parts[at]) ? line : hidden.join(';');
 }
 
 /** The passwords in these settings and faults, the longest first. */

@@ -7,6 +7,7 @@ import { tablesNamed } from '../../src/engine/server/tables.ts';
 import { membersIn } from '../../src/twin/deployment/assemble/Deployment.ts';
 import { crowdOf } from '../../src/twin/deployment/assemble/machines.ts';
 import { readDeployments, type ReadDeployment } from '../../src/twin/deployment/readDeployments.ts';
+import { Budget } from '../../src/twin/deployment/Budget.ts';
 import { Refusal } from '../../src/twin/deployment/Refusal.ts';
 import { supervisionOf } from '../../src/formats/setup/supervisionOf.ts';
 import { NOTHING, withPlan } from '../../src/twin/texts/gather.ts';
@@ -26,9 +27,13 @@ export async function summaryOf(
   profiles?: readonly string[],
 ): Promise<Summary> {
   const folders = new InputFolders(paths);
-  const files = (await Promise.all(paths.map((path) => readPath(path, folders, new Map())))).flat();
+  const budget = new Budget();
+  const files = (
+    await Promise.all(paths.map((path) => readPath(path, folders, new Map(), budget)))
+  ).flat();
   try {
     const { deployments, facts } = await readDeployments(files, ENGINE_KNOWLEDGE, {
+      budget,
       open: (path) => readReferenced(path, folders),
       ...(profiles && { profiles }),
     });

@@ -1,6 +1,7 @@
 /** Draws damaged and oversized deployment files, and plants passwords in them. Nothing in them is executed. */
 import { Draws } from '../shell/Draws.ts';
 import { generateScript } from '../shell/generateScript.ts';
+import { PLAIN_TEXTS } from './plainTexts.ts';
 
 export type Input = Readonly<Record<string, string>>;
 
@@ -57,7 +58,7 @@ const PIECES = [
   'a-',
 ];
 
-function templates(script: string): readonly Input[] {
+function templates(script: string, pasted: string): readonly Input[] {
   const indented = script.replaceAll('\n', '\n              ');
   const service = 'services:\n  cache:\n    image: redis:7.0\n';
   return [
@@ -86,10 +87,31 @@ function templates(script: string): readonly Input[] {
     {
       'start.sh': `#!/bin/sh\n${script}\nredis-server --port 7000 ¤o &\nredis-server --port 7001 --replicaof 127.0.0.1 7000\n`,
     },
+    { 'pasted.txt': pasted },
+    { 'pasted.txt': pasted },
   ];
 }
 
+/** Repeats a few lines with other names and numbers, which finds loops that compare every pair of items. */
+function widened(text: string, draws: Draws): string {
+  const lines = text.split('\n');
+  const from = draws.below(lines.length);
+  const block = lines
+    .slice(from, from + 1 + draws.below(6))
+    .join('\n')
+    .replaceAll('¤', '');
+  const length = Math.min(draws.pick([2, 3, 50, 2_000, 20_000]), 400_000 / (block.length + 1));
+  const changed = draws.pick([
+    /(?<![\w.])\w{1,40}(?=[:=])/,
+    /\b$/m,
+    /(?<=\b10\.0\.0\.)|(?<=name[:=] ?)/g,
+  ]);
+  const copies = Array.from({ length }, (_, at) => block.replace(changed, `$&${at}`));
+  return [...lines.slice(0, from), ...copies, ...lines.slice(from)].join('\n');
+}
+
 function damaged(text: string, draws: Draws): string {
+  if (draws.below(8) === 0) return widened(text, draws);
   const at = draws.below(text.length + 1);
   const end = Math.min(text.length, at + draws.below(40));
   const times = draws.pick([1, 1, 1, 1, 2, 3, 50, 2_000, 60_000]);
@@ -110,15 +132,17 @@ function damaged(text: string, draws: Draws): string {
 export function generateInput(seed: number): Input {
   const draws = new Draws(seed);
   const script = `${generateScript(seed)}\n${draws.below(6) === 0 ? draws.pick(HOSTILE) : ':'}`;
-  const files = Object.entries(draws.pick(templates(script))).map(([name, whole]) => {
-    const text = Array.from({ length: draws.below(4) }).reduce<string>(
-      (now) => damaged(now, draws),
-      whole,
-    );
-    const planted = text.replaceAll(/¤([odkv])/g, (_, kind: string) =>
-      draws.pick(PLANTS[kind] ?? []).replace('%', () => draws.pick(PASSWORDS)),
-    );
-    return [name, planted];
-  });
+  const files = Object.entries(draws.pick(templates(script, draws.pick(PLAIN_TEXTS)))).map(
+    ([name, whole]) => {
+      const text = Array.from({ length: draws.below(4) }).reduce<string>(
+        (now) => damaged(now, draws),
+        whole,
+      );
+      const planted = text.replaceAll(/¤([odkv])/g, (_, kind: string) =>
+        draws.pick(PLANTS[kind] ?? []).replace('%', () => draws.pick(PASSWORDS)),
+      );
+      return [name, planted];
+    },
+  );
   return Object.fromEntries(files);
 }

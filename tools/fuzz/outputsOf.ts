@@ -8,10 +8,13 @@ import { readSources } from '../../src/cli/check/readSources.ts';
 import { reportSarif } from '../../src/cli/check/reportSarif.ts';
 import { reportText } from '../../src/cli/check/reportText.ts';
 import { runCheck } from '../../src/cli/check/runCheck.ts';
+import { DEFAULT_SERVER } from '../../src/protocol/servers/serverNames.ts';
 import { checkEnglish } from '../../src/sentences/check/checkEnglish.ts';
 import { Sources } from '../../src/twin/check/Sources.ts';
+import { planOf } from '../../src/twin/plan/planOf.ts';
 import { maskGathered } from '../../src/twin/secrets/maskGathered.ts';
-import { gather, withPlan } from '../../src/twin/texts/gather.ts';
+import { gather, withPlan, type Gathered } from '../../src/twin/texts/gather.ts';
+import { membersOf } from '../../src/twin/texts/topology/ServerGroup.ts';
 import type { Input } from './generateInput.ts';
 
 const NODES_MAX = 6;
@@ -30,21 +33,38 @@ export async function outputsOf(input: Input, isChecked: boolean): Promise<strin
       (before, { plan }) => withPlan(before, plan),
       gather(sources.gathered, '', { kind: 'refused', facts }),
     );
-    const { feedback, settings, watched, parts, deployed } = maskGathered(all, sources.secrets);
+    const masked = maskGathered(all, sources.secrets);
+    const { feedback, settings, watched, parts, deployed } = masked;
     const directives = [...settings, watched].map((one) => one?.conf.directives);
     const shown = JSON.stringify([
       feedback,
       directives,
-      [...parts, deployed].map((one) => one?.assumptions),
+      [...parts, deployed, planOf(masked, DEFAULT_SERVER)].map((one) => one?.assumptions),
+      deployments.map(({ deployment }) => deployment.name),
     ]);
-    const nodes = deployments.flatMap(({ chosen }) => [...chosen.keys()]).length;
+    const nodes =
+      deployments.flatMap(({ chosen }) => [...chosen.keys()]).length + nodesIn(sources.gathered);
     if (!isChecked || nodes > NODES_MAX) return shown;
-    const report = await runCheck([folder], {});
-    return shown + reportText(report, true) + JSON.stringify([report, reportSarif(report)]);
+    const progress: string[] = [];
+    const report = await runCheck([folder], {}, (text) => progress.push(text));
+    return (
+      shown +
+      progress.join('\n') +
+      reportText(report, true) +
+      JSON.stringify([report, reportSarif(report)])
+    );
   } catch (thrown) {
     if (thrown instanceof InputError) return String(maskError(thrown, sources.secrets));
     throw thrown;
   } finally {
     rmSync(folder, { recursive: true });
   }
+}
+
+function nodesIn({ nodes, parts }: Gathered): number {
+  const known = parts.flatMap(({ groups, sentinels }) => [
+    ...groups.flatMap(membersOf),
+    ...sentinels,
+  ]);
+  return (nodes?.length ?? 0) + known.length;
 }

@@ -87,7 +87,7 @@ export class Connection {
   #failure(thrown: Error, context = ''): InputError {
     const { message, code } = (this.#cause ?? thrown) as NodeJS.ErrnoException;
     const reason = this.#explain(message || (code ?? ''), context);
-    const text = redact(reason, [this.#address.password]).replace(/\.?\s*$/, '.');
+    const text = redact(reason, [this.#address.password]).trimEnd().replace(/\.?$/, '.');
     return new InputError(`${formatAddress(this.#address)} cannot be read: ${text}`);
   }
 

@@ -45,7 +45,10 @@ export function maskError(thrown: unknown, secrets: Secrets): unknown {
 
 /** The twin has placeholders for its passwords, but a password may also be the value of another setting. */
 function isClean(link: string, mask: (text: string) => string): boolean {
-  const packed = Buffer.from(/[\w-]*$/.exec(link.slice(link.indexOf('#')))?.[0] ?? '', 'base64url');
+  const packed = Buffer.from(
+    /(?<![\w-])[\w-]*$/.exec(link.slice(link.indexOf('#')))?.[0] ?? '',
+    'base64url',
+  );
   const values = inflateRawSync(packed)
     .toString()
     .replaceAll(/"\w+":/g, '');

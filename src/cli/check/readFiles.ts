@@ -4,6 +4,9 @@ import { join, sep } from 'node:path';
 import type { Readable } from 'node:stream';
 import { binaryKind, type BinaryKind } from '../../formats/binaryKind.ts';
 import { decodeText } from '../../formats/decodeText.ts';
+import { checkEnglish } from '../../sentences/check/checkEnglish.ts';
+import { describeFact } from '../../sentences/texts/textWords.ts';
+import type { Budget } from '../../twin/deployment/Budget.ts';
 import type { ReadFile } from '../../twin/deployment/readDeployments.ts';
 import { readTexts } from '../../twin/texts/readTexts.ts';
 import type { KindName } from '../../twin/texts/TextReading.ts';
@@ -39,15 +42,20 @@ export async function readPath(
   path: string,
   folders: InputFolders,
   skipped: Map<string, string>,
+  budget: Budget,
 ): Promise<readonly ReadFile[]> {
   const isTree = path !== '-' && isFolder(path);
   if (!isStream(path) && !folders.has(path))
     throw new InputError(
       `${path} is a link to a place outside the given folders and their repository, or is one of Git’s own files. To read the target of a link, give its real path.`,
     );
-  if (isTree) return readFolder(path, folders, skipped);
+  if (isTree) return readFolder(path, folders, skipped, budget);
   const name = path === '-' ? 'standard input' : withSlashes(path);
-  const read = await readStream(name, path === '-' ? process.stdin : createReadStream(path));
+  const read = await readStream(
+    name,
+    path === '-' ? process.stdin : createReadStream(path),
+    budget,
+  );
   if (typeof read === 'string') throw new InputError(`${name} is ${read}.`);
   return [read];
 }
@@ -89,6 +97,7 @@ async function readFolder(
   folder: string,
   folders: InputFolders,
   skipped: Map<string, string>,
+  budget: Budget,
 ): Promise<readonly ReadFile[]> {
   const files: ReadFile[] = [];
   const all = filesIn(folder, []);
@@ -98,7 +107,7 @@ async function readFolder(
       skipped.set(withSlashes(path), READABLE.test(name) ? 'noteSkippedLink' : 'noteSkippedType');
       continue;
     }
-    const read = await readStream(withSlashes(path), createReadStream(path));
+    const read = await readStream(withSlashes(path), createReadStream(path), budget);
     if (typeof read === 'string')
       skipped.set(
         withSlashes(path),
@@ -149,7 +158,11 @@ function filesIn(folder: string, found: Entry[]): readonly Entry[] {
 }
 
 /** Returns a text with its readings, or what the content is if it cannot be used. */
-async function readStream(name: string, stream: Readable): Promise<ReadFile | string> {
+async function readStream(
+  name: string,
+  stream: Readable,
+  budget: Budget,
+): Promise<ReadFile | string> {
   const bytes = await firstBytes(stream).catch((thrown: unknown) => {
     throw new InputError(`${name} cannot be read: ${reasonOf(thrown)}.`);
   });
@@ -158,7 +171,9 @@ async function readStream(name: string, stream: Readable): Promise<ReadFile | st
   if (bytes.length > REPLAY_BYTES_MAX) return TOO_LARGE;
   const text = decodeText(bytes);
   if (text.trim() === '') return 'empty';
-  const readings = await readTexts(text, ENGINE_KNOWLEDGE, name);
+  const readings = await readTexts(text, ENGINE_KNOWLEDGE, name, budget);
+  const [refusal] = readings.find(({ kind }) => kind === 'refused')?.facts ?? [];
+  if (refusal !== undefined) throw new InputError(describeFact(checkEnglish(), refusal));
   const bad = readings.find(({ badLine }) => badLine !== undefined)?.badLine;
   if (bad !== undefined)
     throw new InputError(`line ${bad.line} of ${name} is not valid CLUSTER NODES output.`);

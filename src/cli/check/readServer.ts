@@ -68,7 +68,7 @@ export async function readServer(
 /** The user does not see the replies, so their line numbers are dropped. */
 async function read(reply: unknown): Promise<readonly TextReading[]> {
   const text = typeof reply === 'string' ? reply : JSON.stringify(reply);
-  return (await readTexts(text, ENGINE_KNOWLEDGE)).map(
+  return (await readTexts(text, ENGINE_KNOWLEDGE, 'a server’s reply')).map(
     ({ facts, nodes, ownLines, ...reading }) => ({
       ...reading,
       ...(facts && { facts: facts.map(({ line: _line, ...fact }) => fact) }),

@@ -4,6 +4,7 @@ import {
   type DeploymentFiles,
   type ReadFile,
 } from '../../twin/deployment/readDeployments.ts';
+import { Budget } from '../../twin/deployment/Budget.ts';
 import { CHART_OPTIONS } from '../../twin/deployment/products/charts.ts';
 import { Refusal } from '../../twin/deployment/Refusal.ts';
 import type { ProjectOptions } from '../../twin/deployment/Project.ts';
@@ -35,23 +36,33 @@ export async function readSources(
   const { secrets } = sources;
   const folders = new InputFolders(paths);
   const skipped = new Map<string, string>();
+  const budget = new Budget();
   const byPath = new Map<string, readonly ReadFile[]>();
-  for (const path of paths) byPath.set(path, await readPath(path, folders, skipped));
+  for (const path of paths) byPath.set(path, await readPath(path, folders, skipped, budget));
   const all = [
     ...new Map([...byPath.values()].flat().map((file) => [joinPath('', file.name), file])).values(),
   ];
-  const readAgain = async (edited: ReadonlyMap<string, string>): Promise<DeploymentFiles> => {
+  const readAgain = async (
+    edited: ReadonlyMap<string, string>,
+    left = new Budget(),
+  ): Promise<DeploymentFiles> => {
     const files = all.map((file) => ({ ...file, text: edited.get(file.name) ?? file.text }));
     const outside: Fact[] = [];
     const open = (name: string): string | null => {
       if (!folders.has(name)) outside.push(fact('noteOutside', { name }));
       return edited.get(name) ?? readReferenced(name, folders);
     };
-    const options = { open, secrets, ...(profiles && { profiles }), ...(chart && { chart }) };
+    const options = {
+      open,
+      secrets,
+      budget: left,
+      ...(profiles && { profiles }),
+      ...(chart && { chart }),
+    };
     const read = await readDeployments(files, ENGINE_KNOWLEDGE, options);
     return { ...read, facts: [...read.facts, ...outside] };
   };
-  const read = await readAgain(new Map()).catch((thrown: unknown) => {
+  const read = await readAgain(new Map(), budget).catch((thrown: unknown) => {
     throw thrown instanceof Refusal ? new InputError(describeFact(t, thrown.fact)) : thrown;
   });
   const loose = new Map(all.map((file) => [file.name, looseReadings(file, read)]));

@@ -5,8 +5,8 @@
  * connected> `.
  */
 export const PROMPT =
-  /^(?:redis )?(?:(?<address>\[[0-9a-f:.%]+\]:\d+|[\w.-]+:\d+|\/\S+?)|not connected|redis|valkey)(?:\[(?<db>\d+)\])?(?:\(TX\))?> ?(?<typed>.*)$/i;
+  /^(?:redis )?(?:(?<address>\[[0-9a-f:.%]+\]:\d+|[\w.-]+:\d+|\/\S+?)|not connected|redis|valkey)(?:\[(?<db>\d+)\])?(?:\(TX\))?> ?(?<typed>.*)$/is;
 
 /** A redis-cli call with an optional shell prompt: `$ `, `user@host:~# `, `PS C:\> `. */
 export const SHELL =
-  /^(?:([^"'|;&]*[$#%>]) *)?(?:sudo +)?(?:\S*\/)?(?:redis|valkey)-cli(?:\.exe)?(?:\s+(.*))?$/;
+  /^(?:([^"'|;&]*[$#%>]) *)?(?:sudo +)?(?:\S{0,260}\/)?(?:redis|valkey)-cli(?:\.exe)?(?:\s+(\S.*)?)?$/s;

@@ -78,6 +78,6 @@ function commentsIn(file: string, text: string, pattern: RegExp): readonly Comme
   return [...text.matchAll(pattern)].flatMap(({ 1: values = '', index }) => {
     line += text.slice(counted, index).split('\n').length - 1;
     counted = index;
-    return values.split(/\s*,\s*/).map((value) => ({ value, file, line }));
+    return values.split(',').map((value) => ({ value: value.trim(), file, line }));
   });
 }

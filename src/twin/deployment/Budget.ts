@@ -12,6 +12,7 @@ export class Budget {
   at: Place = { file: '', line: 1 };
   #steps = 0;
   #bytes = 0;
+  #compared = 0;
 
   /** @throws a Refusal if the steps are used up */
   spend(steps: number, at: Place = this.at): void {
@@ -28,6 +29,12 @@ export class Budget {
     this.at = at;
     if (this.#bytes + bytes > BYTES_MAX) throw new Refusal('refuseMemory', at);
     this.#bytes += bytes;
+  }
+
+  /** Accounts for items that a later stage compares with each other and with all earlier items. */
+  compare(count: number): void {
+    this.spend(count * (this.#compared + count / 2));
+    this.#compared += count;
   }
 
   /** Accounts for a text that a variable or an alias inserts. Every later stage reads it again. */

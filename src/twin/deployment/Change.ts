@@ -55,7 +55,7 @@ function shownLine(line: string, other = ''): string {
     if (changed === '') return [];
     // A fix adds only `masterauth` with a password, and the values that it replaces are single words.
     if (SECRET.test(changed))
-      return `${/-*masterauth/.exec(changed)?.[0] ?? ''} ${REDACTED}`.trim();
+      return `${/-{0,2}masterauth/.exec(changed)?.[0] ?? ''} ${REDACTED}`.trim();
     const key = own.slice(0, oldStart).findLast((word) => /\w/.test(word)) ?? '';
     // The word before `NAME=value` belongs to another setting, and may be its password.
     const isValue = removed.length === added.length && !/^-|[=:]/.test(changed);

@@ -25,6 +25,8 @@ export interface ProjectOptions {
   readonly profiles?: readonly string[];
   /** Receives the passwords in the files. */
   readonly secrets?: Secrets;
+  /** What remains after the files were read as plain texts. */
+  readonly budget?: Budget;
   /** The chart that the values files belong to, as `NAME` or `NAME@VERSION`. */
   readonly chart?: string;
 }
@@ -42,7 +44,7 @@ export class Project {
   readonly files: readonly SourceFile[];
   readonly options: ProjectOptions;
   readonly secrets: Secrets;
-  readonly budget = new Budget();
+  readonly budget: Budget;
   readonly unknowns = new Unknowns();
   readonly scripts = new Map<string, ParsedScript>();
   /** Notes and problems that belong to no single deployment. */
@@ -56,6 +58,7 @@ export class Project {
   constructor(files: readonly SourceFile[], options: ProjectOptions) {
     this.files = files;
     this.options = options;
+    this.budget = options.budget ?? new Budget();
     this.secrets = options.secrets ?? new Secrets();
     for (const { text, name } of files) this.secrets.read(text, name);
   }

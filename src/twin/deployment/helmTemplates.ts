@@ -11,7 +11,7 @@ export interface Templates {
   readonly refusals: readonly Refusal[];
 }
 
-const EXPRESSION = /^[^#\n]*\{\{-? {0,9}(?:\.Values\.|include ")/m;
+const EXPRESSION = /(?<![^\n])[^#\n]*\{\{-? {0,9}(?:\.Values\.|include ")/;
 const WORKLOAD = /^kind: *(?:StatefulSet|Deployment|Redis|Valkey)/m;
 const SERVER =
   /(?:redis|valkey)-(?:server|sentinel)|image:.{0,200}(?:redis|valkey)|kind: *(?:Redis|Valkey)|containerPort:.{0,200}(?:6379|redis|valkey)/i;

@@ -18,7 +18,9 @@ import {
 
 /** The first argument of a real call is an option, a file, a variable, or the address that `ps` shows. */
 const CALL =
-  /(?<![\w-])(?:redis|valkey)-(server|sentinel)(\s+(?:--|[\u2013\u2014]\w|\S+\.conf\b|\.?\/|[\w.*:[\]]+:\d+(?!\S)|\$)(?:"[^"]*"|'[^']*'|[^;&|>"'])*|\s*&?\s*$)/g;
+  /(?<![\w-])(?:redis|valkey)-(server|sentinel)(\s+(?:--|[\u2013\u2014]\w|\S+\.conf\b|\.?\/|[\w.*:[\]]+:\d+(?!\S)|\$)(?:"[^"]*"|'[^']*'|[^;&|>"'])*|\s*(?:&\s*)?$)/g;
+
+const CALL_STEPS = 100;
 
 export function readCommands(file: SourceFile, project: Project): Resolved {
   const script = file.text.startsWith('#!') ? runScript(file, project) : null;
@@ -29,6 +31,7 @@ export function readCommands(file: SourceFile, project: Project): Resolved {
     };
   const workloads = commandsIn(file.text, file.name).flatMap(({ text: command, at }) =>
     [...command.matchAll(CALL)].flatMap(({ 1: program, 2: rest = '', index }) => {
+      project.budget.spend(CALL_STEPS + command.length / 16, at);
       if (rest.trim().length < 2 && !/^\s*(?:\$ |\S*\/)?$/.test(command.slice(0, index))) return [];
       const process = processOf(program === 'sentinel', rest, at, project);
       const name =
@@ -84,20 +87,22 @@ function runScript({ name: file, text }: SourceFile, project: Project): StartedP
 
 /** Returns the lines that are not comments. A backslash joins a line with the next. */
 function commandsIn(text: string, file: string): readonly Line[] {
-  const commands: Line[] = [];
+  const commands: { readonly parts: string[]; readonly at: Place }[] = [];
+  let isContinued = false;
   for (const { line, text: own } of textsIn(text).flatMap(({ sourceLines }) => sourceLines)) {
-    const last = commands.at(-1);
-    if (last !== undefined && /\\\s*$/.test(last.text))
-      commands[commands.length - 1] = { ...last, text: last.text.replace(/\\\s*$/, () => own) };
-    else if (!/^\s*#/.test(own))
-      commands.push({
-        text: own.replace(/^(?:CMD|ENTRYPOINT) +\[.*/, (list) =>
-          list.replaceAll(/"([^"\s,]+)"|[[\],]/g, ' $1'),
-        ),
-        at: { file, line },
-      });
+    if (!isContinued && /^\s*#/.test(own)) continue;
+    const part = own.replace(/\\\s*$/, '');
+    if (isContinued) commands.at(-1)?.parts.push(part);
+    else commands.push({ parts: [withoutExecForm(part)], at: { file, line } });
+    isContinued = part !== own;
   }
-  return commands;
+  return commands.map(({ parts, at }) => ({ text: parts.join(''), at }));
+}
+
+function withoutExecForm(line: string): string {
+  return line.replace(/^(?:CMD|ENTRYPOINT) +\[.*/, (list) =>
+    list.replaceAll(/"([^"\s,]+)"|[[\],]/g, ' $1'),
+  );
 }
 
 function processOf(isCalledSentinel: boolean, rest: string, at: Place, project: Project): Process {
@@ -137,8 +142,8 @@ function processOf(isCalledSentinel: boolean, rest: string, at: Place, project: 
 export function clusterCommandsIn({ name, text }: SourceFile): readonly ClientCall[] {
   if (!/--cluster\W+create|-trib(?:\.rb)? create/.test(text)) return [];
   const found =
-    /^[^#\n]*?--(?:cluster-)?replicas[\s"',=-]+(\d+)/m.exec(text) ??
-    /^[^#\n]*?(?:--cluster\W+|-trib\S* )create/m.exec(text);
+    /(?<![^\n])[^#\n]*?--(?:cluster-)?replicas[\s"',=-]+(\d+)/.exec(text) ??
+    /(?<![^\n])[^#\n]*?(?:--cluster\W+|-trib\S{0,9} )create/.exec(text);
   const line = text.slice(0, found?.index).split('\n').length;
   const isVariable = found?.[1] === undefined && /--(?:cluster-)?replicas/.test(text);
   const args = ['--cluster', 'create', '--cluster-replicas', found?.[1] ?? '0'];

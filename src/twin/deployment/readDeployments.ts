@@ -79,6 +79,8 @@ async function readProject(
   const parsed = files
     .filter((file) => toolOf(file) === null && !templates.skipped.has(file.name))
     .flatMap((file) => documentsOf(file, project));
+  // Several readers compare each document with every other.
+  project.budget.spend(parsed.length ** 2 / 16);
   const unlisted = parsed.filter(isKustomization).flatMap((one) => unlistedFiles(one, files));
   const documents = parsed.filter(({ at }) => !unlisted.includes(at.file));
   for (const name of unlisted) project.used.delete(name);

@@ -24,7 +24,7 @@ export function echo(call: Call): Status {
   const count = [...args, ''].findIndex((arg) => !/^-[neE]+$/.test(arg));
   const flags = args.slice(0, count).join('');
   const text = args.slice(count).join(' ');
-  const expands = /e[^E]*$/.test(flags) || (!shell.isBash && shell.machine.hasDash);
+  const expands = /e[^Ee]*$/.test(flags) || (!shell.isBash && shell.machine.hasDash);
   return print(call, (expands ? unescaped(shell, text) : text) + (flags.includes('n') ? '' : '\n'));
 }
 

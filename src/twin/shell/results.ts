@@ -7,7 +7,7 @@ const SERVER = /(?:^|[\s/])(?:redis|valkey)-(?:server|sentinel|stack-server)(?:\
 /** These programs take a server's name as that of a process, a host or a package. */
 const NAMES_ONLY =
   /^(?:p(?:grep|kill|idof|ing)|killall|nc|nslookup|host|apt|apt-get|apk|yum|dnf|wait-for.*)$/;
-const HOST_OPTION = /^-(?:h|.*(?:host|addr|name)\w*)$/;
+const HOST_OPTION = /^-(?:h|.*(?:host|addr|name)\w{0,40})$/;
 
 export function succeeding(act: (call: Call) => unknown): Program {
   return (call) => {

@@ -25,7 +25,8 @@ interface Command {
 const ADDRESS = /^([1-9]\d*|\$|\/(?:\\.|[^/\\\n])+\/)?[ \t]*(?:(!)[ \t]*)?/;
 const SUBSTITUTION =
   /^s([^\\\n])((?:\\.|(?!\1)[^\\\n])+)\1((?:\\.|(?!\1)[^\\\n])*)\1([gIip]*)[ \t]*(?=[;\n]|$)/s;
-const INSERTION = /^([aic])[ \t]*(?:\\\n[ \t]*|\\(?![nt\\]))?((?:[^\\\n]|\\[nt])+)(?=\n|$)/;
+const INSERTION =
+  /^([aic])[ \t]*(?![ \t])(?:\\\n[ \t]*(?![ \t])|\\(?![nt\\]))?((?:[^\\\n]|\\[nt])+)(?=\n|$)/;
 const SCRIPT_MAX = 20_000;
 
 export function sed(call: Call): Status {

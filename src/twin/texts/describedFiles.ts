@@ -11,7 +11,8 @@ export function describedFiles(text: InputText): readonly InputText[] {
   const isKey = (at: number): boolean =>
     isUnderlined(at, '----') && /^[\w.-]+:\s*$/.test(lines[at] ?? '');
   const bounds = [...lines.keys()].filter(
-    (at) => isKey(at) || headings.includes(at) || /^(?:Events|Name):(?:\s|$)/.test(lines[at] ?? ''),
+    (at) =>
+      isKey(at) || isUnderlined(at, '====') || /^(?:Events|Name):(?:\s|$)/.test(lines[at] ?? ''),
   );
   const files = bounds
     .flatMap((at, index) =>

@@ -73,6 +73,9 @@ export const NOTHING: Gathered = {
 /** Replies add up, because each describes another server or another aspect of the deployment. */
 const ADDING: ReadonlySet<KindName> = new Set(['info', 'sentinelAnswer']);
 
+/** A later text from the same source replaces the feedback on these kinds. */
+const UNREAD: ReadonlySet<KindName> = new Set(['unknown', 'refused']);
+
 /**
  * Adds a text, replacing any earlier text of the same kind from the same source. Unchanged parts of
  * the result keep their object identity.
@@ -142,7 +145,7 @@ function feedbackAfter(
 ): readonly TextFeedback[] {
   const same = before.find((one) => one.source === source && one.kind === kind);
   const others = before.filter(
-    (one) => one !== same && (one.source !== source || one.kind !== 'unknown'),
+    (one) => one !== same && (one.source !== source || !UNREAD.has(one.kind)),
   );
   const earlier = ADDING.has(kind) ? (same?.facts ?? []) : [];
   const all = [

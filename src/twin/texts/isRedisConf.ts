@@ -42,7 +42,7 @@ export function isRedisConf(lines: readonly string[]): boolean {
     const [name = '', value, further] = line.trim().toLowerCase().split(/\s+/);
     if (name === '' || name.startsWith('#') || UNDECIDED.has(name) || isPromptLine(line)) continue;
     // A misspelt password line decides nothing, but must not hide the directives below it.
-    if (!DIRECTIVES.has(name) && /^(?:req[a-z]*pas|mastera)\w*(?:$|=)/.test(name)) continue;
+    if (!DIRECTIVES.has(name) && /^(?:req[a-z]{0,40}pas|mastera)\w*(?:$|=)/.test(name)) continue;
     if (name === 'sentinel') return further !== undefined && SENTINEL_OPTIONS.has(value ?? '');
     return value !== undefined && (DIRECTIVES.has(name) || HYPHENATED.test(name));
   }

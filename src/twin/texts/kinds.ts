@@ -2,12 +2,14 @@
  * The table of all recognized kinds of pasted text. A text is assigned to the first kind whose
  * `isLike` test passes and whose parser returns a result. Parsers are loaded on demand.
  */
+import type { Budget } from '../deployment/Budget.ts';
 import { isNodeLine } from './clusterNodes/NodeLine.ts';
 import { holdsConf } from './configAnswer.ts';
-import type { InputText } from './InputText.ts';
+import type { InputText, SourceLine } from './InputText.ts';
 import { isPromptLine } from './isPromptLine.ts';
 import { isDefinitelyTraffic } from './isDefinitelyTraffic.ts';
 import { readConf } from './readConf.ts';
+import type { ConfFile } from './readRedisConf.ts';
 import { fact, type TextContent, type KindName } from './TextReading.ts';
 import type { ServerKnowledge } from './ServerKnowledge.ts';
 
@@ -16,7 +18,11 @@ export interface TextKind {
   /** A cheap test for whether the text may be of this kind. It makes one pass over the lines. */
   readonly isLike: (text: InputText) => boolean;
   /** Parses the text. Returns null if it turns out not to be of this kind. */
-  readonly read: (text: InputText, knowledge: ServerKnowledge) => Promise<TextContent | null>;
+  readonly read: (
+    text: InputText,
+    knowledge: ServerKnowledge,
+    budget: Budget,
+  ) => Promise<TextContent | null>;
 }
 
 const DIRECTIVES_MAX = 5_000;
@@ -77,24 +83,23 @@ export const KINDS: readonly TextKind[] = [
   {
     name: 'sentinelAnswer',
     isLike: (text) => text.has(/^flags\b|"flags"/),
-    read: async (text, knowledge) =>
-      (await import('./answers/readSentinelReplies.ts')).readSentinelReplies(text, knowledge),
+    read: async (text, knowledge, budget) =>
+      (await import('./answers/readSentinelReplies.ts')).readSentinelReplies(
+        text,
+        knowledge,
+        budget,
+      ),
   },
   {
     name: 'conf',
     isLike: ({ lines }) => holdsConf(lines),
-    read: async (text, knowledge) => {
-      const line = text.sourceLines.filter((one) => hasContent(one.text))[DIRECTIVES_MAX]?.line;
-      return line === undefined
-        ? { confs: [await readConf(text, knowledge)] }
-        : { facts: [{ ...fact('unknownSize', { max: DIRECTIVES_MAX }, 'warning'), line }] };
-    },
+    read: (text, knowledge) => readLimited(text.sourceLines, () => readConf(text, knowledge)),
   },
   {
     name: 'info',
     isLike: (text) => text.has(INFO_LINE),
-    read: async (text, knowledge) =>
-      (await import('./answers/readInfo.ts')).readInfo(text, knowledge),
+    read: async (text, knowledge, budget) =>
+      (await import('./answers/readInfo.ts')).readInfo(text, knowledge, budget),
   },
   {
     name: 'clusterInfo',
@@ -120,6 +125,17 @@ export const KINDS: readonly TextKind[] = [
     read: async () => ({}),
   },
 ];
+
+/** Reads a configuration, unless it has too many directives. */
+export async function readLimited(
+  lines: readonly SourceLine[],
+  read: () => Promise<ConfFile>,
+): Promise<TextContent> {
+  const line = lines.filter(({ text }) => hasContent(text))[DIRECTIVES_MAX]?.line;
+  return line === undefined
+    ? { confs: [await read()] }
+    : { facts: [{ ...fact('unknownSize', { max: DIRECTIVES_MAX }, 'warning'), line }] };
+}
 
 function hasList(text: InputText): boolean {
   return text.has(/^ *1\) /);

@@ -28,7 +28,7 @@ export async function readConfLines(
 ): Promise<ConfFile> {
   const read = lines.some(isSentinelLine) ? readSentinelConf : readRedisConf;
   const includes = lines.flatMap(({ line, text }) => {
-    const path = /^\s*include\s+["']?([^"']*[^"'\s])/i.exec(text)?.[1];
+    const path = /^\s*include\s+(?!\s)["']?([^"']*[^"'\s])/i.exec(text)?.[1];
     return path === undefined ? [] : [{ line, name: path.split(/[/\\]/).at(-1) ?? '' }];
   });
   const conf = { ...(await read(lines, knowledge)), ...(includes.length > 0 && { includes }) };

@@ -1,11 +1,15 @@
 /** Extracts information about a deployment from any kind of pasted text. */
+import { isStackOverflow } from '../../base/isStackOverflow.ts';
 import { hasInvalidUtf8 } from '../../formats/decodeText.ts';
 import { formatOfCommands } from '../../formats/replay/CommandReader.ts';
+import { Budget } from '../deployment/Budget.ts';
+import { Refusal } from '../deployment/Refusal.ts';
 import { describedFiles } from './describedFiles.ts';
 import { InputText } from './InputText.ts';
-import { KINDS } from './kinds.ts';
+import { KINDS, readLimited } from './kinds.ts';
 import { readConfLines } from './readConf.ts';
 import { queriedAddress, splitSession } from './splitSession.ts';
+import { chargeLines, chargeMerging, chargingKnowledge, TEXT_STEPS } from './textCosts.ts';
 import { textsIn } from './textsIn.ts';
 import type { TextReading } from './TextReading.ts';
 import type { ServerKnowledge } from './ServerKnowledge.ts';
@@ -20,20 +24,40 @@ const LINES_SEEN = 100;
  *
  * @param name the name of the file. A server reads a `.conf` file as it is, so its characters are not repaired.
  * @returns an empty list if nothing is recognized, in which case the input may still be a list of
- *   commands to replay
+ *   commands to replay. An input that exceeds the budget has a single reading of the kind `refused`.
  */
 export async function readTexts(
   given: string,
   knowledge: ServerKnowledge,
   name = '',
+  budget = new Budget(),
+): Promise<readonly TextReading[]> {
+  try {
+    chargeLines(given, name, budget);
+    return await readAll(given, chargingKnowledge(knowledge, budget), name, budget);
+  } catch (thrown) {
+    const refusal = isStackOverflow(thrown) ? new Refusal('refuseDepth', budget.at) : thrown;
+    if (!(refusal instanceof Refusal)) throw thrown;
+    return [{ kind: 'refused', facts: [refusal.fact] }];
+  }
+}
+
+async function readAll(
+  given: string,
+  knowledge: ServerKnowledge,
+  name: string,
+  budget: Budget,
 ): Promise<readonly TextReading[]> {
   const verbatim = name.endsWith('.conf') ? /^\s*[^#\s]/ : undefined;
   const texts = textsIn(given, verbatim).flatMap(describedFiles).flatMap(splitSession);
   const readings: TextReading[] = [];
   for (const text of texts) {
-    const found = await readText(text, knowledge);
+    budget.spend(TEXT_STEPS, { file: name, line: text.from });
+    const found = await readText(text, knowledge, budget);
+    if (found === null) continue;
+    chargeMerging(found, budget);
     const address = queriedAddress(text);
-    if (found !== null) readings.push(address === null ? found : { ...found, address });
+    readings.push(address === null ? found : { ...found, address });
   }
   // A reply that describes nothing is worth mentioning only if there is nothing else.
   const useful = readings.filter(({ kind }) => kind !== 'answer');
@@ -63,8 +87,10 @@ export async function readDirectives(
   knowledge: ServerKnowledge,
 ): Promise<TextReading> {
   const lines = textsIn(given).flatMap(({ sourceLines }) => sourceLines);
-  const confs = [await readConfLines(lines, knowledge)];
-  return withOrigin({ kind: 'conf', confs }, new InputText([]));
+  return withOrigin(
+    { kind: 'conf', ...(await readLimited(lines, () => readConfLines(lines, knowledge))) },
+    new InputText([]),
+  );
 }
 
 export async function readUnmarked(
@@ -78,9 +104,13 @@ export async function readUnmarked(
 /**
  * Parses a text with the first parser in `KINDS` that accepts it. Returns null if no parser does.
  */
-async function readText(text: InputText, knowledge: ServerKnowledge): Promise<TextReading | null> {
+async function readText(
+  text: InputText,
+  knowledge: ServerKnowledge,
+  budget: Budget,
+): Promise<TextReading | null> {
   for (const { name, isLike, read } of KINDS) {
-    const found = isLike(text) ? await read(text, knowledge) : null;
+    const found = isLike(text) ? await read(text, knowledge, budget) : null;
     if (found !== null) return withOrigin({ kind: name, ...found }, text);
   }
   return null;

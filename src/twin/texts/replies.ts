@@ -13,6 +13,8 @@ interface Level {
 }
 
 const NUMBER = / *\d+\) /y;
+/** No real reply opens more arrays in one line. */
+const LEVELS_MAX = 16;
 
 export function repliesIn(lines: readonly string[]): readonly Reply[] {
   const found: Reply[][] = [];
@@ -21,7 +23,7 @@ export function repliesIn(lines: readonly string[]): readonly Reply[] {
     const read = readLine(line);
     if (read === null) levels = [];
     for (const column of read?.columns ?? []) {
-      levels = levels.filter((level) => level.column <= column);
+      while ((levels.at(-1)?.column ?? 0) > column) levels.pop();
       if (levels.at(-1)?.column === column) continue;
       const items: Reply[] = [];
       (levels.at(-1)?.items ?? found).push(items);
@@ -38,7 +40,7 @@ function readLine(
   const columns: number[] = [];
   NUMBER.lastIndex = 0;
   let end = 0;
-  while (NUMBER.test(line)) {
+  while (columns.length < LEVELS_MAX && NUMBER.test(line)) {
     end = NUMBER.lastIndex;
     columns.push(end);
   }

@@ -9,8 +9,8 @@ import { isPromptLine } from './isPromptLine.ts';
 
 /** The numbers before an item of an array (`1)`), a map (`1#`) or a set (`1~`). */
 const NUMBERS = /^(?: *\d+[)#~] )+ */;
-const QUOTED = /"((?:[^"\\]|\\.)*)"|\((?:integer|double)\) (\S+)/g;
-const CSV_VALUE = /"((?:[^"\\]|\\.)*)"|([^,{}[\]]+)/g;
+const QUOTED = /(?<!\\)"((?:[^"\\]|\\.)*)"|\((?:integer|double)\) (\S+)/g;
+const CSV_VALUE = /(?<!\\)"((?:[^"\\]|\\.)*)"|([^,{}[\]]+)/g;
 /** In raw RESP3 output, a line holds at most the keys of two nested maps and a value. */
 const RAW_WORDS_MAX = 3;
 /** Keys that begin a record. Tools such as jq may have sorted them to another position. */
@@ -42,14 +42,18 @@ function valuesOfJson(text: string): readonly string[] | null {
   }
 }
 
-function flatten(value: unknown): readonly string[] {
-  if (value === null) return [];
-  if (Array.isArray(value)) return value.flatMap(flatten);
-  if (typeof value === 'string') return [value];
-  if (typeof value !== 'object') return [JSON.stringify(value)];
-  return Object.entries(value)
-    .toSorted(([a], [b]) => FIRST_KEYS.indexOf(b) - FIRST_KEYS.indexOf(a))
-    .flatMap(([key, inner]) => [key, ...flatten(inner)]);
+function flatten(value: unknown, values: string[] = []): readonly string[] {
+  if (Array.isArray(value)) for (const item of value) flatten(item, values);
+  else if (typeof value === 'string') values.push(value);
+  else if (typeof value !== 'object') values.push(JSON.stringify(value));
+  else if (value !== null) {
+    const entries = Object.entries(value);
+    flatten(
+      entries.toSorted(([a], [b]) => FIRST_KEYS.indexOf(b) - FIRST_KEYS.indexOf(a)),
+      values,
+    );
+  }
+  return values;
 }
 
 export type ReplyRecord = ReadonlyMap<string, string>;

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { Budget } from '../../../src/twin/deployment/Budget.ts';
 import { InputText } from '../../../src/twin/texts/InputText.ts';
 import { KINDS } from '../../../src/twin/texts/kinds.ts';
 import { english as check } from '../../../src/sentences/check/checkStrings.ts';
@@ -35,7 +36,8 @@ test('every message key that a parser uses has a string, and no string is unused
 test('each kind that is only named has a sentence', async () => {
   connectReadingHost();
   const found = KINDS.map(
-    async ({ name, read }) => [name, await read(new InputText([]), engineChecks)] as const,
+    async ({ name, read }) =>
+      [name, await read(new InputText([]), engineChecks, new Budget())] as const,
   );
   const bare = (await Promise.all(found)).filter(([, all]) => all && Object.keys(all).length === 0);
 

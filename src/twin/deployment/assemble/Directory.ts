@@ -14,7 +14,7 @@ export interface Target {
 /** Returns the host of a URL or of `user:password@host`, and a plain host unchanged. */
 export function hostOfUrl(text: string): string {
   const rest = text.replace(/^.*(?:@|:\/\/)/s, '');
-  return rest === text ? text : rest.replace(/(?::\d*)?(?:[/?].*)?$/s, '');
+  return rest === text ? text : rest.replace(/(?::\d*)?(?:[/?].*|$)/s, '');
 }
 
 export function targetOf(given = '', port = ''): Target {

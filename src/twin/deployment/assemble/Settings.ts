@@ -24,11 +24,11 @@ const RELEVANT =
   /^(?:cluster-(?:enabled|node-timeout|require|replica|migration|allow)|min-replicas|replica-priority|repl-|append(?:only|fsync)|save|maxmemory$|sentinel (?:down-after|failover-timeout|parallel-syncs))/;
 /** The twin gives each node its own address and identity. */
 const OWN =
-  /^(?:port|tls-port|bind|replicaof|cluster-port|.*announce-(?:ip|.*port|hostname)|cluster-preferred-endpoint-type|sentinel (?:myid|monitor|known-.*|.*-epoch|.*-script))$/;
+  /^(?:port|tls-port|bind|replicaof|cluster-port|.*announce-(?:ip|[a-z-]{0,20}port|hostname)|cluster-preferred-endpoint-type|sentinel (?:myid|monitor|known-.*|.*-epoch|.*-script))$/;
 const ARGUMENTS: readonly (readonly [names: RegExp, count: number])[] = [
   [/^sentinel monitor$/, 4],
   [/^replicaof$/, 2],
-  [/^(?:tls-|cluster-)?port$|announce-(?:ip|.*port|hostname)$|endpoint-type$/, 1],
+  [/^(?:tls-|cluster-)?port$|announce-(?:ip|[a-z-]{0,20}port|hostname)$|endpoint-type$/, 1],
 ];
 const LOGIN =
   /^(?:requirepass|(?:master|primary)(?:auth|user)|user|aclfile|sentinel (?:auth|sentinel)-(?:pass|user))$/;

@@ -83,20 +83,23 @@ function instructionsOf({
   text,
   at,
 }: PlacedText): readonly { name: string; rest: string; at: Place }[] {
-  const found: { name: string; rest: string; at: Place }[] = [];
+  const found: { name: string; parts: string[]; at: Place }[] = [];
+  let isContinued = false;
   for (const [index, line] of text.split('\n').entries()) {
-    const last = found.at(-1);
-    const [, name = '', rest = ''] = /^(\w+)\s+(.*)$/s.exec(line.trim()) ?? [];
+    const [, name = '', rest = ''] = /^(\w+)\s+(?!\s)(.*)$/s.exec(line.trim()) ?? [];
     if (/^\s*(?:#|$)/.test(line)) continue;
-    if (last?.rest.endsWith('\\')) last.rest = last.rest.slice(0, -1) + line.trimEnd();
-    else found.push({ name: name.toUpperCase(), rest, at: { ...at, line: index + 1 } });
+    if (!isContinued)
+      found.push({ name: name.toUpperCase(), parts: [], at: { ...at, line: index + 1 } });
+    const part: string = isContinued ? line.trimEnd() : rest;
+    isContinued = part.endsWith('\\');
+    found.at(-1)?.parts.push(isContinued ? part.slice(0, -1) : part);
   }
-  return found;
+  return found.map(({ parts, ...one }) => ({ ...one, rest: parts.join('') }));
 }
 
 function pairsIn(text: string): readonly (readonly [string, string])[] {
   const unquoted = (value: string): string => value.replace(/^(["'])(.*)\1$/, '$2');
-  const [, name, value = ''] = /^(\w+)\s+(.*)$/.exec(text) ?? [];
+  const [, name, value = ''] = /^(\w+)\s+(?!\s)(.*)$/.exec(text) ?? [];
   if (name !== undefined) return [[name, unquoted(value)]];
   return [...text.matchAll(/\b(\w+)=("[^"]*"|'[^']*'|\S*)/g)].map(([, key = '', one = '']) => [
     key,

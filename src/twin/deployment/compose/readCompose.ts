@@ -66,7 +66,7 @@ export function readCompose(layers: readonly Tree[], project: Project): Resolved
 /** Whether a given script passes one of the files to `docker stack deploy`. */
 function isStackDeployed(layers: readonly Tree[], { files }: Project): boolean {
   const commands = files.flatMap(
-    ({ text }) => text.match(/^[^#\n]*docker stack deploy .*/gm) ?? [],
+    ({ text }) => text.match(/(?<![^\n])[^#\n]*docker stack deploy .*/g) ?? [],
   );
   const names = new Set(commands.flatMap((command) => command.split(/[\s="']+/).map(baseName)));
   return layers.some(({ at }) => names.has(baseName(at.file)));

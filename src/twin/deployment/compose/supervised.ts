@@ -63,7 +63,7 @@ function restartOf(service: Tree, isSwarm: boolean): Supervision['restart'] {
 
 /** Parses a duration such as `1m30s`. */
 function durationMs(text: string): number | undefined {
-  const parts = [...text.matchAll(/(\d+(?:\.\d+)?)(us|ms|s|m|h)/g)];
+  const parts = [...text.matchAll(/(\d+(?:\.\d+)?)(us|ms|s|m|h)/gy)];
   if (parts.map(([whole]) => whole).join('') !== text) return undefined;
   const ms = parts.reduce(
     (sum, [, number, unit = '']) => sum + Number(number) * (UNITS_MS[unit] ?? 0),

@@ -12,11 +12,14 @@ const OFFICIAL =
 const SERVER =
   /^(?:redis|valkey)(?:[-_](?:sentinel|cluster|server|node|master|primary|slave|replica|ha|alpine))+$/;
 
+/** A colon before the last slash belongs to the port of a registry. */
+function withoutTag(reference: string): string {
+  const colon = reference.indexOf(':', reference.lastIndexOf('/') + 1);
+  return colon < 0 ? reference : reference.slice(0, colon);
+}
+
 export function imageOf(reference: string): Image {
-  const repository = reference
-    .replace(/@.*/, '')
-    .replace(/:[^/]*$/, '')
-    .toLowerCase();
+  const repository = withoutTag(reference.replace(/@.*/, '')).toLowerCase();
   const name = repository.slice(repository.lastIndexOf('/') + 1).replace(/^bitnami\w*-/, '');
   const variant = name.endsWith('sentinel')
     ? 'sentinel'
@@ -50,6 +53,6 @@ export function commandOfImage({
 /** Returns the version in an image's tag as a number such as 6.2, or Infinity if the tag has none. */
 export function versionOf(reference: string): number {
   const [, major, minor = '9'] =
-    /:v?(\d+)(?:\.(\d))?[^:/]*$/.exec(reference.replace(/@.*/, '')) ?? [];
+    /:v?(\d+)(?!\d)(?:\.(\d))?[^:/]*$/.exec(reference.replace(/@.*/, '')) ?? [];
   return major === undefined ? Infinity : Number(`${major}.${minor}`);
 }

@@ -26,7 +26,7 @@ const CLIENT_NAME =
   /(?:^|[-_])(?:init\w*|creat\w+|setup|cli|client|bench\w*|backup|bootstrap|tests?|fix|entry|config\w*|health\w*)(?:[-_\d]|$)/i;
 
 const SERVER_NAME =
-  /^(?:redis|valkey|sentinel)(?:[-_]?(?:master|primary|slave|replica|node|server|sentinel|cluster|\d+))*$/i;
+  /^(?:redis|valkey|sentinel)(?:[-_]?(?:master|primary|slave|replica|node|server|sentinel|cluster|\d))*$/i;
 
 /** @param workload the name that findings use */
 export function startPod(
@@ -138,7 +138,9 @@ export function leftOut(
   { name, image, at, argv, mounts }: Container,
   isUnseen: boolean,
 ): readonly Fact[] {
-  const hasConf = mounts.some(({ path }) => /(?:redis|valkey|sentinel)[^/]*\.conf$/.test(path));
+  const hasConf = mounts.some(({ path }) =>
+    /(?:redis|valkey|sentinel)[^/]{0,255}\.conf$/.test(path),
+  );
   const isNamed = /redis|valkey|sentinel/i.test(`${name} ${image}`);
   const mayServe =
     argv.length === 0 &&

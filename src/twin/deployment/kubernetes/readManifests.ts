@@ -82,7 +82,7 @@ export function readManifests(
     [...groups].map(([key, pods]) =>
       typeof key === 'string' || kindOf(key) === 'Pod'
         ? readWorkload(
-            typeof key === 'string' ? key.replace(/.*\//, '') : nameOf(key),
+            typeof key === 'string' ? key.replace(/^.*\//s, '') : nameOf(key),
             pods.map(listedPod),
             resources,
             project,

@@ -121,7 +121,7 @@ export function chartNamed(
   repository: string,
   values: Tree,
 ): Chart | 'other' | null {
-  const name = reference.replace(/:[^/]*$/, '').replace(/.*\//, '');
+  const name = reference.replace(/^.*\//s, '').replace(/:.*/s, '');
   const source = `${repository} ${reference}`;
   if (!/^(?:redis|valkey)(?:-(?:cluster|ha|replication|sentinel|stack\S*))?$/.test(name))
     return null;

@@ -114,7 +114,7 @@ class Parser {
   }
 
   #refusal(offset: number, reason: string): Refusal {
-    const template = this.#text.search(/^[^#'"\n]*\{[{%]/m);
+    const template = this.#text.search(/(?<![^\n])[^#'"\n]*\{[{%]/);
     if (template >= 0) return new Refusal('refuseTemplate', this.#placeOf(template));
     return new Refusal('refuseSyntax', this.#placeOf(offset), { reason });
   }

@@ -1,12 +1,18 @@
 /** Reads INFO output: the settings that it reveals, the server's master and replicas, and its health. */
 import { readOffset } from '../clusterNodes/withOffsets.ts';
+import type { Budget } from '../../deployment/Budget.ts';
 import type { InputText } from '../InputText.ts';
 import { readGeneratedConf } from '../sentinelConf/readGeneratedConf.ts';
 import type { ServerKnowledge } from '../ServerKnowledge.ts';
 import { fact, type TextContent } from '../TextReading.ts';
 import { addressOf, NO_ADDRESS } from '../topology/Address.ts';
 import { mergeCounts, type Counts } from '../topology/Counts.ts';
-import { padded, type KnownServer, type ServerGroup } from '../topology/ServerGroup.ts';
+import {
+  GROUP_STEPS,
+  padded,
+  type KnownServer,
+  type ServerGroup,
+} from '../topology/ServerGroup.ts';
 import { infoFacts } from './infoFacts.ts';
 import { entriesOf, isOnline, replicasIn, serversInInfo, type InfoFields } from './InfoFields.ts';
 import { releaseInInfo } from '../versions/NodeRelease.ts';
@@ -29,8 +35,10 @@ const SWITCHES: ReadonlyMap<string, string> = new Map([
 export async function readInfo(
   { lines, from }: InputText,
   knowledge: ServerKnowledge,
+  budget: Budget,
 ): Promise<TextContent> {
   const all = serversInInfo(lines, from);
+  for (const fields of all) budget.spend(GROUP_STEPS * (1 + entriesOf(fields, 'master').length));
   const counts = mergeCounts(all.map(countsOf));
   const servers = all.filter((fields) => !isOfSentinel(fields));
   const monitored = new Map(all.flatMap(monitoredIn).map((one) => [one.name, one]));

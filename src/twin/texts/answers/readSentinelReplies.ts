@@ -3,6 +3,7 @@
  *
  * Source: redis 7.0.15, sentinel.c, addReplySentinelRedisInstance.
  */
+import type { Budget } from '../../deployment/Budget.ts';
 import type { InputText } from '../InputText.ts';
 import { recordsOf, replyValues, type ReplyRecord } from '../replyValues.ts';
 import { readGeneratedConf } from '../sentinelConf/readGeneratedConf.ts';
@@ -10,6 +11,7 @@ import type { ServerKnowledge } from '../ServerKnowledge.ts';
 import { about, fact, type Fact, type TextContent } from '../TextReading.ts';
 import { addressOf, addressText, NO_ADDRESS, type Address } from '../topology/Address.ts';
 import {
+  GROUP_STEPS,
   padded,
   type KnownSentinel,
   type KnownServer,
@@ -29,6 +31,7 @@ const ID = /^[0-9a-f]{40}$/;
 export async function readSentinelReplies(
   text: InputText,
   knowledge: ServerKnowledge,
+  budget: Budget,
 ): Promise<TextContent | null> {
   const instances = recordsOf(replyValues(text.lines), KEYS).filter(
     (one) => addressIn(one).port !== null,
@@ -38,6 +41,7 @@ export async function readSentinelReplies(
   const masters = having('master', 'primary').filter((one) => one.has('quorum'));
   const [replicas, peers] = [having('slave', 'replica'), having('sentinel')];
   if (masters.length + replicas.length + peers.length === 0) return null;
+  budget.spend(GROUP_STEPS * masters.length);
   const others = masters.flatMap((one) => one.get('num-other-sentinels') ?? []).map(Number);
   const count = Math.max(...others, new Set(peers.map(describeAddress)).size) + 1;
   return {
@@ -129,12 +133,15 @@ function problemsIn(instances: readonly ReplyRecord[], text: InputText): readonl
   const hasGoodReplica = instances.some(
     (one) => one.get('master-link-status') === 'ok' && !hasFlag(one, 's_down'),
   );
+  const firstLines = new Map(instances.map((one) => [one.get('name') ?? '', 0]));
+  for (const { line, text: own } of text.sourceLines)
+    for (const word of own.split(/[\s",]+/))
+      if (firstLines.get(word) === 0) firstLines.set(word, line);
   return instances.flatMap((instance) => {
     const problem = problemOf(instance, hasGoodReplica);
     if (problem === null) return [];
     // An instance's record begins with its name.
-    const name = instance.get('name') ?? '';
-    const first = text.sourceLines.find((line) => line.text.split(/[\s",]+/).includes(name));
-    return [about(problem, describeAddress(instance), first?.line)];
+    const line = firstLines.get(instance.get('name') ?? '');
+    return [about(problem, describeAddress(instance), line)];
   });
 }

@@ -5,6 +5,7 @@
  * address and client name.
  */
 import { redact } from '../../../formats/redact.ts';
+import { hideSpans } from '../../secrets/secretSpans.ts';
 import type { InputText } from '../InputText.ts';
 import type { Reply } from '../replies.ts';
 import type { Fact, TextContent } from '../TextReading.ts';
@@ -27,7 +28,7 @@ export function readSlowlog({ replies }: InputText): TextContent | null {
     .toSorted((a, b) => b.us - a.us);
   if (slow.length === 0) return null;
   const shown = slow.slice(0, SHOWN_MAX).map(({ us, text }): Fact => {
-    const params = { ms: (us / 1_000).toFixed(us < 10_000 ? 1 : 0), command: text };
+    const params = { ms: (us / 1_000).toFixed(us < 10_000 ? 1 : 0), command: shownText(text) };
     return { code: 'slowCommand', params };
   });
   return { facts: [{ code: 'slowCount', params: { count: slow.length } }, ...shown] };
@@ -40,6 +41,11 @@ function commandOf(entry: Reply): SlowCommand | null {
   if (!isEntry || typeof argv !== 'object' || argv.length === 0) return null;
   return {
     us: Number(us),
-    text: redact(`A> ${argv.map(String).join(' ')}`).slice(PROMPT_CHARS, PROMPT_CHARS + TEXT_CHARS),
+    text: argv.map(String).join(' '),
   };
+}
+
+/** The text is cut last, because a part of a password would no longer be recognized. */
+function shownText(command: string): string {
+  return hideSpans(redact(`A> ${command}`)).slice(PROMPT_CHARS, PROMPT_CHARS + TEXT_CHARS);
 }

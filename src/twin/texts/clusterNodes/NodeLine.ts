@@ -72,12 +72,12 @@ export function isDown({ flags }: NodeLine): boolean {
   return ['fail', 'fail?', 'noaddr'].some((flag) => flags.has(flag));
 }
 
-const NODE_LINE = /^[0-9a-f]{40}\s+\S*:\d+\S*\s+[a-z?,]+\s+(?:[0-9a-f]{40}|-)(?:\s|$)/;
+const NODE_LINE = /^[0-9a-f]{40}\s+(?=\S*:\d)\S+\s+[a-z?,]+\s+(?:[0-9a-f]{40}|-)(?:\s|$)/;
 /**
  * Matches the numbering and quotes around a line, because CLUSTER REPLICAS returns these lines as
  * an array.
  */
-const AROUND = /^\s*(?:\d+\) )?"?|"?\s*$/g;
+const AROUND = /^(?:\d+\) )?"?|"$/g;
 
 /**
  * Whether a line comes from CLUSTER NODES. No command, directive or other reply begins with the
@@ -88,5 +88,5 @@ export function isNodeLine(line: string): boolean {
 }
 
 export function bareNodeLine(line: string): string {
-  return line.replaceAll(AROUND, '');
+  return line.trim().replaceAll(AROUND, '');
 }

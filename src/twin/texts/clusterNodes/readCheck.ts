@@ -39,19 +39,20 @@ export function readCheck({
     if (master !== undefined) nodes.set(id, { ...node, ...nodeAt(node, master, node.epoch - 1) });
   }
   const all = [...nodes.values()];
+  const byAddress = new Map(all.toReversed().map((node) => [`${node.ip} ${node.port}`, node]));
   return all.length === 0
     ? null
-    : { nodes: all, ownLines: sourceLines.flatMap((line) => withOpenSlots(all, line)) };
+    : { nodes: all, ownLines: sourceLines.flatMap((line) => withOpenSlots(byAddress, line)) };
 }
 
 /** Returns the node that a warning about open slots names, with those slots. */
 function withOpenSlots(
-  nodes: readonly NodeLine[],
+  byAddress: ReadonlyMap<string, NodeLine>,
   { text, line }: SourceLine,
 ): readonly NodeLine[] {
   const [, ip, port, state, slots = ''] = OPEN.exec(text) ?? [];
   if (state === undefined) return [];
-  const node = nodes.find((one) => one.ip === ip && one.port === Number(port));
+  const node = byAddress.get(`${ip} ${Number(port)}`);
   const way = state === 'migrating' ? 'migrating' : 'importing';
   const open = slots.split(',').map((slot) => ({ slot: Number(slot), way, peer: '' }) as const);
   return node === undefined ? [] : [{ ...node, open, line }];

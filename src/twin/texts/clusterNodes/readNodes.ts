@@ -8,13 +8,14 @@
 import { SLOT_COUNT } from '../../../base/slotCount.ts';
 import { PORT_MAX } from '../../../protocol/limits.ts';
 import type { SlotRange } from '../../../protocol/RunSetup.ts';
+import { hideSpans } from '../../secrets/secretSpans.ts';
 import type { InputText } from '../InputText.ts';
 import type { TextContent } from '../TextReading.ts';
 import { bareNodeLine, type NodeLine, type OpenSlot } from './NodeLine.ts';
 
 const FLAGS = /^(?:myself|master|slave|fail\??|handshake|noaddr|nofailover|noflags)$/;
 const ID = /^[0-9a-f]{40}$/;
-const ADDRESS = /^(.*):(\d{1,5})(?:@(\d{1,5}))?(?:,([^,]*))?(?:,.*)?$/;
+const ADDRESS = /^(.*):(\d{1,5})(?:@(\d{1,5}))?(?:,([^,]*))?(?:,.*)?$/s;
 /** A node that accepts only TLS has port 0, and nodes.conf lists its real port in this field. */
 const TLS_PORT = /,(?:tls|tcp)-port=([1-9]\d{0,4})\b/;
 const BEGINNING = /^[0-9a-f]{40}\s+\S*:\d/;
@@ -28,7 +29,7 @@ export function readNodes(text: InputText): Pick<TextContent, 'nodes' | 'ownLine
   for (const { line, words } of recordsIn(text)) {
     const node = readNode(words);
     if (node === null) {
-      return { badLine: { line, text: words.join(' ').slice(0, TEXT_CHARS) } };
+      return { badLine: { line, text: hideSpans(words.join(' ')).slice(0, TEXT_CHARS) } };
     }
     // If the text has replies from several nodes, the first reply takes precedence, and later
     // replies only add nodes that are missing from it.

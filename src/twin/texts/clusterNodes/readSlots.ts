@@ -39,17 +39,22 @@ interface ShardNode extends Pick<NodeLine, 'id' | 'ip' | 'port' | 'offset'> {
 export function readSlots({ lines }: InputText): Pick<TextContent, 'nodes'> | null {
   const values = replyValues(lines);
   const shards = values.includes('nodes') ? shardsIn(values) : rangesIn(values);
-  const nodes = new Map<string, NodeLine>();
+  // The ranges are stored by their first slot, because a reply may have been pasted twice.
+  const known = new Map<string, { node: NodeLine; ranges: Map<number, SlotRange> }>();
   for (const { slots, nodes: members } of shards) {
     const owner = ownerOf(members);
     for (const member of members) {
-      const node = nodes.get(member.id) ?? lineOf(member, owner, nodes.size);
-      const own = member === owner ? slots : [];
-      const all = new Map([...node.slots, ...own].map((range) => [range[0], range]));
-      nodes.set(member.id, { ...node, slots: [...all.values()].toSorted((a, b) => a[0] - b[0]) });
+      if (!known.has(member.id))
+        known.set(member.id, { node: lineOf(member, owner, known.size), ranges: new Map() });
+      for (const range of member === owner ? slots : [])
+        known.get(member.id)?.ranges.set(range[0], range);
     }
   }
-  return nodes.size === 0 ? null : { nodes: [...nodes.values()] };
+  const nodes = [...known.values()].map(({ node, ranges }) => ({
+    ...node,
+    slots: [...ranges.values()].toSorted((a, b) => a[0] - b[0]),
+  }));
+  return nodes.length === 0 ? null : { nodes };
 }
 
 /** After a failover, Redis 8 and Valkey still list the failed master in its shard. */

@@ -18,7 +18,7 @@ const LEGACY =
   /(?:\b\d+:[XCSM]|\[\d+\]) (\d\d? [A-Z][a-z]{2} (?:\d{4} )?[\d:.]+|\d{4}-\d\d-\d\dT\S+|\d{13}) \\?[.*#-] (.*)/;
 const LOGFMT = /\bpid=\d+ role=\S+ timestamp="([^"]*)" level=\w+ message="(.*)"/;
 const JSON_LINE =
-  /\{"pid":\d+,"role":"[^"]*","timestamp":"([^"]*)","level":"\w+","message":"(.*)"\}/;
+  /\{"pid":\d+,"role":"[^"]*","timestamp":"([^"]*)","level":"\w+","message":"((?:[^"\\]|\\.)*)"\}/;
 /** Matches a Sentinel's event in a line whose beginning was cut off. */
 const BARE_EVENT =
   /() [#*] ([+-][a-z-]+ (?:master|primary|slave|replica|sentinel|\S+ \S+ \d+) \S+ \S+.*)/;

@@ -8,6 +8,7 @@ import type { InputText } from '../InputText.ts';
 import { readGeneratedConf } from '../sentinelConf/readGeneratedConf.ts';
 import type { Fact, TextContent } from '../TextReading.ts';
 import { causesInLog } from './causesInLog.ts';
+import type { LogEntry } from './logEntries.ts';
 import { LoggedMaster } from './LoggedMaster.ts';
 import type { ServerKnowledge } from '../ServerKnowledge.ts';
 
@@ -36,6 +37,7 @@ export async function readSentinelLog(
     masters.set(name, master);
     return master;
   };
+  const lastAbort = logEntries.findLast(isAbort);
   let outcome: readonly Fact[] = [];
   for (const entry of logEntries) {
     const { at, message, line } = entry;
@@ -55,7 +57,7 @@ export async function readSentinelLog(
     if (role !== 'master' && masterIp !== undefined)
       master.note('', `${masterIp} ${masterPort}`, '', line);
     const code = ABORTS[event];
-    if (code !== undefined) outcome = master.whyAborted(code, event, entry);
+    if (code !== undefined && entry === lastAbort) outcome = master.whyAborted(code, event, entry);
   }
   masters.delete('');
   if (masters.size === 0) return null;
@@ -70,4 +72,9 @@ export async function readSentinelLog(
     facts: [...watched.flatMap((one) => one.facts), ...outcome, ...causesInLog(logEntries)],
     assumptions: watched.flatMap((one) => one.assumptions),
   };
+}
+
+function isAbort({ message }: LogEntry): boolean {
+  const [, event = '', rest = ''] = EVENT.exec(message) ?? [];
+  return event in ABORTS && ABOUT.test(rest.trim());
 }

@@ -70,6 +70,9 @@ export interface KnownSentinel extends Address, DeployedNode {
   readonly isDown?: boolean;
 }
 
+/** The cost of building a group, in which a single number may stand for any count of replicas. */
+export const GROUP_STEPS = 2 * NODES_MAX;
+
 export function membersOf({ master, replicas }: ServerGroup): readonly KnownServer[] {
   return [master, ...(replicas ?? [])];
 }

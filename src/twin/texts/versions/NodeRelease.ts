@@ -14,7 +14,8 @@ export function releaseInInfo(fields: ReadonlyMap<string, string>): NodeRelease 
 }
 
 export function releaseOfImage(image: string): NodeRelease {
-  const [, version = ''] = /:v?(\d+(?:\.\d+){0,2})[^:/]*$/.exec(image.split('@')[0] ?? '') ?? [];
+  const [, version = ''] =
+    /:v?(\d+(?:\.\d+){0,2})(?!\d)[^:/]*$/.exec(image.split('@')[0] ?? '') ?? [];
   return { product: /valkey/i.test(image) ? 'Valkey' : 'Redis', version };
 }
 
