@@ -19,6 +19,12 @@ const LINE_NUMBERS = new WeakMap<PlacedText, ReadonlyMap<string, number>>();
 export class Origins {
   readonly #texts = new Set<PlacedText>();
   readonly #written = new Map<string, Place>();
+  readonly #spend: (steps: number) => void;
+
+  /** @param spend receives the cost of each search */
+  constructor(spend: (steps: number) => void = () => {}) {
+    this.#spend = spend;
+  }
 
   add(text: PlacedText): void {
     if (text.text !== '') this.#texts.add(text);
@@ -32,6 +38,7 @@ export class Origins {
 
   placeOf(line: string): Place | undefined {
     const wanted = line.trim();
+    this.#spend(this.#texts.size / 8);
     for (const text of this.#texts) {
       const index = lineNumbersOf(text).get(wanted);
       if (index !== undefined)

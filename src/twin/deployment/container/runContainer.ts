@@ -143,8 +143,13 @@ export function execIn(
   };
 }
 
-function storageOf({ project: { unknowns }, substitute }: PodStart): Storage {
-  return { written: new Map(), origins: new Origins(), unknowns, substitute };
+function storageOf({ project: { unknowns, budget }, substitute }: PodStart): Storage {
+  return {
+    written: new Map(),
+    origins: new Origins((steps) => budget.spend(steps)),
+    unknowns,
+    substitute,
+  };
 }
 
 function noOutcome(): Outcome {
@@ -277,7 +282,9 @@ class Run {
   }
 
   #build(): void {
-    const { build = [], mounts } = this.#container;
+    const { build = [], mounts, at } = this.#container;
+    // A restart compares each mount with every other.
+    this.#pod.project.budget.spend(mounts.length ** 2 / 4, at);
     for (const step of build)
       if ('copy' in step) this.files.mount(step.copy);
       else this.#evaluate(step.run, step.folder, step.at);

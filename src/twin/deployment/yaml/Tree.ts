@@ -26,7 +26,7 @@ export interface TreeParts {
   readonly at: Place;
   /** Absent if the value cannot be edited. */
   readonly syntax?: Syntax | undefined;
-  /** The budget of the input, which also pays for YAML that a string holds. */
+  /** The budget of the input, which pays for each access to the value, and for YAML that a string holds. */
   readonly budget?: Budget;
   /** Compose's `!reset` or `!override`. */
   readonly tag?: string | undefined;
@@ -74,12 +74,20 @@ export class Tree {
 
   get children(): readonly Tree[] {
     const { content } = this.parts;
-    return typeof content === 'object' && content !== null ? [...content.values()] : [];
+    return typeof content === 'object' && content !== null
+      ? this.#charged([...content.values()])
+      : [];
   }
 
   get entries(): readonly (readonly [string, Tree])[] {
     const { content } = this.parts;
-    return content instanceof Map ? [...content] : [];
+    return content instanceof Map ? this.#charged([...content]) : [];
+  }
+
+  /** Every loop of a reader lists or looks up values, so charging these two bounds all nested loops. */
+  #charged<Item>(items: readonly Item[]): readonly Item[] {
+    this.parts.budget?.spend(items.length / 4, this.at);
+    return items;
   }
 
   get items(): readonly Tree[] {
@@ -96,7 +104,8 @@ export class Tree {
   }
 
   child(key: string): Tree {
-    const { content, path, at, missing } = this.parts;
+    const { content, path, at, missing, budget } = this.parts;
+    budget?.spend(1, at);
     const found: Tree | undefined = content instanceof Map ? content.get(key) : undefined;
     if (content instanceof Map) this.#isRead = true;
     const keys = [...(missing?.keys ?? []), key];
@@ -114,6 +123,7 @@ export class Tree {
   has(...paths: readonly string[]): boolean {
     const find = (tree: Tree | undefined, key: string): Tree | undefined =>
       tree?.parts.content instanceof Map ? tree.parts.content.get(key) : undefined;
+    this.parts.budget?.spend(paths.length, this.at);
     return paths.some((path) => path.split('.').reduce(find, this) !== undefined);
   }
 

@@ -1,0 +1,68 @@
+import { expect, test } from 'vitest';
+import { ENGINE_KNOWLEDGE } from '../../src/cli/check/engineKnowledge.ts';
+import { redact } from '../../src/formats/redact.ts';
+import { Budget } from '../../src/twin/deployment/Budget.ts';
+import { readDeployments } from '../../src/twin/deployment/readDeployments.ts';
+import { gather, NOTHING } from '../../src/twin/texts/gather.ts';
+import { readTexts } from '../../src/twin/texts/readTexts.ts';
+
+const SERVICE = 'services:\n  cache:\n    image: redis:7.0\n';
+
+function repeated(length: number, lineOf: (at: number) => string): string {
+  return Array.from({ length }, (_, at) => lineOf(at)).join('');
+}
+
+/** Leaves so few steps that a small input uses them up. */
+function budgetOf(steps: number): Budget {
+  const budget = new Budget();
+  budget.spend(16_000_000 - steps);
+  return budget;
+}
+
+test.each([
+  ['lines', `port 1\n${'\n'.repeat(20_000)}`],
+  ['escaped lines', 'a\\n'.repeat(20_000)],
+  ['code blocks', '```\nport 1\n'.repeat(200)],
+  ['directives', repeated(1_000, (at) => `user u${at} on\n`)],
+  ['replicas that INFO counts', 'role:master\nconnected_slaves:1000\n'],
+])('a text with too many %s is refused with its file and a line', async (_, text) => {
+  expect(await readTexts(text, ENGINE_KNOWLEDGE, 'a.txt', budgetOf(100_000))).toMatchObject([
+    { kind: 'refused', facts: [{ code: 'refuseWork', file: 'a.txt', line: expect.any(Number) }] },
+  ]);
+  const [reading] = await readTexts(text, ENGINE_KNOWLEDGE, 'a.txt');
+  expect(reading?.kind).not.toBe('refused');
+});
+
+test('a corrected text replaces the refusal of its source', async () => {
+  const readings = [
+    ...(await readTexts('hz 20', ENGINE_KNOWLEDGE, 'a.conf', budgetOf(0))),
+    ...(await readTexts('hz 20', ENGINE_KNOWLEDGE, 'a.conf')),
+  ];
+  expect(readings.map(({ kind }) => kind)).toEqual(['refused', 'conf']);
+  expect(readings.reduce((all, one) => gather(all, 'a.conf', one), NOTHING).feedback).toEqual([]);
+});
+
+test.each([
+  ['services', repeated(500, (at) => `  s${at}: {image: x}\n`)],
+  ['mounts', `    volumes:\n${repeated(1_000, (at) => `      - ./v${at}:/d${at}\n`)}`],
+  ['options', `    command: redis-server${repeated(1_500, (at) => ` --a${at} b`)}\n`],
+])('comparing many %s with each other is charged to the budget', async (_, rest) => {
+  const files = [{ name: 'compose.yml', text: SERVICE + rest, readings: [] }];
+  await expect(
+    readDeployments(files, ENGINE_KNOWLEDGE, { budget: budgetOf(200_000) }),
+  ).rejects.toMatchObject({ fact: { code: 'refuseWork', file: 'compose.yml' } });
+});
+
+test('a slow command is masked before it is cut', async () => {
+  const value = `${'x'.repeat(90)} password=Zq7wxyZq7wxyZq7wxyZq7wxy`;
+  const reply = `1) 1) (integer) 1\n   2) (integer) 2\n   3) (integer) 3\n   4) 1) "SET"\n      2) "${value}"`;
+  const shown = JSON.stringify(await readTexts(reply, ENGINE_KNOWLEDGE));
+  expect(shown).toContain('password=***');
+  expect(shown).not.toContain('Zq7');
+});
+
+test('the end of a very long line is hidden', () => {
+  expect(redact(`user app on${' ~key'.repeat(2_000)} >Zq7wxy`)).toMatch(
+    /^user app on( ~key)+ \*{3}$/,
+  );
+});
