@@ -20,6 +20,17 @@ slotscope merge FILE…       combine the results of try --shard from several ma
 slotscope --version
 `;
 
+/**
+ * V8 spends as much CPU time on optimizing the engine as a check spends on simulating. If it inlines
+ * only small functions, the optimized code is ready sooner. A young generation that grows at once needs
+ * fewer garbage collections. That flag is limited to old versions, because V8 reports an unknown flag.
+ */
+const CHECK_FLAGS = [
+  '--max-inlined-bytecode-size=40',
+  '--max-inlined-bytecode-size-cumulative=150',
+  ...(Number.parseInt(process.versions.v8) <= 12 ? ['--semi-space-growth-factor=16'] : []),
+];
+
 endWithNpm();
 const [word, ...rest] = process.argv.slice(2);
 if (word === 'bridge') {
@@ -28,9 +39,7 @@ if (word === 'bridge') {
   const env = { SLOTSCOPE_COMMAND: 'npx slotscope bridge' };
   process.exitCode = await run(process.execPath, [...program, ...rest], { tied: true, cwd, env });
 } else if (word === 'check') {
-  // V8 spends as much CPU time on optimizing the engine as a check spends on simulating. Without
-  // inlining, the optimized code is ready sooner, which gains more than inlining does.
-  setFlagsFromString('--no-turbo-inlining');
+  for (const flag of CHECK_FLAGS) setFlagsFromString(flag);
   // A check is short, so it runs in this process instead of waiting for a second one to start.
   process.argv.splice(2, 1);
   const require = createRequire(import.meta.url);

@@ -18,7 +18,6 @@ import { reportOf } from './reportOf.ts';
 import { isAddress, parseAddress } from './ServerAddress.ts';
 import { Sources } from '../../twin/check/Sources.ts';
 import type { RestartTester } from '../../twin/check/testRestarts.ts';
-import { tlsOptions } from './tlsOptions.ts';
 
 export const TIMEOUT_S = 5;
 const UNITS_US: Readonly<Record<string, number>> = { ms: 1e3, s: 1e6, m: 60e6, min: 60e6 };
@@ -67,7 +66,8 @@ async function checkUnmasked(
     options['chart']?.toString(),
   );
   if (addresses.length > 0) {
-    // The client library is loaded only if it is needed.
+    // The client library and Node's crypto module are loaded only if they are needed.
+    const { tlsOptions } = await import('./tlsOptions.ts');
     const { readServers } = await import('./readServers.ts');
     const timeoutMs = Number(options['timeout'] ?? TIMEOUT_S) * 1_000;
     const discovers = options['discover'] === true;

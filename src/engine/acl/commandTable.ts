@@ -99,10 +99,11 @@ function makeTable(names: readonly string[], server: ServerType): AclTable {
     byName.set(name, command);
     return command;
   };
+  const subcommandNames = names.filter((name) => name.includes('|'));
   const commands = names
     .filter((name) => !name.includes('|'))
     .flatMap((name) => {
-      const subs = names.filter((other) => other.startsWith(`${name}|`));
+      const subs = subcommandNames.filter((other) => other.startsWith(`${name}|`));
       const rowsOfSubs = subs.map((sub) => addOne(sub, []));
       return [addOne(name, rowsOfSubs), ...rowsOfSubs];
     });

@@ -15,7 +15,15 @@ import type { AclUser } from './AclUser.ts';
 
 /** Source: acl.c, ACLCheckUserCredentials. */
 export function checkUserCredentials(server: ServerState, name: string, password: string): boolean {
-  return userWithDigest(server, name, sha256(password)) !== null;
+  return userWithDigest(server, name, digestOf(password)) !== null;
+}
+
+const latest = { password: '', digest: sha256('') };
+
+/** Remembers the latest result, because clients, Sentinels and probes log in with the same password. */
+function digestOf(password: string): string {
+  if (password !== latest.password) Object.assign(latest, { password, digest: sha256(password) });
+  return latest.digest;
 }
 
 /** The enabled user of this name, if it accepts the password that has this SHA-256 digest. */

@@ -53,8 +53,8 @@ export function summarizeLedger(world: World, counts = countIfAny(world)): Ledge
  * @returns null if no write has been acknowledged yet, so that an idle cluster skips the
  *   classification
  */
-export function countIfAny(world: World): WriteCounts | null {
-  return world.ledger.acked === 0 ? null : countWrites(world);
+export function countIfAny(world: World, unannounced?: readonly number[]): WriteCounts | null {
+  return world.ledger.acked === 0 ? null : countWrites(world, unannounced);
 }
 
 /** @param unannounced the masters whose promotion only stopped processes know of */

@@ -90,8 +90,8 @@ export function summarize(
   const roll = new ClusterSnapshot(world);
   const faults = linkFaults(world);
   const slots = hasSlots(world.shared.setup) ? slotOwnership(world, faults) : undefined;
-  const writes = countIfAny(world);
   const unannounced = unannouncedMasters(world);
+  const writes = countIfAny(world, unannounced);
   const handovers = listManualFailovers(world, past);
   const supervisor = supervisorView(world);
   const versions = versionSummary(world);

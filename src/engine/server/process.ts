@@ -71,6 +71,13 @@ export function startServer(world: World, process: Process, options: StartOption
   return server;
 }
 
+/**
+ * The first value of a field that is usually a small integer, but not during a pause or while the
+ * server loads. V8 then stores the field as a double from the start. Otherwise the first large value
+ * would change the hidden class of every server, and discard most of the optimized code.
+ */
+const LARGE_NUMBER = Number.MAX_SAFE_INTEGER;
+
 function createServer(world: World, process: Process, options: StartOptions): ServerState {
   const random = randomStream(world.random, `node:${process.index}`);
   const kind = process.kind as NodeKind;
@@ -87,7 +94,7 @@ function createServer(world: World, process: Process, options: StartOptions): Se
     loopStartUs: world.nowUs,
     cpuUs: 0,
     sleptUs: world.nowUs,
-    cronAtUs: 0,
+    cronAtUs: LARGE_NUMBER,
     cronLoops: 0,
     idleUntilLoop: 0,
     tickMs: 0,
@@ -118,10 +125,11 @@ function createServer(world: World, process: Process, options: StartOptions): Se
     needsLogin: false,
     fileLines: {},
     renamed: null,
-    pauseEndMs: 0,
+    pauseEndMs: LARGE_NUMBER,
     pauseKind: 'none',
     log: [...loggedBefore(world, process.index)],
   } as unknown as ServerState);
+  server.cronAtUs = server.pauseEndMs = 0;
   applyConfig(server, configOf(world, process, options.config, profileNamed(options.server).name));
   if (options.given !== undefined) applyConfig(server, options.given);
   server.renamed = readRenamed(server.fileLines, options.server);

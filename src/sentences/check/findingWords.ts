@@ -32,7 +32,7 @@ export function describeTestedFix({ settings, result, facts }: TestedFix, t: T):
   const steps = (['set', 'add'] as const).map((verb) => {
     // A setting without a value is a key whose content only the diff shows.
     const own = [...last.values()].filter((one) => /[ =]/.test(one) === (verb === 'set'));
-    const list = new Intl.ListFormat('en-GB').format(own);
+    const list = [own.slice(0, -1).join(', '), own.at(-1)].filter(Boolean).join(' and ');
     return own.length === 0 ? '' : t(`check.${verb}`, { settings: list });
   });
   const sentences = [result, ...facts].map((one) => describeFact(t, withDurations(one)));
