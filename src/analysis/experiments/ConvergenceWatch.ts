@@ -1,4 +1,10 @@
-/** Checks a run once a second, and decides when its faults can have no further effect. */
+/**
+ * Checks a run once a second, and decides when its faults can have no further effect.
+ *
+ * `SettleWatch` answers another question: whether a deployment has returned to its earlier roles after
+ * one event whose effect is immediate. An experiment's faults may stay active, change the roles for good,
+ * or reach the clients much later, so this class waits for those delays and then measures what remains.
+ */
 import { SECOND_US } from '../../base/timeUnits.ts';
 import type { RunPlan } from '../../protocol/Measuring.ts';
 import type { RecoverySummary } from '../../protocol/RecoverySummary.ts';
