@@ -27,9 +27,8 @@ export interface Impact extends Service, Instability {
  */
 const EXPECTED_LOSSES = 15;
 
-export function measureImpact(setup: RunSetup, at: Snapshot): Impact {
+export function measureImpact(setup: RunSetup, at: Snapshot, summary = at.summarize()): Impact {
   const { engine, world } = at;
-  const summary = at.summarize();
   const outcome = outcomeOf(summary);
   const serviceStatus = engine.observers.serviceStatusOf(world);
   const { masters, unlinkedReplicas, follows, openSlots } = serviceStatus;

@@ -10,8 +10,7 @@ export interface Measured extends Omit<RemedyResult, 'remedy' | 'effect' | 'help
 
 /** @param hasOutage whether there is an outage at the start of both simulations */
 export function effectOf(own: Measured, waited: Measured, hasOutage: boolean): Effect {
-  const lostWrites = Math.max(0, own.lost - waited.lost);
-  const riskedWrites = Math.max(0, unsafeOf(own) - unsafeOf(waited) - lostWrites);
+  const { lostWrites, riskedWrites } = addedLosses(own, waited);
   const isAbandoning = own.abandonsWrites && !waited.abandonsWrites;
   return {
     lostWrites,
@@ -27,7 +26,18 @@ export function effectOf(own: Measured, waited: Measured, hasOutage: boolean): E
   };
 }
 
-function unsafeOf({ lost, atRisk }: Pick<RemedyResult, 'lost' | 'atRisk'>): number {
+type Losses = Pick<RemedyResult, 'lost' | 'atRisk'>;
+
+/** Returns the writes that a simulation loses or endangers, beyond those that doing nothing does. */
+export function addedLosses(
+  own: Losses,
+  waited: Losses,
+): Pick<Effect, 'lostWrites' | 'riskedWrites'> {
+  const lostWrites = Math.max(0, own.lost - waited.lost);
+  return { lostWrites, riskedWrites: Math.max(0, unsafeOf(own) - unsafeOf(waited) - lostWrites) };
+}
+
+function unsafeOf({ lost, atRisk }: Losses): number {
   return lost + atRisk;
 }
 

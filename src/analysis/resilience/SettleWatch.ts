@@ -1,6 +1,7 @@
 /**
  * The one definition of when a what-if simulation of a failure, a restart or an upgrade has settled:
  * for three seconds, the supervisor has had nothing to do and `harmsIn` has found nothing.
+ * An experiment in Many runs need not return to its earlier state, and `ConvergenceWatch` ends it.
  */
 import { SECOND_US } from '../../base/timeUnits.ts';
 import type { Harm } from '../../protocol/RestartReport.ts';
@@ -20,23 +21,19 @@ export class SettleWatch {
   readonly #setup: RunSetup;
   readonly #before: Snapshot;
   readonly #members: readonly NodeIndex[];
-  readonly #isExcused: (node: NodeIndex) => boolean;
+  readonly #excused: () => readonly NodeIndex[];
   #troubleAtUs = -1;
   #reviewedAtUs = -1;
 
   /**
    * @param before the deployment to which the simulation must return
-   * @param isExcused whether a node need not rejoin, such as one that stays down
+   * @param excused returns the nodes that need not rejoin, such as those that stay down
    */
-  constructor(
-    setup: RunSetup,
-    before: Snapshot,
-    isExcused: (node: NodeIndex) => boolean = () => false,
-  ) {
+  constructor(setup: RunSetup, before: Snapshot, excused: () => readonly NodeIndex[] = () => []) {
     this.#setup = setup;
     this.#before = before;
     this.#members = [...membersIn(setup, before)];
-    this.#isExcused = isExcused;
+    this.#excused = excused;
   }
 
   /** Call this once for each simulated second. */
@@ -45,7 +42,8 @@ export class SettleWatch {
     const { isAtWork } = engine.observers.supervisorActivity(world);
     if (this.#troubleAtUs < 0) this.#troubleAtUs = this.#reviewedAtUs = nowUs - SECOND_US;
     if (!isAtWork || nowUs - this.#reviewedAtUs >= REVIEW_US) {
-      const members = new Set(this.#members.filter((node) => !this.#isExcused(node)));
+      const members = new Set(this.#members);
+      for (const node of this.#excused()) members.delete(node);
       this.harms = harmsIn(this.#setup, this.#before, members, sandbox);
       this.#reviewedAtUs = nowUs;
     }

@@ -4,10 +4,12 @@ import { hasSlots, isSentinel } from '../../protocol/deployment.ts';
 import { OBSERVATION_US, type WhatIfOutcome } from '../../protocol/Diagnosis.ts';
 import { FEW_NODES_MAX } from '../../protocol/Frame.ts';
 import type { DomainFailure, DomainFailureResult } from '../../protocol/ResilienceReport.ts';
+import type { RunSummary } from '../../protocol/Summary.ts';
 import type { Engine } from '../../engine/Engine.ts';
 import { hasLightWorkload } from '../IdleSkipper.ts';
-import { measureImpact } from '../measureImpact.ts';
+import { measureImpact, type Impact } from '../measureImpact.ts';
 import { serviceOf } from '../serviceOf.ts';
+import { addedLosses } from '../diagnosis/effectOf.ts';
 import { configOf } from '../diagnosis/Scene.ts';
 import { watchFuture, type Present } from '../watchFuture.ts';
 import { finalWorkload, playRun, resumeRun, type Snapshot, type WhatIfRun } from '../WhatIfRun.ts';
@@ -38,6 +40,8 @@ export interface Settled extends Present {
   /** Whether the simulated failures may use an `IdleSkipper`. */
   readonly maySkip: boolean;
   readonly run: WhatIfRun;
+  /** Whether a fault is active, or a problem exists, before any failure is simulated. */
+  readonly hasIncident: boolean;
   /** Whether a simulated failure may end once it has settled. The page draws the whole observation. */
   readonly mayEndEarly?: boolean;
 }
@@ -49,11 +53,13 @@ export function* settle(engine: Engine, run: WhatIfRun, fromUs: number): Steps<S
 export function* settleFrom(from: Snapshot, run: WhatIfRun): Steps<Settled> {
   const maySkip = hasLightWorkload(run) && finalWorkload(run).ratePerSecond > SKIPPED_RATE_MIN;
   for (let at = from; ;) {
-    const measure = measureImpact(run.setup, at);
+    const summary = at.summarize();
+    const measure = measureImpact(run.setup, at, summary);
     const { states } = at.engine.observers.serviceStatusOf(at.world);
     const running = new Set([...states.keys()].filter((node) => states[node] === 'up'));
     const isSettled = harmsIn(run.setup, at, running, at).length === 0 && isDiscovered(at);
-    if (isSettled || at.nowUs >= from.nowUs + SETTLING_US) return { at, measure, maySkip, run };
+    if (isSettled || at.nowUs >= from.nowUs + SETTLING_US)
+      return { at, measure, maySkip, run, hasIncident: hasIncident(measure, summary) };
     at = yield* resumeRun(at, run, at.nowUs + SETTLING_STEP_US);
   }
 }
@@ -135,7 +141,7 @@ function watchOf({ at, run }: Settled, counted: DomainFailure): SettleWatch | nu
     );
   const isImmediate = counted.place.masters.length > 0 || isMinorLoss(counted);
   if (!isImmediate || needsReplicas || counted.unserved > 0 || !hasLightWorkload(run)) return null;
-  return new SettleWatch(run.setup, at, (node) => counted.place.nodes.includes(node));
+  return new SettleWatch(run.setup, at, () => counted.place.nodes);
 }
 
 function* observe(
@@ -148,7 +154,7 @@ function* observe(
     maySkip,
   } = present;
   const watch =
-    present.mayEndEarly === true && !hasIncident(present) ? watchOf(present, counted) : null;
+    present.mayEndEarly === true && !present.hasIncident ? watchOf(present, counted) : null;
   const { future, world } = yield* watchFuture(engine, present, counted.inputs, watchedUs, {
     maySkip,
     isSettled: watch?.isSettled.bind(watch),
@@ -167,19 +173,23 @@ const waitedOutcomes = new WeakMap<Settled, Map<number, Losses>>();
 /** A failure is not blamed for the writes that an ongoing incident loses or endangers anyway. */
 function* lossesBeyondWaiting(present: Settled, own: Losses, watchedUs: number): Steps<Losses> {
   const { newlyLost, newlyAtRisk } = own;
-  if (newlyLost + newlyAtRisk === 0 || !hasIncident(present)) return { newlyLost, newlyAtRisk };
+  if (newlyLost + newlyAtRisk === 0 || !present.hasIncident) return { newlyLost, newlyAtRisk };
   const known = waitedOutcomes.get(present) ?? new Map<number, Losses>();
   const { at, maySkip } = present;
   const waited =
     known.get(watchedUs) ??
     (yield* watchFuture(at.engine, present, [], watchedUs, { maySkip })).future;
   waitedOutcomes.set(present, known.set(watchedUs, waited));
-  const lost = Math.max(0, newlyLost - waited.newlyLost);
-  const unsafe = newlyLost + newlyAtRisk - waited.newlyLost - waited.newlyAtRisk;
-  return { newlyLost: lost, newlyAtRisk: Math.max(0, unsafe - lost) };
+  const { lostWrites, riskedWrites } = addedLosses(
+    { lost: newlyLost, atRisk: newlyAtRisk },
+    { lost: waited.newlyLost, atRisk: waited.newlyAtRisk },
+  );
+  return { newlyLost: lostWrites, newlyAtRisk: riskedWrites };
 }
 
-function hasIncident({ at, measure }: Settled): boolean {
-  const { writes, unserved, unlinkedReplicas } = measure;
-  return writes.atRisk + unserved + unlinkedReplicas.length + at.summarize().faults.length > 0;
+function hasIncident(
+  { writes, unserved, unlinkedReplicas }: Impact,
+  { faults }: RunSummary,
+): boolean {
+  return writes.atRisk + unserved + unlinkedReplicas.length + faults.length > 0;
 }

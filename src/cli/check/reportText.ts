@@ -5,6 +5,7 @@ import { formatOutage } from '../../sentences/safety/resilienceWords.ts';
 import type { Mode } from '../../protocol/deployment.ts';
 import { SERVER_LABELS } from '../../protocol/servers/serverNames.ts';
 import type { ExplainedRemedy } from '../../sentences/explainWords.ts';
+import { kindOf, UNREAD_CONTAINER } from '../../twin/check/findings.ts';
 import { textTable } from '../textTable.ts';
 import type {
   AcceptedFinding,
@@ -25,9 +26,7 @@ const MODES: Readonly<Record<Mode, string>> = {
   sentinel: 'with Sentinel',
   replication: 'without automatic failover',
 };
-/** Outside a deployment, these findings concern a container that may run a Sentinel. */
-const UNREAD_CONTAINER =
-  /^(?:script-syntax|unknown-(?:command|script|wrapper|server|image|loop|steps|depth))\b/;
+const UNREAD_KINDS = new Set(UNREAD_CONTAINER.map(kindOf));
 
 /** The findings of the short report get this many lines, so that the whole report fits on a screen. */
 const FINDING_LINES_MAX = 24;
@@ -216,7 +215,7 @@ function heading(deployment: CheckedDeployment, { findings, accepted }: CheckRep
     (one) => one.deployment === name && GUESSED_NODES.test(one.id),
   );
   const mayLackNodes = [...findings, ...accepted].some(
-    (one) => one.deployment === null && UNREAD_CONTAINER.test(one.id),
+    (one) => one.deployment === null && UNREAD_KINDS.has(one.id.replace(/\/.*/s, '')),
   );
   const kind = mayLackNodes && mode === 'replication' ? 'with no known Sentinel' : MODES[mode];
   const version = versions.join(' + ') || `${SERVER_LABELS[server]} (assumed)`;

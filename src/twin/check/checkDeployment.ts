@@ -12,7 +12,7 @@ import type { DeploymentResult } from './CheckResult.ts';
 import { checkUpgrade, type UpgradeOptions } from './checkUpgrade.ts';
 import { Deployed } from './Deployed.ts';
 import { FileFixer } from './FileFixer.ts';
-import { findingOf, findingOfFact } from './findings.ts';
+import { findingOf, findingOfFact, UNREAD_CONTAINER } from './findings.ts';
 import { openTwin, type OpenTwin } from './OpenTwin.ts';
 import { isUntested, RestartCheck } from './RestartCheck.ts';
 import { listNames, type Files, type Sources } from './Sources.ts';
@@ -37,8 +37,6 @@ type Simulated = Pick<DeploymentResult, 'tested' | 'singlePoints' | 'restarts' |
 const GUESSES = /^assume(?:ClusterSize|ClusterFiles|Replicas|Sentinels|Quorum)$/;
 /** These findings hold even if the files have an error, because they concern missing nodes, placement or storage. */
 const STRUCTURAL = /^(?:one|shared|no|old)[A-Z]/;
-/** Outside a deployment, these problems concern a container that may run a server or a Sentinel. */
-const UNREAD = /^(?:scriptSyntax|unknown(?:Command|Script|Wrapper|Server|Image|Loop|Steps|Depth))$/;
 
 /**
  * @param read the deployment that files create, or null for the one that the plain texts describe
@@ -130,7 +128,9 @@ async function simulate(
 }
 
 function unreadContainers({ facts }: Files): readonly Fact[] {
-  const names = new Set(facts.flatMap(({ code, subject }) => (UNREAD.test(code) && subject) || []));
+  const names = new Set(
+    facts.flatMap(({ code, subject }) => (UNREAD_CONTAINER.includes(code) && subject) || []),
+  );
   return names.size === 0 ? [] : [fact('assumeNoOtherNodes', { names: listNames([...names]) })];
 }
 

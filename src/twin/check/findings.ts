@@ -20,9 +20,27 @@ export function findingOfFact(fact: Fact, site: FindingSite): TwinFinding {
 
 /** Returns the kind of a finding and its subject, such as `no-failover/cache`. */
 export function idOf({ code, subject }: TwinFinding): string {
-  const kind = code.replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
+  const kind = kindOf(code);
   return subject === null ? kind : `${kind}/${subject.replaceAll(/[\s,]+/g, '-')}`;
 }
+
+/** Returns the part of an ID that precedes the subject. */
+export function kindOf(code: string): string {
+  return code.replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
+}
+
+/** Outside a deployment, these codes concern a container that may run a server or a Sentinel. */
+export const UNREAD_CONTAINER: readonly string[] = [
+  'scriptSyntax',
+  'unknownCommand',
+  'unknownScript',
+  'unknownWrapper',
+  'unknownServer',
+  'unknownImage',
+  'unknownLoop',
+  'unknownSteps',
+  'unknownDepth',
+];
 
 /** Whether a finding says that a part of the input was not understood or had to be guessed. */
 export function isUnknown({ code }: TwinFinding): boolean {

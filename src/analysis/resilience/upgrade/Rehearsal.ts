@@ -130,8 +130,8 @@ export class Rehearsal {
     const { sandbox } = this;
     const endUs = sandbox.nowUs + this.#patienceUs;
     // An old master that needs a full sync from a newer one can rejoin only after its own restart.
-    const watch = new SettleWatch(this.#setup, this.#before, (node) =>
-      risksIn(sandbox).some(({ nodes }) => nodes.includes(node)),
+    const watch = new SettleWatch(this.#setup, this.#before, () =>
+      risksIn(sandbox).flatMap(({ nodes }) => nodes),
     );
     const isOver = (): boolean => this.#riskOfRestarted() !== null || sandbox.nowUs > endUs;
     const isSettled = yield* watch.runUntilSettled(sandbox, isOver);

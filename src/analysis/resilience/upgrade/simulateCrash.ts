@@ -32,14 +32,14 @@ export function* simulateCrash(
   const isServed = (): boolean => isFullyServed(observers.availability(world));
   for (const input of [{ type: 'node.kill', node: master } as const, ...starts])
     sandbox.apply(input);
-  const settleWithin = (forUs: number, isExcused?: () => boolean): Steps<boolean> => {
+  const settleWithin = (forUs: number, excused?: () => readonly NodeIndex[]): Steps<boolean> => {
     const endUs = sandbox.nowUs + forUs;
-    return new SettleWatch(setup, whole, isExcused).runUntilSettled(
+    return new SettleWatch(setup, whole, excused).runUntilSettled(
       sandbox,
       () => sandbox.nowUs >= endUs,
     );
   };
-  yield* settleWithin(observationsUs(before)[1], () => true);
+  yield* settleWithin(observationsUs(before)[1], () => [...setup.processes.keys()]);
   const strandedNodes = (): readonly NodeIndex[] =>
     risksIn(sandbox)
       .filter(({ id }) => id === 'emptiedReplicas' || id === 'cannotStart' || id === 'syncWillFail')

@@ -10,7 +10,7 @@ import { FAULT_BY_TRACE } from '../../../protocol/faults/faults.table.ts';
 import type { TraceEvent } from '../../../protocol/Trace.ts';
 import type { NodeIndex } from '../../../protocol/WorldInput.ts';
 import type { BySeq } from './chainOf.ts';
-import { ElectionAttempts } from '../ElectionAttempts.ts';
+import { ElectionAttempts } from './ElectionAttempts.ts';
 import { PendingPfails } from './PendingPfails.ts';
 import { newCase, notePfail, type FailoverCase } from './FailoverCase.ts';
 import {

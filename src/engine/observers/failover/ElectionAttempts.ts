@@ -1,13 +1,8 @@
 /** Assigns the trace events of Cluster elections to each replica's current attempt. */
-import type { TraceEvent } from '../../protocol/Trace.ts';
-import type { NodeIndex } from '../../protocol/WorldInput.ts';
-import { num } from './causes/activeFaults.ts';
-import {
-  newAttempt,
-  reviseAttempt,
-  type Attempt,
-  type FailoverCase,
-} from './failover/FailoverCase.ts';
+import type { TraceEvent } from '../../../protocol/Trace.ts';
+import type { NodeIndex } from '../../../protocol/WorldInput.ts';
+import { num } from '../causes/activeFaults.ts';
+import { newAttempt, reviseAttempt, type Attempt, type FailoverCase } from './FailoverCase.ts';
 
 export class ElectionAttempts {
   /** Each node's election attempts, each with the failover that it belongs to. */
