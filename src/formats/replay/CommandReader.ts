@@ -74,7 +74,7 @@ export class CommandReader implements ReplayReader {
  * Matches non-breaking spaces copied from web pages. Those inside quotes are intentional and are
  * kept.
  */
-const WEB_SPACES = /("(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*')|\u00A0/g;
+const WEB_SPACES = /(?<!\\)("(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*')|\u00A0/g;
 
 /**
  * Matches command names, including module commands (`JSON.SET`). Numbers, replies and other kinds

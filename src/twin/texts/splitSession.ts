@@ -7,7 +7,8 @@ import { isDefinitelyTraffic } from './isDefinitelyTraffic.ts';
 import { isPromptLine } from './isPromptLine.ts';
 import { addressOf, leadingAddress, type Address } from './topology/Address.ts';
 
-const QUERY = /(?:>\s*|-cli\b.{0,999}\s)(info|cluster \w+|config get|sentinel \w+|slowlog|role)\b/i;
+const QUERY =
+  /(?:>\s*|-cli\b(?:(?!-cli\b).)*\s)(info|cluster \w+|config get|sentinel \w+|slowlog|role)\b/i;
 /** Replies that continue each other, or of which the first one takes precedence. */
 const JOINED = /^(?:config|cluster)/;
 

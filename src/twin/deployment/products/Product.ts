@@ -68,7 +68,7 @@ export interface PodSet {
   readonly shardOf?: (ordinal: number) => number;
 }
 
-const TEMPLATE = /\{\{.{0,999}?\}\}|\uEBFF+|\$\{.{0,999}?\}/g;
+const TEMPLATE = /\{\{(?:(?!\{\{).)*?\}\}|\uEBFF+|\$\{(?:(?!\$\{).)*?\}/g;
 
 export class Product {
   readonly release: Release;

@@ -36,6 +36,8 @@ export interface TreeParts {
   readonly missing?: { readonly parent: Tree; readonly keys: readonly string[] };
 }
 
+const LOOKUP_STEPS = 4;
+
 export class Tree {
   readonly parts: TreeParts;
   #isRead = false;
@@ -105,7 +107,7 @@ export class Tree {
 
   child(key: string): Tree {
     const { content, path, at, missing, budget } = this.parts;
-    budget?.spend(1, at);
+    budget?.spend(LOOKUP_STEPS, at);
     const found: Tree | undefined = content instanceof Map ? content.get(key) : undefined;
     if (content instanceof Map) this.#isRead = true;
     const keys = [...(missing?.keys ?? []), key];
@@ -123,7 +125,7 @@ export class Tree {
   has(...paths: readonly string[]): boolean {
     const find = (tree: Tree | undefined, key: string): Tree | undefined =>
       tree?.parts.content instanceof Map ? tree.parts.content.get(key) : undefined;
-    this.parts.budget?.spend(paths.length, this.at);
+    this.parts.budget?.spend(LOOKUP_STEPS * paths.length, this.at);
     return paths.some((path) => path.split('.').reduce(find, this) !== undefined);
   }
 

@@ -40,7 +40,7 @@ export function parseEmbedded(tree: Tree): Tree {
 }
 
 function masked(text: string): string {
-  return text.replaceAll(/\{\{.{0,999}?\}\}/g, ({ length }) => '\uEBFF'.repeat(length));
+  return text.replaceAll(/\{\{(?:(?!\{\{).)*?\}\}/g, ({ length }) => '\uEBFF'.repeat(length));
 }
 
 class Parser {

@@ -46,7 +46,7 @@ export const LOG_CAUSES: readonly LogCause[] = [
   error('logValkeyConfig', />>> 'user .* alldbs\b/, STARTED),
   error(
     'logReplicaBuffer',
-    /(?:flags=\w*S|cmd=p?sync\b).* overcoming of output buffer limits/,
+    /(?:flags=\w{0,20}S|cmd=p?sync\b).* overcoming of output buffer limits/,
     SYNCED,
   ),
   warning('logClientBuffer', /overcoming of output buffer limits/),
