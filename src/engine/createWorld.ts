@@ -59,6 +59,8 @@ export function createWorld(setup: RunSetup, trace: TraceSink): World {
   world.bus = createBusTable(world, nodes, nodes);
   world.socketless = createSocketlessLinks(usesSocketlessLinks(setup));
   world.logFiles = [];
+  // A field that is added during a run changes the hidden class, and V8 discards the optimized code.
+  world.lastMasters = new Map();
   world.nodesConf = processes.map(() => ({ shared: null }));
   writeFirstNodesConf(world, processes);
   scheduleStarts(world, nodes);
