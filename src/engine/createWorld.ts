@@ -41,6 +41,25 @@ declare module './kernel/World.ts' {
 export function createWorld(setup: RunSetup, trace: TraceSink): World {
   assembleEngine();
   emptyScratch();
+  const world = withLayoutOfCopies(createState(setup, trace));
+  setWorkload(world, setup.workload);
+  addExternalClients(world, setup);
+  if (isSupervised(setup)) ensureSupervisor(world);
+  startSettled(world);
+  observeAvailability(world);
+  return withLayoutOfCopies(world);
+}
+
+/**
+ * Returns a copy, whose objects have the same hidden classes in the JavaScript engine as those of
+ * later copies (see `withCopyLayout`). Optimized code is discarded if it meets any other class.
+ */
+function withLayoutOfCopies(world: World): World {
+  return copyState(world, largeArraysOf(world));
+}
+
+/** Creates every field of the state, without running the code that handles events. */
+function createState(setup: RunSetup, trace: TraceSink): World {
   const world = createKernel(setup.seed, trace, setup.live?.startWallUs);
   const { processes } = setup;
   const nodes = processes.length;
@@ -65,13 +84,9 @@ export function createWorld(setup: RunSetup, trace: TraceSink): World {
   writeFirstNodesConf(world, processes);
   scheduleStarts(world, nodes);
   startClients(world, clientHost);
-  addExternalClients(world, setup);
-  if (isSupervised(setup)) ensureSupervisor(world);
-  startSettled(world);
-  observeAvailability(world);
-  // Return a copy of the new state, so that its objects have the same hidden classes in the
-  // JavaScript engine as those of later copies (see `withCopyLayout`).
-  return copyState(world, largeArraysOf(world));
+  world.outside = null;
+  // `ensureSupervisor` fills this field once the clients have their first events.
+  return isSupervised(setup) ? Object.assign(world, { supervisor: undefined }) : world;
 }
 
 /** The node tables (86 MB with 1000 nodes), and the owner tables, which nodes share. */
@@ -91,12 +106,10 @@ function startClients(world: World, host: number): void {
   const clients = createClients(world, CLIENTS, nodes, slotShards(setup), loginsOf(setup));
   configureSearches(clients, setup);
   createLedger(world);
-  setWorkload(world, setup.workload);
 }
 
 /** Adds a host and a process from which external clients connect. */
 function addExternalClients(world: World, { live }: RunSetup): void {
-  world.outside = null;
   if (live === undefined) return;
   const host = world.hosts.length;
   world.hosts.push({ index: host, ip: live.ip, isUp: true, wallOffsetUs: 0 });
