@@ -35,7 +35,7 @@ export const chinese: Translated<typeof english> = {
   misplacedKey_fix: '是否应为 {{meant}}？',
   unknownChart: '这些 values 只是根据键名被识别为 {{product}} 的配置，而其中一些键不属于该 chart。',
   unknownChart_fix:
-    '如果 chart 识别正确，请用 --chart {{product}} 确认；否则请检查 helm template 的输出。',
+    '如果 chart 正确，请用 --chart {{product}} 确认。否则请用 --chart 指定正确的 chart，或检查 helm template 的输出。',
   unknownChartVersion:
     '{{product}} {{version}} 的探针、钩子和启动脚本未经核对，因此无法确认其重启是否安全。',
   unknownChartVersion_detail: '模拟的探针、钩子和启动脚本来自以下版本：{{versions}}。',
@@ -49,8 +49,7 @@ export const chinese: Translated<typeof english> = {
   unknownTakeover_fix: '请使用至少三个分片，或使用真实的 Operator 测试故障转移。',
   unknownTemplate: 'Helm 模板 {{name}} 未经渲染，因此没有检查它部署的内容。',
   unknownTemplate_fix: '请运行：helm template {{folder}} | slotscope check -',
-  oneProxy:
-    '{{name}} 只运行一个 HAProxy Pod，这是单点故障。该 Pod 宕机期间，它的客户端无法访问任何服务器。',
+  oneProxy: '{{name}} 只运行一个代理 Pod，这是单点故障。它宕机期间，其客户端无法访问任何服务器。',
   oneProxy_fix: '请将 {{key}} 设为 2 或更大。这只会增加代理 Pod，不会重启任何服务器。',
   unknownConf: '{{name}} 的配置不完整，因为 {{source}} 未知。',
   unknownConf_fix: '请提供该文件或资源，或检查正在运行的服务器。',
@@ -84,6 +83,8 @@ export const chinese: Translated<typeof english> = {
   unknownReplicas:
     '副本数由变量决定，因此把 {{servers}} 台服务器模拟为 {{masters}} 个主节点（每个主节点 {{count}} 个副本）。',
   unknownReplicas_fix: '请提供该值，或 CLUSTER NODES 的输出。',
+  unknownAddresses: '创建集群的命令从 {{source}} 获取节点地址，但它的值未知。',
+  unknownAddresses_fix: '请提供该值，例如写在 .env 文件或 ConfigMap 中。',
   unknownRoles: '{{name}} 的角色未知，因此按 {{master}} 的副本模拟。',
   unknownRoles_fix: '请提供它的配置，或检查正在运行的服务器。',
   unknownHost: '{{name}} 引用了 {{host}}，但文件中没有服务器使用该地址，因此假定它是 {{master}}。',
@@ -95,14 +96,15 @@ export const chinese: Translated<typeof english> = {
   unknownImage: '{{name}} 的镜像未知，因此没有检查它。',
   unknownImage_fix: '如果它运行服务器，请提供构建该镜像的文件，或检查正在运行的服务器。',
   unknownPart: '{{name}} 似乎部署了 Redis 或 Valkey，但无法理解它的格式、chart 或 Operator。',
-  unknownPart_fix: '请检查渲染后的清单、kubectl get all -o yaml 的输出，或正在运行的服务器。',
+  unknownPart_fix:
+    '请检查渲染后的清单、kubectl get all,configmaps -o yaml 的输出，或正在运行的服务器。',
   unknownRelease:
     'Release {{name}} 使用了 Redis 或 Valkey 镜像，但其 chart（{{chart}}）不受支持，因此未作检查。',
   unknownRelease_fix:
     '请渲染该 chart 并检查结果。先替换命令中的大写单词（例如把 CHART 换成 chart 的路径或引用），再运行：{{command}}',
   unknownApiVersion:
     '{{kind}} {{name}} 使用 {{version}}，因此未作检查。目前只支持以下 API 版本：{{versions}}。',
-  unknownApiVersion_fix: '请检查 kubectl get all -o yaml 的输出，或正在运行的服务器。',
+  unknownApiVersion_fix: '请传入一个 Sentinel 或集群节点的地址，以检查正在运行的服务器。',
   unknownProbe: '无法理解 {{name}} 的 {{part}} 探针，因此依赖该探针的重启测试结果未知。',
   unknownProbe_fix:
     '请提供探针运行的脚本。能够理解的探针包括：连接服务器端口，或发送 PING、ROLE、INFO、CLUSTER INFO。',
@@ -129,6 +131,10 @@ export const chinese: Translated<typeof english> = {
   noMasterUser:
     '{{name}} 没有设置 {{directive}}，而主节点已禁用 default 用户，因此无法登录主节点。',
   noMasterUser_fix: '请把 {{directive}} 和 {{password}} 设为一个已启用的 ACL 用户的名称和密码。',
+  unknownDataVolume:
+    '{{name}} 的 nodes.conf 位于持久卷上，但数据不在。主节点可能以空数据集恢复，进而清空其副本。这种情况未被模拟，因此重启的结果未知。',
+  unknownDataVolume_fix:
+    '请将 dir 设为持久卷上的目录。对于正在运行的部署，请先把数据文件复制过去，或者逐个重启节点，并在重启每个主节点之前先执行故障转移。',
   unknownFolder: '{{name}} 的数据目录未知，因此重启测试结果未知。',
   unknownFolder_fix: '请提供 dir 的值，例如通过 .env 文件或 ConfigMap。',
   wrongHost: '{{name}} 引用了 {{host}}，但文件中没有服务器使用该名称或地址。',
@@ -151,6 +157,9 @@ export const chinese: Translated<typeof english> = {
   sentinelHostname_fix: '请添加 sentinel resolve-hostnames yes。',
   containerEnds: '{{name}} 的容器启动时就会退出，因为服务器转入了后台（daemonize yes）。',
   containerEnds_fix: '请不要设置 daemonize yes。',
+  announcesPlaceholder:
+    '{{name}} 的 {{directive}} 是字面文本 {{value}}，因此其他节点无法连接它。服务器不会展开配置文件中的变量。',
+  announcesPlaceholder_fix: '请通过命令行选项传入地址，或让启动脚本替换该占位符。',
   bindsLoopback: '{{name}} 只监听回环地址，其他容器无法连接它。',
   bindsLoopback_fix: '请删除 bind，或把它设为 0.0.0.0。',
   protectedMode: '{{name}} 处于保护模式且没有密码，因此会拒绝所有其他容器。',

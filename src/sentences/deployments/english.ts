@@ -39,7 +39,7 @@ export const english = {
   unknownChart:
     'The values were recognized as those of {{product}} only by their keys, and some keys do not belong to that chart.',
   unknownChart_fix:
-    'If the chart is right, confirm it with --chart {{product}}. Otherwise check the output of helm template.',
+    'If the chart is right, confirm it with --chart {{product}}. Otherwise name the right one with --chart, or check the output of helm template.',
   unknownChartVersion:
     'The probes, hooks and start-up scripts of {{product}} {{version}} were not examined, so the check cannot confirm that its restarts are safe.',
   unknownChartVersion_detail:
@@ -57,7 +57,7 @@ export const english = {
     'The Helm template {{name}} was not rendered, so what it deploys was not checked.',
   unknownTemplate_fix: 'Run: helm template {{folder}} | slotscope check -',
   oneProxy:
-    '{{name}} runs one HAProxy pod, which is a single point of failure. While it is down, its clients cannot reach any server.',
+    '{{name}} runs one proxy pod, which is a single point of failure. While it is down, its clients cannot reach any server.',
   oneProxy_fix: 'Set {{key}} to 2 or more. This adds proxy pods, and restarts no server.',
   unknownConf: 'The configuration of {{name}} is incomplete, because {{source}} is not known.',
   unknownConf_fix: 'Provide that file or resource, or check the running servers.',
@@ -105,6 +105,9 @@ export const english = {
   unknownReplicas:
     'A variable decides the number of replicas, so the {{servers}} servers are simulated as {{masters}} masters (replicas per master: {{count}}).',
   unknownReplicas_fix: 'Provide the value, or the output of CLUSTER NODES.',
+  unknownAddresses:
+    'The command that creates the cluster takes the addresses of the nodes from {{source}}, which is not known.',
+  unknownAddresses_fix: 'Provide the value, for example in a .env file or a ConfigMap.',
   unknownRoles: 'The role of {{name}} is not known, so it is simulated as a replica of {{master}}.',
   unknownRoles_fix: 'Provide its configuration, or check the running servers.',
   unknownHost:
@@ -121,14 +124,15 @@ export const english = {
   unknownPart:
     '{{name}} seems to deploy Redis or Valkey, but its form, chart or operator is not understood.',
   unknownPart_fix:
-    'Check the rendered manifests, the output of kubectl get all -o yaml, or the running servers.',
+    'Check the rendered manifests, the output of kubectl get all,configmaps -o yaml, or the running servers.',
   unknownRelease:
     'The release {{name}} has a Redis or Valkey image, but its chart ({{chart}}) is not supported, so it was not checked.',
   unknownRelease_fix:
     'Render the chart and check the result. Replace any word in capitals, such as CHART for the chart’s path or reference, and run: {{command}}',
   unknownApiVersion:
     'The {{kind}} {{name}} was not checked, because it uses {{version}}. Only these API versions are understood: {{versions}}.',
-  unknownApiVersion_fix: 'Check the output of kubectl get all -o yaml, or the running servers.',
+  unknownApiVersion_fix:
+    'Check the running servers, by passing the address of a Sentinel or of a cluster node.',
   unknownProbe:
     'The {{part}} probe of {{name}} is not understood, so the result of each restart that depends on it is unknown.',
   unknownProbe_fix:
@@ -160,6 +164,10 @@ export const english = {
     '{{name}} has no {{directive}}, so it cannot log in to its master, whose default user is off.',
   noMasterUser_fix:
     'Set {{directive}} and {{password}} to the name and password of an enabled ACL user.',
+  unknownDataVolume:
+    '{{name}} keeps nodes.conf on a persistent volume, but not its data. A master can return empty and then empty its replicas. This is not simulated, so the results of restarts are unknown.',
+  unknownDataVolume_fix:
+    'Set dir to a directory on the persistent volume. On a running deployment, first copy the data files there, or restart one node at a time and fail over each master before its restart.',
   unknownFolder:
     'The data directory of {{name}} is not known, so the results of restarts are unknown.',
   unknownFolder_fix: 'Provide the value of dir, for example in a .env file or a ConfigMap.',
@@ -189,6 +197,10 @@ export const english = {
   containerEnds:
     'The container of {{name}} exits at start-up, because the server detaches from it (daemonize yes).',
   containerEnds_fix: 'Do not set daemonize yes.',
+  announcesPlaceholder:
+    '{{directive}} of {{name}} is the literal text {{value}}, so other nodes cannot connect to it. A server does not expand variables in its configuration file.',
+  announcesPlaceholder_fix:
+    'Pass the address as a command-line option, or let a start-up script replace the placeholder.',
   bindsLoopback: '{{name}} listens only on loopback, so no other container can connect to it.',
   bindsLoopback_fix: 'Remove bind, or set it to 0.0.0.0.',
   protectedMode:

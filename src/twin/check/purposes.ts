@@ -30,7 +30,7 @@ export function reasonToAccept(
   if (purpose === 'cache') return isOnlyLoss(finding, deployment) ? fact('acceptedCache') : null;
   if (purpose !== 'development') return null;
   const { code, evidence } = finding;
-  if (code === 'unknownOperator' || code === 'unknownChartVersion') return fact('acceptedRestart');
+  if (UNTESTED_RESTARTS.has(code)) return fact('acceptedRestart');
   if (evidence.kind === 'harmfulRestart')
     return evidence.cause === 'restartLoop' ? null : fact('acceptedRestart');
   // A missing replica is no longer a matter of size if the replica exists and cannot sync.
@@ -43,7 +43,22 @@ export function reasonToAccept(
 }
 
 /** The further findings that only concern redundancy. */
-const REDUNDANCY: ReadonlySet<string> = new Set(['quorumOfAll', 'oneProxy', 'unknownTakeover']);
+const REDUNDANCY: ReadonlySet<string> = new Set([
+  'quorumOfAll',
+  'oneProxy',
+  'unknownTakeover',
+  'unknownCount',
+]);
+
+/** These findings leave only the result of a restart open. A probe or a choice of roles can also prevent the first start. */
+const UNTESTED_RESTARTS: ReadonlySet<string> = new Set([
+  'unknownOperator',
+  'unknownChartVersion',
+  'unknownHook',
+  'unknownOwnReplica',
+  'unknownRestartFiles',
+  'unknownDataVolume',
+]);
 
 /** Whether the deployment recovers from every restart with this cause, apart from its data. */
 function isOnlyLoss(finding: TwinFinding, { restarts }: DeploymentResult): boolean {

@@ -15,9 +15,10 @@ const EXPRESSION = /(?<![^\n])[^#\n]*\{\{-? {0,9}(?:\.Values\.|include ")/;
 const WORKLOAD = /^kind: *(?:StatefulSet|Deployment|Redis|Valkey)/m;
 const SERVER =
   /(?:redis|valkey)-(?:server|sentinel)|image:.{0,200}(?:redis|valkey)|kind: *(?:Redis|Valkey)|containerPort:.{0,200}(?:6379|redis|valkey)/i;
-/** The Chart.yaml of a supported chart names its source, and that of a wrapper names its repository. */
-const SUPPORTED =
-  /bitnami\/(?:redis|valkey)|dandydeveloper|valkey-helm|repository:.{0,200}(?:bitnami|ot-container-kit)/i;
+/** A copy of a supported chart has its name and its source. Another chart may only cite that source. */
+const SUPPORTED_NAME = /^name: *["']?(?:redis|valkey)(?:-cluster|-ha)?["']?\s*$/m;
+const SUPPORTED_SOURCE = /bitnami\/(?:redis|valkey)|dandydeveloper|valkey-helm/i;
+const WRAPPER = /repository:.{0,200}(?:bitnami|ot-container-kit|dandydeveloper|valkey-helm)/i;
 
 /** @throws a Refusal if the user has named a template that deploys servers */
 export function templatesIn(files: readonly SourceFile[]): Templates {
@@ -70,7 +71,7 @@ export function templatesIn(files: readonly SourceFile[]): Templates {
 /** Any chart may depend on Bitnami's library chart `common`. */
 function isSupported(chart: string): boolean {
   return (
-    SUPPORTED.test(chart) &&
+    (WRAPPER.test(chart) || (SUPPORTED_NAME.test(chart) && SUPPORTED_SOURCE.test(chart))) &&
     (!/name: *common\b/.test(chart) ||
       /bitnami\/(?:redis|valkey)|- name: *(?:redis|valkey)/.test(chart))
   );

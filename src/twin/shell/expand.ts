@@ -33,6 +33,8 @@ export class Expander implements Words {
   fields(word: Word): readonly string[] {
     const { shell } = this;
     if (!/[^\w./:=,@%+-]/.test(word.text)) return [shell.machine.steps.text(word.value)];
+    if (/^~\/[\w./-]*$/.test(word.text))
+      return [shell.machine.unknowns.value('~') + word.text.slice(1)];
     if (/^~(?:root|[+-])?(?:\/|$)/.test(word.text))
       return [shell.machine.unknowns.value(word.text)];
     return this.#withBraces(partsOf(word))

@@ -75,6 +75,7 @@ export class Settings {
     for (const member of membersIn(deployment))
       this.chosen.set(member, this.#choose(member, replicas.has(member)));
     this.#password = this.#choosePassword();
+    this.#checkCreation();
   }
 
   /** Returns the lines of a member that the twin can use. */
@@ -84,6 +85,17 @@ export class Settings {
       this.#usable(member, line, sentinel),
     );
     return sentinel === undefined ? lines : [...this.#monitors(sentinel), ...lines];
+  }
+
+  /** A script may look up the addresses of the nodes, but a variable that the files do not set may be empty. */
+  #checkCreation(): void {
+    const { name, creation } = this.#deployment;
+    const address = creation?.args.find(
+      (arg) => /:\d+$/.test(arg) && hasUnknown(arg) && !hasUnknownOutput(arg),
+    );
+    if (creation === undefined || address === undefined) return;
+    const source = this.#unknowns.nameIn(address);
+    this.facts.push(problemAt('warning', 'unknownAddresses', name, creation.at, { source }));
   }
 
   /** Returns the configuration that fits a member's role and has the fewest unknowns. */

@@ -19,6 +19,7 @@ import {
 import type { Tree } from '../yaml/Tree.ts';
 import { podContainers } from './podContainers.ts';
 import { podPlacement } from './podPlacement.ts';
+import { proxyFacts } from './proxyFacts.ts';
 import { kindOf, nameOf, namespaceOf, type Resources } from './Resources.ts';
 
 const CONTROLLERS =
@@ -194,7 +195,7 @@ function readWorkload(
       project.facts.push(
         ...(problems.length > 0 ? problems : leftOut({ ...container, name }, false)),
       );
-    project.facts.push(...proxyFacts(name, first));
+    project.facts.push(...proxyFacts(name, owner, resources));
     return { workloads: [], calls: pilot.calls };
   }
   const count = owner.get('spec.replicas');
@@ -270,19 +271,6 @@ function inPod(process: Process, name: string, owner: Tree, spec: Tree): Process
   };
   const guesses = unexaminedChart(name, owner, spec) ? [{ part: 'startRole' } as const] : [];
   return { ...process, lifecycle: joinLifecycles([process.lifecycle, { options, guesses }]) };
-}
-
-/** The clients of a proxy cannot reach the servers behind it while its only pod is down. */
-function proxyFacts(name: string, { owner, spec }: Instance): readonly Fact[] {
-  const count = owner.get('spec.replicas');
-  const isProxy = spec
-    .get('containers')
-    .items.some((one) => /(?:^|\/)haproxy(?:[:@]|$)/.test(one.get('image').peek));
-  const isSingle =
-    /^(?:Deployment|StatefulSet)$/.test(kindOf(owner)) && (count.isEmpty || count.peek === '1');
-  return isProxy && isSingle && /redis|valkey/i.test(name)
-    ? [problemAt('error', 'oneProxy', name, count.at, { name, key: count.path })]
-    : [];
 }
 
 /** @param service a Service that selects the pod */

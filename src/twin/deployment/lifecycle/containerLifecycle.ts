@@ -40,11 +40,29 @@ export function containerLifecycle(
   return joinLifecycles([
     { options: { ...supervision, configVolume: configVolumeOf(process, container, pod) } },
     start,
+    dataVolumeOf(process, container, outcomes),
     ...(start.guesses?.length ? [] : [laterStartOf(process, container, pod, outcomes, start)]),
     ...(spec
       ? [probesAndHook(spec, { container, pod, kind: process.kind, port: portOf(process) })]
       : []),
   ]);
+}
+
+/** A simulated server has one volume, which in a cluster is that of nodes.conf. */
+function dataVolumeOf(
+  { storage, at }: Process,
+  container: Container,
+  outcomes: readonly Outcome[],
+): Lifecycle {
+  const isSplit =
+    storage?.volume === 'persistent' &&
+    outcomes
+      .flatMap(({ launches }) => launches.flatMap(({ written }) => written))
+      .some((path) => (storageAt(path, container.storage) ?? storage).volume !== 'persistent');
+  return {
+    options: {},
+    guesses: isSplit ? [{ part: 'files', at, code: 'unknownDataVolume' }] : [],
+  };
 }
 
 function laterStartOf(
@@ -117,7 +135,8 @@ function startOf(process: Process, container: Container, outcomes: readonly Outc
     isSentinel(process) ? monitorsIn(lines)[0]?.text.split(/\s+/)[3] : replicaofIn(lines)?.text,
   );
   // A master that is found with redis-cli, but not through a Sentinel, may be any server.
-  const isSearched = words.length > 0 && new Set(masters).size > 1;
+  // A Sentinel that starts with an outdated master learns the current one from the other Sentinels.
+  const isSearched = !isSentinel(process) && words.length > 0 && new Set(masters).size > 1;
   return {
     options: { startRole: 'configured' },
     guesses:

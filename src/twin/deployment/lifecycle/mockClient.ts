@@ -56,6 +56,13 @@ export function answer(call: Call, state: ServerState): Status {
   return Number(reply === LOADING && call.args.includes('-e'));
 }
 
+/** Answers SENTINEL MASTERS. Only the first field is known, because the others depend on the master's state. */
+export function describeMaster(call: Call): Status {
+  call.write('name\n');
+  unknownResult(call);
+  return 0;
+}
+
 function replyTo(command: string, state: ServerState): string | null {
   const isReplica = ['replica', 'unlinked', 'syncing'].includes(state);
   if (command === 'ping') return state === 'loading' ? LOADING : 'PONG';

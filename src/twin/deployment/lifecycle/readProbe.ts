@@ -13,7 +13,7 @@ import type { Program } from '../../shell/Shell.ts';
 import type { Lifecycle } from '../Workload.ts';
 import type { Tree } from '../yaml/Tree.ts';
 import { execute, type Target } from './execute.ts';
-import { answer, CLIENT, requestOf, type ServerState } from './mockClient.ts';
+import { answer, CLIENT, describeMaster, requestOf, type ServerState } from './mockClient.ts';
 
 export const PROBE_HANDLERS = ['exec', 'tcpSocket', 'httpGet', 'grpc'] as const;
 
@@ -101,6 +101,7 @@ function programIn(
     const isOtherPort = port !== null && port !== (target.port ?? port);
     if (isLocal === null || (isLocal && isOtherPort)) return unknownResult(call);
     if (!isLocal) others.add(command);
+    else if (isSentinel(target) && /^sentinel master/.test(command)) return describeMaster(call);
     return answer(call, isLocal ? state : 'master');
   };
 }

@@ -25,8 +25,11 @@ export function ignoredKeys(
   { keys, versions }: ChartRow,
   blocks: readonly string[],
 ): readonly Fact[] {
-  if (keys === undefined || matchOf(version, versions) === 'outside') return [];
+  if (keys === undefined) return [];
   const unread = new Set(values.unread());
+  const doubt = isNamed ? [] : [problemAt('warning', 'unknownChart', name, values.at, { product })];
+  if (matchOf(version, versions) === 'outside')
+    return values.children.some((one) => unread.has(one)) ? doubt : [];
   const keysOf = (block: string): readonly string[] => keys[block]?.split(/\s+/) ?? [];
   const pathOf = (block: string, key: string): string => pathTo(values.path, pathTo(block, key));
   const meantBy = (block: string, key: string): string => {
@@ -35,18 +38,19 @@ export function ignoredKeys(
     if (homes.length > 0) return homes.map((home) => pathOf(home, key)).join(', ');
     return nearest === null ? '' : pathOf(block, nearest);
   };
-  const facts = ['', ...blocks].flatMap((block) => {
-    const parent: Tree = block === '' ? values : values.child(block);
-    return parent.entries.flatMap(([key, tree]) => {
-      if (!unread.has(tree) || keysOf(block).includes(key)) return [];
-      const meant = meantBy(block, key);
-      if (meant === '' && !isNamed) return [];
+  const foreign = ['', ...blocks].flatMap((block) =>
+    (block === '' ? values : values.child(block)).entries.flatMap(([key, tree]) =>
+      unread.has(tree) && !keysOf(block).includes(key)
+        ? [{ tree, meant: meantBy(block, key) }]
+        : [],
+    ),
+  );
+  const facts = foreign
+    .filter(({ meant }) => isNamed || meant !== '')
+    .map(({ tree, meant }) => {
       const { path, at } = tree.ignore();
       const code = meant === '' ? 'ignoredKey' : 'misplacedKey';
-      return [problemAt('warning', code, `${name}/${path}`, at, { key: path, product, meant })];
+      return problemAt('warning', code, `${name}/${path}`, at, { key: path, product, meant });
     });
-  });
-  return isNamed || facts.length === 0
-    ? facts
-    : [...facts, problemAt('warning', 'unknownChart', name, values.at, { product })];
+  return foreign.length === 0 ? [] : [...facts, ...doubt];
 }

@@ -1,0 +1,128 @@
+/** Each case would pass `--fail-on incomplete` although it is broken, or fail it although it is sound. */
+import { expect, it } from 'vitest';
+import { ENGINE_KNOWLEDGE } from '../../../src/cli/check/engineKnowledge.ts';
+import { readDeployments } from '../../../src/twin/deployment/readDeployments.ts';
+
+async function codesOf(texts: Readonly<Record<string, string>>): Promise<readonly string[]> {
+  const files = Object.entries(texts).map(([name, text]) => ({ name, text, readings: [] }));
+  const { deployments, facts } = await readDeployments(files, ENGINE_KNOWLEDGE, {});
+  const all = [...facts, ...deployments.flatMap(({ plan }) => plan.problems)];
+  return [...new Set(all.flatMap(({ code, severity }) => (severity ? [code] : [])))];
+}
+
+function cluster(lines: string): string {
+  return `kind: ConfigMap
+metadata: { name: conf }
+data: { node.conf: "cluster-enabled yes\\n${lines}" }
+---
+kind: StatefulSet
+metadata: { name: store }
+spec:
+  replicas: 6
+  template:
+    spec:
+      containers:
+        - name: server
+          image: redis:7.2
+          args: [/conf/node.conf]
+          volumeMounts: [{ name: conf, mountPath: /conf }, { name: disk, mountPath: /disk }]
+      volumes: [{ name: conf, configMap: { name: conf } }]
+  volumeClaimTemplates: [{ metadata: { name: disk } }]
+`;
+}
+
+it.each([
+  ['dir /disk', []],
+  ['cluster-config-file /disk/nodes.conf', ['unknownDataVolume']],
+  ['cluster-announce-ip $(MY_IP)', ['announcesPlaceholder']],
+  ['cluster-announce-ip __IP__', ['announcesPlaceholder']],
+  ['cluster-announce-ip __IP__\\ncluster-announce-ip 10.0.0.1', []],
+])('a cluster with %s has the problems %j', async (lines, codes) => {
+  expect(await codesOf({ 'all.yaml': cluster(lines) })).toEqual(codes);
+});
+
+it.each([
+  ['example/haproxy-slim', 1, 6_379, ['oneProxy']],
+  ['example/twemproxy', 1, 6_379, ['oneProxy']],
+  ['haproxy', 2, 6_379, []],
+  ['haproxy', 1, 443, []],
+])('the proxy %s with %d pods on port %d has the problems %j', async (image, pods, port, codes) => {
+  const proxy = `kind: Deployment
+metadata: { name: front }
+spec:
+  replicas: ${pods}
+  template: { spec: { containers: [{ name: front, image: ${image}, ports: [{ containerPort: ${port} }] }] } }
+`;
+  expect(await codesOf({ 'all.yaml': cluster(''), 'proxy.yaml': proxy })).toEqual(codes);
+});
+
+it.each([
+  ['OTHER=1', ['unknownAddresses']],
+  ['HOST=10.0.0.9', []],
+])('a cluster that is created at $HOST, with %s, has the problems %j', async (env, codes) => {
+  const ports = [7_001, 7_002, 7_003];
+  const nodes = ports.map(
+    (port) =>
+      `  n${port}: { image: redis, ports: ['${port}:6379'], command: --cluster-enabled yes }\n`,
+  );
+  const addresses = ports.map((port) => `$HOST:${port}`).join(' ');
+  const compose = `services:\n${nodes.join('')}  create:\n    image: redis\n    command: redis-cli --cluster create ${addresses}\n`;
+  expect(await codesOf({ 'compose.yaml': compose, '.env': env })).toEqual(codes);
+});
+
+function sentinels(probe: string): string {
+  return `kind: Pod
+metadata: { name: first }
+spec: { containers: [{ name: server, image: 'redis:7.2' }] }
+---
+kind: Pod
+metadata: { name: second }
+spec: { containers: [{ name: server, image: 'redis:7.2', args: [--replicaof, first, '6379'] }] }
+---
+kind: StatefulSet
+metadata: { name: watch }
+spec:
+  replicas: 3
+  template:
+    spec:
+      containers:
+        - name: sentinel
+          image: redis:7.2
+          readinessProbe: { exec: { command: [sh, -c, '${probe}'] } }
+          command:
+            - sh
+            - -c
+            - |
+              master=first
+              redis-cli -h second role | grep -q master && master=second
+              echo "sentinel resolve-hostnames yes" > /tmp/s.conf
+              echo "sentinel monitor main $master 6379 2" >> /tmp/s.conf
+              exec redis-sentinel /tmp/s.conf
+`;
+}
+
+it.each([
+  ['redis-cli -p 26379 sentinel masters | grep -q name', []],
+  ['! redis-cli -p 26379 sentinel master main | grep -q s_down', ['unknownProbe']],
+])(
+  'a Sentinel that searches for its master and has the probe %s gives %j',
+  async (probe, codes) => {
+    expect(await codesOf({ 'all.yaml': sentinels(probe) })).toEqual(codes);
+  },
+);
+
+it('a chart that only cites a supported chart as its source must be rendered', async () => {
+  const files = {
+    'Chart.yaml': 'name: store\nsources: [https://example.org/bitnami/redis]\n',
+    'values.yaml': 'sentinel: { enabled: true }\n',
+    'templates/set.yaml': 'kind: StatefulSet\ncommand: redis-server {{ .Values.flags }}\n',
+  };
+  await expect(codesOf(files)).rejects.toThrow('refuseChart');
+});
+
+it.each([
+  'architecture: replication\nsentinel: { enabled: true, shoeSize: 3 }',
+  'cluster: { slaveCount: 2 }\nshoeSize: 3',
+])('a foreign key puts the recognized chart in doubt: %j', async (values) => {
+  expect(await codesOf({ 'values.yaml': values })).toContain('unknownChart');
+});
