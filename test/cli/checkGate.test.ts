@@ -51,6 +51,26 @@ test('a restart that loses data fails, and is reported before a single point of 
   expect(reportText(report)).toContain('--purpose development|cache');
 });
 
+test('development accepts an unknown hook, but no unknown probe', async () => {
+  const unknown = '{ exec: { command: [/missing.sh] } }';
+  const keys = `          lifecycle: { preStop: ${unknown} }\n          livenessProbe: ${unknown}\n`;
+  const report = await check(CLUSTER.replace('replicas: 6', 'replicas: 3') + keys, {
+    purpose: 'development',
+  });
+
+  expect(kindsOf(report.findings)).toEqual(['warning unknown-probe']);
+  expect(kindsOf(report.accepted)).toContain('warning unknown-hook');
+});
+
+test('the servers of a script share a machine, and no server is blamed for that', async () => {
+  const nodes = [1, 2, 3, 4, 5, 6].map(
+    (at) => `redis-server --port 700${at} --cluster-enabled yes --cluster-node-timeout 1000 &\n`,
+  );
+  const report = await runCheck([folderOf({ 'up.sh': `#!/bin/sh\n${nodes.join('')}` })], {});
+
+  expect(kindsOf(report.findings)).toEqual(['error one-machine']);
+});
+
 test('pods that may share a machine are a warning, and a slow failover exceeds --max-outage', async () => {
   const report = await check(CLUSTER, { 'max-outage': '500ms' });
 

@@ -89,6 +89,10 @@ export const chinese: Translated<typeof english> = {
   unknownRoles_fix: '请提供它的配置，或检查正在运行的服务器。',
   unknownHost: '{{name}} 引用了 {{host}}，但文件中没有服务器使用该地址，因此假定它是 {{master}}。',
   unknownHost_fix: '请提供定义该名称或地址的文件。',
+  unknownMappedHost:
+    '{{name}} 的 extra_hosts 将 {{host}} 映射到 {{address}}，但 {{master}} 既没有该地址，也没有发布其端口。连接很可能失败，这种情况未被模拟。',
+  unknownMappedHost_fix:
+    '请删除 extra_hosts 中的该条目，或为 {{master}} 指定固定地址并将该名称映射到它。',
   unknownMaster: '{{name}} 引用了 {{master}}，但这些文件没有部署它。',
   unknownMaster_fix: '请提供部署主节点及其副本的文件。',
   unknownChain: '{{name}} 是副本的副本，按 {{master}} 的直接副本模拟。',

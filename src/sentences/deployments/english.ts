@@ -113,6 +113,10 @@ export const english = {
   unknownHost:
     '{{name}} refers to {{host}}, but no server in the files has that name or address. It is assumed to mean {{master}}.',
   unknownHost_fix: 'Provide the file that defines this name or address.',
+  unknownMappedHost:
+    'extra_hosts of {{name}} maps {{host}} to {{address}}, but {{master}} neither has that address nor publishes its port. The connection probably fails, which is not simulated.',
+  unknownMappedHost_fix:
+    'Remove that entry of extra_hosts, or give {{master}} a fixed address and map the name to it.',
   unknownMaster: '{{name}} refers to {{master}}, which the files do not deploy.',
   unknownMaster_fix: 'Provide the files that deploy the master and its replicas.',
   unknownChain:

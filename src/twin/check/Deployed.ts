@@ -37,7 +37,10 @@ export class Deployed {
 
   /** Whether a failure hits only one pod, so that no placement could avoid it. */
   isOnePod({ place }: Loss): boolean {
-    return new Set(place.nodes.map((node) => this.members[node]?.pod)).size === 1;
+    const [pod, other] = new Set(place.nodes.map((node) => this.members[node]?.pod));
+    // The processes of a script fail together only if their machine does.
+    const isScript = place.nodes.length > 1 && pod?.machine?.startsWith('host:') === true;
+    return place.nodes.length > 0 && other === undefined && !isScript;
   }
 
   /** Returns the losses of one pod that stop writes, by counting the nodes that remain. */

@@ -80,9 +80,14 @@ export class Project {
     return this.#opened.get(name) ?? null;
   }
 
-  /** Opens the only given file with the same name as a path. */
+  /** Opens the only given file with the same name as a path, or else the only one with the same name and folder. */
   sameName(path: string): PlacedText | null {
-    return this.#only(this.files.filter(({ name }) => baseName(name) === baseName(path)));
+    const named = this.files.filter(({ name }) => baseName(name) === baseName(path));
+    const folder = baseName(folderOf(path));
+    return (
+      this.#only(named) ??
+      this.#only(named.filter(({ name }) => folder !== '' && baseName(folderOf(name)) === folder))
+    );
   }
 
   #only([only, other]: readonly SourceFile[]): PlacedText | null {

@@ -99,6 +99,8 @@ export interface Pod {
   readonly namespace?: string;
   /** The networks of a Compose service. The list is empty if it uses that of the machine or of another container. */
   readonly networks?: readonly string[];
+  /** The address that `extra_hosts` gives a name, which takes precedence over the network's own. */
+  readonly mappedHosts?: ReadonlyMap<string, string>;
   /** Maps the ports that are published on the machine to the pod's own. */
   readonly published?: ReadonlyMap<number, number>;
 }

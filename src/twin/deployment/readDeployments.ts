@@ -14,7 +14,7 @@ import type { ServerKnowledge } from '../texts/ServerKnowledge.ts';
 import type { Fact, TextReading } from '../texts/TextReading.ts';
 import { createsCluster } from './assemble/clusters.ts';
 import { deploymentsOf } from './assemble/deploymentsOf.ts';
-import { membersOf } from './assemble/Member.ts';
+import { membersOf, valueOf } from './assemble/Member.ts';
 import { planDeployment } from './assemble/planDeployment.ts';
 import { Settings } from './assemble/Settings.ts';
 import { isCompose } from './compose/ComposeFile.ts';
@@ -135,7 +135,21 @@ function readScripts(files: readonly ReadFile[], deployed: Resolved, project: Pr
     readings.some(({ kind }) => kind === 'commandLine') &&
     !project.used.has(name) &&
     !(isFound && deployed.workloads.length > 0);
-  return joinResolved(files.filter(isScript).map((file) => readCommands(file, project)));
+  const scripts = files.filter(isScript).map((file) => readCommands(file, project));
+  const all = joinResolved(scripts);
+  return all.workloads.length > 1 && scripts.every(startsOnlyFile) ? joinResolved([]) : all;
+}
+
+/** A unit that only starts one cluster node from a given file says nothing about its cluster or its machine. */
+function startsOnlyFile({ workloads }: Resolved): boolean {
+  const [member, other] = workloads.flatMap(membersOf);
+  if (member === undefined || other !== undefined) return member === undefined;
+  const lines = member.variants.flat();
+  const options = lines.filter(({ at }) => at.file === member.process.at.file);
+  return (
+    valueOf(lines, 'cluster-enabled')?.toLowerCase() === 'yes' &&
+    options.every(({ text }) => /^(?:supervised|daemonize|pidfile|logfile) /.test(text))
+  );
 }
 
 /** YAML that is neither a manifest nor a Compose file counts only as the values of a release. */

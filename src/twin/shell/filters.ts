@@ -63,8 +63,11 @@ function grep(syntax: string): Program {
       ['E', 'F', 'P'].filter(has).length > 1;
     // In a line that starts with a directive, an unknown value is taken not to match.
     const isOpen = hasUnknown(text) && (has('o') || /^\S*[\uE000-\uF7FF]/m.test(text));
-    if (!pattern || patterns.includes(null) || !/^[1-9]\d*$/.test(max) || isUnclear || isOpen)
-      return null;
+    if (!pattern || patterns.includes(null) || !/^[1-9]\d*$/.test(max) || isUnclear) return null;
+    if (isOpen) {
+      const isMatch = (line: string): boolean => !hasUnknown(line) && pattern.test(line);
+      return has('q') && !has('v') && linesOf(text).some(isMatch) ? ['', 0] : null;
+    }
     const found = linesOf(text)
       .filter((line) => patterns.some((one) => one?.test(line)) !== has('v'))
       .slice(0, Number(max));

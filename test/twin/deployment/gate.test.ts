@@ -3,9 +3,17 @@ import { expect, it } from 'vitest';
 import { ENGINE_KNOWLEDGE } from '../../../src/cli/check/engineKnowledge.ts';
 import { readDeployments } from '../../../src/twin/deployment/readDeployments.ts';
 
+function read(texts: Readonly<Record<string, string>>) {
+  const files = Object.entries(texts).map(([name, text]) => ({
+    name,
+    text,
+    readings: /\.(?:sh|service)$/.test(name) ? [{ kind: 'commandLine' } as const] : [],
+  }));
+  return readDeployments(files, ENGINE_KNOWLEDGE, {});
+}
+
 async function codesOf(texts: Readonly<Record<string, string>>): Promise<readonly string[]> {
-  const files = Object.entries(texts).map(([name, text]) => ({ name, text, readings: [] }));
-  const { deployments, facts } = await readDeployments(files, ENGINE_KNOWLEDGE, {});
+  const { deployments, facts } = await read(texts);
   const all = [...facts, ...deployments.flatMap(({ plan }) => plan.problems)];
   return [...new Set(all.flatMap(({ code, severity }) => (severity ? [code] : [])))];
 }
@@ -110,6 +118,63 @@ it.each([
     expect(await codesOf({ 'all.yaml': sentinels(probe) })).toEqual(codes);
   },
 );
+
+it.each([
+  ['host-gateway', '', ['unknownMappedHost']],
+  ['host-gateway', "ports: ['6379:6379']", []],
+  ['10.5.0.2', 'networks: { default: { ipv4_address: 10.5.0.2 } }', []],
+])('a master that extra_hosts maps to %s, with %j, gives %j', async (address, key, codes) => {
+  const compose = `services:
+  main:
+    image: redis
+    ${key}
+  second:
+    image: redis
+    command: --replicaof main 6379
+    extra_hosts: ['main:${address}']
+`;
+  expect(await codesOf({ 'compose.yaml': compose })).toEqual(codes);
+});
+
+it.each([
+  ['/data', 'none'],
+  ['/bitnami/redis/data', 'persistent'],
+])('Bitnami’s cluster with its volume at %s has the volume %s', async (path, volume) => {
+  const values = `cluster: { nodes: 6 }\npersistence: { path: ${path} }`;
+  const { deployments } = await read({ 'values.yaml': values });
+  expect(deployments[0]?.deployment.shards[0]?.master.process.storage?.volume).toBe(volume);
+});
+
+it('a cluster whose configuration is missing is not taken for a master without failover', async () => {
+  const text = cluster('')
+    .replace(/^[^]*---/, '')
+    .replace('name: store', 'name: store-cluster');
+  const { deployments } = await read({ 'all.yaml': text });
+  expect(deployments.map(({ plan }) => plan.mode)).toEqual(['cluster']);
+  expect(await codesOf({ 'all.yaml': text })).toEqual(['unknownConf']);
+});
+
+const PORTS = [7_001, 7_002, 7_003];
+const CONFS = Object.fromEntries(
+  PORTS.map((port) => [`${port}/redis.conf`, `port ${port}\ncluster-enabled yes\n`]),
+);
+
+it.each(['/srv', '~'])('a script finds each redis.conf under %s by its folder', async (folder) => {
+  const lines = PORTS.map((port) => `redis-server ${folder}/${port}/redis.conf &\n`);
+  const { deployments } = await read({ ...CONFS, 'start.sh': `#!/bin/sh\n${lines.join('')}` });
+  const [{ shards = [] } = {}, other] = deployments.map(({ deployment }) => deployment);
+  expect(shards.map(({ master }) => master.port)).toEqual(PORTS);
+  expect(other).toBeUndefined();
+});
+
+it('units that each start one node leave the cluster to its configuration files', async () => {
+  const units = PORTS.map((port) => [
+    `${port}.service`,
+    `ExecStart=/bin/redis-server /srv/${port}/redis.conf --supervised systemd\n`,
+  ]);
+  const { deployments, used } = await read({ ...CONFS, ...Object.fromEntries(units) });
+  expect([...deployments, ...used]).toEqual([]);
+});
 
 it('a chart that only cites a supported chart as its source must be rendered', async () => {
   const files = {

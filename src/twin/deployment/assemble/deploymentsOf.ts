@@ -4,7 +4,7 @@ import { baseName, folderOf } from '../../shell/paths.ts';
 import { hasUnknown } from '../../shell/Unknowns.ts';
 import { checkedCount } from '../Project.ts';
 import type { ClientCall, Resolved, Workload } from '../Workload.ts';
-import { clustersOf, createsCluster } from './clusters.ts';
+import { clustersOf, createsCluster, MASTERS_MIN } from './clusters.ts';
 import { membersIn, workloadsIn, type Deployment, type Roles } from './Deployment.ts';
 import { Directory, targetOf } from './Directory.ts';
 import { hasGap, isServer, membersOf, valueOf, type Member } from './Member.ts';
@@ -24,10 +24,13 @@ export function deploymentsOf(
   files: readonly string[],
 ): readonly Deployment[] {
   const members = withCalls(workloads.flatMap(membersOf), calls);
+  // Without its configuration, a workload is taken for a cluster if its name says so.
+  const isNamedCluster = ({ workload: { name, pods } }: Member): boolean =>
+    /cluster/i.test(name) && pods.length >= MASTERS_MIN && members.every(isServer);
   const isNode = (member: Member): boolean =>
     isServer(member) &&
     (member.variants.some((lines) => valueOf(lines, 'cluster-enabled')?.toLowerCase() === 'yes') ||
-      (hasGap(member) && calls.some(createsCluster)));
+      (hasGap(member) && (calls.some(createsCluster) || isNamedCluster(member))));
   const found = [
     ...clustersOf(members.filter(isNode), calls),
     ...replicationsOf(members.filter((one) => !isNode(one))),

@@ -77,6 +77,13 @@ function addressProblem({ from, master, line }: Link): Fact | undefined {
     return problemAt('error', 'tlsMismatch', name, at, params);
   const { host = '', port = null } = line ? addressIn(line) : {};
   const { pod } = master;
+  const address = from.pod.mappedHosts?.get(host);
+  if (address !== undefined && !pod.hostnames.includes(address)) {
+    const isPublished = pod.hasHostNetwork === true || pod.published?.has(port ?? 0) === true;
+    return isPublished || hasUnknown(address)
+      ? undefined
+      : problemAt('warning', 'unknownMappedHost', name, at, { ...params, host, address });
+  }
   // A Service may listen on another port than its pods, but a container's own name leads straight to it.
   const isDirect =
     pod.networks === undefined

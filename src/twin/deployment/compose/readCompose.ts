@@ -116,6 +116,7 @@ function readService(name: string, service: Tree, stack: Stack): Resolved {
     processes,
     machine: isSwarm ? undefined : `docker:${file}`,
     ...networkOf(service),
+    mappedHosts: mappedHosts(service.get('extra_hosts')),
   }));
   const placement = isSwarm ? swarmPlacement(name, service) : NO_RULES;
   service.get('deploy.mode').oneOf('replicated');
@@ -194,6 +195,16 @@ function networksOf(service: Tree): readonly string[] {
     ...service.get('networks').texts(),
   ];
   return service.has('network_mode', 'net') ? [] : stated.length > 0 ? stated : ['default'];
+}
+
+function mappedHosts({ entries, items }: Tree): ReadonlyMap<string, string> {
+  return new Map([
+    ...entries.map(([host, { peek }]) => [host, peek] as const),
+    ...items.map(({ peek }) => {
+      const [, host = '', address = ''] = /^([^:=]*)[:=](.*)/.exec(peek) ?? [];
+      return [host, address.trim()] as const;
+    }),
+  ]);
 }
 
 function publishedPorts(ports: Tree): ReadonlyMap<number, number> {

@@ -58,8 +58,7 @@ export function answer(call: Call, state: ServerState): Status {
 
 /** Answers SENTINEL MASTERS. Only the first field is known, because the others depend on the master's state. */
 export function describeMaster(call: Call): Status {
-  call.write('name\n');
-  unknownResult(call);
+  call.write(`name\n${call.shell.machine.unknowns.value('the other fields')}\n`);
   return 0;
 }
 

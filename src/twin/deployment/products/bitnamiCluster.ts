@@ -1,5 +1,7 @@
 /** Bitnami's redis-cluster and valkey-cluster charts. Source: their templates, at 13.0.5 and 3.0.25. */
-import type { Resolved, Size } from '../Workload.ts';
+import { pathInside } from '../../shell/paths.ts';
+import { valueOf } from '../assemble/Member.ts';
+import type { Line, Resolved, Size, Storage } from '../Workload.ts';
 import { setKeys } from '../yaml/setKeys.ts';
 import type { Tree } from '../yaml/Tree.ts';
 import {
@@ -33,6 +35,16 @@ function appendonlyOf(key: Tree, name: 'redis' | 'valkey'): string {
   return isRemoved(key) ? '<nil>' : text.replace(/^true$/, 'yes').replace(/^false$/, 'no');
 }
 
+/** The chart mounts its volume at `path`, but does not point the server's `dir` at it. */
+function storageOf(key: Tree, lines: readonly Line[], name: 'redis' | 'valkey'): Storage {
+  const usual = `/bitnami/${name}/data`;
+  const path = key.get('path');
+  const mounted = (path.peek || usual).replace(/\/$/, '');
+  return mounted !== usual && pathInside(mounted, valueOf(lines, 'dir') ?? usual) === null
+    ? { at: path.at, volume: 'none', persist: () => setKeys([[path, usual]]) }
+    : claimUnlessOff(key.get('enabled'));
+}
+
 export function bitnamiCluster(release: Release, name: 'redis' | 'valkey'): Resolved {
   const { values } = release;
   const product = new Product(`bitnami/${name}-cluster`, release, {
@@ -62,7 +74,7 @@ export function bitnamiCluster(release: Release, name: 'redis' | 'valkey'): Reso
   );
   const node = {
     ...withLifecycle(product, server, LIFECYCLES.bitnamiCluster, bitnamiKeys(block)),
-    storage: claimUnlessOff(values.get('persistence.enabled')),
+    storage: storageOf(values.get('persistence'), lines, name),
   };
   const labels = bitnamiLabels(release, `${name}-cluster`, block);
   const set = {
