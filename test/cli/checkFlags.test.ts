@@ -209,7 +209,7 @@ test.each([
 });
 
 test('the default report of 40 findings fits on a screen, and --verbose lists them all', async () => {
-  const keys = Array.from({ length: 39 }, (_, at) => `misspelt${at}: true\n`);
+  const keys = Array.from({ length: 38 }, (_, at) => `misspelt${at}: true\n`);
   const values = `architecture: standalone\ncommonConfiguration: min-replicas-to-write 1\n${keys.join('')}`;
 
   const report = await runCheck([folderOf({ 'redis-values.yaml': values })], {});
