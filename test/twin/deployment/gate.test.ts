@@ -162,8 +162,8 @@ const CONFS = Object.fromEntries(
 it.each(['/srv', '~'])('a script finds each redis.conf under %s by its folder', async (folder) => {
   const lines = PORTS.map((port) => `redis-server ${folder}/${port}/redis.conf &\n`);
   const { deployments } = await read({ ...CONFS, 'start.sh': `#!/bin/sh\n${lines.join('')}` });
-  const [{ shards = [] } = {}, other] = deployments.map(({ deployment }) => deployment);
-  expect(shards.map(({ master }) => master.port)).toEqual(PORTS);
+  const [first, other] = deployments.map(({ deployment }) => deployment);
+  expect(first?.shards.map(({ master }) => master.port)).toEqual(PORTS);
   expect(other).toBeUndefined();
 });
 

@@ -101,7 +101,8 @@ function programIn(
     const isOtherPort = port !== null && port !== (target.port ?? port);
     if (isLocal === null || (isLocal && isOtherPort)) return unknownResult(call);
     if (!isLocal) others.add(command);
-    else if (isSentinel(target) && /^sentinel master/.test(command)) return describeMaster(call);
+    else if (isSentinel(target) && command.startsWith('sentinel master'))
+      return describeMaster(call);
     return answer(call, isLocal ? state : 'master');
   };
 }
