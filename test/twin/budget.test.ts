@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { ENGINE_KNOWLEDGE } from '../../src/cli/check/engineKnowledge.ts';
 import { redact } from '../../src/formats/redact.ts';
 import { Budget } from '../../src/twin/deployment/Budget.ts';
+import { optionLines } from '../../src/twin/deployment/container/serverLines.ts';
 import { readDeployments } from '../../src/twin/deployment/readDeployments.ts';
 import { gather, NOTHING } from '../../src/twin/texts/gather.ts';
 import { readTexts } from '../../src/twin/texts/readTexts.ts';
@@ -65,4 +66,10 @@ test('the end of a very long line is hidden', () => {
   expect(redact(`user app on${' ~key'.repeat(2_000)} >Zq7wxy`)).toMatch(
     /^user app on( ~key)+ \*{3}$/,
   );
+});
+
+test('an option with very many words is joined in linear time', () => {
+  const words = ['--bind', ...Array.from({ length: 200_000 }, () => 'a')];
+  const [line] = optionLines(words, { file: 'a.sh', line: 1 });
+  expect(line?.text).toBe(`bind${' a'.repeat(200_000)}`);
 });

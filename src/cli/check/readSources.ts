@@ -52,14 +52,8 @@ export async function readSources(
       if (!folders.has(name)) outside.push(fact('noteOutside', { name }));
       return edited.get(name) ?? readReferenced(name, folders);
     };
-    const options = {
-      open,
-      secrets,
-      budget: left,
-      ...(profiles && { profiles }),
-      ...(chart && { chart }),
-    };
-    const read = await readDeployments(files, ENGINE_KNOWLEDGE, options);
+    const options = { open, secrets, ...(profiles && { profiles }), ...(chart && { chart }) };
+    const read = await readDeployments(files, ENGINE_KNOWLEDGE, { ...options, budget: left });
     return { ...read, facts: [...read.facts, ...outside] };
   };
   const read = await readAgain(new Map(), budget).catch((thrown: unknown) => {
@@ -89,12 +83,21 @@ export async function readSources(
   if (texts.length > 1)
     sources.assumptions.push(fact('assumeOneDeployment', { names: listNames(texts) }));
   for (const file of all) if (!isUnderstood(file)) skipped.set(file.name, 'noteSkipped');
-  const unused = [...skipped].filter(([name]) => !read.used.has(name));
+  noteSkipped(
+    [...skipped].filter(([name]) => !read.used.has(name)),
+    sources,
+  );
+  return { ...read, all, readAgain };
+}
+
+function noteSkipped(
+  unused: readonly (readonly [name: string, code: string])[],
+  sources: Sources,
+): void {
   for (const code of new Set(unused.map(([, reason]) => reason))) {
     const names = unused.flatMap(([name, reason]) => (reason === code ? [name] : []));
     sources.notes.push(fact(code, { names: listNames(names) }));
   }
-  return { ...read, all, readAgain };
 }
 
 /** Returns an empty string if no file is a chart or can be its values. */

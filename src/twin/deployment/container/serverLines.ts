@@ -62,14 +62,14 @@ export function optionLines(
   at: Place,
   placeOf: (word: string) => Place | undefined = () => undefined,
 ): readonly Line[] {
-  const lines: Line[] = [];
+  const options: { readonly parts: string[]; readonly at: Place }[] = [];
   for (const word of words.filter((one) => one !== '-')) {
-    const last = lines.at(-1);
+    const last = options.at(-1)?.parts;
     if (word.startsWith('--') || last === undefined)
-      lines.push({ text: word.replace(/^--/, ''), at: placeOf(word) ?? at });
-    else lines[lines.length - 1] = { ...last, text: `${last.text} ${quoteValue(last.text, word)}` };
+      options.push({ parts: [word.replace(/^--/, '')], at: placeOf(word) ?? at });
+    else last.push(last.length === 1 ? quoteValue(last[0] ?? '', word) : quoteArgument(word));
   }
-  return lines;
+  return options.map(({ parts, at: place }) => ({ text: parts.join(' '), at: place }));
 }
 
 /** The server splits a single argument of a directive that takes several, as in `--save "60 1"`. */
