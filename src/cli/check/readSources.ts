@@ -62,22 +62,8 @@ export async function readSources(
   const loose = new Map(all.map((file) => [file.name, looseReadings(file, read)]));
   const isUnderstood = ({ name }: ReadFile): boolean =>
     read.used.has(name) || Boolean(loose.get(name)?.length);
-  for (const [path, files] of byPath) {
-    if (files.some(isUnderstood)) continue;
-    const [only] = files.filter(({ isFound }) => !isFound);
-    const start =
-      only === undefined
-        ? `no file in ${path} was recognized`
-        : `${only.name} is not a text that describes a deployment`;
-    const reasons = read.facts.filter(
-      ({ file = '' }) => only?.name === file || pathInside(joinPath('', path), file) !== null,
-    );
-    const expected = `${EXPECTED}. ${chartAdvice(files)}`.trim();
-    // These reasons name what was recognized, which the usual first sentence would contradict.
-    const isNamed = reasons.some(({ code }) => /^unknown(?:Release|ApiVersion)$/.test(code));
-    const first = isNamed ? `nothing in ${only?.name ?? path} could be checked` : start;
-    throw new InputError(`${first}. ${reasons.length === 0 ? expected : reasonsText(reasons, t)}`);
-  }
+  for (const [path, files] of byPath)
+    if (!files.some(isUnderstood)) throw notUnderstood(path, files, read.facts, t);
   for (const [name, readings] of loose) sources.add(name, readings);
   const texts = [...loose].flatMap(([name, { length }]) => (length > 0 ? [name] : []));
   if (texts.length > 1)
@@ -88,6 +74,27 @@ export async function readSources(
     sources,
   );
   return { ...read, all, readAgain };
+}
+
+function notUnderstood(
+  path: string,
+  files: readonly ReadFile[],
+  facts: readonly Fact[],
+  t: T,
+): InputError {
+  const [only] = files.filter(({ isFound }) => !isFound);
+  const start =
+    only === undefined
+      ? `no file in ${path} was recognized`
+      : `${only.name} is not a text that describes a deployment`;
+  const reasons = facts.filter(
+    ({ file = '' }) => only?.name === file || pathInside(joinPath('', path), file) !== null,
+  );
+  const expected = `${EXPECTED}. ${chartAdvice(files)}`.trim();
+  // These reasons name what was recognized, which the usual first sentence would contradict.
+  const isNamed = reasons.some(({ code }) => /^unknown(?:Release|ApiVersion)$/.test(code));
+  const first = isNamed ? `nothing in ${only?.name ?? path} could be checked` : start;
+  return new InputError(`${first}. ${reasons.length === 0 ? expected : reasonsText(reasons, t)}`);
 }
 
 function noteSkipped(
