@@ -2,6 +2,7 @@
 import { CLAIM_METRICS, type ClaimMetric } from '../analysis/claims/claimMetrics.ts';
 import type { RunFacts } from '../protocol/claims/RunFacts.ts';
 import type { ClaimMetricName } from '../protocol/claims/metricNames.table.ts';
+import { claimMetricNamed } from '../formats/lessons/metricAliases.ts';
 import { placeholdersIn, REPLY } from '../formats/lessons/placeholders.ts';
 import type { LocalizedText } from '../protocol/LocalizedText.ts';
 
@@ -20,9 +21,10 @@ export function formatStep(
 ): string {
   return text[language].replaceAll(/\{(\w+)\}/g, (_, name: string) => {
     if (name === REPLY) return lastReply(facts);
-    const figure = CLAIM_METRICS[name as ClaimMetricName] as ClaimMetric | undefined;
-    const value = figure?.read(facts) ?? null;
-    return figure === undefined || value === null ? '–' : format(value, figure.unit);
+    const known = claimMetricNamed(name);
+    const metric: ClaimMetric | undefined = known && CLAIM_METRICS[known];
+    const value = metric?.read(facts) ?? null;
+    return metric === undefined || value === null ? '–' : format(value, metric.unit);
   });
 }
 
@@ -37,7 +39,7 @@ function lastReply({ replies }: RunFacts): string {
  * none of them varies.
  */
 export function spreadIn(sentence: string, runs: readonly RunFacts[], format: FormatMetric) {
-  for (const name of ['elapsed', ...placeholdersIn(sentence)].toReversed()) {
+  for (const name of ['elapsedS', ...placeholdersIn(sentence)].toReversed()) {
     if (name === REPLY) return null;
     const metric = name as ClaimMetricName;
     const { read, unit }: ClaimMetric = CLAIM_METRICS[metric];

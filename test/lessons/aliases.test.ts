@@ -1,5 +1,19 @@
 /** Tests that a lesson file accepts both the current and the original field names. */
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { CLAIM_METRICS } from '../../src/analysis/claims/claimMetrics.ts';
+import { contentIdOf } from '../../src/formats/lessons/contentIdOf.ts';
+import type { Lesson } from '../../src/formats/lessons/Lesson.ts';
+import { placeholdersIn } from '../../src/formats/lessons/placeholders.ts';
+import {
+  METRIC_NAMES,
+  METRICS,
+  STANDARD_METRIC_NAMES,
+} from '../../src/formats/questions/metrics.ts';
+import {
+  OLDER_METRIC_NAMES,
+  type ClaimMetricName,
+} from '../../src/protocol/claims/metricNames.table.ts';
 import { readLesson } from '../../src/formats/lessons/readLesson.ts';
 import { LESSONS } from '../../src/lessons/courses.ts';
 import { withStandardNames } from '../support/withStandardNames.ts';
@@ -18,7 +32,7 @@ test.each(LESSONS)('$name reads the same with the standard names', (lesson) => {
     .replaceAll('"actions":', '"acts":')
     .replaceAll('"commands":', '"does":')
     .replaceAll('"unjoined":', '"strangers":');
-  const standard = withStandardNames(original).replaceAll('"figure":', '"metric":');
+  const standard = withStandardNames(original);
 
   expect(readLesson(standard)).toEqual({ script: [], ...lesson });
   expect(readLesson(standard)).toEqual(readLesson(original));
@@ -66,7 +80,7 @@ test('a nested metric is renamed, and a file of version 1 is migrated with eithe
   const waits = { all: [{ any: [{ not: { metric: 'atRisk', atMost: 0 } }] }] };
 
   expect(readStep({ waits })).toHaveProperty('steps.0.waits', {
-    all: [{ any: [{ not: { figure: 'unreplicated', atMost: 0 } }] }],
+    all: [{ any: [{ not: { metric: 'unreplicatedWrites', atMost: 0 } }] }],
   });
 });
 
@@ -79,4 +93,52 @@ test.each([
   [{ waits: { metric: 'outgae' } }, 'there is no metric outgae, did you mean outage?'],
 ])('%j is rejected', (step, text) => {
   expect(readStep(step)).toContain(text);
+});
+
+test.each([
+  [
+    { metric: 'outage', atMost: 1_100_000 },
+    { metric: 'lastFailoverOutageS', atMost: 1.1 },
+  ],
+  [
+    { figure: 'downtime', atLeast: 0.5 },
+    { metric: 'longestOutageS', atLeast: 0.000_000_5 },
+  ],
+  [
+    { metric: 'latency', atLeast: 250 },
+    { metric: 'medianLatencyMs', atLeast: 0.25 },
+  ],
+  [
+    { metric: 'replaced', atLeast: 2 },
+    { metric: 'completedFailovers', atLeast: 2 },
+  ],
+])('%j means %j, and both have one content ID', (older, standard) => {
+  const [one, other] = [older, standard].map((waits) => readStep({ waits }) as Lesson);
+
+  expect(one?.steps[0]?.waits).toEqual(standard);
+  expect(one && contentIdOf(one)).toBe(other && contentIdOf(other));
+});
+
+test('a placeholder may have either name of a metric', () => {
+  expect(readStep({ text: '{outage} {lastFailoverOutageS}' })).toHaveProperty('name');
+  expect(placeholdersIn('{outage} {longestOutageS} {reply}')).toEqual([
+    'lastFailoverOutageS',
+    'longestOutageS',
+    'reply',
+  ]);
+});
+
+test('a name that lessons and experiments share has one unit, and the reference lists every name', () => {
+  const [lessons = '', experiments = ''] = ['lesson-metrics', 'experiment-results'].map((page) =>
+    readFileSync(`docs/reference/${page}.md`, 'utf8'),
+  );
+  for (const [name, older] of Object.entries(OLDER_METRIC_NAMES))
+    expect(lessons).toContain(`| \`${name}\` | \`${older}\` |`);
+  for (const key of METRIC_NAMES) {
+    const name = STANDARD_METRIC_NAMES[key];
+    const { unit } = METRICS[key];
+    expect(experiments).toContain(`| \`${name}\` |`);
+    if (name in CLAIM_METRICS)
+      expect(CLAIM_METRICS[name as ClaimMetricName].unit).toBe(unit === 'runs' ? 'count' : unit);
+  }
 });

@@ -56,11 +56,14 @@ test(
     const { figure, correctOptions, refusingAt } = await play(GOSSIP);
 
     expect(correctOptions(1, 2)).toEqual(['over four times']);
-    expect(figure('heartbeats', 2) / figure('heartbeats', 1)).toBeGreaterThan(4);
+    expect(figure('heartbeatsPerSecond', 2) / figure('heartbeatsPerSecond', 1)).toBeGreaterThan(4);
     // A heartbeat has a header of 2256 bytes and 100 gossip entries of 104 bytes each.
-    expect(figure('heartbeat', 1)).toBe(2_256 + 100 * 104);
-    expect(figure('gossip', 1)).toBeCloseTo((figure('heartbeats', 1) * 12_656) / 1_000, -1);
-    expect(figure('quorum', 7)).toBe(251);
+    expect(figure('heartbeatBytes', 1)).toBe(2_256 + 100 * 104);
+    expect(figure('heartbeatBytesPerNodePerSecond', 1)).toBeCloseTo(
+      (figure('heartbeatsPerSecond', 1) * 12_656) / 1_000,
+      -1,
+    );
+    expect(figure('failureReportsNeeded', 7)).toBe(251);
     expect(correctOptions(5, 8)).toEqual(['within 0.1 s']);
     expect([refusingAt(8), refusingAt(10)]).toEqual([999, 0]);
   },
@@ -76,9 +79,9 @@ test(
     expect(asked).toHaveLength(40);
     expect((asked.at(-1)?.atUs ?? NaN) - (asked[10]?.atUs ?? NaN)).toBeLessThan(2_500_000);
     expect(new Set(asked.map(({ facts }) => facts['epoch'])).size).toBeLessThan(40);
-    expect(figure('waiting', 4)).toBeGreaterThan(0);
-    expect(figure('waiting', 4) + figure('replaced', 4)).toBe(40);
-    expect(figure('rate', 5)).toBe(0);
+    expect(figure('pendingFailovers', 4)).toBeGreaterThan(0);
+    expect(figure('pendingFailovers', 4) + figure('completedFailovers', 4)).toBe(40);
+    expect(figure('commandsPerSecond', 5)).toBe(0);
     expect(correctOptions(1, 7)).toEqual(['in over a minute']);
     expect([refusingAt(5), refusingAt(7)]).toEqual([160, 0]);
   },

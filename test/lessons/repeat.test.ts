@@ -32,7 +32,9 @@ test('a prediction can be rerun with another seed, and the user can return to th
   expect(other).toMatchObject({ at: ELECTED, phase: 'told', first: own.facts });
   expect(other.facts.setup).toEqual({ ...own.facts.setup, seed: 43 });
   expect(correctOptionOf(other, other.facts)).toBe(correctOptionOf(own, own.facts));
-  expect(CLAIM_METRICS.vote.read(other.facts)).not.toBe(CLAIM_METRICS.vote.read(own.facts));
+  expect(CLAIM_METRICS.electionTimeS.read(other.facts)).not.toBe(
+    CLAIM_METRICS.electionTimeS.read(own.facts),
+  );
   expect(bench.bench.host.session?.run.nowUs).toBe(other.facts.summary.nowUs);
   // The replay runs from the prediction to its outcome, faster than the first time.
   const shown = bench.played.at(-1) ?? [];

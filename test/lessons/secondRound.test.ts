@@ -24,8 +24,8 @@ const ASKED: readonly Step[] = [
     prediction: {
       question: text,
       options: [
-        { text, isTrue: { figure: 'served', atLeast: 3 } },
-        { text, isTrue: { figure: 'served', atMost: 2 } },
+        { text, isTrue: { metric: 'shardsWithLastCommandOk', atLeast: 3 } },
+        { text, isTrue: { metric: 'shardsWithLastCommandOk', atMost: 2 } },
       ],
     },
   },
@@ -37,8 +37,8 @@ const LESSON: Lesson = {
   world: {},
   opensAtS: 3,
   steps: [{ text }, ...ASKED, ...ASKED, ...ASKED],
-  goal: { figure: 'served', atLeast: 3 },
-  idle: { figure: 'served', atLeast: 3 },
+  goal: { metric: 'shardsWithLastCommandOk', atLeast: 3 },
+  idle: { metric: 'shardsWithLastCommandOk', atLeast: 3 },
 };
 const [RIGHT, WRONG] = [0, 1];
 

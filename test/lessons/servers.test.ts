@@ -23,7 +23,12 @@ const kindsIn = ({ events }: Pick<RunFacts, 'events'>) => events.map(({ kind }) 
 
 test('Valkey elects sooner than Redis, and keeps the data of a master that returns empty', async () => {
   const { at, later } = await solved(SAME_FAILURE);
-  const { outage, delay, silence, timeout } = CLAIM_METRICS;
+  const {
+    lastFailoverOutageS: outage,
+    electionDelayS: delay,
+    detectionTimeS: silence,
+    nodeTimeoutS: timeout,
+  } = CLAIM_METRICS;
   const [redis, valkey] = [at(2), at(4)];
 
   expect([2, 4, 6, 8].map((step) => at(step).setup.server)).toEqual([
@@ -34,7 +39,7 @@ test('Valkey elects sooner than Redis, and keeps the data of a master that retur
   ]);
   for (const facts of [redis, valkey])
     expect(silence.read(facts)).toBeGreaterThanOrEqual(timeout.read(facts));
-  expect(delay.read(redis)).toBeGreaterThanOrEqual(500_000);
+  expect(delay.read(redis)).toBeGreaterThanOrEqual(0.5);
   expect(delay.read(valkey)).toBe(0);
   expect(outage.read(valkey)).toBeLessThan(outage.read(redis) as number);
   expect(kindsIn(at(6))).not.toContain('failover.started');

@@ -45,7 +45,7 @@ test.each<[string, number, Partial<Step>]>([
   ['payment', 1, { waits: { reply: 'A', like: '0' } }],
   ['payment', 2, { waits: { event: 'role.replica', node: 'A' } }],
   ['payment', 4, { waits: { reply: 'A/1', like: '(integer) 1' } }],
-  ['cut-off', 7, { waits: { figure: 'lost', atLeast: 1 }, waitsS: 22 }],
+  ['cut-off', 7, { waits: { metric: 'lostWrites', atLeast: 1 }, waitsS: 22 }],
 ])('%s keeps its content at number %i after a step was added', (name, number, step) => {
   const lesson = named(name);
   expect(lesson.steps[indexOfStep(lesson, number)]).toMatchObject(step);

@@ -6,7 +6,7 @@ import { readLesson } from '../../src/formats/lessons/readLesson.ts';
 import { setupsOf } from '../../src/formats/lessons/setupOf.ts';
 import { numberOfStep, indexOfStep } from '../../src/lessons/stepNumbers.ts';
 import { readLessonAddress, type LessonAddress } from '../../src/store/lesson/lessonAddress.ts';
-import { withStandardNames } from '../support/withStandardNames.ts';
+import { parseWithStandardMetrics, withStandardNames } from '../support/withStandardNames.ts';
 import { LessonBench } from '../support/LessonBench.ts';
 import { readKept } from './keptRuns.ts';
 
@@ -20,13 +20,13 @@ const ADDRESSES = JSON.parse(readKept('52e80f5d/lessonAddresses.json')) as reado
 test.each(FILES)('a lesson file opens completely: $name', (lesson) => {
   const text = JSON.stringify(lesson);
   const renamed = withStandardNames(text);
-  const migrated = JSON.parse(renamed.replaceAll('"atRisk"', '"unreplicated"')) as Lesson;
+  const migrated = parseWithStandardMetrics(renamed.replaceAll('"atRisk"', '"unreplicated"'));
 
   expect(readLesson(text)).toEqual({ script: [], ...migrated });
   expect(readLesson(JSON.stringify({ ...lesson, version: 2 }))).toEqual({
     script: [],
     version: 2,
-    ...JSON.parse(renamed),
+    ...parseWithStandardMetrics(renamed),
   });
   for (const [, setup] of setupsOf(migrated)) expect(setup).not.toHaveProperty('settled');
 });
@@ -42,7 +42,7 @@ test('`atRisk` keeps its meaning in a file without a version, and has the presen
     options?.map(({ isTrue }) => isTrue),
   );
   expect(predictionOf({ version: 2 })).toEqual(
-    (JSON.parse(withStandardNames(JSON.stringify(stored))) as Lesson).steps[0]?.prediction,
+    parseWithStandardMetrics(withStandardNames(JSON.stringify(stored))).steps[0]?.prediction,
   );
   expect(readLesson(JSON.stringify({ ...stored, version: 3 }))).toMatch(/^version must be 1 or 2/);
 });

@@ -3,6 +3,7 @@
  * computed from the simulation run.
  */
 import { SLOT_COUNT } from '../../base/slotCount.ts';
+import { SECOND_US } from '../../base/timeUnits.ts';
 import type { ClusterFailover, FailoverPhases } from '../../protocol/Summary.ts';
 import type { TraceEvent, TraceKind } from '../../protocol/Trace.ts';
 import type { RunFacts } from '../../protocol/claims/RunFacts.ts';
@@ -11,8 +12,7 @@ import { lengthUs, outageDuringUs, outcomeOf, recoveryUs } from '../outcome.ts';
 import { changedDefault } from '../../formats/settings/serverFacts.ts';
 
 export interface ClaimMetric {
-  /** The metric's unit. `us` means a duration in microseconds. */
-  readonly unit: 'us' | 'count' | 'bytes';
+  readonly unit: 's' | 'ms' | 'count' | 'bytes';
   /** Returns null while the value is unknown. */
   readonly read: (facts: RunFacts) => number | null;
 }
@@ -21,68 +21,59 @@ const BACKLOG = 'repl-backlog-size';
 
 export const CLAIM_METRICS = {
   /** The configured failure detection timeout. */
-  timeout: { unit: 'us', read: timeoutUs },
+  nodeTimeoutS: seconds(timeoutUs),
   /** The client outage during the last failover. */
-  outage: {
-    unit: 'us',
-    read: (facts) => {
-      const failover = lastFailover(facts);
-      return failover && outageDuringUs(facts.summary, failover);
-    },
-  },
+  lastFailoverOutageS: seconds((facts) => {
+    const failover = lastFailover(facts);
+    return failover && outageDuringUs(facts.summary, failover);
+  }),
   /** Time from the fault until a node first suspected that the master had failed. */
-  silence: { unit: 'us', read: silenceUs },
+  detectionTimeS: seconds(silenceUs),
   /**
    * Recovery time after failure detection. It starts when the first node suspects the master, and
    * ends with the first acknowledged write after the failover.
    */
-  rest: {
-    unit: 'us',
-    read: (facts) => {
-      const failover = lastFailover(facts);
-      const totalUs = failover && recoveryUs(failover);
-      const silentUs = silenceUs(facts);
-      return totalUs === null || silentUs === null ? null : totalUs - silentUs;
-    },
-  },
+  recoveryAfterDetectionS: seconds((facts) => {
+    const failover = lastFailover(facts);
+    const totalUs = failover && recoveryUs(failover);
+    const silentUs = silenceUs(facts);
+    return totalUs === null || silentUs === null ? null : totalUs - silentUs;
+  }),
   /** The delay of the most recently scheduled election. */
-  delay: { unit: 'us', read: (facts) => inUs(factOf(facts, 'failover.scheduled', 'delayMs')) },
-  votes: { unit: 'count', read: (facts) => lastFailover(facts)?.votes ?? null },
+  electionDelayS: seconds((facts) => inUs(factOf(facts, 'failover.scheduled', 'delayMs'))),
+  electionVotes: { unit: 'count', read: (facts) => lastFailover(facts)?.votes ?? null },
   /** Time from the vote request to winning a majority. */
-  vote: {
-    unit: 'us',
-    read: (facts) => {
-      const won = lastEvent(facts, 'failover.won');
-      const started = won && lastEvent(facts, 'failover.started', won.node);
-      return won && started ? won.atUs - started.atUs : null;
-    },
-  },
+  electionTimeS: seconds((facts) => {
+    const won = lastEvent(facts, 'failover.won');
+    const started = won && lastEvent(facts, 'failover.started', won.node);
+    return won && started ? won.atUs - started.atUs : null;
+  }),
   /** Number of failovers that ended with a new master. */
-  replaced: {
+  completedFailovers: {
     unit: 'count',
     read: ({ summary }) => summary.failovers.filter(({ outcome }) => outcome === 'won').length,
   },
   /** Number of failed masters that have not been replaced yet. */
-  waiting: {
+  pendingFailovers: {
     unit: 'count',
     read: ({ summary }) => summary.failovers.filter(({ outcome }) => outcome === 'running').length,
   },
   /** Number of masters that must report a node as PFAIL before it is marked FAIL. */
-  quorum: { unit: 'count', read: (facts) => clusterFailover(facts)?.reportsNeeded ?? null },
-  /** Time since the master of the last failover was first marked FAIL. */
-  sinceFail: {
-    unit: 'us',
-    read: (facts) => {
-      const failAtUs = clusterFailover(facts)?.failAtUs ?? -1;
-      return failAtUs < 0 ? null : facts.summary.nowUs - failAtUs;
-    },
+  failureReportsNeeded: {
+    unit: 'count',
+    read: (facts) => clusterFailover(facts)?.reportsNeeded ?? null,
   },
+  /** Time since the master of the last failover was first marked FAIL. */
+  timeSinceFailS: seconds((facts) => {
+    const failAtUs = clusterFailover(facts)?.failAtUs ?? -1;
+    return failAtUs < 0 ? null : facts.summary.nowUs - failAtUs;
+  }),
   /** PINGs and PONGs per second across all nodes, averaged over the run. */
-  heartbeats: { unit: 'count', read: heartbeatsPerSecond },
+  heartbeatsPerSecond: { unit: 'count', read: heartbeatsPerSecond },
   /** Size in bytes of one cluster bus heartbeat (PING or PONG). */
-  heartbeat: { unit: 'bytes', read: ({ summary }) => summary.bus?.heartbeatBytes ?? null },
+  heartbeatBytes: { unit: 'bytes', read: ({ summary }) => summary.bus?.heartbeatBytes ?? null },
   /** Heartbeat bytes per node per second. */
-  gossip: {
+  heartbeatBytesPerNodePerSecond: {
     unit: 'bytes',
     read: (facts) => {
       const { bus, nodes } = facts.summary;
@@ -93,35 +84,38 @@ export const CLAIM_METRICS = {
     },
   },
   /** Number of shards whose last client command succeeded. */
-  served: {
+  shardsWithLastCommandOk: {
     unit: 'count',
     read: ({ summary }) => summary.clients.shardOk.filter((ok) => ok === 1).length,
   },
   /** Number of shards whose last client command failed. */
-  unserved: {
+  shardsWithLastCommandFailed: {
     unit: 'count',
     read: ({ summary }) => summary.clients.shardOk.filter((ok) => ok === 0).length,
   },
   /** Slots per master when the 16384 slots are divided evenly. */
-  share: { unit: 'count', read: ({ setup }) => Math.floor(SLOT_COUNT / Math.max(1, setup.shards)) },
+  slotsPerMaster: {
+    unit: 'count',
+    read: ({ setup }) => Math.floor(SLOT_COUNT / Math.max(1, setup.shards)),
+  },
   /** Bytes sent in the last partial resync. */
-  bytes: { unit: 'bytes', read: (facts) => factOf(facts, 'repl.continue', 'bytes') },
+  partialResyncBytes: { unit: 'bytes', read: (facts) => factOf(facts, 'repl.continue', 'bytes') },
   /** The offset in the last PSYNC request. */
-  offset: { unit: 'count', read: (facts) => factOf(facts, 'repl.psyncSent', 'offset') },
-  backlog: {
+  psyncOffset: { unit: 'count', read: (facts) => factOf(facts, 'repl.psyncSent', 'offset') },
+  backlogBytes: {
     unit: 'bytes',
     read: ({ setup: { config, server } }) =>
       sizeOf(config[BACKLOG] ?? changedDefault(server, BACKLOG) ?? '1mb'),
   },
   /** Successful client commands in the last full second. */
-  rate: { unit: 'count', read: ({ summary }) => summary.clients.okPerSecond },
+  commandsPerSecond: { unit: 'count', read: ({ summary }) => summary.clients.okPerSecond },
   /** Number of running operator jobs, such as `redis-cli --cluster reshard`. */
-  programs: {
+  runningOperatorJobs: {
     unit: 'count',
     read: ({ summary }) => summary.operators.filter(({ state }) => state !== 'ended').length,
   },
   /** Number of slots that the most recent slot migration job has yet to migrate. */
-  left: {
+  slotsLeftToMigrate: {
     unit: 'count',
     read: ({ summary }) => {
       const program = summary.operators.findLast(({ transfers }) => transfers.length > 0);
@@ -131,29 +125,29 @@ export const CLAIM_METRICS = {
     },
   },
   /** Numbers of client commands that succeeded and that were redirected. */
-  ok: { unit: 'count', read: ({ summary }) => summary.clients.ok },
-  moved: { unit: 'count', read: ({ summary }) => summary.clients.moved },
-  asked: { unit: 'count', read: ({ summary }) => summary.clients.ask },
-  stale: { unit: 'count', read: ({ summary }) => summary.ledger.staleReads },
-  latency: { unit: 'us', read: ({ summary }) => summary.clients.latencyP50Us },
+  successfulCommands: { unit: 'count', read: ({ summary }) => summary.clients.ok },
+  movedRedirects: { unit: 'count', read: ({ summary }) => summary.clients.moved },
+  askRedirects: { unit: 'count', read: ({ summary }) => summary.clients.ask },
+  staleReads: { unit: 'count', read: ({ summary }) => summary.ledger.staleReads },
+  medianLatencyMs: { unit: 'ms', read: ({ summary }) => summary.clients.latencyP50Us / 1_000 },
   /** Time from the first failed client command to the next successful one. */
-  waited: { unit: 'us', read: (facts) => inUs(factOf(facts, 'client.recovered', 'outageMs')) },
+  clientRecoveryS: seconds((facts) => inUs(factOf(facts, 'client.recovered', 'outageMs'))),
   /** Number of slots in migration. */
-  open: { unit: 'count', read: ({ summary }) => summary.openSlots.length },
+  migratingSlots: { unit: 'count', read: ({ summary }) => summary.openSlots.length },
   /** Time since the lesson was opened. */
-  elapsed: { unit: 'us', read: ({ summary, sinceUs }) => summary.nowUs - sinceUs },
+  elapsedS: seconds(({ summary, sinceUs }) => summary.nowUs - sinceUs),
   /**
    * Number of acknowledged writes that are at risk of being lost, or that have not been replicated
    * within one second.
    */
-  unreplicated: { unit: 'count', read: ({ summary }) => summary.unreplicated },
-  atRisk: { unit: 'count', read: ({ summary }) => summary.ledger.atRisk },
-  lost: { unit: 'count', read: ({ summary }) => summary.ledger.lost },
+  unreplicatedWrites: { unit: 'count', read: ({ summary }) => summary.unreplicated },
+  writesAtRisk: { unit: 'count', read: ({ summary }) => summary.ledger.atRisk },
+  lostWrites: { unit: 'count', read: ({ summary }) => summary.ledger.lost },
   /** Number of keys that the nodes have evicted. */
-  evicted: { unit: 'count', read: ({ summary }) => summary.evictedKeys ?? 0 },
-  acked: { unit: 'count', read: ({ summary }) => summary.ledger.acked },
+  evictedKeys: { unit: 'count', read: ({ summary }) => summary.evictedKeys ?? 0 },
+  acknowledgedWrites: { unit: 'count', read: ({ summary }) => summary.ledger.acked },
   /** Number of shards that would reject a write now, or whose clients are in an outage. */
-  unavailable: {
+  unavailableShards: {
     unit: 'count',
     read: ({ summary: { availability } }) => {
       const ongoing = availability.outages.filter(({ isOver }) => !isOver);
@@ -161,17 +155,14 @@ export const CLAIM_METRICS = {
     },
   },
   /** The longest outage that was in progress when the lesson opened, or that began later. */
-  downtime: {
-    unit: 'us',
-    read: ({ summary, sinceUs }) => lengthUs(outcomeOf(summary, sinceUs).outage),
-  },
+  longestOutageS: seconds(({ summary, sinceUs }) => lengthUs(outcomeOf(summary, sinceUs).outage)),
   /** Number of failovers since the lesson opened that replaced a master that was still alive. */
-  unnecessary: {
+  unnecessaryFailovers: {
     unit: 'count',
     read: ({ summary, sinceUs }) => outcomeOf(summary, sinceUs).unnecessaryFailovers.length,
   },
   /** Number of replicas that are in sync. Only those of the first forty masters are counted. */
-  online: {
+  replicasInSync: {
     unit: 'count',
     read: ({ summary }) => {
       const synced = summary.streams.flatMap(({ replicas }) =>
@@ -181,13 +172,23 @@ export const CLAIM_METRICS = {
     },
   },
   /** Number of running masters that could not be failed over if they went down now. */
-  exposed: {
+  mastersWithoutFailover: {
     unit: 'count',
     read: ({ summary }) => new Set(summary.exposed.flatMap(({ masters }) => masters)).size,
   },
   /** Number of unsafe states, such as two masters for the same keys (see `Hazard.ts`). */
-  hazards: { unit: 'count', read: ({ summary }) => summary.hazards?.length ?? 0 },
+  unsafeStates: { unit: 'count', read: ({ summary }) => summary.hazards?.length ?? 0 },
 } as const satisfies Readonly<Record<ClaimMetricName, ClaimMetric>>;
+
+function seconds(readUs: ClaimMetric['read']): ClaimMetric {
+  return {
+    unit: 's',
+    read: (facts) => {
+      const us = readUs(facts);
+      return us === null ? null : us / SECOND_US;
+    },
+  };
+}
 
 const SIZES: Readonly<Record<string, number>> = {
   '': 1,

@@ -2,6 +2,7 @@
  * Evaluates claims, which are the conditions that lessons wait for. The result is a pure function
  * of the run's state.
  */
+import { readClaim } from '../../formats/lessons/readClaim.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import type { Claim } from '../../protocol/claims/Claim.ts';
 import { CLAIM_METRICS } from './claimMetrics.ts';
@@ -11,6 +12,8 @@ import type { ClaimMetricName } from '../../protocol/claims/metricNames.table.ts
 type EventClaim = Extract<Claim, { readonly event: unknown }>;
 
 export function isTrue(claim: Claim, facts: RunFacts): boolean {
+  // TRANSITION: delete this statement, its import, and 'figure' in needsSummary.
+  if ('figure' in claim) return isTrue(readClaim(claim) as Claim, facts);
   if ('event' in claim) {
     const found = facts.events.reduce((sum, event) => sum + countMatches(event, claim, facts), 0);
     return found >= (claim.times ?? 1);
@@ -20,8 +23,8 @@ export function isTrue(claim: Claim, facts: RunFacts): boolean {
       ({ node, text }) =>
         (claim.reply === '*' || nameOf(facts, node) === claim.reply) && text.includes(claim.like),
     );
-  if ('figure' in claim) {
-    const value = CLAIM_METRICS[claim.figure].read(facts);
+  if ('metric' in claim) {
+    const value = CLAIM_METRICS[claim.metric].read(facts);
     const { atLeast = -Infinity, atMost = Infinity } = claim;
     return value !== null && value >= atLeast && value <= atMost;
   }
@@ -66,14 +69,14 @@ function nameOf({ summary }: RunFacts, node: number): string | undefined {
 /** Returns the metrics whose bounds make a condition false. */
 export function missedMetrics(claim: Claim, facts: RunFacts): readonly ClaimMetricName[] {
   if (isTrue(claim, facts)) return [];
-  if ('figure' in claim) return [claim.figure];
+  if ('metric' in claim) return [claim.metric];
   const parts = 'all' in claim ? claim.all : 'any' in claim ? claim.any : [];
   return [...new Set(parts.flatMap((one) => missedMetrics(one, facts)))];
 }
 
 /** Whether a condition's value can change between trace events, in which case it must be polled. */
 export function needsSummary(claim: Claim): boolean {
-  if ('figure' in claim) return true;
+  if ('metric' in claim || 'figure' in claim) return true;
   if ('all' in claim) return claim.all.some(needsSummary);
   if ('any' in claim) return claim.any.some(needsSummary);
   return 'not' in claim;

@@ -1,5 +1,10 @@
 /** Exports the finished runs as spreadsheet rows. */
-import { METRIC_NAMES, METRICS } from '../../formats/questions/metrics.ts';
+import {
+  METRIC_NAMES,
+  METRICS,
+  STANDARD_METRIC_NAMES,
+  type MetricName,
+} from '../../formats/questions/metrics.ts';
 import { redactQuestion } from '../../formats/questions/redactQuestion.ts';
 import type { Experiment } from './Experiment.ts';
 import type { ManyRuns } from './ManyRuns.ts';
@@ -8,10 +13,11 @@ import type { WorstSearch } from './WorstSearch.ts';
 type Row = readonly (string | number)[];
 
 /**
- * All metrics except `atRisk`, which is exported separately as the last CSV column. This keeps the
- * other columns in the positions that existing scripts rely on.
+ * The metrics under their older names, except `atRisk`, which follows `loss_reason`. Existing scripts
+ * rely on the positions of these columns, so the columns with the standard names come last.
  */
 const FIRST_METRICS = METRIC_NAMES.filter((name) => name !== 'atRisk');
+const RENAMED_METRICS = METRIC_NAMES.filter((name) => STANDARD_METRIC_NAMES[name] !== name);
 
 /**
  * Returns one spreadsheet row per finished run, after a header row. An outage that had not ended is
@@ -29,16 +35,34 @@ export function runRows(many: ManyRuns, only?: number): readonly Row[] {
     cases.flatMap(({ name, faults }, inCase) =>
       (inCase === (only ?? inCase) ? many.played(index, inCase) : []).map(
         ({ seed, figures }): Row => {
-          const values = FIRST_METRICS.map((figure) =>
-            METRICS[figure].of({ ...figures, isBack: true }),
-          );
+          const valueOf = (metric: MetricName): number =>
+            METRICS[metric].of({ ...figures, isBack: true });
           const extraColumns = [Number(figures.isBack), figures.reason ?? '', figures.atRisk];
-          return [choice, name || faults.join('; '), seed, ...values, ...extraColumns];
+          return [
+            choice,
+            name || faults.join('; '),
+            seed,
+            ...FIRST_METRICS.map(valueOf),
+            ...extraColumns,
+            ...RENAMED_METRICS.map(valueOf),
+          ];
         },
       ),
     ),
   );
-  return [['choice', 'case', 'seed', ...columns, 'back', 'loss_reason', 'at_risk'], ...rows];
+  return [
+    [
+      'choice',
+      'case',
+      'seed',
+      ...columns,
+      'back',
+      'loss_reason',
+      'at_risk',
+      ...RENAMED_METRICS.map((name) => STANDARD_METRIC_NAMES[name]),
+    ],
+    ...rows,
+  ];
 }
 
 /**

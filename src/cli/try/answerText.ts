@@ -2,7 +2,11 @@
 import { bidiIsolate } from '../../base/bidiIsolate.ts';
 import { addStrings, translatorFor, type T } from '../../i18n/translate.ts';
 import { ENGINE_VERSION } from '../../protocol/RunSetup.ts';
-import { METRIC_NAMES, distributionOf } from '../../formats/questions/metrics.ts';
+import {
+  METRIC_NAMES,
+  STANDARD_METRIC_NAMES,
+  distributionOf,
+} from '../../formats/questions/metrics.ts';
 import { redactQuestion } from '../../formats/questions/redactQuestion.ts';
 import { runsPlayed, type Experiment } from '../../analysis/experiments/Experiment.ts';
 import { CONFIDENCE_PERCENT, forecastOf } from '../../analysis/experiments/forecast.ts';
@@ -109,12 +113,19 @@ export function answerJson(
     settings,
     holds: holding.includes(choice),
     valid: !invalid.includes(choice),
-    must: judged[choice]?.map(({ spread, ...demand }) => ({ ...demand, runs: spread.runs })),
+    must: judged[choice]?.map(({ spread, ...demand }) => ({
+      ...demand,
+      metric: STANDARD_METRIC_NAMES[demand.figure],
+      runs: spread.runs,
+    })),
     cases: cases.map(({ name, faults }, inCase) => ({
       name,
       faults,
       ...Object.fromEntries(
-        METRIC_NAMES.map((figure) => [figure, distributionOf(many.values(choice, inCase, figure))]),
+        METRIC_NAMES.flatMap((key) => {
+          const distribution = distributionOf(many.values(choice, inCase, key));
+          return [key, STANDARD_METRIC_NAMES[key]].map((metric) => [metric, distribution]);
+        }),
       ),
     })),
   }));

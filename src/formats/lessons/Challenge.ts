@@ -5,7 +5,7 @@
 import type { Claim } from '../../protocol/claims/Claim.ts';
 import type { LocalizedText } from '../../protocol/LocalizedText.ts';
 import type { TimedInput } from '../../protocol/WorldInput.ts';
-import type { MetricName } from '../questions/metrics.ts';
+import type { StandardMetricName } from '../questions/metrics.ts';
 
 export const LEVELS = ['break', 'fix', 'design'] as const;
 /** Long enough for a failover with a short timeout, or for a replica to start a full sync. */
@@ -39,6 +39,8 @@ export interface ActionGoal {
    */
   readonly faults?: readonly string[];
   readonly isTrue: Claim;
+  /** Says what is wrong if the goal is missed. By default, the page derives that from `isTrue`. */
+  readonly missed?: LocalizedText;
 }
 
 /** A challenge that the learner solves by choosing settings, which are tested over many seeds. */
@@ -63,7 +65,7 @@ export interface Decision {
 export interface DesignGoal {
   readonly text: LocalizedText;
   readonly faults: readonly string[];
-  readonly metric: MetricName;
+  readonly metric: StandardMetricName;
   readonly atMost: number;
 }
 

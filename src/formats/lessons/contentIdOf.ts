@@ -1,6 +1,9 @@
 import { fnv1a } from '../../base/fnv.ts';
 import { isRecord } from '../../base/isRecord.ts';
+import { OLDER_METRIC_NAMES } from '../../protocol/claims/metricNames.table.ts';
+import { metricKeyOf } from '../questions/metrics.ts';
 import type { Lesson } from './Lesson.ts';
+import { claimMetricNamed, toOlderBounds } from './metricAliases.ts';
 
 /** These fields affect neither a lesson's run nor which answers are correct. */
 const PRESENTATION = new Set(['version', 'look', 'quickly', 'joins', 'compare', 'hints', 'par']);
@@ -21,5 +24,17 @@ function keepRules(key: string, value: unknown): unknown {
   if (key.startsWith('_') || PRESENTATION.has(key)) return undefined;
   if (!isRecord(value)) return value;
   if ('en' in value) return undefined;
-  return Object.fromEntries(Object.entries(value).toSorted(([a], [b]) => (a < b ? -1 : 1)));
+  return Object.fromEntries(
+    Object.entries(withOlderMetric(value)).toSorted(([a], [b]) => (a < b ? -1 : 1)),
+  );
+}
+
+/** The checksum uses a metric's older name, so that an exercise has one ID under both names. */
+function withOlderMetric(fields: Readonly<Record<string, unknown>>): object {
+  const { metric } = fields;
+  if (typeof metric !== 'string') return fields;
+  const isDesignGoal = 'faults' in fields;
+  if (isDesignGoal) return { ...fields, metric: metricKeyOf(metric) };
+  const name = claimMetricNamed(metric);
+  return name ? { figure: OLDER_METRIC_NAMES[name], ...toOlderBounds(name, fields) } : fields;
 }

@@ -10,5 +10,5 @@ export const LESSON_ALIASES = new Aliases({
   strangers: 'unjoined',
 });
 
-/** The renamed field of a condition. The `Claim` type has the original name. */
+/** The renamed field of a condition. The `Claim` type has the standard name. */
 export const CLAIM_ALIASES = new Aliases({ figure: 'metric' });

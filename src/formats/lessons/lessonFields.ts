@@ -18,7 +18,7 @@ const FIELDS = {
   option: 'text isTrue feedback',
   action: 'text commands script world solves',
   challenge: 'level par hints goals allows settlesS',
-  goal: 'text faults isTrue',
+  goal: 'text faults isTrue missed',
   design: 'level par hints goals decisions settings seeds',
   decision: 'text options labels',
   requirement: 'text faults metric atMost',

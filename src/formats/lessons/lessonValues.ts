@@ -1,11 +1,11 @@
 /** Reads the texts and conditions of a lesson file. Each error names its position in the lesson. */
 import { isRecord } from '../../base/isRecord.ts';
-import { unknownWordError } from '../../base/nearestWord.ts';
+import { nearestWord, unknownWordError } from '../../base/nearestWord.ts';
 import type { Claim } from '../../protocol/claims/Claim.ts';
-import { CLAIM_METRIC_NAMES } from '../../protocol/claims/metricNames.table.ts';
 import type { LocalizedText } from '../../protocol/LocalizedText.ts';
 import { reading } from '../InputError.ts';
 import { LessonError, part } from './lessonFields.ts';
+import { claimMetricNamed, unknownMetricError } from './metricAliases.ts';
 import { placeholdersIn, REPLY } from './placeholders.ts';
 import { readClaim } from './readClaim.ts';
 
@@ -38,11 +38,14 @@ export function readLocalizedText(value: unknown, place: string): LocalizedText 
 export function readStepText(value: unknown, place: string): LocalizedText {
   const { en, zh } = readLocalizedText(value, place);
   const unknown = placeholdersIn(en + zh).find(
-    (name) => name !== REPLY && !CLAIM_METRIC_NAMES.some((known) => known === name),
+    (name) => name !== REPLY && claimMetricNamed(name) === undefined,
   );
   if (unknown === undefined) return { en, zh };
-  const known = [REPLY, ...CLAIM_METRIC_NAMES].map((name) => `{${name}}`);
-  throw new LessonError(`${place}: ${unknownWordError('metric', `{${unknown}}`, known)}`);
+  const error =
+    nearestWord(unknown, [REPLY]) === null
+      ? unknownMetricError(unknown, (name) => `{${name}}`)
+      : unknownWordError('metric', `{${unknown}}`, [`{${REPLY}}`]);
+  throw new LessonError(`${place}: ${error}`);
 }
 
 export function claim(value: unknown, place: string, allNames: readonly string[]): Claim {

@@ -4,7 +4,7 @@ import { FAULT_TYPES } from '../../protocol/faults/faults.table.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 import { NodeDirectory } from '../faults/NodeDirectory.ts';
 import { readFaults, readScript } from '../faults/readFaults.ts';
-import { METRIC_NAMES, type MetricName } from '../questions/metrics.ts';
+import { metricKeyOf, STANDARD_METRIC_NAMES } from '../questions/metrics.ts';
 import { readSettings } from '../settings/readSettings.ts';
 import {
   DEFAULT_SETTLES_S,
@@ -66,7 +66,7 @@ function readActions(value: unknown, lesson: Lesson, names: readonly string[]): 
   const earlier = script.map(({ input }) => input);
   const goals = items(given['goals'], 'challenge, goals').map((one, at): ActionGoal => {
     const name = `challenge, goal ${at + 1}`;
-    const { text, faults: lines = [], isTrue } = part(one, name, 'goal');
+    const { text, faults: lines = [], isTrue, missed } = part(one, name, 'goal');
     const faults = list(lines, `${name}, faults`).map(String);
     const directory = NodeDirectory.after(setup, earlier);
     // The masters are not known until a solution is checked, so any node may be one.
@@ -78,6 +78,7 @@ function readActions(value: unknown, lesson: Lesson, names: readonly string[]): 
       text: readLocalizedText(text, name),
       ...(faults.length > 0 && { faults }),
       isTrue: claim(isTrue, `${name}, isTrue`, names),
+      ...(missed !== undefined && { missed: readLocalizedText(missed, `${name}, missed`) }),
     };
   });
   const level = given['level'] as ActionChallenge['level'];
@@ -137,10 +138,16 @@ function readRequirement(value: unknown, place: string, setups: readonly RunSetu
   const { text, faults: lines, metric = '', atMost } = part(value, place, 'requirement');
   const faults = list(lines, `${place}, faults`).map(String);
   for (const setup of setups) parsed(`${place}, faults`, () => readFaults(faults, setup));
-  oneOf(metric, place, 'metric', METRIC_NAMES);
+  const key = typeof metric === 'string' ? metricKeyOf(metric) : undefined;
+  if (key === undefined) oneOf(metric, place, 'metric', Object.values(STANDARD_METRIC_NAMES));
   if (typeof atMost !== 'number' || !(atMost >= 0))
     throw new LessonError(`${place}: atMost must be a number of at least 0`);
-  return { text: readLocalizedText(text, place), faults, metric: metric as MetricName, atMost };
+  return {
+    text: readLocalizedText(text, place),
+    faults,
+    metric: STANDARD_METRIC_NAMES[key ?? 'outage'],
+    atMost,
+  };
 }
 
 function items(value: unknown, place: string, least = 1): readonly unknown[] {

@@ -6,8 +6,8 @@ import { isRecord } from '../../base/isRecord.ts';
 import { nearestWord, unknownWordError } from '../../base/nearestWord.ts';
 import { FACT_VALUES, isNodeFact, TRACE_FACTS } from '../../protocol/traceFacts.table.ts';
 import type { Claim } from '../../protocol/claims/Claim.ts';
-import { CLAIM_METRIC_NAMES } from '../../protocol/claims/metricNames.table.ts';
 import { CLAIM_ALIASES } from './lessonAliases.ts';
+import { claimMetricNamed, fromOlderBounds, unknownMetricError } from './metricAliases.ts';
 
 /**
  * @param names the nodes that the condition may refer to; null skips this check
@@ -24,18 +24,19 @@ export function readClaim(value: unknown, names: readonly string[] | null = null
   const fields = [CLAIM_ALIASES.writtenIn(value, form.key), ...form.fields];
   const unknown = Object.keys(value).find((name) => !fields.includes(name));
   if (unknown !== undefined) return unknownWordError('field', unknown, fields);
-  return form.refuse(given, names) ?? withInternalNames(value);
+  return form.refuse(given, names) ?? withStandardNames(value);
 }
 
-/**
- * Renames the fields of a valid condition, and of its nested conditions, to their internal names.
- */
-function withInternalNames(claim: RawObject): Claim {
+/** Gives a valid condition and its nested conditions the standard names of fields and metrics. */
+function withStandardNames(claim: RawObject): Claim {
   const { all, any, not } = claim as { all?: RawObject[]; any?: RawObject[]; not?: RawObject };
-  if (all !== undefined) return { all: all.map(withInternalNames) };
-  if (any !== undefined) return { any: any.map(withInternalNames) };
-  if (not !== undefined) return { not: withInternalNames(not) };
-  return CLAIM_ALIASES.resolve(claim) as unknown as Claim;
+  if (all !== undefined) return { all: all.map(withStandardNames) };
+  if (any !== undefined) return { any: any.map(withStandardNames) };
+  if (not !== undefined) return { not: withStandardNames(not) };
+  const standard = CLAIM_ALIASES.resolve(claim, 'standard');
+  const metric = claimMetricNamed(standard['metric']);
+  if (metric === undefined || metric === standard['metric']) return standard as unknown as Claim;
+  return { metric, ...fromOlderBounds(metric, standard) };
 }
 
 function refuseForm(given: readonly string[]): string {
@@ -69,7 +70,7 @@ const FORMS: readonly Form[] = [
     fields: ['atLeast', 'atMost'],
     refuse: ({ figure, atLeast, atMost }) =>
       wantText(figure, 'metric') ??
-      refuseUnless('metric', figure, CLAIM_METRIC_NAMES) ??
+      (claimMetricNamed(figure) ? null : unknownMetricError(String(figure))) ??
       wantNumber(atLeast, 'atLeast') ??
       wantNumber(atMost, 'atMost'),
   },

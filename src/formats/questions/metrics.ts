@@ -29,6 +29,35 @@ export const METRICS = {
 export type MetricName = keyof typeof METRICS;
 export const METRIC_NAMES = Object.keys(METRICS) as readonly MetricName[];
 
+/**
+ * The standard name of each metric. A lesson's metric with the same name has the same meaning and
+ * unit. The keys are the older names, which links and shard files store.
+ */
+export const STANDARD_METRIC_NAMES = {
+  outage: 'longestOutageS',
+  replaced: 'unnecessaryFailovers',
+  lost: 'lostWrites',
+  atRisk: 'writesAtRisk',
+  unwritten: 'failedOrBlockedWrites',
+  latency: 'p99LatencyBeforeMs',
+  slowest: 'p99LatencyWorstMs',
+  errors: 'failedCommands',
+  redirects: 'redirects',
+  moving: 'migrationTimeS',
+} as const satisfies Readonly<Record<MetricName, string>>;
+
+export type StandardMetricName = (typeof STANDARD_METRIC_NAMES)[MetricName];
+
+/** Returns the key in `METRICS` of the metric that has this standard or older name, in any case. */
+export function metricKeyOf(name: StandardMetricName): MetricName;
+export function metricKeyOf(name: string): MetricName | undefined;
+export function metricKeyOf(name: string): MetricName | undefined {
+  const typed = name.trim().toLowerCase();
+  return METRIC_NAMES.find((key) =>
+    [key, STANDARD_METRIC_NAMES[key]].some((one) => one.toLowerCase() === typed),
+  );
+}
+
 /** The distribution of a metric over many runs. Each quantile is the value of an actual run. */
 export interface Distribution {
   readonly runs: number;

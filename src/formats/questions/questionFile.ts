@@ -10,7 +10,7 @@ import { laterVersion, readSetup } from '../runs/packedRun.ts';
 import { packSetup, unpackSetup } from '../runs/packedSetup.ts';
 import type { RequestError } from '../../protocol/messages.ts';
 import { ENGINE_VERSION, type RunSetup } from '../../protocol/RunSetup.ts';
-import { METRIC_NAMES, type MetricName } from './metrics.ts';
+import { METRIC_NAMES, metricKeyOf, STANDARD_METRIC_NAMES, type MetricName } from './metrics.ts';
 import { Aliases } from '../Aliases.ts';
 import { reading, shortened } from '../InputError.ts';
 import { parseRelaxedJson } from '../relaxedJson.ts';
@@ -191,9 +191,8 @@ function numberIn(value: unknown): unknown {
 }
 
 function metricIn(check: Checker, value: unknown, field: string): MetricName {
-  const typed = typeof value === 'string' ? value.trim().toLowerCase() : '';
-  const found = METRIC_NAMES.find((name) => name.toLowerCase() === typed);
-  return found ?? check.choice(value, field, METRIC_NAMES);
+  const found = typeof value === 'string' ? metricKeyOf(value) : undefined;
+  return found ?? metricKeyOf(check.choice(value, field, Object.values(STANDARD_METRIC_NAMES)));
 }
 
 function joinedLines(value: unknown): unknown {

@@ -13,6 +13,7 @@ import {
 } from '../../formats/lessons/Challenge.ts';
 import type { Lesson } from '../../formats/lessons/Lesson.ts';
 import { setupOf } from '../../formats/lessons/setupOf.ts';
+import { metricKeyOf } from '../../formats/questions/metrics.ts';
 import type { Question } from '../../formats/questions/Question.ts';
 import type { RunPosition } from '../../protocol/messages.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
@@ -96,11 +97,11 @@ export function designQuestion(
   const lists = [...new Set(goals.map(faultsOf))];
   const cases = lists.map((list) => {
     const own = goals.filter((goal) => faultsOf(goal) === list);
-    const figures = [...new Set(own.map(({ metric }) => metric))];
+    const figures = [...new Set(own.map(({ metric }) => metricKeyOf(metric)))];
     return { name: '', faults: own[0]?.faults ?? [], figures };
   });
   const must = goals.map((goal) => ({
-    figure: goal.metric,
+    figure: metricKeyOf(goal.metric),
     atMost: goal.atMost,
     percent: 100,
     case: lists.indexOf(faultsOf(goal)),

@@ -27,7 +27,7 @@ export const REPAIRS: readonly string[] = [
 
 export const ACCEPTS_WRITES: ActionGoal = {
   text: { en: 'Clients can write to every key', zh: '客户端可以写入所有键' },
-  isTrue: { figure: 'unavailable', atMost: 0 },
+  isTrue: { metric: 'unavailableShards', atMost: 0 },
 };
 
 export const LOSES_NOTHING: ActionGoal = {
@@ -37,14 +37,14 @@ export const LOSES_NOTHING: ActionGoal = {
   },
   isTrue: {
     all: [
-      { figure: 'lost', atMost: 0 },
-      { figure: 'atRisk', atMost: 0 },
-      { figure: 'evicted', atMost: 0 },
+      { metric: 'lostWrites', atMost: 0 },
+      { metric: 'writesAtRisk', atMost: 0 },
+      { metric: 'evictedKeys', atMost: 0 },
     ],
   },
 };
 
 export const HAS_SYNCED_REPLICA: ActionGoal = {
   text: { en: 'The master has a replica that is in sync', zh: '主节点有一个保持同步的副本' },
-  isTrue: { figure: 'online', atLeast: 1 },
+  isTrue: { metric: 'replicasInSync', atLeast: 1 },
 };

@@ -15,6 +15,7 @@ export function useLanguage(): keyof LocalizedText {
 }
 
 export const formatMetric: FormatMetric = (value, unit) => {
-  if (unit === 'us') return formatDuration(value);
+  if (unit === 's') return formatDuration(Math.round(value * 1_000_000));
+  if (unit === 'ms') return formatDuration(Math.round(value * 1_000));
   return unit === 'bytes' ? formatBytes(value) : formatInteger(value);
 };

@@ -85,14 +85,14 @@ function differingMetric(
   others: readonly RunFacts[],
 ): MetricInRuns | null {
   const inSentence = placeholdersIn(step?.text.en ?? '');
-  const names = inSentence.includes(REPLY) ? inSentence : ['elapsed', ...inSentence];
+  const names = inSentence.includes(REPLY) ? inSentence : ['elapsedS', ...inSentence];
   for (const name of names.toReversed()) {
     const figure = { en: `{${name}}`, zh: `{${name}}` };
     const read = (run: RunFacts): string => formatStep(figure, 'en', run, formatMetric);
     const here = read(facts);
     const texts = others.map(read);
     if (texts.some((text) => text !== here))
-      return { here, others: texts.join(', '), isTime: name === 'elapsed' };
+      return { here, others: texts.join(', '), isTime: name === 'elapsedS' };
   }
   return null;
 }

@@ -12,7 +12,13 @@ import { HostBench } from '../../support/hostBench.ts';
 
 const OPENS_S = 15;
 const ENDS_S = 25;
-const NAMES = ['unavailable', 'unnecessary', 'online', 'exposed', 'hazards'] as const;
+const NAMES = [
+  'unavailableShards',
+  'unnecessaryFailovers',
+  'replicasInSync',
+  'mastersWithoutFailover',
+  'unsafeStates',
+] as const;
 const REJECT_WRITES = '16 A/1> CONFIG SET maxmemory 1 replica-ignore-maxmemory no';
 
 /** Runs a deployment, by default a cluster of three masters with one replica each, and returns a reader of its metrics. */
@@ -33,21 +39,30 @@ function metricsAfter(
 
 test.each([
   [[], {}],
-  [['16 kill A/1'], { online: 2, exposed: 1 }],
-  [['16 pause A/1'], { online: 2, exposed: 1 }],
-  [['16 cut A from A/1'], { online: 2 }],
-  [['16 delay replication to A/1 by 5 s'], { online: 2 }],
-  [['16 kill A'], { online: 2, exposed: 1 }],
-  [['16 pause A'], { online: 2, exposed: 1, unnecessary: 1 }],
-  [['16 isolate A'], { online: 2, exposed: 2, unnecessary: 1, hazards: 1 }],
+  [['16 kill A/1'], { replicasInSync: 2, mastersWithoutFailover: 1 }],
+  [['16 pause A/1'], { replicasInSync: 2, mastersWithoutFailover: 1 }],
+  [['16 cut A from A/1'], { replicasInSync: 2 }],
+  [['16 delay replication to A/1 by 5 s'], { replicasInSync: 2 }],
+  [['16 kill A'], { replicasInSync: 2, mastersWithoutFailover: 1 }],
+  [['16 pause A'], { replicasInSync: 2, mastersWithoutFailover: 1, unnecessaryFailovers: 1 }],
+  [
+    ['16 isolate A'],
+    { replicasInSync: 2, mastersWithoutFailover: 2, unnecessaryFailovers: 1, unsafeStates: 1 },
+  ],
   [['16 A/1> CLUSTER FAILOVER'], {}],
-  [[REJECT_WRITES], { online: 2, hazards: 1 }],
+  [[REJECT_WRITES], { replicasInSync: 2, unsafeStates: 1 }],
   [[REJECT_WRITES, '18 kill A/1', '19 restart A/1'], {}],
   [['6 pause A for 6 s'], {}],
-  [['16 kill A, A/1'], { unavailable: 3, online: 2, exposed: 2 }],
+  [['16 kill A, A/1'], { unavailableShards: 3, replicasInSync: 2, mastersWithoutFailover: 2 }],
 ])('the metrics after %j differ from those of a healthy cluster by %j', (lines, changes) => {
   const read = metricsAfter(lines);
-  const healthy = { unavailable: 0, unnecessary: 0, online: 3, exposed: 0, hazards: 0 };
+  const healthy = {
+    unavailableShards: 0,
+    unnecessaryFailovers: 0,
+    replicasInSync: 3,
+    mastersWithoutFailover: 0,
+    unsafeStates: 0,
+  };
   expect(Object.fromEntries(NAMES.map((name) => [name, read(name)]))).toEqual({
     ...healthy,
     ...changes,
@@ -59,35 +74,35 @@ test.each([
   ['a chain without a master', ['16 A/2> REPLICAOF 10.0.0.2 7001', '20 kill A'], 0],
   ['a cycle', ['16 A> REPLICAOF 10.0.0.2 7001'], 0],
 ])('replicas are in sync only with a master, in %s', (_, lines, online) => {
-  expect(metricsAfter(lines, { kind: 'replication', replicas: 2 })('online')).toBe(online);
+  expect(metricsAfter(lines, { kind: 'replication', replicas: 2 })('replicasInSync')).toBe(online);
 });
 
 test('the writes that the only replica has rejected are unreplicated', () => {
   const world = { kind: 'replication', replicas: 1 } as const;
   const lines = [REJECT_WRITES, '18 A/1> CONFIG SET maxmemory 0'];
   const takeOver = ['24.9 kill A', '24.95 A/1> REPLICAOF NO ONE'];
-  const lost = metricsAfter([...lines, ...takeOver], world)('lost');
+  const lost = metricsAfter([...lines, ...takeOver], world)('lostWrites');
 
   expect(lost).toBeGreaterThan(0);
-  expect(metricsAfter(lines, world)('unreplicated')).toBe(lost);
-  expect(metricsAfter(lines, { ...world, replicas: 2 })('unreplicated')).toBe(0);
+  expect(metricsAfter(lines, world)('unreplicatedWrites')).toBe(lost);
+  expect(metricsAfter(lines, { ...world, replicas: 2 })('unreplicatedWrites')).toBe(0);
 });
 
 test('evicted keys are not lost writes, and stay counted after their node has restarted', () => {
   const evict = ['16 A> CONFIG SET maxmemory 1 maxmemory-policy allkeys-random'];
   const read = metricsAfter([...evict, '17 A> CONFIG RESETSTAT', '18 kill A', '22 restart A']);
 
-  expect(read('evicted')).toBeGreaterThan(0);
-  expect(read('evicted')).toBe(metricsAfter(evict)('evicted'));
-  expect(metricsAfter(evict)('lost')).toBe(0);
-  expect(metricsAfter([])('evicted')).toBe(0);
+  expect(read('evictedKeys')).toBeGreaterThan(0);
+  expect(read('evictedKeys')).toBe(metricsAfter(evict)('evictedKeys'));
+  expect(metricsAfter(evict)('lostWrites')).toBe(0);
+  expect(metricsAfter([])('evictedKeys')).toBe(0);
 });
 
 test.each([
   ['an outage that ended before the lesson opened', ['6 pause A for 1 s'], 0],
   ['the longest of two outages', ['16 pause A for 0.5 s', '20 pause B for 1 s'], 1],
   ['an outage that began before the lesson opened and continues', ['10 kill A, A/1'], 15],
-])('downtime with %s', (_, lines, seconds) => {
+])('the longest outage with %s', (_, lines, seconds) => {
   const read = metricsAfter(lines);
-  expect((read('downtime') ?? NaN) / SECOND_US).toBeCloseTo(seconds, 1);
+  expect(read('longestOutageS')).toBeCloseTo(seconds, 1);
 });

@@ -62,7 +62,8 @@ describe('missing writes', () => {
     expect(metrics.lost.most).toBe(0);
     expect(metrics.atRisk.least).toBeGreaterThan(0);
     expect(json.answer.join(' ')).toContain('acknowledged writes are at risk');
-    expect([head?.at(-1), row?.at(-1)]).toEqual(['at_risk', metrics.atRisk.median]);
+    for (const column of ['at_risk', 'writesAtRisk'])
+      expect(row?.[head?.indexOf(column) ?? -1]).toBe(metrics.atRisk.median);
   });
 
   test('are safe again when the node comes back with its AOF', async () => {

@@ -27,7 +27,7 @@ test('each claim is found after the previous one, at the time when the run later
     { event: 'node.fail', facts: { subject: 'A' } },
     { event: 'failover.started', node: 'A/1' },
     { event: 'failover.won' },
-    { figure: 'outage', atLeast: 0 },
+    { metric: 'lastFailoverOutageS', atLeast: 0 },
   );
 
   expect(foundUs).toHaveLength(5);

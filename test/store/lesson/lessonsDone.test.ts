@@ -19,8 +19,8 @@ const LESSON: Lesson = {
     { text: text('A node is down.') },
     { text: text('The end.') },
   ],
-  goal: { figure: 'lost', atMost: 1_000 },
-  idle: { figure: 'lost', atMost: 0 },
+  goal: { metric: 'lostWrites', atMost: 1_000 },
+  idle: { metric: 'lostWrites', atMost: 0 },
 };
 
 let host: QuickHost;

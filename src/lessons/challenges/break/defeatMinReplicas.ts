@@ -31,21 +31,21 @@ export const DEFEAT_MIN_REPLICAS: Lesson = {
           en: 'The Sentinels replace a master that is still running',
           zh: 'Sentinel 替换了一个仍在运行的主节点',
         },
-        isTrue: { figure: 'unnecessary', atLeast: 1 },
+        isTrue: { metric: 'unnecessaryFailovers', atLeast: 1 },
       },
       {
         text: {
           en: 'At least 600 acknowledged writes (20 s of traffic) are at risk',
           zh: '至少 600 次已确认的写入（20 秒的流量）面临风险',
         },
-        isTrue: { figure: 'atRisk', atLeast: 600 },
+        isTrue: { metric: 'writesAtRisk', atLeast: 600 },
       },
       {
         text: {
           en: 'A still accepts writes as a second master',
           zh: 'A 仍作为第二个主节点接受写入',
         },
-        isTrue: { all: [ACCEPTS_WRITES.isTrue, { figure: 'hazards', atLeast: 1 }] },
+        isTrue: { all: [ACCEPTS_WRITES.isTrue, { metric: 'unsafeStates', atLeast: 1 }] },
       },
     ],
     hints: [
@@ -64,7 +64,7 @@ export const DEFEAT_MIN_REPLICAS: Lesson = {
     ],
   },
   knows: {
-    en: 'min-replicas-to-write counts replicas, and does not require a majority. A master that is partitioned together with enough replicas keeps accepting writes after it has been replaced. In your run, {atRisk} writes would be lost when the network heals.',
-    zh: 'min-replicas-to-write 只统计副本数量，并不要求多数。主节点与足够多的副本一起被分区时，即使已被替换，也会继续接受写入。在本次运行中，网络恢复时将丢失 {atRisk} 次写入。',
+    en: 'min-replicas-to-write counts replicas, and does not require a majority. A master that is partitioned together with enough replicas keeps accepting writes after it has been replaced. In your run, {writesAtRisk} writes would be lost when the network heals.',
+    zh: 'min-replicas-to-write 只统计副本数量，并不要求多数。主节点与足够多的副本一起被分区时，即使已被替换，也会继续接受写入。在本次运行中，网络恢复时将丢失 {writesAtRisk} 次写入。',
   },
 };

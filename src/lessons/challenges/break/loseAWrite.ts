@@ -33,7 +33,7 @@ export const LOSE_A_WRITE: Lesson = {
           en: 'At least one acknowledged write is lost, not only at risk',
           zh: '至少一次已确认的写入已丢失，而不只是面临风险',
         },
-        isTrue: { figure: 'lost', atLeast: 1 },
+        isTrue: { metric: 'lostWrites', atLeast: 1 },
       },
       ACCEPTS_WRITES,
     ],
@@ -53,7 +53,7 @@ export const LOSE_A_WRITE: Lesson = {
     ],
   },
   knows: {
-    en: 'Replication is asynchronous, so a promoted replica can lack writes that its master has acknowledged. The old master discards those writes when it syncs from the new one. Acknowledged writes lost in your run: {lost}.',
-    zh: '复制是异步的，所以被提升的副本可能缺少主节点已确认的写入。旧主节点从新主节点同步时，会丢弃这些写入。本次运行丢失的已确认写入数：{lost}。',
+    en: 'Replication is asynchronous, so a promoted replica can lack writes that its master has acknowledged. The old master discards those writes when it syncs from the new one. Acknowledged writes lost in your run: {lostWrites}.',
+    zh: '复制是异步的，所以被提升的副本可能缺少主节点已确认的写入。旧主节点从新主节点同步时，会丢弃这些写入。本次运行丢失的已确认写入数：{lostWrites}。',
   },
 };

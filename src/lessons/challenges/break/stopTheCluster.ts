@@ -24,7 +24,7 @@ export const STOP_THE_CLUSTER: Lesson = {
           en: 'No shard accepts writes 10 s after the check begins',
           zh: '检查开始 10 秒后，没有任何分片接受写入',
         },
-        isTrue: { figure: 'unavailable', atLeast: 3 },
+        isTrue: { metric: 'unavailableShards', atLeast: 3 },
       },
     ],
     hints: [

@@ -39,7 +39,7 @@ export const WIPE_THE_REPLICAS: Lesson = {
         },
         isTrue: {
           all: [
-            { figure: 'lost', atLeast: 200 },
+            { metric: 'lostWrites', atLeast: 200 },
             { event: 'write.lost', facts: { reason: 'emptyRestart' } },
             { event: 'repl.loaded', node: 'A/1' },
             { event: 'repl.loaded', node: 'A/2' },

@@ -43,7 +43,7 @@ export const SURVIVE_A_SITE: Lesson = {
         zh: `${site} 号机房断电时，中断最多持续 10 秒`,
       },
       faults: [`0 lose site ${site}`],
-      metric: 'outage',
+      metric: 'longestOutageS',
       atMost: 10,
     })),
     hints: [

@@ -70,7 +70,7 @@ export const SURVIVE_RESTARTS: Lesson = {
           zh: 'A 宕机且其 Pod 在 10 秒后被删除时，没有写入丢失',
         },
         faults: ['0 kill A', '10 delete pod A'],
-        metric: 'lost',
+        metric: 'lostWrites',
         atMost: 0,
       },
       {
@@ -79,7 +79,7 @@ export const SURVIVE_RESTARTS: Lesson = {
           zh: '每次 fsync 多花 20 毫秒时，p99 延迟最多为 5 毫秒',
         },
         faults: ['0 DISK A SLOW 20'],
-        metric: 'slowest',
+        metric: 'p99LatencyWorstMs',
         atMost: 5,
       },
       {
@@ -88,7 +88,7 @@ export const SURVIVE_RESTARTS: Lesson = {
           zh: 'A 永久冻结时，中断最多持续 20 秒',
         },
         faults: ['0 pause A'],
-        metric: 'outage',
+        metric: 'longestOutageS',
         atMost: 20,
       },
       {
@@ -97,7 +97,7 @@ export const SURVIVE_RESTARTS: Lesson = {
           zh: 'A 冻结 4 秒时，中断最多持续 4.5 秒',
         },
         faults: ['0 pause A for 4 s'],
-        metric: 'outage',
+        metric: 'longestOutageS',
         atMost: 4.5,
       },
     ],

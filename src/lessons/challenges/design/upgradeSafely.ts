@@ -60,7 +60,7 @@ export const UPGRADE_SAFELY: Lesson = {
       {
         text: { en: 'The rolling upgrade loses no write', zh: '滚动升级没有丢失写入' },
         faults: UPGRADE,
-        metric: 'lost',
+        metric: 'lostWrites',
         atMost: 0,
       },
       {
@@ -69,7 +69,7 @@ export const UPGRADE_SAFELY: Lesson = {
           zh: '升级期间，每次中断最多持续 2.5 秒',
         },
         faults: UPGRADE,
-        metric: 'outage',
+        metric: 'longestOutageS',
         atMost: 2.5,
       },
       {
@@ -78,7 +78,7 @@ export const UPGRADE_SAFELY: Lesson = {
           zh: 'A 被分区 15 秒时，最多丢失 40 次写入（4 秒的流量）',
         },
         faults: ['0 isolate A', '15 heal'],
-        metric: 'lost',
+        metric: 'lostWrites',
         atMost: 40,
       },
     ],

@@ -1,4 +1,3 @@
-import { SECOND_US } from '../../../base/timeUnits.ts';
 import type { Lesson } from '../../../formats/lessons/Lesson.ts';
 import {
   ACCEPTS_WRITES,
@@ -52,7 +51,7 @@ export const MASTER_STAYS_DOWN: Lesson = {
           all: [
             ACCEPTS_WRITES.isTrue,
             LOSES_NOTHING.isTrue,
-            { figure: 'downtime', atMost: 15 * SECOND_US },
+            { metric: 'longestOutageS', atMost: 15 },
           ],
         },
       },

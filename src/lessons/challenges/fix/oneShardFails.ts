@@ -29,8 +29,8 @@ export const ONE_SHARD_FAILS: Lesson = {
         },
         isTrue: {
           all: [
-            { figure: 'online', atLeast: 3 },
-            { figure: 'exposed', atMost: 0 },
+            { metric: 'replicasInSync', atLeast: 3 },
+            { metric: 'mastersWithoutFailover', atMost: 0 },
           ],
         },
       },
