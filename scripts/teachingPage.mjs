@@ -1,6 +1,6 @@
 /**
- * A Vite plugin that publishes docs/teaching.md as a printable page, and turns its lesson URLs into
- * links.
+ * A Vite plugin that publishes docs/teaching.md as a printable page, and turns each lesson's title and
+ * address into a link.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -10,7 +10,7 @@ const STYLE = `
   body { max-width: 60em; margin: 2em auto; padding: 0 1em; font: 15px/1.45 system-ui, sans-serif; }
   table { border-collapse: collapse; }
   th, td { padding: 0.35em 0.7em 0.35em 0; border-top: 1px solid #888; text-align: left; vertical-align: top; }
-  td a { white-space: nowrap; }
+  td:first-child { white-space: nowrap; }
   tr { break-inside: avoid; }
   h2, h3 { break-after: avoid; }
   @media print { body { margin: 0; font-size: 10pt; } h2:has(+ p + ol) { break-before: page; } }`;
@@ -28,12 +28,12 @@ export function teachingPage() {
 }
 
 /** @param {string} markdown */
-async function teachingHtml(markdown) {
+export async function teachingHtml(markdown) {
   const { marked } = await import('marked');
   // Remove links to other documents, which are not part of the build.
   const linked = markdown
     .replaceAll(/\[([^\]]+)\]\((\w+\.md)[^)]*\)/g, '$1 (docs/$2)')
-    .replaceAll(/`(#[a-z-]+)`/g, '[$&](./$1)');
+    .replaceAll(/\*([^*\n]+)\*\s\(`(#[a-z-]+)`\)/g, '[$1](./$2)');
   return `<!doctype html>
 <html lang="en">
   <head>

@@ -55,7 +55,7 @@ test("a course's lessons and runs are listed first, with links, thumbnails and t
     const opened = page.context().waitForEvent('page');
     await sheet.getByRole('link', { name: 'Teaching plans' }).click();
     const plans = await opened;
-    await expect(plans.getByRole('link', { name: '#takeover' })).toHaveJSProperty(
+    await expect(plans.getByRole('link', { name: 'Who takes over' })).toHaveJSProperty(
       'href',
       `${server.url}#takeover`,
     );
