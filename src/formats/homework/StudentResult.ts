@@ -129,7 +129,12 @@ function checkSolution(check: Checker, value: unknown): Solution {
   const given = check.record(value, 'solution');
   if ('options' in given) {
     const options = check.list(given['options'], 'options', 0, LIST_MAX);
-    return { options: options.map((one) => check.whole(one, 'options', 0, COUNT_MAX)) };
+    const design = { options: options.map((one) => check.whole(one, 'options', 0, COUNT_MAX)) };
+    if (given['moved'] === undefined) return design;
+    const moves = Object.entries(check.record(given['moved'], 'moved')).map(
+      ([name, site]) => [name, check.whole(site, 'moved', 0, COUNT_MAX)] as const,
+    );
+    return { ...design, moved: Object.fromEntries(moves) };
   }
   // The challenge's node count is not known here, and the inputs may add nodes to it.
   const inputs = checkInputs(given['inputs'], NODES_MAX / 2);

@@ -14,7 +14,7 @@ export const DEFAULT_SETTLES_S = 10;
 export type Challenge = ActionChallenge | DesignChallenge;
 
 interface Common {
-  /** The number of actions, or of changed settings, in a short solution. */
+  /** The number of actions, or of changed settings and moved nodes, in a short solution. */
   readonly par: number;
   /** The hints, which the learner requests one at a time. */
   readonly hints: readonly LocalizedText[];
@@ -43,12 +43,14 @@ export interface ActionGoal {
   readonly missed?: LocalizedText;
 }
 
-/** A challenge that the learner solves by choosing settings, which are tested over many seeds. */
+/** A challenge that the learner solves by choosing settings and sites, which are tested over many seeds. */
 export interface DesignChallenge extends Common {
   readonly level: 'design';
   /** Settings that apply to every design. */
   readonly settings?: string;
   readonly decisions: readonly Decision[];
+  /** The names of the nodes that the learner may move to any site of the lesson's `world`. */
+  readonly movable?: readonly string[];
   readonly goals: readonly DesignGoal[];
   readonly seeds?: number;
 }
@@ -82,4 +84,6 @@ export interface Actions {
 export interface Design {
   /** The index of the chosen option of each decision. */
   readonly options: readonly number[];
+  /** The site, counted from 0, of each node that the learner has moved, by the node's name. */
+  readonly moved?: Readonly<Record<string, number>>;
 }

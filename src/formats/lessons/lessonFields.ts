@@ -19,7 +19,7 @@ const FIELDS = {
   action: 'text commands script world solves',
   challenge: 'level par hints goals allows settlesS',
   goal: 'text faults isTrue missed',
-  design: 'level par hints goals decisions settings seeds',
+  design: 'level par hints goals decisions movable settings seeds',
   decision: 'text options labels',
   requirement: 'text faults metric atMost',
   text: 'en zh',

@@ -19,10 +19,13 @@ import {
 import type { Lesson } from './Lesson.ts';
 import { LessonError, list, oneOf, part, record, type RawObject } from './lessonFields.ts';
 import { claim, parsed, readLocalizedText, readStepText } from './lessonValues.ts';
+import { sitesOfNodes } from './placement.ts';
 import { setupOf } from './setupOf.ts';
 
 /** The limit on the goals, hints, decisions and options, all of which must fit on one screen. */
 const ITEMS_MAX = 12;
+/** The limit on the cards in the sites of a design. */
+const PLACED_NODES_MAX = 24;
 const SEEDS_MAX = 200;
 const SETTLES_S_MAX = 600;
 
@@ -100,24 +103,59 @@ function readDesign(value: unknown, lesson: Lesson): DesignChallenge {
     throw new LessonError('script: a design challenge has none; give each goal its faults');
   const { settings = '' } = given;
   if (typeof settings !== 'string') throw new LessonError('challenge, settings must be a string');
-  const decisions = items(given['decisions'], 'challenge, decisions').map(readDecision);
+  const isPlaced = given['movable'] !== undefined;
+  const listed = given['decisions'] ?? (isPlaced ? [] : undefined);
+  const decisions = items(listed, 'challenge, decisions', isPlaced ? 0 : 1).map(readDecision);
   const base = setupOf(lesson);
-  parsed('challenge, settings', () => readSettings(base, settings));
+  const { setup: common } = parsed('challenge, settings', () => readSettings(base, settings));
   // Each option is tried together with the first option of every other decision.
-  const setups = decisions.flatMap(({ options }, at) =>
+  const varied = decisions.flatMap(({ options }, at) =>
     options.map((option) => {
       const chosen = decisions.map((one, other) => (other === at ? option : one.options[0]));
       const read = (): RunSetup => readSettings(base, settings, chosen.join('; ')).setup;
       return parsed(`challenge, decision ${at + 1}`, read);
     }),
   );
+  const setups = varied.length > 0 ? varied : [common];
+  const placing = isPlaced && { movable: readMovable(given['movable'], lesson, setups) };
+  // A goal may name a site that is empty until the learner moves a node there.
+  const spread = setups.map((one) => (isPlaced ? inEverySite(one, lesson.world.sites ?? 1) : one));
   const goals = items(given['goals'], 'challenge, goals').map((one, at) =>
-    readRequirement(one, `challenge, goal ${at + 1}`, setups),
+    readRequirement(one, `challenge, goal ${at + 1}`, spread),
   );
   const seeds = given['seeds'] !== undefined && {
     seeds: whole(given['seeds'], 'challenge, seeds', 1, SEEDS_MAX),
   };
-  return { level: 'design', ...readCommon(given), settings, decisions, goals, ...seeds };
+  return {
+    level: 'design',
+    ...readCommon(given),
+    settings,
+    decisions,
+    goals,
+    ...placing,
+    ...seeds,
+  };
+}
+
+function readMovable(value: unknown, { world }: Lesson, setups: readonly RunSetup[]): string[] {
+  const place = 'challenge, movable';
+  const { sites = 1 } = world;
+  if (sites < 2) throw new LessonError(`${place} needs a world with at least 2 sites`);
+  const names = items(value, place).map(String);
+  for (const setup of setups) {
+    const known = setup.processes.map(({ name }) => name);
+    if (known.length > PLACED_NODES_MAX)
+      throw new LessonError(`${place} needs a world with at most ${PLACED_NODES_MAX} nodes`);
+    for (const name of names) oneOf(name, place, 'node', known);
+    if (sitesOfNodes(setup).some((site) => site >= sites))
+      throw new LessonError(`${place}: a setting uses more than the ${sites} sites of the world`);
+  }
+  return [...new Set(names)];
+}
+
+function inEverySite(setup: RunSetup, count: number): RunSetup {
+  const sites = { ofHost: setup.hosts.map((_, host) => host % count), latencyUs: 0 };
+  return { ...setup, network: { ...setup.network, sites } };
 }
 
 function readDecision(value: unknown, at: number): Decision {

@@ -1,4 +1,5 @@
 /** Builds the runs of a challenge: the learner's own run, and the experiment that tests a design. */
+import { isRecord } from '../../base/isRecord.ts';
 import { SECOND_US } from '../../base/timeUnits.ts';
 import { NodeDirectory } from '../../formats/faults/NodeDirectory.ts';
 import { readScript } from '../../formats/faults/readFaults.ts';
@@ -12,6 +13,12 @@ import {
   type DesignGoal,
 } from '../../formats/lessons/Challenge.ts';
 import type { Lesson } from '../../formats/lessons/Lesson.ts';
+import {
+  deploymentOf,
+  faultsForPlacement,
+  settingsOf,
+  sitesOfNodes,
+} from '../../formats/lessons/placement.ts';
 import { setupOf } from '../../formats/lessons/setupOf.ts';
 import { metricKeyOf } from '../../formats/questions/metrics.ts';
 import type { Question } from '../../formats/questions/Question.ts';
@@ -71,13 +78,34 @@ function settlesUs(challenge: ActionChallenge): number {
   return Math.round(settlesS(challenge) * SECOND_US);
 }
 
-export function isDesignOf({ decisions }: DesignChallenge, { options }: Design): boolean {
+export function isDesignOf(
+  { decisions, movable = [] }: DesignChallenge,
+  { options, moved = {} }: Design,
+  { world: { sites = 1 } }: Lesson,
+): boolean {
+  const isMove = ([name, site]: [string, number]): boolean =>
+    movable.includes(name) && Number.isInteger(site) && site >= 0 && site < sites;
+  if (!isRecord(moved) || !Object.entries(moved).every(isMove)) return false;
   const isOffered = decisions.every((one, at) => one.options[options[at] ?? -1] !== undefined);
   return isOffered && options.length === decisions.length;
 }
 
-export function countChanges({ options }: Design): number {
-  return options.filter((option) => option > 0).length;
+/** Counts the changed settings and the moved nodes. */
+export function countChanges({ options, moved = {} }: Design): number {
+  return options.filter((option) => option > 0).length + Object.keys(moved).length;
+}
+
+/** Moves a node to a site. A node that returns to its starting site no longer counts as moved. */
+export function withMove(
+  lesson: Lesson,
+  challenge: DesignChallenge,
+  { options, moved }: Design,
+  [name, site]: readonly [name: string, site: number],
+): Design {
+  const others = Object.fromEntries(Object.entries(moved ?? {}).filter(([one]) => one !== name));
+  const setup = deploymentOf(lesson, challenge, { options, moved: others });
+  const start = sitesOfNodes(setup)[setup.processes.findIndex((one) => one.name === name)];
+  return { options, moved: site === start ? others : { ...others, [name]: site } };
 }
 
 export function firstDesign({ decisions }: DesignChallenge): Design {
@@ -91,14 +119,17 @@ export function firstDesign({ decisions }: DesignChallenge): Design {
 export function designQuestion(
   lesson: Lesson,
   challenge: DesignChallenge,
-  { options }: Design,
+  design: Design,
 ): Question {
-  const { decisions, goals, settings = '', seeds = SEEDS } = challenge;
+  const placed = challenge.movable && reading(() => deploymentOf(lesson, challenge, design));
+  const { goals, settings = '', seeds = SEEDS } = challenge;
   const lists = [...new Set(goals.map(faultsOf))];
   const cases = lists.map((list) => {
     const own = goals.filter((goal) => faultsOf(goal) === list);
     const figures = [...new Set(own.map(({ metric }) => metricKeyOf(metric)))];
-    return { name: '', faults: own[0]?.faults ?? [], figures };
+    const written = own[0]?.faults ?? [];
+    const faults = placed?.ok ? faultsForPlacement(written, placed.value) : written;
+    return { name: '', faults, figures };
   });
   const must = goals.map((goal) => ({
     figure: metricKeyOf(goal.metric),
@@ -106,7 +137,7 @@ export function designQuestion(
     percent: 100,
     case: lists.indexOf(faultsOf(goal)),
   }));
-  const choices = [decisions.map((one, at) => one.options[options[at] ?? 0]).join('; ')];
+  const choices = [settingsOf(challenge, design)];
   const setup = setupOf(lesson);
   return { setup, given: settings, choices, cases, must, seeds, firstSeed: 1, worst: 0 };
 }

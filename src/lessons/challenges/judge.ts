@@ -58,7 +58,8 @@ export interface CheckedFacts {
 export interface JudgeOptions {
   /** Starts no further run once a goal is missed. The untested goals then count as missed. */
   readonly stopsAtFailure?: boolean;
-  readonly onProgress?: (done: number) => void;
+  /** Called whenever more runs of a design have finished. */
+  readonly onProgress?: (done: number, many: ManyRuns) => void;
 }
 
 const REFUSALS = {
@@ -153,7 +154,7 @@ async function judgeDesign(
   judges: Judges,
   { stopsAtFailure = false, onProgress }: JudgeOptions,
 ): Promise<Answer<Verdict>> {
-  if (!isDesignOf(challenge, design)) return refuse('notAllowed');
+  if (!isDesignOf(challenge, design, lesson)) return refuse('notAllowed');
   const read = ManyRuns.of(designQuestion(lesson, challenge, design));
   if (!read.ok) return read;
   const many = read.value;
@@ -164,7 +165,7 @@ async function judgeDesign(
   };
   const failure: RequestError | null = await many.play(workers, () => {
     hasStopped ||= stopsAtFailure && resultsOf(many).some((one) => one.within < one.spread.runs);
-    onProgress?.(many.done);
+    onProgress?.(many.done, many);
   });
   if (failure !== null && !hasStopped) return fail(failure);
   const goals = resultsOf(many).map(({ holds }) => holds && !hasStopped);

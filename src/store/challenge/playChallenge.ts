@@ -84,7 +84,9 @@ async function begin(state: LessonState): Promise<void> {
   if (challenge?.level === 'design') {
     const isKnown = draft !== null && 'options' in draft && Array.isArray(draft.options);
     open = state;
-    return chooseDesign(isKnown && isDesignOf(challenge, draft) ? draft : firstDesign(challenge));
+    return chooseDesign(
+      isKnown && isDesignOf(challenge, draft, lesson) ? draft : firstDesign(challenge),
+    );
   }
   if (draft !== null && 'inputs' in draft && Array.isArray(draft.inputs))
     await showActions(state, draft);
