@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { Resvg } from '@resvg/resvg-js';
 import satori from 'satori';
 import { shardMark } from '../src/charts/shardMark.ts';
-import { castOf } from '../src/formats/lessons/castOf.ts';
+import { castOf, isStopped, premiseOf } from '../src/formats/lessons/castOf.ts';
 import { ROOT } from './run.mjs';
 
 /** @typedef {import('../src/formats/lessons/Lesson.ts').Lesson} Lesson */
@@ -56,7 +56,7 @@ export async function drawPreview(lesson) {
         { fontSize: question.length > LONG ? 68 : 84, fontWeight: 600, lineHeight: 1.2 },
         question,
       ),
-      box({ marginTop: 'auto' }, [drawCast(castOf(lesson), paper)]),
+      box({ marginTop: 'auto' }, [drawCast(castOf(premiseOf(lesson)), paper)]),
     ],
   );
   // Satori expects React elements, but reads only their `type` and `props`.
@@ -101,8 +101,8 @@ function drawCast(cast, paper) {
  */
 function drawActor({ name, shard, isMaster, fate }, scale, paper) {
   const size = (isMaster ? MASTER : REPLICA) * scale;
-  const hue = colourOf(shard < 0 || fate === 'dies' ? 'ink-2' : `shard-${shardMark(shard).hue}`);
-  const isFull = isMaster && fate !== 'dies';
+  const hue = colourOf(shard < 0 || isStopped(fate) ? 'ink-2' : `shard-${shardMark(shard).hue}`);
+  const isFull = isMaster && !isStopped(fate);
   const arm = (/** @type {number} */ turn) =>
     box({
       position: 'absolute',
@@ -129,7 +129,7 @@ function drawActor({ name, shard, isMaster, fate }, scale, paper) {
       fontSize: size * 0.34,
       fontWeight: 600,
     },
-    fate === 'dies' ? [arm(45), arm(-45), label] : [label],
+    isStopped(fate) ? [arm(45), arm(-45), label] : [label],
   );
 }
 

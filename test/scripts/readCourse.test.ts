@@ -5,6 +5,8 @@ import { expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
 import { readCourse, titleOfRun } from '../../scripts/readCourse.mjs';
 import { playCourse } from '../../tools/build/playCourse.ts';
+import { teachingHtml } from '../../scripts/teachingPage.mjs';
+import { estimateMinutes } from '../../src/lessons/estimateMinutes.ts';
 import { EXERCISES, withOwnCourses } from '../../src/lessons/courses.ts';
 
 const lesson = (name: string, more = {}): string =>
@@ -92,6 +94,27 @@ test('the workflow builds with the address that Pages gives it, and publishes wh
   expect(json).toMatch(
     /"id":"pages".*npm ci.*npm run build -- --url.*steps\.pages\.outputs\.base_url.*"path":"dist".*deploy-pages/,
   );
+});
+
+test('the printed teaching plans link each lesson by its title, and do not refer to themselves', async () => {
+  const html = await teachingHtml(textOf('docs/teaching.md'));
+  const links = [...html.matchAll(/<a href="\.\/#([a-z-]+)">([^<]+)</g)];
+
+  expect(links.length).toBeGreaterThan(10);
+  for (const [, name, title] of links)
+    expect(title).toBe(EXERCISES.find((one) => one.name === name)?.title.en);
+  expect(html).not.toMatch(/<code>#|teaching\.html/);
+});
+
+test('a learner alone is estimated to need between a third and all of the planned minutes', () => {
+  const rows = [...textOf('docs/teaching.md').matchAll(/^\| (\d+)-(\d+) \|[^|]*`#([a-z-]+)`/gm)];
+
+  expect(rows).toHaveLength(10);
+  for (const [, from, to, name] of rows) {
+    const [minutes = 0] = EXERCISES.filter((one) => one.name === name).map(estimateMinutes);
+    expect(minutes, name).toBeLessThanOrEqual(Number(to) - Number(from));
+    expect(3 * minutes, name).toBeGreaterThanOrEqual(Number(to) - Number(from));
+  }
 });
 
 test('the teaching plans name existing lessons, and their minutes leave no gap except the break', () => {

@@ -1,33 +1,111 @@
-import type { ProcessSetup } from '../../protocol/RunSetup.ts';
-import type { Lesson } from './Lesson.ts';
+/**
+ * What a thumbnail or a link preview may show of a lesson: the situation about which its first
+ * question asks. Later steps are left out, because they reveal the answer.
+ */
+import { SECOND_US } from '../../base/timeUnits.ts';
+import type { ProcessSetup, RunSetup } from '../../protocol/RunSetup.ts';
+import type { WorldInput } from '../../protocol/WorldInput.ts';
+import { NodeDirectory } from '../faults/NodeDirectory.ts';
+import { readAction, readScript } from '../faults/readFaults.ts';
+import { reading } from '../InputError.ts';
+import type { Lesson, LessonWorld } from './Lesson.ts';
 import { setupOf } from './setupOf.ts';
 
-/** A node in a picture of a lesson, with the fault that the lesson's script or first action gives it. */
+export interface Premise {
+  readonly world: LessonWorld;
+  readonly setup: RunSetup;
+  /** The faults and commands that lead to the question, in order. */
+  readonly inputs: readonly WorldInput[];
+}
+
+const FATES = {
+  'node.kill': 'killed',
+  'node.shutdown': 'killed',
+  'node.stop': 'killed',
+  'host.powerCut': 'poweredOff',
+  'node.pause': 'paused',
+  'node.restart': 'restarted',
+  'host.powerOn': 'restarted',
+  'pod.delete': 'restarted',
+  'rollout.start': 'restarted',
+  'link.cut': 'cut',
+  'link.slow': 'delayed',
+  'link.lossy': 'delayed',
+  'message.delay': 'delayed',
+  'message.lose': 'delayed',
+  'replica.slow': 'delayed',
+} as const satisfies Partial<Record<WorldInput['type'], string>>;
+
+export type Fate = (typeof FATES)[keyof typeof FATES];
+
+/** A node in a picture of a lesson. */
 export interface Actor extends ProcessSetup {
   readonly isMaster: boolean;
-  readonly fate: 'dies' | 'cut' | 'lives';
+  /** The last fault of the premise that affects the node. */
+  readonly fate: Fate | null;
 }
 
-/**
- * Lists the nodes for a lesson's thumbnail or preview image: each master with its replicas, then the
- * Sentinels. These pictures show no outcome, because the lesson asks the learner to predict it.
- */
-export function castOf(lesson: Lesson): readonly Actor[] {
-  const faults = [
-    ...(lesson.script ?? []),
-    ...(lesson.steps[0]?.actions?.[0]?.commands ?? []),
-  ].join('\n');
+/** Returns how a picture marks a type of input, or null if it has no mark. */
+export function fateOf(type: string): Fate | null {
+  return Object.hasOwn(FATES, type) ? FATES[type as keyof typeof FATES] : null;
+}
+
+export function isStopped(fate: Fate | null): boolean {
+  return fate === 'killed' || fate === 'poweredOff';
+}
+
+export function premiseOf(lesson: Lesson): Premise {
+  const asked = lesson.steps.findIndex(({ prediction }) => prediction);
+  const told = lesson.steps.slice(0, Math.max(0, asked) + 1);
+  const steps = told.slice(
+    Math.max(
+      0,
+      told.findLastIndex(({ again }) => again),
+    ),
+  );
+  const changes = steps[0]?.again ? steps[0].world : undefined;
+  const setup = setupOf(lesson, changes);
+  const directory = new NodeDirectory(setup);
+  const script = reading(() => readScript(steps[0]?.again ?? lesson.script ?? [], directory));
+  const earlier = script.ok ? script.value : [];
+  // If a step offers several actions, showing one of them would suggest which is right.
+  const lines = steps.flatMap(({ actions = [] }) =>
+    actions.length === 1 ? (actions[0]?.commands ?? []) : [],
+  );
+  const actions = reading(() => lines.flatMap((line) => readAction(line, directory)));
+  const inputs = [
+    ...earlier.filter(({ atUs }) => atUs <= lesson.opensAtS * SECOND_US),
+    ...(actions.ok ? actions.value : []),
+  ].map(({ input }) => input);
+  // The script of a *Fix it* challenge is the cause that the learner has to find.
+  const isVisible = ({ type }: WorldInput): boolean =>
+    lesson.challenge?.level !== 'fix' || isStopped(fateOf(type)) || fateOf(type) === 'restarted';
+  return { world: { ...lesson.world, ...changes }, setup, inputs: inputs.filter(isVisible) };
+}
+
+/** Lists the nodes of a premise: each master with its replicas, then the Sentinels. */
+export function castOf({ setup, inputs }: Premise): readonly Actor[] {
+  const fates = new Map<number, Fate>();
+  for (const input of inputs) {
+    const fate = fateOf(input.type);
+    if (fate !== null) for (const node of affectedBy(input, setup)) fates.set(node, fate);
+  }
   const place = (shard: number): number => (shard < 0 ? Infinity : shard);
-  return setupOf(lesson)
-    .processes.toSorted((a, b) => (a.shard === b.shard ? 0 : place(a.shard) - place(b.shard)))
-    .map((node) => ({
+  return setup.processes
+    .map((node, at) => ({
       ...node,
       isMaster: node.shard >= 0 && !node.name.includes('/'),
-      fate: fateIn(faults, node.name),
-    }));
+      fate: fates.get(at) ?? null,
+    }))
+    .toSorted((a, b) => (a.shard === b.shard ? 0 : place(a.shard) - place(b.shard)));
 }
 
-function fateIn(faults: string, name: string): Actor['fate'] {
-  if (new RegExp(`(kill|power off) (.*, )?${name}(,|$)`, 'm').test(faults)) return 'dies';
-  return faults.includes(`cut ${name} from`) ? 'cut' : 'lives';
+/** A network fault is marked on the smaller side, or on the receiver if the sides are equal. */
+function affectedBy(input: WorldInput, { processes }: RunSetup): readonly number[] {
+  if ('from' in input) {
+    const isCut = input.type === 'link.cut';
+    const [first, second] = isCut ? [input.from, input.to] : [input.to, input.from];
+    return second.length > 0 && second.length < first.length ? second : first;
+  }
+  return 'node' in input && typeof input.node === 'number' ? [input.node] : [...processes.keys()];
 }

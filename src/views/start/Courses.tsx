@@ -2,6 +2,7 @@ import { Check, ChevronDown, ChevronRight, Play } from 'lucide-react';
 import { useState } from 'react';
 import { useT } from '../../i18n/useT.ts';
 import { COURSES } from '../../lessons/courses.ts';
+import { estimateMinutes } from '../../lessons/estimateMinutes.ts';
 import type { Course, Lesson } from '../../formats/lessons/Lesson.ts';
 import {
   hasAssignment,
@@ -17,7 +18,7 @@ import { useLocalized } from '../labels/useLocalized.ts';
 import path from './Courses.module.css';
 import { listedIn, nextOf } from './learningPath.ts';
 import { leaveFor } from './leaveFor.ts';
-import { LessonThumbnail } from './Pictures.tsx';
+import { LessonThumbnail } from './LessonThumbnail.tsx';
 import styles from './StartSheet.module.css';
 
 /** Opens a lesson at the step where it was left, or else at its start. */
@@ -57,7 +58,9 @@ export function Courses() {
             </Button>
           )}
           {hasAssignment() && <Button onClick={openOwnAssignment}>{t('homework.mine')}</Button>}
-          <span className={styles.note}>{t('start.done', { done, of: steps.length })}</span>
+          <span className={styles.note}>
+            {t('start.done', { done, of: steps.length })} · {t('start.estimates')}
+          </span>
         </header>
         <ol className={path.numbered}>{required.map(stageOf)}</ol>
       </div>
@@ -113,7 +116,9 @@ function Stage({ course, progress, next }: StageProps) {
         {lessons.every(({ challenge }) => challenge) && (
           <span className={path.tag}>{t('start.challenges')}</span>
         )}{' '}
-        <span className={path.count}>{t('start.some', { done, of: lessons.length })}</span>
+        <span className={path.count}>
+          {t('start.some', { done, of: lessons.length })} · <Duration lessons={lessons} />
+        </span>
         <Chevron size={16} aria-hidden />
       </button>
       {isOpen && (
@@ -128,8 +133,9 @@ function Stage({ course, progress, next }: StageProps) {
               onClick={() => begin(lesson, progress)}
             >
               <LessonThumbnail lesson={lesson} />
-              <span>
-                {localize(lesson.title)} {isDone(lesson) && <Done />}{' '}
+              <span>{localize(lesson.title)}</span>{' '}
+              <span className={path.facts}>
+                <Duration lessons={[lesson]} /> {isDone(lesson) && <Done />}{' '}
                 {lesson === next && <span className={path.tag}>{t('start.next')}</span>}
               </span>
             </button>
@@ -138,6 +144,12 @@ function Stage({ course, progress, next }: StageProps) {
       )}
     </li>
   );
+}
+
+function Duration({ lessons }: { readonly lessons: readonly Lesson[] }) {
+  const t = useT();
+  const minutes = lessons.reduce((sum, lesson) => sum + estimateMinutes(lesson), 0);
+  return <span>{t('start.minutes', { minutes })}</span>;
 }
 
 function Done() {
@@ -181,7 +193,8 @@ export function FoundLessons({ found }: { readonly found: readonly FoundLesson[]
               <LessonThumbnail lesson={lesson} />
               <b>{localize(lesson.title)}</b>
               <span className={styles.caption}>
-                {localize(course.title)} {progress.done.includes(lesson.name) && <Done />}
+                {localize(course.title)} · <Duration lessons={[lesson]} />{' '}
+                {progress.done.includes(lesson.name) && <Done />}
               </span>
             </button>
           </li>

@@ -2,12 +2,9 @@
  * The start dialog's thumbnails. They repeat the adjacent text, so they are hidden from screen
  * readers.
  */
-import { useMemo, type CSSProperties } from 'react';
+import type { CSSProperties } from 'react';
 import { MINIATURE_WIDTH, type Miniature } from '../../protocol/Miniature.ts';
 import { shardMark } from '../../charts/shardMark.ts';
-import { castOf, type Actor } from '../../formats/lessons/castOf.ts';
-import type { Lesson } from '../../formats/lessons/Lesson.ts';
-import { setupOf } from '../../formats/lessons/setupOf.ts';
 import { useT } from '../../i18n/useT.ts';
 import { isSentinel } from '../../protocol/deployment.ts';
 import type { ProcessSetup } from '../../protocol/RunSetup.ts';
@@ -74,10 +71,8 @@ export function TimelineThumbnail({ miniature, isSmall = false }: TimelineThumbn
 const ROWS_MAX = 3;
 const COLUMNS_MAX = 50;
 
-type ThumbnailNode = ProcessSetup & Partial<Pick<Actor, 'fate'>>;
-
 /** A thumbnail of the deployment: each master with its replicas, and the Sentinels. */
-export function NodesThumbnail({ nodes }: { readonly nodes: readonly ThumbnailNode[] }) {
+export function NodesThumbnail({ nodes }: { readonly nodes: readonly ProcessSetup[] }) {
   const shards = [...new Set(nodes.map(({ shard }) => shard))].slice(0, COLUMNS_MAX);
   const isDense = shards.length > ROWS_MAX;
   const size = isDense ? Math.max(4, Math.min(13, Math.floor(160 / shards.length))) : 18;
@@ -91,7 +86,7 @@ export function NodesThumbnail({ nodes }: { readonly nodes: readonly ThumbnailNo
               <ShardSwatch
                 key={node.name}
                 {...shardMark(shard)}
-                shape={node.fate === 'dies' ? 'killed' : at === 0 && shard >= 0 ? 'disc' : 'ring'}
+                shape={at === 0 && shard >= 0 ? 'disc' : 'ring'}
                 isSquare={isSentinel(node)}
                 size={size}
               />
@@ -100,18 +95,6 @@ export function NodesThumbnail({ nodes }: { readonly nodes: readonly ThumbnailNo
       ))}
     </span>
   );
-}
-
-/**
- * A thumbnail of a lesson's deployment, in which the nodes that the lesson kills are crossed out. A
- * timeline would reveal the answers, and the faults of a challenge are for the learner to find.
- */
-export function LessonThumbnail({ lesson }: { readonly lesson: Lesson }) {
-  const nodes = useMemo(
-    () => (lesson.challenge ? setupOf(lesson).processes : castOf(lesson)),
-    [lesson],
-  );
-  return <NodesThumbnail nodes={nodes} />;
 }
 
 const EXPLAINED = ['master', 'replica', 'served', 'failing', 'lost'] as const;
