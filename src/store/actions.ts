@@ -218,6 +218,8 @@ export function applyOpenedRun(opened: RunOpened, visitId = newVisitId()): void 
     generation: state.generation + 1,
     visitId,
   }));
+  // A link or a file can open the run of a challenge before any lesson code is loaded.
+  if (opened.setup.scenario.startsWith('lesson-')) void import('./challenge/watchDiagnosis.ts');
 }
 
 /**

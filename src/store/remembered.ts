@@ -24,6 +24,18 @@ export function remember(key: string, value: unknown): void {
   }
 }
 
+/** Deletes the values whose keys match. */
+export function forgetAll(keys: RegExp): void {
+  try {
+    const all = Array.from({ length: localStorage.length }, (_, at) => localStorage.key(at) ?? '');
+    for (const key of all)
+      if (key.startsWith(PREFIX) && keys.test(key.slice(PREFIX.length)))
+        localStorage.removeItem(key);
+  } catch {
+    // Storage is unavailable, so it holds nothing.
+  }
+}
+
 /**
  * Returns the stored string if it is one of `allowed`, otherwise the fallback. Stored data is
  * untrusted.

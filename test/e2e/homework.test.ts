@@ -106,17 +106,20 @@ test('an assignment works offline, on a phone, by keyboard and in Chinese', asyn
   await solveChallenge(page);
   await playLesson(page);
   const handIn = page.getByTestId('hand-in');
-  await expect(handIn).toContainText(likeChinese('handIn.contents', { solved: 2, of: 2 }));
+  await expect(handIn).toContainText(likeChinese('handIn.contents', { solved: 1, of: 2 }));
   await expect(handIn.getByRole('textbox')).toHaveValue(/SLOTSCOPE/);
   await expect(page).toHaveURL(link);
   await expectAccessible(page);
+  // The page did the lesson's tasks.
+  await expect(button(page, 'marks.viewed')).toContainText(SLOTS.title.zh);
   await operate(button(handIn, 'handIn.copy'));
   await expect.poll(() => copied(page)).toContain(NAME.slice(1));
 
   await page.keyboard.press('Control+v');
   const table = page.getByTestId('class-table');
   const row = table.getByRole('row', { name: NAME });
-  await expect(button(row, 'homework.status_solved')).toHaveCount(2);
+  await expect(button(row, 'marks.solvedWithinTarget')).toBeVisible();
+  await expect(button(row, 'marks.viewed')).toBeVisible();
   await expect(table.getByRole('listitem').filter({ hasText: `${WRONG} 1` })).toBeVisible();
   await page.keyboard.press('Control+v');
   await expect(table).toContainText(likeChinese('homework.reason_duplicate'));
@@ -124,7 +127,7 @@ test('an assignment works offline, on a phone, by keyboard and in Chinese', asyn
   const download = page.waitForEvent('download');
   await operate(button(page, 'homework.exportCsv'));
   expect(readFileSync(await (await download).path(), 'utf8')).toContain(
-    `\r\n'${NAME},2,solved,2,2,1,0,`,
+    `\r\n'${NAME},1,solved,2,2,1,0,`,
   );
 
   await operate(row.getByRole('button').first());

@@ -1,14 +1,14 @@
 /** Challenge files, an assignment link, a result and stored work of release 962a6d75 still open. */
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { csvOf } from '../../src/base/csv.ts';
 import { readAssignmentLink, type Assignment } from '../../src/formats/homework/Assignment.ts';
 import { findResults } from '../../src/formats/homework/findResults.ts';
 import { readResult } from '../../src/formats/homework/resultText.ts';
 import { contentIdOf } from '../../src/formats/lessons/contentIdOf.ts';
 import { EXERCISES } from '../../src/lessons/courses.ts';
-import { classRows } from '../../src/lessons/homework/classRows.ts';
 import { buildClassTable, type Submission } from '../../src/lessons/homework/classTable.ts';
 import { keyOf, replay, type Attempt, type Replay } from '../../src/lessons/homework/replay.ts';
+import { loadReleasedExercises } from '../../src/lessons/released/releasedExercises.ts';
+import { RELEASED_VERSIONS } from '../../src/lessons/released/releasedVersions.table.ts';
 import type { Answer } from '../../src/protocol/messages.ts';
 import { scopeOf } from '../../src/store/homework/assignment.ts';
 import { ownAssignmentLink } from '../../src/store/homework/openHomework.ts';
@@ -16,6 +16,7 @@ import { ownResult } from '../../src/store/homework/ownWork.ts';
 import { setStudentName } from '../../src/store/homework/student.ts';
 import { recallText } from '../../src/store/remembered.ts';
 import { benchJudges } from '../support/benchJudges.ts';
+import { csvLinesOf } from '../support/classWords.ts';
 import { lessonIn } from '../support/documentedChallenges.ts';
 import { stubStorage } from '../support/homework.ts';
 import { readKept } from './keptRuns.ts';
@@ -32,6 +33,9 @@ interface KeptHomework {
 
 const KEPT: KeptHomework = JSON.parse(readKept('962a6d75/homework.json'));
 const CONTENT_IDS: Record<string, string> = JSON.parse(readKept('962a6d75/contentIds.json'));
+const EXERCISE_IDS: Record<string, string> = JSON.parse(readKept('962a6d75/exerciseIds.json'));
+const RELEASED = await loadReleasedExercises();
+const KNOWN = [...EXERCISES, ...RELEASED];
 const ASSIGNMENT: Assignment = {
   title: 'Week 3 第三周',
   exercises: ['stop-the-cluster', 'slots', 'one-shard-fails', 'tune-the-sentinels'],
@@ -55,21 +59,47 @@ test.each(Object.entries(CONTENT_IDS))('a challenge file opens completely: %s', 
   expect(contentIdOf(lesson)).toBe(id);
 });
 
+test('every released exercise is current or archived, and the list of versions matches the archive', () => {
+  const known = KNOWN.map((lesson) => [lesson.name, contentIdOf(lesson)].join());
+
+  expect(Object.entries(EXERCISE_IDS).filter((one) => !known.includes(one.join()))).toEqual([]);
+  expect(RELEASED_VERSIONS).toEqual(
+    RELEASED.map((one) => [
+      one.name,
+      contentIdOf(one),
+      ...(one.challenge ? [one.challenge.par] : []),
+    ]),
+  );
+});
+
 test('an assignment link opens with its title and all its exercises', () => {
   expect(readAssignmentLink(KEPT.link)).toEqual({ ok: true, value: ASSIGNMENT });
 });
 
-test("a student's result gives the same class table", async () => {
+test("a student's result gives the same verdicts, and a remark on each changed exercise", async () => {
   const submissions = [await keptSubmission()];
   const { ask } = benchJudges();
   const attempts: Attempt[] = [];
-  buildClassTable(submissions, EXERCISES, (attempt) => void attempts.push(attempt));
+  buildClassTable(submissions, KNOWN, (attempt) => void attempts.push(attempt));
   const replays = new Map<string, Answer<Replay>>();
   for (const attempt of attempts) replays.set(keyOf(attempt), await replay(attempt, ask));
 
-  const table = buildClassTable(submissions, EXERCISES, (attempt) => replays.get(keyOf(attempt)));
+  const table = buildClassTable(submissions, KNOWN, (attempt) => replays.get(keyOf(attempt)));
 
-  expect(csvOf(classRows(table))).toBe(KEPT.csv);
+  const changed = ASSIGNMENT.exercises.filter(
+    (name) => !EXERCISES.some((one) => contentIdOf(one) === EXERCISE_IDS[name]),
+  );
+  const [header = '', row = ''] = KEPT.csv.split('\r\n');
+  const lines = csvLinesOf(table);
+
+  // The released row ends with an empty `remarks` column.
+  expect([lines[0]?.slice(0, header.length), lines[1]?.slice(0, row.length)]).toEqual([
+    header,
+    row,
+  ]);
+  expect(table.rows[0]?.remarks).toMatchObject(
+    changed.map((exercise) => ({ reason: 'changedExercise', exercise })),
+  );
 });
 
 test('stored work gives the result that the released page handed in', async () => {
@@ -85,6 +115,12 @@ test('stored work gives the result that the released page handed in', async () =
   const result = ownResult(scopeOf(ASSIGNMENT));
 
   expect(ownAssignmentLink()).toBe(KEPT.link);
+  expect(scopeOf(ASSIGNMENT).exercises.map(({ status }) => status)).toEqual([
+    'solvedWithinTarget',
+    'solved',
+    'started',
+    'solvedWithinTarget',
+  ]);
   expect(read).toEqual({
     ok: true,
     value: { ...result, copiedAtS: expect.any(Number), engineVersion: 5 },

@@ -15,6 +15,7 @@ import {
   normalizeName,
   type Assignment,
 } from './Assignment.ts';
+import { EFFORTS, type Effort } from './Effort.ts';
 
 export interface StudentResult {
   readonly engineVersion: number;
@@ -37,6 +38,8 @@ interface Common {
   readonly seed: number;
   /** The verdict of the student's page. The class table only compares it with its own verdict. */
   readonly claimsSolved: boolean;
+  /** Absent in format 1, and in work that a release with that format stored. */
+  readonly effort?: Effort;
 }
 
 export interface LessonWork extends Common {
@@ -83,6 +86,9 @@ function checkWork(check: Checker, value: unknown): Work {
     content: check.text(given['content'], 'content', NAME_CHARS_MAX),
     seed: check.whole(given['seed'], 'seed', 0, SEED_MAX),
     claimsSolved: check.flag(given['claimsSolved'], 'claimsSolved'),
+    ...(given['effort'] !== undefined && {
+      effort: check.choice(given['effort'], 'effort', EFFORTS),
+    }),
   };
   if ('answers' in given)
     return {

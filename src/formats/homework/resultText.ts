@@ -10,7 +10,8 @@ import { BEGIN, END, LABEL, MARK, type FoundResult } from './findResults.ts';
 import { seal, unseal } from './sealed.ts';
 import { checkResult, type StudentResult } from './StudentResult.ts';
 
-const FORMAT = 1;
+/** Format 2 adds `effort`. A reader of format 1 would report a viewed lesson as solved. */
+const FORMAT = 2;
 /** The longest data of a result. A result for four exercises has less than a fiftieth of this. */
 export const RESULT_CHARS_MAX = 64_000;
 /** The largest decompressed result, which guards against decompression bombs. */
@@ -23,9 +24,12 @@ export async function writeResult(result: StudentResult): Promise<string> {
   const packed = await new Promise<Uint8Array>((done) => streamCodec.deflate(bytes, done));
   // The spaces let mail programs wrap the line.
   const data = seal(packed).replaceAll(/.{40}(?!$)/g, '$& ');
-  // The reader would take these characters for HTML or for escape sequences.
-  const name = result.name.replaceAll(/[<>&=\\\s]+/g, ' ');
-  return `${LABEL} ${name} ${MARK}-${FORMAT}-${BEGIN} ${data} ${MARK}-${END}`;
+  return `${LABEL} ${labelOfName(result.name)} ${MARK}-${FORMAT}-${BEGIN} ${data} ${MARK}-${END}`;
+}
+
+/** Removes the characters that the reader would take for HTML or for escape sequences. */
+export function labelOfName(name: string): string {
+  return name.replaceAll(/[<>&=\\\s]+/g, ' ');
 }
 
 export async function readResult({

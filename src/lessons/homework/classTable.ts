@@ -24,7 +24,7 @@ export interface Submission {
 }
 
 type ResultProblem = 'otherAssignment' | 'wrongSeed' | 'duplicate' | 'replaced';
-type Note = 'relabelled' | 'renamed' | 'olderEngine' | 'sameActions';
+type Note = 'relabelled' | 'renamed' | 'olderEngine' | 'changedExercise' | 'sameActions';
 
 export interface Remark {
   readonly reason: Damage | ResultProblem | WorkProblem | Note;
@@ -70,7 +70,7 @@ interface Valid extends Submission {
 }
 
 /**
- * @param lessons the known exercises, possibly with several versions of one
+ * @param lessons the known exercises, possibly with several versions of one, the current one first
  * @param chosen the key of the group to show; defaults to the largest group
  */
 export function buildClassTable(
@@ -163,6 +163,11 @@ function rowOf(
       cells.set(work.exercise, cell);
       if (cell.problem !== null)
         remarks.push(remarkOn(one, cell.problem, cell.detail, work.exercise));
+      if (
+        cell.lesson !== null &&
+        cell.lesson !== lessons.find(({ name }) => name === work.exercise)
+      )
+        remarks.push(remarkOn(one, 'changedExercise', '', work.exercise));
     }
   }
   return { name: latest.result.name, cells, remarks };

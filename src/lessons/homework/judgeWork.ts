@@ -3,6 +3,7 @@ import type { ChallengeWork, LessonWork, Work } from '../../formats/homework/Stu
 import type { Lesson } from '../../formats/lessons/Lesson.ts';
 import { LATE, UNSURE, type Choices } from '../../formats/lessons/Moves.ts';
 import type { Answer, RequestError } from '../../protocol/messages.ts';
+import { effortIn, isSolvedMark, markOf, type Mark } from '../marks.ts';
 import { deviationsOf, firstUnplayed } from '../moves.ts';
 import type { Attempt, Replay } from './replay.ts';
 
@@ -36,7 +37,10 @@ export interface Cell {
   readonly work: Work;
   /** The exercise that the student played, or null if the table does not have that version. */
   readonly lesson: Lesson | null;
+  /** A lesson that was only viewed is `unsolved`. */
   readonly status: 'waiting' | 'solved' | 'unsolved' | 'refused' | 'unknown';
+  /** Null unless the replay has met the exercise's goals. */
+  readonly mark: Mark | null;
   readonly replay: Replay | null;
   readonly answers: readonly MarkedAnswer[];
   readonly problem: WorkProblem | null;
@@ -49,7 +53,7 @@ type Outcome = Pick<Cell, 'status'> & Partial<Cell>;
 export function cellOf(work: Work, lesson: Lesson | null, outcome: Outcome): Cell {
   const isUnconfirmed = work.claimsSolved && outcome.status === 'unsolved';
   const problem = isUnconfirmed ? 'unconfirmed' : null;
-  return { work, lesson, replay: null, answers: [], problem, detail: '', ...outcome };
+  return { work, lesson, mark: null, replay: null, answers: [], problem, detail: '', ...outcome };
 }
 
 export function judgeWork(work: Work, lesson: Lesson, replayOf: ReplayOf): Cell {
@@ -59,7 +63,13 @@ export function judgeWork(work: Work, lesson: Lesson, replayOf: ReplayOf): Cell 
     'answers' in work
       ? judgeLesson(work, lesson, replayOf)
       : judgeChallenge(work, lesson, replayOf);
-  return cellOf(work, lesson, outcome);
+  if (outcome.status !== 'solved') return cellOf(work, lesson, outcome);
+  const mark = markOf(effortIn(work), outcome.replay?.actions, lesson.challenge?.par);
+  return cellOf(work, lesson, {
+    ...outcome,
+    mark,
+    status: isSolvedMark(mark) ? 'solved' : 'unsolved',
+  });
 }
 
 function judgeChallenge(
@@ -87,7 +97,7 @@ function judgeLesson(work: LessonWork, lesson: Lesson, replayOf: ReplayOf): Outc
   const answers = firsts.map(({ step, option, outcome }) => ({
     step,
     option,
-    mark: markOf(option, outcome.replay?.correct[step]),
+    mark: markAnswer(option, outcome.replay?.correct[step]),
   }));
   const isPlayed = firstUnplayed(lesson, work.answers, work.choices) === null;
   return { ...whole, answers, ...(!isPlayed && { status: 'unsolved' }) };
@@ -107,7 +117,7 @@ function isOffered({ answers, choices }: LessonWork, { steps }: Lesson): boolean
   return hasOptions && hasActions(choices);
 }
 
-function markOf(option: number, correct: number | undefined): MarkedAnswer['mark'] {
+function markAnswer(option: number, correct: number | undefined): MarkedAnswer['mark'] {
   if (option === LATE) return 'late';
   if (option === UNSURE) return 'unsure';
   if (correct === undefined) return 'undecided';

@@ -1,54 +1,98 @@
 /** Stores the learner's work on each challenge in this browser, so that it can be handed in. */
 import { isRecord } from '../../base/isRecord.ts';
+import { EFFORTS, type Effort } from '../../formats/homework/Effort.ts';
 import type { Solution } from '../../formats/lessons/Challenge.ts';
-import { recall, remember } from '../remembered.ts';
 import { contentIdOf } from '../../formats/lessons/contentIdOf.ts';
 import type { Lesson } from '../../formats/lessons/Lesson.ts';
+import { markOf, rankOf, type Mark } from '../../lessons/marks.ts';
+import { bestMark, markDone } from '../lesson/lessonsDone.ts';
+import { recall, remember } from '../remembered.ts';
 
-export interface ChallengeRecord {
-  /** The shortest solution that met the goal, or else the last one that was checked. */
+export interface StoredChallenge {
+  /** The solution with the highest mark and the fewest actions, or else the last one checked. */
   readonly solution: Solution | null;
   /** The number of actions in `solution` if it met the goal, and otherwise null. */
   readonly solvedIn: number | null;
+  /** The effort at the time of `solution`. Earlier releases did not store it. */
+  readonly effort?: Effort;
   readonly checks: number;
   readonly hintsShown: number;
   /** The attempt in progress, which a reload restores. */
   readonly draft: Solution | null;
 }
 
-const UNTRIED: ChallengeRecord = {
-  solution: null,
-  solvedIn: null,
-  checks: 0,
-  hintsShown: 0,
-  draft: null,
-};
+export interface ChallengeRecord extends StoredChallenge {
+  /** The highest mark so far, or null if the challenge is unsolved. */
+  readonly mark: Mark | null;
+}
 
-/** The stored solution is not validated here, because the judge validates every solution. */
+/** The help that the learner has had with any seed, in an assignment or outside it. */
+interface Help {
+  readonly hintsShown: number;
+  readonly hasSeenDiagnosis: boolean;
+}
+
+/** Returns the work with one seed, and the hints of all seeds. */
 export function challengeRecord(lesson: Lesson, seed: number): ChallengeRecord {
-  const stored = recall(keyOf(lesson, seed));
-  if (!isRecord(stored)) return UNTRIED;
-  const { solution, solvedIn, checks, hintsShown, draft } = stored;
+  const stored = storedChallenge(lesson, seed);
+  const { hintsShown, hasSeenDiagnosis } = helpWith(lesson);
+  const { hints = [], par } = lesson.challenge ?? {};
+  const shared = hasSeenDiagnosis ? hints.length : Math.min(hints.length, hintsShown);
+  const mark = markOfStored(stored, par);
+  return { ...stored, hintsShown: Math.max(stored.hintsShown, shared), mark };
+}
+
+/**
+ * The stored solution is not validated here, because the judge validates every solution.
+ *
+ * @param content the version of the challenge
+ */
+export function storedChallenge(
+  lesson: Lesson,
+  seed: number,
+  content = contentIdOf(lesson),
+): StoredChallenge {
+  const stored = recall(keyOf(lesson, seed, content));
+  const { solution, solvedIn, effort, checks, hintsShown, draft } = isRecord(stored) ? stored : {};
+  const known = EFFORTS.find((one) => one === effort);
   return {
     solution: isRecord(solution) ? (solution as unknown as Solution) : null,
     solvedIn: typeof solvedIn === 'number' ? solvedIn : null,
+    ...(known !== undefined && { effort: known }),
     checks: typeof checks === 'number' ? checks : 0,
     hintsShown: typeof hintsShown === 'number' ? hintsShown : 0,
     draft: isRecord(draft) ? (draft as unknown as Solution) : null,
   };
 }
 
-/** @param solvedIn the number of actions, or null if the solution missed the goal */
+export function markOfStored(stored: StoredChallenge, par: number | undefined): Mark | null {
+  return stored.solvedIn === null ? null : markOf(effortOfStored(stored), stored.solvedIn, par);
+}
+
+function effortOfStored({ effort, hintsShown }: StoredChallenge): Effort {
+  return effort ?? (hintsShown > 0 ? 'helped' : 'own');
+}
+
+/**
+ * @param solvedIn the number of actions, or null if the solution missed the goal
+ * @returns the mark of this solution, which may be lower than an earlier one
+ */
 export function recordCheck(
   lesson: Lesson,
   seed: number,
   solution: Solution,
   solvedIn: number | null,
-): void {
+): Mark | null {
   const known = challengeRecord(lesson, seed);
-  const isBest = (solvedIn ?? Infinity) <= (known.solvedIn ?? Infinity);
-  const checked = { ...known, checks: known.checks + 1, ...(isBest && { solution, solvedIn }) };
-  remember(keyOf(lesson, seed), checked);
+  const effort = known.hintsShown > 0 || helpWith(lesson).hasSeenDiagnosis ? 'helped' : 'own';
+  const mark = solvedIn === null ? null : markOf(effort, solvedIn, lesson.challenge?.par);
+  const isBest =
+    mark === known.mark
+      ? (solvedIn ?? Infinity) <= (known.solvedIn ?? Infinity)
+      : rankOf(mark) > rankOf(known.mark);
+  update(lesson, seed, { checks: known.checks + 1, ...(isBest && { solution, solvedIn, effort }) });
+  if (mark !== null) markDone(lesson.name, mark);
+  return mark;
 }
 
 export function recordProgress(
@@ -56,14 +100,43 @@ export function recordProgress(
   seed: number,
   progress: Partial<Pick<ChallengeRecord, 'hintsShown' | 'draft'>>,
 ): void {
-  remember(keyOf(lesson, seed), { ...challengeRecord(lesson, seed), ...progress });
+  update(lesson, seed, progress);
+  const help = helpWith(lesson);
+  const { hintsShown = 0 } = progress;
+  if (hintsShown > help.hintsShown) remember(helpKeyOf(lesson), { ...help, hintsShown });
 }
 
-export function forgetChallenge(lesson: Lesson, seed: number): void {
-  remember(keyOf(lesson, seed), null);
+/** Whether the learner would be charged for every hint if the page showed the incident's cause now. */
+export function wouldRevealDiagnosis(lesson: Lesson): boolean {
+  const isUnsolved = lesson.challenge?.level === 'fix' && bestMark(lesson.name) === null;
+  return isUnsolved && !helpWith(lesson).hasSeenDiagnosis;
+}
+
+export function recordDiagnosisSeen(lesson: Lesson): void {
+  remember(helpKeyOf(lesson), { ...helpWith(lesson), hasSeenDiagnosis: true });
+}
+
+/** A solution keeps its effort, so a hint that the learner reads afterwards does not lower the mark. */
+function update(lesson: Lesson, seed: number, change: Partial<StoredChallenge>): void {
+  const stored = storedChallenge(lesson, seed);
+  const kept = stored.solvedIn !== null && { effort: effortOfStored(stored) };
+  remember(keyOf(lesson, seed, contentIdOf(lesson)), { ...stored, ...kept, ...change });
+}
+
+function helpWith(lesson: Lesson): Help {
+  const stored = recall(helpKeyOf(lesson));
+  const { hintsShown, hasSeenDiagnosis } = isRecord(stored) ? stored : {};
+  return {
+    hintsShown: typeof hintsShown === 'number' ? hintsShown : 0,
+    hasSeenDiagnosis: hasSeenDiagnosis === true,
+  };
 }
 
 /** The key includes the content, because a solution may not solve an edited challenge. */
-function keyOf(lesson: Lesson, seed: number): string {
-  return `challenge.${lesson.name}.${contentIdOf(lesson)}.${seed}`;
+function keyOf({ name }: Lesson, seed: number, content: string): string {
+  return `challenge.${name}.${content}.${seed}`;
+}
+
+function helpKeyOf({ name }: Lesson): string {
+  return `challenge.${name}.help`;
 }

@@ -21,7 +21,6 @@ import type { Answer, RunPosition } from '../../protocol/messages.ts';
 import type { TimedInput } from '../../protocol/WorldInput.ts';
 import { openRun, requestOrNotify } from '../actions.ts';
 import { lessonStore } from '../lesson/lesson.ts';
-import { markDone } from '../lesson/lessonsDone.ts';
 import { takeRun } from '../lesson/pageHost.ts';
 import { closeLesson } from '../lesson/playLesson.ts';
 import { askHost, isReplacingRun } from '../link/link.ts';
@@ -176,7 +175,6 @@ export async function checkSolution(): Promise<void> {
   if (verdict.ok) {
     const { isSolved, actions } = verdict.value;
     recordCheck(lesson, seed, solution, isSolved ? actions : null);
-    if (isSolved) markDone(lesson.name);
   }
   attemptStore.setState({ checked: { solution, verdict }, isDebriefOpen: true });
 }

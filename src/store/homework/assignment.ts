@@ -5,20 +5,23 @@ import {
   writeAssignmentLink,
   type Assignment,
 } from '../../formats/homework/Assignment.ts';
+import { contentIdOf } from '../../formats/lessons/contentIdOf.ts';
 import type { Lesson } from '../../formats/lessons/Lesson.ts';
 import { EXERCISES } from '../../lessons/courses.ts';
+import { isSolvedMark, type Mark } from '../../lessons/marks.ts';
 import { firstUnplayed } from '../../lessons/moves.ts';
 import { openDialog, setDialogLink } from '../layout.ts';
-import { forgetLesson, lessonRecord } from '../lesson/lessonRecords.ts';
-import { recallText, remember } from '../remembered.ts';
+import { lessonRecord } from '../lesson/lessonRecords.ts';
+import { forgetAll, recallText, remember } from '../remembered.ts';
 import { runStore } from '../run.ts';
 import { ownAssignmentLink, setOwnAssignmentLink } from './openHomework.ts';
-import { workOn, type Exercise, type Scope } from './ownWork.ts';
+import { markedWorkOn, type Exercise, type Scope } from './ownWork.ts';
 import { studentStore } from './student.ts';
-import { forgetChallenge } from '../challenge/challengeRecords.ts';
 
 export interface AssignedExercise extends Exercise {
-  readonly status: 'notStarted' | 'started' | 'solved';
+  readonly status: 'notStarted' | 'started' | Mark;
+  /** Whether the status is that of work on the version of an earlier release. */
+  readonly hasChanged: boolean;
   /** The index of the step at which the student continues. */
   readonly at: number;
 }
@@ -76,30 +79,29 @@ function scopeFor(assignment: Assignment, seedName: string): AssignedScope {
 }
 
 function withProgress(exercise: Exercise): AssignedExercise {
-  const work = workOn(exercise);
-  if (work === null || work.claimsSolved)
-    return { ...exercise, status: work === null ? 'notStarted' : 'solved', at: 0 };
-  const { at, predictions, choices } = lessonRecord(exercise);
   const { lesson } = exercise;
+  const best = markedWorkOn(exercise);
+  if (best === null) return { ...exercise, status: 'notStarted', hasChanged: false, at: 0 };
+  const hasChanged = best.work.content !== contentIdOf(lesson);
+  if (best.mark !== null) return { ...exercise, status: best.mark, hasChanged, at: 0 };
+  const { at, predictions, choices } = lessonRecord(exercise);
   // The student must continue to the last step, and must not skip a question on the way.
   const latest = firstUnplayed(lesson, predictions, choices) ?? lesson.steps.length - 2;
-  return { ...exercise, status: 'started', at: Math.max(0, Math.min(at, latest)) };
+  return { ...exercise, status: 'started', hasChanged, at: Math.max(0, Math.min(at, latest)) };
 }
 
 /** Returns the first unsolved exercise, or the first one that follows the given exercise. */
 export function nextAssigned(assignment: Assignment, after?: Lesson): AssignedExercise | null {
   const { exercises } = scopeOf(assignment);
   const from = exercises.findIndex(({ lesson }) => lesson === after) + 1;
-  return exercises.slice(from).find(({ status }) => status !== 'solved') ?? null;
+  const isOpen = ({ status }: AssignedExercise): boolean =>
+    status === 'notStarted' || status === 'started' || !isSolvedMark(status);
+  return exercises.slice(from).find(isOpen) ?? null;
 }
 
-/** Deletes the work that another student would inherit. */
-export function forgetAssignment(assignment: Assignment): void {
-  for (const exercise of scopeOf(assignment).exercises) {
-    forgetLesson(exercise);
-    forgetChallenge(exercise.lesson, exercise.seed);
-  }
-  remember(seedNameKey(assignment), null);
+/** Deletes all stored work, hints and marks, which another student would inherit. */
+export function forgetStudent(): void {
+  forgetAll(/^(?:(?:lesson|challenge|mark|seedName)\.|lessons(?:Done|Attempted)$|lessonBegun$)/);
 }
 
 function seedNameKey(assignment: Assignment): string {

@@ -3,6 +3,8 @@ import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { FoundResult } from '../../formats/homework/findResults.ts';
 import { readResult } from '../../formats/homework/resultText.ts';
+import type { Work } from '../../formats/homework/StudentResult.ts';
+import { contentIdOf } from '../../formats/lessons/contentIdOf.ts';
 import type { Lesson } from '../../formats/lessons/Lesson.ts';
 import { designQuestion } from '../../lessons/challenges/challengeRuns.ts';
 import { EXERCISES } from '../../lessons/courses.ts';
@@ -12,6 +14,8 @@ import {
   type Submission,
 } from '../../lessons/homework/classTable.ts';
 import type { Cell } from '../../lessons/homework/judgeWork.ts';
+import { loadReleasedExercises } from '../../lessons/released/releasedExercises.ts';
+import { RELEASED_VERSIONS } from '../../lessons/released/releasedVersions.table.ts';
 import { openRun } from '../actions.ts';
 import { openDialog } from '../layout.ts';
 import { notify } from '../notices.ts';
@@ -22,6 +26,8 @@ interface ClassResults {
   readonly submissions: readonly Submission[];
   /** The lecturer's own lessons and challenges, newest first. */
   readonly ownLessons: readonly Lesson[];
+  /** The exercises of earlier releases. They are loaded once a result needs one of them. */
+  readonly released: readonly Lesson[];
   /** The key of the assignment that the lecturer chose, or null for the commonest one. */
   readonly chosen: string | null;
   readonly table: ClassTable;
@@ -34,6 +40,7 @@ const REDRAW_MS = 500;
 export const classStore = createStore<ClassResults>()(() => ({
   submissions: [],
   ownLessons: [],
+  released: [],
   chosen: null,
   table: { groups: [], shown: null, columns: [], rows: [], leftOut: [] },
 }));
@@ -57,7 +64,22 @@ export async function addResults(
   const added: Submission[] = [];
   for (const { one, source } of all)
     added.push({ source, label: one.label, read: await readResult(one) });
-  update({ submissions: [...classStore.getState().submissions, ...added] });
+  const released = added.some(hasChangedExercise) && (await loadReleasedExercises().catch(report));
+  const submissions = [...classStore.getState().submissions, ...added];
+  update({ submissions, ...(released && { released }) });
+}
+
+function hasChangedExercise({ read }: Submission): boolean {
+  const isChanged = ({ exercise, content }: Work): boolean =>
+    RELEASED_VERSIONS.some(([name, id]) => name === exercise && id === content) &&
+    !EXERCISES.some((one) => one.name === exercise && contentIdOf(one) === content);
+  return read.ok && read.value.works.some(isChanged);
+}
+
+/** The table then lists the work on changed exercises as not judged. */
+function report(thrown: unknown): false {
+  notify('problem', 'bad', { text: String(thrown) });
+  return false;
 }
 
 export function addOwnLesson(lesson: Lesson): void {
@@ -89,8 +111,8 @@ function update(change: Partial<ClassResults>): void {
     if (isLast) update({});
     else timer ??= setTimeout(() => update({}), REDRAW_MS);
   });
-  const { submissions, ownLessons, chosen } = { ...classStore.getState(), ...change };
-  const lessons = [...ownLessons, ...EXERCISES];
+  const { submissions, ownLessons, released, chosen } = { ...classStore.getState(), ...change };
+  const lessons = [...ownLessons, ...EXERCISES, ...released];
   const table = buildClassTable(submissions, lessons, replayer.replayOf, chosen);
   classStore.setState({ ...change, table });
 }

@@ -3,9 +3,12 @@ import type { Assignment } from '../../formats/homework/Assignment.ts';
 import type { StudentResult, Work } from '../../formats/homework/StudentResult.ts';
 import { contentIdOf } from '../../formats/lessons/contentIdOf.ts';
 import type { Lesson } from '../../formats/lessons/Lesson.ts';
+import { lessonEffort } from '../../lessons/lessonEffort.ts';
+import { effortIn, isSolvedMark, markOf, rankOf, type Mark } from '../../lessons/marks.ts';
 import { deviationsOf } from '../../lessons/moves.ts';
+import { RELEASED_VERSIONS } from '../../lessons/released/releasedVersions.table.ts';
 import { ENGINE_VERSION } from '../../protocol/RunSetup.ts';
-import { challengeRecord } from '../challenge/challengeRecords.ts';
+import { challengeRecord, markOfStored, storedChallenge } from '../challenge/challengeRecords.ts';
 import { lessonRecord } from '../lesson/lessonRecords.ts';
 import { studentStore } from './student.ts';
 
@@ -21,22 +24,67 @@ export interface Scope {
   readonly seedName: string | null;
 }
 
-/** @returns null if the student has not started the exercise */
-export function workOn({ lesson, seed }: Exercise): Work | null {
-  const common = { exercise: lesson.name, content: contentIdOf(lesson), seed };
-  if (lesson.challenge !== undefined) {
-    const { solution, solvedIn, checks, hintsShown, draft } = challengeRecord(lesson, seed);
-    if (solution === null && draft === null && hintsShown === 0) return null;
-    return { ...common, claimsSolved: solvedIn !== null, solution, checks, hints: hintsShown };
-  }
-  const { firstAnswers, revealedWith, solution, choices } = lessonRecord({ lesson, seed });
+export interface MarkedWork {
+  readonly work: Work;
+  /** Null if the exercise is unfinished. */
+  readonly mark: Mark | null;
+}
+
+/**
+ * Returns the student's best work on an exercise. Work on the version of an earlier release counts
+ * until the student has reached the same mark in the current version.
+ *
+ * @returns null if the student has not started the exercise
+ */
+export function markedWorkOn(exercise: Exercise): MarkedWork | null {
+  const { name, challenge } = exercise.lesson;
+  const current = contentIdOf(exercise.lesson);
+  const earlier = RELEASED_VERSIONS.filter(([one, id]) => one === name && id !== current);
+  const works = [[name, current, challenge?.par] as const, ...earlier].flatMap(
+    ([, content, par]) =>
+      (challenge ? challengeWork(exercise, content, par) : lessonWork(exercise, content)) ?? [],
+  );
+  return works.toSorted((a, b) => rankOf(b.mark) - rankOf(a.mark))[0] ?? null;
+}
+
+export function workOn(exercise: Exercise): Work | null {
+  return markedWorkOn(exercise)?.work ?? null;
+}
+
+function challengeWork(
+  { lesson, seed }: Exercise,
+  content: string,
+  par: number | undefined,
+): MarkedWork | null {
+  const stored = storedChallenge(lesson, seed, content);
+  const { solution, solvedIn, effort, checks, draft } = stored;
+  if (solution === null && draft === null && stored.hintsShown === 0) return null;
+  // Hints that were shown with other seeds count too.
+  const { hintsShown } = content === contentIdOf(lesson) ? challengeRecord(lesson, seed) : stored;
+  const common = { exercise: lesson.name, content, seed, claimsSolved: solvedIn !== null };
+  const mark = markOfStored(stored, par);
+  const work = { ...common, ...(effort && { effort }), solution, checks, hints: hintsShown };
+  // A solution that an earlier release stored has no effort, and later hints must not lower it.
+  const isLowered = mark !== null && markOf(effortIn(work), solvedIn, par) !== mark;
+  return { work: isLowered ? { ...work, effort: 'own' } : work, mark };
+}
+
+function lessonWork(exercise: Exercise, content: string): MarkedWork | null {
+  const { lesson, seed } = exercise;
+  const record = lessonRecord(exercise, content);
+  const { firstAnswers, revealedWith, solution, choices } = record;
+  const isCurrent = content === contentIdOf(lesson);
   const answers = Object.entries(firstAnswers).map(([step, option]) => {
-    const revealed = revealedWith[Number(step)] ?? deviationsOf(lesson, choices);
+    const revealed =
+      revealedWith[Number(step)] ?? (isCurrent ? deviationsOf(lesson, choices) : choices);
     return [step, { option, choices: revealed }] as const;
   });
   if (solution === null && answers.length + Object.keys(choices).length === 0) return null;
+  const effort = solution === null && isCurrent ? lessonEffort(lesson, record) : record.effort;
+  const mark = solution === null ? null : markOf(effort ?? 'own');
+  const common = { exercise: lesson.name, content, seed, claimsSolved: isSolvedMark(mark) };
   const moves = { answers: Object.fromEntries(answers), choices: solution ?? choices };
-  return { ...common, claimsSolved: solution !== null, ...moves };
+  return { work: { ...common, ...(effort && { effort }), ...moves }, mark };
 }
 
 export function ownResult({ exercises, assignment, seedName }: Scope): StudentResult {

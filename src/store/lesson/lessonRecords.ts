@@ -3,9 +3,12 @@
  * and the learner can hand it in.
  */
 import { isRecord } from '../../base/isRecord.ts';
+import { EFFORTS, type Effort } from '../../formats/homework/Effort.ts';
 import { contentIdOf } from '../../formats/lessons/contentIdOf.ts';
 import { LATE, type Choice, type Choices, type Moves } from '../../formats/lessons/Moves.ts';
+import { isTask, lessonEffort, type TaskHelp } from '../../lessons/lessonEffort.ts';
 import type { LessonState } from '../../lessons/LessonState.ts';
+import { markOf, rankOf, type Mark } from '../../lessons/marks.ts';
 import { predictionBefore } from '../../lessons/predictions.ts';
 import { deviationsOf, firstUnplayed } from '../../lessons/moves.ts';
 import { recall, remember } from '../remembered.ts';
@@ -22,15 +25,23 @@ export interface LessonRecord extends Moves {
   readonly firstAnswers: Moves['predictions'];
   /** The choices with which each prediction was first revealed, by the question's step index. */
   readonly revealedWith: Readonly<Record<number, Choices>>;
-  /** The choices with which the learner last finished the lesson, or null. */
+  /** The tasks whose solution the learner has seen, by step index. */
+  readonly help: Readonly<Record<number, TaskHelp>>;
+  /** The choices with which the learner last finished the lesson with the highest mark, or null. */
   readonly solution: Choices | null;
+  /** The effort of `solution`. Earlier releases did not store it. */
+  readonly effort: Effort | undefined;
 }
 
 type Played = Pick<LessonState, 'lesson' | 'seed'>;
 
-/** The simulation worker validates stored faults and commands when they are replayed. */
-export function lessonRecord(played: Played): LessonRecord {
-  const stored = recall(keyOf(played));
+/**
+ * The simulation worker validates stored faults and commands when they are replayed.
+ *
+ * @param content the version of the lesson
+ */
+export function lessonRecord(played: Played, content = contentIdOf(played.lesson)): LessonRecord {
+  const stored = recall(keyOf(played, content));
   const fields = isRecord(stored) ? stored : {};
   const index = (name: string): number =>
     Number.isInteger(fields[name]) ? Number(fields[name]) : 0;
@@ -45,6 +56,8 @@ export function lessonRecord(played: Played): LessonRecord {
     firstAnswers: byStep('firstAnswers'),
     revealedWith: byStep('revealedWith'),
     solution: isRecord(fields['solution']) ? byStep('solution') : null,
+    help: byStep('help'),
+    effort: EFFORTS.find((one) => one === fields['effort']),
   };
 }
 
@@ -58,8 +71,29 @@ export function recordAnswer(state: LessonState, option: number): void {
   }));
 }
 
-export function recordChoice(state: LessonState, choice: Choice): void {
-  update(state, ({ choices }) => ({ choices: { ...choices, [state.at]: choice } }));
+/** @param isShown whether the page acted for the learner, as *Show me* does */
+export function recordChoice(state: LessonState, choice: Choice, isShown: boolean): void {
+  const { lesson, at } = state;
+  update(state, (record) => {
+    const help = isTask(lesson.steps[at]) ? helpAfter(record, at, choice, isShown) : null;
+    return {
+      choices: { ...record.choices, [at]: choice },
+      ...(help !== null && { help: { ...record.help, [at]: help } }),
+    };
+  });
+}
+
+function helpAfter(
+  { help, choices, furthest }: LessonRecord,
+  at: number,
+  choice: Choice,
+  isShown: boolean,
+): TaskHelp | null {
+  const isPassed = furthest > at;
+  // A learner who has done the task without help may page through it again.
+  if (isShown) return isPassed && choices[at] === choice && !(at in help) ? null : 'shown';
+  // An address that skips a task shows its solution as an example.
+  return at in help || (isPassed && !(at in choices)) ? 'repeated' : null;
 }
 
 /** Records that a step is on screen. */
@@ -79,25 +113,25 @@ export function recordStep(state: LessonState): void {
 /**
  * Records that the learner has continued to the last step.
  *
- * @returns whether the learner answered or acted at every step that asks for it, on any visit
+ * @returns the mark, or null if a step that asks for an answer or an action was skipped on every visit
  */
-export function recordEnd(state: LessonState): boolean {
-  const { predictions, choices } = lessonRecord(state);
-  const isPlayed = firstUnplayed(state.lesson, predictions, choices) === null;
-  if (isPlayed) update(state, () => ({ solution: choices }));
-  return isPlayed;
-}
-
-export function forgetLesson(played: Played): void {
-  remember(keyOf(played), null);
+export function recordEnd(state: LessonState): Mark | null {
+  const record = lessonRecord(state);
+  const { predictions, choices, solution } = record;
+  if (firstUnplayed(state.lesson, predictions, choices) !== null) return null;
+  const effort = lessonEffort(state.lesson, record);
+  const earlier = solution === null ? null : markOf(record.effort ?? 'own');
+  if (rankOf(markOf(effort)) >= rankOf(earlier))
+    update(state, () => ({ solution: choices, effort }));
+  return markOf(effort);
 }
 
 function update(played: Played, change: (record: LessonRecord) => Partial<LessonRecord>): void {
   const record = lessonRecord(played);
-  remember(keyOf(played), { ...record, ...change(record) });
+  remember(keyOf(played, contentIdOf(played.lesson)), { ...record, ...change(record) });
 }
 
 /** The key includes the content, because step indices mean nothing in an edited lesson. */
-function keyOf({ lesson, seed }: Played): string {
-  return `lesson.${lesson.name}.${contentIdOf(lesson)}.${seed}`;
+function keyOf({ lesson, seed }: Played, content: string): string {
+  return `lesson.${lesson.name}.${content}.${seed}`;
 }

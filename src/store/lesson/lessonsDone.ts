@@ -1,9 +1,10 @@
 import type { Lesson } from '../../formats/lessons/Lesson.ts';
+import { MARKS, rankOf, type Mark } from '../../lessons/marks.ts';
 import { recall, remember } from '../remembered.ts';
 
 /** The user's lesson progress, stored in this browser. */
 export interface LessonProgress {
-  /** Names of the completed lessons. */
+  /** Names of the finished exercises, including the lessons that were only viewed. */
   readonly done: readonly string[];
   /** The most recent lesson and its step number, if the user left it unfinished. */
   readonly begun: { readonly name: string; readonly step: number } | null;
@@ -32,12 +33,24 @@ export function markBegun(name: string, step: number): void {
   remember('lessonBegun', { name, step });
 }
 
-export function markFinished({ name }: Lesson): void {
+export function markFinished({ name }: Lesson, mark: Mark): void {
   remember('lessonBegun', null);
-  markDone(name);
+  markDone(name, mark);
 }
 
-export function markDone(name: string): void {
+export function markDone(name: string, mark: Mark): void {
+  if (rankOf(mark) > rankOf(bestMark(name))) remember(markKeyOf(name), mark);
   const { done } = lessonProgress();
   if (!done.includes(name)) remember('lessonsDone', [...done, name]);
+}
+
+/** Returns an exercise's highest mark with any seed. Earlier releases stored only that it was done. */
+export function bestMark(name: string): Mark | null {
+  const stored = recall(markKeyOf(name));
+  const mark = MARKS.find((one) => one === stored);
+  return mark ?? (recallNames('lessonsDone').includes(name) ? 'solved' : null);
+}
+
+function markKeyOf(name: string): string {
+  return `mark.${name}`;
 }

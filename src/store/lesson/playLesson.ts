@@ -21,6 +21,7 @@ import {
 import { exampleAction } from '../../lessons/moves.ts';
 import { numberOfStep, indexOfStep } from '../../lessons/stepNumbers.ts';
 import { randomSeed } from '../actions.ts';
+import '../challenge/watchDiagnosis.ts';
 import { assignmentOf, nextAssigned, showAssignment } from '../homework/assignment.ts';
 import { layoutStore } from '../layout.ts';
 import { LESSON_SEED, lessonStore } from './lesson.ts';
@@ -189,7 +190,7 @@ export async function goOn(): Promise<void> {
   if (own === 'try') return attempt(actions, (player) => player.goOwnWay());
   const step = state.lesson.steps[state.at];
   const action = step && exampleAction(step);
-  if (action !== undefined) await performLessonAction(action);
+  if (action !== undefined) await performLessonAction(action, true);
 }
 
 /**
@@ -264,13 +265,16 @@ function predict(option: number, leaves: boolean): Promise<void> {
   return busy((player) => player.predict(option, leaves));
 }
 
-export async function performLessonAction(action: LessonAction): Promise<void> {
+/** @param isShown whether the page chose the action. It always does in a task that is to be typed. */
+export async function performLessonAction(action: LessonAction, isShown = false): Promise<void> {
   if (isActing()) return;
   const { own, state } = lessonStore.getState();
-  await attempt(indexOf(action), async (player) => {
+  if (state === null) return;
+  recordChoice(state, indexOf(action), isShown || state.lesson.steps[state.at]?.task !== undefined);
+  await busy(async (player) => {
     // Undo the user's own actions first, so that the choice applies to the state in which it was
     // offered.
-    if (own !== null && state !== null) await player.goTo(state.at);
+    if (own !== null) await player.goTo(state.at);
     await player.act(action);
   });
 }
@@ -283,7 +287,7 @@ function indexOf(action: LessonAction): number {
 /** Like `busy`, for an action of the learner. */
 function attempt(choice: Choice, work: (player: LessonPlayer) => Promise<void>): Promise<void> {
   const { state } = lessonStore.getState();
-  if (state !== null) recordChoice(state, choice);
+  if (state !== null) recordChoice(state, choice, false);
   return busy(work);
 }
 
@@ -336,10 +340,14 @@ function show(mine: LessonSession, state: LessonState): void {
   // An address can open the last step, but only the learner can finish the lesson.
   const isLast = state.at === state.lesson.steps.length - 1;
   const hasArrived = isFinished && isLast && !isComing && !isSameStep;
-  if (hasArrived && (recordEnd(state) || wasAttemptedEarlier(state.lesson)))
-    markFinished(state.lesson);
+  if (hasArrived) finish(state);
   if (!isFinished && !isUserSupplied)
     markBegun(state.lesson.name, numberOfStep(state.lesson, state.at));
+}
+
+function finish(state: LessonState): void {
+  const mark = recordEnd(state) ?? (wasAttemptedEarlier(state.lesson) ? 'solved' : null);
+  if (mark !== null) markFinished(state.lesson, mark);
 }
 
 /**

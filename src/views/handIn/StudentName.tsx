@@ -17,16 +17,19 @@ interface StudentNameProps {
 export function StudentName({ onOtherStudent, children }: StudentNameProps) {
   const t = useT();
   const name = useStudentName();
-  const [isEditing, setEditing] = useState(false);
-  if (name === '' || isEditing)
-    return (
-      <NameForm name={name} onOtherStudent={onOtherStudent} onSaved={() => setEditing(false)} />
-    );
+  const [form, setForm] = useState<'correction' | 'otherStudent' | null>(null);
+  if (name === '' || form !== null) {
+    const forget = form === 'otherStudent' ? onOtherStudent : undefined;
+    return <NameForm name={name} forget={forget} onClose={() => setForm(null)} />;
+  }
   return (
     <>
       <p className={styles.student}>
         <b>{bidiIsolate(name)}</b>
-        <Button onClick={() => setEditing(true)}>{t('handIn.changeName')}</Button>
+        <Button onClick={() => setForm('correction')}>{t('handIn.changeName')}</Button>
+        {onOtherStudent && (
+          <Button onClick={() => setForm('otherStudent')}>{t('handIn.otherStudent')}</Button>
+        )}
       </p>
       {!isStorageWorking() && (
         <p className={styles.warning} role="alert">
@@ -40,25 +43,22 @@ export function StudentName({ onOtherStudent, children }: StudentNameProps) {
 
 interface NameFormProps {
   readonly name: string;
-  readonly onOtherStudent: (() => void) | undefined;
-  readonly onSaved: () => void;
+  /** Deletes the stored work. It is given if the name is that of another student. */
+  readonly forget: (() => void) | undefined;
+  readonly onClose: () => void;
 }
 
-function NameForm({ name, onOtherStudent, onSaved }: NameFormProps) {
+function NameForm({ name, forget, onClose }: NameFormProps) {
   const t = useT();
   const hintId = useId();
-  const [typed, setTyped] = useState(name);
-  const normal = normalizeName(typed);
-  const isOther = onOtherStudent && name !== '' && normal !== '' && normal !== normalizeName(name);
+  const [typed, setTyped] = useState(forget ? '' : name);
   const save = (): void => {
-    if (normal === '') return;
+    if (normalizeName(typed) === '') return;
+    forget?.();
     setStudentName(typed);
-    onSaved();
+    onClose();
   };
-  const startOver = (): void => {
-    onOtherStudent?.();
-    save();
-  };
+  const submit = name === '' ? 'handIn.saveName' : 'handIn.correctName';
   return (
     <form
       className={styles.stack}
@@ -81,14 +81,14 @@ function NameForm({ name, onOtherStudent, onSaved }: NameFormProps) {
           onChange={(event) => setTyped(event.target.value)}
         />
       </label>
-      <p id={hintId} className={styles.quiet}>
-        {t(isOther ? 'handIn.otherStudentHint' : 'handIn.nameHint')}
+      <p id={hintId} className={forget ? styles.warning : styles.quiet}>
+        {t(forget ? 'handIn.otherStudentHint' : 'handIn.nameHint', { name })}
       </p>
       <div className={styles.buttons}>
         <Button type="submit" look="strong">
-          {t(name === '' ? 'handIn.saveName' : 'handIn.correctName')}
+          {t(forget ? 'handIn.deleteAndStart' : submit)}
         </Button>
-        {isOther && <Button onClick={startOver}>{t('handIn.otherStudent')}</Button>}
+        {name !== '' && <Button onClick={onClose}>{t('handIn.cancel')}</Button>}
       </div>
     </form>
   );

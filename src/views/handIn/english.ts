@@ -4,18 +4,20 @@ export const english = {
   name: 'Your name',
   nameHint: 'Type the name or student number by which your lecturer knows you.',
   saveName: 'Continue',
-  correctName: 'Correct my name',
-  changeName: 'Change the name',
+  correctName: 'Save the name',
+  changeName: 'Correct my name',
   otherStudent: 'Start as another student',
   otherStudentHint:
-    'Correcting your name keeps your work. Starting as another student deletes the work on this assignment that this browser has stored.',
+    'This deletes all the work, hints and marks that this browser has stored for {{name}}. To keep them, cancel and copy the result first.',
+  deleteAndStart: 'Delete the work and start',
+  cancel: 'Cancel',
   scope: 'Exercises in the result',
   onlyThis: 'This exercise',
   wholeCourse: 'The course “{{title}}”',
   contents:
     'Solved: {{solved}} of {{of}}. The result contains your name, your first answers and your actions. Send it to your lecturer; this page sends nothing.',
   unfinished:
-    'A lesson is solved when you have answered or acted at each of its steps, and have reached its goal.',
+    'A lesson is solved when you have answered its questions, done its tasks yourself and reached its end.',
   ofAssignment: 'This result covers your whole assignment.',
   noStorage:
     'This browser does not let the page store data, so your work cannot be recorded. Allow site data, or use another browser.',

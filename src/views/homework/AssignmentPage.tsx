@@ -1,4 +1,4 @@
-import { Check, Play } from 'lucide-react';
+import { Play } from 'lucide-react';
 import { useState } from 'react';
 import { bidiIsolate } from '../../base/bidiIsolate.ts';
 import {
@@ -8,7 +8,7 @@ import {
 } from '../../formats/homework/Assignment.ts';
 import { useT } from '../../i18n/useT.ts';
 import {
-  forgetAssignment,
+  forgetStudent,
   nextAssigned,
   scopeOf,
   workOnAssignment,
@@ -24,6 +24,7 @@ import shared from '../handIn/HandIn.module.css';
 import { OwnResult } from '../handIn/OwnResult.tsx';
 import { StudentName, takeFocus } from '../handIn/StudentName.tsx';
 import { useLocalized } from '../labels/useLocalized.ts';
+import { MarkLabel } from '../marks/MarkLabel.tsx';
 import { usePausedRun } from '../runData/usePausedRun.ts';
 import styles from './Homework.module.css';
 import { LanguageButton } from './LanguageButton.tsx';
@@ -62,7 +63,7 @@ function OpenPage({
           {assignment.title !== '' && (
             <h3 className={styles.title}>{bidiIsolate(assignment.title)}</h3>
           )}
-          <StudentName onOtherStudent={() => forgetAssignment(assignment)}>
+          <StudentName onOtherStudent={forgetStudent}>
             <Progress assignment={assignment} />
           </StudentName>
           {link === ownAssignmentLink() && (
@@ -137,7 +138,7 @@ interface ExerciseRowProps {
   readonly onOpen: () => void;
 }
 
-function ExerciseRow({ exercise: { lesson, status }, onOpen }: ExerciseRowProps) {
+function ExerciseRow({ exercise: { lesson, status, hasChanged }, onOpen }: ExerciseRowProps) {
   const t = useT();
   const localize = useLocalized();
   return (
@@ -146,11 +147,21 @@ function ExerciseRow({ exercise: { lesson, status }, onOpen }: ExerciseRowProps)
         <span>
           <b>{localize(lesson.title)}</b>{' '}
           <small>{t(lesson.challenge ? 'homework.challenge' : 'homework.lesson')}</small>
+          {status === 'viewed' && <small> {t('homework.howToSolve')}</small>}
+          {hasChanged && (
+            <small>
+              {' '}
+              {t(status === 'started' ? 'homework.startsOver' : 'homework.earlierWork')}
+            </small>
+          )}
         </span>{' '}
-        <span className={styles.status} data-status={status}>
-          {status === 'solved' && <Check size={14} aria-hidden />}
-          {t(`homework.${status}`)}
-        </span>
+        {status === 'notStarted' || status === 'started' ? (
+          <span className={styles.status} data-status={status}>
+            {t(`homework.${status}`)}
+          </span>
+        ) : (
+          <MarkLabel mark={status} />
+        )}
       </button>
     </li>
   );

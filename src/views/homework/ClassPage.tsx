@@ -5,7 +5,7 @@ import { download } from '../../files/download.ts';
 import { dropFiles } from '../../files/droppedFile.ts';
 import { useT } from '../../i18n/useT.ts';
 import { classRows } from '../../lessons/homework/classRows.ts';
-import type { ClassTable, Row } from '../../lessons/homework/classTable.ts';
+import type { ClassTable, Remark, Row } from '../../lessons/homework/classTable.ts';
 import {
   chooseAssignment,
   clearClassTable,
@@ -16,7 +16,9 @@ import { Button } from '../../ui/Button.tsx';
 import { Fold } from '../../ui/Fold.tsx';
 import { WholePage } from '../../ui/WholePage.tsx';
 import shared from '../handIn/HandIn.module.css';
+import { useLocalized } from '../labels/useLocalized.ts';
 import { usePausedRun } from '../runData/usePausedRun.ts';
+import { classWords, titleOf } from './classWords.ts';
 import styles from './Homework.module.css';
 import { Remarks } from './Remarks.tsx';
 import { StudentTable } from './StudentTable.tsx';
@@ -34,6 +36,7 @@ function OpenPage() {
   const table = useClassTable();
   usePausedRun();
   const { rows, leftOut, columns } = table;
+  const remarks = rows.flatMap((row) => row.remarks);
   return (
     <WholePage
       title={t('homework.classTable')}
@@ -56,7 +59,7 @@ function OpenPage() {
             <Remarks kind="leftOut" remarks={leftOut} columns={columns} />
             <Remarks
               kind="remarks"
-              remarks={rows.flatMap(({ remarks }) => remarks)}
+              remarks={remarks.filter(({ reason }) => reason !== 'changedExercise')}
               columns={columns}
             />
             <WrongAnswers rows={rows} />
@@ -64,6 +67,7 @@ function OpenPage() {
           {table.shown !== null && (
             <div className={shared.stack}>
               <Heading table={table} />
+              <ChangedExercises remarks={remarks} columns={columns} />
               <StudentTable table={table} />
             </div>
           )}
@@ -73,17 +77,37 @@ function OpenPage() {
   );
 }
 
+interface ChangedProps {
+  readonly remarks: readonly Remark[];
+  readonly columns: ClassTable['columns'];
+}
+
+/** Names the changed exercises once, because the same remark usually applies to the whole class. */
+function ChangedExercises({ remarks, columns }: ChangedProps) {
+  const t = useT();
+  const localize = useLocalized();
+  const changed = remarks.filter(({ reason }) => reason === 'changedExercise');
+  const titles = [...new Set(changed.map(({ exercise }) => exercise))].map((name) =>
+    t('homework.quoted', { title: titleOf(localize, columns, name) }),
+  );
+  if (titles.length === 0) return null;
+  return <p>{t('homework.changed', { titles: titles.join(t('runs.comma')) })}</p>;
+}
+
 function isWaiting({ cells }: Row): boolean {
   return [...cells.values()].some(({ status }) => status === 'waiting');
 }
 
 function Export({ table }: { readonly table: ClassTable }) {
   const t = useT();
+  const localize = useLocalized();
   const { length } = table.rows;
   const done = length - table.rows.filter(isWaiting).length;
   const progress = t('homework.progress', { done, of: length });
-  const save = (): void =>
-    download(new Blob([csvOf(classRows(table))], { type: 'text/csv' }), 'slotscope-class.csv');
+  const save = (): void => {
+    const csv = csvOf(classRows(table, classWords(t, localize, table.columns)));
+    download(new Blob([csv], { type: 'text/csv' }), 'slotscope-class.csv');
+  };
   return (
     <>
       {done < length && <progress value={done} max={length} aria-label={progress} />}

@@ -1,11 +1,10 @@
 import { bidiIsolate } from '../../base/bidiIsolate.ts';
-import { formatInteger } from '../../charts/formatQuantity.ts';
-import { RESULT_CHARS_MAX } from '../../formats/homework/resultText.ts';
 import { useT } from '../../i18n/useT.ts';
 import type { Column, Remark } from '../../lessons/homework/classTable.ts';
 import { Fold } from '../../ui/Fold.tsx';
 import { useFirstRows } from '../controls/useFirstRows.tsx';
 import { useLocalized } from '../labels/useLocalized.ts';
+import { reasonOf, titleOf } from './classWords.ts';
 import styles from './Homework.module.css';
 
 interface RemarksProps {
@@ -22,13 +21,8 @@ export function Remarks({ kind, remarks, columns }: RemarksProps) {
   const localize = useLocalized();
   const { shown, more } = useFirstRows(remarks, FIRST_ROWS);
   if (remarks.length === 0) return null;
-  const placeOf = ({ exercise, source }: Remark): string => {
-    const title = columns.find(({ name }) => name === exercise)?.lesson?.title;
-    return [title ? localize(title) : exercise, source]
-      .filter(Boolean)
-      .map(bidiIsolate)
-      .join(' · ');
-  };
+  const placeOf = ({ exercise, source }: Remark): string =>
+    [titleOf(localize, columns, exercise), source].filter(Boolean).map(bidiIsolate).join(' · ');
   return (
     <Fold title={t(`homework.${kind}`, { count: remarks.length })} isOpen>
       <ul className={styles.list}>
@@ -36,12 +30,7 @@ export function Remarks({ kind, remarks, columns }: RemarksProps) {
           // oxlint-disable-next-line react/no-array-index-key -- remarks can be identical
           <li key={at}>
             <b>{bidiIsolate(remark.student)}</b> <small>{placeOf(remark)}</small>
-            <p>
-              {t(`homework.reason_${remark.reason}`, {
-                detail: remark.detail,
-                max: formatInteger(RESULT_CHARS_MAX),
-              })}
-            </p>
+            <p>{reasonOf(t, remark)}</p>
           </li>
         ))}
       </ul>

@@ -1,10 +1,12 @@
 import { bidiIsolate } from '../../base/bidiIsolate.ts';
 import { useT, type T } from '../../i18n/useT.ts';
 import { countCorrect, countQuestions } from '../../lessons/homework/classRows.ts';
-import type { ClassTable } from '../../lessons/homework/classTable.ts';
+import type { ClassTable, Row } from '../../lessons/homework/classTable.ts';
 import type { Cell } from '../../lessons/homework/judgeWork.ts';
 import { openWork } from '../../store/homework/classResults.ts';
 import { useLocalized } from '../labels/useLocalized.ts';
+import { MarkLabel } from '../marks/MarkLabel.tsx';
+import { verdictOf } from './classWords.ts';
 import styles from './Homework.module.css';
 
 /** Shows a row for each student and a column for each exercise. A cell opens the student's run. */
@@ -29,11 +31,11 @@ export function StudentTable({ table: { columns, rows } }: { readonly table: Cla
           </tr>
         </thead>
         <tbody>
-          {rows.map(({ name, cells }) => (
-            <tr key={name}>
-              <th scope="row">{bidiIsolate(name)}</th>
+          {rows.map((row) => (
+            <tr key={row.name}>
+              <th scope="row">{bidiIsolate(row.name)}</th>
               {columns.map((column) => (
-                <td key={column.name}>{contentOf(cells.get(column.name), t)}</td>
+                <td key={column.name}>{contentOf(row, column.name, t)}</td>
               ))}
             </tr>
           ))}
@@ -43,28 +45,53 @@ export function StudentTable({ table: { columns, rows } }: { readonly table: Cla
   );
 }
 
-function contentOf(cell: Cell | undefined, t: T) {
+function contentOf({ cells, remarks }: Row, exercise: string, t: T) {
+  const cell = cells.get(exercise);
   if (cell === undefined) return <small>{t('homework.notStarted')}</small>;
-  const status = (
-    <span
-      className={styles.status}
-      data-status={cell.problem === 'unconfirmed' ? 'refused' : cell.status}
-    >
-      {t(`homework.status_${cell.status}`)}
-    </span>
+  const status =
+    cell.mark === null ? (
+      <span
+        className={styles.status}
+        data-status={cell.problem === 'unconfirmed' ? 'refused' : cell.status}
+      >
+        {verdictOf(t, cell)}
+      </span>
+    ) : (
+      <MarkLabel mark={cell.mark} />
+    );
+  const hasChanged = remarks.some(
+    (remark) => remark.reason === 'changedExercise' && remark.exercise === exercise,
   );
-  if (cell.replay === null) return status;
+  const details = [...detailsOf(cell, t), ...(hasChanged ? [t('homework.oldRules')] : [])];
+  const content = (
+    <>
+      {status}
+      {details.map((text) => (
+        <small key={text}> {text}</small>
+      ))}
+    </>
+  );
+  if (cell.replay === null) return content;
   return (
     <button type="button" title={t('homework.openRun')} onClick={() => void openWork(cell)}>
-      {status} <small>{scoreOf(cell, t)}</small>
+      {content}
     </button>
   );
 }
 
-function scoreOf(cell: Cell, t: T): string {
-  const { lesson, replay } = cell;
-  if (lesson?.challenge)
-    return t('homework.actions', { actions: replay?.actions, par: lesson.challenge.par });
-  const of = lesson === null ? 0 : countQuestions(lesson);
-  return of === 0 ? '' : t('homework.answers', { correct: countCorrect(cell), of });
+function detailsOf(cell: Cell, t: T): readonly string[] {
+  const { lesson, replay, work, mark } = cell;
+  if (lesson === null) return [];
+  if (lesson.challenge === undefined || !('hints' in work)) {
+    const of = replay === null ? 0 : countQuestions(lesson);
+    return of === 0 ? [] : [t('homework.answers', { correct: countCorrect(cell), of })];
+  }
+  const { level, par, hints } = lesson.challenge;
+  const counts = { count: replay?.actions, target: par };
+  // Hints that the student read after solving the challenge did not help.
+  const isHelped = work.hints > 0 && (mark === null || mark === 'solvedWithHints');
+  return [
+    ...(replay ? [t(level === 'design' ? 'homework.changes' : 'homework.actions', counts)] : []),
+    ...(isHelped ? [t('homework.hints', { used: work.hints, of: hints.length })] : []),
+  ];
 }

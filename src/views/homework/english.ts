@@ -15,12 +15,14 @@ export const english = {
   challenge: 'Challenge',
   notStarted: 'Not started',
   started: 'Started',
-  solved: 'Solved',
+  howToSolve: 'To solve this lesson, answer its questions and do its tasks without “Show me”.',
+  earlierWork: 'This exercise has changed since you did it. Your earlier work still counts.',
+  startsOver: 'This exercise has changed since you began it, so it starts from the beginning.',
   firstAnswers:
-    'Your first answer to each question is recorded. A wrong answer does not stop you from solving a lesson.',
+    'Your first answer to each question is recorded. A wrong answer does not stop you from solving a lesson. Hints count wherever you read them, and seeing the diagnosis of a challenge counts as using every hint.',
   missing: 'This version of the page does not have these exercises: {{names}}. Tell your lecturer.',
   keptSeeds:
-    'Your work is kept. Your challenges keep the seeds of the name {{name}}, and your lecturer will see both names.',
+    'You began this assignment under the name {{name}}. Your work is kept, and your lecturer will see both names.',
   leave: 'Leave the assignment',
   classTable: 'Class table',
   pasteHere: 'Paste results here',
@@ -37,11 +39,21 @@ export const english = {
   student: 'Student',
   solvedBy: 'Solved by {{count}}',
   status_waiting: 'Waiting',
-  status_solved: 'Solved',
   status_unsolved: 'Not solved',
   status_refused: 'Rejected',
   status_unknown: 'Not judged',
-  actions: 'actions: {{actions}}, par {{par}}',
+  actions_one: '1 action, target {{target}}',
+  actions_other: '{{count}} actions, target {{target}}',
+  changes_one: '1 change, target {{target}}',
+  changes_other: '{{count}} changes, target {{target}}',
+  hints: 'hints: {{used}} of {{of}}',
+  oldRules: 'judged by the old rules',
+  quoted: '“{{title}}”',
+  changed:
+    'These exercises have changed since some students did them, so their work is judged by the old rules: {{titles}}.',
+  remarksHeader: 'Explanation of remarks',
+  remarkOn: '“{{title}}”: {{reason}}',
+  leftOutBecause: 'A result was left out. {{reason}}',
   answers: 'first answers: {{correct}} of {{of}} correct',
   openRun: 'Open this student’s run',
   wrongAnswers: 'Commonest wrong answers',
@@ -74,9 +86,11 @@ export const english = {
     'The student played a different version of the exercise. Add the lesson file of that version.',
   reason_notReplayed: 'The replay failed: {{detail}}',
   reason_relabelled: 'The name in front of the result was changed to {{detail}}.',
-  reason_renamed: 'The student started under the name {{detail}}, which decided the seeds.',
+  reason_renamed:
+    'The student began this work under the name {{detail}}, and changed the name later.',
   reason_olderEngine:
     'An older engine made this result, so the replay may differ from the student’s run.',
+  reason_changedExercise: 'The exercise has changed, so this work was judged by the old rules.',
   reason_sameActions: 'The actions and their times are identical to those of {{detail}}.',
   fakes: 'What a student could still fake',
   fakesIntro:
@@ -87,7 +101,7 @@ export const english = {
   fake_copy:
     'repeat a classmate’s answers, actions or design, which usually work with other seeds too;',
   fake_edit:
-    'edit the answers or the number of hints in a result, and compute a valid checksum from the public source code.',
+    'edit the answers, the hints or the use of “Show me” in a result, and compute a valid checksum from the public source code.',
 } as const;
 
 declare module '../../i18n/translate.ts' {

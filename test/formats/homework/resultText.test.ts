@@ -132,7 +132,7 @@ test.each([
   ['a missing line', VERSION_1.replace(/(?<=BEGIN .{41}).{41}/, ''), 'checksum'],
   ['no end', VERSION_1.slice(0, 200), 'truncated'],
   ['no beginning', VERSION_1.slice(200), 'truncated'],
-  ['a newer format', VERSION_1.replace('-1-', '-2-'), 'newer'],
+  ['a newer format', VERSION_1.replace('-1-', '-3-'), 'newer'],
   ['a newer engine', packed({ engineVersion: ENGINE_VERSION + 1 }), 'newer'],
   ['too much data', marked('a'.repeat(64_001)), 'tooLarge'],
   ['a decompression bomb', packed({ ...CONTENT, more: ' '.repeat(2 ** 21) }), 'malformed'],

@@ -73,8 +73,12 @@ export const ACTIONS: Readonly<Record<string, Attempts<readonly string[]>>> = {
     ],
   },
   'writes-rejected': {
-    pass: [['0 A/1> CONFIG SET masterauth ""'], ['0 kill A/1', '1 restart A/1']],
+    pass: [['0 A/1> CONFIG SET masterauth ""'], ['0 kill A/1', '1 restart A/1 --masterauth ""']],
     fail: [
+      [
+        ['0 kill A/1', '1 restart A/1'],
+        [0, 2],
+      ],
       [['0 A> CONFIG SET min-replicas-to-write 0'], [2]],
       [['0 kill A', '1 restart A', '2 A/1> CONFIG SET masterauth ""'], [1]],
       [['0 A/1> REPLICAOF NO ONE'], [0, 2]],

@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { csvOf } from '../../../src/base/csv.ts';
 import { fail, ok } from '../../../src/base/Result.ts';
 import { assignedSeed } from '../../../src/formats/homework/Assignment.ts';
 import type {
@@ -11,7 +10,6 @@ import type {
 import { contentIdOf } from '../../../src/formats/lessons/contentIdOf.ts';
 import type { Lesson } from '../../../src/formats/lessons/Lesson.ts';
 import { LATE, UNSURE } from '../../../src/formats/lessons/Moves.ts';
-import { classRows } from '../../../src/lessons/homework/classRows.ts';
 import {
   buildClassTable,
   type ClassTable,
@@ -21,11 +19,12 @@ import { questionTallies } from '../../../src/lessons/homework/questionTallies.t
 import { keyOf, replay, type Attempt, type Replay } from '../../../src/lessons/homework/replay.ts';
 import type { Answer } from '../../../src/protocol/messages.ts';
 import { benchJudges } from '../../support/benchJudges.ts';
+import { csvLinesOf } from '../../support/classWords.ts';
 import { ping, QUIZ, resultOf } from '../../support/homework.ts';
 
 const CRASH: Lesson = {
   name: 'crash',
-  title: QUIZ.title,
+  title: { en: 'Crash', zh: 'Crash' },
   world: QUIZ.world,
   opensAtS: 0.5,
   steps: [{ text: QUIZ.title }],
@@ -181,8 +180,8 @@ test('work on an edited or unknown exercise, or whose replay fails, is not judge
 
 test('the CSV has every verdict, and a spreadsheet keeps its names as text', async () => {
   const names = ['=1+1', '007', 'May 5', 'O"Neil,\nPat', '王小明'];
-  const lineOf = async (one: Submission): Promise<string[]> =>
-    csvOf(classRows(await tableOf(one))).split('\r\n');
+  const lineOf = async (one: Submission): Promise<readonly string[]> =>
+    csvLinesOf(await tableOf(one));
   const lines = await Promise.all(names.map((name) => lineOf(from(name, []))));
   const work = crash('Ada', 0);
 
@@ -194,8 +193,57 @@ test('the CSV has every verdict, and a spreadsheet keeps its names as text', asy
     '王小明',
   ]);
   expect(await lineOf(from('Ada', [quiz(1), work]))).toEqual([
-    '\ufeffname,solved,quiz status,quiz correct,quiz questions,crash status,crash actions,crash par,crash checks,crash hints,crash seed,remarks',
-    `Ada,2,solved,0,1,solved,1,1,2,0,${work.seed},`,
-    '',
+    '\ufeffname,solved,quiz status,quiz correct,quiz questions,crash status,crash actions,crash par,crash checks,crash hints,crash seed,remarks,quiz mark,crash mark,Assignment,Quiz,Crash,Explanation of remarks',
+    `Ada,2,solved,0,1,solved,1,1,2,0,${work.seed},,solved,solvedWithinTarget,,Solved,Solved within the target,`,
+  ]);
+});
+
+test('the mark depends on the effort, and on the number of actions in the replay', async () => {
+  const killed = (name: string, nodes: readonly number[], more = {}): ChallengeWork => {
+    const inputs = nodes.map((node) => ({
+      atUs: 500_000,
+      input: { type: 'node.kill', node } as const,
+    }));
+    return { ...crash(name, 0), solution: { inputs, checkedAtUs: 500_000 }, ...more };
+  };
+  const { rows } = await tableOf(
+    from('Ada', [quiz(0, { effort: 'own' }), killed('Ada', [0], { effort: 'own', hints: 3 })]),
+    from('Bob', [quiz(0, { effort: 'helped' }), killed('Bob', [0, 1])]),
+    from('Cai', [
+      quiz(UNSURE, { effort: 'viewed', claimsSolved: false }),
+      killed('Cai', [0], { hints: 1 }),
+    ]),
+    from('Dee', [quiz(UNSURE), killed('Dee', [1], { effort: 'own' })]),
+  );
+
+  expect(
+    rows.map(({ cells }) => [...cells.values()].map(({ status, mark }) => `${status} ${mark}`)),
+  ).toEqual([
+    ['solved solved', 'solved solvedWithinTarget'],
+    ['solved solvedWithHints', 'solved solved'],
+    ['unsolved viewed', 'solved solvedWithHints'],
+    ['solved solved', 'unsolved null'],
+  ]);
+});
+
+test('the CSV has one row for each student, with the title of the assignment and whole sentences', async () => {
+  const assignment = { title: 'Week 3', exercises: ['quiz'] };
+  const damaged = (label: string): Submission => ({
+    source: 'mail',
+    label,
+    read: fail('truncated'),
+  });
+  const table = await tableOf(
+    from('Ada & Co', [quiz(0, { choices: { 1: 0 } })], { assignment }),
+    ...['ada Co', 'Bob', 'Bob', '', ''].map(damaged),
+  );
+  const leftOut =
+    'A result was left out. Damaged: the beginning or the end of the result is missing.';
+
+  expect(csvLinesOf(table).slice(1)).toEqual([
+    `Ada & Co,0,unsolved,1,1,"unconfirmed quiz; leftOut: truncated",,Week 3,Not solved,"“Quiz”: The result claims success, but the replay does not confirm it. ${leftOut}"`,
+    `Bob,,,,,"leftOut: truncated; leftOut: truncated",,Week 3,,${leftOut}`,
+    `,,,,,leftOut: truncated,,Week 3,,${leftOut}`,
+    `,,,,,leftOut: truncated,,Week 3,,${leftOut}`,
   ]);
 });

@@ -5,7 +5,7 @@ import type { LessonState } from '../../../src/lessons/LessonState.ts';
 import { recordCheck } from '../../../src/store/challenge/challengeRecords.ts';
 import {
   assignmentOf,
-  forgetAssignment,
+  forgetStudent,
   nextAssigned,
   scopeOf,
   workOnAssignment,
@@ -61,13 +61,13 @@ test('a name that is corrected later keeps the work, and the result has both nam
   setStudentName('Ada');
   workOnAssignment(ASSIGNMENT);
 
-  expect(statuses()).toEqual(['started', 'solved']);
+  expect(statuses()).toEqual(['started', 'solvedWithinTarget']);
   expect(ownResult(scopeOf(ASSIGNMENT))).toMatchObject({ name: 'Ada', seedName: 'Adda' });
 });
 
 test('another student inherits nothing', () => {
   work();
-  forgetAssignment(ASSIGNMENT);
+  forgetStudent();
   setStudentName('Bob');
 
   expect(ownResult(scopeOf(ASSIGNMENT))).toMatchObject({ seedName: 'Bob', works: [] });

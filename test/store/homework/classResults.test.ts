@@ -1,7 +1,12 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { dropFiles } from '../../../src/files/droppedFile.ts';
+import { NodeDirectory } from '../../../src/formats/faults/NodeDirectory.ts';
+import { readScript } from '../../../src/formats/faults/readFaults.ts';
 import { writeResult } from '../../../src/formats/homework/resultText.ts';
 import { contentIdOf } from '../../../src/formats/lessons/contentIdOf.ts';
+import { setupOf } from '../../../src/formats/lessons/setupOf.ts';
+import { WRITES_REJECTED } from '../../../src/lessons/challenges/fix/writesRejected.ts';
+import { RELEASED_VERSIONS } from '../../../src/lessons/released/releasedVersions.table.ts';
 import { classStore, clearClassTable } from '../../../src/store/homework/classResults.ts';
 import { layoutStore, openDialog } from '../../../src/store/layout.ts';
 import { provideBackgroundHost } from '../../../src/store/link/backgroundHost.ts';
@@ -49,4 +54,24 @@ test('the open table names a file that has no result, and a file that is too lar
     code: 'fileResultsTooLarge',
     params: { max: 16 },
   });
+});
+
+test('work on an exercise that has changed since its release is judged by the old rules', async () => {
+  provideBackgroundHost(() => QuickHost.start());
+  const [exercise = '', content = ''] =
+    RELEASED_VERSIONS.find(([name]) => name === 'writes-rejected') ?? [];
+  // A restart of the replica ended the incident of that release.
+  const inputs = readScript(
+    ['12 kill A/1', '12 restart A/1'],
+    new NodeDirectory(setupOf(WRITES_REJECTED)),
+  );
+  const solution = { inputs, checkedAtUs: 12_000_000 };
+  const works = [
+    { exercise, content, seed: 42, claimsSolved: true, solution, checks: 1, hints: 0 },
+  ];
+  await dropFiles([new File([await writeResult(resultOf('Ada', { works }))], 'Ada.txt')]);
+  const row = () => classStore.getState().table.rows[0];
+
+  await expect.poll(() => row()?.cells.get(exercise)?.mark, { timeout: 20_000 }).toBe('solved');
+  expect(row()?.remarks).toMatchObject([{ reason: 'changedExercise', exercise }]);
 });

@@ -1,10 +1,11 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import type { Step } from '../../../src/formats/lessons/Lesson.ts';
 import { LATE, UNSURE } from '../../../src/formats/lessons/Moves.ts';
 import { exampleOf, type LessonState } from '../../../src/lessons/LessonState.ts';
 import { giveInput } from '../../../src/store/actions.ts';
 import { workOn } from '../../../src/store/homework/ownWork.ts';
 import { lessonStore } from '../../../src/store/lesson/lesson.ts';
-import { lessonProgress } from '../../../src/store/lesson/lessonsDone.ts';
+import { bestMark, lessonProgress } from '../../../src/store/lesson/lessonsDone.ts';
 import {
   chooseOption,
   goOn,
@@ -44,8 +45,8 @@ async function continueTo(at: number): Promise<void> {
   expect(stateNow().at).toBe(at);
 }
 
-async function askB(): Promise<void> {
-  const [action] = QUIZ.steps[1]?.actions ?? [];
+async function ask(node: 'A' | 'B'): Promise<void> {
+  const action = QUIZ.steps[1]?.actions?.[node === 'A' ? 1 : 0];
   if (action !== undefined) await performLessonAction(action);
 }
 
@@ -56,7 +57,7 @@ test('a reload restores the answer and the chosen action, but only with the same
   expect(stateNow().predictions).toEqual({ 0: 2 });
 
   await continueTo(1);
-  await askB();
+  await ask('B');
   await open(2);
   expect(stateNow()).toMatchObject({ predictions: { 0: 2 }, missed: [0] });
   expect([asked(), exampleOf(stateNow())]).toEqual([[1], undefined]);
@@ -77,13 +78,15 @@ test('a reload restores an action that the step did not offer', async () => {
 test('a second pass asks again, and changes the solution but not the first answer', async () => {
   await open(0);
   await continueTo(1);
-  await askB();
+  await ask('B');
   await continueTo(3);
   expect(work()).toMatchObject({ claimsSolved: false, choices: { 1: 0 } });
 
   await open(0);
   expect(stateNow().predictions).toEqual({});
   await chooseOption(0);
+  await continueTo(1);
+  await ask('A');
   await continueTo(3);
   expect(work()).toMatchObject({
     claimsSolved: true,
@@ -99,6 +102,8 @@ test('a skipped question keeps the lesson unfinished, and a later answer is not 
 
   await goToStep(0);
   await chooseOption(0);
+  await continueTo(1);
+  await ask('A');
   await continueTo(3);
   expect(lessonProgress().done).toEqual(['quiz']);
   expect(work()).toMatchObject({ claimsSolved: true, answers: { 0: { option: LATE } } });
@@ -110,4 +115,57 @@ test('a lesson that was begun in an earlier release can be finished', async () =
   await continueTo(3);
 
   expect(lessonProgress().done).toEqual(['quiz']);
+});
+
+test('a lesson is only viewed until the learner does the task that the page has shown', async () => {
+  await open(0);
+  await chooseOption(0);
+  await continueTo(3);
+  expect([bestMark('quiz'), work()]).toMatchObject([
+    'viewed',
+    { claimsSolved: false, effort: 'viewed' },
+  ]);
+
+  await goToStep(1);
+  await ask('A');
+  await continueTo(3);
+  expect([bestMark('quiz'), work()]).toMatchObject([
+    'solvedWithHints',
+    { claimsSolved: true, effort: 'helped' },
+  ]);
+});
+
+test('a learner who has done the task keeps the mark when paging through the lesson again', async () => {
+  await open(0);
+  await continueTo(1);
+  await ask('A');
+  await goToStep(1);
+  await continueTo(3);
+  expect([bestMark('quiz'), work()?.effort]).toEqual(['solved', 'own']);
+});
+
+test('"Show me" after a wrong choice does not solve the task', async () => {
+  await open(0);
+  await continueTo(1);
+  await ask('B');
+  await goToStep(1);
+  await continueTo(3);
+  expect(bestMark('quiz')).toBe('viewed');
+});
+
+const [PREDICT, CHOOSE, ...REST] = QUIZ.steps as [Step, Step, ...Step[]];
+const BUTTON = { ...CHOOSE, actions: CHOOSE.actions?.slice(1) ?? [] };
+
+test.each([
+  ['a typed task', 'viewed', null, [PREDICT, { ...BUTTON, task: QUIZ.title }]],
+  ['a question and a button', 'viewed', null, [PREDICT, BUTTON]],
+  ['an answered question and a button', 'solved', 1, [PREDICT, BUTTON]],
+  ['only a button', 'solved', null, [{ text: QUIZ.title }, BUTTON]],
+])('PgDn in a lesson with %s gives the mark %s', async (_, mark, option, steps) => {
+  await playLesson({ ...QUIZ, steps: [...steps, ...REST] });
+  await vi.waitUntil(() => !workingStore.getState().isWorking, { interval: 1, timeout: 20_000 });
+  if (option !== null) await chooseOption(option);
+  await continueTo(3);
+
+  expect(bestMark('quiz')).toBe(mark);
 });

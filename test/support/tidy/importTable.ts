@@ -171,6 +171,7 @@ const SHARED_VIEW_PARTS: ReadonlySet<string | undefined> = new Set([
   'handIn',
   'labels',
   'large',
+  'marks',
   'panels',
   'runData',
   'whatIf',

@@ -13,10 +13,15 @@ export const WRITES_REJECTED: Lesson = {
   world: {
     kind: 'replication',
     replicas: 1,
-    config: { save: '', 'min-replicas-to-write': '1' },
+    // The password is in the configuration file, so restarting or replacing A/1 does not remove it.
+    config: { save: '', 'min-replicas-to-write': '1', masterauth: 'retired' },
     workload: WRITES,
   },
-  script: ['6 A/1> CONFIG SET masterauth retired', '7 A> CLIENT KILL TYPE replica'],
+  script: [
+    '0.1 A/1> CONFIG SET masterauth ""',
+    '6 A/1> CONFIG SET masterauth retired',
+    '7 A> CLIENT KILL TYPE replica',
+  ],
   opensAtS: 12,
   steps: [
     {
