@@ -1,4 +1,4 @@
-import { Check, ChevronDown, ChevronRight, Play } from 'lucide-react';
+import { ChevronDown, ChevronRight, Play } from 'lucide-react';
 import { useState } from 'react';
 import { useT } from '../../i18n/useT.ts';
 import { COURSES } from '../../lessons/courses.ts';
@@ -11,10 +11,11 @@ import {
   openOwnAssignment,
 } from '../../store/homework/openHomework.ts';
 import { LESSON_SEED } from '../../store/lesson/lesson.ts';
-import { lessonProgress, type LessonProgress } from '../../store/lesson/lessonsDone.ts';
+import { bestMark, lessonProgress, type LessonProgress } from '../../store/lesson/lessonsDone.ts';
 import { openAddress } from '../../store/lesson/playLesson.ts';
 import { Button } from '../../ui/Button.tsx';
 import { useLocalized } from '../labels/useLocalized.ts';
+import { MarkLabel } from '../marks/MarkLabel.tsx';
 import path from './Courses.module.css';
 import { listedIn, nextOf } from './learningPath.ts';
 import { leaveFor } from './leaveFor.ts';
@@ -135,7 +136,7 @@ function Stage({ course, progress, next }: StageProps) {
               <LessonThumbnail lesson={lesson} />
               <span>{localize(lesson.title)}</span>{' '}
               <span className={path.facts}>
-                <Duration lessons={[lesson]} /> {isDone(lesson) && <Done />}{' '}
+                <Duration lessons={[lesson]} /> <BestMark lesson={lesson} />{' '}
                 {lesson === next && <span className={path.tag}>{t('start.next')}</span>}
               </span>
             </button>
@@ -152,14 +153,9 @@ function Duration({ lessons }: { readonly lessons: readonly Lesson[] }) {
   return <span>{t('start.minutes', { minutes })}</span>;
 }
 
-function Done() {
-  const t = useT();
-  return (
-    <>
-      <Check size={12} aria-hidden />
-      <span className="visually-hidden">{t('start.isDone')}</span>
-    </>
-  );
+function BestMark({ lesson }: { readonly lesson: Lesson }) {
+  const mark = bestMark(lesson.name);
+  return mark !== null && <MarkLabel mark={mark} />;
 }
 
 interface FoundLesson {
@@ -194,7 +190,7 @@ export function FoundLessons({ found }: { readonly found: readonly FoundLesson[]
               <b>{localize(lesson.title)}</b>
               <span className={styles.caption}>
                 {localize(course.title)} · <Duration lessons={[lesson]} />{' '}
-                {progress.done.includes(lesson.name) && <Done />}
+                <BestMark lesson={lesson} />
               </span>
             </button>
           </li>

@@ -24,9 +24,9 @@ export function LessonThumbnail({ lesson }: { readonly lesson: Lesson }) {
   return (
     <span className={styles.sketch} data-testid="lesson-thumbnail" aria-hidden>
       <span className={styles.nodes} data-crowd={crowd !== null || undefined}>
-        {sketch.showsSlots && (
+        {sketch.slotOwners > 0 && (
           <span className={styles.slots}>
-            {rows[0]?.map((actor, at) => (
+            {rows[0]?.slice(0, sketch.slotOwners).map((actor, at) => (
               <i key={at} style={hueOf(actor)} />
             ))}
           </span>

@@ -17,7 +17,6 @@ export const chinese: Translated<typeof english> = {
   estimates: '时长为估计值',
   questions: '{{many}} 道题',
   nodes: '{{many}} 个节点',
-  isDone: '已完成',
   begin: '开始：{{title}}',
   goOn: '继续：{{title}}',
   next: '下一步',

@@ -14,7 +14,6 @@ export const english = {
   estimates: 'Times are estimates',
   questions: '{{many}} questions',
   nodes: '{{many}} nodes',
-  isDone: 'done',
   begin: 'Start: {{title}}',
   goOn: 'Continue: {{title}}',
   next: 'Next',

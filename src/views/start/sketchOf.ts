@@ -16,7 +16,8 @@ export interface Sketch {
   readonly crowd: number | null;
   /** The number of questions if the lesson is a quiz, and otherwise null. */
   readonly questions: number | null;
-  readonly showsSlots: boolean;
+  /** The number of masters in the slot map, which only a lesson about slots has. */
+  readonly slotOwners: number;
   readonly showsDisk: boolean;
   /** The faults that a *Break it* challenge allows. */
   readonly tools: readonly Fate[];
@@ -42,13 +43,14 @@ export function sketchOf(lesson: Lesson): Sketch {
   const questions = steps.filter(({ prediction }) => prediction).length;
   const parts = steps.map(({ look }) => look);
   const isQuiz = questions >= QUIZ_QUESTIONS_MIN;
+  const masters = cast.filter(({ isMaster }) => isMaster).length;
   const allows = challenge?.level === 'break' ? challenge.allows : [];
   return {
     rows: fits(rows) ? rows : sampleOf(rows),
     hasSites,
     crowd: fits(rows) ? null : cast.length,
     questions: isQuiz ? questions : null,
-    showsSlots: !isQuiz && parts.includes('slots'),
+    slotOwners: !isQuiz && parts.includes('slots') ? masters - (premise.world.emptyNodes ?? 0) : 0,
     showsDisk: !isQuiz && parts.includes('disk'),
     tools: [...new Set(allows.flatMap((type) => fateOf(type) ?? []))],
     code: isQuiz || !fits(rows) ? '' : shorten(redact(codeOf(lesson, premise))),
@@ -94,7 +96,7 @@ function codeOf(lesson: Lesson, premise: Premise): string {
   const { challenge, steps } = lesson;
   if (challenge?.level === 'fix') return 'redis-cli>';
   if (challenge?.level === 'design') {
-    const [name] = challenge.decisions[0]?.options.at(-1)?.split(' ') ?? [];
+    const [name] = challenge.decisions[0]?.options[0]?.split(' ') ?? [];
     return name === undefined ? '' : `${name} ?`;
   }
   if (challenge !== undefined) return '';
