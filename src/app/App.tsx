@@ -30,6 +30,12 @@ const EmbeddedRun = lazyComponent(() =>
 const LessonLayout = lazyComponent(() =>
   import('./LessonLayout.tsx').then((part) => part.LessonLayout),
 );
+const ChallengeLayout = lazyComponent(() =>
+  import('./ChallengeLayout.tsx').then((part) => part.ChallengeLayout),
+);
+const ChallengeTopBar = lazyComponent(() =>
+  import('./ChallengeLayout.tsx').then((part) => part.ChallengeTopBar),
+);
 const ScenarioLine = lazyComponent(() =>
   import('./ScenarioLine.tsx').then((part) => part.ScenarioLine),
 );
@@ -45,7 +51,7 @@ export function App({ onRestart }: { readonly onRestart: () => void }) {
   const isInChallenge = useLesson(challengeOf) !== undefined;
   const isNarrow = useIsNarrow();
   const isPresenting = useIsPresenting();
-  const hasTopBar = !isInLesson && !isPresenting && (!EMBEDDING || isInChallenge);
+  const hasTopBar = !isInLesson && !isInChallenge && !isPresenting && !EMBEDDING;
   useEffect(() => {
     document.documentElement.toggleAttribute('data-presenting', isPresenting);
   }, [isPresenting]);
@@ -72,6 +78,11 @@ export function App({ onRestart }: { readonly onRestart: () => void }) {
               }
               isNarrow={isNarrow}
             />
+          </Boundary>
+        )}
+        {isInChallenge && (
+          <Boundary>
+            <ChallengeTopBar />
           </Boundary>
         )}
         <Boundary>
@@ -107,12 +118,14 @@ export function App({ onRestart }: { readonly onRestart: () => void }) {
 }
 
 /**
- * Renders the open run. A lesson uses the whole page. An embedded page is wrapped in `EmbedFrame`.
+ * Renders the open run. A lesson or a challenge uses the whole page. An embedded run or lesson is
+ * wrapped in `EmbedFrame`.
  */
 function Running({ isNarrow }: { readonly isNarrow: boolean }) {
   const isInLesson = useLesson(hasLessonLayout);
   const isInChallenge = useLesson(challengeOf) !== undefined;
-  if (EMBEDDING !== null && !isInChallenge)
+  if (isInChallenge) return <ChallengeLayout />;
+  if (EMBEDDING !== null)
     return <EmbedFrame>{isInLesson ? <LessonLayout /> : <EmbeddedRun />}</EmbedFrame>;
   if (isInLesson) return <LessonLayout />;
   return isNarrow ? <PhoneLayout /> : <DesktopLayout />;

@@ -9,21 +9,17 @@ import { Centre, useCentreTab } from './Centre.tsx';
 import styles from './DesktopLayout.module.css';
 import { WithSidePanel } from './Docks.tsx';
 import { panelStorage } from './panelStorage.ts';
-import { challengeOf, useLesson } from '../store/lesson/lesson.ts';
 import { useMedia } from '../ui/useMedia.ts';
 
 /**
  * The desktop layout, with the selected view above the timeline. Outside the Overview the timeline
  * is a strip, unless the user expands it or a covering panel draws its what-if simulations on it.
- * In a short window, a challenge's bar needs that room on the Overview too.
  */
 export function DesktopLayout() {
   const isPresenting = useLayout((layout) => layout.isPresenting);
   const isExpanded = useLayout((layout) => layout.isTimelineExpanded);
   const isCovered = useLayout((layout) => layout.cover !== null);
-  const isShort = useIsShort();
-  const isCrowded = useLesson(challengeOf) !== undefined && isShort;
-  const canCollapse = (useCentreTab() !== 'overview' || isCrowded || isPresenting) && !isCovered;
+  const canCollapse = (useCentreTab() !== 'overview' || isPresenting) && !isCovered;
   const isStrip = canCollapse && !isExpanded;
   const [rolloutRows, setRolloutRows] = useState(0);
   const strip = isPresenting ? 'presented' : 'strip';

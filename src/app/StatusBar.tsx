@@ -1,13 +1,7 @@
 import { challengeOf, useLesson } from '../store/lesson/lesson.ts';
-import { lazyComponent } from '../ui/lazy.tsx';
 import { HeadlineBar } from '../views/headline/HeadlineBar.tsx';
 
-const ChallengeBar = lazyComponent(() =>
-  import('../views/challenge/ChallengeBar.tsx').then((part) => part.ChallengeBar),
-);
-
-/** The status headline. A challenge replaces it, because it would explain the problem. */
+/** The status headline. A challenge has none, because it would explain the problem. */
 export function StatusBar() {
-  const isInChallenge = useLesson(challengeOf) !== undefined;
-  return isInChallenge ? <ChallengeBar headline={<HeadlineBar />} /> : <HeadlineBar />;
+  return useLesson(challengeOf) === undefined && <HeadlineBar />;
 }

@@ -2,12 +2,19 @@
 import { isLargeCluster } from '../charts/large/isLargeCluster.ts';
 import type { T } from '../i18n/useT.ts';
 import { isSentinel } from '../protocol/deployment.ts';
+import { allowedNow, hidesCause, offers } from '../store/challenge/rules.ts';
 import { addSentinel, addServer } from '../store/addServer.ts';
 import { requestOrNotify, setSpeed, togglePlaying } from '../store/actions.ts';
+import type { FaultAction } from '../protocol/faults/faults.table.ts';
 import type { NodeSummary } from '../protocol/Summary.ts';
 import { SCENARIO_GROUPS } from '../scenarios/scenarioGroups.ts';
 import { chooseRunFile } from '../files/openJson.ts';
-import { FAULT_ACTIONS, FAULT_ACTION_SPECS, needsSelection } from '../store/faultActions.ts';
+import {
+  FAULT_ACTIONS,
+  FAULT_ACTION_SPECS,
+  isAllowedIn,
+  needsSelection,
+} from '../store/faultActions.ts';
 import {
   canOpenStart,
   layoutStore,
@@ -77,7 +84,7 @@ function runCommands(t: T): readonly Command[] {
       name: `${t('topbar.scenario')}: ${t(`topbar.scenario_${name}` as 'topbar.scenario_three')}`,
       run: () => first && void openScenario(first.setup, first.inputs),
     })),
-    ...(isLive ? [] : SERVER_NAMES).map((server) => ({
+    ...(isLive || allowedNow() !== undefined ? [] : SERVER_NAMES).map((server) => ({
       name: `${t('topbar.server')}: ${SERVER_LABELS[server]}`,
       run: () => void switchServer(server),
     })),
@@ -93,8 +100,10 @@ function replayCommands(t: T): readonly Command[] {
 }
 
 function faultCommands(t: T): readonly Command[] {
+  const allows = allowedNow();
+  const isOffered = (action: FaultAction): boolean => isAllowedIn(action, { allows });
   return [
-    ...FAULT_ACTIONS.map((action) => {
+    ...FAULT_ACTIONS.filter(isOffered).map((action) => {
       const plan = planFault(action);
       const label = t(`fault.name_${action}`);
       // A command names its target node, because "Pause" alone could mean pausing the simulation.
@@ -107,15 +116,21 @@ function faultCommands(t: T): readonly Command[] {
       };
     }),
     ...sitesOfRun().flatMap(({ number: site, nodes }) =>
-      SITE_ACTIONS.map((action) => ({
+      SITE_ACTIONS.filter(isOffered).map((action) => ({
         name: t(`runs.siteAction_${action}`, { site }),
         run: () => void runFault(action, nodes),
       })),
     ),
-    ...joinCommands(t),
-    { name: t('faults.wall'), keys: 'D', run: () => setDrawingPartition(true) },
-    { name: `${t('faults.partitionNetwork')}…`, run: () => openDialog('partition') },
-    { name: `${t('faults.upgrade')}…`, run: () => openDialog('upgrade') },
+    ...(allows === undefined ? joinCommands(t) : []),
+    ...(offers(allows, 'link.cut')
+      ? [
+          { name: t('faults.wall'), keys: 'D', run: () => setDrawingPartition(true) },
+          { name: `${t('faults.partitionNetwork')}…`, run: () => openDialog('partition') },
+        ]
+      : []),
+    ...(allows === undefined
+      ? [{ name: `${t('faults.upgrade')}…`, run: () => openDialog('upgrade') }]
+      : []),
   ];
 }
 
@@ -167,6 +182,31 @@ function homeworkCommands(t: T): readonly Command[] {
   ];
 }
 
+function setupCommands(t: T): readonly Command[] {
+  return [
+    { name: t('topbar.custom'), run: () => openDialog('setup') },
+    ...SETUP_SECTIONS.map((section) => ({
+      name: t(`help.paletteSetup_${section}`),
+      run: () => openSetupAt(section),
+    })),
+  ];
+}
+
+function whatIfCommands(t: T): readonly Command[] {
+  return [
+    {
+      name: t('runs.title'),
+      whyNot: runStore.getState().isLive ? t('live.noOpen') : null,
+      run: () => openDialog('runs'),
+    },
+    {
+      name: t('topbar.compare'),
+      whyNot: runStore.getState().isLive ? t('topbar.compareLive') : null,
+      run: () => compareOpenRun(),
+    },
+  ];
+}
+
 function pageCommands(t: T): readonly Command[] {
   const { language } = settingsStore.getState();
   return [
@@ -175,7 +215,9 @@ function pageCommands(t: T): readonly Command[] {
       keys: key,
       run: () => showCentreTab(panel.name),
     })),
-    ...PANELS.flatMap((panel) => panel.commands?.(t) ?? []),
+    ...PANELS.filter(({ place }) => place.at !== 'cover' || !hidesCause()).flatMap(
+      (panel) => panel.commands?.(t) ?? [],
+    ),
     {
       name: t(layoutStore.getState().isPresenting ? 'topbar.presentEnd' : 'topbar.present'),
       keys: 'Z',
@@ -188,21 +230,8 @@ function pageCommands(t: T): readonly Command[] {
           ...homeworkCommands(t),
         ]
       : []),
-    { name: t('topbar.custom'), run: () => openDialog('setup') },
-    ...SETUP_SECTIONS.map((section) => ({
-      name: t(`help.paletteSetup_${section}`),
-      run: () => openSetupAt(section),
-    })),
-    {
-      name: t('runs.title'),
-      whyNot: runStore.getState().isLive ? t('live.noOpen') : null,
-      run: () => openDialog('runs'),
-    },
-    {
-      name: t('topbar.compare'),
-      whyNot: runStore.getState().isLive ? t('topbar.compareLive') : null,
-      run: () => compareOpenRun(),
-    },
+    ...(allowedNow() === undefined ? setupCommands(t) : []),
+    ...(hidesCause() ? [] : whatIfCommands(t)),
     { name: t('topbar.share'), run: () => openDialog('share') },
     { name: t('topbar.openFile'), run: chooseRunFile },
     { name: t('topbar.saveFile'), run: () => void saveRunFile() },

@@ -2,6 +2,7 @@
  * Global keyboard shortcuts. Single-letter shortcuts can be disabled (WCAG 2.1.4). They are ignored
  * while the user is typing, while a dialog is open, or if a panel has already handled the key.
  */
+import { allowedNow, offers } from '../store/challenge/rules.ts';
 import { setSpeed, requestedSpeed } from '../store/actions.ts';
 import {
   canOpenStart,
@@ -108,7 +109,10 @@ const FAULT_LETTERS = Object.fromEntries(
 
 const LETTERS: Readonly<Record<string, () => void>> = {
   ...FAULT_LETTERS,
-  d: () => setDrawingPartition(!layoutStore.getState().isDrawingPartition),
+  d: () =>
+    setDrawingPartition(
+      !layoutStore.getState().isDrawingPartition && offers(allowedNow(), 'link.cut'),
+    ),
   g: () => canOpenStart() && openStart('lessons'),
   z: () => setPresenting(!layoutStore.getState().isPresenting),
   '.': () => step(false),

@@ -178,7 +178,7 @@ export interface Observers {
   longestAnswerMs(world: EngineWorld): number;
   /** The default value of a directive, or null if there is no such directive. */
   initialOf(name: string, server?: ServerName): string | null;
-  commandHelp(server?: ServerName): readonly CommandHelp[];
+  commandHelp(server?: ServerName, kind?: 'server' | 'sentinel'): readonly CommandHelp[];
   /** Whether a console command changes nothing but statistics. */
   onlyReads(world: EngineWorld, command: ConsoleCommand): boolean;
   consoleStateOf(world: EngineWorld, console: number): ConsoleState;

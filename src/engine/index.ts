@@ -87,9 +87,9 @@ export { quoteBytes } from './server/quoteBytes.ts';
 export type { Reply } from './server/Reply.ts';
 
 /** The command table, for autocompletion in the console. */
-export function commandHelp(server?: ServerName): ReturnType<typeof tableHelp> {
+export function commandHelp(...which: Parameters<typeof tableHelp>): ReturnType<typeof tableHelp> {
   assembleEngine();
-  return tableHelp(server);
+  return tableHelp(...which);
 }
 
 /** Whether MONITOR would show this command. */

@@ -5,7 +5,7 @@
  * Payloads are typed as `unknown`, because the worker cannot rely on the page sending the declared
  * type.
  */
-import { SERVER_NAMES } from '../protocol/servers/serverNames.ts';
+import { listCommands } from './listCommands.ts';
 import { assert } from '../base/assert.ts';
 import { fail, ok, type Result } from '../base/Result.ts';
 import { whenResolved } from '../base/whenResolved.ts';
@@ -125,8 +125,7 @@ export const HANDLERS: { readonly [K in RequestName]: Handler<K> } = {
   'operator.dryRun': withRun(onDryRun),
   'console.read': withRun(onConsoleRead),
   'console.commands': ({ engine, session }, payload, reply) => {
-    const server = SERVER_NAMES.find((name) => name === payload) ?? session?.run.setup.server;
-    reply(ok(engine.observers.commandHelp(server)));
+    reply(ok(listCommands(engine, payload, session?.run.setup.server)));
   },
   'config.read': (context, payload, reply) => reply(readConfig(context.engine.observers, payload)),
   'workload.set': withRun((session, _context, payload, reply) => {

@@ -213,8 +213,11 @@ export interface Requests extends CaptureRequests {
    * if the command must be given as an input.
    */
   'console.read': [ConsoleCommand, PausedRead | null];
-  /** The commands of a server, or for null of the run's server, for completion in the console. */
-  'console.commands': [ServerName | null, readonly CommandHelp[]];
+  /** The commands of a node, or for null of the run's server, for completion in the console. */
+  'console.commands': [
+    { readonly server: ServerName | null; readonly isSentinel: boolean } | null,
+    readonly CommandHelp[],
+  ];
   /** Returns the effect of each redis.conf directive, in order, without changing anything. */
   'config.read': [
     readonly { readonly name: string; readonly value: string }[],

@@ -132,7 +132,10 @@ function decideRollout(action: FaultAction, { supervisor }: FaultContext): Fault
   return yes([input(action, {})]);
 }
 
-function isAllowedIn(action: FaultAction, { allows }: FaultContext): boolean {
+export function isAllowedIn(
+  action: FaultAction,
+  { allows }: Pick<FaultContext, 'allows'>,
+): boolean {
   return allows?.includes(FAULT_ACTION_SPECS[action].type) ?? true;
 }
 

@@ -97,6 +97,8 @@ export interface LayoutState {
   readonly setupSection: (typeof SETUP_SECTIONS)[number] | null;
   /** Presentation mode: the current view fills the page, with large text. */
   readonly isPresenting: boolean;
+  /** Whether a challenge shows the ordinary views in place of its own main area. */
+  readonly showsCharts: boolean;
   /** Whether dragging the mouse draws a network partition instead of selecting nodes. */
   readonly isDrawingPartition: boolean;
 }
@@ -115,6 +117,7 @@ export const layoutStore = createStore<LayoutState>()(() => ({
   dialogLink: null,
   setupSection: null,
   isPresenting: false,
+  showsCharts: false,
   isDrawingPartition: false,
 }));
 
@@ -124,7 +127,17 @@ export function useLayout<T>(select: (state: LayoutState) => T): T {
 
 export function showCentreTab(centreTab: string): void {
   remember('centreTab', centreTab);
-  layoutStore.setState({ centreTab, sheetTab: centreTab });
+  const showsCharts = layoutStore.getState().showsCharts || centreTab !== 'overview';
+  layoutStore.setState({ centreTab, sheetTab: centreTab, showsCharts });
+}
+
+/** Opens the Overview during a challenge. */
+export function showCharts(): void {
+  layoutStore.setState({ showsCharts: true, centreTab: 'overview', sheetTab: 'overview' });
+}
+
+export function showWorkbench(): void {
+  layoutStore.setState({ showsCharts: false, sheetTab: 'overview' });
 }
 
 function recallSome<Name extends string>(key: string, names: readonly Name[]): readonly Name[] {
@@ -168,7 +181,7 @@ export function setTimelineExpanded(isTimelineExpanded: boolean): void {
 /** Brings the timeline's details into view, from any tab and on a phone. */
 export function showTimelineDetails(): void {
   showTrack('details', true);
-  layoutStore.setState({ isTimelineExpanded: true, sheetTab: 'timeline' });
+  layoutStore.setState({ isTimelineExpanded: true, sheetTab: 'timeline', showsCharts: true });
 }
 
 export function setDockOpen(dock: DockName, isOpen: boolean): void {
@@ -200,7 +213,8 @@ export function showSheetTab(sheetTab: string): void {
 export function coverSide(cover: string | null): void {
   layoutStore.setState((previous) => {
     const isSheet = previous.sheetTab === previous.cover;
-    return { cover, sheetTab: cover ?? (isSheet ? 'overview' : previous.sheetTab) };
+    const sheetTab = cover ?? (isSheet ? 'overview' : previous.sheetTab);
+    return { cover, sheetTab, showsCharts: previous.showsCharts || cover !== null };
   });
 }
 

@@ -15,6 +15,7 @@ import { readFacts } from './nodeFacts.ts';
 import { runStore } from './run.ts';
 import { targetsOf, selectionStore } from './selection.ts';
 import { allowedNow } from './challenge/rules.ts';
+import { isTestShown } from './challenge/shownTest.ts';
 
 /** Returns the current state of the nodes that a fault would affect. */
 export function faultContext(
@@ -53,7 +54,7 @@ export function planFault(
 export async function runFault(action: FaultAction, group?: readonly NodeIndex[]): Promise<void> {
   const plan = planFault(action, group);
   if (!plan.canAct) {
-    notify(`whyNot_${plan.whyNot}`, 'info');
+    notify(`whyNot_${isTestShown() ? 'testShown' : plan.whyNot}`, 'info');
     return;
   }
   await giveTogether(plan.inputs);

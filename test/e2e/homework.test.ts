@@ -73,7 +73,7 @@ async function solveChallenge(page: Page): Promise<void> {
     await page.keyboard.press('k');
     await expect(bar).toContainText(likeChinese('challenge.actions', { used: count + 1 }));
   }
-  await operate(button(bar, 'challenge.check'));
+  await operate(button(bar, 'challenge.test_break'));
   await operate(page.getByRole('button', { name: SLOTS.title.zh }));
 }
 

@@ -7,9 +7,9 @@ import type { TraceEvent } from '../../protocol/Trace.ts';
 import type { Claim } from '../../protocol/claims/Claim.ts';
 import { CLAIM_METRICS } from './claimMetrics.ts';
 import type { RunFacts } from '../../protocol/claims/RunFacts.ts';
-import type { ClaimMetricName } from '../../protocol/claims/metricNames.table.ts';
 
-type EventClaim = Extract<Claim, { readonly event: unknown }>;
+export type EventClaim = Extract<Claim, { readonly event: unknown }>;
+export type MetricClaim = Extract<Claim, { readonly metric: unknown }>;
 
 export function isTrue(claim: Claim, facts: RunFacts): boolean {
   // TRANSITION: delete this statement, its import, and 'figure' in needsSummary.
@@ -42,7 +42,7 @@ export function matchesEvent(event: TraceEvent, claim: EventClaim, facts: RunFac
  * Counts how many times an event matches a condition. In a large run, one trace event can represent
  * the events of many nodes.
  */
-function countMatches(event: TraceEvent, claim: EventClaim, facts: RunFacts): number {
+export function countMatches(event: TraceEvent, claim: EventClaim, facts: RunFacts): number {
   if (event.kind !== claim.event) return 0;
   const hasFacts = Object.entries(claim.facts ?? {}).every(([name, wanted]) => {
     const found = event.facts[name];
@@ -64,14 +64,6 @@ export function couldMatch(event: TraceEvent, { event: kind, facts = {} }: Event
 
 function nameOf({ summary }: RunFacts, node: number): string | undefined {
   return summary.nodes[node]?.name;
-}
-
-/** Returns the metrics whose bounds make a condition false. */
-export function missedMetrics(claim: Claim, facts: RunFacts): readonly ClaimMetricName[] {
-  if (isTrue(claim, facts)) return [];
-  if ('metric' in claim) return [claim.metric];
-  const parts = 'all' in claim ? claim.all : 'any' in claim ? claim.any : [];
-  return [...new Set(parts.flatMap((one) => missedMetrics(one, facts)))];
 }
 
 /** Whether a condition's value can change between trace events, in which case it must be polled. */

@@ -3,7 +3,7 @@
  * page sends the same requests as it would to its Web Worker, but not all of them are supported
  * here.
  */
-import { SERVER_NAMES } from '../../protocol/servers/serverNames.ts';
+import { listCommands } from '../listCommands.ts';
 import { fail, ok, type Result } from '../../base/Result.ts';
 import { whenResolved, type Awaitable } from '../../base/whenResolved.ts';
 import type {
@@ -139,8 +139,7 @@ const HANDLERS: { readonly [K in RequestName]?: Handler<K> } = {
   'config.read': (viewer, payload, reply) =>
     reply(readConfig(viewer.live.engine.observers, payload)),
   'console.commands': (viewer, payload, reply) => {
-    const server = SERVER_NAMES.find((name) => name === payload) ?? viewer.live.setup.server;
-    reply(ok(viewer.live.engine.observers.commandHelp(server)));
+    reply(ok(listCommands(viewer.live.engine, payload, viewer.live.setup.server)));
   },
 };
 

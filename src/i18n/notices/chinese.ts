@@ -69,6 +69,7 @@ export const chinese: Translated<typeof english> = {
   whyNot_notInForce: '当前没有这种故障。',
   whyNot_everyone: '已选中所有节点，分区的另一侧将没有节点。',
   whyNot_notAllowed: '本挑战不允许这个操作。',
+  whyNot_testShown: '当前显示的是对解法的测试。请回到你自己的模拟后再操作。',
   whyNot_tooEarly: '你已回退到挑战开始之前。请播放到挑战开始之后再操作。',
   challengeHidesCause: '挑战期间不可用，因为它会显示故障原因。',
   whyNot_notReplica: '该节点不是副本。请选择一个副本。',

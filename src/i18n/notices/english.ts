@@ -80,6 +80,7 @@ export const english = {
   whyNot_everyone:
     'All nodes are selected, so no node would be on the other side of the partition.',
   whyNot_notAllowed: 'This challenge does not allow that action.',
+  whyNot_testShown: 'This is the test of your solution. Return to your own run to act.',
   whyNot_tooEarly: 'You have rewound to before the challenge begins. Play past its start to act.',
   challengeHidesCause: 'This is unavailable during the challenge, because it would show the cause.',
   whyNot_notReplica: 'The node is not a replica. Select one of the replicas.',

@@ -19,7 +19,7 @@ import type {
   Solution,
 } from '../../formats/lessons/Challenge.ts';
 import type { Lesson } from '../../formats/lessons/Lesson.ts';
-import type { RunFacts } from '../../protocol/claims/RunFacts.ts';
+import type { FinalFacts, RunFacts } from '../../protocol/claims/RunFacts.ts';
 import type { Answer, RequestError, RunPosition } from '../../protocol/messages.ts';
 import type { LessonHost } from '../LessonHost.ts';
 import { countActions, isAllowed } from './allowedActions.ts';
@@ -50,7 +50,7 @@ export type Verdict = {
 } & (CheckedFacts | { readonly many: ManyRuns });
 
 export interface CheckedFacts {
-  readonly facts: RunFacts;
+  readonly facts: FinalFacts;
   /** The facts by which each goal was judged, or null if the goal's faults were not applied. */
   readonly goalFacts: readonly (RunFacts | null)[];
 }

@@ -1,6 +1,6 @@
 /**
  * The learner's attempt at the open challenge. The lesson player opens the challenge's run, and the
- * learner then acts on it through the ordinary page.
+ * learner then acts on it in the workbench.
  */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
@@ -16,6 +16,7 @@ import {
   opensAtUs,
 } from '../../lessons/challenges/challengeRuns.ts';
 import { judge, type Verdict } from '../../lessons/challenges/judge.ts';
+import type { Mark } from '../../lessons/marks.ts';
 import type { LessonState } from '../../lessons/LessonState.ts';
 import type { Answer, RunPosition } from '../../protocol/messages.ts';
 import type { TimedInput } from '../../protocol/WorldInput.ts';
@@ -30,11 +31,16 @@ import { WorkerPool } from '../runs/WorkerPool.ts';
 import { selectNode } from '../selection.ts';
 import { challengeRecord, recordCheck, recordProgress } from './challengeRecords.ts';
 import { clearConsole, consoleStore, type PendingCommand } from '../console/consoleLog.ts';
+import { isInspection } from '../../lessons/challenges/allowedActions.ts';
+import { showWorkbench } from '../layout.ts';
+import { isTestShown, NO_TEST, testStore } from './shownTest.ts';
 import { SECOND_US } from '../../base/timeUnits.ts';
 
 export interface Checked {
   readonly solution: Solution;
   readonly verdict: Answer<Verdict>;
+  /** Null unless the solution meets every goal. */
+  readonly mark: Mark | null;
 }
 
 export interface Attempt {
@@ -45,12 +51,11 @@ export interface Attempt {
   readonly checking: number | null;
   /** The last check, until the learner changes the solution. */
   readonly checked: Checked | null;
-  readonly isDebriefOpen: boolean;
   /** Whether the page shows one of the runs that tested the design. */
   readonly showsTestRun: boolean;
 }
 
-const UNCHECKED = { checking: null, checked: null, isDebriefOpen: false } as const;
+const UNCHECKED = { checking: null, checked: null } as const;
 
 export const attemptStore = createStore<Attempt>()(() => ({
   ...UNCHECKED,
@@ -61,6 +66,10 @@ export const attemptStore = createStore<Attempt>()(() => ({
 
 export function useAttempt<T>(select: (attempt: Attempt) => T): T {
   return useStore(attemptStore, select);
+}
+
+export function isSolved(checked: Checked | null): boolean {
+  return checked?.verdict.ok === true && checked.verdict.value.isSolved;
 }
 
 /** The workers of the check in progress. */
@@ -79,6 +88,7 @@ async function begin(state: LessonState): Promise<void> {
   const { lesson, seed } = state;
   const { hintsShown, draft } = challengeRecord(lesson, seed);
   attemptStore.setState({ hintsShown, showsTestRun: false });
+  showWorkbench();
   const { challenge } = lesson;
   if (challenge?.level === 'design') {
     const isKnown = draft !== null && 'options' in draft && Array.isArray(draft.options);
@@ -136,8 +146,23 @@ export async function restartChallenge(): Promise<void> {
   const { lesson, seed } = open;
   if (lesson.challenge?.level === 'design') return chooseDesign(firstDesign(lesson.challenge));
   discardCheck();
+  testStore.setState(NO_TEST);
   await showActions(open, { inputs: [], checkedAtUs: opensAtUs(lesson) });
   recordProgress(lesson, seed, { draft: null });
+}
+
+/** Removes the learner's last action, and returns to the time at which it was taken. */
+export async function undoAction(): Promise<void> {
+  if (open === null || open.lesson.challenge?.level === 'design' || isTestShown()) return;
+  const { lesson, seed } = open;
+  const inputs = ownInputs(lesson, inputsOfBranch(), runStore.getState().transport.nowUs);
+  const at = inputs.findLastIndex(({ input }) => !isInspection(input));
+  const last = inputs[at];
+  if (last === undefined) return;
+  const draft = { inputs: inputs.slice(0, at), checkedAtUs: last.atUs };
+  discardCheck();
+  await showActions(open, draft);
+  recordProgress(lesson, seed, { draft });
 }
 
 export function showNextHint(): void {
@@ -157,12 +182,13 @@ async function currentSolution(lesson: Lesson): Promise<Solution | null> {
   return { inputs: ownInputs(lesson, now.value.inputs, now.value.nowUs), checkedAtUs };
 }
 
-/** Judges the learner's solution in background workers, and opens the debrief. */
+/** Judges the learner's solution in background workers, and records the result. */
 export async function checkSolution(): Promise<void> {
   if (open === null || pool !== null) return;
   const { lesson, seed } = open;
   // The open run is paused during the check, so the workers can use every core.
   const own = (pool = new WorkerPool(() => 0));
+  testStore.setState({ decided: [] });
   attemptStore.setState({ checking: 0, checked: null });
   const solution = await currentSolution(lesson);
   if (solution === null) return discardCheck();
@@ -172,20 +198,14 @@ export async function checkSolution(): Promise<void> {
   });
   if (pool !== own) return;
   discardCheck();
-  if (verdict.ok) {
-    const { isSolved, actions } = verdict.value;
-    recordCheck(lesson, seed, solution, isSolved ? actions : null);
-  }
-  attemptStore.setState({ checked: { solution, verdict }, isDebriefOpen: true });
-}
-
-export function setDebriefOpen(isDebriefOpen: boolean): void {
-  attemptStore.setState({ isDebriefOpen });
+  const solvedIn = verdict.ok && verdict.value.isSolved ? verdict.value.actions : null;
+  const mark = verdict.ok ? recordCheck(lesson, seed, solution, solvedIn) : null;
+  attemptStore.setState({ checked: { solution, verdict, mark } });
 }
 
 /** Plays one of the runs that tested the design, from just before its first fault. */
 export async function playTestRun(run: ReplayableRun): Promise<void> {
-  attemptStore.setState({ isDebriefOpen: false, showsTestRun: true });
+  attemptStore.setState({ showsTestRun: true });
   await show({ setup: run.setup, inputs: run.inputs, atUs: beforeFaultUs(run) });
   await requestOrNotify('transport.play', null);
 }
@@ -209,6 +229,7 @@ function follow(): void {
   if (shown === seen) return;
   [seen, open] = [shown, null];
   discardCheck();
+  testStore.setState(NO_TEST);
   if (shown !== null) void begin(shown);
 }
 
@@ -218,7 +239,7 @@ lessonStore.subscribe(follow);
 
 runStore.subscribe((run, previous) => {
   if (open === null || open.lesson.challenge?.level === 'design') return;
-  if (isReplacingRun() || historyKeyOf(run) === historyKeyOf(previous)) return;
+  if (isTestShown() || isReplacingRun() || historyKeyOf(run) === historyKeyOf(previous)) return;
   const inputs = ownInputs(open.lesson, inputsOfBranch(), Infinity);
   const checkedAtUs = inputs.at(-1)?.atUs;
   if (pool === null) discardCheck();
@@ -231,7 +252,7 @@ const REPLY_US: Partial<Record<PendingCommand, number>> = { answer: 20_000, prog
 
 // A challenge is often paused while the learner investigates, and a paused node would not reply.
 runStore.subscribe(({ branches, transport }, previous) => {
-  if (open === null || branches === previous.branches || transport.playing) return;
+  if (open === null || branches === previous.branches || transport.playing || isTestShown()) return;
   const last = inputsOfBranch().at(-1);
   const replyUs = REPLY_US[consoleStore.getState().underWay];
   if (last?.input.type === 'console.command' && replyUs !== undefined)
@@ -240,6 +261,7 @@ runStore.subscribe(({ branches, transport }, previous) => {
 
 // Rewinding past an action undoes that action, so the last verdict no longer applies.
 runStore.subscribe(({ transport }) => {
+  if (isTestShown()) return;
   const solution = attemptStore.getState().checked?.solution;
   const lastUs = solution && 'inputs' in solution ? solution.inputs.at(-1)?.atUs : undefined;
   if (lastUs !== undefined && transport.nowUs < lastUs) discardCheck();

@@ -3,20 +3,44 @@ import { SECOND_US } from '../../base/timeUnits.ts';
 import { isAllowed } from '../../lessons/challenges/allowedActions.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 import type { WorldInput } from '../../protocol/WorldInput.ts';
-import { challengeOf, lessonStore, type OpenLesson } from '../lesson/lesson.ts';
+import { challengeOf, lessonStore, useLesson, type OpenLesson } from '../lesson/lesson.ts';
 import { notify } from '../notices.ts';
 import { runStore } from '../run.ts';
+import { isTestShown, useShownTest } from './shownTest.ts';
 
-/** Returns undefined if every action is allowed. A design is judged without the learner's faults. */
-export function allowedNow(): readonly string[] | undefined {
+/** The allowed actions, as in a challenge's `allows`. Undefined if every action is allowed. */
+export type Allows = readonly string[] | undefined;
+
+export type BrokenRule = 'notAllowed' | 'tooEarly' | 'testShown';
+
+const NOTHING: Allows = [];
+
+/** A design is judged without the learner's faults, so its challenge allows every action. */
+export function allowedNow(): Allows {
   const challenge = challengeOf(lessonStore.getState());
-  return challenge?.level === 'design' ? undefined : challenge?.allows;
+  if (challenge === undefined || challenge.level === 'design') return undefined;
+  return isTestShown() ? NOTHING : challenge.allows;
+}
+
+/** The hook version of `allowedNow`. */
+export function useAllows(): Allows {
+  useShownTest(isTestShown);
+  useLesson(challengeOf);
+  return allowedNow();
+}
+
+/** Whether the page may offer a type of input, such as `link.cut`, or a command line. */
+export function offers(allows: Allows, action: string): boolean {
+  if (allows === undefined || allows.includes(action)) return true;
+  const argv = action.split(' ');
+  return isAllowed(allows, { type: 'console.command', console: 0, node: 0, argv, follow: false });
 }
 
 /** Returns why the open challenge forbids one of the inputs now, or null if it allows them all. */
-export function brokenRule(inputs: readonly WorldInput[]): 'notAllowed' | 'tooEarly' | null {
+export function brokenRule(inputs: readonly WorldInput[]): BrokenRule | null {
   const allows = allowedNow();
   if (allows === undefined) return null;
+  if (isTestShown()) return 'testShown';
   if (!inputs.every((input) => isAllowed(allows, input))) return 'notAllowed';
   const opensAtUs = Math.round((lessonStore.getState().state?.lesson.opensAtS ?? 0) * SECOND_US);
   return runStore.getState().transport.nowUs < opensAtUs ? 'tooEarly' : null;

@@ -1,17 +1,46 @@
-/**
- * Tab completion and the grey syntax hint of the console, based on the list of commands that the
- * simulation worker reports.
- */
+/** Tab completion and the grey syntax hint of the console. */
 import type { CommandHelp } from '../../protocol/CommandHelp.ts';
+import { argumentsOf, type Names } from './commandArguments.ts';
+
+/** What can be typed on one node. */
+export interface Vocabulary extends Names {
+  readonly commands: readonly CommandHelp[];
+  /** Whether a line with these first words can become one that the open challenge allows. */
+  readonly isOffered: (line: string) => boolean;
+}
+
+export interface Completion {
+  /** The word, or the address, that completes the last typed word. */
+  readonly word: string;
+  readonly line: string;
+}
 
 /**
- * Returns the command names that start with the typed text, ignoring case. The results are in upper
- * case.
+ * Completes the last word of a line, ignoring case: a command, a subcommand, or an argument such as
+ * a directive. The name of a command that has subcommands is followed by those.
  */
-export function completionsOf(typed: string, commands: readonly CommandHelp[]): readonly string[] {
-  const start = typed.trimStart().toUpperCase().replace(/\s+/g, ' ');
-  if (start === '') return [];
-  return commands.map((one) => one.name.toUpperCase()).filter((name) => name.startsWith(start));
+export function completionsOf(typed: string, vocabulary: Vocabulary): readonly Completion[] {
+  if (typed.trim() === '' || /["']/.test(typed)) return [];
+  const words = typed.trimStart().split(/\s+/);
+  const names = vocabulary.commands.map(({ name }) => name.split(' '));
+  const isContainer = names.some((name) => name.length > words.length && startsWith(name, words));
+  const [before, last] = isContainer ? [words, ''] : [words.slice(0, -1), words.at(-1) ?? ''];
+  const named = names.filter((name) => name.length > before.length && startsWith(name, before));
+  const command = names.findLast((name) => startsWith(before, name)) ?? [];
+  const given = before.slice(command.length);
+  const lines =
+    named.length > 0
+      ? named.map((name) => name.slice(0, before.length + 1))
+      : argumentsOf(command.join(' '), given, vocabulary).map((one) => [...command, ...given, one]);
+  const found = lines
+    .map((line): Completion => ({ word: line.at(-1) ?? '', line: line.join(' ') }))
+    .filter(({ word }) => word.toLowerCase().startsWith(last.toLowerCase()))
+    .filter(({ line }) => named.length > 0 || vocabulary.isOffered(line));
+  return [...new Map(found.map((one) => [one.line, one])).values()];
+}
+
+function startsWith(words: readonly string[], first: readonly string[]): boolean {
+  return first.every((word, at) => word.toLowerCase() === words[at]?.toLowerCase());
 }
 
 /**

@@ -1,6 +1,7 @@
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import { setConsoleNode } from './consoleLog.ts';
-import { coverSide, setDockOpen, showSheetTab } from '../layout.ts';
+import { coverSide, layoutStore, setDockOpen, showSheetTab } from '../layout.ts';
+import { allowedNow } from '../challenge/rules.ts';
 
 /** Opens redis-cli connected to this node, and focuses it. */
 export function openConsole(node: NodeIndex): void {
@@ -11,7 +12,9 @@ export function openConsole(node: NodeIndex): void {
 /** Opens redis-cli and moves the focus into it. */
 export function showConsole(): void {
   coverSide(null);
-  setDockOpen('console', true);
+  // The workbench of a challenge has its own redis-cli, outside the dock.
+  if (allowedNow() === undefined || layoutStore.getState().showsCharts)
+    setDockOpen('console', true);
   showSheetTab('console');
   // Focus the input in the next animation frame, because the console panel may not be rendered
   // until then.

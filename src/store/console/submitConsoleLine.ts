@@ -17,7 +17,7 @@ import { runStore } from '../run.ts';
 import { splitWords } from '../../base/splitWords.ts';
 import { toBytes } from '../../formats/toBytes.ts';
 import { answerWhilePaused } from './answerWhilePaused.ts';
-import { brokenRule } from '../challenge/rules.ts';
+import { brokenRule, type BrokenRule } from '../challenge/rules.ts';
 
 const REPEATS_MAX = 100;
 /** Commands that stream messages until they are interrupted. */
@@ -26,12 +26,7 @@ const LISTENING = ['monitor', 'subscribe', 'psubscribe', 'ssubscribe'];
 /** A read in a paused run can take longer than the next line, which must not overtake it. */
 let lastDelivery: Promise<void> = Promise.resolve();
 
-export type LineRefusal =
-  | 'tooLong'
-  | 'noSuchEndpoint'
-  | 'tooManyRepeats'
-  | 'notAllowed'
-  | 'tooEarly';
+export type LineRefusal = 'tooLong' | 'noSuchEndpoint' | 'tooManyRepeats' | BrokenRule;
 
 export function isTooLong(line: string): boolean {
   return toBytes(line).length > COMMAND_BYTES_MAX;

@@ -1,5 +1,6 @@
 import type { CSSProperties, ReactNode } from 'react';
 import { extentOf, formatSlots, joinRanges } from '../../charts/slots/slotSegments.ts';
+import { offers, useAllows } from '../../store/challenge/rules.ts';
 import { typeAt } from '../../store/console/submitConsoleLine.ts';
 import { hueOfShard } from '../chart/hueOf.ts';
 import styles from './Bar.module.css';
@@ -97,7 +98,7 @@ function extentStyle(range: { readonly first: number; readonly last: number }): 
 
 function Master({ bar: { verdict, successor }, names, width, canAct }: BarProps<MasterBar>) {
   const promote = say('cards.promote', 'strong', { name: names[successor], command: PROMOTE });
-  const isOffered = canAct && successor >= 0;
+  const isOffered = offers(useAllows(), PROMOTE) && canAct && successor >= 0;
   const texts = useFit().all(isOffered ? [promote, verdict] : [verdict], width - 2, 1);
   return (
     <p className={styles.master}>

@@ -6,6 +6,7 @@ import {
   type PlacedCard,
 } from '../../charts/cards/CardsLayout.ts';
 import { Reachability } from '../../charts/cards/Reachability.ts';
+import { useAllows } from '../../store/challenge/rules.ts';
 import { decideFault } from '../../store/faultActions.ts';
 import { useFactsOf } from '../../store/nodeFacts.ts';
 import { runStore, useRun } from '../../store/run.ts';
@@ -43,6 +44,7 @@ interface CardActionsProps {
  */
 export function CardActions({ card, place, layout, isSelected }: CardActionsProps) {
   const { t, measure } = useFit();
+  useAllows();
   useFactsOf(card.node);
   useRun(({ summary }) => summary?.faults);
   useRun(({ summary }) => summary?.nodeFaults);

@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import type { CardsLayout } from '../../charts/cards/CardsLayout.ts';
 import { useT } from '../../i18n/useT.ts';
+import { offers, useAllows } from '../../store/challenge/rules.ts';
 import { useLayout } from '../../store/layout.ts';
 import { lazyComponent } from '../../ui/lazy.tsx';
 import { NextPacket } from '../stage/NextPacket.tsx';
@@ -34,6 +35,7 @@ export function CardSurface({ source, sampler, model, arranged, isAside = false 
   const { layout, hasPlaceBands } = arranged;
   const { isInteractive } = source;
   const isMain = isInteractive && !isAside;
+  const allows = useAllows();
   const motion = useMotion(layout);
   const { gesture, handlers } = useGestures(layout, model.bands);
   const isDrawing = useLayout((state) => state.isDrawingPartition) && isMain;
@@ -52,7 +54,7 @@ export function CardSurface({ source, sampler, model, arranged, isAside = false 
         layout={layout}
         bands={hasPlaceBands ? model.places : model.bands}
         names={model.names}
-        canHeal={isMain}
+        canHeal={isMain && offers(allows, 'link.heal')}
       />
       <Links {...{ source, model, layout, isMain }} motionKey={motion.key} />
       {layout.bar && (

@@ -6,7 +6,7 @@ import { subscribeToSections } from '../../store/link/subscriptions.ts';
 import { useRun } from '../../store/run.ts';
 import { useSelection } from '../../store/selection.ts';
 import { lazyComponent } from '../../ui/lazy.tsx';
-import { arrangeAll, shapesOf } from './arrangeCards.ts';
+import { arrangeAll, shapesOf, withoutClients } from './arrangeCards.ts';
 import type { CardsModel } from './CardsModel.ts';
 import { CardsSampler } from './CardsSampler.ts';
 import { CardSurface } from './CardSurface.tsx';
@@ -23,7 +23,7 @@ const WithDrawing = lazyComponent(() =>
 );
 
 /** The picture of the open run. It fills its parent. */
-export function RunPicture() {
+export function RunPicture({ isCompact = false }: Pick<PictureProps, 'isCompact'>) {
   const generation = useRun((run) => run.generation);
   const isLarge = useRun(({ summary }) => isLargeCluster(summary?.nodes.length ?? 0));
   const isNodeView = useLayout(({ seenBy }) => seenBy >= 0);
@@ -34,7 +34,12 @@ export function RunPicture() {
     [isLarge],
   );
   return (
-    <Picture key={generation} source={OPEN_RUN} drawing={<Topology />} isNodeView={isNodeView} />
+    <Picture
+      key={generation}
+      source={OPEN_RUN}
+      drawing={<Topology />}
+      {...{ isNodeView, isCompact }}
+    />
   );
 }
 
@@ -44,15 +49,21 @@ interface PictureProps {
   readonly drawing: ReactNode;
   /** Whether the drawing shows what one node sees. The cards always show the actual state. */
   readonly isNodeView?: boolean;
+  /** Whether to show only the cards, without the slot bar and the clients. */
+  readonly isCompact?: boolean;
 }
 
 /** Shows the nodes as cards or, if they do not fit, as a drawing beside the cards of one shard. */
-export function Picture({ source, drawing, isNodeView = false }: PictureProps) {
+export function Picture({ source, drawing, isNodeView = false, isCompact = false }: PictureProps) {
   const frame = useRef<HTMLDivElement>(null);
   const room = useRoom(frame);
   const sampler = useMemo(() => new CardsSampler(source), [source]);
-  const model = useSyncExternalStore(sampler.subscribe, sampler.model);
-  const arranged = useAllCards(isNodeView ? null : model, room, source);
+  const whole = useSyncExternalStore(sampler.subscribe, sampler.model);
+  const model = useMemo(
+    () => (isCompact && whole ? withoutClients(whole) : whole),
+    [isCompact, whole],
+  );
+  const arranged = useAllCards(isNodeView ? null : model, room, source, isCompact);
   const isReady = model !== null && room !== null;
   const form = arranged ? 'cards' : isLargeCluster(model?.names.length ?? 0) ? 'large' : 'ring';
   return (
@@ -61,6 +72,7 @@ export function Picture({ source, drawing, isNodeView = false }: PictureProps) {
       className={styles.picture}
       data-testid="picture"
       data-form={isReady ? form : undefined}
+      data-compact={isCompact || undefined}
       aria-busy={!isReady}
     >
       {isReady && arranged && <CardSurface {...{ source, sampler, model, arranged }} />}
@@ -72,10 +84,19 @@ export function Picture({ source, drawing, isNodeView = false }: PictureProps) {
   );
 }
 
-function useAllCards(model: CardsModel | null, room: Room | null, source: PictureSource) {
+function useAllCards(
+  model: CardsModel | null,
+  room: Room | null,
+  source: PictureSource,
+  isCompact: boolean,
+) {
   const fit = useFit();
-  const canExpand = source.isInteractive && room !== null && isPhoneRoom(room);
+  const canExpand = source.isInteractive && !isCompact && room !== null && isPhoneRoom(room);
   const expanded = useSelection(({ group }) => (canExpand && group.length === 1 ? group[0] : -1));
   const isWhole = model !== null && model.cards.length === model.names.length;
-  return useArranged(isWhole ? shapesOf(model, fit, expanded ?? -1) : null, room, arrangeAll);
+  return useArranged(
+    isWhole ? shapesOf(model, fit, expanded ?? -1, !isCompact) : null,
+    room,
+    arrangeAll,
+  );
 }

@@ -7,6 +7,7 @@ import {
   layoutOneShard,
   type Room,
 } from '../../charts/cards/layoutCards.ts';
+import { CLIENT_END } from '../../protocol/Frame.ts';
 import type { Band, CardsModel } from './CardsModel.ts';
 import { isBold, longestOf, say } from './Phrase.ts';
 import type { Fit } from './useFit.ts';
@@ -26,7 +27,7 @@ export interface Arranged {
 }
 
 /** @param expanded the node whose card a phone shows in full, or -1 */
-export function shapesOf(model: CardsModel, fit: Fit, expanded: number): Shapes {
+export function shapesOf(model: CardsModel, fit: Fit, expanded: number, hasBar = true): Shapes {
   const widthOf = ({ heading }: Band): number =>
     heading.reduce(
       (sum, one) => sum + fit.measure(longestOf(fit.t, one), isBold(one)) + SEPARATOR_WIDTH,
@@ -37,7 +38,7 @@ export function shapesOf(model: CardsModel, fit: Fit, expanded: number): Shapes 
     dividerWidth,
     hasSentinels: model.hasSentinels,
     focus: model.focus,
-    hasBar: true,
+    hasBar,
     hasClients: model.clients.length > 0,
     expanded,
   });
@@ -57,6 +58,11 @@ export function arrangeAll({ plain, places }: Shapes, room: Room): Arranged | nu
 
 export function arrangeShard({ plain }: Shapes, room: Room): Arranged {
   return { layout: layoutOneShard({ ...plain, hasBar: false }, room), hasPlaceBands: false };
+}
+
+export function withoutClients(model: CardsModel): CardsModel {
+  const links = model.links.filter(({ from, to }) => from !== CLIENT_END && to !== CLIENT_END);
+  return { ...model, links, clients: [] };
 }
 
 /** Reduces a model to the shard whose last writes it shows. */

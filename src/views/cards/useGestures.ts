@@ -13,6 +13,7 @@ import {
   type NodePoint,
   type Point,
 } from '../../charts/stage/stagePick.ts';
+import { allowedNow, offers } from '../../store/challenge/rules.ts';
 import { giveTogether } from '../../store/actions.ts';
 import { layoutStore } from '../../store/layout.ts';
 import { runStore } from '../../store/run.ts';
@@ -59,6 +60,7 @@ export function useGestures(layout: CardsLayout, sides: readonly Band[]): Gestur
       const [{ start, node }, at] = [press.current, pointOf(event, layout)];
       const offset = { x: at.x - start.x, y: at.y - start.y };
       if (!gesture && Math.hypot(offset.x, offset.y) * layout.fontPx < DRAG_MIN_PX) return;
+      if (node !== null && !offers(allowedNow(), 'link.cut')) return;
       event.currentTarget.setPointerCapture(event.pointerId);
       const isDrawing = layoutStore.getState().isDrawingPartition;
       const drawn = gesture !== null && gesture.kind !== 'drag' ? gesture.points : [start];

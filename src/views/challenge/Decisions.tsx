@@ -1,6 +1,5 @@
 import type { DesignChallenge } from '../../formats/lessons/Challenge.ts';
 import { useT } from '../../i18n/useT.ts';
-import { countChanges } from '../../lessons/challenges/challengeRuns.ts';
 import { describeChoice } from '../../sentences/runs/describeQuestion.ts';
 import { chooseDesign, useAttempt } from '../../store/challenge/playChallenge.ts';
 import { useLocalized } from '../labels/useLocalized.ts';
@@ -39,7 +38,6 @@ export function Decisions({ challenge }: { readonly challenge: DesignChallenge }
           </select>
         </label>
       ))}
-      <b>{t('challenge.changes', { used: countChanges(design), par: challenge.par })}</b>
       {sites.length > 1 && <p>{sites.join(' · ')}</p>}
     </div>
   );

@@ -1,4 +1,5 @@
 import { useT } from '../../i18n/useT.ts';
+import { offers, useAllows } from '../../store/challenge/rules.ts';
 import { setWorkload } from '../../store/actions.ts';
 import { isClusterRun, useRun } from '../../store/run.ts';
 import { Button } from '../../ui/Button.tsx';
@@ -18,15 +19,18 @@ export function ClientBehaviour() {
   );
   const path = useRun(({ summary }) => (summary === null ? null : pathText(t, summary)));
   const isFixed = useRun(({ summary }) => summary?.clients.hasFixedAddress ?? false);
+  const canChange = offers(useAllows(), 'workload.set');
   return (
     <div className={styles.conduct}>
       <p>{behaviour}</p>
       {path !== null && (
         <p>
           {path}{' '}
-          <Button onClick={() => void addressBy(!isFixed)}>
-            {t(isFixed ? 'clients.letAsk' : 'clients.letNotAsk')}
-          </Button>
+          {canChange && (
+            <Button onClick={() => void addressBy(!isFixed)}>
+              {t(isFixed ? 'clients.letAsk' : 'clients.letNotAsk')}
+            </Button>
+          )}
         </p>
       )}
     </div>

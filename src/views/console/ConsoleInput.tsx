@@ -1,37 +1,40 @@
 import { COMMAND_BYTES_MAX } from '../../protocol/limits.ts';
-import { useEffect, useRef, useState, type KeyboardEvent } from 'react';
+import { useState, type KeyboardEvent } from 'react';
 import { useT } from '../../i18n/useT.ts';
-import type { CommandHelp } from '../../protocol/CommandHelp.ts';
-import { completionsOf, hintFor } from '../../store/console/completeCommand.ts';
+import { hintFor, type Completion } from '../../store/console/completeCommand.ts';
 import { useConsole } from '../../store/console/consoleLog.ts';
 import { interruptConsole } from '../../store/console/interruptConsole.ts';
-import { askHost } from '../../store/link/link.ts';
 import {
   isTooLong,
   submitConsoleLine,
   type LineRefusal,
 } from '../../store/console/submitConsoleLine.ts';
-import { serverOfNode } from '../../store/nodeServers.ts';
 import { useRun } from '../../store/run.ts';
 import { isPast } from '../../store/time/toNow.ts';
 import { toBytes } from '../../formats/toBytes.ts';
+import { useIsNarrow } from '../../ui/useMedia.ts';
+import { Choices } from './Choices.tsx';
+import { useLineEditor } from './useLineEditor.ts';
+import { useVocabulary } from './useVocabulary.ts';
 import { CommandUnderWay } from './CommandUnderWay.tsx';
 import styles from './ConsoleInput.module.css';
+
+const RECENT_MAX = 2;
 
 /**
  * The console's input line. Enter runs it, Tab completes (or moves the focus if there is no
  * completion), and the arrow keys recall history.
  */
-export function ConsoleInput() {
+export function ConsoleInput({ showsChoices }: { readonly showsChoices: boolean }) {
   const t = useT();
-  const input = useRef<HTMLInputElement>(null);
   const [line, setLine] = useState('');
   const [refusal, setRefusal] = useState<LineRefusal | null>(null);
   const node = useConsole((log) => log.node);
   const card = useRun((run) => run.summary?.nodes[node]);
   const isBack = useRun(isPast);
-  const commands = useCommands(node);
-  const keys = useLineKeys(line, setLine, commands);
+  const vocabulary = useVocabulary(node, line !== '');
+  const { completions, onKey } = useLineEditor(line, setLine, vocabulary);
+  const recent = useRecentLines();
   const prompt = `${card?.ip ?? '?'}:${card?.port ?? '?'}> `;
 
   async function onEnter(): Promise<void> {
@@ -58,7 +61,6 @@ export function ConsoleInput() {
         <span className={styles.prompt}>{prompt}</span>
         <span className={styles.field}>
           <input
-            ref={input}
             id="console-input"
             className={styles.input}
             aria-label={t('console.input', { endpoint: prompt.slice(0, -2) })}
@@ -70,83 +72,35 @@ export function ConsoleInput() {
             onKeyDown={(event) => {
               if (event.key === 'Enter' && !event.nativeEvent.isComposing) void onEnter();
               else if (isInterrupt(event)) onInterrupt();
-              else keys(event);
+              else onKey(event);
             }}
           />
           <span className={styles.hint} aria-hidden>
             <span className={styles.typed}>{line}</span>
-            {hintFor(line, commands)}
+            {hintFor(line, vocabulary.commands)}
           </span>
         </span>
       </div>
+      {showsChoices && (
+        <Choices
+          choices={line === '' ? recent : completions}
+          line={line}
+          onChoose={(chosen) => setLine(`${chosen} `)}
+        />
+      )}
     </div>
   );
+}
+
+/** On a phone, returns the last commands, which the arrow keys recall elsewhere. */
+function useRecentLines(): readonly Completion[] {
+  const history = useConsole((log) => log.history);
+  const lines = useIsNarrow() ? [...new Set(history.toReversed().map((line) => line.trim()))] : [];
+  return lines.slice(0, RECENT_MAX).map((line) => ({ word: line, line }));
 }
 
 /** Whether this is Ctrl-C with no selected text to copy. */
 function isInterrupt({ ctrlKey, key, currentTarget }: KeyboardEvent<HTMLInputElement>): boolean {
   const isCopying = currentTarget.selectionStart !== currentTarget.selectionEnd;
   return ctrlKey && key.toLowerCase() === 'c' && !isCopying;
-}
-
-/** Returns the commands of a node's server, for completion. */
-function useCommands(node: number): readonly CommandHelp[] {
-  const [commands, setCommands] = useState<readonly CommandHelp[]>([]);
-  const generation = useRun((run) => run.generation);
-  const server = useRun((run) => serverOfNode(run, node));
-  useEffect(() => {
-    if (generation === 0) return undefined;
-    let isStale = false;
-    void askHost('console.commands', server).then((answer) => {
-      if (answer.ok && !isStale) setCommands(answer.value);
-    });
-    return () => {
-      isStale = true;
-    };
-  }, [generation, server]);
-  return commands;
-}
-
-/** Returns a key handler for history (arrow keys) and completion (Tab). */
-function useLineKeys(
-  line: string,
-  setLine: (line: string) => void,
-  commands: readonly CommandHelp[],
-) {
-  const history = useConsole((log) => log.history);
-  const place = useRef(0);
-  const draft = useRef('');
-  const typed = useRef<string | null>(null);
-  const choice = useRef(0);
-
-  function recall(step: number): void {
-    if (place.current === 0) draft.current = line;
-    place.current = Math.max(0, Math.min(history.length, place.current + step));
-    const at = history.length - place.current;
-    setLine(place.current === 0 ? draft.current : (history[at] ?? ''));
-  }
-
-  return (event: KeyboardEvent<HTMLInputElement>) => {
-    if (event.key === 'ArrowUp' || event.key === 'ArrowDown') {
-      event.preventDefault();
-      return recall(event.key === 'ArrowUp' ? 1 : -1);
-    }
-    if (event.key !== 'Tab' || event.shiftKey) {
-      typed.current = null;
-      place.current = 0;
-      return undefined;
-    }
-    typed.current ??= line;
-    const found = completionsOf(typed.current, commands);
-    const next = found[choice.current % Math.max(1, found.length)];
-    if (next === undefined || (found.length === 1 && next === line.trim().toUpperCase())) {
-      typed.current = null;
-      choice.current = 0;
-      return undefined;
-    }
-    event.preventDefault();
-    choice.current += 1;
-    setLine(next);
-    return undefined;
-  };
 }

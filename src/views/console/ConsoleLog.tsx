@@ -20,7 +20,13 @@ export function ConsoleLog() {
   const entries = useConsole((log) => log.entries);
   useEffect(() => {
     const box = element.current;
-    if (box) box.scrollTop = box.scrollHeight;
+    if (box === null) return undefined;
+    const toEnd = (): void => void (box.scrollTop = box.scrollHeight);
+    // The completions below the input take their room from the log.
+    const observer = new ResizeObserver(toEnd);
+    observer.observe(box);
+    toEnd();
+    return () => observer.disconnect();
   }, [entries]);
   return (
     // The log is focusable so that keyboard users can scroll it.

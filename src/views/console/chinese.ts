@@ -14,10 +14,12 @@ export const chinese: Translated<typeof english> = {
   tooLong:
     '未发送：该行有 {{bytes}} 字节，而一次模拟的操作记录最多容纳 {{max}} 字节。内容仍保留在输入框中。',
   noSuchEndpoint: '无法连接：集群中没有该地址的节点。',
+  testShown: '当前显示的是对解法的测试。请回到你自己的模拟后再操作。',
   tooEarly: '你已回退到挑战开始之前。请播放到挑战开始之后再操作。',
   notAllowed: '本挑战不允许使用这条命令。',
-  welcomeChallenge: '可在任意节点上运行 redis-cli。试试 INFO replication。Tab 补全，↑ 查看历史。',
+  welcomeChallenge: '选择一张卡片即可连接到它的节点，可以先试试 INFO。Tab 补全，↑ 查看历史命令。',
   tooManyRepeats: '一条命令最多重复 100 次。',
+  moreChoices: '还有 {{more}} 项',
   log: '回复',
   hint: '{{servers}} 支持 {{subject}}，可以在顶栏切换服务器。',
   dropped: '更早的内容已被丢弃。',

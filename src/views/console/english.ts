@@ -11,11 +11,13 @@ export const english = {
   tooLong:
     'The line was not sent because it is {{bytes}} bytes long and a run can record at most {{max}}. It is still in the input field.',
   noSuchEndpoint: 'Could not connect: no node in this cluster has that address.',
+  testShown: 'This is the test of your solution. Return to your own run to act.',
   tooEarly: 'You have rewound to before the challenge begins. Play past its start to act.',
   notAllowed: 'This challenge does not allow that command.',
   welcomeChallenge:
-    'Run redis-cli on any node. Try INFO replication. Tab completes; ↑ shows history.',
+    'Select a card to connect to its node, and try INFO. Tab completes; ↑ shows history.',
   tooManyRepeats: 'A command can be repeated at most 100 times.',
+  moreChoices: '{{more}} more',
   log: 'Replies',
   hint: '{{subject}} is available in {{servers}}. You can switch the server in the top bar.',
   dropped: 'Older lines were dropped.',

@@ -2,6 +2,8 @@ import { Unplug } from 'lucide-react';
 import { useT } from '../../i18n/useT.ts';
 import type { T } from '../../i18n/useT.ts';
 import { ENDED } from '../../protocol/Frame.ts';
+import { offers, useAllows } from '../../store/challenge/rules.ts';
+import { FAULT_ACTION_SPECS } from '../../store/faultActions.ts';
 import { useFactsOf } from '../../store/nodeFacts.ts';
 import { useNameOf } from '../../store/nodeNames.ts';
 import { runFault } from '../../store/runFault.ts';
@@ -103,6 +105,7 @@ function Outlook({ depths, nameOf }: OutlookProps) {
   const t = useT();
   const [master] = depths;
   const best = bestSurvivor(depths);
+  const canCut = offers(useAllows(), FAULT_ACTION_SPECS.powerCut.type);
   if (master === undefined || best === undefined) return null;
   const facts = { master: nameOf(master.node), own: master.afterPowerCut };
   const words =
@@ -116,9 +119,11 @@ function Outlook({ depths, nameOf }: OutlookProps) {
       <p>
         <strong>{t('disk.dark')}</strong> {words}
       </p>
-      <Button look="danger" onClick={() => void runFault('powerCut', group)}>
-        {t('disk.cut', { count: group.length })}
-      </Button>
+      {canCut && (
+        <Button look="danger" onClick={() => void runFault('powerCut', group)}>
+          {t('disk.cut', { count: group.length })}
+        </Button>
+      )}
     </footer>
   );
 }

@@ -1,4 +1,5 @@
 import { useT } from '../../i18n/useT.ts';
+import { offers, useAllows } from '../../store/challenge/rules.ts';
 import { typeAt } from '../../store/console/submitConsoleLine.ts';
 import { Button } from '../../ui/Button.tsx';
 import { POLICIES, type Durability } from './depths.ts';
@@ -15,6 +16,8 @@ export function Policies({ depths }: { readonly depths: readonly Durability[] })
   const sendToAll = async (line: string): Promise<void> => {
     for (const { node } of depths.toReversed()) await typeAt(node, line);
   };
+  const directive = master?.hasAof === true ? 'appendfsync' : 'appendonly';
+  if (!offers(useAllows(), `CONFIG SET ${directive}`)) return null;
   if (master?.hasAof !== true)
     return (
       <span className={styles.policies}>

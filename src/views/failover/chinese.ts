@@ -3,6 +3,7 @@ import type { english } from './english.ts';
 
 export const chinese: Translated<typeof english> = {
   title: '故障转移时间线',
+  noneYet: '还没有故障转移。',
   count_zero: '还没有故障转移。终止一个主节点，即可在这里看到各个阶段。',
   count_other: '本次模拟共有 {{count}} 次故障转移',
   note_shard: '分片 {{letter}}。{{note}}',

@@ -1,5 +1,6 @@
 export const english = {
   title: 'Failover timeline',
+  noneYet: 'No failover yet.',
   count_zero: 'No failover yet. Kill a master to see each phase here.',
   count_one: '{{count}} failover in this run',
   count_other: '{{count}} failovers in this run',

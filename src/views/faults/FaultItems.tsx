@@ -24,7 +24,7 @@ const SiteItems = lazyComponent(() => import('./SiteItems.tsx').then((part) => p
 const LISTED_MAX = 9;
 const LISTED_OF_MANY = 4;
 const ICON_STYLE = { verticalAlign: -2, marginRight: 8 };
-const OWN_MENUS: ReadonlySet<FaultAction> = new Set(['kill', 'isolate']);
+export const OWN_MENUS: ReadonlySet<FaultAction> = new Set(['kill', 'isolate']);
 
 /** Menu items to kill the selected nodes or another running node. */
 export function KillItems() {
@@ -68,8 +68,6 @@ export function KillItems() {
 export function PartitionItems() {
   const t = useT();
   const group = useSelection((selection) => selection.group);
-  const isAllowed = faultContext().allows?.includes('link.cut') ?? true;
-  const whyNot = isAllowed ? null : t('notices.whyNot_notAllowed');
   const draw = (): void => {
     showCentreTab('overview');
     setDrawingPartition(true);
@@ -80,12 +78,10 @@ export function PartitionItems() {
         action="isolate"
         title={t('faults.isolateNamed', { name: describeNodes(t, group) })}
       />
-      <DropItem keys="D" leadsTo="main" whyNot={whyNot} onSelect={draw}>
+      <DropItem keys="D" leadsTo="main" onSelect={draw}>
         {t('faults.wall')}
       </DropItem>
-      <DropItem whyNot={whyNot} onSelect={() => openDialog('partition')}>
-        {t('faults.partition')}
-      </DropItem>
+      <DropItem onSelect={() => openDialog('partition')}>{t('faults.partition')}</DropItem>
       {planFault('heal').canAct && <DropRule />}
       {planFault('heal').canAct && <FaultItem action="heal" title={t('headline.offerHeal')} />}
     </>

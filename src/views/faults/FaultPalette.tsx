@@ -1,7 +1,13 @@
 import { ChevronDown, CircleX, HeartPulse, SquareSplitHorizontal } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useT } from '../../i18n/useT.ts';
-import { FAULT_ACTION_SPECS } from '../../store/faultActions.ts';
+import { offers, useAllows } from '../../store/challenge/rules.ts';
+import {
+  FAULT_ACTION_SPECS,
+  FAULT_ACTIONS,
+  isAllowedIn,
+  LINK_ACTIONS,
+} from '../../store/faultActions.ts';
 import { useIsHealOffered } from '../../store/headline/healOffer.ts';
 import { useRun } from '../../store/run.ts';
 import { runFault } from '../../store/runFault.ts';
@@ -10,7 +16,7 @@ import { Button } from '../../ui/Button.tsx';
 import { DropMenu, DropRule } from '../../ui/DropMenu.tsx';
 import { lazyComponent } from '../../ui/lazy.tsx';
 import { useIsNarrow } from '../../ui/useMedia.ts';
-import { KillItems, MoreItems, PartitionItems } from './FaultItems.tsx';
+import { KillItems, MoreItems, OWN_MENUS, PartitionItems } from './FaultItems.tsx';
 import styles from './FaultPalette.module.css';
 
 const LinkPalette = lazyComponent(() =>
@@ -25,33 +31,45 @@ const SIZE = 16;
  */
 export function FaultPalette() {
   const link = useSelection((selection) => selection.link);
-  return link === null ? <NodePalette /> : <LinkPalette link={link} />;
+  const allows = useAllows();
+  const hasLinkFaults = LINK_ACTIONS.some((action) => isAllowedIn(action, { allows }));
+  return link === null || !hasLinkFaults ? <NodePalette /> : <LinkPalette link={link} />;
 }
 
 function NodePalette() {
   const t = useT();
   const isNarrow = useIsNarrow();
-  const isHealOffered = useIsHealOffered();
-  const canHeal = useRun(({ summary }) => (summary?.faults.length ?? 0) > 0);
+  const allows = useAllows();
+  const isHealOffered = useIsHealOffered() && allows === undefined;
+  const hasFaults = useRun(({ summary }) => (summary?.faults.length ?? 0) > 0);
+  const canHeal = hasFaults && offers(allows, 'link.heal');
+  const [canKill, canCut] = [offers(allows, 'node.kill'), offers(allows, 'link.cut')];
+  const hasMore = FAULT_ACTIONS.some(
+    (one) => isAllowedIn(one, { allows }) && !OWN_MENUS.has(one) && one !== 'heal',
+  );
   return (
     <div className={styles.palette} role="toolbar" aria-label={t('faults.toolbar')}>
-      <Menu
-        className={styles.danger}
-        icon={<CircleX size={SIZE} aria-hidden />}
-        title={t(isNarrow ? 'faults.killShort' : 'faults.kill')}
-      >
-        <KillItems />
-        {isNarrow && <DropRule />}
-        {isNarrow && <MoreItems />}
-      </Menu>
-      <Menu
-        icon={<SquareSplitHorizontal size={SIZE} aria-hidden />}
-        title={t('faults.partitionShort')}
-        label={t('faults.partitionNetwork')}
-      >
-        <PartitionItems />
-      </Menu>
-      {!isNarrow && (
+      {(canKill || (isNarrow && hasMore)) && (
+        <Menu
+          className={styles.danger}
+          icon={<CircleX size={SIZE} aria-hidden />}
+          title={t(isNarrow ? 'faults.killShort' : 'faults.kill')}
+        >
+          {canKill && <KillItems />}
+          {isNarrow && canKill && hasMore && <DropRule />}
+          {isNarrow && hasMore && <MoreItems />}
+        </Menu>
+      )}
+      {canCut && (
+        <Menu
+          icon={<SquareSplitHorizontal size={SIZE} aria-hidden />}
+          title={t('faults.partitionShort')}
+          label={t('faults.partitionNetwork')}
+        >
+          <PartitionItems />
+        </Menu>
+      )}
+      {!isNarrow && hasMore && (
         <DropMenu
           look="quiet"
           align="start"
@@ -66,7 +84,7 @@ function NodePalette() {
           <MoreItems />
         </DropMenu>
       )}
-      {canHeal && !isHealOffered && !isNarrow && (
+      {canHeal && !isHealOffered && !(isNarrow && canCut) && (
         <Button
           aria-keyshortcuts={FAULT_ACTION_SPECS.heal.keys}
           onClick={() => void runFault('heal')}

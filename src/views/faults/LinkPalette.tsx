@@ -1,7 +1,8 @@
 import { X } from 'lucide-react';
 import { useT } from '../../i18n/useT.ts';
+import { offers, useAllows } from '../../store/challenge/rules.ts';
 import { giveInput, giveTogether } from '../../store/actions.ts';
-import { LINK_ACTIONS, linkFault } from '../../store/faultActions.ts';
+import { isAllowedIn, LINK_ACTIONS, linkFault } from '../../store/faultActions.ts';
 import { useRun } from '../../store/run.ts';
 import { selectNode, type SelectionState } from '../../store/selection.ts';
 import { Button } from '../../ui/Button.tsx';
@@ -17,6 +18,7 @@ export function LinkPalette({ link }: LinkPaletteProps) {
   const t = useT();
   const cards = useRun((run) => run.summary?.nodes) ?? [];
   const faults = useRun((run) => run.summary?.faults) ?? [];
+  const allows = useAllows();
   const [a, b] = link;
   const name = t('stage.link', { from: cards[a]?.name ?? '', to: cards[b]?.name ?? '' });
   const here = faults.filter(
@@ -25,12 +27,12 @@ export function LinkPalette({ link }: LinkPaletteProps) {
   return (
     <div role="toolbar" aria-label={name} className={styles.palette}>
       <strong>{name}</strong>
-      {LINK_ACTIONS.map((action) => (
+      {LINK_ACTIONS.filter((action) => isAllowedIn(action, { allows })).map((action) => (
         <Button key={action} onClick={() => void giveInput(linkFault(action, [a], [b]))}>
           {t(`fault.link_${action}`)}
         </Button>
       ))}
-      {here.length > 0 && (
+      {here.length > 0 && offers(allows, 'link.heal') && (
         <Button
           look="strong"
           onClick={() =>

@@ -7,12 +7,14 @@ import { Button } from '../../ui/Button.tsx';
 export function LearnOffer() {
   const t = useT();
   const hasLeft = useLesson(({ left }) => left !== null);
+  const wasChallenge = useLesson(({ left }) => left?.state.lesson.challenge !== undefined);
+  const back = wasChallenge ? 'challenge.back' : 'lesson.toLesson';
   return (
     <Button
       data-optional={!hasLeft || undefined}
       onClick={() => void (hasLeft ? returnToLesson() : openLesson('one-server'))}
     >
-      {t(hasLeft ? 'lesson.toLesson' : 'lesson.learn')}
+      {t(hasLeft ? back : 'lesson.learn')}
     </Button>
   );
 }

@@ -2,6 +2,7 @@ import { Pencil } from 'lucide-react';
 import { useState } from 'react';
 import { useT } from '../../i18n/useT.ts';
 import { isSentinel } from '../../protocol/deployment.ts';
+import { offers, useAllows } from '../../store/challenge/rules.ts';
 import { setConfig } from '../../store/console/setConfig.ts';
 import { useRun } from '../../store/run.ts';
 import { EmptyState } from '../../ui/EmptyState.tsx';
@@ -18,6 +19,7 @@ export function ConfigTab({ node }: { readonly node: number }) {
   const [filter, setFilter] = useState('');
   const [edited, setEdited] = useState<string | null>(null);
   const card = useRun((run) => run.summary?.nodes[node]);
+  const allows = useAllows();
   const { answer, error } = useInspect(node, 'config');
   if (error) return <EmptyState>{t('inspector.refused', { text: error.text })}</EmptyState>;
   if (!answer) return null;
@@ -51,7 +53,7 @@ export function ConfigTab({ node }: { readonly node: number }) {
                 {name}
               </th>
               <td className={styles.value}>
-                {isFixed ? (
+                {isFixed || !offers(allows, `CONFIG SET ${name}`) ? (
                   value || '""'
                 ) : edited === name ? (
                   <ValueInput

@@ -6,6 +6,7 @@ import { useT, type T } from '../../i18n/useT.ts';
 import { isSentinel } from '../../protocol/deployment.ts';
 import type { FailoverPhases, ManualFailover } from '../../protocol/Summary.ts';
 import { describeTimeout } from '../../sentences/headline/failoverWords.ts';
+import { useAllows } from '../../store/challenge/rules.ts';
 import { onTick } from '../../store/link/frameLoop.ts';
 import { useNodeFacts } from '../../store/nodeFacts.ts';
 import { nameOf } from '../../store/nodeNames.ts';
@@ -133,7 +134,9 @@ function NoFailover() {
   const hasReplicas = nodes.length === 0 || nodes.some(({ isMaster }) => !isMaster);
   const inCluster = hasReplicas ? 'phases.empty' : 'phases.noReplicas';
   const outside = isWatched ? 'phases.emptyWatched' : 'phases.noCluster';
-  return <p className={styles.part}>{t(isCluster ? inCluster : outside)}</p>;
+  const advice = isCluster ? inCluster : outside;
+  const isInChallenge = useAllows() !== undefined;
+  return <p className={styles.part}>{t(isInChallenge ? 'failover.noneYet' : advice)}</p>;
 }
 
 /** Lists the problems that block writes now, and those that would block the next failover. */

@@ -7,6 +7,7 @@ import { FrameHeader, NodeField, NodeRole, ProcessState, ReplLink } from '../../
 import { UNAVAILABLE_ERRORS } from '../../protocol/Availability.ts';
 import type { RunSummary, ShardSummary } from '../../protocol/Summary.ts';
 import { isSentinel } from '../../protocol/deployment.ts';
+import { offers, useAllows } from '../../store/challenge/rules.ts';
 import { addSentinel, addServer } from '../../store/addServer.ts';
 import { onTick } from '../../store/link/frameLoop.ts';
 import { frames } from '../../store/link/link.ts';
@@ -102,7 +103,8 @@ interface AddProps {
  */
 function Add({ label, why, onAdd }: AddProps) {
   const isLive = useRun((run) => run.isLive);
-  if (isLive) return null;
+  const allows = useAllows();
+  if (isLive || !offers(allows, 'process.add')) return null;
   return (
     <Button look="quiet" className={styles.add} title={why} onClick={() => void onAdd()}>
       <Plus size={14} aria-hidden />

@@ -1,6 +1,7 @@
 import { Wrench } from 'lucide-react';
 import { useT, type T } from '../../i18n/useT.ts';
 import type { OpenSlot } from '../../protocol/SlotMigration.ts';
+import { offers, useAllows } from '../../store/challenge/rules.ts';
 import { startJob } from '../../store/console/backgroundJob.ts';
 import { fixLine } from '../../store/console/operatorLines.ts';
 import { isRunningMaster, useNodeFacts } from '../../store/nodeFacts.ts';
@@ -22,6 +23,7 @@ export function FixPlan({ open, all }: { readonly open: OpenSlot; readonly all: 
   const facts = useNodeFacts();
   const known = nodes?.find(({ index }) => isRunningMaster(facts[index]));
   const argv = known === undefined ? [] : fixLine(known);
+  const canFix = offers(useAllows(), argv.join(' '));
   const stamp = open.sides.map(({ node, keyCount }) => `${node}:${keyCount}`).join();
   const dryRun = useDryRun(argv.join(' '), `${open.slot} ${stamp}`);
   return (
@@ -34,10 +36,12 @@ export function FixPlan({ open, all }: { readonly open: OpenSlot; readonly all: 
         <Outcome open={open} fix={fixSteps(open, dryRun)} />
       )}
       <div className={styles.actions}>
-        <Button look="strong" onClick={() => void startJob(0, argv)}>
-          <Wrench size={14} aria-hidden />
-          {t('slots.runFix')}
-        </Button>
+        {canFix && (
+          <Button look="strong" onClick={() => void startJob(0, argv)}>
+            <Wrench size={14} aria-hidden />
+            {t('slots.runFix')}
+          </Button>
+        )}
         {all > 1 && <span className={styles.note}>{t('slots.fixesAll', { count: all })}</span>}
       </div>
     </>

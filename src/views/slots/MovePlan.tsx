@@ -1,6 +1,7 @@
 import { formatBytes, formatInteger } from '../../charts/formatQuantity.ts';
 import { formatDuration } from '../../charts/time/formatTime.ts';
 import { useT } from '../../i18n/useT.ts';
+import { offers, useAllows } from '../../store/challenge/rules.ts';
 import { jobOf } from '../../store/console/backgroundJob.ts';
 import { useRun } from '../../store/run.ts';
 import { Button } from '../../ui/Button.tsx';
@@ -20,6 +21,7 @@ export function MovePlan({ plan }: { readonly plan: Plan }) {
   const isBusy = useRun((run) => jobOf(run.summary?.operators ?? []) !== undefined);
   const { count, isEven, target, masters } = plan;
   const nothing = isEven ? t('slots.isEven') : t('slots.hasThem');
+  const canMove = offers(useAllows(), plan.argv.join(' '));
   const whyNot = isBusy ? t('slots.isBusy') : count === 0 ? nothing : null;
   return (
     <section className={styles.plan} aria-label={t('slots.plan')}>
@@ -42,10 +44,12 @@ export function MovePlan({ plan }: { readonly plan: Plan }) {
       {!isEven && <AtomicChoice plan={plan} />}
       <MigrationCost plan={plan} />
       <div className={styles.actions}>
-        <Button look="strong" whyNot={whyNot} onClick={() => void carryOut(plan)}>
-          {t('slots.move', { count })}
-          <Kbd keys="↵" />
-        </Button>
+        {canMove && (
+          <Button look="strong" whyNot={whyNot} onClick={() => void carryOut(plan)}>
+            {t('slots.move', { count })}
+            <Kbd keys="↵" />
+          </Button>
+        )}
         <Button onClick={forgetChoice}>
           {t('slots.cancel')}
           <Kbd keys="Esc" />

@@ -3,10 +3,16 @@ import { byShard } from '../../charts/byShard.ts';
 import type { Link } from '../../charts/stage/pickLink.ts';
 import { useT } from '../../i18n/useT.ts';
 import { nameAt } from '../../protocol/deployment.ts';
+import { offers, useAllows } from '../../store/challenge/rules.ts';
 import { giveInput } from '../../store/actions.ts';
 import { startJob } from '../../store/console/backgroundJob.ts';
 import type { FaultAction } from '../../protocol/faults/faults.table.ts';
-import { LINK_ACTIONS, linkFault, FAULT_ACTION_SPECS } from '../../store/faultActions.ts';
+import {
+  isAllowedIn,
+  LINK_ACTIONS,
+  linkFault,
+  FAULT_ACTION_SPECS,
+} from '../../store/faultActions.ts';
 import { manualFailoverOf } from '../../store/headline/manualFailover.ts';
 import { typeAt } from '../../store/console/submitConsoleLine.ts';
 import { openDialog, showViewOf } from '../../store/layout.ts';
@@ -63,6 +69,7 @@ export function StageMenu({ target: { fault, link }, endsOf, children }: StageMe
 
 function PartitionItems({ fault }: { readonly fault: number }) {
   const t = useT();
+  if (!offers(useAllows(), 'link.heal')) return null;
   return (
     <PointItem onSelect={() => void giveInput({ type: 'link.heal', fault })}>
       {t('stage.healWall')}
@@ -96,6 +103,7 @@ function NodeItems({ group, endsOf }: Ends & { readonly group: readonly number[]
   const cards = useRun((run) => run.summary?.nodes) ?? [];
   const isCluster = useRun(isClusterRun);
   const [first = -1] = group;
+  const allows = useAllows();
   const { common, rare } = menuFaults(faultContext());
   const item = (action: FaultAction) => <FaultItem key={action} action={action} />;
   return (
@@ -104,9 +112,13 @@ function NodeItems({ group, endsOf }: Ends & { readonly group: readonly number[]
         {group.length === 1 ? cards[first]?.name : t('stage.group', { count: group.length })}
       </PointHead>
       {common.map(item)}
-      <PointItem onSelect={() => openDialog('upgrade')}>{t('faults.upgrade')}…</PointItem>
-      <PointSub title={t('faults.rare')}>{rare.map(item)}</PointSub>
-      <LinksTo group={group} endsOf={endsOf} />
+      {allows === undefined && (
+        <PointItem onSelect={() => openDialog('upgrade')}>{t('faults.upgrade')}…</PointItem>
+      )}
+      {rare.length > 0 && <PointSub title={t('faults.rare')}>{rare.map(item)}</PointSub>}
+      {LINK_ACTIONS.some((one) => isAllowedIn(one, { allows })) && (
+        <LinksTo group={group} endsOf={endsOf} />
+      )}
       {group.length === 1 && <HandOverItem node={first} />}
       {group.length === 1 && isCluster && <RemovalItem node={first} />}
       <PointRule />
@@ -127,10 +139,11 @@ function HandOverItem({ node }: { readonly node: number }) {
   const isCluster = useRun(isClusterRun);
   const summary = useRun((run) => run.summary);
   const facts = useNodeFacts();
+  const allows = useAllows();
   if (summary === null) return null;
   const { nodes, sentinels } = summary;
   const change = manualFailoverOf(node, facts, { isCluster, sentinels });
-  if (change === null) return null;
+  if (change === null || !offers(allows, change.line)) return null;
   const master = nameAt(nodes, change.master);
   const words = facts[node]?.isSentinel === true ? 'stage.replaceMaster' : 'stage.takeOver';
   return (
@@ -149,7 +162,8 @@ function RemovalItem({ node }: { readonly node: number }) {
   const cards = useRun((run) => run.summary?.nodes) ?? [];
   const facts = useNodeFacts();
   const removal = removalOf(node, cards, facts);
-  if (removal === null) return null;
+  const allows = useAllows();
+  if (removal === null || !offers(allows, removal.argv.join(' '))) return null;
   return (
     <PointItem onSelect={() => void startJob(0, removal.argv)}>
       {t(`stage.leave_${removal.step}`, { slots: facts[node]?.slots ?? 0 })}
@@ -160,6 +174,7 @@ function RemovalItem({ node }: { readonly node: number }) {
 function FaultItem({ action }: { readonly action: FaultAction }) {
   const t = useT();
   const plan = planFault(action);
+  if (!isAllowedIn(action, { allows: useAllows() })) return null;
   return (
     <PointItem
       keys={FAULT_ACTION_SPECS[action].keys}
@@ -200,7 +215,8 @@ function LinkItems({
   readonly to: readonly number[];
 }) {
   const t = useT();
-  return LINK_ACTIONS.map((action) => (
+  const allows = useAllows();
+  return LINK_ACTIONS.filter((action) => isAllowedIn(action, { allows })).map((action) => (
     <PointItem key={action} onSelect={() => void giveInput(linkFault(action, from, to))}>
       {t(`fault.link_${action}`)}
     </PointItem>

@@ -5,6 +5,7 @@ import { eventSeverity } from '../../charts/timeline/eventSeverity.ts';
 import { indexOfSeq, nextOnPath } from '../../charts/timeline/traceChain.ts';
 import { useT } from '../../i18n/useT.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
+import { allowedNow } from '../../store/challenge/rules.ts';
 import { useRun } from '../../store/run.ts';
 import { selectionStore, useSelection } from '../../store/selection.ts';
 import { traceStore, useTrace } from '../../store/trace.ts';
@@ -63,7 +64,11 @@ export function EventList() {
       </div>
       {hasDropped && <p className={styles.note}>{t('timeline.eventsDropped')}</p>}
       {events.length === 0 && (
-        <p className={styles.note}>{t(filter === '' ? 'timeline.empty' : 'timeline.eventsNone')}</p>
+        <p className={styles.note}>
+          {t(
+            filter === '' && allowedNow() === undefined ? 'timeline.empty' : 'timeline.eventsNone',
+          )}
+        </p>
       )}
       <div
         ref={box}

@@ -25,6 +25,8 @@ interface TimelineProps {
   readonly look?: TimelineLook;
   /** Whether the user can collapse the timeline to a strip. */
   readonly canCollapse?: boolean;
+  /** Replaces what the strip's expand button does. */
+  readonly onExpand?: () => void;
   /** Receives the number of rows while a rollout is shown, and 0 otherwise. */
   readonly onRolloutRows?: (count: number) => void;
 }
@@ -34,7 +36,8 @@ interface TimelineProps {
  * until a fault occurs, then shows the failover from the fault to the end of its consequences. It
  * frames a rollout as a whole.
  */
-export function Timeline({ look = 'full', canCollapse = false, onRolloutRows }: TimelineProps) {
+export function Timeline(props: TimelineProps) {
+  const { look = 'full', canCollapse = false, onExpand, onRolloutRows } = props;
   const t = useT();
   const data = useTimeline(look);
   const plot = useRef<HTMLDivElement>(null);
@@ -59,7 +62,7 @@ export function Timeline({ look = 'full', canCollapse = false, onRolloutRows }: 
         <IconButton
           icon={<ChevronUp size={16} />}
           label={t('timeline.expand')}
-          onClick={() => setTimelineExpanded(true)}
+          onClick={onExpand ?? (() => setTimelineExpanded(true))}
         />
       )}
     </section>

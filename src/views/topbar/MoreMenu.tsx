@@ -1,7 +1,8 @@
 import { Ellipsis } from 'lucide-react';
 import { useT } from '../../i18n/useT.ts';
 import { openRun, randomSeed } from '../../store/actions.ts';
-import { openDialog, openStart } from '../../store/layout.ts';
+import { canOpenStart, openDialog, openStart } from '../../store/layout.ts';
+import { challengeOf, useLesson } from '../../store/lesson/lesson.ts';
 import { useRun } from '../../store/run.ts';
 import { setLanguage, setTheme, THEMES, useSettings } from '../../store/settings.ts';
 import { DropHead, DropItem, DropMenu, DropRule } from '../../ui/DropMenu.tsx';
@@ -32,6 +33,7 @@ function RunItems({ isNarrow }: { readonly isNarrow: boolean }) {
   const setup = useRun((run) => run.setup);
   const isLive = useRun((run) => run.isLive);
   const hasBranches = useRun((run) => run.branches.length > 1);
+  const isInChallenge = useLesson(challengeOf) !== undefined;
   const seed = t('topbar.seed', { seed: setup?.seed });
   if (isLive)
     return (
@@ -44,19 +46,26 @@ function RunItems({ isNarrow }: { readonly isNarrow: boolean }) {
     <>
       {isNarrow && (
         <>
-          <DropItem onSelect={() => openStart('lessons')}>{t('topbar.lessons')}</DropItem>
-          <DropItem onSelect={() => openStart('scenarios')}>{t('topbar.scenarios')}</DropItem>
+          {canOpenStart() && (
+            <>
+              {' '}
+              <DropItem onSelect={() => openStart('lessons')}>{t('topbar.lessons')}</DropItem>
+              <DropItem onSelect={() => openStart('scenarios')}>{t('topbar.scenarios')}</DropItem>
+            </>
+          )}
           <DropItem onSelect={() => openDialog('share')}>{t('topbar.share')}</DropItem>
           {hasBranches && <BranchItems />}
         </>
       )}
-      <DropItem
-        note={seed}
-        leadsTo="main"
-        onSelect={() => setup && void openRun({ ...setup, seed: randomSeed() })}
-      >
-        <span title={t('topbar.seedWhy')}>{t('topbar.newSeed')}</span>
-      </DropItem>
+      {!isInChallenge && (
+        <DropItem
+          note={seed}
+          leadsTo="main"
+          onSelect={() => setup && void openRun({ ...setup, seed: randomSeed() })}
+        >
+          <span title={t('topbar.seedWhy')}>{t('topbar.newSeed')}</span>
+        </DropItem>
+      )}
     </>
   );
 }

@@ -27,8 +27,11 @@ import {
 } from '../../../protocol/servers/serverNames.ts';
 
 /** Every simulated command and subcommand in upper case, sorted. */
-export function commandHelp(server: ServerName = DEFAULT_SERVER): readonly CommandHelp[] {
-  return [...tablesNamed(server).commands.values()]
+export function commandHelp(
+  server: ServerName = DEFAULT_SERVER,
+  kind: NodeKind = 'server',
+): readonly CommandHelp[] {
+  return [...tablesNamed(server, kind).commands.values()]
     .filter(({ isSimulated }) => isSimulated !== false)
     .map((spec) => {
       const { syntax, summary } = commandTextsOn(server, spec);

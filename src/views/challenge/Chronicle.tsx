@@ -2,37 +2,29 @@ import type { ReactNode } from 'react';
 import { lengthUs, outcomeOf } from '../../analysis/outcome.ts';
 import { formatDuration } from '../../charts/time/formatTime.ts';
 import { formatInteger } from '../../charts/formatQuantity.ts';
-import type { ActionChallenge, Actions } from '../../formats/lessons/Challenge.ts';
+import type { Actions } from '../../formats/lessons/Challenge.ts';
 import { redact } from '../../formats/redact.ts';
 import { useT, type T } from '../../i18n/useT.ts';
 import { chronicleOf, type ChronicleEntry } from '../../lessons/challenges/chronicle.ts';
-import type { CheckedFacts } from '../../lessons/challenges/judge.ts';
-import type { Claim } from '../../protocol/claims/Claim.ts';
 import type { RunFacts } from '../../protocol/claims/RunFacts.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 import { eventText } from '../labels/eventText.ts';
 import { shardNamer } from '../labels/shardNamer.ts';
 import { reasonsOf } from '../labels/serviceWords.ts';
 import styles from './Challenge.module.css';
-import { Goals } from './Goals.tsx';
-import { missedMetrics } from '../../analysis/claims/evaluateClaim.ts';
 import { quoteCommandArgument } from '../../formats/faults/commandLine.ts';
-import { countActions } from '../../lessons/challenges/allowedActions.ts';
-import { formatStep } from '../../lessons/formatStep.ts';
 import { capitalized } from '../../sentences/runs/describeSettings.ts';
-import { inputsOfBranch } from '../../store/run.ts';
-import { formatMetric } from '../labels/useLocalized.ts';
 
 /** A longer list keeps only the first occurrence of each sentence, such as a repeated full sync. */
 const REPEATS_FROM = 16;
 
-interface RunResultsProps extends CheckedFacts {
-  readonly challenge: ActionChallenge;
+interface ChronicleProps {
   readonly solution: Actions;
+  readonly facts: RunFacts;
 }
 
-/** Shows the goals that the learner's run met, and tells what happened in that run. */
-export function RunResults({ challenge, solution, facts, goalFacts }: RunResultsProps) {
+/** Tells what happened in the learner's run, up to the time at which the goals were evaluated. */
+export function Chronicle({ solution, facts }: ChronicleProps) {
   const t = useT();
   const { acked, lost, atRisk } = outcomeOf(facts.summary);
   const lines = chronicleOf(facts, solution.inputs, solution.checkedAtUs).map((entry, at) => ({
@@ -44,14 +36,9 @@ export function RunResults({ challenge, solution, facts, goalFacts }: RunResults
     ({ at, text }) =>
       lines.length < REPEATS_FROM || lines.findIndex((one) => one.text === text) === at,
   );
-  const later = countActions(inputsOfBranch().filter(({ atUs }) => atUs > solution.checkedAtUs));
-  const missed = (at: number) =>
-    describeMissed(t, challenge.goals[at]?.isTrue ?? { all: [] }, goalFacts[at] ?? null).map(note);
   return (
-    <>
-      <Goals challenge={challenge} details={missed} />
-      {later > 0 && <p>{t('challenge.ignored', { later })}</p>}
-      <h3>{t('challenge.yourRun')}</h3>
+    <details>
+      <summary>{t('challenge.yourRun')}</summary>
       <ol className={styles.chronicle}>
         {shown.map(({ at, entry, text }) => (
           <li key={at}>
@@ -68,7 +55,7 @@ export function RunResults({ challenge, solution, facts, goalFacts }: RunResults
         </li>
       </ol>
       {notesOn(t, facts.summary).map(note)}
-    </>
+    </details>
   );
 }
 
@@ -89,16 +76,6 @@ function notesOn(t: T, { ledger, evictedKeys = 0, availability, clients }: RunSu
     ...(evictedKeys > 0 ? [t('clients.evicted', { keys: formatInteger(evictedKeys) })] : []),
     ...(areClientsServed && needsPassword ? [t('challenge.newClients')] : []),
   ];
-}
-
-function describeMissed(t: T, goal: Claim, facts: RunFacts | null): readonly string[] {
-  if (facts === null) return [t('challenge.untested')];
-  return missedMetrics(goal, facts).map((name) =>
-    t('challenge.measured', {
-      metric: t(`lesson.metric_${name}`),
-      value: formatStep({ en: `{${name}}`, zh: '' }, 'en', facts, formatMetric),
-    }),
-  );
 }
 
 function describeEntry(t: T, entry: ChronicleEntry, { summary }: RunFacts): string {

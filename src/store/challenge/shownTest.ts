@@ -1,0 +1,27 @@
+/** The state of the test of a solution that the page shows. `playTest.ts` plays it. */
+import { useStore } from 'zustand';
+import { createStore } from 'zustand/vanilla';
+
+export interface ShownTest {
+  /**
+   * Unless this is `none`, the open run is the test and not the learner's own, so no action is
+   * possible. After `playing`, the page stays at the end of the test.
+   */
+  readonly phase: 'none' | 'playing' | 'ended';
+  /** For each goal, whether it is met. Null or absent while the test has not decided it. */
+  readonly decided: readonly (boolean | null)[];
+  /** The goal whose own faults are shown, or null for the continuation of the learner's run. */
+  readonly goal: number | null;
+}
+
+export const NO_TEST: ShownTest = { phase: 'none', decided: [], goal: null };
+
+export const testStore = createStore<ShownTest>()(() => NO_TEST);
+
+export function useShownTest<T>(select: (test: ShownTest) => T): T {
+  return useStore(testStore, select);
+}
+
+export function isTestShown({ phase }: ShownTest = testStore.getState()): boolean {
+  return phase !== 'none';
+}

@@ -1,0 +1,37 @@
+/** Selects the commands that the page offers: those that apply to the deployment and are allowed. */
+import type { CommandHelp } from '../../protocol/CommandHelp.ts';
+import { hasSlots, isSentinel } from '../../protocol/deployment.ts';
+import type { RunSetup } from '../../protocol/RunSetup.ts';
+import { offers, type Allows } from '../challenge/rules.ts';
+
+const OF_CLUSTER = /^(CLUSTER|ASKING|READONLY|READWRITE|redis-cli)( |$)/;
+/** A Cluster node rejects these. */
+const OUTSIDE_CLUSTER = /^(REPLICAOF|SLAVEOF|FAILOVER|MOVE|SWAPDB)( |$)/;
+
+/** The console runs these itself, so no server lists them. */
+const TOOLS: readonly CommandHelp[] = ['check', 'fix', 'info', 'rebalance', 'reshard'].map(
+  (name) => ({ name: `redis-cli --cluster ${name}`, syntax: 'host:port', summary: '' }),
+);
+
+/** Whether any node of the deployment can run a command, which is given by its first words. */
+export function appliesTo(setup: RunSetup, command: string): boolean {
+  if (/^SENTINEL( |$)/.test(command)) return setup.processes.some(isSentinel);
+  return !(hasSlots(setup) ? OUTSIDE_CLUSTER : OF_CLUSTER).test(command);
+}
+
+/** Whether a line is allowed, or is the beginning of an allowed one. */
+export function leadsToAllowed(allows: Allows, line: string): boolean {
+  const start = `${line.toLowerCase()} `;
+  return offers(allows, line) || (allows ?? []).some((one) => one.toLowerCase().startsWith(start));
+}
+
+/** @param known the commands of one node */
+export function offeredCommands(
+  known: readonly CommandHelp[],
+  setup: RunSetup,
+  allows: Allows,
+): readonly CommandHelp[] {
+  return [...known, ...TOOLS].filter(
+    ({ name }) => appliesTo(setup, name) && leadsToAllowed(allows, name),
+  );
+}
