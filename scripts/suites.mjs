@@ -127,6 +127,7 @@ const GATE_TESTS = [
   'test/analysis/diagnosis/safeRemedies.test.ts',
   'test/lessons/challenges/challenges.test.ts',
   'test/lessons/LessonPlayer.test.ts',
+  'test/e2e/design.test.ts',
   // Random seeds that have found a bug, and input that could hang the page.
   'test/conformance/readingTime.test.ts',
   'test/simulation/newerServers.test.ts',

@@ -3,6 +3,7 @@ import type { Challenge } from '../formats/lessons/Challenge.ts';
 import type { Lesson } from '../formats/lessons/Lesson.ts';
 import { showCharts, useLayout } from '../store/layout.ts';
 import { useLesson } from '../store/lesson/lesson.ts';
+import { inputsOfBranch, useRun } from '../store/run.ts';
 import { useIsNarrow } from '../ui/useMedia.ts';
 import { LeaveButton } from '../views/challenge/LeaveButton.tsx';
 import { listenForClicker } from '../views/challenge/listenForClicker.ts';
@@ -52,6 +53,8 @@ export function ChallengeLayout() {
 /** The level's main area, above the strip that shows the writes. */
 function Workbench({ lesson, challenge }: AreaProps) {
   const look = useIsPresenting() ? 'presented' : 'strip';
+  // A design's timeline has nothing to show until its run has a fault.
+  const hasTimeline = useRun(() => challenge.level !== 'design' || inputsOfBranch().length > 0);
   return (
     <>
       <div className={styles.area}>
@@ -63,11 +66,13 @@ function Workbench({ lesson, challenge }: AreaProps) {
           )}
         </Boundary>
       </div>
-      <div className={styles.timeline} data-look={look}>
-        <Boundary>
-          <Timeline look={look} onExpand={showCharts} />
-        </Boundary>
-      </div>
+      {hasTimeline && (
+        <div className={styles.timeline} data-look={look}>
+          <Boundary>
+            <Timeline look={look} onExpand={showCharts} />
+          </Boundary>
+        </div>
+      )}
     </>
   );
 }

@@ -13,17 +13,13 @@ async function check(page: Page, isSolved: boolean): Promise<Locator> {
 
 test('Design it: the worst run plays inside the challenge', async ({ page }) => {
   await openPage(page, 'tune-the-sentinels');
-  await page.getByLabel('Failure detection timeout').selectOption('down-after-milliseconds 5000');
-  await page.getByLabel('Sentinels that must agree').selectOption({ index: 0 });
-  const column = await check(page, false);
-  await column
-    .getByRole('button', { name: t('challenge.playWorst') })
-    .first()
-    .click();
+  await page.getByRole('radio', { name: '5000' }).check();
+  await expect(await check(page, false)).toContainText(t('design.worst_replaced'));
 
   await expect(page.getByTestId('headline')).toBeVisible();
   expect((await axeOf(page).analyze()).violations).toEqual([]);
-  await page.getByLabel('Sentinels that must agree').selectOption({ index: 1 });
+  await page.getByRole('button', { name: t('design.back') }).click();
+  await page.getByRole('radio', { name: 'quorum of 2' }).check();
 
-  await expect(await check(page, true)).toContainText('Met in 20 of 20 runs.');
+  await expect(await check(page, true)).toContainText(t('design.metIn', { runs: 20 }));
 });

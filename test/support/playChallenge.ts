@@ -5,7 +5,7 @@ import { readScript } from '../../src/formats/faults/readFaults.ts';
 import type { Solution } from '../../src/formats/lessons/Challenge.ts';
 import type { Lesson } from '../../src/formats/lessons/Lesson.ts';
 import { setupOf } from '../../src/formats/lessons/setupOf.ts';
-import { opensAtUs } from '../../src/lessons/challenges/challengeRuns.ts';
+import { countChanges, opensAtUs } from '../../src/lessons/challenges/challengeRuns.ts';
 import { judge, type Verdict } from '../../src/lessons/challenges/judge.ts';
 import { CHALLENGES } from '../../src/lessons/courses.ts';
 import { benchJudges } from './benchJudges.ts';
@@ -36,7 +36,7 @@ export function playActions(
 }
 
 /**
- * @param changes the options that differ from the starting design
+ * @param changes the options that differ from the starting design, and moves such as `B in site 2`
  * @param seeds replaces the challenge's number of seeds
  */
 export function playDesign(
@@ -52,10 +52,15 @@ export function playDesign(
       one.options.findIndex((option) => changes.includes(option)),
     ),
   );
-  if (options.filter((option) => option > 0).length !== changes.length)
+  const moves = changes.flatMap((change) => {
+    const [name = '', site] = change.split(' in site ');
+    return challenge.movable?.includes(name) ? [[name, Number(site) - 1] as const] : [];
+  });
+  const design = { options, moved: Object.fromEntries(moves) };
+  if (countChanges(design) !== changes.length)
     throw new Error(`${lesson.name} does not offer all of these changes: ${changes.join(', ')}`);
   const tested = seeds === undefined ? lesson : { ...lesson, challenge: { ...challenge, seeds } };
-  return verdictOf(tested, 1, { options });
+  return verdictOf(tested, 1, design);
 }
 
 /** Returns the indices of the goals that an attempt missed. */

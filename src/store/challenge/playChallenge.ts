@@ -4,7 +4,6 @@
  */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import type { ReplayableRun } from '../../analysis/experiments/ManyRuns.ts';
 import { readChoices } from '../../analysis/experiments/planRuns.ts';
 import type { Actions, Design, Solution } from '../../formats/lessons/Challenge.ts';
 import type { Lesson } from '../../formats/lessons/Lesson.ts';
@@ -15,6 +14,7 @@ import {
   isDesignOf,
   opensAtUs,
 } from '../../lessons/challenges/challengeRuns.ts';
+import { decidedGoals } from '../../lessons/challenges/designResults.ts';
 import { judge, type Verdict } from '../../lessons/challenges/judge.ts';
 import type { Mark } from '../../lessons/marks.ts';
 import type { LessonState } from '../../lessons/LessonState.ts';
@@ -26,7 +26,6 @@ import { takeRun } from '../lesson/pageHost.ts';
 import { closeLesson } from '../lesson/playLesson.ts';
 import { askHost, isReplacingRun } from '../link/link.ts';
 import { historyKeyOf, inputsOfBranch, runStore } from '../run.ts';
-import { opensAtUs as beforeFaultUs } from '../runs/manyRuns.ts';
 import { WorkerPool } from '../runs/WorkerPool.ts';
 import { selectNode } from '../selection.ts';
 import { challengeRecord, recordCheck, recordProgress } from './challengeRecords.ts';
@@ -110,7 +109,7 @@ async function show(position: RunPosition): Promise<void> {
   const answer = await askHost('run.open', position);
   if (!answer.ok || lessonStore.getState().state !== state) return;
   takeRun(answer.value);
-  selectNode(0);
+  selectNode(state?.lesson.challenge?.level === 'design' ? null : 0);
 }
 
 async function showActions({ lesson, seed }: LessonState, actions: Actions): Promise<void> {
@@ -131,11 +130,19 @@ export function ownInputs(
 
 export async function chooseDesign(design: Design): Promise<void> {
   if (open?.lesson.challenge?.level !== 'design') return;
-  const { lesson, seed } = open;
-  const read = readChoices(designQuestion(lesson, open.lesson.challenge, design));
   discardCheck();
-  attemptStore.setState({ design, showsTestRun: false });
-  recordProgress(lesson, seed, { draft: design });
+  attemptStore.setState({ design });
+  recordProgress(open.lesson, open.seed, { draft: design });
+  await showDesign();
+}
+
+/** Shows the deployment of the learner's design, without faults. The last verdict is kept. */
+export async function showDesign(): Promise<void> {
+  if (open?.lesson.challenge?.level !== 'design') return;
+  const { lesson, seed } = open;
+  const { design } = attemptStore.getState();
+  const read = readChoices(designQuestion(lesson, open.lesson.challenge, design));
+  attemptStore.setState({ showsTestRun: false });
   // The check reports a design whose settings contradict each other.
   const [chosen] = read.ok ? read.value : [];
   if (chosen) await show({ setup: { ...chosen.setup, seed }, inputs: [], atUs: opensAtUs(lesson) });
@@ -194,7 +201,11 @@ export async function checkSolution(): Promise<void> {
   if (solution === null) return discardCheck();
   const judges = { count: own.count, ask: own.ask.bind(own) };
   const verdict = await judge(lesson, seed, solution, judges, {
-    onProgress: (checking) => pool === own && attemptStore.setState({ checking }),
+    onProgress: (checking, many) => {
+      if (pool !== own) return;
+      testStore.setState({ decided: decidedGoals(many) });
+      attemptStore.setState({ checking });
+    },
   });
   if (pool !== own) return;
   discardCheck();
@@ -203,11 +214,10 @@ export async function checkSolution(): Promise<void> {
   attemptStore.setState({ checked: { solution, verdict, mark } });
 }
 
-/** Plays one of the runs that tested the design, from just before its first fault. */
-export async function playTestRun(run: ReplayableRun): Promise<void> {
+/** Shows one of the runs that tested the design. */
+export async function showTestRun(position: RunPosition): Promise<void> {
   attemptStore.setState({ showsTestRun: true });
-  await show({ setup: run.setup, inputs: run.inputs, atUs: beforeFaultUs(run) });
-  await requestOrNotify('transport.play', null);
+  await show(position);
 }
 
 /** Leaves the challenge, and replays the checked run from its first fault with the page's headline and diagnosis. */

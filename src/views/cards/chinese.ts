@@ -130,7 +130,7 @@ export const chinese: Translated<typeof english> = {
   side_minority: '少数派',
   side_none: '未达多数',
   side_plain: '第 {{number}} 侧',
-  site: '站点 {{number}}',
+  site: '机房 {{number}}',
   machine: '机器 {{number}}',
   masters: '{{have}}/{{all}} 个主节点',
   mastersRunning: '{{have}}/{{all}} 个主节点在运行',

@@ -50,28 +50,18 @@ export const english = {
   promoted: '{{winner}} is promoted and replaces {{master}}',
   atTheEnd:
     'The goals are evaluated. Of {{acked}} acknowledged writes, {{lost}} are lost and {{atRisk}} are at risk',
-  metIn: 'Met in {{within}} of {{runs}} runs.',
-  neverBack: 'In the worst run, the clients never recovered.',
-  atRiskRuns: 'Runs that ended with writes at risk: {{runs}}.',
-  playWorst: 'Play the worst run',
   fold: 'Hide the task',
   unfold: 'Show the task',
-  site: 'Site {{site}}: {{nodes}}',
   atRisk:
     'A write is at risk if the master that serves its key does not have it, or if no master serves that key. The write still exists on a node or in a file, so it is not lost yet.',
   newClients:
     'The open connections still work, but a client that reconnects gets NOAUTH. This counts as an outage.',
-  invalidRuns: 'The test of this design is not valid, so this goal counts as missed.',
   outage_one: 'Shard {{shards}} becomes unavailable for {{length}} ({{reasons}})',
   outage_other: 'Shards {{shards}} become unavailable for {{length}} ({{reasons}})',
   outageOngoing_one: 'Shard {{shards}} becomes unavailable and does not recover ({{reasons}})',
   outageOngoing_other: 'Shards {{shards}} become unavailable and do not recover ({{reasons}})',
   outageUnsharded: 'The service becomes unavailable for {{length}} ({{reasons}})',
   outageOngoingUnsharded: 'The service becomes unavailable and does not recover ({{reasons}})',
-  worst: 'The worst result was {{value}}.',
-  worst_outage: 'The longest outage lasted {{value}}.',
-  worst_lost: 'Writes lost in the worst run: {{value}}.',
-  worst_replaced: 'Runs in which a running master was replaced: {{runs}}.',
   refused_outOfTime:
     'A solution may take at most {{seconds}} simulated seconds. Rewind the timeline, or start over.',
 } as const;

@@ -5,6 +5,7 @@ import {
   attemptStore,
   isSolved,
   ownInputs,
+  showDesign,
   showNextHint,
   undoAction,
 } from '../../store/challenge/playChallenge.ts';
@@ -55,5 +56,6 @@ function goOn(): unknown {
 function goBack(): unknown {
   const { phase } = testStore.getState();
   if (phase === 'playing') return skipTest();
+  if (attemptStore.getState().showsTestRun) return showDesign();
   return phase === 'ended' ? returnFromTest() : undoAction();
 }

@@ -140,6 +140,6 @@ export const chinese: Translated<typeof english> = {
   compareLive: '连接了真实客户端的模拟无法重放，因此不能对比。',
   presentShort: '演示',
   shareShort: '分享',
-  auto: '慢放',
+  auto: '自动',
   speedKeys: '速度（用 − 和 + 键微调）',
 };

@@ -141,7 +141,7 @@ export const english = {
   compareLive: 'A run with real clients cannot be compared, because it cannot be replayed.',
   presentShort: 'Present',
   shareShort: 'Share',
-  auto: 'slow',
+  auto: 'auto',
   speedKeys: 'Speed (press − or + for finer steps)',
 } as const;
 

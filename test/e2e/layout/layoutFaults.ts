@@ -28,7 +28,7 @@ export const SCREENS: readonly Screen[] = [
   { name: '1280x720-presenting', size: { width: 1280, height: 720 }, kind: 'presenting' },
 ];
 
-const TYPE_MIN_PX: Readonly<Record<Screen['kind'], number>> = {
+export const TYPE_MIN_PX: Readonly<Record<Screen['kind'], number>> = {
   desktop: 12,
   presenting: 18,
   phone: 12,

@@ -186,12 +186,13 @@ export const DESIGNS: Readonly<Record<string, Attempts<readonly string[]>>> = {
   },
   'survive-a-site': {
     pass: [
-      ['B in site 2', 'C in site 3', 'C/1 in site 1'],
-      ['B in site 2', 'C in site 3', 'C/1 in site 2'],
+      ['B in site 2', 'B/1 in site 1', 'C in site 3'],
+      ['A in site 3', 'C in site 2', 'C/1 in site 3', 'A/1 in site 1'],
     ],
     fail: [
-      [['B in site 2', 'C in site 3'], [2]],
-      [['B in site 2', 'C in site 2'], [1]],
+      [['B in site 2', 'C in site 3'], [1]],
+      [['B in site 3', 'C in site 3'], [2]],
+      [['A/1 in site 1', 'B/1 in site 1', 'C/1 in site 1'], [0]],
     ],
   },
   'survive-restarts': {

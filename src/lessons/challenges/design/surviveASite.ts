@@ -2,10 +2,6 @@ import type { Lesson } from '../../../formats/lessons/Lesson.ts';
 import type { DesignGoal } from '../../../formats/lessons/Challenge.ts';
 import { WRITES } from '../commonParts.ts';
 
-function inSites(node: string, sites: readonly number[]): readonly string[] {
-  return sites.map((site) => `${node} in site ${site}`);
-}
-
 export const SURVIVE_A_SITE: Lesson = {
   name: 'survive-a-site',
   title: { en: 'Survive the loss of a site', zh: '承受一个机房的故障' },
@@ -14,37 +10,25 @@ export const SURVIVE_A_SITE: Lesson = {
   steps: [
     {
       text: {
-        en: 'A runs in site 1, A/1 in site 2 and B/1 in site 3. Place the other nodes so that the cluster recovers from a power failure in any site.',
-        zh: 'A 位于 1 号机房，A/1 位于 2 号机房，B/1 位于 3 号机房。请放置其余节点，使任何一个机房断电后集群都能恢复。',
+        en: 'All masters run in site 1, and their replicas in site 2. Move as few nodes as you can so that the cluster recovers from a power failure in any site.',
+        zh: '所有主节点都在机房 1，它们的副本都在机房 2。请移动尽量少的节点，使任何一个机房断电后集群都能恢复。',
       },
     },
   ],
   challenge: {
     level: 'design',
     par: 3,
-    settings: 'A in site 1; A/1 in site 2; B/1 in site 3',
-    decisions: [
-      {
-        text: { en: 'Site of the master B', zh: '主节点 B 的机房' },
-        options: inSites('B', [1, 2, 3]),
-      },
-      {
-        text: { en: 'Site of the master C', zh: '主节点 C 的机房' },
-        options: inSites('C', [1, 2, 3]),
-      },
-      {
-        text: { en: 'Site of the replica C/1', zh: '副本 C/1 的机房' },
-        options: inSites('C/1', [3, 2, 1]),
-      },
-    ],
+    settings: 'A, B, C in site 1; A/1, B/1, C/1 in site 2',
+    decisions: [],
+    movable: ['A', 'B', 'C', 'A/1', 'B/1', 'C/1'],
     goals: [1, 2, 3].map((site): DesignGoal => ({
       text: {
-        en: `If site ${site} loses power, the outage lasts at most 10 s`,
-        zh: `${site} 号机房断电时，中断最多持续 10 秒`,
+        en: `If site ${site} loses power, the outage lasts at most 20 s`,
+        zh: `机房 ${site} 断电时，中断最多持续 20 秒`,
       },
       faults: [`0 lose site ${site}`],
       metric: 'longestOutageS',
-      atMost: 10,
+      atMost: 20,
     })),
     hints: [
       {
@@ -56,8 +40,8 @@ export const SURVIVE_A_SITE: Lesson = {
         zh: '让每个主节点独占一个机房，并把每个副本放在其主节点所在机房之外。',
       },
       {
-        en: 'Choose B in site 2, C in site 3 and C/1 in site 1.',
-        zh: '请把 B 放在 2 号机房，C 放在 3 号机房，C/1 放在 1 号机房。',
+        en: 'Move B to site 2, B/1 to site 1 and C to site 3.',
+        zh: '请把 B 移到机房 2，B/1 移到机房 1，C 移到机房 3。',
       },
     ],
   },
