@@ -62,8 +62,8 @@ function isBusy({ target, key }: KeyboardEvent): boolean {
   if (layoutStore.getState().dialog !== null) return true;
   if (!(target instanceof HTMLElement)) return false;
   if (target.closest('[role="menu"], [role="dialog"]')) return true;
-  // A slider keeps the focus after a drag. It needs the arrow keys, but no letters.
-  if (target.matches('input[type="range"]')) return key.length > 1;
+  // A slider or a radio button keeps the focus after a click. It needs the arrow keys, but no letters.
+  if (target.matches('input[type="range"], input[type="radio"]')) return key.length > 1;
   return target.closest('input:not([type="checkbox"]), textarea, select') !== null;
 }
 

@@ -1,4 +1,4 @@
-/** Plays a design challenge in the page. `workbench.test.ts` plays the other two levels. */
+/** Solves a design challenge that has only settings. `design.test.ts` moves nodes between sites. */
 import { expect, test, type Locator, type Page } from '@playwright/test';
 import { axeOf } from './axeOf.ts';
 import { openPage } from './controls.ts';

@@ -29,6 +29,7 @@ import { historyKeyOf, inputsOfBranch, runStore } from '../run.ts';
 import { WorkerPool } from '../runs/WorkerPool.ts';
 import { selectNode } from '../selection.ts';
 import { challengeRecord, recordCheck, recordProgress } from './challengeRecords.ts';
+import { migrateSiteDraft } from './migrateSiteDraft.ts';
 import { clearConsole, consoleStore, type PendingCommand } from '../console/consoleLog.ts';
 import { isInspection } from '../../lessons/challenges/allowedActions.ts';
 import { showWorkbench } from '../layout.ts';
@@ -93,7 +94,9 @@ async function begin(state: LessonState): Promise<void> {
     const isKnown = draft !== null && 'options' in draft && Array.isArray(draft.options);
     open = state;
     return chooseDesign(
-      isKnown && isDesignOf(challenge, draft, lesson) ? draft : firstDesign(challenge),
+      isKnown && isDesignOf(challenge, draft, lesson)
+        ? draft
+        : (migrateSiteDraft(lesson, challenge, seed) ?? firstDesign(challenge)),
     );
   }
   if (draft !== null && 'inputs' in draft && Array.isArray(draft.inputs))

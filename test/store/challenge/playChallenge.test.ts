@@ -19,6 +19,9 @@ import { inputsOfBranch, runStore } from '../../../src/store/run.ts';
 import { planFault } from '../../../src/store/runFault.ts';
 import { DEFAULT_SETUP } from '../../../src/scenarios/defaultSetup.ts';
 import { DESIGN_TEXT, FIX_TEXT, lessonIn } from '../../support/documentedChallenges.ts';
+import { SURVIVE_A_SITE } from '../../../src/lessons/challenges/design/surviveASite.ts';
+import { LESSON_SEED } from '../../../src/store/lesson/lesson.ts';
+import { remember } from '../../../src/store/remembered.ts';
 import { QuickHost } from '../../support/quickHost.ts';
 import { stubStorage } from '../../support/homework.ts';
 
@@ -125,4 +128,12 @@ test('the page shows the deployment that the learner has designed', async () => 
   await chooseDesign({ options: [2] });
 
   expect(runStore.getState().setup?.config['cluster-node-timeout']).toBe('200');
+});
+
+test('a placement that was chosen in the menus of an earlier release opens as moved nodes', async () => {
+  remember(`challenge.survive-a-site.1j6ecug.${LESSON_SEED}`, { draft: { options: [1, 2, 2] } });
+
+  await playLesson(SURVIVE_A_SITE);
+
+  expect(attemptStore.getState().design.moved).toEqual({ B: 1, C: 2, 'B/1': 2, 'C/1': 0 });
 });
