@@ -1,15 +1,14 @@
+import { hasPart } from '../formats/lessons/stepParts.ts';
 import { useT } from '../i18n/useT.ts';
 import { useLayout } from '../store/layout.ts';
-import { useLesson } from '../store/lesson/lesson.ts';
+import { shownParts, useLesson } from '../store/lesson/lesson.ts';
 import { useWithheld } from '../store/lesson/useWithheld.ts';
 import { EndCard } from '../views/lesson/EndCard.tsx';
 import { Invitation } from '../views/lesson/Invitation.tsx';
 import { LessonBar } from '../views/lesson/LessonBar.tsx';
 import { OtherRuns } from '../views/lesson/OtherRuns.tsx';
-import { Ruler } from '../views/lesson/Ruler.tsx';
-import { Tally } from '../views/lesson/Tally.tsx';
 import { TimeoutSlider } from '../views/lesson/TimeoutSlider.tsx';
-import { RunPicture } from '../views/cards/Picture.tsx';
+import { LessonPicture } from '../views/cards/LessonPicture.tsx';
 import { HeadlineBar } from '../views/headline/HeadlineBar.tsx';
 import { Timeline } from '../views/timeline/panel.tsx';
 import { Boundary } from './Boundary.tsx';
@@ -18,8 +17,8 @@ import { PanelPane } from './PanelPane.tsx';
 import { PANELS } from './panels.ts';
 
 /**
- * The page layout during a lesson: the lesson bar above the picture, with the step's panel beside
- * it.
+ * The page layout during a lesson: the step's text, its picture, and below them what the learner
+ * can do.
  */
 export function LessonLayout() {
   const t = useT();
@@ -27,6 +26,7 @@ export function LessonLayout() {
   const isPresenting = useLayout((layout) => layout.isPresenting);
   const isDark = useLesson((lesson) => lesson.isDark);
   const look = useLesson(({ state }) => state?.lesson.steps[state.at]?.look);
+  const shown = useLesson(shownParts);
   const panel = PANELS.find(({ name }) => name === look);
   // The Persistence panel consists of forecasts: the writes that a kill or a power cut would lose.
   const isPanelHidden =
@@ -48,23 +48,17 @@ export function LessonLayout() {
         />
       </Boundary>
       <Boundary>
-        <Ruler />
-      </Boundary>
-      <Boundary>
         <OtherRuns />
       </Boundary>
       <div className={styles.middle}>
         <div className={styles.stage}>
           <Boundary>
-            <RunPicture />
+            <LessonPicture shown={shown} />
           </Boundary>
         </div>
         {panel === undefined && invitation}
         <Boundary>
           <TimeoutSlider />
-        </Boundary>
-        <Boundary>
-          <EndCard />
         </Boundary>
         {panel !== undefined && (
           <aside className={styles.side}>
@@ -77,14 +71,16 @@ export function LessonLayout() {
           </aside>
         )}
       </div>
+      {hasPart(shown, 'timeline') && (
+        <div className={styles.timeline}>
+          <Boundary>
+            <Timeline look="lesson" />
+          </Boundary>
+        </div>
+      )}
       <Boundary>
-        <Tally />
+        <EndCard />
       </Boundary>
-      <div className={styles.timeline}>
-        <Boundary>
-          <Timeline look="lesson" />
-        </Boundary>
-      </div>
       {isDark && <div className={styles.dark} />}
     </div>
   );

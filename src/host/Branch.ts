@@ -8,6 +8,7 @@ import type { TimedInput } from '../protocol/WorldInput.ts';
 import type { Checkpoints } from './Checkpoints.ts';
 import type { RunPosition } from './RunPosition.ts';
 import type { ClientLog } from './ClientLog.ts';
+import type { ConsoleLog } from './ConsoleLog.ts';
 import type { TraceLog } from './TraceLog.ts';
 
 export interface Branch {
@@ -24,6 +25,7 @@ export interface Branch {
   readonly checkpoints: Checkpoints;
   readonly trace: TraceLog;
   readonly clients: ClientLog;
+  readonly console: ConsoleLog;
   /** Number of console replies that have already been shown. */
   repliesShown: number;
 }

@@ -4,6 +4,7 @@
  */
 import { must } from '../base/assert.ts';
 import { SECOND_US } from '../base/timeUnits.ts';
+import type { TypedCommand } from '../protocol/TypedData.ts';
 import type { TimedInput } from '../protocol/WorldInput.ts';
 import type { Branch } from './Branch.ts';
 import type { Engine, EngineWorld, HistorySink } from '../engine/Engine.ts';
@@ -29,6 +30,12 @@ export class Cursor {
 
   get moment(): RunPosition {
     return { nowUs: this.world.nowUs, events: this.events, inputs: this.inputs };
+  }
+
+  /** The latest console commands before this position, with their replies so far. */
+  typedCommands(): readonly TypedCommand[] {
+    const { branch, inputs, world } = this;
+    return branch.console.commands(branch.inputs.slice(0, inputs), world.replySeq);
   }
 
   get isLookingBack(): boolean {
@@ -114,6 +121,7 @@ export class Cursor {
       branch.trace.append(sink.events);
       sink.events = [];
     }
+    branch.console.note(sink.replies, this.world.replySeq);
     if (!isBefore(this.moment, branch.head)) {
       branch.head = this.moment;
       const { engine, world } = this;

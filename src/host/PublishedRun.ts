@@ -5,10 +5,15 @@
 import type { Branch } from './Branch.ts';
 import type { ClientLog } from './ClientLog.ts';
 import type { EngineWorld, NumberedReply } from '../engine/Engine.ts';
+import type { TypedCommand } from '../protocol/TypedData.ts';
 import type { TraceLog } from './TraceLog.ts';
 
 export interface PublishedRun {
-  readonly cursor: { readonly world: EngineWorld };
+  readonly cursor: {
+    readonly world: EngineWorld;
+    /** Absent in a live simulation, which no lesson uses. */
+    typedCommands?(): readonly TypedCommand[];
+  };
   readonly branch: {
     readonly id: number;
     readonly trace: TraceLog;

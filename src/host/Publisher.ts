@@ -14,6 +14,7 @@ import type {
   HostEvents,
 } from '../protocol/messages.ts';
 import type { NodeSummary, RunSummary } from '../protocol/Summary.ts';
+import type { TypedData } from '../protocol/TypedData.ts';
 import type { TracePast } from '../protocol/TracePast.ts';
 import { branchSummary } from './Branch.ts';
 import { UpdateThrottle } from './UpdateThrottle.ts';
@@ -182,7 +183,21 @@ export class Publisher {
     const { streamsOf, writesOf = 0 } = this.wants;
     const summary = observers.summarize(world, this.past.read, streamsOf);
     const lastWrites = observers.lastWrites(world, writesOf);
-    return { ...summary, lastWrites, nodeData: observers.nodeData(world, writesOf) };
+    const nodeData = observers.nodeData(world, writesOf);
+    return {
+      ...summary,
+      lastWrites,
+      nodeData,
+      ...(this.wants.typed && { typed: this.typedData() }),
+    };
+  }
+
+  private typedData(): TypedData {
+    const { cursor, branch } = this.run;
+    const commands = cursor.typedCommands?.() ?? [];
+    const lines = commands.map(({ argv }) => argv);
+    const nodes = branch.trace.isLarge ? [] : this.engine.observers.typedKeys(cursor.world, lines);
+    return { commands, nodes };
   }
 
   private publishSummary(clock: () => number, { playing, behind }: TransportState): void {

@@ -15,6 +15,7 @@ import type { TimedInput, WorldInput } from '../protocol/WorldInput.ts';
 import { reachedInputs, type Branch } from './Branch.ts';
 import { Checkpoints } from './Checkpoints.ts';
 import { ClientLog } from './ClientLog.ts';
+import { ConsoleLog } from './ConsoleLog.ts';
 import { Cursor } from './Cursor.ts';
 import { crashInput, isCrashedAgain } from './crashInput.ts';
 import type { Engine, EngineWorld, HistorySink, NumberedReply } from '../engine/Engine.ts';
@@ -94,6 +95,7 @@ export class Run {
       checkpoints: new Checkpoints([start]),
       trace: new TraceLog(setup.processes.length),
       clients: new ClientLog(),
+      console: new ConsoleLog(),
       repliesShown: 0,
     };
   }
@@ -365,6 +367,7 @@ export class Run {
       checkpoints: branch.checkpoints.upTo(moment),
       trace: branch.trace.forkBefore(world.traceSeq),
       clients: branch.clients.forkIn(Math.floor(moment.nowUs / 1_000_000)),
+      console: branch.console.forkBefore(world.replySeq),
       repliesShown: world.replySeq,
     };
   }

@@ -32,6 +32,7 @@ export function readWants(check: Checker, payload: unknown): ViewSubscription {
     ...(given['streamsOf'] === undefined
       ? {}
       : { streamsOf: check.whole(given['streamsOf'], 'streamsOf', 0, NODES_MAX) }),
+    ...(given['typed'] !== undefined && { typed: check.flag(given['typed'], 'typed') }),
     ...(given['writesOf'] !== undefined && {
       writesOf: check.whole(given['writesOf'], 'writesOf', 0, NODES_MAX),
     }),

@@ -4,6 +4,7 @@ import type { RunFacts } from '../protocol/claims/RunFacts.ts';
 import type { ClaimMetricName } from '../protocol/claims/metricNames.table.ts';
 import { claimMetricNamed } from '../formats/lessons/metricAliases.ts';
 import { placeholdersIn, REPLY } from '../formats/lessons/placeholders.ts';
+import { replyText } from '../formats/lessons/readableText.ts';
 import type { LocalizedText } from '../protocol/LocalizedText.ts';
 
 /** Formats a metric's value with its unit. */
@@ -29,8 +30,9 @@ export function formatStep(
 }
 
 function lastReply({ replies }: RunFacts): string {
-  const text = replies.at(-1)?.text.trim() ?? '–';
-  return text.replace(/^\((?:integer|error)\) /, '').replace(/^"(.*)"$/, '$1');
+  const text = replyText(replies.at(-1)?.text.trim() ?? '–');
+  const quoted = /^"(.*)"$/.exec(text)?.[1];
+  return quoted?.replaceAll(/\\(["\\])/g, '$1') ?? text.replace(/^\((?:integer|error)\) /, '');
 }
 
 /**

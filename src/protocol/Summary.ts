@@ -23,9 +23,8 @@ import type { SentinelView } from './sentinel/SentinelView.ts';
 import type { FailoverBlock } from './Trace.ts';
 import type { Availability } from './Availability.ts';
 import type { HazardSummary } from './Hazard.ts';
-import type { LastWrites } from './LastWrites.ts';
+import type { PictureData } from './PictureData.ts';
 import type { LiveSettings } from './LiveSettings.ts';
-import type { NodeData } from './NodeData.ts';
 import type { RecentEvents } from './RecentEvents.ts';
 import type { OpenSlot, OperatorView, AtomicMigrationView } from './SlotMigration.ts';
 import type { SupervisorView } from './supervisor/SupervisorView.ts';
@@ -345,7 +344,7 @@ export interface BusTraffic {
   readonly heartbeatBytes: number;
 }
 
-export interface RunSummary extends HazardSummary {
+export interface RunSummary extends HazardSummary, PictureData {
   readonly nowUs: number;
   readonly nodes: readonly NodeSummary[];
   readonly shards: readonly ShardSummary[];
@@ -377,9 +376,6 @@ export interface RunSummary extends HazardSummary {
   readonly unreplicated: number;
   /** Number of keys that the nodes have evicted, which are not lost writes. Absent if it is 0. */
   readonly evictedKeys?: number;
-  /** These two are present only in the summaries that are sent to the page. */
-  readonly lastWrites?: LastWrites;
-  readonly nodeData?: readonly NodeData[];
   readonly settings: LiveSettings;
   readonly availability: Availability;
   readonly clients: ClientsSummary;

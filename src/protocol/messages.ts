@@ -249,6 +249,8 @@ export interface ViewSubscription {
   readonly streamsOf?: number;
   /** A node of the shard whose last writes are included in summaries. The default is node 0. */
   readonly writesOf?: NodeIndex;
+  /** Whether summaries include the typed commands and their keys. */
+  readonly typed?: boolean;
 }
 
 export interface ConsoleReply {

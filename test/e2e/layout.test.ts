@@ -13,6 +13,7 @@ import {
   type Screen,
 } from './layout/layoutFaults.ts';
 import { measurePage } from './layout/measurePage.ts';
+import { CONFIRMING_FRAMES, PageViews } from './layout/PageViews.ts';
 import {
   isSelected,
   scenarioStates,
@@ -27,39 +28,31 @@ test.use({ reducedMotion: 'reduce', trace: 'off', screenshot: 'off', actionTimeo
 test.describe.configure({ mode: 'parallel' });
 
 const SELECTION = process.env['SLOTSCOPE_LAYOUT'] ?? '';
-const LANGUAGES = { en: 'English', 'zh-CN': '中文' } as const;
-/** Some parts of the page update only a few times per second, so a fault must last this long. */
-const CONFIRMING_FRAMES = 15;
-const SCREENSHOTS_MAX = 40;
 const FAULTS_SHOWN_MAX = 400;
-
-type Language = keyof typeof LANGUAGES;
 
 /** Shows states in one page, and collects their faults. */
 class LayoutCheck {
-  readonly faults: string[] = [];
+  readonly views: PageViews;
   /** The states that were not shown as cards, by screen and form. */
   readonly withoutCards = new Map<string, Set<string>>();
   readonly #page: Page;
-  #screen = DESKTOP;
-  #language: Language = 'en';
-  #screenshots = 0;
 
   constructor(page: Page) {
     this.#page = page;
-    page.on('pageerror', ({ message }) => this.faults.push(`the page threw an error: ${message}`));
+    this.views = new PageViews(page);
   }
 
   /** Goes through the screens in one language, and back in the other. */
   async check(state: State): Promise<void> {
     const { link, ...deployment } = simulate(state);
+    const { faults } = this.views;
     await this.#open(link, state.atUs);
-    const before = this.faults.length;
+    const before = faults.length;
     for (const screen of SCREENS) await this.#checkScreen(state, deployment, screen);
-    await this.#switchLanguage();
+    await this.views.switchLanguage();
     for (const screen of SCREENS.toReversed()) await this.#checkScreen(state, deployment, screen);
-    if (this.faults.length > before)
-      this.faults.splice(before, 0, `STATE ${state.name} ${state.description}`);
+    if (faults.length > before)
+      faults.splice(before, 0, `STATE ${state.name} ${state.description}`);
   }
 
   async #open(link: string, atUs: number): Promise<void> {
@@ -70,42 +63,13 @@ class LayoutCheck {
     await measurePage(this.#page, CONFIRMING_FRAMES);
   }
 
-  /** Uses the command palette, because the page has no menu bar while it is presenting. */
-  async #switchLanguage(): Promise<void> {
-    const [page, language] = [this.#page, this.#language === 'en' ? 'zh-CN' : 'en'] as const;
-    await page.keyboard.press('Control+k');
-    await page.getByRole('dialog').getByRole('combobox').fill(LANGUAGES[language]);
-    await page.getByRole('option', { name: LANGUAGES[language], selected: true }).waitFor();
-    await page.keyboard.press('Enter');
-    await page.locator(`html[lang="${language}"]:not(:has([role="dialog"]))`).waitFor();
-    this.#language = language;
-  }
-
-  async #show(screen: Screen): Promise<void> {
-    const [from, page] = [this.#screen, this.#page];
-    if (from === screen) return;
-    if (from.kind === 'presenting') await page.keyboard.press('z');
-    if (from.size.width !== screen.size.width) await page.setViewportSize(screen.size);
-    if (screen.kind === 'presenting') await page.keyboard.press('z');
-    this.#screen = screen;
-  }
-
   async #checkScreen({ name }: State, deployment: Deployment, screen: Screen): Promise<void> {
-    await this.#show(screen);
-    let measured = await measurePage(this.#page);
-    if (layoutFaultsIn(measured, screen, deployment).length > 0)
-      measured = await measurePage(this.#page, CONFIRMING_FRAMES);
-    if (measured.form !== 'cards') {
-      const key = `${screen.name} as ${measured.form}`;
-      this.withoutCards.set(key, (this.withoutCards.get(key) ?? new Set<string>()).add(name));
-    }
-    const faults = layoutFaultsIn(measured, screen, deployment);
-    const place = `${name} ${screen.name} ${this.#language}`;
-    this.faults.push(...faults.map((fault) => `  ${place}: ${fault}`));
-    if (faults.length > 0 && ++this.#screenshots <= SCREENSHOTS_MAX)
-      await this.#page.screenshot({
-        path: test.info().outputPath(`${place.replaceAll(' ', '_')}.png`),
-      });
+    const { form } = await this.views.check(name, screen, (page) =>
+      layoutFaultsIn(page, screen, deployment),
+    );
+    if (form === 'cards') return;
+    const key = `${screen.name} as ${form}`;
+    this.withoutCards.set(key, (this.withoutCards.get(key) ?? new Set<string>()).add(name));
   }
 }
 
@@ -122,7 +86,7 @@ for (const [group, statesOf] of Object.entries(GROUPS))
 
     for (const [key, names] of layout.withoutCards)
       console.log(`${key}: ${names.size} of ${states.length} (${[...names].join(', ')})`);
-    const { faults } = layout;
+    const { faults } = layout.views;
     const file = info.outputPath('faults.txt');
     writeFileSync(file, faults.join('\n'));
     const shown = faults.slice(0, FAULTS_SHOWN_MAX).join('\n');

@@ -59,14 +59,16 @@ test.describe('on a phone', () => {
       'border-color',
     );
     await bar.getByRole('button', { name: '隔离 A' }).tap();
-    await expect(bar).toContainText('请观察 A 如何处理');
+    await expect(bar).toContainText('请记录一笔付款');
     await expectAccessible(page);
+    await bar.getByRole('textbox').fill('SET order:1045 已付款');
+    await page.keyboard.press('Enter');
     await advanceUntil(bar, '你的预测：立即拒绝。结果：先接受一阵。', () =>
       bar.getByRole('button', { name: /^(跳过|下一步)/ }).tap({ timeout: 600 }),
     );
     await expect(bar).toContainText(/错误.*网络分区不会发出通知/);
 
-    await bar.getByRole('button', { name: '其他种子' }).tap();
+    await bar.getByRole('button', { name: '每次都这样吗？' }).tap();
     await expect(bar).toContainText(/结果相同：先接受一阵。 用时 [\d.]+ s，第一次 [\d.]+ s。/);
     await expectAccessible(page);
     await bar.getByRole('button', { name: '回到第一次模拟' }).tap();
@@ -85,30 +87,31 @@ test('a beginner types commands until the goal is reached, and sees their answer
   await page.keyboard.type('type SET name Ada\n');
   await expect(bar).toContainText(t('lesson.typeHint', { command: 'SET name Ada' }));
   await page.keyboard.type('kill me\n');
-  await expect(bar).toContainText("unknown command 'kill'");
-  await expect(bar).toContainText('Goal: A answers OK');
-  await page.keyboard.type('set city Oslo\n');
-  await expect(bar).toContainText('Reached: A answers OK');
+  await expect(bar).toContainText('This step needs a SET command. Type: SET name Ada');
+  await expect(page.getByRole('log')).toContainText("unknown command 'kill'");
+  await expect(bar).toContainText('Goal: A replies OK');
+  await line.fill('set city 北京');
+  await page.keyboard.press('Enter');
+  await expect(bar).toContainText('The value is now in A’s memory.');
+  await expect(page.getByTestId('stored-key')).toHaveText('city 北京');
   await expectAccessible(page);
+  await page.keyboard.type('get name\n');
+  await expect(bar).toContainText('A has no such key.');
   await page.keyboard.type('get city\n');
-  await expect(bar).toContainText('“Oslo”');
+  await expect(bar).toContainText('“北京”');
 
   await openLesson(page, 'one-server/5');
-  // The charts give no advice before the answer is revealed.
-  const advice = page.getByText(/No automatic failover|REPLICAOF/i);
-  await expect(page.getByTestId('slot-ownership')).toBeVisible();
-  await expect(advice).toHaveCount(0);
-  await expect(page.getByTestId('last-writes')).toHaveCount(0);
+  await advanceUntil(bar, 'If A crashes, does A/1 take over?');
+  await expect(page.getByTestId('stored-key')).toHaveText(['name Ada', 'name Ada']);
   await bar.getByRole('button', { name: 'yes, automatically' }).click();
   await bar.getByRole('button', { name: 'Kill A' }).click();
-  await expect(page.getByTestId('last-writes').first()).toBeVisible();
-  await expect(advice).toHaveCount(0);
   await advanceUntil(bar, 'A replica only keeps a copy.');
-  await expect(advice.first()).toBeVisible();
+  await expect(page.getByTestId('stored-key')).toHaveText(['name –', 'name Ada']);
   const card = page.getByRole('complementary', { name: 'What you learned' });
   await advanceUntil(page.locator('body'), 'Your predictions');
+  await card.getByText('Your predictions: 0 of 1 correct').click();
   await expect(card).toContainText(
-    /Your predictions.*Wrong yes, automatically Result: no\.A replica only keeps.*A replica keeps/,
+    /A replica keeps.*Wrong yes, automatically Result: no\.A replica only keeps/,
   );
   await expectAccessible(page);
 });

@@ -73,10 +73,10 @@ test('the charts wait for the answer, and advice waits for the step that reveals
   const withheld = (at: number, predictions = {}) =>
     withheldAt({ ...UNTOUCHED, lesson: ONE_SERVER, at, predictions } as unknown as LessonState);
 
-  expect([withheld(3), withheld(4)]).toEqual(['nothing', 'charts']);
+  expect([withheld(5), withheld(6)]).toEqual(['nothing', 'charts']);
   // A show of hands leaves the question on screen.
-  expect(withheld(4, { 4: -1 })).toBe('charts');
-  expect([4, 5, 6].map((at) => withheld(at, { 4: 0 }))).toEqual(['advice', 'nothing', 'nothing']);
+  expect(withheld(6, { 6: -1 })).toBe('charts');
+  expect([6, 7, 8].map((at) => withheld(at, { 6: 0 }))).toEqual(['advice', 'nothing', 'nothing']);
 });
 
 test('feedback that is not a text is reported with its position', () => {

@@ -3,7 +3,7 @@
  * words that would give that answer away.
  */
 export const ANSWERS: Readonly<Record<string, readonly [answer: string, telltale: RegExp]>> = {
-  'one-server/5': ['no', /waits|cannot tell/i],
+  'one-server/7': ['no', /waits|cannot tell/i],
   'anybody/1': ['no', /majority|only masters/i],
   'anybody/3': ['yes', /elected|never vote/i],
   'anybody/5': ['no', /majority/i],
@@ -15,7 +15,7 @@ export const ANSWERS: Readonly<Record<string, readonly [answer: string, telltale
   'plain/3': ['neither', /nothing happens|manually/i],
   'newcomer/1': ['slower replies', /saturate|cost|slow/i],
   'returner/1': ['all the data', /full sync/i],
-  'last-writes/1': ['yes', /lag|behind|caught up|only the data/i],
+  'last-writes/1': ['yes', /is lost/i],
   'witness/1': ['nothing', /no failover|quorum|only S1’s/i],
   'quorum/1': ['no', /majority/i],
   'slots/1': ['redirect to B', /redirect/i],
@@ -24,7 +24,7 @@ export const ANSWERS: Readonly<Record<string, readonly [answer: string, telltale
   'split-vote/2': ['neither', /split|neither/i],
   'moving/1': ['none', /succeeded/i],
   'hurry/1': ['all its data', /empty|erase/i],
-  'snapshot/1': ['nothing', /snapshot/i],
+  'snapshot/2': ['neither', /snapshot/i],
   'switch/1': ['that second’s writes', /are lost/i],
   'rollout/1': ['once for each master', /each of the three|outage/i],
   'upgrade/1': ['it ends up empty', /flushed|could not load/i],
@@ -36,7 +36,7 @@ export const ANSWERS: Readonly<Record<string, readonly [answer: string, telltale
   'payment/1': ['“We will let you know.”', /is lost|never received/i],
   'one-key/1': ['the same', /stays|idle/i],
   'library/1': ['writes are rejected', /rejects|OOM/i],
-  'log/1': ['a power failure', /wiped|power failure/i],
+  'log/2': ['a power failure', /wiped/i],
   'myths/2': ['false', /redirect/i],
   'myths/4': ['false', /16384/i],
   'myths/6': ['true', /READONLY/i],

@@ -85,7 +85,7 @@ function takeInput(world: ToyWorld, input: WorldInput): void {
       text: input.argv.join(' '),
       kind: 'reply',
     } as const;
-    world.trace.replies.push({ seq: world.replySeq++, reply });
+    world.trace.replies.push({ seq: world.replySeq++, atUs: world.nowUs, reply });
     return;
   }
   assert(input.type !== 'host.powerCut', 'the toy engine does not support power failures');
@@ -167,6 +167,7 @@ export const toyEngine: Engine = {
       typed: null,
     }),
     nodeData: () => [],
+    typedKeys: () => [],
     sentinelViews: () => [],
     slotCountOf: () => 0,
     countLostKeys: () => 0,

@@ -2,7 +2,6 @@
  * Evaluates claims, which are the conditions that lessons wait for. The result is a pure function
  * of the run's state.
  */
-import { readClaim } from '../../formats/lessons/readClaim.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import type { Claim } from '../../protocol/claims/Claim.ts';
 import { CLAIM_METRICS } from './claimMetrics.ts';
@@ -12,8 +11,6 @@ export type EventClaim = Extract<Claim, { readonly event: unknown }>;
 export type MetricClaim = Extract<Claim, { readonly metric: unknown }>;
 
 export function isTrue(claim: Claim, facts: RunFacts): boolean {
-  // TRANSITION: delete this statement, its import, and 'figure' in needsSummary.
-  if ('figure' in claim) return isTrue(readClaim(claim) as Claim, facts);
   if ('event' in claim) {
     const found = facts.events.reduce((sum, event) => sum + countMatches(event, claim, facts), 0);
     return found >= (claim.times ?? 1);
@@ -68,7 +65,7 @@ function nameOf({ summary }: RunFacts, node: number): string | undefined {
 
 /** Whether a condition's value can change between trace events, in which case it must be polled. */
 export function needsSummary(claim: Claim): boolean {
-  if ('metric' in claim || 'figure' in claim) return true;
+  if ('metric' in claim) return true;
   if ('all' in claim) return claim.all.some(needsSummary);
   if ('any' in claim) return claim.any.some(needsSummary);
   return 'not' in claim;

@@ -17,6 +17,16 @@ export interface BandShape {
   readonly headingWidth: number;
 }
 
+/** How a lesson step arranges the parts that it shows. */
+export interface Staging {
+  /** Whether the learner's client, with its commands, takes the place of the clients. */
+  readonly hasConsole: boolean;
+  /** Whether a few nodes of one shard stand side by side, in a fixed order. */
+  readonly isCloseUp: boolean;
+  /** Whether a card has several values for each key. */
+  readonly isWide: boolean;
+}
+
 export interface CardsShape {
   readonly bands: readonly BandShape[];
   /** The width of the label on the line between two bands, or 0 if no partition divides them. */
@@ -40,7 +50,7 @@ export interface PlacedBand extends Box {
   readonly heading: Box;
 }
 
-/** The line of a network partition, as a box without height. */
+/** The line of a network partition, as a box without height or, in a close-up, without width. */
 export interface Divider extends Box {
   /** Where height is short, only the first line has a label. */
   readonly label: Box | null;

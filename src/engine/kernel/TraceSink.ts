@@ -18,7 +18,7 @@ export interface TraceSink {
    * Replies to console commands. Each has a sequence number, so that a reply that is produced again
    * during a replay can be recognized as a duplicate.
    */
-  replies: { readonly seq: number; readonly reply: ConsoleReply }[];
+  replies: { readonly seq: number; readonly atUs: number; readonly reply: ConsoleReply }[];
   /**
    * Events on the connections of external (real) clients, such as replies and closes. Absent if
    * there is no listener.

@@ -31,5 +31,5 @@ export function emit(
 /** Emits a console's output. */
 export function emitReply(world: World, reply: ConsoleReply): void {
   const seq = world.replySeq++;
-  if (world.trace.isOn) world.trace.replies.push({ seq, reply });
+  if (world.trace.isOn) world.trace.replies.push({ seq, atUs: world.nowUs, reply });
 }

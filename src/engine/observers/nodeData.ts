@@ -1,24 +1,18 @@
 /** Describes the data of each node: its few keys, its files and its unsafe writes. */
-import { shorten } from '../../base/shorten.ts';
 import { holdsData } from '../../protocol/deployment.ts';
 import { FEW_NODES_MAX } from '../../protocol/Frame.ts';
 import { FEW_KEYS_MAX, type NodeData, type StoredKey } from '../../protocol/NodeData.ts';
-import { decodeUtf8 } from '../clients/console.ts';
 import { pathOf } from '../disk/Disk.ts';
 import type { World } from '../kernel/World.ts';
-import { isString, textOf, typeName, type Entry } from '../keyspace/Entry.ts';
 import { countIfAny } from '../ledger/countWrites.ts';
 import { isOfRedis } from '../persistence/aof/aofText.ts';
 import { keyCount } from '../persistence/dataset.ts';
 import { fileProvenance } from '../persistence/fileProvenance.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { everyNode } from '../topology/identity.ts';
+import { entryText, readable } from './keys/valueText.ts';
 import { countUnsafe } from './lastWrites/lastWrites.ts';
 import { dataShardOf, followedShard, hasOwnWrites } from './lastWrites/shardHistories.ts';
-
-const TEXT_CHARS_MAX = 48;
-/** Enough bytes for more than `TEXT_CHARS_MAX` characters of UTF-8. */
-const TEXT_BYTES_MAX = 4 * (TEXT_CHARS_MAX + 1);
 
 /** @param followed in a large run, a node of the only shard that is described */
 export function nodeData(world: World, followed: number): readonly NodeData[] {
@@ -47,17 +41,9 @@ function fewKeysOf(server: ServerState): readonly StoredKey[] | null {
       for (const [key, entry] of keys.entriesOfChunk(chunk))
         found.push({
           key: (index > 0 ? `[${index}] ` : '') + readable(key),
-          value: valueOf(entry),
+          value: entryText(entry),
         });
   return found.toSorted((a, b) => (a.key < b.key ? -1 : 1));
-}
-
-function valueOf({ value }: Entry): string {
-  return isString(value) ? readable(textOf(value)) : `${typeName(value)} (${value.size})`;
-}
-
-function readable(bytes: string): string {
-  return shorten(decodeUtf8(bytes.slice(0, TEXT_BYTES_MAX)), TEXT_CHARS_MAX);
 }
 
 function filesOf({ disks, ledger, processes }: World, node: number): NodeData['files'] {

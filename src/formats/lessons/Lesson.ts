@@ -133,6 +133,11 @@ export interface Step {
    */
   readonly compare?: string;
   /**
+   * The nodes and the parts of the picture to show, from this step on (see `stepParts.ts`). A lesson
+   * without this field shows everything.
+   */
+  readonly shows?: readonly string[];
+  /**
    * The panel to show beside the nodes. `timeout` is a slider that shows the trade-offs of each
    * node timeout.
    */

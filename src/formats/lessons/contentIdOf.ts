@@ -6,7 +6,16 @@ import type { Lesson } from './Lesson.ts';
 import { claimMetricNamed, toOlderBounds } from './metricAliases.ts';
 
 /** These fields affect neither a lesson's run nor which answers are correct. */
-const PRESENTATION = new Set(['version', 'look', 'quickly', 'joins', 'compare', 'hints', 'par']);
+const PRESENTATION = new Set([
+  'version',
+  'shows',
+  'look',
+  'quickly',
+  'joins',
+  'compare',
+  'hints',
+  'par',
+]);
 
 const known = new WeakMap<Lesson, string>();
 

@@ -28,6 +28,7 @@ import { nearestServer } from '../settings/nearestServer.ts';
 import { DEFAULT_SERVER, SERVER_NAMES } from '../../protocol/servers/serverNames.ts';
 import { readSettings } from '../settings/readSettings.ts';
 import { claim, parsed, readLocalizedText, readStepText } from './lessonValues.ts';
+import { PARTS } from './stepParts.ts';
 import { readChallenge } from './readChallenge.ts';
 
 type Names = readonly string[];
@@ -187,6 +188,8 @@ function readStep(
   const { look, waitsS, compare } = step;
   if (compare !== undefined) checkCompare(compare, `${place}, compare`, here);
   oneOf(look, `${place}, look`, 'panel', PANELS);
+  for (const name of list(step['shows'] ?? [], `${place}, shows`))
+    oneOf(name, `${place}, shows`, 'part or node', [...PARTS, ...allNames]);
   if (waitsS !== undefined && !(typeof waitsS === 'number' && waitsS >= 0))
     throw new LessonError(`${place}, waitsS must be a number of seconds`);
   if (step['again'] !== undefined) readLines(step['again'], `${place}, again`, here, 'timed');

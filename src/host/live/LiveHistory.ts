@@ -11,6 +11,7 @@ import { must } from '../../base/assert.ts';
 import type { TimedInput } from '../../protocol/WorldInput.ts';
 import type { Branch } from '../Branch.ts';
 import { Checkpoints } from '../Checkpoints.ts';
+import { ConsoleLog } from '../ConsoleLog.ts';
 import { ClientLog } from '../ClientLog.ts';
 import type { EngineWorld, HistorySink, NumberedReply } from '../../engine/Engine.ts';
 import type { RunPosition } from '../RunPosition.ts';
@@ -165,6 +166,7 @@ export class LiveHistory {
       checkpoints,
       trace: this.trace.forkBefore(world.traceSeq),
       clients: new ClientLog(),
+      console: new ConsoleLog(),
       repliesShown: world.replySeq,
     };
     return { branch, sink: this.pastSink };

@@ -19,7 +19,7 @@ export const DELAY: Lesson = {
         options: [
           {
             text: { en: 'at once', zh: '立刻' },
-            isTrue: { figure: 'delay', atMost: 499_999 },
+            isTrue: { metric: 'electionDelayS', atMost: 0.499999 },
             feedback: {
               en: 'Asking at once could waste the election, because a master refuses its vote until it has marked A as FAIL itself.',
               zh: '立刻请求可能白白浪费一次选举：主节点自己把 A 标记为 FAIL 之前，会拒绝投票。',
@@ -27,7 +27,7 @@ export const DELAY: Lesson = {
           },
           {
             text: { en: 'after 0.5 s or more', zh: '至少 0.5 秒之后' },
-            isTrue: { figure: 'delay', atLeast: 500_000 },
+            isTrue: { metric: 'electionDelayS', atLeast: 0.5 },
           },
         ],
       },
@@ -45,8 +45,8 @@ export const DELAY: Lesson = {
       waits: { event: 'failover.scheduled', times: 2 },
       reveals: true,
       text: {
-        en: 'The election delay is 500 ms for FAIL to spread, plus up to 500 ms at random: {delay}.',
-        zh: '等 500 毫秒让 FAIL 传开，再随机等至多 500 毫秒： {delay}。',
+        en: 'The election delay is 500 ms for FAIL to spread, plus up to 500 ms at random: {electionDelayS}.',
+        zh: '等 500 毫秒让 FAIL 传开，再随机等至多 500 毫秒： {electionDelayS}。',
       },
     },
     {

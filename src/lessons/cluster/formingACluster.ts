@@ -24,6 +24,7 @@ export const FORMING_A_CLUSTER: Lesson = {
   opensAtS: 3.1,
   steps: [
     {
+      shows: ['ring'],
       text: {
         en: 'Each of six nodes knows only itself. Tell five of them to meet A.',
         zh: '六个节点互不相识。请让其中五个与 A 握手。',
@@ -73,8 +74,8 @@ export const FORMING_A_CLUSTER: Lesson = {
       waits: MET,
       reveals: true,
       text: {
-        en: 'After {elapsed}, B and C know each other: heartbeats name other nodes. This is gossip.',
-        zh: '{elapsed} 后 B 和 C 发现了彼此：心跳会介绍其他节点，即 gossip。',
+        en: 'After {elapsedS}, B and C know each other: heartbeats name other nodes. This is gossip.',
+        zh: '{elapsedS} 后 B 和 C 发现了彼此：心跳会介绍其他节点，即 gossip。',
       },
       actions: [
         {
@@ -85,6 +86,7 @@ export const FORMING_A_CLUSTER: Lesson = {
       ],
     },
     {
+      shows: ['A', 'B', 'C', 'console', 'slots'],
       waits: { reply: 'A', like: 'CLUSTERDOWN' },
       text: {
         en: 'CLUSTERDOWN: the nodes know each other, but no slots are assigned yet.',
@@ -103,6 +105,7 @@ export const FORMING_A_CLUSTER: Lesson = {
       ],
     },
     {
+      shows: ['slots'],
       waits: { event: 'cluster.state', facts: { state: 'ok' }, times: 6 },
       text: {
         en: 'Every slot has a master, and all six nodes know it. The cluster accepts commands.',

@@ -20,7 +20,7 @@ export const MOVING: Lesson = {
   opensAtS: 12,
   steps: [
     {
-      look: 'slots',
+      shows: ['slots', 'clients'],
       text: {
         en: 'D has joined but owns no slots. Redis does not rebalance by itself.',
         zh: 'D 已加入集群，但还没有槽。Redis 不会自动迁移数据。',
@@ -46,7 +46,6 @@ export const MOVING: Lesson = {
     },
     {
       waits: { event: 'slot.migrating' },
-      look: 'slots',
       text: {
         en: 'redis-cli migrates one slot at a time, and each slot key by key.',
         zh: 'redis-cli 逐个迁移槽，槽里的键也逐个迁移。',
@@ -54,7 +53,6 @@ export const MOVING: Lesson = {
     },
     {
       waits: { event: 'client.redirected', facts: { kind: 'moved' } },
-      look: 'slots',
       text: {
         en: 'A client got a MOVED redirect: D now owns this slot, so the client asks D from now on.',
         zh: '有客户端收到 MOVED 重定向：这个槽已属于 D，以后直接访问 D。',
@@ -62,10 +60,9 @@ export const MOVING: Lesson = {
     },
     {
       waits: { event: 'slot.migrating', facts: { slot: HALF_WAY } },
-      look: 'slots',
       text: {
-        en: 'Halfway there: {left} slots remain. The slot of user:50 has just started migrating.',
-        zh: '已完成一半，还剩 {left} 个槽。user:50 所在的槽刚开始迁移。',
+        en: 'Halfway there: {slotsLeftToMigrate} slots remain. The slot of user:50 has just started migrating.',
+        zh: '已完成一半，还剩 {slotsLeftToMigrate} 个槽。user:50 所在的槽刚开始迁移。',
       },
       actions: [
         {
@@ -76,8 +73,8 @@ export const MOVING: Lesson = {
       ],
     },
     {
-      waits: { figure: 'programs', atMost: 0 },
-      look: 'slots',
+      shows: ['C', 'D', 'console', 'keys', 'slots'],
+      waits: { metric: 'runningOperatorJobs', atMost: 0 },
       text: {
         en: 'That slot is stuck in migration. Ask C, the source node, for user:50.',
         zh: '这个槽卡在迁移中。请从源节点 C 读取 user:50。',
@@ -92,7 +89,6 @@ export const MOVING: Lesson = {
     },
     {
       waits: { reply: 'C', like: 'ASK' },
-      look: 'slots',
       text: {
         en: '{reply}: this key is already on D, so only this request goes there. Now repair the slot.',
         zh: '{reply}：这个键已迁到 D，仅本次请求转向 D。请修复这个槽。',
@@ -106,8 +102,8 @@ export const MOVING: Lesson = {
       ],
     },
     {
-      waits: { figure: 'open', atMost: 0 },
-      look: 'slots',
+      shows: ['slots', 'clients'],
+      waits: { metric: 'migratingSlots', atMost: 0 },
       text: {
         en: 'That slot is repaired. The other slots stay where they are until you rebalance.',
         zh: '这个槽已修复。再次执行 rebalance 才会迁移其余的槽。',
@@ -115,12 +111,11 @@ export const MOVING: Lesson = {
       actions: [{ ...REBALANCE, text: { en: 'Rebalance again', zh: '再次 rebalance' } }],
     },
     {
-      waits: { figure: 'programs', atMost: 0 },
+      waits: { metric: 'runningOperatorJobs', atMost: 0 },
       reveals: true,
-      look: 'slots',
       text: {
-        en: 'The migration is done. {moved} commands were redirected to the new owner and succeeded.',
-        zh: '迁移完成。{moved} 条命令被重定向到新节点，都执行成功。',
+        en: 'The migration is done. {movedRedirects} commands were redirected to the new owner and succeeded.',
+        zh: '迁移完成。{movedRedirects} 条命令被重定向到新节点，都执行成功。',
       },
     },
   ],
@@ -131,8 +126,8 @@ export const MOVING: Lesson = {
   goal: {
     all: [
       { not: { event: 'client.failing' } },
-      { figure: 'left', atMost: 0 },
-      { figure: 'open', atMost: 0 },
+      { metric: 'slotsLeftToMigrate', atMost: 0 },
+      { metric: 'migratingSlots', atMost: 0 },
     ],
   },
   idle: { not: { event: 'slot.migrating' } },

@@ -1,6 +1,13 @@
 import type { Lesson } from '../../formats/lessons/Lesson.ts';
+import { OPEN_ORDER, PAID_ORDER } from '../typedWrite.ts';
 
-const BEFORE = ['7 A/2> CONFIG SET replica-priority 1', '8 cut A from A/2', '19 heal'] as const;
+const BEFORE = [
+  `6 A> ${OPEN_ORDER}`,
+  '7 A/2> CONFIG SET replica-priority 1',
+  '8 cut A from A/2',
+  `9 A> ${PAID_ORDER}`,
+  '19 heal',
+] as const;
 
 export const RANKS: Lesson = {
   name: 'ranks',
@@ -10,6 +17,7 @@ export const RANKS: Lesson = {
   opensAtS: 9.5,
   steps: [
     {
+      shows: ['A', 'A/1', 'A/2', 'console', 'keys'],
       text: {
         en: 'A/2 has the best priority; A/1 has the newest data. A will crash.',
         zh: 'A/2 优先级最高，A/1 数据最新。A 即将宕机。',
@@ -31,6 +39,7 @@ export const RANKS: Lesson = {
       actions: [{ text: { en: 'Kill A', zh: '终止 A' }, commands: ['kill A'], solves: true }],
     },
     {
+      shows: ['A', 'A/1', 'A/2', 'keys', 'opinions'],
       waits: { event: 'failover.scheduled', node: 'A/2' },
       text: {
         en: 'Each replica compares replication offsets with the other, and schedules its election.',
@@ -46,13 +55,19 @@ export const RANKS: Lesson = {
       },
     },
     {
-      waits: { event: 'repl.continue', node: 'A/2' },
+      waits: {
+        all: [
+          { event: 'repl.continue', node: 'A/2' },
+          { metric: 'replicasInSync', atLeast: 5 },
+        ],
+      },
       text: {
-        en: 'A/2 now replicates from A/1. A partial resync sent the {bytes} it had missed.',
-        zh: 'A/2 改为从 A/1 复制，部分重同步补上了缺失的 {bytes}。',
+        en: 'A/2 now replicates from A/1. A partial resync sent the {partialResyncBytes} it had missed.',
+        zh: 'A/2 改为从 A/1 复制，部分重同步补上了缺失的 {partialResyncBytes}。',
       },
     },
     {
+      shows: ['A', 'A/1', 'A/2', 'console', 'keys'],
       again: BEFORE,
       text: {
         en: 'A will crash again. Make A/2 win, and see what it costs.',
@@ -81,11 +96,11 @@ export const RANKS: Lesson = {
       },
     },
     {
-      waits: { figure: 'lost', atLeast: 1 },
+      waits: { metric: 'lostWrites', atLeast: 1 },
       waitsS: 12,
       text: {
-        en: 'A/2 is elected, and {lost} writes that it never received are lost.',
-        zh: 'A/2 当选，尚未复制给它的 {lost} 次写入丢失了。',
+        en: 'A/2 is elected, and {lostWrites} writes that it never received are lost.',
+        zh: 'A/2 当选，尚未复制给它的 {lostWrites} 次写入丢失了。',
       },
       orElse: {
         en: 'No writes are lost: A/1 is elected again, regardless of priority.',

@@ -3,11 +3,12 @@ import type { Lesson } from '../../formats/lessons/Lesson.ts';
 export const SLOTS: Lesson = {
   name: 'slots',
   title: { en: 'Which node stores a key?', zh: '键存放在哪个节点？' },
-  world: {},
+  world: { workload: { clients: 0 } },
+  script: ['4 B> SET user:1 Ada'],
   opensAtS: 5,
   steps: [
     {
-      look: 'console',
+      shows: ['A', 'B', 'C', 'console', 'keys'],
       text: {
         en: 'Ask A for user:1, a key that B stores.',
         zh: 'user:1 存放在 B 上。请试着从 A 读取它。',
@@ -44,17 +45,16 @@ export const SLOTS: Lesson = {
     {
       waits: { reply: 'A', like: 'MOVED' },
       reveals: true,
-      look: 'console',
       text: {
         en: '{reply}: A only redirects the client to the key’s owner.',
         zh: '{reply}：A 只把客户端重定向到键所在的节点。',
       },
     },
     {
-      look: 'slots',
+      shows: ['A', 'B', 'C', 'console', 'keys', 'slots'],
       text: {
-        en: 'A key’s slot is the CRC16 of its name modulo 16384. Each master has about {share} slots.',
-        zh: '槽号是键名的 CRC16 模 16384。各主节点约有 {share} 个槽。',
+        en: 'A key’s slot is the CRC16 of its name modulo 16384. Each master has about {slotsPerMaster} slots.',
+        zh: '槽号是键名的 CRC16 模 16384。各主节点约有 {slotsPerMaster} 个槽。',
       },
       actions: [
         {
@@ -66,7 +66,6 @@ export const SLOTS: Lesson = {
     },
     {
       waits: { reply: 'A', like: 'CROSSSLOT' },
-      look: 'console',
       text: {
         en: 'CROSSSLOT: one command cannot span two slots. Find a way to set two keys at once.',
         zh: 'CROSSSLOT：一条命令不能跨两个槽。怎样用一条命令写两个键？',
@@ -86,7 +85,6 @@ export const SLOTS: Lesson = {
     {
       waits: { reply: '*', like: 'OK' },
       waitsS: 1,
-      look: 'console',
       text: {
         en: 'OK: only the hash tag, the part in braces, is hashed, so both keys share a slot.',
         zh: 'OK：只有花括号里的哈希标签参与计算，所以两个键在同一个槽。',

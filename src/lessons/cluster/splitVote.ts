@@ -12,6 +12,7 @@ export const SPLIT_VOTE: Lesson = {
   opensAtS: 8,
   steps: [
     {
+      shows: ['opinions'],
       text: {
         en: 'A has two replicas. To replace A, one of them needs the votes of both B and C.',
         zh: 'A 有两个副本。要接替 A，副本必须同时得到 B 和 C 的选票。',
@@ -21,7 +22,6 @@ export const SPLIT_VOTE: Lesson = {
     {
       waits: { event: 'failover.scheduled', times: 2 },
       quickly: true,
-      look: 'messages',
       text: {
         en: 'Both replicas will ask for votes. Delay the first request to C by 2 s.',
         zh: '两个副本即将请求投票。请把发给 C 的第一条请求延迟 2 秒。',
@@ -52,7 +52,6 @@ export const SPLIT_VOTE: Lesson = {
     },
     {
       waits: { all: [{ event: 'message.delayed' }, { event: 'failover.voted', node: 'B' }] },
-      look: 'messages',
       text: {
         en: 'B votes for the first replica that asks. The first request to C is delayed.',
         zh: 'B 把票投给了先发来请求的副本。发给 C 的第一条请求被延迟了。',
@@ -65,7 +64,6 @@ export const SPLIT_VOTE: Lesson = {
           { event: 'failover.denied', node: 'B' },
         ],
       },
-      look: 'messages',
       text: {
         en: 'C votes for the other replica. B refuses, because it has just voted to replace A.',
         zh: 'C 把票投给了另一个副本。B 刚为接替 A 投过票，因此拒绝了它。',
@@ -74,16 +72,15 @@ export const SPLIT_VOTE: Lesson = {
     {
       waits: { event: 'failover.voteCounted' },
       reveals: true,
-      look: 'messages',
       text: {
         en: 'Each replica got one vote, so neither reached a majority. This is a split vote.',
         zh: '每个副本各得一票，都没有达到多数。这就是选票分裂。',
       },
     },
     {
+      shows: ['opinions', 'clients'],
       waits: { event: 'failover.blocked', facts: { reason: 'expired' } },
       quickly: true,
-      look: 'messages',
       text: {
         en: 'The election has timed out. The cluster stays down until a replica wins a new one.',
         zh: '选举已超时。在副本赢得新的选举之前，集群一直不可用。',
@@ -92,18 +89,17 @@ export const SPLIT_VOTE: Lesson = {
     {
       waits: { event: 'failover.started' },
       quickly: true,
-      look: 'messages',
       text: {
         en: 'About four node timeouts after its first attempt, a replica asks again in a new epoch.',
         zh: '距第一次尝试约四倍节点超时后，一个副本在新的纪元再次请求投票。',
       },
     },
     {
-      waits: { figure: 'outage', atLeast: 0 },
-      look: 'messages',
+      shows: ['clients', 'timeline'],
+      waits: { metric: 'lastFailoverOutageS', atLeast: 0 },
       text: {
-        en: 'This time B and C vote for the same replica. Writes resumed after {outage}.',
-        zh: '这次 B 和 C 把票投给了同一个副本。{outage} 后写入恢复。',
+        en: 'This time B and C vote for the same replica. Writes resumed after {lastFailoverOutageS}.',
+        zh: '这次 B 和 C 把票投给了同一个副本。{lastFailoverOutageS} 后写入恢复。',
       },
     },
   ],

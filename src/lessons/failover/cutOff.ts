@@ -1,4 +1,5 @@
 import type { Lesson } from '../../formats/lessons/Lesson.ts';
+import { AFTER_OK, OPEN_ORDER, PAID_ORDER, typeWrite } from '../typedWrite.ts';
 
 export const CUT_OFF: Lesson = {
   name: 'cut-off',
@@ -7,9 +8,11 @@ export const CUT_OFF: Lesson = {
     zh: '网络分区时，主节点会怎么做？',
   },
   world: {},
+  script: [`6 A> ${OPEN_ORDER}`],
   opensAtS: 8,
   steps: [
     {
+      shows: ['clients'],
       text: {
         en: 'A network partition will cut A off from the other nodes, but not from its clients.',
         zh: '即将发生网络分区：A 连不上其他节点，客户端却仍能连上它。',
@@ -19,7 +22,7 @@ export const CUT_OFF: Lesson = {
         options: [
           {
             text: { en: 'rejected at once', zh: '立即拒绝' },
-            isTrue: { figure: 'unreplicated', atMost: 0 },
+            isTrue: { metric: 'unreplicatedWrites', atMost: 0 },
             feedback: {
               en: 'A partition sends no signal, and A does not wait for its replica. A notices only when the node timeout expires.',
               zh: '网络分区不会发出通知，A 也不等待副本确认。节点超时之后，A 才会察觉。',
@@ -27,7 +30,7 @@ export const CUT_OFF: Lesson = {
           },
           {
             text: { en: 'accepted for a while', zh: '先接受一阵' },
-            isTrue: { figure: 'unreplicated', atLeast: 1 },
+            isTrue: { metric: 'unreplicatedWrites', atLeast: 1 },
           },
           {
             text: { en: 'forwarded to A/1', zh: '转发给 A/1' },
@@ -48,20 +51,31 @@ export const CUT_OFF: Lesson = {
       ],
     },
     {
+      shows: ['A', 'A/1', 'console', 'clients', 'keys'],
       text: {
-        en: 'A is partitioned, and its clients keep sending writes. Watch what A does with them.',
-        zh: 'A 被隔离了，客户端仍在发送写入。请观察 A 如何处理。',
+        en: 'A is partitioned, but you can still reach it. Record a payment.',
+        zh: 'A 被隔离了，但你仍能连上它。请记录一笔付款。',
+      },
+      ...typeWrite(PAID_ORDER),
+    },
+    {
+      ...AFTER_OK,
+      joins: true,
+      text: {
+        en: 'Only A has your write, and the other clients keep writing. How long can this go on?',
+        zh: '只有 A 有你的写入，其他客户端也还在写。这能持续多久？',
       },
     },
     {
       waits: { event: 'cluster.state', node: 'A', facts: { state: 'fail' } },
       reveals: true,
       text: {
-        en: 'A replied OK for {elapsed}, until it detected the partition. Now A rejects commands.',
-        zh: 'A 继续返回 OK，{elapsed} 后才发现网络分区。现在 A 拒绝命令。',
+        en: 'A replied OK for {elapsedS}, until it detected the partition. Now A rejects commands.',
+        zh: 'A 继续返回 OK，{elapsedS} 后才发现网络分区。现在 A 拒绝命令。',
       },
     },
     {
+      shows: ['opinions'],
       waits: { event: 'failover.started' },
       text: {
         en: 'The other masters agree that A has failed. Its replica A/1 asks for their votes.',
@@ -69,6 +83,7 @@ export const CUT_OFF: Lesson = {
       },
     },
     {
+      shows: ['A', 'A/1', 'console', 'keys'],
       waits: { event: 'failover.won' },
       text: {
         en: 'A/1 is elected without those writes. A still thinks it is the master: split brain.',
@@ -79,16 +94,16 @@ export const CUT_OFF: Lesson = {
       ],
     },
     {
-      waits: { figure: 'lost', atLeast: 1 },
+      waits: { metric: 'lostWrites', atLeast: 1 },
       compare: 'WAIT 1 500',
       text: {
-        en: 'A now replicates from A/1 and discards its own data: {lost} acknowledged writes are lost.',
-        zh: 'A 改为从 A/1 复制，丢弃原有数据：{lost} 次已确认的写入丢失。',
+        en: 'A now replicates from A/1 and discards its own data: {lostWrites} acknowledged writes are lost.',
+        zh: 'A 改为从 A/1 复制，丢弃原有数据：{lostWrites} 次已确认的写入丢失。',
       },
     },
     {
-      again: ['8 cut A from all', '15.5 heal'],
-      look: 'console',
+      shows: ['A', 'A/1', 'console', 'clients', 'keys'],
+      again: [`6 A> ${OPEN_ORDER}`, '8 cut A from all', `9.5 A> ${PAID_ORDER}`, '15.5 heal'],
       text: {
         en: 'A is partitioned again. Run one command on A now, so that no writes are lost.',
         zh: 'A 又被隔离了。请立刻在 A 上执行一条命令，避免丢失写入。',
@@ -112,7 +127,6 @@ export const CUT_OFF: Lesson = {
     {
       waits: { reply: 'A', like: '(integer)' },
       joins: true,
-      look: 'console',
       waitsS: 1.1,
       text: {
         en: 'WAIT returns {reply}, but it covers only your own writes, not those of other clients.',
@@ -124,12 +138,11 @@ export const CUT_OFF: Lesson = {
       },
     },
     {
-      waits: { figure: 'lost', atLeast: 1 },
-      look: 'console',
+      waits: { metric: 'lostWrites', atLeast: 1 },
       waitsS: 22,
       text: {
-        en: '{lost} writes from the clients are lost, although A replied OK.',
-        zh: '尽管 A 返回了 OK，客户端仍有 {lost} 次写入丢失。',
+        en: '{lostWrites} writes from the clients are lost, although A replied OK.',
+        zh: '尽管 A 返回了 OK，客户端仍有 {lostWrites} 次写入丢失。',
       },
       orElse: {
         en: 'No writes are lost. The cost: with one replica, all writes fail even without a partition.',
@@ -143,9 +156,9 @@ export const CUT_OFF: Lesson = {
   },
   goal: {
     all: [
-      { figure: 'lost', atMost: 0 },
-      { figure: 'acked', atLeast: 3_500 },
+      { metric: 'lostWrites', atMost: 0 },
+      { metric: 'acknowledgedWrites', atLeast: 3_500 },
     ],
   },
-  idle: { figure: 'lost', atMost: 0 },
+  idle: { metric: 'lostWrites', atMost: 0 },
 };

@@ -9,6 +9,7 @@ export const HOW_MANY: Lesson = {
   opensAtS: 8,
   steps: [
     {
+      shows: ['slots'],
       text: {
         en: 'Two of three masters are about to crash at once. Each has a replica.',
         zh: '三个主节点中的两个将同时宕机，它们各有一个副本。',
@@ -19,10 +20,13 @@ export const HOW_MANY: Lesson = {
           zh: '之后还有多少数据可用？',
         },
         options: [
-          { text: { en: 'none', zh: '全都不可用' }, isTrue: { figure: 'served', atMost: 0 } },
+          {
+            text: { en: 'none', zh: '全都不可用' },
+            isTrue: { metric: 'shardsWithLastCommandOk', atMost: 0 },
+          },
           {
             text: { en: 'a third', zh: '三分之一' },
-            isTrue: { figure: 'served', atLeast: 1, atMost: 1 },
+            isTrue: { metric: 'shardsWithLastCommandOk', atLeast: 1, atMost: 1 },
             feedback: {
               en: 'C is healthy, but it cannot tell two crashes from being on the minority side of a partition, so it stops serving.',
               zh: 'C 本身正常，但它分不清是两个节点宕机，还是自己处于分区的少数一侧，所以停止服务。',
@@ -30,7 +34,7 @@ export const HOW_MANY: Lesson = {
           },
           {
             text: { en: 'all of it', zh: '全部' },
-            isTrue: { figure: 'served', atLeast: 3 },
+            isTrue: { metric: 'shardsWithLastCommandOk', atLeast: 3 },
             feedback: {
               en: 'Having a replica is not enough. Each replica needs the votes of two of the three masters, and only C can vote.',
               zh: '光有副本还不够：副本需要三个主节点中两个的选票，而现在只有 C 能投票。',
@@ -41,6 +45,7 @@ export const HOW_MANY: Lesson = {
       actions: [{ text: { en: 'Kill A and B', zh: '终止 A 和 B' }, commands: BOTH, solves: true }],
     },
     {
+      shows: ['opinions'],
       waits: { event: 'node.pfail', times: 8 },
       text: {
         en: 'Four nodes suspect A and B (PFAIL). C is the only master that is still running.',
@@ -48,7 +53,8 @@ export const HOW_MANY: Lesson = {
       },
     },
     {
-      waits: { figure: 'served', atMost: 0 },
+      shows: ['slots', 'opinions'],
+      waits: { metric: 'shardsWithLastCommandOk', atMost: 0 },
       reveals: true,
       text: {
         en: 'One master of three is no majority: no election, and C rejects commands for its keys too.',
@@ -56,6 +62,7 @@ export const HOW_MANY: Lesson = {
       },
     },
     {
+      shows: ['slots', 'opinions'],
       again: ['8 kill A, A/1'],
       text: {
         en: 'This time A and A/1 are down. A majority of masters is up, but no replica can replace A.',
@@ -91,8 +98,8 @@ export const HOW_MANY: Lesson = {
     {
       waits: {
         all: [
-          { figure: 'replaced', atLeast: 2 },
-          { figure: 'unserved', atMost: 0 },
+          { metric: 'completedFailovers', atLeast: 2 },
+          { metric: 'shardsWithLastCommandFailed', atMost: 0 },
         ],
       },
       waitsS: 20,
@@ -112,9 +119,9 @@ export const HOW_MANY: Lesson = {
   },
   goal: {
     all: [
-      { figure: 'replaced', atLeast: 2 },
-      { figure: 'unserved', atMost: 0 },
+      { metric: 'completedFailovers', atLeast: 2 },
+      { metric: 'shardsWithLastCommandFailed', atMost: 0 },
     ],
   },
-  idle: { figure: 'replaced', atMost: 0 },
+  idle: { metric: 'completedFailovers', atMost: 0 },
 };

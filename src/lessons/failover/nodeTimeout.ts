@@ -17,8 +17,8 @@ const SHORT_TIMEOUT = { 'cluster-node-timeout': '500' };
 /** The goal: a dead master is replaced quickly, and a healthy master is never failed over. */
 const BOTH: Claim = {
   all: [
-    { figure: 'timeout', atMost: 3_000_000 },
-    { figure: 'replaced', atMost: 0 },
+    { metric: 'nodeTimeoutS', atMost: 3 },
+    { metric: 'completedFailovers', atMost: 0 },
   ],
 };
 
@@ -29,6 +29,7 @@ export const NODE_TIMEOUT: Lesson = {
   opensAtS: 8,
   steps: [
     {
+      shows: ['opinions'],
       text: {
         en: 'The timeout is short: nodes wait only 0.5 s for a reply. A will freeze for 1.5 s.',
         zh: '超时很短，节点只等待回复 0.5 秒。A 即将卡顿 1.5 秒。',
@@ -38,11 +39,11 @@ export const NODE_TIMEOUT: Lesson = {
         options: [
           {
             text: { en: 'it is replaced', zh: '被副本接替' },
-            isTrue: { figure: 'replaced', atLeast: 1 },
+            isTrue: { metric: 'completedFailovers', atLeast: 1 },
           },
           {
             text: { en: 'it stays master', zh: '仍是主节点' },
-            isTrue: { figure: 'replaced', atMost: 0 },
+            isTrue: { metric: 'completedFailovers', atMost: 0 },
             feedback: {
               en: 'The other nodes cannot see that A is only busy. A freeze that outlasts the timeout looks exactly like a crash.',
               zh: '其他节点无法知道 A 只是繁忙。卡顿一旦超过超时时间，看起来就和宕机一样。',
@@ -63,7 +64,7 @@ export const NODE_TIMEOUT: Lesson = {
       waits: {
         all: [
           { event: 'role.replica', node: 'A' },
-          { figure: 'outage', atLeast: 0 },
+          { metric: 'lastFailoverOutageS', atLeast: 0 },
         ],
       },
       reveals: true,
@@ -74,6 +75,7 @@ export const NODE_TIMEOUT: Lesson = {
       },
     },
     {
+      shows: ['A', 'A/1'],
       again: [],
       world: { config: { 'cluster-node-timeout': '15000' } },
       look: 'timeout',
@@ -90,14 +92,16 @@ export const NODE_TIMEOUT: Lesson = {
       ],
     },
     {
-      waits: { figure: 'outage', atLeast: 0 },
+      shows: ['clients', 'timeline'],
+      waits: { metric: 'lastFailoverOutageS', atLeast: 0 },
       quickly: true,
       text: {
-        en: 'Writes failed for {outage}: {silence} to detect the crash, then {rest} to agree and vote.',
-        zh: '写入中断 {outage}：检测用时 {silence}，确认和选举用时 {rest}。',
+        en: 'Writes failed for {lastFailoverOutageS}: {detectionTimeS} to detect the crash, then {recoveryAfterDetectionS} to agree and vote.',
+        zh: '写入中断 {lastFailoverOutageS}：检测用时 {detectionTimeS}，确认和选举用时 {recoveryAfterDetectionS}。',
       },
     },
     {
+      shows: ['opinions'],
       again: ['8 pause A', '9.5 resume A'],
       text: {
         en: 'The timeout is the same, but now A only freezes for 1.5 s.',
@@ -120,12 +124,12 @@ export const NODE_TIMEOUT: Lesson = {
       waits: BOTH,
       waitsS: 0,
       text: {
-        en: 'Solved. A timeout of {timeout} detects a crash quickly and still tolerates a short freeze.',
-        zh: '成功：{timeout} 的超时能及时发现宕机，也能容忍短暂卡顿。',
+        en: 'Solved. A timeout of {nodeTimeoutS} detects a crash quickly and still tolerates a short freeze.',
+        zh: '成功：{nodeTimeoutS} 的超时能及时发现宕机，也能容忍短暂卡顿。',
       },
       orElse: {
-        en: 'The timeout must pass both tests, and {timeout} fails one of them.',
-        zh: '两项测试都要通过，而超时设为 {timeout} 时有一项未通过。',
+        en: 'The timeout must pass both tests, and {nodeTimeoutS} fails one of them.',
+        zh: '两项测试都要通过，而超时设为 {nodeTimeoutS} 时有一项未通过。',
       },
     },
   ],
@@ -134,5 +138,5 @@ export const NODE_TIMEOUT: Lesson = {
     zh: '超时太短会引发误切换，太长会延长每次中断。超时应大于节点最长的卡顿时间。',
   },
   goal: BOTH,
-  idle: { figure: 'replaced', atMost: 0 },
+  idle: { metric: 'completedFailovers', atMost: 0 },
 };

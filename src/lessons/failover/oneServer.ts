@@ -1,4 +1,5 @@
 import type { Lesson } from '../../formats/lessons/Lesson.ts';
+import { AFTER_OK, typeWrite } from '../typedWrite.ts';
 
 /** No workload, so only the learner sends commands to the first server. */
 const NO_CLIENTS = { clients: 0 } as const;
@@ -11,26 +12,20 @@ export const ONE_SERVER: Lesson = {
   opensAtS: 5,
   steps: [
     {
+      shows: ['console', 'keys'],
       text: {
         en: 'One Redis server, A, stores values under keys. You are its client: store a name.',
         zh: '服务器 A 以键值对保存数据。你是它的客户端，请存入一个名字。',
       },
-      task: { en: 'A answers OK', zh: 'A 返回 OK' },
-      actions: [
-        {
-          text: { en: 'SET name Ada', zh: 'SET name Ada' },
-          commands: ['A> SET name Ada'],
-          solves: true,
-        },
-      ],
+      ...typeWrite('SET name Ada'),
     },
     {
-      waits: { reply: 'A', like: 'OK' },
+      ...AFTER_OK,
       text: {
         en: 'The value is now in A’s memory. Read it back.',
         zh: '这个值已存入 A 的内存。请把它读出来。',
       },
-      task: { en: 'A answers with your value', zh: 'A 返回你存入的值' },
+      task: { en: 'A replies with your value', zh: 'A 返回你存入的值' },
       actions: [
         { text: { en: 'GET name', zh: 'GET name' }, commands: ['A> GET name'], solves: true },
       ],
@@ -43,8 +38,8 @@ export const ONE_SERVER: Lesson = {
         zh: '这个键没有值：你存入时用的是另一个键。',
       },
       text: {
-        en: '“{reply}”. Redis stores and returns values, as long as A is running.',
-        zh: '“{reply}”。只要 A 在运行，就能这样存取数据。',
+        en: 'A replied “{reply}”. Redis stores and returns values, as long as A is running.',
+        zh: 'A 返回了“{reply}”。只要 A 在运行，就能这样存取数据。',
       },
       actions: [
         {
@@ -63,10 +58,27 @@ export const ONE_SERVER: Lesson = {
     },
     {
       again: [],
-      world: { replicas: 1, workload: ONE_CLIENT },
+      world: { replicas: 1 },
       text: {
-        en: 'Add a replica: A is the master and accepts writes; A/1 replicates from A.',
-        zh: '加一个副本：A 是主节点，接受写入；副本 A/1 从 A 复制数据。',
+        en: 'Now the master A has a replica: A/1 replicates from A. Store a name again.',
+        zh: '现在主节点 A 有了副本：A/1 从 A 复制数据。请再存入一个名字。',
+      },
+      ...typeWrite('SET name Ada'),
+    },
+    {
+      ...AFTER_OK,
+      joins: true,
+      text: {
+        en: 'A has replied OK. It also sends your write on to A/1.',
+        zh: 'A 返回了 OK。它还把你的写入转发给 A/1。',
+      },
+    },
+    {
+      waitsS: 0.0003,
+      joins: true,
+      text: {
+        en: 'A/1 has your write too. The data now exists twice.',
+        zh: 'A/1 也有了你的写入。数据现在有两份。',
       },
       prediction: {
         question: { en: 'If A crashes, does A/1 take over?', zh: 'A 宕机后，A/1 会接替它吗？' },
@@ -95,6 +107,7 @@ export const ONE_SERVER: Lesson = {
       },
     },
     {
+      shows: ['slots', 'clients'],
       again: [],
       world: { kind: 'cluster', masters: 3, replicas: 1, workload: ONE_CLIENT },
       text: {
@@ -104,10 +117,15 @@ export const ONE_SERVER: Lesson = {
       actions: [{ text: { en: 'Kill A', zh: '终止 A' }, commands: ['kill A'], solves: true }],
     },
     {
-      waits: { figure: 'outage', atLeast: 0 },
+      waits: {
+        all: [
+          { metric: 'lastFailoverOutageS', atLeast: 0 },
+          { metric: 'unavailableShards', atMost: 0 },
+        ],
+      },
       text: {
-        en: 'A/1 is the master after {outage}, with no manual action. This is called a failover.',
-        zh: '{outage} 后 A/1 成为主节点，无需人工干预。这就是故障转移。',
+        en: 'A/1 is the master after {lastFailoverOutageS}, with no manual action. This is called a failover.',
+        zh: '{lastFailoverOutageS} 后 A/1 成为主节点，无需人工干预。这就是故障转移。',
       },
     },
   ],
@@ -115,6 +133,6 @@ export const ONE_SERVER: Lesson = {
     en: 'A replica keeps the data. It takes over only when other nodes agree that its master has failed.',
     zh: '副本保存着数据，但只有其他节点也认定主节点故障，它才会接替主节点。',
   },
-  goal: { figure: 'replaced', atLeast: 1 },
-  idle: { figure: 'replaced', atMost: 0 },
+  goal: { metric: 'completedFailovers', atLeast: 1 },
+  idle: { metric: 'completedFailovers', atMost: 0 },
 };

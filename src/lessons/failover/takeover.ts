@@ -7,6 +7,7 @@ export const TAKEOVER: Lesson = {
   opensAtS: 8,
   steps: [
     {
+      shows: ['slots', 'clients'],
       text: {
         en: 'Keys are grouped into 16384 slots, divided among three masters. Each has a replica.',
         zh: '所有键分布在 16384 个槽中，由三个主节点分管，各配一个副本。',
@@ -19,7 +20,7 @@ export const TAKEOVER: Lesson = {
         options: [
           {
             text: { en: 'A/1 itself', zh: 'A/1 自己' },
-            isTrue: { figure: 'votes', atMost: 0 },
+            isTrue: { metric: 'electionVotes', atMost: 0 },
             feedback: {
               en: 'A/1 starts the election but cannot decide it. If it promoted itself whenever it lost contact, there could be two masters.',
               zh: 'A/1 发起选举，但不能决定结果。如果它一失联就自行提升，就可能出现两个主节点。',
@@ -35,7 +36,7 @@ export const TAKEOVER: Lesson = {
           },
           {
             text: { en: 'the other masters', zh: '其他主节点' },
-            isTrue: { figure: 'votes', atLeast: 2 },
+            isTrue: { metric: 'electionVotes', atLeast: 2 },
           },
         ],
       },
@@ -48,9 +49,10 @@ export const TAKEOVER: Lesson = {
       ],
     },
     {
+      shows: ['opinions'],
       text: {
-        en: 'A is down. The other nodes find out only after a timeout of {timeout} with no reply.',
-        zh: 'A 已宕机。其他节点连续 {timeout} 收不到回复，才会发现故障。',
+        en: 'A is down. The other nodes find out only after a timeout of {nodeTimeoutS} with no reply.',
+        zh: 'A 已宕机。其他节点连续 {nodeTimeoutS} 收不到回复，才会发现故障。',
       },
     },
     {
@@ -68,6 +70,7 @@ export const TAKEOVER: Lesson = {
       },
     },
     {
+      shows: ['opinions', 'clients'],
       waits: { event: 'failover.started' },
       text: {
         en: 'A/1 asks every master for its vote. Until it wins, all masters reject commands.',
@@ -78,19 +81,21 @@ export const TAKEOVER: Lesson = {
       waits: { event: 'failover.won' },
       reveals: true,
       text: {
-        en: 'A/1 is elected: {votes} of the 3 masters voted for it. The vote took {vote}.',
-        zh: '3 个主节点中有 {votes} 个投了票，A/1 当选，用时 {vote}。',
+        en: 'A/1 is elected: {electionVotes} of the 3 masters voted for it. The vote took {electionTimeS}.',
+        zh: '3 个主节点中有 {electionVotes} 个投了票，A/1 当选，用时 {electionTimeS}。',
       },
     },
     {
-      waits: { figure: 'outage', atLeast: 0 },
+      shows: ['clients', 'timeline'],
+      waits: { metric: 'lastFailoverOutageS', atLeast: 0 },
       text: {
-        en: 'Writes resumed after {outage}. Nearly all of that time was spent waiting.',
-        zh: '{outage} 后写入恢复，几乎全部时间都在等待。',
+        en: 'Writes resumed after {lastFailoverOutageS}. Nearly all of that time was spent waiting.',
+        zh: '{lastFailoverOutageS} 后写入恢复，几乎全部时间都在等待。',
       },
       actions: [{ text: { en: 'Restart A', zh: '重启 A' }, commands: ['restart A'], solves: true }],
     },
     {
+      shows: ['lag'],
       waits: {
         all: [
           { event: 'repl.online', node: 'A/1' },
@@ -109,14 +114,14 @@ export const TAKEOVER: Lesson = {
   },
   goal: {
     all: [
-      { figure: 'replaced', atLeast: 1 },
-      { figure: 'served', atLeast: 3 },
+      { metric: 'completedFailovers', atLeast: 1 },
+      { metric: 'shardsWithLastCommandOk', atLeast: 3 },
     ],
   },
   idle: {
     all: [
-      { figure: 'replaced', atMost: 0 },
-      { figure: 'served', atLeast: 3 },
+      { metric: 'completedFailovers', atMost: 0 },
+      { metric: 'shardsWithLastCommandOk', atLeast: 3 },
     ],
   },
 };

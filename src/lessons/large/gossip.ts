@@ -22,9 +22,10 @@ export const GOSSIP: Lesson = {
   opensAtS: 2,
   steps: [
     {
+      shows: ['opinions'],
       text: {
-        en: 'With a 15 s timeout, idle nodes send {heartbeats} heartbeats a second, {heartbeat} each.',
-        zh: '超时 15 秒时，空闲集群每秒有 {heartbeats} 次心跳，每次 {heartbeat}。',
+        en: 'With a 15 s timeout, idle nodes send {heartbeatsPerSecond} heartbeats a second, {heartbeatBytes} each.',
+        zh: '超时 15 秒时，空闲集群每秒有 {heartbeatsPerSecond} 次心跳，每次 {heartbeatBytes}。',
       },
       prediction: {
         question: {
@@ -34,7 +35,7 @@ export const GOSSIP: Lesson = {
         options: [
           {
             text: { en: 'about as many', zh: '大致一样' },
-            isTrue: { figure: 'heartbeats', atMost: TWICE },
+            isTrue: { metric: 'heartbeatsPerSecond', atMost: TWICE },
             feedback: {
               en: 'Heartbeats have no fixed rate. A node pings every peer that it has not heard about for half the timeout.',
               zh: '心跳没有固定的频率。超时过半仍没有某个节点的消息，就要向它发送 PING。',
@@ -42,7 +43,7 @@ export const GOSSIP: Lesson = {
           },
           {
             text: { en: 'about three times', zh: '大约三倍' },
-            isTrue: { figure: 'heartbeats', atLeast: TWICE + 1, atMost: FOURFOLD },
+            isTrue: { metric: 'heartbeatsPerSecond', atLeast: TWICE + 1, atMost: FOURFOLD },
             feedback: {
               en: 'The rate is not simply proportional. With a shorter timeout, gossip also arrives too late to save most of the pings.',
               zh: '心跳量不是简单地按比例增长：超时变短后，gossip 来不及传到，大多数 PING 就省不掉了。',
@@ -50,7 +51,7 @@ export const GOSSIP: Lesson = {
           },
           {
             text: { en: 'over four times', zh: '超过四倍' },
-            isTrue: { figure: 'heartbeats', atLeast: FOURFOLD + 1 },
+            isTrue: { metric: 'heartbeatsPerSecond', atLeast: FOURFOLD + 1 },
           },
         ],
       },
@@ -67,8 +68,8 @@ export const GOSSIP: Lesson = {
       quickly: true,
       reveals: true,
       text: {
-        en: 'The average is now {heartbeats}. With no client traffic, each node sends {gossip} a second.',
-        zh: '现在每秒 {heartbeats} 次心跳。没有客户端，每个节点每秒也要发 {gossip}。',
+        en: 'The average is now {heartbeatsPerSecond}. With no client traffic, each node sends {heartbeatBytesPerNodePerSecond} a second.',
+        zh: '现在每秒 {heartbeatsPerSecond} 次心跳。没有客户端，每个节点每秒也要发 {heartbeatBytesPerNodePerSecond}。',
       },
     },
     {
@@ -98,11 +99,11 @@ export const GOSSIP: Lesson = {
         options: [
           {
             text: { en: 'within 0.1 s', zh: '0.1 秒以内' },
-            isTrue: { figure: 'sinceFail', atMost: 99_999 },
+            isTrue: { metric: 'timeSinceFailS', atMost: 0.099999 },
           },
           {
             text: { en: 'in about a second', zh: '大约一秒' },
-            isTrue: { figure: 'sinceFail', atLeast: 100_000, atMost: 3_000_000 },
+            isTrue: { metric: 'timeSinceFailS', atLeast: 0.1, atMost: 3 },
             feedback: {
               en: 'FAIL does not wait for the next heartbeat. The first node that decides sends it directly to every other node.',
               zh: 'FAIL 不等下一次心跳：最先作出判定的节点会把它直接发给其他所有节点。',
@@ -110,7 +111,7 @@ export const GOSSIP: Lesson = {
           },
           {
             text: { en: 'in many seconds', zh: '好几秒' },
-            isTrue: { figure: 'sinceFail', atLeast: 3_000_001 },
+            isTrue: { metric: 'timeSinceFailS', atLeast: 3.000001 },
             feedback: {
               en: 'Suspicion (PFAIL) spreads slowly by gossip, but FAIL is broadcast to every node at once.',
               zh: '怀疑（PFAIL）靠 gossip 缓慢传播，而 FAIL 是同时广播给所有节点的。',
@@ -124,15 +125,15 @@ export const GOSSIP: Lesson = {
       waits: { event: 'node.pfail' },
       quickly: true,
       text: {
-        en: 'After {silence}, the first node suspects A (PFAIL). Heartbeats spread that report.',
-        zh: '{silence} 后，首个节点怀疑 A（PFAIL），并通过心跳传播。',
+        en: 'After {detectionTimeS}, the first node suspects A (PFAIL). Heartbeats spread that report.',
+        zh: '{detectionTimeS} 后，首个节点怀疑 A（PFAIL），并通过心跳传播。',
       },
     },
     {
       waits: { event: 'node.fail' },
       text: {
-        en: 'After {elapsed}, one node has reports from {quorum} masters, a majority, and marks A as FAIL.',
-        zh: '{elapsed} 后，某节点收齐 {quorum} 个主节点的报告，判定 FAIL。',
+        en: 'After {elapsedS}, one node has reports from {failureReportsNeeded} masters, a majority, and marks A as FAIL.',
+        zh: '{elapsedS} 后，某节点收齐 {failureReportsNeeded} 个主节点的报告，判定 FAIL。',
       },
     },
     {
@@ -140,8 +141,8 @@ export const GOSSIP: Lesson = {
       waits: { event: 'node.fail', times: NODES - 2 },
       reveals: true,
       text: {
-        en: 'FAIL is broadcast. {sinceFail} later, every node has it and stops serving (shown faded).',
-        zh: 'FAIL 是广播的：{sinceFail} 后所有节点都收到并停止服务（颜色变淡）。',
+        en: 'FAIL is broadcast. {timeSinceFailS} later, every node has it and stops serving (shown faded).',
+        zh: 'FAIL 是广播的：{timeSinceFailS} 后所有节点都收到并停止服务（颜色变淡）。',
       },
     },
     {
@@ -156,8 +157,8 @@ export const GOSSIP: Lesson = {
       waits: { event: 'cluster.state', facts: { state: 'ok' }, times: NODES - 1 },
       quickly: true,
       text: {
-        en: 'After {elapsed}, A/1 is elected and the cluster is up. Most of the time went to agreement.',
-        zh: '{elapsed} 后 A/1 当选，集群恢复服务。大部分时间用于达成一致。',
+        en: 'After {elapsedS}, A/1 is elected and the cluster is up. Most of the time went to agreement.',
+        zh: '{elapsedS} 后 A/1 当选，集群恢复服务。大部分时间用于达成一致。',
       },
     },
   ],

@@ -1,13 +1,13 @@
 import type { Claim } from '../../protocol/claims/Claim.ts';
 import type { Lesson } from '../../formats/lessons/Lesson.ts';
 
-const REPLACED: Claim = { figure: 'replaced', atLeast: 40 };
+const REPLACED: Claim = { metric: 'completedFailovers', atLeast: 40 };
 /**
  * The condition that the failed masters have been replaced and clients are served again. It tests a
  * state instead of an event. If all replicas won their elections at once, an event would occur
  * before the lesson's last step started waiting for it.
  */
-const SERVES: Claim = { all: [REPLACED, { figure: 'rate', atLeast: 1 }] };
+const SERVES: Claim = { all: [REPLACED, { metric: 'commandsPerSecond', atLeast: 1 }] };
 
 export const RACK: Lesson = {
   name: 'rack',
@@ -16,6 +16,7 @@ export const RACK: Lesson = {
   opensAtS: 4,
   steps: [
     {
+      shows: ['opinions'],
       text: {
         en: '240 nodes run in three racks, shown as sites. Each master’s replica is in the next rack.',
         zh: '240 个节点分在三个机架（显示为机房），副本放在主节点的下一个机架。',
@@ -28,7 +29,7 @@ export const RACK: Lesson = {
         options: [
           {
             text: { en: 'in under a minute', zh: '一分钟以内' },
-            isTrue: { figure: 'elapsed', atMost: 59_999_999 },
+            isTrue: { metric: 'elapsedS', atMost: 59.999999 },
             feedback: {
               en: 'The failovers are not independent. Replicas that ask in the same epoch compete for votes, and the losers must wait.',
               zh: '各分片的故障转移并非互不影响：在同一纪元拉票的副本会争夺选票，落选者只能等待重试。',
@@ -36,7 +37,7 @@ export const RACK: Lesson = {
           },
           {
             text: { en: 'in over a minute', zh: '一分钟以上' },
-            isTrue: { figure: 'elapsed', atLeast: 60_000_000 },
+            isTrue: { metric: 'elapsedS', atLeast: 60 },
             feedback: {
               en: 'That is the usual result. With this seed, no elections collided, so no replica had to wait for a retry.',
               zh: '通常确实如此。但在这个种子下，选举没有冲突，也就没有副本需要等待重试。',
@@ -58,8 +59,8 @@ export const RACK: Lesson = {
       waits: { event: 'failover.scheduled', times: 30 },
       quickly: true,
       text: {
-        en: 'After {elapsed}, most of the 40 are marked FAIL. The other two racks hold a majority.',
-        zh: '{elapsed} 后，40 个主节点大多被标为 FAIL。另两个机架仍占多数。',
+        en: 'After {elapsedS}, most of the 40 are marked FAIL. The other two racks hold a majority.',
+        zh: '{elapsedS} 后，40 个主节点大多被标为 FAIL。另两个机架仍占多数。',
       },
     },
     {
@@ -75,12 +76,12 @@ export const RACK: Lesson = {
       waitsS: 5,
       quickly: true,
       text: {
-        en: 'This time no elections collided: all {replaced} replicas won, one after another.',
-        zh: '这次选举没有冲突：{replaced} 个副本先后当选。',
+        en: 'This time no elections collided: all {completedFailovers} replicas won, one after another.',
+        zh: '这次选举没有冲突：{completedFailovers} 个副本先后当选。',
       },
       orElse: {
-        en: '{replaced} replicas won. {waiting} asked at the same time as another and got too few votes.',
-        zh: '{replaced} 个副本当选。另外 {waiting} 个因同时拉票而票数不足。',
+        en: '{completedFailovers} replicas won. {pendingFailovers} asked at the same time as another and got too few votes.',
+        zh: '{completedFailovers} 个副本当选。另外 {pendingFailovers} 个因同时拉票而票数不足。',
       },
     },
     {
@@ -101,12 +102,12 @@ export const RACK: Lesson = {
       quickly: true,
       reveals: true,
       text: {
-        en: 'After {elapsed}, all 40 have failed over. A replica that loses retries after four timeouts.',
-        zh: '{elapsed} 后，40 个分片都已恢复。落选的副本要等四倍节点超时才重试。',
+        en: 'After {elapsedS}, all 40 have failed over. A replica that loses retries after four timeouts.',
+        zh: '{elapsedS} 后，40 个分片都已恢复。落选的副本要等四倍节点超时才重试。',
       },
       orElse: {
-        en: 'After {elapsed}, only {replaced} failed over. The rest are too stale and need a manual failover.',
-        zh: '{elapsed} 后只有 {replaced} 个分片恢复。其余副本数据过旧，需手动切换。',
+        en: 'After {elapsedS}, only {completedFailovers} failed over. The rest are too stale and need a manual failover.',
+        zh: '{elapsedS} 后只有 {completedFailovers} 个分片恢复。其余副本数据过旧，需手动切换。',
       },
     },
   ],

@@ -1,6 +1,7 @@
 import type { Claim } from '../../protocol/claims/Claim.ts';
 import type { Lesson, LessonWorld, Step } from '../../formats/lessons/Lesson.ts';
 import type { LocalizedText } from '../../protocol/LocalizedText.ts';
+import { OPEN_ORDER, PAID_ORDER } from '../typedWrite.ts';
 
 /** A common assumption about Redis, and the run that tests whether it is true. */
 interface Myth {
@@ -11,7 +12,7 @@ interface Myth {
   readonly commands?: readonly string[];
   /** An optional preparatory step that comes before the myth is tested. */
   readonly first?: Step;
-  readonly look?: Step['look'];
+  readonly shows: readonly string[];
   /** The myth is evaluated when this condition becomes true, or after `waitsS` seconds. */
   readonly waits: Claim;
   readonly waitsS: number;
@@ -24,6 +25,7 @@ interface Myth {
 
 const MYTHS: readonly Myth[] = [
   {
+    shows: ['A', 'B', 'C', 'console'],
     claim: {
       en: '“Nodes forward requests to the key’s owner.”',
       zh: '“节点会把请求转发给键所在的节点。”',
@@ -32,7 +34,6 @@ const MYTHS: readonly Myth[] = [
     waits: { reply: 'A', like: ' ' },
     waitsS: 1,
     isTrue: { not: { reply: 'A', like: 'MOVED' } },
-    look: 'console',
     after: {
       en: 'A only redirects, and the client must ask the owner: {reply}.',
       zh: 'A 只返回重定向，客户端要自己去访问：{reply}。',
@@ -45,14 +46,14 @@ const MYTHS: readonly Myth[] = [
     },
   },
   {
+    shows: ['slots'],
     claim: { en: '“A node has about 800 slots.”', zh: '“每个节点大约有 800 个槽。”' },
-    waits: { figure: 'share', atLeast: 1 },
+    waits: { metric: 'slotsPerMaster', atLeast: 1 },
     waitsS: 1,
-    isTrue: { figure: 'share', atLeast: 700, atMost: 900 },
-    look: 'slots',
+    isTrue: { metric: 'slotsPerMaster', atLeast: 700, atMost: 900 },
     after: {
-      en: 'There are 16384 slots, {share} per master here. It takes 20 masters to get about 800 each.',
-      zh: '16384 个槽，每个主节点 {share} 个；20 个主节点才约 800。',
+      en: 'There are 16384 slots, {slotsPerMaster} per master here. It takes 20 masters to get about 800 each.',
+      zh: '16384 个槽，每个主节点 {slotsPerMaster} 个；20 个主节点才约 800。',
     },
     feedback: {
       true: {
@@ -62,6 +63,7 @@ const MYTHS: readonly Myth[] = [
     },
   },
   {
+    shows: ['console'],
     claim: {
       en: '“A replica rejects writes even if its master is down.”',
       zh: '“即使主节点宕机，副本也拒绝写入。”',
@@ -71,7 +73,6 @@ const MYTHS: readonly Myth[] = [
     waits: { reply: 'A/1', like: ' ' },
     waitsS: 1,
     isTrue: { reply: 'A/1', like: 'READONLY' },
-    look: 'console',
     after: {
       en: 'A is down, and A/1 still rejects the write: READONLY.',
       zh: 'A 已宕机，A/1 仍然拒绝写入：READONLY。',
@@ -84,6 +85,7 @@ const MYTHS: readonly Myth[] = [
     },
   },
   {
+    shows: ['lag'],
     claim: {
       en: '“Plain replication elects a new master.”',
       zh: '“普通的主从复制会选出新的主节点。”',
@@ -105,12 +107,12 @@ const MYTHS: readonly Myth[] = [
     },
   },
   {
+    shows: ['lag'],
     claim: { en: '“Replicas run a full sync periodically.”', zh: '“副本会定期全量同步。”' },
     world: { kind: 'plain' },
     waits: { event: 'repl.fullresync' },
     waitsS: 40,
     isTrue: { event: 'repl.fullresync' },
-    look: 'replication',
     after: {
       en: 'No full sync ran in 40 s. Replicas run one at startup, then receive each write.',
       zh: '40 秒内没有全量同步。副本只在启动时全量同步，之后只接收新写入。',
@@ -123,6 +125,7 @@ const MYTHS: readonly Myth[] = [
     },
   },
   {
+    shows: ['A', 'A/1', 'A/2', 'lag'],
     claim: { en: '“Cluster ignores replica priority.”', zh: '“集群会忽略副本优先级。”' },
     world: { replicas: 2 },
     script: ['7 A/2> CONFIG SET replica-priority 1', '8 cut A from A/2', '9.5 kill A'],
@@ -141,13 +144,13 @@ const MYTHS: readonly Myth[] = [
     },
   },
   {
+    shows: ['opinions'],
     claim: { en: '“One Sentinel is enough for a failover.”', zh: '“一个哨兵就能完成故障转移。”' },
     world: { kind: 'watched' },
     commands: ['cut S1 from A'],
     waits: { event: 'sentinel.event', facts: { event: '+switch-master' } },
     waitsS: 8,
     isTrue: { event: 'sentinel.event', facts: { event: '+switch-master' } },
-    look: 'sentinels',
     after: {
       en: 'Only S1 marks A as down, so no failover starts. Here, two Sentinels must agree.',
       zh: '只有 S1 判定 A 下线，没有故障转移：这里需要两个哨兵同意。',
@@ -160,6 +163,7 @@ const MYTHS: readonly Myth[] = [
     },
   },
   {
+    shows: ['opinions'],
     claim: {
       en: '“Sentinels run Raft: a majority approves every decision.”',
       zh: '“哨兵使用 Raft：每个决定都经多数同意。”',
@@ -195,16 +199,17 @@ const MYTHS: readonly Myth[] = [
     },
   },
   {
+    shows: ['A', 'A/1', 'keys'],
     claim: { en: '“With a replica, no write is ever lost.”', zh: '“有副本就不会丢写入。”' },
     world: { replicas: 1 },
-    script: ['7 lose 60 % from A to A/1'],
+    script: [`6 A> ${OPEN_ORDER}`, '7 delay replication by 500 ms', `7.9 A> ${PAID_ORDER}`],
     commands: ['kill A'],
-    waits: { figure: 'lost', atLeast: 1 },
+    waits: { metric: 'lostWrites', atLeast: 1 },
     waitsS: 10,
-    isTrue: { figure: 'lost', atMost: 0 },
+    isTrue: { metric: 'lostWrites', atMost: 0 },
     after: {
-      en: '{lost} writes are lost: A replied OK before its replica received them.',
-      zh: '{lost} 次写入丢失：副本收到之前，A 就返回了 OK。',
+      en: '{lostWrites} writes are lost: A replied OK before its replica received them.',
+      zh: '{lostWrites} 次写入丢失：副本收到之前，A 就返回了 OK。',
     },
     feedback: {
       true: {
@@ -214,17 +219,18 @@ const MYTHS: readonly Myth[] = [
     },
   },
   {
+    shows: ['A', 'A/1', 'keys'],
     claim: {
       en: '“A master that restarts too soon can wipe its replica.”',
       zh: '“主节点重启太快，会清空副本。”',
     },
-    script: ['8 kill A', '8.5 restart A'],
-    waits: { figure: 'lost', atLeast: 100 },
+    script: [`6 A> ${PAID_ORDER}`, '8 kill A', '8.5 restart A'],
+    waits: { metric: 'lostWrites', atLeast: 100 },
     waitsS: 5,
-    isTrue: { figure: 'lost', atLeast: 100 },
+    isTrue: { metric: 'lostWrites', atLeast: 100 },
     after: {
-      en: 'True. A came back empty, and A/1 replicates from A: {lost} writes are lost.',
-      zh: '确实：A 重启后没有数据，A/1 又从 A 复制，{lost} 次写入丢失。',
+      en: 'True. A came back empty, and A/1 replicates from A: {lostWrites} writes are lost.',
+      zh: '确实：A 重启后没有数据，A/1 又从 A 复制，{lostWrites} 次写入丢失。',
     },
     feedback: {
       false: {
@@ -234,6 +240,7 @@ const MYTHS: readonly Myth[] = [
     },
   },
   {
+    shows: ['clients', 'keys'],
     claim: {
       en: '“By default, a full server evicts old keys.”',
       zh: '“内存满了，默认会淘汰旧键。”',
@@ -259,12 +266,12 @@ const MYTHS: readonly Myth[] = [
     },
   },
   {
+    shows: ['A', 'B', 'C', 'console', 'keys'],
     claim: { en: '“A client may ask any node.”', zh: '“客户端可以访问任意节点。”' },
     commands: ['A> -c SET user:1 x'],
     waits: { reply: '*', like: 'OK' },
     waitsS: 1,
     isTrue: { reply: '*', like: 'OK' },
-    look: 'console',
     after: {
       en: 'True. Any node redirects the client to the key’s owner.',
       zh: '确实：任意节点都会把客户端重定向到键所在的节点。',
@@ -284,7 +291,7 @@ function stepsOf({
   script = [],
   commands,
   first,
-  look,
+  shows,
   waits,
   waitsS,
   isTrue,
@@ -310,13 +317,14 @@ function stepsOf({
   return [
     {
       again: script,
+      shows,
       world,
       text: claim,
       prediction: { question, options },
       ...(actions && { actions }),
     },
     ...(first ? [first] : []),
-    { waits, waitsS, reveals: true, text: after, ...(look && { look }) },
+    { waits, waitsS, reveals: true, text: after },
   ];
 }
 
@@ -327,6 +335,7 @@ export const MYTHS_LESSON: Lesson = {
   opensAtS: 8,
   steps: [
     {
+      shows: ['slots'],
       text: {
         en: 'Here are twelve claims about Redis. Predict whether each is true; a run then tests it.',
         zh: '关于 Redis 的十二种说法。先判断对错，再通过模拟验证。',
@@ -339,5 +348,5 @@ export const MYTHS_LESSON: Lesson = {
     zh: '常见的说法都可以验证：模拟一次只需几秒。',
   },
   goal: { reply: '*', like: 'OK' },
-  idle: { figure: 'served', atLeast: 3 },
+  idle: { metric: 'shardsWithLastCommandOk', atLeast: 3 },
 };

@@ -70,8 +70,8 @@ export const ADDRESS: Lesson = {
       waits: { reply: '*', like: 'OK' },
       look: 'clients',
       text: {
-        en: 'OK. Clients cache the slot map: of {ok} commands, {moved} were redirected.',
-        zh: 'OK。客户端会缓存槽位映射：{ok} 条命令中，{moved} 条被重定向。',
+        en: 'OK. Clients cache the slot map: of {successfulCommands} commands, {movedRedirects} were redirected.',
+        zh: 'OK。客户端会缓存槽位映射：{successfulCommands} 条命令中，{movedRedirects} 条被重定向。',
       },
     },
   ],

@@ -12,6 +12,7 @@ export const ROLLOUT: Lesson = {
   opensAtS: 8,
   steps: [
     {
+      shows: ['slots', 'clients'],
       text: {
         en: 'Kubernetes will replace the six pods one at a time, and wait until each is ready.',
         zh: 'Kubernetes 将逐个替换六个 Pod，并等待每个 Pod 就绪。',
@@ -32,7 +33,7 @@ export const ROLLOUT: Lesson = {
           },
           {
             text: { en: 'once for each pod', zh: '每个 Pod 一次' },
-            isTrue: { figure: 'replaced', atLeast: 6 },
+            isTrue: { metric: 'completedFailovers', atLeast: 6 },
             feedback: {
               en: 'Clients write only to masters, so restarting a replica interrupts no write.',
               zh: '客户端只向主节点写入，所以重启副本不会中断写入。',
@@ -41,7 +42,10 @@ export const ROLLOUT: Lesson = {
           {
             text: { en: 'once for each master', zh: '每个主节点一次' },
             isTrue: {
-              all: [{ event: 'client.failing' }, { figure: 'replaced', atLeast: 3, atMost: 3 }],
+              all: [
+                { event: 'client.failing' },
+                { metric: 'completedFailovers', atLeast: 3, atMost: 3 },
+              ],
             },
           },
         ],
@@ -76,8 +80,8 @@ export const ROLLOUT: Lesson = {
       quickly: true,
       reveals: true,
       text: {
-        en: 'Each of the three masters caused an outage. The last one lasted {outage}.',
-        zh: '三个主节点各造成一次中断，最后一次持续了 {outage}。',
+        en: 'Each of the three masters caused an outage. The last one lasted {lastFailoverOutageS}.',
+        zh: '三个主节点各造成一次中断，最后一次持续了 {lastFailoverOutageS}。',
       },
     },
     {

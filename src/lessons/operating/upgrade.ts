@@ -1,5 +1,6 @@
 import type { Lesson } from '../../formats/lessons/Lesson.ts';
 import type { Claim } from '../../protocol/claims/Claim.ts';
+import { PAID_ORDER } from '../typedWrite.ts';
 
 const rejectsSnapshot = (node: string): Claim => ({
   event: 'repl.failed',
@@ -11,13 +12,17 @@ const WITHOUT_OUTAGE: Claim = {
   all: [{ event: 'rollout.done' }, { not: { event: 'client.failing' } }],
 };
 
+const STORED = ['5 A> SET stock 7', `6 A> ${PAID_ORDER}`];
+
 export const UPGRADE: Lesson = {
   name: 'upgrade',
   title: { en: 'In which order do you upgrade?', zh: '应该按什么顺序升级？' },
   world: { config: { appendonly: 'yes' }, 'pod-start': '6 s' },
+  script: STORED,
   opensAtS: 8,
   steps: [
     {
+      shows: ['A', 'A/1', 'keys', 'lag'],
       text: {
         en: 'Every node runs Redis 7.0 with an AOF. Upgrade the master A to Redis 8.8 first.',
         zh: '各节点运行 Redis 7.0 并启用 AOF。先把主节点 A 升级到 8.8。',
@@ -62,6 +67,7 @@ export const UPGRADE: Lesson = {
       actions: [{ text: { en: 'Kill A', zh: '终止 A' }, commands: ['kill A'], solves: true }],
     },
     {
+      shows: ['A', 'A/1', 'clients', 'keys'],
       waits: { event: 'failover.won', node: 'A/1' },
       text: {
         en: 'A/1 is the master now, and it is empty. Clients find none of the shard’s keys.',
@@ -69,7 +75,8 @@ export const UPGRADE: Lesson = {
       },
     },
     {
-      again: [],
+      shows: ['slots', 'clients'],
+      again: STORED,
       world: { supervisor: 'kubernetes', readiness: 'sync every 2 s' },
       text: {
         en: 'Start again. Upgrade every node, without one failed write.',
@@ -104,6 +111,7 @@ export const UPGRADE: Lesson = {
       },
     },
     {
+      shows: ['A', 'A/1', 'keys', 'lag'],
       text: {
         en: 'Now try a rollback. Redis 7.0 cannot read the new files, so delete them first.',
         zh: '现在尝试回滚。Redis 7.0 读不了新版文件，所以先删除它们。',
@@ -120,7 +128,7 @@ export const UPGRADE: Lesson = {
       ],
     },
     {
-      waits: { all: [rejectsSnapshot('A'), { figure: 'replaced', atMost: 0 }] },
+      waits: { all: [rejectsSnapshot('A'), { metric: 'completedFailovers', atMost: 0 }] },
       waitsS: 3,
       text: {
         en: 'A cannot load its master’s snapshot, so it stays empty. It is too late to roll back.',

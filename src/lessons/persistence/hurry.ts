@@ -1,13 +1,17 @@
 import type { Lesson } from '../../formats/lessons/Lesson.ts';
+import { PAID_ORDER } from '../typedWrite.ts';
+
+const CRASHES = ['5 A> SET stock 7', `6 A> ${PAID_ORDER}`, '8 kill A'];
 
 export const HURRY: Lesson = {
   name: 'hurry',
   title: { en: 'Should a crashed master restart at once?', zh: '宕机的主节点该立刻重启吗？' },
   world: {},
-  script: ['8 kill A'],
+  script: CRASHES,
   opensAtS: 8.5,
   steps: [
     {
+      shows: ['A', 'A/1', 'keys'],
       text: {
         en: 'A crashed half a second ago. A watchdog could restart it now.',
         zh: 'A 半秒前宕机了。进程管理器可以立即重启它。',
@@ -17,7 +21,7 @@ export const HURRY: Lesson = {
         options: [
           {
             text: { en: 'nothing', zh: '什么也不丢' },
-            isTrue: { figure: 'lost', atMost: 0 },
+            isTrue: { metric: 'lostWrites', atMost: 0 },
             feedback: {
               en: 'The replica’s copy is no protection here. A replica always follows its master, even one that comes back empty.',
               zh: '副本里的数据在这里起不到保护作用：副本总是跟随主节点，哪怕主节点重启后是空的。',
@@ -25,7 +29,7 @@ export const HURRY: Lesson = {
           },
           {
             text: { en: 'its last second', zh: '最后一秒' },
-            isTrue: { figure: 'lost', atLeast: 1, atMost: 99 },
+            isTrue: { metric: 'lostWrites', atLeast: 1, atMost: 99 },
             feedback: {
               en: 'Losing about a second is typical with an append-only file. A had saved no data to disk, so it restarted empty.',
               zh: '开启 AOF 时，通常只丢失约一秒的写入。但 A 没有把数据存盘，重启后是空的。',
@@ -33,7 +37,7 @@ export const HURRY: Lesson = {
           },
           {
             text: { en: 'all its data', zh: '它的全部数据' },
-            isTrue: { figure: 'lost', atLeast: 100 },
+            isTrue: { metric: 'lostWrites', atLeast: 100 },
           },
         ],
       },
@@ -46,6 +50,7 @@ export const HURRY: Lesson = {
       },
     },
     {
+      shows: ['A', 'A/1', 'keys', 'lag'],
       waits: { event: 'repl.fullresync', node: 'A/1' },
       text: {
         en: 'A/1 has reconnected to its master, and A starts a full sync.',
@@ -53,15 +58,16 @@ export const HURRY: Lesson = {
       },
     },
     {
-      waits: { figure: 'lost', atLeast: 1 },
+      shows: ['A', 'A/1', 'keys'],
+      waits: { metric: 'lostWrites', atLeast: 1 },
       reveals: true,
       text: {
-        en: '{lost} writes are lost: A came back empty before a failover, and the full sync erased A/1.',
-        zh: '{lost} 次写入丢失：A 重启后是空的，全量同步又清空了 A/1。',
+        en: '{lostWrites} writes are lost: A came back empty before a failover, and the full sync erased A/1.',
+        zh: '{lostWrites} 次写入丢失：A 重启后是空的，全量同步又清空了 A/1。',
       },
     },
     {
-      again: ['8 kill A'],
+      again: CRASHES,
       text: {
         en: 'A has crashed again. Bring it back without losing writes.',
         zh: 'A 又宕机了。请在不丢失写入的前提下恢复它。',
@@ -73,17 +79,22 @@ export const HURRY: Lesson = {
         },
         {
           text: { en: 'wait 3 s, then restart it', zh: '等 3 秒再重启' },
-          script: ['8 kill A', '11.5 restart A'],
+          script: [...CRASHES, '11.5 restart A'],
           solves: true,
         },
         {
           text: { en: 'restart it faster', zh: '重启得更快' },
-          script: ['8 kill A', '8.1 restart A'],
+          script: [...CRASHES, '8.1 restart A'],
         },
       ],
     },
     {
-      waits: { event: 'role.replica', node: 'A' },
+      waits: {
+        all: [
+          { event: 'role.replica', node: 'A' },
+          { metric: 'replicasInSync', atLeast: 3 },
+        ],
+      },
       waitsS: 15,
       text: {
         en: 'After the failover, A replicates from A/1, not the other way around.',
@@ -95,7 +106,8 @@ export const HURRY: Lesson = {
       },
     },
     {
-      again: ['8 kill A'],
+      shows: ['A', 'A/1', 'A/2', 'keys'],
+      again: CRASHES,
       text: {
         en: 'In production, Docker restarts A by itself within 0.1 s. Protect the data.',
         zh: '生产环境中，Docker 会在 0.1 秒内自行重启 A。请保护好数据。',
@@ -104,27 +116,27 @@ export const HURRY: Lesson = {
         {
           text: { en: 'add a second replica', zh: '再加一个副本' },
           world: { supervisor: 'docker', replicas: 2 },
-          script: ['8 kill A'],
+          script: CRASHES,
         },
         {
           text: { en: 'halve the node timeout', zh: '把节点超时减半' },
           world: { supervisor: 'docker', config: { 'cluster-node-timeout': '1000' } },
-          script: ['8 kill A'],
+          script: CRASHES,
         },
         {
           text: { en: 'turn on the append-only file', zh: '开启 AOF' },
           world: { supervisor: 'docker', config: { appendonly: 'yes' } },
-          script: ['8 kill A'],
+          script: CRASHES,
           solves: true,
         },
       ],
     },
     {
-      waits: { figure: 'lost', atLeast: 1 },
+      waits: { metric: 'lostWrites', atLeast: 1 },
       waitsS: 15,
       text: {
-        en: 'A still returned empty before any failover, and {lost} writes are lost.',
-        zh: 'A 仍然赶在故障转移之前空着重启，{lost} 次写入丢失。',
+        en: 'A still returned empty before any failover, and {lostWrites} writes are lost.',
+        zh: 'A 仍然赶在故障转移之前空着重启，{lostWrites} 次写入丢失。',
       },
       orElse: {
         en: 'A loaded its append-only file, so it returned with every write.',
@@ -137,12 +149,12 @@ export const HURRY: Lesson = {
     zh: '没有数据的主节点如果在故障转移之前重启，它的副本也会被清空。启用自动重启时，主节点必须持久化。',
   },
   goal: {
-    all: [{ figure: 'lost', atMost: 0 }, { event: 'client.recovered' }],
+    all: [{ metric: 'lostWrites', atMost: 0 }, { event: 'client.recovered' }],
   },
   idle: {
     all: [
       { event: 'failover.won', node: 'A/1' },
-      { figure: 'lost', atMost: 0 },
+      { metric: 'lostWrites', atMost: 0 },
     ],
   },
 };

@@ -1,6 +1,9 @@
 import type { Lesson } from '../../formats/lessons/Lesson.ts';
+import { AFTER_OK, PAID_ORDER, typeWrite } from '../typedWrite.ts';
 
-const FAILS = ['11.5 power off A', '12 power on A'] as const;
+/** This write starts the fsync of its second, so the next write waits in the page cache. */
+const NAMED = '8.1 A> SET name Ada';
+const FAILS = [NAMED, `11.4 A> ${PAID_ORDER}`, '11.5 power off A', '12 power on A'] as const;
 
 export const LOG: Lesson = {
   name: 'log',
@@ -9,29 +12,44 @@ export const LOG: Lesson = {
     kind: 'plain',
     replicas: 0,
     config: { appendonly: 'yes', appendfsync: 'everysec', save: '' },
+    workload: { clients: 0 },
   },
-  opensAtS: 8,
+  script: [NAMED],
+  opensAtS: 8.3,
   steps: [
     {
+      shows: ['console', 'keys', 'disk'],
       text: {
-        en: 'Each write goes to the append-only file (AOF), flushed to disk once a second.',
-        zh: '每次写入都追加到 AOF 文件，每秒落盘一次。',
+        en: 'A adds each write to its append-only file (AOF), and flushes it once a second. Try it.',
+        zh: 'A 把每次写入追加到 AOF 文件，每秒落盘一次。请写入一个值。',
+      },
+      ...typeWrite(PAID_ORDER),
+    },
+    {
+      ...AFTER_OK,
+      joins: true,
+      text: {
+        en: 'Your write is in the kernel’s page cache. It has not reached the disk yet.',
+        zh: '你的写入已进入内核的页缓存。它还没有落盘。',
       },
       prediction: {
         question: { en: 'Which loses more?', zh: '哪种情况丢得更多？' },
         options: [
           {
             text: { en: 'kill -9', zh: 'kill -9' },
-            isTrue: { figure: 'lost', atMost: -1 },
+            isTrue: { metric: 'lostWrites', atMost: -1 },
             feedback: {
               en: 'kill -9 gives Redis no time to flush, but Redis had already passed each write to the kernel, which keeps running.',
               zh: 'kill -9 确实不给 Redis 落盘的时间，但每次写入都已交给内核，而内核仍在运行。',
             },
           },
-          { text: { en: 'a power failure', zh: '断电' }, isTrue: { figure: 'lost', atLeast: 1 } },
+          {
+            text: { en: 'a power failure', zh: '断电' },
+            isTrue: { metric: 'lostWrites', atLeast: 1 },
+          },
           {
             text: { en: 'both lose the same', zh: '丢得一样多' },
-            isTrue: { figure: 'lost', atMost: 0 },
+            isTrue: { metric: 'lostWrites', atMost: 0 },
             feedback: {
               en: 'A write reaches the kernel’s page cache before the disk. That cache survives a killed process, but not a power failure.',
               zh: '写入先进入内核的页缓存，之后才落盘。进程被终止时缓存还在，断电时则保不住。',
@@ -41,43 +59,54 @@ export const LOG: Lesson = {
       },
       actions: [
         {
-          text: { en: 'kill -9, then restart A', zh: 'kill -9，再重启 A' },
+          text: { en: 'kill -9', zh: 'kill -9' },
           commands: ['kill A'],
-          script: ['8.5 restart A'],
           solves: true,
         },
       ],
     },
     {
-      // Wait long enough after the last flush to disk that some writes have not been flushed yet.
-      waits: { all: [{ event: 'client.recovered' }, { figure: 'elapsed', atLeast: 3_500_000 }] },
+      waitsS: 0.1,
       text: {
-        en: 'No writes are lost: only the process ended, and the kernel still had its writes.',
-        zh: '没有写入丢失：终止的只是进程，数据还在内核缓存里。',
+        en: 'kill -9 ended only the process. The kernel still has the whole file.',
+        zh: 'kill -9 只终止了进程。整个文件还在内核里。',
+      },
+      actions: [{ text: { en: 'Restart A', zh: '重启 A' }, commands: ['restart A'], solves: true }],
+    },
+    {
+      waitsS: 1,
+      joins: true,
+      text: {
+        en: 'No writes are lost. A has loaded its AOF.',
+        zh: '没有写入丢失。A 加载了它的 AOF。',
+      },
+    },
+    {
+      again: [NAMED, `8.2 A> ${PAID_ORDER}`],
+      joins: true,
+      text: {
+        en: 'Once more, the last write is only in the page cache. This time the power fails.',
+        zh: '最后一次写入又只在页缓存里。这一次是断电。',
       },
       actions: [
-        {
-          text: { en: 'Power A off and on', zh: '断电，再通电' },
-          commands: ['power off A', 'power on A'],
-          solves: true,
-        },
+        { text: { en: 'Power off A', zh: '断电' }, commands: ['power off A'], solves: true },
       ],
     },
     {
-      waits: { figure: 'lost', atLeast: 1 },
+      waits: { metric: 'lostWrites', atLeast: 1 },
       reveals: true,
-      look: 'disk',
       text: {
-        en: 'This time the kernel’s cache was wiped too: {lost} writes since the last flush are lost.',
-        zh: '这次内核缓存也被清空：上次落盘之后的 {lost} 次写入丢失。',
+        en: 'The power failure wiped the page cache. Your write is lost.',
+        zh: '断电清空了页缓存。你的写入丢失了。',
       },
     },
     {
+      shows: ['console', 'clients', 'keys', 'disk'],
       again: FAILS,
-      look: 'disk',
+      world: { workload: { clients: 8 } },
       text: {
-        en: 'The power will fail again. Prevent the loss of writes, and see what that costs.',
-        zh: '即将再次断电。请设法避免丢失写入，并观察代价。',
+        en: 'Eight clients now use A, and the power will fail again. Prevent the loss of writes.',
+        zh: '现在有八个客户端在用 A，而且即将再次断电。请设法避免丢失写入。',
       },
       actions: [
         {
@@ -92,21 +121,22 @@ export const LOG: Lesson = {
       ],
     },
     {
-      waitsS: 3,
-      look: 'disk',
+      waitsS: 2.7,
       text: {
-        en: 'The median command latency is now {latency}. Next, the power fails.',
-        zh: '现在命令延迟的中位数是 {latency}。接下来断电。',
+        en: 'The median command latency is now {medianLatencyMs}. Next, the power fails.',
+        zh: '现在命令延迟的中位数是 {medianLatencyMs}。接下来断电。',
       },
     },
     {
-      waits: { figure: 'lost', atLeast: 1 },
+      waits: { metric: 'lostWrites', atLeast: 1 },
       waitsS: 4,
-      look: 'disk',
-      text: { en: '{lost} writes are lost.', zh: '{lost} 次写入丢失。' },
+      text: {
+        en: '{lostWrites} writes are lost. They had not been flushed to disk.',
+        zh: '{lostWrites} 次写入丢失。它们还没有落盘。',
+      },
       orElse: {
-        en: 'No writes are lost: every write was flushed to disk before its OK.',
-        zh: '没有写入丢失：每次写入都先落盘，再返回 OK。',
+        en: 'No writes are lost. Every write was flushed to disk before its OK.',
+        zh: '没有写入丢失。每次写入都先落盘，再返回 OK。',
       },
     },
   ],
@@ -114,6 +144,6 @@ export const LOG: Lesson = {
     en: 'The AOF survives a killed process. After a power failure, only the part flushed to disk remains.',
     zh: '进程被终止时，AOF 完好；断电时，只有已落盘的部分能保留。',
   },
-  goal: { figure: 'lost', atMost: 0 },
-  idle: { figure: 'lost', atMost: 0 },
+  goal: { metric: 'lostWrites', atMost: 0 },
+  idle: { metric: 'lostWrites', atMost: 0 },
 };

@@ -1,18 +1,21 @@
 import type { Lesson } from '../../formats/lessons/Lesson.ts';
+import { AFTER_OK, OPEN_ORDER, PAID_ORDER, typeWrite } from '../typedWrite.ts';
 
-const CONGESTED = '7 lose 60 % from A to A/1';
+const CONGESTED = ['3 A> SET name Ada', `4 A> ${OPEN_ORDER}`, '7 delay replication by 2 s'];
+const PAYS = [...CONGESTED, `8 A> ${PAID_ORDER}`];
 
 export const LAST_WRITES: Lesson = {
   name: 'last-writes',
   title: { en: 'Does OK mean “replicated”?', zh: '返回 OK 就代表已复制吗？' },
-  world: {},
-  script: [CONGESTED],
+  world: { kind: 'plain', replicas: 1, workload: { clients: 0 } },
+  script: CONGESTED,
   opensAtS: 8,
   steps: [
     {
+      shows: ['console', 'keys', 'lag'],
       text: {
-        en: 'The link to the replica is congested. A replies as fast as ever.',
-        zh: 'A 到副本的链路拥塞了，但 A 的响应和平时一样快。',
+        en: 'The link from A to its replica A/1 is congested. You are about to record a payment.',
+        zh: 'A 到副本 A/1 的链路拥塞了。你即将记录一笔付款。',
       },
       prediction: {
         question: {
@@ -20,84 +23,94 @@ export const LAST_WRITES: Lesson = {
           zh: 'A 宕机后，已确认的写入会丢失吗？',
         },
         options: [
-          { text: { en: 'yes', zh: '会' }, isTrue: { figure: 'lost', atLeast: 1 } },
+          { text: { en: 'yes', zh: '会' }, isTrue: { metric: 'lostWrites', atLeast: 1 } },
           {
             text: { en: 'no', zh: '不会' },
-            isTrue: { figure: 'lost', atMost: 0 },
+            isTrue: { metric: 'lostWrites', atMost: 0 },
             feedback: {
-              en: 'A does not wait for its replica before it replies OK, so the writes that were still on their way are lost with A.',
-              zh: 'A 返回 OK 之前不等待副本，所以还在路上的写入会随 A 一起丢失。',
+              en: 'OK means that the master has the write. A does not wait for its replica before it replies.',
+              zh: 'OK 只代表主节点有了这次写入。A 返回 OK 之前并不等待副本。',
             },
           },
         ],
       },
+      ...typeWrite(PAID_ORDER),
+    },
+    {
+      ...AFTER_OK,
+      text: {
+        en: 'A replied OK. Compare its data with that of A/1.',
+        zh: 'A 返回了 OK。请对比它和 A/1 的数据。',
+      },
       actions: [{ text: { en: 'Kill A', zh: '终止 A' }, commands: ['kill A'], solves: true }],
     },
     {
-      text: {
-        en: 'A is down. The other masters will detect the failure and hold an election.',
-        zh: 'A 已宕机。其他主节点将发现故障并进行选举。',
-      },
-    },
-    {
-      waits: { event: 'failover.won' },
-      text: {
-        en: 'A/1 is elected. Compare its data with the writes that A acknowledged.',
-        zh: 'A/1 当选。请对比它的数据和 A 确认过的写入。',
-      },
-    },
-    {
-      waits: { figure: 'lost', atLeast: 1 },
+      waits: { metric: 'lostWrites', atLeast: 1 },
       reveals: true,
       text: {
-        en: '{lost} acknowledged writes are lost: A/1 was behind A. This gap is called replication lag.',
-        zh: '{lost} 次已确认的写入丢失：A/1 落后于 A，这个差距叫复制延迟。',
+        en: 'A crashed before it could tell A/1. Your write is lost, although A replied OK.',
+        zh: 'A 已宕机，没来得及通知 A/1。尽管 A 返回了 OK，你的写入丢失了。',
+      },
+      actions: [
+        {
+          text: { en: 'Promote A/1 and read the order', zh: '提升 A/1，再读取订单' },
+          commands: ['A/1> REPLICAOF NO ONE', 'A/1> GET order:1045'],
+          solves: true,
+        },
+      ],
+    },
+    {
+      waits: { reply: 'A/1', like: '"' },
+      text: {
+        en: 'A/1 is the master, and the order is still open. A/1 was behind: this is replication lag.',
+        zh: 'A/1 成为主节点，订单却仍未付款。它落后于 A，这个差距叫复制延迟。',
       },
     },
     {
-      again: [CONGESTED],
+      again: CONGESTED,
       text: {
-        en: 'Try again. What would have saved them?',
-        zh: '再来一次。怎样才能保住这些写入？',
+        en: 'Record the payment again. A will crash right after its last reply. What saves the write?',
+        zh: '再记录一次付款。A 将在最后一个回复之后宕机。怎样保住这次写入？',
       },
       actions: [
         {
           text: { en: 'a bigger backlog', zh: '更大的积压缓冲区' },
           world: { config: { 'repl-backlog-size': '100mb' } },
-          commands: ['kill A'],
+          script: [...PAYS, '8.1 kill A'],
         },
         {
-          text: { en: 'a second replica', zh: '第二个副本' },
-          world: { replicas: 2 },
-          commands: ['kill A'],
+          text: { en: 'then send WAIT 1 5000', zh: '接着发送 WAIT 1 5000' },
+          script: [...PAYS, '8 A> WAIT 1 5000', '10.1 kill A'],
           solves: true,
         },
         {
-          text: { en: 'a shorter timeout', zh: '更短的超时' },
-          world: { config: { 'cluster-node-timeout': '1000' } },
-          commands: ['kill A'],
+          text: { en: 'then send GET order:1045', zh: '接着发送 GET order:1045' },
+          script: [...PAYS, '8 A> GET order:1045', '8.1 kill A'],
         },
       ],
     },
     {
-      waits: { figure: 'lost', atLeast: 1 },
-      waitsS: 12,
-      text: { en: '{lost} writes are lost again.', zh: '又有 {lost} 次写入丢失。' },
+      waits: { metric: 'lostWrites', atLeast: 1 },
+      waitsS: 3,
+      text: {
+        en: 'Your write is lost again. A sent its last reply before A/1 had the write.',
+        zh: '你的写入丢失了。A 发出最后一个回复时，A/1 还没有收到它。',
+      },
       orElse: {
-        en: 'No writes are lost: the replica with more data is elected.',
-        zh: '没有写入丢失：数据更全的副本当选。',
+        en: 'No writes are lost. WAIT replied only after A/1 had received the write.',
+        zh: '没有写入丢失。A/1 收到写入之后，WAIT 才返回。',
       },
     },
   ],
   knows: {
-    en: 'OK means only that the master has the write. Replication is asynchronous.',
-    zh: 'OK 只代表主节点已执行写入。主从复制是异步的。',
+    en: 'OK means only that the master has the write, because replication is asynchronous. WAIT tells a client whether a replica has it too.',
+    zh: '主从复制是异步的，OK 只代表主节点已执行写入。WAIT 能告诉客户端副本是否也收到了。',
   },
   goal: {
     all: [
-      { figure: 'replaced', atLeast: 1 },
-      { figure: 'lost', atMost: 0 },
+      { reply: 'A', like: '(integer) 1' },
+      { metric: 'lostWrites', atMost: 0 },
     ],
   },
-  idle: { figure: 'lost', atMost: 0 },
+  idle: { metric: 'lostWrites', atMost: 0 },
 };

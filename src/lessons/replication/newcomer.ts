@@ -1,4 +1,5 @@
 import type { Lesson } from '../../formats/lessons/Lesson.ts';
+import { AFTER_OK, PAID_ORDER, typeWrite } from '../typedWrite.ts';
 
 export const NEWCOMER: Lesson = {
   name: 'newcomer',
@@ -9,10 +10,11 @@ export const NEWCOMER: Lesson = {
     config: { 'enable-debug-command': 'yes' },
     network: { bandwidthBps: 40_000_000 },
   },
-  script: ['3 A> DEBUG POPULATE 300000 item 200', '8 kill A/1'],
+  script: ['2 A> SET name Ada', '3 A> DEBUG POPULATE 300000 item 200', '8 kill A/1'],
   opensAtS: 9,
   steps: [
     {
+      shows: ['clients', 'keys', 'lag'],
       text: {
         en: 'A holds 300,000 keys. Its replica A/1 will start with no data.',
         zh: 'A 有 30 万个键。副本 A/1 启动时将没有任何数据。',
@@ -22,7 +24,7 @@ export const NEWCOMER: Lesson = {
         options: [
           {
             text: { en: 'nothing', zh: '没有影响' },
-            isTrue: { figure: 'rate', atLeast: 250 },
+            isTrue: { metric: 'commandsPerSecond', atLeast: 250 },
             feedback: {
               en: 'A child process sends the snapshot, so A is not blocked. But the snapshot and the replies share one network link.',
               zh: '快照由子进程发送，A 不会被阻塞，但快照和给客户端的回复共用同一条链路。',
@@ -30,7 +32,7 @@ export const NEWCOMER: Lesson = {
           },
           {
             text: { en: 'slower replies', zh: '响应变慢' },
-            isTrue: { figure: 'rate', atMost: 249 },
+            isTrue: { metric: 'commandsPerSecond', atMost: 249 },
           },
           {
             text: { en: 'errors', zh: '命令报错' },
@@ -58,25 +60,35 @@ export const NEWCOMER: Lesson = {
       },
     },
     {
+      shows: ['console', 'clients', 'keys', 'lag'],
+      ...typeWrite(PAID_ORDER),
       waits: { event: 'repl.saveStarted' },
       text: {
-        en: 'A has forked a child process, which sends a snapshot of the current data.',
-        zh: 'A 通过 fork 创建子进程，由子进程发送当前数据的快照。',
+        en: 'A has forked a child process, which sends a snapshot of the data. Write something now.',
+        zh: 'A 通过 fork 创建子进程，由它发送数据的快照。请现在写入一个值。',
+      },
+    },
+    {
+      ...AFTER_OK,
+      joins: true,
+      text: {
+        en: 'Your write came too late for the snapshot. A keeps it in a buffer for A/1.',
+        zh: '你的写入没赶上快照。A 把它留在缓冲区里，稍后发给 A/1。',
       },
     },
     {
       waits: { event: 'repl.saveEnded' },
       reveals: true,
       text: {
-        en: 'The snapshot saturated the network: clients got {rate} replies a second.',
-        zh: '快照占满了带宽：客户端每秒只收到 {rate} 个回复。',
+        en: 'The snapshot saturated the network: clients got {commandsPerSecond} replies a second.',
+        zh: '快照占满了带宽：客户端每秒只收到 {commandsPerSecond} 个回复。',
       },
     },
     {
-      waits: { event: 'repl.loaded' },
+      waits: { metric: 'replicasInSync', atLeast: 1 },
       text: {
-        en: 'A/1 now replicates from A. It gets the writes made during the sync, then each new write.',
-        zh: 'A/1 开始从 A 复制：先补上同步期间的写入，再接收新写入。',
+        en: 'A/1 now replicates from A. It loaded the snapshot, and then got the later writes.',
+        zh: 'A/1 开始从 A 复制。它先加载快照，再补上之后的写入。',
       },
     },
   ],

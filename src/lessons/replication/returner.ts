@@ -1,4 +1,8 @@
 import type { Lesson } from '../../formats/lessons/Lesson.ts';
+import { AFTER_OK, OPEN_ORDER, PAID_ORDER, typeWrite } from '../typedWrite.ts';
+
+const IN_SYNC = { metric: 'replicasInSync', atLeast: 1 } as const;
+const ORDERED = `5 A> ${OPEN_ORDER}`;
 
 export const RETURNER: Lesson = {
   name: 'returner',
@@ -8,9 +12,11 @@ export const RETURNER: Lesson = {
     replicas: 1,
     config: { 'repl-timeout': '3', 'repl-backlog-size': '16kb' },
   },
+  script: [ORDERED],
   opensAtS: 6,
   steps: [
     {
+      shows: ['console', 'clients', 'keys', 'lag'],
       text: {
         en: 'A/1 will be partitioned from A for five seconds.',
         zh: '网络分区将使 A/1 与主节点断开五秒。',
@@ -33,29 +39,45 @@ export const RETURNER: Lesson = {
         {
           text: { en: 'Partition the network', zh: '制造网络分区' },
           commands: ['cut A from A/1'],
-          script: ['11 heal'],
+          script: [ORDERED, '11 heal'],
           solves: true,
         },
       ],
     },
     {
+      ...typeWrite(PAID_ORDER),
       waits: { event: 'repl.lost' },
       text: {
-        en: 'A keeps the last {backlog} of writes in memory: the replication backlog.',
-        zh: 'A 把最近 {backlog} 的写入留在内存里，这就是复制积压缓冲区。',
+        en: 'A keeps the last {backlogBytes} of writes in its replication backlog. Add a write of your own.',
+        zh: 'A 把最近 {backlogBytes} 的写入留在复制积压缓冲区里。请再写入一个值。',
+      },
+    },
+    {
+      ...AFTER_OK,
+      joins: true,
+      text: {
+        en: 'A/1 has missed your write. The other clients keep writing until the partition heals.',
+        zh: 'A/1 没有收到你的写入。网络恢复之前，其他客户端仍在写入。',
       },
     },
     {
       waits: { event: 'repl.fullresync' },
       reveals: true,
       text: {
-        en: 'A/1 asks for offset {offset}, which is no longer in the backlog. A starts a full sync.',
-        zh: 'A/1 请求的偏移量 {offset} 已不在积压缓冲区里，只能全量同步。',
+        en: 'A/1 asks for offset {psyncOffset}, which is no longer in the backlog. A starts a full sync.',
+        zh: 'A/1 请求的偏移量 {psyncOffset} 已不在积压缓冲区里，只能全量同步。',
       },
     },
     {
-      again: ['6 cut A from A/1', '11 heal'],
-      look: 'console',
+      waits: IN_SYNC,
+      joins: true,
+      text: {
+        en: 'A/1 has your write now. To get it, A/1 had to load all the data again.',
+        zh: 'A/1 现在有了你的写入。为此它重新加载了全部数据。',
+      },
+    },
+    {
+      again: [ORDERED, '6 cut A from A/1', `9 A> ${PAID_ORDER}`, '11 heal'],
       text: {
         en: 'The same partition has just begun. Change one setting on A.',
         zh: '同样的网络分区刚刚开始。请在 A 上改一项配置。',
@@ -77,11 +99,11 @@ export const RETURNER: Lesson = {
       ],
     },
     {
-      waits: { event: 'repl.continue' },
+      waits: { all: [{ event: 'repl.continue' }, IN_SYNC] },
       waitsS: 15,
       text: {
-        en: 'Partial resync (+CONTINUE): A sends only the missed {bytes}.',
-        zh: '部分重同步（+CONTINUE）：只补发缺失的 {bytes}。',
+        en: 'Partial resync (+CONTINUE): A sends only the missed {partialResyncBytes}.',
+        zh: '部分重同步（+CONTINUE）：只补发缺失的 {partialResyncBytes}。',
       },
       orElse: {
         en: 'That did not help: A ran another full sync.',

@@ -8,7 +8,7 @@ export const QUORUM: Lesson = {
   opensAtS: 12,
   steps: [
     {
-      look: 'sentinels',
+      shows: ['opinions'],
       text: {
         en: 'Two of three Sentinels are down. The quorum is 1, so one Sentinel can mark a master down.',
         zh: '三个哨兵中有两个宕机。法定人数是 1：一个哨兵就能判定主节点下线。',

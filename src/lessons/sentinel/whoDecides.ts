@@ -7,7 +7,7 @@ export const WHO_DECIDES: Lesson = {
   opensAtS: 8,
   steps: [
     {
-      look: 'sentinels',
+      shows: ['opinions'],
       text: {
         en: 'Three Sentinels monitor A. They discovered its replicas and each other.',
         zh: '三个哨兵（Sentinel）监控 A，并自动发现了副本和彼此。',
@@ -85,6 +85,7 @@ export const WHO_DECIDES: Lesson = {
       },
     },
     {
+      shows: ['clients', 'opinions'],
       waits: { event: 'client.recovered' },
       text: {
         en: 'Clients asked a Sentinel for the new master’s address and can write again.',

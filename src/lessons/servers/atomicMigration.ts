@@ -19,7 +19,7 @@ export const ATOMIC_MIGRATION: Lesson = {
   opensAtS: 12,
   steps: [
     {
-      look: 'slots',
+      shows: ['slots', 'clients'],
       text: {
         en: 'D has joined this Redis 8.8 cluster and owns no slots. Start with classic resharding.',
         zh: 'D 已加入这个 Redis 8.8 集群，还没有槽。先做一次传统迁移。',
@@ -37,7 +37,6 @@ export const ATOMIC_MIGRATION: Lesson = {
     },
     {
       waits: { event: 'slot.migrating', facts: { slot: EARLY_SLOT } },
-      look: 'slots',
       text: {
         en: 'redis-cli moves one slot at a time from B to D. What happens if B crashes now?',
         zh: 'redis-cli 把槽逐个从 B 迁到 D。如果此时 B 宕机会怎样？',
@@ -48,12 +47,11 @@ export const ATOMIC_MIGRATION: Lesson = {
       waits: {
         all: [
           { event: 'failover.won' },
-          { figure: 'programs', atMost: 0 },
-          { figure: 'open', atLeast: 1 },
+          { metric: 'runningOperatorJobs', atMost: 0 },
+          { metric: 'migratingSlots', atLeast: 1 },
         ],
       },
       quickly: true,
-      look: 'slots',
       text: {
         en: 'B/1 is elected, but redis-cli has stopped. One slot stays open until an operator fixes it.',
         zh: 'B/1 当选，但 redis-cli 已退出。一个槽卡在迁移中，需要人工修复。',
@@ -61,7 +59,6 @@ export const ATOMIC_MIGRATION: Lesson = {
     },
     {
       again: JOIN,
-      look: 'slots',
       text: {
         en: 'Start over with atomic migration. One command tells D to import a range of slots from B.',
         zh: '改用原子迁移重来：一条命令让 D 从 B 导入一段槽。',
@@ -70,7 +67,6 @@ export const ATOMIC_MIGRATION: Lesson = {
     },
     {
       waits: { event: 'migration.started' },
-      look: 'slots',
       text: {
         en: 'B sends D a snapshot of the whole range, and keeps serving these slots meanwhile.',
         zh: 'B 把整段槽的快照发给 D，期间仍由 B 处理这些槽的请求。',
@@ -84,7 +80,7 @@ export const ATOMIC_MIGRATION: Lesson = {
           },
           {
             text: { en: 'a slot stays open', zh: '有槽卡在迁移中' },
-            isTrue: { figure: 'open', atLeast: 1 },
+            isTrue: { metric: 'migratingSlots', atLeast: 1 },
             feedback: {
               en: 'That happens in classic resharding, which moves keys one by one. Here the source keeps every key until the handover.',
               zh: '那是传统迁移的问题，因为它逐个迁移键。原子迁移在交接之前，所有键都留在源节点。',
@@ -96,7 +92,6 @@ export const ATOMIC_MIGRATION: Lesson = {
     },
     {
       waits: { event: 'migration.failed' },
-      look: 'slots',
       text: {
         en: 'The connection to B has closed, so this attempt to import the slots has failed.',
         zh: '与 B 的连接已断开，这次导入失败了。',
@@ -106,7 +101,6 @@ export const ATOMIC_MIGRATION: Lesson = {
       waits: { event: 'migration.started', node: 'B/1' },
       quickly: true,
       reveals: true,
-      look: 'slots',
       text: {
         en: 'B/1 is elected. No slot is open, and D imports the range from B/1 without an operator.',
         zh: 'B/1 当选。没有槽卡在迁移中，D 自动改从 B/1 导入，无需人工介入。',
@@ -114,7 +108,6 @@ export const ATOMIC_MIGRATION: Lesson = {
     },
     {
       waits: { event: 'migration.completed' },
-      look: 'slots',
       text: {
         en: 'After a short write pause, D took over the whole range. No client got an ASK redirect.',
         zh: '短暂暂停写入后，D 一次接管整段槽。没有客户端收到 ASK 重定向。',
@@ -129,8 +122,8 @@ export const ATOMIC_MIGRATION: Lesson = {
     all: [
       { event: 'migration.paused' },
       { event: 'migration.completed' },
-      { figure: 'open', atMost: 0 },
-      { figure: 'asked', atMost: 0 },
+      { metric: 'migratingSlots', atMost: 0 },
+      { metric: 'askRedirects', atMost: 0 },
     ],
   },
   idle: { not: { any: [{ event: 'slot.migrating' }, { event: 'migration.started' }] } },

@@ -1,4 +1,5 @@
 import type { Lesson, LessonAction } from '../../formats/lessons/Lesson.ts';
+import { PAID_ORDER } from '../typedWrite.ts';
 
 const KILL: LessonAction = {
   text: { en: 'Kill A', zh: '终止 A' },
@@ -11,6 +12,8 @@ const WIPE: LessonAction = {
   solves: true,
 };
 
+const STORED = ['10 A> SET stock 7', `11 A> ${PAID_ORDER}`];
+
 export const SAME_FAILURE: Lesson = {
   name: 'same-failure',
   title: {
@@ -22,6 +25,7 @@ export const SAME_FAILURE: Lesson = {
   opensAtS: 12,
   steps: [
     {
+      shows: ['opinions'],
       text: {
         en: 'This cluster runs Redis 8.8. You will repeat each failure on Valkey 9.1.',
         zh: '集群运行 Redis 8.8。每种故障都将在 Valkey 9.1 上重做。',
@@ -29,14 +33,16 @@ export const SAME_FAILURE: Lesson = {
       actions: [KILL],
     },
     {
-      waits: { figure: 'outage', atLeast: 0 },
+      shows: ['clients', 'timeline'],
+      waits: { metric: 'lastFailoverOutageS', atLeast: 0 },
       quickly: true,
       text: {
-        en: 'Writes resumed after {outage}, including an election delay of {delay} on A/1.',
-        zh: '{outage} 后写入恢复，其中 A/1 的选举等待占 {delay}。',
+        en: 'Writes resumed after {lastFailoverOutageS}, including an election delay of {electionDelayS} on A/1.',
+        zh: '{lastFailoverOutageS} 后写入恢复，其中 A/1 的选举等待占 {electionDelayS}。',
       },
     },
     {
+      shows: ['opinions'],
       again: [],
       world: { server: 'valkey-9.1' },
       text: {
@@ -49,10 +55,13 @@ export const SAME_FAILURE: Lesson = {
           zh: 'FAIL 之后，A/1 何时请求投票？',
         },
         options: [
-          { text: { en: 'at once', zh: '立刻' }, isTrue: { figure: 'delay', atMost: 499_999 } },
+          {
+            text: { en: 'at once', zh: '立刻' },
+            isTrue: { metric: 'electionDelayS', atMost: 0.499999 },
+          },
           {
             text: { en: 'after 0.5 s or more', zh: '至少 0.5 秒之后' },
-            isTrue: { figure: 'delay', atLeast: 500_000 },
+            isTrue: { metric: 'electionDelayS', atLeast: 0.5 },
             feedback: {
               en: 'That is how Redis behaves. In Valkey 9.1, a replica that knows that it ranks first does not wait for the others.',
               zh: '那是 Redis 的行为。在 Valkey 9.1 中，确定自己排名第一的副本不必等待其他副本。',
@@ -63,17 +72,19 @@ export const SAME_FAILURE: Lesson = {
       actions: [KILL],
     },
     {
-      waits: { figure: 'outage', atLeast: 0 },
+      shows: ['clients', 'timeline'],
+      waits: { metric: 'lastFailoverOutageS', atLeast: 0 },
       quickly: true,
       reveals: true,
       compare: 'server redis-8.8',
       text: {
-        en: 'Writes resumed after {outage}. In Valkey, the best replica skips the election delay.',
-        zh: '{outage} 后写入恢复。Valkey 中排名最高的副本会跳过选举等待。',
+        en: 'Writes resumed after {lastFailoverOutageS}. In Valkey, the best replica skips the election delay.',
+        zh: '{lastFailoverOutageS} 后写入恢复。Valkey 中排名最高的副本会跳过选举等待。',
       },
     },
     {
-      again: [],
+      shows: ['A', 'A/1', 'keys'],
+      again: STORED,
       world: { server: 'redis-8.8' },
       text: {
         en: 'On Redis again, A will restart with an empty disk, like a pod that lost its volume.',
@@ -82,15 +93,15 @@ export const SAME_FAILURE: Lesson = {
       actions: [WIPE],
     },
     {
-      waits: { figure: 'lost', atLeast: 1 },
+      waits: { metric: 'lostWrites', atLeast: 1 },
       quickly: true,
       text: {
-        en: 'No failover started, and A/1 synced from the empty A. {lost} writes are lost.',
-        zh: '没有故障转移，A/1 同步了空的 A，{lost} 次写入丢失。',
+        en: 'No failover started, and A/1 synced from the empty A. {lostWrites} writes are lost.',
+        zh: '没有故障转移，A/1 同步了空的 A，{lostWrites} 次写入丢失。',
       },
     },
     {
-      again: [],
+      again: STORED,
       world: { server: 'valkey-9.1' },
       text: {
         en: 'Now do the same on Valkey. Without its files, A will have a new node ID.',
@@ -101,7 +112,7 @@ export const SAME_FAILURE: Lesson = {
         options: [
           {
             text: { en: 'it is lost', zh: '丢失' },
-            isTrue: { figure: 'lost', atLeast: 1 },
+            isTrue: { metric: 'lostWrites', atLeast: 1 },
             feedback: {
               en: 'That happened on Redis. Valkey treats a new node ID at A’s address as a failure, without waiting for the node timeout.',
               zh: '那是 Redis 上的结果。Valkey 发现 A 的地址上出现新的节点 ID，就判定故障，不等节点超时。',
@@ -109,14 +120,15 @@ export const SAME_FAILURE: Lesson = {
           },
           {
             text: { en: 'A/1 keeps it', zh: '由 A/1 保住' },
-            isTrue: { figure: 'lost', atMost: 0 },
+            isTrue: { metric: 'lostWrites', atMost: 0 },
           },
         ],
       },
       actions: [WIPE],
     },
     {
-      waits: { figure: 'outage', atLeast: 0 },
+      shows: ['A', 'A/1', 'keys', 'opinions'],
+      waits: { metric: 'lastFailoverOutageS', atLeast: 0 },
       reveals: true,
       compare: 'server redis-8.8',
       text: {
@@ -131,9 +143,9 @@ export const SAME_FAILURE: Lesson = {
   },
   goal: {
     all: [
-      { figure: 'replaced', atLeast: 1 },
-      { figure: 'lost', atMost: 0 },
+      { metric: 'completedFailovers', atLeast: 1 },
+      { metric: 'lostWrites', atMost: 0 },
     ],
   },
-  idle: { figure: 'replaced', atMost: 0 },
+  idle: { metric: 'completedFailovers', atMost: 0 },
 };

@@ -20,6 +20,7 @@ export const LIBRARY: Lesson = {
   opensAtS: 3,
   steps: [
     {
+      shows: ['clients', 'keys'],
       text: {
         en: 'You have 2,000 film records of 3 kB each and one 4 MB server.',
         zh: '两千条影片记录，每条 3 kB，服务器只有 4 MB 内存。',
@@ -67,12 +68,13 @@ export const LIBRARY: Lesson = {
       actions: [machines(2, false), machines(3, true)],
     },
     {
+      shows: ['slots', 'clients', 'keys'],
       waits: { event: 'client.failing' },
       waitsS: 20,
       text: { en: 'OOM again: that is not enough.', zh: '仍然报 OOM，内存还是不够。' },
       orElse: {
-        en: 'That is enough: each server owns {share} slots and stores only the films in them.',
-        zh: '够了：每台服务器负责 {share} 个槽，只保存这些槽里的影片。',
+        en: 'That is enough: each server owns {slotsPerMaster} slots and stores only the films in them.',
+        zh: '够了：每台服务器负责 {slotsPerMaster} 个槽，只保存这些槽里的影片。',
       },
     },
   ],

@@ -14,9 +14,10 @@ export const ONE_KEY: Lesson = {
   opensAtS: 4,
   steps: [
     {
+      shows: ['clients', 'keys'],
       text: {
-        en: 'The trending list is one hot key. Its master handles {rate} commands a second.',
-        zh: '热榜就是一个热点键。它的主节点每秒处理 {rate} 条命令。',
+        en: 'The trending list is one hot key. Its master handles {commandsPerSecond} commands a second.',
+        zh: '热榜就是一个热点键。它的主节点每秒处理 {commandsPerSecond} 条命令。',
       },
       prediction: {
         question: {
@@ -24,10 +25,13 @@ export const ONE_KEY: Lesson = {
           zh: '如果把三个主节点换成六个呢？',
         },
         options: [
-          { text: { en: 'the same', zh: '一样' }, isTrue: { figure: 'rate', atMost: 149_999 } },
+          {
+            text: { en: 'the same', zh: '一样' },
+            isTrue: { metric: 'commandsPerSecond', atMost: 149_999 },
+          },
           {
             text: { en: 'twice as many', zh: '多一倍' },
-            isTrue: { figure: 'rate', atLeast: 150_000 },
+            isTrue: { metric: 'commandsPerSecond', atLeast: 150_000 },
             feedback: {
               en: 'More masters spread different keys. One key is in one slot, so all its commands still go to one master.',
               zh: '增加主节点只能分散不同的键。一个键只在一个槽里，它的命令仍然全部发往同一个主节点。',
@@ -47,8 +51,8 @@ export const ONE_KEY: Lesson = {
       waitsS: 1.2,
       reveals: true,
       text: {
-        en: 'Throughput stays at {rate} a second: one master owns the key, and the others are idle.',
-        zh: '还是每秒 {rate} 条：一个键只属于一个主节点，其他主节点都空闲。',
+        en: 'Throughput stays at {commandsPerSecond} a second: one master owns the key, and the others are idle.',
+        zh: '还是每秒 {commandsPerSecond} 条：一个键只属于一个主节点，其他主节点都空闲。',
       },
     },
     {
@@ -75,16 +79,16 @@ export const ONE_KEY: Lesson = {
       ],
     },
     {
-      waits: { figure: 'rate', atLeast: 200_000 },
+      waits: { metric: 'commandsPerSecond', atLeast: 200_000 },
       // Wait 5 s, so that the clients have refreshed their list of replicas.
       waitsS: 5,
       text: {
-        en: 'Throughput is now {rate} commands a second, with {stale} stale reads.',
-        zh: '现在每秒 {rate} 条，有 {stale} 次读到了旧数据。',
+        en: 'Throughput is now {commandsPerSecond} commands a second, with {staleReads} stale reads.',
+        zh: '现在每秒 {commandsPerSecond} 条，有 {staleReads} 次读到了旧数据。',
       },
       orElse: {
-        en: 'Throughput stays at {rate} a second: one master handles every command.',
-        zh: '还是每秒 {rate} 条：全由一个主节点处理。',
+        en: 'Throughput stays at {commandsPerSecond} a second: one master handles every command.',
+        zh: '还是每秒 {commandsPerSecond} 条：全由一个主节点处理。',
       },
     },
   ],
@@ -92,6 +96,6 @@ export const ONE_KEY: Lesson = {
     en: 'A key belongs to one master, however many masters there are.',
     zh: '主节点再多，一个键也只属于其中一个。',
   },
-  goal: { figure: 'rate', atLeast: 200_000 },
-  idle: { figure: 'rate', atMost: 150_000 },
+  goal: { metric: 'commandsPerSecond', atLeast: 200_000 },
+  idle: { metric: 'commandsPerSecond', atMost: 150_000 },
 };

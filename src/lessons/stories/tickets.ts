@@ -82,7 +82,7 @@ export const TICKETS: Lesson = {
       ],
     },
     {
-      waits: { figure: 'lost', atLeast: 1 },
+      waits: { metric: 'lostWrites', atLeast: 1 },
       look: 'console',
       text: {
         en: 'Two buyers hold one ticket. A now replicates from A/1, which never saw the first sale.',

@@ -24,8 +24,6 @@ export type Claim =
   | { readonly reply: string; readonly like: string }
   /** A metric is within these inclusive bounds. False while the metric is unknown. */
   | { readonly metric: ClaimMetricName; readonly atLeast?: number; readonly atMost?: number }
-  // TRANSITION: the built-in lessons that still have the older names.
-  | { readonly figure: string; readonly atLeast?: number; readonly atMost?: number }
   | { readonly all: readonly Claim[] }
   | { readonly any: readonly Claim[] }
   | { readonly not: Claim };

@@ -5,6 +5,7 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { Lesson } from '../../formats/lessons/Lesson.ts';
+import { shownAt, type Shown } from '../../formats/lessons/stepParts.ts';
 import type { SuspendedLesson } from '../../lessons/LessonPlayer.ts';
 import type { LessonState } from '../../lessons/LessonState.ts';
 import type { WorldInput } from '../../protocol/WorldInput.ts';
@@ -66,6 +67,12 @@ export function challengeOf({ state, coming, isComing }: OpenLesson): Challenge 
 /** Whether a lesson with steps is open. A challenge is played on the ordinary page instead. */
 export function hasLessonLayout(open: OpenLesson): boolean {
   return isLessonOpen(open) && challengeOf(open) === undefined;
+}
+
+/** Returns the parts that the picture shows, or null for all of them, as during an experiment. */
+export function shownParts({ state, own }: OpenLesson): Shown | null {
+  if (state === null || own === 'aside' || state.lesson.challenge !== undefined) return null;
+  return shownAt(state.lesson, state.at);
 }
 
 /**

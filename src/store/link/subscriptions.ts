@@ -45,6 +45,7 @@ export function mergeSubscriptions(
   return {
     ...(streamsOf === undefined ? {} : { streamsOf }),
     ...(writesOf === undefined ? {} : { writesOf }),
+    ...(all.some((one) => one.typed) && { typed: true }),
     beliefs: all.some((one) => one.beliefs),
     slots: all.some((one) => one.slots),
     packets: all.some((one) => one.packets),

@@ -40,7 +40,11 @@ export function Bands({ layout, bands, names, canHeal }: BandsProps) {
       ))}
       {layout.dividers.map(({ label, ...line }, at) => (
         <div key={at}>
-          <div className={styles.divider} style={styleOf(line)} />
+          <div
+            className={styles.divider}
+            style={styleOf(line)}
+            data-upright={line.width === 0 || undefined}
+          />
           {label === null ? null : canHeal ? (
             <button
               type="button"
@@ -71,7 +75,7 @@ function heal(sides: readonly Band[]): void {
   void giveTogether(faults.map(({ id }) => ({ type: 'link.heal', fault: id })));
 }
 
-interface ClientsProps {
+export interface ClientsProps {
   readonly box: Box;
   readonly phrases: readonly Phrase[];
 }

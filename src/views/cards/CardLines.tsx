@@ -1,14 +1,13 @@
-import type { StoredKey } from '../../protocol/NodeData.ts';
 import { lazyComponent } from '../../ui/lazy.tsx';
 import type { Card, CardLine } from './CardsModel.ts';
 import type { CardsSampler } from './CardsSampler.ts';
-import { shortenToFit } from './fitCard.ts';
 import styles from './NodeCard.module.css';
 import type { Phrase } from './Phrase.ts';
 import { useFit } from './useFit.ts';
 import { WriteCells } from './WriteCells.tsx';
 
 const LagPlot = lazyComponent(() => import('./LagPlot.tsx').then((part) => part.LagPlot));
+const KeyRows = lazyComponent(() => import('./KeyRows.tsx').then((part) => part.KeyRows));
 
 const GAP = 0.7;
 const PLOT_WIDTH = { least: 4, most: 10 };
@@ -31,9 +30,7 @@ export function CardLines({ lines, ...common }: CardLinesProps) {
       case 'writes':
         return <WriteCells key={line.row.kind} {...common} row={line.row} alike={line.alike} />;
       case 'keys':
-        return line.keys.map((stored) => (
-          <KeyLine key={stored.key} name={stored.key} value={stored.value} width={width} />
-        ));
+        return <KeyRows key="keys" {...line} width={width} isRunning={card.look !== 'stopped'} />;
       case 'lag': {
         const plotWidth = Math.min(PLOT_WIDTH.most, width - LAG_TEXT_WIDTH - GAP);
         const hasPlot = isInteractive && plotWidth >= PLOT_WIDTH.least;
@@ -72,23 +69,5 @@ function Phrases({
           {texts[at]}{' '}
         </span>
       ),
-  );
-}
-
-interface KeyLineProps extends Pick<StoredKey, 'value'> {
-  readonly name: string;
-  readonly width: number;
-}
-
-function KeyLine({ name, value, width }: KeyLineProps) {
-  const { measure } = useFit();
-  const room = width - 1 - GAP;
-  const keyRoom = Math.max(room / 2, room - measure(value, true));
-  const shownKey = shortenToFit(name, (text) => measure(text) <= keyRoom);
-  const shown = shortenToFit(value, (text) => measure(text, true) <= room - measure(shownKey));
-  return (
-    <p className={styles.key} data-testid="stored-key">
-      <span>{shownKey}</span> <b>{shown}</b>
-    </p>
   );
 }

@@ -1,4 +1,4 @@
-import { useState } from 'react';
+import { useState, type ComponentType } from 'react';
 import type { CardsLayout } from '../../charts/cards/CardsLayout.ts';
 import { useT } from '../../i18n/useT.ts';
 import { offers, useAllows } from '../../store/challenge/rules.ts';
@@ -7,7 +7,7 @@ import { lazyComponent } from '../../ui/lazy.tsx';
 import { NextPacket } from '../stage/NextPacket.tsx';
 import { StageMenu, type MenuTarget } from '../stage/StageMenu.tsx';
 import type { Arranged } from './arrangeCards.ts';
-import { Bands, Clients } from './Bands.tsx';
+import { Bands, Clients, type ClientsProps } from './Bands.tsx';
 import { Bar } from './Bar.tsx';
 import type { CardsModel } from './CardsModel.ts';
 import type { CardsSampler } from './CardsSampler.ts';
@@ -27,10 +27,14 @@ export interface SurfaceProps {
   readonly arranged: Arranged;
   /** Set for the cards beside a drawing, which has the keyboard's list of nodes and the gestures. */
   readonly isAside?: boolean;
+  /** Takes the place of the clients if a lesson step shows the learner's commands. */
+  readonly Console?: ComponentType<ClientsProps> | undefined;
 }
 
 /** The cards at their places, with the bands behind them and the arrows between them. */
-export function CardSurface({ source, sampler, model, arranged, isAside = false }: SurfaceProps) {
+export function CardSurface(props: SurfaceProps) {
+  const { source, sampler, model, arranged, isAside = false, Console = Clients } = props;
+  const ClientsBox = model.staging?.hasConsole ? Console : Clients;
   const t = useT();
   const { layout, hasPlaceBands } = arranged;
   const { isInteractive } = source;
@@ -48,7 +52,7 @@ export function CardSurface({ source, sampler, model, arranged, isAside = false 
       data-moving={motion.isMoving || undefined}
       data-drawing={isDrawing || undefined}
       onContextMenu={isInteractive ? (event) => setTarget(menuTargetOf(event)) : undefined}
-      {...(isMain && handlers)}
+      {...(isMain && !model.staging?.isCloseUp && handlers)}
     >
       <Bands
         layout={layout}
@@ -62,7 +66,7 @@ export function CardSurface({ source, sampler, model, arranged, isAside = false 
           <Bar bar={model.bar} names={model.names} width={layout.bar.width} canAct={isMain} />
         </div>
       )}
-      {layout.clients && <Clients box={layout.clients} phrases={model.clients} />}
+      {layout.clients && <ClientsBox box={layout.clients} phrases={model.clients} />}
       <ul aria-label={t(isMain ? 'cards.list' : 'cards.listPlain')}>
         {model.cards.map((card) => (
           <NodeCard

@@ -1,8 +1,8 @@
 /** Everything that the picture says about one moment of a run, as plain data. */
-import type { StackedCard } from '../../charts/cards/CardsLayout.ts';
+import type { StackedCard, Staging } from '../../charts/cards/CardsLayout.ts';
 import type { SlotSegment } from '../../charts/slots/slotSegments.ts';
 import type { WriteCell, WriteRow } from '../../protocol/LastWrites.ts';
-import type { StoredKey } from '../../protocol/NodeData.ts';
+import type { TypedKey, TypedNode } from '../../protocol/TypedData.ts';
 import type { Phrase, Ranked } from './Phrase.ts';
 
 /** The order in which statements get room on a card. */
@@ -43,7 +43,9 @@ export type CardLine =
   | {
       readonly kind: 'keys';
       readonly rank: number;
-      readonly keys: readonly StoredKey[];
+      readonly keys: readonly TypedKey[];
+      /** The node's data file, if the values in it are shown beside those in memory. */
+      readonly file?: TypedNode['file'];
       /** The number of keys, for a card without room for them. */
       readonly phrase: Phrase;
     };
@@ -115,4 +117,8 @@ export interface CardsModel {
   /** The number of clients and how they fare. Empty if there are none. */
   readonly clients: readonly Phrase[];
   readonly bar: SlotsBar | MasterBar;
+  /** Whether there are too many nodes for cards, so that the model has only those of one shard. */
+  readonly isOneShard: boolean;
+  /** Set if a lesson step has chosen the parts of the picture. */
+  readonly staging: (Staging & { readonly hasBar: boolean }) | null;
 }

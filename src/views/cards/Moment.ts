@@ -2,6 +2,7 @@
 import { isOut } from '../../analysis/headline/headlineNodes.ts';
 import { readFacts, type NodeFacts } from '../../analysis/headline/readFacts.ts';
 import { Reachability } from '../../charts/cards/Reachability.ts';
+import { hasPart, type Part, type Shown } from '../../formats/lessons/stepParts.ts';
 import type { Withheld } from '../../lessons/withheld.ts';
 import { nameAt } from '../../protocol/deployment.ts';
 import {
@@ -28,6 +29,8 @@ export interface RunAtMoment {
   readonly withheld: Withheld;
   /** Whether a challenge hides the cause of the problem. */
   readonly hidesCause: boolean;
+  /** The nodes and parts that a lesson step shows. Without them, the picture is complete. */
+  readonly shown?: Shown | null;
 }
 
 export class Moment {
@@ -54,6 +57,15 @@ export class Moment {
     this.owners = new Set(summary.slots?.ranges.flatMap(({ owner }) => (owner < 0 ? [] : owner)));
     this.sentinels = summary.sentinels.filter(({ node }) => this.isRunning(node));
     this.#data = new Map(summary.nodeData?.map((data) => [data.node, data]));
+  }
+
+  /** Whether a lesson step has chosen what the picture shows. */
+  get isStaged(): boolean {
+    return Boolean(this.run.shown);
+  }
+
+  shows(part: Part): boolean {
+    return hasPart(this.run.shown ?? null, part);
   }
 
   field(node: number, which: number): number {

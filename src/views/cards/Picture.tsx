@@ -9,7 +9,7 @@ import { lazyComponent } from '../../ui/lazy.tsx';
 import { arrangeAll, shapesOf, withoutClients } from './arrangeCards.ts';
 import type { CardsModel } from './CardsModel.ts';
 import { CardsSampler } from './CardsSampler.ts';
-import { CardSurface } from './CardSurface.tsx';
+import { CardSurface, type SurfaceProps } from './CardSurface.tsx';
 import { followShard } from './followShard.ts';
 import styles from './Picture.module.css';
 import { OPEN_RUN, type PictureSource } from './PictureSource.ts';
@@ -22,8 +22,15 @@ const WithDrawing = lazyComponent(() =>
   import('./WithDrawing.tsx').then((part) => part.WithDrawing),
 );
 
+/** The parts that only a lesson needs, which the first screen does not load. */
+interface Staged extends Pick<SurfaceProps, 'Console'> {
+  readonly arrange: typeof arrangeAll;
+  /** Whether the ring drawing takes the place of the cards. */
+  readonly isRing: boolean;
+}
+
 /** The picture of the open run. It fills its parent. */
-export function RunPicture({ isCompact = false }: Pick<PictureProps, 'isCompact'>) {
+export function RunPicture(props: Pick<PictureProps, 'isCompact' | 'staged'>) {
   const generation = useRun((run) => run.generation);
   const isLarge = useRun(({ summary }) => isLargeCluster(summary?.nodes.length ?? 0));
   const isNodeView = useLayout(({ seenBy }) => seenBy >= 0);
@@ -38,7 +45,8 @@ export function RunPicture({ isCompact = false }: Pick<PictureProps, 'isCompact'
       key={generation}
       source={OPEN_RUN}
       drawing={<Topology />}
-      {...{ isNodeView, isCompact }}
+      isNodeView={isNodeView || props.staged?.isRing === true}
+      {...props}
     />
   );
 }
@@ -51,10 +59,12 @@ interface PictureProps {
   readonly isNodeView?: boolean;
   /** Whether to show only the cards, without the slot bar and the clients. */
   readonly isCompact?: boolean;
+  readonly staged?: Staged;
 }
 
 /** Shows the nodes as cards or, if they do not fit, as a drawing beside the cards of one shard. */
-export function Picture({ source, drawing, isNodeView = false, isCompact = false }: PictureProps) {
+export function Picture(props: PictureProps) {
+  const { source, drawing, isNodeView = false, isCompact = false, staged } = props;
   const frame = useRef<HTMLDivElement>(null);
   const room = useRoom(frame);
   const sampler = useMemo(() => new CardsSampler(source), [source]);
@@ -63,7 +73,8 @@ export function Picture({ source, drawing, isNodeView = false, isCompact = false
     () => (isCompact && whole ? withoutClients(whole) : whole),
     [isCompact, whole],
   );
-  const arranged = useAllCards(isNodeView ? null : model, room, source, isCompact);
+  const arranged = useAllCards(isNodeView ? null : model, room, props);
+  const isDrawingOnly = isNodeView || Boolean(model?.staging);
   const isReady = model !== null && room !== null;
   const form = arranged ? 'cards' : isLargeCluster(model?.names.length ?? 0) ? 'large' : 'ring';
   return (
@@ -75,9 +86,11 @@ export function Picture({ source, drawing, isNodeView = false, isCompact = false
       data-compact={isCompact || undefined}
       aria-busy={!isReady}
     >
-      {isReady && arranged && <CardSurface {...{ source, sampler, model, arranged }} />}
-      {isReady && !arranged && isNodeView && drawing}
-      {isReady && !arranged && !isNodeView && (
+      {isReady && arranged && (
+        <CardSurface {...{ source, sampler, model, arranged }} Console={staged?.Console} />
+      )}
+      {isReady && !arranged && isDrawingOnly && drawing}
+      {isReady && !arranged && !isDrawingOnly && (
         <WithDrawing {...{ source, sampler, model, room, drawing }} />
       )}
     </div>
@@ -87,16 +100,12 @@ export function Picture({ source, drawing, isNodeView = false, isCompact = false
 function useAllCards(
   model: CardsModel | null,
   room: Room | null,
-  source: PictureSource,
-  isCompact: boolean,
+  { source, isCompact = false, staged }: PictureProps,
 ) {
   const fit = useFit();
   const canExpand = source.isInteractive && !isCompact && room !== null && isPhoneRoom(room);
   const expanded = useSelection(({ group }) => (canExpand && group.length === 1 ? group[0] : -1));
-  const isWhole = model !== null && model.cards.length === model.names.length;
-  return useArranged(
-    isWhole ? shapesOf(model, fit, expanded ?? -1, !isCompact) : null,
-    room,
-    arrangeAll,
-  );
+  const isWhole = model !== null && !model.isOneShard;
+  const shapes = isWhole ? shapesOf(model, fit, expanded ?? -1, !isCompact) : null;
+  return useArranged(shapes, room, staged?.arrange ?? arrangeAll);
 }

@@ -3,7 +3,7 @@ import { PreviousOwners } from '../../charts/slots/PreviousOwners.ts';
 import type { SlowSegmentName } from '../../lessons/slowSegments.ts';
 import { withheldAt } from '../../lessons/withheld.ts';
 import { hidesCause } from '../../store/challenge/rules.ts';
-import { lessonStore } from '../../store/lesson/lesson.ts';
+import { lessonStore, shownParts } from '../../store/lesson/lesson.ts';
 import type { FrameBuffer } from '../../store/link/FrameBuffer.ts';
 import { frames } from '../../store/link/link.ts';
 import { runStore } from '../../store/run.ts';
@@ -50,6 +50,7 @@ export const OPEN_RUN: PictureSource = {
       previousOwners: previous.owners,
       withheld: lesson.state === null ? 'nothing' : withheldAt(lesson.state),
       hidesCause: hidesCause(lesson),
+      shown: shownParts(lesson),
     };
   },
   playback: () => {

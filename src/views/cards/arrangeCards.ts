@@ -1,5 +1,5 @@
 /** Turns the model into shapes, and chooses the one that fits the room. */
-import type { CardsLayout, CardsShape } from '../../charts/cards/CardsLayout.ts';
+import type { CardsLayout, CardsShape, Staging } from '../../charts/cards/CardsLayout.ts';
 import {
   isPhoneRoom,
   layoutCards,
@@ -19,6 +19,7 @@ export interface Shapes {
   readonly plain: CardsShape;
   /** The shape with a band for each site or machine, if there are any. */
   readonly places: CardsShape | null;
+  readonly staging: Staging | null;
 }
 
 export interface Arranged {
@@ -38,7 +39,7 @@ export function shapesOf(model: CardsModel, fit: Fit, expanded: number, hasBar =
     dividerWidth,
     hasSentinels: model.hasSentinels,
     focus: model.focus,
-    hasBar,
+    hasBar: model.staging?.hasBar ?? hasBar,
     hasClients: model.clients.length > 0,
     expanded,
   });
@@ -46,6 +47,7 @@ export function shapesOf(model: CardsModel, fit: Fit, expanded: number, hasBar =
   return {
     plain: shapeOf(model.bands, Math.ceil(label) + 3),
     places: model.places.length > 0 ? shapeOf(model.places, 0) : null,
+    staging: model.staging,
   };
 }
 

@@ -131,7 +131,7 @@ function drawPacket(
   const { x, y, angle } = pointAlong(route, progress);
   c.save();
   // In slow motion, the messages of the current phase stand out.
-  c.globalAlpha = slowSegment === null || says !== '' ? 1 : 0.35;
+  c.globalAlpha = slowSegment === null || slowSegment === 'pass' || says !== '' ? 1 : 0.35;
   [c.strokeStyle, c.lineWidth] = [colour, fontPx * (says === '' ? 0.07 : 0.14)];
   if (isNews) {
     c.setLineDash([lengthOf(route) * progress * fontPx, 1e6]);

@@ -81,9 +81,10 @@ function chooseLines(lines: readonly CardLine[], count: number): readonly CardLi
   let left = count;
   for (const line of lines.toSorted(byRank)) {
     if (left === 0) break;
-    const isCounted = line.kind === 'keys' && line.keys.length > left;
+    const needed = line.kind === 'keys' ? line.keys.length + Number(line.file !== undefined) : 1;
+    const isCounted = line.kind === 'keys' && needed > left;
     chosen.set(line, isCounted ? { kind: 'text', rank: line.rank, phrase: line.phrase } : line);
-    left -= line.kind === 'keys' && !isCounted ? line.keys.length : 1;
+    left -= isCounted ? 1 : needed;
   }
   return lines.flatMap((line) => chosen.get(line) ?? []);
 }

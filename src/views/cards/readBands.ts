@@ -8,6 +8,7 @@ import type { Band, CardsModel } from './CardsModel.ts';
 import type { Moment } from './Moment.ts';
 import { say, type Phrase } from './Phrase.ts';
 import { showsKeys } from './readData.ts';
+import { stagedLines } from './readStaging.ts';
 
 type Bands = Pick<CardsModel, 'bands' | 'places' | 'placeNames' | 'hasSentinels' | 'focus'>;
 
@@ -82,6 +83,7 @@ function stackOf(moment: Moment, members: Side): readonly StackedCard[] {
 
 function linesOf(moment: Moment, node: number): number {
   if (moment.factsOf(node).isSentinel) return SENTINEL_LINES;
+  if (moment.isStaged) return stagedLines(moment);
   return showsKeys(moment, node) ? FEW_KEYS_MAX + 1 : SERVER_LINES;
 }
 

@@ -12,18 +12,20 @@ import { readBar } from './readBar.ts';
 import { readLinks } from './readLinks.ts';
 import { readSentinel } from './readSentinel.ts';
 import { readServer } from './readServer.ts';
-import { readVotes } from './readVotes.ts';
+import { consoleLink, readStaging, stagedNodes } from './readStaging.ts';
+import { readVotes, type Votes } from './readVotes.ts';
 
 /** If the run has too many nodes for cards, only the shard whose last writes are reported gets them. */
 export function readCards(run: RunAtMoment): CardsModel {
   const moment = new Moment(run);
   const { summary, network } = moment;
-  const isWhole = summary.nodes.length <= CARD_NODES_MAX;
-  const nodes = isWhole ? summary.nodes.map(({ index }) => index) : followedNodes(moment);
+  const wanted = stagedNodes(moment);
+  const isOneShard = wanted.length > CARD_NODES_MAX;
+  const nodes = isOneShard ? followedNodes(moment) : wanted;
   const bands = readBands(moment, nodes);
   const inBands = network.partitionsBetween(bands.bands.map((band) => band.nodes));
   const faults = summary.faults.filter((fault) => !inBands.includes(fault));
-  const votes = readVotes(moment);
+  const votes: Votes = moment.shows('opinions') ? readVotes(moment) : new Map();
   const cardOf = (node: number): Card => {
     const own = (moment.factsOf(node).isSentinel ? readSentinel : readServer)(moment, node);
     const candidate = votes.get(node);
@@ -34,18 +36,21 @@ export function readCards(run: RunAtMoment): CardsModel {
     const badges = [...commonBadges(moment, node, faults), ...ranked(Rank.election, vote)];
     return { ...own, node, name: moment.nameOf(node), badges: [...badges, ...own.badges] };
   };
-  const clients = isWhole ? describeClients(moment) : [];
+  const clients = !isOneShard && moment.shows('clients') ? describeClients(moment) : [];
+  const hasConsole = moment.shows('console');
   const isShown = (end: number): boolean =>
-    end === CLIENT_END ? clients.length > 0 : nodes.includes(end);
+    end === CLIENT_END ? clients.length > 0 && !hasConsole : nodes.includes(end);
   return {
     ...bands,
     names: summary.nodes.map(({ name }) => name),
     cards: nodes.map(cardOf),
-    links: readLinks(moment, nodes, votes, faults).filter(
-      ({ from, to }) => isShown(from) && isShown(to),
-    ),
+    links: readLinks(moment, nodes, votes, faults)
+      .filter(({ from, to }) => isShown(from) && isShown(to))
+      .concat(hasConsole ? consoleLink(moment, nodes) : []),
     clients,
     bar: readBar(moment),
+    isOneShard,
+    staging: readStaging(moment, nodes),
   };
 }
 

@@ -4,6 +4,7 @@ import type { WriteRow } from '../../protocol/LastWrites.ts';
 import { Rank, type CardLine } from './CardsModel.ts';
 import type { Moment } from './Moment.ts';
 import { say, sayCount, type Phrase } from './Phrase.ts';
+import { typedKeysLine } from './readStaging.ts';
 
 /**
  * Whether a node's shard has so few keys that its cards show them. A workload that writes would soon
@@ -23,6 +24,7 @@ export function showsKeys(moment: Moment, node: number): boolean {
 }
 
 export function dataLines(moment: Moment, node: number): readonly CardLine[] {
+  if (moment.isStaged) return stagedDataLines(moment, node);
   const isHidden = moment.run.withheld === 'charts';
   const { keys = null, files = null } = moment.dataOf(node) ?? {};
   const count = sayCount('cards.keys', 'strong', moment.field(node, NodeField.keys));
@@ -40,6 +42,27 @@ export function dataLines(moment: Moment, node: number): readonly CardLine[] {
     ...(files !== null && hasStarted
       ? [textLine(Rank.detail, say(`cards.files_${files}`, 'quiet'))]
       : []),
+  ];
+}
+
+/** A lesson step shows the typed keys, and counts the keys only if the node has others. */
+function stagedDataLines(moment: Moment, node: number): readonly CardLine[] {
+  const typed = typedKeysLine(moment, node);
+  const lines = typed === null ? [] : [typed];
+  if (moment.run.withheld === 'charts') return lines;
+  const { files = null } = moment.dataOf(node) ?? {};
+  const count = moment.field(node, NodeField.keys);
+  const listed = typed?.keys.filter(({ value }) => value !== null).length ?? 0;
+  const [hasKeys, hasWrites] = [moment.shows('keys'), moment.shows('writes')];
+  const isCounted = hasKeys && files === null && (count > listed || count === 0);
+  const hasFiles = hasKeys && files !== null && !moment.shows('disk');
+  return [
+    ...lines,
+    ...(hasWrites ? writeLines(moment, node, false) : []),
+    ...(isCounted ? [textLine(Rank.detail, sayCount('cards.keys', 'quiet', count))] : []),
+    // The values on the disk already show what is at risk.
+    ...(hasKeys || hasWrites ? unsafeLines(moment, node, !moment.shows('disk')) : []),
+    ...(hasFiles ? [textLine(Rank.detail, say(`cards.files_${files}`, 'quiet'))] : []),
   ];
 }
 
@@ -71,10 +94,12 @@ function writeLines({ summary }: Moment, node: number, listsKeys: boolean): read
   }));
 }
 
-function unsafeLines(moment: Moment, node: number): readonly CardLine[] {
+function unsafeLines(moment: Moment, node: number, countsRisks = true): readonly CardLine[] {
   const { lost = 0, atRisk = 0 } = moment.dataOf(node) ?? {};
   return [
-    ...(atRisk > 0 ? [textLine(Rank.loss, sayCount('cards.atRisk', 'lost', atRisk))] : []),
+    ...(atRisk > 0 && countsRisks
+      ? [textLine(Rank.loss, sayCount('cards.atRisk', 'lost', atRisk))]
+      : []),
     ...(lost > 0 ? [textLine(Rank.loss, sayCount('cards.lost', 'lost', lost))] : []),
   ];
 }

@@ -30,7 +30,7 @@ export function readLinks(
     ...faultLinks(moment, nodes, faults).filter((link) => !isDrawn(link)),
     ...clientLinks(moment, nodes),
     ...replication,
-    ...(votes.size > 0 ? [] : reportLinks(moment, nodes)),
+    ...(votes.size > 0 || !moment.shows('opinions') ? [] : reportLinks(moment, nodes)),
     ...migrationLinks(moment),
     ...[...votes].map(([from, to]): Link => ({ from, to, kind: 'vote', state: 'up', ...label })),
   ];

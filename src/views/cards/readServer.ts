@@ -18,19 +18,20 @@ export function readServer(moment: Moment, node: number): Omit<Card, 'node' | 'n
   const isRunning = moment.isRunning(node);
   const role = roleOf(moment, node);
   const hasProcess = isRunning || moment.factsOf(node).state === ProcessState.paused;
+  const hasOpinions = isRunning && moment.shows('opinions');
   const isServing = isRunning && isMaster && !isRemoved;
   return {
     shard: moment.shardOf(node),
     look: !isRunning ? 'stopped' : isServing ? 'master' : 'replica',
     role: { ...role, rank: isMaster ? Rank.masterRole : Rank.role },
-    badges: isRunning ? electionBadges(moment, node, role) : [],
+    badges: hasOpinions ? electionBadges(moment, node, role) : [],
     lines: [
       ...dataLines(moment, node),
-      ...(hasProcess && !isMaster ? replicaLines(moment, node) : []),
+      ...(hasProcess && !isMaster && moment.shows('lag') ? replicaLines(moment, node) : []),
       ...(isServing ? serviceLines(moment, node) : []),
       ...warningLines(moment, node),
-      ...(isRunning ? eligibilityLines(moment, node) : []),
-      ...(isRunning && moment.isCluster && !isRemoved ? [clusterOpinion(moment, node)] : []),
+      ...(hasOpinions ? eligibilityLines(moment, node) : []),
+      ...(hasOpinions && moment.isCluster && !isRemoved ? [clusterOpinion(moment, node)] : []),
     ],
   };
 }
@@ -111,7 +112,9 @@ function serviceLines(moment: Moment, node: number): readonly CardLine[] {
     ...(claimed.length > 0 ? [textLine(Rank.detail, claim)] : []),
     // While redis-cli is moving slots, the arrow between the masters shows the open slot.
     ...(isMoving ? [] : open.slice(0, 1).map((phrase) => textLine(Rank.warning, phrase))),
-    ...(hasKeys && !moment.isReplaced(node) ? masterLines(moment, node) : []),
+    ...(hasKeys && !moment.isReplaced(node) && moment.shows('lag')
+      ? masterLines(moment, node)
+      : []),
   ];
 }
 

@@ -11,7 +11,7 @@ export function warningLines(moment: Moment, node: number): readonly CardLine[] 
   const { hidesCause, withheld } = moment.run;
   if (withheld !== 'nothing') return [];
   const data = hidesCause ? null : (versionWarning(moment, node) ?? hazardWarning(moment, node));
-  const failover = failoverWarning(moment, node);
+  const failover = moment.isStaged ? null : failoverWarning(moment, node);
   return [
     ...(data === null ? [] : [textLine(Rank.trouble, data)]),
     ...(failover === null ? [] : [textLine(Rank.warning, failover)]),

@@ -4,12 +4,14 @@ import { reviewPredictions } from '../../lessons/secondRound.ts';
 import { useLesson } from '../../store/lesson/lesson.ts';
 import { HandInButton } from '../handIn/HandInButton.tsx';
 import { useLocalized } from '../labels/useLocalized.ts';
-import styles from './SideCard.module.css';
+import styles from './EndCard.module.css';
+import { Tally } from './Tally.tsx';
+import { claimsOf } from './tallyVerdicts.ts';
 import { Verdict } from './Verdict.tsx';
 
 /**
- * The card at the end of a lesson. It shows the learner's predictions next to the actual results,
- * and the lesson's main conclusion.
+ * The strip below the picture at the end of a lesson. It states the lesson's conclusion, and opens to
+ * show the learner's predictions next to the actual results.
  */
 export function EndCard() {
   const t = useT();
@@ -20,33 +22,44 @@ export function EndCard() {
   if (state === null || !isAtEnd(state) || hasFailed(state)) return null;
   const { knows } = state.lesson;
   const answers = reviewPredictions(state);
+  const correctCount = answers.filter(({ predicted, correct }) => predicted === correct).length;
   return (
-    // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it may scroll
-    <aside className={styles.card} aria-label={t('lesson.nowYouKnow')} tabIndex={0}>
-      {answers.length > 0 && <h2>{t('lesson.beforeYouSaid')}</h2>}
-      {answers.map(({ place, about, predicted, correct }) => (
-        <p key={place} className={styles.answer}>
-          {localize(about)} <Verdict isCorrect={predicted === correct} />{' '}
-          {predicted === correct ? (
-            <b>{localize(predicted.text)}</b>
-          ) : (
-            <>
-              <s>{localize(predicted.text)}</s>{' '}
-              <b>{t('lesson.itWas', { result: localize(correct.text) })}</b>
-              {predicted.feedback && (
-                <span className={styles.feedback} data-feedback>
-                  {localize(predicted.feedback)}
-                </span>
-              )}
-            </>
-          )}
-        </p>
-      ))}
+    <aside className={styles.card} aria-label={t('lesson.nowYouKnow')}>
       {knows !== undefined && (
-        <>
-          <h2>{t('lesson.nowYouKnow')}</h2>
-          <p className={styles.knows}>{localize(knows)}</p>
-        </>
+        <p className={styles.knows}>
+          <b>{t('lesson.learned')}</b> {localize(knows)}
+        </p>
+      )}
+      {(answers.length > 0 || claimsOf(state.lesson).length > 0) && (
+        <details className={styles.recap}>
+          <summary>
+            {answers.length === 0
+              ? t('lesson.tally')
+              : t('lesson.recap', { correct: correctCount, all: answers.length })}
+          </summary>
+          {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it may scroll */}
+          <div className={styles.answers} tabIndex={0}>
+            {answers.map(({ place, about, predicted, correct }) => (
+              <p key={place} className={styles.answer}>
+                {localize(about)} <Verdict isCorrect={predicted === correct} />{' '}
+                {predicted === correct ? (
+                  <b>{localize(predicted.text)}</b>
+                ) : (
+                  <>
+                    <s>{localize(predicted.text)}</s>{' '}
+                    <b>{t('lesson.itWas', { result: localize(correct.text) })}</b>
+                    {predicted.feedback && (
+                      <span className={styles.feedback} data-feedback>
+                        {localize(predicted.feedback)}
+                      </span>
+                    )}
+                  </>
+                )}
+              </p>
+            ))}
+            <Tally />
+          </div>
+        </details>
       )}
       <div className={styles.handIn}>
         <HandInButton lesson={state.lesson} />

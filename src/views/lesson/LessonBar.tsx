@@ -2,7 +2,13 @@ import { ChevronLeft, CircleHelp, LayoutGrid, Presentation, X } from 'lucide-rea
 import { useEffect, type ReactNode } from 'react';
 import { useT, type T } from '../../i18n/useT.ts';
 import { coursePositionOf } from '../../lessons/courses.ts';
-import { correctOptionOf, type LessonState } from '../../lessons/LessonState.ts';
+import {
+  correctOptionOf,
+  isAsked,
+  isAtEnd,
+  needsPrediction,
+  type LessonState,
+} from '../../lessons/LessonState.ts';
 import { formatStep } from '../../lessons/formatStep.ts';
 import type { LocalizedText } from '../../protocol/LocalizedText.ts';
 import {
@@ -14,6 +20,7 @@ import {
 } from '../../store/layout.ts';
 import { useLesson } from '../../store/lesson/lesson.ts';
 import { goBack, goToStep, leaveLesson } from '../../store/lesson/playLesson.ts';
+import { useIsWorking } from '../../store/lesson/working.ts';
 import { IconButton } from '../../ui/IconButton.tsx';
 import { Phrases } from '../../ui/Phrases.tsx';
 import { Asked } from './Asked.tsx';
@@ -21,6 +28,8 @@ import { InvitationNotice } from './Invitation.tsx';
 import styles from './LessonBar.module.css';
 import { listenForClicker } from './listenForClicker.ts';
 import { MainButton } from './MainButton.tsx';
+import { Ruler } from './Ruler.tsx';
+import { splitLead } from './splitLead.ts';
 import { Feedback } from './PredictionResult.tsx';
 import { formatMetric, useLanguage, useLocalized } from '../labels/useLocalized.ts';
 import { commonServer } from '../../store/nodeServers.ts';
@@ -28,8 +37,8 @@ import { useRun } from '../../store/run.ts';
 import { DEFAULT_SERVER, SERVER_LABELS } from '../../protocol/servers/serverNames.ts';
 
 /**
- * The lesson bar. It shows the step's text, what the learner is asked to do, and one button that
- * always continues.
+ * The parts of a lesson around its picture. The step's text is above it. Below it are what the
+ * learner is asked to do, and one button that always continues.
  *
  * @param headline the page's status headline, shown instead of the lesson's text when the learner
  *   departs from the lesson
@@ -38,26 +47,37 @@ export function LessonBar({ headline }: { readonly headline: ReactNode }) {
   const t = useT();
   const state = useLesson((lesson) => lesson.state);
   const isAside = useLesson((lesson) => lesson.own === 'aside');
+  const isBusy = useIsWorking();
   useEffect(() => listenForClicker(), []);
   if (state === null) return <Coming />;
   return (
     <>
       <InvitationNotice />
-      <section className={styles.bar} aria-label={t('lesson.label')}>
-        <Head state={state} />
-        {isAside ? (
-          <div className={styles.headline}>{headline}</div>
-        ) : (
-          <>
-            <Sentence state={state} />
-            <Asked state={state} />
-            <Feedback state={state} />
-          </>
-        )}
-        <MainButton state={state} />
+      <section
+        className={styles.bar}
+        aria-label={t('lesson.label')}
+        data-step={state.at}
+        data-state={activityOf(state, isBusy)}
+      >
+        <div className={styles.top}>
+          <Head state={state} />
+          {isAside ? <div className={styles.headline}>{headline}</div> : <Sentence state={state} />}
+        </div>
+        <div className={styles.bottom}>
+          {!isAside && <Asked state={state} />}
+          {!isAside && <Feedback state={state} />}
+          <MainButton state={state} />
+        </div>
       </section>
     </>
   );
+}
+
+function activityOf(state: LessonState, isBusy: boolean): string {
+  if (state.phase === 'moving') return 'moving';
+  if (isBusy) return 'working';
+  if (needsPrediction(state)) return 'question';
+  return isAtEnd(state) && !isAsked(state) ? 'end' : 'waiting';
 }
 
 /**
@@ -71,14 +91,14 @@ function Coming() {
   return (
     <section className={styles.bar} aria-busy aria-label={t('lesson.label')}>
       {coming !== null && (
-        <>
+        <div className={styles.top}>
           <header className={styles.head}>
             <h1 className={styles.title}>{localize(coming.lesson.title)}</h1>
           </header>
           <p className={styles.sentence}>
             {t('lesson.coming', { at: coming.at + 1, of: coming.lesson.steps.length })}
           </p>
-        </>
+        </div>
       )}
     </section>
   );
@@ -107,7 +127,7 @@ function Head({ state }: { readonly state: LessonState }) {
         <span className={styles.server}>{SERVER_LABELS[server]}</span>
       )}
       <Steps state={state} />
-      <span className={styles.space} />
+      <Ruler />
       {at > 0 && (
         <IconButton
           label={t('lesson.back')}
@@ -183,9 +203,13 @@ function Sentence({ state }: { readonly state: LessonState }) {
   const language = useLanguage();
   const isOwnWay = useLesson((lesson) => lesson.own === 'try');
   const text = isOwnWay ? t('lesson.ownWay') : (noteOf(state, t) ?? stepText(state, language));
+  const [lead, rest] = splitLead(text);
   return (
-    <p className={styles.sentence} aria-live="polite">
-      <Phrases text={text} language={language} />
+    <p className={styles.sentence} aria-live="polite" data-testid="step-text">
+      <b>
+        <Phrases text={lead} language={language} />
+      </b>
+      <Phrases text={rest} language={language} />
     </p>
   );
 }

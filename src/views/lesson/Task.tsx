@@ -11,6 +11,7 @@ import { layoutStore } from '../../store/layout.ts';
 import { goBack, goOn } from '../../store/lesson/playLesson.ts';
 import { useLocalized } from '../labels/useLocalized.ts';
 import { commandAfterType } from './commandAfterType.ts';
+import { whyNotDone } from './whyNotDone.ts';
 import styles from './LessonBar.module.css';
 
 /**
@@ -24,8 +25,8 @@ function onClickerKey(event: KeyboardEvent<HTMLElement>): void {
 }
 
 /**
- * Shows a lesson task: its goal, an input field for a command, and the node's reply if the command
- * did not reach the goal.
+ * Shows a lesson task: its goal, an input field for a command, and what went wrong if the command did
+ * not reach the goal.
  */
 export function Task({
   state,
@@ -37,7 +38,7 @@ export function Task({
   const t = useT();
   const localize = useLocalized();
   const [line, setLine] = useState('');
-  const [hasTried, setTried] = useState(false);
+  const [tried, setTried] = useState<string | null>(null);
   const [intended, setIntended] = useState<string | null>(null);
   const answer = useConsole(({ entries }) => entries.at(-1));
   const solution = state.lesson.steps[state.at]?.actions?.[0]?.commands?.[0] ?? '';
@@ -45,6 +46,7 @@ export function Task({
   const directory = new NodeDirectory(state.facts.setup, state.facts.summary.nodes);
   const [node = -1] = directory.has(target) ? directory.group(target) : [];
   const name = directory.nodes[node]?.name ?? target;
+  const isAnswered = answer !== undefined && answer.kind !== 'prompt' && state.phase === 'told';
   return (
     <form
       className={styles.asked}
@@ -52,12 +54,11 @@ export function Task({
         event.preventDefault();
         const command = commandAfterType(line, example);
         setIntended(command);
-        setTried(command === null);
+        setTried(command === null && line.trim() !== '' ? line : null);
         setLine('');
         if (command === null) void typeAt(node, line);
       }}
     >
-      <Reached state={state} />
       <span className={styles.goal}>
         <Square size={16} aria-hidden />
         {t('lesson.goal', { goal: localize(goal) })}
@@ -80,7 +81,9 @@ export function Task({
       </label>
       <output className={styles.answer}>
         {intended !== null && t('lesson.typeHint', { command: intended })}
-        {hasTried && answer?.kind !== 'prompt' && answer?.text}
+        {tried !== null &&
+          isAnswered &&
+          whyNotDone(t, { tried, reply: answer.text, example, name })}
       </output>
     </form>
   );

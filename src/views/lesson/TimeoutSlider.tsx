@@ -12,7 +12,7 @@ import { canOpenStart } from '../../store/layout.ts';
 import { useLesson } from '../../store/lesson/lesson.ts';
 import { openQuestion } from '../../store/runs/manyRuns.ts';
 import { Button } from '../../ui/Button.tsx';
-import styles from './SideCard.module.css';
+import styles from './TimeoutSlider.module.css';
 import { useTimeoutCosts } from './useTimeoutCosts.ts';
 
 /**

@@ -29,6 +29,8 @@ export interface Line extends Placement {
   readonly isArrowLabel: boolean;
   /** The nearest test ID or landmark, for the failure message. */
   readonly part: string;
+  /** The test IDs of all ancestors. */
+  readonly testIds: readonly string[];
 }
 
 export interface Arrow extends Placement {
@@ -47,6 +49,7 @@ export interface MeasuredPage {
   /** The name of a card is its node's index. */
   readonly cards: readonly Part[];
   readonly timeline: Part | null;
+  readonly picture: Box | null;
   /** The picture's `data-form`, or null if the page has no picture. */
   readonly form: string | null;
 }

@@ -20,12 +20,18 @@ export const DESKTOP: Screen = {
   size: { width: 1440, height: 900 },
   kind: 'desktop',
 };
+export const PHONE: Screen = { name: '390x844', size: { width: 390, height: 844 }, kind: 'phone' };
+export const PRESENTING: Screen = {
+  name: '1280x720-presenting',
+  size: { width: 1280, height: 720 },
+  kind: 'presenting',
+};
 /** In this order, one resize or one key leads from each screen to the next. */
 export const SCREENS: readonly Screen[] = [
-  { name: '390x844', size: { width: 390, height: 844 }, kind: 'phone' },
+  PHONE,
   DESKTOP,
   { name: '1280x720', size: { width: 1280, height: 720 }, kind: 'desktop' },
-  { name: '1280x720-presenting', size: { width: 1280, height: 720 }, kind: 'presenting' },
+  PRESENTING,
 ];
 
 export const TYPE_MIN_PX: Readonly<Record<Screen['kind'], number>> = {
@@ -38,18 +44,22 @@ const ALWAYS_CARDS = { nodes: 9, shards: 3 };
 
 export function layoutFaultsIn(
   page: MeasuredPage,
-  { kind }: Screen,
+  screen: Screen,
   deployment: Deployment,
 ): readonly string[] {
+  const { kind } = screen;
   return [
     ...formFaultsIn(page, deployment),
-    ...cardFaultsIn(page, deployment, kind === 'phone' ? 'reachable' : 'visible'),
+    ...cardFaultsIn(page.cards, deployment.nodes, kind === 'phone' ? 'reachable' : 'visible'),
     ...(kind === 'phone' || isInside(page.timeline, 'visible')
       ? []
       : ['the timeline is out of view']),
-    ...textFaultsIn(page),
-    ...smallTextIn(page, TYPE_MIN_PX[kind]),
+    ...legibilityFaultsIn(page, screen),
   ];
+}
+
+export function legibilityFaultsIn(page: MeasuredPage, { kind }: Screen): readonly string[] {
+  return [...textFaultsIn(page), ...smallTextIn(page, TYPE_MIN_PX[kind])];
 }
 
 function formFaultsIn({ form, cards }: MeasuredPage, { nodes, shards }: Deployment): string[] {
@@ -64,9 +74,9 @@ function formFaultsIn({ form, cards }: MeasuredPage, { nodes, shards }: Deployme
   });
 }
 
-function cardFaultsIn(
-  { cards }: MeasuredPage,
-  { nodes }: Deployment,
+export function cardFaultsIn(
+  cards: readonly Part[],
+  nodes: Deployment['nodes'],
   area: 'visible' | 'reachable',
 ): readonly string[] {
   const nameOf = ({ name }: Part): string => `the card of ${nodes[Number(name)] ?? name}`;

@@ -13,6 +13,11 @@ import type { Arrow, Line, MeasuredPage, Part } from './MeasuredPage.ts';
 
 const ARROW_STEP_PX = 2;
 
+const testIdsOf = (element: Element | null): string[] => {
+  const marked = element?.closest<HTMLElement>('[data-testid]');
+  return marked ? [marked.dataset['testid'] ?? '', ...testIdsOf(marked.parentElement)] : [];
+};
+
 const linesOf = (node: Node): Line[] => {
   const [parent, whole] = [node.parentElement, node.textContent ?? ''];
   const text = whole.trim();
@@ -28,6 +33,7 @@ const linesOf = (node: Node): Line[] => {
     card: card && boxOf(card),
     isArrowLabel: parent.closest('[data-arrow-label]') !== null,
     part: part?.getAttribute('data-testid') ?? part?.localName ?? 'page',
+    testIds: testIdsOf(parent),
   };
   const range = document.createRange();
   range.setStart(node, whole.indexOf(text));
@@ -76,6 +82,7 @@ export function readPage(): MeasuredPage {
     arrows: shown<SVGPathElement>('path[data-arrow]').map(arrowOf),
     cards: shown<HTMLElement>('[data-testid="node-card"]').map(partOf),
     timeline: shown<HTMLElement>('[data-testid="failover-timeline"]').map(partOf)[0] ?? null,
+    picture: shown<HTMLElement>('[data-testid="picture"]').map(boxOf)[0] ?? null,
     form: shown<HTMLElement>('[data-testid="picture"]')[0]?.dataset['form'] ?? null,
   };
 }

@@ -16,7 +16,8 @@ type Kind =
   | 'refuses'
   | 'served'
   | 'suspected'
-  | 'lost';
+  | 'lost'
+  | 'ownLost';
 
 interface Statement {
   readonly is: Kind;
@@ -62,6 +63,7 @@ const FORMS: readonly Form[] = [
   }),
   form('cutOff', `${EACH} is partitioned`, `${EACH}${SPACE}又?被隔离`),
   form('healed', 'The partition has healed', '网络已恢复'),
+  form('ownLost', 'Your write is lost', '你的写入丢失了'),
   form('served', 'Writes resumed|all data is available|can write again', '写入恢复|全部数据可用'),
   form('refuses', `${EACH} (?:still )?rejects`, `${EACH}${SPACE}(?:仍然)?拒绝(?!了)`),
   form('suspected', `agrees? that ${EACH} has failed`, `认定${SPACE}${EACH}${SPACE}故障`),
@@ -149,6 +151,8 @@ export function refute({ is, who, count }: Statement, { frame, run }: Wall): str
         ? null
         : `${replica} does not replicate from ${master}`;
     }
+    case 'ownLost':
+      return ledger.lost === 1 ? null : `${ledger.lost} writes are lost, not one`;
     case 'lost':
       return count === ledger.lost ? null : `${ledger.lost} writes are lost, not ${count}`;
   }

@@ -84,7 +84,8 @@ function kindOf({ servers }: World, node: number): History['kind'] {
   return !server ? 'down' : server.isReplica ? 'replica' : 'master';
 }
 
-function positionOf({ servers, ledger }: World, node: number): number {
+/** The position of a node's data in the write log, or the position that it had when it exited. */
+export function positionOf({ servers, ledger }: World, node: number): number {
   return servers[node]?.provenance.position ?? ledger.terms.exitPositions[node] ?? 0;
 }
 

@@ -1,0 +1,83 @@
+/** Finds the keys that typed commands name, in the memory and in the files of each node. */
+import { holdsData } from '../../../protocol/deployment.ts';
+import { TYPED_KEYS_MAX, type TypedKey, type TypedNode } from '../../../protocol/TypedData.ts';
+import type { World } from '../../kernel/World.ts';
+import { countIfAny } from '../../ledger/countWrites.ts';
+import { EntryFlag } from '../../ledger/WriteLog.ts';
+import type { WriteStatus } from '../../../protocol/Writes.ts';
+import { everyNode } from '../../topology/identity.ts';
+import { dataShardOf, positionOf } from '../lastWrites/shardHistories.ts';
+import { SavedKeys } from './SavedKeys.ts';
+import { keysOf, readable, valueIn, writtenValue } from './valueText.ts';
+
+/** The last acknowledged write of a key that was typed in redis-cli. */
+interface TypedWrite {
+  readonly serial: number;
+  readonly writer: number;
+  readonly value: string;
+  readonly status: WriteStatus;
+}
+
+/** @param commands the typed commands, oldest first */
+export function typedKeys(
+  world: World,
+  commands: readonly (readonly string[])[],
+): readonly TypedNode[] {
+  const named = commands.flatMap(keysOf);
+  const writes = lastTypedWrites(world);
+  const servers = everyNode(world).filter((node) => holdsData(world.processes[node]));
+  const shards = servers.map((node) => dataShardOf(world, node));
+  return servers.map((node, at) => {
+    const members = servers.filter((_, other) => shards[other] === shards[at]);
+    const ofShard = named.filter(
+      (key) =>
+        members.includes(writes.get(key)?.writer ?? -1) ||
+        members.some((member) => valueOn(world, member, key) !== null),
+    );
+    const latest = [...new Set(ofShard.toReversed())].slice(0, TYPED_KEYS_MAX);
+    const files = new SavedKeys(world, node);
+    const keys = [...new Set(ofShard)]
+      .filter((key) => latest.includes(key))
+      .map((key): TypedKey => ({
+        key: readable(key),
+        value: valueOn(world, node, key),
+        ...stateOf(world, node, members, writes.get(key)),
+        ...files.valuesOf(key),
+      }));
+    return { node, file: files.file, keys };
+  });
+}
+
+function lastTypedWrites(world: World): ReadonlyMap<string, TypedWrite> {
+  const { log, typed } = world.ledger;
+  const classifier = typed.length > 0 ? countIfAny(world)?.classifier : undefined;
+  const writes = new Map<string, TypedWrite>();
+  for (const { serial, argv } of typed) {
+    if (classifier === undefined || !log.has(serial, EntryFlag.acked)) continue;
+    const writer = log.history(log.historyOf(serial)).process;
+    const status = classifier.statusOf(serial);
+    for (const key of keysOf(argv))
+      writes.set(key, { serial, writer, value: writtenValue(argv, key), status });
+  }
+  return writes;
+}
+
+function valueOn({ servers }: World, node: number, key: string): string | null {
+  return valueIn(servers[node]?.keyspace.databases ?? [], key);
+}
+
+function stateOf(
+  world: World,
+  node: number,
+  members: readonly number[],
+  write: TypedWrite | undefined,
+): Pick<TypedKey, 'state' | 'lostValue'> {
+  if (write === undefined) return {};
+  const { serial, writer, value, status } = write;
+  const hadIt = (one: number): boolean => world.ledger.log.holds(positionOf(world, one), serial);
+  const isRunning = Boolean(world.servers[node]);
+  if (isRunning && hadIt(node))
+    return members.length > 1 && members.filter(hadIt).length === 1 ? { state: 'only' } : {};
+  if (status === 'lost') return node === writer ? { state: 'lost', lostValue: value } : {};
+  return isRunning ? { state: 'behind' } : {};
+}

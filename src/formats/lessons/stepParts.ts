@@ -1,0 +1,35 @@
+/** The parts of the picture that a lesson step shows. See docs/reference/lesson-files.md. */
+import type { Lesson } from './Lesson.ts';
+
+export const PARTS = [
+  'slots',
+  'clients',
+  'console',
+  'keys',
+  'disk',
+  'writes',
+  'lag',
+  'opinions',
+  'timeline',
+  'ring',
+] as const;
+
+export type Part = (typeof PARTS)[number];
+
+/** Names of parts and of nodes. Without the name of a node, every node is shown. */
+export type Shown = readonly string[];
+
+/**
+ * Returns what a step shows, which is what the previous step shows unless it has a list of its own.
+ * Returns null if the lesson has named no parts so far, and the step shows the whole picture.
+ */
+export function shownAt({ steps }: Lesson, at: number): Shown | null {
+  return steps.findLast(({ shows }, place) => place <= at && shows !== undefined)?.shows ?? null;
+}
+
+/** The parts that appear only if a step names them. */
+const OPTIONAL: readonly Part[] = ['console', 'disk', 'ring'];
+
+export function hasPart(shown: Shown | null, part: Part): boolean {
+  return shown === null ? !OPTIONAL.includes(part) : shown.includes(part);
+}

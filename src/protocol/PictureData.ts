@@ -1,0 +1,11 @@
+import type { LastWrites } from './LastWrites.ts';
+import type { NodeData } from './NodeData.ts';
+import type { TypedData } from './TypedData.ts';
+
+/** The fields of a summary that only the page gets, for its picture. */
+export interface PictureData {
+  readonly lastWrites?: LastWrites;
+  readonly nodeData?: readonly NodeData[];
+  /** Present only if the page has subscribed to it. */
+  readonly typed?: TypedData;
+}

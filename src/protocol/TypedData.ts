@@ -1,0 +1,42 @@
+/** The commands that were typed in redis-cli, and the keys that they name on each node. */
+import type { NodeIndex } from './WorldInput.ts';
+
+/** A shard reports at most this many of the typed keys. */
+export const TYPED_KEYS_MAX = 3;
+
+export interface TypedCommand {
+  readonly node: NodeIndex;
+  readonly argv: readonly string[];
+  /** What redis-cli has printed for the command so far. */
+  readonly replies: readonly { readonly text: string; readonly isError: boolean }[];
+}
+
+/** One key on one node. A value is null where the key does not exist. */
+export interface TypedKey {
+  readonly key: string;
+  /** The value in memory. */
+  readonly value: string | null;
+  /**
+   * The node's relation to the last acknowledged write of the key. It is the `only` node of its shard
+   * with that write, or it is `behind` and lacks the write, or it acknowledged a write that is `lost`.
+   */
+  readonly state?: 'only' | 'behind' | 'lost';
+  readonly lostValue?: string;
+  /** The value in the node's data file, including the part that is only in the kernel's page cache. */
+  readonly cached?: string | null;
+  /** The value in the part of the file that survives a power failure. */
+  readonly saved?: string | null;
+}
+
+export interface TypedNode {
+  readonly node: NodeIndex;
+  /** The node's data file. If it has both kinds, the values are those of the AOF. */
+  readonly file: 'aof' | 'rdb' | 'none';
+  readonly keys: readonly TypedKey[];
+}
+
+export interface TypedData {
+  /** The latest commands, oldest first. */
+  readonly commands: readonly TypedCommand[];
+  readonly nodes: readonly TypedNode[];
+}
