@@ -6,8 +6,8 @@ import { commandText, replyText } from '../../src/formats/lessons/readableText.t
 import { readLesson } from '../../src/formats/lessons/readLesson.ts';
 import { hasPart, shownAt, type Part } from '../../src/formats/lessons/stepParts.ts';
 import { toBytes } from '../../src/formats/toBytes.ts';
-import '../../src/app/words.ts';
-import { translatorFor } from '../../src/i18n/translate.ts';
+import { english as lessonWords } from '../../src/views/lesson/english.ts';
+import { addStrings, translatorFor } from '../../src/i18n/translate.ts';
 import { coursePositionOf, LESSONS } from '../../src/lessons/courses.ts';
 import { ONE_SERVER } from '../../src/lessons/failover/oneServer.ts';
 import { formatStep } from '../../src/lessons/formatStep.ts';
@@ -15,6 +15,8 @@ import { LAST_WRITES } from '../../src/lessons/replication/lastWrites.ts';
 import { splitLead } from '../../src/views/lesson/splitLead.ts';
 import { whyNotDone } from '../../src/views/lesson/whyNotDone.ts';
 import { LessonBench } from '../support/LessonBench.ts';
+
+addStrings('en', { lesson: lessonWords });
 
 /** Words in a step's text, and the parts of which the step must then show at least one. */
 const NAMED: readonly (readonly [RegExp, readonly Part[]])[] = [
