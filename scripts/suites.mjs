@@ -140,6 +140,8 @@ const GATE_TESTS = [
   // The independent checks of the page, of lost writes and of availability.
   'test/simulation/independentChecks.test.ts',
   'test/tools/screen/checkScreen.test.ts',
+  // The workbench of a challenge, and the played test of a solution.
+  'test/e2e/workbench.test.ts',
   // The first screen.
   'test/e2e/firstLoad.test.ts',
   'test/e2e/layout.test.ts',

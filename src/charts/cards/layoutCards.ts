@@ -29,10 +29,13 @@ export function isPhoneRoom({ widthPx, basePx }: Room): boolean {
 /** Returns null if the cards do not fit. On a phone they always do, because the user can scroll. */
 export function layoutCards(shape: CardsShape, room: Room): CardsLayout | null {
   if (isPhoneRoom(room)) return layoutPhone(shape, areaOf(room, Math.max(room.leastPx, 13)));
-  const areas = areasOf(room);
-  const [largest] = areas;
+  const [largest] = areasOf(room);
   const pair = largest && isPair(shape, largest) ? layoutPair(shape, largest) : null;
-  return pair ?? layoutInColumns(shape, room) ?? firstFit(areas, (one) => layoutPacked(shape, one));
+  return pair ?? layoutInColumns(shape, room) ?? layoutInRows(shape, room);
+}
+
+export function layoutInRows(shape: CardsShape, room: Room): CardsLayout | null {
+  return firstFit(areasOf(room), (one) => layoutPacked(shape, one));
 }
 
 /** Prefers more lines on the troubled shard's cards to a font that is larger than the page's. */
@@ -53,9 +56,7 @@ export function layoutInColumns(shape: CardsShape, room: Room): CardsLayout | nu
 /** Lays out the nodes of one shard below each other. The user scrolls if they do not fit. */
 export function layoutOneShard(shape: CardsShape, room: Room): CardsLayout {
   const area = areaOf(room, room.basePx);
-  const packed = (): CardsLayout | null =>
-    firstFit(areasOf(room), (one) => layoutPacked(shape, one));
-  return layoutColumns(shape, area) ?? packed() ?? layoutPhone(shape, area);
+  return layoutColumns(shape, area) ?? layoutInRows(shape, room) ?? layoutPhone(shape, area);
 }
 
 function isPair({ bands, hasSentinels }: CardsShape, { width }: Area): boolean {

@@ -31,6 +31,7 @@ import { selectNode } from '../selection.ts';
 import { challengeRecord, recordCheck, recordProgress } from './challengeRecords.ts';
 import { migrateSiteDraft } from './migrateSiteDraft.ts';
 import { clearConsole, consoleStore, type PendingCommand } from '../console/consoleLog.ts';
+import { restoreConsole } from '../console/restoreConsole.ts';
 import { isInspection } from '../../lessons/challenges/allowedActions.ts';
 import { showWorkbench } from '../layout.ts';
 import { isTestShown, NO_TEST, testStore } from './shownTest.ts';
@@ -103,7 +104,7 @@ async function begin(state: LessonState): Promise<void> {
     await showActions(state, draft);
   // The console has the replies to the script's commands, which the learner did not send.
   clearConsole();
-  selectNode(0);
+  selectFirstNode(state);
   if (lessonStore.getState().state === state) open = state;
 }
 
@@ -115,11 +116,19 @@ async function show(position: RunPosition): Promise<void> {
   selectNode(state?.lesson.challenge?.level === 'design' ? null : 0);
 }
 
-async function showActions({ lesson, seed }: LessonState, actions: Actions): Promise<void> {
+async function showActions(state: LessonState, actions: Actions): Promise<void> {
+  const { lesson, seed } = state;
   const { challenge } = lesson;
   if (challenge === undefined || challenge.level === 'design') return;
   const run = checkedRun(lesson, challenge, seed, actions);
   await show({ ...run, atUs: actions.checkedAtUs });
+  selectFirstNode(state);
+  await restoreConsole({ entries: [] });
+}
+
+/** In *Fix it*, a selected card shows which node redis-cli is connected to. */
+function selectFirstNode({ lesson }: LessonState): void {
+  selectNode(lesson.challenge?.level === 'fix' ? 0 : null);
 }
 
 /** Returns the inputs that the learner has given. A challenge's script ends before it opens. */
@@ -170,8 +179,10 @@ export async function undoAction(): Promise<void> {
   const last = inputs[at];
   if (last === undefined) return;
   const draft = { inputs: inputs.slice(0, at), checkedAtUs: last.atUs };
+  const { entries } = consoleStore.getState();
   discardCheck();
   await showActions(open, draft);
+  consoleStore.setState({ entries });
   recordProgress(lesson, seed, { draft });
 }
 

@@ -3,9 +3,10 @@
  * begins, so a result that has been shown never changes.
  */
 import { testScenes, type TestScene } from '../../lessons/challenges/testScenes.ts';
-import type { BranchTree, RunOpened } from '../../protocol/messages.ts';
+import type { BranchTree } from '../../protocol/messages.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 import { consoleStore, type ConsoleState } from '../console/consoleLog.ts';
+import { restoreConsole } from '../console/restoreConsole.ts';
 import { layoutStore } from '../layout.ts';
 import { lessonStore } from '../lesson/lesson.ts';
 import { takeRun } from '../lesson/pageHost.ts';
@@ -65,16 +66,16 @@ export function skipTest(): void {
 
 /** Leaves the test, and reopens the learner's own run at the moment that was tested. */
 export async function returnFromTest(): Promise<void> {
-  if (playback === null || testStore.getState().phase !== 'ended') return;
-  const { own } = playback;
-  const mine: Playback = (playback = { ...playback, own: null });
-  if (own === null) return;
+  const [mine, own] = [playback, playback?.own];
+  if (!mine || !own || testStore.getState().phase !== 'ended') return;
+  // A second press must not reopen the run again.
+  mine.own = null;
   const answer = await askHost('run.restore', own.run);
   if (playback !== mine || !answer.ok) return;
   takeRun(answer.value);
   selectNode(own.node);
-  consoleStore.setState(own.terminal);
-  testStore.setState(NO_TEST);
+  await restoreConsole(own.terminal);
+  if (playback === mine) testStore.setState(NO_TEST);
 }
 
 async function playScenes(
@@ -85,7 +86,7 @@ async function playScenes(
   for (const scene of scenes) {
     if (mine.isSkipped) break;
     if (await openScene(mine, scene, scene.fromUs)) await playScene(mine, scene, goals);
-    if (scene !== scenes.at(-1)) await hold(mine);
+    await hold(mine);
   }
   // The page stays at the end of the run that shows why the first missed goal was missed.
   const missed = scenes.find(({ decisions }) => decisions.some(({ goal }) => !goals[goal]));
@@ -97,17 +98,15 @@ async function playScenes(
 }
 
 async function openScene(mine: Playback, scene: TestScene, atUs: number): Promise<boolean> {
+  // The replies of the replayed commands may reach the console before the answer.
+  const [terminal, { node }] = [consoleStore.getState(), selectionStore.getState()];
   const answer = await askHost('run.open', { ...scene.run, atUs });
   if (playback !== mine || !answer.ok) return false;
-  mine.own ??= ownWorkBefore(answer.value);
+  const { replaced, setup } = answer.value;
+  if (replaced !== undefined) mine.own ??= { run: { ...replaced, setup }, terminal, node };
   takeRun(answer.value);
   testStore.setState({ goal: scene.goal });
   return true;
-}
-
-function ownWorkBefore({ replaced, setup }: RunOpened): OwnWork | null {
-  const [terminal, { node }] = [consoleStore.getState(), selectionStore.getState()];
-  return replaced === undefined ? null : { run: { ...replaced, setup }, terminal, node };
 }
 
 /** With reduced motion, the scene is a still frame for each moment that decides a goal. */

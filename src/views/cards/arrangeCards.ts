@@ -4,6 +4,7 @@ import {
   isPhoneRoom,
   layoutCards,
   layoutInColumns,
+  layoutInRows,
   layoutOneShard,
   type Room,
 } from '../../charts/cards/layoutCards.ts';
@@ -54,7 +55,10 @@ export function shapesOf(model: CardsModel, fit: Fit, expanded: number, hasBar =
 /** Returns null if the cards do not fit. Sites that do not fit as bands become badges. */
 export function arrangeAll({ plain, places }: Shapes, room: Room): Arranged | null {
   const banded = places && !isPhoneRoom(room) ? layoutInColumns(places, room) : null;
-  const layout = banded ?? layoutCards(plain, room);
+  // Compact cards of a Sentinel deployment use the width better as two rows than as two columns.
+  const rows =
+    !plain.hasBar && plain.hasSentinels && !isPhoneRoom(room) ? layoutInRows(plain, room) : null;
+  const layout = banded ?? rows ?? layoutCards(plain, room);
   return layout && { layout, hasPlaceBands: banded !== null };
 }
 

@@ -31,7 +31,7 @@ export function Goals({ challenge, details }: GoalsProps) {
           const state = isMet === null ? 'unchecked' : isMet ? 'met' : 'missed';
           const Icon = ICONS[state];
           return (
-            <li key={at} data-state={state} aria-current={(isUnderWay && goal === at) || undefined}>
+            <li key={at} data-state={state} aria-current={goal === at || undefined}>
               <Icon size="1.2em" aria-hidden />
               <div>
                 <span className="visually-hidden">{t(`challenge.goal_${state}`)} </span>

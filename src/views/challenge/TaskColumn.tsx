@@ -1,5 +1,5 @@
 import { ChevronDown, ChevronUp } from 'lucide-react';
-import { useEffect, useRef, useState } from 'react';
+import { useEffect, useRef } from 'react';
 import type { ActionChallenge, Challenge } from '../../formats/lessons/Challenge.ts';
 import type { Lesson } from '../../formats/lessons/Lesson.ts';
 import { useT } from '../../i18n/useT.ts';
@@ -21,6 +21,7 @@ import { AllowedCommands } from './AllowedCommands.tsx';
 import styles from './Challenge.module.css';
 import { Goals } from './Goals.tsx';
 import { TaskButtons } from './TaskButtons.tsx';
+import { useFolded } from './useFolded.ts';
 import { useShownCheck } from './useShownCheck.ts';
 import { Debrief, GoalResults, Verdict } from './Verdict.tsx';
 
@@ -35,10 +36,7 @@ export function TaskColumn({ lesson, challenge }: TaskProps) {
   const checked = useShownCheck();
   const isTest = useShownTest(isTestShown);
   const hintsShown = useAttempt((attempt) => attempt.hintsShown);
-  // A phone's task opens again when it has something new to show.
-  const news = `${hintsShown} ${isTest} ${checked !== null}`;
-  const [foldedAt, setFoldedAt] = useState<string | null>(null);
-  const isFolded = isNarrow && foldedAt === news;
+  const [isFolded, setFolded] = useFolded(`${hintsShown} ${isTest} ${checked !== null}`);
   const body = useRef<HTMLDivElement>(null);
   useEffect(() => void body.current?.scrollTo({ top: 0 }), [checked, isTest]);
   // The verdict takes the place of the task, which returns when the learner continues.
@@ -54,7 +52,7 @@ export function TaskColumn({ lesson, challenge }: TaskProps) {
             <IconButton
               label={t(isFolded ? 'challenge.unfold' : 'challenge.fold')}
               icon={isFolded ? <ChevronDown size={16} /> : <ChevronUp size={16} />}
-              onClick={() => setFoldedAt(isFolded ? null : news)}
+              onClick={() => setFolded(!isFolded)}
             />
           )}
         </header>
@@ -95,10 +93,13 @@ function Actions({ lesson, challenge }: TaskProps<ActionChallenge>) {
     <>
       <div className={styles.count}>
         <p>{t('challenge.actions', { used, target: challenge.par })}</p>
-        {phase === 'none' && used > 0 && (
-          <Button onClick={() => void undoAction()}>{t('challenge.undo')}</Button>
-        )}
-        {phase !== 'playing' && used > 0 && <Restart />}
+        <div className={styles.more}>
+          {' '}
+          {phase === 'none' && used > 0 && (
+            <Button onClick={() => void undoAction()}>{t('challenge.undo')}</Button>
+          )}
+          {phase !== 'playing' && used > 0 && <Restart />}
+        </div>
       </div>
       {isNarrow && phase === 'none' && <AllowedCommands challenge={challenge} />}
     </>

@@ -13,7 +13,6 @@ export function TestCaption({ challenge }: { readonly challenge: ActionChallenge
     <output className={styles.caption} data-testid="test-caption">
       {t(`challenge.${phase === 'ended' ? 'ended' : 'playing'}${part}`, {
         seconds: settlesS(challenge),
-        goal: (goal ?? 0) + 1,
       })}
     </output>
   );

@@ -20,9 +20,9 @@ export const english = {
   skip: 'Skip to the result',
   return: 'Back to my run',
   playingOwn: 'Testing: your run continues for {{seconds}} s.',
-  playingFaults: 'Testing goal {{goal}}: its own faults or commands are applied.',
-  endedOwn: 'This is your run {{seconds}} s after the test began.',
-  endedFaults: 'This is the end of the test of goal {{goal}}.',
+  playingFaults: 'Testing the highlighted goal with its own faults.',
+  endedOwn: 'The test has ended. It continued your run for {{seconds}} s.',
+  endedFaults: 'The test has ended. This run tested the highlighted goal.',
   unchecked: 'The solution could not be tested',
   untested:
     'This goal could not be tested, because its fault could not be applied. The node may be down already.',

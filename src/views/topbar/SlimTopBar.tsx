@@ -9,6 +9,7 @@ import {
   showWorkbench,
   useLayout,
 } from '../../store/layout.ts';
+import { useShownTest } from '../../store/challenge/shownTest.ts';
 import { challengeOf, useLesson } from '../../store/lesson/lesson.ts';
 import { Button } from '../../ui/Button.tsx';
 import { useIsNarrow } from '../../ui/useMedia.ts';
@@ -23,6 +24,7 @@ import { Transport } from './Transport.tsx';
 export function SlimTopBar({ leave }: { readonly leave: ReactNode }) {
   const t = useT();
   const level = useLesson(challengeOf)?.level;
+  const isTesting = useShownTest(({ phase }) => phase === 'playing');
   const showsCharts = useLayout((layout) => layout.showsCharts);
   const [isNarrow, isPresenting] = [useIsNarrow(), useIsPresenting()];
   return (
@@ -47,7 +49,13 @@ export function SlimTopBar({ leave }: { readonly leave: ReactNode }) {
         <div className={styles.playback}>
           <Transport steps="none" />
           <Clock />
-          <SpeedMenu />
+          {/* A test chooses its own speed. */}
+          <span
+            className={styles.playback}
+            style={isTesting ? { visibility: 'hidden' } : undefined}
+          >
+            <SpeedMenu />
+          </span>
         </div>
         <div className={styles.side} data-end>
           <Button

@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import type { Lesson } from '../../../src/formats/lessons/Lesson.ts';
 import { giveInput, openRun } from '../../../src/store/actions.ts';
 import { challengeRecord } from '../../../src/store/challenge/challengeRecords.ts';
 import {
@@ -7,11 +8,14 @@ import {
   chooseDesign,
   restartChallenge,
   showNextHint,
+  undoAction,
 } from '../../../src/store/challenge/playChallenge.ts';
+import { returnFromTest, skipTest, testSolution } from '../../../src/store/challenge/playTest.ts';
+import { testStore } from '../../../src/store/challenge/shownTest.ts';
 import { consoleStore } from '../../../src/store/console/consoleLog.ts';
 import { submitConsoleLine, typeAt } from '../../../src/store/console/submitConsoleLine.ts';
 import { lessonProgress } from '../../../src/store/lesson/lessonsDone.ts';
-import { leaveLesson, playLesson } from '../../../src/store/lesson/playLesson.ts';
+import { leaveLesson, playLesson, returnToLesson } from '../../../src/store/lesson/playLesson.ts';
 import { provideBackgroundHost } from '../../../src/store/link/backgroundHost.ts';
 import { askHost } from '../../../src/store/link/link.ts';
 import { noticeStore } from '../../../src/store/notices.ts';
@@ -120,6 +124,59 @@ test('the attempt and the hints are restored on return, until the learner starts
   expect(attemptStore.getState().hintsShown).toBe(1);
   await restartChallenge();
   expect([inputsOfBranch().length, challengeRecord(FIX, 42).draft]).toEqual([1, null]);
+});
+
+/** Its only goal kills the replica of B, and is missed. */
+const WITH_FAULTS: Lesson = {
+  ...FIX,
+  challenge: {
+    level: 'fix',
+    par: 1,
+    hints: [],
+    allows: ['CONFIG SET'],
+    settlesS: 1,
+    goals: [{ text: FIX.title, faults: ['0 kill B/1'], isTrue: { not: { event: 'fault.kill' } } }],
+  },
+};
+
+async function skipToVerdict(): Promise<void> {
+  const tested = testSolution();
+  skipTest();
+  await tested;
+}
+
+const inputTypes = (): readonly string[] => inputsOfBranch().map(({ input }) => input.type);
+
+test('the faults of a test never become the actions of the learner', async () => {
+  await playLesson(WITH_FAULTS);
+  await typeAt(B, REPAIR);
+  await expect.poll(() => consoleStore.getState().entries.at(-1)?.text).toMatch(/OK/);
+  const { entries } = consoleStore.getState();
+
+  await skipToVerdict();
+
+  expect(testStore.getState()).toEqual({ phase: 'ended', decided: [false], goal: 0 });
+  await expect.poll(inputTypes).toContain('node.kill');
+  expect(await submitConsoleLine(REPAIR, '> ')).toBe('testShown');
+  await Promise.all([returnFromTest(), returnFromTest()]);
+  expect([testStore.getState().phase, isSolved()]).toEqual(['none', false]);
+  expect(inputTypes()).toEqual(['console.command', 'console.command']);
+  expect(consoleStore.getState().entries).toEqual(entries);
+  expect(challengeRecord(WITH_FAULTS, 42).draft).toMatchObject({ inputs: { length: 1 } });
+  await undoAction();
+  expect([inputTypes(), isSolved()]).toEqual([['console.command'], undefined]);
+});
+
+test('leaving during a test ends it, and the challenge reopens without its faults', async () => {
+  await playLesson(WITH_FAULTS);
+  await skipToVerdict();
+
+  leaveLesson();
+  await returnToLesson();
+
+  expect(testStore.getState().phase).toBe('none');
+  await expect.poll(inputTypes).toEqual(['console.command']);
+  await expect.poll(() => runStore.getState().transport.nowUs).toBe(10_000_000);
 });
 
 test('the page shows the deployment that the learner has designed', async () => {
