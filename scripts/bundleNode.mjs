@@ -21,6 +21,7 @@ const SOURCES = [
   'src',
   'test/support',
   'test/conformance',
+  'test/lessons/challenges',
   'tools',
 ];
 

@@ -1,0 +1,42 @@
+/** Judges that continue each run from a checkpoint, instead of simulating it from its start. */
+import { finish, Sandbox } from '../../../../src/analysis/Sandbox.ts';
+import { ok } from '../../../../src/base/Result.ts';
+import { engineApi } from '../../../../src/engine/engineApi.ts';
+import type { Judges } from '../../../../src/lessons/challenges/judge.ts';
+import type { FinalFacts } from '../../../../src/protocol/claims/RunFacts.ts';
+import type { RunPosition } from '../../../../src/protocol/messages.ts';
+
+interface Checkpoint {
+  readonly sandbox: Sandbox;
+  /** The number of the run's inputs that have been applied. */
+  readonly applied: number;
+}
+
+/** @param opening the challenge's run up to the moment at which it opens */
+export function forkingJudges(opening: RunPosition): Judges {
+  const first = Sandbox.ofSetup(engineApi, opening.setup);
+  first.schedule(opening.inputs);
+  finish(first.runTo(opening.atUs - 1));
+  const start: Checkpoint = { sandbox: first, applied: opening.inputs.length };
+  // The runs that test a goal continue the last run that started at the opening.
+  let checked = start;
+  const factsOf = (run: RunPosition & { readonly sinceUs: number }): FinalFacts => {
+    const { setup, inputs, atUs, sinceUs } = run;
+    const from = sinceUs === opening.atUs ? start : checked;
+    const sandbox = from.sandbox.fork();
+    const { traceSeq } = sandbox.world;
+    sandbox.schedule(inputs.slice(from.applied));
+    finish(sandbox.runTo(atUs));
+    if (from === start) checked = { sandbox, applied: inputs.length };
+    return {
+      setup,
+      sinceUs,
+      summary: sandbox.summarize(),
+      events: sandbox.eventsFrom(traceSeq),
+      replies: sandbox.takeReplies(),
+      masters: engineApi.observers.serviceStatusOf(sandbox.world).masters,
+      rejectedInputs: sandbox.refusals().map(({ input }) => from.applied + input),
+    };
+  };
+  return { count: 1, ask: async (_, payload) => ok(factsOf(payload as never) as never) };
+}

@@ -1,0 +1,55 @@
+/**
+ * `npm run challenges` lists the actions that pass each *Break it* and *Fix it* challenge, so that an
+ * author can check that every pass is deserved. See docs/challenges.md.
+ *
+ * The arguments are the names of built-in challenges or the paths of challenge files. The default is
+ * every built-in challenge. `--sequences 500` and `--seed 42` choose the random sequences.
+ */
+import { readFileSync } from 'node:fs';
+import { parseArgs } from 'node:util';
+import type { Lesson } from '../../../../src/formats/lessons/Lesson.ts';
+import { readLesson } from '../../../../src/formats/lessons/readLesson.ts';
+import { CHALLENGES } from '../../../../src/lessons/courses.ts';
+import { ACTIONS } from '../attempts.table.ts';
+import { searchPasses, withoutTime, type Tally } from './searchPasses.ts';
+
+const { values, positionals } = parseArgs({
+  allowPositionals: true,
+  options: { sequences: { type: 'string', default: '500' }, seed: { type: 'string', default: '42' } },
+});
+const [sequences, seed] = [Number(values.sequences), Number(values.seed)];
+if (![sequences, seed].every((one) => Number.isInteger(one) && one >= 0))
+  throw new Error('--sequences and --seed must be whole numbers.');
+
+function challengeAt(nameOrPath: string): Lesson {
+  const builtIn = CHALLENGES.find(({ name }) => name === nameOrPath);
+  const lesson = builtIn ?? readLesson(readFileSync(nameOrPath, 'utf8'));
+  if (typeof lesson === 'string') throw new Error(`${nameOrPath}: ${lesson}`);
+  return lesson;
+}
+
+const countOf = ({ passed, tried }: Tally): string => `${passed.length} of ${tried}`;
+
+/** Joins the nodes to which the same command was sent. */
+function joinNodes(lines: readonly string[]): readonly string[] {
+  const nodes = new Map<string, string[]>();
+  for (const line of lines) {
+    const [, node = '', command = line] = /^(\S+)(> .*)/.exec(line) ?? [];
+    nodes.set(command, [...(nodes.get(command) ?? []), node]);
+  }
+  return [...nodes].map(([command, names]) => names.join(', ') + command);
+}
+
+for (const lesson of positionals.length > 0 ? positionals.map(challengeAt) : CHALLENGES) {
+  const { name, challenge } = lesson;
+  if (challenge === undefined || challenge.level === 'design') continue;
+  const solution = challenge.level === 'fix' ? ACTIONS[name]?.pass[0] : undefined;
+  const found = await searchPasses(lesson, challenge, { seed, sequences, solution });
+  const { singles, random, minimal, extras } = found;
+  console.log(`${name}: ${countOf(singles)} single actions and ${countOf(random)} sequences pass`);
+  for (const lines of minimal) console.log(`  ${lines.join('; ')}`);
+  if (extras.tried === 0) continue;
+  console.log(`${name}: the solution still passes after ${countOf(extras)} single actions`);
+  const harmless = extras.passed.map((lines) => withoutTime(lines.at(-1) ?? ''));
+  for (const line of joinNodes(harmless)) console.log(`  ${line}`);
+}
