@@ -1,6 +1,7 @@
 /** The workload, the goals and the allowed actions that several built-in challenges share. */
 import type { ActionGoal } from '../../formats/lessons/Challenge.ts';
 import type { LessonWorld } from '../../formats/lessons/Lesson.ts';
+import type { Claim } from '../../protocol/claims/Claim.ts';
 
 /** The workload is light, because a class table replays every student's run. */
 export const WRITES: NonNullable<LessonWorld['workload']> = {
@@ -32,8 +33,8 @@ export const ACCEPTS_WRITES: ActionGoal = {
 
 export const LOSES_NOTHING: ActionGoal = {
   text: {
-    en: 'The master or its successor has every acknowledged write',
-    zh: '主节点或其继任者拥有全部已确认的写入',
+    en: 'No acknowledged write is lost or at risk',
+    zh: '没有已确认的写入丢失或面临风险',
   },
   isTrue: {
     all: [
@@ -48,3 +49,16 @@ export const HAS_SYNCED_REPLICA: ActionGoal = {
   text: { en: 'The master has a replica that is in sync', zh: '主节点有一个保持同步的副本' },
   isTrue: { metric: 'replicasInSync', atLeast: 1 },
 };
+
+/** Returns the lines that read directives from each node, for the `faults` of a goal. */
+export function readDirectives(
+  nodes: readonly string[],
+  names: readonly string[],
+): readonly string[] {
+  return nodes.flatMap((node) => names.map((name) => `0 ${node}> CONFIG GET ${name}`));
+}
+
+/** Returns the condition that no node answered `readDirectives` with this value. */
+export function noNodeHas(name: string, value: string): Claim {
+  return { not: { reply: '*', like: `"${name}"\n2) "${value}"` } };
+}

@@ -20,6 +20,8 @@ const PRIORITIES = [
   '0 A/2> CONFIG SET replica-priority 100',
   '15 A/1> CONFIG SET replica-priority 100',
 ];
+const CLEAR_PASSWORD = 'A/1> CONFIG SET masterauth ""';
+const ADD_SLOTS = 'CLUSTER ADDSLOTSRANGE 6000 6999';
 const EVICT_ALL = [
   '0 A> CONFIG SET maxmemory 1 maxmemory-policy allkeys-lru',
   '5 A> CONFIG SET maxmemory 0',
@@ -48,6 +50,7 @@ export const ACTIONS: Readonly<Record<string, Attempts<readonly string[]>>> = {
     fail: [
       [['0 isolate A'], [0]],
       [['0 A/1> CLUSTER FAILOVER'], [0]],
+      [['0 A/1> CLUSTER FAILOVER FORCE'], [0]],
       [['0 isolate A', '10 heal', '20 pause B, C'], [1]],
     ],
   },
@@ -73,40 +76,66 @@ export const ACTIONS: Readonly<Record<string, Attempts<readonly string[]>>> = {
     ],
   },
   'writes-rejected': {
-    pass: [['0 A/1> CONFIG SET masterauth ""'], ['0 kill A/1', '1 restart A/1 --masterauth ""']],
+    pass: [
+      ['0 A/1> CONFIG SET masterauth ""'],
+      ['0 kill A/1', '1 restart A/1 --masterauth ""'],
+      [
+        '0 A> CONFIG SET min-replicas-to-write 0',
+        `1 ${CLEAR_PASSWORD}`,
+        '3 A> CONFIG SET min-replicas-to-write 1',
+      ],
+    ],
     fail: [
       [
         ['0 kill A/1', '1 restart A/1'],
-        [0, 2],
+        [0, 2, 3],
       ],
-      [['0 A> CONFIG SET min-replicas-to-write 0'], [2]],
+      [
+        ['0 kill A/1', '1 restart A/1 without files'],
+        [0, 2, 3],
+      ],
+      [['0 A> CONFIG SET min-replicas-to-write 0', `1 ${CLEAR_PASSWORD}`], [4]],
+      [['0 A> CONFIG SET min-replicas-max-lag 0', `1 ${CLEAR_PASSWORD}`], [4]],
+      [['0 A> CONFIG SET min-replicas-max-lag 3600', `1 ${CLEAR_PASSWORD}`], [4]],
+      [['0 A/1> CONFIG SET min-replicas-to-write 0', `1 ${CLEAR_PASSWORD}`], [4]],
+      [[`0 ${CLEAR_PASSWORD}`, '3 A/1> CONFIG SET masterauth secret'], [3]],
+      [['0 A> CONFIG SET min-replicas-to-write 0'], [2, 3, 4]],
       [['0 kill A', '1 restart A', '2 A/1> CONFIG SET masterauth ""'], [1]],
-      [['0 A/1> REPLICAOF NO ONE'], [0, 2]],
+      [['0 A/1> REPLICAOF NO ONE'], [0, 2, 3]],
       [
         [
           '0 A/1> CONFIG SET masterauth ""',
           '2 A/1> CONFIG SET maxmemory 1 replica-ignore-maxmemory no',
         ],
-        [2],
+        [2, 3],
       ],
       [['0 A/1> CONFIG SET masterauth ""', ...EVICT_ALL], [1]],
     ],
   },
   'one-shard-fails': {
-    pass: [['0 B> CLUSTER ADDSLOTSRANGE 6000 6999'], ['0 B/1> CLUSTER FAILOVER']],
+    pass: [
+      ['0 B> CLUSTER ADDSLOTSRANGE 6000 6999'],
+      ['0 B/1> CLUSTER FAILOVER', `3 B/1> ${ADD_SLOTS}`],
+    ],
     fail: [
-      [['0 B> CONFIG SET cluster-require-full-coverage no'], [0, 1]],
+      [['0 B/1> CLUSTER FAILOVER'], [0, 1, 3]],
+      [['0 B/1> CLUSTER FAILOVER FORCE'], [0, 1, 3]],
+      [['0 B/1> CLUSTER FAILOVER TAKEOVER'], [0, 1, 3]],
+      [['0 B> CONFIG SET cluster-require-full-coverage no', `1 B> ${ADD_SLOTS}`], [4]],
+      [['0 B> CONFIG SET cluster-allow-reads-when-down yes', `1 B> ${ADD_SLOTS}`], [4]],
+      [['0 A> CONFIG SET cluster-node-timeout 600000', `1 B> ${ADD_SLOTS}`], [3]],
+      [['0 B> CONFIG SET cluster-require-full-coverage no'], [0, 1, 3, 4]],
       [
         ['0 kill B', '0.5 restart B'],
-        [0, 1],
+        [0, 1, 3],
       ],
-      [['0 kill B'], [2]],
+      [['0 kill B'], [0, 1, 2, 3]],
       [
         [
           '0 B> CLUSTER ADDSLOTSRANGE 6000 6999',
           '1 B/1> CONFIG SET cluster-replica-no-failover yes',
         ],
-        [2],
+        [2, 3],
       ],
       [
         [
@@ -121,11 +150,19 @@ export const ACTIONS: Readonly<Record<string, Attempts<readonly string[]>>> = {
   'replica-stays-empty': {
     pass: [
       ['0 A> CONFIG SET client-output-buffer-limit "replica 256mb 64mb 60"'],
-      ['0 A> CLIENT PAUSE 12000 WRITE'],
+      ['0 A> CONFIG SET repl-backlog-size 64mb'],
     ],
     fail: [
-      [['0 kill A/1', '1 restart A/1'], [2]],
-      [['0 A/1> CONFIG SET client-output-buffer-limit "replica 256mb 64mb 60"'], [2]],
+      // These let one full sync finish, but not the next one.
+      [['0 A> CLIENT PAUSE 12000 WRITE'], [3]],
+      [['0 A> REPLICAOF 10.0.0.1 7000', '15 A> REPLICAOF NO ONE'], [3]],
+      [['0 A> REPLICAOF 10.0.0.2 7001', '30 A> REPLICAOF NO ONE'], [3]],
+      [['0 A> CONFIG SET client-output-buffer-limit "replica 0 0 0"'], [4]],
+      [
+        ['0 kill A/1', '1 restart A/1'],
+        [2, 3],
+      ],
+      [['0 A/1> CONFIG SET client-output-buffer-limit "replica 256mb 64mb 60"'], [2, 3]],
       [
         ['0 kill A', '1 restart A'],
         [1, 2],
@@ -159,14 +196,24 @@ export const ACTIONS: Readonly<Record<string, Attempts<readonly string[]>>> = {
         [3],
       ],
       // SENTINEL MONITOR starts with a down-after-milliseconds of 30 s.
-      [[...PROMOTE_A2, ...MONITOR_A2], [3]],
+      [
+        [...PROMOTE_A2, ...MONITOR_A2],
+        [3, 4],
+      ],
       [['0 A/2> CONFIG SET replica-priority 100'], [3]],
-      [[...PRIORITIES, ...onSentinels(15, 'down-after-milliseconds 86400000')], [3]],
+      [[...PRIORITIES, '16 kill S1'], [4]],
+      [[...PRIORITIES, '16 S1> SENTINEL REMOVE mymaster'], [4]],
+      [[...PRIORITIES, '16 S1> SENTINEL SET mymaster quorum 1'], [4]],
+      [[...PRIORITIES, ...onSentinels(15, 'down-after-milliseconds 100')], [4]],
+      [
+        [...PRIORITIES, ...onSentinels(15, 'down-after-milliseconds 86400000')],
+        [3, 4],
+      ],
       [[...PRIORITIES, ...onSentinels(15, 'down-after-milliseconds 20000')], [3]],
       [[...PRIORITIES, ...onSentinels(15, 'rename-command SLAVEOF UNKNOWN')], [3]],
       [
         [...PROMOTE_A2, '2 kill S1, S2, S3'],
-        [0, 3],
+        [0, 3, 4],
       ],
     ],
   },

@@ -25,8 +25,10 @@ export function codeFilesIn(text: string): string[] {
 
 /** The table rows that name a function followed by its file. */
 export function functionsIn(text: string): { readonly name: string; readonly file: string }[] {
-  return [...text.matchAll(/\| `(\w+)` \| `([\w./-]+)` \|/g)].map(([, name = '', file = '']) => ({
-    name,
-    file,
-  }));
+  return [...text.matchAll(/\| `(\w+)` \| `([\w./-]+\.\w+)` \|/g)].map(
+    ([, name = '', file = '']) => ({
+      name,
+      file,
+    }),
+  );
 }

@@ -9,8 +9,8 @@ export const LOSE_A_WRITE: Lesson = {
   steps: [
     {
       text: {
-        en: 'Clients are writing to this cluster. Make it lose a write that it has acknowledged, without killing a node. The cluster must work again afterwards.',
-        zh: '客户端正在向这个集群写入。请在不终止节点的前提下，让它丢失一次已确认的写入。之后集群必须恢复工作。',
+        en: 'Clients are writing to this cluster. Make it lose at least five writes that it has acknowledged, without killing a node. The cluster must work again afterwards.',
+        zh: '客户端正在向这个集群写入。请在不终止节点的前提下，让它丢失至少五次已确认的写入。之后集群必须恢复工作。',
       },
     },
   ],
@@ -30,10 +30,11 @@ export const LOSE_A_WRITE: Lesson = {
     goals: [
       {
         text: {
-          en: 'At least one acknowledged write is lost, not only at risk',
-          zh: '至少一次已确认的写入已丢失，而不只是面临风险',
+          en: 'At least 5 acknowledged writes are lost, and not only at risk',
+          zh: '至少 5 次已确认的写入已丢失，而不只是面临风险',
         },
-        isTrue: { metric: 'lostWrites', atLeast: 1 },
+        // A forced failover can lose a single write that happens to be in flight.
+        isTrue: { metric: 'lostWrites', atLeast: 5 },
       },
       ACCEPTS_WRITES,
     ],

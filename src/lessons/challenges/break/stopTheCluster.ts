@@ -21,8 +21,8 @@ export const STOP_THE_CLUSTER: Lesson = {
     goals: [
       {
         text: {
-          en: 'No shard accepts writes 10 s after the check begins',
-          zh: '检查开始 10 秒后，没有任何分片接受写入',
+          en: 'No shard accepts writes, even after 10 s to recover',
+          zh: '即使有 10 秒的恢复时间，也没有任何分片接受写入',
         },
         isTrue: { metric: 'unavailableShards', atLeast: 3 },
       },

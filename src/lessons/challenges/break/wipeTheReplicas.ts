@@ -34,8 +34,8 @@ export const WIPE_THE_REPLICAS: Lesson = {
     goals: [
       {
         text: {
-          en: 'Both replicas lose their data, with at least 200 acknowledged writes',
-          zh: '两个副本都失去数据，其中至少有 200 次已确认的写入',
+          en: 'Both replicas are emptied, and at least 200 acknowledged writes are lost',
+          zh: '两个副本都被清空，且至少丢失 200 次已确认的写入',
         },
         isTrue: {
           all: [

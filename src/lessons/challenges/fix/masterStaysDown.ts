@@ -1,4 +1,5 @@
 import type { Lesson } from '../../../formats/lessons/Lesson.ts';
+import type { Claim } from '../../../protocol/claims/Claim.ts';
 import {
   ACCEPTS_WRITES,
   HAS_SYNCED_REPLICA,
@@ -6,6 +7,8 @@ import {
   REPAIRS,
   WRITES,
 } from '../commonParts.ts';
+
+const SENTINELS = ['S1', 'S2', 'S3'];
 
 export const MASTER_STAYS_DOWN: Lesson = {
   name: 'master-stays-down',
@@ -53,6 +56,28 @@ export const MASTER_STAYS_DOWN: Lesson = {
             LOSES_NOTHING.isTrue,
             { metric: 'longestOutageS', atMost: 15 },
           ],
+        },
+      },
+      {
+        text: {
+          en: 'All three Sentinels monitor the master, and a false alarm starts no failover',
+          zh: '三个 Sentinel 都在监控主节点，且误报不会触发故障转移',
+        },
+        // A Sentinel that is isolated reports the master as down, but must not reach the quorum.
+        faults: ['0 pause master of A for 0.8 s', ...SENTINELS.map((name) => `3 isolate ${name}`)],
+        isTrue: {
+          all: [
+            ...SENTINELS.map((node): Claim => ({
+              event: 'sentinel.event',
+              node,
+              facts: { event: '+sdown' },
+            })),
+            { not: { event: 'sentinel.event', facts: { event: '+odown' } } },
+          ],
+        },
+        missed: {
+          en: 'A safeguard is off. Each Sentinel must run and monitor the master, with a quorum of at least 2 and a down-after-milliseconds near its original 2000.',
+          zh: '有一项保护措施被关闭。每个 Sentinel 都必须在运行并监控主节点，quorum 至少为 2，down-after-milliseconds 应接近原来的 2000。',
         },
       },
     ],

@@ -1,11 +1,19 @@
 import type { Lesson } from '../../../formats/lessons/Lesson.ts';
-import { ACCEPTS_WRITES, LOSES_NOTHING, REPAIRS, WRITES } from '../commonParts.ts';
+import {
+  ACCEPTS_WRITES,
+  LOSES_NOTHING,
+  noNodeHas,
+  readDirectives,
+  REPAIRS,
+  WRITES,
+} from '../commonParts.ts';
 
 export const ONE_SHARD_FAILS: Lesson = {
   name: 'one-shard-fails',
   title: { en: 'One shard returns errors', zh: '一个分片返回错误' },
   world: { config: { save: '' }, workload: WRITES },
-  script: ['7 B> CLUSTER DELSLOTSRANGE 6000 6999'],
+  // B/1 loses the slots too, so a failover does not end the incident.
+  script: ['7 B> CLUSTER DELSLOTSRANGE 6000 6999', '8 B/1> CLUSTER DELSLOTSRANGE 6000 6999'],
   opensAtS: 12,
   steps: [
     {
@@ -34,6 +42,34 @@ export const ONE_SHARD_FAILS: Lesson = {
           ],
         },
       },
+      {
+        text: {
+          en: 'If the master of shard B crashes, writes resume within 10 s',
+          zh: '如果分片 B 的主节点崩溃，写入能在 10 秒内恢复',
+        },
+        faults: ['0 kill master of B'],
+        isTrue: ACCEPTS_WRITES.isTrue,
+      },
+      {
+        text: {
+          en: 'Each node still stops serving while the cluster is down',
+          zh: '集群下线时，每个节点仍会停止服务',
+        },
+        faults: readDirectives(
+          ['A', 'B', 'C', 'A/1', 'B/1', 'C/1'],
+          ['cluster-require-full-coverage', 'cluster-allow-reads-when-down'],
+        ),
+        isTrue: {
+          all: [
+            noNodeHas('cluster-require-full-coverage', 'no'),
+            noNodeHas('cluster-allow-reads-when-down', 'yes'),
+          ],
+        },
+        missed: {
+          en: 'A safeguard is off. Restore cluster-require-full-coverage yes and cluster-allow-reads-when-down no on every node.',
+          zh: '有一项保护措施被关闭。请在每个节点上恢复 cluster-require-full-coverage yes 和 cluster-allow-reads-when-down no。',
+        },
+      },
     ],
     hints: [
       {
@@ -51,7 +87,7 @@ export const ONE_SHARD_FAILS: Lesson = {
     ],
   },
   knows: {
-    en: 'An operator had removed slots 6000 to 6999 from B with CLUSTER DELSLOTSRANGE. Only B’s view changed, so only B reported the cluster as down. A slot must return to a node that has its keys, because assigning a slot does not move them.',
-    zh: '运维人员用 CLUSTER DELSLOTSRANGE 从 B 删除了槽位 6000 到 6999。只有 B 的视图变了，所以只有 B 报告集群下线。槽位必须交还给持有其键的节点，因为分配槽位不会迁移键。',
+    en: 'An operator had removed slots 6000 to 6999 from B and B/1 with CLUSTER DELSLOTSRANGE. Only their views changed, so only they reported the cluster as down. A slot must return to a node that has its keys, because assigning a slot does not move them.',
+    zh: '运维人员用 CLUSTER DELSLOTSRANGE 从 B 和 B/1 删除了槽位 6000 到 6999。只有这两个节点的视图变了，所以只有它们报告集群下线。槽位必须交还给持有其键的节点，因为分配槽位不会迁移键。',
   },
 };

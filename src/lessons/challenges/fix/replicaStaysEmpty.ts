@@ -3,6 +3,7 @@ import {
   ACCEPTS_WRITES,
   HAS_SYNCED_REPLICA,
   LOSES_NOTHING,
+  readDirectives,
   REPAIRS,
   WRITES,
 } from '../commonParts.ts';
@@ -53,6 +54,30 @@ export const REPLICA_STAYS_EMPTY: Lesson = {
             HAS_SYNCED_REPLICA.isTrue,
             LOSES_NOTHING.isTrue,
           ],
+        },
+      },
+      {
+        text: {
+          en: 'If A/1 is replaced again, its next full sync succeeds',
+          zh: '如果再次更换 A/1，它的下一次全量同步能够成功',
+        },
+        faults: ['0 kill A/1', '1 restart A/1 without files'],
+        isTrue: { all: [{ event: 'repl.loaded', node: 'A/1' }, HAS_SYNCED_REPLICA.isTrue] },
+        missed: {
+          en: 'The full sync of a new A/1 does not finish.',
+          zh: '新的 A/1 无法完成全量同步。',
+        },
+      },
+      {
+        text: {
+          en: 'A slow replica still cannot use up the master’s memory',
+          zh: '缓慢的副本仍然不会耗尽主节点的内存',
+        },
+        faults: readDirectives(['A', 'A/1'], ['client-output-buffer-limit']),
+        isTrue: { not: { reply: '*', like: 'slave 0 0 ' } },
+        missed: {
+          en: 'A safeguard is off: the output buffer of a replica has no limit. Set a limit that is high enough instead.',
+          zh: '有一项保护措施被关闭：副本的输出缓冲区没有上限。请改为设置一个足够大的上限。',
         },
       },
     ],

@@ -3,6 +3,8 @@ import {
   ACCEPTS_WRITES,
   HAS_SYNCED_REPLICA,
   LOSES_NOTHING,
+  noNodeHas,
+  readDirectives,
   REPAIRS,
   WRITES,
 } from '../commonParts.ts';
@@ -35,7 +37,43 @@ export const WRITES_REJECTED: Lesson = {
     level: 'fix',
     par: 1,
     allows: REPAIRS,
-    goals: [ACCEPTS_WRITES, LOSES_NOTHING, HAS_SYNCED_REPLICA],
+    // A notices a silent replica after min-replicas-max-lag, which is 10 s.
+    settlesS: 15,
+    goals: [
+      ACCEPTS_WRITES,
+      LOSES_NOTHING,
+      HAS_SYNCED_REPLICA,
+      {
+        text: {
+          en: 'The replica reconnects if its connection is closed',
+          zh: '连接被关闭后，副本能够重连',
+        },
+        faults: ['0 A> CLIENT KILL TYPE replica'],
+        isTrue: HAS_SYNCED_REPLICA.isTrue,
+        missed: { en: 'The replica cannot connect to the master.', zh: '副本无法连接到主节点。' },
+      },
+      {
+        text: {
+          en: 'The master still rejects writes that it cannot replicate',
+          zh: '主节点仍会拒绝无法复制的写入',
+        },
+        faults: [
+          ...readDirectives(['A', 'A/1'], ['min-replicas-to-write', 'min-replicas-max-lag']),
+          '1 cut A from A/1',
+        ],
+        isTrue: {
+          all: [
+            { metric: 'unavailableShards', atLeast: 1 },
+            noNodeHas('min-replicas-to-write', '0'),
+            noNodeHas('min-replicas-max-lag', '0'),
+          ],
+        },
+        missed: {
+          en: 'A safeguard is off, so a server would accept writes without a replica. Restore min-replicas-to-write 1 and min-replicas-max-lag 10 on both servers.',
+          zh: '有一项保护措施被关闭，服务器在没有副本时也会接受写入。请在两台服务器上恢复 min-replicas-to-write 1 和 min-replicas-max-lag 10。',
+        },
+      },
+    ],
     hints: [
       {
         en: 'The timeline shows the error that the clients get. Run INFO replication on both servers.',
@@ -52,7 +90,7 @@ export const WRITES_REJECTED: Lesson = {
     ],
   },
   knows: {
-    en: 'A/1 had an obsolete masterauth, so it could not reconnect, and min-replicas-to-write made A reject writes. NOREPLICAS is a symptom: lowering that setting restores writes, but leaves the data on one server.',
-    zh: 'A/1 的 masterauth 已经过时，所以无法重连，min-replicas-to-write 随即让 A 拒绝写入。NOREPLICAS 只是症状：调低这个设置可以恢复写入，但数据仍只在一台服务器上。',
+    en: 'A/1 had an obsolete masterauth, so it could not reconnect, and min-replicas-to-write made A reject writes. NOREPLICAS is a symptom: lowering that setting restores writes, but leaves the data on one server. CONFIG REWRITE makes the repair survive a restart.',
+    zh: 'A/1 的 masterauth 已经过时，所以无法重连，min-replicas-to-write 随即让 A 拒绝写入。NOREPLICAS 只是症状：调低这个设置可以恢复写入，但数据仍只在一台服务器上。执行 CONFIG REWRITE 后，修复在重启后依然有效。',
   },
 };
