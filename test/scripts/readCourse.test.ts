@@ -110,11 +110,12 @@ test('a learner alone is estimated to need between a third and all of the planne
   const rows = [...textOf('docs/teaching.md').matchAll(/^\| (\d+)-(\d+) \|[^|]*`#([a-z-]+)`/gm)];
 
   expect(rows).toHaveLength(10);
-  for (const [, from, to, name] of rows) {
+  const mismatches = rows.flatMap(([, from, to, name]) => {
     const [minutes = 0] = EXERCISES.filter((one) => one.name === name).map(estimateMinutes);
-    expect(minutes, name).toBeLessThanOrEqual(Number(to) - Number(from));
-    expect(3 * minutes, name).toBeGreaterThanOrEqual(Number(to) - Number(from));
-  }
+    const planned = Number(to) - Number(from);
+    return minutes > planned || 3 * minutes < planned ? [{ name, minutes, planned }] : [];
+  });
+  expect(mismatches).toEqual([]);
 });
 
 test('the teaching plans name existing lessons, and their minutes leave no gap except the break', () => {

@@ -42,9 +42,9 @@ export function SiteBoard({ lesson, challenge, design }: SiteBoardProps) {
       {Array.from({ length: sites }, (_, site) => (
         <Site key={site} site={site} {...shared} />
       ))}
-      <p className="visually-hidden" role="status">
+      <output className="visually-hidden">
         {last && t('design.nowIn', { name: last.name, site: last.site + 1 })}
-      </p>
+      </output>
     </section>
   );
 }
@@ -68,9 +68,8 @@ function Site({ site, board: { columns, voters }, moves, design, movable }: Site
   const summary = names.length === 0 ? t('design.empty') : counted;
   const { selected, drag } = moves;
   return (
-    <div
+    <fieldset
       className={styles.site}
-      role="group"
       aria-label={title}
       data-site={site}
       data-target={(drag?.site === site && !names.includes(drag.name)) || undefined}
@@ -107,7 +106,7 @@ function Site({ site, board: { columns, voters }, moves, design, movable }: Site
           </div>
         ))}
       </div>
-    </div>
+    </fieldset>
   );
 }
 

@@ -73,7 +73,9 @@ export function useMoves(sites: number, onMove: (name: string, site: number) => 
       else if (site + step >= 0 && site + step < sites) move(name, site + step);
     },
   });
-  const moveSelected = (site: number): void => void (selected !== null && move(selected, site));
+  const moveSelected = (site: number): void => {
+    if (selected !== null) move(selected, site);
+  };
   return { drag, selected, last, moveSelected, handlersOf };
 }
 

@@ -41,7 +41,7 @@ export function sketchOf(lesson: Lesson): Sketch {
   const hasSites = sites.length > 0 && fits(sites);
   const rows = hasSites ? sites : rowsOf(cast);
   const questions = steps.filter(({ prediction }) => prediction).length;
-  const parts = steps.map(({ look }) => look);
+  const parts = steps.flatMap(({ look, shows = [] }) => [look, ...shows]);
   const isQuiz = questions >= QUIZ_QUESTIONS_MIN;
   const masters = cast.filter(({ isMaster }) => isMaster).length;
   const allows = challenge?.level === 'break' ? challenge.allows : [];
@@ -107,7 +107,10 @@ function codeOf(lesson: Lesson, premise: Premise): string {
   return candidatesOf(premise).find((code) => !isInAnswer(code)) ?? '';
 }
 
-/** Lists the commands of the premise, latest first, and then its settings. */
+/**
+ * Lists the commands of the premise, latest first, and then its settings. SET comes last, because
+ * most lessons write a key.
+ */
 function candidatesOf({ world, inputs }: Premise): readonly string[] {
   const commands = inputs.toReversed().flatMap((input) => {
     if (input.type === 'console.command') return input.argv.join(' ');
@@ -122,6 +125,7 @@ function candidatesOf({ world, inputs }: Premise): readonly string[] {
   ];
   // DEBUG only prepares the data, and other bytes than ASCII would need decoding.
   return [...commands, ...settings.flatMap((one) => one ?? [])]
+    .toSorted((a, b) => Number(a.startsWith('SET ')) - Number(b.startsWith('SET ')))
     .filter((code) => /^[ -~]+$/.test(code) && !/^(DEBUG|enable-debug-command) /i.test(code))
     .map((code) => code.replace(/^(CONFIG SET|redis-cli|-c) /i, '').replace(/ \d+\.\d+\.\d.*/, ''));
 }

@@ -9,7 +9,7 @@ const asking = (answer: string): Step => ({
   text: text('Predict.'),
   prediction: {
     question: text('What happens?'),
-    options: [{ text: text(answer), isTrue: { figure: 'lost', atMost: 0 } }],
+    options: [{ text: text(answer), isTrue: { metric: 'lostWrites', atMost: 0 } }],
   },
 });
 
