@@ -60,19 +60,13 @@ export function labelOfPrediction({ steps }: Lesson, { prediction, text }: Step)
   return prediction === undefined || same.length > 1 ? text : prediction.question;
 }
 
-/** Maximum number of predictions in the end-of-lesson review. */
-const REVIEWED_MAX = 3;
-
-/**
- * Returns the learner's answers next to the correct ones, in lesson order. If there are too many to
- * show, wrong answers are kept in preference to correct ones.
- */
+/** Returns the learner's answers next to the correct ones, in lesson order. */
 export function reviewPredictions({
   lesson,
   predictions,
   correctOptions,
 }: LessonState): readonly ResolvedPrediction[] {
-  const all = lesson.steps.flatMap((step, place) => {
+  return lesson.steps.flatMap((step, place) => {
     const { prediction } = step;
     const [predicted, correct] = [
       prediction?.options[predictions[place] ?? -1],
@@ -81,10 +75,6 @@ export function reviewPredictions({
     if (prediction === undefined || predicted === undefined || correct === undefined) return [];
     return [{ place, about: labelOfPrediction(lesson, step), predicted, correct }];
   });
-  return all
-    .toSorted((a, b) => Number(a.predicted === a.correct) - Number(b.predicted === b.correct))
-    .slice(0, REVIEWED_MAX)
-    .toSorted((a, b) => a.place - b.place);
 }
 
 /** Whether the lesson has a step with several actions to try. */

@@ -24,7 +24,7 @@ export const FORMING_A_CLUSTER: Lesson = {
   opensAtS: 3.1,
   steps: [
     {
-      shows: ['ring'],
+      shows: ['opinions'],
       text: {
         en: 'Each of six nodes knows only itself. Tell five of them to meet A.',
         zh: '六个节点互不相识。请让其中五个与 A 握手。',

@@ -73,7 +73,7 @@ export const MOVING: Lesson = {
       ],
     },
     {
-      shows: ['C', 'D', 'console', 'keys', 'slots'],
+      shows: ['C', 'D', 'console', 'slots'],
       waits: { metric: 'runningOperatorJobs', atMost: 0 },
       text: {
         en: 'That slot is stuck in migration. Ask C, the source node, for user:50.',
@@ -90,8 +90,8 @@ export const MOVING: Lesson = {
     {
       waits: { reply: 'C', like: 'ASK' },
       text: {
-        en: '{reply}: this key is already on D, so only this request goes there. Now repair the slot.',
-        zh: '{reply}：这个键已迁到 D，仅本次请求转向 D。请修复这个槽。',
+        en: '{reply}: C lacks this key, so only this request goes to D. Now repair the slot.',
+        zh: '{reply}：C 上没有这个键，仅本次请求转向 D。请修复这个槽。',
       },
       actions: [
         {

@@ -95,7 +95,7 @@ export const SPLIT_VOTE: Lesson = {
       },
     },
     {
-      shows: ['clients', 'timeline'],
+      shows: ['timeline'],
       waits: { metric: 'lastFailoverOutageS', atLeast: 0 },
       text: {
         en: 'This time B and C vote for the same replica. Writes resumed after {lastFailoverOutageS}.',

@@ -92,7 +92,7 @@ export const NODE_TIMEOUT: Lesson = {
       ],
     },
     {
-      shows: ['clients', 'timeline'],
+      shows: ['timeline'],
       waits: { metric: 'lastFailoverOutageS', atLeast: 0 },
       quickly: true,
       text: {

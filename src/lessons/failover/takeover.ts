@@ -78,6 +78,7 @@ export const TAKEOVER: Lesson = {
       },
     },
     {
+      shows: ['opinions'],
       waits: { event: 'failover.won' },
       reveals: true,
       text: {
@@ -86,7 +87,7 @@ export const TAKEOVER: Lesson = {
       },
     },
     {
-      shows: ['clients', 'timeline'],
+      shows: ['timeline'],
       waits: { metric: 'lastFailoverOutageS', atLeast: 0 },
       text: {
         en: 'Writes resumed after {lastFailoverOutageS}. Nearly all of that time was spent waiting.',

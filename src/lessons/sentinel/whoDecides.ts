@@ -86,7 +86,7 @@ export const WHO_DECIDES: Lesson = {
     },
     {
       shows: ['clients', 'opinions'],
-      waits: { event: 'client.recovered' },
+      waits: { all: [{ event: 'client.recovered' }, { metric: 'commandsPerSecond', atLeast: 1 }] },
       text: {
         en: 'Clients asked a Sentinel for the new master’s address and can write again.',
         zh: '客户端向哨兵查到了新主节点的地址，写入恢复。',

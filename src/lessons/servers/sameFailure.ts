@@ -33,7 +33,7 @@ export const SAME_FAILURE: Lesson = {
       actions: [KILL],
     },
     {
-      shows: ['clients', 'timeline'],
+      shows: ['timeline'],
       waits: { metric: 'lastFailoverOutageS', atLeast: 0 },
       quickly: true,
       text: {
@@ -72,7 +72,7 @@ export const SAME_FAILURE: Lesson = {
       actions: [KILL],
     },
     {
-      shows: ['clients', 'timeline'],
+      shows: ['timeline'],
       waits: { metric: 'lastFailoverOutageS', atLeast: 0 },
       quickly: true,
       reveals: true,

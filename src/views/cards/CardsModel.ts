@@ -20,6 +20,7 @@ export const Rank = {
   warning: 10,
   detail: 11,
   routine: 12,
+  filler: 13,
 } as const;
 
 /** A line that does not fit becomes a badge in the header if its rank is at most this. */

@@ -82,6 +82,8 @@ export const chinese: Translated<typeof english> = {
   seesFail: '认定 {{names}} 已故障（FAIL） | {{names}}：FAIL',
   suspectsMany_other: '怀疑 {{many}} 个节点故障（PFAIL） | {{many}} 个 PFAIL',
   seesFailMany_other: '认定 {{many}} 个节点已故障（FAIL） | {{many}} 个 FAIL',
+  knows_zero: '只知道自己',
+  knows_other: '已知 {{names}} | 已知 {{count}} 个其他节点 | 已知 {{count}} 个',
   suspectsNone: '未怀疑任何节点 | 无怀疑对象',
   names: '{{group}} 的主节点：{{name}} | 主节点：{{name}} | {{name}}',
   namesOutdated: '主节点：{{name}}（已过时） | 主节点：{{name}} | {{name}}',

@@ -45,21 +45,21 @@ export function dataLines(moment: Moment, node: number): readonly CardLine[] {
   ];
 }
 
-/** A lesson step shows the typed keys, and counts the keys only if the node has others. */
+/** A lesson step shows the typed keys. It counts the keys if the node has others, or no other line. */
 function stagedDataLines(moment: Moment, node: number): readonly CardLine[] {
   const typed = typedKeysLine(moment, node);
-  const lines = typed === null ? [] : [typed];
-  if (moment.run.withheld === 'charts') return lines;
   const { files = null } = moment.dataOf(node) ?? {};
   const count = moment.field(node, NodeField.keys);
   const listed = typed?.keys.filter(({ value }) => value !== null).length ?? 0;
   const [hasKeys, hasWrites] = [moment.shows('keys'), moment.shows('writes')];
-  const isCounted = hasKeys && files === null && (count > listed || count === 0);
+  const isCounted = files === null && (hasKeys ? count > listed || count === 0 : count > 0);
+  const counted = textLine(hasKeys ? Rank.detail : Rank.filler, sayCount('cards.keys', 'quiet', count));
+  const keys = [...(typed === null ? [] : [typed]), ...(isCounted ? [counted] : [])];
+  if (moment.run.withheld === 'charts') return keys;
   const hasFiles = hasKeys && files !== null && !moment.shows('disk');
   return [
-    ...lines,
+    ...keys,
     ...(hasWrites ? writeLines(moment, node, false) : []),
-    ...(isCounted ? [textLine(Rank.detail, sayCount('cards.keys', 'quiet', count))] : []),
     // The values on the disk already show what is at risk.
     ...(hasKeys || hasWrites ? unsafeLines(moment, node, !moment.shows('disk')) : []),
     ...(hasFiles ? [textLine(Rank.detail, say(`cards.files_${files}`, 'quiet'))] : []),

@@ -25,6 +25,7 @@ export function flaggedBy({ run, facts }: Moment, node: number, belief: number):
 
 /** An opinion about a master that owns slots comes before one about any other node. */
 export function clusterOpinion(moment: Moment, node: number): CardLine {
+  if (moment.isStaged && moment.owners.size === 0) return news(describeKnown(moment, node));
   const { failSeen, pfailSeen } = moment.factsOf(node);
   const [failed, suspects] = [
     flaggedBy(moment, node, Belief.fail),
@@ -45,6 +46,15 @@ export function clusterOpinion(moment: Moment, node: number): CardLine {
   return routine(
     failSeen > 0 ? flag('seesFail', 'quiet', failed) : say('cards.suspectsNone', 'quiet'),
   );
+}
+
+/** Before any slots are assigned, a lesson is about which nodes have met. */
+function describeKnown(moment: Moment, node: number): Phrase {
+  const known = [Belief.fine, Belief.pfail, Belief.fail]
+    .flatMap((belief) => flaggedBy(moment, node, belief))
+    .filter((peer) => peer !== node);
+  const names = known.map((peer) => moment.nameOf(peer)).join(', ');
+  return say('cards.knows', 'plain', { count: known.length, names });
 }
 
 export function sentinelOpinion(moment: Moment, view: SentinelView): CardLine {

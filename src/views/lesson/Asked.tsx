@@ -88,7 +88,9 @@ function Remembered({ state }: { readonly state: LessonState }) {
       <p className={styles.quiet}>{t('lesson.example', { action: localize(example.text) })}</p>
     );
   if (tries.length === 0) return null;
-  const results = tries.map(({ text, isSolved }) => {
+  // Only the lesson's last choice is judged, so the attempts at an earlier one have no result.
+  const listed = tries.filter((one) => one.isSolved !== null || one === tries.at(-1));
+  const results = listed.map(({ text, isSolved }) => {
     const verdict = isSolved ? 'lesson.solved' : 'lesson.unsolved';
     return `${localize(text)}: ${t(isSolved === null ? 'lesson.trying' : verdict)}`;
   });
