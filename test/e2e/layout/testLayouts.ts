@@ -1,0 +1,90 @@
+/**
+ * Opens many states on each screen and in both languages, and checks that each of them is legible.
+ * `SLOTSCOPE_LAYOUT=three,17,20-29` selects states by name or seed.
+ */
+import { writeFileSync } from 'node:fs';
+import { expect, test, type Page } from '@playwright/test';
+import { clockOf } from '../controls.ts';
+import { layoutFaultsIn, SCREENS, type Deployment, type Screen } from './layoutFaults.ts';
+import { measurePage } from './measurePage.ts';
+import { CONFIRMING_FRAMES, PageViews } from './PageViews.ts';
+import { isSelected, scenarioStates, scriptedStates, simulate, type State } from './states.ts';
+
+const SELECTION = process.env['SLOTSCOPE_LAYOUT'] ?? '';
+const FAULTS_SHOWN_MAX = 400;
+
+/** Shows states in one page, and collects their faults. */
+class LayoutCheck {
+  readonly views: PageViews;
+  /** The states that were not shown as cards, by screen and form. */
+  readonly withoutCards = new Map<string, Set<string>>();
+  readonly #page: Page;
+
+  constructor(page: Page) {
+    this.#page = page;
+    this.views = new PageViews(page);
+  }
+
+  /** Goes through the screens in one language, and back in the other. */
+  async check(state: State): Promise<void> {
+    const { link, ...deployment } = simulate(state);
+    const { faults } = this.views;
+    await this.#open(link, state.atUs);
+    const before = faults.length;
+    for (const screen of SCREENS) await this.#checkScreen(state, deployment, screen);
+    await this.views.switchLanguage();
+    for (const screen of SCREENS.toReversed()) await this.#checkScreen(state, deployment, screen);
+    if (faults.length > before)
+      faults.splice(before, 0, `STATE ${state.name} ${state.description}`);
+  }
+
+  async #open(link: string, atUs: number): Promise<void> {
+    await this.#page.goto(`./#${link}`);
+    await expect
+      .poll(() => clockOf(this.#page), { timeout: 120_000, intervals: [20] })
+      .toBeCloseTo(atUs / 1e6, 3);
+    await measurePage(this.#page, CONFIRMING_FRAMES);
+  }
+
+  async #checkScreen({ name }: State, deployment: Deployment, screen: Screen): Promise<void> {
+    const { form } = await this.views.check(name, screen, (page) =>
+      layoutFaultsIn(page, screen, deployment),
+    );
+    if (form === 'cards') return;
+    const key = `${screen.name} as ${form}`;
+    this.withoutCards.set(key, (this.withoutCards.get(key) ?? new Set<string>()).add(name));
+  }
+}
+
+const GROUPS = { 'listed scenarios': scenarioStates, 'random states': scriptedStates };
+/** The gate has time for one state in this many. */
+const SAMPLE = 6;
+
+/** Declares the tests of the gate's sample of the states, or of all the others. */
+export function testLayouts(share: 'sample' | 'others'): void {
+  // The shared fixture is not used, because its low frame rate would slow down every measurement.
+  test.use({ reducedMotion: 'reduce', trace: 'off', screenshot: 'off', actionTimeout: 30_000 });
+  test.describe.configure({ mode: 'parallel' });
+  const isOwn = (state: State, at: number): boolean =>
+    SELECTION === '' ? (at % SAMPLE === 0) === (share === 'sample') : isSelected(state, SELECTION);
+
+  for (const [group, statesOf] of Object.entries(GROUPS))
+    test(`${group} are legible on each screen, in both languages`, async ({ page }, info) => {
+      const states = statesOf().filter(isOwn);
+      test.skip(states.length === 0, 'SLOTSCOPE_LAYOUT selects no state of this test');
+      test.setTimeout(300_000 + states.length * 15_000);
+      const layout = new LayoutCheck(page);
+
+      for (const state of states) await layout.check(state);
+
+      for (const [key, names] of layout.withoutCards)
+        console.log(`${key}: ${names.size} of ${states.length} (${[...names].join(', ')})`);
+      const { faults } = layout.views;
+      const file = info.outputPath('faults.txt');
+      writeFileSync(file, faults.join('\n'));
+      const shown = faults.slice(0, FAULTS_SHOWN_MAX).join('\n');
+      expect(faults.length, `${shown}\n\nAll faults are in ${file}, beside the screenshots.`).toBe(
+        0,
+      );
+    });
+}
