@@ -127,6 +127,8 @@ const GATE_TESTS = [
   'test/analysis/diagnosis/safeRemedies.test.ts',
   'test/lessons/challenges/challenges.test.ts',
   'test/lessons/LessonPlayer.test.ts',
+  'test/lessons/lessons.test.ts',
+  'test/e2e/lessonLayout.test.ts',
   'test/e2e/design.test.ts',
   // Random seeds that have found a bug, and input that could hang the page.
   'test/conformance/readingTime.test.ts',

@@ -58,11 +58,12 @@ function longest(language: Language): readonly object[] {
 function misfits(page: Page): Promise<readonly string[]> {
   return page.evaluate(() => {
     const bar = document.querySelector('[aria-label="Lesson"], [aria-label="课程"]');
-    const room = bar?.getBoundingClientRect();
-    if (!bar || !room) return ['there is no bar'];
+    if (!bar) return ['there is no bar'];
     return [...bar.querySelectorAll('h1, p, button, legend')].flatMap((element) => {
       const { top, bottom, left, right, width } = element.getBoundingClientRect();
       if (width === 0) return [];
+      // The bar's two halves are above and below the picture.
+      const room = (element.closest('section > div') ?? bar).getBoundingClientRect();
       const isOut = bottom > room.bottom || top < room.top || left < 0 || right > innerWidth;
       const isCut = element.scrollWidth > element.clientWidth + 1;
       return isOut || isCut ? [`${element.textContent}, ${innerWidth} px`] : [];
