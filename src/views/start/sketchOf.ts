@@ -6,6 +6,7 @@ import type { Lesson } from '../../formats/lessons/Lesson.ts';
 import { deploymentOf, sitesOfNodes } from '../../formats/lessons/placement.ts';
 import { reading } from '../../formats/InputError.ts';
 import { redact } from '../../formats/redact.ts';
+import { hasSlots } from '../../protocol/deployment.ts';
 
 export interface Sketch {
   /** The nodes, in rows. A gap in a row is null. */
@@ -50,7 +51,10 @@ export function sketchOf(lesson: Lesson): Sketch {
     hasSites,
     crowd: fits(rows) ? null : cast.length,
     questions: isQuiz ? questions : null,
-    slotOwners: !isQuiz && parts.includes('slots') ? masters - (premise.world.emptyNodes ?? 0) : 0,
+    slotOwners:
+      !isQuiz && hasSlots(premise.setup) && parts.includes('slots')
+        ? masters - (premise.world.emptyNodes ?? 0)
+        : 0,
     showsDisk: !isQuiz && parts.includes('disk'),
     tools: [...new Set(allows.flatMap((type) => fateOf(type) ?? []))],
     code: isQuiz || !fits(rows) ? '' : shorten(redact(codeOf(lesson, premise))),
