@@ -52,7 +52,8 @@ export function ChallengeLayout() {
 
 /** The level's main area, above the strip that shows the writes. */
 function Workbench({ lesson, challenge }: AreaProps) {
-  const look = useIsPresenting() ? 'presented' : 'strip';
+  // In Fix it, the terminal needs the room of the failover's phases.
+  const look = useIsPresenting() && challenge.level !== 'fix' ? 'presented' : 'strip';
   // A design's timeline has nothing to show until its run has a fault.
   const hasTimeline = useRun(() => challenge.level !== 'design' || inputsOfBranch().length > 0);
   return (

@@ -31,6 +31,8 @@ const NO_ROLE = { role: undefined };
 /** The controls of a presentation: play, step, and one button that opens all others. */
 export function PresenterControls(views: ViewsProps) {
   const t = useT();
+  // A challenge keeps its top bar, which has the playback controls.
+  const isInChallenge = useLesson(challengeOf) !== undefined;
   const [isOpen, setOpen] = useState(false);
   const onClick = ({ target }: MouseEvent): void => {
     if ((target as Element).closest(FINISHING) === null) return;
@@ -44,7 +46,7 @@ export function PresenterControls(views: ViewsProps) {
   return (
     <div className={styles.controls}>
       <h1 className="visually-hidden">Slotscope</h1>
-      <Transport steps="forward" />
+      {!isInChallenge && <Transport steps="forward" />}
       <Popover.Root open={isOpen} onOpenChange={setOpen}>
         <Popover.Trigger asChild aria-haspopup={undefined}>
           <Button look="quiet" aria-label={t('topbar.presenterMenu')}>

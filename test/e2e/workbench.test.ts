@@ -99,7 +99,8 @@ test('Fix it has a wide terminal that completes, and keeps it through a failed t
   await clickNode(page, 'A/2');
   await type(page, `CONFIG GET ${'x'.repeat(54)}`);
   const line = await replies(page).locator('pre', { hasText: 'xxx' }).boundingBox();
-  expect(line?.height, 'a line of 80 characters does not wrap').toBeLessThan(20);
+  // With its prompt, the line has 80 characters.
+  expect(line?.height).toBeLessThan(20);
   await type(page, 'CONFIG SET replica-priority 100');
   await expect(replies(page).locator('pre').last()).toHaveText('OK');
   const before = await replies(page).innerText();
@@ -116,6 +117,10 @@ test('Fix it has a wide terminal that completes, and keeps it through a failed t
   await consoleLine(page).press('ArrowUp');
   await expect(consoleLine(page)).toHaveValue('CONFIG SET replica-priority 100');
   expect((await axeOf(page).analyze()).violations).toEqual([]);
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await button(page, t('topbar.presentShort')).click();
+  await expect(page.getByRole('tab', { name: 'INFO' })).toBeVisible();
+  await expectReadable(page);
   await button(page, t('challenge.leave')).click();
   await button(page, t('challenge.leaveAnyway')).click();
   await expect(button(page, t('challenge.back'))).toBeVisible();

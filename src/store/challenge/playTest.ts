@@ -90,8 +90,8 @@ async function playScenes(
   }
   // The page stays at the end of the run that shows why the first missed goal was missed.
   const missed = scenes.find(({ decisions }) => decisions.some(({ goal }) => !goals[goal]));
-  const last = missed ?? (scenes.at(-1) as TestScene);
-  if (playback !== mine) return;
+  const last = missed ?? scenes.at(-1);
+  if (playback !== mine || last === undefined) return;
   if (mine.isSkipped || last !== scenes.at(-1)) await openScene(mine, last, last.run.atUs);
   if (playback === mine)
     testStore.setState(mine.own === null ? NO_TEST : { phase: 'ended', decided: goals });

@@ -38,7 +38,9 @@ export function TaskColumn({ lesson, challenge }: TaskProps) {
   const hintsShown = useAttempt((attempt) => attempt.hintsShown);
   const [isFolded, setFolded] = useFolded(`${hintsShown} ${isTest} ${checked !== null}`);
   const body = useRef<HTMLDivElement>(null);
-  useEffect(() => void body.current?.scrollTo({ top: 0 }), [checked, isTest]);
+  useEffect(() => {
+    body.current?.scrollTo({ top: 0 });
+  }, [checked, isTest]);
   // The verdict takes the place of the task, which returns when the learner continues.
   const hasTask =
     challenge.level === 'design' ? checked === null : !isTest || (!checked && !isNarrow);
@@ -60,7 +62,7 @@ export function TaskColumn({ lesson, challenge }: TaskProps) {
           {hasTask && (
             <p className={styles.task}>{lesson.steps.map(({ text }) => localize(text))}</p>
           )}
-          <div role="status" className={styles.status}>
+          <div aria-live="polite" className={styles.status}>
             {checked !== null && <Verdict challenge={challenge} checked={checked} />}
           </div>
           {checked ? <GoalResults {...{ challenge, checked }} /> : <Goals challenge={challenge} />}

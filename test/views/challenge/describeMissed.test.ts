@@ -46,7 +46,7 @@ test.each<[Claim, keyof typeof RUNS, RegExp]>([
   [WON, 'stopped', /^The goal needs an election win, which did not happen.$/],
   [{ ...WON, times: 2 }, 'failover', /2 times, but it happened only once.$/],
   [{ ...WON, node: 'B/1' }, 'failover', /an election win on B\/1, which did not happen.$/],
-  [{ not: WON }, 'failover', /^The goal forbids what happened at .*A\/1 wins/],
+  [{ not: WON }, 'failover', /^The goal does not allow what happened at .*A\/1 wins/],
   [{ any: [{ reply: 'B', like: 'OK' }, WON] }, 'stopped', /^B never replied with “OK”. The goal/],
   [{ any: [ALL_SERVED, NO_LOSS] }, 'failover', /^$/],
 ])('%j is explained after the run %s', (claim, run, sentence) => {
@@ -56,7 +56,7 @@ test.each<[Claim, keyof typeof RUNS, RegExp]>([
 test.each(['en', 'zh-CN'])('every metric has a sentence in %s', (language) => {
   for (const metric of CLAIM_METRIC_NAMES)
     for (const run of ['failover', 'stopped'] as const)
-      expect(explain({ metric, atLeast: 1e12 }, run, language), metric).toMatch(
+      expect(explain({ metric, atLeast: 1e12 }, run, language)).toMatch(
         /^(?!.*(missed|lesson)\.\w).+[.。]$/,
       );
 });

@@ -114,7 +114,7 @@ export const english = {
   noReplyAny: 'No node replied with “{{text}}”.',
   replyNode: '{{node}} replied with “{{text}}”.',
   replyAny: 'A node replied with “{{text}}”.',
-  happened: 'The goal forbids what happened at {{time}}: {{event}}.',
+  happened: 'The goal does not allow what happened at {{time}}: {{event}}.',
   event_zero: 'The goal needs {{what}}, which did not happen.',
   event_one: 'The goal needs {{what}} {{needed}} times, but it happened only once.',
   event_other: 'The goal needs {{what}} {{needed}} times, but it happened only {{count}} times.',
