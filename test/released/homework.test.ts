@@ -10,6 +10,7 @@ import { keyOf, replay, type Attempt, type Replay } from '../../src/lessons/home
 import { loadReleasedExercises } from '../../src/lessons/released/releasedExercises.ts';
 import { RELEASED_VERSIONS } from '../../src/lessons/released/releasedVersions.table.ts';
 import type { Answer } from '../../src/protocol/messages.ts';
+import { challengeRecord } from '../../src/store/challenge/challengeRecords.ts';
 import { scopeOf } from '../../src/store/homework/assignment.ts';
 import { ownAssignmentLink } from '../../src/store/homework/openHomework.ts';
 import { ownResult } from '../../src/store/homework/ownWork.ts';
@@ -121,6 +122,8 @@ test('stored work gives the result that the released page handed in', async () =
     'started',
     'solvedWithinTarget',
   ]);
+  const { lesson, seed } = scopeOf(ASSIGNMENT).exercises[2] ?? expect.unreachable();
+  expect(challengeRecord(lesson, seed).hintsShown, 'a hint in the old version').toBe(1);
   expect(read).toEqual({
     ok: true,
     value: { ...result, copiedAtS: expect.any(Number), engineVersion: 5 },

@@ -5,6 +5,7 @@ import type { Solution } from '../../formats/lessons/Challenge.ts';
 import { contentIdOf } from '../../formats/lessons/contentIdOf.ts';
 import type { Lesson } from '../../formats/lessons/Lesson.ts';
 import { markOf, rankOf, type Mark } from '../../lessons/marks.ts';
+import { RELEASED_VERSIONS } from '../../lessons/released/releasedVersions.table.ts';
 import { bestMark, markDone } from '../lesson/lessonsDone.ts';
 import { recall, remember } from '../remembered.ts';
 
@@ -32,12 +33,18 @@ interface Help {
   readonly hasSeenDiagnosis: boolean;
 }
 
-/** Returns the work with one seed, and the hints of all seeds. */
+/** Returns the work with one seed, and the hints of all seeds and of released versions. */
 export function challengeRecord(lesson: Lesson, seed: number): ChallengeRecord {
   const stored = storedChallenge(lesson, seed);
   const { hintsShown, hasSeenDiagnosis } = helpWith(lesson);
   const { hints = [], par } = lesson.challenge ?? {};
-  const shared = hasSeenDiagnosis ? hints.length : Math.min(hints.length, hintsShown);
+  const earlier = RELEASED_VERSIONS.filter(([name]) => name === lesson.name).map(
+    ([, content]) => storedChallenge(lesson, seed, content).hintsShown,
+  );
+  const shared = Math.min(
+    hints.length,
+    hasSeenDiagnosis ? Infinity : Math.max(hintsShown, ...earlier),
+  );
   const mark = markOfStored(stored, par);
   return { ...stored, hintsShown: Math.max(stored.hintsShown, shared), mark };
 }

@@ -52,8 +52,8 @@ export const ONE_SHARD_FAILS: Lesson = {
       },
       {
         text: {
-          en: 'Each node still stops serving while the cluster is down',
-          zh: '集群下线时，每个节点仍会停止服务',
+          en: 'The cluster’s safeguards are still on',
+          zh: '集群的保护措施仍然开启',
         },
         faults: readDirectives(
           ['A', 'B', 'C', 'A/1', 'B/1', 'C/1'],
