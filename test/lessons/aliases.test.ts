@@ -138,7 +138,7 @@ test('a name that lessons and experiments share has one unit, and the reference 
     const name = STANDARD_METRIC_NAMES[key];
     const { unit } = METRICS[key];
     expect(experiments).toContain(`| \`${name}\` |`);
-    if (name in CLAIM_METRICS)
-      expect(CLAIM_METRICS[name as ClaimMetricName].unit).toBe(unit === 'runs' ? 'count' : unit);
+    const own = unit === 'runs' ? 'count' : unit;
+    expect(name in CLAIM_METRICS ? CLAIM_METRICS[name as ClaimMetricName].unit : own).toBe(own);
   }
 });

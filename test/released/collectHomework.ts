@@ -97,7 +97,7 @@ test('homework', async ({ page }) => {
   const storage = await storageOf(page);
 
   await page.keyboard.press('Control+v');
-  await expect(button(page, 'homework.status_solved')).toHaveCount(3);
+  await expect(button(page, 'marks.solved')).toHaveCount(3);
   const download = page.waitForEvent('download');
   await button(page, 'homework.exportCsv').click();
   const csv = readFileSync(await (await download).path(), 'utf8');

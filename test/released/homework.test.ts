@@ -122,8 +122,12 @@ test('stored work gives the result that the released page handed in', async () =
     'started',
     'solvedWithinTarget',
   ]);
-  const { lesson, seed } = scopeOf(ASSIGNMENT).exercises[2] ?? expect.unreachable();
-  expect(challengeRecord(lesson, seed).hintsShown, 'a hint in the old version').toBe(1);
+  // The student took one hint in the version of that release.
+  expect(
+    scopeOf(ASSIGNMENT).exercises.map(
+      ({ lesson, seed }) => challengeRecord(lesson, seed).hintsShown,
+    ),
+  ).toEqual([0, 0, 1, 0]);
   expect(read).toEqual({
     ok: true,
     value: { ...result, copiedAtS: expect.any(Number), engineVersion: 5 },

@@ -33,7 +33,10 @@ export function classRows(table: ClassTable, words: ClassWords): Rows {
     Object.keys(fieldsOf(column, undefined)).map((field) => asText(`${column.name} ${field}`)),
   );
   const header = [
-    ...['name', 'solved', ...fields, 'remarks'],
+    'name',
+    'solved',
+    ...fields,
+    'remarks',
     ...columns.map(({ name }) => asText(`${name} mark`)),
     words.assignmentHeader,
     ...columns.map((column) => asText(words.titleOf(column))),

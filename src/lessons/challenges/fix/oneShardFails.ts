@@ -88,6 +88,6 @@ export const ONE_SHARD_FAILS: Lesson = {
   },
   knows: {
     en: 'An operator had removed slots 6000 to 6999 from B and B/1 with CLUSTER DELSLOTSRANGE. Only their views changed, so only they reported the cluster as down. A slot must return to a node that has its keys, because assigning a slot does not move them.',
-    zh: '运维人员用 CLUSTER DELSLOTSRANGE 从 B 和 B/1 删除了槽位 6000 到 6999。只有这两个节点的视图变了，所以只有它们报告集群下线。槽位必须交还给持有其键的节点，因为分配槽位不会迁移键。',
+    zh: '运维人员用 CLUSTER DELSLOTSRANGE 从 B 和 B/1 删除了槽位 6000 到 6999。只有它们的视图变了，所以只有它们报告集群下线。槽位必须交还给持有其键的节点，因为分配槽位不会迁移键。',
   },
 };

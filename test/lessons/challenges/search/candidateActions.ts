@@ -93,7 +93,9 @@ function faultsIn({ processes }: RunSetup): readonly (readonly string[])[] {
     replicas.map((name) => `delay replication to ${name} by 2 s`),
     replicas.map((name) => `restore replication to ${name}`),
     pairs.map(([one, other]) => `cut ${one} from ${other}`),
-    pairs.flatMap((pair) => [pair, pair.toReversed()]).map(([a, b]) => `cut ${a} from ${b} one way`),
+    pairs
+      .flatMap((pair) => [pair, pair.toReversed()])
+      .map(([a, b]) => `cut ${a} from ${b} one way`),
     pairs.map((pair) => `cut ${pair.join(', ')} from all`),
     ['heal'],
   ];
@@ -105,7 +107,10 @@ function commandsIn(setup: RunSetup): readonly (readonly string[])[] {
   const isCluster = hasSlots(setup);
   const directives = [...DIRECTIVES, ...(isCluster ? CLUSTER_DIRECTIVES : [])];
   const ofMode = isCluster
-    ? [...CLUSTER_COMMANDS, `redis-cli --cluster fix ${addressesOf(setup)[0]?.join(':')} --cluster-yes`]
+    ? [
+        ...CLUSTER_COMMANDS,
+        `redis-cli --cluster fix ${addressesOf(setup)[0]?.join(':')} --cluster-yes`,
+      ]
     : ['NO ONE', ...addressesOf(setup).map((one) => one.join(' '))].map((to) => `REPLICAOF ${to}`);
   const commands = [...directives.map((one) => `CONFIG SET ${one}`), ...SERVER_COMMANDS, ...ofMode];
   return [

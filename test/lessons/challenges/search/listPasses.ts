@@ -15,7 +15,10 @@ import { searchPasses, withoutTime, type Tally } from './searchPasses.ts';
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
-  options: { sequences: { type: 'string', default: '500' }, seed: { type: 'string', default: '42' } },
+  options: {
+    sequences: { type: 'string', default: '500' },
+    seed: { type: 'string', default: '42' },
+  },
 });
 const [sequences, seed] = [Number(values.sequences), Number(values.seed)];
 if (![sequences, seed].every((one) => Number.isInteger(one) && one >= 0))
