@@ -97,6 +97,7 @@ function Tools({ challenge, hasTerminal }: ToolsProps) {
 function NodeTools() {
   const t = useT();
   const isNarrow = useIsNarrow();
+  const isPresenting = useLayout((layout) => layout.isPresenting);
   const cards = useRun((run) => run.summary?.nodes) ?? [];
   const [node, setNode] = useSelectedNode();
   const [tab, setTab] = useState<NodeTab | 'console'>('console');
@@ -108,7 +109,8 @@ function NodeTools() {
   const panes = NODE_TABS.map((name) => ({
     name,
     label: t(`inspector.tab_${name}`),
-    render: () => <Boundary>{renderTab(name, node)}</Boundary>,
+    // Larger text moves the end of the log, so the pane starts again when a presentation does.
+    render: () => <Boundary key={String(isPresenting)}>{renderTab(name, node)}</Boundary>,
   }));
   const first = { name: 'console', label: 'redis-cli', render: () => terminal } as const;
   const shown = !isNarrow && tab === 'console' ? 'log' : tab;

@@ -117,6 +117,7 @@ test('Fix it has a wide terminal that completes, and keeps it through a failed t
   await consoleLine(page).press('ArrowUp');
   await expect(consoleLine(page)).toHaveValue('CONFIG SET replica-priority 100');
   expect((await axeOf(page).analyze()).violations).toEqual([]);
+  await consoleLine(page).clear();
   await page.setViewportSize({ width: 1280, height: 720 });
   await button(page, t('topbar.presentShort')).click();
   await expect(page.getByRole('tab', { name: 'INFO' })).toBeVisible();
