@@ -42,8 +42,8 @@ async function start(page: Page, link: string, title: string): Promise<Locator> 
 }
 
 async function solve(page: Page): Promise<void> {
-  await button(page, 'challenge.check').or(button(page, 'challenge.test')).click();
-  await expect(page.getByRole('dialog', { name: like('challenge.solved') })).toBeVisible();
+  await button(page, 'challenge.test_break').or(button(page, 'challenge.test_design')).click();
+  await expect(page.getByTestId('verdict')).toHaveAttribute('data-solved', 'true');
 }
 
 async function pageDownUntil(page: Page, goal: Locator): Promise<void> {
@@ -79,9 +79,9 @@ test('homework', async ({ page }) => {
     .getByRole('button', { name: like('challenge.hint') })
     .click();
 
-  const bar = await start(page, link, design);
-  await bar.getByLabel('Failure detection timeout').selectOption('down-after-milliseconds 5000');
-  await bar.getByLabel('Sentinels that must agree').selectOption({ index: 1 });
+  await start(page, link, design);
+  await page.getByLabel('Failure detection timeout').selectOption('down-after-milliseconds 5000');
+  await page.getByLabel('Sentinels that must agree').selectOption({ index: 1 });
   await solve(page);
 
   await start(page, link, SLOTS.title.en);
