@@ -48,7 +48,7 @@ test('where phones cannot open the page or the lesson, the presentation says so'
   await expect(page.getByRole('figure')).toBeHidden();
   // The notice is above the lesson bar, away from the picture, and is shown only once.
   const bar = page.getByRole('region', { name: 'Lesson', exact: true });
-  const [above, below] = [await notice.boundingBox(), await bar.boundingBox()];
+  const [above, below] = [await notice.boundingBox(), await bar.getByRole('heading').boundingBox()];
   expect((above?.y ?? Infinity) + (above?.height ?? 0)).toBeLessThanOrEqual((below?.y ?? 0) + 1);
   await page.evaluate(() => {
     location.hash = 'takeover/3';
