@@ -50,3 +50,10 @@ test.each([
 ])('%j is rejected', (fields, text) => {
   expect(read(fields)).toMatchObject({ error: { text: expect.stringContaining(text) } });
 });
+
+test('the standard and the older name of a metric give the same question', () => {
+  const cases = [{ faults, metrics: ['lostWrites'] }];
+  const requirements = [{ metric: 'longestOutageS', atMost: 10 }];
+
+  expect(valueOf(read({ ...STANDARD, cases, requirements }))).toEqual(valueOf(read(STANDARD)));
+});
