@@ -277,14 +277,17 @@ export class LessonPlayer {
   /**
    * Handles a command typed for the step's task. If the command completes the task, the lesson
    * continues. Otherwise the run advances until the reply arrives.
+   *
+   * @param onDone called when the command has completed the task, before the lesson continues
    */
-  async tryTyped(): Promise<void> {
+  async tryTyped(onDone?: () => void): Promise<void> {
     const { state, step, lastRequestId } = this;
     const goal = state?.lesson.steps[nextStepIndex(state)]?.waits;
     const isReached = await this.world.isReachedByLine(goal);
     const action = step?.actions?.[0];
-    if (isReached && lastRequestId === this.lastRequestId && action !== undefined)
-      await this.actDone(action);
+    if (!isReached || lastRequestId !== this.lastRequestId || action === undefined) return;
+    onDone?.();
+    await this.actDone(action);
   }
 
   /** Continues the lesson after an action that the current step did not offer. */

@@ -38,13 +38,13 @@ test('Valkey elects sooner than Redis, and keeps the data of a master that retur
     'valkey-9.1',
   ]);
   for (const facts of [redis, valkey])
-    expect(silence.read(facts)).toBeGreaterThanOrEqual(timeout.read(facts));
+    expect(silence.read(facts)).toBeGreaterThanOrEqual(timeout.read(facts) as number);
   expect(delay.read(redis)).toBeGreaterThanOrEqual(0.5);
   expect(delay.read(valkey)).toBe(0);
   expect(outage.read(valkey)).toBeLessThan(outage.read(redis) as number);
   expect(kindsIn(at(6))).not.toContain('failover.started');
   expect(kindsIn(at(8))).toContain('node.fail');
-  expect(outage.read(at(8))).toBeLessThan(timeout.read(at(8)));
+  expect(outage.read(at(8))).toBeLessThan(timeout.read(at(8)) as number);
   expect(later.summary.ledger).toMatchObject({ lost: 0, atRisk: 0 });
 });
 

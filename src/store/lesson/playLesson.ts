@@ -361,7 +361,9 @@ lessonStore.subscribe(({ actions, state, own }, previous) => {
   const offered = isAsked(state) ? (state.lesson.steps[state.at]?.actions ?? []) : [];
   const isTyped = actions.every(({ type }) => type === 'console.command');
   if (offered.length > 0 && isTyped && state.lesson.steps[state.at]?.task !== undefined)
-    return void (isActing() || attempt(0, (player) => player.tryTyped()));
+    return void (
+      isActing() || busy((player) => player.tryTyped(() => recordChoice(state, 0, false)))
+    );
   const done = doneByHand(offered, actions, state.facts.setup, state.facts.summary.nodes);
   if (done !== null && done !== 'begun')
     void attempt(indexOf(done), (player) => player.actDone(done));

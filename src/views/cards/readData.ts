@@ -53,7 +53,10 @@ function stagedDataLines(moment: Moment, node: number): readonly CardLine[] {
   const listed = typed?.keys.filter(({ value }) => value !== null).length ?? 0;
   const [hasKeys, hasWrites] = [moment.shows('keys'), moment.shows('writes')];
   const isCounted = files === null && (hasKeys ? count > listed || count === 0 : count > 0);
-  const counted = textLine(hasKeys ? Rank.detail : Rank.filler, sayCount('cards.keys', 'quiet', count));
+  const counted = textLine(
+    hasKeys ? Rank.detail : Rank.filler,
+    sayCount('cards.keys', 'quiet', count),
+  );
   const keys = [...(typed === null ? [] : [typed]), ...(isCounted ? [counted] : [])];
   if (moment.run.withheld === 'charts') return keys;
   const hasFiles = hasKeys && files !== null && !moment.shows('disk');
