@@ -33,8 +33,8 @@ test('clicking a dot opens exactly that run, and a closed host produces no more 
   expect(runs.find(({ seed }) => seed === 45)?.facts?.summary).toEqual(player.state?.facts.summary);
 
   const all = runs.flatMap(({ facts }) => facts ?? []);
-  expect(spreadIn('{votes} agreed', all, String)?.metric).toBe('elapsed');
-  expect(spreadIn('{votes} agreed within {vote}', all, String)?.metric).toBe('vote');
+  expect(spreadIn('{votes} agreed', all, String)?.metric).toBe('elapsedS');
+  expect(spreadIn('{votes} agreed within {vote}', all, String)?.metric).toBe('electionTimeS');
   expect(spreadIn('{reply}', all, String)).toBeNull();
 });
 

@@ -5,7 +5,7 @@ import { readCourse } from '../../scripts/readCourse.mjs';
 import { playCourse } from '../../tools/build/playCourse.ts';
 import { engineApi } from '../../src/engine/engineApi.ts';
 import { HostBench } from '../support/hostBench.ts';
-import { withStandardNames } from '../support/withStandardNames.ts';
+import { parseWithStandardMetrics, withStandardNames } from '../support/withStandardNames.ts';
 import { readKept } from './keptRuns.ts';
 
 const FOLDER = '91b1794d/course';
@@ -21,7 +21,7 @@ test('the course builds with all its lessons and its run', async () => {
     // Lesson files have one migration, which renames `atRisk` to `unreplicated` (see
     // `migrateLesson.ts`).
     lessons: LESSON_FILES.map((file) =>
-      JSON.parse(
+      parseWithStandardMetrics(
         withStandardNames(readKept(`${FOLDER}/${file}`)).replaceAll('"atRisk"', '"unreplicated"'),
       ),
     ),

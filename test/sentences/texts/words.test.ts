@@ -12,7 +12,7 @@ import { engineChecks } from '../../../src/files/engineChecks.ts';
 const PROBLEM = /problemAt\(\s*'(?:error|warning)',\s*'(\w+)'/g;
 /** An expression chooses these codes, so they are recognized by their names. */
 const CHOSEN =
-  /'(sentinelReadOnly|sentinelWithoutFile|containerEnds|scriptSyntax|unknownScript|wrongHost|(?:ignored|misplaced)Key|unknown(?:Operator|Takeover|Size|Command|Wrapper|Loop|Steps|Depth|Include|Host|Folder|Hook|Probe|Start|IncludedFile|OwnReplica|Restart(?:Exit|Files|Script)|Version\w*))'/g;
+  /'(sentinelReadOnly|sentinelWithoutFile|containerEnds|scriptSyntax|unknownScript|wrongHost|(?:ignored|misplaced)Key|unknown(?:Operator|Takeover|Size|Command|Wrapper|Loop|Steps|Depth|Include|Host|Folder|Hook|Probe|Start|IncludedFile|OwnReplica|DataVolume|Restart(?:Exit|Files|Script)|Version\w*))'/g;
 
 /** The parsers refer to messages by key, as plain strings. */
 test('every message key that a parser uses has a string, and no string is unused', () => {

@@ -1,14 +1,17 @@
 /**
  * Tests how lessons take over the page's single run, and what remains after the user leaves them.
  */
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { SECOND_US as S } from '../../../src/base/timeUnits.ts';
 import type { Lesson } from '../../../src/formats/lessons/Lesson.ts';
+import { ONE_SERVER } from '../../../src/lessons/failover/oneServer.ts';
 import { TAKEOVER } from '../../../src/lessons/failover/takeover.ts';
 import { DEFAULT_SETUP } from '../../../src/scenarios/defaultSetup.ts';
 import { SENTINEL_SETUP } from '../../../src/scenarios/watched.ts';
 import { giveInput, openRun } from '../../../src/store/actions.ts';
 import { lessonStore } from '../../../src/store/lesson/lesson.ts';
+import { lessonRecord } from '../../../src/store/lesson/lessonRecords.ts';
+import { typeAt } from '../../../src/store/console/submitConsoleLine.ts';
 import { askHost } from '../../../src/store/link/link.ts';
 import { noticeStore } from '../../../src/store/notices.ts';
 import { openLessonText } from '../../../src/files/openLessonText.ts';
@@ -25,6 +28,7 @@ import {
 import { workingStore } from '../../../src/store/lesson/working.ts';
 import { inputsOfBranch, runStore } from '../../../src/store/run.ts';
 import { traceStore } from '../../../src/store/trace.ts';
+import { stubStorage } from '../../support/homework.ts';
 import { QuickHost } from '../../support/quickHost.ts';
 
 const A = 0;
@@ -269,4 +273,19 @@ test('a lesson reports while it is busy with a request, and accepts no other', a
   expect(isWorking()).toBe(true);
   await done;
   expect(isWorking()).toBe(false);
+});
+
+test('a typed task is recorded only when a command has completed it', async () => {
+  stubStorage();
+  onTestFinished(() => void vi.unstubAllGlobals());
+  const recordedAfter = async (line: string) => {
+    await typeAt(A, line);
+    await vi.waitFor(() => expect(workingStore.getState().isWorking).toBe(false), 30_000);
+    return lessonRecord({ lesson: ONE_SERVER, seed: 42 }).choices;
+  };
+  await playLesson(ONE_SERVER);
+  await vi.waitFor(() => expect(workingStore.getState().isWorking).toBe(false));
+
+  expect(await recordedAfter('GET name')).toEqual({});
+  expect(await recordedAfter('SET name Ada')).toEqual({ 0: 0 });
 });
