@@ -90,9 +90,16 @@ export const chinese: Translated<typeof english> = {
   unknownHost: '{{name}} 引用了 {{host}}，但文件中没有服务器使用该地址，因此假定它是 {{master}}。',
   unknownHost_fix: '请提供定义该名称或地址的文件。',
   unknownMappedHost:
-    '{{name}} 的 extra_hosts 将 {{host}} 映射到 {{address}}，但 {{master}} 既没有该地址，也没有发布其端口。连接很可能失败，这种情况未被模拟。',
+    '{{name}} 的 {{key}} 将 {{host}} 映射到 {{address}}，但 {{master}} 既没有该地址，也没有发布其端口。连接很可能失败，这种情况未被模拟。',
   unknownMappedHost_fix:
-    '请删除 extra_hosts 中的该条目，或为 {{master}} 指定固定地址并将该名称映射到它。',
+    '请删除 {{key}} 中的该条目，或为 {{master}} 指定固定地址并将该名称映射到它。',
+  unknownAnnounced:
+    '{{name}} 通告的地址是 {{address}}，但从文件中看不出该地址只指向这个节点。如果不是，故障转移就会失败，这种情况未被模拟。',
+  unknownAnnounced_fix:
+    '请通告节点自己的名称和端口。若要通告所在机器的地址，请发布每个通告的端口，包括集群节点的总线端口。',
+  unknownNetworkPolicy:
+    '网络策略 {{policy}} 隔离了 {{name}} 的 Pod，而文件中没有规则允许它们通过端口 {{port}} 互相连接。被阻断的连接未被模拟。',
+  unknownNetworkPolicy_fix: '请允许这些 Pod 之间访问该端口，或提供允许该端口的策略。',
   unknownMaster: '{{name}} 引用了 {{master}}，但这些文件没有部署它。',
   unknownMaster_fix: '请提供部署主节点及其副本的文件。',
   unknownChain: '{{name}} 是副本的副本，按 {{master}} 的直接副本模拟。',
@@ -164,6 +171,9 @@ export const chinese: Translated<typeof english> = {
   announcesPlaceholder:
     '{{name}} 的 {{directive}} 是字面文本 {{value}}，因此其他节点无法连接它。服务器不会展开配置文件中的变量。',
   announcesPlaceholder_fix: '请通过命令行选项传入地址，或让启动脚本替换该占位符。',
+  announcesLoopback:
+    '{{name}} 的 {{directive}} 是 {{value}}，因此其他容器中的节点会连接到自己，而不是它。',
+  announcesLoopback_fix: '请通告其他容器可以访问的地址，或让所有节点使用主机网络。',
   bindsLoopback: '{{name}} 只监听回环地址，其他容器无法连接它。',
   bindsLoopback_fix: '请删除 bind，或把它设为 0.0.0.0。',
   protectedMode: '{{name}} 处于保护模式且没有密码，因此会拒绝所有其他容器。',
@@ -199,7 +209,7 @@ export const chinese: Translated<typeof english> = {
   clusterTooSmall:
     '无法创建集群：{{servers}} 个节点、每个主节点 {{replicas}} 个副本，只能得到 {{masters}} 个主节点，而 redis-cli 要求 3 个。',
   clusterTooSmall_fix: '请增加节点，或减少副本数。',
-  sharedVolume: '{{first}} 与 {{name}} 会写入共享卷 {{volume}} 中的同一批文件。',
+  sharedVolume: '{{first}} 与 {{name}} 会写入共享的卷或目录 {{volume}} 中的同一批文件。',
   sharedVolume_fix: '请为每台服务器提供独立的卷或目录。',
   podNotRunning: 'Pod {{name}} 处于 {{phase}} 阶段。',
   podNotRunning_fix: 'kubectl describe pod {{name}} 会给出原因。',

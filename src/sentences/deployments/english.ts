@@ -114,9 +114,17 @@ export const english = {
     '{{name}} refers to {{host}}, but no server in the files has that name or address. It is assumed to mean {{master}}.',
   unknownHost_fix: 'Provide the file that defines this name or address.',
   unknownMappedHost:
-    'extra_hosts of {{name}} maps {{host}} to {{address}}, but {{master}} neither has that address nor publishes its port. The connection probably fails, which is not simulated.',
+    '{{key}} of {{name}} maps {{host}} to {{address}}, but {{master}} neither has that address nor publishes its port. The connection probably fails, which is not simulated.',
   unknownMappedHost_fix:
-    'Remove that entry of extra_hosts, or give {{master}} a fixed address and map the name to it.',
+    'Remove that entry of {{key}}, or give {{master}} a fixed address and map the name to it.',
+  unknownAnnounced:
+    '{{name}} announces {{address}}, but the files do not show that this address leads to that node alone. If it does not, a failover fails, which is not simulated.',
+  unknownAnnounced_fix:
+    'Announce the node’s own name and port. To announce the address of the machine, publish each announced port, including the bus port of a cluster node.',
+  unknownNetworkPolicy:
+    'The network policy {{policy}} isolates the pods of {{name}}, and no rule in the files lets them connect to each other on port {{port}}. Blocked connections are not simulated.',
+  unknownNetworkPolicy_fix:
+    'Allow that port between these pods, or provide the policy that allows it.',
   unknownMaster: '{{name}} refers to {{master}}, which the files do not deploy.',
   unknownMaster_fix: 'Provide the files that deploy the master and its replicas.',
   unknownChain:
@@ -205,6 +213,10 @@ export const english = {
     '{{directive}} of {{name}} is the literal text {{value}}, so other nodes cannot connect to it. A server does not expand variables in its configuration file.',
   announcesPlaceholder_fix:
     'Pass the address as a command-line option, or let a start-up script replace the placeholder.',
+  announcesLoopback:
+    '{{directive}} of {{name}} is {{value}}, so the nodes in other containers connect to themselves instead of to it.',
+  announcesLoopback_fix:
+    'Announce an address that the other containers can reach, or run all nodes in the host’s network.',
   bindsLoopback: '{{name}} listens only on loopback, so no other container can connect to it.',
   bindsLoopback_fix: 'Remove bind, or set it to 0.0.0.0.',
   protectedMode:
@@ -247,7 +259,8 @@ export const english = {
   clusterTooSmall:
     'The cluster cannot be created: {{servers}} nodes with {{replicas}} replicas per master give {{masters}} masters, and redis-cli requires 3.',
   clusterTooSmall_fix: 'Add nodes, or create fewer replicas.',
-  sharedVolume: '{{first}} and {{name}} write the same files in the shared volume {{volume}}.',
+  sharedVolume:
+    '{{first}} and {{name}} write the same files in the shared volume or directory {{volume}}.',
   sharedVolume_fix: 'Give each server a volume or a directory of its own.',
   podNotRunning: 'The pod {{name}} is in the phase {{phase}}.',
   podNotRunning_fix: 'kubectl describe pod {{name}} states the reason.',

@@ -29,6 +29,8 @@ export interface Process {
   readonly memoryLimit?: MemoryLimit | undefined;
   /** Absent if it is not known where the server keeps its files. */
   readonly storage?: Storage | undefined;
+  /** The data directory, if the container or script starts several processes. */
+  readonly folder?: string | undefined;
   /** The key of a chart that would set `appendonly`. */
   readonly aofKey?: Tree | undefined;
   /** Whether an operator sends CLUSTER FAILOVER TAKEOVER if the masters have no majority. */
@@ -99,7 +101,7 @@ export interface Pod {
   readonly namespace?: string;
   /** The networks of a Compose service. The list is empty if it uses that of the machine or of another container. */
   readonly networks?: readonly string[];
-  /** The address that `extra_hosts` gives a name, which takes precedence over the network's own. */
+  /** The address that `extra_hosts` or `hostAliases` gives a name, which takes precedence over the network's own. */
   readonly mappedHosts?: ReadonlyMap<string, string>;
   /** Maps the ports that are published on the machine to the pod's own. */
   readonly published?: ReadonlyMap<number, number>;

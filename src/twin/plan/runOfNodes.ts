@@ -17,7 +17,7 @@ import { isDown, type NodeLine } from '../texts/clusterNodes/NodeLine.ts';
  * client port.
  */
 export const NODE_TIMEOUT_MS = 15_000;
-const BUS_PORT_OFFSET = 10_000;
+export const BUS_PORT_OFFSET = 10_000;
 /**
  * Simulated time in µs after startup by which all nodes are serving and the replicas are in sync.
  */

@@ -44,7 +44,8 @@ it.each([
   ['cluster-config-file /disk/nodes.conf', ['unknownDataVolume']],
   ['cluster-announce-ip $(MY_IP)', ['announcesPlaceholder']],
   ['cluster-announce-ip __IP__', ['announcesPlaceholder']],
-  ['cluster-announce-ip __IP__\\ncluster-announce-ip 10.0.0.1', []],
+  ['cluster-announce-ip __IP__\\ncluster-announce-ip 10.0.0.1', ['unknownAnnounced']],
+  ['cluster-announce-ip 127.0.0.1', ['announcesLoopback']],
 ])('a cluster with %s has the problems %j', async (lines, codes) => {
   expect(await codesOf({ 'all.yaml': cluster(lines) })).toEqual(codes);
 });
@@ -190,4 +191,44 @@ it.each([
   'cluster: { slaveCount: 2 }\nshoeSize: 3',
 ])('a foreign key puts the recognized chart in doubt: %j', async (values) => {
   expect(await codesOf({ 'values.yaml': values })).toContain('unknownChart');
+});
+
+it.each([
+  ['--cluster-announce-ip n#', '', []],
+  ['--cluster-announce-ip n1', '', ['unknownAnnounced']],
+  ['--cluster-announce-ip n# --cluster-announce-port 6379', '', ['unknownAnnounced']],
+  ['--cluster-announce-ip 192.0.2.1', "ports: ['700#:700#']", ['unknownAnnounced']],
+  ['--cluster-announce-ip 192.0.2.1', "ports: ['700#:700#', '1700#:1700#']", []],
+  ['', 'networks: [net#]', ['otherNetwork']],
+  ['--cluster-config-file #.conf', "volumes: ['data:/data']", ['sharedVolume']],
+])('cluster nodes with the options %j and the key %j give %j', async (options, key, codes) => {
+  const node = `  n#:
+    image: redis:7.2
+    command: redis-server --port 700# --cluster-enabled yes ${options}
+    ${key}
+`;
+  const services = ['1', '2', '3'].map((number) => node.replaceAll('#', number));
+  expect(await codesOf({ 'compose.yml': `services:\n${services.join('')}` })).toEqual(codes);
+});
+
+it.each([
+  ['[]', ['unknownNetworkPolicy']],
+  ['[{ ports: [{ port: 6379 }] }]', ['unknownNetworkPolicy']],
+  ['[{ from: [{ podSelector: { matchLabels: { app: web } } }] }]', ['unknownNetworkPolicy']],
+  ['[{ from: [{ podSelector: {} }], ports: [{ port: 6379 }, { port: 16379 }] }]', []],
+])('a cluster whose network policy has the ingress rules %s gives %j', async (rules, codes) => {
+  const policy = `kind: NetworkPolicy\nmetadata: { name: deny }\nspec: { podSelector: {}, ingress: ${rules} }\n`;
+  expect(await codesOf({ 'all.yaml': `${cluster('')}---\n${policy}` })).toEqual(codes);
+});
+
+it.each([
+  ['', ['sharedVolume']],
+  ['--dbfilename second.rdb', []],
+  ['--dir second', []],
+])('a script that starts a second server with %j gives %j', async (options, codes) => {
+  const script = `#!/bin/sh
+redis-server --port 7000 &
+redis-server --port 7001 --replicaof 127.0.0.1 7000 ${options} &
+`;
+  expect(await codesOf({ 'start.sh': script })).toEqual(codes);
 });

@@ -2,8 +2,8 @@
 import { hasUnknown } from '../../shell/Unknowns.ts';
 import type { Fact } from '../../texts/TextReading.ts';
 import { problemAt } from '../Refusal.ts';
-import type { Line } from '../Workload.ts';
-import type { Deployment } from './Deployment.ts';
+import type { Line, Pod } from '../Workload.ts';
+import { membersIn, type Deployment } from './Deployment.ts';
 import { addressIn } from './Directory.ts';
 import {
   isGap,
@@ -57,15 +57,36 @@ export function linkProblems(deployment: Deployment, chosen: Chosen): readonly F
   const errors = links.flatMap(
     (link) => addressProblem(link) ?? userProblem(link) ?? loginProblem(link) ?? [],
   );
-  const failingOver =
-    isCluster || sentinels.length > 0 ? shards.filter(({ replicas }) => replicas.length > 0) : [];
+  const hasFailover = isCluster || sentinels.length > 0;
+  const failingOver = hasFailover ? shards.filter(({ replicas }) => replicas.length > 0) : [];
   return [
     ...errors,
     ...(errors.length > 0
       ? []
-      : failingOver.flatMap(({ master }) => returnProblem(endOf(master)) ?? [])),
+      : [
+          ...failingOver.flatMap(({ master }) => returnProblem(endOf(master)) ?? []),
+          ...(hasFailover ? networkProblems(membersIn(deployment).map(endOf)) : []),
+        ]),
     ...nameProblems(deployment),
   ];
+}
+
+function areApart({ networks: own = [] }: Pod, { networks: other = [] }: Pod): boolean {
+  return own.length > 0 && other.length > 0 && !own.some((one) => other.includes(one));
+}
+
+/** A failover may connect any two members. One that announces an address may be reached through its machine. */
+function networkProblems(members: readonly End[]): readonly Fact[] {
+  const direct = members.filter(({ lines }) => !lineOf(lines, '(?:sentinel |\\w+-)announce-ip'));
+  const kinds = [...new Map(direct.map((one) => [one.pod.networks?.join(), one])).values()];
+  return kinds.flatMap(({ pod, workload: { name, at, scope } }, index) => {
+    const other = kinds
+      .slice(0, index)
+      .find((one) => one.workload.scope === scope && areApart(one.pod, pod));
+    return other
+      ? [problemAt('error', 'otherNetwork', name, at, { name, master: other.label })]
+      : [];
+  });
 }
 
 function addressProblem({ from, master, line }: Link): Fact | undefined {
@@ -82,7 +103,12 @@ function addressProblem({ from, master, line }: Link): Fact | undefined {
     const isPublished = pod.hasHostNetwork === true || pod.published?.has(port ?? 0) === true;
     return isPublished || hasUnknown(address)
       ? undefined
-      : problemAt('warning', 'unknownMappedHost', name, at, { ...params, host, address });
+      : problemAt('warning', 'unknownMappedHost', name, at, {
+          ...params,
+          host,
+          address,
+          key: pod.networks ? 'extra_hosts' : 'hostAliases',
+        });
   }
   // A Service may listen on another port than its pods, but a container's own name leads straight to it.
   const isDirect =
@@ -90,11 +116,7 @@ function addressProblem({ from, master, line }: Link): Fact | undefined {
       ? master.workload.count !== undefined && host.split('.')[0] === pod.name
       : pod.hostnames.includes(host);
   if (!isDirect) return undefined;
-  const isApart =
-    pod.networks?.length &&
-    from.pod.networks?.length &&
-    !pod.networks.some((one) => from.pod.networks?.includes(one));
-  if (isApart) return problemAt('error', 'otherNetwork', name, at, params);
+  if (areApart(pod, from.pod)) return problemAt('error', 'otherNetwork', name, at, params);
   const isOther =
     port !== null &&
     master.port !== null &&

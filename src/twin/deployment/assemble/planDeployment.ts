@@ -15,6 +15,7 @@ import type {
 import { releaseOfImage } from '../../texts/versions/NodeRelease.ts';
 import { toBytes } from '../../../formats/toBytes.ts';
 import type { Line } from '../Workload.ts';
+import { announcedAddresses } from './announcedAddresses.ts';
 import { membersIn, serversIn, workloadsIn, type Deployment } from './Deployment.ts';
 import { linkProblems } from './linkProblems.ts';
 import { machineOf } from './machines.ts';
@@ -66,6 +67,7 @@ export async function planDeployment(
     ...settings.facts,
     ...rejected,
     ...startupProblems(deployment, settings.chosen),
+    ...announcedAddresses(deployment, settings.chosen),
     ...linkProblems(deployment, settings.chosen),
     ...sharedFiles(deployment, settings.chosen),
     ...lifecycleFacts(deployment, settings.chosen),

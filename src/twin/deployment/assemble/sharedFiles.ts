@@ -1,32 +1,38 @@
-/** Finds the servers that overwrite each other's files in a shared volume. */
+/** Finds the servers that overwrite each other's files in a shared volume or directory. */
+import { hasUnknown } from '../../shell/Unknowns.ts';
 import type { Fact } from '../../texts/TextReading.ts';
 import { problemAt } from '../Refusal.ts';
 import { serversIn, type Deployment } from './Deployment.ts';
-import { isGap, valueOf, type Chosen, type Member } from './Member.ts';
+import { hasAof, isGap, valueOf, type Chosen, type Member } from './Member.ts';
 
 export function sharedFiles(deployment: Deployment, chosen: Chosen): readonly Fact[] {
   const servers = serversIn(deployment).filter((one) => !chosen.get(one)?.some(isGap));
   const owners = new Map<string, Member>();
   return servers.flatMap((server) => {
-    const { shared, at } = server.process.storage ?? {};
-    if (shared === undefined || at === undefined) return [];
-    const lines = chosen.get(server) ?? [];
-    const file = [
-      shared,
-      ...['dbfilename', 'cluster-config-file', 'appendfilename'].map((name) =>
-        valueOf(lines, name),
-      ),
-    ].join();
-    const first = owners.get(file);
-    if (first === undefined) owners.set(file, server);
-    return first === undefined
-      ? []
-      : [
-          problemAt('warning', 'sharedVolume', first.workload.name, at, {
-            name: server.label,
-            first: first.label,
-            volume: shared,
-          }),
-        ];
+    const { label, pod, process, workload } = server;
+    const { folder, storage } = process;
+    const place =
+      folder === undefined ? storage?.shared : `${workload.scope} ${pod.name} ${folder}`;
+    if (place === undefined) return [];
+    const nameOf = (directive: string): string =>
+      valueOf(chosen.get(server) ?? [], directive) ?? '';
+    const files = [
+      `rdb ${nameOf('dbfilename') || 'dump.rdb'}`,
+      ...(deployment.isCluster ? [`nodes ${nameOf('cluster-config-file') || 'nodes.conf'}`] : []),
+      ...(hasAof(chosen, server)
+        ? [`aof ${nameOf('appenddirname')} ${nameOf('appendfilename') || 'appendonly.aof'}`]
+        : []),
+    ].flatMap((name) => (hasUnknown(name + (folder ?? '')) ? [] : [`${place} ${name}`]));
+    const first = files.map((file) => owners.get(file)).find((one) => one !== undefined);
+    for (const file of files) owners.set(file, first ?? server);
+    if (first === undefined) return [];
+    const params = {
+      name: label,
+      first: first.label,
+      volume: storage?.shared ?? (valueOf(chosen.get(server) ?? [], 'dir') || './'),
+    };
+    return [
+      problemAt('warning', 'sharedVolume', first.workload.name, (storage ?? process).at, params),
+    ];
   });
 }

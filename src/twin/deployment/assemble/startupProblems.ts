@@ -22,20 +22,15 @@ import {
 
 /** Sentinel has rejected hostnames without `resolve-hostnames` since this version. */
 const RESOLVING_FROM = 6.2;
-const ANNOUNCED = ['cluster-announce-ip', '(?:replica|slave)-announce-ip', 'sentinel announce-ip'];
-/** Matches `$IP`, `<ip>`, `{{ip}}`, `%IP%`, `@IP@` and `__IP__`, none of which can be an address. */
-const PLACEHOLDER = /[$<{%@]|^__\w+__$/;
 
 export function startupProblems(deployment: Deployment, chosen: Chosen): readonly Fact[] {
   const members = membersIn(deployment);
   const isSpread = members.some(({ pod }) => pod !== members[0]?.pod && !pod.hasHostNetwork);
-  const hasFailover = deployment.isCluster || deployment.sentinels.length > 0;
   return [
     ...members.flatMap((member) => {
       const lines = chosen.get(member) ?? [];
       return [
         ...(isServer(member) ? memoryProblems(member, lines) : hostnameProblems(member, lines)),
-        ...(hasFailover ? placeholderProblems(member, lines) : []),
         ...(isSpread && !lines.some(isGap) ? listenerProblems(member, lines) : []),
       ];
     }),
@@ -57,22 +52,6 @@ function hostnameProblems(
     return isIp(host) || hostOfIp(host) !== host || hasUnknown(host)
       ? []
       : [problemAt('error', 'sentinelHostname', name, line.at, { name, host })];
-  });
-}
-
-/** A script that was not understood may replace the placeholder, and has a finding of its own. */
-function placeholderProblems(
-  { workload: { name, facts } }: Member,
-  lines: readonly Line[],
-): readonly Fact[] {
-  if (lines.some(isGap) || facts.some(({ code }) => /^unknown(?!Key)/.test(code))) return [];
-  return ANNOUNCED.flatMap((names) => {
-    const line = lineOf(lines, names);
-    const words = line ? wordsOf(line) : [];
-    const params = { name, directive: words.slice(0, -1).join(' '), value: words.at(-1) ?? '' };
-    return line && PLACEHOLDER.test(params.value) && !hasUnknown(params.value)
-      ? [problemAt('error', 'announcesPlaceholder', name, line.at, params)]
-      : [];
   });
 }
 

@@ -25,6 +25,9 @@ const IRRELEVANT = `x-* annotations attach blkio_config cap_* cgroup* cpu* crede
   deploy.*_config deploy.endpoint_mode deploy.resources.reservations
   deploy.resources.limits.cpus deploy.resources.limits.pids`;
 
+/** Only this many ports of a published range are read. */
+const RANGE_MAX = 32;
+
 interface Stack {
   readonly project: Project;
   readonly compose: ComposeFile;
@@ -216,7 +219,16 @@ function publishedPorts(ports: Tree): ReadonlyMap<number, number> {
           .split(':')
           .slice(-2),
   );
-  return new Map(pairs.map(([outer, inner]) => [Number(outer), Number(inner)]));
+  return new Map(
+    pairs.flatMap(([outer = '', inner = '']) => {
+      const [first = NaN, last = first] = outer.split('-').map(Number);
+      const length = Math.min(last - first + 1, RANGE_MAX) || 0;
+      return Array.from(
+        { length },
+        (_, at) => [first + at, Number.parseInt(inner, 10) + at] as const,
+      );
+    }),
+  );
 }
 
 function unsetVariables(service: Tree, { unset }: ComposeFile): readonly Fact[] {

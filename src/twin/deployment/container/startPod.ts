@@ -1,6 +1,7 @@
 /** Finds the servers and Sentinels that the containers of one pod start. */
 import { isSentinel } from '../../../protocol/deployment.ts';
 import { explorePaths } from '../../shell/explorePaths.ts';
+import { folderOf } from '../../shell/paths.ts';
 import { fact, type Fact } from '../../texts/TextReading.ts';
 import { containerLifecycle } from '../lifecycle/containerLifecycle.ts';
 import { problemAt } from '../Refusal.ts';
@@ -174,7 +175,7 @@ function processesOf(
     (best, { launches }) => (launches.length > best.length ? launches : best),
     [],
   );
-  return most.map(({ kind, at, folder }, index) => {
+  return most.map(({ kind, at, folder, written }, index) => {
     const variants = outcomes.flatMap(({ launches }) =>
       launches.length === most.length && launches[index]?.kind === kind
         ? [launches[index].lines]
@@ -190,6 +191,7 @@ function processesOf(
       memoryLimit,
       variants: [...distinct.values()],
       storage: storageAt(folder, storage),
+      folder: most.length > 1 ? folderOf(written[0] ?? '') : undefined,
     };
   });
 }

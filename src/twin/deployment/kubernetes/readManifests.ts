@@ -17,6 +17,7 @@ import {
   type Resolved,
 } from '../Workload.ts';
 import type { Tree } from '../yaml/Tree.ts';
+import { policyFacts } from './networkPolicies.ts';
 import { podContainers } from './podContainers.ts';
 import { podPlacement } from './podPlacement.ts';
 import { proxyFacts } from './proxyFacts.ts';
@@ -222,7 +223,11 @@ function readWorkload(
     knowsAllHosts: pods.some(({ hostnames }) =>
       services.some((one) => hostnames.includes(nameOf(one))),
     ),
-    facts: [...started.flatMap(({ facts }) => facts), ...factsOf(name, instances, resources)],
+    facts: [
+      ...started.flatMap(({ facts }) => facts),
+      ...factsOf(name, instances, resources),
+      ...policyFacts(name, pods, resources.ofKind('NetworkPolicy', owner)),
+    ],
   };
   return { workloads: [workload], calls: started.flatMap(({ calls }) => calls) };
 }
@@ -254,6 +259,13 @@ function podOf(
     processes: processes.map((one) => inPod(one, name, owner, spec)),
     machine,
     namespace: namespaceOf(owner),
+    mappedHosts: new Map(
+      spec
+        .get('hostAliases')
+        .items.flatMap((alias) =>
+          alias.get('hostnames').items.map(({ peek }) => [peek, alias.get('ip').peek] as const),
+        ),
+    ),
     hasHostNetwork: spec.get('hostNetwork').flag() === true,
     hasOwnService: own.some((one) => isOwnService(one, owner)),
   };
