@@ -11,6 +11,8 @@ export const chinese: Translated<typeof english> = {
     '--chart 必须是以下 chart 之一，而 {{name}} 不是：{{names}}。对于其他 chart，请运行：helm template CHART -f VALUES | slotscope check -',
   refuseKustomize:
     '{{file}} 的第 {{line}} 行含有 {{key}}，只有 kustomize 能应用它。请运行：kubectl kustomize {{folder}} | slotscope check -',
+  refuseUnlisted:
+    '{{file}} 旁边的 kustomization 没有列出该文件，因此不会部署任何内容。若仍要检查该文件，请运行：slotscope check {{file}}',
   refuseTerraform:
     '{{file}} 是 Terraform 文件，不予读取。托管服务不通过哨兵或集群进行故障转移。如果服务器由你自己运行，请提供其配置文件、Helm values 或地址。',
   refuseManaged: '{{file}} 描述的是托管服务。托管服务不通过哨兵或集群进行故障转移，因此无法模拟。',
@@ -100,6 +102,13 @@ export const chinese: Translated<typeof english> = {
   unknownNetworkPolicy:
     '网络策略 {{policy}} 隔离了 {{name}} 的 Pod，而文件中没有规则允许它们通过端口 {{port}} 互相连接。被阻断的连接未被模拟。',
   unknownNetworkPolicy_fix: '请允许这些 Pod 之间访问该端口，或提供允许该端口的策略。',
+  unknownSharedConf:
+    '{{first}} 与 {{name}} 会重写同一个文件 {{path}}。Sentinel 把自己的 ID 保存在该文件中，而 ID 相同的 Sentinel 会互相忽略。这种情况未被模拟。',
+  unknownSharedConf_fix:
+    '请为每个 Sentinel 提供独立的文件，例如在 Sentinel 启动前把该文件复制到容器内。',
+  unknownClusterNodes:
+    '创建集群的命令列出了 {{listed}} 个节点，但其中只有 {{servers}} 个能与 {{name}} 对应，因此模拟不完整。',
+  unknownClusterNodes_fix: '请只提供每个节点的配置文件而不带脚本，或检查正在运行的集群。',
   unknownMaster: '{{name}} 引用了 {{master}}，但这些文件没有部署它。',
   unknownMaster_fix: '请提供部署主节点及其副本的文件。',
   unknownChain: '{{name}} 是副本的副本，按 {{master}} 的直接副本模拟。',

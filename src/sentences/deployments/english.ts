@@ -9,6 +9,8 @@ export const english = {
     '--chart must name one of these charts, and {{name}} does not: {{names}}. For any other chart, run: helm template CHART -f VALUES | slotscope check -',
   refuseKustomize:
     'Line {{line}} of {{file}} has {{key}}, which only kustomize can apply. Run: kubectl kustomize {{folder}} | slotscope check -',
+  refuseUnlisted:
+    'The kustomization beside {{file}} does not list that file, so nothing is deployed. To check the file anyway, run: slotscope check {{file}}',
   refuseTerraform:
     '{{file}} is a Terraform file, which is not read. A managed service fails over by other means than Sentinel or Cluster. For servers that you run yourself, provide their configuration files, Helm values or addresses.',
   refuseManaged:
@@ -125,6 +127,14 @@ export const english = {
     'The network policy {{policy}} isolates the pods of {{name}}, and no rule in the files lets them connect to each other on port {{port}}. Blocked connections are not simulated.',
   unknownNetworkPolicy_fix:
     'Allow that port between these pods, or provide the policy that allows it.',
+  unknownSharedConf:
+    '{{first}} and {{name}} rewrite the same file, {{path}}. A Sentinel stores its ID there, and Sentinels with the same ID ignore each other. This is not simulated.',
+  unknownSharedConf_fix:
+    'Give each Sentinel a file of its own, for example by copying the file into the container before the Sentinel starts.',
+  unknownClusterNodes:
+    'The command that creates the cluster lists {{listed}} nodes, but only {{servers}} of them could be matched with {{name}}, so the twin is incomplete.',
+  unknownClusterNodes_fix:
+    'Provide the configuration file of every node without the scripts, or check the running cluster.',
   unknownMaster: '{{name}} refers to {{master}}, which the files do not deploy.',
   unknownMaster_fix: 'Provide the files that deploy the master and its replicas.',
   unknownChain:

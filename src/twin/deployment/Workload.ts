@@ -29,7 +29,9 @@ export interface Process {
   readonly memoryLimit?: MemoryLimit | undefined;
   /** Absent if it is not known where the server keeps its files. */
   readonly storage?: Storage | undefined;
-  /** The data directory, if the container or script starts several processes. */
+  /** The configuration file, if it is in a directory that other pods can mount. */
+  readonly sharedConf?: string | undefined;
+  /** The data directory, if other processes of the container or the script may use it. */
   readonly folder?: string | undefined;
   /** The key of a chart that would set `appendonly`. */
   readonly aofKey?: Tree | undefined;

@@ -1,9 +1,10 @@
 /** Reads the commands that start servers on one machine: a script, a systemd unit, `docker run` or `ps`. */
 import { splitWords } from '../../base/splitWords.ts';
 import type { Place } from '../shell/Origins.ts';
-import { baseName, pathInside } from '../shell/paths.ts';
+import { baseName, joinPath, pathInside } from '../shell/paths.ts';
+import { hasUnknown } from '../shell/Unknowns.ts';
 import { textsIn } from '../texts/textsIn.ts';
-import { portOf } from './assemble/Member.ts';
+import { portOf, valueOf } from './assemble/Member.ts';
 import { linesIn, optionLines } from './container/serverLines.ts';
 import { startPod, type StartedPod } from './container/startPod.ts';
 import type { Project, SourceFile } from './Project.ts';
@@ -19,7 +20,10 @@ import {
 /** The first argument of a real call is an option, a file, a variable, or the address that `ps` shows. */
 const CALL =
   /(?<![\w-])(?:redis|valkey)-(server|sentinel)(\s+(?:--|[\u2013\u2014]\w|\S+\.conf\b|\.?\/|[\w.*:[\]]+:\d+(?!\S)|\$)(?:"[^"]*"|'[^']*'|[^;&|>"'])*|\s*(?:&\s*)?$)/g;
+/** Matches a call in escaped quotes, which a script passes to another shell. */
+const QUOTED_CALL = /\\"((?:redis|valkey)-[^"\\]{1,999})\\"/g;
 
+const INCLUDES_MAX = 4;
 const CALL_STEPS = 100;
 
 export function readCommands(file: SourceFile, project: Project): Resolved {
@@ -30,14 +34,22 @@ export function readCommands(file: SourceFile, project: Project): Resolved {
       calls: script.calls,
     };
   const workloads = commandsIn(file.text, file.name).flatMap(({ text: command, at }) =>
-    [...command.matchAll(CALL)].flatMap(({ 1: program, 2: rest = '', index }) => {
-      project.budget.spend(CALL_STEPS + command.length / 16, at);
-      if (rest.trim().length < 2 && !/^\s*(?:\$ |\S*\/)?$/.test(command.slice(0, index))) return [];
-      const process = processOf(program === 'sentinel', rest, at, project);
-      const name =
-        /\s--name[ =](\S+)/.exec(command)?.[1] ?? `localhost:${portOf(process) ?? at.line}`;
-      return [workloadOf(name, file.name, [process], [])];
-    }),
+    [...command.replaceAll(QUOTED_CALL, ';$1;').matchAll(CALL)].flatMap(
+      ({ 1: program, 2: rest = '', index }) => {
+        project.budget.spend(CALL_STEPS + command.length / 16, at);
+        if (rest.trim().length < 2 && !/^\s*(?:\$ |\S*\/)?$/.test(command.slice(0, index)))
+          return [];
+        const process = processOf(program === 'sentinel', rest, at, project);
+        const name =
+          /\s--name[ =](\S+)/.exec(command)?.[1] ?? `localhost:${portOf(process) ?? at.line}`;
+        // The working directory of a command is not known, and a container has files of its own.
+        const dir = /docker|podman|ssh/.test(command)
+          ? ''
+          : valueOf(process.variants[0] ?? [], 'dir');
+        const folder = dir?.startsWith('/') ? joinPath('/', dir) : undefined;
+        return [workloadOf(name, file.name, [{ ...process, folder }], [])];
+      },
+    ),
   );
   return { workloads, calls: [] };
 }
@@ -124,10 +136,18 @@ function processOf(isCalledSentinel: boolean, rest: string, at: Place, project: 
       : [`port ${port}`, ...(words.includes('[cluster]') ? ['cluster-enabled yes'] : [])];
   const lines = [
     ...(file
-      ? linesIn(file)
+      ? withIncluded(linesIn(file), project, INCLUDES_MAX)
       : first.startsWith('--')
         ? []
-        : [{ text: unknowns.value(port ? 'redis.conf' : first), at }]),
+        : [
+            {
+              text:
+                port || !hasUnknown(first)
+                  ? unknowns.value(port ? 'redis.conf' : first)
+                  : unknowns.value(rest.trim().split(/\s/)[0] ?? ''),
+              at,
+            },
+          ]),
     ...shown.map((text) => ({ text, at })),
     ...optionLines(start < 0 ? [] : words.slice(start), at).filter(
       ({ text }) => !/^(?:sentinel)?$/.test(text),
@@ -138,6 +158,19 @@ function processOf(isCalledSentinel: boolean, rest: string, at: Place, project: 
   return { kind: isSentinel ? 'sentinel' : 'server', image: '', at, variants: [lines] };
 }
 
+/** A file that was not provided, or that is nested too deeply, leaves a gap. */
+function withIncluded(lines: readonly Line[], project: Project, depth: number): readonly Line[] {
+  return lines.flatMap((line) => {
+    const path = /^include\s+["']?([^"']+)/i.exec(line.text)?.[1];
+    if (path === undefined) return line;
+    const file = depth > 0 ? project.sameName(path) : null;
+    project.budget.spend(CALL_STEPS + (file?.text.length ?? 0) / 16, line.at);
+    return file
+      ? withIncluded(linesIn(file), project, depth - 1)
+      : { text: project.unknowns.value(path), at: line.at };
+  });
+}
+
 /** Finds a command that creates a cluster in a file that no container runs, such as a Makefile. */
 export function clusterCommandsIn({ name, text }: SourceFile): readonly ClientCall[] {
   if (!/--cluster\W+create|-trib(?:\.rb)? create/.test(text)) return [];
@@ -145,7 +178,12 @@ export function clusterCommandsIn({ name, text }: SourceFile): readonly ClientCa
     /(?<![^\n])[^#\n]*?--(?:cluster-)?replicas[\s"',=-]+(\d+)/.exec(text) ??
     /(?<![^\n])[^#\n]*?(?:--cluster\W+|-trib\S{0,9} )create/.exec(text);
   const line = text.slice(0, found?.index).split('\n').length;
+  const command = commandsIn(text, name).findLast(({ at }) => at.line <= line)?.text ?? '';
+  // A variable or a loop may stand for further addresses.
+  const addresses = /[$`{]/.test(command)
+    ? []
+    : command.split(/\s+/).filter((word) => /^[\w.-]+:\d+$/.test(word));
   const isVariable = found?.[1] === undefined && /--(?:cluster-)?replicas/.test(text);
-  const args = ['--cluster', 'create', '--cluster-replicas', found?.[1] ?? '0'];
+  const args = ['--cluster', 'create', ...addresses, '--cluster-replicas', found?.[1] ?? '0'];
   return found === null || isVariable ? [] : [{ args, at: { file: name, line }, isCertain: false }];
 }

@@ -100,6 +100,11 @@ async function readProject(
     for (const { text } of variants.flat()) project.secrets.read(text);
   project.facts.push(...templateFacts(templates, workloads.length > 0));
   project.facts.push(...otherTools(files, workloads.length > 0));
+  const [unapplied] = files.filter(
+    ({ name, text }) => unlisted.includes(name) && MAY_MATTER.test(text),
+  );
+  if (unapplied !== undefined && workloads.length === 0)
+    throw new Refusal('refuseUnlisted', { file: unapplied.name, line: 1 });
   const creations = calls.some(createsCluster) ? [] : files.flatMap(clusterCommandsIn);
   const deployments: ReadDeployment[] = [];
   for (const deployment of deploymentsOf(

@@ -232,3 +232,53 @@ redis-server --port 7001 --replicaof 127.0.0.1 7000 ${options} &
 `;
   expect(await codesOf({ 'start.sh': script })).toEqual(codes);
 });
+
+it.each([
+  ['./conf:/conf', ['unknownSharedConf']],
+  ['./conf/s.conf:/conf/s.conf', []],
+])('Sentinels with ACL rules for SENTINEL that mount %s give %j', async (mount, codes) => {
+  const compose = `services:
+  main: { image: redis }
+  watch:
+    image: redis
+    command: redis-sentinel /conf/s.conf
+    volumes: ['${mount}']
+    deploy: { replicas: 3 }
+`;
+  const conf = `user app on nopass -@all +sentinel|masters
+sentinel resolve-hostnames yes
+sentinel monitor main main 6379 2
+`;
+  expect(await codesOf({ 'compose.yml': compose, 'conf/s.conf': conf })).toEqual(codes);
+});
+
+it.each([
+  ['redis-server FILE', 'base.conf', ['sharedVolume']],
+  ['term -e "run \\"redis-server FILE\\" now"', 'base.conf', ['sharedVolume']],
+  ['redis-server FILE', 'other.conf', ['unknownConf']],
+])('the commands %s with the included file %s give %j', async (command, included, codes) => {
+  const files = {
+    'start.sh': ['a.conf', 'b.conf'].map((file) => command.replace('FILE', file)).join('\n'),
+    'a.conf': `include ${included}\nport 7000\n`,
+    'b.conf': `include ${included}\nport 7001\nreplicaof 127.0.0.1 7000\n`,
+    'base.conf': 'dir /var/lib/redis\n',
+  };
+  expect(await codesOf(files)).toEqual(codes);
+});
+
+it.each([
+  ['a:7000 a:7001 b:7000', ['unknownClusterNodes']],
+  ['127.0.0.1:7000 127.0.0.1:7001', ['clusterTooSmall']],
+])('two known nodes of a cluster that is created from %s give %j', async (addresses, codes) => {
+  const nodes = [7_000, 7_001].map((port) => `redis-server --port ${port} --cluster-enabled yes`);
+  const create = `redis-cli --cluster create ${addresses} --cluster-replicas 0`;
+  expect(await codesOf({ 'start.sh': nodes.join('\n'), Makefile: create })).toEqual(codes);
+});
+
+it('a folder whose kustomization lists none of its manifests is refused for that reason', async () => {
+  const files = [
+    { name: 'app/all.yaml', text: cluster('') },
+    { name: 'app/kustomization.yaml', text: 'kind: Kustomization\nresources: []\n' },
+  ].map((file) => ({ ...file, readings: [], isFound: true }));
+  await expect(readDeployments(files, ENGINE_KNOWLEDGE)).rejects.toThrow('refuseUnlisted');
+});

@@ -18,7 +18,7 @@ export interface Member {
 /** The lines with which each member starts. */
 export type Chosen = ReadonlyMap<Member, readonly Line[]>;
 
-export const NAMED_REPLICA = /slave|replica(?!tion)|follower/i;
+export const NAMED_REPLICA = /slave|replica(?!tion)|follower|secondary|standby/i;
 
 export function wordsOf({ text }: Line): readonly string[] {
   return splitWords(text) ?? text.split(/\s+/);

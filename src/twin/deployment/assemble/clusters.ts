@@ -140,6 +140,11 @@ function countMasters(
   const { name, at } = (nodes[0] as Member).workload;
   if (creation !== undefined && creation.replicas >= 0) {
     const masters = Math.floor(servers / (1 + creation.replicas));
+    if (creation.listed > servers) {
+      const params = { name, listed: creation.listed, servers };
+      const partial = problemAt('warning', 'unknownClusterNodes', name, creation.call.at, params);
+      return { masters: Math.max(1, masters), facts: [partial] };
+    }
     const refused = problemAt('error', 'clusterTooSmall', name, creation.call.at, {
       servers,
       masters,

@@ -1,4 +1,4 @@
-/** Finds the servers that overwrite each other's files in a shared volume or directory. */
+/** Finds the servers and Sentinels that overwrite each other's files in a shared volume or directory. */
 import { hasUnknown } from '../../shell/Unknowns.ts';
 import type { Fact } from '../../texts/TextReading.ts';
 import { problemAt } from '../Refusal.ts';
@@ -6,13 +6,34 @@ import { serversIn, type Deployment } from './Deployment.ts';
 import { hasAof, isGap, valueOf, type Chosen, type Member } from './Member.ts';
 
 export function sharedFiles(deployment: Deployment, chosen: Chosen): readonly Fact[] {
+  return [...sharedData(deployment, chosen), ...sharedSentinelFiles(deployment)];
+}
+
+/** A Sentinel writes its ID into its file, where the next one that starts may find it. */
+function sharedSentinelFiles({ sentinels }: Deployment): readonly Fact[] {
+  const owners = new Map<string, Member>();
+  return sentinels.flatMap(({ member }) => {
+    const { sharedConf: path, at } = member.process;
+    if (path === undefined) return [];
+    const first = owners.get(path);
+    if (first === undefined) owners.set(path, member);
+    const params = { name: member.label, first: first?.label ?? '', path };
+    return first
+      ? [problemAt('warning', 'unknownSharedConf', first.workload.name, at, params)]
+      : [];
+  });
+}
+
+function sharedData(deployment: Deployment, chosen: Chosen): readonly Fact[] {
   const servers = serversIn(deployment).filter((one) => !chosen.get(one)?.some(isGap));
   const owners = new Map<string, Member>();
   return servers.flatMap((server) => {
     const { label, pod, process, workload } = server;
     const { folder, storage } = process;
     const place =
-      folder === undefined ? storage?.shared : `${workload.scope} ${pod.name} ${folder}`;
+      folder === undefined
+        ? storage?.shared
+        : `${workload.scope} ${pod.machine?.startsWith('host:') ? '' : pod.name} ${folder}`;
     if (place === undefined) return [];
     const nameOf = (directive: string): string =>
       valueOf(chosen.get(server) ?? [], directive) ?? '';

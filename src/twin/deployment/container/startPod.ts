@@ -175,7 +175,7 @@ function processesOf(
     (best, { launches }) => (launches.length > best.length ? launches : best),
     [],
   );
-  return most.map(({ kind, at, folder, written }, index) => {
+  return most.map(({ kind, at, folder, written, file }, index) => {
     const variants = outcomes.flatMap(({ launches }) =>
       launches.length === most.length && launches[index]?.kind === kind
         ? [launches[index].lines]
@@ -191,6 +191,10 @@ function processesOf(
       memoryLimit,
       variants: [...distinct.values()],
       storage: storageAt(folder, storage),
+      sharedConf:
+        file && !storage.has(file.path) && !file.isReadOnly
+          ? storageAt(file.path, storage)?.shared
+          : undefined,
       folder: most.length > 1 ? folderOf(written[0] ?? '') : undefined,
     };
   });

@@ -16,6 +16,7 @@ import type { ServerKnowledge } from '../ServerKnowledge.ts';
  * instead.
  */
 const ANNOUNCE_OPTIONS: ReadonlySet<string> = new Set(['announce-ip', 'announce-port']);
+const SENTINEL_RULE = /(?<!\S)([+-])sentinel(?:\|[a-z-]+)?(?!\S)/gi;
 
 interface CheckedLine {
   readonly line: FileLine;
@@ -27,7 +28,7 @@ export async function readSentinelConf(
   knowledge: ServerKnowledge,
 ): Promise<ConfFile> {
   const { lines, rest } = splitFile(source);
-  const server = await readRedisConf(rest, knowledge);
+  const server = await readRedisConf(rest, withSentinelRules(knowledge));
   const hasNames = lines.some(
     ({ name, value }) => name === 'sentinel resolve-hostnames' && value.toLowerCase() === 'yes',
   );
@@ -44,6 +45,25 @@ export async function readSentinelConf(
     own: {},
     directives: directives.toSorted((a, b) => a.line - b.line),
     sentinels: { ...fileOf(taken, server.config), address: ownAddress(lines, server) },
+  };
+}
+
+/** Directives are validated as those of a server, whose ACL rules cannot name the command SENTINEL. */
+function withSentinelRules(knowledge: ServerKnowledge): ServerKnowledge {
+  return {
+    ...knowledge,
+    checkDirectives: async (directives) => {
+      const plain = directives.map(({ name, value }) => ({
+        name,
+        value: name.startsWith('user ') ? value.replaceAll(SENTINEL_RULE, '$1ping') : value,
+      }));
+      return (await knowledge.checkDirectives(plain)).map((verdict, at) => {
+        const value = directives[at]?.value ?? '';
+        return verdict.kind === 'taken' && value !== plain[at]?.value
+          ? { ...verdict, value }
+          : verdict;
+      });
+    },
   };
 }
 
