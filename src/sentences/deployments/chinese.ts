@@ -108,7 +108,7 @@ export const chinese: Translated<typeof english> = {
     '请为每个 Sentinel 提供独立的文件，例如在 Sentinel 启动前把该文件复制到容器内。',
   unknownClusterNodes:
     '创建集群的命令列出了 {{listed}} 个节点，但其中只有 {{servers}} 个能与 {{name}} 对应，因此模拟不完整。',
-  unknownClusterNodes_fix: '请只提供每个节点的配置文件而不带脚本，或检查正在运行的集群。',
+  unknownClusterNodes_fix: '请改为检查正在运行的集群。',
   unknownMaster: '{{name}} 引用了 {{master}}，但这些文件没有部署它。',
   unknownMaster_fix: '请提供部署主节点及其副本的文件。',
   unknownChain: '{{name}} 是副本的副本，按 {{master}} 的直接副本模拟。',

@@ -133,8 +133,7 @@ export const english = {
     'Give each Sentinel a file of its own, for example by copying the file into the container before the Sentinel starts.',
   unknownClusterNodes:
     'The command that creates the cluster lists {{listed}} nodes, but only {{servers}} of them could be matched with {{name}}, so the twin is incomplete.',
-  unknownClusterNodes_fix:
-    'Provide the configuration file of every node without the scripts, or check the running cluster.',
+  unknownClusterNodes_fix: 'Check the running cluster instead.',
   unknownMaster: '{{name}} refers to {{master}}, which the files do not deploy.',
   unknownMaster_fix: 'Provide the files that deploy the master and its replicas.',
   unknownChain:
