@@ -100,11 +100,7 @@ async function readProject(
     for (const { text } of variants.flat()) project.secrets.read(text);
   project.facts.push(...templateFacts(templates, workloads.length > 0));
   project.facts.push(...otherTools(files, workloads.length > 0));
-  const [unapplied] = files.filter(
-    ({ name, text }) => unlisted.includes(name) && MAY_MATTER.test(text),
-  );
-  if (unapplied !== undefined && workloads.length === 0)
-    throw new Refusal('refuseUnlisted', { file: unapplied.name, line: 1 });
+  if (workloads.length === 0) refuseUnlisted(files, unlisted);
   const creations = calls.some(createsCluster) ? [] : files.flatMap(clusterCommandsIn);
   const deployments: ReadDeployment[] = [];
   for (const deployment of deploymentsOf(
@@ -132,6 +128,12 @@ async function readProject(
     facts: project.facts,
     used: new Set([...used, ...settings.keys()]),
   };
+}
+
+/** @throws a Refusal if a file that its kustomization does not list may describe a deployment */
+function refuseUnlisted(files: readonly ReadFile[], unlisted: readonly string[]): void {
+  const file = files.find(({ name, text }) => unlisted.includes(name) && MAY_MATTER.test(text));
+  if (file !== undefined) throw new Refusal('refuseUnlisted', { file: file.name, line: 1 });
 }
 
 /** In a folder with a deployment file, a script that no container runs is not a deployment of its own. */
