@@ -108,8 +108,8 @@ export const FORMING_A_CLUSTER: Lesson = {
       shows: ['slots'],
       waits: { event: 'cluster.state', facts: { state: 'ok' }, times: 6 },
       text: {
-        en: 'Every slot has a master, and all six nodes know it. The cluster accepts commands.',
-        zh: '每个槽都已分配，六个节点也都已获知，集群可以接受命令了。',
+        en: 'Every slot has a master, so the cluster is up. The other three nodes are not replicas yet.',
+        zh: '每个槽都有了主节点，集群可以接受命令。另外三个节点还不是副本。',
       },
     },
   ],

@@ -62,8 +62,8 @@ export const CUT_OFF: Lesson = {
       ...AFTER_OK,
       joins: true,
       text: {
-        en: 'Only A has your write, and the other clients keep writing. How long can this go on?',
-        zh: '只有 A 有你的写入，其他客户端也还在写。这能持续多久？',
+        en: 'Only A has your write. A keeps accepting writes until it detects the partition.',
+        zh: '只有 A 有你的写入。发现网络分区之前，A 会继续接受写入。',
       },
     },
     {
@@ -78,8 +78,8 @@ export const CUT_OFF: Lesson = {
       shows: ['opinions'],
       waits: { event: 'failover.started' },
       text: {
-        en: 'The other masters agree that A has failed. Its replica A/1 asks for their votes.',
-        zh: '其他主节点认定 A 故障，它的副本 A/1 请求投票。',
+        en: 'The other masters agree that A has failed. They vote to replace it with A/1.',
+        zh: '其他主节点认定 A 故障，并投票让副本 A/1 接替它。',
       },
     },
     {
@@ -133,8 +133,8 @@ export const CUT_OFF: Lesson = {
         zh: 'WAIT 返回 {reply}，但它只确认你自己的写入，不管其他客户端的写入。',
       },
       orElse: {
-        en: 'A replies “{reply}”. Now see what is left after the partition heals.',
-        zh: 'A 返回“{reply}”。看看网络恢复后还剩下什么。',
+        en: 'That command returned “{reply}”. Your payment follows, and the partition heals.',
+        zh: '该命令返回“{reply}”。随后发送你的付款，再恢复网络。',
       },
     },
     {
@@ -145,8 +145,8 @@ export const CUT_OFF: Lesson = {
         zh: '尽管 A 返回了 OK，客户端仍有 {lostWrites} 次写入丢失。',
       },
       orElse: {
-        en: 'No writes are lost. The cost: with one replica, all writes fail even without a partition.',
-        zh: '没有写入丢失。代价：只有一个副本时，即使没有分区，所有写入也都会失败。',
+        en: 'No writes are lost. But with one replica, A would reject writes even with no partition.',
+        zh: '没有写入丢失。但只有一个副本时，即使没有分区，A 也不会接受写入。',
       },
     },
   ],

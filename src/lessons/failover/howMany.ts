@@ -62,11 +62,11 @@ export const HOW_MANY: Lesson = {
       },
     },
     {
-      shows: ['slots', 'opinions'],
+      shows: ['slots'],
       again: ['8 kill A, A/1'],
       text: {
-        en: 'This time A and A/1 are down. A majority of masters is up, but no replica can replace A.',
-        zh: '这次 A 和 A/1 都已宕机：多数主节点还在，却没有副本能接替 A。',
+        en: 'This time A and A/1 are down. A majority is up, but with no replica the cluster will stop.',
+        zh: '这次 A 和 A/1 都已宕机：多数主节点还在，但没有副本，集群将停止服务。',
       },
     },
     {
@@ -96,6 +96,7 @@ export const HOW_MANY: Lesson = {
       ],
     },
     {
+      shows: ['slots', 'opinions'],
       waits: {
         all: [
           { metric: 'completedFailovers', atLeast: 2 },
@@ -104,8 +105,8 @@ export const HOW_MANY: Lesson = {
       },
       waitsS: 20,
       text: {
-        en: 'Each time, a majority of masters remained and elected a replica: all data is available.',
-        zh: '每次宕机后，在线的主节点都过半，能选出新主节点：全部数据可用。',
+        en: 'A majority of masters remained and elected both replicas: all data is available.',
+        zh: '在线的主节点仍然过半，选出了两个新主节点：全部数据可用。',
       },
       orElse: {
         en: 'Replicas do not vote, and one master of three is not a majority.',

@@ -117,6 +117,7 @@ export const ONE_SERVER: Lesson = {
       actions: [{ text: { en: 'Kill A', zh: '终止 A' }, commands: ['kill A'], solves: true }],
     },
     {
+      shows: ['slots'],
       waits: {
         all: [
           { metric: 'lastFailoverOutageS', atLeast: 0 },

@@ -73,8 +73,8 @@ export const TAKEOVER: Lesson = {
       shows: ['opinions', 'clients'],
       waits: { event: 'failover.started' },
       text: {
-        en: 'A/1 asks every master for its vote. Until it wins, all masters reject commands.',
-        zh: 'A/1 向每个主节点请求投票。选举结束之前，所有主节点都拒绝命令。',
+        en: 'To take over, A/1 must ask the masters for votes. Until it wins, they reject commands.',
+        zh: '要接替 A，A/1 必须向主节点请求投票。选举结束之前，主节点都拒绝命令。',
       },
     },
     {

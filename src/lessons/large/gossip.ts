@@ -68,7 +68,7 @@ export const GOSSIP: Lesson = {
       quickly: true,
       reveals: true,
       text: {
-        en: 'The average is now {heartbeatsPerSecond}. With no client traffic, each node sends {heartbeatBytesPerNodePerSecond} a second.',
+        en: 'Now they send {heartbeatsPerSecond} heartbeats a second. Each idle node sends {heartbeatBytesPerNodePerSecond} a second.',
         zh: '现在每秒 {heartbeatsPerSecond} 次心跳。没有客户端，每个节点每秒也要发 {heartbeatBytesPerNodePerSecond}。',
       },
     },
@@ -157,8 +157,8 @@ export const GOSSIP: Lesson = {
       waits: { event: 'cluster.state', facts: { state: 'ok' }, times: NODES - 1 },
       quickly: true,
       text: {
-        en: 'After {elapsedS}, A/1 is elected and the cluster is up. Most of the time went to agreement.',
-        zh: '{elapsedS} 后 A/1 当选，集群恢复服务。大部分时间用于达成一致。',
+        en: 'After {elapsedS}, A/1 is elected and the cluster is up. The timeout took 15 s of that.',
+        zh: '{elapsedS} 后 A/1 当选，集群恢复服务。其中 15 秒用于等待超时。',
       },
     },
   ],

@@ -188,8 +188,8 @@ const MYTHS: readonly Myth[] = [
     waitsS: 10,
     isTrue: { not: { event: 'sentinel.event', facts: { event: '+switch-master' } } },
     after: {
-      en: 'The leader finished the failover alone. Sentinels vote on a leader, not on its actions.',
-      zh: '领导者独自完成了故障转移：其他哨兵只选举领导者，不对其操作投票。',
+      en: 'The leader promoted a replica alone. Sentinels vote on a leader, not on its actions.',
+      zh: '领导者独自提升了一个副本：其他哨兵只选举领导者，不对其操作投票。',
     },
     feedback: {
       true: {

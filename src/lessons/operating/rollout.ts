@@ -70,8 +70,8 @@ export const ROLLOUT: Lesson = {
     {
       waits: { all: [{ event: 'failover.won', node: 'C/1' }, { event: 'client.recovered' }] },
       text: {
-        en: 'The planned stop was treated as a failure. C/1 is the master now, but writes failed.',
-        zh: '计划内的停止被当作故障处理。C/1 成为主节点，但此前写入一直失败。',
+        en: 'Each planned stop of a master is treated as a crash: writes fail until a failover.',
+        zh: '主节点每次计划内的停止都被当作宕机：故障转移完成之前，写入一直失败。',
       },
     },
     {

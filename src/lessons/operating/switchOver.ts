@@ -123,8 +123,8 @@ export const SWITCH_OVER: Lesson = {
       waitsS: 12,
       text: { en: '{lostWrites} writes are lost again.', zh: '又有 {lostWrites} 次写入丢失。' },
       orElse: {
-        en: 'No writes are lost: A rejected writes (READONLY) until its clients moved to A/1.',
-        zh: '没有写入丢失：客户端改连 A/1 之前，A 拒绝了写入（READONLY）。',
+        en: 'No writes are lost: A stopped accepting them before A/1 was promoted.',
+        zh: '没有写入丢失：A 先停止接受写入，A/1 才被提升。',
       },
     },
   ],

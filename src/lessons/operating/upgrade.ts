@@ -67,11 +67,11 @@ export const UPGRADE: Lesson = {
       actions: [{ text: { en: 'Kill A', zh: '终止 A' }, commands: ['kill A'], solves: true }],
     },
     {
-      shows: ['A', 'A/1', 'clients', 'keys'],
+      shows: ['A', 'A/1', 'keys'],
       waits: { event: 'failover.won', node: 'A/1' },
       text: {
-        en: 'A/1 is the master now, and it is empty. Clients find none of the shard’s keys.',
-        zh: 'A/1 成为主节点，但它是空的。客户端读不到该分片的任何键。',
+        en: 'A/1 is the master now, and it is empty. Clients will find none of the shard’s keys.',
+        zh: 'A/1 成为主节点，但它是空的。客户端将读不到该分片的任何键。',
       },
     },
     {

@@ -45,16 +45,16 @@ export const HURRY: Lesson = {
     },
     {
       text: {
-        en: 'No node noticed the crash, so A is still the master.',
-        zh: '没有节点发现这次宕机，所以 A 仍是主节点。',
+        en: 'A has restarted with no data. No node noticed the crash, so A is still the master.',
+        zh: 'A 已重启，没有任何数据。没有节点发现这次宕机，所以 A 仍是主节点。',
       },
     },
     {
       shows: ['A', 'A/1', 'keys', 'lag'],
       waits: { event: 'repl.fullresync', node: 'A/1' },
       text: {
-        en: 'A/1 has reconnected to its master, and A starts a full sync.',
-        zh: 'A/1 重新连上了主节点，A 开始全量同步。',
+        en: 'A/1 reconnects to its master. A full sync replaces its data with the data of A.',
+        zh: 'A/1 重新连上主节点。全量同步用 A 的数据替换它的数据。',
       },
     },
     {

@@ -135,8 +135,8 @@ export const LOG: Lesson = {
         zh: '{lostWrites} 次写入丢失。它们还没有落盘。',
       },
       orElse: {
-        en: 'No writes are lost. Every write was flushed to disk before its OK.',
-        zh: '没有写入丢失。每次写入都先落盘，再返回 OK。',
+        en: 'No writes are lost in the power failure. Each was flushed to disk before its OK.',
+        zh: '没有写入丢失。虽然断过电，但每次写入都先落盘，再返回 OK。',
       },
     },
   ],

@@ -66,8 +66,8 @@ export const SNAPSHOT: Lesson = {
     {
       again: NAMED,
       text: {
-        en: 'Try again. Which setting would put the name on the disk?',
-        zh: '再来一次。哪项配置能把这个名字存到磁盘上？',
+        en: 'Start over. Which setting would put the name on the disk?',
+        zh: '从头再来。哪项配置能把名字存到磁盘上？',
       },
       actions: [
         {

@@ -37,6 +37,7 @@ export const LAST_WRITES: Lesson = {
       ...typeWrite(PAID_ORDER),
     },
     {
+      shows: ['console', 'keys'],
       ...AFTER_OK,
       text: {
         en: 'A replied OK. Compare its data with that of A/1.',
@@ -45,6 +46,7 @@ export const LAST_WRITES: Lesson = {
       actions: [{ text: { en: 'Kill A', zh: '终止 A' }, commands: ['kill A'], solves: true }],
     },
     {
+      shows: ['console', 'keys', 'lag'],
       waits: { metric: 'lostWrites', atLeast: 1 },
       reveals: true,
       text: {

@@ -55,8 +55,8 @@ export const NEWCOMER: Lesson = {
     {
       waits: { event: 'repl.psyncSent' },
       text: {
-        en: 'A/1 asks A for all its data, a full sync. PSYNC ? -1 means “I have nothing”.',
-        zh: 'A/1 请求全量同步。PSYNC ? -1 表示“我没有任何数据”。',
+        en: 'A/1 sends PSYNC to ask for all the data: a full sync. Replication has not started yet.',
+        zh: 'A/1 发送 PSYNC，请求全部数据，即全量同步。复制还没有开始。',
       },
     },
     {
@@ -64,8 +64,8 @@ export const NEWCOMER: Lesson = {
       ...typeWrite(PAID_ORDER),
       waits: { event: 'repl.saveStarted' },
       text: {
-        en: 'A has forked a child process, which sends a snapshot of the data. Write something now.',
-        zh: 'A 通过 fork 创建子进程，由它发送数据的快照。请现在写入一个值。',
+        en: 'A has forked a child process, which will send a snapshot of the data. Write something now.',
+        zh: 'A 通过 fork 创建了子进程，它即将发送数据的快照。请现在写入一个值。',
       },
     },
     {

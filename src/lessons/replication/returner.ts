@@ -56,15 +56,15 @@ export const RETURNER: Lesson = {
       ...AFTER_OK,
       joins: true,
       text: {
-        en: 'A/1 has missed your write. The other clients keep writing until the partition heals.',
-        zh: 'A/1 没有收到你的写入。网络恢复之前，其他客户端仍在写入。',
+        en: 'A/1 has missed your write. When the partition heals, it asks A for the missing writes.',
+        zh: 'A/1 没有收到你的写入。网络恢复后，它向 A 请求缺失的写入。',
       },
     },
     {
       waits: { event: 'repl.fullresync' },
       reveals: true,
       text: {
-        en: 'A/1 asks for offset {psyncOffset}, which is no longer in the backlog. A starts a full sync.',
+        en: 'A/1 asked for offset {psyncOffset}, which had left the backlog. That takes a full sync.',
         zh: 'A/1 请求的偏移量 {psyncOffset} 已不在积压缓冲区里，只能全量同步。',
       },
     },

@@ -66,22 +66,22 @@ export const WHO_DECIDES: Lesson = {
     {
       waits: { event: 'sentinel.event', facts: { event: '+odown' } },
       text: {
-        en: 'A is down, and two Sentinels agree: they mark it as objectively down (ODOWN).',
-        zh: 'A 已宕机，两个哨兵都确认了：A 被标记为客观下线（ODOWN）。',
+        en: 'A is down. Two Sentinels agree that it is objectively down (ODOWN), and a vote follows.',
+        zh: 'A 已宕机。两个哨兵确认后，它被标记为客观下线（ODOWN），随后开始投票。',
       },
     },
     {
       waits: { event: 'sentinel.event', facts: { event: '+elected-leader' } },
       text: {
-        en: 'The Sentinels have elected a leader, which chooses the new master.',
-        zh: '哨兵选出了一个领导者，由它挑选新的主节点。',
+        en: 'The elected leader picks the replica with the best priority or, in a tie, the most data.',
+        zh: '选出的领导者挑选优先级最高的副本；优先级相同，就选数据最全的。',
       },
     },
     {
       waits: { event: 'sentinel.event', facts: { event: '+selected-slave' } },
       text: {
-        en: 'The leader picks the replica with the best priority; in a tie, the one with the most data.',
-        zh: '领导者选择优先级最高的副本；优先级相同，就选数据最全的。',
+        en: 'The leader promotes the chosen replica, and points the other replica at it.',
+        zh: '领导者把选中的副本提升为主节点，并让另一个副本指向它。',
       },
     },
     {

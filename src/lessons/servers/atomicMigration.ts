@@ -93,8 +93,8 @@ export const ATOMIC_MIGRATION: Lesson = {
     {
       waits: { event: 'migration.failed' },
       text: {
-        en: 'The connection to B has closed, so this attempt to import the slots has failed.',
-        zh: '与 B 的连接已断开，这次导入失败了。',
+        en: 'The connection to B closed, so the first import failed. A failover of B follows.',
+        zh: '与 B 的连接已断开，第一次导入失败了。随后 B 发生故障转移。',
       },
     },
     {
@@ -102,15 +102,15 @@ export const ATOMIC_MIGRATION: Lesson = {
       quickly: true,
       reveals: true,
       text: {
-        en: 'B/1 is elected. No slot is open, and D imports the range from B/1 without an operator.',
-        zh: 'B/1 当选。没有槽卡在迁移中，D 自动改从 B/1 导入，无需人工介入。',
+        en: 'B/1 is elected, and no slot is open. D retries by itself; writes pause at the handover.',
+        zh: 'B/1 当选，没有槽卡在迁移中。D 自动重试，交接时写入会暂停。',
       },
     },
     {
       waits: { event: 'migration.completed' },
       text: {
-        en: 'After a short write pause, D took over the whole range. No client got an ASK redirect.',
-        zh: '短暂暂停写入后，D 一次接管整段槽。没有客户端收到 ASK 重定向。',
+        en: 'Writes pause briefly while D takes over the whole range. No client got an ASK redirect.',
+        zh: 'D 一次接管整段槽，期间写入短暂暂停。没有客户端收到 ASK 重定向。',
       },
     },
   ],

@@ -2,7 +2,7 @@ import type { LessonAction, Lesson } from '../../formats/lessons/Lesson.ts';
 
 function machines(masters: number, solves: boolean): LessonAction {
   return {
-    text: { en: String(masters), zh: `${masters} 台` },
+    text: { en: `${masters} servers`, zh: `${masters} 台` },
     world: { masters },
     ...(solves ? { solves } : {}),
   };
@@ -79,8 +79,8 @@ export const LIBRARY: Lesson = {
     },
   ],
   knows: {
-    en: 'A full server rejects writes or evicts keys. Replicas do not add capacity.',
-    zh: '内存满了，服务器要么拒绝写入，要么淘汰键。副本不会增加容量。',
+    en: 'A full server rejects writes or evicts keys. More masters add capacity; replicas do not.',
+    zh: '内存满了，服务器要么拒绝写入，要么淘汰键。增加主节点能扩容，增加副本则不能。',
   },
   goal: { not: { event: 'client.failing' } },
   idle: { event: 'client.failing' },
