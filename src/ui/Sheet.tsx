@@ -4,6 +4,8 @@ import { useRef, type KeyboardEventHandler, type ReactNode } from 'react';
 interface SheetProps {
   readonly label: string;
   readonly className: string;
+  /** Whether to use the large text of presentation mode. */
+  readonly isLarge: boolean;
   readonly onClose: () => void;
   readonly onKeyDown: KeyboardEventHandler;
   readonly children: ReactNode;
@@ -14,7 +16,7 @@ interface SheetProps {
  * clicks on a button with `data-toggles-sheet`, because that button's own handler closes the
  * dialog. It also ignores Escape in a field with `data-keeps-escape`.
  */
-export function Sheet({ label, className, onClose, onKeyDown, children }: SheetProps) {
+export function Sheet({ label, className, isLarge, onClose, onKeyDown, children }: SheetProps) {
   const content = useRef<HTMLDivElement>(null);
   const opener = useRef(document.activeElement);
   return (
@@ -23,6 +25,7 @@ export function Sheet({ label, className, onClose, onKeyDown, children }: SheetP
         <Dialog.Content
           ref={content}
           className={className}
+          data-room={isLarge || undefined}
           aria-describedby={undefined}
           onKeyDown={onKeyDown}
           onOpenAutoFocus={(event) => {

@@ -3,9 +3,12 @@ import { expect, type Locator, type Page } from '@playwright/test';
 import { axeOf } from './axeOf.ts';
 import { SLOTS } from '../../src/lessons/cluster/slots.ts';
 import { CUT_OFF } from '../../src/lessons/failover/cutOff.ts';
+import { TAKEOVER } from '../../src/lessons/failover/takeover.ts';
 import { chooseMore, clockOf, openPage, openSheet, waitForClock } from './controls.ts';
 import { test } from './fixtures.ts';
+import { measurePage } from './layout/measurePage.ts';
 import { like, t } from './strings.ts';
+import { smallTextIn } from './textFaults.ts';
 
 function pasteInto(field: Locator, text: string): Promise<void> {
   return field.evaluate((element, given) => {
@@ -194,4 +197,14 @@ test.describe('on a phone', () => {
     await sheet.getByRole('button', { name: /^3 masters without replicas/ }).tap();
     await expect(page.locator('[data-node]').filter({ hasText: /^[A-C]/ })).toHaveCount(3);
   });
+});
+
+test('Learn has the large text of a presentation', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await openPage(page, 'takeover');
+  await page.getByRole('button', { name: t('topbar.present') }).click();
+  await page.keyboard.press('g');
+  await expect(page.getByRole('dialog').getByText(TAKEOVER.title.en)).toBeVisible();
+
+  await expect.poll(async () => smallTextIn(await measurePage(page), 18)).toEqual([]);
 });

@@ -86,6 +86,9 @@ test('Fix it has a wide terminal that completes, and keeps it through a failed t
   await openPage(page, 'master-stays-down');
   await expect(page.getByTestId('allowed-commands')).toContainText('SENTINEL');
   await expect(page.getByTestId('allowed-commands')).not.toContainText(/cluster/i);
+  // A is down, so redis-cli starts on A/1.
+  await type(page, 'ROLE');
+  await expect(replies(page)).toContainText('slave');
   await clickNode(page, 'S2');
   await expect(page.getByRole('tabpanel')).toContainText('-failover-abort-no-good-slave');
   await page.keyboard.type('sentinel ck');

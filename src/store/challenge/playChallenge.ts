@@ -18,6 +18,7 @@ import { decidedGoals } from '../../lessons/challenges/designResults.ts';
 import { judge, type Verdict } from '../../lessons/challenges/judge.ts';
 import type { Mark } from '../../lessons/marks.ts';
 import type { LessonState } from '../../lessons/LessonState.ts';
+import { ProcessState } from '../../protocol/Frame.ts';
 import type { Answer, RunPosition } from '../../protocol/messages.ts';
 import type { TimedInput } from '../../protocol/WorldInput.ts';
 import { openRun, requestOrNotify } from '../actions.ts';
@@ -25,12 +26,18 @@ import { lessonStore } from '../lesson/lesson.ts';
 import { takeRun } from '../lesson/pageHost.ts';
 import { closeLesson } from '../lesson/playLesson.ts';
 import { askHost, isReplacingRun } from '../link/link.ts';
+import { factsOfNow } from '../nodeFacts.ts';
 import { historyKeyOf, inputsOfBranch, runStore } from '../run.ts';
 import { WorkerPool } from '../runs/WorkerPool.ts';
 import { selectNode } from '../selection.ts';
 import { challengeRecord, recordCheck, recordProgress } from './challengeRecords.ts';
 import { migrateSiteDraft } from './migrateSiteDraft.ts';
-import { clearConsole, consoleStore, type PendingCommand } from '../console/consoleLog.ts';
+import {
+  clearConsole,
+  consoleStore,
+  setConsoleNode,
+  type PendingCommand,
+} from '../console/consoleLog.ts';
 import { restoreConsole } from '../console/restoreConsole.ts';
 import { isInspection } from '../../lessons/challenges/allowedActions.ts';
 import { showWorkbench } from '../layout.ts';
@@ -126,9 +133,13 @@ async function showActions(state: LessonState, actions: Actions): Promise<void> 
   await restoreConsole({ entries: [] });
 }
 
-/** In *Fix it*, a selected card shows which node redis-cli is connected to. */
+/** In *Fix it*, redis-cli connects to the first running node, whose card is then selected. */
 function selectFirstNode({ lesson }: LessonState): void {
-  selectNode(lesson.challenge?.level === 'fix' ? 0 : null);
+  if (lesson.challenge?.level !== 'fix') return selectNode(null);
+  const running = factsOfNow().findIndex(({ state }) => state === ProcessState.up);
+  const node = Math.max(running, 0);
+  selectNode(node);
+  setConsoleNode(node);
 }
 
 /** Returns the inputs that the learner has given. A challenge's script ends before it opens. */

@@ -13,6 +13,8 @@ import { useLayout } from '../../store/layout.ts';
 import { useLesson } from '../../store/lesson/lesson.ts';
 import { askMissed, goOn, goToStep, openNext } from '../../store/lesson/playLesson.ts';
 import { useIsWorking } from '../../store/lesson/working.ts';
+import { isMotionReduced } from '../../store/settings.ts';
+import { isReplaying, useSlowMotion } from '../../store/time/slowMotion.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Kbd } from '../../ui/Kbd.tsx';
 import { useNextExercise } from '../handIn/useNextExercise.ts';
@@ -47,19 +49,21 @@ function Onwards({ state, isWorking }: OnwardsProps) {
   const localize = useLocalized();
   const isTouched = useLesson(({ own }) => own !== null);
   const isPresenting = useLayout((layout) => layout.isPresenting);
+  const showsStills = useSlowMotion((motion) => isMotionReduced() && !isReplaying(motion));
   const { actions = [], task } = state.lesson.steps[state.at] ?? {};
   const isToFind = actions.length > 1 || task !== undefined;
   const [action] = actions;
   const isToAct = isAsked(state) && !needsPrediction(state) && action !== undefined && !isTouched;
   const isAway = state.first !== null;
   const onwards = isAway ? 'lesson.toFirst' : isTouched ? 'lesson.goOn' : 'lesson.next';
+  const skip = showsStills ? 'lesson.nextFrame' : 'lesson.skip';
   const word = needsPrediction(state)
     ? t(isPresenting ? 'lesson.handsUp' : 'lesson.unsure')
     : isToAct
       ? isToFind
         ? t('lesson.showMe')
         : localize(action.text)
-      : t(state.phase === 'moving' ? 'lesson.skip' : onwards);
+      : t(state.phase === 'moving' ? skip : onwards);
   const isQuiet = needsPrediction(state) || state.phase === 'moving' || (isToAct && isToFind);
   return (
     <Button

@@ -46,6 +46,7 @@ export function StartSheet({ offered, isNarrow }: StartSheetProps) {
   const hasSide = !isNarrow && (part === 'scenarios' || query.trim() !== '');
   const [isTall, setTall] = useState(false);
   const isInLesson = useLesson(isLessonOpen);
+  const isPresenting = useLayout((layout) => layout.isPresenting);
   const found = useFound(query, offered);
   useVisit();
   const isSearching = query.trim() !== '';
@@ -60,6 +61,7 @@ export function StartSheet({ offered, isNarrow }: StartSheetProps) {
     <Sheet
       label={t('topbar.start')}
       className={looks.filter(Boolean).join(' ')}
+      isLarge={isPresenting && !isNarrow}
       onClose={close}
       onKeyDown={walk}
     >
