@@ -204,7 +204,9 @@ test('Learn has the large text of a presentation', async ({ page }) => {
   await openPage(page, 'takeover');
   await page.getByRole('button', { name: t('topbar.present') }).click();
   await page.keyboard.press('g');
-  await expect(page.getByRole('dialog').getByText(TAKEOVER.title.en)).toBeVisible();
+  await expect(
+    page.getByRole('dialog').getByText(TAKEOVER.title.en, { exact: true }),
+  ).toBeVisible();
 
   await expect.poll(async () => smallTextIn(await measurePage(page), 18)).toEqual([]);
 });

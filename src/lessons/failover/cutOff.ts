@@ -133,8 +133,8 @@ export const CUT_OFF: Lesson = {
         zh: 'WAIT 返回 {reply}，但它只确认你自己的写入，不管其他客户端的写入。',
       },
       orElse: {
-        en: 'That command returned “{reply}”. Your payment follows, and the partition heals.',
-        zh: '该命令返回“{reply}”。随后发送你的付款，再恢复网络。',
+        en: 'The chosen command returned “{reply}”. Your payment follows, and the partition heals.',
+        zh: '所选命令返回“{reply}”。随后发送你的付款，再恢复网络。',
       },
     },
     {

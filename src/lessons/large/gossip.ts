@@ -68,8 +68,8 @@ export const GOSSIP: Lesson = {
       quickly: true,
       reveals: true,
       text: {
-        en: 'Now they send {heartbeatsPerSecond} heartbeats a second. Each idle node sends {heartbeatBytesPerNodePerSecond} a second.',
-        zh: '现在每秒 {heartbeatsPerSecond} 次心跳。没有客户端，每个节点每秒也要发 {heartbeatBytesPerNodePerSecond}。',
+        en: 'The average is now {heartbeatsPerSecond} heartbeats a second. Each idle node sends {heartbeatBytesPerNodePerSecond} a second.',
+        zh: '现在每秒 {heartbeatsPerSecond} 次心跳。每个空闲节点每秒要发 {heartbeatBytesPerNodePerSecond}。',
       },
     },
     {
