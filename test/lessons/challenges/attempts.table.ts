@@ -79,6 +79,7 @@ export const ACTIONS: Readonly<Record<string, Attempts<readonly string[]>>> = {
     pass: [
       ['0 A/1> CONFIG SET masterauth ""'],
       ['0 kill A/1', '1 restart A/1 --masterauth ""'],
+      ['0 A/1> CONFIG SET min-replicas-max-lag 5', `1 ${CLEAR_PASSWORD}`],
       [
         '0 A> CONFIG SET min-replicas-to-write 0',
         `1 ${CLEAR_PASSWORD}`,
@@ -97,6 +98,8 @@ export const ACTIONS: Readonly<Record<string, Attempts<readonly string[]>>> = {
       [['0 A> CONFIG SET min-replicas-to-write 0', `1 ${CLEAR_PASSWORD}`], [4]],
       [['0 A> CONFIG SET min-replicas-max-lag 0', `1 ${CLEAR_PASSWORD}`], [4]],
       [['0 A> CONFIG SET min-replicas-max-lag 3600', `1 ${CLEAR_PASSWORD}`], [4]],
+      [['0 A/1> CONFIG SET min-replicas-max-lag 3600', `1 ${CLEAR_PASSWORD}`], [4]],
+      [['0 A/1> CONFIG SET min-replicas-max-lag 0', `1 ${CLEAR_PASSWORD}`], [4]],
       [['0 A/1> CONFIG SET min-replicas-to-write 0', `1 ${CLEAR_PASSWORD}`], [4]],
       [[`0 ${CLEAR_PASSWORD}`, '3 A/1> CONFIG SET masterauth secret'], [3]],
       [['0 A> CONFIG SET min-replicas-to-write 0'], [2, 3, 4]],

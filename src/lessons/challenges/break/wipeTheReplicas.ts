@@ -45,6 +45,10 @@ export const WIPE_THE_REPLICAS: Lesson = {
             { event: 'repl.loaded', node: 'A/2' },
           ],
         },
+        missed: {
+          en: 'At least one replica has not copied an empty dataset from A, or fewer than 200 acknowledged writes are lost.',
+          zh: '至少有一个副本尚未从 A 复制空数据集，或者丢失的已确认写入不足 200 次。',
+        },
       },
       {
         text: {

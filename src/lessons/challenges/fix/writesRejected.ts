@@ -1,13 +1,30 @@
 import type { Lesson } from '../../../formats/lessons/Lesson.ts';
+import type { Claim } from '../../../protocol/claims/Claim.ts';
 import {
   ACCEPTS_WRITES,
   HAS_SYNCED_REPLICA,
   LOSES_NOTHING,
   noNodeHas,
   readDirectives,
+  repliesWith,
   REPAIRS,
   WRITES,
 } from '../commonParts.ts';
+
+const SERVERS = ['A', 'A/1'];
+const MAX_LAG = 'min-replicas-max-lag';
+const ORIGINAL_MAX_LAG_S = 10;
+
+/** Returns the condition that a running server's limit is enabled and is no higher than it was. */
+function keepsMaxLag(node: string): Claim {
+  const limits = Array.from({ length: ORIGINAL_MAX_LAG_S }, (_, index) => String(index + 1));
+  return {
+    any: [
+      { not: { reply: node, like: `"${MAX_LAG}"` } },
+      ...limits.map((limit) => repliesWith(node, MAX_LAG, limit)),
+    ],
+  };
+}
 
 export const WRITES_REJECTED: Lesson = {
   name: 'writes-rejected',
@@ -58,14 +75,14 @@ export const WRITES_REJECTED: Lesson = {
           zh: '主节点仍会拒绝无法复制的写入',
         },
         faults: [
-          ...readDirectives(['A', 'A/1'], ['min-replicas-to-write', 'min-replicas-max-lag']),
+          ...readDirectives(SERVERS, ['min-replicas-to-write', MAX_LAG]),
           '1 cut A from A/1',
         ],
         isTrue: {
           all: [
             { metric: 'unavailableShards', atLeast: 1 },
             noNodeHas('min-replicas-to-write', '0'),
-            noNodeHas('min-replicas-max-lag', '0'),
+            ...SERVERS.map(keepsMaxLag),
           ],
         },
         missed: {
