@@ -64,7 +64,8 @@ test('development accepts an unknown hook, but no unknown probe', async () => {
 
 test('the servers of a script share a machine, and no server is blamed for that', async () => {
   const nodes = [1, 2, 3, 4, 5, 6].map(
-    (at) => `redis-server --port 700${at} --cluster-enabled yes --cluster-node-timeout 1000 &\n`,
+    (at) =>
+      `redis-server --port 700${at} --dir /data/${at} --cluster-enabled yes --cluster-node-timeout 1000 &\n`,
   );
   const report = await runCheck([folderOf({ 'up.sh': `#!/bin/sh\n${nodes.join('')}` })], {});
 
