@@ -14,7 +14,7 @@ import type { ServerKnowledge } from '../texts/ServerKnowledge.ts';
 import type { Fact, TextReading } from '../texts/TextReading.ts';
 import { createsCluster } from './assemble/clusters.ts';
 import { deploymentsOf } from './assemble/deploymentsOf.ts';
-import { membersOf, valueOf } from './assemble/Member.ts';
+import { enablesCluster, membersOf } from './assemble/Member.ts';
 import { planDeployment } from './assemble/planDeployment.ts';
 import { Settings } from './assemble/Settings.ts';
 import { isCompose } from './compose/ComposeFile.ts';
@@ -154,7 +154,7 @@ function startsOnlyFile({ workloads }: Resolved): boolean {
   const lines = member.variants.flat();
   const options = lines.filter(({ at }) => at.file === member.process.at.file);
   return (
-    valueOf(lines, 'cluster-enabled')?.toLowerCase() === 'yes' &&
+    enablesCluster(lines) &&
     options.every(({ text }) => /^(?:supervised|daemonize|pidfile|logfile) /.test(text))
   );
 }

@@ -35,6 +35,10 @@ export function valueOf(lines: readonly Line[], names: string): string | undefin
   return line && wordsOf(line).at(-1);
 }
 
+export function enablesCluster(lines: readonly Line[]): boolean {
+  return valueOf(lines, 'cluster-enabled')?.toLowerCase() === 'yes';
+}
+
 export function hasAof(chosen: Chosen, server: Member): boolean {
   return valueOf(chosen.get(server) ?? [], 'appendonly')?.toLowerCase() === 'yes';
 }

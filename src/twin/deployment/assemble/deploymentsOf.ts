@@ -7,7 +7,7 @@ import type { ClientCall, Resolved, Workload } from '../Workload.ts';
 import { clustersOf, createsCluster, MASTERS_MIN } from './clusters.ts';
 import { membersIn, workloadsIn, type Deployment, type Roles } from './Deployment.ts';
 import { Directory, targetOf } from './Directory.ts';
-import { hasGap, isServer, membersOf, valueOf, type Member } from './Member.ts';
+import { enablesCluster, hasGap, isServer, membersOf, type Member } from './Member.ts';
 import { replicationsOf } from './replication.ts';
 
 /** Two deployments with one name are told apart by the first of these that differs. */
@@ -29,7 +29,7 @@ export function deploymentsOf(
     /cluster/i.test(name) && pods.length >= MASTERS_MIN && members.every(isServer);
   const isNode = (member: Member): boolean =>
     isServer(member) &&
-    (member.variants.some((lines) => valueOf(lines, 'cluster-enabled')?.toLowerCase() === 'yes') ||
+    (member.variants.some(enablesCluster) ||
       (hasGap(member) && (calls.some(createsCluster) || isNamedCluster(member))));
   const found = [
     ...clustersOf(members.filter(isNode), calls),

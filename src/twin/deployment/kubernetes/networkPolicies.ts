@@ -1,7 +1,7 @@
 /** Finds a network policy that may keep the pods of one workload from connecting to each other. */
 import { BUS_PORT_OFFSET } from '../../plan/runOfNodes.ts';
 import type { Fact } from '../../texts/TextReading.ts';
-import { portOf, valueOf } from '../assemble/Member.ts';
+import { enablesCluster, portOf, valueOf } from '../assemble/Member.ts';
 import { problemAt } from '../Refusal.ts';
 import type { Pod } from '../Workload.ts';
 import type { Tree } from '../yaml/Tree.ts';
@@ -22,9 +22,8 @@ export function policyFacts(
   const ports = pod.processes.flatMap((process) => {
     const port = portOf(process);
     const [lines = []] = process.variants;
-    const isCluster = valueOf(lines, 'cluster-enabled')?.toLowerCase() === 'yes';
     if (port === null) return [];
-    return isCluster
+    return enablesCluster(lines)
       ? [port, Number(valueOf(lines, 'cluster-port')) || port + BUS_PORT_OFFSET]
       : [port];
   });
