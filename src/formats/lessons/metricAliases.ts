@@ -1,5 +1,6 @@
 /** Translates a lesson's metrics between their standard names and their older names. */
 import { nearestWord, unknownWordError } from '../../base/nearestWord.ts';
+import { SECOND_US } from '../../base/timeUnits.ts';
 import {
   CLAIM_METRIC_NAMES,
   OLDER_METRIC_NAMES,
@@ -43,7 +44,7 @@ export function toOlderBounds(metric: ClaimMetricName, bounds: Bounds): Bounds {
 
 function olderUnitsIn(metric: ClaimMetricName): number {
   if (metric.endsWith('Ms')) return 1_000;
-  return metric.endsWith('S') ? 1_000_000 : 1;
+  return metric.endsWith('S') ? SECOND_US : 1;
 }
 
 function mapBounds({ atLeast, atMost }: Bounds, convert: (value: number) => number): Bounds {

@@ -1,3 +1,4 @@
+import { SECOND_US } from '../../base/timeUnits.ts';
 import { formatBytes, formatInteger } from '../../charts/formatQuantity.ts';
 import { formatDuration } from '../../charts/time/formatTime.ts';
 import type { FormatMetric } from '../../lessons/formatStep.ts';
@@ -15,7 +16,7 @@ export function useLanguage(): keyof LocalizedText {
 }
 
 export const formatMetric: FormatMetric = (value, unit) => {
-  if (unit === 's') return formatDuration(Math.round(value * 1_000_000));
+  if (unit === 's') return formatDuration(Math.round(value * SECOND_US));
   if (unit === 'ms') return formatDuration(Math.round(value * 1_000));
   return unit === 'bytes' ? formatBytes(value) : formatInteger(value);
 };

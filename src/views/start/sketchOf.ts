@@ -85,8 +85,9 @@ function sampleOf(rows: Sketch['rows']): Sketch['rows'] {
 
 /** Returns the starting placement of a challenge in which the learner moves nodes. */
 function sitesOf(lesson: Lesson, challenge: DesignChallenge, premise: Premise): Sketch['rows'] {
+  if (challenge.movable === undefined) return [];
   const start = reading(() => deploymentOf(lesson, challenge, { options: [] }));
-  if (challenge.movable === undefined || !start.ok) return [];
+  if (!start.ok) return [];
   const setup = start.value;
   const sites = sitesOfNodes(setup);
   const siteOf = new Map(setup.processes.map(({ name }, node) => [name, sites[node]]));
