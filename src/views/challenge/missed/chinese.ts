@@ -78,7 +78,7 @@ export const chinese: Translated<typeof english> = {
   replicasInSync_other: '有 {{value}} 个副本保持同步。',
   mastersWithoutFailover_zero: '每个运行中的主节点故障后都能被替换。',
   mastersWithoutFailover_other: '有 {{value}} 个主节点如果现在故障，将无法被替换。',
-  unsafeStates_zero: '部署中没有不安全的状态。',
+  unsafeStates_zero: '没有检测到不安全的状态。',
   unsafeStates_other: '部署中存在 {{value}} 种不安全的状态。',
   hazard_rivalMasters: '{{nodes}} 同时是同一批键的主节点。',
   hazard_wipedReplicas: '来自空主节点的全量同步清空了 {{nodes}}。',

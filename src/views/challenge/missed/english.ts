@@ -102,7 +102,7 @@ export const english = {
   mastersWithoutFailover_zero: 'Every running master could be replaced if it failed.',
   mastersWithoutFailover_one: '1 master could not be replaced if it failed now.',
   mastersWithoutFailover_other: '{{value}} masters could not be replaced if they failed now.',
-  unsafeStates_zero: 'The deployment is in no unsafe state.',
+  unsafeStates_zero: 'No unsafe state was detected.',
   unsafeStates_one: 'The deployment is in an unsafe state.',
   unsafeStates_other: 'The deployment is unsafe in {{value}} ways.',
   hazard_rivalMasters: '{{nodes}} are masters for the same keys.',
