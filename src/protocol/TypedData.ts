@@ -7,7 +7,7 @@ export const TYPED_KEYS_MAX = 3;
 export interface TypedCommand {
   readonly node: NodeIndex;
   readonly argv: readonly string[];
-  /** What redis-cli has printed for the command so far. */
+  /** The replies that redis-cli has printed for the command so far. */
   readonly replies: readonly { readonly text: string; readonly isError: boolean }[];
 }
 

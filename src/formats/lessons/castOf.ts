@@ -1,6 +1,6 @@
 /**
- * What a thumbnail or a link preview may show of a lesson: the situation about which its first
- * question asks. Later steps are left out, because they reveal the answer.
+ * The state of a lesson at its first question, which a thumbnail or a link preview shows.
+ * Later steps are left out, because they reveal the answer.
  */
 import { SECOND_US } from '../../base/timeUnits.ts';
 import type { ProcessSetup, RunSetup } from '../../protocol/RunSetup.ts';

@@ -20,7 +20,7 @@ import { isTestShown, NO_TEST, testStore } from './shownTest.ts';
 /** The time for which the end of a scene, or a still frame, stays on the screen. */
 const HOLD_MS = 1_200;
 
-/** What the learner had on the page when the test began. */
+/** The learner's run, console and selected node at the start of the test. */
 interface OwnWork {
   readonly run: BranchTree & { readonly setup: RunSetup };
   readonly terminal: ConsoleState;

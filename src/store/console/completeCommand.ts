@@ -2,7 +2,7 @@
 import type { CommandHelp } from '../../protocol/CommandHelp.ts';
 import { argumentsOf, type Names } from './commandArguments.ts';
 
-/** What can be typed on one node. */
+/** The commands and names that the console completes on one node. */
 export interface Vocabulary extends Names {
   readonly commands: readonly CommandHelp[];
   /** Whether a line with these first words can become one that the open challenge allows. */

@@ -25,7 +25,7 @@ export interface ProjectOptions {
   readonly profiles?: readonly string[];
   /** Receives the passwords in the files. */
   readonly secrets?: Secrets;
-  /** What remains after the files were read as plain texts. */
+  /** The budget that remains after the files were read as plain texts. */
   readonly budget?: Budget;
   /** The chart that the values files belong to, as `NAME` or `NAME@VERSION`. */
   readonly chart?: string;

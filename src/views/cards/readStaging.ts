@@ -1,4 +1,4 @@
-/** What the picture shows at a lesson step that names its nodes and parts. */
+/** Selects the nodes and parts of the picture for a lesson step that names them. */
 import { TYPED_KEYS_MAX, type TypedKey } from '../../protocol/TypedData.ts';
 import { CLIENT_END, NodeField } from '../../protocol/Frame.ts';
 import { Rank, type CardLine, type CardsModel, type Link } from './CardsModel.ts';
