@@ -11,6 +11,9 @@ import { DEFAULT_SERVER, type ServerName } from '../../src/protocol/servers/serv
 /** The prefix of each server's program names, and the exact version that is simulated. */
 const RELEASES: Readonly<Record<ServerName, readonly [prefix: string, version: string]>> = {
   'redis-7.0': ['redis', '7.0.15'],
+  'redis-7.2': ['redis', '7.2.11'],
+  'redis-7.4': ['redis', '7.4.7'],
+  'valkey-8.1': ['valkey', '8.1.1'],
   'redis-8.8': ['redis', '8.8.0'],
   'valkey-9.1': ['valkey', '9.1.0'],
 };

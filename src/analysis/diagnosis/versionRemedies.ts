@@ -2,7 +2,9 @@
 import { holdsData } from '../../protocol/deployment.ts';
 import type { Remedy } from '../../protocol/Diagnosis.ts';
 import { nodesAtRisk } from '../../protocol/servers/nodesAtRisk.ts';
-import { readsFilesOf, SERVER_NAMES } from '../../protocol/servers/serverNames.ts';
+import { profileNamed } from '../../protocol/servers/profiles.ts';
+import { readsFilesOf } from '../../protocol/servers/rdbCompatibility.ts';
+import { SERVER_NAMES } from '../../protocol/servers/serverNames.ts';
 import type { VersionRisk, VersionSummary } from '../../protocol/servers/VersionSummary.ts';
 import type { NodeIndex, WorldInput } from '../../protocol/WorldInput.ts';
 import { distinct, type Proposal } from './Proposal.ts';
@@ -36,7 +38,11 @@ function likeTheirMasters(scene: Scene, versions: VersionSummary): readonly Rest
     const isForeign = nodes.some((node) => !readsFilesOf(server, servers[node] ?? server));
     // A partial resync would not deliver the skipped writes.
     const deletesData = isForeign || nodes.some((node) => skipping.includes(node));
-    const repairsConfig = isForeign || nodes.some((node) => misreading.includes(node));
+    // Valkey rewrites its configuration file with lines that Redis rejects.
+    const leavesValkey = (node: NodeIndex): boolean =>
+      profileNamed(servers[node]).rules.forkIdentity && !profileNamed(server).rules.forkIdentity;
+    const repairsConfig =
+      isForeign || nodes.some((node) => misreading.includes(node) || leavesValkey(node));
     return { nodes, server, deletesData, repairsConfig };
   });
 }

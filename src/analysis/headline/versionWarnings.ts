@@ -1,6 +1,7 @@
 /** Groups the risks of mixed server versions into the warnings of the headline. */
 import { ProcessState } from '../../protocol/Frame.ts';
-import { readsFilesOf, type ServerName } from '../../protocol/servers/serverNames.ts';
+import { readsFilesOf } from '../../protocol/servers/rdbCompatibility.ts';
+import type { ServerName } from '../../protocol/servers/serverNames.ts';
 import type { UnreadableFile, VersionRisk } from '../../protocol/servers/VersionSummary.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import type { HeadlineFacts } from './HeadlineFacts.ts';

@@ -1,6 +1,12 @@
 /** The options and arguments of the library's functions. */
 
-export type ServerName = 'redis-7.0' | 'redis-8.8' | 'valkey-9.1';
+export type ServerName =
+  | 'redis-7.0'
+  | 'redis-7.2'
+  | 'redis-7.4'
+  | 'redis-8.8'
+  | 'valkey-8.1'
+  | 'valkey-9.1';
 
 export interface WorldOptions {
   /**

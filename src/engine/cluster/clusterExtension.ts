@@ -98,7 +98,6 @@ const CONFIGS: readonly ConfigSpec[] = [
     initial: String(TIMEOUT_MS),
     min: 1,
     max: 2_147_483_647,
-    needs: 'manualFailoverTimeout',
   },
   { name: 'cluster-allow-replica-migration', kind: 'bool', initial: 'yes' },
   { name: 'cluster-require-full-coverage', kind: 'bool', initial: 'yes' },

@@ -16,9 +16,9 @@ export function logDetail(world: World, server: ServerState, text: string): void
 
 /** A node as this server's log names it. Source: valkey 9.1, cluster_legacy.c, humanNodename. */
 export function nameInLog(world: World, server: ServerState, column: number): string {
-  const { namedClusterLog, detailedClusterLog } = rulesOf(server);
+  const { namedClusterLog, addressesInClusterLog } = rulesOf(server);
   const id = nodeId(world, column);
   if (!namedClusterLog) return id;
   const { ip, port } = addressOf(world.bus, server.process, column);
-  return `${id} (${detailedClusterLog ? `${ip}:${port}` : ''})`;
+  return `${id} (${addressesInClusterLog ? `${ip}:${port}` : ''})`;
 }

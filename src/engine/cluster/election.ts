@@ -120,7 +120,7 @@ export function handleReplicaFailover(world: World, server: ServerState): void {
 function schedule(world: World, server: ServerState, nowMs: number, needed: number): void {
   const { election, manual, todo } = clusterOf(server);
   scheduleElection(world, server, nowMs);
-  if (rulesOf(server).electsBeforeSleep && election.authTimeMs === nowMs)
+  if (rulesOf(server).requestsVotesAtOnce && election.authTimeMs === nowMs)
     requestFailoverAuth(world, server, needed);
   else if (manual.endMs !== 0) todo.failover = true;
 }

@@ -41,7 +41,7 @@ export function scheduleElection(world: World, server: ServerState, nowMs: numbe
   election.authTimeMs = nowMs + delayMs;
   const best = 'This is the best ranked replica and can initiate the election immediately.';
   if (isBest) logEvent(world, server, best);
-  const ranks = `rank #${rank}${rules.scaledElectionDelay ? `, primary rank #${masterRank}` : ''}`;
+  const ranks = `rank #${rank}${rules.ranksFailedMasters ? `, primary rank #${masterRank}` : ''}`;
   const text = `Start of election delayed for ${delayMs} milliseconds (${ranks}, offset ${offset}).`;
   logEvent(world, server, text);
   const facts = {
@@ -49,7 +49,7 @@ export function scheduleElection(world: World, server: ServerState, nowMs: numbe
     delayMs,
     rank,
     offset,
-    ...(rules.scaledElectionDelay && { masterRank, isImmediate: Number(isBest) }),
+    ...(rules.ranksFailedMasters && { masterRank, isImmediate: Number(isBest) }),
   };
   const cause = failureCause.get(master) ?? -1;
   election.scheduledCause = emit(world, server.process, 'failover.scheduled', facts, cause);
@@ -59,7 +59,7 @@ export function scheduleElection(world: World, server: ServerState, nowMs: numbe
 
 /** Adjusts the delay to what this replica has learned since it scheduled the election. */
 export function reviseSchedule(world: World, server: ServerState, nowMs: number): void {
-  if (!rulesOf(server).scaledElectionDelay) return raiseRank(world, server);
+  if (!rulesOf(server).ranksFailedMasters) return raiseRank(world, server);
   const { election } = clusterOf(server);
   const plannedMs = election.authTimeMs;
   if (plannedMs === nowMs) return;

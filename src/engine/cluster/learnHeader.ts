@@ -101,6 +101,7 @@ function learnDemotion(world: World, server: ServerState, header: Header): boole
   const { myself, todo } = clusterOf(server);
   const cell = cellOf(bus, server.process, sender);
   const isFailover =
+    rulesOf(server).infersFailoverInShard &&
     bus.numSlots[cell] !== 0 &&
     heading.master !== myself &&
     isKnown(world, server, heading.master) &&

@@ -30,7 +30,7 @@ export function allowManualElection(server: ServerState): void {
   const { manual, todo } = clusterOf(server);
   manual.canStart = true;
   forgetElection(server);
-  if (rulesOf(server).electsBeforeSleep) todo.failover = true;
+  if (rulesOf(server).requestsVotesAtOnce) todo.failover = true;
 }
 
 /**

@@ -43,7 +43,7 @@ export function getReplicaRank(world: World, server: ServerState): number {
 
 /** Number of recently failed masters with slots and a replica whose shard ID is below ours. */
 function failedMasterRank(world: World, server: ServerState): number {
-  if (!rulesOf(server).scaledElectionDelay) return 0;
+  if (!rulesOf(server).ranksFailedMasters) return 0;
   const { myself, failTimeMs, nodeTimeoutMs } = clusterOf(server);
   const factor = configNumber(server, 'cluster-replica-validity-factor');
   const oldestMs = factor === 0 ? -Infinity : serverMs(world, server) - nodeTimeoutMs * factor;

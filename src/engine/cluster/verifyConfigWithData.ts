@@ -57,7 +57,7 @@ function claimSlot(world: World, server: ServerState, slot: number): boolean {
     return true;
   }
   const text = `I have keys for slot ${slot}, but the slot is assigned to another node.`;
-  if (rulesOf(server).propagatesLostKeys) {
+  if (rulesOf(server).deletesUnownedKeysAtStart) {
     logEvent(world, server, `${text} Deleting keys in the slot.`);
     deleteLostSlot(world, server, slot);
     return false;

@@ -41,7 +41,7 @@ export function sendFailoverAuthIfNeeded(
     const [reason, text] = refusal;
     log(world, server, 'warning', `Failover auth denied to ${name}: ${text}`);
     emit(world, server.process, 'failover.denied', { candidate, reason });
-    if (reason === 'slotEpochNewer' && rulesOf(server).onlyMastersClaim)
+    if (reason === 'slotEpochNewer' && rulesOf(server).votersCorrectCandidates)
       correctStaleClaim(world, server, message);
     return;
   }

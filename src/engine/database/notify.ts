@@ -4,11 +4,12 @@
  * Source: redis 7.0.15, notify.c.
  */
 import { fail, ok, type Result } from '../../base/Result.ts';
+import { RULES } from '../../protocol/servers/profiles.ts';
 import type { World } from '../kernel/World.ts';
 import { printableArgument } from '../server/errors.ts';
 import { kitOf } from '../server/kit.ts';
 import type { ServerState } from '../server/ServerState.ts';
-import type { ConfigSpec } from '../server/config.ts';
+import type { ConfigChange, ConfigSpec } from '../server/config.ts';
 import { text } from '../server/configRows.ts';
 
 /** A bit for each event class of notify-keyspace-events. */
@@ -87,13 +88,15 @@ function notifyDirective(all: string, others: string, listed: string): ConfigSpe
 
 const CLASSES = Object.keys(LETTERS).join('');
 
-/** Differs from Redis: the classes that Redis 8 added are accepted, but have no events. */
 export const notifyDirectives: readonly ConfigSpec[] = [
   notifyDirective(CLASSES, 'nKEm', 'Ag$lshzxeKEtmdn'),
-  {
-    ...notifyDirective(`${CLASSES}a`, 'nocKEmSTIV', 'Ag$lshzxeKEtmdnocaSTIV'),
-    needs: 'newerEventClasses',
-  },
+];
+
+/** Differs from Redis: the classes that Redis 8 added are accepted, but have no events. */
+export const newerEventClasses: ConfigChange = [
+  RULES.newerEventClasses,
+  'notify-keyspace-events',
+  notifyDirective(`${CLASSES}a`, 'nocKEmSTIV', 'Ag$lshzxeKEtmdnocaSTIV'),
 ];
 
 /**

@@ -23,9 +23,10 @@ import { configBool, configText } from '../server/config.ts';
 import { killServer } from '../server/process.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { start } from '../setup/start.ts';
-import { canReadVersion, hasRdbSignature, rdbVersionOf } from '../keyspace/rdbVersions.ts';
+import { hasRdbSignature, rdbVersionOf } from '../keyspace/rdbVersions.ts';
 import { rulesOf } from '../server/profile.ts';
 import { PROFILES } from '../../protocol/servers/profiles.ts';
+import { knowsRdbVersion } from '../../protocol/servers/rdbCompatibility.ts';
 import { SERVER_LABELS } from '../../protocol/servers/serverNames.ts';
 
 /** The uploaded files with their destination paths in the node's directory. */
@@ -58,7 +59,7 @@ export function installFiles(world: World, process: Process, { files }: FilesInp
 function laterFormatHint(server: ServerState, files: readonly UploadedFile[]): string {
   const writer = PROFILES.find(({ rules }) => {
     const { signature, number } = rdbVersionOf(rules);
-    const isReadable = canReadVersion(rdbVersionOf(rulesOf(server)), number);
+    const isReadable = knowsRdbVersion(rulesOf(server).rdb, number);
     return !isReadable && files.some(({ text }) => text.startsWith(signature));
   });
   if (writer === undefined) return '';

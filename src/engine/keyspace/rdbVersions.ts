@@ -1,12 +1,12 @@
 /**
- * The RDB format of each server: the version that it writes, and the versions and value types that
- * it reads. Redis and Valkey share the format up to version 11, and cannot read each other's later
- * versions.
+ * The value types of each RDB version that a simulated server writes. Redis and Valkey share the
+ * format up to version 11. `protocol/servers/series.table.ts` says which server has which version.
  *
- * Source: rdb.h of each server; valkey 9.1, rdb.c, rdbIsVersionAccepted. Rule PS30 in
- * persistence/SPEC.md.
+ * Source: rdb.h of each server. Rule PS30 in persistence/SPEC.md.
  */
+import { must } from '../../base/assert.ts';
 import type { Rules } from '../../protocol/servers/profiles.ts';
+import { FIRST_VALKEY_RDB_VERSION } from '../../protocol/servers/series.table.ts';
 
 /** The value types of all servers. */
 export const RdbType = {
@@ -43,58 +43,33 @@ export interface RdbVersion {
   readonly number: number;
   /** The first nine bytes of a file. */
   readonly signature: string;
-  /** The header field that holds the version of the server that wrote the file. */
-  readonly versionField: string;
-  /** The newest version that the server reads under the signature `REDIS`. */
-  readonly redisVersionMax: number;
   /** The type with which streams are written. */
   readonly streamType: number;
-  /** The value types after `streamListpacks2` that the server reads. */
+  /** The value types after `streamListpacks2` that the version has. */
   readonly newerTypes: readonly number[];
 }
 
-const VERSION_10: RdbVersion = {
-  number: 10,
-  signature: 'REDIS0010',
-  versionField: 'redis-ver',
-  redisVersionMax: 10,
-  streamType: RdbType.streamListpacks2,
-  newerTypes: [],
-};
-
 const VERSION_11_TYPES = [RdbType.setListpack, RdbType.streamListpacks3];
+const VERSION_12_TYPES = [...VERSION_11_TYPES, RdbType.hashMetadata, RdbType.hashListpackEx];
+const VERSION_14_TYPES = [...VERSION_12_TYPES, RdbType.streamListpacks4, RdbType.streamListpacks5];
 
-const VERSION_14: RdbVersion = {
-  number: 14,
-  signature: 'REDIS0014',
-  versionField: 'redis-ver',
-  redisVersionMax: 14,
-  streamType: RdbType.streamListpacks5,
-  newerTypes: [
-    ...VERSION_11_TYPES,
-    RdbType.hashMetadata,
-    RdbType.hashListpackEx,
-    RdbType.streamListpacks4,
-    RdbType.streamListpacks5,
-  ],
-};
+function rdbVersion(number: number, streamType: number, newerTypes: readonly number[]): RdbVersion {
+  const signature = number < FIRST_VALKEY_RDB_VERSION ? `REDIS00${number}` : `VALKEY0${number}`;
+  return { number, signature, streamType, newerTypes };
+}
 
-const VERSION_80: RdbVersion = {
-  number: 80,
-  signature: 'VALKEY080',
-  versionField: 'valkey-ver',
-  redisVersionMax: 11,
-  streamType: RdbType.streamListpacks3,
-  newerTypes: [...VERSION_11_TYPES, RdbType.hash2],
-};
+/** Valkey 9.1 also sends this version to a replica that is not Valkey 9. */
+export const VERSION_11 = rdbVersion(11, RdbType.streamListpacks3, VERSION_11_TYPES);
 
-/** Valkey sends this format to a replica that is not Valkey 9. */
-export const VERSION_11: RdbVersion = {
-  ...VERSION_80,
-  number: 11,
-  signature: 'REDIS0011',
-  newerTypes: VERSION_11_TYPES,
-};
+const VERSIONS: ReadonlyMap<number, RdbVersion> = new Map(
+  [
+    rdbVersion(10, RdbType.streamListpacks2, []),
+    VERSION_11,
+    rdbVersion(12, RdbType.streamListpacks3, VERSION_12_TYPES),
+    rdbVersion(14, RdbType.streamListpacks5, VERSION_14_TYPES),
+    rdbVersion(80, RdbType.streamListpacks3, [...VERSION_11_TYPES, RdbType.hash2]),
+  ].map((version) => [version.number, version]),
+);
 
 /** From this number on, each product has its own value types. */
 const FIRST_FOREIGN_TYPE = 22;
@@ -103,17 +78,18 @@ export function isForeignType(type: number): boolean {
   return type >= FIRST_FOREIGN_TYPE;
 }
 
-export function rdbVersionOf({ rdbVersion14, rdbVersion80 }: Rules): RdbVersion {
-  return rdbVersion14 ? VERSION_14 : rdbVersion80 ? VERSION_80 : VERSION_10;
+export function rdbVersionOf({ rdb }: Rules): RdbVersion {
+  return must(VERSIONS.get(rdb.writes), 'the RDB version of every profile is simulated');
 }
 
-export function canReadVersion(own: RdbVersion, version: number): boolean {
-  return version <= own.redisVersionMax || version === own.number;
+/** Whether a server's format is that of Redis 8.8, which also stores arrays and module data. */
+export function hasVersion14({ rdb }: Rules): boolean {
+  return rdb.writes === 14;
 }
 
 /** Describes a value type that Redis 8 has without extra modules, and that is not simulated. */
-export function newerUnsimulatedType(type: number, { rdbVersion14 }: Rules): string | undefined {
-  if (!rdbVersion14) return undefined;
+export function newerUnsimulatedType(type: number, rules: Rules): string | undefined {
+  if (!hasVersion14(rules)) return undefined;
   return { 7: 'a vector set or another value of a module', 28: 'an array' }[type];
 }
 

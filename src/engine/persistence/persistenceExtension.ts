@@ -120,7 +120,7 @@ const delay = (name: string): ConfigSpec => ({
 });
 
 const configs: readonly ConfigSpec[] = [
-  choice('rdb-version-check', 'strict', ['strict', 'relaxed'], { needs: 'rdbVersion80' }),
+  choice('rdb-version-check', 'strict', ['strict', 'relaxed']),
   {
     name: 'save',
     kind: 'text',

@@ -66,9 +66,9 @@ function* entryPieces(
 function rdbHeader(content: RdbContent): string {
   const { createdUnix, usedMemory, replication, isAofBase } = content;
   const { serverVersion } = content.dataset.shared;
-  const { signature, versionField } = formatOf(content).version;
+  const { version, rules } = formatOf(content);
   const fields: [string, string | number][] = [
-    [versionField, serverVersion],
+    [rules.forkIdentity ? 'valkey-ver' : 'redis-ver', serverVersion],
     ['redis-bits', 64],
     ['ctime', createdUnix],
     ['used-mem', Math.round(usedMemory)],
@@ -80,7 +80,7 @@ function rdbHeader(content: RdbContent): string {
       ['repl-offset', replication.replOffset],
     );
   fields.push(['aof-base', isAofBase ? 1 : 0]);
-  return signature + fields.map(auxField).join('');
+  return version.signature + fields.map(auxField).join('');
 }
 
 function auxField([name, value]: readonly [string, string | number]): string {

@@ -22,8 +22,9 @@ import { datasetOf, duplicatedKey } from './dataset.ts';
 import type { RdbContent, RdbImage, ReplicationAux } from './PersistenceState.ts';
 import { rulesOf } from '../server/profile.ts';
 import { foreignTypeLine, isForeignVersion, notLoadedLine, versionIn } from './snapshotVersions.ts';
-import { isForeignType, newerUnsimulatedType } from '../keyspace/rdbVersions.ts';
+import { hasVersion14, isForeignType, newerUnsimulatedType } from '../keyspace/rdbVersions.ts';
 import type { Rules } from '../../protocol/servers/profiles.ts';
+import { SHARED_RDB_VERSION } from '../../protocol/servers/series.table.ts';
 import { readerOf } from '../server/snapshotReader.ts';
 
 /** From this version on, the file ends with an 8-byte checksum. */
@@ -44,15 +45,12 @@ const Opcode = {
   end: 0xff,
 } as const;
 
-function hasNewerFormat({ rdbVersion14, rdbVersion80 }: Rules): boolean {
-  return rdbVersion14 || rdbVersion80;
-}
-
 /** Describes the value type or opcode if it is not simulated. */
 function absentContent(type: number, rules: Rules): string | undefined {
-  if (type === 21 && !hasNewerFormat(rules)) return 'a stream of Redis 7.2 or later';
-  if (type === 0xf3 && rules.rdbVersion80) return 'an unfinished import of slots';
-  if (type === Opcode.moduleAux || (type === 0xf3 && rules.rdbVersion14)) return 'data of a module';
+  if (type === 21 && rules.rdb.writes < SHARED_RDB_VERSION) return 'a stream of Redis 7.2 or later';
+  if (type === 0xf3 && rules.sourceStartsMigration) return 'an unfinished import of slots';
+  if (type === Opcode.moduleAux || (type === 0xf3 && hasVersion14(rules)))
+    return 'data of a module';
   if (type === 0xf6) return 'a library of functions from a release candidate of 7.0';
   const isOfModule = type === 6 || type === 7;
   return newerUnsimulatedType(type, rules) ?? (isOfModule ? 'a value of a module' : undefined);
@@ -127,7 +125,7 @@ function beginReading(server: ServerState, reader: RdbReader): Reading {
 function readAll(reading: Reading, version: number): string[] | null {
   const { reader, server } = reading;
   const { rules } = reading.limits;
-  const firstOpcode = hasNewerFormat(rules) ? Opcode.slotInfo : LIBRARY_OPCODE;
+  const firstOpcode = rules.rdb.writes > SHARED_RDB_VERSION ? Opcode.slotInfo : LIBRARY_OPCODE;
   for (;;) {
     const type = reader.byte();
     if (type === Opcode.end) return null;

@@ -4,6 +4,8 @@
  * Source: redis 7.0.15, rdb.c, rdbLoadRioWithLoadingCtx; the logs of Redis 8.8.0 and Valkey 9.1.0.
  */
 import type { Rules } from '../../protocol/servers/profiles.ts';
+import { acceptsRdbVersion, knowsRdbVersion } from '../../protocol/servers/rdbCompatibility.ts';
+import { FIRST_VALKEY_RDB_VERSION } from '../../protocol/servers/series.table.ts';
 import type { Database } from '../keyspace/Database.ts';
 import { rdbType } from '../keyspace/rdbEncode.ts';
 import {
@@ -38,19 +40,18 @@ export function formatOf({ dataset, isVersion11 }: RdbContent): SnapshotFormat {
 
 /** The format version in a file's first nine bytes, or the reason why the server rejects the file. */
 export function versionIn(header: string, { rules, isRelaxed }: SnapshotReader): number | string {
-  const own = rdbVersionOf(rules);
-  if (header === own.signature) return own.number;
-  const word = ['REDIS', own.signature.replace(/\d+/, '')].find((one) => header.startsWith(one));
+  const words = rules.rdb.relaxed === 'none' ? ['REDIS'] : ['REDIS', 'VALKEY'];
+  const word = words.find((one) => header.startsWith(one));
   if (word === undefined) return WRONG_SIGNATURE;
   const version = Number.parseInt(header.slice(word.length), 10) || 0;
-  const isKnown = word === 'REDIS' && version >= 1 && (isRelaxed || version <= own.redisVersionMax);
-  return isKnown ? version : `Can't handle RDB format version ${version}`;
+  const suitsWord = (word === 'VALKEY') === version >= FIRST_VALKEY_RDB_VERSION;
+  const isAccepted = version >= 1 && suitsWord && acceptsRdbVersion(rules.rdb, version, isRelaxed);
+  return isAccepted ? version : `Can't handle RDB format version ${version}`;
 }
 
-/** Whether a version that a server has accepted may contain value types of the other product. */
+/** Whether a version that a server has accepted may contain value types that it does not know. */
 export function isForeignVersion(version: number, rules: Rules): boolean {
-  const own = rdbVersionOf(rules);
-  return version > own.redisVersionMax && version !== own.number;
+  return !knowsRdbVersion(rules.rdb, version);
 }
 
 export function foreignTypeLine(type: number, version: number): string {

@@ -49,7 +49,7 @@ export function openRdbChannel(world: World, server: ServerState, clientId: stri
 /** Sends the handshake of the RDB channel, once it is connected. */
 export function sendRdbHandshake(world: World, server: ServerState, channel: MainChannel): void {
   const identity = ['capa', 'eof', 'rdb-only', '1', 'main-ch-client-id', channel.clientId];
-  if (rulesOf(server).replicaAnnouncesIdentity) identity.push('version', profileOf(server).version);
+  if (rulesOf(server).replicaAnnouncesVersion) identity.push('version', profileOf(server).version);
   const commands = [...introductionOf(world, server), ['REPLCONF', ...identity]];
   for (const argv of commands) sendToMaster(world, server, argv);
   channel.awaitedReplies = commands.length;

@@ -196,8 +196,9 @@ function sendHandshake(world: World, server: ServerState): void {
   const capability = rdbChannelCapability(server);
   const optional = capability === null ? [] : ['capa', capability];
   sendToMaster(world, server, ['REPLCONF', 'capa', 'eof', 'capa', 'psync2', ...optional]);
-  if (!rulesOf(server).replicaAnnouncesIdentity) return;
-  sendToMaster(world, server, ['REPLCONF', 'version', profileOf(server).version]);
+  const { rules, version } = profileOf(server);
+  if (rules.replicaAnnouncesVersion) sendToMaster(world, server, ['REPLCONF', 'version', version]);
+  if (!rules.replicaAnnouncesNodeId) return;
   const id = clusterViewOf(server)?.ownId(world, server);
   if (id !== undefined) sendToMaster(world, server, ['REPLCONF', 'SET-CLUSTER-NODE-ID', id]);
 }
@@ -212,10 +213,9 @@ function nextState(server: ServerState, link: LinkState): LinkState {
   order.push('receivePort');
   if (configText(server, 'replica-announce-ip') !== '') order.push('receiveIp');
   order.push('receiveCapa');
-  if (rulesOf(server).replicaAnnouncesIdentity) {
-    order.push('receiveVersion');
-    if (clusterViewOf(server) !== null) order.push('receiveNodeId');
-  }
+  const { replicaAnnouncesVersion, replicaAnnouncesNodeId } = rulesOf(server);
+  if (replicaAnnouncesVersion) order.push('receiveVersion');
+  if (replicaAnnouncesNodeId && clusterViewOf(server) !== null) order.push('receiveNodeId');
   return order[order.indexOf(link) + 1] ?? 'receivePsync';
 }
 

@@ -21,15 +21,14 @@ import { replicaName, sendLine } from './replicas.ts';
 import { replicaOf } from './ReplicaOfUs.ts';
 
 export const rdbChannelConfigs: readonly ConfigSpec[] = [
-  { name: 'repl-rdb-channel', kind: 'bool', initial: 'yes', isHidden: true, needs: 'rdbChannel' },
+  { name: 'repl-rdb-channel', kind: 'bool', initial: 'yes', isHidden: true },
   {
     name: 'replica-full-sync-buffer-limit',
     kind: 'memory',
     initial: '0',
     min: 0,
-    needs: 'rdbChannel',
   },
-  { name: 'dual-channel-replication-enabled', kind: 'bool', initial: 'no', needs: 'dualChannel' },
+  { name: 'dual-channel-replication-enabled', kind: 'bool', initial: 'no' },
 ];
 
 /** The capability that the server announces and accepts, or null if the feature is off. */

@@ -67,9 +67,9 @@ function setOption(call: Call, name: string, value: string): Reply | NoReply | n
     case 'main-ch-client-id':
       return rdbChannelCapability(server) === null ? unknown(name) : joinMainChannel(call, value);
     case 'version':
-      return rulesOf(server).replicaAnnouncesIdentity ? setVersion(replica, value) : unknown(name);
+      return rulesOf(server).replicaAnnouncesVersion ? setVersion(replica, value) : unknown(name);
     case 'set-cluster-node-id':
-      return rulesOf(server).replicaAnnouncesIdentity ? setNodeId(call, value) : unknown(name);
+      return rulesOf(server).replicaAnnouncesNodeId ? setNodeId(call, value) : unknown(name);
     default:
       return unknown(name);
   }

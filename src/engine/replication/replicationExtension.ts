@@ -149,7 +149,7 @@ const configs: readonly ConfigSpec[] = [
     name: 'repl-diskless-load',
     kind: 'enum',
     initial: 'disabled',
-    values: ['disabled', 'on-empty-db', 'swapdb'],
+    values: ['disabled', 'on-empty-db', 'swapdb', 'flushdb', 'flush-before-load'],
   },
   { ...bool('repl-disable-tcp-nodelay', 'no'), remark: 'simulated connections do not use it' },
   bool('replica-serve-stale-data', 'yes', 'slave-serve-stale-data'),

@@ -9,7 +9,7 @@ import { SOCKET_FIELDS, SocketBit, SocketField } from '../network/Network.ts';
 import { createClient } from '../server/Client.ts';
 import { configNumber, configText, writableConfig } from '../server/config.ts';
 import { SocketRole } from '../server/Extension.ts';
-import { profileOf, rulesOf } from '../server/profile.ts';
+import { profileOf } from '../server/profile.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { nextSeqOf, type Backlog } from './backlog.ts';
 import { createMasterClient } from './cachedMaster.ts';
@@ -70,10 +70,10 @@ function admit(world: World, master: ServerState, server: ServerState, sinceUs: 
   replica.port = configNumber(server, 'replica-announce-port') || port;
   replica.ip = configText(server, 'replica-announce-ip');
   replica.hasEof = replica.hasPsync2 = true;
-  if (rulesOf(server).replicaAnnouncesIdentity) {
-    replica.majorVersion = Number.parseInt(profileOf(server).version, 10);
+  const { rules, version } = profileOf(server);
+  if (rules.replicaAnnouncesVersion) replica.majorVersion = Number.parseInt(version, 10);
+  if (rules.replicaAnnouncesNodeId)
     replica.nodeId = clusterViewOf(server)?.ownId(world, server) ?? '';
-  }
   replica.ackOffset = replica.initialOffset = offset;
   replica.ackUnix = master.unixtime;
   replica.nextSeq = nextSeqOf(backlog as Backlog);

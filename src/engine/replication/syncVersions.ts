@@ -1,5 +1,6 @@
 /** Full syncs between different servers. Rules MV7-MV9 in persistence/SPEC.md. */
 import type { SnapshotProblem } from '../../protocol/causes/CauseRow.ts';
+import { rdbVersionSent } from '../../protocol/servers/rdbCompatibility.ts';
 import { rdbVersionOf, VERSION_11 } from '../keyspace/rdbVersions.ts';
 import {
   firstForeignKey,
@@ -19,7 +20,7 @@ const FIRST_MAJOR_WITH_VERSION_80 = 9;
 /** Whether Valkey streams the older format to this replica. A file on disk always has the new one. */
 export function getsVersion11(master: ServerState, replica: ReplicaOfUs): boolean {
   const isOlder = replica.majorVersion < FIRST_MAJOR_WITH_VERSION_80;
-  return rulesOf(master).rdbVersion80 && isOlder && replica.hasEof;
+  return rulesOf(master).rdb.sendsVersion11 && isOlder && replica.hasEof;
 }
 
 /** Whether a replica has flushed its old data by the time that it rejects a snapshot. */
@@ -38,7 +39,7 @@ export interface SyncForecast {
 export function forecastSync(master: ServerState, reader: SnapshotReader): SyncForecast | null {
   const rules = rulesOf(master);
   if (rules === reader.rules) return null;
-  const isOlder = rules.rdbVersion80 && !reader.rules.rdbVersion80;
+  const isOlder = rdbVersionSent(rules.rdb, reader.rules.rdb) !== rules.rdb.writes;
   const version = isOlder ? VERSION_11 : rdbVersionOf(rules);
   const format: SnapshotFormat = { version, rules, databases: master.keyspace.databases };
   if (isOlder && master.keyspace.expiringHashes !== null && firstForeignKey(format) !== null)

@@ -101,7 +101,7 @@ export function catClientInfoString(
   const { subscriptions, multi } = client;
   const tracker = trackerOf(server, client);
   const memory = clientMemory(server, client, argv);
-  const { clientDetails, clientThreadDetails, clientCapabilities } = rulesOf(server);
+  const { clientCounts, clientThreadDetails, clientCapabilities } = rulesOf(server);
   return [
     `id=${client.id}`,
     `addr=${clientAddress(world, client)}`,
@@ -117,7 +117,7 @@ export function catClientInfoString(
     `psub=${subscriptions?.patterns.size ?? 0}`,
     `ssub=${subscriptions?.shardChannels.size ?? 0}`,
     `multi=${multi === null ? -1 : multi.commands.length}`,
-    ...(clientDetails ? [`watch=${client.watched.length}`] : []),
+    ...(clientCounts ? [`watch=${client.watched.length}`] : []),
     ...Object.entries(memory).map(([name, bytes]) =>
       name === 'omem' && clientThreadDetails
         ? `omem=${bytes} omem-shared=0 omem-unshared=${bytes}`
@@ -128,7 +128,7 @@ export function catClientInfoString(
     `user=${client.kind === 'master' ? '(superuser)' : client.user}`,
     `redir=${tracker?.redirect ?? -1}`,
     `resp=${client.resp}`,
-    ...(clientDetails ? libraryAndTraffic(client, clientThreadDetails) : []),
+    ...libraryAndTraffic(server, client),
   ].join(' ');
 }
 
@@ -136,14 +136,19 @@ export function catClientInfoString(
  * Differs from Redis: the byte counts of a replication link leave out the replication stream, and
  * Redis 8.8's pipeline statistics are not shown. Rule CS2 in server/SPEC.md.
  */
-function libraryAndTraffic(client: Client, hasThread: boolean): readonly string[] {
-  return [
-    `lib-name=${client.libraryName}`,
-    `lib-ver=${client.libraryVersion}`,
-    ...(hasThread ? ['io-thread=0'] : []),
+function libraryAndTraffic(server: ServerState, client: Client): readonly string[] {
+  const { clientLibrary, clientThreadDetails, clientTraffic } = rulesOf(server);
+  const traffic = [
     `tot-net-in=${client.inputBytesTotal}`,
     `tot-net-out=${client.outputBytesTotal}`,
     `tot-cmds=${client.commandsTotal}`,
+  ];
+  return [
+    ...(clientLibrary
+      ? [`lib-name=${client.libraryName}`, `lib-ver=${client.libraryVersion}`]
+      : []),
+    ...(clientThreadDetails ? ['io-thread=0'] : []),
+    ...(clientTraffic ? traffic : []),
   ];
 }
 

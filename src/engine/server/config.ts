@@ -5,7 +5,7 @@
  */
 import { writable } from '../../base/copyOnWrite.ts';
 import type { Result } from '../../base/Result.ts';
-import type { Rule } from '../../protocol/servers/profiles.ts';
+import type { History } from '../../protocol/servers/releases.ts';
 import type { ServerState } from './ServerState.ts';
 
 /**
@@ -18,11 +18,6 @@ export interface ConfigSpec {
   readonly name: string;
   readonly kind: ConfigKind;
   readonly initial: string;
-  /**
-   * If set, only servers that follow this rule have the directive. Such a row replaces an earlier
-   * row with the same name.
-   */
-  readonly needs?: Rule;
   /**
    * Inclusive bounds of numbers and memory sizes. They default to 0 and the largest 64-bit integer.
    */
@@ -70,8 +65,8 @@ export interface ConfigSpec {
   readonly check?: (value: string, current: string) => Result<string>;
 }
 
-/** Overrides fields of a directive on the servers that follow a rule. */
-export type ConfigChange = readonly [rule: Rule, name: string, change: Partial<ConfigSpec>];
+/** Overrides fields of a directive in some releases. */
+export type ConfigChange = readonly [releases: History, name: string, change: Partial<ConfigSpec>];
 
 /** The directives of one kind of server. */
 export interface ConfigTable {

@@ -15,15 +15,12 @@ function checkSaving(value: string): Result<string> {
     : ok(value);
 }
 
-function signalRows(name: string, more: ConfigMore = {}): readonly ConfigSpec[] {
-  const row = { name, kind: 'flags', initial: 'default', check: checkSaving, ...more } as const;
-  return [
-    { ...row, values: ['default', ...SHUTDOWN_OPTIONS] },
-    { ...row, values: ['default', ...CLUSTER_SHUTDOWN_OPTIONS], needs: 'failoverOnShutdown' },
-  ];
+function signalRow(name: string, more: ConfigMore = {}): ConfigSpec {
+  const values = ['default', ...CLUSTER_SHUTDOWN_OPTIONS];
+  return { name, kind: 'flags', initial: 'default', values, check: checkSaving, ...more };
 }
 
 export const signalConfigs: readonly ConfigSpec[] = [
-  ...signalRows('shutdown-on-sigterm'),
-  ...signalRows('shutdown-on-sigint', { remark: 'a simulated process gets only SIGTERM' }),
+  signalRow('shutdown-on-sigterm'),
+  signalRow('shutdown-on-sigint', { remark: 'a simulated process gets only SIGTERM' }),
 ];

@@ -4,7 +4,9 @@
  */
 import { assert } from '../../base/assert.ts';
 import { holdsData, type NodeKind } from '../../protocol/deployment.ts';
+import { hasDirective } from '../../protocol/servers/directives.ts';
 import type { ServerProfile } from '../../protocol/servers/profiles.ts';
+import { rowsInRelease, type Release } from '../../protocol/servers/releases.ts';
 import type { ServerName } from '../../protocol/servers/serverNames.ts';
 import type { CommandSpec } from './CommandSpec.ts';
 import { createConfigTable, defineConfigs, type ConfigSpec, type ConfigTable } from './config.ts';
@@ -72,19 +74,29 @@ function addNotSimulated(
 
 function selectConfigs(
   extensions: readonly ServerExtension[],
-  { rules, defaults }: ServerProfile,
+  profile: ServerProfile,
 ): ConfigTable {
   const table = createConfigTable();
-  const changes = extensions
-    .flatMap((extension) => extension.configChanges ?? [])
-    .filter(([rule]) => rules[rule]);
+  const allChanges = extensions.flatMap((extension) => extension.configChanges ?? []);
+  const changes = rowsInRelease(allChanges, profile, ([history, name]) => [name, history]);
   const rows = extensions
     .flatMap((extension) => extension.configs ?? [])
-    .filter(({ needs }) => needs === undefined || rules[needs])
+    .filter(({ name }) => hasDirective(profile, name) === true)
     .map((row): ConfigSpec => {
       const own = changes.filter(([, name]) => name === row.name).map(([, , change]) => change);
-      return Object.assign({ ...row, initial: defaults[row.name] ?? row.initial }, ...own);
+      const initial = profile.defaults[row.name] ?? row.initial;
+      return withKnownWords(Object.assign({ ...row, initial }, ...own), profile);
     });
   defineConfigs(table, rows);
   return table;
+}
+
+/** Leaves out the values and the alias that a directive has only in other releases. */
+function withKnownWords({ alias, values, ...row }: ConfigSpec, release: Release): ConfigSpec {
+  const isKnown = (word: string): boolean => hasDirective(release, row.name, word) === true;
+  return {
+    ...row,
+    ...(alias !== undefined && hasDirective(release, alias) === true && { alias }),
+    ...(values !== undefined && { values: values.filter(isKnown) }),
+  };
 }

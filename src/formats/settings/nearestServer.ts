@@ -1,5 +1,5 @@
 /** Maps the name or version of a real server to the profile that behaves most like it. */
-import { serversOf, versionNumber } from '../../protocol/servers/releases.ts';
+import { versionNumber } from '../../protocol/servers/releases.ts';
 import { SERVER_NAMES, type ServerName } from '../../protocol/servers/serverNames.ts';
 import { InputError, shortened } from '../InputError.ts';
 
@@ -14,14 +14,22 @@ const NAME = /^(redis|valkey)?[-_: ]?v?(?:(\d{1,2})(?:\.(\d{1,2}|x))?(?:\.(?:\d+
 /** Redis has no version 9, so such a number without a product is a version of Valkey. */
 const FIRST_VALKEY_ONLY_MAJOR = 9;
 /**
- * The oldest version of its product that each profile approximates. Redis 7.0 to 8.8 fail over
- * alike, so the commands decide: Redis 7.4 added the expiry of hash fields.
+ * The profiles of each product, newest first, with the oldest version that each approximates.
+ * Valkey 7.2 is the fork of Redis 7.2, and has none of the later changes to Valkey's failovers.
  */
-const NEAREST_FROM: Readonly<Record<ServerName, string>> = {
-  'redis-7.0': '0',
-  'redis-8.8': '7.4',
-  'valkey-9.1': '0',
-};
+const NEAREST_FROM = {
+  redis: [
+    ['8.0', 'redis-8.8'],
+    ['7.4', 'redis-7.4'],
+    ['7.2', 'redis-7.2'],
+    ['0', 'redis-7.0'],
+  ],
+  valkey: [
+    ['9.0', 'valkey-9.1'],
+    ['8.0', 'valkey-8.1'],
+    ['0', 'redis-7.2'],
+  ],
+} as const satisfies Record<string, readonly (readonly [from: string, ServerName])[]>;
 
 /** Returns null if the text names no server. */
 export function nearestServer(text: string): NearestServer | null {
@@ -29,9 +37,11 @@ export function nearestServer(text: string): NearestServer | null {
   const product =
     given?.toLowerCase() ?? (Number(major) >= FIRST_VALKEY_ONLY_MAJOR ? 'valkey' : 'redis');
   if (product === 'redis' && major === undefined) return null;
-  const servers = serversOf(product === 'valkey' ? 'Valkey' : 'Redis');
-  const version = major === undefined ? Infinity : versionNumber(`${major}.${Number(minor) || 0}`);
-  const name = servers.find((one) => versionNumber(NEAREST_FROM[one]) <= version) ?? servers[0];
+  const rows = NEAREST_FROM[product === 'valkey' ? 'valkey' : 'redis'];
+  // A major version alone stands for its newest series, as an image tag does.
+  const series = /\d/.test(minor ?? '') ? `${major}.${minor}` : `${major}.99`;
+  const version = major === undefined ? Infinity : versionNumber(series);
+  const [, name] = rows.find(([from]) => versionNumber(from) <= version) ?? rows[0];
   return { name, insteadOf: name === `${product}-${major}.${minor}` ? null : text.trim() };
 }
 

@@ -5,22 +5,28 @@
 import type { RuleTable } from './releases.ts';
 
 export const CLUSTER_RULES = {
-  /** The election delay scales with the node timeout and with the number of failed masters (EL1). */
-  scaledElectionDelay: { valkey: '8.1..9.0' },
+  /** The election delay scales with the node timeout (EL1). */
+  scaledElectionDelay: { valkey: '8.1.2..9.0' },
+  /** The replicas of several failed masters take turns, and a rank can improve (EL3). */
+  ranksFailedMasters: { valkey: '8.1' },
   /** Replicas with equal offsets are ranked by node ID, smallest first (EL2). */
   tiesByNodeId: { valkey: '8.0' },
   /** The best replica skips the delay if all replicas have marked their master FAIL (EL4). */
   bestReplicaStartsAtOnce: { valkey: '9.1' },
-  /** An election is scheduled, and may start, without waiting for the next cron tick (EL5). */
-  electsBeforeSleep: { valkey: '8.1..9.0' },
+  /** An election is scheduled without waiting for the next cron tick (EL5). */
+  electsBeforeSleep: { valkey: '8.1.2..9.0' },
+  /** An election without a delay, such as a manual one, requests votes at once (EL5). */
+  requestsVotesAtOnce: { valkey: '8.1' },
   /** An attempt is forgotten when it is won, overtaken or replaced by a manual one (EL6, EL7). */
   resetsElections: { valkey: '8.0..8.1' },
   /** A master may vote about the same failed master again in the next epoch (EL8). */
   votesWithoutPause: { valkey: '8.1' },
   /** A master does not vote while it waits to rejoin the cluster after its start (EL9). */
   noVotesAfterStart: { valkey: '9.1' },
-  /** Only a master's header counts as a claim. A stale candidate is corrected instead (EL10). */
-  onlyMastersClaim: { valkey: '8.0..9.1' },
+  /** Only a master's header counts as a claim (EL10). */
+  onlyMastersClaim: { valkey: '8.0' },
+  /** A voter sends an UPDATE to a candidate whose slot epoch is stale (EL10). */
+  votersCorrectCandidates: { valkey: '8.1.2..9.1' },
   /** A master without slots is replaced by one of its replicas, too (EL11). */
   replacesEmptyMasters: { valkey: '8.0' },
   /** `cluster-manual-failover-timeout` exists (EL12). */
@@ -35,8 +41,10 @@ export const CLUSTER_RULES = {
   failsReplacedNodes: { valkey: '8.1' },
   /** A demoted master redirects its blocked clients, and leaves the others waiting (RD13). */
   redirectsBlockedAtDemotion: { valkey: '9.0' },
-  /** Every node has a shard ID, which replicas take from their master (NB1, NB2). */
-  shardIds: { redis: '7.2..7.4', valkey: '7.2..8.0' },
+  /** Every node has a shard ID, which replicas take from their master (NB1). */
+  shardIds: { redis: '7.2', valkey: '7.2' },
+  /** A master that follows a node of its own shard hands its slots to that node (NB2). */
+  infersFailoverInShard: { redis: '7.2.7..7.2.11', valkey: '7.2.5..8.0' },
   /** CLUSTER SHARDS prints the shard IDs, and every reset starts a new shard (NB1). */
   showsShardIds: { valkey: '9.1' },
   /** CLUSTER SHARDS lists no slots for a shard whose nodes are all marked FAIL (NB1). */
@@ -48,7 +56,7 @@ export const CLUSTER_RULES = {
   /** A node whose role, master or config epoch changes sends a PONG to all nodes (NB5). */
   announcesChanges: { redis: '8.0.3..8.6', valkey: '8.1' },
   /** The PONG after an import waits for the cluster's next step before the loop sleeps (SL24). */
-  defersImportPong: { valkey: '8.1..9.1' },
+  defersImportPong: { valkey: '8.1' },
   /** Heartbeats spread CLUSTER FORGET (NB6). */
   spreadsForget: { redis: '7.2', valkey: '7.2' },
   /** Heartbeats carry a secret with which nodes authenticate to each other (NB7). */
@@ -61,6 +69,8 @@ export const CLUSTER_RULES = {
   busStatistics: { valkey: '9.0..9.1' },
   /** Cluster events are notices, and a node's ID is followed by its name in brackets (NB10). */
   namedClusterLog: { redis: '7.2', valkey: '7.2' },
-  /** The log names nodes by address, and says more about elections and outages (NB10). */
-  detailedClusterLog: { valkey: '8.0..9.1' },
+  /** The log says more about elections and outages (NB10). */
+  detailedClusterLog: { valkey: '8.0..8.1' },
+  /** The log names nodes by address (NB10). */
+  addressesInClusterLog: { valkey: '8.1.2..9.1' },
 } satisfies RuleTable;

@@ -27,12 +27,8 @@ export const DATA_RULES = {
   unsharedIntegers: { redis: '8.0.3..8.6', valkey: '8.1' },
 
   // Data files
-  /** Files have the signature REDIS0014. */
-  rdbVersion14: { redis: '8.8' },
-  /** Files have the signature VALKEY080. */
-  rdbVersion80: { valkey: '9.0' },
   /** The error for a snapshot that cannot be loaded refers to the log instead of giving a reason. */
-  loadErrorsReferToLog: { redis: '7.2..8.8', valkey: '7.2..9.1' },
+  loadErrorsReferToLog: { redis: '7.2', valkey: '7.2' },
 
   // Strings and keys
   /** SET has the option IFEQ. */
@@ -87,7 +83,7 @@ export const DATA_RULES = {
   /** Scripts may use BLOCK in XREAD and XREADGROUP, which then does not block. */
   scriptsMayPassBlock: { redis: '7.4', valkey: '8.0' },
   /** Errors of scripts have Valkey's wording, and scripts have the global `server`. */
-  valkeyScripting: { valkey: '7.2.5..9.1' },
+  valkeyScripting: { valkey: '7.2.5..8.1' },
   /** Scripts have the function `os.clock`. */
   scriptClock: { redis: '7.4', valkey: '8.0' },
   /** Lua hashes strings with MurmurHash3, which changes the order of `pairs`. */
@@ -103,7 +99,7 @@ export const DATA_RULES = {
   /** Scores and coordinates cannot be hexadecimal, and range bounds cannot begin with a space. */
   decimalDoublesOnly: { redis: '-8.0..8.8', valkey: '9.1' },
   /** SORT parses its weights as strictly as scores are parsed. */
-  strictSortScores: { redis: '8.0..8.8', valkey: '8.1..9.1' },
+  strictSortScores: { redis: '8.0..8.8', valkey: '8.1' },
   /** BITCOUNT and BITPOS check their range even if the key is missing. */
   bitRangeCheckedFirst: { redis: '7.4', valkey: '8.0' },
   /** The end of the range is optional in BITCOUNT. */
@@ -119,7 +115,7 @@ export const DATA_RULES = {
   /** GETEX checks its expiry time even if the key is missing. */
   getexChecksTimeFirst: { valkey: '9.1' },
   /** A timeout, an LREM count or an LPOS rank that would overflow is rejected as out of range. */
-  rejectsOverflowingArguments: { redis: '7.2..7.4', valkey: '7.2..8.0' },
+  rejectsOverflowingArguments: { redis: '7.2', valkey: '7.2' },
   /** A SCAN cursor cannot be empty or negative, and may begin with spaces. */
   strictCursors: { redis: '7.4', valkey: '8.0' },
   /** SCAN rejects an unknown TYPE. */
@@ -142,7 +138,7 @@ export const DATA_RULES = {
 
   // Routing in a cluster
   /** CLUSTER KEYSLOT, READONLY and READWRITE are accepted without Cluster. */
-  keyslotWithoutCluster: { valkey: '8.0..9.1' },
+  keyslotWithoutCluster: { valkey: '8.1.2..9.1' },
   /** Keys of several slots are rejected before the first slot's owner is looked up. */
   crossSlotCheckedFirst: { redis: '8.0.3..8.6', valkey: '9.0' },
   /** A script's routing error says whether slots differ, are unassigned or are being migrated. */

@@ -1,7 +1,8 @@
 /** Orders the releases of each product, and decides which rules and commands a release has. */
+import { SERIES, type Series } from './series.table.ts';
 import { SERVER_NAMES, type ServerName } from './serverNames.ts';
 
-type Product = 'Redis' | 'Valkey';
+export type Product = 'Redis' | 'Valkey';
 
 /**
  * The releases in which a behaviour changed, oldest first and separated by spaces. A product that
@@ -25,7 +26,7 @@ export interface Release {
 
 /** The tables cannot show what any other release has changed or backported. */
 export const REVIEWED_VERSIONS: Readonly<Record<Product, readonly string[]>> = {
-  Redis: ['7.0.15', '7.2.4', '7.4.0', '8.0.2', '8.6.0', '8.8.0'],
+  Redis: ['7.0.15', '7.2.4', '7.2.11', '7.4.0', '7.4.7', '8.0.2', '8.6.0', '8.8.0'],
   Valkey: ['8.0.1', '8.1.1', '9.0.3', '9.1.0'],
 };
 
@@ -33,6 +34,16 @@ export const REVIEWED_VERSIONS: Readonly<Record<Product, readonly string[]>> = {
 export function versionNumber(version: string): number {
   const [major = 0, minor = 0, patch = 0] = version.split('.').map(Number);
   return (major * 1000 + minor) * 1000 + patch;
+}
+
+/**
+ * The series of a release. A version without a minor number, as in the image `redis:7`, selects the
+ * newest series of that major version, and an empty one the newest of all. Returns undefined for a
+ * series that is not in the table.
+ */
+export function seriesOfRelease({ product, version }: Release): Series | undefined {
+  const start = version === '' ? '' : `${version.split('.').slice(0, 2).join('.')}.`;
+  return SERIES.findLast((one) => one.product === product && one.version.startsWith(start));
 }
 
 /** The simulated servers of a product, newest first. */

@@ -4,10 +4,12 @@ import type { RuleTable } from './releases.ts';
 export const REPLICATION_RULES = {
   /** SHUTDOWN and the signal directives accept SAFE and FAILOVER. */
   failoverOnShutdown: { valkey: '9.0' },
-  /** A replica sends its version and its cluster node ID in the replication handshake. */
-  replicaAnnouncesIdentity: { valkey: '8.0..9.0' },
+  /** A replica sends its version in the replication handshake. */
+  replicaAnnouncesVersion: { valkey: '8.0' },
+  /** A replica sends its cluster node ID in the replication handshake. */
+  replicaAnnouncesNodeId: { valkey: '8.1.2..9.0' },
   /** A replica checks the version of a snapshot before it flushes its old data. */
-  checksVersionBeforeFlush: { valkey: '8.1..9.1' },
+  checksVersionBeforeFlush: { valkey: '9.0.4..9.1' },
   /** Routine replication events are logged as notices instead of warnings. */
   replicationNotices: { redis: '7.2', valkey: '7.2' },
   /** Atomic slot migration starts on the source, with CLUSTER MIGRATESLOTS, and is not retried. */
@@ -15,7 +17,9 @@ export const REPLICATION_RULES = {
   /** Atomic slot migration starts on the target, with CLUSTER MIGRATION, and is retried. */
   targetStartsMigration: { redis: '8.4' },
   /** A master that deletes the keys of a slot that it does not own propagates the deletion. */
-  propagatesLostKeys: { redis: '7.2..8.6', valkey: '7.2..8.0' },
+  propagatesLostKeys: { redis: '7.2', valkey: '7.2' },
+  /** A master that starts with keys of another node's slot deletes them instead of importing. */
+  deletesUnownedKeysAtStart: { redis: '8.0..8.6', valkey: '8.0' },
   /** Replicas get CLUSTER SETSLOT first, and the marks of open slots follow a failover. */
   replicatesSlotMarks: { valkey: '8.0' },
   /** A full sync sends the RDB over a second connection, unless repl-rdb-channel is off. */

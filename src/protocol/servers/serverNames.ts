@@ -2,7 +2,14 @@
  * The servers that can be simulated. A name stands for one minor version, because Valkey has
  * changed its elections in each recent one. `profiles.ts` describes how each server behaves.
  */
-export const SERVER_NAMES = ['redis-7.0', 'redis-8.8', 'valkey-9.1'] as const;
+export const SERVER_NAMES = [
+  'redis-7.0',
+  'redis-7.2',
+  'redis-7.4',
+  'redis-8.8',
+  'valkey-8.1',
+  'valkey-9.1',
+] as const;
 
 export type ServerName = (typeof SERVER_NAMES)[number];
 
@@ -11,11 +18,9 @@ export const DEFAULT_SERVER: ServerName = 'redis-7.0';
 
 export const SERVER_LABELS: Readonly<Record<ServerName, string>> = {
   'redis-7.0': 'Redis 7.0',
+  'redis-7.2': 'Redis 7.2',
+  'redis-7.4': 'Redis 7.4',
   'redis-8.8': 'Redis 8.8',
+  'valkey-8.1': 'Valkey 8.1',
   'valkey-9.1': 'Valkey 9.1',
 };
-
-/** Whether `reader` starts from every file that `writer` can write. All read those of Redis 7.0. */
-export function readsFilesOf(reader: ServerName, writer: ServerName): boolean {
-  return reader === writer || writer === 'redis-7.0';
-}

@@ -1,4 +1,4 @@
-/** How the newer servers differ from Redis 7.0 in connections, INFO, ACL and directives. */
+/** How the newer servers differ from Redis 7.0 in connections, INFO and ACL. */
 import type { RuleTable } from './releases.ts';
 
 export const SURFACE_RULES = {
@@ -8,8 +8,12 @@ export const SURFACE_RULES = {
   startLogAsNotice: { redis: '7.2', valkey: '7.2' },
   /** HELLO checks all its options before it authenticates or sets the name. */
   helloChecksFirst: { redis: '7.2', valkey: '7.2' },
-  /** CLIENT LIST shows watched keys, the client library and traffic counters. */
-  clientDetails: { redis: '7.2..8.6', valkey: '7.2..8.0' },
+  /** CLIENT LIST shows the client library. */
+  clientLibrary: { redis: '7.2', valkey: '7.2' },
+  /** CLIENT LIST shows traffic counters. */
+  clientTraffic: { redis: '8.0..8.6', valkey: '8.0' },
+  /** CLIENT LIST and INFO count watched keys, and INFO also subscribers and buffer disconnections. */
+  clientCounts: { redis: '7.4', valkey: '8.0' },
   /** CLIENT LIST shows the I/O thread and splits the output buffer into shared and unshared. */
   clientThreadDetails: { redis: '8.0..8.8' },
   /** CLIENT LIST shows the capabilities that a client has announced. */
@@ -20,8 +24,10 @@ export const SURFACE_RULES = {
   primaryClientType: { valkey: '8.0' },
   /** RESET also turns CLIENT NO-EVICT off. */
   resetEndsNoEvict: { redis: '7.2', valkey: '7.2' },
-  /** INFO shows listeners, watched and awaited keys, ACL denials and buffer disconnections. */
-  connectionInfo: { redis: '7.2..7.4', valkey: '7.2..8.0' },
+  /** INFO shows listeners, awaited keys and ACL denials. */
+  connectionInfo: { redis: '7.2', valkey: '7.2' },
+  /** INFO shows how often the clients' cron runs. */
+  clientsHzInfo: { valkey: '8.1' },
   /** INFO shows why clients are paused and for how long. */
   pauseInfo: { valkey: '8.1' },
   /** NOPERM errors name the user, and ACL log entries have an ID and timestamps. */
@@ -32,10 +38,4 @@ export const SURFACE_RULES = {
   aclSanitizesByDefault: { redis: '7.2', valkey: '7.2' },
   /** ACL users have database permissions. */
   aclDatabases: { valkey: '9.1' },
-  /** The directives that both newer servers have added or changed. */
-  sharedDirectives: { redis: '7.2..8.0', valkey: '7.2..8.1' },
-  /** The directives that only Redis has added or changed. */
-  redisDirectives: { redis: '7.2.5..8.8' },
-  /** The directives that only Valkey has added or changed. */
-  valkeyDirectives: { valkey: '7.2.5..9.1' },
 } satisfies RuleTable;

@@ -1,7 +1,7 @@
 /** The server extension for atomic slot migration. */
 import { fail, ok, type Result } from '../../../base/Result.ts';
 import { findHiddenSlotsWith } from '../../database/hiddenSlots.ts';
-import { long, memory, text, type ConfigMore } from '../../server/configRows.ts';
+import { long, memory, text } from '../../server/configRows.ts';
 import { CronOrder, SocketRole, type ServerExtension } from '../../server/Extension.ts';
 import { parseMemory } from '../../server/memoryValue.ts';
 import { commandRow } from '../../server/table/commandRow.ts';
@@ -13,9 +13,6 @@ import { onMigrationRoleChange, syncSlotsCommand } from './replicaNotices.ts';
 import { forwardWrite } from './source.ts';
 import { sourceCommands } from './sourceCommands.ts';
 import { targetCommands } from './targetCommands.ts';
-
-const BY_TARGET: ConfigMore = { needs: 'targetStartsMigration' };
-const BY_SOURCE: ConfigMore = { needs: 'sourceStartsMigration' };
 
 /** Parses a memory size, or -1 for no limit. */
 function checkSizeOrUnlimited(value: string): Result<string> {
@@ -33,12 +30,11 @@ export const atomicMigrationExtension: ServerExtension = {
     commandRow('cluster|syncslots', guarded(syncSlotsCommand)),
   ],
   configs: [
-    memory('cluster-slot-migration-handoff-max-lag-bytes', 1_048_576, 0, BY_TARGET),
-    long('cluster-slot-migration-write-pause-timeout', 10_000, 0, BY_TARGET),
-    long('cluster-slot-migration-max-archived-tasks', 32, 1, { ...BY_TARGET, isHidden: true }),
-    long('cluster-slot-migration-log-max-len', 1000, 0, BY_SOURCE),
+    memory('cluster-slot-migration-handoff-max-lag-bytes', 1_048_576),
+    long('cluster-slot-migration-write-pause-timeout', 10_000),
+    long('cluster-slot-migration-max-archived-tasks', 32, 1, { isHidden: true }),
+    long('cluster-slot-migration-log-max-len', 1000),
     text('slot-migration-max-failover-repl-bytes', '0', {
-      ...BY_SOURCE,
       check: checkSizeOrUnlimited,
     }),
   ],

@@ -1,12 +1,14 @@
 /**
  * The directives that the newer servers have added, changed or retired, except those that
- * replication and the cluster define for their own features.
+ * replication and the cluster define for their own features. `protocol/servers/directives.table.ts`
+ * says which releases have each of them.
  *
  * Source: redis 8.6 and valkey 9.1, config.c, static_configs and deprecated_configs. Rules CS6 and
  * CS7 in server/SPEC.md.
  */
 import { fail, ok, type Result } from '../../../base/Result.ts';
-import type { Rule } from '../../../protocol/servers/profiles.ts';
+import type { History } from '../../../protocol/servers/releases.ts';
+import { newerEventClasses } from '../../database/notify.ts';
 import type { ConfigChange, ConfigSpec } from '../../server/config.ts';
 import { choice, FIXED, int, long, text, yesNo } from '../../server/configRows.ts';
 import { HIDDEN, NOT_SIMULATED, remarked } from './noEffectConfigs.ts';
@@ -15,10 +17,6 @@ const INT_MAX = 2_147_483_647;
 const PORT_MAX = 65_535;
 const MEGABYTE = 1_048_576;
 
-function needing(needs: Rule, ...groups: readonly (readonly ConfigSpec[])[]): ConfigSpec[] {
-  return groups.flat().map((row) => ({ ...row, needs }));
-}
-
 /** Validates a node name, which must not contain the separators of nodes.conf. */
 function checkNodeName(value: string): Result<string> {
   return /[\0-,;-@[\]{|}~\\\x7f]/.test(value)
@@ -26,8 +24,7 @@ function checkNodeName(value: string): Result<string> {
     : ok(value);
 }
 
-const shared = needing(
-  'sharedDirectives',
+const shared = [
   remarked(
     NOT_SIMULATED.process,
     text('locale-collate', ''),
@@ -40,7 +37,7 @@ const shared = needing(
     yesNo('hide-user-data-from-log', 'no'),
     long('cluster-ping-interval', 0, 0, HIDDEN),
   ),
-);
+];
 
 const SLOT_STATS = ['no', 'yes', 'cpu', 'net', 'mem'];
 
@@ -53,8 +50,7 @@ function checkKeyword(...keywords: readonly string[]): NonNullable<ConfigSpec['c
   };
 }
 
-const ofRedis = needing(
-  'redisDirectives',
+const ofRedis = [
   [int('slowlog-entry-max-argc', 32, 2), long('slowlog-entry-max-string-len', 128, 1)],
   remarked(
     NOT_SIMULATED.process,
@@ -80,19 +76,23 @@ const ofRedis = needing(
     yesNo('lazyexpire-nested-arbitrary-keys', 'yes', HIDDEN),
     yesNo('lua-enable-deprecated-api', 'no', { ...FIXED, ...HIDDEN }),
   ),
-);
+];
 
-const ofValkey = needing(
-  'valkeyDirectives',
+const ofValkey = [
   [yesNo('extended-redis-compatibility', 'no'), text('availability-zone', '')],
   remarked(
     NOT_SIMULATED.process,
     choice('log-format', 'legacy', ['legacy', 'logfmt', 'json']),
     choice('log-timestamp-format', 'legacy', ['legacy', 'iso8601', 'milliseconds']),
-    int('prefetch-batch-max-size', 16, 0, 128),
     int('active-defrag-cycle-us', 500, 0, 100_000),
     text('hash-seed', '', FIXED),
     yesNo('io-threads-always-active', 'no', HIDDEN),
+    int('events-per-io-thread', 2, 0, INT_MAX, HIDDEN),
+    int('min-io-threads-avoid-copy-reply', 7, 0, INT_MAX, HIDDEN),
+    int('min-string-size-avoid-copy-reply', 16_384, 0, INT_MAX, HIDDEN),
+    int('min-string-size-avoid-copy-reply-threaded', 65_536, 0, INT_MAX, HIDDEN),
+    text('debug-context', '', HIDDEN),
+    yesNo('enable-debug-assert', 'no', { ...FIXED, ...HIDDEN }),
   ),
   remarked(
     NOT_SIMULATED.network,
@@ -104,14 +104,9 @@ const ofValkey = needing(
     int('rdma-rx-size', MEGABYTE, 65_536, 16 * MEGABYTE, FIXED),
     int('rdma-completion-vector', -1, -1, 1024, FIXED),
   ),
-  remarked(
-    NOT_SIMULATED.tls,
-    text('tls-auth-clients-user', 'off', { check: checkKeyword('CN', 'URI', 'off') }),
-    int('tls-auto-reload-interval', 0),
-  ),
+  remarked(NOT_SIMULATED.tls, int('tls-auto-reload-interval', 0)),
   remarked(
     NOT_SIMULATED.feature,
-    yesNo('hide-user-data-from-log', 'yes'),
     yesNo('import-mode', 'no'),
     long('commandlog-request-larger-than', MEGABYTE, -1),
     long('commandlog-reply-larger-than', MEGABYTE, -1),
@@ -124,37 +119,41 @@ const ofValkey = needing(
     long('cluster-blacklist-ttl', 60),
     choice('cluster-config-save-behavior', 'sync', ['sync', 'best-effort']),
     int('cluster-databases', 1, 1, INT_MAX, FIXED),
-    yesNo('cluster-slot-stats-enabled', 'no'),
     int('cluster-message-gossip-perc', 10, 1, 100, HIDDEN),
-    yesNo('lua-enable-insecure-api', 'no', { ...HIDDEN, alias: 'lua-enable-deprecated-api' }),
   ),
-);
+];
 
-export const newerConfigs: readonly ConfigSpec[] = [...shared, ...ofRedis, ...ofValkey];
+export const newerConfigs: readonly ConfigSpec[] = [...shared, ...ofRedis, ...ofValkey].flat();
 
 const RETIRED = { isRetired: true } as const;
-const DISKLESS_LOADS = ['disabled', 'on-empty-db', 'swapdb'];
+const EVERY_NEWER: History = { redis: '7.2', valkey: '7.2' };
+const VALKEY: History = { valkey: '7.2' };
 
+/** An alias that `directives.table.ts` dates applies only to the releases that have it. */
 export const configChanges: readonly ConfigChange[] = [
-  ['sharedDirectives', 'io-threads-do-reads', RETIRED],
-  ['sharedDirectives', 'aof-disable-auto-gc', HIDDEN],
-  ['sharedDirectives', 'maxmemory-samples', { max: 64 }],
-  [
-    'sharedDirectives',
-    'loglevel',
-    { values: ['debug', 'verbose', 'notice', 'warning', 'nothing'] },
-  ],
+  newerEventClasses,
+  [EVERY_NEWER, 'aof-disable-auto-gc', HIDDEN],
   ...['server', 'bio', 'aof_rewrite', 'bgsave'].map((task): ConfigChange => [
-    'sharedDirectives',
+    EVERY_NEWER,
     `${task}_cpulist`,
     { alias: `${task.replace('_', '-')}-cpulist` },
   ]),
-  ['redisDirectives', 'repl-diskless-load', { values: [...DISKLESS_LOADS, 'flushdb'] }],
-  ['valkeyDirectives', 'repl-diskless-load', { values: [...DISKLESS_LOADS, 'flush-before-load'] }],
-  ['valkeyDirectives', 'dynamic-hz', RETIRED],
-  ['valkeyDirectives', 'io-threads', { mutable: true, max: 256 }],
-  ['valkeyDirectives', 'masterauth', { alias: 'primaryauth' }],
-  ['valkeyDirectives', 'masteruser', { alias: 'primaryuser' }],
-  ['valkeyDirectives', 'slowlog-log-slower-than', { alias: 'commandlog-execution-slower-than' }],
-  ['valkeyDirectives', 'slowlog-max-len', { alias: 'commandlog-slow-execution-max-len' }],
+  [{ redis: '7.4', valkey: '8.0' }, 'maxmemory-samples', { max: 64 }],
+  [{ redis: '8.0', valkey: '8.1' }, 'io-threads-do-reads', RETIRED],
+  [{ valkey: '8.1' }, 'dynamic-hz', RETIRED],
+  [{ valkey: '8.1' }, 'io-threads', { max: 256 }],
+  [{ valkey: '8.1.2..9.1' }, 'io-threads', { mutable: true }],
+  [{ valkey: '9.1' }, 'events-per-io-thread', RETIRED],
+  [VALKEY, 'masterauth', { alias: 'primaryauth' }],
+  [VALKEY, 'masteruser', { alias: 'primaryuser' }],
+  [VALKEY, 'slowlog-log-slower-than', { alias: 'commandlog-execution-slower-than' }],
+  [VALKEY, 'slowlog-max-len', { alias: 'commandlog-slow-execution-max-len' }],
+  [VALKEY, 'prefetch-batch-max-size', { isHidden: false }],
+  [VALKEY, 'cluster-slot-stats-enabled', { kind: 'bool' }],
+  [VALKEY, 'tls-auth-clients-user', { check: checkKeyword('CN', 'URI', 'off') }],
+  [
+    VALKEY,
+    'lua-enable-deprecated-api',
+    { name: 'lua-enable-insecure-api', alias: 'lua-enable-deprecated-api', mutable: true },
+  ],
 ];

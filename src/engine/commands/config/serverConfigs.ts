@@ -81,7 +81,7 @@ const server: readonly ConfigSpec[] = [
   yesNo('dynamic-hz', 'yes'),
   int('databases', 16, 1, INT_MAX, FIXED),
   int('active-expire-effort', 1, 1, 10),
-  choice('loglevel', 'notice', ['debug', 'verbose', 'notice', 'warning']),
+  choice('loglevel', 'notice', ['debug', 'verbose', 'notice', 'warning', 'nothing']),
   yesNo('lazyfree-lazy-expire', 'no'),
   yesNo('lazyfree-lazy-eviction', 'no'),
   yesNo('lazyfree-lazy-user-del', 'no'),

@@ -4,6 +4,7 @@
  * Source: redis 7.0.15, cluster.c, createDumpPayload, verifyDumpPayload, restoreCommand.
  */
 import type { ServerExtension } from '../../server/Extension.ts';
+import { acceptsRdbVersion } from '../../../protocol/servers/rdbCompatibility.ts';
 import { commandRow } from '../../server/table/commandRow.ts';
 import { crc64 } from '../../../base/crc64.ts';
 import { frequencyBits, idleSince } from '../../keyspace/access.ts';
@@ -39,7 +40,7 @@ import { rdbLimits, rdbFormat } from '../../database/rdbLimits.ts';
 import { dbDelete } from '../../database/waitingKeys.ts';
 import { storedValue } from '../../keyspace/storedValue.ts';
 import { rulesOf } from '../../server/profile.ts';
-import { canReadVersion, rdbVersionOf, newerUnsimulatedType } from '../../keyspace/rdbVersions.ts';
+import { rdbVersionOf, newerUnsimulatedType } from '../../keyspace/rdbVersions.ts';
 import { readerOf } from '../../server/snapshotReader.ts';
 
 const VERSION_BYTES = 2;
@@ -87,7 +88,7 @@ export function isIntact(server: ServerState, payload: string): boolean {
   if (end < 0) return false;
   const version = payload.charCodeAt(end) + 256 * payload.charCodeAt(end + 1);
   const { rules, isRelaxed } = readerOf(server);
-  if (!isRelaxed && !canReadVersion(rdbVersionOf(rules), version)) return false;
+  if (!acceptsRdbVersion(rules.rdb, version, isRelaxed)) return false;
   if (server.keyspace.skipsChecksums) return true;
   const checked = end + VERSION_BYTES;
   return crc64(payload.slice(0, checked)) === payload.slice(checked);

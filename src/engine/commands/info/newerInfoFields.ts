@@ -25,11 +25,11 @@ const REWRITES = new Map<string, readonly [Rule, Rewrite]>([
   ['redis_version', ['forkIdentity', (_line, server) => forkVersionLines(server)]],
   ['redis_mode', ['forkIdentity', (line, server) => [posesAsRedis(server) ? line : `server_mode:${modeOf(server)}`]]],
   ['atomicvar_api', ['forkIdentity', () => []]],
-  ['configured_hz', ['valkeyDirectives', (line, server) => [line, `clients_hz:${hzOf(server)}`]]],
+  ['configured_hz', ['clientsHzInfo', (line, server) => [line, `clients_hz:${hzOf(server)}`]]],
   ['io_threads_active', ['connectionInfo', (line, server, world) => [line, ...addressLines(world, server)]]],
-  ['tracking_clients', ['connectionInfo', (line, server) => [line, ...clientCountLines(server)]]],
+  ['tracking_clients', ['clientCounts', (line, server) => [line, ...clientCountLines(server)]]],
   ['clients_in_timeout_table', ['connectionInfo', (line, server, world) => [line, ...keyCountLines(server), ...pauseLines(world, server)]]],
-  ['io_threaded_writes_processed', ['connectionInfo', (line, server) => [line, ...disconnectionLines(server)]]],
+  ['io_threaded_writes_processed', ['clientCounts', (line, server) => [line, ...disconnectionLines(server)]]],
   ['reply_buffer_expands', ['connectionInfo', (line, server) => [line, ...denialLines(server)]]],
 ]);
 
@@ -88,7 +88,7 @@ function keyCountLines(server: ServerState): readonly string[] {
   const isGroupReader = (id: number): boolean =>
     server.clients.get(id)?.blocked?.call?.name === 'xreadgroup';
   return [
-    `total_watched_keys:${server.watched.size}`,
+    ...(rulesOf(server).clientCounts ? [`total_watched_keys:${server.watched.size}`] : []),
     `total_blocking_keys:${awaited.length}`,
     `total_blocking_keys_on_nokey:${awaited.filter((ids) => [...ids].some(isGroupReader)).length}`,
   ];

@@ -111,8 +111,5 @@ const memberRows: readonly CommandSpec[] = [
 export const setsExtension: ServerExtension = {
   name: 'sets',
   commands: [...memberRows, ...randomMemberRows, ...algebraRows],
-  configs: [
-    long('set-max-listpack-entries', 128, 0, { needs: 'listpackSetsAndLists' }),
-    long('set-max-listpack-value', 64, 0, { needs: 'listpackSetsAndLists' }),
-  ],
+  configs: [long('set-max-listpack-entries', 128), long('set-max-listpack-value', 64)],
 };

@@ -1,0 +1,23 @@
+/** Decides which directives a release has, whether or not it is simulated. */
+import { DIRECTIVE_HISTORIES } from './directives.table.ts';
+import { isInRelease, type History, type Release } from './releases.ts';
+
+const HISTORIES: ReadonlyMap<string, History> = new Map(
+  DIRECTIVE_HISTORIES.flatMap(([history, names]) =>
+    names.split(/\s+/).map((name): [string, History] => [name, history]),
+  ),
+);
+
+/** The releases that have a directive, or one word of its value. Undefined stands for all. */
+export function directiveHistory(name: string, word?: string): History | undefined {
+  return HISTORIES.get((word === undefined ? name : `${name}=${word}`).toLowerCase());
+}
+
+/**
+ * Whether a release has a directive, or one word of its value. Null means that the table cannot
+ * tell. A name that no release has is not in the table, so the result for it is true.
+ */
+export function hasDirective(release: Release, name: string, word?: string): boolean | null {
+  const history = directiveHistory(name, word);
+  return history === undefined || isInRelease(history, release);
+}
