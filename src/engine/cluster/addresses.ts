@@ -6,6 +6,7 @@
  * The address that a node records for a peer may be wrong. Only a connection attempt shows whether
  * the intended node, or any node, listens there.
  */
+import { BUS_PORT_OFFSET } from '../../protocol/busPort.ts';
 import type { Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
 
@@ -29,8 +30,6 @@ export interface AddressBook {
 /** The interned address ID that means that there is no address. */
 export const NO_ADDRESS = 0;
 
-/** The cluster bus port is the client port plus this offset, unless `cluster-port` is set. */
-export const BUS_PORT_OFFSET = 10_000;
 const PORT_MAX = 65_535;
 
 export function createAddressBook(): AddressBook {

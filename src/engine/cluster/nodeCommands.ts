@@ -14,7 +14,7 @@ import type { Call, CommandSpec } from '../server/CommandSpec.ts';
 import { Errors, printableArgument } from '../server/errors.ts';
 import { OK, error, type ErrorReply, type Reply } from '../server/Reply.ts';
 import { log, type ServerState } from '../server/ServerState.ts';
-import { BUS_PORT_OFFSET } from './addresses.ts';
+import { BUS_PORT_OFFSET } from '../../protocol/busPort.ts';
 import { cellOf, firstCellOf, NONE, NodeFlag, columnFor, processOf } from './BusTable.ts';
 import { clusterOf } from './ClusterState.ts';
 import { guarded, knownColumn } from './commandArgs.ts';

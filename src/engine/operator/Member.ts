@@ -1,7 +1,7 @@
 /** redis-cli's record of a node: what CLUSTER NODES reported, and the changes planned for it. */
 import { atoi } from '../../base/atoi.ts';
 import { SLOT_COUNT } from '../../base/slotCount.ts';
-import { BUS_PORT_OFFSET } from '../cluster/addresses.ts';
+import { BUS_PORT_OFFSET } from '../../protocol/busPort.ts';
 
 export interface Member {
   readonly ip: string;

@@ -4,7 +4,7 @@
  * Source: redis 7.0.15, redis-cli.c, clusterManagerCommandCreate.
  */
 import { SLOT_COUNT } from '../../base/slotCount.ts';
-import { BUS_PORT_OFFSET } from '../cluster/addresses.ts';
+import { BUS_PORT_OFFSET } from '../../protocol/busPort.ts';
 import { waitForJoin } from './agreement.ts';
 import { checkCluster } from './check.ts';
 import {

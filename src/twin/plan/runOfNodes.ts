@@ -3,6 +3,7 @@
  * epoch and slots. Failed nodes are killed once the replicas have synced, open slots are reopened,
  * and nodes that were in a handshake are sent a new MEET.
  */
+import { BUS_PORT_OFFSET } from '../../protocol/busPort.ts';
 import type { RunPosition } from '../../protocol/messages.ts';
 import type { ProcessSetup, RunSetup } from '../../protocol/RunSetup.ts';
 import type { CountedSetup } from '../../protocol/CountedSetup.ts';
@@ -12,12 +13,8 @@ import { isIp, LOOPBACK } from '../texts/topology/Address.ts';
 import { disconnections, staleLoginInputs } from './linkFaults.ts';
 import { isDown, type NodeLine } from '../texts/clusterNodes/NodeLine.ts';
 
-/**
- * Redis's default cluster-node-timeout, and the default offset of the cluster bus port from the
- * client port.
- */
+/** Redis's default cluster-node-timeout. */
 export const NODE_TIMEOUT_MS = 15_000;
-export const BUS_PORT_OFFSET = 10_000;
 /**
  * Simulated time in µs after startup by which all nodes are serving and the replicas are in sync.
  */

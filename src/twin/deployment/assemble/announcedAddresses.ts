@@ -2,7 +2,7 @@
  * Checks the address that each member announces. The nodes of a twin always reach each other, so an
  * address that the files do not lead back to its member is reported.
  */
-import { BUS_PORT_OFFSET } from '../../plan/runOfNodes.ts';
+import { BUS_PORT_OFFSET } from '../../../protocol/busPort.ts';
 import { hostOfIp } from '../../shell/programs.ts';
 import { hasUnknown } from '../../shell/Unknowns.ts';
 import type { Fact } from '../../texts/TextReading.ts';

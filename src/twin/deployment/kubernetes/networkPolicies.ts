@@ -1,5 +1,5 @@
 /** Finds a network policy that may keep the pods of one workload from connecting to each other. */
-import { BUS_PORT_OFFSET } from '../../plan/runOfNodes.ts';
+import { BUS_PORT_OFFSET } from '../../../protocol/busPort.ts';
 import type { Fact } from '../../texts/TextReading.ts';
 import { enablesCluster, portOf, valueOf } from '../assemble/Member.ts';
 import { problemAt } from '../Refusal.ts';
