@@ -3,11 +3,11 @@
  * compares the results with their predictions. docs/performance.md describes the method.
  *
  * `--only valkey` selects the cases whose names contain the text, and `--write` stores the results.
+ * A case that needs a server which is not installed is skipped.
  */
 import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { readOptions } from '../src/cli/arguments.mjs';
-import { SERVER_NAMES } from '../src/protocol/servers/serverNames.ts';
 import { missingServer } from '../test/conformance/serverPrograms.ts';
 import { followRunbook } from './fidelity/restarts/followRunbook.ts';
 import {
@@ -23,13 +23,14 @@ const options = readOptions(process.argv.slice(2), {
   only: { kind: 'text' },
   write: { kind: 'flag' },
 });
-const chosen = UPGRADE_CASES.filter(({ name }) => name.includes(String(options['only'] ?? '')));
-const problems = [
-  ...SERVER_NAMES.map(missingServer).filter(Boolean),
-  ...(chosen.length === 0 ? [`No case has "${options['only']}" in its name.`] : []),
-];
-if (problems.length > 0) {
-  console.error(problems.join('\n'));
+const named = UPGRADE_CASES.filter(({ name }) => name.includes(String(options['only'] ?? '')));
+const chosen = named.filter(({ name, server, to }) => {
+  const missing = missingServer(server) || missingServer(to);
+  if (missing) console.log(`- ${name} is skipped. ${missing}`);
+  return !missing;
+});
+if (chosen.length === 0) {
+  console.error(named[0] ? 'No case can run.' : `No case has "${options['only']}" in its name.`);
   process.exit(2);
 }
 

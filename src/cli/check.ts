@@ -37,7 +37,8 @@ VALKEYCLI_AUTH. To log in as a user with that password, write redis://USER:@HOST
   --discover        also connect to the nodes that a server lists, with the same password
   --timeout S       seconds to wait for a connection or a reply (default ${TIMEOUT_S})
   --sites SUBNETS   one subnet for each site, such as 10.0.1.0/24,10.0.2.0/24
-  --server NAME     simulate ${SERVER_NAMES.join(', ')} (default: as in the sources)
+  --server NAME     simulate this server instead of the version in the sources:
+                    ${SERVER_NAMES.join(', ')}
   --upgrade-to NAME rehearse an upgrade to one of those servers, and print a tested runbook
   --page URL        the page that the link opens (default: the one that \`npx slotscope\` serves)
   --cacert FILE, --cert FILE, --key FILE, --insecure    TLS options, as in redis-cli

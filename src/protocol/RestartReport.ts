@@ -47,7 +47,7 @@ export interface RestartResult extends Restart {
   /** Null unless the restart has failed. */
   readonly cause: RestartCause | null;
   readonly harms: readonly Harm[];
-  /** The parts of the deployment files on which the result depends, and that were not understood. */
+  /** The parts of the deployment on which the result depends, and that were not understood or are only approximated. */
   readonly guessed: readonly GuessedPart[];
   /** The acknowledged writes that were lost, and those that only a node which is not serving has. */
   readonly lost: number;

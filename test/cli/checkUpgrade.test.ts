@@ -40,7 +40,7 @@ test('a linked replica that is older than its master is linked in the twin, and 
 });
 
 test('images with different RDB formats are an error, although one server simulates both', async () => {
-  const report = await runCheck([composeOf('redis:7.2', 'redis:7.0')], {});
+  const report = await runCheck([composeOf('redis:8.8', 'redis:8.6')], {});
 
   expect(report.findings).toContainEqual(
     expect.objectContaining({ id: 'version-sync-fails/b', severity: 'error' }),
@@ -48,10 +48,11 @@ test('images with different RDB formats are an error, although one server simula
 });
 
 test('a release that is simulated as the target still needs the upgrade, with an unknown rollback', async () => {
-  const report = await checkPair('redis:7.4.1', 'redis:7.4.1', 'redis-8.8');
+  const report = await checkPair('redis:8.2.1', 'redis:8.2.1', 'redis-8.8');
 
   expect(report.upgrades[0]?.steps.map(({ canRollBack }) => canRollBack)).toEqual([true, null]);
   expect(kindsIn(report)).toEqual(['unknown-upgrade-version']);
+  expect(reportText(report)).toContain('Redis 8.2.1 cannot load the snapshots of Redis 8.8');
 });
 
 test('a replica whose version is unknown is not taken to be upgraded already', async () => {
@@ -63,7 +64,7 @@ test('a replica whose version is unknown is not taken to be upgraded already', a
   expect(kindsIn(report)).toEqual(['unknown-upgrade-version']);
 });
 
-test('a downgrade fails, although one server simulates both releases', async () => {
+test('a downgrade to an older RDB format fails', async () => {
   const report = await checkPair('redis:7.2.4', 'redis:7.2.4', 'redis-7.0');
 
   expect(report.upgrades).toMatchObject([{ verdict: 'failed', steps: [] }]);
@@ -81,7 +82,7 @@ test('a master that loses its data in a restart has no runbook', async () => {
 
 test.for(['redis-8.2', 'memcached', ''])('the target "%s" is refused', async (to) => {
   await expect(checkPair('redis:7.0.15', 'redis:7.0.15', to)).rejects.toThrow(
-    '--upgrade-to must be one of redis-7.0, redis-8.8, valkey-9.1',
+    '--upgrade-to must be one of redis-7.0, redis-7.2, redis-7.4, redis-8.8, valkey-8.1, valkey-9.1',
   );
 });
 

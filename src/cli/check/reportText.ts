@@ -203,7 +203,7 @@ function counted(count: number, noun: string): string {
 const GUESSED_NODES = /^unknown-(?:count|master|replicas|roles)\//;
 
 function heading(deployment: CheckedDeployment, { findings, accepted }: CheckReport): string {
-  const { name, mode, versions, server, nodes } = deployment;
+  const { name, mode, nodes } = deployment;
   const having = (role: NodeFacts['role']) => nodes.filter((node) => node.role === role).length;
   const sizes = [
     counted(having('master'), 'master'),
@@ -218,8 +218,14 @@ function heading(deployment: CheckedDeployment, { findings, accepted }: CheckRep
     (one) => one.deployment === null && UNREAD_KINDS.has(one.id.replace(/\/.*/s, '')),
   );
   const kind = mayLackNodes && mode === 'replication' ? 'with no known Sentinel' : MODES[mode];
-  const version = versions.join(' + ') || `${SERVER_LABELS[server]} (assumed)`;
-  return `${name}: ${version} ${kind}, ${sizes.join(', ')}${isGuessed ? ' (partly assumed)' : ''}`;
+  return `${name}: ${versionsText(deployment)} ${kind}, ${sizes.join(', ')}${isGuessed ? ' (partly assumed)' : ''}`;
+}
+
+function versionsText({ versions, server, nodes }: CheckedDeployment): string {
+  if (versions.length === 0) return `${SERVER_LABELS[server]} (assumed)`;
+  const simulated = [...new Set(nodes.map((node) => SERVER_LABELS[node.server]))];
+  const isExact = versions.every((version) => simulated.includes(version));
+  return versions.join(' + ') + (isExact ? '' : ` (simulated as ${simulated.join(' + ')})`);
 }
 
 function nodeRow(node: NodeFacts, showsVersion: boolean): string[] {

@@ -16,8 +16,7 @@ import type { CheckedUpgrade, RunbookStep } from './CheckReport.ts';
 export function upgradeReportOf(deployment: DeploymentResult, t: T): CheckedUpgrade | null {
   const { name, upgrade } = deployment;
   if (upgrade === null) return null;
-  const { report, verdict, runbook } = upgrade;
-  const { to, rollout } = report;
+  const { to, verdict, runbook, rollout } = upgrade.report;
   const words = upgradeWordsOf(upgrade, deployment, t);
   return {
     deployment: name,

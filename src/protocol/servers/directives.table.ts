@@ -26,7 +26,8 @@ export const DIRECTIVE_HISTORIES: readonly (readonly [History, names: string])[]
     latency-tracking-info-percentiles list-max-listpack-size loading-process-events-interval-bytes
     maxmemory-clients propagation-error-behavior repl-diskless-sync-max-replicas
     replica-ignore-disk-write-errors shutdown-on-sigint shutdown-on-sigterm shutdown-timeout
-    socket-mark-id zset-max-listpack-entries zset-max-listpack-value`,
+    sentinel=master-reboot-down-after-period socket-mark-id zset-max-listpack-entries
+    zset-max-listpack-value`,
   ],
   [
     { redis: '7.2', valkey: '7.2' },

@@ -3,7 +3,8 @@
  * questions of compatibility for the simulated servers and for all others.
  *
  * Source: RDB_VERSION in rdb.h of each series, and dump files that were exchanged between real
- * servers. `directives.table.ts` and `defaults.ts` date each directive and default.
+ * servers. Redis 8.2 and 8.4 were not run: 8.0.6 writes version 12, and 8.6 introduced version 13.
+ * `directives.table.ts` and `defaults.ts` date each directive and default.
  */
 import type { Product } from './releases.ts';
 
@@ -54,6 +55,6 @@ export const SERIES: readonly Series[] = [
   valkey('7.2.7', 11),
   valkey('8.0.1', 11),
   valkey('8.1.1', 11, { relaxed: 'ofValkey' }),
-  valkey('9.0.3', 80, { relaxed: 'ofValkey' }),
+  valkey('9.0.3', 80, { relaxed: 'all' }),
   valkey('9.1.0', 80, { relaxed: 'all', sendsVersion11: true }),
 ];

@@ -135,11 +135,26 @@ export interface Supervision {
 export type SupervisionSetup = Partial<Supervision>;
 
 /**
+ * How a real release differs from the server that simulates it. `shutdown` means that a master does
+ * not wait for its replicas, `fullSync` that a full sync in its shard fails only on the real servers,
+ * and `release` that its series is not in the table of releases.
+ */
+const VERSION_GAPS = ['shutdown', 'fullSync', 'release'] as const;
+export type VersionGap = (typeof VERSION_GAPS)[number];
+
+/**
  * The parts of an imported deployment that may not have been understood. `files` stands for the
  * server's persistence and its data directory, and `operator` for the repairs of a Kubernetes operator.
  */
-export const GUESSED_PARTS = [...PROBE_KINDS, 'preStop', 'startRole', 'files', 'operator'] as const;
-export type GuessedPart = (typeof GUESSED_PARTS)[number];
+const FILE_PARTS = [...PROBE_KINDS, 'preStop', 'startRole', 'files', 'operator'] as const;
+export type FilePart = (typeof FILE_PARTS)[number];
+
+export const GUESSED_PARTS = [...FILE_PARTS, ...VERSION_GAPS] as const;
+export type GuessedPart = FilePart | VersionGap;
+
+export function isVersionGap(part: GuessedPart): part is VersionGap {
+  return VERSION_GAPS.some((gap) => gap === part);
+}
 
 /** The longest duration of any option, in ms. */
 export const SUPERVISION_MS_MAX = 3_600_000;

@@ -75,6 +75,19 @@ export const english = {
 
   downgrade:
     'No order in place is safe, because {{server}} cannot load the snapshots of {{release}}.',
+  upgradeFromUnlisted:
+    'The upgrade from {{release}} has no verdict, because that release is not among the examined ones.',
+  upgradeOtherFormat:
+    'The move from {{release}} could not be rehearsed. {{server}} reads the RDB format of {{release}}, but not that of the nearest simulated server, {{nearest}}.',
+  upgradeHidesSync:
+    'The upgrade from {{release}} was rehearsed with {{nearest}}, which has another RDB format.',
+  upgradeHidesSync_detail:
+    '{{release}} cannot load the snapshots of {{server}}. After a failover to an upgraded node, a full sync fails on each node that still runs {{release}}, which the simulated crashes do not show.',
+  upgradeHidesSync_fix: 'Confirm the runbook on a copy of the deployment.',
+  unknownVersionOutage:
+    'It is not known whether {{version}} stays within --max-outage, because its elections can take longer than those of the simulated {{server}}.',
+  unknownVersionOutage_fix:
+    'Measure a failover on a copy of the deployment, or lower cluster-node-timeout.',
   slowUpgrade:
     'The upgrade stops writes for {{outage}}, which is longer than --max-outage ({{limit}}).',
   rolloutHarms: 'An upgrade that only changes the image does harm.',

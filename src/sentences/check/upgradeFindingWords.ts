@@ -1,11 +1,9 @@
 /** Puts the verdict and the findings of a rehearsed upgrade into words. */
 import { must } from '../../base/assert.ts';
 import type { T } from '../../i18n/translate.ts';
-import { SERVER_LABELS } from '../../protocol/servers/serverNames.ts';
 import type { DeploymentResult } from '../../twin/check/CheckResult.ts';
 import type { UpgradeResult } from '../../twin/check/checkUpgrade.ts';
 import type { Evidence } from '../../twin/check/TwinFinding.ts';
-import { releaseText } from '../../twin/texts/versions/NodeRelease.ts';
 import type { ProblemWords } from '../explainWords.ts';
 import { formatOutage } from '../safety/resilienceWords.ts';
 import { UpgradeWords } from '../safety/UpgradeWords.ts';
@@ -21,13 +19,11 @@ export function upgradeWordsOf(
 }
 
 export function describeUpgradeVerdict(
-  { report, downgradeFrom }: UpgradeResult,
+  { overruledBy }: UpgradeResult,
   words: UpgradeWords,
   t: T,
 ): string {
-  if (downgradeFrom === null) return words.verdict;
-  const release = releaseText(downgradeFrom);
-  return t('check.downgrade', { server: SERVER_LABELS[report.to], release });
+  return overruledBy === null ? words.verdict : describeFact(t, overruledBy);
 }
 
 export function describeUpgradeFinding(
@@ -36,7 +32,8 @@ export function describeUpgradeFinding(
   t: T,
 ): ProblemWords {
   const upgrade = must(deployment.upgrade, 'a finding about an upgrade has its rehearsal');
-  const { report, runbook } = upgrade;
+  const { report } = upgrade;
+  const { runbook } = report;
   const words = upgradeWordsOf(upgrade, deployment, t);
   if (evidence.kind === 'slowUpgrade') {
     const [outage, limit] = [evidence.outageUs, evidence.limitUs].map(formatOutage);

@@ -256,6 +256,7 @@ export const chinese: Translated<typeof english> = {
   assumeProductDefaults: '假定使用 {{product}} 的以下默认值：{{values}}。',
   assumeLifecycle:
     '{{product}} {{version}} 的探针、钩子和启动脚本按以下版本的行为模拟：{{versions}}。',
+  assumeChartImage: '无法确定 {{product}} 在此安装哪个版本的服务器。请通过 image.tag 指明版本。',
   assumeChartVersion:
     '文件没有固定 {{product}} 的确切版本，因此重启测试假定使用以下版本之一：{{versions}}。',
   assumeOtherSentinel:

@@ -315,6 +315,8 @@ export const english = {
   assumeProductDefaults: 'These defaults of {{product}} are assumed: {{values}}.',
   assumeLifecycle:
     'The probes, hooks and start-up scripts of {{product}} {{version}} are simulated as described for these versions: {{versions}}.',
+  assumeChartImage:
+    'It is not known which version of the server {{product}} installs here. Set image.tag to state it.',
   assumeChartVersion:
     'The files pin no exact version of {{product}}, so the restart verdicts assume one of these versions: {{versions}}.',
   assumeOtherSentinel:

@@ -75,6 +75,10 @@ export const chinese: Translated<typeof english> = {
   harm_stuck: '滚动更新仍在等待 {{nodes}} 就绪。',
   restartUnfinished: '{{length}} 后部署仍未收敛，因此结果未知。',
   restartUntested: '没有模拟 Kubernetes Operator，因此未测试这种重启。',
+  restartGap_shutdown:
+    '7.0 之前的 Redis 收到 SIGTERM 时不会等待副本，而模拟的服务器会等待，因此结果未知。',
+  restartGap_fullSync: '真实版本之间的全量同步可能失败，而模拟的服务器之间可以同步，因此结果未知。',
+  restartGap_release: '真实版本与模拟的服务器之间有哪些差异尚不清楚，因此结果未知。',
   restartGuessed: '结果取决于无法理解的探针、钩子、脚本或设置，因此未知。',
   cause_noPersistence:
     '{{name}} 没有启用持久化。如果主节点在故障转移之前重启，它会以空数据集启动，副本也会随之同步为空。',

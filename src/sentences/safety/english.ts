@@ -92,6 +92,12 @@ export const english = {
   restartUnfinished:
     'The result is unknown, because the deployment had not converged after {{length}}.',
   restartUntested: 'This restart was not tested, because the Kubernetes operator is not simulated.',
+  restartGap_shutdown:
+    'The result is unknown, because Redis before 7.0 does not wait for its replicas when it receives SIGTERM, and the simulated server does.',
+  restartGap_fullSync:
+    'The result is unknown, because a full sync between the real versions can fail, and one between the simulated servers works.',
+  restartGap_release:
+    'The result is unknown, because the differences between the real version and the simulated server are not known.',
   restartGuessed:
     'The result is unknown, because it depends on a probe, a hook, a script or a setting that was not understood.',
   cause_noPersistence:

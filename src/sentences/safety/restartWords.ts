@@ -8,6 +8,7 @@ import type {
   RestartReport,
   RestartResult,
 } from '../../protocol/RestartReport.ts';
+import { isVersionGap } from '../../protocol/supervisor/Supervision.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import { describeNodes } from '../diagnosis/diagnosisWords.ts';
 import { describeLostWrites, describeOutage, formatOutage } from './resilienceWords.ts';
@@ -26,10 +27,11 @@ export function describeRestartEffect(result: RestartResult, nameOf: NameOf, t: 
   const { verdict, harms, guessed, lost, atRisk, outageUs, watchedUs } = result;
   const length = formatDuration(watchedUs);
   if (guessed.includes('operator')) return t('safety.restartUntested');
-  if (verdict === 'unknown')
-    return guessed.length > 0
-      ? t('safety.restartGuessed')
-      : t('safety.restartUnfinished', { length });
+  if (verdict === 'unknown') {
+    if (guessed.length === 0) return t('safety.restartUnfinished', { length });
+    const [gap] = guessed.every(isVersionGap) ? guessed : [];
+    return t(gap === undefined ? 'safety.restartGuessed' : `safety.restartGap_${gap}`);
+  }
   return [
     ...(harms.some(({ kind }) => kind === 'unserved') ? [] : [describeOutage(outageUs, t)]),
     ...harms.map(({ kind, nodes }) =>

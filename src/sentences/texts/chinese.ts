@@ -41,6 +41,11 @@ export const chinese: Translated<typeof english> = {
   unknownSize_fix: '请提供较短的文件，例如去掉其中的 ACL 用户。',
   confRefusedSecret: '服务器拒绝第 {{line}} 行的 {{name}}。',
   confRefusedSecret_fix: '请检查参数的个数和引号。',
+  confNotInVersion: '第 {{line}} 行设置了 {{directive}}，但 {{version}} 不支持它。',
+  confNotInVersion_fix:
+    '请删除该行，或改用支持它的版本。配置中有未知的指令或取值时，服务器无法启动。',
+  unknownVersionDirective: '无法确定 {{version}} 是否接受第 {{line}} 行的 {{directive}}。',
+  unknownVersionDirective_fix: '请用这一行配置启动该版本。如果它不接受该行，就会退出。',
   confUnknown: '第 {{line}} 行设置的 {{name}} 不是 Redis 或 Valkey 的指令。',
   confUnknown_fix: '请更正拼写或删除该行。除非某个模块定义了该指令，否则服务器无法启动。',
   unknownIncludedFile: '第 {{line}} 行包含的 {{path}} 未被读取，因此其中的设置未知。',
@@ -91,8 +96,13 @@ export const chinese: Translated<typeof english> = {
   unknownVersionAddresses_fix: '请在 Valkey 节点上检查 CLUSTER SLOTS 中的主机地址。',
   unknownVersionSync:
     '无法确定副本 {{replica}}（{{version}}）能否加载其主节点（{{masterVersion}}）的快照。',
-  unknownVersionSync_detail: '这取决于确切的版本，以及数据中是否有 Stream 或带 TTL 的哈希字段。',
+  unknownVersionSync_detail:
+    '可能是其中一个版本未经核对，也可能是结果取决于数据中是否有 Stream 或带 TTL 的哈希字段。',
   unknownVersionSync_fix: '请将该副本升级到 {{masterVersion}}。',
+  unknownVersionSeries:
+    '{{version}} 不在已核对的版本之列，因此按 {{server}} 模拟的结果可能不适用。',
+  unknownVersionSeries_detail: '它的指令、RDB 格式，以及它在故障转移和重启时的行为都未经核对。',
+  unknownVersionSeries_fix: '请另建一套相同的部署来确认这些结果。',
   unknownVersion: '各服务器运行的版本不同（{{versions}}），且部分服务器的版本未知。',
   unknownVersion_fix: '请提供每台服务器的 INFO，或使用 slotscope check --discover。',
   infoSeveralMasters: '有 {{count}} 个主节点回复了 INFO（{{names}}），可能发生了脑裂。',
@@ -256,6 +266,8 @@ export const chinese: Translated<typeof english> = {
   logConfNotSaved_fix: '请确保 sentinel.conf 及其所在目录可写。',
   assumeServer: '未给出服务器版本，因此模拟 {{server}}。',
   assumeNearestServer: '{{given}} 按最接近的受支持版本 {{server}} 模拟。',
+  assumeFloatingTag:
+    '镜像标签 {{tag}} 按其最新版本 {{version}} 处理。较早拉取的镜像可能是更旧的版本。',
   assumeOneServer:
     '与 {{versions}} 最接近的受支持版本之间无法同步，因此所有节点都按 {{server}} 模拟。真实版本能否同步，根据它们的 RDB 格式判断。',
   assumeIgnored: '{{server}} 的模拟不支持以下指令，已将其忽略：{{names}}。',

@@ -47,6 +47,13 @@ export const english = {
   unknownSize_fix: 'Provide a shorter file, for example without its ACL users.',
   confRefusedSecret: 'The server rejects {{name}} in line {{line}}.',
   confRefusedSecret_fix: 'Check the number of arguments and their quotes.',
+  confNotInVersion: 'Line {{line}} sets {{directive}}, which {{version}} does not have.',
+  confNotInVersion_fix:
+    'Remove the line, or use a version that has it. A server does not start with an unknown directive or value.',
+  unknownVersionDirective:
+    'It is not known whether {{version}} accepts {{directive}} in line {{line}}.',
+  unknownVersionDirective_fix:
+    'Start that version with this line. It exits if it rejects the line.',
   confUnknown: 'Line {{line}} sets {{name}}, which is not a directive of Redis or Valkey.',
   confUnknown_fix:
     'Correct the spelling, or remove the line. A server does not start with an unknown directive, unless a module defines it.',
@@ -104,8 +111,13 @@ export const english = {
   unknownVersionSync:
     'It is not known whether the replica {{replica}}, which runs {{version}}, can load the snapshots of its master, which runs {{masterVersion}}.',
   unknownVersionSync_detail:
-    'That depends on the exact releases, and on whether the data has streams or hash fields with a TTL.',
+    'Either one of the releases was not examined, or the result depends on whether the data has streams or hash fields with a TTL.',
   unknownVersionSync_fix: 'Upgrade the replica to {{masterVersion}}.',
+  unknownVersionSeries:
+    '{{version}} is not among the examined releases, so the results of simulating it as {{server}} may not apply.',
+  unknownVersionSeries_detail:
+    'Its directives, its RDB format and its behaviour in a failover or a restart were not checked.',
+  unknownVersionSeries_fix: 'Confirm the results on a copy of the deployment.',
   unknownVersion:
     'The servers run different versions ({{versions}}), and the version of some of them is not known.',
   unknownVersion_fix: 'Provide the INFO of every server, or use slotscope check --discover.',
@@ -307,6 +319,8 @@ export const english = {
   logConfNotSaved_fix: 'Make sentinel.conf and its directory writable.',
   assumeServer: 'The server version is not given, so {{server}} is simulated.',
   assumeNearestServer: '{{given}} is simulated as {{server}}, the nearest supported version.',
+  assumeFloatingTag:
+    'The image tag {{tag}} is taken to be its newest release, {{version}}. An image that was pulled earlier may be older.',
   assumeOneServer:
     'All nodes are simulated as {{server}}, because the nearest supported versions of {{versions}} could not sync with each other. Whether the real versions can sync is decided from their RDB formats.',
   assumeIgnored:

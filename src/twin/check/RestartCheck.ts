@@ -12,6 +12,7 @@ import type {
   RestartCause,
   RestartResult,
 } from '../../protocol/RestartReport.ts';
+import { isVersionGap } from '../../protocol/supervisor/Supervision.ts';
 import { findingOf } from './findings.ts';
 import { restartAdvice } from './restartAdvice.ts';
 import type { Editing } from './TwinCheck.ts';
@@ -33,7 +34,12 @@ export class RestartCheck {
       return [...this.#unsimulated(), ...this.#unfinished(limitUs)];
     const found: TwinFinding[] = [];
     for (const result of firstOfEachCause(this.#results)) found.push(await this.#harmful(result));
-    return [...found, ...this.#slow(limitUs), ...this.#unfinished(limitUs)];
+    return [
+      ...found,
+      ...this.#slow(limitUs),
+      ...this.#unfinished(limitUs),
+      ...this.#approximated(),
+    ];
   }
 
   async #harmful(result: FailedRestart): Promise<TwinFinding> {
@@ -122,6 +128,21 @@ export class RestartCheck {
     if (first === undefined) return [];
     const evidence = { kind: 'unfinishedRestart', result: first } as const;
     return this.#ofDeployment('unknownRestart', 'warning', evidence);
+  }
+
+  /** A release that is not in the table already has a finding of its own. */
+  #approximated(): readonly TwinFinding[] {
+    const result = this.#results.find(
+      ({ verdict, guessed }) =>
+        verdict === 'unknown' &&
+        guessed.length > 0 &&
+        guessed.every((part) => isVersionGap(part) && part !== 'release'),
+    );
+    if (result === undefined) return [];
+    return this.#ofDeployment('unknownVersionRestart', 'warning', {
+      kind: 'unfinishedRestart',
+      result,
+    });
   }
 
   #ofDeployment(code: string, severity: Severity, evidence: Evidence): readonly TwinFinding[] {

@@ -13,6 +13,7 @@ import { checkUpgrade, type UpgradeOptions } from './checkUpgrade.ts';
 import { Deployed } from './Deployed.ts';
 import { FileFixer } from './FileFixer.ts';
 import { findingOf, findingOfFact, UNREAD_CONTAINER } from './findings.ts';
+import { laterElections } from './laterElections.ts';
 import { openTwin, type OpenTwin } from './OpenTwin.ts';
 import { isUntested, RestartCheck } from './RestartCheck.ts';
 import { listNames, type Files, type Sources } from './Sources.ts';
@@ -116,14 +117,18 @@ async function simulate(
   const { results = [] } = report ?? {};
   const limitUs = ofFailures.some(({ code }) => code === 'maxOutage') ? null : outageUsMax;
   const ofRestarts = editing ? await new RestartCheck(results, editing).findings(limitUs) : [];
+  const isOpen = limitUs !== null && ofRestarts.every(({ code }) => code !== 'maxOutage');
+  const ofElections = isOpen ? laterElections(open, tested.report.risks, results, limitUs) : [];
   const reliable = results.filter(({ cause }) => !isBroken || STRUCTURAL.test(cause ?? ''));
   return {
     tested,
     singlePoints: check.singlePoints,
     restarts: report ? { ...report, results: reliable } : null,
-    findings: [...ofFailures, ...ofRestarts].filter(
-      ({ code }) => !isBroken || STRUCTURAL.test(code),
-    ),
+    findings: [
+      ...ofFailures,
+      ...ofRestarts,
+      ...ofElections.map((one) => findingOfFact(one, site)),
+    ].filter(({ code }) => !isBroken || STRUCTURAL.test(code)),
   };
 }
 

@@ -1,29 +1,24 @@
 /** Rehearses the upgrade of one deployment, and turns the result into its runbook and its findings. */
 import { analyzeUpgrade } from '../../analysis/resilience/upgrade/analyzeUpgrade.ts';
 import { finish } from '../../analysis/Sandbox.ts';
-import { holdsData } from '../../protocol/deployment.ts';
 import {
   DEFAULT_SERVER,
   SERVER_LABELS,
   type ServerName,
 } from '../../protocol/servers/serverNames.ts';
-import type { Runbook, UpgradeReport } from '../../protocol/UpgradeReport.ts';
+import type { UpgradeReport } from '../../protocol/UpgradeReport.ts';
 import { workloadsIn } from '../deployment/assemble/Deployment.ts';
+import { sharedServerOf } from '../plan/withOwnServers.ts';
 import { fact, type Fact } from '../texts/TextReading.ts';
 import { addressText } from '../texts/topology/Address.ts';
-import { fullSyncBetween } from '../texts/versions/fullSyncBetween.ts';
-import {
-  isApproximated,
-  releaseOfServer,
-  releaseText,
-  type NodeRelease,
-} from '../texts/versions/NodeRelease.ts';
+import { isApproximated, releaseText, simulatedAs } from '../texts/versions/NodeRelease.ts';
 import type { Deployed } from './Deployed.ts';
 import { findingOf, findingOfFact } from './findings.ts';
 import type { OpenTwin, TwinSettings } from './OpenTwin.ts';
 import { needsOtherChart, toolSteps, type ToolSteps } from './runbookTool.ts';
 import { listNames } from './Sources.ts';
 import type { DeploymentSite, Severity, TwinFinding } from './TwinFinding.ts';
+import { withRealFormats, type CorrectedUpgrade } from './withRealFormats.ts';
 
 export interface UpgradeOptions extends TwinSettings {
   /** The server of `--upgrade-to`. */
@@ -33,13 +28,7 @@ export interface UpgradeOptions extends TwinSettings {
   readonly onProgress: (step: Fact) => void;
 }
 
-export interface UpgradeResult {
-  readonly report: UpgradeReport;
-  /** The verdict and the runbook of `report`, unless `downgradeFrom` rules them out. */
-  readonly verdict: UpgradeReport['verdict'];
-  readonly runbook: Runbook | null;
-  /** A release in the deployment whose snapshots the target cannot load. */
-  readonly downgradeFrom: NodeRelease | null;
+export interface UpgradeResult extends CorrectedUpgrade {
   /** The name of each node in the user's files, or else its address. */
   readonly nodeNames: readonly string[];
   /** Null without a runbook. */
@@ -65,16 +54,12 @@ export function checkUpgrade(
   if (to === undefined) return null;
   onProgress(fact('progressUpgrade'));
   const settings = { to, outageUsMax, isTestable: !deployed?.isBroken, isOverridden: !!server };
-  const report = rehearse(open, settings);
-  const downgradeFrom = downgradeOf(open, settings, report);
-  const runbook = downgradeFrom === null ? report.runbook : null;
+  const corrected = withRealFormats(rehearse(open, settings), open.twin.approximated ?? []);
+  const { runbook } = corrected.report;
   const workloads = deployed === null ? [] : workloadsIn(deployed.read.deployment);
   const upgrade: UpgradeResult = {
-    report,
-    verdict: downgradeFrom === null ? report.verdict : 'failed',
-    runbook,
+    ...corrected,
     tool: runbook && toolSteps(workloads, to, runbook),
-    downgradeFrom,
     nodeNames: operatorNames(open),
   };
   const findings = [
@@ -90,7 +75,7 @@ export function checkUpgrade(
           ),
         ]
       : rolloutFindings(open, upgrade, site)),
-    ...versionFacts(open, settings).map((one) => ({
+    ...versionFacts(open, settings, upgrade).map((one) => ({
       ...findingOfFact(one, site),
       code: 'unknownUpgradeVersion',
     })),
@@ -106,27 +91,13 @@ function rehearse({ run, present, twin }: OpenTwin, settings: UpgradeSettings): 
   const isOpen =
     (run.setup.server ?? DEFAULT_SERVER) === to ||
     twin.releases.some((one) => one && isApproximated(one));
+  const isShared = sharedServerOf(twin) !== null;
   const approximated = [...run.setup.processes.keys()].filter((node) => {
     const own = twin.releases[node];
-    return !isOverridden && (own ? isApproximated(own) : isOpen);
+    const isOther = own && (isApproximated(own) || (isShared && simulatedAs(own) !== to));
+    return !isOverridden && (isOther ?? isOpen);
   });
   return finish(analyzeUpgrade(run, present.at, to, approximated));
-}
-
-/** The twin cannot show a downgrade from a release that it simulates as the target itself. */
-function downgradeOf(
-  { twin }: OpenTwin,
-  { to, isOverridden }: UpgradeSettings,
-  { runbook }: UpgradeReport,
-): NodeRelease | null {
-  const isRelaxed = runbook?.method === 'relaxed';
-  const newer = twin.releases.find(
-    (one, node) =>
-      one !== undefined &&
-      holdsData(twin.setup.processes[node]) &&
-      fullSyncBetween(one, releaseOfServer(to), isRelaxed) === 'fails',
-  );
-  return newer === undefined || runbook === null || isOverridden ? null : newer;
 }
 
 function operatorNames({ twin, nameOf }: OpenTwin): readonly string[] {
@@ -139,13 +110,15 @@ function operatorNames({ twin, nameOf }: OpenTwin): readonly string[] {
 }
 
 function verdictFindings(
-  { verdict, runbook }: UpgradeResult,
+  { report: { verdict, runbook }, overruledBy }: UpgradeResult,
   { outageUsMax: limitUs }: UpgradeSettings,
   site: DeploymentSite,
 ): readonly TwinFinding[] {
   if (verdict === 'untested' || verdict === 'failed') {
     const code = verdict === 'failed' ? 'upgradeUnsafe' : 'unknownUpgrade';
-    return [findingOf(code, 'error', site, { kind: 'upgradeVerdict' })];
+    // The upgrade from a release that is not in the table may well work.
+    const severity = overruledBy?.code === 'upgradeFromUnlisted' ? 'warning' : 'error';
+    return [findingOf(code, severity, site, { kind: 'upgradeVerdict' })];
   }
   const { method = 'keepFiles', outageUs = 0 } = runbook ?? {};
   const found: TwinFinding[] = [];
@@ -160,7 +133,7 @@ function verdictFindings(
 
 function rolloutFindings(
   open: OpenTwin,
-  { report: { rollout }, verdict }: UpgradeResult,
+  { report: { rollout, verdict } }: UpgradeResult,
   site: DeploymentSite,
 ): readonly TwinFinding[] {
   const hasRollout = rollout !== null || open.restarts.some(({ kind }) => kind === 'rollout');
@@ -177,11 +150,16 @@ function rolloutFindings(
     : [];
 }
 
-function versionFacts({ twin }: OpenTwin, { isOverridden }: UpgradeSettings): readonly Fact[] {
+function versionFacts(
+  { twin }: OpenTwin,
+  { isOverridden }: UpgradeSettings,
+  { overruledBy, hiddenSync }: UpgradeResult,
+): readonly Fact[] {
+  if (hiddenSync !== null) return [{ ...hiddenSync, severity: 'warning' }];
   const stated = twin.releases.filter((one) => one !== undefined);
   const others = [...new Set(stated.filter(isApproximated).map(releaseText))];
   const count = twin.setup.processes.length - stated.length;
-  if (isOverridden || others.length + count === 0) return [];
+  if (isOverridden || overruledBy !== null || others.length + count === 0) return [];
   return others.length > 0
     ? [fact('upgradeFromNearest', { releases: listNames(others) }, 'warning')]
     : [fact('upgradeFromUnknown', { count }, 'warning')];

@@ -58,6 +58,7 @@ const UNTESTED_RESTARTS: ReadonlySet<string> = new Set([
   'unknownOwnReplica',
   'unknownRestartFiles',
   'unknownDataVolume',
+  'unknownVersionRestart',
 ]);
 
 /** Whether the deployment recovers from every restart with this cause, apart from its data. */

@@ -2,11 +2,7 @@
  * The model that every Compose file, manifest, chart and operator is resolved into. Each fact keeps
  * its place in the user's files.
  */
-import type {
-  GuessedPart,
-  SupervisionSetup,
-  Volume,
-} from '../../protocol/supervisor/Supervision.ts';
+import type { FilePart, SupervisionSetup, Volume } from '../../protocol/supervisor/Supervision.ts';
 import type { Place } from '../shell/Origins.ts';
 import type { Fact } from '../texts/TextReading.ts';
 import type { Change } from './Change.ts';
@@ -52,7 +48,7 @@ export interface Lifecycle {
 
 /** A probe, a hook or a script that was not understood. */
 export interface Guess {
-  readonly part: GuessedPart;
+  readonly part: FilePart;
   /** Absent if another finding already reports the cause. */
   readonly at?: Place;
   /** The code of the finding, if it is not the usual one for the part. */

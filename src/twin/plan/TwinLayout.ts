@@ -4,6 +4,7 @@ import type { Directives } from '../../protocol/Directives.ts';
 import type { NodeLine } from '../texts/clusterNodes/NodeLine.ts';
 import type { FileMaster } from '../texts/sentinelConf/SentinelFile.ts';
 import type { KnownSentinel, ServerGroup } from '../texts/topology/ServerGroup.ts';
+import type { NodeRelease } from '../texts/versions/NodeRelease.ts';
 
 export interface TwinLayout {
   readonly mode: Mode;
@@ -16,6 +17,8 @@ export interface TwinLayout {
   readonly sentinelConfig: Directives;
   /** Directives for the replicas whose own configuration is unknown. */
   readonly replicaConfig: Directives;
+  /** The release that a text names. A node without a release of its own is assumed to run it. */
+  readonly release?: NodeRelease;
 }
 
 export type Monitor = Pick<FileMaster, 'name' | 'quorum' | 'options'>;

@@ -17,6 +17,8 @@ export interface TwinRun {
   readonly members: readonly number[];
   /** The release of each node, as far as the texts state it. */
   readonly releases: readonly (NodeRelease | undefined)[];
+  /** The releases of data nodes that the twin runs as another server. */
+  readonly approximated?: readonly NodeRelease[];
 }
 
 export function identitiesOf(

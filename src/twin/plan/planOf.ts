@@ -55,6 +55,7 @@ export function planOf(given: Gathered, current: ServerName): Plan | null {
     nodes,
     sentinelConfig: watched?.conf.sentinels?.own ?? {},
     replicaConfig: {},
+    ...(gathered.origin?.release && { release: gathered.origin.release }),
   };
   assumed.push(
     ...placementAssumptions(layout, topology.sentinels?.count ?? 0),

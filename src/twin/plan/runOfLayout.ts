@@ -8,6 +8,7 @@ import type { TwinLayout } from './TwinLayout.ts';
 import { runOfGroups } from './runOfGroups.ts';
 import { runOfShards } from './runOfShards.ts';
 import { identitiesOf, type TwinRun } from './TwinRun.ts';
+import { withApproximations } from './withApproximations.ts';
 import { withOwnServers } from './withOwnServers.ts';
 
 export function runOfLayout(
@@ -16,7 +17,7 @@ export function runOfLayout(
   isOneServer = false,
 ): TwinRun {
   const built = buildRun(counted, layout);
-  const run = isOneServer ? built : withOwnServers(built);
+  const run = isOneServer ? built : withApproximations(withOwnServers(built), layout.release);
   return { ...run, setup: withSharedSupervision(run.setup) };
 }
 

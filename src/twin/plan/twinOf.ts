@@ -19,7 +19,7 @@ import { runAssumptions } from './runAssumptions.ts';
 import { runOfLayout } from './runOfLayout.ts';
 import type { TwinRun } from './TwinRun.ts';
 import { withVersionAssumptions } from './withVersionAssumptions.ts';
-import { seriesOf } from '../texts/versions/NodeRelease.ts';
+import { distinctSeries, seriesOf } from '../texts/versions/NodeRelease.ts';
 
 export interface Twin extends TwinRun {
   /** The versions that the sources or the user state, such as `Redis 7.2`. They may be only approximated. */
@@ -78,11 +78,10 @@ function versionsOf(
   { origin }: Gathered,
   isOneServer: boolean,
 ): readonly string[] {
-  const stated = isOneServer ? [] : releases.flatMap((one) => one ?? []);
-  const series = [...new Set(stated.map(seriesOf))];
-  if (series.length > 1 || stated.some(({ version }) => version !== '')) return series;
+  const stated = isOneServer ? [] : distinctSeries(releases);
+  if (stated.length > 0) return stated.map(seriesOf);
   if (origin === null || origin.isInferred) return [];
-  return [origin.insteadOf?.replace(/(\.\d+)\.\d+$/, '$1') ?? SERVER_LABELS[origin.servers[0]]];
+  return [origin.release ? seriesOf(origin.release) : SERVER_LABELS[origin.servers[0]]];
 }
 
 function countedOf(plan: Plan, like: RunSetup | CountedSetup): CountedSetup {

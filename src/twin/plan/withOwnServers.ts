@@ -5,11 +5,11 @@ import { DEFAULT_SERVER, type ServerName } from '../../protocol/servers/serverNa
 import type { TimedInput } from '../../protocol/WorldInput.ts';
 import { unsyncedProcesses } from './linkFaults.ts';
 import type { TwinRun } from './TwinRun.ts';
-import { fullSyncBetween } from '../texts/versions/fullSyncBetween.ts';
+import { fullSync } from '../texts/versions/compatibility.ts';
 import {
+  distinctSeries,
   isApproximated,
   releaseOfServer,
-  seriesOf,
   simulatedAs,
 } from '../texts/versions/NodeRelease.ts';
 
@@ -47,24 +47,19 @@ export function withOwnServers(run: TwinRun): TwinRun {
 }
 
 /**
- * The nearest servers of two compatible releases may be incompatible, as those of Redis 7.2 and
- * Valkey 8 are. All nodes then run one server, so that the twin shows no sync failure of its own.
+ * The nearest servers of two compatible releases may be incompatible, as those of Redis 7.4 and
+ * Redis 8.2 are. All nodes then run one server, so that the twin shows no sync failure of its own.
  *
  * @returns that server, or null if each node can run its nearest one
  */
 export function sharedServerOf({ setup, releases }: TwinRun): ServerName | null {
-  const stated = releases.flatMap((one, node) =>
-    one && holdsData(setup.processes[node]) ? [one] : [],
-  );
-  const all = [...new Map(stated.map((one) => [seriesOf(one), one])).values()];
+  const all = distinctSeries(releases.filter((_, node) => holdsData(setup.processes[node])));
   const isMisleading = all.some((master) =>
     all.some(
       (replica) =>
-        fullSyncBetween(master, replica) !== 'fails' &&
-        fullSyncBetween(
-          releaseOfServer(simulatedAs(master)),
-          releaseOfServer(simulatedAs(replica)),
-        ) === 'fails',
+        fullSync(master, replica) !== 'fails' &&
+        fullSync(releaseOfServer(simulatedAs(master)), releaseOfServer(simulatedAs(replica))) ===
+          'fails',
     ),
   );
   if (!isMisleading) return null;
@@ -86,7 +81,7 @@ function mastersUpgradedFirst(
     if (config?.['replicaof'] === undefined || unsynced.includes(node)) return [];
     const master = setup.processes.findIndex((one) => one.shard === shard);
     const [from, to] = [master, node].map((one) => releaseOfServer(servers[one] ?? DEFAULT_SERVER));
-    return from && to && fullSyncBetween(from, to) === 'fails' ? [master] : [];
+    return from && to && fullSync(from, to) === 'fails' ? [master] : [];
   });
   return [...new Set(masters)];
 }

@@ -1,6 +1,7 @@
 import { SERVER_LABELS } from '../../protocol/servers/serverNames.ts';
 import { fact, type Fact } from '../texts/TextReading.ts';
 import {
+  distinctSeries,
   isApproximated,
   releaseText,
   seriesOf,
@@ -11,15 +12,15 @@ import { sharedServerOf } from './withOwnServers.ts';
 
 /** A plan names only the deployment's common server. With mixed versions, each release gets its own assumption instead. */
 export function withVersionAssumptions(planned: readonly Fact[], run: TwinRun): readonly Fact[] {
-  const all = new Map(run.releases.flatMap((one) => (one ? [[seriesOf(one), one] as const] : [])));
-  if (all.size < 2) return planned;
+  const all = distinctSeries(run.releases);
+  if (all.length < 2) return planned;
   const others = planned.filter(({ code }) => code !== 'assumeNearestServer');
   const shared = sharedServerOf(run);
   if (shared !== null) {
-    const versions = [...all.keys()].join(', ');
+    const versions = all.map(seriesOf).join(', ');
     return [...others, fact('assumeOneServer', { versions, server: SERVER_LABELS[shared] })];
   }
-  const nearest = [...all.values()].filter(isApproximated).map((release) =>
+  const nearest = all.filter(isApproximated).map((release) =>
     fact('assumeNearestServer', {
       given: releaseText(release),
       server: SERVER_LABELS[simulatedAs(release)],

@@ -2,29 +2,38 @@
 import { isSecretDirective } from '../../formats/redact.ts';
 import type { ConfDirective, ConfFile } from './readRedisConf.ts';
 import { about, fact, type Fact } from './TextReading.ts';
+import { directiveProblems } from './versions/directiveProblems.ts';
+import type { NodeRelease } from './versions/NodeRelease.ts';
 
 /** Real servers accept these directives. The simulated ones lack them, or they are deprecated or hidden. */
 const NOT_SIMULATED: ReadonlySet<string> = new Set(
   `include loadmodule aclfile sentinel list-max-ziplist-entries list-max-ziplist-value
-  lua-replicate-commands gopher-enabled io-threads-do-reads dynamic-hz events-per-io-thread
-  cluster-slot-migration-sync-buffer-drain-timeout debug-context enable-debug-assert
-  min-io-threads-avoid-copy-reply min-string-size-avoid-copy-reply
-  min-string-size-avoid-copy-reply-threaded`.split(/\s+/),
+  lua-replicate-commands io-threads-do-reads dynamic-hz
+  cluster-slot-migration-sync-buffer-drain-timeout`.split(/\s+/),
 );
 /** Matches `module.option`, and the options of the modules that Redis 8 includes. */
 const OF_MODULE = /^(?:search|json|ts|bf|cf|vset)-|\.\w/;
 
-function isAccepted({ name, isQuotable }: ConfDirective): boolean {
-  return isQuotable === true && (NOT_SIMULATED.has(name) || OF_MODULE.test(name));
+function isAccepted({ name, isQuotable, dated }: ConfDirective): boolean {
+  const exists = dated !== undefined || NOT_SIMULATED.has(name) || OF_MODULE.test(name);
+  return isQuotable === true && exists;
 }
 
-/** @param others the paths of the other configuration files that were provided */
-export function confProblems(conf: ConfFile, others: readonly string[] = []): readonly Fact[] {
+/**
+ * @param release the release that reads the file, if it is known
+ * @param others the paths of the other configuration files that were provided
+ */
+export function confProblems(
+  conf: ConfFile,
+  release: NodeRelease | undefined,
+  others: readonly string[] = [],
+): readonly Fact[] {
   const missing = (conf.isReply ? [] : (conf.includes ?? [])).filter(
     ({ name }) => !others.some((path) => path.split(/[/\\]/).at(-1) === name),
   );
   return [
     ...rejectedLines(conf),
+    ...(release === undefined ? [] : directiveProblems(conf, release)),
     ...missing.map(({ line, name }) =>
       about(fact('unknownIncludedFile', { line, path: name }, 'warning'), name, line),
     ),

@@ -1,11 +1,16 @@
 /** Finds out which server a pasted text comes from, so that the page can propose its profile. */
 import { profileNamed } from '../../protocol/servers/profiles.ts';
-import { serversOf } from '../../protocol/servers/releases.ts';
+import { serversOf, type Product } from '../../protocol/servers/releases.ts';
 import { SERVER_NAMES, type ServerName } from '../../protocol/servers/serverNames.ts';
-import { nearestServer, type NearestServer } from '../../formats/settings/nearestServer.ts';
 import type { InputText } from './InputText.ts';
 import type { ConfFile } from './readRedisConf.ts';
-import { releaseOfImage } from './versions/NodeRelease.ts';
+import {
+  isApproximated,
+  releaseText,
+  resolved,
+  simulatedAs,
+  type NodeRelease,
+} from './versions/NodeRelease.ts';
 
 export interface TextOrigin {
   /** The profiles that match the text. */
@@ -14,6 +19,8 @@ export interface TextOrigin {
   readonly insteadOf: string | null;
   /** Whether the text names no version, so that the profile follows from other evidence. */
   readonly isInferred: boolean;
+  /** The release that the text names. */
+  readonly release?: NodeRelease;
 }
 
 const VERSION = String.raw`(\d+(?:\.\d+){0,2})`;
@@ -23,7 +30,7 @@ const VERSION = String.raw`(\d+(?:\.\d+){0,2})`;
  * `--version`, a container image, and a program's name. Valkey comes first, because its INFO also
  * has a `redis_version`.
  */
-const NAMED: readonly (readonly [product: string, RegExp])[] = [
+const NAMED: readonly (readonly [product: Product, RegExp])[] = [
   ['Valkey', new RegExp(String.raw`\b(?:valkey_version:|Valkey (?:version|server v)=)${VERSION}`)],
   ['Redis', new RegExp(String.raw`\b(?:redis_version:|Redis (?:version|server v)=)${VERSION}`)],
   ['Valkey', new RegExp(String.raw`\bimage:.{0,300}\bvalkey[\w-]*:v?${VERSION}`)],
@@ -42,8 +49,9 @@ const WITH_SHARD_IDS = SERVER_NAMES.filter((server) => profileNamed(server).rule
 export function originOf(text: InputText, confs: readonly ConfFile[]): TextOrigin | null {
   for (const [product, pattern] of NAMED) {
     const match = pattern.exec(text.lines.find((line) => pattern.test(line)) ?? '');
-    const found = match && nearestServer(`${product} ${match[1] ?? ''}`);
-    if (found) return originOfNearest(found, match[1] === undefined);
+    if (match === null) continue;
+    const [, version] = match;
+    return version ? originOfRelease(resolved({ product, version })) : originOfProduct(product);
   }
   const directives = confs.flatMap((conf) => conf.directives);
   const possible = text.has(SHARD_ID) ? WITH_SHARD_IDS : SERVER_NAMES;
@@ -56,16 +64,14 @@ export function originOf(text: InputText, confs: readonly ConfFile[]): TextOrigi
     : { servers: [first, ...others], insteadOf: null, isInferred: true };
 }
 
-/** Returns the server in a container image. An image without a version has the latest release. */
-export function originOfImage(image: string): TextOrigin {
-  const { product, version } = releaseOfImage(image);
-  const latest = { name: serversOf(product)[0], insteadOf: null };
-  const found = version === '' ? null : nearestServer(`${product} ${version}`);
-  return originOfNearest(found ?? latest, found === null);
+export function originOfRelease(release: NodeRelease): TextOrigin {
+  const insteadOf = isApproximated(release) ? releaseText(release) : null;
+  return { servers: [simulatedAs(release)], insteadOf, isInferred: false, release };
 }
 
-function originOfNearest({ name, insteadOf }: NearestServer, isInferred: boolean): TextOrigin {
-  return { servers: [name], insteadOf: isInferred ? null : insteadOf, isInferred };
+/** If only the product is known, its newest server is assumed. */
+export function originOfProduct(product: Product): TextOrigin {
+  return { servers: [serversOf(product)[0]], insteadOf: null, isInferred: true };
 }
 
 /** Keeps the current server if the text may come from it. */

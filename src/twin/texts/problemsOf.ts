@@ -4,6 +4,7 @@ import type { Gathered, NamedConf } from './gather.ts';
 import { stateProblems, type SourceFacts } from './stateProblems.ts';
 import { about, fact, type Fact } from './TextReading.ts';
 import { addressText } from './topology/Address.ts';
+import { distinctSeries, type NodeRelease } from './versions/NodeRelease.ts';
 
 export interface Problem extends Fact {
   readonly severity: NonNullable<Fact['severity']>;
@@ -29,10 +30,12 @@ export function problemsOf(gathered: Gathered): readonly Problem[] {
   const confs = [...settings, ...sentinelConfs];
   const texts = [
     ...feedback,
-    ...confs.map(({ source, conf }) => ({
+    ...confs.map(({ source, kind, conf }) => ({
       source,
       facts: confProblems(
         conf,
+        // The plan of deployment files has already compared each line with its own image.
+        kind === 'deployment' ? undefined : onlyRelease(gathered),
         confs.map((one) => one.source).filter((one) => one !== source),
       ),
     })),
@@ -46,6 +49,13 @@ export function problemsOf(gathered: Gathered): readonly Problem[] {
   return ['error', 'warning'].flatMap((wanted) =>
     problems.filter(({ severity }) => severity === wanted),
   );
+}
+
+/** With mixed versions, the texts do not show which release reads a configuration file. */
+function onlyRelease({ origin, parts }: Gathered): NodeRelease | undefined {
+  const stated = parts.flatMap(({ releases = [] }) => releases);
+  const [only, other] = distinctSeries([origin?.release, ...stated]);
+  return other === undefined ? only : undefined;
 }
 
 /** Two files with one address are copies of the same Sentinel's file. */

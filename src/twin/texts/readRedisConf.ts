@@ -12,6 +12,7 @@ import { accumulateValue, directiveOf, storedName } from '../../formats/settings
 import { isSecretDirective } from '../../formats/redact.ts';
 import { toBytes } from '../../formats/toBytes.ts';
 import type { ServerKnowledge } from './ServerKnowledge.ts';
+import { datedParts, type DatedPart } from './versions/datedParts.ts';
 
 export interface ConfFile {
   /** The settings that simulated nodes implement or at least store, in the format of CONFIG GET. */
@@ -32,6 +33,8 @@ export interface ConfDirective extends DirectiveVerdict {
   readonly line: number;
   /** Whether an unknown name may be printed. A line that has no value may be a stray password. */
   readonly isQuotable?: boolean;
+  /** The parts of the line, as it was written, that only some releases have. */
+  readonly dated?: readonly DatedPart[];
 }
 
 interface ConfLine {
@@ -53,7 +56,9 @@ export async function readRedisConf(
   );
   const directives = lines.flatMap((line, at): ConfDirective[] => {
     const verdict = verdicts[at];
-    return verdict === undefined ? [] : [{ ...judge(line, verdict), line: line.line }];
+    if (verdict === undefined) return [];
+    const dated = datedParts(line.name, line.value ?? '');
+    return [{ ...judge(line, verdict), line: line.line, ...(dated.length > 0 && { dated }) }];
   });
   const kept = directives.filter(({ kind }) => kind === 'taken' || kind === 'idle');
   const config = Object.fromEntries(kept.map(({ name, value = '' }) => [storedName(name), value]));

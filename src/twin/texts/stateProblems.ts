@@ -23,7 +23,7 @@ export function stateProblems(gathered: Gathered): readonly SourceFacts[] {
   const { deployed, parts } = gathered;
   const list = parts.findLast(({ kind }) => /^cluster(?:Nodes|Check|Slots)$/.test(kind));
   const info = parts.findLast(({ kind }) => kind === 'info');
-  const source = (info ?? deployed ?? list)?.source;
+  const source = (info ?? deployed ?? list ?? (gathered.origin?.release && parts[0]))?.source;
   const plan = source === undefined ? null : planOf(gathered, DEFAULT_SERVER);
   if (plan === null) return [];
   const { layout } = plan;

@@ -12,16 +12,19 @@ test.each([
   ['redis-7.0', 'redis-7.0'],
   ['Redis 8.8.1', 'redis-8.8'],
   ['VALKEY-9.1', 'valkey-9.1'],
+  ['redis-7.2', 'redis-7.2'],
+  ['redis:7.4', 'redis-7.4'],
+  ['Valkey 8.1', 'valkey-8.1'],
 ])('%s is exactly %s', (text, name) => {
   expect(nearestServer(text)).toEqual({ name, insteadOf: null });
 });
 
 test.each([
   ['redis-6.2', 'redis-7.0'],
-  ['redis-7.2', 'redis-7.0'],
-  ['redis:7.4', 'redis-8.8'],
+  ['redis:7', 'redis-7.4'],
+  ['Valkey 7.2', 'redis-7.2'],
   ['8.2.1', 'redis-8.8'],
-  ['Valkey 8.1', 'valkey-9.1'],
+  ['Valkey 8.0', 'valkey-8.1'],
   ['valkey', 'valkey-9.1'],
   ['9.0', 'valkey-9.1'],
 ])('%s is approximated by %s', (text, name) => {
@@ -36,7 +39,7 @@ test('the server setting survives a change of topology, and a later one override
   expect(readSettings(BASE, 'server valkey-9.1; mode sentinel').setup.server).toBe('valkey-9.1');
   expect(readSettings(BASE, 'server valkey-9.1', 'server redis-7.0').setup).toEqual(BASE);
   expect(() => readSettings(BASE, 'server keydb')).toThrow(
-    "server must be one of redis-7.0, redis-8.8, valkey-9.1, not 'keydb'.",
+    "server must be one of redis-7.0, redis-7.2, redis-7.4, redis-8.8, valkey-8.1, valkey-9.1, not 'keydb'.",
   );
 });
 
@@ -60,6 +63,6 @@ test('a lesson file names its server', () => {
     );
   const lesson = lessonOn('Valkey 8.1');
 
-  expect(typeof lesson === 'string' ? lesson : setupOf(lesson).server).toBe('valkey-9.1');
+  expect(typeof lesson === 'string' ? lesson : setupOf(lesson).server).toBe('valkey-8.1');
   expect(lessonOn('keydb')).toMatch(/^world: .*keydb.*valkey-9\.1/);
 });

@@ -15,14 +15,22 @@ const recordings: Record<string, RecordedUpgrade> = JSON.parse(
 );
 
 test.for(UPGRADE_CASES)('the runbook for $name is the one that worked on real servers', (one) => {
-  const { name, mode, timeoutMs, directives, to } = one;
+  const { name, mode, timeoutMs, directives, server, to } = one;
   const timeout = mode === 'cluster' ? 'cluster-node-timeout' : 'down-after-milliseconds';
-  const settings = [`mode ${mode}`, `${timeout} ${timeoutMs}`, ...directives].join('; ');
+  const settings = [
+    `server ${server}`,
+    `mode ${mode}`,
+    `${timeout} ${timeoutMs}`,
+    ...directives,
+  ].join('; ');
 
-  const { steps, lost, outageUs } = rehearsed(settings, to).runbook!;
+  const { method, steps, lost, outageUs } = rehearsed(settings, to).runbook!;
 
   const actions = steps.flatMap((step) => step.actions.map(actionText));
   const predicted = { actions, lostWrites: lost, outageS: outageUs / 1e6 };
   expect(upgradeDifferences(recordings[name]!, predicted)).toEqual([]);
-  expect(steps.map(({ canRollBack }) => canRollBack).slice(0, 3)).toEqual([true, true, false]);
+  expect(method).toBe(one.method);
+  // Valkey 9.1 sends RDB version 11 to older replicas, which only Redis 7.0 cannot load.
+  const rollbacks = [true, true, server !== 'redis-7.0'];
+  expect(steps.map(({ canRollBack }) => canRollBack).slice(0, 3)).toEqual(rollbacks);
 });

@@ -67,7 +67,7 @@ describe('the version of a chart', () => {
     const { problems, setup } = await read(release(version));
 
     expect(problems).toMatchObject([{ code: 'unknownChartVersion', params: { version }, line: 5 }]);
-    expect(setup?.processes[0]?.guessed).toEqual(['startRole']);
+    expect(setup?.processes[0]?.guessed).toContain('startRole');
   });
 
   test.each(['', '*', '23.x', '>=17'])('"%s" is assumed to be a described one', async (version) => {
@@ -130,7 +130,7 @@ describe('the option that names a chart', () => {
   test('leaves the other YAML files of a folder alone', async () => {
     const files = { 'a/values.yaml': 'replicas: 3', 'a/mkdocs.yml': 'site_name: a' };
 
-    expect(await read(files, 'redis-ha')).toMatchObject({ codes: [], images: ['redis:latest'] });
+    expect(await read(files, 'redis-ha')).toMatchObject({ codes: [], images: ['redis:unknown'] });
   });
 
   test.each(['redis', 'bitnami/mysql'])('is refused for %s', async (name) => {

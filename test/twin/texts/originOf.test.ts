@@ -15,16 +15,16 @@ async function gathered(...texts: readonly string[]) {
 }
 
 const VALKEY_INFO =
-  'redis_version:7.2.4\nvalkey_version:8.1.1\nserver_mode:cluster\nrepl_backlog_size:1048576';
+  'redis_version:7.2.4\nvalkey_version:9.0.3\nserver_mode:cluster\nrepl_backlog_size:1048576';
 
 test.each([
-  [VALKEY_INFO, ['valkey-9.1'], 'Valkey 8.1.1'],
+  [VALKEY_INFO, ['valkey-9.1'], 'Valkey 9.0.3'],
   ['redis_version:8.8.0\nrole:master', ['redis-8.8'], null],
-  ['1:C 14 Mar 2024 09:12:44.089 * Redis version=7.2.4, bits=64', ['redis-7.0'], 'Redis 7.2.4'],
+  ['1:C 14 Mar 2024 09:12:44.089 * Redis version=7.2.4, bits=64', ['redis-7.2'], null],
   ['services:\n  cache:\n    image: redis:8.2-alpine', ['redis-8.8'], 'Redis 8.2'],
   ['valkey-server --appendonly yes', ['valkey-9.1'], null],
-  ['primaryauth secret\nappendonly yes', ['valkey-9.1'], null],
-  ['set-max-listpack-entries 64', ['redis-8.8', 'valkey-9.1'], null],
+  ['primaryauth secret\nappendonly yes', ['valkey-8.1', 'valkey-9.1'], null],
+  ['repl-rdb-channel no', ['redis-8.8'], null],
 ])('%j proposes its server', async (text, servers, insteadOf) => {
   expect((await gathered(text)).origin).toMatchObject({ servers, insteadOf });
 });

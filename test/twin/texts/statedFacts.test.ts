@@ -29,9 +29,9 @@ const sentinelConf = (host: number, id: string): string =>
   `bind 10.0.0.${host}\nsentinel myid ${id.repeat(40)}\nsentinel monitor m 10.0.0.1 6379 2\n`;
 
 test.each([
-  ['valkey/valkey:8.1', 'redis:7.2', ['valkey-9.1']],
-  ['redis:7.2', 'valkey/valkey:9.1', ['valkey-9.1']],
-  ['redis:7.0', 'valkey/valkey:8.1', ['redis-7.0', 'valkey-9.1']],
+  ['valkey/valkey:8.1', 'redis:7.2', ['valkey-8.1', 'redis-7.2']],
+  ['redis:8.2', 'redis:7.4', ['redis-7.4']],
+  ['redis:7.0', 'valkey/valkey:8.1', ['redis-7.0', 'valkey-8.1']],
 ])('%s and %s run on %j, so that they sync as the real ones do', async (a, b, expected) => {
   const { servers, codes } = await read(pairOf(a, b));
 
@@ -41,7 +41,9 @@ test.each([
 
 test.each([
   ['redis:7.2.4', ['Redis 7.2']],
-  ['redis', []],
+  ['redis', ['Redis 8.8']],
+  ['redis@sha256:0a1b', []],
+  ['example/redis-server:stable', []],
 ])('the stated versions of %s are %j', async (image, expected) => {
   expect((await read(pairOf(image, image))).versions).toEqual(expected);
 });

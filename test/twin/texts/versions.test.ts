@@ -4,8 +4,6 @@ import { gather, NOTHING, type Gathered } from '../../../src/twin/texts/gather.t
 import { problemsOf } from '../../../src/twin/texts/problemsOf.ts';
 import { readTexts } from '../../../src/twin/texts/readTexts.ts';
 import { twinOf } from '../../../src/twin/plan/twinOf.ts';
-import { fullSyncBetween } from '../../../src/twin/texts/versions/fullSyncBetween.ts';
-import { releaseOfImage } from '../../../src/twin/texts/versions/NodeRelease.ts';
 import { clusterNodesText } from '../../support/clusterNodesText.ts';
 import { masterInfo, replicaInfo } from '../../support/infoTexts.ts';
 
@@ -21,29 +19,6 @@ const problems = async (...texts: readonly string[]): Promise<readonly string[]>
   problemsOf(await gathered(...texts)).map(({ severity, code }) => `${severity} ${code}`);
 
 test.for([
-  ['redis:7.0.15', 'redis:8.8', 'works'],
-  ['redis:7.0.15', 'redis:7.0.2', 'works'],
-  ['redis:7.2', 'valkey:9.1', 'works'],
-  ['valkey:8.1', 'redis:7.2', 'works'],
-  ['redis:7.0', 'redis:7', 'works'],
-  ['redis:7.0', 'redis', 'works'],
-  ['redis:7.0', 'redis:6.2', 'fails'],
-  ['redis:7.2', 'redis:7.0', 'fails'],
-  ['redis:7.4', 'redis:7.2', 'fails'],
-  ['redis:8.8', 'redis:8.2', 'fails'],
-  ['redis:7.4', 'valkey:9.1', 'fails'],
-  ['valkey:9.1', 'redis:7.0', 'fails'],
-  ['redis:latest', 'redis:7', 'fails'],
-  ['redis:7', 'redis:7.0', 'unknown'],
-  ['redis:8.6', 'redis:8.0', 'unknown'],
-  ['redis:latest', 'redis:8.8', 'unknown'],
-  ['valkey:9.1', 'redis:8.8', 'unknown'],
-  ['valkey:9.1', 'valkey:8.1', 'unknown'],
-] as const)('a full sync from %s to %s: %s', ([master, replica, result]) => {
-  expect(fullSyncBetween(releaseOfImage(master), releaseOfImage(replica))).toBe(result);
-});
-
-test.for([
   ['redis:7.0.15', 'redis:7.0.11', 'up', []],
   ['redis:8.8.0', 'redis:7.0.15', 'up', ['warning versionNextSync']],
   ['redis:7.2.4', 'redis:7.0.15', 'up', ['warning versionNextSync']],
@@ -51,6 +26,9 @@ test.for([
   ['redis:7.0.15', 'redis:8.8.0', 'up', ['warning versionAfterFailover']],
   ['redis:7.0.15', 'redis:8.8.0', 'down', ['error infoLinkNever', 'warning versionAfterFailover']],
   ['valkey:9.1.0', 'redis:8.8.0', 'up', ['warning unknownVersionSync']],
+  ['redis:8.2.1', 'redis:7.4.7', 'up', []],
+  ['redis:8.6.2', 'redis:7.4.7', 'up', ['warning versionNextSync']],
+  ['redis:6.0.16', 'redis:6.0.9', 'up', ['warning unknownVersionSeries']],
 ] as const)(
   'INFO of %s and of a replica on %s whose link is %s',
   async ([from, to, link, found]) => {
@@ -80,4 +58,50 @@ test('INFO replies give the nodes of a cluster their servers, and the others are
     'warning versionNextSync',
     'warning unknownVersion',
   ]);
+});
+
+test.for([
+  ['redis:6.2.6', 'appenddirname aof', ['error confNotInVersion']],
+  ['redis:6.2.6', 'hash-max-ziplist-entries 64\ngopher-enabled no', []],
+  ['redis:6.2.6', 'hash-max-listpack-entries 64', ['error confNotInVersion']],
+  ['redis:7.0.15', 'gopher-enabled no', ['error confNotInVersion']],
+  ['redis:7.4.7', 'repl-rdb-channel yes', ['error confNotInVersion']],
+  ['redis:8.2.1', 'repl-rdb-channel yes', []],
+  ['redis:8.2.1', 'lookahead 8', ['warning unknownVersionDirective']],
+  ['valkey:8.1.3', 'shutdown-on-sigterm failover', ['error confNotInVersion']],
+  ['valkey:9.0.3', 'shutdown-on-sigterm failover', []],
+] as const)('INFO of %s beside a redis.conf with %j', async ([image, lines, found]) => {
+  expect(await problems(masterInfo(image), `appendonly yes\n${lines}`)).toEqual(found);
+});
+
+test('a Sentinel of Redis 6.2 does not start with an option of 7.0', async () => {
+  const conf = 'sentinel monitor m 10.0.0.1 7000 2\nSENTINEL master-reboot-down-after-period m 0';
+
+  expect(await problems(masterInfo('redis:6.2.6'), conf)).toEqual(['error confNotInVersion']);
+  expect(await problems(masterInfo('redis:7.0.15'), conf)).toEqual([]);
+});
+
+test('the twin of Redis 6.2 syncs through the disk, unless its settings say otherwise', async () => {
+  const syncOf = async (...texts: readonly string[]): Promise<string | undefined> =>
+    twinOf(await gathered(...texts))?.setup.config['repl-diskless-sync'];
+  const info = masterInfo('redis:6.2.6');
+
+  expect(await syncOf(info)).toBe('no');
+  expect(await syncOf(info, 'appendonly yes\nrepl-diskless-sync yes')).toBe('yes');
+  expect(await syncOf(masterInfo('redis:7.0.15'))).toBeUndefined();
+});
+
+test.for([
+  ['redis:8.2.1', 'redis:7.4.7', 'redis-7.4,redis-7.4', ''],
+  ['redis:8.2.1', 'redis:8.8.0', 'redis-8.8,redis-8.8', 'fullSync'],
+  ['redis:8.2.1', 'redis:8.4.0', 'redis-8.8,redis-8.8', ''],
+  ['redis:6.2.6', 'redis:6.2.6', 'redis-7.0,redis-7.0', 'shutdown'],
+  ['redis:5.0.14', 'redis:5.0.14', 'redis-7.0,redis-7.0', 'release'],
+] as const)('the twin of %s with a replica on %s runs %s', async ([from, to, servers, gaps]) => {
+  const { setup } = twinOf(await gathered(masterInfo(from), replicaInfo(to, 'up')))!;
+
+  expect(setup.processes.map(({ server }) => server ?? setup.server ?? 'redis-7.0').join()).toBe(
+    servers,
+  );
+  expect(setup.processes[0]?.guessed?.join() ?? '').toBe(gaps);
 });

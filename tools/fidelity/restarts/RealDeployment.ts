@@ -1,5 +1,5 @@
 /** The engine's default deployment of a mode, made of real servers on loopback. */
-import { mkdtempSync, rmSync } from 'node:fs';
+import { appendFileSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -69,6 +69,11 @@ export class RealDeployment {
     for (const { client } of this.nodes) client.close();
     await Promise.all(this.nodes.map(({ process }) => process.kill()));
     rmSync(this.#folder, { recursive: true, force: true });
+  }
+
+  /** Adds a line to a node's configuration file, which the node reads at its next start. */
+  addDirective(node: RealNode, line: string): void {
+    appendFileSync(join(this.#folder, `${this.nodes.indexOf(node)}`, 'redis.conf'), `\n${line}\n`);
   }
 
   /** The role of each server, as `RestartResult.roles` lists it. */

@@ -50,13 +50,17 @@ export async function followRunbook(one: UpgradeCase): Promise<RecordedUpgrade> 
 }
 
 /** All nodes share one machine, which is a finding that does not matter here. */
-async function runbookOf(real: RealDeployment, { to }: UpgradeCase): Promise<CheckedUpgrade> {
+async function runbookOf(
+  real: RealDeployment,
+  { to, method }: UpgradeCase,
+): Promise<CheckedUpgrade> {
   const address = `redis://127.0.0.1:${(real.sentinels[0] ?? real.nodes[0])?.client.port}`;
   const flags = ['--discover', '--upgrade-to', to, '--json', '--fail-on', 'never'];
   const args = ['scripts/slotscope.mjs', 'check', address, ...flags];
   const { stdout } = await promisify(execFile)(process.execPath, args);
   const [upgrade] = (JSON.parse(stdout) as CheckReport).upgrades;
-  if (upgrade?.method !== 'keepFiles') throw new Error(`there is no runbook: ${upgrade?.summary}`);
+  if (upgrade?.method !== method)
+    throw new Error(`there is no runbook with the method ${method}: ${upgrade?.summary}`);
   return upgrade;
 }
 
@@ -92,6 +96,8 @@ class Operator {
   async #restart(node: RealNode): Promise<void> {
     await node.process.kill('SIGTERM');
     await sleep(this.#case.downMs);
+    if (this.#case.method === 'relaxed' && !node.isSentinel)
+      this.#real.addDirective(node, 'rdb-version-check relaxed');
     await node.process.start(this.#case.to);
     this.#upgraded.add(node);
   }

@@ -5,15 +5,25 @@ import type { RestartCase } from './cases.ts';
 
 export interface UpgradeCase extends Omit<RestartCase, 'fault'> {
   readonly to: ServerName;
+  /** The method that the runbook must choose. */
+  readonly method: 'keepFiles' | 'relaxed';
 }
+
+const PATHS = [
+  ['redis-7.0', 'redis-8.8', 'keepFiles'],
+  ['redis-7.0', 'valkey-9.1', 'keepFiles'],
+  ['redis-7.2', 'valkey-9.1', 'keepFiles'],
+  ['redis-7.4', 'valkey-9.1', 'relaxed'],
+] as const;
 
 export const UPGRADE_CASES: readonly UpgradeCase[] = (['cluster', 'sentinel'] as const).flatMap(
   (mode) =>
-    (['redis-8.8', 'valkey-9.1'] as const).map((to) => ({
-      name: `${mode}, redis-7.0 to ${to}`,
+    PATHS.map(([server, to, method]) => ({
+      name: `${mode}, ${server} to ${to}`,
       mode,
-      server: 'redis-7.0',
+      server,
       to,
+      method,
       directives: ['save 3600 1'],
       timeoutMs: 5_000,
       downMs: 1_000,

@@ -2,7 +2,11 @@
 import { SECOND_US } from '../../../base/timeUnits.ts';
 import type { Harm, Restart, RestartResult } from '../../../protocol/RestartReport.ts';
 import type { RunSetup } from '../../../protocol/RunSetup.ts';
-import { PROBE_KINDS, type GuessedPart } from '../../../protocol/supervisor/Supervision.ts';
+import {
+  isVersionGap,
+  PROBE_KINDS,
+  type GuessedPart,
+} from '../../../protocol/supervisor/Supervision.ts';
 import { hasLightWorkload } from '../../IdleSkipper.ts';
 import { finalWorkload, type Snapshot, type WhatIfRun } from '../../WhatIfRun.ts';
 import { lengthUs, longestOutage } from '../../outcome.ts';
@@ -19,10 +23,10 @@ const OBSERVATION_US_MAX = 1_800 * SECOND_US;
 
 /** The parts of a pod that each kind of restart does not use. */
 const UNUSED: Readonly<Record<Restart['kind'], readonly GuessedPart[]>> = {
-  crash: ['readiness', 'preStop'],
-  forceDelete: ['readiness', 'preStop'],
+  crash: ['readiness', 'preStop', 'shutdown'],
+  forceDelete: ['readiness', 'preStop', 'shutdown'],
   deleteMaster: ['readiness'],
-  deleteReplica: ['readiness'],
+  deleteReplica: ['readiness', 'shutdown'],
   rollout: [],
 };
 
@@ -88,7 +92,8 @@ export function* simulateRestart(
   const files = missingFiles(setup, before, restart);
   const found = causeOf(evidence, files);
   // A script that was not understood may prevent the harm, but it cannot bring back missing files.
-  const isCertain = guessed.length === 0 || (found === files && !guessed.includes('files'));
+  // A difference between versions rules out a pass, but does not excuse a failure.
+  const isCertain = guessed.every(isVersionGap) || (found === files && !guessed.includes('files'));
   const cause = isCertain ? found : null;
   const isKnown = isApplied && isFinished && guessed.length === 0;
   return {

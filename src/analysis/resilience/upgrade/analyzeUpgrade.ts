@@ -1,6 +1,7 @@
 /** Rehearses an upgrade: it finds a method that works, and tests crashes and a rollback at each step. */
 import { isSentinel } from '../../../protocol/deployment.ts';
 import type { RunSetup } from '../../../protocol/RunSetup.ts';
+import { profileNamed } from '../../../protocol/servers/profiles.ts';
 import { DEFAULT_SERVER, type ServerName } from '../../../protocol/servers/serverNames.ts';
 import type {
   PlannedStep,
@@ -83,7 +84,8 @@ export function* analyzeUpgrade(
 const UNTESTED = { outageUs: 0, lost: 0, atRisk: 0, crashes: [], canRollBack: null } as const;
 
 function methodsFor(to: ServerName): readonly UpgradeMethod[] {
-  return ['keepFiles', ...(to.startsWith('valkey') ? (['relaxed'] as const) : []), 'withoutData'];
+  const canRelax = profileNamed(to).rules.rdb.relaxed !== 'none';
+  return ['keepFiles', ...(canRelax ? (['relaxed'] as const) : []), 'withoutData'];
 }
 
 /** Shards with the same number of nodes go through the same steps, so one of each size is simulated. */

@@ -1,7 +1,6 @@
 /** Plans the twin of a deployment, and reports the problems that its files have. */
 import type { DeploymentPlan } from '../../plan/DeploymentPlan.ts';
 import { confProblems } from '../../texts/confProblems.ts';
-import { originOfImage } from '../../texts/originOf.ts';
 import { readConfLines } from '../../texts/readConf.ts';
 import type { ConfFile } from '../../texts/readRedisConf.ts';
 import type { ServerKnowledge } from '../../texts/ServerKnowledge.ts';
@@ -12,7 +11,6 @@ import type {
   KnownServer,
   ServerGroup,
 } from '../../texts/topology/ServerGroup.ts';
-import { releaseOfImage } from '../../texts/versions/NodeRelease.ts';
 import { toBytes } from '../../../formats/toBytes.ts';
 import type { Line } from '../Workload.ts';
 import { announcedAddresses } from './announcedAddresses.ts';
@@ -20,13 +18,13 @@ import { membersIn, serversIn, workloadsIn, type Deployment } from './Deployment
 import { linkProblems } from './linkProblems.ts';
 import { machineOf } from './machines.ts';
 import { isSentinelId, valueOf, type Chosen, type Member } from './Member.ts';
+import { floatingTags, originOfServers, readingRelease, statedRelease } from './memberReleases.ts';
 import type { Settings } from './Settings.ts';
 import { sharedFiles } from './sharedFiles.ts';
 import { startupProblems } from './startupProblems.ts';
 import { lifecycleFacts, supervisedMembers } from './supervisedMembers.ts';
 
 const NAMES_MAX = 3;
-const IMAGE = /redis|valkey/;
 
 type Confs = ReadonlyMap<Member, ConfFile>;
 type KnownOf = (member: Member) => KnownServer & Required<DeployedNode> & Pick<ConfFile, 'config'>;
@@ -46,7 +44,8 @@ export async function planDeployment(
     const own = Object.entries(confs.get(member)?.config ?? {}).filter(
       ([name]) => !(name in shared.config),
     );
-    const { label, port, pod, process } = member;
+    const { label, port, pod } = member;
+    const release = statedRelease(member);
     return {
       host: pod.name.replace(/:\d+$/, ''),
       port,
@@ -56,11 +55,11 @@ export async function planDeployment(
       config: Object.fromEntries(own),
       confSource: label,
       supervised: supervised.get(member) ?? {},
-      ...(IMAGE.test(process.image) && { release: releaseOfImage(process.image) }),
+      ...(release && { release }),
     };
   };
   const watching = sentinelConf(sentinels.flatMap(({ member }) => confs.get(member) ?? []));
-  const image = servers.map(({ process }) => process.image).find((one) => IMAGE.test(one));
+  const origin = originOfServers(servers);
   const facts = distinct([
     ...workloadsIn(deployment).flatMap((workload) => workload.facts),
     ...deployment.facts,
@@ -72,6 +71,7 @@ export async function planDeployment(
     ...sharedFiles(deployment, settings.chosen),
     ...lifecycleFacts(deployment, settings.chosen),
     ...placementFacts(deployment),
+    ...floatingTags(membersIn(deployment)),
   ]);
   return {
     source: deployment.at.file,
@@ -79,7 +79,7 @@ export async function planDeployment(
     confs: [shared, ...watching],
     groups: groupsOf(deployment, knownOf),
     sentinels: sentinelsOf(deployment, confs, settings.chosen, knownOf),
-    ...(image !== undefined && { origin: originOfImage(image) }),
+    ...(origin && { origin }),
     problems: facts.filter(({ severity }) => severity !== undefined),
     assumptions: facts.filter(({ severity }) => severity === undefined),
   };
@@ -102,7 +102,7 @@ function distinct(facts: readonly Fact[]): readonly Fact[] {
   });
 }
 
-/** Members with the same lines are read once. Each line is numbered by its position, which leads back to its place. */
+/** Members with the same release and lines are read once. Each line is numbered by its position, which leads back to its place. */
 async function readConfs(
   deployment: Deployment,
   settings: Settings,
@@ -113,13 +113,14 @@ async function readConfs(
   const rejected: Fact[] = [];
   for (const member of membersIn(deployment)) {
     const lines = settings.known(member);
-    const key = lines.map(({ text }) => text).join('\n');
+    const release = readingRelease(member);
+    const key = JSON.stringify([release, lines.map(({ text }) => text)]);
     if (!byText.has(key)) {
       const conf = await readConfLines(
         lines.map(({ text }, at) => ({ text, line: at + 1 })),
         knowledge,
       );
-      rejected.push(...confProblems(conf).map((problem) => placed(problem, lines)));
+      rejected.push(...confProblems(conf, release).map((problem) => placed(problem, lines)));
       byText.set(key, {
         ...conf,
         directives: conf.directives.filter(({ kind }) => kind !== 'wrong' && kind !== 'unknown'),

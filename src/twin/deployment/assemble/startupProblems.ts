@@ -4,7 +4,7 @@ import { hostOfIp } from '../../shell/programs.ts';
 import { hasUnknown } from '../../shell/Unknowns.ts';
 import { fact, type Fact } from '../../texts/TextReading.ts';
 import { isIp, isLoopback } from '../../texts/topology/Address.ts';
-import { versionOf } from '../container/images.ts';
+import { isOlderThan } from '../container/images.ts';
 import { problemAt } from '../Refusal.ts';
 import type { Line } from '../Workload.ts';
 import { membersIn, type Deployment } from './Deployment.ts';
@@ -21,7 +21,7 @@ import {
 } from './Member.ts';
 
 /** Sentinel has rejected hostnames without `resolve-hostnames` since this version. */
-const RESOLVING_FROM = 6.2;
+const RESOLVING_FROM = '6.2';
 
 export function startupProblems(deployment: Deployment, chosen: Chosen): readonly Fact[] {
   const members = membersIn(deployment);
@@ -45,7 +45,7 @@ function hostnameProblems(
   lines: readonly Line[],
 ): readonly Fact[] {
   const isAllowed = valueOf(lines, 'sentinel resolve-hostnames')?.toLowerCase() ?? 'no';
-  if (isAllowed !== 'no' || versionOf(process.image) < RESOLVING_FROM || lines.some(isGap))
+  if (isAllowed !== 'no' || isOlderThan(process.image, RESOLVING_FROM) || lines.some(isGap))
     return [];
   return monitorsIn(lines).flatMap((line) => {
     const host = wordsOf(line)[3] ?? '';
@@ -73,7 +73,7 @@ function listenerProblems(
   const isProtected =
     /yes/i.test(mode?.text ?? '') &&
     !hasLogin &&
-    (bind === undefined || versionOf(process.image) >= 7);
+    (bind === undefined || !isOlderThan(process.image, '7.0'));
   return mode && isProtected ? [problemAt('error', 'protectedMode', name, mode.at, { name })] : [];
 }
 

@@ -1,6 +1,6 @@
 /** Completes the supervision of each member of a deployment, and gives each pod its place in a rollout. */
 import { holdsData } from '../../../protocol/deployment.ts';
-import type { GuessedPart, Supervision } from '../../../protocol/supervisor/Supervision.ts';
+import type { FilePart, Supervision } from '../../../protocol/supervisor/Supervision.ts';
 import { hostOfIp } from '../../shell/programs.ts';
 import { hasUnknown } from '../../shell/Unknowns.ts';
 import { fact, type Fact } from '../../texts/TextReading.ts';
@@ -11,7 +11,7 @@ import type { Guess, Pod, Workload } from '../Workload.ts';
 import { membersIn, workloadsIn, type Deployment } from './Deployment.ts';
 import { hasAof, isGap, isServer, valueOf, type Chosen, type Member } from './Member.ts';
 
-const CODES: Readonly<Record<GuessedPart, string>> = {
+const CODES: Readonly<Record<FilePart, string>> = {
   startup: 'unknownProbe',
   liveness: 'unknownProbe',
   readiness: 'unknownProbe',

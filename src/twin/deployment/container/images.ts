@@ -1,4 +1,6 @@
 /** Recognizes the images that start a server by themselves. */
+import { versionNumber } from '../../../protocol/servers/releases.ts';
+import { releaseOfImage, versionInTag } from '../../texts/versions/NodeRelease.ts';
 
 export interface Image {
   /** `custom` is an image with a server's name, whose start-up script is not known. */
@@ -50,9 +52,24 @@ export function commandOfImage({
   return [[`${folder}/entrypoint.sh`], [`${folder}/run.sh`]];
 }
 
-/** Returns the version in an image's tag as a number such as 6.2, or Infinity if the tag has none. */
-export function versionOf(reference: string): number {
-  const [, major, minor = '9'] =
-    /:v?(\d+)(?!\d)(?:\.(\d))?[^:/]*$/.exec(reference.replace(/@.*/, '')) ?? [];
-  return major === undefined ? Infinity : Number(`${major}.${minor}`);
+/** The tag of an image that a chart or an operator chooses, if its choice is not known. */
+export const UNKNOWN_TAG = 'unknown';
+
+/** The tags of the published images that follow the latest release. */
+const FOLLOWS_LATEST = /^(?::(?:latest|alpine[\d.]*|buster|bullseye|bookworm|trixie))?$/;
+
+/** Whether the image comes from the makers of the server or from Bitnami, so that its name states the product. */
+export function isPublished(reference: string): boolean {
+  return ['official', 'bitnami'].includes(imageOf(reference).family);
+}
+
+/** A digest, a variable, or a custom image's tag without a number can stand for any release. */
+export function statesRelease(reference: string): boolean {
+  if (versionInTag(reference) !== '') return true;
+  const tag = reference.slice(withoutTag(reference).length);
+  return isPublished(reference) && FOLLOWS_LATEST.test(tag);
+}
+
+export function isOlderThan(reference: string, version: string): boolean {
+  return versionNumber(releaseOfImage(reference).version) < versionNumber(version);
 }

@@ -2,6 +2,7 @@
 import { quoteArgument } from '../../../base/splitWords.ts';
 import type { Place, PlacedText } from '../../shell/Origins.ts';
 import { fact, type Fact } from '../../texts/TextReading.ts';
+import { UNKNOWN_TAG } from '../container/images.ts';
 import { linesIn, optionLines } from '../container/serverLines.ts';
 import type { Resources } from '../kubernetes/Resources.ts';
 import { checkedCount, unknownKeys, type Project } from '../Project.ts';
@@ -205,7 +206,10 @@ export class Product {
     const { version } = this.release;
     const tags = name === fallback ? Object.entries(this.#chart?.row.tags ?? {}) : [];
     const own = tags.findLast(([first]) => version?.allowed && !isBefore(version, first))?.[1];
-    return `${name}:${key.get('tag').peek || (own ?? 'latest')}`;
+    const fromChart = key.get('digest').peek === '' ? own : undefined;
+    const tag = key.get('tag').peek || (fromChart ?? UNKNOWN_TAG);
+    if (tag === UNKNOWN_TAG) this.facts.push(fact('assumeChartImage', { product: this.label }));
+    return `${name}:${tag}`;
   }
 
   process(

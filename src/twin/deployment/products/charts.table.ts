@@ -2,6 +2,7 @@
  * The versions of each supported chart that were examined, the server that each version installs,
  * and the keys that the chart reads. All three come from the chart's Git history.
  */
+import { UNKNOWN_TAG } from '../container/images.ts';
 import type { VersionRanges } from './chartVersion.ts';
 
 export interface ChartRow {
@@ -78,7 +79,7 @@ export const CHARTS = {
       '20.0.0': '7.4',
       '21.0.0': '8.0',
       '22.0.0': '8.2',
-      '23.1.2': 'latest',
+      '23.1.2': UNKNOWN_TAG,
     },
     keys: {
       '': `${BITNAMI_TOP} configmapChecksumAnnotations master secretChecksumAnnotations sysctl`,
@@ -88,7 +89,7 @@ export const CHARTS = {
   },
   valkey: {
     versions: [['2.0.0', '4.0.2']],
-    tags: { ...VALKEY_TAGS, '4.0.3': 'latest' },
+    tags: { ...VALKEY_TAGS, '4.0.3': UNKNOWN_TAG },
     keys: { '': `${BITNAMI_TOP} apiVersions primary`, primary: BITNAMI_MASTER, ...BITNAMI_BLOCKS },
   },
   'redis-cluster': {
@@ -101,7 +102,7 @@ export const CHARTS = {
       '11.0.0': '7.4',
       '12.0.0': '8.0',
       '13.0.0': '8.2',
-      '13.0.6': 'latest',
+      '13.0.6': UNKNOWN_TAG,
     },
     keys: {
       '': `${CLUSTER_TOP} maxUnavailable minAvailable namespaceOverride podSecurityPolicy redis serviceBindings`,
@@ -111,7 +112,7 @@ export const CHARTS = {
   },
   'valkey-cluster': {
     versions: [['0.1.0', '3.0.25']],
-    tags: { ...VALKEY_TAGS, '3.0.26': 'latest' },
+    tags: { ...VALKEY_TAGS, '3.0.26': UNKNOWN_TAG },
     keys: {
       '': `${CLUSTER_TOP} notEmptyString valkey`,
       valkey: CLUSTER_POD,
@@ -129,7 +130,7 @@ export const CHARTS = {
       '4.26.0': '7.2',
       '4.34.2': '8.2',
       '4.38.0': '8.8',
-      '4.39.1': 'latest',
+      '4.39.1': UNKNOWN_TAG,
     },
     keys: {
       '': `additionalAffinities affinity auth authKey authSecretAnnotations configmap
@@ -154,7 +155,7 @@ export const CHARTS = {
   },
   'valkey-helm': {
     versions: [['0.10.0', '0.11.0']],
-    tags: { '0.1.0': '8.1', '0.9.0': '9.0', '0.10.0': '9.1', '0.11.1': 'latest' },
+    tags: { '0.1.0': '8.1', '0.9.0': '9.0', '0.10.0': '9.1', '0.11.1': UNKNOWN_TAG },
   },
 } as const satisfies Readonly<Record<string, ChartRow>>;
 

@@ -1,5 +1,6 @@
 /** KubeBlocks' Cluster resource with the Redis or Valkey add-on. */
 import { ipOfHost } from '../../shell/programs.ts';
+import { UNKNOWN_TAG } from '../container/images.ts';
 import { podPlacement, skewRule, topologyAt } from '../kubernetes/podPlacement.ts';
 import type { Placement, Resolved } from '../Workload.ts';
 import { setKeys } from '../yaml/setKeys.ts';
@@ -49,7 +50,7 @@ export function kubeBlocks(release: Release): Resolved | null {
   if (name === undefined || block === undefined) return null;
   for (const proxy of components.filter((one) => /proxy/.test(namesOf(one)))) proxy.ignore();
   const product = operatorProduct('KubeBlocks', release);
-  const image = `${name}:${block.ignore(IRRELEVANT).get('serviceVersion').text() ?? 'latest'}`;
+  const image = `${name}:${block.ignore(IRRELEVANT).get('serviceVersion').text() ?? UNKNOWN_TAG}`;
   if (sharding !== undefined) {
     const keys = {
       shards: sharding.get('shards'),

@@ -2,6 +2,7 @@
 import { ipOfHost } from '../../shell/programs.ts';
 import { fact } from '../../texts/TextReading.ts';
 import { memoryLimitOf } from '../container/Container.ts';
+import { UNKNOWN_TAG } from '../container/images.ts';
 import { podPlacement, SHARD_APART, skewRule } from '../kubernetes/podPlacement.ts';
 import type { Line, MemoryLimit, Placement, Resolved, Size, Storage } from '../Workload.ts';
 import { setKeys } from '../yaml/setKeys.ts';
@@ -179,7 +180,7 @@ export function shardedCluster(
 }
 
 function valkeyImage(values: Tree): string {
-  return `valkey:${/:([^:/]+)$/.exec(values.get('image').text() ?? '')?.[1] ?? 'latest'}`;
+  return `valkey:${/:([^:/]+)$/.exec(values.get('image').text() ?? '')?.[1] ?? UNKNOWN_TAG}`;
 }
 
 /** Earlier versions have the keys of `scheduling` directly in the spec. */

@@ -10,6 +10,7 @@ import { listeningAddress } from '../topology/listeningAddress.ts';
 import { splitFile, type FileLine } from './fileLines.ts';
 import type { FileMaster, SentinelFile } from './SentinelFile.ts';
 import type { ServerKnowledge } from '../ServerKnowledge.ts';
+import { datedParts } from '../versions/datedParts.ts';
 
 /**
  * Options that set a Sentinel's announced address. The simulation assigns each Sentinel's address
@@ -36,7 +37,9 @@ export async function readSentinelConf(
   const seen = new Set<string>();
   const checked = lines.flatMap((line, at): CheckedLine[] => {
     const verdict = verdicts[at];
-    return verdict === undefined ? [] : [{ line, verdict: classify(line, verdict, seen) }];
+    if (verdict === undefined) return [];
+    const dated = datedParts('sentinel', line.words?.[0] ?? '');
+    return [{ line, verdict: { ...classify(line, verdict, seen), ...(dated[0] && { dated }) } }];
   });
   const taken = checked.filter(({ verdict: { kind } }) => kind === 'taken' || kind === 'idle');
   const directives = [...server.directives, ...checked.map(({ verdict }) => verdict)];

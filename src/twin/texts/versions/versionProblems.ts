@@ -1,4 +1,7 @@
-/** Reports the risks of a deployment whose nodes run different releases. */
+/** Reports the risks of a deployment whose nodes run different releases, or a release that is not in the table. */
+import { RULES } from '../../../protocol/servers/profiles.ts';
+import { isInRelease } from '../../../protocol/servers/releases.ts';
+import { SERVER_LABELS } from '../../../protocol/servers/serverNames.ts';
 import { about, fact, type Fact } from '../TextReading.ts';
 import { addressText } from '../topology/Address.ts';
 import type { TopologyPart } from '../topology/TopologyPart.ts';
@@ -6,8 +9,16 @@ import { isDeployed, type TwinLayout } from '../../plan/TwinLayout.ts';
 import { isUnsynced } from '../../plan/linkFaults.ts';
 import { LayoutMembers, type LayoutServer, type LayoutMember } from '../../plan/LayoutMembers.ts';
 import type { PlannedSettings } from '../../plan/planSettings.ts';
-import { fullSyncBetween, type SyncResult } from './fullSyncBetween.ts';
-import { isApproximated, releaseText, seriesOf, type NodeRelease } from './NodeRelease.ts';
+import { fullSync, type Compatibility } from './compatibility.ts';
+import {
+  distinctSeries,
+  isListed,
+  releaseText,
+  seriesOf,
+  simulatedAs,
+  withPatch,
+  type NodeRelease,
+} from './NodeRelease.ts';
 
 export function versionProblems(
   plan: PlannedSettings,
@@ -16,9 +27,12 @@ export function versionProblems(
   const { all } = new LayoutMembers(plan.layout, parts);
   const known = all.flatMap(({ server }) => server.release ?? []);
   const stated = parts.flatMap(({ releases = [] }) => releases);
-  const series = [...new Set([...known, ...stated].map(seriesOf))];
-  if (series.length < 2) return [];
-  const versions = series.join(', ');
+  const series = distinctSeries([...known, ...stated]);
+  const unlisted = distinctSeries([plan.layout.release, ...series])
+    .filter((one) => !isListed(one))
+    .map(unlistedRelease);
+  if (series.length < 2) return unlisted;
+  const versions = series.map(seriesOf).join(', ');
   const isOpen = all.length === 0 || all.some(({ server, isDown }) => !server.release && !isDown);
   const ofLinks = all.flatMap((member) => linkProblem(member, all, plan) ?? []);
   // Each failing sync keeps its own fact, which replaces the other reports of that replica.
@@ -26,9 +40,15 @@ export function versionProblems(
     one.code === 'versionSyncFails' || ofLinks.find(({ code }) => code === one.code) === one;
   return [
     ...ofLinks.filter(isFirst).map((first) => withOthers(first, ofLinks)),
-    ...busProblems(plan.layout, [...known, ...stated]),
+    ...busProblems(plan.layout, series),
+    ...unlisted,
     ...(isOpen ? [fact('unknownVersion', { versions }, 'warning')] : []),
   ];
+}
+
+function unlistedRelease(release: NodeRelease): Fact {
+  const params = { version: seriesOf(release), server: SERVER_LABELS[simulatedAs(release)] };
+  return fact('unknownVersionSeries', params, 'warning');
 }
 
 function linkProblem(
@@ -39,9 +59,9 @@ function linkProblem(
   const master = all.find(({ server }) => server === member.master);
   const [own, masters] = [member.server.release, master?.server.release];
   if (master === undefined || own === undefined || masters === undefined) return null;
-  const syncTo = (server: LayoutServer, from: NodeRelease, to: NodeRelease): SyncResult => {
+  const syncTo = (server: LayoutServer, from: NodeRelease, to: NodeRelease): Compatibility => {
     const config = { ...plan.config, ...server.config };
-    return fullSyncBetween(from, to, config['rdb-version-check'] === 'relaxed');
+    return fullSync(from, to, config['rdb-version-check'] === 'relaxed');
   };
   const replica = nameOf(member);
   const params = { replica, version: releaseText(own), masterVersion: releaseText(masters) };
@@ -49,7 +69,7 @@ function linkProblem(
   if (now === 'fails' && (isUnsynced(member.server) || isDeployed(plan.layout)))
     return about(fact('versionSyncFails', params, 'error'), replica);
   if (now === 'fails') return fact('versionNextSync', params, 'warning');
-  if (now === 'unknown') return fact('unknownVersionSync', params, 'warning');
+  if (now !== 'works') return fact('unknownVersionSync', params, 'warning');
   const afterFailover = syncTo(master.server, own, masters);
   return afterFailover === 'works' ? null : fact('versionAfterFailover', params, 'warning');
 }
@@ -69,15 +89,14 @@ function withOthers(first: Fact, all: readonly Fact[]): Fact {
   return others === '' ? first : { ...first, params: { ...first.params, others } };
 }
 
-/** The invalid addresses were seen between Valkey 9.1 and Redis 8.8. Redis 7 does not cause them. */
+/** A server that reads client addresses from heartbeats takes the secret of Redis 8 for one. */
 function busProblems({ mode }: TwinLayout, releases: readonly NodeRelease[]): readonly Fact[] {
-  const valkey = releases.find(({ product }) => product === 'Valkey');
-  const redis = releases.find(
-    ({ product, version }) => product === 'Redis' && !/^[1-7]\b/.test(version),
+  const [valkey, redis] = [RULES.clientAddressExtension, RULES.busSecret].map((history) =>
+    releases.find((one) => isInRelease(history, withPatch(one))),
   );
   if (mode !== 'cluster' || valkey === undefined || redis === undefined) return [];
   const params = { valkey: releaseText(valkey), redis: releaseText(redis) };
-  return isApproximated(valkey) || isApproximated(redis)
-    ? [fact('unknownVersionAddresses', params, 'warning')]
-    : [fact('versionAddresses', params, 'error')];
+  return isListed(valkey) && isListed(redis)
+    ? [fact('versionAddresses', params, 'error')]
+    : [fact('unknownVersionAddresses', params, 'warning')];
 }

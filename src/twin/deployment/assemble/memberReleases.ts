@@ -1,0 +1,38 @@
+/** Finds out from their images which releases the members of a deployment run. */
+import { originOfProduct, originOfRelease, type TextOrigin } from '../../texts/originOf.ts';
+import { fact, type Fact } from '../../texts/TextReading.ts';
+import {
+  releaseOfImage,
+  releaseText,
+  versionInTag,
+  type NodeRelease,
+} from '../../texts/versions/NodeRelease.ts';
+import { isPublished, statesRelease } from '../container/images.ts';
+import type { Member } from './Member.ts';
+
+const IMAGE = /redis|valkey/;
+
+export function statedRelease({ process: { image } }: Member): NodeRelease | undefined {
+  return IMAGE.test(image) && statesRelease(image) ? releaseOfImage(image) : undefined;
+}
+
+/** The release that reads a member's directives. If only its product is known, that is the newest one. */
+export function readingRelease(member: Member): NodeRelease | undefined {
+  const { image } = member.process;
+  return isPublished(image) ? releaseOfImage(image) : statedRelease(member);
+}
+
+export function originOfServers(servers: readonly Member[]): TextOrigin | undefined {
+  const release = servers.map(statedRelease).find(Boolean);
+  if (release !== undefined) return originOfRelease(release);
+  const image = servers.map(({ process }) => process.image).find((one) => IMAGE.test(one));
+  return image === undefined ? undefined : originOfProduct(releaseOfImage(image).product);
+}
+
+export function floatingTags(members: readonly Member[]): readonly Fact[] {
+  return members.flatMap((member) => {
+    const [release, version] = [statedRelease(member), versionInTag(member.process.image)];
+    if (release === undefined || release.version === version) return [];
+    return [fact('assumeFloatingTag', { tag: version || 'latest', version: releaseText(release) })];
+  });
+}
