@@ -6,11 +6,11 @@ import { join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import type { CheckReport } from '../../src/cli/check/CheckReport.ts';
 import { runCheck } from '../../src/cli/check/runCheck.ts';
-import { SERVER_NAMES, type ServerName } from '../../src/protocol/servers/serverNames.ts';
+import type { ServerName } from '../../src/protocol/servers/serverNames.ts';
 import { freePorts } from './cluster/freePorts.ts';
 import { RealClient } from './RealServer.ts';
 import { RealProcess } from './sentinel/RealProcess.ts';
-import { isServerMissing } from './serverPrograms.ts';
+import { COMPARED_SERVERS, isServerMissing } from './serverPrograms.ts';
 
 const PASSWORD = 'hunter2';
 const LOGIN = [`requirepass ${PASSWORD}`, `masterauth ${PASSWORD}`, 'repl-diskless-sync-delay 0'];
@@ -67,7 +67,7 @@ async function monitor(port: number): Promise<() => Promise<string[]>> {
   };
 }
 
-const INSTALLED = SERVER_NAMES.filter((server) => !isServerMissing(server));
+const INSTALLED = COMPARED_SERVERS.filter((server) => !isServerMissing(server));
 
 describe.for(INSTALLED)('%s', (server) => {
   test('in a cluster, a master with a replica is replaced and one without is not', async () => {

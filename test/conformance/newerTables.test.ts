@@ -1,9 +1,8 @@
 /** Compares the directives and ACL categories of each newer server with those of the real one. */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { SERVER_NAMES } from '../../src/protocol/servers/serverNames.ts';
 import { RealServer, type RealClient } from './RealServer.ts';
 import { plainReply } from './replies.ts';
-import { isServerMissing } from './serverPrograms.ts';
+import { isServerMissing, NEWER_SERVERS } from './serverPrograms.ts';
 import { SimulatedServer } from './SimulatedServer.ts';
 
 /** Directives that the test sets differently on the two servers. */
@@ -11,7 +10,7 @@ const OF_THE_TEST = /^(port|dir|bind|protected-mode)$/;
 /** The commands of Redis's vector set module, which is not simulated. */
 const OF_MODULE = /^v[a-z]+$/i;
 
-for (const server of SERVER_NAMES.slice(1))
+for (const server of NEWER_SERVERS)
   describe.skipIf(isServerMissing(server))(`the tables of ${server}`, () => {
     let real: RealServer;
     let client: RealClient;

@@ -5,27 +5,42 @@
  * `.build/servers/<name>/bin`, which `.ci/install` does with micromamba.
  */
 import { spawnSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { DEFAULT_SERVER, type ServerName } from '../../src/protocol/servers/serverNames.ts';
+import { profileNamed } from '../../src/protocol/servers/profiles.ts';
+import {
+  DEFAULT_SERVER,
+  SERVER_NAMES,
+  type ServerName,
+} from '../../src/protocol/servers/serverNames.ts';
 
-/** The prefix of each server's program names, and the exact version that is simulated. */
-const RELEASES: Readonly<Record<ServerName, readonly [prefix: string, version: string]>> = {
-  'redis-7.0': ['redis', '7.0.15'],
-  'redis-7.2': ['redis', '7.2.11'],
-  'redis-7.4': ['redis', '7.4.7'],
-  'valkey-8.1': ['valkey', '8.1.1'],
-  'redis-8.8': ['redis', '8.8.0'],
-  'valkey-9.1': ['valkey', '9.1.0'],
-};
-
-export { NEWER_SERVERS } from '../support/newerServers.ts';
+/** Neither Debian 12 nor conda-forge has a package of this server. */
+const WITHOUT_PACKAGE: ServerName = 'valkey-8.1';
 
 type Program = 'server' | 'cli' | 'check-rdb' | 'check-aof';
 
+function prefixOf(server: ServerName): string {
+  return profileNamed(server).product.toLowerCase();
+}
+
 /** The command that starts one of a server's programs, such as its `redis-cli` or `valkey-cli`. */
 export function serverProgram(server: ServerName, program: Program = 'server'): string {
-  const name = `${RELEASES[server][0]}-${program}`;
+  const name = `${prefixOf(server)}-${program}`;
   return server === DEFAULT_SERVER ? name : resolve('.build/servers', server, 'bin', name);
+}
+
+/** The servers that the tests compare with. The one without a package counts only if it is installed. */
+export const COMPARED_SERVERS = SERVER_NAMES.filter(
+  (server) => server !== WITHOUT_PACKAGE || existsSync(serverProgram(server)),
+);
+export const NEWER_SERVERS = COMPARED_SERVERS.filter((server) => server !== DEFAULT_SERVER);
+
+function installAdvice(server: ServerName, version: string): string {
+  const folder = `.build/servers/${server}`;
+  if (server === DEFAULT_SERVER)
+    return `Install Redis ${version} (Debian: apt-get install redis-server redis-tools) and run again.`;
+  if (server === WITHOUT_PACKAGE) return `Put the programs of version ${version} in ${folder}/bin.`;
+  return `Install it with: micromamba create -y -p "$PWD/${folder}" -c conda-forge ${prefixOf(server)}-server=${version}`;
 }
 
 /**
@@ -33,11 +48,8 @@ export function serverProgram(server: ServerName, program: Program = 'server'): 
  * otherwise null.
  */
 export function missingServer(server: ServerName): string | null {
-  const [prefix, version] = RELEASES[server];
-  const advice =
-    server === DEFAULT_SERVER
-      ? `Install Redis ${version} (Debian: apt-get install redis-server redis-tools) and run again.`
-      : `Install it with: micromamba create -y -p "$PWD/.build/servers/${server}" -c conda-forge ${prefix}-server=${version}`;
+  const { version } = profileNamed(server);
+  const advice = installAdvice(server, version);
   for (const program of [serverProgram(server), serverProgram(server, 'cli')]) {
     const found = spawnSync(program, ['--version'], { encoding: 'utf8' });
     if (found.error !== undefined) return `${program} was not found. ${advice}`;

@@ -1,5 +1,5 @@
 /**
- * The kinds of difference that the comparison with Redis 8.8 and Valkey 9.1 tolerates. Every
+ * The kinds of difference that the comparison with the newer servers tolerates. Every
  * tolerated reply is counted, and the data and the replication stream must still be equal
  * afterwards. Nothing is tolerated for Redis 7.0.
  */
@@ -18,6 +18,8 @@ export interface Mismatch {
 
 /** @param name the command and its first argument in lower case, such as `object encoding` */
 type IsOfKind = (name: string, mismatch: Mismatch) => boolean;
+
+const INT64_MAX = '9223372036854775807';
 
 const isError = (reply: string): boolean => reply.startsWith('-');
 const haveSameType = ({ real, simulated }: Mismatch): boolean => real[0] === simulated[0];
@@ -52,6 +54,10 @@ const KINDS: Readonly<Record<string, IsOfKind>> = {
     (name === 'exec' && withoutEncodings(mismatch.real) === withoutEncodings(mismatch.simulated)) ||
     /^debug (listpack|quicklist|sdslen|htstats-key|mallctl-str)$/.test(name) ||
     (/^(object (encoding|refcount)|memory (usage|stats))$/.test(name) && haveSameType(mismatch)),
+
+  /** A shared integer that no command has read has the access time 0, so it seems idle for weeks. */
+  'idle time of shared integers': (name, { real, simulated }) =>
+    name === 'object idletime' && /^:\d{5,}/.test(real) && simulated.startsWith(':'),
 
   /**
    * Valkey has rewritten four CLIENT subcommands, and checks malformed arguments in another order.
@@ -88,6 +94,11 @@ export function isAvoided(
   return commands.some(([name = '', ...words]) => {
     // DEBUG POPULATE creates keys in slots that the node does not own, which Redis 8.8 hides.
     if (server === 'redis-8.8') return isCluster && name === 'DEBUG' && words[0] === 'POPULATE';
+    // Redis 7.4.7 can crash when it flushes a function that has called a command.
+    if (server === 'redis-7.4' && name === 'FUNCTION') return words.includes('FLUSH');
+    // A TTL that overflows is undefined behaviour in C, and these builds keep the key.
+    if (server === 'redis-7.2' || server === 'redis-7.4')
+      return /^restore$/i.test(name) && words[1] === INT64_MAX;
     if (server !== 'valkey-9.1') return false;
     // Valkey rejects a memory size of 2^64, which Redis and the simulator reduce to 2^64 - 1.
     if (name === 'CONFIG') return words.includes('18446744073709551616');

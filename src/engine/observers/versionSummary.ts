@@ -13,7 +13,7 @@ import { firstServerOf, hasOtherServers, serverOf } from '../kernel/Installation
 import type { Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
 import type { RdbContent } from '../persistence/PersistenceState.ts';
-import { formatOf, snapshotRefusal } from '../persistence/snapshotVersions.ts';
+import { formatOf, knowsSignature, snapshotRefusal } from '../persistence/snapshotVersions.ts';
 import { flushesFirst, forecastSync } from '../replication/syncVersions.ts';
 import { configOf } from '../server/configFile.ts';
 import { rulesOf } from '../server/profile.ts';
@@ -114,7 +114,9 @@ function unreadableFile(world: World, node: number): UnreadableFile | null {
   for (const [path, { cached }] of diskOf(world, process.host).names) {
     const content = cached.shared as Partial<RdbContent> | null;
     if (!path.startsWith(pathOf(node, loaded)) || content?.dataset === undefined) continue;
-    if (snapshotRefusal(reader, formatOf(content as RdbContent)) !== null) return 'data';
+    const format = formatOf(content as RdbContent);
+    if (snapshotRefusal(reader, format) !== null) return 'data';
+    if (loaded.endsWith('/') && !knowsSignature(rules, format.version.signature)) return 'data';
   }
   return null;
 }

@@ -131,7 +131,7 @@ function readAll(reading: Reading, version: number): string[] | null {
     if (type === Opcode.end) return null;
     if (type === null) return short(server, reader.position);
     if (type < firstOpcode && isForeignType(type) && isForeignVersion(version, rules))
-      return [foreignTypeLine(type, version), notLoadedLine(rules)];
+      return [foreignTypeLine(rules, type, version), notLoadedLine(rules)];
     const absent = absentContent(type, rules);
     if (absent !== undefined) return [`The RDB file holds ${absent}, which is not simulated.`];
     const isRead = type >= firstOpcode ? readMark(reading, type) : readKey(reading, type);

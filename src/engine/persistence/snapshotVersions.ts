@@ -30,7 +30,7 @@ export interface SnapshotRefusal {
   readonly line: string;
 }
 
-export const WRONG_SIGNATURE = 'Wrong signature trying to load DB from file';
+const WRONG_SIGNATURE = 'Wrong signature trying to load DB from file';
 
 export function formatOf({ dataset, isVersion11 }: RdbContent): SnapshotFormat {
   const { options, databases } = dataset.shared;
@@ -54,8 +54,16 @@ export function isForeignVersion(version: number, rules: Rules): boolean {
   return !knowsRdbVersion(rules.rdb, version);
 }
 
-export function foreignTypeLine(type: number, version: number): string {
-  return `Can't handle foreign type or opcode ${type} in RDB with version ${version}`;
+/** Only a server that also tries the versions of the other product calls a type foreign. */
+export function foreignTypeLine({ rdb }: Rules, type: number, version: number): string {
+  return rdb.relaxed === 'all'
+    ? `Can't handle foreign type or opcode ${type} in RDB with version ${version}`
+    : `Unknown RDB encoding type ${type}`;
+}
+
+/** A server takes an AOF base for commands unless it knows the signature, even if it is relaxed. */
+export function knowsSignature({ rdb }: Rules, header: string): boolean {
+  return header.startsWith('REDIS') || rdb.writes >= FIRST_VALKEY_RDB_VERSION;
 }
 
 /** Why a server cannot load a snapshot, or null if it can. */
@@ -66,7 +74,7 @@ export function snapshotRefusal(
   const version = versionIn(format.version.signature, reader);
   if (typeof version === 'string') return { at: 'header', line: version };
   const found = isForeignVersion(version, reader.rules) ? firstForeignKey(format) : null;
-  return found && { at: 'key', line: foreignTypeLine(found.type, version) };
+  return found && { at: 'key', line: foreignTypeLine(reader.rules, found.type, version) };
 }
 
 export interface ForeignKey {

@@ -16,7 +16,11 @@ import { flushesFirst } from './syncVersions.ts';
 /** The snapshot has arrived, and has replaced dump.rdb unless the load is diskless. */
 export function rejectSnapshot(world: World, server: ServerState, refusal: SnapshotRefusal): void {
   const { replication } = server;
-  const { checksVersionBeforeFlush: isChecked, loadErrorsReferToLog } = rulesOf(server);
+  const {
+    checksVersionBeforeFlush: isChecked,
+    logsDiscardedLoad,
+    loadErrorsReferToLog,
+  } = rulesOf(server);
   const target = replication.transfer?.target;
   const flushes = flushesFirst(server, refusal);
   if (server.aof !== null) stopAppendOnly(world, server);
@@ -32,7 +36,8 @@ export function rejectSnapshot(world: World, server: ServerState, refusal: Snaps
   const text = `Failed trying to load the ${wordsOf(server).MASTER} synchronization DB from ${source}${reason}`;
   log(world, server, 'warning', text);
   if (target === 'swap') logSync(world, server, 'Discarding temporary DB in background');
-  else if (isChecked) logSync(world, server, flushes ? 'Discarding the half-loaded data' : KEPT);
+  else if (logsDiscardedLoad)
+    logSync(world, server, flushes ? 'Discarding the half-loaded data' : KEPT);
   if (target === 'disk') removeFileOfMaster(world, server);
   if (isChecked) log(world, server, 'warning', 'Failed to load RDB');
   if (!isChecked || target !== 'disk') return void cancelReplicationHandshake(world, server, true);

@@ -9,6 +9,8 @@ export const DATA_RULES = {
   lazyFieldExpiry: { redis: '7.4' },
   /** A small hash keeps field expiry times in its listpack (`listpackex`). */
   packedFieldExpiry: { redis: '7.4' },
+  /** Field expiry commands check the key's type first, and have Redis's errors for FIELDS. */
+  redisFieldArguments: { redis: '7.4' },
   /** The options of field expiry commands may follow the list of fields. */
   fieldOptionsInAnyOrder: { redis: '8.0.3..8.6' },
   /** Expired fields are propagated in one HDEL, and past expiry times are announced as expiry. */
@@ -27,6 +29,8 @@ export const DATA_RULES = {
   unsharedIntegers: { redis: '8.0.3..8.6', valkey: '8.1' },
 
   // Data files
+  /** The error for an unknown command in an AOF quotes the reply that a client would get. */
+  aofErrorQuotesReply: { valkey: '8.1' },
   /** The error for a snapshot that cannot be loaded refers to the log instead of giving a reason. */
   loadErrorsReferToLog: { redis: '7.2', valkey: '7.2' },
 
@@ -72,6 +76,10 @@ export const DATA_RULES = {
   streamProducerInfo: { redis: '8.6..8.8' },
   /** XSETID rejects an ID below that of a deleted entry. */
   xsetidChecksDeletedId: { redis: '7.2', valkey: '7.2' },
+  /** The error for an unbalanced list of streams names the command. */
+  namesUnbalancedRead: { redis: '7.2', valkey: '7.2' },
+  /** That error also mentions the ID `+`. */
+  unbalancedReadNamesLastEntry: { redis: '8.0' },
   /** XREAD accepts the ID `+` for the last entry. */
   xreadLastEntry: { redis: '7.4', valkey: '8.0' },
   /** `+` means the last entry that exists, rather than the last ID that was assigned. */
@@ -99,7 +107,7 @@ export const DATA_RULES = {
   /** Scores and coordinates cannot be hexadecimal, and range bounds cannot begin with a space. */
   decimalDoublesOnly: { redis: '-8.0..8.8', valkey: '9.1' },
   /** SORT parses its weights as strictly as scores are parsed. */
-  strictSortScores: { redis: '8.0..8.8', valkey: '8.1' },
+  strictSortScores: { redis: '8.0..8.8', valkey: '8.1.2..9.1' },
   /** BITCOUNT and BITPOS check their range even if the key is missing. */
   bitRangeCheckedFirst: { redis: '7.4', valkey: '8.0' },
   /** The end of the range is optional in BITCOUNT. */
@@ -143,7 +151,7 @@ export const DATA_RULES = {
   crossSlotCheckedFirst: { redis: '8.0.3..8.6', valkey: '9.0' },
   /** A script's routing error says whether slots differ, are unassigned or are being migrated. */
   detailedScriptRouting: { redis: '7.4', valkey: '8.0 -9.1' },
-  /** Scripts run in a built-in module, which MODULE LIST and HELLO name. */
+  /** Scripts run in a built-in module, which MODULE LIST and HELLO name, and errors omit the SHA. */
   builtInLuaModule: { valkey: '9.1' },
   /** Valkey 9.1.0 finds no keys in MSETEX, so any node executes it. */
   msetexIsNotRouted: { valkey: '9.1' },

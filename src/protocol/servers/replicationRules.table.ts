@@ -10,6 +10,8 @@ export const REPLICATION_RULES = {
   replicaAnnouncesNodeId: { valkey: '8.1.2..9.0' },
   /** A replica checks the version of a snapshot before it flushes its old data. */
   checksVersionBeforeFlush: { valkey: '9.0.4..9.1' },
+  /** A replica logs that it discards what it has loaded of a rejected snapshot. */
+  logsDiscardedLoad: { valkey: '8.0' },
   /** Routine replication events are logged as notices instead of warnings. */
   replicationNotices: { redis: '7.2', valkey: '7.2' },
   /** Atomic slot migration starts on the source, with CLUSTER MIGRATESLOTS, and is not retried. */

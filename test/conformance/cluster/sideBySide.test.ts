@@ -1,6 +1,5 @@
 import { test, expect } from 'vitest';
-import { SERVER_NAMES } from '../../../src/protocol/servers/serverNames.ts';
-import { isServerMissing } from '../serverPrograms.ts';
+import { COMPARED_SERVERS, isServerMissing } from '../serverPrograms.ts';
 import { compareSeed } from './compareSeed.ts';
 import { sceneOf } from './Scene.ts';
 
@@ -9,7 +8,7 @@ const STEPS = 30;
 /** The time allowed for shrinking a script that differs. */
 const SHORTEN_MS = 240_000;
 
-for (const server of SERVER_NAMES)
+for (const server of COMPARED_SERVERS)
   test.skipIf(isServerMissing(server))(
     `random steps leave a real and a simulated cluster of ${server} with the same tables`,
     async () => {

@@ -8,6 +8,9 @@ import type { Lab } from '../../support/mixed/Lab.ts';
 import { freePorts } from '../cluster/freePorts.ts';
 import { serverProgram } from '../serverPrograms.ts';
 
+/** The first port of each open lab. Its ports look free while its servers are stopped. */
+const RESERVED = new Set<number>();
+
 export class RealLab implements Lab {
   readonly #folder = mkdtempSync(join(tmpdir(), 'slotscope-mixed-'));
   readonly #processes: (ChildProcess | undefined)[] = [];
@@ -15,7 +18,10 @@ export class RealLab implements Lab {
   readonly #firstPort: number;
 
   static async create(isCluster: boolean): Promise<RealLab> {
-    return new RealLab(await freePorts(3), isCluster);
+    const firstPort = await freePorts(3);
+    if (RESERVED.has(firstPort)) return RealLab.create(isCluster);
+    RESERVED.add(firstPort);
+    return new RealLab(firstPort, isCluster);
   }
 
   private constructor(firstPort: number, isCluster: boolean) {
@@ -83,6 +89,7 @@ export class RealLab implements Lab {
   async close(): Promise<void> {
     for (const node of [0, 1, 2]) await this.stop(node, 'SIGKILL');
     rmSync(this.#folder, { recursive: true, force: true });
+    RESERVED.delete(this.#firstPort);
   }
 }
 

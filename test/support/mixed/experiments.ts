@@ -1,4 +1,5 @@
 /** Experiments with mixed versions. Each returns its observations, which must not depend on timing. */
+import { profileNamed } from '../../../src/protocol/servers/profiles.ts';
 import { SERVER_NAMES, type ServerName } from '../../../src/protocol/servers/serverNames.ts';
 import { infoField, type Lab } from './Lab.ts';
 
@@ -11,9 +12,12 @@ export interface Experiment {
 /** A server with its command-line directives. */
 type Version = readonly [ServerName, string?];
 
-const RELAXED: Version = ['valkey-9.1', '--rdb-version-check relaxed'];
+const RELAXED = (['valkey-8.1', 'valkey-9.1'] as const).map((server): Version => [
+  server,
+  '--rdb-version-check relaxed',
+]);
 const NEWER = SERVER_NAMES.slice(1);
-const READERS: readonly Version[] = [...SERVER_NAMES.map((name) => [name] as const), RELAXED];
+const READERS: readonly Version[] = [...SERVER_NAMES.map((name) => [name] as const), ...RELAXED];
 const DATA = {
   strings: ['SET k 1', 'SADD set a b', 'ZADD zset 0.1 a'],
   stream: ['XADD k 1-1 a 1'],
@@ -23,10 +27,10 @@ type Data = keyof typeof DATA;
 
 const label = ([server, directives]: Version): string => `${server} ${directives ?? ''}`.trim();
 const kindsOn = (server: ServerName): readonly Data[] =>
-  server === 'redis-7.0' ? ['stream'] : ['strings', 'stream', 'field TTL'];
+  profileNamed(server).rules.hashFieldExpiry ? ['strings', 'stream', 'field TTL'] : ['stream'];
 
 const NOTABLE =
-  /Can't (handle|store)|Wrong signature|Failed (trying|to load)|Skipping flush|Discarding the half|Fatal error|Error reading the RDB|Unknown command|Bad file format|>>> |Error in user|Bad directive|bulk count|SYNC failed|CRITICAL|panicked|corrupted cluster/;
+  /Can't (handle|store)|Wrong signature|Failed (trying|to load)|Skipping flush|Discarding the half|Fatal error|Error reading the RDB|Unknown command|error: unknown command|Bad file format|>>> |Error in user|Bad directive|bulk count|SYNC failed|CRITICAL|panicked|corrupted cluster|Unknown RDB encoding/;
 
 /** The distinct log lines about a failure, in the order of their first appearance. */
 function failures(lab: Lab, node: number): readonly string[] {
@@ -34,9 +38,12 @@ function failures(lab: Lab, node: number): readonly string[] {
   const plain = lines.map((line) =>
     line
       .replace(/(Bad file format|corrupted cluster).*/, '$1')
+      .replace(/^Internal error in RDB.*-> /, '')
       .replace(/ #\S*networking.c:\d+|(?<=bulk count from MASTER).*/, ''),
   );
-  return [...new Set(plain)];
+  // Valkey 8.1 runs its RDB checker after an unknown type, which the simulation does not.
+  const end = plain.findIndex((line) => line.startsWith('Unknown RDB encoding')) + 1;
+  return [...new Set(end > 0 ? plain.slice(0, end) : plain)];
 }
 
 async function isLinked(lab: Lab, node: number): Promise<boolean> {
@@ -177,9 +184,9 @@ async function isMisdirected(lab: Lab): Promise<boolean> {
   return /MOVED \d+ [\da-f]{40}:/.test(await lab.ask(0, 'GET a'));
 }
 
-function besideRedis8(next: ServerName): Experiment {
+function besideRedis8(valkey: ServerName, next: ServerName): Experiment {
   const run = async (lab: Lab): Promise<readonly string[]> => {
-    await meet(lab, 'valkey-9.1', 'redis-8.8');
+    await meet(lab, valkey, 'redis-8.8');
     await lab.until(() => isMisdirected(lab));
     const replies = ['CLUSTER SLOTS', 'CLUSTER NODES', 'CLUSTER SHARDS'];
     const seen: string[] = [];
@@ -189,7 +196,7 @@ function besideRedis8(next: ServerName): Experiment {
     await lab.stop(0);
     return [...seen, `restarts: ${await lab.start(0, next)}`];
   };
-  return { name: `Valkey beside Redis 8.8, restarted as ${next}`, isCluster: true, run };
+  return { name: `${valkey} beside Redis 8.8, restarted as ${next}`, isCluster: true, run };
 }
 
 const peerBecomesValkey: Experiment = {
@@ -242,6 +249,7 @@ const otherReaders = (writer: ServerName): readonly Version[] =>
   READERS.filter(([server]) => server !== writer);
 const otherServers = (one: ServerName): readonly ServerName[] =>
   SERVER_NAMES.filter((server) => server !== one);
+const WITH_NEWER_WRITES = NEWER.filter((server) => server !== 'redis-7.2');
 const AOF = '--appendonly yes';
 
 const PAIRS = SERVER_NAMES.flatMap((writer) =>
@@ -266,13 +274,17 @@ export const EXPERIMENTS = {
   configs: SERVER_NAMES.flatMap((writer) =>
     otherServers(writer).map((reader) => rewrittenConfig(writer, reader)),
   ),
-  newerWrites: NEWER.flatMap((master) =>
+  newerWrites: WITH_NEWER_WRITES.flatMap((master) =>
     otherServers(master).map((one) => newerWrites(master, one)),
   ),
   panics: ['panic', 'panic-on-replicas'].map(panics),
-  addresses: [...SERVER_NAMES.map(besideRedis8), peerBecomesValkey],
+  addresses: [
+    ...SERVER_NAMES.map((next) => besideRedis8('valkey-9.1', next)),
+    besideRedis8('valkey-8.1', 'valkey-8.1'),
+    peerBecomesValkey,
+  ],
   extensions: NEWER.map(olderAgain),
-  atomicMigrations: NEWER.flatMap((starter) =>
+  atomicMigrations: (['redis-8.8', 'valkey-9.1'] as const).flatMap((starter) =>
     otherServers(starter).map((other) => atomicMigration(starter, other)),
   ),
 } satisfies Record<string, readonly Experiment[]>;

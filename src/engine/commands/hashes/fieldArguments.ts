@@ -1,8 +1,8 @@
 /**
  * Parses the arguments of the commands that take `FIELDS numfields field…`.
  *
- * Valkey requires the options before the fields. Redis accepts them on either side, and has its own
- * error texts. Source: redis 8.6, t_hash.c, parseHashCommandArgs, parseHashFieldExpireArgs; valkey
+ * Valkey and Redis 7.4 require the options before the fields, and Redis 8.8 accepts them on either
+ * side. Each product has its own error texts. Source: redis 8.6, t_hash.c, parseHashCommandArgs, parseHashFieldExpireArgs; valkey
  * 9.1, t_hash.c, hexpireGenericCommand, hsetexCommand. Rule HF1 in SPEC.md.
  */
 import { INT64_MAX, parseInteger64 } from '../../keyspace/integers.ts';
@@ -39,6 +39,8 @@ const BAD_COUNT = error(
 const NO_FIELDS = error('ERR missing FIELDS argument');
 const FIELDS_TWICE = error('ERR FIELDS keyword specified multiple times');
 
+const NOT_POSITIVE = 'ERR Parameter `numFields` should be greater than 0';
+
 function unknownArgument(word: string): ErrorReply {
   return error(`ERR unknown argument: ${printableArgument(word)}`);
 }
@@ -67,13 +69,21 @@ export function readFieldExpiry(
 export function readPlainFields(call: Call, badCount = BAD_COUNT): FieldList | ErrorReply {
   const { server, argv } = call;
   // Valkey 9.1.0 does not check the word FIELDS in these commands.
-  if (!rulesOf(server).fieldOptionsInAnyOrder) return trailingFields(argv, 2, 1, badCount);
-  if (!isOption(argv[2], 'fields'))
+  if (!rulesOf(server).redisFieldArguments) return trailingFields(argv, 2, 1, badCount);
+  return mandatoryFields(argv, 2, 'ERR Number of fields must be a positive integer');
+}
+
+/** Reads a list that begins at a fixed position and ends the command, with Redis's errors. */
+function mandatoryFields(
+  argv: readonly string[],
+  at: number,
+  notPositive: string,
+): FieldList | ErrorReply {
+  if (!isOption(argv[at], 'fields'))
     return error('ERR Mandatory argument FIELDS is missing or not at the right position');
-  const notPositive = 'ERR Number of fields must be a positive integer';
-  const count = readInteger(argv[3] as string, 1, Infinity, notPositive);
+  const count = readInteger(argv[at + 1] as string, 1, Infinity, notPositive);
   if (typeof count !== 'number') return count;
-  if (count === argv.length - 4) return { at: 2, words: argv.slice(4) };
+  if (count === argv.length - at - 2) return { at, words: argv.slice(at + 2) };
   return error('ERR The `numfields` parameter must match the number of arguments');
 }
 
@@ -125,6 +135,8 @@ export function readExpireArguments(
   const whenMs = readFieldExpiry(call, command, unit, argv[2] as string);
   if (rulesOf(server).fieldOptionsInAnyOrder)
     return typeof whenMs === 'number' ? conditionsAroundFields(argv, whenMs) : whenMs;
+  if (rulesOf(server).redisFieldArguments)
+    return typeof whenMs === 'number' ? conditionBeforeFields(argv, whenMs) : whenMs;
   const at = keywordAt(argv, 3);
   if (at < 0) return BAD_COUNT;
   const conditions = parseConditions(argv.slice(0, at));
@@ -132,6 +144,21 @@ export function readExpireArguments(
   const list = trailingFields(argv, at, 1);
   if ('error' in list) return list;
   return typeof whenMs === 'number' ? { list, conditions, whenMs } : whenMs;
+}
+
+function conditionBeforeFields(
+  argv: readonly string[],
+  whenMs: number,
+): ExpireArguments | ErrorReply {
+  const conditions: Conditions = { nx: false, xx: false, gt: false, lt: false };
+  const word = optionOf(argv[3] as string);
+  if (isCondition(word)) conditions[word] = true;
+  const list = mandatoryFields(argv, isCondition(word) ? 4 : 3, NOT_POSITIVE);
+  return 'error' in list ? list : { list, conditions, whenMs };
+}
+
+function isCondition(word: string): word is keyof Conditions {
+  return word === 'nx' || word === 'xx' || word === 'gt' || word === 'lt';
 }
 
 function conditionsAroundFields(
@@ -142,13 +169,13 @@ function conditionsAroundFields(
   let list: FieldList | null = null;
   for (let at = 3; at < argv.length; at++) {
     const word = optionOf(argv[at] as string);
-    if (word === 'nx' || word === 'xx' || word === 'gt' || word === 'lt') conditions[word] = true;
+    if (isCondition(word)) conditions[word] = true;
     else if (word !== 'fields') return unknownArgument(argv[at] as string);
     else if (list !== null) return FIELDS_TWICE;
     else if (at + 2 >= argv.length)
       return error('ERR FIELDS requires at least numfields and one field argument');
     else {
-      const read = innerFields(argv, at, 1, 'ERR Parameter `numFields` should be greater than 0');
+      const read = innerFields(argv, at, 1, NOT_POSITIVE);
       if ('error' in read) return read;
       list = read;
       at += 1 + list.words.length;

@@ -58,8 +58,7 @@ export function lookupWithArguments<Parsed extends object>(
   lookup: (call: Call, key: string) => Entry | undefined,
   parsed: Parsed | ErrorReply,
 ): (Parsed & { readonly entry: Entry | undefined }) | ErrorReply {
-  const isTypeFirst =
-    rulesOf(call.server).fieldOptionsInAnyOrder && !isOption(call.argv[0], 'hsetex');
+  const isTypeFirst = rulesOf(call.server).redisFieldArguments && !isOption(call.argv[0], 'hsetex');
   if ('error' in parsed && !isTypeFirst) return parsed;
   const entry = lookup(call, call.argv[1] as string);
   if (entry !== undefined && !(entry.value instanceof Hash)) return Errors.wrongType;

@@ -26,10 +26,10 @@ export interface ReadArguments {
 }
 
 function unbalanced({ server }: Call, isGroup: boolean): ErrorReply {
-  const { xreadLastEntry, lastEntrySkipsDeleted } = rulesOf(server);
-  const name = xreadLastEntry ? (isGroup ? "'xreadgroup'" : "'xread'") : 'XREAD';
-  const ofXread = lastEntrySkipsDeleted ? "ID, '+', or '$'" : "ID or '$'";
-  const ids = xreadLastEntry && isGroup ? "ID or '>'" : ofXread;
+  const { namesUnbalancedRead, unbalancedReadNamesLastEntry } = rulesOf(server);
+  const name = namesUnbalancedRead ? (isGroup ? "'xreadgroup'" : "'xread'") : 'XREAD';
+  const ofXread = unbalancedReadNamesLastEntry ? "ID, '+', or '$'" : "ID or '$'";
+  const ids = namesUnbalancedRead && isGroup ? "ID or '>'" : ofXread;
   return error(
     `ERR Unbalanced ${name} list of streams: for each stream key an ${ids} must be specified.`,
   );

@@ -4,6 +4,8 @@
  * Source: redis 7.0.15, aof.c, aofLoadManifestFromFile, getAppendOnlyFileSize,
  * loadSingleAppendOnlyFile.
  */
+import type { Rules } from '../../../protocol/servers/profiles.ts';
+import type { ErrorReply } from '../../server/Reply.ts';
 import { fileSize } from '../../disk/appending.ts';
 import type { World } from '../../kernel/World.ts';
 import type { ServerState } from '../../server/ServerState.ts';
@@ -52,8 +54,11 @@ export function cutShort(name: string): string {
   );
 }
 
-export function unknownWord(word: string, name: string): string {
-  return `Unknown command '${word}' reading the append only file ${name}`;
+/** @param reply the error that a client would get for the command `word` */
+export function unknownWord(rules: Rules, name: string, word: string, reply: ErrorReply): string {
+  return rules.aofErrorQuotesReply
+    ? `Error reading the append only file ${name}, error: ${reply.error.replace('ERR ', '')}`
+    : `Unknown command '${word}' reading the append only file ${name}`;
 }
 
 export const NOT_THE_LAST = 'Fatal error: the truncated file is not the last file';

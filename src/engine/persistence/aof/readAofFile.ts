@@ -9,7 +9,7 @@ import { rulesOf } from '../../server/profile.ts';
 import type { ServerState } from '../../server/ServerState.ts';
 import type { RdbImage } from '../PersistenceState.ts';
 import { readRdbFile } from '../readRdbFile.ts';
-import { formatOf, notLoadedLine, snapshotRefusal, WRONG_SIGNATURE } from '../snapshotVersions.ts';
+import { formatOf, knowsSignature, notLoadedLine, snapshotRefusal } from '../snapshotVersions.ts';
 import { malformed, unreadable } from './damage.ts';
 import { NO_TEXT, readAofText } from './readAofText.ts';
 import type { AofContent } from './Replay.ts';
@@ -27,6 +27,7 @@ export function readAofFile(
   text: string,
 ): Result<AofContent, string[]> {
   if (!beginsWithRdb(text)) return ok({ base: null, text: readAofText(text) });
+  if (!knowsSignature(rulesOf(server), text)) return fail([malformed(name)]);
   const read = readRdbFile(server, text);
   if (read.ok) return ok({ base: read.value, text: readAofText(text.slice(read.value.bytes)) });
   const [first = '', last] = read.error;
@@ -41,13 +42,14 @@ export function readBase(
   name: string,
   base: RdbImage,
 ): Result<AofContent, string[]> {
-  const refusal = snapshotRefusal(readerOf(server), formatOf(base.shared));
+  const format = formatOf(base.shared);
+  if (!knowsSignature(rulesOf(server), format.version.signature)) return fail([malformed(name)]);
+  const refusal = snapshotRefusal(readerOf(server), format);
   return refusal === null
     ? ok({ base, text: NO_TEXT })
     : fail(baseError(server, name, refusal.line));
 }
 
-/** A server takes a base with an unknown signature for a list of commands. */
 function baseError(server: ServerState, name: string, reason: string): string[] {
-  return reason === WRONG_SIGNATURE ? [malformed(name)] : [reason, ...unreadable(server, name)];
+  return [reason, ...unreadable(server, name)];
 }

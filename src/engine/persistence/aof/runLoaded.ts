@@ -12,6 +12,7 @@ import { commandOf, noteError } from '../../server/dispatch.ts';
 import { beginUnit, endCommand, recordEffects } from '../../server/propagation.ts';
 import { panicIfConfigured } from '../../server/propagationError.ts';
 import { isError } from '../../server/Reply.ts';
+import { rulesOf } from '../../server/profile.ts';
 import type { ServerState } from '../../server/ServerState.ts';
 import { queueMultiCommand } from '../../server/transaction.ts';
 import { exitWithLog } from '../rawRdb.ts';
@@ -37,7 +38,7 @@ export function runLoaded(
     const found = commandOf(server, argv);
     if ('error' in found) {
       (world.processes[server.process] as Process).unreadable = 'data';
-      exitWithLog(world, server, [unknownWord(argv[0] ?? '', file.name)]);
+      exitWithLog(world, server, [unknownWord(rulesOf(server), file.name, argv[0] ?? '', found)]);
       return false;
     }
     if (found.name === 'multi') file.validBeforeMulti = file.validUpTo;

@@ -2,6 +2,7 @@
 import type { UploadedFile } from '../../../protocol/WorldInput.ts';
 import { configBool } from '../../server/config.ts';
 import { commandOf } from '../../server/dispatch.ts';
+import { rulesOf } from '../../server/profile.ts';
 import type { ServerState } from '../../server/ServerState.ts';
 import { cutShort, malformed, NOT_THE_LAST, unknownWord } from './damage.ts';
 import { ANNOTATION } from './feedAppendOnlyFile.ts';
@@ -33,7 +34,7 @@ function whyNoCommands(
     const [word = ''] = argv;
     if (word.startsWith(ANNOTATION)) continue;
     const found = commandOf(server, argv);
-    if ('error' in found) return unknownWord(word, name);
+    if ('error' in found) return unknownWord(rulesOf(server), name, word, found);
     if (found.name === 'multi') isOpen = true;
     if (found.name === 'exec') isOpen = false;
   }

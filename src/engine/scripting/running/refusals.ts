@@ -135,7 +135,7 @@ function routingFailure({ server }: Call, { name }: CommandSpec, refusal: string
       return `Unable to execute command '${name}' in script because undeclared keys were accessed during rehashing of the slot`;
     if (refusal.endsWith('not served')) return 'Script attempted to access a slot not served';
   }
-  const start = rulesOf(server).valkeyScripting ? 'Attempted' : 'Script attempted';
+  const start = rulesOf(server).builtInLuaModule ? 'Attempted' : 'Script attempted';
   return `${start} to ${ATTEMPTS[refusal] ?? 'access a non local key in a cluster node'}`;
 }
 
@@ -174,7 +174,7 @@ export function refuseCommand(call: Call, spec: CommandSpec, run: ScriptRun): Er
     return error(worded(NOT_FROM_SCRIPT));
   if (server.isReplica && askGate(GateOrder.masterDown, call, spec) !== null)
     return ON_STALE_REPLICA;
-  const isRoutedFirst = rulesOf(server).valkeyScripting && isRouted(call);
+  const isRoutedFirst = rulesOf(server).builtInLuaModule && isRouted(call);
   const refusal =
     scriptVerifyAcl(call, spec) ??
     (isRoutedFirst ? scriptVerifyRouting(call, spec) : null) ??

@@ -165,7 +165,7 @@ function kill(world: World, server: ServerState, machine: Machine): void {
 
 function replyOf(server: ServerState, { outcome }: Machine, { client, record }: ScriptRun): Reply {
   if (outcome?.[0] === true) return luaToReply(outcome[1], client.resp);
-  return raisedReply(rulesOf(server).valkeyScripting ? null : record.name, outcome ?? []);
+  return raisedReply(rulesOf(server).builtInLuaModule ? null : record.name, outcome ?? []);
 }
 
 /** Maximum length of an error that is recorded for display. */

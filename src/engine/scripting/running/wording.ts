@@ -5,13 +5,12 @@
 import { rulesOf } from '../../server/profile.ts';
 import { runningServer } from './luaContext.ts';
 
-const REPLACEMENTS: readonly (readonly [redis: string, valkey: string])[] = [
+const REPLACEMENTS: readonly (readonly [redis: string | RegExp, valkey: string])[] = [
   ['set_repl() requires two arguments', 'set_repl() requires one argument'],
   ['redis.', 'server.'],
   ['Lua redis lib command', 'Command'],
   ['redis lib ', ''],
-  ['This Redis command', 'This Valkey command'],
-  ['Redis command', 'command'],
+  [/(?<!This )Redis command/, 'command'],
   ['debug level', 'log level'],
 ];
 
@@ -19,5 +18,6 @@ const REPLACEMENTS: readonly (readonly [redis: string, valkey: string])[] = [
 export function worded(text: string): string {
   const server = runningServer();
   if (server === undefined || !rulesOf(server).valkeyScripting) return text;
-  return REPLACEMENTS.reduce((result, [redis, valkey]) => result.replace(redis, valkey), text);
+  const own = rulesOf(server).builtInLuaModule ? text.replace('This Redis', 'This Valkey') : text;
+  return REPLACEMENTS.reduce((result, [redis, valkey]) => result.replace(redis, valkey), own);
 }

@@ -101,6 +101,7 @@ export const LOG_CAUSES: readonly LogCause[] = [
   error('logRdbSignature', /Wrong signature trying to load DB from file/, LOADED),
   error('logRdbUnwritable', /Can't store key .* in RDB version (\d+)/, SYNCED_FULLY),
   error('logAofCommand', /Unknown command '([\w.]{1,32})' reading the append only file/, STARTED),
+  error('logAofCommand', /append only file \S+, error: unknown command '([\w.]{1,32})'/, STARTED),
   error('logNodesConfAddress', /corrupted cluster config file .*client-ipv4=[0-9a-f]{40}/, STARTED),
   error('logOutOfMemory', /Out Of Memory allocating/),
   error('logCrash', /(?:Redis|Valkey) \S+ crashed by signal: (\d+)|=== ASSERTION FAILED/i),
