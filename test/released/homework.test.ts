@@ -98,9 +98,10 @@ test("a student's result gives the same verdicts, and a remark on each changed e
     header,
     row,
   ]);
-  expect(table.rows[0]?.remarks).toMatchObject(
-    changed.map((exercise) => ({ reason: 'changedExercise', exercise })),
-  );
+  expect(table.rows[0]?.remarks).toMatchObject([
+    { reason: 'olderEngine' },
+    ...changed.map((exercise) => ({ reason: 'changedExercise', exercise })),
+  ]);
 });
 
 test('stored work gives the result that the released page handed in', async () => {
