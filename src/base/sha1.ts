@@ -72,7 +72,12 @@ function compress(state: Int32Array): void {
       (w[i - 3] as number) ^ (w[i - 8] as number) ^ (w[i - 14] as number) ^ (w[i - 16] as number),
       1,
     );
-  let [a, b, c, d, e] = state as unknown as [number, number, number, number, number];
+  const words = state as unknown as [number, number, number, number, number];
+  let a = words[0];
+  let b = words[1];
+  let c = words[2];
+  let d = words[3];
+  let e = words[4];
   for (let i = 0; i < 80; i++) {
     const next = (rotate(a, 5) + mixed(i, b, c, d) + e + (w[i] as number)) | 0;
     e = d;
@@ -81,16 +86,22 @@ function compress(state: Int32Array): void {
     b = a;
     a = next;
   }
-  const rounds = [a, b, c, d, e];
-  for (let i = 0; i < 5; i++) state[i] = (state[i] as number) + (rounds[i] as number);
+  words[0] += a;
+  words[1] += b;
+  words[2] += c;
+  words[3] += d;
+  words[4] += e;
 }
 
-/** Returns the result of this round's logical function plus the round constant. */
+/**
+ * Returns the result of this round's logical function plus the round constant. The constants are
+ * written as signed 32-bit integers, which keeps V8 from using floating-point arithmetic.
+ */
 function mixed(round: number, b: number, c: number, d: number): number {
-  if (round < 20) return ((b & c) | (~b & d)) + 0x5a827999;
-  if (round < 40) return (b ^ c ^ d) + 0x6ed9eba1;
-  if (round < 60) return ((b & c) | (b & d) | (c & d)) + 0x8f1bbcdc;
-  return (b ^ c ^ d) + 0xca62c1d6;
+  if (round < 20) return (((b & c) | (~b & d)) + 0x5a827999) | 0;
+  if (round < 40) return ((b ^ c ^ d) + 0x6ed9eba1) | 0;
+  if (round < 60) return (((b & c) | (b & d) | (c & d)) - 0x70e44324) | 0;
+  return ((b ^ c ^ d) - 0x359d3e2a) | 0;
 }
 
 /** The digest's 20 bytes as a binary string. */
