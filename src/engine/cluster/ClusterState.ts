@@ -194,6 +194,8 @@ export interface ClusterState {
    * False if the orphaned masters have not been counted, so that `mayMigrate` is only an estimate.
    */
   areOrphansKnown: boolean;
+  /** The packet type that DEBUG DROP-CLUSTER-PACKET-FILTER has selected, or -1. */
+  droppedType: number;
   orphanedMs: Map<number, number>;
   election: Election;
   manual: ManualFailover;
@@ -369,6 +371,7 @@ export function createClusterState(dictSeed: number): ClusterState {
     election: { ...NO_ELECTION },
     mayMigrate: false,
     areOrphansKnown: true,
+    droppedType: -1,
     orphanedMs: new Map(),
     manual: { ...NO_MANUAL_FAILOVER },
     todo: { ...NOTHING_TO_DO },

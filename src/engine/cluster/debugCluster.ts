@@ -1,9 +1,9 @@
 /**
- * DEBUG CLUSTERLINK KILL: closes bus links to imitate a network failure.
+ * The DEBUG subcommands that imitate a network failure, by closing bus links or dropping packets.
  *
- * Source: redis 7.0.15, debug.c, debugCommand. Rule LK10 in cluster/SPEC.md.
+ * Source: redis 7.0.15, debug.c, debugCommand. Rules LK10 and PK7 in cluster/SPEC.md.
  */
-import { isOption } from '../server/table/arguments.ts';
+import { isOption, readInteger } from '../server/table/arguments.ts';
 import type { DebugCommand } from '../server/DebugCommand.ts';
 import { unknownDebug } from '../server/unknownDebug.ts';
 import type { Call } from '../server/CommandSpec.ts';
@@ -12,6 +12,7 @@ import { error, OK, type Reply } from '../server/Reply.ts';
 import { NONE } from './BusTable.ts';
 import { knownColumn } from './commandArgs.ts';
 import { freeInLink, freeOutLink } from './links.ts';
+import { endQuiet } from './quietNode.ts';
 
 /** Differs from Redis: a missing link is ignored, whereas a real server crashes. */
 function killLinks(call: Call): Reply {
@@ -31,6 +32,16 @@ function killLinks(call: Call): Reply {
   return OK;
 }
 
+/** Differs from Valkey: the type -2 does not select every packet. */
+function setPacketFilter({ argv, server }: Call): Reply {
+  const type = readInteger(argv[2] as string);
+  if (typeof type !== 'number') return type;
+  if (server.cluster !== null) server.cluster.droppedType = type;
+  endQuiet(server);
+  return OK;
+}
+
 export const debugCluster: readonly DebugCommand[] = [
   { name: 'clusterlink', min: 5, max: 5, run: killLinks },
+  { name: 'drop-cluster-packet-filter', min: 3, max: 3, run: setPacketFilter },
 ];

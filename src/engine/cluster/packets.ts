@@ -105,6 +105,8 @@ export function processPacket(
   const { bus } = world;
   if (bus.stride >= WIDE) readPacket(world, server, message);
   countMessage(bus, server.process, message.type, Traffic.received, message.bytes);
+  if (message.type === cluster.droppedType)
+    return log(world, server, 'warning', 'Dropping packet that matches debug drop filter');
   world.cause = message.cause;
   const sender = getNodeFromLinkAndMsg(world, socket, message);
   const cell = cellOf(bus, server.process, sender);

@@ -97,3 +97,24 @@ test("[PK6] a header carries the cluster state and Redis's message type number",
   expect(buildMessage(c.world, c.node('A').server, 0, 0, {}).stateOk).toBe(true);
   expect(MESSAGE_NAMES.map((_, type) => type)).toEqual(Object.values(MessageType));
 });
+
+test('[PK7] a node that drops every PING stops answering until its filter is removed', () => {
+  const c = healthyCluster();
+  const drop = (type: number): unknown =>
+    c.node('A').look('DEBUG', 'DROP-CLUSTER-PACKET-FILTER', String(type));
+  const count = (name: string): number =>
+    Number(c.node('A').info()[`cluster_stats_messages_${name}`]);
+  c.run(3_000);
+  const [pings, pongs] = [count('ping_received'), count('pong_sent')];
+
+  expect(drop(MessageType.ping)).toEqual({ simple: 'OK' });
+  c.run(3_000);
+  expect(count('ping_received')).toBeGreaterThan(pings);
+  expect(count('pong_sent')).toBe(pongs);
+
+  drop(-1);
+  catchUp(c, 'A');
+  // A peer that is still waiting for a PONG sends its next PING only on a new link.
+  c.node('A').look('DEBUG', 'CLUSTERLINK', 'KILL', 'from', c.id('B'));
+  c.runUntil(() => count('pong_sent') > pongs, { withinMs: 1_000 });
+});

@@ -177,11 +177,12 @@ function receiveHeartbeatRow(
 
 /**
  * Whether this node can handle heartbeats without simulated sockets. It must know its own address
- * and have no manual failover in progress, because a manual failover needs the replication offsets
- * in heartbeats.
+ * and have no packet filter. It must also have no manual failover in progress, because a manual
+ * failover needs the replication offsets in heartbeats.
  */
 function isOrdinary({ bus }: World, server: ServerState, cluster: ClusterState): boolean {
   if ((server.idle & QUIET) !== 0) return true;
+  if (cluster.droppedType >= 0) return false;
   return cluster.manual.endMs === 0 && addressOf(bus, server.process, cluster.myself).ip !== '';
 }
 

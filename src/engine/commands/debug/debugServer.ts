@@ -122,15 +122,6 @@ function crashAndRecover(call: Call): Reply | NoReply {
 }
 
 /**
- * DEBUG DROP-CLUSTER-PACKET-FILTER. Differs from Redis: the command is accepted, but cluster bus
- * packets of the given type are not dropped.
- */
-function packetFilter({ argv }: Call): Reply {
-  const type = readInteger(argv[2] as string);
-  return typeof type === 'number' ? OK : type;
-}
-
-/**
  * The reply to DEBUG STRINGMATCH-TEST. A real server first runs a fuzz test of its pattern matcher.
  */
 const MATCHED = { simple: 'Apparently Redis did not crash: test passed' };
@@ -182,7 +173,6 @@ export const debugServer: readonly DebugCommand[] = [
   { name: 'replicate', min: 3, max: -1, run: replicate },
   { name: 'quicklist-packed-threshold', min: 3, max: 3, run: packedThreshold },
   { name: 'set-skip-checksum-validation', min: 3, max: 3, run: setSkipChecksum },
-  { name: 'drop-cluster-packet-filter', min: 3, max: 3, run: packetFilter },
   { name: 'stringmatch-test', min: 2, max: 2, run: () => MATCHED },
   { name: 'structsize', min: 2, max: 2, run: () => SIZES },
   { name: 'replybuffer', min: 4, max: 4, run: replyBuffer },
