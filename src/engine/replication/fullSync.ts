@@ -52,6 +52,11 @@ const PART_BYTES_MIN = 16_384;
  */
 const PARTS_MAX = 64;
 /**
+ * A slow child writes more chunks than `PARTS_MAX`, one in about this time, so that its replicas
+ * start to load early and do not run into `repl-timeout` between two chunks.
+ */
+const PART_US_MAX = 1_000_000;
+/**
  * The CPU cost of copying a kilobyte of an RDB from a file or pipe to a socket, as a multiple of
  * the machine profile's basic cost per kilobyte.
  */
@@ -169,15 +174,15 @@ export function replicasIn(server: ServerState, state: ReplicaOfUs['state']): Cl
   return server.replication.replicas.filter(({ replica }) => replica?.state === state);
 }
 
-export function partBytesOf(image: RdbImage): number {
-  const parts = Math.ceil(image.bytes / PARTS_MAX / PART_BYTES_MIN);
+export function partBytesOf(image: RdbImage, partsMax = PARTS_MAX): number {
+  const parts = Math.ceil(image.bytes / partsMax / PART_BYTES_MIN);
   return Math.max(1, parts) * PART_BYTES_MIN;
 }
 
 // The functions below handle diskless transfers, in which the child passes the RDB through a pipe.
 
 function openPipe(world: World, server: ServerState, child: ForkedChild): void {
-  const partBytes = partBytesOf(child.image);
+  const partBytes = partBytesOf(child.image, Math.max(PARTS_MAX, child.workUs / PART_US_MAX));
   const partUs = child.workUs / Math.ceil(child.image.bytes / partBytes);
   server.replication.pipe = {
     image: child.image,

@@ -58,7 +58,11 @@ function syncCommand(call: Call, isPsync: boolean): Reply | NoReply {
   if (isPsync) {
     const [, id = '', text = ''] = argv;
     const offset = readInteger(text);
-    if (typeof offset !== 'number') return offset;
+    if (typeof offset !== 'number') {
+      const text = `Replica ${name} asks for synchronization but with a wrong offset`;
+      log(world, server, 'warning', text);
+      return offset;
+    }
     const refusal = masterTryPartialResynchronization(world, server, client, id, offset);
     if (refusal === null) {
       stats.syncPartialOk++;

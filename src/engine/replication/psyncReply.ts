@@ -7,7 +7,7 @@ import type { World } from '../kernel/World.ts';
 import { wordsOf } from '../server/profile.ts';
 import { isError, type Reply } from '../server/Reply.ts';
 import { log, type ServerState } from '../server/ServerState.ts';
-import { createMasterClient, discardCachedMaster } from './cachedMaster.ts';
+import { createMasterClient } from './cachedMaster.ts';
 import { ensureBacklog } from './identity.ts';
 import { abortFailover, clearFailoverState } from './failover.ts';
 import { logSync } from './logSync.ts';
@@ -41,7 +41,6 @@ export function onPsyncReply(world: World, server: ServerState, reply: Reply): v
     ? `${wordsOf(server).Master} does not support PSYNC or is in error state (reply: ${line})`
     : `Unexpected reply to PSYNC from ${wordsOf(server).master}: ${line}`;
   log(world, server, isError_ ? 'notice' : 'warning', complaint);
-  discardCachedMaster(world, server);
   if (server.replication.failover !== null) return abortFailover(world, server, 'rejected');
   log(world, server, 'notice', 'Retrying with SYNC...');
   server.replication.initialId = '';

@@ -147,6 +147,7 @@ const configs: readonly ConfigSpec[] = [
   number('repl-diskless-sync-max-replicas', 0, 0, INT_MAX),
   {
     name: 'repl-diskless-load',
+    isFixedWhileLoading: true,
     kind: 'enum',
     initial: 'disabled',
     values: ['disabled', 'on-empty-db', 'swapdb', 'flushdb', 'flush-before-load'],

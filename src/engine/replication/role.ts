@@ -6,7 +6,7 @@
 import { writableConfig } from '../server/config.ts';
 import { emit } from '../kernel/trace.ts';
 import type { World } from '../kernel/World.ts';
-import { blockedClients, isWaitingToRead, unblockClient } from '../server/blocked.ts';
+import { blockedClients, isWaitingToRead, noteServed, unblockClient } from '../server/blocked.ts';
 import { closeClient } from '../server/clients.ts';
 import { Errors } from '../server/errors.ts';
 import { kitOf } from '../server/kit.ts';
@@ -36,7 +36,7 @@ export function replicationSetMaster(
   const wasMaster = replication.masterHost === null;
   replication.masterHost = null;
   if (replication.master !== null) closeClient(world, server, replication.master);
-  unblockAll(server);
+  unblockAll(world, server);
   replication.masterHost = host;
   replication.masterPort = port;
   replication.refusals = 0;
@@ -100,12 +100,14 @@ export function tracePromotion(world: World, server: ServerState, isByHand = tru
  * Unblocks and closes the clients that were blocked on this server while it was a master (rule RP15
  * in replication/SPEC.md), unless the cluster redirects them (rule RD13 in cluster/SPEC.md).
  */
-function unblockAll(server: ServerState): void {
-  const { redirectsBlockedAtDemotion } = rulesOf(server);
+function unblockAll(world: World, server: ServerState): void {
+  const { redirectsBlockedAtDemotion, countsDemotionAsFailedCall } = rulesOf(server);
   if (redirectsBlockedAtDemotion && server.cluster !== null) return;
   for (const client of blockedClients(server)) {
     if (redirectsBlockedAtDemotion && isWaitingToRead(client)) continue;
+    const waited = client.blocked?.call ?? null;
     unblockClient(server, client, Errors.unblockedByRole);
+    if (countsDemotionAsFailedCall) noteServed(world, server, client, waited, 0, true);
     client.closeAfterReply = true;
   }
 }

@@ -16,6 +16,7 @@ import { clearDataset } from '../persistence/dataset.ts';
 import { endLoading, startLoading, stopLoading } from '../persistence/loading.ts';
 import type { Loading, RdbImage } from '../persistence/PersistenceState.ts';
 import { formatOf, snapshotRefusal } from '../persistence/snapshotVersions.ts';
+import { writePending } from '../server/clients.ts';
 import { configNumber } from '../server/config.ts';
 import { SocketRole } from '../server/Extension.ts';
 import { machineProfile } from '../server/MachineProfile.ts';
@@ -41,6 +42,8 @@ export function loadFromSocket(
   const { replication, persistence } = server;
   const { socket } = replication;
   if (persistence.loading === null && isRejected(world, server, transfer)) return;
+  // The next read may block, so first send the replies to the clients that were just served.
+  if (persistence.loading !== null) writePending(world, server);
   const loading = persistence.loading ?? begin(world, server, transfer);
   const most = configNumber(server, 'loading-process-events-interval-bytes');
   while (transfer.image === null && hasUnread(world.net, socket)) {
@@ -123,8 +126,13 @@ function parse(server: ServerState, loading: Loading, { received }: Transfer): v
 /** Aborts the load. With `swapdb` the old data is kept. */
 function fail(world: World, server: ServerState, problem: string): void {
   const { transfer } = server.replication;
-  const text = `Failed trying to load the ${wordsOf(server).MASTER} synchronization DB from socket: ${problem}`;
-  log(world, server, 'warning', text);
+  const lines = [
+    'Short read or OOM loading DB. Unrecoverable error, aborting now.',
+    `Internal error in RDB reading offset ${transfer?.received ?? 0}, function at rdb.c:3240 -> Unexpected EOF reading RDB file. ` +
+      'Failure loading rdb format from socket, assuming connection error, resuming operation.',
+    `Failed trying to load the ${wordsOf(server).MASTER} synchronization DB from socket: ${problem}`,
+  ];
+  for (const line of lines) log(world, server, 'warning', line);
   stopLoading(server);
   cancelReplicationHandshake(world, server, true);
   if (transfer?.target === 'swap') logSync(world, server, 'Discarding temporary DB in background');

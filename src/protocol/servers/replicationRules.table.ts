@@ -32,6 +32,10 @@ export const REPLICATION_RULES = {
   waitsForOwnWrite: { redis: '7.2', valkey: '7.2' },
   /** The server has WAITAOF, and a replica reports the offset that its AOF has fsynced. */
   acknowledgesFsync: { redis: '7.2', valkey: '7.2' },
+  /** A blocked command that ends because its server becomes a replica counts as a failed call. */
+  countsDemotionAsFailedCall: { redis: '7.2', valkey: '7.2' },
+  /** SENTINEL CONFIG takes several parameters at once, and has the parameter `loglevel`. */
+  sentinelConfigTakesMany: { redis: '7.2', valkey: '7.2' },
   /** SENTINEL FAILOVER accepts COORDINATED, which makes the master run FAILOVER. */
   coordinatedFailover: { valkey: '9.0' },
 } satisfies RuleTable;

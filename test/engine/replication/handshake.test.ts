@@ -58,3 +58,40 @@ test('[RP60] a replica is known by the address that it announces', () => {
   expect(s.info(0)['slave0']).toContain('ip=192.168.0.9,port=7777,state=online');
   expect(s.ask(0, 'ROLE')).toMatchObject(['master', 0, [['192.168.0.9', '7777', '0']]]);
 });
+
+test('[RP74] a replica that was rejected with NOAUTH does a partial resync afterwards', () => {
+  const s = new Servers();
+  s.follow(1, 0);
+  s.ask(0, 'SET a 1');
+  s.run(20);
+  s.post(s.dial(0), 'CONFIG SET requirepass secret', 'CLIENT KILL TYPE replica');
+  s.until(() => s.log(1).includes('Retrying with SYNC...'));
+  s.run(20);
+  expect(s.info(1)['slave_repl_offset']).toBe(String(s.server(0).replication.masterReplOffset));
+
+  s.ask(1, 'CONFIG SET masterauth secret');
+  s.until(() => s.isLinked(1, 0));
+
+  expect(s.server(0).stats).toMatchObject({ syncFull: 1, syncPartialOk: 1 });
+});
+
+test('a master logs a PSYNC whose offset is not a number', () => {
+  const s = new Servers();
+
+  expect(s.ask(0, 'PSYNC ? ten')).toHaveProperty('error');
+  expect(s.log(0).at(-1)).toMatch(/asks for synchronization but with a wrong offset$/);
+});
+
+test.each([
+  ['redis-7.0', 0],
+  ['redis-7.2', 1],
+] as const)('[RP15] a demotion of %s counts %i failed calls', (server, failed) => {
+  const s = new Servers({ server });
+  s.post(s.dial(1), 'WAIT 3 0');
+  s.run(10);
+
+  s.ask(1, 'REPLICAOF 10.0.0.1 22001');
+
+  const stats = s.server(1).stats.calls.find((each) => each?.name === 'wait');
+  expect(stats).toMatchObject({ calls: 1, failed });
+});

@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { summarizeLedger } from '../../../src/engine/ledger/countWrites.ts';
 import { onSigterm } from '../../../src/engine/replication/shutdown.ts';
+import { bulkText } from '../../../src/engine/server/Reply.ts';
 import { SERVER_NAMES } from '../../../src/protocol/servers/serverNames.ts';
 import { healthyCluster, type ClusterOptions, type TestCluster } from '../../support/cluster.ts';
 import { Servers } from '../../support/replicationPair.ts';
@@ -137,4 +138,21 @@ describe('the cluster options of Valkey', () => {
     c.node('B').ask('SHUTDOWN', 'SAFE', 'FORCE');
     expect(['A', 'A/1', 'B'].map((name) => c.node(name).isRunning)).toEqual([true, false, false]);
   });
+});
+
+test.each([
+  ['redis-7.0', /io_threads_active:0\r\nshutdown_in_milliseconds:89\d\d\r\n$/],
+  ['redis-7.4', /io_threads_active:0\r\nshutdown_in_milliseconds:89\d\d\r\nlistener0:.*\r\n$/],
+] as const)('[RP42] INFO of %s shows how long a shutdown will still wait', (server, ending) => {
+  const s = new Servers({ server });
+  const info = (): string | null => bulkText(s.ask(0, 'INFO server'));
+  s.follow(1, 0);
+  s.pause(1);
+  s.ask(0, 'SET a 1');
+  s.post(s.dial(0), 'SHUTDOWN');
+  s.run(1_050);
+
+  expect(info()).toMatch(ending);
+  s.ask(0, 'SHUTDOWN ABORT');
+  expect(info()).not.toContain('shutdown_in_milliseconds');
 });

@@ -141,3 +141,46 @@ describe('repl-diskless-load', () => {
     s.until(() => asker.replies.length > 0);
   });
 });
+
+/** Starts a load whose master needs 4 s to send the RDB, so that the replica waits in each read. */
+function slowLoad(): Servers {
+  const s = pair('swapdb');
+  s.ask(0, 'CONFIG SET rdb-key-save-delay 200');
+  s.ask(1, 'REPLICAOF 10.0.0.1 22001');
+  s.until(() => s.server(1).isLoading);
+  return s;
+}
+
+test('[RP56] a replica that waits for a slow master replies to its clients during the load', () => {
+  const s = slowLoad();
+
+  const replies = ['DBSIZE', 'CONFIG SET repl-diskless-load disabled'].map((line) =>
+    s.ask(1, line),
+  );
+
+  expect(s.server(1).isLoading).toBe(true);
+  const refusal = { error: 'LOADING Redis is loading the dataset in memory' };
+  expect(replies).toEqual([refusal, refusal]);
+});
+
+test('[RP55] a replica logs a short read when its master closes the connection', () => {
+  const s = slowLoad();
+
+  s.kill(0);
+  s.until(() => !s.server(1).isLoading);
+
+  expect(s.log(1).join('\n')).toMatch(
+    /^Short read .*\nInternal error in RDB reading offset \d+, .*\nFailed trying to load /m,
+  );
+});
+
+test('[RP46] a very slow child sends data often enough to keep the replica from timing out', () => {
+  const s = pair('swapdb', { config: { 'repl-timeout': '3' } });
+  s.ask(0, 'CONFIG SET rdb-key-save-delay 30000');
+
+  s.ask(1, 'REPLICAOF 10.0.0.1 22001');
+  s.run(12_000);
+
+  expect(s.server(1).isLoading).toBe(true);
+  expect(s.server(0).stats.syncFull).toBe(1);
+});

@@ -91,7 +91,11 @@ function checkFolder(value: string, current: string): Result<string> {
 
 const process = remarked(
   NOT_SIMULATED.process,
-  text('dir', '/var/lib/redis', { check: checkFolder, isProtected: true }),
+  text('dir', '/var/lib/redis', {
+    check: checkFolder,
+    isProtected: true,
+    isFixedWhileLoading: true,
+  }),
   text('logfile', '', FIXED),
   text('pidfile', '', FIXED),
   yesNo('daemonize', 'no', FIXED),

@@ -61,7 +61,14 @@ function serverLines(world: World, server: ServerState): string[] {
     `executable:/usr/bin/${profileOf(server).product.toLowerCase()}-server`,
     `config_file:/etc/redis/${process?.port ?? 0}.conf`,
     'io_threads_active:0',
+    ...shutdownLines(server, wallMs),
   ];
+}
+
+/** The time that a master will still wait for its replicas before it exits. */
+function shutdownLines(server: ServerState, wallMs: number): string[] {
+  const plan = isSentinel(server) ? null : server.replication.shutdown;
+  return plan === null ? [] : [`shutdown_in_milliseconds:${plan.endMs - wallMs}`];
 }
 
 function clientLines(world: World, server: ServerState): string[] {

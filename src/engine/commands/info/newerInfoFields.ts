@@ -5,6 +5,7 @@
  * Source: redis 8.6, server.c, genRedisInfoString; valkey 9.1, server.c, genValkeyInfoString. Rules
  * CS1 and CS5 in server/SPEC.md.
  */
+import { holdsData } from '../../../protocol/deployment.ts';
 import type { Rule } from '../../../protocol/servers/profiles.ts';
 import type { World } from '../../kernel/World.ts';
 import type { Client } from '../../server/Client.ts';
@@ -26,7 +27,8 @@ const REWRITES = new Map<string, readonly [Rule, Rewrite]>([
   ['redis_mode', ['forkIdentity', (line, server) => [posesAsRedis(server) ? line : `server_mode:${modeOf(server)}`]]],
   ['atomicvar_api', ['forkIdentity', () => []]],
   ['configured_hz', ['clientsHzInfo', (line, server) => [line, `clients_hz:${hzOf(server)}`]]],
-  ['io_threads_active', ['connectionInfo', (line, server, world) => [line, ...addressLines(world, server)]]],
+  ['io_threads_active', ['connectionInfo', (line, server, world) => [line, ...zoneLines(server), ...(isWaitingToExit(server) ? [] : [listenerLine(world, server)])]]],
+  ['shutdown_in_milliseconds', ['connectionInfo', (line, server, world) => [line, listenerLine(world, server)]]],
   ['tracking_clients', ['clientCounts', (line, server) => [line, ...clientCountLines(server)]]],
   ['clients_in_timeout_table', ['connectionInfo', (line, server, world) => [line, ...keyCountLines(server), ...pauseLines(world, server)]]],
   ['io_threaded_writes_processed', ['clientCounts', (line, server) => [line, ...disconnectionLines(server)]]],
@@ -62,14 +64,20 @@ function forkVersionLines(server: ServerState): readonly string[] {
   ];
 }
 
-function addressLines(world: World, server: ServerState): readonly string[] {
+/** Whether INFO has `shutdown_in_milliseconds`, which precedes the listener. */
+function isWaitingToExit(server: ServerState): boolean {
+  return holdsData(server) && server.replication.shutdown !== null;
+}
+
+function zoneLines(server: ServerState): readonly string[] {
   const zone = server.config.get('availability-zone');
+  return zone === undefined ? [] : [`availability_zone:${zone}`];
+}
+
+function listenerLine(world: World, server: ServerState): string {
   const addresses = configText(server, 'bind').split(' ').filter(Boolean);
   const bound = addresses.map((address) => `bind=${address},`).join('');
-  return [
-    ...(zone === undefined ? [] : [`availability_zone:${zone}`]),
-    `listener0:name=tcp,${bound}port=${world.processes[server.process]?.port ?? 0}`,
-  ];
+  return `listener0:name=tcp,${bound}port=${world.processes[server.process]?.port ?? 0}`;
 }
 
 function clientCountLines(server: ServerState): readonly string[] {
