@@ -3,7 +3,7 @@
  *
  * Source: redis 7.0.15, sentinel.c, sentinelPingReplyCallback, sentinelInfoReplyCallback,
  * sentinelPublishReplyCallback, sentinelReceiveHelloMessages, instanceLinkConnectionError. Rules
- * SD3, SD5, SH2 in sentinel/SPEC.md.
+ * SD3, SD5, SH2, SN11 in sentinel/SPEC.md.
  */
 import { HELLO_CHANNEL } from './helloChannel.ts';
 import { must } from '../../base/assert.ts';
@@ -14,7 +14,7 @@ import { asCommand } from '../server/Command.ts';
 import { bulkText, isError, type Reply } from '../server/Reply.ts';
 import { receiveIsMasterDownReply } from './down.ts';
 import { processHelloMessage, onKnownHello } from './hello.ts';
-import { ask, instanceMapCommand, readTag, Tag } from './links.ts';
+import { ask, closePubsub, instanceMapCommand, readTag, Tag } from './links.ts';
 import { refreshInstanceInfo } from './repairs.ts';
 import {
   Flag,
@@ -36,7 +36,9 @@ function onReply(world: World, conn: Connection, tag: number, reply: Reply): voi
   if (link === undefined) return;
   const { what, id } = readTag(tag);
   if (what === Tag.hello) {
-    link.pubsubReceivedMs = nowMs(me);
+    // hiredis closes a connection whose SUBSCRIBE is rejected (rule SN11).
+    if (isError(reply)) closePubsub(me, link);
+    else link.pubsubReceivedMs = nowMs(me);
     return;
   }
   link.pendingCommands--;

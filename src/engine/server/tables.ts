@@ -31,6 +31,13 @@ export function tablesNamed(name?: ServerName, kind: NodeKind = 'server'): Serve
   return tablesOf(serverType(name, kind));
 }
 
+/** The subcommands that a Sentinel lacks although it has their parent command. */
+const NOT_ON_SENTINELS: readonly string[] = [
+  'client|no-touch',
+  'client|capa',
+  'client|import-source',
+];
+
 function selectTables(
   extensions: readonly ServerExtension[],
   profile: ServerProfile,
@@ -38,6 +45,7 @@ function selectTables(
 ): ServerTables {
   const commands = selectCommands(extensions, profile);
   addNotSimulated(commands, profile, kind);
+  if (!holdsData({ kind })) for (const name of NOT_ON_SENTINELS) commands.delete(name);
   return { commands, lookups: [], configs: selectConfigs(extensions, profile) };
 }
 

@@ -49,6 +49,17 @@ describe('a link', () => {
     expect(d.untilPublished('-sdown', 1_300, S1).text).toBe('master mymaster 10.0.0.1 22001');
   });
 
+  test('[SN11] an instance that rejects SUBSCRIBE is disconnected until it accepts it', () => {
+    const d = new Deployment().settle();
+    d.post(d.dial(MASTER), 'CONFIG SET requirepass secret', 'CLIENT KILL TYPE pubsub');
+    d.run(2_500);
+    expect(d.resp(S1, 'SENTINEL MASTER mymaster')).toContain('master,disconnected');
+
+    d.ask(S1, 'SENTINEL SET mymaster auth-pass secret');
+    d.run(1_300);
+    expect(d.resp(S1, 'SENTINEL MASTER mymaster')).not.toContain('disconnected');
+  });
+
   test('[SN8] no more commands are sent to an instance with 100 pending', () => {
     const d = new Deployment({ downAfterMs: 600_000 }).settle();
     d.pause(MASTER);

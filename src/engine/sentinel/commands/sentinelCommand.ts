@@ -34,7 +34,8 @@ import {
 } from '../SentinelState.ts';
 import { shutdown } from '../shutdown.ts';
 import { instanceReply } from './instanceReply.ts';
-import { runConfig, setDebugConfigParameters } from './ownSettings.ts';
+import { runConfig } from './runConfig.ts';
+import { setDebugConfigParameters } from './setDebugConfigParameters.ts';
 import { checkQuorum, isMasterDown } from './quorum.ts';
 import { flushConfigAndReply } from './flushConfigAndReply.ts';
 import { sentinelRows } from './sentinelRows.ts';

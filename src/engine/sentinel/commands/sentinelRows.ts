@@ -82,7 +82,15 @@ export function sentinelRows(
   );
   const summary = 'Promote a replica now, or after a vote and a handover by the master';
   const failover = row('sentinel|failover', -3, '2.8.4', summary, 'primary-name', runs.failover);
-  return [container, ...subcommands, { ...failover, needs: 'coordinatedFailover' }];
+  const [, since, purpose] = SUBCOMMANDS.config;
+  const syntax = 'SET parameter value [parameter value ...]|GET parameter [parameter ...]';
+  const config = row('sentinel|config', -4, since, purpose, syntax, runs.config);
+  return [
+    container,
+    ...subcommands,
+    { ...failover, needs: 'coordinatedFailover' },
+    { ...config, needs: 'sentinelConfigTakesMany' },
+  ];
 }
 
 function row(

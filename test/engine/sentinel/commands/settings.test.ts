@@ -127,3 +127,33 @@ describe('monitored masters', () => {
     expect(Number(nodes[0]?.[0])).toBeLessThanOrEqual(10_110);
   });
 });
+
+describe('a Sentinel of Redis 7.2', () => {
+  test('[SC8] CONFIG sets several parameters, and lists each match once', () => {
+    const d = new Deployment({ sentinels: 1, server: 'redis-7.2' });
+
+    expect(d.resp(S1, 'SENTINEL CONFIG SET loglevel WARNING announce-port 9')).toBe('+OK\r\n');
+
+    expect(d.ask(S1, 'SENTINEL CONFIG GET log* *-port loglevel')).toEqual({
+      map: ['loglevel', 'warning', 'announce-port', '9'],
+    });
+  });
+
+  test.each([
+    ['loglevel loud', "Invalid value 'loud' to SENTINEL CONFIG SET 'loglevel'"],
+    ['ANNOUNCE-PORT 8', "Duplicate argument 'ANNOUNCE-PORT' to SENTINEL CONFIG SET"],
+    ['announce-ip', "Missing argument 'announce-ip' value"],
+    ['constructor 1', "Invalid argument 'constructor' to SENTINEL CONFIG SET"],
+  ])('[SC8] CONFIG SET changes nothing if it ends with %s', (words, text) => {
+    const d = new Deployment({ sentinels: 1, server: 'redis-7.2' });
+
+    expect(d.resp(S1, `SENTINEL CONFIG SET announce-port 9 ${words}`)).toBe(`-ERR ${text}\r\n`);
+    expect(d.state(S1).announcePort).toBe(0);
+  });
+
+  test('has no CLIENT NO-TOUCH', () => {
+    const d = new Deployment({ sentinels: 1, server: 'redis-7.2' });
+
+    expect(d.resp(S1, 'CLIENT NO-TOUCH ON')).toMatch(/^-ERR unknown subcommand/);
+  });
+});
