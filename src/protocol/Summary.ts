@@ -99,6 +99,8 @@ export interface ExpectedTimes {
   readonly delayMs: readonly [min: number, max: number];
   /** The unit of the election delay, if the server scales it with the node timeout. */
   readonly scaledUnitMs: number | null;
+  /** Whether the replicas of several failed masters take turns. */
+  readonly takesTurns: boolean;
 }
 
 export interface ClusterFailover extends Failover {

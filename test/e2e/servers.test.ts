@@ -11,7 +11,8 @@ test('a switch replays the faults and is remembered, but a link keeps its own se
   await kill(page, 'A');
 
   await menuOf(page).click();
-  await page.getByRole('menuitemcheckbox', { name: 'Valkey 9.1' }).click();
+  await expect(page.getByRole('menuitemcheckbox')).toHaveCount(6);
+  await page.getByRole('menuitemcheckbox', { name: /Valkey 9\.1.*does not wait/ }).click();
   await expect(menuOf(page)).toHaveText('Valkey 9.1');
   await expect(nodeOf(page, 'A')).toContainText('killed');
 
@@ -33,6 +34,6 @@ test('the console names the servers that have a rejected command', async ({ page
   await input.press('Enter');
 
   await expect(page.getByRole('log', { name: 'Replies' })).toContainText(
-    'HEXPIRE is available in Redis 8.8 and Valkey 9.1.',
+    'HEXPIRE is available in Redis 7.4, Redis 8.8 and Valkey 9.1.',
   );
 });

@@ -41,7 +41,7 @@ test.each(SERVER_NAMES)('on %s, a manual failover leaves no master to be replace
 });
 
 test('Valkey fails over on SIGTERM without waiting for the node timeout', () => {
-  const { failovers } = play('shutdown-on-sigterm failover (Valkey)', 'valkey-9.1');
+  const { failovers } = play('shutdown-on-sigterm failover (Valkey 9.1)', 'valkey-9.1');
 
   expect(failovers.map(({ faultKind }) => faultKind)).toEqual(Array(3).fill('node.exited'));
   for (const { faultAtUs, wonAtUs } of failovers) expect(wonAtUs - faultAtUs).toBeLessThan(10_000);

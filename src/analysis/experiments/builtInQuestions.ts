@@ -15,7 +15,6 @@ import { defaultCase, type CaseKind } from './defaultCases.ts';
 import { modeOf } from '../../formats/settings/withTopology.ts';
 import { isSupervised } from '../../formats/setup/supervisionOf.ts';
 import { writeFaults } from '../../formats/faults/writeFaults.ts';
-import { SERVER_NAMES } from '../../protocol/servers/serverNames.ts';
 
 export const TOPICS = [
   'timeout',
@@ -133,7 +132,8 @@ const ASKED: Readonly<Record<Topic, (setup: RunSetup) => Asked>> = {
   }),
   servers: () => ({
     modes: ['cluster'],
-    choices: SERVER_NAMES.map((server) => `server ${server}`),
+    // The versions in between would double the runs, and have the election delay of Redis 7.0.
+    choices: ['server redis-7.0', 'server redis-8.8', 'server valkey-9.1'],
     cases: ['kill', 'machine', 'cutOff'],
     seeds: 50,
   }),

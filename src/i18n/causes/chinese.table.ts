@@ -95,8 +95,8 @@ export const CHINESE_CAUSES: Words = {
     advice: { do: '为 {{node}} 腾出磁盘空间。', loses: null },
   },
   snapshotUnwritable: {
-    why: '{{master}} 运行 Valkey，且有带 TTL 的哈希字段，无法写入发给 Redis 的快照',
-    advice: { do: '将 {{node}} 重启为 Valkey。', loses: null },
+    why: '{{master}} 运行 Valkey 9.1，且有带 TTL 的哈希字段，无法写入发给 Redis 或旧版 Valkey 的快照',
+    advice: { do: '将 {{node}} 重启为 Valkey 9.1。', loses: null },
   },
   snapshotUnreadable: {
     why: '它的服务器版本无法加载 {{master}} 的快照',

@@ -96,8 +96,8 @@ export const ENGLISH_CAUSES = {
     advice: { do: 'Free up disk space on {{node}}.', loses: null },
   },
   snapshotUnwritable: {
-    why: '{{master}} runs Valkey and has a hash field with a TTL, which it cannot write in a snapshot for Redis',
-    advice: { do: 'Restart {{node}} as Valkey.', loses: null },
+    why: '{{master}} runs Valkey 9.1 and has a hash field with a TTL, which it cannot write in a snapshot for Redis or an older Valkey',
+    advice: { do: 'Restart {{node}} as Valkey 9.1.', loses: null },
   },
   snapshotUnreadable: {
     why: 'its server version cannot load the snapshot of {{master}}',

@@ -115,8 +115,8 @@ export const ATOMIC_MIGRATION: Lesson = {
     },
   ],
   knows: {
-    en: 'Atomic migration copies the slots first and then switches their owner, so a crash leaves no open slot. Redis retries a failed migration; in Valkey, you start it again.',
-    zh: '原子迁移先复制数据，再切换槽的归属，所以宕机不会留下卡住的槽。迁移失败后 Redis 会自动重试，Valkey 则需要重新发起。',
+    en: 'Atomic migration copies the slots first and then switches their owner, so a crash leaves no open slot. Redis 8.8 retries a failed migration; in Valkey 9.1, you start it again.',
+    zh: '原子迁移先复制数据，再切换槽的归属，所以宕机不会留下卡住的槽。迁移失败后 Redis 8.8 会自动重试，Valkey 9.1 则需要重新发起。',
   },
   goal: {
     all: [

@@ -78,8 +78,8 @@ export const SAME_FAILURE: Lesson = {
       reveals: true,
       compare: 'server redis-8.8',
       text: {
-        en: 'Writes resumed after {lastFailoverOutageS}. In Valkey, the best replica skips the election delay.',
-        zh: '{lastFailoverOutageS} 后写入恢复。Valkey 中排名最高的副本会跳过选举等待。',
+        en: 'Writes resumed after {lastFailoverOutageS}. In Valkey 9.1, the best replica skips the election delay.',
+        zh: '{lastFailoverOutageS} 后写入恢复。Valkey 9.1 的最优副本跳过选举等待。',
       },
     },
     {
@@ -138,8 +138,8 @@ export const SAME_FAILURE: Lesson = {
     },
   ],
   knows: {
-    en: 'Both servers wait for the node timeout after a crash. Valkey then elects sooner, and it also replaces a master that returns empty.',
-    zh: '宕机后两种服务器都要等待节点超时。此后 Valkey 选举更快，而且还会替换清空后重启的主节点。',
+    en: 'Both servers wait for the node timeout after a crash. Valkey 9.1 then elects sooner, and it also replaces a master that returns empty.',
+    zh: '宕机后两种服务器都要等待节点超时。此后 Valkey 9.1 选举更快，而且还会替换清空后重启的主节点。',
   },
   goal: {
     all: [

@@ -22,7 +22,7 @@ export const chinese: Translated<typeof english> = {
   tooFew: '实测样本不足',
   tooFewNote: '实测值少于 8 个时不足以发现差异，因此该指标不计为一致。',
   all: 'Redis 7.0 上的实验',
-  servers: 'Redis 7.0、Redis 8.8 和 Valkey 9.1 上的相同实验',
+  servers: 'Redis 和 Valkey 多个版本上的相同实验',
   serversNote:
     '重新分片的耗时以及重定向和丢失写入的数量取决于测试主机的速度，因此只显示、不比较。是或否的结果显示为 1 或 0，只有完全相同才算一致，且不要求最少实测次数。',
   figures_other: '{{count}} 项指标',

@@ -21,7 +21,7 @@ export const english = {
   tooFewNote:
     'Fewer than 8 recorded values are not enough to detect a difference, so the metric is not reported as a match.',
   all: 'Experiments on Redis 7.0',
-  servers: 'The same experiments on Redis 7.0, Redis 8.8 and Valkey 9.1',
+  servers: 'The same experiments on several versions of Redis and Valkey',
   serversNote:
     'The durations of reshards and the counts of redirections and lost writes depend on the test host’s speed, so they are shown but not compared. A yes-or-no result is shown as 1 or 0. It matches if the real and simulated values are equal, regardless of the number of runs.',
   figures_one: '{{count}} metric',

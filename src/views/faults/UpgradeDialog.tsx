@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { useT } from '../../i18n/useT.ts';
+import { profileNamed } from '../../protocol/servers/profiles.ts';
 import {
   SERVER_LABELS,
   SERVER_NAMES,
@@ -17,6 +18,7 @@ import { useSelection } from '../../store/selection.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Modal } from '../../ui/Modal.tsx';
 import styles from './PartitionDialog.module.css';
+import { suggestedUpgrade } from './suggestedUpgrade.ts';
 
 /** A dialog that restarts the selected nodes as another server, or starts a rolling upgrade. */
 export function UpgradeDialog() {
@@ -35,12 +37,9 @@ export function UpgradeDialog() {
   );
 }
 
-/** The form opens on the server of an upgrade that has begun, or else on the next server. */
 function suggestedServer(): ServerName {
   const run = runStore.getState();
-  const own = serverOfRun(run);
-  const next = SERVER_NAMES[SERVER_NAMES.indexOf(own) + 1] ?? own;
-  return serversInUse(run).find((server) => server !== own) ?? next;
+  return suggestedUpgrade(serverOfRun(run), serversInUse(run));
 }
 
 function UpgradeForm() {
@@ -48,7 +47,7 @@ function UpgradeForm() {
   const [server, setServer] = useState(suggestedServer);
   return (
     <>
-      <fieldset className={styles.side}>
+      <fieldset className={`${styles.side} ${styles.servers}`}>
         <legend>{t('topbar.server')}</legend>
         {SERVER_NAMES.map((name) => (
           <label key={name} className={styles.node}>
@@ -103,14 +102,14 @@ function RolloutSection({ server }: { readonly server: ServerName }) {
   const t = useT();
   const [failsOver, setFailsOver] = useState(true);
   const [isRelaxed, setRelaxed] = useState(false);
-  const isValkey = server.startsWith('valkey');
-  const directives = isValkey && isRelaxed && { directives: RELAXED };
+  const canRelax = profileNamed(server).rules.rdb.relaxed === 'all';
+  const directives = canRelax && isRelaxed && { directives: RELAXED };
   const input: WorldInput = { type: 'rollout.start', failsOver, server, ...directives };
   return (
     <section className={styles.now}>
       <h3>{t('faults.upgradeAll')}</h3>
       <Option text={t('faults.failOverFirst')} isOn={failsOver} onChange={setFailsOver} />
-      {isValkey && (
+      {canRelax && (
         <Option
           text={t('faults.relaxed', { flag: RELAXED })}
           isOn={isRelaxed}

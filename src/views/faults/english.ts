@@ -36,7 +36,7 @@ export const english = {
   restartAs: 'Restart {{names}} as {{server}}',
   upgradeAll: 'All nodes, one at a time',
   failOverFirst: 'Fail over to a replica before stopping a master',
-  relaxed: 'Accept the snapshots of Redis 8.8 ({{flag}})',
+  relaxed: 'Accept the snapshots of Redis 7.4 and later ({{flag}})',
   startUpgrade: 'Start rolling upgrade to {{server}}',
   isolateNamed: 'Isolate {{name}}',
   selection: 'the selected node',

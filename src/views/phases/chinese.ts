@@ -36,9 +36,11 @@ export const chinese: Translated<typeof english> = {
   hintDelay:
     '从标记 FAIL 到请求投票。副本随机等待 500–999 ms，排名（rank）每靠后一位再多等 1000 ms，合计即为时间线上显示的定时器。等待 cron 执行最多还需 200 ms。',
   hintDetectBackoff:
-    '从故障发生到首次标记 PFAIL，耗时为节点超时的 1 到 1.55 倍。Valkey 重连的频率较低，所以发现主节点被终止的时间常常比 Redis 晚。',
+    '从故障发生到首次标记 PFAIL，耗时为节点超时的 1 到 1.55 倍。Valkey 9.1 重连的频率较低，所以发现主节点被终止的时间常常比 Redis 晚。',
   hintDetectReplaced:
     '从故障发生到主节点的地址上出现新的节点 ID。此时 Valkey 不等节点超时，直接将主节点标记为 FAIL。',
+  hintDelayInTurn:
+    '从标记 FAIL 到请求投票。副本随机等待 500–999 ms，排名每靠后一位加 1000 ms，每有一个排在前面的故障分片加 500 ms。偏移量相同的副本按节点 ID 排名。等待 cron 执行最多还需 200 ms。',
   hintDelayScaled:
     '从标记 FAIL 到请求投票。如果所有副本都已将主节点标记为 FAIL，最优副本无需等待；否则等待 1 到 2 个单位，排名每靠后一位加 2 个单位，每有一个排在前面的故障分片加 1 个单位。这里一个单位是 {{unit}} ms。等待 cron 执行最多还需 200 ms。',
   hintVote: '从请求投票到副本当选。选举的超时时间为 max(2 × cluster-node-timeout, 2 s)。',

@@ -36,9 +36,11 @@ export const english = {
   hintDelay:
     'From FAIL to the vote request. The replica waits a random 500–999 ms plus 1000 ms per rank (shown as “timer” on the timeline). Waiting for cron ticks adds up to 200 ms.',
   hintDetectBackoff:
-    'From the fault to the first PFAIL. This takes 1 to 1.55 × the node timeout. Valkey often notices a killed master later than Redis does, because it reconnects less often.',
+    'From the fault to the first PFAIL. This takes 1 to 1.55 × the node timeout. Valkey 9.1 often notices a killed master later than Redis does, because it reconnects less often.',
   hintDetectReplaced:
     'From the fault until a new node ID answers at the master’s address. Valkey then marks the master FAIL without waiting for the node timeout.',
+  hintDelayInTurn:
+    'From FAIL to the vote request. The replica waits a random 500–999 ms, plus 1000 ms per rank and 500 ms for each failed shard ahead of its own. Replicas with equal offsets are ranked by node ID. Waiting for cron ticks adds up to 200 ms.',
   hintDelayScaled:
     'From FAIL to the vote request. The best replica does not wait if all replicas have marked the master FAIL. Otherwise it waits 1 to 2 units, plus 2 per rank and 1 for each failed shard ahead of its own. A unit is {{unit}} ms here. Waiting for cron ticks adds up to 200 ms.',
   hintVote:

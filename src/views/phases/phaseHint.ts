@@ -20,6 +20,7 @@ function clusterHint({ expected, isReplaced }: ClusterFailover, phase: string, t
   if (phase === 'detect' && isReplaced) return t('phases.hintDetectReplaced');
   if (phase === 'detect' && unit !== null) return t('phases.hintDetectBackoff');
   if (phase === 'delay' && unit !== null) return t('phases.hintDelayScaled', { unit });
+  if (phase === 'delay' && expected.takesTurns) return t('phases.hintDelayInTurn');
   return phase in HINTS ? t(HINTS[phase as keyof typeof HINTS]) : '';
 }
 

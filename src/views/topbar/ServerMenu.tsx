@@ -1,4 +1,5 @@
 import { ChevronDown } from 'lucide-react';
+import type { StringKey } from '../../i18n/translate.ts';
 import { useT } from '../../i18n/useT.ts';
 import {
   SERVER_LABELS,
@@ -12,6 +13,16 @@ import { useRun } from '../../store/run.ts';
 import { Button } from '../../ui/Button.tsx';
 import { DropItem, DropMenu } from '../../ui/DropMenu.tsx';
 import styles from './TopBar.module.css';
+
+/** The line that says what each server changes in a failover. */
+const ABOUT: Readonly<Record<ServerName, StringKey>> = {
+  'redis-7.0': 'topbar.aboutRedis70',
+  'redis-7.2': 'topbar.aboutRedis72',
+  'redis-7.4': 'topbar.aboutRedis74',
+  'redis-8.8': 'topbar.aboutRedis88',
+  'valkey-8.1': 'topbar.aboutValkey81',
+  'valkey-9.1': 'topbar.aboutValkey91',
+};
 
 /** Shows which server the nodes run now, and replays the run from its start on another one. */
 export function ServerMenu() {
@@ -45,7 +56,13 @@ export function ServerMenu() {
       trigger={trigger}
     >
       {SERVER_NAMES.map((one) => (
-        <DropItem key={one} isChosen={one === server} leadsTo="main" onSelect={() => choose(one)}>
+        <DropItem
+          key={one}
+          isChosen={one === server}
+          description={t(ABOUT[one])}
+          leadsTo="main"
+          onSelect={() => choose(one)}
+        >
           {SERVER_LABELS[one]}
         </DropItem>
       ))}

@@ -131,7 +131,7 @@ test('the question about servers compares their outages, and the caption names a
 });
 
 test('the basis says which profile simulates another version', () => {
-  const basis = describeBasis(words(), questionOf({ given: 'server Valkey 8.1' })).join(' ');
+  const basis = describeBasis(words(), questionOf({ given: 'server Valkey 9.0' })).join(' ');
 
-  expect(basis).toContain('Valkey 8.1 is simulated as Valkey 9.1');
+  expect(basis).toContain('Valkey 9.0 is simulated as Valkey 9.1');
 });

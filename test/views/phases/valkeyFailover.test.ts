@@ -2,6 +2,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import { translatorFor } from '../../../src/i18n/translate.ts';
 import { failoverSentence } from '../../../src/views/phases/failoverSentence.ts';
+import { phaseHint } from '../../../src/views/phases/phaseHint.ts';
 import { ObservedRun } from '../../support/observedRun.ts';
 import { startWords } from '../../support/startWords.ts';
 
@@ -17,6 +18,7 @@ function sentenceOf({ failover, world }: ObservedRun): string {
 
 test.each([
   ['redis-8.8', 500, 1_200],
+  ['valkey-8.1', 500, 1_200],
   ['valkey-9.1', 0, 5],
 ] as const)('the only replica on %s waits from %i to %i ms', (server, least, most) => {
   const run = new ObservedRun({ server }).to(3_000).kill(B).to(9_000);
@@ -34,4 +36,14 @@ test('a Valkey master that returns without its files is not said to have timed o
   expect(sentenceOf(run)).toMatch(/when a new node ID answered at its address\. B\/1 \(rank #0\)/);
   expect(sentenceOf(run)).not.toContain('agreed');
   expect(run.failover.expected.detectMs[0]).toBe(0);
+});
+
+test.each([
+  ['redis-7.4', /500–999 ms plus 1000 ms per rank \(/],
+  ['valkey-8.1', /500–999 ms, .* 500 ms for each failed shard/],
+  ['valkey-9.1', /The best replica does not wait/],
+] as const)('the hint of the election delay has the rules of %s', (server, hint) => {
+  const { failover } = new ObservedRun({ server }).to(3_000).kill(B).to(9_000);
+
+  expect(phaseHint(failover, 'delay', translatorFor('en'))).toMatch(hint);
 });

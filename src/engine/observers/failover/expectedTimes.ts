@@ -28,5 +28,6 @@ export function expectedTimes(
       fixedMs(attempt?.worst ?? FIRST) + Math.max(0, unitMs - 1),
     ],
     scaledUnitMs: rules.scaledElectionDelay ? unitMs : null,
+    takesTurns: rules.ranksFailedMasters,
   };
 }
