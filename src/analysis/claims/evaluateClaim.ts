@@ -3,7 +3,7 @@
  * of the run's state.
  */
 import type { TraceEvent } from '../../protocol/Trace.ts';
-import type { Claim } from '../../protocol/claims/Claim.ts';
+import type { Bounds, Claim } from '../../protocol/claims/Claim.ts';
 import { CLAIM_METRICS } from './claimMetrics.ts';
 import type { RunFacts } from '../../protocol/claims/RunFacts.ts';
 
@@ -18,16 +18,32 @@ export function isTrue(claim: Claim, facts: RunFacts): boolean {
   if ('reply' in claim)
     return facts.replies.some(
       ({ node, text }) =>
-        (claim.reply === '*' || nameOf(facts, node) === claim.reply) && text.includes(claim.like),
+        (claim.reply === '*' || nameOf(facts, node) === claim.reply) && matchesReply(text, claim),
     );
   if ('metric' in claim) {
     const value = CLAIM_METRICS[claim.metric].read(facts);
-    const { atLeast = -Infinity, atMost = Infinity } = claim;
-    return value !== null && value >= atLeast && value <= atMost;
+    return value !== null && isWithin(value, claim);
   }
   if ('all' in claim) return claim.all.every((one) => isTrue(one, facts));
   if ('any' in claim) return claim.any.some((one) => isTrue(one, facts));
   return !isTrue(claim.not, facts);
+}
+
+function isWithin(value: number, { atLeast = -Infinity, atMost = Infinity }: Bounds): boolean {
+  return value >= atLeast && value <= atMost;
+}
+
+export function hasBounds({ atLeast, atMost }: Bounds): boolean {
+  return atLeast !== undefined || atMost !== undefined;
+}
+
+/** The number in the next element of a list, such as `2) "10"`, or directly after a name in INFO. */
+const NEXT_NUMBER = /^"?[\s:=>]*(?:\d+\) )?(?:\(integer\) )?"?(-?\d+(?:\.\d+)?)(?![\w.)])/;
+
+function matchesReply(text: string, claim: Extract<Claim, { readonly reply: unknown }>): boolean {
+  if (!hasBounds(claim)) return text.includes(claim.like);
+  const [, ...rests] = text.split(claim.like);
+  return rests.some((rest) => isWithin(Number(NEXT_NUMBER.exec(rest)?.[1]), claim));
 }
 
 /** Whether an event matches a lesson's event condition. */

@@ -61,9 +61,12 @@ const FORMS: readonly Form[] = [
   { key: 'event', fields: ['node', 'facts', 'times'], refuse: eventError },
   {
     key: 'reply',
-    fields: ['like'],
-    refuse: ({ reply, like }, names) =>
-      (reply === '*' ? null : refuseNode(reply, 'reply', names)) ?? wantText(like, 'like'),
+    fields: ['like', 'atLeast', 'atMost'],
+    refuse: ({ reply, like, atLeast, atMost }, names) =>
+      (reply === '*' ? null : refuseNode(reply, 'reply', names)) ??
+      wantText(like, 'like') ??
+      wantNumber(atLeast, 'atLeast') ??
+      wantNumber(atMost, 'atMost'),
   },
   {
     key: 'figure',

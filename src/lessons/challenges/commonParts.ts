@@ -58,12 +58,7 @@ export function readDirectives(
   return nodes.flatMap((node) => names.map((name) => `0 ${node}> CONFIG GET ${name}`));
 }
 
-/** Returns the condition that a node answered `readDirectives` with this value. */
-export function repliesWith(node: string, name: string, value: string): Claim {
-  return { reply: node, like: `"${name}"\n2) "${value}"` };
-}
-
 /** Returns the condition that no node answered `readDirectives` with this value. */
 export function noNodeHas(name: string, value: string): Claim {
-  return { not: repliesWith('*', name, value) };
+  return { not: { reply: '*', like: `"${name}"\n2) "${value}"` } };
 }

@@ -5,6 +5,12 @@
 import type { TraceKind } from '../Trace.ts';
 import type { ClaimMetricName } from './metricNames.table.ts';
 
+/** Both bounds are inclusive. */
+export interface Bounds {
+  readonly atLeast?: number;
+  readonly atMost?: number;
+}
+
 export type Claim =
   /** A trace event of this kind has occurred. */
   | {
@@ -20,10 +26,11 @@ export type Claim =
     }
   /**
    * A console connected to this node (`*` for any node) received a reply that contains this text.
+   * With bounds, the value that follows the text must be a number within them.
    */
-  | { readonly reply: string; readonly like: string }
-  /** A metric is within these inclusive bounds. False while the metric is unknown. */
-  | { readonly metric: ClaimMetricName; readonly atLeast?: number; readonly atMost?: number }
+  | ({ readonly reply: string; readonly like: string } & Bounds)
+  /** A metric is within the bounds. False while the metric is unknown. */
+  | ({ readonly metric: ClaimMetricName } & Bounds)
   | { readonly all: readonly Claim[] }
   | { readonly any: readonly Claim[] }
   | { readonly not: Claim };

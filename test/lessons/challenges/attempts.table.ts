@@ -212,7 +212,14 @@ export const ACTIONS: Readonly<Record<string, Attempts<readonly string[]>>> = {
         [...PRIORITIES, ...onSentinels(15, 'down-after-milliseconds 86400000')],
         [3, 4],
       ],
-      [[...PRIORITIES, ...onSentinels(15, 'down-after-milliseconds 20000')], [3]],
+      [
+        [...PRIORITIES, ...onSentinels(15, 'down-after-milliseconds 20000')],
+        [3, 4],
+      ],
+      [[...PRIORITIES, '16 S2> SENTINEL SET mymaster down-after-milliseconds 100'], [4]],
+      [[...PRIORITIES, '16 S2> SENTINEL SET mymaster down-after-milliseconds 20000'], [4]],
+      [[...PRIORITIES, '16 S2> SENTINEL SET mymaster failover-timeout 1000'], [4]],
+      [[...PRIORITIES, '16 S2> SENTINEL SET mymaster quorum 4'], [4]],
       [[...PRIORITIES, ...onSentinels(15, 'rename-command SLAVEOF UNKNOWN')], [3]],
       [
         [...PROMOTE_A2, '2 kill S1, S2, S3'],

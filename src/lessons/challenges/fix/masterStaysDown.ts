@@ -10,6 +10,19 @@ import {
 
 const SENTINELS = ['S1', 'S2', 'S3'];
 
+/**
+ * Returns the conditions on a Sentinel's reply to SENTINEL MASTER. A failover tests the settings of
+ * its leader only, so it can succeed although another Sentinel has a bad one.
+ */
+function keepsSettings(reply: string): readonly Claim[] {
+  return [
+    { reply, like: '"quorum"', atLeast: 2, atMost: 2 },
+    { reply, like: '"down-after-milliseconds"', atLeast: 1_000, atMost: 5_000 },
+    // The upper bound is the default, with which SENTINEL MONITOR starts.
+    { reply, like: '"failover-timeout"', atLeast: 5_000, atMost: 180_000 },
+  ];
+}
+
 export const MASTER_STAYS_DOWN: Lesson = {
   name: 'master-stays-down',
   title: { en: 'The master is down', zh: '主节点宕机了' },
@@ -64,7 +77,11 @@ export const MASTER_STAYS_DOWN: Lesson = {
           zh: '三个 Sentinel 都在监控主节点，且误报不会触发故障转移',
         },
         // A Sentinel that is isolated reports the master as down, but must not reach the quorum.
-        faults: ['0 pause master of A for 0.8 s', ...SENTINELS.map((name) => `3 isolate ${name}`)],
+        faults: [
+          ...SENTINELS.map((name) => `0 ${name}> SENTINEL MASTER mymaster`),
+          '0 pause master of A for 0.8 s',
+          ...SENTINELS.map((name) => `3 isolate ${name}`),
+        ],
         isTrue: {
           all: [
             ...SENTINELS.map((node): Claim => ({
@@ -73,11 +90,12 @@ export const MASTER_STAYS_DOWN: Lesson = {
               facts: { event: '+sdown' },
             })),
             { not: { event: 'sentinel.event', facts: { event: '+odown' } } },
+            ...SENTINELS.flatMap(keepsSettings),
           ],
         },
         missed: {
-          en: 'A safeguard is off. Each Sentinel must run and monitor the master, with a quorum of at least 2 and a down-after-milliseconds near its original 2000.',
-          zh: '有一项保护措施被关闭。每个 Sentinel 都必须在运行并监控主节点，quorum 至少为 2，down-after-milliseconds 应接近原来的 2000。',
+          en: 'A safeguard is off. Each Sentinel must run and monitor the master, with quorum 2, down-after-milliseconds from 1000 to 5000 (originally 2000), and failover-timeout from 5000 to 180000.',
+          zh: '有一项保护措施被关闭。每个 Sentinel 都必须在运行并监控主节点，quorum 为 2，down-after-milliseconds 在 1000 到 5000 之间（原为 2000），failover-timeout 在 5000 到 180000 之间。',
         },
       },
     ],

@@ -6,7 +6,6 @@ import {
   LOSES_NOTHING,
   noNodeHas,
   readDirectives,
-  repliesWith,
   REPAIRS,
   WRITES,
 } from '../commonParts.ts';
@@ -17,13 +16,8 @@ const ORIGINAL_MAX_LAG_S = 10;
 
 /** Returns the condition that a running server's limit is enabled and is no higher than it was. */
 function keepsMaxLag(node: string): Claim {
-  const limits = Array.from({ length: ORIGINAL_MAX_LAG_S }, (_, index) => String(index + 1));
-  return {
-    any: [
-      { not: { reply: node, like: `"${MAX_LAG}"` } },
-      ...limits.map((limit) => repliesWith(node, MAX_LAG, limit)),
-    ],
-  };
+  const replied = { reply: node, like: `"${MAX_LAG}"` };
+  return { any: [{ not: replied }, { ...replied, atLeast: 1, atMost: ORIGINAL_MAX_LAG_S }] };
 }
 
 export const WRITES_REJECTED: Lesson = {

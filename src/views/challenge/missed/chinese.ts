@@ -87,6 +87,8 @@ export const chinese: Translated<typeof english> = {
   hazard_noSentinelReachable: '没有 Sentinel 能够回复客户端。',
   noReplyNode: '{{node}} 从未回复“{{text}}”。',
   noReplyAny: '没有节点回复“{{text}}”。',
+  noReplyNumber: '“{{text}}”之后没有数值，或数值超出了目标的范围。',
+  replyNumber: '“{{text}}”之后的数值是目标不允许的。',
   replyNode: '{{node}} 回复了“{{text}}”。',
   replyAny: '有节点回复了“{{text}}”。',
   happened: '目标不允许在 {{time}} 时发生的事件：{{event}}。',

@@ -2,6 +2,7 @@
 import { CLAIM_METRICS } from '../../../analysis/claims/claimMetrics.ts';
 import {
   countMatches,
+  hasBounds,
   isTrue,
   type EventClaim,
   type MetricClaim,
@@ -30,9 +31,9 @@ export function describeMissed(
   if ('metric' in claim) return describeMetric(t, claim, facts, wanted);
   if ('event' in claim) return [describeEvent(t, claim, facts, wanted)];
   if ('reply' in claim) {
-    const from = claim.reply === '*' ? 'Any' : 'Node';
+    const form = hasBounds(claim) ? 'Number' : claim.reply === '*' ? 'Any' : 'Node';
     const params = { node: claim.reply, text: claim.like };
-    return [t(`missed.${wanted ? 'noReply' : 'reply'}${from}`, params)];
+    return [t(`missed.${wanted ? 'noReply' : 'reply'}${form}`, params)];
   }
   const parts = 'all' in claim ? claim.all : 'any' in claim ? claim.any : [];
   return [...new Set(parts.flatMap((one) => describeMissed(t, one, facts, wanted)))];

@@ -112,6 +112,8 @@ export const english = {
   hazard_noSentinelReachable: 'No Sentinel would answer a client.',
   noReplyNode: '{{node}} never replied with “{{text}}”.',
   noReplyAny: 'No node replied with “{{text}}”.',
+  noReplyNumber: 'The number after “{{text}}” is missing or outside the limits of the goal.',
+  replyNumber: 'The number after “{{text}}” has a value that the goal does not allow.',
   replyNode: '{{node}} replied with “{{text}}”.',
   replyAny: 'A node replied with “{{text}}”.',
   happened: 'The goal does not allow what happened at {{time}}: {{event}}.',
