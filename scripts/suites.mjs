@@ -72,6 +72,7 @@ const SLOW_UNIT_TESTS = [
   'test/host/live/wideCommands.test.ts',
   'test/host/trace/largeTrace.test.ts',
   'test/lessons/challenges/challenges.test.ts',
+  'test/lessons/challenges/fullLength.test.ts',
   'test/lessons/challenges/seeds.test.ts',
   'test/lessons/compare.test.ts',
   'test/lessons/large.test.ts',

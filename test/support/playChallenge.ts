@@ -6,11 +6,9 @@ import type { Solution } from '../../src/formats/lessons/Challenge.ts';
 import type { Lesson } from '../../src/formats/lessons/Lesson.ts';
 import { setupOf } from '../../src/formats/lessons/setupOf.ts';
 import { countChanges, opensAtUs } from '../../src/lessons/challenges/challengeRuns.ts';
-import { judge, type Verdict } from '../../src/lessons/challenges/judge.ts';
+import { judge, type Judges, type Verdict } from '../../src/lessons/challenges/judge.ts';
 import { CHALLENGES } from '../../src/lessons/courses.ts';
 import { benchJudges } from './benchJudges.ts';
-
-const JUDGES = benchJudges();
 
 export function challengeNamed(name: string): Lesson {
   const lesson = CHALLENGES.find((one) => one.name === name);
@@ -18,21 +16,25 @@ export function challengeNamed(name: string): Lesson {
   return lesson;
 }
 
-/**
- * Plays fault lines, and checks the solution after the last one.
- *
- * @param delayS how long the learner waits after the opening. The times of the lines count from then.
- */
+interface PlayOptions {
+  readonly seed?: number;
+  /** How long the learner waits after the opening. The times of the lines count from then. */
+  readonly delayS?: number;
+  readonly judges?: Judges;
+  readonly stopsAtFailure?: boolean;
+}
+
+/** Plays fault lines, and checks the solution after the last one. */
 export function playActions(
   lesson: Lesson,
   lines: readonly string[],
-  { seed = 42, delayS = 0 } = {},
+  { seed = 42, delayS = 0, ...options }: PlayOptions = {},
 ): Promise<Verdict> {
   const fromUs = opensAtUs(lesson) + delayS * SECOND_US;
   const inputs = readScript(lines, new NodeDirectory(setupOf(lesson, {}, seed))).map(
     ({ atUs, input }) => ({ atUs: fromUs + atUs, input }),
   );
-  return verdictOf(lesson, seed, { inputs, checkedAtUs: inputs.at(-1)?.atUs ?? fromUs });
+  return verdictOf(lesson, seed, { inputs, checkedAtUs: inputs.at(-1)?.atUs ?? fromUs }, options);
 }
 
 /**
@@ -68,8 +70,14 @@ export function missedGoals({ goals }: Verdict): readonly number[] {
   return goals.flatMap((isMet, at) => (isMet ? [] : [at]));
 }
 
-async function verdictOf(lesson: Lesson, seed: number, solution: Solution): Promise<Verdict> {
-  const answer = await judge(lesson, seed, solution, JUDGES);
+/** Each verdict has a new host, because a `HostBench` keeps every answer that it has given. */
+async function verdictOf(
+  lesson: Lesson,
+  seed: number,
+  solution: Solution,
+  { judges = benchJudges(), stopsAtFailure = false }: PlayOptions = {},
+): Promise<Verdict> {
+  const answer = await judge(lesson, seed, solution, judges, { stopsAtFailure });
   if (!answer.ok) throw new Error(answer.error.text);
   return answer.value;
 }

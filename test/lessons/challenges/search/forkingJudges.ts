@@ -2,6 +2,9 @@
 import { finish, Sandbox } from '../../../../src/analysis/Sandbox.ts';
 import { ok } from '../../../../src/base/Result.ts';
 import { engineApi } from '../../../../src/engine/engineApi.ts';
+import type { ActionChallenge } from '../../../../src/formats/lessons/Challenge.ts';
+import type { Lesson } from '../../../../src/formats/lessons/Lesson.ts';
+import { checkedRun, opensAtUs } from '../../../../src/lessons/challenges/challengeRuns.ts';
 import type { Judges } from '../../../../src/lessons/challenges/judge.ts';
 import type { FinalFacts } from '../../../../src/protocol/claims/RunFacts.ts';
 import type { RunPosition } from '../../../../src/protocol/messages.ts';
@@ -12,8 +15,10 @@ interface Checkpoint {
   readonly applied: number;
 }
 
-/** @param opening the challenge's run up to the moment at which it opens */
-export function forkingJudges(opening: RunPosition): Judges {
+export function forkingJudges(lesson: Lesson, challenge: ActionChallenge, seed: number): Judges {
+  const checkedAtUs = opensAtUs(lesson);
+  const idle = checkedRun(lesson, challenge, seed, { inputs: [], checkedAtUs });
+  const opening = { ...idle, atUs: checkedAtUs };
   const first = Sandbox.ofSetup(engineApi, opening.setup);
   first.schedule(opening.inputs);
   finish(first.runTo(opening.atUs - 1));

@@ -1,6 +1,7 @@
 /**
  * `npm run challenges` lists the actions that pass each *Break it* and *Fix it* challenge, so that an
- * author can check that every pass is deserved. See docs/challenges.md.
+ * author can check that every pass is deserved. It also tests the solution of each built-in
+ * *Design it* challenge with more seeds than a learner's test has. See docs/challenges.md.
  *
  * The arguments are the names of built-in challenges or the paths of challenge files. The default is
  * every built-in challenge. `--sequences 500` and `--seed 42` choose the random sequences.
@@ -10,7 +11,8 @@ import { parseArgs } from 'node:util';
 import type { Lesson } from '../../../../src/formats/lessons/Lesson.ts';
 import { readLesson } from '../../../../src/formats/lessons/readLesson.ts';
 import { CHALLENGES } from '../../../../src/lessons/courses.ts';
-import { ACTIONS } from '../attempts.table.ts';
+import { missedGoals, playDesign } from '../../../support/playChallenge.ts';
+import { ACTIONS, DESIGNS } from '../attempts.table.ts';
 import { searchPasses, withoutTime, type Tally } from './searchPasses.ts';
 
 const { values, positionals } = parseArgs({
@@ -23,6 +25,8 @@ const { values, positionals } = parseArgs({
 const [sequences, seed] = [Number(values.sequences), Number(values.seed)];
 if (![sequences, seed].every((one) => Number.isInteger(one) && one >= 0))
   throw new Error('--sequences and --seed must be whole numbers.');
+
+const DESIGN_SEEDS = 100;
 
 function challengeAt(nameOrPath: string): Lesson {
   const builtIn = CHALLENGES.find(({ name }) => name === nameOrPath);
@@ -45,6 +49,12 @@ function joinNodes(lines: readonly string[]): readonly string[] {
 
 for (const lesson of positionals.length > 0 ? positionals.map(challengeAt) : CHALLENGES) {
   const { name, challenge } = lesson;
+  const design = CHALLENGES.includes(lesson) ? DESIGNS[name]?.pass[0] : undefined;
+  if (design !== undefined) {
+    const missed = missedGoals(await playDesign(lesson, design, DESIGN_SEEDS)).length;
+    console.log(`${name}: with ${DESIGN_SEEDS} seeds, the solution misses ${missed} goals`);
+    if (missed > 0) process.exitCode = 1;
+  }
   if (challenge === undefined || challenge.level === 'design') continue;
   const solution = challenge.level === 'fix' ? ACTIONS[name]?.pass[0] : undefined;
   const found = await searchPasses(lesson, challenge, { seed, sequences, solution });

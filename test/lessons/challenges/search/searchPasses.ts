@@ -44,7 +44,7 @@ export async function searchPasses(
 ): Promise<Passes> {
   const fromUs = opensAtUs(lesson);
   const opening = checkedRun(lesson, challenge, seed, { inputs: [], checkedAtUs: fromUs });
-  const judges = forkingJudges({ ...opening, atUs: fromUs });
+  const judges = forkingJudges(lesson, challenge, seed);
   const verdicts = new Map<string, boolean>();
   const passes = async (lines: Sequence): Promise<boolean> => {
     const known = verdicts.get(lines.join('\n'));
