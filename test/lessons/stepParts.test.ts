@@ -25,6 +25,9 @@ const NAMED: readonly (readonly [RegExp, readonly Part[]])[] = [
   [/page cache|the disk\b/, ['disk']],
   [/[Yy]our (?:new )?write\b|\{lostWrites\}/, ['keys', 'writes']],
   [/\{reply\}|CROSSSLOT/, ['console']],
+  [/backlog/, ['backlog']],
+  [/out of memory/, ['memory']],
+  [/Every node runs/, ['version']],
   [/\{commandsPerSecond\}/, ['clients']],
 ];
 

@@ -9,6 +9,9 @@ export const PARTS = [
   'disk',
   'writes',
   'lag',
+  'backlog',
+  'memory',
+  'version',
   'opinions',
   'timeline',
   'ring',
@@ -28,7 +31,7 @@ export function shownAt({ steps }: Lesson, at: number): Shown | null {
 }
 
 /** The parts that appear only if a step names them. */
-const OPTIONAL: readonly Part[] = ['console', 'disk', 'ring'];
+const OPTIONAL: readonly Part[] = ['console', 'disk', 'backlog', 'memory', 'version', 'ring'];
 
 export function hasPart(shown: Shown | null, part: Part): boolean {
   return shown === null ? !OPTIONAL.includes(part) : shown.includes(part);

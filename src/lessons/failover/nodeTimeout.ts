@@ -102,14 +102,23 @@ export const NODE_TIMEOUT: Lesson = {
     },
     {
       shows: ['opinions'],
-      again: ['8 pause A', '9.5 resume A'],
+      again: ['8 pause A'],
       text: {
         en: 'The timeout is the same, but now A only freezes for 1.5 s.',
         zh: '超时不变，但这次 A 只是卡顿 1.5 秒。',
       },
     },
     {
-      waits: { event: 'failover.won' },
+      waitsS: 1.5,
+      joins: true,
+      text: {
+        en: 'A has been frozen for 1.5 s. Let it continue, and see whether it is still a master.',
+        zh: 'A 已经卡顿了 1.5 秒。让它恢复运行，看看它是否保住了主节点的角色。',
+      },
+      actions: [{ text: { en: 'Resume A', zh: '恢复 A' }, commands: ['resume A'], solves: true }],
+    },
+    {
+      waits: { event: 'role.replica', node: 'A' },
       waitsS: 10,
       text: {
         en: 'The timeout is still too short: a healthy master was replaced.',

@@ -22,7 +22,7 @@ export const UPGRADE: Lesson = {
   opensAtS: 8,
   steps: [
     {
-      shows: ['A', 'A/1', 'keys', 'lag'],
+      shows: ['A', 'A/1', 'keys', 'lag', 'version'],
       text: {
         en: 'Every node runs Redis 7.0 with an AOF. Upgrade the master A to Redis 8.8 first.',
         zh: '各节点运行 Redis 7.0 并启用 AOF。先把主节点 A 升级到 8.8。',
@@ -67,7 +67,7 @@ export const UPGRADE: Lesson = {
       actions: [{ text: { en: 'Kill A', zh: '终止 A' }, commands: ['kill A'], solves: true }],
     },
     {
-      shows: ['A', 'A/1', 'keys'],
+      shows: ['A', 'A/1', 'keys', 'version'],
       waits: { event: 'failover.won', node: 'A/1' },
       text: {
         en: 'A/1 is the master now, and it is empty. Clients will find none of the shard’s keys.',
@@ -75,7 +75,7 @@ export const UPGRADE: Lesson = {
       },
     },
     {
-      shows: ['slots', 'clients'],
+      shows: ['slots', 'clients', 'version'],
       again: STORED,
       world: { supervisor: 'kubernetes', readiness: 'sync every 2 s' },
       text: {
@@ -111,7 +111,7 @@ export const UPGRADE: Lesson = {
       },
     },
     {
-      shows: ['A', 'A/1', 'keys', 'lag'],
+      shows: ['A', 'A/1', 'keys', 'lag', 'version'],
       text: {
         en: 'Now try a rollback. Redis 7.0 cannot read the new files, so delete them first.',
         zh: '现在尝试回滚。Redis 7.0 读不了新版文件，所以先删除它们。',

@@ -1,9 +1,13 @@
-import type { Lesson } from '../../formats/lessons/Lesson.ts';
+import type { Lesson, LessonAction } from '../../formats/lessons/Lesson.ts';
 import { AFTER_OK, PAID_ORDER, typeWrite } from '../typedWrite.ts';
 
 /** This write starts the fsync of its second, so the next write waits in the page cache. */
 const NAMED = '8.1 A> SET name Ada';
-const FAILS = [NAMED, `11.4 A> ${PAID_ORDER}`, '11.5 power off A', '12 power on A'] as const;
+const POWER_OFF: LessonAction = {
+  text: { en: 'Power off A', zh: '断电' },
+  commands: ['power off A'],
+  solves: true,
+};
 
 export const LOG: Lesson = {
   name: 'log',
@@ -88,9 +92,7 @@ export const LOG: Lesson = {
         en: 'Once more, the last write is only in the page cache. This time the power fails.',
         zh: '最后一次写入又只在页缓存里。这一次是断电。',
       },
-      actions: [
-        { text: { en: 'Power off A', zh: '断电' }, commands: ['power off A'], solves: true },
-      ],
+      actions: [POWER_OFF],
     },
     {
       waits: { metric: 'lostWrites', atLeast: 1 },
@@ -102,7 +104,7 @@ export const LOG: Lesson = {
     },
     {
       shows: ['console', 'clients', 'keys', 'disk'],
-      again: FAILS,
+      again: [NAMED, `11.4 A> ${PAID_ORDER}`],
       world: { workload: { clients: 8 } },
       text: {
         en: 'Eight clients now use A, and the power will fail again. Prevent the loss of writes.',
@@ -121,22 +123,23 @@ export const LOG: Lesson = {
       ],
     },
     {
-      waitsS: 2.7,
+      waitsS: 3.2,
       text: {
-        en: 'The median command latency is now {medianLatencyMs}. Next, the power fails.',
-        zh: '现在命令延迟的中位数是 {medianLatencyMs}。接下来断电。',
+        en: 'The median command latency is now {medianLatencyMs}. Now power off A again.',
+        zh: '现在命令延迟的中位数是 {medianLatencyMs}。请再次断电。',
       },
+      actions: [POWER_OFF],
     },
     {
       waits: { metric: 'lostWrites', atLeast: 1 },
-      waitsS: 4,
+      waitsS: 0.5,
       text: {
         en: '{lostWrites} writes are lost. They had not been flushed to disk.',
         zh: '{lostWrites} 次写入丢失。它们还没有落盘。',
       },
       orElse: {
         en: 'No writes are lost in the power failure. Each was flushed to disk before its OK.',
-        zh: '没有写入丢失。虽然断过电，但每次写入都先落盘，再返回 OK。',
+        zh: '没有写入丢失。虽然断了电，但每次写入都先落盘，再返回 OK。',
       },
     },
   ],

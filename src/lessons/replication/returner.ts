@@ -16,7 +16,7 @@ export const RETURNER: Lesson = {
   opensAtS: 6,
   steps: [
     {
-      shows: ['console', 'clients', 'keys', 'lag'],
+      shows: ['console', 'clients', 'keys', 'lag', 'backlog'],
       text: {
         en: 'A/1 will be partitioned from A for five seconds.',
         zh: '网络分区将使 A/1 与主节点断开五秒。',

@@ -20,7 +20,7 @@ export const LIBRARY: Lesson = {
   opensAtS: 3,
   steps: [
     {
-      shows: ['clients', 'keys'],
+      shows: ['clients', 'keys', 'memory'],
       text: {
         en: 'You have 2,000 film records of 3 kB each and one 4 MB server.',
         zh: '两千条影片记录，每条 3 kB，服务器只有 4 MB 内存。',
@@ -68,7 +68,7 @@ export const LIBRARY: Lesson = {
       actions: [machines(2, false), machines(3, true)],
     },
     {
-      shows: ['slots', 'clients', 'keys'],
+      shows: ['slots', 'clients', 'keys', 'memory'],
       waits: { event: 'client.failing' },
       waitsS: 20,
       text: { en: 'OOM again: that is not enough.', zh: '仍然报 OOM，内存还是不够。' },

@@ -77,8 +77,8 @@ export interface Link {
   readonly from: number;
   readonly to: number;
   readonly kind: 'client' | 'replication' | 'vote' | 'report' | 'migration' | 'redirect' | 'peer';
-  /** `broken` carries nothing, and `impaired` has added latency or packet loss. */
-  readonly state: 'up' | 'impaired' | 'broken';
+  /** `connecting` and `broken` carry nothing, and `impaired` has added latency or packet loss. */
+  readonly state: 'up' | 'impaired' | 'connecting' | 'broken';
   readonly label?: Phrase;
 }
 

@@ -65,8 +65,9 @@ function drawDots(c: CanvasRenderingContext2D, traffic: Traffic, timeMs: number)
   for (const { from, to, kind, state } of links) {
     const [colour, counted] = DOTS[kind] ?? [];
     const route = router.route(from, to);
+    const isIdle = state === 'broken' || state === 'connecting';
     // The packets of a slow link are drawn one by one, so dots would look like further packets.
-    if (colour === undefined || route === null || state === 'broken' || isSlow(from, to)) continue;
+    if (colour === undefined || route === null || isIdle || isSlow(from, to)) continue;
     const rate = counted === undefined ? 1 : rateOf(frame, from, to, counted);
     const count = Math.ceil(
       Math.min(Math.log2(1 + rate) / 3, lengthOf(route) / DOT_SPACING_MIN, 5),

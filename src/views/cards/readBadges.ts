@@ -3,7 +3,7 @@ import { formatCountdown } from '../../charts/time/formatTime.ts';
 import { ProcessState } from '../../protocol/Frame.ts';
 import { SERVER_LABELS } from '../../protocol/servers/serverNames.ts';
 import type { LinkFault } from '../../protocol/WorldInput.ts';
-import { shownServer } from '../../store/nodeServers.ts';
+import { serverOfNode, shownServer } from '../../store/nodeServers.ts';
 import { Rank } from './CardsModel.ts';
 import type { Moment } from './Moment.ts';
 import { say, type Phrase, type Ranked } from './Phrase.ts';
@@ -75,8 +75,8 @@ function describeFault(node: number, faults: readonly LinkFault[]): Phrase | nul
   return say(ways === 'one' ? 'cards.oneWayCut' : 'cards.partialCut', 'warning');
 }
 
-function describeServer({ run }: Moment, node: number): Phrase | null {
-  const shown = shownServer(run, node);
+function describeServer(moment: Moment, node: number): Phrase | null {
+  const shown = (moment.shows('version') ? serverOfNode : shownServer)(moment.run, node);
   if (shown === null) return null;
   const server = SERVER_LABELS[shown];
   return say('cards.server', 'plain', { server, version: server.replace(/^\S+ /, '') });

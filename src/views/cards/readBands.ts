@@ -128,7 +128,19 @@ function describeVoters(moment: Moment, members: Side): readonly Phrase[] {
   const have = here.filter((node) => moment.isRunning(node)).length;
   const kind = moment.isCluster ? 'masters' : 'sentinels';
   const key = have < here.length ? (`cards.${kind}Running` as const) : (`cards.${kind}` as const);
-  return voters.length === 0 ? [] : [say(key, 'plain', { have, all: voters.length })];
+  const counted = voters.length === 0 ? [] : [say(key, 'plain', { have, all: voters.length })];
+  // A replaced master has no vote, but its card still shows a master, so a count alone looks wrong.
+  const replaced = members.filter((node) => isOldMaster(moment, node));
+  if (replaced.length === 0) return counted;
+  const names = replaced.map((node) => moment.nameOf(node)).join(', ');
+  const params = { count: replaced.length, names };
+  return [...(here.length > 0 ? counted : []), say('cards.replaced', 'plain', params)];
+}
+
+function isOldMaster(moment: Moment, node: number): boolean {
+  const { isMaster, slots } = moment.factsOf(node);
+  const claimsSlots = moment.isCluster && isMaster && slots > 0 && moment.isRunning(node);
+  return claimsSlots && !moment.owners.has(node) && moment.isReplaced(node);
 }
 
 function describeView(moment: Moment, members: Side): Phrase | null {

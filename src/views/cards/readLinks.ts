@@ -40,7 +40,9 @@ function replicationLink(moment: Moment, node: number): readonly Link[] {
   const { master } = moment.factsOf(node);
   if (master < 0 || master === node) return [];
   const isImpaired = moment.network.faultsOn(master, node).length > 0;
-  const state = linkOf(moment, node) === 'down' ? 'broken' : isImpaired ? 'impaired' : 'up';
+  const link = linkOf(moment, node);
+  const working = isImpaired ? 'impaired' : 'up';
+  const state = link === 'down' ? 'broken' : link === 'connecting' ? link : working;
   return [{ from: master, to: node, kind: 'replication', state }];
 }
 

@@ -6,7 +6,7 @@ import type { Moment } from './Moment.ts';
 import { say, sayCount, type Phrase } from './Phrase.ts';
 import { ownRowOf, textLine } from './readData.ts';
 
-export type ReplicaLink = 'connected' | 'fullSync' | 'masterPaused' | 'down';
+export type ReplicaLink = 'connected' | 'connecting' | 'fullSync' | 'masterPaused' | 'down';
 
 /** A smaller lag is one network hop, and its few writes come and go too fast to be read. */
 const NOTICEABLE_US = 10_000;
@@ -17,8 +17,18 @@ export function linkOf(moment: Moment, replica: number): ReplicaLink {
   const isGone = master < 0 || moment.hasEnded(master) || moment.hasEnded(replica);
   if (isGone || moment.network.drops(master, replica, 'data')) return 'down';
   if (replLink === ReplLink.sync) return 'fullSync';
-  if (replLink !== ReplLink.connected) return 'down';
+  if (replLink !== ReplLink.connected) return cannotSync(moment, replica) ? 'down' : 'connecting';
   return moment.factsOf(master).state === ProcessState.paused ? 'masterPaused' : 'connected';
+}
+
+/** A replica whose attempts fail keeps connecting, so its own state does not show the failure. */
+function cannotSync(moment: Moment, replica: number): boolean {
+  const { master } = moment.factsOf(replica);
+  return (
+    !moment.isRunning(master) ||
+    moment.network.drops(replica, master, 'data') ||
+    moment.summary.causes.some(({ stops, nodes }) => stops === 'sync' && nodes.includes(replica))
+  );
 }
 
 export function replicaLines(moment: Moment, node: number): readonly CardLine[] {

@@ -11,6 +11,7 @@ import { ranked } from './readBadges.ts';
 import { dataLines, textLine } from './readData.ts';
 import { clusterOpinion } from './readOpinion.ts';
 import { masterLines, replicaLines } from './readReplication.ts';
+import { describeSizes } from './readStaging.ts';
 import { warningLines } from './readWarnings.ts';
 
 export function readServer(moment: Moment, node: number): Omit<Card, 'node' | 'name'> {
@@ -28,6 +29,7 @@ export function readServer(moment: Moment, node: number): Omit<Card, 'node' | 'n
     lines: [
       ...dataLines(moment, node),
       ...(hasProcess && !isMaster && moment.shows('lag') ? replicaLines(moment, node) : []),
+      ...(isRunning ? describeSizes(moment, node) : []).map((one) => textLine(Rank.data, one)),
       ...(isServing ? serviceLines(moment, node) : []),
       ...warningLines(moment, node),
       ...(hasOpinions ? eligibilityLines(moment, node) : []),

@@ -1,9 +1,10 @@
 /** Selects the nodes and parts of the picture for a lesson step that names them. */
+import { formatBytes, formatInteger } from '../../charts/formatQuantity.ts';
 import { TYPED_KEYS_MAX, type TypedKey } from '../../protocol/TypedData.ts';
 import { CLIENT_END, NodeField } from '../../protocol/Frame.ts';
 import { Rank, type CardLine, type CardsModel, type Link } from './CardsModel.ts';
 import type { Moment } from './Moment.ts';
-import { sayCount } from './Phrase.ts';
+import { say, sayCount, type Phrase } from './Phrase.ts';
 
 /** A close-up has one card beside the clients, and at most two more beside that one. */
 const CLOSE_UP_MAX = 3;
@@ -26,12 +27,29 @@ export function readStaging(moment: Moment, nodes: readonly number[]): CardsMode
 export function stagedLines(moment: Moment): number {
   const keys = Math.max(0, ...(moment.summary.typed?.nodes ?? []).map((one) => one.keys.length));
   const rows = moment.shows('console') ? Math.max(keys, TYPED_KEYS_MAX - 1) : keys;
-  const notes = (['keys', 'lag', 'opinions'] as const).filter((part) => moment.shows(part));
+  const notes = (['keys', 'lag', 'backlog', 'memory', 'opinions'] as const).filter((part) =>
+    moment.shows(part),
+  );
   return (
     (moment.shows('keys') ? rows + Number(moment.shows('disk')) : 0) +
     (moment.shows('writes') ? 2 : 0) +
     Math.max(1, notes.length)
   );
+}
+
+/** The sizes of a running server that only a lesson step shows. */
+export function describeSizes(moment: Moment, node: number): readonly Phrase[] {
+  const phrases: Phrase[] = [];
+  const stream = moment.summary.streams.find(({ master }) => master === node);
+  if (moment.shows('backlog') && stream !== undefined) {
+    const [size, first] = [formatBytes(stream.backlogBytes), formatInteger(stream.firstByte)];
+    phrases.push(say('cards.backlog', 'strong', { size, first }));
+  }
+  if (moment.shows('memory')) {
+    const size = formatBytes(moment.field(node, NodeField.usedMemory));
+    phrases.push(say('cards.memory', 'strong', { size }));
+  }
+  return phrases;
 }
 
 /** The typed keys of a node. While a question is on screen, they are not marked. */

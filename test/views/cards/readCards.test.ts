@@ -139,6 +139,26 @@ describe('a failover in a cluster', () => {
 });
 
 describe('network faults', () => {
+  test('the side of a replaced master names it, instead of counting no masters', () => {
+    expect(headingsOf(at(12, ['4 cut A from all']).bands)).toEqual([
+      'Minority, A has been replaced',
+      'Majority, 3 of 3 masters',
+    ]);
+  });
+
+  test('a link that is about to connect is not broken, but one whose attempts fail is', () => {
+    const closed = ['3.5 A> CLIENT KILL TYPE replica'];
+    const waiting = at(
+      6,
+      ['4 kill A/1', '5 restart A/1 without files'],
+      `${PLAIN}; replicas 1; repl-diskless-sync-delay 5`,
+    );
+    const failing = at(8, ['3 A/1> CONFIG SET masterauth old', ...closed], `${PLAIN}; replicas 1`);
+
+    expect(linksOf(waiting, 'replication')).toEqual(['A>A/1 connecting']);
+    expect(linksOf(failing, 'replication')).toEqual(['A>A/1 broken']);
+  });
+
   test('each side of a partition is a band with the same columns', () => {
     const cut = '4 cut A, B/1, C/2 from A/1, A/2, B, B/2, C, C/1';
     expect(headingsOf(at(5, [cut], 'replicas 2').bands)).toEqual([
