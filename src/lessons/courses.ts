@@ -1,4 +1,6 @@
 /** The learning path: all lessons and challenges, in the order in which a learner meets them. */
+import { LOSE_A_WRITE } from './challenges/break/loseAWrite.ts';
+import { STOP_THE_CLUSTER } from './challenges/break/stopTheCluster.ts';
 import { CHALLENGE_COURSES } from './challenges/challengeCourses.ts';
 import { DELAY } from './cluster/delay.ts';
 import { MOVING } from './cluster/moving.ts';
@@ -15,6 +17,7 @@ import { TAKEOVER } from './failover/takeover.ts';
 import { GOSSIP } from './large/gossip.ts';
 import { RACK } from './large/rack.ts';
 import type { Course, Lesson } from '../formats/lessons/Lesson.ts';
+import type { LocalizedText } from '../protocol/LocalizedText.ts';
 import { MYTHS_LESSON } from './myths/myths.ts';
 import { ADDRESS } from './operating/address.ts';
 import { ROLLOUT } from './operating/rollout.ts';
@@ -110,6 +113,20 @@ const REPEATS: ReadonlyMap<Lesson, Lesson> = new Map([
   [ADDRESS, SLOTS],
 ]);
 
+/** The order of the class plans in docs/teaching.md, which presentation mode follows. */
+const CLASS_PLAN: readonly Lesson[] = [
+  ONE_SERVER,
+  TAKEOVER,
+  NODE_TIMEOUT,
+  HOW_MANY,
+  CUT_OFF,
+  STOP_THE_CLUSTER,
+  LAST_WRITES,
+  LOG,
+  HURRY,
+  LOSE_A_WRITE,
+];
+
 /** Puts a lecturer's courses first. Their lessons replace the built-in ones of the same names. */
 export function withOwnCourses(own: readonly Course[]) {
   const names = own.flatMap(({ lessons }) => lessons.map(({ name }) => name));
@@ -147,13 +164,27 @@ export function withRepeats({ lessons }: Course): readonly Lesson[] {
   return lessons.flatMap(({ name }) => EXERCISES.filter((one) => nameOnPath(one.name) === name));
 }
 
-/**
- * Returns the lesson that follows the named one on the path. If that lesson starts a new course, the
- * course is returned too.
- */
-export function lessonAfter(name: string): { lesson: Lesson; begins: Course | null } | null {
+/** A lesson that a lecturer's course has replaced belongs to that course, and not to the plan. */
+const plan = CLASS_PLAN.filter((lesson) => path.includes(lesson));
+
+export interface NextLesson {
+  readonly lesson: Lesson;
+  /** The title of the course that begins, or of the lesson if it is not the next one on the path. */
+  readonly begins: LocalizedText | null;
+}
+
+/** Returns the exercise that follows the named one on the path or, while presenting, in the class. */
+export function lessonAfter(name: string, isPresenting = false): NextLesson | null {
   const own = nameOnPath(name);
   const lesson = path[path.findIndex((one) => one.name === own) + 1];
+  const planned = isPresenting ? plan.find((_, at) => plan[at - 1]?.name === name) : undefined;
+  if (planned !== undefined && planned !== lesson)
+    return { lesson: planned, begins: planned.title };
   if (lesson === undefined) return null;
-  return { lesson, begins: COURSES.find(({ lessons }) => lessons[0] === lesson) ?? null };
+  return { lesson, begins: COURSES.find(({ lessons }) => lessons[0] === lesson)?.title ?? null };
+}
+
+/** Returns the exercise from which a presentation continues to this one. */
+export function presentedBefore(lesson: Lesson): Lesson | undefined {
+  return [...plan, ...path].find(({ name }) => lessonAfter(name, true)?.lesson === lesson);
 }

@@ -1,5 +1,6 @@
 /** Reads the runs that test a design: which goals they decide, and what happened in the worst one. */
 import type { ManyRuns, PlayedRun, ReplayableRun } from '../../analysis/experiments/ManyRuns.ts';
+import type { RequirementResult } from '../../analysis/experiments/requirements.ts';
 import { sitesOfNodes } from '../../formats/lessons/placement.ts';
 import { METRICS } from '../../formats/questions/metrics.ts';
 import { hasSlots } from '../../protocol/deployment.ts';
@@ -18,9 +19,7 @@ export function decidedGoals(many: ManyRuns): readonly (boolean | null)[] {
   });
 }
 
-export function worstRunOf(many: ManyRuns, goal: number): WorstRun | null {
-  const result = resultsOf(many)[goal];
-  if (result === undefined) return null;
+export function worstRunOf(many: ManyRuns, result: RequirementResult): WorstRun | null {
   const { figure } = result;
   // A goal on lost writes is also missed by writes at risk.
   const harmOf = ({ figures }: PlayedRun): number =>

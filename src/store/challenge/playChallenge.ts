@@ -9,6 +9,7 @@ import type { Actions, Design, Solution } from '../../formats/lessons/Challenge.
 import type { Lesson } from '../../formats/lessons/Lesson.ts';
 import {
   checkedRun,
+  countChanges,
   designQuestion,
   firstDesign,
   isDesignOf,
@@ -39,7 +40,7 @@ import {
   type PendingCommand,
 } from '../console/consoleLog.ts';
 import { restoreConsole } from '../console/restoreConsole.ts';
-import { isInspection } from '../../lessons/challenges/allowedActions.ts';
+import { countActions, isInspection } from '../../lessons/challenges/allowedActions.ts';
 import { showWorkbench } from '../layout.ts';
 import { isTestShown, NO_TEST, testStore } from './shownTest.ts';
 import { SECOND_US } from '../../base/timeUnits.ts';
@@ -143,12 +144,18 @@ function selectFirstNode({ lesson }: LessonState): void {
 }
 
 /** Returns the inputs that the learner has given. A challenge's script ends before it opens. */
-export function ownInputs(
+function ownInputs(
   lesson: Lesson,
   inputs: readonly TimedInput[],
   nowUs: number,
 ): readonly TimedInput[] {
   return inputs.filter(({ atUs }) => atUs >= opensAtUs(lesson) && atUs <= nowUs);
+}
+
+/** Counts what the learner has used of the target: changes to the design, or actions up to now. */
+export function countUsed(lesson: Lesson): number {
+  if (lesson.challenge?.level === 'design') return countChanges(attemptStore.getState().design);
+  return countActions(ownInputs(lesson, inputsOfBranch(), runStore.getState().transport.nowUs));
 }
 
 export async function chooseDesign(design: Design): Promise<void> {

@@ -4,6 +4,7 @@ import { createStore } from 'zustand/vanilla';
 import type { ManyRuns } from '../../analysis/experiments/ManyRuns.ts';
 import { SECOND_US } from '../../base/timeUnits.ts';
 import { worstRunOf, type WorstRun } from '../../lessons/challenges/designResults.ts';
+import { resultsOf } from '../../lessons/challenges/judge.ts';
 import type { PlaybackSegment } from '../../protocol/messages.ts';
 import { askHost } from '../link/link.ts';
 import { opensAtUs } from '../runs/manyRuns.ts';
@@ -21,8 +22,9 @@ export function usePlayedGoal(): number | null {
 }
 
 export async function playWorstRun(many: ManyRuns, goal: number): Promise<void> {
-  const run = worstRunOf(many, goal);
-  if (run === null) return;
+  const result = resultsOf(many)[goal];
+  const run = result && worstRunOf(many, result);
+  if (!run) return;
   playedStore.setState({ goal });
   await showTestRun({ setup: run.setup, inputs: run.inputs, atUs: opensAtUs(run) });
   if (attemptStore.getState().showsTestRun && playedStore.getState().goal === goal)

@@ -4,7 +4,7 @@
  * remaining requests are ignored.
  */
 import type { SlowSegment } from '../../lessons/slowSegments.ts';
-import { lessonAfter, EXERCISES } from '../../lessons/courses.ts';
+import { lessonAfter, presentedBefore, EXERCISES } from '../../lessons/courses.ts';
 import { doneByHand } from '../../lessons/doneByHand.ts';
 import type { LessonAction, Lesson } from '../../formats/lessons/Lesson.ts';
 import { UNSURE, type Choice } from '../../formats/lessons/Moves.ts';
@@ -209,10 +209,17 @@ export async function openNext({
 }: Pick<LessonState, 'lesson' | 'seed'>): Promise<void> {
   const assignment = assignmentOf(lesson, seed);
   const assigned = assignment && nextAssigned(assignment, lesson);
-  const next = lessonAfter(lesson.name);
+  const next = lessonAfter(lesson.name, layoutStore.getState().isPresenting);
   if (assigned !== null) await playLesson(assigned.lesson, assigned.at, assigned.seed);
   else if (assignment !== null) showAssignment(assignment);
   else if (next !== null) await playLesson(next.lesson);
+}
+
+/** While presenting, undoes `openNext`: opens the previous exercise at its last step. */
+export async function openPrevious({ lesson, seed }: LessonState): Promise<void> {
+  if (!layoutStore.getState().isPresenting || assignmentOf(lesson, seed) !== null) return;
+  const previous = presentedBefore(lesson);
+  if (previous !== undefined) await playLesson(previous, previous.steps.length - 1);
 }
 
 /**
@@ -220,10 +227,10 @@ export async function openNext({
  * their own actions, it restores the current step instead.
  */
 export async function goBack(): Promise<void> {
-  const { state, own } = lessonStore.getState();
-  if (state === null) return;
-  const isAway = state.first !== null || own !== null;
-  await goToStep(isAway ? state.at : state.at - 1);
+  const { state, own, isComing } = lessonStore.getState();
+  if (state === null || isComing) return;
+  if (state.first !== null || own !== null) return goToStep(state.at);
+  await (state.at > 0 ? goToStep(state.at - 1) : openPrevious(state));
 }
 
 /**

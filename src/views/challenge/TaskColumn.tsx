@@ -3,16 +3,14 @@ import { useEffect, useRef } from 'react';
 import type { ActionChallenge, Challenge } from '../../formats/lessons/Challenge.ts';
 import type { Lesson } from '../../formats/lessons/Lesson.ts';
 import { useT } from '../../i18n/useT.ts';
-import { countActions } from '../../lessons/challenges/allowedActions.ts';
-import { countChanges } from '../../lessons/challenges/challengeRuns.ts';
 import {
-  ownInputs,
+  countUsed,
   restartChallenge,
   undoAction,
   useAttempt,
 } from '../../store/challenge/playChallenge.ts';
 import { isTestShown, useShownTest } from '../../store/challenge/shownTest.ts';
-import { inputsOfBranch, useRun } from '../../store/run.ts';
+import { useRun } from '../../store/run.ts';
 import { Button } from '../../ui/Button.tsx';
 import { IconButton } from '../../ui/IconButton.tsx';
 import { useIsNarrow } from '../../ui/useMedia.ts';
@@ -67,7 +65,7 @@ export function TaskColumn({ lesson, challenge }: TaskProps) {
           </div>
           {checked ? <GoalResults {...{ challenge, checked }} /> : <Goals challenge={challenge} />}
           {challenge.level === 'design' ? (
-            <Changes target={challenge.par} />
+            <Changes lesson={lesson} challenge={challenge} />
           ) : (
             <Actions lesson={lesson} challenge={challenge} />
           )}
@@ -86,9 +84,7 @@ function Actions({ lesson, challenge }: TaskProps<ActionChallenge>) {
   const tested = useAttempt(({ checked }) =>
     checked?.verdict.ok ? checked.verdict.value.actions : null,
   );
-  const own = useRun(({ transport }) =>
-    countActions(ownInputs(lesson, inputsOfBranch(), transport.nowUs)),
-  );
+  const own = useRun(() => countUsed(lesson));
   // The run of a test can have a goal's faults, which are not the learner's actions.
   const used = phase === 'none' ? own : (tested ?? own);
   return (
@@ -108,12 +104,12 @@ function Actions({ lesson, challenge }: TaskProps<ActionChallenge>) {
   );
 }
 
-function Changes({ target }: { readonly target: number }) {
+function Changes({ lesson, challenge }: TaskProps) {
   const t = useT();
-  const used = useAttempt(({ design }) => countChanges(design));
+  const used = useAttempt(() => countUsed(lesson));
   return (
     <div className={styles.count}>
-      <p>{t('challenge.changes', { used, target })}</p>
+      <p>{t('challenge.changes', { used, target: challenge.par })}</p>
       {used > 0 && <Restart />}
     </div>
   );

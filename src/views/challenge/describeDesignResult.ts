@@ -11,8 +11,9 @@ import { formatWithUnit } from '../../sentences/runs/describeQuestion.ts';
 
 /** Says how a design did against one goal and, if it missed the goal, what went wrong. */
 export function describeDesignResult(t: T, many: ManyRuns, goal: number): string {
-  const [result, worst] = [resultsOf(many)[goal], worstRunOf(many, goal)];
-  if (result === undefined || worst === null) return '';
+  const result = resultsOf(many)[goal];
+  const worst = result && worstRunOf(many, result);
+  if (!result || !worst) return '';
   const { runs } = result.spread;
   const missed = runs - result.within;
   if (result.holds) return t('design.metIn', { runs });

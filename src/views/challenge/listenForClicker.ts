@@ -1,10 +1,8 @@
 /** The keys of a presentation remote during a challenge. */
-import { countActions } from '../../lessons/challenges/allowedActions.ts';
-import { countChanges } from '../../lessons/challenges/challengeRuns.ts';
 import {
   attemptStore,
+  countUsed,
   isSolved,
-  ownInputs,
   showDesign,
   showNextHint,
   undoAction,
@@ -13,8 +11,7 @@ import { returnFromTest, skipTest, testSolution } from '../../store/challenge/pl
 import { testStore } from '../../store/challenge/shownTest.ts';
 import { layoutStore } from '../../store/layout.ts';
 import { lessonStore } from '../../store/lesson/lesson.ts';
-import { openNext } from '../../store/lesson/playLesson.ts';
-import { inputsOfBranch, runStore } from '../../store/run.ts';
+import { openNext, openPrevious } from '../../store/lesson/playLesson.ts';
 
 const KEYS: Readonly<Record<string, () => unknown>> = { PageDown: goOn, PageUp: goBack };
 
@@ -29,6 +26,7 @@ function onKey(event: KeyboardEvent): void {
   const { isPresenting, dialog } = layoutStore.getState();
   const handle = KEYS[event.key];
   const isModified = event.ctrlKey || event.metaKey || event.altKey;
+  if (lessonStore.getState().isComing) return;
   if (handle === undefined || !isPresenting || dialog !== null || isModified) return;
   if (event.target instanceof Element && event.target.closest('[role="menu"], [role="dialog"]'))
     return;
@@ -41,21 +39,21 @@ function onKey(event: KeyboardEvent): void {
 function goOn(): unknown {
   const { state } = lessonStore.getState();
   const { phase } = testStore.getState();
-  const { checked, hintsShown, design } = attemptStore.getState();
+  const { checked, hintsShown } = attemptStore.getState();
   if (state?.lesson.challenge === undefined) return undefined;
-  const { level, hints } = state.lesson.challenge;
+  const { hints } = state.lesson.challenge;
   if (phase === 'playing') return skipTest();
   if (isSolved(checked)) return openNext(state);
   if (phase === 'ended') return returnFromTest();
-  const own = ownInputs(state.lesson, inputsOfBranch(), runStore.getState().transport.nowUs);
-  const used = level === 'design' ? countChanges(design) : countActions(own);
-  const isUntested = used > 0 && checked === null;
+  const isUntested = countUsed(state.lesson) > 0 && checked === null;
   return isUntested || hintsShown >= hints.length ? testSolution() : showNextHint();
 }
 
 function goBack(): unknown {
+  const { state } = lessonStore.getState();
   const { phase } = testStore.getState();
   if (phase === 'playing') return skipTest();
   if (attemptStore.getState().showsTestRun) return showDesign();
-  return phase === 'ended' ? returnFromTest() : undoAction();
+  if (phase === 'ended') return returnFromTest();
+  return state !== null && countUsed(state.lesson) === 0 ? openPrevious(state) : undoAction();
 }

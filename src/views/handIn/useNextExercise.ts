@@ -2,6 +2,7 @@ import { useT } from '../../i18n/useT.ts';
 import { lessonAfter } from '../../lessons/courses.ts';
 import { assignmentOf, nextAssigned } from '../../store/homework/assignment.ts';
 import type { Exercise } from '../../store/homework/ownWork.ts';
+import { useLayout } from '../../store/layout.ts';
 import { useLocalized } from '../labels/useLocalized.ts';
 
 interface NextButton {
@@ -14,6 +15,7 @@ interface NextButton {
 export function useNextExercise({ lesson, seed }: Exercise): NextButton | null {
   const t = useT();
   const localize = useLocalized();
+  const isPresenting = useLayout((layout) => layout.isPresenting);
   const assignment = assignmentOf(lesson, seed);
   if (assignment !== null) {
     const title = nextAssigned(assignment, lesson)?.lesson.title;
@@ -22,10 +24,10 @@ export function useNextExercise({ lesson, seed }: Exercise): NextButton | null {
       title: title && localize(title),
     };
   }
-  const next = lessonAfter(lesson.name);
+  const next = lessonAfter(lesson.name, isPresenting);
   if (next === null) return null;
   const label = next.begins
-    ? t('lesson.nextCourse', { title: localize(next.begins.title) })
+    ? t('lesson.nextCourse', { title: localize(next.begins) })
     : t('lesson.nextLesson');
   return { label, title: localize(next.lesson.title) };
 }

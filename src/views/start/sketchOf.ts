@@ -1,4 +1,5 @@
 /** Decides what a lesson's thumbnail shows. Everything in it comes from the lesson's own data. */
+import { shorten } from '../../base/shorten.ts';
 import { castOf, fateOf, premiseOf } from '../../formats/lessons/castOf.ts';
 import type { Actor, Fate, Premise } from '../../formats/lessons/castOf.ts';
 import type { DesignChallenge } from '../../formats/lessons/Challenge.ts';
@@ -57,7 +58,7 @@ export function sketchOf(lesson: Lesson): Sketch {
         : 0,
     showsDisk: !isQuiz && parts.includes('disk'),
     tools: [...new Set(allows.flatMap((type) => fateOf(type) ?? []))],
-    code: isQuiz || !fits(rows) ? '' : shorten(redact(codeOf(lesson, premise))),
+    code: isQuiz || !fits(rows) ? '' : shorten(redact(codeOf(lesson, premise)), CODE_CHARS_MAX),
   };
 }
 
@@ -133,10 +134,4 @@ function candidatesOf({ world, inputs }: Premise): readonly string[] {
     .toSorted((a, b) => Number(a.startsWith('SET ')) - Number(b.startsWith('SET ')))
     .filter((code) => /^[ -~]+$/.test(code) && !/^(DEBUG|enable-debug-command) /i.test(code))
     .map((code) => code.replace(/^(CONFIG SET|redis-cli|-c) /i, '').replace(/ \d+\.\d+\.\d.*/, ''));
-}
-
-function shorten(code: string): string {
-  if (code.length <= CODE_CHARS_MAX) return code;
-  const end = code.lastIndexOf(' ', CODE_CHARS_MAX - 2);
-  return `${code.slice(0, end > 0 ? end + 1 : CODE_CHARS_MAX - 1)}…`;
 }
