@@ -25,7 +25,7 @@ export function DesignArea({ lesson, challenge }: DesignAreaProps) {
     <div key={goal ? 'run' : 'design'} className={styles.area}>
       {goal ? <TestRunBar goal={goal.text} /> : <Decisions challenge={challenge} design={design} />}
       {goal && (
-        <div className={styles.headline}>
+        <div data-brief>
           <HeadlineBar />
         </div>
       )}

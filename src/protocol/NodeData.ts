@@ -23,4 +23,6 @@ export interface NodeData extends UnsafeCounts {
    * had when it stopped, lack some of them, or do not exist. Null for a running node.
    */
   readonly files: 'complete' | 'older' | 'none' | null;
+  /** The configured size of the replication backlog and its oldest offset, if the node has one. */
+  readonly backlog?: { readonly bytes: number; readonly firstByte: number };
 }

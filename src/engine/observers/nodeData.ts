@@ -8,6 +8,7 @@ import { countIfAny } from '../ledger/countWrites.ts';
 import { isOfRedis } from '../persistence/aof/aofText.ts';
 import { keyCount } from '../persistence/dataset.ts';
 import { fileProvenance } from '../persistence/fileProvenance.ts';
+import { configNumber } from '../server/config.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { everyNode } from '../topology/identity.ts';
 import { entryText, readable } from './keys/valueText.ts';
@@ -29,8 +30,16 @@ export function nodeData(world: World, followed: number): readonly NodeData[] {
       ...countUnsafe(spans.filter(({ history }) => log.history(history).process === node)),
       keys: server ? fewKeysOf(server) : null,
       files: server ? null : filesOf(world, node),
+      ...(server && backlogOf(server)),
     };
   });
+}
+
+function backlogOf(server: ServerState): Pick<NodeData, 'backlog'> {
+  const { backlog } = server.replication;
+  if (backlog === null) return {};
+  const bytes = configNumber(server, 'repl-backlog-size');
+  return { backlog: { bytes, firstByte: backlog.firstByteOffset } };
 }
 
 function fewKeysOf(server: ServerState): readonly StoredKey[] | null {

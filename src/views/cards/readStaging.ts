@@ -40,9 +40,9 @@ export function stagedLines(moment: Moment): number {
 /** The sizes of a running server that only a lesson step shows. */
 export function describeSizes(moment: Moment, node: number): readonly Phrase[] {
   const phrases: Phrase[] = [];
-  const stream = moment.summary.streams.find(({ master }) => master === node);
-  if (moment.shows('backlog') && stream !== undefined) {
-    const [size, first] = [formatBytes(stream.backlogBytes), formatInteger(stream.firstByte)];
+  const backlog = moment.dataOf(node)?.backlog;
+  if (moment.shows('backlog') && backlog !== undefined && moment.factsOf(node).isMaster) {
+    const [size, first] = [formatBytes(backlog.bytes), formatInteger(backlog.firstByte)];
     phrases.push(say('cards.backlog', 'strong', { size, first }));
   }
   if (moment.shows('memory')) {

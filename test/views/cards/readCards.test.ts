@@ -338,3 +338,17 @@ describe('operations', () => {
     expect(saidBy(at(10, faults, PLAIN), 'A/1').join()).toMatch(/Full sync/);
   });
 });
+
+test('a lesson step can show the version, the memory, and the backlog of a master without a link', () => {
+  const run = scriptedRun(`${PLAIN}; replicas 1; repl-timeout 3`, ['4 cut A from A/1'], 10);
+  const said = saidBy(
+    readCards({ ...momentOf(run), shown: ['version', 'memory', 'backlog'] }),
+    'A',
+  );
+  const sizes = [/^Backlog: 1\.00\sMiB, from offset \d/, /^Memory used: \d/];
+
+  expect(said).toEqual(
+    expect.arrayContaining(['Redis 7.0', ...sizes.map((one) => expect.stringMatching(one))]),
+  );
+  expect(saidBy(modelOf(run), 'A').join()).not.toMatch(/Redis|Backlog|Memory/);
+});
