@@ -5,7 +5,7 @@
 import { describe, expect, test } from 'vitest';
 import { commandFacts } from '../../src/engine/server/table/commandFacts.ts';
 import { describeDifference, differ, type DifferOptions, type Outcome } from './differ.ts';
-import { familiesNamed, familiesOf } from './families.ts';
+import { familiesOf } from './families.ts';
 import { isServerMissing, NEWER_SERVERS } from './serverPrograms.ts';
 
 const NEW_COMMANDS = (
@@ -48,11 +48,14 @@ for (const server of NEWER_SERVERS)
       expect(covered.get('cluster|keyslot')?.[1]).toBeGreaterThan(0);
     });
 
+    const newer = families.filter(({ needs }) => needs !== undefined);
+    if (newer.length === 0) return;
+
     test('in the new commands, and publishes the same keyspace events', async () => {
       const { covered } = await withoutDifferences({
         server,
         seed: 4,
-        families: familiesNamed(['fieldExpiry', 'newerCommands']),
+        families: newer,
         commands: 5_000,
         comparesEvents: true,
       });

@@ -96,6 +96,8 @@ export function isAvoided(
     if (server === 'redis-8.8') return isCluster && name === 'DEBUG' && words[0] === 'POPULATE';
     // Redis 7.4.7 can crash when it flushes a function that has called a command.
     if (server === 'redis-7.4' && name === 'FUNCTION') return words.includes('FLUSH');
+    // Its HMGET deletes expired fields without any keyspace event.
+    if (server === 'redis-7.4' && name === 'HMGET') return words[0] === 'timed:expired';
     // A TTL that overflows is undefined behaviour in C, and these builds keep the key.
     if (server === 'redis-7.2' || server === 'redis-7.4')
       return /^restore$/i.test(name) && words[1] === INT64_MAX;

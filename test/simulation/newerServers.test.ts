@@ -23,6 +23,14 @@ test.each(REDIS_8_SEEDS_THAT_FAILED)(
   },
 );
 
+test.each(['redis-7.2', 'redis-7.4', 'valkey-8.1'] as const)(
+  'no invariant breaks on %s',
+  { timeout: TIMEOUT_MS },
+  (server) => {
+    expect(SEEDS.slice(0, 2).flatMap((seed) => run(seed, server).broken)).toEqual([]);
+  },
+);
+
 test.each(['redis-8.8', 'valkey-9.1'] as const)(
   'no invariant breaks on %s, and slots move',
   { timeout: TIMEOUT_MS },

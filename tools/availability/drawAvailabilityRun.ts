@@ -6,7 +6,7 @@ import { SECOND_US } from '../../src/base/timeUnits.ts';
 import { hasSlots, holdsData } from '../../src/protocol/deployment.ts';
 import type { NodeMessageType } from '../../src/protocol/faults/messageTypes.ts';
 import type { WorkloadSetup } from '../../src/protocol/RunSetup.ts';
-import { SERVER_NAMES, type ServerName } from '../../src/protocol/servers/serverNames.ts';
+import type { ServerName } from '../../src/protocol/servers/serverNames.ts';
 import type { TimedInput, WorldInput } from '../../src/protocol/WorldInput.ts';
 import { adding, randomSourceOf, withPasswords } from '../simulation/drawFaults.ts';
 import { drawMoved, drawOperated } from '../simulation/drawOperated.ts';
@@ -20,6 +20,7 @@ import { below, chance, pick, type RandomSource } from '../simulation/RandomSour
 import { withNewerFeatures } from '../simulation/withNewerFeatures.ts';
 import { withSupervisor } from '../simulation/withSupervisor.ts';
 import { withVersions, type Extras } from '../simulation/withVersions.ts';
+import { serversOfSeed } from '../simulation/drawServer.ts';
 
 /** Their number is not a multiple of the number of servers, so that every pair occurs. */
 const GENERATORS: readonly ((seed: number, server?: ServerName) => Swarm)[] = [
@@ -75,7 +76,8 @@ export function drawAvailabilityRun(
   wanted?: ServerName,
   { isSupervised, changesVersions }: Extras = {},
 ): Swarm {
-  const server = wanted ?? SERVER_NAMES[seed % SERVER_NAMES.length];
+  const servers = serversOfSeed(seed);
+  const server = wanted ?? servers[seed % servers.length];
   const draw = GENERATORS[seed % GENERATORS.length] ?? drawOperated;
   const plain = withNewerFeatures(onServer(draw(seed, server), server));
   const watched = isSupervised ? withSupervisor(plain) : plain;

@@ -5,12 +5,13 @@ import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
 import { withServer } from '../../src/formats/setup/withServer.ts';
 import { MODES, type Mode } from '../../src/protocol/deployment.ts';
 import { NO_WORKLOAD, type RunSetup } from '../../src/protocol/RunSetup.ts';
-import { SERVER_NAMES, type ServerName } from '../../src/protocol/servers/serverNames.ts';
+import type { ServerName } from '../../src/protocol/servers/serverNames.ts';
 import type { TimedInput, WorldInput } from '../../src/protocol/WorldInput.ts';
 import { DEFAULT_SETUP } from '../../src/scenarios/defaultSetup.ts';
 import { SENTINEL_SETUP, STANDALONE_SETUP } from '../../src/scenarios/watched.ts';
 import { below, chance, pick, type RandomSource } from '../simulation/RandomSource.ts';
 import { drawMistake } from './drawMistake.ts';
+import { drawServer } from '../simulation/drawServer.ts';
 
 export interface RandomIncident {
   readonly mode: Mode;
@@ -32,7 +33,7 @@ export function drawIncident(seed: number, server?: ServerName): RandomIncident 
   const streams = createRandomStreams(seed);
   const random: RandomSource = { streams, stream: randomStream(streams, 'incident') };
   const mode = pick(random, MODES);
-  const drawnServer = pick(random, SERVER_NAMES);
+  const drawnServer = drawServer(random);
   const setup = withServer(drawSetup(random, mode, seed), server ?? drawnServer);
   const inputs: TimedInput[] = Array.from({ length: CONSOLE_WRITES }, (_, at) => {
     const argv = ['SET', `typed:${at}`, 'x'];

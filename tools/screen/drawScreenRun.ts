@@ -6,11 +6,12 @@ import { withServer } from '../../src/formats/setup/withServer.ts';
 import type { TopologySetup } from '../../src/protocol/CountedSetup.ts';
 import type { Mode } from '../../src/protocol/deployment.ts';
 import { NO_WORKLOAD, type RunSetup, type WorkloadSetup } from '../../src/protocol/RunSetup.ts';
-import { SERVER_NAMES, type ServerName } from '../../src/protocol/servers/serverNames.ts';
+import type { ServerName } from '../../src/protocol/servers/serverNames.ts';
 import { DEFAULT_SETUP } from '../../src/scenarios/defaultSetup.ts';
 import { SENTINEL_SETUP, STANDALONE_SETUP } from '../../src/scenarios/watched.ts';
 import { randomSourceOf } from '../simulation/drawFaults.ts';
 import { below, chance, pick, type RandomSource } from '../simulation/RandomSource.ts';
+import { drawServer } from '../simulation/drawServer.ts';
 
 export interface ScreenRun {
   readonly mode: Mode;
@@ -39,7 +40,7 @@ const PAUSES = 6;
 
 export function drawScreenRun(seed: number, server?: ServerName): ScreenRun {
   const random = randomSourceOf({ seed }, 'screen');
-  const [mode, drawnServer] = [pick(random, MODES), pick(random, SERVER_NAMES)];
+  const [mode, drawnServer] = [pick(random, MODES), drawServer(random)];
   const timeoutMs = pick(random, [1_000, 1_000, 2_000]);
   const setup = withServer(drawSetup(random, mode, seed, timeoutMs), server ?? drawnServer);
   const failoverUs = 2_000 * timeoutMs + SECOND_US;

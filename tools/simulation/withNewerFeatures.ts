@@ -5,6 +5,7 @@
 import { SLOT_COUNT } from '../../src/base/slotCount.ts';
 import { ATOMIC_FLAG, MOVE_SLOTS } from '../../src/protocol/isOperatorLine.ts';
 import { profileNamed } from '../../src/protocol/servers/profiles.ts';
+import { DEFAULT_SERVER } from '../../src/protocol/servers/serverNames.ts';
 import type { WorldInput } from '../../src/protocol/WorldInput.ts';
 import { randomSourceOf } from './drawFaults.ts';
 import type { Swarm } from './drawSwarm.ts';
@@ -16,7 +17,8 @@ const SHUTDOWN_SECONDS = 1;
 export function withNewerFeatures(swarm: Swarm): Swarm {
   const { setup } = swarm;
   const { rules } = profileNamed(setup.server);
-  if (!rules.sourceStartsMigration && !rules.targetStartsMigration) return swarm;
+  if ((setup.server ?? DEFAULT_SERVER) === DEFAULT_SERVER) return swarm;
+  const hasAtomic = rules.sourceStartsMigration || rules.targetStartsMigration;
   const random = randomSourceOf(swarm, 'newer features');
   const config: Record<string, string> = {
     ...setup.config,
@@ -28,7 +30,8 @@ export function withNewerFeatures(swarm: Swarm): Swarm {
   if (rules.dualChannel && chance(random, 50)) config['dual-channel-replication-enabled'] = 'yes';
   const inputs = swarm.inputs.map(({ atUs, input }) => ({
     atUs,
-    input: newerInput(random, input, setup.shards),
+    input:
+      hasAtomic || input.type === 'node.kill' ? newerInput(random, input, setup.shards) : input,
   }));
   const exitsUs = (SHUTDOWN_SECONDS + 1) * 1_000_000;
   return { ...swarm, setup: { ...setup, config }, inputs, exitsUs };

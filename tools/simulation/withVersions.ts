@@ -1,11 +1,12 @@
 /** Makes the nodes of a random run change their server when they restart. */
 import { SECOND_US } from '../../src/base/timeUnits.ts';
 import type { RunSetup } from '../../src/protocol/RunSetup.ts';
-import { SERVER_NAMES } from '../../src/protocol/servers/serverNames.ts';
+import { profileNamed } from '../../src/protocol/servers/profiles.ts';
 import type { WorldInput } from '../../src/protocol/WorldInput.ts';
 import { adding, randomSourceOf } from './drawFaults.ts';
 import type { Swarm } from './drawSwarm.ts';
-import { below, chance, pick, type RandomSource } from './RandomSource.ts';
+import { below, chance, type RandomSource } from './RandomSource.ts';
+import { drawServer } from './drawServer.ts';
 
 /** The features that a random run has only on request. */
 export interface Extras {
@@ -29,21 +30,21 @@ export function withVersions<R extends Run>(run: R): R {
 /** Only the directives of Redis 7.0 are sure to be accepted by the other servers. */
 export function withOwnServers(random: RandomSource, setup: RunSetup): RunSetup {
   if ((setup.server ?? 'redis-7.0') !== 'redis-7.0' || chance(random, 50)) return setup;
-  const processes = setup.processes.map((one) => ({ ...one, server: pick(random, SERVER_NAMES) }));
+  const processes = setup.processes.map((one) => ({ ...one, server: drawServer(random) }));
   return { ...setup, processes };
 }
 
 /** Turns some restarts and rollouts into changes of the server. */
 export function upgraded(random: RandomSource, input: WorldInput): WorldInput {
-  if (input.type === 'rollout.start') return { ...input, server: pick(random, SERVER_NAMES) };
+  if (input.type === 'rollout.start') return { ...input, server: drawServer(random) };
   const isUpgrade = input.type === 'node.restart' && input.files === 'kept' && chance(random, 60);
   return isUpgrade ? { ...input, ...drawUpgrade(random, input.node) } : input;
 }
 
 /** A crash, after which the node starts as any server. */
 export function drawUpgrade(random: RandomSource, node: number): WorldInput {
-  const server = pick(random, SERVER_NAMES);
-  const isRelaxed = server === 'valkey-9.1' && chance(random, 40);
+  const server = drawServer(random);
+  const isRelaxed = profileNamed(server).rules.rdb.relaxed !== 'none' && chance(random, 40);
   return {
     type: 'node.restart',
     node,

@@ -56,7 +56,7 @@ export function liveFields(call: Call, hash: Hash): Hash {
 }
 
 /**
- * How a command treats a hash whose last field has expired. After `deleted`, Redis sends only the
+ * How a command treats a hash whose last field has expired. After `deleted`, Redis 8.8 sends only the
  * event `del`, and after `announced` it also sends `hexpired`. After `refilled`, the empty hash is
  * kept, and the command must add a field.
  */
@@ -105,7 +105,7 @@ function deleteExpiredFields(
   fields: readonly string[],
   ifEmptied: IfEmptied = 'announced',
 ): void {
-  const { batchedFieldExpiry } = rulesOf(server);
+  const { batchedFieldExpiry, silentLastFieldExpiry } = rulesOf(server);
   const hash = db.writable<Hash>(key, db.get(key) as Entry);
   const bytesBefore = hash.memoryBytes;
   for (const field of fields) hash.delete(field);
@@ -113,7 +113,8 @@ function deleteExpiredFields(
   server.keyspace.expiry.expiredFields += fields.length;
   for (const argv of fieldDeletions(server, key, fields)) alsoPropagate(db.index, argv);
   const eventClass = batchedFieldExpiry ? NotifyClass.expired : NotifyClass.hash;
-  const isSilent = ifEmptied === 'deleted' && hash.size === 0 && fields.length === 1;
+  const isLast = hash.size === 0 && fields.length === 1;
+  const isSilent = silentLastFieldExpiry && ifEmptied === 'deleted' && isLast;
   if (!isSilent) notifyKeyspaceEvent(world, server, eventClass, 'hexpired', db.index, key);
   if (hash.size === 0 && ifEmptied !== 'refilled') {
     dbDelete(server, db, key);

@@ -7,6 +7,8 @@ export const DATA_RULES = {
   hashFieldExpiry: { redis: '7.4', valkey: '9.0' },
   /** A master deletes an expired field when a command reads it. Valkey only hides the field. */
   lazyFieldExpiry: { redis: '7.4' },
+  /** A read that deletes the last field of a hash sends only the event `del`. */
+  silentLastFieldExpiry: { redis: '7.4.8..8.8' },
   /** A small hash keeps field expiry times in its listpack (`listpackex`). */
   packedFieldExpiry: { redis: '7.4' },
   /** Field expiry commands check the key's type first, and have Redis's errors for FIELDS. */

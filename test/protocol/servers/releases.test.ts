@@ -30,7 +30,7 @@ function digest(list: readonly unknown[]): string {
 
 test('the simulated servers keep their rules and commands', () => {
   const tables = PROFILES.map(({ name, rules }) => {
-    const followed = Object.entries(rules).flatMap(([rule, isOn]) => (isOn ? [rule] : []));
+    const followed = Object.entries(rules).flatMap(([rule, isOn]) => (isOn === true ? [rule] : []));
     const commands = commandNames(name).map((command) => [command, commandFacts(command, name)]);
     return `${name}: rules ${digest(followed.toSorted())}, commands ${digest(commands)}`;
   });
@@ -114,14 +114,6 @@ describe('a server that is not simulated', () => {
 
     expect(statesOf('hexpire')).toEqual([false]);
     expect(statesOf('select')).toEqual([null]);
-  });
-
-  test('fails with the rules that its release has only in part', () => {
-    expect(() => rulesInRelease(redis('7.2.4'))).toThrow(
-      'Redis 7.2.4 cannot be simulated. The tables do not say whether it has: shardIds, ' +
-        'propagatesLostKeys, loadErrorsReferToLog, rejectsOverflowingArguments, clientDetails, connectionInfo, ' +
-        'sharedDirectives.',
-    );
   });
 
   test('fails with the rules that changed in an unknown release', () => {

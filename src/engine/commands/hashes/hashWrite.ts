@@ -15,7 +15,7 @@ import {
 } from '../../keyspace/longDouble.ts';
 import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
 import { Errors, wrongArity } from '../../server/errors.ts';
-import { propagateAs } from '../../server/propagation.ts';
+import { propagateAllAs, propagateAs } from '../../server/propagation.ts';
 import { error, OK, type ErrorReply, type Reply } from '../../server/Reply.ts';
 import { chargeElements } from '../../server/charge.ts';
 import { commandRow } from '../../server/table/commandRow.ts';
@@ -70,10 +70,13 @@ function lookupToUpdate(call: Call, key: string, field: string): Entry | undefin
 function propagateResult(call: Call, key: string, field: string, text: string): void {
   const pair = ['FIELDS', '1', field, text];
   const expireMs = ((selected(call).get(key) as Entry).value as Hash).expiryOf(field);
-  if (rulesOf(call.server).incrementsPropagateKeepTtl)
-    propagateAs(['HSETEX', key, 'KEEPTTL', ...pair]);
-  else if (expireMs === NO_EXPIRE) propagateAs(['HSET', key, field, text]);
-  else propagateAs(['HSETEX', key, 'PXAT', String(exactTime(expireMs)), ...pair]);
+  const { incrementsPropagateKeepTtl, fieldWritesPropagateResult } = rulesOf(call.server);
+  if (incrementsPropagateKeepTtl) return propagateAs(['HSETEX', key, 'KEEPTTL', ...pair]);
+  const write = ['HSET', key, field, text];
+  if (expireMs === NO_EXPIRE) return propagateAs(write);
+  const time = String(exactTime(expireMs));
+  if (fieldWritesPropagateResult) propagateAs(['HSETEX', key, 'PXAT', time, ...pair]);
+  else propagateAllAs([write, ['HPEXPIREAT', key, time, 'FIELDS', '1', field]]);
 }
 
 /** Whether a replica, which does not hide expired fields, might compute another result. */

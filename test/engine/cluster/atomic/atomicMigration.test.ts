@@ -25,7 +25,7 @@ import {
   slowSnapshot,
   startAtomic,
 } from '../../../support/migrationScene.ts';
-import { NEWER_SERVERS } from '../../../support/newerServers.ts';
+import { NEWEST_SERVERS } from '../../../support/newerServers.ts';
 import { startWrites } from '../../../support/startWrites.ts';
 
 function halfWay(options: ClusterOptions): TestCluster {
@@ -46,7 +46,7 @@ function expectNoLoss(c: TestCluster): void {
   expect(checkInvariants(c.world)).toEqual([]);
 }
 
-describe.each(NEWER_SERVERS)('%s', (server) => {
+describe.each(NEWEST_SERVERS)('%s', (server) => {
   test('[AM3] under load, clients get MOVED but no ASK or error, and no write is lost', () => {
     const c = migrationScene({ server });
     startWrites(c, { ratePerSecond: 3000, readPercent: 20 });
