@@ -8,12 +8,18 @@ import type {
   RestartReport,
   RestartResult,
 } from '../../protocol/RestartReport.ts';
-import { isVersionGap } from '../../protocol/supervisor/Supervision.ts';
+import type { GuessedPart } from '../../protocol/supervisor/Supervision.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import { describeNodes } from '../diagnosis/diagnosisWords.ts';
 import { describeLostWrites, describeOutage, formatOutage } from './resilienceWords.ts';
 
 type NameOf = (node: NodeIndex) => string;
+
+const GAP_REASONS: Readonly<Partial<Record<GuessedPart, Parameters<T>[0]>>> = {
+  shutdown: 'safety.restartGap_shutdown',
+  fullSync: 'safety.restartGap_fullSync',
+  release: 'safety.restartGap_release',
+};
 
 export function describeRestart(restart: Restart, nameOf: NameOf, t: T): string {
   const { kind, nodes, isContainer, isShortened } = restart;
@@ -28,9 +34,9 @@ export function describeRestartEffect(result: RestartResult, nameOf: NameOf, t: 
   const length = formatDuration(watchedUs);
   if (guessed.includes('operator')) return t('safety.restartUntested');
   if (verdict === 'unknown') {
-    if (guessed.length === 0) return t('safety.restartUnfinished', { length });
-    const [gap] = guessed.every(isVersionGap) ? guessed : [];
-    return t(gap === undefined ? 'safety.restartGuessed' : `safety.restartGap_${gap}`);
+    const [part] = guessed;
+    if (part === undefined) return t('safety.restartUnfinished', { length });
+    return t(GAP_REASONS[part] ?? 'safety.restartGuessed');
   }
   return [
     ...(harms.some(({ kind }) => kind === 'unserved') ? [] : [describeOutage(outageUs, t)]),
