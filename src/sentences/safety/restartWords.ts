@@ -1,6 +1,6 @@
 /** Formats the results of the restarts that the resilience check simulates. */
 import { formatDuration } from '../../charts/time/formatTime.ts';
-import type { T } from '../../i18n/translate.ts';
+import type { StringKey, T } from '../../i18n/translate.ts';
 import type {
   Restart,
   RestartCause,
@@ -15,7 +15,7 @@ import { describeLostWrites, describeOutage, formatOutage } from './resilienceWo
 
 type NameOf = (node: NodeIndex) => string;
 
-const GAP_REASONS: Readonly<Partial<Record<GuessedPart, Parameters<T>[0]>>> = {
+const GAP_REASONS: Readonly<Partial<Record<GuessedPart, StringKey>>> = {
   shutdown: 'safety.restartGap_shutdown',
   fullSync: 'safety.restartGap_fullSync',
   release: 'safety.restartGap_release',
