@@ -58,7 +58,8 @@ test('all attempts are listed with their outcomes', async () => {
     if (action === undefined) throw new Error('the lesson has no action for this wait');
     await player.goTo(choice);
     await player.act(action);
-    for (let at = choice + 1; at < NODE_TIMEOUT.steps.length - 1; at++) await player.next();
+    for (const { actions: [next] = [] } of NODE_TIMEOUT.steps.slice(choice + 1, -1))
+      await (next === undefined ? player.next() : player.act(next));
   }
 
   expect(player.state?.tries.map(({ text, isSolved }) => [text.en, isSolved])).toEqual([

@@ -1,6 +1,5 @@
 import { useState } from 'react';
 import { useT } from '../../i18n/useT.ts';
-import { profileNamed } from '../../protocol/servers/profiles.ts';
 import {
   SERVER_LABELS,
   SERVER_NAMES,
@@ -15,10 +14,10 @@ import { nameOf } from '../../store/nodeNames.ts';
 import { serversInUse } from '../../store/nodeServers.ts';
 import { runStore } from '../../store/run.ts';
 import { useSelection } from '../../store/selection.ts';
+import { canRelaxRdbCheck, suggestedUpgrade } from '../../store/upgradeOptions.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Modal } from '../../ui/Modal.tsx';
 import styles from './PartitionDialog.module.css';
-import { suggestedUpgrade } from './suggestedUpgrade.ts';
 
 /** A dialog that restarts the selected nodes as another server, or starts a rolling upgrade. */
 export function UpgradeDialog() {
@@ -102,7 +101,7 @@ function RolloutSection({ server }: { readonly server: ServerName }) {
   const t = useT();
   const [failsOver, setFailsOver] = useState(true);
   const [isRelaxed, setRelaxed] = useState(false);
-  const canRelax = profileNamed(server).rules.rdb.relaxed === 'all';
+  const canRelax = canRelaxRdbCheck(server);
   const directives = canRelax && isRelaxed && { directives: RELAXED };
   const input: WorldInput = { type: 'rollout.start', failsOver, server, ...directives };
   return (

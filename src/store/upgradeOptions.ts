@@ -1,6 +1,7 @@
-import { profileNamed } from '../../protocol/servers/profiles.ts';
-import { serversOf } from '../../protocol/servers/releases.ts';
-import type { ServerName } from '../../protocol/servers/serverNames.ts';
+/** What the upgrade dialog suggests and offers. */
+import { profileNamed } from '../protocol/servers/profiles.ts';
+import { serversOf } from '../protocol/servers/releases.ts';
+import type { ServerName } from '../protocol/servers/serverNames.ts';
 
 /**
  * Returns the server of an upgrade that has begun, or else the newest one of the same product. The
@@ -12,4 +13,9 @@ export function suggestedUpgrade(own: ServerName, inUse: readonly ServerName[]):
   const [newest] = serversOf(profileNamed(own).product);
   const next = newest === own ? serversOf('Valkey')[0] : newest;
   return inUse.find((server) => server !== own) ?? next;
+}
+
+/** Whether `rdb-version-check relaxed` makes a server try to load the snapshots of a newer Redis. */
+export function canRelaxRdbCheck(server: ServerName): boolean {
+  return profileNamed(server).rules.rdb.relaxed === 'all';
 }

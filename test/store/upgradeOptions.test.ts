@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { suggestedUpgrade } from '../../../src/views/faults/suggestedUpgrade.ts';
+import { suggestedUpgrade } from '../../src/store/upgradeOptions.ts';
 
 test.each([
   ['redis-7.0', 'redis-8.8'],
