@@ -10,7 +10,7 @@ export type ServerName =
 
 export interface WorldOptions {
   /**
-   * The server to simulate. Another version, such as `valkey-8.1`, selects the nearest one and prints
+   * The server to simulate. Another version, such as `redis-8.2`, selects the nearest one and prints
    * a warning. Default: `redis-7.0`.
    */
   readonly server?: ServerName | (string & {}) | undefined;

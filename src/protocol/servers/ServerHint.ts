@@ -9,5 +9,6 @@ export interface ServerHint {
 
 /** Ends an English sentence about a missing feature: `redis-8.8 and valkey-9.1 have it`. */
 export function whoHasIt(servers: readonly ServerName[]): string {
-  return `${servers.join(' and ')} ${servers.length === 1 ? 'has' : 'have'} it`;
+  const names = [...servers.slice(0, -2), servers.slice(-2).join(' and ')].join(', ');
+  return `${names} ${servers.length === 1 ? 'has' : 'have'} it`;
 }

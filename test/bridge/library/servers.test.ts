@@ -36,10 +36,10 @@ test('Sentinels run the chosen server too', async () => {
 
 test('a wrong name and a directive of another server are explained', async () => {
   await expect(startServer({ server: 'keydb' })).rejects.toThrow(
-    "server must be one of redis-7.0, redis-8.8, valkey-9.1, not 'keydb'",
+    "server must be one of redis-7.0, redis-7.2, redis-7.4, redis-8.8, valkey-8.1, valkey-9.1, not 'keydb'",
   );
   await expect(startServer({ config: { primaryauth: 'x' } })).rejects.toThrow(
-    'primaryauth: not a directive of Redis 7.0; valkey-9.1 has it',
+    'primaryauth: not a directive of Redis 7.0; valkey-8.1 and valkey-9.1 have it',
   );
 });
 
@@ -56,7 +56,9 @@ test('the report names the servers that have a rejected command, but the reply d
   const report = await world.report();
 
   expect(replies).toContain("-ERR unknown subcommand 'NO-TOUCH'. Try CLIENT HELP.\r\n");
-  expect(report).toContain('redis-7.0 rejected CLIENT NO-TOUCH; redis-8.8 and valkey-9.1 have it');
+  expect(report).toContain(
+    'redis-7.0 rejected CLIENT NO-TOUCH; redis-7.2, redis-7.4, redis-8.8, valkey-8.1 and valkey-9.1 have it',
+  );
   expect(report).toContain('redis-7.0 rejected HTTL;');
   expect(report).not.toContain('SETINFO');
 });

@@ -42,9 +42,9 @@ test('rollout() installs a server with its directives', async () => {
 
 test('a server that is not simulated is rejected, and not replaced by the nearest one', async () => {
   const world = await kept(startServer(MANUAL));
-  const server = 'redis-7.4' as 'redis-7.0';
+  const server = 'redis-8.2' as 'redis-7.0';
 
-  await expect(world.restart(world, { server })).rejects.toThrow(/one of redis-7.0, redis-8.8/);
-  await expect(world.rollout({ server })).rejects.toThrow(/one of redis-7.0, redis-8.8/);
+  await expect(world.restart(world, { server })).rejects.toThrow(/one of redis-7.0, redis-7.2/);
+  await expect(world.rollout({ server })).rejects.toThrow(/one of redis-7.0, redis-7.2/);
   expect(await nodesOf(world)).toEqual(['redis-7.0 up']);
 });

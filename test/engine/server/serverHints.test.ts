@@ -8,7 +8,8 @@ import { readStartArguments } from '../../../src/engine/server/startArguments.ts
 import { tablesNamed } from '../../../src/engine/server/tables.ts';
 import { SERVER_NAMES } from '../../../src/protocol/servers/serverNames.ts';
 
-const BOTH = ['redis-8.8', 'valkey-9.1'];
+const VALKEY = ['valkey-8.1', 'valkey-9.1'];
+const NEWER = SERVER_NAMES.slice(1);
 
 beforeEach(() => assembleEngine());
 
@@ -17,11 +18,11 @@ describe('a command that Redis 7.0 rejects', () => {
     hintForRejection(serverType(), line.split(' '), error);
 
   test.each([
-    ['client no-touch on', "ERR unknown subcommand 'no-touch'", 'CLIENT NO-TOUCH', BOTH],
-    ['SET k secret ifeq old', 'ERR syntax error', 'SET IFEQ', BOTH],
+    ['client no-touch on', "ERR unknown subcommand 'no-touch'", 'CLIENT NO-TOUCH', NEWER],
+    ['SET k secret ifeq old', 'ERR syntax error', 'SET IFEQ', ['redis-8.8', ...VALKEY]],
     ['SET k secret IFNE old', 'ERR syntax error', 'SET IFNE', ['redis-8.8']],
-    ['CONFIG SET hz 5 primaryauth secret', 'ERR Unknown option', 'primaryauth', ['valkey-9.1']],
-    ['CONFIG SET loglevel nothing', 'ERR CONFIG SET failed', 'loglevel nothing', BOTH],
+    ['CONFIG SET hz 5 primaryauth secret', 'ERR Unknown option', 'primaryauth', VALKEY],
+    ['CONFIG SET loglevel nothing', 'ERR CONFIG SET failed', 'loglevel nothing', NEWER],
   ])('%s names the servers that have it', (line, error, subject, servers) => {
     expect(hintFor(line, error)).toEqual({ subject, servers });
   });
@@ -51,9 +52,11 @@ describe('a directive', () => {
   test('is validated for the given server, and the error names the servers that have it', () => {
     expect(refuseConfig('primaryauth', 'x', undefined, 'valkey-9.1')).toBeNull();
     expect(refuseConfig('primaryauth', 'x')).toBe(
-      'not a directive of Redis 7.0; valkey-9.1 has it',
+      'not a directive of Redis 7.0; valkey-8.1 and valkey-9.1 have it',
     );
-    expect(refuseConfig('user app', 'on +hexpire')).toContain('redis-8.8 and valkey-9.1 have it');
+    expect(refuseConfig('user app', 'on +hexpire')).toContain(
+      'redis-7.4, redis-8.8 and valkey-9.1 have it',
+    );
     expect(readStartArguments('--lookahead 4', 'redis-8.8').ok).toBe(true);
     expect(readStartArguments('--lookahead 4', 'valkey-9.1')).toEqual({
       ok: false,
@@ -74,7 +77,7 @@ describe('a directive', () => {
       name: 'primaryauth',
       kind: 'taken',
       value: 'x',
-      servers: ['valkey-9.1'],
+      servers: VALKEY,
     });
     expect(readDirective('dynamic-hz', 'no')).not.toHaveProperty('servers');
   });
@@ -87,7 +90,7 @@ test.each(SERVER_NAMES)(
 
     expect(help.filter(({ summary }) => summary === '')).toEqual([]);
     expect(help.find(({ name }) => name === 'SET')?.syntax.includes('IFEQ')).toBe(
-      server !== 'redis-7.0',
+      !server.startsWith('redis-7'),
     );
   },
 );

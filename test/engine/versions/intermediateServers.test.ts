@@ -20,13 +20,14 @@ describe('Valkey 8.1', () => {
 
   test('[EL4] [NB10] makes even the best replica wait, and names no address in its log', () => {
     const c = cluster();
+    const { id } = c.node('A');
     c.node('A').kill();
     const scheduled = c.runUntilTrace('failover.scheduled', 5_000);
     c.runUntilTrace('failover.won', 1_200);
 
     expect(scheduled.facts).toMatchObject({ masterRank: 0, isImmediate: 0 });
     expect(scheduled.facts['delayMs']).toBeGreaterThanOrEqual(500);
-    expect(c.node('A/1').log()).toContain(`my old primary is ${c.node('A').id} ()`);
+    expect(c.node('A/1').log().join()).toContain(`my old primary is ${id} ()`);
   });
 
   test('[EL5] requests the votes of a forced failover at once', () => {

@@ -41,10 +41,10 @@ test.each([
 });
 
 test.each([
-  'restart A as redis-7.2',
+  'restart A as redis-8.2',
   'restart A as',
   'restart A as mysql',
-  'rolling upgrade to valkey 8.1',
+  'rolling upgrade to valkey 8.0',
 ])('%s lists the simulated servers', (line) => {
-  expect(() => read(line)).toThrow(/server must be one of redis-7.0, redis-8.8, valkey-9.1/);
+  expect(() => read(line)).toThrow(/server must be one of redis-7.0, redis-7.2, .*, valkey-9.1/);
 });

@@ -112,7 +112,7 @@ describe('a server that is not simulated', () => {
         isInRelease(history, valkey('8.0.1')),
       );
 
-    expect(statesOf('hexpire')).toEqual([false]);
+    expect(statesOf('hexpire')).toEqual([false, false]);
     expect(statesOf('select')).toEqual([null]);
   });
 

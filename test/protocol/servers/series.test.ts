@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { tablesNamed } from '../../../src/engine/server/tables.ts';
 import { findConfig } from '../../../src/engine/server/config.ts';
-import '../../../src/engine/engineApi.ts';
+import { assembleEngine } from '../../../src/engine/assemble.ts';
 import { defaultsInRelease } from '../../../src/protocol/servers/defaults.ts';
 import { DIRECTIVE_HISTORIES } from '../../../src/protocol/servers/directives.table.ts';
 import { hasDirective } from '../../../src/protocol/servers/directives.ts';
@@ -26,6 +26,7 @@ test('each directive has one history', () => {
 });
 
 test.each(PROFILES)('$name has exactly the directives that the table gives it', (profile) => {
+  assembleEngine();
   const { configs } = tablesNamed(profile.name);
   const wrong = NAMES.filter((entry) => {
     const [name = '', word] = entry.split('=');

@@ -67,7 +67,8 @@ function serverLines(world: World, server: ServerState): string[] {
 
 /** The time that a master will still wait for its replicas before it exits. */
 function shutdownLines(server: ServerState, wallMs: number): string[] {
-  const plan = isSentinel(server) ? null : server.replication.shutdown;
+  // A Sentinel has no replication state.
+  const plan = server.replication?.shutdown ?? null;
   return plan === null ? [] : [`shutdown_in_milliseconds:${plan.endMs - wallMs}`];
 }
 
