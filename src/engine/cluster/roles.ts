@@ -7,6 +7,8 @@
 import { assert } from '../../base/assert.ts';
 import { emit } from '../kernel/trace.ts';
 import type { World } from '../kernel/World.ts';
+import { keySlot } from '../keyspace/keySlot.ts';
+import { removeChannelsInSlot } from '../pubsub/shardChannels.ts';
 import { markActive } from '../server/activity.ts';
 import { rulesOf } from '../server/profile.ts';
 import type { ServerState } from '../server/ServerState.ts';
@@ -121,6 +123,14 @@ export function clusterSetMaster(world: World, server: ServerState, master: numb
   announceChange(server);
   world.cause = emit(world, server.process, 'role.replica', { master: processOf(world, master) });
   attachMaster(world, server, master);
+  if (rulesOf(server).leavesOldShardChannels) leaveOtherShardChannels(server, master);
+}
+
+/** Source: redis 7.4.1, cluster_legacy.c, removeAllNotOwnedShardChannelSubscriptions. */
+function leaveOtherShardChannels(server: ServerState, master: number): void {
+  const slots = new Set([...server.pubsub.shardChannels.keys()].map((name) => keySlot(name)));
+  for (const slot of [...slots].toSorted((a, b) => a - b))
+    if (clusterOf(server).owner[slot] !== master) removeChannelsInSlot(server, slot);
 }
 
 /** Has a PONG sent to all nodes before the event loop sleeps, on servers that do so (rule NB5). */

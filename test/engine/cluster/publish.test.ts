@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { healthyCluster, type TestCluster } from '../../support/cluster.ts';
-import { outboxOf } from '../../support/clusterPackets.ts';
+import { catchUp, outboxOf } from '../../support/clusterPackets.ts';
 
 /** The console output of a node since `from`, without the subscription confirmations. */
 function received(c: TestCluster, name: string, from = 0): string[] {
@@ -143,5 +143,19 @@ describe('pub/sub across the bus', () => {
     expect(received(c, 'A', from)).toEqual([goodbye('b', 1), goodbye('{b}2', 0)]);
     expect(received(c, 'A/1', from)).toEqual([goodbye('b', 0)]);
     expect(c.node('A').server.pubsub.shardChannels.size).toBe(0);
+  });
+
+  test.each([
+    ['redis-7.2', []],
+    ['redis-7.4', ['1) "sunsubscribe"\n2) "b"\n3) (integer) 0']],
+  ] as const)('[PB3] a replica of %s that moves to another shard sends %j', (server, sent) => {
+    const c = healthyCluster({ replicasPerMaster: 1, server });
+    const from = listen(c, 'A/1', 'SSUBSCRIBE', 'b');
+    catchUp(c, 'A/1');
+
+    expect(c.node('A/1').look('CLUSTER', 'REPLICATE', c.id('B'))).toEqual({ simple: 'OK' });
+    c.run(200);
+
+    expect(received(c, 'A/1', from)).toEqual(sent);
   });
 });
