@@ -38,7 +38,7 @@ function likeTheirMasters(scene: Scene, versions: VersionSummary): readonly Rest
     const isForeign = nodes.some((node) => !readsFilesOf(server, servers[node] ?? server));
     // A partial resync would not deliver the skipped writes.
     const deletesData = isForeign || nodes.some((node) => skipping.includes(node));
-    // Valkey rewrites its configuration file with lines that Redis rejects.
+    // Valkey rewrites its configuration file with names that Redis rejects, such as `primaryauth`.
     const leavesValkey = (node: NodeIndex): boolean =>
       profileNamed(servers[node]).rules.forkIdentity && !profileNamed(server).rules.forkIdentity;
     const repairsConfig =

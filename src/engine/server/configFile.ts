@@ -7,6 +7,7 @@
  */
 import { isSentinel } from '../../protocol/deployment.ts';
 import type { Directives } from '../../protocol/Directives.ts';
+import { directiveHistory } from '../../protocol/servers/directives.ts';
 import type { ServerName } from '../../protocol/servers/serverNames.ts';
 import { diskOf, pathOf, readFile, syncDirectory, syncFile, writeFile } from '../disk/Disk.ts';
 import type { Process } from '../kernel/Process.ts';
@@ -51,6 +52,22 @@ function savedConfig(
   const isWritten = ([name, value]: readonly [string, string]): boolean =>
     name in first || findConfig(configs, name)?.initial !== value;
   return Object.fromEntries(Object.entries(file.directives).filter(isWritten));
+}
+
+/**
+ * The lines of the rewritten file that its writer has given a newer name. For example, Valkey writes
+ * `masterauth` as `primaryauth`, which Redis does not know.
+ */
+export function renamedDirectives(world: World, process: Process): Directives {
+  const file = rewrittenFile(world, process);
+  if (file === null) return {};
+  const { configs } = tablesNamed(file.writtenBy);
+  const lines = Object.entries(file.directives).flatMap(([name, value]) => {
+    const { alias, initial } = findConfig(configs, name) ?? {};
+    const isNewer = alias !== undefined && directiveHistory(alias) !== undefined;
+    return isNewer && value !== initial ? [[alias, value] as const] : [];
+  });
+  return Object.fromEntries(lines);
 }
 
 /** Changes directives in the rewritten file, if there is one, as a script or an operator does. */

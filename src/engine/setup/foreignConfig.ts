@@ -14,7 +14,7 @@ import type { Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
 import { lineRefusal, NO_SUCH_DIRECTIVE } from '../observers/inspector/tableHelp.ts';
 import { isSentinelDirective } from '../sentinel/directiveName.ts';
-import { amendSavedConfig, configOf } from '../server/configFile.ts';
+import { amendSavedConfig, configOf, renamedDirectives } from '../server/configFile.ts';
 import { directivesOf } from './directives.ts';
 
 interface StartRefusal {
@@ -28,7 +28,9 @@ export function configurationRefusal(world: World, process: Process): StartRefus
   if (!hasOtherServers(world)) return null;
   const profile = profileNamed(serverOf(world, process.index));
   const directives = configOf(world, process, acceptedDirectivesOf(world, process), profile.name);
-  for (const [name, value] of Object.entries(directives)) {
+  // A repair restores the older names.
+  const renamed = isRepaired(world, process) ? {} : renamedDirectives(world, process);
+  for (const [name, value] of Object.entries({ ...directives, ...renamed })) {
     const reason = whyRejected(profile, process, name, value);
     if (reason === null) continue;
     const shown = /pass|auth/.test(name) ? '***' : value.replaceAll(/(?<=^| )[#>]\S+/g, '***');
@@ -59,8 +61,11 @@ function whyRejected(
 /** The initial configuration of a process, without the lines that a repair has removed. */
 export function acceptedDirectivesOf(world: World, process: Process): Directives {
   const directives = directivesOf(world, process);
-  const isRepaired = world.installations?.get(process.index)?.isRepaired === true;
-  return isRepaired ? repaired(world, process, directives) : directives;
+  return isRepaired(world, process) ? repaired(world, process, directives) : directives;
+}
+
+function isRepaired(world: World, { index }: Process): boolean {
+  return world.installations?.get(index)?.isRepaired === true;
 }
 
 /** Edits the files of a process that is not running, so that its server accepts them. */

@@ -5,9 +5,9 @@
 import { CLUSTER_RULES } from './clusterRules.table.ts';
 import { DATA_RULES } from './dataRules.table.ts';
 import { defaultsInRelease, type Defaults } from './defaults.ts';
-import { rowsInRelease, seriesOfRelease, type Product, type Release } from './releases.ts';
+import { rowsInRelease, seriesOfRelease, type Release } from './releases.ts';
 import { REPLICATION_RULES } from './replicationRules.table.ts';
-import type { RdbSupport, Series } from './series.table.ts';
+import type { Product, RdbSupport, Series } from './series.table.ts';
 import { DEFAULT_SERVER, SERVER_LABELS, SERVER_NAMES, type ServerName } from './serverNames.ts';
 import { SURFACE_RULES } from './surfaceRules.table.ts';
 

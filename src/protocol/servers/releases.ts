@@ -1,8 +1,6 @@
 /** Orders the releases of each product, and decides which rules and commands a release has. */
-import { SERIES, type Series } from './series.table.ts';
+import { SERIES, type Product, type Series } from './series.table.ts';
 import { SERVER_NAMES, type ServerName } from './serverNames.ts';
-
-export type Product = 'Redis' | 'Valkey';
 
 /**
  * The releases in which a behaviour changed, oldest first and separated by spaces. A product that

@@ -6,7 +6,8 @@
  * servers. Redis 8.2 and 8.4 were not run: 8.0.6 writes version 12, and 8.6 introduced version 13.
  * `directives.table.ts` and `defaults.ts` date each directive and default.
  */
-import type { Product } from './releases.ts';
+
+export type Product = 'Redis' | 'Valkey';
 
 export interface RdbSupport {
   /** The RDB version of the server's files and DUMP payloads. */

@@ -13,6 +13,7 @@ const TOPICS: Readonly<Record<keyof typeof EXPERIMENTS, string>> = {
   files: '[MV1] [MV2] [MV3] data files',
   migrations: '[MV4] MIGRATE',
   configs: '[MV5] rewritten configuration files',
+  renamedConfigs: '[MV5] directives that a rewrite renames',
   addresses: '[MV6] [NB11] Valkey beside Redis 8.8',
   fullSyncs: '[MV7] [MV8] [MV9] full syncs',
   newerWrites: '[MV10] [MV11] the replication stream',

@@ -37,7 +37,7 @@ function failures(lab: Lab, node: number): readonly string[] {
   const lines = lab.log(node).filter((line) => NOTABLE.test(line));
   const plain = lines.map((line) =>
     line
-      .replace(/(Bad file format|corrupted cluster).*/, '$1')
+      .replace(/(Bad file format|corrupted cluster|>>> 'primaryauth).*/, '$1')
       .replace(/^Internal error in RDB.*-> /, '')
       .replace(/ #\S*networking.c:\d+|(?<=bulk count from MASTER).*/, ''),
   );
@@ -86,10 +86,14 @@ function files(writer: ServerName, reader: Version, data: Data, directives: stri
   return { name, run };
 }
 
-function rewrittenConfig(writer: ServerName, reader: ServerName): Experiment {
+function rewrittenConfig(
+  writer: ServerName,
+  reader: ServerName,
+  directive = 'save ""',
+): Experiment {
   const run = async (lab: Lab): Promise<readonly string[]> => {
     await lab.start(0, writer);
-    await lab.ask(0, 'CONFIG SET save ""', 'CONFIG REWRITE');
+    await lab.ask(0, 'CONFIG SET save ""', `CONFIG SET ${directive}`, 'CONFIG REWRITE');
     await lab.stop(0);
     const starts = await lab.start(0, reader);
     return [
@@ -97,7 +101,7 @@ function rewrittenConfig(writer: ServerName, reader: ServerName): Experiment {
       ...failures(lab, 0),
     ];
   };
-  return { name: `CONFIG REWRITE on ${writer}, read by ${reader}`, run };
+  return { name: `CONFIG REWRITE of ${directive} on ${writer}, read by ${reader}`, run };
 }
 
 /** Each list ends with a command that reads the result. */
@@ -273,6 +277,9 @@ export const EXPERIMENTS = {
   migrations: PAIRS.map((pair) => migrate(...pair)),
   configs: SERVER_NAMES.flatMap((writer) =>
     otherServers(writer).map((reader) => rewrittenConfig(writer, reader)),
+  ),
+  renamedConfigs: ['masterauth x', 'slowlog-max-len 5'].flatMap((directive) =>
+    otherServers('valkey-8.1').map((reader) => rewrittenConfig('valkey-8.1', reader, directive)),
   ),
   newerWrites: WITH_NEWER_WRITES.flatMap((master) =>
     otherServers(master).map((one) => newerWrites(master, one)),

@@ -5,7 +5,6 @@
  * Source: redis 8.6, server.c, genRedisInfoString; valkey 9.1, server.c, genValkeyInfoString. Rules
  * CS1 and CS5 in server/SPEC.md.
  */
-import { holdsData } from '../../../protocol/deployment.ts';
 import type { Rule } from '../../../protocol/servers/profiles.ts';
 import type { World } from '../../kernel/World.ts';
 import type { Client } from '../../server/Client.ts';
@@ -66,7 +65,8 @@ function forkVersionLines(server: ServerState): readonly string[] {
 
 /** Whether INFO has `shutdown_in_milliseconds`, which precedes the listener. */
 function isWaitingToExit(server: ServerState): boolean {
-  return holdsData(server) && server.replication.shutdown !== null;
+  // A Sentinel has no replication state.
+  return (server.replication?.shutdown ?? null) !== null;
 }
 
 function zoneLines(server: ServerState): readonly string[] {
