@@ -1,6 +1,7 @@
 /** Finds out which server a pasted text comes from, so that the page can propose its profile. */
 import { profileNamed } from '../../protocol/servers/profiles.ts';
-import { serversOf, type Product } from '../../protocol/servers/releases.ts';
+import { serversOf } from '../../protocol/servers/releases.ts';
+import type { Product } from '../../protocol/servers/series.table.ts';
 import { SERVER_NAMES, type ServerName } from '../../protocol/servers/serverNames.ts';
 import type { InputText } from './InputText.ts';
 import type { ConfFile } from './readRedisConf.ts';
