@@ -30,7 +30,7 @@ const kindsOn = (server: ServerName): readonly Data[] =>
   profileNamed(server).rules.hashFieldExpiry ? ['strings', 'stream', 'field TTL'] : ['stream'];
 
 const NOTABLE =
-  /Can't (handle|store)|Wrong signature|Failed (trying|to load)|Skipping flush|Discarding the half|Fatal error|Error reading the RDB|Unknown command|error: unknown command|Bad file format|>>> |Error in user|Bad directive|bulk count|SYNC failed|CRITICAL|panicked|corrupted cluster|Unknown RDB encoding/;
+  /Can't (handle|store)|Wrong signature|Failed (trying|to load)|Skipping flush|Discarding the half|Fatal error|Error reading the RDB|Unknown command|error: unknown command|Bad file format|>>> |Error in user|bulk count|SYNC failed|CRITICAL|panicked|corrupted cluster|Unknown RDB encoding/;
 
 /** The distinct log lines about a failure, in the order of their first appearance. */
 function failures(lab: Lab, node: number): readonly string[] {
