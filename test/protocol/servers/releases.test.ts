@@ -38,8 +38,11 @@ test('the simulated servers keep their rules and commands', () => {
   expect(tables).toMatchInlineSnapshot(`
     [
       "redis-7.0: rules 0 4f53cda18c2b, commands 366 b9feda898b49",
-      "redis-8.8: rules 75 ef48567fad01, commands 432 b49a23cece3a",
-      "valkey-9.1: rules 109 29a2ce673891, commands 399 1497c624107f",
+      "redis-7.2: rules 39 487926727fa9, commands 370 dc4b8948fbb2",
+      "redis-7.4: rules 57 1545b506b12d, commands 379 55a5f6053b0b",
+      "redis-8.8: rules 83 e82053fbb0f5, commands 432 b49a23cece3a",
+      "valkey-8.1: rules 92 e13d8cade3fd, commands 379 4aa63058a798",
+      "valkey-9.1: rules 122 cf8f6ef2fe25, commands 399 1497c624107f",
     ]
   `);
 });
@@ -113,7 +116,7 @@ describe('a server that is not simulated', () => {
       );
 
     expect(statesOf('hexpire')).toEqual([false, false]);
-    expect(statesOf('select')).toEqual([null]);
+    expect(statesOf('select')).toEqual([false]);
   });
 
   test('fails with the rules that changed in an unknown release', () => {

@@ -28,7 +28,8 @@ test('each directive has one history', () => {
 test.each(PROFILES)('$name has exactly the directives that the table gives it', (profile) => {
   assembleEngine();
   const { configs } = tablesNamed(profile.name);
-  const wrong = NAMES.filter((entry) => {
+  const ofRedisConf = NAMES.filter((entry) => !entry.startsWith('sentinel='));
+  const wrong = ofRedisConf.filter((entry) => {
     const [name = '', word] = entry.split('=');
     const spec = findConfig(configs, name);
     const has =

@@ -10,9 +10,9 @@ import { engineChecks } from '../../../src/files/engineChecks.ts';
 
 /** A problem in a deployment file has its code directly after its severity. */
 const PROBLEM = /problemAt\(\s*'(?:error|warning)',\s*'(\w+)'/g;
-/** An expression chooses these codes, so they are recognized by their names. */
+/** An expression chooses these codes, so they are recognized by their names. A restart's result words its own finding. */
 const CHOSEN =
-  /'(sentinelReadOnly|sentinelWithoutFile|containerEnds|scriptSyntax|unknownScript|wrongHost|(?:ignored|misplaced)Key|unknown(?:Operator|Takeover|Size|Command|Wrapper|Loop|Steps|Depth|Include|Host|Folder|Hook|Probe|Start|IncludedFile|OwnReplica|DataVolume|Restart(?:Exit|Files|Script)|Version\w*))'/g;
+  /'(sentinelReadOnly|sentinelWithoutFile|containerEnds|scriptSyntax|unknownScript|wrongHost|(?:ignored|misplaced)Key|unknown(?:Operator|Takeover|Size|Command|Wrapper|Loop|Steps|Depth|Include|Host|Folder|Hook|Probe|Start|IncludedFile|OwnReplica|DataVolume|Restart(?:Exit|Files|Script)|Version(?!Restart)\w*))'/g;
 
 /** The parsers refer to messages by key, as plain strings. */
 test('every message key that a parser uses has a string, and no string is unused', () => {
