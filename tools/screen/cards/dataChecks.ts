@@ -178,6 +178,14 @@ export const DATA_CHECKS: Checks<CardClaim> = {
     const isBroken = master < 0 || now.isDead(master) || !now.areConnected(master, node);
     return unless(isBroken || !now.isLinkUp(node), 'INFO says that its link is up');
   },
+  'cards.link_connecting': ({ now, node }) => {
+    const master = now.masterOf(node);
+    const isReachable = master >= 0 && !now.isDead(master) && !now.drops(master, node);
+    return (
+      unless(isReachable, 'its master cannot be reached') ??
+      unless(!now.isLinkUp(node), 'INFO says that its link is up')
+    );
+  },
   'cards.link_masterPaused': ({ now, node }) =>
     differs('paused', now.stateOf(now.masterOf(node)), 'its master'),
   'cards.link_fullSync': isSyncing,

@@ -149,7 +149,8 @@ const LINK_CHECKS: Checks<Link & { readonly run: RecordedRun; readonly now: Depl
     if (now.latest(to).masterOf(to) !== from) return 'ROLE names another master';
     const isSyncing = now.info(to)['master_sync_in_progress'] === '1';
     const isUp = (now.isLinkUp(to) || isSyncing) && !now.isDead(from) && !now.drops(from, to);
-    return unless(isUp === (state !== 'broken'), `the link is ${isUp ? 'up' : 'down'}`);
+    const isShownUp = state !== 'broken' && state !== 'connecting';
+    return unless(isUp === isShownUp, `the link is ${isUp ? 'up' : 'down'}`);
   },
   client: ({ now, from, to, state }) => {
     const isBroken = now.isDead(to) || now.isCutFromClients(to);

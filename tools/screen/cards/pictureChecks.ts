@@ -177,6 +177,10 @@ export const PICTURE_CHECKS: Checks<PictureClaim> = {
   'cards.sentinels': countsVoters(false),
   'cards.mastersRunning': countsVoters(true),
   'cards.sentinelsRunning': countsVoters(true),
+  'cards.replaced': ({ now, members, params }) => {
+    const replaced = members.filter((node) => now.wasMaster(node) && !now.isCurrentMaster(node));
+    return unless(replaced.length >= Number(params['count']), 'fewer masters have been replaced');
+  },
   'cards.noClients': ({ now, members }) =>
     unless(
       members.every((node) => now.isCutFromClients(node)),
