@@ -45,7 +45,11 @@ for (const server of NEWER_SERVERS)
         isCluster: true,
       });
 
-      expect(covered.get('cluster|keyslot')?.[1]).toBeGreaterThan(0);
+      // A node without Cluster rejects these subcommands.
+      const answered = [...covered].filter(
+        ([name, [, fine]]) => /^cluster\|(?!keyslot|help)/.test(name) && fine > 0,
+      );
+      expect(answered).not.toEqual([]);
     });
 
     const newer = families.filter(({ needs }) => needs !== undefined);
