@@ -10,7 +10,7 @@ import { offlineFiles, SERVICE_WORKER } from './scripts/offlineFiles.mjs';
 import { openingFile } from './scripts/openingFile.mjs';
 import { loadCourse } from './scripts/ownCourse.mjs';
 import { runPictures } from './scripts/runPictures.mjs';
-import { teachingPage } from './scripts/teachingPage.mjs';
+import { sitePages } from './scripts/sitePages.mjs';
 import { withOwnCourses } from './src/lessons/courses.ts';
 import { thumbnailRuns } from './src/scenarios/picturedRuns.ts';
 
@@ -28,7 +28,7 @@ export default defineConfig({
     runPictures(thumbnailRuns()),
     course.plugin,
     lessonPages(withOwnCourses(course.courses).exercises),
-    teachingPage(),
+    sitePages(),
     offlineFiles(),
   ],
   worker: {

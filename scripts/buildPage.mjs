@@ -2,11 +2,14 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { fingerprintOf, readStamp, writeStamp } from './fingerprint.mjs';
 import { ROOT, runTool } from './run.mjs';
+import { ROOT_DOCUMENTS } from './siteDocuments.mjs';
 
 /** The files and folders that the page is built from. */
 const SOURCES = [
+  ...ROOT_DOCUMENTS,
   'course',
-  'docs/teaching.md',
+  'docs',
+  'guide',
   'index.html',
   'package-lock.json',
   'public',

@@ -1,3 +1,5 @@
+import { siteUrl } from './siteDocuments.mjs';
+
 /**
  * A Vite plugin that emits a small page for each lesson, such as `l/takeover.html`, with the
  * lesson's title in its metadata. Link previews need this because they ignore the URL fragment. The
@@ -8,17 +10,16 @@
  * @returns {import('vite').Plugin}
  */
 export function lessonPages(lessons) {
-  const url = (process.env['SLOTSCOPE_URL_OF'] ?? '').replace(/\/*$/, '/');
-  const hasUrl = url !== '/';
+  const url = siteUrl();
   return {
     name: 'slotscope:lesson-pages',
     apply: 'build',
     async generateBundle() {
       for (const lesson of lessons) {
-        const source = pageOf(lesson, hasUrl ? url : null);
+        const source = pageOf(lesson, url);
         this.emitFile({ type: 'asset', fileName: `l/${lesson.name}.html`, source });
       }
-      if (!hasUrl) return;
+      if (url === null) return;
       // Imported lazily, because it loads fonts and a native module that other builds do not need.
       const { drawPreview } = await import('./drawPreview.mjs');
       for (const lesson of lessons) {

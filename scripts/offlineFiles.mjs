@@ -23,8 +23,11 @@ export function offlineFiles() {
           .filter((entry) => entry.isFile())
           .map((entry) => join(entry.parentPath, entry.name).slice(dir.length + 1))
           .map((path) => path.replaceAll(sep, '/'))
-          // Skip the link-preview pages, which only redirect to the main page.
-          .filter((path) => !/^(l\/|preview)|(^|\/)\.|\.(map|md)$/.test(path))
+          // Skip the link-preview pages, which only redirect to the main page, and the guide and the
+          // manual, which would slow down the playground's first visit.
+          .filter(
+            (path) => !/^(l\/|guide\/|manual\/|preview|sitemap)|(^|\/)\.|\.(map|md)$/.test(path),
+          )
           .filter((path) => path !== SERVICE_WORKER);
         const sums = paths.toSorted().map((path) => [
           path,

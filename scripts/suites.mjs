@@ -66,6 +66,8 @@ const SLOW_UNIT_TESTS = [
   'test/engine/versions/installedServer.test.ts',
   'test/engine/versions/rollingUpgrades.test.ts',
   'test/fidelity/',
+  'test/guide/errors.test.ts',
+  'test/guide/figures.test.ts',
   'test/twin/deployment/everyKeyCounts.test.ts',
   'test/host/heavyRun.test.ts',
   'test/host/live/deepCommands.test.ts',
@@ -145,6 +147,10 @@ const GATE_TESTS = [
   'test/tools/screen/checkScreen.test.ts',
   // The workbench of a challenge, and the played test of a solution.
   'test/e2e/workbench.test.ts',
+  // The guide's figures and errors, and the pages of the site.
+  'test/guide/errors.test.ts',
+  'test/guide/figures.test.ts',
+  'test/e2e/site.test.ts',
   // The first screen.
   'test/e2e/firstLoad.test.ts',
   'test/e2e/layout.test.ts',

@@ -7,9 +7,10 @@ interface TrustedTypes {
   createPolicy(name: 'default', rules: { createScriptURL(address: string): string | null }): void;
 }
 
-export function trustOwnScripts(): void {
+/** @param root the address of the site's folder, relative to the page */
+export function trustOwnScripts(root = '.'): void {
   const { trustedTypes } = globalThis as { readonly trustedTypes?: TrustedTypes };
-  const folder = new URL('.', location.href).href;
+  const folder = new URL(root, location.href).href;
   try {
     trustedTypes?.createPolicy('default', {
       createScriptURL: (address) =>

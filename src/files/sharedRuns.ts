@@ -7,6 +7,7 @@ import { askHost } from '../store/link/link.ts';
 import { notify, notifyTooLarge } from '../store/notices.ts';
 import { runStore } from '../store/run.ts';
 import { download } from './download.ts';
+import { showLinkedPanel } from './showLinkedPanel.ts';
 
 /**
  * Maximum size of a run file in bytes, allowing two bytes per character. A larger file is rejected
@@ -23,9 +24,9 @@ export async function openLink(address: string, visitId?: string): Promise<boole
   const answer = await askHost('run.openLink', { link });
   if (answer.ok) {
     applyOpenedRun(answer.value, visitId);
-    runStore.setState({
-      sharedTitle: new URLSearchParams(query).get('title')?.slice(0, 200) ?? null,
-    });
+    const options = new URLSearchParams(query);
+    runStore.setState({ sharedTitle: options.get('title')?.slice(0, 200) ?? null });
+    showLinkedPanel(options, answer.value);
   }
   if (!answer.ok) runStore.setState({ linkError: answer.error });
   return answer.ok;

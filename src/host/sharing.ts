@@ -102,6 +102,6 @@ function openShared(
       expected: shared.outcome,
       found,
     };
-    reply(ok({ ...describe(session), shared: note }));
+    reply(ok({ ...describe(session), shared: note, commands: run.cursor.typedCommands() }));
   });
 }

@@ -23,7 +23,7 @@ export function refreshStrings(): void {
  * changes.
  */
 export function useT(): T {
-  return useSyncExternalStore(listen, currentWords);
+  return useSyncExternalStore(listen, currentWords, currentWords);
 }
 
 function currentWords(): T {

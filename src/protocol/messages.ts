@@ -23,6 +23,7 @@ import type { ConsoleCommand, NodeIndex, TimedInput, WorldInput } from './WorldI
 import type { LagSnapshot } from './LagSnapshot.ts';
 import type { ServerHint } from './servers/ServerHint.ts';
 import type { DirectiveVerdict } from './Directives.ts';
+import type { TypedCommand } from './TypedData.ts';
 import type { UpgradeReport } from './UpgradeReport.ts';
 
 export const PROTOCOL_VERSION = 1;
@@ -234,6 +235,8 @@ export interface RunOpened {
   readonly nowUs: number;
   /** Present only for runs opened from a link or file. */
   readonly shared?: SharedNote;
+  /** The latest console commands of a run that was opened from a link or file. */
+  readonly commands?: readonly TypedCommand[];
   /** The final state of the run that this one replaced, if there was one. */
   readonly replaced?: BranchTree;
 }

@@ -86,7 +86,7 @@ export function lazyComponent<Props extends object>(
 ): ComponentType<Props> {
   const { now, fetch } = lazyPart(load);
   return function Later(props) {
-    const View = useSyncExternalStore(listen, now);
+    const View = useSyncExternalStore(listen, now, now);
     const isNeeded = useIsNeeded();
     useEffect(() => {
       // Starting a fetch changes the document's head, which would delay the paint of this render.

@@ -3,12 +3,12 @@
  * contains, makes the worker fetch the engine. The page can therefore start the worker early, and
  * still download its own script first (`app/firstWorker.ts`).
  */
-const queued: unknown[] = [];
+const queued: MessageEvent<unknown>[] = [];
 
-onmessage = ({ data, ports }: MessageEvent<unknown>) => {
-  // A message with a port asks for confirmation that the worker is running.
-  ports[0]?.postMessage(null);
-  if (queued.push(data) > 1) return;
+onmessage = (event: MessageEvent<unknown>) => {
+  // An empty message with a port asks for confirmation that the worker is running.
+  if (event.data === null) event.ports[0]?.postMessage(null);
+  if (queued.push(event) > 1) return;
   import('./startHost.ts')
     .then(({ startHost }) => startHost(queued.splice(0)))
     // The page's `Worker` gets an error event for a reported error, but not for a rejected promise.

@@ -9,38 +9,51 @@ import { createCheckpointFile, removeAbandonedFiles } from './checkpointFiles.ts
 import { streamCodec } from '../formats/runs/streamCodec.ts';
 import { soon } from './soon.ts';
 
-const host = new Host(
-  {
-    nowMs: () => performance.now(),
-    schedule: (delayMs, turn) => {
-      if (delayMs <= 0) soon(turn);
-      else setTimeout(turn, delayMs);
-    },
-    post,
-    codec: streamCodec,
-    createCheckpointFile,
-    fetchLua: (done) =>
-      void import('../engine/lua.ts').then(
-        () => done(true),
-        () => done(false),
-      ),
-  },
-  engineApi,
-  (done) =>
-    void import('../host/answerDiagnosis.ts').then(
-      ({ answerDiagnosis }) => done(answerDiagnosis),
-      () => done(null),
-    ),
-);
+/** The worker itself, or a port that the page has sent to it. */
+type Channel = Pick<MessagePort, 'postMessage'>;
 
-function post(message: ToPage, transfer: readonly ArrayBuffer[]): void {
-  postMessage(message, [...transfer]);
+function hostOn(channel: Channel): Host {
+  const post = (message: ToPage, transfer: readonly ArrayBuffer[]): void =>
+    channel.postMessage(message, [...transfer]);
+  const host = new Host(
+    {
+      nowMs: () => performance.now(),
+      schedule: (delayMs, turn) => {
+        if (delayMs <= 0) soon(turn);
+        else setTimeout(turn, delayMs);
+      },
+      post,
+      codec: streamCodec,
+      createCheckpointFile,
+      fetchLua: (done) =>
+        void import('../engine/lua.ts').then(
+          () => done(true),
+          () => done(false),
+        ),
+    },
+    engineApi,
+    (done) =>
+      void import('../host/answerDiagnosis.ts').then(
+        ({ answerDiagnosis }) => done(answerDiagnosis),
+        () => done(null),
+      ),
+  );
+  host.start();
+  return host;
 }
 
-/** Starts the host, and passes it the queued messages and all later ones. */
-export function startHost(queued: readonly unknown[]): void {
-  onmessage = (event: MessageEvent<unknown>) => host.receive(event.data);
-  host.start();
-  for (const message of queued) host.receive(message);
+/**
+ * Starts the host, and passes it the queued messages and all later ones. The message `connect` starts
+ * a further host on the port that comes with it, so that the guide's figures can share one worker.
+ */
+export function startHost(queued: readonly MessageEvent<unknown>[]): void {
+  const host = hostOn(self);
+  const receive = ({ data, ports: [port] }: MessageEvent<unknown>): void => {
+    if (data !== 'connect' || port === undefined) return host.receive(data);
+    const further = hostOn(port);
+    port.onmessage = (event: MessageEvent<unknown>) => further.receive(event.data);
+  };
+  onmessage = receive;
+  for (const event of queued) receive(event);
   removeAbandonedFiles();
 }

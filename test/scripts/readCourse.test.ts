@@ -5,7 +5,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
 import { readCourse, titleOfRun } from '../../scripts/readCourse.mjs';
 import { playCourse } from '../../tools/build/playCourse.ts';
-import { teachingHtml } from '../../scripts/teachingPage.mjs';
+import { renderDocument } from '../../tools/build/site/renderDocument.tsx';
 import { estimateMinutes } from '../../src/lessons/estimateMinutes.ts';
 import { EXERCISES, withOwnCourses } from '../../src/lessons/courses.ts';
 
@@ -96,9 +96,13 @@ test('the workflow builds with the address that Pages gives it, and publishes wh
   );
 });
 
-test('the printed teaching plans link each lesson by its title, and do not refer to themselves', async () => {
-  const html = await teachingHtml(textOf('docs/teaching.md'));
-  const links = [...html.matchAll(/<a href="\.\/#([a-z-]+)">([^<]+)</g)];
+test('the printed teaching plans link each lesson by its title, and do not refer to themselves', () => {
+  const documents = new Map([['docs/teaching.md', textOf('docs/teaching.md')]]);
+  const { html } = renderDocument('docs/teaching.md', documents, {
+    figures: new Map(),
+    errorLinks: new Map(),
+  });
+  const links = [...html.matchAll(/<a href="\.\.\/#([a-z-]+)">([^<]+)</g)];
 
   expect(links.length).toBeGreaterThan(10);
   for (const [, name, title] of links)

@@ -15,6 +15,7 @@ import { measureDrawing } from './measureDrawing.ts';
 import { measureFirstAnswer } from './measureFirstAnswer.ts';
 import { measureFirstLoad } from './measureFirstLoad.ts';
 import { measureFrames } from './measureFrames.ts';
+import { measureGuide } from './measureGuide.ts';
 import { measureMemory } from './measureMemory.ts';
 import { measureReactions } from './measureReactions.ts';
 import { takeScreenshots } from './takeScreenshots.ts';
@@ -29,6 +30,7 @@ const MEASUREMENTS: readonly (readonly [usage: string, subject: string, run: Mea
   ['heal REVISION [MASTERS]', 'the CPU time after a partition heals', compareScenario('heal', 500)],
   ['runs REVISION [SEEDS]', 'the CPU time of an experiment', compareScenario('runs', 100)],
   ['first-load [VISITS] [REVISION]', 'the times of a first visit', measureFirstLoad],
+  ['guide', 'loading and scrolling each chapter of the guide', measureGuide],
   ['first-answer', 'the time until Many runs has an answer', measureFirstAnswer],
   ['class-table [STUDENTS]', "the time to replay a class's results", measureClassTable],
   ['reactions', 'the time from a key press to its effect', measureReactions],

@@ -36,7 +36,7 @@ export function layoutStaged(shape: CardsShape, staging: Staging, room: Room): C
   return roomy ?? complete.at(-1) ?? fitting.at(-1) ?? layouts.at(-1) ?? layoutCards(shape, room);
 }
 
-function hasAllLines({ bands }: CardsShape, { cards }: CardsLayout): boolean {
+export function hasAllLines({ bands }: CardsShape, { cards }: CardsLayout): boolean {
   const wanted = bands.flatMap(({ stacks }) => stacks.flat());
   return cards.every(({ node, lines }) =>
     wanted.some((one) => one.node === node && lines >= one.lines),

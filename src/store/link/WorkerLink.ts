@@ -23,8 +23,9 @@ export interface WorkerPort {
   terminate?(): void;
 }
 
+/** The listeners of the events. An event without one is ignored. */
 export type EventSink = {
-  readonly [K in EventName]: (payload: HostEvents[K]) => void;
+  readonly [K in EventName]?: (payload: HostEvents[K]) => void;
 };
 
 export class WorkerLink {

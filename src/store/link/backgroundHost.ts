@@ -27,7 +27,7 @@ export function askInBackground<K extends RequestName>(
   payload: Requests[K][0],
 ): Promise<Answer<Requests[K][1]>> {
   try {
-    link ??= makePort && new WorkerLink(makePort(), SINK, () => (link = null));
+    link ??= makePort && new WorkerLink(makePort(), FINDINGS, () => (link = null));
   } catch {
     // The hosting site's security policy does not allow a second worker, so do not try again.
     makePort = null;
@@ -40,29 +40,10 @@ export function askInBackground<K extends RequestName>(
  * Starts an additional simulation worker, which the caller must close. Returns null if the page
  * cannot start one.
  */
-export function newBackgroundLink(
-  onDeath: () => void,
-  sink: Partial<EventSink> = {},
-): WorkerLink | null {
+export function newBackgroundLink(onDeath: () => void, sink: EventSink = {}): WorkerLink | null {
   try {
-    return makePort && new WorkerLink(makePort(), { ...SINK, ...sink }, onDeath);
+    return makePort && new WorkerLink(makePort(), { ...FINDINGS, ...sink }, onDeath);
   } catch {
     return null;
   }
 }
-
-const ignore = (): void => {};
-const SINK: EventSink = {
-  'host.ready': ignore,
-  'transport.state': ignore,
-  frame: ignore,
-  summary: ignore,
-  trace: ignore,
-  'clients.seconds': ignore,
-  'lag.passed': ignore,
-  branches: ignore,
-  ...FINDINGS,
-  'console.reply': ignore,
-  problem: ignore,
-  crashed: ignore,
-};

@@ -97,7 +97,6 @@ function onReady(ready: { readonly engineVersion: number }, resolve: () => void)
 }
 
 const SINK: EventSink = {
-  'host.ready': () => {},
   'transport.state': applyTransport,
   frame: ({ buffer }) => frames.receive(buffer),
   summary: (update) => {

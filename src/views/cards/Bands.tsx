@@ -5,7 +5,7 @@ import { Reachability } from '../../charts/cards/Reachability.ts';
 import { giveTogether } from '../../store/actions.ts';
 import { runStore } from '../../store/run.ts';
 import { SEPARATOR_WIDTH } from './arrangeCards.ts';
-import type { Band } from './CardsModel.ts';
+import type { Band, CardsModel } from './CardsModel.ts';
 import { longestOf, type Phrase } from './Phrase.ts';
 import styles from './Picture.module.css';
 import { styleOf } from './styleOf.ts';
@@ -77,11 +77,11 @@ function heal(sides: readonly Band[]): void {
 
 export interface ClientsProps {
   readonly box: Box;
-  readonly phrases: readonly Phrase[];
+  readonly model: CardsModel;
 }
 
 /** All clients together. Above the cards they have one line, and beside them two. */
-export function Clients({ box, phrases }: ClientsProps) {
+export function Clients({ box, model: { clients: phrases } }: ClientsProps) {
   const isTall = box.height > 3;
   return (
     <div

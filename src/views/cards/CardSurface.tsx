@@ -66,7 +66,7 @@ export function CardSurface(props: SurfaceProps) {
           <Bar bar={model.bar} names={model.names} width={layout.bar.width} canAct={isMain} />
         </div>
       )}
-      {layout.clients && <ClientsBox box={layout.clients} phrases={model.clients} />}
+      {layout.clients && <ClientsBox box={layout.clients} model={model} />}
       <ul aria-label={t(isMain ? 'cards.list' : 'cards.listPlain')}>
         {model.cards.map((card) => (
           <NodeCard

@@ -2,7 +2,7 @@
 import type { StackedCard, Staging } from '../../charts/cards/CardsLayout.ts';
 import type { SlotSegment } from '../../charts/slots/slotSegments.ts';
 import type { WriteCell, WriteRow } from '../../protocol/LastWrites.ts';
-import type { TypedKey, TypedNode } from '../../protocol/TypedData.ts';
+import type { TypedCommand, TypedKey, TypedNode } from '../../protocol/TypedData.ts';
 import type { Phrase, Ranked } from './Phrase.ts';
 
 /** The order in which statements get room on a card. */
@@ -117,6 +117,8 @@ export interface CardsModel {
   readonly links: readonly Link[];
   /** The number of clients and how they fare. Empty if there are none. */
   readonly clients: readonly Phrase[];
+  /** The learner's commands, if a lesson step shows them. */
+  readonly commands: readonly TypedCommand[];
   readonly bar: SlotsBar | MasterBar;
   /** Whether there are too many nodes for cards, so that the model has only those of one shard. */
   readonly isOneShard: boolean;

@@ -7,6 +7,9 @@ import { useFit } from './useFit.ts';
 /** These lengths are in em, and match KeyRows.module.css. */
 const PADDING = 1;
 const GAP = 0.7;
+/** Keeps a rounding error from shortening a value that just fits. */
+const SLACK = 0.01;
+const NIL = '(nil)';
 
 interface KeyRowsProps {
   readonly keys: readonly TypedKey[];
@@ -25,8 +28,16 @@ export function KeyRows({ keys, file, width, isRunning }: KeyRowsProps) {
         ? (['cached', 'saved'] as const)
         : (['saved'] as const);
   const room = width - PADDING - GAP * (1 + places.length);
+  const widest = Math.max(
+    ...keys.map(({ value, lostValue }) =>
+      lostValue === undefined || value === null
+        ? measure(lostValue ?? value ?? NIL, true)
+        : 2 * Math.max(measure(lostValue, true), measure(value, true)) + GAP,
+    ),
+  );
+  // A key may also take the room that short values leave, unless the columns have headings.
   const keyRoom = Math.min(
-    room / (2 + places.length / 2),
+    Math.max(room / (2 + places.length / 2), file === undefined ? room - widest - SLACK : 0),
     Math.max(...keys.map(({ key }) => measure(key))),
   );
   const valueRoom = (room - keyRoom) / (1 + places.length);
@@ -78,7 +89,7 @@ function InMemory({ row: { value, lostValue }, isRunning, room }: InMemoryProps)
   const isBoth = lostValue !== undefined && value !== null;
   const fitted = (text: string): string =>
     shortenToFit(text, (shorter) => measure(shorter, true) <= (isBoth ? (room - GAP) / 2 : room));
-  if (lostValue === undefined && value === null && isRunning) return <i>(nil)</i>;
+  if (lostValue === undefined && value === null && isRunning) return <i>{NIL}</i>;
   if (lostValue === undefined) return <Value text={value === null ? null : fitted(value)} />;
   return (
     <span>

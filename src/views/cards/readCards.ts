@@ -48,6 +48,7 @@ export function readCards(run: RunAtMoment): CardsModel {
       .filter(({ from, to }) => isShown(from) && isShown(to))
       .concat(hasConsole ? consoleLink(moment, nodes) : []),
     clients,
+    commands: hasConsole ? (summary.typed?.commands ?? []) : [],
     bar: readBar(moment),
     isOneShard,
     staging: readStaging(moment, nodes),

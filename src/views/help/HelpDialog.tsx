@@ -1,4 +1,5 @@
 import { useT } from '../../i18n/useT.ts';
+import { GUIDE_FOLDERS } from '../../protocol/guideFolders.ts';
 import { openDialog, useLayout } from '../../store/layout.ts';
 import { useRun } from '../../store/run.ts';
 import {
@@ -10,6 +11,7 @@ import {
 } from '../../store/settings.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Modal } from '../../ui/Modal.tsx';
+import { useLanguage } from '../labels/useLocalized.ts';
 import type { Panel } from '../panels/Panel.ts';
 import styles from './HelpDialog.module.css';
 import { KeyList } from './KeyList.tsx';
@@ -51,6 +53,7 @@ export function HelpDialog({ panels }: { readonly panels: readonly Panel[] }) {
       closeLabel={t('app.close')}
       width={880}
     >
+      <Reading />
       <div className={styles.columns}>
         <section>
           <h3 className={styles.title}>{t('help.marks')}</h3>
@@ -93,6 +96,26 @@ export function HelpDialog({ panels }: { readonly panels: readonly Panel[] }) {
         </section>
       </div>
     </Modal>
+  );
+}
+
+/** The links open another tab, so that the run continues. */
+function Reading() {
+  const t = useT();
+  const guide = GUIDE_FOLDERS[useLanguage()];
+  const pages = {
+    guide: `${guide}/index.html`,
+    errors: `${guide}/errors.html`,
+    manual: 'manual/index.html',
+  };
+  return (
+    <p className={styles.reading}>
+      {(['guide', 'errors', 'manual'] as const).map((name) => (
+        <a key={name} href={pages[name]} target="_blank">
+          {t(`help.${name}`)}
+        </a>
+      ))}
+    </p>
   );
 }
 

@@ -86,7 +86,7 @@ function ForLecturers() {
       <div className={styles.buttons}>
         <Button onClick={openAssignmentForm}>{t('homework.make')}</Button>
         <Button onClick={openClassTable}>{t('homework.classTable')}</Button>
-        <a className={styles.plans} href="teaching.html" hrefLang="en" target="_blank">
+        <a className={styles.plans} href="manual/teaching.html" hrefLang="en" target="_blank">
           {t('start.plans')}
         </a>
       </div>

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { createRandomStreams, nextBelow, randomStream } from '../../../src/base/random.ts';
 import { typedKeys } from '../../../src/engine/index.ts';
+import { HALF_MIGRATED_SLOT } from '../../../src/guide/halfMigratedSlot.ts';
 import { scriptedRun } from '../../support/cardsOf.ts';
 
 const KEYS = ['a', 'b', 'c'];
@@ -53,4 +54,13 @@ test('a write is only on its master, then on both nodes, or else lost with the m
   expect(statesAt(5.5)).toEqual(['new,only,', 'old,behind,']);
   expect(statesAt(6.5)).toEqual(['new,,', 'new,,']);
   expect(statesAt(6.5, '5.5 kill A')).toEqual([',lost,new', 'old,,']);
+});
+
+test('a key that was migrated to another shard is not marked as missing there', () => {
+  const { world } = scriptedRun('replicas 0; no clients', HALF_MIGRATED_SLOT, 5);
+
+  const [, , target] = typedKeys(world, [['GET', '{user:1}:name']]);
+
+  expect(target?.keys).toEqual([expect.objectContaining({ value: 'Ada' })]);
+  expect(target?.keys[0]?.state).toBeUndefined();
 });

@@ -30,6 +30,8 @@ const IMPORT_TABLE: Readonly<Record<string, FolderRule>> = {
   },
   // This folder has the lesson data and the player. The page and the tests supply the host.
   lessons: { folders: ['base', 'protocol', 'scenarios', 'formats', 'analysis'], packages: [] },
+  // This folder has the figures of the guide, which are lessons.
+  guide: { folders: ['protocol', 'formats', 'lessons'], packages: [] },
   host: {
     folders: ['base', 'protocol', 'engine', 'scenarios', 'formats', 'analysis'],
     packages: [],
@@ -105,6 +107,22 @@ const IMPORT_TABLE: Readonly<Record<string, FolderRule>> = {
     packages: ['react', 'react-dom', 'lucide-react', 'zustand', 'uqr', 'd3-scale', 'd3-selection'],
   },
   i18n: { folders: ['base'], vocabulary: ['protocol'], packages: ['react'] },
+  // This folder has the scripts of the guide's and the manual's pages.
+  site: {
+    folders: [
+      'protocol',
+      'formats',
+      'lessons',
+      'guide',
+      'store',
+      'charts',
+      'ui',
+      'views',
+      'i18n',
+      'app',
+    ],
+    packages: ['react', 'react-dom', 'minisearch'],
+  },
   app: {
     folders: [
       'base',
@@ -211,7 +229,7 @@ export function checkImport(path: string, fact: ImportFact): string | undefined 
   if (!/\.\w+$/.test(fact.specifier)) return `'${fact.specifier}' lacks its extension`;
   const target = posix.join(posix.dirname(path), fact.specifier);
   if (!target.startsWith('src/')) return `${target} is outside src`;
-  if (target === TRANSLATION_HOOK && from !== 'views' && from !== 'app')
+  if (target === TRANSLATION_HOOK && !['views', 'app', 'site'].includes(from))
     return `${from} may not import ${target}, which imports React`;
   const to = folderOf(target);
   if (to === from) return checkSibling(from, path, target);

@@ -79,5 +79,6 @@ function stateOf(
   if (isRunning && hadIt(node))
     return members.length > 1 && members.filter(hadIt).length === 1 ? { state: 'only' } : {};
   if (status === 'lost') return node === writer ? { state: 'lost', lostValue: value } : {};
-  return isRunning ? { state: 'behind' } : {};
+  // A key that was migrated from another shard is not part of this shard's history.
+  return isRunning && members.includes(writer) ? { state: 'behind' } : {};
 }

@@ -1,0 +1,31 @@
+/** The inputs of the guide and the manual. */
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { ROOT } from './run.mjs';
+
+export const ROOT_DOCUMENTS = [
+  'README.md',
+  'ARCHITECTURE.md',
+  'CHANGELOG.md',
+  'CONTRIBUTING.md',
+  'SECURITY.md',
+];
+
+/** @returns {ReadonlyMap<string, string>} the Markdown of each page, by its path in the project */
+export function readDocuments() {
+  const inFolders = ['docs', 'guide'].flatMap((folder) =>
+    readdirSync(join(ROOT, folder), { recursive: true, encoding: 'utf8' })
+      .filter((path) => path.endsWith('.md'))
+      .map((path) => `${folder}/${path.replaceAll('\\', '/')}`),
+  );
+  const paths = [...ROOT_DOCUMENTS, ...inFolders.toSorted()];
+  return new Map(
+    paths.map((path) => [path, readFileSync(join(ROOT, path), 'utf8').replaceAll('\r\n', '\n')]),
+  );
+}
+
+/** @returns {string | null} the `--url` of the build, with a final slash */
+export function siteUrl() {
+  const url = process.env['SLOTSCOPE_URL_OF'] ?? '';
+  return url === '' ? null : url.replace(/\/*$/, '/');
+}

@@ -1,0 +1,2 @@
+/** The folder of each language's guide, relative to the playground. */
+export const GUIDE_FOLDERS = { en: 'guide', zh: 'guide/zh' } as const;

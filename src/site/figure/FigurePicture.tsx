@@ -1,0 +1,44 @@
+import { useMemo, type ReactNode } from 'react';
+import type { Room } from '../../charts/cards/layoutCards.ts';
+import { shapesOf } from '../../views/cards/arrangeCards.ts';
+import { arrangeStaged } from '../../views/cards/arrangeStaged.ts';
+import { CardSurface, type SurfaceProps } from '../../views/cards/CardSurface.tsx';
+import { ConsoleCard } from '../../views/cards/ConsoleCard.tsx';
+import styles from '../../views/cards/Picture.module.css';
+import { useArranged } from '../../views/cards/useArranged.ts';
+import { useFit } from '../../views/cards/useFit.ts';
+
+/**
+ * The rooms for which a figure's cards are laid out, on a wide screen and on a phone. The picture is
+ * then scaled as a whole, so that the still picture and the running one have the same layout.
+ */
+export type FigureRooms = Readonly<Record<'wide' | 'narrow', Room>>;
+
+interface FigurePictureProps extends Pick<SurfaceProps, 'source' | 'sampler' | 'model'> {
+  readonly rooms: FigureRooms;
+  readonly size: keyof FigureRooms;
+  /** The width on the screen, which the canvas of the moving messages needs. */
+  readonly widthPx?: number;
+}
+
+export function FigurePicture({ rooms, size, widthPx, ...surface }: FigurePictureProps): ReactNode {
+  const room = rooms[size];
+  const nominal = useArranged(shapesOf(surface.model, useFit(), -1), room, arrangeStaged);
+  const arranged = useMemo(() => {
+    if (nominal === null || widthPx === undefined) return nominal;
+    return { ...nominal, layout: { ...nominal.layout, fontPx: widthPx / nominal.layout.width } };
+  }, [nominal, widthPx]);
+  return (
+    <div className="picture" data-size={size} style={{ aspectRatio: room.widthPx / room.heightPx }}>
+      {arranged && (
+        <div
+          className={styles.picture}
+          data-form="cards"
+          style={{ fontSize: `${100 / arranged.layout.width}cqw` }}
+        >
+          <CardSurface {...surface} arranged={arranged} Console={ConsoleCard} />
+        </div>
+      )}
+    </div>
+  );
+}

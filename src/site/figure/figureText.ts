@@ -1,0 +1,32 @@
+/** The texts and links that a running figure and its still picture share. */
+import { formatStep, type FormatMetric } from '../../lessons/formatStep.ts';
+import type { LessonState } from '../../lessons/LessonState.ts';
+import type { RunFacts } from '../../protocol/claims/RunFacts.ts';
+import { formatMetric } from '../../views/labels/useLocalized.ts';
+import type { SiteLanguage } from '../words.ts';
+
+/** A number stays on one line with its unit. */
+const unbroken: FormatMetric = (value, unit) => formatMetric(value, unit).replaceAll(' ', '\u00a0');
+
+export function captionOf(
+  { lesson, at, isElse, facts }: LessonState,
+  language: SiteLanguage,
+): string {
+  const step = lesson.steps[at];
+  const text = isElse ? step?.orElse : step?.text;
+  return text === undefined ? '' : formatStep(text, language, facts, unbroken);
+}
+
+/** The value of a lesson metric, for a number in a chapter's text. */
+export function metricText(metric: string, facts: RunFacts): string {
+  return formatStep({ en: `{${metric}}`, zh: '' }, 'en', facts, unbroken);
+}
+
+/** @param options the options of a link to a run, such as its title */
+export function playgroundUrl(
+  root: string,
+  payload: string,
+  options: Record<string, string>,
+): string {
+  return `${root}#${payload}?${new URLSearchParams(options)}`;
+}

@@ -1,0 +1,14 @@
+import { addStrings } from '../../i18n/translate.ts';
+import { setCurrentLanguage } from '../../i18n/useT.ts';
+import { prefetchLazyParts } from '../../ui/lazy.tsx';
+import { chinese } from '../../views/cards/chinese.ts';
+import { english } from '../../views/cards/english.ts';
+import { LANGUAGE_TAGS, type SiteLanguage } from '../words.ts';
+
+/** Loads the strings and the parts of the picture, so that its first render is complete. */
+export async function prepareCards(language: SiteLanguage): Promise<void> {
+  addStrings(LANGUAGE_TAGS.en, { cards: english });
+  addStrings(LANGUAGE_TAGS.zh, { cards: chinese });
+  setCurrentLanguage(LANGUAGE_TAGS[language]);
+  await prefetchLazyParts();
+}

@@ -1,0 +1,100 @@
+/** Replaces the still picture of a figure with its simulation. All figures of a page share one worker. */
+import { useMemo, useRef, useSyncExternalStore, type ReactNode } from 'react';
+import { flushSync } from 'react-dom';
+import { createRoot } from 'react-dom/client';
+import { trustOwnScripts } from '../../app/trustOwnScripts.ts';
+import { figureNamed } from '../../guide/chapters.ts';
+import type { WorkerPort } from '../../store/link/WorkerLink.ts';
+import { isMotionReduced } from '../../store/settings.ts';
+import { refreshPalette } from '../../ui/palette.ts';
+import { CardsSampler } from '../../views/cards/CardsSampler.ts';
+import { useRoom } from '../../views/cards/useRoom.ts';
+import { pageLanguage } from '../words.ts';
+import { Caption } from './Caption.tsx';
+import { FigureControls } from './FigureControls.tsx';
+import { FigurePicture, type FigureRooms } from './FigurePicture.tsx';
+import { FigureRun } from './FigureRun.ts';
+import { captionOf, metricText } from './figureText.ts';
+import { prepareCards } from './prepareCards.ts';
+
+/** Below the first width, a figure has the layout for a phone, up to the second. Both match figure.css. */
+const WIDE_PX = 720;
+const NARROW_MAX_PX = 420;
+
+const { root = '', worker: workerPath = '' } = document.body.dataset;
+const language = pageLanguage();
+trustOwnScripts(root);
+const worker = new Worker(root + workerPath, { type: 'module' });
+const hasFailed = new Promise<ErrorEvent>((resolve) => (worker.onerror = resolve));
+const prepared = prepareCards(language);
+matchMedia('(prefers-color-scheme: dark)').addEventListener('change', refreshPalette);
+
+export async function startFigure(element: HTMLElement): Promise<void> {
+  const run = new FigureRun(figureNamed(element.id), connect(), isMotionReduced);
+  run.link.subscribe(() => {
+    if (run.state.status === 'failed') element.dataset['status'] = 'failed';
+  });
+  await Promise.all([run.start(), prepared]);
+  const live = element.querySelector('.live');
+  if (live === null || run.state.status === 'failed') return;
+  new IntersectionObserver((entries) =>
+    run.setInView(entries.at(-1)?.isIntersecting === true),
+  ).observe(element);
+  const rooms = JSON.parse(element.dataset['rooms'] ?? '') as FigureRooms;
+  const reserve = live.querySelector('.reserve')?.textContent ?? '';
+  flushSync(() => createRoot(live).render(<LiveFigure {...{ run, rooms, reserve }} />));
+  const numbers = document.querySelectorAll<HTMLElement>(`[data-figure="${element.id}"]`);
+  const update = (): void => {
+    const { facts, state } = run;
+    element.dataset['status'] = state.status;
+    for (const number of numbers) {
+      const text = facts && metricText(number.dataset['metric'] ?? '', facts);
+      if (text !== null && text !== number.textContent) number.textContent = text;
+    }
+  };
+  run.link.subscribe(update);
+  update();
+}
+
+/** Asks the worker for another simulation. */
+function connect(): WorkerPort {
+  const { port1, port2 } = new MessageChannel();
+  worker.postMessage('connect', [port2]);
+  const port: WorkerPort = {
+    postMessage: (message, transfer) => port1.postMessage(message, transfer),
+    onmessage: null,
+    onerror: null,
+  };
+  port1.onmessage = (event) => port.onmessage?.(event);
+  void hasFailed.then((event) => port.onerror?.(event));
+  return port;
+}
+
+interface LiveFigureProps {
+  readonly run: FigureRun;
+  readonly rooms: FigureRooms;
+  /** The longest caption, whose room every caption takes. */
+  readonly reserve: string;
+}
+
+function LiveFigure({ run, rooms, reserve }: LiveFigureProps): ReactNode {
+  const { figure, source } = run;
+  const state = useSyncExternalStore(run.link.subscribe, () => run.state);
+  const sampler = useMemo(() => new CardsSampler(source), [source]);
+  const model = useSyncExternalStore(sampler.subscribe, sampler.model);
+  const frame = useRef<HTMLDivElement>(null);
+  const framePx = useRoom(frame)?.widthPx ?? 0;
+  const size = framePx < WIDE_PX ? 'narrow' : 'wide';
+  const widthPx = size === 'wide' ? framePx : Math.min(framePx, NARROW_MAX_PX);
+  return (
+    <>
+      <div ref={frame} className="frame">
+        {model && framePx > 0 && (
+          <FigurePicture {...{ source, sampler, model, rooms, size, widthPx }} />
+        )}
+      </div>
+      <Caption text={state.lesson ? captionOf(state.lesson, language) : ''} reserve={reserve} />
+      <FigureControls {...{ figure, state, language, root, run }} />
+    </>
+  );
+}

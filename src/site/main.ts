@@ -1,0 +1,41 @@
+/**
+ * The script of every page of the guide and the manual. It runs before the first paint, so it only
+ * applies the playground's theme. The search and the figures are fetched when they are needed.
+ */
+import '../app/theme.css';
+import './site.css';
+import { recallText } from '../store/remembered.ts';
+
+/** A figure starts to load when it is this close to the window. */
+const NEARBY = '100% 0px';
+
+for (const name of ['theme', 'motion']) {
+  const value = recallText(name, 'system');
+  if (value !== 'system') document.documentElement.dataset[name] = value;
+}
+
+const search = document.querySelector('search');
+search?.addEventListener(
+  'focusin',
+  () => void import('./search/startSearch.ts').then(({ startSearch }) => startSearch(search)),
+  { once: true },
+);
+
+const nearby = new IntersectionObserver(
+  (entries) => {
+    for (const { target, isIntersecting } of entries)
+      if (isIntersecting) void start(target as HTMLElement);
+  },
+  { rootMargin: NEARBY },
+);
+for (const figure of document.querySelectorAll('figure[data-rooms]')) nearby.observe(figure);
+
+async function start(figure: HTMLElement): Promise<void> {
+  nearby.unobserve(figure);
+  try {
+    await (await import('./figure/startFigure.tsx')).startFigure(figure);
+  } catch {
+    // The script could not be fetched, or the host's security policy forbids workers.
+    figure.dataset['status'] = 'failed';
+  }
+}

@@ -1,0 +1,205 @@
+/** The guide and the manual, as the build writes them. */
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, type Locator, type Page } from '@playwright/test';
+import { DIST } from '../../scripts/buildPage.mjs';
+import { EXERCISES } from '../../src/lessons/courses.ts';
+import { axeOf } from './axeOf.ts';
+import { test } from './fixtures.ts';
+
+const SITE = 'https://site.invalid/base/';
+const read = (path: string): string => readFileSync(join(DIST, path), 'utf8');
+
+async function openFigure(page: Page, address: string, name: string): Promise<Locator> {
+  await page.goto(`./guide/${address}`);
+  const figure = page.locator(`figure#${name}`);
+  await figure.scrollIntoViewIfNeeded();
+  await expect(figure).toHaveAttribute('data-status', 'asking');
+  return figure;
+}
+
+/** The position and size of every block of the text, and of each figure's controls. */
+function boxesOf(page: Page): Promise<string[]> {
+  return page.locator('article > *, .controls > *').evaluateAll((all) =>
+    all.map((one) => {
+      const { x, y, width, height } = one.getBoundingClientRect();
+      return [x, y + scrollY, width, height].map(Math.round).join();
+    }),
+  );
+}
+
+test('every link of every page and search result leads to a file, an anchor or an exercise', () => {
+  const files = ['guide', 'manual'].flatMap((folder) =>
+    readdirSync(join(DIST, folder), { recursive: true, encoding: 'utf8' }).map(
+      (path) => `${folder}/${path.replaceAll('\\', '/')}`,
+    ),
+  );
+  const pages = new Map(
+    [...files.filter((path) => path.endsWith('.html')), 'teaching.html', 'index.html'].map(
+      (path) => [path, read(path)],
+    ),
+  );
+  const links = [
+    ...[...pages].flatMap(([path, html]) =>
+      [...html.matchAll(/ (?:href|src)="([^"]*)"/g)].map(
+        ([, href = '']) => new URL(href, SITE + path),
+      ),
+    ),
+    ...files
+      .filter((path) => path.endsWith('.json'))
+      .flatMap((path) =>
+        (JSON.parse(read(path)) as { url: string }[]).map(({ url }) => new URL(url, SITE)),
+      ),
+  ].filter(({ origin }) => SITE.startsWith(origin));
+  const isValid = ({ href, pathname, hash }: URL): boolean => {
+    const [path, anchor] = [pathname.slice('/base/'.length), decodeURIComponent(hash.slice(1))];
+    if (!href.startsWith(SITE)) return false;
+    if (path === '')
+      return /^$|^s2\./.test(anchor) || EXERCISES.some(({ name }) => name === anchor.split('?')[0]);
+    return anchor === ''
+      ? existsSync(join(DIST, path))
+      : pages.get(path)?.includes(` id="${anchor}"`) === true;
+  };
+
+  expect(links.length).toBeGreaterThan(3_000);
+  expect(links.filter((link) => !isValid(link)).map(String)).toEqual([]);
+  for (const [path, html] of [...pages].slice(0, -2)) {
+    expect(html, path).toMatch(/<title>.+<\/title>.*<meta name="description" content="[^"]{20}/);
+    expect(html, path).not.toMatch(/<\w+[^<>]* style="|<style|<script(?![^>]* src=)|>cards\.\w+/);
+  }
+});
+
+test('a figure works by keyboard, its numbers follow it, and the playground continues it', async ({
+  page,
+}) => {
+  const figure = await openFigure(page, 'lost-writes.html', 'replication-delay');
+  const numbers = page.locator('[data-figure="replication-delay"]');
+  await expect(numbers).toHaveText(['2', '0']);
+
+  await figure.getByRole('slider').press('ArrowRight');
+  await expect(numbers).toHaveText(['3', '0']);
+  await page.keyboard.press('Tab');
+  await page.keyboard.press('Enter');
+
+  await expect(figure).toHaveAttribute('data-status', 'over');
+  await expect(numbers).toHaveText(['0', '3']);
+  await expect(figure.getByRole('button', { name: 'Kill A' })).toBeFocused();
+  expect((await axeOf(page).analyze()).violations).toEqual([]);
+
+  await figure.getByRole('link', { name: 'Open in the playground' }).press('Enter');
+  await expect(page.getByTestId('node-card').first()).toContainText(/killed.*3.* lost/);
+});
+
+test('figures share a worker, move nothing when they load, and run only in view', async ({
+  page,
+}) => {
+  let release = (): void => {};
+  const released = new Promise<void>((resolve) => (release = resolve));
+  await page.route('**/startFigure-*.js', (route) => released.then(() => route.continue()));
+  await page.goto('./guide/elections.html');
+  await page.evaluate(() => document.fonts.ready);
+  const before = await boxesOf(page);
+  release();
+  const [first, last] = [page.locator('figure').first(), page.locator('figure').last()];
+  for (const figure of await page.locator('figure').all()) {
+    await figure.scrollIntoViewIfNeeded();
+    await expect(figure).toHaveAttribute('data-status', 'asking');
+  }
+  expect(await boxesOf(page)).toEqual(before);
+  expect(page.workers()).toHaveLength(1);
+
+  // The first figure needs one more step than the last, which takes 1.2 s each time.
+  await first.locator('.action').click();
+  await expect(first).toContainText('have marked each other PFAIL');
+  for (let round = 0; round < 4; round++) {
+    await last.locator('.action').click();
+    await expect(last).toHaveAttribute('data-status', 'over');
+    await last.getByRole('button', { name: 'Start again' }).click();
+    await expect(last).toHaveAttribute('data-status', 'asking');
+  }
+  await expect(first).toHaveAttribute('data-status', 'playing');
+
+  await first.getByRole('button', { name: 'Pause' }).click();
+  await first.getByRole('button', { name: 'Continue' }).click();
+  await expect(first).toHaveAttribute('data-status', 'over');
+});
+
+test.describe('on a phone, in the dark and with reduced motion', () => {
+  test.use({
+    viewport: { width: 390, height: 844 },
+    hasTouch: true,
+    colorScheme: 'dark',
+    contextOptions: { reducedMotion: 'reduce' },
+  });
+
+  test('a Chinese figure works by touch, step by step, and no page is wider than the screen', async ({
+    page,
+  }) => {
+    const figure = await openFigure(page, 'zh/lost-writes.html', 'empty-restart');
+    await figure.getByRole('radio', { name: 'AOF' }).tap();
+    await expect(figure).toHaveAttribute('data-status', 'asking');
+    await figure.getByRole('button', { name: '终止并重启 A' }).tap();
+    await figure.getByRole('button', { name: '继续' }).tap();
+
+    await expect(figure.locator('[aria-live]')).toHaveText(
+      'A 先加载了 AOF，所以两个节点上的订单都还在。',
+    );
+    for (const address of [null, 'guide/errors.html', 'manual/bridge.html']) {
+      if (address !== null) await page.goto(`./${address}`);
+      expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
+      expect((await axeOf(page).analyze()).violations).toEqual([]);
+    }
+  });
+});
+
+test('without JavaScript and in print, a figure is its last picture with its captions', async ({
+  page,
+  browser,
+  baseURL,
+}) => {
+  const plain = await (
+    await browser.newContext({ javaScriptEnabled: false, baseURL: baseURL ?? '' })
+  ).newPage();
+  await page.emulateMedia({ media: 'print' });
+
+  for (const one of [plain, page]) {
+    await one.goto('./guide/lost-writes.html');
+    const figure = one.locator('figure#replication-delay');
+    await expect(figure.getByTestId('node-card').filter({ visible: true })).toContainText([
+      '2 acknowledged writes are lost',
+      'A/1',
+    ]);
+    await expect(figure.locator('figcaption')).toBeVisible();
+    await expect(figure.locator('figcaption')).toContainText(
+      /Replication delay: 3 s.*struck out are lost/,
+    );
+    await expect(figure.getByRole('button')).toHaveCount(0);
+  }
+  await plain.context().close();
+});
+
+test('the help leads to the manual, whose search finds an error, whose run shows it', async ({
+  page,
+  context,
+}) => {
+  await page.goto('./');
+  await expect(page.getByTestId('node-card').first()).toBeVisible();
+  await page.keyboard.press('?');
+  const opened = context.waitForEvent('page');
+  await page.getByRole('link', { name: 'Manual' }).click();
+  const site = await opened;
+  await page.close();
+
+  await site.getByRole('searchbox').fill('CLUSTERDOWN The cluster is down');
+  await expect(site.locator('output a').first()).toContainText('› CLUSTERDOWN');
+  expect((await axeOf(site).analyze()).violations).toEqual([]);
+  await site.keyboard.press('Enter');
+  await expect(site).toHaveURL(/guide\/errors\.html#clusterdown$/);
+
+  const runs = site.getByRole('link', { name: 'Open a run that produces it' });
+  await runs.first().click();
+  await expect(site.getByText('(error) CLUSTERDOWN The cluster is down')).toBeVisible();
+  await site.goto('./guide/errors.html');
+  await runs.last().click();
+  await expect(site.getByText("Can't handle RDB format version 12").last()).toBeVisible();
+});

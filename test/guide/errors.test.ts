@@ -1,0 +1,48 @@
+import { expect, test } from 'vitest';
+import { readDocuments } from '../../scripts/siteDocuments.mjs';
+import { ERROR_RUNS } from '../../src/guide/errorRuns.table.ts';
+import { FigureLink } from '../../src/site/figure/FigureLink.ts';
+import { localPort } from '../../tools/build/site/localPort.ts';
+import { playErrorRuns } from '../../tools/build/site/playErrorRuns.ts';
+
+const links = await playErrorRuns();
+
+function entriesIn(language: string) {
+  const [, ...sections] = (readDocuments().get(`guide/${language}/errors.md`) ?? '').split(
+    '\n### ',
+  );
+  return sections.map((section) => ({
+    run: /\(run:([a-z-]+)\)/.exec(section)?.[1] ?? '',
+    text: /```text\n(.*)\n```/.exec(section)?.[1] ?? '',
+  }));
+}
+
+test('both languages have one entry for each run', () => {
+  expect(entriesIn('en').map(({ run }) => run)).toEqual(Object.keys(ERROR_RUNS));
+  expect(entriesIn('zh')).toEqual(entriesIn('en'));
+});
+
+test.each(entriesIn('en'))(
+  'the link of $run opens a run that has just printed its exact text',
+  async ({ run, text }) => {
+    const { payload = '', options = {} } = links.get(run) ?? {};
+    const host = new FigureLink(localPort(), () => {});
+    const { setup, summary, nowUs: atUs } = await host.ask('run.openLink', { link: payload });
+    const node = summary.nodes.findIndex(({ name }) => name === options['log']);
+    const inputs = (await host.ask('branch.list', null))[0]?.inputs ?? [];
+
+    const lines =
+      node < 0
+        ? (await host.ask('run.facts', { setup, inputs, atUs, sinceUs: 0 })).replies
+            .slice(-1)
+            .map((one) => one.text.trim())
+        : (await host.ask('inspect.node', { node, topic: 'log' })).rows
+            .slice(-20)
+            .map((row) => row[2]);
+
+    const pattern = text.replaceAll(/[.+()]/g, String.raw`\$&`).replaceAll('…', '.+');
+    expect(lines).toContainEqual(
+      expect.stringMatching(`^${node < 0 ? String.raw`\(error\) ` : ''}${pattern}$`),
+    );
+  },
+);

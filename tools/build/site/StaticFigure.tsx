@@ -1,0 +1,64 @@
+import type { ReactNode } from 'react';
+import { settingOf } from '../../../src/guide/figureSteps.ts';
+import { Caption } from '../../../src/site/figure/Caption.tsx';
+import { FigureControls } from '../../../src/site/figure/FigureControls.tsx';
+import { FigurePicture } from '../../../src/site/figure/FigurePicture.tsx';
+import { captionOf } from '../../../src/site/figure/figureText.ts';
+import { WORDS, type SiteLanguage } from '../../../src/site/words.ts';
+import { CardsSampler } from '../../../src/views/cards/CardsSampler.ts';
+import { chooseRooms } from './chooseRooms.ts';
+import type { PlayedFigure, PlayedStep } from './playFigure.ts';
+
+interface StaticFigureProps extends PlayedFigure {
+  readonly language: SiteLanguage;
+  readonly root: string;
+}
+
+/**
+ * A figure as the build writes it. The first part is its first step, which the running figure replaces.
+ * The second is its last step with all captions, for print and for a browser without JavaScript.
+ */
+export function StaticFigure({ run, steps, language, root }: StaticFigureProps): ReactNode {
+  const { figure, source } = run;
+  const [first, last] = [steps[0], steps.at(-1)] as [PlayedStep, PlayedStep];
+  const rooms = chooseRooms(
+    steps.map(({ model }) => model),
+    language,
+  );
+  const sampler = new CardsSampler(source);
+  const frameOf = ({ model }: PlayedStep): ReactNode => (
+    <div className="frame">
+      <FigurePicture {...{ source, sampler, model, rooms }} size="wide" />
+      <FigurePicture {...{ source, sampler, model, rooms }} size="narrow" />
+    </div>
+  );
+  const captions = steps.map(({ state }) => captionOf(state.lesson, language));
+  const others = figure.steps
+    .flatMap(({ text, orElse }) => (orElse ? [text, orElse] : []))
+    .map((one) => one[language]);
+  const [reserve = ''] = [...captions, ...others].toSorted((a, b) => b.length - a.length);
+  const setting = settingOf(figure);
+  return (
+    <figure id={figure.name} aria-label={figure.title[language]} data-rooms={JSON.stringify(rooms)}>
+      <div className="live">
+        {frameOf(first)}
+        <Caption text={captions[0] ?? ''} reserve={reserve} />
+        <FigureControls {...{ figure, language, root }} state={first.state} run={null} />
+      </div>
+      <div className="still">{frameOf(last)}</div>
+      <figcaption className="still">
+        <b>
+          {figure.title[language]}
+          {setting &&
+            ` (${setting.label[language]}: ${setting.values[setting.initial]?.[language]})`}
+        </b>
+        <ol>
+          {captions.map((caption) => (
+            <li key={caption}>{caption}</li>
+          ))}
+        </ol>
+        <p className="failure">{WORDS.figureFailed[language]}</p>
+      </figcaption>
+    </figure>
+  );
+}

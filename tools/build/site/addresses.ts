@@ -1,0 +1,43 @@
+/** The address of each document on the site, and the links between them. */
+import { posix } from 'node:path';
+import { GUIDE_FOLDERS } from '../../../src/protocol/guideFolders.ts';
+import type { SiteLanguage } from '../../../src/site/words.ts';
+
+export function languageOf(source: string): SiteLanguage {
+  return source.startsWith('guide/zh/') ? 'zh' : 'en';
+}
+
+/** @param source the path of a Markdown file in the project */
+export function addressOf(source: string): string {
+  const name = source
+    .replace(/README\.md$/, 'index.md')
+    .replace(/\.md$/, '.html')
+    .toLowerCase();
+  if (name.startsWith('guide/'))
+    return `${GUIDE_FOLDERS[languageOf(source)]}/${posix.basename(name)}`;
+  return `manual/${name.replace(/^docs\//, '')}`;
+}
+
+/** The relative address of the site's root, as seen from a page. */
+export function rootOf(address: string): string {
+  return '../'.repeat(address.split('/').length - 1);
+}
+
+/**
+ * Translates a link of a document. A link to `index.html` leads to the playground.
+ *
+ * @returns null for a file that the site does not have, such as source code
+ */
+export function linkFrom(
+  source: string,
+  href: string,
+  documents: ReadonlyMap<string, string>,
+): string | null {
+  if (/^(#|[a-z]+:)/.test(href)) return href;
+  const [file = '', anchor] = href.split('#');
+  const target = posix.join(posix.dirname(source), file);
+  const fragment = anchor === undefined ? '' : `#${anchor}`;
+  const root = rootOf(addressOf(source));
+  if (target === 'index.html') return root + fragment;
+  return documents.has(target) ? root + addressOf(target) + fragment : null;
+}

@@ -1,0 +1,39 @@
+/** Chooses a height at which every step of a figure can be read. */
+import type { Room } from '../../../src/charts/cards/layoutCards.ts';
+import { hasAllLines } from '../../../src/charts/cards/layoutStaged.ts';
+import { translatorFor } from '../../../src/i18n/translate.ts';
+import type { FigureRooms } from '../../../src/site/figure/FigurePicture.tsx';
+import { LANGUAGE_TAGS, type SiteLanguage } from '../../../src/site/words.ts';
+import { shapesOf } from '../../../src/views/cards/arrangeCards.ts';
+import { arrangeStaged } from '../../../src/views/cards/arrangeStaged.ts';
+import type { CardsModel } from '../../../src/views/cards/CardsModel.ts';
+import { fitWith } from '../../../src/views/cards/useFit.ts';
+
+/** The width of a figure on a desktop and on a phone, and the least font size of its cards there. */
+const SCREENS = {
+  wide: { widthPx: 960, basePx: 14, leastPx: 16 },
+  narrow: { widthPx: 364, basePx: 14, leastPx: 13 },
+};
+const HEIGHTS_PX = Array.from({ length: 30 }, (_, at) => 180 + 20 * at);
+/** The least height leaves no room around the cards, so a figure is this many steps higher. */
+const SPARE_STEPS = 2;
+
+export function chooseRooms(models: readonly CardsModel[], language: SiteLanguage): FigureRooms {
+  const least = (screen: Omit<Room, 'heightPx'>): Room => {
+    const rooms = HEIGHTS_PX.map((heightPx) => ({ ...screen, heightPx }));
+    const fits = (one: Room): boolean => models.every((model) => fitsIn(one, model, language));
+    const at = rooms.findIndex(fits);
+    const room = at < 0 ? undefined : (rooms.slice(at + SPARE_STEPS).find(fits) ?? rooms[at]);
+    if (room === undefined)
+      throw new Error(`a figure does not fit a width of ${screen.widthPx} px`);
+    return room;
+  };
+  return { wide: least(SCREENS.wide), narrow: least(SCREENS.narrow) };
+}
+
+export function fitsIn(room: Room, model: CardsModel, language: SiteLanguage): boolean {
+  const shapes = shapesOf(model, fitWith(translatorFor(LANGUAGE_TAGS[language])), -1);
+  const layout = arrangeStaged(shapes, room)?.layout;
+  if (layout === undefined || layout.fontPx < room.leastPx) return false;
+  return layout.height * layout.fontPx <= room.heightPx + 0.5 && hasAllLines(shapes.plain, layout);
+}

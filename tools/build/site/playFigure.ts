@@ -1,0 +1,36 @@
+/** Plays a figure without a browser, as a reader would, and keeps each of its steps. */
+import type { Lesson } from '../../../src/formats/lessons/Lesson.ts';
+import type { LessonState } from '../../../src/lessons/LessonState.ts';
+import type { RunFacts } from '../../../src/protocol/claims/RunFacts.ts';
+import { FigureRun, type FigureState } from '../../../src/site/figure/FigureRun.ts';
+import type { CardsModel } from '../../../src/views/cards/CardsModel.ts';
+import { readCards } from '../../../src/views/cards/readCards.ts';
+import { localPort } from './localPort.ts';
+
+export interface PlayedStep {
+  readonly state: FigureState & { readonly lesson: LessonState };
+  readonly facts: RunFacts;
+  readonly model: CardsModel;
+}
+
+export interface PlayedFigure {
+  readonly run: FigureRun;
+  readonly steps: readonly PlayedStep[];
+}
+
+/** @param value the index of the setting's value; by default the one with which the figure opens */
+export async function playFigure(figure: Lesson, value?: number): Promise<PlayedFigure> {
+  const run = new FigureRun(figure, localPort(), () => true);
+  const steps: PlayedStep[] = [];
+  await run.start(value);
+  for (;;) {
+    const [{ state, facts }, moment] = [run, run.source.read()];
+    const { lesson, status } = state;
+    if (status === 'failed' || !lesson || !facts || !moment)
+      throw new Error(`the figure "${figure.name}" did not get past ${steps.length} steps`);
+    steps.push({ state: { ...state, lesson }, facts, model: readCards(moment) });
+    if (status === 'over') return { run, steps };
+    run.press();
+    await run.link.until(() => run.state.status !== 'playing');
+  }
+}

@@ -1,0 +1,63 @@
+/** Renders the text of one page, with its figures, its numbers and its links to runs. */
+import { renderToStaticMarkup } from 'react-dom/server';
+import { metricText, playgroundUrl } from '../../../src/site/figure/figureText.ts';
+import { addressOf, languageOf, linkFrom, rootOf } from './addresses.ts';
+import type { ErrorLink } from './playErrorRuns.ts';
+import type { PlayedFigure } from './playFigure.ts';
+import { renderMarkdown, type Rendered } from './renderMarkdown.ts';
+import { StaticFigure } from './StaticFigure.tsx';
+
+export interface Simulated {
+  readonly figures: ReadonlyMap<string, PlayedFigure>;
+  readonly errorLinks: ReadonlyMap<string, ErrorLink>;
+}
+
+/** `<figure id="full-sync"></figure>` places a figure. */
+const FIGURE = /^<figure id="([a-z-]+)"><\/figure>/;
+/** `{full-sync.elapsedS}` is a metric of a figure, which follows the figure while it runs. */
+const NUMBER = /\{([a-z-]+)\.(\w+)\}/g;
+/** The class plans name a lesson by its title and its address. */
+const LESSON = /\*([^*\n]+)\*\s\(`(#[a-z-]+)`\)/g;
+
+export function renderDocument(
+  source: string,
+  documents: ReadonlyMap<string, string>,
+  simulated: Simulated,
+): Rendered {
+  const [language, root] = [languageOf(source), rootOf(addressOf(source))];
+  const isGuide = source.startsWith('guide/');
+  const named = <Value,>(all: ReadonlyMap<string, Value>, name: string): Value => {
+    const found = all.get(name);
+    if (found === undefined) throw new Error(`${source}: there is no figure or run "${name}"`);
+    return found;
+  };
+  const numberOf = (_: string, name: string, metric: string): string => {
+    const { steps } = named(simulated.figures, name);
+    const [first, last] = [steps[0], steps.at(-1)].map(
+      (step) => step && metricText(metric, step.facts),
+    );
+    return `<mark><b class="live" data-figure="${name}" data-metric="${metric}">${first}</b><b class="still">${last}</b></mark>`;
+  };
+  const toPlayground = `${'../'.repeat(source.split('/').length - 1)}index.html`;
+  const markdown = (documents.get(source) ?? '').replaceAll(LESSON, `[$1](${toPlayground}$2)`);
+  const rendered = renderMarkdown(markdown, {
+    link: (href) => {
+      if (!href.startsWith('run:')) return linkFrom(source, href, documents);
+      const { payload, options } = named(simulated.errorLinks, href.slice('run:'.length));
+      return playgroundUrl(root, payload, options);
+    },
+    // The only other HTML is the README's animation, which is too large for the site.
+    block: (html) => {
+      const name = FIGURE.exec(html)?.[1];
+      if (name === undefined) return '';
+      const figure = <StaticFigure {...named(simulated.figures, name)} {...{ language, root }} />;
+      return renderToStaticMarkup(figure, { identifierPrefix: name });
+    },
+    paragraph: (html) => (isGuide ? html.replaceAll(NUMBER, numberOf) : html),
+  });
+  const sections = rendered.sections.map((one) => ({
+    ...one,
+    text: isGuide ? one.text.replaceAll(NUMBER, '…') : one.text,
+  }));
+  return { ...rendered, sections };
+}

@@ -1,0 +1,93 @@
+/** Renders the guide and the manual as static files. docs/hosting.md lists them. */
+import { createHash } from 'node:crypto';
+import { posix } from 'node:path';
+import { createElement } from 'react';
+import { renderToStaticMarkup } from 'react-dom/server';
+import { shorten } from '../../../src/base/shorten.ts';
+import type { Lesson } from '../../../src/formats/lessons/Lesson.ts';
+import { CHAPTERS, figureNamed, FIGURES } from '../../../src/guide/chapters.ts';
+import { GUIDE_FOLDERS } from '../../../src/protocol/guideFolders.ts';
+import { prepareCards } from '../../../src/site/figure/prepareCards.ts';
+import type { Section } from '../../../src/site/search/SearchIndex.ts';
+import { addressOf, languageOf } from './addresses.ts';
+import { extractStyles } from './extractStyles.ts';
+import { navigationOf } from './navigation.ts';
+import { otherThan, Page, type PageProps } from './Page.tsx';
+import { playErrorRuns } from './playErrorRuns.ts';
+import { playFigure, type PlayedFigure } from './playFigure.ts';
+import { renderDocument } from './renderDocument.tsx';
+import { sitemapOf } from './sitemapOf.ts';
+
+export interface SiteOptions extends Pick<PageProps, 'assets' | 'url'> {
+  /** Null without `url`, because a preview needs an absolute address. */
+  readonly drawPreview: ((lesson: Lesson) => Promise<Uint8Array>) | null;
+}
+
+type Documents = ReadonlyMap<string, string>;
+
+const DESCRIPTION_CHARS_MAX = 200;
+/** Earlier releases had the class plans at the root of the site. */
+const TEACHING_REDIRECT = `<!doctype html>
+<html lang="en"><meta charset="utf-8"><title>Teaching with Slotscope</title>
+<meta http-equiv="refresh" content="0; url=manual/teaching.html">
+<a href="manual/teaching.html">Teaching with Slotscope</a></html>
+`;
+
+/** @returns the content of each file, by its path in the site */
+export async function renderSite(
+  documents: Documents,
+  options: SiteOptions,
+): Promise<ReadonlyMap<string, string | Uint8Array>> {
+  const { assets, url, drawPreview } = options;
+  const figures = new Map<string, PlayedFigure>();
+  for (const figure of FIGURES) figures.set(figure.name, await playFigure(figure));
+  const simulated = { figures, errorLinks: await playErrorRuns() };
+  const files = new Map<string, string | Uint8Array>([['teaching.html', TEACHING_REDIRECT]]);
+  const indexes = new Map<string, Section[]>();
+  for (const source of documents.keys()) {
+    const [address, language] = [addressOf(source), languageOf(source)];
+    const [isGuide, name] = [source.startsWith('guide/'), posix.basename(address, '.html')];
+    if (isGuide) await prepareCards(language);
+    const {
+      title,
+      summary,
+      sections,
+      html: withStyles,
+    } = renderDocument(source, documents, simulated);
+    const { html, css } = extractStyles(withStyles);
+    const figureStyles = css === '' ? null : `guide/assets/${name}-${hashOf(css)}.css`;
+    const pictured = isGuide ? CHAPTERS[name]?.[0] : undefined;
+    const preview = `guide/previews/${pictured ? name : 'index'}.png`;
+    const page = createElement(Page, {
+      ...{ address, language, title, html, figureStyles, preview, assets, url },
+      description: shorten(summary, DESCRIPTION_CHARS_MAX),
+      navigation: navigationOf(isGuide ? `guide/${language}/README.md` : 'README.md', documents),
+      translation: isGuide ? `${GUIDE_FOLDERS[otherThan(language)]}/${name}.html` : null,
+    });
+    files.set(address, `<!doctype html>${renderToStaticMarkup(page)}`);
+    if (figureStyles !== null) files.set(figureStyles, css);
+    if (drawPreview !== null && isGuide && language === 'en' && (pictured || name === 'index'))
+      files.set(
+        preview,
+        await drawPreview({
+          ...(pictured ?? figureNamed('cluster-election')),
+          title: { en: title, zh: title },
+        }),
+      );
+    const index = isGuide ? `guide/search-${language}.json` : 'manual/search.json';
+    const found = sections.map(({ id, heading, text }, at) => ({
+      url: at === 0 ? address : `${address}#${id}`,
+      page: title,
+      heading,
+      text,
+    }));
+    indexes.set(index, [...(indexes.get(index) ?? []), ...found]);
+  }
+  for (const [path, sections] of indexes) files.set(path, JSON.stringify(sections));
+  if (url !== null) files.set('sitemap.xml', sitemapOf(url, [...documents.keys()].map(addressOf)));
+  return files;
+}
+
+function hashOf(text: string): string {
+  return createHash('sha256').update(text).digest('hex').slice(0, 8);
+}
