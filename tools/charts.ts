@@ -8,6 +8,12 @@
  * - `--only redis-ha` selects the cases whose names contain the text, or one of several that commas separate.
  * - `--write` stores the real results, and `--recorded` uses the stored ones instead of servers.
  * - `--keep` keeps the logs and files of the pods.
+ *
+ * Each container is a bubblewrap sandbox, and each pod has a fixed loopback address. A new pod
+ * starts after 5 s, and a Service leads to its oldest ready pod. A client that follows the
+ * Sentinels writes a new key every 50 ms. `check` must agree on whether writes are lost, and its
+ * outage must be within 2 s. The case with `down-after-milliseconds 30000` tests only an upper
+ * bound.
  */
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';

@@ -6,6 +6,22 @@
  * timings. With `--json`, the output has the same format as the recordings. `-- --write` saves the
  * comparison for the page's fidelity dialog. `-- --crowds` compares steady-state clusters with real
  * ones of up to 1000 nodes, and `--only "120 nodes"` selects among them.
+ *
+ * `--only servers/` selects the experiments of all six servers, and `--large` adds full syncs of a
+ * million keys. `--crowds` reads `test/fidelity/large.jsonl`, whose lines
+ * `test/fidelity/recordLarge.mjs` records. `--write` stores at most 40 simulated runs of each
+ * experiment. A scenario takes `--server`, `--runs` and flags of its own:
+ *
+ * - `sentinel-kill`: `--sentinels 5 --quorum 3 --down-after 5000`.
+ * - `manual` (CLUSTER FAILOVER): `--mode TAKEOVER`. `takeover` runs while most masters are down.
+ * - `reshard`, `migration` (of slots and of a replica): `--slots`, `--keys-per-slot`.
+ * - `cluster-wipe`, `repl-wipe` (a master restarts with no data): `--restart-delay`.
+ * - `repl-cut` (a replication link fails): `--cut-ms`, `--cut drop`.
+ * - `repl-sync` (a full sync): `--keys`, `--sync disk`.
+ * - `repl-lag` (replication lag): `--latency-ms`.
+ * - `repl-crash` (writes lost in a failover): `--crash machine`, `--latency-ms`, `--asks-replica`,
+ *   `--min-replicas`.
+ * - `disk-crash` (writes lost in a crash and restart): `--kept always`, `--crash machine`.
  */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

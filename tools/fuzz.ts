@@ -1,4 +1,10 @@
-/** `npm run fuzz -- --seconds 600` gives damaged files to the readers, and fails on a hang, a stack trace or a printed password. */
+/**
+ * `npm run fuzz -- --seconds 600` gives damaged files to the readers, and fails on a hang, a stack
+ * trace or a printed password.
+ *
+ * The inputs are deployment files, logs and replies, which are read with a heap of 512 MB. `--from`
+ * starts at another seed, and `--seed` prints one input.
+ */
 import { Worker } from 'node:worker_threads';
 import { readOptions } from '../src/cli/arguments.mjs';
 import { generateInput, PLANTED } from './fuzz/generateInput.ts';

@@ -7,6 +7,12 @@
  * - `--jobs 32` is the number of deployments that run at once.
  * - `--write` stores each run as it finishes. It replaces the earlier runs of the recordings in
  *   `test/fidelity/servers`, and adds to those of `fidelity/servers/real/additions.ts`.
+ *
+ * The recorder creates a network namespace that has only loopback, starts the servers and drops
+ * packets inside it, and removes it afterwards. An experiment without compared times gets 8 runs.
+ * Reshards and full syncs under load come last, 8 at once. Each run stores the load average and the
+ * recorder's longest stall, and a run with a stall above 300 ms is excluded from the comparison.
+ * `--only servers/` selects the replaced recordings, and `--only recorded/` the additions.
  */
 import { loadavg } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';

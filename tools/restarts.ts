@@ -1,11 +1,35 @@
 /**
  * `npm run restarts` plays crashes and rolling restarts on real servers and in the engine, and
- * compares the results. docs/performance.md describes the method.
+ * compares the results.
  *
  * - `--only valkey` selects the cases whose names contain the text.
  * - `--seeds 9` is the number of simulated runs of each case, and `--jobs 6` the number of real
  *   deployments that run at once.
  * - `--write` stores the real results, and `--recorded` uses the stored ones instead of servers.
+ *
+ * All 72 cases take about eight minutes, and `test/fidelity/restarts.json` stores their results. A
+ * script sends the signals, waits, starts the processes, probes them and runs the preStop hook. The
+ * procedures are a crash without persistence, with a snapshot and with an AOF, and a quick rollout,
+ * a slow one and one with failovers. Each runs on a cluster of three masters with a replica each,
+ * and on a master with two replicas and three Sentinels. Each shard gets ten keys first. A writer
+ * then sends a new key every 25 ms, and the real outage is the longest time without an
+ * acknowledgement.
+ *
+ * Every seed must give the real final roles, the same number of surviving early keys, and the same
+ * answer to whether writes were lost. The median of the longest outages must be within 1 s or a
+ * fifth of the real one.
+ *
+ * Several outcomes are races on real servers, so the cases use settings that decide them:
+ *
+ * - A restart races with the failure detection. With a timeout of 5 s, a crashed master returns
+ *   after 100 ms, and a rollout keeps each process down for 1 s. In the slow rollout, each is down
+ *   for 6 s with a timeout of 2 s.
+ * - Sentinel chooses between equal replicas by their random IDs, so one replica has a better
+ *   `replica-priority`.
+ * - A Sentinel cannot choose a replica to which it has not reconnected yet, so the readiness probe
+ *   begins after 2 s.
+ * - With `appendfsync everysec`, a slow disk can postpone a write to the AOF, so the cases use
+ *   `always`.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { readOptions } from '../src/cli/arguments.mjs';

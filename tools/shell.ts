@@ -1,4 +1,10 @@
-/** `npm run shell -- --seeds 10000` checks that each generated script gives the output of bash, or an unknown one. */
+/**
+ * `npm run shell -- --seeds 10000` checks that each generated script gives the output of bash, or
+ * an unknown one.
+ *
+ * The scripts come from the grammar in `tools/shell`, and bash runs them in a temporary folder.
+ * `--from` starts at another seed.
+ */
 import { readOptions } from '../src/cli/arguments.mjs';
 import { compareWithBash } from './shell/compareWithBash.ts';
 import { generateScript } from './shell/generateScript.ts';

@@ -25,6 +25,23 @@
  *
  * A failure prints one command that reproduces it. The summary counts the states that real Redis
  * cannot recover from either, and the lost writes by reason.
+ *
+ * Further details of the flags:
+ *
+ * - On a newer server, the runs include graceful shutdowns and any atomic migrations that it has.
+ *   `npm run paths` also takes `--server` and `--versions`.
+ * - Where a run chooses its own servers, seeds from 10,000,000 on choose among all six. Lower seeds
+ *   use Redis 7.0, Redis 8.8 and Valkey 9.1, so that regression seeds keep their runs. Without
+ *   `--server`, the seeds of `--availability` use the servers in turn.
+ * - With `--disks`, the writes that the fsync policy guarantees must survive.
+ * - With `--settled`, some runs have faults in their first millisecond. One cluster in ten is
+ *   large, and may lose a whole data centre.
+ * - `--words` applies the checks of `--screen` to the headline in all the kinds of run listed
+ *   before it. The headline and EXPLAIN must begin with any outage.
+ * - `--versions` changes servers during crashes, and its clients send newer commands.
+ * - `--remedies` uses small deployments of all three modes, with faults and wrong operator
+ *   commands, and replays each remedy without the diagnosis. Add a failing seed to
+ *   `test/tools/remedies/checkRemedy.test.ts`.
  */
 import { availableParallelism } from 'node:os';
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads';

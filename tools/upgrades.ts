@@ -1,9 +1,18 @@
 /**
  * `npm run upgrades` follows the runbooks of `slotscope check --upgrade-to` on real servers, and
- * compares the results with their predictions. docs/performance.md describes the method.
+ * compares the results with their predictions.
  *
  * `--only valkey` selects the cases whose names contain the text, and `--write` stores the results.
  * A case that needs a server which is not installed is skipped.
+ *
+ * The servers run on loopback, as a cluster of three masters with a replica each, or as a master
+ * with two replicas and three Sentinels. The tool runs `check --discover --upgrade-to` on them, and
+ * carries out the actions in the JSON runbook. Each process is down for 1 s. Meanwhile a writer for
+ * each shard sends a new key every 25 ms, and uses only ports to find its master. At the end, every
+ * acknowledged key is looked up. The outage is the longest time without an acknowledgement.
+ *
+ * The loss must equal the prediction, and the outage must be within 1 s of it. A test compares the
+ * stored results, `test/fidelity/upgrades.json`, with the engine.
  */
 import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';

@@ -1,4 +1,28 @@
-/** Plays a random run with several faults, and checks its page at each pause. */
+/**
+ * Plays a random run with several faults, and checks its page at each pause.
+ *
+ * Each seed draws a small deployment of any mode and server, with two to five faults, and pauses
+ * six times. Each claim is compared with this evidence:
+ *
+ * - Roles, slots, flags and votes: ROLE, INFO, CLUSTER NODES, CLUSTER INFO, the Sentinels' replies
+ *   and the log events, in a copy of the run.
+ * - Outages and their lengths: a probing write at the start, in each phase and at the end, in a
+ *   replay.
+ * - Lost writes and writes at risk: the tool's own record of acknowledgements, and the keys in each
+ *   node's memory and files.
+ * - What cannot happen without an operator: the next 12 s, in a copy.
+ * - A button's prediction: 30 s with the action and 30 s without it. Only 8 % of the seeds run a
+ *   diagnosis.
+ *
+ * The headline must have at most two sentences and 34 words, and must state any outage or split
+ * brain. No text may lack a string or a value in either language. The tool does not check the event
+ * list, the timeline's charts and what it derives from request rates, or the view of a large
+ * cluster.
+ *
+ * `--seed` prints the run's inputs and headlines. `--sentences` writes one sentence a line, in
+ * English and Chinese, and sentences that differ only in figures and node names count as one. Add a
+ * seed that has found a fault to `test/tools/screen/regressionSeeds.test.ts`.
+ */
 import { SECOND_US } from '../../src/base/timeUnits.ts';
 import type { Diagnosis } from '../../src/protocol/Diagnosis.ts';
 import type { ServerName } from '../../src/protocol/servers/serverNames.ts';
