@@ -26,7 +26,7 @@ export async function openLink(address: string, visitId?: string): Promise<boole
     applyOpenedRun(answer.value, visitId);
     const options = new URLSearchParams(query);
     runStore.setState({ sharedTitle: options.get('title')?.slice(0, 200) ?? null });
-    showLinkedPanel(options, answer.value);
+    await showLinkedPanel(options, answer.value);
   }
   if (!answer.ok) runStore.setState({ linkError: answer.error });
   return answer.ok;

@@ -42,14 +42,18 @@ export const ERROR_RUNS: Readonly<Record<string, ErrorRun>> = {
     atS: 6.1,
   },
   loading: {
-    world: { ...PAIR, replicas: 0, config: { 'enable-debug-command': 'yes' } },
+    world: {
+      ...PAIR,
+      replicas: 0,
+      config: { 'enable-debug-command': 'yes', rdbcompression: 'no' },
+    },
     script: [
-      '1 A> DEBUG POPULATE 50000 item 1000',
+      '1 A> DEBUG POPULATE 20000 item 1000',
       '2 A> SAVE',
       '6 kill A',
       '6.5 A> PING',
       '7 restart A',
-      '7.01 A> EXISTS item:1',
+      '7.001 A> EXISTS item:1',
     ],
     atS: 7.1,
   },

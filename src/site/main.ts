@@ -3,11 +3,14 @@
  * applies the playground's theme. The search and the figures are fetched when they are needed.
  */
 import '../app/theme.css';
+import './figure/figure.css';
 import './site.css';
 import { recallText } from '../store/remembered.ts';
 
 /** A figure starts to load when it is this close to the window. */
 const NEARBY = '100% 0px';
+/** Loading would make scrolling stutter, so it waits until the page has stood still for this long. */
+const STILL_MS = 150;
 
 for (const name of ['theme', 'motion']) {
   const value = recallText(name, 'system');
@@ -21,16 +24,29 @@ search?.addEventListener(
   { once: true },
 );
 
+const waiting = new Set<Element>();
+let timer = 0;
 const nearby = new IntersectionObserver(
   (entries) => {
     for (const { target, isIntersecting } of entries)
-      if (isIntersecting) void start(target as HTMLElement);
+      if (isIntersecting) waiting.add(target);
+      else waiting.delete(target);
+    startWhenStill();
   },
   { rootMargin: NEARBY },
 );
 for (const figure of document.querySelectorAll('figure[data-rooms]')) nearby.observe(figure);
+addEventListener('scroll', startWhenStill, { passive: true });
+
+function startWhenStill(): void {
+  clearTimeout(timer);
+  timer = window.setTimeout(() => {
+    for (const figure of waiting) void start(figure as HTMLElement);
+  }, STILL_MS);
+}
 
 async function start(figure: HTMLElement): Promise<void> {
+  waiting.delete(figure);
   nearby.unobserve(figure);
   try {
     await (await import('./figure/startFigure.tsx')).startFigure(figure);

@@ -208,7 +208,10 @@ test('publint and Are the Types Wrong find no problem', async () => {
 test('no link in its documents is broken', () => {
   const files = readdirSync(installed, { recursive: true, encoding: 'utf8' });
   const broken = files
-    .filter((file) => file.endsWith('.md') && !file.includes('licenses'))
+    // The guide also links to lessons and runs, which site.test.ts follows on its built pages.
+    .filter(
+      (file) => file.endsWith('.md') && !file.includes('licenses') && !file.startsWith('guide'),
+    )
     .flatMap((file) =>
       linksIn(readFileSync(join(installed, file), 'utf8'))
         .map((link) => join(dirname(file), link.split('#')[0] ?? ''))

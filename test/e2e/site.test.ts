@@ -108,7 +108,7 @@ test('figures share a worker, move nothing when they load, and run only in view'
   expect(await boxesOf(page)).toEqual(before);
   expect(page.workers()).toHaveLength(1);
 
-  // The first figure needs one more step than the last, which takes 1.2 s each time.
+  // In view, the first figure would end before the last has been played four times.
   await first.locator('.action').click();
   await expect(first).toContainText('have marked each other PFAIL');
   for (let round = 0; round < 4; round++) {
@@ -199,6 +199,7 @@ test('the help leads to the manual, whose search finds an error, whose run shows
   const runs = site.getByRole('link', { name: 'Open a run that produces it' });
   await runs.first().click();
   await expect(site.getByText('(error) CLUSTERDOWN The cluster is down')).toBeVisible();
+  await expect(site.getByText('GET user:1')).toBeVisible();
   await site.goto('./guide/errors.html');
   await runs.last().click();
   await expect(site.getByText("Can't handle RDB format version 12").last()).toBeVisible();

@@ -31,7 +31,7 @@ const UNDISTURBED = [never('client.failing'), lost(0)];
 const OUTCOMES: Record<string, readonly (readonly [caption: string, ...Claim[]])[]> = {
   'memory-only': [['The order is lost', saw('fault.restart'), lost(1)]],
   'last-snapshot': [['The second order is lost', saw('fault.restart'), lost(1)]],
-  'process-crash': [['has both orders', saw('fault.restart'), lost(0)]],
+  'process-crash': [['has both orders', lost(0)]],
   'power-failure': [
     ['The second order is lost', lost(1)],
     ['No order is lost', lost(0), is('acknowledgedWrites', 2)],
@@ -176,6 +176,7 @@ const STATEMENTS: Record<
   'last-snapshot': [['only the first is on its disk', keysAt(0, 'saved'), [['paid', null]]]],
   'process-crash': [
     ['not yet on the disk', keysAt(0, 'saved'), [['paid', null]]],
+    ['has both orders', keysAt(-1, 'value'), [['paid', 'paid']]],
     ['the kernel still has the whole file', keysAt(1, 'cached'), [['paid', 'paid']]],
   ],
   'write-stream': [
@@ -312,7 +313,7 @@ describe.each(FIGURES.map((figure) => [figure.name, figure] as const))(
     });
 
     test('links the playground to the same state', async () => {
-      const { state, facts } = plays[initial]?.at(-1) as PlayedStep;
+      const { state, facts } = (plays[initial] ?? []).at(-1) as PlayedStep;
 
       const { nowUs, shared } = await new FigureLink(localPort(), () => {}).ask('run.openLink', {
         link: state.link,

@@ -45,15 +45,13 @@ test('with the address of the site, a page has a preview and its translation, an
   const [url, address] = ['https://example.org/a&b/', 'guide/slots.html'];
   const page = renderToStaticMarkup(
     createElement(Page, {
-      ...{
-        url,
-        address,
-        title: 'Slots',
-        description: 'A "slot"',
-        html: '',
-        navigation: [],
-        figureStyles: null,
-      },
+      url,
+      address,
+      title: 'Slots',
+      description: 'A "slot"',
+      html: '',
+      navigation: [],
+      figureStyles: null,
       language: 'en',
       translation: 'guide/zh/slots.html',
       preview: 'guide/previews/slots.png',

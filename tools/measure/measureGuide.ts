@@ -1,7 +1,7 @@
 /**
- * Opens each chapter of the guide with an empty cache and the CPU throttled 4×. It measures when the text
- * is painted, and then scrolls to the end while the figures load. `layoutShift` is the sum of the browser's
- * layout shift scores, and the frame times are those of that first scroll.
+ * Opens each chapter of the guide with an empty cache and the CPU throttled 4×, and measures when its
+ * text is painted. It then scrolls through the chapter twice: at once, and after every figure has loaded,
+ * while the first figure plays. `layoutShift` is the sum of the browser's layout shift scores.
  */
 import { CHAPTERS } from '../../src/guide/chapters.ts';
 import type { Harness } from './Harness.ts';
@@ -14,36 +14,46 @@ export async function measureGuide(harness: Harness): Promise<void> {
     const page = await harness.newPage();
     const session = await page.context().newCDPSession(page);
     await session.send('Emulation.setCPUThrottlingRate', { rate: THROTTLING });
-    await page.goto(`${await harness.url()}guide/${chapter}.html`, { waitUntil: 'commit' });
-    await page.waitForFunction(
-      () => performance.getEntriesByName('first-contentful-paint').length > 0,
-    );
-    const measured = await page.evaluate(scrollToEnd, SCROLL_PX_PER_FRAME);
-    console.log(JSON.stringify({ chapter, ...measured }));
+    await page.goto(`${await harness.url()}guide/${chapter}.html`);
+    const firstScrollMs = await page.evaluate(scrollThrough, SCROLL_PX_PER_FRAME);
+    for (const figure of await page.locator('figure').all()) {
+      await figure.scrollIntoViewIfNeeded();
+      await figure.locator('.action:enabled').waitFor();
+    }
+    const loading = await page.evaluate(readLoading);
+    await page.locator('.action').first().click();
+    const secondScrollMs = await page.evaluate(scrollThrough, SCROLL_PX_PER_FRAME);
+    console.log(JSON.stringify({ chapter, ...loading, firstScrollMs, secondScrollMs }));
     await page.close();
   }
 }
 
-async function scrollToEnd(stepPx: number): Promise<Record<string, number>> {
-  let layoutShift = 0;
-  new PerformanceObserver((list) => {
-    for (const entry of list.getEntries())
-      layoutShift += (entry as PerformanceEntry & { value: number }).value;
-  }).observe({ type: 'layout-shift', buffered: true });
+function readLoading(): { readonly textMs: number; readonly layoutShift: number } {
+  const observer = new PerformanceObserver(() => {});
+  observer.observe({ type: 'layout-shift', buffered: true });
+  const shifts = observer.takeRecords() as (PerformanceEntry & { value: number })[];
+  const [paint] = performance.getEntriesByName('first-contentful-paint');
+  return {
+    textMs: Math.round(paint?.startTime ?? NaN),
+    layoutShift: shifts.reduce((sum, { value }) => sum + value, 0),
+  };
+}
+
+/** Returns the times between frames. */
+async function scrollThrough(
+  stepPx: number,
+): Promise<{ readonly p95: number; readonly longest: number }> {
   const nextFrame = (): Promise<number> => new Promise(requestAnimationFrame);
   const gapsMs: number[] = [];
+  scrollTo(0, 0);
   for (let lastMs = await nextFrame(); scrollY + innerHeight < document.body.scrollHeight - 1;) {
     scrollBy(0, stepPx);
     const nowMs = await nextFrame();
     gapsMs.push(nowMs - lastMs);
     lastMs = nowMs;
   }
-  while (!document.querySelector('figure:last-of-type[data-status]')) await nextFrame();
   gapsMs.sort((a, b) => a - b);
   const at = (share: number): number =>
     Number(gapsMs[Math.floor(share * (gapsMs.length - 1))]?.toFixed(1));
-  const textMs = Math.round(
-    performance.getEntriesByName('first-contentful-paint')[0]?.startTime ?? NaN,
-  );
-  return { textMs, layoutShift, frames: gapsMs.length, frameMsP95: at(0.95), frameMsMax: at(1) };
+  return { p95: at(0.95), longest: at(1) };
 }

@@ -25,7 +25,7 @@ const ONE_SUSPICION: Lesson = {
     {
       waitsS: 10,
       text: both(
-        'C reaches both, so each report stays one of three. No node is marked FAIL.',
+        'C reaches both, so no two masters suspect the same node. No node is marked FAIL.',
         'C 能连上双方，所以每个疑似故障都只有一个主节点报告，未过半数。没有节点被标记为 FAIL。',
       ),
     },

@@ -44,14 +44,17 @@ export class SearchIndex {
     });
     return results.slice(0, RESULTS_MAX).map(({ id, terms }) => {
       const { text, ...section } = this.#sections[id as number] as Section;
-      const at = Math.max(0, text.toLowerCase().indexOf(terms[0] ?? '') - EXCERPT.before);
-      const excerpt = text.slice(at, at + EXCERPT.length);
-      return {
-        ...section,
-        excerpt: `${at > 0 ? '…' : ''}${excerpt}${at + EXCERPT.length < text.length ? '…' : ''}`,
-      };
+      return { ...section, excerpt: excerptOf(text, terms[0] ?? '') };
     });
   }
+}
+
+function excerptOf(text: string, term: string): string {
+  const start = Math.max(0, text.toLowerCase().indexOf(term) - EXCERPT.before);
+  const end = start + EXCERPT.length;
+  const cut = text.slice(start, end);
+  const opened = start > 0 ? cut.replace(/^\w*/, '…') : cut;
+  return end < text.length ? opened.replace(/\w*$/, '…') : opened;
 }
 
 /** Chinese has no spaces between words, so each pair of adjacent characters is a term. */

@@ -21,9 +21,12 @@ class Port implements WorkerPort {
 }
 
 function linkTo(port: Port, received: unknown[] = [], deaths: string[] = []): WorkerLink {
-  const sink = new Proxy({} as EventSink, {
-    get: (_, name) => (payload: unknown) => received.push([name, payload]),
-  });
+  const sink = new Proxy<EventSink>(
+    {},
+    {
+      get: (_, name) => (payload: unknown) => received.push([name, payload]),
+    },
+  );
   return new WorkerLink(port, sink, (message) => deaths.push(message));
 }
 

@@ -59,7 +59,14 @@ export async function renderSite(
     const pictured = isGuide ? CHAPTERS[name]?.[0] : undefined;
     const preview = `guide/previews/${pictured ? name : 'index'}.png`;
     const page = createElement(Page, {
-      ...{ address, language, title, html, figureStyles, preview, assets, url },
+      address,
+      language,
+      title,
+      html,
+      figureStyles,
+      preview,
+      assets,
+      url,
       description: shorten(summary, DESCRIPTION_CHARS_MAX),
       navigation: navigationOf(isGuide ? `guide/${language}/README.md` : 'README.md', documents),
       translation: isGuide ? `${GUIDE_FOLDERS[otherThan(language)]}/${name}.html` : null,
