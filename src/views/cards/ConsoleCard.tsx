@@ -1,4 +1,4 @@
-import { Fragment } from 'react';
+import { Fragment, useLayoutEffect, useRef } from 'react';
 import { commandText, replyText } from '../../formats/lessons/readableText.ts';
 import type { ClientsProps } from './Bands.tsx';
 import styles from './ConsoleCard.module.css';
@@ -12,6 +12,11 @@ const PADDING = 1.8;
 export function ConsoleCard({ box, model }: ClientsProps) {
   const { t, all } = useFit();
   const { clients: phrases, commands, names } = model;
+  const log = useRef<HTMLDivElement>(null);
+  const printed = commands.flatMap(({ replies }) => [0, ...replies]).length;
+  useLayoutEffect(() => {
+    log.current?.scrollTo({ top: log.current.scrollHeight });
+  }, [printed, box]);
   const others = all(phrases, box.width - PADDING, 0.6);
   return (
     <div className={styles.card} style={styleOf(box)} data-testid="console-card">
@@ -19,7 +24,7 @@ export function ConsoleCard({ box, model }: ClientsProps) {
         <b>{t('cards.you')}</b> {t('cards.role_client')}
       </p>
       {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it may scroll */}
-      <div className={styles.log} role="log" aria-label={t('cards.typed')} tabIndex={0}>
+      <div ref={log} className={styles.log} role="log" aria-label={t('cards.typed')} tabIndex={0}>
         <div>
           {commands.map(({ node, argv, replies }, at) => (
             <Fragment key={at}>
