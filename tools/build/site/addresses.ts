@@ -18,9 +18,9 @@ export function addressOf(source: string): string {
   return `manual/${name.replace(/^docs\//, '')}`;
 }
 
-/** The relative address of the site's root, as seen from a page. */
-export function rootOf(address: string): string {
-  return '../'.repeat(address.split('/').length - 1);
+/** The relative path to the root of the site or the project, as seen from a file in it. */
+export function rootOf(path: string): string {
+  return '../'.repeat(path.split('/').length - 1);
 }
 
 /**

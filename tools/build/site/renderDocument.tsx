@@ -38,7 +38,7 @@ export function renderDocument(
     );
     return `<mark><b class="live" data-figure="${name}" data-metric="${metric}">${first}</b><b class="still">${last}</b></mark>`;
   };
-  const toPlayground = `${'../'.repeat(source.split('/').length - 1)}index.html`;
+  const toPlayground = `${rootOf(source)}index.html`;
   const markdown = (documents.get(source) ?? '').replaceAll(LESSON, `[$1](${toPlayground}$2)`);
   const rendered = renderMarkdown(markdown, {
     link: (href) => {
