@@ -51,7 +51,7 @@ const CLUSTER_ELECTION: Lesson = {
       waitsS: 0.1,
       text: both(
         'No node is told of the crash. Each waits {nodeTimeoutS} for a reply, and then marks A as PFAIL.',
-        '没有节点会收到崩溃通知。它们各自等待回复 {nodeTimeoutS}，然后把 A 标记为 PFAIL。',
+        '没有节点会收到崩溃通知。各节点等待 {nodeTimeoutS} 仍无回复，就把 A 标记为 PFAIL。',
       ),
     },
     {

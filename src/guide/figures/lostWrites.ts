@@ -12,7 +12,7 @@ const REPLICATION_DELAY: Lesson = {
   steps: [
     {
       shows: ['keys', 'lag'],
-      text: both('Replication delay', '复制延迟'),
+      text: both('Replication delay', '复制链路延迟'),
       actions: [1, 2, 3, 4].map((delayS) => ({
         text: both(`${delayS} s`),
         script: [`5 delay replication by ${delayS} s`, ...ORDERS],
@@ -44,13 +44,13 @@ const REPLICATION_DELAY: Lesson = {
 
 const WAIT_COMMAND: Lesson = {
   name: 'wait-command',
-  title: both('What WAIT reports', 'WAIT 报告了什么'),
+  title: both('What WAIT reports', 'WAIT 的返回值'),
   world: PAIR,
   opensAtS: 6,
   steps: [
     {
       shows: ['console', 'keys', 'lag'],
-      text: both('Replication delay', '复制延迟'),
+      text: both('Replication delay', '复制链路延迟'),
       actions: [
         {
           text: both('400 ms'),

@@ -109,7 +109,7 @@ const POWER_FAILURE: Lesson = {
     {
       text: both(
         'A has acknowledged both orders. The last column shows what has reached the disk.',
-        'A 已确认两笔订单。最后一列是已经落盘的内容。',
+        'A 对两笔订单都返回了 OK。最后一列是已经落盘的内容。',
       ),
       ...POWER_OFF,
     },

@@ -130,11 +130,11 @@ const FULL_COVERAGE: Lesson = {
       waitsS: 6,
       text: both(
         'No replica can take over the slots of A, so the majority side stops serving all slots.',
-        '没有副本能接管 A 的槽，于是多数派一侧停止服务所有的槽。',
+        '没有副本能接管 A 的槽，于是多数派一侧的所有槽也都停止服务。',
       ),
       orElse: both(
         'The slots of A are unavailable, but B and C keep serving their own.',
-        'A 的槽不可用，但 B 和 C 继续服务各自的槽。',
+        'A 的槽不可用，但 B 和 C 的槽仍可正常访问。',
       ),
     },
   ],

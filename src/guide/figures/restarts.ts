@@ -93,7 +93,7 @@ const ROLLING_RESTART: Lesson = {
       text: both('Before a master stops', '主节点停止之前'),
       actions: [
         { text: both('nothing', '不处理'), script: ['8.1 rolling restart'] },
-        { text: both('fail over', '先切换'), script: ['8.1 rolling restart with failover'] },
+        { text: both('fail over', '先故障转移'), script: ['8.1 rolling restart with failover'] },
       ],
     },
     {

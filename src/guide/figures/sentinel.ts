@@ -8,7 +8,7 @@ const logged = (event: string): Claim => ({ event: 'sentinel.event', facts: { ev
 
 const ONE_SENTINEL: Lesson = {
   name: 'one-sentinel',
-  title: both('One Sentinel loses contact', '一个哨兵失去联系'),
+  title: both('One Sentinel loses contact', '一个哨兵连不上主节点'),
   world: MONITORED,
   opensAtS: 8,
   steps: [
@@ -24,7 +24,7 @@ const ONE_SENTINEL: Lesson = {
       waits: logged('+sdown'),
       text: both(
         'S1 gets no reply, and marks A as SDOWN. It asks the other Sentinels what they see.',
-        'S1 收不到回复，把 A 标记为 SDOWN，并询问其他哨兵的看法。',
+        'S1 收不到回复，把 A 标记为 SDOWN，并询问其他哨兵的判断。',
       ),
     },
     {
@@ -71,7 +71,7 @@ const SENTINEL_FAILOVER: Lesson = {
       waits: logged('+odown'),
       text: both(
         'A quorum agrees that A is down (ODOWN). The Sentinels elect a leader, which promotes A/1.',
-        '达到法定人数的哨兵认定 A 已下线（ODOWN）。它们选出领导者，由它提升 A/1。',
+        '认定 A 下线的哨兵达到法定人数（ODOWN）。哨兵选出领导者，由它提升 A/1。',
       ),
     },
     {
@@ -95,8 +95,8 @@ const SENTINEL_MAJORITY: Lesson = {
       shows: ['clients', 'opinions'],
       text: both('Running Sentinels', '运行中的哨兵'),
       actions: [
-        { text: both('1 of 3', '1 个'), script: ['8 kill S1, S2'] },
-        { text: both('2 of 3', '2 个'), script: ['8 kill S1'] },
+        { text: both('1 of 3', '1 个（共 3 个）'), script: ['8 kill S1, S2'] },
+        { text: both('2 of 3', '2 个（共 3 个）'), script: ['8 kill S1'] },
       ],
     },
     {

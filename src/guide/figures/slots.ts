@@ -17,7 +17,7 @@ const MOVED_REDIRECT: Lesson = {
         'The key user:1 is in slot 10778, which B owns.',
         '键 user:1 属于槽 10778，这个槽由 B 负责。',
       ),
-      ...button('Ask A for the key', '向 A 读取这个键', 'A> GET user:1'),
+      ...button('Ask A for the key', '从 A 读取这个键', 'A> GET user:1'),
     },
     {
       waits: { reply: 'A', like: 'MOVED 10778' },
@@ -25,7 +25,7 @@ const MOVED_REDIRECT: Lesson = {
         'A replies with the slot and the address of B. It does not forward the command.',
         'A 回复了槽号和 B 的地址，它不会转发命令。',
       ),
-      ...button('Ask B for the key', '向 B 读取这个键', 'B> GET user:1'),
+      ...button('Ask B for the key', '从 B 读取这个键', 'B> GET user:1'),
     },
     {
       waits: { reply: 'B', like: 'Ada' },
@@ -81,15 +81,15 @@ const ASK_REDIRECT: Lesson = {
         'Slot 10778 is migrating from B to C. The name has moved, and the cart has not.',
         '槽 10778 正从 B 迁往 C。name 已经迁走，cart 还没有。',
       ),
-      ...button('Ask B for the name', '向 B 读取 name', 'B> GET {user:1}:name'),
+      ...button('Ask B for the name', '从 B 读取 name', 'B> GET {user:1}:name'),
     },
     {
       waits: { reply: 'B', like: 'ASK 10778' },
       text: both(
         'B still owns the slot but lacks this key, so it redirects this one request to C.',
-        'B 仍负责这个槽，但已没有这个键，所以只把这一次请求指向 C。',
+        'B 仍负责这个槽，但已没有这个键，所以只把这一次请求重定向到 C。',
       ),
-      ...button('Ask B for both keys', '向 B 读取两个键', 'B> MGET {user:1}:name {user:1}:cart'),
+      ...button('Ask B for both keys', '从 B 读取两个键', 'B> MGET {user:1}:name {user:1}:cart'),
     },
     {
       waits: { reply: 'B', like: 'TRYAGAIN' },

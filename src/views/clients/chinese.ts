@@ -120,7 +120,8 @@ export const chinese: Translated<typeof english> = {
   compareEach: '逐项比较',
   compareChosen: '一起比较所选项',
   lossAsyncReplication: '写入尚未复制到副本，主节点就已宕机或被接替',
-  lossPromotedByHand: '手动提升副本后，旧主节点仍接受了这些写入；应先暂停客户端（CLIENT PAUSE）',
+  lossPromotedByHand:
+    '手动提升副本后，旧主节点仍接受了这些写入；应暂停客户端（CLIENT PAUSE），直到它成为副本',
   lossMinorityMaster: '写入发生在网络分区的少数派一侧',
   lossReplacedMaster: '哨兵已提升新的主节点，但旧主节点在被降为副本之前仍接受了这些写入',
   lossResumedMaster: '主节点在暂停期间被接替，恢复运行后仍接受了这些写入',

@@ -130,7 +130,7 @@ export const english = {
   compareChosen: 'Compare selected together',
   lossAsyncReplication: 'the master stopped or was replaced before the writes reached a replica',
   lossPromotedByHand:
-    'the old master kept accepting writes after a replica was promoted manually; pause its clients first (CLIENT PAUSE)',
+    'the old master kept accepting writes after a replica was promoted manually; pause its clients (CLIENT PAUSE) until it is a replica',
   lossMinorityMaster: 'accepted on the minority side of a network partition',
   lossReplacedMaster:
     'accepted by the old master after the Sentinels had promoted a replica, but before they demoted it',

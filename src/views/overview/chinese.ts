@@ -7,7 +7,7 @@ export const chinese: Translated<typeof english> = {
   nodeTimeoutHelp: '设置所有节点的 cluster-node-timeout。',
   downAfter: 'Sentinel 超时',
   downAfterHelp: '设置所有 Sentinel 的 down-after-milliseconds。',
-  delay: '复制延迟',
+  delay: '复制链路延迟',
   delayHelp: '每次写入先在主节点的输出缓冲区中等待这么久，再发给副本。',
   writeRate: '写入速率',
   writeRateHelp: '所有客户端每秒尝试发送的写入总数。',
