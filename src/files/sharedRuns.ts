@@ -21,12 +21,12 @@ const FILE_BYTES_MAX = 2 * RUN_FILE_CHARS_MAX;
  */
 export async function openLink(address: string, visitId?: string): Promise<boolean> {
   const [link = '', query = ''] = address.split('?');
-  const answer = await askHost('run.openLink', { link });
+  const options = new URLSearchParams(query);
+  const answer = await askHost('run.openLink', { link, listsCommands: options.has('console') });
   if (answer.ok) {
     applyOpenedRun(answer.value, visitId);
-    const options = new URLSearchParams(query);
     runStore.setState({ sharedTitle: options.get('title')?.slice(0, 200) ?? null });
-    await showLinkedPanel(options, answer.value);
+    showLinkedPanel(options, answer.value);
   }
   if (!answer.ok) runStore.setState({ linkError: answer.error });
   return answer.ok;

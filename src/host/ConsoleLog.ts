@@ -7,6 +7,8 @@ import type { TimedInput } from '../protocol/WorldInput.ts';
 const REPLIES_MAX = 200;
 const COMMANDS_MAX = 20;
 const REPLY_CHARS_MAX = 200;
+/** Enough for the whole text of MISCONF. */
+const ERROR_CHARS_MAX = 400;
 
 interface Listed extends TypedCommand {
   readonly replies: TypedCommand['replies'][number][];
@@ -23,7 +25,8 @@ export class ConsoleLog {
     for (const { seq, atUs, reply } of emitted.slice(this.#nextSeq - count)) {
       // A redis-cli job prints thousands of lines.
       if (seq < this.#nextSeq || reply.kind === 'output') continue;
-      const text = shorten(reply.text.trimEnd(), REPLY_CHARS_MAX);
+      const charsMax = reply.kind === 'error' ? ERROR_CHARS_MAX : REPLY_CHARS_MAX;
+      const text = shorten(reply.text.trimEnd(), charsMax);
       this.#replies.push({ seq, atUs, reply: { ...reply, text } });
     }
     this.#replies.splice(0, this.#replies.length - REPLIES_MAX);

@@ -47,9 +47,9 @@ export function openLink(
   payload: unknown,
   reply: Reply<'run.openLink'>,
 ): void {
-  const { link } = new Checker().record(payload, 'payload');
+  const { link, listsCommands } = new Checker().record(payload, 'payload');
   decodeLink(link, context.port.codec, readerOf(context), (opened) => {
-    if (opened.ok) openWhenReady(context, opened.value, reply);
+    if (opened.ok) openWhenReady(context, opened.value, reply, listsCommands === true);
     else reply(opened);
   });
 }
@@ -76,9 +76,10 @@ function openWhenReady(
   context: HostContext,
   opened: OpenedRun,
   reply: (answer: Answer<RunOpened>) => void,
+  listsCommands = false,
 ): void {
   context.whenReadyFor(opened.run, (refusal) =>
-    refusal === null ? openShared(context, opened, reply) : reply(fail(refusal)),
+    refusal === null ? openShared(context, opened, reply, listsCommands) : reply(fail(refusal)),
   );
 }
 
@@ -90,6 +91,7 @@ function openShared(
   context: HostContext,
   { run: shared, dropped }: OpenedRun,
   reply: (answer: Answer<RunOpened>) => void,
+  listsCommands: boolean,
 ): void {
   const session = context.openRun(shared.setup, shared.inputs);
   session.seek(shared.atUs, () => {
@@ -102,6 +104,8 @@ function openShared(
       expected: shared.outcome,
       found,
     };
-    reply(ok({ ...describe(session), shared: note, commands: run.cursor.typedCommands() }));
+    if (listsCommands) run.takeReplies();
+    const listed = listsCommands && { commands: run.cursor.typedCommands() };
+    reply(ok({ ...describe(session), shared: note, ...listed }));
   });
 }

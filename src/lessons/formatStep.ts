@@ -6,6 +6,7 @@ import { claimMetricNamed } from '../formats/lessons/metricAliases.ts';
 import { placeholdersIn, REPLY } from '../formats/lessons/placeholders.ts';
 import { replyText } from '../formats/lessons/readableText.ts';
 import type { LocalizedText } from '../protocol/LocalizedText.ts';
+import type { LessonState } from './LessonState.ts';
 
 /** Formats a metric's value with its unit. */
 export type FormatMetric = (value: number, unit: ClaimMetric['unit']) => string;
@@ -27,6 +28,17 @@ export function formatStep(
     const value = metric?.read(facts) ?? null;
     return metric === undefined || value === null ? '–' : format(value, metric.unit);
   });
+}
+
+/** The text of the step that is shown, in its alternative form if its expectation was not met. */
+export function stepText(
+  { lesson, at, facts, isElse }: LessonState,
+  language: keyof LocalizedText,
+  format: FormatMetric,
+): string {
+  const step = lesson.steps[at];
+  const text = isElse ? (step?.orElse ?? step?.text) : step?.text;
+  return text === undefined ? '' : formatStep(text, language, facts, format);
 }
 
 function lastReply({ replies }: RunFacts): string {

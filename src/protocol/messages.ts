@@ -181,8 +181,11 @@ export interface Requests extends CaptureRequests {
   'run.free': [null, null];
   /** Attaches to a run in progress. This is the only way to open a simulation with real clients. */
   'run.attach': [null, RunOpened];
-  /** Parses and opens a shared link's payload. */
-  'run.openLink': [{ readonly link: string }, RunOpened];
+  /**
+   * Parses and opens a shared link's payload. With `listsCommands`, the answer has the console's
+   * commands with their replies, and those replies are not sent as events.
+   */
+  'run.openLink': [{ readonly link: string; readonly listsCommands?: boolean }, RunOpened];
   /** Parses and opens the text of a run file. */
   'run.openFile': [{ readonly text: string }, RunOpened];
   /** Returns the link (without `#`) that reopens this branch at the current time. */
@@ -235,7 +238,7 @@ export interface RunOpened {
   readonly nowUs: number;
   /** Present only for runs opened from a link or file. */
   readonly shared?: SharedNote;
-  /** The latest console commands of a run that was opened from a link or file. */
+  /** The latest console commands, if `run.openLink` asked for them. */
   readonly commands?: readonly TypedCommand[];
   /** The final state of the run that this one replaced, if there was one. */
   readonly replaced?: BranchTree;

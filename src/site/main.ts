@@ -51,7 +51,7 @@ async function start(figure: HTMLElement): Promise<void> {
   try {
     await (await import('./figure/startFigure.tsx')).startFigure(figure);
   } catch {
-    // The script could not be fetched, or the host's security policy forbids workers.
+    // A script could not be fetched, or the host's security policy forbids workers.
     figure.dataset['status'] = 'failed';
   }
 }

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { readDocuments } from '../../scripts/siteDocuments.mjs';
+import { PERIODS } from '../../src/engine/sentinel/periods.ts';
 import { NodeDirectory } from '../../src/formats/faults/NodeDirectory.ts';
 import { readScript } from '../../src/formats/faults/readFaults.ts';
 import { setupOf } from '../../src/formats/lessons/setupOf.ts';
 import { CHAPTERS } from '../../src/guide/chapters.ts';
 import { EXERCISES } from '../../src/lessons/courses.ts';
-import { FigureLink } from '../../src/site/figure/FigureLink.ts';
-import { localPort } from '../../tools/build/site/localPort.ts';
+import { localRun } from '../../tools/build/site/localRun.ts';
 
 const DOCUMENTS = readDocuments();
 const textOf = (name: string, language = 'en'): string =>
@@ -61,7 +61,7 @@ test('each default in a table of settings is the reply of a Redis 7.0 without a 
     new NodeDirectory(setup),
   );
 
-  const { replies } = await new FigureLink(localPort(), () => {}).ask('run.facts', {
+  const { replies } = await localRun().ask('run.facts', {
     setup,
     inputs,
     atUs: 2e6,
@@ -72,4 +72,11 @@ test('each default in a table of settings is the reply of a Redis 7.0 without a 
   expect(replies.map(({ text }) => text.trim())).toEqual(
     rows.map(({ name, value }) => `1) "${name}"\n2) "${value === '1mb' ? 2 ** 20 : value}"`),
   );
+});
+
+test.each([
+  ['down-after-milliseconds', PERIODS.defaultDownAfter],
+  ['failover-timeout', PERIODS.defaultFailoverTimeout],
+])('the default of Sentinel’s %s is that of the simulated Sentinel', (name, value) => {
+  expect(textOf('sentinel')).toContain(`| \`${name}\` | \`${value}\` |`);
 });

@@ -1,8 +1,7 @@
 import { expect, test } from 'vitest';
 import { readDocuments } from '../../scripts/siteDocuments.mjs';
 import { ERROR_RUNS } from '../../src/guide/errorRuns.table.ts';
-import { FigureLink } from '../../src/site/figure/FigureLink.ts';
-import { localPort } from '../../tools/build/site/localPort.ts';
+import { localRun } from '../../tools/build/site/localRun.ts';
 import { playErrorRuns } from '../../tools/build/site/playErrorRuns.ts';
 
 const links = await playErrorRuns();
@@ -26,16 +25,14 @@ test.each(entriesIn('en'))(
   'the link of $run opens a run that has just printed its exact text',
   async ({ run, text }) => {
     const { payload = '', options = {} } = links.get(run) ?? {};
-    const host = new FigureLink(localPort(), () => {});
-    const { setup, summary, nowUs: atUs } = await host.ask('run.openLink', { link: payload });
+    const host = localRun();
+    const request = { link: payload, listsCommands: 'console' in options };
+    const { summary, commands } = await host.ask('run.openLink', request);
     const node = summary.nodes.findIndex(({ name }) => name === options['log']);
-    const inputs = (await host.ask('branch.list', null))[0]?.inputs ?? [];
 
     const lines =
       node < 0
-        ? (await host.ask('run.facts', { setup, inputs, atUs, sinceUs: 0 })).replies
-            .slice(-1)
-            .map((one) => one.text.trim())
+        ? commands?.at(-1)?.replies.map((one) => one.text)
         : (await host.ask('inspect.node', { node, topic: 'log' })).rows
             .slice(-20)
             .map((row) => row[2]);

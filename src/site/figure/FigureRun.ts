@@ -11,10 +11,12 @@ import { isAtEnd, type LessonState } from '../../lessons/LessonState.ts';
 import { readingSeconds } from '../../lessons/reading.ts';
 import type { SlowSegment } from '../../lessons/slowSegments.ts';
 import type { RunFacts } from '../../protocol/claims/RunFacts.ts';
+import type { TransportState } from '../../protocol/messages.ts';
 import { LESSON_SEED } from '../../store/lesson/lesson.ts';
-import type { WorkerPort } from '../../store/link/WorkerLink.ts';
+import { RemoteRun } from '../../store/link/RemoteRun.ts';
+import { WorkerLink, type EventSink, type WorkerPort } from '../../store/link/WorkerLink.ts';
 import type { PictureSource } from '../../views/cards/PictureSource.ts';
-import { FigureLink } from './FigureLink.ts';
+import { remoteReader } from '../../views/cards/remoteReader.ts';
 
 /** `asking` waits for the step's button, and `over` is the last step. */
 export type FigureStatus = 'opening' | 'asking' | 'playing' | 'paused' | 'over' | 'failed';
@@ -33,6 +35,7 @@ export interface FigureState {
 const AFTER_BUTTON_S = 1.2;
 /** The reading time of a lesson step is meant for a slow reader at the back of a room. */
 const READING_SHARE = 0.6;
+const SUBSCRIPTION = { beliefs: true, packets: true, typed: true, slots: false, seenBy: -1 };
 const SUPERSEDED = {
   ok: false,
   error: { code: 'superseded', text: 'The figure has started again.' },
@@ -40,10 +43,11 @@ const SUPERSEDED = {
 
 export class FigureRun {
   readonly figure: Lesson;
-  readonly link: FigureLink;
+  readonly link: RemoteRun;
   readonly source: PictureSource;
   state: FigureState;
   #player: LessonPlayer | null = null;
+  #transport: TransportState | null = null;
   #isInView = true;
   readonly #isStepwise: () => boolean;
 
@@ -57,7 +61,8 @@ export class FigureRun {
       lesson: null,
       link: '',
     };
-    this.link = new FigureLink(port, () => this.#set({ status: 'failed' }));
+    this.link = new RemoteRun((sink) => this.#connect(port, sink));
+    const read = remoteReader(this.link);
     this.source = {
       frames: this.link.frames,
       isInteractive: false,
@@ -65,10 +70,10 @@ export class FigureRun {
       read: () => {
         const { lesson, status } = this.state;
         if (lesson === null || status === 'opening') return null;
-        return this.link.read(lesson.facts.setup, shownAt(figure, lesson.at));
+        return read(lesson.facts.setup, shownAt(figure, lesson.at));
       },
       playback: () => {
-        const { playing = false, speed = 1 } = this.link.transport ?? {};
+        const { playing = false, speed = 1 } = this.#transport ?? {};
         return { isPlaying: playing, speed, slowSegment: null };
       },
     };
@@ -108,6 +113,15 @@ export class FigureRun {
     this.link.notify();
   }
 
+  #connect(port: WorkerPort, sink: EventSink): WorkerLink {
+    const fail = (): void => this.#set({ status: 'failed' });
+    const onTransport = (transport: TransportState): void => {
+      this.#transport = transport;
+      this.link.notify();
+    };
+    return new WorkerLink(port, { ...sink, 'transport.state': onTransport, crashed: fail }, fail);
+  }
+
   /** Plays until the next button or the end. */
   async #advance(player: LessonPlayer, begin: () => Promise<void>): Promise<void> {
     try {
@@ -127,14 +141,16 @@ export class FigureRun {
   /** Applies a change of state once the picture and the link show the run's present moment. */
   async #rest(isCurrent: () => boolean, change: Partial<FigureState>): Promise<void> {
     const link = await this.link.ask('run.link', null);
-    await this.link.refresh();
+    // The summary that follows this request reflects every earlier request.
+    await this.link.ask('view.subscribe', SUBSCRIPTION);
+    const { summary } = this.link;
+    await this.link.until(() => this.link.summary !== summary);
     if (isCurrent()) this.#set({ ...change, link });
   }
 
   #hostOf(isCurrent: () => boolean): LessonHost {
     return {
-      ask: async (name, payload) =>
-        isCurrent() ? this.link.worker.ask(name, payload) : SUPERSEDED,
+      ask: async (name, payload) => (isCurrent() ? this.link.request(name, payload) : SUPERSEDED),
       opened: () => {},
       play: (segments) => this.#play(segments, isCurrent),
       changed: (lesson) => {
@@ -158,7 +174,7 @@ export class FigureRun {
       const left = segments.filter(({ untilUs }) => untilUs > nowUs);
       const legs = left.map(({ untilUs, seconds: own }) => ({ untilUs, seconds: own * scale }));
       await link.ask('transport.glide', { legs, stops: true });
-      await link.until(() => !isCurrent() || !canPlay() || (link.transport?.nowUs ?? 0) >= endUs);
+      await link.until(() => !isCurrent() || !canPlay() || (this.#transport?.nowUs ?? 0) >= endUs);
       if (!isCurrent()) return;
       await link.ask('transport.pause', null);
       ({ nowUs } = await link.ask('run.attach', null));

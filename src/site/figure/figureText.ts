@@ -1,5 +1,5 @@
 /** The texts and links that a running figure and its still picture share. */
-import { formatStep, type FormatMetric } from '../../lessons/formatStep.ts';
+import { formatStep, stepText, type FormatMetric } from '../../lessons/formatStep.ts';
 import type { LessonState } from '../../lessons/LessonState.ts';
 import type { RunFacts } from '../../protocol/claims/RunFacts.ts';
 import { formatMetric } from '../../views/labels/useLocalized.ts';
@@ -8,13 +8,8 @@ import type { SiteLanguage } from '../words.ts';
 /** A number stays on one line with its unit. */
 const unbroken: FormatMetric = (value, unit) => formatMetric(value, unit).replaceAll(' ', '\u00a0');
 
-export function captionOf(
-  { lesson, at, isElse, facts }: LessonState,
-  language: SiteLanguage,
-): string {
-  const step = lesson.steps[at];
-  const text = isElse ? step?.orElse : step?.text;
-  return text === undefined ? '' : formatStep(text, language, facts, unbroken);
+export function captionOf(state: LessonState, language: SiteLanguage): string {
+  return stepText(state, language, unbroken);
 }
 
 /** The value of a lesson metric, for a number in a chapter's text. */

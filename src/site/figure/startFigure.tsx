@@ -31,12 +31,10 @@ matchMedia('(prefers-color-scheme: dark)').addEventListener('change', refreshPal
 
 export async function startFigure(element: HTMLElement): Promise<void> {
   const run = new FigureRun(figureNamed(element.id), connect(), isMotionReduced);
-  run.link.subscribe(() => {
-    if (run.state.status === 'failed') element.dataset['status'] = 'failed';
-  });
   await Promise.all([run.start(), prepared]);
   const live = element.querySelector('.live');
-  if (live === null || run.state.status === 'failed') return;
+  if (live === null || run.state.status === 'failed')
+    throw new Error(`the figure "${element.id}" could not start`);
   new IntersectionObserver((entries) =>
     run.setInView(entries.at(-1)?.isIntersecting === true),
   ).observe(element);

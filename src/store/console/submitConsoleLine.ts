@@ -17,6 +17,7 @@ import { runStore } from '../run.ts';
 import { splitWords } from '../../base/splitWords.ts';
 import { toBytes } from '../../formats/toBytes.ts';
 import { answerWhilePaused } from './answerWhilePaused.ts';
+import { promptOf } from './promptOf.ts';
 import { brokenRule, type BrokenRule } from '../challenge/rules.ts';
 
 const REPEATS_MAX = 100;
@@ -48,7 +49,7 @@ export async function typeAt(node: NodeIndex, line: string): Promise<void> {
   const card = runStore.getState().summary?.nodes[node];
   if (card === undefined) return;
   setConsoleNode(node);
-  await submitConsoleLine(line, `${card.ip}:${card.port}> `);
+  await submitConsoleLine(line, promptOf(card));
 }
 
 async function runArguments(argv: readonly string[]): Promise<LineRefusal | null> {

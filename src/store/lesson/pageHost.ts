@@ -3,10 +3,9 @@ import type { LessonHost } from '../../lessons/LessonHost.ts';
 import type { RunOpened, RequestError } from '../../protocol/messages.ts';
 import type { WorldInput } from '../../protocol/WorldInput.ts';
 import { applyOpenedRun } from '../actions.ts';
-import { appendEntry } from '../console/consoleLog.ts';
+import { showCommand } from '../console/showCommand.ts';
 import { askHost } from '../link/link.ts';
 import { notify } from '../notices.ts';
-import { runStore } from '../run.ts';
 import { selectNode } from '../selection.ts';
 import { playSegments } from '../time/playSegments.ts';
 
@@ -51,9 +50,6 @@ export function takeRun(run: RunOpened): void {
   selectNode(null);
 }
 
-/** Shows a command from the lesson in the console, as if the user had typed it. */
 function showTyped(input: WorldInput): void {
-  if (input.type !== 'console.command') return;
-  const card = runStore.getState().summary?.nodes[input.node];
-  appendEntry('prompt', input.argv.join(' '), card && `${card.ip}:${card.port}> `);
+  if (input.type === 'console.command') showCommand(input.node, input.argv);
 }

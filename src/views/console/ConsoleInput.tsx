@@ -4,6 +4,7 @@ import { useT } from '../../i18n/useT.ts';
 import { hintFor, type Completion } from '../../store/console/completeCommand.ts';
 import { useConsole } from '../../store/console/consoleLog.ts';
 import { interruptConsole } from '../../store/console/interruptConsole.ts';
+import { promptOf } from '../../store/console/promptOf.ts';
 import {
   isTooLong,
   submitConsoleLine,
@@ -35,7 +36,7 @@ export function ConsoleInput({ showsChoices }: { readonly showsChoices: boolean 
   const vocabulary = useVocabulary(node, line !== '');
   const { completions, onKey } = useLineEditor(line, setLine, vocabulary);
   const recent = useRecentLines();
-  const prompt = `${card?.ip ?? '?'}:${card?.port ?? '?'}> `;
+  const prompt = promptOf(card);
 
   async function onEnter(): Promise<void> {
     // Clear the line before the engine answers, because the user may already type the next command.

@@ -9,8 +9,7 @@ import {
   needsPrediction,
   type LessonState,
 } from '../../lessons/LessonState.ts';
-import { formatStep } from '../../lessons/formatStep.ts';
-import type { LocalizedText } from '../../protocol/LocalizedText.ts';
+import { stepText } from '../../lessons/formatStep.ts';
 import {
   canOpenStart,
   openDialog,
@@ -202,7 +201,9 @@ function Sentence({ state }: { readonly state: LessonState }) {
   const t = useT();
   const language = useLanguage();
   const isOwnWay = useLesson((lesson) => lesson.own === 'try');
-  const text = isOwnWay ? t('lesson.ownWay') : (noteOf(state, t) ?? stepText(state, language));
+  const text = isOwnWay
+    ? t('lesson.ownWay')
+    : (noteOf(state, t) ?? stepText(state, language, formatMetric));
   const [lead, rest] = splitLead(text);
   return (
     <p className={styles.sentence} aria-live="polite" data-testid="step-text">
@@ -212,15 +213,6 @@ function Sentence({ state }: { readonly state: LessonState }) {
       <Phrases text={rest} language={language} />
     </p>
   );
-}
-
-function stepText(
-  { lesson, at, facts, isElse }: LessonState,
-  language: keyof LocalizedText,
-): string {
-  const step = lesson.steps[at];
-  const text = isElse ? (step?.orElse ?? step?.text) : step?.text;
-  return text === undefined ? '' : formatStep(text, language, facts, formatMetric);
 }
 
 /**

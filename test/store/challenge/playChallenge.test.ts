@@ -39,7 +39,7 @@ beforeEach(async () => {
   vi.stubGlobal('navigator', { hardwareConcurrency: 1 });
   hosts.push(await QuickHost.connect());
   provideBackgroundHost(() => {
-    hosts.push(QuickHost.start());
+    hosts.push(new QuickHost());
     return hosts.at(-1)!;
   });
 });

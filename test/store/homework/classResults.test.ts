@@ -35,7 +35,7 @@ const statuses = () =>
   classStore.getState().table.rows.map(({ cells }) => cells.get('quiz')?.status);
 
 test("dropped results open the table, and are replayed once the lecturer's file is there", async () => {
-  provideBackgroundHost(() => QuickHost.start());
+  provideBackgroundHost(() => new QuickHost());
   await dropFiles([await fileOf('Ada', 1)]);
   expect([layoutStore.getState().dialog, statuses()]).toEqual(['classTable', ['unknown']]);
 
@@ -57,7 +57,7 @@ test('the open table names a file that has no result, and a file that is too lar
 });
 
 test('work on an exercise that has changed since its release is judged by the old rules', async () => {
-  provideBackgroundHost(() => QuickHost.start());
+  provideBackgroundHost(() => new QuickHost());
   const [exercise = '', content = ''] =
     RELEASED_VERSIONS.find(([name]) => name === 'writes-rejected') ?? [];
   // A restart of the replica ended the incident of that release.

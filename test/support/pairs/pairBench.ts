@@ -28,7 +28,7 @@ export function pairOf(run: PairedRun, settings: string): RunPair {
 
 /** @param offsetUs where to leave the playhead */
 export async function sidesOf(pair: RunPair, offsetUs?: number): Promise<Both<Side>> {
-  provideBackgroundHost(() => QuickHost.start());
+  provideBackgroundHost(() => new QuickHost());
   const hosts = mapBoth(pair, () => new SideHost());
   try {
     const sides = mapBoth(await simulatePair(pair, hosts), readSide);

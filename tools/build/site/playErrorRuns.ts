@@ -3,8 +3,7 @@ import { NodeDirectory } from '../../../src/formats/faults/NodeDirectory.ts';
 import { readScript } from '../../../src/formats/faults/readFaults.ts';
 import { setupOf } from '../../../src/formats/lessons/setupOf.ts';
 import { ERROR_RUNS } from '../../../src/guide/errorRuns.table.ts';
-import { FigureLink } from '../../../src/site/figure/FigureLink.ts';
-import { localPort } from './localPort.ts';
+import { localRun } from './localRun.ts';
 
 export interface ErrorLink {
   readonly payload: string;
@@ -14,7 +13,7 @@ export interface ErrorLink {
 
 /** Simulates each run of the page of errors, and returns its link by its name. */
 export async function playErrorRuns(): Promise<ReadonlyMap<string, ErrorLink>> {
-  const link = new FigureLink(localPort(), () => {});
+  const link = localRun();
   const links = new Map<string, ErrorLink>();
   for (const [name, { world, script, atS, logOf }] of Object.entries(ERROR_RUNS)) {
     const setup = setupOf({ name, world });

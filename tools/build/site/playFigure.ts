@@ -5,7 +5,7 @@ import type { RunFacts } from '../../../src/protocol/claims/RunFacts.ts';
 import { FigureRun, type FigureState } from '../../../src/site/figure/FigureRun.ts';
 import type { CardsModel } from '../../../src/views/cards/CardsModel.ts';
 import { readCards } from '../../../src/views/cards/readCards.ts';
-import { localPort } from './localPort.ts';
+import { LocalHost } from './LocalHost.ts';
 
 export interface PlayedStep {
   readonly state: FigureState & { readonly lesson: LessonState };
@@ -20,7 +20,7 @@ export interface PlayedFigure {
 
 /** @param value the index of the setting's value; by default the one with which the figure opens */
 export async function playFigure(figure: Lesson, value?: number): Promise<PlayedFigure> {
-  const run = new FigureRun(figure, localPort(), () => true);
+  const run = new FigureRun(figure, new LocalHost(), () => true);
   const steps: PlayedStep[] = [];
   await run.start(value);
   for (;;) {

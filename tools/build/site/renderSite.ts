@@ -9,6 +9,7 @@ import { CHAPTERS, figureNamed, FIGURES } from '../../../src/guide/chapters.ts';
 import { GUIDE_FOLDERS } from '../../../src/protocol/guideFolders.ts';
 import { prepareCards } from '../../../src/site/figure/prepareCards.ts';
 import type { Section } from '../../../src/site/search/SearchIndex.ts';
+import type { SiteLanguage } from '../../../src/site/words.ts';
 import { addressOf, languageOf } from './addresses.ts';
 import { extractStyles } from './extractStyles.ts';
 import { navigationOf } from './navigation.ts';
@@ -44,6 +45,7 @@ export async function renderSite(
   const simulated = { figures, errorLinks: await playErrorRuns() };
   const files = new Map<string, string | Uint8Array>([['teaching.html', TEACHING_REDIRECT]]);
   const indexes = new Map<string, Section[]>();
+  const navigations = navigationsOf(documents);
   for (const source of documents.keys()) {
     const [address, language] = [addressOf(source), languageOf(source)];
     const [isGuide, name] = [source.startsWith('guide/'), posix.basename(address, '.html')];
@@ -68,19 +70,13 @@ export async function renderSite(
       assets,
       url,
       description: shorten(summary, DESCRIPTION_CHARS_MAX),
-      navigation: navigationOf(isGuide ? `guide/${language}/README.md` : 'README.md', documents),
+      navigation: navigations[isGuide ? language : 'manual'],
       translation: isGuide ? `${GUIDE_FOLDERS[otherThan(language)]}/${name}.html` : null,
     });
     files.set(address, `<!doctype html>${renderToStaticMarkup(page)}`);
     if (figureStyles !== null) files.set(figureStyles, css);
     if (drawPreview !== null && isGuide && language === 'en' && (pictured || name === 'index'))
-      files.set(
-        preview,
-        await drawPreview({
-          ...(pictured ?? figureNamed('cluster-election')),
-          title: { en: title, zh: title },
-        }),
-      );
+      files.set(preview, await drawPreview(previewOf(title, pictured)));
     const index = isGuide ? `guide/search-${language}.json` : 'manual/search.json';
     const found = sections.map(({ id, heading, text }, at) => ({
       url: at === 0 ? address : `${address}#${id}`,
@@ -93,6 +89,21 @@ export async function renderSite(
   for (const [path, sections] of indexes) files.set(path, JSON.stringify(sections));
   if (url !== null) files.set('sitemap.xml', sitemapOf(url, [...documents.keys()].map(addressOf)));
   return files;
+}
+
+function navigationsOf(
+  documents: Documents,
+): Record<SiteLanguage | 'manual', PageProps['navigation']> {
+  return {
+    en: navigationOf('guide/en/README.md', documents),
+    zh: navigationOf('guide/zh/README.md', documents),
+    manual: navigationOf('README.md', documents),
+  };
+}
+
+/** A page's preview shows one of its figures under the page's title. */
+function previewOf(title: string, figure = figureNamed('cluster-election')): Lesson {
+  return { ...figure, title: { en: title, zh: title } };
 }
 
 function hashOf(text: string): string {

@@ -1,0 +1,60 @@
+/**
+ * The real host in this thread, in place of a worker. Its clock never waits, so hours of playback
+ * pass as fast as they can be computed.
+ */
+import { engineApi } from '../../../src/engine/engineApi.ts';
+import type { Codec } from '../../../src/formats/runs/Codec.ts';
+import { streamCodec } from '../../../src/formats/runs/streamCodec.ts';
+import { answerDiagnosis } from '../../../src/host/answerDiagnosis.ts';
+import { Host } from '../../../src/host/Host.ts';
+import type { ToHost, ToPage } from '../../../src/protocol/messages.ts';
+import type { WorkerPort } from '../../../src/store/link/WorkerLink.ts';
+
+interface Turn {
+  readonly dueMs: number;
+  readonly run: () => void;
+}
+
+export class LocalHost implements WorkerPort {
+  onmessage: WorkerPort['onmessage'] = null;
+  onerror: WorkerPort['onerror'] = null;
+  readonly host: Host;
+  #nowMs = 0;
+  readonly #turns: Turn[] = [];
+  #isOver = false;
+
+  constructor(codec: Codec = streamCodec) {
+    this.host = new Host(
+      {
+        nowMs: () => this.#nowMs,
+        schedule: (delayMs, run) => {
+          this.#turns.push({ dueMs: this.#nowMs + delayMs, run });
+          setImmediate(() => this.#runEarliest());
+        },
+        post: (message) => this.deliver(structuredClone(message)),
+        codec,
+      },
+      engineApi,
+      (done) => done(answerDiagnosis),
+    );
+  }
+
+  postMessage(message: ToHost): void {
+    this.host.receive(structuredClone(message));
+  }
+
+  terminate(): void {
+    this.#isOver = true;
+  }
+
+  protected deliver(message: ToPage): void {
+    queueMicrotask(() => this.onmessage?.({ data: message } as MessageEvent<ToPage>));
+  }
+
+  #runEarliest(): void {
+    const next = this.#turns.sort((a, b) => a.dueMs - b.dueMs).shift();
+    if (next === undefined || this.#isOver) return;
+    this.#nowMs = Math.max(this.#nowMs, next.dueMs);
+    next.run();
+  }
+}
