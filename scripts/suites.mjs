@@ -151,6 +151,7 @@ const GATE_TESTS = [
   'test/guide/errors.test.ts',
   'test/guide/figures.test.ts',
   'test/e2e/site.test.ts',
+  'test/e2e/everyFigure.test.ts',
   // The first screen.
   'test/e2e/firstLoad.test.ts',
   'test/e2e/layout.test.ts',

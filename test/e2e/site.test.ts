@@ -124,28 +124,12 @@ test('figures share a worker, move nothing when they load, and run only in view'
   await expect(first).toHaveAttribute('data-status', 'over');
 });
 
-test.describe('on a phone, in the dark and with reduced motion', () => {
-  test.use({
-    viewport: { width: 390, height: 844 },
-    hasTouch: true,
-    colorScheme: 'dark',
-    contextOptions: { reducedMotion: 'reduce' },
-  });
+test.describe('on a phone, in the dark', () => {
+  test.use({ viewport: { width: 390, height: 844 }, colorScheme: 'dark' });
 
-  test('a Chinese figure works by touch, step by step, and no page is wider than the screen', async ({
-    page,
-  }) => {
-    const figure = await openFigure(page, 'zh/lost-writes.html', 'empty-restart');
-    await figure.getByRole('radio', { name: 'AOF' }).tap();
-    await expect(figure).toHaveAttribute('data-status', 'asking');
-    await figure.getByRole('button', { name: '终止并重启 A' }).tap();
-    await figure.getByRole('button', { name: '继续' }).tap();
-
-    await expect(figure.locator('[aria-live]')).toHaveText(
-      'A 先加载了 AOF，所以两个节点上的订单都还在。',
-    );
-    for (const address of [null, 'guide/errors.html', 'manual/bridge.html']) {
-      if (address !== null) await page.goto(`./${address}`);
+  test('the widest pages fit the screen, and axe finds nothing in them', async ({ page }) => {
+    for (const address of ['guide/errors.html', 'guide/zh/errors.html', 'manual/bridge.html']) {
+      await page.goto(`./${address}`);
       expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
       expect((await axeOf(page).analyze()).violations).toEqual([]);
     }
@@ -176,6 +160,23 @@ test('without JavaScript and in print, a figure is its last picture with its cap
     await expect(figure.getByRole('button')).toHaveCount(0);
   }
   await plain.context().close();
+});
+
+test('if the worker cannot start, a figure is a still picture that says so', async ({
+  page,
+  complaints,
+}) => {
+  await page.route('**/engine.worker-*.js', (route) =>
+    route.fulfill({ contentType: 'text/javascript', body: 'throw new Error("broken")' }),
+  );
+  await page.goto('./guide/lost-writes.html');
+  const figure = page.locator('figure#replication-delay');
+  await figure.scrollIntoViewIfNeeded();
+
+  await expect(figure.getByText('The simulation could not run in this browser')).toBeVisible();
+  await expect(figure.getByText('The orders that are struck out are lost').last()).toBeVisible();
+  await expect(figure.getByRole('button')).toHaveCount(0);
+  expect(complaints.splice(0)).toEqual(['thrown: broken']);
 });
 
 test('the help leads to the manual, whose search finds an error, whose run shows it', async ({

@@ -1,0 +1,77 @@
+/** Plays every figure of the guide to its end, once by keyboard and once by touch. */
+import { expect, type Locator, type Page } from '@playwright/test';
+import type { Lesson } from '../../src/formats/lessons/Lesson.ts';
+import { CHAPTERS } from '../../src/guide/chapters.ts';
+import { firstStepOf, settingOf } from '../../src/guide/figureSteps.ts';
+import { axeOf } from './axeOf.ts';
+import { test } from './fixtures.ts';
+
+interface Input {
+  /** Chooses a value other than the one with which the figure opens. */
+  readonly change: (figure: Locator) => Promise<void>;
+  readonly press: (button: Locator) => Promise<void>;
+}
+
+const KEYBOARD: Input = {
+  change: (figure) => figure.locator(':checked, [type=range]').press('ArrowRight'),
+  press: async (button) => {
+    // The button must be in the order of the Tab key, and not only able to take the focus.
+    await button.press('Tab');
+    await button.page().keyboard.press('Shift+Tab');
+    await expect(button).toBeFocused();
+    await button.page().keyboard.press('Enter');
+  },
+};
+
+const TOUCH: Input = {
+  change: (figure) =>
+    figure.locator('[type=radio]:not(:checked), [type=range]').tap({ position: { x: 5, y: 5 } }),
+  press: (button) => button.tap(),
+};
+
+async function playToEnd(page: Page, lesson: Lesson, input: Input): Promise<void> {
+  const figure = page.locator(`figure#${lesson.name}`);
+  const valueOf = () =>
+    figure
+      .locator('input')
+      .evaluateAll((all: HTMLInputElement[]) => all.map((one) => [one.checked, one.value]));
+  await figure.scrollIntoViewIfNeeded();
+  await expect(figure).toHaveAttribute('data-status', 'asking');
+  if (settingOf(lesson) !== null) {
+    const before = await valueOf();
+    await input.change(figure);
+    await expect(figure).toHaveAttribute('data-status', 'asking');
+    expect(await valueOf()).not.toEqual(before);
+  }
+  const caption = figure.locator('[aria-live]');
+  for (let left = lesson.steps.length - firstStepOf(lesson) - 1; left > 0; left--) {
+    const before = await caption.innerText();
+    await input.press(figure.locator('.action'));
+    await expect(caption).not.toHaveText(before);
+    await expect(figure).not.toHaveAttribute('data-status', 'playing');
+  }
+  await expect(figure).toHaveAttribute('data-status', 'over');
+}
+
+function testChapters(folder: string, input: Input): void {
+  for (const [name, figures] of Object.entries(CHAPTERS))
+    test(`every figure of ${name} works, fits the screen and satisfies axe`, async ({ page }) => {
+      await page.goto(`./${folder}/${name}.html`);
+
+      for (const figure of figures) await playToEnd(page, figure, input);
+
+      const widthPx = await page.evaluate(() => document.documentElement.scrollWidth);
+      expect(widthPx).toBe(page.viewportSize()?.width);
+      expect((await axeOf(page).analyze()).violations).toEqual([]);
+    });
+}
+
+// With reduced motion, each step is a still picture, so the tests do not wait for playback.
+test.use({ contextOptions: { reducedMotion: 'reduce' } });
+
+test.describe('by keyboard', () => testChapters('guide', KEYBOARD));
+
+test.describe('by touch, in Chinese, on a phone and in the dark', () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, colorScheme: 'dark' });
+  testChapters('guide/zh', TOUCH);
+});
