@@ -4,8 +4,10 @@ import type { RequestError } from '../protocol/messages.ts';
 import { applyOpenedRun } from '../store/actions.ts';
 import { readJsonFile } from '../formats/jsonFile.ts';
 import { askHost } from '../store/link/link.ts';
+import { linkedLanguage } from '../store/linkedLanguage.ts';
 import { notify, notifyTooLarge } from '../store/notices.ts';
 import { runStore } from '../store/run.ts';
+import { settingsStore } from '../store/settings.ts';
 import { download } from './download.ts';
 import { showLinkedPanel } from './showLinkedPanel.ts';
 
@@ -22,6 +24,8 @@ const FILE_BYTES_MAX = 2 * RUN_FILE_CHARS_MAX;
 export async function openLink(address: string, visitId?: string): Promise<boolean> {
   const [link = '', query = ''] = address.split('?');
   const options = new URLSearchParams(query);
+  const language = linkedLanguage(options);
+  if (language !== null) settingsStore.setState({ language });
   const answer = await askHost('run.openLink', { link, listsCommands: options.has('console') });
   if (answer.ok) {
     applyOpenedRun(answer.value, visitId);

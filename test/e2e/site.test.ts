@@ -201,7 +201,8 @@ test('the help leads to the manual, whose search finds an error, whose run shows
   await runs.first().click();
   await expect(site.getByText('(error) CLUSTERDOWN The cluster is down')).toBeVisible();
   await expect(site.getByText('GET user:1')).toBeVisible();
-  await site.goto('./guide/errors.html');
-  await runs.last().click();
+  await site.goto('./guide/zh/errors.html');
+  await site.getByRole('link', { name: '在实验场中复现' }).last().click();
   await expect(site.getByText("Can't handle RDB format version 12").last()).toBeVisible();
+  await expect(site.getByRole('button', { name: '分享' })).toBeVisible();
 });

@@ -26,7 +26,7 @@ export function FigureControls({ figure, state, language, root, run }: ControlsP
   const label =
     status === 'playing' ? WORDS.pause : status === 'paused' ? WORDS.resume : action?.text;
   const urlOf = (payload: string): string =>
-    playgroundUrl(root, payload, { title: figure.title[language] });
+    playgroundUrl(root, payload, language, { title: figure.title[language] });
   const openNow = (event: MouseEvent): void => {
     const isMoving = status === 'playing' || status === 'paused';
     if (!run || !isMoving || event.ctrlKey || event.metaKey || event.shiftKey) return;

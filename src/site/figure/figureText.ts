@@ -17,11 +17,17 @@ export function metricText(metric: string, facts: RunFacts): string {
   return formatStep({ en: `{${metric}}`, zh: '' }, 'en', facts, unbroken);
 }
 
-/** @param options the options of a link to a run, such as its title */
+/**
+ * A Chinese page opens the playground in Chinese. An English page leaves the reader's choice.
+ *
+ * @param options the options of a link to a run, such as its title
+ */
 export function playgroundUrl(
   root: string,
   payload: string,
+  language: SiteLanguage,
   options: Record<string, string>,
 ): string {
-  return `${root}#${payload}?${new URLSearchParams(options)}`;
+  const query = new URLSearchParams({ ...options, ...(language === 'zh' && { lang: language }) });
+  return `${root}#${payload}?${query}`;
 }

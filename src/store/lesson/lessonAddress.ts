@@ -4,6 +4,8 @@
  */
 import type { LessonState } from '../../lessons/LessonState.ts';
 import { numberOfStep } from '../../lessons/stepNumbers.ts';
+import { linkedLanguage } from '../linkedLanguage.ts';
+import type { Language } from '../settings.ts';
 import { LESSON_SEED } from './lesson.ts';
 
 type LessonPosition = Pick<LessonState, 'lesson' | 'at' | 'seed'>;
@@ -17,7 +19,7 @@ export interface LessonAddress {
    * every visitor.
    */
   readonly seed: number | 'each' | null;
-  readonly language: 'en' | 'zh-CN' | null;
+  readonly language: Language | null;
 }
 
 /**
@@ -34,13 +36,11 @@ export function readLessonAddress(hash: string): LessonAddress | null {
   const [, name, step = '1', query = ''] = FORM.exec(address) ?? [];
   if (name === undefined) return null;
   const params = new URLSearchParams(query);
-  const lang = params.get('lang')?.toLowerCase();
-  const language = lang === undefined ? null : lang.startsWith('zh') ? 'zh-CN' : 'en';
   return {
     name,
     step: Math.max(0, Number(step) - 1),
     seed: readSeed(params.get('seed')),
-    language,
+    language: linkedLanguage(params),
   };
 }
 

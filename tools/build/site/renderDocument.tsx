@@ -44,7 +44,7 @@ export function renderDocument(
     link: (href) => {
       if (!href.startsWith('run:')) return linkFrom(source, href, documents);
       const { payload, options } = named(simulated.errorLinks, href.slice('run:'.length));
-      return playgroundUrl(root, payload, options);
+      return playgroundUrl(root, payload, language, options);
     },
     // The only other HTML is the README's animation, which is too large for the site.
     block: (html) => {
