@@ -66,6 +66,7 @@ test('every link of every page and search result leads to a file, an anchor or a
   for (const [path, html] of [...pages].slice(0, -2)) {
     expect(html, path).toMatch(/<title>.+<\/title>.*<meta name="description" content="[^"]{20}/);
     expect(html, path).not.toMatch(/<\w+[^<>]* style="|<style|<script(?![^>]* src=)|>cards\.\w+/);
+    expect(html, path).not.toContain('<th></th>');
   }
 });
 
