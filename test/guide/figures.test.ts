@@ -92,6 +92,8 @@ describe.each(FIGURES.map((figure) => [figure.name, figure] as const))(
       }
 
       await run.start(initial);
+      run.press();
+      await run.start(initial);
       while (run.state.status === 'asking') {
         run.press();
         await run.link.until(() => run.state.status !== 'playing');
