@@ -1,7 +1,7 @@
 /** Plays every figure of the guide to its end, once by keyboard and once by touch. */
 import { expect, type Locator, type Page } from '@playwright/test';
 import type { Lesson } from '../../src/formats/lessons/Lesson.ts';
-import { CHAPTERS } from '../../src/guide/chapters.ts';
+import { CHAPTERS, figureNamed } from '../../src/guide/chapters.ts';
 import { firstStepOf, settingOf } from '../../src/guide/figureSteps.ts';
 import { axeOf } from './axeOf.ts';
 import { test } from './fixtures.ts';
@@ -74,4 +74,14 @@ test.describe('by keyboard', () => testChapters('guide', KEYBOARD));
 test.describe('by touch, in Chinese, on a phone and in the dark', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, colorScheme: 'dark' });
   testChapters('guide/zh', TOUCH);
+
+  test('a figure ends with the Chinese caption of the value that was chosen', async ({ page }) => {
+    await page.goto('./guide/zh/lost-writes.html');
+
+    await playToEnd(page, figureNamed('empty-restart'), TOUCH);
+
+    await expect(page.locator('#empty-restart [aria-live]')).toHaveText(
+      'A 先加载了 AOF，所以两个节点上的订单都还在。',
+    );
+  });
 });

@@ -1,4 +1,7 @@
-/** Every number that the guide states about a figure must be in words that figures.test.ts checks. */
+/**
+ * A number in a caption, on a button or in a sentence that mentions a figure must be in words that
+ * figures.test.ts checks. The word "one" and ordinals are not recognised as numbers.
+ */
 import { expect, test } from 'vitest';
 import { readDocuments } from '../../scripts/siteDocuments.mjs';
 import type { Lesson } from '../../src/formats/lessons/Lesson.ts';
