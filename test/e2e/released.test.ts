@@ -49,6 +49,7 @@ function percentOf(page: Page, panel: string, other: string, side: 'width' | 'he
 const KEPT_SIZES = [
   ['rows', 'lower', 'upper', 'height'],
   ['columns', 'side', 'centre', 'width'],
+  ['columns-side', 'side', 'centre', 'width'],
   ['side', 'console', 'inspector', 'height'],
 ] as const;
 
@@ -59,7 +60,8 @@ for (const { release, storage, shown } of KEPT_SETTINGS) {
     }, storage);
     await page.goto('./');
     // The node list and the inspector now share one panel, which shows the inspector for a chosen node.
-    await page.locator('[data-list] li li button').first().click();
+    if (!('slotscope.nodePane' in storage))
+      await page.locator('[data-list] li li button').first().click();
 
     // The inspector's first tab has been renamed since the release.
     const tabs = shown.tabs.map((tab) => (tab === '概览' ? '摘要' : tab));

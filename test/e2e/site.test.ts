@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { expect, type Locator, type Page } from '@playwright/test';
 import { DIST } from '../../scripts/buildPage.mjs';
 import { EXERCISES } from '../../src/lessons/courses.ts';
+import { readKept } from '../released/keptRuns.ts';
 import { axeOf } from './axeOf.ts';
 import { test } from './fixtures.ts';
 
@@ -27,6 +28,17 @@ function boxesOf(page: Page): Promise<string[]> {
     }),
   );
 }
+
+test('every page of release 9998e34e still exists, with the headings and figures of its guide', () => {
+  const addresses = readKept('9998e34e/addresses.txt').trim().split('\n');
+  const exists = (address: string): boolean => {
+    const [path = '', anchor] = address.split('#');
+    return existsSync(join(DIST, path)) && (!anchor || read(path).includes(` id="${anchor}"`));
+  };
+
+  expect(addresses).toContain('manual/teaching.html');
+  expect(addresses.filter((address) => !exists(address))).toEqual([]);
+});
 
 test('every link of every page and search result leads to a file, an anchor or an exercise', () => {
   const files = ['guide', 'manual'].flatMap((folder) =>

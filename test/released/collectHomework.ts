@@ -25,7 +25,7 @@ test('challengeFiles', () => {
   keep('contentIds.json', Object.fromEntries(ids));
 });
 
-const button = (page: Page, key: Parameters<typeof like>[0]): Locator =>
+const button = (page: Page | Locator, key: Parameters<typeof like>[0]): Locator =>
   page.getByRole('button', { name: like(key) });
 
 async function copied(page: Page, part: string): Promise<string> {
@@ -80,8 +80,8 @@ test('homework', async ({ page }) => {
     .click();
 
   await start(page, link, design);
-  await page.getByLabel('Failure detection timeout').selectOption('down-after-milliseconds 5000');
-  await page.getByLabel('Sentinels that must agree').selectOption({ index: 1 });
+  await page.getByRole('radio', { name: '5000' }).press('Space');
+  await page.getByRole('radio', { name: 'A quorum of 2' }).press('Space');
   await solve(page);
 
   await start(page, link, SLOTS.title.en);
@@ -97,7 +97,7 @@ test('homework', async ({ page }) => {
   const storage = await storageOf(page);
 
   await page.keyboard.press('Control+v');
-  await expect(button(page, 'marks.solved')).toHaveCount(3);
+  await expect(button(page.getByTestId('class-table'), 'marks.solvedWithinTarget')).toHaveCount(2);
   const download = page.waitForEvent('download');
   await button(page, 'homework.exportCsv').click();
   const csv = readFileSync(await (await download).path(), 'utf8');

@@ -138,11 +138,14 @@ test('storedRuns', async ({ page }) => {
   await expect.poll(async () => Object.keys((await readDatabase(page)).runs).length).toBe(2);
   const database = await readDatabase(page);
 
-  // Visit the last step of one lesson and then the third step of another, so that both kinds of
+  // Play one lesson to its end and visit the third step of another, so that both kinds of
   // progress are stored.
   const stored = async (key: string) => (await storageOf(page))[`slotscope.${key}`];
-  await page.goto('./#takeover/99');
-  await expect.poll(() => stored('lessonsDone')).toContain('takeover');
+  await page.goto('./#takeover');
+  await expect(async () => {
+    await page.keyboard.press('PageDown');
+    expect(await stored('lessonsDone')).toContain('takeover');
+  }).toPass({ intervals: [500] });
   await page.goto('./#cut-off/3');
   await expect.poll(() => stored('lessonBegun')).toContain('"step":2');
   keep('browser.json', { database, storage: await storageOf(page) });

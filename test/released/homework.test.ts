@@ -1,4 +1,4 @@
-/** Challenge files, an assignment link, a result and stored work of release 962a6d75 still open. */
+/** Challenge files, assignment links, results and stored work of earlier releases still open. */
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { readAssignmentLink, type Assignment } from '../../src/formats/homework/Assignment.ts';
 import { findResults } from '../../src/formats/homework/findResults.ts';
@@ -10,6 +10,7 @@ import { keyOf, replay, type Attempt, type Replay } from '../../src/lessons/home
 import { loadReleasedExercises } from '../../src/lessons/released/releasedExercises.ts';
 import { RELEASED_VERSIONS } from '../../src/lessons/released/releasedVersions.table.ts';
 import type { Answer } from '../../src/protocol/messages.ts';
+import { ENGINE_VERSION } from '../../src/protocol/RunSetup.ts';
 import { challengeRecord } from '../../src/store/challenge/challengeRecords.ts';
 import { scopeOf } from '../../src/store/homework/assignment.ts';
 import { ownAssignmentLink } from '../../src/store/homework/openHomework.ts';
@@ -32,9 +33,16 @@ interface KeptHomework {
   readonly csv: string;
 }
 
-const KEPT: KeptHomework = JSON.parse(readKept('962a6d75/homework.json'));
+/** The page did the lesson's tasks for the student, which only a result of format 2 records. */
+const RELEASES = [
+  { release: '962a6d75', engineVersion: 5, format: 1, lessonStatus: 'solved' },
+  { release: '9998e34e', engineVersion: 6, format: 2, lessonStatus: 'viewed' },
+].map((one) => ({
+  ...one,
+  kept: JSON.parse(readKept(`${one.release}/homework.json`)) as KeptHomework,
+  exerciseIds: JSON.parse(readKept(`${one.release}/exerciseIds.json`)) as Record<string, string>,
+}));
 const CONTENT_IDS: Record<string, string> = JSON.parse(readKept('962a6d75/contentIds.json'));
-const EXERCISE_IDS: Record<string, string> = JSON.parse(readKept('962a6d75/exerciseIds.json'));
 const RELEASED = await loadReleasedExercises();
 const KNOWN = [...EXERCISES, ...RELEASED];
 const ASSIGNMENT: Assignment = {
@@ -42,8 +50,8 @@ const ASSIGNMENT: Assignment = {
   exercises: ['stop-the-cluster', 'slots', 'one-shard-fails', 'tune-the-sentinels'],
 };
 
-async function keptSubmission(): Promise<Submission> {
-  const [found] = findResults(KEPT.result);
+async function keptSubmission(kept: KeptHomework): Promise<Submission> {
+  const [found] = findResults(kept.result);
   if (found === undefined) throw new Error('The text contains no result.');
   return { source: 'mail', label: found.label, read: await readResult(found) };
 }
@@ -62,8 +70,9 @@ test.each(Object.entries(CONTENT_IDS))('a challenge file opens completely: %s', 
 
 test('every released exercise is current or archived, and the list of versions matches the archive', () => {
   const known = KNOWN.map((lesson) => [lesson.name, contentIdOf(lesson)].join());
+  const released = RELEASES.flatMap(({ exerciseIds }) => Object.entries(exerciseIds));
 
-  expect(Object.entries(EXERCISE_IDS).filter((one) => !known.includes(one.join()))).toEqual([]);
+  expect(released.filter((one) => !known.includes(one.join()))).toEqual([]);
   expect(RELEASED_VERSIONS).toEqual(
     RELEASED.map((one) => [
       one.name,
@@ -73,64 +82,74 @@ test('every released exercise is current or archived, and the list of versions m
   );
 });
 
-test('an assignment link opens with its title and all its exercises', () => {
-  expect(readAssignmentLink(KEPT.link)).toEqual({ ok: true, value: ASSIGNMENT });
-});
+test.each(RELEASES)(
+  '$release: an assignment link opens with its title and all its exercises',
+  ({ kept }) => {
+    expect(readAssignmentLink(kept.link)).toEqual({ ok: true, value: ASSIGNMENT });
+  },
+);
 
-test("a student's result gives the same verdicts, and a remark on each changed exercise", async () => {
-  const submissions = [await keptSubmission()];
-  const { ask } = benchJudges();
-  const attempts: Attempt[] = [];
-  buildClassTable(submissions, KNOWN, (attempt) => void attempts.push(attempt));
-  const replays = new Map<string, Answer<Replay>>();
-  for (const attempt of attempts) replays.set(keyOf(attempt), await replay(attempt, ask));
+test.each(RELEASES)(
+  "$release: a student's result gives the same verdicts, and a remark on each changed exercise",
+  async ({ kept, exerciseIds, engineVersion, format }) => {
+    const submissions = [await keptSubmission(kept)];
+    const { ask } = benchJudges();
+    const attempts: Attempt[] = [];
+    buildClassTable(submissions, KNOWN, (attempt) => void attempts.push(attempt));
+    const replays = new Map<string, Answer<Replay>>();
+    for (const attempt of attempts) replays.set(keyOf(attempt), await replay(attempt, ask));
 
-  const table = buildClassTable(submissions, KNOWN, (attempt) => replays.get(keyOf(attempt)));
+    const table = buildClassTable(submissions, KNOWN, (attempt) => replays.get(keyOf(attempt)));
 
-  const changed = ASSIGNMENT.exercises.filter(
-    (name) => !EXERCISES.some((one) => contentIdOf(one) === EXERCISE_IDS[name]),
-  );
-  const [header = '', row = ''] = KEPT.csv.split('\r\n');
-  const lines = csvLinesOf(table);
+    const changed = ASSIGNMENT.exercises.filter(
+      (name) => !EXERCISES.some((one) => contentIdOf(one) === exerciseIds[name]),
+    );
+    const [header = '', row = ''] = kept.csv.split('\r\n');
+    const lines = csvLinesOf(table);
 
-  // The released row ends with an empty `remarks` column.
-  expect([lines[0]?.slice(0, header.length), lines[1]?.slice(0, row.length)]).toEqual([
-    header,
-    row,
-  ]);
-  expect(table.rows[0]?.remarks).toMatchObject([
-    { reason: 'olderEngine' },
-    ...changed.map((exercise) => ({ reason: 'changedExercise', exercise })),
-  ]);
-});
+    expect(findResults(kept.result)).toMatchObject([{ format }]);
+    // The released row ends with an empty `remarks` column.
+    expect([lines[0]?.slice(0, header.length), lines[1]?.slice(0, row.length)]).toEqual([
+      header,
+      row,
+    ]);
+    expect(table.rows[0]?.remarks).toMatchObject([
+      ...(engineVersion < ENGINE_VERSION ? [{ reason: 'olderEngine' }] : []),
+      ...changed.map((exercise) => ({ reason: 'changedExercise', exercise })),
+    ]);
+  },
+);
 
-test('stored work gives the result that the released page handed in', async () => {
-  const { read } = await keptSubmission();
-  stubStorage();
-  onTestFinished(() => {
-    setStudentName('');
-    vi.unstubAllGlobals();
-  });
-  for (const [key, value] of Object.entries(KEPT.storage)) localStorage.setItem(key, value);
-  setStudentName(recallText('studentName', ''));
+test.each(RELEASES)(
+  '$release: stored work gives the result that the released page handed in',
+  async ({ kept, engineVersion, lessonStatus }) => {
+    const { read } = await keptSubmission(kept);
+    stubStorage();
+    onTestFinished(() => {
+      setStudentName('');
+      vi.unstubAllGlobals();
+    });
+    for (const [key, value] of Object.entries(kept.storage)) localStorage.setItem(key, value);
+    setStudentName(recallText('studentName', ''));
 
-  const result = ownResult(scopeOf(ASSIGNMENT));
+    const result = ownResult(scopeOf(ASSIGNMENT));
 
-  expect(ownAssignmentLink()).toBe(KEPT.link);
-  expect(scopeOf(ASSIGNMENT).exercises.map(({ status }) => status)).toEqual([
-    'solvedWithinTarget',
-    'solved',
-    'started',
-    'solvedWithinTarget',
-  ]);
-  // The student took one hint in the version of that release.
-  expect(
-    scopeOf(ASSIGNMENT).exercises.map(
-      ({ lesson, seed }) => challengeRecord(lesson, seed).hintsShown,
-    ),
-  ).toEqual([0, 0, 1, 0]);
-  expect(read).toEqual({
-    ok: true,
-    value: { ...result, copiedAtS: expect.any(Number), engineVersion: 5 },
-  });
-});
+    expect(ownAssignmentLink()).toBe(kept.link);
+    expect(scopeOf(ASSIGNMENT).exercises.map(({ status }) => status)).toEqual([
+      'solvedWithinTarget',
+      lessonStatus,
+      'started',
+      'solvedWithinTarget',
+    ]);
+    // The student took one hint in the version of that release.
+    expect(
+      scopeOf(ASSIGNMENT).exercises.map(
+        ({ lesson, seed }) => challengeRecord(lesson, seed).hintsShown,
+      ),
+    ).toEqual([0, 0, 1, 0]);
+    expect(read).toEqual({
+      ok: true,
+      value: { ...result, copiedAtS: expect.any(Number), engineVersion },
+    });
+  },
+);

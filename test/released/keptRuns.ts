@@ -105,7 +105,11 @@ export const KEPT_QUESTIONS: readonly KeptQuestion[] = RELEASES.flatMap((release
 );
 
 export const KEPT_BROWSER: KeptBrowser = readBrowser('91b1794d', 3);
-export const KEPT_BROWSERS: readonly KeptBrowser[] = [KEPT_BROWSER, readBrowser('21bfdf26', 4)];
+export const KEPT_BROWSERS: readonly KeptBrowser[] = [
+  KEPT_BROWSER,
+  readBrowser('21bfdf26', 4),
+  readBrowser('9998e34e', 6),
+];
 
 export const KEPT_COMPARE: KeptCompare = JSON.parse(readKept('21bfdf26/compare.json'));
 

@@ -1,12 +1,14 @@
-/** Lesson files and lesson links of releases 52e80f5d and 21bfdf26 still open. */
+/** Lesson files and lesson links of releases 52e80f5d, 21bfdf26 and 9998e34e still open. */
 import { expect, test } from 'vitest';
 import { LESSONS } from '../../src/lessons/courses.ts';
+import { contentIdOf } from '../../src/formats/lessons/contentIdOf.ts';
 import type { Lesson } from '../../src/formats/lessons/Lesson.ts';
 import { readLesson } from '../../src/formats/lessons/readLesson.ts';
 import { setupsOf } from '../../src/formats/lessons/setupOf.ts';
 import { numberOfStep, indexOfStep } from '../../src/lessons/stepNumbers.ts';
 import { readLessonAddress, type LessonAddress } from '../../src/store/lesson/lessonAddress.ts';
 import { parseWithStandardMetrics, withStandardNames } from '../support/withStandardNames.ts';
+import { lessonIn } from '../support/documentedChallenges.ts';
 import { LessonBench } from '../support/LessonBench.ts';
 import { readKept } from './keptRuns.ts';
 
@@ -70,3 +72,27 @@ test.each(ADDRESSES)('a lesson address leads to its step: $address', ({ address,
   expect(readLessonAddress(address)).toEqual(read);
   expect(lesson && numberOfStep(lesson, indexOfStep(lesson, read.step))).toBe(read.step);
 });
+
+const STAGED_FILES: readonly { readonly contentId: string; readonly file: Lesson }[] = JSON.parse(
+  readKept('9998e34e/lessons.json'),
+);
+
+/** In a file, a plain string stands for the same text in both languages. */
+function withPlainTexts(lesson: Lesson): object {
+  return JSON.parse(JSON.stringify(lesson), (_, value) =>
+    value?.en !== undefined && value.en === value.zh ? value.en : value,
+  );
+}
+
+test.each(STAGED_FILES)(
+  'a lesson file of release 9998e34e keeps its fields and its ID, and plays to its end: $file.name',
+  async ({ contentId, file }) => {
+    const lesson = lessonIn(JSON.stringify(file));
+
+    const end = await new LessonBench().solve(lesson);
+
+    expect(withPlainTexts(lesson)).toMatchObject(withPlainTexts(file));
+    expect(contentIdOf(lesson)).toBe(contentId);
+    expect(end.at).toBe(file.steps.length - 1);
+  },
+);

@@ -10,7 +10,8 @@
  *
  * The page's controls differ between releases, so name the collectors on the command line:
  * `collectRollouts collectHomework` for 962a6d75, `collectServers collectCommands` for 21bfdf26, and
- * the other three for earlier releases.
+ * `collect.ts collectFiles collectStored` for earlier releases. For 9998e34e, run `collectSite`, and
+ * the tests `homework`, `storedRuns` and (of `collectRollouts`) `storedSettings`.
  */
 import { defineConfig } from '@playwright/test';
 import base from '../../playwright.config.ts';
