@@ -3,6 +3,7 @@ import { defineConfig } from 'vite';
 import { contentSecurityPolicy } from './scripts/contentSecurityPolicy.mjs';
 import { CONSTANTS, constantFunctions } from './scripts/constantFunctions.mjs';
 import { EARLY_CHUNK, earlyScript } from './scripts/earlyScript.mjs';
+import { errorPages } from './scripts/errorPages.mjs';
 import { mergeLicenses } from './scripts/mergeLicenses.mjs';
 import { foldConstants } from './scripts/foldConstants.mjs';
 import { lessonPages } from './scripts/lessonPages.mjs';
@@ -29,6 +30,7 @@ export default defineConfig({
     course.plugin,
     lessonPages(withOwnCourses(course.courses).exercises),
     sitePages(),
+    errorPages(),
     offlineFiles(),
   ],
   worker: {

@@ -18,6 +18,7 @@ const SOURCES = [
   'scripts/bundleNode.mjs',
   'scripts/constantFunctions.mjs',
   'scripts/foldConstants.mjs',
+  'scripts/staticServer.mjs',
   'src',
   'test/support',
   'test/conformance',
@@ -33,6 +34,7 @@ const PACKAGE_ENTRIES = {
   check: 'src/cli/check.ts',
   try: 'src/cli/try.ts',
   merge: 'src/cli/merge.ts',
+  serve: 'scripts/servePage.mjs',
   index: 'src/bridge/library/index.ts',
   child: 'src/bridge/library/child.ts',
 };
@@ -41,15 +43,14 @@ const PACKAGE_ENTRIES = {
  * Bundles a TypeScript entry point into one file, because Node 20 cannot strip types. The bundle is
  * cached until the sources change.
  *
- * Dependencies stay external, except for `ws`. It is bundled because the bridge server, which
- * exposes simulated nodes to real clients, must run without any installed packages.
+ * Dependencies stay external; only `bundlePackage` includes them.
  *
  * @param {string} entry
  * @returns {Promise<string>} the program's path
  */
 export async function bundleNode(entry) {
   const name = basename(entry, '.ts');
-  const folder = await bundle(name, { [name]: entry }, { codeSplitting: false }, ['ws']);
+  const folder = await bundle(name, { [name]: entry }, { codeSplitting: false }, []);
   return join(folder, `${name}.mjs`);
 }
 

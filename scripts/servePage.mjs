@@ -3,7 +3,8 @@ import { hidePasswords, parseCommandLine } from '../src/cli/arguments.mjs';
 import { startStaticServer } from './staticServer.mjs';
 
 const FIRST_PORT = 4173;
-const PORTS_TRIED = 50;
+/** Windows reserves ports in blocks of 100, and several blocks can be adjacent. */
+const PORTS_TRIED = 500;
 const PORT_MAX = 65_535;
 const THIS_MACHINE = '127.0.0.1';
 const ALL_ADDRESSES = '0.0.0.0';
@@ -91,7 +92,7 @@ export async function serveFrom(folder, port, hosts) {
       for (const host of hosts) {
         const server = await startStaticServer({ folder, port: own, host });
         servers.push(server);
-        own = Number(new URL(server.url).port);
+        own ||= Number(new URL(server.url).port);
       }
       const close = () => Promise.all(servers.map((server) => server.close()));
       return { urls: servers.map(({ url }) => url), close };
@@ -100,10 +101,14 @@ export async function serveFrom(folder, port, hosts) {
       const { code } = /** @type {NodeJS.ErrnoException} */ (error);
       if (code === 'EADDRNOTAVAIL' || code === 'ENOTFOUND')
         return giveUp(`this machine has no address ${hosts.at(-1)}`, 2);
-      if (code !== 'EADDRINUSE') throw error;
+      // Windows reports EACCES for a reserved port, and Unix for a privileged one.
+      if (code !== 'EADDRINUSE' && code !== 'EACCES') throw error;
     }
   }
-  return giveUp(`ports ${port} to ${last} are all in use; choose another with --port`, 1);
+  return giveUp(
+    `ports ${port} to ${last} are all in use or reserved; choose another with --port`,
+    1,
+  );
 }
 
 /**

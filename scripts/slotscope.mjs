@@ -31,6 +31,8 @@ const CHECK_FLAGS = [
   ...(Number.parseInt(process.versions.v8) <= 12 ? ['--semi-space-growth-factor=16'] : []),
 ];
 
+const require = createRequire(import.meta.url);
+
 endWithNpm();
 const [word, ...rest] = process.argv.slice(2);
 if (word === 'bridge') {
@@ -42,7 +44,6 @@ if (word === 'bridge') {
   for (const flag of CHECK_FLAGS) setFlagsFromString(flag);
   // A check is short, so it runs in this process instead of waiting for a second one to start.
   process.argv.splice(2, 1);
-  const require = createRequire(import.meta.url);
   require('./codeCache.cjs');
   require(join(ROOT, '.build/node/package/check.cjs'));
 } else if (word === 'try' || word === 'merge') {
@@ -53,7 +54,8 @@ if (word === 'bridge') {
 } else if (word === '--version' || word === '-v') {
   console.log(JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8')).version);
 } else {
-  const { readServeOptions, servePage } = await import('./servePage.mjs');
+  /** @type {typeof import('./servePage.mjs')} */
+  const { readServeOptions, servePage } = require(join(ROOT, '.build/node/package/serve.cjs'));
   const options = readServeOptions(process.argv.slice(2));
   if (typeof options === 'string') {
     console.error(`slotscope: ${options}\n\n${HELP}`);

@@ -1,5 +1,9 @@
-import { createServer } from 'node:http';
-import { findFile, sendFile } from '../src/bridge/ui/staticFiles.mjs';
+import {
+  createSiteServer,
+  redirectToFolder,
+  sendFile,
+  sendNotFound,
+} from '../src/bridge/ui/staticFiles.mjs';
 
 /**
  * Serves a folder like a static host, under an optional base path. By default it listens on
@@ -20,12 +24,13 @@ export function startStaticServer({
   host = '127.0.0.1',
   compresses = true,
 }) {
-  const server = createServer((request, response) => {
+  const server = createSiteServer((request, response) => {
     if (!compresses) delete request.headers['accept-encoding'];
-    answer(folder, basePath, request, response);
+    answer(folder, encodeURI(basePath), request, response);
   });
   return new Promise((resolve, reject) => {
-    server.once('error', reject);
+    // The listener stays, because a failure to accept a connection is also an `error` event.
+    server.on('error', reject);
     server.listen(port, host, () => {
       const address = server.address();
       const actualPort = typeof address === 'object' && address ? address.port : port;
@@ -39,42 +44,15 @@ export function startStaticServer({
 
 /**
  * @param {string} folder
- * @param {string} basePath
+ * @param {string} basePath percent-encoded
  * @param {import('node:http').IncomingMessage} request
  * @param {import('node:http').ServerResponse} response
  */
 function answer(folder, basePath, request, response) {
-  if (request.method !== 'GET' && request.method !== 'HEAD') return end(response, 405);
-  const path = decodePath(request.url ?? '/');
-  if (path === undefined) return end(response, 400);
-  if (`${path}/` === basePath) return end(response, 301, { Location: basePath });
-  const file = path.startsWith(basePath)
-    ? findFile(folder, path.slice(basePath.length))
-    : undefined;
-  if (!file) return end(response, 404);
-  sendFile(file, request, response);
-}
-
-/**
- * @param {string} url
- * @returns {string | undefined} undefined when it is not valid percent-encoding
- */
-function decodePath(url) {
-  try {
-    return decodeURIComponent(url.split(/[?#]/, 1)[0] ?? '/');
-  } catch {
-    return undefined;
-  }
-}
-
-/**
- * @param {import('node:http').ServerResponse} response
- * @param {number} status
- * @param {Record<string, string>} [headers]
- */
-function end(response, status, headers = {}) {
-  response.writeHead(status, { 'Content-Type': 'text/plain', ...headers });
-  response.end(status === 301 ? '' : `${status}\n`);
+  const [path = ''] = (request.url ?? '').split('?', 1);
+  if (`${path}/` === basePath) return redirectToFolder(request, response);
+  if (!path.startsWith(basePath)) return sendNotFound(folder, response);
+  sendFile(folder, path.slice(basePath.length - 1), request, response);
 }
 
 /**

@@ -20,7 +20,7 @@ import { nodeCount, type Options } from './parseOptions.ts';
 import { inFreeBlock, sparePort, type PortBlock } from './PortBlock.ts';
 import { protectedModeWarning } from './protectedMode.ts';
 import { monotonicMs } from './realTime.ts';
-import { PageServer } from './ui/PageServer.ts';
+import type { PageServer } from './ui/PageServer.ts';
 import { nearestServerNotice } from '../formats/settings/nearestServer.ts';
 import '../engine/lua.ts';
 
@@ -171,7 +171,9 @@ export class OpenBridge {
     if (uiPort === null) return;
     const access = { host: ownHost, port: uiPort, token };
     const folder = fileURLToPath(new URL(PAGE, import.meta.url));
-    this.pages = new PageServer(() => this.session, this.server.starts, folder, access);
+    // Most tests show no page, so they do not wait for the HTTP libraries to load.
+    const ui = await import('./ui/PageServer.ts');
+    this.pages = new ui.PageServer(() => this.session, this.server.starts, folder, access);
     this.opened.push(this.pages);
     const port = await this.pages.open();
     const shown = token === null ? '' : `?token=${encodeURIComponent(token)}`;

@@ -3,10 +3,10 @@
  * only loopback addresses.
  */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { createServer } from 'node:net';
+import { createServer, Server } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
 import { openAddresses, readServeOptions, serveFrom } from '../../scripts/servePage.mjs';
 
 const folder = mkdtempSync(join(tmpdir(), 'slotscope-'));
@@ -63,3 +63,17 @@ test.skipIf(process.platform === 'darwin')(
     expect(texts).toEqual(['here', 'here']);
   },
 );
+
+test('a port that the system has reserved is skipped', async () => {
+  const listen = vi.spyOn(Server.prototype, 'listen').mockImplementationOnce(function (
+    this: Server,
+  ) {
+    this.emit('error', Object.assign(new Error('permission denied'), { code: 'EACCES' }));
+    return this;
+  });
+  onTestFinished(() => listen.mockRestore());
+  const server = await serveFrom(folder, 14_200, ['127.0.0.1']);
+  await server.close();
+
+  expect(Number(new URL(server.urls[0] ?? '').port)).toBeGreaterThan(14_200);
+});

@@ -1,12 +1,15 @@
 /**
  * Serves the web UI over HTTP, and lets it attach to the simulation through a WebSocket.
  *
- * Without a token, only this machine has access. With a token, every client must present it. The
- * Host and Origin headers are checked, so another website cannot attach from the user's browser.
+ * Without a token, only this machine has access. With a token, a client must present it to see or
+ * control the simulation; the site's static files hold nothing private. The Host and Origin
+ * headers are checked, so another website cannot attach from the user's browser.
  */
-import { readFileSync } from 'node:fs';
-import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
+import { existsSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
+import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { join } from 'node:path';
 import type { Duplex } from 'node:stream';
 import { WebSocketServer } from 'ws';
 import { isLoopback, sameToken } from '../access.ts';
@@ -14,7 +17,7 @@ import type { WorldSession } from '../beginWorld.ts';
 import { describeListenError } from '../Listeners.ts';
 import type { Starts } from '../Starts.ts';
 import { ATTACH_PATH, attachableHtml } from './attachableHtml.ts';
-import { findFile, sendFile } from './staticFiles.mjs';
+import { createSiteServer, sendFile, sendNotFound, sendText } from './staticFiles.mjs';
 import { PageSocket } from './PageSocket.ts';
 
 export interface PageAccess {
@@ -43,6 +46,8 @@ const TOKEN_WANTED =
  */
 const MESSAGE_BYTES_MAX = 32 * 1024 * 1024;
 
+const PAGE = 'index.html';
+
 export class PageServer {
   private readonly session: Shown;
   private readonly starts: Starts;
@@ -57,7 +62,7 @@ export class PageServer {
     this.starts = starts;
     this.access = access;
     this.folder = folder;
-    this.server = createServer((request, response) => this.answer(request, response));
+    this.server = createSiteServer((request, response) => this.answer(request, response));
     this.sockets = new WebSocketServer({ noServer: true, maxPayload: MESSAGE_BYTES_MAX });
     this.server.on('upgrade', (request: IncomingMessage, socket: Duplex, head: Buffer) =>
       this.upgrade(request, socket, head),
@@ -72,10 +77,11 @@ export class PageServer {
    */
   open(): Promise<number> {
     const { host, port } = this.access;
-    if (findFile(this.folder, '/') === undefined)
+    if (!existsSync(join(this.folder, PAGE)))
       return Promise.reject(new Error('the page is not built; run npm run build first'));
     return new Promise((resolve, reject) => {
-      this.server.once('error', (problem) =>
+      // The listener stays, because a failure to accept a connection is also an `error` event.
+      this.server.on('error', (problem) =>
         reject(new Error(describeListenError(problem, host, port))),
       );
       this.server.listen({ host, port }, () =>
@@ -109,30 +115,32 @@ export class PageServer {
     this.server.closeAllConnections();
   }
 
-  private answer(request: IncomingMessage, response: ServerResponse): void {
+  private async answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const url = this.urlOf(request);
     if (url === null || !this.isHostOurs(url) || !isSeen(request, this.access.token))
-      return end(response, 403, ONLY_HERE);
-    if (request.method !== 'GET' && request.method !== 'HEAD')
-      return end(response, 405, 'Only GET and HEAD are allowed.');
+      return sendText(response, 403, ONLY_HERE);
     if (url.pathname === '/workload.txt') return this.sendWorkload(url, response);
-    const file = findFile(this.folder, url.pathname);
-    if (file === undefined) return end(response, 404, 'Not found.');
-    if (!file.type.startsWith('text/html')) return sendFile(file, request, response);
-    if (!this.hasToken(url)) return end(response, 403, TOKEN_WANTED);
-    const body = Buffer.from(attachableHtml(readFileSync(file.path, 'utf8'), url.host));
+    if (url.pathname === '/' || url.pathname === `/${PAGE}`) return this.sendPage(url, response);
+    sendFile(this.folder, url.pathname, request, response);
+  }
+
+  private async sendPage(url: URL, response: ServerResponse): Promise<void> {
+    if (!this.hasToken(url)) return sendText(response, 403, TOKEN_WANTED);
+    const html = await readFile(join(this.folder, PAGE), 'utf8').catch(() => null);
+    if (html === null) return sendNotFound(this.folder, response);
+    const body = Buffer.from(attachableHtml(html, url.host));
     response.writeHead(200, {
-      'Content-Type': file.type,
+      'Content-Type': 'text/html; charset=utf-8',
       'Content-Length': body.length,
       'Cache-Control': 'no-cache',
       'X-Content-Type-Options': 'nosniff',
       'Referrer-Policy': 'no-referrer',
     });
-    response.end(request.method === 'HEAD' ? undefined : body);
+    response.end(body);
   }
 
   private sendWorkload(url: URL, response: ServerResponse): void {
-    if (!this.hasToken(url)) return end(response, 403, TOKEN_WANTED);
+    if (!this.hasToken(url)) return sendText(response, 403, TOKEN_WANTED);
     response.writeHead(200, {
       'Content-Type': 'text/plain; charset=utf-8',
       'Content-Disposition': 'attachment; filename="workload.txt"',
@@ -145,6 +153,7 @@ export class PageServer {
     socket.on('error', () => socket.destroy());
     const url = this.urlOf(request);
     if (url === null || !this.mayAttach(request, url)) {
+      socket.once('finish', () => socket.destroy());
       socket.end('HTTP/1.1 403 Forbidden\r\nConnection: close\r\nContent-Length: 0\r\n\r\n');
       return;
     }
@@ -178,18 +187,18 @@ export class PageServer {
     return plain === 'localhost' || isLoopback(plain) || this.access.token !== null;
   }
 
-  private urlOf(request: IncomingMessage): URL | null {
-    const base = `http://${request.headers.host ?? ''}`;
-    return URL.canParse(request.url ?? '', base) ? new URL(request.url ?? '', base) : null;
+  /** Takes the host only from the Host header, even if the path looks like `//localhost/`. */
+  private urlOf({ headers, url = '' }: IncomingMessage): URL | null {
+    const base = `http://${headers.host ?? ''}`;
+    try {
+      return url.startsWith('/') ? new URL(new URL(base).origin + url) : null;
+    } catch {
+      return null;
+    }
   }
 }
 
 /** Whether a client at this remote address may access the server at all. */
 function isSeen(request: IncomingMessage, token: string | null): boolean {
   return token !== null || isLoopback(request.socket.remoteAddress);
-}
-
-function end(response: ServerResponse, status: number, text: string): void {
-  response.writeHead(status, { 'Content-Type': 'text/plain; charset=utf-8' });
-  response.end(`${text}\n`);
 }

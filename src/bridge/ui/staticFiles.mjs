@@ -1,98 +1,124 @@
 /**
- * Serves the static files of the built web UI, for `npm start`, the `slotscope` command and `npm
- * run bridge`. This file is JavaScript because the first two run it without a build step.
+ * Serves the files of the built site, for `npm start`, the `slotscope` command and the bridge. This
+ * file is JavaScript because `npm start` runs it without a build step.
  */
-import { createReadStream, statSync } from 'node:fs';
-import { extname, join, normalize, sep } from 'node:path';
-import { pipeline } from 'node:stream';
-import { constants, createBrotliCompress, createGzip } from 'node:zlib';
-
-/** @typedef {{ path: string, size: number, type: string }} StaticFile */
+import { readFile } from 'node:fs';
+import { createServer, STATUS_CODES } from 'node:http';
+import { basename, dirname, join } from 'node:path';
+import { constants } from 'node:zlib';
+import compression from 'compression';
+import send from 'send';
 
 /**
- * The content encodings in order of preference, at levels that are fast enough for a local network.
- * Browsers accept Brotli only over HTTPS and from localhost, so other devices get gzip.
+ * @typedef {import('node:http').IncomingMessage} Request
+ * @typedef {import('node:http').ServerResponse} Response
  */
-const COMPRESSORS = {
-  br: () => createBrotliCompress({ params: { [constants.BROTLI_PARAM_QUALITY]: 5 } }),
-  gzip: () => createGzip(),
-};
 
 /** The other content types, such as fonts and PNG images, are already compressed. */
 const COMPRESSIBLE = /^(?:text\/|application\/|image\/svg)/;
 
-/** The content types of the files in a build. Any other file is served as binary data. */
-const TYPES = /** @type {Record<string, string>} */ ({
-  '.css': 'text/css; charset=utf-8',
-  '.html': 'text/html; charset=utf-8',
-  '.js': 'text/javascript; charset=utf-8',
-  '.json': 'application/json',
-  '.map': 'application/json',
-  '.png': 'image/png',
-  '.svg': 'image/svg+xml',
-  '.txt': 'text/plain; charset=utf-8',
-  '.wasm': 'application/wasm',
-  '.webmanifest': 'application/manifest+json',
-  '.woff2': 'font/woff2',
-  '.xml': 'application/xml',
-});
+/** The middleware is typed for Express, but uses only Node's own request and response. */
+const compress = /** @type {(request: Request, response: Response, next: () => void) => void} */ (
+  compression({
+    filter: (_request, response) => COMPRESSIBLE.test(String(response.getHeader('Content-Type'))),
+    // This level is fast enough for a local network.
+    brotli: { params: { [constants.BROTLI_PARAM_QUALITY]: 5 } },
+  })
+);
+
+/**
+ * Creates an HTTP server for GET and HEAD requests. If `answer` throws, only that request fails.
+ *
+ * @param {(request: Request, response: Response) => void | Promise<void>} answer
+ */
+export function createSiteServer(answer) {
+  /** @param {Request} request @param {Response} response */
+  const answerSafeMethod = async (request, response) => {
+    if (request.method === 'GET' || request.method === 'HEAD') return answer(request, response);
+    sendText(response.setHeader('Allow', 'GET, HEAD'), 405, 'Only GET and HEAD are allowed.');
+  };
+  return createServer((request, response) => {
+    answerSafeMethod(request, response).catch((/** @type {unknown} */ problem) => {
+      console.error('a request failed:', problem);
+      if (resetResponse(response)) sendText(response, 500);
+    });
+  });
+}
 
 /**
  * @param {string} folder
- * @param {string} path decoded, separated by '/', and not trusted
- * @returns {StaticFile | undefined} undefined if the folder has no such file
+ * @param {string} path relative to the folder, percent-encoded, and not trusted; it begins with '/'
+ * @param {Request} request
+ * @param {Response} response
  */
-export function findFile(folder, path) {
-  if (path.includes('\0')) return undefined;
-  const root = normalize(folder + sep);
-  const wanted = join(root, path.endsWith('/') || path === '' ? `${path}index.html` : path);
-  if (!wanted.startsWith(root)) return undefined;
-  const type = TYPES[extname(wanted)] ?? 'application/octet-stream';
-  const stats = statSync(wanted, { throwIfNoEntry: false });
-  return stats?.isFile() ? { path: wanted, size: stats.size, type } : undefined;
+export function sendFile(folder, path, request, response) {
+  // Byte ranges do not apply to compressed responses. Last-Modified counts whole seconds, so the
+  // ETag alone tells a browser whether its copy is current.
+  const options = { root: folder, acceptRanges: false, lastModified: false };
+  const file = send(request, path, { ...options, dotfiles: 'allow' })
+    .on('headers', setFileHeaders)
+    .on('directory', () => redirectToFolder(request, response))
+    .on('error', (/** @type {{ status: number }} */ { status }) => {
+      if (!resetResponse(response)) return;
+      if (status === 404) sendNotFound(folder, response);
+      else sendText(response, status);
+    });
+  compress(request, response, () => file.pipe(response));
 }
 
 /**
- * @param {StaticFile} file
- * @param {import('node:http').IncomingMessage} request a GET or HEAD request
- * @param {import('node:http').ServerResponse} response
- */
-export function sendFile({ path, size, type }, request, response) {
-  const accepted = String(request.headers['accept-encoding'] ?? '');
-  const encoding = COMPRESSIBLE.test(type) ? chooseEncoding(accepted) : undefined;
-  response.writeHead(200, {
-    'Content-Type': type,
-    ...(encoding ? { 'Content-Encoding': encoding } : { 'Content-Length': size }),
-    Vary: 'Accept-Encoding',
-    // Files under assets/ can be cached indefinitely, because their names contain a hash of their
-    // content.
-    'Cache-Control': /^[^?]*\/assets\//.test(request.url ?? '')
-      ? 'max-age=31536000, immutable'
-      : 'no-cache',
-    'X-Content-Type-Options': 'nosniff',
-  });
-  if (request.method === 'HEAD') return void response.end();
-  const bytes = createReadStream(path);
-  // If the client disconnects or the file disappears, only this response ends.
-  if (encoding) pipeline(bytes, COMPRESSORS[encoding](), response, () => {});
-  else pipeline(bytes, response, () => {});
-}
-
-/**
- * Chooses the encoding with the highest weight (RFC 9110, section 12.5.3). A weight of 0 refuses it.
+ * Adds the trailing slash that the relative links of a folder's page need. The new address is
+ * relative, so it cannot name another host.
  *
- * @param {string} accepted the request's Accept-Encoding header
- * @returns {keyof typeof COMPRESSORS | undefined} undefined to send the file uncompressed
+ * @param {Request} request
+ * @param {Response} response
  */
-function chooseEncoding(accepted) {
-  const weights = new Map(
-    accepted
-      .toLowerCase()
-      .split(',')
-      .map((entry) => [entry.split(';')[0]?.trim(), Number(/;\s*q=(.*)/.exec(entry)?.[1] ?? 1)]),
-  );
-  const weightOf = (/** @type {string} */ name) => weights.get(name) ?? weights.get('*') ?? 0;
-  return /** @type {(keyof typeof COMPRESSORS)[]} */ (Object.keys(COMPRESSORS))
-    .filter((name) => weightOf(name) > 0 && weightOf(name) >= weightOf('identity'))
-    .toSorted((a, b) => weightOf(b) - weightOf(a))[0];
+export function redirectToFolder({ url = '' }, response) {
+  const [path = ''] = url.split('?', 1);
+  const name = path.slice(path.lastIndexOf('/') + 1);
+  sendText(response.setHeader('Location', `./${name}/${url.slice(path.length)}`), 301);
+}
+
+/**
+ * Sends the site's 404.html, or plain text if a rebuild has removed that page.
+ *
+ * @param {string} folder
+ * @param {Response} response
+ */
+export function sendNotFound(folder, response) {
+  readFile(join(folder, '404.html'), (problem, page) => {
+    if (problem !== null) return sendText(response, 404);
+    response.writeHead(404, { 'Content-Type': 'text/html; charset=utf-8' });
+    response.end(page);
+  });
+}
+
+/**
+ * @param {Response} response
+ * @param {number} status
+ * @param {string} [text]
+ */
+export function sendText(response, status, text = STATUS_CODES[status]) {
+  response.writeHead(status, { 'Content-Type': 'text/plain; charset=utf-8' });
+  response.end(`${text}\n`);
+}
+
+/** @param {Response} response @param {string} file */
+function setFileHeaders(response, file) {
+  // The name of each file in an assets folder contains a hash of its content.
+  const isImmutable = basename(dirname(file)) === 'assets';
+  response.setHeader('Cache-Control', isImmutable ? 'max-age=31536000, immutable' : 'no-cache');
+  response.setHeader('X-Content-Type-Options', 'nosniff');
+}
+
+/**
+ * Removes a file's headers, so that a browser does not cache an error in place of the file.
+ *
+ * @param {Response} response
+ * @returns {boolean} false if the headers were already sent; the connection is then closed
+ */
+function resetResponse(response) {
+  if (response.headersSent) response.destroy();
+  else for (const name of response.getHeaderNames()) response.removeHeader(name);
+  return !response.headersSent;
 }

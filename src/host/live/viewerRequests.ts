@@ -167,7 +167,7 @@ export function answerRequest(
   const isKnown = typeof name === 'string' && Object.hasOwn(HANDLERS, name);
   const handler = isKnown ? HANDLERS[name as RequestName] : undefined;
   if (handler === undefined) {
-    const shown = String(name).slice(0, 64);
+    const shown = typeof name === 'string' ? name.slice(0, 64) : typeof name;
     const text = `Unknown request '${shown}'.`;
     return reply(fail({ code: 'unknownRequest', text, params: { name: shown } }));
   }

@@ -7,10 +7,12 @@ import { createServer } from 'node:net';
 import { once } from 'node:events';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import fc from 'fast-check';
 import { afterEach, expect, test } from 'vitest';
 import { WebSocket } from 'ws';
 import { PageServer } from '../../../src/bridge/ui/PageServer.ts';
 import { WorkloadRecorder } from '../../../src/host/live/WorkloadRecorder.ts';
+import { sendRaw } from '../../conformance/hosting/sendRaw.ts';
 import { SocketBench } from '../../support/SocketBench.ts';
 
 const closing: (() => void)[] = [];
@@ -33,7 +35,7 @@ async function serve(token: string | null = null) {
   const server = new PageServer(() => life, starts, folder, access);
   const port = await server.open();
   closing.push(() => server.close());
-  return { bench, address: `127.0.0.1:${port}` };
+  return { bench, port, address: `127.0.0.1:${port}` };
 }
 
 async function got(url: string): Promise<string> {
@@ -47,7 +49,7 @@ async function attach(address: string) {
   closing.push(() => socket.terminate());
   await once(socket, 'message');
   let id = 0;
-  return async (name: string, payload: unknown): Promise<unknown> => {
+  return async (name: unknown, payload: unknown): Promise<unknown> => {
     socket.send(JSON.stringify({ id: ++id, name, payload }));
     for (;;) {
       const [data, isBinary] = (await once(socket, 'message')) as [Buffer, boolean];
@@ -97,4 +99,30 @@ test('a node whose port is in use is rejected with that port, and starts at anot
   expect(await ask('input.give', { ...restart, address: 'new' })).toEqual({ ok: true, value });
   expect(bench.world.ports()[1]).toBeGreaterThan(port);
   expect(bench.world.nodes()[1]?.state).toBe('up');
+});
+
+test('a path that looks like a local host does not replace the Host header', async () => {
+  const { port } = await serve();
+  for (const path of ['//localhost/', '/\\localhost/workload.txt', 'http://localhost/']) {
+    const text = `GET ${path} HTTP/1.0\r\nHost: other.example\r\n\r\n`;
+    expect(await sendRaw(port, { text, abort: 'never' })).toMatch(/^HTTP\/1.1 403 /);
+  }
+});
+
+test('every malformed WebSocket request gets a reply', async () => {
+  const ask = await attach((await serve()).address);
+  const value = fc.oneof(
+    fc.constantFrom<unknown>({ toString: 1 }, '__proto__', 'node.kill', -1),
+    fc.jsonValue({ maxDepth: 1 }),
+  );
+  const names =
+    'transport.seek transport.step input.give input.giveAll workload.set view.subscribe inspect.node inspect.slot config.read console.commands messages.capture';
+  const fields = 'type node atUs by key topic text server inputs fromUs toUs seenBy';
+  const request = fc.tuple(
+    fc.oneof(value, fc.constantFrom(...names.split(' '))),
+    fc.oneof(value, fc.dictionary(fc.constantFrom(...fields.split(' ')), value)),
+  );
+
+  for (const [name, payload] of fc.sample(request, { numRuns: 1_000, seed: 1 }))
+    expect(await ask(name, payload)).toHaveProperty('ok');
 });

@@ -46,7 +46,7 @@ const IMPORT_TABLE: Readonly<Record<string, FolderRule>> = {
   // EXPLAIN prints its answer with the same sentences as the page.
   bridge: {
     folders: ['base', 'protocol', 'engine', 'formats', 'analysis', 'host', 'i18n', 'sentences'],
-    packages: [NODE, 'ws'],
+    packages: [NODE, 'ws', 'send', 'compression'],
   },
   // `check` and `try` print their answers with the same sentences as the page.
   cli: {
